@@ -165,12 +165,12 @@ list_datadirs(const struct adopt_server *servers, unsigned n, struct why *why)
 static const struct adopt_server *
 find_usual(const struct adopt_server *servers, unsigned n)
 {
-	static struct plan_host here;
+	static struct plan_host local;
 	struct adopt_server stranger;
 	char owner[ACCOUNT_NAME_MAX];
 
-	plan_host_observe("", &here);
-	host_usual_owner(here.gausshome, owner);
+	plan_host_observe("", &local);
+	host_usual_owner(local.gausshome, owner);
 	return decide_server(servers, n, owner, &stranger);
 }
 
@@ -473,7 +473,7 @@ examine_vip(const char *vip, struct why *ret_error)
 }
 
 static const char *
-owner_of(const struct plan_host *here, const struct adopt_facts *facts,
+owner_of(const struct plan_host *local, const struct adopt_facts *facts,
     const char *address)
 {
 	for (unsigned i = 0; i < facts->nnodes; i++)
@@ -481,7 +481,7 @@ owner_of(const struct plan_host *here, const struct adopt_facts *facts,
 			return facts->nodes[i].name[0] != '\0'
 				   ? facts->nodes[i].name
 				   : address;
-	return plan_host_find_node(here, address);
+	return plan_host_find_node(local, address);
 }
 
 static bool
@@ -497,18 +497,18 @@ void
 adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 {
 	struct why *error = &facts->vip_error;
-	static struct plan_host here;
+	static struct plan_host local;
 	char vip[NODE_CONF_NAME_MAX];
 
-	memset(&here, 0, sizeof(here));
-	plan_host_read_cluster(&here);
+	memset(&local, 0, sizeof(local));
+	plan_host_read_cluster(&local);
 	while (error->text[0] == '\0' && items_next(&vips, vip)) {
 		char address[NODE_CONF_NAME_MAX];
 		const char *owner;
 
 		snprintf(address, sizeof(address), "%.*s",
 		    (int)strcspn(vip, "/"), vip);
-		owner = owner_of(&here, facts, address);
+		owner = owner_of(&local, facts, address);
 		if (owner != NULL)
 			why_set(error,
 			    "%s is the own address of %s: clients need one that is free",
@@ -524,14 +524,14 @@ examine_cluster(struct adopt_facts *facts, struct why *why)
 {
 	static const char *const online[] = { "crm_node", "-p", NULL };
 	static const char *const groups[] = { "corosync-cpgtool", NULL };
-	static struct plan_host here;
+	static struct plan_host local;
 	static struct run tool;
 
-	plan_host_observe(facts->instance.datadir, &here);
-	facts->has_cluster = here.has_cluster;
+	plan_host_observe(facts->instance.datadir, &local);
+	facts->has_cluster = local.has_cluster;
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const char *name =
-		    plan_host_find_node(&here, facts->nodes[i].address);
+		    plan_host_find_node(&local, facts->nodes[i].address);
 
 		snprintf(facts->nodes[i].name, sizeof(facts->nodes[i].name),
 		    "%.63s", name == NULL ? "" : name);

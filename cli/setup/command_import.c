@@ -97,7 +97,7 @@ static bool
 plan_of_file(const char *path, struct node_conf *conf, struct plan *plan,
     struct why *why)
 {
-	static struct plan_host here;
+	static struct plan_host local;
 	/* Two bytes of UTF-16 can become three of UTF-8. */
 	static char bytes[FILE_MAX], text[FILE_MAX * 2];
 	size_t n;
@@ -107,8 +107,8 @@ plan_of_file(const char *path, struct node_conf *conf, struct plan *plan,
 	if (plain_text_of(bytes, n, text, sizeof(text), why) &&
 	    node_conf_parse(text, conf, why)) {
 		plan_host_observe(
-		    node_conf_value(conf, "config", "db_datadir"), &here);
-		if (import_plan_make(conf, &here, plan, why))
+		    node_conf_value(conf, "config", "db_datadir"), &local);
+		if (import_plan_make(conf, &local, plan, why))
 			return true;
 	}
 	why_prefix(why, "%s", path);

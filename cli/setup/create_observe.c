@@ -193,19 +193,19 @@ observe_device(const struct settings *corosync, struct create_facts *facts)
 static void
 observe_corosync_conf(struct create_facts *facts)
 {
-	static struct plan_host here;
+	static struct plan_host local;
 	static struct settings corosync;
 	unsigned nfound = 0;
 
-	memset(&here, 0, sizeof(here));
-	plan_host_read_cluster(&here);
-	facts->has_cluster = here.has_cluster;
-	for (unsigned i = 0; i < here.naddresses; i++)
+	memset(&local, 0, sizeof(local));
+	plan_host_read_cluster(&local);
+	facts->has_cluster = local.has_cluster;
+	for (unsigned i = 0; i < local.naddresses; i++)
 		facts->is_other_cluster |=
-		    !is_node(facts, here.addresses[i].node);
+		    !is_node(facts, local.addresses[i].node);
 	for (unsigned i = 0; i < facts->nnodes; i++)
-		for (unsigned a = 0; a < here.naddresses; a++)
-			if (strcmp(here.addresses[a].node,
+		for (unsigned a = 0; a < local.naddresses; a++)
+			if (strcmp(local.addresses[a].node,
 				facts->nodes[i].name) == 0) {
 				nfound++;
 				break;
@@ -347,7 +347,7 @@ choose_datadir(const char *name, struct create_facts *facts)
 {
 	static struct adopt_server servers[ADOPT_SERVERS_MAX];
 	static char usual[sizeof(USUAL_DATADIRS) + CIB_NAME_MAX];
-	static struct plan_host here;
+	static struct plan_host local;
 	const struct cib *cib = &facts->adopt.cluster.cib;
 	const struct cib_database *existing = decide_create_existing(cib, name);
 	const struct adopt_server *server;
@@ -357,8 +357,8 @@ choose_datadir(const char *name, struct create_facts *facts)
 		return existing->datadir;
 	snprintf(usual, sizeof(usual), USUAL_DATADIRS "%.63s",
 	    name[0] != '\0' ? name : RESOURCES_DATABASE);
-	plan_host_observe(usual, &here);
-	host_usual_owner(here.gausshome, owner);
+	plan_host_observe(usual, &local);
+	host_usual_owner(local.gausshome, owner);
 	server = decide_server(
 	    servers, find_unmanaged(cib, servers), owner, &facts->stranger);
 	return server != NULL ? server->datadir : usual;
@@ -423,14 +423,14 @@ observe_peers(struct create_facts *facts)
 }
 
 static bool
-is_release_2_0(const struct plan_host *here, const char *owner)
+is_release_2_0(const struct plan_host *local, const char *owner)
 {
 	char name[RELEASE_NAME_MAX];
 	struct account account;
 
 	return account_find_named(owner, &account) &&
 	       installation_read_release(
-		   here->gausshome, account.uid, account.gid, name) &&
+		   local->gausshome, account.uid, account.gid, name) &&
 	       strncmp(name, "2.0.", 4) == 0;
 }
 
@@ -439,14 +439,14 @@ is_release_2_0(const struct plan_host *here, const char *owner)
 static uid_t
 expected_owner(const struct arguments *arguments)
 {
-	static struct plan_host here;
+	static struct plan_host local;
 	char name[ACCOUNT_NAME_MAX];
 	struct account account;
 
 	if (arguments->datadir[0] != '\0')
 		return 0;
-	plan_host_observe("", &here);
-	host_usual_owner(here.gausshome, name);
+	plan_host_observe("", &local);
+	host_usual_owner(local.gausshome, name);
 	return account_find_named(name, &account) ? account.uid : 0;
 }
 
@@ -454,7 +454,7 @@ static void
 observe_data(const struct arguments *arguments, struct create_facts *facts)
 {
 	static struct adopt_server server;
-	static struct plan_host here;
+	static struct plan_host local;
 	struct instance *instance = &facts->adopt.instance;
 	const char *datadir = arguments->datadir[0] != '\0'
 				  ? arguments->datadir
@@ -463,28 +463,28 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 
 	if (runs)
 		datadir = server.datadir;
-	plan_host_observe(datadir, &here);
+	plan_host_observe(datadir, &local);
 	if (runs && server.gausshome[0] != '\0')
-		snprintf(here.gausshome, sizeof(here.gausshome), "%.255s",
+		snprintf(local.gausshome, sizeof(local.gausshome), "%.255s",
 		    server.gausshome);
 	snprintf(instance->datadir, sizeof(instance->datadir), "%s", datadir);
-	strcpy(instance->gausshome, here.gausshome);
+	strcpy(instance->gausshome, local.gausshome);
 	instance->port = arguments->port;
 	if (!runs && !create_directory_has_data(datadir)) {
 		facts->adopt.is_new = true;
-		host_usual_owner(here.gausshome, facts->owner);
+		host_usual_owner(local.gausshome, facts->owner);
 		memcpy(instance->owner, facts->owner, sizeof(instance->owner));
-		facts->serves_pages = is_release_2_0(&here, facts->owner);
+		facts->serves_pages = is_release_2_0(&local, facts->owner);
 		observe_ports(facts);
 		create_observe_directory(
 		    datadir, facts->owner, "/etc/fstab", &facts->directory);
 		return;
 	}
 	facts->data = runs ? CREATE_DATA_SERVES : CREATE_DATA_STOPPED;
-	if (instance_open_leniently(datadir, here.gausshome, 0,
+	if (instance_open_leniently(datadir, local.gausshome, 0,
 		expected_owner(arguments), instance,
 		&facts->unusable) == OCF_SUCCESS)
-		facts->unusable = here.unsupported;
+		facts->unusable = local.unsupported;
 	memcpy(facts->owner, instance->owner, sizeof(facts->owner));
 	/* The default name of a standby for which none is configured. */
 	if (strcmp(instance->application_name, "walreceiver") == 0)

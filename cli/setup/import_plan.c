@@ -45,14 +45,14 @@ node_of(const struct import_conversion *conversion, const char *section)
 {
 	const char *list = value(conversion, section, "heartbeat_ips");
 	const char *node = plan_host_find_node(
-	    conversion->here, value(conversion, section, "ip"));
+	    conversion->local, value(conversion, section, "ip"));
 	char address[NODE_CONF_NAME_MAX];
 
 	while (node == NULL && items_next(&list, address))
-		node = plan_host_find_node(conversion->here, address);
-	for (unsigned i = 0; node == NULL && i < conversion->here->naddresses;
+		node = plan_host_find_node(conversion->local, address);
+	for (unsigned i = 0; node == NULL && i < conversion->local->naddresses;
 	     i++)
-		if (strcmp(conversion->here->addresses[i].node, section) == 0)
+		if (strcmp(conversion->local->addresses[i].node, section) == 0)
 			node = section;
 	return node;
 }
@@ -191,33 +191,33 @@ note_installation(const struct import_conversion *conversion)
 {
 	struct why why;
 
-	if (conversion->here->unsupported.text[0] != '\0')
-		note_obstacle(conversion, &conversion->here->unsupported);
-	if (!conversion->here->is_guess)
+	if (conversion->local->unsupported.text[0] != '\0')
+		note_obstacle(conversion, &conversion->local->unsupported);
+	if (!conversion->local->is_guess)
 		return;
 	why_set(&why,
 	    "gausshome=%s is a guess, since no openGauss was found on this host: run GAUSSHOME=DIRECTORY gaussha import FILE",
-	    conversion->here->gausshome);
+	    conversion->local->gausshome);
 	note_obstacle(conversion, &why);
 }
 
 static void
 note_members(const struct import_conversion *conversion)
 {
-	const struct plan_host *here = conversion->here;
+	const struct plan_host *local = conversion->local;
 	char nodes[256] = "";
 	struct why why;
 
-	if (!here->has_cluster) {
+	if (!local->has_cluster) {
 		why_set(&why,
 		    "there is no cluster on this host yet: the first commands that gaussha import prints create it");
 		note_obstacle(conversion, &why);
 		return;
 	}
-	for (unsigned i = 0; i < here->naddresses; i++)
-		if (!items_have(nodes, here->addresses[i].node))
+	for (unsigned i = 0; i < local->naddresses; i++)
+		if (!items_have(nodes, local->addresses[i].node))
 			items_append(
-			    nodes, sizeof(nodes), here->addresses[i].node);
+			    nodes, sizeof(nodes), local->addresses[i].node);
 	for (unsigned h = 0; h < conversion->nhosts; h++) {
 		if (conversion->is_member[h])
 			continue;
@@ -622,7 +622,7 @@ plan_database(const struct import_conversion *conversion)
 	plan_step_begin(plan, "pcs property set load-threshold=0%");
 	plan_step_begin(plan, CIB_SET_TRANSITION_DELAY);
 	cluster_steps_database(plan, "db", config(conversion, "db_datadir"),
-	    conversion->here->gausshome);
+	    conversion->local->gausshome);
 	if (port[0] != '\0')
 		plan_step_arg(plan, "port=%s", port);
 	/* With two nodes, the primary must be able to continue alone, as with
@@ -678,8 +678,8 @@ static void
 plan_timeouts(const struct import_conversion *conversion)
 {
 	struct plan *plan = conversion->plan;
-	unsigned seconds = conversion->here->has_cluster
-			       ? conversion->here->tolerance_s
+	unsigned seconds = conversion->local->has_cluster
+			       ? conversion->local->tolerance_s
 			       : plan->tolerance_s;
 
 	strcpy(plan->database, "db");
@@ -689,11 +689,11 @@ plan_timeouts(const struct import_conversion *conversion)
 }
 
 bool
-import_plan_make(const struct node_conf *conf, const struct plan_host *here,
+import_plan_make(const struct node_conf *conf, const struct plan_host *local,
     struct plan *ret_plan, struct why *why)
 {
 	struct import_conversion conversion = {
-		.conf = conf, .here = here, .plan = ret_plan, .why = why
+		.conf = conf, .local = local, .plan = ret_plan, .why = why
 	};
 
 	memset(ret_plan, 0, sizeof(*ret_plan));

@@ -26,7 +26,7 @@ struct import_conversion;
 /* A node.conf that is being converted into a plan. */
 struct import_conversion {
 	const struct node_conf *conf;
-	const struct plan_host *here;
+	const struct plan_host *local;
 	struct plan *plan;
 	struct why *why;
 	unsigned nhosts;
@@ -54,7 +54,7 @@ void import_notes(const struct import_conversion *conversion);
  * is invalid.
  */
 bool import_plan_make(const struct node_conf *conf,
-    const struct plan_host *here, struct plan *ret_plan, struct why *why);
+    const struct plan_host *local, struct plan *ret_plan, struct why *why);
 
 /* Prints, as comments, what remains to be done by hand after all steps. */
 void import_print_rest(const struct plan *plan, FILE *out);

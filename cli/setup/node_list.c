@@ -120,12 +120,12 @@ put_own_first(struct create_facts *facts)
 static void
 read_cluster_nodes(struct create_facts *facts)
 {
-	static struct plan_host here;
+	static struct plan_host local;
 
-	memset(&here, 0, sizeof(here));
-	plan_host_read_cluster(&here);
-	for (unsigned i = 0; i < here.naddresses; i++) {
-		const struct plan_host_address *found = &here.addresses[i];
+	memset(&local, 0, sizeof(local));
+	plan_host_read_cluster(&local);
+	for (unsigned i = 0; i < local.naddresses; i++) {
+		const struct plan_host_address *found = &local.addresses[i];
 		struct cluster_node *node = &facts->nodes[facts->nnodes];
 
 		if (!items_is_ip(found->address) ||

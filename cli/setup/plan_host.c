@@ -30,46 +30,46 @@ has_server(const char *gausshome)
 }
 
 static void
-find_gausshome(const struct instance *owner, struct plan_host *here)
+find_gausshome(const struct instance *owner, struct plan_host *local)
 {
 	const char *from_env = getenv("GAUSSHOME");
 
 	if (from_env != NULL && from_env[0] == '/' &&
-	    strlen(from_env) < sizeof(here->gausshome)) {
-		strcpy(here->gausshome, from_env);
+	    strlen(from_env) < sizeof(local->gausshome)) {
+		strcpy(local->gausshome, from_env);
 		return;
 	}
 	if (server_opts_gausshome(
-		owner, here->gausshome, sizeof(here->gausshome)) &&
-	    has_server(here->gausshome))
+		owner, local->gausshome, sizeof(local->gausshome)) &&
+	    has_server(local->gausshome))
 		return;
-	strcpy(here->gausshome, USUAL_GAUSSHOME);
-	here->is_guess = !has_server(USUAL_GAUSSHOME);
+	strcpy(local->gausshome, USUAL_GAUSSHOME);
+	local->is_guess = !has_server(USUAL_GAUSSHOME);
 }
 
 static void
-add_address(struct plan_host *here, const char *node, const char *address)
+add_address(struct plan_host *local, const char *node, const char *address)
 {
-	struct plan_host_address *added = &here->addresses[here->naddresses];
+	struct plan_host_address *added = &local->addresses[local->naddresses];
 
 	/* Skips loopback addresses: a host's own name may resolve to one, and
 	 * Debian's default corosync.conf contains one. */
-	if (here->naddresses == PLAN_ADDRESSES_MAX ||
+	if (local->naddresses == PLAN_ADDRESSES_MAX ||
 	    strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0)
 		return;
 	snprintf(added->node, sizeof(added->node), "%s", node);
 	snprintf(added->address, sizeof(added->address), "%.63s", address);
-	here->naddresses++;
+	local->naddresses++;
 }
 
 /* Adds the link as it is written, and the addresses to which it resolves. */
 static void
-add_link(struct plan_host *here, const char *node, const char *link)
+add_link(struct plan_host *local, const char *node, const char *link)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct addrinfo *found = NULL;
 
-	add_address(here, node, link);
+	add_address(local, node, link);
 	if (items_is_ip(link) || getaddrinfo(link, NULL, &hints, &found) != 0)
 		return;
 	for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
@@ -77,13 +77,13 @@ add_link(struct plan_host *here, const char *node, const char *link)
 
 		if (getnameinfo(at->ai_addr, at->ai_addrlen, address,
 			sizeof(address), NULL, 0, NI_NUMERICHOST) == 0)
-			add_address(here, node, address);
+			add_address(local, node, address);
 	}
 	freeaddrinfo(found);
 }
 
 void
-plan_host_add_nodes(const struct settings *corosync, struct plan_host *here)
+plan_host_add_nodes(const struct settings *corosync, struct plan_host *local)
 {
 	for (unsigned node = 0; node < SETTINGS_NODES_MAX; node++) {
 		const char *name = settings_of_node(corosync, node, "name");
@@ -101,41 +101,41 @@ plan_host_add_nodes(const struct settings *corosync, struct plan_host *here)
 			snprintf(what, sizeof(what), "ring%u_addr", link);
 			address = settings_of_node(corosync, node, what);
 			if (address != NULL)
-				add_link(here, name, address);
+				add_link(local, name, address);
 		}
 	}
-	here->has_cluster = here->naddresses > 0;
-	here->tolerance_s = settings_tolerance_s(corosync);
+	local->has_cluster = local->naddresses > 0;
+	local->tolerance_s = settings_tolerance_s(corosync);
 }
 
 void
-plan_host_read_cluster(struct plan_host *here)
+plan_host_read_cluster(struct plan_host *local)
 {
 	static struct settings corosync;
 
 	if (settings_read(&corosync))
-		plan_host_add_nodes(&corosync, here);
+		plan_host_add_nodes(&corosync, local);
 }
 
 void
-plan_host_observe(const char *datadir, struct plan_host *ret_here)
+plan_host_observe(const char *datadir, struct plan_host *ret_local)
 {
 	static struct instance owner;
 
-	memset(ret_here, 0, sizeof(*ret_here));
+	memset(ret_local, 0, sizeof(*ret_local));
 	/* Ignore a failure: datadir need not exist on this host. */
 	(void)owner_find(datadir, &owner);
-	find_gausshome(&owner, ret_here);
-	(void)instance_storage_is_supported(&owner, &ret_here->unsupported);
-	plan_host_read_cluster(ret_here);
+	find_gausshome(&owner, ret_local);
+	(void)instance_storage_is_supported(&owner, &ret_local->unsupported);
+	plan_host_read_cluster(ret_local);
 }
 
 const char *
-plan_host_find_node(const struct plan_host *here, const char *address)
+plan_host_find_node(const struct plan_host *local, const char *address)
 {
-	for (unsigned i = 0; i < here->naddresses; i++)
-		if (items_same(here->addresses[i].address, address))
-			return here->addresses[i].node;
+	for (unsigned i = 0; i < local->naddresses; i++)
+		if (items_same(local->addresses[i].address, address))
+			return local->addresses[i].node;
 	return NULL;
 }
 

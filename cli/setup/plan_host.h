@@ -35,19 +35,19 @@ struct plan_host {
  * Takes gausshome from the environment variable GAUSSHOME, from the last start
  * of the server in datadir, or from the default installation.
  */
-void plan_host_observe(const char *datadir, struct plan_host *ret_here);
+void plan_host_observe(const char *datadir, struct plan_host *ret_local);
 
 /* Reads only the nodes, from corosync.conf. */
-void plan_host_read_cluster(struct plan_host *here);
+void plan_host_read_cluster(struct plan_host *local);
 
 /* Adds all addresses of all nodes in corosync's settings, and resolves host
  * names. */
 void plan_host_add_nodes(
-    const struct settings *corosync, struct plan_host *here);
+    const struct settings *corosync, struct plan_host *local);
 
 /* Returns the name of the node that has this address, or NULL. */
 const char *plan_host_find_node(
-    const struct plan_host *here, const char *address);
+    const struct plan_host *local, const char *address);
 
 /*
  * The usual owner is the user to whom databases of this host are expected to

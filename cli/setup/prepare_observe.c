@@ -258,7 +258,7 @@ observe_directory(uid_t uid, struct prepare_facts *facts)
 }
 
 static void
-observe_owner(const struct plan_host *here, struct prepare_facts *facts)
+observe_owner(const struct plan_host *local, struct prepare_facts *facts)
 {
 	const char *const find[] = { "su", "-", facts->owner, "-c",
 		"command -v gs_initdb", NULL };
@@ -266,14 +266,14 @@ observe_owner(const struct plan_host *here, struct prepare_facts *facts)
 	struct stat st;
 	gid_t readers;
 
-	host_usual_owner(here->gausshome, facts->owner);
+	host_usual_owner(local->gausshome, facts->owner);
 	facts->lacks_status_group =
 	    account_find_group(ACCOUNT_STATUS_GROUP, &readers) &&
 	    !account_is_member(facts->owner, ACCOUNT_STATUS_GROUP);
 	facts->has_owner = account_find_named(facts->owner, &account);
 	facts->has_programs = facts->has_owner && succeeds(find);
-	if (has_initdb(here->gausshome))
-		strcpy(facts->gausshome, here->gausshome);
+	if (has_initdb(local->gausshome))
+		strcpy(facts->gausshome, local->gausshome);
 	facts->has_unpacked = access(PREPARE_UNPACKED, F_OK) == 0;
 	facts->has_directory = stat(PREPARE_DIRECTORY, &st) == 0;
 	facts->is_owner_sure =
@@ -290,7 +290,7 @@ observe_owner(const struct plan_host *here, struct prepare_facts *facts)
 void
 prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 {
-	static struct plan_host here;
+	static struct plan_host local;
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
@@ -304,8 +304,8 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	ret_facts->has_example = host_has_debian_example();
 	watchdog_observe_host(&ret_facts->watchdog);
 	ret_facts->has_password = has_password("hacluster");
-	plan_host_observe("", &here);
-	ret_facts->has_cluster = here.has_cluster;
+	plan_host_observe("", &local);
+	ret_facts->has_cluster = local.has_cluster;
 	observe_firewall(port, ret_facts);
-	observe_owner(&here, ret_facts);
+	observe_owner(&local, ret_facts);
 }
