@@ -137,9 +137,8 @@ plan_alone(const char *resource, struct survive_plan *plan)
 	/* sync_least=0 lets the primary acknowledge commits without a standby.
 	 * It must be set before there can be a quorum, also by a reboot,
 	 * because the promotion that follows uses the value of that moment. */
-	plan_step_begin(&plan->steps, "pcs resource update");
-	plan_step_arg(&plan->steps, "%s", resource);
-	plan_step_add(&plan->steps, "sync_least=0");
+	plan_step_begin(
+	    &plan->steps, "pcs resource update %s sync_least=0", resource);
 	plan_step_begin(&plan->steps, "corosync-cfgtool -R");
 	plan_forgetting(plan);
 }

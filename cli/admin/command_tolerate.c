@@ -158,16 +158,15 @@ decide_tolerate_step(
 		break;
 	case TIMEOUT_PROOF:
 	case TIMEOUT_FENCING:
-		plan_step_begin(plan, "crm_resource --resource");
-		plan_step_arg(plan, "%s", timeout->resource);
-		plan_step_arg(plan, "--set-parameter=%s", timeout->name);
-		plan_step_arg(plan, "--parameter-value=%u", goal_s);
+		plan_step_begin(plan,
+		    "crm_resource --resource %s --set-parameter=%s --parameter-value=%u",
+		    timeout->resource, timeout->name, goal_s);
 		break;
 	case TIMEOUT_WAL_SENDER:
 	case TIMEOUT_WAL_RECEIVER:
-		plan_step_begin(plan, "gaussha set --apply --yes --db");
-		plan_step_arg(plan, "%s", timeout->resource);
-		plan_step_arg(plan, "%s=%us", timeout->name, goal_s);
+		plan_step_begin(plan,
+		    "gaussha set --apply --yes --db %s %s=%us",
+		    timeout->resource, timeout->name, goal_s);
 		break;
 	}
 }

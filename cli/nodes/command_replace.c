@@ -96,13 +96,11 @@ plan_last(const struct replace_options *options, struct plan *plan)
 	const char *addresses = options->addresses;
 	char address[NODE_CONF_NAME_MAX];
 
-	plan_step_begin(plan, "pcs host auth");
-	plan_step_arg(plan, "%s", options->new);
+	plan_step_begin(plan, "pcs host auth %s", options->new);
 	if (items_next(&addresses, address))
 		plan_step_arg(plan, "addr=%s", address);
 	plan_step_add(plan, "-u hacluster");
-	plan_step_begin(plan, "pcs cluster node add");
-	plan_step_arg(plan, "%s", options->new);
+	plan_step_begin(plan, "pcs cluster node add %s", options->new);
 	addresses = options->addresses;
 	while (items_next(&addresses, address))
 		plan_step_arg(plan, "addr=%s", address);

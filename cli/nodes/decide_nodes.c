@@ -359,7 +359,8 @@ decide_nodes_may_add_next(const struct nodes_facts *facts, struct why *why)
 static void
 begin_step(struct nodes_plan *plan, const char *why, const char *args)
 {
-	plan_step_begin(&plan->script, args);
+	plan_step_begin_empty(&plan->script);
+	plan_step_add_list(&plan->script, args);
 	plan_step_last(&plan->script)->why = why;
 }
 

@@ -36,12 +36,9 @@ cluster_steps_totem(unsigned tolerance_s, struct plan *plan)
 {
 	struct tolerance_timers timers = tolerance_timers(tolerance_s);
 
-	plan_step_arg(plan, "totem");
-	plan_step_arg(plan, "token=%u", timers.token_ms);
-	plan_step_arg(plan, "token_coefficient=0");
-	plan_step_arg(
-	    plan, "token_retransmits_before_loss_const=%u", timers.retransmits);
-	plan_step_arg(plan, "consensus=%u", timers.consensus_ms);
+	plan_step_add(plan,
+	    "totem token=%u token_coefficient=0 token_retransmits_before_loss_const=%u consensus=%u",
+	    timers.token_ms, timers.retransmits, timers.consensus_ms);
 }
 
 void
@@ -50,9 +47,7 @@ cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan)
 	if (plan->nsteps > 0 &&
 	    plan_step_last(plan)->await == PLAN_AWAIT_NOTHING)
 		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
-	plan_step_begin(plan, "gaussha tolerate");
-	plan_step_arg(plan, "%u", tolerance_s);
-	plan_step_add(plan, "--apply --yes");
+	plan_step_begin(plan, "gaussha tolerate %u --apply --yes", tolerance_s);
 	plan_step_last(plan)->why =
 	    "Fit the cluster's timeouts, wal_sender_timeout and wal_receiver_timeout to the tolerance";
 }
@@ -65,11 +60,10 @@ add_links(unsigned nlinks, unsigned tolerance_s, struct plan *plan)
 
 	plan_step_add(plan, "transport knet link_mode=active");
 	for (unsigned i = 0; i < nlinks; i++) {
-		plan_step_arg(plan, "link");
-		plan_step_arg(
-		    plan, "ping_interval=%u", timers.ping_interval_ms);
-		plan_step_arg(plan, "ping_timeout=%u", timers.ping_timeout_ms);
-		plan_step_arg(plan, "pong_count=%u", timers.pong_count);
+		plan_step_add(plan,
+		    "link ping_interval=%u ping_timeout=%u pong_count=%u",
+		    timers.ping_interval_ms, timers.ping_timeout_ms,
+		    timers.pong_count);
 	}
 }
 
@@ -79,8 +73,8 @@ cluster_steps_authorise(
 {
 	plan_step_begin(plan, "pcs host auth");
 	for (unsigned i = 0; i < nnodes; i++) {
-		plan_step_arg(plan, "%s", nodes[i].name);
-		plan_step_arg(plan, "addr=%s", nodes[i].addresses[0]);
+		plan_step_add(
+		    plan, "%s addr=%s", nodes[i].name, nodes[i].addresses[0]);
 	}
 }
 
@@ -89,8 +83,7 @@ cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
     unsigned nnodes, unsigned tolerance_s, const char *origin,
     struct plan *plan)
 {
-	plan_step_begin(plan, "pcs cluster setup");
-	plan_step_arg(plan, "%s", cluster);
+	plan_step_begin(plan, "pcs cluster setup %s", cluster);
 	for (unsigned i = 0; i < nnodes; i++) {
 		plan_step_arg(plan, "%s", nodes[i].name);
 		for (unsigned a = 0; a < nodes[i].naddresses; a++)
@@ -107,8 +100,7 @@ cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
 void
 cluster_steps_add(const struct cluster_node *node, struct plan *plan)
 {
-	plan_step_begin(plan, "pcs cluster node add");
-	plan_step_arg(plan, "%s", node->name);
+	plan_step_begin(plan, "pcs cluster node add %s", node->name);
 	for (unsigned a = 0; a < node->naddresses; a++)
 		plan_step_arg(plan, "addr=%s", node->addresses[a]);
 	plan_step_add(plan, "--start --enable");
@@ -120,10 +112,8 @@ cluster_steps_add(const struct cluster_node *node, struct plan *plan)
 void
 cluster_steps_remove(const char *node, bool is_off, struct plan *plan)
 {
-	plan_step_begin(plan, "pcs");
-	plan_step_arg(plan, "--request-timeout=%d", is_off ? 20 : 240);
-	plan_step_add(plan, "cluster node remove");
-	plan_step_arg(plan, "%s", node);
+	plan_step_begin(plan, "pcs --request-timeout=%d cluster node remove %s",
+	    is_off ? 20 : 240, node);
 	if (is_off)
 		plan_step_add(plan, "--skip-offline --force");
 	plan_step_last(plan)->awaited = "pcs to remove the node";
@@ -141,20 +131,16 @@ cluster_steps_spread(struct plan *plan)
 void
 cluster_steps_forget(const char *node, struct plan *plan)
 {
-	plan_step_begin(plan, "crm_node --force --remove");
-	plan_step_arg(plan, "%s", node);
+	plan_step_begin(plan, "crm_node --force --remove %s", node);
 }
 
 void
 cluster_steps_database(struct plan *plan, const char *name, const char *datadir,
     const char *gausshome)
 {
-	plan_step_begin(plan, "pcs resource create");
-	plan_step_arg(plan, "%s", name);
-	plan_step_arg(plan, "ocf:gaussha:opengauss");
-	plan_step_arg(plan, "datadir=%s", datadir);
-	plan_step_arg(plan, "gausshome=%s", gausshome);
-	plan_step_arg(plan, "replication_access=nodes");
+	plan_step_begin(plan,
+	    "pcs resource create %s ocf:gaussha:opengauss datadir=%s gausshome=%s replication_access=nodes",
+	    name, datadir, gausshome);
 }
 
 void
@@ -162,10 +148,8 @@ cluster_steps_address(struct plan *plan, const char *name, const char *vip)
 {
 	size_t n = strcspn(vip, "/");
 
-	plan_step_begin(plan, "pcs resource create");
-	plan_step_arg(plan, "%s", name);
-	plan_step_arg(plan, "ocf:gaussha:vip");
-	plan_step_arg(plan, "ip=%.*s", (int)n, vip);
+	plan_step_begin(plan, "pcs resource create %s ocf:gaussha:vip ip=%.*s",
+	    name, (int)n, vip);
 	if (vip[n] == '/')
 		plan_step_arg(plan, "cidr_netmask=%s", vip + n + 1);
 	plan_step_add(plan, "meta failure-timeout=60s --disabled");
@@ -175,20 +159,16 @@ void
 cluster_steps_colocate(
     struct plan *plan, const char *name, const char *clone, const char *option)
 {
-	plan_step_begin(plan, "pcs constraint colocation add");
-	plan_step_arg(plan, "%s", name);
-	plan_step_add(plan, "with Promoted");
-	plan_step_arg(plan, "%s", clone);
-	plan_step_add(plan, option);
+	plan_step_begin(plan,
+	    "pcs constraint colocation add %s with Promoted %s", name, clone);
+	plan_step_add_list(plan, option);
 }
 
 void
 cluster_steps_order(struct plan *plan, const char *name, const char *clone)
 {
-	plan_step_begin(plan, "pcs constraint order promote");
-	plan_step_arg(plan, "%s", clone);
-	plan_step_add(plan, "then start");
-	plan_step_arg(plan, "%s", name);
+	plan_step_begin(
+	    plan, "pcs constraint order promote %s then start %s", clone, name);
 }
 
 void
@@ -202,6 +182,5 @@ cluster_steps_bind(
 void
 cluster_steps_enable(struct plan *plan, const char *name)
 {
-	plan_step_begin(plan, "pcs resource enable");
-	plan_step_arg(plan, "%s", name);
+	plan_step_begin(plan, "pcs resource enable %s", name);
 }

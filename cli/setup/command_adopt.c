@@ -82,9 +82,9 @@ plan_addresses(const struct cib *cib, const struct cib_database *database,
 		if (!is_bound(bond, database))
 			continue;
 		if (!bond->is_order) {
-			plan_step_begin(plan, "pcs resource meta");
-			plan_step_arg(plan, "%s", bond->what);
-			plan_step_arg(plan, "resource-stickiness=INFINITY");
+			plan_step_begin(plan,
+			    "pcs resource meta %s resource-stickiness=INFINITY",
+			    bond->what);
 		}
 		plan_step_begin(plan, bond->is_order
 					  ? "pcs constraint order remove"
@@ -101,11 +101,9 @@ plan_release(const struct cib *cib, const struct cib_database *database,
 {
 	memset(plan, 0, sizeof(*plan));
 	plan_addresses(cib, database, plan);
-	plan_step_begin(plan, "pcs resource update");
-	plan_step_arg(plan, "%s", database->name);
-	plan_step_arg(plan, "release=true");
-	plan_step_begin(plan, "pcs resource delete");
-	plan_step_arg(plan, "%s",
+	plan_step_begin(
+	    plan, "pcs resource update %s release=true", database->name);
+	plan_step_begin(plan, "pcs resource delete %s",
 	    database->clone[0] == '\0' ? database->name : database->clone);
 }
 

@@ -150,7 +150,7 @@ plan_initdb(
 	char unfinished[PATH_MAX + sizeof(CREATE_UNFINISHED) + 1];
 
 	if (facts->directory.has_leftover) {
-		plan_step_begin(plan, "");
+		plan_step_begin_empty(plan);
 		plan_step_arg(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
 		describe_owner_step(facts,
 		    "Remove what an interrupted gs_initdb has left", plan);
@@ -161,7 +161,7 @@ plan_initdb(
 	describe_owner_step(facts, "A new database, on this node", plan);
 	/* An administrator who types the plan may continue after a failed
 	 * gs_initdb, so this step checks its result. */
-	plan_step_begin(plan, "");
+	plan_step_begin_empty(plan);
 	plan_step_arg(plan,
 	    "cd %s && test \"$(ls -A)\" = " CREATE_UNFINISHED
 	    " && grep -q '" PLAN_STEP_MADE "' " CREATE_UNFINISHED
@@ -180,7 +180,7 @@ decide_directory_plan(const struct create_facts *facts, struct plan *plan)
 	    plan, facts->adopt.instance.datadir, quoted, sizeof(quoted));
 	if (!facts->directory.is_finished)
 		plan_initdb(facts, quoted, plan);
-	plan_step_begin(plan, "");
+	plan_step_begin_empty(plan);
 	plan_step_arg(plan,
 	    "cd %s && chmod 700 . && find " CREATE_FINISHED
 	    " -mindepth 1 -maxdepth 1 -exec mv -t . {} + && rmdir " CREATE_FINISHED
@@ -516,7 +516,8 @@ decide_create(const struct create_facts *facts,
 static void
 begin_step(struct plan *plan, const char *why, const char *args)
 {
-	plan_step_begin(plan, args);
+	plan_step_begin_empty(plan);
+	plan_step_add_list(plan, args);
 	plan_step_last(plan)->why = why;
 }
 
@@ -605,8 +606,7 @@ plan_device(
 	    "gaussha quorum enable --gateway");
 	plan_step_arg(plan, "%s", gateway);
 	if (facts->device_relay[0] != '\0') {
-		plan_step_arg(plan, "--relay");
-		plan_step_arg(plan, "%s", facts->device_relay);
+		plan_step_add(plan, "--relay %s", facts->device_relay);
 	}
 	plan_step_begin(plan, "pcs cluster sync corosync");
 	if (facts->runs_corosync)
@@ -660,16 +660,14 @@ begin_owner_step(const struct create_facts *facts, struct plan *plan,
 static void
 add_setting(struct plan *plan, const char *setting)
 {
-	plan_step_arg(plan, "-c");
-	plan_step_arg(plan, "%s", setting);
+	plan_step_add(plan, "-c %s", setting);
 }
 
 /* The other nodes identify this standby by its application_name. */
 static void
 set_name(const struct create_facts *facts, struct plan *plan)
 {
-	plan_step_arg(plan, "-c");
-	plan_step_arg(plan, "application_name='%s'", facts->nodes[0].name);
+	plan_step_add(plan, "-c application_name='%s'", facts->nodes[0].name);
 }
 
 /* The HA port is the database's port plus 1, the service port plus 4, the

@@ -35,7 +35,7 @@ must_keep_names(const struct watchdog_survey *survey, bool has_cluster)
 static void
 plan_boot(bool is_blacklisted, struct plan *plan)
 {
-	plan_step_begin(plan, "");
+	plan_step_begin_empty(plan);
 	plan_step_last(plan)->is_shell = true;
 	if (!is_blacklisted) {
 		plan_step_last(plan)->why = "Load softdog at every boot";
@@ -74,7 +74,8 @@ decide_softdog(
 static void
 begin_step(struct plan *plan, const char *why, const char *args)
 {
-	plan_step_begin(plan, args);
+	plan_step_begin_empty(plan);
+	plan_step_add_list(plan, args);
 	plan_step_last(plan)->why = why;
 }
 
@@ -108,10 +109,9 @@ plan_sets(const struct prepare_facts *facts, struct plan *plan)
 	for (unsigned i = 0; i < NSETS; i++) {
 		if (facts->has_sets[i])
 			continue;
-		plan_step_begin(plan, "firewall-cmd --permanent");
-		plan_step_arg(plan, "--new-ipset=%s", sets[i]);
-		plan_step_arg(plan, "--type=hash:ip");
-		plan_step_arg(plan, "--family=inet%s", i == 0 ? "" : "6");
+		plan_step_begin(plan,
+		    "firewall-cmd --permanent --new-ipset=%s --type=hash:ip --family=inet%s",
+		    sets[i], i == 0 ? "" : "6");
 	}
 }
 
@@ -122,8 +122,8 @@ plan_replication(unsigned port, struct plan *plan)
 
 	for (unsigned i = 0; i < NSETS; i++) {
 		decide_prepare_rule(sets[i], port, rule);
-		plan_step_begin(plan, "firewall-cmd --permanent");
-		plan_step_arg(plan, "--add-rich-rule=%s", rule);
+		plan_step_begin(
+		    plan, "firewall-cmd --permanent --add-rich-rule=%s", rule);
 	}
 }
 
@@ -154,8 +154,8 @@ plan_firewall(
 		    plan, "firewall-cmd --permanent --add-port=5415/udp");
 	}
 	if (!facts->admits_clients && !facts->is_serving) {
-		plan_step_begin(plan, "firewall-cmd --permanent");
-		plan_step_arg(plan, "--add-port=%u/tcp", port);
+		plan_step_begin(
+		    plan, "firewall-cmd --permanent --add-port=%u/tcp", port);
 	}
 	if (!facts->admits_nodes || lacks_rules)
 		plan_sets(facts, plan);

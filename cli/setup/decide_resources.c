@@ -160,7 +160,7 @@ static void
 plan_pacemaker(const struct cib *cib, struct plan *plan)
 {
 	if (cib->load_threshold[0] == '\0')
-		plan_step_begin(plan, "pcs property set load-threshold=0%");
+		plan_step_begin(plan, "pcs property set load-threshold=0%%");
 	if (cib->transition_delay[0] == '\0')
 		plan_step_begin(plan, CIB_SET_TRANSITION_DELAY);
 	if (cib->nstonith == 0)
@@ -173,10 +173,9 @@ plan_database(
 {
 	/* Pacemaker would demote a running primary that has no promotion score.
 	 * The keeper replaces this score as soon as the resource is managed. */
-	plan_step_begin(plan, "crm_attribute --lifetime reboot --name");
-	plan_step_arg(plan, "master-%s", name);
-	plan_step_add(plan, "--update 1000 --node");
-	plan_step_arg(plan, "%s",
+	plan_step_begin(plan,
+	    "crm_attribute --lifetime reboot --name master-%s --update 1000 --node %s",
+	    name,
 	    facts->nodes[0].name[0] == '\0' ? "n1" : facts->nodes[0].name);
 	cluster_steps_database(
 	    plan, name, facts->instance.datadir, facts->instance.gausshome);
@@ -207,9 +206,7 @@ plan_others(
 {
 	if (facts->nothers == 0)
 		return;
-	plan_step_begin(plan, "pcs constraint location");
-	plan_step_arg(plan, "%s", clone);
-	plan_step_arg(plan, "avoids");
+	plan_step_begin(plan, "pcs constraint location %s avoids", clone);
 	for (unsigned i = 0; i < facts->nothers; i++)
 		plan_step_arg(plan, "%s", facts->others[i]);
 }
@@ -270,9 +267,9 @@ plan_existing_vip(const struct cib *cib, const struct cib_vip *existing,
 	if (!is_after)
 		cluster_steps_order(plan, existing->whole, clone);
 	if (!is_with || !is_after) {
-		plan_step_begin(plan, "pcs resource meta");
-		plan_step_arg(plan, "%s", existing->whole);
-		plan_step_arg(plan, "resource-stickiness=");
+		plan_step_begin(plan,
+		    "pcs resource meta %s resource-stickiness=",
+		    existing->whole);
 		cluster_steps_enable(plan, existing->whole);
 	} else if (existing->is_disabled) {
 		cluster_steps_enable(plan, existing->name);
@@ -319,12 +316,10 @@ plan_standbys(const struct adopt_facts *facts,
 		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
 	/* While this node was off, Pacemaker has tried to start the others. */
 	if (existing != NULL) {
-		plan_step_begin(plan, "crm_resource --cleanup --resource");
-		plan_step_arg(plan, "%s", existing->name);
+		plan_step_begin(plan, "crm_resource --cleanup --resource %s",
+		    existing->name);
 	}
-	plan_step_begin(plan, "pcs resource meta");
-	plan_step_arg(plan, "%s", clone);
-	plan_step_arg(plan, "clone-max=");
+	plan_step_begin(plan, "pcs resource meta %s clone-max=", clone);
 	plan_step_last(plan)->why =
 	    "The other nodes copy the database from the primary";
 	plan_step_last(plan)->await = PLAN_AWAIT_STANDBYS;

@@ -524,10 +524,9 @@ plan_zones(const struct import_conversion *conversion)
 			if (!items_have(value(conversion, zones[z], "hosts"),
 				conversion->hosts[h]))
 				continue;
-			plan_step_begin(conversion->plan, "pcs node attribute");
-			plan_step_arg(
-			    conversion->plan, "%s", conversion->names[h]);
-			plan_step_arg(conversion->plan, "zone=%s", zones[z]);
+			plan_step_begin(conversion->plan,
+			    "pcs node attribute %s zone=%s",
+			    conversion->names[h], zones[z]);
 		}
 }
 
@@ -588,9 +587,9 @@ add_failures(const struct import_conversion *conversion)
 	read_restarts(conversion, &times, &seconds);
 	if (items_same(
 		config(conversion, "primary_down_handle_method"), "restart")) {
-		plan_step_arg(conversion->plan, "on_primary_failure=restart");
-		plan_step_arg(conversion->plan, "restart_limit=%u", times);
-		plan_step_arg(conversion->plan, "restart_window=%u", seconds);
+		plan_step_add(conversion->plan,
+		    "on_primary_failure=restart restart_limit=%u restart_window=%u",
+		    times, seconds);
 	}
 	if (double_primary[0] != '\0' &&
 	    atoi(double_primary) != DOUBLE_PRIMARY_S)
@@ -619,7 +618,7 @@ plan_database(const struct import_conversion *conversion)
 	const char *port = config(conversion, "db_port");
 	unsigned times, seconds;
 
-	plan_step_begin(plan, "pcs property set load-threshold=0%");
+	plan_step_begin(plan, "pcs property set load-threshold=0%%");
 	plan_step_begin(plan, CIB_SET_TRANSITION_DELAY);
 	cluster_steps_database(plan, "db", config(conversion, "db_datadir"),
 	    conversion->local->gausshome);
@@ -636,8 +635,8 @@ plan_database(const struct import_conversion *conversion)
 	add_metadatabase(conversion);
 	read_restarts(conversion, &times, &seconds);
 	plan_step_add(plan, PLAN_STEP_OPERATIONS " meta");
-	plan_step_arg(plan, "migration-threshold=%u", times);
-	plan_step_arg(plan, "failure-timeout=%us", seconds);
+	plan_step_add(
+	    plan, "migration-threshold=%u failure-timeout=%us", times, seconds);
 	/* This argument must be last: future versions of pcs apply options
 	 * after it to the clone. */
 	plan_step_arg(plan, "promotable");
@@ -665,10 +664,9 @@ plan_vip(const struct import_conversion *conversion, unsigned number)
 	cluster_steps_bind(conversion->plan, name, "db-clone",
 	    outside[0] != '\0' ? "influence=false" : "");
 	if (outside[0] != '\0') {
-		plan_step_begin(conversion->plan, "pcs constraint location");
-		plan_step_arg(conversion->plan, "%s", name);
-		plan_step_arg(conversion->plan, "avoids");
-		plan_step_add(conversion->plan, outside + 1);
+		plan_step_begin(conversion->plan,
+		    "pcs constraint location %s avoids", name);
+		plan_step_add_list(conversion->plan, outside + 1);
 	}
 	cluster_steps_enable(conversion->plan, name);
 }

@@ -71,18 +71,62 @@ plan_note(struct plan *plan, const char *format, ...)
 }
 
 void
-plan_step_add(struct plan *plan, const char *args)
+plan_step_add_list(struct plan *plan, const char *list)
 {
-	while (*args != '\0') {
-		size_t n = strcspn(args, " ");
+	while (*list != '\0') {
+		size_t n = strcspn(list, " ");
 
-		plan_step_arg(plan, "%.*s", (int)n, args);
-		args += n + (args[n] == ' ');
+		plan_step_arg(plan, "%.*s", (int)n, list);
+		list += n + (list[n] == ' ');
 	}
 }
 
+/* The compiler has checked the whole format where it was passed. */
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+
+/* Formats the text up to each blank of the format, and adds the part that is
+ * new as an argument.  So the values are never searched for a separator. */
+static void
+add_formatted(struct plan *plan, const char *format, va_list ap)
+{
+	char head[PLAN_ARG_MAX], text[PLAN_COMMAND_MAX];
+	size_t begin = 0;
+
+	for (size_t end = 0; format[end] != '\0'; end += format[end] == ' ') {
+		va_list values;
+		int n;
+
+		end += strcspn(format + end, " ");
+		snprintf(head, sizeof(head), "%.*s", (int)end, format);
+		va_copy(values, ap);
+		n = end < sizeof(head)
+			? vsnprintf(text, sizeof(text), head, values)
+			: -1;
+		va_end(values);
+		if (n < 0 || (size_t)n >= sizeof(text)) {
+			plan->is_cut = true;
+			return;
+		}
+		plan_step_arg(plan, "%s", text + begin);
+		begin = (size_t)n + 1;
+	}
+}
+
+#pragma GCC diagnostic pop
+
 void
-plan_step_begin(struct plan *plan, const char *args)
+plan_step_add(struct plan *plan, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	add_formatted(plan, format, ap);
+	va_end(ap);
+}
+
+void
+plan_step_begin_empty(struct plan *plan)
 {
 	if (plan->nsteps < PLAN_STEPS_MAX)
 		plan->nsteps++;
@@ -90,7 +134,17 @@ plan_step_begin(struct plan *plan, const char *args)
 		plan->is_cut = true;
 	memset(&plan->steps[plan->nsteps - 1], 0,
 	    offsetof(struct plan_step, args));
-	plan_step_add(plan, args);
+}
+
+void
+plan_step_begin(struct plan *plan, const char *format, ...)
+{
+	va_list ap;
+
+	plan_step_begin_empty(plan);
+	va_start(ap, format);
+	add_formatted(plan, format, ap);
+	va_end(ap);
 }
 
 struct plan_step *
@@ -106,7 +160,7 @@ plan_step_initdb(struct plan *plan, const char *datadir, const char *owner)
 
 	plan_step_quote(plan, datadir, quoted, sizeof(quoted));
 	plan_step_quote(plan, owner, user, sizeof(user));
-	plan_step_begin(plan, "");
+	plan_step_begin_empty(plan);
 	plan_step_arg(plan,
 	    PASSWORD " | gs_initdb -D %s --nodename=dn -E UTF-8 --locale=C "
 		     "-U %s --pwfile=/dev/stdin && echo '" PLAN_STEP_MADE

@@ -93,10 +93,21 @@ struct plan {
 	"op monitor interval=3s role=Promoted "                                \
 	"op monitor interval=4s role=Unpromoted " PLAN_STEP_PROMOTE
 
-/* Starts a new step. args are separated by blanks. */
-void plan_step_begin(struct plan *plan, const char *args);
+/* Starts a new step.  Only the blanks of the format separate arguments: a value
+ * remains within its argument, even if it has blanks or is empty. */
+void plan_step_begin(struct plan *plan, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
-/* Adds an argument to the last step. */
+void plan_step_begin_empty(struct plan *plan);
+
+/* Adds arguments to the last step, as plan_step_begin() does. */
+void plan_step_add(struct plan *plan, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Adds each item of a list that is separated by blanks. */
+void plan_step_add_list(struct plan *plan, const char *list);
+
+/* Adds one argument, even if the format has blanks. */
 void plan_step_arg(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
@@ -122,9 +133,6 @@ void plan_step_initdb(
     struct plan *plan, const char *datadir, const char *owner);
 
 struct plan_step *plan_step_last(struct plan *plan);
-
-/* Adds arguments that are separated by blanks to the last step. */
-void plan_step_add(struct plan *plan, const char *args);
 
 /* Returns false and sets *why if the plan is cut. */
 bool plan_check(const struct plan *plan, struct why *why);

@@ -86,6 +86,40 @@ a_database_is_created_in_its_directory_or_not_at_all(void)
 	CHECK_GT(nwhole, 128);
 }
 
-CHECK_CASES(a_word_that_is_too_long_is_refused, too_many_words_are_refused,
+static void
+only_the_blanks_of_the_format_separate_arguments(void)
+{
+	const struct plan_step *step = &plan.steps[0];
+
+	memset(&plan, 0, sizeof(plan));
+	plan_step_begin(
+	    &plan, "pcs dir=%s %s %.*s,%u 0%%", " a b ", "", 4, "%s \"c", 7u);
+	plan_step_add(&plan, "%s", "d\te f");
+	CHECK(IS_EQ(step->nargs, 6) && plan_check(&plan, &why));
+	CHECK_STR(step->args[0], "pcs");
+	CHECK_STR(step->args[1], "dir= a b ");
+	CHECK_STR(step->args[2], "");
+	CHECK_STR(step->args[3], "%s \",7");
+	CHECK_STR(step->args[4], "0%");
+	CHECK_STR(step->args[5], "d\te f");
+}
+
+static void
+a_formatted_value_that_is_too_long_is_refused(void)
+{
+	begin();
+	plan_step_add(
+	    &plan, "%0*d %0*d", PLAN_ARG_MAX - 1, 0, PLAN_ARG_MAX - 1, 0);
+	CHECK(plan_check(&plan, &why));
+	plan_step_add(&plan, "a %0*d", PLAN_ARG_MAX, 0);
+	CHECK(is_refused());
+	begin();
+	plan_step_add(&plan, "%0*d b", PLAN_COMMAND_MAX, 0);
+	CHECK(is_refused());
+}
+
+CHECK_CASES(only_the_blanks_of_the_format_separate_arguments,
+    a_formatted_value_that_is_too_long_is_refused,
+    a_word_that_is_too_long_is_refused, too_many_words_are_refused,
     too_many_steps_are_refused,
     a_database_is_created_in_its_directory_or_not_at_all)
