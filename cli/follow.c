@@ -8,6 +8,7 @@
 #include "cli/inquiry.h"
 #include "cli/output.h"
 #include "cli/progress.h"
+#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "lib/why.h"
 
@@ -63,12 +64,12 @@ static bool
 poll_handover(struct handover *handover, const char *database,
     struct moment begun, struct why *why)
 {
-	struct json_document document;
-	const struct json_value *found;
+	struct keeper_status status;
+	const struct status_database *found;
 
-	if (!inquiry_document(REQUEST_STATUS, database, &document, why))
+	if (!inquiry_status(database, &status, why))
 		return false;
-	found = status_lookup_database(&document, database, why);
+	found = status_lookup_database(&status, database, why);
 	if (found != NULL && handover_update(handover, found, why)) {
 		if (handover->step != HANDOVER_FAILED)
 			follow_print_progress(begun, why);
@@ -76,7 +77,7 @@ poll_handover(struct handover *handover, const char *database,
 		handover_awaited(handover, found, why);
 		follow_show_awaited(begun, why, 0);
 	}
-	json_read_close(&document);
+	keeper_status_free(&status);
 	return found != NULL;
 }
 
@@ -105,70 +106,44 @@ follow_handover(struct handover *handover, enum handover_step target,
 	return false;
 }
 
-/* Returns the keepers' record of the database.  On success the caller closes
- * the document; otherwise NULL is returned and *why is set. */
-static const struct json_value *
-open_record(
-    const char *database, struct json_document *ret_document, struct why *why)
-{
-	const struct json_value *found;
-
-	if (!inquiry_document(REQUEST_STATUS, database, ret_document, why))
-		return NULL;
-	found = status_lookup_database(ret_document, database, why);
-	if (found == NULL)
-		json_read_close(ret_document);
-	return found == NULL ? NULL : json_read_member(found, "record");
-}
-
-static bool
-read_flag(const struct request *request, const char *name, bool *ret_flag,
-    struct why *why)
-{
-	struct json_document document;
-	const struct json_value *record =
-	    open_record(request->database, &document, why);
-
-	if (record == NULL)
-		return false;
-	*ret_flag = json_read_flag(record, name);
-	json_read_close(&document);
-	return true;
-}
-
-struct pause {
-	bool is_paused, by_person, by_maintenance, leases_count;
+/* The flags of the keepers' record. */
+struct record_flags {
+	bool is_paused, by_person, by_maintenance, leases_count, is_spent;
 };
 
 static bool
-read_pause(const char *database, struct pause *ret_pause, struct why *why)
+read_flags(
+    const char *database, struct record_flags *ret_flags, struct why *why)
 {
-	struct json_document document;
-	const struct json_value *record = open_record(database, &document, why);
+	const struct status_record *record;
+	struct selection selection;
 
-	if (record == NULL)
+	if (!selection_open(database, &selection, why))
 		return false;
-	*ret_pause = (struct pause){
-		.is_paused = json_read_flag(record, "held"),
-		.by_person = json_read_flag(record, "held_by_person"),
-		.by_maintenance = json_read_flag(record, "held_by_maintenance"),
-		.leases_count = json_read_flag(record, "leases_count"),
+	record = &selection.database->record;
+	*ret_flags = (struct record_flags){
+		.is_paused = record->held,
+		.by_person = record->held_by_person,
+		.by_maintenance = record->held_by_maintenance,
+		.leases_count = record->leases_count,
+		.is_spent = record->spent,
 	};
-	json_read_close(&document);
+	selection_close(&selection);
 	return true;
 }
 
 /* Returns true once the requested change is complete.  A pause is complete when
  * the primary may run without its lease. */
 static bool
-is_complete(const struct pause *pause, bool is_pause)
+is_complete(const struct record_flags *pause, bool is_pause)
 {
 	return is_pause ? pause->by_person && !pause->leases_count
 			: !pause->is_paused;
 }
 
 static void
-explain_pause(const struct pause *pause, unsigned timeout_s, struct why *why)
+explain_pause(
+    const struct record_flags *pause, unsigned timeout_s, struct why *why)
 {
 	if (!pause->by_person && pause->by_maintenance)
 		why_set(why,
@@ -188,12 +163,12 @@ follow_pause(const struct request *request, unsigned timeout_s, struct why *why)
 	struct moment deadline =
 	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
 	struct why poll_why;
-	struct pause pause;
+	struct record_flags pause;
 	unsigned npolls = 0;
 	bool agreed = false;
 
 	do {
-		if (!read_pause(request->database, &pause, &poll_why)) {
+		if (!read_flags(request->database, &pause, &poll_why)) {
 			*why = poll_why;
 			return false;
 		}
@@ -216,16 +191,17 @@ follow_rearm(const struct request *request, unsigned timeout_s, struct why *why)
 	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
 	struct why poll_why;
 	unsigned npolls = 0;
-	bool spent = true, agreed = false;
+	struct record_flags flags;
+	bool agreed = false;
 
 	do {
 		if (npolls++ % POLLS_PER_REQUEST == 0)
 			agreed = inquiry_send(request, why);
-		if (!read_flag(request, "spent", &spent, &poll_why)) {
+		if (!read_flags(request->database, &flags, &poll_why)) {
 			*why = poll_why;
 			return false;
 		}
-		if (agreed && !spent)
+		if (agreed && !flags.is_spent)
 			return true;
 	} while (follow_wait(deadline));
 	if (agreed)

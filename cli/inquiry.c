@@ -114,24 +114,23 @@ inquiry_text(enum request_kind kind, const char *database,
 }
 
 bool
-inquiry_document(enum request_kind kind, const char *database,
-    struct json_document *ret_document, struct why *why)
+inquiry_status(
+    const char *database, struct keeper_status *ret_status, struct why *why)
 {
-	const char *answer;
-	const char *error;
+	const char *reply;
 
-	if (!inquiry_text(kind, database, &answer, why))
-		return false;
-	if (!json_read_open(answer, strlen(answer), ret_document, why)) {
-		why_prefix(why, "the keeper's answer is invalid");
-		return false;
-	}
-	error = json_read_text(ret_document->root, "error");
-	if (error[0] == '\0')
-		return true;
-	why_set(why, "the keeper reports: %s", error);
-	json_read_close(ret_document);
-	return false;
+	return inquiry_text(REQUEST_STATUS, database, &reply, why) &&
+	       keeper_status_parse(reply, ret_status, why);
+}
+
+bool
+inquiry_history(
+    const char *database, struct keeper_history *ret_history, struct why *why)
+{
+	const char *reply;
+
+	return inquiry_text(REQUEST_HISTORY, database, &reply, why) &&
+	       keeper_history_parse(reply, ret_history, why);
 }
 
 /* With sudo, SUDO_USER names the original user.  The name is informational and

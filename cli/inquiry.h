@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "keeper/api/request.h"
 
 struct why;
@@ -24,10 +24,12 @@ bool inquiry_send(const struct request *request, struct why *why);
 bool inquiry_text(enum request_kind kind, const char *database,
     const char **ret_text, struct why *why);
 
-/* Like inquiry_text(), but parses the JSON.  The caller frees the document with
- * json_read_close(). */
-bool inquiry_document(enum request_kind kind, const char *database,
-    struct json_document *ret_document, struct why *why);
+/* Like inquiry_text(), but these parse the JSON.  The caller frees the result
+ * with keeper_status_free() or keeper_history_free(). */
+bool inquiry_status(
+    const char *database, struct keeper_status *ret_status, struct why *why);
+bool inquiry_history(
+    const char *database, struct keeper_history *ret_history, struct why *why);
 
 /* Prepares a request about a database.  Fails if the name is too long. */
 bool inquiry_make(enum request_kind kind, const char *database,

@@ -247,16 +247,16 @@ static const struct json_row service_rows[] = {
 static const struct json_table status_service_table =
     JSON_TABLE(status_service, service_rows);
 
-static const struct json_row other_region_rows[] = {
-	JSON_VALUE_ROW(status_other_region, name),
-	JSON_VALUE_ROW(status_other_region, stance),
-	JSON_VALUE_ROW(status_other_region, head),
-	JSON_VALUE_ROW(status_other_region, turn),
-	JSON_VALUE_ROW(status_other_region, nodes),
-	JSON_VALUE_ROW(status_other_region, streaming),
+static const struct json_row side_rows[] = {
+	JSON_VALUE_ROW(status_side, name),
+	JSON_VALUE_ROW(status_side, stance),
+	JSON_VALUE_ROW(status_side, head),
+	JSON_VALUE_ROW(status_side, turn),
+	JSON_VALUE_ROW(status_side, nodes),
+	JSON_VALUE_ROW(status_side, streaming),
 };
-static const struct json_table status_other_region_table =
-    JSON_TABLE(status_other_region, other_region_rows);
+static const struct json_table status_side_table =
+    JSON_TABLE(status_side, side_rows);
 
 static const struct json_row region_rows[] = {
 	JSON_VALUE_ROW(status_region, name),
@@ -269,7 +269,7 @@ static const struct json_row region_rows[] = {
 	JSON_VALUE_ROW(status_region, confirmed),
 	JSON_VALUE_ROW(status_region, leaving),
 	JSON_VALUE_ROW(status_region, other_answers),
-	JSON_OBJECT_ROW(status_region, other, status_other_region),
+	JSON_OBJECT_ROW(status_region, other, status_side),
 	JSON_VALUE_ROW(status_region, lag_ms),
 	JSON_VALUE_ROW(status_region, lag_bytes),
 	JSON_VALUE_ROW(status_region, primary_seen_ms),

@@ -215,8 +215,8 @@ struct status_service {
 	} has;
 };
 
-/* While it does not reply, only its name is known. */
-struct status_other_region {
+/* One of the two regions.  While it does not reply, only its name is known. */
+struct status_side {
 	const char *name, *stance;
 	const char *head; /* the primary, or the leading standby */
 	int64_t turn, nodes, streaming;
@@ -226,7 +226,7 @@ struct status_region {
 	const char *name, *stance, *head;
 	int64_t turn, nodes, streaming;
 	bool leads, confirmed, leaving, other_answers;
-	struct status_other_region other;
+	struct status_side other;
 	int64_t lag_ms, lag_bytes, primary_seen_ms;
 	const struct status_warning *warnings;
 	struct {

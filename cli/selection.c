@@ -13,16 +13,16 @@ selection_open(
 {
 	struct selection selection;
 
-	if (!inquiry_document(REQUEST_STATUS, name, &selection.document, why))
+	if (!inquiry_status(name, &selection.status, why))
 		return false;
 	selection.database =
-	    status_lookup_database(&selection.document, name, why);
+	    status_lookup_database(&selection.status, name, why);
 	if (selection.database == NULL) {
-		json_read_close(&selection.document);
+		keeper_status_free(&selection.status);
 		return false;
 	}
 	snprintf(selection.name, sizeof(selection.name), "%s",
-	    json_read_text(selection.database, "name"));
+	    selection.database->name);
 	*ret_selection = selection;
 	return true;
 }
@@ -45,7 +45,7 @@ selection_error(const char *name)
 void
 selection_close(struct selection *selection)
 {
-	json_read_close(&selection->document);
+	keeper_status_free(&selection->status);
 }
 
 bool

@@ -8,14 +8,14 @@
 
 #include <stdbool.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "keeper/api/request.h"
 
 struct why;
 
 struct selection {
-	struct json_document document;
-	const struct json_value *database;
+	struct keeper_status status;
+	const struct status_database *database;
 	char name[REQUEST_NAME_MAX];
 };
 

@@ -8,24 +8,22 @@
 #include "gauss/lsn.h"
 #include "lib/why.h"
 
-static const struct json_value *
-find_database(const struct json_value *first, const char *name)
+static const struct status_database *
+find_database(const struct status_database *first, const char *name)
 {
 	if (name[0] == '\0')
 		return first == NULL || first->next != NULL ? NULL : first;
-	while (
-	    first != NULL && strcmp(json_read_text(first, "name"), name) != 0)
+	while (first != NULL && strcmp(first->name, name) != 0)
 		first = first->next;
 	return first;
 }
 
-const struct json_value *
+const struct status_database *
 status_lookup_database(
-    const struct json_document *document, const char *name, struct why *why)
+    const struct keeper_status *status, const char *name, struct why *why)
 {
-	const struct json_value *first =
-	    json_read_first(document->root, "databases");
-	const struct json_value *found = find_database(first, name);
+	const struct status_database *first = status->databases;
+	const struct status_database *found = find_database(first, name);
 
 	if (found != NULL)
 		return found;
@@ -35,155 +33,180 @@ status_lookup_database(
 	else if (name[0] == '\0')
 		why_set(why,
 		    "there are several databases, for example %s and %s: name one",
-		    json_read_text(first, "name"),
-		    json_read_text(first->next, "name"));
+		    first->name, first->next->name);
 	else
 		why_set(why, "the keeper knows no database \"%s\"", name);
 	return NULL;
 }
 
-const struct json_value *
-status_lookup_node(const struct json_value *database, const char *name)
+const struct status_node *
+status_lookup_node(const struct status_database *database, const char *name)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node =
+	    database == NULL ? NULL : database->nodes;
 
-	while (node != NULL && strcmp(json_read_text(node, "name"), name) != 0)
+	while (node != NULL && strcmp(node->name, name) != 0)
 		node = node->next;
 	return node;
 }
 
-const char *
-status_lookup_name(const struct json_value *node, char buf[32])
+const struct status_node *
+status_lookup_node_by_id(const struct status_database *database, int64_t id)
 {
-	const char *name = json_read_text(node, "name");
+	const struct status_node *node = database->nodes;
 
+	while (node != NULL && node->id != id)
+		node = node->next;
+	return node;
+}
+
+static const char *
+name_or_id(const char *name, int64_t id, char buf[32])
+{
 	if (name[0] != '\0')
 		return name;
-	snprintf(buf, 32, "node %" PRId64, json_read_number(node, "id"));
+	snprintf(buf, 32, "node %" PRId64, id);
 	return buf;
 }
 
 const char *
-status_lookup_presence(const struct json_value *node)
+status_lookup_name(const struct status_node *node, char buf[32])
 {
-	if (status_lookup_is_heard(node))
+	return name_or_id(node->name, node->id, buf);
+}
+
+const char *
+status_lookup_member_name(const struct status_member *member, char buf[32])
+{
+	return name_or_id(member->name, member->id, buf);
+}
+
+const char *
+status_lookup_presence(const struct status_node *node)
+{
+	if (status_lookup_is_online(node))
 		return "online";
-	return strcmp(json_read_text(node, "presence"), "away") == 0
-		   ? "offline"
-		   : "not responding";
+	return strcmp(node->presence, "away") == 0 ? "offline"
+						   : "not responding";
 }
 
 bool
-status_lookup_is_heard(const struct json_value *node)
+status_lookup_is_online(const struct status_node *node)
 {
-	return strcmp(json_read_text(node, "presence"), "heard") == 0;
+	return node != NULL && strcmp(node->presence, "heard") == 0;
 }
 
 bool
-status_lookup_awaits_reports(const struct json_value *database)
+status_lookup_awaits_reports(const struct status_database *database)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
-	while (node != NULL &&
-	       strcmp(json_read_text(node, "presence"), "not heard yet") != 0)
+	while (node != NULL && strcmp(node->presence, "not heard yet") != 0)
 		node = node->next;
 	return node != NULL;
 }
 
 bool
-status_lookup_is_primary(const struct json_value *node)
+status_lookup_is_primary(const struct status_node *node)
 {
-	const char *role = json_read_text(node, "role");
-
-	return status_lookup_is_heard(node) &&
-	       json_read_flag(node, "running") &&
-	       (strcmp(role, "Primary") == 0 || strcmp(role, "Normal") == 0 ||
-		   strcmp(role, "Pending") == 0);
+	return status_lookup_is_online(node) && node->running &&
+	       (strcmp(node->role, "Primary") == 0 ||
+		   strcmp(node->role, "Normal") == 0 ||
+		   strcmp(node->role, "Pending") == 0);
 }
 
-const struct json_value *
-status_lookup_primary(const struct json_value *database)
+const struct status_node *
+status_lookup_primary(const struct status_database *database)
 {
-	int64_t recorded = json_read_number(
-	    json_read_member(json_read_member(database, "record"), "primary"),
-	    "id");
-	const struct json_value *primary = NULL;
+	const struct status_node *primary = NULL;
 
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next)
+	if (database == NULL)
+		return NULL;
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
 		if (status_lookup_is_primary(node) &&
 		    (primary == NULL ||
-			json_read_number(node, "id") == recorded))
+			node->id == database->record.primary.id))
 			primary = node;
 	return primary;
 }
 
-const struct json_value *
-status_lookup_standby(
-    const struct json_value *primary, const struct json_value *node)
+const char *
+status_lookup_primary_name(const struct status_database *database)
 {
-	const char *name = json_read_text(node, "application_name");
-	const struct json_value *standby = json_read_first(primary, "standbys");
+	const struct status_node *primary = status_lookup_primary(database);
 
+	return primary == NULL ? "" : primary->name;
+}
+
+const struct status_standby *
+status_lookup_standby(
+    const struct status_node *primary, const struct status_node *node)
+{
+	const struct status_standby *standby;
+
+	if (primary == NULL || node == NULL ||
+	    node->application_name[0] == '\0')
+		return NULL;
+	standby = primary->standbys;
 	while (standby != NULL &&
-	       strcmp(json_read_text(standby, "name"), name) != 0)
+	       strcmp(standby->name, node->application_name) != 0)
 		standby = standby->next;
-	return name[0] == '\0' ? NULL : standby;
+	return standby;
 }
 
 bool
 status_lookup_is_synchronous(
-    const struct json_value *primary, const struct json_value *node)
+    const struct status_node *primary, const struct status_node *node)
 {
-	const char *sync =
-	    json_read_text(status_lookup_standby(primary, node), "sync");
+	const struct status_standby *standby =
+	    status_lookup_standby(primary, node);
 
-	return strcmp(sync, "Sync") == 0 || strcmp(sync, "Quorum") == 0;
+	return standby != NULL && (strcmp(standby->sync, "Sync") == 0 ||
+				      strcmp(standby->sync, "Quorum") == 0);
 }
 
 bool
-status_lookup_answers(const struct json_value *node)
+status_lookup_answers(const struct status_node *node)
 {
-	return json_read_flag(node, "running") &&
-	       json_read_flag(node, "answered") &&
-	       !json_read_flag(node, "building");
+	return node != NULL && node->running && node->answered &&
+	       !node->building;
 }
 
 int
-status_lookup_percent(const struct json_value *node)
+status_lookup_percent(const struct status_node *node)
 {
-	int64_t percent = json_read_number(node, "percent");
-
-	return json_read_flag(node, "building") && percent > 0 ? (int)percent
-							       : 0;
+	return node != NULL && node->building && node->percent > 0
+		   ? (int)node->percent
+		   : 0;
 }
 
 bool
-status_lookup_lsn(const struct json_value *node, struct lsn *ret_lsn)
+status_lookup_lsn(const struct status_node *node, struct lsn *ret_lsn)
 {
-	return node != NULL && status_lookup_is_heard(node) &&
-	       lsn_parse(json_read_text(node, "lsn"), ret_lsn);
+	return status_lookup_is_online(node) && lsn_parse(node->lsn, ret_lsn);
 }
 
 struct lsn
 status_lookup_replayed(
-    const struct json_value *primary, const struct json_value *node)
+    const struct status_node *primary, const struct status_node *node)
 {
+	const struct status_standby *standby =
+	    status_lookup_standby(primary, node);
 	struct lsn end = { 0 }, known = { 0 };
 
-	(void)lsn_parse(
-	    json_read_text(status_lookup_standby(primary, node), "replayed"),
-	    &known);
+	if (standby != NULL)
+		(void)lsn_parse(standby->replayed, &known);
 	/* The node itself knows it sooner, if it has replayed everything. */
-	if (json_read_flag(node, "replayed_all") &&
-	    status_lookup_lsn(node, &end) && lsn_cmp(known, end) < 0)
+	if (status_lookup_lsn(node, &end) && node->replayed_all &&
+	    lsn_cmp(known, end) < 0)
 		known = end;
 	return known;
 }
 
 bool
-status_lookup_lag(const struct json_value *primary,
-    const struct json_value *node, int64_t *ret_bytes)
+status_lookup_lag(const struct status_node *primary,
+    const struct status_node *node, int64_t *ret_bytes)
 {
 	struct lsn ours, theirs;
 
@@ -198,67 +221,55 @@ status_lookup_lag(const struct json_value *primary,
 }
 
 bool
-status_lookup_is_older(const struct json_value *node, const char *release)
+status_lookup_is_older(const struct status_node *node, const char *release)
 {
-	const char *version = json_read_text(node, "version");
-
-	return status_lookup_is_heard(node) && version[0] != '\0' &&
-	       strverscmp(version, release) < 0;
+	return status_lookup_is_online(node) && node->version[0] != '\0' &&
+	       strverscmp(node->version, release) < 0;
 }
 
 const char *
-status_lookup_newest(const struct json_value *database)
+status_lookup_newest(const struct status_database *database)
 {
 	const char *newest = "";
 
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next)
-		if (status_lookup_is_heard(node) &&
-		    strverscmp(json_read_text(node, "version"), newest) > 0)
-			newest = json_read_text(node, "version");
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
+		if (status_lookup_is_online(node) &&
+		    strverscmp(node->version, newest) > 0)
+			newest = node->version;
 	return newest;
 }
 
 bool
-status_lookup_is_mixed(const struct json_value *database)
+status_lookup_is_mixed(const struct status_database *database)
 {
 	const char *newest = status_lookup_newest(database);
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
 	while (node != NULL && !status_lookup_is_older(node, newest))
 		node = node->next;
 	return node != NULL;
 }
 
-const char *
-status_lookup_taken_out(const struct json_value *database)
+bool
+status_lookup_follows_region(const struct status_database *database)
 {
-	return json_read_text(json_read_member(database, "view"), "taken_out");
+	return database->has.region && !database->region.leads;
+}
+
+const struct status_defect *
+status_lookup_defect(const struct status_node *node)
+{
+	return status_lookup_is_online(node) && node->has.defect ? &node->defect
+								 : NULL;
 }
 
 bool
-status_lookup_follows_region(const struct json_value *database)
+status_lookup_would_start(const struct status_node *node, struct why *why)
 {
-	const struct json_value *region = json_read_member(database, "region");
+	const struct status_defect *defect = status_lookup_defect(node);
 
-	return region != NULL && !json_read_flag(region, "leads");
-}
-
-const struct json_value *
-status_lookup_defect(const struct json_value *node)
-{
-	return status_lookup_is_heard(node) ? json_read_member(node, "defect")
-					    : NULL;
-}
-
-bool
-status_lookup_would_start(const struct json_value *node, struct why *why)
-{
-	const struct json_value *defect = status_lookup_defect(node);
-
-	if (!json_read_flag(node, "running") ||
-	    !json_read_flag(defect, "prevents_start"))
+	if (defect == NULL || !node->running || !defect->prevents_start)
 		return true;
-	return why_fail(why, "%s; %s", json_read_text(defect, "sentence"),
-	    json_read_text(defect, "remedy"));
+	return why_fail(why, "%s; %s", defect->sentence, defect->remedy);
 }

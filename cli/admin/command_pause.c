@@ -30,8 +30,7 @@ static bool
 can_stay(const struct selection *selection, struct why *why)
 {
 	static struct check_cluster cluster;
-	const char *primary =
-	    json_read_text(status_lookup_primary(selection->database), "name");
+	const char *primary = status_lookup_primary_name(selection->database);
 	const struct cib_leftover *leftover;
 	struct why what;
 

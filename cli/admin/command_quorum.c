@@ -234,20 +234,19 @@ is_confirmed(const struct arguments *arguments, const struct answer *answer,
 static bool
 is_active(struct why *why)
 {
-	struct json_document document;
-	const struct json_value *database;
+	struct keeper_status status;
+	const struct status_database *database;
 	bool all = false;
 
-	if (!inquiry_document(REQUEST_STATUS, "", &document, why))
+	if (!inquiry_status("", &status, why))
 		return false;
-	for (database = json_read_first(document.root, "databases");
-	     database != NULL; database = database->next) {
-		all = json_read_flag(
-		    json_read_member(database, "view"), "active");
+	for (database = status.databases; database != NULL;
+	     database = database->next) {
+		all = database->view.active;
 		if (!all)
 			break;
 	}
-	json_read_close(&document);
+	keeper_status_free(&status);
 	return all;
 }
 
@@ -476,16 +475,16 @@ disable_device(const struct arguments *arguments)
 static void
 print_foreign_answer(void)
 {
-	struct json_document document;
+	struct keeper_status status;
 	const char *sentence;
 	struct why why;
 
-	if (!inquiry_document(REQUEST_STATUS, "", &document, &why))
+	if (!inquiry_status("", &status, &why))
 		return;
-	sentence = json_read_text(document.root, "foreign_answer");
+	sentence = status.foreign_answer;
 	if (sentence[0] != '\0')
 		output_line(stdout, sentence);
-	json_read_close(&document);
+	keeper_status_free(&status);
 }
 
 static int

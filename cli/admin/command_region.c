@@ -30,16 +30,16 @@
 enum step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
 
 /* Describes the present step in *why. */
-typedef enum step step_finder(const struct json_value *database,
-    const struct json_value *region, struct why *why);
+typedef enum step step_finder(const struct status_database *database,
+    const struct status_region *region, struct why *why);
 
 static int
-copied_percent(const struct json_value *database)
+copied_percent(const struct status_database *database)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
-	while (node != NULL && !(status_lookup_is_heard(node) &&
-				   json_read_flag(node, "building")))
+	while (
+	    node != NULL && !(status_lookup_is_online(node) && node->building))
 		node = node->next;
 	return status_lookup_percent(node);
 }
@@ -56,8 +56,8 @@ poll_steps(
 	do {
 		if (!selection_open(name, &selection, why))
 			continue;
-		step = find(selection.database,
-		    json_read_member(selection.database, "region"), why);
+		step =
+		    find(selection.database, &selection.database->region, why);
 		if (step != STEP_FAILED)
 			progress_update(
 			    why->text, step == STEP_WORKS
@@ -93,27 +93,26 @@ await_steps(
 }
 
 static enum step
-find_switch_step(const struct json_value *database,
-    const struct json_value *region, struct why *why)
+find_switch_step(const struct status_database *database,
+    const struct status_region *region, struct why *why)
 {
-	const struct json_value *other = json_read_member(region, "other");
-	const char *name = json_read_text(other, "name");
-	const char *head = json_read_text(other, "head");
+	const struct status_side *other = &region->other;
+	const char *name = other->name;
+	const char *head = other->head;
 
-	if (json_read_flag(region, "leaving")) {
+	if (region->leaving) {
 		why_set(why, "%s",
 		    status_lookup_primary(database) != NULL
 			? "the other region prepares, then the primary is demoted"
 			: "waiting until the other region has all commits");
 		return STEP_WAITS;
 	}
-	if (json_read_flag(region, "leads")) {
+	if (region->leads) {
 		why_set(why,
 		    "the switch was given up, and this region still leads: the other one did not answer, or did not get all commits");
 		return STEP_FAILED;
 	}
-	if (strcmp(json_read_text(other, "stance"), "leads") != 0 ||
-	    head[0] == '\0') {
+	if (strcmp(other->stance, "leads") != 0 || head[0] == '\0') {
 		why_set(why,
 		    "this region follows now: waiting for the other one's primary");
 		return STEP_WAITS;
@@ -130,18 +129,17 @@ region_await_switch(const char *database, unsigned timeout_s, struct why *why)
 }
 
 static enum step
-find_takeover_step(const struct json_value *database,
-    const struct json_value *region, struct why *why)
+find_takeover_step(const struct status_database *database,
+    const struct status_region *region, struct why *why)
 {
-	const struct json_value *primary = status_lookup_primary(database);
+	const struct status_node *primary = status_lookup_primary(database);
 
-	if (primary == NULL || !json_read_flag(region, "leads") ||
-	    json_read_flag(primary, "has_grant")) {
+	if (primary == NULL || !region->leads || primary->has_grant) {
 		why_set(why, "waiting for the promotion");
 		return STEP_WAITS;
 	}
-	why_set(why, "%s leads, with the primary %s",
-	    json_read_text(region, "name"), json_read_text(primary, "name"));
+	why_set(
+	    why, "%s leads, with the primary %s", region->name, primary->name);
 	return STEP_DONE;
 }
 
@@ -152,20 +150,17 @@ region_await_primary(const char *database, unsigned timeout_s, struct why *why)
 }
 
 static enum step
-find_follow_step(const struct json_value *database,
-    const struct json_value *region, struct why *why)
+find_follow_step(const struct status_database *database,
+    const struct status_region *region, struct why *why)
 {
-	if (strcmp(json_read_text(region, "stance"), "follows") == 0) {
-		why_set(why, "%s follows %s", json_read_text(region, "name"),
-		    json_read_text(json_read_member(region, "other"), "name"));
+	if (strcmp(region->stance, "follows") == 0) {
+		why_set(why, "%s follows %s", region->name, region->other.name);
 		return STEP_DONE;
 	}
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next)
-		if (status_lookup_is_heard(node) &&
-		    json_read_flag(node, "building")) {
-			why_set(why, "%s is being rebuilt",
-			    json_read_text(node, "name"));
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
+		if (status_lookup_is_online(node) && node->building) {
+			why_set(why, "%s is being rebuilt", node->name);
 			return STEP_WORKS;
 		}
 	why_set(why, "waiting until all nodes stream");
@@ -213,12 +208,10 @@ region_await_following(
 	is_done = await_steps(database, find_follow_step, timeout_s, why);
 	if (!selection_open(database, &selection, &ignored))
 		return is_done;
-	for (const struct json_value *node =
-		 json_read_first(selection.database, "nodes");
+	for (const struct status_node *node = selection.database->nodes;
 	     node != NULL; node = node->next)
-		if (status_lookup_is_heard(node))
-			print_kept(database, json_read_text(node, "name"),
-			    begun_s, is_done);
+		if (status_lookup_is_online(node))
+			print_kept(database, node->name, begun_s, is_done);
 	selection_close(&selection);
 	return is_done;
 }
@@ -229,10 +222,10 @@ region_await_following(
 /* The nodes' clocks, which name the copies, may differ by this much. */
 #define SKEW_S 2
 
-static const struct json_value *
+static const struct status_region *
 region_of(const struct selection *selection)
 {
-	return json_read_member(selection->database, "region");
+	return &selection->database->region;
 }
 
 static bool
@@ -273,15 +266,13 @@ is_confirmed(const struct arguments *arguments, const struct summary *summary,
 /* True if a switch is in progress. It continues without the command that began
  * it. */
 static bool
-is_switching(const struct json_value *region)
+is_switching(const struct status_region *region)
 {
-	const struct json_value *other = json_read_member(region, "other");
+	const struct status_side *other = &region->other;
 
-	return json_read_flag(region, "leaving") ||
-	       (strcmp(json_read_text(region, "stance"), "follows") == 0 &&
-		   strcmp(json_read_text(other, "stance"), "follows") == 0 &&
-		   json_read_number(region, "turn") >
-		       json_read_number(other, "turn"));
+	return region->leaving || (strcmp(region->stance, "follows") == 0 &&
+				      strcmp(other->stance, "follows") == 0 &&
+				      region->turn > other->turn);
 }
 
 static bool
@@ -295,10 +286,9 @@ switch_regions(const struct arguments *arguments,
 }
 
 static bool
-leads_without_doubt(const struct json_value *region)
+leads_without_doubt(const struct status_region *region)
 {
-	return json_read_flag(region, "leads") &&
-	       json_read_flag(region, "confirmed");
+	return region->leads && region->confirmed;
 }
 
 /* Call this after the keeper has refused a takeover. Returns true if an
@@ -312,7 +302,7 @@ was_taking_over(const struct selection *selection)
 	bool leads;
 
 	if ((leads_without_doubt(region_of(selection)) &&
-		json_read_text(region_of(selection), "head")[0] != '\0') ||
+		region_of(selection)->head[0] != '\0') ||
 	    !selection_open(selection->name, &present, &ignored))
 		return false;
 	leads = leads_without_doubt(region_of(&present));
@@ -337,17 +327,17 @@ time_before(time_t now, int64_t ms, char text[TIME_MAX])
 
 /* Describes which commits a takeover keeps, and which it may lose. */
 static void
-describe_loss(const struct json_value *region, time_t now, struct why *ret_text)
+describe_loss(
+    const struct status_region *region, time_t now, struct why *ret_text)
 {
-	const char *other =
-	    json_read_text(json_read_member(region, "other"), "name");
+	const char *other = region->other.name;
 	char complete[TIME_MAX], seen[TIME_MAX];
 
-	if (json_read_flag(region, "leads"))
+	if (region->leads)
 		why_set(ret_text,
 		    "This region has all of its own commits. If %s has taken over meanwhile, all commits since then are missing here.",
 		    other);
-	else if (json_read_member(region, "lag_ms") == NULL)
+	else if (!region->has.lag_ms)
 		why_set(ret_text,
 		    "It is not known which commits of %s are missing here: this keeper has not seen the leader catch up.",
 		    other);
@@ -355,19 +345,16 @@ describe_loss(const struct json_value *region, time_t now, struct why *ret_text)
 		why_set(ret_text,
 		    "All commits up to %s are here. Later ones may be lost: at least %" PRId64
 		    " bytes of WAL, and all that %s has written since it was last seen, at %s.",
-		    time_before(
-			now, json_read_number(region, "lag_ms"), complete),
-		    json_read_number(region, "lag_bytes"), other,
-		    time_before(now,
-			json_read_number(region, "primary_seen_ms"), seen));
+		    time_before(now, region->lag_ms, complete),
+		    region->lag_bytes, other,
+		    time_before(now, region->primary_seen_ms, seen));
 }
 
 static bool
 take_over(const struct arguments *arguments, const struct selection *selection,
     struct why *why)
 {
-	const char *other = json_read_text(
-	    json_read_member(region_of(selection), "other"), "name");
+	const char *other = region_of(selection)->other.name;
 	struct selection present;
 	struct summary summary = { 0 };
 
@@ -416,8 +403,7 @@ record_return(const struct selection *selection, struct why *why)
 		    !selection_open(selection->name, &present, why))
 			return false;
 		returns = status_lookup_follows_region(present.database) &&
-			  strcmp(json_read_text(region_of(&present), "stance"),
-			      "replaced") != 0;
+			  strcmp(region_of(&present)->stance, "replaced") != 0;
 		selection_close(&present);
 	}
 	return returns;
@@ -439,10 +425,9 @@ static bool
 follow_other_region(const struct arguments *arguments,
     const struct selection *selection, struct why *why)
 {
-	const char *name = json_read_text(region_of(selection), "name");
+	const char *name = region_of(selection)->name;
 	unsigned begun_s = (unsigned)time(NULL) - SKEW_S;
-	const char *other = json_read_text(
-	    json_read_member(region_of(selection), "other"), "name");
+	const char *other = region_of(selection)->other.name;
 	struct summary summary = { 0 };
 
 	if (!send_region_request(selection, REQUEST_REGION_FOLLOW, true, why))
@@ -498,7 +483,7 @@ command_region(const struct arguments *arguments)
 	    selection.name);
 	interrupt_advise(
 	    "the keepers continue what was requested; " INTERRUPT_REPEAT);
-	ok = region_of(&selection) != NULL &&
+	ok = selection.database->has.region &&
 	     verbs[i].run(arguments, &selection, &why);
 	selection_close(&selection);
 	return ok ? 0 : output_failure(&why);

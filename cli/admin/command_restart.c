@@ -20,51 +20,47 @@
 #include "lib/why.h"
 
 static bool
-is_selected(const struct json_value *node, const char *only)
+is_selected(const struct status_node *node, const char *only)
 {
-	return only[0] == '\0' ||
-	       strcmp(json_read_text(node, "name"), only) == 0;
+	return only[0] == '\0' || strcmp(node->name, only) == 0;
 }
 
 static void
-add_standbys(const struct json_value *database, const char *only,
+add_standbys(const struct status_database *database, const char *only,
     bool synchronous, struct restart_plan *plan)
 {
-	const struct json_value *primary = status_lookup_primary(database);
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *primary = status_lookup_primary(database);
+	const struct status_node *node = database->nodes;
 
 	for (; node != NULL; node = node->next)
 		if (node != primary && is_selected(node, only) &&
-		    status_lookup_is_heard(node) &&
-		    json_read_flag(node, "running") &&
+		    status_lookup_is_online(node) && node->running &&
 		    status_lookup_is_synchronous(primary, node) ==
 			synchronous &&
 		    plan->nstandbys < RESTART_PLAN_MAX)
-			plan->standbys[plan->nstandbys++] =
-			    json_read_text(node, "name");
+			plan->standbys[plan->nstandbys++] = node->name;
 }
 
 /* Returns true and sets *why if only one standby runs although there should be
  * more.  Writes would wait while it restarts, and permanently if it does not
  * start again. */
 static bool
-is_last_standby(const struct json_value *database,
+is_last_standby(const struct status_database *database,
     const struct restart_plan *plan, struct why *why)
 {
 	/* Nodes that are in the cluster only for their vote have no instance,
 	 * so count the primary's peers. */
-	const char *peers =
-	    json_read_text(status_lookup_primary(database), "peers");
-	const struct json_value *region = json_read_member(database, "region");
+	const struct status_node *primary = status_lookup_primary(database);
+	const char *peers = primary == NULL ? "" : primary->peers;
 	char address[NODE_CONF_NAME_MAX];
 	unsigned nothers = 0;
 
 	while (items_next(&peers, address))
 		nothers++;
-	if (region != NULL)
+	if (database->has.region)
 		nothers = status_lookup_follows_region(database)
 			      ? 0
-			      : (unsigned)json_read_number(region, "nodes") - 1;
+			      : (unsigned)database->region.nodes - 1;
 	if (plan->nstandbys != 1 || nothers < 2)
 		return false;
 	why_set(why,
@@ -77,24 +73,24 @@ is_last_standby(const struct json_value *database,
  * standby does not start with a lower value than its primary's, so it must not
  * be restarted first. */
 static bool
-lowers_locks(const struct json_value *database, struct why *why)
+lowers_locks(const struct status_database *database, struct why *why)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
-	while (node != NULL && !json_read_flag(node, "lowers_locks"))
+	while (node != NULL && !node->lowers_locks)
 		node = node->next;
 	if (node != NULL)
 		why_set(why,
 		    "max_locks_per_transaction is lowered on %s, and a standby does not start with a lower value than its primary: restart the primary first, by hand",
-		    json_read_text(node, "name"));
+		    node->name);
 	return node != NULL;
 }
 
 static bool
 would_all_start(
-    const struct json_value *database, const char *only, struct why *why)
+    const struct status_database *database, const char *only, struct why *why)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
 	while (node != NULL && (!is_selected(node, only) ||
 				   status_lookup_would_start(node, why)))
@@ -103,10 +99,10 @@ would_all_start(
 }
 
 bool
-restart_plan_make(const struct json_value *database, const char *only,
+restart_plan_make(const struct status_database *database, const char *only,
     struct restart_plan *ret_plan, struct why *why)
 {
-	const struct json_value *primary = status_lookup_primary(database);
+	const struct status_node *primary = status_lookup_primary(database);
 
 	*ret_plan = (struct restart_plan){ .primary = "" };
 	if (only[0] != '\0' && status_lookup_node(database, only) == NULL)
@@ -121,7 +117,7 @@ restart_plan_make(const struct json_value *database, const char *only,
 	if (only[0] == '\0' && is_last_standby(database, ret_plan, why))
 		return false;
 	if (primary != NULL && is_selected(primary, only))
-		ret_plan->primary = json_read_text(primary, "name");
+		ret_plan->primary = primary->name;
 	if (ret_plan->nstandbys > 0 || ret_plan->primary[0] != '\0')
 		return true;
 	return why_fail(why, "%s has no running database", only);
@@ -130,35 +126,34 @@ restart_plan_make(const struct json_value *database, const char *only,
 /* A node has no database for a moment between Pacemaker's stop and start, and
  * always if it only votes.  The primary has no replconninfo for the latter. */
 static bool
-is_restarting(const struct json_value *primary, const struct json_value *node)
+is_restarting(const struct status_node *primary, const struct status_node *node)
 {
-	const char *address = json_read_text(node, "address");
+	const char *address = node->address;
 
-	if (!status_lookup_is_heard(node) || json_read_flag(node, "building"))
+	if (!status_lookup_is_online(node) || node->building)
 		return false;
-	if (!json_read_flag(node, "has_database"))
-		return address[0] != '\0' &&
-		       items_have(json_read_text(primary, "peers"), address);
-	return strcmp(json_read_text(node, "task"), "restart") == 0 ||
-	       json_read_flag(node, "has_grant") ||
-	       !json_read_flag(node, "answered") ||
-	       (primary != NULL && node != primary &&
-		   !json_read_flag(node, "receiving"));
+	if (!node->has_database)
+		return primary != NULL && address[0] != '\0' &&
+		       items_have(primary->peers, address);
+	return strcmp(node->task, "restart") == 0 || node->has_grant ||
+	       !node->answered ||
+	       (primary != NULL && node != primary && !node->receiving);
 }
 
 bool
-restart_plan_must_wait(const struct json_value *database, struct why *ret_why)
+restart_plan_must_wait(
+    const struct status_database *database, struct why *ret_why)
 {
-	const struct json_value *primary = status_lookup_primary(database);
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *primary = status_lookup_primary(database);
+	const struct status_node *node = database->nodes;
 
 	while (node != NULL && !is_restarting(primary, node))
 		node = node->next;
-	if (json_read_member(database, "wish") != NULL)
+	if (database->has.wish)
 		why_set(ret_why, "waiting for the end of a switchover");
 	else if (node != NULL)
 		why_set(ret_why, "waiting until the database on %s is ready",
-		    json_read_text(node, "name"));
+		    node->name);
 	else
 		return false;
 	return true;
@@ -192,19 +187,18 @@ restart_plan_describe(const struct restart_plan *plan, struct why *ret_why)
 
 /* Prints the settings that wait for a restart. */
 static void
-print_pending_settings(const struct json_value *database)
+print_pending_settings(const struct status_database *database)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	char line[256];
 
 	for (; node != NULL; node = node->next) {
-		const char *settings =
-		    json_read_text(node, "waits_for_restart");
+		const char *settings = node->waits_for_restart;
 
 		if (settings[0] == '\0')
 			continue;
 		snprintf(line, sizeof(line), "%s waits for a restart: %s",
-		    json_read_text(node, "name"), settings);
+		    node->name, settings);
 		output_line(stdout, line);
 	}
 }

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 
 struct arguments;
 struct why;
@@ -29,7 +29,7 @@ struct restart_plan {
 
 /* only: the node to restart, or "" for all.  Returns false and sets *why if the
  * restart would interrupt the service, or leave a standby stopped. */
-bool restart_plan_make(const struct json_value *database, const char *only,
+bool restart_plan_make(const struct status_database *database, const char *only,
     struct restart_plan *ret_plan, struct why *why);
 
 /* Writes "n3 and n2 will be restarted, one by one, then n1, by a switchover".
@@ -40,7 +40,7 @@ void restart_plan_describe(
 /* Returns true and sets *ret_why if a restart or switchover may be in progress,
  * such as that of an interrupted command. */
 bool restart_plan_must_wait(
-    const struct json_value *database, struct why *ret_why);
+    const struct status_database *database, struct why *ret_why);
 
 /* Prints its progress, but leaves a failure to the caller.  The history names
  * the command as the cause of the switchover; own_data.c must know that

@@ -53,32 +53,18 @@ role_of(const char *name)
 }
 
 static struct run_node
-node_of(const struct json_value *node)
+node_of(const struct status_node *node)
 {
-	bool answers = status_lookup_is_heard(node) &&
-		       status_lookup_answers(node) &&
-		       !json_read_flag(node, "inconsistent");
+	bool answers = status_lookup_is_online(node) &&
+		       status_lookup_answers(node) && !node->inconsistent;
 	bool is_primary = status_lookup_is_primary(node);
 
 	return (struct run_node){
-		.id = json_read_number(node, "id"),
-		.is_primary =
-		    answers && is_primary && json_read_flag(node, "leased"),
-		.is_standby =
-		    answers && !is_primary && json_read_flag(node, "receiving"),
-		.is_spare = json_read_flag(node, "never_promoted") ||
-			    json_read_flag(node, "promoted_last"),
+		.id = node->id,
+		.is_primary = answers && is_primary && node->leased,
+		.is_standby = answers && !is_primary && node->receiving,
+		.is_spare = node->never_promoted || node->promoted_last,
 	};
-}
-
-static const char *
-name_of(const struct json_value *database, int64_t id, char buf[32])
-{
-	const struct json_value *node = json_read_first(database, "nodes");
-
-	while (node != NULL && json_read_number(node, "id") != id)
-		node = node->next;
-	return status_lookup_name(node, buf);
 }
 
 /* Returns 1 if the command is to run here.  Otherwise sets *why, and returns 0
@@ -88,14 +74,12 @@ runs_here(
     const struct selection *selection, enum run_role role, struct why *why)
 {
 	struct run_node nodes[PARTITION_NODES_MAX];
-	const struct json_value *node =
-	    json_read_first(selection->database, "nodes");
+	const struct status_node *node = selection->database->nodes;
 	size_t n = 0;
 	int64_t id;
 	char buf[32];
 
-	if (!json_read_flag(
-		json_read_member(selection->database, "view"), "active")) {
+	if (!selection->database->view.active) {
 		why_set(why, "this node is not connected to a majority");
 		return -1;
 	}
@@ -112,8 +96,9 @@ runs_here(
 	}
 	why_set(why,
 	    "the command was not run here: %s is the node that runs it",
-	    name_of(selection->database, id, buf));
-	return id == json_read_number(selection->document.root, "node");
+	    status_lookup_name(
+		status_lookup_node_by_id(selection->database, id), buf));
+	return id == selection->status.node;
 }
 
 /* Waits for the end of a failover. */

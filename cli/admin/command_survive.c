@@ -330,15 +330,14 @@ static bool
 is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
     const struct selection *selection, struct why *why)
 {
-	const struct json_value *self =
-	    json_read_first(selection->database, "nodes");
+	const struct status_node *self = selection->database->nodes;
 	char question[WHY_MAX + 64];
 	struct summary summary = { 0 };
 	struct why owners;
 	bool may_lose = data_loss_owners(selection->database, &owners);
 	char buf[32];
 
-	while (self != NULL && !status_lookup_is_heard(self))
+	while (self != NULL && !status_lookup_is_online(self))
 		self = self->next;
 	printf("Lost: %s. The cluster continues with %s alone.\n",
 	    plan->lost.text, plan->left.text);
@@ -347,8 +346,8 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 		    owners.text);
 	else
 		printf("It should have all commits that were acknowledged:\n");
-	data_loss_print(
-	    selection->database, status_lookup_name(self, buf), stdout);
+	data_loss_print(selection->database,
+	    self == NULL ? "" : status_lookup_name(self, buf), stdout);
 	if (plan->is_alone)
 		printf(
 		    "Until it has a standby, commits are only on its own disk (sync_least=0).\n");
@@ -378,25 +377,22 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 
 /* Returns the node with the most WAL of those with a running database, or
  * NULL. */
-static const struct json_value *
-find_best(const struct json_value *database)
+static const struct status_node *
+find_best(const struct status_database *database)
 {
-	const struct json_value *best = NULL;
+	const struct status_node *best = NULL;
 	struct lsn most = { 0 }, lsn;
 
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next) {
-		int64_t term = json_read_number(node, "term");
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next) {
+		int64_t term = node->term;
 
-		if (!status_lookup_is_heard(node) ||
-		    !json_read_flag(node, "running") ||
-		    !json_read_flag(node, "answered") ||
-		    !status_lookup_lsn(node, &lsn))
+		if (!status_lookup_is_online(node) || !node->running ||
+		    !node->answered || !status_lookup_lsn(node, &lsn))
 			continue;
 		if (best != NULL &&
-		    (term < json_read_number(best, "term") ||
-			(term == json_read_number(best, "term") &&
-			    lsn_cmp(lsn, most) <= 0)))
+		    (term < best->term ||
+			(term == best->term && lsn_cmp(lsn, most) <= 0)))
 			continue;
 		best = node;
 		most = lsn;
@@ -430,7 +426,7 @@ static enum stage
 find_stage(const struct selection *selection, const struct survive_plan *plan)
 {
 	unsigned nleft = 0, nrunning = 0;
-	const struct json_value *best = find_best(selection->database);
+	const struct status_node *best = find_best(selection->database);
 	struct why why;
 	char buf[32];
 
@@ -438,14 +434,11 @@ find_stage(const struct selection *selection, const struct survive_plan *plan)
 		return STAGE_SERVES;
 	for (unsigned i = 0; i < plan->nnodes; i++)
 		nleft += plan->nodes[i].is_here;
-	for (const struct json_value *node =
-		 json_read_first(selection->database, "nodes");
+	for (const struct status_node *node = selection->database->nodes;
 	     node != NULL; node = node->next)
-		nrunning += status_lookup_is_heard(node) &&
-			    json_read_flag(node, "answered");
+		nrunning += status_lookup_is_online(node) && node->answered;
 	if (best == NULL || nrunning < nleft ||
-	    !json_read_flag(
-		json_read_member(selection->database, "view"), "active") ||
+	    !selection->database->view.active ||
 	    data_loss_judge(selection->database, status_lookup_name(best, buf),
 		&why) != DATA_LOSS_POSSIBLE)
 		return STAGE_WAITS;
@@ -536,7 +529,7 @@ static bool
 survive(const struct arguments *arguments, const struct selection *selection,
     struct why *why)
 {
-	const char *taken_out = status_lookup_taken_out(selection->database);
+	const char *taken_out = selection->database->view.taken_out;
 	static struct survive_plan plan;
 
 	/* The rest of the cluster has removed this node and continued without
@@ -546,9 +539,7 @@ survive(const struct arguments *arguments, const struct selection *selection,
 	if (!corosync_file_lock(why) ||
 	    !read_nodes(selection->name, &plan, why))
 		return false;
-	if (!plan.is_reduced &&
-	    json_read_flag(
-		json_read_member(selection->database, "view"), "active"))
+	if (!plan.is_reduced && selection->database->view.active)
 		return why_fail(why,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or gaussha remove");
 	interrupt_advise(INTERRUPT_UNCHANGED);

@@ -23,39 +23,30 @@
  * is the one to name. */
 bool
 switchover_drain_is_supported(
-    const struct json_value *database, struct why *why)
+    const struct status_database *database, struct why *why)
 {
-	const struct json_value *oldest = NULL;
+	const struct status_node *oldest = NULL;
 
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next)
-		if (status_lookup_is_heard(node) &&
-		    !json_read_flag(node, "can_drain") &&
-		    (oldest == NULL || status_lookup_is_older(node,
-					   json_read_text(oldest, "version"))))
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
+		if (status_lookup_is_online(node) && !node->can_drain &&
+		    (oldest == NULL ||
+			status_lookup_is_older(node, oldest->version)))
 			oldest = node;
 	if (oldest == NULL)
 		return true;
 	return why_fail(why,
 	    "--wait needs GaussHA 0.5.0 on all nodes, but the keeper of %.64s is %.16s: upgrade it, or switch over without --wait",
-	    json_read_text(oldest, "name"), json_read_text(oldest, "version"));
-}
-
-/* Returns the term of the keepers' record, or 0 while there is none. */
-static int64_t
-drain_status_term(const struct json_value *database)
-{
-	return json_read_number(json_read_member(database, "record"), "term");
+	    oldest->name, oldest->version);
 }
 
 int64_t
-switchover_drain_count(const struct json_value *database)
+switchover_drain_count(const struct status_database *database)
 {
-	const struct json_value *primary = status_lookup_primary(database);
+	const struct status_node *primary = status_lookup_primary(database);
 
-	return json_read_member(primary, "draining") == NULL
-		   ? -1
-		   : json_read_number(primary, "draining");
+	return primary != NULL && primary->has.draining ? primary->draining
+							: -1;
 }
 
 /*
@@ -102,7 +93,7 @@ poll_drain(struct wait *wait, struct why *why)
 
 	wait->count = -1;
 	if (selection_open(wait->selection->name, &now, why)) {
-		term = drain_status_term(now.database);
+		term = now.database->record.term;
 		wait->count = switchover_drain_count(now.database);
 		if (status_lookup_primary(now.database) != NULL)
 			wait->seen_at = moment_now();
@@ -179,7 +170,7 @@ switch_now(
 	if (!switch_over_choose(
 		wait->selection->name, arguments->to, &now, why))
 		return false;
-	if (drain_status_term(now.database) > wait->term)
+	if (now.database->record.term > wait->term)
 		why_set(why,
 		    "the primary was lost during the wait: see gaussha status");
 	else
@@ -196,7 +187,7 @@ drained_switchover_run(const struct selection *selection,
     const struct arguments *arguments, struct why *why)
 {
 	struct wait wait = { .selection = selection,
-		.term = drain_status_term(selection->database) };
+		.term = selection->database->record.term };
 	bool ok;
 
 	/* Do not stop writes for a switchover that would be refused. */
@@ -219,31 +210,28 @@ drained_switchover_run(const struct selection *selection,
 static bool
 dry_run(const struct selection *selection, const char *to, struct why *why)
 {
-	const struct json_value *next = switch_over_next(selection, to, why);
-	const struct json_value *primary =
+	const struct status_node *next = switch_over_next(selection, to, why);
+	const struct status_node *primary =
 	    status_lookup_primary(selection->database);
-	const char *differences = json_read_text(next, "unlike_primary");
-	const char *remedies;
+	const char *differences, *remedies;
 	char line[768];
 
 	if (next == NULL)
 		return false;
 	snprintf(line, sizeof(line),
-	    "%s would take over from %s, and nothing would be lost",
-	    json_read_text(next, "name"), json_read_text(primary, "name"));
+	    "%s would take over from %s, and nothing would be lost", next->name,
+	    primary->name);
 	output_line(stdout, line);
-	remedies = differences_find(&selection->document, selection->database);
-	if (differences[0] == '\0' &&
-	    differences_concern(json_read_text(next, "name")))
+	remedies = differences_find(&selection->status, selection->database);
+	differences = next->unlike_primary;
+	if (differences[0] == '\0' && differences_concern(next->name))
 		differences = "other settings";
 	if (differences[0] == '\0')
 		snprintf(line, sizeof(line), "%s does not differ from %s",
-		    json_read_text(next, "name"),
-		    json_read_text(primary, "name"));
+		    next->name, primary->name);
 	else
 		snprintf(line, sizeof(line), "%s differs from %s: %s",
-		    json_read_text(next, "name"),
-		    json_read_text(primary, "name"), differences);
+		    next->name, primary->name, differences);
 	output_line(stdout, line);
 	fputs(remedies, stdout);
 	return true;

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct json_value;
+struct status_database;
 struct why;
 
 /* These functions read the progress of --wait from the keeper's status. */
@@ -17,10 +17,10 @@ struct why;
 /* Returns false and sets *why if a keeper is too old. Standbys count, too: they
  * copy the read-only setting, and must remove it when they are promoted. */
 bool switchover_drain_is_supported(
-    const struct json_value *database, struct why *why);
+    const struct status_database *database, struct why *why);
 
 /* Returns how many transactions the primary still waits for, or -1 while it has
  * not stopped new writes. */
-int64_t switchover_drain_count(const struct json_value *database);
+int64_t switchover_drain_count(const struct status_database *database);
 
 #endif

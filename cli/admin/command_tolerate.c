@@ -244,14 +244,13 @@ write_tolerance(unsigned seconds, struct why *why)
 static bool
 print_state(struct why *why)
 {
-	struct json_document status;
+	struct keeper_status status;
 
-	if (!inquiry_document(REQUEST_STATUS, "", &status, why))
+	if (!inquiry_status("", &status, why))
 		return false;
 	printf("tolerance %u %u %u\n", facts.corosync.file_complete_s,
-	    facts.corosync.complete_s,
-	    (unsigned)json_read_number(status.root, "tolerance_s"));
-	json_read_close(&status);
+	    facts.corosync.complete_s, (unsigned)status.tolerance_s);
+	keeper_status_free(&status);
 	return true;
 }
 

@@ -11,69 +11,56 @@
 #include "lib/why.h"
 
 enum data_loss
-data_loss_judge(
-    const struct json_value *database, const char *name, struct why *ret_why)
+data_loss_judge(const struct status_database *database, const char *name,
+    struct why *ret_why)
 {
-	const struct json_value *node = status_lookup_node(database, name);
-	const struct json_value *primary = status_lookup_primary(database);
-	const char *veto = json_read_text(node, "objection");
+	const struct status_node *node = status_lookup_node(database, name);
+	const struct status_node *primary = status_lookup_primary(database);
 
 	if (node == NULL)
 		why_set(ret_why, "the keepers know no node \"%s\"", name);
-	else if (!status_lookup_is_heard(node))
+	else if (!status_lookup_is_online(node))
 		why_set(
 		    ret_why, "%s is %s", name, status_lookup_presence(node));
 
-	else if (!json_read_flag(node, "running") ||
-		 !json_read_flag(node, "answered"))
+	else if (!node->running || !node->answered)
 		why_set(ret_why, "the database of %s does not answer", name);
 	else if (node == primary)
 		why_set(ret_why, "%s is already the primary", name);
 	else if (primary != NULL)
 		why_set(ret_why,
 		    "%s is the primary and answers: use gaussha switchover, which loses nothing",
-		    json_read_text(primary, "name"));
-	else if (veto[0] == '\0') {
+		    primary->name);
+	else if (node->objection[0] == '\0') {
 		why_set(
 		    ret_why, "%s may be promoted, nothing would be lost", name);
 		return DATA_LOSS_NONE;
 	} else {
-		why_set(ret_why, "%s", veto);
+		why_set(ret_why, "%s", node->objection);
 		return DATA_LOSS_POSSIBLE;
 	}
 	return DATA_LOSS_NOT_PROMOTABLE;
-}
-
-static const struct json_value *
-node_by_id(const struct json_value *database, int64_t id)
-{
-	const struct json_value *node = json_read_first(database, "nodes");
-
-	while (node != NULL && json_read_number(node, "id") != id)
-		node = node->next;
-	return node;
 }
 
 /* Why this member of a rule cannot show which commits it has; NULL if it
  * can. */
 static const char *
 why_unavailable(
-    const struct json_value *database, const struct json_value *member)
+    const struct status_database *database, const struct status_member *member)
 {
-	const struct json_value *node =
-	    node_by_id(database, json_read_number(member, "id"));
+	const struct status_node *node =
+	    status_lookup_node_by_id(database, member->id);
 
 	if (node == NULL)
 		return "never heard";
-	if (!status_lookup_is_heard(node))
+	if (!status_lookup_is_online(node))
 		return status_lookup_presence(node);
 
-	if (!json_read_flag(node, "running"))
+	if (!node->running)
 		return "its database is not running";
-	if (strcmp(json_read_text(node, "data"),
-		json_read_text(member, "data")) != 0)
+	if (strcmp(node->data, member->data) != 0)
 		return "its data was replaced";
-	if (json_read_flag(node, "building"))
+	if (node->building)
 		return "being rebuilt";
 	return NULL;
 }
@@ -87,13 +74,13 @@ append(struct why *line, const char *text)
 }
 
 static void
-print_member(const struct json_value *database, const struct json_value *member,
-    struct why *line)
+print_member(const struct status_database *database,
+    const struct status_member *member, struct why *line)
 {
 	const char *reason = why_unavailable(database, member);
 	char buf[32];
 
-	append(line, status_lookup_name(member, buf));
+	append(line, status_lookup_member_name(member, buf));
 	if (reason != NULL) {
 		append(line, " (");
 		append(line, reason);
@@ -104,11 +91,11 @@ print_member(const struct json_value *database, const struct json_value *member,
 /* Prints "commits of n1 are on 1 of n2, n3 (offline)": each commit was stored
  * by one of these nodes before it was acknowledged. */
 static void
-print_rule(
-    const struct json_value *database, const struct json_value *rule, FILE *out)
+print_rule(const struct status_database *database,
+    const struct status_rule *rule, FILE *out)
 {
-	const struct json_value *owner = json_read_member(rule, "owner");
-	const struct json_value *group = json_read_first(rule, "groups");
+	const struct status_member *owner = &rule->owner;
+	const struct status_group *group = rule->groups;
 	struct why line;
 
 	if (group == NULL) {
@@ -120,10 +107,8 @@ print_rule(
 		char buf[32];
 
 		why_set(&line, "commits of %s are on %" PRId64 " of ",
-		    status_lookup_name(owner, buf),
-		    json_read_number(group, "k"));
-		for (const struct json_value *member =
-			 json_read_first(group, "of");
+		    status_lookup_member_name(owner, buf), group->k);
+		for (const struct status_member *member = group->of;
 		     member != NULL; member = member->next) {
 			print_member(database, member, &line);
 			append(&line, member->next == NULL ? "" : ", ");
@@ -133,73 +118,72 @@ print_rule(
 }
 
 static bool
-is_reporting(const struct json_value *database, const struct json_value *member)
+is_reporting(
+    const struct status_database *database, const struct status_member *member)
 {
-	const struct json_value *node =
-	    node_by_id(database, json_read_number(member, "id"));
+	const struct status_node *node =
+	    status_lookup_node_by_id(database, member->id);
 
-	return node != NULL && status_lookup_is_heard(node);
+	return node != NULL && status_lookup_is_online(node);
 }
 
 /* Every commit is on k members of each group, so one copy remains as long as
  * fewer than k members are missing. */
 static bool
-may_be_missing(const struct json_value *database, const struct json_value *rule)
+may_be_missing(
+    const struct status_database *database, const struct status_rule *rule)
 {
-	const struct json_value *group = json_read_first(rule, "groups");
+	const struct status_group *group = rule->groups;
 
-	if (is_reporting(database, json_read_member(rule, "owner")))
+	if (is_reporting(database, &rule->owner))
 		return false;
 	for (; group != NULL; group = group->next) {
-		const struct json_value *member = json_read_first(group, "of");
+		const struct status_member *member = group->of;
 		int64_t nmissing = 0;
 
 		for (; member != NULL; member = member->next)
 			nmissing += !is_reporting(database, member);
-		if (nmissing < json_read_number(group, "k"))
+		if (nmissing < group->k)
 			return false;
 	}
 	return true;
 }
 
 bool
-data_loss_owners(const struct json_value *database, struct why *ret_names)
+data_loss_owners(const struct status_database *database, struct why *ret_names)
 {
-	const struct json_value *rule =
-	    json_read_first(json_read_member(database, "record"), "rules");
+	const struct status_rule *rule = database->record.rules;
 	int64_t last = 0;
 
 	why_set(ret_names, "%s", "");
 	for (; rule != NULL; rule = rule->next) {
-		const struct json_value *owner =
-		    json_read_member(rule, "owner");
+		const struct status_member *owner = &rule->owner;
 		char buf[32];
 
 		/* Rules of the same primary are adjacent: do not repeat its
 		 * name. */
-		if (!may_be_missing(database, rule) ||
-		    json_read_number(owner, "id") == last)
+		if (!may_be_missing(database, rule) || owner->id == last)
 			continue;
-		last = json_read_number(owner, "id");
+		last = owner->id;
 		if (ret_names->text[0] != '\0')
 			append(ret_names, " and ");
-		append(ret_names, status_lookup_name(owner, buf));
+		append(ret_names, status_lookup_member_name(owner, buf));
 	}
 	return ret_names->text[0] != '\0';
 }
 
 static void
 print_longer(
-    const struct json_value *node, const struct json_value *other, FILE *out)
+    const struct status_node *node, const struct status_node *other, FILE *out)
 {
 	struct lsn ours = { 0 }, theirs = { 0 };
 	struct why line;
 	char buf[32], other_buf[32];
-	int64_t term = json_read_number(node, "term");
-	int64_t other_term = json_read_number(other, "term");
+	int64_t term = node->term;
+	int64_t other_term = other->term;
 
-	if (other == node || !lsn_parse(json_read_text(node, "lsn"), &ours) ||
-	    !lsn_parse(json_read_text(other, "lsn"), &theirs))
+	if (other == node || !lsn_parse(node->lsn, &ours) ||
+	    !lsn_parse(other->lsn, &theirs))
 		return;
 	if (other_term > term)
 		why_set(&line,
@@ -219,16 +203,15 @@ print_longer(
 }
 
 void
-data_loss_print(const struct json_value *database, const char *name, FILE *out)
+data_loss_print(
+    const struct status_database *database, const char *name, FILE *out)
 {
-	const struct json_value *node = status_lookup_node(database, name);
-	const struct json_value *rule =
-	    json_read_first(json_read_member(database, "record"), "rules");
+	const struct status_node *node = status_lookup_node(database, name);
+	const struct status_rule *rule = database->record.rules;
 
 	for (; rule != NULL; rule = rule->next)
 		print_rule(database, rule, out);
-	for (const struct json_value *other =
-		 json_read_first(database, "nodes");
-	     other != NULL; other = other->next)
+	for (const struct status_node *other = database->nodes;
+	     node != NULL && other != NULL; other = other->next)
 		print_longer(node, other, out);
 }

@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 
 struct why;
 
@@ -19,17 +19,18 @@ enum data_loss {
 };
 
 /* Sets *ret_why in every case. */
-enum data_loss data_loss_judge(
-    const struct json_value *database, const char *name, struct why *ret_why);
+enum data_loss data_loss_judge(const struct status_database *database,
+    const char *name, struct why *ret_why);
 
 /* Lists former primaries whose last acknowledged commits may be on none of the
  * reachable nodes: "n1 and n2".  Returns false if there are none. */
-bool data_loss_owners(const struct json_value *database, struct why *ret_names);
+bool data_loss_owners(
+    const struct status_database *database, struct why *ret_names);
 
 /* Prints which nodes may have the latest commits of each former primary, and
  * each node whose last known WAL was longer than that of the node called name.
  */
 void data_loss_print(
-    const struct json_value *database, const char *name, FILE *out);
+    const struct status_database *database, const char *name, FILE *out);
 
 #endif

@@ -16,61 +16,60 @@
 #define REPORT_PERCENT 10
 
 static unsigned
-count_synchronous(const struct json_value *database)
+count_synchronous(const struct status_database *database)
 {
-	const struct json_value *primary = status_lookup_primary(database);
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *primary = status_lookup_primary(database);
+	const struct status_node *node = database->nodes;
 	unsigned n = 0;
 
 	for (; node != NULL; node = node->next)
-		n += status_lookup_is_heard(node) &&
+		n += status_lookup_is_online(node) &&
 		     status_lookup_is_synchronous(primary, node);
 	return n;
 }
 
 struct task_progress
 task_progress_begin(
-    const struct json_value *database, const char *name, bool is_rebuild)
+    const struct status_database *database, const char *name, bool is_rebuild)
 {
-	const struct json_value *node = status_lookup_node(database, name);
+	const struct status_node *node = status_lookup_node(database, name);
 	struct task_progress progress = { .is_rebuild = is_rebuild,
-		.began_us = json_read_number(node, "began_us"),
+		.began_us = node == NULL ? 0 : node->began_us,
 		.nsynchronous = count_synchronous(database) };
 
 	snprintf(progress.node, sizeof(progress.node), "%s", name);
 	snprintf(progress.data, sizeof(progress.data), "%s",
-	    json_read_text(node, "data"));
+	    node == NULL ? "" : node->data);
 	return progress;
 }
 
 /* A restart is complete when a new server answers, a rebuild when the data is
  * new. */
 static bool
-is_complete(const struct task_progress *progress, const struct json_value *node)
+is_complete(
+    const struct task_progress *progress, const struct status_node *node)
 {
-	const char *data = json_read_text(node, "data");
+	const char *data = node->data;
 
-	if (!json_read_flag(node, "answered"))
+	if (!node->answered)
 		return false;
 	return progress->is_rebuild
 		   ? data[0] != '\0' && strcmp(data, progress->data) != 0
-		   : json_read_number(node, "began_us") != progress->began_us;
+		   : node->began_us != progress->began_us;
 }
 
 static bool
-is_under_way(const struct json_value *node)
+is_under_way(const struct status_node *node)
 {
-	return !json_read_flag(node, "running") ||
-	       !json_read_flag(node, "answered") ||
-	       json_read_flag(node, "building");
+	return !node->running || !node->answered || node->building;
 }
 
 static enum task_step
-find_step(struct task_progress *progress, const struct json_value *database,
-    const struct json_value *node)
+find_step(struct task_progress *progress,
+    const struct status_database *database, const struct status_node *node)
 {
 	if (is_complete(progress, node)) {
-		if (!json_read_flag(node, "receiving"))
+		if (!node->receiving)
 			return TASK_BEGUN;
 		return count_synchronous(database) >= progress->nsynchronous
 			   ? TASK_DONE
@@ -82,11 +81,11 @@ find_step(struct task_progress *progress, const struct json_value *database,
 /* Reports a rebuild in steps of REPORT_PERCENT. */
 static bool
 has_build_advanced(struct task_progress *progress,
-    const struct json_value *node, struct why *why)
+    const struct status_node *node, struct why *why)
 {
-	int percent = (int)json_read_number(node, "percent");
+	int percent = (int)node->percent;
 
-	if (!json_read_flag(node, "building") || percent <= 0 ||
+	if (!node->building || percent <= 0 ||
 	    percent < progress->percent + REPORT_PERCENT)
 		return false;
 	progress->percent = percent;
@@ -118,14 +117,14 @@ describe_step(const struct task_progress *progress, struct why *why)
 
 bool
 task_progress_update(struct task_progress *progress,
-    const struct json_value *database, struct why *ret_why)
+    const struct status_database *database, struct why *ret_why)
 {
-	const struct json_value *node =
+	const struct status_node *node =
 	    status_lookup_node(database, progress->node);
 	enum task_step step;
 
 	/* A missing report may be temporary. */
-	if (node == NULL || !status_lookup_is_heard(node))
+	if (node == NULL || !status_lookup_is_online(node))
 		return false;
 	step = find_step(progress, database, node);
 	if (step <= progress->step)
@@ -155,7 +154,7 @@ poll_task(struct task_progress *progress, const char *database,
     struct moment begun, bool *ret_is_refused, struct why *why)
 {
 	const enum task_step before = progress->step;
-	const struct json_value *node;
+	const struct status_node *node;
 	struct selection selection;
 
 	if (!selection_open(database, &selection, why))
@@ -167,7 +166,7 @@ poll_task(struct task_progress *progress, const char *database,
 		follow_print_progress(begun, why);
 	} else {
 		task_progress_awaited(progress, why);
-		if (json_read_flag(node, "building"))
+		if (node != NULL && node->building)
 			why_set(why, "waiting for %s to copy the data",
 			    progress->node);
 		follow_show_awaited(begun, why, status_lookup_percent(node));

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "keeper/api/request.h"
 
 struct why;
@@ -37,11 +37,11 @@ struct task_progress {
 
 /* Saves the state before the request is sent. */
 struct task_progress task_progress_begin(
-    const struct json_value *database, const char *node, bool is_rebuild);
+    const struct status_database *database, const char *node, bool is_rebuild);
 
 /* Returns true and sets *ret_why if there is progress to print. */
 bool task_progress_update(struct task_progress *progress,
-    const struct json_value *database, struct why *ret_why);
+    const struct status_database *database, struct why *ret_why);
 
 /*
  * Waits until the task is done. database: "" for the only one. source: the node

@@ -9,18 +9,16 @@
 #include "lib/why.h"
 
 struct handover
-handover_begin(const struct json_value *database, const char *to)
+handover_begin(const struct status_database *database, const char *to)
 {
 	struct handover handover = { .step = HANDOVER_ASKED };
-	const struct json_value *primary = status_lookup_primary(database);
 
-	if (primary == NULL)
+	if (status_lookup_primary(database) == NULL)
 		/* there is no old primary whose stop would be reported */
 		handover.step = HANDOVER_NO_PRIMARY;
-	handover.term =
-	    json_read_number(json_read_member(database, "record"), "term");
+	handover.term = database->record.term;
 	snprintf(handover.from, sizeof(handover.from), "%s",
-	    json_read_text(primary, "name"));
+	    status_lookup_primary_name(database));
 	snprintf(handover.to, sizeof(handover.to), "%s", to);
 	return handover;
 }
@@ -28,73 +26,72 @@ handover_begin(const struct json_value *database, const char *to)
 /* Returns the node to which the keepers have granted a new term since the
  * request, or "". */
 static const char *
-granted_to(const struct handover *handover, const struct json_value *record)
+granted_to(const struct handover *handover, const struct status_record *record)
 {
-	if (json_read_number(record, "term") <= handover->term)
+	if (record->term <= handover->term)
 		return "";
-	return json_read_text(json_read_member(record, "primary"), "name");
+	return record->primary.name;
 }
 
 /* Returns true once the record has only the rule of this node, that is, the
  * standbys that must acknowledge its commits.  The rules of earlier primaries
  * remain until the new primary's synchronous_standby_names are in effect. */
 static bool
-is_settled(const struct json_value *record, const char *name)
+is_settled(const struct status_record *record, const char *name)
 {
-	const struct json_value *rule = json_read_first(record, "rules");
+	const struct status_rule *rule = record->rules;
 
 	return rule != NULL && rule->next == NULL &&
-	       strcmp(json_read_text(json_read_member(rule, "owner"), "name"),
-		   name) == 0;
+	       strcmp(rule->owner.name, name) == 0;
 }
 
 /* Returns true once the synchronous_standby_names of the new primary are in
  * effect.  Its own keeper reports this before the record does. */
 static bool
-is_named(const struct json_value *database, const char *name)
+is_named(const struct status_database *database, const char *name)
 {
-	const struct json_value *record = json_read_member(database, "record");
-	const struct json_value *promotion =
-	    json_read_member(database, "promotion");
+	const struct status_record *record = &database->record;
+	const struct status_promotion *promotion = &database->promotion;
 
 	return is_settled(record, name) ||
-	       (json_read_flag(promotion, "writable") &&
-		   json_read_number(promotion, "term") ==
-		       json_read_number(record, "term"));
+	       (promotion->writable && promotion->term == record->term);
 }
 
 static bool
-is_waited_for(const struct json_value *database,
-    const struct json_value *primary, const struct json_value *member)
+is_waited_for(const struct status_database *database,
+    const struct status_node *primary, const struct status_member *member)
 {
-	const struct json_value *standby = status_lookup_standby(primary,
-	    status_lookup_node(database, json_read_text(member, "name")));
-	const char *sync = json_read_text(standby, "sync");
+	const struct status_node *node =
+	    status_lookup_node(database, member->name);
+	const struct status_standby *standby =
+	    status_lookup_standby(primary, node);
 
-	return strcasecmp(json_read_text(standby, "state"), "streaming") == 0 &&
-	       (strcmp(sync, "Sync") == 0 || strcmp(sync, "Quorum") == 0);
+	return standby != NULL &&
+	       strcasecmp(standby->state, "streaming") == 0 &&
+	       status_lookup_is_synchronous(primary, node);
 }
 
 /* Returns true if enough members of each group stream that commits are
  * acknowledged. */
 static bool
 has_its_standbys(
-    const struct json_value *database, const struct json_value *primary)
+    const struct status_database *database, const struct status_node *primary)
 {
-	const struct json_value *rule =
-	    json_read_first(json_read_member(database, "record"), "rules");
-	const struct json_value *group;
+	const struct status_rule *rule = database->record.rules;
+	const struct status_group *group;
 
-	while (rule != NULL && rule->next != NULL)
+	if (rule == NULL)
+		return true;
+	while (rule->next != NULL)
 		rule = rule->next;
-	group = json_read_first(rule, "groups");
+	group = rule->groups;
 	for (; group != NULL; group = group->next) {
-		const struct json_value *one = json_read_first(group, "of");
+		const struct status_member *one = group->of;
 		int64_t n = 0;
 
 		for (; one != NULL; one = one->next)
 			n += is_waited_for(database, primary, one);
-		if (n < json_read_number(group, "k"))
+		if (n < group->k)
 			return false;
 	}
 	return true;
@@ -110,15 +107,14 @@ is_expected(const struct handover *handover, const char *name)
 }
 
 static enum handover_step
-find_step(const struct handover *handover, const struct json_value *database,
-    const char *name)
+find_step(const struct handover *handover,
+    const struct status_database *database, const char *name)
 {
-	const struct json_value *primary = status_lookup_primary(database);
+	const struct status_node *primary = status_lookup_primary(database);
 
 	if (name[0] == '\0')
 		return primary == NULL ? HANDOVER_NO_PRIMARY : HANDOVER_ASKED;
-	if (primary == NULL ||
-	    strcmp(json_read_text(primary, "name"), name) != 0)
+	if (primary == NULL || strcmp(primary->name, name) != 0)
 		return HANDOVER_GRANTED;
 	if (!is_named(database, name))
 		return HANDOVER_PRIMARY;
@@ -167,10 +163,10 @@ describe_step(const struct handover *handover, const char *name, int64_t term,
  * to the requested node its end means success, even if the rest of the status
  * is not up to date yet. */
 static bool
-has_failed(struct handover *handover, const struct json_value *database,
+has_failed(struct handover *handover, const struct status_database *database,
     const char *granted, struct why *why)
 {
-	bool is_attempted = json_read_member(database, "wish") != NULL;
+	bool is_attempted = database->has.wish;
 
 	handover->was_attempted |= is_attempted;
 	if (is_attempted || !handover->was_attempted ||
@@ -187,10 +183,10 @@ has_failed(struct handover *handover, const struct json_value *database,
 }
 
 bool
-handover_update(struct handover *handover, const struct json_value *database,
-    struct why *ret_why)
+handover_update(struct handover *handover,
+    const struct status_database *database, struct why *ret_why)
 {
-	const struct json_value *record = json_read_member(database, "record");
+	const struct status_record *record = &database->record;
 	const char *name = granted_to(handover, record);
 	enum handover_step step = find_step(handover, database, name);
 
@@ -202,26 +198,23 @@ handover_update(struct handover *handover, const struct json_value *database,
 	/* While the keepers still try to promote the requested node, another
 	 * primary may be temporary. */
 	if (step <= handover->step ||
-	    (step == HANDOVER_FAILED &&
-		json_read_member(database, "wish") != NULL))
+	    (step == HANDOVER_FAILED && database->has.wish))
 		return false;
 	handover->step = step;
-	describe_step(
-	    handover, name, json_read_number(record, "term"), ret_why);
+	describe_step(handover, name, record->term, ret_why);
 	return true;
 }
 
 void
 handover_awaited(const struct handover *handover,
-    const struct json_value *database, struct why *ret_why)
+    const struct status_database *database, struct why *ret_why)
 {
-	const struct json_value *old =
+	const struct status_node *old =
 	    status_lookup_node(database, handover->from);
-	const char *next =
-	    granted_to(handover, json_read_member(database, "record"));
+	const char *next = granted_to(handover, &database->record);
 
 	if (handover->step < HANDOVER_GRANTED && old != NULL &&
-	    status_lookup_is_heard(old) && !json_read_flag(old, "answered"))
+	    status_lookup_is_online(old) && !old->answered)
 		why_set(ret_why,
 		    "waiting for %s to shut down and start as a standby",
 		    handover->from);
@@ -237,6 +230,5 @@ handover_awaited(const struct handover *handover,
 		why_set(ret_why, "waiting for the standbys to follow %s", next);
 	else
 		why_set(ret_why, "waiting for a promotion: %s",
-		    json_read_text(
-			json_read_member(database, "outlook"), "sentence"));
+		    database->outlook.sentence);
 }

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 
 struct why;
 
@@ -35,14 +35,14 @@ struct handover {
 
 /* Saves the state before the request is sent. */
 struct handover handover_begin(
-    const struct json_value *database, const char *to);
+    const struct status_database *database, const char *to);
 
 /* Returns true and sets *ret_why if there was progress. */
 bool handover_update(struct handover *handover,
-    const struct json_value *database, struct why *ret_why);
+    const struct status_database *database, struct why *ret_why);
 
 /* Describes what the present step waits for. */
 void handover_awaited(const struct handover *handover,
-    const struct json_value *database, struct why *ret_why);
+    const struct status_database *database, struct why *ret_why);
 
 #endif

@@ -23,15 +23,15 @@ struct seen {
 };
 
 static struct seen *
-find_seen(struct seen seen[NODES_MAX], const struct json_value *node)
+find_seen(struct seen seen[NODES_MAX], const struct status_node *node)
 {
-	const char *name = json_read_text(node, "name");
+	const char *name = node->name;
 
 	for (unsigned i = 0; i < NODES_MAX; i++) {
 		if (seen[i].name[0] == '\0') {
 			snprintf(
 			    seen[i].name, sizeof(seen[i].name), "%.63s", name);
-			seen[i].number = json_read_number(node, "survey");
+			seen[i].number = node->survey;
 		}
 		if (strcmp(seen[i].name, name) == 0)
 			return &seen[i];
@@ -43,13 +43,13 @@ find_seen(struct seen seen[NODES_MAX], const struct json_value *node)
  * of its configuration files.  The first may have started before the last
  * change of a file. */
 static bool
-is_waited_for(struct seen seen[NODES_MAX], const struct json_value *node)
+is_waited_for(struct seen seen[NODES_MAX], const struct status_node *node)
 {
 	struct seen *of;
-	int64_t number = json_read_number(node, "survey");
+	int64_t number = node->survey;
 
-	if (!status_lookup_is_heard(node) || !json_read_flag(node, "running") ||
-	    json_read_member(node, "survey") == NULL)
+	if (!status_lookup_is_online(node) || !node->running ||
+	    !node->has.survey)
 		return false;
 	of = find_seen(seen, node);
 	if (of == NULL)
@@ -88,8 +88,7 @@ surveys_await(const char *database)
 		if (!selection_open(database, &selection, &why))
 			break;
 		waits = false;
-		for (const struct json_value *node =
-			 json_read_first(selection.database, "nodes");
+		for (const struct status_node *node = selection.database->nodes;
 		     node != NULL; node = node->next)
 			waits |= is_waited_for(seen, node);
 		selection_close(&selection);

@@ -46,10 +46,10 @@ switch_primary(const struct selection *selection, enum request_kind kind,
 /* Returns true if all keepers have reported, there is a primary, and the
  * requested standby lacks little enough WAL. to: "" for any standby. */
 static bool
-is_ready(const struct json_value *database, const char *to)
+is_ready(const struct status_database *database, const char *to)
 {
-	const struct json_value *primary = status_lookup_primary(database);
-	const struct json_value *target = status_lookup_node(database, to);
+	const struct status_node *primary = status_lookup_primary(database);
+	const struct status_node *target = status_lookup_node(database, to);
 	int64_t lag;
 
 	return primary != NULL && !status_lookup_awaits_reports(database) &&
@@ -81,9 +81,9 @@ bool
 switch_over_makes_sense(
     const struct selection *selection, const char *to, struct why *why)
 {
-	const struct json_value *primary =
+	const struct status_node *primary =
 	    status_lookup_primary(selection->database);
-	const struct json_value *target =
+	const struct status_node *target =
 	    status_lookup_node(selection->database, to);
 
 	if (status_lookup_follows_region(selection->database))
@@ -95,7 +95,7 @@ switch_over_makes_sense(
 		why_set(why, "the keepers know no node \"%s\"", to);
 	else if (target != NULL && target == primary)
 		why_set(why, "%s is already the primary", to);
-	else if (target != NULL && !status_lookup_is_heard(target))
+	else if (target != NULL && !status_lookup_is_online(target))
 		why_set(why, "%s is %s", to, status_lookup_presence(target));
 	else
 		return true;
@@ -115,10 +115,8 @@ is_free_to_move(
 	check_observe_cluster(&cluster);
 	if (!cluster.is_there)
 		return true;
-	leftover = decide_leftover(&cluster.cib,
-	    json_read_text(selection->database, "name"),
-	    json_read_text(status_lookup_primary(selection->database), "name"),
-	    to);
+	leftover = decide_leftover(&cluster.cib, selection->database->name,
+	    status_lookup_primary_name(selection->database), to);
 	if (leftover == NULL)
 		return true;
 	decide_leftover_describe(leftover, &left);
@@ -127,39 +125,36 @@ is_free_to_move(
 }
 
 /* Returns the requested node, or the best standby if to is "". */
-static const struct json_value *
+static const struct status_node *
 find_next(const struct selection *selection, const char *to)
 {
-	const char *forecast = json_read_text(
-	    json_read_member(selection->database, "outlook"), "node");
+	const char *forecast = selection->database->outlook.node;
 
 	return status_lookup_node(
 	    selection->database, to[0] == '\0' ? forecast : to);
 }
 
-const struct json_value *
+const struct status_node *
 switch_over_next(
     const struct selection *selection, const char *to, struct why *why)
 {
-	const struct json_value *next = find_next(selection, to);
-	const char *veto = json_read_text(next, "objection");
+	const struct status_node *next = find_next(selection, to);
 
 	if (!switch_over_makes_sense(selection, to, why))
 		return NULL;
-	if (json_read_flag(
-		json_read_member(selection->database, "record"), "held")) {
+	if (selection->database->record.held) {
 		why_set(why, "promotions are paused: run gaussha resume first");
 		return NULL;
 	}
 	if (!is_free_to_move(selection, to, why))
 		return NULL;
-	if (next != NULL && veto[0] == '\0')
+	if (next != NULL && next->objection[0] == '\0')
 		return next;
 	if (next == NULL)
 		why_set(why, "no standby could take over");
 	else
-		why_set(why, "%.64s could not take over: %.400s",
-		    json_read_text(next, "name"), veto);
+		why_set(why, "%.64s could not take over: %.400s", next->name,
+		    next->objection);
 	return NULL;
 }
 

@@ -11,7 +11,7 @@
 #include "keeper/api/request.h"
 
 struct selection;
-struct json_value;
+struct status_node;
 struct why;
 
 /* Requests the promotion of a node, and waits until it is the primary.
@@ -32,7 +32,7 @@ bool switch_over(const struct selection *selection, const char *to,
 
 /* Returns the node that would take over: the requested one, or the best standby
  * if to is "".  Returns NULL and sets *why if it could not. */
-const struct json_value *switch_over_next(
+const struct status_node *switch_over_next(
     const struct selection *selection, const char *to, struct why *why);
 
 /*

@@ -19,20 +19,19 @@
 /* Reports only the first database that has an error. */
 static void
 find_export_error(
-    const struct json_value *database, struct check_keeper *keeper)
+    const struct status_database *database, struct check_keeper *keeper)
 {
 	for (; database != NULL; database = database->next) {
-		const struct json_value *of =
-		    json_read_member(database, "metadatabase");
-		const char *trouble = json_read_text(of, "trouble");
+		const struct status_metadatabase *of = &database->metadatabase;
+		const char *trouble = of->trouble;
 
 		if (trouble[0] == '\0')
 			continue;
 		snprintf(keeper->unexported, sizeof(keeper->unexported), "%s",
-		    json_read_text(database, "name"));
+		    database->name);
 		snprintf(
 		    keeper->trouble, sizeof(keeper->trouble), "%s", trouble);
-		keeper->backlog = (long)json_read_number(of, "backlog");
+		keeper->backlog = (long)of->backlog;
 		return;
 	}
 }
@@ -40,35 +39,35 @@ find_export_error(
 /* Finds an application_name that two nodes use.  openGauss compares these names
  * without regard to case. */
 static void
-find_shared_name(const struct json_value *database, struct check_keeper *keeper)
+find_shared_name(
+    const struct status_database *database, struct check_keeper *keeper)
 {
-	for (const struct json_value *a = json_read_first(database, "nodes");
-	     a != NULL; a = a->next)
-		for (const struct json_value *b = a->next; b != NULL;
+	for (const struct status_node *a = database->nodes; a != NULL;
+	     a = a->next)
+		for (const struct status_node *b = a->next; b != NULL;
 		     b = b->next) {
-			const char *name =
-			    json_read_text(a, "application_name");
+			const char *name = a->application_name;
 			bool is_swapped;
 
 			if (name[0] == '\0' ||
-			    strcasecmp(name,
-				json_read_text(b, "application_name")) != 0)
+			    strcasecmp(name, b->application_name) != 0)
 				continue;
 			/* The second one will be restarted. */
 			is_swapped = status_lookup_is_primary(b);
 			snprintf(keeper->shared_name,
 			    sizeof(keeper->shared_name), "%s", name);
 			snprintf(keeper->sharing[0], sizeof(keeper->sharing[0]),
-			    "%s", json_read_text(is_swapped ? b : a, "name"));
+			    "%s", is_swapped ? b->name : a->name);
 			snprintf(keeper->sharing[1], sizeof(keeper->sharing[1]),
-			    "%s", json_read_text(is_swapped ? a : b, "name"));
+			    "%s", is_swapped ? a->name : b->name);
 		}
 }
 
 static void
-find_releases(const struct json_value *database, struct check_keeper *keeper)
+find_releases(
+    const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	size_t n = 0;
 
 	snprintf(keeper->newest, sizeof(keeper->newest), "%s",
@@ -77,50 +76,49 @@ find_releases(const struct json_value *database, struct check_keeper *keeper)
 		if (status_lookup_is_older(node, keeper->newest))
 			n += (size_t)snprintf(keeper->behind + n,
 			    sizeof(keeper->behind) - n, "%s%s",
-			    n == 0 ? "" : ", ", json_read_text(node, "name"));
+			    n == 0 ? "" : ", ", node->name);
 }
 
 /* Saves why a failover of the database would not succeed.  If several databases
  * have a problem, one without a primary takes precedence. */
 static void
-find_forecast(const struct json_value *database, struct check_keeper *keeper)
+find_forecast(
+    const struct status_database *database, struct check_keeper *keeper)
 {
 	bool has_primary = status_lookup_primary(database) != NULL;
 	bool is_known = keeper->forecast.text[0] != '\0';
-	const struct json_value *forecast =
-	    json_read_member(database, "outlook");
+	const struct status_outlook *forecast = &database->outlook;
 
-	if (json_read_member(forecast, "safe") == NULL ||
-	    json_read_flag(forecast, "safe") ||
+	if (!forecast->has.safe || forecast->safe ||
 	    status_lookup_follows_region(database) ||
 	    (is_known && (has_primary || !keeper->has_primary)))
 		return;
-	why_set(&keeper->forecast, "%s: %s", json_read_text(database, "name"),
-	    json_read_text(forecast, "sentence"));
+	why_set(
+	    &keeper->forecast, "%s: %s", database->name, forecast->sentence);
 	keeper->has_primary = has_primary;
 }
 
 static void
 find_lost_monitor(
-    const struct json_value *database, struct check_keeper *keeper)
+    const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *lost =
-	    json_read_member(database, "lost_monitor");
+	const struct status_lost_monitor *lost = &database->lost_monitor;
 
-	if (lost == NULL)
+	if (!database->has.lost_monitor)
 		return;
 	snprintf(keeper->unmonitored, sizeof(keeper->unmonitored), "%s",
-	    json_read_text(database, "name"));
+	    database->name);
 	snprintf(keeper->unmonitored_on, sizeof(keeper->unmonitored_on), "%s",
-	    json_read_text(lost, "node"));
-	why_set(&keeper->unmonitored_why, "%s", json_read_text(lost, "why"));
+	    lost->node);
+	why_set(&keeper->unmonitored_why, "%s", lost->why);
 }
 
 /* A keeper that reports nothing has no rules, as in releases before 0.5.0. */
 static void
-find_filters(const struct json_value *database, struct check_keeper *keeper)
+find_filters(
+    const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	const unsigned most =
 	    sizeof(keeper->filters) / sizeof(keeper->filters[0]);
 
@@ -129,33 +127,31 @@ find_filters(const struct json_value *database, struct check_keeper *keeper)
 		    &keeper->filters[keeper->nfilters];
 
 		snprintf(filter->database, sizeof(filter->database), "%s",
-		    json_read_text(database, "name"));
-		snprintf(filter->node, sizeof(filter->node), "%s",
-		    json_read_text(node, "name"));
+		    database->name);
+		snprintf(filter->node, sizeof(filter->node), "%s", node->name);
 		snprintf(filter->rules, sizeof(filter->rules), "%s",
-		    json_read_text(node, "local_access"));
+		    node->local_access);
 		snprintf(filter->trouble, sizeof(filter->trouble), "%s",
-		    json_read_text(node, "local_access_trouble"));
-		if (status_lookup_is_heard(node))
+		    node->local_access_trouble);
+		if (status_lookup_is_online(node))
 			keeper->nfilters++;
 	}
 }
 
 /* Lists the nodes of which gaussha status says the same. */
 static void
-find_down(const struct json_value *database, struct check_keeper *keeper)
+find_down(const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	char in_standby[STANDBY_NODES_MAX] = "";
 	bool is_queried = false;
 
 	for (; node != NULL; node = node->next) {
-		const char *name = json_read_text(node, "name");
+		const char *name = node->name;
 		size_t n = strlen(keeper->down);
 
-		if (!status_lookup_is_heard(node) ||
-		    json_read_flag(node, "running") ||
-		    json_read_flag(node, "building"))
+		if (!status_lookup_is_online(node) || node->running ||
+		    node->building)
 			continue;
 		if (!is_queried)
 			pacemaker_find_standby_nodes(
@@ -163,99 +159,96 @@ find_down(const struct json_value *database, struct check_keeper *keeper)
 		is_queried = true;
 		if (!items_have(in_standby, name))
 			snprintf(keeper->down + n, sizeof(keeper->down) - n,
-			    "%s%s on %s", n == 0 ? "" : ", ",
-			    json_read_text(database, "name"), name);
+			    "%s%s on %s", n == 0 ? "" : ", ", database->name,
+			    name);
 	}
 }
 
 static bool
-is_of_kind(const struct json_value *defect, enum defect_kind kind)
+is_of_kind(const struct status_defect *defect, enum defect_kind kind)
 {
-	return strcmp(json_read_text(defect, "kind"),
-		   decide_defect_text(kind)) == 0;
+	return strcmp(defect->kind, decide_defect_text(kind)) == 0;
 }
 
 /* This node's files are examined anew, because the keeper's
  * knowledge is some seconds old. */
 static void
-find_defects(const struct json_value *database, int64_t self,
+find_defects(const struct status_database *database, int64_t self,
     struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	const unsigned most =
 	    sizeof(keeper->warnings) / sizeof(keeper->warnings[0]);
 
 	for (; node != NULL && keeper->nwarnings < most; node = node->next) {
-		const struct json_value *defect = status_lookup_defect(node);
+		const struct status_defect *defect = status_lookup_defect(node);
 		struct check_warning *to = &keeper->warnings[keeper->nwarnings];
 
-		if (defect == NULL || (json_read_number(node, "id") == self &&
-					  !is_of_kind(defect, DEFECT_DEVICE) &&
-					  !is_of_kind(defect, DEFECT_HOST) &&
-					  !is_of_kind(defect, DEFECT_FAILED)))
+		if (defect == NULL ||
+		    (node->id == self && !is_of_kind(defect, DEFECT_DEVICE) &&
+			!is_of_kind(defect, DEFECT_HOST) &&
+			!is_of_kind(defect, DEFECT_FAILED)))
 			continue;
-		snprintf(to->database, sizeof(to->database), "%s",
-		    json_read_text(database, "name"));
-		why_set(&to->what, "%s", json_read_text(defect, "sentence"));
-		why_set(&to->remedy, "%s", json_read_text(defect, "remedy"));
+		snprintf(
+		    to->database, sizeof(to->database), "%s", database->name);
+		why_set(&to->what, "%s", defect->sentence);
+		why_set(&to->remedy, "%s", defect->remedy);
 		/* A node that is down is a warning, whatever the cause. */
-		to->is_fault = json_read_flag(node, "running");
+		to->is_fault = node->running;
 		keeper->nwarnings++;
 	}
 }
 
 /* The other checks of these settings read postgresql.conf. */
 static void
-find_unrestarted(const struct json_value *database, struct check_keeper *keeper)
+find_unrestarted(
+    const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
 	for (; node != NULL; node = node->next) {
-		const char *pending = json_read_text(node, "waits_for_restart");
+		const char *pending = node->waits_for_restart;
 		size_t n = strlen(keeper->unrestarted);
 
-		if (status_lookup_is_heard(node) &&
+		if (status_lookup_is_online(node) &&
 		    (items_have(pending, "enable_thread_pool") ||
 			items_have(pending, "unix_socket_permissions")))
 			snprintf(keeper->unrestarted + n,
 			    sizeof(keeper->unrestarted) - n, "%s%s on %s",
-			    n == 0 ? "" : ", ",
-			    json_read_text(database, "name"),
-			    json_read_text(node, "name"));
+			    n == 0 ? "" : ", ", database->name, node->name);
 	}
 }
 
 static void
-note_online(const struct json_value *database, struct check_keeper *keeper)
+note_online(const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	const unsigned most =
 	    sizeof(keeper->online) / sizeof(keeper->online[0]);
 
 	for (; node != NULL && keeper->nonline < most; node = node->next)
-		if (status_lookup_is_heard(node))
-			keeper->online[keeper->nonline++] =
-			    (long)json_read_number(node, "id");
+		if (status_lookup_is_online(node))
+			keeper->online[keeper->nonline++] = (long)node->id;
 }
 
 static void
-note_nodes(const struct json_value *database, struct check_keeper *keeper)
+note_nodes(const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
 	for (; node != NULL; node = node->next)
-		if (json_read_text(node, "name")[0] != '\0')
-			items_append(keeper->nodes, sizeof(keeper->nodes),
-			    json_read_text(node, "name"));
+		if (node->name[0] != '\0')
+			items_append(
+			    keeper->nodes, sizeof(keeper->nodes), node->name);
 }
 
 static void
-find_stall(const struct json_value *status, struct check_keeper *keeper)
+find_stall(const struct keeper_status *status, struct check_keeper *keeper)
 {
-	time_t when = json_read_number(status, "longest_stall_when");
+	time_t when = status->longest_stall_when;
 	struct tm parts;
 
-	keeper->stall_ms = (long)json_read_number(status, "longest_stall_ms");
+	keeper->stall_ms = (long)status->longest_stall_ms;
 	if (localtime_r(&when, &parts) != NULL)
 		(void)strftime(keeper->stall_time, sizeof(keeper->stall_time),
 		    "%F %R", &parts);
@@ -264,26 +257,23 @@ find_stall(const struct json_value *status, struct check_keeper *keeper)
 /* Adds the nodes of a database on which replay is paused. */
 static void
 find_paused_replay(
-    const struct json_value *database, struct check_keeper *keeper)
+    const struct status_database *database, struct check_keeper *keeper)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	size_t n = strlen(keeper->paused);
 	char buf[32];
 
 	for (; node != NULL && n < sizeof(keeper->paused); node = node->next)
-		if (status_lookup_is_heard(node) &&
-		    json_read_flag(node, "replay_paused"))
+		if (status_lookup_is_online(node) && node->replay_paused)
 			n += (size_t)snprintf(keeper->paused + n,
 			    sizeof(keeper->paused) - n, "%s%s",
 			    n == 0 ? "" : ", ", status_lookup_name(node, buf));
 }
 
 static void
-add_warnings(const struct json_value *database, const char *part,
-    struct check_keeper *keeper)
+add_warnings(const struct status_database *database,
+    const struct status_warning *one, struct check_keeper *keeper)
 {
-	const struct json_value *one =
-	    json_read_first(json_read_member(database, part), "warnings");
 	const unsigned most =
 	    sizeof(keeper->warnings) / sizeof(keeper->warnings[0]);
 
@@ -291,27 +281,26 @@ add_warnings(const struct json_value *database, const char *part,
 		struct check_warning *to =
 		    &keeper->warnings[keeper->nwarnings++];
 
-		snprintf(to->database, sizeof(to->database), "%s",
-		    json_read_text(database, "name"));
-		why_set(&to->what, "%s", json_read_text(one, "sentence"));
-		why_set(&to->remedy, "%s", json_read_text(one, "remedy"));
-		to->is_fault = json_read_flag(one, "fault");
+		snprintf(
+		    to->database, sizeof(to->database), "%s", database->name);
+		why_set(&to->what, "%s", one->sentence);
+		why_set(&to->remedy, "%s", one->remedy);
+		to->is_fault = one->fault;
 	}
 }
 
 /* Adds a database's warnings about WAL and slots, and its replay time. */
 static void
 find_wal_warnings(
-    const struct json_value *database, struct check_keeper *keeper)
+    const struct status_database *database, struct check_keeper *keeper)
 {
-	const char *name = json_read_text(database, "name");
-	long replay_ms = (long)json_read_number(
-	    json_read_member(database, "outlook"), "replay_ms");
+	const char *name = database->name;
+	long replay_ms = (long)database->outlook.replay_ms;
 
-	add_warnings(database, "content", keeper);
-	add_warnings(database, "service", keeper);
-	add_warnings(database, "wal", keeper);
-	add_warnings(database, "region", keeper);
+	add_warnings(database, database->content.warnings, keeper);
+	add_warnings(database, database->service.warnings, keeper);
+	add_warnings(database, database->wal.warnings, keeper);
+	add_warnings(database, database->region.warnings, keeper);
 	if (replay_ms > keeper->replay_ms) {
 		keeper->replay_ms = replay_ms;
 		snprintf(keeper->slow_replay, sizeof(keeper->slow_replay), "%s",
@@ -319,34 +308,38 @@ find_wal_warnings(
 	}
 }
 
+/* Finds the facts that are the same for all databases. */
+static void
+find_cluster(
+    const struct status_database *database, struct check_keeper *keeper)
+{
+	const struct status_view *view = &database->view;
+
+	snprintf(keeper->not_exclusive, sizeof(keeper->not_exclusive), "%s",
+	    view->not_exclusive);
+	keeper->lacks_majority = !view->active;
+	why_set(&keeper->lost_packets, "%s", view->lost_packets);
+	why_set(&keeper->removal, "%s", view->taken_out);
+	find_releases(database, keeper);
+	note_nodes(database, keeper);
+	note_online(database, keeper);
+}
+
 void
 check_observe_keeper(struct check_keeper *ret_keeper)
 {
-	struct json_document document;
-	const struct json_value *database;
+	struct keeper_status status;
+	const struct status_database *database;
 
 	memset(ret_keeper, 0, sizeof(*ret_keeper));
-	ret_keeper->answers =
-	    inquiry_document(REQUEST_STATUS, "", &document, &ret_keeper->why);
+	ret_keeper->answers = inquiry_status("", &status, &ret_keeper->why);
 	if (!ret_keeper->answers)
 		return;
-	database = json_read_first(document.root, "databases");
-	snprintf(ret_keeper->not_exclusive, sizeof(ret_keeper->not_exclusive),
-	    "%s",
-	    json_read_text(
-		json_read_member(database, "view"), "not_exclusive"));
-	ret_keeper->lacks_majority =
-	    database != NULL &&
-	    !json_read_flag(json_read_member(database, "view"), "active");
-	why_set(&ret_keeper->lost_packets, "%s",
-	    json_read_text(json_read_member(database, "view"), "lost_packets"));
-	find_stall(document.root, ret_keeper);
+	database = status.databases;
+	find_stall(&status, ret_keeper);
 	find_export_error(database, ret_keeper);
-	find_releases(database, ret_keeper);
-	note_nodes(database, ret_keeper);
-	note_online(database, ret_keeper);
-	why_set(&ret_keeper->removal, "%s",
-	    database == NULL ? "" : status_lookup_taken_out(database));
+	if (database != NULL)
+		find_cluster(database, ret_keeper);
 	for (; database != NULL; database = database->next) {
 		find_shared_name(database, ret_keeper);
 		find_forecast(database, ret_keeper);
@@ -354,12 +347,11 @@ check_observe_keeper(struct check_keeper *ret_keeper)
 		find_filters(database, ret_keeper);
 		find_down(database, ret_keeper);
 		find_unrestarted(database, ret_keeper);
-		find_defects(database, json_read_number(document.root, "node"),
-		    ret_keeper);
+		find_defects(database, status.node, ret_keeper);
 		find_paused_replay(database, ret_keeper);
 		find_wal_warnings(database, ret_keeper);
 	}
-	json_read_close(&document);
+	keeper_status_free(&status);
 }
 
 /* Returns true if wanted is in the list.  The comparison is case-sensitive, as

@@ -168,31 +168,30 @@ void
 check_observe_watchdogs(struct check_facts *facts)
 {
 	const struct cib *cib = &facts->cluster.cib;
-	struct json_document document;
+	struct keeper_status status;
 	struct why why;
-	bool answers = inquiry_document(REQUEST_STATUS, "", &document, &why);
+	bool answers = inquiry_status("", &status, &why);
 
 	observe_devices(&facts->watchdog);
 	set_cluster_limits(&facts->watchdog, &facts->corosync);
 	for (unsigned i = 0; i < cib->ndatabases; i++) {
 		struct check_watchdog *watchdog = &facts->databases[i].watchdog;
 		const char *wanted = cib->databases[i].watchdog_device;
+		const struct status_database *database =
+		    answers ? status_lookup_database(
+				  &status, cib->databases[i].name, &why)
+			    : NULL;
 
 		memset(watchdog, 0, sizeof(*watchdog));
 		if (strcmp(wanted, WATCHDOG_DEFAULT) != 0)
 			survey(wanted, facts->watchdog.survey.is_virtual,
 			    &watchdog->named);
-		if (answers)
-			why_set(&watchdog->rejection, "%s",
-			    json_read_text(
-				json_read_member(
-				    status_lookup_database(&document,
-					cib->databases[i].name, &why),
-				    "watchdog"),
-				"why"));
+		if (database != NULL)
+			why_set(
+			    &watchdog->rejection, "%s", database->watchdog.why);
 	}
 	if (answers)
-		json_read_close(&document);
+		keeper_status_free(&status);
 }
 
 static const struct watchdog_traits *

@@ -28,20 +28,18 @@
 #include "lib/why.h"
 
 static bool
-is_member(const struct json_value *node)
+is_member(const struct status_node *node)
 {
-	return status_lookup_is_heard(node) &&
-	       json_read_flag(node, "has_database");
+	return status_lookup_is_online(node) && node->has_database;
 }
 
 static bool
-is_of_member(const struct json_value *database, const char *address)
+is_of_member(const struct status_database *database, const char *address)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
 	while (node != NULL &&
-	       (!is_member(node) ||
-		   strcmp(json_read_text(node, "address"), address) != 0))
+	       (!is_member(node) || strcmp(node->address, address) != 0))
 		node = node->next;
 	return node != NULL;
 }
@@ -52,17 +50,18 @@ is_of_member(const struct json_value *database, const char *address)
  * members' configuration that no member has.
  */
 static bool
-find_lost_address(const struct json_value *database,
+find_lost_address(const struct status_database *database,
     const struct replace_options *options, const char *to, char ret_from[64],
     struct why *why)
 {
-	const char *reported = json_read_text(
-	    status_lookup_node(database, options->old), "address");
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *old =
+	    status_lookup_node(database, options->old);
+	const char *reported = old == NULL ? "" : old->address;
+	const struct status_node *node = database->nodes;
 
 	snprintf(ret_from, 64, "%s", reported);
 	for (; node != NULL && reported[0] == '\0'; node = node->next) {
-		const char *peers = json_read_text(node, "peers");
+		const char *peers = node->peers;
 		char address[NODE_CONF_NAME_MAX];
 
 		while (is_member(node) && items_next(&peers, address)) {
@@ -81,8 +80,7 @@ find_lost_address(const struct json_value *database,
 	 * one: the machine keeps it, or the configuration was already changed.
 	 */
 	if (ret_from[0] == '\0' &&
-	    (status_lookup_node(database, options->old) != NULL ||
-		replace_plan_missing(database, to) == NULL))
+	    (old != NULL || replace_plan_missing(database, to) == NULL))
 		snprintf(ret_from, 64, "%s", to);
 	if (ret_from[0] != '\0')
 		return true;
@@ -108,9 +106,9 @@ plan_last(const struct replace_options *options, struct plan *plan)
 }
 
 static unsigned
-count_members(const struct json_value *database)
+count_members(const struct status_database *database)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 	unsigned n = 0;
 
 	for (; node != NULL; node = node->next)
@@ -122,8 +120,8 @@ count_members(const struct json_value *database)
  * remaining Pacemaker node keeps that name for the node's id, so a machine with
  * another name would stay "pending". */
 static bool
-needs_old_name(
-    const struct json_value *database, const struct replace_options *options)
+needs_old_name(const struct status_database *database,
+    const struct replace_options *options)
 {
 	return count_members(database) < 2 &&
 	       strcmp(options->old, options->new) != 0;
@@ -132,15 +130,15 @@ needs_old_name(
 /* Returns false and sets *why if the node cannot be replaced.  The new machine
  * may have the old node's name, but not that of another node. */
 static bool
-can_replace(const struct json_value *database,
+can_replace(const struct status_database *database,
     const struct replace_options *options, struct why *why)
 {
-	const struct json_value *old =
+	const struct status_node *old =
 	    status_lookup_node(database, options->old);
-	const struct json_value *new =
+	const struct status_node *new =
 	    status_lookup_node(database, options->new);
 
-	if (old != NULL && status_lookup_is_heard(old))
+	if (old != NULL && status_lookup_is_online(old))
 		why_set(why, "%s is online: only a lost node can be replaced",
 		    options->old);
 	else if (new != NULL &&new != old)
@@ -158,12 +156,12 @@ can_replace(const struct json_value *database,
 }
 
 static bool
-is_filtered(const struct json_value *database)
+is_filtered(const struct status_database *database)
 {
-	const char *access =
-	    json_read_text(status_lookup_primary(database), "local_access");
+	const struct status_node *primary = status_lookup_primary(database);
 
-	return access[0] != '\0' && strcmp(access, "all") != 0;
+	return primary != NULL && primary->local_access[0] != '\0' &&
+	       strcmp(primary->local_access, "all") != 0;
 }
 
 static bool
@@ -186,7 +184,7 @@ check_addresses(const struct replace_options *options, struct why *why)
 }
 
 bool
-replace_plan_make(const struct json_value *database,
+replace_plan_make(const struct status_database *database,
     const struct replace_options *options, struct replace_plan *ret_plan,
     struct why *why)
 {
@@ -221,15 +219,14 @@ replace_plan_make(const struct json_value *database,
 }
 
 const char *
-replace_plan_missing(const struct json_value *database, const char *to)
+replace_plan_missing(const struct status_database *database, const char *to)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
 	while (
-	    node != NULL &&
-	    (!is_member(node) || items_have(json_read_text(node, "peers"), to)))
+	    node != NULL && (!is_member(node) || items_have(node->peers, to)))
 		node = node->next;
-	return node == NULL ? NULL : json_read_text(node, "name");
+	return node == NULL ? NULL : node->name;
 }
 
 #define CHANGED_MS 30000
@@ -437,7 +434,7 @@ is_new_listed(
     const struct selection *selection, const struct replace_options *options)
 {
 	if (strcmp(options->old, options->new) == 0)
-		return status_lookup_is_heard(
+		return status_lookup_is_online(
 		    status_lookup_node(selection->database, options->new));
 	return options->is_removed && !is_unlisted(options->new);
 }

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "cli/setup/plan.h"
 
 struct why;
@@ -36,13 +36,13 @@ struct replace_plan {
 };
 
 /* Returns false and sets *why if the replacement is not possible. */
-bool replace_plan_make(const struct json_value *database,
+bool replace_plan_make(const struct status_database *database,
     const struct replace_options *options, struct replace_plan *ret_plan,
     struct why *why);
 
 /* Returns the first node without the new address in its configuration, or NULL
  * if all have it. */
 const char *replace_plan_missing(
-    const struct json_value *database, const char *to);
+    const struct status_database *database, const char *to);
 
 #endif

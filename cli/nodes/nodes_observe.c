@@ -62,29 +62,23 @@ nodes_status_parse(const char *xml, size_t n,
 	return true;
 }
 
-static const struct json_value *
-first_rule(const struct json_value *status)
-{
-	return json_read_first(json_read_member(status, "record"), "rules");
-}
-
 static bool
-rule_has(const struct json_value *rule, const char *node)
+rule_has(const struct status_rule *rule, const char *node)
 {
-	for (const struct json_value *group = json_read_first(rule, "groups");
-	     group != NULL; group = group->next)
-		for (const struct json_value *at = json_read_first(group, "of");
-		     at != NULL; at = at->next)
-			if (strcmp(json_read_text(at, "name"), node) == 0)
+	for (const struct status_group *group = rule->groups; group != NULL;
+	     group = group->next)
+		for (const struct status_member *at = group->of; at != NULL;
+		     at = at->next)
+			if (strcmp(at->name, node) == 0)
 				return true;
 	return false;
 }
 
 static bool
-streams(const struct json_value *status, const char *name,
+streams(const struct status_database *status, const char *name,
     struct awaited_state *state)
 {
-	const struct json_value *node = status_lookup_node(status, name);
+	const struct status_node *node = status_lookup_node(status, name);
 
 	if (node == NULL)
 		return why_fail(
@@ -92,22 +86,21 @@ streams(const struct json_value *status, const char *name,
 	if (await_is_healthy(node, state))
 		return true;
 	/* Pacemaker has the agent's reason for not copying the database. */
-	if (json_read_flag(node, "wants_build") ||
-	    (json_read_flag(node, "building") && state->percent == 0))
+	if (node->wants_build || (node->building && state->percent == 0))
 		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
 	return false;
 }
 
 static bool
-can_take_over(const struct json_value *status, const struct nodes_goal *goal,
-    struct why *why)
+can_take_over(const struct status_database *status,
+    const struct nodes_goal *goal, struct why *why)
 {
-	const struct json_value *node = status_lookup_node(status, goal->node);
-	const struct json_value *rule = first_rule(status);
+	const struct status_node *node = status_lookup_node(status, goal->node);
+	const struct status_rule *rule = status->record.rules;
 
 	if (status_lookup_is_primary(node))
 		return true;
-	if (strcmp(json_read_text(node, "guard"), "no watchdog") == 0)
+	if (strcmp(node->guard, "no watchdog") == 0)
 		why_set(why,
 		    "%s has no watchdog, so it is never promoted: run gaussha prepare there",
 		    goal->node);
@@ -123,17 +116,16 @@ can_take_over(const struct json_value *status, const struct nodes_goal *goal,
 }
 
 static bool
-reach_gateway(const struct json_value *status, struct why *why)
+reach_gateway(const struct status_database *status, struct why *why)
 {
-	for (const struct json_value *node = json_read_first(status, "nodes");
-	     node != NULL; node = node->next) {
-		const char *reach = json_read_text(node, "gateway");
+	for (const struct status_node *node = status->nodes; node != NULL;
+	     node = node->next) {
+		const char *reach = node->gateway;
 
-		if (!json_read_flag(node, "has_database") ||
+		if (!node->has_database ||
 		    (reach[0] != '\0' && reach[0] != '0'))
 			continue;
-		return why_fail(why, "the quorum device of %s %s",
-		    json_read_text(node, "name"),
+		return why_fail(why, "the quorum device of %s %s", node->name,
 		    reach[0] == '0' ? "gets no reply from the gateway"
 				    : "does not run yet");
 	}
@@ -141,7 +133,8 @@ reach_gateway(const struct json_value *status, struct why *why)
 }
 
 static bool
-has_left(const struct json_value *status, const char *node, struct why *why)
+has_left(
+    const struct status_database *status, const char *node, struct why *why)
 {
 	if (status_lookup_node(status, node) == NULL)
 		return true;
@@ -149,7 +142,7 @@ has_left(const struct json_value *status, const char *node, struct why *why)
 }
 
 void
-nodes_status_awaited(const void *context, const struct json_value *status,
+nodes_status_awaited(const void *context, const struct status_database *status,
     struct awaited_state *ret_state)
 {
 	const struct nodes_goal *goal = context;
@@ -181,7 +174,7 @@ may_be_synchronous(const struct cib_database *resource, const char *node)
 
 /* A database with clone-max may be absent from some nodes. */
 static void
-count_others(const struct json_value *status, struct nodes_facts *facts,
+count_others(const struct status_database *status, struct nodes_facts *facts,
     struct nodes_database *database)
 {
 	const char *others = facts->others;
@@ -189,15 +182,14 @@ count_others(const struct json_value *status, struct nodes_facts *facts,
 	struct awaited_state state;
 
 	while (items_next(&others, name)) {
-		const struct json_value *node =
+		const struct status_node *node =
 		    status_lookup_node(status, name);
 
 		if (database->clone_max != 0 &&
-		    !json_read_flag(node, "has_database"))
+		    (node == NULL || !node->has_database))
 			continue;
 		database->ncopies++;
-		facts->lacks_device |=
-		    json_read_text(node, "gateway")[0] == '\0';
+		facts->lacks_device |= node == NULL || node->gateway[0] == '\0';
 		if (strcmp(name, database->primary) == 0 ||
 		    !may_be_synchronous(&database->resource, name))
 			continue;
@@ -212,49 +204,54 @@ count_others(const struct json_value *status, struct nodes_facts *facts,
 
 /* The keepers' warnings name their node only in the remedy's text. */
 static void
-find_own_commits(
-    const struct json_value *status, const char *node, struct why *ret_remedy)
+find_own_commits(const struct status_database *status, const char *node,
+    struct why *ret_remedy)
 {
-	const struct json_value *warning =
-	    json_read_first(json_read_member(status, "content"), "warnings");
+	const struct status_warning *warning = status->content.warnings;
 
 	for (; warning != NULL; warning = warning->next)
-		if (items_have(json_read_text(warning, "remedy"), node))
-			why_set(ret_remedy, "%s",
-			    json_read_text(warning, "remedy"));
+		if (items_have(warning->remedy, node))
+			why_set(ret_remedy, "%s", warning->remedy);
 }
 
-void
-nodes_status_read(const struct json_value *status, struct nodes_facts *facts,
-    struct nodes_database *database)
+static void
+read_keeper_facts(const struct status_database *status,
+    struct nodes_facts *facts, struct nodes_database *database)
 {
-	const struct json_value *view = json_read_member(status, "view");
+	const struct status_view *view = &status->view;
 	const char *name = facts->node.name;
-	const struct json_value *node = status_lookup_node(status, name);
-	struct nodes_goal goal = { NODES_AWAIT_JOINED, name, false };
-	struct awaited_state state;
+	const struct status_node *node = status_lookup_node(status, name);
 
 	/* A cluster's first view needs all listed nodes, so it is inactive
 	 * while a new one has not started.  That node must remain removable. */
-	if (json_read_flag(view, "active") ||
-	    (facts->is_listed && node == NULL))
+	if (view->active || (facts->is_listed && node == NULL))
 		snprintf(database->primary, sizeof(database->primary), "%s",
-		    json_read_text(status_lookup_primary(status), "name"));
-	database->is_paused =
-	    json_read_flag(json_read_member(status, "record"), "held");
-	for (const struct json_value *rule = first_rule(status); rule != NULL;
-	     rule = rule->next)
+		    status_lookup_primary_name(status));
+	database->is_paused = status->record.held;
+	for (const struct status_rule *rule = status->record.rules;
+	     rule != NULL; rule = rule->next)
 		database->is_promoting |=
-		    strcmp(
-			json_read_text(json_read_member(rule, "owner"), "name"),
-			database->primary) != 0;
-	facts->cast_votes = (unsigned)json_read_number(view, "device_votes");
+		    strcmp(rule->owner.name, database->primary) != 0;
+	facts->cast_votes = (unsigned)view->device_votes;
+	find_own_commits(status, name, &database->own_commits);
+	database->runs = status_lookup_is_online(node) && node->running;
+}
+
+void
+nodes_status_read(const struct status_database *status,
+    struct nodes_facts *facts, struct nodes_database *database)
+{
+	const char *name = facts->node.name;
+	struct nodes_goal goal = { NODES_AWAIT_JOINED, name, false };
+	struct awaited_state state;
+
+	if (status != NULL)
+		read_keeper_facts(status, facts, database);
+	else
+		facts->cast_votes = 0;
 	database->clone_max =
 	    (unsigned)strtoul(database->resource.clone_max, NULL, 10);
 	count_others(status, facts, database);
-	find_own_commits(status, name, &database->own_commits);
-	database->runs =
-	    status_lookup_is_heard(node) && json_read_flag(node, "running");
 	database->may_be_synchronous =
 	    may_be_synchronous(&database->resource, name);
 	goal.is_synchronous = decide_nodes_plan_is_synchronous(facts, database);

@@ -26,7 +26,7 @@ bool nodes_status_parse(const char *xml, size_t n,
 
 /* status: the database in the keeper's status, or NULL.  Needs the node, the
  * other nodes and the resource in the facts. */
-void nodes_status_read(const struct json_value *status,
+void nodes_status_read(const struct status_database *status,
     struct nodes_facts *facts, struct nodes_database *database);
 
 struct nodes_goal {
@@ -36,8 +36,8 @@ struct nodes_goal {
 };
 
 /* An await_reader whose context is a struct nodes_goal. */
-void nodes_status_awaited(const void *context, const struct json_value *status,
-    struct awaited_state *ret_state);
+void nodes_status_awaited(const void *context,
+    const struct status_database *status, struct awaited_state *ret_state);
 
 /* This file names the node of an unfinished gaussha remove or replace.  It
  * remains after a replacement that has not added the new node, so that the same

@@ -48,18 +48,15 @@ static bool
 promote(const struct restore *restore, const struct selection *selection,
     unsigned timeout_s, struct why *why)
 {
-	const struct json_value *record =
-	    json_read_member(selection->database, "record");
-	const char *last =
-	    json_read_text(json_read_member(record, "primary"), "name");
-	const struct json_value *self =
+	const struct status_record *record = &selection->database->record;
+	const char *last = record->primary.name;
+	const struct status_node *self =
 	    status_lookup_node(selection->database, restore->node);
 
 	if (status_lookup_primary(selection->database) != NULL)
 		return true;
 	if (!decide_restore_may_force(restore->mark.term,
-		(uint64_t)json_read_number(record, "term"),
-		strcmp(last, restore->node) == 0))
+		(uint64_t)record->term, strcmp(last, restore->node) == 0))
 		why_set(why,
 		    "there is no primary, and %s was the primary after the restore: see gaussha status",
 		    last);
@@ -133,30 +130,28 @@ enum progress {
 
 /* Nodes on which Pacemaker has not started the database are not waited for. */
 static enum progress
-find_progress(const struct restore *restore, const struct json_value *database,
-    int *ret_percent, struct why *ret_why)
+find_progress(const struct restore *restore,
+    const struct status_database *database, int *ret_percent,
+    struct why *ret_why)
 {
-	const struct json_value *record = json_read_member(database, "record");
-	const char *primary =
-	    json_read_text(json_read_member(record, "primary"), "name");
+	const struct status_record *record = &database->record;
+	const char *primary = record->primary.name;
 	enum progress progress = PROGRESS_DONE;
 	char buf[32], path[ATTRIBUTE_MAX];
 
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next) {
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next) {
 		const char *name = status_lookup_name(node, buf);
 
-		if (!status_lookup_is_heard(node) ||
-		    !json_read_flag(node, "has_database") ||
-		    strcmp(name, primary) == 0 ||
-		    json_read_flag(node, "receiving"))
+		if (!status_lookup_is_online(node) || !node->has_database ||
+		    strcmp(name, primary) == 0 || node->receiving)
 			continue;
-		if (json_read_flag(node, "building")) {
+		if (node->building) {
 			why_set(ret_why, "%s is being rebuilt", name);
 			*ret_percent = status_lookup_percent(node);
 			return PROGRESS_BUILDS;
 		}
-		if (!json_read_flag(node, "wants_build") ||
+		if (!node->wants_build ||
 		    find_copy(restore, name, path) != COPY_IMPOSSIBLE) {
 			why_set(ret_why, "%s does not stream yet", name);
 			progress = PROGRESS_WAITS;
@@ -171,12 +166,11 @@ find_progress(const struct restore *restore, const struct json_value *database,
 }
 
 static void
-print_kept(const struct restore *restore, const struct json_value *node)
+print_kept(const struct restore *restore, const struct status_node *node)
 {
 	char path[KEPT_DIRECTORY_MAX], value[ATTRIBUTE_MAX], buf[32];
 	const char *name = status_lookup_name(node, buf);
-	const bool runs =
-	    json_read_flag(node, "running") && status_lookup_is_heard(node);
+	const bool runs = node->running && status_lookup_is_online(node);
 
 	switch (find_copy(restore, name, value)) {
 	case COPY_UNKNOWN:
@@ -207,8 +201,7 @@ print_all_kept(const struct restore *restore)
 
 	if (!selection_open(restore->resource.name, &selection, &why))
 		return;
-	for (const struct json_value *node =
-		 json_read_first(selection.database, "nodes");
+	for (const struct status_node *node = selection.database->nodes;
 	     node != NULL; node = node->next)
 		if (strcmp(status_lookup_name(node, buf), restore->node) != 0)
 			print_kept(restore, node);

@@ -21,27 +21,26 @@
 static struct check_cluster cluster;
 
 static void
-read_status(const struct json_value *database, struct restore *restore)
+read_status(const struct status_database *database, struct restore *restore)
 {
-	const struct json_value *record = json_read_member(database, "record");
-	const struct json_value *self =
+	const struct status_record *record = &database->record;
+	const struct status_node *self =
 	    status_lookup_node(database, restore->node);
 	struct restore_facts *facts = &restore->facts;
 
-	restore->term = (uint64_t)json_read_number(record, "term");
+	restore->term = (uint64_t)record->term;
 	restore->has_primary = status_lookup_primary(database) != NULL;
-	facts->has_majority =
-	    json_read_flag(json_read_member(database, "view"), "active");
-	facts->is_paused = json_read_flag(record, "held");
+	facts->has_majority = database->view.active;
+	facts->is_paused = record->held;
 	facts->follows_region = status_lookup_follows_region(database);
 	facts->is_mixed = status_lookup_is_mixed(database);
-	facts->is_cascade = json_read_flag(self, "cascaded");
-	facts->is_started_here = json_read_flag(self, "has_database") &&
-				 json_read_flag(self, "running");
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next)
-		facts->is_started |= status_lookup_is_heard(node) &&
-				     json_read_flag(node, "has_database");
+	facts->is_cascade = self != NULL && self->cascaded;
+	facts->is_started_here =
+	    self != NULL && self->has_database && self->running;
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
+		facts->is_started |=
+		    status_lookup_is_online(node) && node->has_database;
 }
 
 static bool

@@ -74,10 +74,9 @@ find_targets(struct why *why)
 	(void)settings_read(&corosync);
 	remote_list(&corosync, &nodes);
 	strcpy(rollout.database, selection.name);
-	primary = remote_find(&nodes,
-	    json_read_text(status_lookup_primary(selection.database), "name"));
-	is_active = json_read_flag(
-	    json_read_member(selection.database, "view"), "active");
+	primary =
+	    remote_find(&nodes, status_lookup_primary_name(selection.database));
+	is_active = selection.database->view.active;
 	selection_close(&selection);
 	why_set(why,
 	    "this node is not in a majority, so the change could get lost: start more nodes, or run it on another one");

@@ -224,27 +224,27 @@ differences_print(const struct node_files nodes[], unsigned n,
 
 /* Lists the primary, and then the nodes whose hash differs from its own. */
 static unsigned
-select_nodes(const struct json_value *database,
+select_nodes(const struct status_database *database,
     struct node_files ret_nodes[COMPARED_MAX], uint32_t *ret_hash)
 {
-	const struct json_value *primary = status_lookup_primary(database);
-	int64_t wanted = json_read_number(primary, "configuration_hash");
+	const struct status_node *primary = status_lookup_primary(database);
+	int64_t wanted =
+	    status_lookup_answers(primary) ? primary->configuration_hash : 0;
 	unsigned n = 1;
 
-	ret_nodes[0].name = json_read_text(primary, "name");
+	ret_nodes[0].name = status_lookup_primary_name(database);
 	*ret_hash = fnv1a(ret_nodes[0].name);
-	for (const struct json_value *node = json_read_first(database, "nodes");
+	for (const struct status_node *node = database->nodes;
 	     node != NULL && n < COMPARED_MAX; node = node->next) {
 		int64_t hash =
-		    status_lookup_is_heard(node) && status_lookup_answers(node)
-			? json_read_number(node, "configuration_hash")
+		    status_lookup_is_online(node) && status_lookup_answers(node)
+			? node->configuration_hash
 			: 0;
 
 		*ret_hash =
 		    fnv1a_add(*ret_hash, (const char *)&hash, sizeof(hash));
-		if (status_lookup_answers(primary) && wanted != 0 &&
-		    hash != 0 && hash != wanted)
-			ret_nodes[n++].name = json_read_text(node, "name");
+		if (wanted != 0 && hash != 0 && hash != wanted)
+			ret_nodes[n++].name = node->name;
 	}
 	return n;
 }
@@ -277,11 +277,10 @@ fetch_lists(const char *database, struct node_files nodes[], unsigned n)
 
 const char *
 differences_find(
-    const struct json_document *status, const struct json_value *database)
+    const struct keeper_status *status, const struct status_database *database)
 {
-	const struct json_value *first =
-	    json_read_first(status->root, "databases");
-	const char *name = json_read_text(database, "name");
+	const struct status_database *first = status->databases;
+	const char *name = database->name;
 	struct result *result = last_result =
 	    &results[fnv1a(name) % CIB_THINGS_MAX];
 	struct node_files nodes[COMPARED_MAX];

@@ -11,8 +11,8 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-struct json_document;
-struct json_value;
+struct keeper_status;
+struct status_database;
 
 struct node_files {
 	const char *name;
@@ -27,7 +27,7 @@ unsigned differences_print(const struct node_files nodes[], unsigned n,
 /* Returns those lines for a database of this status, or "".  They are valid
  * until the next call, and are fetched again only when a hash changes. */
 const char *differences_find(
-    const struct json_document *status, const struct json_value *database);
+    const struct keeper_status *status, const struct status_database *database);
 
 /* Returns true if the last call of differences_find() has named this node. */
 bool differences_concern(const char *node);

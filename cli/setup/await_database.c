@@ -15,23 +15,22 @@
 #include "lib/why.h"
 
 static bool
-is_writable(const struct json_value *database, struct why *why)
+is_writable(const struct status_database *database, struct why *why)
 {
-	const struct json_value *promotion =
-	    json_read_member(database, "promotion");
-	const char *reason = json_read_text(promotion, "why");
+	const struct status_promotion *promotion = &database->promotion;
+	const char *reason = promotion->why;
 
-	if (json_read_flag(promotion, "writable"))
+	if (promotion->writable)
 		return true;
 	return why_fail(why, "writes wait: %s",
 	    reason[0] != '\0' ? reason : "this node is not the primary yet");
 }
 
 static void
-explain_copy(const struct json_value *node, const char *name,
+explain_copy(const struct status_node *node, const char *name,
     struct awaited_state *state)
 {
-	int percent = (int)json_read_number(node, "percent");
+	int percent = (int)node->percent;
 
 	why_set(&state->missing, "%s is being copied from the primary", name);
 	if (percent <= 0)
@@ -42,32 +41,29 @@ explain_copy(const struct json_value *node, const char *name,
 }
 
 bool
-await_is_healthy(const struct json_value *node, struct awaited_state *state)
+await_is_healthy(const struct status_node *node, struct awaited_state *state)
 {
 	struct why *why = &state->missing;
 	char buf[32];
 	const char *name = status_lookup_name(node, buf);
 
-	if (!status_lookup_is_heard(node))
+	if (!status_lookup_is_online(node))
 		why_set(
 		    why, "the keeper (gausshad) of %s does not answer", name);
-	else if (json_read_flag(node, "building"))
+	else if (node->building)
 		explain_copy(node, name, state);
-	else if (!json_read_flag(node, "running")) {
+	else if (!node->running) {
 		why_set(why, "the database does not run on %s yet", name);
 		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
-	} else if (detail_parse(json_read_text(node, "detail")) ==
-		   DETAIL_VERSION_NOT_MATCHED) {
+	} else if (detail_parse(node->detail) == DETAIL_VERSION_NOT_MATCHED) {
 		state->needs_repair = true;
 		why_set(why,
 		    "%s has another version of openGauss than the primary: install the same one there",
 		    name);
-	} else if (!json_read_flag(node, "answered") ||
-		   strcmp(json_read_text(node, "db_state"), "Normal") != 0)
+	} else if (!node->answered || strcmp(node->db_state, "Normal") != 0)
 		why_set(why, "the database on %s does not answer as Normal yet",
 		    name);
-	else if (!status_lookup_is_primary(node) &&
-		 !json_read_flag(node, "receiving"))
+	else if (!status_lookup_is_primary(node) && !node->receiving)
 		why_set(why, "the standby on %s does not stream yet", name);
 	else
 		return true;
@@ -76,9 +72,9 @@ await_is_healthy(const struct json_value *node, struct awaited_state *state)
 
 static bool
 are_nodes_healthy(
-    const struct json_value *database, struct awaited_state *state)
+    const struct status_database *database, struct awaited_state *state)
 {
-	const struct json_value *node = json_read_first(database, "nodes");
+	const struct status_node *node = database->nodes;
 
 	while (node != NULL && await_is_healthy(node, state))
 		node = node->next;
@@ -86,17 +82,17 @@ are_nodes_healthy(
 }
 
 bool
-await_is_safe(const struct json_value *database, struct awaited_state *state)
+await_is_safe(
+    const struct status_database *database, struct awaited_state *state)
 {
 	struct why *why = &state->missing;
-	const struct json_value *outlook =
-	    json_read_member(database, "outlook");
+	const struct status_outlook *outlook = &database->outlook;
 
 	if (status_lookup_primary(database) == NULL)
 		why_set(why, "there is no primary yet");
-	else if (!json_read_flag(outlook, "safe"))
+	else if (!outlook->safe)
 		why_set(why, "no standby could take over yet: %.400s",
-		    json_read_text(outlook, "sentence"));
+		    outlook->sentence);
 	else
 		return true;
 	state->is_settling = true;
@@ -104,7 +100,7 @@ await_is_safe(const struct json_value *database, struct awaited_state *state)
 }
 
 void
-await_read_state(enum plan_await what, const struct json_value *database,
+await_read_state(enum plan_await what, const struct status_database *database,
     struct awaited_state *ret_state)
 {
 	struct why *why = &ret_state->missing;
@@ -131,15 +127,14 @@ static void
 poll_state(const char *name, await_reader *reader, const void *context,
     struct awaited_state *ret_state)
 {
-	struct json_document document;
-	const struct json_value *database;
+	struct keeper_status status;
+	const struct status_database *database;
 	struct why reason;
 
 	*ret_state = (struct awaited_state){ .is_reached = false };
-	if (!inquiry_document(
-		REQUEST_STATUS, name, &document, &ret_state->missing))
+	if (!inquiry_status(name, &status, &ret_state->missing))
 		return;
-	database = json_read_first(document.root, "databases");
+	database = status.databases;
 	reader(context, database, ret_state);
 	if (ret_state->stopped[0] != '\0' &&
 	    pacemaker_find_exit_reason(name, ret_state->stopped, &reason)) {
@@ -148,7 +143,7 @@ poll_state(const char *name, await_reader *reader, const void *context,
 		    "the database does not run on %s: %.400s",
 		    ret_state->stopped, reason.text);
 	}
-	json_read_close(&document);
+	keeper_status_free(&status);
 }
 
 static void
@@ -202,7 +197,7 @@ await_database_until(const char *name, await_reader *reader,
 }
 
 static void
-read_state(const void *context, const struct json_value *database,
+read_state(const void *context, const struct status_database *database,
     struct awaited_state *ret_state)
 {
 	await_read_state(

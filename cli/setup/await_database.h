@@ -9,11 +9,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "cli/setup/plan.h"
 
 struct awaited_state;
-struct json_value;
 struct why;
 
 /*
@@ -33,26 +32,25 @@ struct awaited_state {
 	int percent;       /* of the copy that is under way, or 0 */
 };
 
-/* database: an element of the list "databases" in the keeper's status, or NULL
- * if there is none yet. */
-void await_read_state(enum plan_await what, const struct json_value *database,
-    struct awaited_state *ret_state);
+/* database: NULL if the keeper does not know it yet. */
+void await_read_state(enum plan_await what,
+    const struct status_database *database, struct awaited_state *ret_state);
 
 /* Returns true if the node's database is the primary, or a standby that
  * receives from its primary. */
 bool await_is_healthy(
-    const struct json_value *node, struct awaited_state *state);
+    const struct status_node *node, struct awaited_state *state);
 
 /* Returns true if gaussha check would not warn about the next failure. */
 bool await_is_safe(
-    const struct json_value *database, struct awaited_state *state);
+    const struct status_database *database, struct awaited_state *state);
 
 /* Returns false and sets *why after a timeout. */
 bool await_database(const char *name, enum plan_await what, struct why *why);
 
 /* Like await_read_state(), for the caller's own condition. */
 typedef void await_reader(const void *context,
-    const struct json_value *database, struct awaited_state *ret_state);
+    const struct status_database *database, struct awaited_state *ret_state);
 
 /* The timeout starts again whenever a copy makes progress. */
 bool await_database_until(const char *name, await_reader *reader,

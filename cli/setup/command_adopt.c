@@ -112,14 +112,14 @@ plan_release(const struct cib *cib, const struct cib_database *database,
 static bool
 is_unknown(const char *name)
 {
-	struct json_document document;
+	struct keeper_status status;
 	struct why why;
 	bool is;
 
-	if (!inquiry_document(REQUEST_STATUS, "", &document, &why))
+	if (!inquiry_status("", &status, &why))
 		return false;
-	is = status_lookup_database(&document, name, &why) == NULL;
-	json_read_close(&document);
+	is = status_lookup_database(&status, name, &why) == NULL;
+	keeper_status_free(&status);
 	return is;
 }
 
@@ -129,23 +129,21 @@ is_unknown(const char *name)
 static bool
 can_release(const struct cib_database *database, struct why *why)
 {
-	struct json_document document;
-	const struct json_value *node;
+	struct keeper_status status;
+	const struct status_node *node;
 	bool knows = true;
 
-	if (!inquiry_document(REQUEST_STATUS, database->name, &document, why))
+	if (!inquiry_status(database->name, &status, why))
 		return false;
-	for (node = json_read_first(
-		 json_read_first(document.root, "databases"), "nodes");
+	for (node = status.databases == NULL ? NULL : status.databases->nodes;
 	     node != NULL && knows; node = node->next) {
 		knows = !status_lookup_is_older(node, RELEASE_SINCE);
 		if (!knows)
 			why_set(why,
 			    "GaussHA %s on %s would stop the database there: upgrade it first",
-			    json_read_text(node, "version"),
-			    json_read_text(node, "name"));
+			    node->version, node->name);
 	}
-	json_read_close(&document);
+	keeper_status_free(&status);
 	return knows;
 }
 
@@ -208,16 +206,13 @@ is_resource(const struct cib *cib, const char *name)
 /* The keepers do not know the directory of a deleted resource, but only an
  * unfinished command leaves a primary in its record. */
 static bool
-is_meant(const struct json_value *database, const char *operand)
+is_meant(const struct status_database *database, const char *operand)
 {
-	const char *name = json_read_text(database, "name");
+	const char *name = database->name;
 	size_t n = strlen(name);
 
 	if (operand[0] == '/')
-		return json_read_number(
-			   json_read_member(
-			       json_read_member(database, "record"), "primary"),
-			   "id") != 0;
+		return database->record.primary.id != 0;
 	return operand[0] == '\0' ||
 	       (strncmp(operand, name, n) == 0 &&
 		   (operand[n] == '\0' || strcmp(operand + n, "-clone") == 0));
@@ -229,23 +224,22 @@ static bool
 find_deleted(
     const struct cib *cib, const char *operand, char ret_name[CIB_NAME_MAX])
 {
-	struct json_document document;
+	struct keeper_status status;
 	unsigned n = 0;
 	struct why why;
 
-	if (!inquiry_document(REQUEST_STATUS, "", &document, &why))
+	if (!inquiry_status("", &status, &why))
 		return false;
-	for (const struct json_value *database =
-		 json_read_first(document.root, "databases");
+	for (const struct status_database *database = status.databases;
 	     database != NULL; database = database->next) {
-		const char *name = json_read_text(database, "name");
+		const char *name = database->name;
 
 		if (is_resource(cib, name) || !is_meant(database, operand))
 			continue;
 		snprintf(ret_name, CIB_NAME_MAX, "%s", name);
 		n++;
 	}
-	json_read_close(&document);
+	keeper_status_free(&status);
 	return n == 1;
 }
 
@@ -385,26 +379,30 @@ print_plan(const struct plan *plan)
 	(void)fflush(stdout);
 }
 
+static bool
+is_other_primary(const struct status_node *primary, int64_t self)
+{
+	return primary != NULL && !primary->has_grant && primary->id != self;
+}
+
 /* Returns true once the keeper reports that commits are acknowledged, or that
  * another node has been promoted since an interrupted command. */
 static bool
 is_taken_over(const char *name, struct why *why)
 {
-	struct json_document document;
-	const struct json_value *database, *promotion, *primary;
+	const struct status_database *database;
+	struct keeper_status status;
 	bool writable;
 
-	if (!inquiry_document(REQUEST_STATUS, name, &document, why))
+	if (!inquiry_status(name, &status, why))
 		return false;
-	database = json_read_first(document.root, "databases");
-	promotion = json_read_member(database, "promotion");
-	primary = status_lookup_primary(database);
-	writable = json_read_flag(promotion, "writable") ||
-		   (primary != NULL && !json_read_flag(primary, "has_grant") &&
-		       json_read_number(primary, "id") !=
-			   json_read_number(document.root, "node"));
-	why_set(why, "%s", json_read_text(promotion, "why"));
-	json_read_close(&document);
+	database = status.databases;
+	writable =
+	    database != NULL &&
+	    (database->promotion.writable ||
+		is_other_primary(status_lookup_primary(database), status.node));
+	why_set(why, "%s", database == NULL ? "" : database->promotion.why);
+	keeper_status_free(&status);
 	return writable;
 }
 

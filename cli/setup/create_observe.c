@@ -130,10 +130,7 @@ has_record(const char *database)
 
 	if (!selection_open(database, &selection, &why))
 		return false;
-	primary = json_read_number(
-	    json_read_member(
-		json_read_member(selection.database, "record"), "primary"),
-	    "id");
+	primary = selection.database->record.primary.id;
 	selection_close(&selection);
 	return primary != 0;
 }

@@ -157,13 +157,13 @@ plan_warn_no_watchdog(const struct host_watchdog_verdict *verdict,
 }
 
 void
-plan_warn_node_watchdogs(const struct json_value *database, FILE *out)
+plan_warn_node_watchdogs(const struct status_database *database, FILE *out)
 {
 	char buf[32];
 
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next)
-		if (strcmp(json_read_text(node, "guard"), "no watchdog") == 0)
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
+		if (strcmp(node->guard, "no watchdog") == 0)
 			output_line_format(out,
 			    "# WARNING: %s has no watchdog that works, and is not promoted: \"gaussha check\" there has the remedy.",
 			    status_lookup_name(node, buf));
@@ -173,12 +173,12 @@ plan_warn_node_watchdogs(const struct json_value *database, FILE *out)
 void
 plan_warn_cluster_watchdogs(const char *database, FILE *out)
 {
-	struct json_document document;
+	struct keeper_status status;
 	struct why why;
 
-	if (!inquiry_document(REQUEST_STATUS, database, &document, &why))
+	if (!inquiry_status(database, &status, &why))
 		return;
-	plan_warn_node_watchdogs(
-	    json_read_first(document.root, "databases"), out);
-	json_read_close(&document);
+	if (status.databases != NULL)
+		plan_warn_node_watchdogs(status.databases, out);
+	keeper_status_free(&status);
 }

@@ -11,7 +11,7 @@
 #include "cli/setup/plan.h"
 
 struct host_watchdog_verdict;
-struct json_value;
+struct status_database;
 
 /* Writes the step as a shell command.  Returns false if it does not fit. */
 bool plan_format_step(
@@ -46,7 +46,8 @@ void plan_warn_no_watchdog(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out);
 
 /* Names the nodes without a watchdog, from a database's status. */
-void plan_warn_node_watchdogs(const struct json_value *database, FILE *out);
+void plan_warn_node_watchdogs(
+    const struct status_database *database, FILE *out);
 
 /* The same, by a request to the keeper.  Only the keepers can examine the other
  * nodes, so this is possible only after the plan has run. */

@@ -20,7 +20,7 @@
 #include "cli/check/disks.h"
 #include "cli/files.h"
 #include "cli/inquiry.h"
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
 #include "cli/settings/differences.h"
@@ -50,17 +50,14 @@ show_json(const char *database, struct why *why)
 
 /* Returns true if a node whose keeper answers does not run a database. */
 static bool
-has_stopped_database(const struct json_document *document)
+has_stopped_database(const struct keeper_status *status)
 {
-	const struct json_value *database =
-	    json_read_first(document->root, "databases");
+	const struct status_database *database = status->databases;
 
 	for (; database != NULL; database = database->next)
-		for (const struct json_value *node =
-			 json_read_first(database, "nodes");
+		for (const struct status_node *node = database->nodes;
 		     node != NULL; node = node->next)
-			if (status_lookup_is_heard(node) &&
-			    !json_read_flag(node, "running"))
+			if (status_lookup_is_online(node) && !node->running)
 				return true;
 	return false;
 }
@@ -100,7 +97,7 @@ begin_update(bool is_terminal)
 /* Prints the status, with changes since *before marked, and replaces *before
  * with it. */
 static bool
-show_table(const struct arguments *arguments, struct json_document *before,
+show_table(const struct arguments *arguments, struct keeper_status *before,
     struct table_layout *layout, struct why *why)
 {
 	const bool is_terminal = isatty(STDOUT_FILENO) == 1;
@@ -109,17 +106,16 @@ show_table(const struct arguments *arguments, struct json_document *before,
 		.in_standby = in_standby,
 		.in_color = output_wants_color(arguments->color, is_terminal,
 		    getenv("NO_COLOR"), getenv("TERM")),
-		.before = before->root == NULL ? NULL : before,
+		.before = before->storage == NULL ? NULL : before,
 		.is_terminal = is_terminal,
 		.cib = is_terminal ? read_cib() : NULL,
 		.layout = is_terminal ? layout : NULL,
 		.find_differences = differences_find,
 	};
-	struct json_document document;
-	bool ok = inquiry_document(
-	    REQUEST_STATUS, arguments->operand, &document, why);
+	struct keeper_status status;
+	bool ok = inquiry_status(arguments->operand, &status, why);
 
-	if (ok && has_stopped_database(&document))
+	if (ok && has_stopped_database(&status))
 		pacemaker_find_standby_nodes(
 		    moment_after(moment_now(), PACEMAKER_MS), in_standby);
 	/* Only now, so that the screen is not empty during a slow answer. */
@@ -127,15 +123,15 @@ show_table(const struct arguments *arguments, struct json_document *before,
 		begin_update(is_terminal);
 	if (!ok)
 		return false;
-	status_table_print(&document, &options, stdout);
+	status_table_print(&status, &options, stdout);
 	disks_print(stdout);
-	json_read_close(before);
-	*before = document;
+	keeper_status_free(before);
+	*before = status;
 	return true;
 }
 
 static bool
-show(const struct arguments *arguments, struct json_document *before,
+show(const struct arguments *arguments, struct keeper_status *before,
     struct table_layout *layout, struct why *why)
 {
 	return arguments->json ? show_json(arguments->operand, why)
@@ -149,7 +145,7 @@ watch(const struct arguments *arguments)
 {
 	const struct timespec pause = { WATCH_MS / 1000,
 		WATCH_MS % 1000 * 1000000L };
-	struct json_document before = { 0 };
+	struct keeper_status before = { 0 };
 	struct table_layout layout = status_table_layout();
 	struct why why;
 
@@ -176,37 +172,34 @@ print_leftover(const struct cib_leftover *leftover, FILE *out)
 /* Prints the constraints that "pcs resource move" and "ban" have left.  Prints
  * nothing if Pacemaker does not answer in time. */
 static void
-print_leftovers(const struct json_document *document, FILE *out)
+print_leftovers(const struct keeper_status *status, FILE *out)
 {
 	const struct cib *cib = read_cib();
-	const struct json_value *database =
-	    json_read_first(document->root, "databases");
+	const struct status_database *database = status->databases;
 
 	if (cib == NULL)
 		return;
 	for (; database != NULL; database = database->next)
 		for (unsigned i = 0; i < cib->nleftovers; i++)
-			if (decide_leftover_is_of(cib, &cib->leftovers[i],
-				json_read_text(database, "name")))
+			if (decide_leftover_is_of(
+				cib, &cib->leftovers[i], database->name))
 				print_leftover(&cib->leftovers[i], out);
 }
 
 static void
-print_upgrades(const struct json_document *document, FILE *out)
+print_upgrades(const struct keeper_status *status, FILE *out)
 {
 	const struct cib *cib = read_cib();
-	const struct json_value *database =
-	    json_read_first(document->root, "databases");
+	const struct status_database *database = status->databases;
 
 	for (; cib != NULL && database != NULL; database = database->next)
-		upgrade_cluster_print_status(
-		    cib, json_read_text(database, "name"), out);
+		upgrade_cluster_print_status(cib, database->name, out);
 }
 
 int
 command_status(const struct arguments *arguments)
 {
-	struct json_document shown = { 0 };
+	struct keeper_status shown = { 0 };
 	struct why why;
 
 	if (arguments->watch)
@@ -218,14 +211,14 @@ command_status(const struct arguments *arguments)
 		print_leftovers(&shown, stdout);
 		print_upgrades(&shown, stdout);
 	}
-	json_read_close(&shown);
+	keeper_status_free(&shown);
 	return 0;
 }
 
 int
 command_history(const struct arguments *arguments)
 {
-	struct json_document document;
+	struct keeper_history history;
 	const char *text;
 	struct why why;
 
@@ -236,11 +229,10 @@ command_history(const struct arguments *arguments)
 		puts(text);
 		return 0;
 	}
-	if (!inquiry_document(
-		REQUEST_HISTORY, arguments->operand, &document, &why))
+	if (!inquiry_history(arguments->operand, &history, &why))
 		return output_failure(&why);
-	history_table_print(&document, stdout);
-	json_read_close(&document);
+	history_table_print(&history, stdout);
+	keeper_history_free(&history);
 	return 0;
 }
 
@@ -322,7 +314,7 @@ rename_output(struct metrics_file *output, struct why *why)
 /* Writes the file even if the keeper does not answer, because the values of the
  * previous file would look current. */
 static int
-write_metrics_file(const char *path, const struct json_document *document,
+write_metrics_file(const char *path, const struct keeper_status *status,
     const struct why *error)
 {
 	struct metrics_file output;
@@ -330,32 +322,31 @@ write_metrics_file(const char *path, const struct json_document *document,
 
 	if (!open_output(path, &output, &why))
 		return output_failure(&why);
-	if (document != NULL)
-		metrics_text_print(document, output.file);
+	if (status != NULL)
+		metrics_text_print(status, output.file);
 	else
 		metrics_text_print_silence(output.file);
 	if (!rename_output(&output, &why))
 		return output_failure(&why);
-	return document != NULL ? 0 : output_failure(error);
+	return status != NULL ? 0 : output_failure(error);
 }
 
 int
 command_metrics(const struct arguments *arguments)
 {
-	struct json_document document;
+	struct keeper_status status;
 	struct why why;
-	bool has_status = inquiry_document(
-	    REQUEST_STATUS, arguments->operand, &document, &why);
-	int status = 0;
+	bool has_status = inquiry_status(arguments->operand, &status, &why);
+	int exit_status = 0;
 
 	if (arguments->output[0] != '\0')
-		status = write_metrics_file(
-		    arguments->output, has_status ? &document : NULL, &why);
+		exit_status = write_metrics_file(
+		    arguments->output, has_status ? &status : NULL, &why);
 	else if (has_status)
-		metrics_text_print(&document, stdout);
+		metrics_text_print(&status, stdout);
 	else
-		status = output_failure(&why);
+		exit_status = output_failure(&why);
 	if (has_status)
-		json_read_close(&document);
-	return status;
+		keeper_status_free(&status);
+	return exit_status;
 }

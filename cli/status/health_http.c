@@ -132,9 +132,9 @@ http_request_read(const char *text, struct http_request *ret_request)
 
 struct health_status {
 	bool keeper_answers;
-	struct json_document document; /* if the keeper answers */
-	struct why why;                /* if it does not */
-	char *metrics;                 /* NULL until they are requested */
+	struct keeper_status reply; /* if the keeper answers */
+	struct why why;             /* if it does not */
+	char *metrics;              /* NULL until they are requested */
 };
 
 /* Requests within AGE_MAX_MS share one status, so that a flood of them does not
@@ -147,47 +147,32 @@ get_status(void)
 
 	if (moment_left_ms(until, moment_now()) > 0)
 		return &status;
-	json_read_close(&status.document);
+	keeper_status_free(&status.reply);
 	free(status.metrics);
 	status = (struct health_status){ 0 };
-	status.keeper_answers =
-	    inquiry_document(REQUEST_STATUS, "", &status.document, &status.why);
+	status.keeper_answers = inquiry_status("", &status.reply, &status.why);
 	until = moment_after(moment_now(), AGE_MAX_MS);
 	return &status;
 }
 
-static const struct json_value *
-own_node(
-    const struct json_document *document, const struct json_value *database)
-{
-	int64_t self = json_read_number(document->root, "node");
-	const struct json_value *node = json_read_first(database, "nodes");
-
-	while (node != NULL && json_read_number(node, "id") != self)
-		node = node->next;
-	return node;
-}
-
 static void
-find_facts(const struct json_value *database, const struct json_value *node,
-    struct balancer_facts *facts)
+find_facts(const struct status_database *database,
+    const struct status_node *node, struct balancer_facts *facts)
 {
-	const struct json_value *primary = status_lookup_primary(database);
-	const struct json_value *region = json_read_member(database, "region");
+	const struct status_node *primary = status_lookup_primary(database);
+	const struct status_region *region = &database->region;
 	int64_t lag;
 
 	facts->answers = status_lookup_answers(node);
-	facts->is_inconsistent = json_read_flag(node, "inconsistent");
+	facts->is_inconsistent = node->inconsistent;
 	facts->is_primary = status_lookup_is_primary(node);
-	facts->has_lease = json_read_flag(node, "leased");
+	facts->has_lease = node->leased;
 	facts->is_synchronous = status_lookup_is_synchronous(primary, node);
 	facts->knows_lag = status_lookup_lag(primary, node, &lag);
 	facts->lag = facts->knows_lag ? (uint64_t)lag : 0;
 	facts->replayed = status_lookup_replayed(primary, node);
-	facts->is_leader =
-	    strcmp(json_read_text(region, "stance"), "follows") == 0 &&
-	    strcmp(json_read_text(region, "head"),
-		json_read_text(node, "name")) == 0;
+	facts->is_leader = strcmp(region->stance, "follows") == 0 &&
+			   strcmp(region->head, node->name) == 0;
 }
 
 static const char *
@@ -222,7 +207,7 @@ respond(FILE *out, int status, const char *type, const char *body,
 
 static void
 respond_json(FILE *out, int status, const struct http_request *request,
-    const struct json_value *database, const struct json_value *node,
+    const struct status_database *database, const struct status_node *node,
     const struct balancer_facts *facts, const struct why *why)
 {
 	char text[1024], name[32];
@@ -232,9 +217,9 @@ respond_json(FILE *out, int status, const struct http_request *request,
 	json_text(&json, "state", facts->answers ? "running" : "stopped");
 	json_text(&json, "role", facts->is_primary ? "primary" : "replica");
 	if (node != NULL) {
-		json_text(&json, "database", json_read_text(database, "name"));
+		json_text(&json, "database", database->name);
 		json_text(&json, "node", status_lookup_name(node, name));
-		json_number(&json, "term", json_read_number(node, "term"));
+		json_number(&json, "term", node->term);
 	}
 	if (facts->knows_lag)
 		json_number(&json, "lag", (int64_t)facts->lag);
@@ -257,18 +242,18 @@ member_role(const struct balancer_facts *facts)
 
 /* The last report of a silent node is out of date. */
 static void
-add_member(struct json *json, const struct json_value *database,
-    const struct json_value *node)
+add_member(struct json *json, const struct status_database *database,
+    const struct status_node *node)
 {
 	struct balancer_facts facts = { 0 };
 	const char *state = "unknown";
 	char name[32];
 
-	if (status_lookup_is_heard(node)) {
+	if (status_lookup_is_online(node)) {
 		find_facts(database, node, &facts);
-		state = !facts.answers                      ? "stopped"
-			: json_read_flag(node, "receiving") ? "streaming"
-							    : "running";
+		state = !facts.answers    ? "stopped"
+			: node->receiving ? "streaming"
+					  : "running";
 	}
 	json_open(json, NULL, '{');
 	json_text(json, "name", status_lookup_name(node, name));
@@ -283,16 +268,16 @@ add_member(struct json *json, const struct json_value *database,
  * port has no password. */
 static void
 respond_cluster(FILE *out, const struct http_request *request,
-    const struct json_value *database)
+    const struct status_database *database)
 {
 	char text[8192];
 	struct json json = json_begin(text, sizeof(text) - 1);
 
 	json_open(&json, NULL, '{');
-	json_text(&json, "scope", json_read_text(database, "name"));
+	json_text(&json, "scope", database->name);
 	json_open(&json, "members", '[');
-	for (const struct json_value *node = json_read_first(database, "nodes");
-	     node != NULL; node = node->next)
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
 		add_member(&json, database, node);
 	json_close(&json, ']');
 	json_close(&json, '}');
@@ -311,7 +296,7 @@ render_metrics(const struct health_status *status)
 	if (metrics == NULL)
 		return NULL;
 	if (status->keeper_answers)
-		metrics_text_print(&status->document, metrics);
+		metrics_text_print(&status->reply, metrics);
 	else
 		metrics_text_print_silence(metrics);
 	if (fclose(metrics) == 0)
@@ -336,22 +321,22 @@ static void
 respond_state(FILE *out, const struct health_status *status,
     const struct http_request *request, const char *name)
 {
-	const struct json_value *database = NULL, *node = NULL;
+	const struct status_database *database = NULL;
+	const struct status_node *node = NULL;
 	struct balancer_facts facts = { 0 };
 	struct why why = status->why;
 
 	facts.keeper_answers = status->keeper_answers;
 	if (facts.keeper_answers)
-		database =
-		    status_lookup_database(&status->document, name, &why);
+		database = status_lookup_database(&status->reply, name, &why);
 	if (database != NULL && strcmp(request->path, "/cluster") == 0) {
 		respond_cluster(out, request, database);
 		return;
 	}
-	if (database != NULL) {
-		node = own_node(&status->document, database);
+	if (database != NULL)
+		node = status_lookup_node_by_id(database, status->reply.node);
+	if (node != NULL)
 		find_facts(database, node, &facts);
-	}
 	respond_json(out,
 	    decide_balancer(request->path, &request->limits, &facts), request,
 	    database, node, &facts, &why);

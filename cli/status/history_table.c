@@ -57,33 +57,29 @@ put_when(struct table *table, size_t column, time_t when)
 }
 
 static void
-put_promotion(struct table *table, const struct json_value *promotion)
+put_promotion(struct table *table, const struct history_promotion *promotion)
 {
-	const char *from = json_read_text(promotion, "from");
-	int64_t duration_ms = json_read_number(promotion, "duration_ms");
+	const char *from = promotion->from;
+	int64_t duration_ms = promotion->duration_ms;
 
 	table_row(table);
-	put_when(
-	    table, COLUMN_WHEN, (time_t)json_read_number(promotion, "when"));
+	put_when(table, COLUMN_WHEN, (time_t)promotion->when);
 	table_set(table, COLUMN_FROM, "%s", from[0] == '\0' ? "-" : from);
-	table_set(table, COLUMN_TO, "%s", json_read_text(promotion, "to"));
-	table_set(table, COLUMN_TERM, "%" PRId64,
-	    json_read_number(promotion, "term"));
-	table_set(table, COLUMN_LSN, "%s", json_read_text(promotion, "lsn"));
+	table_set(table, COLUMN_TO, "%s", promotion->to);
+	table_set(table, COLUMN_TERM, "%" PRId64, promotion->term);
+	table_set(table, COLUMN_LSN, "%s", promotion->lsn);
 	table_set(table, COLUMN_TOOK, "%" PRId64 ".%03" PRId64 " s",
 	    duration_ms / 1000, duration_ms % 1000);
-	table_set(
-	    table, COLUMN_CAUSE, "%s", json_read_text(promotion, "cause"));
+	table_set(table, COLUMN_CAUSE, "%s", promotion->cause);
 }
 
 static void
-print_database(const struct json_value *database, FILE *out)
+print_database(const struct history_database *database, FILE *out)
 {
 	static struct table table;
-	const struct json_value *promotion =
-	    json_read_first(database, "promotions");
+	const struct history_promotion *promotion = database->promotions;
 
-	fprintf(out, "%s:", json_read_text(database, "name"));
+	fprintf(out, "%s:", database->name);
 	if (promotion == NULL) {
 		fputs(" no promotion yet\n", out);
 		return;
@@ -96,22 +92,19 @@ print_database(const struct json_value *database, FILE *out)
 }
 
 static void
-put_fencing(struct table *table, const struct json_value *fencing)
+put_fencing(struct table *table, const struct history_fencing *fencing)
 {
 	table_row(table);
-	put_when(
-	    table, FENCING_WHEN, (time_t)json_read_number(fencing, "when"));
-	table_set(
-	    table, FENCING_TARGET, "%s", json_read_text(fencing, "target"));
-	table_set(table, FENCING_BY, "%s", json_read_text(fencing, "by"));
-	table_set(
-	    table, FENCING_DEVICE, "%s", json_read_text(fencing, "device"));
-	table_set(table, FENCING_PROOF, "%s", json_read_text(fencing, "proof"));
+	put_when(table, FENCING_WHEN, (time_t)fencing->when);
+	table_set(table, FENCING_TARGET, "%s", fencing->target);
+	table_set(table, FENCING_BY, "%s", fencing->by);
+	table_set(table, FENCING_DEVICE, "%s", fencing->device);
+	table_set(table, FENCING_PROOF, "%s", fencing->proof);
 }
 
 /* Prints nothing if no node was fenced. */
 static void
-print_fencings(const struct json_value *fencing, FILE *out)
+print_fencings(const struct history_fencing *fencing, FILE *out)
 {
 	static struct table table;
 
@@ -125,10 +118,9 @@ print_fencings(const struct json_value *fencing, FILE *out)
 }
 
 void
-history_table_print(const struct json_document *document, FILE *out)
+history_table_print(const struct keeper_history *history, FILE *out)
 {
-	const struct json_value *database =
-	    json_read_first(document->root, "databases");
+	const struct history_database *database = history->databases;
 
 	if (database == NULL)
 		output_line(out,
@@ -138,5 +130,5 @@ history_table_print(const struct json_document *document, FILE *out)
 		if (database->next != NULL)
 			fputc('\n', out);
 	}
-	print_fencings(json_read_first(document->root, "fencings"), out);
+	print_fencings(history->fencings, out);
 }

@@ -8,8 +8,8 @@
 
 #include <stdio.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 
-void history_table_print(const struct json_document *document, FILE *out);
+void history_table_print(const struct keeper_history *history, FILE *out);
 
 #endif

@@ -2,6 +2,7 @@
 #include "cli/status/metrics_text.h"
 
 #include <inttypes.h>
+#include <stddef.h>
 #include <string.h>
 
 #include "cli/check/disks.h"
@@ -10,21 +11,15 @@
 
 /* What a metric is measured of: a database, or one of its nodes. */
 struct point {
-	const struct json_value *database, *primary;
-	const struct json_value *node; /* NULL for the database */
+	const struct status_database *database;
+	const struct status_node *primary;
+	const struct status_node *node; /* NULL for the database */
 };
-
-static const struct json_value *
-part(const struct point *point, const char *name)
-{
-	return json_read_member(point->database, name);
-}
 
 static bool
 connected_keepers(const struct point *point, int64_t *ret_value)
 {
-	const struct json_value *one =
-	    json_read_first(part(point, "view"), "group");
+	const struct status_id *one = point->database->view.group;
 
 	for (*ret_value = 0; one != NULL; one = one->next)
 		(*ret_value)++;
@@ -41,8 +36,7 @@ has_primary(const struct point *point, int64_t *ret_value)
 static bool
 record_rules(const struct point *point, int64_t *ret_value)
 {
-	const struct json_value *rule =
-	    json_read_first(part(point, "record"), "rules");
+	const struct status_rule *rule = point->database->record.rules;
 
 	for (*ret_value = 0; rule != NULL; rule = rule->next)
 		(*ret_value)++;
@@ -54,44 +48,30 @@ record_rules(const struct point *point, int64_t *ret_value)
 static bool
 metadatabase_reached(const struct point *point, int64_t *ret_value)
 {
-	const struct json_value *of = part(point, "metadatabase");
+	const struct status_metadatabase *of = &point->database->metadatabase;
 
-	*ret_value = json_read_flag(of, "reached");
-	return of != NULL &&
-	       (*ret_value || json_read_text(of, "trouble")[0] != '\0');
-}
-
-static bool
-metadatabase_backlog(const struct point *point, int64_t *ret_value)
-{
-	const struct json_value *of = part(point, "metadatabase");
-
-	*ret_value = json_read_number(of, "backlog");
-	return of != NULL;
+	*ret_value = of->reached;
+	return of->reached || of->trouble[0] != '\0';
 }
 
 static bool
 last_loss_unreported(const struct point *point, int64_t *ret_value)
 {
-	const struct json_value *of = part(point, "last_loss");
-
-	*ret_value = (json_read_number(of, "unreported_ms") + 999) / 1000;
-	return of != NULL;
+	*ret_value = (point->database->last_loss.unreported_ms + 999) / 1000;
+	return point->database->has.last_loss;
 }
 
 static bool
 region_lag(const struct point *point, int64_t *ret_value)
 {
-	const struct json_value *of = part(point, "region");
-
-	*ret_value = json_read_number(of, "lag_ms") / 1000;
-	return json_read_member(of, "lag_ms") != NULL;
+	*ret_value = point->database->region.lag_ms / 1000;
+	return point->database->region.has.lag_ms;
 }
 
 static bool
 node_online(const struct point *point, int64_t *ret_value)
 {
-	*ret_value = status_lookup_is_heard(point->node);
+	*ret_value = status_lookup_is_online(point->node);
 	return true;
 }
 
@@ -99,9 +79,9 @@ node_online(const struct point *point, int64_t *ret_value)
 static bool
 parse_gateways(const struct point *point, int *ret_answering, int *ret_all)
 {
-	return status_lookup_is_heard(point->node) &&
-	       sscanf(json_read_text(point->node, "gateway"), "%3d of %3d",
-		   ret_answering, ret_all) == 2;
+	return status_lookup_is_online(point->node) &&
+	       sscanf(point->node->gateway, "%3d of %3d", ret_answering,
+		   ret_all) == 2;
 }
 
 static bool
@@ -130,14 +110,14 @@ static bool
 node_primary(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = status_lookup_is_primary(point->node);
-	return status_lookup_is_heard(point->node);
+	return status_lookup_is_online(point->node);
 }
 
 static bool
 node_could_take_over(const struct point *point, int64_t *ret_value)
 {
-	*ret_value = json_read_text(point->node, "objection")[0] == '\0';
-	return status_lookup_is_heard(point->node) &&
+	*ret_value = point->node->objection[0] == '\0';
+	return status_lookup_is_online(point->node) &&
 	       point->node != point->primary;
 }
 
@@ -151,8 +131,8 @@ node_defect(const struct point *point, int64_t *ret_value)
 static bool
 node_term(const struct point *point, int64_t *ret_value)
 {
-	*ret_value = json_read_number(point->node, "term");
-	return status_lookup_is_heard(point->node) && *ret_value != 0;
+	*ret_value = point->node->term;
+	return status_lookup_is_online(point->node) && *ret_value != 0;
 }
 
 static bool
@@ -177,152 +157,147 @@ node_synchronous(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = status_lookup_is_synchronous(point->primary, point->node);
 	return point->primary != NULL && point->node != point->primary &&
-	       status_lookup_is_heard(point->node);
-}
-
-/* Returns false, so that the metric is omitted, for keepers before 0.3.0, which
- * do not send this member. */
-static bool
-number_of(const struct point *point, const char *name, int64_t *ret_value)
-{
-	*ret_value = json_read_number(point->node, name);
-	return status_lookup_is_heard(point->node) &&
-	       json_read_member(point->node, name) != NULL;
+	       status_lookup_is_online(point->node);
 }
 
 static bool
 node_replay_age(const struct point *point, int64_t *ret_value)
 {
-	bool is_known = number_of(point, "replay_age_ms", ret_value);
-
-	*ret_value /= 1000;
-	return is_known && point->node != point->primary;
+	*ret_value = point->node->replay_age_ms / 1000;
+	return status_lookup_is_online(point->node) &&
+	       point->node->has.replay_age_ms && point->node != point->primary;
 }
 
 static bool
 node_replay_paused(const struct point *point, int64_t *ret_value)
 {
-	*ret_value = json_read_flag(point->node, "replay_paused");
-	return status_lookup_is_heard(point->node) &&
-	       json_read_member(point->node, "replay_paused") != NULL &&
-	       point->node != point->primary;
+	*ret_value = point->node->replay_paused;
+	return status_lookup_is_online(point->node) &&
+	       point->node->has.replay_paused && point->node != point->primary;
 }
 
 static bool
 node_waits_for_restart(const struct point *point, int64_t *ret_value)
 {
-	*ret_value =
-	    json_read_text(point->node, "waits_for_restart")[0] != '\0';
-	return status_lookup_is_heard(point->node) &&
-	       json_read_member(point->node, "waits_for_restart") != NULL;
+	*ret_value = point->node->waits_for_restart[0] != '\0';
+	return status_lookup_is_online(point->node) &&
+	       point->node->has.waits_for_restart;
 }
 
 static bool
 node_wal(const struct point *point, int64_t *ret_value)
 {
-	bool is_known = number_of(point, "wal_mb", ret_value);
-
-	*ret_value *= 1024 * 1024;
-	return is_known;
+	*ret_value = point->node->wal_mb * 1024 * 1024;
+	return status_lookup_is_online(point->node) && point->node->has.wal_mb;
 }
 
 /* Also of a node that is off. */
 static bool
 node_wal_retained(const struct point *point, int64_t *ret_value)
 {
-	*ret_value = json_read_number(point->node, "wal_kept_mb") * 1024 * 1024;
-	return json_read_member(point->node, "wal_kept_mb") != NULL;
+	*ret_value = point->node->wal_kept_mb * 1024 * 1024;
+	return point->node->has.wal_kept_mb;
 }
 
 static bool
 slot_wal_retained(const struct point *point, int64_t *ret_value)
 {
-	const struct json_value *wal = part(point, "wal");
-
-	*ret_value = json_read_number(wal, "slot_mb") * 1024 * 1024;
-	return wal != NULL;
+	*ret_value = point->database->wal.slot_mb * 1024 * 1024;
+	return point->database->has.wal;
 }
+
+/* A metric whose value is a flag or number of the status. */
+/* clang-format off */
+#define MEMBER(tag, member)                                                    \
+	.offset = offsetof(struct tag, member),                                \
+	.is_flag = _Generic(((struct tag *)0)->member,                         \
+	    bool: true, int64_t: false)
+/* clang-format on */
+#define DATABASE(member) MEMBER(status_database, member)
+#define NODE(member)     .of_nodes = true, MEMBER(status_node, member)
+/* The metric is omitted unless the keeper has sent its key. */
+#define IF_DATABASE(flag) .has_offset = offsetof(struct status_database, flag)
+#define IF_NODE(flag)     .has_offset = offsetof(struct status_node, flag)
 
 static const struct family {
 	const char *name, *help;
-	/* Returns false if the value is unknown. NULL: the value is the member
-	 * of the node, or of this part of the database. */
+	/* Returns false if the value is unknown. NULL: the value is a MEMBER().
+	 */
 	bool (*measure)(const struct point *point, int64_t *ret_value);
-	bool of_nodes;
-	const char *member, *part;
+	bool of_nodes, is_flag;
+	size_t offset, has_offset;
 } families[] = {
-	{ "view_active", "1 while the keepers here may decide", .part = "view",
-	    .member = "active" },
+	{ "view_active", "1 while the keepers here may decide",
+	    DATABASE(view.active) },
 	{ "keepers_configured", "Keepers of all configured nodes",
-	    .part = "view", .member = "keepers" },
+	    DATABASE(view.keepers) },
 	{ "keepers_here", "Keepers that this keeper is connected to",
 	    .measure = connected_keepers },
 	{ "promotions_paused", "1 between gaussha pause and resume",
-	    .part = "record", .member = "held" },
+	    DATABASE(record.held) },
 	{ "has_primary", "1 while there is a primary", .measure = has_primary },
 	{ "takeover_safe",
 	    "1 if another node would take over without losing a commit if the primary failed",
-	    .part = "outlook", .member = "safe" },
+	    DATABASE(outlook.safe) },
 	{ "writes_waiting_seconds",
 	    "How long commits on the primary have waited for standbys",
-	    .part = "service", .member = "writes_waiting_s" },
+	    DATABASE(service.writes_waiting_s),
+	    IF_DATABASE(service.has.writes_waiting_s) },
 	{ "ports_unreachable",
 	    "Client and replication ports that no other node reaches",
-	    .part = "service", .member = "ports_unreachable" },
+	    DATABASE(service.ports_unreachable), IF_DATABASE(has.service) },
 	{ "region_leads",
 	    "1 if this region leads, 0 if it follows the other one",
-	    .part = "region", .member = "leads" },
+	    DATABASE(region.leads), IF_DATABASE(has.region) },
 	{ "region_other_answers", "1 while the other region answers",
-	    .part = "region", .member = "other_answers" },
+	    DATABASE(region.other_answers), IF_DATABASE(has.region) },
 	{ "region_lag_bytes", "WAL that the following region is known to lack",
-	    .part = "region", .member = "lag_bytes" },
+	    DATABASE(region.lag_bytes), IF_DATABASE(region.has.lag_bytes) },
 	{ "region_lag_seconds",
 	    "The following region has all commits that are older than this",
 	    .measure = region_lag },
 	{ "max_lag_bytes", "The parameter max_lag_bytes, if it is set",
-	    .part = "loss_limit", .member = "max_lag_bytes" },
+	    DATABASE(loss_limit.max_lag_bytes), IF_DATABASE(has.loss_limit) },
 	{ "takeover_would_lose",
 	    "1 if another node would take over by max_lag_bytes, and commits could be lost",
-	    .part = "loss_limit", .member = "would_lose" },
+	    DATABASE(loss_limit.would_lose), IF_DATABASE(has.loss_limit) },
 	{ "last_loss_timestamp_seconds",
-	    "Time of the last takeover by max_lag_bytes", .part = "last_loss",
-	    .member = "when" },
+	    "Time of the last takeover by max_lag_bytes",
+	    DATABASE(last_loss.when), IF_DATABASE(has.last_loss) },
 	{ "last_loss_bytes", "Reported WAL that this takeover lost",
-	    .part = "last_loss", .member = "bytes" },
+	    DATABASE(last_loss.bytes), IF_DATABASE(has.last_loss) },
 	{ "last_loss_unreported_seconds",
 	    "Time after the last report whose commits it may have lost, too",
 	    .measure = last_loss_unreported },
-	{ "record_term", "Term of the last granted promotion", .part = "record",
-	    .member = "term" },
+	{ "record_term", "Term of the last granted promotion",
+	    DATABASE(record.term) },
 	{ "record_rules", "Rules that a promotion must satisfy",
 	    .measure = record_rules },
 	{ "waits_for_rearm",
 	    "1 after the one failover of mode=lite, until gaussha rearm",
-	    .part = "record", .member = "spent" },
+	    DATABASE(record.spent) },
 	{ "metadatabase_reached",
 	    "1 if this node's last connection to the metadatabase succeeded",
 	    .measure = metadatabase_reached },
 	{ "metadatabase_backlog",
 	    "Events that this node has not yet written to the metadatabase",
-	    .measure = metadatabase_backlog },
+	    DATABASE(metadatabase.backlog), IF_DATABASE(has.metadatabase) },
 	{ "slot_wal_kept_bytes",
 	    "WAL that is kept for the oldest logical or unused replication slot",
 	    .measure = slot_wal_retained },
 	{ "wal_disk_full_seconds",
 	    "When WAL that piles up would fill the primary's disk at the present rate",
-	    .part = "wal", .member = "full_in_s" },
+	    DATABASE(wal.full_in_s), IF_DATABASE(wal.has.full_in_s) },
 	{ "node_heard", "1 while the node's keeper responds", .of_nodes = true,
 	    .measure = node_online },
-	{ "node_running", "1 while the node's database runs", .of_nodes = true,
-	    .member = "running" },
+	{ "node_running", "1 while the node's database runs", NODE(running) },
 	{ "node_answers", "1 while the node's database answers",
-	    .of_nodes = true, .member = "answered" },
+	    NODE(answered) },
 	{ "node_building", "1 while the node's data is rebuilt",
-	    .of_nodes = true, .member = "building" },
+	    NODE(building) },
 	{ "node_receiving", "1 if a standby is connected to its upstream",
-	    .of_nodes = true, .member = "receiving" },
-	{ "node_leased", "1 if the node has the lease", .of_nodes = true,
-	    .member = "leased" },
+	    NODE(receiving) },
+	{ "node_leased", "1 if the node has the lease", NODE(leased) },
 	{ "node_gateways", "Gateways that the node pings", .of_nodes = true,
 	    .measure = node_gateways },
 	{ "node_gateways_answering", "Gateways that answer the node's pings",
@@ -334,7 +309,7 @@ static const struct family {
 	    .of_nodes = true, .measure = node_could_take_over },
 	{ "node_could_serve",
 	    "1 if the node's database runs and has all that clients need",
-	    .of_nodes = true, .member = "could_serve" },
+	    NODE(could_serve), IF_NODE(has.could_serve) },
 	{ "node_defect",
 	    "1 with the kind, cause and remedy of a node's worst defect",
 	    .of_nodes = true, .measure = node_defect },
@@ -353,19 +328,19 @@ static const struct family {
 	    "1 if a standby's replay is paused, which can delay a failover",
 	    .of_nodes = true, .measure = node_replay_paused },
 	{ "node_disk_percent", "How full the database's disk is",
-	    .of_nodes = true, .member = "disk_percent" },
+	    NODE(disk_percent), IF_NODE(has.disk_percent) },
 	{ "node_wal_bytes", "WAL files on the node", .of_nodes = true,
 	    .measure = node_wal },
 	{ "node_wal_kept_bytes",
 	    "WAL that the primary keeps because this node does not stream",
 	    .of_nodes = true, .measure = node_wal_retained },
 	{ "node_archive_waiting", "WAL files that the primary has to archive",
-	    .of_nodes = true, .member = "archive_waiting" },
+	    NODE(archive_waiting), IF_NODE(has.archive_waiting) },
 	{ "node_archive_late_seconds",
 	    "How long the first of these files has been waiting",
-	    .of_nodes = true, .member = "archive_late_s" },
+	    NODE(archive_late_s), IF_NODE(has.archive_late_s) },
 	{ "node_read_only", "1 if default_transaction_read_only is on",
-	    .of_nodes = true, .member = "read_only" },
+	    NODE(read_only), IF_NODE(has.read_only) },
 	{ "node_waits_for_restart",
 	    "1 if a changed setting waits for a restart", .of_nodes = true,
 	    .measure = node_waits_for_restart },
@@ -389,14 +364,11 @@ put_label(FILE *out, const char *name, const char *value)
 }
 
 static void
-put_defect_labels(FILE *out, const struct json_value *defect)
+put_defect_labels(FILE *out, const struct status_defect *defect)
 {
-	static const char *const labels[] = { "kind", "cause", "remedy" };
-
-	for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
-		fputc(',', out);
-		put_label(out, labels[i], json_read_text(defect, labels[i]));
-	}
+	put_label(out, ",kind", defect->kind);
+	put_label(out, ",cause", defect->cause);
+	put_label(out, ",remedy", defect->remedy);
 }
 
 /* Returns false for a member that the node's release does not report. */
@@ -404,14 +376,16 @@ static bool
 measure_member(
     const struct family *family, const struct point *point, int64_t *ret_value)
 {
-	const struct json_value *of =
-	    family->of_nodes ? point->node : part(point, family->part);
+	const void *of =
+	    family->of_nodes ? (const void *)point->node : point->database;
+	const void *member = (const char *)of + family->offset;
 
-	*ret_value = json_read_flag(of, family->member)
-			 ? 1
-			 : json_read_number(of, family->member);
-	return json_read_member(of, family->member) != NULL &&
-	       (!family->of_nodes || status_lookup_is_heard(of));
+	*ret_value =
+	    family->is_flag ? *(const bool *)member : *(const int64_t *)member;
+	if (family->of_nodes && !status_lookup_is_online(point->node))
+		return false;
+	return family->has_offset == 0 ||
+	       *(const bool *)((const char *)of + family->has_offset);
 }
 
 static bool
@@ -432,7 +406,7 @@ print_point(size_t family, const struct point *point, FILE *out)
 	if (!measure(&families[family], point, &value))
 		return;
 	fprintf(out, "gaussha_%s{", families[family].name);
-	put_label(out, "database", json_read_text(point->database, "name"));
+	put_label(out, "database", point->database->name);
 	if (point->node != NULL) {
 		fputc(',', out);
 		put_label(out, "node", status_lookup_name(point->node, buf));
@@ -443,7 +417,7 @@ print_point(size_t family, const struct point *point, FILE *out)
 }
 
 static void
-print_database(size_t family, const struct json_value *database, FILE *out)
+print_database(size_t family, const struct status_database *database, FILE *out)
 {
 	struct point point = { .database = database,
 		.primary = status_lookup_primary(database) };
@@ -452,7 +426,7 @@ print_database(size_t family, const struct json_value *database, FILE *out)
 		print_point(family, &point, out);
 		return;
 	}
-	point.node = json_read_first(database, "nodes");
+	point.node = database->nodes;
 	for (; point.node != NULL; point.node = point.node->next)
 		print_point(family, &point, out);
 }
@@ -474,12 +448,11 @@ metrics_text_print_silence(FILE *out)
 }
 
 void
-metrics_text_print(const struct json_document *document, FILE *out)
+metrics_text_print(const struct keeper_status *status, FILE *out)
 {
 	print_keeper(true, out);
 	for (size_t i = 0; i < NFAMILIES; i++) {
-		const struct json_value *database =
-		    json_read_first(document->root, "databases");
+		const struct status_database *database = status->databases;
 
 		fprintf(out, "# HELP gaussha_%s %s.\n# TYPE gaussha_%s gauge\n",
 		    families[i].name, families[i].help, families[i].name);

@@ -11,12 +11,12 @@
 
 #include <stdio.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 
 /* Prints the only metric that is known if the keeper does not answer: that it
  * does not. */
 void metrics_text_print_silence(FILE *out);
 
-void metrics_text_print(const struct json_document *document, FILE *out);
+void metrics_text_print(const struct keeper_status *status, FILE *out);
 
 #endif

@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 
 struct cib;
 struct table_layout;
@@ -20,21 +20,21 @@ struct status_options {
 	bool in_color;
 	/* With colours, differences from this status are marked.  May be NULL.
 	 */
-	const struct json_document *before;
+	const struct keeper_status *before;
 	/* Adds the address, and uses plainer words.  Other output must not
 	 * change, because scripts read it. */
 	bool is_terminal;
 	const struct cib *cib;       /* has the virtual IPs; may be NULL */
 	struct table_layout *layout; /* NULL: the columns fit their texts */
 	/* Returns further lines about a database; may be NULL. */
-	const char *(*find_differences)(const struct json_document *document,
-	    const struct json_value *database);
+	const char *(*find_differences)(const struct keeper_status *status,
+	    const struct status_database *database);
 };
 
 /* Returns a layout with room for the states of a failover. */
 struct table_layout status_table_layout(void);
 
-void status_table_print(const struct json_document *document,
+void status_table_print(const struct keeper_status *status,
     const struct status_options *options, FILE *out);
 
 #endif

@@ -8,6 +8,7 @@
 #include "cli/admin/command_restart.h"
 #include "cli/admin/switch_over.h"
 #include "cli/check/check_facts.h"
+#include "cli/json_read.h"
 #include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
@@ -84,12 +85,12 @@ read_report(const struct json_value *root, struct upgrade_report *report)
 
 /* A server may stream although its node's keeper does not run. */
 static void
-add_node(struct remote_node *remote, const struct json_value *database,
+add_node(struct remote_node *remote, const struct status_database *database,
     struct upgrade_facts *facts)
 {
-	const struct json_value *status =
+	const struct status_node *status =
 	    status_lookup_node(database, remote->name);
-	const struct json_value *primary = status_lookup_primary(database);
+	const struct status_node *primary = status_lookup_primary(database);
 	struct upgrade_node node = { .name = remote->name };
 	struct json_document reply;
 	bool only_votes = false;
@@ -99,7 +100,7 @@ add_node(struct remote_node *remote, const struct json_value *database,
 		&node.silence)) {
 		read_report(reply.root, &node.report);
 		only_votes = !json_read_flag(reply.root, "has_run") &&
-			     !json_read_flag(status, "has_database");
+			     (status == NULL || !status->has_database);
 		if (!remote->is_self && json_read_flag(reply.root, "busy"))
 			facts->busy_node = remote->name;
 		json_read_close(&reply);
@@ -107,8 +108,8 @@ add_node(struct remote_node *remote, const struct json_value *database,
 	if (only_votes)
 		return;
 	node.is_streaming =
-	    status_lookup_is_heard(status)
-		? json_read_flag(status, "receiving")
+	    status_lookup_is_online(status)
+		? status->receiving
 		: status_lookup_standby(primary, status) != NULL;
 	if (primary != NULL && status == primary)
 		facts->primary = &facts->nodes[facts->nnodes];

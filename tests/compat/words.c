@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "cli/status/metrics_text.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
@@ -62,15 +62,15 @@ furnish(struct database *database, struct moment now)
 }
 
 static bool
-show_metrics(const char *text, size_t n)
+show_metrics(const char *text)
 {
-	struct json_document document;
+	struct keeper_status status;
 	struct why why;
 
-	if (!json_read_open(text, n, &document, &why))
+	if (!keeper_status_parse(text, &status, &why))
 		return false;
-	metrics_text_print(&document, stdout);
-	json_read_close(&document);
+	metrics_text_print(&status, stdout);
+	keeper_status_free(&status);
 	return true;
 }
 
@@ -85,7 +85,6 @@ main(int argc, char **argv)
 		write_file };
 	static char text[98304];
 	char name[ATTRIBUTE_MAX];
-	size_t n;
 
 	if (argc != 2)
 		return EXIT_FAILURE;
@@ -96,11 +95,11 @@ main(int argc, char **argv)
 	furnish(databases_at(0), moment_now());
 	(void)status_json_print_history("", text, sizeof(text));
 	puts(text);
-	n = status_json_print("", moment_now(), text, sizeof(text));
+	(void)status_json_print("", moment_now(), text, sizeof(text));
 	puts(text);
 	for (int i = 0; i < ATTR_COUNT; i++) {
 		node_attributes_name("db", (enum attribute_kind)i, name);
 		printf("attribute %s\n", name);
 	}
-	return show_metrics(text, n) ? EXIT_SUCCESS : EXIT_FAILURE;
+	return show_metrics(text) ? EXIT_SUCCESS : EXIT_FAILURE;
 }

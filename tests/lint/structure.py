@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
-usage: structure.py includes | libraries | forks | purity | names
+usage: structure.py includes | libraries | forks | json | purity | names
 Run it in the checkout.  The last two read the objects in build/."""
 import collections
 import pathlib
@@ -52,6 +52,15 @@ FORKERS = {
     "lib/worker.c": "starts a child that serves requests",
     "lib/background_task.c": "starts a child whose end the event loop reports",
     "keeper/observer.c": "never kills a child that hangs, and starts no other until that one has exited",
+}
+
+# The only files that may read JSON by key.  All others get the keeper's replies
+# as structures, from cli/keeper_status.h.
+JSON_READERS = {
+    "cli/json_read.c", "cli/json_read.h", "cli/json_table.c",
+    "cli/setup/pcsd.c",                 # the files and replies of pcsd
+    "cli/check/check_result.c",         # the findings of other nodes
+    "cli/upgrade/upgrade_cluster.c",    # the releases of openGauss on other nodes
 }
 
 # What a decision may use of the C library and the compiler.
@@ -105,6 +114,30 @@ def check_forks():
                 yield f"{source}: calls {call}(); use lib/child.h or lib/run.h"
 
 
+def status_members():
+    """Yields (structure, member, whether it is in "has") for cli/keeper_status.h."""
+    text = pathlib.Path("cli/keeper_status.h").read_text(encoding="utf-8")
+    text = re.sub(r"/\*.*?\*/", "", text, flags=re.DOTALL)
+    for structure, body in re.findall(r"^struct (\w+) {(.*?)^};", text, re.DOTALL | re.MULTILINE):
+        has = "".join(re.findall(r"struct {.*?} has;", body, re.DOTALL))
+        for part, is_has in (body.replace(has, ""), False), (has, True):
+            for member in re.findall(r"(\w+)[,;]", part):
+                if member not in ("next", "storage", "has"):
+                    yield structure, member, is_has
+
+
+def check_json():
+    """Only parsers read JSON by key, and no member of the status stays 0 for lack of a row."""
+    for source in sorted(set(sources("*.[ch]")) - JSON_READERS):
+        if re.search(r"\bjson_read[_.]", pathlib.Path(source).read_text(encoding="utf-8")):
+            yield f"{source}: reads JSON by key; use a member of cli/keeper_status.h"
+    rows = re.findall(r"JSON_(\w+)_ROW\(\s*(\w+),\s*(\w+)",
+                      pathlib.Path("cli/keeper_status.c").read_text(encoding="utf-8"))
+    filled = {(structure, member, kind == "HAS") for kind, structure, member in rows}
+    for structure, member, is_has in sorted(set(status_members()) - filled):
+        yield f"cli/keeper_status.c: {'has.' * is_has}{member} of struct {structure} has no row"
+
+
 def read_references():
     """Each function and variable has a section of its own.  Returns the section
     of each (source, symbol), with None for the source of an exported symbol, and
@@ -154,7 +187,7 @@ def check_names():
 
 
 CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": check_forks,
-          "purity": check_purity, "names": check_names}
+          "json": check_json, "purity": check_purity, "names": check_names}
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in CHECKS:

@@ -12,6 +12,7 @@ RULES = {
     "folders include only what they may": "structure.py includes",
     "a foreign library is used in few files": "structure.py libraries",
     "processes are started in lib": "structure.py forks",
+    "only parsers read JSON by key": "structure.py json",
     "decisions are pure": "structure.py purity",
     "nothing is too new for the oldest systems": "oldest.sh build",
     "functions and files are short": "size.sh",

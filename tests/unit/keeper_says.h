@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "lib/why.h"
 
 #define SAYS_NODE(id, name, role, lsn, objection, more)                        \
@@ -59,19 +59,18 @@ keeper_spoilt(const char *text, const char *from, const char *to)
 }
 
 /* Read; the one before is closed. */
-static inline const struct json_document *
+static inline const struct keeper_status *
 keeper_read(const char *text)
 {
-	static struct json_document document;
+	static struct keeper_status status;
 	struct why why;
 
-	json_read_close(&document);
-	if (text != NULL &&
-	    !json_read_open(text, strlen(text), &document, &why)) {
+	keeper_status_free(&status);
+	if (text != NULL && !keeper_status_parse(text, &status, &why)) {
 		printf("the sample: %s\n", why.text);
 		exit(1);
 	}
-	return &document;
+	return &status;
 }
 
 #endif

@@ -8,7 +8,7 @@
 
 static struct why why;
 
-static const struct json_value *
+static const struct status_database *
 find(const char *text, const char *name)
 {
 	return status_lookup_database(keeper_read(text), name, &why);
@@ -32,7 +32,7 @@ of_several_one_must_be_named(void)
 	CHECK(find(two, "") == NULL);
 	CHECK_STR(why.text,
 	    "there are several databases, for example a and b: name one");
-	CHECK_STR(json_read_text(find(two, "b"), "name"), "b");
+	CHECK_STR(find(two, "b")->name, "b");
 	CHECK(find("{\"databases\":[]}", "") == NULL);
 	CHECK_HAS(why.text, "knows no database yet");
 }
@@ -40,15 +40,14 @@ of_several_one_must_be_named(void)
 static void
 the_primary_and_its_standbys_are_found(void)
 {
-	const struct json_value *database = find(keeper_says, "");
-	const struct json_value *primary = status_lookup_primary(database);
-	const struct json_value *n2 = status_lookup_node(database, "n2");
+	const struct status_database *database = find(keeper_says, "");
+	const struct status_node *primary = status_lookup_primary(database);
+	const struct status_node *n2 = status_lookup_node(database, "n2");
 
 	CHECK(IS_PTR(primary, status_lookup_node(database, "n1")));
 	CHECK(
 	    status_lookup_is_primary(primary) && !status_lookup_is_primary(n2));
-	CHECK_STR(json_read_text(status_lookup_standby(primary, n2), "sync"),
-	    "Quorum");
+	CHECK_STR(status_lookup_standby(primary, n2)->sync, "Quorum");
 	CHECK(status_lookup_standby(primary, primary) == NULL);
 	CHECK(status_lookup_standby(NULL, NULL) == NULL);
 	CHECK(status_lookup_node(database, "n9") == NULL);
@@ -67,7 +66,7 @@ who_is_not_heard_is_no_primary(void)
 static void
 an_earlier_release_is_known_by_its_number(void)
 {
-	const struct json_value *node =
+	const struct status_node *node =
 	    status_lookup_node(find(keeper_spoilt(keeper_says, "\"zone\":\"\"",
 					"\"version\":\"0.9.0\""),
 				   ""),

@@ -5,7 +5,7 @@
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 
-static const struct json_value *
+static const struct status_database *
 database(const char *text)
 {
 	struct why why;

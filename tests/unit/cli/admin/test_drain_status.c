@@ -1,24 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/command_switchover.h"
 
-#include <string.h>
+#include <stdio.h>
 
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
 static struct why why;
 
 static bool
-is_supported(const char *text)
+is_supported(const char *database)
 {
-	struct json_document document;
+	struct keeper_status status;
+	char text[512];
 	bool is_so;
 
-	CHECK(json_read_open(text, strlen(text), &document, &why));
-	is_so = switchover_drain_is_supported(document.root, &why);
-	CHECK_EQ(switchover_drain_count(document.root), -1);
-	json_read_close(&document);
+	snprintf(text, sizeof(text), "{\"databases\":[%s]}", database);
+	CHECK(keeper_status_parse(text, &status, &why));
+	is_so = switchover_drain_is_supported(status.databases, &why);
+	CHECK_EQ(switchover_drain_count(status.databases), -1);
+	keeper_status_free(&status);
 	return is_so;
 }
 

@@ -10,7 +10,7 @@
 
 static struct handover handover;
 
-static const struct json_value *
+static const struct status_database *
 database(const char *text)
 {
 	struct why why;
@@ -176,7 +176,7 @@ without_a_primary_there_is_nobody_to_hand_over(void)
 static bool
 awaits(const char *text, const char *words)
 {
-	const struct json_value *status = database(text);
+	const struct status_database *status = database(text);
 	struct why why;
 
 	(void)handover_update(&handover, status, &why);

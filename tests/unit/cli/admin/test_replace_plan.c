@@ -116,7 +116,7 @@ what_makes_no_sense_is_refused(void)
 static void
 who_has_not_the_new_address_is_named(void)
 {
-	const struct json_value *database = status_lookup_database(
+	const struct status_database *database = status_lookup_database(
 	    keeper_read(keeper_spoilt(
 		bereft(), "10.0.0.2 10.0.0.3", "10.0.0.2 10.0.0.4")),
 	    "", &why);

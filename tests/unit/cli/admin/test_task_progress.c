@@ -10,7 +10,7 @@
 
 static struct task_progress progress;
 
-static const struct json_value *
+static const struct status_database *
 database(const char *text)
 {
 	struct why why;

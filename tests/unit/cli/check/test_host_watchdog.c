@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/json_read.h"
+#include "cli/keeper_status.h"
 #include "cli/setup/decide_prepare.h"
 #include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"
@@ -258,15 +258,16 @@ a_plan_that_needs_a_watchdog_says_when_there_is_none(void)
 static void
 other_nodes_without_a_watchdog_are_named(void)
 {
-	char status[] = "{\"nodes\":[{\"name\":\"n1\",\"guard\":\"watchdog\"},"
-			"{\"name\":\"n2\",\"guard\":\"no watchdog\"}]}";
-	struct json_document document;
+	const char *json =
+	    "{\"databases\":[{\"nodes\":[{\"name\":\"n1\",\"guard\":\"watchdog\"},"
+	    "{\"name\":\"n2\",\"guard\":\"no watchdog\"}]}]}";
+	struct keeper_status status;
 	struct why why;
 	FILE *out = open_text();
 
-	CHECK(json_read_open(status, strlen(status), &document, &why));
-	plan_warn_node_watchdogs(document.root, out);
-	json_read_close(&document);
+	CHECK(keeper_status_parse(json, &status, &why));
+	plan_warn_node_watchdogs(status.databases, out);
+	keeper_status_free(&status);
 	fclose(out);
 	CHECK(has("n2 has no watchdog") && !has("n1"));
 }

@@ -21,9 +21,7 @@ is_reached(enum plan_await what, const char *from, const char *to)
 	    keeper_spoilt(
 		text, "{\"sentence\"", "{\"safe\":true,\"sentence\""));
 	await_read_state(what,
-	    json_read_first(
-		keeper_read(keeper_spoilt(text, from, to))->root, "databases"),
-	    &state);
+	    keeper_read(keeper_spoilt(text, from, to))->databases, &state);
 	return state.is_reached;
 }
 

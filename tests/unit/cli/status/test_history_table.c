@@ -3,10 +3,11 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
+#include "lib/why.h"
 #include "tests/unit/check.h"
-#include "tests/unit/keeper_says.h"
 
 static void
 every_promotion_and_every_fencing_is_a_line(void)
@@ -36,14 +37,17 @@ every_promotion_and_every_fencing_is_a_line(void)
 	    "WHEN                      FENCED  BY  DEVICE         PROOF\n"
 	    "1970-01-01 01:00:00+0000  n1      n2  fence_gaussha  "
 	    "n1 holds no lease\n";
+	struct keeper_history history;
+	struct why why;
 	char shown[1024] = "";
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
 
 	setenv("TZ", "UTC", 1);
 	tzset();
-	history_table_print(keeper_read(text), out);
+	CHECK(keeper_history_parse(text, &history, &why));
+	history_table_print(&history, out);
 	fclose(out);
-	(void)keeper_read(NULL);
+	keeper_history_free(&history);
 	if (strcmp(shown, expected) != 0)
 		printf("it shows:\n%s", shown);
 	CHECK_STR(shown, expected);

@@ -181,17 +181,17 @@ static const char *
 show_change(const char *text_before, const char *text)
 {
 	FILE *out = fmemopen(shown, sizeof(shown), "w");
-	struct json_document before;
+	struct keeper_status before;
 	struct why why;
 
-	CHECK(json_read_open(text_before, strlen(text_before), &before, &why));
+	CHECK(keeper_status_parse(text_before, &before, &why));
 	status_table_print(keeper_read(text),
 	    &(struct status_options){
 		.in_standby = "", .in_color = true, .before = &before },
 	    out);
 	fclose(out);
 	(void)keeper_read(NULL);
-	json_read_close(&before);
+	keeper_status_free(&before);
 	return shown;
 }
 
