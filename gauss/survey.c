@@ -15,7 +15,7 @@
 #include "gauss/programs/control.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_sockets.h"
-#include "gauss/sessions/recovery_end.h"
+#include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
 #include "lib/why.h"
 

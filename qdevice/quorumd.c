@@ -7,7 +7,7 @@
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/notify.h"
-#include "qdevice/decide_exit.h"
+#include "qdevice/decide_device.h"
 #include "qdevice/decide_off.h"
 #include "qdevice/decide_tie.h"
 #include "qdevice/probing.h"

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/sessions/recovery_end.h"
+#include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
 #include "lib/why.h"
 

@@ -5,7 +5,7 @@
 #include <poll.h>
 
 #include "gauss/programs/failover.h"
-#include "gauss/sessions/recovery_end.h"
+#include "gauss/sessions/recovery.h"
 #include "keeper/sql/operation.h"
 #include "lib/why.h"
 

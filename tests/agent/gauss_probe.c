@@ -20,7 +20,7 @@
 #include "gauss/programs/process.h"
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/following.h"
-#include "gauss/sessions/recovery_end.h"
+#include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
 #include "lib/why.h"
 

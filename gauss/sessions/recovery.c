@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/sessions/recovery_end.h"
+#include "gauss/sessions/recovery.h"
 
 #include <poll.h>
 #include <stddef.h>

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * recovery_end.h - waits until a standby has replayed all WAL that it received.
+ * recovery.h - waits until a standby has replayed all WAL that it received.
  *
  * Without wake-ups, the server reports that only a second after its stream has
  * ended.
  */
-#ifndef GAUSS_SESSIONS_RECOVERY_END_H
-#define GAUSS_SESSIONS_RECOVERY_END_H
+#ifndef GAUSS_SESSIONS_RECOVERY_H
+#define GAUSS_SESSIONS_RECOVERY_H
 
 #include <stdbool.h>
 

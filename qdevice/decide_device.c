@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qdevice/decide_exit.h"
+#include "qdevice/decide_device.h"
 
 static bool
 has_node(const struct peer_message_nodes *nodes, uint32_t id)

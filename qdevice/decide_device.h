@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_exit.h - may the quorum device exit after SIGTERM? Pure.
+ * decide_device.h - may the quorum device exit after SIGTERM? Pure.
  *
  * systemd stops the device right after corosync. The other half accepts this
  * node's yield only once it has its new ring. If the device has exited by then,
  * that half gets no vote while this host answers pings, and its primary stops.
  */
-#ifndef QDEVICE_DECIDE_EXIT_H
-#define QDEVICE_DECIDE_EXIT_H
+#ifndef QDEVICE_DECIDE_DEVICE_H
+#define QDEVICE_DECIDE_DEVICE_H
 
 #include "qdevice/facts.h"
 
