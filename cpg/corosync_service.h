@@ -11,6 +11,10 @@
 
 #include <corosync/corotypes.h>
 
+#include "lib/moment.h"
+#include "lib/why.h"
+#include "lib/wire.h"
+
 struct why;
 
 /* The usual reason for a failure. */
@@ -28,5 +32,31 @@ struct corosync_service {
  * the reason in why. */
 int corosync_service_open(const struct corosync_service *service, void *context,
     uint64_t *ret_handle, struct why *why);
+
+/*
+ * These log rate-limited warnings about corosync and its messages.
+ */
+
+/*
+ * The absence log says why there is no connection to corosync, and each other
+ * reason that follows, but only a few lines a minute.
+ */
+
+/* Zeroed while there is a connection. */
+struct absence_log {
+	struct why last;     /* "": nothing was logged */
+	struct moment begun; /* the minute in which nlines were logged */
+	unsigned nlines;
+};
+
+void corosync_log_absence(
+    struct absence_log *absence, const char *reason, struct moment now);
+
+/*
+ * Logs packets that cannot be used, at most once a minute for each sender and
+ * fault, so that a node that repeats them does not fill the log.
+ */
+void corosync_log_bad_packet(uint32_t sender, enum wire_fault fault,
+    unsigned version, struct moment now);
 
 #endif

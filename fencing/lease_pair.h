@@ -30,7 +30,7 @@ struct lease;
 struct lease_beat;
 struct lease_peer;
 
-/* From this node's quorum device: qdevice/pair_evidence.h. */
+/* From this node's quorum device: qdevice/facts.h. */
 struct lease_evidence {
 	struct moment at;      /* 0: the device gathers none */
 	struct moment quiet;   /* this node was quiet from then until at */

@@ -1,9 +1,32 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * db_state.h - the state that an openGauss instance reports (db_state).
+ * db_state.h - the role, the state (db_state) and the reason for it that an
+ * openGauss instance reports.
  */
 #ifndef GAUSS_DB_STATE_H
 #define GAUSS_DB_STATE_H
+
+#include <stdbool.h>
+
+/*
+ * The role is spelt as pg_stat_get_stream_replications() and "gs_ctl query"
+ * print it.
+ */
+
+enum role {
+	ROLE_UNKNOWN,
+	ROLE_NORMAL, /* without replication; accepts reads and writes */
+	ROLE_PRIMARY,
+	ROLE_STANDBY,
+	ROLE_CASCADE_STANDBY,
+	ROLE_MAIN_STANDBY,
+	ROLE_PENDING,
+};
+
+/* Returns ROLE_UNKNOWN for an unknown word and for NULL. */
+enum role db_role_parse(const char *word);
+
+const char *db_role_text(enum role role);
 
 enum db_state {
 	DB_STATE_UNKNOWN,
@@ -22,5 +45,32 @@ enum db_state {
 enum db_state db_state_parse(const char *word);
 
 const char *db_state_text(enum db_state state);
+
+/*
+ * The detail is the reason that an instance reports for its state
+ * (detail_information).
+ */
+
+enum detail {
+	DETAIL_UNKNOWN,
+	DETAIL_NORMAL,
+	DETAIL_CONNECTING,
+	DETAIL_DISCONNECTED,
+	DETAIL_WAL_SEGMENT_REMOVED, /* also reported by a diverged standby */
+	DETAIL_VERSION_NOT_MATCHED,
+	DETAIL_MODE_NOT_MATCHED,
+	DETAIL_SYSTEM_ID_NOT_MATCHED,
+	DETAIL_TIMELINE_NOT_MATCHED,
+	DETAIL_DCF_LOG_LOSS,
+};
+
+/* Returns DETAIL_UNKNOWN for an unknown word and for NULL. */
+enum detail db_detail_parse(const char *word);
+
+const char *db_detail_text(enum detail detail);
+
+/* Returns true if only a rebuild can make the instance a standby again; false
+ * for a lost connection. */
+bool db_detail_needs_build(enum detail detail);
 
 #endif

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/owner.h"
 
+#include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <grp.h>
 #include <limits.h>
 #include <stdio.h>
@@ -10,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "gauss/files/file_system.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
@@ -165,4 +168,154 @@ owner_file_exists(const struct instance *instance, const char *name)
 	struct stat st;
 
 	return owner_file_stat(instance, name, &st) == 0;
+}
+
+static bool
+is_empty(DIR *dir)
+{
+	const struct dirent *entry;
+
+	errno = 0;
+	while ((entry = readdir(dir)) != NULL)
+		if (strcmp(entry->d_name, ".") != 0 &&
+		    strcmp(entry->d_name, "..") != 0)
+			return false;
+	return errno == 0;
+}
+
+static int
+give_if_empty(int parent, const char *name, uid_t uid, gid_t gid)
+{
+	int fd = openat(
+	    parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	DIR *dir = fd < 0 ? NULL : fdopendir(fd);
+	int error = 0;
+
+	if (dir == NULL) {
+		error = -errno;
+		if (fd >= 0)
+			close(fd);
+		return error;
+	}
+	if (!is_empty(dir))
+		error = -EPERM;
+	else if (fchmod(fd, S_IRWXU) != 0 || fchown(fd, uid, gid) != 0)
+		error = -errno;
+	closedir(dir);
+	return error;
+}
+
+static int
+make_for_user(const struct path_walk *walk, uid_t uid, gid_t gid)
+{
+	const char *name;
+
+	if (walk->error == 0)
+		return -EEXIST;
+	if (walk->error != ENOENT || walk->parent < 0)
+		return -walk->error;
+	if (!walk->is_roots)
+		return -EPERM;
+	name = strrchr(walk->path, '/') + 1;
+	if (mkdirat(walk->parent, name, S_IRWXU) != 0)
+		return -errno;
+	return give_if_empty(walk->parent, name, uid, gid);
+}
+
+int
+owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid)
+{
+	struct path_walk walk;
+	int error;
+
+	path_walk_open(path, &walk);
+	error = make_for_user(&walk, uid, gid);
+	path_walk_close(&walk);
+	return error;
+}
+
+/* Gives away an empty directory of root, with mode 0700. It must be a mount
+ * point or have a parent that only root can change, because a user can rename
+ * any other directory within a directory of his own. */
+static int
+roots_directory_give(const char *path, uid_t uid, gid_t gid)
+{
+	struct path_walk walk;
+	int error;
+
+	path_walk_open(path, &walk);
+	if (walk.error != 0)
+		error = -walk.error;
+	else if (walk.has_loose_link || walk.st.st_uid != 0 ||
+		 !(walk.is_roots ||
+		     file_system_is_mounted(walk.fd, walk.parent)))
+		error = -EPERM;
+	else
+		error = give_if_empty(walk.fd, ".", uid, gid);
+	path_walk_close(&walk);
+	return error;
+}
+
+/* Makes the directory's name durable. The owner may have no permission to read
+ * the parent. */
+static int
+sync_name(const char *path)
+{
+	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC), above, error;
+
+	if (fd < 0)
+		return -errno;
+	above = openat(fd, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	error = fsync(fd) == 0 && (above < 0 || fsync(above) == 0) ? 0 : -errno;
+	if (above >= 0)
+		close(above);
+	close(fd);
+	return error;
+}
+
+static int
+make_and_sync(const char *path, uid_t uid)
+{
+	struct stat st;
+
+	/* Replace an empty directory of root, if the owner may remove it. */
+	if (lstat(path, &st) == 0 && st.st_uid == 0)
+		(void)rmdir(path);
+	if ((mkdir(path, S_IRWXU) != 0 && errno != EEXIST) ||
+	    lstat(path, &st) != 0)
+		return -errno;
+	if (!S_ISDIR(st.st_mode))
+		return -ENOTDIR;
+	if (st.st_uid != uid)
+		return -EPERM;
+	return chmod(path, S_IRWXU) == 0 ? sync_name(path) : -errno;
+}
+
+int
+owner_directory_make_own(const struct instance *owner, const char *path)
+{
+	struct owner_euid saved_ids;
+	int error;
+
+	if (!owner_euid_switch(owner, &saved_ids))
+		return -errno;
+	error = make_and_sync(path, owner->uid);
+	owner_euid_restore(&saved_ids);
+	return error;
+}
+
+int
+owner_directory_make(
+    const struct instance *owner, const char *datadir, const char *directory)
+{
+	int error = owner_directory_make_own(owner, directory);
+
+	if (error == -EACCES)
+		error = owner_directory_make_as_root(
+		    datadir, owner->uid, owner->gid);
+	else if (error == -EPERM)
+		error = roots_directory_give(datadir, owner->uid, owner->gid);
+	else
+		return error;
+	return error != 0 ? error : owner_directory_make_own(owner, directory);
 }

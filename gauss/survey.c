@@ -8,13 +8,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/write_stop.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "gauss/programs/control.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_sockets.h"
+#include "gauss/programs/shutdown.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
 #include "lib/why.h"
@@ -188,7 +188,7 @@ lowers_locks(const struct instance *instance,
 	if (locks == NULL || locks->change != SETTING_IS_LOWERED)
 		return false;
 	if (role == ROLE_PRIMARY ||
-	    !control_read(instance, deadline, &control, &why) ||
+	    !shutdown_control_read(instance, deadline, &control, &why) ||
 	    control.locks == 0)
 		return true;
 	snprintf(primarys, sizeof(primarys), "%u", control.locks);
@@ -204,7 +204,7 @@ note_settings(const struct instance *instance,
 
 	if (owner_file_read(instance, "postgresql.conf", text, sizeof(text)) >=
 	    0) {
-		survey->has_write_stop = write_stop_is_marked(text);
+		survey->has_write_stop = conf_write_stop_is_marked(text);
 		survey->conf_mark = fingerprint_hash_conf(text);
 		survey_settings_compare(settings, text);
 	}

@@ -96,7 +96,7 @@ struct survey {
 	/* A localport of replconninfo that is neither port nor the next one, or
 	 * 0. Not in reports. */
 	unsigned other_local_port;
-	bool has_write_stop; /* write_stop.h; not in reports */
+	bool has_write_stop; /* conf_change.h; not in reports */
 	bool has_kept_copy;  /* kept_copy.h */
 	/* fingerprint_hash_conf(); it fills the padding of earlier releases. */
 	uint16_t conf_mark;

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cpg/corosync_log.h"
+#include "cpg/corosync_service.h"
 #include "cpg/corosync_worker.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"

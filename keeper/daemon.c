@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "cpg/corosync_log.h"
+#include "cpg/corosync_service.h"
 #include "cpg/silent_keeper.h"
 #include "keeper/api/registry.h"
 #include "keeper/connection.h"

@@ -15,14 +15,14 @@ bool
 report_must_be_built(const struct report *report)
 {
 	return report->building || report->wants_build ||
-	       (report->answered && detail_needs_build(report->detail));
+	       (report->answered && db_detail_needs_build(report->detail));
 }
 
 bool
 report_is_stranded(const struct report *report)
 {
 	return report->held != 0 ||
-	       (report->answered && detail_needs_build(report->detail));
+	       (report->answered && db_detail_needs_build(report->detail));
 }
 
 bool

@@ -13,9 +13,7 @@
 
 #include "gauss/db_state.h"
 #include "gauss/defect.h"
-#include "gauss/detail.h"
 #include "gauss/lsn.h"
-#include "gauss/role.h"
 #include "gauss/survey.h"
 #include "keeper/firewall/access_proof.h"
 #include "keeper/location.h"

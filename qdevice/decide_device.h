@@ -1,15 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_device.h - may the quorum device exit after SIGTERM? Pure.
+ * decide_device.h - the quorum device's decisions beside its vote: when it may
+ * exit and register, and when a node may be confirmed as off. Pure.
+ */
+#ifndef QDEVICE_DECIDE_DEVICE_H
+#define QDEVICE_DECIDE_DEVICE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "keeper/api/qdevice.h"
+#include "qdevice/decide_vote.h"
+#include "qdevice/facts.h"
+
+/*
+ * May the device exit after SIGTERM?
  *
  * systemd stops the device right after corosync. The other half accepts this
  * node's yield only once it has its new ring. If the device has exited by then,
  * that half gets no vote while this host answers pings, and its primary stops.
  */
-#ifndef QDEVICE_DECIDE_DEVICE_H
-#define QDEVICE_DECIDE_DEVICE_H
-
-#include "qdevice/facts.h"
 
 /* Time to notice that corosync has ended. */
 #define EXIT_NOTICE_MS 500
@@ -20,5 +30,41 @@
  * signalled is the time of the signal. */
 bool decide_exit(
     const struct facts *facts, struct moment signalled, struct moment now);
+
+/*
+ * May the device be registered with corosync now?
+ *
+ * Corosync up to at least 3.1.9 aborts on all nodes if a node registers its
+ * device while the ring is being formed, because the others receive the message
+ * about the device before they know the node (votequorum.c, "sender_node !=
+ * NULL"). So a node that has just started waits until it is in one ring with
+ * all nodes that it reaches.
+ */
+
+/* A ring of this age is stable: links to running nodes come up within a
+ * second. */
+#define REGISTER_SETTLED_MS 1500
+/* Wait no longer for a node that corosync reaches but that does not join. */
+#define REGISTER_WAIT_MS 10000
+
+/* Bit i is the i-th configured node. */
+struct register_facts {
+	bool is_registered; /* by an earlier process of the quorum device */
+	uint32_t linked;    /* nodes that corosync reaches */
+	uint32_t members;   /* of corosync's ring */
+	int64_t settled_ms; /* since the ring was formed, or first checked */
+	int64_t waited_ms;
+};
+
+bool decide_register(const struct register_facts *facts);
+
+/*
+ * May an administrator confirm that a missing node is off? That is allowed only
+ * if it can help and nothing contradicts it.
+ */
+
+/* verdict is the result of decide_vote() for the same facts. */
+enum qdevice_off decide_off(const struct vote_facts *facts,
+    const struct vote_verdict *verdict, unsigned index);
 
 #endif

@@ -12,14 +12,14 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 #include "lib/worker.h"
-#include "qdevice/decide_register.h"
+#include "qdevice/decide_device.h"
 #include "qdevice/device.h"
 #include "qdevice/peer_message.h"
 #include "qdevice/setting.h"
 
 /*
  * The worker watches corosync's ring until the quorum device may be registered
- * (decide_register.h). That blocks while corosync does not answer.
+ * (decide_register()). That blocks while corosync does not answer.
  */
 
 /* Must be zeroed before the first use. */

@@ -15,7 +15,7 @@
 #include <stdint.h>
 
 #include "cpg/link/config.h"
-#include "cpg/link/packets.h"
+#include "cpg/link/peer_socket.h"
 
 struct why;
 

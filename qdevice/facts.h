@@ -6,6 +6,7 @@
 #ifndef QDEVICE_FACTS_H
 #define QDEVICE_FACTS_H
 
+#include "fencing/lease_pair.h"
 #include "keeper/api/qdevice.h"
 #include "qdevice/decide_vote.h"
 #include "qdevice/peer_liveness.h"
@@ -46,5 +47,32 @@ void facts_fill_message(const struct facts *facts,
 int64_t facts_hung_ms(const struct facts *facts);
 
 enum qdevice_relay facts_relay(const struct facts *facts, struct moment now);
+
+/*
+ * These gather the evidence for fencing/lease_pair.h, whether or not Corosync
+ * has a new ring yet.
+ *
+ * This node is quiet while enough gateways answer every ping and the other node
+ * gives no sign of life. The other node is not quiet if this one reaches the
+ * gateways and either hears nothing of it or knows that it is heard: two
+ * nodes that reach the gateways hear each other in at least one direction. A
+ * node that has yielded does not act at all.
+ *
+ * Pure.
+ */
+
+/* Starts as zeros. */
+struct pair_evidence {
+	struct moment awake; /* this process has run without a pause since */
+	struct lease_evidence evidence;
+};
+
+/* Must be called at each tick. gateways are those of the setting. */
+void facts_pair_update(struct pair_evidence *pair, const struct facts *facts,
+    const struct gateway gateways[], struct moment now);
+
+/* While this is true, the node must send ARP requests often: the other may hear
+ * nothing else of it, and must not take the gaps for silence. */
+bool facts_pair_is_quiet(const struct pair_evidence *pair);
 
 #endif

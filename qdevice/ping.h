@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "cpg/link/config.h"
-#include "cpg/link/packets.h"
+#include "cpg/link/peer_socket.h"
 #include "lib/moment.h"
 
 struct why;

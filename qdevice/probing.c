@@ -472,7 +472,7 @@ probing_tick(struct quorumd *quorumd, struct moment now)
 {
 	struct probing *probing = &quorumd->probing;
 	bool is_urgent = find_missing(&quorumd->facts) != 0 ||
-			 pair_evidence_is_quiet(&quorumd->casting.pair);
+			 facts_pair_is_quiet(&quorumd->casting.pair);
 
 	if (!probing->is_open &&
 	    moment_between_ms(probing->tried, now) >= REOPEN_MS)

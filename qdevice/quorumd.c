@@ -8,7 +8,6 @@
 #include "lib/loop.h"
 #include "lib/notify.h"
 #include "qdevice/decide_device.h"
-#include "qdevice/decide_off.h"
 #include "qdevice/decide_tie.h"
 #include "qdevice/probing.h"
 #include "qdevice/worker_starter.h"
@@ -249,7 +248,7 @@ quorumd_update_vote(struct quorumd *quorumd, struct moment now)
 	facts_fill(&quorumd->facts, now, &facts);
 	if (facts.self == VOTE_NODES_MAX)
 		return false;
-	pair_evidence_update(
+	facts_pair_update(
 	    &casting->pair, &quorumd->facts, quorumd->probing.gateways, now);
 	verdict = decide_vote(&casting->state, &facts);
 	if (has_vote_changed(casting, &verdict) && !verdict.wait) {

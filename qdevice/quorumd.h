@@ -11,14 +11,13 @@
 
 #include <stdbool.h>
 
-#include "cpg/corosync_log.h"
+#include "cpg/corosync_service.h"
 #include "cpg/link/peer_socket.h"
 #include "lib/repeat_log.h"
 #include "qdevice/device_worker.h"
 #include "qdevice/ether.h"
 #include "qdevice/facts.h"
 #include "qdevice/keeper_worker.h"
-#include "qdevice/pair_evidence.h"
 #include "qdevice/peer_liveness.h"
 #include "qdevice/ping.h"
 

@@ -169,7 +169,7 @@ read_gateways(const char *text, struct setting *setting)
 
 		if (word[0] == '\0')
 			continue;
-		if (!address_parse(word, &address)) {
+		if (!link_address_parse(word, &address)) {
 			why_set(&setting->error,
 			    "the gateway's address \"%s\" is neither IPv4 nor "
 			    "IPv6",

@@ -75,7 +75,7 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o)
 
 # What the same parts cost with 32 nodes: build/scale, a table.
 SCALE := tests/bench/scale.c cpg/partition.c fencing/lease_time.c fencing/tolerance.c gauss/db_state.c \
-    gauss/detail.c gauss/lsn.c gauss/role.c gauss/sessions/sender_query.c gauss/sessions/server_text.c \
+    gauss/lsn.c gauss/sessions/state_query.c gauss/sessions/server_text.c \
     keeper/message_code.c keeper/pacemaker/decide_score.c keeper/peers.c keeper/promotion/decide_loss.c \
     keeper/promotion/decide_promotion.c keeper/promotion/gateway_reach.c keeper/record/decide_view.c \
     keeper/record/electors.c keeper/record/history.c keeper/record/record.c keeper/record/record_code.c \

@@ -83,8 +83,8 @@ static void
 restart_standby(struct observer *observer, const struct call *call,
     struct facts *facts, struct health *health, struct why *why)
 {
-	const char *was = role_text(facts->server.role);
-	const char *wanted = role_text(facts->wanted);
+	const char *was = db_role_text(facts->server.role);
+	const char *wanted = db_role_text(facts->wanted);
 	struct why error = { "" };
 
 	log_info("It runs as %s, and is started again as %s", was, wanted);

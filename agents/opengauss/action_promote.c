@@ -10,7 +10,6 @@
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/files/conf_change.h"
-#include "gauss/files/write_stop.h"
 #include "gauss/programs/failover.h"
 #include "lib/log.h"
 
@@ -95,7 +94,7 @@ resume_writes(const struct instance *instance)
 	bool is_ending;
 	struct why why;
 
-	if (!write_stop_end(instance, moment_after(moment_now(), CONF_MS),
+	if (!conf_write_stop_end(instance, moment_after(moment_now(), CONF_MS),
 		&is_ending, &why) ||
 	    (is_ending && !conf_change_reload(instance, &why)))
 		log_warning(

@@ -131,10 +131,10 @@ without_answer(const struct facts *facts, unsigned tries, struct why *why)
 static struct health
 judge_standby(const struct facts *facts, struct why *why)
 {
-	if (!detail_needs_build(facts->server.detail))
+	if (!db_detail_needs_build(facts->server.detail))
 		return health_of(OCF_SUCCESS);
 	why_set(why, "the standby does not follow and must be rebuilt: %s",
-	    detail_text(facts->server.detail));
+	    db_detail_text(facts->server.detail));
 	return health_of(OCF_DEGRADED);
 }
 
@@ -188,7 +188,7 @@ by_role(const struct facts *facts, struct why *why)
 	why_set(why,
 	    "the database runs in the role %s, not as primary or "
 	    "standby",
-	    role_text(facts->server.role));
+	    db_role_text(facts->server.role));
 	return health_of(OCF_ERR_GENERIC);
 }
 

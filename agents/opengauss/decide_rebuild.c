@@ -20,7 +20,8 @@ is_up_and_unusable(const struct facts *facts)
 	return facts->presence == PROCESS_RUNNING && facts->answers &&
 	       (facts->server.role == ROLE_STANDBY ||
 		   facts->server.role == ROLE_CASCADE_STANDBY) &&
-	       (detail_needs_build(facts->server.detail) || is_foreign(facts));
+	       (db_detail_needs_build(facts->server.detail) ||
+		   is_foreign(facts));
 }
 
 /* The server is down, and cannot start with this data. */

@@ -15,7 +15,6 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "gauss/programs/login_limits.h"
 #include "gauss/programs/server_environment.h"
 #include "lib/account.h"
 #include "lib/log.h"
@@ -240,7 +239,7 @@ environment_set_limits(const struct instance *instance)
 	struct login_user user;
 
 	describe_owner(instance, &user);
-	login_limits_read(&user, &limits);
+	server_limits_read(&user, &limits);
 	raise_files(&limits);
 	raise_limit(RLIMIT_NPROC, &limits, LOGIN_NPROC);
 	raise_limit(RLIMIT_MEMLOCK, &limits, LOGIN_MEMLOCK);

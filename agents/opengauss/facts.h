@@ -12,10 +12,10 @@
 #include <limits.h>
 #include <stdbool.h>
 
+#include "gauss/db_state.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
-#include "gauss/role.h"
 #include "gauss/sessions/session.h"
 #include "keeper/api/request.h"
 #include "lib/why.h"
@@ -90,7 +90,7 @@ struct facts {
 	bool ran_alone;    /* see gauss/files/lone_run.h */
 	bool was_async;    /* see lone_run_was_async() */
 	bool is_replaced;  /* not the data that the last build began with */
-	bool has_guest;    /* see new_directory_has_guest() */
+	bool has_guest;    /* see no_data_has_guest() */
 	bool is_immovable; /* an attempt to keep the data has just failed */
 	enum build_progress build;
 	/* For a build into a new directory: free space on its disk, and size of

@@ -7,6 +7,7 @@
 #define AGENTS_OPENGAUSS_FAULTS_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <sys/types.h>
 
 #include "lib/moment.h"
@@ -70,5 +71,33 @@ unsigned decide_sick_times(const struct facts *facts, unsigned before);
  * point, or "". */
 bool decide_sick(
     const struct facts *facts, unsigned tries, struct why *ret_why);
+
+/*
+ * These detect a failure of the host's memory.
+ *
+ * Uses only the kernel's log and the server's crash report. The server's own
+ * log is not used, because clients can write texts into it.
+ */
+
+/*
+ * Copies the kernel's message about the last uncorrected error (UCE) that
+ * occurred later than since_s seconds after boot. Returns false if there was
+ * none, or if the kernel's log does not reach back that far.
+ */
+bool faults_memory_error_in_log(
+    unsigned since_s, char *ret_message, size_t size);
+
+/* Parses one record of /dev/kmsg; leaves ret_message unchanged if it returns
+ * false. */
+bool faults_memory_error_in_record(
+    const char *record, unsigned since_s, char *ret_message, size_t size);
+
+/*
+ * Parses the beginning of a crash report, ffic_gaussdb-<time>.log, which
+ * openGauss since 3.0 writes when a signal kills it. Returns false if the
+ * signal was not a SIGBUS for failed memory.
+ */
+bool faults_memory_error_ended(
+    const char *report, char *ret_message, size_t size);
 
 #endif

@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-#include "gauss/role.h"
+#include "gauss/db_state.h"
 #include "keeper/api/client.h"
 #include "keeper/api/request.h"
 #include "lib/moment.h"

@@ -9,7 +9,7 @@
 #include "gauss/files/regions.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/replication_access.h"
-#include "gauss/sessions/conninfo.h"
+#include "gauss/sessions/session.h"
 #include "lib/why.h"
 
 #define FIELD(field)                                                           \
@@ -533,7 +533,7 @@ bool
 params_metadatabase_fits(const struct opengauss_params *params, struct why *why)
 {
 	if (params->metadatabase[0] == '\0' ||
-	    conninfo_is_fit(params->metadatabase, why))
+	    session_conninfo_is_fit(params->metadatabase, why))
 		return true;
 	why_prefix(why, "metadatabase");
 	return false;

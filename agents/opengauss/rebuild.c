@@ -25,10 +25,9 @@
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/lone_run.h"
-#include "gauss/files/new_directory.h"
+#include "gauss/files/no_data.h"
 #include "gauss/files/outside_parts.h"
 #include "gauss/files/replconninfo.h"
-#include "gauss/files/tablespace_name.h"
 #include "gauss/files/volumes.h"
 #include "gauss/owner.h"
 #include "gauss/programs/gs_ctl.h"
@@ -217,7 +216,7 @@ clear_tablespaces(
 	static struct last_run parts;
 
 	strcpy(parts.tablespaces, facts->space.tablespaces);
-	return new_directory_keep_parts(
+	return no_data_keep_parts(
 	    observer->resource, &observer->instance, &parts, why);
 }
 
@@ -278,7 +277,7 @@ renew_directory(const struct observer *observer, const char *path,
 	isolate_copies(&observer->instance);
 	publish_kept_copy(observer, "", path, deadline);
 	why_set(why, "%s", "");
-	if (!new_directory_make(observer->resource, last, why))
+	if (!no_data_make_directory(observer->resource, last, why))
 		return false;
 	if (!kept_copy_return_keys(&observer->instance, path))
 		log_warning("The files for TLS cannot be copied from %s", path);
@@ -358,7 +357,7 @@ rebuild_isolate_copies(const struct instance *instance)
  *
  * Two regions are installed separately, often with different names. A server
  * finds the copied tablespaces only under its source's name
- * (gauss/files/tablespace_name.h).
+ * (gauss/files/outside_parts.h).
  */
 
 enum region_name {
@@ -430,7 +429,7 @@ query_source_name(const struct instance *instance, const char *source,
 			ret_name, TABLESPACE_NAME_MAX))
 			continue;
 		ret_name[TABLESPACE_NAME_MAX - 1] = '\0';
-		if (tablespace_name_is_valid(ret_name))
+		if (outside_parts_is_node_name(ret_name))
 			return true;
 	}
 	return false;
@@ -474,7 +473,8 @@ copy_source_name(
 		    why.text);
 		return REGION_NAME_UNKNOWN;
 	}
-	return tablespace_name_find(instance->datadir, name).other[0] == '\0'
+	return outside_parts_find_node_name(instance->datadir, name).other[0] ==
+		       '\0'
 		   ? REGION_NAME_FITS
 		   : REGION_NAME_NEEDS_FULL_BUILD;
 }
@@ -615,7 +615,7 @@ rebuild_finish(const struct observer *observer)
 {
 	struct why why;
 
-	if (!new_directory_finish(&observer->instance, observer->resource,
+	if (!no_data_finish_directory(&observer->instance, observer->resource,
 		observer->params->datadir, &why))
 		log_warning("%s", why.text);
 	if (!outside_links_return(&observer->instance, &why))
@@ -702,7 +702,7 @@ has_guest(const struct instance *instance, struct moment deadline)
 {
 	char node[NODE_NAME_MAX];
 
-	return new_directory_has_guest(instance) ||
+	return no_data_has_guest(instance) ||
 	       (pacemaker_node_name(node, deadline, NULL) &&
 		   incarnation_has_returned(instance, node));
 }

@@ -17,11 +17,9 @@
 #include "agents/opengauss/params.h"
 #include "agents/opengauss/release.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/new_directory.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/primary_settings.h"
 #include "gauss/files/server_directories.h"
-#include "gauss/files/standby_settings.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/client.h"
 #include "lib/log.h"
@@ -165,7 +163,7 @@ store_as_last_run(const struct opengauss_params *params, const char *resource,
 		return false;
 	memcpy(last.version, settings->version, sizeof(last.version));
 	find_addresses(&node);
-	error = standby_settings_make_hba(settings->conf, settings->hba,
+	error = primary_settings_adapt_hba(settings->conf, settings->hba,
 		    settings->owner, &node, hba, sizeof(hba))
 		    ? 0
 		    : -EFBIG;
@@ -199,7 +197,7 @@ fetch_conf(const char *resource, struct moment deadline,
 	find_addresses(&node);
 	while (receive_files(
 	    resource, deadline, ret_settings, ret_has_keeper, why)) {
-		if (standby_settings_make(ret_settings->conf, &node, ret_conf,
+		if (primary_settings_adapt(ret_settings->conf, &node, ret_conf,
 			CONF_FILE_MAX, why))
 			return true;
 		if (moment_left_ms(until, moment_now()) == 0)
@@ -296,7 +294,7 @@ renew(struct observer *observer, enum ocf_status status,
 	 * exited. */
 	if (no_data_probe(resource, params->datadir, &last, why) !=
 		NO_DATA_MAKE ||
-	    !new_directory_make(resource, &last, why))
+	    !no_data_make_directory(resource, &last, why))
 		return OCF_ERR_GENERIC;
 	log_warning("There is no data in %s: a new directory is made, and the "
 		    "standby will be built from the primary",

@@ -138,7 +138,7 @@ parse_line(const char *key, const char *value, struct saved_state_file *file)
 	else if (strcmp(key, "keeper_late") == 0 && parse_count(value, &flag))
 		file->memory.keeper_late = flag == 1;
 	else if (strcmp(key, "role") == 0)
-		file->memory.last_role = role_parse(value);
+		file->memory.last_role = db_role_parse(value);
 	else if (strcmp(key, "zone") == 0)
 		snprintf(file->memory.zone, sizeof(file->memory.zone), "%.*s",
 		    (int)sizeof(file->memory.zone) - 1, value);
@@ -186,7 +186,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    "told %u\nzone %s\n%s%s%s",
 	    file->memory.slow, file->memory.builds, file->memory.rebuilding,
 	    file->memory.score_withdrawn, file->memory.keeper_late,
-	    role_text(file->memory.last_role), (int)file->helper,
+	    db_role_text(file->memory.last_role), (int)file->helper,
 	    file->helper_begun, file->memory.hangs, file->memory.misplaced,
 	    file->memory.restarts, file->memory.restarts_begun_s,
 	    file->memory.launched_s, file->memory.launched_before_s,

@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "gauss/role.h"
+#include "gauss/db_state.h"
 #include "lib/moment.h"
 
 struct observer;

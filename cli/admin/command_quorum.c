@@ -21,7 +21,6 @@
 #include "cli/subcommand.h"
 #include "cli/summary.h"
 #include "cli/tool.h"
-#include "cpg/link/address.h"
 #include "cpg/link/config.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
@@ -312,7 +311,7 @@ are_addresses(const char *text, struct why *why)
 	while ((token = strsep(&rest, " \t,")) != NULL) {
 		if (token[0] == '\0')
 			continue;
-		if (!address_parse(token, &address))
+		if (!link_address_parse(token, &address))
 			return why_fail(
 			    why, "%s is neither IPv4 nor IPv6", token);
 		n++;

@@ -9,7 +9,7 @@
 #include "cli/check/check_facts.h"
 #include "cli/check/check_server_files.h"
 #include "cli/items.h"
-#include "cpg/link/address.h"
+#include "cpg/link/config.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/no_data.h"
@@ -199,7 +199,7 @@ find_strangers(
 
 	snprintf(hosts, sizeof(hosts), "%s", nodes);
 	for (; sscanf(nodes, "%255s%n", host, &n) == 1; nodes += n)
-		is_complete &= address_parse(host, &address);
+		is_complete &= link_address_parse(host, &address);
 	for (unsigned i = 0; !is_complete && i < database->nhosts; i++) {
 		size_t length = strlen(hosts);
 

@@ -146,7 +146,7 @@ check_observe_region(const struct instance *instance, const char *regions,
 		ret_region->npeers +=
 		    regions_find(&parsed, peers[i].host) == 1 - side;
 	(void)query_server(instance, NULL, &ret_region->own);
-	ret_region->tablespaces = tablespace_name_find(
+	ret_region->tablespaces = outside_parts_find_node_name(
 	    instance->datadir, ret_region->own.values[CHECK_REGION_NODE_NAME]);
 	query_other_region(instance, peers[0].local_port, ret_region);
 }

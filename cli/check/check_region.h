@@ -9,8 +9,8 @@
 
 #include <stdbool.h>
 
+#include "gauss/files/outside_parts.h"
 #include "gauss/files/regions.h"
-#include "gauss/files/tablespace_name.h"
 #include "lib/why.h"
 
 struct findings;

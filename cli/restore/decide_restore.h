@@ -12,7 +12,7 @@
 #include <stdint.h>
 #include <time.h>
 
-#include "gauss/programs/control.h"
+#include "gauss/programs/shutdown.h"
 
 struct why;
 

@@ -17,7 +17,6 @@
 #include "gauss/files/incarnation.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/owner_directory.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/restore_files.h"
 #include "gauss/instance.h"
@@ -119,8 +118,8 @@ restore_recovery_examine(const struct instance *instance, struct why *why)
 	};
 	struct control control;
 
-	if (!control_read(instance, moment_after(moment_now(), CONTROL_MS),
-		&control, why))
+	if (!shutdown_control_read(instance,
+		moment_after(moment_now(), CONTROL_MS), &control, why))
 		return RECOVERY_REFUSED;
 	facts.state = control.state;
 	return decide_restore_recovery(&facts, why);

@@ -249,7 +249,7 @@ observe_archive(const struct restore *restore, struct restore_result *result,
 	struct control control;
 	struct stat st = { 0 };
 
-	if (!control_read(&restore->restored,
+	if (!shutdown_control_read(&restore->restored,
 		moment_after(moment_now(), CONTROL_MS), &control, why))
 		return false;
 	(void)owner_file_stat(&restore->restored, DONE, &st);

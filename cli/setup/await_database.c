@@ -10,7 +10,7 @@
 #include "cli/pacemaker_state.h"
 #include "cli/progress.h"
 #include "cli/status_lookup.h"
-#include "gauss/detail.h"
+#include "gauss/db_state.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 
@@ -55,7 +55,8 @@ await_is_healthy(const struct status_node *node, struct awaited_state *state)
 	else if (!node->running) {
 		why_set(why, "the database does not run on %s yet", name);
 		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
-	} else if (detail_parse(node->detail) == DETAIL_VERSION_NOT_MATCHED) {
+	} else if (db_detail_parse(node->detail) ==
+		   DETAIL_VERSION_NOT_MATCHED) {
 		state->needs_repair = true;
 		why_set(why,
 		    "%s has another version of openGauss than the primary: install the same one there",

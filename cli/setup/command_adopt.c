@@ -350,7 +350,7 @@ print_nodes(const struct adopt_facts *facts)
 		    &table, 0, "%s", node->name[0] == '\0' ? "?" : node->name);
 		table_set(&table, 1, "%s", node->address);
 		table_set(&table, 2, "%s",
-		    i == 0 ? role_text(facts->state.role) : "Standby");
+		    i == 0 ? db_role_text(facts->state.role) : "Standby");
 		table_set(&table, 3, "%s",
 		    i == 0 ? facts->instance.application_name
 			   : node->application_name);

@@ -8,7 +8,7 @@
 #include "cli/check/logind.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/plan.h"
-#include "gauss/role.h"
+#include "gauss/db_state.h"
 #include "lib/shell_words.h"
 
 static const char database[] = "database";
@@ -23,7 +23,7 @@ check_server(const struct adopt_facts *facts, struct findings *findings)
 	else if (facts->state.role != ROLE_PRIMARY)
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "it runs as %s: run gaussha adopt on the primary's node%s%s",
-		    role_text(facts->state.role),
+		    db_role_text(facts->state.role),
 		    facts->state.upstream[0] == '\0' ? "" : ", ",
 		    facts->state.upstream);
 	if (facts->flaw.text[0] != '\0')

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "cli/setup/node_conf.h"
-#include "gauss/sessions/conninfo.h"
+#include "gauss/sessions/session.h"
 
 struct node_conf;
 struct why;

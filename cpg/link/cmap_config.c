@@ -10,7 +10,7 @@
 
 #include "cpg/corosync_map.h"
 #include "cpg/corosync_service.h"
-#include "cpg/link/address.h"
+#include "cpg/link/config.h"
 #include "fencing/tolerance.h"
 #include "lib/why.h"
 
@@ -97,7 +97,7 @@ ask_addresses(const struct cmap_config *cmap, uint32_t id,
 		    sizeof(found[i].address) < sizeof(at)
 			? sizeof(found[i].address)
 			: sizeof(at));
-		ret_reported[i] = address_of(&at);
+		ret_reported[i] = link_address_of(&at);
 	}
 }
 
@@ -165,7 +165,7 @@ read_name(
 		return;
 	(void)corosync_map_text(cmap->cmap, node->name, sizeof(node->name),
 	    "nodelist.node.%u.ring0_addr", index);
-	if (address_parse(node->name, &address))
+	if (link_address_parse(node->name, &address))
 		node->name[0] = '\0';
 }
 

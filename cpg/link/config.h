@@ -3,13 +3,49 @@
  * config.h - corosync's configuration as one plain value, which can be compared
  * and passed between processes.
  */
-#ifndef LINK_CONFIG_H
-#define LINK_CONFIG_H
+#ifndef CPG_LINK_CONFIG_H
+#define CPG_LINK_CONFIG_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/link/address.h"
+struct sockaddr_storage;
+
+/*
+ * An IP address is a plain value too.
+ */
+
+/* family is AF_INET or AF_INET6; 0 if there is no address. */
+struct address {
+	int family;
+	uint8_t bytes[16]; /* in network order; IPv4 uses the first four */
+};
+
+/* Parses an address such as "10.99.0.1". Returns false if the text is none. */
+bool link_address_parse(const char *text, struct address *ret_address);
+
+/* Converts a socket address. family is 0 if it is neither IPv4 nor IPv6. */
+struct address link_address_of(const struct sockaddr_storage *at);
+
+/*
+ * The functions below find the address of a node on one of corosync's links.
+ * One link may use IPv4 and another one IPv6.
+ */
+
+/*
+ * text: the link's ringX_addr. reported: the address that corosync's
+ * configuration service returns for the link; family 0 if none. That service
+ * reports all addresses in the family of the node's first link, so it is right
+ * about the first link only. Returns false if the name of a later link must be
+ * resolved.
+ */
+bool link_address_read(const char *text, bool is_first,
+    const struct address *reported, struct address *ret_address);
+
+/* Resolves a host name as corosync does. ip_version is the option
+ * totem.ip_version; "" for its default. Blocks. */
+bool link_address_resolve(
+    const char *name, const char *ip_version, struct address *ret_address);
 
 #define CONFIG_MODEL "gateway" /* the model of GaussHA's quorum device */
 

@@ -118,7 +118,7 @@ peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
 
 	if (fd < 0 || getsockname(fd, (struct sockaddr *)&at, &length) != 0)
 		return 0;
-	from = address_of(&at);
+	from = link_address_of(&at);
 	fd = open_link(&from, 0);
 	if (fd < 0)
 		return 0;
@@ -139,7 +139,7 @@ peer_socket_receive(
 	ssize_t n = recvfrom(
 	    fd, bytes, size, MSG_DONTWAIT, (struct sockaddr *)&at, &length);
 
-	*ret_from = address_of(&at);
+	*ret_from = link_address_of(&at);
 	*ret_n = n > 0 ? (size_t)n : 0;
 	if (n < 0 && errno == EAGAIN)
 		return PACKET_NONE;

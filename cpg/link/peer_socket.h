@@ -4,16 +4,30 @@
  * of this node's addresses that corosync uses, so that other networks cannot
  * reach them.
  */
-#ifndef LINK_PEER_SOCKET_H
-#define LINK_PEER_SOCKET_H
+#ifndef CPG_LINK_PEER_SOCKET_H
+#define CPG_LINK_PEER_SOCKET_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
 #include "cpg/link/config.h"
-#include "cpg/link/packets.h"
 
 struct why;
+
+/*
+ * A socket that any host can send to is read for a bounded number of packets,
+ * and then the main loop continues, so that a flood of packets does not delay
+ * the timers.
+ */
+
+#define PACKETS_AT_ONCE 64
+
+/* The result of reading one packet. */
+enum packet {
+	PACKET_NONE,    /* the socket is empty */
+	PACKET_FOREIGN, /* not for this program: skip it */
+	PACKET_OURS,
+};
 
 /* Must be zeroed before the first use. */
 struct peer_socket {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * no_data.h - detects that a database has lost its data directory, and checks
- * whether a new one may be created.
+ * no_data.h - detects that a database has lost its data directory, checks
+ * whether a new one may be created, and creates it.
  */
 #ifndef GAUSS_FILES_NO_DATA_H
 #define GAUSS_FILES_NO_DATA_H
@@ -12,6 +12,8 @@
 
 #include "gauss/files/last_run.h"
 
+struct instance;
+struct last_run;
 struct why;
 
 /*
@@ -99,5 +101,37 @@ bool no_data_accept_disk(
 
 /* Returns true if openGauss or GaussHA creates this in a data directory. */
 bool no_data_is_own_name(const char *name);
+
+/*
+ * These create a data directory in which gs_ctl can build a standby, after the
+ * old one was lost.
+ *
+ * It looks as if a full build had been interrupted: openGauss does not start in
+ * it, and all other code treats it as half built.
+ */
+
+/*
+ * Call this after no_data_probe() has returned NO_DATA_MAKE. The directory gets
+ * the owner and the settings of the last run. If this is interrupted, for
+ * example by a power failure, no_data_probe() returns NO_DATA_MAKE again.
+ */
+bool no_data_make_directory(
+    const char *resource, struct last_run *last, struct why *why);
+
+/*
+ * Restores this node's pg_hba.conf after the build and before the first start,
+ * because a full build copies the primary's. Does nothing if no directory was
+ * created.
+ */
+bool no_data_finish_directory(const struct instance *instance,
+    const char *resource, const char *datadir, struct why *why);
+
+/* Calls outside_parts_keep() with the owner's rights. */
+bool no_data_keep_parts(const char *resource, const struct instance *owner,
+    const struct last_run *last, struct why *why);
+
+/* Returns true if an administrator has put a database into the data directory:
+ * as a subdirectory, or among the files of a new directory. */
+bool no_data_has_guest(const struct instance *instance);
 
 #endif

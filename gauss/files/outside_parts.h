@@ -41,4 +41,27 @@ bool outside_links_park(const struct instance *instance, struct why *why);
 /* Returns false and sets *why if a link is not put back. */
 bool outside_links_return(const struct instance *instance, struct why *why);
 
+/*
+ * These find the pgxc_node_name under which a server's tablespaces are stored.
+ *
+ * openGauss keeps their files in pg_tblspc/OID/PG_9.2_DATE_NAME, and looks only
+ * under its own name. A build copies them under the name of its source.
+ */
+
+#define TABLESPACE_NAME_SETTING "pgxc_node_name"
+#define TABLESPACE_NAME_MAX     64
+
+struct tablespace_name {
+	bool has_tablespaces;
+	/* Under which a tablespace has files, although it has none under the
+	 * name that was asked for; "" if there is no such tablespace. */
+	char other[TABLESPACE_NAME_MAX];
+};
+
+struct tablespace_name outside_parts_find_node_name(
+    const char *datadir, const char *name);
+
+/* Returns true if the text is safe in a path, a setting and a message. */
+bool outside_parts_is_node_name(const char *text);
+
 #endif

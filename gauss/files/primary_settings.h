@@ -11,11 +11,14 @@
 #define GAUSS_FILES_PRIMARY_SETTINGS_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "gauss/files/conf_file.h"
 #include "gauss/programs/installation.h"
 #include "lib/account.h"
+
+struct why;
 
 #define PRIMARY_SETTINGS_CONF_MAX  8192
 #define PRIMARY_SETTINGS_HBA_MAX   6144
@@ -82,5 +85,35 @@ bool primary_settings_release(
 /* Removes blank lines and comments. Returns false if the result does not fit.
  * Pure. */
 bool primary_settings_strip(const char *text, char *ret_text, size_t size);
+
+/*
+ * These derive the files of a new standby from the primary's. Pure.
+ */
+
+#define STANDBY_SETTINGS_ADDRESSES_MAX 64
+
+/* The node on which the standby is created. */
+struct standby_node {
+	const char *name; /* its application_name */
+	unsigned naddresses;
+	char addresses[STANDBY_SETTINGS_ADDRESSES_MAX][64];
+};
+
+/*
+ * Swaps the sides of the primary's replconninfo for this node, and makes this
+ * node the local side of the others. Returns false and sets *why if no
+ * replconninfo has an address of this node.
+ */
+bool primary_settings_adapt(const char *conf, const struct standby_node *node,
+    char *ret_conf, size_t size, struct why *why);
+
+/*
+ * Copies the primary's pg_hba.conf, with a rule that trusts the owner from this
+ * node's address in conf. The primary of a pair names a replaced node in
+ * replconninfo before it trusts it again. Returns false if it does not fit.
+ */
+bool primary_settings_adapt_hba(const char *conf, const char *hba,
+    const char *owner, const struct standby_node *node, char *ret_hba,
+    size_t size);
 
 #endif

@@ -10,7 +10,6 @@
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/owner_directory.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/why.h"

@@ -14,9 +14,7 @@
 #include <time.h>
 
 #include "gauss/db_state.h"
-#include "gauss/detail.h"
 #include "gauss/lsn.h"
-#include "gauss/role.h"
 
 struct instance;
 struct server_state;

@@ -20,7 +20,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "gauss/role.h"
+#include "gauss/db_state.h"
 #include "lib/moment.h"
 
 struct instance;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * server_environment.h - environment variables with which a server must be
- * started.
+ * server_environment.h - the environment variables and resource limits with
+ * which a server must be started.
  *
  * openGauss's installer writes them to the owner's ~/.bashrc, or to a separate
  * file that is to be sourced. gs_ctl and the server use some of them. PGHOST is
@@ -14,7 +14,10 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <sys/types.h>
+
+#include "lib/account.h"
 
 /*
  * The parser below reads plain variable assignments from a shell script such as
@@ -76,5 +79,53 @@ bool server_environment_read(const char *path, const char *home,
 /* Returns the value of one variable; false and "" if there is none. */
 bool server_environment_value(const struct server_environment *environment,
     const char *name, char *ret_value, size_t size);
+
+/*
+ * These read a user's resource limits from limits.conf(5).
+ *
+ * PAM applies these limits to a login shell, but not to a cluster's resources.
+ */
+
+#define LOGIN_GROUPS_MAX 32
+#define LOGIN_UNLIMITED  UINT64_MAX
+
+enum login_limit {
+	LOGIN_NOFILE,
+	LOGIN_NPROC,
+	LOGIN_MEMLOCK, /* in bytes, as are the next two */
+	LOGIN_STACK,
+	LOGIN_CORE,
+	LOGIN_NLIMITS,
+};
+
+struct login_user {
+	const char *name;
+	uid_t uid;
+	unsigned ngroups;
+	struct {
+		char name[ACCOUNT_NAME_MAX];
+		gid_t gid;
+	} groups[LOGIN_GROUPS_MAX];
+};
+
+/* A limit. A later entry replaces it unless that is less specific to the
+ * user. */
+struct login_value {
+	uint64_t number;
+	int rank; /* how specific the entry is; 0 if there is none */
+};
+
+struct login_limits {
+	struct login_value soft[LOGIN_NLIMITS], hard[LOGIN_NLIMITS];
+};
+
+/* Adds the entries of one file to those of the files before it. */
+void server_limits_parse(const char *text, const struct login_user *user,
+    struct login_limits *limits);
+
+/* Reads /etc/security/limits.conf, then the files of limits.d in alphabetical
+ * order. */
+void server_limits_read(
+    const struct login_user *user, struct login_limits *ret_limits);
 
 #endif

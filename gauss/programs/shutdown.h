@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shutdown.h - finds the moment to begin a server's shutdown, and detects that
- * the server has nothing left to write or to send.
+ * shutdown.h - finds the moment to begin a server's shutdown, detects that the
+ * server has nothing left to write or to send, and reads how it was shut down.
  *
  * openGauss's process exits up to a second later than that, because its
  * heartbeat thread checks for a shutdown only once a second, and because much
@@ -11,11 +11,53 @@
 #define GAUSS_PROGRAMS_SHUTDOWN_H
 
 #include <stdbool.h>
+#include <stdint.h>
 #include <sys/types.h>
 
+#include "gauss/lsn.h"
 #include "lib/moment.h"
 
 struct instance;
+struct why;
+
+/*
+ * pg_controldata shows the state that the last server run left in a data
+ * directory.
+ */
+
+/* pg_controldata's "Database cluster state". */
+enum control_state {
+	CONTROL_UNKNOWN,
+	CONTROL_STARTING_UP,
+	CONTROL_SHUT_DOWN, /* a primary that was shut down cleanly */
+	/* a standby that was shut down cleanly */
+	CONTROL_SHUT_DOWN_IN_RECOVERY,
+	CONTROL_SHUTTING_DOWN,
+	CONTROL_IN_CRASH_RECOVERY,
+	CONTROL_IN_ARCHIVE_RECOVERY, /* a standby that runs or has crashed */
+	CONTROL_IN_PRODUCTION,       /* a primary that runs or has crashed */
+};
+
+struct control {
+	enum control_state state;
+	struct lsn checkpoint; /* position of the latest checkpoint */
+	/* The WAL position that recovery must reach before the data is
+	 * consistent; 0 if the data was never a standby's. */
+	struct lsn minimum_recovery;
+	uint64_t system_identifier; /* the same on all nodes of one database */
+	/* max_locks_per_transaction of the primary; 0 if unknown */
+	unsigned locks;
+};
+
+const char *shutdown_control_state_text(enum control_state state);
+
+/* Parses the output of pg_controldata. Returns false unless it has the state,
+ * the checkpoint and the system identifier. */
+bool shutdown_control_parse(const char *output, struct control *ret_control);
+
+/* Runs pg_controldata as the owner. */
+bool shutdown_control_read(const struct instance *instance,
+    struct moment deadline, struct control *ret_control, struct why *why);
 
 /*
  * Waits until a fast shutdown would not stall. Returns false at the deadline.

@@ -7,6 +7,7 @@
 #define GAUSS_SESSIONS_DRAIN_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "gauss/lsn.h"
 #include "gauss/sessions/notice.h"
@@ -14,6 +15,7 @@
 #include "lib/moment.h"
 
 struct instance;
+struct session;
 struct why;
 
 /*
@@ -76,5 +78,29 @@ bool drain_end_clients(
  */
 bool drain_checkpoint(
     const struct instance *instance, struct moment deadline, struct why *why);
+
+/*
+ * These detect statements that have been running since before a given time.
+ *
+ * A session uses the settings that were valid when its statement began. Times
+ * are those of the server's clock, in microseconds since 1970.
+ */
+
+/* Reads the server's clock. */
+bool drain_read_clock(struct session *session, struct moment deadline,
+    int64_t *ret_us, struct why *why);
+
+/*
+ * Checks the statements of clients, except for this session's. A statement with
+ * an unknown start time counts as old, and so does one with a start time in the
+ * future, because the clock was set back.
+ * *ret_session is the pid of one of them in pg_stat_activity, or 0.
+ */
+bool drain_find_old_statement(struct session *session, struct moment deadline,
+    int64_t since_us, bool *ret_is_old, int64_t *ret_session, struct why *why);
+
+/* Counts the open transactions of clients that began before since_us. */
+bool drain_count_transactions(struct session *session, struct moment deadline,
+    int64_t since_us, int64_t *ret_number, struct why *why);
 
 #endif

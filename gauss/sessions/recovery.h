@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * recovery.h - waits until a standby has replayed all WAL that it received.
- *
- * Without wake-ups, the server reports that only a second after its stream has
- * ended.
+ * recovery.h - controls a standby's recovery: the server from which it streams,
+ * and the wait until it has replayed all WAL that it received.
  */
 #ifndef GAUSS_SESSIONS_RECOVERY_H
 #define GAUSS_SESSIONS_RECOVERY_H
@@ -12,6 +10,7 @@
 
 #include "lib/moment.h"
 
+struct recovery_pause;
 struct replay_watch;
 struct session;
 struct why;
@@ -49,15 +48,62 @@ void recovery_end_begin_wake(struct session *session, struct moment deadline,
 
 /*
  * Wakes the recovery repeatedly until the server reports that replay is
- * complete. As far as can be known, it returns at a moment when no new
- * walreceiver is starting. If the server cannot report the end of replay, it
- * returns after each wake-up, and the caller must retry. ended is the time at
- * which the stream ended or an earlier one; 0 if unknown. first is a wake-up
- * that was sent just before. Paused replay is resumed if WAL is left to replay
- * and *pause allows it, and readers that block replay are ended.
+ * complete; otherwise it would do so only a second after its stream has ended.
+ * As far as can be known, it returns at a moment when no new walreceiver is
+ * starting. If the server cannot report the end of replay, it returns after
+ * each wake-up, and the caller must retry. ended is the time at which the
+ * stream ended or an earlier one; 0 if unknown. first is a wake-up that was
+ * sent just before. Paused replay is resumed if WAL is left to replay and
+ * *pause allows it, and readers that block replay are ended.
  */
 bool recovery_end_await(struct session *session, struct moment deadline,
     struct moment ended, const struct recovery_wake *first,
     struct recovery_pause *pause, struct why *why);
+
+/*
+ * These choose the server from which a standby streams, by openGauss's
+ * disable_conn().
+ *
+ * The choice survives a restart of the server.
+ */
+
+enum following {
+	FOLLOWING_UNKNOWN,
+	FOLLOWING_ANYBODY, /* the standby looks for a primary: "polling" */
+	FOLLOWING_ONE,     /* only the named server: "specify" */
+	FOLLOWING_NOBODY,  /* no server: "prohibit" */
+};
+
+/*
+ * Makes the standby drop its stream and connect to no server. Returns true once
+ * the server has proven that no stream is up and that it has replayed all WAL
+ * that it received. After false, a stream may or may not be up: call this
+ * again, or recovery_follow_any(). ended is the time at which the standby's
+ * primary died, or 0 if the primary runs or this is unknown. Paused replay
+ * would never finish: pause determines whether to resume it (see
+ * recovery_end.h).
+ */
+bool recovery_refuse_all(struct session *session, struct moment deadline,
+    struct moment ended, struct recovery_pause *pause, struct why *why);
+
+/* Makes the standby stream only from host and port, which are remotehost and
+ * remoteport of its replconninfo. */
+bool recovery_follow_one(struct session *session, struct moment deadline,
+    const char *host, unsigned port, struct why *why);
+
+bool recovery_follow_any(
+    struct session *session, struct moment deadline, struct why *why);
+
+/*
+ * Reads the choice from the server. For about a second after its start, and
+ * while no primary is reachable, the server reports FOLLOWING_ANYBODY
+ * regardless of the choice.
+ */
+bool recovery_observe_following(struct session *session, struct moment deadline,
+    enum following *ret_following, struct why *why);
+
+/* Parses openGauss's name of the mode; NULL or an unknown name gives
+ * FOLLOWING_UNKNOWN. */
+enum following recovery_parse_following(const char *mode);
 
 #endif

@@ -313,7 +313,7 @@ session_close(struct session *session)
 	if (session == NULL)
 		return;
 	nsilent += session->is_owed;
-	repeats_free(&session->memory.repeats);
+	session_repeats_free(&session->memory.repeats);
 	libpq()->finish(session->conn);
 	free(session);
 }

@@ -18,9 +18,7 @@
 #include <stdint.h>
 
 #include "gauss/db_state.h"
-#include "gauss/detail.h"
 #include "gauss/lsn.h"
-#include "gauss/role.h"
 #include "lib/moment.h"
 
 struct instance;
@@ -119,7 +117,7 @@ bool session_alter_system(struct session *session, struct moment deadline,
 typedef bool session_row(void *context, const char *const columns[]);
 
 /* Runs a statement and calls row for every row of the result. Repeated
- * statements are prepared in the server, see repeats.h. */
+ * statements are prepared in the server. */
 bool session_ask(struct session *session, struct moment deadline,
     const char *sql, unsigned ncolumns, session_row *row, void *context,
     struct why *why);
@@ -157,5 +155,16 @@ bool session_quote(
  */
 struct session *session_open_conninfo(
     const char *conninfo, struct moment deadline, struct why *why);
+
+/*
+ * A connection string is "keyword=value ..." or "postgresql://...".
+ */
+
+/* Size including the terminating NUL. */
+#define CONNINFO_MAX 256
+
+/* Returns false and sets *why if the string is too long, cannot be parsed, or
+ * contains a password: the string is stored where every user can read it. */
+bool session_conninfo_is_fit(const char *text, struct why *why);
 
 #endif

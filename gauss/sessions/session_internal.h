@@ -6,8 +6,8 @@
 #define GAUSS_SESSIONS_SESSION_INTERNAL_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
-#include "gauss/sessions/repeats.h"
 #include "gauss/sessions/session.h"
 
 /*
@@ -38,6 +38,36 @@ unsigned session_silences(const struct instance *instance);
 
 /* From now on, this process uses none of the ten reserved sessions. */
 void session_open_unreserved(void);
+
+/*
+ * A session finds the statements that it sends repeatedly, so that they can be
+ * prepared.
+ *
+ * The keeper queries its server fifty times a second while a primary is being
+ * replaced. Parsing and planning the same statements each time took longer than
+ * executing them.
+ */
+
+#define REPEATS_MAX 8
+
+struct repeat {
+	char *sql;       /* NULL if the row is free */
+	bool is_ready;   /* the server has prepared it */
+	bool is_refused; /* the server refused to prepare it */
+};
+
+struct repeats {
+	struct repeat rows[REPEATS_MAX];
+};
+
+/* Returns NULL for the first use of a statement, and if the table is full. */
+struct repeat *session_repeats_find(struct repeats *repeats, const char *sql);
+
+/* Returns the statement's name in the server. */
+void session_repeats_name(const struct repeats *repeats,
+    const struct repeat *repeat, char *ret_name, size_t size);
+
+void session_repeats_free(struct repeats *repeats);
 
 /*
  * Below are what a session remembers about its server, and the functions that

@@ -2,8 +2,10 @@
 #include "gauss/sessions/state_query.h"
 
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session.h"
@@ -88,9 +90,9 @@ state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
 		   replayed = state_query_replayed(columns),
 		   flushed = lsn_of(columns[COLUMN_FLUSHED]);
 
-	ret_state->role = role_parse(columns[COLUMN_ROLE]);
+	ret_state->role = db_role_parse(columns[COLUMN_ROLE]);
 	ret_state->db_state = db_state_parse(columns[COLUMN_DB_STATE]);
-	ret_state->detail = detail_parse(columns[COLUMN_DETAIL]);
+	ret_state->detail = db_detail_parse(columns[COLUMN_DETAIL]);
 	ret_state->connections = atoi(or_empty(columns[COLUMN_CONNECTIONS]));
 	ret_state->term = strtoull(or_empty(columns[COLUMN_TERM]), NULL, 10);
 	ret_state->lsn = end_of_wal(current, flushed, replayed);
@@ -103,4 +105,55 @@ state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
 		    0;
 	server_text_upstream(
 	    or_empty(columns[COLUMN_CHANNEL]), ret_state->upstream);
+}
+
+enum sender_column {
+	SENDER_COLUMN_NAME,
+	SENDER_COLUMN_ADDRESS,
+	SENDER_COLUMN_STATE,
+	SENDER_COLUMN_SYNC_STATE,
+	SENDER_COLUMN_SENT,
+	SENDER_COLUMN_FLUSHED,
+	SENDER_COLUMN_REPLAYED,
+};
+
+/* Does not use pg_stat_get_wal_senders(), because that lacks application_name,
+ * which identifies a standby in synchronous_standby_names. */
+const char *
+state_query_senders_sql(void)
+{
+	return "select application_name, client_addr, state, sync_state,"
+	       " sender_sent_location, receiver_flush_location,"
+	       " receiver_replay_location from pg_stat_replication";
+}
+
+static void
+copy_column(const char *text, char *buf, size_t size)
+{
+	snprintf(buf, size, "%s", text == NULL ? "" : text);
+}
+
+bool
+state_query_read_sender(
+    const char *const columns[SENDER_QUERY_COLUMNS], struct sender *ret_sender)
+{
+	if (columns[SENDER_COLUMN_NAME] == NULL ||
+	    !server_text_standby(columns[SENDER_COLUMN_NAME], ret_sender->name))
+		return false;
+	copy_column(columns[SENDER_COLUMN_ADDRESS], ret_sender->address,
+	    sizeof(ret_sender->address));
+	copy_column(columns[SENDER_COLUMN_STATE], ret_sender->state,
+	    sizeof(ret_sender->state));
+	copy_column(columns[SENDER_COLUMN_SYNC_STATE], ret_sender->sync_state,
+	    sizeof(ret_sender->sync_state));
+	ret_sender->sent = lsn_of(columns[SENDER_COLUMN_SENT]);
+	ret_sender->flushed = lsn_of(columns[SENDER_COLUMN_FLUSHED]);
+	ret_sender->replayed = lsn_of(columns[SENDER_COLUMN_REPLAYED]);
+	return true;
+}
+
+bool
+state_query_is_streaming(const struct sender *sender)
+{
+	return strcasecmp(sender->state, "Streaming") == 0;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * state_query.h - the query for a server's state, and the parser for its
- * result. Pure; session_state.c runs the query.
+ * state_query.h - the queries for a server's state and its standbys, and the
+ * parsers for their results. Pure; session_queries.c runs them.
  */
 #ifndef GAUSS_SESSIONS_STATE_QUERY_H
 #define GAUSS_SESSIONS_STATE_QUERY_H
@@ -10,9 +10,10 @@
 
 #include "gauss/lsn.h"
 
-#define STATE_QUERY_COLUMNS 10
-
+struct sender;
 struct server_state;
+
+#define STATE_QUERY_COLUMNS 10
 
 /*
  * with_redo: include the state of the replay from read_disable_conn_file(),
@@ -27,5 +28,20 @@ void state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
 
 /* Returns the position of replay in that row. */
 struct lsn state_query_replayed(const char *const columns[STATE_QUERY_COLUMNS]);
+
+/*
+ * The following query returns a primary's standbys.
+ */
+
+#define SENDER_QUERY_COLUMNS 7
+
+const char *state_query_senders_sql(void);
+
+/* Parses one row; null columns are NULL. Returns false and leaves *ret_sender
+ * undefined if the walsender does not serve a standby, but a build. */
+bool state_query_read_sender(
+    const char *const columns[SENDER_QUERY_COLUMNS], struct sender *ret_sender);
+
+bool state_query_is_streaming(const struct sender *sender);
 
 #endif

@@ -17,7 +17,6 @@
 #include "fencing/lease_pair.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
-#include "gauss/sessions/conninfo.h"
 #include "gauss/sessions/session.h"
 #include "keeper/api/qdevice.h"
 #include "lib/why.h"

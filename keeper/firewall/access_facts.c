@@ -308,7 +308,7 @@ access_region_parse(const char *text, struct access_regions *regions)
 	regions->mark = access_proof_mark(text);
 	for (unsigned side = 0; side < 2; side++)
 		for (unsigned i = 0; i < parsed.sides[side].nhosts; i++)
-			if (address_parse(parsed.sides[side].hosts[i],
+			if (link_address_parse(parsed.sides[side].hosts[i],
 				&regions->addresses[regions->n]))
 				regions->n++;
 }

@@ -14,7 +14,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "gauss/sessions/conninfo.h"
+#include "gauss/sessions/session.h"
 #include "keeper/record/fencings.h"
 #include "keeper/record/history.h"
 #include "keeper/sql/worker_exec.h"

@@ -57,9 +57,9 @@ format_role(const struct report *own, struct attribute_values *values)
 				 : own->detail;
 	bool bare = detail == DETAIL_NORMAL || detail == DETAIL_UNKNOWN;
 
-	snprintf(text, sizeof(text), "%s %s%s%s%s", role_text(own->role),
+	snprintf(text, sizeof(text), "%s %s%s%s%s", db_role_text(own->role),
 	    db_state_text(own->db_state), bare ? "" : " (",
-	    bare ? "" : detail_text(detail), bare ? "" : ")");
+	    bare ? "" : db_detail_text(detail), bare ? "" : ")");
 	set_text(values, ATTR_STATE, text);
 }
 

@@ -65,7 +65,7 @@ fill_own(const struct database *database, struct score_facts *facts)
 	facts->is_standby = state->role == ROLE_STANDBY;
 	facts->needs_build = observer->is_building ||
 			     state->db_state == DB_STATE_BUILDING ||
-			     detail_needs_build(state->detail);
+			     db_detail_needs_build(state->detail);
 	facts->catches_up = state->db_state == DB_STATE_CATCHUP;
 	facts->is_reviving = database->restart_in_place.is_under_way;
 	facts->others_yield = database->restart_in_place.others_yield;
@@ -105,7 +105,7 @@ fill_others(const struct database *database, struct moment now,
 		    decide_score_is_as_full(
 			&database->observer.survey, &report->survey);
 		facts->others_need_build[i] =
-		    report->answered && detail_needs_build(report->detail);
+		    report->answered && db_detail_needs_build(report->detail);
 		/* While a primary runs, no score depends on the parameter. */
 		if (peers_primary(&database->peers, now) == NULL)
 			facts->world.candidates[i].max_lag_bytes =

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/sessions/sender_query.h"
+#include "gauss/sessions/state_query.h"
 #include "keeper/database.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/replication/port_watch.h"
@@ -121,7 +121,7 @@ has_stream(
 	for (unsigned i = 0; i < seen->nsenders; i++)
 		if (strcasecmp(
 			seen->senders[i].name, report->application_name) == 0 &&
-		    sender_query_is_streaming(&seen->senders[i]))
+		    state_query_is_streaming(&seen->senders[i]))
 			return report->receiving;
 	return false;
 }

@@ -5,7 +5,7 @@
  *
  * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
  * reports until it expires. Nothing but the mark in postgresql.conf is stored
- * (gauss/files/write_stop.h); every keeper removes a mark that has no reason.
+ * (gauss/files/conf_change.h); every keeper removes a mark that has no reason.
  */
 #ifndef KEEPER_PROMOTION_DRAIN_RUN_H
 #define KEEPER_PROMOTION_DRAIN_RUN_H
@@ -29,8 +29,7 @@ struct drain_facts {
 	bool is_wanted;  /* a node requests a drain for this term */
 	uint64_t drained_term; /* in which the present drain began; 0: none */
 	bool is_switching;     /* a switchover is under way */
-	bool
-	    may_be_marked; /* postgresql.conf may have a mark of write_stop.h */
+	bool may_be_marked; /* postgresql.conf may have a write stop's mark */
 };
 
 enum drain_verdict {

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "gauss/sessions/sender_query.h"
+#include "gauss/sessions/state_query.h"
 #include "keeper/database.h"
 #include "keeper/promotion/promotion_run.h"
 
@@ -39,7 +39,7 @@ learn_term(struct database *database)
 		    peers_sender(&database->peers, &seen->senders[i]);
 
 		if (peer != NULL &&
-		    sender_query_is_streaming(&seen->senders[i]) &&
+		    state_query_is_streaming(&seen->senders[i]) &&
 		    peer->report.term > database->incumbent.term)
 			database->incumbent.term = peer->report.term;
 	}

@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "gauss/lsn.h"
-#include "gauss/sessions/conninfo.h"
+#include "gauss/sessions/session.h"
 
 #define HISTORY_MAX       32
 #define HISTORY_NAME_MAX  64

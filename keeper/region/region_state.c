@@ -220,7 +220,7 @@ region_state_count_streaming(const struct database *database, struct moment now)
 
 	PEERS_EACH_REPORTING (report, peers, now)
 		n += report->running && report->answered && report->receiving &&
-		     !detail_needs_build(report->detail);
+		     !db_detail_needs_build(report->detail);
 	return n;
 }
 

@@ -172,7 +172,7 @@ content_of_follower(const struct database *database,
 
 	if (database->observer.pid != 0 &&
 	    (!observer_sees_standby(database) ||
-		(!detail_needs_build(database->observer.seen.state.detail) &&
+		(!db_detail_needs_build(database->observer.seen.state.detail) &&
 		    !is_foreign(database, facts))))
 		return CONTENT_UNSEEN;
 	if (content != CONTENT_OTHER_DATABASE &&

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/sync_names.h"
+#include "gauss/files/sync_settings.h"
 #include "keeper/sql/db_worker_request.h"
 
 /* A group without members stands for "*". */

@@ -8,7 +8,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "gauss/sync_names.h"
+#include "gauss/files/sync_settings.h"
 #include "keeper/database_manager.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/syncrep.h"
@@ -182,14 +182,14 @@ check_streaming(const struct rearm_facts *facts,
 		why_set(why,
 		    "the database of %s does not run: pcs status says why",
 		    node);
-	else if (detail_needs_build(standby->detail))
+	else if (db_detail_needs_build(standby->detail))
 		why_set(why,
 		    "the data of %s cannot follow %s (%s): what only %s has is given up by gs_ctl build -D DIRECTORY, on %s as the owner of its data",
-		    node, primary, detail_text(standby->detail), node, node);
+		    node, primary, db_detail_text(standby->detail), node, node);
 	else if (!standby->receives)
 		why_set(why,
 		    "the database of %s does not stream from %s (%s): look at its replconninfo and at pg_hba.conf of %s",
-		    node, primary, detail_text(standby->detail), primary);
+		    node, primary, db_detail_text(standby->detail), primary);
 	else
 		return true;
 	return false;

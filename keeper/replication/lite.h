@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#include "gauss/detail.h"
+#include "gauss/db_state.h"
 #include "keeper/record/record.h"
 #include "keeper/record/rule.h"
 #include "lib/moment.h"

@@ -599,7 +599,7 @@ cannot_follow(const struct database *database, uint64_t primary_term)
 	const struct server_state *state = &database->observer.seen.state;
 
 	return observer_sees_standby(database) &&
-	       (detail_needs_build(state->detail) ||
+	       (db_detail_needs_build(state->detail) ||
 		   state->term > primary_term);
 }
 

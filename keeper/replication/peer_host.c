@@ -33,8 +33,8 @@ is_same_host(const char *a, const char *b)
 	struct address x, y;
 	size_t n = strcspn(a, ".");
 
-	if (address_parse(a, &x))
-		return address_parse(b, &y) && is_same_address(&x, &y);
+	if (link_address_parse(a, &x))
+		return link_address_parse(b, &y) && is_same_address(&x, &y);
 	return n > 0 && strcspn(b, ".") == n && strncasecmp(a, b, n) == 0;
 }
 
@@ -67,7 +67,7 @@ find_link(const struct config_node *node, const char *host)
 {
 	struct address address;
 
-	if (!address_parse(host, &address))
+	if (!link_address_parse(host, &address))
 		return is_same_host(host, node->name) ? 0
 						      : CONFIG_ADDRESSES_MAX;
 	for (unsigned i = 0; i < node->naddresses; i++)
@@ -149,7 +149,7 @@ peer_host_strangers(const struct config *cluster, const char *list,
 
 	while (n < max && next_host(&list, host))
 		if (!peer_host_is_member(cluster, host) &&
-		    address_parse(host, &address))
+		    link_address_parse(host, &address))
 			ret_addresses[n++] = address;
 	return n;
 }
@@ -164,7 +164,7 @@ is_quoted(const struct config_node *node, const char *text)
 		text++;
 		snprintf(
 		    host, sizeof(host), "%.*s", (int)strcspn(text, "\""), text);
-		if (address_parse(host, &address) &&
+		if (link_address_parse(host, &address) &&
 		    find_link(node, host) < CONFIG_ADDRESSES_MAX)
 			return true;
 	}

@@ -305,7 +305,7 @@ standby_task_stall_tick(struct database *database, struct moment now)
 		.is_idle = observer_sees_standby(database) &&
 			   state->role != ROLE_CASCADE_STANDBY &&
 			   !state->receiving && state->replayed_all &&
-			   !detail_needs_build(state->detail),
+			   !db_detail_needs_build(state->detail),
 		.own_term = state->term,
 	};
 

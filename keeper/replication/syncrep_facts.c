@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "fencing/tolerance.h"
-#include "gauss/sessions/sender_query.h"
+#include "gauss/sessions/state_query.h"
 #include "keeper/database.h"
 #include "keeper/record/region.h"
 #include "keeper/region/region_state.h"
@@ -42,7 +42,7 @@ find_stream(const struct database *database, const struct peer *peer)
 	for (unsigned i = 0; i < seen->nsenders; i++)
 		if (strcasecmp(seen->senders[i].name,
 			peer->report.application_name) == 0 &&
-		    sender_query_is_streaming(&seen->senders[i]) &&
+		    state_query_is_streaming(&seen->senders[i]) &&
 		    peers_sender(&database->peers, &seen->senders[i]) == peer)
 			return &seen->senders[i];
 	return NULL;
@@ -201,7 +201,7 @@ syncrep_facts_watch(struct database *database, struct moment now)
 		    peers_sender(&database->peers, &seen->senders[i]);
 
 		if (peer != NULL &&
-		    sender_query_is_streaming(&seen->senders[i]) &&
+		    state_query_is_streaming(&seen->senders[i]) &&
 		    syncrep_duplicate_address(database, peer->node, now) ==
 			NULL)
 			note_streaming(&database->syncrep, peer->node, now);
@@ -238,7 +238,7 @@ is_near(const struct database *database, const struct report *report)
 	for (unsigned i = 0; i < seen->nsenders; i++)
 		if (strcasecmp(
 			seen->senders[i].name, report->application_name) == 0)
-			return sender_query_is_streaming(&seen->senders[i]) &&
+			return state_query_is_streaming(&seen->senders[i]) &&
 			       seen->senders[i].flushed.bytes + NEAR_BYTES >=
 				   seen->state.lsn.bytes;
 	return false;
@@ -519,7 +519,7 @@ count_streaming(const struct database *database, const struct rule_group *group)
 		    peers_sender(&database->peers, &seen->senders[i]);
 
 		n += peer != NULL &&
-		     sender_query_is_streaming(&seen->senders[i]) &&
+		     state_query_is_streaming(&seen->senders[i]) &&
 		     rule_group_find(group, peer->node) != NULL;
 	}
 	return n;

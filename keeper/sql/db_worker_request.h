@@ -11,7 +11,7 @@
 #include <sys/types.h>
 
 #include "gauss/files/sync_settings.h"
-#include "gauss/sessions/following.h"
+#include "gauss/sessions/recovery.h"
 #include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
 #include "gauss/survey.h"

@@ -11,7 +11,7 @@
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/shutdown.h"
-#include "gauss/sessions/statement.h"
+#include "gauss/sessions/drain.h"
 #include "keeper/sql/operation.h"
 
 bool
@@ -43,7 +43,7 @@ static bool
 observe_upstream(struct operation_context *context, struct moment deadline,
     struct db_worker_observation *seen, struct why *why)
 {
-	if (!following_observe(
+	if (!recovery_observe_following(
 		context->session, deadline, &seen->following, why)) {
 		seen->following = FOLLOWING_UNKNOWN;
 		return !session_is_broken(context->session);
@@ -67,7 +67,7 @@ observe_senders(struct operation_context *context,
 		&seen->nsenders, why))
 		return false;
 	return request->since == 0 ||
-	       statement_is_old(context->session, request->deadline,
+	       drain_find_old_statement(context->session, request->deadline,
 		   request->since, &seen->is_statement_old, &answer->since,
 		   why);
 }

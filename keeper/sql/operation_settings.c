@@ -9,9 +9,8 @@
 
 #include "gauss/files/conf_change.h"
 #include "gauss/files/readdress.h"
-#include "gauss/files/write_stop.h"
 #include "gauss/sessions/commit_probe.h"
-#include "gauss/sessions/statement.h"
+#include "gauss/sessions/drain.h"
 #include "keeper/sql/operation.h"
 #include "lib/why.h"
 
@@ -106,7 +105,7 @@ prove_names(struct operation_context *context, struct moment deadline,
 {
 	return commit_probe_write(
 		   context->session, deadline, &answer->mark, &answer->why) &&
-	       statement_clock(
+	       drain_read_clock(
 		   context->session, deadline, &answer->since, &answer->why);
 }
 
@@ -264,13 +263,13 @@ operation_read_only_drain(struct operation_context *context,
 		return false;
 	if (strcmp(shown, "on") == 0)
 		answer->since = request->since;
-	else if (!write_stop_begin(context->instance, deadline, why) ||
+	else if (!conf_write_stop_begin(context->instance, deadline, why) ||
 		 !reload_until_shown(context, deadline, "on", why))
 		return false;
 	if (answer->since == 0 &&
-	    !statement_clock(context->session, deadline, &answer->since, why))
+	    !drain_read_clock(context->session, deadline, &answer->since, why))
 		return false;
-	return statement_count_transactions(context->session, deadline,
+	return drain_count_transactions(context->session, deadline,
 	    answer->since, &answer->ntransactions, why);
 }
 
@@ -283,12 +282,12 @@ operation_read_only_end_drain(struct operation_context *context,
 	enum session_failure failure;
 	bool is_ending;
 
-	if (!write_stop_end(context->instance, deadline, &is_ending, why))
+	if (!conf_write_stop_end(context->instance, deadline, &is_ending, why))
 		return false;
 	return !is_ending ||
 	       (operation_connect(context, deadline, &failure, why) &&
 		   reload_until_shown(context, deadline, "off", why) &&
-		   write_stop_unmark(context->instance, deadline, why));
+		   conf_write_stop_unmark(context->instance, deadline, why));
 }
 
 static bool

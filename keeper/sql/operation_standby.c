@@ -22,7 +22,7 @@ is_standby(
 	if (operation_is_standby(state.role))
 		return true;
 	return why_fail(why, "the database runs as %s, which follows nobody",
-	    role_text(state.role));
+	    db_role_text(state.role));
 }
 
 /* Returns true if the standby was proven to refuse its primary and still does.
@@ -52,7 +52,7 @@ operation_refuse(struct operation_context *context,
 	if (refuses_already(context, request, answer))
 		return true;
 	pause.readers = operation_readers(context);
-	refuses = following_refuse_all(context->session, request->deadline,
+	refuses = recovery_refuse_all(context->session, request->deadline,
 	    (struct moment){ request->since }, &pause, why);
 	answer->has_resumed = pause.has_ended;
 	if (!refuses)
@@ -99,8 +99,8 @@ operation_follow(struct operation_context *context,
 	context->refused_run = 0;
 	if (!operation_connect(
 		context, request->deadline, &failure, &answer->why) ||
-	    !following_one(context->session, request->deadline, request->host,
-		request->port, &answer->why))
+	    !recovery_follow_one(context->session, request->deadline,
+		request->host, request->port, &answer->why))
 		return false;
 	if (request->prove)
 		unblock_replay(context, request->deadline);
@@ -116,7 +116,7 @@ operation_release(struct operation_context *context,
 	context->refused_run = 0;
 	return operation_connect(
 		   context, request->deadline, &failure, &answer->why) &&
-	       following_anybody(
+	       recovery_follow_any(
 		   context->session, request->deadline, &answer->why);
 }
 

@@ -46,7 +46,7 @@ operation_archive(struct operation_context *context,
 	if (state.role == ROLE_PRIMARY)
 		return resume_archiving(context, request, state.lsn, answer);
 	return why_fail(why, "the database runs as %s, which archives no WAL",
-	    role_text(state.role));
+	    db_role_text(state.role));
 }
 
 bool
@@ -92,7 +92,7 @@ operation_raise_term(struct operation_context *context,
 		return why_fail(why,
 		    "the database runs as %s: only a primary takes a "
 		    "term so",
-		    role_text(state.role));
+		    db_role_text(state.role));
 	if (!server_term_file_write(context->instance, request->term, why) ||
 	    !operation_state(context, request->deadline, &state, why))
 		return false;

@@ -50,7 +50,7 @@ tell_seen(const struct db_worker_observation *seen)
 	char buf[LSN_TEXT_MAX], gaps[256];
 
 	printf("run=%" PRId64 "\nfailure=%d\nrole=%s\nterm=%" PRIu64 "\n",
-	    seen->run, (int)seen->failure, role_text(seen->state.role),
+	    seen->run, (int)seen->failure, db_role_text(seen->state.role),
 	    seen->state.term);
 	printf("lsn=%s\nreceiving=%d\nfollowing=%d\nrefusing=%d\nnames=%s\n",
 	    lsn_text(seen->state.lsn, buf), seen->state.receiving,

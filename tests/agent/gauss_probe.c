@@ -14,12 +14,11 @@
 #include "gauss/files/conf_change.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
-#include "gauss/programs/control.h"
 #include "gauss/programs/failover.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
+#include "gauss/programs/shutdown.h"
 #include "gauss/sessions/drain.h"
-#include "gauss/sessions/following.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
 #include "lib/why.h"
@@ -81,8 +80,8 @@ print_state(struct probe *probe)
 	if (!session_state(
 		probe->session, probe->deadline, &state, &probe->why))
 		return false;
-	printf("role=%s\ndb_state=%s\ndetail=%s\n", role_text(state.role),
-	    db_state_text(state.db_state), detail_text(state.detail));
+	printf("role=%s\ndb_state=%s\ndetail=%s\n", db_role_text(state.role),
+	    db_state_text(state.db_state), db_detail_text(state.detail));
 	printf("connections=%d\nterm=%" PRIu64 "\n", state.connections,
 	    state.term);
 	print_lsn("lsn", state.lsn);
@@ -177,7 +176,7 @@ probe_refuse(struct probe *probe)
 	struct recovery_pause pause = { .may_end = true };
 
 	return connect_to(probe, NULL) &&
-	       following_refuse_all(probe->session, probe->deadline,
+	       recovery_refuse_all(probe->session, probe->deadline,
 		   (struct moment){ 0 }, &pause, &probe->why) &&
 	       print_state(probe);
 }
@@ -185,8 +184,8 @@ probe_refuse(struct probe *probe)
 static bool
 probe_follow(struct probe *probe)
 {
-	return connect_to(probe, NULL) &&
-	       following_anybody(probe->session, probe->deadline, &probe->why);
+	return connect_to(probe, NULL) && recovery_follow_any(probe->session,
+					      probe->deadline, &probe->why);
 }
 
 static bool
@@ -215,11 +214,12 @@ probe_control(struct probe *probe)
 {
 	struct control control;
 
-	if (!control_read(
+	if (!shutdown_control_read(
 		&probe->instance, probe->deadline, &control, &probe->why))
 		return false;
 	printf("state=%s\nsystem_identifier=%" PRIu64 "\n",
-	    control_state_text(control.state), control.system_identifier);
+	    shutdown_control_state_text(control.state),
+	    control.system_identifier);
 	print_lsn("checkpoint", control.checkpoint);
 	print_lsn("minimum_recovery", control.minimum_recovery);
 	return true;

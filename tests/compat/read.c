@@ -24,7 +24,6 @@
 #include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
-#include "gauss/programs/login_limits.h"
 #include "gauss/programs/server_environment.h"
 #include "lib/why.h"
 #define DATA(instance) (instance)
@@ -172,7 +171,7 @@ read_limits(void)
 		.groups = { { "dbgrp", 1002 } } };
 	struct login_limits limits = { 0 };
 
-	login_limits_parse(text, &user, &limits);
+	server_limits_parse(text, &user, &limits);
 	printf(" %" PRIu64 " %" PRIu64 " %" PRIu64,
 	    limits.soft[LOGIN_NOFILE].number, limits.hard[LOGIN_NOFILE].number,
 	    limits.soft[LOGIN_NPROC].number);

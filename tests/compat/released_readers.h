@@ -41,6 +41,7 @@
 /* Their names in those releases. */
 #define corosync_parse_sbd_timeout_s sbd_read_watchdog_s
 #define file_system_find_unmounted   unmounted_find
+#define server_limits_parse          login_limits_parse
 #define host_profile_names_libraries profile_names_libraries
 
 #endif

@@ -11,9 +11,9 @@
 #include <string.h>
 
 #include "agents/opengauss/saved_state.h"
+#include "gauss/files/conf_change.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/restore_files.h"
-#include "gauss/files/write_stop.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_notice.h"
@@ -196,7 +196,7 @@ write_stop_line(unsigned char *buf)
 static size_t
 repeat_stop_line(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
-	return write_stop_is_marked(sample_text(bytes, n))
+	return conf_write_stop_is_marked(sample_text(bytes, n))
 		   ? write_stop_line(buf)
 		   : 0;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/control.h"
+#include "gauss/programs/shutdown.h"
 
 #include <stdint.h>
 #include <stdlib.h>
@@ -17,7 +17,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	(void)control_parse(text, &control);
+	(void)shutdown_control_parse(text, &control);
 	free(text);
 	return 0;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/login_limits.h"
+#include "gauss/programs/server_environment.h"
 
 #include <stdint.h>
 #include <stdlib.h>
@@ -21,7 +21,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	login_limits_parse(text, &user, &limits);
+	server_limits_parse(text, &user, &limits);
 	free(text);
 	return 0;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/memory_error.h"
+#include "agents/opengauss/faults.h"
 
 #include <stdint.h>
 #include <stdlib.h>
@@ -17,10 +17,10 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	if (memory_error_ended(text, words, sizeof(words)) &&
+	if (faults_memory_error_ended(text, words, sizeof(words)) &&
 	    strlen(words) >= sizeof(words))
 		abort();
-	if (memory_error_in_record(text, 0, words, sizeof(words)) &&
+	if (faults_memory_error_in_record(text, 0, words, sizeof(words)) &&
 	    strlen(words) >= sizeof(words))
 		abort();
 	free(text);

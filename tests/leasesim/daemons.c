@@ -400,7 +400,7 @@ device_step(struct node *node)
 	probe(node, &world.nodes[2 - node->id]);
 	follow_corosync(node);
 	facts_fill(facts, world.now, &vote_facts);
-	pair_evidence_update(&device->pair, facts, &device->gateway, world.now);
+	facts_pair_update(&device->pair, facts, &device->gateway, world.now);
 	device->verdict = decide_vote(&device->state, &vote_facts);
 	if (!device->verdict.wait && !node->corosync_hangs) {
 		device->voted_ring = facts->ring.seq;

@@ -200,7 +200,7 @@ make_slot(PGconn *conn, const struct peer *peer)
 }
 
 static void
-address_of(bool own, PGconn *conn, char *host, int *port)
+link_address_of(bool own, PGconn *conn, char *host, int *port)
 {
 	struct sockaddr_storage address;
 	socklen_t size = sizeof(address);
@@ -247,8 +247,8 @@ try_peer(const struct peer *peer)
 		make_slot(conn, peer);
 	board_adopt_term(term);
 	board->peer_role = (enum face_role)role;
-	address_of(true, conn, board->local_host, &board->local_port);
-	address_of(false, conn, board->peer_host, &board->peer_port);
+	link_address_of(true, conn, board->local_host, &board->local_port);
+	link_address_of(false, conn, board->peer_host, &board->peer_port);
 	return conn;
 }
 

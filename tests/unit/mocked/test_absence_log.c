@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/corosync_log.h"
+#include "cpg/corosync_service.h"
 
 #include <stdarg.h>
 #include <string.h>
 
-#include "cpg/corosync_service.h"
 #include "lib/log.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/sessions/following.h"
+#include "gauss/sessions/recovery.h"
 
 #include <stddef.h>
 #include <string.h>
@@ -74,17 +74,19 @@ session_memory(struct session *session)
 static void
 the_three_modes_are_known(void)
 {
-	CHECK_EQ(following_parse("polling_connection"), FOLLOWING_ANYBODY);
-	CHECK_EQ(following_parse("specify_connection"), FOLLOWING_ONE);
-	CHECK_EQ(following_parse("prohibit_connection"), FOLLOWING_NOBODY);
+	CHECK_EQ(
+	    recovery_parse_following("polling_connection"), FOLLOWING_ANYBODY);
+	CHECK_EQ(recovery_parse_following("specify_connection"), FOLLOWING_ONE);
+	CHECK_EQ(
+	    recovery_parse_following("prohibit_connection"), FOLLOWING_NOBODY);
 }
 
 static void
 another_word_says_nothing(void)
 {
-	CHECK_EQ(following_parse("prohibit"), FOLLOWING_UNKNOWN);
-	CHECK_EQ(following_parse(""), FOLLOWING_UNKNOWN);
-	CHECK_EQ(following_parse(NULL), FOLLOWING_UNKNOWN);
+	CHECK_EQ(recovery_parse_following("prohibit"), FOLLOWING_UNKNOWN);
+	CHECK_EQ(recovery_parse_following(""), FOLLOWING_UNKNOWN);
+	CHECK_EQ(recovery_parse_following(NULL), FOLLOWING_UNKNOWN);
 }
 
 static bool
@@ -92,7 +94,7 @@ follows(unsigned needed)
 {
 	nwakes = 0;
 	nwakes_needed = needed;
-	return following_one(
+	return recovery_follow_one(
 	    NULL, moment_after(moment_now(), 10000), "10.0.0.1", 5433, NULL);
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qdevice/decide_off.h"
+#include "qdevice/decide_device.h"
 
 #include <string.h>
 

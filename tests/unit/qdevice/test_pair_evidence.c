@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What tests/leasesim lacks: several gateways, ARP, and other settings. */
-#include "qdevice/pair_evidence.h"
+#include "qdevice/facts.h"
 
 #include <string.h>
 
@@ -25,7 +25,7 @@ ping(unsigned rounds, unsigned answering)
 				ping_gateway_on_reply(
 				    &gateways[i], &facts.setting.rules, number);
 		}
-		pair_evidence_update(&pair, &facts, gateways, now);
+		facts_pair_update(&pair, &facts, gateways, now);
 	}
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/address.h"
+#include "cpg/link/config.h"
 
 #include <string.h>
 #include <sys/socket.h>
@@ -11,7 +11,7 @@ address(const char *text)
 {
 	struct address address = { 0 };
 
-	CHECK(address_parse(text, &address));
+	CHECK(link_address_parse(text, &address));
 	return address;
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/packets.h"
+#include "cpg/link/peer_socket.h"
 
 #include <string.h>
 #include <sys/socket.h>

@@ -17,7 +17,7 @@ open_for(const char *const texts[], unsigned ntexts)
 	struct why why;
 
 	for (unsigned i = 0; i < ntexts; i++)
-		CHECK(address_parse(texts[i], &self.addresses[i]));
+		CHECK(link_address_parse(texts[i], &self.addresses[i]));
 	CHECK(peer_socket_open(&peer_socket, &self, 0, &why));
 	return peer_socket;
 }
@@ -41,8 +41,8 @@ only_the_node_s_own_addresses_are_listened_on(void)
 		CHECK_EQ(getsockname(peer_socket.links[i].fd,
 			     (struct sockaddr *)&at, &length),
 		    0);
-		bound = address_of(&at);
-		CHECK(address_parse(texts[i], &wanted));
+		bound = link_address_of(&at);
+		CHECK(link_address_parse(texts[i], &wanted));
 		CHECK(IS_MEM(&bound, &wanted, sizeof(bound)));
 	}
 	peer_socket_close(&peer_socket);
@@ -66,8 +66,8 @@ the_mtu_is_known_only_for_the_family_of_a_link(void)
 	struct peer_socket peer_socket;
 	struct address other;
 
-	CHECK(address_parse("127.0.0.1", &self.addresses[0]));
-	CHECK(address_parse("::1", &other));
+	CHECK(link_address_parse("127.0.0.1", &self.addresses[0]));
+	CHECK(link_address_parse("::1", &other));
 	CHECK(peer_socket_open(&peer_socket, &self, 0, NULL));
 	CHECK_GE(peer_socket_mtu(&peer_socket, 0, &self.addresses[0]), 1500);
 	CHECK_EQ(peer_socket_mtu(&peer_socket, 0, &other), 0);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/owner_directory.h"
+#include "gauss/owner.h"
 
 #include <errno.h>
 #include <sched.h>

@@ -3,8 +3,8 @@
 
 #include <errno.h>
 
-#include "gauss/files/owner_directory.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

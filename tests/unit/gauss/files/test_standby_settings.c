@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/standby_settings.h"
+#include "gauss/files/primary_settings.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,6 @@
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
-#include "gauss/files/primary_settings.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
@@ -38,7 +37,7 @@ the_primary_s_settings_become_those_of_another_node(void)
 	char text[4096];
 	struct why why;
 
-	CHECK(standby_settings_make(conf, &third, text, sizeof(text), &why));
+	CHECK(primary_settings_adapt(conf, &third, text, sizeof(text), &why));
 	CHECK(IS_PTR(strstr(text, "port = 15400\n"), text));
 	CHECK_HAS(text, "max_connections = 300");
 	CHECK_HAS(text, "listen_addresses = 'localhost,10.0.0.3'\n");
@@ -53,7 +52,7 @@ the_other_nodes_are_seen_from_the_new_one(void)
 	char text[4096];
 	struct why why;
 
-	CHECK(standby_settings_make(conf, &third, text, sizeof(text), &why));
+	CHECK(primary_settings_adapt(conf, &third, text, sizeof(text), &why));
 	/* Its own ports are those that the primary has of it. */
 	CHECK_HAS(text, "replconninfo1 = 'localhost=10.0.0.3 localport=16401 "
 			"localheartbeatport=16405 localservice=16404 "
@@ -75,9 +74,9 @@ a_node_that_the_primary_does_not_name_gets_none(void)
 	struct why why;
 
 	CHECK(
-	    !standby_settings_make(conf, &stranger, text, sizeof(text), &why));
+	    !primary_settings_adapt(conf, &stranger, text, sizeof(text), &why));
 	CHECK_HAS(why.text, "no replconninfo");
-	CHECK(!standby_settings_make(conf, &third, text, 200, &why));
+	CHECK(!primary_settings_adapt(conf, &third, text, 200, &why));
 	CHECK_HAS(why.text, "too long");
 }
 
@@ -89,13 +88,14 @@ the_new_node_trusts_its_own_address_once(void)
 	const char *other = strchr(wanted, '\n') + 1;
 	char text[256];
 
-	CHECK(standby_settings_make_hba(
+	CHECK(primary_settings_adapt_hba(
 	    conf, other, "omm", &third, text, sizeof(text)));
 	CHECK_STR(text, wanted);
-	CHECK(standby_settings_make_hba(
+	CHECK(primary_settings_adapt_hba(
 	    conf, wanted, "omm", &third, text, sizeof(text)));
 	CHECK_STR(text, wanted);
-	CHECK(!standby_settings_make_hba(conf, other, "omm", &third, text, 40));
+	CHECK(
+	    !primary_settings_adapt_hba(conf, other, "omm", &third, text, 40));
 }
 
 static bool
@@ -104,7 +104,7 @@ make_with(const char *line, char *ret_text, size_t size, struct why *why)
 	char primarys[4096];
 
 	snprintf(primarys, sizeof(primarys), "%s%s\n", conf, line);
-	return standby_settings_make(primarys, &third, ret_text, size, why);
+	return primary_settings_adapt(primarys, &third, ret_text, size, why);
 }
 
 static void
@@ -219,7 +219,7 @@ comments_are_not_sent(void)
 	CHECK(!primary_settings_strip("a = 1\nb = 2\n", text, 8));
 }
 
-/* It is a comment, which standby_settings_make() and earlier releases skip. */
+/* It is a comment, which primary_settings_adapt() and earlier releases skip. */
 static void
 the_release_of_the_primary_is_sent_with_its_settings(void)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/tablespace_name.h"
+#include "gauss/files/outside_parts.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -27,7 +27,7 @@ static bool
 finds(const char *name, bool has_tablespaces, const char *other)
 {
 	struct tablespace_name found =
-	    tablespace_name_find(scratch.datadir, name);
+	    outside_parts_find_node_name(scratch.datadir, name);
 
 	return IS_EQ(found.has_tablespaces, has_tablespaces) &&
 	       IS_STR(found.other, other);
@@ -58,11 +58,11 @@ files_are_misplaced_if_only_another_name_has_them(void)
 static void
 a_name_is_one_printable_word(void)
 {
-	CHECK(tablespace_name_is_valid("dn_6001"));
-	CHECK(!tablespace_name_is_valid(""));
-	CHECK(!tablespace_name_is_valid("a'b"));
-	CHECK(!tablespace_name_is_valid("a/b"));
-	CHECK(!tablespace_name_is_valid("a\nb"));
+	CHECK(outside_parts_is_node_name("dn_6001"));
+	CHECK(!outside_parts_is_node_name(""));
+	CHECK(!outside_parts_is_node_name("a'b"));
+	CHECK(!outside_parts_is_node_name("a/b"));
+	CHECK(!outside_parts_is_node_name("a\nb"));
 }
 
 CHECK_CASES(files_are_misplaced_if_only_another_name_has_them,

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/write_stop.h"
-
 #include "gauss/files/conf_change.h"
+
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "lib/why.h"
@@ -41,13 +40,16 @@ the_mark_stays_until_the_end_is_confirmed(void)
 	struct scratch scratch = scratch_with("port = 15400\n");
 	bool is_ending;
 
-	CHECK(write_stop_begin(&instance, SOON, &why) && has(WRITE_STOP_ON));
-	CHECK(write_stop_unmark(&instance, SOON, &why) && has(WRITE_STOP_ON));
+	CHECK(
+	    conf_write_stop_begin(&instance, SOON, &why) && has(WRITE_STOP_ON));
+	CHECK(conf_write_stop_unmark(&instance, SOON, &why) &&
+	      has(WRITE_STOP_ON));
 	for (int attempt = 0; attempt < 2; attempt++)
-		CHECK(write_stop_end(&instance, SOON, &is_ending, &why) &&
+		CHECK(conf_write_stop_end(&instance, SOON, &is_ending, &why) &&
 		      is_ending && has(WRITE_STOP_ENDING));
-	CHECK(write_stop_unmark(&instance, SOON, &why) && has("off"));
-	CHECK(write_stop_end(&instance, SOON, &is_ending, &why) && !is_ending);
+	CHECK(conf_write_stop_unmark(&instance, SOON, &why) && has("off"));
+	CHECK(conf_write_stop_end(&instance, SOON, &is_ending, &why) &&
+	      !is_ending);
 	scratch_drop(&scratch);
 }
 
@@ -57,22 +59,24 @@ a_setting_from_before_or_meanwhile_stays(void)
 	struct scratch scratch = scratch_with(WRITE_STOP_SETTING " = true\n");
 	bool is_ending;
 
-	CHECK(write_stop_begin(&instance, SOON, &why) && has("true"));
-	CHECK(write_stop_end(&instance, SOON, &is_ending, &why) && !is_ending &&
-	      has("true"));
+	CHECK(conf_write_stop_begin(&instance, SOON, &why) && has("true"));
+	CHECK(conf_write_stop_end(&instance, SOON, &is_ending, &why) &&
+	      !is_ending && has("true"));
 	CHECK(conf_change(&instance, WRITE_STOP_SETTING, "off", SOON, &why));
-	CHECK(write_stop_begin(&instance, SOON, &why) && has(WRITE_STOP_ON));
+	CHECK(
+	    conf_write_stop_begin(&instance, SOON, &why) && has(WRITE_STOP_ON));
 	CHECK(conf_change(&instance, WRITE_STOP_SETTING, "on", SOON, &why));
-	CHECK(write_stop_end(&instance, SOON, &is_ending, &why) && !is_ending);
-	CHECK(write_stop_unmark(&instance, SOON, &why) && has("on"));
+	CHECK(conf_write_stop_end(&instance, SOON, &is_ending, &why) &&
+	      !is_ending);
+	CHECK(conf_write_stop_unmark(&instance, SOON, &why) && has("on"));
 	scratch_drop(&scratch);
 }
 
 static void
 only_the_last_assignment_can_be_a_mark(void)
 {
-	CHECK(write_stop_is_marked(WRITE_STOP_SETTING " = 'oN'\n"));
-	CHECK(!write_stop_is_marked(
+	CHECK(conf_write_stop_is_marked(WRITE_STOP_SETTING " = 'oN'\n"));
+	CHECK(!conf_write_stop_is_marked(
 	    WRITE_STOP_SETTING " = 'oN'\n" WRITE_STOP_SETTING " = ON\n"));
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/control.h"
+#include "gauss/programs/shutdown.h"
 
 #include "gauss/instance.h"
 #include "lib/why.h"
@@ -12,7 +12,7 @@ a_primary_is_in_production(void)
 {
 	struct control control;
 
-	CHECK(control_parse(
+	CHECK(shutdown_control_parse(
 	    capture("pg_controldata-01-running-primary"), &control));
 	CHECK_EQ(control.state, CONTROL_IN_PRODUCTION);
 	CHECK_EQ(control.checkpoint.bytes, 0x50000A8);
@@ -26,7 +26,7 @@ a_standby_that_was_stopped_is_shut_down_in_recovery(void)
 {
 	struct control control;
 
-	CHECK(control_parse(
+	CHECK(shutdown_control_parse(
 	    capture("pg_controldata-03-standby-stopped-fast"), &control));
 	CHECK_EQ(control.state, CONTROL_SHUT_DOWN_IN_RECOVERY);
 	CHECK_NE(control.minimum_recovery.bytes, 0);
@@ -48,7 +48,7 @@ without_all_that_counts_nothing_is_told(void)
 	struct control control;
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
-		CHECK(!control_parse(texts[i], &control));
+		CHECK(!shutdown_control_parse(texts[i], &control));
 }
 
 static void
@@ -61,8 +61,8 @@ every_state_has_a_word(void)
 		snprintf(text, sizeof(text),
 		    "Database cluster state: %s\nLatest checkpoint location: "
 		    "0/1\nDatabase system identifier: 1",
-		    control_state_text((enum control_state)i));
-		CHECK(control_parse(text, &control));
+		    shutdown_control_state_text((enum control_state)i));
+		CHECK(shutdown_control_parse(text, &control));
 		CHECK_EQ(control.state, (enum control_state)i);
 	}
 }
@@ -87,11 +87,11 @@ the_program_is_run_as_the_owner(void)
 	CHECK_EQ(instance_open(
 		     scratch.datadir, scratch.gausshome, 0, 0, &instance, &why),
 	    OCF_SUCCESS);
-	CHECK(control_read(
+	CHECK(shutdown_control_read(
 	    &instance, moment_after(moment_now(), 5000), &control, &why));
 	CHECK_EQ(control.system_identifier, 17);
 	scratch_program(&scratch, "pg_controldata", "#!/bin/sh\necho no\n");
-	CHECK(!control_read(
+	CHECK(!shutdown_control_read(
 	    &instance, moment_after(moment_now(), 5000), &control, &why));
 	CHECK_HAS(why.text, scratch.datadir);
 	scratch_drop(&scratch);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/login_limits.h"
+#include "gauss/programs/server_environment.h"
 
 #include <string.h>
 
@@ -16,7 +16,7 @@ static void
 parse(const char *text)
 {
 	memset(&limits, 0, sizeof(limits));
-	login_limits_parse(text, &omm, &limits);
+	server_limits_parse(text, &omm, &limits);
 }
 
 static void

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/memory_error.h"
+#include "agents/opengauss/faults.h"
 
 #include <string.h>
 
@@ -10,7 +10,7 @@ finds(const char *record, const char *words)
 {
 	char found[128] = "";
 
-	if (!memory_error_in_record(record, 100, found, sizeof(found)))
+	if (!faults_memory_error_in_record(record, 100, found, sizeof(found)))
 		return words == NULL && IS_EQ(found[0], '\0');
 	return words != NULL && IS_STR(found, words);
 }
@@ -59,7 +59,8 @@ long_words_are_cut(void)
 {
 	char found[16];
 
-	CHECK(memory_error_in_record("3,1204,100000001,-;" FAILURE "Failed\n",
+	CHECK(faults_memory_error_in_record("3,1204,100000001,-;" FAILURE
+					    "Failed\n",
 	    100, found, sizeof(found)));
 	CHECK_STR(found, "recovery action");
 }
@@ -78,7 +79,7 @@ ended(const char *heading, const char *signal, const char *words)
 	    "%s\n%s\n\n======= Call stack ====== \n"
 	    "si_signo = 7 (SIGBUS), si_code = 4,si_addr = 0x1\n",
 	    heading, signal);
-	if (!memory_error_ended(report, found, sizeof(found)))
+	if (!faults_memory_error_ended(report, found, sizeof(found)))
 		return words == NULL && IS_EQ(found[0], '\0');
 	return words != NULL && IS_STR(found, words);
 }

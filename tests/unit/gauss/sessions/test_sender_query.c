@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/sessions/sender_query.h"
+#include "gauss/sessions/state_query.h"
 
 #include <string.h>
 
@@ -13,7 +13,7 @@ a_standby_is_seen_as_its_primary_sees_it(void)
 		"10.0.0.2", "Streaming", "Quorum", "0/3", "0/2", "0/1" };
 	struct sender sender;
 
-	CHECK(sender_query_read(row, &sender));
+	CHECK(state_query_read_sender(row, &sender));
 	CHECK_STR(sender.name, "node1");
 	CHECK_STR(sender.address, "10.0.0.2");
 	CHECK_STR(sender.state, "Streaming");
@@ -29,7 +29,7 @@ what_is_not_told_is_not_known(void)
 		NULL, NULL };
 	struct sender sender;
 
-	CHECK(sender_query_read(row, &sender));
+	CHECK(state_query_read_sender(row, &sender));
 	CHECK(IS_EQ(sender.address[0], '\0') && IS_EQ(sender.state[0], '\0'));
 	CHECK_EQ(sender.flushed.bytes, 0);
 }
@@ -41,9 +41,9 @@ a_build_and_a_stream_without_a_name_are_no_standbys(void)
 		NULL, NULL, NULL };
 	struct sender sender;
 
-	CHECK(!sender_query_read(row, &sender));
+	CHECK(!state_query_read_sender(row, &sender));
 	row[0] = NULL;
-	CHECK(!sender_query_read(row, &sender));
+	CHECK(!state_query_read_sender(row, &sender));
 }
 
 CHECK_CASES(a_standby_is_seen_as_its_primary_sees_it,
