@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include <string.h>
-
 #include "cli/setup/adopt_observe.h"
+
+#include <signal.h>
+#include <string.h>
+#include <sys/wait.h>
+
 #include "cli/setup/decide_adopt.h"
 #include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
 
 static struct adopt_facts facts;
 static struct findings findings;
@@ -299,6 +303,51 @@ a_way_in_without_a_password_gets_a_warning(void)
 	CHECK(IS_EQ(faults(), 0) && is_said("enable_thread_pool is off"));
 }
 
+/* Returns the GAUSSHOME that is found while this user's shell works in the data
+ * directory, and postmaster.pid names it. */
+static const char *
+find_gausshome(const struct scratch *scratch, uid_t uid)
+{
+	static struct adopt_server servers[ADOPT_SERVERS_MAX];
+	char *const env[] = { (char[]){ "GAUSSHOME=/opt/told" }, NULL };
+	char text[256];
+	int status;
+	pid_t pid = fork();
+
+	if (pid == 0) {
+		if (chdir(scratch->datadir) == 0 && setuid(uid) == 0)
+			execle(
+			    "/bin/sh", "sh", "-c", "kill -STOP $$", NULL, env);
+		_exit(1);
+	}
+	CHECK(
+	    IS_EQ(waitpid(pid, &status, WUNTRACED), pid) && WIFSTOPPED(status));
+	snprintf(text, sizeof(text), "%d\n%s\n", (int)pid, scratch->datadir);
+	scratch_file(scratch, "postmaster.pid", text);
+	CHECK_EQ(adopt_server_find(scratch->datadir, servers), 1);
+	CHECK(
+	    IS_EQ(kill(pid, SIGKILL), 0) && IS_EQ(waitpid(pid, NULL, 0), pid));
+	return servers[0].gausshome;
+}
+
+static void
+only_the_owners_process_names_gausshome(void)
+{
+	struct scratch scratch = scratch_make();
+
+	unsetenv("GAUSSHOME");
+	scratch_file(&scratch, "gaussdb.state", "");
+	CHECK_STR(find_gausshome(&scratch, scratch.uid), "/opt/told");
+	if (geteuid() == 0)
+		CHECK_STR(find_gausshome(&scratch, scratch.uid + 1), "");
+	setenv("GAUSSHOME", "/opt/ours", 1);
+	CHECK_STR(find_gausshome(&scratch, scratch.uid), "/opt/told");
+	if (geteuid() == 0)
+		CHECK_STR(
+		    find_gausshome(&scratch, scratch.uid + 1), "/opt/ours");
+	scratch_drop(&scratch);
+}
+
 CHECK_CASES(a_way_in_without_a_password_gets_a_warning,
     a_primary_whose_standbys_stream_may_be_taken_over,
     what_was_chosen_of_pacemaker_stays, a_path_is_quoted_in_a_command,
@@ -311,4 +360,5 @@ CHECK_CASES(a_way_in_without_a_password_gets_a_warning,
     an_address_that_the_cluster_has_is_bound_and_a_new_one_made,
     a_pair_goes_on_alone_and_other_nodes_stay_without,
     a_keeper_is_in_its_group_by_its_whole_address,
-    a_crontab_that_starts_it_is_seen_and_a_comment_is_not)
+    a_crontab_that_starts_it_is_seen_and_a_comment_is_not,
+    only_the_owners_process_names_gausshome)
