@@ -6,6 +6,7 @@
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -132,4 +133,41 @@ file_open_directory(const char *path_of_file)
 		if (name[0] != '\0')
 			fd = enter(fd, name);
 	return fd;
+}
+
+static bool
+has_writer(const char *path, uid_t trusted, struct why *ret_how)
+{
+	struct stat st;
+
+	if (stat(path, &st) != 0)
+		return false;
+	if (st.st_uid != 0 && st.st_uid != trusted) {
+		why_set(ret_how, "%.200s belongs to the user with id %u", path,
+		    (unsigned)st.st_uid);
+		return true;
+	}
+	/* In a directory such as /tmp only a file's owner can replace it. */
+	if ((st.st_mode & (S_IWGRP | S_IWOTH)) == 0 ||
+	    (S_ISDIR(st.st_mode) && (st.st_mode & S_ISVTX) != 0))
+		return false;
+	why_set(
+	    ret_how, "%.200s has mode %o", path, (unsigned)st.st_mode & 0777);
+	return true;
+}
+
+bool
+file_find_writer(const char *path, uid_t trusted, struct why *ret_how)
+{
+	char real[PATH_MAX], *slash;
+
+	if (realpath(path, real) == NULL)
+		return false;
+	while (!has_writer(real, trusted, ret_how)) {
+		slash = strrchr(real, '/');
+		if (slash == NULL || slash == real)
+			return false;
+		*slash = '\0';
+	}
+	return true;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * files.h - the files that a command creates: locks, and output.
+ * files.h - locks, and the files that root shares with other users.
  *
  * A lock is a file in /run/gaussha.  It excludes other commands on this node,
  * and lasts until the process exits.
@@ -9,6 +9,7 @@
 #define CLI_FILES_H
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 struct why;
 
@@ -32,5 +33,9 @@ int file_open_directory(const char *path_of_file);
 
 /* Returns the part of the path behind the last slash. */
 const char *file_base_name(const char *path_of_file);
+
+/* Returns true and sets *ret_how if a user other than root and trusted can
+ * change the file, or replace it by way of a directory above it. */
+bool file_find_writer(const char *path, uid_t trusted, struct why *ret_how);
 
 #endif

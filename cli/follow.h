@@ -48,4 +48,9 @@ bool follow_pause(
 bool follow_rearm(
     const struct request *request, unsigned timeout_s, struct why *why);
 
+/* Waits until the keepers have read changed configuration files, which they do
+ * every few seconds.  Returns once every running instance has reported the
+ * settings that are in its files at present, or after a timeout. */
+void follow_surveys(const char *database);
+
 #endif

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cli/admin/follow_task.h"
-#include "cli/admin/surveys.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/follow.h"
@@ -316,7 +315,7 @@ command_restart_run(
 	struct selection selection;
 	bool ok;
 
-	surveys_await(arguments->operand);
+	follow_surveys(arguments->operand);
 	progress_begin("waiting until all nodes are ready");
 	ok = await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
 	    &selection, why);

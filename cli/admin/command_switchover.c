@@ -5,7 +5,6 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "cli/admin/surveys.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/follow.h"
@@ -279,7 +278,7 @@ command_switchover(const struct arguments *arguments)
 
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (arguments->dry_run && makes_sense(arguments))
-		surveys_await(arguments->operand);
+		follow_surveys(arguments->operand);
 	if (!switch_over_choose(
 		arguments->operand, arguments->to, &selection, &why)) {
 		if (selection_error(arguments->operand) ==

@@ -7,12 +7,12 @@
 #include "cli/check/check_watchdog.h"
 #include "cli/check/findings.h"
 #include "cli/check/fitness.h"
+#include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/archive.h"
 #include "cli/setup/decide_prepare.h"
-#include "cli/setup/file_writer.h"
 #include "cli/setup/password.h"
 #include "cli/setup/pcsd.h"
 #include "cli/setup/plan_apply.h"
@@ -50,7 +50,7 @@ open_archive(const struct arguments *arguments, const char *owner,
 		return false;
 	if (!account_find_named(owner, &account))
 		account.uid = 0;
-	if (file_writer_find(arguments->archive, account.uid, &how))
+	if (file_find_writer(arguments->archive, account.uid, &how))
 		output_line_format(stderr,
 		    "gaussha: warning: another user can change the archive, and so become %s: %s",
 		    owner, how.text);

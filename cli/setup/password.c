@@ -9,9 +9,9 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
-#include "cli/setup/file_writer.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan.h"
 #include "lib/why.h"
@@ -113,7 +113,7 @@ warn_of_file(const char *file)
 
 	if (stat(file, &st) != 0 || !S_ISREG(st.st_mode))
 		return;
-	if (file_writer_find(file, 0, &how))
+	if (file_find_writer(file, 0, &how))
 		output_line_format(stderr,
 		    "gaussha: warning: another user can change the password file, and so become root on all nodes: %s",
 		    how.text);
