@@ -106,9 +106,9 @@ bool corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why);
 bool corosync_file_replace(const char *text, struct why *why);
 
 /* Finds the reason in corosync's output when it refuses its configuration.
- * Pure. Copies the first error without its time and level, and ignores the
- * message that corosync exits.  Returns false if there is no error, for example
- * because of "to_stderr: no". */
+ * Copies the first error without its time and level, and ignores the message
+ * that corosync exits.  Returns false if there is no error, for example because
+ * of "to_stderr: no".  Pure. */
 bool corosync_find_error(const char *output, char *ret_message, size_t size);
 
 #endif

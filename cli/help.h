@@ -26,8 +26,9 @@ bool help_suggest(FILE *out, const char *word,
 /* Describes one subcommand and its options, with an example. */
 void help_one(FILE *out, const struct subcommand *subcommand);
 
-/* tests/agent/test_help.py reports missing, unused and too wide translations.
- * Returns the translation in UTF-8, or NULL if there is none. */
+/* Returns the translation in UTF-8, or NULL if there is none.
+ * tests/agent/test_help.py reports missing, unused and too wide translations.
+ */
 const char *chinese_find(const char *english);
 
 #endif

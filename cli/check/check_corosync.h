@@ -87,8 +87,8 @@ void check_observe_corosync(struct check_corosync *ret_corosync);
 void check_observe_gateway(struct check_gateway *ret_gateway);
 
 /* Predicts what gaussha-quorumd will log about its section of corosync.conf.
- * Pure. rows: the options of that section.  *ret_error is an error,
- * *ret_hint a warning; both are "" if the section is fine. */
+ * rows: the options of that section.  *ret_error is an error, *ret_hint a
+ * warning; both are "" if the section is fine.  Pure. */
 void check_gateway_section(
     const struct config *rows, struct why *ret_error, struct why *ret_hint);
 
@@ -99,9 +99,9 @@ unsigned corosync_sbd_timeout_s(void);
  * set. */
 unsigned corosync_parse_sbd_timeout_s(const char *text);
 
-/* A node has no quorum while Corosync waits for a quorum device, and SBD must
- * not reset the node during that time. watchdog_s: 0 if SBD does not run.
- * Returns false and sets *why if the timeout is too short. */
+/* Returns false and sets *why if SBD's timeout is too short.  A node has no
+ * quorum while Corosync waits for a quorum device, and SBD must not reset the
+ * node during that time. watchdog_s: 0 if SBD does not run. */
 bool decide_sbd_allows(
     unsigned watchdog_s, long sync_timeout_ms, struct why *why);
 

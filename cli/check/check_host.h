@@ -86,9 +86,11 @@ void decide_profile(struct findings *findings);
 void decide_check_programs(
     const struct check_facts *facts, struct findings *findings);
 
+/* The services and settings of the operating system. */
 void decide_check_host(
     const struct check_facts *facts, struct findings *findings);
 
+/* Whether the cluster's services start at boot. */
 void decide_check_boot(
     const struct check_facts *facts, struct findings *findings);
 

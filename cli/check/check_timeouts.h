@@ -68,6 +68,8 @@ bool check_observe_timeouts(
 bool check_parse_timeouts(
     const char *xml, size_t n, struct timeouts *timeouts, struct why *why);
 
+/* Reports the tolerance, timers that do not fit it, and stalls that came near
+ * it. */
 void decide_check_tolerance(
     const struct check_facts *facts, struct findings *findings);
 

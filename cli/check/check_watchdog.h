@@ -59,8 +59,9 @@ struct check_watchdog {
 	struct why rejection;
 };
 
-/* For a server that is being set up. The limits are those of a cluster that
- * gaussha create makes, unless only the existing cluster's allow a device. */
+/* Observes a server that is being set up. The limits are those of a cluster
+ * that gaussha create makes, unless only the existing cluster's allow a device.
+ */
 void watchdog_observe_host(struct host_watchdog *ret_host);
 
 /* The same, with the verdict. Returns true if lease=watchdog will work here. */

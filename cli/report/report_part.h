@@ -66,9 +66,8 @@ struct report_logs {
 	bool is_public;
 };
 
-/* Adds the entries of the time span from log files. Adds the newest entries
- * first, up to REPORT_PART_SOURCE_MAX. Returns how many files match the
- * patterns. */
+/* Adds the entries of the time span from log files, the newest first, up to
+ * REPORT_PART_SOURCE_MAX. Returns how many files match the patterns. */
 unsigned report_logs_add(
     struct report_part *part, const struct report_logs *logs);
 
