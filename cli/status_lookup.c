@@ -45,6 +45,10 @@ status_lookup_node(const struct status_database *database, const char *name)
 	const struct status_node *node =
 	    database == NULL ? NULL : database->nodes;
 
+	/* "" means no node, but is also the name of one that has not reported.
+	 */
+	if (name[0] == '\0')
+		return NULL;
 	while (node != NULL && strcmp(node->name, name) != 0)
 		node = node->next;
 	return node;

@@ -95,7 +95,21 @@ only_a_keeper_that_is_about_to_report_is_awaited(void)
 	(void)keeper_read(NULL);
 }
 
+/* A switchover without --to searches for the name "". */
+static void
+a_node_that_never_reported_has_no_name(void)
+{
+	const struct status_database *database = find(
+	    "{\"databases\":[{\"nodes\":[{\"id\":4,\"presence\":\"away\"}]}]}",
+	    "");
+
+	CHECK(status_lookup_node(database, "") == NULL);
+	CHECK(IS_PTR(status_lookup_node_by_id(database, 4), database->nodes));
+	(void)keeper_read(NULL);
+}
+
 CHECK_CASES(the_only_database_needs_no_name, of_several_one_must_be_named,
     the_primary_and_its_standbys_are_found, who_is_not_heard_is_no_primary,
     an_earlier_release_is_known_by_its_number,
-    only_a_keeper_that_is_about_to_report_is_awaited)
+    only_a_keeper_that_is_about_to_report_is_awaited,
+    a_node_that_never_reported_has_no_name)
