@@ -411,14 +411,14 @@ is_supported(const char *rule, const struct change_facts *facts,
 }
 
 static bool
-keeps_trust(const char *owner, const char *host, const char *before,
-    const char *after, struct why *why)
+keeps_trust(const char *owner, const char *host, enum hba_locality locality,
+    const char *before, const char *after, struct why *why)
 {
 	why_set(why,
 	    "%s would no longer be trusted from the node %s, which a rebuild needs: name other users or addresses",
 	    owner, host);
-	return !hba_trusts(before, owner, host) ||
-	       hba_trusts(after, owner, host);
+	return !decide_hba_trust(before, owner, host, locality) ||
+	       decide_hba_trust(after, owner, host, locality);
 }
 
 bool
@@ -434,8 +434,10 @@ decide_change_rule(const struct change *change,
 	for (unsigned i = 0; i < facts->nodes.n; i++) {
 		const struct peer_address *peer = &facts->nodes.peers[i];
 
-		if (!keeps_trust(owner, peer->host, before, after, why) ||
-		    !keeps_trust(owner, peer->local_host, before, after, why))
+		if (!keeps_trust(owner, peer->host, facts->peer_locality[i],
+			before, after, why) ||
+		    !keeps_trust(owner, peer->local_host,
+			facts->own_locality[i], before, after, why))
 			return false;
 	}
 	why_set(why,

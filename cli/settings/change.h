@@ -14,6 +14,7 @@
 
 #include "cli/settings/hba_edit.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/hba.h"
 
 #define CHANGE_ITEMS_MAX 64
 #define CHANGE_TEXT_MAX  12288
@@ -61,6 +62,8 @@ const char *change_file(const struct change *change);
 struct change_facts {
 	const char *owner;
 	struct hba_nodes nodes;
+	/* Of host and local_host of each of nodes.peers. */
+	enum hba_locality peer_locality[PEERS_MAX], own_locality[PEERS_MAX];
 	bool has_tls, has_authority; /* ssl and ssl_ca_file */
 	long long senders, locks, sessions;
 	long long primary_locks; /* in use, if this node is the primary */

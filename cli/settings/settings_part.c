@@ -361,6 +361,12 @@ try_rule(const struct local_change *local, const struct change *change,
 	facts.has_authority =
 	    file[AUTHORITY].value[0] != '\0' &&
 	    (authority == NULL || authority->value[0] != '\0');
+	for (unsigned i = 0; i < facts.nodes.n; i++) {
+		const struct peer_address *peer = &facts.nodes.peers[i];
+
+		facts.peer_locality[i] = hba_observe_locality(peer->host);
+		facts.own_locality[i] = hba_observe_locality(peer->local_host);
+	}
 	if (!decide_change_rule(
 		change, &facts, local->before, local->after, why))
 		return LOCAL_REJECTED;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/hba.h"
 
+#include <arpa/inet.h>
 #include <ifaddrs.h>
-#include <netdb.h>
 #include <netinet/in.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -121,19 +121,45 @@ bytes_of(const struct sockaddr *from)
 	return address;
 }
 
-/* Parses an address as the server does: 0 is 0.0.0.0, and 10.1 is 10.0.0.1. */
+/* An IPv6 address may end with "%" and a number. A link-local one may name an
+ * interface instead; whether that exists is not checked. */
+static bool
+parse_ipv6(const char *text, struct in6_addr *ret_ip)
+{
+	char bare[INET6_ADDRSTRLEN];
+	size_t n = strcspn(text, "%");
+	const char *zone = text + n + 1;
+
+	if (n >= sizeof(bare))
+		return false;
+	snprintf(bare, sizeof(bare), "%.*s", (int)n, text);
+	if (inet_pton(AF_INET6, bare, ret_ip) != 1)
+		return false;
+	return text[n] == '\0' ||
+	       (zone[0] != '\0' &&
+		   (IN6_IS_ADDR_LINKLOCAL(ret_ip) ||
+		       zone[strspn(zone, "0123456789")] == '\0'));
+}
+
+/* Parses an address as getaddrinfo() does for the server: 0 is 0.0.0.0, and
+ * 10.1 is 10.0.0.1. */
 static struct address
 parse_ip(const char *text)
 {
-	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST,
-		.ai_socktype = SOCK_STREAM };
 	struct address address = { 0 };
-	struct addrinfo *found = NULL;
+	struct in_addr ipv4;
+	struct in6_addr ipv6;
 
-	if (getaddrinfo(text, NULL, &hints, &found) != 0)
+	/* inet_aton() alone would stop at white space. */
+	if (strpbrk(text, " \t\n\v\f\r") != NULL)
 		return address;
-	address = bytes_of(found->ai_addr);
-	freeaddrinfo(found);
+	if (inet_aton(text, &ipv4) != 0) {
+		address.nbytes = sizeof(ipv4);
+		memcpy(address.bytes, &ipv4, sizeof(ipv4));
+	} else if (parse_ipv6(text, &ipv6)) {
+		address.nbytes = sizeof(ipv6);
+		memcpy(address.bytes, &ipv6, sizeof(ipv6));
+	}
 	return address;
 }
 
@@ -167,30 +193,28 @@ is_within(const struct address *host, const struct address *net,
 	return true;
 }
 
-/* Returns true for an address of this host or, if is_network is set, of one of
- * its networks. */
-static bool
-is_local(const struct address *host, bool is_network)
+enum hba_locality
+hba_observe_locality(const char *address)
 {
-	static const struct address whole = { 16,
-		{ 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255,
-		    255, 255, 255, 255 } };
+	enum hba_locality locality = HBA_REMOTE;
+	struct address host = parse_ip(address);
 	struct ifaddrs *found = NULL;
-	bool is = false;
 
-	if (getifaddrs(&found) != 0)
-		return false;
-	for (const struct ifaddrs *at = found; at != NULL && !is;
-	     at = at->ifa_next) {
+	if (host.nbytes == 0 || getifaddrs(&found) != 0)
+		return HBA_REMOTE;
+	for (const struct ifaddrs *at = found;
+	     at != NULL && locality != HBA_SAME_HOST; at = at->ifa_next) {
 		struct address own = bytes_of(at->ifa_addr);
 		struct address mask = bytes_of(at->ifa_netmask);
 
-		is = own.nbytes > 0 &&
-		     is_within(host, &own,
-			 is_network && mask.nbytes > 0 ? &mask : &whole);
+		if (own.nbytes == host.nbytes &&
+		    memcmp(own.bytes, host.bytes, own.nbytes) == 0)
+			locality = HBA_SAME_HOST;
+		else if (mask.nbytes > 0 && is_within(&host, &own, &mask))
+			locality = HBA_SAME_NET;
 	}
 	freeifaddrs(found);
-	return is;
+	return locality;
 }
 
 static unsigned
@@ -225,6 +249,15 @@ hba_local_prefix(const char *address)
 	return longest;
 }
 
+/* The client against which a line is matched. */
+struct client {
+	const char *user, *host;
+	enum hba_locality locality;
+};
+
+/* For parsing only: no address column but "all" matches it. */
+static const struct client no_client = { "", "", HBA_REMOTE };
+
 struct line {
 	bool is_for_them, is_for_user, needs_tls;
 	struct token from;        /* the address column; "" for a local line */
@@ -237,10 +270,10 @@ struct line {
 
 /* Returns an error message, or "" if the server would accept the address. */
 static const char *
-parse_address(
-    const char **at, const char *host, struct line *line, bool *ret_matches)
+parse_address(const char **at, const struct client *client, struct line *line,
+    bool *ret_matches)
 {
-	struct address ours = parse_ip(host), net, mask;
+	struct address ours = parse_ip(client->host), net, mask;
 	struct field field;
 	char *slash;
 
@@ -252,8 +285,9 @@ parse_address(
 		return "";
 	if (is_keyword(&field.first, "samehost") ||
 	    is_keyword(&field.first, "samenet")) {
-		*ret_matches =
-		    is_local(&ours, is_keyword(&field.first, "samenet"));
+		*ret_matches = client->locality == HBA_SAME_HOST ||
+			       (client->locality == HBA_SAME_NET &&
+				   is_keyword(&field.first, "samenet"));
 		return "";
 	}
 	slash = strchr(field.first.text, '/');
@@ -292,8 +326,8 @@ is_method(const char *text)
 /* *at follows the connection type.  Returns an error message, or "" if the
  * server would accept the line. */
 static const char *
-parse_rest(const char **at, const char *type, const char *user,
-    const char *host, struct line *line)
+parse_rest(const char **at, const char *type, const struct client *client,
+    struct line *line)
 {
 	struct field databases, users, method;
 	bool is_from_there = false;
@@ -305,10 +339,10 @@ parse_rest(const char **at, const char *type, const char *user,
 	line->databases = *at;
 	(void)next_field(at, "postgres", &databases);
 	line->users = *at;
-	if (!next_field(at, user, &users))
+	if (!next_field(at, client->user, &users))
 		return "it has no database, or no user";
 	if (strcmp(type, "local") != 0) {
-		error = parse_address(at, host, line, &is_from_there);
+		error = parse_address(at, client, line, &is_from_there);
 		if (error[0] != '\0')
 			return error;
 	}
@@ -328,42 +362,51 @@ parse_rest(const char **at, const char *type, const char *user,
 
 /* Parses a line and advances *at to the next one. */
 static const char *
-parse_line(
-    const char **at, const char *user, const char *host, struct line *ret_line)
+parse_line(const char **at, const struct client *client, struct line *ret_line)
 {
 	struct field type;
 	const char *error = "";
 
 	*ret_line = (struct line){ 0 };
 	if (next_field(at, "", &type))
-		error = parse_rest(at, type.first.text, user, host, ret_line);
+		error = parse_rest(at, type.first.text, client, ret_line);
 	*at += strcspn(*at, "\n");
 	*at += **at == '\n';
 	return error;
 }
 
 bool
-hba_trusts(const char *text, const char *user, const char *host)
+decide_hba_trust(const char *text, const char *user, const char *host,
+    enum hba_locality locality)
 {
+	const struct client client = { user, host, locality };
+
 	while (*text != '\0') {
 		struct line line;
 
-		if (parse_line(&text, user, host, &line)[0] == '\0' &&
+		if (parse_line(&text, &client, &line)[0] == '\0' &&
 		    line.is_for_them)
 			return strcmp(line.method, "trust") == 0;
 	}
 	return false;
 }
 
+bool
+hba_trusts(const char *text, const char *user, const char *host)
+{
+	return decide_hba_trust(text, user, host, hba_observe_locality(host));
+}
+
 unsigned
 hba_find_obstacle(const char *text, const char *user, const char *host)
 {
+	const struct client client = { user, host, hba_observe_locality(host) };
 	unsigned first = 0;
 
 	for (unsigned number = 1; *text != '\0'; number++) {
 		struct line line;
 
-		if (parse_line(&text, user, host, &line)[0] != '\0' ||
+		if (parse_line(&text, &client, &line)[0] != '\0' ||
 		    !line.is_for_them)
 			continue;
 		if (strcmp(line.method, "trust") == 0)
@@ -402,13 +445,14 @@ unsigned
 hba_find_strangers(const char *text, const char *user, const char *hosts,
     struct hba_stranger ret_found[HBA_STRANGERS_MAX])
 {
+	const struct client client = { user, "", HBA_REMOTE };
 	unsigned n = 0;
 
 	for (unsigned number = 1; *text != '\0' && n < HBA_STRANGERS_MAX;
 	     number++) {
 		struct line line;
 
-		if (parse_line(&text, user, "", &line)[0] != '\0' ||
+		if (parse_line(&text, &client, &line)[0] != '\0' ||
 		    !line.is_for_user || strcmp(line.method, "trust") != 0)
 			continue;
 		if (line.net.nbytes > 0
@@ -433,7 +477,7 @@ hba_is_accepted(const char *text, struct why *why)
 	for (unsigned number = 1; *text != '\0'; number++) {
 		const char *begin = text;
 		struct line line;
-		const char *error = parse_line(&text, "", "", &line);
+		const char *error = parse_line(&text, &no_client, &line);
 
 		if (error[0] == '\0')
 			continue;
@@ -469,7 +513,7 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 		struct line line;
 		/* Only the server reads the words of an included "@file". */
 		bool includes = text[strcspn(text, "@#\n")] == '@';
-		const char *error = parse_line(&text, "", "", &line);
+		const char *error = parse_line(&text, &no_client, &line);
 
 		if (error[0] == '\0')
 			error = find_conflict(&line, has_tls);
@@ -484,7 +528,7 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 static bool
 parse_rule(const char *text, struct line *ret_line)
 {
-	return parse_line(&text, "", "", ret_line)[0] == '\0' &&
+	return parse_line(&text, &no_client, ret_line)[0] == '\0' &&
 	       ret_line->method[0] != '\0';
 }
 
@@ -492,7 +536,7 @@ const char *
 hba_method(const char *rule, struct why *why)
 {
 	struct line line;
-	const char *error = parse_line(&rule, "", "", &line);
+	const char *error = parse_line(&rule, &no_client, &line);
 
 	if (error[0] == '\0' && line.method[0] == '\0')
 		error = "it is empty";

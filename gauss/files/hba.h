@@ -12,13 +12,22 @@
 
 struct why;
 
+/* Where an address is, for the keywords samehost and samenet. */
+enum hba_locality { HBA_REMOTE, HBA_SAME_NET, HBA_SAME_HOST };
+
+/* Compares an IP address with the interfaces of this host. */
+enum hba_locality hba_observe_locality(const char *address);
+
 /*
- * Returns true if user can connect without a password from this host to the
+ * Returns true if user can connect without a password from host to the
  * database postgres, by TCP without TLS. As in the server, the first matching
- * line decides. host is an IP address; samehost and samenet refer to the local
- * host.  Host names, roles and included files never match, because only the
- * server can resolve them.
+ * line decides. host is an IP address. Host names, roles and included files
+ * never match, because only the server can resolve them.
  */
+bool decide_hba_trust(const char *text, const char *user, const char *host,
+    enum hba_locality locality);
+
+/* As decide_hba_trust(), for a server on this host. */
 bool hba_trusts(const char *text, const char *user, const char *host);
 
 /* Returns the number of the line that keeps user out although a later line

@@ -66,11 +66,8 @@ JSON_READERS = {
 # What a decision may use of the C library and the compiler.
 PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+|v?snprintf|sscanf|qsort"
                   r"|atoi|fnmatch|popcount[sd]i2"
-                  r"|inet_(pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
+                  r"|inet_(aton|pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
                   r"|stack_chk_\w+)(_chk)?|_GLOBAL_OFFSET_TABLE_")
-# The one exception.  pg_hba.conf is read as the server reads it: numbers by
-# getaddrinfo(), and "samehost" and "samenet" by this host's interfaces.
-TOLERATED = {"gauss/files/hba.c": ("getaddrinfo", "freeaddrinfo", "getifaddrs", "freeifaddrs")}
 
 
 def sources(pattern):
@@ -167,7 +164,7 @@ def check_purity():
             target = sections.get((section[0], symbol)) or sections.get((None, symbol))
             path = f"{paths[section]} > {symbol.removeprefix('.text.')}"
             if target is None:
-                if not PURE.fullmatch(symbol) and symbol not in TOLERATED.get(section[0], ()):
+                if not PURE.fullmatch(symbol):
                     yield f"{section[0]}: an impure call: {path}"
             elif not target[1].startswith((".text", ".rodata", ".data.rel.ro")):
                 yield f"{section[0]}: a variable: {path}"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/hba.h"
 
+#include <netdb.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "lib/why.h"
@@ -88,7 +90,8 @@ lists_and_quotes_are_understood(void)
 static void
 names_match_nothing(void)
 {
-	CHECK(!hba_trusts("host all all samenet trust", "omm", "10.0.0.2"));
+	CHECK(!decide_hba_trust(
+	    "host all all samenet trust", "omm", "10.0.0.2", HBA_REMOTE));
 	CHECK(!hba_trusts("host all all n2 trust", "omm", "n2"));
 }
 
@@ -173,7 +176,59 @@ an_address_has_the_prefix_of_its_interface(void)
 	CHECK_EQ(hba_local_prefix("no address"), 0);
 }
 
-CHECK_CASES(an_address_has_the_prefix_of_its_interface,
+static void
+samehost_and_samenet_follow_the_given_locality(void)
+{
+	const char *host = "host all all samehost trust";
+	const char *net = "host all all samenet trust";
+
+	CHECK(decide_hba_trust(host, "omm", "240.0.0.9", HBA_SAME_HOST));
+	CHECK(decide_hba_trust(net, "omm", "240.0.0.9", HBA_SAME_HOST));
+	CHECK(!decide_hba_trust(host, "omm", "240.0.0.9", HBA_SAME_NET));
+	CHECK(decide_hba_trust(net, "omm", "240.0.0.9", HBA_SAME_NET));
+	CHECK(!decide_hba_trust(host, "omm", "127.0.0.1", HBA_REMOTE));
+	CHECK(!decide_hba_trust(net, "omm", "127.0.0.1", HBA_REMOTE));
+}
+
+/* Returns true if the text is a number for both parsers, with the same value,
+ * or for neither. */
+static bool
+is_read_as_by_getaddrinfo(const char *text)
+{
+	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST };
+	char rule[256], usual[NI_MAXHOST] = "";
+	struct addrinfo *found;
+
+	snprintf(rule, sizeof(rule), "host all all \"%s/%d\" trust", text,
+	    strchr(text, ':') != NULL ? 128 : 32);
+	if (getaddrinfo(text, NULL, &hints, &found) != 0)
+		return IS_STR(hba_method(rule, NULL) == NULL ? "" : text, "");
+	CHECK_EQ(getnameinfo(found->ai_addr, found->ai_addrlen, usual,
+		     sizeof(usual), NULL, 0, NI_NUMERICHOST),
+	    0);
+	freeaddrinfo(found);
+	usual[strcspn(usual, "%")] = '\0';
+	return IS_STR(
+	    decide_hba_trust(rule, "omm", usual, HBA_REMOTE) ? text : "", text);
+}
+
+static void
+numbers_are_read_as_the_server_reads_them(void)
+{
+	static const char *const texts[] = { "0", "10.1", "10.1.2", "010.0.0.1",
+		"0x0a.1", "167772161", "10.0.0.256", "10.0.0.1.", "10.0.0.1x",
+		"08.0.0.1", "4294967296", "10.0.0.1%1", "*", "n2", "::", "::1",
+		"fd00::2", "::ffff:10.0.0.1", "fe80::1%lo", "fe80::1%1",
+		"fe80::1%", "fd00::2%1", "fd00::2%lo", "fd00:::2", "[::1]",
+		"1:2:3:4:5:6:7:8:9:a:b:c:d:e:f:1:2:3:4:5:6:7:8:9:a" };
+
+	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
+		CHECK(is_read_as_by_getaddrinfo(texts[i]));
+}
+
+CHECK_CASES(samehost_and_samenet_follow_the_given_locality,
+    numbers_are_read_as_the_server_reads_them,
+    an_address_has_the_prefix_of_its_interface,
     a_line_that_hides_the_trust_is_found,
     trust_for_others_than_the_nodes_is_found, a_line_for_the_address_lets_in,
     networks_and_masks_are_understood, the_networks_of_this_host_are_known,
