@@ -318,9 +318,15 @@ update_filter(struct link_watch *watch, struct moment now)
 	watch->is_filtered =
 	    link_privileged_block(&watch->privileged, nodes, &why);
 	why_set(&watch->trouble, "%s", "");
-	if (!watch->is_filtered && nodes != 0)
+	if (watch->is_filtered)
+		watch->has_rules = nodes != 0;
+	else if (nodes != 0)
 		why_set(&watch->trouble,
 		    "a broken link disturbs the whole cluster: %.300s",
+		    why.text);
+	else if (watch->has_rules) /* or a host without nft would always warn */
+		why_set(&watch->trouble,
+		    "the packet filter still keeps nodes out of the cluster: %.300s",
 		    why.text);
 }
 

@@ -67,6 +67,7 @@ struct link_watch {
 	unsigned filter_turn;
 	struct moment filtered;
 	bool is_filtered;
+	bool has_rules; /* the last request that succeeded kept nodes off */
 	struct service_time service;
 	struct freshness freshness;
 	/* Node that reported that the cluster has removed this one; 0: it has

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The watch of the links with an nft that can fail. */
+#include "cpg/link/link_watch.h"
+
+#include "tests/unit/check.h"
+
+#define RETRY_MS 10000
+
+static struct link_watch watch;
+static struct moment now = { 1000000 };
+static struct {
+	bool fails;
+	uint32_t blocked;
+	unsigned nrequests;
+} nft;
+
+bool
+link_privileged_block(
+    struct link_privileged *privileged, uint32_t nodes, struct why *why)
+{
+	(void)privileged;
+	nft.nrequests++;
+	if (nft.fails)
+		return why_fail(why, "nft ended with status 1");
+	nft.blocked = nodes;
+	return true;
+}
+
+void
+link_privileged_ask_corosync(struct link_privileged *privileged, bool is_anew,
+    struct link_report *ret_report)
+{
+	(void)privileged;
+	(void)is_anew;
+	*ret_report = watch.corosync;
+}
+
+/* These cases neither read the key nor record a removal. */
+
+bool
+link_privileged_read_key(struct link_privileged *privileged,
+    uint8_t ret_key[SHA256_BYTES], uint32_t *ret_left_out_by, struct why *why)
+{
+	(void)privileged;
+	(void)ret_key;
+	(void)ret_left_out_by;
+	return why_fail(why, "the key was read");
+}
+
+bool
+link_privileged_leave_out(
+    struct link_privileged *privileged, uint32_t by, struct why *why)
+{
+	(void)privileged;
+	(void)by;
+	return why_fail(why, "a removal was recorded");
+}
+
+static void
+begin(void)
+{
+	watch = (struct link_watch){ .is_open = true,
+		.has_adopted = true,
+		.corosync = { .is_there = true,
+		    .read = now,
+		    .config = {
+			.self = 1, .nnodes = 1, .nodes = { { .id = 1 } } } } };
+	heartbeats_begin(&watch.heartbeats, 1, 0, 99, now);
+}
+
+/* Returns the keeper's warning. */
+static const char *
+tick_after(int64_t ms)
+{
+	static struct why warning;
+
+	now = moment_after(now, ms);
+	link_watch_tick(&watch, now);
+	link_watch_text(&watch, now, &warning);
+	return warning.text;
+}
+
+static void
+rules_that_stay_are_reported_until_a_retry_removes_them(void)
+{
+	begin();
+	watch.left_out_by = 2;
+	tick_after(LINK_WATCH_MS);
+	CHECK_NE(nft.blocked, 0);
+	watch.left_out_by = 0;
+	nft.fails = true;
+	CHECK_STR(tick_after(LINK_WATCH_MS),
+	    "the packet filter still keeps nodes out of the cluster: nft ended with status 1");
+	CHECK_HAS(tick_after(LINK_WATCH_MS), "still keeps");
+	CHECK_EQ(nft.nrequests, 2);
+	CHECK_HAS(tick_after(RETRY_MS), "still keeps");
+	CHECK_EQ(nft.nrequests, 3);
+	nft.fails = false;
+	CHECK_STR(tick_after(RETRY_MS), "");
+	CHECK_EQ(nft.blocked, 0);
+	tick_after(RETRY_MS);
+	CHECK_EQ(nft.nrequests, 4);
+}
+
+static void
+a_host_without_nft_does_not_warn_while_it_needs_no_rules(void)
+{
+	begin();
+	nft.fails = true;
+	CHECK_STR(tick_after(LINK_WATCH_MS), "");
+	CHECK_EQ(nft.nrequests, 1);
+}
+
+CHECK_CASES(rules_that_stay_are_reported_until_a_retry_removes_them,
+    a_host_without_nft_does_not_warn_while_it_needs_no_rules)
