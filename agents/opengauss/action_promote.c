@@ -17,8 +17,6 @@
 #define POLL_MS 30
 /* Percentage of the time reserved for undoing a failed promotion. */
 #define BACK_SHARE 30
-/* How long the keeper may fail to reply before the promotion fails. */
-#define SILENCE_MS 5000
 /* A server that has received the request begins its promotion within this
  * time. */
 #define SETTLED_MS 200
@@ -164,7 +162,8 @@ request_grant(struct promotion *promotion, struct why *why)
 		return handle_answer(promotion, why);
 	case CLIENT_LATE:
 		now = moment_now();
-		if (moment_between_ms(promotion->replied_at, now) >= SILENCE_MS)
+		if (moment_between_ms(promotion->replied_at, now) >=
+		    KEEPER_SILENCE_MS)
 			break;
 		/* Keep the reason from the last reply, which is more
 		 * specific. */
@@ -303,6 +302,7 @@ prepare_promotion(
 	await_process(promotion);
 	if (promotion->facts.presence != PROCESS_RUNNING)
 		return why_fail(why, "the database is not running");
+	promotion->observer.needs_keeper = true;
 	keeper_register(&promotion->observer, KEEPER_USUAL, promotion->until,
 	    &promotion->facts);
 	*why = promotion->facts.keeper_problem;

@@ -167,8 +167,9 @@ remember_late(const char *resource, bool late)
 	saved_state_close(&file);
 }
 
-/* Waits only briefly if the last request timed out: a failover runs many
- * actions on a node one after the other, and clients wait for all of them. */
+/* Waits only briefly if the last request timed out, unless the action needs the
+ * keeper: a failover runs many actions on a node one after the other, and
+ * clients wait for all of them. */
 static enum client_outcome
 send_request(const struct observer *observer, const struct request *request,
     struct moment deadline, struct answer *ret_answer, char *text, size_t size,
@@ -177,8 +178,9 @@ send_request(const struct observer *observer, const struct request *request,
 	const char *resource = observer->resource;
 	bool late = was_late(resource);
 	struct moment until =
-	    late ? moment_earlier(deadline, moment_after(moment_now(), LATE_MS))
-		 : deadline;
+	    late && !observer->needs_keeper
+		? moment_earlier(deadline, moment_after(moment_now(), LATE_MS))
+		: deadline;
 	enum client_outcome outcome =
 	    client_ask(request, until, ret_answer, text, size, why);
 
@@ -317,6 +319,8 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 {
 	struct request request = { .kind = REQUEST_REGISTER };
 	struct answer answer;
+	int64_t most_ms =
+	    observer->needs_keeper ? KEEPER_SILENCE_MS : KEEPER_MS;
 	enum client_outcome outcome;
 
 	/* The instance is being released to its administrator. */
@@ -336,9 +340,8 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 	    facts->memory.held | (facts->ran_alone ? CONTENT_RAN_ALONE : 0);
 	request.is_reload = occasion == KEEPER_RELOAD;
 	request.monitor_s = monitor_interval_s();
-	outcome =
-	    ask_keeper(observer, &request, share_of_time(deadline, KEEPER_MS),
-		&answer, &facts->keeper_problem);
+	outcome = ask_keeper(observer, &request,
+	    share_of_time(deadline, most_ms), &answer, &facts->keeper_problem);
 	facts->is_registered =
 	    is_done(outcome, &answer, &facts->keeper_problem);
 	if (facts->is_registered) {

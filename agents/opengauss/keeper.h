@@ -19,6 +19,9 @@
 struct facts;
 struct observer;
 
+/* How long the keeper may fail to reply before a promotion fails. */
+#define KEEPER_SILENCE_MS 5000
+
 /* The reason for a registration. */
 enum keeper_occasion {
 	KEEPER_USUAL,

@@ -80,6 +80,7 @@ observe_open(struct observer *observer, const struct opengauss_params *params,
 	observer->params = params;
 	observer->resource = resource;
 	observer->session = NULL;
+	observer->needs_keeper = false;
 	if (!find_user(params, resource, &uid, why))
 		return OCF_ERR_PERM;
 	status = instance_open_leniently(params->datadir, params->gausshome,

@@ -36,6 +36,8 @@ struct observer {
 	struct instance instance;
 	struct why flaw;         /* why its next start would fail, or "" */
 	struct session *session; /* NULL until the database has replied */
+	/* The action fails without the keeper, so it waits for a slow one. */
+	bool needs_keeper;
 };
 
 /* Returns an OCF error and sets *why if no server runs and the instance cannot

@@ -14,12 +14,14 @@
  *   forbid_build        nobody may be rebuilt
  *   permit_next         forbid_build ends after the next registration
  *   blind               the keeper does not see the servers
+ *   slow                each reply takes SLOW_MS
  * While the file "status" exists, it is the answer to gaussha status, and all
  * other requests succeed without any effect.
  * It writes "NODE WORD" for each request to the file "asked" there; a
  * registration after which all is to be told again is "register-anew".
  */
 #include <fcntl.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,6 +43,7 @@
 #define ANSWER_MS 300
 /* For a server that is only slow. An agent waits 2 s, enough for two. */
 #define BUSY_MS      900
+#define SLOW_MS      400
 #define TOLD_MS      3000
 #define SENTENCE_MAX 400
 
@@ -350,6 +353,8 @@ answer_to(const struct request *request, struct answer *answer,
 	    request->kind != REQUEST_CHECKPOINT)
 		note(request);
 	complain_of_datagrams();
+	if (is_told("slow", NULL))
+		(void)poll(NULL, 0, SLOW_MS);
 	answer->kind = ANSWER_DONE;
 	if (node == NULL) {
 		answer->kind = ANSWER_REFUSED;

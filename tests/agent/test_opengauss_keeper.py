@@ -135,6 +135,18 @@ def test_a_keeper_that_hangs_holds_up_nothing(bed):
     speed.limit(answer.seconds, 24, "the stop")
 
 
+def test_a_slow_keeper_that_was_late_once_does_not_fail_a_promotion(bed):
+    node, _ = bed.make_nodes(2)
+    expect(node.agent("start"), OK)
+    node.await_up()
+    bed.keeper.signal(signal.SIGSTOP)
+    expect(node.monitor(timeout=30), DEGRADED, "did not answer in time")
+    bed.keeper.say("slow", "")
+    bed.keeper.signal(signal.SIGCONT)
+    expect(node.agent("promote"), OK)
+    assert node.role() == "Primary"
+
+
 # What becomes of a grant.
 
 def test_promote_is_refused_with_the_keepers_sentence(bed):
