@@ -17,6 +17,7 @@
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 enum column { COLUMN_NAME, COLUMN_VALUE, COLUMN_UNIT, COLUMN_CONTEXT };
@@ -113,18 +114,17 @@ void
 survey_settings_pending(
     const struct running_settings *settings, char *ret_names, size_t size)
 {
-	size_t used = 0;
-
 	ret_names[0] = '\0';
 	for (unsigned i = 0; i < settings->n; i++) {
 		const struct running_setting *setting = &settings->settings[i];
+		size_t used = strlen(ret_names);
 
 		/* Append only complete names. */
 		if (setting->change == SETTING_IS_SAME ||
 		    used + strlen(setting->name) + 2 >= size)
 			continue;
-		used += (size_t)snprintf(ret_names + used, size - used, "%s%s",
-		    used > 0 ? ", " : "", setting->name);
+		text_append(ret_names, size, "%s%s", used > 0 ? ", " : "",
+		    setting->name);
 	}
 }
 
@@ -231,12 +231,11 @@ static void
 note_lost_socket(const struct instance *instance, struct survey *survey)
 {
 	static struct server_sockets sockets;
-	size_t n = strlen(survey->pending);
 
 	if (server_sockets_are_lost(instance, &sockets))
-		snprintf(survey->pending + n, sizeof(survey->pending) - n,
+		TEXT_APPEND(survey->pending,
 		    "%sunix_socket_directory (socket file missing)",
-		    n > 0 ? ", " : "");
+		    survey->pending[0] != '\0' ? ", " : "");
 }
 
 static void
@@ -244,20 +243,21 @@ observe_peers(const struct instance *instance, struct survey *survey)
 {
 	struct peer_address peers[PEERS_MAX];
 	unsigned npeers;
-	size_t n = 0;
 
 	if (!replconninfo_read(instance, peers, &npeers, NULL))
 		return;
 	if (npeers > 0)
 		strcpy(survey->own_host, peers[0].local_host);
+	survey->peers[0] = '\0';
 	for (unsigned i = 0; i < npeers; i++) {
+		size_t n = strlen(survey->peers);
+
 		survey->has_more_channels |= peers[i].has_more_channels;
 		if (peers[i].local_port != instance->port &&
 		    peers[i].local_port != instance->port + 1)
 			survey->other_local_port = peers[i].local_port;
 		if (n + strlen(peers[i].host) + 2 < sizeof(survey->peers))
-			n += (size_t)snprintf(survey->peers + n,
-			    sizeof(survey->peers) - n, "%s%s", n > 0 ? " " : "",
+			TEXT_APPEND(survey->peers, "%s%s", n > 0 ? " " : "",
 			    peers[i].host);
 	}
 	survey->fingerprint.hba = fingerprint_read_hba(instance, peers, npeers);

@@ -21,6 +21,7 @@
 #include "lib/child.h"
 #include "lib/moment.h"
 #include "lib/process.h"
+#include "lib/text.h"
 
 #define DIRECTORY "/run/gaussha"
 
@@ -335,8 +336,8 @@ ask_groups(const void *context, char *ret_text, size_t size)
 	static gid_t gids[ACCOUNT_GROUPS_MAX];
 	const struct membership *of = context;
 	int ngids = ACCOUNT_GROUPS_MAX;
-	size_t length = 0;
 
+	ret_text[0] = '\0';
 	/* If the user has more groups than fit, the first ones are returned. */
 	(void)getgrouplist(of->user, of->gid, gids, &ngids);
 	for (int i = 0; i < ngids && i < ACCOUNT_GROUPS_MAX; i++) {
@@ -345,10 +346,9 @@ ask_groups(const void *context, char *ret_text, size_t size)
 
 		if (strlen(name) >= ACCOUNT_NAME_MAX)
 			name = "";
-		length += (size_t)snprintf(ret_text + length, size - length,
-		    "%u %s\n", (unsigned)gids[i], name);
+		text_append(ret_text, size, "%u %s\n", (unsigned)gids[i], name);
 	}
-	return length;
+	return strlen(ret_text);
 }
 
 static void

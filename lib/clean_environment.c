@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "lib/text.h"
+
 #define USUAL_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 #define PATHS_MAX  (8 * PATH_MAX)
 #define LINKS_MAX  16
@@ -149,14 +151,13 @@ clean_path(void)
 {
 	const char *path = getenv("PATH");
 	char text[PATHS_MAX], clean[PATHS_MAX] = "", *rest = text, *directory;
-	size_t n = 0;
 
 	snprintf(text, sizeof(text), "%s", path != NULL ? path : "");
 	while ((directory = strsep(&rest, ":")) != NULL)
 		if (is_roots(directory))
-			n += (size_t)snprintf(clean + n, sizeof(clean) - n,
-			    "%s%s", n > 0 ? ":" : "", directory);
-	(void)setenv("PATH", n > 0 ? clean : USUAL_PATH, 1);
+			TEXT_APPEND(clean, "%s%s", clean[0] != '\0' ? ":" : "",
+			    directory);
+	(void)setenv("PATH", clean[0] != '\0' ? clean : USUAL_PATH, 1);
 }
 
 void

@@ -11,6 +11,7 @@
 
 #include "lib/fnv1a.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker_xml.h"
 
@@ -32,15 +33,12 @@ parse_line(const char *line, struct known_node *ret_node)
 void
 pacemaker_parse_nodes(const char *list, struct known_nodes *ret_known)
 {
-	const char *line = list;
+	struct text_line line;
 
 	ret_known->n = 0;
-	while (line != NULL && ret_known->n < NODES_MAX) {
+	while (ret_known->n < NODES_MAX && text_next_line(&list, &line))
 		ret_known->n +=
-		    parse_line(line, &ret_known->nodes[ret_known->n]);
-		line = strchr(line, '\n');
-		line += line != NULL;
-	}
+		    parse_line(line.at, &ret_known->nodes[ret_known->n]);
 }
 
 bool

@@ -257,18 +257,14 @@ param_from_environment(const char *name)
 static void
 list_choices(const char *choices, char *text, size_t size)
 {
-	size_t used = 0;
-
-	for (const char *p = choices; *p != '\0' && used < size;) {
+	text[0] = '\0';
+	for (const char *p = choices; *p != '\0';) {
 		int word = (int)strcspn(p, " ");
 		const char *next = p + word + strspn(p + word, " ");
-		int n = snprintf(text + used, size - used, "%s%.*s",
-		    p == choices ? ""
-		    : next[0]    ? ", "
-				 : " or ",
-		    word, p);
+		const char *separator = *next != '\0' ? ", " : " or ";
 
-		used += n > 0 ? (size_t)n : 0;
+		text_append(text, size, "%s%.*s", p == choices ? "" : separator,
+		    word, p);
 		p = next;
 	}
 }

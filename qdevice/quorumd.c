@@ -7,6 +7,7 @@
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/notify.h"
+#include "lib/text.h"
 #include "qdevice/decide_device.h"
 #include "qdevice/decide_tie.h"
 #include "qdevice/probing.h"
@@ -23,21 +24,22 @@ static void
 name_nodes(
     const struct config *config, uint32_t set, char *ret_text, size_t size)
 {
-	size_t n = 0;
-
-	snprintf(ret_text, size, "nobody");
+	ret_text[0] = '\0';
 	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++) {
 		const struct config_node *node = &config->nodes[i];
+		const char *separator = ret_text[0] != '\0' ? " " : "";
 
-		if (!(set >> i & 1) || n >= size)
+		if (!(set >> i & 1))
 			continue;
 		if (node->name[0] != '\0')
-			n += (size_t)snprintf(ret_text + n, size - n, "%s%s",
-			    n > 0 ? " " : "", node->name);
+			text_append(
+			    ret_text, size, "%s%s", separator, node->name);
 		else
-			n += (size_t)snprintf(ret_text + n, size - n,
-			    "%snode %u", n > 0 ? " " : "", node->id);
+			text_append(
+			    ret_text, size, "%snode %u", separator, node->id);
 	}
+	if (ret_text[0] == '\0')
+		snprintf(ret_text, size, "nobody");
 }
 
 /* Logs a change of the vote. */

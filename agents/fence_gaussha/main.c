@@ -141,7 +141,7 @@ task_monitor(struct why *why)
  * Splits the next line into its three fields. Returns NULL after the last one.
  */
 static char *
-next_line(char *at, char **ret_name, char **ret_id, char **ret_state)
+split_node_row(char *at, char **ret_name, char **ret_id, char **ret_state)
 {
 	char *end = at == NULL ? NULL : strchr(at, '\n');
 
@@ -170,7 +170,7 @@ task_status(const struct options *options, struct why *why)
 		return task_monitor(why);
 	if (!read_list(why))
 		return TASK_FAILED;
-	while ((at = next_line(at, &name, &id, &state)) != NULL)
+	while ((at = split_node_row(at, &name, &id, &state)) != NULL)
 		if (strcmp(name, target_of(options)) == 0) {
 			printf("Status: %s\n",
 			    strcmp(state, "on") == 0 ? "ON" : "OFF");
@@ -189,7 +189,7 @@ task_list(const struct options *options, int with_status, struct why *why)
 
 	if (!read_list(why))
 		return TASK_FAILED;
-	while ((at = next_line(at, &name, &id, &state)) != NULL)
+	while ((at = split_node_row(at, &name, &id, &state)) != NULL)
 		if (with_status)
 			printf("%s%s%s%s%s\n", name, comma, id, comma,
 			    strcmp(state, "on") == 0 ? "ON" : "OFF");

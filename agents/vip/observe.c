@@ -13,6 +13,7 @@
 #include "agents/vip/nlmsg.h"
 #include "agents/vip/packet.h"
 #include "agents/vip/params.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 static void
@@ -357,11 +358,10 @@ find_own_nic(struct facts *facts, const struct link *asked,
 static void
 write_mac(const struct answer *answer, char *text, size_t size)
 {
-	size_t used = 0;
-
-	for (unsigned i = 0; i < answer->nmac && used < size; i++)
-		used += (size_t)snprintf(text + used, size - used, "%s%02x",
-		    i == 0 ? "" : ":", answer->mac[i]);
+	text[0] = '\0';
+	for (unsigned i = 0; i < answer->nmac; i++)
+		text_append(
+		    text, size, "%s%02x", i == 0 ? "" : ":", answer->mac[i]);
 }
 
 bool

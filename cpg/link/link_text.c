@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "lib/node_set.h"
+#include "lib/text.h"
 
 #define ADDRESSES_MAX 128
 
@@ -64,18 +65,16 @@ static void
 list_addresses(const struct config_node *node, unsigned links,
     char ret_text[ADDRESSES_MAX])
 {
-	size_t n = 0;
-
 	ret_text[0] = '\0';
-	for (unsigned i = 0; i < node->naddresses && n < ADDRESSES_MAX; i++) {
+	for (unsigned i = 0; i < node->naddresses; i++) {
 		const struct address *address = &node->addresses[i];
 		char name[INET6_ADDRSTRLEN];
 
 		if ((links & BIT(i)) != 0 &&
 		    inet_ntop(address->family, address->bytes, name,
 			sizeof(name)) != NULL)
-			n += (size_t)snprintf(ret_text + n, ADDRESSES_MAX - n,
-			    "%s%s", n > 0 ? ", " : "", name);
+			text_append(ret_text, ADDRESSES_MAX, "%s%s",
+			    ret_text[0] != '\0' ? ", " : "", name);
 	}
 }
 
@@ -143,14 +142,12 @@ static void
 list_names(
     const struct config *config, uint32_t nodes, char ret_names[NAMES_MAX])
 {
-	size_t n = 0;
-
 	ret_names[0] = '\0';
-	for (unsigned i = 0;
-	     i < config->nnodes && i < CONFIG_NODES_MAX && n < NAMES_MAX; i++)
+	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
 		if ((nodes >> i & 1) != 0)
-			n += (size_t)snprintf(ret_names + n, NAMES_MAX - n,
-			    "%s%s", n > 0 ? ", " : "", config->nodes[i].name);
+			text_append(ret_names, NAMES_MAX, "%s%s",
+			    ret_names[0] != '\0' ? ", " : "",
+			    config->nodes[i].name);
 }
 
 /* Describes the broken links of the first node that does not receive the

@@ -2,11 +2,11 @@
 #include "cpg/link/ring_filter.h"
 
 #include <arpa/inet.h>
-#include <stdarg.h>
-#include <stdio.h>
+#include <string.h>
 #include <sys/socket.h>
 
 #include "lib/run.h"
+#include "lib/text.h"
 
 #define NFT_MS 1000
 
@@ -16,31 +16,8 @@
 	"add table inet " RING_FILTER_TABLE "\n"                               \
 	"delete table inet " RING_FILTER_TABLE "\n"
 
-struct text {
-	char *at;
-	size_t left;
-	bool ok;
-};
-
-static void __attribute__((format(printf, 2, 3)))
-add(struct text *text, const char *format, ...)
-{
-	va_list args;
-	int n;
-
-	va_start(args, format);
-	n = vsnprintf(text->at, text->left, format, args);
-	va_end(args);
-	if (n < 0 || (size_t)n >= text->left) {
-		text->ok = false;
-		return;
-	}
-	text->at += n;
-	text->left -= (size_t)n;
-}
-
 static void
-add_node(struct text *text, const struct config_node *node,
+add_node(char *text, const struct config_node *node,
     const uint16_t ports[CONFIG_ADDRESSES_MAX], const char *which)
 {
 	for (unsigned i = 0; i < node->naddresses; i++) {
@@ -49,7 +26,7 @@ add_node(struct text *text, const struct config_node *node,
 
 		if (inet_ntop(address->family, address->bytes, name,
 			sizeof(name)) != NULL)
-			add(text,
+			text_append(text, RING_FILTER_TEXT_MAX,
 			    "%s %s %s meta l4proto { udp, sctp } th dport %u "
 			    "drop\n",
 			    address->family == AF_INET ? "ip" : "ip6", which,
@@ -58,15 +35,16 @@ add_node(struct text *text, const struct config_node *node,
 }
 
 static void
-add_chain(struct text *text, const struct config *config,
+add_chain(char *text, const struct config *config,
     const uint16_t ports[CONFIG_ADDRESSES_MAX], uint32_t nodes,
     const char *hook, const char *which)
 {
-	add(text, "chain %s {\ntype filter hook %s priority 0\n", hook, hook);
+	text_append(text, RING_FILTER_TEXT_MAX,
+	    "chain %s {\ntype filter hook %s priority 0\n", hook, hook);
 	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
 		if ((nodes >> i & 1) != 0)
 			add_node(text, &config->nodes[i], ports, which);
-	add(text, "}\n");
+	text_append(text, RING_FILTER_TEXT_MAX, "}\n");
 }
 
 bool
@@ -74,16 +52,15 @@ ring_filter_write(const struct config *config,
     const uint16_t ports[CONFIG_ADDRESSES_MAX], uint32_t nodes,
     char ret_text[RING_FILTER_TEXT_MAX])
 {
-	struct text text = { ret_text, RING_FILTER_TEXT_MAX, true };
-
-	add(&text, "%s", NO_TABLE);
+	strcpy(ret_text, NO_TABLE);
 	if (nodes == 0)
-		return text.ok;
-	add(&text, "table inet " RING_FILTER_TABLE " {\n");
-	add_chain(&text, config, ports, nodes, "input", "saddr");
-	add_chain(&text, config, ports, nodes, "output", "daddr");
-	add(&text, "}\n");
-	return text.ok;
+		return true;
+	text_append(ret_text, RING_FILTER_TEXT_MAX,
+	    "table inet " RING_FILTER_TABLE " {\n");
+	add_chain(ret_text, config, ports, nodes, "input", "saddr");
+	add_chain(ret_text, config, ports, nodes, "output", "daddr");
+	/* After any truncation the buffer is full, so this fails too. */
+	return text_append(ret_text, RING_FILTER_TEXT_MAX, "}\n");
 }
 
 bool

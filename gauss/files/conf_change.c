@@ -19,6 +19,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* The assignment that takes effect. */
@@ -46,23 +47,23 @@ find_assignment(
     const char *text, const char *name, struct location *ret_location)
 {
 	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	struct text_line line;
 
 	ret_location->begin = NULL;
-	for (const char *line = text; line != NULL;) {
-		const char *end = conf_file_parse_assignment(line, key, value);
+	while (text_next_line(&text, &line)) {
+		const char *end =
+		    conf_file_parse_assignment(line.at, key, value);
 
 		if (end != NULL && strcasecmp(key, name) == 0) {
-			ret_location->begin = line;
+			ret_location->begin = line.at;
 			ret_location->end = end;
 			strcpy(ret_location->value, value);
-		} else if (end == NULL ? !is_blank_or_comment(line)
+		} else if (end == NULL ? !is_blank_or_comment(line.at)
 				       : is_include(key)) {
 			/* An include, or a line that was not understood, may
 			 * override the earlier assignment. */
 			ret_location->begin = NULL;
 		}
-		line = strchr(line, '\n');
-		line = line == NULL ? NULL : line + 1;
 	}
 }
 

@@ -275,17 +275,15 @@ conf_file_parse(
     const char *text, struct conf_setting *settings, unsigned nsettings)
 {
 	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	struct text_line line;
 
 	for (unsigned i = 0; i < nsettings; i++) {
 		settings[i].found = false;
 		settings[i].value[0] = '\0';
 	}
-	for (const char *line = text; line != NULL;) {
-		if (conf_file_parse_line(line, key, value))
+	while (text_next_line(&text, &line))
+		if (conf_file_parse_line(line.at, key, value))
 			store_setting(settings, nsettings, key, value);
-		line = strchr(line, '\n');
-		line = line == NULL ? NULL : line + 1;
-	}
 }
 
 static bool
@@ -384,21 +382,20 @@ conf_file_is_accepted(
 {
 	char text[CONF_FILE_MAX];
 	ssize_t n = owner_file_read(instance, name, text, sizeof(text));
-	unsigned number = 1;
+	const char *rest = n < 0 ? "" : text;
+	struct text_line line;
 
 	if (n >= 0 && strlen(text) != (size_t)n)
 		return why_fail(why,
 		    "%s/%s is no text: openGauss does not start",
 		    instance->datadir, name);
-	for (const char *line = n < 0 ? NULL : text; line != NULL; number++) {
-		const char *wrong = wrong_with(instance, line);
+	for (unsigned number = 1; text_next_line(&rest, &line); number++) {
+		const char *wrong = wrong_with(instance, line.at);
 
 		if (wrong[0] != '\0')
 			return why_fail(why, "line %u of %s/%s: %s: %.*s",
 			    number, instance->datadir, name, wrong,
-			    (int)strcspn(line, "\r\n"), line);
-		line = strchr(line, '\n');
-		line = line == NULL ? NULL : line + 1;
+			    (int)strcspn(line.at, "\r\n"), line.at);
 	}
 	return true;
 }

@@ -141,14 +141,10 @@ fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
 	    "synchronous_standby_names most_available_sync synchronous_commit "
 	    "enable_stream_replication max_size_for_xlog_prune upgrade_mode "
 	    "default_transaction_read_only";
+	struct text_line line;
 
-	while (**text != '\0') {
-		bool is_setting =
-		    conf_file_parse_line(*text, ret_name, ret_value);
-
-		*text += strcspn(*text, "\n");
-		*text += **text == '\n';
-		if (!is_setting)
+	while (text_next_line(text, &line)) {
+		if (!conf_file_parse_line(line.at, ret_name, ret_value))
 			continue;
 		for (char *at = ret_name; *at != '\0'; at++)
 			*at = (char)tolower((unsigned char)*at);

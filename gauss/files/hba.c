@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define WORD_MAX        256
@@ -686,23 +687,20 @@ hba_address_add(const char *text, const char *from, const char *to,
     char *ret_text, size_t size)
 {
 	struct output out = { ret_text, size, 0, size > 0, false };
-	char line[LINE_MAX_BYTES];
+	char rule[LINE_MAX_BYTES];
+	struct text_line line;
 
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-		size_t whole = n + (text[n] == '\n');
-
-		append_text(&out, text, whole);
-		translate_rule(text, n, from, to, line);
-		if (line[0] != '\0' && strstr(text + n, line) == NULL &&
-		    strstr(ret_text, line) == NULL) {
-			if (text[n] != '\n')
+	while (text_next_line(&text, &line)) {
+		append_text(&out, line.at, line.length + line.has_newline);
+		translate_rule(line.at, line.length, from, to, rule);
+		if (rule[0] != '\0' && strstr(text, rule) == NULL &&
+		    strstr(ret_text, rule) == NULL) {
+			if (!line.has_newline)
 				append_text(&out, "\n", 1);
-			append_text(&out, line, strlen(line));
+			append_text(&out, rule, strlen(rule));
 			append_text(&out, "\n", 1);
 			out.is_new = true;
 		}
-		text += whole;
 	}
 	if (!out.ok)
 		return -1;
@@ -755,21 +753,19 @@ hba_address_trust(const char *text, const char *user, const char *address,
 {
 	struct output out = { ret_text, size, 0, size > 0, false };
 	char wanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
-	const char *place = NULL, *line = text;
+	const char *place = NULL, *rest = text;
+	struct text_line line;
 
 	write_rule(user, address, wanted);
-	while (*line != '\0') {
-		size_t n = strcspn(line, "\n");
-
-		simplify_rule(line, n, rule);
+	while (text_next_line(&rest, &line)) {
+		simplify_rule(line.at, line.length, rule);
 		if (strcmp(rule, wanted) == 0)
 			return 0;
 		if (place == NULL && is_for_tcp(rule))
-			place = line;
-		line += n + (line[n] == '\n');
+			place = line.at;
 	}
 	if (place == NULL)
-		place = line;
+		place = rest;
 	append_text(&out, text, (size_t)(place - text));
 	if (place > text && place[-1] != '\n')
 		append_text(&out, "\n", 1);
@@ -785,18 +781,16 @@ hba_address_distrust(const char *text, const char *user, const char *address,
 {
 	struct output out = { ret_text, size, 0, size > 0, false };
 	char unwanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
+	struct text_line line;
 
 	write_rule(user, address, unwanted);
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-		size_t whole = n + (text[n] == '\n');
-
-		simplify_rule(text, n, rule);
+	while (text_next_line(&text, &line)) {
+		simplify_rule(line.at, line.length, rule);
 		if (strcmp(rule, unwanted) == 0)
 			out.is_new = true;
 		else
-			append_text(&out, text, whole);
-		text += whole;
+			append_text(
+			    &out, line.at, line.length + line.has_newline);
 	}
 	if (!out.ok)
 		return -1;

@@ -16,6 +16,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define COPY_SUFFIX                                                            \
@@ -397,19 +398,19 @@ static void
 put_lines(struct output *out, const char *text, bool disables)
 {
 	const size_t nadded = strlen(ADDED), ndisabled = strlen(DISABLED);
+	struct text_line line;
 
-	while (*text != '\0') {
-		const char *line = text, *end = strchrnul(text, '\n');
-
-		text = *end == '\0' ? end : end + 1;
-		if ((size_t)(text - line) >= nadded &&
+	while (text_next_line(&text, &line)) {
+		if ((size_t)(text - line.at) >= nadded &&
 		    strncmp(text - nadded, ADDED, nadded) == 0)
 			continue;
-		if (strncmp(line, DISABLED, ndisabled) == 0)
-			line += ndisabled;
-		if (disables && must_disable(line))
+		if (strncmp(line.at, DISABLED, ndisabled) == 0) {
+			line.at += ndisabled;
+			line.length -= ndisabled;
+		}
+		if (disables && must_disable(line.at))
 			put_text(out, DISABLED);
-		put_bytes(out, line, (size_t)(end - line));
+		put_bytes(out, line.at, line.length);
 		put_text(out, "\n");
 	}
 }

@@ -12,6 +12,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/text.h"
 
 #define DIRECTORY "/var/lib/gaussha"
 #define OWNER     "owner"
@@ -25,15 +26,15 @@ static const char *const files[] = { "postgresql.conf", "pg_hba.conf" };
 static bool
 find_value(const char *text, const char *key, char *ret_value, size_t size)
 {
-	size_t length = strlen(key), n;
+	size_t n = strlen(key);
+	struct text_line line;
 
-	for (; *text != '\0'; text += n + (text[n] == '\n')) {
-		n = strcspn(text, "\n");
-		if (n <= length || strncmp(text, key, length) != 0 ||
-		    text[length] != ' ' || n - length - 1 >= size)
+	while (text_next_line(&text, &line)) {
+		if (line.length <= n || strncmp(line.at, key, n) != 0 ||
+		    line.at[n] != ' ' || line.length - n - 1 >= size)
 			continue;
-		memcpy(ret_value, text + length + 1, n - length - 1);
-		ret_value[n - length - 1] = '\0';
+		memcpy(ret_value, line.at + n + 1, line.length - n - 1);
+		ret_value[line.length - n - 1] = '\0';
 		return true;
 	}
 	return false;
@@ -113,20 +114,21 @@ format_location(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
 int
 last_run_format(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
 {
-	int n = format_location(last, ret_text);
+	bool fits;
 
-	if (n < 0 || strchr(last->wal, '\n') != NULL)
+	if (format_location(last, ret_text) < 0 ||
+	    strchr(last->wal, '\n') != NULL)
 		return -1;
-	n += snprintf(ret_text + n, (size_t)(LAST_RUN_TEXT_MAX - n),
+	fits = text_append(ret_text, LAST_RUN_TEXT_MAX,
 	    "version %s\nfile-system %" PRIx64 " %" PRIx64 " %s\n%s%s%s%s",
 	    last->version, last->file_system.id, last->file_system.device,
 	    last->file_system.mount, last->wal[0] != '\0' ? "wal " : "",
 	    last->wal, last->wal[0] != '\0' ? "\n" : "",
 	    last->restores_hba ? "restore-hba yes\n" : "");
-	if (n < LAST_RUN_TEXT_MAX && last->tablespaces[0] != '\0')
-		n += snprintf(ret_text + n, (size_t)(LAST_RUN_TEXT_MAX - n),
+	if (fits && last->tablespaces[0] != '\0')
+		fits = text_append(ret_text, LAST_RUN_TEXT_MAX,
 		    "tablespaces %s\n", last->tablespaces);
-	return n < LAST_RUN_TEXT_MAX ? n : -1;
+	return fits ? (int)strlen(ret_text) : -1;
 }
 
 static bool

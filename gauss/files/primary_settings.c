@@ -13,6 +13,7 @@
 #include "gauss/files/last_run.h"
 #include "gauss/files/replconninfo.h"
 #include "lib/fnv1a.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define BLANKS  " \t\r"
@@ -21,19 +22,14 @@
 bool
 primary_settings_strip(const char *text, char *ret_text, size_t size)
 {
-	size_t used = 0, n;
+	struct text_line line;
 
-	for (; *text != '\0'; text += n + (text[n] == '\n')) {
-		n = strcspn(text, "\n");
-		if (strchr("#\n", text[strspn(text, BLANKS)]) != NULL)
-			continue;
-		if (used + n + 2 > size)
+	ret_text[0] = '\0';
+	while (text_next_line(&text, &line))
+		if (strchr("#\n", line.at[strspn(line.at, BLANKS)]) == NULL &&
+		    !text_append(
+			ret_text, size, "%.*s\n", (int)line.length, line.at))
 			return false;
-		memcpy(ret_text + used, text, n);
-		ret_text[used + n] = '\n';
-		used += n + 1;
-	}
-	ret_text[used] = '\0';
 	return true;
 }
 
@@ -207,7 +203,7 @@ struct end {
 
 struct output {
 	char *text;
-	size_t size, n;
+	size_t size;
 	char refused[CONF_NAME_MAX]; /* a setting that cannot be written */
 };
 
@@ -267,20 +263,12 @@ is_own(const struct standby_node *node, const char *host)
 /* Finds the next assignment and advances *text. *ret_line is the assignment's
  * line. */
 static bool
-parse_line(const char **text, const char **ret_line, size_t *ret_n,
+parse_line(const char **text, struct text_line *ret_line,
     char name[CONF_NAME_MAX], char value[CONF_VALUE_MAX])
 {
-	while (**text != '\0') {
-		const char *line = *text;
-		size_t n = strcspn(line, "\n");
-
-		*text += n + (line[n] == '\n');
-		if (!conf_file_parse_line(line, name, value))
-			continue;
-		*ret_line = line;
-		*ret_n = n;
-		return true;
-	}
+	while (text_next_line(text, ret_line))
+		if (conf_file_parse_line(ret_line->at, name, value))
+			return true;
 	return false;
 }
 
@@ -296,29 +284,14 @@ find_link(const char *conf, const struct standby_node *node,
     struct end *ret_primary, struct end *ret_here)
 {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
-	const char *line;
-	size_t n;
+	struct text_line line;
 
-	while (parse_line(&conf, &line, &n, name, value))
+	while (parse_line(&conf, &line, name, value))
 		if (is_peer(name) && parse_end(value, "remote", ret_here) &&
 		    is_own(node, ret_here->host) &&
 		    parse_end(value, "local", ret_primary))
 			return true;
 	return false;
-}
-
-__attribute__((format(printf, 2, 3))) static void
-put(struct output *out, const char *format, ...)
-{
-	va_list args;
-	int n;
-
-	va_start(args, format);
-	n = vsnprintf(out->text + out->n, out->size - out->n, format, args);
-	va_end(args);
-	out->n += (size_t)n;
-	if (out->n >= out->size)
-		out->n = out->size - 1;
 }
 
 static void
@@ -327,7 +300,7 @@ put_setting(struct output *out, const char *name, const char *value)
 	char assignment[CONF_TEXT_ASSIGNMENT_MAX];
 
 	if (conf_text_assignment(name, value, assignment))
-		put(out, "%s\n", assignment);
+		text_append(out->text, out->size, "%s\n", assignment);
 	else
 		snprintf(out->refused, sizeof(out->refused), "%s", name);
 }
@@ -356,7 +329,6 @@ put_addresses(struct output *out, const char *name, const char *value,
 {
 	/* One more byte than a value has, so that a cut list is refused. */
 	char text[CONF_VALUE_MAX + 1] = "";
-	struct output list = { .text = text, .size = sizeof(text) };
 	const char *separator = "";
 
 	while (*value != '\0') {
@@ -365,7 +337,7 @@ put_addresses(struct output *out, const char *name, const char *value,
 
 		snprintf(item, sizeof(item), "%.*s", (int)n, value);
 		if (n > 0) {
-			put(&list, "%s%s", separator,
+			TEXT_APPEND(text, "%s%s", separator,
 			    is_same_host(item, primary->host) ? here->host
 							      : item);
 			separator = ",";
@@ -389,21 +361,22 @@ primary_settings_adapt(const char *conf, const struct standby_node *node,
 	struct output out = { .text = ret_conf, .size = size };
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	struct end primary, here, peer;
-	const char *line;
+	struct text_line line;
 	unsigned npeers = 0;
-	size_t n;
 
 	if (!find_link(conf, node, &primary, &here))
 		return why_fail(why,
 		    "no replconninfo of the primary names an address "
 		    "of this node");
-	while (parse_line(&conf, &line, &n, name, value)) {
+	ret_conf[0] = '\0';
+	while (parse_line(&conf, &line, name, value)) {
 		if (strcasecmp(name, "application_name") == 0)
 			continue;
 		if (has_addresses(name))
 			put_addresses(&out, name, value, &primary, &here);
 		else if (!is_peer(name))
-			put(&out, "%.*s\n", (int)n, line);
+			text_append(ret_conf, size, "%.*s\n", (int)line.length,
+			    line.at);
 		else if (parse_end(value, "remote", &peer))
 			put_peer(&out, ++npeers, &here,
 			    is_own(node, peer.host) ? &primary : &peer);
@@ -413,7 +386,7 @@ primary_settings_adapt(const char *conf, const struct standby_node *node,
 		return why_fail(why,
 		    "%s of the primary is too long or has a control character",
 		    out.refused);
-	if (out.n + 1 < size)
+	if (strlen(ret_conf) + 1 < size)
 		return true;
 	return why_fail(why, "postgresql.conf of the primary is too long");
 }

@@ -12,6 +12,7 @@
 #include "gauss/files/last_run.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define LIST          "directories"
@@ -96,9 +97,8 @@ granted_directory_learn(
 	read_list(resource, list);
 	format_line(instance->uid, directory, line);
 	if (server_directory_is_granted(list, instance->uid, directory) ||
-	    strlen(list) + strlen(line) >= sizeof(list))
+	    !TEXT_APPEND(list, "%s", line))
 		return;
-	strcat(list, line);
 	(void)last_run_replace_file(resource, LIST, list);
 }
 

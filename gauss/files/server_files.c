@@ -11,6 +11,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* The file has five short lines and two paths. */
@@ -33,21 +34,16 @@ parse_number(const char *p, int64_t max, int64_t *ret_number)
 	return *p == '\n' || *p == '\0';
 }
 
-static const char *
-next_line(const char *p)
-{
-	p += strcspn(p, "\n");
-	return *p == '\n' ? p + 1 : p;
-}
+/* The lines of postmaster.pid. */
+enum { LINE_PID, LINE_DATADIR, LINE_BEGUN, LINE_PORT, LINE_SOCKETS, NLINES };
 
+/* A line that does not fit becomes "". */
 static void
-copy_line(const char *p, char *ret_text, size_t size)
+copy_line(const struct text_line *line, char *ret_text, size_t size)
 {
-	size_t n = strcspn(p, "\n");
+	size_t n = line->length < size ? line->length : 0;
 
-	if (n >= size)
-		n = 0;
-	memcpy(ret_text, p, n);
+	memcpy(ret_text, line->at, n);
 	ret_text[n] = '\0';
 }
 
@@ -55,21 +51,22 @@ bool
 server_pid_file_parse(const char *text, struct pid_file *ret_file)
 {
 	struct pid_file file = { 0 };
+	struct text_line lines[NLINES];
 	int64_t number;
 
-	if (!parse_number(text, INT_MAX, &number) || number == 0)
+	/* A missing line reads as an empty one. */
+	for (unsigned i = 0; i < NLINES; i++)
+		(void)text_next_line(&text, &lines[i]);
+	if (!parse_number(lines[LINE_PID].at, INT_MAX, &number) || number == 0)
 		return false;
 	file.pid = (pid_t)number;
-	text = next_line(text);
-	copy_line(text, file.datadir, sizeof(file.datadir));
-	text = next_line(text);
-	if (parse_number(text, INT64_MAX, &number))
+	copy_line(&lines[LINE_DATADIR], file.datadir, sizeof(file.datadir));
+	if (parse_number(lines[LINE_BEGUN].at, INT64_MAX, &number))
 		file.begun_s = number;
-	text = next_line(text);
-	if (parse_number(text, 65535, &number))
+	if (parse_number(lines[LINE_PORT].at, 65535, &number))
 		file.port = (unsigned)number;
-	text = next_line(text);
-	copy_line(text, file.socket_dir, sizeof(file.socket_dir));
+	copy_line(
+	    &lines[LINE_SOCKETS], file.socket_dir, sizeof(file.socket_dir));
 	*ret_file = file;
 	return true;
 }

@@ -29,14 +29,11 @@ static const struct {
 const char *
 sync_settings_text(unsigned gaps, char *buf, size_t size)
 {
-	size_t used = 0;
-
 	buf[0] = '\0';
-	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]) && used < size;
-	     i++)
+	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
 		if ((gaps & (unsigned)texts[i].gap) != 0)
-			used += (size_t)snprintf(buf + used, size - used,
-			    "%s%s", used > 0 ? " and " : "", texts[i].text);
+			text_append(buf, size, "%s%s",
+			    buf[0] != '\0' ? " and " : "", texts[i].text);
 	return buf;
 }
 

@@ -28,6 +28,7 @@
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 struct line {
@@ -677,16 +678,16 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 pid_t
 gs_ctl_lock_holder(const char *locks, ino_t inode)
 {
-	for (const char *line = locks; *line != '\0';) {
+	struct text_line line;
+
+	while (text_next_line(&locks, &line)) {
 		unsigned long long locked;
 		int pid;
 
-		if (sscanf(line, "%*d: %*s %*s %*s %d %*x:%*x:%llu", &pid,
+		if (sscanf(line.at, "%*d: %*s %*s %*s %d %*x:%*x:%llu", &pid,
 			&locked) == 2 &&
 		    locked == inode && pid > 0)
 			return pid;
-		line += strcspn(line, "\n");
-		line += *line == '\n';
 	}
 	return 0;
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "gauss/files/small_file.h"
+#include "lib/text.h"
 
 #define FILE_MAX  65536
 #define DEPTH_MAX 3
@@ -317,8 +318,7 @@ put_variable(
 
 	if (value[0] != '\0' && strchr(value, '\n') == NULL &&
 	    n + more < sizeof(environment->text))
-		snprintf(
-		    environment->text + n, more + 1, "%s=%s\n", name, value);
+		TEXT_APPEND(environment->text, "%s=%s\n", name, value);
 }
 
 bool
@@ -365,19 +365,17 @@ server_environment_value(const struct server_environment *environment,
     const char *name, char *ret_value, size_t size)
 {
 	size_t n = strlen(name);
+	const char *rest = environment->text;
+	struct text_line line;
 
 	ret_value[0] = '\0';
-	for (const char *line = environment->text; *line != '\0';) {
-		size_t length = strcspn(line, "\n");
-
-		if (strncmp(line, name, n) == 0 && line[n] == '=' &&
-		    length - n - 1 < size) {
-			memcpy(ret_value, line + n + 1, length - n - 1);
-			ret_value[length - n - 1] = '\0';
+	while (text_next_line(&rest, &line))
+		if (strncmp(line.at, name, n) == 0 && line.at[n] == '=' &&
+		    line.length - n - 1 < size) {
+			memcpy(ret_value, line.at + n + 1, line.length - n - 1);
+			ret_value[line.length - n - 1] = '\0';
 			return true;
 		}
-		line += length + (line[length] == '\n');
-	}
 	return false;
 }
 
@@ -497,15 +495,13 @@ void
 server_limits_parse(const char *text, const struct login_user *user,
     struct login_limits *limits)
 {
-	char line[4 * WORD_MAX];
+	char copy[4 * WORD_MAX];
+	struct text_line line;
 
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-
-		snprintf(line, sizeof(line), "%.*s",
-		    n < sizeof(line) ? (int)n : 0, text);
-		parse_line(line, user, limits);
-		text += n + (text[n] == '\n');
+	while (text_next_line(&text, &line)) {
+		snprintf(copy, sizeof(copy), "%.*s",
+		    line.length < sizeof(copy) ? (int)line.length : 0, line.at);
+		parse_line(copy, user, limits);
 	}
 }
 

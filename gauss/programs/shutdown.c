@@ -17,6 +17,7 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 const char *
@@ -58,12 +59,13 @@ static bool
 find_value(const char *output, const char *label, char *ret_text, size_t size)
 {
 	size_t n = strlen(label);
+	struct text_line line;
 
-	for (const char *p = output; p != NULL;) {
-		size_t length = strcspn(p, "\n");
-
-		if (length > n && strncmp(p, label, n) == 0 && p[n] == ':') {
-			const char *text = p + n + 1;
+	while (text_next_line(&output, &line))
+		if (line.length > n && strncmp(line.at, label, n) == 0 &&
+		    line.at[n] == ':') {
+			const char *text = line.at + n + 1;
+			size_t length;
 
 			text += strspn(text, " \t");
 			length = strcspn(text, "\r\n");
@@ -73,8 +75,6 @@ find_value(const char *output, const char *label, char *ret_text, size_t size)
 			ret_text[length] = '\0';
 			return true;
 		}
-		p = p[length] == '\0' ? NULL : p + length + 1;
-	}
 	return false;
 }
 

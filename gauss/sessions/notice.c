@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session_internal.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define PREFIX "select 'gaussha-region "
@@ -31,12 +32,11 @@ static bool
 parse_question_row(void *context, const char *const columns[])
 {
 	const struct found *found = context;
-	size_t n = strlen(found->text), nprefix = strlen(NOTICE_READER);
+	size_t nprefix = strlen(NOTICE_READER);
 	const char *name = columns[1];
 
 	if (name != NULL && strlen(name) > nprefix)
-		snprintf(
-		    found->text + n, found->size - n, "%s ", name + nprefix);
+		text_append(found->text, found->size, "%s ", name + nprefix);
 	return true;
 }
 

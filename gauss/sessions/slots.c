@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "gauss/sessions/session.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* The characters that openGauss allows in a slot's name. */
@@ -63,8 +64,7 @@ slots_add(struct slots *slots, struct lsn end,
 	if (slot.is_logical && slots->nlogical < UINT8_MAX)
 		slots->nlogical++;
 	if (!slot.is_logical && n + strlen(name) + 2 <= sizeof(slots->unused))
-		snprintf(slots->unused + n, sizeof(slots->unused) - n, "%s%s",
-		    n == 0 ? "" : " ", name);
+		TEXT_APPEND(slots->unused, "%s%s", n == 0 ? "" : " ", name);
 }
 
 static bool
