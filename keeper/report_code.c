@@ -6,157 +6,9 @@
 #include "gauss/lsn.h"
 #include "keeper/api/request.h"
 #include "keeper/report.h"
+#include "lib/field.h"
 #include "lib/json.h"
 #include "lib/wire.h"
-
-/*
- * A table of fields describes the members of a struct once: how each is encoded
- * in a packet, and its name in JSON.
- *
- * The order of a table is the order in the packet. So new members go to the end
- * of the last table of a packet (wire.h says what earlier releases ignore).
- */
-
-enum field_kind {
-	FIELD_FLAG,     /* bool */
-	FIELD_NUMBER,   /* an integer of any size */
-	FIELD_PERCENT,  /* int, -1 for unknown */
-	FIELD_ENUM,     /* an enumerator, in JSON its text */
-	FIELD_TEXT,     /* an array of char */
-	FIELD_POSITION, /* struct lsn */
-};
-
-struct field {
-	const char *json; /* NULL: not in JSON, or not by this table */
-	enum field_kind kind;
-	uint16_t offset, size; /* in the struct */
-	uint8_t nbytes;        /* of a number in a packet */
-	uint8_t max;           /* highest valid value; 0: any */
-	/* Replaces an enumerator above max, which a later release has added, so
-	 * that the rest of its packet still counts. */
-	uint8_t unknown;
-	/* Left out at the end of a packet if 0, so that earlier releases get
-	 * the packet that they know. */
-	uint8_t is_optional;
-	const char *(*text)(unsigned value); /* of a FIELD_ENUM */
-};
-
-/* These macros set offset and size; FIELD_IS_* also sets the encoding. */
-#define FIELD_AT(type, member)                                                 \
-	.offset = offsetof(type, member), .size = sizeof(((type *)0)->member)
-#define FIELD_IS_FLAG(type, member)                                            \
-	.kind = FIELD_FLAG, .nbytes = 1, .max = 1, FIELD_AT(type, member)
-#define FIELD_IS_NUMBER(type, member, n)                                       \
-	.kind = FIELD_NUMBER, .nbytes = (n), FIELD_AT(type, member)
-#define FIELD_IS_PERCENT(type, member)                                         \
-	.kind = FIELD_PERCENT, .nbytes = 1, .max = 100, FIELD_AT(type, member)
-#define FIELD_IS_ENUM(type, member, last, other, to_text)                      \
-	.kind = FIELD_ENUM, .nbytes = 1, .max = (last), .unknown = (other),    \
-	.text = (to_text), FIELD_AT(type, member)
-#define FIELD_IS_TEXT(type, member) .kind = FIELD_TEXT, FIELD_AT(type, member)
-#define FIELD_IS_POSITION(type, member)                                        \
-	.kind = FIELD_POSITION, .nbytes = 8, FIELD_AT(type, member)
-
-#define PERCENT_UNKNOWN UINT8_MAX /* in a packet */
-
-static const char *
-member_of(const struct field *field, const void *of)
-{
-	return (const char *)of + field->offset;
-}
-
-static uint64_t
-read_number(const struct field *field, const void *of)
-{
-	const char *from = member_of(field, of);
-	uint64_t wide;
-	uint32_t number;
-	uint16_t narrow;
-
-	if (field->size == sizeof(wide)) {
-		memcpy(&wide, from, sizeof(wide));
-		return wide;
-	}
-	if (field->size == sizeof(number)) {
-		memcpy(&number, from, sizeof(number));
-		return number;
-	}
-	if (field->size == sizeof(narrow)) {
-		memcpy(&narrow, from, sizeof(narrow));
-		return narrow;
-	}
-	return (unsigned char)*from;
-}
-
-static void
-write_number(const struct field *field, void *of, uint64_t value)
-{
-	char *to = (char *)of + field->offset;
-	uint32_t number = (uint32_t)value;
-	uint16_t narrow = (uint16_t)value;
-
-	if (field->size == sizeof(value))
-		memcpy(to, &value, sizeof(value));
-	else if (field->size == sizeof(number))
-		memcpy(to, &number, sizeof(number));
-	else if (field->size == sizeof(narrow))
-		memcpy(to, &narrow, sizeof(narrow));
-	else
-		*to = (char)value;
-}
-
-static void
-put_field(struct wire_out *out, const struct field *field, const void *of)
-{
-	uint64_t value;
-
-	if (field->kind == FIELD_TEXT) {
-		wire_put_text(out, member_of(field, of));
-		return;
-	}
-	value = read_number(field, of);
-	if (field->kind == FIELD_PERCENT && value > field->max)
-		value = PERCENT_UNKNOWN;
-	wire_put(out, value, field->nbytes);
-}
-
-/* of points to the struct that the table describes. */
-static void
-fields_put(
-    struct wire_out *out, const struct field *table, size_t n, const void *of)
-{
-	while (n > 0 && table[n - 1].is_optional &&
-	       read_number(&table[n - 1], of) == 0)
-		n--;
-	for (size_t i = 0; i < n; i++)
-		put_field(out, &table[i], of);
-}
-
-static uint64_t
-get_number(struct wire_in *in, const struct field *field)
-{
-	uint64_t value = wire_get(in, field->nbytes);
-
-	if (field->max == 0 || value <= field->max)
-		return value;
-	if (field->kind == FIELD_ENUM)
-		return field->unknown;
-	if (field->kind == FIELD_PERCENT)
-		return UINT64_MAX;
-	in->ok = false;
-	return 0;
-}
-
-static void
-fields_get(struct wire_in *in, const struct field *table, size_t n, void *of)
-{
-	for (size_t i = 0; i < n; i++)
-		if (table[i].kind == FIELD_TEXT)
-			wire_get_text(
-			    in, (char *)of + table[i].offset, table[i].size);
-		else
-			write_number(&table[i], of, get_number(in, &table[i]));
-}
 
 void
 report_code_print_position(struct json *json, const char *name, struct lsn lsn)
@@ -169,7 +21,8 @@ report_code_print_position(struct json *json, const char *name, struct lsn lsn)
 static void
 print_field(struct json *json, const struct field *field, const void *of)
 {
-	uint64_t value = field->kind == FIELD_TEXT ? 0 : read_number(field, of);
+	uint64_t value =
+	    field->kind == FIELD_TEXT ? 0 : field_number(field, of);
 
 	switch (field->kind) {
 	case FIELD_FLAG:
@@ -185,7 +38,7 @@ print_field(struct json *json, const struct field *field, const void *of)
 		json_text(json, field->json, field->text((unsigned)value));
 		break;
 	case FIELD_TEXT:
-		json_text(json, field->json, member_of(field, of));
+		json_text(json, field->json, field_text(field, of));
 		break;
 	case FIELD_POSITION:
 		report_code_print_position(
@@ -383,18 +236,17 @@ report_code_put(struct wire_out *out, const struct report *report)
 {
 	size_t block;
 
-	fields_put(out, fields, COUNT(fields), report);
+	FIELDS_PUT(out, fields, report);
 	wire_put(out, report->nsenders, 1);
 	for (unsigned i = 0; i < report->nsenders; i++)
-		fields_put(out, sender_fields, COUNT(sender_fields),
-		    &report->senders[i]);
+		FIELDS_PUT(out, sender_fields, &report->senders[i]);
 	if (!report->has_more)
 		return;
 	block = wire_begin_block(out);
-	fields_put(out, more_fields, COUNT(more_fields), report);
-	fields_put(out, survey_fields, COUNT(survey_fields), report);
+	FIELDS_PUT(out, more_fields, report);
+	FIELDS_PUT(out, survey_fields, report);
 	put_settings(out, &report->survey.fingerprint);
-	fields_put(out, last_fields, COUNT(last_fields), report);
+	FIELDS_PUT(out, last_fields, report);
 	wire_end_block(out, block);
 }
 
@@ -403,20 +255,19 @@ report_code_get(struct wire_in *in, struct report *report)
 {
 	struct wire_in block;
 
-	fields_get(in, fields, COUNT(fields), report);
+	FIELDS_GET(in, fields, report);
 	report->nsenders = wire_get_upto(in, 1, REPORT_SENDERS_MAX);
 	for (unsigned i = 0; i < report->nsenders; i++)
-		fields_get(in, sender_fields, COUNT(sender_fields),
-		    &report->senders[i]);
+		FIELDS_GET(in, sender_fields, &report->senders[i]);
 	if (!wire_is_read(in))
 		return false;
 	report->has_more = wire_get_block(in, &block);
 	if (!report->has_more)
 		return true;
-	fields_get(&block, more_fields, COUNT(more_fields), report);
-	fields_get(&block, survey_fields, COUNT(survey_fields), report);
+	FIELDS_GET(&block, more_fields, report);
+	FIELDS_GET(&block, survey_fields, report);
 	get_settings(&block, &report->survey.fingerprint);
-	fields_get(&block, last_fields, COUNT(last_fields), report);
+	FIELDS_GET(&block, last_fields, report);
 	return true;
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lib/field.h"
 #include "lib/wire.h"
 
 #define MAGIC   UINT32_C(0x57514847) /* "GHQW" */
@@ -16,6 +17,25 @@ peer_message_key(
 
 	return sha256_hmac(secret, nsecret, purpose, sizeof(purpose), ret_key);
 }
+
+static const struct field head_fields[] = {
+	{ FIELD_IS_NUMBER(struct peer_message, sender, 4) },
+	{ FIELD_IS_NUMBER(struct peer_message, epoch, 8) },
+	{ FIELD_IS_NUMBER(struct peer_message, counter, 8) },
+	{ FIELD_IS_NUMBER(struct peer_message, way, 1),
+	    .max = PEER_MESSAGE_WAYS - 1 },
+	{ FIELD_IS_NUMBER(struct peer_message, ring.node, 4) },
+	{ FIELD_IS_NUMBER(struct peer_message, ring.seq, 8) },
+};
+
+/* These follow the list of members. */
+static const struct field view_fields[] = {
+	{ FIELD_IS_NUMBER(struct peer_message, nmembers, 1) },
+	{ FIELD_IS_NUMBER(struct peer_message, yields, 8) },
+	{ FIELD_IS_NUMBER(struct peer_message, rank.view, 8) },
+	{ FIELD_IS_NUMBER(struct peer_message, rank.seq, 8) },
+	{ FIELD_IS_NUMBER(struct peer_message, rank.node, 4) },
+};
 
 static void
 put_nodes(struct wire_out *out, const struct peer_message_nodes *nodes)
@@ -69,20 +89,11 @@ peer_message_put(const struct peer_message *message,
 
 	wire_put(&out, MAGIC, 4);
 	wire_put(&out, VERSION, 2);
-	wire_put(&out, message->sender, 4);
-	wire_put(&out, message->epoch, 8);
-	wire_put(&out, message->counter, 8);
-	wire_put(&out, (uint64_t)message->way, 1);
-	wire_put(&out, message->ring.node, 4);
-	wire_put(&out, message->ring.seq, 8);
+	FIELDS_PUT(&out, head_fields, message);
 	wire_put(&out, pack_flags(message), 2);
 	wire_put(&out, message->view, 8);
 	put_nodes(&out, &message->members);
-	wire_put(&out, message->nmembers, 1);
-	wire_put(&out, message->yields, 8);
-	wire_put(&out, message->rank.view, 8);
-	wire_put(&out, message->rank.seq, 8);
-	wire_put(&out, message->rank.node, 4);
+	FIELDS_PUT(&out, view_fields, message);
 	put_nodes(&out, &message->hears);
 	put_nodes(&out, &message->yielded);
 	put_nodes(&out, &message->relayed);
@@ -95,21 +106,11 @@ peer_message_put(const struct peer_message *message,
 static void
 read_fields(struct wire_in *in, struct peer_message *message)
 {
-	message->sender = (uint32_t)wire_get(in, 4);
-	message->epoch = wire_get(in, 8);
-	message->counter = wire_get(in, 8);
-	message->way =
-	    (enum peer_message_way)wire_get_upto(in, 1, PEER_MESSAGE_WAYS - 1);
-	message->ring.node = (uint32_t)wire_get(in, 4);
-	message->ring.seq = wire_get(in, 8);
+	FIELDS_GET(in, head_fields, message);
 	unpack_flags(wire_get_upto(in, 2, 0x1ff), message);
 	message->view = wire_get(in, 8);
 	get_nodes(in, &message->members);
-	message->nmembers = wire_get_upto(in, 1, UINT8_MAX);
-	message->yields = wire_get(in, 8);
-	message->rank.view = wire_get(in, 8);
-	message->rank.seq = wire_get(in, 8);
-	message->rank.node = (uint32_t)wire_get(in, 4);
+	FIELDS_GET(in, view_fields, message);
 	get_nodes(in, &message->hears);
 	get_nodes(in, &message->yielded);
 	get_nodes(in, &message->relayed);

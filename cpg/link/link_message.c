@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lib/field.h"
 #include "lib/wire.h"
 
 #define ASK_MS 1000
@@ -79,6 +80,27 @@ link_message_key(
 	return sha256_hmac(secret, nsecret, purpose, sizeof(purpose), ret_key);
 }
 
+static const struct field size_fields[] = {
+	{ FIELD_IS_NUMBER(struct heartbeat_sizes, blocked, 2) },
+	{ FIELD_IS_NUMBER(struct heartbeat_sizes, suspected, 2) },
+	{ FIELD_IS_NUMBER(struct heartbeat_sizes, narrow, 2) },
+	{ FIELD_IS_NUMBER(struct heartbeat_sizes, links, 1) },
+	{ FIELD_IS_NUMBER(struct heartbeat_sizes, limit, 2) },
+};
+
+static const struct field question_fields[] = {
+	{ FIELD_IS_NUMBER(struct lease_question, group, 8) },
+	{ FIELD_IS_NUMBER(struct lease_question, epoch, 8) },
+	{ FIELD_IS_NUMBER(struct lease_question, number, 8) },
+	{ FIELD_IS_NUMBER(struct lease_question, lease_ms, 4) },
+};
+
+static const struct field reply_fields[] = {
+	{ FIELD_IS_NUMBER(struct lease_reply, node, 4) },
+	{ FIELD_IS_NUMBER(struct lease_reply, epoch, 8) },
+	{ FIELD_IS_NUMBER(struct lease_reply, number, 8) },
+};
+
 /* Writes nothing while all long packets arrive. */
 static void
 put_sizes(struct wire_out *out, const struct heartbeat_sizes *sizes)
@@ -86,11 +108,7 @@ put_sizes(struct wire_out *out, const struct heartbeat_sizes *sizes)
 	if ((sizes->blocked | sizes->suspected | sizes->narrow | sizes->links |
 		sizes->limit) == 0)
 		return;
-	wire_put(out, sizes->blocked, 2);
-	wire_put(out, sizes->suspected, 2);
-	wire_put(out, sizes->narrow, 2);
-	wire_put(out, sizes->links, 1);
-	wire_put(out, sizes->limit, 2);
+	FIELDS_PUT(out, size_fields, sizes);
 }
 
 static void
@@ -120,16 +138,10 @@ put_lease(struct wire_out *out, const struct lease_direct_message *lease)
 {
 	size_t block = wire_begin_block(out);
 
-	wire_put(out, lease->question.group, 8);
-	wire_put(out, lease->question.epoch, 8);
-	wire_put(out, lease->question.number, 8);
-	wire_put(out, lease->question.lease_ms, 4);
+	FIELDS_PUT(out, question_fields, &lease->question);
 	wire_put(out, lease->nreplies, 1);
-	for (unsigned i = 0; i < lease->nreplies; i++) {
-		wire_put(out, lease->replies[i].node, 4);
-		wire_put(out, lease->replies[i].epoch, 8);
-		wire_put(out, lease->replies[i].number, 8);
-	}
+	for (unsigned i = 0; i < lease->nreplies; i++)
+		FIELDS_PUT(out, reply_fields, &lease->replies[i]);
 	wire_end_block(out, block);
 }
 
@@ -178,18 +190,6 @@ link_message_put(const struct link_message *message,
 	return out.n + SHA256_BYTES;
 }
 
-static void
-get_sizes(struct wire_in *in, struct heartbeat_sizes *sizes)
-{
-	if (in->at == in->size)
-		return;
-	sizes->blocked = (uint32_t)wire_get(in, 2);
-	sizes->suspected = (uint32_t)wire_get(in, 2);
-	sizes->narrow = (uint32_t)wire_get(in, 2);
-	sizes->links = (unsigned)wire_get(in, 1);
-	sizes->limit = (unsigned)wire_get(in, 2);
-}
-
 static bool
 get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 {
@@ -211,7 +211,8 @@ get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 	heartbeat->deaf = (uint32_t)wire_get(&block, 4);
 	heartbeat->hears = (uint32_t)wire_get(&block, 4);
 	heartbeat->outside = (uint32_t)wire_get(&block, 4);
-	get_sizes(&block, &heartbeat->sizes);
+	if (block.at != block.size)
+		FIELDS_GET(&block, size_fields, &heartbeat->sizes);
 	return block.ok;
 }
 
@@ -224,16 +225,10 @@ get_lease(struct wire_in *in, struct lease_direct_message *lease)
 
 	if (!wire_get_block(in, &block))
 		return true;
-	lease->question.group = wire_get(&block, 8);
-	lease->question.epoch = wire_get(&block, 8);
-	lease->question.number = wire_get(&block, 8);
-	lease->question.lease_ms = (uint32_t)wire_get(&block, 4);
+	FIELDS_GET(&block, question_fields, &lease->question);
 	lease->nreplies = wire_get_upto(&block, 1, LEASE_NODES_MAX);
-	for (unsigned i = 0; i < lease->nreplies; i++) {
-		lease->replies[i].node = (uint32_t)wire_get(&block, 4);
-		lease->replies[i].epoch = wire_get(&block, 8);
-		lease->replies[i].number = wire_get(&block, 8);
-	}
+	for (unsigned i = 0; i < lease->nreplies; i++)
+		FIELDS_GET(&block, reply_fields, &lease->replies[i]);
 	return block.ok;
 }
 

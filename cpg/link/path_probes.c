@@ -6,10 +6,23 @@
 
 #include "cpg/link/config.h"
 #include "cpg/link/link_watch.h"
+#include "lib/field.h"
 #include "lib/wire.h"
 
 #define MAGIC        UINT32_C(0x504b4847) /* "GHKP" */
 #define SIGNED_BYTES (PROBE_MESSAGE_BYTES - SHA256_BYTES)
+
+static const struct field probe_fields[] = {
+	{ FIELD_IS_FLAG(struct probe_message, is_echo) },
+	{ FIELD_IS_NUMBER(struct probe_message, sender, 4) },
+	{ FIELD_IS_NUMBER(struct probe_message, epoch, 8) },
+	{ FIELD_IS_NUMBER(struct probe_message, link, 1),
+	    .max = CONFIG_ADDRESSES_MAX - 1 },
+	{ FIELD_IS_NUMBER(struct probe_message, round, 4) },
+	{ FIELD_IS_NUMBER(struct probe_message, size, 2) },
+	{ FIELD_IS_NUMBER(struct probe_message, mtu, 2) },
+	{ FIELD_IS_NUMBER(struct probe_message, longest, 2) },
+};
 
 bool
 probe_message_put(const struct probe_message *message,
@@ -18,14 +31,7 @@ probe_message_put(const struct probe_message *message,
 	struct wire_out out = { ret_bytes, SIGNED_BYTES, 0, true };
 
 	wire_put(&out, MAGIC, 4);
-	wire_put(&out, message->is_echo, 1);
-	wire_put(&out, message->sender, 4);
-	wire_put(&out, message->epoch, 8);
-	wire_put(&out, message->link, 1);
-	wire_put(&out, message->round, 4);
-	wire_put(&out, message->size, 2);
-	wire_put(&out, message->mtu, 2);
-	wire_put(&out, message->longest, 2);
+	FIELDS_PUT(&out, probe_fields, message);
 	return out.ok && sha256_hmac(key, SHA256_BYTES, ret_bytes, out.n,
 			     ret_bytes + out.n);
 }
@@ -39,14 +45,7 @@ probe_message_get(const void *bytes, size_t nbytes,
 	if (nbytes < PROBE_MESSAGE_BYTES || wire_get(&in, 4) != MAGIC ||
 	    !sha256_is_signed(bytes, PROBE_MESSAGE_BYTES, key))
 		return false;
-	ret_message->is_echo = wire_get_upto(&in, 1, 1) != 0;
-	ret_message->sender = (uint32_t)wire_get(&in, 4);
-	ret_message->epoch = wire_get(&in, 8);
-	ret_message->link = wire_get_upto(&in, 1, CONFIG_ADDRESSES_MAX - 1);
-	ret_message->round = (uint32_t)wire_get(&in, 4);
-	ret_message->size = (unsigned)wire_get(&in, 2);
-	ret_message->mtu = (unsigned)wire_get(&in, 2);
-	ret_message->longest = (unsigned)wire_get(&in, 2);
+	FIELDS_GET(&in, probe_fields, ret_message);
 	return wire_is_read(&in);
 }
 

@@ -1,7 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/api/part_code.h"
 
+#include "lib/field.h"
 #include "lib/wire.h"
+
+/* The bytes of a piece follow these. */
+static const struct field fields[] = {
+	{ FIELD_IS_NUMBER(struct part_message, id, 4) },
+	{ FIELD_IS_NUMBER(struct part_message, from_s, 4) },
+	{ FIELD_IS_NUMBER(struct part_message, to_s, 4) },
+	{ FIELD_IS_NUMBER(struct part_message, offset, 4) },
+	{ FIELD_IS_NUMBER(struct part_message, size, 4) },
+	{ FIELD_IS_TEXT(struct part_message, why.text) },
+};
 
 size_t
 part_code_put(unsigned char *buf, size_t size, const char *database,
@@ -9,12 +20,7 @@ part_code_put(unsigned char *buf, size_t size, const char *database,
 {
 	struct wire_out out = wire_begin(buf, size, message->kind, database);
 
-	wire_put(&out, message->id, 4);
-	wire_put(&out, message->from_s, 4);
-	wire_put(&out, message->to_s, 4);
-	wire_put(&out, message->offset, 4);
-	wire_put(&out, message->size, 4);
-	wire_put_text(&out, message->why.text);
+	FIELDS_PUT(&out, fields, message);
 	wire_put(&out, message->nbytes, 2);
 	for (uint32_t i = 0; i < message->nbytes; i++)
 		wire_put(&out, message->bytes[i], 1);
@@ -30,13 +36,7 @@ part_code_get(
 	if (packet->kind < PART_CODE_COLLECT || packet->kind > PART_CODE_FAILED)
 		return false;
 	ret_message->kind = (enum part_code_kind)packet->kind;
-	ret_message->id = (uint32_t)wire_get(&in, 4);
-	ret_message->from_s = (uint32_t)wire_get(&in, 4);
-	ret_message->to_s = (uint32_t)wire_get(&in, 4);
-	ret_message->offset = (uint32_t)wire_get(&in, 4);
-	ret_message->size = (uint32_t)wire_get(&in, 4);
-	wire_get_text(
-	    &in, ret_message->why.text, sizeof(ret_message->why.text));
+	FIELDS_GET(&in, fields, ret_message);
 	ret_message->nbytes = wire_get_upto(&in, 2, PART_CODE_PIECE_MAX);
 	for (uint32_t i = 0; i < ret_message->nbytes; i++)
 		ret_message->bytes[i] = (unsigned char)wire_get(&in, 1);
