@@ -18,6 +18,7 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "lib/account.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 static const struct {
@@ -351,8 +352,7 @@ name_occupant(const struct occupant *occupant, struct instance *instance)
 	if (name[0] == '\0' || strlen(name) >= sizeof(instance->owner))
 		return false;
 	strcpy(instance->owner, name);
-	snprintf(instance->home, sizeof(instance->home), "%s",
-	    is_known ? owner.home : "/");
+	TEXT_COPY(instance->home, is_known ? owner.home : "/");
 	instance->uid = occupant->uid;
 	instance->gid = is_known ? owner.gid : occupant->gid;
 	return true;
@@ -377,15 +377,13 @@ open_running(const struct location *location, struct instance *ret_instance)
 	struct occupant occupant;
 
 	if (realpath(location->datadir, instance.datadir) == NULL)
-		snprintf(instance.datadir, sizeof(instance.datadir), "%s",
-		    location->datadir);
+		TEXT_COPY(instance.datadir, location->datadir);
 	if (!proc_find_occupant(instance.datadir, location->uid, &occupant) ||
 	    !name_occupant(&occupant, &instance) ||
 	    (location->uid == 0 && !trusted_path_leads_to(location->datadir,
 				       instance.datadir, instance.uid)))
 		return false;
-	snprintf(instance.gausshome, sizeof(instance.gausshome), "%s",
-	    location->gausshome);
+	TEXT_COPY(instance.gausshome, location->gausshome);
 	read_settings_or_defaults(&instance, location->port);
 	if (!instance_follow_server(&instance))
 		return false;

@@ -263,8 +263,8 @@ parse_user(char *text, struct account *ret_account)
 	if (home == NULL || (size_t)(home - name) >= sizeof(ret_account->name))
 		return false;
 	*home++ = '\0';
-	snprintf(ret_account->name, sizeof(ret_account->name), "%s", name);
-	snprintf(ret_account->home, sizeof(ret_account->home), "%s", home);
+	TEXT_COPY(ret_account->name, name);
+	TEXT_COPY(ret_account->home, home);
 	return true;
 }
 

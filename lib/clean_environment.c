@@ -95,8 +95,7 @@ is_roots(const char *directory)
 	unsigned nlinks = 0;
 	struct stat st;
 
-	if (directory[0] != '/' ||
-	    snprintf(path, sizeof(path), "%s", directory) >= PATH_MAX)
+	if (directory[0] != '/' || TEXT_COPY(path, directory) >= PATH_MAX)
 		return false;
 	for (size_t end = 0; path[end] != '\0';) {
 		end += strspn(path + end, "/");
@@ -124,7 +123,7 @@ clean_environment_names_others(const char *variable)
 
 	if (geteuid() != 0 || value == NULL)
 		return false;
-	snprintf(text, sizeof(text), "%s", value);
+	TEXT_COPY(text, value);
 	while ((directory = strsep(&rest, ":")) != NULL)
 		if (directory[0] == '/' && access(directory, F_OK) == 0 &&
 		    !is_roots(directory))
@@ -152,7 +151,7 @@ clean_path(void)
 	const char *path = getenv("PATH");
 	char text[PATHS_MAX], clean[PATHS_MAX] = "", *rest = text, *directory;
 
-	snprintf(text, sizeof(text), "%s", path != NULL ? path : "");
+	TEXT_COPY(text, path != NULL ? path : "");
 	while ((directory = strsep(&rest, ":")) != NULL)
 		if (is_roots(directory))
 			TEXT_APPEND(clean, "%s%s", clean[0] != '\0' ? ":" : "",

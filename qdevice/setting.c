@@ -3,11 +3,11 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 
 #include "cpg/link/secret.h"
+#include "lib/text.h"
 #include "ocf/param.h"
 
 /*
@@ -163,7 +163,7 @@ read_gateways(const char *text, struct setting *setting)
 {
 	char copy[CONFIG_VALUE_MAX], *rest = copy, *word;
 
-	snprintf(copy, sizeof(copy), "%s", text);
+	TEXT_COPY(copy, text);
 	while ((word = strsep(&rest, BLANKS)) != NULL) {
 		struct address address;
 
@@ -241,15 +241,13 @@ read_params(const struct config *config, struct setting *setting)
 				   "there are gateways");
 	setting->rules = (struct gateway_rules){ params.interval_ms,
 		params.tries_up, params.tries_down };
-	snprintf(setting->interface, sizeof(setting->interface), "%s",
-	    params.interface);
+	TEXT_COPY(setting->interface, params.interface);
 	setting->port = (uint16_t)params.port;
 	setting->relay = read_relay(params.relay);
 	setting->only_signed = strcmp(params.life, "signed") == 0;
 	setting->decision_ms = params.decision_timeout_ms;
 	if (params.key_file[0] != '\0')
-		snprintf(setting->key_file, sizeof(setting->key_file), "%s",
-		    params.key_file);
+		TEXT_COPY(setting->key_file, params.key_file);
 }
 
 static void
@@ -310,7 +308,7 @@ setting_read(const struct config *config, struct setting *ret_setting)
 	setting->rules = (struct gateway_rules){ 300, 2, 3 };
 	setting->port = 5415;
 	setting->decision_ms = 500;
-	snprintf(setting->key_file, sizeof(setting->key_file), "%s",
+	TEXT_COPY(setting->key_file,
 	    config->key_file[0] != '\0' ? config->key_file : SECRET_FILE);
 	read_params(config, setting);
 	check_quorum(config, setting);

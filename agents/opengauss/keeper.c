@@ -18,6 +18,7 @@
 #include "keeper/api/request.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
+#include "lib/text.h"
 #include "ocf/pacemaker.h"
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */
@@ -462,8 +463,7 @@ ask_region(const struct observer *observer, struct moment deadline,
 		.action = REQUEST_REGION_ROLE };
 	struct why why;
 
-	snprintf(request.database, sizeof(request.database), "%s",
-	    observer->resource);
+	TEXT_COPY(request.database, observer->resource);
 	return client_ask(&request,
 		   moment_earlier(
 		       deadline, moment_after(moment_now(), REGION_MS)),

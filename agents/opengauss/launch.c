@@ -31,6 +31,7 @@
 #include "gauss/sessions/session.h"
 #include "gauss/upgrade.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* Interval between checks of a starting instance. */
@@ -225,7 +226,7 @@ explain_failed_start(const struct observer *observer,
 	}
 	if (!await_log(instance, begun, &message))
 		gs_ctl_last_message(child, &message);
-	snprintf(text, sizeof(text), "%s", message.text);
+	TEXT_COPY(text, message.text);
 	/* Remove the prefix of a log line, such as its time. */
 	(void)server_log_find_error(text, message.text, sizeof(message.text));
 	if (is_about_the_port(message.text, child))

@@ -19,6 +19,7 @@
 #include "lib/account.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* *ret_uid is 0 if the directory's owner is to be used. Returns false and sets
@@ -131,8 +132,7 @@ observe_open_remains(struct observer *observer,
 	observer->resource = resource;
 	if (!find_remains(params, resource, instance))
 		return false;
-	snprintf(instance->gausshome, sizeof(instance->gausshome), "%s",
-	    params->gausshome);
+	TEXT_COPY(instance->gausshome, params->gausshome);
 	return true;
 }
 

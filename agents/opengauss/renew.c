@@ -7,7 +7,6 @@
 #include <poll.h>
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "agents/opengauss/decide_rebuild.h"
@@ -24,6 +23,7 @@
 #include "keeper/api/client.h"
 #include "lib/log.h"
 #include "lib/moment.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
@@ -57,7 +57,7 @@ request_piece(const char *resource, uint32_t offset, struct moment until,
 	struct answer answer;
 	struct why why;
 
-	snprintf(request.database, sizeof(request.database), "%s", resource);
+	TEXT_COPY(request.database, resource);
 	for (;;) {
 		*ret_has_keeper =
 		    client_ask(&request, moment_after(moment_now(), ASK_MS),

@@ -2,10 +2,10 @@
 #include "agents/vip/params.h"
 
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/param.h"
 
@@ -172,8 +172,8 @@ params_parse_target(
 	if (!params_parse_ip(params, &target, why))
 		return false;
 	(void)parse_ip(params->ip, &target.ip, &target.prefix);
-	snprintf(target.nic, sizeof(target.nic), "%s", params->nic);
-	snprintf(target.iflabel, sizeof(target.iflabel), "%s", params->iflabel);
+	TEXT_COPY(target.nic, params->nic);
+	TEXT_COPY(target.iflabel, params->iflabel);
 	if (!choose_prefix(&target, parse_netmask(params->cidr_netmask), why) ||
 	    !label_fits(&target, why))
 		return false;

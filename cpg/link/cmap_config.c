@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/link/cmap_config.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -12,6 +11,7 @@
 #include "cpg/corosync_service.h"
 #include "cpg/link/config.h"
 #include "fencing/tolerance.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define SECTION      "quorum.device." CONFIG_MODEL "."
@@ -248,8 +248,7 @@ read_exclusivity(const struct cmap_config *cmap, struct config *config)
 		if (corosync_map_number(
 			cmap->cmap, 0, "quorum.%s", options[i]) == 0)
 			continue;
-		snprintf(config->not_exclusive, sizeof(config->not_exclusive),
-		    "%s", options[i]);
+		TEXT_COPY(config->not_exclusive, options[i]);
 		return;
 	}
 }

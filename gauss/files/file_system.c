@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "gauss/files/small_file.h"
+#include "lib/text.h"
 
 /* Reads the kernel's mount ID, which also distinguishes bind mounts. */
 static bool
@@ -170,7 +171,7 @@ file_system_resolve(const char *path, char *ret_path, size_t size)
 	char head[PATH_MAX], real[PATH_MAX] = "";
 	char *slash;
 
-	snprintf(head, sizeof(head), "%s", path);
+	TEXT_COPY(head, path);
 	while (realpath(head, real) == NULL) {
 		real[0] = '\0';
 		slash = strrchr(head, '/');

@@ -22,6 +22,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/account.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* The order matters: first the cases in which data could be hidden, then mere
@@ -309,7 +310,7 @@ find_disk(const char *directory, struct file_system *ret_now)
 	char path[PATH_MAX], above[PATH_MAX];
 	const char *name;
 
-	snprintf(path, sizeof(path), "%s", directory);
+	TEXT_COPY(path, directory);
 	while (!file_system_find(path, ret_now)) {
 		if (errno != ENOENT || !go_up(path, above, &name))
 			return false;
@@ -378,8 +379,7 @@ no_data_probe(const char *resource, const char *datadir,
 	memset(&facts, 0, sizeof(facts));
 	memset(ret_last, 0, sizeof(*ret_last));
 	facts.is_remembered = last_run_read(resource, datadir, ret_last);
-	snprintf(facts.datadir, sizeof(facts.datadir), "%s",
-	    datadir != NULL ? datadir : ret_last->datadir);
+	TEXT_COPY(facts.datadir, datadir != NULL ? datadir : ret_last->datadir);
 	observe_files(ret_last, &facts);
 	if (facts.is_remembered && !facts.has_data) {
 		observe_disk(ret_last, &facts);
@@ -403,7 +403,7 @@ no_data_begin(const char *datadir, const char *owner, struct last_run *ret_last,
 	struct account account;
 
 	memset(ret_last, 0, sizeof(*ret_last));
-	snprintf(ret_last->datadir, sizeof(ret_last->datadir), "%s", datadir);
+	TEXT_COPY(ret_last->datadir, datadir);
 	if (!account_find_named(owner, &account) || account.uid == 0)
 		return why_fail(
 		    why, "the database runs as %s, who is no user here", owner);

@@ -20,6 +20,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define SEPARATOR '\t'
@@ -317,7 +318,7 @@ inspect_tablespace(
 			continue;
 		if (strcmp(found, name) == 0)
 			return;
-		snprintf(other, sizeof(other), "%s", found);
+		TEXT_COPY(other, found);
 	}
 	if (other[0] != '\0')
 		memcpy(ret_other, other, sizeof(other));

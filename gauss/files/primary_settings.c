@@ -302,7 +302,7 @@ put_setting(struct output *out, const char *name, const char *value)
 	if (conf_text_assignment(name, value, assignment))
 		text_append(out->text, out->size, "%s\n", assignment);
 	else
-		snprintf(out->refused, sizeof(out->refused), "%s", name);
+		TEXT_COPY(out->refused, name);
 }
 
 static void

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gauss/files/replconninfo.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define LETTERS                                                                \
@@ -75,7 +76,7 @@ regions_parse(const char *text, struct regions *ret_regions, struct why *why)
 
 	memset(ret_regions, 0, sizeof(*ret_regions));
 	sides = ret_regions->sides;
-	if (snprintf(copy, sizeof(copy), "%s", text) >= (int)sizeof(copy))
+	if (TEXT_COPY(copy, text) >= (int)sizeof(copy))
 		return why_fail(why, "regions is longer than %d characters",
 		    REGIONS_TEXT_MAX - 1);
 	for (unsigned i = 0; i < 3; i++)

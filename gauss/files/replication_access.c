@@ -2,8 +2,9 @@
 #include "gauss/files/replication_access.h"
 
 #include <arpa/inet.h>
-#include <stdio.h>
 #include <string.h>
+
+#include "lib/text.h"
 
 bool
 replication_access_is_valid(const char *value)
@@ -17,7 +18,7 @@ replication_access_is_valid(const char *value)
 		return true;
 	if (strlen(value) >= sizeof(tokens))
 		return false;
-	snprintf(tokens, sizeof(tokens), "%s", value);
+	TEXT_COPY(tokens, value);
 	token = strtok_r(tokens, " ", &rest);
 	if (token == NULL || strcmp(token, "nodes") != 0)
 		return false;

@@ -17,6 +17,7 @@
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/programs/process.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define TCP_LISTENS  0x0a
@@ -77,8 +78,8 @@ parse_address(const char *digits, struct server_address *ret_address)
 		if (sscanf(digits + 8 * i, "%8x", &words[i]) != 1)
 			return false;
 	if (memcmp(words, &every, sizeof(every)) == 0)
-		return snprintf(ret_address->host, sizeof(ret_address->host),
-			   "%s", nwords == 1 ? "127.0.0.1" : "::1") > 0;
+		return TEXT_COPY(ret_address->host,
+			   nwords == 1 ? "127.0.0.1" : "::1") > 0;
 	return inet_ntop(family, words, ret_address->host,
 		   sizeof(ret_address->host)) != NULL;
 }

@@ -16,6 +16,7 @@
 #include "gauss/sessions/libpq.h"
 #include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session_internal.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /*
@@ -400,8 +401,7 @@ run_query(struct session *session, const char *sql, struct moment deadline,
 	if (has_succeeded(result))
 		return result;
 	code = libpq()->resultErrorField(result, PG_DIAG_SQLSTATE);
-	snprintf(session->sqlstate, sizeof(session->sqlstate), "%s",
-	    code == NULL ? "" : code);
+	TEXT_COPY(session->sqlstate, code == NULL ? "" : code);
 	server_text_sentence(
 	    libpq()->resultErrorMessage(result), sentence, sizeof(sentence));
 	why_set(why, "the database says: %s", sentence);

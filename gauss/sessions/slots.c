@@ -58,7 +58,7 @@ slots_add(struct slots *slots, struct lsn end,
 	if (!slots_is_name(name) ||
 	    (!slot.is_logical && !column_is(columns[COLUMN_ACTIVE], "f")))
 		return;
-	snprintf(slot.name, sizeof(slot.name), "%s", name);
+	TEXT_COPY(slot.name, name);
 	if (slot.mb > slots->oldest.mb)
 		slots->oldest = slot;
 	if (slot.is_logical && slots->nlogical < UINT8_MAX)
