@@ -277,7 +277,8 @@ a_primary_that_died_holds_back_after_a_stop_too(void)
 	end_a_primary(true);
 }
 
-/* Who stands in for a pidfd has the other end of its pipe; 0: nobody. */
+/* Returns the process that stands in for a pidfd, or 0. It has the other end of
+ * the pipe as its descriptor 4. */
 static pid_t
 who_watches(void)
 {
@@ -292,7 +293,7 @@ who_watches(void)
 		own[0] = '\0';
 	while (found == 0 && (entry = readdir(proc)) != NULL) {
 		memset(theirs, 0, sizeof(theirs));
-		snprintf(path, sizeof(path), "/proc/%s/fd/1", entry->d_name);
+		snprintf(path, sizeof(path), "/proc/%s/fd/4", entry->d_name);
 		if (own[0] != '\0' && atoi(entry->d_name) != getpid() &&
 		    readlink(path, theirs, sizeof(theirs) - 1) > 0 &&
 		    strcmp(own, theirs) == 0)
