@@ -17,11 +17,13 @@
 #include "keeper/status/status_json.h"
 #include "keeper/status/virtual_ips.h"
 #include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
 
 /* A record with a rule, a history and a fencing. */
 #define STORED "tests/compat/0.5.0"
 
 static const struct moment earlier = { 1000000 }, now = { 1060000 };
+static struct scratch stored;
 static char text[ANSWER_TEXT_MAX];
 static struct json_document document;
 
@@ -190,8 +192,8 @@ set_up(void)
 		.lease = lease,
 		.watchdog_state = watchdog_state };
 
-	databases_init(&callbacks, STORED);
-	fencing_history_init(NULL, STORED);
+	databases_init(&callbacks, stored.root);
+	fencing_history_init(NULL, stored.root);
 	add_nodes(databases_at(0));
 	add_features(databases_at(0));
 }
@@ -233,5 +235,24 @@ a_wrong_key_or_type_is_found(void)
 	CHECK_STR(never_printed(&table), ".tolerence_s .version .name ");
 }
 
-CHECK_CASES(the_keeper_prints_every_key_of_the_status,
+/* The keeper gets a copy, because it renames a record that it cannot use. */
+static void
+copy_stored(void)
+{
+	char command[256];
+
+	stored = scratch_make();
+	snprintf(command, sizeof(command),
+	    "cp " STORED "/db.* " STORED "/fencings %s", stored.root);
+	CHECK_EQ(system(command), 0);
+}
+
+static void
+drop_stored(void)
+{
+	scratch_drop(&stored);
+}
+
+CHECK_CASES_WITH(copy_stored, drop_stored,
+    the_keeper_prints_every_key_of_the_status,
     the_keeper_prints_every_key_of_the_history, a_wrong_key_or_type_is_found)
