@@ -230,6 +230,8 @@ class StartedByHand(Unproven):
         self.addCleanup(self.lab.heal)
         for other in self.standbys(node):
             self.lab.cut(node, other, net="service")
+            # It has every acknowledged commit too, and would be promoted if its server replied first.
+            self.lab.exec_(node, "pcs", "resource", "ban", "db-clone", other, "--promoted", check=True)
         self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
         # Pacemaker's promote action does not end before a standby has the WAL.
         self.stage.wait(lambda: any(line.split()[:3] == [node, "online", "Primary"] for line in self.lab.exec_(
@@ -237,6 +239,7 @@ class StartedByHand(Unproven):
         self.lab.exec_(node, "crm_resource", "--resource", "db", "--force-check")
         self.lab.power_off(node)
         self.lab.heal()
+        self.lab.exec_(self.standby, "pcs", "resource", "clear", "db-clone", check=True)
         self.stage.settled("power-off", begun, node, lambda new: new != node)
         self.lab.power_on(node)
         self.assert_kept(node, "never-sent")
