@@ -87,6 +87,13 @@ class Readers(Kept):
     def cause(self):
         return json.loads(self.said("history", "--json"))["databases"][0]["promotions"][-1]["cause"]
 
+    def lose_primary(self):
+        """Cuts its power.  A killed server restarts as a standby and can be the witness in place
+        of the blocked one, whose readers then stay."""
+        fault = self.stage.power_off()
+        self.addCleanup(self.stage.power_on, fault.old)
+        return fault
+
     def survives(self, fault, *named):
         """Nothing is lost, the history has these words, and every standby streams again."""
         judged = self.stage.judge(fault)
@@ -104,8 +111,7 @@ class Readers(Kept):
         elsewhere = self.read(self.other, "elsewhere", LOCK.replace("sales", "pg_am"))
         self.assertIn(f"{self.other} would take over", self.said("status"))
         self.assertEqual(self.sessions(self.busy, "report"), report)
-        fault = self.stage.power_off()
-        self.addCleanup(self.stage.power_on, fault.old)
+        fault = self.lose_primary()
         self.survives(fault, f"{self.busy} ended session {report} (omm, report)")
         self.assertTrue(self.cause().endswith("(omm, report)"), self.cause())
         self.assertEqual(self.cause().count("ended"), 1)
@@ -131,13 +137,13 @@ class Readers(Kept):
         cursor = self.read(self.busy, "cursor", "begin; declare c cursor for select * from sales;",
                            "fetch 1 from c;")
         self.await_blocked(self.busy, cursor, vacuum=True)
-        self.survives(self.stage.kill_primary(), f"{self.busy} ended session {cursor}")
+        self.survives(self.lose_primary(), f"{self.busy} ended session {cursor}")
 
     def test_a_client_does_not_read_its_result(self):
         deaf = self.read(self.busy, "deaf", FLOOD)
         self.sql(self.primary, "truncate sales")
         self.await_blocked(self.busy, deaf)
-        self.survives(self.stage.kill_primary(), f"{self.busy} ended session {deaf}")
+        self.survives(self.lose_primary(), f"{self.busy} ended session {deaf}")
 
     @pytest.mark.release
     def test_readers_reconnect_at_once(self):
@@ -150,7 +156,7 @@ class Readers(Kept):
         self.wait("all run", lambda: len(self.sessions(self.busy, "eager", "state = 'active'").split()) == 6)
         self.sql(self.primary, *["truncate sales"] * 20)
         self.await_blocked(self.busy)
-        self.survives(self.stage.kill_primary(), "(omm, eager) +")
+        self.survives(self.lose_primary(), "(omm, eager) +")
 
     @pytest.mark.release
     def test_temporary_files_are_in_a_dropped_tablespace(self):
@@ -163,7 +169,7 @@ class Readers(Kept):
                            "fetch 1 from c;", "select 2;")
         self.sql(self.primary, "drop tablespace scratch")
         self.await_blocked(self.busy, sorter)
-        self.survives(self.stage.kill_primary(), f"{self.busy} ended session {sorter}")
+        self.survives(self.lose_primary(), f"{self.busy} ended session {sorter}")
 
     @pytest.mark.release
     def test_a_client_of_a_dropped_database_does_not_read(self):
@@ -174,7 +180,7 @@ class Readers(Kept):
         self.sql(self.primary, "drop database shop")
         if os.environ.get("GAUSSHOME"):
             self.await_blocked(self.busy, deaf)
-        self.survives(self.stage.kill_primary())
+        self.survives(self.lose_primary())
 
     def test_status_names_the_awaited_standby_and_its_readers_stay(self):
         """Its server cannot record a refusal, which is no fault of a reader."""
