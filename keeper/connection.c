@@ -7,6 +7,8 @@
 
 #include "cpg/corosync_service.h"
 #include "cpg/corosync_worker.h"
+#include "keeper/daemon.h"
+#include "keeper/keeper.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/loop.h"
@@ -15,7 +17,6 @@
 
 #define RETRY_MS      500 /* between two attempts to join */
 #define SEND_AGAIN_MS 5   /* while the corosync worker is busy */
-#define QUEUE_BYTES   (256 * 1024)
 /* After this silence corosync counts as dead. Must be less than any T_wait
  * (lease_time.h), otherwise a keeper that receives nothing could consider the
  * other nodes dead. */
@@ -25,95 +26,78 @@
 #define JOIN_MS  30000
 #define CHECK_MS 250
 
-static struct {
-	const struct connection_listener *listener;
-	void *context;
-	uint32_t nodeid;
-	struct corosync_worker worker;
-	bool is_there; /* this keeper is connected to corosync */
-	struct moment received_at;
-	struct corosync_worker_nodes nodes;
-	struct tally tally;
-	bool is_broken;  /* close the connection when no callback is running */
-	bool is_leaving; /* connection_leave() was called, for leave_ms */
-	int64_t leave_ms;
-	struct absence_log absence;
-	struct loop_timer retry, again, check_silence;
-
-	struct partition_group members;
-	bool is_excluded[PARTITION_NODES_MAX]; /* by index in members */
-	bool is_regrouped; /* the listener does not know the new group yet */
-	struct partition_verdict verdict;
-
-	/* Messages to be sent, each as its length and its bytes. */
-	unsigned char queue[QUEUE_BYTES];
-	size_t nqueue;
-} us = { .worker = { .fd = -1 } };
-
 static void open_all(void *context);
 
 static void
-close_all(int64_t retry_ms)
+close_all(struct keeper *keeper, int64_t retry_ms)
 {
-	bool was_in = us.members.nnodes > 0;
+	const struct keeper_io *io = keeper->io;
+	struct connection *connection = &keeper->connection;
+	bool was_in = connection->members.nnodes > 0;
 
-	if (us.worker.fd >= 0)
-		loop_unwatch(us.worker.fd);
-	corosync_worker_stop(&us.worker);
-	us.is_there = false;
-	us.is_broken = false;
-	us.is_leaving = false;
-	us.is_regrouped = false;
-	us.nqueue = 0;
-	loop_unset(&us.again);
-	loop_unset(&us.check_silence);
-	memset(&us.members, 0, sizeof(us.members));
-	memset(us.is_excluded, 0, sizeof(us.is_excluded));
-	memset(&us.verdict, 0, sizeof(us.verdict));
+	if (connection->worker.fd >= 0)
+		io->loop_unwatch(connection->worker.fd);
+	io->corosync_worker_stop(&connection->worker);
+	connection->is_there = false;
+	connection->is_broken = false;
+	connection->is_leaving = false;
+	connection->is_regrouped = false;
+	connection->nqueue = 0;
+	io->loop_unset(&connection->again);
+	io->loop_unset(&connection->check_silence);
+	memset(&connection->members, 0, sizeof(connection->members));
+	memset(connection->is_excluded, 0, sizeof(connection->is_excluded));
+	memset(&connection->verdict, 0, sizeof(connection->verdict));
 	if (was_in) {
-		us.listener->verdict(us.context, &us.verdict, NULL);
-		us.listener->group(us.context, &us.members);
+		daemon_on_verdict(keeper, &connection->verdict, NULL);
+		daemon_on_group(keeper, &connection->members);
 	}
 	if (retry_ms >= 0)
-		loop_set(&us.retry, retry_ms, open_all, NULL);
+		io->loop_set(&connection->retry, retry_ms, open_all, keeper);
 }
 
 static bool
-was_excluded(uint32_t node)
+was_excluded(const struct keeper *keeper, uint32_t node)
 {
-	for (unsigned i = 0; i < us.members.nnodes; i++)
-		if (us.members.nodes[i] == node)
-			return us.is_excluded[i];
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0; i < connection->members.nnodes; i++)
+		if (connection->members.nodes[i] == node)
+			return connection->is_excluded[i];
 	return false;
 }
 
 /* Reports the members that are not excluded. */
 static void
-report_group(void)
+report_group(struct keeper *keeper)
 {
-	struct partition_group group = { .ring = us.members.ring };
+	struct connection *connection = &keeper->connection;
+	struct partition_group group = { .ring = connection->members.ring };
 
-	if (!us.is_regrouped)
+	if (!connection->is_regrouped)
 		return;
-	us.is_regrouped = false;
-	for (unsigned i = 0; i < us.members.nnodes; i++)
-		if (!us.is_excluded[i])
-			group.nodes[group.nnodes++] = us.members.nodes[i];
-	if (was_excluded(us.nodeid))
+	connection->is_regrouped = false;
+	for (unsigned i = 0; i < connection->members.nnodes; i++)
+		if (!connection->is_excluded[i])
+			group.nodes[group.nnodes++] =
+			    connection->members.nodes[i];
+	if (was_excluded(keeper, connection->nodeid))
 		memset(&group, 0, sizeof(group));
-	us.listener->group(us.context, &group);
+	daemon_on_group(keeper, &group);
 }
 
 void
-connection_exclude(uint32_t node, bool excluded)
+connection_exclude(struct keeper *keeper, uint32_t node, bool excluded)
 {
-	for (unsigned i = 0; i < us.members.nnodes; i++)
-		if (us.members.nodes[i] == node &&
-		    us.is_excluded[i] != excluded) {
-			us.is_excluded[i] = excluded;
-			us.is_regrouped = true;
+	struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0; i < connection->members.nnodes; i++)
+		if (connection->members.nodes[i] == node &&
+		    connection->is_excluded[i] != excluded) {
+			connection->is_excluded[i] = excluded;
+			connection->is_regrouped = true;
 		}
-	report_group();
+	report_group(keeper);
 }
 
 static int
@@ -139,8 +123,9 @@ sort_unique(uint32_t *nodes, unsigned n)
 }
 
 static void
-on_members(const uint32_t *nodeids, unsigned n)
+on_members(struct keeper *keeper, const uint32_t *nodeids, unsigned n)
 {
+	struct connection *connection = &keeper->connection;
 	uint32_t nodes[RING_MEMBERS_MAX];
 	bool is_excluded[PARTITION_NODES_MAX] = { false };
 
@@ -149,112 +134,118 @@ on_members(const uint32_t *nodeids, unsigned n)
 	if (n > PARTITION_NODES_MAX) {
 		log_error("%u keepers are in the group, and there may be %u", n,
 		    PARTITION_NODES_MAX);
-		us.is_broken = true;
+		connection->is_broken = true;
 		return;
 	}
 	for (unsigned i = 0; i < n; i++)
-		is_excluded[i] = was_excluded(nodes[i]);
-	memset(us.members.nodes, 0, sizeof(us.members.nodes));
-	memcpy(us.members.nodes, nodes, n * sizeof(nodes[0]));
-	memcpy(us.is_excluded, is_excluded, sizeof(is_excluded));
-	us.members.nnodes = n;
-	us.is_regrouped = true;
+		is_excluded[i] = was_excluded(keeper, nodes[i]);
+	memset(connection->members.nodes, 0, sizeof(connection->members.nodes));
+	memcpy(connection->members.nodes, nodes, n * sizeof(nodes[0]));
+	memcpy(connection->is_excluded, is_excluded, sizeof(is_excluded));
+	connection->members.nnodes = n;
+	connection->is_regrouped = true;
 }
 
 static void
-on_ring(struct ring ring)
+on_ring(struct keeper *keeper, struct ring ring)
 {
-	us.members.ring = ring;
-	us.is_regrouped = us.members.nnodes > 0;
+	struct connection *connection = &keeper->connection;
+
+	connection->members.ring = ring;
+	connection->is_regrouped = connection->members.nnodes > 0;
 }
 
-/* Passes a message to the listener, after a pending change of the group.
+/* Passes a message on, after a pending change of the group.
  * Corosync reports such a change in two parts, and both precede the first
  * message in the new group. */
 static void
-on_message(uint32_t sender, const void *bytes, size_t nbytes)
+on_message(
+    struct keeper *keeper, uint32_t sender, const void *bytes, size_t nbytes)
 {
-	report_group();
-	if (!us.is_broken)
-		us.listener->message(us.context, sender, bytes, nbytes);
+	report_group(keeper);
+	if (!keeper->connection.is_broken)
+		daemon_on_message(keeper, sender, bytes, nbytes);
 }
 
-/* The quorum service's last verdict. It is reported together with the latest
- * votes, when the result has changed. */
-static struct verdict last_verdict;
-
 static void
-report_verdict(void)
+report_verdict(struct keeper *keeper)
 {
+	struct connection *connection = &keeper->connection;
 	struct partition_verdict verdict;
 
-	if (last_verdict.ring.seq == 0)
+	if (connection->last_verdict.ring.seq == 0)
 		return;
-	us.listener->lease(us.context, &us.tally.times, us.tally.device_votes,
-	    last_verdict.ring);
+	daemon_on_tally(keeper, &connection->tally.times,
+	    connection->tally.device_votes, connection->last_verdict.ring);
 	/* The device may vote before the partition may act on the vote
 	 * (keeper/api/qdevice.h). */
-	tally_judge(&us.tally, &last_verdict,
-	    !us.tally.is_gateway ||
-		us.listener->may_act(us.context, last_verdict.ring),
+	tally_judge(&connection->tally, &connection->last_verdict,
+	    !connection->tally.is_gateway ||
+		qdevice_state_may_act(
+		    &keeper->qdevice_state, connection->last_verdict.ring),
 	    &verdict);
-	if (partition_verdict_equal(&verdict, &us.verdict))
+	if (partition_verdict_equal(&verdict, &connection->verdict))
 		return;
-	us.verdict = verdict;
-	us.listener->verdict(
-	    us.context, &verdict, tally_option_text(us.tally.not_exclusive));
+	connection->verdict = verdict;
+	daemon_on_verdict(keeper, &verdict,
+	    tally_option_text(connection->tally.not_exclusive));
 }
 
 static void
-mark_broken(const char *why)
+mark_broken(struct keeper *keeper, const char *why)
 {
-	corosync_log_absence(&us.absence, why, moment_now());
-	us.is_broken = true;
+	corosync_log_absence(
+	    &keeper->connection.absence, why, keeper_now(keeper));
+	keeper->connection.is_broken = true;
 }
 
 static void
-on_joined(uint32_t node)
+on_joined(struct keeper *keeper, uint32_t node)
 {
-	us.nodeid = node;
-	us.is_there = true;
-	memset(&us.absence, 0, sizeof(us.absence));
-	log_info("corosync runs; this is node %u", us.nodeid);
+	struct connection *connection = &keeper->connection;
+
+	connection->nodeid = node;
+	connection->is_there = true;
+	memset(&connection->absence, 0, sizeof(connection->absence));
+	log_info("corosync runs; this is node %u", connection->nodeid);
 }
 
 static void
-handle_event(
-    const struct corosync_worker_event *event, const void *bytes, size_t nbytes)
+handle_event(struct keeper *keeper, const struct corosync_worker_event *event,
+    const void *bytes, size_t nbytes)
 {
+	struct connection *connection = &keeper->connection;
+
 	switch (event->kind) {
 	case COROSYNC_WORKER_ABSENT:
-		mark_broken(event->why.text);
+		mark_broken(keeper, event->why.text);
 		break;
 	case COROSYNC_WORKER_JOINED:
-		on_joined(event->node);
+		on_joined(keeper, event->node);
 		break;
 	case COROSYNC_WORKER_MEMBERS:
-		on_members(event->members, event->nmembers);
+		on_members(keeper, event->members, event->nmembers);
 		break;
 	case COROSYNC_WORKER_RING:
-		on_ring(event->ring);
+		on_ring(keeper, event->ring);
 		break;
 	case COROSYNC_WORKER_MESSAGE:
-		on_message(event->node, bytes, nbytes);
+		on_message(keeper, event->node, bytes, nbytes);
 		break;
 	case COROSYNC_WORKER_SETTLED:
-		report_group();
+		report_group(keeper);
 		break;
 	case COROSYNC_WORKER_NODES:
-		memcpy(&us.nodes, bytes, sizeof(us.nodes));
+		memcpy(&connection->nodes, bytes, sizeof(connection->nodes));
 		break;
 	case COROSYNC_WORKER_VERDICT:
-		last_verdict = event->verdict;
-		us.tally = event->tally;
-		report_verdict();
+		connection->last_verdict = event->verdict;
+		connection->tally = event->tally;
+		report_verdict(keeper);
 		break;
 	case COROSYNC_WORKER_TALLY:
-		us.tally = event->tally;
-		report_verdict();
+		connection->tally = event->tally;
+		report_verdict(keeper);
 		break;
 	}
 }
@@ -264,24 +255,27 @@ handle_event(
 static void
 worker_ready(void *context)
 {
+	struct keeper *keeper = context;
+	struct connection *connection = &keeper->connection;
 	static struct corosync_worker_event event;
 	enum worker_result result = WORKER_NOTHING;
 	const void *bytes;
 	size_t nbytes;
 
-	(void)context;
-	while (!us.is_broken) {
-		result = corosync_worker_receive(
-		    &us.worker, &event, &bytes, &nbytes);
+	while (!connection->is_broken) {
+		result = keeper->io->corosync_worker_receive(
+		    &connection->worker, &event, &bytes, &nbytes);
 		if (result != WORKER_MESSAGE)
 			break;
-		us.received_at = moment_now();
-		handle_event(&event, bytes, nbytes);
+		connection->received_at = keeper_now(keeper);
+		handle_event(keeper, &event, bytes, nbytes);
 	}
 	if (result == WORKER_GONE)
-		mark_broken("the process that talks to corosync has ended");
-	if (us.is_broken)
-		close_all(us.is_leaving ? us.leave_ms : RETRY_MS);
+		mark_broken(
+		    keeper, "the process that talks to corosync has ended");
+	if (connection->is_broken)
+		close_all(keeper,
+		    connection->is_leaving ? connection->leave_ms : RETRY_MS);
 }
 
 /* Closes the connection if corosync has been silent for too long. Handles
@@ -290,189 +284,222 @@ worker_ready(void *context)
 static void
 check_silence(void *context)
 {
+	struct keeper *keeper = context;
+	struct connection *connection = &keeper->connection;
 	int64_t silent_ms, limit_ms;
 
 	worker_ready(context);
-	if (us.worker.fd < 0)
+	if (connection->worker.fd < 0)
 		return;
-	silent_ms = moment_between_ms(us.received_at, moment_now());
-	limit_ms = tolerance_silence_ms(connection_tolerance_s(), SILENT_MS);
-	if (silent_ms >= (us.is_there ? limit_ms : JOIN_MS)) {
-		mark_broken("corosync does not answer");
-		close_all(RETRY_MS);
+	silent_ms =
+	    moment_between_ms(connection->received_at, keeper_now(keeper));
+	limit_ms =
+	    tolerance_silence_ms(connection_tolerance_s(keeper), SILENT_MS);
+	if (silent_ms >= (connection->is_there ? limit_ms : JOIN_MS)) {
+		mark_broken(keeper, "corosync does not answer");
+		close_all(keeper, RETRY_MS);
 		return;
 	}
 	if (silent_ms >= limit_ms)
-		corosync_log_absence(
-		    &us.absence, "corosync does not answer", moment_now());
-	loop_set(&us.check_silence, CHECK_MS, check_silence, NULL);
+		corosync_log_absence(&connection->absence,
+		    "corosync does not answer", keeper_now(keeper));
+	keeper->io->loop_set(
+	    &connection->check_silence, CHECK_MS, check_silence, keeper);
 }
 
 static void
 open_all(void *context)
 {
+	struct keeper *keeper = context;
+	const struct keeper_io *io = keeper->io;
+	struct connection *connection = &keeper->connection;
 	struct why why = { "corosync's messages cannot be watched" };
 
-	(void)context;
-	if (!us.listener->may_join(us.context)) {
-		loop_set(&us.retry, RETRY_MS, open_all, NULL);
+	if (!daemon_may_join(keeper)) {
+		io->loop_set(&connection->retry, RETRY_MS, open_all, keeper);
 		return;
 	}
-	memset(&last_verdict, 0, sizeof(last_verdict));
-	if (!corosync_worker_start(&us.worker, CONNECTION_GROUP, &why) ||
-	    !loop_watch(us.worker.fd, worker_ready, NULL)) {
-		mark_broken(why.text);
-		close_all(RETRY_MS);
+	memset(&connection->last_verdict, 0, sizeof(connection->last_verdict));
+	if (!io->corosync_worker_start(
+		&connection->worker, CONNECTION_GROUP, &why) ||
+	    !io->loop_watch(connection->worker.fd, worker_ready, keeper)) {
+		mark_broken(keeper, why.text);
+		close_all(keeper, RETRY_MS);
 		return;
 	}
-	us.received_at = moment_now();
-	loop_set(&us.check_silence, CHECK_MS, check_silence, NULL);
+	connection->received_at = keeper_now(keeper);
+	io->loop_set(
+	    &connection->check_silence, CHECK_MS, check_silence, keeper);
 }
 
 void
-connection_start(const struct connection_listener *listener, void *context)
+connection_start(struct keeper *keeper)
 {
-	us.listener = listener;
-	us.context = context;
-	open_all(NULL);
+	keeper->connection.worker.fd = -1;
+	open_all(keeper);
 }
 
 void
-connection_stop(void)
+connection_stop(struct keeper *keeper)
 {
-	loop_unset(&us.retry);
-	close_all(-1);
+	keeper->io->loop_unset(&keeper->connection.retry);
+	close_all(keeper, -1);
 }
 
 void
-connection_update_verdict(void)
+connection_update_verdict(struct keeper *keeper)
 {
-	if (!us.is_there || us.is_broken)
+	struct connection *connection = &keeper->connection;
+
+	if (!connection->is_there || connection->is_broken)
 		return;
-	report_verdict();
+	report_verdict(keeper);
 	/* Read the votes again, because the device may have voted since they
 	 * were read last. */
-	corosync_worker_ask(&us.worker);
+	keeper->io->corosync_worker_ask(&connection->worker);
 }
 
 void
-connection_expect(unsigned nvotes)
+connection_expect(struct keeper *keeper, unsigned nvotes)
 {
-	if (us.is_there && !us.is_broken)
-		corosync_worker_expect(&us.worker, nvotes);
+	struct connection *connection = &keeper->connection;
+
+	if (connection->is_there && !connection->is_broken)
+		keeper->io->corosync_worker_expect(&connection->worker, nvotes);
 }
 
 const struct partition_group *
-connection_members(void)
+connection_members(const struct keeper *keeper)
 {
-	return &us.members;
+	return &keeper->connection.members;
 }
 
 bool
-connection_is_in_ring(uint32_t node)
+connection_is_in_ring(const struct keeper *keeper, uint32_t node)
 {
-	for (unsigned i = 0; i < us.verdict.nvoters; i++)
-		if (us.verdict.voters[i].node == node)
-			return us.verdict.voters[i].in_ring;
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0; i < connection->verdict.nvoters; i++)
+		if (connection->verdict.voters[i].node == node)
+			return connection->verdict.voters[i].in_ring;
 	return false;
 }
 
 unsigned
-connection_tolerance_s(void)
+connection_tolerance_s(const struct keeper *keeper)
 {
-	return us.tally.times.tolerance_s;
+	return keeper->connection.tally.times.tolerance_s;
 }
 
 uint32_t
-connection_nodeid(void)
+connection_nodeid(const struct keeper *keeper)
 {
-	return us.nodeid;
+	return keeper->connection.nodeid;
 }
 
 static void
 leave_now(void *context)
 {
-	(void)context;
-	close_all(us.leave_ms);
+	struct keeper *keeper = context;
+
+	close_all(keeper, keeper->connection.leave_ms);
 }
 
 uint32_t
-connection_node_of(const char *name)
+connection_node_of(const struct keeper *keeper, const char *name)
 {
-	for (unsigned i = 0; us.is_there && i < us.nodes.nnodes; i++)
-		if (strcmp(us.nodes.nodes[i].name, name) == 0)
-			return us.nodes.nodes[i].node;
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0;
+	     connection->is_there && i < connection->nodes.nnodes; i++)
+		if (strcmp(connection->nodes.nodes[i].name, name) == 0)
+			return connection->nodes.nodes[i].node;
 	return 0;
 }
 
 bool
-connection_cluster(char *ret_name, size_t size)
+connection_cluster(const struct keeper *keeper, char *ret_name, size_t size)
 {
-	if (!us.is_there || !us.nodes.has_cluster)
+	const struct connection *connection = &keeper->connection;
+
+	if (!connection->is_there || !connection->nodes.has_cluster)
 		return false;
-	snprintf(ret_name, size, "%s", us.nodes.cluster);
+	snprintf(ret_name, size, "%s", connection->nodes.cluster);
 	return true;
 }
 
 bool
-connection_node_at(unsigned i, uint32_t *ret_node, char *ret_name, size_t size)
+connection_node_at(const struct keeper *keeper, unsigned i, uint32_t *ret_node,
+    char *ret_name, size_t size)
 {
-	if (!us.is_there || i >= us.nodes.nnodes)
+	const struct connection *connection = &keeper->connection;
+
+	if (!connection->is_there || i >= connection->nodes.nnodes)
 		return false;
-	*ret_node = us.nodes.nodes[i].node;
-	snprintf(ret_name, size, "%s", us.nodes.nodes[i].name);
+	*ret_node = connection->nodes.nodes[i].node;
+	snprintf(ret_name, size, "%s", connection->nodes.nodes[i].name);
 	return true;
 }
 
 const char *
-connection_name_of(uint32_t node)
+connection_name_of(const struct keeper *keeper, uint32_t node)
 {
-	for (unsigned i = 0; us.is_there && i < us.nodes.nnodes; i++)
-		if (us.nodes.nodes[i].node == node)
-			return us.nodes.nodes[i].name;
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0;
+	     connection->is_there && i < connection->nodes.nnodes; i++)
+		if (connection->nodes.nodes[i].node == node)
+			return connection->nodes.nodes[i].name;
 	return "";
 }
 
 /* Closes the connection from a timer, because this may be called from a
  * callback of the connection. */
 void
-connection_leave(const char *reason, int64_t for_ms)
+connection_leave(struct keeper *keeper, const char *reason, int64_t for_ms)
 {
-	if (us.is_leaving)
+	struct connection *connection = &keeper->connection;
+
+	if (connection->is_leaving)
 		return;
 	log_error("%s: this keeper leaves the group for %.1f s", reason,
 	    (double)for_ms / 1000);
-	us.is_leaving = us.is_broken = true;
-	us.leave_ms = for_ms;
-	loop_set(&us.retry, 0, leave_now, NULL);
+	connection->is_leaving = connection->is_broken = true;
+	connection->leave_ms = for_ms;
+	keeper->io->loop_set(&connection->retry, 0, leave_now, keeper);
 }
 
 static void
-drop_sent(size_t nbytes)
+drop_sent(struct keeper *keeper, size_t nbytes)
 {
-	us.nqueue -= nbytes;
-	memmove(us.queue, us.queue + nbytes, us.nqueue);
+	struct connection *connection = &keeper->connection;
+
+	connection->nqueue -= nbytes;
+	memmove(
+	    connection->queue, connection->queue + nbytes, connection->nqueue);
 }
 
 static void
 send_queued(void *context)
 {
+	struct keeper *keeper = context;
+	struct connection *connection = &keeper->connection;
 	size_t length;
 
-	(void)context;
-	while (us.nqueue > 0) {
-		memcpy(&length, us.queue, sizeof(length));
-		switch (corosync_worker_send(
-		    &us.worker, us.queue + sizeof(length), length)) {
+	while (connection->nqueue > 0) {
+		memcpy(&length, connection->queue, sizeof(length));
+		switch (keeper->io->corosync_worker_send(&connection->worker,
+		    connection->queue + sizeof(length), length)) {
 		case GROUP_SENT:
-			drop_sent(sizeof(length) + length);
+			drop_sent(keeper, sizeof(length) + length);
 			break;
 		case GROUP_LATER:
-			loop_set(&us.again, SEND_AGAIN_MS, send_queued, NULL);
+			keeper->io->loop_set(&connection->again, SEND_AGAIN_MS,
+			    send_queued, keeper);
 			return;
 		case GROUP_GONE:
-			us.nqueue = 0;
-			connection_leave(
+			connection->nqueue = 0;
+			connection_leave(keeper,
 			    "corosync does not take messages", RETRY_MS);
 			return;
 		}
@@ -480,41 +507,47 @@ send_queued(void *context)
 }
 
 static bool
-enqueue(const void *bytes, size_t nbytes)
+enqueue(struct keeper *keeper, const void *bytes, size_t nbytes)
 {
-	if (QUEUE_BYTES - us.nqueue < sizeof(nbytes) + nbytes)
+	struct connection *connection = &keeper->connection;
+
+	if (CONNECTION_QUEUE_BYTES - connection->nqueue <
+	    sizeof(nbytes) + nbytes)
 		return false;
-	memcpy(us.queue + us.nqueue, &nbytes, sizeof(nbytes));
-	memcpy(us.queue + us.nqueue + sizeof(nbytes), bytes, nbytes);
-	us.nqueue += sizeof(nbytes) + nbytes;
+	memcpy(connection->queue + connection->nqueue, &nbytes, sizeof(nbytes));
+	memcpy(connection->queue + connection->nqueue + sizeof(nbytes), bytes,
+	    nbytes);
+	connection->nqueue += sizeof(nbytes) + nbytes;
 	return true;
 }
 
 bool
-connection_send(const void *bytes, size_t nbytes)
+connection_send(struct keeper *keeper, const void *bytes, size_t nbytes)
 {
-	bool is_first = us.nqueue == 0;
+	struct connection *connection = &keeper->connection;
+	bool is_first = connection->nqueue == 0;
 
-	if (!us.is_there || us.is_leaving || us.members.nnodes == 0)
+	if (!connection->is_there || connection->is_leaving ||
+	    connection->members.nnodes == 0)
 		return false;
-	if (!enqueue(bytes, nbytes)) {
+	if (!enqueue(keeper, bytes, nbytes)) {
 		connection_leave(
-		    "too many messages wait for corosync", RETRY_MS);
+		    keeper, "too many messages wait for corosync", RETRY_MS);
 		return false;
 	}
 	if (is_first)
-		send_queued(NULL);
+		send_queued(keeper);
 	return true;
 }
 
 uint32_t
-connection_nodelist_hash(void)
+connection_nodelist_hash(const struct keeper *keeper)
 {
 	uint32_t hash = FNV1A_BEGIN, node;
 	char name[NODE_NAME_MAX];
 	unsigned n = 0;
 
-	for (; connection_node_at(n, &node, name, sizeof(name)); n++) {
+	for (; connection_node_at(keeper, n, &node, name, sizeof(name)); n++) {
 		hash = fnv1a_add(hash, (const char *)&node, sizeof(node));
 		hash = fnv1a_add(hash, name, strlen(name) + 1);
 	}

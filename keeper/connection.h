@@ -3,10 +3,10 @@
  * connection.h - the keeper's connection to corosync: the process group, the
  * quorum and the votes. Reconnects whenever corosync returns.
  *
- * Events are reported in corosync's order. A message is either sent, or this
- * keeper leaves the group: while corosync is busy, messages wait in a queue of
- * fixed size, and the keeper leaves when that is full. So no member ever waits
- * for a message that was lost.
+ * Events are passed to daemon.h in corosync's order. A message is either sent,
+ * or this keeper leaves the group: while corosync is busy, messages wait in a
+ * queue of fixed size, and the keeper leaves when that is full. So no member
+ * ever waits for a message that was lost.
  */
 #ifndef KEEPER_CONNECTION_H
 #define KEEPER_CONNECTION_H
@@ -14,72 +14,85 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cpg/corosync_service.h"
+#include "cpg/corosync_worker.h"
 #include "cpg/partition.h"
 #include "fencing/tolerance.h"
+#include "lib/loop.h"
+
+struct keeper;
 
 #define CONNECTION_GROUP "gaussha"
 
-struct connection_listener {
-	/* The group or its ring has changed. Without nodes: this keeper is not
-	 * a member. */
-	void (*group)(void *context, const struct partition_group *group);
-	void (*verdict)(void *context, const struct partition_verdict *verdict,
-	    const char *not_exclusive);
-	void (*message)(
-	    void *context, uint32_t sender, const void *bytes, size_t nbytes);
-	/* Returns false if this keeper could not reply, because all members
-	 * would wait for it. */
-	bool (*may_join)(void *context);
-	/* Returns true if the partition may act on the gateway device's vote
-	 * for this ring. */
-	bool (*may_act)(void *context, struct ring ring);
-	/* Reports T_lease and the watchdog's timeout, which depend on
-	 * corosync's settings. */
-	void (*lease)(void *context, const struct lease_times *times,
-	    unsigned cast_votes, struct ring ring);
+#define CONNECTION_QUEUE_BYTES (256 * 1024)
+
+struct connection {
+	uint32_t nodeid;
+	struct corosync_worker worker;
+	bool is_there; /* this keeper is connected to corosync */
+	struct moment received_at;
+	struct corosync_worker_nodes nodes;
+	struct tally tally;
+	bool is_broken;  /* close the connection when no callback is running */
+	bool is_leaving; /* connection_leave() was called, for leave_ms */
+	int64_t leave_ms;
+	struct absence_log absence;
+	struct loop_timer retry, again, check_silence;
+
+	struct partition_group members;
+	bool is_excluded[PARTITION_NODES_MAX]; /* by index in members */
+	bool is_regrouped; /* the new group was not passed on yet */
+	struct partition_verdict verdict;
+	/* The quorum service's last verdict. It is reported together with the
+	 * latest votes, when the result has changed. */
+	struct verdict last_verdict;
+	/* Messages to be sent, each as its length and its bytes. */
+	unsigned char queue[CONNECTION_QUEUE_BYTES];
+	size_t nqueue;
 };
 
 /* Joins the group now, or as soon as corosync runs. */
-void connection_start(
-    const struct connection_listener *listener, void *context);
-void connection_stop(void);
+void connection_start(struct keeper *keeper);
+void connection_stop(struct keeper *keeper);
 
 /* Returns the tolerance that corosync had last, or 0 if it has none. */
-unsigned connection_tolerance_s(void);
+unsigned connection_tolerance_s(const struct keeper *keeper);
 
-/* Must be called when the result of may_act() has changed. Reports the new
- * verdict before it returns. */
-void connection_update_verdict(void);
+/* Must be called when the result of qdevice_state_may_act() has changed.
+ * Reports the new verdict before it returns. */
+void connection_update_verdict(struct keeper *keeper);
 
 /* Sets the number of votes that corosync expects (votes.h). */
-void connection_expect(unsigned nvotes);
+void connection_expect(struct keeper *keeper, unsigned nvotes);
 
 /* Returns all members of the group, including excluded ones. */
-const struct partition_group *connection_members(void);
+const struct partition_group *connection_members(const struct keeper *keeper);
 
 /* Returns true if the node's corosync is in this ring, even without a keeper.
  */
-bool connection_is_in_ring(uint32_t node);
+bool connection_is_in_ring(const struct keeper *keeper, uint32_t node);
 
 /* Returns this node's id; 0 until corosync was reached for the first time. */
-uint32_t connection_nodeid(void);
+uint32_t connection_nodeid(const struct keeper *keeper);
 
 /* Returns the id of the node with this name in corosync.conf; 0: none. */
-uint32_t connection_node_of(const char *name);
+uint32_t connection_node_of(const struct keeper *keeper, const char *name);
 
 /* Gets the cluster's name in corosync.conf, "" if it has none. Returns false
  * while corosync is not connected. */
-bool connection_cluster(char *ret_name, size_t size);
+bool connection_cluster(
+    const struct keeper *keeper, char *ret_name, size_t size);
 
 /* Gets the i-th node in corosync.conf. Returns false if there are fewer. */
-bool connection_node_at(
-    unsigned i, uint32_t *ret_node, char *ret_name, size_t size);
+bool connection_node_at(const struct keeper *keeper, unsigned i,
+    uint32_t *ret_node, char *ret_name, size_t size);
 
 /* Returns the node's name in corosync.conf; "" if the node is not listed. */
-const char *connection_name_of(uint32_t node);
+const char *connection_name_of(const struct keeper *keeper, uint32_t node);
 
 /* Leaves the group, and joins again after for_ms. */
-void connection_leave(const char *reason, int64_t for_ms);
+void connection_leave(
+    struct keeper *keeper, const char *reason, int64_t for_ms);
 
 /*
  * Excludes a member that sends messages of another version, or none, until it
@@ -88,13 +101,13 @@ void connection_leave(const char *reason, int64_t for_ms);
  * message, so that they continue without the node at the same place in the
  * order of messages.
  */
-void connection_exclude(uint32_t node, bool excluded);
+void connection_exclude(struct keeper *keeper, uint32_t node, bool excluded);
 
 /* Returns false if this keeper is not in the group. */
-bool connection_send(const void *bytes, size_t nbytes);
+bool connection_send(struct keeper *keeper, const void *bytes, size_t nbytes);
 
 /* Returns a hash of the nodes' ids and names, to detect changes; 0 while
  * corosync is not connected. */
-uint32_t connection_nodelist_hash(void);
+uint32_t connection_nodelist_hash(const struct keeper *keeper);
 
 #endif

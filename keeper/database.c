@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/database.h"
 
-#include <stdio.h>
-
+#include "keeper/keeper.h"
 #include "keeper/replication/settings_exchange.h"
+#include "lib/text.h"
 
 struct member
 database_data(const struct database *database)
@@ -23,7 +23,7 @@ database_send_call(struct database *database, enum message_code_kind kind,
 	size_t n =
 	    message_code_put_call(buf, sizeof(buf), database->name, kind, call);
 
-	return n > 0 && database->callbacks->send(buf, n);
+	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
 void
@@ -35,7 +35,7 @@ database_send_promotion(
 	    message_code_put_promotion(buf, sizeof(buf), database->name, entry);
 
 	if (n > 0)
-		(void)database->callbacks->send(buf, n);
+		(void)connection_send(database->keeper, buf, n);
 }
 
 bool
@@ -46,7 +46,7 @@ database_send_switchover(
 	size_t n = message_code_put_switchover(
 	    buf, sizeof(buf), database->name, switchover);
 
-	return n > 0 && database->callbacks->send(buf, n);
+	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
 bool
@@ -56,7 +56,7 @@ database_send_task(struct database *database, const struct task_message *task)
 	size_t n =
 	    message_code_put_task(buf, sizeof(buf), database->name, task);
 
-	return n > 0 && database->callbacks->send(buf, n);
+	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
 bool
@@ -67,7 +67,7 @@ database_send_peer(
 	size_t n =
 	    message_code_put_peer(buf, sizeof(buf), database->name, peer);
 
-	return n > 0 && database->callbacks->send(buf, n);
+	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
 bool
@@ -78,7 +78,7 @@ database_send_settings(
 	size_t n =
 	    settings_code_put(buf, sizeof(buf), database->name, settings);
 
-	return n > 0 && database->callbacks->send(buf, n);
+	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
 bool
@@ -87,7 +87,7 @@ database_send_order(struct database *database, const struct close_order *order)
 	unsigned char buf[CLOSE_ORDER_BYTES_MAX];
 	size_t n = close_order_put(buf, sizeof(buf), database->name, order);
 
-	return n > 0 && database->callbacks->send(buf, n);
+	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
 void
@@ -102,10 +102,9 @@ database_order_rules(struct database *database, uint32_t node)
 
 	if (!database->observer.has_worker)
 		return;
-	snprintf(order.owner, sizeof(order.owner), "%s", instance->owner);
-	snprintf(order.replication_access, sizeof(order.replication_access),
-	    "%s", of->replication_access);
-	snprintf(order.regions, sizeof(order.regions), "%s", of->regions);
+	TEXT_COPY(order.owner, instance->owner);
+	TEXT_COPY(order.replication_access, of->replication_access);
+	TEXT_COPY(order.regions, of->regions);
 	(void)database_send_order(database, &order);
 }
 

@@ -55,7 +55,7 @@
 #include "lib/wire.h"
 
 struct database;
-struct lease;
+struct keeper;
 struct primary_settings;
 struct record;
 struct why;
@@ -75,33 +75,6 @@ enum database_requester {
 #define DATABASE_TAG_HISTORY   1u
 #define DATABASE_TAG_EXPORTED  2u
 #define DATABASE_TAG_WATERMARK 3u
-
-struct database_callbacks {
-	/* Returns false if it cannot be sent; then the group changes. */
-	bool (*send)(const void *bytes, size_t nbytes);
-	/* Starts to write a file. The result arrives at
-	 * database_manager_on_written() with the same tag: that of the
-	 * database, plus one of those above. */
-	bool (*write)(
-	    uint32_t tag, const char *file, const void *bytes, size_t nbytes);
-	void (*leave)(const char *reason);
-	/* Must be called when there may be new attributes for Pacemaker, so
-	 * that they are sent. */
-	void (*publish)(void);
-	/* Returns true if this node holds the lease. */
-	bool (*is_leased)(struct moment now);
-	/* Returns what this node knows of all leases. */
-	const struct lease *(*lease)(void);
-	/* Returns what resets this node if the keeper hangs, and the reason if
-	 * nothing does. */
-	enum watchdog_state (*watchdog_state)(
-	    const struct database *database, struct why *ret_why);
-	/* Returns true if the watchdog allows a promotion (node_watchdog.h). */
-	bool (*is_armed)(const struct database *database, struct why *ret_why);
-	bool (*may_serve)(struct moment now);
-	/* Returns the gateways that this node reaches. */
-	struct reach (*reach)(struct moment now);
-};
 
 /* The progress of this node's promotion. */
 enum database_grant {
@@ -132,7 +105,7 @@ struct database {
 	char name[WIRE_NAME_MAX]; /* "": unused slot */
 	uint32_t tag;             /* a multiple of DATABASE_TAGS */
 	uint32_t self;            /* node id; 0: not known yet */
-	const struct database_callbacks *callbacks;
+	struct keeper *keeper;
 	struct request_registration registration;
 	bool is_registered;
 	bool was_revoked;          /* since the keeper started: registry.h */

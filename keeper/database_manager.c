@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/database_manager.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "fencing/tolerance.h"
 #include "gauss/files/primary_settings.h"
+#include "keeper/daemon.h"
+#include "keeper/keeper.h"
 #include "keeper/observer.h"
 #include "keeper/own_report.h"
 #include "keeper/promotion/gateway_reach.h"
@@ -18,6 +19,7 @@
 #include "keeper/replication/settings_exchange.h"
 #include "keeper/replication/standby_task.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/wire.h"
 
 static void apply_effects(struct database *database,
@@ -31,9 +33,9 @@ send_message(struct database *database, const struct message *message)
 	    message_code_put_message(buf, sizeof(buf), database->name, message);
 
 	if (n == 0)
-		database->callbacks->leave("a message is too large");
+		daemon_leave_group(database->keeper, "a message is too large");
 	else
-		(void)database->callbacks->send(buf, n);
+		(void)connection_send(database->keeper, buf, n);
 }
 
 static void
@@ -48,8 +50,8 @@ write_stored_state(struct database *database, struct moment now)
 	store_record_file(database->name, file);
 	database->manager.writing_since = now;
 	if (n > 0 && database->manager.nabandoned == 0 &&
-	    database->callbacks->write(
-		database->tag | DATABASE_TAG_STATE, file, buf, n))
+	    daemon_write(database->keeper, database->tag | DATABASE_TAG_STATE,
+		file, buf, n))
 		return;
 	if (database->manager.nabandoned == 0)
 		log_error("%s: the record cannot be given to the disk",
@@ -132,7 +134,7 @@ apply_effects(struct database *database, const struct view_effects *effects,
 			send_message(database, &effects->message);
 			break;
 		case VIEW_LEAVE:
-			database->callbacks->leave(
+			daemon_leave_group(database->keeper,
 			    database->view.disk_fails
 				? "the record cannot be written here"
 				: "the record can be written here again");
@@ -155,7 +157,7 @@ database_request(struct database *database, enum database_requester requester,
     const struct record *next)
 {
 	struct view_effects effects;
-	struct moment now = moment_now();
+	struct moment now = keeper_now(database->keeper);
 
 	/* Only one request can be pending. */
 	if (database->manager.requester != DATABASE_NOBODY) {
@@ -206,7 +208,7 @@ write_history(struct database *database)
 	store_history_file(database->name, file);
 	n = store_put_history(
 	    buf, sizeof(buf), database->name, &database->history);
-	if (n == 0 || !database->callbacks->write(
+	if (n == 0 || !daemon_write(database->keeper,
 			  database->tag | DATABASE_TAG_HISTORY, file, buf, n))
 		return;
 	database->manager.is_history_written = true;
@@ -315,8 +317,8 @@ check_disk(struct database *database, struct moment now)
 	apply_effects(database, &effects, now);
 }
 
-static void
-on_message(
+void
+database_manager_on_message(
     struct database *database, const struct message *message, struct moment now)
 {
 	struct view_effects effects;
@@ -344,8 +346,8 @@ track_primary(struct database *database, struct moment now)
 	observer_tick(database, now);
 }
 
-static void
-on_report(
+void
+database_manager_on_report(
     struct database *database, const struct report *report, struct moment now)
 {
 	const struct peer *peer = peers_get(&database->peers, report->node);
@@ -365,9 +367,9 @@ on_report(
 	database_manager_publish(database, now);
 }
 
-static void
-on_call(struct database *database, uint32_t sender, unsigned kind,
-    const struct message_call *call, struct moment now)
+void
+database_manager_on_call(struct database *database, uint32_t sender,
+    unsigned kind, const struct message_call *call, struct moment now)
 {
 	uint32_t number;
 
@@ -382,9 +384,9 @@ on_call(struct database *database, uint32_t sender, unsigned kind,
 		promotion_run_on_call(database, sender, call, number, now);
 }
 
-static void
-on_promotion(struct database *database, const struct promotion_entry *entry,
-    struct moment now)
+void
+database_manager_on_promotion(struct database *database,
+    const struct promotion_entry *entry, struct moment now)
 {
 	bool is_full = database->history.n == HISTORY_MAX;
 	struct promotion_entry oldest = database->history.entries[0];
@@ -398,8 +400,8 @@ on_promotion(struct database *database, const struct promotion_entry *entry,
 	write_history(database);
 }
 
-static void
-on_switchover(struct database *database,
+void
+database_manager_on_switchover(struct database *database,
     const struct switchover_message *switchover, struct moment now)
 {
 	if (switchover->node == REGION_NODE)
@@ -409,52 +411,15 @@ on_switchover(struct database *database,
 	database_manager_publish(database, now);
 }
 
-static void
-on_order(struct database *database, const struct close_order *order,
-    struct moment now)
+void
+database_manager_on_order(struct database *database,
+    const struct close_order *order, struct moment now)
 {
 	if (database->is_registered ||
 	    (order->node != 0 && order->node != database->self))
 		return;
 	database->order = *order;
 	database->ordered_at = now;
-}
-
-bool
-database_manager_on_packet(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	static struct message message;
-	static struct primary_settings settings;
-	struct report report;
-	struct message_call call;
-	struct promotion_entry entry;
-	struct switchover_message switchover;
-	struct task_message task;
-	struct new_peer_message peer;
-	struct close_order order;
-
-	if (message_code_get_message(packet, sender, &message))
-		on_message(database, &message, now);
-	else if (message_code_get_report(packet, sender, &report))
-		on_report(database, &report, now);
-	else if (message_code_get_call(packet, &call))
-		on_call(database, sender, packet->kind, &call, now);
-	else if (message_code_get_promotion(packet, &entry))
-		on_promotion(database, &entry, now);
-	else if (message_code_get_switchover(packet, &switchover))
-		on_switchover(database, &switchover, now);
-	else if (message_code_get_task(packet, &task))
-		standby_task_on_message(database, &task, now);
-	else if (message_code_get_peer(packet, &peer))
-		peer_readdress_on_message(database, &peer, now);
-	else if (settings_code_get(packet, &settings))
-		settings_exchange_on_message(database, sender, &settings, now);
-	else if (close_order_get(packet, &order))
-		on_order(database, &order, now);
-	else
-		return false;
-	return true;
 }
 
 void
@@ -472,7 +437,7 @@ database_report(struct database *database, struct moment now)
 		return;
 	report.counter++;
 	n = message_code_put_report(buf, sizeof(buf), database->name, &report);
-	if (n == 0 || !database->callbacks->send(buf, n))
+	if (n == 0 || !connection_send(database->keeper, buf, n))
 		return;
 	database->own = report;
 	database->manager.reported_at = now;
@@ -488,7 +453,7 @@ database_manager_publish(struct database *database, struct moment now)
 		own_report_make(database, &own);
 		node_attributes_tick(database, &own, now);
 	}
-	database->callbacks->publish();
+	pacemaker_messages_send(database->keeper);
 }
 
 /* Events of the observer. */
@@ -548,52 +513,82 @@ database_manager_is_busy(const struct database *database)
 	       database->manager.is_orphaned || region_state_is_busy(database);
 }
 
+static void
+tick_electors(struct database *database, struct moment now)
+{
+	electors_tick(database, &database->manager.attendance,
+	    !database_manager_is_busy(database), now);
+}
+
+static void
+note_active_view(struct database *database, struct moment now)
+{
+	if (view_is_active(&database->view))
+		database->active_at = now;
+}
+
+static void
+tick_history(struct database *database, struct moment now)
+{
+	(void)now;
+	write_history(database);
+}
+
+/* The parts of a database, in the order in which they are polled. The order is
+ * behaviour: observations come first, and the report after all that it
+ * describes. */
+static void (*const ticks[])(struct database *database, struct moment now) = {
+	check_disk,
+	own_defect_tick,
+	observer_tick,
+	hot_standby_consistency_tick,
+	region_link_tick,
+	region_run_tick,
+	loss_limit_tick,
+	promotion_run_tick,
+	syncrep_tick,
+	upstream_tick,
+	hot_standby_blockers_tick,
+	standby_task_stall_tick,
+	standby_task_tick,
+	own_data_tick,
+	read_only_tick,
+	archive_handover_tick,
+	wal_limit_tick,
+	switchover_tick,
+	drain_run_tick,
+	incumbent_tick,
+	double_primary_tick,
+	tick_electors,
+	gateway_reach_tick,
+	port_watch_tick,
+	track_primary,
+	note_active_view,
+	tick_history,
+	metadatabase_export_tick,
+	database_report,
+	database_manager_publish,
+	monitor_watch_tick,
+	probe_record_tick,
+	start_retry_tick,
+};
+
 void
 database_manager_tick(struct database *database, struct moment now)
 {
-	check_disk(database, now);
-	own_defect_tick(database, now);
-	observer_tick(database, now);
-	hot_standby_consistency_tick(database, now);
-	region_link_tick(database, now);
-	region_run_tick(database, now);
-	loss_limit_tick(database, now);
-	promotion_run_tick(database, now);
-	syncrep_tick(database, now);
-	upstream_tick(database, now);
-	hot_standby_blockers_tick(database, now);
-	standby_task_stall_tick(database, now);
-	standby_task_tick(database, now);
-	own_data_tick(database, now);
-	read_only_tick(database, now);
-	archive_handover_tick(database, now);
-	wal_limit_tick(database, now);
-	switchover_tick(database, now);
-	drain_run_tick(database, now);
-	incumbent_tick(database, now);
-	double_primary_tick(database, now);
-	electors_tick(database, &database->manager.attendance,
-	    !database_manager_is_busy(database), now);
-	gateway_reach_tick(database, now);
-	port_watch_tick(database, now);
-	track_primary(database, now);
-	if (view_is_active(&database->view))
-		database->active_at = now;
-	write_history(database);
-	metadatabase_export_tick(database, now);
-	database_report(database, now);
-	database_manager_publish(database, now);
+	for (size_t i = 0; i < sizeof(ticks) / sizeof(ticks[0]); i++)
+		ticks[i](database, now);
 }
 
 void
 database_manager_init(struct database *database, const char *name, uint32_t tag,
-    const struct database_callbacks *callbacks,
-    const struct stored_state *found, const struct history *history)
+    struct keeper *keeper, const struct stored_state *found,
+    const struct history *history)
 {
 	memset(database, 0, sizeof(*database));
 	database->region.side = -1;
-	database->callbacks = callbacks;
-	snprintf(database->name, sizeof(database->name), "%s", name);
+	database->keeper = keeper;
+	TEXT_COPY(database->name, name);
 	database->tag = tag;
 	if (history != NULL)
 		database->history = *history;

@@ -3,17 +3,19 @@
  * database_manager.h - passes events to the parts of a database.
  *
  * Each function handles one event and returns without waiting. Actions are
- * carried out by the callbacks and by the database worker.
+ * carried out by the node's modules and by the database worker.
  */
 #ifndef KEEPER_DATABASE_MANAGER_H
 #define KEEPER_DATABASE_MANAGER_H
 
 #include "keeper/database.h"
 
+struct keeper;
+
 /* found is the stored record, or NULL if there is none. */
 void database_manager_init(struct database *database, const char *name,
-    uint32_t tag, const struct database_callbacks *callbacks,
-    const struct stored_state *found, const struct history *history);
+    uint32_t tag, struct keeper *keeper, const struct stored_state *found,
+    const struct history *history);
 void database_manager_done(struct database *database);
 
 void database_manager_on_group(struct database *database, uint32_t self,
@@ -21,11 +23,22 @@ void database_manager_on_group(struct database *database, uint32_t self,
 void database_manager_on_verdict(struct database *database,
     const struct partition_verdict *verdict, const char *not_exclusive,
     struct moment now);
-/* Returns false if the packet is invalid. */
-bool database_manager_on_packet(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now);
 void database_manager_on_written(
     struct database *database, uint32_t tag, bool ok, struct moment now);
+
+/* Messages of the group: messages.c. */
+void database_manager_on_message(struct database *database,
+    const struct message *message, struct moment now);
+void database_manager_on_report(
+    struct database *database, const struct report *report, struct moment now);
+void database_manager_on_call(struct database *database, uint32_t sender,
+    unsigned kind, const struct message_call *call, struct moment now);
+void database_manager_on_promotion(struct database *database,
+    const struct promotion_entry *entry, struct moment now);
+void database_manager_on_switchover(struct database *database,
+    const struct switchover_message *switchover, struct moment now);
+void database_manager_on_order(struct database *database,
+    const struct close_order *order, struct moment now);
 
 /* The postmaster has ended. */
 void database_manager_on_death(struct database *database, struct moment now);

@@ -7,7 +7,9 @@
 #include "gauss/files/small_file.h"
 #include "keeper/api/registry.h"
 #include "keeper/connection.h"
+#include "keeper/database_manager.h"
 #include "keeper/firewall/access_filter.h"
+#include "keeper/keeper.h"
 #include "keeper/record/decide_electors.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_trust.h"
@@ -15,42 +17,32 @@
 #include "lib/why.h"
 #include "lib/wire.h"
 
-static struct {
-	const struct database_callbacks *callbacks;
-	unsigned n;
-	struct database databases[DATABASES_MAX];
-	uint32_t self;
-	struct partition_group group;
-	struct partition_verdict verdict;
-	const char *not_exclusive;
-} all;
-
 static struct database *
-add_database(const char *name, const struct stored_state *found,
-    const struct history *history)
+add_database(struct keeper *keeper, const char *name,
+    const struct stored_state *found, const struct history *history)
 {
+	struct databases *databases = &keeper->databases;
 	struct database *database;
 
-	if (all.n == DATABASES_MAX) {
+	if (databases->n == DATABASES_MAX) {
 		log_error("%s: a keeper keeps at most %d databases", name,
 		    DATABASES_MAX);
 		return NULL;
 	}
-	database = &all.databases[all.n];
-	database_manager_init(&all.databases[all.n], name,
-	    DATABASE_TAGS * all.n, all.callbacks, found, history);
-	all.n++;
+	database = &databases->all[databases->n];
+	database_manager_init(database, name, DATABASE_TAGS * databases->n,
+	    keeper, found, history);
+	databases->n++;
 	return database;
 }
 
 static void
-load_watermark(
-    struct database *database, const char *directory, bool has_record)
+load_watermark(struct database *database, bool has_record)
 {
 	struct watermark mark;
 	struct why why;
-	enum store_found found =
-	    store_read_watermark(directory, database->name, &mark, &why);
+	enum store_found found = database->keeper->io->store_read_watermark(
+	    database->keeper->state_directory, database->name, &mark, &why);
 
 	if (found == STORE_BROKEN)
 		log_warning("%s", why.text);
@@ -59,71 +51,71 @@ load_watermark(
 }
 
 static void
-load_database(const char *directory, const char *name)
+load_database(struct keeper *keeper, const char *name)
 {
+	const struct keeper_io *io = keeper->io;
 	static struct stored_state stored;
 	static struct history history;
 	struct database *database;
 	struct why why;
 	enum store_found found =
-	    store_read_state(directory, name, &stored, &why);
+	    io->store_read_state(keeper->state_directory, name, &stored, &why);
 
 	if (found == STORE_BROKEN)
 		log_error(
 		    "%s: this node does not count in decisions until it has synchronized with the other nodes",
 
 		    why.text);
-	if (store_read_history(directory, name, &history, &why) == STORE_BROKEN)
+	if (io->store_read_history(
+		keeper->state_directory, name, &history, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
-	if (store_read_exported(directory, name, &history, &why) ==
-	    STORE_BROKEN)
+	if (io->store_read_exported(
+		keeper->state_directory, name, &history, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
-	database =
-	    add_database(name, found == STORE_FOUND ? &stored : NULL, &history);
+	database = add_database(
+	    keeper, name, found == STORE_FOUND ? &stored : NULL, &history);
 	if (database != NULL)
-		load_watermark(database, directory, found == STORE_FOUND);
+		load_watermark(database, found == STORE_FOUND);
 }
 
 void
-databases_init(
-    const struct database_callbacks *callbacks, const char *directory)
+databases_init(struct keeper *keeper)
 {
 	char names[DATABASES_MAX][WIRE_NAME_MAX];
-	unsigned n = store_list(directory, names, DATABASES_MAX);
+	unsigned n = keeper->io->store_list(
+	    keeper->state_directory, names, DATABASES_MAX);
 
-	memset(&all, 0, sizeof(all));
-	all.callbacks = callbacks;
-	region_key_start(directory);
 	for (unsigned i = 0; i < n; i++)
-		load_database(directory, names[i]);
+		load_database(keeper, names[i]);
 }
 
 void
-databases_done(void)
+databases_done(struct keeper *keeper)
 {
-	for (unsigned i = 0; i < all.n; i++)
-		database_manager_done(&all.databases[i]);
+	DATABASES_EACH (database, keeper)
+		database_manager_done(database);
 }
 
 void
-databases_on_group(
-    uint32_t self, const struct partition_group *group, struct moment now)
+databases_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
 {
-	all.self = self;
-	all.group = *group;
-	for (unsigned i = 0; i < all.n; i++)
-		database_manager_on_group(&all.databases[i], self, group, now);
+	keeper->databases.self = self;
+	keeper->databases.group = *group;
+	DATABASES_EACH (database, keeper)
+		database_manager_on_group(database, self, group, now);
 }
 
 void
-databases_on_verdict(const struct partition_verdict *verdict,
-    const char *not_exclusive, struct moment now)
+databases_on_verdict(struct keeper *keeper,
+    const struct partition_verdict *verdict, const char *not_exclusive,
+    struct moment now)
 {
-	all.verdict = *verdict;
-	all.not_exclusive = not_exclusive;
-	for (unsigned i = 0; i < all.n; i++)
+	keeper->databases.verdict = *verdict;
+	keeper->databases.not_exclusive = not_exclusive;
+	DATABASES_EACH (database, keeper)
 		database_manager_on_verdict(
-		    &all.databases[i], verdict, not_exclusive, now);
+		    database, verdict, not_exclusive, now);
 }
 
 static bool
@@ -137,12 +129,12 @@ has_same_members(const struct record *a, const struct record *b)
 /* Returns the first database by name. Databases that never had a view are
  * ignored. */
 static const struct database *
-find_first(void)
+find_first(const struct keeper *keeper)
 {
 	const struct database *first = NULL;
 
-	for (unsigned i = 0; i < all.n; i++) {
-		const struct database *one = &all.databases[i];
+	for (unsigned i = 0; i < keeper->databases.n; i++) {
+		const struct database *one = &keeper->databases.all[i];
 
 		if (view_last_record(&one->view)->view != 0 &&
 		    (first == NULL || strcmp(one->name, first->name) < 0))
@@ -152,9 +144,9 @@ find_first(void)
 }
 
 void
-databases_view(struct view_summary *ret_view)
+databases_view(const struct keeper *keeper, struct view_summary *ret_view)
 {
-	const struct database *first = find_first();
+	const struct database *first = find_first(keeper);
 
 	*ret_view = (struct view_summary){ .record = NULL };
 	if (first == NULL)
@@ -162,8 +154,8 @@ databases_view(struct view_summary *ret_view)
 	ret_view->record = view_last_record(&first->view);
 	ret_view->is_active = true;
 	ret_view->is_common = true;
-	for (unsigned i = 0; i < all.n; i++) {
-		const struct view *view = &all.databases[i].view;
+	DATABASES_EACH (database, keeper) {
+		const struct view *view = &database->view;
 
 		if (view_last_record(view)->view == 0)
 			continue;
@@ -174,12 +166,12 @@ databases_view(struct view_summary *ret_view)
 }
 
 const struct electors *
-databases_electors(void)
+databases_electors(const struct keeper *keeper)
 {
 	const struct electors *most = NULL;
 
-	for (unsigned i = 0; i < all.n; i++) {
-		const struct view *view = &all.databases[i].view;
+	DATABASES_EACH (database, keeper) {
+		const struct view *view = &database->view;
 		const struct electors *electors = view_electors(view);
 
 		if (view_last_record(view)->view == 0)
@@ -193,118 +185,109 @@ databases_electors(void)
 }
 
 bool
-databases_weigh(struct partition_verdict *verdict)
+databases_weigh(const struct keeper *keeper, struct partition_verdict *verdict)
 {
-	const struct electors *electors = databases_electors();
+	const struct electors *electors = databases_electors(keeper);
 
 	return electors != NULL && electors_weigh(electors, verdict);
 }
 
 unsigned
-databases_expected(void)
+databases_expected(const struct keeper *keeper)
 {
-	const struct electors *electors = databases_electors();
+	const struct electors *electors = databases_electors(keeper);
 
-	if (electors == NULL || all.verdict.has_device)
+	if (electors == NULL || keeper->databases.verdict.has_device)
 		return 0;
-	for (unsigned i = 0; i < all.n; i++) {
-		const struct view *view = &all.databases[i].view;
+	DATABASES_EACH (database, keeper) {
+		const struct view *view = &database->view;
 
 		if (view_last_record(view)->view != 0 &&
 		    !view_has_majority(view))
 			return 0;
 	}
-	return decide_electors_expected(electors, &all.verdict);
+	return decide_electors_expected(electors, &keeper->databases.verdict);
 }
 
 struct database *
-databases_find(const char *name)
+databases_find(struct keeper *keeper, const char *name)
 {
-	for (unsigned i = 0; i < all.n; i++)
-		if (strcmp(all.databases[i].name, name) == 0)
-			return &all.databases[i];
+	DATABASES_EACH (database, keeper)
+		if (strcmp(database->name, name) == 0)
+			return database;
 	return NULL;
 }
 
 struct database *
-databases_add(const char *name, struct moment now)
+databases_add(struct keeper *keeper, const char *name, struct moment now)
 {
-	struct database *database = databases_find(name);
+	struct databases *databases = &keeper->databases;
+	struct database *database = databases_find(keeper, name);
 
 	if (database != NULL || !wire_is_name(name))
 		return database;
-	database = add_database(name, NULL, NULL);
+	database = add_database(keeper, name, NULL, NULL);
 	if (database == NULL)
 		return NULL;
 	own_data_load(database, NULL, false);
 	log_info("%s: a record is kept of this database", name);
 	database_manager_on_verdict(
-	    database, &all.verdict, all.not_exclusive, now);
-	if (all.group.nnodes > 0)
-		database_manager_on_group(database, all.self, &all.group, now);
+	    database, &databases->verdict, databases->not_exclusive, now);
+	if (databases->group.nnodes > 0)
+		database_manager_on_group(
+		    database, databases->self, &databases->group, now);
 	return database;
 }
 
 struct database *
-databases_at(unsigned i)
+databases_at(struct keeper *keeper, unsigned i)
 {
-	return i < all.n ? &all.databases[i] : NULL;
-}
-
-bool
-databases_on_packet(
-    uint32_t sender, const struct wire_packet *packet, struct moment now)
-{
-	struct database *database = databases_add(packet->database, now);
-
-	return database == NULL ||
-	       database_manager_on_packet(database, sender, packet, now);
+	return i < keeper->databases.n ? &keeper->databases.all[i] : NULL;
 }
 
 void
-databases_on_written(uint32_t tag, bool ok, struct moment now)
+databases_on_written(
+    struct keeper *keeper, uint32_t tag, bool ok, struct moment now)
 {
 	uint32_t i = tag / DATABASE_TAGS;
 
-	if (i < all.n)
-		database_manager_on_written(&all.databases[i], tag, ok, now);
+	if (i < keeper->databases.n)
+		database_manager_on_written(
+		    &keeper->databases.all[i], tag, ok, now);
 }
 
 void
-databases_tick(struct moment now)
+databases_tick(struct keeper *keeper, struct moment now)
 {
-	for (unsigned i = 0; i < all.n; i++) {
-		all.databases[i].peers.tolerance_s = connection_tolerance_s();
-		database_manager_tick(&all.databases[i], now);
-		monitor_watch_tick(&all.databases[i], now);
-		probe_record_tick(&all.databases[i], now);
-		start_retry_tick(&all.databases[i], now);
+	DATABASES_EACH (database, keeper) {
+		database->peers.tolerance_s = connection_tolerance_s(keeper);
+		database_manager_tick(database, now);
 	}
 }
 
 bool
-databases_are_busy(void)
+databases_are_busy(const struct keeper *keeper)
 {
-	for (unsigned i = 0; i < all.n; i++)
-		if (database_manager_is_busy(&all.databases[i]))
+	DATABASES_EACH (database, keeper)
+		if (database_manager_is_busy(database))
 			return true;
 	return false;
 }
 
 bool
-databases_are_registered(void)
+databases_are_registered(const struct keeper *keeper)
 {
-	for (unsigned i = 0; i < all.n; i++)
-		if (all.databases[i].is_registered)
+	DATABASES_EACH (database, keeper)
+		if (database->is_registered)
 			return true;
 	return false;
 }
 
 bool
-databases_are_promoting(void)
+databases_are_promoting(const struct keeper *keeper)
 {
-	for (unsigned i = 0; i < all.n; i++)
-		if (database_manager_is_promoting(&all.databases[i]))
+	DATABASES_EACH (database, keeper)
+		if (database_manager_is_promoting(database))
 			return true;
 	return false;
 }
@@ -316,8 +299,8 @@ databases_unregister(struct database *database,
 	observer_stop(database);
 	database->is_registered = false;
 	if (!access_filter_is_wanted(registration))
-		access_filter_remove(database->name);
-	registry_forget(database->name);
+		access_filter_remove(database->keeper, database->name);
+	database->keeper->io->registry_forget(database->name);
 	node_attributes_forget_failure(database);
 	promotion_run_on_down(database, now);
 	syncrep_on_cut(database, now);
@@ -328,11 +311,11 @@ databases_unregister(struct database *database,
 void
 databases_unregister_if_revoked(struct database *database, struct moment now)
 {
-	if (!registry_is_revoked(database->name))
+	if (!database->keeper->io->registry_is_revoked(database->name))
 		return;
 	database->was_revoked = true;
 	if (!database->is_registered) {
-		registry_forget(database->name);
+		database->keeper->io->registry_forget(database->name);
 		return;
 	}
 	log_info(
@@ -342,25 +325,23 @@ databases_unregister_if_revoked(struct database *database, struct moment now)
 }
 
 void
-databases_unregister_revoked(struct moment now)
+databases_unregister_revoked(struct keeper *keeper, struct moment now)
 {
-	struct database *database;
-
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	DATABASES_EACH (database, keeper)
 		databases_unregister_if_revoked(database, now);
 }
 
 static bool
-remove_record(const char *directory, const char *database)
+remove_record(const struct keeper *keeper, const char *database)
 {
 	char name[STORE_NAME_MAX];
 	int error;
 
 	store_record_file(database, name);
-	error = small_file_remove(directory, name);
+	error = keeper->io->small_file_remove(keeper->state_directory, name);
 	if (error != 0)
-		log_error("%s/%s cannot be removed: %s", directory, name,
-		    strerror(-error));
+		log_error("%s/%s cannot be removed: %s",
+		    keeper->state_directory, name, strerror(-error));
 	else
 		log_warning("%s: the cluster went on without this node, so the "
 			    "record here is void",
@@ -371,16 +352,18 @@ remove_record(const char *directory, const char *database)
 /* Deletes the mark that this node was left out only after all records, so that
  * a failed removal is repeated. */
 bool
-databases_remove_records(const char *directory)
+databases_remove_records(const struct keeper *keeper)
 {
 	char names[DATABASES_MAX][WIRE_NAME_MAX];
-	unsigned n = store_list(directory, names, DATABASES_MAX);
+	unsigned n = keeper->io->store_list(
+	    keeper->state_directory, names, DATABASES_MAX);
 	bool done = true;
 	struct why why;
 
 	for (unsigned i = 0; i < n; i++)
-		done &= remove_record(directory, names[i]);
-	if (done && !left_out_save(directory, 0, 0, &why))
+		done &= remove_record(keeper, names[i]);
+	if (done &&
+	    !keeper->io->left_out_save(keeper->state_directory, 0, 0, &why))
 		log_error("%s", why.text);
 	return n > 0;
 }

@@ -10,70 +10,71 @@
 #define KEEPER_DATABASES_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
-#include "keeper/database_manager.h"
+#include "cpg/partition.h"
 #include "lib/moment.h"
 
 struct database;
 struct electors;
+struct keeper;
 struct request_registration;
 struct view_summary;
 
 #define DATABASES_MAX 8
 
-/* Reads the files in directory, and logs damaged ones. */
-void databases_init(
-    const struct database_callbacks *callbacks, const char *directory);
-void databases_done(void);
+/* Reads the stored files, and logs damaged ones. */
+void databases_init(struct keeper *keeper);
+void databases_done(struct keeper *keeper);
 
 /* Returns the state that all databases have in common, based on the first one
  * by name. */
-void databases_view(struct view_summary *ret_view);
+void databases_view(const struct keeper *keeper, struct view_summary *ret_view);
 
 /*
  * Returns the nodes of which a majority is needed. The databases' records are
  * updated one after the other, so the largest set counts. NULL if any record
  * uses corosync's own votes.
  */
-const struct electors *databases_electors(void);
+const struct electors *databases_electors(const struct keeper *keeper);
 
 /* Replaces the votes in verdict by those of the electors. Returns false without
  * a change if any record uses corosync's own votes. */
-bool databases_weigh(struct partition_verdict *verdict);
+bool databases_weigh(
+    const struct keeper *keeper, struct partition_verdict *verdict);
 
 /* Returns the number of votes that corosync should expect, or 0: see
  * decide_electors_expected(). */
-unsigned databases_expected(void);
+unsigned databases_expected(const struct keeper *keeper);
 
-void databases_on_group(
-    uint32_t self, const struct partition_group *group, struct moment now);
-void databases_on_verdict(const struct partition_verdict *verdict,
-    const char *not_exclusive, struct moment now);
-/* Returns false if the packet is invalid. Packets for further databases are
- * dropped when there is no room. */
-bool databases_on_packet(
-    uint32_t sender, const struct wire_packet *packet, struct moment now);
-void databases_on_written(uint32_t tag, bool ok, struct moment now);
-void databases_tick(struct moment now);
+void databases_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now);
+void databases_on_verdict(struct keeper *keeper,
+    const struct partition_verdict *verdict, const char *not_exclusive,
+    struct moment now);
+void databases_on_written(
+    struct keeper *keeper, uint32_t tag, bool ok, struct moment now);
+void databases_tick(struct keeper *keeper, struct moment now);
 
-bool databases_are_busy(void);
+bool databases_are_busy(const struct keeper *keeper);
 
 /* True if an agent has registered a database on this node. */
-bool databases_are_registered(void);
+bool databases_are_registered(const struct keeper *keeper);
 
 /* True if a database is being promoted on this node. */
-bool databases_are_promoting(void);
+bool databases_are_promoting(const struct keeper *keeper);
 
 /* Returns NULL if there is no database with this name. */
-struct database *databases_find(const char *name);
+struct database *databases_find(struct keeper *keeper, const char *name);
 
 /*
  * Creates the database if it does not exist. Returns NULL if there is no room.
  */
-struct database *databases_add(const char *name, struct moment now);
+struct database *databases_add(
+    struct keeper *keeper, const char *name, struct moment now);
 
 /* Returns NULL if i is too high. */
-struct database *databases_at(unsigned i);
+struct database *databases_at(struct keeper *keeper, unsigned i);
 
 /*
  * A database is unregistered when an agent has stopped or released it.
@@ -90,7 +91,7 @@ void databases_unregister_if_revoked(
 
 /* Calls databases_unregister_if_revoked() for all databases. Must be called
  * often. */
-void databases_unregister_revoked(struct moment now);
+void databases_unregister_revoked(struct keeper *keeper, struct moment now);
 
 /*
  * This node's records are removed when the cluster includes it again after
@@ -102,6 +103,6 @@ void databases_unregister_revoked(struct moment now);
 
 /* Returns true if there were any records. Then the keeper must end, and start
  * again without them. */
-bool databases_remove_records(const char *directory);
+bool databases_remove_records(const struct keeper *keeper);
 
 #endif

@@ -6,64 +6,63 @@
 #include "cpg/link/left_out.h"
 #include "cpg/link/link_worker.h"
 #include "cpg/link/ring_filter.h"
+#include "keeper/daemon.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/report.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 
-static struct link_worker worker = { .fd = -1 };
-static struct link_order order; /* as last sent to the process */
-static struct link_update status;
-static const char *directory;
-static struct privilege_user user;
-static const struct links_callbacks *callbacks;
-static struct lease_direct_message heartbeat;
-
 static void
-on_link_status(const struct link_update *next)
+on_link_status(struct keeper *keeper, const struct link_update *next)
 {
-	struct link_update before = status;
-	bool is_new = strcmp(next->why.text, status.why.text) != 0;
+	struct links *links = &keeper->links;
+	struct link_update before = links->status;
+	bool is_new = strcmp(next->why.text, links->status.why.text) != 0;
 
 	if (is_new && next->why.text[0] != '\0')
 		log_warning("%s", next->why.text);
 	else if (is_new)
 		log_info("every node hears every other one again");
-	status = *next;
-	if (status.is_left_out != before.is_left_out)
-		callbacks->changed();
+	links->status = *next;
+	if (links->status.is_left_out != before.is_left_out)
+		daemon_on_left_out(keeper);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
 		if (!lease_direct_equal(
-			&status.peers[i].lease, &before.peers[i].lease))
-			callbacks->received(
-			    status.peers[i].node, &status.peers[i].lease);
+			&links->status.peers[i].lease, &before.peers[i].lease))
+			node_lease_on_direct(keeper,
+			    links->status.peers[i].node,
+			    &links->status.peers[i].lease);
 }
 
 static void
 worker_ready(void *context)
 {
+	struct keeper *keeper = context;
+	const struct keeper_io *io = keeper->io;
+	struct links *links = &keeper->links;
 	enum worker_result received;
 	struct link_update next;
 
-	(void)context;
-	while (
-	    (received = link_worker_receive(&worker, &next)) == WORKER_MESSAGE)
-		on_link_status(&next);
+	while ((received = io->link_worker_receive(&links->worker, &next)) ==
+	       WORKER_MESSAGE)
+		on_link_status(keeper, &next);
 	if (received == WORKER_NOTHING)
 		return;
-	loop_unwatch(worker.fd);
-	link_worker_stop(&worker);
+	io->loop_unwatch(links->worker.fd);
+	io->link_worker_stop(&links->worker);
 }
 
 static void
-fill_order(struct link_order *ret_order)
+fill_order(struct keeper *keeper, struct link_order *ret_order)
 {
-	const struct electors *electors = databases_electors();
+	const struct electors *electors = databases_electors(keeper);
 	const struct database *database;
 	bool has_database = false;
 
 	memset(ret_order, 0, sizeof(*ret_order));
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL;
+	     i++) {
 		ret_order->has_primary |= report_is_primary(&database->own);
 		if (!database->is_registered)
 			continue;
@@ -77,44 +76,50 @@ fill_order(struct link_order *ret_order)
 	     i++)
 		ret_order->electors[ret_order->nelectors++] =
 		    electors->nodes[i];
-	ret_order->lease = heartbeat;
+	ret_order->lease = keeper->links.heartbeat;
 }
 
 static void
-start_link_worker(void)
+start_link_worker(struct keeper *keeper)
 {
+	struct links *links = &keeper->links;
 	struct why why;
 
-	if (!link_worker_start(&worker, directory, &user, &why) ||
-	    !loop_watch(worker.fd, worker_ready, NULL))
+	if (!keeper->io->link_worker_start(
+		&links->worker, keeper->state_directory, &links->user, &why) ||
+	    !keeper->io->loop_watch(links->worker.fd, worker_ready, keeper))
 		log_error("links between nodes are not watched: %s", why.text);
-	memset(&order, 0, sizeof(order));
+	memset(&links->order, 0, sizeof(links->order));
 }
 
 void
-links_start(const char *where, const struct links_callbacks *to)
+links_start(struct keeper *keeper)
 {
-	directory = where;
-	callbacks = to;
+	const struct keeper_io *io = keeper->io;
+
 	/* As stored by the previous keeper. The process will report whether it
 	 * is still true. */
-	status.is_left_out = left_out_exists(directory);
-	left_out_prepare(directory);
-	privilege_find_user(&user);
-	start_link_worker();
+	keeper->links.status.is_left_out =
+	    io->left_out_exists(keeper->state_directory);
+	io->left_out_prepare(keeper->state_directory);
+	io->privilege_find_user(&keeper->links.user);
+	start_link_worker(keeper);
 }
 
 void
-links_stop(void)
+links_stop(struct keeper *keeper)
 {
-	if (worker.fd < 0)
+	const struct keeper_io *io = keeper->io;
+	struct links *links = &keeper->links;
+
+	if (links->worker.fd < 0)
 		return;
-	loop_unwatch(worker.fd);
-	link_worker_stop(&worker);
+	io->loop_unwatch(links->worker.fd);
+	io->link_worker_stop(&links->worker);
 	/* A node that was left out keeps its packet filter, so that it forms no
 	 * ring with other such nodes. */
-	if (!status.is_left_out)
-		ring_filter_clear();
+	if (!links->status.is_left_out)
+		io->ring_filter_clear();
 }
 
 static bool
@@ -127,64 +132,65 @@ is_same_order(const struct link_order *a, const struct link_order *b)
 }
 
 void
-links_tick(void)
+links_tick(struct keeper *keeper)
 {
+	struct links *links = &keeper->links;
 	struct link_order next;
 
-	if (worker.fd < 0)
-		start_link_worker();
-	fill_order(&next);
-	if (is_same_order(&next, &order))
+	if (links->worker.fd < 0)
+		start_link_worker(keeper);
+	fill_order(keeper, &next);
+	if (is_same_order(&next, &links->order))
 		return;
-	order = next;
-	link_worker_send(&worker, &order);
+	links->order = next;
+	keeper->io->link_worker_send(&links->worker, &links->order);
 }
 
 void
-links_send_lease(const struct lease_direct_message *next)
+links_send_lease(struct keeper *keeper, const struct lease_direct_message *next)
 {
-	heartbeat = *next;
-	links_tick();
+	keeper->links.heartbeat = *next;
+	links_tick(keeper);
 }
 
 const char *
-links_trouble(void)
+links_trouble(const struct keeper *keeper)
 {
-	return status.why.text;
+	return keeper->links.status.why.text;
 }
 
 const char *
-links_narrow(void)
+links_narrow(const struct keeper *keeper)
 {
-	return status.narrow.text;
+	return keeper->links.status.narrow.text;
 }
 
 bool
-links_serves_beside(uint32_t node)
+links_serves_beside(const struct keeper *keeper, uint32_t node)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (status.peers[i].node == node)
-			return (status.beside >> i & 1) != 0;
+		if (keeper->links.status.peers[i].node == node)
+			return (keeper->links.status.beside >> i & 1) != 0;
 	return false;
 }
 
 bool
-links_have_reached(uint32_t node)
+links_have_reached(const struct keeper *keeper, uint32_t node)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (status.peers[i].mutual == node)
+		if (keeper->links.status.peers[i].mutual == node)
 			return true;
 	return false;
 }
 
 bool
-links_are_left_out(void)
+links_are_left_out(const struct keeper *keeper)
 {
-	return status.is_left_out;
+	return keeper->links.status.is_left_out;
 }
 
 bool
-links_are_outserved(void)
+links_are_outserved(const struct keeper *keeper)
 {
-	return status.is_outserved;
+	return keeper->links.status.is_outserved;
 }

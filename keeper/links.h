@@ -12,42 +12,46 @@
 
 #include <stdbool.h>
 
+#include "cpg/link/link_worker.h"
 #include "fencing/lease.h"
+#include "lib/privilege.h"
 
-struct links_callbacks {
-	/* The cluster has removed this node, or includes it again. */
-	void (*changed)(void);
-	/* That node has sent a message about leases directly to this one. */
-	void (*received)(
-	    uint32_t node, const struct lease_direct_message *heartbeat);
+struct keeper;
+
+struct links {
+	struct link_worker worker;
+	struct link_order order; /* as last sent to the process */
+	struct link_update status;
+	struct privilege_user user;
+	struct lease_direct_message heartbeat;
 };
 
-void links_start(
-    const char *directory, const struct links_callbacks *callbacks);
-void links_stop(void);
+void links_start(struct keeper *keeper);
+void links_stop(struct keeper *keeper);
 
 /* Sends this message about leases directly to each other node, repeatedly,
  * until the next call. */
-void links_send_lease(const struct lease_direct_message *heartbeat);
+void links_send_lease(
+    struct keeper *keeper, const struct lease_direct_message *heartbeat);
 
 /* Passes changes of this node's state to the process, and starts a new process
  * if it has ended. */
-void links_tick(void);
+void links_tick(struct keeper *keeper);
 
 /* Returns a sentence about broken links, or "" if there are none. */
-const char *links_trouble(void);
+const char *links_trouble(const struct keeper *keeper);
 /* Returns only the part about paths that lose long packets, or "". */
-const char *links_narrow(void);
+const char *links_narrow(const struct keeper *keeper);
 
 /* Returns true if the node reports that it runs a primary without corosync. */
-bool links_serves_beside(uint32_t node);
+bool links_serves_beside(const struct keeper *keeper, uint32_t node);
 
-bool links_are_left_out(void);
+bool links_are_left_out(const struct keeper *keeper);
 /* Returns true if this node was left out, and must also stop its databases at
  * once (decide_left_out.h). */
-bool links_are_outserved(void);
+bool links_are_outserved(const struct keeper *keeper);
 
 /* True if direct messages have ever passed to and from that node. */
-bool links_have_reached(uint32_t node);
+bool links_have_reached(const struct keeper *keeper, uint32_t node);
 
 #endif

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/daemon.h"
 #include "keeper/firewall/access_persistence.h"
+#include "keeper/keeper.h"
 #include "keeper/request_handler.h"
 #include "keeper/server.h"
 #include "keeper/status/status_server.h"
@@ -22,6 +22,15 @@
 #include "lib/why.h"
 
 #define USAGE "usage: gausshad [--help | --version | --local-access]\n"
+
+static struct keeper keeper;
+
+static void
+answer_request(uid_t uid, const struct request *request,
+    struct answer *ret_answer, char text[ANSWER_TEXT_MAX])
+{
+	request_handler_answer(&keeper, uid, request, ret_answer, text);
+}
 
 static void
 on_signal(void *context)
@@ -47,13 +56,16 @@ run_keeper(void)
 
 	if (!loop_open() || !loop_on_signals(on_signal, NULL))
 		return fail_start(&why);
-	if (!daemon_start(OWN_DIRECTORY_STATE, &why))
+	keeper.io = &keeper_io_of_host;
+	keeper.state_directory = OWN_DIRECTORY_STATE;
+	keeper.run_directory = OWN_DIRECTORY_RUN;
+	if (!daemon_start(&keeper, &why))
 		return fail_start(&why);
-	if (!server_start(request_handler_to, &why)) {
-		(void)daemon_stop();
+	if (!server_start(answer_request, &why)) {
+		(void)daemon_stop(&keeper);
 		return fail_start(&why);
 	}
-	status_server_start(ACCOUNT_STATUS_GROUP, "gaussha-balancer");
+	status_server_start(&keeper, ACCOUNT_STATUS_GROUP, "gaussha-balancer");
 	/* A keeper that waits for swapped memory could not renew its lease in
 	 * time. */
 	if (!process_lock_memory())
@@ -66,7 +78,7 @@ run_keeper(void)
 	notify_stopping();
 	status_server_stop();
 	server_stop();
-	return daemon_stop() ? EXIT_SUCCESS : EXIT_FAILURE;
+	return daemon_stop(&keeper) ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
 /* Runs at boot, before the keeper. */

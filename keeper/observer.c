@@ -1,14 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/observer.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
-#include <stdio.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "gauss/files/last_run.h"
@@ -17,135 +10,13 @@
 #include "gauss/programs/process.h"
 #include "keeper/api/request.h"
 #include "keeper/database_manager.h"
+#include "keeper/keeper.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/moment.h"
 #include "lib/process.h"
+#include "lib/text.h"
 #include "lib/why.h"
-
-#define OPEN_MS   1000
-#define ANSWER_FD 3
-
-struct opened {
-	enum ocf_status status;
-	struct instance instance;
-	struct why flaw;
-};
-
-static struct opened opened;
-
-/* Runs in the child, which may hang for long: it keeps no descriptor of the
- * keeper, such as that of the watchdog. */
-static void __attribute__((noreturn)) open_and_reply(
-    const struct request_registration *registration, uid_t uid, int fd)
-{
-	const char *bytes = (const char *)&opened;
-	size_t left = sizeof(opened);
-	ssize_t n = 1;
-
-	process_reset_signals();
-	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-	(void)prctl(PR_SET_NAME, "gausshad-task");
-	if (dup2(fd, ANSWER_FD) < 0)
-		_exit(1);
-	process_close_from(ANSWER_FD + 1);
-	memset(&opened, 0, sizeof(opened));
-	opened.status = instance_open_registered(registration->datadir,
-	    registration->gausshome, registration->port, uid, &opened.instance,
-	    &opened.flaw);
-	while (left > 0 && n > 0) {
-		n = write(ANSWER_FD, bytes, left);
-		bytes += n > 0 ? n : 0;
-		left -= n > 0 ? (size_t)n : 0;
-	}
-	_exit(0);
-}
-
-/* Returns false if the child has not sent everything at the deadline. */
-static bool
-receive_opened(int fd, struct moment until)
-{
-	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
-	size_t length = 0;
-	ssize_t n;
-
-	while (length < sizeof(opened)) {
-		int ms = (int)moment_left_ms(until, moment_now());
-
-		n = poll(&poll_fd, 1, ms);
-		if (n > 0)
-			n = read(fd, (char *)&opened + length,
-			    sizeof(opened) - length);
-		else if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return false;
-		length += (size_t)n;
-	}
-	return true;
-}
-
-static bool
-is_child_late(struct instance_opening *opening)
-{
-	if (opening->late != 0 && waitpid(opening->late, NULL, WNOHANG) != 0)
-		opening->late = 0;
-	return opening->late != 0;
-}
-
-static bool
-open_in_child(struct instance_opening *opening,
-    const struct request_registration *registration, uid_t uid)
-{
-	struct moment until = moment_after(moment_now(), OPEN_MS);
-	int ends[2];
-	bool is_answered;
-	pid_t pid;
-
-	if (pipe2(ends, O_CLOEXEC) != 0)
-		return false;
-	pid = fork();
-	if (pid == 0)
-		open_and_reply(registration, uid, ends[1]);
-	close(ends[1]);
-	is_answered = pid > 0 && receive_opened(ends[0], until);
-	close(ends[0]);
-	if (is_answered)
-		(void)waitpid(pid, NULL, 0);
-	else if (pid > 0)
-		opening->late = pid;
-	return is_answered;
-}
-
-/*
- * As instance_open_registered(), but returns after a second at the latest, with
- * OCF_ERR_GENERIC if the disk does not respond. As long as it does not, further
- * calls fail immediately.
- */
-static enum ocf_status
-open_instance(struct instance_opening *opening,
-    const struct request_registration *registration, uid_t uid,
-    struct instance *ret_instance, struct why *ret_flaw)
-{
-	if (is_child_late(opening) ||
-	    !open_in_child(opening, registration, uid)) {
-		why_set(ret_flaw, "the disk of %.400s does not respond",
-		    registration->datadir);
-		return OCF_ERR_GENERIC;
-	}
-	*ret_flaw = opened.flaw;
-	if (opened.status == OCF_SUCCESS)
-		*ret_instance = opened.instance;
-	return opened.status;
-}
-
-/* Returns true once after a call has failed because of the disk, when the disk
- * responds again. */
-static bool
-may_open_again(struct instance_opening *opening)
-{
-	return opening->late != 0 && !is_child_late(opening);
-}
 
 #define SURVEY_REQUEST_MS 1000
 
@@ -219,7 +90,8 @@ observer_ask(struct database *database, struct db_worker_request *request,
 	if (!database->observer.has_worker || database->observer.pid == 0)
 		return 0;
 	request->deadline = moment_after(now, deadline_ms);
-	return db_worker_send(&database->observer.worker, request, now);
+	return database->keeper->io->db_worker_send(
+	    &database->observer.worker, request, now);
 }
 
 bool
@@ -261,12 +133,12 @@ observer_forget_refusal(struct database *database)
 }
 
 static void
-stop_watching(struct observer *observer)
+stop_watching(const struct keeper *keeper, struct observer *observer)
 {
 	if (observer->pid_fd < 0)
 		return;
-	loop_unwatch(observer->pid_fd);
-	close(observer->pid_fd);
+	keeper->io->loop_unwatch(observer->pid_fd);
+	keeper->io->close(observer->pid_fd);
 	observer->pid_fd = -1;
 }
 
@@ -280,9 +152,10 @@ resume_watching(struct database *database)
 {
 	struct observer *observer = &database->observer;
 
-	if (!process_is_of(&observer->worker.instance, observer->pid))
+	if (!database->keeper->io->process_is_of(
+		&observer->worker.instance, observer->pid))
 		return false;
-	stop_watching(observer);
+	stop_watching(database->keeper, observer);
 	return watch_postmaster(database, observer->pid);
 }
 
@@ -301,7 +174,7 @@ handle_exit(struct database *database, struct moment now)
 		log_warning(
 		    "%s: the database's postmaster (process %d) has ended",
 		    database->name, (int)observer->pid);
-	stop_watching(observer);
+	stop_watching(database->keeper, observer);
 	observer->pid = 0;
 	observer->is_seen = false;
 	observer->survey.pending[0] = '\0'; /* the next start applies it */
@@ -321,7 +194,7 @@ postmaster_ended(void *context)
 	struct database *database = context;
 
 	if (!resume_watching(database))
-		handle_exit(database, moment_now());
+		handle_exit(database, keeper_now(database->keeper));
 }
 
 /* A postmaster that does not answer may have shut down: its process can remain
@@ -349,7 +222,8 @@ ask_for_postmaster(struct database *database, struct moment now)
 	    db_worker_is_busy_with(&observer->worker, DB_WORKER_FIND))
 		return;
 	request.deadline = moment_after(now, OBSERVE_MS);
-	(void)db_worker_send(&observer->worker, &request, now);
+	(void)database->keeper->io->db_worker_send(
+	    &observer->worker, &request, now);
 }
 
 /* The process id may have been reused, so check it again when the descriptor is
@@ -357,15 +231,17 @@ ask_for_postmaster(struct database *database, struct moment now)
 static bool
 watch_postmaster(struct database *database, pid_t pid)
 {
+	struct keeper *keeper = database->keeper;
+	const struct keeper_io *io = keeper->io;
 	struct observer *observer = &database->observer;
 
-	observer->pid_fd = process_watch(pid);
+	observer->pid_fd = io->process_watch(pid);
 	if (observer->pid_fd < 0)
 		return false;
-	if (process_is_of(&observer->worker.instance, pid) &&
-	    loop_watch(observer->pid_fd, postmaster_ended, database))
+	if (io->process_is_of(&observer->worker.instance, pid) &&
+	    io->loop_watch(observer->pid_fd, postmaster_ended, database))
 		return true;
-	close(observer->pid_fd);
+	io->close(observer->pid_fd);
 	observer->pid_fd = -1;
 	return false;
 }
@@ -377,12 +253,13 @@ watch_postmaster(struct database *database, pid_t pid)
  * death.
  */
 static bool
-is_newer_than_stand_down(pid_t pid, struct moment stood_down_at)
+is_newer_than_stand_down(
+    const struct keeper *keeper, pid_t pid, struct moment stood_down_at)
 {
 	struct proc_stat stat;
 
 	/* A process that is gone already ended as announced. */
-	return proc_stat_read(pid, &stat) &&
+	return keeper->io->proc_stat_read(pid, &stat) &&
 	       moment_between_ms(stood_down_at, stat.began) + TICK_MS > 0;
 }
 
@@ -410,7 +287,8 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
 	observer->pid = answer->pid;
 	observer->is_seen = false;
 	observer->has_answered = observer->was_primary = false;
-	if (is_newer_than_stand_down(answer->pid, observer->stood_down_at))
+	if (is_newer_than_stand_down(
+		database->keeper, answer->pid, observer->stood_down_at))
 		observer->is_standing_down = false;
 	observer->is_building = false;
 	observer->surveyed_at = (struct moment){ 0 };
@@ -567,12 +445,12 @@ static void
 db_worker_ready(void *context)
 {
 	struct database *database = context;
-	struct moment now = moment_now();
+	struct moment now = keeper_now(database->keeper);
 	const struct db_worker_answer *answer;
 	bool any = false;
 
-	while ((answer = db_worker_receive(&database->observer.worker, now)) !=
-	       NULL) {
+	while ((answer = database->keeper->io->db_worker_receive(
+		    &database->observer.worker, now)) != NULL) {
 		handle_answer(database, answer, now);
 		any = true;
 	}
@@ -585,29 +463,30 @@ observer_start(struct database *database,
     const struct request_registration *registration, struct moment now,
     struct why *why)
 {
+	struct keeper *keeper = database->keeper;
+	const struct keeper_io *io = keeper->io;
 	struct observer *observer = &database->observer;
 	struct instance instance;
 
-	if (open_instance(&observer->opening, registration,
-		last_run_owner(database->name, registration->datadir),
+	if (io->host_open_instance(&observer->opening, registration,
+		io->last_run_owner(database->name, registration->datadir),
 		&instance, why) != OCF_SUCCESS)
 		return false;
 	/* postgresql.conf cannot be read: keep the former name. */
 	if (instance.application_name[0] == '\0')
 		strcpy(instance.application_name, database->application_name);
-	snprintf(database->application_name, sizeof(database->application_name),
-	    "%s", instance.application_name);
+	TEXT_COPY(database->application_name, instance.application_name);
 	if (observer->has_worker &&
 	    db_worker_reuse(&observer->worker, &instance, registration->node))
 		return true;
 	observer_stop(database);
-	if (!db_worker_start(
+	if (!io->db_worker_start(
 		&observer->worker, &instance, registration->node, now, why))
 		return false;
 	observer->has_worker = true;
-	if (!loop_watch(
+	if (!io->loop_watch(
 		db_worker_fd(&observer->worker), db_worker_ready, database)) {
-		db_worker_stop(&observer->worker);
+		io->db_worker_stop(&observer->worker);
 		observer->has_worker = false;
 		return why_fail(why, "too much is watched already");
 	}
@@ -618,14 +497,15 @@ observer_start(struct database *database,
 void
 observer_stop(struct database *database)
 {
+	struct keeper *keeper = database->keeper;
 	struct observer *observer = &database->observer;
 	struct instance_opening opening = observer->opening;
 	bool has_died = observer->has_died;
 
-	stop_watching(observer);
+	stop_watching(keeper, observer);
 	if (observer->has_worker) {
-		loop_unwatch(db_worker_fd(&observer->worker));
-		db_worker_stop(&observer->worker);
+		keeper->io->loop_unwatch(db_worker_fd(&observer->worker));
+		keeper->io->db_worker_stop(&observer->worker);
 	}
 	observer_init(database);
 	observer->opening = opening;
@@ -638,7 +518,8 @@ start_late(struct database *database, struct moment now)
 {
 	struct why why;
 
-	if (may_open_again(&database->observer.opening) &&
+	if (database->keeper->io->host_may_open_again(
+		&database->observer.opening) &&
 	    database->is_registered &&
 	    !observer_start(database, &database->registration, now, &why))
 		log_warning("%s: %s", database->name, why.text);

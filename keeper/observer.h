@@ -13,6 +13,7 @@
 #include <sys/types.h>
 
 #include "keeper/api/request.h"
+#include "keeper/host.h"
 #include "keeper/sql/db_worker.h"
 #include "lib/moment.h"
 #include "ocf/status.h"
@@ -21,12 +22,6 @@ struct database;
 struct observer;
 struct request_registration;
 struct why;
-
-/* An instance is opened in a child process, because the disk of its data
- * directory may hang, and the keeper must not block. */
-struct instance_opening {
-	pid_t late; /* a child that has not returned in time; 0: none */
-};
 
 /*
  * Surveys (gauss/survey.h) can be requested from all keepers at once, for

@@ -7,6 +7,7 @@
 #include "gauss/defect.h"
 #include "keeper/connection.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/agent_reload.h"
 #include "keeper/pacemaker/node_attributes.h"
 #include "keeper/promotion/commit_watch.h"
@@ -24,6 +25,7 @@
 #include "keeper/replication/upstream.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
+#include "lib/text.h"
 
 /* A start may fail before the agent can register the database. */
 #define READ_MS 2000
@@ -34,8 +36,10 @@
 static bool
 lacks_device(struct database *database, struct moment now)
 {
-	bool is_silent = database->view.verdict.is_gateway &&
-			 database->callbacks->reach(now).ngateways == 0;
+	bool is_silent =
+	    database->view.verdict.is_gateway &&
+	    qdevice_state_reach(&database->keeper->qdevice_state, now)
+		    .ngateways == 0;
 
 	return moment_lasted_ms(&database->own_defect.silent_since, is_silent,
 		   now) >= DEVICE_MS;
@@ -61,7 +65,8 @@ own_defect_read(struct database *database, struct moment now)
 	struct own_defect *own = &database->own_defect;
 	struct defect_file file;
 
-	defect_file_read(OWN_DIRECTORY_RUN, database->name, &file);
+	database->keeper->io->defect_file_read(
+	    database->keeper->run_directory, database->name, &file);
 	/* No monitor examines a database that is stopped. */
 	if (!database->is_registered && file.worst.kind != DEFECT_FAILED)
 		file.worst = (struct defect){ DEFECT_NONE, "" };
@@ -95,10 +100,9 @@ report_senders(const struct db_worker_observation *seen, struct report *report)
 		const struct sender *sender = &seen->senders[i];
 		struct report_sender *to = &report->senders[report->nsenders++];
 
-		snprintf(to->name, sizeof(to->name), "%s", sender->name);
-		snprintf(to->state, sizeof(to->state), "%s", sender->state);
-		snprintf(to->sync_state, sizeof(to->sync_state), "%s",
-		    sender->sync_state);
+		TEXT_COPY(to->name, sender->name);
+		TEXT_COPY(to->state, sender->state);
+		TEXT_COPY(to->sync_state, sender->sync_state);
 		to->flushed = sender->flushed;
 		to->replayed = sender->replayed;
 	}
@@ -121,9 +125,8 @@ report_server(const struct db_worker_observation *seen, struct report *report)
 	report->replayed_all = seen->state.replayed_all;
 	report->building |= seen->state.db_state == DB_STATE_BUILDING;
 	report->refusing = seen->is_refusing;
-	snprintf(report->upstream, sizeof(report->upstream), "%s",
-	    seen->state.upstream);
-	snprintf(report->ha_host, sizeof(report->ha_host), "%s", seen->ha_host);
+	TEXT_COPY(report->upstream, seen->state.upstream);
+	TEXT_COPY(report->ha_host, seen->ha_host);
 	report->ha_port = seen->ha_port & 0xffff;
 	report_senders(seen, report);
 }
@@ -139,7 +142,7 @@ region_bits(const struct database *database, const struct report *report)
 		bits |= REPORT_REGION_CONFIRMED;
 	if (report->cascaded && !database->registration.cascaded)
 		bits |= REPORT_REGION_CASCADE;
-	if (region_state_is_leaving(database, moment_now()) &&
+	if (region_state_is_leaving(database, keeper_now(database->keeper)) &&
 	    node_attributes_has_no_score(database))
 		bits |= REPORT_REGION_GIVES_WAY;
 	if (database->region.trust.verifies)
@@ -158,7 +161,7 @@ report_holdup(const struct database *database, struct holdup *holdup)
 	    (int)sizeof(holdup->refusal) - 1, database->upstream.failure.text);
 	snprintf(holdup->request, sizeof(holdup->request), "%.*s",
 	    (int)sizeof(holdup->request) - 1,
-	    promotion_status_holdup(database, moment_now()));
+	    promotion_status_holdup(database, keeper_now(database->keeper)));
 }
 
 static void
@@ -177,7 +180,8 @@ add_more(const struct database *database, struct report *report)
 	report->knows_electors = true;
 	report->region = region_bits(database, report);
 	report->access = database->access;
-	drain_run_report(database, moment_now(), &report->drain);
+	drain_run_report(
+	    database, keeper_now(database->keeper), &report->drain);
 	own_data_report(database, report);
 	port_watch_report(database, &report->service);
 	commit_watch_report(database, &report->service);
@@ -191,6 +195,7 @@ add_more(const struct database *database, struct report *report)
 void
 own_report_make(const struct database *database, struct report *report)
 {
+	struct keeper *keeper = database->keeper;
 	const struct request_registration *of = &database->registration;
 	const struct observer *observer = &database->observer;
 	struct why why;
@@ -203,42 +208,41 @@ own_report_make(const struct database *database, struct report *report)
 	report->has_database = database->is_registered;
 	/* The agent reports the node's name. Until then, use the one in
 	 * corosync.conf. */
-	snprintf(report->name, sizeof(report->name), "%s",
+	TEXT_COPY(report->name,
 	    of->node[0] != '\0' ? of->node
-				: connection_name_of(database->self));
-	snprintf(report->zone, sizeof(report->zone), "%s", of->zone);
-	snprintf(
-	    report->version, sizeof(report->version), "%s", GAUSSHA_VERSION);
+				: connection_name_of(keeper, database->self));
+	TEXT_COPY(report->zone, of->zone);
+	TEXT_COPY(report->version, GAUSSHA_VERSION);
 	report->location =
 	    (struct location){ of->zone_number & 0xff, of->city_number & 0xff };
 	report->cascaded = of->cascaded;
 	report->running = observer->pid != 0;
-	report->died = node_attributes_has_died(database, moment_now());
+	report->died = node_attributes_has_died(database, keeper_now(keeper));
 	report->reviving = database->restart_in_place.is_under_way
 			       ? database->restart_in_place.number
 			       : 0;
-	report->yields = node_attributes_yields(database, moment_now());
+	report->yields = node_attributes_yields(database, keeper_now(keeper));
 	report->sick = of->sick[0] != '\0';
-	report->relearning =
-	    agent_reload_is_under_way(&database->agent_reload, moment_now());
+	report->relearning = agent_reload_is_under_way(
+	    &database->agent_reload, keeper_now(keeper));
 	/* Announce the rebuild early, because the primary must choose other
 	 * synchronous standbys first. */
 	report->wants_build = of->wants_build || database->standby_task.kind ==
 						     REQUEST_TASK_REBUILD;
-	report->reach = database->callbacks->reach(moment_now());
-	report->leased = database->callbacks->is_leased(moment_now());
-	report->watchdog = database->callbacks->watchdog_state(database, &why);
+	report->reach =
+	    qdevice_state_reach(&keeper->qdevice_state, keeper_now(keeper));
+	report->leased = node_lease_is_held(keeper, keeper_now(keeper));
+	report->watchdog = node_watchdog_state(database, &why);
 	report->has_grant = promotion_status_may_have_grant(database);
 	report->heeded.view = database->upstream.view;
 	report->heeded.ncalls = database->upstream.nprocessed;
-	snprintf(report->application_name, sizeof(report->application_name),
-	    "%s", database->application_name);
+	TEXT_COPY(report->application_name, database->application_name);
 	if (observer->is_seen && report->running)
 		report_server(&observer->seen, report);
 	if (report->role == ROLE_PRIMARY && report->term == 0)
 		report->term = database->incumbent.term;
 	add_more(database, report);
-	loss_limit_report(database, moment_now(), report);
+	loss_limit_report(database, keeper_now(keeper), report);
 }
 
 /* Encodes the report without positions. They change all the time and are sent

@@ -7,6 +7,7 @@
 
 #include "fencing/lease.h"
 #include "keeper/connection.h"
+#include "keeper/keeper.h"
 #include "lib/why.h"
 
 /* Age of the last message from a node that was never heard. Longer than any
@@ -259,12 +260,6 @@ qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
 	}
 }
 
-static struct {
-	struct qdevice_occasion occasion;
-	unsigned n;
-	uint32_t nodes[QDEVICE_NODES_MAX];
-} confirmed;
-
 static const char *
 refusal_text(enum qdevice_off off)
 {
@@ -309,23 +304,26 @@ refuse(struct answer *answer, const char *sentence)
 }
 
 static bool
-is_confirmed_off(uint32_t node)
+is_confirmed_off(const struct qdevice_state *qdevice_state, uint32_t node)
 {
-	for (unsigned i = 0; i < confirmed.n; i++)
-		if (confirmed.nodes[i] == node)
+	for (unsigned i = 0; i < qdevice_state->confirmed.n; i++)
+		if (qdevice_state->confirmed.nodes[i] == node)
 			return true;
 	return false;
 }
 
 static bool
-confirm_off(const struct qdevice_occasion *occasion, uint32_t node)
+confirm_off(struct qdevice_state *qdevice_state,
+    const struct qdevice_occasion *occasion, uint32_t node)
 {
-	if (!qdevice_same_occasion(&confirmed.occasion, occasion))
-		confirmed.n = 0;
-	confirmed.occasion = *occasion;
-	if (is_confirmed_off(node) || confirmed.n == QDEVICE_NODES_MAX)
+	if (!qdevice_same_occasion(
+		&qdevice_state->confirmed.occasion, occasion))
+		qdevice_state->confirmed.n = 0;
+	qdevice_state->confirmed.occasion = *occasion;
+	if (is_confirmed_off(qdevice_state, node) ||
+	    qdevice_state->confirmed.n == QDEVICE_NODES_MAX)
 		return false;
-	confirmed.nodes[confirmed.n++] = node;
+	qdevice_state->confirmed.nodes[qdevice_state->confirmed.n++] = node;
 	return true;
 }
 
@@ -351,7 +349,7 @@ fill_times(const struct qdevice_state *qdevice_state, uint32_t node,
 
 bool
 qdevice_state_confirm_off(const struct request *request, uint32_t node,
-    const struct qdevice_state *qdevice_state, struct moment now,
+    struct qdevice_state *qdevice_state, struct moment now,
     struct answer *ret_answer)
 {
 	const struct qdevice_vote *vote = &qdevice_state->vote;
@@ -379,46 +377,50 @@ qdevice_state_confirm_off(const struct request *request, uint32_t node,
 		    "the situation has changed since you were asked");
 		return false;
 	}
-	return confirm_off(&vote->occasion, node);
+	return confirm_off(qdevice_state, &vote->occasion, node);
 }
 
 void
 qdevice_state_add_confirmed(
     const struct qdevice_state *qdevice_state, struct qdevice *ret_status)
 {
-	if (confirmed.n == 0 || !qdevice_same_occasion(&confirmed.occasion,
-				    &qdevice_state->vote.occasion))
+	if (qdevice_state->confirmed.n == 0 ||
+	    !qdevice_same_occasion(&qdevice_state->confirmed.occasion,
+		&qdevice_state->vote.occasion))
 		return;
-	ret_status->occasion = confirmed.occasion;
-	ret_status->noff = confirmed.n;
-	memcpy(ret_status->off, confirmed.nodes,
-	    confirmed.n * sizeof(confirmed.nodes[0]));
+	ret_status->occasion = qdevice_state->confirmed.occasion;
+	ret_status->noff = qdevice_state->confirmed.n;
+	memcpy(ret_status->off, qdevice_state->confirmed.nodes,
+	    qdevice_state->confirmed.n *
+		sizeof(qdevice_state->confirmed.nodes[0]));
 }
 
 #define FOREIGN_VALID_MS 3000 /* then the last report is outdated */
 
-static uint32_t foreign_node; /* 0: none */
-static char foreign_host[18];
-static struct moment foreign_noted_at;
-
 void
-qdevice_state_note_foreign(const char *text, struct moment now)
+qdevice_state_note_foreign(
+    struct qdevice_state *qdevice_state, const char *text, struct moment now)
 {
-	foreign_noted_at = now;
-	if (sscanf(text, "%" SCNu32 " %17[0-9a-f:]", &foreign_node,
-		foreign_host) != 2)
-		foreign_node = 0;
+	qdevice_state->foreign_noted_at = now;
+	if (sscanf(text, "%" SCNu32 " %17[0-9a-f:]",
+		&qdevice_state->foreign_node, qdevice_state->foreign_host) != 2)
+		qdevice_state->foreign_node = 0;
 }
 
 void
-qdevice_state_why_foreign(struct moment now, struct why *ret_why)
+qdevice_state_why_foreign(
+    const struct keeper *keeper, struct moment now, struct why *ret_why)
 {
+	const struct qdevice_state *qdevice_state = &keeper->qdevice_state;
+
 	why_set(ret_why, "%s", "");
-	if (foreign_node != 0 &&
-	    moment_between_ms(foreign_noted_at, now) < FOREIGN_VALID_MS)
+	if (qdevice_state->foreign_node != 0 &&
+	    moment_between_ms(qdevice_state->foreign_noted_at, now) <
+		FOREIGN_VALID_MS)
 		why_set(ret_why,
 		    "the host %s answers ARP for %s, which is missing: the "
 		    "quorum device takes %s for alive",
-		    foreign_host, connection_name_of(foreign_node),
-		    connection_name_of(foreign_node));
+		    qdevice_state->foreign_host,
+		    connection_name_of(keeper, qdevice_state->foreign_node),
+		    connection_name_of(keeper, qdevice_state->foreign_node));
 }

@@ -20,6 +20,7 @@
 #include "keeper/record/view.h"
 #include "lib/moment.h"
 
+struct keeper;
 struct why;
 
 /* The last contact with another node. */
@@ -29,6 +30,13 @@ struct qdevice_state_node {
 	bool has_received;         /* in an active view */
 	struct moment received_at; /* last, if was_heard */
 	struct moment here;        /* when it was last in the group */
+};
+
+/* The nodes that an administrator has confirmed to be off. */
+struct qdevice_confirmed {
+	struct qdevice_occasion occasion;
+	unsigned n;
+	uint32_t nodes[QDEVICE_NODES_MAX];
 };
 
 struct qdevice_state {
@@ -49,6 +57,11 @@ struct qdevice_state {
 	uint64_t complete; /* the last view that this process saw active */
 	struct qdevice_vote vote;
 	struct moment voted_at; /* when the device last sent its vote */
+	struct qdevice_confirmed confirmed;
+	/* Another host answers ARP requests for this missing node; 0: none. */
+	uint32_t foreign_node;
+	char foreign_host[18];
+	struct moment foreign_noted_at;
 };
 
 void qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now);
@@ -108,7 +121,7 @@ void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
 /* Handles REQUEST_OFF about that node. Returns true if the administrator has
  * just confirmed that it is off, so that the history needs an entry. */
 bool qdevice_state_confirm_off(const struct request *request, uint32_t node,
-    const struct qdevice_state *qdevice_state, struct moment now,
+    struct qdevice_state *qdevice_state, struct moment now,
     struct answer *ret_answer);
 
 /* Adds the confirmed nodes to the reply to the quorum device. */
@@ -122,9 +135,11 @@ void qdevice_state_add_confirmed(
 
 /* Stores the report: the node's id and the host's hardware address, or "" if
  * there is no such host. */
-void qdevice_state_note_foreign(const char *text, struct moment now);
+void qdevice_state_note_foreign(
+    struct qdevice_state *qdevice_state, const char *text, struct moment now);
 
 /* Sets ret_why to a sentence about that host, or to "" if there is none. */
-void qdevice_state_why_foreign(struct moment now, struct why *ret_why);
+void qdevice_state_why_foreign(
+    const struct keeper *keeper, struct moment now, struct why *ret_why);
 
 #endif

@@ -11,6 +11,7 @@
 #include "keeper/api/remote_command.h"
 #include "keeper/connection.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/process.h"
@@ -18,23 +19,15 @@
 #include "lib/wire.h"
 #include "lib/worker.h"
 
-/* One for each other node of the largest cluster, and a few more. */
-#define CHILDREN_MAX 12
 /* The client may fetch the results of slower nodes first. */
 #define SERVE_MS 3600000
 
-static struct child {
-	bool is_running;
-	int fd;
-	pid_t pid;
-} children[CHILDREN_MAX];
-
-static struct remote_call next_call;
+static struct remote_call next_call; /* of the child that is started next */
 
 static bool
-has_keeper(uint32_t node)
+has_keeper(const struct keeper *keeper, uint32_t node)
 {
-	const struct partition_group *group = connection_members();
+	const struct partition_group *group = connection_members(keeper);
 
 	for (unsigned i = 0; i < group->nnodes; i++)
 		if (group->nodes[i] == node)
@@ -44,13 +37,11 @@ has_keeper(uint32_t node)
 
 /* Returns the release of the node's keeper if it has no remote commands. */
 static const char *
-find_old_release(uint32_t node)
+find_old_release(const struct keeper *keeper, uint32_t node)
 {
-	const struct database *database;
-
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+	DATABASES_EACH (database, keeper) {
 		const struct report *report =
-		    peers_find(&database->peers, node, moment_now());
+		    peers_find(&database->peers, node, keeper_now(keeper));
 
 		if (report != NULL && strverscmp(report->version, "0.6") < 0)
 			return report->version;
@@ -59,13 +50,15 @@ find_old_release(uint32_t node)
 }
 
 static enum remote_state
-send_call(const struct remote_call *call, struct why *why)
+send_call(
+    struct keeper *keeper, const struct remote_call *call, struct why *why)
 {
-	const char *release = find_old_release(call->node);
+	const char *release = find_old_release(keeper, call->node);
 	unsigned char buf[128];
 
-	if (has_keeper(connection_nodeid()) && !has_keeper(call->node)) {
-		if (connection_is_in_ring(call->node)) {
+	if (has_keeper(keeper, connection_nodeid(keeper)) &&
+	    !has_keeper(keeper, call->node)) {
+		if (connection_is_in_ring(keeper, call->node)) {
 			why_set(why, "its keeper (gausshad) does not run");
 			return REMOTE_NO_KEEPER;
 		}
@@ -79,22 +72,23 @@ send_call(const struct remote_call *call, struct why *why)
 		    release);
 		return REMOTE_TOO_OLD;
 	}
-	if (connection_send(buf, remote_command_put(buf, sizeof(buf), call)))
+	if (connection_send(
+		keeper, buf, remote_command_put(buf, sizeof(buf), call)))
 		return REMOTE_RUNNING;
 	why_set(why, "the keeper of this node is not connected to corosync");
 	return REMOTE_NOT_SENT;
 }
 
 void
-remote_runner_request(
-    const struct request *request, struct answer *answer, char *text)
+remote_runner_request(struct keeper *keeper, const struct request *request,
+    struct answer *answer, char *text)
 {
 	struct remote_call call = { .id = request->action };
 	char *rest;
 
 	call.node = (uint32_t)strtoul(request->remote_call, &rest, 10);
 	call.command = (uint32_t)strtoul(rest, NULL, 10);
-	text[0] = (char)send_call(&call, &answer->why);
+	text[0] = (char)send_call(keeper, &call, &answer->why);
 	answer->ntext = 1;
 }
 
@@ -125,51 +119,66 @@ serve_call(int keeper_fd)
 static void
 stop_child(void *context)
 {
-	struct child *child = context;
+	struct remote_child *child = context;
+	struct keeper *keeper = child->keeper;
 
 	if (!child->is_running)
 		return;
-	loop_unwatch(child->fd);
-	worker_stop(&child->fd, &child->pid);
+	keeper->io->loop_unwatch(child->fd);
+	keeper->io->worker_stop(&child->fd, &child->pid);
 	child->is_running = false;
 }
 
 static bool
-start_child(struct why *why)
+run_child(struct keeper *keeper, const char *name, void (*serve)(int fd),
+    struct remote_child *child, struct why *why)
 {
-	struct child *child = children;
+	const struct keeper_io *io = keeper->io;
 
-	why_set(why, "too many are running");
-	while (child->is_running)
-		if (++child == children + CHILDREN_MAX)
-			return false;
-	if (!worker_start(
-		"gausshad-remote", serve_call, &child->fd, &child->pid, why))
+	child->keeper = keeper;
+	if (!io->worker_start(name, serve, &child->fd, &child->pid, why))
 		return false;
-	child->is_running = loop_watch(child->fd, stop_child, child);
-	if (!child->is_running)
-		worker_stop(&child->fd, &child->pid);
-	return child->is_running;
+	child->is_running = io->loop_watch(child->fd, stop_child, child);
+	if (child->is_running)
+		return true;
+	io->worker_stop(&child->fd, &child->pid);
+	return why_fail(why, "too many are running");
+}
+
+static bool
+start_child(struct keeper *keeper, struct why *why)
+{
+	struct remote_child *child = keeper->remote_runner.children;
+
+	while (child->is_running)
+		if (++child ==
+		    keeper->remote_runner.children + REMOTE_CHILDREN_MAX)
+			return why_fail(why, "too many are running");
+	return run_child(keeper, "gausshad-remote", serve_call, child, why);
 }
 
 bool
-remote_runner_on_packet(uint32_t sender, const struct wire_packet *packet)
+remote_runner_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
 {
 	struct why why;
 
+	(void)now;
 	if (!remote_command_get(packet, &next_call))
 		return false;
-	if (next_call.node == connection_nodeid() && !start_child(&why))
+	if (next_call.node == connection_nodeid(keeper) &&
+	    !start_child(keeper, &why))
 		log_warning("cannot run a command for gaussha on %s: %s",
-		    connection_name_of(sender), why.text);
+		    connection_name_of(keeper, sender), why.text);
 	return true;
 }
 
 void
-remote_runner_stop(void)
+remote_runner_stop(struct keeper *keeper)
 {
-	for (unsigned i = 0; i < CHILDREN_MAX; i++)
-		stop_child(&children[i]);
+	for (unsigned i = 0; i < REMOTE_CHILDREN_MAX; i++)
+		stop_child(&keeper->remote_runner.children[i]);
+	stop_child(&keeper->remote_runner.collector);
 }
 
 /*
@@ -181,17 +190,18 @@ remote_runner_stop(void)
 /* For tar, after the collection. */
 #define PACK_MS 60000
 
+/* For the child that is started next. */
 static struct part_message part_order;
-static int collector_fd = -1;
-static pid_t collector_pid;
+static uint32_t part_node;
 
 /* The packet has a database's name, because a keeper before 0.5.0 would create
  * a record for WIRE_NO_DATABASE. */
 void
-remote_part_request(const struct request *request, struct answer *answer)
+remote_part_request(
+    struct keeper *keeper, const struct request *request, struct answer *answer)
 {
 	static struct part_message message = { .kind = PART_CODE_COLLECT };
-	const struct database *database = databases_at(0);
+	const struct database *database = databases_at(keeper, 0);
 	unsigned char buf[256];
 	char *rest;
 
@@ -201,7 +211,7 @@ remote_part_request(const struct request *request, struct answer *answer)
 	if (database == NULL)
 		why_set(&answer->why,
 		    "the keeper of this node knows no database yet");
-	else if (!connection_send(buf,
+	else if (!connection_send(keeper, buf,
 		     part_code_put(buf, sizeof(buf), database->name, &message)))
 		why_set(&answer->why,
 		    "the keeper of this node is not connected to corosync");
@@ -243,8 +253,7 @@ serve_part(int keeper_fd)
 
 	(void)keeper_fd;
 	process_end_priority();
-	if (part_transfer_open(
-		&transfer, part_order.id, connection_nodeid(), &why) &&
+	if (part_transfer_open(&transfer, part_order.id, part_node, &why) &&
 	    part_transfer_await_peer(&transfer, moment_after(begun, JOIN_MS)))
 		part_transfer_serve(&transfer, collect_part(&why), &why,
 		    moment_after(begun, PART_TRANSFER_ALL_MS));
@@ -252,38 +261,24 @@ serve_part(int keeper_fd)
 	_exit(0);
 }
 
-void
-remote_part_stop(void)
-{
-	if (collector_fd >= 0)
-		loop_unwatch(collector_fd);
-	worker_stop(&collector_fd, &collector_pid);
-}
-
-static void
-collector_ended(void *context)
-{
-	(void)context;
-	remote_part_stop();
-}
-
 bool
-remote_part_on_packet(uint32_t sender, const struct wire_packet *packet)
+remote_part_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
 {
 	struct why why;
 
+	(void)now;
 	if (packet->kind != PART_CODE_COLLECT ||
 	    !part_code_get(packet, &part_order))
 		return false;
-	if (sender == connection_nodeid())
+	if (sender == connection_nodeid(keeper))
 		return true;
 	log_info("collecting logs for gaussha report on %s",
-	    connection_name_of(sender));
-	remote_part_stop();
-	if (!worker_start("gausshad-report", serve_part, &collector_fd,
-		&collector_pid, &why))
+	    connection_name_of(keeper, sender));
+	stop_child(&keeper->remote_runner.collector);
+	part_node = connection_nodeid(keeper);
+	if (!run_child(keeper, "gausshad-report", serve_part,
+		&keeper->remote_runner.collector, &why))
 		log_warning("%s", why.text);
-	else if (!loop_watch(collector_fd, collector_ended, NULL))
-		worker_stop(&collector_fd, &collector_pid);
 	return true;
 }

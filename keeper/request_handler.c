@@ -9,7 +9,9 @@
 #include "keeper/api/request.h"
 #include "keeper/daemon.h"
 #include "keeper/database.h"
+#include "keeper/database_manager.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/lease/address_conflict.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/fence.h"
@@ -25,6 +27,7 @@
 #include "keeper/region/region_run.h"
 #include "keeper/region/region_state.h"
 #include "keeper/region/region_upstream.h"
+#include "keeper/registration.h"
 #include "keeper/remote_runner.h"
 #include "keeper/replication/decide_build.h"
 #include "keeper/replication/lite.h"
@@ -40,180 +43,6 @@
 #include "lib/log.h"
 #include "lib/why.h"
 
-#define SHORT_MS 3000
-
-/* Counts the primaries, and finds the one with the highest term. If two have
- * that term, the name stays empty, because it is not known which is the right
- * one. */
-static void
-find_primaries(const struct database *database, struct moment now,
-    struct answer_surroundings *around)
-{
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now) {
-		if (!report->running || report->role != ROLE_PRIMARY)
-			continue;
-		around->nprimaries++;
-		if (report->term == around->primary_term) {
-			around->primary[0] = '\0';
-		} else if (report->term > around->primary_term) {
-			around->primary_term = report->term;
-			snprintf(around->primary, sizeof(around->primary), "%s",
-			    report->name);
-		}
-	}
-}
-
-/*
- * Returns true if this standby's WAL has a term that this cluster never
- * granted. That happens if `gaussha survive` was run on both sides of a broken
- * network, so that each side had a primary, and the nodes were joined again
- * later.
- */
-static bool
-is_foreign(const struct database *database, const struct report *primary)
-{
-	const struct record *record = view_record(&database->view);
-	const struct observer *observer = &database->observer;
-	struct member data;
-
-	if (record == NULL || primary == NULL || !observer_sees(database) ||
-	    observer->seen.state.role != ROLE_STANDBY)
-		return false;
-	data = report_data(primary);
-	return record_is_primary(record, &data) &&
-	       observer->seen.state.term > record->term &&
-	       observer->seen.state.term > primary->term;
-}
-
-/* Gathers what an agent learns when it registers the database: facts that it
- * cannot observe on its node. */
-static void
-fill_surroundings(const struct database *database, struct moment now,
-    struct answer_surroundings *ret_around)
-{
-	const struct report *primary = peers_primary(&database->peers, now);
-	struct build_facts build = {
-		.record = view_record(&database->view),
-		.data = database_data(database),
-		.refusal = upstream_verdict(database),
-	};
-
-	memset(ret_around, 0, sizeof(*ret_around));
-	find_primaries(database, now, ret_around);
-	ret_around->death_is_reported =
-	    node_attributes_is_death_reported(database, now);
-	ret_around->fork_lsn =
-	    double_primary_fork(database, database->observer.seen.state.term);
-	if (primary != NULL)
-		build.source = report_data(primary);
-	ret_around->may_build = decide_build(
-	    &build, peers_names(&database->peers), &ret_around->build_veto);
-	if (ret_around->may_build && primary != NULL &&
-	    peer_entries_awaits(database, primary->node, now)) {
-		ret_around->may_build = false;
-		why_set(&ret_around->build_veto,
-		    "it and the primary do not have each other in replconninfo yet");
-	}
-	ret_around->is_foreign = is_foreign(database, primary);
-	own_data_fill_answer(database, now, ret_around);
-	region_upstream_fill_answer(database, build.refusal, now, ret_around);
-	standby_task_fill_answer(database, ret_around);
-}
-
-/* Returns true if commits have waited for standbys for SHORT_MS. Standbys need
- * a moment to find a new primary. */
-static bool
-waits_for_long(const struct database *database, struct moment now)
-{
-	return moment_between_ms(database->syncrep.short_since, now) >=
-	       SHORT_MS;
-}
-
-/* Returns true if this primary has had no valid grant for SHORT_MS. A primary
- * that ran before GaussHA managed it gets a grant sooner. */
-static bool
-is_stray(const struct database *database, struct moment now)
-{
-	struct member data = database_data(database);
-
-	return !record_is_primary(view_last_record(&database->view), &data) &&
-	       moment_between_ms(database->syncrep.stray_since, now) >=
-		   SHORT_MS;
-}
-
-static bool
-complain_of_stranger(
-    const struct database *database, struct moment now, struct why *ret_why)
-{
-	const struct peers *peers = &database->peers;
-
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct peer *peer = &peers->peer[i];
-		const char *address =
-		    syncrep_duplicate_address(database, peer->node, now);
-
-		if (address == NULL)
-			continue;
-		why_set(ret_why,
-		    "a server at %s streams as \"%s\", and is not the "
-		    "standby of %s that has this name: it is not counted",
-		    address[0] == '\0' ? "an unknown address" : address,
-		    peer->report.application_name, peer->report.name);
-		return true;
-	}
-	return false;
-}
-
-static void
-find_complaint(
-    const struct database *database, struct moment now, struct why *ret_why)
-{
-	const struct rule_group *group;
-	unsigned streaming;
-
-	if (database->callbacks->watchdog_state(database, ret_why) ==
-		WATCHDOG_MISSING &&
-	    observer_sees_primary(database)) {
-		why_prefix(
-		    ret_why, "nothing resets this node if its keeper hangs");
-		return;
-	}
-	why_set(ret_why, "%s", "");
-	lite_complaint(database, ret_why);
-	if (!database->registration.full || !observer_sees_primary(database))
-		return;
-	if (is_stray(database, now))
-		why_set(ret_why, "it runs as a primary that the keepers did "
-				 "not allow, and acknowledges nothing");
-	else if (database->out_of_reach_since.ms != 0)
-		why_set(ret_why,
-		    "it reaches %u of %u gateways, a standby "
-		    "reaches more",
-		    database->own.reach.nanswering,
-		    database->own.reach.ngateways);
-	if (ret_why->text[0] != '\0' ||
-	    complain_of_stranger(database, now, ret_why) ||
-	    !waits_for_long(database, now))
-		return;
-	group = syncrep_facts_shortage(database, &streaming);
-	if (group != NULL)
-		why_set(ret_why,
-		    "commits wait: %u of %u synchronous standbys must "
-		    "acknowledge them, and %u stream",
-		    group->k, group->nmembers, streaming);
-}
-
-void
-request_handler_complaint(
-    const struct database *database, struct moment now, struct why *ret_why)
-{
-	find_complaint(database, now, ret_why);
-	if (ret_why->text[0] == '\0')
-		warnings_of_disk(database, ret_why);
-}
-
 #define DEADLINE_MAX_MS 600000
 /* How long a promotion waits until Pacemaker has its new score. Not longer,
  * because the attribute manager may be down. */
@@ -222,6 +51,16 @@ request_handler_complaint(
  * It is observed twice a second. */
 #define FRESH_MS 1000
 
+/* A request that is being handled. Its answer begins as ANSWER_DONE. */
+struct exchange {
+	struct keeper *keeper;
+	struct database *database; /* only if the request's scope has one */
+	const struct request *request;
+	struct answer *answer;
+	char *text; /* of ANSWER_TEXT_MAX bytes */
+	struct moment now;
+};
+
 static void
 refuse(struct answer *answer, const char *sentence)
 {
@@ -229,83 +68,22 @@ refuse(struct answer *answer, const char *sentence)
 	why_set(&answer->why, "%s", sentence);
 }
 
-/* Returns true if the database is new or has changed. Each monitor registers it
- * again, and that is not logged. */
-static bool
-is_new_registration(const struct database *database,
-    const struct request_registration *registration)
+static void
+refuse_unless(const struct exchange *exchange, bool is_done)
 {
-	return !database->is_registered ||
-	       strcmp(database->registration.datadir, registration->datadir) !=
-		   0 ||
-	       strcmp(database->registration.gausshome,
-		   registration->gausshome) != 0 ||
-	       database->registration.port != registration->port ||
-	       strcmp(database->registration.node, registration->node) != 0;
+	if (!is_done)
+		exchange->answer->kind = ANSWER_REFUSED;
 }
 
-static void
-register_database(struct database *database, const struct request *request,
-    struct answer *answer, struct moment now)
-{
-	bool is_same = !is_new_registration(database, &request->registration);
-	bool is_elsewhere = strcmp(database->registration.metadatabase,
-				request->registration.metadatabase) != 0;
-	bool is_guarded_anew = strcmp(database->registration.watchdog,
-				   request->registration.watchdog) != 0;
-	bool is_opened_anew =
-	    database->registration.local_access !=
-		request->registration.local_access ||
-	    strcmp(database->registration.regions,
-		request->registration.regions) != 0 ||
-	    strcmp(database->registration.replication_access,
-		request->registration.replication_access) != 0;
-	struct why why = { "" };
-
-	if (!is_same)
-		log_info("%s: an agent has registered the database in %s",
-		    database->name, request->registration.datadir);
-	if (!database->is_registered) {
-		node_attributes_begin(database);
-		syncrep_begin(database, now);
-	}
-	start_retry_on_registration(database, request, now);
-	database->registration = request->registration;
-	database->is_registered = true;
-	database->ordered_at = (struct moment){ 0 };
-	database->attended_at = now;
-	own_defect_read(database, now);
-	agent_reload_on_registration(
-	    &database->agent_reload, request->is_reload, now);
-	if (request->monitor_s > 0)
-		monitor_watch_on_monitor(database, request->monitor_s, now);
-	else
-		probe_record_on_action(database, now);
-	if (!is_same || request->flag || is_elsewhere || is_guarded_anew ||
-	    is_opened_anew)
-		registry_save(database->name, &database->registration);
-	/* Read the data directory only after a start or a change, because its
-	 * disk may hang. */
-	if ((!is_same || request->flag || !database->observer.has_worker) &&
-	    !observer_start(database, &request->registration, now, &why))
-		refuse(answer, why.text);
-	else
-		request_handler_complaint(database, now, &answer->why);
-	/* Publish a loss before the agent stops the server for its rebuild. */
-	database->own_data.held = (enum content)(request->action & UINT8_MAX);
-	database->own_data.ran_alone |=
-	    (request->action & CONTENT_RAN_ALONE) != 0;
-	own_data_tick(database, now);
-	fill_surroundings(database, now, &answer->around);
-	if (request->flag)
-		node_attributes_renew(database);
-	database_report(database, now);
-}
+/* Requests about one database. */
 
 static void
-ask_for_grant(struct database *database, const struct request *request,
-    struct answer *answer, struct moment now)
+ask_for_grant(const struct exchange *exchange)
 {
+	struct database *database = exchange->database;
+	const struct request *request = exchange->request;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
 	uint32_t deadline_ms = request->deadline_ms < DEADLINE_MAX_MS
 				   ? request->deadline_ms
 				   : DEADLINE_MAX_MS;
@@ -324,9 +102,11 @@ ask_for_grant(struct database *database, const struct request *request,
 /* Reports a promotion as finished only when Pacemaker has the primary's new
  * score. Otherwise Pacemaker could prefer a standby and demote the primary. */
 static void
-reply_with_promotion(
-    struct database *database, struct answer *answer, struct moment now)
+reply_with_promotion(const struct exchange *exchange)
 {
+	struct database *database = exchange->database;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
 	const struct promotion_run *run = &database->promotion_run;
 
 	promotion_run_tick(database, now);
@@ -344,9 +124,12 @@ reply_with_promotion(
 }
 
 static void
-switch_over(struct database *database, const struct request *request,
-    struct answer *answer, struct moment now)
+switch_over(const struct exchange *exchange)
 {
+	struct database *database = exchange->database;
+	const struct request *request = exchange->request;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
 	struct why why = { "" };
 
 	if (region_state_is_on(database) && !region_state_leads(database)) {
@@ -360,11 +143,15 @@ switch_over(struct database *database, const struct request *request,
 }
 
 static void
-reply_about_region(struct database *database, const struct request *request,
-    struct answer *answer, struct moment now)
+reply_about_region(const struct exchange *exchange)
 {
+	struct database *database = exchange->database;
+	const struct request *request = exchange->request;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
+
 	if (request->action == REQUEST_REGION_ROLE) {
-		fill_surroundings(database, now, &answer->around);
+		registration_surroundings(database, now, &answer->around);
 		region_upstream_source(database, now, &answer->why);
 	} else if (!region_run_request(database, request, now, &answer->why)) {
 		answer->kind = ANSWER_REFUSED;
@@ -374,8 +161,10 @@ reply_about_region(struct database *database, const struct request *request,
 /* Starts or ends an administrator's pause of promotions. It is complete when
  * every member has stored the update; the client reads that from the status. */
 static void
-set_pause(struct database *database, bool paused, struct answer *answer)
+set_pause(const struct exchange *exchange)
 {
+	struct database *database = exchange->database;
+	struct answer *answer = exchange->answer;
 	static struct record next;
 	const struct record *record = view_record(&database->view);
 
@@ -384,7 +173,7 @@ set_pause(struct database *database, bool paused, struct answer *answer)
 		return;
 	}
 	next = *record;
-	pause_order(&next, PAUSE_BY_PERSON, paused);
+	pause_order(&next, PAUSE_BY_PERSON, exchange->request->flag);
 	if (record_equal(&next, record))
 		return;
 	database_request(database, DATABASE_PEOPLE, &next);
@@ -408,9 +197,11 @@ find_managing_node(const struct database *database, struct moment now)
  * first one: it needs all databases, and selects the one with the latest WAL.
  */
 static void
-release_database(
-    struct database *database, struct answer *answer, struct moment now)
+release_database(const struct exchange *exchange)
 {
+	struct database *database = exchange->database;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
 	static struct record next;
 	const struct record *record = view_record(&database->view);
 	const char *node = find_managing_node(database, now);
@@ -438,9 +229,12 @@ release_database(
 }
 
 static void
-stand_down(struct database *database, bool is_cancelled, struct moment now)
+stand_down(const struct exchange *exchange)
 {
-	if (is_cancelled)
+	struct database *database = exchange->database;
+	struct moment now = exchange->now;
+
+	if (exchange->request->flag)
 		observer_stay(database);
 	else
 		observer_stand_down(database, now);
@@ -448,119 +242,87 @@ stand_down(struct database *database, bool is_cancelled, struct moment now)
 }
 
 static void
-reply_about(struct database *database, const struct request *request,
-    struct answer *answer, struct moment now)
+register_database(const struct exchange *exchange)
 {
-	switch ((enum request_kind)request->kind) {
-	case REQUEST_REGISTER:
-		register_database(database, request, answer, now);
-		break;
-	case REQUEST_UNREGISTER:
-		databases_unregister(database, &request->registration, now);
-		break;
-	case REQUEST_RELOAD:
-		agent_reload_on_registration(
-		    &database->agent_reload, true, now);
-		database_report(database, now);
-		break;
-	case REQUEST_GRANT_ASK:
-		ask_for_grant(database, request, answer, now);
-		break;
-	case REQUEST_GRANT_STATE:
-		reply_with_promotion(database, answer, now);
-		break;
-	case REQUEST_GRANT_OVER:
-		promotion_run_give_up(database, now);
-		break;
-	case REQUEST_PAUSE:
-		set_pause(database, request->flag, answer);
-		break;
-	case REQUEST_STAND_DOWN:
-		stand_down(database, request->flag, now);
-		break;
-	case REQUEST_SWITCHOVER:
-	case REQUEST_FORCE:
-		switch_over(database, request, answer, now);
-		break;
-	case REQUEST_REARM:
-		if (!lite_rearm(database, now, &answer->why))
-			answer->kind = ANSWER_REFUSED;
-		break;
-	case REQUEST_RELEASE:
-		release_database(database, answer, now);
-		break;
-	case REQUEST_TASK:
-		if (!standby_task_request(database, request, now, &answer->why))
-			answer->kind = ANSWER_REFUSED;
-		break;
-	case REQUEST_NEW_PEER:
-		if (!peer_readdress_request(database, request, &answer->why))
-			answer->kind = ANSWER_REFUSED;
-		break;
-	case REQUEST_TASK_CLAIM:
-		standby_task_claim(database, &answer->why);
-		break;
-	case REQUEST_DRAIN:
-		drain_run_request(database, request, now);
-		break;
-	case REQUEST_REGION:
-		reply_about_region(database, request, answer, now);
-		break;
-	case REQUEST_PARTS:
-	case REQUEST_REMOTE:
-	case REQUEST_SERVER:
-	case REQUEST_SETTINGS:
-	case REQUEST_CLOSE:
-	case REQUEST_CHECKPOINT:
-	case REQUEST_STATUS:
-	case REQUEST_HISTORY:
-	case REQUEST_VOTE_STATUS:
-	case REQUEST_OFF:
-	case REQUEST_FENCE:
-	case REQUEST_FENCE_LIST:
-	case REQUEST_FENCE_GATE:
-	case REQUEST_ADDRESS_ACQUIRE:
-	case REQUEST_ADDRESS_LEFT:
-	case REQUEST_ADDRESS_CONFLICT:
-		refuse(answer, "this is answered for all databases");
-		break;
-	}
+	registration_accept(exchange->database, exchange->request,
+	    exchange->answer, exchange->now);
 }
 
 static void
-request_surveys(const char *name, struct moment now)
+unregister_database(const struct exchange *exchange)
 {
-	struct database *database;
+	databases_unregister(exchange->database,
+	    &exchange->request->registration, exchange->now);
+}
 
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+static void
+begin_reload(const struct exchange *exchange)
+{
+	agent_reload_on_registration(
+	    &exchange->database->agent_reload, true, exchange->now);
+	database_report(exchange->database, exchange->now);
+}
+
+static void
+give_up_grant(const struct exchange *exchange)
+{
+	promotion_run_give_up(exchange->database, exchange->now);
+}
+
+static void
+rearm(const struct exchange *exchange)
+{
+	refuse_unless(exchange, lite_rearm(exchange->database, exchange->now,
+				    &exchange->answer->why));
+}
+
+static void
+order_task(const struct exchange *exchange)
+{
+	refuse_unless(exchange,
+	    standby_task_request(exchange->database, exchange->request,
+		exchange->now, &exchange->answer->why));
+}
+
+static void
+claim_task(const struct exchange *exchange)
+{
+	standby_task_claim(exchange->database, &exchange->answer->why);
+}
+
+static void
+readdress_peer(const struct exchange *exchange)
+{
+	refuse_unless(exchange, peer_readdress_request(exchange->database,
+				    exchange->request, &exchange->answer->why));
+}
+
+static void
+drain(const struct exchange *exchange)
+{
+	drain_run_request(exchange->database, exchange->request, exchange->now);
+}
+
+/* Requests about the nodes, or about any number of databases. */
+
+static void
+request_surveys(struct keeper *keeper, const char *name, struct moment now)
+{
+	DATABASES_EACH (database, keeper)
 		if (name[0] == '\0' || strcmp(name, database->name) == 0)
 			observer_request_surveys(database, now);
 }
 
-/* Handles requests for the status and the history. An empty name selects all
- * databases. */
 static void
-reply_with_text(const struct request *request, struct answer *answer,
-    char text[ANSWER_TEXT_MAX], struct moment now)
+reply_with_server(const struct exchange *exchange)
 {
-	if (request->database[0] != '\0' &&
-	    databases_find(request->database) == NULL)
-		refuse(answer, "the keeper knows no database of this name");
-	else if (request->kind == REQUEST_STATUS && request->flag)
-		request_surveys(request->database, now);
-	else if (request->kind == REQUEST_STATUS)
-		answer->ntext = (uint32_t)status_json_print(
-		    request->database, now, text, ANSWER_TEXT_MAX);
-	else
-		answer->ntext = (uint32_t)status_json_print_history(
-		    request->database, text, ANSWER_TEXT_MAX);
-}
-
-static void
-reply_with_server(const struct request *request, struct answer *answer,
-    char text[ANSWER_TEXT_MAX], struct moment now)
-{
-	const struct database *database = databases_find(request->database);
+	struct keeper *keeper = exchange->keeper;
+	const struct request *request = exchange->request;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
+	char *text = exchange->text;
+	const struct database *database =
+	    databases_find(keeper, request->database);
 	const struct observer *observer;
 	struct seen_server seen;
 
@@ -578,10 +340,14 @@ reply_with_server(const struct request *request, struct answer *answer,
 }
 
 static void
-reply_with_settings(const struct request *request, struct answer *answer,
-    char text[ANSWER_TEXT_MAX], struct moment now)
+reply_with_settings(const struct exchange *exchange)
 {
-	struct database *database = databases_find(request->database);
+	struct keeper *keeper = exchange->keeper;
+	const struct request *request = exchange->request;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
+	char *text = exchange->text;
+	struct database *database = databases_find(keeper, request->database);
 	const struct primary_settings *settings;
 
 	if (database == NULL) {
@@ -601,10 +367,14 @@ reply_with_settings(const struct request *request, struct answer *answer,
 }
 
 static void
-close_ports(
-    const struct request *request, struct answer *answer, struct moment now)
+close_ports(const struct exchange *exchange)
 {
-	struct database *database = databases_add(request->database, now);
+	struct keeper *keeper = exchange->keeper;
+	const struct request *request = exchange->request;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
+	struct database *database =
+	    databases_add(keeper, request->database, now);
 	struct close_order order = { .access = LOCAL_ACCESS_OWNER,
 		.port = request->registration.port };
 	unsigned nnodes = 0;
@@ -637,100 +407,206 @@ close_ports(
 }
 
 static void
-begin_checkpoints(const char *name, struct answer *answer, struct moment now)
+begin_checkpoints(const struct exchange *exchange)
 {
-	struct database *database;
+	struct keeper *keeper = exchange->keeper;
+	struct answer *answer = exchange->answer;
+	struct moment now = exchange->now;
+	const char *name = exchange->request->database;
 
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	DATABASES_EACH (database, keeper)
 		if ((name[0] == '\0' || strcmp(database->name, name) == 0) &&
 		    checkpoint_run_is_under_way(database, now))
 			answer->kind = ANSWER_WAITING;
 }
 
-/* Handles requests about nodes, which belong to no database. */
+/* An empty name selects all databases. */
 static bool
-reply_about_nodes(const struct request *request, struct answer *answer,
-    char text[ANSWER_TEXT_MAX], struct moment now)
+names_known_databases(const struct exchange *exchange)
 {
-	switch (request->kind) {
-	case REQUEST_ADDRESS_ACQUIRE:
-		fence_ask_address(request, now, answer);
+	const char *name = exchange->request->database;
+
+	if (name[0] == '\0' || databases_find(exchange->keeper, name) != NULL)
 		return true;
-	case REQUEST_ADDRESS_LEFT:
-		addresses_leave(request->address);
-		node_lease_tick(now);
-		return true;
-	case REQUEST_OFF:
-		daemon_confirm_off(request, answer);
-		return true;
-	case REQUEST_ADDRESS_CONFLICT:
-		address_conflict_ask(request, now, answer);
-		return true;
-	case REQUEST_CLOSE:
-		close_ports(request, answer, now);
-		return true;
-	case REQUEST_CHECKPOINT:
-		begin_checkpoints(request->database, answer, now);
-		return true;
-	case REQUEST_PARTS:
-		remote_part_request(request, answer);
-		return true;
-	case REQUEST_REMOTE:
-		remote_runner_request(request, answer, text);
-		return true;
-	case REQUEST_FENCE_LIST:
-		answer->ntext = (uint32_t)fence_list(text, ANSWER_TEXT_MAX);
-		return true;
-	case REQUEST_FENCE:
-	case REQUEST_FENCE_GATE:
-		fence_ask(request, now, answer);
-		return true;
-	default:
-		return false;
-	}
+	refuse(exchange->answer, "the keeper knows no database of this name");
+	return false;
+}
+
+static void
+reply_with_status(const struct exchange *exchange)
+{
+	const char *name = exchange->request->database;
+
+	if (!names_known_databases(exchange))
+		return;
+	if (exchange->request->flag)
+		request_surveys(exchange->keeper, name, exchange->now);
+	else
+		exchange->answer->ntext =
+		    (uint32_t)status_json_print(exchange->keeper, name,
+			exchange->now, exchange->text, ANSWER_TEXT_MAX);
+}
+
+static void
+reply_with_history(const struct exchange *exchange)
+{
+	if (names_known_databases(exchange))
+		exchange->answer->ntext = (uint32_t)status_json_print_history(
+		    exchange->keeper, exchange->request->database,
+		    exchange->text, ANSWER_TEXT_MAX);
+}
+
+static void
+exchange_vote(const struct exchange *exchange)
+{
+	daemon_on_vote(
+	    exchange->keeper, exchange->request, &exchange->answer->qdevice);
+}
+
+static void
+confirm_off(const struct exchange *exchange)
+{
+	daemon_confirm_off(
+	    exchange->keeper, exchange->request, exchange->answer);
+}
+
+static void
+fence_node(const struct exchange *exchange)
+{
+	fence_ask(exchange->keeper, exchange->request, exchange->now,
+	    exchange->answer);
+}
+
+static void
+list_nodes(const struct exchange *exchange)
+{
+	exchange->answer->ntext = (uint32_t)fence_list(
+	    exchange->keeper, exchange->text, ANSWER_TEXT_MAX);
+}
+
+static void
+acquire_address(const struct exchange *exchange)
+{
+	fence_ask_address(exchange->keeper, exchange->request, exchange->now,
+	    exchange->answer);
+}
+
+static void
+leave_address(const struct exchange *exchange)
+{
+	addresses_leave(exchange->keeper, exchange->request->address);
+	node_lease_tick(exchange->keeper, exchange->now);
+}
+
+static void
+contest_address(const struct exchange *exchange)
+{
+	address_conflict_ask(exchange->keeper, exchange->request, exchange->now,
+	    exchange->answer);
+}
+
+static void
+collect_parts(const struct exchange *exchange)
+{
+	remote_part_request(
+	    exchange->keeper, exchange->request, exchange->answer);
+}
+
+static void
+run_remotely(const struct exchange *exchange)
+{
+	remote_runner_request(exchange->keeper, exchange->request,
+	    exchange->answer, exchange->text);
+}
+
+enum scope {
+	OF_NODE,        /* the handler gets no database */
+	OF_DATABASE,    /* one that the keeper knows */
+	OF_NEW_DATABASE /* it is added if necessary */
+};
+
+/* Root may send every request. Members of haclient may read, and do what they
+ * could do with Pacemaker's own tools as well. */
+enum permission { ROOT_ONLY, MEMBERS_TOO };
+
+static const struct request_handler {
+	void (*handle)(const struct exchange *exchange);
+	enum scope scope;
+	enum permission permission;
+} handlers[] = {
+	[REQUEST_REGISTER] = { register_database, OF_NEW_DATABASE, ROOT_ONLY },
+	[REQUEST_STAND_DOWN] = { stand_down, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_UNREGISTER] = { unregister_database, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_RELOAD] = { begin_reload, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_GRANT_ASK] = { ask_for_grant, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_GRANT_STATE] = { reply_with_promotion, OF_DATABASE,
+	    ROOT_ONLY },
+	[REQUEST_GRANT_OVER] = { give_up_grant, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_PAUSE] = { set_pause, OF_DATABASE, MEMBERS_TOO },
+	[REQUEST_SWITCHOVER] = { switch_over, OF_DATABASE, MEMBERS_TOO },
+	[REQUEST_FORCE] = { switch_over, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_REARM] = { rearm, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_STATUS] = { reply_with_status, OF_NODE, MEMBERS_TOO },
+	[REQUEST_HISTORY] = { reply_with_history, OF_NODE, MEMBERS_TOO },
+	[REQUEST_VOTE_STATUS] = { exchange_vote, OF_NODE, ROOT_ONLY },
+	[REQUEST_OFF] = { confirm_off, OF_NODE, ROOT_ONLY },
+	[REQUEST_FENCE] = { fence_node, OF_NODE, ROOT_ONLY },
+	[REQUEST_FENCE_LIST] = { list_nodes, OF_NODE, ROOT_ONLY },
+	[REQUEST_FENCE_GATE] = { fence_node, OF_NODE, ROOT_ONLY },
+	[REQUEST_ADDRESS_ACQUIRE] = { acquire_address, OF_NODE, ROOT_ONLY },
+	[REQUEST_ADDRESS_LEFT] = { leave_address, OF_NODE, ROOT_ONLY },
+	[REQUEST_ADDRESS_CONFLICT] = { contest_address, OF_NODE, ROOT_ONLY },
+	[REQUEST_RELEASE] = { release_database, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_TASK] = { order_task, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_TASK_CLAIM] = { claim_task, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_NEW_PEER] = { readdress_peer, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_SERVER] = { reply_with_server, OF_NODE, ROOT_ONLY },
+	[REQUEST_CHECKPOINT] = { begin_checkpoints, OF_NODE, ROOT_ONLY },
+	[REQUEST_SETTINGS] = { reply_with_settings, OF_NODE, ROOT_ONLY },
+	[REQUEST_CLOSE] = { close_ports, OF_NODE, ROOT_ONLY },
+	[REQUEST_DRAIN] = { drain, OF_DATABASE, MEMBERS_TOO },
+	[REQUEST_PARTS] = { collect_parts, OF_NODE, ROOT_ONLY },
+	[REQUEST_REGION] = { reply_about_region, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_REMOTE] = { run_remotely, OF_NODE, ROOT_ONLY },
+};
+
+static bool
+find_database(struct exchange *exchange, enum scope scope)
+{
+	const char *name = exchange->request->database;
+
+	exchange->database =
+	    scope == OF_NEW_DATABASE
+		? databases_add(exchange->keeper, name, exchange->now)
+		: databases_find(exchange->keeper, name);
+	if (exchange->database != NULL)
+		databases_unregister_if_revoked(
+		    exchange->database, exchange->now);
+	return exchange->database != NULL;
 }
 
 void
-request_handler_to(const struct request *request, struct answer *ret_answer,
+request_handler_answer(struct keeper *keeper, uid_t uid,
+    const struct request *request, struct answer *ret_answer,
     char text[ANSWER_TEXT_MAX])
 {
-	struct moment now = moment_now();
-	struct database *database;
+	struct request_handler handler = { NULL, OF_NODE, ROOT_ONLY };
+	struct exchange exchange = { .keeper = keeper,
+		.request = request,
+		.answer = ret_answer,
+		.text = text,
+		.now = keeper_now(keeper) };
 
+	if (request->kind < sizeof(handlers) / sizeof(handlers[0]))
+		handler = handlers[request->kind];
 	ret_answer->kind = ANSWER_DONE;
-	if (request->kind == REQUEST_STATUS ||
-	    request->kind == REQUEST_HISTORY) {
-		reply_with_text(request, ret_answer, text, now);
-		return;
-	}
-	if (request->kind == REQUEST_SERVER) {
-		reply_with_server(request, ret_answer, text, now);
-		return;
-	}
-	if (request->kind == REQUEST_SETTINGS) {
-		reply_with_settings(request, ret_answer, text, now);
-		return;
-	}
-	if (request->kind == REQUEST_VOTE_STATUS) {
-		daemon_on_vote(request, &ret_answer->qdevice);
-		return;
-	}
-	if (reply_about_nodes(request, ret_answer, text, now))
-		return;
-	if (request->kind < REQUEST_REGISTER ||
-	    (request->kind > REQUEST_NEW_PEER &&
-		request->kind != REQUEST_DRAIN &&
-		request->kind != REQUEST_REGION)) {
+	if (uid != 0 && handler.permission == ROOT_ONLY)
+		refuse(ret_answer, "only root may ask that");
+	else if (handler.handle == NULL)
 		refuse(ret_answer, "the keeper does not know this request");
-		return;
-	}
-	database = request->kind == REQUEST_REGISTER
-		       ? databases_add(request->database, now)
-		       : databases_find(request->database);
-	if (database == NULL) {
+	else if (handler.scope != OF_NODE &&
+		 !find_database(&exchange, handler.scope))
 		refuse(ret_answer, "the keeper knows no such database");
-		return;
-	}
-	databases_unregister_if_revoked(database, now);
-	reply_about(database, request, ret_answer, now);
+	else
+		handler.handle(&exchange);
 }

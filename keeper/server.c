@@ -155,14 +155,6 @@ static struct reply reply;
 
 static struct repeat_log refused_connections;
 
-bool
-server_allows(uid_t uid, uint32_t kind)
-{
-	return uid == 0 || kind == REQUEST_STATUS || kind == REQUEST_HISTORY ||
-	       kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE ||
-	       kind == REQUEST_DRAIN;
-}
-
 /* Returns true if the client had this supplementary group when it connected. */
 static bool
 has_group(int socket_fd, gid_t wanted)
@@ -273,10 +265,10 @@ process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
 	reply.answer.version = REQUEST_VERSION;
 	if (!validate_frame(&frame, size))
 		refuse(&reply.answer, "the keeper is of another version");
-	else if (!server_allows(client_of(connection), frame.request.kind))
-		refuse(&reply.answer, "only root may ask that");
+
 	else
-		answers(&frame.request, &reply.answer, reply.text);
+		answers(client_of(connection), &frame.request, &reply.answer,
+		    reply.text);
 	if (reply.answer.ntext > ANSWER_TEXT_MAX)
 		reply.answer.ntext = 0;
 	piece.iov_len = offsetof(struct reply, text) + reply.answer.ntext;

@@ -3,9 +3,8 @@
  * server.h - answers requests of agents and tools on this node. The only file
  * that uses the server side of libqb's IPC.
  *
- * Root may send every request. Members of haclient may read, and do what they
- * could do with Pacemaker's own tools as well: switch over, pause. Members of
- * gaussha-status use status_server.h.
+ * Root and members of haclient may connect; request_handler.c says what the
+ * latter may request. Members of gaussha-status use status_server.h.
  */
 #ifndef KEEPER_SERVER_H
 #define KEEPER_SERVER_H
@@ -34,14 +33,12 @@ struct qb_ipcs_poll_handlers *server_poll_handlers(void);
 int server_newcomer_socket(void);
 
 /* answer_to() fills *ret_answer, and text, which has room for ANSWER_TEXT_MAX
- * bytes. Called from the main loop, so it must not block. */
-typedef void server_answer(const struct request *request,
+ * bytes. Called from the main loop, so it must not block. uid is the client's.
+ */
+typedef void server_answer(uid_t uid, const struct request *request,
     struct answer *ret_answer, char text[ANSWER_TEXT_MAX]);
 
 bool server_start(server_answer *answer_to, struct why *why);
 void server_stop(void);
-
-/* uid: a client that is root or a member of haclient. */
-bool server_allows(uid_t uid, uint32_t kind);
 
 #endif

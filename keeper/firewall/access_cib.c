@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "lib/background_task.h"
 #include "lib/run.h"
@@ -129,34 +130,20 @@ access_cib_read(
 #define SOON_MS    1000  /* least time between questions */
 #define TOOLS_MS   5000
 
-struct entry {
-	char name[WIRE_NAME_MAX]; /* "": free */
-	bool is_wanted;           /* since the last tick */
-	bool is_asked;            /* the last reader has asked for it */
-	struct access_cib cib;
-};
-
-static struct {
-	struct entry entries[DATABASES_MAX];
-	struct background_task reader;
-	struct access_cib *page; /* one for each entry */
-	struct moment asked_at;
-	unsigned changes; /* cib_watch_count() at that time */
-} us;
-
 const struct access_cib *
-access_cib_get(const char *database)
+access_cib_get(struct keeper *keeper, const char *database)
 {
+	struct access_cib_poll *state = &keeper->access_cib_poll;
 	static const struct access_cib unknown;
-	struct entry *entry = NULL;
+	struct access_cib_entry *entry = NULL;
 
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		if (strcmp(us.entries[i].name, database) == 0 ||
-		    (entry == NULL && us.entries[i].name[0] == '\0'))
-			entry = &us.entries[i];
+		if (strcmp(state->entries[i].name, database) == 0 ||
+		    (entry == NULL && state->entries[i].name[0] == '\0'))
+			entry = &state->entries[i];
 	if (entry == NULL)
 		return &unknown;
-	snprintf(entry->name, sizeof(entry->name), "%s", database);
+	TEXT_COPY(entry->name, database);
 	entry->is_wanted = true;
 	return &entry->cib;
 }
@@ -164,55 +151,64 @@ access_cib_get(const char *database)
 static bool
 read_all(const void *subject)
 {
-	(void)subject;
+	const struct keeper *keeper = subject;
+	const struct access_cib_poll *state = &keeper->access_cib_poll;
+
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		if (us.entries[i].is_asked)
-			access_cib_read(us.entries[i].name,
-			    moment_after(moment_now(), TOOLS_MS), &us.page[i]);
+		if (state->entries[i].is_asked)
+			access_cib_read(state->entries[i].name,
+			    moment_after(moment_now(), TOOLS_MS),
+			    &state->page[i]);
 	return true;
 }
 
 static void
 on_cib_read(void *context)
 {
-	(void)context;
+	struct keeper *keeper = context;
+	struct access_cib_poll *state = &keeper->access_cib_poll;
+
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		if (us.reader.is_done && us.entries[i].is_asked)
-			us.entries[i].cib = us.page[i];
+		if (state->reader.is_done && state->entries[i].is_asked)
+			state->entries[i].cib = state->page[i];
 }
 
 static int64_t
-pause_ms(const struct entry *entry)
+pause_ms(const struct keeper *keeper, const struct access_cib_entry *entry)
 {
-	if (!entry->is_asked || us.changes != cib_watch_count())
+	if (!entry->is_asked ||
+	    keeper->access_cib_poll.changes != cib_watch_count(keeper))
 		return SOON_MS;
 	return entry->cib.answer == ACCESS_CIB_UNKNOWN ? UNKNOWN_MS : AGAIN_MS;
 }
 
 void
-access_cib_tick(struct moment now)
+access_cib_tick(struct keeper *keeper, struct moment now)
 {
+	struct access_cib_poll *state = &keeper->access_cib_poll;
 	bool is_due = false;
 
 	for (unsigned i = 0; i < DATABASES_MAX; i++) {
-		struct entry *entry = &us.entries[i];
+		struct access_cib_entry *entry = &state->entries[i];
 
 		if (!entry->is_wanted)
 			memset(entry, 0, sizeof(*entry));
-		else if (moment_between_ms(us.asked_at, now) >= pause_ms(entry))
+		else if (moment_between_ms(state->asked_at, now) >=
+			 pause_ms(keeper, entry))
 			is_due = true;
 		entry->is_wanted = false;
 	}
-	if (!is_due || background_task_is_under_way(&us.reader))
+	if (!is_due || background_task_is_under_way(&state->reader))
 		return;
-	us.page =
-	    background_task_share(us.page, DATABASES_MAX * sizeof(*us.page));
-	if (us.page == NULL)
+	state->page = keeper->io->background_task_share(
+	    state->page, DATABASES_MAX * sizeof(*state->page));
+	if (state->page == NULL)
 		return;
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		us.entries[i].is_asked = us.entries[i].name[0] != '\0';
-	us.asked_at = now;
-	us.changes = cib_watch_count();
-	us.reader.may_be_left = true;
-	background_task_begin(&us.reader, read_all, NULL, on_cib_read, NULL);
+		state->entries[i].is_asked = state->entries[i].name[0] != '\0';
+	state->asked_at = now;
+	state->changes = cib_watch_count(keeper);
+	state->reader.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &state->reader, read_all, keeper, on_cib_read, keeper);
 }

@@ -11,8 +11,12 @@
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
 #include "keeper/api/request.h"
+#include "keeper/databases.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
+
+struct keeper;
 
 #define ACCESS_CIB_PATH_MAX (WIRE_NAME_MAX + 768)
 
@@ -46,12 +50,28 @@ void access_cib_parse(const char *text, struct access_cib *ret_cib);
  * describes.
  */
 
+struct access_cib_entry {
+	char name[WIRE_NAME_MAX]; /* "": free */
+	bool is_wanted;           /* since the last tick */
+	bool is_asked;            /* the last reader has asked for it */
+	struct access_cib cib;
+};
+
+struct access_cib_poll {
+	struct access_cib_entry entries[DATABASES_MAX];
+	struct background_task reader;
+	struct access_cib *page; /* one for each entry */
+	struct moment asked_at;
+	unsigned changes; /* cib_watch_count() at that time */
+};
+
 /* Returns the last answer. It is forgotten unless this is called between any
  * two ticks, so it is newer than the database's last registration. */
-const struct access_cib *access_cib_get(const char *database);
+const struct access_cib *access_cib_get(
+    struct keeper *keeper, const char *database);
 
 /* Must be called often; does not block. Asks Pacemaker when its configuration
  * has changed, and once a minute. */
-void access_cib_tick(struct moment now);
+void access_cib_tick(struct keeper *keeper, struct moment now);
 
 #endif

@@ -18,6 +18,7 @@
 #include "keeper/api/request.h"
 #include "keeper/databases.h"
 #include "keeper/report.h"
+#include "lib/account.h"
 #include "lib/wire.h"
 
 struct access_facts;

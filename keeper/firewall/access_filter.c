@@ -15,10 +15,12 @@
 #include "keeper/firewall/access_persistence.h"
 #include "keeper/firewall/access_rules.h"
 #include "keeper/firewall/close_order.h"
+#include "keeper/keeper.h"
 #include "keeper/record/store.h"
 #include "lib/account.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 /*
  * A plan has the facts for the next rules of the packet filter.
@@ -28,29 +30,8 @@
  * rules.
  */
 
-/* What is known of a database from its server on this node. */
-struct access_server {
-	bool has_answered; /* it runs and has answered */
-	bool has_routes;
-	struct access_routes routes;
-	char regions[REGIONS_TEXT_MAX];
-};
-
-/* Unused bytes are 0 or copied from the last plan, so memcmp() compares. */
-struct access_plan {
-	struct access_facts facts;
-	struct access_server servers[DATABASES_MAX]; /* of each database */
-};
-
 /* How long an order takes precedence over Pacemaker's configuration. */
 #define ORDER_MS (4 * CLOSE_ORDER_AGAIN_MS)
-
-/* Of the databases that have run here, as in databases_at(). The filter may be
- * turned on while they are stopped. */
-static struct last_run {
-	unsigned port;
-	uid_t owner;
-} last_runs[DATABASES_MAX];
 
 /* Returns the index of the database, or facts->n. */
 static unsigned
@@ -77,8 +58,7 @@ apply_parameters(struct access_database *facts, const char *replication_access,
 {
 	uint32_t mark = facts->regions.mark;
 
-	snprintf(facts->replication_access, sizeof(facts->replication_access),
-	    "%s", replication_access);
+	TEXT_COPY(facts->replication_access, replication_access);
 	access_region_parse(regions, &facts->regions);
 	if (facts->regions.mark != mark)
 		access_nodes_forget_proofs(&facts->nodes);
@@ -153,8 +133,7 @@ apply_order(const struct close_order *order, struct access_database *facts)
 	}
 	facts->access = order->access;
 	facts->port = order->port;
-	snprintf(
-	    facts->owner_name, sizeof(facts->owner_name), "%s", order->owner);
+	TEXT_COPY(facts->owner_name, order->owner);
 	if (order->has_parameters)
 		apply_parameters(
 		    facts, order->replication_access, order->regions);
@@ -165,14 +144,15 @@ apply_order(const struct close_order *order, struct access_database *facts)
 }
 
 static bool
-apply_configuration(const struct last_run *run, struct access_database *facts)
+apply_configuration(struct keeper *keeper, const struct access_last_run *run,
+    struct access_database *facts)
 {
 	const struct access_cib *cib;
 	bool had_rules = facts->port != 0;
 
 	if (!had_rules && run->port == 0)
 		return false;
-	cib = access_cib_get(facts->name);
+	cib = access_cib_get(keeper, facts->name);
 	if (cib->answer != ACCESS_CIB_FOUND)
 		return had_rules && (cib->answer == ACCESS_CIB_UNKNOWN ||
 					facts->awaits_resource);
@@ -211,7 +191,7 @@ judge_nodes(
 
 /* Adds a database that the keeper knows. former: its last facts, or NULL. */
 static void
-add_known(const struct database *database, struct last_run *run,
+add_known(const struct database *database, struct access_last_run *run,
     const struct access_database *former, struct moment now,
     struct access_plan *plan)
 {
@@ -222,16 +202,16 @@ add_known(const struct database *database, struct last_run *run,
 	memset(&facts, 0, sizeof(facts));
 	if (former != NULL)
 		memcpy(&facts, former, sizeof(facts));
-	snprintf(facts.name, sizeof(facts.name), "%s", database->name);
+	TEXT_COPY(facts.name, database->name);
 	if (database->is_registered && observer->has_worker)
-		*run = (struct last_run){ observer->worker.instance.port,
+		*run = (struct access_last_run){ observer->worker.instance.port,
 			observer->worker.instance.uid };
 	if (database->is_registered)
 		is_wanted = apply_registration(database, &facts);
 	else if (is_ordered(database, now))
 		is_wanted = apply_order(&database->order, &facts);
 	else
-		is_wanted = apply_configuration(run, &facts);
+		is_wanted = apply_configuration(database->keeper, run, &facts);
 	if (!is_wanted)
 		return;
 	memcpy(&plan->facts.databases[plan->facts.n], &facts, sizeof(facts));
@@ -243,7 +223,7 @@ add_known(const struct database *database, struct last_run *run,
 /* Returns true for the rules of a gaussha create that was given up, and whose
  * port another database has now. */
 static bool
-is_superseded(const struct access_facts *last,
+is_superseded(struct keeper *keeper, const struct access_facts *last,
     const struct access_database *former, struct moment now)
 {
 	for (unsigned i = 0; former->awaits_resource && i < last->n; i++) {
@@ -251,7 +231,7 @@ is_superseded(const struct access_facts *last,
 
 		if (other != former && other->port == former->port &&
 		    (!other->awaits_resource ||
-			is_ordered(databases_find(other->name), now)))
+			is_ordered(databases_find(keeper, other->name), now)))
 			return true;
 	}
 	return false;
@@ -259,25 +239,26 @@ is_superseded(const struct access_facts *last,
 
 /* is_over: for each database of last, that an agent has ended its rules. */
 static void
-access_plan_make(const struct access_facts *last,
+access_plan_make(struct keeper *keeper, const struct access_facts *last,
     const bool is_over[DATABASES_MAX], struct moment now,
     struct access_plan *ret_plan)
 {
-	static const struct last_run never;
+	static const struct access_last_run never;
 	struct access_facts *next = &ret_plan->facts;
 	const struct database *database;
 	bool remains[DATABASES_MAX + 1] = { false };
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	memcpy(&next->cluster, &last->cluster, sizeof(next->cluster));
-	next->recovery = restore_note_read();
+	next->recovery = keeper->io->restore_note_read();
 	for (unsigned i = 0; i < last->n; i++)
-		remains[i] = !is_over[i] &&
-			     !is_superseded(last, &last->databases[i], now);
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+		remains[i] = !is_over[i] && !is_superseded(keeper, last,
+						&last->databases[i], now);
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL;
+	     i++) {
 		unsigned index = access_plan_find(last, database->name);
 
-		add_known(database, &last_runs[i],
+		add_known(database, &keeper->access_filter.last_runs[i],
 		    remains[index] ? &last->databases[index] : NULL, now,
 		    ret_plan);
 		remains[index] = false;
@@ -286,7 +267,7 @@ access_plan_make(const struct access_facts *last,
 		struct access_database facts;
 
 		memcpy(&facts, &last->databases[i], sizeof(facts));
-		if (remains[i] && apply_configuration(&never, &facts))
+		if (remains[i] && apply_configuration(keeper, &never, &facts))
 			memcpy(
 			    &next->databases[next->n++], &facts, sizeof(facts));
 	}
@@ -304,30 +285,6 @@ access_plan_make(const struct access_facts *last,
 
 /* Stands for the mark of regions while that parameter is not known. */
 #define MARK_UNKNOWN 1
-
-struct outcome {
-	struct why why;
-	struct access_facts facts;
-};
-
-static struct {
-	access_filter_write *write;
-	struct background_task writer;
-	struct access_plan plan;     /* the last one written, or attempted */
-	bool is_over[DATABASES_MAX]; /* of each database in the plan */
-	/* The packet filter has no rules of ours. Not known at the start,
-	 * because an earlier keeper may have left some. */
-	bool is_clean;
-	bool is_lost;    /* another program has deleted rules */
-	bool is_missing; /* and no attempt has succeeded since */
-	bool has_failed;
-	struct moment tried_at;
-	uint32_t nodes; /* connection_nodelist_hash() */
-	struct moment nodes_changed_at;
-	struct outcome *outcome;
-	size_t nstored;
-	unsigned char stored[STORE_BYTES_MAX]; /* the file's content */
-} us;
 
 /* The functions up to write_rules() run in a child process, because asking
  * Corosync and running nft may take long. None of them reads the
@@ -379,10 +336,11 @@ find_gap(const struct access_server *server, const struct config *nodes,
 static bool
 write_rules(const void *subject)
 {
-	struct access_facts *facts = &us.outcome->facts;
+	const struct keeper *keeper = subject;
+	const struct access_filter *filter = &keeper->access_filter;
+	struct access_facts *facts = &filter->outcome->facts;
 	struct account owner;
 
-	(void)subject;
 	if (facts->n > 0)
 		read_cluster(&facts->cluster);
 	for (unsigned i = 0; i < facts->n; i++) {
@@ -394,56 +352,63 @@ write_rules(const void *subject)
 		access_port_judge(facts, i,
 		    sockets_have_other_listener(
 			database->port, 2, database->owner));
-		if (us.plan.servers[i].has_routes)
-			find_gap(
-			    &us.plan.servers[i], &facts->cluster, database);
+		if (filter->plan.servers[i].has_routes)
+			find_gap(&filter->plan.servers[i], &facts->cluster,
+			    database);
 	}
-	if (!set_rules(facts, &us.outcome->why))
+	if (!set_rules(facts, &filter->outcome->why))
 		return false;
 	if (facts->n == 0 || facts->cluster.nnodes > 0)
 		return true;
-	return why_fail(&us.outcome->why, "Corosync's addresses are not known");
+	return why_fail(
+	    &filter->outcome->why, "Corosync's addresses are not known");
 }
 
 /* Stores the facts for the next keeper if they have changed. */
 static void
-store_facts(void)
+store_facts(struct keeper *keeper)
 {
+	struct access_filter *filter = &keeper->access_filter;
 	static unsigned char buf[STORE_BYTES_MAX];
-	size_t n = access_facts_put(buf, sizeof(buf), &us.plan.facts);
+	size_t n = access_facts_put(buf, sizeof(buf), &filter->plan.facts);
 
-	if (n == 0 || (n == us.nstored && memcmp(buf, us.stored, n) == 0) ||
-	    !us.write(ACCESS_FILTER_TAG, ACCESS_FACTS_FILE, buf, n))
+	if (n == 0 ||
+	    (n == filter->nstored && memcmp(buf, filter->stored, n) == 0) ||
+	    !daemon_write(keeper, ACCESS_FILTER_TAG, ACCESS_FACTS_FILE, buf, n))
 		return;
-	memcpy(us.stored, buf, n);
-	us.nstored = n;
+	memcpy(filter->stored, buf, n);
+	filter->nstored = n;
 }
 
 void
-access_filter_on_written(bool ok)
+access_filter_on_written(struct keeper *keeper, bool ok)
 {
 	if (!ok)
-		us.nstored = 0;
+		keeper->access_filter.nstored = 0;
 }
 
 static void
 on_rules_written(void *context)
 {
-	(void)context;
-	access_hold_on_set();
+	struct keeper *keeper = context;
+	struct access_filter *filter = &keeper->access_filter;
+
+	keeper->io->access_hold_on_set();
 	/* If removing all rules fails, the usual cause is that nft is missing,
 	 * and then there are none. */
-	us.has_failed =
-	    !us.writer.is_done && access_facts_need_rules(&us.plan.facts);
-	if (us.has_failed) {
-		if (us.outcome->why.text[0] == '\0')
-			why_set(&us.outcome->why, "the rules were not written");
+	filter->has_failed = !filter->writer.is_done &&
+			     access_facts_need_rules(&filter->plan.facts);
+	if (filter->has_failed) {
+		if (filter->outcome->why.text[0] == '\0')
+			why_set(&filter->outcome->why,
+			    "the rules were not written");
 		return;
 	}
-	memcpy(&us.plan.facts, &us.outcome->facts, sizeof(us.plan.facts));
-	us.is_clean = !access_facts_need_rules(&us.plan.facts);
-	us.is_missing = false;
-	store_facts();
+	memcpy(&filter->plan.facts, &filter->outcome->facts,
+	    sizeof(filter->plan.facts));
+	filter->is_clean = !access_facts_need_rules(&filter->plan.facts);
+	filter->is_missing = false;
+	store_facts(keeper);
 }
 
 bool
@@ -457,21 +422,25 @@ access_filter_is_wanted(const struct request_registration *registration)
 static void
 describe_rules(const struct database *database, struct access_state *ret_state)
 {
-	unsigned index = access_plan_find(&us.plan.facts, database->name);
-	const struct access_database *facts = &us.plan.facts.databases[index];
+	struct keeper *keeper = database->keeper;
+	struct access_filter *filter = &keeper->access_filter;
+	unsigned index = access_plan_find(&filter->plan.facts, database->name);
+	const struct access_database *facts =
+	    &filter->plan.facts.databases[index];
 	struct access_state state = { .rules = 1 + LOCAL_ACCESS_ALL };
 
-	if (index == us.plan.facts.n) {
+	if (index == filter->plan.facts.n) {
 		if (!database->is_registered)
 			state.rules = 0;
 		else if (access_filter_is_wanted(&database->registration))
 			snprintf(state.trouble, sizeof(state.trouble),
 			    "the keeper does not know the database's port yet");
-	} else if (us.has_failed) {
-		if (!us.is_missing || access_hold_is_in_force())
+	} else if (filter->has_failed) {
+		if (!filter->is_missing ||
+		    keeper->io->access_hold_is_in_force())
 			state = database->access; /* as before */
 		snprintf(state.trouble, sizeof(state.trouble), "%.*s",
-		    (int)sizeof(state.trouble) - 1, us.outcome->why.text);
+		    (int)sizeof(state.trouble) - 1, filter->outcome->why.text);
 	} else {
 		if (facts->claim != ACCESS_CLAIM_NONE)
 			state.rules = 1 + facts->access;
@@ -489,19 +458,19 @@ describe_rules(const struct database *database, struct access_state *ret_state)
 }
 
 static void
-publish_state(void)
+publish_state(struct keeper *keeper)
 {
-	struct database *database;
+	struct access_filter *filter = &keeper->access_filter;
 	struct access_state state;
 
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+	DATABASES_EACH (database, keeper) {
 		unsigned index =
-		    access_plan_find(&us.plan.facts, database->name);
+		    access_plan_find(&filter->plan.facts, database->name);
 
 		database->others_access =
-		    index < us.plan.facts.n
+		    index < filter->plan.facts.n
 			? access_nodes_proof(
-			      &us.plan.facts.databases[index].nodes)
+			      &filter->plan.facts.databases[index].nodes)
 			: ACCESS_PROOF_UNKNOWN;
 		describe_rules(database, &state);
 		if (state.trouble[0] != '\0' &&
@@ -514,26 +483,30 @@ publish_state(void)
 }
 
 static bool
-is_due(const struct access_plan *next, struct moment now)
+is_due(const struct keeper *keeper, const struct access_plan *next,
+    struct moment now)
 {
-	int64_t ms = moment_between_ms(us.tried_at, now);
+	const struct access_filter *filter = &keeper->access_filter;
+	int64_t ms = moment_between_ms(filter->tried_at, now);
 
 	/* Rules of an earlier keeper remain until an agent has registered a
 	 * database. */
 	if (!access_facts_need_rules(&next->facts) &&
-	    !access_facts_need_rules(&us.plan.facts) &&
-	    (us.is_clean || !databases_are_registered()))
+	    !access_facts_need_rules(&filter->plan.facts) &&
+	    (filter->is_clean || !databases_are_registered(keeper)))
 		return false;
 	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
-	if (us.tried_at.ms == 0 || memcmp(next, &us.plan, sizeof(*next)) != 0 ||
-	    ms >= (us.has_failed ? FAILED_MS : AGAIN_MS))
+	if (filter->tried_at.ms == 0 ||
+	    memcmp(next, &filter->plan, sizeof(*next)) != 0 ||
+	    ms >= (filter->has_failed ? FAILED_MS : AGAIN_MS))
 		return true;
 	if (ms < LOST_MS)
 		return false;
 	/* A new node's database trusts this node. */
-	if (moment_between_ms(us.nodes_changed_at, us.tried_at) < RELOAD_MS)
+	if (moment_between_ms(filter->nodes_changed_at, filter->tried_at) <
+	    RELOAD_MS)
 		return true;
-	if (!us.is_lost)
+	if (!filter->is_lost)
 		return false;
 	log_info(
 	    "another program has deleted the rules of local_access: they are set again");
@@ -541,60 +514,66 @@ is_due(const struct access_plan *next, struct moment now)
 }
 
 void
-access_filter_tick(struct moment now)
+access_filter_tick(struct keeper *keeper, struct moment now)
 {
+	const struct keeper_io *io = keeper->io;
+	struct access_filter *filter = &keeper->access_filter;
 	static struct access_plan next;
-	uint32_t nodes = connection_nodelist_hash();
+	uint32_t nodes = connection_nodelist_hash(keeper);
 
-	if (nodes != 0 && nodes != us.nodes) {
-		us.nodes = nodes;
-		us.nodes_changed_at = now;
+	if (nodes != 0 && nodes != filter->nodes) {
+		filter->nodes = nodes;
+		filter->nodes_changed_at = now;
 	}
-	close_order_tick(now);
-	if (background_task_is_under_way(&us.writer))
+	close_order_tick(keeper, now);
+	if (background_task_is_under_way(&filter->writer))
 		return;
-	if (access_watch_has_lost())
-		us.is_lost = us.is_missing = true;
-	us.is_lost |= access_hold_has_lost();
-	access_plan_make(&us.plan.facts, us.is_over, now, &next);
-	access_cib_tick(now);
-	if (!is_due(&next, now)) {
-		publish_state();
+	if (io->access_watch_has_lost())
+		filter->is_lost = filter->is_missing = true;
+	filter->is_lost |= io->access_hold_has_lost();
+	access_plan_make(
+	    keeper, &filter->plan.facts, filter->is_over, now, &next);
+	access_cib_tick(keeper, now);
+	if (!is_due(keeper, &next, now)) {
+		publish_state(keeper);
 		return;
 	}
-	us.outcome = background_task_share(us.outcome, sizeof(*us.outcome));
-	if (us.outcome == NULL)
+	filter->outcome = io->background_task_share(
+	    filter->outcome, sizeof(*filter->outcome));
+	if (filter->outcome == NULL)
 		return;
-	us.tried_at = now;
-	us.is_lost = false;
-	memcpy(&us.plan, &next, sizeof(next));
-	memset(us.is_over, 0, sizeof(us.is_over));
-	memset(us.outcome, 0, sizeof(*us.outcome));
-	memcpy(&us.outcome->facts, &next.facts, sizeof(next.facts));
+	filter->tried_at = now;
+	filter->is_lost = false;
+	memcpy(&filter->plan, &next, sizeof(next));
+	memset(filter->is_over, 0, sizeof(filter->is_over));
+	memset(filter->outcome, 0, sizeof(*filter->outcome));
+	memcpy(&filter->outcome->facts, &next.facts, sizeof(next.facts));
 	if (access_facts_need_rules(&next.facts))
-		access_hold_start();
-	us.writer.may_be_left = true;
-	background_task_begin(
-	    &us.writer, write_rules, NULL, on_rules_written, NULL);
+		io->access_hold_start();
+	filter->writer.may_be_left = true;
+	io->background_task_begin(
+	    &filter->writer, write_rules, keeper, on_rules_written, keeper);
 }
 
 void
-access_filter_start(
-    const char *directory, access_filter_write *write, struct moment now)
+access_filter_start(struct keeper *keeper, struct moment now)
 {
-	us.write = write;
-	access_facts_load(directory, &us.plan.facts);
-	us.nstored =
-	    access_facts_put(us.stored, sizeof(us.stored), &us.plan.facts);
-	access_watch_start();
-	access_filter_tick(now);
+	struct access_filter *filter = &keeper->access_filter;
+
+	keeper->io->access_facts_load(
+	    keeper->state_directory, &filter->plan.facts);
+	filter->nstored = access_facts_put(
+	    filter->stored, sizeof(filter->stored), &filter->plan.facts);
+	keeper->io->access_watch_start();
+	access_filter_tick(keeper, now);
 }
 
 void
-access_filter_remove(const char *database)
+access_filter_remove(struct keeper *keeper, const char *database)
 {
-	unsigned i = access_plan_find(&us.plan.facts, database);
+	struct access_filter *filter = &keeper->access_filter;
+	unsigned i = access_plan_find(&filter->plan.facts, database);
 
-	if (i < us.plan.facts.n)
-		us.is_over[i] = true;
+	if (i < filter->plan.facts.n)
+		filter->is_over[i] = true;
 }

@@ -15,21 +15,66 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "keeper/firewall/access_facts.h"
+#include "keeper/record/store.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 
+struct keeper;
 struct request_registration;
 
 /* Identifies the results of writes of the file. Above the tags of all
  * databases. */
 #define ACCESS_FILTER_TAG 1001
 
-/* Starts to write a file. The result arrives at access_filter_on_written(). */
-typedef bool access_filter_write(
-    uint32_t tag, const char *file, const void *bytes, size_t nbytes);
+/* What is known of a database from its server on this node. */
+struct access_server {
+	bool has_answered; /* it runs and has answered */
+	bool has_routes;
+	struct access_routes routes;
+	char regions[REGIONS_TEXT_MAX];
+};
 
-/* Reads the file in directory, and begins to set the rules. */
-void access_filter_start(
-    const char *directory, access_filter_write *write, struct moment now);
+/* Unused bytes are 0 or copied from the last plan, so memcmp() compares. */
+struct access_plan {
+	struct access_facts facts;
+	struct access_server servers[DATABASES_MAX]; /* of each database */
+};
+
+struct access_last_run {
+	unsigned port;
+	uid_t owner;
+};
+
+struct access_outcome {
+	struct why why;
+	struct access_facts facts;
+};
+
+struct access_filter {
+	struct background_task writer;
+	struct access_plan plan;     /* the last one written, or attempted */
+	bool is_over[DATABASES_MAX]; /* of each database in the plan */
+	/* The packet filter has no rules of ours. Not known at the start,
+	 * because an earlier keeper may have left some. */
+	bool is_clean;
+	bool is_lost;    /* another program has deleted rules */
+	bool is_missing; /* and no attempt has succeeded since */
+	bool has_failed;
+	struct moment tried_at;
+	uint32_t nodes; /* connection_nodelist_hash() */
+	struct moment nodes_changed_at;
+	/* Of the databases that have run here, as in databases_at(). The filter
+	 * may be turned on while they are stopped. */
+	struct access_last_run last_runs[DATABASES_MAX];
+	struct moment ordered_at; /* of close_order_tick() */
+	struct access_outcome *outcome;
+	size_t nstored;
+	unsigned char stored[STORE_BYTES_MAX]; /* the file's content */
+};
+
+/* Reads the stored facts, and begins to set the rules. */
+void access_filter_start(struct keeper *keeper, struct moment now);
 
 /*
  * Must be called often; does not block. Writes the rules again at least once a
@@ -37,14 +82,14 @@ void access_filter_start(
  * removes them, a node is added or the database has another port. Sets each
  * database's access to what is in force.
  */
-void access_filter_tick(struct moment now);
+void access_filter_tick(struct keeper *keeper, struct moment now);
 
 /* Returns true if local_access or replication_access needs rules. */
 bool access_filter_is_wanted(const struct request_registration *registration);
 
 /* An agent has stopped the database, which needs no rules any more. */
-void access_filter_remove(const char *database);
+void access_filter_remove(struct keeper *keeper, const char *database);
 
-void access_filter_on_written(bool ok);
+void access_filter_on_written(struct keeper *keeper, bool ok);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "keeper/database.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/message_code.h"
 #include "keeper/peers.h"
 #include "lib/wire.h"
@@ -108,15 +109,13 @@ send_orders(struct database *database, struct moment now)
 }
 
 void
-close_order_tick(struct moment now)
+close_order_tick(struct keeper *keeper, struct moment now)
 {
-	static struct moment sent_at;
-	struct database *database;
-
-	if (moment_between_ms(sent_at, now) < CLOSE_ORDER_AGAIN_MS)
+	if (moment_between_ms(keeper->access_filter.ordered_at, now) <
+	    CLOSE_ORDER_AGAIN_MS)
 		return;
-	sent_at = now;
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	keeper->access_filter.ordered_at = now;
+	DATABASES_EACH (database, keeper)
 		if (is_sender(database, now))
 			send_orders(database, now);
 }

@@ -17,6 +17,7 @@
 #include "lib/account.h"
 #include "lib/moment.h"
 
+struct keeper;
 struct peer;
 struct report;
 struct wire_packet;
@@ -60,6 +61,6 @@ bool close_order_is_met(const struct peer *peer, enum local_access access);
 #define CLOSE_ORDER_AGAIN_MS 1000
 
 /* Must be called often. */
-void close_order_tick(struct moment now);
+void close_order_tick(struct keeper *keeper, struct moment now);
 
 #endif

@@ -7,9 +7,34 @@
 #ifndef KEEPER_FIREWALL_FIREWALLD_NODES_H
 #define KEEPER_FIREWALL_FIREWALLD_NODES_H
 
+#include <stdbool.h>
+
+#include "cpg/link/config.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
+#include "lib/why.h"
+
+struct keeper;
+
+#define FIREWALLD_NODES_SETS 2 /* IPv4 and IPv6 */
+
+struct firewalld_outcome {
+	struct why why;
+	bool has_closed;      /* pcsd, in the last run */
+	struct why left_open; /* why pcsd was not closed, or "" */
+	/* The nodes that each set was last filled with. */
+	struct config_node filled[FIREWALLD_NODES_SETS][CONFIG_NODES_MAX];
+};
+
+struct firewalld_nodes {
+	struct background_task writer;
+	struct firewalld_outcome *outcome; /* shared with the writer */
+	uint32_t nodes;                    /* connection_nodelist_hash() */
+	struct moment changed_at, tried_at;
+	bool has_failed, was_left_open;
+};
 
 /* Must be called often; does not block. */
-void firewalld_nodes_tick(struct moment now);
+void firewalld_nodes_tick(struct keeper *keeper, struct moment now);
 
 #endif

@@ -8,176 +8,176 @@
 
 #include "keeper/api/qdevice.h"
 #include "keeper/connection.h"
+#include "keeper/keeper.h"
 #include "keeper/record/decide_history_sender.h"
 #include "keeper/record/decide_view.h"
 #include "keeper/record/fencings.h"
 #include "keeper/record/store.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "ocf/pacemaker_xml.h"
 
-static struct {
-	const struct fencing_history_callbacks *callbacks;
-	struct partition_group group;
-	struct fencings fencings;
-	unsigned nknown;
-	struct moment event_at;
-	bool is_new;     /* newer than the file */
-	bool is_written; /* a write is pending */
-} us;
-
 void
-fencing_history_init(
-    const struct fencing_history_callbacks *callbacks, const char *directory)
+fencing_history_init(struct keeper *keeper)
 {
+	struct fencing_history *history = &keeper->fencing_history;
 	struct why why;
 
-	memset(&us, 0, sizeof(us));
-	us.callbacks = callbacks;
-	if (store_read_fencings(directory, &us.fencings, &why) == STORE_BROKEN)
+	memset(history, 0, sizeof(*history));
+	if (keeper->io->store_read_fencings(keeper->state_directory,
+		&history->fencings, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
-	us.nknown = us.fencings.n;
+	history->nknown = history->fencings.n;
 }
 
 static void
-write_file(void)
+write_file(struct keeper *keeper)
 {
+	struct fencing_history *history = &keeper->fencing_history;
 	static unsigned char buf[STORE_BYTES_MAX];
 	size_t n;
 
-	if (!us.is_new || us.is_written)
+	if (!history->is_new || history->is_written)
 		return;
-	n = store_put_fencings(buf, sizeof(buf), &us.fencings);
-	if (n == 0 || !us.callbacks->write(
-			  FENCING_HISTORY_TAG, STORE_FENCINGS_FILE, buf, n))
+	n = store_put_fencings(buf, sizeof(buf), &history->fencings);
+	if (n == 0 || !daemon_write(keeper, FENCING_HISTORY_TAG,
+			  STORE_FENCINGS_FILE, buf, n))
 		return;
-	us.is_written = true;
-	us.is_new = false;
+	history->is_written = true;
+	history->is_new = false;
 }
 
 static void
-send_fencing(const struct fencing *entry)
+send_fencing(struct keeper *keeper, const struct fencing *entry)
 {
 	unsigned char buf[1024];
 	size_t n = fencings_put_packet(buf, sizeof(buf), entry);
 
 	if (n > 0)
-		(void)us.callbacks->send(buf, n);
+		(void)connection_send(keeper, buf, n);
 }
 
 static bool
-add_fencing(const struct fencing *entry)
+add_fencing(struct keeper *keeper, const struct fencing *entry)
 {
-	if (!fencings_add(&us.fencings, entry))
+	struct fencing_history *history = &keeper->fencing_history;
+
+	if (!fencings_add(&history->fencings, entry))
 		return false;
-	us.nknown++;
-	us.event_at = moment_now();
-	us.is_new = true;
-	write_file();
+	history->nknown++;
+	history->event_at = keeper_now(keeper);
+	history->is_new = true;
+	write_file(keeper);
 	return true;
 }
 
 void
-fencing_history_add(
-    const char *target, const char *by, const char *device, const char *proof)
+fencing_history_add(struct keeper *keeper, const char *target, const char *by,
+    const char *device, const char *proof)
 {
-	struct fencing entry = { .when_s = (int64_t)time(NULL) };
+	struct fencing entry = { .when_s = keeper_clock_s(keeper) };
 
-	snprintf(entry.target, sizeof(entry.target), "%s", target);
-	snprintf(entry.by, sizeof(entry.by), "%s", by);
-	snprintf(entry.device, sizeof(entry.device), "%s", device);
-	snprintf(entry.proof, sizeof(entry.proof), "%s", proof);
-	if (add_fencing(&entry))
-		send_fencing(&entry);
+	TEXT_COPY(entry.target, target);
+	TEXT_COPY(entry.by, by);
+	TEXT_COPY(entry.device, device);
+	TEXT_COPY(entry.proof, proof);
+	if (add_fencing(keeper, &entry))
+		send_fencing(keeper, &entry);
 }
 
 /*
  * Adds a fencing by any device that Pacemaker has reported, unless it is known.
  */
 static void
-fencing_history_add_event(const struct fence_event *event)
+fencing_history_add_event(
+    struct keeper *keeper, const struct fence_event *event)
 {
 	struct fencing entry = { .when_s = event->when_s };
 
-	if (fencings_know(&us.fencings, event->target, event->when_s))
+	if (fencings_know(&keeper->fencing_history.fencings, event->target,
+		event->when_s))
 		return;
-	snprintf(entry.target, sizeof(entry.target), "%s", event->target);
-	snprintf(entry.by, sizeof(entry.by), "%s", event->delegate);
-	snprintf(entry.device, sizeof(entry.device), "%s", FENCINGS_PACEMAKER);
+	TEXT_COPY(entry.target, event->target);
+	TEXT_COPY(entry.by, event->delegate);
+	TEXT_COPY(entry.device, FENCINGS_PACEMAKER);
 	snprintf(entry.proof, sizeof(entry.proof),
 	    "reported by Pacemaker, requested by %.56s on %.56s", event->client,
 	    event->origin);
 	/* Do not log an entry that is too old for the list, because Pacemaker
 	 * reports it each time. */
-	if (!add_fencing(&entry))
+	if (!add_fencing(keeper, &entry))
 		return;
 	log_info("%s was fenced: %s", entry.target, entry.proof);
-	send_fencing(&entry);
+	send_fencing(keeper, &entry);
 }
 
 void
-fencing_history_on_group(uint32_t self, const struct partition_group *group)
+fencing_history_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
 {
-	bool is_sender = decide_history_sender(self, &us.group, group);
+	struct fencing_history *history = &keeper->fencing_history;
+	bool is_sender = decide_history_sender(self, &history->group, group);
 
-	us.group = *group;
+	(void)now;
+	history->group = *group;
 	if (!is_sender)
 		return;
-	for (unsigned i = 0; i < us.fencings.n; i++)
-		send_fencing(&us.fencings.entries[i]);
+	for (unsigned i = 0; i < history->fencings.n; i++)
+		send_fencing(keeper, &history->fencings.entries[i]);
 }
 
 bool
-fencing_history_on_packet(const struct wire_packet *packet)
+fencing_history_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
 {
 	struct fencing entry;
 
+	(void)sender, (void)now;
 	if (!fencings_get_packet(packet, &entry))
 		return false;
-	(void)add_fencing(&entry);
+	(void)add_fencing(keeper, &entry);
 	return true;
 }
 
 void
-fencing_history_on_written(bool ok)
+fencing_history_on_written(struct keeper *keeper, bool ok)
 {
-	us.is_written = false;
+	keeper->fencing_history.is_written = false;
 	if (ok)
-		write_file();
+		write_file(keeper);
 }
 
 void
-fencing_history_mark_fenced(struct qdevice *status)
+fencing_history_mark_fenced(const struct keeper *keeper, struct qdevice *status)
 {
-	struct timespec now;
+	int64_t clock_ms = keeper->io->host_clock_us() / 1000;
 
-	(void)clock_gettime(CLOCK_REALTIME, &now);
 	for (unsigned i = 0; i < status->nechoes; i++)
-		if (fencings_lately(&us.fencings,
-			connection_name_of(status->echoes[i].node),
-			status->echoes[i].sent_ms,
-			now.tv_sec * 1000 + now.tv_nsec / 1000000))
+		if (fencings_lately(&keeper->fencing_history.fencings,
+			connection_name_of(keeper, status->echoes[i].node),
+			status->echoes[i].sent_ms, clock_ms))
 			status->fenced |= (uint16_t)(1u << i);
 }
 
 const struct fencings *
-fencing_history_fencings(void)
+fencing_history_fencings(const struct keeper *keeper)
 {
-	return &us.fencings;
+	return &keeper->fencing_history.fencings;
 }
 
 unsigned
-fencing_history_nknown(void)
+fencing_history_nknown(const struct keeper *keeper)
 {
-	return us.nknown;
+	return keeper->fencing_history.nknown;
 }
 
 struct moment
-fencing_history_event_at(void)
+fencing_history_event_at(const struct keeper *keeper)
 {
-	return us.event_at;
+	return keeper->fencing_history.event_at;
 }
 
 /*
@@ -196,22 +196,6 @@ fencing_history_event_at(void)
 #define SOON_MS       3000
 #define LATER_MS      60000
 
-/* The result of the child process, in shared memory. */
-struct page {
-	unsigned n;
-	struct fence_event events[FENCE_EVENTS_MAX];
-};
-
-static struct {
-	struct page *page, last;
-	struct background_task reader;
-	bool is_first;
-	unsigned nmembers;
-	unsigned npromoting; /* reads during a promotion since the loss */
-	struct moment lost, read;
-	int64_t lost_s; /* when the node was lost, by the wall clock */
-} stonith;
-
 bool
 fencing_poll_is_due(const struct fencing_poll_facts *facts)
 {
@@ -225,85 +209,99 @@ fencing_poll_is_due(const struct fencing_poll_facts *facts)
 }
 
 void
-fencing_poll_on_group(
-    uint32_t self, const struct partition_group *group, struct moment now)
+fencing_poll_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
 {
-	stonith.is_first = group->nnodes > 0 && group->nodes[0] == self;
-	if (group->nnodes < stonith.nmembers) {
-		stonith.lost = now;
-		stonith.npromoting = 0;
-		stonith.lost_s = (int64_t)time(NULL);
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	poll_state->is_first = group->nnodes > 0 && group->nodes[0] == self;
+	if (group->nnodes < poll_state->nmembers) {
+		poll_state->lost = now;
+		poll_state->npromoting = 0;
+		poll_state->lost_s = keeper_clock_s(keeper);
 	}
-	stonith.nmembers = group->nnodes;
+	poll_state->nmembers = group->nnodes;
 }
 
 static bool
 read_history(const void *subject)
 {
-	(void)subject;
-	return pacemaker_fencings(stonith.page->events, &stonith.page->n,
-	    moment_after(moment_now(), TOOL_MS));
+	const struct keeper *keeper = subject;
+
+	return pacemaker_fencings(keeper->fencing_poll.page->events,
+	    &keeper->fencing_poll.page->n, moment_after(moment_now(), TOOL_MS));
 }
 
 static void
 on_history_read(void *context)
 {
-	(void)context;
-	if (!stonith.reader.is_done)
+	struct keeper *keeper = context;
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	if (!poll_state->reader.is_done)
 		return;
-	stonith.last = *stonith.page;
-	for (unsigned i = 0; i < stonith.last.n; i++)
-		fencing_history_add_event(&stonith.last.events[i]);
+	poll_state->last = *poll_state->page;
+	for (unsigned i = 0; i < poll_state->last.n; i++)
+		fencing_history_add_event(keeper, &poll_state->last.events[i]);
 }
 
 int64_t
-fencing_poll_newest_s(const char *node)
+fencing_poll_newest_s(const struct keeper *keeper, const char *node)
 {
+	const struct fencing_poll *poll_state = &keeper->fencing_poll;
 	int64_t newest = 0;
 
-	for (unsigned i = 0; i < stonith.last.n; i++)
-		if (strcmp(stonith.last.events[i].target, node) == 0 &&
-		    stonith.last.events[i].when_s > newest)
-			newest = stonith.last.events[i].when_s;
+	for (unsigned i = 0; i < poll_state->last.n; i++)
+		if (strcmp(poll_state->last.events[i].target, node) == 0 &&
+		    poll_state->last.events[i].when_s > newest)
+			newest = poll_state->last.events[i].when_s;
 	return newest;
 }
 
 static bool
-knows_fencing(void)
+knows_fencing(const struct keeper *keeper)
 {
-	for (unsigned i = 0; i < stonith.last.n; i++)
-		if (stonith.last.events[i].when_s >= stonith.lost_s)
+	const struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	for (unsigned i = 0; i < poll_state->last.n; i++)
+		if (poll_state->last.events[i].when_s >= poll_state->lost_s)
 			return true;
 	return false;
 }
 
 static bool
-has_page(void)
+has_page(struct keeper *keeper)
 {
-	stonith.page =
-	    background_task_share(stonith.page, sizeof(*stonith.page));
-	return stonith.page != NULL;
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	poll_state->page = keeper->io->background_task_share(
+	    poll_state->page, sizeof(*poll_state->page));
+	return poll_state->page != NULL;
 }
 
 void
-fencing_poll_tick(bool is_awaited, bool is_promoting, struct moment now)
+fencing_poll_tick(struct keeper *keeper, struct moment now)
 {
-	struct fencing_poll_facts facts = { .is_first = stonith.is_first,
-		.is_awaited = is_awaited,
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+	bool is_promoting = databases_are_promoting(keeper);
+	struct fencing_poll_facts facts = { .is_first = poll_state->is_first,
+		.is_awaited =
+		    qdevice_state_is_holding(&keeper->qdevice_state, now),
 		.is_promoting = is_promoting,
-		.is_known = knows_fencing(),
-		.npromoting = stonith.npromoting,
-		.lost_ms = stonith.lost.ms == 0
+		.is_known = knows_fencing(keeper),
+		.npromoting = poll_state->npromoting,
+		.lost_ms = poll_state->lost.ms == 0
 			       ? FRESH_MS
-			       : moment_between_ms(stonith.lost, now),
-		.read_ms = moment_between_ms(stonith.read, now) };
+			       : moment_between_ms(poll_state->lost, now),
+		.read_ms = moment_between_ms(poll_state->read, now) };
 
 	if (!fencing_poll_is_due(&facts) ||
-	    background_task_is_under_way(&stonith.reader) || !has_page())
+	    background_task_is_under_way(&poll_state->reader) ||
+	    !has_page(keeper))
 		return;
-	stonith.read = now;
-	stonith.npromoting += is_promoting;
-	stonith.page->n = 0;
-	background_task_begin(
-	    &stonith.reader, read_history, NULL, on_history_read, NULL);
+	poll_state->read = now;
+	poll_state->npromoting += is_promoting;
+	poll_state->page->n = 0;
+	keeper->io->background_task_begin(
+	    &poll_state->reader, read_history, keeper, on_history_read, keeper);
 }

@@ -10,10 +10,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cpg/partition.h"
+#include "keeper/record/fencings.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
+#include "ocf/pacemaker.h"
+#include "ocf/pacemaker_xml.h"
 
-struct fencings;
-struct partition_group;
+struct keeper;
 struct qdevice;
 struct wire_packet;
 
@@ -21,35 +25,39 @@ struct wire_packet;
  * databases. */
 #define FENCING_HISTORY_TAG 1000
 
-struct fencing_history_callbacks {
-	bool (*send)(const void *bytes, size_t nbytes);
-	bool (*write)(
-	    uint32_t tag, const char *file, const void *bytes, size_t nbytes);
+struct fencing_history {
+	struct partition_group group;
+	struct fencings fencings;
+	unsigned nknown;
+	struct moment event_at;
+	bool is_new;     /* newer than the file */
+	bool is_written; /* a write is pending */
 };
 
-/* Reads the file in directory, and logs if it is damaged. */
-void fencing_history_init(
-    const struct fencing_history_callbacks *callbacks, const char *directory);
+/* Reads the file, and logs if it is damaged. */
+void fencing_history_init(struct keeper *keeper);
 
 /* Adds a fencing and sends it to the other nodes. proof is a sentence. */
-void fencing_history_add(
-    const char *target, const char *by, const char *device, const char *proof);
+void fencing_history_add(struct keeper *keeper, const char *target,
+    const char *by, const char *device, const char *proof);
 
-void fencing_history_on_group(
-    uint32_t self, const struct partition_group *group);
+void fencing_history_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now);
 /* Returns false for other kinds of packets. */
-bool fencing_history_on_packet(const struct wire_packet *packet);
-void fencing_history_on_written(bool ok);
+bool fencing_history_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now);
+void fencing_history_on_written(struct keeper *keeper, bool ok);
 
 /* Reports to the quorum device which of the missing nodes were fenced. */
-void fencing_history_mark_fenced(struct qdevice *status);
+void fencing_history_mark_fenced(
+    const struct keeper *keeper, struct qdevice *status);
 
-const struct fencings *fencing_history_fencings(void);
+const struct fencings *fencing_history_fencings(const struct keeper *keeper);
 
 /* Number of fencings that this keeper has learned about, including those in its
  * file, and the time of the newest one; 0: before the keeper started. */
-unsigned fencing_history_nknown(void);
-struct moment fencing_history_event_at(void);
+unsigned fencing_history_nknown(const struct keeper *keeper);
+struct moment fencing_history_event_at(const struct keeper *keeper);
 
 /*
  * The keeper reads Pacemaker's fencing history, to add fencings by other
@@ -61,23 +69,37 @@ struct moment fencing_history_event_at(void);
  * the clients' address, needs the same proof.
  */
 
-void fencing_poll_on_group(
-    uint32_t self, const struct partition_group *group, struct moment now);
+/* The result of the child process, in shared memory. */
+struct fence_events {
+	unsigned n;
+	struct fence_event events[FENCE_EVENTS_MAX];
+};
 
-/*
- * Must be called often. is_awaited: this partition can continue as soon as a
- * fencing has succeeded. is_promoting: a database is being promoted on this
- * node.
- */
-void fencing_poll_tick(bool is_awaited, bool is_promoting, struct moment now);
+struct fencing_poll {
+	struct fence_events *page, last;
+	struct background_task reader;
+	bool is_first;
+	unsigned nmembers;
+	unsigned npromoting; /* reads during a promotion since the loss */
+	struct moment lost, read;
+	int64_t lost_s; /* when the node was lost, by the wall clock */
+};
+
+void fencing_poll_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now);
+
+/* Must be called often. */
+void fencing_poll_tick(struct keeper *keeper, struct moment now);
 
 /* Returns the wall clock time of the node's last known fencing, or 0. */
-int64_t fencing_poll_newest_s(const char *node);
+int64_t fencing_poll_newest_s(const struct keeper *keeper, const char *node);
 
 /* Pure. Reads often after the loss of a member, otherwise rarely. */
 struct fencing_poll_facts {
 	bool is_first; /* first member of the group */
-	bool is_awaited, is_promoting;
+	/* This partition can continue as soon as a fencing has succeeded. */
+	bool is_awaited;
+	bool is_promoting;   /* a database, on this node */
 	bool is_known;       /* a fencing after the loss was found */
 	unsigned npromoting; /* reads during a promotion since the loss */
 	int64_t lost_ms;     /* since a member was lost */

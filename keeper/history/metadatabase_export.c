@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <signal.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -13,10 +12,12 @@
 #include "keeper/database.h"
 #include "keeper/history/export_request.h"
 #include "keeper/history/fencing_history.h"
+#include "keeper/keeper.h"
 #include "keeper/record/store.h"
 #include "keeper/sql/worker_exec.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "lib/text.h"
 #include "lib/worker.h"
 
 enum export_verdict
@@ -78,7 +79,7 @@ write_exported(struct database *database)
 	store_exported_file(database->name, file);
 	n = store_put_exported(
 	    buf, sizeof(buf), database->name, &database->history);
-	if (n == 0 || !database->callbacks->write(
+	if (n == 0 || !daemon_write(database->keeper,
 			  database->tag | DATABASE_TAG_EXPORTED, file, buf, n))
 		return;
 	export->is_exported_written = true;
@@ -133,14 +134,16 @@ become_exporter(int socket_fd)
 static void
 drop_child(struct database *database)
 {
+	struct keeper *keeper = database->keeper;
+	const struct keeper_io *io = keeper->io;
 	struct metadatabase_export *export = &database->metadatabase_export;
 
 	if (export->fd >= 0) {
-		loop_unwatch(export->fd);
-		close(export->fd);
+		io->loop_unwatch(export->fd);
+		io->close(export->fd);
 	}
 	export->fd = -1;
-	worker_exec_kill(&export->child);
+	io->worker_exec_kill(&export->child);
 }
 
 /* Logs a problem once when it occurs and once when it is solved. */
@@ -190,7 +193,8 @@ receive_answer(struct database *database, struct moment now)
 {
 	static struct export_request_answer answer;
 	struct metadatabase_export *export = &database->metadatabase_export;
-	ssize_t n = recv(export->fd, &answer, sizeof(answer), MSG_DONTWAIT);
+	ssize_t n = database->keeper->io->recv(
+	    export->fd, &answer, sizeof(answer), MSG_DONTWAIT);
 
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return false;
@@ -210,7 +214,7 @@ static void
 metadatabase_export_ready(void *context)
 {
 	struct database *database = context;
-	struct moment now = moment_now();
+	struct moment now = keeper_now(database->keeper);
 
 	while (database->metadatabase_export.fd >= 0 &&
 	       receive_answer(database, now))
@@ -221,15 +225,16 @@ metadatabase_export_ready(void *context)
 static void
 add_events(struct database *database, struct export_request *request)
 {
+	struct keeper *keeper = database->keeper;
 	const struct history *history = &database->history;
 	struct metadatabase_export *export = &database->metadatabase_export;
 
 	for (unsigned i = 0; i < history->n; i++)
 		if (!history->entries[i].is_exported)
 			request->entries[request->n++] = history->entries[i];
-	if (export->nfencings_exported != fencing_history_nknown())
-		request->fencings = *fencing_history_fencings();
-	export->nfencings_sent = fencing_history_nknown();
+	if (export->nfencings_exported != fencing_history_nknown(keeper))
+		request->fencings = *fencing_history_fencings(keeper);
+	export->nfencings_sent = fencing_history_nknown(keeper);
 }
 
 static const struct export_request *
@@ -240,14 +245,11 @@ request_of(struct database *database, const char *cluster, bool is_probe)
 	memset(&request, 0, sizeof(request));
 	memcpy(&request.instance, &database->observer.worker.instance,
 	    sizeof(request.instance));
-	request.parent = getpid();
-	snprintf(request.conninfo, sizeof(request.conninfo), "%s",
-	    database->registration.metadatabase);
-	snprintf(request.cluster, sizeof(request.cluster), "%s", cluster);
-	snprintf(
-	    request.database, sizeof(request.database), "%s", database->name);
-	snprintf(request.node, sizeof(request.node), "%s",
-	    database->registration.node);
+	request.parent = database->keeper->io->getpid();
+	TEXT_COPY(request.conninfo, database->registration.metadatabase);
+	TEXT_COPY(request.cluster, cluster);
+	TEXT_COPY(request.database, database->name);
+	TEXT_COPY(request.node, database->registration.node);
 	database->metadatabase_export.nfencings_sent =
 	    database->metadatabase_export.nfencings_exported;
 	if (!is_probe)
@@ -258,29 +260,32 @@ request_of(struct database *database, const char *cluster, bool is_probe)
 static void
 start_export(struct database *database, bool is_probe, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
 	struct metadatabase_export *export = &database->metadatabase_export;
 	char cluster[EXPORT_REQUEST_CLUSTER_MAX];
 
 	/* The cluster's name is part of an event's key, so it must be known. */
-	if (!connection_cluster(cluster, sizeof(cluster)))
+	if (!connection_cluster(keeper, cluster, sizeof(cluster)))
 		return;
 	export->deadline = moment_after(now, EXPORT_REQUEST_MS + GRACE_MS);
-	export->fd = worker_exec_start(&export->child, become_exporter,
-	    request_of(database, cluster, is_probe),
+	export->fd = keeper->io->worker_exec_start(&export->child,
+	    become_exporter, request_of(database, cluster, is_probe),
 	    sizeof(struct export_request));
-	if (export->fd < 0 ||
-	    !loop_watch(export->fd, metadatabase_export_ready, database))
+	if (export->fd < 0 || !keeper->io->loop_watch(export->fd,
+				  metadatabase_export_ready, database))
 		finish_export(database, "cannot start the export process", now);
 }
 
 /* Time since the newest event of either kind that was not exported. */
 static int64_t
-since_event_ms(const struct metadatabase_export *export, struct moment now)
+since_event_ms(const struct keeper *keeper,
+    const struct metadatabase_export *export, struct moment now)
 {
 	int64_t promotion_ms = moment_between_ms(export->event_at, now);
-	int64_t fencing_ms = moment_between_ms(fencing_history_event_at(), now);
+	int64_t fencing_ms =
+	    moment_between_ms(fencing_history_event_at(keeper), now);
 
-	return export->nfencings_exported == fencing_history_nknown() ||
+	return export->nfencings_exported == fencing_history_nknown(keeper) ||
 		       promotion_ms < fencing_ms
 		   ? promotion_ms
 		   : fencing_ms;
@@ -296,9 +301,9 @@ choose_action(const struct database *database, struct moment now)
 		.is_under_way = export->fd >= 0 || export->child.dying != 0,
 		.is_primary = observer_sees_primary(database),
 		.nunexported = history_count_unexported(&database->history) +
-			       fencing_history_nknown() -
+			       fencing_history_nknown(database->keeper) -
 			       export->nfencings_exported,
-		.since_event_ms = since_event_ms(export, now),
+		.since_event_ms = since_event_ms(database->keeper, export, now),
 		.was_tried = export->was_tried,
 		.has_failed = export->trouble.text[0] != '\0',
 		.since_end_ms = moment_between_ms(export->ended_at, now),
@@ -312,7 +317,7 @@ metadatabase_export_tick(struct database *database, struct moment now)
 {
 	struct metadatabase_export *export = &database->metadatabase_export;
 
-	(void)worker_exec_is_reaped(&export->child);
+	(void)database->keeper->io->worker_exec_is_reaped(&export->child);
 	if (export->fd >= 0 && moment_left_ms(export->deadline, now) == 0)
 		finish_export(
 		    database, "the export process does not respond", now);
@@ -338,5 +343,6 @@ void
 metadatabase_export_stop(struct database *database)
 {
 	drop_child(database);
-	(void)worker_exec_is_reaped(&database->metadatabase_export.child);
+	(void)database->keeper->io->worker_exec_is_reaped(
+	    &database->metadatabase_export.child);
 }

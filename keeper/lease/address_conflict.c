@@ -6,8 +6,10 @@
 
 #include "keeper/api/request.h"
 #include "keeper/connection.h"
+#include "keeper/keeper.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/node_lease.h"
+#include "lib/text.h"
 #include "lib/wire.h"
 
 size_t
@@ -44,54 +46,37 @@ address_conflict_code_get(const struct wire_packet *packet,
  * agent waits. */
 #define FRESH_MS 1000
 
-/* An address that an agent on this node wants, and the node that has it. */
-struct claim {
-	char address[ADDRESS_MAX];
-	struct moment asked, answered;
-	uint32_t node;
-};
-
-static struct {
-	bool (*send)(const void *bytes, size_t nbytes);
-	struct claim claims[ADDRESSES_MAX];
-} us;
-
-void
-address_conflict_init(bool (*send)(const void *bytes, size_t nbytes))
-{
-	memset(&us, 0, sizeof(us));
-	us.send = send;
-}
-
-static struct claim *
-find_claim(const char *address)
+static struct address_claim *
+find_claim(struct keeper *keeper, const char *address)
 {
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (strcmp(us.claims[i].address, address) == 0)
-			return &us.claims[i];
+		if (strcmp(keeper->address_conflict.claims[i].address,
+			address) == 0)
+			return &keeper->address_conflict.claims[i];
 	return NULL;
 }
 
 /* Returns the entry for this address. If it is new, it replaces the one with
  * the oldest query. */
-static struct claim *
-claim_of(const char *address)
+static struct address_claim *
+claim_of(struct keeper *keeper, const char *address)
 {
-	struct claim *claim = find_claim(address);
+	struct address_conflict *conflict = &keeper->address_conflict;
+	struct address_claim *claim = find_claim(keeper, address);
 
 	if (claim != NULL)
 		return claim;
-	claim = &us.claims[0];
+	claim = &conflict->claims[0];
 	for (unsigned i = 1; i < ADDRESSES_MAX; i++)
-		if (us.claims[i].asked.ms < claim->asked.ms)
-			claim = &us.claims[i];
+		if (conflict->claims[i].asked.ms < claim->asked.ms)
+			claim = &conflict->claims[i];
 	memset(claim, 0, sizeof(*claim));
 	snprintf(claim->address, sizeof(claim->address), "%.63s", address);
 	return claim;
 }
 
 static void
-send_message(bool is_question, const char *address)
+send_message(struct keeper *keeper, bool is_question, const char *address)
 {
 	struct address_conflict_message message = { .is_question =
 							is_question };
@@ -101,37 +86,37 @@ send_message(bool is_question, const char *address)
 	snprintf(message.address, sizeof(message.address), "%.63s", address);
 	n = address_conflict_code_put(buf, sizeof(buf), &message);
 	if (n > 0)
-		(void)us.send(buf, n);
+		(void)connection_send(keeper, buf, n);
 }
 
 /* If this node has the address without an assignment, replies that, and removes
  * the address. Ignores other senders than the node to which the address was
  * assigned, as its lease requests show. */
 static void
-on_question(uint32_t sender, const char *address)
+on_question(struct keeper *keeper, uint32_t sender, const char *address)
 {
 	if (!lease_has_hash(
-		node_lease_lease(), sender, addresses_hash(address)) ||
-	    !addresses_strays(address))
+		node_lease_lease(keeper), sender, addresses_hash(address)) ||
+	    !addresses_strays(keeper, address))
 		return;
-	send_message(false, address);
-	addresses_expel(address);
+	send_message(keeper, false, address);
+	addresses_expel(keeper, address);
 }
 
 bool
-address_conflict_on_packet(
-    uint32_t sender, const struct wire_packet *packet, struct moment now)
+address_conflict_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
 {
 	struct address_conflict_message message;
-	struct claim *claim;
+	struct address_claim *claim;
 
 	if (!address_conflict_code_get(packet, &message))
 		return false;
-	if (sender == connection_nodeid())
+	if (sender == connection_nodeid(keeper))
 		return true;
 	if (message.is_question) {
-		on_question(sender, message.address);
-	} else if ((claim = find_claim(message.address)) != NULL) {
+		on_question(keeper, sender, message.address);
+	} else if ((claim = find_claim(keeper, message.address)) != NULL) {
 		claim->node = sender;
 		claim->answered = now;
 	}
@@ -139,21 +124,21 @@ address_conflict_on_packet(
 }
 
 void
-address_conflict_ask(
-    const struct request *request, struct moment now, struct answer *answer)
+address_conflict_ask(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
 {
-	struct claim *claim = claim_of(request->address);
+	struct address_claim *claim = claim_of(keeper, request->address);
 
 	if (moment_between_ms(claim->asked, now) >= ASK_MS) {
 		claim->asked = now;
-		send_message(true, claim->address);
+		send_message(keeper, true, claim->address);
 	}
 	if (claim->node == 0 ||
 	    moment_between_ms(claim->answered, now) >= FRESH_MS)
 		return;
 	answer->kind = ANSWER_WAITING;
-	snprintf(answer->around.primary, sizeof(answer->around.primary), "%s",
-	    connection_name_of(claim->node));
+	TEXT_COPY(
+	    answer->around.primary, connection_name_of(keeper, claim->node));
 	why_set(&answer->why, "%s has the address and should not",
 	    answer->around.primary);
 }

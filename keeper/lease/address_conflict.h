@@ -21,6 +21,7 @@
 #include "lib/moment.h"
 
 struct answer;
+struct keeper;
 struct request;
 struct wire_packet;
 
@@ -41,15 +42,24 @@ size_t address_conflict_code_put(unsigned char *buf, size_t size,
 bool address_conflict_code_get(const struct wire_packet *packet,
     struct address_conflict_message *ret_message);
 
-void address_conflict_init(bool (*send)(const void *bytes, size_t nbytes));
+/* An address that an agent on this node wants, and the node that has it. */
+struct address_claim {
+	char address[ADDRESS_MAX];
+	struct moment asked, answered;
+	uint32_t node;
+};
+
+struct address_conflict {
+	struct address_claim claims[ADDRESSES_MAX];
+};
 
 /* Returns false for other kinds of packets. */
-bool address_conflict_on_packet(
-    uint32_t sender, const struct wire_packet *packet, struct moment now);
+bool address_conflict_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now);
 
 /* Handles REQUEST_ADDRESS_CONFLICT. The agent repeats it until the conflict is
  * solved. */
-void address_conflict_ask(
-    const struct request *request, struct moment now, struct answer *answer);
+void address_conflict_ask(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer);
 
 #endif

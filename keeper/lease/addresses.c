@@ -7,7 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "fencing/decide_address.h"
 #include "gauss/files/small_file.h"
+#include "keeper/keeper.h"
+#include "keeper/record/pause.h"
 #include "lib/background_task.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
@@ -19,83 +22,69 @@
 /* Lines of an address and its database. Earlier releases read only the other
  * file. */
 #define DATABASES_NAME "address-databases"
-#define DATABASE_MAX   64
 #define DROP_MS        5000
 #define PROMISE_MS     20000 /* how long an agent may take to add it */
 #define CHECK_MS       1000
 
-struct held {
-	char address[ADDRESS_MAX]; /* "": unused entry */
-	char database[DATABASE_MAX];
-	bool is_being_dropped;
-	struct moment since;
-};
-
-static struct {
-	const char *directory;
-	struct held held[ADDRESSES_MAX];
-	struct moment checked_at;
-	struct background_task dropper, expeller;
-	/* The host's addresses when the keeper started. */
-	struct ifaddrs *former;
-} us;
-
 static void
-save_addresses(void)
+save_addresses(const struct keeper *keeper)
 {
 	char text[ADDRESSES_MAX * ADDRESS_MAX] = "";
 	size_t n = 0;
 
-	if (us.directory == NULL)
-		return;
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (us.held[i].address[0] != '\0')
+		if (keeper->addresses.held[i].address[0] != '\0')
 			n += (size_t)snprintf(text + n, sizeof(text) - n,
-			    "%s\n", us.held[i].address);
-	if (own_file_replace(us.directory, FILE_NAME, text, n) != 0)
+			    "%s\n", keeper->addresses.held[i].address);
+	if (keeper->io->own_file_replace(
+		keeper->run_directory, FILE_NAME, text, n) != 0)
 		log_warning(
 		    "cannot store the addresses of this node: a restarted keeper will not know them");
 }
 
 static void
-save_databases(void)
+save_databases(const struct keeper *keeper)
 {
-	char text[ADDRESSES_MAX * (ADDRESS_MAX + DATABASE_MAX) + 1] = "";
+	const struct addresses *addresses = &keeper->addresses;
+	char text[ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1] =
+	    "";
 	size_t n = 0;
 
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (us.held[i].database[0] != '\0')
+		if (addresses->held[i].database[0] != '\0')
 			n += (size_t)snprintf(text + n, sizeof(text) - n,
-			    "%s %s\n", us.held[i].address, us.held[i].database);
-	if (us.directory != NULL &&
-	    own_file_replace(us.directory, DATABASES_NAME, text, n) != 0)
+			    "%s %s\n", addresses->held[i].address,
+			    addresses->held[i].database);
+	if (keeper->io->own_file_replace(
+		keeper->run_directory, DATABASES_NAME, text, n) != 0)
 		log_warning(
 		    "cannot store the databases of this node's addresses");
 }
 
-static struct held *
-find_held(const char *address)
+static struct held_address *
+find_held(struct keeper *keeper, const char *address)
 {
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (strcmp(us.held[i].address, address) == 0)
-			return &us.held[i];
+		if (strcmp(keeper->addresses.held[i].address, address) == 0)
+			return &keeper->addresses.held[i];
 	return NULL;
 }
 
 static void
-load_databases(void)
+load_databases(struct keeper *keeper)
 {
-	char text[ADDRESSES_MAX * (ADDRESS_MAX + DATABASE_MAX) + 1], *rest;
-	char address[ADDRESS_MAX], database[DATABASE_MAX];
+	char text[ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1],
+	    *rest;
+	char address[ADDRESS_MAX], database[ADDRESS_DATABASE_MAX];
 
-	if (small_file_read(us.directory, DATABASES_NAME, text, sizeof(text)) <
-	    0)
+	if (keeper->io->small_file_read(
+		keeper->run_directory, DATABASES_NAME, text, sizeof(text)) < 0)
 		return;
 	for (const char *line = strtok_r(text, "\n", &rest); line != NULL;
 	     line = strtok_r(NULL, "\n", &rest)) {
-		struct held *held =
+		struct held_address *held =
 		    sscanf(line, "%63s %63s", address, database) == 2
-			? find_held(address)
+			? find_held(keeper, address)
 			: NULL;
 
 		if (held != NULL)
@@ -104,69 +93,73 @@ load_databases(void)
 }
 
 void
-addresses_init(const char *directory)
+addresses_init(struct keeper *keeper)
 {
+	const struct keeper_io *io = keeper->io;
+	struct addresses *addresses = &keeper->addresses;
 	char text[ADDRESSES_MAX * ADDRESS_MAX], *line, *rest;
 	unsigned n = 0;
 
-	if (us.former != NULL)
-		freeifaddrs(us.former);
-	memset(&us, 0, sizeof(us));
-	us.directory = directory;
-	if (getifaddrs(&us.former) != 0)
-		us.former = NULL;
-	if (directory == NULL ||
-	    small_file_read(directory, FILE_NAME, text, sizeof(text)) < 0)
+	if (addresses->former != NULL)
+		io->freeifaddrs(addresses->former);
+	memset(addresses, 0, sizeof(*addresses));
+	if (io->getifaddrs(&addresses->former) != 0)
+		addresses->former = NULL;
+	if (io->small_file_read(
+		keeper->run_directory, FILE_NAME, text, sizeof(text)) < 0)
 		return;
 	for (line = strtok_r(text, "\n", &rest);
 	     line != NULL && n < ADDRESSES_MAX;
 	     line = strtok_r(NULL, "\n", &rest))
 		if (strlen(line) < ADDRESS_MAX)
-			snprintf(
-			    us.held[n++].address, ADDRESS_MAX, "%.63s", line);
-	load_databases();
+			snprintf(addresses->held[n++].address, ADDRESS_MAX,
+			    "%.63s", line);
+	load_databases(keeper);
 }
 
 bool
-addresses_hold(const char *address, struct moment now)
+addresses_hold(struct keeper *keeper, const char *address, struct moment now)
 {
-	struct held *held = find_held(address);
+	struct held_address *held = find_held(keeper, address);
 
 	if (address[0] == '\0')
 		return false;
 	if (held == NULL)
-		held = find_held("");
+		held = find_held(keeper, "");
 	if (held == NULL)
 		return false;
 	held->since = now;
 	if (held->address[0] != '\0')
 		return true;
 	snprintf(held->address, sizeof(held->address), "%.63s", address);
-	save_addresses();
+	save_addresses(keeper);
 	return true;
 }
 
 void
-addresses_assign(const char *address, const char *database)
+addresses_assign(
+    struct keeper *keeper, const char *address, const char *database)
 {
-	struct held *held = address[0] == '\0' ? NULL : find_held(address);
+	struct held_address *held =
+	    address[0] == '\0' ? NULL : find_held(keeper, address);
 
 	if (held == NULL || strcmp(held->database, database) == 0)
 		return;
 	snprintf(held->database, sizeof(held->database), "%.63s", database);
-	save_databases();
+	save_databases(keeper);
 }
 
 void
-addresses_leave(const char *address)
+addresses_leave(struct keeper *keeper, const char *address)
 {
-	struct held *held = address[0] == '\0' ? NULL : find_held(address);
+	struct held_address *held =
+	    address[0] == '\0' ? NULL : find_held(keeper, address);
 
 	if (held == NULL)
 		return;
-	addresses_assign(address, "");
+	addresses_assign(keeper, address, "");
 	memset(held, 0, sizeof(*held));
-	save_addresses();
+	save_addresses(keeper);
 }
 
 static bool
@@ -199,49 +192,51 @@ is_on(const struct ifaddrs *all, const char *address)
 }
 
 void
-addresses_tick(struct moment now)
+addresses_tick(struct keeper *keeper, struct moment now)
 {
+	struct addresses *addresses = &keeper->addresses;
 	struct ifaddrs *all;
 
-	if (!addresses_any() ||
-	    moment_between_ms(us.checked_at, now) < CHECK_MS ||
-	    getifaddrs(&all) != 0)
+	if (!addresses_any(keeper) ||
+	    moment_between_ms(addresses->checked_at, now) < CHECK_MS ||
+	    keeper->io->getifaddrs(&all) != 0)
 		return;
-	us.checked_at = now;
+	addresses->checked_at = now;
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
-		struct held *held = &us.held[i];
+		struct held_address *held = &addresses->held[i];
 
 		if (held->address[0] == '\0' ||
 		    moment_between_ms(held->since, now) < PROMISE_MS ||
 		    is_on(all, held->address))
 			continue;
 		log_info("%s is no longer on this node", held->address);
-		addresses_leave(held->address);
+		addresses_leave(keeper, held->address);
 	}
-	freeifaddrs(all);
+	keeper->io->freeifaddrs(all);
 }
 
 bool
-addresses_strays(const char *address)
+addresses_strays(struct keeper *keeper, const char *address)
 {
 	struct ifaddrs *all;
 	bool is_here;
 
-	if (address[0] == '\0' || find_held(address) != NULL ||
-	    getifaddrs(&all) != 0)
+	if (address[0] == '\0' || find_held(keeper, address) != NULL ||
+	    keeper->io->getifaddrs(&all) != 0)
 		return false;
 	/* If an administrator configures a host's own address by mistake, it
 	 * must not be removed. */
-	is_here = is_on(all, address) && !is_on(us.former, address);
-	freeifaddrs(all);
+	is_here =
+	    is_on(all, address) && !is_on(keeper->addresses.former, address);
+	keeper->io->freeifaddrs(all);
 	return is_here;
 }
 
 bool
-addresses_any(void)
+addresses_any(const struct keeper *keeper)
 {
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (us.held[i].address[0] != '\0')
+		if (keeper->addresses.held[i].address[0] != '\0')
 			return true;
 	return false;
 }
@@ -254,13 +249,15 @@ addresses_hash(const char *address)
 }
 
 unsigned
-addresses_hashes(uint32_t ret_hashes[ADDRESSES_MAX])
+addresses_hashes(
+    const struct keeper *keeper, uint32_t ret_hashes[ADDRESSES_MAX])
 {
 	unsigned n = 0;
 
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (us.held[i].address[0] != '\0')
-			ret_hashes[n++] = addresses_hash(us.held[i].address);
+		if (keeper->addresses.held[i].address[0] != '\0')
+			ret_hashes[n++] =
+			    addresses_hash(keeper->addresses.held[i].address);
 	return n;
 }
 
@@ -292,7 +289,7 @@ drop_one(const char *address)
 static bool
 drop_all(const void *subject)
 {
-	const struct held *held = subject;
+	const struct held_address *held = subject;
 	bool all = true;
 
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
@@ -304,39 +301,66 @@ drop_all(const void *subject)
 static void
 on_dropped(void *context)
 {
-	(void)context;
-	if (!us.dropper.is_done)
+	struct keeper *keeper = context;
+	struct addresses *addresses = &keeper->addresses;
+
+	if (!addresses->dropper.is_done)
 		return;
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (us.held[i].is_being_dropped)
-			addresses_leave(us.held[i].address);
+		if (addresses->held[i].is_being_dropped)
+			addresses_leave(keeper, addresses->held[i].address);
+}
+
+/* Returns true if a pause lets an address of this database stay without a
+ * lease. */
+static bool
+may_stay(struct keeper *keeper, const char *name)
+{
+	struct address_database all[DATABASES_MAX];
+	const struct database *database;
+	unsigned n = 0;
+
+	for (;
+	     n < DATABASES_MAX && (database = databases_at(keeper, n)) != NULL;
+	     n++) {
+		const struct record *record = view_last_record(&database->view);
+
+		all[n] = (struct address_database){ .name = database->name,
+			.is_paused = pause_frees_leases(record),
+			.is_primary_here =
+			    record->primary.node == database->self ||
+			    leased_database_needs_lease(database) };
+	}
+	return decide_address_stays(name, all, n);
 }
 
 void
-addresses_drop(const char *reason, bool (*may_stay)(const char *database))
+addresses_drop(struct keeper *keeper, const char *reason, bool keeps_paused)
 {
+	struct addresses *addresses = &keeper->addresses;
 	bool any = false;
 
-	if (background_task_is_under_way(&us.dropper))
+	if (background_task_is_under_way(&addresses->dropper))
 		return;
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
-		struct held *held = &us.held[i];
+		struct held_address *held = &addresses->held[i];
 
 		held->is_being_dropped =
 		    held->address[0] != '\0' &&
-		    (may_stay == NULL || !may_stay(held->database));
+		    (!keeps_paused || !may_stay(keeper, held->database));
 		any |= held->is_being_dropped;
 	}
 	if (!any)
 		return;
 	log_error("the clients' addresses are removed: %s", reason);
-	background_task_begin(&us.dropper, drop_all, us.held, on_dropped, NULL);
+	keeper->io->background_task_begin(
+	    &addresses->dropper, drop_all, addresses->held, on_dropped, keeper);
 }
 
 bool
-addresses_are_dropped(void)
+addresses_are_dropped(const struct keeper *keeper)
 {
-	return background_task_is_under_way(&us.dropper);
+	return background_task_is_under_way(&keeper->addresses.dropper);
 }
 
 static bool
@@ -346,55 +370,56 @@ expel_one(const void *subject)
 }
 
 void
-addresses_expel(const char *address)
+addresses_expel(struct keeper *keeper, const char *address)
 {
-	if (background_task_is_under_way(&us.expeller))
+	if (background_task_is_under_way(&keeper->addresses.expeller))
 		return;
 	log_error(
 	    "%s is on this node but is assigned to another: it is removed",
 	    address);
-	background_task_begin(&us.expeller, expel_one, address, NULL, NULL);
+	keeper->io->background_task_begin(
+	    &keeper->addresses.expeller, expel_one, address, NULL, NULL);
 }
 
-#define TRACES_MAX 32
-#define TRACE_MS   10000
-
-static struct trace {
-	uint32_t hash;
-	struct moment seen; /* 0: unused entry */
-} traces[TRACES_MAX];
+#define TRACE_MS 10000
 
 /* Returns the entry for this address, or the oldest one. */
-static struct trace *
-trace_slot(uint32_t hash)
+static struct address_trace *
+trace_slot(struct keeper *keeper, uint32_t hash)
 {
-	struct trace *oldest = &traces[0];
+	struct addresses *addresses = &keeper->addresses;
+	struct address_trace *oldest = &addresses->traces[0];
 
-	for (unsigned i = 0; i < TRACES_MAX; i++) {
-		if (traces[i].seen.ms != 0 && traces[i].hash == hash)
-			return &traces[i];
-		if (traces[i].seen.ms < oldest->seen.ms)
-			oldest = &traces[i];
+	for (unsigned i = 0; i < ADDRESS_TRACES_MAX; i++) {
+		if (addresses->traces[i].seen.ms != 0 &&
+		    addresses->traces[i].hash == hash)
+			return &addresses->traces[i];
+		if (addresses->traces[i].seen.ms < oldest->seen.ms)
+			oldest = &addresses->traces[i];
 	}
 	return oldest;
 }
 
 void
-addresses_note_recent(
-    const uint32_t *hashes, unsigned nhashes, struct moment now)
+addresses_note_recent(struct keeper *keeper, const uint32_t *hashes,
+    unsigned nhashes, struct moment now)
 {
 	for (unsigned i = 0; i < nhashes; i++)
-		*trace_slot(hashes[i]) = (struct trace){ hashes[i], now };
+		*trace_slot(keeper, hashes[i]) =
+		    (struct address_trace){ hashes[i], now };
 }
 
 bool
-addresses_is_recent(const char *address, struct moment now)
+addresses_is_recent(
+    const struct keeper *keeper, const char *address, struct moment now)
 {
+	const struct addresses *addresses = &keeper->addresses;
 	uint32_t hash = addresses_hash(address);
 
-	for (unsigned i = 0; i < TRACES_MAX; i++)
-		if (traces[i].seen.ms != 0 && traces[i].hash == hash)
-			return moment_between_ms(traces[i].seen, now) <
-			       TRACE_MS;
+	for (unsigned i = 0; i < ADDRESS_TRACES_MAX; i++)
+		if (addresses->traces[i].seen.ms != 0 &&
+		    addresses->traces[i].hash == hash)
+			return moment_between_ms(
+				   addresses->traces[i].seen, now) < TRACE_MS;
 	return false;
 }

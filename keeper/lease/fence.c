@@ -13,12 +13,14 @@
 #include "keeper/connection.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
+#include "keeper/keeper.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/node_lease.h"
 #include "keeper/lease/node_watchdog.h"
 #include "keeper/pacemaker/pacemaker_messages.h"
 #include "lib/log.h"
 #include "lib/moment.h"
+#include "lib/text.h"
 #include "lib/wire.h"
 
 size_t
@@ -87,13 +89,11 @@ is_well(const struct database *database)
  * True if the lease is held and all running databases have answered recently.
  */
 static bool
-node_health_is_good(struct moment now)
+node_health_is_good(const struct keeper *keeper, struct moment now)
 {
-	struct database *database;
-
-	if (!node_lease_is_held(now))
+	if (!node_lease_is_held(keeper, now))
 		return false;
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	DATABASES_EACH (database, keeper)
 		if (!is_well(database))
 			return false;
 	return true;
@@ -102,22 +102,23 @@ node_health_is_good(struct moment now)
 /* True if the controller is not running, or was restarted recently, long after
  * Pacemaker started. */
 static bool
-node_health_controller_crashed(void)
+node_health_controller_crashed(const struct keeper *keeper)
 {
 	double controller_s, pacemaker_s;
 
-	if (proc_find_daemon(PACEMAKERD, NULL, &pacemaker_s) == 0)
+	if (keeper->io->proc_find_daemon(PACEMAKERD, NULL, &pacemaker_s) == 0)
 		return false;
-	if (proc_find_daemon(CONTROLLER, PACEMAKER_USER, &controller_s) == 0)
+	if (keeper->io->proc_find_daemon(
+		CONTROLLER, PACEMAKER_USER, &controller_s) == 0)
 		return true;
-	return (double)moment_now().ms / 1000 - controller_s < LATELY_S &&
+	return (double)keeper_now(keeper).ms / 1000 - controller_s < LATELY_S &&
 	       controller_s - pacemaker_s > LONG_AFTER_S;
 }
 
 static bool
-node_health_pacemaker_runs(void)
+node_health_pacemaker_runs(const struct keeper *keeper)
 {
-	return proc_find_daemon(PACEMAKERD, NULL, NULL) != 0;
+	return keeper->io->proc_find_daemon(PACEMAKERD, NULL, NULL) != 0;
 }
 
 #define FORGET_MS 5000  /* a later request starts a new fencing */
@@ -125,139 +126,124 @@ node_health_pacemaker_runs(void)
 #define ORDER_MS  500   /* between repeated orders */
 #define ANSWER_MS 300   /* time to send the reply before the node reboots */
 
-/* A fencing that was requested on this node. */
-struct round {
-	uint32_t node; /* 0: unused entry */
-	struct moment begun, asked, ordered, refused;
-	bool is_insistent;
-	enum fence_response reply;
-	bool is_logged; /* the proof was logged */
-};
-
-static struct {
-	bool (*send)(const void *bytes, size_t nbytes);
-	uint32_t self;
-	struct partition_group group;
-	struct partition_verdict verdict;
-	struct round rounds[PARTITION_NODES_MAX];
-	/* The state if this node is being fenced. */
-	bool is_target, is_harmless;
-	enum fence_action action;
-	struct moment answered, sent_at;
-} us;
-
 void
-fence_init(bool (*send)(const void *bytes, size_t nbytes))
+fence_init(struct keeper *keeper)
 {
-	memset(&us, 0, sizeof(us));
-	us.send = send;
+	struct fence *fence = &keeper->fence;
+
+	memset(fence, 0, sizeof(*fence));
 	/* A restarted keeper continues its predecessor's fencing. */
-	us.is_target = fenced_marker_forbids(NULL);
-	us.action = FENCE_ISOLATE;
+	fence->is_target = keeper->io->fenced_marker_forbids(NULL);
+	fence->action = FENCE_ISOLATE;
 }
 
 void
-fence_on_group(uint32_t self, const struct partition_group *group)
+fence_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
 {
-	us.self = self;
-	us.group = *group;
+	(void)now;
+	keeper->fence.self = self;
+	keeper->fence.group = *group;
 }
 
 void
-fence_on_verdict(const struct partition_verdict *verdict)
+fence_on_verdict(struct keeper *keeper, const struct partition_verdict *verdict)
 {
-	us.verdict = *verdict;
+	keeper->fence.verdict = *verdict;
 }
 
 bool
-fence_is_target(void)
+fence_is_target(const struct keeper *keeper)
 {
-	return us.is_target;
+	return keeper->fence.is_target;
 }
 
 static void
-send_message(const struct fence_message *message)
+send_message(struct keeper *keeper, const struct fence_message *message)
 {
 	unsigned char buf[128];
 	size_t n = fence_code_put(buf, sizeof(buf), message);
 
 	if (n > 0)
-		(void)us.send(buf, n);
+		(void)connection_send(keeper, buf, n);
 }
 
 /* Functions of the node that is fenced. */
 
 static void
-answer_with(enum fence_response reply, struct moment now)
+answer_with(struct keeper *keeper, enum fence_response reply, struct moment now)
 {
 	struct fence_message message = { .reply = reply };
 
-	us.sent_at = now;
-	send_message(&message);
+	keeper->fence.sent_at = now;
+	send_message(keeper, &message);
 }
 
 static void
-fence_self(enum fence_action action, struct moment now)
+fence_self(struct keeper *keeper, enum fence_action action, struct moment now)
 {
+	struct fence *fence = &keeper->fence;
 	struct why why;
 	struct database *database;
 
-	if (!us.is_target)
+	if (!fence->is_target)
 		log_error("this node is fenced: everything here is stopped");
 	/* Discard proofs of earlier kills. */
 	for (unsigned i = 0;
-	     !us.is_target && (database = databases_at(i)) != NULL; i++)
+	     !fence->is_target && (database = databases_at(keeper, i)) != NULL;
+	     i++)
 		database->leased_database.killer.is_done = false;
-	us.action = action;
-	if (!fenced_marker_set("another node had it fenced", &why))
+	fence->action = action;
+	if (!keeper->io->fenced_marker_set("another node had it fenced", &why))
 		log_error(
 		    "this node cannot store that it was fenced, so it confirms nothing: %s",
 		    why.text);
 	else
-		us.is_target = true;
-	answer_with(FENCE_SAYS_ENDING, now);
-	fence_tick(now);
+		fence->is_target = true;
+	answer_with(keeper, FENCE_SAYS_ENDING, now);
+	fence_tick(keeper, now);
 }
 
 static void
-on_order(const struct fence_message *message, struct moment now)
+on_order(struct keeper *keeper, const struct fence_message *message,
+    struct moment now)
 {
-	if (!us.is_target && !message->is_insistent &&
-	    node_health_is_good(now) && node_health_controller_crashed()) {
-		answer_with(FENCE_SAYS_WELL, now);
+	if (!keeper->fence.is_target && !message->is_insistent &&
+	    node_health_is_good(keeper, now) &&
+	    node_health_controller_crashed(keeper)) {
+		answer_with(keeper, FENCE_SAYS_WELL, now);
 		return;
 	}
-	fence_self(message->action, now);
+	fence_self(keeper, message->action, now);
 }
 
 static bool
-everything_has_ended(void)
+everything_has_ended(struct keeper *keeper)
 {
-	struct database *database;
 	bool all = true;
 
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+	DATABASES_EACH (database, keeper) {
 		if (!leased_database_must_still_end(database))
 			continue;
 		all = false;
 		leased_database_end(database);
 	}
-	if (addresses_any())
-		addresses_drop("this node is fenced", NULL);
-	return all && !addresses_any();
+	if (addresses_any(keeper))
+		addresses_drop(keeper, "this node is fenced", false);
+	return all && !addresses_any(keeper);
 }
 
 static void
-do_action(void)
+do_action(const struct keeper *keeper)
 {
-	switch (us.action) {
+	switch (keeper->fence.action) {
 	case FENCE_REBOOT:
 		log_error("this node reboots: it was fenced");
-		(void)reboot(RB_AUTOBOOT);
+		(void)keeper->io->reboot(RB_AUTOBOOT);
 		break;
 	case FENCE_OFF:
 		log_error("this node switches itself off: it was fenced");
-		(void)reboot(RB_POWER_OFF);
+		(void)keeper->io->reboot(RB_POWER_OFF);
 		break;
 	case FENCE_ISOLATE:
 		break;
@@ -266,88 +252,95 @@ do_action(void)
 
 /* Without Pacemaker nothing can start a database, so the marker is removed. */
 static void
-end_isolation(void)
+end_isolation(struct keeper *keeper)
 {
-	if (us.action != FENCE_ISOLATE || node_health_pacemaker_runs())
+	struct fence *fence = &keeper->fence;
+
+	if (fence->action != FENCE_ISOLATE ||
+	    node_health_pacemaker_runs(keeper))
 		return;
 	log_info("Pacemaker has stopped on this node: its isolation ends");
-	fenced_marker_remove();
-	us.is_target = us.is_harmless = false;
+	keeper->io->fenced_marker_remove();
+	fence->is_target = fence->is_harmless = false;
 }
 
 void
-fence_tick(struct moment now)
+fence_tick(struct keeper *keeper, struct moment now)
 {
-	if (!us.is_target)
+	struct fence *fence = &keeper->fence;
+
+	if (!fence->is_target)
 		return;
-	if (!us.is_harmless) {
-		us.is_harmless = everything_has_ended();
-		if (!us.is_harmless)
+	if (!fence->is_harmless) {
+		fence->is_harmless = everything_has_ended(keeper);
+		if (!fence->is_harmless)
 			return;
-		us.answered = now;
-		answer_with(FENCE_SAYS_HARMLESS, now);
+		fence->answered = now;
+		answer_with(keeper, FENCE_SAYS_HARMLESS, now);
 		return;
 	}
-	if (moment_between_ms(us.answered, now) >= ANSWER_MS)
-		do_action();
-	if (moment_between_ms(us.sent_at, now) >= ORDER_MS) {
-		answer_with(FENCE_SAYS_HARMLESS, now);
-		end_isolation();
+	if (moment_between_ms(fence->answered, now) >= ANSWER_MS)
+		do_action(keeper);
+	if (moment_between_ms(fence->sent_at, now) >= ORDER_MS) {
+		answer_with(keeper, FENCE_SAYS_HARMLESS, now);
+		end_isolation(keeper);
 	}
 }
 
 /* Functions of the node that requests the fencing. */
 
-static struct round *
-find_round(uint32_t node)
+static struct fence_round *
+find_round(struct keeper *keeper, uint32_t node)
 {
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		if (us.rounds[i].node == node)
-			return &us.rounds[i];
+		if (keeper->fence.rounds[i].node == node)
+			return &keeper->fence.rounds[i];
 	return NULL;
 }
 
 static void
-on_reply(uint32_t sender, enum fence_response reply)
+on_reply(struct keeper *keeper, uint32_t sender, enum fence_response reply)
 {
-	struct round *round = find_round(sender);
+	struct fence_round *round = find_round(keeper, sender);
 
 	if (round != NULL)
 		round->reply = reply;
 }
 
 bool
-fence_on_packet(
-    uint32_t sender, const struct wire_packet *packet, struct moment now)
+fence_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
 {
 	struct fence_message message;
 
 	if (!fence_code_get(packet, &message))
 		return false;
 	if (!message.is_order)
-		on_reply(sender, message.reply);
-	else if (message.target == us.self && sender != us.self)
-		on_order(&message, now);
+		on_reply(keeper, sender, message.reply);
+	else if (message.target == keeper->fence.self &&
+		 sender != keeper->fence.self)
+		on_order(keeper, &message, now);
 	return true;
 }
 
 static bool
-is_member(uint32_t node)
+is_member(const struct keeper *keeper, uint32_t node)
 {
-	for (unsigned i = 0; i < us.group.nnodes; i++)
-		if (us.group.nodes[i] == node)
+	for (unsigned i = 0; i < keeper->fence.group.nnodes; i++)
+		if (keeper->fence.group.nodes[i] == node)
 			return true;
 	return false;
 }
 
 static bool
-views_are_active(void)
+views_are_active(struct keeper *keeper)
 {
-	struct database *database;
+	struct fence *fence = &keeper->fence;
 
-	if (!us.verdict.quorate || !ring_equal(us.verdict.ring, us.group.ring))
+	if (!fence->verdict.quorate ||
+	    !ring_equal(fence->verdict.ring, fence->group.ring))
 		return false;
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	DATABASES_EACH (database, keeper)
 		if (!view_is_active(&database->view))
 			return false;
 	return true;
@@ -355,61 +348,66 @@ views_are_active(void)
 
 /* Time until all leases that depend on this node's replies have expired. */
 static int64_t
-unarmed_ms(struct moment now)
+unarmed_ms(const struct keeper *keeper, struct moment now)
 {
+	const struct fence *fence = &keeper->fence;
 	int64_t longest = 0;
 
-	for (unsigned i = 0; i < us.verdict.nvoters; i++) {
-		uint32_t node = us.verdict.voters[i].node;
-		int64_t left =
-		    moment_left_ms(lease_over(node_lease_lease(), node), now);
+	for (unsigned i = 0; i < fence->verdict.nvoters; i++) {
+		uint32_t node = fence->verdict.voters[i].node;
+		int64_t left = moment_left_ms(
+		    lease_over(node_lease_lease(keeper), node), now);
 
-		if (node != us.self && left > longest)
+		if (node != fence->self && left > longest)
 			longest = left;
 	}
 	return longest;
 }
 
 static void
-gather_facts(const struct round *round, const char *target, struct moment now,
-    struct fence_facts *facts)
+gather_facts(struct keeper *keeper, const struct fence_round *round,
+    const char *target, struct moment now, struct fence_facts *facts)
 {
+	struct fence *fence = &keeper->fence;
+
 	*facts = (struct fence_facts){
 		.target = target,
 		.is_configured = round->node != 0,
-		.is_self = round->node == us.self,
-		.is_minority = us.verdict.nvoters > 0 && !us.verdict.quorate &&
-			       ring_equal(us.verdict.ring, us.group.ring),
-		.is_active = views_are_active(),
-		.all_reported = lease_all_reported(
-		    node_lease_lease(), us.group.nodes, us.group.nnodes),
-		.is_alone = us.group.nnodes == 1 && us.verdict.nvoters > 1,
-		.unarmed_ms = unarmed_ms(now),
-		.is_member = is_member(round->node),
+		.is_self = round->node == fence->self,
+		.is_minority =
+		    fence->verdict.nvoters > 0 && !fence->verdict.quorate &&
+		    ring_equal(fence->verdict.ring, fence->group.ring),
+		.is_active = views_are_active(keeper),
+		.all_reported = lease_all_reported(node_lease_lease(keeper),
+		    fence->group.nodes, fence->group.nnodes),
+		.is_alone =
+		    fence->group.nnodes == 1 && fence->verdict.nvoters > 1,
+		.unarmed_ms = unarmed_ms(keeper, now),
+		.is_member = is_member(keeper, round->node),
 		.response = round->reply,
 		.asked_ms = moment_between_ms(round->begun, now),
 		.left_ms = moment_left_ms(
-		    lease_over(node_lease_lease(), round->node), now),
+		    lease_over(node_lease_lease(keeper), round->node), now),
 	};
 }
 
 /* Requests within FORGET_MS belong to the same fencing. */
-static struct round *
-round_of(uint32_t node, struct moment now)
+static struct fence_round *
+round_of(struct keeper *keeper, uint32_t node, struct moment now)
 {
-	struct round *round = find_round(node);
+	struct fence_round *round = find_round(keeper, node);
 
 	if (round == NULL)
-		round = find_round(0);
+		round = find_round(keeper, 0);
 	if (round == NULL)
-		round = &us.rounds[0];
+		round = &keeper->fence.rounds[0];
 	if (round->node != node ||
 	    moment_between_ms(round->asked, now) >= FORGET_MS) {
 		bool insists =
 		    round->node == node && round->refused.ms != 0 &&
 		    moment_between_ms(round->refused, now) < INSIST_MS;
 
-		*round = (struct round){
+		*round = (struct fence_round){
 			.node = node, .begun = now, .is_insistent = insists
 		};
 	}
@@ -418,7 +416,8 @@ round_of(uint32_t node, struct moment now)
 }
 
 static void
-send_order(struct round *round, uint32_t action, struct moment now)
+send_order(struct keeper *keeper, struct fence_round *round, uint32_t action,
+    struct moment now)
 {
 	struct fence_message message = { .is_order = true,
 		.target = round->node,
@@ -426,15 +425,16 @@ send_order(struct round *round, uint32_t action, struct moment now)
 		.action = action <= FENCE_ISOLATE ? (enum fence_action)action
 						  : FENCE_REBOOT };
 
-	if (!is_member(round->node) || round->reply == FENCE_SAYS_HARMLESS ||
+	if (!is_member(keeper, round->node) ||
+	    round->reply == FENCE_SAYS_HARMLESS ||
 	    moment_between_ms(round->ordered, now) < ORDER_MS)
 		return;
 	round->ordered = now;
-	send_message(&message);
+	send_message(keeper, &message);
 }
 
 static void
-answer_verdict(struct round *round, enum fence_verdict verdict,
+answer_verdict(struct fence_round *round, enum fence_verdict verdict,
     struct moment now, struct answer *answer)
 {
 	answer->kind = ANSWER_WAITING;
@@ -448,11 +448,13 @@ answer_verdict(struct round *round, enum fence_verdict verdict,
 
 /* Logs the proof and adds it to the history. */
 static void
-record_proof(struct round *round, const char *target, const struct why *proof)
+record_proof(struct keeper *keeper, struct fence_round *round,
+    const char *target, const struct why *proof)
 {
 	if (!round->is_logged) {
 		log_warning("a fencing has succeeded: %s", proof->text);
-		fencing_history_add(target, connection_name_of(us.self),
+		fencing_history_add(keeper, target,
+		    connection_name_of(keeper, keeper->fence.self),
 		    "fence_gaussha", proof->text);
 	}
 	round->is_logged = true;
@@ -461,9 +463,10 @@ record_proof(struct round *round, const char *target, const struct why *proof)
 /* Returns the time of the node's last fencing, as the agent or the keeper
  * knows. */
 static int64_t
-fenced_at_s(const struct request *request, const char *node)
+fenced_at_s(const struct keeper *keeper, const struct request *request,
+    const char *node)
 {
-	int64_t read_s = fencing_poll_newest_s(node);
+	int64_t read_s = fencing_poll_newest_s(keeper, node);
 
 	return strcmp(request->node, node) == 0 && request->fenced_at_s > read_s
 		   ? request->fenced_at_s
@@ -471,7 +474,8 @@ fenced_at_s(const struct request *request, const char *node)
 }
 
 static const struct address_other *
-list_others(const struct request *request, struct moment now, unsigned *ret_n)
+list_others(const struct keeper *keeper, const struct request *request,
+    struct moment now, unsigned *ret_n)
 {
 	static struct address_other others[PARTITION_NODES_MAX];
 	static char names[PARTITION_NODES_MAX][REQUEST_NAME_MAX];
@@ -480,18 +484,19 @@ list_others(const struct request *request, struct moment now, unsigned *ret_n)
 
 	for (unsigned i = 0;
 	     n < PARTITION_NODES_MAX &&
-	     connection_node_at(i, &node, names[n], sizeof(names[n]));
+	     connection_node_at(keeper, i, &node, names[n], sizeof(names[n]));
 	     i++) {
-		if (node == us.self)
+		if (node == keeper->fence.self)
 			continue;
 		others[n] = (struct address_other){
 			.name = names[n],
-			.is_member = is_member(node),
-			.holds = lease_has_hash(node_lease_lease(), node, mark),
-			.is_fenced = node_lease_echoed_before(
-			    node, fenced_at_s(request, names[n])),
+			.is_member = is_member(keeper, node),
+			.holds = lease_has_hash(
+			    node_lease_lease(keeper), node, mark),
+			.is_fenced = node_lease_echoed_before(keeper, node,
+			    fenced_at_s(keeper, request, names[n])),
 			.left_ms = moment_left_ms(
-			    lease_over(node_lease_lease(), node), now),
+			    lease_over(node_lease_lease(keeper), node), now),
 		};
 		n++;
 	}
@@ -500,34 +505,35 @@ list_others(const struct request *request, struct moment now, unsigned *ret_n)
 }
 
 void
-fence_ask_address(
-    const struct request *request, struct moment now, struct answer *answer)
+fence_ask_address(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
 {
+	struct fence *fence = &keeper->fence;
 	const struct address_other *other;
 	struct address_facts facts = {
-		.is_fenced = us.is_target,
-		.is_active = views_are_active(),
-		.has_lease =
-		    node_lease_is_held(now) && node_watchdog_may_serve(now),
-		.is_dropping = addresses_are_dropped(),
-		.was_ours = addresses_is_recent(request->address, now),
-		.all_reported = lease_all_reported(
-		    node_lease_lease(), us.group.nodes, us.group.nnodes),
+		.is_fenced = fence->is_target,
+		.is_active = views_are_active(keeper),
+		.has_lease = node_lease_is_held(keeper, now) &&
+			     node_watchdog_may_serve(keeper, now),
+		.is_dropping = addresses_are_dropped(keeper),
+		.was_ours = addresses_is_recent(keeper, request->address, now),
+		.all_reported = lease_all_reported(node_lease_lease(keeper),
+		    fence->group.nodes, fence->group.nnodes),
 	};
 	enum address_verdict verdict;
 
 	/* Without a database there are no leases: Pacemaker decides. */
-	if (request->database[0] == '\0' && !databases_are_registered())
+	if (request->database[0] == '\0' && !databases_are_registered(keeper))
 		return;
 	/* The node needs a lease from now on. */
-	if (!addresses_hold(request->address, now)) {
+	if (!addresses_hold(keeper, request->address, now)) {
 		answer->kind = ANSWER_REFUSED;
 		why_set(&answer->why, "the keeper has no room for an address");
 		return;
 	}
-	addresses_assign(request->address, request->database);
-	node_lease_tick(now);
-	facts.others = list_others(request, now, &facts.nothers);
+	addresses_assign(keeper, request->address, request->database);
+	node_lease_tick(keeper, now);
+	facts.others = list_others(keeper, request, now, &facts.nothers);
 	verdict = decide_address(&facts, &other);
 	decide_address_why(verdict, other, &answer->why);
 	answer->around.is_vacated = decide_address_is_vacated(&facts);
@@ -536,19 +542,19 @@ fence_ask_address(
 	else if (verdict != ADDRESS_FREE)
 		answer->kind = ANSWER_WAITING;
 	if (verdict == ADDRESS_AWAITS_LEASE)
-		snprintf(answer->around.primary, sizeof(answer->around.primary),
-		    "%s", other->name);
+		TEXT_COPY(answer->around.primary, other->name);
 }
 
 static void
-check_may_fence(
-    const struct request *request, struct moment now, struct answer *answer)
+check_may_fence(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
 {
-	struct round nothing = { .node = connection_node_of(request->node) };
+	struct fence_round nothing = { .node = connection_node_of(
+					   keeper, request->node) };
 	struct fence_facts facts;
 	enum fence_verdict verdict;
 
-	gather_facts(&nothing, request->node, now, &facts);
+	gather_facts(keeper, &nothing, request->node, now, &facts);
 	verdict = decide_fence_gate(&facts);
 	decide_fence_why(&facts, verdict, &answer->why);
 	answer_verdict(&nothing, verdict, now, answer);
@@ -558,41 +564,41 @@ check_may_fence(
 }
 
 void
-fence_ask(
-    const struct request *request, struct moment now, struct answer *answer)
+fence_ask(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
 {
-	uint32_t node = connection_node_of(request->node);
+	uint32_t node = connection_node_of(keeper, request->node);
 	struct fence_facts facts;
 	enum fence_verdict verdict;
-	struct round *round;
+	struct fence_round *round;
 
 	if (request->kind == REQUEST_FENCE_GATE || node == 0) {
-		check_may_fence(request, now, answer);
+		check_may_fence(keeper, request, now, answer);
 		return;
 	}
-	round = round_of(node, now);
-	gather_facts(round, request->node, now, &facts);
+	round = round_of(keeper, node, now);
+	gather_facts(keeper, round, request->node, now, &facts);
 	if (decide_fence_gate(&facts) == FENCE_NO_LEASE)
-		send_order(round, request->action, now);
+		send_order(keeper, round, request->action, now);
 	verdict = decide_fence(&facts);
 	decide_fence_why(&facts, verdict, &answer->why);
 	answer_verdict(round, verdict, now, answer);
 	if (answer->kind == ANSWER_DONE)
-		record_proof(round, request->node, &answer->why);
+		record_proof(keeper, round, request->node, &answer->why);
 }
 
 size_t
-fence_list(char *text, size_t size)
+fence_list(const struct keeper *keeper, char *text, size_t size)
 {
 	char name[REQUEST_NAME_MAX];
 	uint32_t node;
 	size_t n = 0;
 
 	text[0] = '\0';
-	for (unsigned i = 0; connection_node_at(i, &node, name, sizeof(name));
-	     i++) {
+	for (unsigned i = 0;
+	     connection_node_at(keeper, i, &node, name, sizeof(name)); i++) {
 		int more = snprintf(text + n, size - n, "%s,%u,%s\n", name,
-		    node, is_member(node) ? "on" : "off");
+		    node, is_member(keeper, node) ? "on" : "off");
 
 		if (more < 0 || (size_t)more >= size - n)
 			break;

@@ -13,12 +13,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cpg/partition.h"
 #include "fencing/decide_fence.h"
 #include "lib/moment.h"
 
 struct answer;
-struct partition_group;
-struct partition_verdict;
+struct keeper;
 struct request;
 struct wire_packet;
 
@@ -47,31 +47,53 @@ size_t fence_code_put(
 bool fence_code_get(
     const struct wire_packet *packet, struct fence_message *ret_message);
 
-void fence_init(bool (*send)(const void *bytes, size_t nbytes));
+/* A fencing that was requested on this node. */
+struct fence_round {
+	uint32_t node; /* 0: unused entry */
+	struct moment begun, asked, ordered, refused;
+	bool is_insistent;
+	enum fence_response reply;
+	bool is_logged; /* the proof was logged */
+};
 
-void fence_on_group(uint32_t self, const struct partition_group *group);
-void fence_on_verdict(const struct partition_verdict *verdict);
+struct fence {
+	uint32_t self;
+	struct partition_group group;
+	struct partition_verdict verdict;
+	struct fence_round rounds[PARTITION_NODES_MAX];
+	/* The state if this node is being fenced. */
+	bool is_target, is_harmless;
+	enum fence_action action;
+	struct moment answered, sent_at;
+};
+
+void fence_init(struct keeper *keeper);
+
+void fence_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now);
+void fence_on_verdict(
+    struct keeper *keeper, const struct partition_verdict *verdict);
 
 /* Returns false for other kinds of packets. */
-bool fence_on_packet(
-    uint32_t sender, const struct wire_packet *packet, struct moment now);
+bool fence_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now);
 
 /* Must be called often while this node is being fenced. */
-void fence_tick(struct moment now);
+void fence_tick(struct keeper *keeper, struct moment now);
 
 /* True if this node was fenced. It requests no lease and starts no database. */
-bool fence_is_target(void);
+bool fence_is_target(const struct keeper *keeper);
 
 /* Handles REQUEST_FENCE, which the agent repeats. The answer is DONE, WAITING
  * or REFUSED, with the reason. */
-void fence_ask(
-    const struct request *request, struct moment now, struct answer *answer);
+void fence_ask(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer);
 
 /* Handles REQUEST_ADDRESS_ACQUIRE, with the same kinds of answers. */
-void fence_ask_address(
-    const struct request *request, struct moment now, struct answer *answer);
+void fence_ask_address(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer);
 
 /* Handles REQUEST_FENCE_LIST. Returns the length. */
-size_t fence_list(char *text, size_t size);
+size_t fence_list(const struct keeper *keeper, char *text, size_t size);
 
 #endif

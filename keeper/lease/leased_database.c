@@ -3,6 +3,7 @@
 
 #include "gauss/programs/process.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/promotion/promotion_run.h"
 #include "keeper/record/pause.h"
 #include "lib/log.h"
@@ -114,7 +115,7 @@ void
 leased_database_end(struct database *database)
 {
 	if (database->observer.has_worker)
-		background_task_begin(&database->leased_database.killer,
-		    kill_instance, &database->observer.worker.instance,
-		    on_killed, database);
+		database->keeper->io->background_task_begin(
+		    &database->leased_database.killer, kill_instance,
+		    &database->observer.worker.instance, on_killed, database);
 }

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "keeper/database_manager.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
@@ -77,23 +79,6 @@ decide_maintenance_why(
 #define AGAIN_MS 10000
 #define SOON_MS  200 /* combines several changes in a row */
 
-/* The result of the child process, in shared memory. */
-struct page {
-	enum maintenance seen[DATABASES_MAX];
-};
-
-static struct {
-	bool (*serves_beside)(uint32_t node);
-	struct page *page, last;
-	struct background_task reader;
-	bool is_due; /* the configuration has changed */
-	struct moment read;
-	/* When Pacemaker and the record last agreed. */
-	struct moment agreed[DATABASES_MAX];
-	/* The last sign of the recorded primary's node. */
-	struct moment alive_at[DATABASES_MAX];
-} us;
-
 static const char *
 name_of_primary(const struct database *database)
 {
@@ -105,15 +90,17 @@ name_of_primary(const struct database *database)
 static bool
 read_pacemaker(const void *subject)
 {
+	const struct keeper *keeper = subject;
 	static char xml[PACEMAKER_STATE_MAX];
-	const struct database *database;
 
-	(void)subject;
 	if (!pacemaker_state(xml, moment_after(moment_now(), TOOL_MS)))
 		return false;
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		us.page->seen[i] = pacemaker_xml_maintenance(
+	for (unsigned i = 0; i < keeper->databases.n; i++) {
+		const struct database *database = &keeper->databases.all[i];
+
+		keeper->maintenance.page->seen[i] = pacemaker_xml_maintenance(
 		    xml, database->name, name_of_primary(database));
+	}
 	return true;
 }
 
@@ -121,26 +108,29 @@ read_pacemaker(const void *subject)
 static void
 on_mode_read(void *context)
 {
-	(void)context;
-	for (unsigned i = 0; us.reader.is_done && i < DATABASES_MAX; i++)
-		us.last.seen[i] = us.page->seen[i];
-	maintenance_tick(moment_now());
+	struct keeper *keeper = context;
+	struct maintenance_watch *maintenance = &keeper->maintenance;
+
+	for (unsigned i = 0; maintenance->reader.is_done && i < DATABASES_MAX;
+	     i++)
+		maintenance->last.seen[i] = maintenance->page->seen[i];
+	maintenance_tick(keeper, keeper_now(keeper));
 }
 
-static void
-cib_changed(void)
+void
+maintenance_on_cib_change(struct keeper *keeper)
 {
-	us.is_due = true;
+	keeper->maintenance.is_due = true;
 }
 
 static bool
-is_uncertain(void)
+is_uncertain(struct keeper *keeper)
 {
 	const struct database *database;
 
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL; i++)
 		if (database->is_registered &&
-		    (us.last.seen[i] == MAINTENANCE_UNKNOWN ||
+		    (keeper->maintenance.last.seen[i] == MAINTENANCE_UNKNOWN ||
 			pause_is_ordered(view_last_record(&database->view),
 			    PAUSE_BY_MAINTENANCE)))
 			return true;
@@ -148,31 +138,35 @@ is_uncertain(void)
 }
 
 static bool
-has_page(void)
+has_page(struct keeper *keeper)
 {
-	us.page = background_task_share(us.page, sizeof(*us.page));
-	return us.page != NULL;
+	struct maintenance_watch *maintenance = &keeper->maintenance;
+
+	maintenance->page = keeper->io->background_task_share(
+	    maintenance->page, sizeof(*maintenance->page));
+	return maintenance->page != NULL;
 }
 
 static void
-poll_pacemaker(struct moment now)
+poll_pacemaker(struct keeper *keeper, struct moment now)
 {
-	int64_t since_ms = moment_between_ms(us.read, now);
+	struct maintenance_watch *maintenance = &keeper->maintenance;
+	int64_t since_ms = moment_between_ms(maintenance->read, now);
 
-	if (databases_at(0) == NULL || since_ms < SOON_MS ||
-	    background_task_is_under_way(&us.reader))
+	if (databases_at(keeper, 0) == NULL || since_ms < SOON_MS ||
+	    background_task_is_under_way(&maintenance->reader))
 		return;
 	if (since_ms >= AGAIN_MS &&
-	    (!cib_watch_start(cib_changed) || is_uncertain()))
-		us.is_due = true;
-	if (!us.is_due || !has_page())
+	    (!cib_watch_start(keeper) || is_uncertain(keeper)))
+		maintenance->is_due = true;
+	if (!maintenance->is_due || !has_page(keeper))
 		return;
-	us.is_due = false;
-	us.read = now;
-	us.reader.may_be_left = true;
-	memset(us.page, 0, sizeof(*us.page));
-	background_task_begin(
-	    &us.reader, read_pacemaker, NULL, on_mode_read, NULL);
+	maintenance->is_due = false;
+	maintenance->read = now;
+	maintenance->reader.may_be_left = true;
+	memset(maintenance->page, 0, sizeof(*maintenance->page));
+	keeper->io->background_task_begin(
+	    &maintenance->reader, read_pacemaker, keeper, on_mode_read, keeper);
 }
 
 static enum maintenance_primary
@@ -190,8 +184,9 @@ find_primary(const struct database *database, struct moment now)
 			   : MAINTENANCE_PRIMARY_UNSURE;
 	if (decide_view_has(&database->view.group, node))
 		return MAINTENANCE_PRIMARY_UNSURE;
-	return us.serves_beside(node) ? MAINTENANCE_PRIMARY_BESIDE
-				      : MAINTENANCE_PRIMARY_AWAY;
+	return links_serves_beside(database->keeper, node)
+		   ? MAINTENANCE_PRIMARY_BESIDE
+		   : MAINTENANCE_PRIMARY_AWAY;
 }
 
 static unsigned
@@ -208,17 +203,19 @@ count_before(const struct database *database)
 static struct maintenance_facts
 gather_facts(unsigned i, const struct database *database, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
+	struct maintenance_watch *maintenance = &keeper->maintenance;
 	const struct record *record = view_last_record(&database->view);
 
 	return (struct maintenance_facts){
-		.seen = us.last.seen[i],
+		.seen = maintenance->last.seen[i],
 		.is_active = view_record(&database->view) != NULL,
 		.is_ordered = pause_is_ordered(record, PAUSE_BY_MAINTENANCE),
 		.next = pause_next(record),
 		.primary = find_primary(database, now),
 		.node = name_of_primary(database),
-		.away_ms = moment_between_ms(us.alive_at[i], now),
-		.differs_ms = moment_between_ms(us.agreed[i], now),
+		.away_ms = moment_between_ms(maintenance->alive_at[i], now),
+		.differs_ms = moment_between_ms(maintenance->agreed[i], now),
 		.nbefore = count_before(database),
 	};
 }
@@ -246,18 +243,19 @@ update_pause(struct database *database, enum maintenance_verdict verdict)
 }
 
 void
-maintenance_tick(struct moment now)
+maintenance_tick(struct keeper *keeper, struct moment now)
 {
 	struct database *database;
 
-	poll_pacemaker(now);
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+	poll_pacemaker(keeper, now);
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL;
+	     i++) {
 		struct maintenance_facts facts = gather_facts(i, database, now);
 
 		if (!decide_maintenance_differs(&facts))
-			us.agreed[i] = now;
+			keeper->maintenance.agreed[i] = now;
 		if (facts.primary != MAINTENANCE_PRIMARY_AWAY)
-			us.alive_at[i] = now;
+			keeper->maintenance.alive_at[i] = now;
 		facts = gather_facts(i, database, now);
 		update_pause(database, decide_maintenance(&facts));
 	}
@@ -270,24 +268,25 @@ maintenance_why(
 	unsigned i = 0;
 	struct maintenance_facts facts;
 
-	while (databases_at(i) != database)
+	while (databases_at(database->keeper, i) != database)
 		i++;
 	facts = gather_facts(i, database, now);
 	decide_maintenance_why(&facts, ret_why);
 }
 
 void
-maintenance_init(bool (*serves_beside)(uint32_t node), struct moment now)
+maintenance_init(struct keeper *keeper, struct moment now)
 {
-	memset(&us, 0, sizeof(us));
-	us.serves_beside = serves_beside;
-	us.is_due = true;
+	struct maintenance_watch *maintenance = &keeper->maintenance;
+
+	memset(maintenance, 0, sizeof(*maintenance));
+	maintenance->is_due = true;
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		us.agreed[i] = us.alive_at[i] = now;
+		maintenance->agreed[i] = maintenance->alive_at[i] = now;
 }
 
 void
-maintenance_done(void)
+maintenance_done(struct keeper *keeper)
 {
-	cib_watch_stop();
+	cib_watch_stop(keeper);
 }

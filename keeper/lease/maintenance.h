@@ -12,12 +12,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "keeper/databases.h"
 #include "keeper/record/pause.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 #include "ocf/pacemaker_xml.h"
 
 struct database;
+struct keeper;
 struct why;
 
 /*
@@ -75,12 +78,29 @@ enum maintenance_verdict decide_maintenance(
 void decide_maintenance_why(
     const struct maintenance_facts *facts, struct why *ret_why);
 
-/* serves_beside() returns whether a node reports a primary without corosync. */
-void maintenance_init(bool (*serves_beside)(uint32_t node), struct moment now);
-void maintenance_done(void);
+/* The result of the child process, in shared memory. */
+struct maintenance_modes {
+	enum maintenance seen[DATABASES_MAX];
+};
+
+struct maintenance_watch {
+	struct maintenance_modes *page, last;
+	struct background_task reader;
+	bool is_due; /* the configuration has changed */
+	struct moment read;
+	/* When Pacemaker and the record last agreed. */
+	struct moment agreed[DATABASES_MAX];
+	/* The last sign of the recorded primary's node. */
+	struct moment alive_at[DATABASES_MAX];
+};
+
+void maintenance_init(struct keeper *keeper, struct moment now);
+void maintenance_done(struct keeper *keeper);
+
+void maintenance_on_cib_change(struct keeper *keeper);
 
 /* Must be called often. */
-void maintenance_tick(struct moment now);
+void maintenance_tick(struct keeper *keeper, struct moment now);
 
 /* Sets ret_why to what an administrator should know, or to "". */
 void maintenance_why(

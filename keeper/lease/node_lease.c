@@ -10,6 +10,7 @@
 #include "gauss/files/small_file.h"
 #include "keeper/api/registry.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/node_watchdog.h"
 #include "keeper/record/pause.h"
@@ -84,96 +85,77 @@ lease_code_get(const struct wire_packet *packet, struct lease_beat *ret_beat)
 
 #define HANDOVER_FILE "lease"
 
-static struct {
-	const struct node_lease_callbacks *callbacks;
-	const char *directory;
-	struct lease lease;
-	struct lease_times times; /* as configured */
-	int64_t stored_ms;        /* the T_wait in HANDOVER_FILE */
-	struct lease_direct_message
-	    heartbeat; /* messages sent directly to each node */
-	/* The lease depends on direct messages, which was logged. */
-	bool is_direct;
-	struct partition_group group;
-	struct partition_verdict verdict;
-	unsigned device_votes; /* as cast at present */
-	struct ring device_ring;
-	struct loop_timer beat;
-	struct loop_timer edge; /* for an event between two lease requests */
-	bool was_held;          /* as last logged */
-	/* Wall clock time of each node's last lease request. */
-	struct {
-		uint32_t node;
-		int64_t at_s;
-	} asked[PARTITION_NODES_MAX];
-} us;
-
 static void
-store_handover(bool is_exit)
+store_handover(struct keeper *keeper, bool is_exit)
 {
-	struct lease_handover handover =
-	    lease_hand_over(&us.lease, is_exit, moment_now());
+	struct lease_handover handover = lease_hand_over(
+	    &keeper->node_lease.lease, is_exit, keeper_now(keeper));
 
-	us.stored_ms = handover.wait_ms;
-	if (own_file_replace(
-		us.directory, HANDOVER_FILE, &handover, sizeof(handover)) != 0)
+	keeper->node_lease.stored_ms = handover.wait_ms;
+	if (keeper->io->own_file_replace(keeper->run_directory, HANDOVER_FILE,
+		&handover, sizeof(handover)) != 0)
 		log_warning(
 		    "cannot store how long leases last: a restarted keeper will go by corosync.conf");
 }
 
 /* Must precede an echo, so that a restarted keeper waits long enough. */
 static void
-store_promise(void)
+store_promise(struct keeper *keeper)
 {
-	if (us.lease.promised_ms != us.stored_ms)
-		store_handover(false);
+	if (keeper->node_lease.lease.promised_ms !=
+	    keeper->node_lease.stored_ms)
+		store_handover(keeper, false);
 }
 
 static void
-load_handover(void)
+load_handover(struct keeper *keeper)
 {
 	struct lease_handover handover;
 	char bytes[sizeof(handover) + 1];
 
-	if (small_file_read_head(us.directory, HANDOVER_FILE, bytes,
+	if (keeper->io->small_file_read_head(keeper->run_directory,
+		HANDOVER_FILE, bytes,
 		sizeof(bytes)) != (ssize_t)sizeof(handover))
 		return;
 	memcpy(&handover, bytes, sizeof(handover));
-	lease_inherit(&us.lease, &handover);
+	lease_inherit(&keeper->node_lease.lease, &handover);
 	/* This keeper may return the lease, so the next must not inherit it. */
-	store_handover(false);
+	store_handover(keeper, false);
 }
 
 static void
-send_beat(struct moment now)
+send_beat(struct keeper *keeper, struct moment now)
 {
 	unsigned char buf[LEASE_CODE_MAX];
 	struct lease_beat beat;
 	size_t n;
 
-	if (us.group.nnodes == 0 || !lease_next(&us.lease, now, &beat))
+	if (keeper->node_lease.group.nnodes == 0 ||
+	    !lease_next(&keeper->node_lease.lease, now, &beat))
 		return;
-	store_promise();
+	store_promise(keeper);
 	n = lease_code_put(buf, sizeof(buf), &beat);
 	if (n > 0)
-		(void)us.callbacks->send(buf, n);
+		(void)connection_send(keeper, buf, n);
 }
 
 static bool
-may_act_on_device(void)
+may_act_on_device(const struct keeper *keeper)
 {
-	return us.verdict.device_votes != 0 &&
-	       ring_equal(us.verdict.ring, us.group.ring);
+	const struct node_lease *state = &keeper->node_lease;
+
+	return state->verdict.device_votes != 0 &&
+	       ring_equal(state->verdict.ring, state->group.ring);
 }
 
 static bool
-acts_alone(void)
+acts_alone(const struct keeper *keeper)
 {
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < us.verdict.nvoters; i++)
-		n += us.verdict.voters[i].in_ring;
-	return n == 1 && may_act_on_device();
+	for (unsigned i = 0; i < keeper->node_lease.verdict.nvoters; i++)
+		n += keeper->node_lease.verdict.voters[i].in_ring;
+	return n == 1 && may_act_on_device(keeper);
 }
 
 /*
@@ -182,11 +164,12 @@ acts_alone(void)
  * only for its own ring.
  */
 static void
-count_votes(void)
+count_votes(struct keeper *keeper)
 {
-	struct partition_verdict verdict = us.verdict;
+	struct node_lease *state = &keeper->node_lease;
+	struct partition_verdict verdict = state->verdict;
 	const struct voter *voters = verdict.voters;
-	bool is_weighed = databases_weigh(&verdict);
+	bool is_weighed = databases_weigh(keeper, &verdict);
 	struct lease_votes votes = { .quorum = verdict.quorum };
 
 	for (unsigned i = 0; i < verdict.nvoters && i < LEASE_NODES_MAX; i++) {
@@ -194,116 +177,93 @@ count_votes(void)
 		votes.voters[i].votes = voters[i].votes;
 		votes.nvoters++;
 	}
-	if (!is_weighed && ring_equal(us.group.ring, us.device_ring))
-		votes.device_votes = us.device_votes;
-	votes.is_tentative = votes.device_votes != 0 && !may_act_on_device();
-	lease_on_votes(&us.lease, &votes);
+	if (!is_weighed && ring_equal(state->group.ring, state->device_ring))
+		votes.device_votes = state->device_votes;
+	votes.is_tentative =
+	    votes.device_votes != 0 && !may_act_on_device(keeper);
+	lease_on_votes(&state->lease, &votes);
 }
 
 static bool
-is_needed(struct moment now)
+is_needed(const struct keeper *keeper, struct moment now)
 {
-	struct database *database;
-
-	if (us.callbacks->is_fenced())
+	if (fence_is_target(keeper))
 		return false;
-	if (moment_between_ms(us.lease.started, now) < UNKNOWING_MS)
+	if (moment_between_ms(keeper->node_lease.lease.started, now) <
+	    UNKNOWING_MS)
 		return true;
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	DATABASES_EACH (database, keeper)
 		if (leased_database_needs_lease(database))
 			return true;
-	return addresses_any() || node_watchdog_needs_lease();
+	return addresses_any(keeper) || node_watchdog_needs_lease(keeper);
 }
 
 /* A node that is being fenced wants no lease, but may still be killing its
  * database and removing its addresses. */
 static bool
-may_return(void)
+may_return(const struct keeper *keeper)
 {
-	struct database *database;
-
-	if (us.callbacks->is_fenced())
+	if (fence_is_target(keeper))
 		return false;
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	DATABASES_EACH (database, keeper)
 		if (leased_database_is_being_killed(database))
 			return false;
 	return true;
 }
 
 static void
-log_change(struct moment now)
+log_change(struct keeper *keeper, struct moment now)
 {
-	bool is_held = lease_is_held(&us.lease, now);
+	struct node_lease *state = &keeper->node_lease;
+	bool is_held = lease_is_held(&state->lease, now);
 
-	if (is_held == us.was_held)
+	if (is_held == state->was_held)
 		return;
-	us.was_held = is_held;
+	state->was_held = is_held;
 	if (is_held)
 		log_info(
 		    "this node has the lease, which lasts %.1f s after each renewal by a majority",
-		    (double)us.lease.times.lease_ms / 1000);
-	else if (us.lease.is_wanted && us.lease.end.ms == 0)
+		    (double)state->lease.times.lease_ms / 1000);
+	else if (state->lease.is_wanted && state->lease.end.ms == 0)
 		log_info(
 		    "this node had given up its lease, and asks for it again");
-	else if (us.lease.is_wanted)
+	else if (state->lease.is_wanted)
 		log_warning(
 		    "this node has lost its lease: no majority has renewed it for %.1f s",
-		    (double)moment_between_ms(
-			moment_after(us.lease.end, -us.lease.times.lease_ms),
+		    (double)moment_between_ms(moment_after(state->lease.end,
+						  -state->lease.times.lease_ms),
 			now) /
 			1000);
 	else
 		log_info("this node gave up its lease: nothing here needs it");
 }
 
-/* Returns true if a pause lets an address of this database stay without a
- * lease. */
-static bool
-may_stay(const char *name)
-{
-	struct address_database all[DATABASES_MAX];
-	const struct database *database;
-	unsigned n = 0;
-
-	for (; n < DATABASES_MAX && (database = databases_at(n)) != NULL; n++) {
-		const struct record *record = view_last_record(&database->view);
-
-		all[n] = (struct address_database){ .name = database->name,
-			.is_paused = pause_frees_leases(record),
-			.is_primary_here =
-			    record->primary.node == database->self ||
-			    leased_database_needs_lease(database) };
-	}
-	return decide_address_stays(name, all, n);
-}
-
 void
-node_lease_end(const char *cause)
+node_lease_end(struct keeper *keeper, const char *cause)
 {
-	struct database *database;
-
-	addresses_drop(cause, may_stay);
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	addresses_drop(keeper, cause, true);
+	DATABASES_EACH (database, keeper)
 		/* An agent may have released it while the keeper hung. */
 		if (leased_database_lives_by_lease(database) &&
-		    !registry_is_revoked(database->name))
+		    !keeper->io->registry_is_revoked(database->name))
 			leased_database_kill(database, cause);
 }
 
 static void
-end_without_lease(struct moment now)
+end_without_lease(struct keeper *keeper, struct moment now)
 {
-	if (us.lease.is_wanted &&
-	    moment_left_ms(lease_ends(&us.lease), now) == 0)
-		node_lease_end(
+	if (keeper->node_lease.lease.is_wanted &&
+	    moment_left_ms(lease_ends(&keeper->node_lease.lease), now) == 0)
+		node_lease_end(keeper,
 		    "this node's lease ends within a second, or has ended, and was not renewed");
 }
 
 static void
 on_edge_timer(void *context)
 {
-	(void)context;
-	node_lease_tick(moment_now());
+	struct keeper *keeper = context;
+
+	node_lease_tick(keeper, keeper_now(keeper));
 }
 
 /*
@@ -312,70 +272,75 @@ on_edge_timer(void *context)
  * repeated at each interval.
  */
 static void
-watch_edges(struct moment now)
+watch_edges(struct keeper *keeper, struct moment now)
 {
-	int64_t left_ms = moment_left_ms(lease_ends(&us.lease), now);
-	int64_t feed_ms = node_watchdog_last_feed_ms(now);
+	struct node_lease *state = &keeper->node_lease;
+	int64_t left_ms = moment_left_ms(lease_ends(&state->lease), now);
+	int64_t feed_ms = node_watchdog_last_feed_ms(keeper, now);
 
-	if (!us.lease.is_wanted)
+	if (!state->lease.is_wanted)
 		left_ms = 0;
 	if (feed_ms > 0 && (left_ms == 0 || feed_ms < left_ms))
 		left_ms = feed_ms;
 	if (left_ms > 0)
-		loop_set(&us.edge, left_ms, on_edge_timer, NULL);
+		keeper->io->loop_set(
+		    &state->edge, left_ms, on_edge_timer, keeper);
 	else
-		loop_unset(&us.edge);
+		keeper->io->loop_unset(&state->edge);
 }
 
 /* A short lease relies on direct messages, which a firewall may block. Without
  * them it must outlast a change of the ring. */
 static void
-choose_times(void)
+choose_times(struct keeper *keeper)
 {
-	struct lease_times times = us.times;
+	struct node_lease *state = &keeper->node_lease;
+	struct lease_times times = state->times;
 	bool has_reached_all = true;
 
-	for (unsigned i = 0; i < us.group.nnodes; i++)
-		if (us.group.nodes[i] != us.lease.self)
+	for (unsigned i = 0; i < state->group.nnodes; i++)
+		if (state->group.nodes[i] != state->lease.self)
 			has_reached_all &=
-			    us.callbacks->has_reached(us.group.nodes[i]);
+			    links_have_reached(keeper, state->group.nodes[i]);
 	if (!has_reached_all) {
 		times.lease_ms += times.blind_ms - times.wait_ms;
 		times.wait_ms = times.blind_ms;
 	}
-	if (times.lease_ms != us.lease.times.lease_ms)
+	if (times.lease_ms != state->lease.times.lease_ms)
 		log_info("a lease lasts %.1f s, %s",
 		    (double)times.lease_ms / 1000,
-		    times.lease_ms == us.times.lease_ms
+		    times.lease_ms == state->times.lease_ms
 			? "as corosync is configured"
 			: "until all nodes have answered direct messages");
-	lease_set_times(&us.lease, &times);
+	lease_set_times(&state->lease, &times);
 }
 
 void
-node_lease_tick(struct moment now)
+node_lease_tick(struct keeper *keeper, struct moment now)
 {
-	bool was_wanted = us.lease.is_wanted;
+	struct node_lease *state = &keeper->node_lease;
+	bool was_wanted = state->lease.is_wanted;
 	uint32_t hashes[ADDRESSES_MAX];
 	unsigned nhashes;
 
-	choose_times();
-	count_votes();
-	if (acts_alone())
-		lease_pair_release(&us.lease);
-	addresses_tick(now);
-	nhashes = addresses_hashes(hashes);
-	lease_set_hashes(&us.lease, hashes, nhashes);
-	lease_want(&us.lease, is_needed(now), now);
-	if (may_return())
-		lease_return(&us.lease);
-	if (lease_hurries(&us.lease) || (us.lease.is_wanted && !was_wanted))
-		send_beat(now);
-	log_change(now);
-	end_without_lease(now);
+	choose_times(keeper);
+	count_votes(keeper);
+	if (acts_alone(keeper))
+		lease_pair_release(&state->lease);
+	addresses_tick(keeper, now);
+	nhashes = addresses_hashes(keeper, hashes);
+	lease_set_hashes(&state->lease, hashes, nhashes);
+	lease_want(&state->lease, is_needed(keeper, now), now);
+	if (may_return(keeper))
+		lease_return(&state->lease);
+	if (lease_hurries(&state->lease) ||
+	    (state->lease.is_wanted && !was_wanted))
+		send_beat(keeper, now);
+	log_change(keeper, now);
+	end_without_lease(keeper, now);
 	/* A feed counts from the present, and the steps above take time. */
-	node_watchdog_tick(moment_now());
-	watch_edges(now);
+	node_watchdog_tick(keeper, keeper_now(keeper));
+	watch_edges(keeper, now);
 }
 
 /* Direct messages, while corosync forms a ring. */
@@ -387,207 +352,219 @@ mark_of(struct ring ring)
 }
 
 static void
-request_directly(struct moment now)
+request_directly(struct keeper *keeper, struct moment now)
 {
+	struct node_lease *state = &keeper->node_lease;
 	struct lease_question question = { .number = 0 };
 
-	if (us.group.nnodes > 0)
+	if (state->group.nnodes > 0)
 		(void)lease_direct_ask(
-		    &us.lease, mark_of(us.group.ring), now, &question);
-	if (question.number == us.heartbeat.question.number)
+		    &state->lease, mark_of(state->group.ring), now, &question);
+	if (question.number == state->heartbeat.question.number)
 		return;
-	us.heartbeat.question = question;
-	us.callbacks->send_direct(&us.heartbeat);
+	state->heartbeat.question = question;
+	links_send_lease(keeper, &state->heartbeat);
 }
 
 /* Logs once that this node has its lease only because of direct messages. */
 static void
-log_direct(struct moment now)
+log_direct(struct keeper *keeper, struct moment now)
 {
-	int64_t late_ms = moment_between_ms(us.lease.renewed, now);
+	struct node_lease *state = &keeper->node_lease;
+	int64_t late_ms = moment_between_ms(state->lease.renewed, now);
 	bool is_direct =
-	    lease_is_held(&us.lease, now) &&
-	    late_ms > us.lease.times.lease_ms - us.lease.times.kill_ms;
+	    lease_is_held(&state->lease, now) &&
+	    late_ms > state->lease.times.lease_ms - state->lease.times.kill_ms;
 
-	if (is_direct && !us.is_direct)
+	if (is_direct && !state->is_direct)
 		log_warning(
 		    "corosync has delivered nothing for %.1f s: this node keeps its lease, since a majority answers it directly",
 		    (double)late_ms / 1000);
-	us.is_direct = is_direct;
+	state->is_direct = is_direct;
 }
 
 static void
-set_reply(uint32_t node, const struct lease_question *question)
+set_reply(
+    struct keeper *keeper, uint32_t node, const struct lease_question *question)
 {
+	struct node_lease *state = &keeper->node_lease;
 	unsigned i = 0;
 
-	while (
-	    i < us.heartbeat.nreplies && us.heartbeat.replies[i].node != node)
+	while (i < state->heartbeat.nreplies &&
+	       state->heartbeat.replies[i].node != node)
 		i++;
 	if (i == LEASE_NODES_MAX)
 		return;
-	store_promise();
-	if (i == us.heartbeat.nreplies)
-		us.heartbeat.nreplies++;
-	us.heartbeat.replies[i] =
+	store_promise(keeper);
+	if (i == state->heartbeat.nreplies)
+		state->heartbeat.nreplies++;
+	state->heartbeat.replies[i] =
 	    (struct lease_reply){ node, question->epoch, question->number };
-	us.callbacks->send_direct(&us.heartbeat);
+	links_send_lease(keeper, &state->heartbeat);
 }
 
 static void
-forget_replies(void)
+forget_replies(struct keeper *keeper)
 {
-	if (us.heartbeat.nreplies == 0)
+	struct node_lease *state = &keeper->node_lease;
+
+	if (state->heartbeat.nreplies == 0)
 		return;
-	us.heartbeat.nreplies = 0;
-	memset(us.heartbeat.replies, 0, sizeof(us.heartbeat.replies));
-	us.callbacks->send_direct(&us.heartbeat);
+	state->heartbeat.nreplies = 0;
+	memset(state->heartbeat.replies, 0, sizeof(state->heartbeat.replies));
+	links_send_lease(keeper, &state->heartbeat);
 }
 
 void
-node_lease_on_direct(
-    uint32_t node, const struct lease_direct_message *heartbeat)
+node_lease_on_direct(struct keeper *keeper, uint32_t node,
+    const struct lease_direct_message *heartbeat)
 {
-	struct moment now = moment_now();
+	struct node_lease *state = &keeper->node_lease;
+	struct moment now = keeper_now(keeper);
 
-	if (heartbeat->question.number != 0 && us.group.nnodes > 0 &&
-	    lease_direct_on_request(&us.lease, mark_of(us.group.ring), node,
-		&heartbeat->question, now))
-		set_reply(node, &heartbeat->question);
+	if (heartbeat->question.number != 0 && state->group.nnodes > 0 &&
+	    lease_direct_on_request(&state->lease, mark_of(state->group.ring),
+		node, &heartbeat->question, now))
+		set_reply(keeper, node, &heartbeat->question);
 	for (unsigned i = 0; i < heartbeat->nreplies; i++)
 		lease_direct_count(
-		    &us.lease, node, &heartbeat->replies[i], now);
-	node_lease_tick(now);
+		    &state->lease, node, &heartbeat->replies[i], now);
+	node_lease_tick(keeper, now);
 }
 
 static void
 on_beat_timer(void *context)
 {
-	struct moment now = moment_now();
+	struct keeper *keeper = context;
+	struct moment now = keeper_now(keeper);
 
-	(void)context;
-	send_beat(now);
-	request_directly(now);
-	log_direct(now);
-	node_lease_tick(now);
-	loop_set(&us.beat, LEASE_BEAT_MS, on_beat_timer, NULL);
+	send_beat(keeper, now);
+	request_directly(keeper, now);
+	log_direct(keeper, now);
+	node_lease_tick(keeper, now);
+	keeper->io->loop_set(
+	    &keeper->node_lease.beat, LEASE_BEAT_MS, on_beat_timer, keeper);
 }
 
 void
-node_lease_init(const char *directory,
-    const struct node_lease_callbacks *callbacks, struct moment now)
+node_lease_init(struct keeper *keeper, struct moment now)
 {
+	struct node_lease *state = &keeper->node_lease;
 	uint64_t epoch = 0;
 
 	/* Without entropy, the clock is good enough to identify this keeper
 	 * process. */
-	if (getrandom(&epoch, sizeof(epoch), GRND_NONBLOCK) != sizeof(epoch))
+	if (keeper->io->getrandom(&epoch, sizeof(epoch), GRND_NONBLOCK) !=
+	    sizeof(epoch))
 		epoch = (uint64_t)now.ms;
-	memset(&us, 0, sizeof(us));
-	us.callbacks = callbacks;
-	us.directory = directory;
-	lease_init(&us.lease, epoch, now);
-	load_handover();
-	on_beat_timer(NULL);
+	memset(state, 0, sizeof(*state));
+	lease_init(&state->lease, epoch, now);
+	load_handover(keeper);
+	on_beat_timer(keeper);
 }
 
 void
-node_lease_done(void)
+node_lease_done(struct keeper *keeper)
 {
-	store_handover(true);
-	loop_unset(&us.beat);
-	loop_unset(&us.edge);
+	store_handover(keeper, true);
+	keeper->io->loop_unset(&keeper->node_lease.beat);
+	keeper->io->loop_unset(&keeper->node_lease.edge);
 }
 
 void
-node_lease_set_times(const struct lease_times *times)
+node_lease_set_times(struct keeper *keeper, const struct lease_times *times)
 {
 	if (times->tolerance_s != 0 &&
-	    times->tolerance_s != us.lease.times.tolerance_s)
+	    times->tolerance_s != keeper->node_lease.lease.times.tolerance_s)
 		log_info("a stall of less than %u s is tolerated",
 		    times->tolerance_s);
-	us.times = *times;
-	choose_times();
+	keeper->node_lease.times = *times;
+	choose_times(keeper);
 }
 
 void
-node_lease_on_evidence(const struct lease_evidence *evidence, struct moment now)
+node_lease_on_evidence(struct keeper *keeper,
+    const struct lease_evidence *evidence, struct moment now)
 {
-	lease_pair_on_evidence(&us.lease, evidence, now);
-	if (us.lease.pair.limit_ms != 0)
-		node_lease_tick(now);
+	lease_pair_on_evidence(&keeper->node_lease.lease, evidence, now);
+	if (keeper->node_lease.lease.pair.limit_ms != 0)
+		node_lease_tick(keeper, now);
 }
 
 void
-node_lease_on_group(
-    uint32_t self, const struct partition_group *group, struct moment now)
+node_lease_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
 {
-	us.group = *group;
-	forget_replies();
-	lease_on_group(&us.lease, self, group->nodes, group->nnodes);
-	node_lease_tick(now);
+	keeper->node_lease.group = *group;
+	forget_replies(keeper);
+	lease_on_group(
+	    &keeper->node_lease.lease, self, group->nodes, group->nnodes);
+	node_lease_tick(keeper, now);
 }
 
 void
-node_lease_on_device(unsigned votes, struct ring ring)
+node_lease_on_device(struct keeper *keeper, unsigned votes, struct ring ring)
 {
-	us.device_votes = votes;
-	us.device_ring = ring;
-	count_votes();
+	keeper->node_lease.device_votes = votes;
+	keeper->node_lease.device_ring = ring;
+	count_votes(keeper);
 }
 
 void
-node_lease_on_verdict(const struct partition_verdict *verdict)
+node_lease_on_verdict(
+    struct keeper *keeper, const struct partition_verdict *verdict)
 {
-	us.verdict = *verdict;
-	count_votes();
+	keeper->node_lease.verdict = *verdict;
+	count_votes(keeper);
 }
 
 static void
-note_clock(uint32_t node)
+note_clock(struct keeper *keeper, uint32_t node)
 {
+	struct node_lease *state = &keeper->node_lease;
 	unsigned i = 0;
 
-	while (i < PARTITION_NODES_MAX - 1 && us.asked[i].node != 0 &&
-	       us.asked[i].node != node)
+	while (i < PARTITION_NODES_MAX - 1 && state->asked[i].node != 0 &&
+	       state->asked[i].node != node)
 		i++;
-	us.asked[i].node = node;
-	us.asked[i].at_s = (int64_t)time(NULL);
+	state->asked[i].node = node;
+	state->asked[i].at_s = keeper_clock_s(keeper);
 }
 
 bool
-node_lease_echoed_before(uint32_t node, int64_t clock_s)
+node_lease_echoed_before(
+    const struct keeper *keeper, uint32_t node, int64_t clock_s)
 {
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		if (us.asked[i].node == node)
-			return us.asked[i].at_s < clock_s;
+		if (keeper->node_lease.asked[i].node == node)
+			return keeper->node_lease.asked[i].at_s < clock_s;
 	return clock_s != 0;
 }
 
 bool
-node_lease_on_packet(
-    uint32_t sender, const struct wire_packet *packet, struct moment now)
+node_lease_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
 {
 	struct lease_beat beat;
 
 	if (!lease_code_get(packet, &beat))
 		return false;
-	lease_on_beat(&us.lease, sender, &beat, now);
-	addresses_note_recent(beat.hashes, beat.nhashes, now);
+	lease_on_beat(&keeper->node_lease.lease, sender, &beat, now);
+	addresses_note_recent(keeper, beat.hashes, beat.nhashes, now);
 	if (beat.number != 0)
-		note_clock(sender);
-	node_lease_tick(now);
+		note_clock(keeper, sender);
+	node_lease_tick(keeper, now);
 	return true;
 }
 
 bool
-node_lease_is_held(struct moment now)
+node_lease_is_held(const struct keeper *keeper, struct moment now)
 {
-	return lease_is_held(&us.lease, now);
+	return lease_is_held(&keeper->node_lease.lease, now);
 }
 
 const struct lease *
-node_lease_lease(void)
+node_lease_lease(const struct keeper *keeper)
 {
-	return &us.lease;
+	return &keeper->node_lease.lease;
 }

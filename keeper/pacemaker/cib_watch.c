@@ -6,21 +6,27 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/agent_reload.h"
 #include "lib/loop.h"
 
 #define DIRECTORY "/var/lib/pacemaker/cib"
 #define FILE_NAME "cib.xml"
 
-static int fd = -1;
-static void (*changed_to)(void);
-static struct agent_reload_changes changes;
-static unsigned count;
+int
+cib_watch_open(void)
+{
+	int fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
 
-/* Returns true if the file has changed. ret_lost is set if the directory was
- * replaced. */
-static bool
-read_events(bool *ret_lost)
+	if (fd < 0 || inotify_add_watch(fd, DIRECTORY,
+			  IN_CREATE | IN_MOVED_TO | IN_CLOSE_WRITE) >= 0)
+		return fd;
+	close(fd);
+	return -1;
+}
+
+bool
+cib_watch_read(int fd, bool *ret_lost)
 {
 	char buf[4096]
 	    __attribute__((aligned(__alignof__(struct inotify_event))));
@@ -43,56 +49,59 @@ read_events(bool *ret_lost)
 static void
 on_inotify(void *context)
 {
-	bool is_lost, is_about_it = read_events(&is_lost);
+	struct keeper *keeper = context;
+	struct cib_watch *watch = &keeper->cib_watch;
+	bool is_lost,
+	    is_about_it = keeper->io->cib_watch_read(watch->fd, &is_lost);
 
-	(void)context;
 	/* Any event counts: Pacemaker creates a backup first, and replaces the
 	 * file only after it has waited for the disk. */
-	agent_reload_on_change(&changes, moment_now());
+	agent_reload_on_change(&watch->changes, keeper_now(keeper));
 	if (is_lost)
-		cib_watch_stop();
+		cib_watch_stop(keeper);
 	if (!is_about_it && !is_lost)
 		return;
-	count++;
-	changed_to();
+	watch->count++;
+	maintenance_on_cib_change(keeper);
 }
 
 bool
-cib_watch_start(void (*changed)(void))
+cib_watch_start(struct keeper *keeper)
 {
-	changed_to = changed;
-	if (fd >= 0)
+	const struct keeper_io *io = keeper->io;
+	struct cib_watch *watch = &keeper->cib_watch;
+
+	if (watch->is_open)
 		return true;
-	fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
-	if (fd >= 0 &&
-	    inotify_add_watch(
-		fd, DIRECTORY, IN_CREATE | IN_MOVED_TO | IN_CLOSE_WRITE) >= 0 &&
-	    loop_watch(fd, on_inotify, NULL))
-		return true;
-	if (fd >= 0)
-		close(fd);
-	fd = -1;
-	return false;
+	watch->fd = io->cib_watch_open();
+	if (watch->fd < 0)
+		return false;
+	watch->is_open = io->loop_watch(watch->fd, on_inotify, keeper);
+	if (!watch->is_open)
+		io->close(watch->fd);
+	return watch->is_open;
 }
 
 void
-cib_watch_stop(void)
+cib_watch_stop(struct keeper *keeper)
 {
-	if (fd < 0)
+	struct cib_watch *watch = &keeper->cib_watch;
+
+	if (!watch->is_open)
 		return;
-	loop_unwatch(fd);
-	close(fd);
-	fd = -1;
+	keeper->io->loop_unwatch(watch->fd);
+	keeper->io->close(watch->fd);
+	watch->is_open = false;
 }
 
 unsigned
-cib_watch_count(void)
+cib_watch_count(const struct keeper *keeper)
 {
-	return count;
+	return keeper->cib_watch.count;
 }
 
 bool
-cib_watch_reload_may_follow(struct moment now)
+cib_watch_reload_may_follow(const struct keeper *keeper, struct moment now)
 {
-	return agent_reload_may_follow(&changes, now);
+	return agent_reload_may_follow(&keeper->cib_watch.changes, now);
 }

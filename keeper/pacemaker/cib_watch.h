@@ -10,18 +10,36 @@
 
 #include <stdbool.h>
 
+#include "keeper/pacemaker/agent_reload.h"
 #include "lib/moment.h"
 
-/* The event loop calls changed(). Returns false if the directory does not exist
- * or cannot be watched. Does nothing if the watch exists. */
-bool cib_watch_start(void (*changed)(void));
+struct keeper;
 
-void cib_watch_stop(void);
+struct cib_watch {
+	bool is_open;
+	int fd;
+	struct agent_reload_changes changes;
+	unsigned count;
+};
+
+/* Returns a descriptor that is readable after a change, or -1. */
+int cib_watch_open(void);
+
+/* Returns true if the file has changed. ret_lost is set if the directory was
+ * replaced. */
+bool cib_watch_read(int fd, bool *ret_lost);
+
+/* Each change is passed to maintenance.h. Returns false if the directory does
+ * not exist or cannot be watched. Does nothing if the watch exists. */
+bool cib_watch_start(struct keeper *keeper);
+
+void cib_watch_stop(struct keeper *keeper);
 
 /* Returns a number that changes with the configuration. */
-unsigned cib_watch_count(void);
+unsigned cib_watch_count(const struct keeper *keeper);
 
 /* True if the configuration has just changed: see agent_reload.h. */
-bool cib_watch_reload_may_follow(struct moment now);
+bool cib_watch_reload_may_follow(
+    const struct keeper *keeper, struct moment now);
 
 #endif

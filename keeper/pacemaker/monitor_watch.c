@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/region/region_state.h"
 #include "lib/log.h"
 #include "ocf/pacemaker.h"
@@ -113,7 +114,7 @@ on_query_end(void *context)
 {
 	struct database *database = context;
 	struct monitor_watch *watch = &database->monitor_watch;
-	struct moment now = moment_now();
+	struct moment now = keeper_now(database->keeper);
 	bool was_lost = watch->is_lost;
 	enum lost_monitor verdict;
 
@@ -139,7 +140,7 @@ on_query_end(void *context)
 	    "%s: refreshing the resource, so that Pacemaker starts the monitor again",
 	    database->name);
 	watch->was_refreshed = true;
-	background_task_begin(
+	database->keeper->io->background_task_begin(
 	    &watch->tool, refresh_resource, database, NULL, NULL);
 }
 
@@ -166,8 +167,8 @@ monitor_watch_tick(struct database *database, struct moment now)
 		return;
 	watch->queried_at = now;
 	watch->tool.may_be_left = true;
-	background_task_begin(&watch->tool, should_be_monitored, database,
-	    on_query_end, database);
+	database->keeper->io->background_task_begin(&watch->tool,
+	    should_be_monitored, database, on_query_end, database);
 }
 
 void

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/pacemaker/pacemaker_worker.h"
@@ -17,6 +18,7 @@
 #include "keeper/replication/rule_text.h"
 #include "keeper/report.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 static void
 set_text(struct attribute_values *values, enum attribute_kind which,
@@ -538,7 +540,8 @@ attribute_update_facts(const struct database *database, struct moment now)
 		/* A change now could make Pacemaker treat the primary as a
 		 * standby. */
 		.is_relearning = primary != NULL && primary->relearning,
-		.reload_may_follow = cib_watch_reload_may_follow(now),
+		.reload_may_follow =
+		    cib_watch_reload_may_follow(database->keeper, now),
 		.awaits_demote = primary != NULL &&
 				 database->switchover.node != 0 &&
 				 database->switchover.node != primary->node,
@@ -619,8 +622,7 @@ add_attribute(struct database *database, enum attribute_kind which,
 	    &message->attributes[message->nattributes++];
 
 	node_attributes_name(database->name, which, attribute->name);
-	snprintf(attribute->value, sizeof(attribute->value), "%s",
-	    attributes->seen.value[which]);
+	TEXT_COPY(attribute->value, attributes->seen.value[which]);
 	attribute->lasts = which == ATTR_PERMANENT;
 	attributes->is_sent[which] = true;
 }
@@ -697,10 +699,8 @@ node_attributes_next(struct database *database, struct moment now,
 	    moment_between_ms(attributes->failed_at, now) < pause_ms)
 		return false;
 	memset(ret_message, 0, sizeof(*ret_message));
-	snprintf(ret_message->node, sizeof(ret_message->node), "%s",
-	    database->registration.node);
-	snprintf(ret_message->resource, sizeof(ret_message->resource), "%s",
-	    database->name);
+	TEXT_COPY(ret_message->node, database->registration.node);
+	TEXT_COPY(ret_message->resource, database->name);
 	fill_message(database, now, ret_message);
 	attributes->is_failure_sent = false;
 	/* No failure is reported if the server has been restarted or is being

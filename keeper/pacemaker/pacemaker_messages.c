@@ -10,11 +10,13 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/node_attributes.h"
 #include "keeper/pacemaker/pacemaker_worker.h"
 #include "keeper/qdevice_state.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "lib/text.h"
 
 /* A changed value is sent after this delay. The loss of a node changes it, too,
  * and then the scores are more urgent. */
@@ -22,17 +24,6 @@
 #define RETRY_MS  5000
 /* Unchanged values are sent again, in case Pacemaker has lost them. */
 #define AGAIN_MS 30000
-
-struct values {
-	uint32_t nanswering;
-	uint8_t relay;
-};
-
-static struct {
-	struct values seen, published, sent;
-	bool is_published;
-	struct moment changed, sent_at, failed;
-} attributes;
 
 static const char *
 relay_text(uint8_t relay)
@@ -49,7 +40,7 @@ relay_text(uint8_t relay)
 }
 
 static bool
-is_same(const struct values *a, const struct values *b)
+is_same(const struct gateway_values *a, const struct gateway_values *b)
 {
 	return a->nanswering == b->nanswering && a->relay == b->relay;
 }
@@ -61,26 +52,27 @@ add_attribute(struct pacemaker_worker_message *message, const char *name,
 	struct pacemaker_worker_attribute *attribute =
 	    &message->attributes[message->nattributes++];
 
-	snprintf(attribute->name, sizeof(attribute->name), "%s", name);
-	snprintf(attribute->value, sizeof(attribute->value), "%s", value);
+	TEXT_COPY(attribute->name, name);
+	TEXT_COPY(attribute->value, value);
 }
 
 static bool
-is_gateway_due(struct moment now)
+is_gateway_due(const struct pacemaker_gateway *gateway, struct moment now)
 {
-	if (moment_between_ms(attributes.changed, now) < SETTLE_MS ||
-	    moment_between_ms(attributes.failed, now) < RETRY_MS)
+	if (moment_between_ms(gateway->changed, now) < SETTLE_MS ||
+	    moment_between_ms(gateway->failed, now) < RETRY_MS)
 		return false;
-	return !attributes.is_published ||
-	       !is_same(&attributes.seen, &attributes.published) ||
-	       moment_between_ms(attributes.sent_at, now) >= AGAIN_MS;
+	return !gateway->is_published ||
+	       !is_same(&gateway->seen, &gateway->published) ||
+	       moment_between_ms(gateway->sent_at, now) >= AGAIN_MS;
 }
 
 bool
-pacemaker_gateway_next(const struct qdevice_vote *vote, struct moment now,
+pacemaker_gateway_next(struct pacemaker_gateway *gateway,
+    const struct qdevice_vote *vote, struct moment now,
     struct pacemaker_worker_message *ret_message)
 {
-	const struct values values = { vote->nanswering, vote->relay };
+	const struct gateway_values values = { vote->nanswering, vote->relay };
 	const char *relay = relay_text(values.relay);
 	char number[16];
 
@@ -88,48 +80,44 @@ pacemaker_gateway_next(const struct qdevice_vote *vote, struct moment now,
 	 * attributes themselves. */
 	if (relay == NULL)
 		return false;
-	if (!is_same(&values, &attributes.seen))
-		attributes.changed = now;
-	attributes.seen = values;
-	if (!is_gateway_due(now))
+	if (!is_same(&values, &gateway->seen))
+		gateway->changed = now;
+	gateway->seen = values;
+	if (!is_gateway_due(gateway, now))
 		return false;
 	memset(ret_message, 0, sizeof(*ret_message));
 	snprintf(number, sizeof(number), "%u", (unsigned)values.nanswering);
 	add_attribute(ret_message, "gaussha-gateway", number);
 	add_attribute(ret_message, "gaussha-relay", relay);
-	attributes.sent = values;
-	attributes.sent_at = now;
+	gateway->sent = values;
+	gateway->sent_at = now;
 	return true;
 }
 
 void
-pacemaker_gateway_on_answer(
+pacemaker_gateway_on_answer(struct pacemaker_gateway *gateway,
     const struct pacemaker_worker_answer *answer, struct moment now)
 {
-	attributes.is_published = answer->ok;
-	attributes.published = attributes.sent;
+	gateway->is_published = answer->ok;
+	gateway->published = gateway->sent;
 	if (!answer->ok)
-		attributes.failed = now;
+		gateway->failed = now;
 }
 
-static struct pacemaker_worker worker = { .fd = -1 };
-static const struct qdevice_state *device;
-/* The source of the message that is being sent: a database, this node's quorum
- * device, or none. */
-static struct database *pending;
-static bool is_device_pending;
-
 static void
-on_worker_answer(const struct pacemaker_worker_answer *answer)
+on_worker_answer(
+    struct keeper *keeper, const struct pacemaker_worker_answer *answer)
 {
-	struct database *database = pending;
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+	struct database *database = messages->pending;
 
-	if (is_device_pending)
-		pacemaker_gateway_on_answer(answer, moment_now());
-	is_device_pending = false;
-	pending = NULL;
+	if (messages->is_device_pending)
+		pacemaker_gateway_on_answer(
+		    &messages->gateway, answer, keeper_now(keeper));
+	messages->is_device_pending = false;
+	messages->pending = NULL;
 	if (database != NULL)
-		node_attributes_on_answer(database, answer, moment_now());
+		node_attributes_on_answer(database, answer, keeper_now(keeper));
 }
 
 static void worker_ready(void *context);
@@ -137,190 +125,194 @@ static void worker_ready(void *context);
 /* Starts a new process. The last message may not have arrived, so it counts as
  * failed and is sent again. */
 static void
-renew_worker(void)
+renew_worker(struct keeper *keeper)
 {
+	const struct keeper_io *io = keeper->io;
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
 	struct pacemaker_worker_answer answer = { .ok = false };
 	struct why why;
 
-	loop_unwatch(worker.fd);
-	pacemaker_worker_stop(&worker);
+	io->loop_unwatch(messages->worker.fd);
+	io->pacemaker_worker_stop(&messages->worker);
 	why_set(&answer.why, "the process that talks to Pacemaker has ended");
-	if (!pacemaker_worker_start(&worker, &why) ||
-	    !loop_watch(worker.fd, worker_ready, NULL))
+	if (!io->pacemaker_worker_start(&messages->worker, &why) ||
+	    !io->loop_watch(messages->worker.fd, worker_ready, keeper))
 		log_error("Pacemaker cannot be told anything: %s", why.text);
-	on_worker_answer(&answer);
+	on_worker_answer(keeper, &answer);
 }
 
 static void
 worker_ready(void *context)
 {
+	struct keeper *keeper = context;
 	struct pacemaker_worker_answer answer;
 	enum worker_result received;
 
-	(void)context;
-	while ((received = pacemaker_worker_receive(&worker, &answer)) ==
+	while ((received = keeper->io->pacemaker_worker_receive(
+		    &keeper->pacemaker_messages.worker, &answer)) ==
 	       WORKER_MESSAGE)
-		on_worker_answer(&answer);
+		on_worker_answer(keeper, &answer);
 	if (received == WORKER_GONE)
-		renew_worker();
-	pacemaker_messages_send();
+		renew_worker(keeper);
+	pacemaker_messages_send(keeper);
 }
 
 bool
-pacemaker_messages_start(
-    const struct qdevice_state *qdevice_state, struct why *why)
+pacemaker_messages_start(struct keeper *keeper, struct why *why)
 {
-	device = qdevice_state;
-	if (!pacemaker_worker_start(&worker, why))
+	if (!keeper->io->pacemaker_worker_start(
+		&keeper->pacemaker_messages.worker, why))
 		return false;
 	why_set(why, "the process that talks to Pacemaker cannot be watched");
-	return loop_watch(worker.fd, worker_ready, NULL);
+	return keeper->io->loop_watch(
+	    keeper->pacemaker_messages.worker.fd, worker_ready, keeper);
 }
 
 void
-pacemaker_messages_stop(void)
+pacemaker_messages_stop(struct keeper *keeper)
 {
-	loop_unwatch(worker.fd);
-	pacemaker_worker_stop(&worker);
+	keeper->io->loop_unwatch(keeper->pacemaker_messages.worker.fd);
+	keeper->io->pacemaker_worker_stop(&keeper->pacemaker_messages.worker);
 }
 
 /* Sends the next message of a database. The databases take turns. */
 static void
-send_of_databases(struct moment now)
+send_of_databases(struct keeper *keeper, struct moment now)
 {
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
 	static struct pacemaker_worker_message message;
-	static unsigned turn;
 	struct database *database;
 
-	for (unsigned i = 0; pending == NULL && i < DATABASES_MAX; i++) {
-		database = databases_at((turn + i) % DATABASES_MAX);
+	for (unsigned i = 0; messages->pending == NULL && i < DATABASES_MAX;
+	     i++) {
+		database =
+		    databases_at(keeper, (messages->turn + i) % DATABASES_MAX);
 		if (database == NULL ||
 		    !node_attributes_next(database, now, &message))
 			continue;
-		turn = (turn + i + 1) % DATABASES_MAX;
-		pending = database;
-		if (!pacemaker_worker_send(&worker, &message))
-			renew_worker();
+		messages->turn = (messages->turn + i + 1) % DATABASES_MAX;
+		messages->pending = database;
+		if (!keeper->io->pacemaker_worker_send(
+			&messages->worker, &message))
+			renew_worker(keeper);
 	}
 }
 
 static void
-send_of_device(struct moment now)
+send_of_device(struct keeper *keeper, struct moment now)
 {
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
 	static struct pacemaker_worker_message message;
 
-	if (!qdevice_state_has_recent_vote(device, now) ||
-	    !pacemaker_gateway_next(&device->vote, now, &message))
+	if (!qdevice_state_has_recent_vote(&keeper->qdevice_state, now) ||
+	    !pacemaker_gateway_next(
+		&messages->gateway, &keeper->qdevice_state.vote, now, &message))
 		return;
-	is_device_pending = true;
-	if (!pacemaker_worker_send(&worker, &message))
-		renew_worker();
+	messages->is_device_pending = true;
+	if (!keeper->io->pacemaker_worker_send(&messages->worker, &message))
+		renew_worker(keeper);
 }
 
 void
-pacemaker_messages_send(void)
+pacemaker_messages_send(struct keeper *keeper)
 {
-	struct moment now = moment_now();
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+	struct moment now = keeper_now(keeper);
 
-	if (!is_device_pending)
-		send_of_databases(now);
-	if (!is_device_pending && pending == NULL)
-		send_of_device(now);
+	if (!messages->is_device_pending)
+		send_of_databases(keeper, now);
+	if (!messages->is_device_pending && messages->pending == NULL)
+		send_of_device(keeper, now);
 }
 
-void
-pacemaker_messages_repeat(bool is_controller)
+/* Sends all attributes again, because a daemon of Pacemaker was restarted and
+ * has lost them. is_controller: it was the controller, not the attribute
+ * manager. */
+static void
+repeat_attributes(struct keeper *keeper, bool is_controller)
 {
-	struct database *database;
-
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	DATABASES_EACH (database, keeper)
 		node_attributes_forgotten(database, is_controller);
-	pacemaker_messages_send();
+	pacemaker_messages_send(keeper);
 }
 
 #define SEARCH_MS 1000
-#define NWATCHED  (sizeof(watched) / sizeof(watched[0]))
-
-static void (*forgotten_to)(bool is_controller);
-
-static struct watched {
-	const char *name;
-	const char *what;
-	bool is_controller;
-	pid_t pid; /* of the last process seen */
-	int fd; /* becomes readable when the process exits; -1: not found yet */
-	struct moment searched_at;
-} watched[] = {
-	{ .name = "pacemaker-attrd", .what = "attribute manager", .fd = -1 },
-	{ .name = "pacemaker-controld",
-	    .what = "controller",
-	    .is_controller = true,
-	    .fd = -1 },
-};
 
 void
-pacemaker_watch_init(void (*forgotten)(bool is_controller))
+pacemaker_watch_init(struct keeper *keeper)
 {
-	forgotten_to = forgotten;
+	keeper->pacemaker_daemons[0] =
+	    (struct pacemaker_daemon){ .keeper = keeper,
+		    .name = "pacemaker-attrd",
+		    .what = "attribute manager",
+		    .fd = -1 };
+	keeper->pacemaker_daemons[1] =
+	    (struct pacemaker_daemon){ .keeper = keeper,
+		    .name = "pacemaker-controld",
+		    .what = "controller",
+		    .is_controller = true,
+		    .fd = -1 };
 }
 
 static void
-stop_watching(struct watched *one)
+stop_watching(const struct keeper *keeper, struct pacemaker_daemon *one)
 {
 	if (one->fd < 0)
 		return;
-	loop_unwatch(one->fd);
-	close(one->fd);
+	keeper->io->loop_unwatch(one->fd);
+	keeper->io->close(one->fd);
 	one->fd = -1;
 }
 
 void
-pacemaker_watch_done(void)
+pacemaker_watch_done(struct keeper *keeper)
 {
-	for (size_t i = 0; i < NWATCHED; i++)
-		stop_watching(&watched[i]);
+	for (size_t i = 0; i < PACEMAKER_DAEMONS; i++)
+		stop_watching(keeper, &keeper->pacemaker_daemons[i]);
 }
 
 static void
 on_daemon_exit(void *context)
 {
-	struct watched *one = context;
+	struct pacemaker_daemon *one = context;
+	struct keeper *keeper = one->keeper;
 
-	stop_watching(one);
+	stop_watching(keeper, one);
 	one->pid = 0;
-	one->searched_at = moment_now();
+	one->searched_at = keeper_now(keeper);
 	log_info(
 	    "Pacemaker's %s was restarted and forgot the attributes of this node: they are set again",
 	    one->what);
-	forgotten_to(one->is_controller);
+	repeat_attributes(keeper, one->is_controller);
 }
 
 /* If the process cannot be watched, a restart shows as a new process id. */
 static void
-find_daemon(struct watched *one)
+find_daemon(const struct keeper *keeper, struct pacemaker_daemon *one)
 {
-	pid_t pid = proc_find_daemon(one->name, PACEMAKER_USER, NULL);
+	const struct keeper_io *io = keeper->io;
+	pid_t pid = io->proc_find_daemon(one->name, PACEMAKER_USER, NULL);
 
 	if (pid != 0 && one->pid != 0 && pid != one->pid)
 		on_daemon_exit(one);
 	one->pid = pid;
-	one->fd = pid == 0 ? -1 : process_watch(pid);
-	if (one->fd >= 0 && !loop_watch(one->fd, on_daemon_exit, one)) {
-		close(one->fd);
+	one->fd = pid == 0 ? -1 : io->process_watch(pid);
+	if (one->fd >= 0 && !io->loop_watch(one->fd, on_daemon_exit, one)) {
+		io->close(one->fd);
 		one->fd = -1;
 	}
 }
 
 void
-pacemaker_watch_tick(struct moment now)
+pacemaker_watch_tick(struct keeper *keeper, struct moment now)
 {
-	for (size_t i = 0; i < NWATCHED; i++) {
-		struct watched *one = &watched[i];
+	for (size_t i = 0; i < PACEMAKER_DAEMONS; i++) {
+		struct pacemaker_daemon *one = &keeper->pacemaker_daemons[i];
 
 		if (one->fd >= 0 ||
 		    moment_between_ms(one->searched_at, now) < SEARCH_MS)
 			continue;
 		one->searched_at = now;
-		find_daemon(one);
+		find_daemon(keeper, one);
 	}
 }

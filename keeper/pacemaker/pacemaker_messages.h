@@ -13,7 +13,8 @@
 #include "keeper/pacemaker/pacemaker_worker.h"
 #include "lib/moment.h"
 
-struct qdevice_state;
+struct database;
+struct keeper;
 struct why;
 
 /*
@@ -23,25 +24,41 @@ struct why;
  * rules. gaussha-relay shows whether they relay messages between the nodes.
  */
 
+struct gateway_values {
+	uint32_t nanswering;
+	uint8_t relay;
+};
+
+struct pacemaker_gateway {
+	struct gateway_values seen, published, sent;
+	bool is_published;
+	struct moment changed, sent_at, failed;
+};
+
 /* Returns false if Pacemaker has both values already. */
-bool pacemaker_gateway_next(const struct qdevice_vote *vote, struct moment now,
+bool pacemaker_gateway_next(struct pacemaker_gateway *gateway,
+    const struct qdevice_vote *vote, struct moment now,
     struct pacemaker_worker_message *ret_message);
 
-void pacemaker_gateway_on_answer(
+void pacemaker_gateway_on_answer(struct pacemaker_gateway *gateway,
     const struct pacemaker_worker_answer *answer, struct moment now);
 
-bool pacemaker_messages_start(
-    const struct qdevice_state *qdevice_state, struct why *why);
-void pacemaker_messages_stop(void);
+struct pacemaker_messages {
+	struct pacemaker_worker worker;
+	/* The source of the message that is being sent: a database, this node's
+	 * quorum device, or none. */
+	struct database *pending;
+	bool is_device_pending;
+	unsigned turn; /* the database that may send next */
+	struct pacemaker_gateway gateway;
+};
+
+bool pacemaker_messages_start(struct keeper *keeper, struct why *why);
+void pacemaker_messages_stop(struct keeper *keeper);
 
 /* Sends the next message that is due, unless the previous one is still
  * unanswered. */
-void pacemaker_messages_send(void);
-
-/* Sends all attributes again, because a daemon of Pacemaker was restarted and
- * has lost them. is_controller: it was the controller, not the attribute
- * manager. */
-void pacemaker_messages_repeat(bool is_controller);
+void pacemaker_messages_send(struct keeper *keeper);
 
 /*
  * The watch detects when Pacemaker has lost the attributes of this node.
@@ -54,12 +71,23 @@ void pacemaker_messages_repeat(bool is_controller);
 /* Pacemaker's daemons run as this user, or as root. */
 #define PACEMAKER_USER "hacluster"
 
-/* Calls forgotten() whenever one of the two processes has exited. */
-void pacemaker_watch_init(void (*forgotten)(bool is_controller));
+#define PACEMAKER_DAEMONS 2
+
+struct pacemaker_daemon {
+	struct keeper *keeper;
+	const char *name;
+	const char *what;
+	bool is_controller;
+	pid_t pid; /* of the last process seen */
+	int fd; /* becomes readable when the process exits; -1: not found yet */
+	struct moment searched_at;
+};
+
+void pacemaker_watch_init(struct keeper *keeper);
 
 /* Must be called often. */
-void pacemaker_watch_tick(struct moment now);
+void pacemaker_watch_tick(struct keeper *keeper, struct moment now);
 
-void pacemaker_watch_done(void);
+void pacemaker_watch_done(struct keeper *keeper);
 
 #endif

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/agent_reload.h"
 #include "lib/log.h"
 #include "lib/run.h"
@@ -87,6 +88,6 @@ probe_record_tick(struct database *database, struct moment now)
 		return;
 	record->searched_at = now;
 	record->task.may_be_left = true;
-	background_task_begin(
+	database->keeper->io->background_task_begin(
 	    &record->task, remove_entry, database, NULL, NULL);
 }

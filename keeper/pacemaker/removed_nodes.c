@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "keeper/connection.h"
+#include "keeper/keeper.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
 #include "lib/run.h"
@@ -35,13 +36,6 @@ decide_removed_node_search(
 /* Exit status of cibadmin if nothing matches (CRM_EX_NOSUCH). */
 #define STATUS_NO_SUCH 105
 
-static struct {
-	struct background_task task;
-	struct moment changed, searched_at;
-	uint32_t nodes; /* hash of the nodes in corosync.conf */
-	bool is_done;   /* the controller's cache has no removed node */
-} us;
-
 /* The next functions run in a child process, with the nodes that corosync.conf
  * had when it started. */
 
@@ -64,22 +58,23 @@ is_in_cib(const char *name, struct moment deadline)
 /* Returns true if corosync.conf has the node. A node without a name there is
  * listed by its address, and is found by its id. */
 static bool
-is_listed(const struct known_node *node)
+is_listed(const struct keeper *keeper, const struct known_node *node)
 {
-	const char *listed = connection_name_of(node->id);
+	const char *listed = connection_name_of(keeper, node->id);
 	unsigned char address[sizeof(struct in6_addr)];
 
-	return connection_node_of(node->name) != 0 ||
+	return connection_node_of(keeper, node->name) != 0 ||
 	       inet_pton(AF_INET, listed, address) == 1 ||
 	       inet_pton(AF_INET6, listed, address) == 1;
 }
 
 static bool
-forget_node(const struct known_node *node, struct moment deadline)
+forget_node(const struct keeper *keeper, const struct known_node *node,
+    struct moment deadline)
 {
 	struct removed_node_facts facts = {
 		.is_lost = node->is_lost,
-		.is_replaced = connection_name_of(node->id)[0] != '\0',
+		.is_replaced = connection_name_of(keeper, node->id)[0] != '\0',
 		.is_in_cib = is_in_cib(node->name, deadline),
 	};
 	struct why why;
@@ -100,44 +95,49 @@ forget_node(const struct known_node *node, struct moment deadline)
 static bool
 forget_removed(const void *subject)
 {
+	const struct keeper *keeper = subject;
 	struct moment deadline = moment_after(moment_now(), TOOLS_MS);
 	struct known_nodes known;
 	bool is_done = true;
 
-	(void)subject;
 	if (!pacemaker_known_nodes(&known, deadline, NULL))
 		return false;
 	for (unsigned i = 0; i < known.n; i++)
-		if (known.nodes[i].id != 0 && !is_listed(&known.nodes[i]))
-			is_done &= forget_node(&known.nodes[i], deadline);
+		if (known.nodes[i].id != 0 &&
+		    !is_listed(keeper, &known.nodes[i]))
+			is_done &=
+			    forget_node(keeper, &known.nodes[i], deadline);
 	return is_done;
 }
 
 static void
 on_search_end(void *context)
 {
-	(void)context;
-	us.is_done = us.task.is_done;
-	us.searched_at = moment_now();
+	struct keeper *keeper = context;
+	struct removed_nodes *state = &keeper->removed_nodes;
+
+	state->is_done = state->task.is_done;
+	state->searched_at = keeper_now(keeper);
 }
 
 void
-removed_nodes_tick(struct moment now)
+removed_nodes_tick(struct keeper *keeper, struct moment now)
 {
-	uint32_t nodes = connection_nodelist_hash();
+	struct removed_nodes *state = &keeper->removed_nodes;
+	uint32_t nodes = connection_nodelist_hash(keeper);
 
-	if (nodes == 0 || background_task_is_under_way(&us.task))
+	if (nodes == 0 || background_task_is_under_way(&state->task))
 		return;
-	if (nodes != us.nodes) {
-		us.changed = now;
-		us.is_done = false;
+	if (nodes != state->nodes) {
+		state->changed = now;
+		state->is_done = false;
 	}
-	us.nodes = nodes;
-	if (!decide_removed_node_search(us.is_done,
-		moment_between_ms(us.changed, now),
-		moment_between_ms(us.searched_at, now)))
+	state->nodes = nodes;
+	if (!decide_removed_node_search(state->is_done,
+		moment_between_ms(state->changed, now),
+		moment_between_ms(state->searched_at, now)))
 		return;
-	us.task.may_be_left = true;
-	background_task_begin(
-	    &us.task, forget_removed, NULL, on_search_end, NULL);
+	state->task.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &state->task, forget_removed, keeper, on_search_end, keeper);
 }

@@ -10,7 +10,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "lib/background_task.h"
 #include "lib/moment.h"
+
+struct keeper;
 
 /*
  * May a node that is not in corosync.conf be removed from the caches of
@@ -38,7 +41,14 @@ bool decide_removed_node(const struct removed_node_facts *facts);
 bool decide_removed_node_search(
     bool is_done, int64_t changed_ms, int64_t searched_ms);
 
+struct removed_nodes {
+	struct background_task task;
+	struct moment changed, searched_at;
+	uint32_t nodes; /* hash of the nodes in corosync.conf */
+	bool is_done;   /* the controller's cache has no removed node */
+};
+
 /* Must be called often. */
-void removed_nodes_tick(struct moment now);
+void removed_nodes_tick(struct keeper *keeper, struct moment now);
 
 #endif

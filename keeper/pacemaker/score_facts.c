@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/lease/node_watchdog.h"
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/promotion/commit_watch.h"
 #include "keeper/promotion/double_primary.h"
@@ -223,7 +224,7 @@ score_facts_gather(const struct database *database, struct moment now,
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	promotion_facts_simulate(
 	    database, database->self, now, &ret_facts->world);
-	(void)database->callbacks->watchdog_state(database, &unguarded);
+	(void)node_watchdog_state(database, &unguarded);
 	ret_facts->world.unguarded = unguarded.text;
 	loss_limit_facts(database, now, &ret_facts->world.loss);
 	fill_own(database, ret_facts);

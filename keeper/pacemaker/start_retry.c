@@ -2,6 +2,7 @@
 #include "keeper/pacemaker/start_retry.h"
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/pacemaker/score_facts.h"
@@ -87,8 +88,9 @@ is_due(const struct database *database, int64_t waited_ms, struct moment now)
 	    .waited_ms = waited_ms,
 	    .has_primary = primary != NULL,
 	    .has_other_candidate = decide_score_has_other_candidate(&scores),
-	    .may_be_reloaded = cib_watch_reload_may_follow(now) ||
-			       (primary != NULL && primary->relearning),
+	    .may_be_reloaded =
+		cib_watch_reload_may_follow(database->keeper, now) ||
+		(primary != NULL && primary->relearning),
 	});
 }
 
@@ -141,6 +143,6 @@ start_retry_tick(struct database *database, struct moment now)
 	    database->name);
 	retry->failed_at = (struct moment){ 0 };
 	retry->task.may_be_left = true;
-	background_task_begin(
+	database->keeper->io->background_task_begin(
 	    &retry->task, clear_failure, database, NULL, NULL);
 }

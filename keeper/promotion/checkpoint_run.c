@@ -3,6 +3,7 @@
 
 #include "gauss/sessions/drain.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/promotion/commit_watch.h"
 #include "keeper/region/region_state.h"
 #include "lib/log.h"
@@ -33,7 +34,7 @@ on_checkpoint_end(void *context)
 	struct database *database = context;
 	struct checkpoint_run *run = &database->checkpoint_run;
 
-	run->ended_at = moment_now();
+	run->ended_at = keeper_now(database->keeper);
 	if (run->writer.is_done)
 		log_info("%s: a checkpoint before the stop took %lld ms",
 		    database->name,
@@ -77,9 +78,9 @@ checkpoint_run_is_under_way(struct database *database, struct moment now)
 		run->term = view_last_record(&database->view)->term;
 		/* If it does not finish, the shutdown writes the rest. */
 		run->writer.may_be_left = true;
-		background_task_begin(&run->writer, write_checkpoint,
-		    &database->observer.worker.instance, on_checkpoint_end,
-		    database);
+		database->keeper->io->background_task_begin(&run->writer,
+		    write_checkpoint, &database->observer.worker.instance,
+		    on_checkpoint_end, database);
 	}
 	return background_task_is_under_way(&run->writer) && serves(database);
 }

@@ -6,6 +6,7 @@
 
 #include "gauss/programs/process.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/promotion/promotion_status.h"
 #include "lib/log.h"
 
@@ -76,7 +77,7 @@ send_signal(struct database *database, int number)
 	log_error(
 	    "%s: Pacemaker has not stopped the older of two primaries: process %d gets signal %d",
 	    database->name, (int)database->observer.pid, number);
-	if (!process_signal(
+	if (!database->keeper->io->process_signal(
 		database->observer.pid_fd, database->observer.pid, number))
 		log_error("%s: it could not be sent", database->name);
 }

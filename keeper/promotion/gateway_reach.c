@@ -3,6 +3,7 @@
 
 #include "fencing/tolerance.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "lib/log.h"
 
 bool
@@ -38,7 +39,8 @@ find_better(
 void
 gateway_reach_tick(struct database *database, struct moment now)
 {
-	struct reach own = database->callbacks->reach(now);
+	struct reach own =
+	    qdevice_state_reach(&database->keeper->qdevice_state, now);
 	const struct report *better = observer_sees_primary(database)
 					  ? find_better(database, &own, now)
 					  : NULL;

@@ -8,6 +8,7 @@
 #include "fencing/lease.h"
 #include "fencing/lease_time.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/peers.h"
 
 #define BEGIN  HISTORY_LAG
@@ -206,7 +207,7 @@ loss_limit_facts(const struct database *database, struct moment now,
 	/* The view may have changed since the last tick. */
 	loss_watch_on_view(&watch, view_last_record(&database->view),
 	    state_of(&database->view), now);
-	lease = database->callbacks->lease();
+	lease = node_lease_lease(database->keeper);
 	loss_watch_facts(&watch, lease->times.wait_ms,
 	    lease_over(lease, watch.last.owner.node), now, ret_facts);
 	if (!lease_all_reported(lease, group->nodes, group->nnodes))
@@ -228,5 +229,6 @@ loss_limit_bytes(const struct database *database, struct moment now)
 int64_t
 loss_limit_most_ms(const struct database *database)
 {
-	return loss_watch_most_ms(database->callbacks->lease()->times.wait_ms);
+	return loss_watch_most_ms(
+	    node_lease_lease(database->keeper)->times.wait_ms);
 }

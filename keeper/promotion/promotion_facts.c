@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/promotion/decide_forecast.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/double_primary.h"
@@ -275,10 +276,10 @@ promotion_facts_is_last(
 {
 	return report->survey.delay_ms > 0 || report->survey.is_replay_paused ||
 	       port_results_is_worse(&database->peers, report->node,
-		   PORT_REPLICATION, moment_now()) ||
+		   PORT_REPLICATION, keeper_now(database->keeper)) ||
 	       report->holdup.reader[0] != '\0' ||
 	       port_results_is_worse(&database->peers, report->node,
-		   PORT_CLIENTS, moment_now()) ||
+		   PORT_CLIENTS, keeper_now(database->keeper)) ||
 	       (database_preferences(database, report) &
 		   PREFERENCE_PROMOTED_LAST) != 0;
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/promotion/promotion_run.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/database_manager.h"
+#include "keeper/keeper.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_status.h"
@@ -15,6 +15,7 @@
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 static bool
 was_tried(const struct give_way *state, uint32_t node)
@@ -129,7 +130,7 @@ request_refusals(struct database *database, struct moment now)
 	run->refused_at = (struct moment){ 0 };
 	run->is_given_up = false;
 	run->is_writable = false;
-	snprintf(run->from, sizeof(run->from), "%s",
+	TEXT_COPY(run->from,
 	    record->primary.node == 0
 		? ""
 		: peers_name(&database->peers, record->primary.node));
@@ -191,8 +192,8 @@ propose_grant(struct database *database, struct moment now)
 static void
 pursue_leasing(struct database *database, struct moment now)
 {
-	if (database->callbacks->is_leased(now) &&
-	    database->callbacks->may_serve(now) &&
+	if (node_lease_is_held(database->keeper, now) &&
+	    node_watchdog_may_serve(database->keeper, now) &&
 	    promotion_status_is_guarded(database))
 		handle_event(database, PROMOTION_LEASED, now);
 }

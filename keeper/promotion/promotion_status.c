@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/promotion/promotion_run.h"
@@ -15,6 +16,7 @@
 #include "keeper/replication/own_data.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
+#include "lib/text.h"
 
 /* An ordinary request is granted sooner. */
 #define USUAL_MS 1000
@@ -113,7 +115,7 @@ promotion_status_is_guarded(struct database *database)
 	struct why why;
 
 	if (observer_sees_primary(database) ||
-	    database->callbacks->is_armed(database, &why))
+	    node_watchdog_make_ready(database, &why))
 		return true;
 	database->promotion_run.why = why;
 	return false;
@@ -222,14 +224,13 @@ promotion_cause_entry(const struct database *database, struct moment now,
 
 	*ret_entry = (struct promotion_entry){
 		.term = run->term,
-		.when_s = (int64_t)time(NULL),
+		.when_s = keeper_clock_s(database->keeper),
 		.lsn = run->lsn,
 		.duration_ms = (unsigned)moment_between_ms(run->lost_at, now),
 	};
-	snprintf(ret_entry->from, sizeof(ret_entry->from), "%s", run->from);
-	snprintf(ret_entry->to, sizeof(ret_entry->to), "%s",
-	    database->registration.node);
-	snprintf(ret_entry->cause, sizeof(ret_entry->cause), "%s", run->cause);
+	TEXT_COPY(ret_entry->from, run->from);
+	TEXT_COPY(ret_entry->to, database->registration.node);
+	TEXT_COPY(ret_entry->cause, run->cause);
 	if (run->loses)
 		loss_cause_write(&run->loss, ret_entry->cause);
 	else if (run->ran_alone && run->from[0] != '\0' &&

@@ -2,12 +2,12 @@
 #include "keeper/promotion/switchover.h"
 
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/database.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 static const char *
@@ -101,7 +101,7 @@ broadcast_switchover(
 		    is_forced ? SWITCHOVER_FORCED_MS : SWITCHOVER_PLANNED_MS };
 
 	if (peers_accept_more(&database->peers))
-		snprintf(message.cause, sizeof(message.cause), "%s", cause);
+		TEXT_COPY(message.cause, cause);
 	return database_send_switchover(database, &message);
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gauss/sessions/replay_readers.h"
+#include "lib/text.h"
 #include "lib/wire.h"
 
 /* The number of entries with a lower term. */
@@ -132,8 +133,7 @@ history_export_to(struct history *history, const char *conninfo)
 {
 	if (strcmp(history->exported_to, conninfo) == 0)
 		return false;
-	snprintf(
-	    history->exported_to, sizeof(history->exported_to), "%s", conninfo);
+	TEXT_COPY(history->exported_to, conninfo);
 	for (unsigned i = 0; i < history->n; i++)
 		history->entries[i].is_exported = false;
 	return true;

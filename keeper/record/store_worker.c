@@ -4,15 +4,14 @@
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "lib/log.h"
 #include "lib/own_files.h"
+#include "lib/text.h"
 
 /* Enough for a record and a history of each database at the same time. */
 #define QUEUE_BYTES (32 * (int)sizeof(struct job))
@@ -168,7 +167,7 @@ store_worker_write(struct store_worker *store_worker, uint32_t tag,
 		return false;
 	job.tag = tag;
 	job.nbytes = (uint32_t)nbytes;
-	snprintf(job.file, sizeof(job.file), "%s", file);
+	TEXT_COPY(job.file, file);
 	memcpy(job.bytes, bytes, nbytes);
 	return send(store_worker->fd, &job, JOB_HEAD + nbytes,
 		   MSG_DONTWAIT | MSG_NOSIGNAL) > 0;
@@ -180,17 +179,4 @@ store_worker_receive(
 {
 	return worker_receive(
 	    store_worker->fd, ret_answer, sizeof(*ret_answer));
-}
-
-void
-store_worker_log(const struct store_worker_answer *answer)
-{
-	static struct why last;
-
-	if (answer->ok)
-		last.text[0] = '\0';
-	else if (strcmp(answer->why.text, last.text) != 0)
-		log_error("%s", answer->why.text);
-	if (!answer->ok)
-		last = answer->why;
 }

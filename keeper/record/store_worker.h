@@ -49,7 +49,4 @@ bool store_worker_write(struct store_worker *store_worker, uint32_t tag,
 enum worker_result store_worker_receive(
     struct store_worker *store_worker, struct store_worker_answer *ret_answer);
 
-/* Logs a failed write, but only once for repeated attempts. */
-void store_worker_log(const struct store_worker_answer *answer);
-
 #endif

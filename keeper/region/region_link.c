@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/own_data.h"
 #include "keeper/replication/wal_limit.h"
@@ -251,7 +252,8 @@ post_notice(struct database *database, struct moment now)
 		return;
 	make_notice(database, now, &notice);
 	region_trust_put(database, &notice, now, request.names);
-	(void)db_worker_send(&state->worker, &request, now);
+	(void)database->keeper->io->db_worker_send(
+	    &state->worker, &request, now);
 }
 
 static void
@@ -293,9 +295,10 @@ receive_answers(void *context)
 	struct database *database = context;
 	struct region_state *state = &database->region;
 	const struct db_worker_answer *answer;
-	struct moment now = moment_now();
+	struct moment now = keeper_now(database->keeper);
 
-	while ((answer = db_worker_receive(&state->worker, now)) != NULL)
+	while ((answer = database->keeper->io->db_worker_receive(
+		    &state->worker, now)) != NULL)
 		if (answer->operation == DB_WORKER_REGION_ADMIT)
 			on_admit(database, answer);
 		else if (answer->operation == DB_WORKER_REGION_POST &&
@@ -315,8 +318,9 @@ region_link_stop(struct database *database)
 	struct region_state *state = &database->region;
 
 	if (state->has_worker) {
-		loop_unwatch(db_worker_fd(&state->worker));
-		db_worker_stop(&state->worker);
+		database->keeper->io->loop_unwatch(
+		    db_worker_fd(&state->worker));
+		database->keeper->io->db_worker_stop(&state->worker);
 	}
 	region_trust_forget(database);
 	state->has_worker = state->has_tried_all = false;
@@ -329,18 +333,20 @@ region_link_stop(struct database *database)
 static bool
 start_link(struct database *database, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
+	const struct keeper_io *io = keeper->io;
 	struct region_state *state = &database->region;
 
 	strcpy(state->text, database->registration.regions);
 	if (!regions_parse(state->text, &state->regions, &state->flaw) ||
-	    !db_worker_start(&state->worker,
+	    !io->db_worker_start(&state->worker,
 		&database->observer.worker.instance,
 		database->registration.node, now, &state->flaw))
 		return false;
-	state->has_worker =
-	    loop_watch(db_worker_fd(&state->worker), receive_answers, database);
+	state->has_worker = io->loop_watch(
+	    db_worker_fd(&state->worker), receive_answers, database);
 	if (!state->has_worker)
-		db_worker_stop(&state->worker);
+		io->db_worker_stop(&state->worker);
 	return state->has_worker;
 }
 
@@ -366,7 +372,8 @@ admit_hosts(struct database *database, struct moment now)
 		    access_proof_of_node(database) != ACCESS_PROOF_FULL };
 
 	strcpy(request.names, state->text);
-	if (db_worker_send(&state->worker, &request, now) == 0)
+	if (database->keeper->io->db_worker_send(
+		&state->worker, &request, now) == 0)
 		return;
 	state->admitted_at = now;
 	state->withholds = request.withholds;
@@ -383,7 +390,8 @@ exchange_notices(struct database *database, struct moment now)
 
 	post_notice(database, now);
 	strcpy(request.host, other_side(state)->hosts[state->host]);
-	(void)db_worker_send(&state->worker, &request, now);
+	(void)database->keeper->io->db_worker_send(
+	    &state->worker, &request, now);
 	state->asked_at = now;
 }
 

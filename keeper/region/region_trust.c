@@ -14,10 +14,12 @@
 
 #include "gauss/files/small_file.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/region/region_notice.h"
 #include "keeper/region/region_state.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/wire.h"
 
 bool
@@ -60,14 +62,6 @@ decide_region_trust_admits(const struct region_filter_facts *facts)
 #define SECRET_MAX   4096
 #define BOM          "\xef\xbb\xbf"
 #define MARK_TEXT    "Notices of the other region must be signed.\n"
-
-static struct {
-	char directory[PATH_MAX];
-	struct background_task task;
-	struct region_key *result; /* shared with the task */
-	struct region_key *target; /* NULL: the result is not wanted */
-	bool sets_mark;
-} us;
 
 /* Returns the length, or -1. */
 static ssize_t
@@ -137,18 +131,18 @@ read_key(const char *path, uint8_t ret_bytes[SHA256_BYTES], struct why *why)
 }
 
 void
-region_key_load(const char *path, const char *database, bool sets_mark,
-    struct region_key *ret_key)
+region_key_load(const char *path, const char *directory, const char *database,
+    bool sets_mark, struct region_key *ret_key)
 {
 	char name[WIRE_NAME_MAX + sizeof(REGION_KEY_MARK)];
-	char mark[sizeof(us.directory) + sizeof(name)];
+	char mark[PATH_MAX + sizeof(name)];
 	struct stat about;
 	int error;
 
 	memset(ret_key, 0, sizeof(*ret_key));
 	ret_key->state = read_key(path, ret_key->bytes, &ret_key->flaw);
 	snprintf(name, sizeof(name), "%s" REGION_KEY_MARK, database);
-	snprintf(mark, sizeof(mark), "%s/%s", us.directory, name);
+	snprintf(mark, sizeof(mark), "%s/%s", directory, name);
 	/* A disk that fails must not end the requirement. */
 	ret_key->is_marked = lstat(mark, &about) == 0 || errno != ENOENT;
 	if (ret_key->is_marked || !sets_mark ||
@@ -156,80 +150,82 @@ region_key_load(const char *path, const char *database, bool sets_mark,
 		return;
 	ret_key->is_marked = true;
 	error =
-	    -small_file_write(us.directory, name, MARK_TEXT, strlen(MARK_TEXT));
+	    -small_file_write(directory, name, MARK_TEXT, strlen(MARK_TEXT));
 	if (error != 0)
 		why_set(&ret_key->flaw, "%s cannot be written: %s", mark,
 		    strerror(error));
 }
 
 static bool
-load_key_task(const void *database)
+load_key_task(const void *subject)
 {
-	region_key_load(REGION_KEY_FILE, database, us.sets_mark, us.result);
+	const struct keeper *keeper = subject;
+	const struct region_key_loader *loader = &keeper->region_key_loader;
+
+	region_key_load(REGION_KEY_FILE, keeper->state_directory,
+	    loader->database, loader->sets_mark, loader->result);
 	return true;
 }
 
 static void
-on_key_loaded(void *database)
+on_key_loaded(void *context)
 {
-	struct region_key *key = us.target;
+	struct keeper *keeper = context;
+	struct region_key_loader *loader = &keeper->region_key_loader;
+	const char *database = loader->database;
+	struct region_key *key = loader->target;
 
-	if (key != NULL && us.task.is_done) {
-		if (us.result->is_marked && !key->is_marked)
+	if (key != NULL && loader->task.is_done) {
+		if (loader->result->is_marked && !key->is_marked)
 			log_info(
 			    "%s: notices of the other region must be signed",
-			    (const char *)database);
-		if (us.result->flaw.text[0] != '\0' &&
-		    strcmp(us.result->flaw.text, key->flaw.text) != 0)
-			log_warning("%s: %s", (const char *)database,
-			    us.result->flaw.text);
-		us.result->read_at = key->read_at;
-		*key = *us.result;
+			    database);
+		if (loader->result->flaw.text[0] != '\0' &&
+		    strcmp(loader->result->flaw.text, key->flaw.text) != 0)
+			log_warning(
+			    "%s: %s", database, loader->result->flaw.text);
+		loader->result->read_at = key->read_at;
+		*key = *loader->result;
 	}
-	us.target = NULL;
+	loader->target = NULL;
 	/* Later children inherit this memory. */
-	explicit_bzero(us.result, sizeof(*us.result));
+	explicit_bzero(loader->result, sizeof(*loader->result));
 }
 
 /* Must be called often; does not block. Updates *key later, unless
  * region_key_forget() is called before. With sets_mark, stores the mark. */
 static void
-region_key_tick(struct region_key *key, const char *database, bool sets_mark,
-    struct moment now)
+region_key_tick(struct keeper *keeper, struct region_key *key,
+    const char *database, bool sets_mark, struct moment now)
 {
-	static char name[WIRE_NAME_MAX];
+	struct region_key_loader *loader = &keeper->region_key_loader;
 
-	if (background_task_is_under_way(&us.task) ||
+	if (background_task_is_under_way(&loader->task) ||
 	    (key->read_at.ms != 0 &&
 		moment_between_ms(key->read_at, now) < RELOAD_MS))
 		return;
-	us.result = background_task_share(us.result, sizeof(*us.result));
-	if (us.result == NULL)
+	loader->result = keeper->io->background_task_share(
+	    loader->result, sizeof(*loader->result));
+	if (loader->result == NULL)
 		return;
-	snprintf(name, sizeof(name), "%s", database);
+	TEXT_COPY(loader->database, database);
 	key->read_at = now;
-	us.target = key;
+	loader->target = key;
 	/* A mark that could not be stored is tried again. */
-	us.sets_mark =
+	loader->sets_mark =
 	    sets_mark || (key->is_marked && key->state == REGION_KEY_GOOD &&
 			     key->flaw.text[0] != '\0');
-	us.task.may_be_left = true;
-	background_task_begin(
-	    &us.task, load_key_task, name, on_key_loaded, name);
+	loader->task.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &loader->task, load_key_task, keeper, on_key_loaded, keeper);
 }
 
 static void
-region_key_forget(struct region_key *key)
+region_key_forget(struct keeper *keeper, struct region_key *key)
 {
-	if (us.target == key)
-		us.target = NULL;
+	if (keeper->region_key_loader.target == key)
+		keeper->region_key_loader.target = NULL;
 	explicit_bzero(key, sizeof(*key));
-}
-
-void
-region_key_start(const char *directory)
-{
-	snprintf(us.directory, sizeof(us.directory), "%s", directory);
 }
 
 static const uint8_t *
@@ -285,7 +281,7 @@ region_trust_tick(struct database *database, struct moment now)
 
 	trust->verifies &= key_of(trust) != NULL;
 	facts = signing_facts(database, now);
-	region_key_tick(&trust->key, database->name,
+	region_key_tick(database->keeper, &trust->key, database->name,
 	    decide_region_trust_marks(&facts), now);
 	return trust->key.state != REGION_KEY_UNKNOWN;
 }
@@ -295,7 +291,7 @@ region_trust_forget(struct database *database)
 {
 	struct region_trust *trust = &database->region.trust;
 
-	region_key_forget(&trust->key);
+	region_key_forget(database->keeper, &trust->key);
 	memset(trust, 0, sizeof(*trust));
 }
 
@@ -330,7 +326,8 @@ region_trust_question(struct database *database, struct moment now)
 		!region_trust_is_required(database, now)))
 		return 0;
 	if (region_signature_needs_question(&trust->questions, now) &&
-	    getrandom(&random, sizeof(random), GRND_NONBLOCK) == sizeof(random))
+	    database->keeper->io->getrandom(
+		&random, sizeof(random), GRND_NONBLOCK) == sizeof(random))
 		region_signature_ask(&trust->questions, random, now);
 	return trust->questions.numbers[0];
 }

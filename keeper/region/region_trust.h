@@ -11,9 +11,11 @@
 
 #include "keeper/firewall/access_proof.h"
 #include "keeper/region/region_notice.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/sha256.h"
 #include "lib/why.h"
+#include "lib/wire.h"
 
 struct database;
 
@@ -75,13 +77,18 @@ struct region_key {
 	struct moment read_at;
 };
 
-/* Sets the directory of the marks. */
-void region_key_start(const char *directory);
+struct region_key_loader {
+	char database[WIRE_NAME_MAX]; /* whose key is being read */
+	struct background_task task;
+	struct region_key *result; /* shared with the task */
+	struct region_key *target; /* NULL: the result is not wanted */
+	bool sets_mark;
+};
 
-/* The child's work. The mark is set only beside a good key, so that deleting
- * both files ends the requirement. */
-void region_key_load(const char *path, const char *database, bool sets_mark,
-    struct region_key *ret_key);
+/* The child's work. directory has the marks. The mark is set only beside a good
+ * key, so that deleting both files ends the requirement. */
+void region_key_load(const char *path, const char *directory,
+    const char *database, bool sets_mark, struct region_key *ret_key);
 
 enum region_proof {
 	REGION_PROOF_UNSIGNED,

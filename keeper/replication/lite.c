@@ -10,6 +10,7 @@
 
 #include "gauss/files/sync_settings.h"
 #include "keeper/database_manager.h"
+#include "keeper/keeper.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
@@ -303,7 +304,7 @@ decide_rearm(const struct rearm_facts *facts, struct why *ret_why)
  * outside of the keeper. They read it when they wake up, at least every 5 s. */
 #define SETTLED_MS 15000
 
-#define ADDRESS_MAX INET6_ADDRSTRLEN
+#define STANDBY_ADDRESS_MAX INET6_ADDRSTRLEN
 
 bool
 lite_is_on(const struct database *database)
@@ -328,13 +329,13 @@ lite_spends(const struct database *database, const struct record *record,
 
 /* Normalizes an address. Returns "" if it is not numeric. */
 static const char *
-numeric_address(const char *address, char buf[ADDRESS_MAX])
+numeric_address(const char *address, char buf[STANDBY_ADDRESS_MAX])
 {
 	unsigned char bytes[sizeof(struct in6_addr)];
 	int family = strchr(address, ':') == NULL ? AF_INET : AF_INET6;
 
 	if (inet_pton(family, address, bytes) != 1 ||
-	    inet_ntop(family, bytes, buf, ADDRESS_MAX) == NULL)
+	    inet_ntop(family, bytes, buf, STANDBY_ADDRESS_MAX) == NULL)
 		return "";
 	return buf;
 }
@@ -342,7 +343,7 @@ numeric_address(const char *address, char buf[ADDRESS_MAX])
 static void
 add_standbys(const struct database *database, struct lite_facts *facts)
 {
-	static char addresses[RULE_MEMBERS_MAX][ADDRESS_MAX];
+	static char addresses[RULE_MEMBERS_MAX][STANDBY_ADDRESS_MAX];
 	const struct peers *peers = &database->peers;
 
 	for (unsigned i = 0; i < peers->npeers; i++) {
@@ -364,7 +365,7 @@ add_standbys(const struct database *database, struct lite_facts *facts)
 static void
 add_senders(const struct database *database, struct lite_facts *facts)
 {
-	static char addresses[LITE_SENDERS_MAX][ADDRESS_MAX];
+	static char addresses[LITE_SENDERS_MAX][STANDBY_ADDRESS_MAX];
 	const struct db_worker_observation *seen = &database->observer.seen;
 
 	for (unsigned i = 0; i < seen->nsenders && i < LITE_SENDERS_MAX; i++)
@@ -404,15 +405,6 @@ lite_unsettle(struct database *database)
 	database->syncrep.lite = (struct lite){ 0 };
 }
 
-static int64_t
-server_clock_us(void)
-{
-	struct timespec t;
-
-	(void)clock_gettime(CLOCK_REALTIME, &t);
-	return (int64_t)t.tv_sec * 1000000 + t.tv_nsec / 1000;
-}
-
 /* Measures for how long the present setting has been unchanged, starting with
  * its first observation. */
 static void
@@ -432,7 +424,7 @@ watch_names(struct database *database, bool is_asked, struct moment now)
 		lite->settled_at = 0;
 	else if (lite->settled_at == 0 &&
 		 moment_between_ms(lite->since, now) >= SETTLED_MS) {
-		lite->settled_at = server_clock_us();
+		lite->settled_at = database->keeper->io->host_clock_us();
 		lite->nobservations = database->observer.nseen;
 	}
 }

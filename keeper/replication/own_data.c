@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/own_data.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 static bool
 has_replayed(const struct member *member, struct lsn position,
@@ -450,7 +451,7 @@ raise_watermark(struct database *database, const char *primary, struct lsn lsn)
 	if (lsn_cmp(seen->state.lsn, lsn) < 0)
 		lsn = seen->state.lsn;
 	if (mark->term == seen->state.term && lsn_cmp(lsn, mark->lsn) > 0) {
-		snprintf(mark->primary, sizeof(mark->primary), "%s", primary);
+		TEXT_COPY(mark->primary, primary);
 		mark->lsn = lsn;
 		own->is_new = true;
 	}
@@ -694,7 +695,7 @@ write_watermark(struct database *database, struct moment now)
 	n = store_put_watermark(
 	    buf, sizeof(buf), database->name, &own->watermark);
 	own->is_writing =
-	    n != 0 && database->callbacks->write(
+	    n != 0 && daemon_write(database->keeper,
 			  database->tag | DATABASE_TAG_WATERMARK, file, buf, n);
 	own->is_new = !own->is_writing;
 }

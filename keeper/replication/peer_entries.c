@@ -11,6 +11,7 @@
 #include "keeper/database.h"
 #include "keeper/database_manager.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/peer_host.h"
@@ -32,92 +33,52 @@
 /* survey.peers is cut off when it is full. */
 #define PEERS_FULL (SURVEY_PEERS_MAX - PEER_HOST_MAX)
 
-#define REMOVED_MAX (2 * CONFIG_NODES_MAX)
-
 /* This node's first address, then those of all nodes, and those of removed
  * nodes that may still have entries. Separated by blanks. */
 #define HOSTS_FILE "node-addresses"
-#define HOSTS_MAX  (1 + CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX + REMOVED_MAX)
+#define HOSTS_MAX                                                              \
+	(1 + CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX + REMOVED_HOSTS_MAX)
 
 _Static_assert(STORE_BYTES_MAX > HOSTS_MAX * PEER_HOST_MAX, "all hosts fit");
-
-enum entry {
-	ENTRY_UNKNOWN,
-	ENTRY_RETAINED, /* it is the last one, and goes when there is another */
-	ENTRY_REMOVED,
-};
-
-/* The removal of an address from the files of one database. */
-struct removal {
-	enum entry state;
-	uint32_t request;   /* to the worker, not yet confirmed; 0: none */
-	enum entry outcome; /* the state if that request succeeds */
-	struct moment at;   /* of that request */
-};
-
-/* An address of a node that has left the cluster. Its entries are removed once,
- * because it may return as a standby outside of the cluster. */
-struct removed {
-	char host[PEER_HOST_MAX];
-	struct removal entries[DATABASES_MAX];
-};
-
-/* The last change of a database. */
-struct change {
-	struct moment at;
-	char names[2 * PEER_HOST_MAX]; /* as in the worker's request */
-};
-
-static struct {
-	struct background_task reader;
-	struct config *page; /* shared with the reader */
-	struct config cluster;
-	struct moment read_at; /* 0: never */
-	uint32_t nodes;        /* connection_nodelist_hash() */
-	struct moment changed_at;
-	bool is_current; /* cluster has these nodes */
-	struct removed removed[REMOVED_MAX];
-	unsigned nremoved;
-	struct change last[DATABASES_MAX];
-	access_filter_write *write;
-	char stored[STORE_BYTES_MAX + 1]; /* the file's content */
-} us;
 
 static bool
 read_cluster(const void *subject)
 {
-	(void)subject;
-	return cmap_config_read_once(us.page, NULL);
+	const struct keeper *keeper = subject;
+
+	return cmap_config_read_once(keeper->peer_entries.page, NULL);
 }
 
 static void
-note_removed(const struct address *address)
+note_removed(struct keeper *keeper, const struct address *address)
 {
-	struct removed *entry;
+	struct peer_entries *state = &keeper->peer_entries;
+	struct removed_host *entry;
 	char host[PEER_HOST_MAX];
 
 	if (inet_ntop(address->family, address->bytes, host, sizeof(host)) ==
 		NULL ||
-	    peer_host_is_member(us.page, host))
+	    peer_host_is_member(state->page, host))
 		return;
-	if (us.nremoved == REMOVED_MAX)
-		memmove(&us.removed[0], &us.removed[1],
-		    --us.nremoved * sizeof(us.removed[0]));
-	entry = &us.removed[us.nremoved++];
+	if (state->nremoved == REMOVED_HOSTS_MAX)
+		memmove(&state->removed[0], &state->removed[1],
+		    --state->nremoved * sizeof(state->removed[0]));
+	entry = &state->removed[state->nremoved++];
 	memset(entry, 0, sizeof(*entry));
 	memcpy(entry->host, host, sizeof(host));
 }
 
 /* A removed node may be added again. */
 static void
-drop_returned(void)
+drop_returned(struct keeper *keeper)
 {
+	struct peer_entries *state = &keeper->peer_entries;
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < us.nremoved; i++)
-		if (!peer_host_is_member(us.page, us.removed[i].host))
-			us.removed[n++] = us.removed[i];
-	us.nremoved = n;
+	for (unsigned i = 0; i < state->nremoved; i++)
+		if (!peer_host_is_member(state->page, state->removed[i].host))
+			state->removed[n++] = state->removed[i];
+	state->nremoved = n;
 }
 
 /* Returns false if a node's name is not resolved. */
@@ -133,47 +94,57 @@ has_all_addresses(const struct config *cluster)
 /* Ignores the file if this node's own address has changed: Corosync was then
  * moved to another network, and the databases may still use the old one. */
 static void
-note_stored(void)
+note_stored(struct keeper *keeper)
 {
-	struct address former[REMOVED_MAX];
+	struct peer_entries *state = &keeper->peer_entries;
+	struct address former[REMOVED_HOSTS_MAX];
 	char own[PEER_HOST_MAX];
 	unsigned n;
 
-	snprintf(
-	    own, sizeof(own), "%.*s", (int)strcspn(us.stored, " "), us.stored);
-	if (!peer_host_is_member(us.page, own) || !has_all_addresses(us.page))
+	snprintf(own, sizeof(own), "%.*s", (int)strcspn(state->stored, " "),
+	    state->stored);
+	if (!peer_host_is_member(state->page, own) ||
+	    !has_all_addresses(state->page))
 		return;
-	n = peer_host_strangers(us.page, us.stored, former, REMOVED_MAX);
+	n = peer_host_strangers(
+	    state->page, state->stored, former, REMOVED_HOSTS_MAX);
 	for (unsigned i = 0; i < n; i++)
-		note_removed(&former[i]);
+		note_removed(keeper, &former[i]);
 }
 
 static void
 on_cluster_read(void *context)
 {
-	(void)context;
-	us.read_at = moment_now();
-	if (!us.reader.is_done || us.page->nnodes > CONFIG_NODES_MAX)
+	struct keeper *keeper = context;
+	struct peer_entries *state = &keeper->peer_entries;
+
+	state->read_at = keeper_now(keeper);
+	if (!state->reader.is_done || state->page->nnodes > CONFIG_NODES_MAX)
 		return;
-	drop_returned();
-	if (us.cluster.nnodes == 0)
-		note_stored();
-	for (unsigned i = 0; i < us.cluster.nnodes; i++)
-		for (unsigned j = 0; j < us.cluster.nodes[i].naddresses; j++)
-			note_removed(&us.cluster.nodes[i].addresses[j]);
-	us.cluster = *us.page;
-	us.is_current = true;
+	drop_returned(keeper);
+	if (state->cluster.nnodes == 0)
+		note_stored(keeper);
+	for (unsigned i = 0; i < state->cluster.nnodes; i++)
+		for (unsigned j = 0; j < state->cluster.nodes[i].naddresses;
+		     j++)
+			note_removed(
+			    keeper, &state->cluster.nodes[i].addresses[j]);
+	state->cluster = *state->page;
+	state->is_current = true;
 }
 
 static void
-begin_reading(void)
+begin_reading(struct keeper *keeper)
 {
-	us.page = background_task_share(us.page, sizeof(*us.page));
-	if (us.page == NULL)
+	struct peer_entries *state = &keeper->peer_entries;
+
+	state->page = keeper->io->background_task_share(
+	    state->page, sizeof(*state->page));
+	if (state->page == NULL)
 		return;
-	us.reader.may_be_left = true;
-	background_task_begin(
-	    &us.reader, read_cluster, NULL, on_cluster_read, NULL);
+	state->reader.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &state->reader, read_cluster, keeper, on_cluster_read, keeper);
 }
 
 /* Returns true if the database's files may be changed now. */
@@ -189,7 +160,7 @@ is_ready(const struct database *database)
 
 /* Sends the worker a request of readdress.h. Returns its id, or 0. */
 static uint32_t
-request_readdress(struct database *database, struct change *last,
+request_readdress(struct database *database, struct entry_change *last,
     const char *from, const char *to, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_READDRESS };
@@ -238,7 +209,7 @@ is_complete(const struct database *database)
 			       : region->regions.sides[1 - region->side].nhosts;
 
 	return peer_host_count(database->observer.survey.peers) + 1 >=
-	       us.cluster.nnodes + nremote;
+	       database->keeper->peer_entries.cluster.nnodes + nremote;
 }
 
 /* Finds the address to add. With local_access, a new machine needs its rule in
@@ -251,27 +222,32 @@ find_host(const struct database *database, uint32_t node, struct moment now,
 	const char *own_host = database->observer.seen.ha_host;
 	const char *peers = database->observer.survey.peers;
 
-	return peer_host_find(&us.cluster, node, own_host, peers, ret_host) ||
+	return peer_host_find(&database->keeper->peer_entries.cluster, node,
+		   own_host, peers, ret_host) ||
 	       (database->registration.local_access != LOCAL_ACCESS_ALL &&
 		   settings_exchange_is_asked(database, node, now) &&
-		   peer_host_find(&us.cluster, node, own_host, "", ret_host) &&
+		   peer_host_find(&database->keeper->peer_entries.cluster, node,
+		       own_host, "", ret_host) &&
 		   peer_host_is_listed(peers, ret_host));
 }
 
 /* Returns true if the cluster's configuration must be read first. */
 static bool
-add_missing(struct database *database, struct change *last, struct moment now)
+add_missing(
+    struct database *database, struct entry_change *last, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
+	struct peer_entries *state = &keeper->peer_entries;
 	const struct peers *peers = &database->peers;
-	bool is_fresh =
-	    us.is_current && moment_between_ms(us.read_at, now) < FRESH_MS;
+	bool is_fresh = state->is_current &&
+			moment_between_ms(state->read_at, now) < FRESH_MS;
 	char host[PEER_HOST_MAX];
 
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 
 		if (!may_be_missing(database, peer, now) ||
-		    (us.is_current && is_complete(database) &&
+		    (state->is_current && is_complete(database) &&
 			!settings_exchange_is_asked(database, peer->node, now)))
 			continue;
 		if (!is_fresh)
@@ -290,8 +266,10 @@ add_missing(struct database *database, struct change *last, struct moment now)
 static void
 confirm_removals(const struct database *database, unsigned db_index)
 {
-	for (unsigned i = 0; i < us.nremoved; i++) {
-		struct removal *removal = &us.removed[i].entries[db_index];
+	for (unsigned i = 0; i < database->keeper->peer_entries.nremoved; i++) {
+		struct entry_removal *removal =
+		    &database->keeper->peer_entries.removed[i]
+			 .entries[db_index];
 
 		if (removal->request == 0 ||
 		    removal->request != database->observer.readdressed)
@@ -306,12 +284,15 @@ confirm_removals(const struct database *database, unsigned db_index)
 static void
 remove_former(struct database *database, unsigned db_index, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
+	struct peer_entries *state = &keeper->peer_entries;
 	const char *peers = database->observer.survey.peers;
 	bool is_single = peer_host_count(peers) == 1;
 
-	for (unsigned i = 0; i < us.nremoved; i++) {
-		const char *host = us.removed[i].host;
-		struct removal *removal = &us.removed[i].entries[db_index];
+	for (unsigned i = 0; i < state->nremoved; i++) {
+		const char *host = state->removed[i].host;
+		struct entry_removal *removal =
+		    &state->removed[i].entries[db_index];
 		bool is_listed = peer_host_is_listed(peers, host);
 
 		if (removal->state == ENTRY_REMOVED ||
@@ -321,7 +302,7 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 			moment_between_ms(removal->at, now) < REMOVE_MS))
 			continue;
 		removal->request = request_readdress(
-		    database, &us.last[db_index], host, "", now);
+		    database, &state->last[db_index], host, "", now);
 		removal->at = now;
 		removal->outcome =
 		    is_listed && is_single ? ENTRY_RETAINED : ENTRY_REMOVED;
@@ -336,15 +317,15 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 
 /* Returns true if a database of this node may still trust the address. */
 static bool
-is_pending(const struct removed *removed)
+is_pending(struct keeper *keeper, const struct removed_host *removed)
 {
 	const struct database *database;
 
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL; i++)
 		if (database->is_registered && database->registration.full &&
 		    removed->entries[i].state != ENTRY_REMOVED)
 			return true;
-	return !databases_are_registered();
+	return !databases_are_registered(keeper);
 }
 
 static size_t
@@ -362,25 +343,26 @@ put_addresses(char *to, const struct address *addresses, unsigned n)
 }
 
 static void
-store_hosts(void)
+store_hosts(struct keeper *keeper)
 {
+	struct peer_entries *state = &keeper->peer_entries;
 	static char text[STORE_BYTES_MAX];
-	unsigned self = config_index(&us.cluster, us.cluster.self);
+	unsigned self = config_index(&state->cluster, state->cluster.self);
 	size_t n;
 
-	if (self >= CONFIG_NODES_MAX || !has_all_addresses(&us.cluster))
+	if (self >= CONFIG_NODES_MAX || !has_all_addresses(&state->cluster))
 		return;
-	n = put_addresses(text, us.cluster.nodes[self].addresses, 1);
-	for (unsigned i = 0; i < us.cluster.nnodes; i++)
-		n += put_addresses(text + n, us.cluster.nodes[i].addresses,
-		    us.cluster.nodes[i].naddresses);
-	for (unsigned i = 0; i < us.nremoved; i++)
-		if (is_pending(&us.removed[i]))
+	n = put_addresses(text, state->cluster.nodes[self].addresses, 1);
+	for (unsigned i = 0; i < state->cluster.nnodes; i++)
+		n += put_addresses(text + n, state->cluster.nodes[i].addresses,
+		    state->cluster.nodes[i].naddresses);
+	for (unsigned i = 0; i < state->nremoved; i++)
+		if (is_pending(keeper, &state->removed[i]))
 			n += (size_t)snprintf(text + n, sizeof(text) - n, "%s ",
-			    us.removed[i].host);
-	if (strcmp(text, us.stored) != 0 &&
-	    us.write(PEER_ENTRIES_TAG, HOSTS_FILE, text, n))
-		strcpy(us.stored, text);
+			    state->removed[i].host);
+	if (strcmp(text, state->stored) != 0 &&
+	    daemon_write(keeper, PEER_ENTRIES_TAG, HOSTS_FILE, text, n))
+		strcpy(state->stored, text);
 }
 
 /* True if the primary's replconninfo lacks this node. The primary adds it only
@@ -393,8 +375,9 @@ is_missing_there(const struct database *database, const struct report *primary)
 	return primary->survey.is_made && host[0] != '\0' &&
 	       !database->own.cascaded &&
 	       !peer_host_is_listed(primary->survey.peers, host) &&
-	       (!us.is_current || peer_host_count(primary->survey.peers) + 1 <
-				      us.cluster.nnodes);
+	       (!database->keeper->peer_entries.is_current ||
+		   peer_host_count(primary->survey.peers) + 1 <
+		       database->keeper->peer_entries.cluster.nnodes);
 }
 
 bool
@@ -405,43 +388,47 @@ peer_entries_awaits(
 
 	if (peer == NULL || !database->registration.full ||
 	    !observer_sees(database) ||
-	    moment_between_ms(us.changed_at, now) >= AWAITED_MS)
+	    moment_between_ms(database->keeper->peer_entries.changed_at, now) >=
+		AWAITED_MS)
 		return false;
 	return !database->observer.survey.is_made ||
 	       is_missing_there(database, &peer->report) ||
 	       (may_be_missing(database, peer, now) &&
-		   !(us.is_current && is_complete(database)));
+		   !(database->keeper->peer_entries.is_current &&
+		       is_complete(database)));
 }
 
 void
-peer_entries_start(const char *directory, access_filter_write *write)
+peer_entries_start(struct keeper *keeper)
 {
 	struct why why;
 	size_t n = 0;
 
-	us.write = write;
-	if (store_read(directory, HOSTS_FILE, (unsigned char *)us.stored, &n,
+	if (keeper->io->store_read(keeper->state_directory, HOSTS_FILE,
+		(unsigned char *)keeper->peer_entries.stored, &n,
 		&why) != STORE_FOUND)
 		n = 0;
-	us.stored[n] = '\0';
+	keeper->peer_entries.stored[n] = '\0';
 }
 
 void
-peer_entries_tick(struct moment now)
+peer_entries_tick(struct keeper *keeper, struct moment now)
 {
-	uint32_t nodes = connection_nodelist_hash();
+	struct peer_entries *state = &keeper->peer_entries;
+	uint32_t nodes = connection_nodelist_hash(keeper);
 	struct database *database;
 	bool must_read = false;
 
-	if (nodes == 0 || background_task_is_under_way(&us.reader))
+	if (nodes == 0 || background_task_is_under_way(&state->reader))
 		return;
-	if (nodes != us.nodes) {
-		us.nodes = nodes;
-		us.changed_at = now;
-		us.is_current = false;
+	if (nodes != state->nodes) {
+		state->nodes = nodes;
+		state->changed_at = now;
+		state->is_current = false;
 	}
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
-		struct change *last = &us.last[i];
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL;
+	     i++) {
+		struct entry_change *last = &state->last[i];
 
 		confirm_removals(database, i);
 		if (!is_ready(database) ||
@@ -450,12 +437,12 @@ peer_entries_tick(struct moment now)
 		must_read |= add_missing(database, last, now);
 		remove_former(database, i, now);
 	}
-	if (us.is_current)
-		store_hosts();
-	if ((must_read || !us.is_current) &&
-	    moment_between_ms(us.changed_at, now) >= SETTLED_MS &&
-	    moment_between_ms(us.read_at, now) >= AGAIN_MS)
-		begin_reading();
+	if (state->is_current)
+		store_hosts(keeper);
+	if ((must_read || !state->is_current) &&
+	    moment_between_ms(state->changed_at, now) >= SETTLED_MS &&
+	    moment_between_ms(state->read_at, now) >= AGAIN_MS)
+		begin_reading(keeper);
 }
 
 #define READDRESS_MS 5000

@@ -12,10 +12,15 @@
 
 #include <stdbool.h>
 
-#include "keeper/firewall/access_filter.h"
+#include "cpg/link/config.h"
+#include "keeper/databases.h"
+#include "keeper/record/store.h"
+#include "keeper/replication/peer_host.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 
 struct database;
+struct keeper;
 struct new_peer_message;
 struct request;
 struct why;
@@ -24,12 +29,55 @@ struct why;
  * before the next change. */
 #define PEER_ENTRIES_TAG (ACCESS_FILTER_TAG + 1)
 
+#define REMOVED_HOSTS_MAX (2 * CONFIG_NODES_MAX)
+
+enum entry_state {
+	ENTRY_UNKNOWN,
+	ENTRY_RETAINED, /* it is the last one, and goes when there is another */
+	ENTRY_REMOVED,
+};
+
+/* The removal of an address from the files of one database. */
+struct entry_removal {
+	enum entry_state state;
+	uint32_t request; /* to the worker, not yet confirmed; 0: none */
+	enum entry_state outcome; /* the state if that request succeeds */
+	struct moment at;         /* of that request */
+};
+
+/* An address of a node that has left the cluster. Its entries are removed once,
+ * because it may return as a standby outside of the cluster. */
+struct removed_host {
+	char host[PEER_HOST_MAX];
+	struct entry_removal entries[DATABASES_MAX];
+};
+
+/* The last change of a database. */
+struct entry_change {
+	struct moment at;
+	char names[2 * PEER_HOST_MAX]; /* as in the worker's request */
+};
+
+struct peer_entries {
+	struct background_task reader;
+	struct config *page; /* shared with the reader */
+	struct config cluster;
+	struct moment read_at; /* 0: never */
+	uint32_t nodes;        /* connection_nodelist_hash() */
+	struct moment changed_at;
+	bool is_current; /* cluster has these nodes */
+	struct removed_host removed[REMOVED_HOSTS_MAX];
+	unsigned nremoved;
+	struct entry_change last[DATABASES_MAX];
+	char stored[STORE_BYTES_MAX + 1]; /* the file's content */
+};
+
 /* Reads the addresses that the last keeper knew, so that a node is also removed
  * if it left the cluster while no keeper ran here. */
-void peer_entries_start(const char *directory, access_filter_write *write);
+void peer_entries_start(struct keeper *keeper);
 
 /* Must be called often. */
-void peer_entries_tick(struct moment now);
+void peer_entries_tick(struct keeper *keeper, struct moment now);
 
 /* True while this node and the primary are about to add each other to
  * replconninfo. A rebuild would fail until then. */

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 
 /* More than a jumbo frame; the server accepts up to 10000. */
 #define LONG_BYTES 9600
@@ -67,8 +68,7 @@ is_network_error(int error)
 	       error == EHOSTUNREACH || error == EACCES || error == EPERM;
 }
 
-/* from and to are IP addresses; host names are not resolved. */
-static void
+void
 port_probe_start(struct port_probe *probe, const char *from, const char *to,
     unsigned port, bool is_long, struct moment now)
 {
@@ -142,8 +142,7 @@ await_reply(struct port_probe *probe, struct moment now)
 		    probe, unacknowledged == 0 ? PORT_OPEN : PORT_LOSES_LONG);
 }
 
-/* Continues the probe. Returns true if it has ended. */
-static bool
+bool
 port_probe_poll(struct port_probe *probe, struct moment now)
 {
 	if (probe->is_running && !probe->has_sent)
@@ -153,7 +152,7 @@ port_probe_poll(struct port_probe *probe, struct moment now)
 	return !probe->is_running;
 }
 
-static void
+void
 port_probe_cancel(struct port_probe *probe)
 {
 	if (probe->is_running)
@@ -249,9 +248,9 @@ port_results_is_worse(const struct peers *peers, uint32_t node,
 #define RETRIES  60
 
 static void
-reset_port(struct watched_port *port)
+reset_port(const struct keeper *keeper, struct watched_port *port)
 {
-	port_probe_cancel(&port->probe);
+	keeper->io->port_probe_cancel(&port->probe);
 	*port = (struct watched_port){ 0 };
 }
 
@@ -274,8 +273,10 @@ apply_result(struct watched_port *port, struct moment now)
 static void
 poll_all(void *context)
 {
-	struct port_watch *watch = context;
-	struct moment now = moment_now();
+	struct database *database = context;
+	struct keeper *keeper = database->keeper;
+	struct port_watch *watch = &database->port_watch;
+	struct moment now = keeper_now(keeper);
 	bool is_running = false;
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
@@ -283,12 +284,13 @@ poll_all(void *context)
 			struct watched_port *port = &watch->ports[i][kind];
 
 			if (port->probe.is_running &&
-			    port_probe_poll(&port->probe, now))
+			    keeper->io->port_probe_poll(&port->probe, now))
 				apply_result(port, now);
 			is_running |= port->probe.is_running;
 		}
 	if (is_running)
-		loop_set(&watch->timer, PORT_PROBE_POLL_MS, poll_all, watch);
+		keeper->io->loop_set(
+		    &watch->timer, PORT_PROBE_POLL_MS, poll_all, database);
 }
 
 /* Returns the report of the peer at this index if it is to be probed. */
@@ -322,8 +324,8 @@ start_if_due(const struct database *database, const struct report *target,
 	port->node = target->node;
 	/* All ports are due together, so that the keeper wakes up only once. */
 	port->due = moment_after(now, INTERVAL_MS - now.ms % INTERVAL_MS);
-	port_probe_start(&port->probe, database->observer.seen.ha_host,
-	    target->ha_host,
+	database->keeper->io->port_probe_start(&port->probe,
+	    database->observer.seen.ha_host, target->ha_host,
 	    kind == PORT_CLIENTS ? target->service.client_port
 				 : target->ha_port,
 	    is_long, now);
@@ -348,23 +350,24 @@ port_watch_tick(struct database *database, struct moment now)
 			struct watched_port *port = &watch->ports[i][kind];
 
 			if (target == NULL || target->node != port->node)
-				reset_port(port);
+				reset_port(database->keeper, port);
 			if (target != NULL)
 				has_started |= start_if_due(database, target,
 				    kind, do_commits_wait, port, now);
 		}
 	}
 	if (has_started)
-		poll_all(watch);
+		poll_all(database);
 }
 
 void
 port_watch_stop(struct database *database)
 {
-	loop_unset(&database->port_watch.timer);
+	database->keeper->io->loop_unset(&database->port_watch.timer);
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
 		for (unsigned kind = 0; kind < PORT_KINDS; kind++)
-			reset_port(&database->port_watch.ports[i][kind]);
+			reset_port(database->keeper,
+			    &database->port_watch.ports[i][kind]);
 }
 
 void

@@ -39,6 +39,15 @@ struct port_probe {
 	struct moment deadline;
 };
 
+/* from and to are IP addresses; host names are not resolved. */
+void port_probe_start(struct port_probe *probe, const char *from,
+    const char *to, unsigned port, bool is_long, struct moment now);
+
+/* Continues the probe. Returns true if it has ended. */
+bool port_probe_poll(struct port_probe *probe, struct moment now);
+
+void port_probe_cancel(struct port_probe *probe);
+
 /*
  * The results of the probes are sent in reports.
  *

@@ -2,11 +2,11 @@
 #include "keeper/replication/replication_slot.h"
 
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "cpg/partition.h"
 #include "keeper/peers.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 static void
@@ -21,8 +21,7 @@ add_name(struct slot_names *names, const char *name, uint32_t node)
 		    --at * sizeof(names->list[0]));
 	else if (at == names->n)
 		names->n++;
-	snprintf(
-	    names->list[at].name, sizeof(names->list[at].name), "%s", name);
+	TEXT_COPY(names->list[at].name, name);
 	names->list[at].node = node;
 }
 

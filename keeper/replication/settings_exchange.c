@@ -5,6 +5,7 @@
 
 #include "gauss/files/primary_settings.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/message_code.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
@@ -78,27 +79,6 @@ settings_code_get(
  * they may have changed. */
 #define FRESH_MS 5000
 
-/* Has room for one database. Requests are repeated, so the others are answered
- * later. */
-struct requester {
-	uint32_t node; /* 0: slot not in use */
-	const struct database *database;
-	struct moment at;
-};
-
-static struct {
-	struct requester requesters[PARTITION_NODES_MAX];
-	bool is_logged; /* that these requesters were answered */
-	struct background_task reader;
-	struct primary_settings *page; /* shared with the reader */
-	uint32_t offset;               /* of the request that it answers */
-	bool accepts_pieces;           /* that request's sender */
-	struct primary_settings received;
-	const struct database *received_for;
-	struct moment asked_at, received_at;
-	uint32_t asked_offset;
-} us = { .reader = { .may_be_left = true } };
-
 static bool
 read_settings(const void *subject)
 {
@@ -106,23 +86,27 @@ read_settings(const void *subject)
 
 	return primary_settings_read(database->name,
 	    database->registration.datadir, database->registration.gausshome,
-	    us.offset, us.page);
+	    database->keeper->settings_exchange.offset,
+	    database->keeper->settings_exchange.page);
 }
 
 static void
 on_settings_read(void *context)
 {
 	struct database *database = context;
-	const struct settings_piece *piece = &us.page->piece;
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+	const struct settings_piece *piece = &exchange->page->piece;
 	bool is_sendable;
 
-	if (!us.reader.is_done || !observer_sees_primary(database))
+	if (!exchange->reader.is_done || !observer_sees_primary(database))
 		return;
-	is_sendable = piece->kind == PIECE_NONE || us.accepts_pieces;
-	if ((is_sendable && !database_send_settings(database, us.page)) ||
-	    us.is_logged)
+	is_sendable = piece->kind == PIECE_NONE || exchange->accepts_pieces;
+	if ((is_sendable &&
+		!database_send_settings(database, exchange->page)) ||
+	    exchange->is_logged)
 		return;
-	us.is_logged = true;
+	exchange->is_logged = true;
 	if (piece->kind == PIECE_REFUSED)
 		log_warning("%s: a node without data gets no settings: %.100s",
 		    database->name, piece->text);
@@ -139,24 +123,32 @@ static void
 send_own_settings(
     struct database *database, const struct settings_piece *wanted)
 {
-	us.page = background_task_share(us.page, sizeof(*us.page));
-	if (us.page == NULL || background_task_is_under_way(&us.reader) ||
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+
+	exchange->page = keeper->io->background_task_share(
+	    exchange->page, sizeof(*exchange->page));
+	if (exchange->page == NULL ||
+	    background_task_is_under_way(&exchange->reader) ||
 	    !observer_sees_primary(database))
 		return;
-	us.accepts_pieces = wanted->kind == PIECE_WANTED;
-	us.offset = wanted->offset;
-	background_task_begin(
-	    &us.reader, read_settings, database, on_settings_read, database);
+	exchange->accepts_pieces = wanted->kind == PIECE_WANTED;
+	exchange->offset = wanted->offset;
+	exchange->reader.may_be_left = true;
+	keeper->io->background_task_begin(&exchange->reader, read_settings,
+	    database, on_settings_read, database);
 }
 
 static void
 note_requester(
     const struct database *database, uint32_t node, struct moment now)
 {
-	struct requester *slot = &us.requesters[0];
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+	struct settings_requester *slot = &exchange->requesters[0];
 
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++) {
-		struct requester *one = &us.requesters[i];
+		struct settings_requester *one = &exchange->requesters[i];
 
 		if (one->node == node && one->database == database) {
 			slot = one;
@@ -165,20 +157,24 @@ note_requester(
 		if (moment_between_ms(one->at, slot->at) > 0)
 			slot = one;
 	}
-	us.is_logged &= slot->node == node && slot->database == database &&
-			moment_between_ms(slot->at, now) < FRESH_MS;
-	*slot = (struct requester){ node, database, now };
+	exchange->is_logged &= slot->node == node &&
+			       slot->database == database &&
+			       moment_between_ms(slot->at, now) < FRESH_MS;
+	*slot = (struct settings_requester){ node, database, now };
 }
 
 bool
 settings_exchange_is_asked(
     const struct database *database, uint32_t node, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		if (us.requesters[i].node == node &&
-		    us.requesters[i].database == database)
-			return moment_between_ms(us.requesters[i].at, now) <
-			       FRESH_MS;
+		if (exchange->requesters[i].node == node &&
+		    exchange->requesters[i].database == database)
+			return moment_between_ms(
+				   exchange->requesters[i].at, now) < FRESH_MS;
 	return false;
 }
 
@@ -194,16 +190,18 @@ const struct primary_settings *
 settings_exchange_ask(
     struct database *database, uint32_t offset, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
 	static struct primary_settings question;
 
-	if (us.received_for == database &&
-	    is_for_offset(&us.received, offset) &&
-	    moment_between_ms(us.received_at, now) < FRESH_MS) {
-		us.received_for = NULL;
-		return &us.received;
+	if (exchange->received_for == database &&
+	    is_for_offset(&exchange->received, offset) &&
+	    moment_between_ms(exchange->received_at, now) < FRESH_MS) {
+		exchange->received_for = NULL;
+		return &exchange->received;
 	}
-	us.asked_at = now;
-	us.asked_offset = offset;
+	exchange->asked_at = now;
+	exchange->asked_offset = offset;
 	question.piece.kind = PIECE_WANTED;
 	question.piece.offset = offset;
 	(void)database_send_settings(database, &question);
@@ -214,6 +212,9 @@ void
 settings_exchange_on_message(struct database *database, uint32_t sender,
     const struct primary_settings *settings, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+
 	if (settings->owner[0] == '\0') {
 		if (!database_may_trust(database, sender))
 			return;
@@ -221,10 +222,11 @@ settings_exchange_on_message(struct database *database, uint32_t sender,
 		send_own_settings(database, &settings->piece);
 		return;
 	}
-	if (us.asked_at.ms == 0 || !is_for_offset(settings, us.asked_offset) ||
-	    moment_between_ms(us.asked_at, now) >= FRESH_MS)
+	if (exchange->asked_at.ms == 0 ||
+	    !is_for_offset(settings, exchange->asked_offset) ||
+	    moment_between_ms(exchange->asked_at, now) >= FRESH_MS)
 		return;
-	us.received = *settings;
-	us.received_for = database;
-	us.received_at = now;
+	exchange->received = *settings;
+	exchange->received_for = database;
+	exchange->received_at = now;
 }

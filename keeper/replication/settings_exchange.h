@@ -10,6 +10,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "cpg/partition.h"
+#include "gauss/files/primary_settings.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 
 struct database;
@@ -28,6 +31,27 @@ size_t settings_code_put(unsigned char *buf, size_t size, const char *database,
 /* Returns false if the packet is of another kind or invalid. */
 bool settings_code_get(
     const struct wire_packet *packet, struct primary_settings *ret_settings);
+
+/* Has room for one database. Requests are repeated, so the others are answered
+ * later. */
+struct settings_requester {
+	uint32_t node; /* 0: slot not in use */
+	const struct database *database;
+	struct moment at;
+};
+
+struct settings_exchange {
+	struct settings_requester requesters[PARTITION_NODES_MAX];
+	bool is_logged; /* that these requesters were answered */
+	struct background_task reader;
+	struct primary_settings *page; /* shared with the reader */
+	uint32_t offset;               /* of the request that it answers */
+	bool accepts_pieces;           /* that request's sender */
+	struct primary_settings received;
+	const struct database *received_for;
+	struct moment asked_at, received_at;
+	uint32_t asked_offset;
+};
 
 /* Returns the answer for this offset (primary_settings.h) once when the
  * primary's keeper has sent it, otherwise NULL. Each other call requests it

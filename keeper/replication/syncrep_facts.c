@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/syncrep_facts.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -14,6 +13,7 @@
 #include "keeper/replication/decide_sync_set.h"
 #include "keeper/replication/syncrep.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 /* Observing a busy server takes seconds, and so does the end of a dead
  * connection. A standby must not be excluded for that. */
@@ -93,9 +93,7 @@ note_contradiction(struct duplicate_names *duplicate_names, uint32_t node,
 	duplicate_names->contrary[i].node = node;
 	duplicate_names->contrary[i].since = now;
 	duplicate_names->contrary[i].flushed = sender->flushed;
-	snprintf(duplicate_names->contrary[i].address,
-	    sizeof(duplicate_names->contrary[i].address), "%s",
-	    sender->address);
+	TEXT_COPY(duplicate_names->contrary[i].address, sender->address);
 }
 
 /* While any node stalls, Corosync delivers no reports. With a tolerance the

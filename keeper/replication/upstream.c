@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/upstream.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/database_manager.h"
@@ -9,6 +8,7 @@
 #include "keeper/region/region_upstream.h"
 #include "keeper/replication/lite.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 #define REFUSE_MS 1000 /* then the candidate has stopped waiting */
 /* After a power loss of the primary, the standby's server is blocked by the
@@ -366,7 +366,7 @@ follow_primary(struct database *database, struct moment now)
 	    !primary->answered || primary->term < record->term ||
 	    primary->ha_host[0] == '\0' || follows(database, primary->ha_host))
 		return;
-	snprintf(request.host, sizeof(request.host), "%s", primary->ha_host);
+	TEXT_COPY(request.host, primary->ha_host);
 	request.port = primary->ha_port;
 	request.prove = upstream_verdict(database) == REFUSAL_FOLLOWS &&
 			decide_refusal_is_needed(record, database->self);

@@ -10,6 +10,7 @@
 #include "keeper/region/region_state.h"
 #include "keeper/replication/replication_slot.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 /* openGauss keeps this much anyway, by the default of wal_keep_segments. */
 #define LEAST_MB 256
@@ -139,7 +140,7 @@ drop_slot(struct database *database, const char *name, enum content content,
 
 	if (decide_overwrite(&slot) != OVERWRITE_ALLOWED)
 		return false;
-	snprintf(request.names, sizeof(request.names), "%s", name);
+	TEXT_COPY(request.names, name);
 	return send_throttled(
 	    database, &request, &database->wal_limit.dropped_at, now);
 }

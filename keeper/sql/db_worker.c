@@ -6,7 +6,6 @@
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
@@ -18,6 +17,7 @@
 #include "keeper/sql/db_worker_main.h"
 #include "keeper/sql/db_worker_request.h"
 #include "keeper/sql/worker_exec.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "lib/worker.h"
 
@@ -169,7 +169,7 @@ start_child(struct db_worker *worker)
 
 	memcpy(&first.instance, &worker->instance, sizeof(first.instance));
 	first.nsilent = worker->nlost;
-	snprintf(first.node, sizeof(first.node), "%s", worker->node);
+	TEXT_COPY(first.node, worker->node);
 	first.parent = getpid();
 	fd = worker_exec_start(
 	    &worker->child, db_worker_exec, &first, sizeof(first));
@@ -224,8 +224,7 @@ db_worker_start(struct db_worker *worker, const struct instance *instance,
 	worker->socket_fd = -1;
 	worker->poll_fd = -1;
 	worker->instance = *instance;
-	if (snprintf(worker->node, sizeof(worker->node), "%s", node) >=
-	    (int)sizeof(worker->node))
+	if (TEXT_COPY(worker->node, node) >= (int)sizeof(worker->node))
 		return why_fail(
 		    why, "%.64s... is too long for a node's name", node);
 	worker->poll_fd = epoll_create1(EPOLL_CLOEXEC);

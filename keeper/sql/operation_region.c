@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/sql/operation.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "gauss/files/conf_file.h"
@@ -13,6 +12,7 @@
 #include "gauss/owner.h"
 #include "gauss/sessions/notice.h"
 #include "gauss/sessions/session_internal.h"
+#include "lib/text.h"
 
 /* The session with a server of the other region. */
 static struct session *remote;
@@ -141,8 +141,7 @@ connect_remote(const struct instance *instance,
 		return true;
 	session_close(remote);
 	remote_question = 0;
-	snprintf(remote_address.host, sizeof(remote_address.host), "%s",
-	    request->host);
+	TEXT_COPY(remote_address.host, request->host);
 	remote_address.port = request->port;
 	session_open_unreserved();
 	remote = session_open_peer(

@@ -4,7 +4,6 @@
  * synchronous replication, read-only mode and the peers' addresses.
  */
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "gauss/files/conf_change.h"
@@ -12,6 +11,7 @@
 #include "gauss/sessions/commit_probe.h"
 #include "gauss/sessions/drain.h"
 #include "keeper/sql/operation.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define NAMES "synchronous_standby_names"
@@ -137,7 +137,7 @@ static void
 remember_names(struct operation_context *context, const char *names)
 {
 	context->named_run = context->run;
-	snprintf(context->names, sizeof(context->names), "%s", names);
+	TEXT_COPY(context->names, names);
 }
 
 bool

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "keeper/keeper.h"
 #include "keeper/record/store.h"
 #include "lib/log.h"
 #include "lib/why.h"
@@ -18,98 +19,97 @@
 /* Messages must flow for this long before and after a gap. */
 #define STEADY_MS 1000
 
-static struct {
-	access_filter_write *write;
-	struct stall longest;
-	unsigned nmembers;
-	struct moment ticked, regrouped, received; /* 0 if unknown */
-	int64_t gap_ms; /* it counts unless the members change */
-	struct moment gap_end;
-} meter;
-
 void
-stalls_start(const char *directory, access_filter_write *write)
+stalls_start(struct keeper *keeper)
 {
+	struct stalls *stalls = &keeper->stalls;
 	static unsigned char text[STORE_BYTES_MAX + 1];
 	struct stall stored;
 	struct why why;
 	size_t n = 0;
 
-	memset(&meter, 0, sizeof(meter));
-	meter.write = write;
-	if (store_read(directory, STALL_FILE, text, &n, &why) != STORE_FOUND)
+	memset(stalls, 0, sizeof(*stalls));
+	if (keeper->io->store_read(keeper->state_directory, STALL_FILE, text,
+		&n, &why) != STORE_FOUND)
 		return;
 	text[n] = '\0';
 	if (sscanf((char *)text, "%9" SCNd64 " %15" SCNd64, &stored.ms,
 		&stored.when_s) == 2 &&
 	    stored.ms >= SHORTEST_MS && stored.ms <= LONGEST_MS)
-		meter.longest = stored;
+		stalls->longest = stored;
 }
 
 static void
-record_stall(const char *subject, int64_t ms, int64_t now_s)
+record_stall(
+    struct keeper *keeper, const char *subject, int64_t ms, int64_t now_s)
 {
 	char text[48];
 
-	if (ms < SHORTEST_MS || ms > LONGEST_MS || ms <= meter.longest.ms)
+	if (ms < SHORTEST_MS || ms > LONGEST_MS ||
+	    ms <= keeper->stalls.longest.ms)
 		return;
-	meter.longest = (struct stall){ ms, now_s };
+	keeper->stalls.longest = (struct stall){ ms, now_s };
 	log_info("%s stalled for %" PRId64 " ms, the longest time so far",
 	    subject, ms);
 	snprintf(text, sizeof(text), "%" PRId64 " %" PRId64 "\n", ms, now_s);
-	(void)meter.write(STALLS_TAG, STALL_FILE, text, strlen(text));
+	(void)daemon_write(keeper, STALLS_TAG, STALL_FILE, text, strlen(text));
 }
 
 static void
-discard_gap(struct moment now)
+discard_gap(struct keeper *keeper, struct moment now)
 {
-	meter.regrouped = now;
-	meter.gap_ms = 0;
+	keeper->stalls.regrouped = now;
+	keeper->stalls.gap_ms = 0;
 }
 
 /* After a stall that outlasts the token, the same members form a new ring. */
 void
-stalls_on_group(unsigned nmembers, struct moment now)
+stalls_on_group(struct keeper *keeper, unsigned nmembers, struct moment now)
 {
-	if (nmembers != meter.nmembers)
-		discard_gap(now);
-	meter.nmembers = nmembers;
+	if (nmembers != keeper->stalls.nmembers)
+		discard_gap(keeper, now);
+	keeper->stalls.nmembers = nmembers;
 }
 
 void
-stalls_on_message(struct moment now)
+stalls_on_message(struct keeper *keeper, struct moment now)
 {
-	int64_t ms = moment_between_ms(meter.received, now);
+	struct stalls *stalls = &keeper->stalls;
+	int64_t ms = moment_between_ms(stalls->received, now);
 
-	if (ms >= SHORTEST_MS &&
-	    moment_between_ms(meter.regrouped, meter.received) >= STEADY_MS) {
-		meter.gap_ms = ms > meter.gap_ms ? ms : meter.gap_ms;
-		meter.gap_end = now;
+	if (ms >= SHORTEST_MS && moment_between_ms(stalls->regrouped,
+				     stalls->received) >= STEADY_MS) {
+		stalls->gap_ms = ms > stalls->gap_ms ? ms : stalls->gap_ms;
+		stalls->gap_end = now;
 	}
-	meter.received = now;
+	stalls->received = now;
 }
 
 void
-stalls_on_tick(int64_t interval_ms, bool expects_messages, struct moment now,
-    int64_t now_s)
+stalls_on_tick(struct keeper *keeper, int64_t interval_ms,
+    bool expects_messages, struct moment now, int64_t now_s)
 {
-	if (now_s - meter.longest.when_s > RETENTION_S ||
-	    meter.longest.when_s - now_s > RETENTION_S)
-		meter.longest = (struct stall){ 0 };
-	if (meter.ticked.ms != 0)
-		record_stall("this keeper",
-		    moment_between_ms(meter.ticked, now) - interval_ms, now_s);
-	meter.ticked = now;
+	struct stalls *stalls = &keeper->stalls;
+
+	if (now_s - stalls->longest.when_s > RETENTION_S ||
+	    stalls->longest.when_s - now_s > RETENTION_S)
+		stalls->longest = (struct stall){ 0 };
+	if (stalls->ticked.ms != 0)
+		record_stall(keeper, "this keeper",
+		    moment_between_ms(stalls->ticked, now) - interval_ms,
+		    now_s);
+	stalls->ticked = now;
 	if (!expects_messages)
-		discard_gap(now);
-	if (moment_between_ms(meter.gap_end, meter.received) >= STEADY_MS) {
-		record_stall("a node or the network", meter.gap_ms, now_s);
-		meter.gap_ms = 0;
+		discard_gap(keeper, now);
+	if (moment_between_ms(stalls->gap_end, stalls->received) >= STEADY_MS) {
+		record_stall(
+		    keeper, "a node or the network", stalls->gap_ms, now_s);
+		stalls->gap_ms = 0;
 	}
 }
 
 struct stall
-stalls_longest(void)
+stalls_longest(const struct keeper *keeper)
 {
-	return meter.longest;
+	return keeper->stalls.longest;
 }

@@ -11,8 +11,11 @@
 #ifndef KEEPER_STATUS_STALLS_H
 #define KEEPER_STATUS_STALLS_H
 
-#include "keeper/firewall/access_filter.h"
+#include <stdbool.h>
+
 #include "lib/moment.h"
+
+struct keeper;
 
 /* Identifies the results of writes of the file. They are not repeated. */
 #define STALLS_TAG (ACCESS_FILTER_TAG + 2)
@@ -22,18 +25,27 @@ struct stall {
 	int64_t when_s; /* its end, in seconds since 1970 */
 };
 
-/* Reads what the previous keeper has measured. */
-void stalls_start(const char *directory, access_filter_write *write);
+struct stalls {
+	struct stall longest;
+	unsigned nmembers;
+	struct moment ticked, regrouped, received; /* 0 if unknown */
+	int64_t gap_ms; /* it counts unless the members change */
+	struct moment gap_end;
+};
 
-void stalls_on_group(unsigned nmembers, struct moment now);
-void stalls_on_message(struct moment now);
+/* Reads what the previous keeper has measured. */
+void stalls_start(struct keeper *keeper);
+
+void stalls_on_group(
+    struct keeper *keeper, unsigned nmembers, struct moment now);
+void stalls_on_message(struct keeper *keeper, struct moment now);
 
 /* interval_ms is the planned time since the previous tick. Messages can be
  * expected only while there is a database. */
-void stalls_on_tick(int64_t interval_ms, bool expects_messages,
-    struct moment now, int64_t now_s);
+void stalls_on_tick(struct keeper *keeper, int64_t interval_ms,
+    bool expects_messages, struct moment now, int64_t now_s);
 
 /* A stall is forgotten after 30 days. */
-struct stall stalls_longest(void);
+struct stall stalls_longest(const struct keeper *keeper);
 
 #endif

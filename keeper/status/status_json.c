@@ -9,6 +9,7 @@
 #include "keeper/database.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
+#include "keeper/keeper.h"
 #include "keeper/links.h"
 #include "keeper/promotion/decide_forecast.h"
 #include "keeper/promotion/promotion_facts.h"
@@ -77,7 +78,7 @@ print_node(struct json *json, const struct database *database,
 
 	/* The present state of this node is newer than its last report. */
 	if (peer->node == database->self)
-		report.leased = database->callbacks->is_leased(now);
+		report.leased = node_lease_is_held(database->keeper, now);
 	snprintf(incarnation, sizeof(incarnation), "%016" PRIx64,
 	    report.incarnation.id);
 	json_open(json, NULL, '{');
@@ -176,12 +177,12 @@ print_record(struct json *json, const struct database *database)
 }
 
 static const char *
-taken_out(void)
+taken_out(const struct keeper *keeper)
 {
-	if (!links_are_left_out())
+	if (!links_are_left_out(keeper))
 		return "";
-	return links_trouble()[0] != '\0'
-		   ? links_trouble()
+	return links_trouble(keeper)[0] != '\0'
+		   ? links_trouble(keeper)
 		   : "this node was taken out of the cluster";
 }
 
@@ -207,8 +208,8 @@ print_view(struct json *json, const struct database *database)
 		print_numbers(json, "electors", electors->nodes, electors->n);
 	json_text(json, "not_exclusive",
 	    database->not_exclusive == NULL ? "" : database->not_exclusive);
-	json_text(json, "taken_out", taken_out());
-	json_text(json, "lost_packets", links_narrow());
+	json_text(json, "taken_out", taken_out(database->keeper));
+	json_text(json, "lost_packets", links_narrow(database->keeper));
 	json_close(json, '}');
 }
 
@@ -226,8 +227,7 @@ print_machines(struct json *json, const struct database *database)
 	json_close(json, '}');
 	json_open(json, "watchdog", '{');
 	json_text(json, "guard",
-	    report_watchdog_text(
-		database->callbacks->watchdog_state(database, &why)));
+	    report_watchdog_text(node_watchdog_state(database, &why)));
 	json_text(json, "device", database->registration.watchdog);
 	json_text(json, "why", why.text);
 	json_close(json, '}');
@@ -301,7 +301,8 @@ print_switchover(
 static void
 print_virtual_ips(struct json *json, const struct database *database)
 {
-	const struct virtual_ips *ips = virtual_ips_get(database->name);
+	const struct virtual_ips *ips =
+	    virtual_ips_get(database->keeper, database->name);
 
 	if (ips == NULL)
 		return;
@@ -400,23 +401,23 @@ finish_json(struct json *json)
 }
 
 size_t
-status_json_print(
-    const char *database, struct moment now, char *text, size_t size)
+status_json_print(struct keeper *keeper, const char *database,
+    struct moment now, char *text, size_t size)
 {
 	struct json json = json_begin(text, size);
-	const struct database *first = databases_at(0), *one;
+	const struct database *first = databases_at(keeper, 0), *one;
 	struct why why;
 
 	json_open(&json, NULL, '{');
 	json_number(&json, "node", first == NULL ? 0 : first->self);
 	json_text(&json, "version", GAUSSHA_VERSION);
-	json_number(&json, "tolerance_s", connection_tolerance_s());
-	qdevice_state_why_foreign(now, &why);
+	json_number(&json, "tolerance_s", connection_tolerance_s(keeper));
+	qdevice_state_why_foreign(keeper, now, &why);
 	json_text(&json, "foreign_answer", why.text);
-	json_number(&json, "longest_stall_ms", stalls_longest().ms);
-	json_number(&json, "longest_stall_when", stalls_longest().when_s);
+	json_number(&json, "longest_stall_ms", stalls_longest(keeper).ms);
+	json_number(&json, "longest_stall_when", stalls_longest(keeper).when_s);
 	json_open(&json, "databases", '[');
-	for (unsigned i = 0; (one = databases_at(i)) != NULL; i++)
+	for (unsigned i = 0; (one = databases_at(keeper, i)) != NULL; i++)
 		if (is_selected(database, one))
 			print_database(&json, one, now);
 	json_close(&json, ']');
@@ -452,14 +453,15 @@ print_fencing(struct json *json, const struct fencing *entry)
 }
 
 size_t
-status_json_print_history(const char *database, char *text, size_t size)
+status_json_print_history(
+    struct keeper *keeper, const char *database, char *text, size_t size)
 {
 	struct json json = json_begin(text, size);
 	const struct database *one;
 
 	json_open(&json, NULL, '{');
 	json_open(&json, "databases", '[');
-	for (unsigned i = 0; (one = databases_at(i)) != NULL; i++) {
+	for (unsigned i = 0; (one = databases_at(keeper, i)) != NULL; i++) {
 		if (!is_selected(database, one))
 			continue;
 		json_open(&json, NULL, '{');
@@ -472,8 +474,9 @@ status_json_print_history(const char *database, char *text, size_t size)
 	}
 	json_close(&json, ']');
 	json_open(&json, "fencings", '[');
-	for (unsigned i = 0; i < fencing_history_fencings()->n; i++)
-		print_fencing(&json, &fencing_history_fencings()->entries[i]);
+	for (unsigned i = 0; i < fencing_history_fencings(keeper)->n; i++)
+		print_fencing(
+		    &json, &fencing_history_fencings(keeper)->entries[i]);
 	json_close(&json, ']');
 	json_close(&json, '}');
 	return finish_json(&json);

@@ -17,13 +17,16 @@
 
 #include "lib/moment.h"
 
+struct keeper;
+
 /* Returns the length without the terminating NUL. database "" selects all
  * databases. If the text does not fit, it is { "error": "..." }. */
-size_t status_json_print(
-    const char *database, struct moment now, char *text, size_t size);
+size_t status_json_print(struct keeper *keeper, const char *database,
+    struct moment now, char *text, size_t size);
 
 /* { "databases": [ { "name": "db", "promotions": [ ... ] } ],
  *   "fencings": [ ... ] } */
-size_t status_json_print_history(const char *database, char *text, size_t size);
+size_t status_json_print_history(
+    struct keeper *keeper, const char *database, char *text, size_t size);
 
 #endif

@@ -24,6 +24,7 @@
 #define CHECK_MS 1000
 
 struct listener {
+	struct keeper *keeper;
 	struct sockaddr_un address;
 	int fd;
 	gid_t readers;
@@ -86,10 +87,11 @@ answer_clients(void *context)
 {
 	static char text[ANSWER_TEXT_MAX];
 	struct listener *listener = context;
-	size_t n =
-	    listener->sends_history
-		? status_json_print_history("", text, sizeof(text))
-		: status_json_print("", moment_now(), text, sizeof(text));
+	size_t n = listener->sends_history
+		       ? status_json_print_history(
+			     listener->keeper, "", text, sizeof(text))
+		       : status_json_print(listener->keeper, "", moment_now(),
+			     text, sizeof(text));
 
 	for (int i = 0; i < CLIENTS_MAX; i++) {
 		int fd = accept4(listener->fd, NULL, NULL, SOCK_CLOEXEC);
@@ -117,8 +119,11 @@ watch_listener(void *context)
 }
 
 void
-status_server_start(const char *group, const char *health_group)
+status_server_start(
+    struct keeper *keeper, const char *group, const char *health_group)
 {
+	for (size_t i = 0; i < sizeof(listeners) / sizeof(listeners[0]); i++)
+		listeners[i].keeper = keeper;
 	if (account_find_group(group, &listeners[0].readers)) {
 		listeners[2].readers = listeners[0].readers;
 		watch_listener(&listeners[0]);

@@ -10,8 +10,11 @@
 #ifndef KEEPER_STATUS_STATUS_SERVER_H
 #define KEEPER_STATUS_STATUS_SERVER_H
 
+struct keeper;
+
 /* Opens the sockets of each of the groups that exists. */
-void status_server_start(const char *group, const char *health_group);
+void status_server_start(
+    struct keeper *keeper, const char *group, const char *health_group);
 void status_server_stop(void);
 
 #endif

@@ -7,6 +7,7 @@
 
 #include "keeper/database.h"
 #include "keeper/databases.h"
+#include "keeper/keeper.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "lib/background_task.h"
 #include "lib/run.h"
@@ -17,19 +18,6 @@
 #define TOOL_MS    10000
 /* Exit status of cibadmin if nothing matches (CRM_EX_NOSUCH). */
 #define STATUS_NO_SUCH 105
-
-struct entry {
-	char database[WIRE_NAME_MAX];
-	struct virtual_ips ips;
-};
-
-static struct {
-	struct entry entries[DATABASES_MAX];
-	struct entry *shared; /* the reader's result */
-	struct background_task reader;
-	struct moment queried_at;
-	unsigned changes; /* cib_watch_count() at that time */
-} us;
 
 /* A constraint may name the address or its group, and the database or its
  * clone. */
@@ -72,11 +60,12 @@ virtual_ips_parse(const char *text, struct virtual_ips *ret_ips)
 }
 
 const struct virtual_ips *
-virtual_ips_get(const char *database)
+virtual_ips_get(const struct keeper *keeper, const char *database)
 {
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		if (strcmp(us.entries[i].database, database) == 0)
-			return &us.entries[i].ips;
+		if (strcmp(keeper->virtual_ip_poll.entries[i].database,
+			database) == 0)
+			return &keeper->virtual_ip_poll.entries[i].ips;
 	return NULL;
 }
 
@@ -84,22 +73,23 @@ virtual_ips_get(const char *database)
 static bool
 query_all(const void *subject)
 {
+	const struct keeper *keeper = subject;
+	const struct virtual_ip_poll *state = &keeper->virtual_ip_poll;
 	char path[VIRTUAL_IPS_PATH_MAX];
 	const char *const argv[] = { "cibadmin", "--query", "--xpath", path,
 		NULL };
-	const struct database *database;
 
-	(void)subject;
-	memset(us.shared, 0, sizeof(us.entries));
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++) {
+	memset(state->shared, 0, sizeof(state->entries));
+	for (unsigned i = 0; i < keeper->databases.n; i++) {
+		const struct database *database = &keeper->databases.all[i];
 		struct run query = { .argv = argv,
 			.deadline = moment_after(moment_now(), TOOL_MS) };
 
-		snprintf(
-		    us.shared[i].database, WIRE_NAME_MAX, "%s", database->name);
+		snprintf(state->shared[i].database, WIRE_NAME_MAX, "%s",
+		    database->name);
 		virtual_ips_path(database->name, path);
 		if (run(&query, NULL))
-			virtual_ips_parse(query.output, &us.shared[i].ips);
+			virtual_ips_parse(query.output, &state->shared[i].ips);
 		else if (query.exit_status != STATUS_NO_SUCH)
 			return false;
 	}
@@ -109,38 +99,43 @@ query_all(const void *subject)
 static void
 on_queried(void *context)
 {
-	(void)context;
-	if (us.reader.is_done)
-		memcpy(us.entries, us.shared, sizeof(us.entries));
+	struct keeper *keeper = context;
+	struct virtual_ip_poll *state = &keeper->virtual_ip_poll;
+
+	if (state->reader.is_done)
+		memcpy(state->entries, state->shared, sizeof(state->entries));
 }
 
 static int64_t
-interval_ms(void)
+interval_ms(const struct keeper *keeper)
 {
-	const struct database *database;
-
-	if (us.changes != cib_watch_count())
+	if (keeper->virtual_ip_poll.changes != cib_watch_count(keeper))
 		return CHANGED_MS;
-	if (!us.reader.is_done)
+	if (!keeper->virtual_ip_poll.reader.is_done)
 		return FAILED_MS;
-	for (unsigned i = 0; (database = databases_at(i)) != NULL; i++)
-		if (virtual_ips_get(database->name) == NULL)
+	DATABASES_EACH (database, keeper)
+		if (virtual_ips_get(keeper, database->name) == NULL)
 			return CHANGED_MS;
 	return AGAIN_MS;
 }
 
 void
-virtual_ips_tick(struct moment now)
+virtual_ips_tick(struct keeper *keeper, struct moment now)
 {
-	if (databases_at(0) == NULL || databases_are_promoting() ||
-	    background_task_is_under_way(&us.reader) ||
-	    moment_between_ms(us.queried_at, now) < interval_ms())
+	struct virtual_ip_poll *state = &keeper->virtual_ip_poll;
+
+	if (databases_at(keeper, 0) == NULL ||
+	    databases_are_promoting(keeper) ||
+	    background_task_is_under_way(&state->reader) ||
+	    moment_between_ms(state->queried_at, now) < interval_ms(keeper))
 		return;
-	us.shared = background_task_share(us.shared, sizeof(us.entries));
-	if (us.shared == NULL)
+	state->shared = keeper->io->background_task_share(
+	    state->shared, sizeof(state->entries));
+	if (state->shared == NULL)
 		return;
-	us.queried_at = now;
-	us.changes = cib_watch_count();
-	us.reader.may_be_left = true;
-	background_task_begin(&us.reader, query_all, NULL, on_queried, NULL);
+	state->queried_at = now;
+	state->changes = cib_watch_count(keeper);
+	state->reader.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &state->reader, query_all, keeper, on_queried, keeper);
 }

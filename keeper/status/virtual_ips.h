@@ -9,8 +9,12 @@
 
 #include <netinet/in.h>
 
+#include "keeper/databases.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
+
+struct keeper;
 
 #define VIRTUAL_IPS_MAX      8
 #define VIRTUAL_IPS_PATH_MAX (WIRE_NAME_MAX + 768)
@@ -29,10 +33,24 @@ void virtual_ips_path(
  * are not addresses. Pure. */
 void virtual_ips_parse(const char *text, struct virtual_ips *ret_ips);
 
+struct database_ips {
+	char database[WIRE_NAME_MAX];
+	struct virtual_ips ips;
+};
+
+struct virtual_ip_poll {
+	struct database_ips entries[DATABASES_MAX];
+	struct database_ips *shared; /* the reader's result */
+	struct background_task reader;
+	struct moment queried_at;
+	unsigned changes; /* cib_watch_count() at that time */
+};
+
 /* Returns NULL until Pacemaker has answered for this database. */
-const struct virtual_ips *virtual_ips_get(const char *database);
+const struct virtual_ips *virtual_ips_get(
+    const struct keeper *keeper, const char *database);
 
 /* Queries Pacemaker in a child process if its configuration has changed. */
-void virtual_ips_tick(struct moment now);
+void virtual_ips_tick(struct keeper *keeper, struct moment now);
 
 #endif

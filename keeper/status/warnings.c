@@ -5,6 +5,7 @@
 
 #include "gauss/decide_overwrite.h"
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/lease/maintenance.h"
 #include "keeper/links.h"
 #include "keeper/pacemaker/monitor_watch.h"
@@ -605,8 +606,8 @@ warnings_print_remarks(struct json *json, const char *name,
 	monitor_watch_why(database, now, &why);
 	if (why.text[0] != '\0')
 		json_text(json, NULL, why.text);
-	if (links_trouble()[0] != '\0')
-		json_text(json, NULL, links_trouble());
+	if (links_trouble(database->keeper)[0] != '\0')
+		json_text(json, NULL, links_trouble(database->keeper));
 	print_surplus_vote(json, &database->view);
 	json_close(json, ']');
 }

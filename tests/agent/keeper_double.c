@@ -338,11 +338,12 @@ complain_of_datagrams(void)
 }
 
 static void
-answer_to(const struct request *request, struct answer *answer,
+answer_to(uid_t uid, const struct request *request, struct answer *answer,
     char text[ANSWER_TEXT_MAX])
 {
 	struct node *node = node_of(request);
 
+	(void)uid;
 	if (small_file_read(directory, "status", text, ANSWER_TEXT_MAX) >= 0) {
 		answer->kind = ANSWER_DONE;
 		answer->ntext = (uint32_t)strlen(text);

@@ -15,28 +15,7 @@
 #include "keeper/history/fencing_history.h"
 #include "keeper/pacemaker/node_attributes.h"
 #include "keeper/status/status_json.h"
-
-static bool
-send_packet(const void *bytes, size_t nbytes)
-{
-	return bytes != NULL && nbytes > 0;
-}
-
-static bool
-write_file(uint32_t tag, const char *file, const void *bytes, size_t nbytes)
-{
-	(void)tag;
-	(void)file;
-	return send_packet(bytes, nbytes);
-}
-
-static enum watchdog_state
-watchdog_state(const struct database *database, struct why *ret_why)
-{
-	(void)database;
-	why_set(ret_why, "%s", "");
-	return WATCHDOG_SOFT;
-}
+#include "tests/unit/lone_keeper.h"
 
 /* A primary with a standby, a metadatabase, and a person's request. */
 static void
@@ -77,25 +56,21 @@ show_metrics(const char *text)
 int
 main(int argc, char **argv)
 {
-	static const struct database_callbacks callbacks = { .send =
-								 send_packet,
-		.write = write_file,
-		.watchdog_state = watchdog_state };
-	static const struct fencing_history_callbacks annals = { send_packet,
-		write_file };
+	static struct keeper keeper;
 	static char text[98304];
 	char name[ATTRIBUTE_MAX];
 
 	if (argc != 2)
 		return EXIT_FAILURE;
-	databases_init(&callbacks, argv[1]);
-	fencing_history_init(&annals, argv[1]);
-	if (databases_at(0) == NULL)
+	lone_keeper_init(&keeper, argv[1]);
+	databases_init(&keeper);
+	fencing_history_init(&keeper);
+	if (databases_at(&keeper, 0) == NULL)
 		return EXIT_FAILURE;
-	furnish(databases_at(0), moment_now());
-	(void)status_json_print_history("", text, sizeof(text));
+	furnish(databases_at(&keeper, 0), moment_now());
+	(void)status_json_print_history(&keeper, "", text, sizeof(text));
 	puts(text);
-	(void)status_json_print("", moment_now(), text, sizeof(text));
+	(void)status_json_print(&keeper, "", moment_now(), text, sizeof(text));
 	puts(text);
 	for (int i = 0; i < ATTR_COUNT; i++) {
 		node_attributes_name("db", (enum attribute_kind)i, name);

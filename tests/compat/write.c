@@ -12,6 +12,9 @@
 #include "keeper/api/registry.h"
 #include "keeper/lease/addresses.h"
 #include "tests/compat/samples.h"
+#include "tests/unit/lone_keeper.h"
+
+static struct keeper keeper;
 
 #define NOBODY 65534
 
@@ -67,9 +70,10 @@ main(int argc, char **argv)
 	registry_save("region", &sample_region_registration);
 	if (!write_restore_mark())
 		return EXIT_FAILURE;
-	addresses_init(".");
-	return addresses_hold("192.0.2.1", moment_now()) &&
-		       addresses_hold("2001:db8::1", moment_now())
+	lone_keeper_init(&keeper, ".");
+	addresses_init(&keeper);
+	return addresses_hold(&keeper, "192.0.2.1", moment_now()) &&
+		       addresses_hold(&keeper, "2001:db8::1", moment_now())
 		   ? EXIT_SUCCESS
 		   : EXIT_FAILURE;
 }

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
-usage: structure.py includes | libraries | forks | json | purity | names
-Run it in the checkout.  The last two read the objects in build/."""
+usage: structure.py includes | libraries | forks | json | purity | boundary | names
+Run it in the checkout.  The last three read the objects in build/."""
 import collections
 import pathlib
 import re
@@ -68,6 +68,15 @@ PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+
                   r"|atoi|fnmatch|popcount[sd]i2"
                   r"|inet_(aton|pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
                   r"|stack_chk_\w+)(_chk)?|_GLOBAL_OFFSET_TABLE_")
+
+KEEPER_ENTRIES = ("daemon_start", "daemon_stop", "request_handler_answer")
+# Finds the name of a function that the keeper runs in a child process.
+STARTS_CHILD = r"(?:background_task_begin|worker_exec_start|run_child)\(\s*(?:keeper,)?[^,;]*,\s*(\w+),"
+# Beside pure functions: the log, computations of libraries, the argument of the
+# next child, and the one of peers_names().
+KEEPER_MAY_USE = re.compile(r"log_(error|warning|info|debug)|corosync_log_bad_packet"
+                            r"|HMAC|EVP_sha256|CRYPTO_memcmp|(__)?explicit_bzero(_chk)?"
+                            r"|(\.bss\.)?(next_call|part_order|part_node|named)")
 
 
 def sources(pattern):
@@ -150,19 +159,21 @@ def read_references():
     return sections, references
 
 
-def check_purity():
-    """A decision reaches no system call, clock, log or variable, by whatever calls."""
+def find_impurities(is_entry, is_exempt=lambda symbol, section: False):
+    """Follows all references from the exported functions that is_entry() selects.
+    Yields each system call and variable that it reaches, with the way to it."""
     sections, references = read_references()
-    decisions = {symbol: section for (source, symbol), section in sections.items()
-                 if source is None and (symbol.startswith("decide_") or "/decide_" in section[0])}
-    if not decisions:
-        yield "no decision was found"
-    paths = {section: symbol for symbol, section in decisions.items()}
+    paths = {section: symbol for (source, symbol), section in sections.items()
+             if source is None and is_entry(symbol, section[0])}
+    if not paths:
+        yield "no function to begin with was found"
     queue = list(paths)
     for section in queue:
         for symbol in sorted(references[section]):
             target = sections.get((section[0], symbol)) or sections.get((None, symbol))
             path = f"{paths[section]} > {symbol.removeprefix('.text.')}"
+            if is_exempt(symbol, target):
+                continue
             if target is None:
                 if not PURE.fullmatch(symbol):
                     yield f"{section[0]}: an impure call: {path}"
@@ -171,6 +182,24 @@ def check_purity():
             elif target not in paths:
                 paths[target] = path
                 queue.append(target)
+
+
+def check_purity():
+    """A decision reaches no system call, clock, log or variable, by whatever calls."""
+    return find_impurities(lambda symbol, source: symbol.startswith("decide_") or "/decide_" in source)
+
+
+def check_boundary():
+    """The keeper reaches the outside only through keeper->io, and has no state
+    outside of struct keeper.  A static variable of a function counts as a buffer."""
+    in_children = {(source, f".text.{name}") for source in sources("*.c") for name in re.findall(
+        STARTS_CHILD, pathlib.Path(source).read_text(encoding="utf-8"))}
+
+    def is_exempt(symbol, section):
+        return (KEEPER_MAY_USE.fullmatch(symbol) or section in in_children
+                or section is not None and re.fullmatch(r"\.(bss|data)\..*\.\d+", section[1]))
+
+    return find_impurities(lambda symbol, source: symbol in KEEPER_ENTRIES, is_exempt)
 
 
 def check_names():
@@ -184,7 +213,8 @@ def check_names():
 
 
 CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": check_forks,
-          "json": check_json, "purity": check_purity, "names": check_names}
+          "json": check_json, "purity": check_purity, "boundary": check_boundary,
+          "names": check_names}
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in CHECKS:

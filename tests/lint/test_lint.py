@@ -14,6 +14,7 @@ RULES = {
     "processes are started in lib": "structure.py forks",
     "only parsers read JSON by key": "structure.py json",
     "decisions are pure": "structure.py purity",
+    "the keeper has one boundary and one state": "structure.py boundary",
     "nothing is too new for the oldest systems": "oldest.sh build",
     "functions and files are short": "size.sh",
     "exported names start with their subject": "structure.py names",

@@ -9,23 +9,25 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "keeper/messages.h"
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/pacemaker/node_attributes.h"
 #include "keeper/pacemaker/pacemaker_worker.h"
 #include "keeper/pacemaker/score_facts.h"
 #include "keeper/promotion/promotion_status.h"
+#include "keeper/registration.h"
 #include "keeper/replication/decide_sync_set.h"
 #include "keeper/replication/syncrep_facts.h"
-#include "keeper/request_handler.h"
 #include "lib/why.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
 
 #define KEEPERS 3
 #define QUEUE   512
 #define PACKET  4096
 
-static struct database databases[KEEPERS];
+static struct keeper nodes[KEEPERS];
 static struct database *keepers[KEEPERS];
 static struct {
 	uint32_t sender;
@@ -37,25 +39,28 @@ static struct {
 	bool is_waiting;
 	uint32_t tag;
 } writes[KEEPERS];
-static unsigned acting, nleft;
+static unsigned acting;
 static struct moment now;
 
-static bool
-send_packet(const void *bytes, size_t nbytes)
+static enum group_sent
+send_packet(struct corosync_worker *worker, const void *bytes, size_t nbytes)
 {
+	(void)worker;
 	CHECK(IS_LT(last, QUEUE) && IS_LE(nbytes, PACKET));
 	if (last >= QUEUE || nbytes > PACKET)
-		return false;
+		return GROUP_GONE;
 	queue[last].sender = acting + 1;
 	queue[last].n = nbytes;
 	memcpy(queue[last].bytes, bytes, nbytes);
 	last++;
-	return true;
+	return GROUP_SENT;
 }
 
 static bool
-write_file(uint32_t tag, const char *file, const void *bytes, size_t nbytes)
+write_file(struct store_worker *worker, uint32_t tag, const char *file,
+    const void *bytes, size_t nbytes)
 {
+	(void)worker;
 	(void)file;
 	(void)bytes;
 	(void)nbytes;
@@ -66,60 +71,25 @@ write_file(uint32_t tag, const char *file, const void *bytes, size_t nbytes)
 }
 
 static void
-leave(const char *reason)
+skip_task(struct background_task *task, bool (*work)(const void *subject),
+    const void *subject, void (*ended)(void *context), void *context)
 {
-	(void)reason;
-	nleft++;
+	(void)task, (void)work, (void)subject, (void)ended, (void)context;
 }
 
+/* Gives all nodes a watchdog that has failed, or a soft lease. */
 static void
-hear_news(void)
+break_watchdogs(bool is_broken)
 {
+	for (unsigned i = 0; i < KEEPERS; i++) {
+		struct node_watchdog *watchdog = &nodes[i].node_watchdog;
+
+		watchdog->has_failed = is_broken;
+		strcpy(watchdog->tried, is_broken ? WATCHDOG_DEFAULT : "");
+		strcpy(keepers[i]->registration.watchdog, watchdog->tried);
+		why_set(&watchdog->failure, "there is no watchdog");
+	}
 }
-
-static bool
-has_lease(struct moment at)
-{
-	return at.ms > 0;
-}
-
-static struct reach reached;
-
-static struct reach
-reach(struct moment at)
-{
-	(void)at;
-	return reached;
-}
-
-static enum watchdog_state guarded;
-
-static enum watchdog_state
-watchdog_state(const struct database *database, struct why *ret_why)
-{
-	(void)database;
-	why_set(ret_why, "%s",
-	    guarded == WATCHDOG_MISSING ? "there is no watchdog" : "");
-	return guarded;
-}
-
-static bool
-is_armed(const struct database *database, struct why *ret_why)
-{
-	return watchdog_state(database, ret_why) != WATCHDOG_MISSING;
-}
-
-static const struct database_callbacks callbacks = {
-	.send = send_packet,
-	.write = write_file,
-	.leave = leave,
-	.publish = hear_news,
-	.is_leased = has_lease,
-	.watchdog_state = watchdog_state,
-	.is_armed = is_armed,
-	.may_serve = has_lease,
-	.reach = reach,
-};
 
 static void
 end_writes(void)
@@ -141,8 +111,8 @@ deliver(unsigned members)
 	    wire_open(queue[first].bytes, queue[first].n, &packet), WIRE_GOOD);
 	for (acting = 0; acting < KEEPERS; acting++)
 		if (members >> acting & 1)
-			CHECK(database_manager_on_packet(keepers[acting],
-			    queue[first].sender, &packet, now));
+			messages_receive(&nodes[acting], queue[first].sender,
+			    queue[first].bytes, queue[first].n, now);
 	first++;
 }
 
@@ -187,14 +157,19 @@ static void
 begin(void)
 {
 	first = last = 0;
-	nleft = 0;
+
 	now = (struct moment){ 100000 };
 	memset(writes, 0, sizeof(writes));
 	for (unsigned i = 0; i < KEEPERS; i++) {
-		keepers[i] = &databases[i];
+		lone_keeper_init(&nodes[i], NO_DIRECTORY);
+		lone_keeper_lease(&nodes[i]);
+		keepers[i] = &nodes[i].databases.all[nodes[i].databases.n++];
 		database_manager_init(
-		    &databases[i], "db", 0, &callbacks, NULL, NULL);
+		    keepers[i], "db", 0, &nodes[i], NULL, NULL);
 	}
+	lone_io.corosync_worker_send = send_packet;
+	lone_io.store_worker_write = write_file;
+	lone_io.background_task_begin = skip_task;
 	regroup(7, 1);
 }
 
@@ -259,7 +234,8 @@ three_keepers_have_a_view(void)
 		CHECK(view_is_active(&keepers[i]->view));
 		CHECK_EQ(view_record(&keepers[i]->view)->nmembers, 3);
 	}
-	CHECK_EQ(nleft, 0);
+	for (unsigned i = 0; i < KEEPERS; i++)
+		CHECK(!nodes[i].connection.is_leaving);
 }
 
 static void
@@ -425,7 +401,7 @@ clients_wait_from_the_loss_of_the_primary_on(void)
 static void
 who_was_looked_at_before_another_is_not_behind_it_yet(void)
 {
-	struct observer *observer = &databases[0].observer;
+	struct observer *observer = &nodes[0].databases.all[0].observer;
 	static struct score_facts facts;
 
 	begin();
@@ -538,7 +514,7 @@ static void
 a_node_whose_watchdog_does_not_work_waits_until_it_does(void)
 {
 	begin();
-	guarded = WATCHDOG_MISSING;
+	break_watchdogs(true);
 	all_see_standbys();
 	acting = 2;
 	promotion_run_ask(keepers[2], "test", 60000, now);
@@ -547,12 +523,11 @@ a_node_whose_watchdog_does_not_work_waits_until_it_does(void)
 	CHECK_EQ(keepers[0]->upstream.ncalls, 0);
 	CHECK_EQ(state_of(2).kind, ANSWER_WAITING);
 	CHECK_STR(state_of(2).why.text, "there is no watchdog");
-	guarded = WATCHDOG_ARMED;
+	break_watchdogs(false);
 	tick_all(250);
 	CHECK_GT(keepers[0]->upstream.ncalls, 0);
 	pretend_refusals();
 	CHECK_EQ(state_of(2).kind, ANSWER_GRANTED);
-	guarded = WATCHDOG_SOFT;
 }
 
 /* It ends between the question and the grant. */
@@ -564,14 +539,13 @@ a_grant_waits_for_a_watchdog_that_failed_meanwhile(void)
 	acting = 2;
 	promotion_run_ask(keepers[2], "test", 60000, now);
 	settle(7);
-	guarded = WATCHDOG_MISSING;
+	break_watchdogs(true);
 	for (unsigned i = 0; i < KEEPERS; i++) {
 		keepers[i]->observer.seen.is_refusing = true;
 		keepers[i]->upstream.nprocessed = keepers[i]->upstream.ncalls;
 	}
 	tick_all(250);
 	CHECK_NE(state_of(2).kind, ANSWER_GRANTED);
-	guarded = WATCHDOG_SOFT;
 }
 
 /* Or promote would demote what only waits for its standbys. */
@@ -769,7 +743,7 @@ a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before(void)
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
 	disk = keepers[2]->view.stored;
 	regroup(3, 2);
-	database_manager_init(&databases[2], "db", 0, &callbacks, &disk, NULL);
+	database_manager_init(keepers[2], "db", 0, &nodes[2], &disk, NULL);
 	regroup(7, 3);
 	see_standby(2, 1002);
 	settle(7);
@@ -790,7 +764,7 @@ the_third_is_primary_and_its_keeper_comes_anew(void)
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
 	disk = keepers[2]->view.stored;
 	regroup(3, 2);
-	database_manager_init(&databases[2], "db", 0, &callbacks, &disk, NULL);
+	database_manager_init(keepers[2], "db", 0, &nodes[2], &disk, NULL);
 	regroup(7, 3);
 	see_standby(2, 1002);
 	keepers[2]->observer.seen.state.role = ROLE_PRIMARY;
@@ -807,11 +781,11 @@ a_keeper_that_comes_anew_looks_for_a_while_before_it_says_that_commits_wait(
 	the_third_is_primary_and_its_keeper_comes_anew();
 	acting = 2;
 	syncrep_tick(keepers[2], now);
-	request_handler_complaint(keepers[2], now, &why);
+	registration_complaint(keepers[2], now, &why);
 	CHECK_EQ(why.text[0], '\0');
 	now = moment_after(now, 5000);
 	syncrep_tick(keepers[2], now);
-	request_handler_complaint(keepers[2], now, &why);
+	registration_complaint(keepers[2], now, &why);
 	CHECK_HAS(why.text, "commits wait");
 }
 
@@ -979,7 +953,7 @@ who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted(void)
 	look(moment_after(now, 4));
 	CHECK(syncrep_duplicate_address(keepers[2], 1, now) == NULL);
 	CHECK_STR(syncrep_duplicate_address(keepers[2], 2, now), "192.0.2.9");
-	request_handler_complaint(keepers[2], now, &why);
+	registration_complaint(keepers[2], now, &why);
 	CHECK_HAS(why.text, "192.0.2.9 streams as \"dn1\"");
 	syncrep_facts_of_force(keepers[2], now, &facts);
 	CHECK(IS_EQ(facts.nsenders, 2) &&
@@ -1097,11 +1071,11 @@ a_disk_that_hangs_counts_as_one_that_fails(void)
 	begin();
 	acting = 0;
 	keepers[0]->view.is_writing = true;
-	databases[0].manager.writing_since = now;
+	keepers[0]->manager.writing_since = now;
 	database_manager_tick(keepers[0], moment_after(now, 2000));
-	CHECK_EQ(nleft, 0);
+	CHECK(!nodes[0].connection.is_leaving);
 	database_manager_tick(keepers[0], moment_after(now, 4000));
-	CHECK(IS_EQ(nleft, 1) && keepers[0]->view.disk_fails);
+	CHECK(nodes[0].connection.is_leaving && keepers[0]->view.disk_fails);
 	/* The answer to the write that was given up says nothing. */
 	database_manager_on_written(
 	    keepers[0], keepers[0]->tag | DATABASE_TAG_STATE, true, now);

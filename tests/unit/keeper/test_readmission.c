@@ -4,7 +4,10 @@
 #include "cpg/link/left_out.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
 #include "tests/unit/scratch.h"
+
+static struct keeper keeper;
 
 #define CLUSTER 0x1234
 
@@ -18,7 +21,8 @@ what_was_decided_without_the_others_is_void(void)
 	scratch_file(&scratch, "pay.record", "x");
 	scratch_file(&scratch, "db.history", "x");
 	CHECK(left_out_save(scratch.datadir, CLUSTER, 1, &why));
-	CHECK(databases_remove_records(scratch.datadir));
+	lone_keeper_init(&keeper, scratch.datadir);
+	CHECK(databases_remove_records(&keeper));
 	CHECK(!scratch_has(&scratch, "db.record"));
 	CHECK(!scratch_has(&scratch, "pay.record"));
 	CHECK(scratch_has(&scratch, "db.history"));
@@ -33,7 +37,8 @@ a_node_without_records_goes_on(void)
 	struct why why;
 
 	CHECK(left_out_save(scratch.datadir, CLUSTER, 1, &why));
-	CHECK(!databases_remove_records(scratch.datadir));
+	lone_keeper_init(&keeper, scratch.datadir);
+	CHECK(!databases_remove_records(&keeper));
 	CHECK(!left_out_exists(scratch.datadir));
 	scratch_drop(&scratch);
 }

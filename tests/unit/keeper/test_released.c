@@ -16,6 +16,9 @@
 #include "keeper/sql/db_worker_main.h"
 #include "tests/compat/samples.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
+
+static struct keeper keeper;
 
 static unsigned char bytes[SAMPLE_MAX], buf[SAMPLE_MAX];
 
@@ -234,11 +237,11 @@ check_addresses(void)
 {
 	uint32_t marks[ADDRESSES_MAX];
 
-	addresses_init(release);
-	CHECK_EQ(addresses_hashes(marks), 2);
+	lone_keeper_init(&keeper, release);
+	addresses_init(&keeper);
+	CHECK_EQ(addresses_hashes(&keeper, marks), 2);
 	CHECK_EQ(marks[0], addresses_hash("192.0.2.1"));
 	CHECK_EQ(marks[1], addresses_hash("2001:db8::1"));
-	addresses_init(NULL);
 }
 
 static void

@@ -8,79 +8,15 @@
 #include "keeper/promotion/checkpoint_run.h"
 #include "keeper/server.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
+
+static struct keeper keeper;
 
 #define MEMBER 1000 /* a user who is in haclient */
 
 static char text[ANSWER_TEXT_MAX];
 static struct answer answer;
-
-static bool
-send_packet(const void *bytes, size_t nbytes)
-{
-	(void)bytes;
-	(void)nbytes;
-	return true;
-}
-
-static bool
-write_file(uint32_t tag, const char *file, const void *bytes, size_t nbytes)
-{
-	(void)tag;
-	(void)file;
-	(void)bytes;
-	(void)nbytes;
-	return true;
-}
-
-static void
-leave(const char *reason)
-{
-	(void)reason;
-}
-
-static void
-hear_news(void)
-{
-}
-
-static bool
-has_lease(struct moment at)
-{
-	return at.ms > 0;
-}
-
-static struct reach
-reach(struct moment now)
-{
-	(void)now;
-	return (struct reach){ 0 };
-}
-
-static enum watchdog_state
-watchdog_state(const struct database *database, struct why *ret_why)
-{
-	(void)database;
-	why_set(ret_why, "%s", "");
-	return WATCHDOG_SOFT;
-}
-
-static bool
-is_armed(const struct database *database, struct why *ret_why)
-{
-	return watchdog_state(database, ret_why) != WATCHDOG_MISSING;
-}
-
-static const struct database_callbacks callbacks = {
-	.send = send_packet,
-	.write = write_file,
-	.leave = leave,
-	.publish = hear_news,
-	.is_leased = has_lease,
-	.watchdog_state = watchdog_state,
-	.is_armed = is_armed,
-	.may_serve = has_lease,
-	.reach = reach,
-};
+static uid_t client;
 
 static void
 ask(enum request_kind kind, const char *database)
@@ -96,13 +32,15 @@ ask(enum request_kind kind, const char *database)
 	    sizeof(request.registration.datadir), "/nonexistent/data");
 	snprintf(request.registration.gausshome,
 	    sizeof(request.registration.gausshome), "/nonexistent/home");
-	request_handler_to(&request, &answer, text);
+	request_handler_answer(&keeper, client, &request, &answer, text);
 }
 
 static void
 begin(void)
 {
-	databases_init(&callbacks, "/nonexistent");
+	lone_keeper_init(&keeper, NO_DIRECTORY);
+	lone_keeper_lease(&keeper);
+	databases_init(&keeper);
 }
 
 static void
@@ -116,7 +54,7 @@ a_database_that_nobody_registered_is_unknown(void)
 	CHECK(IS_EQ(answer.kind, ANSWER_REFUSED) && IS_EQ(answer.ntext, 0));
 	ask((enum request_kind)99, "db");
 	CHECK_EQ(answer.kind, ANSWER_REFUSED);
-	CHECK(databases_at(0) == NULL);
+	CHECK(databases_at(&keeper, 0) == NULL);
 }
 
 static void
@@ -126,7 +64,7 @@ a_database_whose_directory_is_not_there_is_kept_and_told(void)
 	ask(REQUEST_REGISTER, "db");
 	CHECK_EQ(answer.kind, ANSWER_REFUSED);
 	CHECK_HAS(answer.why.text, "/nonexistent");
-	CHECK(databases_find("db") != NULL);
+	CHECK(databases_find(&keeper, "db") != NULL);
 }
 
 static void
@@ -135,7 +73,7 @@ a_name_that_is_none_is_not_registered(void)
 	begin();
 	ask(REQUEST_REGISTER, "../x");
 	CHECK_EQ(answer.kind, ANSWER_REFUSED);
-	CHECK(databases_at(0) == NULL);
+	CHECK(databases_at(&keeper, 0) == NULL);
 }
 
 static void
@@ -146,7 +84,7 @@ more_databases_than_there_is_room_for_are_refused(void)
 	begin();
 	for (int i = 0; i < DATABASES_MAX; i++) {
 		snprintf(name, sizeof(name), "db%d", i);
-		CHECK(databases_add(name, moment_now()) != NULL);
+		CHECK(databases_add(&keeper, name, moment_now()) != NULL);
 	}
 	ask(REQUEST_REGISTER, "one-more");
 	CHECK_EQ(answer.kind, ANSWER_REFUSED);
@@ -175,7 +113,7 @@ nothing_was_asked_means_no_grant(void)
 static struct observer *
 see_standby(void)
 {
-	struct observer *observer = &databases_find("db")->observer;
+	struct observer *observer = &databases_find(&keeper, "db")->observer;
 
 	observer->pid = 4711;
 	observer->is_seen = true;
@@ -217,7 +155,7 @@ only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped(void)
 	ask(REQUEST_REGISTER, "db");
 	ask(REQUEST_CHECKPOINT, "");
 	CHECK_EQ(answer.kind, ANSWER_DONE);
-	database = databases_find("db");
+	database = databases_find(&keeper, "db");
 	observer = see_standby();
 	observer->has_worker = true;
 	ask(REQUEST_CHECKPOINT, "db");
@@ -252,16 +190,36 @@ only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped(void)
 	observer->has_worker = false;
 }
 
+static bool
+is_allowed(uid_t uid, uint32_t kind)
+{
+	begin();
+	client = uid;
+	ask((enum request_kind)kind, "db");
+	return strcmp(answer.why.text, "only root may ask that") != 0;
+}
+
+static void
+every_kind_of_request_has_a_handler(void)
+{
+	for (uint32_t kind = 0; kind <= REQUEST_REMOTE + 1; kind++) {
+		begin();
+		ask((enum request_kind)kind, "db");
+		CHECK_EQ(strstr(answer.why.text,
+			     "does not know this request") == NULL,
+		    kind >= REQUEST_REGISTER && kind <= REQUEST_REMOTE);
+	}
+}
+
 static void
 requests_are_allowed_by_the_callers_group(void)
 {
-	uint32_t kind;
-
-	for (kind = 0; kind <= REQUEST_CHECKPOINT + 1; kind++) {
-		CHECK(server_allows(0, kind));
-		CHECK_EQ(server_allows(MEMBER, kind),
+	for (uint32_t kind = 0; kind <= REQUEST_REMOTE + 1; kind++) {
+		CHECK(is_allowed(0, kind));
+		CHECK_EQ(is_allowed(MEMBER, kind),
 		    kind == REQUEST_STATUS || kind == REQUEST_HISTORY ||
-			kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE);
+			kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE ||
+			kind == REQUEST_DRAIN);
 	}
 }
 
@@ -272,4 +230,5 @@ CHECK_CASES(a_database_that_nobody_registered_is_unknown,
     nothing_was_asked_means_no_grant,
     the_server_is_told_as_it_was_seen_just_now,
     only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped,
+    every_kind_of_request_has_a_handler,
     requests_are_allowed_by_the_callers_group)

@@ -5,16 +5,21 @@
 #include <unistd.h>
 
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
+
+static struct keeper keeper;
 
 static char directory[] = "/tmp/test-stalls.XXXXXX", path[64];
 static struct moment now = { 1000000 };
 static int64_t now_s = 1800000000;
 
 static bool
-write_file(uint32_t tag, const char *name, const void *bytes, size_t n)
+write_file(struct store_worker *worker, uint32_t tag, const char *name,
+    const void *bytes, size_t n)
 {
 	FILE *file;
 
+	(void)worker;
 	CHECK_EQ(tag, STALLS_TAG);
 	snprintf(path, sizeof(path), "%s/%s", directory, name);
 	file = fopen(path, "w");
@@ -30,8 +35,8 @@ run_for(int64_t ms, bool has_messages)
 	for (; ms > 0; ms -= 250) {
 		now.ms += 250;
 		if (has_messages)
-			stalls_on_message(now);
-		stalls_on_tick(250, true, now, now_s);
+			stalls_on_message(&keeper, now);
+		stalls_on_tick(&keeper, 250, true, now, now_s);
 	}
 }
 
@@ -39,8 +44,10 @@ static void
 set_up(void)
 {
 	CHECK(mkdtemp(directory) != NULL);
-	stalls_start(directory, write_file);
-	stalls_on_group(3, now);
+	lone_keeper_init(&keeper, directory);
+	lone_io.store_worker_write = write_file;
+	stalls_start(&keeper);
+	stalls_on_group(&keeper, 3, now);
 	run_for(2000, true);
 }
 
@@ -56,14 +63,14 @@ a_gap_counts_unless_the_members_change(void)
 {
 	run_for(5000, false);
 	run_for(250, true);
-	stalls_on_group(2, now);
+	stalls_on_group(&keeper, 2, now);
 	run_for(2000, false);
 	run_for(2000, true);
-	CHECK_EQ(stalls_longest().ms, 0);
+	CHECK_EQ(stalls_longest(&keeper).ms, 0);
 	run_for(3000, false);
-	stalls_on_group(2, now);
+	stalls_on_group(&keeper, 2, now);
 	run_for(2000, true);
-	CHECK_EQ(stalls_longest().ms, 3250);
+	CHECK_EQ(stalls_longest(&keeper).ms, 3250);
 }
 
 static void
@@ -71,12 +78,12 @@ a_late_tick_is_kept_over_a_restart_for_a_month(void)
 {
 	now.ms += 7000;
 	run_for(250, false);
-	stalls_start(directory, write_file);
-	CHECK_EQ(stalls_longest().ms, 7000);
-	CHECK_EQ(stalls_longest().when_s, now_s);
+	stalls_start(&keeper);
+	CHECK_EQ(stalls_longest(&keeper).ms, 7000);
+	CHECK_EQ(stalls_longest(&keeper).when_s, now_s);
 	now_s += (int64_t)31 * 86400;
 	run_for(250, false);
-	CHECK_EQ(stalls_longest().ms, 0);
+	CHECK_EQ(stalls_longest(&keeper).ms, 0);
 }
 
 CHECK_CASES_WITH(set_up, tear_down, a_gap_counts_unless_the_members_change,

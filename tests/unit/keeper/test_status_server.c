@@ -17,6 +17,9 @@
 #include "lib/loop.h"
 #include "lib/moment.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
+
+static struct keeper keeper;
 
 #define GROUP        "daemon"
 #define HEALTH_GROUP "bin"
@@ -90,10 +93,11 @@ read_beside_idle(void)
 static void
 start_server(void)
 {
+	lone_keeper_init(&keeper, NO_DIRECTORY);
 	CHECK(loop_open() && account_find_group(GROUP, &group));
 	/* As a keeper that was killed leaves a file. */
 	CHECK_EQ(symlink("/nowhere", STATUS_SOCKET_PATH), 0);
-	status_server_start(GROUP, HEALTH_GROUP);
+	status_server_start(&keeper, GROUP, HEALTH_GROUP);
 }
 
 static void
@@ -164,7 +168,7 @@ static void
 nothing_is_served_without_the_group(void)
 {
 	CHECK(loop_open());
-	status_server_start("no-such-group", "no-such-group");
+	status_server_start(&keeper, "no-such-group", "no-such-group");
 	CHECK_NE(access(STATUS_SOCKET_PATH, F_OK), 0);
 }
 

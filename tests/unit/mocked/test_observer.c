@@ -22,75 +22,16 @@
 #include "tests/old_kernel.h"
 #include "tests/unit/check.h"
 #include "tests/unit/db_worker_here.h"
+#include "tests/unit/lone_keeper.h"
 #include "tests/unit/scratch.h"
+
+static struct keeper keeper;
 
 static struct database observed;
 static struct database *const database = &observed;
 static struct loop_timer timer;
 static struct moment until;
 static bool (*awaited)(void);
-
-static bool
-send_packet(const void *bytes, size_t nbytes)
-{
-	return bytes != NULL && nbytes > 0;
-}
-
-static bool
-write_file(uint32_t tag, const char *file, const void *bytes, size_t nbytes)
-{
-	return tag != 0 && file != NULL && send_packet(bytes, nbytes);
-}
-
-static void
-leave(const char *reason)
-{
-	(void)reason;
-}
-
-static void
-hear_news(void)
-{
-}
-
-static bool
-has_lease(struct moment at)
-{
-	return at.ms > 0;
-}
-
-static struct reach
-reach(struct moment at)
-{
-	(void)at;
-	return (struct reach){ 0 };
-}
-
-static enum watchdog_state
-watchdog_state(const struct database *of, struct why *ret_why)
-{
-	(void)of;
-	(void)ret_why;
-	return WATCHDOG_SOFT;
-}
-
-static bool
-is_armed(const struct database *of, struct why *ret_why)
-{
-	return watchdog_state(of, ret_why) == WATCHDOG_SOFT;
-}
-
-static const struct database_callbacks callbacks = {
-	.send = send_packet,
-	.write = write_file,
-	.leave = leave,
-	.publish = hear_news,
-	.is_leased = has_lease,
-	.watchdog_state = watchdog_state,
-	.is_armed = is_armed,
-	.may_serve = has_lease,
-	.reach = reach,
-};
 
 static void
 tick(void *context)
@@ -162,7 +103,9 @@ observe(const struct scratch *scratch)
 	strcpy(registration.datadir, scratch->datadir);
 	strcpy(registration.gausshome, scratch->gausshome);
 	strcpy(registration.node, "n1");
-	database_manager_init(database, "db", 0, &callbacks, NULL, NULL);
+	lone_keeper_init(&keeper, NO_DIRECTORY);
+	lone_keeper_lease(&keeper);
+	database_manager_init(database, "db", 0, &keeper, NULL, NULL);
 	CHECK(observer_start(database, &registration, moment_now(), &why));
 	if (why.text[0] != '\0')
 		printf("%s\n", why.text);
@@ -384,7 +327,9 @@ a_disk_that_hangs_does_not_block_the_keeper(void)
 		check_skip("needs to mount a file system");
 	}
 	alarm(20);
-	database_manager_init(database, "db", 0, &callbacks, NULL, NULL);
+	lone_keeper_init(&keeper, NO_DIRECTORY);
+	lone_keeper_lease(&keeper);
+	database_manager_init(database, "db", 0, &keeper, NULL, NULL);
 	registration->port = 15400;
 	strcpy(registration->datadir, scratch.datadir);
 	strcpy(registration->gausshome, scratch.gausshome);

@@ -7,19 +7,30 @@
 #include "keeper/api/request.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
+
+static struct keeper keeper;
 
 static unsigned nquestions;
 
-static bool
-count(const void *bytes, size_t nbytes)
+static enum group_sent
+count(struct corosync_worker *worker, const void *bytes, size_t nbytes)
 {
 	struct wire_packet packet;
 	struct address_conflict_message message;
 
+	(void)worker;
 	CHECK_EQ(wire_open(bytes, nbytes, &packet), WIRE_GOOD);
 	CHECK(address_conflict_code_get(&packet, &message));
 	nquestions += message.is_question;
-	return true;
+	return GROUP_SENT;
+}
+
+static void
+begin(void)
+{
+	lone_keeper_init(&keeper, NO_DIRECTORY);
+	lone_io.corosync_worker_send = count;
 }
 
 static void
@@ -33,7 +44,7 @@ says_that_it_has(uint32_t node, const char *address, struct moment now)
 	snprintf(message.address, sizeof(message.address), "%s", address);
 	n = address_conflict_code_put(buf, sizeof(buf), &message);
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(address_conflict_on_packet(node, &packet, now));
+	CHECK(address_conflict_on_packet(&keeper, node, &packet, now));
 }
 
 static enum answer_kind
@@ -43,7 +54,7 @@ ask(const char *address, struct moment now)
 	struct answer answer = { .kind = ANSWER_DONE };
 
 	snprintf(request.address, sizeof(request.address), "%s", address);
-	address_conflict_ask(&request, now, &answer);
+	address_conflict_ask(&keeper, &request, now, &answer);
 	return answer.kind;
 }
 
@@ -53,7 +64,7 @@ a_question_about_another_address_forgets_no_answer(void)
 {
 	struct moment now = { 100000 };
 
-	address_conflict_init(count);
+	begin();
 	CHECK_EQ(ask("10.99.0.100", now), ANSWER_DONE);
 	CHECK_EQ(ask("10.99.0.101", now), ANSWER_DONE);
 	CHECK_EQ(nquestions, 2);
@@ -74,7 +85,7 @@ what_nobody_asked_about_is_not_remembered(void)
 {
 	struct moment now = { 100000 };
 
-	address_conflict_init(count);
+	begin();
 	says_that_it_has(2, "10.99.0.100", now);
 	CHECK_EQ(ask("10.99.0.100", now), ANSWER_DONE);
 }

@@ -8,15 +8,26 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "keeper/record/pause.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
+
+static struct keeper keeper;
 
 static char directory[] = "/tmp/gaussha-addresses-XXXXXX";
 static struct moment now = { 1000000 };
 
 static void
+restart(const char *with)
+{
+	lone_keeper_init(&keeper, with);
+	addresses_init(&keeper);
+}
+
+static void
 begin(void)
 {
-	addresses_init(directory);
+	restart(directory);
 	now = moment_after(now, 100000);
 }
 
@@ -25,7 +36,7 @@ count(void)
 {
 	uint32_t marks[ADDRESSES_MAX];
 
-	return addresses_hashes(marks);
+	return addresses_hashes(&keeper, marks);
 }
 
 static void
@@ -34,20 +45,20 @@ what_is_held_has_a_mark_until_it_is_left(void)
 	uint32_t marks[ADDRESSES_MAX];
 
 	begin();
-	CHECK(!addresses_any());
-	CHECK(addresses_hold("192.0.2.1", now));
-	CHECK(addresses_hold("192.0.2.1", now));
-	CHECK(addresses_hold("2001:db8::1", now));
-	CHECK_EQ(addresses_hashes(marks), 2);
+	CHECK(!addresses_any(&keeper));
+	CHECK(addresses_hold(&keeper, "192.0.2.1", now));
+	CHECK(addresses_hold(&keeper, "192.0.2.1", now));
+	CHECK(addresses_hold(&keeper, "2001:db8::1", now));
+	CHECK_EQ(addresses_hashes(&keeper, marks), 2);
 	CHECK_EQ(marks[0], addresses_hash("192.0.2.1"));
 	CHECK_EQ(marks[1], addresses_hash("2001:db8::1"));
 	CHECK_NE(marks[0], marks[1]);
-	addresses_leave("192.0.2.1");
-	addresses_leave("192.0.2.1");
-	addresses_leave("");
+	addresses_leave(&keeper, "192.0.2.1");
+	addresses_leave(&keeper, "192.0.2.1");
+	addresses_leave(&keeper, "");
 	CHECK_EQ(count(), 1);
-	addresses_leave("2001:db8::1");
-	CHECK(!addresses_any());
+	addresses_leave(&keeper, "2001:db8::1");
+	CHECK(!addresses_any(&keeper));
 }
 
 static void
@@ -56,16 +67,16 @@ none_and_one_too_many_are_refused(void)
 	char address[32];
 
 	begin();
-	CHECK(!addresses_hold("", now));
+	CHECK(!addresses_hold(&keeper, "", now));
 	for (int i = 0; i < ADDRESSES_MAX; i++) {
 		snprintf(address, sizeof(address), "192.0.2.%d", i + 1);
-		CHECK(addresses_hold(address, now));
+		CHECK(addresses_hold(&keeper, address, now));
 	}
-	CHECK(!addresses_hold("192.0.2.100", now));
-	CHECK(addresses_hold("192.0.2.1", now));
+	CHECK(!addresses_hold(&keeper, "192.0.2.100", now));
+	CHECK(addresses_hold(&keeper, "192.0.2.1", now));
 	for (int i = 0; i < ADDRESSES_MAX; i++) {
 		snprintf(address, sizeof(address), "192.0.2.%d", i + 1);
-		addresses_leave(address);
+		addresses_leave(&keeper, address);
 	}
 }
 
@@ -73,45 +84,43 @@ static void
 a_successor_finds_what_was_held(void)
 {
 	begin();
-	CHECK(addresses_hold("192.0.2.1", now));
-	CHECK(addresses_hold("192.0.2.2", now));
-	addresses_leave("192.0.2.1");
-	addresses_init(directory);
+	CHECK(addresses_hold(&keeper, "192.0.2.1", now));
+	CHECK(addresses_hold(&keeper, "192.0.2.2", now));
+	addresses_leave(&keeper, "192.0.2.1");
+	restart(directory);
 	CHECK_EQ(count(), 1);
-	addresses_leave("192.0.2.2");
-	addresses_init(directory);
-	CHECK(!addresses_any());
-}
-
-static char asked[128];
-
-static bool
-stays(const char *database)
-{
-	size_t n = strlen(asked);
-
-	snprintf(asked + n, sizeof(asked) - n, "<%s>", database);
-	return true;
+	addresses_leave(&keeper, "192.0.2.2");
+	restart(directory);
+	CHECK(!addresses_any(&keeper));
 }
 
 static void
 a_successor_knows_the_database_of_each(void)
 {
+	struct record *record = &keeper.databases.all[0].view.stored.record;
+
 	char path[64];
 
 	begin();
-	CHECK(addresses_hold("192.0.2.1", now));
-	CHECK(addresses_hold("192.0.2.2", now));
-	addresses_assign("192.0.2.1", "shop");
-	addresses_assign("192.0.2.2", "stock");
-	addresses_leave("192.0.2.2");
-	CHECK(addresses_hold("192.0.2.2", now));
-	addresses_init(directory);
-	addresses_drop("a test", stays);
-	CHECK_STR(asked, "<shop><>");
-	CHECK(!addresses_are_dropped() && IS_EQ(count(), 2));
-	addresses_leave("192.0.2.1");
-	addresses_leave("192.0.2.2");
+	CHECK(addresses_hold(&keeper, "192.0.2.1", now));
+	CHECK(addresses_hold(&keeper, "192.0.2.2", now));
+	addresses_assign(&keeper, "192.0.2.1", "shop");
+	addresses_assign(&keeper, "192.0.2.2", "stock");
+	addresses_leave(&keeper, "192.0.2.2");
+	CHECK(addresses_hold(&keeper, "192.0.2.2", now));
+	restart(directory);
+	CHECK_STR(keeper.addresses.held[0].database, "shop");
+	CHECK_STR(keeper.addresses.held[1].database, "");
+	/* Both stay while a pause lets that database run here. */
+	strcpy(keeper.databases.all[0].name, "shop");
+	keeper.databases.n = 1;
+	pause_order(record, PAUSE_BY_PERSON, true);
+	while (pause_next(record) != PAUSE_STAYS)
+		pause_advance(record);
+	addresses_drop(&keeper, "a test", true);
+	CHECK(!addresses_are_dropped(&keeper) && IS_EQ(count(), 2));
+	addresses_leave(&keeper, "192.0.2.1");
+	addresses_leave(&keeper, "192.0.2.2");
 	snprintf(path, sizeof(path), "%s/address-databases", directory);
 	CHECK_EQ(unlink(path), 0);
 	snprintf(path, sizeof(path), "%s/address-databases.new", directory);
@@ -123,14 +132,14 @@ static void
 what_is_on_no_interface_any_more_is_forgotten_after_a_while(void)
 {
 	begin();
-	CHECK(addresses_hold("192.0.2.1", now));
-	CHECK(addresses_hold("127.0.0.1", now));
-	addresses_tick(moment_after(now, 19000));
+	CHECK(addresses_hold(&keeper, "192.0.2.1", now));
+	CHECK(addresses_hold(&keeper, "127.0.0.1", now));
+	addresses_tick(&keeper, moment_after(now, 19000));
 	CHECK_EQ(count(), 2);
-	addresses_tick(moment_after(now, 25000));
+	addresses_tick(&keeper, moment_after(now, 25000));
 	CHECK_EQ(count(), 1);
-	addresses_leave("127.0.0.1");
-	CHECK(!addresses_any());
+	addresses_leave(&keeper, "127.0.0.1");
+	CHECK(!addresses_any(&keeper));
 }
 
 static void
@@ -139,11 +148,11 @@ without_a_directory_nothing_is_kept(void)
 	char path[64];
 
 	what_is_held_has_a_mark_until_it_is_left();
-	addresses_init(NULL);
-	CHECK(addresses_hold("192.0.2.1", now));
-	CHECK(addresses_any());
-	addresses_init(directory);
-	CHECK(!addresses_any());
+	restart(NO_DIRECTORY);
+	CHECK(addresses_hold(&keeper, "192.0.2.1", now));
+	CHECK(addresses_any(&keeper));
+	restart(directory);
+	CHECK(!addresses_any(&keeper));
 	snprintf(path, sizeof(path), "%s/addresses", directory);
 	CHECK_EQ(access(path, F_OK), 0);
 	snprintf(path, sizeof(path), "%s/addresses.new", directory);
@@ -154,9 +163,9 @@ without_a_directory_nothing_is_kept(void)
 static void
 what_the_host_had_before_the_keeper_is_no_stray(void)
 {
-	addresses_init(NULL);
-	CHECK(!addresses_strays("127.0.0.1"));
-	CHECK(!addresses_strays("203.0.113.7"));
+	restart(NO_DIRECTORY);
+	CHECK(!addresses_strays(&keeper, "127.0.0.1"));
+	CHECK(!addresses_strays(&keeper, "203.0.113.7"));
 }
 
 static void

@@ -8,6 +8,7 @@
 static const struct pacemaker_worker_answer done = { .ok = true };
 static const struct pacemaker_worker_answer refused = { .ok = false };
 static struct pacemaker_worker_message message;
+static struct pacemaker_gateway gateway;
 static struct qdevice_vote vote;
 
 /* At that second. */
@@ -16,14 +17,14 @@ next(int s)
 {
 	struct moment now = { 1000000 + 1000 * (int64_t)s };
 
-	return pacemaker_gateway_next(&vote, now, &message);
+	return pacemaker_gateway_next(&gateway, &vote, now, &message);
 }
 
 static void
 answer(const struct pacemaker_worker_answer *with, int s)
 {
 	pacemaker_gateway_on_answer(
-	    with, (struct moment){ 1000000 + 1000 * (int64_t)s });
+	    &gateway, with, (struct moment){ 1000000 + 1000 * (int64_t)s });
 }
 
 static void

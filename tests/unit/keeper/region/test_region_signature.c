@@ -148,6 +148,8 @@ only_a_recent_question_proves_a_notice(void)
 static struct scratch scratch;
 static char path[PATH_MAX];
 
+static const char *marks; /* their directory */
+
 static struct region_key
 load(const char *content, mode_t mode, bool sets_mark)
 {
@@ -159,7 +161,7 @@ load(const char *content, mode_t mode, bool sets_mark)
 		CHECK(IS_EQ(chown(path, geteuid(), getegid()), 0) &&
 		      IS_EQ(chmod(path, mode), 0));
 	}
-	region_key_load(path, "db", sets_mark, &found);
+	region_key_load(path, marks, "db", sets_mark, &found);
 	return found;
 }
 
@@ -176,7 +178,7 @@ begin(void)
 {
 	scratch = scratch_make();
 	snprintf(path, sizeof(path), "%s/key", scratch.root);
-	region_key_start(scratch.root);
+	marks = scratch.root;
 }
 
 static void
@@ -194,14 +196,14 @@ a_key_file_is_used_only_if_it_is_a_secret(void)
 	      IS_EQ(found.flaw.text[0], '\0'));
 	CHECK(IS_MEM(found.bytes, key, sizeof(key)));
 	if (chown(path, geteuid() + 1, getegid()) == 0) {
-		region_key_load(path, "db", false, &found);
+		region_key_load(path, marks, "db", false, &found);
 		CHECK(is_unfit(found, "does not belong to root"));
 	}
 	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(mkfifo(path, 0400), 0));
-	region_key_load(path, "db", false, &found);
+	region_key_load(path, marks, "db", false, &found);
 	CHECK(is_unfit(found, "not a regular file"));
 	CHECK(IS_EQ(unlink(path), 0) && IS_EQ(symlink(path, path), 0));
-	region_key_load(path, "db", false, &found);
+	region_key_load(path, marks, "db", false, &found);
 	CHECK(is_unfit(found, "cannot be read"));
 	scratch_drop(&scratch);
 }
@@ -216,9 +218,9 @@ the_mark_outlives_the_key(void)
 	CHECK(!load(NULL, 0, true).is_marked);
 	CHECK(load(SECRET, 0400, true).is_marked);
 	CHECK(load(NULL, 0, false).is_marked);
-	region_key_load(path, "another", false, &found);
+	region_key_load(path, marks, "another", false, &found);
 	CHECK(!found.is_marked);
-	region_key_start("/nonexistent/gaussha");
+	marks = "/nonexistent/gaussha";
 	found = load(SECRET, 0400, true);
 	CHECK(found.is_marked && HAS_STR(found.flaw.text, "cannot be written"));
 	scratch_drop(&scratch);

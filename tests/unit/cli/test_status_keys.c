@@ -17,7 +17,10 @@
 #include "keeper/status/status_json.h"
 #include "keeper/status/virtual_ips.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
 #include "tests/unit/scratch.h"
+
+static struct keeper keeper;
 
 /* A record with a rule, a history and a fencing. */
 #define STORED "tests/compat/0.5.0"
@@ -26,38 +29,6 @@ static const struct moment earlier = { 1000000 }, now = { 1060000 };
 static struct scratch stored;
 static char text[ANSWER_TEXT_MAX];
 static struct json_document document;
-
-const struct virtual_ips *
-virtual_ips_get(const char *database)
-{
-	static const struct virtual_ips ips = { 1, { "192.0.2.1" } };
-
-	(void)database;
-	return &ips;
-}
-
-static bool
-is_leased(struct moment at)
-{
-	(void)at;
-	return true;
-}
-
-static const struct lease *
-lease(void)
-{
-	static const struct lease none;
-
-	return &none;
-}
-
-static enum watchdog_state
-watchdog_state(const struct database *database, struct why *ret_why)
-{
-	(void)database;
-	why_set(ret_why, "%s", "");
-	return WATCHDOG_SOFT;
-}
 
 /* A primary whose WAL piles up, and a standby that could take over. */
 static void
@@ -187,15 +158,16 @@ never_printed(const struct json_table *table)
 static void
 set_up(void)
 {
-	static const struct database_callbacks callbacks = { .is_leased =
-								 is_leased,
-		.lease = lease,
-		.watchdog_state = watchdog_state };
-
-	databases_init(&callbacks, stored.root);
-	fencing_history_init(NULL, stored.root);
-	add_nodes(databases_at(0));
-	add_features(databases_at(0));
+	lone_keeper_init(&keeper, stored.root);
+	lone_keeper_lease(&keeper);
+	databases_init(&keeper);
+	fencing_history_init(&keeper);
+	strcpy(keeper.virtual_ip_poll.entries[0].database,
+	    databases_at(&keeper, 0)->name);
+	keeper.virtual_ip_poll.entries[0].ips =
+	    (struct virtual_ips){ 1, { "192.0.2.1" } };
+	add_nodes(databases_at(&keeper, 0));
+	add_features(databases_at(&keeper, 0));
 }
 
 /* The key "error" replaces a reply that does not fit. */
@@ -203,9 +175,9 @@ static void
 the_keeper_prints_every_key_of_the_status(void)
 {
 	set_up();
-	(void)status_json_print("", now, text, sizeof(text));
+	(void)status_json_print(&keeper, "", now, text, sizeof(text));
 	CHECK_STR(never_printed(&keeper_status_table), ".error ");
-	(void)status_json_print("", now, text, 64);
+	(void)status_json_print(&keeper, "", now, text, 64);
 	CHECK_LACKS(never_printed(&keeper_status_table), ".error ");
 }
 
@@ -213,9 +185,9 @@ static void
 the_keeper_prints_every_key_of_the_history(void)
 {
 	set_up();
-	(void)status_json_print_history("", text, sizeof(text));
+	(void)status_json_print_history(&keeper, "", text, sizeof(text));
 	CHECK_STR(never_printed(&keeper_history_table), ".error ");
-	(void)status_json_print_history("", text, 64);
+	(void)status_json_print_history(&keeper, "", text, 64);
 	CHECK_LACKS(never_printed(&keeper_history_table), ".error ");
 }
 
@@ -231,7 +203,7 @@ a_wrong_key_or_type_is_found(void)
 	static const struct json_table table = JSON_TABLE(keeper_status, rows);
 
 	set_up();
-	(void)status_json_print("", now, text, sizeof(text));
+	(void)status_json_print(&keeper, "", now, text, sizeof(text));
 	CHECK_STR(never_printed(&table), ".tolerence_s .version .name ");
 }
 
