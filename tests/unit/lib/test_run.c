@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/unit/check.h"
+#include "lib/run.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -14,8 +14,9 @@
 #include <unistd.h>
 
 #include "lib/clean_environment.h"
-#include "lib/run.h"
 #include "lib/why.h"
+#include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
 
 static struct run child;
 static struct why why;
@@ -586,6 +587,37 @@ no_zombie_and_no_descriptor_is_left(void)
 	CHECK(IS_EQ(waitpid(-1, NULL, WNOHANG), -1) && IS_EQ(errno, ECHILD));
 }
 
+/* No account of /etc/passwd has it. */
+enum { ARCHIVE_UID = 2147480001 };
+
+static void
+another_accounts_programs_are_not_run(void)
+{
+	struct scratch scratch = scratch_make();
+	struct foreign_file stranger = { .uid = 0 };
+
+	CHECK(run_home_is_safe(
+	    scratch.gausshome, "gs_ctl", scratch.uid, &stranger));
+	CHECK(!run_home_is_safe(
+	    scratch.gausshome, "gs_ctl", scratch.uid + 1, &stranger));
+	CHECK_EQ(stranger.uid, scratch.uid);
+	CHECK_STR(stranger.path, scratch.gausshome);
+	scratch_drop(&scratch);
+}
+
+static void
+an_archives_user_id_without_an_account_is_accepted(void)
+{
+	struct scratch scratch = scratch_make();
+	struct foreign_file stranger;
+
+	if (geteuid() == 0)
+		CHECK_EQ(chown(scratch.gausshome, ARCHIVE_UID, (gid_t)-1), 0);
+	CHECK(run_home_is_safe(
+	    scratch.gausshome, "gs_ctl", scratch.uid, &stranger));
+	scratch_drop(&scratch);
+}
+
 CHECK_CASES(a_path_that_another_user_can_redirect_is_not_roots,
     success_is_an_exit_with_0, a_failure_is_told_with_the_last_words,
     a_signal_is_told_by_its_name, a_missing_program_is_named,
@@ -607,4 +639,5 @@ CHECK_CASES(a_path_that_another_user_can_redirect_is_not_roots,
     a_detached_child_has_a_session_and_a_file_of_its_own,
     a_detached_child_that_cannot_start_is_told,
     a_detached_child_lives_on_or_dies_with_its_caller_as_told,
-    no_zombie_and_no_descriptor_is_left)
+    no_zombie_and_no_descriptor_is_left, another_accounts_programs_are_not_run,
+    an_archives_user_id_without_an_account_is_accepted)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/unit/check.h"
+#include "ocf/agent.h"
 
 #include <fcntl.h>
 #include <stddef.h>
@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "ocf/agent.h"
 #include "ocf/param.h"
+#include "tests/unit/check.h"
 
 struct params {
 	const char *ip;
@@ -368,6 +368,42 @@ a_senseless_value_is_shown_by_the_monitor(void)
 	(void)unlink("/run/gaussha/sample.degraded");
 }
 
+/* One monitor after the other; timeout is found out with LOOK_UP. */
+static void
+the_record_is_cleared_once_it_is_over_and_has_expired(void)
+{
+	static const struct {
+		int64_t now_s;
+		bool is_degraded;
+		enum degradation_step step;
+	} table[] = {
+		{ 100, false, DEGRADATION_WAIT },
+		{ 103, true, DEGRADATION_REMEMBER },
+		{ 106, true, DEGRADATION_WAIT },
+		{ 200, true, DEGRADATION_WAIT },
+		{ 203, false, DEGRADATION_LOOK_UP }, /* due at 250 */
+		{ 206, false, DEGRADATION_WAIT },
+		{ 209, true, DEGRADATION_REMEMBER }, /* recorded anew */
+		{ 251, false, DEGRADATION_LOOK_UP },
+		{ 299, false, DEGRADATION_WAIT },
+		{ 300, false, DEGRADATION_CLEAR },
+	};
+	struct degradation degradation = { 0 };
+	int64_t due_s = 250;
+
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		enum degradation_step step = decide_degradation(
+		    &degradation, table[i].is_degraded, table[i].now_s);
+
+		CHECK_EQ(step, table[i].step);
+		if (step == DEGRADATION_LOOK_UP) {
+			degradation.due_s = due_s;
+			due_s += 50;
+		}
+	}
+	CHECK_EQ(degradation.begun_s, 209);
+}
+
 CHECK_CASES(metadata_needs_neither_parameters_nor_environment,
     usage_names_every_action_once, an_unknown_action_is_not_implemented,
     the_action_gets_its_parameters_and_further_words_are_ignored,
@@ -382,4 +418,5 @@ CHECK_CASES(metadata_needs_neither_parameters_nor_environment,
     where_a_parameter_is_missing_nothing_is_to_be_stopped_or_found,
     a_senseless_value_with_a_default_hides_nothing_that_runs,
     a_senseless_value_with_a_default_refuses_a_start_on_one_node_only,
-    a_senseless_value_is_shown_by_the_monitor)
+    a_senseless_value_is_shown_by_the_monitor,
+    the_record_is_cleared_once_it_is_over_and_has_expired)

@@ -71,5 +71,55 @@ it_does_not_wait_for_a_node_that_needs_no_yield(void)
 	CHECK(decide_exit(&facts, signalled, signalled));
 }
 
+static const struct register_facts at_rest = { .linked = 7,
+	.members = 7,
+	.settled_ms = REGISTER_SETTLED_MS,
+	.waited_ms = REGISTER_SETTLED_MS };
+
+static void
+who_is_in_one_ring_with_all_registers(void)
+{
+	struct register_facts device = at_rest;
+
+	CHECK(decide_register(&device));
+	device.linked = 1;
+	CHECK(decide_register(&device));
+}
+
+static void
+nobody_registers_while_a_ring_is_being_formed(void)
+{
+	struct register_facts device = at_rest;
+
+	device.settled_ms--;
+	CHECK(!decide_register(&device));
+	device = at_rest;
+	device.members = 1;
+	CHECK(!decide_register(&device));
+}
+
+static void
+who_was_registered_is_at_once_again(void)
+{
+	struct register_facts device = { .is_registered = true };
+
+	CHECK(decide_register(&device));
+}
+
+static void
+who_never_joins_is_not_waited_for(void)
+{
+	struct register_facts device = at_rest;
+
+	device.members = 1;
+	device.waited_ms = REGISTER_WAIT_MS - 1;
+	CHECK(!decide_register(&device));
+	device.waited_ms = REGISTER_WAIT_MS;
+	CHECK(decide_register(&device));
+}
+
 CHECK_CASES(it_stays_until_its_yield_is_accepted, the_wait_is_bounded,
-    it_does_not_wait_for_a_node_that_needs_no_yield)
+    it_does_not_wait_for_a_node_that_needs_no_yield,
+    who_is_in_one_ring_with_all_registers,
+    nobody_registers_while_a_ring_is_being_formed,
+    who_was_registered_is_at_once_again, who_never_joins_is_not_waited_for)

@@ -103,7 +103,31 @@ a_mount_point_is_found_without_fdinfo(void)
 	CHECK(IS_EQ(waitpid(child, &status, 0), child) && IS_EQ(status, 0));
 }
 
+static void
+links_are_resolved_in_the_part_that_exists(void)
+{
+	char real[PATH_MAX];
+
+	file_system_resolve("/proc/self/root/proc/no/data", real, sizeof(real));
+	CHECK_STR(real, "/proc/no/data");
+	file_system_resolve("/no/such/data", real, sizeof(real));
+	CHECK_STR(real, "/no/such/data");
+}
+
+static void
+a_path_that_does_not_fit_is_empty(void)
+{
+	char real[sizeof("/proc/no")];
+
+	file_system_resolve("/proc/no", real, sizeof(real));
+	CHECK_STR(real, "/proc/no");
+	file_system_resolve("/proc/not", real, sizeof(real));
+	CHECK_STR(real, "");
+}
+
 CHECK_CASES(the_nearest_mount_point_above_is_named,
     nothing_is_found_in_nonsense, a_mount_point_is_found_without_fdinfo,
     a_mount_point_is_found_from_below,
-    the_id_counts_or_the_device_where_there_is_none)
+    the_id_counts_or_the_device_where_there_is_none,
+    links_are_resolved_in_the_part_that_exists,
+    a_path_that_does_not_fit_is_empty)

@@ -2,6 +2,7 @@
 #include "gauss/files/no_data.h"
 
 #include <sched.h>
+#include <string.h>
 #include <sys/mount.h>
 
 #include "gauss/files/last_run.h"
@@ -69,5 +70,146 @@ nor_if_a_link_of_root_leads_to_that_link(void)
 	scratch_drop(&scratch);
 }
 
+/* The directory was deleted, and nothing else is wrong. */
+static struct no_data_facts
+deleted(void)
+{
+	return (struct no_data_facts){
+		.is_remembered = true,
+		.datadir = "/data/db",
+		.directory = "/data/db",
+		.leads_to = "/data/db",
+		.mount = "/data",
+		.mount_now = "/data",
+		.is_same_disk = true,
+		.has_parent = true,
+		.has_owner = true,
+		.uid = 1900,
+	};
+}
+
+static void
+nothing(struct no_data_facts *facts)
+{
+	(void)facts;
+}
+
+static void
+has_data(struct no_data_facts *facts)
+{
+	facts->has_data = true;
+	facts->is_same_disk = false;
+}
+
+static void
+never_ran(struct no_data_facts *facts)
+{
+	facts->is_remembered = false;
+}
+
+static void
+has_a_stranger(struct no_data_facts *facts)
+{
+	strcpy(facts->stranger, "dump.sql");
+}
+
+static void
+is_not_mounted(struct no_data_facts *facts)
+{
+	facts->is_same_disk = false;
+	strcpy(facts->mount_now, "/");
+	/* Which must not be told first: to move it away would be wrong. */
+	has_a_stranger(facts);
+}
+
+static void
+has_another_disk(struct no_data_facts *facts)
+{
+	facts->is_same_disk = false;
+}
+
+static void
+has_a_disk_mounted_over_it(struct no_data_facts *facts)
+{
+	facts->is_same_disk = false;
+	strcpy(facts->mount_now, "/data/db");
+}
+
+static void
+leads_elsewhere(struct no_data_facts *facts)
+{
+	strcpy(facts->leads_to, "/home/omm/db");
+}
+
+static void
+was_moved(struct no_data_facts *facts)
+{
+	facts->moved = 4711;
+	strcpy(facts->moved_to, "/data/db.old");
+}
+
+static void
+has_no_owner(struct no_data_facts *facts)
+{
+	facts->has_owner = false;
+}
+
+static void
+is_anothers(struct no_data_facts *facts)
+{
+	facts->exists = true;
+	facts->uid_now = 1901;
+}
+
+static void
+is_roots(struct no_data_facts *facts)
+{
+	facts->exists = true;
+}
+
+static void
+has_no_parent(struct no_data_facts *facts)
+{
+	facts->has_parent = false;
+}
+
+static const struct {
+	void (*change)(struct no_data_facts *facts);
+	enum no_data verdict;
+	const char *words; /* of the sentence; "" for none */
+} rows[] = {
+	{ nothing, NO_DATA_MAKE, "" },
+	{ is_roots, NO_DATA_MAKE, "" },
+	{ has_data, NO_DATA_OTHER, "" },
+	{ never_ran, NO_DATA_UNKNOWN, "gs_initdb" },
+	{ has_a_stranger, NO_DATA_STRANGER, "dump.sql" },
+	{ is_not_mounted, NO_DATA_NOT_MOUNTED, "/data is not mounted" },
+	{ is_not_mounted, NO_DATA_NOT_MOUNTED, "gaussha rebuild" },
+	{ has_another_disk, NO_DATA_OTHER_DISK, "gaussha rebuild" },
+	{ has_a_disk_mounted_over_it, NO_DATA_OTHER_DISK,
+	    "file system at /data/db" },
+	{ leads_elsewhere, NO_DATA_LINK, "repair the link" },
+	{ was_moved, NO_DATA_MOVED, "/data/db.old" },
+	{ has_no_owner, NO_DATA_NO_OWNER, "uid 1900" },
+	{ is_anothers, NO_DATA_OTHERS, "uid 1901" },
+	{ has_no_parent, NO_DATA_NO_PARENT, "directory above" },
+};
+
+static void
+a_directory_is_made_only_where_it_hides_no_data(void)
+{
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		struct no_data_facts facts = deleted();
+		struct why reason = { "" };
+
+		rows[i].change(&facts);
+		CHECK_EQ(decide_no_data(&facts), rows[i].verdict);
+		decide_no_data_why(&facts, rows[i].verdict, &reason);
+		CHECK_HAS(reason.text, rows[i].words);
+		CHECK_EQ(reason.text[0] == '\0', rows[i].words[0] == '\0');
+	}
+}
+
 CHECK_CASES(nor_if_a_link_of_root_leads_to_that_link,
-    a_new_directory_is_not_sought_through_a_link_of_the_owner)
+    a_new_directory_is_not_sought_through_a_link_of_the_owner,
+    a_directory_is_made_only_where_it_hides_no_data)

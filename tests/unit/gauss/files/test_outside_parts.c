@@ -92,5 +92,36 @@ a_part_that_cannot_be_renamed_is_named(void)
 	scratch_drop(&scratch);
 }
 
+static void
+only_an_administrators_links_to_directories_leave_for_a_build(void)
+{
+	struct scratch tree = scratch_make();
+	struct instance instance = scratch_instance(&tree);
+	char path[PATH_MAX + 16], target[8] = "";
+	struct why reason;
+
+	scratch_file(&tree, "own.crt", "");
+	snprintf(path, sizeof(path), "%s/server.crt", instance.datadir);
+	CHECK_EQ(symlink("own.crt", path), 0);
+	snprintf(path, sizeof(path), "%s/pg_xlog", instance.datadir);
+	CHECK_EQ(symlink("..", path), 0);
+	snprintf(path, sizeof(path), "%s/archive", instance.datadir);
+	CHECK_EQ(symlink("..", path), 0);
+	CHECK(outside_links_park(&instance, &reason));
+	CHECK(outside_links_park(&instance, &reason));
+	CHECK(!scratch_has(&tree, "archive"));
+	CHECK(
+	    scratch_has(&tree, "pg_xlog") && scratch_has(&tree, "server.crt"));
+	CHECK_EQ(mkdir(path, 0700), 0);
+	CHECK(!outside_links_return(&instance, &reason));
+	CHECK_HAS(reason.text, "the link archive cannot be moved");
+	CHECK(
+	    IS_EQ(rmdir(path), 0) && outside_links_return(&instance, &reason));
+	CHECK_GT(readlink(path, target, sizeof(target) - 1), 0);
+	CHECK_STR(target, "..");
+	scratch_drop(&tree);
+}
+
 CHECK_CASES(the_parts_outside_are_stored, only_own_parts_with_data_are_renamed,
-    a_part_that_cannot_be_renamed_is_named)
+    a_part_that_cannot_be_renamed_is_named,
+    only_an_administrators_links_to_directories_leave_for_a_build)
