@@ -217,20 +217,20 @@ keep_only(int *const keep[], unsigned nkeep)
 
 /*
  * In the intermediate process: forks again, and exits with 0 or the errno.
- * Returns only in the new process. The session and the name are set before, so
- * that they are in effect when the caller continues.
+ * Returns only in the new process. The name is set before, so that it is in
+ * effect when the caller continues.
  */
 static void
 fork_orphan(const char *name)
 {
 	pid_t pid;
 
-	(void)setsid();
 	if (name != NULL)
 		(void)prctl(PR_SET_NAME, name);
 	pid = chdir("/") == 0 ? fork() : -1;
 	if (pid != 0)
 		_exit(pid > 0 ? 0 : errno);
+	(void)setsid();
 }
 
 int

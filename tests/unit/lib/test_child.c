@@ -196,13 +196,13 @@ a_child_that_cannot_start_never_replies(void)
 
 struct surroundings {
 	char name[16], directory[2];
-	pid_t session;
+	bool leads_session;
 	bool is_silent, blocks_signals, has_other_fd;
 };
 
 static void __attribute__((noreturn)) report_surroundings(int fd)
 {
-	struct surroundings own = { .session = getsid(0),
+	struct surroundings own = { .leads_session = getsid(0) == getpid(),
 		.is_silent = is_silent() };
 	sigset_t blocked;
 
@@ -231,7 +231,7 @@ a_detached_process_keeps_only_what_it_is_given(void)
 	CHECK_EQ(read(ends[0], &its, sizeof(its)), sizeof(its));
 	CHECK_STR(its.name, "detached");
 	CHECK_STR(its.directory, "/");
-	CHECK_NE(its.session, getsid(0));
+	CHECK(its.leads_session);
 	CHECK(its.is_silent && its.blocks_signals && !its.has_other_fd);
 	CHECK(has_no_children());
 	sigprocmask(SIG_SETMASK, NULL, &blocked);
