@@ -51,7 +51,6 @@ FORKERS = {
     "lib/child.c": "calls a function with a deadline, or detached",
     "lib/worker.c": "starts a child that serves requests",
     "lib/background_task.c": "starts a child whose end the event loop reports",
-    "keeper/observer.c": "never kills a child that hangs, and starts no other until that one has exited",
 }
 
 # The only files that may read JSON by key.  All others get the keeper's replies
