@@ -100,7 +100,7 @@ static const struct module {
 	{ pacemaker_watch_tick, NULL },
 	{ removed_nodes_tick, NULL },
 	{ fencing_poll_tick, fencing_poll_on_group },
-	{ NULL, fencing_history_on_group },
+	{ fencing_history_tick, fencing_history_on_group },
 	{ NULL, regroup_qdevice },
 	{ tick_links, NULL },
 	{ access_filter_tick, NULL },

@@ -22,6 +22,9 @@ struct lease_times;
 struct qdevice;
 struct request;
 
+/* The pause before a failed write of a history is repeated. */
+#define DAEMON_WRITE_AGAIN_MS 5000
+
 struct daemon {
 	struct store_worker store_worker;
 	struct why write_failure; /* the last one that was logged */

@@ -96,9 +96,10 @@ struct database_manager {
 	struct moment writing_since;
 	unsigned nabandoned; /* writes of the record that took too long */
 	struct moment reported_at;
-	bool is_history_new;     /* newer than the file */
-	bool is_history_written; /* a write is pending */
-	bool is_orphaned;        /* a primary was lost recently */
+	struct moment history_retry_at; /* after a failed write */
+	bool is_history_new;            /* newer than the file */
+	bool is_history_written;        /* a write is pending */
+	bool is_orphaned;               /* a primary was lost recently */
 };
 
 struct database {

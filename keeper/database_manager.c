@@ -215,6 +215,20 @@ write_history(struct database *database)
 	database->manager.is_history_new = false;
 }
 
+static void
+on_history_written(struct database *database, bool ok, struct moment now)
+{
+	struct database_manager *manager = &database->manager;
+
+	manager->is_history_written = false;
+	if (ok) {
+		write_history(database);
+		return;
+	}
+	manager->is_history_new = true;
+	manager->history_retry_at = moment_after(now, DAEMON_WRITE_AGAIN_MS);
+}
+
 /* Send the history to nodes that have just joined. */
 static void
 send_history(struct database *database)
@@ -273,9 +287,7 @@ database_manager_on_written(
 		return;
 	}
 	if (tag % DATABASE_TAGS == DATABASE_TAG_HISTORY) {
-		database->manager.is_history_written = false;
-		if (ok)
-			write_history(database);
+		on_history_written(database, ok, now);
 		return;
 	}
 	if (database->manager.nabandoned > 0) {
@@ -530,8 +542,8 @@ note_active_view(struct database *database, struct moment now)
 static void
 tick_history(struct database *database, struct moment now)
 {
-	(void)now;
-	write_history(database);
+	if (moment_left_ms(database->manager.history_retry_at, now) == 0)
+		write_history(database);
 }
 
 /* The parts of a database, in the order in which they are polled. The order is

@@ -145,8 +145,22 @@ fencing_history_on_packet(struct keeper *keeper, uint32_t sender,
 void
 fencing_history_on_written(struct keeper *keeper, bool ok)
 {
-	keeper->fencing_history.is_written = false;
-	if (ok)
+	struct fencing_history *history = &keeper->fencing_history;
+
+	history->is_written = false;
+	if (ok) {
+		write_file(keeper);
+		return;
+	}
+	history->is_new = true;
+	history->retry_at =
+	    moment_after(keeper_now(keeper), DAEMON_WRITE_AGAIN_MS);
+}
+
+void
+fencing_history_tick(struct keeper *keeper, struct moment now)
+{
+	if (moment_left_ms(keeper->fencing_history.retry_at, now) == 0)
 		write_file(keeper);
 }
 

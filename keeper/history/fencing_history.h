@@ -30,8 +30,9 @@ struct fencing_history {
 	struct fencings fencings;
 	unsigned nknown;
 	struct moment event_at;
-	bool is_new;     /* newer than the file */
-	bool is_written; /* a write is pending */
+	struct moment retry_at; /* after a failed write */
+	bool is_new;            /* newer than the file */
+	bool is_written;        /* a write is pending */
 };
 
 /* Reads the file, and logs if it is damaged. */
@@ -47,6 +48,9 @@ void fencing_history_on_group(struct keeper *keeper, uint32_t self,
 bool fencing_history_on_packet(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now);
 void fencing_history_on_written(struct keeper *keeper, bool ok);
+
+/* Repeats a write that has failed. Must be called often. */
+void fencing_history_tick(struct keeper *keeper, struct moment now);
 
 /* Reports to the quorum device which of the missing nodes were fenced. */
 void fencing_history_mark_fenced(

@@ -2,6 +2,7 @@
 #include "keeper/databases.h"
 
 #include "cpg/link/left_out.h"
+#include "keeper/database_manager.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
@@ -43,5 +44,40 @@ a_node_without_records_goes_on(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_CASES(
+static unsigned nhistory_writes;
+
+static bool
+count_write(struct store_worker *worker, uint32_t tag, const char *file,
+    const void *bytes, size_t nbytes)
+{
+	(void)worker, (void)file, (void)bytes, (void)nbytes;
+	nhistory_writes += tag == DATABASE_TAG_HISTORY;
+	return true;
+}
+
+static void
+a_failed_write_of_the_history_is_repeated_after_a_pause(void)
+{
+	const struct promotion_entry entry = { .term = 2, .to = "n2" };
+	struct moment now = moment_now();
+
+	lone_keeper_init(&keeper, NO_DIRECTORY);
+	lone_io.store_worker_write = count_write;
+	database_manager_on_promotion(
+	    databases_add(&keeper, "db", now), &entry, now);
+	for (unsigned n = 1; n <= 2; n++) {
+		databases_on_written(&keeper, DATABASE_TAG_HISTORY, false, now);
+		now = moment_after(now, DAEMON_WRITE_AGAIN_MS - 1);
+		databases_tick(&keeper, now);
+		CHECK_EQ(nhistory_writes, n);
+		now = moment_after(now, 1);
+		databases_tick(&keeper, now);
+		CHECK_EQ(nhistory_writes, n + 1);
+	}
+	databases_on_written(&keeper, DATABASE_TAG_HISTORY, true, now);
+	databases_tick(&keeper, moment_after(now, DAEMON_WRITE_AGAIN_MS));
+	CHECK_EQ(nhistory_writes, 3);
+}
+
+CHECK_CASES(a_failed_write_of_the_history_is_repeated_after_a_pause,
     what_was_decided_without_the_others_is_void, a_node_without_records_goes_on)
