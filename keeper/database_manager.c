@@ -11,7 +11,7 @@
 #include "keeper/own_report.h"
 #include "keeper/promotion/gateway_reach.h"
 #include "keeper/promotion/loss_limit.h"
-#include "keeper/record/decide_history_sender.h"
+#include "keeper/record/history.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_link.h"
 #include "keeper/region/region_run.h"
@@ -581,7 +581,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	database_report,
 	database_manager_publish,
 	monitor_watch_tick,
-	probe_record_tick,
+	reload_probe_record_tick,
 	start_retry_tick,
 };
 

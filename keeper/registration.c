@@ -17,7 +17,6 @@
 #include "keeper/lease/node_lease.h"
 #include "keeper/observer.h"
 #include "keeper/pacemaker/node_attributes.h"
-#include "keeper/promotion/checkpoint_run.h"
 #include "keeper/promotion/double_primary.h"
 #include "keeper/promotion/drain_run.h"
 #include "keeper/promotion/promotion_status.h"
@@ -263,7 +262,7 @@ registration_accept(struct database *database, const struct request *request,
 	if (request->monitor_s > 0)
 		monitor_watch_on_monitor(database, request->monitor_s, now);
 	else
-		probe_record_on_action(database, now);
+		reload_probe_record_on_action(database, now);
 	if (!is_same || request->flag || is_elsewhere || is_guarded_anew ||
 	    is_opened_anew)
 		database->keeper->io->registry_save(

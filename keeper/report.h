@@ -16,11 +16,45 @@
 #include "gauss/lsn.h"
 #include "gauss/survey.h"
 #include "keeper/firewall/access_proof.h"
-#include "keeper/location.h"
 #include "keeper/promotion/gateway_reach.h"
-#include "keeper/promotion/holdup.h"
 #include "keeper/record/rule.h"
 #include "keeper/record/watermark.h"
+
+/*
+ * The part of a report that explains what delays a promotion. Each text is ""
+ * while all is well.
+ */
+
+struct holdup {
+	/* The session that blocks the standby's replay. */
+	char reader[176];
+	/* Why the standby has failed to refuse its primary. */
+	char refusal[160];
+	/* The answer to the node's agent, which has no grant. */
+	char request[384];
+};
+
+/*
+ * The zone and the city of a node.
+ *
+ * Zones are ordered by preference. Nodes without a zone count as being in the
+ * same location.
+ */
+
+struct location {
+	unsigned zone; /* from 1; 0: none */
+	unsigned city; /* from 1; 0: none */
+};
+
+/* Deduction from the promotion score: it grows with the distance from home, is
+ * 0 in the same zone, and always below LOCATION_DISTANCE_MAX. */
+#define LOCATION_DISTANCE_MAX 64
+unsigned report_location_distance(
+    const struct location *home, const struct location *location);
+
+/* Returns true if both cities are known and differ. */
+bool report_location_is_remote(
+    const struct location *home, const struct location *location);
 
 /* Why a primary's commits wait. A later release may send higher values. */
 enum wait_cause {

@@ -18,7 +18,6 @@
 #include "keeper/lease/node_lease.h"
 #include "keeper/observer.h"
 #include "keeper/pacemaker/node_attributes.h"
-#include "keeper/promotion/checkpoint_run.h"
 #include "keeper/promotion/double_primary.h"
 #include "keeper/promotion/drain_run.h"
 #include "keeper/promotion/promotion_status.h"
@@ -416,7 +415,7 @@ begin_checkpoints(const struct exchange *exchange)
 
 	DATABASES_EACH (database, keeper)
 		if ((name[0] == '\0' || strcmp(database->name, name) == 0) &&
-		    checkpoint_run_is_under_way(database, now))
+		    drain_run_is_checkpointing(database, now))
 			answer->kind = ANSWER_WAITING;
 }
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * agent_reload.h - detects when Pacemaker does not know the role of this node's
- * database, or is about to forget it. Pure.
+ * agent_reload.h - keeps a change of a parameter from disturbing this node's
+ * database. The first part detects when Pacemaker does not know the database's
+ * role, or is about to forget it.
  *
  * Pacemaker (2.1.5 and 3.0) stores a reload-agent as a start, in place of the
  * promote. So it takes the primary for a standby until the next monitor has
@@ -19,8 +20,13 @@
 #define KEEPER_PACEMAKER_AGENT_RELOAD_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
+#include "lib/background_task.h"
 #include "lib/moment.h"
+#include "ocf/pacemaker.h"
+
+struct database;
 
 struct agent_reload {
 	struct moment reloaded_at; /* 0: never */
@@ -46,5 +52,50 @@ void agent_reload_on_change(
 /* True if the configuration has just changed, so that a reload may follow. */
 bool agent_reload_may_follow(
     const struct agent_reload_changes *changes, struct moment now);
+
+/*
+ * The keeper removes the entry of the CIB that would turn a reload into a
+ * restart.
+ */
+
+/*
+ * Which entry of the CIB would make Pacemaker restart a running resource when a
+ * parameter changes, and when is it searched for?
+ *
+ * A probe that finds a running database or address returns "running" where
+ * Pacemaker expected "not running". Pacemaker (2.1.5) stores this result twice:
+ * as the resource's last operation, and as its last failure. It compares the
+ * parameters of both with the configuration. Only the first entry says which
+ * parameters the agent can reload, so because of the second one every change
+ * restarts the resource.
+ */
+
+#define PROBE_RECORD_PATH_MAX (NODE_NAME_MAX + 512)
+
+/* Writes the XPath expression that finds the second entry of every resource of
+ * GaussHA on this node, if the first one exists. Real failures do not match. */
+void decide_probe_record_path(
+    const char *node, char ret_path[PROBE_RECORD_PATH_MAX]);
+
+/*
+ * Is it time to search? action_ms is the time since an agent's last action that
+ * was not a recurring monitor, and may have been a probe; searched_ms the time
+ * since the last search. The search never ends, because a controller writes the
+ * entry again when there is a new DC.
+ */
+bool decide_probe_record_search(int64_t action_ms, int64_t searched_ms);
+
+struct probe_record {
+	struct moment acted_at; /* an action other than a recurring monitor */
+	struct moment searched_at;
+	struct background_task task;
+};
+
+/* An action that is not a recurring monitor has registered the database. */
+void reload_probe_record_on_action(
+    struct database *database, struct moment now);
+
+/* Must be called often. */
+void reload_probe_record_tick(struct database *database, struct moment now);
 
 #endif

@@ -89,7 +89,7 @@ struct score_facts {
 	/* Nodes that must be rebuilt have no score. */
 	bool others_need_build[PARTITION_NODES_MAX];
 	struct reach reach, others_reach[PARTITION_NODES_MAX];
-	/* Distance from the present or last primary: location.h. */
+	/* report_location_distance() from the present or last primary. */
 	unsigned distance, others_distance[PARTITION_NODES_MAX];
 	/* A primary that has reached fewer gateways than another node for a
 	 * long time. */

@@ -92,7 +92,8 @@ fill_others(const struct database *database, struct moment now,
 {
 	struct location home = promotion_primary_location(database);
 
-	facts->distance = location_distance(&home, &database->own.location);
+	facts->distance =
+	    report_location_distance(&home, &database->own.location);
 	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
 		const struct report *report = peers_find(&database->peers,
 		    facts->world.candidates[i].data.node, now);
@@ -113,7 +114,7 @@ fill_others(const struct database *database, struct moment now,
 			    report->max_lag_bytes;
 		facts->others_reach[i] = report->reach;
 		facts->others_distance[i] =
-		    location_distance(&home, &report->location);
+		    report_location_distance(&home, &report->location);
 	}
 	facts->is_revived_elsewhere =
 	    restart_in_place_elsewhere(database, now) != 0;

@@ -6,11 +6,40 @@
 #ifndef KEEPER_PROMOTION_COMMIT_WATCH_H
 #define KEEPER_PROMOTION_COMMIT_WATCH_H
 
+#include "gauss/lsn.h"
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/replication/decide_commit_wait.h"
+#include "keeper/report.h"
 #include "lib/moment.h"
 
 struct database;
+struct db_worker_observation;
+
+/*
+ * Whether a commit on this primary would wait, and since when.
+ *
+ * Remembers the end of the WAL, and measures how long the standbys take to
+ * confirm it. That needs no test commit. It uses the server's own settings, not
+ * the record, so it also holds in lite mode and during a change of the rule.
+ */
+
+/* A shorter wait is not reported: standbys need time to find a new primary. */
+#define COMMIT_WAIT_MS 3000
+/* An idle standby may report its replay only every 5 s. */
+#define COMMIT_WAIT_REPLAY_MS 7000
+
+/* Starts as zeros. */
+struct commit_wait {
+	struct lsn mark; /* the end of the WAL at `since` */
+	struct moment since;
+	bool is_confirmed; /* the standbys have the mark */
+	enum wait_cause cause;
+	int64_t waited_ms;
+	unsigned nneeded, nstreaming; /* of the group that commits wait for */
+};
+
+/* Updates *wait from an observation of a primary, made at that time. */
+void decide_commit_wait(struct commit_wait *wait,
+    const struct db_worker_observation *seen, struct moment at);
 
 /*
  * Should a primary whose commits wait give up its role?

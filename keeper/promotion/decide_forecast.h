@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/holdup.h"
+#include "keeper/report.h"
 
 struct fingerprint;
 struct why;
@@ -32,7 +32,8 @@ struct forecast_facts {
 	struct promotion_facts world;
 	/* Further facts about world.candidates, in the same order. */
 	struct {
-		unsigned distance; /* from the primary: location.h */
+		/* report_location_distance() from the primary. */
+		unsigned distance;
 		struct defect defect;
 		bool lacks_device; /* its quorum device does not run */
 		bool is_closed; /* its clients' port, unlike another node's */

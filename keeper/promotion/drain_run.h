@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * drain_run.h - stops new writes on the primary before a switchover, and counts
- * the transactions that still run.
+ * drain_run.h - prepares a primary for a planned stop: ends new writes, counts
+ * the transactions that still run, and writes a checkpoint.
  *
  * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
  * reports until it expires. Nothing but the mark in postgresql.conf is stored
@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "lib/background_task.h"
 #include "lib/moment.h"
 
 struct database;
@@ -63,5 +64,23 @@ void drain_run_on_answer(struct database *database,
 
 void drain_run_report(const struct database *database, struct moment now,
     struct report_drain *ret_drain);
+
+/*
+ * The checkpoint before a primary is stopped.
+ *
+ * A shutdown writes all dirty buffers, which can take a minute on a busy server
+ * while clients wait. A checkpoint does most of that while the primary still
+ * serves.
+ */
+
+struct checkpoint_run {
+	struct background_task writer;
+	struct moment begun_at, ended_at; /* 0: never */
+	uint64_t term;                    /* of the primary that wrote it */
+};
+
+/* Starts a checkpoint if the primary is serving and there was none recently.
+ * Returns false when the caller need not wait (any longer). */
+bool drain_run_is_checkpointing(struct database *database, struct moment now);
 
 #endif

@@ -112,7 +112,7 @@ add_candidate(const struct database *database, const struct report *report,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
 		.ran_alone = report->ran_alone,
 		.defect = report->defect.kind,
-		.remote = location_is_remote(home, &report->location),
+		.remote = report_location_is_remote(home, &report->location),
 		.max_lag_bytes = report->max_lag_bytes,
 		.position = { report->term, end_of_log(database, report) },
 	};
@@ -263,7 +263,7 @@ candidate_of(const struct database *database, const struct report *report,
 		.unguarded = report->watchdog == WATCHDOG_MISSING,
 		.ran_alone = report->ran_alone,
 		.defect = report->defect.kind,
-		.remote = location_is_remote(home, &report->location),
+		.remote = report_location_is_remote(home, &report->location),
 		.position = report_has_position(report)
 				? position_of(database, report, now)
 				: (struct position){ 0 },
@@ -405,7 +405,7 @@ promotion_facts_of_forecast(const struct database *database, struct moment now,
 		    peers_get(&database->peers, world->candidates[i].data.node);
 
 		ret_facts->nodes[i].distance =
-		    location_distance(&home, &peer->report.location);
+		    report_location_distance(&home, &peer->report.location);
 		ret_facts->nodes[i].defect = peer->report.defect;
 		ret_facts->nodes[i].lacks_device =
 		    database->view.verdict.is_gateway &&

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "keeper/location.h"
+#include "keeper/report.h"
 #include "lib/moment.h"
 
 struct database;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gauss/sessions/replay_readers.h"
+#include "keeper/record/decide_view.h"
 #include "lib/text.h"
 #include "lib/wire.h"
 
@@ -185,4 +186,17 @@ history_get(struct wire_in *in, struct promotion_entry *ret_entry)
 	wire_get_text(in, ret_entry->cause, sizeof(ret_entry->cause));
 	ret_entry->lsn.bytes = wire_get(in, 8);
 	ret_entry->duration_ms = (unsigned)wire_get(in, 4);
+}
+
+bool
+decide_history_sender(uint32_t self, const struct partition_group *before,
+    const struct partition_group *now)
+{
+	if (now->nnodes < 2)
+		return false;
+	for (unsigned i = 0; i < now->nnodes; i++)
+		if (now->nodes[i] < self &&
+		    decide_view_has(before, now->nodes[i]))
+			return false;
+	return true;
 }

@@ -15,6 +15,8 @@
 #include "gauss/lsn.h"
 #include "gauss/sessions/session.h"
 
+struct partition_group;
+
 #define HISTORY_MAX       32
 #define HISTORY_NAME_MAX  64
 #define HISTORY_CAUSE_MAX 128
@@ -87,5 +89,16 @@ unsigned history_count_unexported(const struct history *history);
  */
 void history_put(struct wire_out *out, const struct promotion_entry *entry);
 void history_get(struct wire_in *in, struct promotion_entry *ret_entry);
+
+/*
+ * Returns true if this node sends its history to the others when the group
+ * changes.
+ *
+ * A node that joins has missed recent entries, and may have the lowest node id.
+ * So in each part of the merged group, one node sends: the lowest among the
+ * nodes that were already together.
+ */
+bool decide_history_sender(uint32_t self, const struct partition_group *before,
+    const struct partition_group *now);
 
 #endif

@@ -10,16 +10,63 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "gauss/decide_overwrite.h"
 #include "gauss/files/wal_files.h"
 #include "gauss/sessions/slots.h"
-#include "keeper/replication/replication_slot.h"
+#include "keeper/peers.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 
 struct database;
-struct slot_names;
-struct peer;
-struct peers;
+struct partition_verdict;
+
+/*
+ * The node that a replication slot belongs to, and whether a failover would
+ * lose a slot. Pure.
+ *
+ * The keeper remembers the application_names of nodes that were removed from
+ * the cluster, replaced or renamed. A standby's replication slot has its
+ * application_name.
+ */
+
+#define SLOT_OWNERS_MAX (2 * PARTITION_NODES_MAX)
+
+struct slot_names {
+	unsigned n; /* the oldest first */
+	struct slot_owner {
+		char name[REPORT_NAME_MAX];
+		uint32_t node; /* that has it now; 0: none */
+	} list[SLOT_OWNERS_MAX];
+};
+
+/* Compares the names with the peers' reports and with the configured nodes. */
+void wal_slot_names_update(struct slot_names *names, const struct peers *peers,
+    const struct partition_verdict *cluster);
+
+/* Returns true if the node with this name has left. */
+bool wal_slot_names_has_left(const struct slot_names *names, const char *name);
+
+/*
+ * Returns CONTENT_CONTAINED for a standby's physical slot, which only retains
+ * WAL. Such a slot is named after a present or former node, or as openGauss's
+ * installer names them. Other slots may hold the configuration of an archive,
+ * or belong to a backup tool.
+ */
+enum content wal_slot_names_content(
+    const struct slot_names *names, const struct slot *slot);
+
+/* Returns the name of an unused slot whose node has left, or NULL. */
+const char *wal_slot_names_find_orphan(
+    const struct slot_names *names, const struct slots *slots);
+
+/*
+ * Finds out whether a failover would lose a logical replication slot. Standbys
+ * get such a slot, and its progress, only while the primary has
+ * enable_slot_log=on.
+ * Sets a warning and its remedy, or both to "".
+ */
+void wal_slot_loss_find(const struct peers *peers, struct moment now,
+    struct why *ret_warning, struct why *ret_remedy);
 
 /*
  * How much WAL may a primary keep for a standby that does not stream, and for

@@ -12,7 +12,6 @@
 #include "keeper/peers.h"
 #include "keeper/promotion/decide_forecast.h"
 #include "keeper/replication/port_watch.h"
-#include "keeper/replication/replication_slot.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
@@ -409,7 +408,7 @@ warnings_find_wal(const struct database *database, struct moment now,
 {
 	wal_forecast_make(&database->peers, &database->wal_limit.names,
 	    database->registration.wal_limit != 0, now, &ret_found->forecast);
-	slot_loss_find(
+	wal_slot_loss_find(
 	    &database->peers, now, &ret_found->loss, &ret_found->loss_remedy);
 }
 

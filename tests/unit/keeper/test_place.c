@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/location.h"
+#include "keeper/report.h"
 
 #include "tests/unit/check.h"
 
@@ -10,7 +10,7 @@ distance(unsigned zone, unsigned city)
 {
 	struct location place = { zone, city };
 
-	return location_distance(&home, &place);
+	return report_location_distance(&home, &place);
 }
 
 static void
@@ -30,7 +30,7 @@ without_zones_nobody_is_far(void)
 	struct location nowhere = { 0, 0 };
 
 	CHECK_EQ(distance(0, 0), 0);
-	CHECK_EQ(location_distance(&nowhere, &home), 0);
+	CHECK_EQ(report_location_distance(&nowhere, &home), 0);
 }
 
 static void
@@ -38,10 +38,10 @@ only_another_city_that_is_known_is_remote(void)
 {
 	struct location other = { 3, 2 }, same = { 1, 1 }, unknown = { 3, 0 };
 
-	CHECK(location_is_remote(&home, &other));
-	CHECK(!location_is_remote(&home, &same));
-	CHECK(!location_is_remote(&home, &unknown));
-	CHECK(!location_is_remote(&unknown, &other));
+	CHECK(report_location_is_remote(&home, &other));
+	CHECK(!report_location_is_remote(&home, &same));
+	CHECK(!report_location_is_remote(&home, &unknown));
+	CHECK(!report_location_is_remote(&unknown, &other));
 }
 
 CHECK_CASES(the_same_zone_is_nearer_than_the_same_city_and_that_than_another,

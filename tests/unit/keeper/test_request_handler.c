@@ -5,7 +5,7 @@
 
 #include "keeper/api/request.h"
 #include "keeper/databases.h"
-#include "keeper/promotion/checkpoint_run.h"
+#include "keeper/promotion/drain_run.h"
 #include "keeper/server.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"

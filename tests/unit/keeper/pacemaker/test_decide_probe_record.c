@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/probe_record.h"
+#include "keeper/pacemaker/agent_reload.h"
 
 #include <libxml/parser.h>
 #include <libxml/xpath.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/decide_history_sender.h"
+#include "keeper/record/history.h"
 
 #include "keeper/record/decide_view.h"
 #include "tests/unit/check.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_commit_wait.h"
+#include "keeper/promotion/commit_watch.h"
 
 #include <string.h>
 

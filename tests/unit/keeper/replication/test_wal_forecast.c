@@ -5,7 +5,6 @@
 
 #include "cpg/partition.h"
 #include "keeper/peers.h"
-#include "keeper/replication/replication_slot.h"
 #include "tests/unit/check.h"
 
 #define MB (UINT64_C(1) << 20)
@@ -22,7 +21,7 @@ hear_all(void)
 {
 	for (unsigned i = 0; i < 3; i++)
 		(void)peers_post(&peers, &reports[i], now);
-	slot_names_update(&names, &peers, &cluster);
+	wal_slot_names_update(&names, &peers, &cluster);
 	wal_forecast_make(&peers, &names, true, now, &forecast);
 }
 
@@ -124,16 +123,16 @@ only_slots_of_nodes_that_left_are_found(void)
 	reports[1].application_name[0] = '\0';
 	cluster.nvoters = 0;
 	hear_all();
-	CHECK(slot_names_find_orphan(&names, &slots) == NULL);
+	CHECK(wal_slot_names_find_orphan(&names, &slots) == NULL);
 	cluster.nvoters = 2;
 	hear_all();
-	CHECK_STR(slot_names_find_orphan(&names, &slots), "dn3");
+	CHECK_STR(wal_slot_names_find_orphan(&names, &slots), "dn3");
 	cluster.nvoters = 3;
 	hear_all();
-	CHECK(slot_names_find_orphan(&names, &slots) == NULL);
+	CHECK(wal_slot_names_find_orphan(&names, &slots) == NULL);
 	strcpy(reports[1].application_name, "dn4");
 	hear_all();
-	CHECK_STR(slot_names_find_orphan(&names, &slots), "dn2");
+	CHECK_STR(wal_slot_names_find_orphan(&names, &slots), "dn2");
 }
 
 static void
@@ -142,20 +141,20 @@ a_logical_slot_that_a_failover_would_lose_is_a_warning(void)
 	struct why warning, remedy;
 
 	begin();
-	slot_loss_find(&peers, now, &warning, &remedy);
+	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_EQ(warning.text[0], '\0');
 	reports[0].survey.slots.nlogical = reports[1].survey.slots.nlogical = 1;
 	hear_all();
-	slot_loss_find(&peers, now, &warning, &remedy);
+	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_HAS(warning.text, "enable_slot_log is off on n1");
 	for (unsigned i = 0; i < 3; i++)
 		reports[i].survey.slots.are_logged = true;
 	hear_all();
-	slot_loss_find(&peers, now, &warning, &remedy);
+	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_HAS(warning.text, "n3 lacks a logical");
 	reports[2].survey.slots.nlogical = 1;
 	hear_all();
-	slot_loss_find(&peers, now, &warning, &remedy);
+	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_EQ(warning.text[0], '\0');
 }
 
@@ -166,7 +165,7 @@ is_dropped(const char *name, bool is_logical)
 	struct slot_names known = { 1, { { "n3", 0 } } };
 
 	strcpy(slot.name, name);
-	return decide_overwrite_is_proof(slot_names_content(&known, &slot));
+	return decide_overwrite_is_proof(wal_slot_names_content(&known, &slot));
 }
 
 static void
