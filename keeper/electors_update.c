@@ -7,6 +7,7 @@
 #include "keeper/database_manager.h"
 #include "lib/log.h"
 #include "lib/node_set.h"
+#include "lib/text.h"
 
 /* A lost node is removed soon, so that a majority remains if another one fails.
  * A node that returns is added later. */
@@ -102,11 +103,9 @@ static void
 log_electors(const struct database *database, const struct electors *electors)
 {
 	char names[WHY_MAX] = "";
-	size_t n = 0;
 
-	for (unsigned i = 0; i < electors->n && n < sizeof(names); i++)
-		n += (size_t)snprintf(names + n, sizeof(names) - n, "%s%s",
-		    i == 0 ? "" : ", ",
+	for (unsigned i = 0; i < electors->n; i++)
+		TEXT_APPEND(names, "%s%s", i == 0 ? "" : ", ",
 		    peers_name(&database->peers, electors->nodes[i]));
 	log_info(
 	    "%s: a majority is now counted among %s", database->name, names);

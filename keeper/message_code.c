@@ -5,6 +5,7 @@
 
 #include "keeper/record/record_code.h"
 #include "keeper/report_code.h"
+#include "lib/field.h"
 #include "lib/wire.h"
 
 static void
@@ -137,15 +138,19 @@ message_code_get_report(const struct wire_packet *packet, uint32_t sender,
 	return true;
 }
 
+static const struct field call_fields[] = {
+	{ NULL, FIELD_IS_NUMBER(struct message_call, serial, 8) },
+	{ NULL, FIELD_IS_NUMBER(struct message_call, view, 8) },
+	{ NULL, FIELD_IS_NUMBER(struct message_call, term, 8) },
+};
+
 size_t
 message_code_put_call(unsigned char *buf, size_t size, const char *database,
     enum message_code_kind kind, const struct message_call *call)
 {
 	struct wire_out out = wire_begin(buf, size, kind, database);
 
-	wire_put(&out, call->serial, 8);
-	wire_put(&out, call->view, 8);
-	wire_put(&out, call->term, 8);
+	FIELDS_PUT(&out, call_fields, call);
 	return wire_end(&out);
 }
 
@@ -154,10 +159,9 @@ message_code_get_call(
     const struct wire_packet *packet, struct message_call *ret_call)
 {
 	struct wire_in in = packet->in;
-	struct message_call call = { .serial = wire_get(&in, 8) };
+	struct message_call call = { 0 };
 
-	call.view = wire_get(&in, 8);
-	call.term = wire_get(&in, 8);
+	FIELDS_GET(&in, call_fields, &call);
 	if ((packet->kind != MESSAGE_CODE_REFUSE &&
 		packet->kind != MESSAGE_CODE_OVER) ||
 	    !wire_is_read(&in))
@@ -229,6 +233,13 @@ message_code_get_switchover(
 	return true;
 }
 
+static const struct field task_fields[] = {
+	{ NULL, FIELD_IS_NUMBER(struct task_message, node, 4) },
+	{ NULL, FIELD_IS_NUMBER(struct task_message, task, 1) },
+	{ NULL, FIELD_IS_NUMBER(struct task_message, source, 4) },
+	{ NULL, FIELD_IS_NUMBER(struct task_message, for_ms, 4) },
+};
+
 size_t
 message_code_put_task(unsigned char *buf, size_t size, const char *database,
     const struct task_message *task)
@@ -236,10 +247,7 @@ message_code_put_task(unsigned char *buf, size_t size, const char *database,
 	struct wire_out out =
 	    wire_begin(buf, size, MESSAGE_CODE_TASK, database);
 
-	wire_put(&out, task->node, 4);
-	wire_put(&out, task->task, 1);
-	wire_put(&out, task->source, 4);
-	wire_put(&out, task->for_ms, 4);
+	FIELDS_PUT(&out, task_fields, task);
 	return wire_end(&out);
 }
 
@@ -248,11 +256,9 @@ message_code_get_task(
     const struct wire_packet *packet, struct task_message *ret_task)
 {
 	struct wire_in in = packet->in;
-	struct task_message task = { .node = (uint32_t)wire_get(&in, 4) };
+	struct task_message task = { 0 };
 
-	task.task = (uint32_t)wire_get(&in, 1);
-	task.source = (uint32_t)wire_get(&in, 4);
-	task.for_ms = (uint32_t)wire_get(&in, 4);
+	FIELDS_GET(&in, task_fields, &task);
 	if (packet->kind != MESSAGE_CODE_TASK || !wire_is_read(&in))
 		return false;
 	*ret_task = task;

@@ -16,28 +16,30 @@
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define FILE_NAME "addresses"
 /* Lines of an address and its database. Earlier releases read only the other
  * file. */
 #define DATABASES_NAME "address-databases"
-#define DROP_MS        5000
-#define PROMISE_MS     20000 /* how long an agent may take to add it */
-#define CHECK_MS       1000
+#define DATABASES_BYTES                                                        \
+	(ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1)
+#define DROP_MS    5000
+#define PROMISE_MS 20000 /* how long an agent may take to add it */
+#define CHECK_MS   1000
 
 static void
 save_addresses(const struct keeper *keeper)
 {
-	char text[ADDRESSES_MAX * ADDRESS_MAX] = "";
-	size_t n = 0;
+	const struct held_address *held = keeper->addresses.held;
+	char text[ADDRESSES_MAX * ADDRESS_MAX + 1] = "";
 
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (keeper->addresses.held[i].address[0] != '\0')
-			n += (size_t)snprintf(text + n, sizeof(text) - n,
-			    "%s\n", keeper->addresses.held[i].address);
+		if (held[i].address[0] != '\0')
+			TEXT_APPEND(text, "%s\n", held[i].address);
 	if (keeper->io->own_file_replace(
-		keeper->run_directory, FILE_NAME, text, n) != 0)
+		keeper->run_directory, FILE_NAME, text, strlen(text)) != 0)
 		log_warning(
 		    "cannot store the addresses of this node: a restarted keeper will not know them");
 }
@@ -45,18 +47,15 @@ save_addresses(const struct keeper *keeper)
 static void
 save_databases(const struct keeper *keeper)
 {
-	const struct addresses *addresses = &keeper->addresses;
-	char text[ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1] =
-	    "";
-	size_t n = 0;
+	const struct held_address *held = keeper->addresses.held;
+	char text[DATABASES_BYTES] = "";
 
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (addresses->held[i].database[0] != '\0')
-			n += (size_t)snprintf(text + n, sizeof(text) - n,
-			    "%s %s\n", addresses->held[i].address,
-			    addresses->held[i].database);
+		if (held[i].database[0] != '\0')
+			TEXT_APPEND(
+			    text, "%s %s\n", held[i].address, held[i].database);
 	if (keeper->io->own_file_replace(
-		keeper->run_directory, DATABASES_NAME, text, n) != 0)
+		keeper->run_directory, DATABASES_NAME, text, strlen(text)) != 0)
 		log_warning(
 		    "cannot store the databases of this node's addresses");
 }
@@ -73,8 +72,7 @@ find_held(struct keeper *keeper, const char *address)
 static void
 load_databases(struct keeper *keeper)
 {
-	char text[ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1],
-	    *rest;
+	char text[DATABASES_BYTES], *rest;
 	char address[ADDRESS_MAX], database[ADDRESS_DATABASE_MAX];
 
 	if (keeper->io->small_file_read(

@@ -93,12 +93,10 @@ static void
 format_sync(const struct report *own, struct attribute_values *values)
 {
 	char *text = values->value[ATTR_SYNC];
-	size_t n = 0;
 
-	for (unsigned i = 0; i < own->nsenders && n < ATTRIBUTE_MAX; i++)
-		n += (size_t)snprintf(text + n, ATTRIBUTE_MAX - n, "%s%s=%s",
-		    n > 0 ? " " : "", own->senders[i].name,
-		    own->senders[i].sync_state);
+	for (unsigned i = 0; i < own->nsenders; i++)
+		text_append(text, ATTRIBUTE_MAX, "%s%s=%s", i > 0 ? " " : "",
+		    own->senders[i].name, own->senders[i].sync_state);
 }
 
 /* The primary reports whether this standby is synchronous. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "gauss/files/fingerprint.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define LONG_REPLAY_MS    2000
@@ -516,26 +517,11 @@ decide_forecast_veto(const struct forecast_facts *facts, uint32_t node,
 #define MEMORY_ENOUGH 0.75
 #define DISK_ENOUGH   0.5
 
-struct list {
-	struct why *why;
-	size_t n;
-};
-
 static void
-add_separator(struct list *list)
+add_difference(struct why *list, const char *text)
 {
-	if (list->n > 0 && list->n < sizeof(list->why->text))
-		list->n += (size_t)snprintf(list->why->text + list->n,
-		    sizeof(list->why->text) - list->n, "; ");
-}
-
-static void
-add_difference(struct list *list, const char *text)
-{
-	add_separator(list);
-	if (list->n < sizeof(list->why->text))
-		list->n += (size_t)snprintf(list->why->text + list->n,
-		    sizeof(list->why->text) - list->n, "%s", text);
+	TEXT_APPEND(
+	    list->text, "%s%s", list->text[0] == '\0' ? "" : "; ", text);
 }
 
 static bool
@@ -545,7 +531,7 @@ differ(uint32_t a, uint32_t b)
 }
 
 static void
-add_less(struct list *list, const char *what, uint32_t next, uint32_t primary,
+add_less(struct why *list, const char *what, uint32_t next, uint32_t primary,
     double enough)
 {
 	char text[96];
@@ -562,7 +548,7 @@ add_less(struct list *list, const char *what, uint32_t next, uint32_t primary,
 }
 
 static void
-add_settings(struct list *list, const struct fingerprint *next,
+add_settings(struct why *list, const struct fingerprint *next,
     const struct fingerprint *primary)
 {
 	char text[96];
@@ -580,16 +566,14 @@ bool
 decide_fingerprint(const struct fingerprint *next,
     const struct fingerprint *primary, struct why *ret_why)
 {
-	struct list list = { ret_why, 0 };
-
 	why_set(ret_why, "%s", "");
 	if (differ(next->hba, primary->hba))
-		add_difference(&list, "other rules in pg_hba.conf");
-	add_settings(&list, next, primary);
-	add_less(&list, "fewer open files", next->nofile, primary->nofile, 1);
-	add_less(&list, "less memory, in MB", next->memory_mb,
+		add_difference(ret_why, "other rules in pg_hba.conf");
+	add_settings(ret_why, next, primary);
+	add_less(ret_why, "fewer open files", next->nofile, primary->nofile, 1);
+	add_less(ret_why, "less memory, in MB", next->memory_mb,
 	    primary->memory_mb, MEMORY_ENOUGH);
-	add_less(&list, "less free disk, in MB", next->free_mb,
+	add_less(ret_why, "less free disk, in MB", next->free_mb,
 	    primary->free_mb, DISK_ENOUGH);
-	return list.n == 0;
+	return ret_why->text[0] == '\0';
 }

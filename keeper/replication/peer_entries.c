@@ -18,6 +18,7 @@
 #include "keeper/replication/settings_exchange.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* Corosync reloads its configuration node by node: read it when it has been
@@ -328,18 +329,16 @@ is_pending(struct keeper *keeper, const struct removed_host *removed)
 	return !databases_are_registered(keeper);
 }
 
-static size_t
-put_addresses(char *to, const struct address *addresses, unsigned n)
+static void
+append_addresses(
+    char text[STORE_BYTES_MAX], const struct address *addresses, unsigned n)
 {
 	char host[PEER_HOST_MAX];
-	size_t length = 0;
 
 	for (unsigned i = 0; i < n; i++)
 		if (inet_ntop(addresses[i].family, addresses[i].bytes, host,
 			sizeof(host)) != NULL)
-			length += (size_t)snprintf(
-			    to + length, PEER_HOST_MAX + 1, "%s ", host);
-	return length;
+			text_append(text, STORE_BYTES_MAX, "%s ", host);
 }
 
 static void
@@ -347,21 +346,22 @@ store_hosts(struct keeper *keeper)
 {
 	struct peer_entries *state = &keeper->peer_entries;
 	static char text[STORE_BYTES_MAX];
-	unsigned self = config_index(&state->cluster, state->cluster.self);
-	size_t n;
+	const struct config *cluster = &state->cluster;
+	unsigned self = config_index(cluster, cluster->self);
 
-	if (self >= CONFIG_NODES_MAX || !has_all_addresses(&state->cluster))
+	if (self >= CONFIG_NODES_MAX || !has_all_addresses(cluster))
 		return;
-	n = put_addresses(text, state->cluster.nodes[self].addresses, 1);
-	for (unsigned i = 0; i < state->cluster.nnodes; i++)
-		n += put_addresses(text + n, state->cluster.nodes[i].addresses,
-		    state->cluster.nodes[i].naddresses);
+	text[0] = '\0';
+	append_addresses(text, cluster->nodes[self].addresses, 1);
+	for (unsigned i = 0; i < cluster->nnodes; i++)
+		append_addresses(text, cluster->nodes[i].addresses,
+		    cluster->nodes[i].naddresses);
 	for (unsigned i = 0; i < state->nremoved; i++)
 		if (is_pending(keeper, &state->removed[i]))
-			n += (size_t)snprintf(text + n, sizeof(text) - n, "%s ",
-			    state->removed[i].host);
+			TEXT_APPEND(text, "%s ", state->removed[i].host);
 	if (strcmp(text, state->stored) != 0 &&
-	    daemon_write(keeper, PEER_ENTRIES_TAG, HOSTS_FILE, text, n))
+	    daemon_write(
+		keeper, PEER_ENTRIES_TAG, HOSTS_FILE, text, strlen(text)))
 		strcpy(state->stored, text);
 }
 
