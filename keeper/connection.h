@@ -26,6 +26,7 @@ struct keeper;
 
 #define CONNECTION_QUEUE_BYTES (256 * 1024)
 
+/* The state of connection.c. */
 struct connection {
 	uint32_t nodeid;
 	struct corosync_worker worker;

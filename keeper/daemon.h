@@ -25,6 +25,7 @@ struct request;
 /* The pause before a failed write of a history is repeated. */
 #define DAEMON_WRITE_AGAIN_MS 5000
 
+/* The state of daemon.c. */
 struct daemon {
 	struct store_worker store_worker;
 	struct why write_failure; /* the last one that was logged */

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "fencing/tolerance.h"
-#include "gauss/files/primary_settings.h"
 #include "keeper/daemon.h"
 #include "keeper/keeper.h"
 #include "keeper/observer.h"
@@ -15,12 +14,9 @@
 #include "keeper/record/store.h"
 #include "keeper/region/region_link.h"
 #include "keeper/region/region_run.h"
-#include "keeper/replication/peer_entries.h"
-#include "keeper/replication/settings_exchange.h"
 #include "keeper/replication/standby_task.h"
 #include "lib/log.h"
 #include "lib/text.h"
-#include "lib/wire.h"
 
 static void apply_effects(struct database *database,
     const struct view_effects *effects, struct moment now);

@@ -12,7 +12,6 @@
 #include "keeper/firewall/access_filter.h"
 #include "keeper/keeper.h"
 #include "keeper/record/store.h"
-#include "keeper/region/region_trust.h"
 #include "lib/log.h"
 #include "lib/why.h"
 #include "lib/wire.h"
@@ -100,8 +99,10 @@ void
 databases_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
 {
-	keeper->databases.self = self;
-	keeper->databases.group = *group;
+	struct databases *databases = &keeper->databases;
+
+	databases->self = self;
+	databases->group = *group;
 	DATABASES_EACH (database, keeper)
 		database_manager_on_group(database, self, group, now);
 }
@@ -111,8 +112,10 @@ databases_on_verdict(struct keeper *keeper,
     const struct partition_verdict *verdict, const char *not_exclusive,
     struct moment now)
 {
-	keeper->databases.verdict = *verdict;
-	keeper->databases.not_exclusive = not_exclusive;
+	struct databases *databases = &keeper->databases;
+
+	databases->verdict = *verdict;
+	databases->not_exclusive = not_exclusive;
 	DATABASES_EACH (database, keeper)
 		database_manager_on_verdict(
 		    database, verdict, not_exclusive, now);
@@ -131,10 +134,11 @@ has_same_members(const struct record *a, const struct record *b)
 static const struct database *
 find_first(const struct keeper *keeper)
 {
+	const struct databases *databases = &keeper->databases;
 	const struct database *first = NULL;
 
-	for (unsigned i = 0; i < keeper->databases.n; i++) {
-		const struct database *one = &keeper->databases.all[i];
+	for (unsigned i = 0; i < databases->n; i++) {
+		const struct database *one = &databases->all[i];
 
 		if (view_last_record(&one->view)->view != 0 &&
 		    (first == NULL || strcmp(one->name, first->name) < 0))
@@ -195,9 +199,10 @@ databases_weigh(const struct keeper *keeper, struct partition_verdict *verdict)
 unsigned
 databases_expected(const struct keeper *keeper)
 {
+	const struct databases *databases = &keeper->databases;
 	const struct electors *electors = databases_electors(keeper);
 
-	if (electors == NULL || keeper->databases.verdict.has_device)
+	if (electors == NULL || databases->verdict.has_device)
 		return 0;
 	DATABASES_EACH (database, keeper) {
 		const struct view *view = &database->view;
@@ -206,7 +211,7 @@ databases_expected(const struct keeper *keeper)
 		    !view_has_majority(view))
 			return 0;
 	}
-	return decide_electors_expected(electors, &keeper->databases.verdict);
+	return decide_electors_expected(electors, &databases->verdict);
 }
 
 struct database *
@@ -242,18 +247,20 @@ databases_add(struct keeper *keeper, const char *name, struct moment now)
 struct database *
 databases_at(struct keeper *keeper, unsigned i)
 {
-	return i < keeper->databases.n ? &keeper->databases.all[i] : NULL;
+	struct databases *databases = &keeper->databases;
+
+	return i < databases->n ? &databases->all[i] : NULL;
 }
 
 void
 databases_on_written(
     struct keeper *keeper, uint32_t tag, bool ok, struct moment now)
 {
+	struct databases *databases = &keeper->databases;
 	uint32_t i = tag / DATABASE_TAGS;
 
-	if (i < keeper->databases.n)
-		database_manager_on_written(
-		    &keeper->databases.all[i], tag, ok, now);
+	if (i < databases->n)
+		database_manager_on_written(&databases->all[i], tag, ok, now);
 }
 
 void

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/electors_update.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/database_manager.h"

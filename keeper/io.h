@@ -110,6 +110,7 @@
 /* NOLINTNEXTLINE(bugprone-macro-parentheses) */
 #define KEEPER_IO_MEMBER(function) __typeof__(function) *function;
 
+/* A pointer for each function of the list, with the same name and type. */
 struct keeper_io {
 	KEEPER_IO(KEEPER_IO_MEMBER)
 };

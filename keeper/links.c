@@ -95,14 +95,15 @@ start_link_worker(struct keeper *keeper)
 void
 links_start(struct keeper *keeper)
 {
+	struct links *links = &keeper->links;
 	const struct keeper_io *io = keeper->io;
 
 	/* As stored by the previous keeper. The process will report whether it
 	 * is still true. */
-	keeper->links.status.is_left_out =
+	links->status.is_left_out =
 	    io->left_out_exists(keeper->state_directory);
 	io->left_out_prepare(keeper->state_directory);
-	io->privilege_find_user(&keeper->links.user);
+	io->privilege_find_user(&links->user);
 	start_link_worker(keeper);
 }
 
@@ -168,9 +169,11 @@ links_narrow(const struct keeper *keeper)
 bool
 links_serves_beside(const struct keeper *keeper, uint32_t node)
 {
+	const struct links *links = &keeper->links;
+
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (keeper->links.status.peers[i].node == node)
-			return (keeper->links.status.beside >> i & 1) != 0;
+		if (links->status.peers[i].node == node)
+			return (links->status.beside >> i & 1) != 0;
 	return false;
 }
 

@@ -18,6 +18,7 @@
 
 struct keeper;
 
+/* The state of links.c. */
 struct links {
 	struct link_worker worker;
 	struct link_order order; /* as last sent to the process */

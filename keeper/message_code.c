@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/message_code.h"
 
-#include <string.h>
-
 #include "keeper/record/record_code.h"
 #include "keeper/report_code.h"
 #include "lib/field.h"

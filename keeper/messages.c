@@ -72,8 +72,8 @@ on_liveness(struct keeper *keeper, uint32_t sender,
 	return true;
 }
 
-/* A remote command is appended to this notice, so that older keepers ignore it.
- */
+/* A remote command is appended to this notice, so that older keepers ignore
+ * it. */
 static bool
 on_here(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)
@@ -199,7 +199,8 @@ on_close_order(struct database *database, uint32_t sender,
 
 #define WITH_ELECTORS(kind) (MESSAGE_CODE_ELECTORS + (kind))
 
-/* All messages between keepers, by the kind of their packet. A message is about
+/*
+ * All messages between keepers, by the kind of their packet. A message is about
  * the nodes or about one database. Its handler returns false if it is invalid.
  */
 static const struct message_handler {

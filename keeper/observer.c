@@ -14,7 +14,6 @@
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/moment.h"
-#include "lib/process.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

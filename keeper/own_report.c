@@ -24,7 +24,6 @@
 #include "keeper/replication/standby_task.h"
 #include "keeper/replication/upstream.h"
 #include "lib/log.h"
-#include "lib/own_files.h"
 #include "lib/text.h"
 
 /* A start may fail before the agent can register the database. */

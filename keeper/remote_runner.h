@@ -20,6 +20,7 @@ struct wire_packet;
 /* One for each other node of the largest cluster, and a few more. */
 #define REMOTE_CHILDREN_MAX 12
 
+/* A child process that serves another node. */
 struct remote_child {
 	struct keeper *keeper;
 	bool is_running;
@@ -27,6 +28,7 @@ struct remote_child {
 	pid_t pid;
 };
 
+/* The state of remote_runner.c. */
 struct remote_runner {
 	struct remote_child children[REMOTE_CHILDREN_MAX];
 	struct remote_child collector; /* of this node's part of a report */

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/report_code.h"
 
-#include <string.h>
-
 #include "gauss/lsn.h"
 #include "keeper/api/request.h"
 #include "keeper/report.h"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "gauss/files/primary_settings.h"
-#include "keeper/api/registry.h"
 #include "keeper/api/request.h"
 #include "keeper/daemon.h"
 #include "keeper/database.h"
@@ -18,7 +17,6 @@
 #include "keeper/lease/node_lease.h"
 #include "keeper/observer.h"
 #include "keeper/pacemaker/node_attributes.h"
-#include "keeper/promotion/double_primary.h"
 #include "keeper/promotion/drain_run.h"
 #include "keeper/promotion/promotion_status.h"
 #include "keeper/promotion/switchover.h"
@@ -28,18 +26,11 @@
 #include "keeper/region/region_upstream.h"
 #include "keeper/registration.h"
 #include "keeper/remote_runner.h"
-#include "keeper/replication/decide_build.h"
 #include "keeper/replication/lite.h"
-#include "keeper/replication/own_data.h"
 #include "keeper/replication/peer_entries.h"
 #include "keeper/replication/settings_exchange.h"
 #include "keeper/replication/standby_task.h"
-#include "keeper/replication/syncrep.h"
-#include "keeper/replication/syncrep_facts.h"
-#include "keeper/replication/upstream.h"
 #include "keeper/status/status_json.h"
-#include "keeper/status/warnings.h"
-#include "lib/log.h"
 #include "lib/why.h"
 
 #define DEADLINE_MAX_MS 600000

@@ -50,6 +50,7 @@ void access_cib_parse(const char *text, struct access_cib *ret_cib);
  * describes.
  */
 
+/* One database whose configuration is wanted. */
 struct access_cib_entry {
 	char name[WIRE_NAME_MAX]; /* "": free */
 	bool is_wanted;           /* since the last tick */
@@ -57,6 +58,7 @@ struct access_cib_entry {
 	struct access_cib cib;
 };
 
+/* The state of access_cib.c. */
 struct access_cib_poll {
 	struct access_cib_entry entries[DATABASES_MAX];
 	struct background_task reader;

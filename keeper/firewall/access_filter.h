@@ -41,16 +41,19 @@ struct access_plan {
 	struct access_server servers[DATABASES_MAX]; /* of each database */
 };
 
+/* How a database has last run on this node. */
 struct access_last_run {
 	unsigned port;
 	uid_t owner;
 };
 
+/* The result of the child process, in shared memory. */
 struct access_outcome {
 	struct why why;
 	struct access_facts facts;
 };
 
+/* The state of access_filter.c. */
 struct access_filter {
 	struct background_task writer;
 	struct access_plan plan;     /* the last one written, or attempted */

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "keeper/database.h"
-#include "keeper/databases.h"
 #include "keeper/keeper.h"
 #include "keeper/message_code.h"
 #include "keeper/peers.h"

@@ -18,6 +18,7 @@ struct keeper;
 
 #define FIREWALLD_NODES_SETS 2 /* IPv4 and IPv6 */
 
+/* The result of the child process, in shared memory. */
 struct firewalld_outcome {
 	struct why why;
 	bool has_closed;      /* pcsd, in the last run */
@@ -26,6 +27,7 @@ struct firewalld_outcome {
 	struct config_node filled[FIREWALLD_NODES_SETS][CONFIG_NODES_MAX];
 };
 
+/* The state of firewalld_nodes.c. */
 struct firewalld_nodes {
 	struct background_task writer;
 	struct firewalld_outcome *outcome; /* shared with the writer */

@@ -4,12 +4,10 @@
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "keeper/api/qdevice.h"
 #include "keeper/connection.h"
 #include "keeper/keeper.h"
-#include "keeper/record/decide_view.h"
 #include "keeper/record/fencings.h"
 #include "keeper/record/history.h"
 #include "keeper/record/store.h"

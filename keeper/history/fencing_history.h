@@ -25,6 +25,7 @@ struct wire_packet;
  * databases. */
 #define FENCING_HISTORY_TAG 1000
 
+/* The state of fencing_history.c. */
 struct fencing_history {
 	struct partition_group group;
 	struct fencings fencings;
@@ -79,6 +80,7 @@ struct fence_events {
 	struct fence_event events[FENCE_EVENTS_MAX];
 };
 
+/* The state of these reads. */
 struct fencing_poll {
 	struct fence_events *page, last;
 	struct background_task reader;

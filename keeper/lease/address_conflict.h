@@ -49,6 +49,7 @@ struct address_claim {
 	uint32_t node;
 };
 
+/* The state of address_conflict.c. */
 struct address_conflict {
 	struct address_claim claims[ADDRESSES_MAX];
 };

@@ -63,9 +63,11 @@ save_databases(const struct keeper *keeper)
 static struct held_address *
 find_held(struct keeper *keeper, const char *address)
 {
+	struct addresses *addresses = &keeper->addresses;
+
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (strcmp(keeper->addresses.held[i].address, address) == 0)
-			return &keeper->addresses.held[i];
+		if (strcmp(addresses->held[i].address, address) == 0)
+			return &addresses->held[i];
 	return NULL;
 }
 
@@ -250,12 +252,13 @@ unsigned
 addresses_hashes(
     const struct keeper *keeper, uint32_t ret_hashes[ADDRESSES_MAX])
 {
+	const struct addresses *addresses = &keeper->addresses;
 	unsigned n = 0;
 
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
-		if (keeper->addresses.held[i].address[0] != '\0')
+		if (addresses->held[i].address[0] != '\0')
 			ret_hashes[n++] =
-			    addresses_hash(keeper->addresses.held[i].address);
+			    addresses_hash(addresses->held[i].address);
 	return n;
 }
 
@@ -370,13 +373,15 @@ expel_one(const void *subject)
 void
 addresses_expel(struct keeper *keeper, const char *address)
 {
-	if (background_task_is_under_way(&keeper->addresses.expeller))
+	struct addresses *addresses = &keeper->addresses;
+
+	if (background_task_is_under_way(&addresses->expeller))
 		return;
 	log_error(
 	    "%s is on this node but is assigned to another: it is removed",
 	    address);
 	keeper->io->background_task_begin(
-	    &keeper->addresses.expeller, expel_one, address, NULL, NULL);
+	    &addresses->expeller, expel_one, address, NULL, NULL);
 }
 
 #define TRACE_MS 10000

@@ -23,6 +23,7 @@ struct keeper;
 #define ADDRESS_DATABASE_MAX 64
 #define ADDRESS_TRACES_MAX   32
 
+/* An address that an agent has put on this node, or is about to. */
 struct held_address {
 	char address[ADDRESS_MAX]; /* "": unused entry */
 	char database[ADDRESS_DATABASE_MAX];
@@ -30,11 +31,13 @@ struct held_address {
 	struct moment since;
 };
 
+/* An address that a lease request has listed recently. */
 struct address_trace {
 	uint32_t hash;
 	struct moment seen; /* 0: unused entry */
 };
 
+/* The state of addresses.c. */
 struct addresses {
 	struct held_address held[ADDRESSES_MAX];
 	struct moment checked_at;

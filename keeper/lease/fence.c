@@ -141,9 +141,11 @@ void
 fence_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
 {
+	struct fence *fence = &keeper->fence;
+
 	(void)now;
-	keeper->fence.self = self;
-	keeper->fence.group = *group;
+	fence->self = self;
+	fence->group = *group;
 }
 
 void
@@ -292,9 +294,11 @@ fence_tick(struct keeper *keeper, struct moment now)
 static struct fence_round *
 find_round(struct keeper *keeper, uint32_t node)
 {
+	struct fence *fence = &keeper->fence;
+
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		if (keeper->fence.rounds[i].node == node)
-			return &keeper->fence.rounds[i];
+		if (fence->rounds[i].node == node)
+			return &fence->rounds[i];
 	return NULL;
 }
 
@@ -311,14 +315,14 @@ bool
 fence_on_packet(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)
 {
+	struct fence *fence = &keeper->fence;
 	struct fence_message message;
 
 	if (!fence_code_get(packet, &message))
 		return false;
 	if (!message.is_order)
 		on_reply(keeper, sender, message.reply);
-	else if (message.target == keeper->fence.self &&
-		 sender != keeper->fence.self)
+	else if (message.target == fence->self && sender != fence->self)
 		on_order(keeper, &message, now);
 	return true;
 }
@@ -326,8 +330,10 @@ fence_on_packet(struct keeper *keeper, uint32_t sender,
 static bool
 is_member(const struct keeper *keeper, uint32_t node)
 {
-	for (unsigned i = 0; i < keeper->fence.group.nnodes; i++)
-		if (keeper->fence.group.nodes[i] == node)
+	const struct fence *fence = &keeper->fence;
+
+	for (unsigned i = 0; i < fence->group.nnodes; i++)
+		if (fence->group.nodes[i] == node)
 			return true;
 	return false;
 }

@@ -56,6 +56,7 @@ struct fence_round {
 	bool is_logged; /* the proof was logged */
 };
 
+/* The state of fence.c. */
 struct fence {
 	uint32_t self;
 	struct partition_group group;

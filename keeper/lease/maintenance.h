@@ -83,6 +83,7 @@ struct maintenance_modes {
 	enum maintenance seen[DATABASES_MAX];
 };
 
+/* The state of maintenance.c. */
 struct maintenance_watch {
 	struct maintenance_modes *page, last;
 	struct background_task reader;

@@ -3,9 +3,7 @@
 
 #include <string.h>
 #include <sys/random.h>
-#include <time.h>
 
-#include "fencing/decide_address.h"
 #include "fencing/lease.h"
 #include "gauss/files/small_file.h"
 #include "keeper/api/registry.h"
@@ -13,7 +11,6 @@
 #include "keeper/keeper.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/node_watchdog.h"
-#include "keeper/record/pause.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/own_files.h"
@@ -88,10 +85,11 @@ lease_code_get(const struct wire_packet *packet, struct lease_beat *ret_beat)
 static void
 store_handover(struct keeper *keeper, bool is_exit)
 {
-	struct lease_handover handover = lease_hand_over(
-	    &keeper->node_lease.lease, is_exit, keeper_now(keeper));
+	struct node_lease *state = &keeper->node_lease;
+	struct lease_handover handover =
+	    lease_hand_over(&state->lease, is_exit, keeper_now(keeper));
 
-	keeper->node_lease.stored_ms = handover.wait_ms;
+	state->stored_ms = handover.wait_ms;
 	if (keeper->io->own_file_replace(keeper->run_directory, HANDOVER_FILE,
 		&handover, sizeof(handover)) != 0)
 		log_warning(
@@ -102,8 +100,9 @@ store_handover(struct keeper *keeper, bool is_exit)
 static void
 store_promise(struct keeper *keeper)
 {
-	if (keeper->node_lease.lease.promised_ms !=
-	    keeper->node_lease.stored_ms)
+	struct node_lease *state = &keeper->node_lease;
+
+	if (state->lease.promised_ms != state->stored_ms)
 		store_handover(keeper, false);
 }
 
@@ -126,12 +125,12 @@ load_handover(struct keeper *keeper)
 static void
 send_beat(struct keeper *keeper, struct moment now)
 {
+	struct node_lease *state = &keeper->node_lease;
 	unsigned char buf[LEASE_CODE_MAX];
 	struct lease_beat beat;
 	size_t n;
 
-	if (keeper->node_lease.group.nnodes == 0 ||
-	    !lease_next(&keeper->node_lease.lease, now, &beat))
+	if (state->group.nnodes == 0 || !lease_next(&state->lease, now, &beat))
 		return;
 	store_promise(keeper);
 	n = lease_code_put(buf, sizeof(buf), &beat);
@@ -151,10 +150,11 @@ may_act_on_device(const struct keeper *keeper)
 static bool
 acts_alone(const struct keeper *keeper)
 {
+	const struct node_lease *state = &keeper->node_lease;
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < keeper->node_lease.verdict.nvoters; i++)
-		n += keeper->node_lease.verdict.voters[i].in_ring;
+	for (unsigned i = 0; i < state->verdict.nvoters; i++)
+		n += state->verdict.voters[i].in_ring;
 	return n == 1 && may_act_on_device(keeper);
 }
 
@@ -252,8 +252,10 @@ node_lease_end(struct keeper *keeper, const char *cause)
 static void
 end_without_lease(struct keeper *keeper, struct moment now)
 {
-	if (keeper->node_lease.lease.is_wanted &&
-	    moment_left_ms(lease_ends(&keeper->node_lease.lease), now) == 0)
+	struct node_lease *state = &keeper->node_lease;
+
+	if (state->lease.is_wanted &&
+	    moment_left_ms(lease_ends(&state->lease), now) == 0)
 		node_lease_end(keeper,
 		    "this node's lease ends within a second, or has ended, and was not renewed");
 }
@@ -466,19 +468,23 @@ node_lease_init(struct keeper *keeper, struct moment now)
 void
 node_lease_done(struct keeper *keeper)
 {
+	struct node_lease *state = &keeper->node_lease;
+
 	store_handover(keeper, true);
-	keeper->io->loop_unset(&keeper->node_lease.beat);
-	keeper->io->loop_unset(&keeper->node_lease.edge);
+	keeper->io->loop_unset(&state->beat);
+	keeper->io->loop_unset(&state->edge);
 }
 
 void
 node_lease_set_times(struct keeper *keeper, const struct lease_times *times)
 {
+	struct node_lease *state = &keeper->node_lease;
+
 	if (times->tolerance_s != 0 &&
-	    times->tolerance_s != keeper->node_lease.lease.times.tolerance_s)
+	    times->tolerance_s != state->lease.times.tolerance_s)
 		log_info("a stall of less than %u s is tolerated",
 		    times->tolerance_s);
-	keeper->node_lease.times = *times;
+	state->times = *times;
 	choose_times(keeper);
 }
 
@@ -486,8 +492,10 @@ void
 node_lease_on_evidence(struct keeper *keeper,
     const struct lease_evidence *evidence, struct moment now)
 {
-	lease_pair_on_evidence(&keeper->node_lease.lease, evidence, now);
-	if (keeper->node_lease.lease.pair.limit_ms != 0)
+	struct node_lease *state = &keeper->node_lease;
+
+	lease_pair_on_evidence(&state->lease, evidence, now);
+	if (state->lease.pair.limit_ms != 0)
 		node_lease_tick(keeper, now);
 }
 
@@ -495,18 +503,21 @@ void
 node_lease_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
 {
-	keeper->node_lease.group = *group;
+	struct node_lease *state = &keeper->node_lease;
+
+	state->group = *group;
 	forget_replies(keeper);
-	lease_on_group(
-	    &keeper->node_lease.lease, self, group->nodes, group->nnodes);
+	lease_on_group(&state->lease, self, group->nodes, group->nnodes);
 	node_lease_tick(keeper, now);
 }
 
 void
 node_lease_on_device(struct keeper *keeper, unsigned votes, struct ring ring)
 {
-	keeper->node_lease.device_votes = votes;
-	keeper->node_lease.device_ring = ring;
+	struct node_lease *state = &keeper->node_lease;
+
+	state->device_votes = votes;
+	state->device_ring = ring;
 	count_votes(keeper);
 }
 
@@ -535,9 +546,11 @@ bool
 node_lease_echoed_before(
     const struct keeper *keeper, uint32_t node, int64_t clock_s)
 {
+	const struct node_lease *state = &keeper->node_lease;
+
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		if (keeper->node_lease.asked[i].node == node)
-			return keeper->node_lease.asked[i].at_s < clock_s;
+		if (state->asked[i].node == node)
+			return state->asked[i].at_s < clock_s;
 	return clock_s != 0;
 }
 

@@ -39,6 +39,7 @@ size_t lease_code_put(
 bool lease_code_get(
     const struct wire_packet *packet, struct lease_beat *ret_beat);
 
+/* The state of node_lease.c. */
 struct node_lease {
 	struct lease lease;
 	struct lease_times times; /* as configured */

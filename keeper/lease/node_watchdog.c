@@ -9,7 +9,6 @@
 #include "fencing/watchdog.h"
 #include "fencing/watchdog_survey.h"
 #include "gauss/files/small_file.h"
-#include "keeper/databases.h"
 #include "keeper/keeper.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/record/pause.h"
@@ -86,8 +85,10 @@ device_of_node(const struct keeper *keeper)
 static bool
 waits_for_databases(const struct keeper *keeper, struct moment now)
 {
-	if (!keeper->node_watchdog.is_inherited ||
-	    moment_between_ms(keeper->node_watchdog.started, now) >= INHERIT_MS)
+	const struct node_watchdog *watchdog = &keeper->node_watchdog;
+
+	if (!watchdog->is_inherited ||
+	    moment_between_ms(watchdog->started, now) >= INHERIT_MS)
 		return false;
 	DATABASES_EACH (database, keeper)
 		if (database->is_registered || database->was_revoked)
@@ -116,17 +117,19 @@ gather_databases(const struct keeper *keeper, struct watchdog_facts *facts)
 static unsigned
 reset_s(const struct keeper *keeper)
 {
+	const struct node_watchdog *watchdog = &keeper->node_watchdog;
+
 	return decide_watchdog_trust_reset_s(
-	    &keeper->node_watchdog.device.traits,
-	    keeper->node_watchdog.device.traits.timeout_s);
+	    &watchdog->device.traits, watchdog->device.traits.timeout_s);
 }
 
 static bool
 is_trusted(const struct keeper *keeper, unsigned limit_s, struct why *ret_why)
 {
-	return decide_watchdog_trust(&keeper->node_watchdog.device.traits,
-		   keeper->node_watchdog.is_virtual, limit_s,
-		   ret_why) == TRUST_GIVEN;
+	const struct node_watchdog *watchdog = &keeper->node_watchdog;
+
+	return decide_watchdog_trust(&watchdog->device.traits,
+		   watchdog->is_virtual, limit_s, ret_why) == TRUST_GIVEN;
 }
 
 /* Returns true if the setting watchdog_device allows the open device. One that
@@ -218,14 +221,13 @@ static void
 set_timeout(struct keeper *keeper, unsigned limit_s)
 {
 	struct node_watchdog *watchdog = &keeper->node_watchdog;
+	const struct lease_times *times = &keeper->node_lease.lease.times;
 	const struct watchdog_traits *traits = &watchdog->device.traits;
 
-	keeper->io->watchdog_set(
-	    &watchdog->device, decide_watchdog_trust_timeout_s(traits,
-				   keeper->node_lease.lease.times.reset_s));
+	keeper->io->watchdog_set(&watchdog->device,
+	    decide_watchdog_trust_timeout_s(traits, times->reset_s));
 	/* A device that refuses the wanted timeout may accept a longer one. */
-	if (reset_s(keeper) > limit_s &&
-	    keeper->node_lease.lease.times.reset_s < limit_s)
+	if (reset_s(keeper) > limit_s && times->reset_s < limit_s)
 		keeper->io->watchdog_set(&watchdog->device,
 		    decide_watchdog_trust_timeout_s(traits, limit_s));
 }
@@ -261,6 +263,7 @@ arm_device(struct keeper *keeper, const struct watchdog_facts *facts,
     struct moment now)
 {
 	struct node_watchdog *watchdog = &keeper->node_watchdog;
+	const struct lease_times *times = &keeper->node_lease.lease.times;
 	unsigned limit_s = (unsigned)(facts->limit_ms / 1000);
 	unsigned order[WATCHDOG_DEVICES_MAX], n;
 	struct watchdog_survey survey;
@@ -269,9 +272,9 @@ arm_device(struct keeper *keeper, const struct watchdog_facts *facts,
 	note_try(keeper, now);
 	keeper->io->watchdog_survey(
 	    "", facts->path, watchdog->is_virtual, &survey);
-	survey.tolerance_s = keeper->node_lease.lease.times.tolerance_s;
-	n = decide_watchdog_trust_order(&survey,
-	    keeper->node_lease.lease.times.reset_s, limit_s, order, &problems);
+	survey.tolerance_s = times->tolerance_s;
+	n = decide_watchdog_trust_order(
+	    &survey, times->reset_s, limit_s, order, &problems);
 	for (unsigned i = 0; i < n && watchdog->device.fd < 0; i++) {
 		if (!try_device(
 			keeper, &survey.devices[order[i]], limit_s, &why)) {
@@ -293,8 +296,10 @@ arm_device(struct keeper *keeper, const struct watchdog_facts *facts,
 static void
 begin_to_reopen(struct keeper *keeper, struct moment now)
 {
-	keeper->node_watchdog.is_to_reopen = true;
-	keeper->node_watchdog.reopened_until = moment_after(now, INHERIT_MS);
+	struct node_watchdog *watchdog = &keeper->node_watchdog;
+
+	watchdog->is_to_reopen = true;
+	watchdog->reopened_until = moment_after(now, INHERIT_MS);
 }
 
 /* Time until the last feed, unless the lease is renewed. */
@@ -330,10 +335,11 @@ lengthen_timeout(struct keeper *keeper, const struct watchdog_facts *facts)
 static void
 shorten_timeout(struct keeper *keeper, struct moment now)
 {
+	struct node_watchdog *watchdog = &keeper->node_watchdog;
 	const struct lease_times *times = &keeper->node_lease.lease.times;
 
-	if (keeper->node_watchdog.device.fd >= 0 &&
-	    !keeper->node_watchdog.has_failed && times->tolerance_s != 0 &&
+	if (watchdog->device.fd >= 0 && !watchdog->has_failed &&
+	    times->tolerance_s != 0 &&
 	    (int64_t)reset_s(keeper) * 1000 >
 		gather_facts(keeper, now).limit_ms)
 		set_timeout(keeper, times->limit_s);
@@ -550,14 +556,15 @@ find_problem(const struct database *database, struct why *ret_why)
 {
 	struct keeper *keeper = database->keeper;
 	struct node_watchdog *watchdog = &keeper->node_watchdog;
+	const struct lease_times *times = &keeper->node_lease.lease.times;
 	const char *path = device_of_node(keeper);
-	int64_t lease_ms = keeper->node_lease.lease.times.lease_ms;
+	int64_t lease_ms = times->lease_ms;
 
 	if (strcmp(path, database->registration.watchdog) != 0)
 		why_set(ret_why,
 		    "watchdog_device is %s, and another database on this node has %s: a node has one",
 		    database->registration.watchdog, path);
-	else if (lease_ms != 0 && keeper->node_lease.lease.times.limit_s == 0)
+	else if (lease_ms != 0 && times->limit_s == 0)
 		why_set(ret_why,
 		    "a lease of %.1f s, as corosync is configured, is too short for a watchdog",
 		    (double)lease_ms / 1000);

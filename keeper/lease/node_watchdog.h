@@ -21,6 +21,7 @@ struct database;
 struct keeper;
 struct why;
 
+/* The state of node_watchdog.c. */
 struct node_watchdog {
 	struct watchdog device;
 	bool is_virtual; /* the node is a virtual machine */

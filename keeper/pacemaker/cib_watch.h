@@ -15,6 +15,7 @@
 
 struct keeper;
 
+/* The state of cib_watch.c. */
 struct cib_watch {
 	bool is_open;
 	int fd;

@@ -160,19 +160,22 @@ worker_ready(void *context)
 bool
 pacemaker_messages_start(struct keeper *keeper, struct why *why)
 {
-	if (!keeper->io->pacemaker_worker_start(
-		&keeper->pacemaker_messages.worker, why))
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+
+	if (!keeper->io->pacemaker_worker_start(&messages->worker, why))
 		return false;
 	why_set(why, "the process that talks to Pacemaker cannot be watched");
 	return keeper->io->loop_watch(
-	    keeper->pacemaker_messages.worker.fd, worker_ready, keeper);
+	    messages->worker.fd, worker_ready, keeper);
 }
 
 void
 pacemaker_messages_stop(struct keeper *keeper)
 {
-	keeper->io->loop_unwatch(keeper->pacemaker_messages.worker.fd);
-	keeper->io->pacemaker_worker_stop(&keeper->pacemaker_messages.worker);
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+
+	keeper->io->loop_unwatch(messages->worker.fd);
+	keeper->io->pacemaker_worker_stop(&messages->worker);
 }
 
 /* Sends the next message of a database. The databases take turns. */

@@ -24,11 +24,13 @@ struct why;
  * rules. gaussha-relay shows whether they relay messages between the nodes.
  */
 
+/* The values of the two attributes. */
 struct gateway_values {
 	uint32_t nanswering;
 	uint8_t relay;
 };
 
+/* The values that were last observed, confirmed by Pacemaker, and sent. */
 struct pacemaker_gateway {
 	struct gateway_values seen, published, sent;
 	bool is_published;
@@ -43,6 +45,7 @@ bool pacemaker_gateway_next(struct pacemaker_gateway *gateway,
 void pacemaker_gateway_on_answer(struct pacemaker_gateway *gateway,
     const struct pacemaker_worker_answer *answer, struct moment now);
 
+/* The state of pacemaker_messages.c. */
 struct pacemaker_messages {
 	struct pacemaker_worker worker;
 	/* The source of the message that is being sent: a database, this node's
@@ -73,6 +76,7 @@ void pacemaker_messages_send(struct keeper *keeper);
 
 #define PACEMAKER_DAEMONS 2
 
+/* A daemon of Pacemaker that loses the attributes when it is restarted. */
 struct pacemaker_daemon {
 	struct keeper *keeper;
 	const char *name;

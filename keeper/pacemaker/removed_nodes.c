@@ -4,7 +4,6 @@
 #include <arpa/inet.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "keeper/connection.h"
 #include "keeper/keeper.h"

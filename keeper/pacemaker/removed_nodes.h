@@ -41,6 +41,7 @@ bool decide_removed_node(const struct removed_node_facts *facts);
 bool decide_removed_node_search(
     bool is_done, int64_t changed_ms, int64_t searched_ms);
 
+/* The state of removed_nodes.c. */
 struct removed_nodes {
 	struct background_task task;
 	struct moment changed, searched_at;

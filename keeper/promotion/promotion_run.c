@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/promotion/promotion_run.h"
 
-#include <string.h>
-
 #include "keeper/database_manager.h"
 #include "keeper/keeper.h"
 #include "keeper/promotion/decide_promotion.h"

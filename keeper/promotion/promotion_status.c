@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "keeper/database.h"
 #include "keeper/keeper.h"
@@ -14,7 +13,6 @@
 #include "keeper/record/region.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/own_data.h"
-#include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "lib/text.h"
 

@@ -2,7 +2,6 @@
 #include "keeper/record/rule.h"
 
 #include <stddef.h>
-#include <string.h>
 
 static bool
 member_equal(const struct member *a, const struct member *b)

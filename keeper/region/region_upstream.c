@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/region/region_upstream.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/database.h"

@@ -21,9 +21,9 @@ is_far_behind(struct lsn local, struct lsn written)
 }
 
 static bool
-is_sample_due(const struct consistency_state *state, struct moment looked_at)
+is_sample_due(const struct consistency_state *state, struct moment observed_at)
 {
-	return moment_between_ms(state->noted_at, looked_at) >=
+	return moment_between_ms(state->noted_at, observed_at) >=
 	       CONSISTENCY_STALL_MS;
 }
 

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #include "gauss/files/sync_settings.h"
 #include "keeper/database_manager.h"

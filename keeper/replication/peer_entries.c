@@ -220,15 +220,16 @@ static bool
 find_host(const struct database *database, uint32_t node, struct moment now,
     char ret_host[PEER_HOST_MAX])
 {
+	const struct peer_entries *state = &database->keeper->peer_entries;
 	const char *own_host = database->observer.seen.ha_host;
 	const char *peers = database->observer.survey.peers;
 
-	return peer_host_find(&database->keeper->peer_entries.cluster, node,
-		   own_host, peers, ret_host) ||
+	return peer_host_find(
+		   &state->cluster, node, own_host, peers, ret_host) ||
 	       (database->registration.local_access != LOCAL_ACCESS_ALL &&
 		   settings_exchange_is_asked(database, node, now) &&
-		   peer_host_find(&database->keeper->peer_entries.cluster, node,
-		       own_host, "", ret_host) &&
+		   peer_host_find(
+		       &state->cluster, node, own_host, "", ret_host) &&
 		   peer_host_is_listed(peers, ret_host));
 }
 
@@ -267,10 +268,11 @@ add_missing(
 static void
 confirm_removals(const struct database *database, unsigned db_index)
 {
-	for (unsigned i = 0; i < database->keeper->peer_entries.nremoved; i++) {
+	struct peer_entries *state = &database->keeper->peer_entries;
+
+	for (unsigned i = 0; i < state->nremoved; i++) {
 		struct entry_removal *removal =
-		    &database->keeper->peer_entries.removed[i]
-			 .entries[db_index];
+		    &state->removed[i].entries[db_index];
 
 		if (removal->request == 0 ||
 		    removal->request != database->observer.readdressed)
@@ -370,45 +372,45 @@ store_hosts(struct keeper *keeper)
 static bool
 is_missing_there(const struct database *database, const struct report *primary)
 {
+	const struct peer_entries *state = &database->keeper->peer_entries;
 	const char *host = database->observer.seen.ha_host;
 
 	return primary->survey.is_made && host[0] != '\0' &&
 	       !database->own.cascaded &&
 	       !peer_host_is_listed(primary->survey.peers, host) &&
-	       (!database->keeper->peer_entries.is_current ||
+	       (!state->is_current ||
 		   peer_host_count(primary->survey.peers) + 1 <
-		       database->keeper->peer_entries.cluster.nnodes);
+		       state->cluster.nnodes);
 }
 
 bool
 peer_entries_awaits(
     const struct database *database, uint32_t primary, struct moment now)
 {
+	const struct peer_entries *state = &database->keeper->peer_entries;
 	const struct peer *peer = peers_get(&database->peers, primary);
 
 	if (peer == NULL || !database->registration.full ||
 	    !observer_sees(database) ||
-	    moment_between_ms(database->keeper->peer_entries.changed_at, now) >=
-		AWAITED_MS)
+	    moment_between_ms(state->changed_at, now) >= AWAITED_MS)
 		return false;
 	return !database->observer.survey.is_made ||
 	       is_missing_there(database, &peer->report) ||
 	       (may_be_missing(database, peer, now) &&
-		   !(database->keeper->peer_entries.is_current &&
-		       is_complete(database)));
+		   !(state->is_current && is_complete(database)));
 }
 
 void
 peer_entries_start(struct keeper *keeper)
 {
+	struct peer_entries *state = &keeper->peer_entries;
 	struct why why;
 	size_t n = 0;
 
 	if (keeper->io->store_read(keeper->state_directory, HOSTS_FILE,
-		(unsigned char *)keeper->peer_entries.stored, &n,
-		&why) != STORE_FOUND)
+		(unsigned char *)state->stored, &n, &why) != STORE_FOUND)
 		n = 0;
-	keeper->peer_entries.stored[n] = '\0';
+	state->stored[n] = '\0';
 }
 
 void

@@ -31,6 +31,7 @@ struct why;
 
 #define REMOVED_HOSTS_MAX (2 * CONFIG_NODES_MAX)
 
+/* What has become of the entries for a removed address. */
 enum entry_state {
 	ENTRY_UNKNOWN,
 	ENTRY_RETAINED, /* it is the last one, and goes when there is another */
@@ -58,6 +59,7 @@ struct entry_change {
 	char names[2 * PEER_HOST_MAX]; /* as in the worker's request */
 };
 
+/* The state of peer_entries.c. */
 struct peer_entries {
 	struct background_task reader;
 	struct config *page; /* shared with the reader */

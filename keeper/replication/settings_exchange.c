@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/settings_exchange.h"
 
-#include <string.h>
-
 #include "gauss/files/primary_settings.h"
 #include "keeper/database.h"
 #include "keeper/keeper.h"
@@ -83,11 +81,12 @@ static bool
 read_settings(const void *subject)
 {
 	const struct database *database = subject;
+	const struct settings_exchange *exchange =
+	    &database->keeper->settings_exchange;
 
 	return primary_settings_read(database->name,
 	    database->registration.datadir, database->registration.gausshome,
-	    database->keeper->settings_exchange.offset,
-	    database->keeper->settings_exchange.page);
+	    exchange->offset, exchange->page);
 }
 
 static void

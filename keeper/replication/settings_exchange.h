@@ -40,6 +40,7 @@ struct settings_requester {
 	struct moment at;
 };
 
+/* The state of settings_exchange.c. */
 struct settings_exchange {
 	struct settings_requester requesters[PARTITION_NODES_MAX];
 	bool is_logged; /* that these requesters were answered */

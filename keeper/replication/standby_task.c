@@ -2,7 +2,6 @@
 #include "keeper/replication/standby_task.h"
 
 #include <stddef.h>
-#include <string.h>
 
 #include "keeper/database_manager.h"
 #include "keeper/region/region_state.h"

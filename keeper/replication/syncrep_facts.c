@@ -12,7 +12,6 @@
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/decide_sync_set.h"
 #include "keeper/replication/syncrep.h"
-#include "lib/log.h"
 #include "lib/text.h"
 
 /* Observing a busy server takes seconds, and so does the end of a dead

@@ -43,12 +43,12 @@ static void
 record_stall(
     struct keeper *keeper, const char *subject, int64_t ms, int64_t now_s)
 {
+	struct stalls *stalls = &keeper->stalls;
 	char text[48];
 
-	if (ms < SHORTEST_MS || ms > LONGEST_MS ||
-	    ms <= keeper->stalls.longest.ms)
+	if (ms < SHORTEST_MS || ms > LONGEST_MS || ms <= stalls->longest.ms)
 		return;
-	keeper->stalls.longest = (struct stall){ ms, now_s };
+	stalls->longest = (struct stall){ ms, now_s };
 	log_info("%s stalled for %" PRId64 " ms, the longest time so far",
 	    subject, ms);
 	snprintf(text, sizeof(text), "%" PRId64 " %" PRId64 "\n", ms, now_s);
@@ -58,17 +58,21 @@ record_stall(
 static void
 discard_gap(struct keeper *keeper, struct moment now)
 {
-	keeper->stalls.regrouped = now;
-	keeper->stalls.gap_ms = 0;
+	struct stalls *stalls = &keeper->stalls;
+
+	stalls->regrouped = now;
+	stalls->gap_ms = 0;
 }
 
 /* After a stall that outlasts the token, the same members form a new ring. */
 void
 stalls_on_group(struct keeper *keeper, unsigned nmembers, struct moment now)
 {
-	if (nmembers != keeper->stalls.nmembers)
+	struct stalls *stalls = &keeper->stalls;
+
+	if (nmembers != stalls->nmembers)
 		discard_gap(keeper, now);
-	keeper->stalls.nmembers = nmembers;
+	stalls->nmembers = nmembers;
 }
 
 void

@@ -25,6 +25,7 @@ struct stall {
 	int64_t when_s; /* its end, in seconds since 1970 */
 };
 
+/* The state of stalls.c. */
 struct stalls {
 	struct stall longest;
 	unsigned nmembers;

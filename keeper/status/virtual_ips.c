@@ -62,10 +62,11 @@ virtual_ips_parse(const char *text, struct virtual_ips *ret_ips)
 const struct virtual_ips *
 virtual_ips_get(const struct keeper *keeper, const char *database)
 {
+	const struct virtual_ip_poll *state = &keeper->virtual_ip_poll;
+
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
-		if (strcmp(keeper->virtual_ip_poll.entries[i].database,
-			database) == 0)
-			return &keeper->virtual_ip_poll.entries[i].ips;
+		if (strcmp(state->entries[i].database, database) == 0)
+			return &state->entries[i].ips;
 	return NULL;
 }
 
@@ -109,9 +110,11 @@ on_queried(void *context)
 static int64_t
 interval_ms(const struct keeper *keeper)
 {
-	if (keeper->virtual_ip_poll.changes != cib_watch_count(keeper))
+	const struct virtual_ip_poll *state = &keeper->virtual_ip_poll;
+
+	if (state->changes != cib_watch_count(keeper))
 		return CHANGED_MS;
-	if (!keeper->virtual_ip_poll.reader.is_done)
+	if (!state->reader.is_done)
 		return FAILED_MS;
 	DATABASES_EACH (database, keeper)
 		if (virtual_ips_get(keeper, database->name) == NULL)

@@ -33,11 +33,13 @@ void virtual_ips_path(
  * are not addresses. Pure. */
 void virtual_ips_parse(const char *text, struct virtual_ips *ret_ips);
 
+/* The clients' addresses of one database. */
 struct database_ips {
 	char database[WIRE_NAME_MAX];
 	struct virtual_ips ips;
 };
 
+/* The state of virtual_ips.c. */
 struct virtual_ip_poll {
 	struct database_ips entries[DATABASES_MAX];
 	struct database_ips *shared; /* the reader's result */
