@@ -5,10 +5,17 @@
 #include <linux/netfilter/nf_tables.h>
 #include <linux/netfilter/nfnetlink.h>
 #include <linux/netlink.h>
+#include <sched.h>
 #include <stdint.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "keeper/firewall/access_facts.h"
+#include "keeper/record/store.h"
+#include "lib/run.h"
+#include "lib/why.h"
 #include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
 
 static unsigned char bytes[1024] __attribute__((aligned(8)));
 static size_t nbytes;
@@ -86,6 +93,42 @@ a_cut_message_is_ignored(void)
 		CHECK_EQ(access_watch_parse(bytes, cut), ACCESS_CHANGE_NONE);
 }
 
+static struct why why;
+
+static bool
+has_table(void)
+{
+	static const char *const argv[] = { "nft", "list", "table", "inet",
+		"gaussha_access", NULL };
+	static struct run nft;
+
+	nft = (struct run){ .argv = argv,
+		.deadline = moment_after(moment_now(), 5000) };
+	return run(&nft, &why) && HAS_STR(nft.output, "15400");
+}
+
+static void
+the_stored_rules_are_set(void)
+{
+	static unsigned char stored[STORE_BYTES_MAX];
+	static struct access_facts facts = { .n = 1,
+		.databases = { { .name = "db",
+		    .access = LOCAL_ACCESS_OWNER,
+		    .owner = 1900,
+		    .port = 15400,
+		    .claim = ACCESS_CLAIM_OWN } } };
+	struct scratch scratch;
+
+	if (geteuid() != 0 || unshare(CLONE_NEWNET) != 0)
+		check_skip("needs a network namespace");
+	scratch = scratch_make();
+	CHECK(access_boot_set(scratch.root, &why) && !has_table());
+	CHECK(store_write(scratch.root, ACCESS_FACTS_FILE, stored,
+	    access_facts_put(stored, sizeof(stored), &facts), &why));
+	CHECK(access_boot_set(scratch.root, &why) && has_table());
+	scratch_drop(&scratch);
+}
+
 CHECK_CASES(a_flushed_table_is_noticed, a_deleted_rule_is_noticed,
     a_replaced_table_is_there, other_tables_do_not_matter,
-    a_cut_message_is_ignored)
+    a_cut_message_is_ignored, the_stored_rules_are_set)

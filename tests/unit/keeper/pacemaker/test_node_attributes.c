@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/pacemaker/node_attributes.h"
 
+#include <string.h>
+
+#include "keeper/pacemaker/decide_score.h"
+#include "keeper/report.h"
 #include "tests/unit/check.h"
 
 static const struct attribute_update_facts calm = {
@@ -184,6 +188,167 @@ the_score_of_a_promoted_node_waits_for_its_address(void)
 	    decide_attribute_update_score(&facts, SCORE_PRIMARY, SCORE_READY));
 }
 
+static struct report own, primary;
+static struct score_verdict score;
+static struct attribute_values values;
+
+static struct attribute_source
+standby(void)
+{
+	memset(&own, 0, sizeof(own));
+	memset(&primary, 0, sizeof(primary));
+	memset(&score, 0, sizeof(score));
+	own.node = 2;
+	own.running = own.answered = true;
+	own.role = ROLE_STANDBY;
+	own.db_state = DB_STATE_NORMAL;
+	own.detail = DETAIL_NORMAL;
+	own.term = 7;
+	own.lsn.bytes = 0x5000100;
+	own.percent = -1;
+	primary.node = 1;
+	primary.lsn.bytes = 0x5000180;
+	score.score = SCORE_READY;
+	return (struct attribute_source){ .own = &own,
+		.primary = &primary,
+		.score = &score,
+		.is_registered = true,
+		.record = "term 7 of n1, ANY 1 (n2)" };
+}
+
+static const char *
+shown(const struct attribute_source *source, enum attribute_kind which)
+{
+	node_attributes_fill(source, &values);
+	return values.value[which];
+}
+
+static void
+a_standby_shows_its_score_state_term_and_lag(void)
+{
+	struct attribute_source source = standby();
+
+	CHECK_STR(shown(&source, ATTR_SCORE), "200");
+	CHECK_STR(shown(&source, ATTR_STATE), "Standby Normal");
+	CHECK_STR(shown(&source, ATTR_TERM), "7");
+	CHECK_STR(shown(&source, ATTR_LSN), "0/5000100");
+	CHECK_STR(shown(&source, ATTR_LAG), "128");
+	CHECK_STR(shown(&source, ATTR_PROMOTION), "");
+	CHECK_STR(shown(&source, ATTR_RECORD), "");
+}
+
+static void
+what_stands_against_a_promotion_is_shown_in_a_sentence(void)
+{
+	struct attribute_source source = standby();
+
+	score.score = SCORE_NONE;
+	why_set(&score.why, "n2 may not be promoted: n3 has newer data");
+	CHECK_STR(shown(&source, ATTR_SCORE), "-INFINITY");
+	CHECK_STR(shown(&source, ATTR_PROMOTION),
+	    "n2 may not be promoted: n3 has newer data");
+}
+
+static void
+a_primary_has_a_lasting_score_under_the_name_of_the_other(void)
+{
+	struct attribute_source source = standby();
+	char one[ATTRIBUTE_MAX], other[ATTRIBUTE_MAX];
+
+	CHECK_STR(shown(&source, ATTR_PERMANENT), "");
+	source.has_permanent = true;
+	CHECK_STR(shown(&source, ATTR_PERMANENT), "800");
+	node_attributes_name("db", ATTR_SCORE, one);
+	node_attributes_name("db", ATTR_PERMANENT, other);
+	CHECK_STR(one, other);
+}
+
+static void
+a_primary_shows_its_standbys(void)
+{
+	struct attribute_source source = standby();
+
+	own.node = 1;
+	own.role = ROLE_PRIMARY;
+	own.nsenders = 2;
+	strcpy(own.senders[0].name, "n2");
+	strcpy(own.senders[0].sync_state, "Quorum");
+	strcpy(own.senders[1].name, "n3");
+	strcpy(own.senders[1].sync_state, "Async");
+	CHECK_STR(shown(&source, ATTR_SYNC), "n2=Quorum n3=Async");
+	CHECK_STR(shown(&source, ATTR_LAG), "");
+	CHECK_STR(shown(&source, ATTR_RECORD), "term 7 of n1, ANY 1 (n2)");
+}
+
+static void
+a_standby_that_is_waited_for_says_so(void)
+{
+	struct attribute_source source = standby();
+
+	strcpy(own.application_name, "n2");
+	CHECK_STR(shown(&source, ATTR_SYNC), "");
+	primary.nsenders = 1;
+	strcpy(primary.senders[0].name, "n2");
+	strcpy(primary.senders[0].sync_state, "Async");
+	CHECK_STR(shown(&source, ATTR_SYNC), "");
+	strcpy(primary.senders[0].sync_state, "Quorum");
+	CHECK_STR(shown(&source, ATTR_SYNC), "yes");
+	source.primary = NULL;
+	CHECK_STR(shown(&source, ATTR_SYNC), "");
+}
+
+static void
+a_broken_stream_is_one_state_however_often_it_is_tried(void)
+{
+	struct attribute_source source = standby();
+
+	own.db_state = DB_STATE_NEED_REPAIR;
+	own.detail = DETAIL_CONNECTING;
+	CHECK_STR(
+	    shown(&source, ATTR_STATE), "Standby Need repair (Disconnected)");
+}
+
+static void
+a_build_shows_how_far_it_is(void)
+{
+	struct attribute_source source = standby();
+
+	own.running = own.answered = false;
+	own.building = true;
+	CHECK_STR(shown(&source, ATTR_STATE), "building");
+	own.percent = 45;
+	CHECK_STR(shown(&source, ATTR_STATE), "building 45%");
+	CHECK_STR(shown(&source, ATTR_LSN), "");
+}
+
+static void
+what_is_stopped_or_not_kept_here_shows_nothing(void)
+{
+	struct attribute_source source = standby();
+
+	own.running = own.answered = false;
+	score.score = SCORE_NONE;
+	CHECK_STR(shown(&source, ATTR_STATE), "");
+	source = standby();
+	source.is_registered = false;
+	for (unsigned i = 0; i < ATTR_COUNT; i++)
+		CHECK_STR(shown(&source, (enum attribute_kind)i), "");
+}
+
+static void
+more_standbys_than_an_attribute_holds_are_cut(void)
+{
+	struct attribute_source source = standby();
+
+	own.role = ROLE_PRIMARY;
+	own.nsenders = REPORT_SENDERS_MAX;
+	for (unsigned i = 0; i < REPORT_SENDERS_MAX; i++) {
+		memset(own.senders[i].name, 'n', REPORT_NAME_MAX - 1);
+		strcpy(own.senders[i].sync_state, "Quorum");
+	}
+	CHECK_EQ(strlen(shown(&source, ATTR_SYNC)), ATTRIBUTE_MAX - 1);
+}
+
 CHECK_CASES(the_score_of_a_promoted_node_waits_for_its_address,
     a_switchover_is_not_disturbed_before_its_demote,
     a_changed_configuration_delays_only_what_can_wait,
@@ -196,4 +361,11 @@ CHECK_CASES(the_score_of_a_promoted_node_waits_for_its_address,
     while_a_lost_primary_is_replaced_nothing_is_shown,
     why_nobody_is_promoted_is_shown_after_ten_seconds,
     a_cluster_that_begins_has_lost_none,
-    while_pacemaker_does_not_know_the_primary_s_role_nothing_is_shown)
+    while_pacemaker_does_not_know_the_primary_s_role_nothing_is_shown,
+    a_standby_shows_its_score_state_term_and_lag,
+    what_stands_against_a_promotion_is_shown_in_a_sentence,
+    a_primary_has_a_lasting_score_under_the_name_of_the_other,
+    a_primary_shows_its_standbys, a_standby_that_is_waited_for_says_so,
+    a_broken_stream_is_one_state_however_often_it_is_tried,
+    a_build_shows_how_far_it_is, what_is_stopped_or_not_kept_here_shows_nothing,
+    more_standbys_than_an_attribute_holds_are_cut)
