@@ -399,7 +399,7 @@ clients_wait_from_the_loss_of_the_primary_on(void)
 
 /* The primary that ended gave both the last of its log, one after the other. */
 static void
-who_was_looked_at_before_another_is_not_behind_it_yet(void)
+a_node_observed_earlier_is_not_behind_yet(void)
 {
 	struct observer *observer = &nodes[0].databases.all[0].observer;
 	static struct score_facts facts;
@@ -773,8 +773,7 @@ the_third_is_primary_and_its_keeper_comes_anew(void)
 
 /* It knows the rule, and has not heard yet who streams. */
 static void
-a_keeper_that_comes_anew_looks_for_a_while_before_it_says_that_commits_wait(
-    void)
+a_restarted_keeper_observes_before_it_reports_waiting_commits(void)
 {
 	struct why why;
 
@@ -811,7 +810,7 @@ the_others_stream(void)
 }
 
 static void
-look(struct moment at)
+observe_at(struct moment at)
 {
 	now = at;
 	for (unsigned i = 0; i < 2; i++) {
@@ -838,28 +837,28 @@ a_commit_that_was_not_seen_to_wait_is_probed_again(void)
 	the_third_is_primary_and_its_keeper_comes_anew();
 	the_others_stream();
 	keepers[2]->observer.seen.sync_settings.gaps = 1;
-	look(now);
+	observe_at(now);
 	CHECK_EQ(syncrep->step, RULE_CHANGE_NAMING);
 	CHECK(decide_sync_names_had_empty_rule(view_record(&keepers[2]->view)));
 	keepers[2]->observer.seen.sync_settings.gaps = 0;
-	look(moment_after(now, 500));
+	observe_at(moment_after(now, 500));
 	syncrep_on_answer(keepers[2], &named, now);
 	CHECK_EQ(syncrep->step, RULE_CHANGE_ENFORCING);
-	look(moment_after(now, 500));
+	observe_at(moment_after(now, 500));
 	CHECK_EQ(syncrep->step, RULE_CHANGE_ENFORCING);
-	look(moment_after(now, 10000));
+	observe_at(moment_after(now, 10000));
 	CHECK_EQ(syncrep->step, RULE_CHANGE_NAMING);
 	named.probe_waited = true;
 	syncrep_on_answer(keepers[2], &named, now);
-	look(moment_after(now, 500));
+	observe_at(moment_after(now, 500));
 	CHECK_EQ(syncrep->step, RULE_CHANGE_WAITING);
 }
 
 static void
-look_for(int64_t ms)
+observe_for(int64_t ms)
 {
 	for (; ms > 0; ms -= 500)
-		look(moment_after(now, 500));
+		observe_at(moment_after(now, 500));
 }
 
 /* Ends the pending attempt with this outcome, without a commit that waited.
@@ -878,7 +877,7 @@ fail_probe(int worker, enum db_worker_outcome outcome)
 	CHECK(IS_EQ(request.operation, DB_WORKER_NAME) && request.from_nothing);
 	CHECK_EQ(
 	    moment_left_ms(request.deadline, now), request.probe_ms * 5 / 2);
-	look_for(request.probe_ms);
+	observe_for(request.probe_ms);
 	memset(own->pending, 0, sizeof(own->pending));
 	syncrep_on_answer(keepers[2], &answer, now);
 	return request;
@@ -901,25 +900,25 @@ a_slow_host_gets_more_time_for_each_test_commit(void)
 		keepers[i]->observer.seen.state.lsn.bytes = 1200;
 	}
 	keepers[2]->observer.seen.sync_settings.gaps = 1;
-	look(now);
+	observe_at(now);
 	keepers[2]->observer.seen.sync_settings.gaps = 0;
 	worker = watch_worker(2);
-	look(moment_after(now, 500));
+	observe_at(moment_after(now, 500));
 	CHECK_EQ(fail_probe(worker, DB_WORKER_FAILED).probe_ms, 2000);
-	look(now);
+	observe_at(now);
 	CHECK_EQ(fail_probe(worker, DB_WORKER_UNANSWERED).probe_ms, 4000);
-	look(now);
+	observe_at(now);
 	CHECK_EQ(fail_probe(worker, DB_WORKER_DONE).probe_ms, 8000);
 	for (unsigned i = 0; i < 40; i++) {
 		/* Clients can write between two attempts. */
-		look_for(9500);
+		observe_for(9500);
 		CHECK_EQ(syncrep->step, RULE_CHANGE_ENFORCING);
-		look_for(500);
+		observe_for(500);
 		CHECK_EQ(fail_probe(worker, DB_WORKER_DONE).probe_ms, 16000);
 	}
-	look_for(10000);
+	observe_for(10000);
 	syncrep_on_answer(keepers[2], &waited, now);
-	look(moment_after(now, 500));
+	observe_at(moment_after(now, 500));
 	CHECK_EQ(syncrep->step, RULE_CHANGE_WAITING);
 	CHECK_EQ(syncrep->nprobes_failed, 0);
 }
@@ -939,18 +938,18 @@ who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted(void)
 	keepers[1]->observer.seen.state.receiving = true;
 	keepers[0]->observer.seen.state.lsn.bytes = 1200;
 	keepers[1]->observer.seen.state.lsn.bytes = 1200;
-	look(now);
-	look(moment_after(now, 5000));
+	observe_at(now);
+	observe_at(moment_after(now, 5000));
 	CHECK(syncrep_duplicate_address(keepers[2], 1, now) == NULL);
 	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 
 	keepers[1]->observer.seen.state.receiving = false;
-	look(moment_after(now, 100));
+	observe_at(moment_after(now, 100));
 	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 	for (unsigned i = 0; i < 4; i++)
-		look(moment_after(now, 2499));
+		observe_at(moment_after(now, 2499));
 	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
-	look(moment_after(now, 4));
+	observe_at(moment_after(now, 4));
 	CHECK(syncrep_duplicate_address(keepers[2], 1, now) == NULL);
 	CHECK_STR(syncrep_duplicate_address(keepers[2], 2, now), "192.0.2.9");
 	registration_complaint(keepers[2], now, &why);
@@ -961,7 +960,7 @@ who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted(void)
 	CHECK_EQ(facts.senders[1].incarnation.id, 0);
 
 	keepers[1]->observer.seen.state.receiving = true;
-	look(moment_after(now, 100));
+	observe_at(moment_after(now, 100));
 	CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 }
 
@@ -979,12 +978,12 @@ who_has_not_what_it_is_said_to_have_flushed_is_not_counted(void)
 	for (unsigned i = 0; i < 30; i++) {
 		keepers[1]->observer.seen.state.lsn = sender->flushed;
 		sender->flushed.bytes += 100;
-		look(moment_after(now, 500));
+		observe_at(moment_after(now, 500));
 		CHECK(syncrep_duplicate_address(keepers[2], 2, now) == NULL);
 	}
 	for (unsigned i = 0; i < 21; i++) {
 		sender->flushed.bytes += 100;
-		look(moment_after(now, 500));
+		observe_at(moment_after(now, 500));
 	}
 	CHECK(syncrep_duplicate_address(keepers[2], 1, now) == NULL);
 	CHECK(syncrep_duplicate_address(keepers[2], 2, now) != NULL);
@@ -1025,7 +1024,7 @@ of_two_who_ask_at_once_the_first_goes_on(void)
 }
 
 static void
-a_later_candidate_takes_the_grant_of_one_who_hangs(void)
+a_later_candidate_replaces_the_grant_of_a_hanging_one(void)
 {
 	begin();
 	for (unsigned i = 0; i < KEEPERS; i++)
@@ -1156,21 +1155,21 @@ a_promotion_is_in_the_history_of_all(void)
 
 /* After whatever else there is to tell. */
 static bool
-tells_failure(unsigned i, int64_t after_ms)
+publishes_failure(unsigned i, int64_t after_ms)
 {
 	static const struct pacemaker_worker_answer answer = { .ok = true };
 	struct pacemaker_worker_message message;
-	bool is_told = false;
+	bool is_published = false;
 
 	now = moment_after(now, after_ms);
-	for (int n = 0; n < 20 && !is_told; n++) {
+	for (int n = 0; n < 20 && !is_published; n++) {
 		if (!node_attributes_next(keepers[i], now, &message))
 			return false;
-		is_told = message.is_failure;
+		is_published = message.is_failure;
 		node_attributes_on_answer(keepers[i], &answer, now);
 	}
-	CHECK(is_told);
-	return is_told;
+	CHECK(is_published);
+	return is_published;
 }
 
 static unsigned
@@ -1215,15 +1214,15 @@ a_standby_that_died_half_built_has_failed_when_no_agent_comes(void)
 	keepers[0]->attended_at = now;
 	now = moment_after(now, 1000);
 	node_attributes_on_death(keepers[0], now);
-	CHECK(!tells_failure(0, 50000));
-	CHECK(tells_failure(0, 60000));
-	CHECK(!tells_failure(0, 100000));
+	CHECK(!publishes_failure(0, 50000));
+	CHECK(publishes_failure(0, 60000));
+	CHECK(!publishes_failure(0, 100000));
 	node_attributes_on_death(keepers[0], now);
 	keepers[0]->attended_at = moment_after(now, 3000);
-	CHECK(!tells_failure(0, 200000));
+	CHECK(!publishes_failure(0, 200000));
 	observer->is_building = false;
 	node_attributes_on_death(keepers[0], now);
-	CHECK(tells_failure(0, 100));
+	CHECK(publishes_failure(0, 100));
 }
 
 CHECK_CASES_WITH(begin, NULL, three_keepers_have_a_view,
@@ -1236,7 +1235,7 @@ CHECK_CASES_WITH(begin, NULL, three_keepers_have_a_view,
     clients_wait_from_the_loss_of_the_primary_on,
     in_a_new_group_all_report_at_once,
     a_promotion_waits_for_a_pending_update_of_the_record,
-    who_was_looked_at_before_another_is_not_behind_it_yet,
+    a_node_observed_earlier_is_not_behind_yet,
     no_standby_is_ahead_of_a_primary_whose_stop_is_not_reported_yet,
     a_primary_from_before_is_granted_the_first_term_in_its_place,
     a_primary_from_before_is_not_granted_what_another_may_have,
@@ -1248,14 +1247,14 @@ CHECK_CASES_WITH(begin, NULL, three_keepers_have_a_view,
     a_survivor_without_a_stream_refuses_before_it_has_a_view,
     a_standby_that_cannot_refuse_yet_is_waited_for,
     a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before,
-    a_keeper_that_comes_anew_looks_for_a_while_before_it_says_that_commits_wait,
+    a_restarted_keeper_observes_before_it_reports_waiting_commits,
     a_commit_that_was_not_seen_to_wait_is_probed_again,
     a_slow_host_gets_more_time_for_each_test_commit,
     who_streams_under_the_name_of_a_standby_that_does_not_is_not_counted,
     who_has_not_what_it_is_said_to_have_flushed_is_not_counted,
     who_has_less_is_refused_with_the_name_of_who_has_more,
     of_two_who_ask_at_once_the_first_goes_on,
-    a_later_candidate_takes_the_grant_of_one_who_hangs,
+    a_later_candidate_replaces_the_grant_of_a_hanging_one,
     a_grant_ends_with_its_deadline, a_disk_that_hangs_counts_as_one_that_fails,
     a_promotion_is_in_the_history_of_all,
     nobody_is_sent_where_there_is_no_metadatabase,

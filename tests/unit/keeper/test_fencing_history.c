@@ -80,7 +80,7 @@ the_first_member_reads_soon_after_a_loss_and_now_and_then(void)
 }
 
 static void
-who_promotes_after_a_loss_reads_until_a_fencing_is_known(void)
+a_promoting_node_reads_until_a_fencing_is_known(void)
 {
 	struct fencing_poll_facts facts = {
 		.is_promoting = true, .lost_ms = 59999, .read_ms = 150
@@ -102,4 +102,4 @@ who_promotes_after_a_loss_reads_until_a_fencing_is_known(void)
 
 CHECK_CASES(a_failed_write_is_repeated_after_a_pause_until_it_succeeds,
     the_first_member_reads_soon_after_a_loss_and_now_and_then,
-    who_promotes_after_a_loss_reads_until_a_fencing_is_known)
+    a_promoting_node_reads_until_a_fencing_is_known)

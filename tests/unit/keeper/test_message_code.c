@@ -283,18 +283,19 @@ static void
 a_task_and_who_wants_another_primary_arrive(void)
 {
 	/* Static, so that the padding is zero too. */
-	static struct switchover_message wish = { 2, true, 30000,
+	static struct switchover_message order_sent = { 2, true, 30000,
 		"gaussha switchover, by root from 10.0.0.5" },
-					 got_wish = { 0 };
+					 order_received = { 0 };
 	static struct task_message task = { 2, REQUEST_TASK_REBUILD, 3,
 		120000 },
 				   got_task = { 0 };
 	struct wire_packet packet;
-	size_t n = message_code_put_switchover(buf, sizeof(buf), "db", &wish);
+	size_t n =
+	    message_code_put_switchover(buf, sizeof(buf), "db", &order_sent);
 
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(message_code_get_switchover(&packet, &got_wish));
-	CHECK(IS_MEM(&wish, &got_wish, sizeof(wish)));
+	CHECK(message_code_get_switchover(&packet, &order_received));
+	CHECK(IS_MEM(&order_sent, &order_received, sizeof(order_sent)));
 	CHECK(!message_code_get_task(&packet, &got_task));
 	n = message_code_put_task(buf, sizeof(buf), "db", &task);
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));

@@ -53,7 +53,7 @@ one_is_under_way_at_a_time(void)
 }
 
 static void
-the_primary_tells_when_clients_have_been_served(void)
+the_primary_exports_after_clients_have_been_served(void)
 {
 	CHECK_EQ(decides(with_news(tried(false, 0), 999)), EXPORT_LATER);
 	CHECK_EQ(decides(with_news(tried(false, 0), 1000)), EXPORT_WRITE);
@@ -79,7 +79,7 @@ what_failed_is_tried_again_after_a_while(void)
 }
 
 static void
-with_nothing_to_tell_it_is_looked_at_now_and_then(void)
+without_events_the_metadatabase_is_probed_now_and_then(void)
 {
 	CHECK_EQ(decides(start), EXPORT_PROBE);
 	CHECK_EQ(decides(tried(false, 59999)), EXPORT_LATER);
@@ -87,7 +87,7 @@ with_nothing_to_tell_it_is_looked_at_now_and_then(void)
 }
 
 CHECK_CASES(without_a_metadatabase_nobody_is_sent, one_is_under_way_at_a_time,
-    the_primary_tells_when_clients_have_been_served,
+    the_primary_exports_after_clients_have_been_served,
     the_others_see_to_it_a_minute_later,
     what_failed_is_tried_again_after_a_while,
-    with_nothing_to_tell_it_is_looked_at_now_and_then)
+    without_events_the_metadatabase_is_probed_now_and_then)

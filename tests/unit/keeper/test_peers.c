@@ -111,7 +111,7 @@ a_full_board_gives_up_those_who_left(void)
 }
 
 static void
-more_is_said_when_all_have_said_that_they_take_it(void)
+new_fields_are_sent_when_all_peers_accept_them(void)
 {
 	struct report report = { .node = 1, .name = "n1", .version = "0.2.0" };
 
@@ -134,4 +134,4 @@ CHECK_CASES(slots_are_by_ascending_node, an_old_report_stops_counting,
     who_left_is_shown_and_not_counted, a_stranger_cannot_post,
     a_node_without_a_report_has_a_number_for_a_name,
     a_full_board_gives_up_those_who_left,
-    more_is_said_when_all_have_said_that_they_take_it)
+    new_fields_are_sent_when_all_peers_accept_them)

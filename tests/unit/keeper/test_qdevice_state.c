@@ -4,7 +4,7 @@
 #include "tests/unit/check.h"
 
 static struct qdevice_state qdevice_state;
-static struct qdevice told;
+static struct qdevice status;
 static const struct record record = { .view = 7,
 	.seq = 2,
 	.nmembers = 2,
@@ -30,23 +30,23 @@ begin(void)
 }
 
 static void
-tell(const struct view_summary *view, int64_t ms)
+fill_status(const struct view_summary *view, int64_t ms)
 {
-	qdevice_state_fill_status(&qdevice_state, 1, view, at(ms), &told);
+	qdevice_state_fill_status(&qdevice_state, 1, view, at(ms), &status);
 }
 
 static void
-what_the_record_says_is_told(void)
+the_status_shows_the_record(void)
 {
 	begin();
-	tell(&active, 200);
-	CHECK(IS_EQ(told.view, 7) && IS_EQ(told.nmembers, 2) &&
-	      IS_EQ(told.members[1], 2));
-	CHECK(told.is_active && told.is_complete && told.has_primary);
-	CHECK(IS_EQ(told.ring.seq, 40) && IS_EQ(told.record_seq, 2));
-	CHECK(IS_EQ(told.nechoes, 1) && IS_EQ(told.echoes[0].node, 2));
-	CHECK(IS_EQ(told.echoes[0].received_ms, 100) &&
-	      IS_EQ(told.echoes[0].sent_ms, 0));
+	fill_status(&active, 200);
+	CHECK(IS_EQ(status.view, 7) && IS_EQ(status.nmembers, 2) &&
+	      IS_EQ(status.members[1], 2));
+	CHECK(status.is_active && status.is_complete && status.has_primary);
+	CHECK(IS_EQ(status.ring.seq, 40) && IS_EQ(status.record_seq, 2));
+	CHECK(IS_EQ(status.nechoes, 1) && IS_EQ(status.echoes[0].node, 2));
+	CHECK(IS_EQ(status.echoes[0].received_ms, 100) &&
+	      IS_EQ(status.echoes[0].sent_ms, 0));
 }
 
 static void
@@ -56,10 +56,11 @@ echoes_age_from_when_the_view_ended_and_the_other_left(void)
 	qdevice_state_on_group(&qdevice_state, &alone, at(3000));
 	/* In a ring without a view nothing is heard. */
 	qdevice_state_on_message(&qdevice_state, 2, &ended, at(3100));
-	tell(&ended, 5000);
-	CHECK(IS_EQ(told.ring.seq, 44) && !told.is_active && told.is_complete);
-	CHECK_EQ(told.echoes[0].received_ms, 4900);
-	CHECK_EQ(told.echoes[0].sent_ms, 2000);
+	fill_status(&ended, 5000);
+	CHECK(IS_EQ(status.ring.seq, 44) && !status.is_active &&
+	      status.is_complete);
+	CHECK_EQ(status.echoes[0].received_ms, 4900);
+	CHECK_EQ(status.echoes[0].sent_ms, 2000);
 }
 
 static void
@@ -68,10 +69,10 @@ a_new_keeper_vouches_for_nothing_but_its_own_start(void)
 	qdevice_state_init(&qdevice_state, at(0));
 	qdevice_state_on_group(&qdevice_state, &both, at(10));
 	qdevice_state_on_group(&qdevice_state, &alone, at(20));
-	tell(&ended, 1000);
-	CHECK(!told.is_complete);
-	CHECK_GT(told.echoes[0].received_ms, 1000000);
-	CHECK_LE(told.echoes[0].sent_ms, 990);
+	fill_status(&ended, 1000);
+	CHECK(!status.is_complete);
+	CHECK_GT(status.echoes[0].received_ms, 1000000);
+	CHECK_LE(status.echoes[0].sent_ms, 990);
 }
 
 static void
@@ -81,11 +82,11 @@ a_view_of_this_node_alone_is_always_complete(void)
 	struct view_summary view = { &lone, false, true };
 
 	qdevice_state_init(&qdevice_state, at(0));
-	tell(&view, 0);
-	CHECK(told.is_complete);
+	fill_status(&view, 0);
+	CHECK(status.is_complete);
 	lone.members[0] = 2;
-	tell(&view, 0);
-	CHECK(!told.is_complete);
+	fill_status(&view, 0);
+	CHECK(!status.is_complete);
 }
 
 static void
@@ -94,8 +95,8 @@ databases_that_disagree_are_no_ground(void)
 	struct view_summary view = { &record, true, false };
 
 	begin();
-	tell(&view, 0);
-	CHECK(!told.is_complete);
+	fill_status(&view, 0);
+	CHECK(!status.is_complete);
 }
 
 static void
@@ -133,7 +134,7 @@ a_silent_device_reaches_nothing_that_is_known(void)
 	CHECK_EQ(qdevice_state_reach(&qdevice_state, at(4000)).ngateways, 0);
 }
 
-CHECK_CASES(what_the_record_says_is_told,
+CHECK_CASES(the_status_shows_the_record,
     echoes_age_from_when_the_view_ended_and_the_other_left,
     a_new_keeper_vouches_for_nothing_but_its_own_start,
     a_view_of_this_node_alone_is_always_complete,

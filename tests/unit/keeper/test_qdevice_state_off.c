@@ -46,7 +46,7 @@ ask(uint32_t node)
 }
 
 static unsigned
-count_told(void)
+count_confirmed(void)
 {
 	memset(&qdevice, 0, sizeof(qdevice));
 	qdevice_state_add_confirmed(&qdevice_state, &qdevice);
@@ -60,11 +60,11 @@ it_is_asked_about_and_then_said(void)
 	CHECK(!ask(2));
 	CHECK(IS_EQ(answer.kind, ANSWER_DONE) && IS_EQ(answer.heard_ms, 60100));
 	CHECK_EQ(answer.alone_ms, 60100 - 3200);
-	CHECK_EQ(count_told(), 0);
+	CHECK_EQ(count_confirmed(), 0);
 	request.flag = true;
 	request.occasion = answer.occasion;
 	CHECK(ask(2));
-	CHECK(IS_EQ(count_told(), 1) && IS_EQ(qdevice.off[0], 2));
+	CHECK(IS_EQ(count_confirmed(), 1) && IS_EQ(qdevice.off[0], 2));
 	CHECK_EQ(qdevice.occasion.epoch, 77);
 	/* Nothing new, the second time. */
 	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_DONE));
@@ -77,14 +77,14 @@ what_was_said_ends_with_its_situation(void)
 	request.flag = true;
 	request.occasion = qdevice_state.vote.occasion;
 	(void)ask(2);
-	CHECK_EQ(count_told(), 1);
+	CHECK_EQ(count_confirmed(), 1);
 	qdevice_state.vote.occasion.turn++;
-	CHECK_EQ(count_told(), 0);
+	CHECK_EQ(count_confirmed(), 0);
 	/* What was typed about the one is refused in the other. */
 	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_REFUSED));
 	qdevice_state.vote.occasion.turn--;
 	qdevice_state.vote.occasion.ring.seq = 48;
-	CHECK(IS_EQ(count_told(), 0) && !ask(2));
+	CHECK(IS_EQ(count_confirmed(), 0) && !ask(2));
 }
 
 static void
@@ -104,7 +104,7 @@ every_objection_has_its_sentence(void)
 }
 
 static void
-a_keeper_that_did_not_hear_it_cannot_say_since_when(void)
+a_keeper_without_its_messages_cannot_date_the_loss(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
 	qdevice_state.nodes[0].has_received = false;
@@ -112,7 +112,7 @@ a_keeper_that_did_not_hear_it_cannot_say_since_when(void)
 }
 
 static void
-a_device_that_is_silent_is_not_told(void)
+a_silent_device_gets_no_confirmation(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
 	qdevice_state.voted_at = at(50000);
@@ -121,5 +121,5 @@ a_device_that_is_silent_is_not_told(void)
 
 CHECK_CASES(it_is_asked_about_and_then_said,
     what_was_said_ends_with_its_situation, every_objection_has_its_sentence,
-    a_keeper_that_did_not_hear_it_cannot_say_since_when,
-    a_device_that_is_silent_is_not_told)
+    a_keeper_without_its_messages_cannot_date_the_loss,
+    a_silent_device_gets_no_confirmation)

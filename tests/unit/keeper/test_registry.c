@@ -80,7 +80,7 @@ a_damaged_entry_is_none(void)
 }
 
 static void
-without_a_directory_nothing_is_kept(void)
+without_a_directory_nothing_is_stored(void)
 {
 	registry_save("db", &in);
 	registry_forget("db");
@@ -102,4 +102,4 @@ remove_directory(void)
 
 CHECK_CASES_WITH(begin, remove_directory, a_successor_finds_what_was_registered,
     a_revoked_entry_is_not_loaded, a_later_registration_outdates_a_revocation,
-    a_damaged_entry_is_none, without_a_directory_nothing_is_kept)
+    a_damaged_entry_is_none, without_a_directory_nothing_is_stored)

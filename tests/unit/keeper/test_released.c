@@ -299,31 +299,31 @@ restored_data_keeps_its_mark(void)
  * While a package is upgraded its programs are of two releases: these structs
  * grow at their end at most, and numbers are never given anew.
  */
-#define PLACE(type, member) #type "." #member, offsetof(type, member)
-#define SIZE(type)          #type, sizeof(type)
+#define OFFSET(type, member) #type "." #member, offsetof(type, member)
+#define SIZE(type)           #type, sizeof(type)
 static const struct {
 	const char *name;
 	size_t now, first;
 } numbers[] = {
 #ifdef __LP64__
 	{ SIZE(struct request), 3528 },
-	{ PLACE(struct request, registration), 72 },
-	{ PLACE(struct request, deadline_ms), 2996 },
-	{ PLACE(struct request, vote), 3280 },
+	{ OFFSET(struct request, registration), 72 },
+	{ OFFSET(struct request, deadline_ms), 2996 },
+	{ OFFSET(struct request, vote), 3280 },
 	{ SIZE(struct request_registration), 2924 },
-	{ PLACE(struct request_registration, sick), 2336 },
-	{ PLACE(struct request_registration, sync_least), 2852 },
+	{ OFFSET(struct request_registration, sick), 2336 },
+	{ OFFSET(struct request_registration, sync_least), 2852 },
 	{ SIZE(struct answer), 1832 },
-	{ PLACE(struct answer, around), 528 },
-	{ PLACE(struct answer, qdevice), 1136 },
-	{ PLACE(struct answer, ntext), 1824 },
+	{ OFFSET(struct answer, around), 528 },
+	{ OFFSET(struct answer, qdevice), 1136 },
+	{ OFFSET(struct answer, ntext), 1824 },
 	{ "HAND_BIRTH_LEAST", DB_WORKER_EXEC_LEAST, 16784 },
-	{ PLACE(struct db_worker_exec, node), 16524 },
+	{ OFFSET(struct db_worker_exec, node), 16524 },
 	{ SIZE(struct db_worker_request), 1128 },
 	{ "DB_WORKER_ANSWER_LEAST", DB_WORKER_ANSWER_LEAST, 4768 },
 	{ SIZE(struct seen_server), 112 },
 	{ SIZE(struct export_request), 36768 },
-	{ PLACE(struct export_request, parent), 16524 },
+	{ OFFSET(struct export_request, parent), 16524 },
 	{ SIZE(struct export_request_answer), 536 },
 #endif
 	{ "REQUEST_VERSION", REQUEST_VERSION, 11 },

@@ -8,9 +8,9 @@ static const struct location home = { 2, 1 };
 static unsigned
 distance(unsigned zone, unsigned city)
 {
-	struct location place = { zone, city };
+	struct location location = { zone, city };
 
-	return report_location_distance(&home, &place);
+	return report_location_distance(&home, &location);
 }
 
 static void

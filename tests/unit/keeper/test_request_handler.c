@@ -58,7 +58,7 @@ a_database_that_nobody_registered_is_unknown(void)
 }
 
 static void
-a_database_whose_directory_is_not_there_is_kept_and_told(void)
+a_missing_directory_is_reported_and_the_database_stays_known(void)
 {
 	begin();
 	ask(REQUEST_REGISTER, "db");
@@ -77,7 +77,7 @@ a_name_that_is_none_is_not_registered(void)
 }
 
 static void
-more_databases_than_there_is_room_for_are_refused(void)
+databases_beyond_the_limit_are_refused(void)
 {
 	char name[16];
 
@@ -125,7 +125,7 @@ see_standby(void)
 
 /* An agent that gets it need not ask the server itself. */
 static void
-the_server_is_told_as_it_was_seen_just_now(void)
+the_server_is_described_by_a_recent_observation(void)
 {
 	struct observer *observer;
 	struct seen_server seen;
@@ -224,11 +224,10 @@ requests_are_allowed_by_the_callers_group(void)
 }
 
 CHECK_CASES(a_database_that_nobody_registered_is_unknown,
-    a_database_whose_directory_is_not_there_is_kept_and_told,
+    a_missing_directory_is_reported_and_the_database_stays_known,
     a_name_that_is_none_is_not_registered,
-    more_databases_than_there_is_room_for_are_refused,
-    nothing_was_asked_means_no_grant,
-    the_server_is_told_as_it_was_seen_just_now,
+    databases_beyond_the_limit_are_refused, nothing_was_asked_means_no_grant,
+    the_server_is_described_by_a_recent_observation,
     only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped,
     every_kind_of_request_has_a_handler,
     requests_are_allowed_by_the_callers_group)

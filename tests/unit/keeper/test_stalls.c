@@ -74,7 +74,7 @@ a_gap_counts_unless_the_members_change(void)
 }
 
 static void
-a_late_tick_is_kept_over_a_restart_for_a_month(void)
+a_late_tick_is_stored_for_a_month(void)
 {
 	now.ms += 7000;
 	run_for(250, false);
@@ -87,4 +87,4 @@ a_late_tick_is_kept_over_a_restart_for_a_month(void)
 }
 
 CHECK_CASES_WITH(set_up, tear_down, a_gap_counts_unless_the_members_change,
-    a_late_tick_is_kept_over_a_restart_for_a_month)
+    a_late_tick_is_stored_for_a_month)

@@ -35,13 +35,13 @@ static pid_t child;
 static int status;
 
 static void
-look(void *context)
+poll_client(void *context)
 {
 	if (waitpid(child, &status, WNOHANG) == child ||
 	    moment_left_ms(until, moment_now()) == 0)
 		loop_end();
 	else
-		loop_set(&timer, 5, look, context);
+		loop_set(&timer, 5, poll_client, context);
 }
 
 /* Serves until the client has ended. Returns its exit status. */
@@ -57,7 +57,7 @@ serve(int client(void), gid_t gid)
 	}
 	status = -1;
 	until = moment_after(moment_now(), WAIT_S * 1000);
-	loop_set(&timer, 0, look, NULL);
+	loop_set(&timer, 0, poll_client, NULL);
 	loop_run();
 	return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 }

@@ -42,7 +42,7 @@ probe(unsigned from, unsigned to, enum port_kind kind, enum port_state state)
 
 /* The reports are encoded and decoded on their way. */
 static bool
-shows(const char *words)
+shows(const char *phrase)
 {
 	static unsigned char buf[MESSAGE_CODE_MAX];
 	static char text[4096];
@@ -61,7 +61,7 @@ shows(const char *words)
 	json_open(&json, NULL, '{');
 	warnings_print_service(&json, &peers, now);
 	json_close(&json, '}');
-	return HAS_STR(text, words);
+	return HAS_STR(text, phrase);
 }
 
 static void

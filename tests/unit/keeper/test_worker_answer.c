@@ -10,7 +10,7 @@
 static struct db_worker_answer said;
 
 static const struct db_worker_answer *
-take(void)
+receive_answer(void)
 {
 	return worker_answer_of_db(&said, sizeof(said));
 }
@@ -28,9 +28,9 @@ a_count_beyond_its_array_is_refused(void)
 {
 	begin();
 	said.seen.nsenders = SENDERS_MAX;
-	CHECK(take() != NULL);
+	CHECK(receive_answer() != NULL);
 	said.seen.nsenders = SENDERS_MAX + 1;
-	CHECK(take() == NULL);
+	CHECK(receive_answer() == NULL);
 }
 
 static void
@@ -38,15 +38,15 @@ an_answer_to_another_request_is_refused(void)
 {
 	begin();
 	said.operation = DB_WORKER_REFUSE;
-	CHECK(take() == NULL);
+	CHECK(receive_answer() == NULL);
 	said.operation = DB_WORKER_END_DRAIN + 1;
-	CHECK(take() == NULL);
+	CHECK(receive_answer() == NULL);
 	begin();
 	said.outcome = DB_WORKER_UNANSWERED;
-	CHECK(take() == NULL);
+	CHECK(receive_answer() == NULL);
 	begin();
 	said.id++;
-	CHECK(take() == NULL);
+	CHECK(receive_answer() == NULL);
 }
 
 static void
@@ -58,7 +58,7 @@ texts_are_ended(void)
 	memset(&said.why, 'x', sizeof(said.why));
 	memset(said.seen.senders, 'x', sizeof(said.seen.senders));
 	memset(said.survey.peers, 'x', sizeof(said.survey.peers));
-	answer = take();
+	answer = receive_answer();
 	CHECK(answer != NULL);
 	if (answer == NULL)
 		return;
@@ -79,7 +79,7 @@ enumerators_of_another_release_read_as_unknown(void)
 	said.seen.state.detail = DETAIL_DCF_LOG_LOSS + 1;
 	said.seen.following = FOLLOWING_NOBODY + 1;
 	said.seen.failure = SESSION_DENIED + 1;
-	answer = take();
+	answer = receive_answer();
 	CHECK(answer != NULL && IS_EQ(answer->seen.state.role, ROLE_UNKNOWN) &&
 	      IS_EQ(answer->seen.state.db_state, DB_STATE_UNKNOWN) &&
 	      IS_EQ(answer->seen.state.detail, DETAIL_UNKNOWN) &&
@@ -95,7 +95,7 @@ a_share_above_all_leaves_the_report_readable(void)
 	begin();
 	said.survey.used_percent = 200;
 	said.percent = 300;
-	answer = take();
+	answer = receive_answer();
 	CHECK(answer != NULL && IS_EQ(answer->survey.used_percent, 100) &&
 	      IS_EQ(answer->percent, -1));
 	if (answer != NULL)
@@ -110,7 +110,7 @@ what_a_shorter_answer_lacks_is_not_the_former_ones(void)
 
 	begin();
 	said.survey.is_made = true;
-	CHECK(take() != NULL);
+	CHECK(receive_answer() != NULL);
 	answer = worker_answer_of_db(&said, DB_WORKER_ANSWER_LEAST);
 	CHECK(answer != NULL && !answer->survey.is_made);
 	CHECK(worker_answer_of_db(&said, DB_WORKER_ANSWER_LEAST - 1) == NULL);
@@ -119,36 +119,36 @@ what_a_shorter_answer_lacks_is_not_the_former_ones(void)
 static void
 counts_of_the_corosync_worker_are_within_their_arrays(void)
 {
-	static struct corosync_worker_event news, heard;
+	static struct corosync_worker_event news, received;
 
 	news.kind = COROSYNC_WORKER_TALLY;
 	news.tally.nvoters = RING_MEMBERS_MAX;
-	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &received),
 	    WORKER_MESSAGE);
 	news.tally.nvoters++;
-	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &received),
 	    WORKER_GONE);
 	news.tally.nvoters = 0;
 	news.nmembers = RING_MEMBERS_MAX + 1;
-	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &received),
 	    WORKER_GONE);
 	news.nmembers = 0;
 	news.kind = COROSYNC_WORKER_NODES;
-	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &heard),
+	CHECK_EQ(worker_answer_of_corosync(&news, sizeof(news), &received),
 	    WORKER_GONE);
 }
 
 static void
 counts_of_the_link_worker_are_within_their_arrays(void)
 {
-	static struct link_update news, heard;
+	static struct link_update news, received;
 
 	news.peers[1].lease.nreplies = LEASE_NODES_MAX;
-	CHECK_EQ(worker_answer_of_links(&news, sizeof(news), &heard),
+	CHECK_EQ(worker_answer_of_links(&news, sizeof(news), &received),
 	    WORKER_MESSAGE);
 	news.peers[1].lease.nreplies++;
-	CHECK_EQ(
-	    worker_answer_of_links(&news, sizeof(news), &heard), WORKER_GONE);
+	CHECK_EQ(worker_answer_of_links(&news, sizeof(news), &received),
+	    WORKER_GONE);
 }
 
 /* The fuzzer, with bytes that are the same in every run. */

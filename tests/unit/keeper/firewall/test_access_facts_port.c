@@ -15,10 +15,10 @@ begin(unsigned first, unsigned second)
 }
 
 static enum access_claim
-judge(unsigned place, bool is_shared)
+judge(unsigned db_index, bool is_shared)
 {
-	access_port_judge(&facts, place, is_shared);
-	return facts.databases[place].claim;
+	access_port_judge(&facts, db_index, is_shared);
+	return facts.databases[db_index].claim;
 }
 
 static void

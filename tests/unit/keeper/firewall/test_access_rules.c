@@ -36,10 +36,10 @@ begin(enum local_access access)
 
 /* Writes the rules, and returns the text from this place on, or NULL. */
 static const char *
-from(const char *place)
+from(const char *marker)
 {
 	CHECK(access_rules_write(&facts, text));
-	return strstr(text, place);
+	return strstr(text, marker);
 }
 
 #define SYN "tcp flags & (syn | ack) == syn "

@@ -143,7 +143,7 @@ what_is_on_no_interface_any_more_is_forgotten_after_a_while(void)
 }
 
 static void
-without_a_directory_nothing_is_kept(void)
+without_a_directory_nothing_is_stored(void)
 {
 	char path[64];
 
@@ -190,5 +190,5 @@ CHECK_CASES_WITH(make_directory, remove_directory,
     what_is_held_has_a_mark_until_it_is_left, none_and_one_too_many_are_refused,
     a_successor_finds_what_was_held, a_successor_knows_the_database_of_each,
     what_is_on_no_interface_any_more_is_forgotten_after_a_while,
-    without_a_directory_nothing_is_kept,
+    without_a_directory_nothing_is_stored,
     what_the_host_had_before_the_keeper_is_no_stray)

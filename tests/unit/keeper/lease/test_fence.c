@@ -89,7 +89,7 @@ what_nobody_knows_is_no_order(void)
 }
 
 static void
-without_room_nothing_is_put(void)
+nothing_is_put_into_a_short_buffer(void)
 {
 	unsigned char buf[WIRE_HEADER + 4];
 
@@ -98,4 +98,4 @@ without_room_nothing_is_put(void)
 
 CHECK_CASES(an_order_and_every_word_come_out_as_they_went_in,
     what_is_cut_or_of_another_kind_is_none, what_nobody_knows_is_no_order,
-    without_room_nothing_is_put)
+    nothing_is_put_into_a_short_buffer)

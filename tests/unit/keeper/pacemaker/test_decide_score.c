@@ -94,7 +94,7 @@ a_standby_that_follows_is_ready(void)
 
 /* Told to Pacemaker: what is taken off. */
 static unsigned
-told(const struct score_facts *facts)
+published_score(const struct score_facts *facts)
 {
 	struct score_verdict verdict = decide_score(facts, name);
 
@@ -107,11 +107,11 @@ of_those_who_are_ready_the_nearer_is_wanted_with_and_without_a_primary(void)
 	struct score_facts facts = healthy();
 
 	facts.distance = 12;
-	CHECK_EQ(told(&facts), SCORE_READY - 12);
+	CHECK_EQ(published_score(&facts), SCORE_READY - 12);
 	facts = orphaned();
 	facts.distance = 12;
-	CHECK_EQ(told(&facts), SCORE_READY - 12);
-	CHECK_GT(told(&facts), SCORE_NEXT);
+	CHECK_EQ(published_score(&facts), SCORE_READY - 12);
+	CHECK_GT(published_score(&facts), SCORE_NEXT);
 }
 
 static void
@@ -122,9 +122,9 @@ who_is_nearer_comes_first_even_if_a_farther_one_is_ahead(void)
 	/* Async, with more than the one of the rule has: none of it counts. */
 	record.rules[0].groups[0].nmembers = 1;
 	facts.world.candidates[1].position.lsn.bytes = 200;
-	CHECK_EQ(told(&facts), SCORE_NEXT);
+	CHECK_EQ(published_score(&facts), SCORE_NEXT);
 	facts.others_distance[1] = 12;
-	CHECK_EQ(told(&facts), SCORE_READY);
+	CHECK_EQ(published_score(&facts), SCORE_READY);
 }
 
 static void
@@ -199,7 +199,7 @@ what_is_brought_down_has_no_score(void)
 }
 
 static void
-a_new_keeper_does_not_take_a_database_for_dead_before_it_has_looked(void)
+a_new_keeper_observes_a_database_before_it_counts_as_dead(void)
 {
 	struct score_facts facts = healthy();
 
@@ -254,7 +254,7 @@ of_two_that_may_the_one_with_less_comes_next(void)
 }
 
 static void
-nothing_is_said_until_all_have_looked(void)
+no_score_is_decided_until_all_have_observed(void)
 {
 	struct score_facts facts = orphaned();
 
@@ -467,7 +467,7 @@ a_score_is_what_a_promotion_would_be_answered(void)
 }
 
 static enum score_permanent
-kept(const struct score_facts *facts)
+permanent_score(const struct score_facts *facts)
 {
 	struct score_verdict verdict = decide_score(facts, name);
 
@@ -479,17 +479,17 @@ a_primary_alone_has_the_lasting_score(void)
 {
 	struct score_facts facts = healthy();
 
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	facts.is_primary = true;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_HERE);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_HERE);
 	facts.stands_down = true;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	facts.stands_down = false;
 	facts.is_superseded = true;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	facts.is_superseded = false;
 	facts.is_sick = true;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	CHECK(IS_GT(SCORE_PERMANENT, SCORE_READY) &&
 	      IS_LT(SCORE_PERMANENT, SCORE_PRIMARY));
 }
@@ -501,9 +501,9 @@ a_primary_of_long_ago_loses_it_before_anybody_has_a_view(void)
 
 	facts.world.record = NULL;
 	CHECK(stays(&facts));
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	facts.runs = false;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 }
 
 static void
@@ -512,28 +512,28 @@ the_lasting_score_is_left_alone_where_nothing_can_be_said(void)
 	struct score_facts facts = healthy();
 
 	facts.has_grant = true;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts = healthy();
 	facts.is_checked = false;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts = healthy();
 	facts.answers = false;
 	facts.was_primary = true;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts.was_primary = false;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	facts.has_answered = false;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts = healthy();
 	facts.runs = false;
 	facts.is_reviving = true;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_AS_IT_IS);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_AS_IT_IS);
 	facts.is_reviving = false;
-	CHECK_EQ(kept(&facts), SCORE_PERMANENT_NOT);
+	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 }
 
 static void
-who_is_kept_for_the_last_has_the_least_score_of_the_sound(void)
+a_node_promoted_last_has_the_lowest_healthy_score(void)
 {
 	struct score_facts facts = healthy();
 
@@ -559,7 +559,7 @@ who_is_never_promoted_has_no_score(void)
 }
 
 static void
-a_node_whose_disk_is_as_full_takes_nothing_over(void)
+a_node_whose_disk_is_as_full_is_no_successor(void)
 {
 	struct survey full = { .is_made = true, .fingerprint.free_mb = 10 };
 	struct survey other = { .is_made = true, .fingerprint.free_mb = 20 };
@@ -618,12 +618,12 @@ CHECK_CASES(a_defective_primary_yields_only_to_a_fitter_node,
     a_primary_keeps_its_score_whatever_the_view,
     a_primary_that_does_not_answer_is_the_monitors_to_judge,
     a_new_keeper_says_nothing_of_a_database_that_has_not_answered_it_yet,
-    a_new_keeper_does_not_take_a_database_for_dead_before_it_has_looked,
+    a_new_keeper_observes_a_database_before_it_counts_as_dead,
     who_holds_a_grant_is_bid_for_like_a_primary,
     what_is_brought_down_has_no_score, what_must_be_built_has_no_score,
     without_a_primary_the_one_behind_has_none_and_the_other_is_ready,
     of_two_that_may_the_one_with_less_comes_next,
-    nothing_is_said_until_all_have_looked,
+    no_score_is_decided_until_all_have_observed,
     without_a_view_the_score_stays_for_a_while_only,
     who_was_brought_down_holds_back_while_another_may,
     a_former_primary_comes_last_when_no_other_node_has_taken_over,
@@ -638,6 +638,6 @@ CHECK_CASES(a_defective_primary_yields_only_to_a_fitter_node,
     a_primary_alone_has_the_lasting_score,
     a_primary_of_long_ago_loses_it_before_anybody_has_a_view,
     the_lasting_score_is_left_alone_where_nothing_can_be_said,
-    who_is_kept_for_the_last_has_the_least_score_of_the_sound,
+    a_node_promoted_last_has_the_lowest_healthy_score,
     who_is_never_promoted_has_no_score,
-    a_node_whose_disk_is_as_full_takes_nothing_over)
+    a_node_whose_disk_is_as_full_is_no_successor)

@@ -66,7 +66,7 @@ while_pacemaker_does_not_know_the_primary_s_role_nothing_is_shown(void)
 }
 
 static void
-a_score_is_told_at_once_where_it_is_chosen_by(void)
+a_decisive_score_is_published_at_once(void)
 {
 	struct attribute_update_facts facts = calm;
 
@@ -81,7 +81,7 @@ a_score_is_told_at_once_where_it_is_chosen_by(void)
 /* Seen: its log was behind another's when it was chosen, and that one's score
  * came later.  It was demoted as soon as it served. */
 static void
-a_new_primary_that_is_outbid_is_told_at_once(void)
+the_score_of_an_outbid_new_primary_is_published_at_once(void)
 {
 	struct attribute_update_facts facts = calm;
 
@@ -96,7 +96,7 @@ a_new_primary_that_is_outbid_is_told_at_once(void)
 /* Seen with nine nodes: seven new scores while the new primary was promoted,
  * and its address waited until Pacemaker had computed anew, twice. */
 static void
-while_another_is_promoted_no_score_is_told(void)
+no_score_is_published_while_another_node_is_promoted(void)
 {
 	struct attribute_update_facts facts = calm;
 
@@ -113,7 +113,7 @@ while_another_is_promoted_no_score_is_told(void)
 }
 
 static void
-a_server_that_promoted_itself_is_told_at_once(void)
+a_server_that_promoted_itself_is_published_at_once(void)
 {
 	struct attribute_update_facts facts = calm;
 
@@ -128,7 +128,7 @@ a_server_that_promoted_itself_is_told_at_once(void)
 }
 
 static void
-while_a_role_is_learned_anew_only_a_lost_score_is_told(void)
+during_a_reload_only_a_lost_score_is_published(void)
 {
 	struct attribute_update_facts facts = calm;
 
@@ -322,7 +322,7 @@ a_build_shows_how_far_it_is(void)
 }
 
 static void
-what_is_stopped_or_not_kept_here_shows_nothing(void)
+a_stopped_or_unregistered_database_shows_nothing(void)
 {
 	struct attribute_source source = standby();
 
@@ -352,12 +352,11 @@ more_standbys_than_an_attribute_holds_are_cut(void)
 CHECK_CASES(the_score_of_a_promoted_node_waits_for_its_address,
     a_switchover_is_not_disturbed_before_its_demote,
     a_changed_configuration_delays_only_what_can_wait,
-    a_score_is_told_at_once_where_it_is_chosen_by,
-    a_new_primary_that_is_outbid_is_told_at_once,
-    while_another_is_promoted_no_score_is_told,
-    a_server_that_promoted_itself_is_told_at_once,
-    while_a_role_is_learned_anew_only_a_lost_score_is_told,
-    what_has_settled_is_shown,
+    a_decisive_score_is_published_at_once,
+    the_score_of_an_outbid_new_primary_is_published_at_once,
+    no_score_is_published_while_another_node_is_promoted,
+    a_server_that_promoted_itself_is_published_at_once,
+    during_a_reload_only_a_lost_score_is_published, what_has_settled_is_shown,
     while_a_lost_primary_is_replaced_nothing_is_shown,
     why_nobody_is_promoted_is_shown_after_ten_seconds,
     a_cluster_that_begins_has_lost_none,
@@ -367,5 +366,6 @@ CHECK_CASES(the_score_of_a_promoted_node_waits_for_its_address,
     a_primary_has_a_lasting_score_under_the_name_of_the_other,
     a_primary_shows_its_standbys, a_standby_that_is_waited_for_says_so,
     a_broken_stream_is_one_state_however_often_it_is_tried,
-    a_build_shows_how_far_it_is, what_is_stopped_or_not_kept_here_shows_nothing,
+    a_build_shows_how_far_it_is,
+    a_stopped_or_unregistered_database_shows_nothing,
     more_standbys_than_an_attribute_holds_are_cut)

@@ -51,7 +51,7 @@ both_attributes_are_set_once_they_are_settled(void)
 }
 
 static void
-a_change_is_told_and_a_failure_repeated(void)
+a_change_is_published_and_a_failure_repeated(void)
 {
 	both_attributes_are_set_once_they_are_settled();
 	vote.nanswering = 0;
@@ -68,12 +68,12 @@ a_change_is_told_and_a_failure_repeated(void)
 static void
 a_pacemaker_that_was_restarted_gets_them_again(void)
 {
-	a_change_is_told_and_a_failure_repeated();
+	a_change_is_published_and_a_failure_repeated();
 	CHECK(!next(138) && next(139));
 	answer(&done, 139);
 }
 
 CHECK_CASES(an_older_device_sets_its_attributes_itself,
     both_attributes_are_set_once_they_are_settled,
-    a_change_is_told_and_a_failure_repeated,
+    a_change_is_published_and_a_failure_repeated,
     a_pacemaker_that_was_restarted_gets_them_again)

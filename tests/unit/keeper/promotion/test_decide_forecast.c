@@ -83,7 +83,7 @@ of_equals_the_first_takes_over(void)
 }
 
 static void
-who_has_more_takes_over(void)
+the_standby_with_more_wal_takes_over(void)
 {
 	all_is_well();
 	facts.world.candidates[1].position.lsn.bytes = 110;
@@ -102,7 +102,7 @@ of_equals_who_is_in_the_primarys_zone_takes_over(void)
 }
 
 static void
-a_paused_replay_is_told_with_its_remedy(void)
+a_paused_replay_is_reported_with_its_remedy(void)
 {
 	all_is_well();
 	facts.nodes[1].is_replay_paused = true;
@@ -118,7 +118,7 @@ a_paused_replay_is_told_with_its_remedy(void)
 }
 
 static void
-a_long_replay_is_told_of_the_node_that_would_take_over(void)
+a_long_replay_of_the_successor_is_reported(void)
 {
 	all_is_well();
 	facts.nodes[0].backlog = UINT64_C(129) << 20;
@@ -147,7 +147,7 @@ an_old_rule_asks_for_who_is_not_here(void)
 }
 
 static void
-a_standby_that_is_built_or_remote_is_told(void)
+a_standby_that_is_built_or_remote_is_reported(void)
 {
 	all_is_well();
 	record.rules[0].groups[0].k = 2;
@@ -308,7 +308,7 @@ whoever_is_named_would_be_granted(void)
 }
 
 static void
-who_is_kept_for_the_last_takes_over_from_nobody_else(void)
+a_node_promoted_last_displaces_no_other_successor(void)
 {
 	all_is_well();
 	facts.nodes[0].is_last = true;
@@ -398,12 +398,12 @@ CHECK_CASES(a_missing_quorum_device_matters_if_its_vote_is_needed,
     no_takeover_is_promised_by_a_node_that_could_not_serve,
     a_failed_refusal_counts_as_it_does_for_the_grant,
     the_answer_to_an_agent_overrules_the_simulation,
-    of_equals_the_first_takes_over, who_has_more_takes_over,
+    of_equals_the_first_takes_over, the_standby_with_more_wal_takes_over,
     of_equals_who_is_in_the_primarys_zone_takes_over,
-    a_paused_replay_is_told_with_its_remedy,
-    a_long_replay_is_told_of_the_node_that_would_take_over,
+    a_paused_replay_is_reported_with_its_remedy,
+    a_long_replay_of_the_successor_is_reported,
     an_old_rule_asks_for_who_is_not_here,
-    a_standby_that_is_built_or_remote_is_told,
+    a_standby_that_is_built_or_remote_is_reported,
     a_primary_that_acknowledges_alone_is_followed_by_nobody,
     nobody_takes_over_while_promotions_are_paused,
     a_primary_without_standbys_is_followed_by_nobody,
@@ -412,4 +412,4 @@ CHECK_CASES(a_missing_quorum_device_matters_if_its_vote_is_needed,
     without_a_primary_it_says_who_may_be_promoted,
     who_is_waited_for_and_keeps_up_is_preferred,
     whoever_is_named_would_be_granted,
-    who_is_kept_for_the_last_takes_over_from_nobody_else)
+    a_node_promoted_last_displaces_no_other_successor)

@@ -224,7 +224,7 @@ one_group_of_a_rule_is_enough(void)
 }
 
 static void
-the_first_promotion_hears_everybody(void)
+the_first_promotion_needs_all_reports(void)
 {
 	struct promotion_facts facts = after_a_crash();
 
@@ -436,7 +436,7 @@ CHECK_CASES(a_standby_that_was_started_by_hand_is_a_witness_but_no_candidate,
     data_built_anew_does_not_count, the_candidate_itself_must_refuse,
     the_old_primary_may_always_come_back,
     a_switchover_needs_the_old_primary_as_standby, every_rule_must_be_answered,
-    one_group_of_a_rule_is_enough, the_first_promotion_hears_everybody,
+    one_group_of_a_rule_is_enough, the_first_promotion_needs_all_reports,
     a_full_record_stops_promotions, whoever_may_has_the_latest_log_of_any_k,
     a_refusal_stays_while_it_is_counted_on,
     refusals_asked_for_in_another_state_of_the_record_are_none,

@@ -66,7 +66,7 @@ without_a_view_no_database_is_promoted(void)
 }
 
 static void
-the_database_is_told_only_after_the_record(void)
+the_database_is_changed_only_after_the_record(void)
 {
 	for (int s = PROMOTION_IDLE; s <= PROMOTION_WITHDRAWING; s++)
 		for (int on = PROMOTION_ASKED; on <= PROMOTION_WITHDRAWN;
@@ -178,7 +178,7 @@ old_rules_go_only_past_the_barrier(void)
 
 CHECK_CASES(a_promotion_goes_its_way_in_order, a_stop_leaves_no_grant_behind,
     without_a_view_no_database_is_promoted,
-    the_database_is_told_only_after_the_record,
+    the_database_is_changed_only_after_the_record,
     a_rule_change_goes_its_way_in_order,
     a_commit_that_was_not_seen_to_wait_is_tried_again,
     a_rule_change_may_be_cut_short_anywhere,

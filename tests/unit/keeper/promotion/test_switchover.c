@@ -21,7 +21,7 @@ is_wanted_after(int64_t s)
 
 /* A busy primary takes a minute to write what it holds in memory. */
 static void
-who_was_chosen_is_wanted_for_as_long_as_the_old_primary_takes_to_stop(void)
+the_target_stays_wanted_until_the_old_primary_has_stopped(void)
 {
 	struct switchover_message message = { .node = 2,
 		.for_ms = SWITCHOVER_PLANNED_MS };
@@ -76,14 +76,14 @@ to_n2(void)
 }
 
 static bool
-refused(const struct switchover_facts *facts, const char *words)
+refused(const struct switchover_facts *facts, const char *phrase)
 {
 	struct why why = { "" };
 	bool may = decide_switchover(facts, name, &why);
 
-	if (strstr(why.text, words) == NULL)
+	if (strstr(why.text, phrase) == NULL)
 		printf("it says: %s\n", why.text);
-	return !may && strstr(why.text, words) != NULL;
+	return !may && strstr(why.text, phrase) != NULL;
 }
 
 static void
@@ -159,8 +159,7 @@ clients_are_not_moved_to_a_worse_node(void)
 	CHECK(decide_switchover(&facts, name, NULL));
 }
 
-CHECK_CASES(
-    who_was_chosen_is_wanted_for_as_long_as_the_old_primary_takes_to_stop,
+CHECK_CASES(the_target_stays_wanted_until_the_old_primary_has_stopped,
     clients_are_not_moved_to_a_worse_node, a_standby_that_follows_closely_may,
     each_obstacle_is_named,
     what_the_promotion_would_be_refused_for_is_said_before,

@@ -99,7 +99,7 @@ the_longest_fits_into_its_packet_and_all_into_the_file(void)
 }
 
 static void
-what_pacemaker_tells_of_a_proven_fencing_is_the_same(void)
+pacemakers_report_of_a_proven_fencing_is_the_same_entry(void)
 {
 	static struct fencings known;
 	struct fencing proven = { .when_s = 1000, .target = "n1" };
@@ -116,7 +116,7 @@ what_pacemaker_tells_of_a_proven_fencing_is_the_same(void)
 }
 
 static void
-pacemaker_tells_of_two_within_seconds(void)
+pacemaker_reports_two_fencings_within_seconds(void)
 {
 	static struct fencings known;
 	struct fencing first = {
@@ -134,8 +134,8 @@ pacemaker_tells_of_two_within_seconds(void)
 	CHECK(!fencings_lately(&known, "n2", 2000, 1001500));
 }
 
-CHECK_CASES(pacemaker_tells_of_two_within_seconds,
+CHECK_CASES(pacemaker_reports_two_fencings_within_seconds,
     they_stand_by_time_and_each_once, the_oldest_goes,
     one_comes_out_of_a_packet_as_it_went_in,
     the_longest_fits_into_its_packet_and_all_into_the_file,
-    what_pacemaker_tells_of_a_proven_fencing_is_the_same)
+    pacemakers_report_of_a_proven_fencing_is_the_same_entry)

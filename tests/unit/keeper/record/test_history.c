@@ -53,7 +53,7 @@ static const struct partition_group two = { .nnodes = 2, .nodes = { 2, 3 } };
 static const struct partition_group all = { .nnodes = 3, .nodes = { 1, 2, 3 } };
 
 static void
-the_first_of_those_who_stayed_tells(void)
+the_first_remaining_node_sends_the_history(void)
 {
 	CHECK(decide_history_sender(1, &all, &all));
 	CHECK(!decide_history_sender(2, &all, &all));
@@ -64,14 +64,14 @@ the_first_of_those_who_stayed_tells(void)
 /* n1 came back, was the first of the group, and nobody told it what came about
  * while it was away. */
 static void
-a_newcomer_is_told_though_it_is_the_first_of_the_group(void)
+a_joining_node_gets_the_history_even_with_the_lowest_id(void)
 {
 	CHECK(decide_history_sender(2, &two, &all));
 	CHECK(!decide_history_sender(3, &two, &all));
 }
 
 static void
-who_comes_tells_too_and_so_does_each_of_those_who_start_together(void)
+joining_nodes_and_nodes_that_start_together_send_the_history(void)
 {
 	CHECK(decide_history_sender(1, &one, &all));
 	CHECK(decide_history_sender(1, &none, &all));
@@ -79,14 +79,14 @@ who_comes_tells_too_and_so_does_each_of_those_who_start_together(void)
 }
 
 static void
-who_is_alone_tells_nobody(void)
+a_lone_node_sends_no_history(void)
 {
 	CHECK(!decide_history_sender(1, &all, &one));
 	CHECK(!decide_history_sender(1, &all, &none));
 }
 
 CHECK_CASES(two_standbys_amend_one_entry, a_long_cause_stays_whole,
-    the_first_of_those_who_stayed_tells,
-    a_newcomer_is_told_though_it_is_the_first_of_the_group,
-    who_comes_tells_too_and_so_does_each_of_those_who_start_together,
-    who_is_alone_tells_nobody)
+    the_first_remaining_node_sends_the_history,
+    a_joining_node_gets_the_history_even_with_the_lowest_id,
+    joining_nodes_and_nodes_that_start_together_send_the_history,
+    a_lone_node_sends_no_history)

@@ -79,7 +79,7 @@ a_ledger_is_read_as_it_was_written(void)
 }
 
 static void
-a_damaged_file_is_put_aside_and_told(void)
+a_damaged_file_is_put_aside_and_reported(void)
 {
 	struct stored_state read = { .promise = 42 };
 	struct why why = { "" };
@@ -101,7 +101,7 @@ a_damaged_file_is_put_aside_and_told(void)
 
 /* A release that counts on all must not open it, nor take it for its own. */
 static void
-electors_are_kept_in_a_file_of_another_kind(void)
+electors_are_stored_in_a_file_of_another_kind(void)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
 	struct stored_state written = sample(), read;
@@ -189,7 +189,7 @@ a_history_keeps_the_newest_by_term(void)
 }
 
 static void
-what_was_told_is_remembered(void)
+what_was_exported_is_remembered(void)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
 	static struct history history, read;
@@ -247,7 +247,8 @@ a_damaged_file_of_marks_marks_nothing(void)
 }
 
 static bool
-hear(struct store_worker *store_worker, struct store_worker_answer *ret_answer)
+await_answer(
+    struct store_worker *store_worker, struct store_worker_answer *ret_answer)
 {
 	struct pollfd fd = { .fd = store_worker->fd, .events = POLLIN };
 
@@ -277,14 +278,14 @@ a_scribe_writes_in_order_and_answers_each(void)
 		    store_worker_write(&store_worker, i, "db.record", buf, n));
 	}
 	for (uint32_t i = 1; i <= 8; i++)
-		CHECK(hear(&store_worker, &answer) && IS_EQ(answer.tag, i) &&
-		      answer.ok);
+		CHECK(await_answer(&store_worker, &answer) &&
+		      IS_EQ(answer.tag, i) && answer.ok);
 	CHECK_EQ(store_worker_receive(&store_worker, &answer), WORKER_NOTHING);
 	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_FOUND);
 	CHECK_EQ(read.promise, 8);
 	CHECK(store_worker_write(&store_worker, 9, "no/such.record", buf, 1));
-	CHECK(
-	    hear(&store_worker, &answer) && IS_EQ(answer.tag, 9) && !answer.ok);
+	CHECK(await_answer(&store_worker, &answer) && IS_EQ(answer.tag, 9) &&
+	      !answer.ok);
 	CHECK_HAS(answer.why.text, "no/such.record");
 	store_worker_stop(&store_worker);
 	CHECK(!store_worker_write(&store_worker, 1, "db.record", buf, 1));
@@ -311,11 +312,11 @@ a_second_scribe_waits_until_the_first_is_gone(void)
 }
 
 CHECK_CASES(a_ledger_is_read_as_it_was_written,
-    a_damaged_file_is_put_aside_and_told,
-    electors_are_kept_in_a_file_of_another_kind,
+    a_damaged_file_is_put_aside_and_reported,
+    electors_are_stored_in_a_file_of_another_kind,
     another_databases_file_is_no_ledger_of_this_one,
     a_write_that_fails_leaves_the_file_before_it,
     record_files_are_found_by_their_names, a_history_keeps_the_newest_by_term,
-    what_was_told_is_remembered, a_damaged_file_of_marks_marks_nothing,
+    what_was_exported_is_remembered, a_damaged_file_of_marks_marks_nothing,
     a_scribe_writes_in_order_and_answers_each,
     a_second_scribe_waits_until_the_first_is_gone)

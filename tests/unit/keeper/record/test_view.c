@@ -40,7 +40,7 @@ carry_out(unsigned node, const struct view_effects *effects)
 }
 
 static bool
-was_told(unsigned node, enum view_effect effect)
+has_effect(unsigned node, enum view_effect effect)
 {
 	for (unsigned i = 0; i < last[node].n; i++)
 		if (last[node].effects[i] == effect)
@@ -144,8 +144,8 @@ an_update_is_done_when_every_disk_has_it(void)
 	deliver_all(&group);
 	CHECK(IS_EQ(holder(0), 42) && IS_EQ(holder(1), 42) &&
 	      IS_EQ(holder(2), 42));
-	CHECK(was_told(1, VIEW_UPDATE_DONE));
-	CHECK(was_told(0, VIEW_CHANGED) && !was_told(0, VIEW_UPDATE_DONE));
+	CHECK(has_effect(1, VIEW_UPDATE_DONE));
+	CHECK(has_effect(0, VIEW_CHANGED) && !has_effect(0, VIEW_UPDATE_DONE));
 	CHECK_EQ(view_record(&nodes[1])->seq, 1);
 }
 
@@ -178,7 +178,7 @@ of_two_updates_the_first_in_order_wins(void)
 		view_on_message(&nodes[1], &queue[i], &effects);
 		carry_out(1, &effects);
 	}
-	CHECK(was_told(1, VIEW_UPDATE_REFUSED));
+	CHECK(has_effect(1, VIEW_UPDATE_REFUSED));
 	begin();
 	request(0, 10);
 	request(1, 11);
@@ -199,7 +199,7 @@ an_update_cut_short_is_adopted_from_one_disk(void)
 	CHECK(IS_EQ(holder(1), 42) && IS_EQ(holder(0), 0));
 	nqueue = 0;
 	form(2, 7);
-	CHECK(was_told(0, VIEW_BEGINS));
+	CHECK(has_effect(0, VIEW_BEGINS));
 	CHECK(IS_EQ(holder(0), 42) && IS_EQ(holder(2), 42));
 }
 
@@ -256,9 +256,9 @@ a_disk_that_fails_leaves_the_group(void)
 	disk_works[1] = false;
 	request(0, 42);
 	deliver_all(&nodes[0].group);
-	CHECK(was_told(1, VIEW_LEAVE));
+	CHECK(has_effect(1, VIEW_LEAVE));
 	CHECK(!view_is_active(&nodes[1]));
-	CHECK(!was_told(0, VIEW_UPDATE_DONE));
+	CHECK(!has_effect(0, VIEW_UPDATE_DONE));
 }
 
 /* Nodes 1 and 2 have the record on their disks, node 3 only in its memory. */
@@ -271,18 +271,18 @@ a_node_whose_disk_fails_takes_part_and_is_no_witness(void)
 	disk_works[2] = false;
 	request(0, 42);
 	deliver_all(&nodes[0].group);
-	CHECK(was_told(2, VIEW_LEAVE));
+	CHECK(has_effect(2, VIEW_LEAVE));
 	form(2, 7);
 	request(0, 43);
 	deliver_all(&nodes[0].group);
-	CHECK(was_told(0, VIEW_UPDATE_DONE));
+	CHECK(has_effect(0, VIEW_UPDATE_DONE));
 	CHECK(view_is_active(&nodes[2]) && IS_EQ(holder(2), 43));
 	form(3, 6);
 	CHECK(!view_is_active(&nodes[1]) && !view_is_active(&nodes[2]));
 	disk_works[2] = true;
 	view_retry_disk(&nodes[2], &effects);
 	carry_out(2, &effects);
-	CHECK(was_told(2, VIEW_LEAVE));
+	CHECK(has_effect(2, VIEW_LEAVE));
 	form(4, 6);
 	CHECK(view_is_active(&nodes[1]) && IS_EQ(holder(1), 43));
 	view_retry_disk(&nodes[2], &effects);

@@ -10,7 +10,8 @@
 #define SECRET "0123456789abcdef"
 #define HOST   "10.0.1.11"
 #define PORT   15401
-#define WORDS  "1 north 0 4 0 0 0 1 2 1 n1 " HOST " 0 400001 99 0 2 2 1 1 77"
+#define NOTICE_TEXT                                                            \
+	"1 north 0 4 0 0 0 1 2 1 n1 " HOST " 0 400001 99 0 2 2 1 1 77"
 
 static uint8_t key[SHA256_BYTES];
 
@@ -30,13 +31,13 @@ check(const char *text)
 static void
 a_signature_covers_every_byte_the_address_and_the_port(void)
 {
-	char text[WHY_MAX] = WORDS;
+	char text[WHY_MAX] = NOTICE_TEXT;
 	uint8_t other[SHA256_BYTES];
 
 	CHECK(region_signature_key("1" SECRET, 17, other));
 	CHECK_EQ(check(text), REGION_SIGNATURE_NONE);
 	CHECK(region_signature_add(text, key, HOST, PORT));
-	CHECK_STR(text, WORDS
+	CHECK_STR(text, NOTICE_TEXT
 	    " hmac:"
 	    "8b156cf69c7b85215e9fc188869283fa6e24578a0ed2120a38a7cf4752345d5e");
 	CHECK_EQ(check(text), REGION_SIGNATURE_VALID);
@@ -94,12 +95,13 @@ the_longest_notice_has_room_for_its_signature(void)
 }
 
 static void
-damaged_words_of_format_2_leave_a_notice_of_format_1(void)
+damaged_fields_of_format_2_leave_a_notice_of_format_1(void)
 {
 	struct region_answers answers;
 	struct region_notice read;
 
-	CHECK(region_notice_get(WORDS " later", &read) && read.all_verify);
+	CHECK(
+	    region_notice_get(NOTICE_TEXT " later", &read) && read.all_verify);
 	CHECK(region_notice_get(
 		  "1 a 0 0 0 0 0 0 2 1 . . 0 0 0 0 2 2 1 2 77", &read) &&
 	      !read.has_format_2 && !read.all_verify &&
@@ -166,11 +168,11 @@ load(const char *content, mode_t mode, bool sets_mark)
 }
 
 static bool
-is_unfit(struct region_key found, const char *words)
+is_unfit(struct region_key found, const char *phrase)
 {
 	return IS_EQ(found.state, REGION_KEY_UNFIT) &&
 	       HAS_STR(found.flaw.text, path) &&
-	       HAS_STR(found.flaw.text, words);
+	       HAS_STR(found.flaw.text, phrase);
 }
 
 static void
@@ -272,7 +274,7 @@ new_addresses_are_trusted_only_between_two_filters(void)
 CHECK_CASES_WITH(make_key, NULL,
     a_signature_covers_every_byte_the_address_and_the_port,
     the_longest_notice_has_room_for_its_signature,
-    damaged_words_of_format_2_leave_a_notice_of_format_1,
+    damaged_fields_of_format_2_leave_a_notice_of_format_1,
     only_a_recent_question_proves_a_notice,
     a_key_file_is_used_only_if_it_is_a_secret, the_mark_outlives_the_key,
     signatures_are_required_once_every_node_has_the_key,

@@ -18,10 +18,11 @@ learn(struct archive_facts facts)
 #define LEARN(...) learn((struct archive_facts){ __VA_ARGS__ })
 #define STANDBY(file, ...)                                                     \
 	LEARN(.is_standby = true, .end = { FILE_AT(file) + 40 }, __VA_ARGS__)
-#define HEARS(file) .is_primary_reporting = true, .primary = { FILE_AT(file) }
+#define PRIMARY_AT(file)                                                       \
+	.is_primary_reporting = true, .primary = { FILE_AT(file) }
 
 static void
-a_standby_that_has_heard_no_primary_archives_all_that_it_has(void)
+a_standby_without_a_primarys_report_archives_all_its_wal(void)
 {
 	handover = (struct archive_handover){ 0 };
 	CHECK_EQ(STANDBY(9, .data = 1), WAL_ARCHIVE_UNKNOWN);
@@ -31,10 +32,10 @@ a_standby_that_has_heard_no_primary_archives_all_that_it_has(void)
 }
 
 static void
-the_heard_position_holds_for_the_same_data(void)
+the_reported_position_holds_for_the_same_data(void)
 {
 	handover = (struct archive_handover){ 0 };
-	CHECK_EQ(STANDBY(9, .data = 1, HEARS(6)), FILE_AT(6));
+	CHECK_EQ(STANDBY(9, .data = 1, PRIMARY_AT(6)), FILE_AT(6));
 	CHECK_EQ(STANDBY(9, .data = 1), FILE_AT(6));
 	CHECK_EQ(LEARN(.data = 0), FILE_AT(6));
 	CHECK_EQ(STANDBY(9, .data = 2), WAL_ARCHIVE_UNKNOWN);
@@ -44,7 +45,7 @@ static void
 files_that_the_standby_lacks_do_not_count_as_archived(void)
 {
 	handover = (struct archive_handover){ 0 };
-	CHECK_EQ(STANDBY(5, HEARS(9)), FILE_AT(5));
+	CHECK_EQ(STANDBY(5, PRIMARY_AT(9)), FILE_AT(5));
 	CHECK_EQ(STANDBY(12, .data = 0), FILE_AT(5));
 }
 
@@ -57,7 +58,7 @@ a_primary_that_is_restarted_continues_where_it_was(void)
 	CHECK(IS_EQ(STANDBY(9, .data = 0), FILE_AT(7)) && handover.is_due);
 }
 
-CHECK_CASES(a_standby_that_has_heard_no_primary_archives_all_that_it_has,
-    the_heard_position_holds_for_the_same_data,
+CHECK_CASES(a_standby_without_a_primarys_report_archives_all_its_wal,
+    the_reported_position_holds_for_the_same_data,
     files_that_the_standby_lacks_do_not_count_as_archived,
     a_primary_that_is_restarted_continues_where_it_was)

@@ -40,11 +40,11 @@ facts_of_n3(void)
 }
 
 static bool
-refused(const struct build_facts *facts, const char *words)
+refused(const struct build_facts *facts, const char *phrase)
 {
 	struct why why = { "" };
 
-	return !decide_build(facts, name, &why) && HAS_STR(why.text, words);
+	return !decide_build(facts, name, &why) && HAS_STR(why.text, phrase);
 }
 
 static void

@@ -96,7 +96,7 @@ who_waited_for_nobody_must_be_seen_to_wait(void)
 }
 
 static void
-what_only_a_probe_can_tell_is_probed_again(void)
+what_only_a_probe_can_show_is_probed_again(void)
 {
 	struct rule old = rule_of(0, 0, 0), new = rule_of(1, 3, 0);
 	struct force_facts facts = { .reload = { 100 },
@@ -141,5 +141,5 @@ the_barrier_needs_k_of_the_same_data(void)
 CHECK_CASES(only_the_primary_of_the_newest_grant_has_names,
     every_sender_of_both_lists_must_have_obeyed,
     who_waited_for_nobody_must_be_seen_to_wait,
-    what_only_a_probe_can_tell_is_probed_again,
+    what_only_a_probe_can_show_is_probed_again,
     the_barrier_needs_k_of_the_same_data)

@@ -55,7 +55,7 @@ decide(struct sync_facts *facts, struct why *why)
 }
 
 static void
-near_standbys_are_taken_in_and_then_all_is_well(void)
+near_standbys_are_added_and_then_all_is_well(void)
 {
 	struct sync_facts facts = a_trio();
 	struct why why;
@@ -82,7 +82,7 @@ a_standby_that_does_not_stream_is_dropped(void)
 }
 
 static void
-a_standby_that_lags_is_kept_but_not_taken_in(void)
+a_lagging_standby_stays_in_the_set_but_is_not_added(void)
 {
 	struct sync_facts facts = a_trio();
 	struct why why;
@@ -215,7 +215,7 @@ a_zone_that_is_lost_is_done_without_down_to_the_least_of_all(void)
 }
 
 static void
-a_new_primary_that_hears_no_zone_waits_for_whoever_comes(void)
+a_new_primary_without_reports_of_a_zone_waits_for_any_standby(void)
 {
 	struct sync_facts facts = a_trio();
 	struct why why;
@@ -298,15 +298,15 @@ a_defective_standby_counts_only_where_a_disk_would_be_lost(void)
 }
 
 CHECK_CASES(a_defective_standby_counts_only_where_a_disk_would_be_lost,
-    near_standbys_are_taken_in_and_then_all_is_well,
+    near_standbys_are_added_and_then_all_is_well,
     a_standby_that_does_not_stream_is_dropped,
-    a_standby_that_lags_is_kept_but_not_taken_in,
+    a_lagging_standby_stays_in_the_set_but_is_not_added,
     below_the_least_writes_rather_stop,
     fewer_than_wanted_acknowledge_down_to_the_least, alone_nobody_is_dropped,
     no_cascade_no_build_no_unknown_data, data_built_anew_is_another_member,
     every_zone_that_counts_holds_a_copy,
     a_zone_that_is_lost_is_done_without_down_to_the_least_of_all,
-    a_new_primary_that_hears_no_zone_waits_for_whoever_comes,
+    a_new_primary_without_reports_of_a_zone_waits_for_any_standby,
     a_new_primary_waits_for_those_who_are_away,
     a_new_primary_waits_for_those_who_must_be_rebuilt_last_of_all,
     who_replays_late_is_waited_for_only_where_writes_would_stop)

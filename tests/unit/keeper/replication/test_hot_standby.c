@@ -29,7 +29,7 @@ begin(void)
 
 /* So much later, with a look and a report just made. */
 static enum consistency_doubt
-look(struct standby *standby, int64_t later_ms)
+observe(struct standby *standby, int64_t later_ms)
 {
 	struct consistency_facts *facts = &standby->facts;
 
@@ -46,7 +46,7 @@ build(struct standby *standby)
 	enum consistency_doubt doubt;
 
 	standby->facts.is_building = true;
-	doubt = look(standby, 500);
+	doubt = observe(standby, 500);
 	standby->facts.is_building = false;
 	return doubt;
 }
@@ -59,7 +59,7 @@ cut(struct standby *standby, uint64_t written)
 
 	standby->facts.is_streaming = false;
 	standby->facts.written.bytes = written;
-	doubt = look(standby, 500);
+	doubt = observe(standby, 500);
 	standby->facts.is_streaming = true;
 	return doubt;
 }
@@ -79,7 +79,7 @@ a_slow_one_may_be_read(void)
 	for (unsigned i = 1; i < 9; i++) {
 		standby.facts.written.bytes = 500 + i * MUCH;
 		receive(&standby, 500 + i, 500);
-		CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
+		CHECK_EQ(observe(&standby, 1000), CONSISTENCY_SOUND);
 	}
 }
 
@@ -90,15 +90,15 @@ a_rebuilt_one_must_replay_what_was_written_by_the_end_of_the_copy(void)
 
 	CHECK_EQ(build(&standby), CONSISTENCY_REBUILT);
 	/* Said before the end of the copy, perhaps. */
-	CHECK_EQ(look(&standby, 1500), CONSISTENCY_REBUILT);
+	CHECK_EQ(observe(&standby, 1500), CONSISTENCY_REBUILT);
 	standby.facts.written.bytes = 600;
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_REBUILT);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_REBUILT);
 	/* The primary goes on; that need not be waited for. */
 	standby.facts.written.bytes = 900;
 	receive(&standby, 700, 599);
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_REBUILT);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_REBUILT);
 	receive(&standby, 700, 600);
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_SOUND);
 }
 
 static void
@@ -108,10 +108,10 @@ another_build_begins_anew(void)
 
 	build(&standby);
 	standby.facts.written.bytes = 600;
-	look(&standby, 2000);
+	observe(&standby, 2000);
 	build(&standby);
 	receive(&standby, 700, 700);
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_REBUILT);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_REBUILT);
 }
 
 static void
@@ -121,7 +121,7 @@ a_primary_is_consistent(void)
 
 	build(&standby);
 	standby.facts.is_primary = true;
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_SOUND);
 }
 
 static void
@@ -131,9 +131,9 @@ one_without_a_stream_must_catch_up(void)
 
 	CHECK_EQ(cut(&standby, 500 + MUCH), CONSISTENCY_CUT_OFF);
 	receive(&standby, 500 + MUCH, 600);
-	CHECK_EQ(look(&standby, 2000), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(observe(&standby, 2000), CONSISTENCY_CUT_OFF);
 	receive(&standby, 500 + MUCH, 500 + MUCH);
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_SOUND);
 }
 
 static void
@@ -145,8 +145,8 @@ a_primary_that_died_must_follow_another_first(void)
 	CHECK_EQ(cut(&standby, 0), CONSISTENCY_CUT_OFF);
 	CHECK_EQ(cut(&standby, 500), CONSISTENCY_CUT_OFF);
 	standby.facts.has_died = false;
-	CHECK_EQ(look(&standby, 1000), CONSISTENCY_CUT_OFF);
-	CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
+	CHECK_EQ(observe(&standby, 1000), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(observe(&standby, 1000), CONSISTENCY_SOUND);
 }
 
 static void
@@ -154,15 +154,15 @@ one_on_which_nothing_arrives_must_catch_up(void)
 {
 	struct standby standby = begin();
 
-	look(&standby, 1000);
+	observe(&standby, 1000);
 	standby.facts.written.bytes = 500 + MUCH;
 	/* Written a moment ago: it may be under way. */
-	CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_SOUND);
-	CHECK_EQ(look(&standby, 500), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(observe(&standby, 1000), CONSISTENCY_SOUND);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_SOUND);
+	CHECK_EQ(observe(&standby, 500), CONSISTENCY_CUT_OFF);
 	receive(&standby, 500 + MUCH, 500 + MUCH);
-	CHECK_EQ(look(&standby, 1000), CONSISTENCY_CUT_OFF);
-	CHECK_EQ(look(&standby, 1000), CONSISTENCY_SOUND);
+	CHECK_EQ(observe(&standby, 1000), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(observe(&standby, 1000), CONSISTENCY_SOUND);
 }
 
 static void
@@ -171,10 +171,10 @@ a_second_cut_asks_for_more(void)
 	struct standby standby = begin();
 
 	cut(&standby, 500 + MUCH);
-	look(&standby, 2000);
+	observe(&standby, 2000);
 	cut(&standby, 500 + 2 * MUCH);
 	receive(&standby, 500 + MUCH, 500 + MUCH);
-	CHECK_EQ(look(&standby, 2000), CONSISTENCY_CUT_OFF);
+	CHECK_EQ(observe(&standby, 2000), CONSISTENCY_CUT_OFF);
 }
 
 static void

@@ -48,10 +48,10 @@ all_is_well(void)
 }
 
 static bool
-says(const struct rearm_facts *facts, const char *words)
+says(const struct rearm_facts *facts, const char *phrase)
 {
 	bool says =
-	    !decide_rearm(facts, &why) && strstr(why.text, words) != NULL;
+	    !decide_rearm(facts, &why) && strstr(why.text, phrase) != NULL;
 
 	if (!says)
 		printf("it says: %s\n", why.text);
@@ -92,7 +92,7 @@ the_standby_is_switched_on_then_built_by_hand_then_streams(void)
 }
 
 static void
-whoever_is_heard_is_looked_at_not_who_was_there_once(void)
+only_reporting_nodes_are_examined(void)
 {
 	struct rearm_facts facts = all_is_well();
 
@@ -136,7 +136,7 @@ names_beside_which_the_standby_need_not_have_a_commit_are_no_good(void)
 }
 
 static void
-somebody_else_who_bears_the_name_is_told_of(void)
+another_server_with_the_same_name_is_reported(void)
 {
 	struct rearm_facts facts = all_is_well();
 
@@ -194,10 +194,9 @@ a_statement_that_waits_for_nobody_is_waited_for(void)
 
 CHECK_CASES(nothing_is_missing_when_the_standby_follows_and_its_name_is_asked,
     the_standby_is_switched_on_then_built_by_hand_then_streams,
-    whoever_is_heard_is_looked_at_not_who_was_there_once,
-    names_that_ask_nobody_are_to_be_set,
+    only_reporting_nodes_are_examined, names_that_ask_nobody_are_to_be_set,
     names_beside_which_the_standby_need_not_have_a_commit_are_no_good,
-    somebody_else_who_bears_the_name_is_told_of,
+    another_server_with_the_same_name_is_reported,
     the_record_has_the_names_before_it_is_armed,
     earlier_rules_stay_until_nobody_obeys_them,
     a_statement_that_waits_for_nobody_is_waited_for)

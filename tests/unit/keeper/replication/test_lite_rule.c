@@ -72,7 +72,7 @@ the_primary_itself_is_not_counted(void)
 }
 
 static void
-a_name_that_no_keeper_knows_is_one_that_is_never_heard(void)
+an_unknown_name_counts_as_a_standby_that_never_reports(void)
 {
 	struct rule rule = meaning("ANY 1 (n2,dn3)", false);
 
@@ -166,7 +166,7 @@ of_two_databases_with_one_name_neither_can_answer_alone(void)
 
 /* Whoever has no place in a rule is not left out of it. */
 static void
-more_bearers_than_a_rule_has_room_for_ask_nobody(void)
+more_standbys_than_fit_in_a_rule_ask_nobody(void)
 {
 	struct lite_facts facts = facts_of("ANY 1 (n2,a,b,c,d,e,f,g,h)");
 	struct rule rule = decide(&facts);
@@ -181,7 +181,7 @@ CHECK_CASES(one_of_the_standby_is_a_rule_of_it_alone,
     a_stream_of_its_name_from_elsewhere_is_another_standby,
     a_standby_with_the_primarys_own_name_is_counted,
     of_two_databases_with_one_name_neither_can_answer_alone,
-    more_bearers_than_a_rule_has_room_for_ask_nobody,
+    more_standbys_than_fit_in_a_rule_ask_nobody,
     the_primary_itself_is_not_counted,
-    a_name_that_no_keeper_knows_is_one_that_is_never_heard,
+    an_unknown_name_counts_as_a_standby_that_never_reports,
     names_that_promise_nothing_make_a_rule_that_asks_nobody, groups_stay_groups)

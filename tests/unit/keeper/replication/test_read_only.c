@@ -12,7 +12,7 @@ decide(unsigned used, unsigned at, bool is_read_only, bool is_ours)
 }
 
 static void
-it_begins_at_the_threshold_and_ends_with_room(void)
+it_begins_at_the_threshold_and_ends_with_free_space(void)
 {
 	CHECK_EQ(decide(84, 85, false, false), READ_ONLY_STAYS);
 	CHECK_EQ(decide(85, 85, false, false), READ_ONLY_BEGINS);
@@ -23,7 +23,7 @@ it_begins_at_the_threshold_and_ends_with_room(void)
 
 /* A standby has the setting from the primary that it follows. */
 static void
-a_promoted_standby_takes_writes_whoever_stopped_them(void)
+a_promoted_standby_always_accepts_writes_again(void)
 {
 	CHECK_EQ(decide(40, 85, true, false), READ_ONLY_ENDS);
 }
@@ -36,6 +36,6 @@ without_the_parameter_only_what_this_keeper_did_is_undone(void)
 	CHECK_EQ(decide(99, 0, true, true), READ_ONLY_ENDS);
 }
 
-CHECK_CASES(it_begins_at_the_threshold_and_ends_with_room,
-    a_promoted_standby_takes_writes_whoever_stopped_them,
+CHECK_CASES(it_begins_at_the_threshold_and_ends_with_free_space,
+    a_promoted_standby_always_accepts_writes_again,
     without_the_parameter_only_what_this_keeper_did_is_undone)

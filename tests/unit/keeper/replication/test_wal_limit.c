@@ -17,7 +17,7 @@ static struct wal_forecast forecast;
 static struct moment now;
 
 static void
-hear_all(void)
+receive_reports(void)
 {
 	for (unsigned i = 0; i < 3; i++)
 		(void)peers_post(&peers, &reports[i], now);
@@ -52,7 +52,7 @@ begin(void)
 		    i + 1);
 		cluster.voters[i].node = i + 1;
 	}
-	hear_all();
+	receive_reports();
 }
 
 /* n1 and n2 go on by 20 MB a second. */
@@ -63,7 +63,7 @@ write_for(unsigned seconds)
 	reports[0].lsn.bytes += (uint64_t)seconds * 20 * MB;
 	reports[0].survey.wal.mb += seconds * 20;
 	reports[1].lsn = reports[0].lsn;
-	hear_all();
+	receive_reports();
 }
 
 static bool
@@ -89,7 +89,7 @@ much_wal_for_an_absent_standby_is_a_warning(void)
 	CHECK(warns(
 	    "n1 keeps 4000 MB of WAL, because n3 does not stream; at this rate its disk would be full in 86 min, but beyond 50 GB n3 is given up and must be rebuilt"));
 	cluster.nvoters = 2;
-	hear_all();
+	receive_reports();
 	CHECK(warns(""));
 }
 
@@ -108,7 +108,7 @@ much_wal_for_a_slot_is_a_warning(void)
 {
 	begin();
 	reports[0].survey.slots.oldest = (struct slot){ "feed", 12288, true };
-	hear_all();
+	receive_reports();
 	CHECK(warns(
 	    "n1 keeps 12 GB of WAL for the logical replication slot feed"));
 	CHECK_HAS(forecast.remedy.text, "slot('feed')");
@@ -122,16 +122,16 @@ only_slots_of_nodes_that_left_are_found(void)
 	begin();
 	reports[1].application_name[0] = '\0';
 	cluster.nvoters = 0;
-	hear_all();
+	receive_reports();
 	CHECK(wal_slot_names_find_orphan(&names, &slots) == NULL);
 	cluster.nvoters = 2;
-	hear_all();
+	receive_reports();
 	CHECK_STR(wal_slot_names_find_orphan(&names, &slots), "dn3");
 	cluster.nvoters = 3;
-	hear_all();
+	receive_reports();
 	CHECK(wal_slot_names_find_orphan(&names, &slots) == NULL);
 	strcpy(reports[1].application_name, "dn4");
-	hear_all();
+	receive_reports();
 	CHECK_STR(wal_slot_names_find_orphan(&names, &slots), "dn2");
 }
 
@@ -144,16 +144,16 @@ a_logical_slot_that_a_failover_would_lose_is_a_warning(void)
 	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_EQ(warning.text[0], '\0');
 	reports[0].survey.slots.nlogical = reports[1].survey.slots.nlogical = 1;
-	hear_all();
+	receive_reports();
 	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_HAS(warning.text, "enable_slot_log is off on n1");
 	for (unsigned i = 0; i < 3; i++)
 		reports[i].survey.slots.are_logged = true;
-	hear_all();
+	receive_reports();
 	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_HAS(warning.text, "n3 lacks a logical");
 	reports[2].survey.slots.nlogical = 1;
-	hear_all();
+	receive_reports();
 	wal_slot_loss_find(&peers, now, &warning, &remedy);
 	CHECK_EQ(warning.text[0], '\0');
 }
