@@ -234,7 +234,7 @@ progress_init(void)
 static void
 set_text(struct wait *wait, const char *text)
 {
-	snprintf(wait->text, sizeof(wait->text), "%s", text);
+	TEXT_COPY(wait->text, text);
 	for (char *at = wait->text; *at != '\0'; at++)
 		memset(at, '?', text_control_length(at));
 }

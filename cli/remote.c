@@ -12,6 +12,7 @@
 
 #include "cpg/group.h"
 #include "keeper/api/client.h"
+#include "lib/text.h"
 #include "lib/wire.h"
 
 #define ANSWER_MS 5000
@@ -51,7 +52,7 @@ read_node(const struct settings *corosync, unsigned i, struct remote_node *node)
 		name = settings_of_node(corosync, i, "ring0_addr");
 	node->id = id == NULL ? 0 : (uint32_t)strtoul(id, NULL, 10);
 	if (name != NULL && wire_is_name(name))
-		snprintf(node->name, sizeof(node->name), "%s", name);
+		TEXT_COPY(node->name, name);
 	else
 		snprintf(node->name, sizeof(node->name), "node%u", node->id);
 }
@@ -64,7 +65,7 @@ list_nodes(const struct settings *corosync, uint32_t own_id,
 	struct utsname host = { 0 };
 
 	(void)uname(&host);
-	snprintf(self->name, sizeof(self->name), "%s",
+	TEXT_COPY(self->name,
 	    wire_is_name(host.nodename) ? host.nodename : "this-node");
 	self->is_self = true;
 	ret_nodes->n = 0;

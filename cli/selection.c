@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/selection.h"
 
-#include <stdio.h>
-
 #include "cli/inquiry.h"
 #include "cli/status_lookup.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 bool
@@ -21,8 +20,7 @@ selection_open(
 		keeper_status_free(&selection.status);
 		return false;
 	}
-	snprintf(selection.name, sizeof(selection.name), "%s",
-	    selection.database->name);
+	TEXT_COPY(selection.name, selection.database->name);
 	*ret_selection = selection;
 	return true;
 }

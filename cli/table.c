@@ -134,8 +134,7 @@ table_print_steady(
 			layout->widths[i] = column_width(table, i);
 		if (layout->widths[i] < layout->reserved[i])
 			layout->widths[i] = layout->reserved[i];
-		snprintf(heads[i].text, sizeof(heads[i].text), "%s",
-		    table->heads[i]);
+		TEXT_COPY(heads[i].text, table->heads[i]);
 	}
 	print_row(heads, layout, table->ncolumns, out);
 	for (size_t row = 0; row < table->nrows; row++)

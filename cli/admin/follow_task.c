@@ -11,6 +11,7 @@
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "lib/moment.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define REPORT_PERCENT 10
@@ -37,9 +38,8 @@ task_progress_begin(
 		.began_us = node == NULL ? 0 : node->began_us,
 		.nsynchronous = count_synchronous(database) };
 
-	snprintf(progress.node, sizeof(progress.node), "%s", name);
-	snprintf(progress.data, sizeof(progress.data), "%s",
-	    node == NULL ? "" : node->data);
+	TEXT_COPY(progress.node, name);
+	TEXT_COPY(progress.data, node == NULL ? "" : node->data);
 	return progress;
 }
 
@@ -226,8 +226,7 @@ follow_task(const char *database, const char *node, enum request_task task,
 	selection_close(&selection);
 	if (!ok)
 		return false;
-	if (snprintf(request.address, sizeof(request.address), "%s", source) >=
-	    (int)sizeof(request.address))
+	if (TEXT_COPY(request.address, source) >= (int)sizeof(request.address))
 		return why_fail(why, "the node's name is too long: %s", source);
 	request.action = task;
 	if (!inquiry_send(&request, why))

@@ -2,10 +2,10 @@
 #include "cli/admin/handover.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "cli/status_lookup.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 struct handover
@@ -17,9 +17,8 @@ handover_begin(const struct status_database *database, const char *to)
 		/* there is no old primary whose stop would be reported */
 		handover.step = HANDOVER_NO_PRIMARY;
 	handover.term = database->record.term;
-	snprintf(handover.from, sizeof(handover.from), "%s",
-	    status_lookup_primary_name(database));
-	snprintf(handover.to, sizeof(handover.to), "%s", to);
+	TEXT_COPY(handover.from, status_lookup_primary_name(database));
+	TEXT_COPY(handover.to, to);
 	return handover;
 }
 

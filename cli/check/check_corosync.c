@@ -16,6 +16,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "qdevice/setting.h"
@@ -277,8 +278,7 @@ fill_gateway(const struct settings *settings, struct check_corosync *corosync)
 	const char *relay = settings_find(settings, GATEWAY "relay");
 	static struct config config;
 
-	snprintf(corosync->gateways, sizeof(corosync->gateways), "%s",
-	    address != NULL ? address : "");
+	TEXT_COPY(corosync->gateways, address != NULL ? address : "");
 	snprintf(corosync->relay, sizeof(corosync->relay), "%.15s",
 	    relay != NULL ? relay : "");
 	config.nrows = 0;
@@ -291,7 +291,7 @@ fill_gateway(const struct settings *settings, struct check_corosync *corosync)
 			continue;
 		snprintf(row->name, sizeof(row->name), "%.63s",
 		    setting->name + strlen(GATEWAY));
-		snprintf(row->value, sizeof(row->value), "%s", setting->value);
+		TEXT_COPY(row->value, setting->value);
 		config.nrows++;
 	}
 	check_gateway_section(

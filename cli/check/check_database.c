@@ -20,6 +20,7 @@
 #include "gauss/sessions/session.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define ANSWER_MS 5000
@@ -36,8 +37,8 @@ add_level(void *context, const char *const columns[])
 	if (database->nown_levels ==
 	    sizeof(database->own_levels) / sizeof(*own))
 		return true;
-	snprintf(own->whose, sizeof(own->whose), "%s", columns[0]);
-	snprintf(own->level, sizeof(own->level), "%s", columns[1]);
+	TEXT_COPY(own->whose, columns[0]);
+	TEXT_COPY(own->level, columns[1]);
 	database->nown_levels++;
 	return true;
 }
@@ -197,7 +198,7 @@ find_strangers(
 	struct address address;
 	int n;
 
-	snprintf(hosts, sizeof(hosts), "%s", nodes);
+	TEXT_COPY(hosts, nodes);
 	for (; sscanf(nodes, "%255s%n", host, &n) == 1; nodes += n)
 		is_complete &= link_address_parse(host, &address);
 	for (unsigned i = 0; !is_complete && i < database->nhosts; i++) {
@@ -286,8 +287,7 @@ check_observe_database(const struct cib_database *of,
 			    cause.text);
 		return;
 	}
-	snprintf(ret_database->owner, sizeof(ret_database->owner), "%s",
-	    instance.owner);
+	TEXT_COPY(ret_database->owner, instance.owner);
 	ret_database->uid = instance.uid;
 	find_ports(&instance, ret_database);
 	try_gs_ctl(&instance, ret_database);

@@ -13,6 +13,7 @@
 #include "cli/pacemaker_state.h"
 #include "cli/status_lookup.h"
 #include "gauss/defect.h"
+#include "lib/text.h"
 
 #define STANDBY_MS 5000 /* for Pacemaker's answer */
 
@@ -27,10 +28,8 @@ find_export_error(
 
 		if (trouble[0] == '\0')
 			continue;
-		snprintf(keeper->unexported, sizeof(keeper->unexported), "%s",
-		    database->name);
-		snprintf(
-		    keeper->trouble, sizeof(keeper->trouble), "%s", trouble);
+		TEXT_COPY(keeper->unexported, database->name);
+		TEXT_COPY(keeper->trouble, trouble);
 		keeper->backlog = (long)of->backlog;
 		return;
 	}
@@ -54,12 +53,11 @@ find_shared_name(
 				continue;
 			/* The second one will be restarted. */
 			is_swapped = status_lookup_is_primary(b);
-			snprintf(keeper->shared_name,
-			    sizeof(keeper->shared_name), "%s", name);
-			snprintf(keeper->sharing[0], sizeof(keeper->sharing[0]),
-			    "%s", is_swapped ? b->name : a->name);
-			snprintf(keeper->sharing[1], sizeof(keeper->sharing[1]),
-			    "%s", is_swapped ? a->name : b->name);
+			TEXT_COPY(keeper->shared_name, name);
+			TEXT_COPY(
+			    keeper->sharing[0], is_swapped ? b->name : a->name);
+			TEXT_COPY(
+			    keeper->sharing[1], is_swapped ? a->name : b->name);
 		}
 }
 
@@ -70,8 +68,7 @@ find_releases(
 	const struct status_node *node = database->nodes;
 	size_t n = 0;
 
-	snprintf(keeper->newest, sizeof(keeper->newest), "%s",
-	    status_lookup_newest(database));
+	TEXT_COPY(keeper->newest, status_lookup_newest(database));
 	for (; node != NULL && n < sizeof(keeper->behind); node = node->next)
 		if (status_lookup_is_older(node, keeper->newest))
 			n += (size_t)snprintf(keeper->behind + n,
@@ -106,10 +103,8 @@ find_lost_monitor(
 
 	if (!database->has.lost_monitor)
 		return;
-	snprintf(keeper->unmonitored, sizeof(keeper->unmonitored), "%s",
-	    database->name);
-	snprintf(keeper->unmonitored_on, sizeof(keeper->unmonitored_on), "%s",
-	    lost->node);
+	TEXT_COPY(keeper->unmonitored, database->name);
+	TEXT_COPY(keeper->unmonitored_on, lost->node);
 	why_set(&keeper->unmonitored_why, "%s", lost->why);
 }
 
@@ -126,13 +121,10 @@ find_filters(
 		struct check_filter *filter =
 		    &keeper->filters[keeper->nfilters];
 
-		snprintf(filter->database, sizeof(filter->database), "%s",
-		    database->name);
-		snprintf(filter->node, sizeof(filter->node), "%s", node->name);
-		snprintf(filter->rules, sizeof(filter->rules), "%s",
-		    node->local_access);
-		snprintf(filter->trouble, sizeof(filter->trouble), "%s",
-		    node->local_access_trouble);
+		TEXT_COPY(filter->database, database->name);
+		TEXT_COPY(filter->node, node->name);
+		TEXT_COPY(filter->rules, node->local_access);
+		TEXT_COPY(filter->trouble, node->local_access_trouble);
 		if (status_lookup_is_online(node))
 			keeper->nfilters++;
 	}
@@ -189,8 +181,7 @@ find_defects(const struct status_database *database, int64_t self,
 			!is_of_kind(defect, DEFECT_HOST) &&
 			!is_of_kind(defect, DEFECT_FAILED)))
 			continue;
-		snprintf(
-		    to->database, sizeof(to->database), "%s", database->name);
+		TEXT_COPY(to->database, database->name);
 		why_set(&to->what, "%s", defect->sentence);
 		why_set(&to->remedy, "%s", defect->remedy);
 		/* A node that is down is a warning, whatever the cause. */
@@ -281,8 +272,7 @@ add_warnings(const struct status_database *database,
 		struct check_warning *to =
 		    &keeper->warnings[keeper->nwarnings++];
 
-		snprintf(
-		    to->database, sizeof(to->database), "%s", database->name);
+		TEXT_COPY(to->database, database->name);
 		why_set(&to->what, "%s", one->sentence);
 		why_set(&to->remedy, "%s", one->remedy);
 		to->is_fault = one->fault;
@@ -303,8 +293,7 @@ find_wal_warnings(
 	add_warnings(database, database->region.warnings, keeper);
 	if (replay_ms > keeper->replay_ms) {
 		keeper->replay_ms = replay_ms;
-		snprintf(keeper->slow_replay, sizeof(keeper->slow_replay), "%s",
-		    name);
+		TEXT_COPY(keeper->slow_replay, name);
 	}
 }
 
@@ -315,8 +304,7 @@ find_cluster(
 {
 	const struct status_view *view = &database->view;
 
-	snprintf(keeper->not_exclusive, sizeof(keeper->not_exclusive), "%s",
-	    view->not_exclusive);
+	TEXT_COPY(keeper->not_exclusive, view->not_exclusive);
 	keeper->lacks_majority = !view->active;
 	why_set(&keeper->lost_packets, "%s", view->lost_packets);
 	why_set(&keeper->removal, "%s", view->taken_out);

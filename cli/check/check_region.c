@@ -35,8 +35,7 @@ store_setting(void *context, const char *const columns[])
 	for (unsigned i = 0; i < CHECK_REGION_SETTINGS; i++)
 		if (columns[0] != NULL && columns[1] != NULL &&
 		    strcmp(columns[0], names[i]) == 0)
-			snprintf(server->values[i], sizeof(server->values[i]),
-			    "%s", columns[1]);
+			TEXT_COPY(server->values[i], columns[1]);
 	return true;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/check/check_facts.h"
 #include "cli/json_read.h"
 #include "lib/json.h"
+#include "lib/text.h"
 
 #define NAMES_MAX   ((size_t)CHECK_RESULT_NODES_MAX * (REMOTE_NAME_MAX + 3))
 #define JSON_MAX    (FINDINGS_MAX * (2 * sizeof(struct finding) + NAMES_MAX))
@@ -97,8 +98,7 @@ check_result_init(
     struct check_result *result, const char *node, const struct findings *own)
 {
 	memset(result->nodes, 0, sizeof(result->nodes));
-	snprintf(
-	    result->nodes[0].name, sizeof(result->nodes[0].name), "%s", node);
+	TEXT_COPY(result->nodes[0].name, node);
 	result->nnodes = 1;
 	result->checked = NODE_BIT(0);
 	result->findings.n = 0;
@@ -116,11 +116,9 @@ parse_finding(const struct json_value *value)
 		if (strcmp(json_read_text(value, "severity"),
 			findings_severity(s)) == 0)
 			finding.severity = s;
-	snprintf(finding.subject, sizeof(finding.subject), "%s",
-	    json_read_text(value, "subject"));
+	TEXT_COPY(finding.subject, json_read_text(value, "subject"));
 	why_set(&finding.what, "%s", json_read_text(value, "sentence"));
-	snprintf(finding.remedy, sizeof(finding.remedy), "%s",
-	    json_read_text(value, "remedy"));
+	TEXT_COPY(finding.remedy, json_read_text(value, "remedy"));
 	return finding;
 }
 

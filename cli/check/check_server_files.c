@@ -15,6 +15,7 @@
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/server_sockets.h"
 #include "lib/account.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* The default is 0700. Connecting needs write permission. */
@@ -146,9 +147,7 @@ check_observe_server_files(
 	find_defects(instance, ret_files);
 	ret_files->nmissing = server_directories_missing(instance, missing);
 	for (unsigned i = 0; i < ret_files->nmissing; i++) {
-		snprintf(ret_files->missing[i].setting,
-		    sizeof(ret_files->missing[i].setting), "%s",
-		    missing[i].setting);
+		TEXT_COPY(ret_files->missing[i].setting, missing[i].setting);
 		snprintf(ret_files->missing[i].path,
 		    sizeof(ret_files->missing[i].path), "%.255s",
 		    missing[i].path);

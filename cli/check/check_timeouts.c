@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/check_timeouts.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,6 +11,7 @@
 #include "cli/xml.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define VALUE_MAX 32
@@ -56,8 +56,8 @@ add(struct timeouts *timeouts, enum timeout_kind kind, const char *resource,
 		return;
 	timeouts->n++;
 	timeout->kind = kind;
-	snprintf(timeout->resource, sizeof(timeout->resource), "%s", resource);
-	snprintf(timeout->name, sizeof(timeout->name), "%s", name);
+	TEXT_COPY(timeout->resource, resource);
+	TEXT_COPY(timeout->name, name);
 	timeout->ms =
 	    value[0] == '\0'
 		? (int64_t)decide_timeouts_default_s(kind) * 1000

@@ -8,6 +8,7 @@
 #include "cli/check/check_result.h"
 #include "cli/output.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 
 struct finding *
 findings_add(struct findings *findings, enum severity severity,
@@ -21,7 +22,7 @@ findings_add(struct findings *findings, enum severity severity,
 	findings->n++;
 	memset(finding, 0, sizeof(*finding));
 	finding->severity = severity;
-	snprintf(finding->subject, sizeof(finding->subject), "%s", subject);
+	TEXT_COPY(finding->subject, subject);
 	va_start(ap, format);
 	vsnprintf(finding->what.text, sizeof(finding->what.text), format, ap);
 	va_end(ap);

@@ -6,6 +6,7 @@
 
 #include "lib/run.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 
 /* gaussdb loads hundreds of megabytes of libraries, perhaps from a cold disk.
  */
@@ -150,8 +151,7 @@ fitness_try_start(
 		if (ret_trial->program != NULL)
 			continue;
 		ret_trial->program = programs[i];
-		snprintf(ret_trial->gausshome, sizeof(ret_trial->gausshome),
-		    "%s", gausshome);
+		TEXT_COPY(ret_trial->gausshome, gausshome);
 		describe(&tool, ret_trial);
 		if (tool.timed_out)
 			break;

@@ -26,6 +26,7 @@
 #include "cpg/decide_device_votes.h"
 #include "gauss/files/small_file.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "ocf/pacemaker.h"
 
 #define FORGET_MS 40000
@@ -241,7 +242,7 @@ authorise_node(
 {
 	char password[PASSWORD_MAX];
 
-	snprintf(password, sizeof(password), "%s", known);
+	TEXT_COPY(password, known);
 	planned.script.is_printed = !arguments->yes;
 	return (known[0] != '\0' || password_read(arguments->password_file,
 					PASSWORD_EXISTING, password, why)) &&

@@ -25,6 +25,7 @@
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 static bool
@@ -320,7 +321,7 @@ change_peers(const struct selection *selection, const struct replace_plan *plan,
 	if (!selection_request(
 		selection, REQUEST_NEW_PEER, plan->from, &request, why))
 		return false;
-	snprintf(request.address, sizeof(request.address), "%s", plan->to);
+	TEXT_COPY(request.address, plan->to);
 	progress_begin("waiting for the nodes to configure %s", plan->to);
 	is_changed = inquiry_send(&request, why) &&
 		     await_changed(selection->name, plan->to, why);
@@ -362,8 +363,7 @@ check_lost(const struct arguments *arguments, struct nodes_facts *ret_facts,
 	struct nodes_request request = { .is_replacement = true };
 	bool is_observed;
 
-	snprintf(request.node.name, sizeof(request.node.name), "%s",
-	    arguments->operand);
+	TEXT_COPY(request.node.name, arguments->operand);
 	progress_begin("waiting until %s is fenced", request.node.name);
 	do
 		is_observed = nodes_observe(&request, ret_facts, why);

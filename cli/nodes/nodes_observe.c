@@ -24,6 +24,7 @@
 #include "cli/xml.h"
 #include "gauss/files/small_file.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "ocf/pacemaker.h"
 
 static void
@@ -87,7 +88,7 @@ streams(const struct status_database *status, const char *name,
 		return true;
 	/* Pacemaker has the agent's reason for not copying the database. */
 	if (node->wants_build || (node->building && state->percent == 0))
-		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
+		TEXT_COPY(state->stopped, name);
 	return false;
 }
 
@@ -225,8 +226,8 @@ read_keeper_facts(const struct status_database *status,
 	/* A cluster's first view needs all listed nodes, so it is inactive
 	 * while a new one has not started.  That node must remain removable. */
 	if (view->active || (facts->is_listed && node == NULL))
-		snprintf(database->primary, sizeof(database->primary), "%s",
-		    status_lookup_primary_name(status));
+		TEXT_COPY(
+		    database->primary, status_lookup_primary_name(status));
 	database->is_paused = status->record.held;
 	for (const struct status_rule *rule = status->record.rules;
 	     rule != NULL; rule = rule->next)
@@ -442,7 +443,7 @@ observe_device(const struct settings *corosync, const char *gateway,
 		    corosync, "quorum.device.votes", -1);
 		return;
 	}
-	snprintf(facts->gateway, sizeof(facts->gateway), "%s", gateway);
+	TEXT_COPY(facts->gateway, gateway);
 	if (gateway[0] != '\0' || host_find_default_route(facts->gateway))
 		try_new_device(facts);
 }

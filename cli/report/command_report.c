@@ -22,6 +22,7 @@
 #include "cli/subcommand.h"
 #include "cli/tool.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* The file that gaussha report writes, and the temporary directory in which its
@@ -111,8 +112,7 @@ report_file_open(const char *output, struct report_file *file, struct why *why)
 	if (output[0] == '\0')
 		snprintf(file->path, sizeof(file->path), "%s/%s.tar.gz", parent,
 		    file->name);
-	else if (snprintf(file->path, sizeof(file->path), "%s", output) >=
-		 (int)sizeof(file->path))
+	else if (TEXT_COPY(file->path, output) >= (int)sizeof(file->path))
 		return fail("--output", why);
 	if (!open_directory(file, why))
 		return false;

@@ -22,6 +22,7 @@
 #include "keeper/api/part_transfer.h"
 #include "lib/child.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define DATABASE_MS 30000
@@ -78,7 +79,7 @@ add_database_logs(struct report_part *part, const struct instance *instance,
 		.owner = instance };
 
 	if (given[0] == '/')
-		snprintf(directory, sizeof(directory), "%s", given);
+		TEXT_COPY(directory, given);
 	else
 		snprintf(directory, sizeof(directory), "%s/%s",
 		    instance->datadir, given[0] != '\0' ? given : "pg_log");

@@ -19,6 +19,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* gaussha check runs several programs, and the host may be overloaded. */
@@ -154,8 +155,7 @@ insert(struct listing *listing, const char *name, time_t written)
 
 	for (; at > 0 && listing->files[at - 1].written < written; at--)
 		listing->files[at] = listing->files[at - 1];
-	snprintf(listing->files[at].name, sizeof(listing->files[at].name), "%s",
-	    name);
+	TEXT_COPY(listing->files[at].name, name);
 	listing->files[at].written = written;
 	if (listing->n < FILES_MAX)
 		listing->n++;

@@ -13,6 +13,7 @@
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
 #include "gauss/owner.h"
+#include "lib/text.h"
 
 #define NAME_MS 5000
 /* The path is written into postgresql.conf, and gs_ctl passes it to a shell. */
@@ -70,8 +71,7 @@ find_present(struct restore *restore, struct why *why)
 		    "%s has never run on this node, so its settings here are not known: restore on another node",
 		    restore->resource.name);
 	strcpy(present->datadir, last.directory);
-	snprintf(present->gausshome, sizeof(present->gausshome), "%s",
-	    restore->resource.gausshome);
+	TEXT_COPY(present->gausshome, restore->resource.gausshome);
 	present->uid = last.uid;
 	present->gid = last.gid;
 	(void)restore_mark_read(present, &restore->mark);

@@ -7,6 +7,7 @@
 #include "gauss/files/fingerprint.h"
 #include "gauss/files/hba.h"
 #include "lib/fnv1a.h"
+#include "lib/text.h"
 
 #define POSITION_FIRST 1
 
@@ -39,7 +40,7 @@ hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes)
 {
 	char copy[HBA_EDIT_RULE_MAX];
 
-	snprintf(copy, sizeof(copy), "%s", rule);
+	TEXT_COPY(copy, rule);
 	return fingerprint_hash_hba(copy, nodes->peers, nodes->n) !=
 	       FNV1A_BEGIN;
 }

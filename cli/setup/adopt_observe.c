@@ -27,6 +27,7 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 const struct adopt_server *
@@ -359,9 +360,7 @@ query_server(struct adopt_facts *facts)
 				continue;
 			node->streams =
 			    strcmp(senders[s].state, "Streaming") == 0;
-			snprintf(node->application_name,
-			    sizeof(node->application_name), "%s",
-			    senders[s].name);
+			TEXT_COPY(node->application_name, senders[s].name);
 		}
 }
 
@@ -370,7 +369,7 @@ add_node(struct adopt_facts *facts, const char *address, const char *hba)
 {
 	struct adopt_node *node = &facts->nodes[facts->nnodes++];
 
-	snprintf(node->address, sizeof(node->address), "%s", address);
+	TEXT_COPY(node->address, address);
 	node->is_trusted = hba_trusts(hba, facts->instance.owner, address);
 }
 

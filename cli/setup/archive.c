@@ -17,6 +17,7 @@
 #include "gauss/files/small_file.h"
 #include "lib/account.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 const char *
@@ -223,7 +224,7 @@ find_free_space(const char *directory, uint64_t *ret_bytes)
 	struct statvfs disk;
 	char *slash;
 
-	snprintf(path, sizeof(path), "%s", directory);
+	TEXT_COPY(path, directory);
 	while (statvfs(path, &disk) != 0) {
 		slash = strrchr(path, '/');
 		if (errno != ENOENT || slash == NULL || slash == path)

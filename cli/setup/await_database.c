@@ -12,6 +12,7 @@
 #include "cli/status_lookup.h"
 #include "gauss/db_state.h"
 #include "lib/moment.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 static bool
@@ -54,7 +55,7 @@ await_is_healthy(const struct status_node *node, struct awaited_state *state)
 		explain_copy(node, name, state);
 	else if (!node->running) {
 		why_set(why, "the database does not run on %s yet", name);
-		snprintf(state->stopped, sizeof(state->stopped), "%s", name);
+		TEXT_COPY(state->stopped, name);
 	} else if (db_detail_parse(node->detail) ==
 		   DETAIL_VERSION_NOT_MATCHED) {
 		state->needs_repair = true;

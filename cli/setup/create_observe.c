@@ -38,6 +38,7 @@
 #include "gauss/programs/proc_table.h"
 #include "lib/account.h"
 #include "lib/run.h"
+#include "lib/text.h"
 
 /* Returns 0 if the file exists, otherwise errno. */
 static int
@@ -181,8 +182,7 @@ observe_device(const struct settings *corosync, struct create_facts *facts)
 	facts->has_device = model != NULL;
 	if (model == NULL || strcmp(model, "gateway") != 0 || address == NULL)
 		return;
-	snprintf(facts->device_gateway, sizeof(facts->device_gateway), "%s",
-	    address);
+	TEXT_COPY(facts->device_gateway, address);
 	snprintf(facts->device_relay, sizeof(facts->device_relay), "%.15s",
 	    relay != NULL ? relay : "");
 }
@@ -464,7 +464,7 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 	if (runs && server.gausshome[0] != '\0')
 		snprintf(local.gausshome, sizeof(local.gausshome), "%.255s",
 		    server.gausshome);
-	snprintf(instance->datadir, sizeof(instance->datadir), "%s", datadir);
+	TEXT_COPY(instance->datadir, datadir);
 	strcpy(instance->gausshome, local.gausshome);
 	instance->port = arguments->port;
 	if (!runs && !create_directory_has_data(datadir)) {

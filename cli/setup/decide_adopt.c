@@ -10,6 +10,7 @@
 #include "cli/setup/plan.h"
 #include "gauss/db_state.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 
 static const char database[] = "database";
 static const char cluster[] = "cluster";
@@ -245,8 +246,7 @@ plan_cluster(const struct adopt_facts *facts, struct plan *plan)
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		nodes[i].naddresses = 1;
 		snprintf(nodes[i].name, sizeof(nodes[i].name), "n%u", i + 1);
-		snprintf(nodes[i].addresses[0], sizeof(nodes[i].addresses[0]),
-		    "%s", facts->nodes[i].address);
+		TEXT_COPY(nodes[i].addresses[0], facts->nodes[i].address);
 	}
 	cluster_steps_authorise(nodes, facts->nnodes, plan);
 	cluster_steps_set_up("gaussha", nodes, facts->nnodes,

@@ -8,6 +8,7 @@
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/vip_address.h"
+#include "lib/text.h"
 
 #define CLONE_MAX (CIB_NAME_MAX + 8)
 
@@ -349,7 +350,7 @@ decide_resources(const struct adopt_facts *facts,
 	unsigned nbefore = plan->nsteps;
 	char clone[CLONE_MAX];
 
-	snprintf(plan->database, sizeof(plan->database), "%s", name);
+	TEXT_COPY(plan->database, name);
 	name_clone(facts, options, clone);
 	plan_watchdog(facts, plan);
 	plan_pacemaker(&facts->cluster.cib, plan);

@@ -19,6 +19,7 @@
 #include "cli/setup/vip_address.h"
 #include "cpg/decide_device_votes.h"
 #include "fencing/tolerance.h"
+#include "lib/text.h"
 
 const char import_check_zones[IMPORT_ZONES_MAX][8] = { "zone1", "zone2",
 	"zone3" };
@@ -449,8 +450,7 @@ describe_node(const struct import_conversion *conversion, unsigned i,
 	const char *ip = value(conversion, conversion->hosts[i], "ip");
 	char link[NODE_CONF_NAME_MAX];
 
-	snprintf(
-	    ret_node->name, sizeof(ret_node->name), "%s", conversion->names[i]);
+	TEXT_COPY(ret_node->name, conversion->names[i]);
 	snprintf(ret_node->addresses[0], sizeof(ret_node->addresses[0]),
 	    "%.63s", ip);
 	ret_node->naddresses = 1;

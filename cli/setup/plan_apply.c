@@ -14,6 +14,7 @@
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_print.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define PROMPT    "Password: "
@@ -101,8 +102,7 @@ is_known(const char *error, size_t k, char names[NAMES_MAX])
 	if (known_errors[k].follows_node)
 		snprintf(name, sizeof(name), "%.*s", (int)(at - error), error);
 	else
-		snprintf(name, sizeof(name), "%s",
-		    at + strlen(known_errors[k].error));
+		TEXT_COPY(name, at + strlen(known_errors[k].error));
 	if (!items_have(names, name))
 		snprintf(names + used, NAMES_MAX - used, "%s%s",
 		    used > 0 ? ", " : "", name);
@@ -190,7 +190,7 @@ await_rules(const struct plan *plan, struct why *why)
 		return false;
 	request.registration.port = plan->rules.port;
 	request.registration.ndatabases = plan->rules.nnodes;
-	snprintf(request.owner, sizeof(request.owner), "%s", plan->rules.owner);
+	TEXT_COPY(request.owner, plan->rules.owner);
 	progress_begin_logged("waiting for the packet filters of all nodes");
 	while (!(is_set = inquiry_send(&request, why)) &&
 	       moment_left_ms(until, moment_now()) > 0)

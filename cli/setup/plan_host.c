@@ -17,6 +17,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/text.h"
 
 #define USUAL_GAUSSHOME "/opt/openGauss"
 
@@ -57,7 +58,7 @@ add_address(struct plan_host *local, const char *node, const char *address)
 	if (local->naddresses == PLAN_ADDRESSES_MAX ||
 	    strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0)
 		return;
-	snprintf(added->node, sizeof(added->node), "%s", node);
+	TEXT_COPY(added->node, node);
 	snprintf(added->address, sizeof(added->address), "%.63s", address);
 	local->naddresses++;
 }

@@ -14,6 +14,7 @@
 #include "cli/status_lookup.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "gauss/files/conf_file.h"
+#include "lib/text.h"
 
 #define INPUT_MAX (16 + CIB_NAME_MAX + UPGRADE_STATE_MAX)
 
@@ -75,8 +76,7 @@ read_report(const struct json_value *root, struct upgrade_report *report)
 	report->staged = (unsigned)json_read_number(root, "staged");
 	report->working = (unsigned)json_read_number(root, "working");
 	report->had_new_formats = json_read_flag(root, "had_new_formats");
-	snprintf(report->mode, sizeof(report->mode), "%s",
-	    json_read_text(root, "mode"));
+	TEXT_COPY(report->mode, json_read_text(root, "mode"));
 	snprintf(report->release, RELEASE_NAME_MAX, "%s",
 	    json_read_text(root, "release"));
 	snprintf(report->staged_release, RELEASE_NAME_MAX, "%s",

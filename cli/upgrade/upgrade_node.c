@@ -25,6 +25,7 @@
 #include "gauss/upgrade.h"
 #include "lib/json.h"
 #include "lib/run.h"
+#include "lib/text.h"
 
 /*
  * The first part fills, checks and removes this node's store of programs
@@ -341,7 +342,7 @@ read_server(void *context, const char *const columns[])
 	if (columns[0] == NULL || columns[1] == NULL || columns[2] == NULL)
 		return false;
 	report->working = upgrade_state_parse_number(columns[0]);
-	snprintf(report->mode, sizeof(report->mode), "%s", columns[1]);
+	TEXT_COPY(report->mode, columns[1]);
 	if (report->release[0] == '\0')
 		(void)sscanf(
 		    columns[2], "%*s %31[0-9A-Za-z.-]", report->release);
