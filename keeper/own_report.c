@@ -23,6 +23,7 @@
 #include "keeper/replication/port_watch.h"
 #include "keeper/replication/standby_task.h"
 #include "keeper/replication/upstream.h"
+#include "keeper/report_code.h"
 #include "lib/log.h"
 #include "lib/text.h"
 
@@ -250,6 +251,7 @@ static size_t
 put_without_positions(
     unsigned char *buf, size_t size, const struct report *report)
 {
+	struct wire_out out = { .bytes = buf, .size = size, .ok = true };
 	static struct report still;
 
 	still = *report;
@@ -264,7 +266,8 @@ put_without_positions(
 	still.survey.wal = (struct wal_usage){ 0 };
 	still.survey.slots.oldest = (struct slot){ 0 };
 	still.survey.fingerprint.free_mb = 0;
-	return message_code_put_report(buf, size, WIRE_NO_DATABASE, &still);
+	report_code_put(&out, &still);
+	return out.ok ? out.n : 0;
 }
 
 bool

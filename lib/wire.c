@@ -15,15 +15,22 @@ enum header {
 	AT_NAME = 16,
 };
 
-/* Computes a CRC-32C without a table, because packets are small and rare. */
+/* The table of a CRC-32C for four bits at a time. */
+#define CRC_BIT(crc) ((crc) >> 1 ^ ((crc) % 2 * UINT32_C(0x82F63B78)))
+#define CRC_OF(bits) CRC_BIT(CRC_BIT(CRC_BIT(CRC_BIT(UINT32_C(bits)))))
+static const uint32_t crc_table[16] = { CRC_OF(0), CRC_OF(1), CRC_OF(2),
+	CRC_OF(3), CRC_OF(4), CRC_OF(5), CRC_OF(6), CRC_OF(7), CRC_OF(8),
+	CRC_OF(9), CRC_OF(10), CRC_OF(11), CRC_OF(12), CRC_OF(13), CRC_OF(14),
+	CRC_OF(15) };
+
 static uint32_t
 checksum(uint32_t crc, const unsigned char *bytes, size_t n)
 {
 	crc = ~crc;
 	for (size_t i = 0; i < n; i++) {
 		crc ^= bytes[i];
-		for (int bit = 0; bit < 8; bit++)
-			crc = (crc >> 1) ^ (UINT32_C(0x82F63B78) & -(crc & 1));
+		crc = crc >> 4 ^ crc_table[crc & 15];
+		crc = crc >> 4 ^ crc_table[crc & 15];
 	}
 	return ~crc;
 }
