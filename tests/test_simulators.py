@@ -13,7 +13,24 @@ OPTIONS = {"sim": "--seed 1 --seconds 2", "votesim": "--seed 1 --seconds 2",
            "electorsim": "--seed 1 --seconds 5", "losssim": "", "regionsim": "", "leasesim": ""}
 
 
+def passes(name, options):
+    output = succeeds(f"build/{name}", *options.split())
+    assert re.fullmatch(r"[1-9]\d* passed, 0 failed", output.splitlines()[-1])
+
+
 @pytest.mark.parametrize("name", OPTIONS)
 def test_simulator(name):
-    output = succeeds(f"build/{name}", *OPTIONS[name].split())
-    assert re.fullmatch(r"[1-9]\d* passed, 0 failed", output.splitlines()[-1])
+    passes(name, OPTIONS[name])
+
+
+# The workers share the histories, because each class is one unit of their work.
+class TestWholeKeepers:
+    @pytest.mark.parametrize("options", ["1 500", "omissions"])
+    def test_histories(self, options):
+        passes("keepersim", options)
+
+
+class TestMoreWholeKeepers:
+    @pytest.mark.parametrize("options", ["501 1000", pytest.param("1001 10000", marks=pytest.mark.release)])
+    def test_histories(self, options):
+        passes("keepersim", options)

@@ -7,6 +7,9 @@ IN_PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell np
 CLIENTS := tests/chaos/client tests/writer
 $(foreach folder,$(CLIENTS),$(eval $(call archive,$(folder))))
 
+# The world of the simulator of whole keepers.
+KEEPERSIM := $(call objects,$(filter-out %/main.c %/seams.c,$(wildcard tests/keepersim/*.c)))
+
 ## Unit tests.
 
 # A folder of tests/unit is one program.  Each file in mocked/ replaces functions
@@ -25,6 +28,8 @@ $(BUILD)/tests/unit/fencing/%.o: ALL_CFLAGS += -O2
 $(foreach folder,$(UNIT_FOLDERS),$(eval \
     $(BUILD)/$(folder)cases: $(folder) $(call objects,$(wildcard $(folder)*.c))))
 $(UNIT_MOCKED:%.c=$(BUILD)/%): %: %.o
+$(BUILD)/tests/unit/simulated/cases: $(KEEPERSIM)
+$(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/keepersim/log.flags
 $(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))
 	$(Q)$(CC) $(ALL_LDFLAGS) $(sort $(filter %.o,$^)) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@ \
 	    -lxml2 -lpq $(DAEMON_LIBS)
@@ -120,6 +125,10 @@ LEASESIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/leasesim/*.c))
 $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 	$(LINK) -lcrypto
 
+# Whole keepers in virtual time.
+$(BUILD)/keepersim: $(call objects,tests/keepersim/main.c tests/keepersim/seams.c) $(KEEPERSIM) $(SHARED)
+	$(LINK) @tests/keepersim/log.flags @tests/keepersim/seams.flags $(DAEMON_LIBS)
+
 # The same for the quorum device's votes.
 VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c
 $(BUILD)/votes/%.o: %.c tests/votesim/bounds.flags
@@ -190,7 +199,7 @@ UNIT_UNSANITIZED = $(patsubst %,$(BUILD)/%cases,$(dir $(shell grep -l __SANITIZE
 # The last release comes first, because its packaging uses only one core.
 check-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) WERROR=1 last-release all lab sanitized-programs \
-	    $(addprefix $(BUILD)/,sim votesim electorsim losssim regionsim leasesim keeper_double old-kernel later/gausshad) \
+	    $(addprefix $(BUILD)/,sim votesim electorsim losssim regionsim leasesim keepersim keeper_double old-kernel later/gausshad) \
 	    $(UNIT_UNSANITIZED)
 sanitized-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) SAN=1 unit build-san/vip

@@ -1,0 +1,574 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* faults.c - faults and commands, and random histories of them. */
+#include <string.h>
+
+#include "tests/keepersim/world.h"
+
+#define FAULTS_MS 45000
+#define HEAL_MS   180000 /* the longest timeouts of Pacemaker, in a row */
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+static struct node *
+any_node(void)
+{
+	return &world.nodes[world_between(0, world.config.nnodes - 1)];
+}
+
+static int64_t
+until(int64_t least_ms, int64_t most_ms)
+{
+	return world.now + world_between(least_ms, most_ms);
+}
+
+static int64_t
+tolerated_ms(void)
+{
+	return world_between(
+	    100, (int64_t)world.config.tolerance_s * 1000 - 100);
+}
+
+bool
+faults_command(
+    struct node *node, struct request *request, struct answer *ret_answer)
+{
+	strcpy(request->database, DATABASE);
+	return node_request(node, request, ret_answer) &&
+	       ret_answer->kind == ANSWER_DONE;
+}
+
+static bool
+order_region(struct node *node, enum request_region action)
+{
+	struct request request = { .kind = REQUEST_REGION, .action = action };
+	struct answer answer;
+	bool is_done = faults_command(node, &request, &answer);
+
+	world_trace(node, "gaussha region, action %d: %s", action,
+	    is_done ? "accepted" : answer.why.text);
+	return is_done;
+}
+
+static struct region
+region_of_node(const struct node *node)
+{
+	return region_state_own(&node->keeper.databases.all[0]);
+}
+
+/* Faults of any strength. */
+
+static void
+kill_server(struct node *node)
+{
+	server_kill(node);
+}
+
+static void
+mute_server(struct node *node)
+{
+	if (node->server.pid != 0)
+		node->server.mute_until = until(500, 6000);
+}
+
+static void
+delay_stream(struct node *node)
+{
+	node->server.lags_until = until(500, 12000);
+}
+
+static void
+cut_power(struct node *node)
+{
+	node_power_off(node, world_between(3000, 15000));
+}
+
+static void
+cut_all_power(struct node *node)
+{
+	EACH_IN (other, node->cluster)
+		cut_power(other);
+}
+
+/* S1 holds only if the other nodes have the commits. */
+static void
+replace_disks(struct node *node)
+{
+	if (!judge_is_whole() || world.config.sync_least == 0 ||
+	    world.config.has_regions)
+		return;
+	cut_power(node);
+	host_erase_disk(node);
+	server_erase(node);
+}
+
+static void
+kill_keeper(struct node *node)
+{
+	node_kill_keeper(node, world_one_in(2) ? 0 : world_between(0, 10000));
+}
+
+static void
+restart_keeper(struct node *node)
+{
+	node_restart_keeper(node, 0);
+}
+
+static void
+stop_keeper(struct node *node)
+{
+	if (node->keeper_runs)
+		node->hangs_until = until(500, 10000);
+}
+
+/* Between any two of its next effects on the outside. */
+static void
+crash_soon(struct node *node)
+{
+	if (!node->keeper_runs)
+		return;
+	node->crashes_in = (unsigned)world_between(1, 40);
+	node->crash = world_one_in(2) ? CRASH_KEEPER : CRASH_POWER;
+}
+
+static void
+stall(struct node *node)
+{
+	node->stalled_until = until(100, 8000);
+}
+
+static void
+isolate(struct node *node)
+{
+	node->side = node->id;
+}
+
+static void
+split(struct node *node UNUSED)
+{
+	EACH_NODE (other)
+		other->side = (unsigned)world_between(0, 1);
+}
+
+static void
+reconnect(struct node *node UNUSED)
+{
+	EACH_NODE (other)
+		other->side = 0;
+}
+
+static void
+lose_direct_messages(struct node *node UNUSED)
+{
+	world.links_lost_until = until(1000, 15000);
+}
+
+static void
+hang_disk(struct node *node)
+{
+	node->disk_hangs_until = until(500, 8000);
+}
+
+static void
+fail_disk(struct node *node)
+{
+	node->disk_fails_until = until(500, 8000);
+}
+
+static void
+switch_over(struct node *node)
+{
+	struct request request = { .kind = REQUEST_SWITCHOVER };
+	struct answer answer;
+
+	(void)faults_command(node, &request, &answer);
+}
+
+/* The keepers must be safe whatever Pacemaker does. */
+
+static void
+promote_anyhow(struct node *node)
+{
+	if (node->resource.is_started && node->resource.action == ACTION_NONE)
+		agents_begin(node, ACTION_PROMOTE);
+}
+
+static void
+kill_agent(struct node *node)
+{
+	if (node->resource.action != ACTION_PROMOTE)
+		return;
+	node->resource.action = ACTION_NONE;
+	pacemaker_on_result(node, ACTION_PROMOTE, false);
+}
+
+/* A keeper permits the address before the others have received its claim, so
+ * the keepers rely on Pacemaker not to start it twice at the same moment. */
+static void
+start_address_anyhow(struct node *node)
+{
+	EACH_IN (other, node->cluster)
+		if (other->resource.action != ACTION_NONE)
+			return;
+	if (node->resource.is_started && corosync_delivers(node))
+		agents_begin(node, ACTION_START_ADDRESS);
+}
+
+static void
+fence_anyhow(struct node *target)
+{
+	struct node *node = any_node();
+
+	if (node != target && node->cluster == target->cluster &&
+	    node->resource.target == NULL)
+		pacemaker_begin_fencing(node, target);
+}
+
+/* Faults of whole regions, and the commands for them. */
+
+static void
+cut_regions(struct node *node)
+{
+	EACH_NODE (other)
+		other->side = other->cluster == node->cluster;
+}
+
+static void
+switch_region(struct node *node)
+{
+	if (world_one_in(2))
+		EACH_IN (other, ~node->cluster)
+			delay_stream(other);
+	(void)order_region(node, REQUEST_REGION_SWITCH);
+}
+
+/* An administrator takes over only when the other region is off. */
+static void
+take_over(struct node *node)
+{
+	struct node *heir = &world.nodes[(node->id + 2) % SIM_NODES_MAX];
+
+	EACH_IN (other, node->cluster)
+		node_power_off(other, world_between(8000, 25000));
+	for (int i = 0; i < 8 && !node->is_on; i++) {
+		world_pass(1000);
+		EACH_IN (other, node->cluster)
+			if (other->is_on)
+				return;
+		if (order_region(heir, REQUEST_REGION_TAKEOVER)) {
+			world.taking_over = heir->cluster;
+			return;
+		}
+	}
+}
+
+/* An administrator lets a region follow that does not do so by itself. */
+static void
+order_to_follow(void)
+{
+	const struct node *primary = judge_primary();
+
+	if (primary == NULL || !world.knows_regions)
+		return;
+	EACH_IN (node, ~primary->cluster) {
+		enum region_stance stance = region_of_node(node).stance;
+
+		if (node_keeper_responds(node) &&
+		    node->keeper.databases.n > 0 &&
+		    (stance == REGION_LEADS || stance == REGION_HELD) &&
+		    order_region(node, REQUEST_REGION_FOLLOW))
+			return;
+	}
+}
+
+#define FAULT(function)                                                        \
+	{                                                                      \
+#function, function                                            \
+	}
+
+struct fault {
+	const char *name;
+	void (*cause)(struct node *node);
+};
+
+static const struct fault faults[] = {
+	FAULT(kill_server),
+	FAULT(kill_server),
+	FAULT(mute_server),
+	FAULT(delay_stream),
+	FAULT(delay_stream),
+	FAULT(cut_power),
+	FAULT(cut_all_power),
+	FAULT(kill_keeper),
+	FAULT(restart_keeper),
+	FAULT(stop_keeper),
+	FAULT(crash_soon),
+	FAULT(crash_soon),
+	FAULT(stall),
+	FAULT(isolate),
+	FAULT(split),
+	FAULT(reconnect),
+	FAULT(reconnect),
+	FAULT(reconnect),
+	FAULT(lose_direct_messages),
+	FAULT(hang_disk),
+	FAULT(fail_disk),
+	FAULT(pacemaker_crash_attrd),
+	FAULT(switch_over),
+	FAULT(promote_anyhow),
+	FAULT(kill_agent),
+	FAULT(replace_disks),
+	FAULT(start_address_anyhow),
+	FAULT(fence_anyhow),
+};
+
+static const struct fault region_faults[] = {
+	FAULT(cut_regions),
+	FAULT(reconnect),
+	FAULT(switch_region),
+	FAULT(switch_region),
+	FAULT(take_over),
+};
+
+/* Faults that must not stop a healthy primary, if they come one at a time. */
+
+static void
+kill_standby(struct node *node)
+{
+	if (node != world.healthy)
+		server_kill(node);
+}
+
+static void
+cut_standbys_power(struct node *node)
+{
+	if (node != world.healthy)
+		cut_power(node);
+}
+
+/* Corosync takes longer than a lease lasts to form a ring without both. */
+static void
+cut_two_standbys_power(struct node *node)
+{
+	struct node *other = any_node();
+
+	if (world.config.nnodes < 5)
+		return;
+	cut_standbys_power(node);
+	world_pass(tolerated_ms());
+	cut_standbys_power(other);
+}
+
+static void
+stop_standbys_keeper(struct node *node)
+{
+	if (node != world.healthy)
+		stop_keeper(node);
+}
+
+static void
+kill_keeper_briefly(struct node *node)
+{
+	node_kill_keeper(node, 0);
+}
+
+static void
+stall_briefly(struct node *node)
+{
+	node->stalled_until = world.now + tolerated_ms();
+}
+
+static void
+isolate_briefly(struct node *node)
+{
+	isolate(node);
+	world_pass(tolerated_ms());
+	reconnect(node);
+}
+
+static const struct fault harmless_faults[] = {
+	FAULT(kill_standby),
+	FAULT(cut_standbys_power),
+	FAULT(cut_two_standbys_power),
+	FAULT(stop_standbys_keeper),
+	FAULT(mute_server),
+	FAULT(kill_keeper_briefly),
+	FAULT(restart_keeper),
+	FAULT(stall_briefly),
+	FAULT(isolate_briefly),
+	FAULT(pacemaker_crash_attrd),
+};
+
+/* Histories. */
+
+/* Half of the faults hit the primary, or the node that is about to be it. */
+static struct node *
+choose_victim(void)
+{
+	struct node *primary = judge_primary();
+
+	if (world_one_in(2))
+		return any_node();
+	EACH_NODE (node)
+		if (node->is_on && node->resource.action == ACTION_PROMOTE)
+			return node;
+	return primary != NULL ? primary : any_node();
+}
+
+static void
+cause_one_of(const struct fault all[], size_t n)
+{
+	const struct fault *fault = &all[world_between(0, (int64_t)n - 1)];
+	struct node *node = choose_victim();
+
+	if (!node->is_on)
+		return;
+	world_trace(node, "FAULT %s", fault->name);
+	fault->cause(node);
+}
+
+void
+faults_heal(void)
+{
+	world_trace(NULL, "no more faults");
+	EACH_NODE (node) {
+		node->side = 0;
+		node->crashes_in = 0;
+	}
+}
+
+/* A keeper that has crashed during its node's fencing leaves the node isolated,
+ * and two regions without a primary wait for each other.  Both are as the
+ * manual says. */
+static void
+help_as_administrator(void)
+{
+	struct node *north = &world.nodes[0],
+		    *south = &world.nodes[SIM_NODES_MAX / 2];
+	struct region of_north = region_of_node(north),
+		      of_south = region_of_node(south);
+	struct node *later = of_north.turn > of_south.turn ? north : south;
+
+	EACH_NODE (node)
+		if (node->keeper_runs && fence_is_target(&node->keeper) &&
+		    node->keeper.fence.action == FENCE_ISOLATE)
+			node_power_off(node, 5000);
+	order_to_follow();
+	if (world.knows_regions && of_north.stance == REGION_LEADS &&
+	    of_south.stance == REGION_LEADS && of_north.turn != of_south.turn &&
+	    world.now - world.last_commit.at > 60000 &&
+	    order_region(later, REQUEST_REGION_TAKEOVER))
+		world.taking_over = later->cluster;
+}
+
+static bool
+await_whole(void)
+{
+	for (int64_t end = world.now + HEAL_MS;
+	     world.now < end && world.violation == NULL;
+	     help_as_administrator())
+		if (world_await(judge_is_whole, 1000))
+			return true;
+	judge_violation("S8: the cluster does not heal");
+	return false;
+}
+
+bool
+faults_set_up(const struct sim_config *config, uint64_t seed)
+{
+	world_begin(config, seed);
+	if (!await_whole())
+		return false;
+	world.knows_regions = config->has_regions;
+	return await_whole();
+}
+
+static bool
+is_promotion_under_way(void)
+{
+	EACH_NODE (node)
+		if (node->is_on && node->resource.action == ACTION_PROMOTE)
+			return true;
+	return false;
+}
+
+/* The next fault often comes during the promotion that this one has caused. */
+static void
+run_faults(void)
+{
+	for (int64_t end = world.now + FAULTS_MS;
+	     world.now < end && world.violation == NULL;) {
+		if (world.knows_regions && world_one_in(2))
+			cause_one_of(region_faults, COUNT(region_faults));
+		else
+			cause_one_of(faults, COUNT(faults));
+		if (world_one_in(3))
+			world_pass(world_between(0, 1000));
+		else if (world_await(
+			     is_promotion_under_way, world_between(1000, 9000)))
+			world_pass(
+			    world_between(0, world_one_in(2) ? 1200 : 6000));
+	}
+}
+
+static void
+run_harmless_faults(void)
+{
+	/* Until then Pacemaker does not have the permanent score. */
+	world_pass(2 * ATTRIBUTE_SETTLED_MS);
+	world.healthy = judge_primary();
+	for (int64_t end = world.now + FAULTS_MS;
+	     world.now < end && await_whole();) {
+		cause_one_of(harmless_faults, COUNT(harmless_faults));
+		world_pass(world_between(3000, 8000));
+	}
+}
+
+enum history_kind
+faults_kind(uint64_t seed)
+{
+	if (seed % 10 == 0)
+		return HISTORY_REGIONS;
+	return seed % 5 == 1 ? HISTORY_HARMLESS : HISTORY_FAULTS;
+}
+
+static struct sim_config
+choose_config(uint64_t seed)
+{
+	struct sim_config config = world_usual_config();
+
+	world.chance = ~seed;
+	config.has_regions = faults_kind(seed) == HISTORY_REGIONS;
+	config.nnodes = config.has_regions ? SIM_NODES_MAX
+			: world_one_in(8)  ? 5
+					   : 3;
+	config.has_watchdog = !world_one_in(4);
+	config.has_fencing = !world_one_in(3);
+	config.ignores_quorum = world_one_in(4);
+	config.tolerance_s = world_one_in(4) ? 5 : 2;
+	config.sync_standbys = world_one_in(3) ? 1 : 2;
+	config.sync_least = world_one_in(4) ? 0 : 1;
+	config.revive_s = world_one_in(5) ? 10 : 0;
+	config.promote_s = world_one_in(3) ? 5 : 42;
+	return config;
+}
+
+const char *
+faults_run_history(uint64_t seed)
+{
+	struct sim_config config = choose_config(seed);
+
+	world_trace(NULL,
+	    "%u nodes, watchdog %d, fencing %d, no-quorum-policy=%s, tolerance %u, sync_standbys=%u, sync_least=%u, restart within %u s",
+	    config.nnodes, config.has_watchdog, config.has_fencing,
+	    config.ignores_quorum ? "ignore" : "stop", config.tolerance_s,
+	    config.sync_standbys, config.sync_least, config.revive_s);
+	if (!faults_set_up(&config, seed))
+		return world.violation;
+	if (faults_kind(seed) == HISTORY_HARMLESS)
+		run_harmless_faults();
+	else
+		run_faults();
+	faults_heal();
+	(void)await_whole();
+	return world.violation;
+}

@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * judge.c - checks the invariants.  It looks at the models, and at a keeper's
+ * state only for its deadlines and to see that it has come to rest.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "keeper/database_manager.h"
+#include "lib/node_set.h"
+#include "tests/keepersim/world.h"
+
+#define SLACK_MS 500 /* for a tick, and for a background task */
+/* A keeper that starts cannot know what its node's lease was, and asks for one.
+ */
+#define RESTART_MS 10000
+
+void
+judge_violation(const char *violation)
+{
+	if (world.violation != NULL)
+		return;
+	world_trace(NULL, "VIOLATED: %s", violation);
+	world.violation = violation;
+	world.violated_at = world.now;
+}
+
+/* The second region has another database until it follows the first. */
+static bool
+has_the_database(const struct node *node)
+{
+	return node->server.wal.system == 1;
+}
+
+static bool
+has_last_commit(const struct node *node)
+{
+	return world.last_commit.run == 0 ||
+	       server_has(node, world.last_commit.run, world.last_commit.end);
+}
+
+void
+judge_commit(const struct node *node, uint64_t end)
+{
+	const struct server *server = &node->server;
+
+	if (!has_the_database(node))
+		return;
+	if (server->term < world.last_commit.term)
+		judge_violation("S2: a replaced primary acknowledges a commit");
+	else if (!has_last_commit(node))
+		judge_violation("S1: an acknowledged commit is lost");
+	world.last_commit.run = server->wal.runs[server->wal.nruns - 1].id;
+	world.last_commit.term = server->term;
+	world.last_commit.end = end;
+	world.last_commit.at = world.now;
+}
+
+/* A view has at least two electors, all of which have stored the grant. */
+void
+judge_grant(const struct node *node, uint64_t term)
+{
+	unsigned nstored = 0;
+
+	EACH_IN (other, node->cluster)
+		nstored += host_stored_term(other) >= term;
+	if (nstored < 2)
+		judge_violation("S3: a grant is not stored by a majority");
+}
+
+void
+judge_promotion(const struct node *node)
+{
+	uint64_t term = node->server.term;
+
+	if (!has_the_database(node))
+		return;
+	for (unsigned i = 0; i < world.npromotions; i++)
+		if (world.promotions[i].term == term &&
+		    world.promotions[i].node != node)
+			judge_violation(
+			    "S3: two nodes are promoted with one term");
+	if (world.npromotions ==
+	    sizeof(world.promotions) / sizeof(world.promotions[0]))
+		abort();
+	world.promotions[world.npromotions].node = node;
+	world.promotions[world.npromotions++].term = term;
+	/* A takeover gives up the commits that its region lacks. */
+	if ((world.taking_over & node->bit) != 0 &&
+	    term / REGION_TERMS > world.last_commit.term / REGION_TERMS) {
+		world.taking_over = 0;
+		world.given_up = world.last_commit;
+		world.last_commit.run = 0;
+		world.last_commit.term = term;
+	}
+	/* A promotion with an outdated grant is harmless: it is undone. */
+	if (term > world.last_commit.term && !has_last_commit(node))
+		judge_violation(
+		    "S3: a node is promoted that lacks an acknowledged commit");
+}
+
+void
+judge_overwrite(const struct node *node, const struct node *source)
+{
+	const struct commit *commits[] = { &world.last_commit,
+		&world.given_up };
+
+	for (unsigned i = 0; i < 2; i++)
+		if (server_has(node, commits[i]->run, commits[i]->end) &&
+		    !server_has(source, commits[i]->run, commits[i]->end))
+			judge_violation(
+			    "S1: an acknowledged commit is overwritten without a copy");
+}
+
+void
+judge_stop(const struct node *node)
+{
+	if (node == world.healthy)
+		judge_violation("S7: a healthy primary is stopped");
+}
+
+/* With lease=soft nothing acts in the place of a keeper that does not run. */
+static bool
+is_excused(const struct node *node)
+{
+	return node->excused_until > world.now;
+}
+
+void
+judge_fencing(const struct node *target)
+{
+	if (!is_excused(target) &&
+	    (server_is_primary(target) || target->has_address))
+		judge_violation(
+		    "S5: a fencing is confirmed while its target serves");
+}
+
+static bool
+has_support(const struct node *node)
+{
+	if (!node_keeper_responds(node))
+		return false;
+	EACH_IN (other, node->cluster & ~node->bit)
+		if (other->keeper_runs && node_reaches(node, other))
+			return true;
+	return false;
+}
+
+static void
+check_lease(struct node *node)
+{
+	if (!world.config.has_watchdog && node->is_on &&
+	    !node_keeper_responds(node))
+		node->excused_until = world.now + RESTART_MS;
+	if (has_support(node) || is_excused(node) || !server_is_primary(node))
+		node->supported_at = world.now;
+	else if (world.now - node->supported_at >
+		 corosync_lease_times().blind_ms)
+		judge_violation(
+		    "S5: a primary runs on without a majority or a keeper");
+}
+
+static void
+check_deadlines(struct node *node)
+{
+	const struct promotion_run *run =
+	    &node->keeper.databases.all[0].promotion_run;
+
+	if (!node_keeper_responds(node) || node->keeper.databases.n == 0)
+		node->responds_since = world.now;
+	if (world.now - node->responds_since < SLACK_MS)
+		return;
+	here = node;
+	if ((run->is_asked || (run->step != PROMOTION_IDLE &&
+				  run->step != PROMOTION_WITHDRAWING)) &&
+	    moment_between_ms(run->deadline, sim_moment_now()) > SLACK_MS)
+		judge_violation("S6: a promotion waits beyond its deadline");
+}
+
+void
+judge_step(void)
+{
+	unsigned holders = 0;
+
+	EACH_NODE (node) {
+		check_lease(node);
+		check_deadlines(node);
+		if (!node->has_address || is_excused(node))
+			continue;
+		if ((holders & node->cluster) != 0)
+			judge_violation("S4: two nodes have the address");
+		holders |= node->bit;
+	}
+}
+
+struct node *
+judge_primary(void)
+{
+	struct node *primary = NULL;
+
+	EACH_NODE (node)
+		if (server_is_primary(node) && has_the_database(node) &&
+		    (primary == NULL ||
+			node->server.term > primary->server.term))
+			primary = node;
+	return primary;
+}
+
+static bool
+is_at_rest(const struct node *node)
+{
+	const struct database *database = &node->keeper.databases.all[0];
+	const struct record *record;
+
+	if (!node_keeper_responds(node) || node->keeper.databases.n == 0 ||
+	    !server_answers(node) || node->ring_nodes != node->cluster ||
+	    node->resource.target != NULL || !node->resource.is_started ||
+	    node->resource.must_stop)
+		return false;
+	record = view_record(&database->view);
+	return record != NULL &&
+	       record->nmembers == node_set_count(node->cluster) &&
+	       record->nrules == 1 && !database_manager_is_busy(database) &&
+	       database->switchover.node == 0 &&
+	       !fence_is_target(&node->keeper);
+}
+
+static bool
+follows(const struct node *node, const struct node *primary)
+{
+	const struct node *source = node->server.source;
+
+	if (node->cluster == primary->cluster)
+		return source == primary && node->resource.score >= 0;
+	if (!world.knows_regions)
+		return source != NULL ||
+		       (server_is_primary(node) && node->has_address);
+	return region_state_own(&node->keeper.databases.all[0]).stance ==
+		   REGION_FOLLOWS &&
+	       source != NULL &&
+	       (source == primary || source->server.source == primary);
+}
+
+bool
+judge_is_whole(void)
+{
+	const struct node *primary = judge_primary();
+
+	if (primary == NULL || !primary->has_address ||
+	    primary->server.ngroups == 0 ||
+	    primary->resource.score != SCORE_PRIMARY ||
+	    world.now - world.last_commit.at > 100)
+		return false;
+	EACH_NODE (node)
+		if (!is_at_rest(node) ||
+		    (node != primary && !follows(node, primary)))
+			return false;
+	return true;
+}

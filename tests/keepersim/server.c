@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * server.c - an openGauss server: its WAL, its streams, its promotion and its
+ * builds.  A client commits on every primary at every step, whether or not that
+ * has the address.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lib/text.h"
+#include "tests/keepersim/world.h"
+
+#define RECORD_BYTES 64
+#define SILENT_MS    6000 /* wal_receiver_timeout */
+
+static const struct wal_run *
+last_run(const struct wal *wal)
+{
+	return &wal->runs[wal->nruns - 1];
+}
+
+bool
+server_has(const struct node *node, unsigned run, uint64_t end)
+{
+	const struct wal *wal = &node->server.wal;
+
+	for (unsigned i = wal->nruns; i-- > 0;)
+		if (wal->runs[i].id == run)
+			return end <= (i + 1 < wal->nruns
+					      ? wal->runs[i + 1].start
+					      : wal->end);
+	return false;
+}
+
+void
+server_create(struct node *node)
+{
+	unsigned system = (node->cluster & 1) != 0 ? 1 : 2;
+
+	node->server.wal = (struct wal){ .system = system,
+		.nruns = 1,
+		.runs = { { .id = system, .term = 1 } },
+		.end = 0x1000000 };
+	node->server.following = FOLLOWING_ANYBODY;
+}
+
+bool
+server_answers(const struct node *node)
+{
+	const struct server *server = &node->server;
+
+	return server->pid != 0 && server->answers_at <= world.now &&
+	       server->mute_until <= world.now;
+}
+
+bool
+server_is_primary(const struct node *node)
+{
+	return node->server.pid != 0 && node->server.role == ROLE_PRIMARY;
+}
+
+/* Parses "ANY 1 (a,b),ANY 1 (c)" without the product's help. */
+void
+server_set_names(struct node *node, const char *names)
+{
+	struct server *server = &node->server;
+
+	TEXT_COPY(server->names, names);
+	for (server->ngroups = 0; (names = strstr(names, "ANY ")) != NULL;
+	     server->ngroups++) {
+		const char *end = strchr(names, ')');
+
+		server->groups[server->ngroups].k =
+		    (unsigned)strtoul(names + 4, NULL, 10);
+		server->groups[server->ngroups].nodes = 0;
+		EACH_NODE (standby) {
+			const char *at =
+			    strstr(names, standby->application_name);
+
+			if (at != NULL && at < end)
+				server->groups[server->ngroups].nodes |=
+				    standby->bit;
+		}
+		names = end;
+	}
+}
+
+void
+server_launch(struct node *node, enum role role)
+{
+	struct server *server = &node->server;
+
+	world_trace(node, "the server starts as %s", db_role_text(role));
+	server_set_names(node, SYNC_SETTINGS_NAMES_CLOSED);
+	server->pid = ++world.last_pid;
+	server->started_at = world.now;
+	server->answers_at = server->connects_at =
+	    world.now + world_between(200, 900);
+	server->role = role;
+	server->term = last_run(&server->wal)->term;
+	server->flaw = DETAIL_UNKNOWN;
+}
+
+void
+server_kill(struct node *node)
+{
+	struct server *server = &node->server;
+
+	if (server->pid == 0)
+		return;
+	world_trace(node, "the server ends");
+	judge_stop(node);
+	if (node->channels[FD_POSTMASTER].ready != NULL)
+		node_answer(node, FD_POSTMASTER, NULL, 0);
+	server->pid = 0;
+	server->source = NULL;
+	server->promoted_at = server->mute_until = 0;
+	server->notice[0] = '\0';
+}
+
+static void
+receive_wal(struct server *server, const struct wal *from)
+{
+	if (from->end <= server->wal.end)
+		return;
+	if (server->wal.nruns != from->nruns)
+		server->wal = *from;
+	server->wal.end = from->end;
+	server->term = last_run(from)->term;
+}
+
+void
+server_shut_down(struct node *node)
+{
+	if (server_is_primary(node))
+		node->server.wal.end += RECORD_BYTES;
+	EACH_NODE (standby)
+		if (standby->server.source == node &&
+		    standby->server.source_pid == node->server.pid &&
+		    node_reaches(standby, node) &&
+		    standby->server.lags_until <= world.now)
+			receive_wal(&standby->server, &node->server.wal);
+	server_kill(node);
+}
+
+/* A primary. */
+
+void
+server_promote(struct node *node, uint64_t term)
+{
+	node->server.next_term = term;
+	node->server.promoted_at = world.now + world_between(60, 400);
+}
+
+static void
+end_promotion(struct node *node)
+{
+	struct server *server = &node->server;
+	struct wal *wal = &server->wal;
+
+	if (wal->nruns == sizeof(wal->runs) / sizeof(wal->runs[0]))
+		abort();
+	world_trace(node, "the server is the primary of term %llu",
+	    (unsigned long long)server->next_term);
+	server->promoted_at = 0;
+	server->source = NULL;
+	server->flaw = DETAIL_UNKNOWN;
+	server->role = ROLE_PRIMARY;
+	server->term = server->next_term;
+	judge_promotion(node);
+	wal->runs[wal->nruns++] =
+	    (struct wal_run){ ++world.last_run, server->term, wal->end };
+	server->acknowledged = wal->end += RECORD_BYTES;
+}
+
+/* Returns the highest position that k of these standbys have confirmed. */
+static uint64_t
+confirmed_by(const struct node *primary, unsigned k, unsigned nodes)
+{
+	uint64_t best = 0;
+
+	EACH_IN (one, nodes) {
+		uint64_t end = one->server.confirmed;
+		unsigned n = 0;
+
+		EACH_IN (other, nodes)
+			n += other->server.source == primary &&
+			     other->server.source_pid == primary->server.pid &&
+			     other->server.confirmed >= end;
+		if (n >= k && end > best)
+			best = end;
+	}
+	return best;
+}
+
+static void
+step_primary(struct node *node)
+{
+	struct server *server = &node->server;
+	uint64_t end = server->wal.end += RECORD_BYTES;
+
+	for (unsigned i = 0; i < server->ngroups; i++) {
+		uint64_t confirmed = confirmed_by(
+		    node, server->groups[i].k, server->groups[i].nodes);
+
+		end = confirmed < end ? confirmed : end;
+	}
+	if (end <= server->acknowledged)
+		return;
+	server->acknowledged = end;
+	judge_commit(node, end);
+}
+
+/* A standby. */
+
+static bool
+may_serve(const struct node *source, const struct node *standby)
+{
+	const struct server *server = &standby->server;
+
+	return source != standby && source->server.pid != 0 &&
+	       source->server.answers_at <= world.now &&
+	       source->server.role == (server->role == ROLE_STANDBY
+					      ? ROLE_PRIMARY
+					      : ROLE_STANDBY) &&
+	       (source->cluster == standby->cluster || world.knows_regions);
+}
+
+static void
+try_source(struct node *node, struct node *source)
+{
+	struct server *server = &node->server;
+	const struct wal *wal = &server->wal;
+
+	if (!may_serve(source, node) || !node_reaches(node, source) ||
+	    (server->following == FOLLOWING_ONE && server->followed != source))
+		return;
+	if (source->server.wal.system != wal->system) {
+		server->flaw = DETAIL_SYSTEM_ID_NOT_MATCHED;
+	} else if (source->server.term < server->term) {
+		return;
+	} else if (!server_has(source, last_run(wal)->id, wal->end)) {
+		server->flaw = DETAIL_WAL_SEGMENT_REMOVED;
+	} else {
+		world_trace(node, "the server streams from %s", source->name);
+		server->flaw = DETAIL_UNKNOWN;
+		server->source = source;
+		server->source_pid = source->server.pid;
+		server->received_at = world.now;
+		server->confirmed = wal->end;
+	}
+}
+
+static void
+seek_source(struct node *node)
+{
+	struct server *server = &node->server;
+	unsigned first = (unsigned)world_between(0, SIM_NODES_MAX);
+
+	server->connects_at = world.now + world_between(40, 300);
+	for (unsigned i = 0; i < world.config.nnodes && server->source == NULL;
+	     i++)
+		try_source(
+		    node, &world.nodes[(first + i) % world.config.nnodes]);
+}
+
+/* A stream ends at once only if the network carries its end. */
+static void
+step_stream(struct node *node)
+{
+	struct server *server = &node->server;
+	const struct node *source = server->source;
+
+	if (!node_reaches(node, source)) {
+		if (world.now - server->received_at >= SILENT_MS)
+			server->source = NULL;
+		return;
+	}
+	server->received_at = world.now;
+	if (source->server.pid != server->source_pid ||
+	    !may_serve(source, node)) {
+		server->source = NULL;
+		return;
+	}
+	server->confirmed = server->wal.end;
+	if (server->lags_until <= world.now && !world_one_in(4))
+		receive_wal(server, &source->server.wal);
+}
+
+/* A build. */
+
+void
+server_erase(struct node *node)
+{
+	struct server *server = &node->server;
+
+	server->is_half_built = true;
+	server->wal.nruns = 0;
+	server->incarnation = 0;
+	server->following = FOLLOWING_ANYBODY;
+}
+
+void
+server_build(struct node *node, struct node *source)
+{
+	struct server *server = &node->server;
+
+	world_trace(node, "a build from %s begins", source->name);
+	server_erase(node);
+	server->build_source = source;
+	server->built_at = world.now + world_between(500, 2500);
+}
+
+static void
+end_build(struct node *node)
+{
+	struct server *server = &node->server;
+	const struct node *source = server->build_source;
+
+	server->build_source = NULL;
+	if (!node_reaches(node, source) || !server_answers(source)) {
+		world_trace(node, "the build fails");
+		return;
+	}
+	server->wal = source->server.wal;
+	server->is_half_built = false;
+	server_launch(node,
+	    server_is_primary(source) ? ROLE_STANDBY : ROLE_CASCADE_STANDBY);
+}
+
+void
+server_step(struct node *node)
+{
+	struct server *server = &node->server;
+
+	if (server->build_source != NULL && server->built_at <= world.now)
+		end_build(node);
+	if (server->pid == 0)
+		return;
+	if (server->promoted_at != 0 && server->promoted_at <= world.now)
+		end_promotion(node);
+	if (server->role == ROLE_PRIMARY)
+		step_primary(node);
+	else if (server->source != NULL)
+		step_stream(node);
+	else if (server->following != FOLLOWING_NOBODY &&
+		 server->connects_at <= world.now)
+		seek_source(node);
+}

@@ -1,0 +1,429 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * world.h - whole keepers in virtual time, among models of their hosts, of
+ * Corosync, of openGauss and of Pacemaker.  README.md says what is modelled.
+ *
+ * There is one world, and its history depends only on the seed.
+ */
+#ifndef TESTS_KEEPERSIM_WORLD_H
+#define TESTS_KEEPERSIM_WORLD_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "keeper/keeper.h"
+
+#define SIM_NODES_MAX 6
+#define DATABASE      "db"
+#define ADDRESS       "192.0.2.100"
+#define NEVER         (INT64_MAX / 2)
+#define STEP_MS       20 /* of the models */
+#define UNUSED        __attribute__((unused))
+
+/* A queue in which each letter is due at its time, but not before the letters
+ * in front of it. */
+struct letter {
+	struct letter *next;
+	int64_t at;
+	int kind;
+	size_t size;
+	_Alignas(max_align_t) unsigned char bytes[];
+};
+
+struct queue {
+	struct letter *first, *last;
+};
+
+/* The descriptors of a keeper.  Most lead to a worker. */
+enum port {
+	FD_COROSYNC = 1,
+	FD_STORE,
+	FD_LINKS,
+	FD_PACEMAKER,
+	FD_SQL,
+	FD_REGION_SQL,
+	FD_POSTMASTER,
+	FD_ATTRD,
+	FD_CONTROLD,
+	FD_CIB,
+	FD_WATCHDOG,
+	NPORTS
+};
+
+struct channel {
+	struct queue jobs;    /* for the worker */
+	struct queue answers; /* for the keeper */
+	void (*ready)(void *context);
+	void *context;
+};
+
+/* The WAL that one primary has written in one run. */
+struct wal_run {
+	unsigned id;
+	uint64_t term, start;
+};
+
+struct wal {
+	unsigned system; /* the system identifier */
+	unsigned nruns;
+	struct wal_run runs[64];
+	uint64_t end;
+};
+
+struct server {
+	/* On disk. */
+	struct wal wal;
+	uint64_t incarnation;
+	bool is_half_built;
+	enum following following;
+	struct node *followed; /* for FOLLOWING_ONE */
+	char names[SYNC_SETTINGS_NAMES_MAX];
+
+	pid_t pid; /* 0: it does not run */
+	int64_t started_at, answers_at;
+	enum role role;
+	uint64_t term;       /* the highest that it has seen */
+	enum detail flaw;    /* why it cannot stream, or DETAIL_UNKNOWN */
+	int64_t promoted_at; /* when a promotion to next_term ends */
+	uint64_t next_term;
+	/* names, as sets of nodes. */
+	unsigned ngroups;
+	struct {
+		unsigned k, nodes;
+	} groups[RULE_GROUPS_MAX];
+	uint64_t acknowledged;
+
+	struct node *source; /* of its stream */
+	pid_t source_pid;
+	uint64_t confirmed; /* the position that the source knows it to have */
+	int64_t received_at, connects_at;
+	int64_t lags_until; /* it receives nothing, though its stream is up */
+	int64_t mute_until; /* it answers no query */
+
+	struct node *build_source;
+	int64_t built_at;
+
+	/* In the database workers. */
+	pid_t refused_pid;
+	char notice[WHY_MAX];
+	int64_t posted_at;
+};
+
+enum action {
+	ACTION_NONE,
+	ACTION_START,
+	ACTION_STOP,
+	ACTION_PROMOTE,
+	ACTION_DEMOTE,
+	ACTION_MONITOR,
+	ACTION_START_ADDRESS,
+	ACTION_STOP_ADDRESS,
+};
+
+/* What Pacemaker knows about a node, and the agent that it runs there. */
+struct resource {
+	int64_t joins_at;
+	bool is_started, is_promoted, has_address;
+	/* Failures, and the action that each needs. */
+	bool must_stop, must_demote, must_stop_address;
+	int score, permanent_score; /* SCORE_UNSET if there is none */
+	int64_t monitor_at;
+	unsigned unclean;    /* nodes that must be fenced */
+	struct node *target; /* of the fencing that this node carries out */
+	int64_t fences_until;
+	pid_t attrd_pid;
+
+	enum action action;
+	unsigned step;
+	int64_t step_at, deadline, replied_at;
+	bool has_begun;       /* the server's promotion */
+	bool has_withdrawn;   /* the agent has removed the score */
+	bool is_misplaced;    /* the last monitor found the wrong role */
+	struct answer answer; /* the keeper's last one */
+};
+
+#define CONTROLLER_PID INT32_MAX
+
+#define SCORE_UNSET (-2)
+#define SCORE_NEVER (-1)
+
+struct file {
+	char name[STORE_NAME_MAX]; /* "": unused */
+	size_t size;
+	unsigned char bytes[STORE_BYTES_MAX];
+};
+
+#define FILES_MAX  8
+#define TIMERS_MAX 12
+#define TASKS_MAX  16
+
+enum crash { CRASH_KEEPER, CRASH_POWER };
+
+struct node {
+	uint32_t id;
+	unsigned bit;     /* in sets of nodes */
+	unsigned cluster; /* the set of its region's nodes */
+	char name[8], host[16], application_name[8];
+
+	bool is_on;
+	int64_t boots_at, booted_at;
+	int64_t stalled_until; /* nothing runs, except the watchdog */
+	unsigned side;         /* nodes reach those on the same side */
+	bool has_address;
+	struct file disk[FILES_MAX], run[FILES_MAX];
+	int64_t disk_hangs_until, disk_fails_until;
+	struct {
+		bool is_running, is_stored;
+		unsigned timeout_s;
+		int64_t resets_at;
+	} watchdog;
+	struct region_key region_key; /* the result of a task */
+
+	/* The keeper's process. */
+	bool keeper_runs;
+	int64_t keeper_starts_at, hangs_until;
+	/* It crashes before this many further effects; 0: it does not. */
+	unsigned crashes_in;
+	enum crash crash;
+	int64_t wakes_at;
+	struct channel channels[NPORTS];
+	struct {
+		struct loop_timer *timer;
+		int64_t at;
+	} timers[TIMERS_MAX];
+	struct task {
+		struct background_task *task; /* NULL: unused */
+		int64_t at;
+		bool is_orphan, has_ended, is_done;
+	} tasks[TASKS_MAX];
+
+	/* Corosync. */
+	struct ring ring;
+	unsigned ring_nodes, expected_votes;
+	unsigned lacks; /* the members that it does not reach */
+	int64_t lacks_since, regroups_at, tally_at;
+	struct queue outbox;
+	/* Counts the keeper's connections; the one that is in the group. */
+	unsigned connection, joined;
+	bool is_connected;
+	struct link_order link_order;
+	struct link_update link_update;
+
+	struct server server;
+	struct resource resource;
+
+	/* For the judge. */
+	int64_t supported_at, responds_since, excused_until;
+
+	struct keeper keeper;
+};
+
+struct sim_config {
+	unsigned nnodes;
+	bool has_regions; /* half of the nodes are a second region */
+	bool has_watchdog, has_fencing;
+	bool ignores_quorum; /* Pacemaker acts in a minority, too */
+	unsigned tolerance_s;
+	unsigned sync_standbys, sync_least;
+	unsigned promote_s; /* the time that the agent allows */
+	unsigned revive_s;  /* on_primary_failure=restart */
+};
+
+struct commit {
+	unsigned run; /* 0: there is none */
+	uint64_t term, end;
+	int64_t at;
+};
+
+struct world {
+	uint64_t seed, chance;
+	struct sim_config config;
+	int64_t now;
+	bool is_traced;
+	pid_t last_pid;
+	unsigned last_run;
+	bool knows_regions;       /* the resources have the parameter */
+	int64_t links_lost_until; /* direct messages are lost */
+
+	/* The judge's. */
+	const char *violation;
+	int64_t violated_at;
+	struct commit last_commit;
+	struct commit given_up; /* the last one before a takeover */
+	unsigned taking_over;   /* the region in which one was ordered */
+	struct node *healthy;   /* a primary that must not be stopped */
+	unsigned npromotions;
+	struct {
+		const struct node *node;
+		uint64_t term;
+	} promotions[256];
+
+	struct node nodes[SIM_NODES_MAX];
+};
+
+extern struct world world;
+/* The node whose keeper is running just now. */
+extern struct node *here;
+
+/* NOLINTBEGIN(bugprone-macro-parentheses) */
+#define EACH_NODE(one)                                                         \
+	for (struct node *one = world.nodes;                                   \
+	     one < world.nodes + world.config.nnodes; one++)
+#define EACH_IN(one, set)                                                      \
+	for (struct node *one = world_first_in(set, 0); one != NULL;           \
+	     one = world_first_in(set, one->id))
+/* NOLINTEND(bugprone-macro-parentheses) */
+
+/* Returns the first node of the set whose id is higher than after, or NULL. */
+static inline struct node *
+world_first_in(unsigned set, unsigned after)
+{
+	set &= (1U << world.config.nnodes) - (1U << after);
+	return set == 0 ? NULL : &world.nodes[__builtin_ctz(set)];
+}
+
+/* world.c: time, chance and the log. */
+
+/* Three nodes, as gaussha create makes them. */
+struct sim_config world_usual_config(void);
+/* All nodes boot, with copies of one database in each region. */
+void world_begin(const struct sim_config *config, uint64_t seed);
+void world_pass(int64_t ms);
+/* Returns false after ms, or at a violation. */
+bool world_await(bool (*holds)(void), int64_t ms);
+int64_t world_between(int64_t least, int64_t most);
+bool world_one_in(unsigned n);
+void world_trace(const struct node *node, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* From now on, counts the lines of the keepers' logs that contain this text. */
+void world_watch_log(const char *text);
+unsigned world_logged(void);
+
+struct letter *queue_add(
+    struct queue *queue, int64_t at, int kind, const void *bytes, size_t size);
+/* Returns the first letter if it is due.  The caller frees it. */
+struct letter *queue_take(struct queue *queue);
+void queue_clear(struct queue *queue);
+
+/* node.c: a host, and the process of its keeper. */
+
+void node_power_off(struct node *node, int64_t for_ms);
+void node_kill_keeper(struct node *node, int64_t for_ms);
+/* As systemctl restart. */
+void node_restart_keeper(struct node *node, int64_t for_ms);
+bool node_runs(const struct node *node);
+bool node_keeper_responds(const struct node *node);
+bool node_reaches(const struct node *from, const struct node *to);
+struct node *node_named(const char *name_or_host);
+/* Returns false if the keeper has not answered.  node_reply() is the text. */
+bool node_request(struct node *node, const struct request *request,
+    struct answer *ret_answer);
+const char *node_reply(void);
+void node_answer(
+    struct node *node, enum port port, const void *bytes, size_t size);
+void node_order(struct node *node, enum port port, int64_t in_ms,
+    const void *bytes, size_t size);
+/* For the functions of the boundary.  node_effect() may not return, because the
+ * keeper crashes there. */
+void node_effect(void);
+enum worker_result node_receive(enum port port, void *ret_bytes, size_t size);
+void node_close(struct node *node, enum port port);
+void node_reboot(void) __attribute__((noreturn));
+void node_wake(struct node *node, int64_t at);
+void node_advance(struct node *node);
+
+/* host.c: files, the watchdog, addresses and background tasks. */
+
+extern const struct keeper_io host_io;
+void host_boot(struct node *node);
+void host_erase_disk(struct node *node);
+void host_write(struct node *node, const void *job);
+/* Returns whether it has succeeded.  An orphan has outlived its keeper. */
+bool host_do_task(
+    struct node *node, const struct background_task *task, bool is_orphan);
+bool host_is_fenced(const struct node *node);
+void host_revoke_registration(struct node *node);
+/* Returns the term in the record on the node's disk. */
+uint64_t host_stored_term(const struct node *node);
+
+/* corosync.c: rings, the process group, votes and direct messages. */
+
+void corosync_boot(struct node *node);
+void corosync_disconnect(struct node *node);
+void corosync_step(void);
+/* Delivers what is due, and returns when more is. */
+int64_t corosync_deliver(void);
+/* False while its ring lacks a member. */
+bool corosync_delivers(const struct node *node);
+bool corosync_is_quorate(const struct node *node);
+struct lease_times corosync_lease_times(void);
+
+/* server.c: openGauss, and its clients. */
+
+void server_create(struct node *node);
+void server_erase(struct node *node);
+void server_launch(struct node *node, enum role role);
+/* Its standbys first get all its WAL. */
+void server_shut_down(struct node *node);
+void server_kill(struct node *node);
+void server_promote(struct node *node, uint64_t term);
+void server_build(struct node *node, struct node *source);
+void server_set_names(struct node *node, const char *names);
+bool server_answers(const struct node *node);
+bool server_is_primary(const struct node *node);
+bool server_has(const struct node *node, unsigned run, uint64_t end);
+void server_step(struct node *node);
+
+/* sql.c: the database workers. */
+
+void sql_work(
+    struct node *node, enum port port, const struct db_worker_request *request);
+
+/* agents.c and pacemaker.c. */
+
+void agents_begin(struct node *node, enum action action);
+void agents_step(struct node *node);
+void pacemaker_boot(struct node *node);
+void pacemaker_on_ring(struct node *node);
+void pacemaker_on_result(struct node *node, enum action action, bool ok);
+void pacemaker_work(
+    struct node *node, const struct pacemaker_worker_message *message);
+void pacemaker_begin_fencing(struct node *node, struct node *target);
+void pacemaker_crash_attrd(struct node *node);
+void pacemaker_step(void);
+
+/* judge.c: the invariants S1 to S8 of doc/developers/safety.md. */
+
+void judge_violation(const char *violation);
+void judge_commit(const struct node *node, uint64_t end);
+void judge_grant(const struct node *node, uint64_t term);
+void judge_promotion(const struct node *node);
+void judge_overwrite(const struct node *node, const struct node *source);
+void judge_stop(const struct node *node);
+void judge_fencing(const struct node *target);
+void judge_step(void);
+/* Returns the server that runs as a primary with the highest term, or NULL. */
+struct node *judge_primary(void);
+/* All is as it is without faults. */
+bool judge_is_whole(void);
+
+/* faults.c: faults, commands and random histories. */
+
+/* world_begin(), until the cluster is whole. */
+bool faults_set_up(const struct sim_config *config, uint64_t seed);
+void faults_heal(void);
+/* Sends a request about the database, as a command would. */
+bool faults_command(
+    struct node *node, struct request *request, struct answer *ret_answer);
+
+enum history_kind { HISTORY_FAULTS, HISTORY_HARMLESS, HISTORY_REGIONS };
+
+enum history_kind faults_kind(uint64_t seed);
+/* Returns the violation, or NULL. */
+const char *faults_run_history(uint64_t seed);
+
+/* The simulator's side of the keeper's boundary. */
+#define SIMULATED(function) __typeof__(function) sim_##function;
+KEEPER_IO(SIMULATED)
+
+#endif
