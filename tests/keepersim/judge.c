@@ -44,7 +44,8 @@ judge_commit(const struct node *node, uint64_t end)
 {
 	const struct server *server = &node->server;
 
-	if (!has_the_database(node))
+	if (!has_the_database(node) ||
+	    ((world.disowned & node->bit) != 0 && world.taking_over == 0))
 		return;
 	if (server->term < world.last_commit.term)
 		judge_violation("S2: a replaced primary acknowledges a commit");

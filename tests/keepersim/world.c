@@ -9,7 +9,9 @@
 struct world world;
 
 static const char *watched_text;
+static bool crashes_at_text;
 static unsigned nlogged;
+static struct node *first_logger;
 
 /* SplitMix64. */
 static uint64_t
@@ -62,13 +64,28 @@ void
 world_watch_log(const char *text)
 {
 	watched_text = text;
+	crashes_at_text = false;
 	nlogged = 0;
+	first_logger = NULL;
+}
+
+void
+world_crash_at_log(const char *text)
+{
+	world_watch_log(text);
+	crashes_at_text = true;
 }
 
 unsigned
 world_logged(void)
 {
 	return nlogged;
+}
+
+struct node *
+world_first_logger(void)
+{
+	return first_logger;
 }
 
 /* log.flags puts it in the place of all levels of lib/log.h. */
@@ -90,7 +107,13 @@ world_log(const char *format, ...)
 	va_start(arguments, format);
 	vsnprintf(line, sizeof(line), format, arguments);
 	va_end(arguments);
-	nlogged += strstr(line, watched_text) != NULL;
+	if (strstr(line, watched_text) == NULL || nlogged++ > 0)
+		return;
+	first_logger = here;
+	if (crashes_at_text) {
+		here->crashes_in = 1;
+		here->crash = CRASH_KEEPER;
+	}
 }
 
 /* Queues. */
@@ -180,6 +203,7 @@ world_begin(const struct sim_config *config, uint64_t seed)
 	bool is_traced = world.is_traced || getenv("TRACE") != NULL;
 
 	memset(&world, 0, offsetof(struct world, nodes));
+	world_watch_log(NULL);
 	world.is_traced = is_traced;
 	world.config = *config;
 	world.seed = world.chance = seed;

@@ -251,7 +251,8 @@ struct world {
 	struct commit last_commit;
 	struct commit given_up; /* the last one before a takeover */
 	unsigned taking_over;   /* the region in which one was ordered */
-	struct node *healthy;   /* a primary that must not be stopped */
+	unsigned disowned;    /* a region that still commits after a takeover */
+	struct node *healthy; /* a primary that must not be stopped */
 	unsigned npromotions;
 	struct {
 		const struct node *node;
@@ -297,7 +298,11 @@ void world_trace(const struct node *node, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* From now on, counts the lines of the keepers' logs that contain this text. */
 void world_watch_log(const char *text);
+/* Likewise, and the first such keeper crashes before its next effect. */
+void world_crash_at_log(const char *text);
 unsigned world_logged(void);
+/* Returns NULL if no line has contained the text. */
+struct node *world_first_logger(void);
 
 struct letter *queue_add(
     struct queue *queue, int64_t at, int kind, const void *bytes, size_t size);

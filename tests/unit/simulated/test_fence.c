@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The keeper's answers to fence_gaussha. */
+#include "lib/text.h"
+#include "tests/unit/simulated/script.h"
+
+/* Pacemaker does not fence, so that the script sends the only requests. */
+static void
+run(void (*script)(void))
+{
+	struct sim_config config = world_usual_config();
+
+	config.has_fencing = false;
+	script_run(&config, script);
+}
+
+static struct answer
+request_fencing(struct node *node, const struct node *target)
+{
+	struct request request = { .kind = REQUEST_FENCE };
+	struct answer answer;
+
+	TEXT_COPY(request.node, target->name);
+	CHECK(node_request(node, &request, &answer));
+	return answer;
+}
+
+static void
+fence_from_minority(void)
+{
+	struct node *lonely = cast.standbys[0];
+	struct answer answer;
+
+	world.healthy = cast.primary;
+	lonely->side = 1;
+	/* An earlier order may arrive as the last message of the old ring. */
+	CHECK(AWAIT(script_record(lonely) == NULL));
+	CHECK(AWAIT((answer = request_fencing(lonely, cast.primary)).kind !=
+		    ANSWER_WAITING));
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
+	CHECK_HAS(answer.why.text, "may fence nobody");
+	/* By then the primary's lease has expired, as far as this node knows.
+	 */
+	CHECK(
+	    STAYS(request_fencing(lonely, cast.primary).kind == ANSWER_REFUSED,
+		2 * corosync_lease_times().wait_ms));
+	lonely->side = 0;
+	CHECK(AWAIT(judge_is_whole()));
+	CHECK_EQ(script_rebooted(), 0);
+}
+
+static void
+a_node_in_the_minority_is_refused_at_once(void)
+{
+	run(fence_from_minority);
+}
+
+static bool
+is_leased(struct node *node)
+{
+	here = node;
+	return node_lease_is_held(&node->keeper, sim_moment_now());
+}
+
+static void
+fence_standby_without_lease(void)
+{
+	struct node *silent = cast.standbys[0];
+	struct answer answer;
+
+	world.healthy = cast.primary;
+	/* A keeper has a lease for a while after its start. */
+	CHECK(AWAIT(!is_leased(silent)));
+	CHECK(STAYS(!is_leased(silent), corosync_lease_times().wait_ms));
+	silent->side = 1;
+	CHECK(AWAIT(script_have_view(silent->cluster & ~silent->bit)));
+	answer = request_fencing(cast.primary, silent);
+	CHECK_EQ(answer.kind, ANSWER_DONE);
+	CHECK_HAS(answer.why.text, "has no lease");
+}
+
+static void
+a_standby_without_a_lease_is_fenced_at_once(void)
+{
+	run(fence_standby_without_lease);
+}
+
+CHECK_CASES(a_node_in_the_minority_is_refused_at_once,
+    a_standby_without_a_lease_is_fenced_at_once)

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A keeper crashes in the middle of a promotion. */
+#include "tests/unit/simulated/script.h"
+
+static void
+crash_at(const char *step)
+{
+	const struct node *candidate;
+
+	printf("%s\n", step);
+	fflush(stdout);
+	world_crash_at_log(step);
+	server_kill(judge_primary());
+	CHECK(AWAIT(world_first_logger() != NULL));
+	candidate = world_first_logger();
+	CHECK(candidate != NULL && AWAIT(!candidate->keeper_runs));
+	CHECK(AWAIT(judge_is_whole()));
+	CHECK_EQ(script_rebooted(), 0);
+}
+
+static void
+crash_at_each_step(void)
+{
+	crash_at("to waiting for refusals");
+	crash_at("to recording the grant");
+	crash_at("to taking the lease");
+	crash_at("to promoting the database");
+	crash_at("to verifying the grant");
+	crash_at("to setting the names");
+	crash_at("to waiting until the names");
+	crash_at("to waiting for the barrier");
+	crash_at("to recording the new rule");
+}
+
+static void
+a_crash_at_any_step_loses_no_commit_and_resets_no_node(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, crash_at_each_step);
+}
+
+CHECK_CASES(a_crash_at_any_step_loses_no_commit_and_resets_no_node)

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Two regions of three nodes.  The primary's region is the first. */
+#include "tests/unit/simulated/script.h"
+
+static void
+run(void (*script)(void))
+{
+	struct sim_config config = world_usual_config();
+
+	config.nnodes = SIM_NODES_MAX;
+	config.has_regions = true;
+	script_run(&config, script);
+}
+
+static unsigned
+second_region(void)
+{
+	return ((1U << SIM_NODES_MAX) - 1) & ~cast.primary->cluster;
+}
+
+static struct node *
+second_node(void)
+{
+	return world_first_in(second_region(), 0);
+}
+
+static const struct database *
+database_of(const struct node *node)
+{
+	return &node->keeper.databases.all[0];
+}
+
+static unsigned
+primaries(void)
+{
+	unsigned nodes = 0;
+
+	EACH_NODE (node)
+		if (server_is_primary(node))
+			nodes |= node->bit;
+	return nodes;
+}
+
+static const char *
+refusal(struct node *node, enum request_region action)
+{
+	return script_refusal(
+	    node, (struct request){ .kind = REQUEST_REGION, .action = action });
+}
+
+static void
+pause_second_region(void)
+{
+	world.healthy = cast.primary;
+	CHECK(script_set_pause(second_node(), true));
+	CHECK(AWAIT(database_of(cast.primary)->region.other.is_paused));
+	CHECK_HAS(refusal(cast.primary, REQUEST_REGION_SWITCH),
+	    "the other region is paused");
+	CHECK(script_set_pause(second_node(), false));
+}
+
+static void
+a_switch_to_a_paused_region_is_refused(void)
+{
+	run(pause_second_region);
+}
+
+static void
+cut_all_power(void)
+{
+	EACH_NODE (node)
+		node_power_off(node, world_between(3000, 6000));
+	CHECK(STAYS((primaries() & second_region()) == 0, 6000));
+	CHECK(AWAIT(judge_is_whole() || (primaries() & second_region()) != 0));
+	CHECK_EQ(primaries() & second_region(), 0);
+}
+
+static void
+after_a_power_cut_of_both_the_same_region_leads(void)
+{
+	run(cut_all_power);
+}
+
+static bool
+has_address(unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		if (node->has_address)
+			return true;
+	return false;
+}
+
+static void
+take_over_from_running_region(void)
+{
+	unsigned first = cast.primary->cluster;
+
+	EACH_IN (node, second_region())
+		node->side = 1;
+	CHECK(
+	    AWAIT(refusal(second_node(), REQUEST_REGION_TAKEOVER)[0] == '\0'));
+	world.taking_over = second_region();
+	world.disowned = first;
+	CHECK(AWAIT(
+	    has_address(second_region()) && script_serves(judge_primary())));
+	CHECK(script_primary_lives() && cast.primary->has_address);
+
+	faults_heal();
+	CHECK(AWAIT((primaries() & first) == 0 && !has_address(first)));
+	world.disowned = 0;
+	CHECK(AWAIT(
+	    region_state_own(database_of(cast.primary)).stance == REGION_HELD));
+	CHECK(
+	    STAYS((primaries() & first) == 0 && script_serves(judge_primary()),
+		4000));
+	CHECK_STR(refusal(cast.primary, REQUEST_REGION_FOLLOW), "");
+}
+
+static void
+a_region_that_was_declared_lost_stops_when_it_reaches_the_other(void)
+{
+	run(take_over_from_running_region);
+}
+
+CHECK_CASES(a_switch_to_a_paused_region_is_refused,
+    after_a_power_cut_of_both_the_same_region_leads,
+    a_region_that_was_declared_lost_stops_when_it_reaches_the_other)

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Keepers keep one record while some of them die, hang or are cut off. */
+#include "tests/unit/simulated/script.h"
+
+static void
+run(void (*script)(void))
+{
+	struct sim_config config = script_unfenced_config();
+
+	script_run(&config, script);
+}
+
+static bool
+is_paused(const struct node *node)
+{
+	return script_record(node) != NULL && script_record(node)->paused;
+}
+
+static bool
+have_one_record(const struct node *one, const struct node *other)
+{
+	return script_record(one) != NULL && script_record(other) != NULL &&
+	       record_equal(script_record(one), script_record(other));
+}
+
+static void
+kill_keeper(void)
+{
+	struct node *node = cast.standbys[0];
+	const struct view *view = &node->keeper.databases.all[0].view;
+	struct record before = *script_record(node);
+
+	node_kill_keeper(node, 0);
+	/* Only its disk can supply the record. */
+	node->side = 1;
+	CHECK(AWAIT(node->keeper_runs && node->keeper.databases.n > 0));
+	CHECK(record_equal(view_last_record(view), &before));
+	node->side = 0;
+	CHECK(AWAIT(script_have_view(node->cluster)) &&
+	      IS_GT(script_record(node)->view, before.view));
+	CHECK(AWAIT(have_one_record(node, cast.primary)));
+}
+
+static void
+a_killed_keeper_returns_with_its_record(void)
+{
+	run(kill_keeper);
+}
+
+static void
+cut_off_standby(void)
+{
+	struct node *lonely = cast.standbys[0];
+	struct request pause = { .kind = REQUEST_PAUSE, .flag = true };
+
+	lonely->side = 1;
+	CHECK(AWAIT(script_have_view(lonely->cluster & ~lonely->bit)));
+	CHECK(AWAIT(script_record(lonely) == NULL));
+	CHECK_HAS(script_refusal(lonely, pause), "no majority");
+	CHECK(script_set_pause(cast.primary, true));
+	CHECK(AWAIT(is_paused(cast.standbys[1])));
+	lonely->side = 0;
+	CHECK(AWAIT(script_have_view(lonely->cluster)) && is_paused(lonely));
+	CHECK(script_set_pause(lonely, false));
+	CHECK(AWAIT(have_one_record(lonely, cast.primary)));
+}
+
+static void
+a_minority_decides_nothing_and_learns_what_it_has_missed(void)
+{
+	run(cut_off_standby);
+}
+
+static void
+hang_keeper(void)
+{
+	struct node *silent = cast.standbys[0];
+	unsigned others = silent->cluster & ~silent->bit;
+
+	silent->hangs_until = NEVER;
+	CHECK(AWAIT(script_have_view(others)));
+	CHECK(STAYS(script_have_view(others), 1000));
+	CHECK(script_set_pause(cast.primary, true));
+	CHECK(AWAIT(is_paused(cast.standbys[1])));
+	script_wake_keeper(silent);
+	CHECK(AWAIT(script_have_view(silent->cluster) && is_paused(silent)));
+	CHECK(script_set_pause(silent, false));
+	CHECK(AWAIT(have_one_record(silent, cast.primary)));
+}
+
+static void
+a_silent_keeper_is_left_out_until_it_responds(void)
+{
+	run(hang_keeper);
+}
+
+CHECK_CASES(a_killed_keeper_returns_with_its_record,
+    a_minority_decides_nothing_and_learns_what_it_has_missed,
+    a_silent_keeper_is_left_out_until_it_responds)

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The keeper stops the watchdog when its node has no primary any more. */
+#include "lib/text.h"
+#include "tests/unit/simulated/script.h"
+
+static void
+run(void (*script)(void))
+{
+	struct sim_config config = script_unfenced_config();
+
+	config.has_watchdog = true;
+	script_run(&config, script);
+}
+
+static void
+switch_over(void)
+{
+	struct node *heir = cast.standbys[0];
+	struct request request = { .kind = REQUEST_SWITCHOVER };
+
+	CHECK(cast.primary->watchdog.is_running);
+	CHECK(AWAIT(!heir->watchdog.is_running));
+	TEXT_COPY(request.node, heir->name);
+	CHECK_STR(script_refusal(cast.primary, request), "");
+	CHECK(AWAIT(script_serves(heir)) && heir->watchdog.is_running);
+	CHECK(AWAIT(!cast.primary->watchdog.is_running));
+	cast.primary->hangs_until = world.now + corosync_lease_times().wait_ms;
+	world_pass(corosync_lease_times().wait_ms);
+	CHECK(AWAIT(judge_is_whole()) && script_serves(heir));
+	CHECK_EQ(script_rebooted(), 0);
+}
+
+static void
+after_a_clean_demotion_a_keeper_may_hang(void)
+{
+	run(switch_over);
+}
+
+static void
+cut_off_primary(void)
+{
+	int64_t since = world.now;
+
+	CHECK(cast.primary->watchdog.is_running);
+	cast.primary->side = 1;
+	/* Otherwise Pacemaker's stop of the database would stop the watchdog.
+	 */
+	cast.primary->resource.joins_at = NEVER;
+	CHECK(AWAIT(!script_primary_lives()));
+	CHECK_LT(world.now - since, corosync_lease_times().lease_ms);
+	CHECK(!cast.standbys[0]->has_address && !cast.standbys[1]->has_address);
+	CHECK(AWAIT(!cast.primary->watchdog.is_running));
+	world_pass(corosync_lease_times().wait_ms);
+	CHECK(AWAIT(script_standby_serves()));
+	cast.primary->side = 0;
+	cast.primary->resource.joins_at = world.now;
+	CHECK(AWAIT(judge_is_whole()));
+	CHECK_EQ(script_rebooted(), 0);
+}
+
+static void
+an_isolated_primary_is_killed_and_its_node_is_not_reset(void)
+{
+	run(cut_off_primary);
+}
+
+CHECK_CASES(after_a_clean_demotion_a_keeper_may_hang,
+    an_isolated_primary_is_killed_and_its_node_is_not_reset)
