@@ -45,27 +45,10 @@ class KeepersAmongThemselves(ByHand):
     def record(self, node):
         return self.keepers.status(node)["record"]
 
-    def hold(self, asked, held, seen):
-        """Repeats the request as gaussha pause does: another update of the record, or a new
-        view, drops it."""
-        def is_stored():
-            self.keepers.ask(asked, "hold", f"flag={int(held)}")
-            return self.record(seen)["held"] == held
-        self.lab.wait_until(is_stored, 20, f"{seen} has held={held}")
-
     def test_a_keeper_that_heard_of_a_database_from_another_keeps_its_record(self):
         for node in NODES:
             self.assertTrue(self.keepers.status(node)["view"]["witness"])
             self.lab.exec_(node, "test", "-s", "/var/lib/gaussha/db.record", check=True)
-
-    def test_a_killed_keeper_comes_back_with_its_record(self):
-        before = self.record("n1")["view"]
-        self.keepers.signal("n2", "KILL")
-        # Its service starts it again, within a fraction of a second.
-        self.lab.wait_until(
-            lambda: self.keepers.have_view(NODES) and self.record("n2")["view"] > before,
-            20, "n2 is in a later view")
-        self.assertEqual(self.record("n2"), self.record("n1"))
 
     def test_a_keeper_ends_cleanly_when_it_is_told_to(self):
         self.keepers.stop("n3")
@@ -79,22 +62,6 @@ class KeepersAmongThemselves(ByHand):
         self.lab.wait_until(lambda: self.keepers.view("n2") == (), 20, "n2 has no view")
         # Its unit has corosync started again.
         self.keepers.wait_for_view(*NODES)
-
-    def test_a_minority_decides_nothing_and_forgets_nothing(self):
-        self.lab.cut("n3")
-        try:
-            self.keepers.wait_for_view("n1", "n2")
-            self.lab.wait_until(lambda: self.keepers.view("n3") == (), 20,
-                                "n3 has no view")
-            word, _, sentence, _ = self.keepers.ask("n3", "hold", "flag=1")
-            self.assertEqual(word, "refused")
-            self.assertIn("no majority", sentence)
-            self.hold("n1", True, "n2")
-        finally:
-            self.lab.heal()
-        self.keepers.wait_for_view(*NODES)
-        self.assertTrue(self.record("n3")["held"])
-        self.hold("n3", False, "n1")
 
     def test_garbage_in_the_group_is_dropped_with_one_line(self):
         before = len(self.keepers.said("n1", "an unreadable message"))
@@ -170,16 +137,6 @@ class KeepersAmongThemselves(ByHand):
         self.assertEqual(self.keepers.ask("n1", "status")[0], "late")
         speed.limit(time.monotonic() - begun, 4, "the caller's wait")
         self.keepers.signal("n1", "CONT")
-
-    def test_a_keeper_that_says_nothing_is_gone_on_without_until_it_speaks(self):
-        self.keepers.signal("n3", "STOP")
-        self.keepers.wait_for_view("n1", "n2")
-        self.assert_view_stays("n1", "n2")
-        self.hold("n1", True, "n2")
-        self.keepers.signal("n3", "CONT")
-        self.keepers.wait_for_view(*NODES)
-        self.assertTrue(self.record("n3")["held"])
-        self.hold("n3", False, "n1")
 
     def test_a_keeper_that_crashes_comes_back_and_the_lab_notes_it(self):
         self.keepers.signal("n2", "SEGV")
