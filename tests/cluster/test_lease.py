@@ -105,27 +105,6 @@ class Leases(Leased):
         self.stage.wait_whole()
         self.assert_nothing_lost(fault)
 
-    def test_while_promotions_are_held_it_is_spared_and_nobody_is_promoted(self):
-        begun = now_ms()
-        term = self.keepers.status(self.primary)["record"]["term"]
-        self.lab.exec_(self.primary, "gaussha", "pause", timeout=30, check=True)
-        try:
-            self.lab.cut(self.primary)
-            self.assert_lives_for(WAIT_S + 2)
-            for node in self.standbys:
-                record = self.keepers.status(node)["record"]
-                self.assertEqual(record["term"], term, f"{node} knows of a promotion")
-            self.assertTrue(self.log.of(self.primary, "because promotions are paused"))
-        finally:
-            self.lab.heal()
-            self.keepers.wait_for_view(*self.stage.names)
-            self.lab.exec_(self.primary, "gaussha", "resume", timeout=30, check=True)
-        fault = self.stage.settled("held", begun, self.primary)
-        self.stage.wait_whole()
-        self.assert_nothing_lost(fault)
-        # From now on the lease counts again.
-        self.assertFalse(self.keepers.status(self.primary)["record"]["held"])
-
     def test_a_dead_standby_and_its_return_cost_the_primary_nothing(self):
         begun = now_ms()
         self.lab.power_off(self.standbys[0])
@@ -135,29 +114,6 @@ class Leases(Leased):
         fault = self.stage.settled("standby", begun, self.primary,
                                    lambda new: new == self.primary)
         self.assertTrue(self.lives())
-        self.assert_nothing_lost(fault)
-
-    @pytest.mark.release
-    def test_a_keeper_that_is_killed_and_comes_back_costs_its_primary_nothing(self):
-        self.keepers.signal(self.primary, "KILL")
-        self.lab.exec_(self.primary, "systemctl", "start", "gausshad")
-        self.assert_lives_for(WAIT_S + 2)
-        self.keepers.wait_for_view(*self.stage.names)
-
-    @pytest.mark.speed
-    def test_without_the_other_keepers_a_primary_ends(self):
-        begun = now_ms()
-        since = time.monotonic()
-        for node in self.standbys:
-            self.keepers.signal(node, "STOP")
-        try:
-            self.assert_dies_in_time(since)
-            self.wait_killed_by_keeper()
-        finally:
-            for node in self.standbys:
-                self.keepers.signal(node, "CONT")
-        fault = self.stage.settled("alone", begun, self.primary)
-        self.stage.wait_whole()
         self.assert_nothing_lost(fault)
 
     @pytest.mark.speed
