@@ -176,34 +176,6 @@ class Watchdogs(Leased):
         self.assertTrue(self.is_running(self.primary))
         self.assert_reset()
 
-    def test_after_a_clean_demotion_it_is_stopped(self):
-        begun = now_ms()
-        new = self.standbys[0]
-        self.assertTrue(self.is_running(self.primary))
-        self.assertFalse(self.is_running(new))
-        self.lab.exec_(self.primary, "gaussha", "switchover", "--to", new, check=True)
-        self.lab.wait_until(lambda: not self.is_running(self.primary), 30,
-                            f"the watchdog of {self.primary} is stopped")
-        self.assertTrue(self.is_running(new))
-        self.keepers.signal(self.primary, "STOP")
-        time.sleep(WAIT_S)
-        self.keepers.signal(self.primary, "CONT")
-        self.judge("demoted", begun, lambda served: served == new)
-        self.assert_reset()
-
-    @pytest.mark.speed
-    def test_a_primary_that_is_cut_off_ends_and_its_node_is_not_reset(self):
-        begun, since = now_ms(), time.monotonic()
-        self.lab.cut(self.primary)
-        self.assert_dies_in_time(since)
-        self.lab.wait_until(lambda: not self.is_running(self.primary), 30,
-                            f"the watchdog of {self.primary} is stopped")
-        time.sleep(WAIT_S)
-        self.stage.settled("cut", begun, self.primary, lambda new: new != self.primary)
-        self.lab.heal()
-        self.judge("cut", begun)
-        self.assert_reset()
-
     @pytest.mark.speed
     @pytest.mark.release
     def test_a_machine_that_was_paused_ends_its_database_when_it_goes_on(self):
