@@ -10,7 +10,7 @@ from tests.chaos import check_address
 from tests.chaos.lookout import Lookout
 from tests.harness import speed
 from tests.harness.button import Button
-from tests.harness.leased import WAIT_S, Leased
+from tests.harness.leased import Leased
 from tests.harness.proven import Guarded
 from tests.harness.stage import VIP, now_ms
 
@@ -70,12 +70,6 @@ class Fencing(Leased):
     def controller(self, node):
         """The process id of Pacemaker's controller there, or ""."""
         return self.lab.exec_(node, "pgrep", "-x", "pacemaker-contr").stdout.strip()
-
-    def is_leased(self, node):
-        """As that node's keeper has it."""
-        status = self.keepers.status(node)
-        return any(one.get("leased") for one in status["nodes"]
-                   if one.get("name") == node)
 
     def fencings(self, node, target):
         """What history has there of fencings of that node, the newest last."""
@@ -224,23 +218,6 @@ class Fencing(Leased):
         self.stage.wait_whole()
         self.judge(fault)
 
-    @pytest.mark.speed
-    def test_a_node_in_the_minority_fences_nobody(self):
-        lonely, begun = self.standbys[0], now_ms()
-        self.lab.cut(lonely)
-        self.lab.wait_until(
-            lambda: "may fence nobody" in self.fence(lonely, self.primary, "-t", "1")[1], 60,
-            "the lonely node knows that it is without a majority")
-        code, words, took = self.fence(lonely, self.primary)
-        self.assertEqual(code, 1, words)
-        # It is the reason of the refusal, and never a reason to wait.
-        self.assertEqual(words.count("may fence nobody"), words.count("is not fenced"), words)
-        speed.limit(took, 2, "the refusal")
-        self.lab.power_off(lonely)
-        self.lab.heal()
-        self.stage.wait_whole()
-        self.spared("minority", begun)
-
     def fenced_at_once(self, silent):
         """A member that is cut off, and has no lease."""
         self.lab.cut(silent)
@@ -255,17 +232,6 @@ class Fencing(Leased):
         self.lab.heal()
         self.lab.power_on(silent)
         self.stage.wait_whole()
-
-    @pytest.mark.speed
-    def test_a_standby_without_a_lease_is_fenced_at_once(self):
-        silent, begun = self.standbys[0], now_ms()
-        # A keeper that was just started asks for one, for a quarter of a minute.
-        self.lab.wait_until(lambda: not self.is_leased(silent), 60, f"{silent} has no lease")
-        # What is tried: that long after its last echo.
-        time.sleep(WAIT_S)
-        self.assertFalse(self.is_leased(silent))
-        self.fenced_at_once(silent)
-        self.spared("no lease", begun)
 
     @pytest.mark.speed
     @pytest.mark.release
