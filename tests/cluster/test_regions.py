@@ -243,15 +243,6 @@ class Attached(TwoRegions):
         self.assert_refused(self.first, ["region", "follow", "--yes"], "only this region leads")
         self.assertEqual(self.stage.writers(), [self.head(self.first)])
 
-    def test_a_switch_to_a_paused_region_is_refused(self):
-        self.lab.exec_(self.head(self.second), "gaussha", "pause", check=True)
-        try:
-            self.stage.wait(lambda: self.stage.region(self.first)["other"]["paused"], 30,
-                            "the pause is known in the other region")
-            self.assert_refused(self.first, ["region", "switch"], "the other region is paused")
-        finally:
-            self.lab.exec_(self.head(self.second), "gaussha", "resume", check=True)
-
 
 @pytest.mark.release
 class Switch(TwoRegions):
@@ -370,17 +361,6 @@ class Takeover(TwoRegions):
 
 @pytest.mark.release
 class DifficultTakeover(TwoRegions):
-    @pytest.mark.speed
-    def test_a_region_that_was_declared_lost_but_runs_stops_when_it_hears_the_other(self):
-        lost, heir, old = self.first, self.second, self.head(self.first)
-        self.stage.cut()
-        self.take_over(heir)
-        self.assertEqual(len(self.stage.writers()), 2)
-        self.lab.heal()
-        self.stage.wait(lambda: "Primary" not in self.stage.roles(lost).values() and
-                        self.stage.writers() == [self.head(heir)], 30, f"only {heir} writes")
-        self.assertIn(old, self.come_back(lost))
-
     def test_a_region_whose_leader_is_half_built_takes_over_with_another_node(self):
         lost, heir, leader = self.first, self.second, self.head(self.second)
         mark = self.assert_row_arrives()
@@ -534,14 +514,6 @@ class Separation(TwoRegions):
 
 @pytest.mark.release
 class PowerCut(TwoRegions):
-    def test_after_a_power_cut_of_both_the_same_region_leads(self):
-        begun = now_ms()
-        for region in VIPS:
-            self.stage.off(region)
-        self.stage.boot(*VIPS)
-        self.settle(self.first)
-        self.assert_nothing_lost("power cut", begun)
-
     @pytest.mark.speed
     def test_booted_alone_the_leading_region_waits_for_a_takeover(self):
         begun = now_ms()
