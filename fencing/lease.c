@@ -16,7 +16,7 @@ lease_return(struct lease *lease)
 	if (lease->is_wanted || lease->returned == lease->number)
 		return;
 	lease->returned = lease->former = lease->number;
-	lease->end = (struct moment){ 0 };
+	lease->end = MOMENT_UNSET;
 	lease->is_returning = lease->must_report = true;
 }
 
@@ -164,7 +164,7 @@ lease_grant(struct lease *lease, uint64_t number)
 	if (number < lease->granted)
 		return;
 	lease->granted = number;
-	lease->inherited.ends = (struct moment){ 0 };
+	lease->inherited.ends = MOMENT_UNSET;
 	lease->end = lease->until[number % LEASE_SENT_MAX];
 }
 
@@ -226,10 +226,10 @@ lease_want(struct lease *lease, bool is_wanted, struct moment now)
 	 * new primary could be killed before the first renewal. */
 	if (is_wanted && !lease->is_wanted) {
 		lease->wanted_at = now;
-		lease->end = (struct moment){ 0 };
+		lease->end = MOMENT_UNSET;
 	}
 	if (!is_wanted)
-		lease->inherited.ends = (struct moment){ 0 };
+		lease->inherited.ends = MOMENT_UNSET;
 	lease->is_wanted = is_wanted;
 }
 
@@ -519,7 +519,7 @@ lease_ends(const struct lease *lease)
 	    (lease->pair.limit_ms == 0 ||
 		lease->pair.covered.ms >= lease->wanted_at.ms))
 		return kill_time(lease);
-	if (lease->inherited.ends.ms != 0 &&
+	if (moment_is_set(lease->inherited.ends) &&
 	    lease->inherited.late_ms > ISOLATED_MS)
 		return lease->inherited.ends;
 	return moment_later(

@@ -91,8 +91,8 @@ lease_pair_on_evidence(struct lease *lease,
 	struct lease_pair *pair = &lease->pair;
 
 	lease_pair_extend(pair->limit_ms, evidence, now, &pair->covered);
-	lease->must_report |= pair->has_device != (evidence->at.ms != 0);
-	pair->has_device = evidence->at.ms != 0;
+	lease->must_report |= pair->has_device != moment_is_set(evidence->at);
+	pair->has_device = moment_is_set(evidence->at);
 	lease_pair_offer(lease);
 	if (!lease_pair_is_over(lease, evidence))
 		return;

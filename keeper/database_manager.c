@@ -346,8 +346,8 @@ track_primary(struct database *database, struct moment now)
 	if (database->has_primary || had)
 		database->had_primary_at = now;
 	database->manager.is_orphaned =
-	    !database->has_primary && database->had_primary_at.ms != 0 &&
-	    moment_between_ms(database->had_primary_at, now) < ORPHANED_MS;
+	    !database->has_primary &&
+	    moment_is_recent(database->had_primary_at, ORPHANED_MS, now);
 	if (!had || database->has_primary)
 		return;
 	observer_poll_soon(database);

@@ -22,7 +22,7 @@
 static void
 survey_now(struct observer *observer)
 {
-	observer->surveyed_at = observer->asked_at = (struct moment){ 0 };
+	observer->surveyed_at = observer->asked_at = MOMENT_UNSET;
 }
 
 void
@@ -46,8 +46,7 @@ observer_request_surveys(struct database *database, struct moment now)
 {
 	struct observer *observer = &database->observer;
 
-	if (observer->requested_at.ms != 0 &&
-	    moment_between_ms(observer->requested_at, now) < SURVEY_REQUEST_MS)
+	if (moment_is_recent(observer->requested_at, SURVEY_REQUEST_MS, now))
 		return;
 	observer->requested_at = now;
 	observer->survey_request = observer->survey_request % 255 + 1;
@@ -122,7 +121,7 @@ observer_sees_primary(const struct database *database)
 void
 observer_poll_soon(struct database *database)
 {
-	database->observer.asked_at = (struct moment){ 0 };
+	database->observer.asked_at = MOMENT_UNSET;
 }
 
 void
@@ -290,7 +289,7 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
 		database->keeper, answer->pid, observer->stood_down_at))
 		observer->is_standing_down = false;
 	observer->is_building = false;
-	observer->surveyed_at = (struct moment){ 0 };
+	observer->surveyed_at = MOMENT_UNSET;
 	log_info("%s: the database runs as process %d", database->name,
 	    (int)answer->pid);
 	observer_poll_soon(database);

@@ -129,8 +129,7 @@ bool
 qdevice_state_has_recent_vote(
     const struct qdevice_state *qdevice_state, struct moment now)
 {
-	return qdevice_state->voted_at.ms != 0 &&
-	       moment_between_ms(qdevice_state->voted_at, now) < SILENT_MS;
+	return moment_is_recent(qdevice_state->voted_at, SILENT_MS, now);
 }
 
 struct reach

@@ -168,7 +168,7 @@ find_complaint(
 	if (is_stray(database, now))
 		why_set(ret_why, "it runs as a primary that the keepers did "
 				 "not allow, and acknowledges nothing");
-	else if (database->out_of_reach_since.ms != 0)
+	else if (moment_is_set(database->out_of_reach_since))
 		why_set(ret_why,
 		    "it reaches %u of %u gateways, a standby "
 		    "reaches more",
@@ -238,7 +238,7 @@ registration_accept(struct database *database, const struct request *request,
 	start_retry_on_registration(database, request, now);
 	database->registration = request->registration;
 	database->is_registered = true;
-	database->ordered_at = (struct moment){ 0 };
+	database->ordered_at = MOMENT_UNSET;
 	database->attended_at = now;
 	own_defect_read(database, now);
 	agent_reload_on_registration(

@@ -50,14 +50,32 @@ moment_between_ms(struct moment from, struct moment to)
 	return to.ms - from.ms;
 }
 
+bool
+moment_is_set(struct moment t)
+{
+	return t.ms != 0;
+}
+
+bool
+moment_is_recent(struct moment t, int64_t ms, struct moment now)
+{
+	return moment_is_set(t) && moment_between_ms(t, now) < ms;
+}
+
+bool
+moment_is_due(struct moment t, int64_t ms, struct moment now)
+{
+	return moment_is_set(t) && moment_between_ms(t, now) >= ms;
+}
+
 int64_t
 moment_lasted_ms(struct moment *since, bool holds, struct moment now)
 {
 	if (!holds) {
-		since->ms = 0;
+		*since = MOMENT_UNSET;
 		return 0;
 	}
-	if (since->ms == 0)
+	if (!moment_is_set(*since))
 		*since = now;
 	return moment_between_ms(*since, now);
 }

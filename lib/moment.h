@@ -34,8 +34,22 @@ struct moment moment_share(struct moment t, struct moment now, int64_t percent);
 /* Returns the milliseconds from `from` to `to`, negative if `to` is earlier. */
 int64_t moment_between_ms(struct moment from, struct moment to);
 
+/*
+ * A moment is also a timer. Assign `now` to start it, and MOMENT_UNSET to clear
+ * it. A zeroed moment is unset.
+ */
+#define MOMENT_UNSET ((struct moment){ 0 })
+
+bool moment_is_set(struct moment t);
+
+/* True if t is set, and less than ms have passed since. */
+bool moment_is_recent(struct moment t, int64_t ms, struct moment now);
+
+/* True if t is set, and at least ms have passed since. */
+bool moment_is_due(struct moment t, int64_t ms, struct moment now);
+
 /* Call it regularly. Returns how long a condition has held without a break, or
- * 0 if it does not hold. *since remembers its beginning, and starts as 0. */
+ * 0 if it does not hold. *since remembers its beginning, and starts unset. */
 int64_t moment_lasted_ms(struct moment *since, bool holds, struct moment now);
 
 #endif

@@ -628,7 +628,7 @@ has_started(const struct run *run, int failure_fd, struct why *why)
 	struct spawn_failure failure;
 	ssize_t n;
 
-	if (run->deadline.ms != 0)
+	if (moment_is_set(run->deadline))
 		until = moment_earlier(until, run->deadline);
 	while (poll(&fds, 1, (int)moment_left_ms(until, now)) < 0 &&
 	       errno == EINTR)

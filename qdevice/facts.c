@@ -373,7 +373,7 @@ have_answered(const struct setting *setting, const struct gateway gateways[],
 	unsigned n = 0;
 
 	for (unsigned i = 0; i < setting->ngateways; i++)
-		n += gateways[i].first.ms != 0 &&
+		n += moment_is_set(gateways[i].first) &&
 		     gateways[i].first.ms <= from.ms &&
 		     gateways[i].last.ms >= to.ms;
 	return n >= setting->needed;
@@ -431,7 +431,7 @@ heard_by_peer(const struct facts *facts, const struct peer_liveness_peer *peer)
 	for (unsigned i = 0; i < peer->message.hears.n; i++)
 		if (peer->message.hears.ids[i] == facts->config.self)
 			return moment_after(peer->message_at, -REPORT_AGE_MS);
-	return (struct moment){ 0 };
+	return MOMENT_UNSET;
 }
 
 /* Returns the last time at which the peer is known not to have been quiet, or
@@ -444,7 +444,7 @@ find_cover(const struct pair_evidence *pair, const struct facts *facts,
 	struct moment heard = heard_by_peer(facts, peer);
 
 	/* A node that has reported to be deaf may still be running. */
-	if (peer->has_message && heard.ms == 0)
+	if (peer->has_message && !moment_is_set(heard))
 		return heard;
 	if (moment_between_ms(silent, reached) >= PEER_LIVENESS_WINDOW_MS)
 		return reached;
@@ -456,7 +456,7 @@ find_cover(const struct pair_evidence *pair, const struct facts *facts,
 		    peer->seen_at[PEER_LIVENESS_ECHO], -MESSAGE_MS);
 	/* What is read right after a pause may be old. */
 	if (heard.ms < pair->awake.ms)
-		return (struct moment){ 0 };
+		return MOMENT_UNSET;
 	return moment_earlier(heard, reached);
 }
 

@@ -158,13 +158,13 @@ peer_mac_record(struct mac_watch *watch, unsigned index,
 		if (i < *n || *n == 0)
 			return false;
 		is_known =
-		    watch->nodes[index].heard.ms != 0 &&
+		    moment_is_set(watch->nodes[index].heard) &&
 		    memcmp(watch->nodes[index].foreign, mac, QDEVICE_MAC) == 0;
 		memcpy(watch->nodes[index].foreign, mac, QDEVICE_MAC);
 		watch->nodes[index].heard = now;
 		return !is_known;
 	}
-	watch->nodes[index].heard = (struct moment){ 0 };
+	watch->nodes[index].heard = MOMENT_UNSET;
 	if (i == *n && *n < MAC_WATCH_OWN_MAX)
 		++*n;
 	if (i == MAC_WATCH_OWN_MAX)
@@ -179,9 +179,8 @@ peer_mac_find_foreign(
     const struct mac_watch *watch, uint32_t missing, struct moment now)
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if ((missing >> i & 1) != 0 && watch->nodes[i].heard.ms != 0 &&
-		    moment_between_ms(watch->nodes[i].heard, now) <
-			MAC_WATCH_MS)
+		if ((missing >> i & 1) != 0 &&
+		    moment_is_recent(watch->nodes[i].heard, MAC_WATCH_MS, now))
 			return i;
 	return CONFIG_NODES_MAX;
 }

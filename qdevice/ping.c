@@ -199,8 +199,8 @@ ping_gateway_due(const struct gateway *gateway,
 static void
 count(struct gateway *gateway, bool answered, unsigned tries)
 {
-	gateway->last = answered ? gateway->asked : (struct moment){ 0 };
-	if (!answered || gateway->first.ms == 0)
+	gateway->last = answered ? gateway->asked : MOMENT_UNSET;
+	if (!answered || !moment_is_set(gateway->first))
 		gateway->first = gateway->last;
 	if (answered == gateway->answers) {
 		gateway->run = 0;
@@ -243,7 +243,7 @@ ping_gateway_forget(struct gateway *gateway)
 	gateway->run = 0;
 	gateway->is_open = false;
 	gateway->is_asked = false;
-	gateway->first = gateway->last = (struct moment){ 0 };
+	gateway->first = gateway->last = MOMENT_UNSET;
 }
 
 unsigned

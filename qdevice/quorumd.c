@@ -186,7 +186,7 @@ query_keeper(struct quorumd *quorumd, struct moment now)
 		    !ring_equal(vote.ring, casting->vote.ring) ||
 		    !ring_equal(facts->qdevice.ring, facts->ring) ||
 		    (casting->verdict.reason == VOTE_SILENCE &&
-			casting->pair.evidence.at.ms != 0);
+			moment_is_set(casting->pair.evidence.at));
 
 	if (casting->is_asking ||
 	    since_ms < (is_urgent ? INQUIRE_MIN : INQUIRE_MS))
@@ -282,7 +282,7 @@ quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
 	 * the time of a pending request: its age shows whether the keeper
 	 * worker hangs. */
 	if (!quorumd->casting.is_asking)
-		quorumd->casting.asked = (struct moment){ 0 };
+		quorumd->casting.asked = MOMENT_UNSET;
 	for (unsigned i = 0; i < VOTE_NODES_MAX; i++)
 		if (facts->members >> i & 1)
 			peer_liveness_meet(&facts->liveness, i);
@@ -586,7 +586,7 @@ on_tick(void *context)
 		probing_tick(&us, now);
 	watch_workers(now);
 	update_vote(now);
-	if (signalled.ms != 0 && decide_exit(&us.facts, signalled, now))
+	if (moment_is_set(signalled) && decide_exit(&us.facts, signalled, now))
 		loop_end();
 	loop_set(&tick, TICK_MS, on_tick, NULL);
 }
@@ -614,7 +614,7 @@ quorumd_start(struct why *why)
 void
 quorumd_end_soon(void)
 {
-	if (signalled.ms == 0)
+	if (!moment_is_set(signalled))
 		signalled = moment_now();
 }
 

@@ -51,7 +51,7 @@ link_service_set_nodes(
 static bool
 is_served(const struct service_time *time, struct moment now)
 {
-	return time->last.ms != 0 &&
+	return moment_is_set(time->last) &&
 	       moment_between_ms(time->last, now) <= BREAK_MS;
 }
 

@@ -59,7 +59,7 @@ connect_corosync(struct link_corosync *corosync, struct moment now)
 		disconnect_corosync(corosync);
 		return false;
 	}
-	corosync->report.read = (struct moment){ 0 };
+	corosync->report.read = MOMENT_UNSET;
 	corosync->report.turn++;
 	return true;
 }
@@ -91,7 +91,7 @@ link_corosync_read(
 	struct link_report *report = &corosync->report;
 
 	if (is_anew)
-		report->read = (struct moment){ 0 };
+		report->read = MOMENT_UNSET;
 	report->is_there = connect_corosync(corosync, now) &&
 			   read_config(corosync, now) &&
 			   ring_state_read(corosync->source, &report->config,

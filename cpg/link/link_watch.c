@@ -141,7 +141,7 @@ open_socket(struct link_watch *watch, struct moment now)
 static void
 ask_corosync(struct link_watch *watch, struct moment now)
 {
-	bool is_anew = watch->corosync.read.ms == 0;
+	bool is_anew = !moment_is_set(watch->corosync.read);
 
 	if (watch->corosync.is_there && !is_anew &&
 	    !heartbeats_are_disturbed(&watch->heartbeats) &&
@@ -167,7 +167,7 @@ read_corosync(struct link_watch *watch, struct moment now)
 			link_service_set_nodes(
 			    &watch->service, &corosync->config, now);
 		watch->turn = corosync->turn;
-		watch->tried = (struct moment){ 0 };
+		watch->tried = MOMENT_UNSET;
 	}
 	if (corosync->is_there && !watch->is_open &&
 	    corosync->shape.has_links &&
@@ -306,7 +306,8 @@ update_filter(struct link_watch *watch, struct moment now)
 {
 	uint32_t nodes = find_blocked(watch);
 	struct why why;
-	bool is_same = watch->filtered.ms != 0 && nodes == watch->blocked &&
+	bool is_same = moment_is_set(watch->filtered) &&
+		       nodes == watch->blocked &&
 		       watch->corosync.turn == watch->filter_turn;
 
 	if (is_same && ((nodes == 0 && watch->is_filtered) ||
@@ -365,8 +366,7 @@ update_troubled(struct link_watch *watch, uint64_t gathers, struct moment now)
 	if (lasts_ms < TROUBLE_LEAST_MS)
 		lasts_ms = TROUBLE_LEAST_MS;
 	watch->heartbeats.nodes[watch->heartbeats.self].heartbeat.is_troubled =
-	    watch->troubled.ms != 0 &&
-	    moment_between_ms(watch->troubled, now) < lasts_ms;
+	    moment_is_recent(watch->troubled, lasts_ms, now);
 }
 
 /* Reports the node as unfit only after UNFIT_MS, because an unfit node may be
@@ -377,7 +377,7 @@ update_fitness(struct link_watch *watch, struct moment now)
 	struct heartbeat *own =
 	    &watch->heartbeats.nodes[watch->heartbeats.self].heartbeat;
 
-	if (!watch->order.is_unfit || watch->fit_at.ms == 0)
+	if (!watch->order.is_unfit || !moment_is_set(watch->fit_at))
 		watch->fit_at = now;
 	own->reports_fitness = true;
 	own->is_unfit = moment_between_ms(watch->fit_at, now) >= UNFIT_MS;
@@ -532,7 +532,7 @@ handle_message(struct link_watch *watch, const struct link_message *message,
 	if (!config_lists(
 		&watch->corosync.config, message->nodes, message->nnodes) &&
 	    moment_between_ms(watch->corosync.read, now) > STRANGER_MS) {
-		watch->corosync.read = (struct moment){ 0 };
+		watch->corosync.read = MOMENT_UNSET;
 		if (!read_corosync(watch, now) || !watch->is_open)
 			return;
 	}
@@ -588,7 +588,8 @@ bool
 link_watch_has_begun(const struct link_watch *watch)
 {
 	return watch->is_open || watch->trouble.text[0] != '\0' ||
-	       (watch->corosync.is_there && watch->corosync.read.ms != 0 &&
+	       (watch->corosync.is_there &&
+		   moment_is_set(watch->corosync.read) &&
 		   !watch->corosync.shape.has_links);
 }
 

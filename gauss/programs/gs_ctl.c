@@ -667,7 +667,7 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 	if (!add_source(&command, instance, source, why))
 		return false;
 	return start_command(
-	    instance, &command, (struct moment){ 0 }, 0, ret_child, why);
+	    instance, &command, MOMENT_UNSET, 0, ret_child, why);
 }
 
 /*

@@ -105,7 +105,7 @@ recovery_end_wake(struct session *session, struct moment deadline)
 static unsigned
 pauses_left(struct moment ended, struct moment now)
 {
-	int64_t passed = ended.ms == 0
+	int64_t passed = !moment_is_set(ended)
 			     ? PASSED
 			     : moment_between_ms(ended, now) / PAUSE_MS + 1;
 
@@ -172,16 +172,16 @@ wake(struct end *end, struct session *session, struct moment deadline,
 		end->is_over = true;
 		end->nquick = pauses_left(end->ended, now);
 		end->next = now;
-		if (end->last.sent.ms == 0)
+		if (!moment_is_set(end->last.sent))
 			(void)read_time(&end->last, session, deadline);
 	}
 	if (moment_left_ms(end->next, now) > 0 ||
-	    (end->last.sent.ms != 0 &&
+	    (moment_is_set(end->last.sent) &&
 		!has_reloaded(&end->last, session, deadline) &&
 		moment_between_ms(end->last.sent, now) < LOST_MS))
 		return;
 	recovery_end_wake(session, deadline);
-	end->last.sent = end->nquick > 0 ? now : (struct moment){ 0 };
+	end->last.sent = end->nquick > 0 ? now : MOMENT_UNSET;
 	end->next = moment_after(now, next_in_ms(end));
 }
 
@@ -190,7 +190,7 @@ wake(struct end *end, struct session *session, struct moment deadline,
 static void
 let_receiver_begin(const struct end *end)
 {
-	if (end->undone.ms != 0 &&
+	if (moment_is_set(end->undone) &&
 	    moment_between_ms(end->undone, moment_now()) > SURE_MS)
 		(void)poll(NULL, 0, PASSES_MS);
 }
@@ -276,7 +276,7 @@ prohibit(struct session *session, struct moment deadline, struct moment ended,
     struct recovery_wake *wake, struct recovery_pause *pause, struct why *why)
 {
 	while (recovery_end_await(session, deadline, ended, wake, pause, why)) {
-		wake->sent = (struct moment){ 0 };
+		wake->sent = MOMENT_UNSET;
 		if (session_execute(session, deadline,
 			"select disable_conn('prohibit_connection', '', 0)",
 			why))

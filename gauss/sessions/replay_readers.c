@@ -197,7 +197,7 @@ readers_disconnect(struct session *session, struct moment deadline,
 static void
 note_need(struct replay_stall *stall, struct moment now)
 {
-	if (stall->needed_at.ms == 0 ||
+	if (!moment_is_set(stall->needed_at) ||
 	    moment_between_ms(stall->needed_at, now) > FORGET_MS) {
 		stall->needed_since = now;
 		stall->nrounds = 0;
@@ -216,8 +216,8 @@ note_positions(struct replay_stall *stall, const struct server_state *state,
 		stall->received = state->lsn;
 	}
 	if (state->replayed_all)
-		stall->since = (struct moment){ 0 };
-	else if (stall->since.ms == 0 ||
+		stall->since = MOMENT_UNSET;
+	else if (!moment_is_set(stall->since) ||
 		 lsn_cmp(replayed, stall->replayed) != 0)
 		stall->since = stall->quiet_since = now;
 	if (state->receiving != stall->receives)
@@ -239,8 +239,7 @@ decide_stall_note(struct replay_stall *stall, const struct server_state *state,
 		if (stall->nrounds > 0)
 			grace = interval = LOOK_ENDING_MS;
 	}
-	return stall->since.ms != 0 &&
-	       moment_between_ms(stall->since, now) >= grace &&
+	return moment_is_due(stall->since, grace, now) &&
 	       moment_between_ms(stall->looked_at, now) >= interval;
 }
 
@@ -280,7 +279,7 @@ enum stall_remedy
 decide_stall_remedy(struct replay_stall *stall, const struct readers *suspects,
     struct moment now)
 {
-	if (stall->nrounds > 0 && stall->left_at.ms == 0) {
+	if (stall->nrounds > 0 && !moment_is_set(stall->left_at)) {
 		if (has_reader(suspects, &stall->victim) &&
 		    moment_between_ms(stall->ended_at, now) < EXIT_MS)
 			return STALL_DISCONNECT;
@@ -296,7 +295,7 @@ decide_stall_remedy(struct replay_stall *stall, const struct readers *suspects,
 		return STALL_END_ALL;
 	stall->victim = suspects->named[0];
 	stall->ended_at = now;
-	stall->left_at = (struct moment){ 0 };
+	stall->left_at = MOMENT_UNSET;
 	return STALL_END_VICTIM;
 }
 

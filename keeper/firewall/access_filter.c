@@ -168,8 +168,8 @@ apply_configuration(struct keeper *keeper, const struct access_last_run *run,
 static bool
 is_ordered(const struct database *database, struct moment now)
 {
-	return database != NULL && database->ordered_at.ms != 0 &&
-	       moment_between_ms(database->ordered_at, now) < ORDER_MS;
+	return database != NULL &&
+	       moment_is_recent(database->ordered_at, ORDER_MS, now);
 }
 
 static void
@@ -496,7 +496,7 @@ is_due(const struct keeper *keeper, const struct access_plan *next,
 	    (filter->is_clean || !databases_are_registered(keeper)))
 		return false;
 	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
-	if (filter->tried_at.ms == 0 ||
+	if (!moment_is_set(filter->tried_at) ||
 	    memcmp(next, &filter->plan, sizeof(*next)) != 0 ||
 	    ms >= (filter->has_failed ? FAILED_MS : AGAIN_MS))
 		return true;

@@ -302,7 +302,7 @@ fencing_poll_tick(struct keeper *keeper, struct moment now)
 		.is_promoting = is_promoting,
 		.is_known = knows_fencing(keeper),
 		.npromoting = poll_state->npromoting,
-		.lost_ms = poll_state->lost.ms == 0
+		.lost_ms = !moment_is_set(poll_state->lost)
 			       ? FRESH_MS
 			       : moment_between_ms(poll_state->lost, now),
 		.read_ms = moment_between_ms(poll_state->read, now) };

@@ -394,7 +394,7 @@ trace_slot(struct keeper *keeper, uint32_t hash)
 	struct address_trace *oldest = &addresses->traces[0];
 
 	for (unsigned i = 0; i < ADDRESS_TRACES_MAX; i++) {
-		if (addresses->traces[i].seen.ms != 0 &&
+		if (moment_is_set(addresses->traces[i].seen) &&
 		    addresses->traces[i].hash == hash)
 			return &addresses->traces[i];
 		if (addresses->traces[i].seen.ms < oldest->seen.ms)
@@ -420,7 +420,7 @@ addresses_is_recent(
 	uint32_t hash = addresses_hash(address);
 
 	for (unsigned i = 0; i < ADDRESS_TRACES_MAX; i++)
-		if (addresses->traces[i].seen.ms != 0 &&
+		if (moment_is_set(addresses->traces[i].seen) &&
 		    addresses->traces[i].hash == hash)
 			return moment_between_ms(
 				   addresses->traces[i].seen, now) < TRACE_MS;

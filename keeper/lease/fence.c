@@ -409,9 +409,8 @@ round_of(struct keeper *keeper, uint32_t node, struct moment now)
 		round = &keeper->fence.rounds[0];
 	if (round->node != node ||
 	    moment_between_ms(round->asked, now) >= FORGET_MS) {
-		bool insists =
-		    round->node == node && round->refused.ms != 0 &&
-		    moment_between_ms(round->refused, now) < INSIST_MS;
+		bool insists = round->node == node &&
+			       moment_is_recent(round->refused, INSIST_MS, now);
 
 		*round = (struct fence_round){
 			.node = node, .begun = now, .is_insistent = insists

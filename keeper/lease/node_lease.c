@@ -224,7 +224,7 @@ log_change(struct keeper *keeper, struct moment now)
 		log_info(
 		    "this node has the lease, which lasts %.1f s after each renewal by a majority",
 		    (double)state->lease.times.lease_ms / 1000);
-	else if (state->lease.is_wanted && state->lease.end.ms == 0)
+	else if (state->lease.is_wanted && !moment_is_set(state->lease.end))
 		log_info(
 		    "this node had given up its lease, and asks for it again");
 	else if (state->lease.is_wanted)

@@ -533,7 +533,7 @@ node_watchdog_done(struct keeper *keeper, struct moment now)
 	if (watchdog->device.fd < 0)
 		return;
 	/* Feed it once more, because the next keeper needs time to start. */
-	watchdog->fed_at = (struct moment){ 0 };
+	watchdog->fed_at = MOMENT_UNSET;
 	if (decide_watchdog(&facts) == WATCHDOG_FEED)
 		feed_device(keeper, &facts, now);
 	if (watchdog->device.fd >= 0)

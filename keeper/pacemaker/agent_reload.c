@@ -27,7 +27,7 @@ agent_reload_on_registration(
 {
 	if (is_reload)
 		*agent_reload = (struct agent_reload){ .reloaded_at = now };
-	else if (agent_reload->monitored_at.ms == 0)
+	else if (!moment_is_set(agent_reload->monitored_at))
 		agent_reload->monitored_at = now;
 }
 
@@ -35,18 +35,16 @@ bool
 agent_reload_is_under_way(
     const struct agent_reload *agent_reload, struct moment now)
 {
-	if (agent_reload->reloaded_at.ms == 0 ||
-	    moment_between_ms(agent_reload->reloaded_at, now) >= LIMIT_MS)
+	if (!moment_is_recent(agent_reload->reloaded_at, LIMIT_MS, now))
 		return false;
-	return agent_reload->monitored_at.ms == 0 ||
+	return !moment_is_set(agent_reload->monitored_at) ||
 	       moment_between_ms(agent_reload->monitored_at, now) < RECORDED_MS;
 }
 
 void
 agent_reload_on_change(struct agent_reload_changes *changes, struct moment now)
 {
-	if (changes->last_at.ms == 0 ||
-	    moment_between_ms(changes->last_at, now) >= KNOWN_MS)
+	if (!moment_is_recent(changes->last_at, KNOWN_MS, now))
 		changes->first_at = now;
 	changes->last_at = now;
 }
@@ -55,8 +53,7 @@ bool
 agent_reload_may_follow(
     const struct agent_reload_changes *changes, struct moment now)
 {
-	return changes->last_at.ms != 0 &&
-	       moment_between_ms(changes->last_at, now) < KNOWN_MS &&
+	return moment_is_recent(changes->last_at, KNOWN_MS, now) &&
 	       moment_between_ms(changes->first_at, now) < CHANGES_MS;
 }
 

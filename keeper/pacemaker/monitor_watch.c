@@ -50,7 +50,7 @@ monitor_watch_on_monitor(
 		    database->name);
 	watch->interval_s = interval_s;
 	watch->since = now;
-	watch->managed_since = (struct moment){ 0 };
+	watch->managed_since = MOMENT_UNSET;
 	watch->was_refreshed = false;
 	watch->is_lost = false;
 }
@@ -62,7 +62,7 @@ judge_monitor(const struct database *database, struct moment now)
 	struct lost_monitor_facts facts = {
 		.since_ms = moment_between_ms(watch->since, now),
 		.managed_ms =
-		    watch->managed_since.ms == 0
+		    !moment_is_set(watch->managed_since)
 			? 0
 			: moment_between_ms(watch->managed_since, now),
 		.interval_s = watch->interval_s,
@@ -122,8 +122,8 @@ on_query_end(void *context)
 	 * maintenance mode, so the time starts anew. */
 	if (!watch->tool.is_done) {
 		watch->since = now;
-		watch->managed_since = (struct moment){ 0 };
-	} else if (watch->managed_since.ms == 0) {
+		watch->managed_since = MOMENT_UNSET;
+	} else if (!moment_is_set(watch->managed_since)) {
 		watch->managed_since = now;
 	}
 	verdict = judge_monitor(database, now);
@@ -157,7 +157,7 @@ monitor_watch_tick(struct database *database, struct moment now)
 	    !observer_sees(database) ||
 	    database->grant != DATABASE_GRANT_NONE) {
 		watch->since = now;
-		watch->managed_since = (struct moment){ 0 };
+		watch->managed_since = MOMENT_UNSET;
 		watch->is_lost = false;
 		return;
 	}

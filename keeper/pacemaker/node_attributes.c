@@ -328,7 +328,7 @@ node_attributes_on_death(struct database *database, struct moment now)
 void
 node_attributes_on_primary(struct database *database)
 {
-	database->node_attributes.died_at = (struct moment){ 0 };
+	database->node_attributes.died_at = MOMENT_UNSET;
 }
 
 void
@@ -384,8 +384,8 @@ node_attributes_is_death_reported(
 {
 	const struct node_attributes *attributes = &database->node_attributes;
 
-	return database->observer.pid == 0 && attributes->died_at.ms != 0 &&
-	       moment_between_ms(attributes->died_at, now) < REPORTED_MS;
+	return database->observer.pid == 0 &&
+	       moment_is_recent(attributes->died_at, REPORTED_MS, now);
 }
 
 bool
@@ -393,8 +393,7 @@ node_attributes_has_died(const struct database *database, struct moment now)
 {
 	const struct node_attributes *attributes = &database->node_attributes;
 
-	return attributes->died_at.ms != 0 &&
-	       moment_between_ms(attributes->died_at, now) < DIED_MS;
+	return moment_is_recent(attributes->died_at, DIED_MS, now);
 }
 
 /* Keeps the old score if no decision is possible. */
@@ -532,7 +531,7 @@ attribute_update_facts(const struct database *database, struct moment now)
 		.since_change_ms =
 		    moment_between_ms(attributes->changed_at, now),
 		.has_primary = primary != NULL,
-		.had_primary = attributes->primary_at.ms != 0,
+		.had_primary = moment_is_set(attributes->primary_at),
 		.since_primary_ms =
 		    moment_between_ms(attributes->primary_at, now),
 		/* A change now could make Pacemaker treat the primary as a
@@ -544,7 +543,7 @@ attribute_update_facts(const struct database *database, struct moment now)
 				 database->switchover.node != 0 &&
 				 database->switchover.node != primary->node,
 		.another_has_grant = another_has_grant(database, now),
-		.had_grant = attributes->grant_at.ms != 0,
+		.had_grant = moment_is_set(attributes->grant_at),
 		.since_grant_ms = moment_between_ms(attributes->grant_at, now),
 		.has_promoted_itself = has_promoted_itself(database, now),
 	};

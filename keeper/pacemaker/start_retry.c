@@ -34,7 +34,7 @@ start_retry_on_registration(
 	/* Only a monitor or a new start ends the failure. Pacemaker may run a
 	 * demote between a failed start and the stop. */
 	if (request->monitor_s > 0 || !database->is_registered)
-		retry->failed_at = (struct moment){ 0 };
+		retry->failed_at = MOMENT_UNSET;
 	if (request->monitor_s == 0 && request->registration.sick[0] != '\0') {
 		retry->failed_at = now;
 		retry->took_ms = moment_between_ms(retry->registered_at, now);
@@ -114,8 +114,8 @@ static void
 log_giving_up(struct database *database, int64_t waited_ms)
 {
 	struct start_retry *retry = &database->start_retry;
-	bool gives_up =
-	    retry->failed_at.ms != 0 && waited_ms >= START_RETRY_GIVE_UP_MS;
+	bool gives_up = moment_is_set(retry->failed_at) &&
+			waited_ms >= START_RETRY_GIVE_UP_MS;
 
 	if (gives_up && !retry->has_given_up)
 		log_warning(
@@ -134,14 +134,14 @@ start_retry_tick(struct database *database, struct moment now)
 	log_giving_up(database, waited_ms);
 	/* Pacemaker stops the database after a failed start, which ends the
 	 * registration. */
-	if (retry->failed_at.ms == 0 || database->is_registered ||
+	if (!moment_is_set(retry->failed_at) || database->is_registered ||
 	    background_task_is_under_way(&retry->task) ||
 	    !is_due(database, waited_ms, now))
 		return;
 	log_info(
 	    "%s: clients wait: clearing this node's failed start, so that Pacemaker may repeat it",
 	    database->name);
-	retry->failed_at = (struct moment){ 0 };
+	retry->failed_at = MOMENT_UNSET;
 	retry->task.may_be_left = true;
 	database->keeper->io->background_task_begin(
 	    &retry->task, clear_failure, database, NULL, NULL);

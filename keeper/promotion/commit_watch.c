@@ -230,7 +230,8 @@ check_commits(struct database *database, struct moment now)
 	if (before.cause != WAIT_NONE && watch->wait.cause == WAIT_NONE)
 		log_info("%s: writes continue after %.0f s", database->name,
 		    (double)before.waited_ms / 1000);
-	if (before.since.ms != 0 && before.since.ms != watch->wait.since.ms)
+	if (moment_is_set(before.since) &&
+	    before.since.ms != watch->wait.since.ms)
 		watch->has_tried = false;
 	if (!observer->is_standing_down)
 		check_handover(database, now);
@@ -336,7 +337,7 @@ decide_commit_wait(struct commit_wait *wait,
 {
 	enum wait_cause cause = WAIT_NONE;
 
-	if (wait->since.ms != 0 && !wait->is_confirmed)
+	if (moment_is_set(wait->since) && !wait->is_confirmed)
 		cause = find_wait_cause(wait, seen);
 	if (cause == WAIT_NONE) {
 		*wait = (struct commit_wait){ .mark = seen->state.lsn,

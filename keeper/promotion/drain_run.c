@@ -151,7 +151,7 @@ drain_run_on_answer(struct database *database,
 		if (observer->survey.has_write_stop) {
 			observer->survey.has_write_stop = false;
 			observer->survey.is_read_only = false;
-			observer->surveyed_at = (struct moment){ 0 };
+			observer->surveyed_at = MOMENT_UNSET;
 		}
 		run->must_end = run->term != 0;
 		run->checked_term = view_last_record(&database->view)->term;
@@ -231,7 +231,7 @@ is_checkpoint_useful(const struct database *database, struct moment now)
 	return serves(database) &&
 	       moment_between_ms(observer->observed_at, now) < FRESH_MS &&
 	       database->registration.sick[0] == '\0' &&
-	       (run->ended_at.ms == 0 ||
+	       (!moment_is_set(run->ended_at) ||
 		   run->term != view_last_record(&database->view)->term ||
 		   moment_between_ms(run->ended_at, now) >= JUST_NOW_MS);
 }

@@ -46,10 +46,10 @@ gateway_reach_tick(struct database *database, struct moment now)
 					  : NULL;
 
 	if (better == NULL) {
-		database->out_of_reach_since = (struct moment){ 0 };
+		database->out_of_reach_since = MOMENT_UNSET;
 		return;
 	}
-	if (database->out_of_reach_since.ms != 0)
+	if (moment_is_set(database->out_of_reach_since))
 		return;
 	database->out_of_reach_since = now;
 	log_warning("%s: the primary reaches %u of %u gateways, and %s %u",
@@ -63,7 +63,7 @@ gateway_reach_hands_over(const struct database *database, struct moment now)
 	unsigned after_s = database->registration.gateway_s;
 	struct moment since = database->out_of_reach_since;
 
-	return after_s != 0 && since.ms != 0 &&
+	return after_s != 0 && moment_is_set(since) &&
 	       moment_between_ms(since, now) >=
 		   tolerance_silence_ms(
 		       database->peers.tolerance_s, (int64_t)after_s * 1000);

@@ -95,8 +95,7 @@ incumbent_tick(struct database *database, struct moment now)
 	learn_term(database);
 	if (database->observer.is_standing_down || run->is_asked ||
 	    run->step != PROMOTION_IDLE ||
-	    (run->asked_at.ms != 0 &&
-		moment_between_ms(run->asked_at, now) < AGAIN_MS) ||
+	    moment_is_recent(run->asked_at, AGAIN_MS, now) ||
 	    !knows_its_term(database) || !is_the_only_one(database, now))
 		return;
 	promotion_run_ask(

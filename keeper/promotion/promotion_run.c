@@ -34,7 +34,7 @@ decide_give_way(struct give_way *state, const struct give_way_facts *facts,
 		if (!was_tried(state, facts->idle[i]))
 			node = facts->idle[i];
 	if (state->term != facts->term)
-		state->since = (struct moment){ 0 };
+		state->since = MOMENT_UNSET;
 	state->term = facts->term;
 	if (moment_lasted_ms(&state->since, node != 0 && !facts->is_rebuilt,
 		now) < GIVE_WAY_MS)
@@ -125,7 +125,7 @@ request_refusals(struct database *database, struct moment now)
 	run->call_term = record->term;
 	run->term = 0;
 	run->called_at = now;
-	run->refused_at = (struct moment){ 0 };
+	run->refused_at = MOMENT_UNSET;
 	run->is_given_up = false;
 	run->is_writable = false;
 	TEXT_COPY(run->from,

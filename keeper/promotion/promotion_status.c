@@ -100,8 +100,7 @@ promotion_status_holdup(const struct database *database, struct moment now)
 		return moment_between_ms(run->asked_at, now) >= USUAL_MS
 			   ? run->why.text
 			   : "";
-	if (run->refused_at.ms != 0 &&
-	    moment_between_ms(run->refused_at, now) < REFUSED_MS &&
+	if (moment_is_recent(run->refused_at, REFUSED_MS, now) &&
 	    view_last_record(&database->view)->term == run->call_term)
 		return run->why.text;
 	return "";
@@ -207,7 +206,7 @@ promotion_cause_since(const struct database *database, struct moment now)
 	const struct peer *old =
 	    peers_get(&database->peers, record->primary.node);
 
-	if (database->has_primary || database->had_primary_at.ms == 0)
+	if (database->has_primary || !moment_is_set(database->had_primary_at))
 		return now;
 	if (old != NULL && !old->is_member && report_is_primary(&old->report))
 		return old->received_at;

@@ -232,7 +232,7 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 	else if (judge_notice(database, answer, &notice, now))
 		return;
 	state->failed_at = now;
-	state->stale_since = (struct moment){ 0 };
+	state->stale_since = MOMENT_UNSET;
 	state->host = (state->host + 1) % side->nhosts;
 	state->has_tried_all |= state->host == 0;
 }
@@ -327,7 +327,7 @@ region_link_stop(struct database *database)
 	state->side = -1;
 	state->host = state->other_capacity_mb = 0;
 	state->withheld[0] = '\0';
-	state->received_at = state->admitted_at = (struct moment){ 0 };
+	state->received_at = state->admitted_at = MOMENT_UNSET;
 }
 
 static bool
@@ -418,8 +418,7 @@ region_link_tick(struct database *database, struct moment now)
 	if (db_worker_is_busy_with(&state->worker, DB_WORKER_REGION_ADMIT) ||
 	    db_worker_is_busy_with(&state->worker, DB_WORKER_REGION_READ))
 		return;
-	if (state->admitted_at.ms == 0 ||
-	    moment_between_ms(state->admitted_at, now) >= ADMIT_MS ||
+	if (!moment_is_recent(state->admitted_at, ADMIT_MS, now) ||
 	    (state->withholds && !must_withhold(database)))
 		admit_hosts(database, now);
 	if (state->side >= 0 &&

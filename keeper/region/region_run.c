@@ -148,7 +148,7 @@ note_change(
 	/* An earlier request for a promotion must not become a takeover. */
 	if (own.stance != REGION_LEADS && own.stance != state->last.stance) {
 		database->switchover.node = 0;
-		state->leaving_until = (struct moment){ 0 };
+		state->leaving_until = MOMENT_UNSET;
 	}
 	state->last = own;
 	state->view = record->view;
@@ -266,8 +266,7 @@ renew_turn(struct database *database, const struct region_facts *facts,
 
 	if (!decide_region_renews(facts) || !observer_sees_primary(database) ||
 	    view_last_record(&database->view)->paused ||
-	    (state->renewed_at.ms != 0 &&
-		moment_between_ms(state->renewed_at, now) < RENEW_MS) ||
+	    moment_is_recent(state->renewed_at, RENEW_MS, now) ||
 	    !promotion_run_renew(database,
 		"the other region had taken over too, and the primary continues in a later turn",
 		RENEW_MS, now))
@@ -319,21 +318,22 @@ advance_switch(
 	    (state->other.is_ready || moment_left_ms(state->leaving_until,
 					  now) < SWITCH_MS - READY_MS) &&
 	    have_standbys_given_way(database, now);
-	if (state->stopped_at.ms == 0 && (has_stopped || !facts.has_primary))
+	if (!moment_is_set(state->stopped_at) &&
+	    (has_stopped || !facts.has_primary))
 		state->stopped_at = now;
 	/* It may still acknowledge commits, until a failover has fenced it. */
 	if (old == NULL || !old->is_member) {
 		log_warning(
 		    "%s: the switch is given up: the primary's keeper is gone",
 		    database->name);
-		state->leaving_until = (struct moment){ 0 };
-	} else if (state->stopped_at.ms != 0
+		state->leaving_until = MOMENT_UNSET;
+	} else if (moment_is_set(state->stopped_at)
 		       ? moment_between_ms(state->stopped_at, now) >= STOPPED_MS
 		       : facts.has_primary && !facts.is_reporting) {
 		log_warning(
 		    "%s: the switch is given up: the other region does not answer, or lacks commits",
 		    database->name);
-		state->leaving_until = (struct moment){ 0 };
+		state->leaving_until = MOMENT_UNSET;
 	} else if (has_stopped && !facts.has_primary &&
 		   moment_between_ms(state->tried_at, now) >= AGAIN_MS &&
 		   find_prover(database, now) == database->self) {
@@ -354,7 +354,7 @@ end_fast_polling(struct database *database, const struct region_facts *facts,
 	if (moment_left_ms(state->hurry_until, now) == 0 ||
 	    (!region_state_is_leaving(database, now) &&
 		(facts->has_primary || other_serves)))
-		state->hurry_until = (struct moment){ 0 };
+		state->hurry_until = MOMENT_UNSET;
 }
 
 static void
@@ -389,8 +389,7 @@ region_run_tick(struct database *database, struct moment now)
 	struct region_facts facts = region_state_facts(database, now);
 	struct region_state *state = &database->region;
 
-	if (state->active_at.ms == 0 ||
-	    moment_between_ms(state->active_at, now) >= REGION_AWAY_MS) {
+	if (!moment_is_recent(state->active_at, REGION_AWAY_MS, now)) {
 		state->is_confirmed = facts.is_since_return = false;
 		state->back_at = state->primary_at = now;
 	}
@@ -430,7 +429,7 @@ region_run_on_switch(
 	if (region_state_is_leaving(database, now))
 		return;
 	state->leaving_until = moment_after(now, for_ms);
-	state->stopped_at = (struct moment){ 0 };
+	state->stopped_at = MOMENT_UNSET;
 	state->has_given_way = false;
 	log_info("%s: the other region was asked for as the one that leads",
 	    database->name);

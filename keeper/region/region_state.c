@@ -51,7 +51,7 @@ region_lag_on_leader(struct region_lag *lag, const struct position *position)
 		return;
 	/* A new leader has less WAL than the last one. */
 	if (lsn_cmp(position->lsn, lag->arrived.lsn) < 0)
-		lag->complete_at = (struct moment){ 0 };
+		lag->complete_at = MOMENT_UNSET;
 	lag->arrived = *position;
 	drop_arrived(lag);
 }
@@ -59,7 +59,7 @@ region_lag_on_leader(struct region_lag *lag, const struct position *position)
 int64_t
 region_lag_bytes(const struct region_lag *lag)
 {
-	if (lag->seen_at.ms == 0 || lag->arrived.lsn.bytes == 0)
+	if (!moment_is_set(lag->seen_at) || lag->arrived.lsn.bytes == 0)
 		return -1;
 	return lsn_cmp(lag->seen.lsn, lag->arrived.lsn) > 0
 		   ? (int64_t)(lag->seen.lsn.bytes - lag->arrived.lsn.bytes)
@@ -69,7 +69,7 @@ region_lag_bytes(const struct region_lag *lag)
 int64_t
 region_lag_ms(const struct region_lag *lag, struct moment now)
 {
-	if (lag->complete_at.ms != 0)
+	if (moment_is_set(lag->complete_at))
 		return moment_between_ms(lag->complete_at, now);
 	return -1;
 }
@@ -113,7 +113,7 @@ region_state_is_leaving(const struct database *database, struct moment now)
 bool
 region_state_is_busy(const struct database *database)
 {
-	return database->region.hurry_until.ms != 0;
+	return moment_is_set(database->region.hurry_until);
 }
 
 struct region_facts
@@ -133,8 +133,7 @@ region_state_facts(const struct database *database, struct moment now)
 		    !has_primary &&
 		    moment_between_ms(state->primary_at, now) >= REGION_AWAY_MS,
 		.is_reporting =
-		    state->received_at.ms != 0 &&
-		    moment_between_ms(state->received_at, now) < REPORTING_MS,
+		    moment_is_recent(state->received_at, REPORTING_MS, now),
 		.is_since_return = moment_between_ms(state->back_at,
 				       state->read_at) >= REGION_NOTICE_MS,
 		.other = other->region,
@@ -164,8 +163,7 @@ region_state_has_rival(const struct database *database, struct moment now)
 	struct moment rival_at = database->region.rival_at;
 
 	return decide_region_other_serves(&facts) ||
-	       (rival_at.ms != 0 &&
-		   moment_between_ms(rival_at, now) < REPORTING_MS);
+	       moment_is_recent(rival_at, REPORTING_MS, now);
 }
 
 const struct report *

@@ -201,8 +201,7 @@ region_key_tick(struct keeper *keeper, struct region_key *key,
 	struct region_key_loader *loader = &keeper->region_key_loader;
 
 	if (background_task_is_under_way(&loader->task) ||
-	    (key->read_at.ms != 0 &&
-		moment_between_ms(key->read_at, now) < RELOAD_MS))
+	    moment_is_recent(key->read_at, RELOAD_MS, now))
 		return;
 	loader->result = keeper->io->background_task_share(
 	    loader->result, sizeof(*loader->result));
@@ -371,7 +370,7 @@ struct region_filter_facts
 region_trust_filters(const struct database *database)
 {
 	const struct region_state *state = &database->region;
-	bool has_notice = state->received_at.ms != 0;
+	bool has_notice = moment_is_set(state->received_at);
 
 	return (struct region_filter_facts){
 		.is_wanted =

@@ -413,7 +413,8 @@ watch_names(struct database *database, bool is_asked, struct moment now)
 	const struct sync_settings *settings =
 	    &database->observer.seen.sync_settings;
 
-	if (lite->since.ms == 0 || lite->sync_settings.gaps != settings->gaps ||
+	if (!moment_is_set(lite->since) ||
+	    lite->sync_settings.gaps != settings->gaps ||
 	    strcmp(lite->sync_settings.names, settings->names) != 0) {
 		lite_unsettle(database);
 		lite->sync_settings = *settings;
@@ -438,7 +439,7 @@ unsettled_s(const struct database *database, struct moment now)
 {
 	const struct lite *lite = &database->syncrep.lite;
 	int64_t left =
-	    lite->since.ms == 0
+	    !moment_is_set(lite->since)
 		? SETTLED_MS
 		: moment_left_ms(moment_after(lite->since, SETTLED_MS), now);
 

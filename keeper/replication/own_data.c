@@ -688,8 +688,7 @@ write_watermark(struct database *database, struct moment now)
 
 	if (!own->is_new || own->is_writing || database->view.is_writing ||
 	    database->grant != DATABASE_GRANT_NONE ||
-	    (own->written_at.ms != 0 &&
-		moment_between_ms(own->written_at, now) < WRITE_MS))
+	    moment_is_recent(own->written_at, WRITE_MS, now))
 		return;
 	store_watermark_file(database->name, file);
 	n = store_put_watermark(

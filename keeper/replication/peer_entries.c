@@ -176,7 +176,7 @@ request_readdress(struct database *database, struct entry_change *last,
 		return 0;
 	last->at = now;
 	snprintf(last->names, sizeof(last->names), "%s %s", from, to);
-	database->observer.surveyed_at = (struct moment){ 0 };
+	database->observer.surveyed_at = MOMENT_UNSET;
 	return id;
 }
 
@@ -505,5 +505,5 @@ peer_readdress_on_message(struct database *database,
 	}
 	log_info("%s: %s replaces %s in the database's configuration",
 	    database->name, message->to, message->from);
-	database->observer.surveyed_at = (struct moment){ 0 };
+	database->observer.surveyed_at = MOMENT_UNSET;
 }

@@ -52,8 +52,7 @@ read_only_tick(struct database *database, struct moment now)
 
 	if (!survey->is_made || verdict == READ_ONLY_STAYS ||
 	    !observer_sees_primary(database) ||
-	    (read_only->asked_at.ms != 0 &&
-		moment_between_ms(read_only->asked_at, now) < AGAIN_MS) ||
+	    moment_is_recent(read_only->asked_at, AGAIN_MS, now) ||
 	    observer_ask(database, &request, SET_MS, now) == 0)
 		return;
 	read_only->asked_at = now;

@@ -221,7 +221,7 @@ settings_exchange_on_message(struct database *database, uint32_t sender,
 		send_own_settings(database, &settings->piece);
 		return;
 	}
-	if (exchange->asked_at.ms == 0 ||
+	if (!moment_is_set(exchange->asked_at) ||
 	    !is_for_offset(settings, exchange->asked_offset) ||
 	    moment_between_ms(exchange->asked_at, now) >= FRESH_MS)
 		return;

@@ -88,8 +88,7 @@ sync_settings_repair_close(struct database *database, struct moment now)
 	struct syncrep *syncrep = &database->syncrep;
 	char text[256];
 
-	if (syncrep->closed_gap_at.ms != 0 &&
-	    moment_between_ms(syncrep->closed_gap_at, now) < REPAIR_AGAIN_MS)
+	if (moment_is_recent(syncrep->closed_gap_at, REPAIR_AGAIN_MS, now))
 		return;
 	syncrep->closed_gap_at = now;
 	log_error(
@@ -266,7 +265,7 @@ apply_effect(struct database *database, const struct rule_change_row *row,
 		record_both(database, now);
 		break;
 	case RULE_CHANGE_SET_NAMES:
-		syncrep->sent_at = (struct moment){ 0 };
+		syncrep->sent_at = MOMENT_UNSET;
 		set_names(database, now);
 		break;
 	case RULE_CHANGE_WATCH_FORCE:
@@ -350,7 +349,7 @@ syncrep_on_answer(struct database *database,
 		return;
 	if (answer->mark.bytes == 0 && syncrep->is_unproven) {
 		syncrep->is_unproven = false;
-		syncrep->sent_at = (struct moment){ 0 };
+		syncrep->sent_at = MOMENT_UNSET;
 		if (!syncrep->waits_for_barrier)
 			promotion_run_on_writable(database, now);
 		set_names(database, now);
@@ -615,10 +614,10 @@ syncrep_tick(struct database *database, struct moment now)
 	verdict = syncrep_facts_verdict(database);
 	/* The times start anew after a restart of the keeper, because it has no
 	 * reports about the standbys yet. */
-	if (!is_primary || database->syncrep.short_since.ms == 0 ||
+	if (!is_primary || !moment_is_set(database->syncrep.short_since) ||
 	    syncrep_facts_shortage(database, NULL) == NULL)
 		database->syncrep.short_since = now;
-	if (!is_primary || database->syncrep.stray_since.ms == 0 ||
+	if (!is_primary || !moment_is_set(database->syncrep.stray_since) ||
 	    verdict != SYNC_NAMES_CLOSED)
 		database->syncrep.stray_since = now;
 	switch (verdict) {

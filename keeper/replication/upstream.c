@@ -109,7 +109,7 @@ upstream_on_answer(struct database *database,
 		log_warning(
 		    "%s: the replay of WAL was paused here and has been resumed: no standby can be promoted until this one has replayed all that it received",
 		    database->name);
-	database->upstream.failed_at = (struct moment){ 0 };
+	database->upstream.failed_at = MOMENT_UNSET;
 	database->upstream.failure.text[0] = '\0';
 	/* The refusal failed: drop the cached state. */
 	if (answer->outcome != DB_WORKER_DONE) {
@@ -207,9 +207,9 @@ note_loss(struct database *database, struct moment now)
 	struct upstream *upstream = &database->upstream;
 
 	if (!is_primary_lost(database, now)) {
-		upstream->lost_at = (struct moment){ 0 };
+		upstream->lost_at = MOMENT_UNSET;
 		upstream->is_ahead = false;
-	} else if (upstream->lost_at.ms == 0) {
+	} else if (!moment_is_set(upstream->lost_at)) {
 		upstream->lost_at = moment_after(
 		    now, has_died(database, now) ? RECEIVED_MS : 0);
 	}
@@ -225,8 +225,8 @@ refuses_early(const struct database *database, struct moment now)
 {
 	struct moment lost_at = database->upstream.lost_at;
 
-	return lost_at.ms != 0 && moment_between_ms(lost_at, now) >= 0 &&
-	       moment_between_ms(lost_at, now) < AHEAD_MS &&
+	return moment_is_recent(lost_at, AHEAD_MS, now) &&
+	       moment_between_ms(lost_at, now) >= 0 &&
 	       observer_sees_standby(database);
 }
 
@@ -246,8 +246,7 @@ must_try_again(const struct database *database, struct moment now)
 {
 	struct moment failed_at = database->upstream.failed_at;
 
-	return failed_at.ms != 0 &&
-	       moment_between_ms(failed_at, now) >= REFUSE_AGAIN_MS &&
+	return moment_is_due(failed_at, REFUSE_AGAIN_MS, now) &&
 	       observer_sees_standby(database) &&
 	       (facts_of(database).asked_in_view != 0 ||
 		   refuses_early(database, now));
@@ -316,7 +315,7 @@ attempt_refusal(struct database *database, struct moment now)
 	upstream->nattempted = upstream->ncalls;
 	upstream->logged_node = 0;
 	upstream->is_ahead = is_ahead;
-	upstream->failed_at = (struct moment){ 0 };
+	upstream->failed_at = MOMENT_UNSET;
 }
 
 enum refusal_verdict
@@ -464,10 +463,8 @@ static void
 forget_failure(struct database *database, struct moment now)
 {
 	struct upstream *upstream = &database->upstream;
-	bool is_stale =
-	    upstream->failed_at.ms != 0 &&
-	    moment_between_ms(upstream->failed_at, now) >= STALE_MS &&
-	    database->observer.seen.state.replayed_all;
+	bool is_stale = moment_is_due(upstream->failed_at, STALE_MS, now) &&
+			database->observer.seen.state.replayed_all;
 
 	if (upstream->failure.text[0] != '\0' &&
 	    (is_stale || database->observer.pid == 0 ||

@@ -98,7 +98,7 @@ stalls_on_tick(struct keeper *keeper, int64_t interval_ms,
 	if (now_s - stalls->longest.when_s > RETENTION_S ||
 	    stalls->longest.when_s - now_s > RETENTION_S)
 		stalls->longest = (struct stall){ 0 };
-	if (stalls->ticked.ms != 0)
+	if (moment_is_set(stalls->ticked))
 		record_stall(keeper, "this keeper",
 		    moment_between_ms(stalls->ticked, now) - interval_ms,
 		    now_s);

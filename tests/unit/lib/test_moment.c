@@ -54,7 +54,26 @@ a_condition_is_timed_from_its_last_beginning(void)
 	CHECK_EQ(moment_lasted_ms(&since, true, late), 0);
 }
 
-CHECK_CASES(a_condition_is_timed_from_its_last_beginning,
-    time_does_not_run_backwards, a_moment_moves_both_ways,
-    the_earlier_of_two_is_found_in_any_order, what_has_passed_leaves_no_time,
-    the_way_back_is_negative)
+static void
+a_timer_is_recent_until_it_is_due(void)
+{
+	CHECK(moment_is_set(early));
+	CHECK(moment_is_recent(early, 501, late) &&
+	      !moment_is_due(early, 501, late));
+	CHECK(!moment_is_recent(early, 500, late) &&
+	      moment_is_due(early, 500, late));
+}
+
+static void
+an_unset_timer_is_neither_recent_nor_due(void)
+{
+	CHECK(!moment_is_set(MOMENT_UNSET));
+	CHECK(!moment_is_recent(MOMENT_UNSET, INT64_MAX, early));
+	CHECK(!moment_is_due(MOMENT_UNSET, 0, early));
+}
+
+CHECK_CASES(a_timer_is_recent_until_it_is_due,
+    an_unset_timer_is_neither_recent_nor_due,
+    a_condition_is_timed_from_its_last_beginning, time_does_not_run_backwards,
+    a_moment_moves_both_ways, the_earlier_of_two_is_found_in_any_order,
+    what_has_passed_leaves_no_time, the_way_back_is_negative)
