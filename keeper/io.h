@@ -8,7 +8,8 @@
  * are the log, and functions that run in a child process.
  *
  * A member has the name, the type and the contract of the function that it
- * calls on a real host. To add one, add it to this list and to the simulator.
+ * calls on a real host. To add one, add it to this list, and write sim_NAME()
+ * in tests/keepersim.
  */
 #ifndef KEEPER_IO_H
 #define KEEPER_IO_H

@@ -24,6 +24,10 @@ lint: deps-lint
 	$(Q)$(MAKE) $(IN_PARALLEL) all
 	$(Q)$(TOGETHER) tests/lint
 
+lint-quick:
+	$(Q)$(MAKE) $(IN_PARALLEL) all
+	$(Q)$(TOGETHER) tests/lint --tier=quick
+
 # Each fuzzer runs FOR seconds, or with FOR=seeded on a fixed series of inputs.
 FOR ?= 30
 fuzz: deps-fuzz
@@ -115,7 +119,7 @@ sanitized:
 	$(Q)$(MAKE) $(IN_PARALLEL) all unit SAN=1 WERROR=1
 
 format:
-	$(Q)clang-format -i $$(git ls-files '*.[ch]')
+	$(Q)clang-format -i $$(git ls-files -co --exclude-standard '*.[ch]')
 
-.PHONY: check lint fuzz more more-programs check-all real lab-programs demo chaos chaos-broken \
+.PHONY: check lint lint-quick fuzz more more-programs check-all real lab-programs demo chaos chaos-broken \
         bench bench-limits bench-beside drills heal platforms vm vm-programs sanitized format

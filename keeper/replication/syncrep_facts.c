@@ -166,7 +166,7 @@ syncrep_duplicate_address(
 /* A standby stays synchronous during a short interruption. */
 #define STREAM_GRACE_MS 2000
 /* A standby with a larger lag does not become synchronous yet. */
-#define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)
+#define SYNC_LAG_BYTES (UINT64_C(16) * 1024 * 1024)
 
 static void
 note_streaming(struct syncrep *syncrep, uint32_t node, struct moment now)
@@ -236,7 +236,8 @@ is_near(const struct database *database, const struct report *report)
 		if (strcasecmp(
 			seen->senders[i].name, report->application_name) == 0)
 			return state_query_is_streaming(&seen->senders[i]) &&
-			       seen->senders[i].flushed.bytes + NEAR_BYTES >=
+			       seen->senders[i].flushed.bytes +
+				       SYNC_LAG_BYTES >=
 				   seen->state.lsn.bytes;
 	return false;
 }

@@ -89,8 +89,12 @@ check_texts(const char *a, const char *b, size_t n)
 bool
 check_part(const char *text, const char *part)
 {
-	return record_texts(
-	    text, "contains", part, SIZE_MAX, strstr(text, part) != NULL);
+	const char *found = strstr(text, part);
+
+	/* Of a long text, the piece around the match is shown. */
+	if (found != NULL && found - text > TEXT_MAX / 2)
+		text = found - TEXT_MAX / 2;
+	return record_texts(text, "contains", part, SIZE_MAX, found != NULL);
 }
 
 bool
