@@ -77,9 +77,10 @@ parse_address(const char *digits, struct server_address *ret_address)
 	for (unsigned i = 0; i < nwords; i++)
 		if (sscanf(digits + 8 * i, "%8x", &words[i]) != 1)
 			return false;
-	if (memcmp(words, &every, sizeof(every)) == 0)
-		return TEXT_COPY(ret_address->host,
-			   nwords == 1 ? "127.0.0.1" : "::1") > 0;
+	if (memcmp(words, &every, sizeof(every)) == 0) {
+		TEXT_COPY(ret_address->host, nwords == 1 ? "127.0.0.1" : "::1");
+		return true;
+	}
 	return inet_ntop(family, words, ret_address->host,
 		   sizeof(ret_address->host)) != NULL;
 }
