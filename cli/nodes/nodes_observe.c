@@ -235,7 +235,8 @@ read_keeper_facts(const struct status_database *status,
 		    strcmp(rule->owner.name, database->primary) != 0;
 	facts->cast_votes = (unsigned)view->device_votes;
 	find_own_commits(status, name, &database->own_commits);
-	database->runs = status_lookup_is_online(node) && node->running;
+	database->runs =
+	    node != NULL && status_lookup_is_online(node) && node->running;
 }
 
 void
