@@ -96,6 +96,8 @@ of_primary(const struct score_facts *facts)
 {
 	if (facts->is_superseded && !facts->has_grant)
 		return no_score("another node is the primary now");
+	if (facts->is_usurper && !facts->has_grant)
+		return no_score("it was promoted without the keepers' grant");
 	if (facts->is_sick && !facts->has_grant &&
 	    decide_score_has_other_candidate(facts))
 		return with_score(SCORE_SICK);

@@ -79,8 +79,9 @@ struct score_facts {
 	bool is_revived_elsewhere;
 	/* The record names another, newer primary. */
 	bool is_superseded;
-	bool is_barred; /* by the other region: region_run.h */
-	bool is_last;   /* promoted only if no other node can be */
+	bool is_usurper; /* promoted by hand: incumbent.h */
+	bool is_barred;  /* by the other region: region_run.h */
+	bool is_last;    /* promoted only if no other node can be */
 	bool is_sick;
 	enum defect_kind defect;
 	bool yields_for_defect; /* decide_defect_hands_over() */

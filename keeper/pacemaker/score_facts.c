@@ -9,6 +9,7 @@
 #include "keeper/promotion/commit_watch.h"
 #include "keeper/promotion/double_primary.h"
 #include "keeper/promotion/gateway_reach.h"
+#include "keeper/promotion/incumbent.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_run.h"
@@ -238,6 +239,7 @@ score_facts_gather(const struct database *database, struct moment now,
 	ret_facts->is_failover_overdue =
 	    !ret_facts->has_primary &&
 	    moment_between_ms(database->had_primary_at, now) >= OVERDUE_MS;
+	ret_facts->is_usurper = incumbent_is_usurper(database, now);
 	ret_facts->is_barred = region_run_bars(database, now);
 	ret_facts->stands_down = database->observer.is_standing_down;
 	ret_facts->holds_back = database->observer.holds_back;

@@ -10,6 +10,8 @@
 #define GRANT_MS 10000
 /* Retry soon, because commits wait for the grant. */
 #define AGAIN_MS 500
+/* The history, which may show that the primary had a grant, arrives sooner. */
+#define USURPS_MS 5000
 
 /* True if all configured databases have reported their positions and no other
  * one is a primary. */
@@ -81,11 +83,29 @@ is_forgotten(const struct database *database)
 	return false;
 }
 
+static bool
+usurps(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+
+	return record != NULL && !record->paused && record->primary.node != 0 &&
+	       record->primary.node != database->self &&
+	       observer_sees_primary(database) && !is_forgotten(database);
+}
+
+bool
+incumbent_is_usurper(const struct database *database, struct moment now)
+{
+	return moment_is_due(database->incumbent.usurps_since, USURPS_MS, now);
+}
+
 void
 incumbent_tick(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = &database->promotion_run;
 
+	(void)moment_lasted_ms(
+	    &database->incumbent.usurps_since, usurps(database), now);
 	if (!database->is_registered ||
 	    (!is_unrecorded(database) && !is_forgotten(database)) ||
 	    !observer_sees_primary(database)) {

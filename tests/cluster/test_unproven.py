@@ -330,6 +330,8 @@ class Unmanaged(Unproven):
         self.stage.wait(lambda: self.lab.exec_(node, "test", "-e", f"{DATADIR}/gaussha.alone").returncode == 0,
                         60, "the promotion is noted")
         self.stage.wait(lambda: old not in self.stage.status().unclean, 60, f"{old} is fenced")
+        self.stage.wait(lambda: self.stage.status().nodes_of("db", "Promoted") == [node], 60,
+                        "Pacemaker has accepted the role")
         self.lab.power_on(old)
         self.lab.exec_(node, "pcs", "resource", "manage", "db-clone", check=True)
         self.stage.wait_whole(BUILT_S)

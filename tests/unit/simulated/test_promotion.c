@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A keeper crashes in the middle of a promotion. */
+/* Promotions that are interrupted, or that bypass the keepers. */
 #include "tests/unit/simulated/script.h"
 
 static void
@@ -40,4 +40,27 @@ a_crash_at_any_step_loses_no_commit_and_resets_no_node(void)
 	script_run(&config, crash_at_each_step);
 }
 
-CHECK_CASES(a_crash_at_any_step_loses_no_commit_and_resets_no_node)
+/* Pacemaker accepts the role, as it does for an unmanaged resource. */
+static void
+promote_by_hand(void)
+{
+	struct node *usurper = cast.standbys[0];
+
+	node_power_off(cast.primary, 30000);
+	usurper->server.source = NULL;
+	usurper->server.role = ROLE_PRIMARY;
+	usurper->resource.is_promoted = true;
+	CHECK(AWAIT(!server_is_primary(usurper)));
+	CHECK(AWAIT(script_standby_serves()));
+}
+
+static void
+a_standby_that_was_promoted_by_hand_is_demoted(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, promote_by_hand);
+}
+
+CHECK_CASES(a_standby_that_was_promoted_by_hand_is_demoted,
+    a_crash_at_any_step_loses_no_commit_and_resets_no_node)

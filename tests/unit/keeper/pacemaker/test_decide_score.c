@@ -353,7 +353,11 @@ a_primary_that_the_record_does_not_mean_loses_its_score(void)
 	facts.is_primary = true;
 	facts.is_superseded = true;
 	CHECK(is(&facts, SCORE_NONE, "another node is the primary now"));
-	facts.has_grant = true;
+	facts.is_superseded = false;
+	facts.is_usurper = true;
+	CHECK(is(
+	    &facts, SCORE_NONE, "it was promoted without the keepers' grant"));
+	facts.is_superseded = facts.has_grant = true;
 	CHECK(is(&facts, SCORE_PRIMARY, ""));
 }
 
