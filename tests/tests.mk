@@ -180,7 +180,9 @@ $(BUILD)/vm/slow_clock.so: tests/vm/slow_clock.c
 FUZZ := $(patsubst tests/fuzz/%.c,build-fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_FLAGS := -g -O1 -std=gnu11 $(DEFINES) -I. -MMD -MP -Werror=int-conversion -Werror=incompatible-pointer-types \
               -fsanitize=fuzzer-no-link,address,undefined
-FUZZED := $(patsubst %.c,build-fuzz/%.o,$(call sources,$(filter-out agents/opengauss,$(FOLDERS))))
+# Both resource agents define action_start() and the like, and the linker takes the first.
+FUZZED := $(patsubst %.c,build-fuzz/%.o,$(call sources,$(filter-out agents/opengauss,$(FOLDERS))) \
+    $(call sources,agents/opengauss))
 build-fuzz/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)clang $(FUZZ_FLAGS) $(LIBRARIES) -c $< -o $@
