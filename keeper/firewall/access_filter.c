@@ -495,8 +495,8 @@ is_due(const struct keeper *keeper, const struct access_plan *next,
 	    !access_facts_need_rules(&filter->plan.facts) &&
 	    (filter->is_clean || !databases_are_registered(keeper)))
 		return false;
-	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
 	if (!moment_is_set(filter->tried_at) ||
+	    /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
 	    memcmp(next, &filter->plan, sizeof(*next)) != 0 ||
 	    ms >= (filter->has_failed ? FAILED_MS : AGAIN_MS))
 		return true;
