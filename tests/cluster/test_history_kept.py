@@ -171,9 +171,7 @@ class HistoryKept(Kept):
         old = self.primary
         self.archive_all()
         self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count")
-        # A build copies this note from a primary that was just restored.
-        self.stage.wait(lambda: all("gaussha.alone" not in self.own(node, f"ls {DATADIR}").split()
-                                    for node in self.standbys), 60, "the agents know that they follow")
+        self.stage.wait(self.stage.none_ran_alone, 60, "the agents know that all data follows")
         self.own(old, f"chmod a-w {ARCHIVE}")
         waiting = {self.end_file() for _ in range(3)}
         self.sql("create table flushed (i int)")

@@ -25,6 +25,7 @@ class Unproven(Healing):
     def setUp(self):
         super().setUp()
         self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count")
+        self.stage.wait(self.stage.none_ran_alone, 60, "the agents know that all data follows")
         self.standby = self.standbys(self.primary)[0]
         for node in self.stage.names:
             self.delete_copies(node)

@@ -198,6 +198,12 @@ class Stage:
             {one["name"] for group in rule["groups"] for one in group["of"]}
             for rule in json.loads(said.stdout)["databases"][0]["record"]["rules"]]
 
+    def none_ran_alone(self):
+        """No data has the note of a run by hand, which would forbid its promotion after a
+        reboot.  A monitor removes it once the data follows; a build may have copied it."""
+        return all(self.lab.exec_(node, "test", "!", "-e", f"{database.DATADIR}/gaussha.alone").returncode == 0
+                   for node in self.names)
+
     def all_have_scores(self):
         return all(self.lab.attribute(node, "master-db").isdigit() for node in self.names)
 
