@@ -137,6 +137,17 @@ fence_init(struct keeper *keeper)
 	fence->action = FENCE_ISOLATE;
 }
 
+static bool
+is_member(const struct keeper *keeper, uint32_t node)
+{
+	const struct fence *fence = &keeper->fence;
+
+	for (unsigned i = 0; i < fence->group.nnodes; i++)
+		if (fence->group.nodes[i] == node)
+			return true;
+	return false;
+}
+
 void
 fence_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
@@ -146,6 +157,9 @@ fence_on_group(struct keeper *keeper, uint32_t self,
 	(void)now;
 	fence->self = self;
 	fence->group = *group;
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
+		fence->rounds[i].has_left |=
+		    !is_member(keeper, fence->rounds[i].node);
 }
 
 void
@@ -328,17 +342,6 @@ fence_on_packet(struct keeper *keeper, uint32_t sender,
 }
 
 static bool
-is_member(const struct keeper *keeper, uint32_t node)
-{
-	const struct fence *fence = &keeper->fence;
-
-	for (unsigned i = 0; i < fence->group.nnodes; i++)
-		if (fence->group.nodes[i] == node)
-			return true;
-	return false;
-}
-
-static bool
 views_are_active(struct keeper *keeper)
 {
 	struct fence *fence = &keeper->fence;
@@ -397,7 +400,8 @@ gather_facts(struct keeper *keeper, const struct fence_round *round,
 	};
 }
 
-/* Requests within FORGET_MS belong to the same fencing. */
+/* Requests within FORGET_MS belong to the same fencing. But a proof says
+ * nothing about a target that has come back since. */
 static struct fence_round *
 round_of(struct keeper *keeper, uint32_t node, struct moment now)
 {
@@ -408,7 +412,8 @@ round_of(struct keeper *keeper, uint32_t node, struct moment now)
 	if (round == NULL)
 		round = &keeper->fence.rounds[0];
 	if (round->node != node ||
-	    moment_between_ms(round->asked, now) >= FORGET_MS) {
+	    moment_between_ms(round->asked, now) >= FORGET_MS ||
+	    (round->is_logged && round->has_left && is_member(keeper, node))) {
 		bool insists = round->node == node &&
 			       moment_is_recent(round->refused, INSIST_MS, now);
 

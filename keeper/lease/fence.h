@@ -54,6 +54,7 @@ struct fence_round {
 	bool is_insistent;
 	enum fence_response reply;
 	bool is_logged; /* the proof was logged */
+	bool has_left;  /* the target left the group meanwhile */
 };
 
 /* The state of fence.c. */

@@ -84,5 +84,30 @@ a_standby_without_a_lease_is_fenced_at_once(void)
 	run(fence_standby_without_lease);
 }
 
-CHECK_CASES(a_node_in_the_minority_is_refused_at_once,
+/* The requests never pause for long enough to begin a new fencing. */
+static void
+fence_again_after_return(void)
+{
+	struct node *node = cast.primary, *target = cast.standbys[0];
+
+	CHECK(AWAIT(request_fencing(node, target).kind == ANSWER_DONE));
+	CHECK(AWAIT(request_fencing(node, target).kind != ANSWER_REFUSED &&
+		    !target->is_on));
+	CHECK(AWAIT(script_have_view(node->cluster & ~target->bit) &&
+		    request_fencing(node, target).kind == ANSWER_DONE));
+	target->boots_at = world.now;
+	CHECK(AWAIT(script_have_view(node->cluster)));
+	CHECK_EQ(request_fencing(node, target).kind, ANSWER_WAITING);
+	CHECK(AWAIT(request_fencing(node, target).kind == ANSWER_DONE));
+	CHECK(host_is_fenced(target) || !target->is_on);
+}
+
+static void
+a_proof_does_not_hold_for_a_target_that_has_come_back(void)
+{
+	run(fence_again_after_return);
+}
+
+CHECK_CASES(a_proof_does_not_hold_for_a_target_that_has_come_back,
+    a_node_in_the_minority_is_refused_at_once,
     a_standby_without_a_lease_is_fenced_at_once)
