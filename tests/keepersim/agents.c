@@ -258,6 +258,17 @@ step_promote(struct node *node)
 	return 0;
 }
 
+static bool
+claims_restart(struct node *node)
+{
+	const struct answer *answer = &node->resource.answer;
+
+	return answer->around.task == REQUEST_TASK_RESTART &&
+	       server_answers(node) && !server_is_primary(node) &&
+	       ask(node, REQUEST_TASK_CLAIM, false) &&
+	       answer->kind == ANSWER_DONE;
+}
+
 static int64_t
 step_monitor(struct node *node)
 {
@@ -282,7 +293,7 @@ step_monitor(struct node *node)
 	    (server_answers(node) &&
 		server_is_primary(node) != resource->is_promoted))
 		return FAILED;
-	if (was_misplaced && resource->is_misplaced) {
+	if ((was_misplaced && resource->is_misplaced) || claims_restart(node)) {
 		restart_as_standby(node);
 		(void)register_database(node, false);
 	}

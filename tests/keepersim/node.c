@@ -273,8 +273,12 @@ node_request(
 	struct exchange exchange = { request, ret_answer };
 
 	memset(ret_answer, 0, sizeof(*ret_answer));
-	return node_keeper_responds(node) &&
-	       run_keeper(node, answer_request, &exchange);
+	if (node_keeper_responds(node) &&
+	    run_keeper(node, answer_request, &exchange))
+		return true;
+	/* A keeper that has crashed sends no part of its answer. */
+	memset(ret_answer, 0, sizeof(*ret_answer));
+	return false;
 }
 
 const char *
