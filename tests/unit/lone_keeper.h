@@ -39,7 +39,7 @@ drop_timer(struct loop_timer *timer, int64_t in_ms,
 	(void)timer, (void)in_ms, (void)expired, (void)context;
 }
 
-/* directory serves for all its files. */
+/* The keeper must be static.  directory serves for all its files. */
 static inline void
 lone_keeper_init(struct keeper *keeper, const char *directory)
 {
@@ -47,6 +47,8 @@ lone_keeper_init(struct keeper *keeper, const char *directory)
 	lone_io.corosync_worker_send = drop_message;
 	lone_io.store_worker_write = drop_write;
 	lone_io.loop_set = drop_timer;
+	if (keeper->addresses.former != NULL)
+		freeifaddrs(keeper->addresses.former);
 	memset(keeper, 0, sizeof(*keeper));
 	keeper->io = &lone_io;
 	keeper->state_directory = keeper->run_directory = directory;
