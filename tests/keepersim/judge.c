@@ -86,9 +86,10 @@ judge_promotion(const struct node *node)
 		abort();
 	world.promotions[world.npromotions].node = node;
 	world.promotions[world.npromotions++].term = term;
-	/* A takeover gives up the commits that its region lacks. */
+	/* A takeover gives up the commits that its region lacks. Its turn may
+	 * be lower than that of one which it has not learned of. */
 	if ((world.taking_over & node->bit) != 0 &&
-	    term / REGION_TERMS > world.last_commit.term / REGION_TERMS) {
+	    term / REGION_TERMS != world.last_commit.term / REGION_TERMS) {
 		world.taking_over = 0;
 		world.given_up = world.last_commit;
 		world.last_commit.run = 0;
