@@ -52,7 +52,7 @@ struct json_table {
 	{ NULL, JSON_KIND_OF(tag, member), offsetof(struct tag, member), NULL }
 #define JSON_HAS_ROW(tag, member)                                              \
 	{ #member, JSON_ROW_HAS, offsetof(struct tag, has.member), NULL }
-/* of: the tag of the member's structure, whose table is named of_table. */
+/* For a member of type struct OF, which the table OF_table describes. */
 #define JSON_OBJECT_ROW(tag, member, of)                                       \
 	{ #member,                                                             \
 	  _Generic(((struct tag *)0)->member, struct of: JSON_ROW_OBJECT),     \

@@ -45,8 +45,8 @@ status_lookup_node(const struct status_database *database, const char *name)
 	const struct status_node *node =
 	    database == NULL ? NULL : database->nodes;
 
-	/* "" means no node, but is also the name of one that has not reported.
-	 */
+	/* A node that has not reported yet has an empty name. A search for ""
+	 * must not find it. */
 	if (name[0] == '\0')
 		return NULL;
 	while (node != NULL && strcmp(node->name, name) != 0)

@@ -30,8 +30,8 @@ void check_observe_cluster(struct check_cluster *ret_cluster);
 void check_observe_cluster_by(
     struct moment deadline, struct check_cluster *ret_cluster);
 
-/* Finds virtual addresses that are a node's own address in corosync's nodelist,
- * and those that failed to start. */
+/* Finds virtual addresses that have failed to start, or that equal a node's
+ * address in corosync's nodelist. */
 void check_observe_vips(struct check_cluster *cluster);
 
 void decide_check_cluster(

@@ -53,7 +53,7 @@ struct check_database {
 	unsigned nown_levels;
 	/* synchronous_commit as ALTER USER or ALTER DATABASE set it */
 	struct check_own_level {
-		char whose[160]; /* the user or database: "user app" */
+		char whose[160]; /* user or database, e.g. "user app" */
 		char level[32];
 	} own_levels[8];
 	struct why refusal;     /* why the server refuses a file, or "" */

@@ -541,7 +541,7 @@ find_local_access(const struct cib *cib, const char *database)
 	return "";
 }
 
-/* Reports the nodes whose packet filter does not do what local_access wants. */
+/* Reports the nodes whose packet filter does not enforce local_access. */
 static void
 check_filters(const struct check_facts *facts, struct findings *findings)
 {

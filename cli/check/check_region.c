@@ -152,7 +152,7 @@ check_observe_region(const struct instance *instance, const char *regions,
 
 #define EVERYWHERE "on every node of both clusters"
 
-/* The database whose link is examined. */
+/* Context for checking one database's connection to the other region. */
 struct examined_link {
 	const struct check_region *region;
 	const char *name, *owner, *datadir;

@@ -23,8 +23,8 @@
 
 /*
  * Errors of pcs that get GaussHA's own message, because pcs suggests no remedy,
- * or one that would destroy a cluster.  The message is begin, the names of all
- * nodes with that error, and end.
+ * or one that would destroy a cluster.  The message lists the affected nodes
+ * between the texts `begin` and `end`.
  */
 static const struct {
 	const char *error;

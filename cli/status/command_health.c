@@ -30,7 +30,8 @@
 #define SOCKETS_FROM    3 /* where systemd starts, see sd_listen_fds(3) */
 #define SOCKETS_MAX     16
 #define CONNECTIONS_MAX 500 /* below the usual limit of 1024 descriptors */
-/* When all slots are in use, a host with so many gives up one of its own. */
+/* When all slots are in use, a new connection from a host that has this many
+ * replaces one of that host's own. */
 #define SHARE (CONNECTIONS_MAX / 4)
 /* new connections accepted in a row */
 #define ACCEPTS_MAX 64

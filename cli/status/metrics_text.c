@@ -206,7 +206,7 @@ slot_wal_retained(const struct point *point, int64_t *ret_value)
 	return point->database->has.wal;
 }
 
-/* A metric whose value is a flag or number of the status. */
+/* Defines a metric that is read from a bool or int64_t member of the status. */
 /* clang-format off */
 #define MEMBER(tag, member)                                                    \
 	.offset = offsetof(struct tag, member),                                \
