@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qdevice/device_worker.h"
 
+#include <errno.h>
 #include <poll.h>
+#include <pthread.h>
 #include <string.h>
+#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -88,6 +91,59 @@ registering_end(struct registering *registering)
 	memset(registering, 0, sizeof(*registering));
 }
 
+/*
+ * If corosync ends during a request, libqb waits 2 s for the reply. The other
+ * half needs this node's yield sooner, or it loses the quorum and its primary.
+ * So a thread waits for the end of the connection to corosync, and then shuts
+ * down the socket to the daemon. The worker exits at its next event.
+ */
+struct hangup_watch {
+	bool is_running;
+	pthread_t thread;
+	int corosync_fd, daemon_fd, stop_fd;
+};
+
+static void *
+await_hangup(void *context)
+{
+	const struct hangup_watch *watch = context;
+	struct pollfd at[2] = {
+		{ .fd = watch->corosync_fd, .events = POLLRDHUP },
+		{ .fd = watch->stop_fd, .events = POLLIN },
+	};
+
+	if (TEMP_FAILURE_RETRY(poll(at, 2, -1)) > 0 && at[0].revents != 0)
+		(void)shutdown(watch->daemon_fd, SHUT_WR);
+	return NULL;
+}
+
+/* Without a thread the device still votes, and only yields later. */
+static void
+hangup_watch_start(struct hangup_watch *watch, int corosync_fd, int daemon_fd)
+{
+	watch->corosync_fd = corosync_fd;
+	watch->daemon_fd = daemon_fd;
+	watch->stop_fd = eventfd(0, EFD_CLOEXEC);
+	if (watch->stop_fd < 0)
+		return;
+	watch->is_running =
+	    pthread_create(&watch->thread, NULL, await_hangup, watch) == 0;
+	if (!watch->is_running)
+		(void)close(watch->stop_fd);
+}
+
+/* Must precede the closing of the connection to corosync. */
+static void
+hangup_watch_stop(struct hangup_watch *watch)
+{
+	if (!watch->is_running)
+		return;
+	(void)eventfd_write(watch->stop_fd, 1);
+	(void)pthread_join(watch->thread, NULL);
+	(void)close(watch->stop_fd);
+	watch->is_running = false;
+}
+
 struct order {
 	struct ring ring;
 	bool cast;
@@ -99,6 +155,7 @@ static struct {
 	int fd;
 	struct cmap_config *cmap;
 	struct device *device;
+	struct hangup_watch hangup;
 	/* Used until the device is registered. */
 	struct registering registering;
 	/* Contains the configuration that was sent last. */
@@ -130,6 +187,7 @@ on_ring(
 static void
 disconnect(void)
 {
+	hangup_watch_stop(&us.hangup);
 	device_close(us.device);
 	cmap_config_close(us.cmap);
 	registering_end(&us.registering);
@@ -153,7 +211,10 @@ register_when_settled(const struct config *config, struct why *why)
 	registering_end(&us.registering);
 	send_event(DEVICE_WORKER_JOINS);
 	us.device = device_open(on_ring, NULL, why);
-	return us.device != NULL;
+	if (us.device == NULL)
+		return false;
+	hangup_watch_start(&us.hangup, device_fd(us.device), us.fd);
+	return true;
 }
 
 /* Reads the key if there is none yet or the configuration is new. As in
@@ -202,6 +263,7 @@ follow_config(struct why *why)
 		send_event(DEVICE_WORKER_CONFIG);
 	}
 	if (!config.has_device && us.device != NULL) {
+		hangup_watch_stop(&us.hangup);
 		device_retire(us.device);
 		us.device = NULL;
 	}

@@ -71,7 +71,7 @@ void device_worker_leave(struct device_worker *worker);
 bool device_worker_vote(
     struct device_worker *worker, struct ring ring, bool cast);
 
-/* Does not block. */
+/* Does not block. Also returns WORKER_GONE as soon as corosync has ended. */
 enum worker_result device_worker_receive(
     struct device_worker *worker, struct device_worker_event *ret_event);
 

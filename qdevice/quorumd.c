@@ -511,8 +511,7 @@ device_worker_ready(void *context)
 		handle_event(&event, moment_now());
 	if (what == WORKER_GONE)
 		lose_device_worker(
-		    "the process that talks to corosync has ended",
-		    moment_now());
+		    "the connection to corosync has ended", moment_now());
 }
 
 /* The keeper. */

@@ -70,7 +70,7 @@ kill_worker(pid_t *pid)
 }
 
 /* systemd sends SIGTERM to all processes of the unit, but the daemon needs its
- * workers until it exits (decide_exit.h). They end with it. */
+ * workers until it exits (decide_exit()). They end with it. */
 static void
 run_device_worker(int fd)
 {
