@@ -14,6 +14,7 @@
 #include "cpg/corosync_conf.h"
 #include "gauss/files/small_file.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* A substring. */
@@ -32,19 +33,6 @@ trim(struct piece piece)
 	while (piece.n > 0 && strchr(" \t\r", piece.at[piece.n - 1]) != NULL)
 		piece.n--;
 	return piece;
-}
-
-/* Returns false after the last line. */
-static bool
-next_line(const char **text, struct piece *ret_line)
-{
-	if (**text == '\0')
-		return false;
-	ret_line->at = *text;
-	ret_line->n = strcspn(*text, "\n");
-	*text += ret_line->n + ((*text)[ret_line->n] == '\n');
-	*ret_line = trim(*ret_line);
-	return true;
 }
 
 static void
@@ -67,19 +55,19 @@ add(struct settings *settings, const char *prefix, struct piece name,
 void
 settings_of_cmap(const char *text, struct settings *ret_settings)
 {
-	struct piece line;
+	struct text_line line;
 
 	ret_settings->n = 0;
-	while (next_line(&text, &line)) {
+	while (text_next_line(&text, &line)) {
 		struct piece name = { line.at, 0 }, value;
-		const char *type = memchr(line.at, '(', line.n);
-		const char *equals = memchr(line.at, '=', line.n);
+		const char *type = memchr(line.at, '(', line.length);
+		const char *equals = memchr(line.at, '=', line.length);
 
 		if (type == NULL || equals == NULL || type > equals)
 			continue;
 		name.n = (size_t)(type - line.at);
 		value.at = equals + 1;
-		value.n = line.n - (size_t)(value.at - line.at);
+		value.n = line.length - (size_t)(value.at - line.at);
 		add(ret_settings, "", trim(name), trim(value));
 	}
 }
