@@ -4,6 +4,7 @@
 double: three nodes, promotion in time, terms, refusal, who may connect."""
 import os
 import signal
+import socket
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -355,3 +356,17 @@ def test_the_end_of_the_upgrade_mode_raises_the_working_number(t):
     assert t.sql("a", "select working_version_num()") == "92862"
     set_mode("0")
     assert t.sql("a", "select working_version_num()") == "92974"
+
+
+def test_a_standby_stops_after_reloads_while_its_primary_is_unreachable(bed):
+    """A listener whose queue is full drops the next connection's packets, as a cut link does."""
+    peer = ("127.0.0.1", BASE_PORT + 21)
+    with socket.create_server(peer, backlog=0), socket.create_connection(peer):
+        bed.make("b", BASE_PORT, [BASE_PORT + 20], ["wal_receiver_connect_timeout = 600"])
+        bed.ok(f"gs_ctl start -D {bed.path('b')} -M standby -l {bed.path('b.out')}")
+        wait_for("the standby connects", lambda: bed.ok("ss -Htn state syn-sent"))
+        for size in ("5MB", "6MB", "7MB", "8MB"):
+            bed.ok(f"gs_guc reload -D {bed.path('b')} -c work_mem={size}")
+            wait_for("the reload", lambda size=size: bed.sql(BASE_PORT, "show work_mem") == size)
+        os.kill(bed.pid("b"), signal.SIGINT)
+        wait_for("the fast shutdown ends", lambda: not bed.servers_in("b"))

@@ -48,24 +48,39 @@ forget_stream(int code, Datum arg)
 	board->connecting = false;
 }
 
-/* Waits for the connection's socket; false when the time is up. */
+/* Waits for the connection's socket; false when the time is up. A signal must
+ * not end the wait, because libpq would then block without a deadline. */
 static bool
 await_socket(PGconn *conn, int events, TimestampTz deadline)
 {
-	long left =
-	    TimestampDifferenceMilliseconds(GetCurrentTimestamp(), deadline);
-	int happened;
+	int happened = 0;
 
-	if (left <= 0)
-		return false;
-	happened = WaitLatchOrSocket(MyLatch,
-	    WL_EXIT_ON_PM_DEATH | WL_LATCH_SET | WL_TIMEOUT | events,
-	    PQsocket(conn), left, WAIT_EVENT_LIBPQWALRECEIVER_CONNECT);
-	if (happened & WL_LATCH_SET) {
-		ResetLatch(MyLatch);
-		ProcessWalRcvInterrupts();
+	while (!(happened & events)) {
+		long left = TimestampDifferenceMilliseconds(
+		    GetCurrentTimestamp(), deadline);
+
+		if (left <= 0)
+			return false;
+		happened = WaitLatchOrSocket(MyLatch,
+		    WL_EXIT_ON_PM_DEATH | WL_LATCH_SET | WL_TIMEOUT | events,
+		    PQsocket(conn), left, WAIT_EVENT_LIBPQWALRECEIVER_CONNECT);
+		if (happened & WL_LATCH_SET) {
+			ResetLatch(MyLatch);
+			ProcessWalRcvInterrupts();
+		}
 	}
-	return !(happened & WL_TIMEOUT);
+	return true;
+}
+
+/* Returns NULL after the last result, and when the time is up. */
+static PGresult *
+await_result(PGconn *conn, TimestampTz deadline)
+{
+	while (PQisBusy(conn))
+		if (!await_socket(conn, WL_SOCKET_READABLE, deadline) ||
+		    !PQconsumeInput(conn))
+			return NULL;
+	return PQgetResult(conn);
 }
 
 static PGconn *
@@ -113,12 +128,7 @@ ask(PGconn *conn, const char *command, int field, char *ret_answer, size_t size)
 	ret_answer[0] = '\0';
 	if (!PQsendQuery(conn, command))
 		return;
-	while (PQisBusy(conn)) {
-		if (!await_socket(conn, WL_SOCKET_READABLE, deadline) ||
-		    !PQconsumeInput(conn))
-			return;
-	}
-	while ((result = PQgetResult(conn)) != NULL) {
+	while ((result = await_result(conn, deadline)) != NULL) {
 		if (PQresultStatus(result) == PGRES_TUPLES_OK &&
 		    PQntuples(result) == 1)
 			snprintf(ret_answer, size, "%s",

@@ -142,6 +142,7 @@ fetch(void)
 
 	snprintf(conninfo, sizeof(conninfo),
 	    "host=%s port=%d user=%s replication=true connect_timeout=2 "
+	    "keepalives_idle=1 keepalives_interval=1 tcp_user_timeout=3000 "
 	    "application_name=gs_ctl options='%s'",
 	    board->peer_host, board->peer_port,
 	    get_user_name_or_exit("gaussdb"), settings_uuid_option());
