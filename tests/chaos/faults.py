@@ -203,7 +203,8 @@ class Pause(Freeze):
 
 
 class Links(Fault):
-    """Cuts; each is the arguments of Lab.cut() and Lab.heal()."""
+    """Cuts; each is the arguments of Lab.cut() and Lab.heal().  strike() and heal() suit a
+    single fault.  The nemesis calls choose() instead, because several may cut the same link."""
     ends_with_boot = False
     percent = 100       # of the frames, lost
     made = ()
@@ -211,8 +212,11 @@ class Links(Fault):
     def cuts(self):
         raise NotImplementedError
 
-    def strike(self):
+    def choose(self):
         self.made = list(self.cuts())
+
+    def strike(self):
+        self.choose()
         for cut in self.made:
             self.lab.cut(**cut, percent=self.percent)
 

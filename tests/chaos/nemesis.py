@@ -130,7 +130,11 @@ class Nemesis:
         # From now: who waited for a keeper's word came later than planned.
         fault.until = time.monotonic() + min(strike.until - strike.at, kind.longest_s)
         try:
-            fault.strike()
+            if isinstance(fault, Links):
+                fault.choose()
+                self.apply_cuts()
+            else:
+                fault.strike()
         except LabError as error:
             done.trouble = str(error)
         done.detail = fault.detail
@@ -154,15 +158,21 @@ class Nemesis:
 
     def heal(self, done):
         try:
-            done.fault.heal()
+            if isinstance(done.fault, Links):
+                self.apply_cuts(without=done)
+            else:
+                done.fault.heal()
         except LabError as error:
             done.trouble = str(error)
         done.healed = now_us()
-        # The same cut is gone with it.
-        for other in self.done:
-            if not other.healed and isinstance(other.fault, Links) and isinstance(
-                    done.fault, Links) and other.fault.made == done.fault.made:
-                other.healed = done.healed
+
+    def apply_cuts(self, without=None):
+        """Each link gets the worst loss of the faults that are not healed."""
+        lasting = [done.fault for done in self.done
+                   if isinstance(done.fault, Links) and not done.healed and done is not without]
+        self.lab.replace_cuts({tuple(way): fault.percent
+                               for fault in sorted(lasting, key=lambda fault: fault.percent)
+                               for cut in fault.made for way in self.lab.ways(**cut)})
 
     def holds(self, node):
         """Is there a fault that is not healed and keeps this node off?"""

@@ -13,6 +13,7 @@ import pytest
 from tests.chaos import faults, history, missing, nemesis, outage, report, run, schedule
 from tests.chaos.verdict import Finding
 from tests.harness.stage import CHECKOUT
+from tests.lab.links import Links
 
 pytestmark = pytest.mark.quick
 
@@ -239,6 +240,21 @@ class Power(unittest.TestCase):
                 clock.return_value = stopped_s
                 struck.heal(struck.done[0])
             self.assertIn(signal, lab.exec_.call_args.args)
+
+    def test_a_link_stays_cut_until_its_last_fault_is_healed(self):
+        lab = mock.Mock(**{"nodes.return_value": ["n1", "n2"], "is_frozen.return_value": False,
+                           "machines.return_value": ["n1", "n2", "client"]})
+        lab.ways = types.MethodType(Links.ways, lab)
+        struck = nemesis.Nemesis(lab, [], mock.Mock(choice=min), lambda: ("n1", ""))
+        for kind in ("Isolate", "Thinned", "PairCut"):
+            struck.strike(schedule.Strike(0, kind, "primary", 9), None)
+        for done in (struck.done[2], struck.done[0], struck.done[1]):
+            struck.heal(done)
+        isolated = {tuple(way): 100 for way in lab.ways("n1", "all")}
+        thinned = {("n1", "n2", net): 30 for net in ("service", "interconnect")}
+        self.assertIn(("client", "n1", "service"), isolated)
+        self.assertEqual([call.args[0] for call in lab.replace_cuts.call_args_list],
+                         [isolated] * 4 + [thinned, {}])
 
 
 class Pages(unittest.TestCase):

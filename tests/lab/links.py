@@ -10,7 +10,7 @@ class Links:
     def machines(self):
         return self.nodes() + ["gateway", "client"]
 
-    def ways(self, a, b, net, one_way):
+    def ways(self, a, b, net="all", one_way=False):
         """The [from, to, net] triples a cut stands for."""
         for name in (a, b):
             if name != "all":
@@ -48,6 +48,14 @@ class Links:
                 faults["cut"] += ways
             else:
                 faults["thinned"] += [[*way, percent] for way in ways]
+            self.apply(faults)
+
+    def replace_cuts(self, percents):
+        """Makes {way: percent of its frames that are lost} the only cuts, in one step."""
+        with self.locked():
+            faults = self.switch.load()
+            faults["cut"] = [[*way] for way, percent in percents.items() if percent == 100]
+            faults["thinned"] = [[*way, percent] for way, percent in percents.items() if percent < 100]
             self.apply(faults)
 
     def narrow(self, longest, a, b="all", net="all", one_way=False):
