@@ -107,6 +107,15 @@ class Rows(unittest.TestCase):
                 self.assertEqual([one.kind for one in checker.check(
                     told(text), TOTAL, rebuilt=found)], expected)
 
+    def test_only_a_displaced_primary_stays_unread_after_a_restart_of_its_keeper(self):
+        restart = "info: the keeper (version 0.6.0) runs"
+        log = [f"Jan  1 00:00:00.00{at} n2 gausshad[9]: {words}" for at, words in enumerate((
+            "error: db: the database is killed: the cluster serves without this node", restart,
+            "info: db: the rebuilt data is consistent: clients may read here",
+            "info: db: it is cut off and behind the primary: no clients are sent here to read", restart))]
+        zero = round(datetime.datetime(2026, 1, 1).timestamp() * 1e6)
+        self.assertEqual(rebuilds.spans(log, 2026, zero), {"n2": [(0, 2000), (3000, 4000)]})
+
     def two_standbys(self, one, other, at=2000):
         return self.scan(one, "standby", via="n2") + f"""
             session 8 n3
