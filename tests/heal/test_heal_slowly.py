@@ -8,6 +8,7 @@ import time
 import pytest
 
 from tests.harness import database
+from tests.harness.button import Button
 from tests.harness.healing import HALF_BUILT, Healing
 from tests.harness.stage import LabError, VIP, now_ms
 
@@ -47,6 +48,10 @@ class Rebuild(Healing):
                               '[ "$pid" != 0 ] && kill -0 "$pid" && echo "$pid"')
         return done.stdout.strip()
 
+    def rebooting(self):
+        """A node that is switched on before its fencing is switched off again."""
+        return Button(self.lab, lambda node: False)
+
     def healed(self, name, begun, old):
         fault = self.stage.settled(name, begun, old)
         began = time.monotonic()
@@ -79,8 +84,8 @@ class Rebuild(Healing):
         node, begun = self.standbys(self.primary)[0], now_ms()
         self.begin_build(node)
         self.lab.power_off(node)
-        self.lab.power_on(node)
-        self.healed("power cut of the node that is built", begun, self.primary)
+        with self.rebooting():
+            self.healed("power cut of the node that is built", begun, self.primary)
 
     def test_the_keeper_dies_while_a_node_is_built(self):
         node, begun = self.standbys(self.primary)[0], now_ms()
@@ -96,8 +101,8 @@ class Rebuild(Healing):
         self.begin_build(node)
         self.lab.power_off(self.primary)
         # The third node alone may lack what the one that is built was counted on for.
-        self.lab.power_on(self.primary)
-        self.healed("primary lost during a build", begun, self.primary)
+        with self.rebooting():
+            self.healed("primary lost during a build", begun, self.primary)
 
 
 class Matrix(Healing):
