@@ -167,6 +167,11 @@ class Matrix(Healing):
         words = f"the file system on {database.DATADIR} is read-only"
         return [line for line in self.lab.logs([node]) if words in line]
 
+    def loaded_rows(self):
+        """Asks as the client, because the table is in its schema."""
+        return int(self.lab.exec_("client", "psql", database.conninfo(VIP), "-XAtc",
+                                  "select count(*) from load", check=True).stdout)
+
     def test_an_old_primary_comes_back_under_load(self):
         insert = ("insert into load select i, repeat(md5(i::text), 16) "
                   "from generate_series(1, 5000) i")
@@ -177,14 +182,14 @@ class Matrix(Healing):
             "client", "sh", "-c", 'while :; do psql "$0" -qc "$1" || sleep 0.2; done', info,
             insert, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         try:
+            self.stage.wait(lambda: self.loaded_rows() > 5000, 60, "the load has begun")
             begun = now_ms()
             self.kill(self.primary)
             fault = self.stage.settled("kill under load", begun, self.primary,
                                        lambda new: new != self.primary)
             self.assert_healed(fault, HEAL_S)
-            rows = database.sql(self.lab, fault.new, "select count(*) from load",
-                                database=database.CLIENT_DATABASE)
-            self.assertGreater(int(rows), 5000, "there was no load")
+            rows = self.loaded_rows()
+            self.assertGreater(rows, 5000, "rows of the load are lost")
             print(f"rejoin under load: {(now_ms() - begun) / 1000:.0f} s, {rows} rows beside",
                   flush=True)
         finally:
