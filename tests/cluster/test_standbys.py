@@ -48,7 +48,7 @@ DEVICE = f"""<primitive id="spare" class="ocf" provider="pacemaker" type="Dummy"
 class Standbys(Lossless):
 
     def gaussha(self, *words, timeout=120):
-        return self.lab.exec_("n1", "gaussha", *words, timeout=timeout)
+        return self.lab.exec_(next(filter(self.lab.is_on, self.stage.names)), "gaussha", *words, timeout=timeout)
 
     def said(self, *words):
         done = self.gaussha(*words)
@@ -59,7 +59,7 @@ class Standbys(Lossless):
         return json.loads(self.said("status", "--json"))["databases"][0]
 
     def node(self, name):
-        return next(node for node in self.status()["nodes"] if node["name"] == name)
+        return next(node for node in self.status()["nodes"] if node.get("name") == name)
 
     def counted_on(self):
         """Whom commits wait for, when the record has one rule."""
