@@ -92,12 +92,25 @@ streams(const struct status_database *status, const char *name,
 	return false;
 }
 
+/* The primary reports a standby as synchronous a moment after the record does.
+ * Commands that follow, such as gaussha status, use that report. */
+static bool
+is_synchronous(
+    const struct status_database *status, const struct status_node *node)
+{
+	const struct status_rule *rule = status->record.rules;
+
+	return rule != NULL && rule->next == NULL &&
+	       rule_has(rule, node->name) &&
+	       status_lookup_is_synchronous(
+		   status_lookup_primary(status), node);
+}
+
 static bool
 can_take_over(const struct status_database *status,
     const struct nodes_goal *goal, struct why *why)
 {
 	const struct status_node *node = status_lookup_node(status, goal->node);
-	const struct status_rule *rule = status->record.rules;
 
 	if (status_lookup_is_primary(node))
 		return true;
@@ -108,8 +121,7 @@ can_take_over(const struct status_database *status,
 	else if (status_lookup_defect(node) != NULL)
 		why_set(why, "%s could not serve: gaussha check says why",
 		    goal->node);
-	else if (goal->is_synchronous && (rule == NULL || rule->next != NULL ||
-					     !rule_has(rule, goal->node)))
+	else if (goal->is_synchronous && !is_synchronous(status, node))
 		why_set(why, "%s is not a synchronous standby yet", goal->node);
 	else
 		return true;

@@ -318,6 +318,8 @@ a_node_is_ready_when_it_is_synchronous_and_has_a_watchdog(void)
 	CHECK(!db->is_ready);
 	read_status(",{\"id\":3,\"name\":\"n3\",\"data\":\"n3-data\"}", "");
 	CHECK(!db->is_ready);
+	read_status("\"n3\",\"sync\":\"Quorum\"", "\"n3\",\"sync\":\"Async\"");
+	CHECK(!db->is_ready);
 }
 
 static void
