@@ -74,8 +74,8 @@ class Guest:
         self.qemu, self.channels, self.readers = None, {}, []
         self.numbers, self.replies, self.answers = itertools.count(), {}, queue.Queue()
         self.is_ready = False
-        self.resets = []    # their times, by time.monotonic()
-        self.has_watchdog_fired = False
+        self.resets = 0
+        self.watchdog_fired_at = None
         if checkpoint:
             shutil.copy(checkpoint, disk)
         else:
@@ -140,18 +140,19 @@ class Guest:
 
     def on_console(self, line):
         self.host.log(self.name, "console: " + line)
-        self.has_watchdog_fired |= "softdog: Initiating system reboot" in line
+        if "softdog: Initiating system reboot" in line:
+            self.watchdog_fired_at = time.monotonic()
 
     def on_monitor(self, line):
         message = json.loads(line)
         if message.get("event") == "WATCHDOG":
-            self.has_watchdog_fired = True
+            self.watchdog_fired_at = time.monotonic()
         # The firmware resets a machine once more while it starts.
         elif message.get("event") == "RESET":
             self.host.log(self.name, "RESET")
             if self.is_ready:
                 self.is_ready = False
-                self.resets.append(time.monotonic())
+                self.resets += 1
         elif "return" in message or "error" in message:
             self.answers.put(message)
 
@@ -187,11 +188,11 @@ class Guest:
     def attempt(self, command):
         """Returns the command's status and output.  The status is None if a reset ended it."""
         self.wait_ready()
-        resets, lines = len(self.resets), []
+        resets, lines = self.resets, []
         reply = self.start(command)
         while True:
             self.host.wait(f"{self.name} continues with: {command}",
-                           lambda: not reply.empty() or len(self.resets) > resets, 0.01)
+                           lambda: not reply.empty() or self.resets > resets, 0.01)
             if reply.empty():
                 return None, "\n".join(lines)
             line = reply.get()
@@ -209,11 +210,10 @@ class Guest:
         return output
 
     def wait_reset(self, before):
-        """Returns the time of the reset that follows the given number of resets."""
-        self.host.wait(f"{self.name} is reset", lambda: len(self.resets) > before, 0.005)
-        return self.resets[before]
+        """Waits for the reset that follows the given number of resets."""
+        self.host.wait(f"{self.name} is reset", lambda: self.resets > before, 0.005)
 
     def reboot(self):
-        before = len(self.resets)
+        before = self.resets
         self.start("reboot")
         self.wait_reset(before)

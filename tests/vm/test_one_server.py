@@ -29,10 +29,11 @@ class OneServer(Case):
         timeout_s, identity = guest.run("./starve").strip().split(" ", 1)
         starved = time.monotonic()
         self.assertEqual(identity, expected)
-        after_s = (guest.wait_reset(len(guest.resets)) - starved) / self.host.slow
-        self.assertTrue(guest.has_watchdog_fired)
-        # In the guest's time.  iTCO_wdt, if it resets at all, takes twice its timeout.
-        self.assertLess(after_s, int(timeout_s) * 1.5)
+        guest.wait_reset(guest.resets)
+        self.assertIsNotNone(guest.watchdog_fired_at)
+        # In the guest's time.  iTCO_wdt, if it resets at all, takes twice its timeout.  No
+        # process runs between the firing and the reset, which is slow on a busy host.
+        self.assertLess((guest.watchdog_fired_at - starved) / self.host.slow, int(timeout_s) * 1.5)
 
     def test_prepare_makes_a_new_server_ready(self):
         guest, said = prepare_new_server(self.bed)

@@ -128,7 +128,7 @@ class Pair(Case):
         self.client = client.Client(self.host, BUILD / "writer", DIRECTORY / "journal")
         self.addCleanup(self.client.stop)
         self.client.wait_served()
-        self.resets = {guest: len(guest.resets) for guest in self.both()}
+        self.resets = {guest: guest.resets for guest in self.both()}
 
     @staticmethod
     def has_address(guest):
@@ -148,7 +148,7 @@ class Pair(Case):
             self.assertEqual(self.primary.name, primary.name)
         self.assertEqual([self.has_address(self.primary), self.has_address(self.standby)], [True, False])
         for guest in self.both():
-            self.assertEqual(len(guest.resets) - self.resets[guest], int(guest in reset), f"resets of {guest.name}")
+            self.assertEqual(guest.resets - self.resets[guest], int(guest in reset), f"resets of {guest.name}")
 
     @contextlib.contextmanager
     def undisturbed(self):
@@ -247,11 +247,11 @@ class Pair(Case):
     def test_stopped_keeper_has_its_node_reset_before_the_other_serves(self):
         self.begin()
         old, new = self.primary, self.standby
-        old.has_watchdog_fired = False
+        old.watchdog_fired_at = None
         old.start("kill -STOP $(systemctl show --value --property MainPID gausshad)")
         old.wait_reset(self.resets[old])
         self.assertTrue(client.is_standby(new.name), "the standby was promoted before the reset")
-        self.assertTrue(old.has_watchdog_fired, "something other than the watchdog has reset the node")
+        self.assertIsNotNone(old.watchdog_fired_at, "something other than the watchdog has reset the node")
         self.assert_nothing_is_lost()
         self.assert_recovers(reset=[old])
 
@@ -269,9 +269,9 @@ class Pair(Case):
         self.assert_recovers(new, reset=[old])
 
     def reboot(self, guest):
-        guest.has_watchdog_fired = False
+        guest.watchdog_fired_at = None
         guest.reboot()
-        self.assertFalse(guest.has_watchdog_fired, "the watchdog has ended the shutdown")
+        self.assertIsNone(guest.watchdog_fired_at, "the watchdog has ended the shutdown")
         self.assert_nothing_is_lost()
         self.assert_clean_boot(guest)
 
