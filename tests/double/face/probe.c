@@ -2,11 +2,13 @@
 #include "probe.h"
 
 #include <fcntl.h>
+#include <libpq-fe.h>
 #include <unistd.h>
 
 #include "access/xlog.h"
 #include "access/xlog_internal.h"
 #include "access/xlogrecovery.h"
+#include "common/username.h"
 #include "miscadmin.h"
 #include "port/pg_crc32c.h"
 #include "replication/walreceiver.h"
@@ -121,4 +123,26 @@ probe_show_demote(void)
 	if (board->workers[WORKER_MAIN].pid != 0)
 		kill(board->workers[WORKER_MAIN].pid, SIGUSR1);
 	return "yes";
+}
+
+char *
+probe_ask_peer(const char *command)
+{
+	char conninfo[512], *answer = NULL;
+	PGconn *conn;
+	PGresult *result;
+
+	snprintf(conninfo, sizeof(conninfo),
+	    "host=%s port=%d user=%s replication=true connect_timeout=2 "
+	    "keepalives_idle=1 keepalives_interval=1 tcp_user_timeout=3000 "
+	    "application_name=gs_ctl options='%s'",
+	    board->peer_host, board->peer_port,
+	    get_user_name_or_exit("gaussdb"), settings_uuid_option());
+	conn = PQconnectdb(conninfo);
+	result = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, command) : NULL;
+	if (result != NULL && PQresultStatus(result) == PGRES_TUPLES_OK)
+		answer = strdup(PQgetvalue(result, 0, 0));
+	PQclear(result);
+	PQfinish(conn);
+	return answer;
 }

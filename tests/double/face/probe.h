@@ -10,6 +10,10 @@
 
 #include "access/xlogdefs.h"
 
+/* Sends one SHOW to the upstream's HA port.  Returns the malloced answer, or
+ * NULL if there is none. */
+char *probe_ask_peer(const char *command);
+
 /* "role term systemid" of this instance. */
 const char *probe_show_identity(void);
 

@@ -5,50 +5,35 @@
 
 #include <dlfcn.h>
 #include <fcntl.h>
-#include <libpq-fe.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "access/xlog.h"
-#include "common/username.h"
 #include "miscadmin.h"
 #include "postmaster/postmaster.h"
 #include "storage/ipc.h"
 
 #include "board.h"
 #include "files.h"
-#include "settings.h"
+#include "probe.h"
 
 #define ANSWER_MS 2000
 
 static bool asked; /* the primary said yes */
 
-/* One SHOW to the peer's HA port; false where it does not answer. */
+/* False where the peer does not answer. */
 static bool
-ask_peer(const char *what, char *ret_answer, size_t size)
+ask_peer(const char *command, char *ret_answer, size_t size)
 {
-	char conninfo[512], command[64];
-	PGconn *conn;
-	PGresult *result;
-	bool answered;
+	char *answer = probe_ask_peer(command);
 
-	snprintf(conninfo, sizeof(conninfo),
-	    "host=%s port=%d user=%s replication=true connect_timeout=2 "
-	    "keepalives_idle=1 keepalives_interval=1 tcp_user_timeout=3000 "
-	    "application_name=gs_ctl options='%s'",
-	    board->peer_host, board->peer_port,
-	    get_user_name_or_exit("gaussdb"), settings_uuid_option());
-	snprintf(command, sizeof(command), "SHOW gaussface.%s", what);
-	conn = PQconnectdb(conninfo);
-	result = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, command) : NULL;
-	answered = result != NULL && PQresultStatus(result) == PGRES_TUPLES_OK;
-	if (answered)
-		snprintf(ret_answer, size, "%s", PQgetvalue(result, 0, 0));
-	PQclear(result);
-	PQfinish(conn);
-	return answered;
+	if (answer == NULL)
+		return false;
+	snprintf(ret_answer, size, "%s", answer);
+	free(answer);
+	return true;
 }
 
 static void
@@ -79,12 +64,13 @@ step_of_standby(void)
 	if (!board->wait_promoting)
 		return;
 	if (!asked && board->streaming)
-		asked = ask_peer("demote", answer, sizeof(answer)) &&
-			strcmp(answer, "yes") == 0;
+		asked =
+		    ask_peer("SHOW gaussface.demote", answer, sizeof(answer)) &&
+		    strcmp(answer, "yes") == 0;
 	/* The stream ended and who sent it is a standby now: all of its WAL
 	 * came over before. */
 	if (asked && !board->streaming &&
-	    ask_peer("identity", answer, sizeof(answer)) &&
+	    ask_peer("SHOW gaussface.identity", answer, sizeof(answer)) &&
 	    atoi(answer) == FACE_STANDBY) {
 		asked = false;
 		unlink("switchover");

@@ -3,12 +3,10 @@
 
 #include "sync_config.h"
 
-#include <libpq-fe.h>
 #include <signal.h>
 #include <unistd.h>
 
 #include "common/hashfn.h"
-#include "common/username.h"
 #include "lib/stringinfo.h"
 #include "miscadmin.h"
 #include "postmaster/bgworker.h"
@@ -23,6 +21,7 @@
 
 #include "board.h"
 #include "conf.h"
+#include "probe.h"
 #include "settings.h"
 
 #define LOOK_MS 2000
@@ -131,32 +130,6 @@ take_over(const char *theirs)
 		kill(PostmasterPid, SIGHUP);
 }
 
-/* The primary's lines, malloced; NULL where it does not answer. */
-static char *
-fetch(void)
-{
-	char conninfo[512];
-	PGconn *conn;
-	PGresult *result;
-	char *text = NULL;
-
-	snprintf(conninfo, sizeof(conninfo),
-	    "host=%s port=%d user=%s replication=true connect_timeout=2 "
-	    "keepalives_idle=1 keepalives_interval=1 tcp_user_timeout=3000 "
-	    "application_name=gs_ctl options='%s'",
-	    board->peer_host, board->peer_port,
-	    get_user_name_or_exit("gaussdb"), settings_uuid_option());
-	conn = PQconnectdb(conninfo);
-	result = PQstatus(conn) == CONNECTION_OK
-		     ? PQexec(conn, "SHOW gaussface.config")
-		     : NULL;
-	if (result != NULL && PQresultStatus(result) == PGRES_TUPLES_OK)
-		text = strdup(PQgetvalue(result, 0, 0));
-	PQclear(result);
-	PQfinish(conn);
-	return text;
-}
-
 /* At every connect unless this node has none_node, and whenever the primary's
  * file changes unless the primary has. */
 static void
@@ -171,7 +144,7 @@ look(void)
 		connected = false;
 		return;
 	}
-	theirs = fetch();
+	theirs = probe_ask_peer("SHOW gaussface.config");
 	if (theirs == NULL || theirs[0] == '\0') {
 		free(theirs);
 		return;
