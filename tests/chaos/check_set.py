@@ -105,7 +105,7 @@ def counts(op, rebuilt):
         "final" in op.args or op.role == "primary" or not rebuilds.is_within(op, rebuilt))
 
 
-def check(ops, total, rebuilt):
+def check(ops, total, rebuilt, displaced):
     """Findings of all scans; total is what all accounts together hold."""
     writes = Writes(ops)
     scans = sorted((parse_scan(op) for op in ops if counts(op, rebuilt)),
@@ -114,7 +114,9 @@ def check(ops, total, rebuilt):
     for scan in scans:
         found += doubled(scan) + risen(scan, writes) + strangers(scan, writes)
         found += unbalanced(scan, total) + lost(scan, writes)
-    return once(found + vanished(scans, writes) + forked(scans, ops))
+    members = [scan for scan in scans
+               if "final" in scan.op.args or not rebuilds.is_within(scan.op, displaced)]
+    return once(found + vanished(scans, writes) + forked(members, ops))
 
 
 def once(found):

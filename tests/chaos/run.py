@@ -111,7 +111,8 @@ class Chaos:
             self.findings += needless_fencing(nemesis.done, lookout.marks)
             logs = self.arena.lab.logs()
             clock = time.gmtime().tm_year, time.time_ns() // 1000 - now_us()
-            self.findings += checker.check(ops, TOTAL, samples(ops), rebuilds.spans(logs, *clock))
+            self.findings += checker.check(ops, TOTAL, samples(ops), rebuilds.spans(logs, *clock),
+                                           rebuilds.spans(logs, *clock, rebuilds.DISPLACED))
             self.findings += check_effort.check(ops, self.arena.names, ended)
             result = report.Run(
                 self.seed, self.arena.names, self.begun or ended, ended, self.struck, ops,

@@ -107,14 +107,15 @@ class Rows(unittest.TestCase):
                 self.assertEqual([one.kind for one in checker.check(
                     told(text), TOTAL, rebuilt=found)], expected)
 
-    def test_only_a_displaced_primary_stays_unread_after_a_restart_of_its_keeper(self):
+    def test_a_primary_stays_displaced_after_a_restart_of_its_keeper(self):
         restart = "info: the keeper (version 0.6.0) runs"
         log = [f"Jan  1 00:00:00.00{at} n2 gausshad[9]: {words}" for at, words in enumerate((
             "error: db: the database is killed: the cluster serves without this node", restart,
             "info: db: the rebuilt data is consistent: clients may read here",
             "info: db: it is cut off and behind the primary: no clients are sent here to read", restart))]
         zero = round(datetime.datetime(2026, 1, 1).timestamp() * 1e6)
-        self.assertEqual(rebuilds.spans(log, 2026, zero), {"n2": [(0, 2000), (3000, 4000)]})
+        self.assertEqual(rebuilds.spans(log, 2026, zero), {"n2": [(3000, 4000)]})
+        self.assertEqual(rebuilds.spans(log, 2026, zero, rebuilds.DISPLACED), {"n2": [(0, 2000)]})
 
     def two_standbys(self, one, other, at=2000):
         return self.scan(one, "standby", via="n2") + f"""
@@ -127,6 +128,12 @@ class Rows(unittest.TestCase):
 
     def test_two_standbys_of_one_term_that_each_have_a_row_of_their_own_are_told(self):
         self.assertEqual(kinds(self.two_standbys("1:1-1/1", "2:1-1/1")), ["forked"])
+
+    def test_a_displaced_primary_is_excused_only_from_that_comparison(self):
+        text, displaced = self.two_standbys("1:1-1/1", "2:1-1/1"), {"n3": [(0, float("inf"))]}
+        self.assertEqual(checker.check(told(text), TOTAL, displaced=displaced), [])
+        found = checker.check(told(text.replace(f"2:1-1/1 {TOTAL}", "2:1-1/1 0")), TOTAL, displaced=displaced)
+        self.assertEqual([one.kind for one in found], ["unbalanced"])
 
     def test_standbys_of_which_one_may_have_gone_on_to_a_later_term_are_not_compared(self):
         text = self.two_standbys("1:1-1/1", "2:1-1/1") + """
