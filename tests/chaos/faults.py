@@ -12,6 +12,7 @@ import time
 
 from tests.harness import database
 from tests.harness.stage import LabError
+from tests.lab.switch import NETS
 
 EXEC_S = 5
 # A process's name is cut after 15 letters.
@@ -202,10 +203,26 @@ class Pause(Freeze):
     word, silent = "paused", True
 
 
-class Links(Fault):
-    """Cuts; each is the arguments of Lab.cut() and Lab.heal().  strike() and heal() suit a
-    single fault.  The nemesis calls choose() instead, because several may cut the same link."""
+class Network(Fault):
+    """Several of these may affect the same link, so the network is set from all that last.
+    strike() and heal() suit a single fault."""
     ends_with_boot = False
+    effects = {}    # as for Lab.impair()
+
+    def choose(self):
+        """Sets the effects."""
+        raise NotImplementedError
+
+    def strike(self):
+        self.choose()
+        self.lab.impair(self.effects)
+
+    def heal(self):
+        self.lab.impair({})
+
+
+class Links(Network):
+    """Cuts; each is the arguments of Lab.ways()."""
     percent = 100       # of the frames, lost
     made = ()
 
@@ -214,15 +231,7 @@ class Links(Fault):
 
     def choose(self):
         self.made = list(self.cuts())
-
-    def strike(self):
-        self.choose()
-        for cut in self.made:
-            self.lab.cut(**cut, percent=self.percent)
-
-    def heal(self):
-        for cut in self.made:
-            self.lab.heal(**cut)
+        self.effects = {("cut", *way): self.percent for cut in self.made for way in self.lab.ways(**cut)}
 
     def harms(self, nodes):
         return any({cut["a"], cut["b"]} <= {*nodes, "all"} for cut in self.made)
@@ -329,29 +338,23 @@ class GatewayForAll(Links):
         yield {"a": "gateway", "b": "all"}
 
 
-class Loss(Fault):
-    word, ends_with_boot = "loss", False
+class Loss(Network):
+    word = "loss"
 
-    def strike(self):
+    def choose(self):
         percent = self.dice.choice((5, 20, 40))
         self.detail = f"{percent} % at {self.node}"
-        self.lab.loss(self.node, percent)
-
-    def heal(self):
-        self.lab.loss(self.node, 0)
+        self.effects = {("loss", self.node, net): percent for net in NETS}
 
 
-class Delay(Fault):
+class Delay(Network):
     """Of all that it sends and is sent, which also loses its order."""
-    word, ends_with_boot = "delay", False
+    word = "delay"
 
-    def strike(self):
+    def choose(self):
         mean_ms = self.dice.choice((10, 50, 200))
         self.detail = f"{mean_ms} ms at {self.node}"
-        self.lab.delay(self.node, mean_ms)
-
-    def heal(self):
-        self.lab.delay(self.node, 0)
+        self.effects = {("delay", self.node, net): mean_ms for net in NETS}
 
 
 class Switchover(Fault):

@@ -6,7 +6,7 @@ import re
 import time
 
 from tests.chaos.arena import now_us
-from tests.chaos.faults import Links
+from tests.chaos.faults import Network
 from tests.chaos.history import NEVER
 from tests.chaos.schedule import AIM_S, BY_NAME
 from tests.harness import database
@@ -130,9 +130,9 @@ class Nemesis:
         # From now: who waited for a keeper's word came later than planned.
         fault.until = time.monotonic() + min(strike.until - strike.at, kind.longest_s)
         try:
-            if isinstance(fault, Links):
+            if isinstance(fault, Network):
                 fault.choose()
-                self.apply_cuts()
+                self.set_network()
             else:
                 fault.strike()
         except LabError as error:
@@ -158,21 +158,20 @@ class Nemesis:
 
     def heal(self, done):
         try:
-            if isinstance(done.fault, Links):
-                self.apply_cuts(without=done)
+            if isinstance(done.fault, Network):
+                self.set_network(without=done)
             else:
                 done.fault.heal()
         except LabError as error:
             done.trouble = str(error)
         done.healed = now_us()
 
-    def apply_cuts(self, without=None):
-        """Each link gets the worst loss of the faults that are not healed."""
-        lasting = [done.fault for done in self.done
-                   if isinstance(done.fault, Links) and not done.healed and done is not without]
-        self.lab.replace_cuts({tuple(way): fault.percent
-                               for fault in sorted(lasting, key=lambda fault: fault.percent)
-                               for cut in fault.made for way in self.lab.ways(**cut)})
+    def set_network(self, without=None):
+        """Each link gets the worst effects of the faults that are not healed."""
+        effects = [effect for done in self.done
+                   if isinstance(done.fault, Network) and not done.healed and done is not without
+                   for effect in done.fault.effects.items()]
+        self.lab.impair(dict(sorted(effects, key=lambda effect: effect[1])))
 
     def holds(self, node):
         """Is there a fault that is not healed and keeps this node off?"""

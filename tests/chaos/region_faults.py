@@ -2,7 +2,7 @@
 """The faults of two regions with equally many nodes; faults.py has those of nodes.
 
 A takeover is not among them: it may lose commits, which the checker never excuses."""
-from tests.chaos.faults import Fault, Links, Switchover
+from tests.chaos.faults import Fault, Links, Network, Switchover
 
 
 def region_of(lab, node):
@@ -36,19 +36,12 @@ class RegionOff(Fault):
         return node in region_of(self.lab, self.node)
 
 
-class RegionFar(Fault):
+class RegionFar(Network):
     """A round trip to the other region takes 50 ms."""
     word = "region far"
 
-    def delay(self, mean_ms):
-        for node in region_of(self.lab, self.node):
-            self.lab.delay(node, mean_ms, net="service")
-
-    def strike(self):
-        self.delay(25)
-
-    def heal(self):
-        self.delay(0)
+    def choose(self):
+        self.effects = {("delay", node, "service"): 25 for node in region_of(self.lab, self.node)}
 
     def harms(self, _nodes):
         return False

@@ -250,11 +250,24 @@ class Power(unittest.TestCase):
             struck.strike(schedule.Strike(0, kind, "primary", 9), None)
         for done in (struck.done[2], struck.done[0], struck.done[1]):
             struck.heal(done)
-        isolated = {tuple(way): 100 for way in lab.ways("n1", "all")}
-        thinned = {("n1", "n2", net): 30 for net in ("service", "interconnect")}
-        self.assertIn(("client", "n1", "service"), isolated)
-        self.assertEqual([call.args[0] for call in lab.replace_cuts.call_args_list],
+        isolated = {("cut", *way): 100 for way in lab.ways("n1", "all")}
+        thinned = {("cut", "n1", "n2", net): 30 for net in ("service", "interconnect")}
+        self.assertIn(("cut", "client", "n1", "service"), isolated)
+        self.assertEqual([call.args[0] for call in lab.impair.call_args_list],
                          [isolated] * 4 + [thinned, {}])
+
+    def test_losses_and_delays_of_one_node_do_not_undo_each_other(self):
+        lab = mock.Mock(**{"nodes.return_value": ["n1", "n2"], "is_frozen.return_value": False})
+        dice = mock.Mock(**{"choice.side_effect": [40, 5, 10]})
+        struck = nemesis.Nemesis(lab, [], dice, lambda: ("n1", ""))
+        for kind in ("Loss", "Loss", "Delay"):
+            struck.strike(schedule.Strike(0, kind, "primary", 9), None)
+        for done in struck.done:
+            struck.heal(done)
+        self.assertEqual(
+            [[call.args[0].get((kind, "n1", "service")) for kind in ("loss", "delay")]
+             for call in lab.impair.call_args_list],
+            [[40, None], [40, None], [40, 10], [5, 10], [None, 10], [None, None]])
 
 
 class Pages(unittest.TestCase):

@@ -50,13 +50,17 @@ class Links:
                 faults["thinned"] += [[*way, percent] for way in ways]
             self.apply(faults)
 
-    def replace_cuts(self, percents):
-        """Makes {way: percent of its frames that are lost} the only cuts, in one step."""
+    def impair(self, effects):
+        """Makes these the only cuts, losses and delays, in one step: {("cut", from, to, net):
+        percent, ("loss", node, net): percent, ("delay", node, net): milliseconds}."""
+        lists = {"cut": [], "thinned": [], "loss": [], "delay": []}
+        for (kind, *where), amount in effects.items():
+            if (kind, amount) == ("cut", 100):
+                lists["cut"].append(where)
+            else:
+                lists["thinned" if kind == "cut" else kind].append([*where, amount])
         with self.locked():
-            faults = self.switch.load()
-            faults["cut"] = [[*way] for way, percent in percents.items() if percent == 100]
-            faults["thinned"] = [[*way, percent] for way, percent in percents.items() if percent < 100]
-            self.apply(faults)
+            self.apply({**self.switch.load(), **lists})
 
     def narrow(self, longest, a, b="all", net="all", one_way=False):
         """IP packets of more bytes between a and b are silently lost; see cut()."""
