@@ -10,6 +10,7 @@ import pytest
 
 from tests.vm import client, delivery, network
 from tests.vm.bed import BUILD, DIRECTORY, Case, need_prepared
+from tests.vm.guest import PATIENCE_S
 
 pytestmark = [pytest.mark.release, pytest.mark.alone, pytest.mark.vm]
 
@@ -220,7 +221,8 @@ class Pair(Case):
 
     def test_NetworkManager_is_restarted(self):
         self.begin()
-        self.assert_undisturbed_by("systemctl restart NetworkManager && nm-online --wait-for-startup --quiet")
+        self.assert_undisturbed_by(
+            f"systemctl restart NetworkManager && nm-online --wait-for-startup --quiet --timeout {PATIENCE_S}")
 
     def test_ten_stalls_of_the_primary(self):
         self.begin()
