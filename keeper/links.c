@@ -9,9 +9,13 @@
 #include "keeper/daemon.h"
 #include "keeper/databases.h"
 #include "keeper/keeper.h"
+#include "keeper/promotion/promotion_facts.h"
 #include "keeper/report.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+
+/* Time for an awaited node to join the ring and to be promoted. */
+#define AWAITED_MS 60000
 
 static void
 on_link_status(struct keeper *keeper, const struct link_update *next)
@@ -53,6 +57,29 @@ worker_ready(void *context)
 	io->link_worker_stop(&links->worker);
 }
 
+/* The node remains awaited when the view ends, because its return ends it. */
+static void
+update_awaited(struct keeper *keeper, struct moment now)
+{
+	struct links *links = &keeper->links;
+	const struct database *database;
+	bool lacks_primary = false;
+
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL;
+	     i++) {
+		uint32_t node = promotion_facts_awaited_node(database, now);
+
+		lacks_primary |= !database->has_primary;
+		if (node != 0) {
+			links->awaited = node;
+			links->awaited_at = now;
+		}
+	}
+	if (!lacks_primary ||
+	    !moment_is_recent(links->awaited_at, AWAITED_MS, now))
+		links->awaited = 0;
+}
+
 static void
 fill_order(struct keeper *keeper, struct link_order *ret_order)
 {
@@ -76,6 +103,7 @@ fill_order(struct keeper *keeper, struct link_order *ret_order)
 	     i++)
 		ret_order->electors[ret_order->nelectors++] =
 		    electors->nodes[i];
+	ret_order->awaited = keeper->links.awaited;
 	ret_order->lease = keeper->links.heartbeat;
 }
 
@@ -127,7 +155,7 @@ static bool
 is_same_order(const struct link_order *a, const struct link_order *b)
 {
 	return a->has_primary == b->has_primary && a->is_unfit == b->is_unfit &&
-	       a->nelectors == b->nelectors &&
+	       a->awaited == b->awaited && a->nelectors == b->nelectors &&
 	       memcmp(a->electors, b->electors, sizeof(a->electors)) == 0 &&
 	       lease_direct_equal(&a->lease, &b->lease);
 }
@@ -140,6 +168,7 @@ links_tick(struct keeper *keeper)
 
 	if (links->worker.fd < 0)
 		start_link_worker(keeper);
+	update_awaited(keeper, keeper_now(keeper));
 	fill_order(keeper, &next);
 	if (is_same_order(&next, &links->order))
 		return;

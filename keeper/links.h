@@ -25,6 +25,8 @@ struct links {
 	struct link_update status;
 	struct privilege_user user;
 	struct lease_direct_message heartbeat;
+	uint32_t awaited;         /* for the order */
+	struct moment awaited_at; /* when a view last lacked that node */
 };
 
 void links_start(struct keeper *keeper);

@@ -63,6 +63,10 @@ is_better(const struct outside_facts *facts, uint32_t a, uint32_t b)
 
 	if (has_a != has_b)
 		return has_a;
+	if (node_set_count(a & facts->awaited) !=
+	    node_set_count(b & facts->awaited))
+		return node_set_count(a & facts->awaited) >
+		       node_set_count(b & facts->awaited);
 	if (count_votes(facts, a) != count_votes(facts, b))
 		return count_votes(facts, a) > count_votes(facts, b);
 	if (unfit_a != unfit_b)
@@ -108,6 +112,14 @@ is_about_to_break(const struct outside_facts *facts, const struct reach *reach)
 	return false;
 }
 
+/* Returns true if the ring holds, but is of no use without a node outside. */
+static bool
+lacks_awaited(const struct outside_facts *facts)
+{
+	return facts->primaries == 0 &&
+	       (facts->awaited & facts->alive & facts->outside) != 0;
+}
+
 /* Returns the nodes that must remain outside. The others can be in one ring
  * with all nodes inside. */
 static uint32_t
@@ -132,7 +144,8 @@ decide_outside(const struct outside_facts *facts)
 	find_reach(facts, &reach);
 	if (is_group(facts->alive, &reach, facts->nnodes))
 		return facts->outside & ~facts->alive;
-	if (facts->is_troubled || is_about_to_break(facts, &reach))
+	if (facts->is_troubled || is_about_to_break(facts, &reach) ||
+	    lacks_awaited(facts))
 		best = find_best(facts, &reach, all / 2 + 1);
 	if (best == 0 && facts->may_halve)
 		best = find_best(facts, &reach, (all + 1) / 2);
@@ -159,6 +172,7 @@ add_alive(
     const struct heartbeat *heartbeat, unsigned i, struct outside_facts *facts)
 {
 	facts->primaries |= (uint32_t)heartbeat->has_primary << i;
+	facts->awaited |= heartbeat->awaited;
 	facts->unfit |= (uint32_t)heartbeat->is_unfit << i;
 	facts->is_troubled |= heartbeat->is_troubled;
 }
@@ -210,7 +224,7 @@ void
 outside_facts_gather(const struct link_watch *watch, struct moment now,
     struct outside_facts *ret_facts)
 {
-	bool all_report = true;
+	bool all_report = true, all_await = true;
 
 	*ret_facts = (struct outside_facts){ .nnodes = watch->heartbeats.nnodes,
 		.alive = heartbeats_alive(&watch->heartbeats, now),
@@ -227,12 +241,14 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 			continue;
 		add_alive(heartbeat, i, ret_facts);
 		all_report &= heartbeat->reports_fitness;
+		all_await &= heartbeat->sizes.is_reported; /* since 0.6.0 */
 	}
-	/* A node of an older release does not report its fitness, and ignores
-	 * that of others. All nodes must choose the same group, so ignore it
-	 * here too. */
+	/* A node of an older release ignores these facts. All nodes must choose
+	 * the same group, so ignore them here too. */
 	if (!all_report)
 		ret_facts->unfit = 0;
+	if (!all_await)
+		ret_facts->awaited = 0;
 	if (are_sizes_known(&watch->heartbeats, ret_facts->alive))
 		add_blocked(watch, ret_facts);
 }

@@ -25,6 +25,7 @@ struct outside_facts {
 	unsigned votes[CONFIG_NODES_MAX];
 	uint32_t alive;
 	uint32_t primaries; /* nodes that run a primary */
+	uint32_t awaited;   /* nodes without which no database is promoted */
 	uint32_t unfit;     /* nodes that could not acknowledge a commit */
 	bool is_troubled;   /* a node has lost the token recently */
 	/* Half of the votes are enough if no group has a majority. */
@@ -37,13 +38,13 @@ struct outside_facts {
 /*
  * Returns the set of nodes to keep out. Among the groups that have a majority
  * of the votes and working links between all members, the best one has a
- * primary, then the most votes, then the fewest unfit nodes, then the most
- * nodes that are inside already.
+ * primary, then an awaited node, then the most votes, then the fewest unfit
+ * nodes, then the most nodes that are inside already.
  *
  * A node returns when the links between it and all others work, or when another
  * group becomes the best. No further node is excluded while the ring holds: a
  * broken link does not disturb it if the two nodes are not neighbours in the
- * ring.
+ * ring. The exception is an awaited node, for which another one makes room.
  */
 uint32_t decide_outside(const struct outside_facts *facts);
 

@@ -52,6 +52,9 @@ struct heartbeat {
 	uint32_t deaf;    /* living nodes from which it receives nothing */
 	uint32_t hears;   /* nodes from which it receives all messages */
 	uint32_t outside; /* nodes that it keeps out of the ring */
+	/* At most one node: a former primary, without which no database can be
+	 * promoted.  Releases before 0.6.0 ignore it. */
+	uint32_t awaited;
 	struct heartbeat_sizes sizes;
 };
 

@@ -117,7 +117,7 @@ put_heartbeat(struct wire_out *out, const struct heartbeat *heartbeat)
 	const bool flags[] = { heartbeat->has_corosync, heartbeat->has_primary,
 		heartbeat->is_troubled, heartbeat->is_unfit,
 		heartbeat->reports_fitness, heartbeat->sizes.is_reported,
-		heartbeat->sizes.is_stalled };
+		heartbeat->sizes.is_stalled, heartbeat->awaited != 0 };
 	size_t block = wire_begin_block(out);
 	unsigned packed = 0;
 
@@ -129,6 +129,8 @@ put_heartbeat(struct wire_out *out, const struct heartbeat *heartbeat)
 	wire_put(out, heartbeat->deaf, 4);
 	wire_put(out, heartbeat->hears, 4);
 	wire_put(out, heartbeat->outside, 4);
+	if (heartbeat->awaited != 0)
+		wire_put(out, (unsigned)__builtin_ctz(heartbeat->awaited), 1);
 	put_sizes(out, &heartbeat->sizes);
 	wire_end_block(out, block);
 }
@@ -211,6 +213,9 @@ get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 	heartbeat->deaf = (uint32_t)wire_get(&block, 4);
 	heartbeat->hears = (uint32_t)wire_get(&block, 4);
 	heartbeat->outside = (uint32_t)wire_get(&block, 4);
+	if ((flags >> 7 & 1) != 0)
+		heartbeat->awaited = UINT32_C(1) << wire_get_upto(
+					 &block, 1, CONFIG_NODES_MAX - 1);
 	if (block.at != block.size)
 		FIELDS_GET(&block, size_fields, &heartbeat->sizes);
 	return block.ok;

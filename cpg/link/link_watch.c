@@ -383,6 +383,15 @@ update_fitness(struct link_watch *watch, struct moment now)
 	own->is_unfit = moment_between_ms(watch->fit_at, now) >= UNFIT_MS;
 }
 
+static uint32_t
+find_awaited(const struct link_watch *watch)
+{
+	unsigned i =
+	    config_index(&watch->corosync.config, watch->order.awaited);
+
+	return i < CONFIG_NODES_MAX ? BIT(i) : 0;
+}
+
 static void
 note_service(struct link_watch *watch, struct moment now)
 {
@@ -408,6 +417,7 @@ link_watch_tick(struct link_watch *watch, struct moment now)
 		return;
 	own->has_corosync = has_corosync;
 	own->has_primary = watch->order.has_primary;
+	own->awaited = find_awaited(watch);
 	update_fitness(watch, now);
 	if (has_corosync)
 		update_troubled(watch, gathers, now);

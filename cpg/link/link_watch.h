@@ -24,6 +24,9 @@
 struct link_order {
 	bool has_primary; /* a database on this node is primary */
 	bool is_unfit;    /* a database here is down or must be rebuilt */
+	/* The id of a former primary, without which no database can be
+	 * promoted; 0: none. */
+	uint32_t awaited;
 	/* A group of nodes needs a majority of these; nelectors 0: a majority
 	 * of the votes in corosync.conf. */
 	unsigned nelectors;

@@ -308,6 +308,44 @@ promotion_facts_simulate(const struct database *database, uint32_t node,
 }
 
 static bool
+may_help_promotion(const struct database *database, const struct report *report,
+    struct moment now)
+{
+	const struct rule *rule =
+	    record_last_rule(view_record(&database->view));
+	struct promotion_facts world;
+	enum promotion_veto veto;
+
+	/* After a boot, a standby has none until Pacemaker starts it. */
+	if (!report->has_database)
+		return rule != NULL && rule_names(rule, report->node);
+	if (report_must_be_built(report))
+		return false;
+	if (!report_has_position(report))
+		return true;
+	promotion_facts_simulate(database, report->node, now, &world);
+	veto = decide_promotion(&world).veto;
+	/* No further node ends a halt. */
+	return veto == PROMOTION_SAFE || decide_promotion_halt(veto)[0] != '\0';
+}
+
+uint32_t
+promotion_facts_awaited_node(const struct database *database, struct moment now)
+{
+	const struct record *record = view_record(&database->view);
+
+	if (record == NULL || database->has_primary ||
+	    record->primary.node == REGION_NODE ||
+	    decide_view_has(&database->view.group, record->primary.node) ||
+	    !peers_all_reporting(&database->peers, now))
+		return 0;
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (may_help_promotion(database, report, now))
+			return 0;
+	return record->primary.node;
+}
+
+static bool
 is_under_way(const struct database *database, struct moment now)
 {
 	const struct peers *peers = &database->peers;

@@ -65,6 +65,12 @@ uint64_t promotion_facts_term(const struct promotion_facts *facts);
 void promotion_facts_simulate(const struct database *database, uint32_t node,
     struct moment now, struct promotion_facts *ret_world);
 
+/* Returns the recorded primary's node if it is not in the view, and no member
+ * could be promoted without it.  Returns 0 otherwise, and while a database that
+ * is still starting may change that. */
+uint32_t promotion_facts_awaited_node(
+    const struct database *database, struct moment now);
+
 /* True if the node is promoted only when no other can be: by configuration,
  * because its replay is delayed, paused or blocked, or because a port is
  * closed. */

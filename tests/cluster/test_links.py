@@ -117,6 +117,31 @@ class Links(Kept):
             self.let_it_boot(until)
             self.at_work(without, "off")
 
+    @pytest.mark.release
+    def test_a_primary_that_alone_has_all_commits_returns_through_a_broken_link(self):
+        if self.primary != "n1":     # Of equals, n1 is kept out.
+            self.lab.exec_("n1", "gaussha", "switchover", "--to", "n1", check=True, timeout=60)
+            self.wait_whole()
+        self.set_sync_standbys(0)
+        self.stage.wait(lambda: [rule["groups"] for rule in self.keepers.status("n2")["record"]["rules"]] == [[]],
+                        60, "commits wait for no standby")
+        begun_ms = now_ms()
+        self.lab.power_off("n1")
+        self.stage.wait(lambda: self.lab.online("n2") == ["n2", "n3"] and not self.stage.status().unclean,
+                        60, "n1 is fenced")
+        self.lab.cut("n3", "n1", one_way=True)
+        try:
+            self.stage.wait(lambda: self.boot() or self.stage.served() == "n1", 90, "n1 serves again")
+        finally:
+            self.lab.heal()
+        self.wait_whole()
+        self.set_sync_standbys("")
+        self.assert_nothing_lost(Fault("link", begun_ms, now_ms(), "n1", "n1"))
+
+    def set_sync_standbys(self, number):
+        self.lab.exec_("n1", "pcs", "resource", "update", "db", f"sync_standbys={number}",
+                       f"sync_least={number}", check=True, timeout=60)
+
     def at_work(self, node, is_on):
         """An administrator is at work there: Pacemaker runs nothing on it."""
         self.lab.exec_(self.primary, "crm_standby", "--node", node, "--update", is_on, check=True)

@@ -233,7 +233,9 @@ follows(const struct node *node, const struct node *primary)
 	const struct node *source = node->server.source;
 
 	if (node->cluster == primary->cluster)
-		return source == primary && node->resource.score >= 0;
+		return source == primary &&
+		       (node->resource.score >= 0 ||
+			   world.config.sync_standbys == 0);
 	if (!world.knows_regions)
 		return source != NULL ||
 		       (server_is_primary(node) && node->has_address);
@@ -249,7 +251,7 @@ judge_is_whole(void)
 	const struct node *primary = judge_primary();
 
 	if (primary == NULL || !primary->has_address ||
-	    primary->server.ngroups == 0 ||
+	    (primary->server.ngroups == 0 && world.config.sync_standbys > 0) ||
 	    primary->resource.score != SCORE_PRIMARY ||
 	    world.now - world.last_commit.at > 100)
 		return false;

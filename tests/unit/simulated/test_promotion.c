@@ -62,5 +62,60 @@ a_standby_that_was_promoted_by_hand_is_demoted(void)
 	script_run(&config, promote_by_hand);
 }
 
+static bool
+standbys_await(uint32_t node)
+{
+	return cast.standbys[0]->link_order.awaited == node &&
+	       cast.standbys[1]->link_order.awaited == node;
+}
+
+static void
+lose_only_candidate(void)
+{
+	node_power_off(cast.primary, 20000);
+	CHECK(AWAIT(standbys_await(cast.primary->id)));
+	CHECK(STAYS(standbys_await(cast.primary->id) || judge_primary() != NULL,
+	    SOON_MS));
+	CHECK(script_serves(cast.primary) && standbys_await(0));
+}
+
+static void
+a_primary_that_acknowledged_alone_is_awaited_until_it_is_promoted(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.sync_standbys = config.sync_least = 0;
+	script_run(&config, lose_only_candidate);
+}
+
+static void
+lose_replaceable_primary(void)
+{
+	node_power_off(cast.primary, 20000);
+	CHECK(STAYS(standbys_await(0), SOON_MS));
+	CHECK(script_standby_serves());
+}
+
+static void
+boot_standbys_first(void)
+{
+	node_power_off(cast.primary, 40000);
+	node_power_off(cast.standbys[0], 5000);
+	node_power_off(cast.standbys[1], 5000);
+	CHECK(STAYS(standbys_await(0), SOON_MS));
+	CHECK(script_standby_serves());
+}
+
+static void
+a_primary_that_a_standby_can_replace_is_never_awaited(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, lose_replaceable_primary);
+	script_run(&config, boot_standbys_first);
+}
+
 CHECK_CASES(a_standby_that_was_promoted_by_hand_is_demoted,
-    a_crash_at_any_step_loses_no_commit_and_resets_no_node)
+    a_crash_at_any_step_loses_no_commit_and_resets_no_node,
+    a_primary_that_acknowledged_alone_is_awaited_until_it_is_promoted,
+    a_primary_that_a_standby_can_replace_is_never_awaited)

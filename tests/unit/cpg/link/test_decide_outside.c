@@ -76,6 +76,42 @@ of_two_standbys_the_one_that_could_acknowledge_stays(void)
 }
 
 static void
+an_awaited_node_displaces_another_unless_there_is_a_primary(void)
+{
+	struct outside_facts facts = whole(3);
+
+	cut(&facts, 0, 2);
+	facts.outside = facts.unfit = BIT(0);
+	CHECK_EQ(decide_outside(&facts), BIT(0));
+	facts.awaited = BIT(0);
+	CHECK_EQ(decide_outside(&facts), BIT(2));
+	facts.primaries = BIT(2);
+	facts.is_troubled = true;
+	CHECK_EQ(decide_outside(&facts), BIT(0));
+}
+
+static void
+an_older_release_makes_all_ignore_the_awaited_node(void)
+{
+	static struct link_watch watch;
+	const struct moment now = { 1000000 };
+	struct outside_facts facts;
+
+	heartbeats_begin(&watch.heartbeats, 3, 1, 1, now);
+	for (unsigned i = 0; i < 3; i++)
+		watch.heartbeats.nodes[i] = (struct heartbeat_node){ .at = now,
+			.heartbeat = { .epoch = 1,
+			    .has_corosync = true,
+			    .awaited = i == 2,
+			    .sizes.is_reported = true } };
+	outside_facts_gather(&watch, now, &facts);
+	CHECK_EQ(facts.awaited, BIT(0));
+	watch.heartbeats.nodes[0].heartbeat.sizes.is_reported = false;
+	outside_facts_gather(&watch, now, &facts);
+	CHECK_EQ(facts.awaited, 0);
+}
+
+static void
 a_ring_that_holds_is_left_alone(void)
 {
 	struct outside_facts facts = whole(9);
@@ -205,21 +241,29 @@ has_group(const struct outside_facts *facts, uint32_t with)
 	return false;
 }
 
-/* Every way in which links of five nodes can be broken. */
+/* Five nodes; each of ten bits breaks one link. */
+static struct outside_facts
+broken_network(uint32_t broken)
+{
+	struct outside_facts facts = whole(5);
+	unsigned link = 0;
+
+	facts.is_troubled = true;
+	for (unsigned a = 0; a < 5; a++)
+		for (unsigned b = 0; b < a; b++, link++)
+			if ((broken >> link & 1) != 0)
+				cut(&facts, a, b);
+	return facts;
+}
+
 static void
 in_every_broken_network_a_ring_is_left_if_there_can_be_one(void)
 {
 	for (uint32_t broken = 0; broken < BIT(10); broken++) {
-		struct outside_facts facts = whole(5);
-		unsigned link = 0;
+		struct outside_facts facts = broken_network(broken);
 		uint32_t inside;
 
-		facts.is_troubled = true;
 		facts.primaries = BIT(0);
-		for (unsigned a = 0; a < 5; a++)
-			for (unsigned b = 0; b < a; b++, link++)
-				if ((broken >> link & 1) != 0)
-					cut(&facts, a, b);
 		inside = ALL(5) & ~decide_outside(&facts);
 		if (!has_group(&facts, 0)) {
 			CHECK_EQ(inside, ALL(5));
@@ -237,12 +281,41 @@ in_every_broken_network_a_ring_is_left_if_there_can_be_one(void)
 	}
 }
 
+/* The ring has become stable before node 0 is awaited.  It changes at most
+ * once, and not again when that node is promoted or no longer awaited. */
+static void
+in_every_broken_network_an_awaited_node_is_let_in_if_it_can_be(void)
+{
+	for (uint32_t broken = 0; broken < BIT(10); broken++) {
+		struct outside_facts facts = broken_network(broken);
+
+		if (!has_group(&facts, 0))
+			continue;
+		facts.outside = decide_outside(&facts);
+		facts.is_troubled = false;
+		facts.awaited = facts.unfit = BIT(0);
+		facts.outside = decide_outside(&facts);
+		CHECK_GT(2 * count(ALL(5) & ~facts.outside), 5);
+		CHECK(all_hear_each_other(&facts, ALL(5) & ~facts.outside));
+		CHECK_EQ(
+		    ~facts.outside & 1, (uint32_t)has_group(&facts, BIT(0)));
+		facts.is_troubled = true;
+		CHECK_EQ(decide_outside(&facts), facts.outside);
+		facts.awaited = facts.unfit = 0;
+		facts.primaries = BIT(0);
+		CHECK_EQ(decide_outside(&facts), facts.outside);
+	}
+}
+
 CHECK_CASES(nobody_is_outside_where_all_hear_each_other,
     the_primary_and_a_majority_stay,
     of_two_standbys_the_one_that_could_acknowledge_stays,
+    an_awaited_node_displaces_another_unless_there_is_a_primary,
+    an_older_release_makes_all_ignore_the_awaited_node,
     a_ring_that_holds_is_left_alone,
     a_ring_that_is_about_to_break_is_not_waited_for,
     who_is_outside_comes_back_when_it_and_all_others_hear_each_other,
     who_is_away_stays_outside, who_was_outside_is_taken_when_it_is_needed,
     without_a_majority_nobody_is_put_out, votes_count_and_not_nodes,
-    in_every_broken_network_a_ring_is_left_if_there_can_be_one)
+    in_every_broken_network_a_ring_is_left_if_there_can_be_one,
+    in_every_broken_network_an_awaited_node_is_let_in_if_it_can_be)

@@ -28,7 +28,8 @@ sample(unsigned nnodes)
 			.reports_fitness = i != 4,
 			.deaf = i,
 			.hears = 0xffffffff,
-			.outside = 4 };
+			.outside = 4,
+			.awaited = i == 0 ? 0 : UINT32_C(1) << i };
 		message.lease.replies[i] =
 		    (struct lease_reply){ 4242 + i, 21, 22 + i };
 	}
@@ -57,7 +58,8 @@ what_is_said_is_heard(void)
 		      IS_EQ(a->is_unfit, i == 3) &&
 		      IS_EQ(a->reports_fitness, i != 4));
 		CHECK(IS_EQ(a->deaf, b->deaf) && IS_EQ(a->hears, b->hears) &&
-		      IS_EQ(a->outside, b->outside));
+		      IS_EQ(a->outside, b->outside) &&
+		      IS_EQ(a->awaited, b->awaited));
 		CHECK(IS_EQ(heard.lease.replies[i].node, 4242 + i) &&
 		      IS_EQ(heard.lease.replies[i].epoch, 21) &&
 		      IS_EQ(heard.lease.replies[i].number, 22 + i));
