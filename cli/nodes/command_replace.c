@@ -45,6 +45,17 @@ is_of_member(const struct status_database *database, const char *address)
 	return node != NULL;
 }
 
+/* Returns a member that has reported no peers, as just after its start. */
+static const struct status_node *
+find_unreported(const struct status_database *database)
+{
+	const struct status_node *node = database->nodes;
+
+	while (node != NULL && (!is_member(node) || node->peers[0] != '\0'))
+		node = node->next;
+	return node;
+}
+
 /*
  * Finds the address of the lost node.  Its keeper has reported it, unless the
  * local keeper was restarted since.  Otherwise it is the only address in the
@@ -85,6 +96,11 @@ find_lost_address(const struct status_database *database,
 		snprintf(ret_from, 64, "%s", to);
 	if (ret_from[0] != '\0')
 		return true;
+	node = find_unreported(database);
+	if (node != NULL)
+		return why_fail(why,
+		    "the database of %s has not reported its replconninfo: repeat the command when it runs",
+		    node->name);
 	return why_fail(
 	    why, "no node is lost that could be \"%s\"", options->old);
 }

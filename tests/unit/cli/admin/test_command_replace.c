@@ -103,10 +103,15 @@ what_makes_no_sense_is_refused(void)
 	CHECK_STR(why.text, "\"there\" is not an address");
 	CHECK(!makes(bereft(), "n3", "n4", "10.0.0.2"));
 	CHECK_STR(why.text, "10.0.0.2 is the address of a node that is online");
+	CHECK(!makes(
+	    keeper_spoilt(addressed(keeper_says), "\"address\":\"\"",
+		"\"address\":\"10.0.0.3\",\"peers\":\"10.0.0.1 10.0.0.2\""),
+	    "n9", "n4", "10.0.0.4"));
+	CHECK_STR(why.text, "no node is lost that could be \"n9\"");
 	CHECK(!makes(keeper_spoilt(addressed(keeper_says), "\"address\":\"\"",
 			 "\"address\":\"10.0.0.3\""),
 	    "n9", "n4", "10.0.0.4"));
-	CHECK_STR(why.text, "no node is lost that could be \"n9\"");
+	CHECK_HAS(why.text, "the database of n3 has not reported");
 	CHECK(!makes(keeper_spoilt(bereft(), "{\"id\":2,\"presence\":\"heard\"",
 			 "{\"id\":2,\"presence\":\"away\""),
 	    "n3", "n4", "10.0.0.4"));
