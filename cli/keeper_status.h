@@ -237,6 +237,7 @@ struct status_region {
 struct status_database {
 	const struct status_database *next;
 	const char *name;
+	bool registered; /* by an agent on this node, since its boot */
 	const struct status_node *nodes;
 	struct status_view view;
 	struct status_record record;

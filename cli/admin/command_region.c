@@ -478,9 +478,15 @@ command_region(const struct arguments *arguments)
 	}
 	if (!selection_open(arguments->database, &selection, &why))
 		return output_failure(&why);
-	why_set(&why,
-	    "%s has no second region: set its parameter regions in both clusters",
-	    selection.name);
+	/* The keeper gets the parameter from the agent. */
+	if (selection.database->registered)
+		why_set(&why,
+		    "%s has no second region: set its parameter regions in both clusters",
+		    selection.name);
+	else
+		why_set(&why,
+		    "Pacemaker has not started %s on this node: wait for that, or use another node",
+		    selection.name);
 	interrupt_advise(
 	    "the keepers continue what was requested; " INTERRUPT_REPEAT);
 	ok = selection.database->has.region &&

@@ -3,6 +3,7 @@
 the failure of the step, and by a power cut.  Typed again, it finishes.
 
 A new command needs one such case, which checks the result."""
+import json
 import unittest
 
 import pytest
@@ -115,11 +116,16 @@ class Commands(InterruptedCase):
             self.wait(lambda: self.stage.served() and not self.stage.status().unclean
                       and "primary n" in self.lab.exec_("n1", "gaussha", "status").stdout,
                       "a primary serves")
+
+        def wait_reports():
+            self.wait(lambda: all(
+                node["peers"] for node in json.loads(self.on("n1", "gaussha status --json"))
+                ["databases"][0]["nodes"] if node["presence"] == "heard"), "both report their peers")
         self.need_cluster()
         self.lose("n3")
         wait_primary()
         self.walk("n1", "gaussha", "replace", "n3", "n4", "--addr", address("n4"), "--apply",
-                  "--yes", ready=wait_primary)
+                  "--yes", ready=wait_primary, ways_back={"has not reported": wait_reports})
         for node in ("n1", "n2"):
             self.assertNotRegex(self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
                                         "crm_node --list; cibadmin --query -o nodes"), r"\bn3\b")
@@ -159,11 +165,13 @@ class RegionCommands:
 
     def walk(self, region, verb, ways_back=None):
         """Types the command on a node that is not the region's primary or leader."""
-        def boot():
+        def has_joined():
             self.stage.boot(region)
-            self.stage.wait(lambda: self.stage.boot(region) or node in self.lab.online(node)
-                            and self.stage.keeper(node).get("view", {}).get("active"), LONG_S,
-                            f"{node} has joined")
+            status = self.stage.keeper(node) if node in self.lab.online(node) else {}
+            return status.get("registered") and status["view"]["active"]
+
+        def boot():
+            self.stage.wait(has_joined, LONG_S, f"{node} has joined")
         node = next(one for one in self.stage.nodes[region]
                     if one != self.stage.region(region)["head"])
         Walk(self.lab, node, self.WAY, boot, ways_back).run(
@@ -179,6 +187,16 @@ class RegionCommands:
         self.walk("north", "takeover", {"this region leads already": None})
         self.stage.wait(lambda: self.stage.writers("north"), LONG_S, "north acknowledges commits")
         database.sql(self.lab, self.stage.region("north")["head"], "insert into kept values (1)")
+        self.assert_early_command_is_refused(self.stage.nodes["south"][0])
+
+    def assert_early_command_is_refused(self, node):
+        """After a boot the keeper does not know the parameter regions until an agent has run."""
+        self.lab.power_on(node, services=False)
+        for service in ("corosync", "gausshad"):
+            self.lab.exec_(node, "systemctl", "start", service, check=True)
+        self.stage.wait(lambda: self.stage.keeper(node), LONG_S, "the keeper has read its record")
+        self.assertIn("Pacemaker has not started db on this node",
+                      self.lab.exec_(node, "gaussha", "region", "follow", "--yes").stderr)
 
 
 class CtrlC(Commands, unittest.TestCase):

@@ -114,6 +114,7 @@ class TwoRegions(RegionCase):
             self.lab.exec_(nodes[0], "pcs", "resource", "update", "db", "regions=", check=True)
             self.stage.wait(lambda nodes=nodes: not any(
                 "region" in self.stage.keeper(node) for node in nodes), 30, f"{region} is alone")
+            self.assert_refused(region, ["region", "switch"], "db has no second region")
         self.stage.cut()
         self.assertIn("promote --force makes it independent", self.said(self.second, "status"))
         self.assertEqual(self.stage.writers(), [self.stage.keeper(
