@@ -140,7 +140,7 @@ class Links(Kept):
 
     def set_sync_standbys(self, number):
         self.lab.exec_("n1", "pcs", "resource", "update", "db", f"sync_standbys={number}",
-                       f"sync_least={number}", check=True, timeout=60)
+                       f"sync_acks={number}", f"sync_least={number}", check=True, timeout=60)
 
     def at_work(self, node, is_on):
         """An administrator is at work there: Pacemaker runs nothing on it."""
