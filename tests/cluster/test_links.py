@@ -131,12 +131,12 @@ class Links(Kept):
                         60, "n1 is fenced")
         self.lab.cut("n3", "n1", one_way=True)
         try:
-            self.stage.wait(lambda: self.boot() or self.stage.served() == "n1", 90, "n1 serves again")
+            self.stage.wait(lambda: self.boot() or self.stage.served(), 90, "a primary serves again")
         finally:
             self.lab.heal()
         self.wait_whole()
         self.set_sync_standbys("")
-        self.assert_nothing_lost(Fault("link", begun_ms, now_ms(), "n1", "n1"))
+        self.assert_nothing_lost(Fault("link", begun_ms, now_ms(), "n1", self.stage.need_primary()))
 
     def set_sync_standbys(self, number):
         self.lab.exec_("n1", "pcs", "resource", "update", "db", f"sync_standbys={number}",
