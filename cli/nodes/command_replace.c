@@ -59,7 +59,8 @@ find_unreported(const struct status_database *database)
 /*
  * Finds the address of the lost node.  Its keeper has reported it, unless the
  * local keeper was restarted since.  Otherwise it is the only address in the
- * members' configuration that no member has.
+ * members' configuration that no member has.  A member that lists the new
+ * address has dropped the old one, so its other addresses are of other nodes.
  */
 static bool
 find_lost_address(const struct status_database *database,
@@ -76,14 +77,15 @@ find_lost_address(const struct status_database *database,
 		const char *peers = node->peers;
 		char address[NODE_CONF_NAME_MAX];
 
-		while (is_member(node) && items_next(&peers, address)) {
+		if (!is_member(node) || items_have(peers, to))
+			continue;
+		while (items_next(&peers, address)) {
 			if (is_of_member(database, address) ||
-			    items_same(address, to) ||
 			    items_same(address, ret_from))
 				continue;
 			if (ret_from[0] != '\0')
 				return why_fail(why,
-				    "%s or %s could be the address of %s: replace it by hand",
+				    "%s or %s could be the address of %s: repeat the command when the other databases run, or replace it by hand",
 				    ret_from, address, options->old);
 			snprintf(ret_from, 64, "%s", address);
 		}
@@ -123,13 +125,13 @@ plan_last(const struct replace_options *options, struct plan *plan)
 }
 
 static unsigned
-count_members(const struct status_database *database)
+count_online(const struct status_database *database)
 {
 	const struct status_node *node = database->nodes;
 	unsigned n = 0;
 
 	for (; node != NULL; node = node->next)
-		n += is_member(node);
+		n += status_lookup_is_online(node);
 	return n;
 }
 
@@ -140,7 +142,7 @@ static bool
 needs_old_name(const struct status_database *database,
     const struct replace_options *options)
 {
-	return count_members(database) < 2 &&
+	return count_online(database) < 2 &&
 	       strcmp(options->old, options->new) != 0;
 }
 

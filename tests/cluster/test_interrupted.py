@@ -116,16 +116,14 @@ class Commands(InterruptedCase):
             self.wait(lambda: self.stage.served() and not self.stage.status().unclean
                       and "primary n" in self.lab.exec_("n1", "gaussha", "status").stdout,
                       "a primary serves")
-
-        def wait_reports():
             self.wait(lambda: all(
-                node["peers"] for node in json.loads(self.on("n1", "gaussha status --json"))
+                node.get("peers") for node in json.loads(self.on("n1", "gaussha status --json"))
                 ["databases"][0]["nodes"] if node["presence"] == "heard"), "both report their peers")
         self.need_cluster()
         self.lose("n3")
         wait_primary()
         self.walk("n1", "gaussha", "replace", "n3", "n4", "--addr", address("n4"), "--apply",
-                  "--yes", ready=wait_primary, ways_back={"has not reported": wait_reports})
+                  "--yes", ready=wait_primary)
         for node in ("n1", "n2"):
             self.assertNotRegex(self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
                                         "crm_node --list; cibadmin --query -o nodes"), r"\bn3\b")

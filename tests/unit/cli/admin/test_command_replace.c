@@ -118,6 +118,23 @@ what_makes_no_sense_is_refused(void)
 	CHECK_HAS(why.text, "gaussha replace n3 n3");
 }
 
+/* n2 has just booted, and the local keeper does not know n3's address. */
+static void
+the_address_of_a_booting_node_is_not_taken_for_the_lost_one(void)
+{
+	const char *started = "\"n2\",\"has_database\":true";
+	const char *booting = "\"n2\",\"has_database\":false";
+
+	CHECK(!makes(
+	    keeper_spoilt(bereft(), started, booting), "n3", "n4", "10.0.0.4"));
+	CHECK_HAS(why.text, "repeat the command when the other databases run");
+	/* An interrupted command has changed n1's configuration. */
+	CHECK(makes(keeper_spoilt(keeper_spoilt(bereft(), started, booting),
+			"10.0.0.2 10.0.0.3", "10.0.0.2 10.0.0.4"),
+	    "n3", "n4", "10.0.0.4"));
+	CHECK_STR(plan.from, "10.0.0.4");
+}
+
 static void
 who_has_not_the_new_address_is_named(void)
 {
@@ -223,6 +240,8 @@ an_interrupted_removal_is_finished_on_all_nodes(void)
 CHECK_CASES(an_interrupted_removal_is_finished_on_all_nodes,
     with_a_filter_the_new_address_is_not_trusted_in_advance,
     the_address_that_nobody_has_was_the_lost_ones, each_link_needs_an_address,
-    what_makes_no_sense_is_refused, who_has_not_the_new_address_is_named,
+    what_makes_no_sense_is_refused,
+    the_address_of_a_booting_node_is_not_taken_for_the_lost_one,
+    who_has_not_the_new_address_is_named,
     who_was_let_in_from_there_is_let_in_from_here,
     a_new_node_gets_one_rule_which_goes_with_it)
