@@ -82,10 +82,14 @@ class Upgrading:
         self.stage.wait_answer(now_ms(), LONG_S)
 
     def boot_node(self, node):
-        """A fencing that was still pending may switch it off again."""
+        """A fencing that was still pending may switch it off again.  The node itself is asked
+        first, because the others may not have missed it yet."""
         def is_back():
             self.lab.power_on(node)
-            return self.stage.is_whole()
+            try:
+                return database.sql(self.lab, node, "select 1") == "1" and self.stage.is_whole()
+            except LabError:
+                return False
         self.stage.wait(is_back, LONG_S, f"{node} streams again")
 
     def apply_with_power_cut(self, line, is_due=lambda: True):
