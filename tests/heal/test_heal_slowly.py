@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Healing that takes minutes; tests/heal/README.md."""
+import contextlib
 import itertools
 import os
 import subprocess
@@ -222,32 +223,28 @@ class Pair(Healing):
 class Orders(Healing):
     """Nodes that are lost and come back, one after the other."""
 
-    def boot(self, node):
-        """One that comes while it is about to be fenced may be switched off
-        again on its way."""
-        try:
-            self.lab.power_on(node)
-        except LabError:
-            self.stage.wait(lambda: not self.lab.is_on(node), 30, f"{node} was fenced on its way")
-
-    def is_back(self, node):
-        """Then it is switched on again, as fencing by reboot does: the lab's
-        only switches off."""
-        if not self.lab.is_on(node):
-            self.boot(node)
-        return node in self.lab.online()
+    def setUp(self):
+        self.lost = set()
+        # A node that boots before its fencing is switched off again, also after it has joined.
+        self.enterContext(Button(self.lab, lambda node: node in self.lost))
 
     def switch_on(self, *nodes):
         for node in nodes:
-            self.boot(node)
+            self.lost.discard(node)
+            with contextlib.suppress(LabError):     # It may be fenced while it starts.
+                self.lab.power_on(node)
         for node in nodes:
-            self.stage.wait(lambda name=node: self.is_back(name), 90, f"{node} is online")
+            self.stage.wait(lambda name=node: name in self.lab.online(name), 90, f"{node} is online")
 
-    def begin(self):
-        """Whole again, whatever the order before has left."""
+    def lose(self, nodes):
+        """Begins with a whole cluster, whatever the order before has left.  Returns the time."""
         self.switch_on(*self.stage.names)
-        self.setUp()
-        return now_ms()
+        super().setUp()
+        begun = now_ms()
+        for node in nodes:
+            self.lost.add(node)
+            self.lab.power_off(node)
+        return begun
 
     def come_back(self, name, nodes, begun):
         """One after the other, each when the one before is in the cluster."""
@@ -261,25 +258,19 @@ class Orders(Healing):
         for lost in itertools.permutations(self.stage.names, 2):
             for back in (lost, lost[::-1]):
                 with self.subTest(lost=lost, back=back):
-                    begun = self.begin()
-                    for node in lost:
-                        self.lab.power_off(node)
+                    begun = self.lose(lost)
                     self.come_back(f"{' '.join(lost)} lost, back {' '.join(back)}", back, begun)
 
     def test_the_whole_cluster_comes_back_in_every_order(self):
         for order in itertools.permutations(self.stage.names):
             with self.subTest(order=order):
-                begun = self.begin()
-                for node in self.stage.names:
-                    self.lab.power_off(node)
+                begun = self.lose(self.stage.names)
                 self.come_back(f"blackout, back {' '.join(order)}", order, begun)
 
     def test_the_whole_cluster_comes_back_whichever_pair_is_first(self):
         for pair in itertools.combinations(self.stage.names, 2):
             with self.subTest(pair=pair):
-                begun = self.begin()
-                for node in self.stage.names:
-                    self.lab.power_off(node)
+                begun = self.lose(self.stage.names)
                 last = next(node for node in self.stage.names if node not in pair)
                 self.switch_on(*pair)
                 # All nodes were synchronous: two are enough for every commit.
