@@ -183,6 +183,14 @@ def test_pcs_shows_the_daemons_active_stops_the_cluster_on_a_node_and_starts_it(
     lab.wait_online(2, 20)
 
 
+def test_a_pcsd_that_hangs_is_killed_with_its_workers_when_it_is_stopped(lab, bare):
+    lab.exec_("n1", "systemctl", "start", "pcsd", check=True, timeout=120)
+    lab.exec_("n1", "pkill", "-STOP", "-x", "pcsd", check=True)
+    lab.exec_("n1", "systemctl", "stop", "pcsd", "pcsd-ruby", check=True, timeout=120)
+    lab.wait_until(lambda: lab.exec_("n1", "pgrep", "-x", "pcsd").returncode == 1, 30,
+                   "no process of pcsd is left")
+
+
 def test_the_client_reaches_every_node_by_ipv4_and_ipv6_and_not_the_other_labs(lab, bare, other):
     other.up(2, cluster=False)
     for target in ("n1", "n3", "10.99.0.12", "fd99::12", "gateway"):
