@@ -2,8 +2,8 @@
 /*
  * decide_overwrite.h - may data be deleted or overwritten?
  *
- * Every path that destroys a data directory, a replication slot or an archived
- * file asks this function; doc/developers/safety.md lists them. It agrees only
+ * Every path that destroys a data directory, a tablespace or a replication
+ * slot asks this function; doc/developers/safety.md lists them. It agrees only
  * with a proof, or with an administrator's order. Facts that are all zero mean
  * no.
  */

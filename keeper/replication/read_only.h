@@ -17,7 +17,7 @@ struct database;
  */
 
 struct read_only_facts {
-	unsigned used_percent; /* of the data directory's disk */
+	unsigned used_percent; /* of the fullest disk that has its data */
 	unsigned at_percent;   /* parameter read_only_at; 0: never */
 	bool is_read_only;     /* default_transaction_read_only is on */
 	bool is_ours;          /* set by this keeper */
