@@ -57,7 +57,8 @@ worker_ready(void *context)
 	io->link_worker_stop(&links->worker);
 }
 
-/* The node remains awaited when the view ends, because its return ends it. */
+/* Keeps the awaited node after the view has ended: the node's return changes
+ * the ring, and so ends the view. */
 static void
 update_awaited(struct keeper *keeper, struct moment now)
 {

@@ -316,7 +316,7 @@ may_help_promotion(const struct database *database, const struct report *report,
 	struct promotion_facts world;
 	enum promotion_veto veto;
 
-	/* After a boot, a standby has none until Pacemaker starts it. */
+	/* A booted standby reports no database until Pacemaker starts it. */
 	if (!report->has_database)
 		return rule != NULL && rule_names(rule, report->node);
 	if (report_must_be_built(report))
@@ -325,7 +325,7 @@ may_help_promotion(const struct database *database, const struct report *report,
 		return true;
 	promotion_facts_simulate(database, report->node, now, &world);
 	veto = decide_promotion(&world).veto;
-	/* No further node ends a halt. */
+	/* A halt, such as a pause, would also block the absent node. */
 	return veto == PROMOTION_SAFE || decide_promotion_halt(veto)[0] != '\0';
 }
 
