@@ -161,15 +161,14 @@ is_same_order(const struct link_order *a, const struct link_order *b)
 	       lease_direct_equal(&a->lease, &b->lease);
 }
 
-void
-links_tick(struct keeper *keeper)
+static void
+send_order(struct keeper *keeper)
 {
 	struct links *links = &keeper->links;
 	struct link_order next;
 
 	if (links->worker.fd < 0)
 		start_link_worker(keeper);
-	update_awaited(keeper, keeper_now(keeper));
 	fill_order(keeper, &next);
 	if (is_same_order(&next, &links->order))
 		return;
@@ -178,10 +177,17 @@ links_tick(struct keeper *keeper)
 }
 
 void
+links_tick(struct keeper *keeper)
+{
+	update_awaited(keeper, keeper_now(keeper));
+	send_order(keeper);
+}
+
+void
 links_send_lease(struct keeper *keeper, const struct lease_direct_message *next)
 {
 	keeper->links.heartbeat = *next;
-	links_tick(keeper);
+	send_order(keeper);
 }
 
 const char *

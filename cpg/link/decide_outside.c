@@ -177,21 +177,29 @@ add_alive(
 	facts->is_troubled |= heartbeat->is_troubled;
 }
 
-/* Returns false while a path is being measured: the first verdict alone may
- * blame the wrong end. Also if a node has an older release, which would choose
- * another group. */
+/* Releases before 0.6.0 report no sizes. They ignore blocked paths and awaited
+ * nodes. */
 static bool
-are_sizes_known(const struct heartbeats *heartbeats, uint32_t alive)
+do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
 {
-	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		const struct heartbeat_sizes *sizes =
-		    &heartbeats->nodes[i].heartbeat.sizes;
-
+	for (unsigned i = 0; i < heartbeats->nnodes; i++)
 		if ((alive >> i & 1) != 0 &&
-		    (!sizes->is_reported || (sizes->suspected & alive) != 0))
+		    !heartbeats->nodes[i].heartbeat.sizes.is_reported)
 			return false;
-	}
 	return true;
+}
+
+/* While a path is being measured, the first verdict alone may blame the wrong
+ * end. */
+static bool
+is_measuring(const struct heartbeats *heartbeats, uint32_t alive)
+{
+	for (unsigned i = 0; i < heartbeats->nnodes; i++)
+		if ((alive >> i & 1) != 0 &&
+		    (heartbeats->nodes[i].heartbeat.sizes.suspected & alive) !=
+			0)
+			return true;
+	return false;
 }
 
 /* A link that loses long packets counts as broken. It stalls the ring although
@@ -224,7 +232,7 @@ void
 outside_facts_gather(const struct link_watch *watch, struct moment now,
     struct outside_facts *ret_facts)
 {
-	bool all_report = true, all_await = true;
+	bool all_report = true;
 
 	*ret_facts = (struct outside_facts){ .nnodes = watch->heartbeats.nnodes,
 		.alive = heartbeats_alive(&watch->heartbeats, now),
@@ -241,14 +249,13 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 			continue;
 		add_alive(heartbeat, i, ret_facts);
 		all_report &= heartbeat->reports_fitness;
-		all_await &= heartbeat->sizes.is_reported; /* since 0.6.0 */
 	}
 	/* A node of an older release ignores these facts. All nodes must choose
 	 * the same group, so ignore them here too. */
 	if (!all_report)
 		ret_facts->unfit = 0;
-	if (!all_await)
+	if (!do_all_report_sizes(&watch->heartbeats, ret_facts->alive))
 		ret_facts->awaited = 0;
-	if (are_sizes_known(&watch->heartbeats, ret_facts->alive))
+	else if (!is_measuring(&watch->heartbeats, ret_facts->alive))
 		add_blocked(watch, ret_facts);
 }
