@@ -3,7 +3,6 @@
 the failure of the step, and by a power cut.  Typed again, it finishes.
 
 A new command needs one such case, which checks the result."""
-import json
 import unittest
 
 import pytest
@@ -116,9 +115,8 @@ class Commands(InterruptedCase):
             self.wait(lambda: self.stage.served() and not self.stage.status().unclean
                       and "primary n" in self.lab.exec_("n1", "gaussha", "status").stdout,
                       "a primary serves")
-            self.wait(lambda: all(
-                node.get("peers") for node in json.loads(self.on("n1", "gaussha status --json"))
-                ["databases"][0]["nodes"] if node["presence"] == "heard"), "both report their peers")
+            self.wait(lambda: all(node.get("peers") for node in self.stage.keeper("n1")["nodes"]
+                                  if node["presence"] == "heard"), "both report their peers")
         self.need_cluster()
         self.lose("n3")
         wait_primary()

@@ -2,7 +2,6 @@
 """Two clusters in one lab, each with its own database and address, and a client that
 tries both addresses."""
 import contextlib
-import json
 import subprocess
 import time
 from unittest import mock
@@ -92,11 +91,6 @@ class Regions(Stage):
 
     def gaussha(self, region, *words, timeout=300):
         return self.lab.exec_(self.live(region), "gaussha", *words, timeout=timeout)
-
-    def keeper(self, node):
-        """Its status of the database; empty if it has none."""
-        said = self.lab.exec_(node, "gaussha", "status", "--json")
-        return (json.loads(said.stdout)["databases"] or [{}])[0] if said.returncode == 0 else {}
 
     def region(self, region):
         if not any(map(self.lab.is_on, self.nodes[region])):

@@ -163,6 +163,11 @@ class Stage:
             raise LabError(complaint)
         return without_quorum
 
+    def keeper(self, node):
+        """What this node's keeper reports of the database; empty if it reports nothing."""
+        said = self.lab.exec_(node, "gaussha", "status", "--json")
+        return (json.loads(said.stdout)["databases"] or [{}])[0] if said.returncode == 0 else {}
+
     def served(self):
         """The primary, if it is the only one and has the address beside it."""
         try:
@@ -191,12 +196,12 @@ class Stage:
         """The only rule in the record names them all.  Asks the primary's keeper, because
         the attribute db-record lags."""
         primary = self.served()
-        said = primary and self.lab.exec_(primary, "gaussha", "status", "--json")
-        if not said or said.returncode != 0:
+        status = primary and self.keeper(primary)
+        if not status:
             return False
         return [set(self.names) - {primary}] == [
             {one["name"] for group in rule["groups"] for one in group["of"]}
-            for rule in json.loads(said.stdout)["databases"][0]["record"]["rules"]]
+            for rule in status["record"]["rules"]]
 
     def none_ran_alone(self):
         """No data has the note of a run by hand, which would forbid its promotion after a
