@@ -41,6 +41,17 @@ class Drill:
     deed: typing.Callable
     effect: str
     foreign_steps: tuple = ()   # (name, seconds at most)
+    kills_pacemaker: bool = False
+
+    def as_logged(self, node, lines):
+        """Pacemaker's controller may exit when it loses another daemon of Pacemaker.  If the
+        coordinator has fenced the primary's node for that, the drill is a failover."""
+        signs = ("Could not recover from internal error",
+                 f"Cluster node {node} will be fenced: peer process is no longer available")
+        if (self.kills_pacemaker and self.on == "primary"
+                and all(any(sign in line for line in lines) for sign in signs)):
+            return dataclasses.replace(self, effect="failover")
+        return self
 
     def limit_s(self, length_s):
         return {"none": GRACE_S, "failover": FAILOVER_S,
@@ -154,7 +165,8 @@ def kills():
     for on, effect in (("primary", "failover"), ("standby", "none")):
         yield Drill("postmaster killed", on, struck(faults.PostmasterKill), effect)
         for name in ("corosync", *PACEMAKER, *GAUSSHA):
-            yield Drill(f"{name} killed", on, killed(name), effect if name in FATAL else "none")
+            yield Drill(f"{name} killed", on, killed(name), effect if name in FATAL else "none",
+                        kills_pacemaker=name in PACEMAKER)
 
 
 def hosts():

@@ -16,6 +16,7 @@ from tests.chaos.lookout import Lookout
 from tests.drills.catalog import DRILLS
 from tests.harness import speed
 from tests.harness.button import Button
+from tests.harness.log_tail import LogTail
 from tests.harness.stage import REJOIN_S, Fault, LabError, Stage, now_ms
 
 pytestmark = [pytest.mark.release, pytest.mark.speed]
@@ -50,6 +51,7 @@ def play(stage, drill):
     # Earlier failures must not add up to a ban.
     stage.lab.exec_(old, "crm_resource", "--cleanup", check=True)
     stage.begin_writing()
+    log = LogTail(stage.lab)
     with Lookout(stage.lab) as lookout:
         begun_ms = now_ms()
         length_s = drill.deed(stage, node)
@@ -60,6 +62,7 @@ def play(stage, drill):
     stage.end_writing()
     assert judged["violations"] == []
     assert lookout.sightings == [], "two nodes had the address"
+    drill = drill.as_logged(node, log.anywhere())
     if drill.effect == "none":
         assert fault.new == fault.old, "the primary has moved"
     limit_wait(stage, drill, judged, length_s)
