@@ -108,31 +108,34 @@ def is_at_work(done, at, marks):
             for when, *mark in marks))
 
 
-def has_majority(at, faults, marks, names, needed):
+def has_majority(at, faults, marks, names, needed, including=frozenset()):
     """Were the needed nodes on, unharmed and connected?"""
     power = {node: so for when, node, what, so in marks if what == "power" and when <= at}
     working = [one.fault for one in faults if is_at_work(one, at, marks)]
-    return any(not any(fault.harms(some) for fault in working) for some in itertools.combinations(
-        [name for name in names if power.get(name, True)], needed))
+    groups = itertools.combinations([name for name in names if power.get(name, True)], needed)
+    return any(including <= set(group) and not any(fault.harms(group) for fault in working)
+               for group in groups)
 
 
-def longest_with_majority_s(faults, marks, names, begin, end, needed=0, steps=()):
+def longest_with_majority_s(faults, marks, names, begin, end, needed=0, steps=(), copies=()):
     """The longest part of a silence in which a majority was up and connected: more than
     half of the nodes, unless needed says how many.  The clock stands still during these
-    foreign steps, unless a majority could do without the nodes that they hold up."""
+    foreign steps, unless a majority could do without the nodes that they hold up.
+    During one of these sole copies, a majority must include its node."""
     needed = needed or len(names) // 2 + 1
     # A node without data is rebuilt only from a primary.
     names = set(names) - {one.fault.node for one in faults if isinstance(one.fault, HalfBuilt)
                           and one.fault.has_struck and begin - REBUILD_US < one.begun < end}
     moments = [at for one in faults for at in (one.begun, one.healed)] + [one[0] for one in marks]
-    moments += [at for step in steps for at in (step.begun, step.ended)]
+    moments += [at for span in (*steps, *copies) for at in (span.begun, span.ended)]
     cuts = sorted({begin, end, *(at for at in moments if begin < at < end)})
     longest = length = 0
     for since, until in zip(cuts, cuts[1:]):
         free = {name for name in names if not any(step.holds_up(name, since) for step in steps)}
-        if not has_majority(since, faults, marks, names, needed):
+        holders = {copy.node for copy in copies if copy.begun <= since < copy.ended}
+        if not has_majority(since, faults, marks, names, needed, holders):
             length = 0
-        elif has_majority(since, faults, marks, free, needed):
+        elif has_majority(since, faults, marks, free, needed, holders):
             length += until - since
         longest = max(longest, length)
     return longest / 1e6

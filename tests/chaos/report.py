@@ -37,6 +37,7 @@ class Run:
     changes: list = ()  # of the nodes' states, by their logs: missing.py
     needed: int = 0     # nodes that are a majority; 0: more than half
     steps: list = ()    # of Pacemaker and openGauss, by the logs: foreign_steps.py
+    copies: list = ()   # while only one node had all commits: sole_copy.py
 
     def violations(self):
         return [one for one in self.findings if not one.warning]
@@ -57,10 +58,11 @@ class Run:
             self.faults, self.marks, self.nodes, begin, end, self.needed)
 
     def needless_s(self, begin, end):
-        """The same, without the steps of Pacemaker and openGauss that clients waited for."""
+        """The same, without the steps of Pacemaker and openGauss that clients waited for,
+        and without the absence of the only node that had all commits."""
         return missing.longest_with_majority_s(
             self.faults, self.marks, self.nodes, begin, end, self.needed,
-            foreign_steps.awaited(self.steps, begin, end))
+            foreign_steps.awaited(self.steps, begin, end), self.copies)
 
     def needless_silences(self):
         return [(begin, end) for begin, end, _ in self.long_silences()
@@ -137,7 +139,10 @@ def text(run):
         steps = foreign_steps.awaited(run.steps, begin, end)
         lines += [f"      {run.seconds(step.begun):.1f} to {run.seconds(step.ended):.1f} s: "
                   f"{step.name} {step.node}" for step in steps]
-        if steps:
+        copies = [copy for copy in run.copies if copy.begun < end and begin < copy.ended]
+        lines += [f"      from {run.seconds(copy.begun):.1f} s only {copy.node} had all commits, "
+                  "because its standbys had to be rebuilt" for copy in copies]
+        if steps or copies:
             lines.append(f"      without the waits for these: {run.needless_s(begin, end):.1f} s")
     lines += ["", *outage.print_table(outage.classes(run.outages(), run.overlapping))]
     return "\n".join(lines) + "\n"

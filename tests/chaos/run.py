@@ -7,7 +7,7 @@ import shutil
 import time
 
 from tests.chaos import (check_address, check_effort, checker, ending, foreign_steps, history,
-                         missing, rebuilds, report, schedule, survival)
+                         missing, rebuilds, report, schedule, sole_copy, survival)
 from tests.chaos.arena import CHECKOUT, TOTAL, Arena, now_us
 from tests.chaos.faults import Links, Misjudged
 from tests.chaos.lookout import Lookout
@@ -119,7 +119,7 @@ class Chaos:
                 nemesis.done, lookout.marks, samples(ops), self.findings, self.trouble,
                 self.title, lookout.stood_still(),
                 missing.changes_of(logs, lookout.marks, *clock), self.arena.needed,
-                foreign_steps.find(logs, *clock))
+                foreign_steps.find(logs, *clock), sole_copy.find(logs, *clock))
             self.keep(result)
         return result
 
