@@ -56,11 +56,13 @@ is_served(const struct service_time *time, struct moment now)
 }
 
 void
-link_service_note_primary(struct service_time *time, struct moment now)
+link_service_note_primary(
+    struct service_time *time, uint32_t node, struct moment now)
 {
 	if (!is_served(time, now))
 		time->since = now;
 	time->last = now;
+	time->primary = node;
 }
 
 /* Compares whole seconds. With fractions the value would grow each time that
@@ -79,4 +81,16 @@ link_service_seconds(const struct service_time *time, struct moment now)
 	return is_served(time, now)
 		   ? (unsigned)(moment_between_ms(time->since, now) / 1000)
 		   : 0;
+}
+
+unsigned
+link_service_seconds_against(const struct service_time *time,
+    const struct left_out_facts *facts, struct moment now)
+{
+	unsigned seconds = link_service_seconds(time, now);
+
+	if (time->primary == facts->other && facts->has_it && !facts->has_us &&
+	    seconds > facts->other_served_s)
+		return facts->other_served_s;
+	return seconds;
 }

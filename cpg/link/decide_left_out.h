@@ -61,7 +61,8 @@ bool decide_left_out_at_once(const struct left_out_facts *facts);
 struct service_time {
 	/* When the first primary of this period was seen, and when the last. */
 	struct moment since, last;
-	unsigned nnodes; /* of the present list */
+	uint32_t primary; /* the node that was seen last; 0: several */
+	unsigned nnodes;  /* of the present list */
 	uint32_t nodes[CONFIG_NODES_MAX];
 };
 
@@ -73,8 +74,9 @@ struct service_time {
 void link_service_set_nodes(
     struct service_time *time, const struct config *config, struct moment now);
 
-/* Records that there is a primary now. */
-void link_service_note_primary(struct service_time *time, struct moment now);
+/* Records that there is a primary now, on this node; 0: on several nodes. */
+void link_service_note_primary(
+    struct service_time *time, uint32_t node, struct moment now);
 
 /* Takes over the time from another node with the same list, if it is longer. */
 void link_service_learn(
@@ -83,5 +85,14 @@ void link_service_learn(
 /* Returns the time in seconds; 0 if there is no primary. */
 unsigned link_service_seconds(
     const struct service_time *time, struct moment now);
+
+/*
+ * Returns the time that counts against the other node of these facts. If that
+ * node was the last primary here and has removed this node, this list has
+ * acknowledged no commit without it. The time is then at most the other's, so
+ * that this node stops and the primary continues.
+ */
+unsigned link_service_seconds_against(const struct service_time *time,
+    const struct left_out_facts *facts, struct moment now);
 
 #endif

@@ -41,10 +41,9 @@ is_fresh(const struct link_watch *watch, const struct link_message *message)
 	       (message->numbers.answer != 0 || !is_upgraded(watch));
 }
 
-/* served_s: for how long this node's list has had a primary. */
 static void
 left_out_facts_gather(const struct link_watch *watch,
-    const struct link_message *message, unsigned served_s,
+    const struct link_message *message, struct moment now,
     struct left_out_facts *ret_facts)
 {
 	const struct config *config = &watch->corosync.config;
@@ -55,11 +54,13 @@ left_out_facts_gather(const struct link_watch *watch,
 		    config_index(config, message->sender) < CONFIG_NODES_MAX,
 		.self = config->self,
 		.other = message->sender,
-		.served_s = served_s,
 		.other_served_s = message->served_s,
 	};
 	for (unsigned i = 0; i < message->nnodes; i++)
 		ret_facts->has_us |= message->nodes[i] == config->self;
+	if (watch->left_out_by == 0)
+		ret_facts->served_s = link_service_seconds_against(
+		    &watch->service, ret_facts, now);
 }
 
 #define ASK_MS           2000  /* between queries if all links work */
@@ -191,10 +192,10 @@ count_served(const struct link_watch *watch, struct moment now)
 /* Writes this node's message, as a reply to answers unless that is NULL. */
 static size_t
 write_message(struct link_watch *watch, const struct link_message *answers,
-    struct moment now, uint8_t ret_bytes[LINK_MESSAGE_BYTES_MAX])
+    unsigned served_s, uint8_t ret_bytes[LINK_MESSAGE_BYTES_MAX])
 {
 	struct link_message message = { .sender = watch->corosync.config.self,
-		.served_s = count_served(watch, now),
+		.served_s = served_s,
 		.is_answer = answers != NULL,
 		.nnodes = watch->heartbeats.nnodes,
 		.lease = watch->order.lease,
@@ -218,7 +219,7 @@ send_to_all(struct link_watch *watch, struct moment now)
 {
 	const struct config *config = &watch->corosync.config;
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = write_message(watch, NULL, now, bytes);
+	size_t n = write_message(watch, NULL, count_served(watch, now), bytes);
 
 	for (unsigned i = 0; n > 0 && i < watch->heartbeats.nnodes; i++)
 		for (unsigned j = 0; i != watch->heartbeats.self &&
@@ -396,13 +397,18 @@ static void
 note_service(struct link_watch *watch, struct moment now)
 {
 	uint32_t alive = heartbeats_alive(&watch->heartbeats, now);
-	bool serves = false;
+	uint32_t node = 0;
+	unsigned n = 0;
 
 	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++)
-		serves |= (alive >> i & 1) != 0 &&
-			  watch->heartbeats.nodes[i].heartbeat.has_primary;
-	if (serves)
-		link_service_note_primary(&watch->service, now);
+		if ((alive >> i & 1) != 0 &&
+		    watch->heartbeats.nodes[i].heartbeat.has_primary) {
+			node = watch->corosync.config.nodes[i].id;
+			n++;
+		}
+	if (n > 0)
+		link_service_note_primary(
+		    &watch->service, n == 1 ? node : 0, now);
 }
 
 void
@@ -448,10 +454,10 @@ set_left_out(struct link_watch *watch, uint32_t by)
 
 static void
 send_reply(struct link_watch *watch, const struct link_message *message,
-    const struct origin *from, struct moment now)
+    const struct origin *from, unsigned served_s)
 {
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = write_message(watch, message, now, bytes);
+	size_t n = write_message(watch, message, served_s, bytes);
 
 	if (n > 0)
 		peer_socket_send(
@@ -465,19 +471,20 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 {
 	struct left_out_facts facts;
 
-	left_out_facts_gather(watch, message, count_served(watch, now), &facts);
+	left_out_facts_gather(watch, message, now, &facts);
 	if (decide_left_out(&facts)) {
-		/* Only once: count_served() returns 0 after set_left_out(). */
+		/* Only once: served_s is 0 after set_left_out(). */
 		if (watch->left_out_by == 0)
 			watch->is_outserved = decide_left_out_at_once(&facts);
 		set_left_out(watch, message->sender);
+		facts.served_s = 0;
 	}
 	/* The sender has an older release, which sends no number. Reply only if
 	 * this node's list does not contain it, and never to a reply. */
 	if (message->numbers.question == 0 &&
 	    (message->is_answer || facts.has_it))
 		return;
-	send_reply(watch, message, from, now);
+	send_reply(watch, message, from, facts.served_s);
 }
 
 /* Accepts a status of an earlier run of a keeper, and the end of this node's
@@ -508,7 +515,7 @@ record_heartbeats(struct link_watch *watch, const struct link_message *message,
 			    message->nodes[i] == message->sender, now);
 	}
 	if (is_asked)
-		send_reply(watch, message, from, now);
+		send_reply(watch, message, from, count_served(watch, now));
 }
 
 static void

@@ -6,6 +6,7 @@ import unittest
 import pytest
 
 from tests.harness import pairs, speed
+from tests.harness.log_tail import LogTail
 from tests.harness.pair_stage import PairStage
 from tests.harness.stage import Fault, now_ms
 from tests.lab import pcsd
@@ -14,6 +15,7 @@ pytestmark = pytest.mark.rotating
 
 SILENT_S = 1
 ABSENT_MS = 8000    # longer than a lease
+SERVED_MS = 11000   # more than LONGER_S in cpg/link/decide_left_out.c
 
 
 class WithoutDevice(PairStage):
@@ -65,3 +67,27 @@ class Grow(unittest.TestCase):
                                        timeout=pcsd.COMMAND_S).returncode == 0
             stage.wait(is_said, 60, "gaussha survive has it go on alone")
         self.replace(WithoutDevice(nodes=2), survive)
+
+
+@pytest.mark.release
+class Returning(unittest.TestCase):
+    def test_a_machine_is_heard_again_just_after_its_removal(self):
+        with PairStage(nodes=2) as stage:
+            lab = stage.lab
+            left, lost = stage.begin(self)
+            pcsd.start(lab, [left])
+            log = LogTail(lab)
+            lab.power_off(lost)
+            stage.wait(lambda: log.of(left, f"Peer {lost} was terminated"), 60, "it was fenced")
+            lab.cut(lost)
+            lab.power_on(lost)
+            stage.wait_answer(now_ms() + SERVED_MS, 60)
+            with lab.popen(left, "pcs", "cluster", "node", "remove", lost, "--skip-offline",
+                           "--force") as command:
+                lab.wait_until(lambda: log.of(left, "Config reload requested") or command.poll(),
+                               pcsd.COMMAND_S, "Corosync has the new list of nodes", 0.02)
+                lab.heal()
+                self.assertEqual(command.wait(pcsd.COMMAND_S), 0, command.stderr.read())
+            stage.wait(lambda: log.anywhere("taken out of the cluster"), 60, "one node yields")
+            self.assertEqual(log.of(left, "taken out of the cluster"), [])
+            stage.wait_answer(now_ms() + ABSENT_MS, 60)

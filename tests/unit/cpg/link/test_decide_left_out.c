@@ -145,8 +145,8 @@ begin(unsigned nnodes)
 {
 	memset(&service, 0, sizeof(service));
 	list(1, nnodes, begun);
-	link_service_note_primary(&service, begun);
-	link_service_note_primary(&service, after(50));
+	link_service_note_primary(&service, 1, begun);
+	link_service_note_primary(&service, 1, after(50));
 }
 
 static void
@@ -155,7 +155,7 @@ a_failover_is_no_break(void)
 	begin(3);
 	CHECK_EQ(link_service_seconds(&service, after(100)), 100);
 	CHECK_EQ(link_service_seconds(&service, after(111)), 0);
-	link_service_note_primary(&service, after(120));
+	link_service_note_primary(&service, 1, after(120));
 	CHECK_EQ(link_service_seconds(&service, after(125)), 5);
 }
 
@@ -167,7 +167,7 @@ a_majority_goes_on_and_what_is_left_of_the_rest_begins(void)
 	CHECK_EQ(link_service_seconds(&service, after(61)), 61);
 	begin(3);
 	list(3, 3, after(60));
-	link_service_note_primary(&service, after(61));
+	link_service_note_primary(&service, 1, after(61));
 	CHECK_EQ(link_service_seconds(&service, after(63)), 3);
 	begin(4);
 	list(3, 4, after(60));
@@ -191,10 +191,60 @@ a_keeper_that_was_started_anew_learns_it_from_the_others(void)
 	CHECK_EQ(link_service_seconds(&service, after(50)), 0);
 }
 
+/* Node 1 has removed node 2, and its new list has served for a second. */
+static const struct left_out_facts removed = { .is_fresh = true,
+	.has_it = true,
+	.self = 2,
+	.other = 1,
+	.other_served_s = 1 };
+
+static void
+a_node_does_not_displace_its_last_primary_that_has_removed_it(void)
+{
+	struct left_out_facts facts = removed;
+
+	begin(2);
+	facts.served_s =
+	    link_service_seconds_against(&service, &facts, after(51));
+	CHECK(decide_left_out(&facts) && !decide_left_out_at_once(&facts));
+	facts = turned(facts);
+	CHECK(!decide_left_out(&facts));
+}
+
+static void
+the_time_counts_against_a_primary_that_was_replaced_or_not_the_only_one(void)
+{
+	begin(3);
+	link_service_note_primary(&service, 3, after(51));
+	CHECK_EQ(
+	    link_service_seconds_against(&service, &removed, after(52)), 52);
+	link_service_note_primary(&service, 0, after(52));
+	CHECK_EQ(
+	    link_service_seconds_against(&service, &removed, after(53)), 53);
+}
+
+static void
+the_time_counts_against_a_primary_that_was_itself_removed(void)
+{
+	struct left_out_facts facts = removed;
+
+	begin(3);
+	facts.has_it = false;
+	for (unsigned has_us = 0; has_us < 2; has_us++) {
+		facts.has_us = has_us;
+		CHECK_EQ(
+		    link_service_seconds_against(&service, &facts, after(51)),
+		    51);
+	}
+}
+
 CHECK_CASES(who_was_taken_out_stands_aside, who_has_served_all_the_time_goes_on,
     a_list_that_is_being_changed_does_no_harm,
     what_serves_ends_at_once_where_another_has_served_for_longer,
     a_word_that_may_be_old_ends_nothing,
     never_do_both_go_on_and_seldom_does_none, a_failover_is_no_break,
     a_majority_goes_on_and_what_is_left_of_the_rest_begins,
-    a_keeper_that_was_started_anew_learns_it_from_the_others)
+    a_keeper_that_was_started_anew_learns_it_from_the_others,
+    a_node_does_not_displace_its_last_primary_that_has_removed_it,
+    the_time_counts_against_a_primary_that_was_replaced_or_not_the_only_one,
+    the_time_counts_against_a_primary_that_was_itself_removed)
