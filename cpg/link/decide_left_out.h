@@ -88,8 +88,8 @@ unsigned link_service_seconds(
 
 /*
  * Returns the time that counts against the other node of these facts. If that
- * node was the last primary here and has removed this node, this list has
- * acknowledged no commit without it. The time is then at most the other's, so
+ * node was the last primary here and has removed this node, this node knows of
+ * no commit that the other lacks. The time is then at most the other's, so
  * that this node stops and the primary continues.
  */
 unsigned link_service_seconds_against(const struct service_time *time,
