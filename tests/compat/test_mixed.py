@@ -126,6 +126,9 @@ class Fencing(Case):
             self.assertEqual(done.returncode, 0, done.stderr)
             self.lab.wait_until(lambda node=target: not self.lab.is_on(node), 20,
                                 f"{target} is off")
+            # Pacemaker knows nothing of this fencing, and would switch an early boot off again.
+            stage.wait(lambda node=target: node not in (status := stage.status()).online
+                       and not status.unclean, 60, f"Pacemaker has fenced {target} too")
             stage.power_on(target)
 
 
