@@ -17,6 +17,7 @@
 #include "cpg/link/link_message.h"
 #include "cpg/link/path_probes.h"
 #include "fencing/lease.h"
+#include "gauss/defect.h"
 #include "keeper/api/request.h"
 #include "keeper/lease/address_conflict.h"
 #include "keeper/lease/fence.h"
@@ -774,6 +775,47 @@ repeat_fencings(const unsigned char *bytes, size_t n, unsigned char *buf)
 		   : 0;
 }
 
+/* With the fields of 0.6.0. */
+static size_t
+write_service_report(unsigned char *buf)
+{
+	static struct report report;
+	struct wire_packet packet;
+
+	if (wire_open(buf, write_access_report(buf), &packet) != WIRE_GOOD ||
+	    !message_code_get_report(&packet, 2, &report))
+		return 0;
+	report.access.regions = 77;
+	report.acknowledged.bytes = 0x3000148;
+	report.held = 4;
+	report.lost = (struct lost_wal){ { 0x3000000 }, { 0x3000100 }, true };
+	report.ran_alone = true;
+	report.service =
+	    (struct service_state){ 15400, { 5, 6 }, 1, 30, 2, 1, true };
+	report.holdup = (struct holdup){ "session 7 (shop, report, local)",
+		"its replay is paused", "waiting for n3" };
+	report.defect = (struct defect){ DEFECT_TLS, "server.key is missing" };
+	strcpy(report.fullest, "/wal");
+	report.survey.has_kept_copy = true;
+	report.survey.conf_mark = 4711;
+	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+}
+
+static size_t
+write_awaiting_link(unsigned char *buf)
+{
+	const struct link_message message = { .sender = 3,
+		.nnodes = 2,
+		.nodes = { 3, 4 },
+		.heartbeats = { { .epoch = 77,
+		    .awaited = 2,
+		    .sizes.is_reported = true } } };
+	uint8_t key[SHA256_BYTES];
+
+	link_message_key("secret", 6, key);
+	return link_message_put(&message, key, buf);
+}
+
 static const struct sample samples[] = {
 	{ "greeting.packet", write_greeting, repeat_message },
 	{ "promise.packet", write_promise, repeat_message },
@@ -825,6 +867,18 @@ static const struct sample samples[] = {
 	{ "signed-region.notice", write_signed_notice, repeat_signed_notice },
 	{ "narrow-link.packet", write_narrow_link, repeat_link },
 	{ "path-probe.packet", write_path_probe, repeat_path_probe },
+	{ "service-report.packet", write_service_report, repeat_report },
+	{ "awaiting-link.packet", write_awaiting_link, repeat_link },
+	{ "region-close.packet", write_region_close, repeat_close },
+	{ "region-access", write_region_access, repeat_access },
+	{ "settings-piece.packet", write_settings_piece, repeat_settings },
+	{ "command.packet", write_command, repeat_command },
+	{ "db.watermark", write_watermark, repeat_watermark },
+	{ "tablespaces.last-run", write_tablespaces, repeat_last_run },
+	{ "held.state", write_held_state, repeat_state },
+	{ "set.change", write_set_change, repeat_change },
+	{ "hba.change", write_hba_change, repeat_change },
+	{ "upgrade.phases", write_phases, repeat_phases },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))
@@ -883,5 +937,16 @@ static const struct saved_state_file sample_memory = { .fd = -1,
 	    .restarts_begun_s = 31536000,
 	    .zone = "az1",
 	    .zone_read_s = 5 } };
+
+/* Since 0.6.0, these two are stored in /run as they are. */
+static const struct defect_file sample_defects = { .worst = { DEFECT_FAILED,
+						       "the port is in use" },
+	.trial = { DEFECT_START, "line 7 is invalid" },
+	.stamp = 77,
+	.repeat_s = 600 };
+
+static const struct lease_handover sample_handover = {
+	.wait_ms = 6000, .ends = { 123456 }, .late_ms = 200
+};
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * samples_nodes.h - samples of what keepers exchange and store about their
- * nodes: filter rules, settings, the parts of a report, and silent keepers.
+ * nodes: filter rules, settings, the parts of a report, silent keepers,
+ * commands for other nodes, and watermarks.
  */
 #ifndef TESTS_SAMPLES_NODES_H
 #define TESTS_SAMPLES_NODES_H
@@ -11,6 +12,7 @@
 #include "cpg/silent_keeper.h"
 #include "gauss/files/primary_settings.h"
 #include "keeper/api/part_code.h"
+#include "keeper/api/remote_command.h"
 #include "keeper/firewall/access_facts.h"
 #include "keeper/firewall/close_order.h"
 #include "keeper/record/store.h"
@@ -202,6 +204,94 @@ repeat_silence(const unsigned char *bytes, size_t n, unsigned char *buf)
 	word = silent_keeper_get(&packet, &node);
 	return word == SILENT_KEEPER_MUTE || word == SILENT_KEEPER_HERE
 		   ? silent_keeper_put(buf, STORE_BYTES_MAX, word, node)
+		   : 0;
+}
+
+/* The rest is since 0.6.0. */
+
+static size_t
+write_region_close(unsigned char *buf)
+{
+	const struct close_order order = { .node = 3,
+		.access = LOCAL_ACCESS_OWNER,
+		.port = 15400,
+		.owner = "omm",
+		.has_parameters = true,
+		.replication_access = "nodes 10.0.9.0/24",
+		.regions = "north=10.0.1.11 south=10.0.2.11" };
+
+	return close_order_put(buf, STORE_BYTES_MAX, "db", &order);
+}
+
+static size_t
+write_region_access(unsigned char *buf)
+{
+	static struct access_facts facts;
+	struct access_database *database = &facts.databases[0];
+
+	if (!access_facts_get(buf, write_access(buf), &facts))
+		return 0;
+	strcpy(database->owner_name, "omm");
+	database->awaits_resource = true;
+	database->regions =
+	    (struct access_regions){ 77, 1, { { AF_INET, { 10, 0, 2, 11 } } } };
+	database->nodes = (struct access_nodes){ true, 1,
+		{ { 1, true, ACCESS_PROOF_WEAK } } };
+	return access_facts_put(buf, STORE_BYTES_MAX, &facts);
+}
+
+static size_t
+write_settings_piece(unsigned char *buf)
+{
+	static const struct primary_settings settings = { .owner = "omm",
+		.version = "9.2",
+		.piece = {
+		    PIECE_TEXT, 12287, 12300, 20, 77, "port = 15400\n" } };
+
+	return settings_code_put(buf, STORE_BYTES_MAX, "db", &settings);
+}
+
+static size_t
+write_command(unsigned char *buf)
+{
+	const struct remote_call call = { 77, 3, REMOTE_COMMAND_TOLERATE };
+
+	return remote_command_put(buf, STORE_BYTES_MAX, &call);
+}
+
+static size_t
+repeat_command(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct remote_call call;
+	struct wire_packet packet;
+
+	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
+		       remote_command_get(&packet, &call)
+		   ? remote_command_put(buf, STORE_BYTES_MAX, &call)
+		   : 0;
+}
+
+static size_t
+write_watermark(unsigned char *buf)
+{
+	const struct watermark mark = { .incarnation = 77,
+		.term = 41,
+		.primary = "n1",
+		.lsn = { 0x3000148 },
+		.wrote_alone = true,
+		.other_loss_id = 5,
+		.lost = { { 0x3000000 }, { 0x3000100 }, true } };
+
+	return store_put_watermark(buf, STORE_BYTES_MAX, "db", &mark);
+}
+
+static size_t
+repeat_watermark(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct watermark mark;
+
+	return store_get_watermark(bytes, n, "db", &mark)
+		   ? store_put_watermark(buf, STORE_BYTES_MAX, "db", &mark)
 		   : 0;
 }
 

@@ -11,12 +11,15 @@
 #include <string.h>
 
 #include "agents/opengauss/saved_state.h"
+#include "cli/settings/change.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/restore_files.h"
+#include "gauss/upgrade.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_notice.h"
+#include "lib/why.h"
 
 /* Returns a NUL-terminated copy, which the next call overwrites. */
 static char *
@@ -205,5 +208,108 @@ repeat_stop_line(const unsigned char *bytes, size_t n, unsigned char *buf)
 static const struct restore_mark sample_restore_mark = {
 	.time_s = 1700000000, .term = 41, .origin = "n1:/backup/monday full"
 };
+
+/* The rest is since 0.6.0. */
+
+static size_t
+write_tablespaces(unsigned char *buf)
+{
+	static struct last_run last;
+
+	if (!last_run_parse(sample_text(buf, write_last_run(buf)), &last))
+		return 0;
+	strcpy(last.tablespaces, "/fast/one\t/slow/old sales");
+	return put_last_run(&last, buf);
+}
+
+static size_t
+write_held_state(unsigned char *buf)
+{
+	const struct saved_state_file file = { .fd = -1,
+		.memory = { .held = 4, .built_data = 77 } };
+
+	return (size_t)saved_state_format(&file, (char *)buf, STORE_BYTES_MAX);
+}
+
+/* A queued change, as the value of its node attribute. */
+static size_t
+put_change(const struct change *change, unsigned char *buf)
+{
+	static char text[CHANGE_TEXT_MAX];
+
+	return change_format(change, text)
+		   ? (size_t)snprintf(
+			 (char *)buf, STORE_BYTES_MAX, "%.1000s", text)
+		   : 0;
+}
+
+static size_t
+write_set_change(unsigned char *buf)
+{
+	static const struct change change = { .kind = CHANGE_SET,
+		.n = 2,
+		.items = {
+		    { .name = "work_mem", .value = "64MB", .previous = 77 },
+		    { .name = "archive_command",
+			.value = "cp \"%p\" '/wal/%f' && sync; true" } } };
+
+	return put_change(&change, buf);
+}
+
+static size_t
+write_hba_change(unsigned char *buf)
+{
+	static const struct change change = { .kind = CHANGE_ADD,
+		.n = 1,
+		.items = { { .value = "host all shop 10.0.9.0/24 sha256",
+		    .previous = 77,
+		    .position = 78 } } };
+
+	return put_change(&change, buf);
+}
+
+static size_t
+repeat_change(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	static struct change change;
+	struct why why;
+
+	return change_parse(sample_text(bytes, n), &change, &why)
+		   ? put_change(&change, buf)
+		   : 0;
+}
+
+/* The resource's parameter "upgrade" in each phase, one to a line. */
+static size_t
+put_phase(struct upgrade_state state, unsigned char *buf)
+{
+	char text[UPGRADE_STATE_MAX];
+
+	upgrade_state_format(state, text);
+	return (size_t)sprintf((char *)buf, "%s\n", text);
+}
+
+static size_t
+write_phases(unsigned char *buf)
+{
+	struct upgrade_state state = { 92862, 92974, UPGRADE_PREPARING };
+	size_t n = 0;
+
+	for (; state.phase <= UPGRADE_REPAIRING; state.phase++)
+		n += put_phase(state, buf + n);
+	return n;
+}
+
+static size_t
+repeat_phases(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	char *rest = sample_text(bytes, n);
+	size_t size = 0;
+
+	while (rest != NULL && *rest != '\0')
+		size += put_phase(
+		    upgrade_state_parse(strsep(&rest, "\n")), buf + size);
+	return size;
+}
 
 #endif

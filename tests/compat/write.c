@@ -68,7 +68,9 @@ main(int argc, char **argv)
 	registry_init(".");
 	registry_save("db", &sample_registration);
 	registry_save("region", &sample_region_registration);
-	if (!write_restore_mark())
+	if (!write_restore_mark() ||
+	    defect_file_write(".", "db", &sample_defects) != 0 ||
+	    !write_file("lease", &sample_handover, sizeof(sample_handover)))
 		return EXIT_FAILURE;
 	lone_keeper_init(&keeper, ".");
 	addresses_init(&keeper);

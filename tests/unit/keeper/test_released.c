@@ -69,7 +69,10 @@ count_samples(void)
 
 	while (n < SAMPLES_COUNT && read_file(release, samples[n].name) > 0)
 		n++;
-	CHECK_GE(n, is_since("0.5.0") ? 46 : is_since("0.4.8") ? 26 : 19);
+	CHECK_GE(n, is_since("0.6.0")   ? 61
+		    : is_since("0.5.0") ? 46
+		    : is_since("0.4.8") ? 26
+					: 19);
 	return n;
 }
 
@@ -142,7 +145,8 @@ ends_with(const char *name, const char *end)
 	       IS_STR(name + strlen(name) - strlen(end), end);
 }
 
-/* Returns what a later release may append to a text, or NULL for a packet. */
+/* Returns what a later release may append, or NULL if the sample must be sealed
+ * again. */
 static const char *
 more_text(const char *name)
 {
@@ -152,8 +156,13 @@ more_text(const char *name)
 		return "more 9\n";
 	if (ends_with(name, ".conf"))
 		return "more = 9\n";
-	/* The wording of a cause is fixed. */
-	return ends_with(name, ".cause") ? "" : NULL;
+	if (ends_with(name, "probe.packet"))
+		return "padding";
+	/* The wording of these is fixed. */
+	return ends_with(name, ".cause") || ends_with(name, ".change") ||
+		       ends_with(name, ".phases")
+		   ? ""
+		   : NULL;
 }
 
 static size_t
@@ -295,6 +304,25 @@ restored_data_keeps_its_mark(void)
 	with_every_release(check_restore_mark);
 }
 
+static void
+check_run_files(void)
+{
+	struct defect_file defects;
+
+	if (!is_since("0.6.0"))
+		return;
+	defect_file_read(release, "db", &defects);
+	CHECK(IS_MEM(&defects, &sample_defects, sizeof(defects)));
+	CHECK_EQ(read_file(release, "lease"), sizeof(sample_handover));
+	CHECK(IS_MEM(bytes, &sample_handover, sizeof(sample_handover)));
+}
+
+static void
+a_keeper_finds_the_defects_and_the_lease_from_before_it(void)
+{
+	with_every_release(check_run_files);
+}
+
 /*
  * While a package is upgraded its programs are of two releases: these structs
  * grow at their end at most, and numbers are never given anew.
@@ -358,4 +386,5 @@ CHECK_CASES(each_sample_is_read_whole_and_written_the_same,
     a_keeper_finds_what_the_one_before_it_had_registered,
     a_keeper_finds_the_addresses_of_the_one_before_it,
     an_action_finds_what_the_one_before_it_left, restored_data_keeps_its_mark,
+    a_keeper_finds_the_defects_and_the_lease_from_before_it,
     programs_of_one_node_may_be_of_two_releases)
