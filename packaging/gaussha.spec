@@ -50,7 +50,7 @@ fi \
 %endif
 
 Name:           gaussha
-Version:        0.6.0
+Version:        0.7.0
 Release:        1%{?dist}
 Summary:        High availability for openGauss on Pacemaker and Corosync
 License:        GPL-2.0-or-later
@@ -183,6 +183,9 @@ fi
 %ghost %dir %attr(0755,root,root) /run/gaussha
 
 %changelog
+* Tue Dec 29 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.7.0-1
+- Runs beside nodes of 0.6.0.
+
 * Sun Dec 27 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.6.0-1
 - gaussha import reads node.conf as editors save it, as 0.4.8 did.
 - One command builds the package, also with RHEL 8's compiler.

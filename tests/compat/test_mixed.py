@@ -74,8 +74,16 @@ class Faults(Case):
                              if stage.versions[node] != version), version)
 
 
+class WithoutCommands(Mixed):
+    """The last release that runs no commands for other nodes."""
+
+    def __init__(self, nodes):
+        super().__init__(nodes=nodes, version="0.5.0")
+
+
 @pytest.mark.release
 class Check(Case):
+    STAGE = WithoutCommands
     CHANGING = ("n1", "n2")
 
     def test_a_node_of_the_former_release_is_named_and_not_disturbed(self):
@@ -84,7 +92,7 @@ class Check(Case):
         self.stage.wait_whole()
         said = self.lab.exec_("n1", "gaussha", "check", timeout=300).stdout
         self.assertIn("checked: n1, n2\n", said)
-        self.assertIn(f"n3 was not checked: it runs GaussHA {FORMER}", said)
+        self.assertIn("n3 was not checked: it runs GaussHA 0.5.0", said)
         self.assertNotIn("unreadable message", "".join(self.lab.logs(["n3"])))
 
 
