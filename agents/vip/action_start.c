@@ -14,11 +14,11 @@
 #include "agents/vip/elsewhere.h"
 #include "agents/vip/facts.h"
 #include "agents/vip/netlink.h"
-#include "agents/vip/nlmsg.h"
 #include "agents/vip/observe.h"
 #include "agents/vip/params.h"
 #include "fencing/fenced_marker.h"
 #include "lib/log.h"
+#include "lib/nlmsg.h"
 #include "ocf/agent.h"
 #include "ocf/pacemaker.h"
 

@@ -13,11 +13,11 @@
 #include "agents/vip/decide_address.h"
 #include "agents/vip/facts.h"
 #include "agents/vip/netlink.h"
-#include "agents/vip/nlmsg.h"
 #include "agents/vip/observe.h"
 #include "agents/vip/params.h"
-#include "agents/vip/sock_diag.h"
 #include "lib/log.h"
+#include "lib/nlmsg.h"
+#include "lib/sock_diag.h"
 #include "ocf/agent.h"
 
 enum {

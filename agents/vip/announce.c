@@ -10,9 +10,9 @@
 #include "agents/vip/arp_ndisc.h"
 #include "agents/vip/background.h"
 #include "agents/vip/netlink.h"
-#include "agents/vip/nlmsg.h"
 #include "agents/vip/packet.h"
 #include "lib/moment.h"
+#include "lib/nlmsg.h"
 
 #define LOCK_MS  100
 #define SPARE_MS 1000

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 
 enum { OP_REQUEST = 1, OP_REPLY = 2 };
 

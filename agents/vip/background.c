@@ -11,8 +11,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "agents/vip/ip.h"
 #include "lib/child.h"
+#include "lib/ip.h"
 #include "lib/own_files.h"
 #include "lib/process.h"
 #include "lib/why.h"

@@ -10,12 +10,12 @@
 
 #include "agents/vip/arp_ndisc.h"
 #include "agents/vip/background.h"
-#include "agents/vip/ip.h"
 #include "agents/vip/netlink.h"
-#include "agents/vip/nlmsg.h"
 #include "agents/vip/observe.h"
-#include "agents/vip/sock_diag.h"
+#include "lib/ip.h"
 #include "lib/moment.h"
+#include "lib/nlmsg.h"
+#include "lib/sock_diag.h"
 #include "lib/why.h"
 
 enum { IP4_HEAD = 20, IP6_HEAD = 40, TCP_HEAD = 20 };

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/nlmsg.h"
+#include "lib/nlmsg.h"
 
 #ifndef IFLA_ALT_IFNAME
 #define IFLA_ALT_IFNAME 53

@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "agents/vip/facts.h"
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 #include "lib/moment.h"
 
 struct nlmsg_socket;

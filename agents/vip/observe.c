@@ -10,9 +10,9 @@
 #include "agents/vip/arp_ndisc.h"
 #include "agents/vip/facts.h"
 #include "agents/vip/netlink.h"
-#include "agents/vip/nlmsg.h"
 #include "agents/vip/packet.h"
 #include "agents/vip/params.h"
+#include "lib/nlmsg.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

@@ -13,7 +13,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 #include "lib/why.h"
 
 /* Has room for InfiniBand's hardware addresses, which do not fit into

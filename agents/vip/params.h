@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 #include "ocf/param.h"
 
 struct vip_params;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/nlmsg.h"
+#include "lib/nlmsg.h"
 
 #include <stdint.h>
 #include <stdlib.h>

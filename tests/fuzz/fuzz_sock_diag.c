@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/sock_diag.h"
+#include "lib/sock_diag.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -38,7 +38,7 @@ LIBRARY_USERS = {
     "corosync/cfg.h": "cpg/link/cmap_config.c",
     "corosync/quorum.h": "cpg/membership.c",
     "linux/rtnetlink.h": "agents/vip/netlink.c",
-    "linux/inet_diag.h": "agents/vip/sock_diag.c",
+    "linux/inet_diag.h": "lib/sock_diag.c",
     "linux/if_packet.h": "agents/vip/packet.c qdevice/ether.c",
     "linux/filter.h": "agents/vip/packet.c",
     "linux/watchdog.h": "fencing/watchdog.c",

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/ip.h"
-#include "agents/vip/sock_diag.h"
+#include "lib/ip.h"
+#include "lib/sock_diag.h"
 #include "tests/unit/check.h"
 
 /* Made, with their checksums, by another program.  192.0.2.2 port 40000 and

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/nlmsg.h"
+#include "lib/nlmsg.h"
 #include "tests/unit/check.h"
 
 static const uint8_t four[4] = { 192, 0, 2, 100 };

@@ -3,13 +3,13 @@
  * sock_diag.h - lists and resets the TCP connections of an address. No other
  * file uses the kernel's sock_diag interface.
  */
-#ifndef VIP_SOCK_DIAG_H
-#define VIP_SOCK_DIAG_H
+#ifndef LIB_SOCK_DIAG_H
+#define LIB_SOCK_DIAG_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 #include "lib/moment.h"
 
 struct why;

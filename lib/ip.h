@@ -3,8 +3,8 @@
  * ip.h - IPv4 and IPv6 addresses, their networks, and the Internet checksum.
  * Pure.
  */
-#ifndef AGENTS_VIP_IP_H
-#define AGENTS_VIP_IP_H
+#ifndef LIB_IP_H
+#define LIB_IP_H
 
 #include <stdbool.h>
 #include <stddef.h>

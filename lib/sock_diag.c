@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/sock_diag.h"
+#include "lib/sock_diag.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -12,7 +12,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/nlmsg.h"
+#include "lib/nlmsg.h"
 #include "lib/why.h"
 
 /* All states of connections with a peer that can still be reset. */

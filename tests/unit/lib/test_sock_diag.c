@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/sock_diag.h"
+#include "lib/sock_diag.h"
 
 #include <arpa/inet.h>
 #include <linux/inet_diag.h>
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 #include "tests/unit/check.h"
 
 static struct inet_diag_msg

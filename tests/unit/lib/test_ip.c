@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/ip.h"
+#include "lib/ip.h"
 
 #include <string.h>
 #include <sys/socket.h>

@@ -5,8 +5,8 @@
  * Independent of the netlink protocol. All lengths in messages are checked
  * against the received size, and headers are copied, not cast.
  */
-#ifndef VIP_NLMSG_H
-#define VIP_NLMSG_H
+#ifndef LIB_NLMSG_H
+#define LIB_NLMSG_H
 
 #include <stdbool.h>
 #include <stddef.h>
