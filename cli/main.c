@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cli/admin/command_tolerate.h"
+#include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
@@ -358,6 +359,8 @@ run_command(int argc, char **argv)
 		return settings_part_main();
 	if (strcmp(argv[1], "tolerate-part") == 0)
 		return tolerate_part_main();
+	if (strcmp(argv[1], "unlogged-part") == 0)
+		return unlogged_part_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

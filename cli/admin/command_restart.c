@@ -7,6 +7,7 @@
 
 #include "cli/admin/follow_task.h"
 #include "cli/admin/switch_over.h"
+#include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
@@ -297,6 +298,8 @@ restart_all(const struct arguments *arguments, const char *command,
 	restart_plan_describe(&plan, why);
 	output_line(stdout, why->text);
 	(void)fflush(stdout);
+	if (plan.primary[0] != '\0')
+		(void)unlogged_tables_warn(selection->name, plan.primary);
 	if (arguments->dry_run)
 		return true;
 	for (unsigned i = 0; i < plan.nstandbys; i++)

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "cli/admin/switch_over.h"
+#include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
@@ -218,8 +219,11 @@ dry_run(const struct selection *selection, const char *to, struct why *why)
 	if (next == NULL)
 		return false;
 	snprintf(line, sizeof(line),
-	    "%s would take over from %s, and nothing would be lost", next->name,
-	    primary->name);
+	    "%s would take over from %s, and %s would be lost", next->name,
+	    primary->name,
+	    unlogged_tables_warn(selection->name, primary->name)
+		? "nothing else"
+		: "nothing");
 	output_line(stdout, line);
 	remedies = differences_find(&selection->status, selection->database);
 	differences = next->unlike_primary;
@@ -262,6 +266,10 @@ run_switchover(const struct selection *selection,
 		return false;
 	if (arguments->dry_run)
 		return dry_run(selection, arguments->to, why);
+	if (!switch_over_makes_sense(selection, arguments->to, why))
+		return false;
+	(void)unlogged_tables_warn(
+	    selection->name, status_lookup_primary_name(selection->database));
 	if (arguments->wait_s > 0)
 		return drained_switchover_run(selection, arguments, why);
 	interrupt_advise(SWITCH_OVER_CONTINUES);

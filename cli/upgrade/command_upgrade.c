@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cli/admin/command_restart.h"
+#include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
@@ -177,6 +178,10 @@ verify_step(const struct arguments *arguments, struct upgrade_state next,
 {
 	if (next.phase == UPGRADE_COMMITTED || next.phase == UPGRADE_COMPLETING)
 		return true;
+	/* On the way up, the plan of the restarts has this warning. */
+	if (next.phase == UPGRADE_UNDOING && cluster.facts.primary != NULL)
+		(void)unlogged_tables_warn(
+		    cluster.resource.name, cluster.facts.primary->name);
 	return run_task("Checking programs and settings", NULL,
 		   UPGRADE_TASK_VERIFY, next, why) &&
 	       (next.phase != UPGRADE_PREPARING ||

@@ -108,8 +108,9 @@ begin_connect(
 		"target_session_attrs", "passfile",
 		libpq()->libVersion() >= 120000 ? "gssencmode" : NULL, NULL };
 	const char *const values[] = { target->host, port, instance->owner,
-		"postgres", target->application, options, "disable", "any",
-		"/nonexistent", "disable", NULL };
+		target->database != NULL ? target->database : "postgres",
+		target->application, options, "disable", "any", "/nonexistent",
+		"disable", NULL };
 
 	snprintf(port, sizeof(port), "%u", target->port);
 	libpq_forget_environment();

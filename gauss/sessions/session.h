@@ -73,6 +73,10 @@ struct sender {
 struct session *session_open(const struct instance *instance,
     struct moment deadline, enum session_failure *ret_failure, struct why *why);
 
+/* The same for another database than postgres, if the unix socket exists. */
+struct session *session_open_database(const struct instance *instance,
+    const char *database, struct moment deadline, struct why *why);
+
 /*
  * Connects by TCP to the replication port of another node. The pg_hba.conf
  * there must trust the owner's name from this node, which gs_rewind needs as

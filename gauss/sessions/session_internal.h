@@ -19,6 +19,7 @@ struct session_target {
 	const char *key;  /* "host", or "hostaddr" to avoid name resolution */
 	const char *host; /* NULL if a connection string is used */
 	unsigned port;
+	const char *database; /* NULL: postgres */
 	const char *application;
 	bool must_be_here; /* the address must belong to this host */
 };

@@ -62,12 +62,14 @@ open_by_name(const struct instance *instance, struct session_target *target,
  * worker thread is free.
  */
 static struct session *
-open_at_socket(const struct instance *instance, struct moment deadline,
-    struct session_refusal *ret_refusal, struct why *why)
+open_at_socket(const struct instance *instance, const char *database,
+    struct moment deadline, struct session_refusal *ret_refusal,
+    struct why *why)
 {
 	struct session_target target = { .key = "host",
 		.host = instance->socket_dir,
 		.port = instance->port + 1,
+		.database = database,
 		.must_be_here = true };
 	struct session *session =
 	    open_by_name(instance, &target, deadline, ret_refusal, why);
@@ -90,15 +92,16 @@ is_address(const char *host)
 /* If pg_hba.conf requires a password at the socket, the owner can still connect
  * from the node's own address, because a build needs that. */
 static struct session *
-open_at_own_address(
-    const struct instance *instance, struct moment deadline, struct why *why)
+open_at_own_address(const struct instance *instance, const char *database,
+    struct moment deadline, struct why *why)
 {
 	struct peer_address peers[PEERS_MAX];
 	struct session_refusal refusal;
 	struct session *session = NULL;
 	unsigned npeers = 0;
-	struct session_target target = { .key = "hostaddr",
-		.must_be_here = true };
+	struct session_target target = {
+		.key = "hostaddr", .database = database, .must_be_here = true
+	};
 	char directory[SHELL_WORDS_PATH_MAX];
 
 	if (!replconninfo_read(instance, peers, &npeers, NULL) || npeers == 0 ||
@@ -204,10 +207,10 @@ session_open(const struct instance *instance, struct moment deadline,
 	static struct server_sockets sockets;
 	struct session_refusal refusal;
 	struct session *session =
-	    open_at_socket(instance, deadline, &refusal, why);
+	    open_at_socket(instance, NULL, deadline, &refusal, why);
 
 	if (session == NULL && refusal.wants_password)
-		session = open_at_own_address(instance, deadline, why);
+		session = open_at_own_address(instance, NULL, deadline, why);
 	else if (session == NULL && refusal.failure == SESSION_REFUSED &&
 		 server_sockets_are_lost(instance, &sockets))
 		session = open_without_socket(
@@ -218,6 +221,19 @@ session_open(const struct instance *instance, struct moment deadline,
 		why_set(why, "the database is starting up");
 	}
 	*ret_failure = refusal.failure;
+	return session;
+}
+
+struct session *
+session_open_database(const struct instance *instance, const char *database,
+    struct moment deadline, struct why *why)
+{
+	struct session_refusal refusal;
+	struct session *session =
+	    open_at_socket(instance, database, deadline, &refusal, why);
+
+	if (session == NULL && refusal.wants_password)
+		return open_at_own_address(instance, database, deadline, why);
 	return session;
 }
 

@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/admin/unlogged_tables.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/cib.h"
+#include "cli/output.h"
+#include "cli/remote.h"
+#include "gauss/instance.h"
+#include "gauss/sessions/session.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define SEARCH_MS 10000
+#define NAMED_MAX 10
+
+/*
+ * A table's size stands for its rows, because a query of a user's table could
+ * run that user's functions as the superuser. The size of a table with an
+ * exclusive lock cannot be read, so it counts as filled.
+ */
+static const char tables_query[] =
+    "select quote_ident(current_database()) || '.' || quote_ident(nspname)"
+    " || '.' || quote_ident(relname)"
+    " from pg_class c join pg_namespace n on n.oid = relnamespace"
+    " where nspname <> 'cstore' and case when relpersistence <> 'u'"
+    " or relkind not in ('r', 'm') or c.oid < 16384 then false"
+    " when c.oid in (select relation from pg_locks"
+    " where mode = 'AccessExclusiveLock') then true"
+    " else pg_relation_size(c.oid) > 0 end order by 1";
+
+struct search {
+	struct instance instance;
+	struct moment deadline;
+	unsigned ntables;
+	char names[4096];
+	struct why failure; /* the first one, or "" */
+};
+
+static bool
+add_table(void *context, const char *const columns[])
+{
+	struct search *search = context;
+
+	if (columns[0] != NULL && ++search->ntables <= NAMED_MAX)
+		(void)TEXT_APPEND(search->names, "%s%s",
+		    search->ntables > 1 ? ", " : "", columns[0]);
+	return true;
+}
+
+/* A database that cannot be searched does not end the search. */
+static bool
+search_database(void *context, const char *const columns[])
+{
+	struct search *search = context;
+	struct session *session;
+	struct why why;
+
+	if (columns[0] == NULL)
+		return false;
+	session = session_open_database(
+	    &search->instance, columns[0], search->deadline, &why);
+	if ((session == NULL ||
+		!session_ask(session, search->deadline, tables_query, 1,
+		    add_table, search, &why)) &&
+	    search->failure.text[0] == '\0')
+		why_set(&search->failure, "in the database %.64s: %.300s",
+		    columns[0], why.text);
+	session_close(session);
+	return true;
+}
+
+static bool
+search_server(struct search *search, struct why *why)
+{
+	static struct cib cib;
+	const struct cib_database *resource;
+	enum session_failure failure;
+	struct session *session;
+	char name[CIB_NAME_MAX];
+	bool ok;
+
+	if (scanf("%63s", name) != 1)
+		return why_fail(why, "the request is invalid");
+	resource = cib_query_database(name, &cib, why);
+	if (resource == NULL ||
+	    !cib_open_instance(resource, &search->instance, why))
+		return false;
+	session =
+	    session_open(&search->instance, search->deadline, &failure, why);
+	ok =
+	    session != NULL &&
+	    session_ask(session, search->deadline,
+		"select datname from pg_database where datallowconn order by 1",
+		1, search_database, search, why);
+	session_close(session);
+	return ok;
+}
+
+int
+unlogged_part_main(void)
+{
+	static struct search search;
+	struct why why;
+
+	search.deadline = moment_after(moment_now(), SEARCH_MS);
+	if (!search_server(&search, &why))
+		search.failure = why;
+	if (search.ntables > NAMED_MAX)
+		(void)TEXT_APPEND(
+		    search.names, " and %u more", search.ntables - NAMED_MAX);
+	output_line(stdout, search.names);
+	if (search.failure.text[0] == '\0')
+		return 0;
+	output_line(stdout, search.failure.text);
+	return 1;
+}
+
+/* Returns false if the search is incomplete. It may have found tables anyway.
+ */
+static bool
+search_node(const char *resource, const char *name, const char **ret_tables,
+    struct why *why)
+{
+	static struct remote_nodes nodes;
+	static struct settings corosync;
+	struct remote_node *node;
+	char *rest;
+
+	*ret_tables = "";
+	if (geteuid() != 0)
+		return why_fail(why, "only root may");
+	(void)settings_read(&corosync);
+	remote_list(&corosync, &nodes);
+	node = remote_find(&nodes, name);
+	if (node == NULL)
+		return why_fail(why, "corosync.conf has no node of this name");
+	remote_start(node, REMOTE_COMMAND_UNLOGGED, resource);
+	if (!remote_finish(node))
+		return why_fail(why, "%s", node->why.text);
+	rest = node->output;
+	if (node->exit_status <= 1)
+		*ret_tables = strsep(&rest, "\n");
+	why_set(why, "%s", rest != NULL ? strsep(&rest, "\n") : "");
+	return node->exit_status == 0;
+}
+
+bool
+unlogged_tables_warn(const char *resource, const char *primary)
+{
+	const char *tables;
+	struct why why;
+
+	(void)fflush(stdout);
+	if (!search_node(resource, primary, &tables, &why))
+		output_line_format(stderr,
+		    "note: a switchover empties unlogged tables, and %s could not be searched for them: %s",
+		    primary, why.text);
+	if (tables[0] == '\0')
+		return false;
+	fputs(
+	    "warning: the switchover empties these unlogged tables: ", stderr);
+	output_line(stderr, tables);
+	return true;
+}

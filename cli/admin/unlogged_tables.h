@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * unlogged_tables.h - warns of the unlogged tables that a switchover empties.
+ *
+ * openGauss writes no WAL for their rows, so only the primary has them.
+ */
+#ifndef CLI_ADMIN_UNLOGGED_TABLES_H
+#define CLI_ADMIN_UNLOGGED_TABLES_H
+
+#include <stdbool.h>
+
+/* Names the primary's unlogged tables that have rows on stderr, and returns
+ * true if there are any. A failed search is only reported, because a switchover
+ * may be the remedy for a primary that does not answer. */
+bool unlogged_tables_warn(const char *resource, const char *primary);
+
+/* Carries out "gaussha unlogged-part", which only keeper/api/remote_command.h
+ * runs. It reads the resource's name, and prints a line with the tables. If the
+ * search is incomplete, a second line has the reason, and the result is 1. */
+int unlogged_part_main(void);
+
+#endif
