@@ -11,6 +11,7 @@
 #include "cli/items.h"
 #include "cpg/link/config.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/hazards_observe.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/restore_files.h"
@@ -43,12 +44,19 @@ add_level(void *context, const char *const columns[])
 	return true;
 }
 
-/* Reads synchronous_commit as set for single users and databases.  Finds none
- * if the server does not answer.  The setting can belong to a user, a database,
- * or a user in one database. */
+static bool
+add_running(void *facts, const char *const columns[])
+{
+	if (columns[0] != NULL && columns[1] != NULL)
+		hazards_assign_running(facts, columns[0], columns[1]);
+	return true;
+}
+
+/* Reads the running server's settings, and synchronous_commit as set for a
+ * user, a database, or a user in one database.  Finds none if the server does
+ * not answer. */
 static void
-observe_own_levels(
-    const struct instance *instance, struct check_database *database)
+observe_server(const struct instance *instance, struct check_database *database)
 {
 	static const char sql[] =
 	    "select case when setrole = 0 then 'database ' ||"
@@ -69,7 +77,9 @@ observe_own_levels(
 	struct session *session =
 	    session_open(instance, deadline, &failure, &why);
 
-	if (session != NULL)
+	if (session != NULL && session_ask(session, deadline,
+				   "select name, setting from pg_settings", 2,
+				   add_running, &database->settings, &why))
 		(void)session_ask(
 		    session, deadline, sql, 2, add_level, database, &why);
 	session_close(session);
@@ -135,56 +145,24 @@ try_gs_ctl(const struct instance *instance, struct check_database *database)
 	find_version(database);
 }
 
+/* Stores the settings that the rules outside of hazards.h need. */
 static void
-read_settings(const struct instance *instance, struct check_database *database)
+store_setting(const struct conf_entry *entry, void *context)
 {
-	static struct conf_setting settings[] = {
-		{ .name = "most_available_sync" },
-		{ .name = "synchronous_commit" },
-		{ .name = "hot_standby" },
-		{ .name = "wal_receiver_status_interval" },
-		{ .name = "listen_addresses" },
-		{ .name = "track_activities" },
-		{ .name = "enable_ffic_log" },
-		{ .name = "enable_thread_pool" },
-		{ .name = "remote_read_mode" },
-		{ .name = "recovery_parse_workers" },
-		{ .name = "max_wal_senders" },
-	};
-	char workers[16], senders[16];
-	struct {
-		char *to;
-		size_t size;
-	} targets[] = {
-		{ database->most_available_sync,
-		    sizeof(database->most_available_sync) },
-		{ database->synchronous_commit,
-		    sizeof(database->synchronous_commit) },
-		{ database->hot_standby, sizeof(database->hot_standby) },
-		{ database->wal_receiver_status_interval,
-		    sizeof(database->wal_receiver_status_interval) },
-		{ database->listen_addresses,
-		    sizeof(database->listen_addresses) },
-		{ database->track_activities,
-		    sizeof(database->track_activities) },
-		{ database->enable_ffic_log,
-		    sizeof(database->enable_ffic_log) },
-		{ database->enable_thread_pool,
-		    sizeof(database->enable_thread_pool) },
-		{ database->remote_read_mode,
-		    sizeof(database->remote_read_mode) },
-		{ workers, sizeof(workers) },
-		{ senders, sizeof(senders) },
-	};
+	struct check_database *database = context;
 
-	if (!conf_file_read(instance, "postgresql.conf", settings,
-		sizeof(settings) / sizeof(settings[0]), &database->unreadable))
-		return;
-	for (size_t i = 0; i < sizeof(targets) / sizeof(targets[0]); i++)
-		snprintf(
-		    targets[i].to, targets[i].size, "%s", settings[i].value);
-	database->parse_workers = strtol(workers, NULL, 10);
-	database->wal_senders = strtol(senders, NULL, 10);
+	if (strcasecmp(entry->name, "hot_standby") == 0)
+		TEXT_COPY(database->hot_standby, entry->value);
+	else if (strcasecmp(entry->name, "listen_addresses") == 0)
+		TEXT_COPY(database->listen_addresses, entry->value);
+	else if (strcasecmp(entry->name, "enable_ffic_log") == 0)
+		TEXT_COPY(database->enable_ffic_log, entry->value);
+	else if (strcasecmp(entry->name, "enable_thread_pool") == 0)
+		TEXT_COPY(database->enable_thread_pool, entry->value);
+	else if (strcasecmp(entry->name, "remote_read_mode") == 0)
+		TEXT_COPY(database->remote_read_mode, entry->value);
+	else if (strcasecmp(entry->name, "recovery_parse_workers") == 0)
+		database->parse_workers = strtol(entry->value, NULL, 0);
 }
 
 /* If Corosync knows a node by name, or none at all, the hosts of replconninfo
@@ -293,13 +271,15 @@ check_observe_database(const struct cib_database *of,
 	try_gs_ctl(&instance, ret_database);
 	(void)conf_file_is_accepted(
 	    &instance, "postgresql.conf", &ret_database->refusal);
-	read_settings(&instance, ret_database);
+	conf_walk(&instance, "postgresql.conf", store_setting, ret_database);
+	hazards_observe(&instance, "postgresql.conf", &ret_database->settings);
 	check_observe_wal(&instance, ret_database);
 	check_observe_region(&instance, of->regions, &ret_database->region);
 	read_peers(&instance, corosync->addresses, ret_database);
+	ret_database->settings.nstandbys = ret_database->npeers;
 	ret_database->open_port = replconninfo_find_open_port(&instance);
 	check_observe_server_files(&instance, &ret_database->files);
-	observe_own_levels(&instance, ret_database);
+	observe_server(&instance, ret_database);
 	(void)restore_slot_find(&instance, ret_database->recovery_slot);
 }
 
@@ -321,54 +301,37 @@ suggest_setting(const struct examined_database *at, struct finding *finding,
 	suggest_gs_guc(at, finding, "reload", setting);
 }
 
-static bool
-is_local(const char *value)
+/* gs_guc does not edit included files. */
+static void
+report_hazard(const struct examined_database *at, const struct hazard *hazard)
 {
-	return strcasecmp(value, "local") == 0;
+	struct finding *finding = findings_add(at->findings,
+	    hazard->grade == HAZARD_RISK ? SEVERITY_WARNING : SEVERITY_FAULT,
+	    at->of->name, "%s%s",
+	    hazard->grade == HAZARD_FATAL ? "this node would not start again: "
+					  : "",
+	    hazard->what.text);
+	char setting[128];
+
+	if (hazard->safe == NULL || hazard->included[0] != '\0')
+		return;
+	snprintf(setting, sizeof(setting), "%s=%s", hazard->name, hazard->safe);
+	findings_set_guc_remedy(finding, at->database->owner, at->of->datadir,
+	    hazard->needs_restart ? "set" : "reload", setting,
+	    hazard->needs_restart ? "on every node; then gaussha restart" : "");
 }
 
-/* The value can have a unit, as in "0s". */
-static bool
-is_zero(const char *value)
-{
-	return value[0] == '0' && (value[1] < '0' || value[1] > '9');
-}
-
+/* Skips the fatal value that is already reported as the node's defect. */
 static void
 check_settings(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
-	const struct {
-		const char *name, *value;
-		bool (*is_bad)(const char *value);
-		const char *good, *why;
-	} rows[] = {
-		{ "most_available_sync", database->most_available_sync,
-		    conf_value_is_on, "off",
-		    "a primary without standbys acknowledges commits alone" },
-		{ "synchronous_commit", database->synchronous_commit,
-		    conf_value_is_off, "on",
-		    "commits are acknowledged before they are written" },
-		{ "synchronous_commit", database->synchronous_commit, is_local,
-		    "on",
-		    "commits are acknowledged before a standby has them" },
-		/* Without it pg_stat_replication is empty, and waiting commits
-		 * are not recorded. */
-		{ "track_activities", database->track_activities,
-		    conf_value_is_off, "on",
-		    "the keepers see neither standbys nor commits that wait" },
-		{ "wal_receiver_status_interval",
-		    database->wal_receiver_status_interval, is_zero, "5s",
-		    "a standby never reports its position: commits wait" },
-	};
+	struct hazard hazard;
 
-	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
-		if (rows[i].is_bad(rows[i].value))
-			suggest_setting(at,
-			    findings_add(at->findings, SEVERITY_FAULT,
-				at->of->name, "%s is %s: %s", rows[i].name,
-				rows[i].value, rows[i].why),
-			    rows[i].name, rows[i].good);
+	for (unsigned i = 0;
+	     decide_hazard_next(&database->settings, &i, &hazard);)
+		if (strcmp(hazard.what.text, database->files.start.cause) != 0)
+			report_hazard(at, &hazard);
 }
 
 /* A primary keeps all WAL that it could not archive. */
@@ -406,7 +369,8 @@ check_own_levels(const struct examined_database *at)
 		const struct check_own_level *own =
 		    &at->database->own_levels[i];
 
-		if (conf_value_is_off(own->level) || is_local(own->level))
+		if (conf_value_is_off(own->level) ||
+		    strcasecmp(own->level, "local") == 0)
 			findings_set_remedy(
 			    findings_add(at->findings, SEVERITY_WARNING,
 				at->of->name,
@@ -552,23 +516,6 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 }
 
 static void
-check_senders(const struct examined_database *at)
-{
-	long senders = at->database->wal_senders;
-	unsigned npeers = at->database->npeers;
-
-	if (senders <= 0 || senders >= (long)WAL_SENDERS_NEEDED(npeers))
-		return;
-	suggest_gs_guc(at,
-	    findings_add(at->findings,
-		senders < (long)npeers ? SEVERITY_FAULT : SEVERITY_WARNING,
-		at->of->name,
-		"max_wal_senders is %ld, but %u standbys need %u while one is built: raise it on every node, then run gaussha restart",
-		senders, npeers, WAL_SENDERS_NEEDED(npeers)),
-	    "set", WAL_SENDERS_FOR_ALL);
-}
-
-static void
 check_peers(const struct examined_database *at)
 {
 	unsigned nnodes = at->facts->corosync.nnodes;
@@ -705,7 +652,6 @@ decide_check_database(
 	check_hot_standby(&at);
 	check_crash_report(&at);
 	check_listening(&at);
-	check_senders(&at);
 	check_peers(&at);
 	check_strangers(&at);
 	decide_check_access(&at);

@@ -11,6 +11,7 @@
 #include "cli/check/check_server_files.h"
 #include "cli/check/check_watchdog.h"
 #include "cli/cib.h"
+#include "gauss/files/hazards.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/wal_files.h"
@@ -44,12 +45,10 @@ struct check_database {
 	char gs_ctl_version[96];
 	unsigned version[2]; /* openGauss's; 0 if unknown */
 	bool is_lite;        /* by the version string, which may omit it */
-	char most_available_sync[16], synchronous_commit[16], hot_standby[16];
-	char track_activities[16], remote_read_mode[24];
-	char wal_receiver_status_interval[16], listen_addresses[256];
+	struct hazard_facts settings;
+	char hot_standby[16], remote_read_mode[24], listen_addresses[256];
 	char enable_ffic_log[16], enable_thread_pool[16];
 	long parse_workers; /* recovery_parse_workers; 0 if not configured */
-	long wal_senders;   /* max_wal_senders, likewise */
 	unsigned nown_levels;
 	/* synchronous_commit as ALTER USER or ALTER DATABASE set it */
 	struct check_own_level {

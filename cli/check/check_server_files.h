@@ -46,8 +46,6 @@ void decide_check_server_files(const struct check_server_files *files,
 #define THREAD_POOL_RISK                                                       \
 	"enable_thread_pool is off: whoever reaches the clients' port may become the superuser, because openGauss does not always ask for a password there"
 
-/* Each standby needs a WAL sender, and two while it is built. */
-#define WAL_SENDERS_NEEDED(nstandbys) ((nstandbys) + 1)
 /* Enough for eight standbys that are built at the same time. gs_initdb may set
  * only 4. */
 #define WAL_SENDERS_FOR_ALL "max_wal_senders=16"

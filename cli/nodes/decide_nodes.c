@@ -9,6 +9,7 @@
 #include "cli/items.h"
 #include "cli/setup/plan.h"
 #include "cpg/decide_device_votes.h"
+#include "gauss/files/hazards.h"
 
 #define NOT_FENCED                                                             \
 	"%s is not fenced yet, and may still run: wait until crm_mon -1 shows it as OFFLINE"

@@ -6,11 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/check_server_files.h"
 #include "cli/settings/hba_edit.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/fingerprint.h"
 #include "gauss/files/hba.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -284,99 +282,6 @@ const char *
 change_file(const struct change *change)
 {
 	return change->kind == CHANGE_SET ? "postgresql.conf" : "pg_hba.conf";
-}
-
-/* An entry of the lock table needs at least this much shared memory. */
-#define LOCK_BYTES 270
-
-static bool
-is_zero(const char *value)
-{
-	value += strspn(value, "+-");
-	return value[0] == '0' && value[strcspn(value, "123456789")] == '\0';
-}
-
-static bool
-is_weak_commit(const char *value)
-{
-	return !conf_value_is_on(value) &&
-	       !text_has_word_any_case("remote_apply", value);
-}
-
-static const struct {
-	const char *names;
-	bool (*is_refused)(const char *value); /* NULL: every value */
-	const char *reason;
-} refusals[] = {
-	{ "synchronous_standby_names most_available_sync enable_stream_replication",
-	    NULL,
-	    "is managed by GaussHA: change sync_standbys or sync_least with pcs resource update (with mode=lite, use gs_guc on each node)" },
-	{ "synchronous_commit", is_weak_commit,
-	    "must be on or remote_apply, or a failover could lose commits: lower it only for a session, with SET" },
-	{ "max_size_for_xlog_prune", NULL,
-	    "is managed by GaussHA: change wal_limit with pcs resource update" },
-	{ "upgrade_mode", NULL, "is managed by GaussHA: use gaussha upgrade" },
-	{ "enable_dcf", conf_value_is_on,
-	    "would replace the replication that GaussHA manages: leave it off" },
-	{ "track_activities", conf_value_is_off,
-	    "shows GaussHA the standbys and the commits that wait: leave it on" },
-	{ "enable_thread_pool", conf_value_is_off,
-	    "keeps clients from copying the database without a password: leave it on" },
-	{ "wal_receiver_status_interval max_wal_senders max_replication_slots",
-	    is_zero, "is needed for replication: choose a value above 0" },
-};
-
-bool
-decide_change_setting(const struct change_item *item, struct why *why)
-{
-	for (size_t i = 0; i < sizeof(refusals) / sizeof(refusals[0]); i++)
-		if (text_has_word(refusals[i].names, item->name) &&
-		    (refusals[i].is_refused == NULL ||
-			refusals[i].is_refused(item->value)))
-			return why_fail(
-			    why, "%s %s", item->name, refusals[i].reason);
-	why_set(why,
-	    "%s belongs to a single node: change it there with gs_guc, as the database's owner",
-	    item->name);
-	return !fingerprint_is_per_node(item->name);
-}
-
-static bool
-sets_any(const struct change *change, const char *names)
-{
-	for (unsigned i = 0; i < change->n; i++)
-		if (text_has_word(names, change->items[i].name))
-			return true;
-	return false;
-}
-
-bool
-decide_change_limits(const struct change *change,
-    const struct change_facts *facts, struct why *why)
-{
-	double table_bytes =
-	    (double)facts->locks * (double)facts->sessions * LOCK_BYTES;
-	unsigned senders = WAL_SENDERS_NEEDED(facts->nodes.n);
-
-	if (sets_any(change, "max_wal_senders") && facts->senders < senders)
-		why_set(why,
-		    "the standbys and a rebuild need more WAL senders: set max_wal_senders to %u or more",
-		    senders);
-	else if (sets_any(change, "max_locks_per_transaction") &&
-		 facts->locks < facts->primary_locks)
-		why_set(why,
-		    "no standby would start with a max_locks_per_transaction below the running primary's %lld: lower it by hand, as in doc/settings.md",
-		    facts->primary_locks);
-	else if (
-	    sets_any(change,
-		"max_locks_per_transaction max_connections max_prepared_transactions") &&
-	    facts->memory_bytes > 0 && table_bytes > facts->memory_bytes)
-		why_set(why,
-		    "the server would not start, because %lld locks for each of %lld sessions exceed the memory: choose a lower value",
-		    facts->locks, facts->sessions);
-	else
-		return true;
-	return false;
 }
 
 /* The server has no way to try a rule, and ignores the whole file if it rejects

@@ -53,28 +53,18 @@ bool change_parse(const char *text, struct change *ret_change, struct why *why);
 const char *change_file(const struct change *change);
 
 /*
- * The decisions below refuse changes that openGauss would accept, but that
- * would harm the cluster.  Pure.  Each check returns false and sets *why to
- * refuse.
+ * decide_change_rule() refuses a rule that openGauss would accept, but that
+ * would harm the cluster.  gauss/files/hazards.h does so for settings.
  */
 
-/* One node with the change.  A number is 0 if it is unknown. */
+/* One node with the change. */
 struct change_facts {
 	const char *owner;
 	struct hba_nodes nodes;
 	/* Of host and local_host of each of nodes.peers. */
 	enum hba_locality peer_locality[PEERS_MAX], own_locality[PEERS_MAX];
 	bool has_tls, has_authority; /* ssl and ssl_ca_file */
-	long long senders, locks, sessions;
-	long long primary_locks; /* in use, if this node is the primary */
-	double memory_bytes;
 };
-
-/* Refuses what is wrong on any cluster. */
-bool decide_change_setting(const struct change_item *item, struct why *why);
-
-bool decide_change_limits(const struct change *change,
-    const struct change_facts *facts, struct why *why);
 
 /* before and after are the texts of pg_hba.conf. */
 bool decide_change_rule(const struct change *change,

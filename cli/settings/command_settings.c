@@ -27,6 +27,7 @@
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
+#include "gauss/files/hazards.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
 
@@ -447,7 +448,8 @@ command_set(const struct arguments *arguments)
 			(void)output_failure(&why);
 			return STATUS_USAGE;
 		}
-		if (!decide_change_setting(&change.items[i], &why))
+		if (!decide_hazard_may_set(
+			change.items[i].name, change.items[i].value, &why))
 			return output_failure(&why);
 	}
 	return rollout_run(arguments, &change);

@@ -12,6 +12,7 @@
 #include "cli/settings/change.h"
 #include "cli/settings/settings_part.h"
 #include "cli/status_lookup.h"
+#include "gauss/files/hazards.h"
 #include "lib/fnv1a.h"
 #include "lib/shell_words.h"
 
@@ -82,7 +83,7 @@ compare_setting(struct comparison *comparison, const char *name)
 
 	strcpy(item.name, name);
 	strcpy(item.value, primary);
-	is_usable &= decide_change_setting(&item, NULL);
+	is_usable &= decide_hazard_may_set(name, primary, NULL);
 	for (unsigned i = 1; i < comparison->n; i++) {
 		(void)find_value(&comparison->nodes[i], name, value);
 		if (strcmp(value, primary) == 0)

@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/sysinfo.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -22,6 +21,8 @@
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/fingerprint.h"
+#include "gauss/files/hazards.h"
+#include "gauss/files/hazards_observe.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/requirements.h"
@@ -53,7 +54,6 @@ struct server_setting {
 struct local_change {
 	struct instance instance;
 	struct hba_nodes nodes;
-	bool is_primary;
 	unsigned nsettings; /* 0 unless the server answers */
 	struct server_setting settings[LOCAL_CHANGE_SETTINGS_MAX];
 	/* The file without and with the change. */
@@ -107,7 +107,6 @@ local_change_observe(struct local_change *local)
 	struct moment deadline = moment_after(moment_now(), QUERY_MS);
 	struct instance *instance = &local->instance;
 	enum session_failure failure;
-	struct server_state state;
 	struct session *session;
 	struct why why;
 	pid_t pid;
@@ -120,8 +119,6 @@ local_change_observe(struct local_change *local)
 	session = session_open(instance, deadline, &failure, &why);
 	if (session == NULL)
 		return;
-	local->is_primary = session_state(session, deadline, &state, &why) &&
-			    state.role == ROLE_PRIMARY;
 	(void)session_ask(session, deadline,
 	    "select lower(name), setting, unit, context, case when source ="
 	    " 'default' and vartype <> 'string' then setting"
@@ -200,50 +197,25 @@ local_change_edit(
 	return true;
 }
 
-/* Returns the value at the next start, or 0 if it is unknown. */
-static long long
-next_number(const struct local_change *local, const char *name)
+static void
+observe_hazards(const struct local_change *local, const char *file,
+    struct hazard_facts *ret_facts)
 {
-	const struct server_setting *running =
-	    local_change_setting(local, name);
-	struct conf_setting setting = { .name = name };
-
-	conf_file_parse(local->after, &setting, 1);
-	return strtoll(
-	    setting.found || running == NULL ? setting.value : running->value,
-	    NULL, 0);
-}
-
-static bool
-is_within_limits(const struct local_change *local, const struct change *change,
-    struct why *why)
-{
-	const struct server_setting *locks =
-	    local_change_setting(local, "max_locks_per_transaction");
-	struct change_facts facts = {
-		.nodes = local->nodes,
-		.senders = next_number(local, "max_wal_senders"),
-		.locks = next_number(local, "max_locks_per_transaction"),
-		.sessions = next_number(local, "max_connections") +
-			    next_number(local, "max_prepared_transactions"),
-	};
-	struct sysinfo host;
-
-	if (local->is_primary && locks != NULL)
-		facts.primary_locks = strtoll(locks->value, NULL, 10);
-	if (sysinfo(&host) == 0)
-		facts.memory_bytes =
-		    ((double)host.totalram + (double)host.totalswap) *
-		    host.mem_unit;
-	return decide_change_limits(change, &facts, why);
+	hazards_observe(&local->instance, file, ret_facts);
+	ret_facts->nstandbys = local->nodes.n;
+	for (unsigned i = 0; i < local->nsettings; i++)
+		hazards_assign_running(ret_facts, local->settings[i].name,
+		    local->settings[i].value);
 }
 
 /* Returns false and sets *why if there is no verdict on this postgresql.conf.
  */
 static bool
-examine_settings(const struct instance *instance, const char *text,
-    struct requirements *ret_found, struct why *why)
+examine_settings(const struct local_change *local, const char *text,
+    struct requirements *ret_found, struct hazard_facts *ret_facts,
+    struct why *why)
 {
+	const struct instance *instance = &local->instance;
 	struct moment deadline = moment_after(moment_now(), TRIAL_MS);
 	int error = owner_file_write(instance, TRIAL_FILE, text, strlen(text));
 	struct defect defect;
@@ -252,10 +224,13 @@ examine_settings(const struct instance *instance, const char *text,
 	if (error != 0)
 		return why_fail(why, "cannot write in %.300s: %s",
 		    instance->datadir, strerror(-error));
-	is_known = conf_trial_run_file(instance, TRIAL_FILE, deadline, &defect);
+	is_known =
+	    conf_trial_run_file(instance, TRIAL_FILE, deadline, &defect) &&
+	    requirements_examine_file(
+		instance, TRIAL_FILE, deadline, ret_found);
+	observe_hazards(local, TRIAL_FILE, ret_facts);
 	(void)owner_file_remove(instance, TRIAL_FILE);
-	if (!is_known ||
-	    !requirements_examine_with(instance, text, deadline, ret_found))
+	if (!is_known)
 		return why_fail(why,
 		    "gaussdb did not finish its check of the settings: run gaussha check, and try again");
 	if (defect.kind != DEFECT_NONE)
@@ -294,14 +269,16 @@ static enum local_verdict
 try_settings(const struct local_change *local, const struct change *change,
     struct why *why)
 {
+	static struct hazard_facts before, after;
 	struct requirements with = { 0 }, without;
 	const char *cause = with.start.cause;
 
-	if (!examine_settings(&local->instance, local->after, &with, why))
+	if (!examine_settings(local, local->after, &with, &after, why))
 		return LOCAL_UNKNOWN;
 	without = with;
+	observe_hazards(local, "postgresql.conf", &before);
 	if ((with.start.kind != DEFECT_NONE || with.tls.kind != DEFECT_NONE) &&
-	    !examine_settings(&local->instance, local->before, &without, why))
+	    !examine_settings(local, local->before, &without, &before, why))
 		return LOCAL_UNKNOWN;
 	if (with.start.kind != DEFECT_NONE &&
 	    strcmp(cause, without.start.cause) == 0) {
@@ -316,7 +293,7 @@ try_settings(const struct local_change *local, const struct change *change,
 		 without.tls.kind == DEFECT_NONE)
 		why_set(why, "%s: install the files on every node first",
 		    with.tls.cause);
-	else if (is_within_limits(local, change, why))
+	else if (decide_hazard_may_change(&before, &after, why))
 		return LOCAL_ACCEPTED;
 	return LOCAL_REJECTED;
 }

@@ -30,6 +30,7 @@
 #include "cli/tool.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
+#include "gauss/files/hazards.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/small_file.h"

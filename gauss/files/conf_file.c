@@ -442,7 +442,8 @@ static void
 walk_file(struct walk *walk, const char *path)
 {
 	char name[CONF_NAME_MAX] = "", value[CONF_VALUE_MAX] = "";
-	struct conf_entry entry = { path, 0, "", name, value };
+	struct conf_entry entry = { path, 0, "", name, value,
+		walk->nfiles > 0 };
 	char *text = malloc(CONF_FILE_MAX), *rest = text, included[PATH_MAX];
 
 	if (text == NULL || walk->nfiles++ >= FILES_MAX ||
@@ -468,13 +469,13 @@ walk_file(struct walk *walk, const char *path)
 }
 
 void
-conf_walk(const struct instance *instance,
+conf_walk(const struct instance *instance, const char *name,
     void (*visit)(const struct conf_entry *entry, void *context), void *context)
 {
 	struct walk walk = { instance, visit, context, 0 };
-	char path[PATH_MAX + 32];
+	char path[PATH_MAX + NAME_MAX];
 
-	snprintf(path, sizeof(path), "%s/postgresql.conf", instance->datadir);
+	snprintf(path, sizeof(path), "%s/%s", instance->datadir, name);
 	walk_file(&walk, path);
 }
 
@@ -512,24 +513,40 @@ read_unit(const char *text, double *ret_size)
 	return false;
 }
 
-/* Parses a number and converts it to the given unit. */
+/* Converts a number to the given unit. suffix is the text after its digits. */
+static bool
+convert_number(const char *suffix, const char *unit, double *number)
+{
+	char name[8], more;
+	int n = sscanf(suffix, "%7s %c", name, &more);
+	double size, base;
+
+	if (n < 1)
+		return true;
+	if (n > 1 || !isalpha((unsigned char)name[0]) ||
+	    !read_unit(name, &size) || !read_unit(unit, &base))
+		return false;
+	*number = *number * size / base;
+	return true;
+}
+
 static bool
 read_number(const char *text, const char *unit, double *ret_number)
 {
-	double size, base;
 	char *end;
 
 	*ret_number = strtod(text, &end);
-	if (end == text || !isfinite(*ret_number))
-		return false;
-	while (isspace((unsigned char)*end))
-		end++;
-	if (*end == '\0')
-		return true;
-	if (!read_unit(end, &size) || !read_unit(unit, &base))
-		return false;
-	*ret_number *= size / base;
-	return true;
+	return end != text && isfinite(*ret_number) &&
+	       convert_number(end, unit, ret_number);
+}
+
+bool
+conf_value_integer(const char *text, const char *unit, double *ret_number)
+{
+	char *end;
+
+	*ret_number = (double)strtoll(text, &end, 0);
+	return end != text && convert_number(end, unit, ret_number);
 }
 
 bool

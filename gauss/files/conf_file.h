@@ -71,7 +71,8 @@ bool conf_file_is_accepted(
 bool conf_file_port(const char *text, unsigned *ret_port);
 
 /*
- * conf_walk() reads postgresql.conf together with the files that it includes.
+ * conf_walk() reads a file of the data directory together with the files that
+ * it includes.
  */
 
 struct conf_entry {
@@ -80,12 +81,13 @@ struct conf_entry {
 	const char *line; /* without its newline */
 	/* Both are "" if the line is not understood. */
 	const char *name, *value;
+	bool is_included;
 };
 
 /* Calls visit for each line that is neither blank nor a comment, in the order
  * in which the server reads them. A file that cannot be read is visited as an
  * empty line with the number 0. */
-void conf_walk(const struct instance *instance,
+void conf_walk(const struct instance *instance, const char *name,
     void (*visit)(const struct conf_entry *entry, void *context),
     void *context);
 
@@ -98,6 +100,10 @@ void conf_walk(const struct instance *instance,
  * false for an invalid value, and for "". */
 bool conf_value_is_on(const char *text);
 bool conf_value_is_off(const char *text);
+
+/* Parses an integer as the server does, also in octal or hexadecimal, and
+ * converts it to a unit of pg_settings. Returns false if it is invalid. */
+bool conf_value_integer(const char *text, const char *unit, double *ret_number);
 
 enum setting_change {
 	SETTING_IS_SAME,

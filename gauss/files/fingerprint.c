@@ -2,7 +2,6 @@
 #include "gauss/files/fingerprint.h"
 
 #include <ctype.h>
-#include <fnmatch.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -10,6 +9,7 @@
 #include <string.h>
 
 #include "gauss/files/conf_file.h"
+#include "gauss/files/hazards.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
@@ -116,31 +116,9 @@ fingerprint_read_hba(const struct instance *instance,
 }
 
 bool
-fingerprint_is_per_node(const char *name)
-{
-	static const char *const patterns[] = { "port", "*_port",
-		"listen_addresses", "local_bind_address", "application_name",
-		"pgxc_node_name", "available_zone", "*replconninfo*",
-		"repl_uuid", "repl_auth_mode", "recovery_min_apply_delay",
-		"*cluster_run_mode", "*_directory", "unix_socket_*",
-		"config_file", "hba_file", "ident_file", "external_pid_file",
-		"xlog_*file_path", "include", "include_*", "dcf_*", "ss_*" };
-
-	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++)
-		if (fnmatch(patterns[i], name, 0) == 0)
-			return true;
-	return false;
-}
-
-bool
 fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
     char ret_value[CONF_VALUE_MAX])
 {
-	/* GaussHA changes these, and not on all nodes at the same time. */
-	static const char managed[] =
-	    "synchronous_standby_names most_available_sync synchronous_commit "
-	    "enable_stream_replication max_size_for_xlog_prune upgrade_mode "
-	    "default_transaction_read_only";
 	struct text_line line;
 
 	while (text_next_line(text, &line)) {
@@ -148,8 +126,7 @@ fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
 			continue;
 		for (char *at = ret_name; *at != '\0'; at++)
 			*at = (char)tolower((unsigned char)*at);
-		if (!fingerprint_is_per_node(ret_name) &&
-		    !text_has_word(managed, ret_name))
+		if (!hazards_may_differ(ret_name))
 			return true;
 	}
 	return false;

@@ -43,10 +43,6 @@ uint32_t fingerprint_hash_hba(
 uint32_t fingerprint_read_hba(const struct instance *instance,
     const struct peer_address peers[], unsigned npeers);
 
-/* Returns true for a setting, in lower case, that describes one node: its
- * addresses, paths and place in the replication. Pure. */
-bool fingerprint_is_per_node(const char *name);
-
 /* Advances *text, from postgresql.conf, past the next assignment that should be
  * equal on all nodes. The name is in lower case. Pure. */
 bool fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],

@@ -9,11 +9,12 @@
 #include <strings.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/sysinfo.h>
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
+#include "gauss/files/hazards.h"
+#include "gauss/files/hazards_observe.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/server_directories.h"
 #include "gauss/files/small_file.h"
@@ -24,58 +25,30 @@
 #include "lib/why.h"
 
 #define FULL_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 64)
-#define PAGE_BYTES    8192
 #define PEM_HEAD_MAX  32768
 #define SEPARATORS    ", \t\""
 
-enum setting {
-	SSL,
-	CERTIFICATE,
-	KEY,
-	AUTHORITY,
-	HBA,
-	LIBRARIES,
-	LIBRARY_PATH,
-	ADDRESSES,
-	BUFFERS,
-	NSETTINGS
-};
-
-static const struct {
-	const char *name, *fallback;
-} settings[NSETTINGS] = {
-	[SSL] = { "ssl", "off" },
-	[CERTIFICATE] = { "ssl_cert_file", "server.crt" },
-	[KEY] = { "ssl_key_file", "server.key" },
-	[AUTHORITY] = { "ssl_ca_file", "" },
-	[HBA] = { "hba_file", "pg_hba.conf" },
-	[LIBRARIES] = { "shared_preload_libraries", "" },
-	[LIBRARY_PATH] = { "dynamic_library_path", "$libdir" },
-	[ADDRESSES] = { "listen_addresses", "" },
-	[BUFFERS] = { "shared_buffers", "0" },
-};
-
 struct examination {
 	const struct instance *instance;
-	char values[NSETTINGS][CONF_VALUE_MAX];
-	struct requirements *result;
+	struct hazard_facts facts;
 };
 
-static void
-read_line(const struct conf_entry *entry, void *context)
+static const char *
+value_of(const struct examination *exam, const char *setting)
 {
-	struct examination *exam = context;
-	struct requirements *result = exam->result;
+	return hazards_text(&exam->facts, setting);
+}
+
+static void
+stamp_line(const struct conf_entry *entry, void *context)
+{
+	struct requirements *result = context;
 	size_t n = strlen(entry->line) + 1;
 
 	result->exact_stamp =
 	    fnv1a_add(result->exact_stamp + entry->number, entry->line, n);
 	if (strcasecmp(entry->name, "synchronous_standby_names") != 0)
 		result->stamp = fnv1a_add(result->stamp, entry->line, n);
-	for (size_t i = 0; i < NSETTINGS; i++)
-		if (strcasecmp(entry->name, settings[i].name) == 0)
-			snprintf(exam->values[i], CONF_VALUE_MAX, "%s",
-			    entry->value);
 }
 
 /* Changes when the server or a library is replaced or removed. */
@@ -137,7 +110,7 @@ has_key_password(const struct examination *exam, struct why *why)
 {
 	static const char *const names[] = { "server.key.cipher",
 		"server.key.rand" };
-	const char *key = exam->values[KEY];
+	const char *key = value_of(exam, "ssl_key_file");
 	int n = key[0] == '/' ? (int)(strrchr(key, '/') + 1 - key) : 0;
 	char name[CONF_VALUE_MAX + 32], path[FULL_PATH_MAX];
 
@@ -152,36 +125,39 @@ has_key_password(const struct examination *exam, struct why *why)
 
 static bool
 has_pem_file(
-    const struct examination *exam, enum setting setting, struct why *why)
+    const struct examination *exam, const char *setting, struct why *why)
 {
 	static char text[PEM_HEAD_MAX];
 	char path[FULL_PATH_MAX];
 
-	locate_file(exam, exam->values[setting], path);
+	locate_file(exam, value_of(exam, setting), path);
 	if (!is_private(path, why))
 		return false;
 	if (small_file_read_head("/", path, text, sizeof(text)) < 0 ||
 	    strstr(text, "-----BEGIN ") == NULL)
 		return why_fail(why, "%s is not in the format PEM", path);
-	return setting != KEY || strstr(text, "ENCRYPTED") == NULL ||
-	       has_key_password(exam, why);
+	return strcmp(setting, "ssl_key_file") != 0 ||
+	       strstr(text, "ENCRYPTED") == NULL || has_key_password(exam, why);
+}
+
+static bool
+has_tls_file(
+    const struct examination *exam, const char *setting, struct why *why)
+{
+	if (has_pem_file(exam, setting, why))
+		return true;
+	why_prefix(why, "ssl is on, but %s is unusable", setting);
+	return false;
 }
 
 static bool
 has_tls_files(const struct examination *exam, struct why *why)
 {
-	enum setting last =
-	    exam->values[AUTHORITY][0] == '\0' ? KEY : AUTHORITY;
-
-	if (!conf_value_is_on(exam->values[SSL]))
-		return true;
-	for (enum setting i = CERTIFICATE; i <= last; i++)
-		if (!has_pem_file(exam, i, why)) {
-			why_prefix(why, "ssl is on, but %s is unusable",
-			    settings[i].name);
-			return false;
-		}
-	return true;
+	return !conf_value_is_on(value_of(exam, "ssl")) ||
+	       (has_tls_file(exam, "ssl_cert_file", why) &&
+		   has_tls_file(exam, "ssl_key_file", why) &&
+		   (value_of(exam, "ssl_ca_file")[0] == '\0' ||
+		       has_tls_file(exam, "ssl_ca_file", why)));
 }
 
 static bool
@@ -230,10 +206,11 @@ has_valid_rules(const struct examination *exam, struct why *why)
 	static char text[CONF_FILE_HBA_MAX];
 	char path[FULL_PATH_MAX];
 
-	locate_file(exam, exam->values[HBA], path);
+	locate_file(exam, value_of(exam, "hba_file"), path);
 	if (small_file_read("/", path, text, sizeof(text)) < 0)
 		return is_accessible(path, R_OK, why);
-	if (hba_allows_start(text, conf_value_is_on(exam->values[SSL]), why))
+	if (hba_allows_start(
+		text, conf_value_is_on(value_of(exam, "ssl")), why))
 		return true;
 	why_prefix(why, "%s", path);
 	return false;
@@ -245,15 +222,18 @@ has_library(const struct examination *exam, const char *name, struct why *why)
 {
 	static const char prefix[] = "$libdir/";
 	char directory[PATH_MAX + 32] = "", path[FULL_PATH_MAX];
+	bool is_in_libdir = strncmp(name, prefix, strlen(prefix)) == 0;
 
-	if (strncmp(name, prefix, strlen(prefix)) == 0)
+	if (is_in_libdir)
 		name += strlen(prefix);
 	if (name[0] != '/') {
 		snprintf(directory, sizeof(directory), "%s/lib/postgresql/",
 		    exam->instance->gausshome);
 		/* The server folds a name without quotes to lower case. */
-		if (strpbrk(name, "/ABCDEFGHIJKLMNOPQRSTUVWXYZ") != NULL ||
-		    strcmp(exam->values[LIBRARY_PATH], "$libdir") != 0 ||
+		if (strpbrk(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != NULL ||
+		    (!is_in_libdir && strchr(name, '/') != NULL) ||
+		    strcmp(value_of(exam, "dynamic_library_path"), "$libdir") !=
+			0 ||
 		    access(directory, X_OK) != 0)
 			return true;
 	}
@@ -262,6 +242,18 @@ has_library(const struct examination *exam, const char *name, struct why *why)
 		return true;
 	snprintf(path, sizeof(path), "%s%s.so", directory, name);
 	return is_accessible(path, R_OK, why);
+}
+
+/* Without such a library every session fails, also the one that ends a start.
+ */
+static bool
+has_plugin(const struct examination *exam, const char *name, struct why *why)
+{
+	char path[CONF_VALUE_MAX + 16];
+
+	snprintf(path, sizeof(path), "%s%s",
+	    strchr(name, '/') == NULL ? "$libdir/plugins/" : "", name);
+	return has_library(exam, path, why);
 }
 
 /* Names are not resolved, because a name server may hang. */
@@ -289,50 +281,42 @@ has_address(const struct examination *exam, const char *text, struct why *why)
 }
 
 static bool
-has_each(const struct examination *exam, enum setting setting,
+has_each(const struct examination *exam, const char *setting,
     bool (*has)(const struct examination *, const char *, struct why *),
     struct why *why)
 {
-	char list[CONF_VALUE_MAX], *rest = strcpy(list, exam->values[setting]);
+	char list[CONF_VALUE_MAX],
+	    *rest = strcpy(list, value_of(exam, setting));
 	const char *item;
 
 	while ((item = strsep(&rest, SEPARATORS)) != NULL)
 		if (item[0] != '\0' && !has(exam, item, why)) {
-			why_prefix(why, "%s in postgresql.conf",
-			    settings[setting].name);
+			why_prefix(why, "%s in postgresql.conf", setting);
 			return false;
 		}
 	return true;
 }
 
-/* By default the kernel refuses a segment that exceeds memory and swap. */
 static bool
-has_memory(const struct examination *exam, struct why *why)
+has_no_fatal_value(const struct examination *exam, struct why *why)
 {
-	unsigned long long bytes;
-	struct sysinfo info;
-	char pages[32];
+	struct hazard hazard;
 
-	if (sysinfo(&info) != 0)
-		return true;
-	bytes = ((unsigned long long)info.totalram + info.totalswap) *
-		info.mem_unit;
-	snprintf(pages, sizeof(pages), "%llu", bytes / PAGE_BYTES);
-	why_set(why,
-	    "shared_buffers in postgresql.conf: %s is more than this node's %llu MB of memory",
-	    exam->values[BUFFERS], bytes >> 20);
-	return conf_value_compare(pages, exam->values[BUFFERS], "8kB") !=
-	       SETTING_IS_LOWERED;
+	for (unsigned i = 0; decide_hazard_next(&exam->facts, &i, &hazard);)
+		if (hazard.grade == HAZARD_FATAL)
+			return why_fail(why, "%s", hazard.what.text);
+	return true;
 }
 
 static bool
 could_start(const struct examination *exam, struct why *why)
 {
 	return has_program(exam, why) && has_valid_rules(exam, why) &&
-	       has_each(exam, LIBRARIES, has_library, why) &&
-	       (strchr(exam->values[ADDRESSES], '*') != NULL ||
-		   has_each(exam, ADDRESSES, has_address, why)) &&
-	       has_memory(exam, why) &&
+	       has_each(exam, "shared_preload_libraries", has_library, why) &&
+	       has_each(exam, "local_preload_libraries", has_plugin, why) &&
+	       (strchr(value_of(exam, "listen_addresses"), '*') != NULL ||
+		   has_each(exam, "listen_addresses", has_address, why)) &&
+	       has_no_fatal_value(exam, why) &&
 	       server_directories_are_usable(exam->instance, why);
 }
 
@@ -346,30 +330,16 @@ examine_volumes(const struct instance *instance, const void *argument,
 }
 
 static void
-override_settings(struct examination *exam, const char *assignments)
-{
-	for (size_t i = 0; i < NSETTINGS; i++) {
-		struct conf_setting setting = { .name = settings[i].name };
-
-		conf_file_parse(assignments, &setting, 1);
-		if (setting.found)
-			strcpy(exam->values[i], setting.value);
-	}
-}
-
-static void
 examine_all(const struct instance *instance, const void *argument,
     struct moment deadline, void *ret_result)
 {
 	struct requirements *result = ret_result;
-	struct examination exam = { .instance = instance, .result = result };
+	struct examination exam = { .instance = instance };
 	struct why why;
 
-	for (size_t i = 0; i < NSETTINGS; i++)
-		strcpy(exam.values[i], settings[i].fallback);
 	result->stamp = result->exact_stamp = stamp_programs(instance);
-	conf_walk(instance, read_line, &exam);
-	override_settings(&exam, argument);
+	conf_walk(instance, argument, stamp_line, result);
+	hazards_observe(instance, argument, &exam.facts);
 	examine_volumes(instance, argument, deadline, &result->start);
 	if (!has_control_file(&exam, &why) || !has_wal(&exam, &why))
 		decide_defect_add(&result->start, DEFECT_DAMAGE, why.text);
@@ -383,16 +353,15 @@ bool
 requirements_examine(const struct instance *instance, struct moment deadline,
     struct requirements *ret_requirements)
 {
-	return requirements_examine_with(
-	    instance, "", deadline, ret_requirements);
+	return requirements_examine_file(
+	    instance, "postgresql.conf", deadline, ret_requirements);
 }
 
 bool
-requirements_examine_with(const struct instance *instance,
-    const char *assignments, struct moment deadline,
-    struct requirements *ret_requirements)
+requirements_examine_file(const struct instance *instance, const char *file,
+    struct moment deadline, struct requirements *ret_requirements)
 {
-	bool is_known = owner_call(instance, examine_all, assignments, deadline,
+	bool is_known = owner_call(instance, examine_all, file, deadline,
 	    ret_requirements, sizeof(*ret_requirements));
 
 	decide_defect_sanitize(&ret_requirements->start);

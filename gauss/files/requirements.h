@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * requirements.h - checks that a node has what its database and its settings
- * refer to: volumes, files, libraries, addresses and memory.
+ * refer to: volumes, files, libraries and addresses, and that hazards.h knows
+ * no fatal value among the settings.
  *
  * The server finds these faults only late in a start, or when a client
  * connects, so conf_trial.h cannot ask it.
@@ -32,9 +33,9 @@ struct requirements {
 bool requirements_examine(const struct instance *instance,
     struct moment deadline, struct requirements *ret_requirements);
 
-/* The same as if postgresql.conf ended with these lines. */
-bool requirements_examine_with(const struct instance *instance,
-    const char *assignments, struct moment deadline,
+/* The same with another file of the data directory as postgresql.conf. */
+bool requirements_examine_file(const struct instance *instance,
+    const char *file, struct moment deadline,
     struct requirements *ret_requirements);
 
 /* The same for volumes_examine() alone. */

@@ -117,7 +117,7 @@ add_line(const struct instance *instance, struct defect *defect)
 	why_set(&search.found, "%s/postgresql.conf: %s", instance->datadir,
 	    plain.cause);
 	if (name != NULL && sscanf(name, "%63[^\"]", search.name) == 1)
-		conf_walk(instance, match_line, &search);
+		conf_walk(instance, "postgresql.conf", match_line, &search);
 	defect->kind = DEFECT_NONE;
 	decide_defect_add(defect, plain.kind, search.found.text);
 }

@@ -6,6 +6,7 @@
 
 #include "cli/settings/differences.h"
 #include "gauss/files/fingerprint.h"
+#include "gauss/files/hazards.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
@@ -43,7 +44,8 @@ static bool
 may_set(const char *operand)
 {
 	return parses(CHANGE_SET, operand) &&
-	       decide_change_setting(change.items, &why);
+	       decide_hazard_may_set(
+		   change.items[0].name, change.items[0].value, &why);
 }
 
 static const char *
@@ -121,27 +123,6 @@ settings_of_gaussha_and_of_one_node_are_refused(void)
 	CHECK(may_set("synchronous_commit=remote_apply"));
 	CHECK(may_set("wal_receiver_status_interval=10s"));
 	CHECK(may_set("archive_command=true") && may_set("ssl=on"));
-}
-
-static void
-values_that_stop_a_standby_are_refused(void)
-{
-	struct change_facts facts = node;
-
-	facts.locks = facts.primary_locks = 256;
-	facts.sessions = 1000;
-	facts.memory_bytes = 1e9;
-	CHECK(parses(CHANGE_SET, "max_locks_per_transaction=256"));
-	CHECK(decide_change_limits(&change, &facts, &why));
-	facts.locks = 255;
-	CHECK(!decide_change_limits(&change, &facts, &why));
-	facts.locks = 100000;
-	CHECK(!decide_change_limits(&change, &facts, &why));
-	CHECK(parses(CHANGE_SET, "max_wal_senders=1"));
-	facts.senders = 1;
-	CHECK(!decide_change_limits(&change, &facts, &why));
-	facts.senders = 2;
-	CHECK(decide_change_limits(&change, &facts, &why));
 }
 
 static void
@@ -286,7 +267,7 @@ a_rejected_value_gets_the_units_of_its_setting(void)
 CHECK_CASES(a_rejected_value_gets_the_units_of_its_setting,
     values_arrive_as_they_were_meant, malformed_settings_are_refused,
     settings_of_gaussha_and_of_one_node_are_refused,
-    values_that_stop_a_standby_are_refused,
+
     rules_that_the_server_may_reject_are_refused,
     the_nodes_and_the_keeper_stay_admitted,
     a_rule_goes_before_the_first_that_would_hide_it,

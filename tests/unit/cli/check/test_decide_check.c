@@ -72,10 +72,16 @@ all_is_well(void)
 	strcpy(database->owner, "omm");
 	database->uid = 1000;
 	strcpy(database->listen_addresses, "*");
-	database->npeers = 2;
+	database->npeers = database->settings.nstandbys = 2;
 	database->nhosts = 3;
 	for (int i = 0; i < 3; i++)
 		database->peers[i] = (struct check_peer){ "10.0.0.2", true, 0 };
+}
+
+static void
+configure(const char *name, const char *value)
+{
+	hazards_assign(&facts.databases[0].settings, name, value, "");
 }
 
 static bool
@@ -463,12 +469,12 @@ settings_of_the_database_are_judged(void)
 	struct check_database *database = &facts.databases[0];
 
 	all_is_well();
-	strcpy(database->most_available_sync, "on");
+	configure("most_available_sync", "on");
 	CHECK(finds(SEVERITY_FAULT, "db", "most_available_sync is on",
 	    "su - omm -c 'gs_guc reload -D /data -c most_available_sync=off'"));
 	/* As the server reads them. */
-	strcpy(database->synchronous_commit, "False");
-	strcpy(database->wal_receiver_status_interval, "0s");
+	configure("synchronous_commit", "False");
+	configure("wal_receiver_status_interval", "0s");
 	CHECK(finds(SEVERITY_FAULT, "db", "synchronous_commit is False", ""));
 	CHECK(finds(SEVERITY_FAULT, "db", "status_interval is 0s", ""));
 	why_set(&database->refusal, "line 1 of postgresql.conf");
@@ -502,13 +508,13 @@ static void
 a_standby_that_is_built_needs_two_wal_senders(void)
 {
 	all_is_well();
-	facts.databases[0].wal_senders = 3;
+	configure("max_wal_senders", "3");
 	decide_check(&facts, &findings);
 	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
-	facts.databases[0].wal_senders = 2;
+	configure("max_wal_senders", "2");
 	CHECK(finds(
 	    SEVERITY_WARNING, "db", "2 standbys need 3", "max_wal_senders=16"));
-	facts.databases[0].wal_senders = 1;
+	configure("max_wal_senders", "1");
 	CHECK(
 	    finds(SEVERITY_FAULT, "db", "max_wal_senders is 1", "gs_guc set"));
 }
@@ -673,10 +679,10 @@ static void
 a_server_that_hides_its_sessions_is_a_fault(void)
 {
 	all_is_well();
-	strcpy(facts.databases[0].track_activities, "on");
+	configure("track_activities", "on");
 	decide_check(&facts, &findings);
 	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
-	strcpy(facts.databases[0].track_activities, "off");
+	configure("track_activities", "off");
 	CHECK(finds(SEVERITY_FAULT, "db", "track_activities is off",
 	    "gs_guc reload -D /data -c track_activities=on'"));
 }

@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/hazards.h"
+
+#include "lib/text.h"
+#include "tests/unit/check.h"
+
+#define GB   (1024.0 * 1024 * 1024)
+#define POOL "enable_thread_pool=on\nthread_pool_attr="
+
+static struct hazard_facts facts;
+static struct why why;
+
+static void
+configure(const char *lines)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	struct text_line line;
+
+	facts = (struct hazard_facts){ .processors = { 4, 1 },
+		.memory_bytes = 8 * GB,
+		.knows_huge_pages = true,
+		.huge_bytes = GB,
+		.nstandbys = 2,
+		.nslots = 1 };
+	hazards_assign_running(&facts, "max_locks_per_transaction", "256");
+	hazards_assign_running(&facts, "max_prepared_transactions", "10");
+	while (text_next_line(&lines, &line)) {
+		CHECK(conf_file_parse_line(line.at, name, value));
+		hazards_assign(&facts, name, value, "");
+	}
+}
+
+static enum hazard_grade
+first_grade(void)
+{
+	struct hazard hazard;
+	unsigned i = 0;
+
+	return decide_hazard_next(&facts, &i, &hazard) ? hazard.grade
+						       : HAZARD_NONE;
+}
+
+static void
+values_are_graded_in_every_spelling(void)
+{
+	static const struct {
+		const char *lines;
+		enum hazard_grade grade;
+	} rows[] = {
+		{ "", HAZARD_NONE },
+		{ "FSync 'Of' # fast\r", HAZARD_FAULT },
+		{ "fsync=0\nfsync=TR", HAZARD_NONE },
+		{ "synchronous_commit=Remote_Write", HAZARD_FAULT },
+		{ "synchronous_commit=2", HAZARD_NONE },
+		{ "full_page_writes=off", HAZARD_NONE },
+		{ "full_page_writes=off\nenable_incremental_checkpoint=n",
+		    HAZARD_RISK },
+		{ "enable_double_write=f", HAZARD_RISK },
+		{ "enable_double_write=f\nenable_incremental_checkpoint=f",
+		    HAZARD_NONE },
+		{ "wal_receiver_status_interval=' 999 ms '", HAZARD_FAULT },
+		{ "wal_receiver_status_interval=1000ms", HAZARD_NONE },
+		{ "wal_receiver_status_interval=0x0", HAZARD_FAULT },
+		{ "wal_receiver_status_interval=0xa", HAZARD_NONE },
+		{ "wal_sender_timeout=60", HAZARD_RISK },
+		{ "wal_sender_timeout=0", HAZARD_NONE },
+		{ "pre_auth_delay=1min", HAZARD_FAULT },
+		{ "max_wal_senders=1", HAZARD_FAULT },
+		{ "max_wal_senders=2", HAZARD_RISK },
+		{ "max_wal_senders=3", HAZARD_NONE },
+		{ "max_replication_slots=0", HAZARD_FATAL },
+		{ "max_replication_slots=1", HAZARD_FAULT },
+		{ "max_replication_slots=many", HAZARD_NONE },
+		{ "primary_slotname=a", HAZARD_RISK },
+		{ "max_locks_per_transaction=0377", HAZARD_FAULT },
+		{ "max_locks_per_transaction=0400", HAZARD_NONE },
+		{ "max_locks_per_transaction=1000000", HAZARD_FATAL },
+		{ "max_prepared_transactions=0", HAZARD_RISK },
+		{ "max_connections=200000", HAZARD_FATAL },
+		{ "shared_buffers=5GB", HAZARD_NONE },
+		{ "shared_buffers=5GB\nwal_buffers=524288", HAZARD_FATAL },
+		{ "enable_huge_pages=on", HAZARD_NONE },
+		{ "enable_huge_pages=on\nshared_buffers=1GB", HAZARD_FATAL },
+		{ "dolphin_server_port=5433", HAZARD_NONE },
+		{ "dolphin_server_port=5433\nenable_dolphin_proto=1",
+		    HAZARD_RISK },
+		{ "walwriter_cpu_bind=3", HAZARD_NONE },
+		{ "walwriter_cpu_bind=4", HAZARD_FATAL },
+		{ "thread_pool_attr=unused", HAZARD_NONE },
+		{ POOL "'16,2,(cpubind:0,3-1)'", HAZARD_NONE },
+		{ POOL "'16,2,(cpubind:0,4-1)'", HAZARD_FATAL },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		configure(rows[i].lines);
+		if (first_grade() != rows[i].grade)
+			puts(rows[i].lines);
+		CHECK_EQ(first_grade(), rows[i].grade);
+	}
+}
+
+static void
+only_a_certain_failure_is_fatal(void)
+{
+	configure(POOL
+	    "'16,2,(cpubind:0-255)'\nenable_huge_pages=on\nshared_buffers=9GB");
+	facts.processors.ncpus = 0;
+	facts.knows_huge_pages = false;
+	facts.overcommits = true;
+	CHECK_EQ(first_grade(), HAZARD_RISK);
+	facts.memory_bytes = 0;
+	CHECK_EQ(first_grade(), HAZARD_NONE);
+	facts.segment_bytes = GB;
+	CHECK_EQ(first_grade(), HAZARD_FATAL);
+}
+
+static void
+a_hot_standby_needs_the_running_servers_wal_level(void)
+{
+	configure("hot_standby=on\nwal_level=hot_standby");
+	CHECK_EQ(first_grade(), HAZARD_NONE);
+	hazards_assign_running(&facts, "wal_level", "archive");
+	CHECK_EQ(first_grade(), HAZARD_FAULT);
+}
+
+static bool
+may_change(const char *from, const char *to)
+{
+	static struct hazard_facts before;
+
+	configure(from);
+	before = facts;
+	configure(to);
+	return decide_hazard_may_change(&before, &facts, &why);
+}
+
+static void
+a_change_answers_only_for_its_own_hazards(void)
+{
+	CHECK(may_change("fsync=off", "fsync=off\nshared_buffers=1GB"));
+	CHECK(may_change("fsync=off", "fsync=on"));
+	CHECK(!may_change("max_wal_senders=1", "max_wal_senders=2"));
+	CHECK(!may_change("full_page_writes=off",
+	    "full_page_writes=off\nenable_incremental_checkpoint=off"));
+	CHECK_HAS(why.text, "full_page_writes is off");
+}
+
+static void
+a_refusal_says_whether_a_standby_keeps_its_value(void)
+{
+	CHECK(decide_hazard_may_set("dolphin_server_port", "3306", &why));
+	CHECK(decide_hazard_may_set(
+	    "enable_access_server_directory", "on", &why));
+	CHECK(!decide_hazard_may_set("log_directory", "a", &why));
+	CHECK_HAS(why.text, "belongs to a single node");
+	CHECK(!decide_hazard_may_set("unix_socket_directory", "/a", &why));
+	CHECK_HAS(why.text, "copies the primary's value");
+	CHECK(!decide_hazard_may_set("enable_thread_pool", "N", &why));
+}
+
+CHECK_CASES(values_are_graded_in_every_spelling,
+    only_a_certain_failure_is_fatal,
+    a_hot_standby_needs_the_running_servers_wal_level,
+    a_change_answers_only_for_its_own_hazards,
+    a_refusal_says_whether_a_standby_keeps_its_value)
