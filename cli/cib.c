@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/cib.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 #include "cli/xml.h"
 #include "gauss/files/last_run.h"
 #include "gauss/instance.h"
+#include "keeper/api/params.h"
 #include "lib/run.h"
 #include "lib/socket_holder.h"
 #include "lib/why.h"
@@ -252,6 +254,20 @@ note_replication(
 }
 
 static void
+note_invalid(
+    const xmlNode *primitive, const char *set, struct cib_database *database)
+{
+	static char values[OPENGAUSS_NPARAMS][PATH_MAX];
+	const char *texts[OPENGAUSS_NPARAMS] = { 0 };
+
+	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++)
+		if (xml_find_pair(primitive, set, opengauss_params[i].name,
+			values[i], sizeof(values[i])))
+			texts[i] = values[i];
+	database->invalid = params_find_invalid(texts, &database->error);
+}
+
+static void
 add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
 {
 	struct cib_database *database = &cib->databases[cib->ndatabases];
@@ -270,6 +286,7 @@ add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
 	note_lease(primitive, set, database);
 	note_preferences(primitive, set, database);
 	note_replication(primitive, set, database);
+	note_invalid(primitive, set, database);
 	note_operations(primitive, database);
 	if (parents.clone == NULL)
 		return;
@@ -433,6 +450,23 @@ cib_has_open_upgrade(
 		return true;
 	}
 	return false;
+}
+
+bool
+cib_has_valid(
+    const struct cib_database *resource, uint64_t params, struct why *why)
+{
+	if ((resource->invalid & params) == 0)
+		return true;
+	return why_fail(why,
+	    "%s has an invalid parameter (%.300s): correct it first, with pcs resource update %s",
+	    resource->name, resource->error.text, resource->name);
+}
+
+bool
+cib_is_asynchronous(const struct cib_database *resource)
+{
+	return resource->sync_acks.is_set && resource->sync_acks.value == 0;
 }
 
 const struct cib_database *

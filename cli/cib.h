@@ -15,9 +15,9 @@
 
 #include "gauss/upgrade.h"
 #include "lib/moment.h"
+#include "lib/why.h"
 
 struct instance;
-struct why;
 
 /* Without this delay, Pacemaker may sleep for a second after a node is lost,
  * because its own updates of the CIB are not done. pcs refuses milliseconds. */
@@ -62,6 +62,9 @@ struct cib_database {
 	struct cib_count sync_standbys, sync_acks, sync_least;
 	bool has_sync_zones;
 	bool never_rebuilds; /* rebuild=never */
+	/* The results of params_find_invalid(). */
+	uint64_t invalid;
+	struct why error;
 };
 
 struct cib_vip {
@@ -116,6 +119,13 @@ bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
  * nor undone. database: "" for any. */
 bool cib_has_open_upgrade(
     const struct cib *cib, const char *database, struct why *why);
+
+/* Returns false and sets *why if a parameter of this set is invalid. */
+bool cib_has_valid(
+    const struct cib_database *resource, uint64_t params, struct why *why);
+
+/* Returns true for sync_acks=0, with which only sync_least=0 is valid. */
+bool cib_is_asynchronous(const struct cib_database *resource);
 
 /* Returns NULL and sets *why if there is no resource of this name. */
 const struct cib_database *cib_find_database(

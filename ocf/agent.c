@@ -339,13 +339,19 @@ static bool
 read_params(const struct agent *agent, const struct call *call, void *params,
     struct why *ret_unfit, struct why *why)
 {
+	if (agent->recall_params != NULL &&
+	    !is_called(call->action, "validate-all"))
+		agent->recall_params(call, ret_unfit);
 	if (!is_lenient(call))
 		return param_read(agent->params, agent->nparams,
 		    param_from_environment, params, agent->params_size, why);
 	if (!param_read_what_fits(agent->params, agent->nparams,
 		param_from_environment, params, agent->params_size, why))
 		return false;
-	*ret_unfit = *why;
+	if (why->text[0] != '\0')
+		why_set(ret_unfit,
+		    "%.400s; its default is used, and the next start refused",
+		    why->text);
 	why->text[0] = '\0';
 	return true;
 }
@@ -356,8 +362,8 @@ is_good(enum ocf_status status)
 	return status == OCF_SUCCESS || status == OCF_RUNNING_PROMOTED;
 }
 
-/* Reports a value that was replaced by its default as a degradation, because
- * the next start will refuse it. The running resource is not affected. */
+/* Reports a value that was replaced as a degradation. The running resource is
+ * not affected. */
 static enum ocf_status
 judge_unfit(const struct call *call, const struct why *unfit,
     enum ocf_status status, struct why *why)
@@ -367,11 +373,10 @@ judge_unfit(const struct call *call, const struct why *unfit,
 	if (unfit->text[0] == '\0')
 		return status;
 	if (!is_seen || !is_good(status)) {
-		log_warning("Going on with the default: %s", unfit->text);
+		log_warning("The action continues: %s", unfit->text);
 		return status;
 	}
-	why_set(why, "%.400s; its default is used, and the next start refused",
-	    unfit->text);
+	*why = *unfit;
 	return status == OCF_SUCCESS ? OCF_DEGRADED : OCF_DEGRADED_PROMOTED;
 }
 

@@ -82,6 +82,9 @@ struct agent {
 	const struct param *params;
 	size_t nparams;
 	size_t params_size; /* size of the struct that the parameters fill */
+	/* NULL, or replaces invalid values by the last valid ones before an
+	 * action reads them. Sets *ret_error if it has replaced all of them. */
+	void (*recall_params)(const struct call *call, struct why *ret_error);
 	/* One row for each <action> in the meta-data: two monitors have two
 	 * rows. */
 	const struct agent_action *actions;
@@ -93,11 +96,11 @@ struct agent {
  * success, running-promoted, and not-running for a probe, reports *why as the
  * exit reason, or a general text if that is empty.
  *
- * Invalid parameters result in OCF_ERR_CONFIGURED, with these exceptions:
- * Actions on a running resource use the default in place of an invalid value; a
- * start refuses such a value with OCF_ERR_ARGS, which affects only its node. If
- * a required parameter is missing or invalid, a stop succeeds and a probe
- * reports "not running".
+ * Invalid parameters that recall_params() leaves result in OCF_ERR_CONFIGURED,
+ * with these exceptions: Actions on a running resource use the default in place
+ * of an invalid value; a start refuses such a value with OCF_ERR_ARGS, which
+ * affects only its node. If a required parameter is missing or invalid, a stop
+ * succeeds and a probe reports "not running".
  *
  * metadata_text is the output of metadata_print(), generated when the program
  * was built, so that the agent does not need to load libxml2.

@@ -185,11 +185,9 @@ field_size(enum param_type type)
 /* Reads the value of one parameter. If lenient is set, an invalid value is
  * replaced by the default, if there is one, and *why keeps the error. */
 static bool
-read_row(const struct param *row, const char *(*lookup)(const char *name),
-    bool lenient, union value *ret_value, struct why *why)
+read_row(const struct param *row, const char *text, bool lenient,
+    union value *ret_value, struct why *why)
 {
-	const char *text = lookup(row->name);
-
 	if (text == NULL || text[0] == '\0')
 		return fall_back(row, ret_value, why);
 	if (parse(row, text, ret_value, why))
@@ -210,11 +208,12 @@ read_rows(const struct param *rows, size_t nrows,
 		if (rows[i].offset + field_size(rows[i].type) > values_size)
 			return why_fail(
 			    why, "parameter %s has no field", rows[i].name);
-		if (!read_row(&rows[i], lookup, lenient, &value, why))
+		if (!read_row(
+			&rows[i], lookup(rows[i].name), lenient, &value, why))
 			return false;
 	}
 	for (size_t i = 0; i < nrows; i++) {
-		read_row(&rows[i], lookup, lenient, &value, NULL);
+		read_row(&rows[i], lookup(rows[i].name), lenient, &value, NULL);
 		memcpy((char *)ret_values + rows[i].offset, &value,
 		    field_size(rows[i].type));
 	}
@@ -241,6 +240,18 @@ param_read_what_fits(const struct param *rows, size_t nrows,
 	    rows, nrows, lookup, true, ret_values, values_size, why);
 }
 
+bool
+param_read_one(
+    const struct param *row, const char *text, void *values, struct why *why)
+{
+	union value value;
+
+	if (!read_row(row, text, false, &value, why))
+		return false;
+	memcpy((char *)values + row->offset, &value, field_size(row->type));
+	return true;
+}
+
 const char *
 param_from_environment(const char *name)
 {
@@ -251,6 +262,15 @@ param_from_environment(const char *name)
 	if (length < 0 || (size_t)length >= sizeof(variable))
 		return NULL;
 	return getenv(variable);
+}
+
+bool
+param_override(const char *name, const char *text)
+{
+	char variable[128];
+
+	snprintf(variable, sizeof(variable), "OCF_RESKEY_%s", name);
+	return setenv(variable, text, 1) == 0;
 }
 
 /* Changes "restart failover" to "restart or failover". */

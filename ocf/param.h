@@ -61,6 +61,10 @@ bool param_read_what_fits(const struct param *rows, size_t nrows,
     const char *(*lookup)(const char *name), void *ret_values,
     size_t values_size, struct why *why);
 
+/* As param_read(), for one row and its member of *values. text may be NULL. */
+bool param_read_one(
+    const struct param *row, const char *text, void *values, struct why *why);
+
 /* Describes the valid values in a sentence that begins with a space; "" if the
  * type needs no explanation. */
 void param_describe_values(
@@ -69,5 +73,8 @@ void param_describe_values(
 /* A lookup() for param_read(): reads the environment variable
  * OCF_RESKEY_<name>. */
 const char *param_from_environment(const char *name);
+
+/* Replaces that variable for this process. */
+bool param_override(const char *name, const char *text);
 
 #endif

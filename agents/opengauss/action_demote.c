@@ -8,11 +8,11 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/client.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 
 #define SAVED_STATE_MS 1000

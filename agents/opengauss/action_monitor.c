@@ -10,7 +10,6 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/queued_changes.h"
 #include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/release.h"
@@ -18,6 +17,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/files/lone_run.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 
 /* Maximum time from the start of a server's process until it listens. */
@@ -147,7 +147,7 @@ lacks_rebuild_permission(
     const struct observer *observer, const struct facts *facts)
 {
 	enum rebuild verdict =
-	    decide_rebuild(facts, params_rebuild_policy(observer->params));
+	    decide_rebuild(facts, decide_rebuild_policy(observer->params));
 
 	return verdict == REBUILD_COUNTED_ON || verdict == REBUILD_UNEXAMINED;
 }

@@ -6,11 +6,11 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/programs/failover.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 
 /* Interval between checks of the instance and requests to the keeper. */

@@ -6,7 +6,6 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
@@ -16,6 +15,7 @@
 #include "gauss/files/lone_run.h"
 #include "gauss/files/restore_files.h"
 #include "gauss/programs/gs_ctl.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 
 #define SAVED_STATE_MS 1000

@@ -4,10 +4,10 @@
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/lone_run.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 
 #define SAVED_STATE_MS 1000

@@ -3,8 +3,9 @@
 
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/release.h"
+#include "agents/opengauss/valid_params.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 
 /* Sends the new values to the keeper. They are not written to the files of
@@ -109,6 +110,7 @@ const struct agent opengauss_agent = {
 	.params = opengauss_params,
 	.nparams = OPENGAUSS_NPARAMS,
 	.params_size = sizeof(struct opengauss_params),
+	.recall_params = valid_params_recall,
 	.actions = actions,
 	.nactions = sizeof(actions) / sizeof(actions[0]),
 };

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/decide_rebuild.h"
 
+#include <string.h>
+
 #include "agents/opengauss/facts.h"
+#include "keeper/api/params.h"
 #include "lib/why.h"
 
 /* Space for the WAL of a new copy, which the primary's size does not include.
@@ -357,4 +360,17 @@ decide_rebuild_why(
 		    facts->around.build_veto.text);
 	else
 		why_set(ret_why, "%s", verdict_text(rebuild));
+}
+
+enum rebuild_policy
+decide_rebuild_policy(const struct opengauss_params *params)
+{
+	const char *value = params->rebuild;
+
+	/* A build overwrites settings with the primary's, which mode=lite
+	 * forbids. */
+	if (strcmp(value, "never") == 0 || params_are_lite(params))
+		return REBUILD_NEVER;
+	return strcmp(value, "keep") == 0 ? REBUILD_UNLESS_LOST
+					  : REBUILD_ALWAYS;
 }

@@ -11,6 +11,7 @@
 #include "gauss/decide_overwrite.h"
 
 struct facts;
+struct opengauss_params;
 struct why;
 
 /*
@@ -93,5 +94,9 @@ void decide_rebuild_why(
 /* Returns the number of builds that have failed. Those from an earlier primary
  * do not count: its loss may have been the cause. */
 unsigned decide_rebuild_tries(const struct facts *facts);
+
+/* Returns the policy of the parameter rebuild; REBUILD_NEVER with mode=lite. */
+enum rebuild_policy decide_rebuild_policy(
+    const struct opengauss_params *params);
 
 #endif

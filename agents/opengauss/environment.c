@@ -11,11 +11,11 @@
 #include <unistd.h>
 
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/server_environment.h"
+#include "keeper/api/params.h"
 #include "lib/account.h"
 #include "lib/log.h"
 

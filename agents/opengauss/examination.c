@@ -5,11 +5,11 @@
 
 #include "agents/opengauss/environment.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/defect.h"
 #include "gauss/files/requirements.h"
 #include "gauss/programs/conf_trial.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 
 #define FILES_MS 2000

@@ -18,7 +18,6 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/small_file.h"
@@ -27,6 +26,7 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_environment.h"
+#include "keeper/api/params.h"
 #include "lib/child.h"
 #include "lib/log.h"
 #include "lib/moment.h"

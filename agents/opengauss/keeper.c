@@ -7,15 +7,16 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/files/replconninfo.h"
 #include "keeper/api/client.h"
+#include "keeper/api/params.h"
 #include "keeper/api/registry.h"
 #include "keeper/api/request.h"
+#include "keeper/api/zones_text.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/text.h"
@@ -279,8 +280,7 @@ revive_s(const struct opengauss_params *params, const struct facts *facts)
 	return decide_restart(&restart) ? params->restart_window : 0;
 }
 
-/* Reports parameters that were changed to invalid values while the instance
- * runs. A start would refuse them; here they are ignored. */
+/* Reports invalid parameters of which this node knows no valid value. */
 static void
 check_params(const struct opengauss_params *params, struct why *ret_complaint)
 {
@@ -330,7 +330,7 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 	request.registration.ndatabases = count_databases(&observer->instance);
 	request.registration.revive_s = revive_s(observer->params, facts);
 	request.registration.wants_build = decide_rebuild_is_wanted(
-	    facts, params_rebuild_policy(observer->params));
+	    facts, decide_rebuild_policy(observer->params));
 	if (facts->is_sick)
 		snprintf(request.registration.sick,
 		    sizeof(request.registration.sick), "%.255s",

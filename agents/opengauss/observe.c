@@ -7,7 +7,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/lone_run.h"
@@ -16,6 +15,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/session.h"
+#include "keeper/api/params.h"
 #include "lib/account.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"

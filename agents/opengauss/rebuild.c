@@ -16,7 +16,6 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
@@ -34,6 +33,7 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/why.h"
@@ -711,7 +711,7 @@ enum rebuild
 rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
     struct why *why)
 {
-	enum rebuild_policy policy = params_rebuild_policy(observer->params);
+	enum rebuild_policy policy = decide_rebuild_policy(observer->params);
 	enum rebuild verdict;
 
 	update_lone_run_note(observer, facts);

@@ -13,7 +13,6 @@
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/params.h"
 #include "agents/opengauss/release.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/no_data.h"
@@ -21,6 +20,7 @@
 #include "gauss/files/server_directories.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/client.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/text.h"
@@ -222,7 +222,7 @@ fetch_first_settings(const struct opengauss_params *params,
 	struct why flaw = { "" };
 
 	*ret_may_come = false;
-	if (params_rebuild_policy(params) == REBUILD_NEVER)
+	if (decide_rebuild_policy(params) == REBUILD_NEVER)
 		return false;
 	if (fetch_conf(
 		resource, deadline, &settings, conf, ret_may_come, &flaw) &&

@@ -10,6 +10,7 @@
 #include "cli/admin/fence_devices.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
+#include "cli/cib.h"
 #include "cli/corosync_settings.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
@@ -28,6 +29,7 @@
 #include "cpg/corosync_conf.h"
 #include "gauss/files/small_file.h"
 #include "gauss/lsn.h"
+#include "keeper/api/params.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
@@ -531,6 +533,8 @@ survive(const struct arguments *arguments, const struct selection *selection,
 {
 	const char *taken_out = selection->database->view.taken_out;
 	static struct survive_plan plan;
+	static struct cib cib;
+	const struct cib_database *resource;
 
 	/* The rest of the cluster has removed this node and continued without
 	 * it, so it may have newer commits. */
@@ -542,13 +546,19 @@ survive(const struct arguments *arguments, const struct selection *selection,
 	if (!plan.is_reduced && selection->database->view.active)
 		return why_fail(why,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or gaussha remove");
+	/* sync_least=0 has no effect beside an invalid sync_acks. */
+	resource = cib_query_database(selection->name, &cib, why);
+	if (plan.is_alone && resource != NULL &&
+	    !cib_has_valid(resource, params_set_of("sync_least"), why))
+		return false;
 	interrupt_advise(INTERRUPT_UNCHANGED);
 	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
 	    !is_confirmed(arguments, &plan, selection, why) ||
 	    !reduce_cluster(arguments, &plan, why))
 		return false;
 	survive_note_remove();
-	if (plan.is_alone)
+	if (plan.is_alone &&
+	    (resource == NULL || !cib_is_asynchronous(resource)))
 		printf(
 		    "Once it has standbys again, run pcs resource update %s sync_least=1\n",
 		    selection->name);

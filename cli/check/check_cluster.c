@@ -222,6 +222,13 @@ check_leftovers(const struct cib *cib, struct findings *findings)
 static void
 check_clone(const struct cib_database *database, struct findings *findings)
 {
+	if (database->invalid != 0)
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database->name,
+			"%.300s; a node uses its last valid value, and may not start if it has none",
+			database->error.text),
+		    "pcs resource update %s NAME=VALUE   # NAME= restores the default",
+		    database->name);
 	if (!database->is_promotable)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database->name,

@@ -395,6 +395,10 @@ static void
 check_pair_settings(
     const struct cib_database *of, int nstandbys, struct findings *findings)
 {
+	bool has_few =
+	    of->wants_one_standby ||
+	    (of->sync_standbys.is_set && of->sync_standbys.value == 0);
+
 	if (of->is_lite || nstandbys < 2)
 		return;
 	if (of->may_stand_alone)
@@ -402,8 +406,9 @@ check_pair_settings(
 		    findings_add(findings, SEVERITY_WARNING, of->name,
 			"sync_least=0 is meant for a pair, but there are %d standbys: the primary may still acknowledge commits that are on its disk only",
 			nstandbys),
-		    "pcs resource update %s sync_least=1%s", of->name,
-		    of->wants_one_standby ? " sync_standbys=2" : "");
+		    "pcs resource update %s sync_least=1%s%s", of->name,
+		    cib_is_asynchronous(of) ? " sync_acks=1" : "",
+		    has_few ? " sync_standbys=2" : "");
 	else if (of->wants_one_standby)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_NOTE, of->name,

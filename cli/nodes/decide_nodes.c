@@ -10,6 +10,7 @@
 #include "cli/setup/plan.h"
 #include "cpg/decide_device_votes.h"
 #include "gauss/files/hazards.h"
+#include "keeper/api/params.h"
 
 #define NOT_FENCED                                                             \
 	"%s is not fenced yet, and may still run: wait until crm_mon -1 shows it as OFFLINE"
@@ -75,6 +76,9 @@ check_resource(const struct nodes_database *database, struct why *why)
 {
 	const struct cib_database *resource = &database->resource;
 
+	/* A new node has no last valid values. */
+	if (!cib_has_valid(resource, ~params_set_of("metadatabase"), why))
+		return false;
 	if (resource->is_lite || resource->never_rebuilds)
 		why_set(why,
 		    "%s has %s, so no node copies it by itself: build the standby by hand, and use pcs cluster node add",
@@ -269,6 +273,8 @@ check_commits(const struct nodes_facts *facts,
 	const struct cib_database *resource = &database->resource;
 	const char *name = facts->node.name;
 
+	if (!cib_has_valid(resource, params_set_of("sync_least"), why))
+		return false;
 	if (strcmp(database->primary, name) == 0)
 		why_set(why,
 		    "%s is the primary: run gaussha switchover %s first", name,
@@ -462,6 +468,7 @@ outgrows_pair(
 {
 	return database->ncopies == 2 && !facts->is_replacement &&
 	       !database->resource.is_lite && database->nstandbys == 1 &&
+	       !cib_is_asynchronous(&database->resource) &&
 	       database->may_be_synchronous;
 }
 

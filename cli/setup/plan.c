@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "keeper/api/params.h"
 #include "lib/shell_words.h"
 
 #define PASSWORD "{ od -An -N12 -tx1 /dev/urandom | tr -d ' \\n'; echo Aa@1; }"
@@ -170,12 +171,52 @@ plan_step_initdb(struct plan *plan, const char *datadir, const char *owner)
 	plan_step_last(plan)->awaited = "gs_initdb, which can take two minutes";
 }
 
+/* Returns NULL if the step has no argument NAME=VALUE. */
+static const char *
+find_value(const struct plan_step *step, const char *name)
+{
+	size_t n = strlen(name);
+
+	for (unsigned i = 0; i < step->nargs; i++)
+		if (strncmp(step->args[i], name, n) == 0 &&
+		    step->args[i][n] == '=')
+			return step->args[i] + n + 1;
+	return NULL;
+}
+
+static bool
+creates_database(const struct plan_step *step)
+{
+	for (unsigned i = 0; i < step->nargs; i++)
+		if (strcmp(step->args[i], "ocf:gaussha:opengauss") == 0)
+			return true;
+	return false;
+}
+
+static bool
+has_valid_params(const struct plan_step *step, struct why *why)
+{
+	const char *texts[OPENGAUSS_NPARAMS];
+	struct why error;
+
+	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++)
+		texts[i] = find_value(step, opengauss_params[i].name);
+	if (params_find_invalid(texts, &error) == 0)
+		return true;
+	return why_fail(why, "the database's resource would be invalid: %.400s",
+	    error.text);
+}
+
 bool
 plan_check(const struct plan *plan, struct why *why)
 {
 	if (plan->is_cut)
-		why_set(why,
+		return why_fail(why,
 		    "the commands would be too long or too many (at most %d commands, with %d words of %d bytes): use shorter paths and names, or fewer addresses",
 		    PLAN_STEPS_MAX, PLAN_ARGS_MAX, PLAN_ARG_MAX - 1);
-	return !plan->is_cut;
+	for (unsigned i = 0; i < plan->nsteps; i++)
+		if (creates_database(&plan->steps[i]) &&
+		    !has_valid_params(&plan->steps[i], why))
+			return false;
+	return true;
 }

@@ -134,7 +134,8 @@ void plan_step_initdb(
 
 struct plan_step *plan_step_last(struct plan *plan);
 
-/* Returns false and sets *why if the plan is cut. */
+/* Returns false and sets *why if the plan is cut, or would create the
+ * database's resource with an invalid parameter. */
 bool plan_check(const struct plan *plan, struct why *why);
 
 #endif

@@ -11,6 +11,7 @@
  *   db.owner            datadir, directory and owner alone, while the other
  *                       files cannot be stored
  *   db.started          see lone_run.h
+ *   db.params           see agents/opengauss/valid_params.h
  *
  * Each file is replaced atomically when its content changes. Unknown keys are
  * skipped, so that an older release can read the file of a newer one.

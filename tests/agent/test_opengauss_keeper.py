@@ -60,8 +60,14 @@ def test_numbers_that_do_not_fit_are_shown_and_harm_nothing(bed):
     n1, _ = cluster(bed, 2)
     bed.params = {"sync_acks": 3}
     expect(n1.agent("reload-agent"), OK)
-    expect(n1.monitor(), DEGRADED_PROMOTED, "sync_acks=3")
+    expect(n1.monitor(), DEGRADED_PROMOTED, "sync_acks=3", "the last valid value stays in force")
     expect(n1.agent("stop"), OK)
+    expect(n1.agent("start", restored="soon"), ARGS, "restored")
+    expect(n1.agent("start", gausshome="relative", disk_warning=70), OK)
+    stored = read(f"{n1.run}/db.params")
+    assert "sync_acks = ''" in stored and "disk_warning = '70'" in stored and HOME in stored
+    expect(n1.agent("stop"), OK)
+    os.unlink(f"{n1.run}/db.params")
     # CONFIGURED would have Pacemaker stop it on all nodes.
     expect(n1.agent("start"), ARGS, "sync_acks=3")
 

@@ -7,6 +7,7 @@
 #include "cli/setup/plan_print.h"
 #include "cli/status_lookup.h"
 #include "cpg/corosync_conf.h"
+#include "keeper/api/params.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 
@@ -396,7 +397,32 @@ a_release_is_not_the_version_of_postgresql(void)
 	CHECK(fitness_parse_release("gs_ctl (openGauss) 9.2.4") == 0);
 }
 
-CHECK_CASES(a_third_node_ends_only_the_settings_of_create,
+static void
+an_asynchronous_pair_keeps_its_parameters(void)
+{
+	set_up(2);
+	db->resource.may_stand_alone = db->resource.sync_acks.is_set = true;
+	CHECK_STR(addition(), "votes 0; " ADD "wait; wait; ");
+}
+
+static void
+an_invalid_parameter_stops_only_the_changes_that_need_it(void)
+{
+	set_up(2);
+	db->resource.invalid = params_set_of("metadatabase");
+	CHECK_HAS(addition(), ADD);
+	db->resource.invalid = params_set_of("rebuild");
+	CHECK_HAS(addition(), "db has an invalid parameter");
+	set_up_joined(2);
+	db->resource.invalid = params_set_of("rebuild");
+	CHECK_HAS(removal(), REMOVE);
+	db->resource.invalid = params_set_of("sync_least");
+	CHECK_HAS(removal(), "db has an invalid parameter");
+}
+
+CHECK_CASES(an_asynchronous_pair_keeps_its_parameters,
+    an_invalid_parameter_stops_only_the_changes_that_need_it,
+    a_third_node_ends_only_the_settings_of_create,
     up_to_nine_nodes_only_the_gateways_votes_change,
     a_survivor_gets_its_device_after_the_second_node,
     an_addition_continues_even_without_a_primary,

@@ -118,7 +118,19 @@ a_formatted_value_that_is_too_long_is_refused(void)
 	CHECK(is_refused());
 }
 
-CHECK_CASES(only_the_blanks_of_the_format_separate_arguments,
+static void
+no_resource_is_created_with_an_invalid_parameter(void)
+{
+	plan_step_begin(&plan,
+	    "pcs resource create db ocf:gaussha:opengauss datadir=/data");
+	CHECK(plan_check(&plan, &why));
+	plan_step_arg(&plan, "restart_window=0");
+	CHECK(!plan_check(&plan, &why));
+	CHECK_HAS(why.text, "restart_window");
+}
+
+CHECK_CASES(no_resource_is_created_with_an_invalid_parameter,
+    only_the_blanks_of_the_format_separate_arguments,
     a_formatted_value_that_is_too_long_is_refused,
     a_word_that_is_too_long_is_refused, too_many_words_are_refused,
     too_many_steps_are_refused,

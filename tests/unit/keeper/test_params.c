@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/params.h"
+#include "keeper/api/params.h"
 
 #include <string.h>
 
@@ -75,7 +75,40 @@ a_metadatabase_is_named_without_its_password(void)
 	CHECK(!takes_metadatabase("hots=meta"));
 }
 
-CHECK_CASES(numbers_that_fit_are_taken,
+static uint64_t
+invalid_with(const char *name, const char *value)
+{
+	const char *texts[OPENGAUSS_NPARAMS] = { "/data" };
+
+	texts[__builtin_ctzll(params_set_of(name))] = value;
+	return params_find_invalid(texts, &why);
+}
+
+static void
+an_invalid_value_affects_only_its_group(void)
+{
+	static const char *const rows[][3] = {
+		{ "sync_standbys", "0", "sync_standbys sync_acks sync_least" },
+		{ "sync_least", "one", "sync_standbys sync_acks sync_least" },
+		{ "sync_zones", "az1=1", "zones sync_zones" },
+		{ "mode", "light", "mode regions" },
+		{ "replication_access", "node", "replication_access" },
+		{ "local_access", "Owner", "local_access" },
+		{ "metadatabase", "meta", "metadatabase" },
+		{ "upgrade", "soon", "upgrade" },
+		{ "datadir", "", "datadir" },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		CHECK_EQ(invalid_with(rows[i][0], rows[i][1]),
+		    params_set_of(rows[i][2]));
+		CHECK_HAS(why.text, rows[i][0]);
+	}
+	CHECK_EQ(invalid_with("sync_least", "0"), 0);
+	CHECK_STR(why.text, "");
+}
+
+CHECK_CASES(an_invalid_value_affects_only_its_group, numbers_that_fit_are_taken,
     more_acknowledgements_than_standbys_are_refused,
     a_least_at_which_writes_would_not_stop_is_refused,
     a_metadatabase_is_named_without_its_password)

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * params.h - the parameters of the opengauss agent.
+ * params.h - the parameters of the database resource. The agent sends them to
+ * the keeper, and the commands check them.
  */
-#ifndef OPENGAUSS_PARAMS_H
-#define OPENGAUSS_PARAMS_H
+#ifndef KEEPER_API_PARAMS_H
+#define KEEPER_API_PARAMS_H
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "ocf/param.h"
 
@@ -70,8 +72,16 @@ bool params_fit(const struct opengauss_params *params, struct why *why);
 bool params_metadatabase_fits(
     const struct opengauss_params *params, struct why *why);
 
-/* Returns the policy of the parameter rebuild; REBUILD_NEVER with mode=lite. */
-enum rebuild_policy params_rebuild_policy(
-    const struct opengauss_params *params);
+/* A set of parameters has one bit for each row of opengauss_params. Returns the
+ * set of these names, which are separated by spaces. */
+uint64_t params_set_of(const char *names);
+
+/*
+ * Returns the set of the invalid parameters, and sets *ret_why to one of the
+ * errors, or to "". Parameters that must agree with each other are only valid
+ * together. texts has a value for each row, NULL or "" for its default.
+ */
+uint64_t params_find_invalid(
+    const char *const texts[OPENGAUSS_NPARAMS], struct why *ret_why);
 
 #endif

@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/params.h"
+#include "keeper/api/params.h"
 
 #include <limits.h>
 #include <string.h>
 
-#include "agents/opengauss/decide_rebuild.h"
-#include "agents/opengauss/zones.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/replication_access.h"
 #include "gauss/sessions/session.h"
+#include "gauss/upgrade.h"
+#include "keeper/api/request.h"
+#include "keeper/api/zones_text.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define FIELD(field)                                                           \
@@ -19,6 +21,13 @@ static const char *
 not_absolute(const char *value)
 {
 	return value[0] == '/' ? NULL : "must be an absolute path";
+}
+
+static const char *
+not_a_device(const char *value)
+{
+	return strlen(value) < REQUEST_DEVICE_MAX ? not_absolute(value)
+						  : "is too long";
 }
 
 const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
@@ -249,7 +258,7 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 	    FIELD(watchdog_device),
 	    .type = PARAM_TEXT,
 	    .fallback = "/dev/watchdog",
-	    .validate = not_absolute,
+	    .validate = not_a_device,
 	    .reloadable = true,
 	    .brief = "The watchdog of the node",
 	    .advice =
@@ -508,8 +517,8 @@ regions_fit(const struct opengauss_params *params, struct why *why)
 	return why_fail(why, "regions needs mode=full");
 }
 
-bool
-params_fit(const struct opengauss_params *params, struct why *why)
+static bool
+numbers_fit(const struct opengauss_params *params, struct why *why)
 {
 	if (params->sync_acks > params->sync_standbys)
 		return why_fail(why,
@@ -521,12 +530,32 @@ params_fit(const struct opengauss_params *params, struct why *why)
 		    "sync_least=%u is more than sync_acks=%u: writes would "
 		    "not stop while that many acknowledge",
 		    params->sync_least, params->sync_acks);
+	return true;
+}
+
+static bool
+access_fits(const struct opengauss_params *params, struct why *why)
+{
 	if (!replication_access_is_valid(params->replication_access))
 		return why_fail(why,
 		    "replication_access=%.100s is neither all, nor nodes followed by at most %d IP addresses",
 		    params->replication_access, REPLICATION_ACCESS_ADDRESSES);
-	return regions_fit(params, why) &&
-	       zones_fit(params->zones, params->sync_zones, why);
+	return true;
+}
+
+static bool
+zone_lists_fit(const struct opengauss_params *params, struct why *why)
+{
+	return zones_fit(params->zones, params->sync_zones, why);
+}
+
+static bool
+upgrade_fits(const struct opengauss_params *params, struct why *why)
+{
+	if (upgrade_state_parse(params->upgrade).phase != UPGRADE_INVALID)
+		return true;
+	return why_fail(why, "upgrade=%.100s is not a state of gaussha upgrade",
+	    params->upgrade);
 }
 
 bool
@@ -539,15 +568,67 @@ params_metadatabase_fits(const struct opengauss_params *params, struct why *why)
 	return false;
 }
 
-enum rebuild_policy
-params_rebuild_policy(const struct opengauss_params *params)
-{
-	const char *value = params->rebuild;
+/* The checks in addition to those of the parameters' rows. */
+static const struct {
+	const char *names;
+	bool (*fits)(const struct opengauss_params *params, struct why *why);
+	bool is_checked_at_use; /* and not by params_fit() */
+} groups[] = {
+	{ "sync_standbys sync_acks sync_least", numbers_fit, false },
+	{ "replication_access", access_fits, false },
+	{ "mode regions", regions_fit, false },
+	{ "zones sync_zones", zone_lists_fit, false },
+	{ "metadatabase", params_metadatabase_fits, true },
+	{ "upgrade", upgrade_fits, true },
+};
 
-	/* A build overwrites settings with the primary's, which mode=lite
-	 * forbids. */
-	if (strcmp(value, "never") == 0 || params_are_lite(params))
-		return REBUILD_NEVER;
-	return strcmp(value, "keep") == 0 ? REBUILD_UNLESS_LOST
-					  : REBUILD_ALWAYS;
+#define NGROUPS (sizeof(groups) / sizeof(groups[0]))
+
+bool
+params_fit(const struct opengauss_params *params, struct why *why)
+{
+	for (size_t i = 0; i < NGROUPS; i++)
+		if (!groups[i].is_checked_at_use &&
+		    !groups[i].fits(params, why))
+			return false;
+	return true;
+}
+
+_Static_assert(OPENGAUSS_NPARAMS <= 64, "a set of parameters has 64 bits");
+
+uint64_t
+params_set_of(const char *names)
+{
+	uint64_t set = 0;
+
+	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++)
+		if (text_has_word(names, opengauss_params[i].name))
+			set |= UINT64_C(1) << i;
+	return set;
+}
+
+uint64_t
+params_find_invalid(
+    const char *const texts[OPENGAUSS_NPARAMS], struct why *ret_why)
+{
+	struct opengauss_params params = { 0 };
+	uint64_t invalid = 0;
+	struct why error;
+
+	why_set(ret_why, "%s", "");
+	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++)
+		if (!param_read_one(
+			&opengauss_params[i], texts[i], &params, ret_why))
+			invalid |= UINT64_C(1) << i;
+	for (size_t i = 0; i < NGROUPS; i++) {
+		uint64_t members = params_set_of(groups[i].names);
+
+		if ((invalid & members) != 0) {
+			invalid |= members;
+		} else if (!groups[i].fits(&params, &error)) {
+			invalid |= members;
+			*ret_why = error;
+		}
+	}
+	return invalid;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/zones.h"
+#include "keeper/api/zones_text.h"
 
 #include <string.h>
 
