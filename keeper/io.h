@@ -29,7 +29,6 @@
 #include "fencing/watchdog_survey.h"
 #include "gauss/defect.h"
 #include "gauss/files/last_run.h"
-#include "gauss/files/restore_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
@@ -78,7 +77,7 @@
 	X(registry_init) X(registry_save) X(registry_load) X(registry_forget) \
 	X(registry_is_revoked) \
 	X(fenced_marker_set) X(fenced_marker_forbids) X(fenced_marker_remove) \
-	X(defect_file_read) X(last_run_owner) X(restore_note_read) \
+	X(defect_file_read) X(last_run_owner) \
 	/* The database server. */ \
 	X(host_open_instance) X(host_may_open_again) \
 	X(db_worker_start) X(db_worker_stop) \

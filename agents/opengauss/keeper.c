@@ -103,6 +103,19 @@ local_access(const struct opengauss_params *params)
 							: LOCAL_ACCESS_OWNER;
 }
 
+enum server_closure
+keeper_closure(const struct observer *observer)
+{
+	const struct opengauss_params *params = observer->params;
+
+	if (local_access(params) != LOCAL_ACCESS_ALL)
+		return SERVER_CLOSED_TO_USERS;
+	if (!params->release &&
+	    replication_access_is_closed(params->replication_access, false))
+		return SERVER_CLOSED_TO_HOSTS;
+	return SERVER_PORTS_UNCHANGED;
+}
+
 static bool
 fill_registration(const struct observer *observer, bool must_refresh,
     struct moment deadline, struct request_registration *of,

@@ -12,6 +12,7 @@
 #include <stdbool.h>
 
 #include "gauss/db_state.h"
+#include "gauss/programs/server_start.h"
 #include "keeper/api/client.h"
 #include "keeper/api/request.h"
 #include "lib/moment.h"
@@ -39,6 +40,9 @@ enum keeper_occasion {
  */
 void keeper_register(const struct observer *observer,
     enum keeper_occasion occasion, struct moment deadline, struct facts *facts);
+
+/* Returns how the keeper closes the ports of the registered instance. */
+enum server_closure keeper_closure(const struct observer *observer);
 
 /* Reads the server's state as the keeper last saw it. Returns false if the
  * caller must query the server itself. */

@@ -27,6 +27,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/server_sockets.h"
+#include "gauss/programs/server_start.h"
 #include "gauss/sessions/session.h"
 #include "gauss/upgrade.h"
 #include "keeper/api/params.h"
@@ -406,6 +407,35 @@ launch_switch_programs(
 		log_warning("%s", why.text);
 }
 
+/* The keeper reads the port from postgresql.conf again, and sets its rules. */
+static void
+request_rules(void *context)
+{
+	struct observer *observer = context;
+	struct facts facts;
+
+	observe_process(observer, &facts);
+	keeper_register(observer, KEEPER_FORGOTTEN,
+	    moment_after(moment_now(), KEEPER_SILENCE_MS), &facts);
+}
+
+/* Clients wait for a demote, so it checks the filter only for a new port. */
+static struct server_ports
+describe_ports(
+    struct observer *observer, enum launch_until until, unsigned former_port)
+{
+	unsigned port = observer->instance.port;
+
+	return (struct server_ports){
+		.closure = until == LAUNCH_HANDED && port == former_port
+			       ? SERVER_PORTS_UNCHANGED
+			       : keeper_closure(observer),
+		.port = port,
+		.request_rules = request_rules,
+		.context = observer,
+	};
+}
+
 /* The node may have been off while the upgrade entered this phase. */
 static bool
 follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
@@ -424,6 +454,8 @@ launch(struct observer *observer, enum launch_until until,
 	enum role role = zones_start_role(observer, before);
 	struct upgrade_state upgrade =
 	    upgrade_state_parse(observer->params->upgrade);
+	unsigned former_port = observer->instance.port;
+	struct server_ports ports;
 	struct gs_ctl_child child;
 	struct why missing;
 	struct timespec begun;
@@ -441,9 +473,10 @@ launch(struct observer *observer, enum launch_until until,
 	environment_find(observer);
 	make_directories(observer, &missing);
 	environment_set_limits(&observer->instance);
+	ports = describe_ports(observer, until, former_port);
 	/* File timestamps use this clock, and are compared with it. */
 	(void)clock_gettime(CLOCK_REALTIME_COARSE, &begun);
-	if (!gs_ctl_begin_start(&observer->instance, role,
+	if (!gs_ctl_begin_start(&observer->instance, &ports, role,
 		upgrade_state_keeps_old_formats(upgrade) ? upgrade.from : 0,
 		before, &child, why))
 		return false;

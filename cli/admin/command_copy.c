@@ -19,12 +19,11 @@
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
-#include "gauss/programs/server_sockets.h"
+#include "gauss/programs/server_start.h"
 #include "lib/run.h"
 #include "lib/why.h"
 
-#define LOG     "gaussha-copy.log"
-#define NO_USER ((uid_t)-1)
+#define LOG "gaussha-copy.log"
 /* gs_ctl passes the path to a shell. */
 #define UNQUOTABLE "'\"\\$`\n"
 /* The server's socket is in the copy. */
@@ -33,9 +32,9 @@
 	    sizeof("/.s.PGSQL.65535"))
 
 /* The first start replays the copy's WAL. */
-#define START_S   "3600"
-#define STOP_S    "15"
-#define GS_CTL_MS 3660000
+#define START_S 3600
+#define STOP_S  "15"
+#define STOP_MS 75000
 
 static bool
 find_copy(const char *directory, struct instance *ret_copy, struct why *why)
@@ -60,21 +59,6 @@ find_copy(const char *directory, struct instance *ret_copy, struct why *why)
 }
 
 static bool
-run_gs_ctl(const struct instance *copy, const char *argv[], struct why *why)
-{
-	char program[OWNER_RUN_PROGRAM_MAX];
-	static struct run tool;
-	bool ok;
-
-	owner_run_prepare(
-	    copy, argv, moment_after(moment_now(), GS_CTL_MS), program, &tool);
-	progress_begin("waiting for the copy's server to %s", argv[1]);
-	ok = run(&tool, why);
-	progress_end();
-	return ok;
-}
-
-static bool
 can_start(const struct instance *copy, struct why *why)
 {
 	if (instance_is_half_built(copy))
@@ -84,10 +68,6 @@ can_start(const struct instance *copy, struct why *why)
 		why_set(why,
 		    "the path is too long for a socket: move the copy to one of at most %zu bytes",
 		    DIRECTORY_MAX);
-	else if (sockets_have_other_listener(KEPT_SETTINGS_PORT, 2, NO_USER))
-		why_set(why,
-		    "port %d or %d is in use, perhaps by another copy: close that one first",
-		    KEPT_SETTINGS_PORT, KEPT_SETTINGS_PORT + 1);
 	else
 		return kept_directory_relink(copy, why) &&
 		       kept_directory_is_whole(copy, why);
@@ -97,16 +77,16 @@ can_start(const struct instance *copy, struct why *why)
 static bool
 start_server(const struct instance *copy, struct why *why)
 {
-	char log[PATH_MAX + 32];
-	const char *argv[] = { "gs_ctl", "start", "-D", copy->datadir, "-l",
-		log, "-t", START_S, NULL };
+	bool ok;
 
-	snprintf(log, sizeof(log), "%s/" LOG, copy->datadir);
-	printf("Starting a server; its log is %s\n", log);
+	printf("Starting a server; its log is %s/" LOG "\n", copy->datadir);
 	(void)fflush(stdout);
 	/* After a reboot, another server may have that pid. */
 	(void)owner_file_remove(copy, "postmaster.pid");
-	return run_gs_ctl(copy, argv, why);
+	progress_begin("waiting for the copy's server to start");
+	ok = server_start_alone(copy, LOG, START_S, why);
+	progress_end();
+	return ok;
 }
 
 static bool
@@ -126,9 +106,16 @@ stop_server(const struct instance *copy, const char *mode, struct why *why)
 {
 	const char *argv[] = { "gs_ctl", "stop", "-D", copy->datadir, "-m",
 		mode, "-t", STOP_S, NULL };
+	char program[OWNER_RUN_PROGRAM_MAX];
+	static struct run tool;
 
-	if (process_runs_server(copy))
-		(void)run_gs_ctl(copy, argv, NULL);
+	if (!process_runs_server(copy))
+		return true;
+	owner_run_prepare(
+	    copy, argv, moment_after(moment_now(), STOP_MS), program, &tool);
+	progress_begin("waiting for the copy's server to stop");
+	(void)run(&tool, NULL);
+	progress_end();
 	why_set(why, "the server in %.300s does not stop", copy->datadir);
 	return !process_runs_server(copy);
 }

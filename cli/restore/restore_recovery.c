@@ -12,78 +12,30 @@
 #include "cli/progress.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_result.h"
-#include "cpg/link/ring_filter.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/incarnation.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/replconninfo.h"
-#include "gauss/files/restore_files.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
-#include "gauss/programs/server_sockets.h"
+#include "gauss/programs/server_start.h"
 #include "gauss/sessions/session.h"
 #include "lib/run.h"
 #include "lib/why.h"
 
-/*
- * A packet filter keeps other local users from the recovering server. openGauss
- * must listen on some address, and admits a replication client from that same
- * address whatever pg_hba.conf says.
- */
-
-#define NFT_MS 20000
-#define TABLE  "table inet gaussha_restore"
-/* nft fails if it has to delete a table that does not exist. */
-#define NO_TABLE "add " TABLE "\ndelete " TABLE "\n"
-
-/* Closes the port and the next one to all but root and the owner. The rules
- * outlive this process, as the server does, and the keeper has them too. */
-static bool
-restore_filter_set(unsigned port, uid_t owner, struct why *why)
-{
-	const struct recovery_note note = { port, owner };
-	int result = restore_note_write(&note);
-	char text[512];
-	struct why error;
-
-	snprintf(text, sizeof(text),
-	    NO_TABLE TABLE
-	    " {\nchain output {\ntype filter hook output priority 0\n"
-	    "meta skuid { 0, %u } return\n"
-	    "ip daddr 127.0.0.1 tcp dport %u-%u reject with tcp reset\n}\n}\n",
-	    (unsigned)owner, port, port + 1);
-	if (result < 0)
-		why_set(&error, "the note for the keeper cannot be written: %s",
-		    strerror(-result));
-	else if (ring_filter_set_within(text, NFT_MS, &error))
-		return true;
-	return why_fail(why,
-	    "other users cannot be kept from the recovery: %.400s", error.text);
-}
-
-static void
-restore_filter_clear(void)
-{
-	restore_note_remove();
-	(void)ring_filter_set_within(NO_TABLE, NFT_MS, NULL);
-}
-
 #define LOG     RESTORE_RESULT_LOG
 #define SOCKETS "gaussha-sockets"
-#define PORT    29400 /* see restore_filter_set() */
-
-#define NO_USER ((uid_t)-1)
+#define PORT    29400 /* only names the unix socket */
 
 #define CONTROL_MS 30000
 #define QUERY_MS   5000
 #define POLL_MS    250
-#define FILTER_MS  1000
-#define START_S    "60"
+#define START_S    60
 #define STOP_S     "3600"
-#define GS_CTL_MS  3660000
+#define STOP_MS    3660000
 
 #define ADDED_MAX (4 * PATH_MAX)
 
@@ -183,8 +135,7 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 	    "\ndata_directory = '%s'\n"
 	    "hba_file = '%s/pg_hba.conf'\n"
 	    "unix_socket_directory = '%s/" SOCKETS "'\n"
-	    "port = %d\n"
-	    "listen_addresses = '127.0.0.1'\n"
+	    "port = %d\n" SERVER_NO_ADDRESSES "\n"
 	    "local_bind_address = '127.0.0.1'\n"
 	    "synchronous_standby_names = ''\n"
 	    "archive_command = 'false %%p %%f'\n"
@@ -293,12 +244,14 @@ prepare_recovery(const struct restore *restore, struct why *why)
 }
 
 static bool
-run_gs_ctl(const struct instance *instance, const char *argv[], struct why *why)
+stop_server(const struct instance *instance, struct why *why)
 {
+	const char *argv[] = { "gs_ctl", "stop", "-D", instance->datadir, "-m",
+		"fast", "-t", STOP_S, NULL };
 	char program[OWNER_RUN_PROGRAM_MAX];
 	static struct run tool;
 
-	owner_run_prepare(instance, argv, moment_after(moment_now(), GS_CTL_MS),
+	owner_run_prepare(instance, argv, moment_after(moment_now(), STOP_MS),
 	    program, &tool);
 	return run(&tool, why);
 }
@@ -308,15 +261,11 @@ static bool
 start_recovery(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
-	char log[PATH_MAX + 32];
-	const char *argv[] = { "gs_ctl", "start", "-D", instance->datadir, "-l",
-		log, "-t", START_S, NULL };
 
-	snprintf(log, sizeof(log), "%s/" LOG, instance->datadir);
 	if (!isolate(instance, restore->resource.name, why) ||
 	    !prepare_recovery(restore, why))
 		return false;
-	return run_gs_ctl(instance, argv, why) ||
+	return server_start_alone(instance, LOG, START_S, why) ||
 	       owner_file_exists(instance, LOG);
 }
 
@@ -349,32 +298,14 @@ has_recovered(const struct instance *instance)
 	return has_ended;
 }
 
-/* A recovery can take hours, and a reload of nftables deletes all rules. */
-static bool
-renew_filter(
-    const struct instance *instance, struct moment *set_at, struct why *why)
-{
-	if (moment_between_ms(*set_at, moment_now()) < FILTER_MS)
-		return true;
-	*set_at = moment_now();
-	return restore_filter_set(PORT, instance->uid, why);
-}
-
 static bool
 await_end(const struct instance *instance, struct why *why)
 {
-	const char *argv[] = { "gs_ctl", "stop", "-D", instance->datadir, "-m",
-		"fast", "-t", STOP_S, NULL };
-	struct moment filtered_at = { 0 };
 	struct recovery_log log;
 
 	while (server_runs(instance)) {
 		if (has_recovered(instance))
-			return run_gs_ctl(instance, argv, why);
-		if (!renew_filter(instance, &filtered_at, why)) {
-			(void)run_gs_ctl(instance, argv, NULL);
-			return false;
-		}
+			return stop_server(instance, why);
 		(void)poll(NULL, 0, POLL_MS);
 	}
 	restore_result_read_log(instance, &log);
@@ -388,20 +319,10 @@ recover(const struct restore *restore, enum recovery_step step, struct why *why)
 	const struct instance *instance = &restore->restored;
 	bool ok;
 
-	/* The server of another, interrupted restore still needs its filter. */
-	if (step == RECOVERY_START &&
-	    sockets_have_other_listener(PORT, 2, NO_USER))
-		return why_fail(why,
-		    "port %d or %d is in use, perhaps by an interrupted restore: finish that one, or stop its server",
-		    PORT, PORT + 1);
 	progress_begin_logged("waiting for the backup to replay its WAL");
-	ok = restore_filter_set(PORT, instance->uid, why) &&
-	     (step != RECOVERY_START || start_recovery(restore, why)) &&
+	ok = (step != RECOVERY_START || start_recovery(restore, why)) &&
 	     await_end(instance, why);
 	progress_end();
-
-	if (!server_runs(instance))
-		restore_filter_clear();
 	return ok;
 }
 

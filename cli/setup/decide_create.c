@@ -775,8 +775,8 @@ plan_start(const struct create_facts *facts, struct plan *plan)
 	plan_step_add(plan, "-M primary");
 	plan_step_last(plan)->awaited =
 	    "openGauss to start, which can take a minute";
-	if (facts->adopt.is_alone)
-		need_filter(facts, plan);
+	plan_step_last(plan)->starts_server = true;
+	need_filter(facts, plan);
 }
 
 /* Plans the steps that create and configure the database.  With "reload" a

@@ -37,7 +37,8 @@ struct plan_step {
 	 */
 	const char *input;
 	int input_fd;
-	bool needs_rules; /* waits for all packet filters */
+	bool needs_rules;   /* waits for all packet filters */
+	bool starts_server; /* is run by server_start_closed() */
 	/* Follows "waiting for" while the command runs; NULL for its name. */
 	const char *awaited;
 	enum plan_await await;

@@ -13,6 +13,7 @@
 #include "cli/setup/await_database.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_print.h"
+#include "gauss/programs/server_start.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -222,6 +223,8 @@ run_step(const struct plan *plan, const struct plan_step *step, struct why *why)
 	const char *argv[PLAN_ARGS_MAX + 1] = { NULL };
 	const char *const in_shell[] = { "sh", "-c", line, NULL };
 	const char *const as[] = { "su", "-", step->user, "-c", line, NULL };
+	const struct server_ports ports = { .closure = SERVER_CLOSED_TO_USERS,
+		.port = plan->rules.port };
 	bool done;
 
 	if (!plan_format_step(step, line))
@@ -239,7 +242,9 @@ run_step(const struct plan *plan, const struct plan_step *step, struct why *why)
 	tool.deadline = moment_after(moment_now(), STEP_MS);
 	tool.ends_descendants = true;
 	begin_wait(step);
-	done = run(&tool, why);
+	done = step->starts_server
+		   ? server_start_closed(&ports, &tool, NULL, why)
+		   : run(&tool, why);
 	progress_end();
 	if (!done)
 		explain_failure(step, &tool, why);

@@ -16,6 +16,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
+#include "gauss/programs/server_start.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -348,9 +349,7 @@ static const char *const disabled[] = { "*replconninfo*", "archive_*",
 	"*_port", "port", "enable_dolphin_proto", "enable_thread_pool",
 	"enable_huge_pages", "enable_alarm", "ssl" };
 
-/* openGauss must listen on some address, and admits a replication client from
- * there whatever pg_hba.conf says: max_wal_senders prevents that. */
-static const char *const added[] = { "listen_addresses = '127.0.0.1'",
+static const char *const added[] = { SERVER_NO_ADDRESSES,
 	"local_bind_address = '127.0.0.1'", "max_wal_senders = 0",
 	"archive_mode = off", "synchronous_standby_names = ''",
 	"default_transaction_read_only = on", "autovacuum = off",

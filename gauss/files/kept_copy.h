@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * kept_copy.h - makes a renamed data directory harmless, so that a server in it
- * shares nothing with the node's database: it has its own tablespaces and port,
- * archives nothing, and takes no part in replication.
+ * shares nothing with the node's database: it has its own tablespaces and
+ * socket, archives nothing, and takes no part in replication.
  *
  * A power cut can come between the rename and these changes, and 0.5.0 made
  * none. So every function can be repeated, and is repeated at each start of the
@@ -71,6 +71,7 @@ bool kept_directory_move(
  * can be undone.
  */
 
+/* It only names the unix socket. */
 #define KEPT_SETTINGS_PORT 25400
 /* The copy's pg_hba.conf, which admits only clients at the socket. */
 #define KEPT_SETTINGS_HBA "gaussha-copy.hba"

@@ -13,7 +13,6 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "lib/own_files.h"
 #include "lib/why.h"
 
 #define MARK_FILE  "gaussha.restored"
@@ -76,35 +75,6 @@ restore_mark_write(const struct instance *instance,
 		why_set(why, "%s in %.300s cannot be written: %s", MARK_FILE,
 		    instance->datadir, strerror(-error));
 	return error == 0;
-}
-
-#define NOTE_FILE "recovery"
-
-int
-restore_note_write(const struct recovery_note *note)
-{
-	return small_file_write(
-	    OWN_DIRECTORY_RUN, NOTE_FILE, note, sizeof(*note));
-}
-
-struct recovery_note
-restore_note_read(void)
-{
-	struct recovery_note note = { 0 };
-	char bytes[2 * sizeof(note)];
-
-	if (small_file_read(OWN_DIRECTORY_RUN, NOTE_FILE, bytes,
-		sizeof(bytes)) == (ssize_t)sizeof(note))
-		memcpy(&note, bytes, sizeof(note));
-	if (note.port >= UINT16_MAX)
-		note.port = 0;
-	return note;
-}
-
-void
-restore_note_remove(void)
-{
-	(void)small_file_remove(OWN_DIRECTORY_RUN, NOTE_FILE);
 }
 
 #define STATE_MAX 8192

@@ -44,26 +44,6 @@ bool restore_mark_write(const struct instance *instance,
     const struct restore_mark *mark, struct why *why);
 
 /*
- * The recovery note is the file in which gaussha restore names the server that
- * recovers a backup. The server outlives an interrupted command, so the keeper
- * keeps its ports closed too. A reboot ends both the server and the file.
- */
-
-/* Only root writes the file, and no other host reads it. */
-struct recovery_note {
-	unsigned port; /* 0: no server recovers */
-	uid_t owner;
-};
-
-/* Returns 0 or -errno. */
-int restore_note_write(const struct recovery_note *note);
-
-/* Does not block, because the file is in memory. */
-struct recovery_note restore_note_read(void);
-
-void restore_note_remove(void);
-
-/*
  * A special replication slot marks an instance as being restored from an
  * archive. While the slot exists, openGauss refuses disable_conn() on a
  * standby: "can not execute in obs recovery mode".

@@ -24,6 +24,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
+#include "gauss/programs/server_start.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
@@ -317,6 +318,7 @@ struct command {
 	char source[512];
 	const char *argv[ARGV_MAX];
 	unsigned nargs;
+	const struct server_ports *ports; /* if it starts a server */
 };
 
 static void
@@ -396,6 +398,7 @@ start_command(const struct instance *instance, struct command *command,
     struct why *why)
 {
 	struct gs_ctl_child child = { .exit_status = -1 };
+	struct server_detached detached = { .ret_pid = &child.pid };
 	struct run run;
 
 	prepare_output(instance, command->argv[1], &child);
@@ -403,9 +406,11 @@ start_command(const struct instance *instance, struct command *command,
 	    instance, command->argv, deadline, command->program, &run);
 	run.death_signal = death_signal;
 	child.promoted = death_signal != 0 ? instance : NULL;
-	if (!run_detached(&run,
-		child.output_path[0] != '\0' ? child.output_path : NULL,
-		&child.pid, why)) {
+	if (child.output_path[0] != '\0')
+		detached.output_path = child.output_path;
+	if (command->ports != NULL
+		? !server_start_closed(command->ports, &run, &detached, why)
+		: !run_detached(&run, detached.output_path, &child.pid, why)) {
 		(void)unlink(child.output_path);
 		return false;
 	}
@@ -414,14 +419,15 @@ start_command(const struct instance *instance, struct command *command,
 }
 
 bool
-gs_ctl_begin_start(const struct instance *instance, enum role role,
-    unsigned old_release, struct moment deadline,
-    struct gs_ctl_child *ret_child, struct why *why)
+gs_ctl_begin_start(const struct instance *instance,
+    const struct server_ports *ports, enum role role, unsigned old_release,
+    struct moment deadline, struct gs_ctl_child *ret_child, struct why *why)
 {
 	char log[STDERR_LOG_PATH_MAX], options[16];
 	struct command command;
 
 	begin_command(&command, instance, "start");
+	command.ports = ports;
 	add_arg(&command, "-M");
 	/* Never start as a primary: it would accept writes before the keeper
 	 * has granted the promotion. */
@@ -661,8 +667,8 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 	add_arg(&command, "standby");
 	add_arg(&command, "-r");
 	add_arg(&command, BUILD_RECEIVE_TIMEOUT_S);
-	/* do not start the server afterwards: signal files must be removed
-	 * first */
+	/* Do not start the server afterwards: its signal files must be removed
+	 * and its ports closed first. */
 	add_arg(&command, "-q");
 	if (!add_source(&command, instance, source, why))
 		return false;

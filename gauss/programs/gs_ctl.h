@@ -24,6 +24,7 @@
 #include "lib/moment.h"
 
 struct instance;
+struct server_ports;
 struct why;
 
 /*
@@ -56,13 +57,13 @@ struct gs_ctl_child {
 	char output_path[128];
 };
 
-/* Starts "gs_ctl start -M <role>"; role is ROLE_STANDBY or
- * ROLE_CASCADE_STANDBY. gs_ctl continues if the caller exits. Unless
- * old_release is 0, the server keeps to the formats of the release with that
- * number. */
-bool gs_ctl_begin_start(const struct instance *instance, enum role role,
-    unsigned old_release, struct moment deadline,
-    struct gs_ctl_child *ret_child, struct why *why);
+/* Starts "gs_ctl start -M <role>" by server_start_closed(); role is
+ * ROLE_STANDBY or ROLE_CASCADE_STANDBY. gs_ctl continues if the caller exits.
+ * Unless old_release is 0, the server keeps to the formats of the release with
+ * that number. */
+bool gs_ctl_begin_start(const struct instance *instance,
+    const struct server_ports *ports, enum role role, unsigned old_release,
+    struct moment deadline, struct gs_ctl_child *ret_child, struct why *why);
 
 /*
  * Starts "gs_ctl failover -T <term>". It is killed when the caller exits, and

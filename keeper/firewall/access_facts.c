@@ -205,7 +205,7 @@ move_regions(struct access_facts *facts)
 bool
 access_facts_need_rules(const struct access_facts *facts)
 {
-	return facts->n > 0 || facts->recovery.port != 0;
+	return facts->n > 0;
 }
 
 size_t

@@ -13,7 +13,6 @@
 #include "cpg/link/config.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
-#include "gauss/files/restore_files.h"
 #include "gauss/survey.h"
 #include "keeper/api/request.h"
 #include "keeper/databases.h"
@@ -96,7 +95,6 @@ struct access_facts {
 	struct access_database databases[DATABASES_MAX];
 	/* Corosync's nodes and their addresses; other members are unused. */
 	struct config cluster;
-	struct recovery_note recovery; /* not stored */
 };
 
 /* Returns false if there are no rules to set. */

@@ -250,7 +250,6 @@ access_plan_make(struct keeper *keeper, const struct access_facts *last,
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
 	memcpy(&next->cluster, &last->cluster, sizeof(next->cluster));
-	next->recovery = keeper->io->restore_note_read();
 	for (unsigned i = 0; i < last->n; i++)
 		remains[i] = !is_over[i] && !is_superseded(keeper, last,
 						&last->databases[i], now);

@@ -34,7 +34,6 @@ access_boot_set(const char *directory, struct why *why)
 	struct moment until = moment_after(moment_now(), TRY_MS);
 
 	access_facts_load(directory, &facts);
-	facts.recovery = restore_note_read();
 	if (!access_facts_need_rules(&facts))
 		return true;
 	if (!access_rules_write(&facts, text))

@@ -395,24 +395,9 @@ add_chain(FILE *out, const char *hook, add_rules *for_users,
 	fprintf(out, "}\n");
 }
 
-/* openGauss admits a replication client whose address is the server's own. */
-static void
-add_recovery_chain(FILE *out, const struct recovery_note *recovery)
-{
-	fprintf(out,
-	    "chain recovery {\ntype filter hook output priority 0\n"
-	    "meta skuid { 0, %u } return\n"
-	    "ip daddr 127.0.0.1 tcp dport %u-%u reject with tcp reset\n}\n",
-	    (unsigned)recovery->owner, recovery->port, recovery->port + 1);
-}
-
 static void
 add_contents(FILE *out, const struct access_facts *facts)
 {
-	if (facts->recovery.port != 0)
-		add_recovery_chain(out, &facts->recovery);
-	if (facts->n == 0)
-		return;
 	add_node_sets(out, &facts->cluster);
 	for (unsigned i = 0; i < facts->n; i++) {
 		add_database_sets(out, facts, i);

@@ -18,9 +18,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "gauss/programs/server_start.h"
+
 struct access_facts;
 
-#define ACCESS_RULES_TABLE "gaussha_access"
+#define ACCESS_RULES_TABLE SERVER_FILTER_TABLE
 #define ACCESS_RULES_HELD  "gaussha_held"
 /* Enough for the largest cluster, and the longest argument of a program. */
 #define ACCESS_RULES_TEXT_MAX 131072

@@ -17,6 +17,7 @@
 #include "gauss/programs/failover.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
+#include "gauss/programs/server_start.h"
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/recovery.h"
@@ -265,8 +266,9 @@ static bool
 probe_start(struct probe *probe)
 {
 	struct gs_ctl_child child;
+	const struct server_ports ports = { .closure = SERVER_PORTS_UNCHANGED };
 
-	return gs_ctl_begin_start(&probe->instance, ROLE_STANDBY, 0,
+	return gs_ctl_begin_start(&probe->instance, &ports, ROLE_STANDBY, 0,
 		   probe->deadline, &child, &probe->why) &&
 	       await_role(probe, ROLE_STANDBY, &child);
 }

@@ -350,6 +350,41 @@ class LocalAccess(Case):
         self.assertTrue(self.is_owner(address(self.primary), *STRANGER), self.said)
 
 
+class Starts(Case):
+    """No server starts before its ports are closed."""
+
+    STAGE = Stage
+
+    def on(self, script, user=None):
+        return self.lab.exec_(self.standby, "bash", "-lec", script, user=user, timeout=200, check=True).stdout
+
+    def test_a_start_waits_for_the_filter_and_a_copy_needs_none(self):
+        run_steps(self)
+
+    def step_an_open_copy_admits_only_its_owner(self):
+        self.choose("owner")
+        copy = f"{database.DATADIR}.before-20260131-235959"
+        self.on(f"pcs node standby {self.standby} --wait=120; cp -a {database.DATADIR} {copy}")
+        self.on("systemctl stop gausshad; nft flush ruleset")
+        self.on(f"gaussha copy open {copy}", database.OWNER)
+        self.assertEqual(self.on(f"gsql -h {copy} -p 25400 -d postgres -Atc 'select 1'", database.OWNER), "1\n")
+        for port in (25400, 25401):
+            self.gets_in(self.standby, f"host=127.0.0.1 port={port} user={database.OWNER} dbname=postgres "
+                         "replication=standbywrite", *STRANGER)
+            self.assertIn("Connection refused", self.said)
+        self.assertNotIn("gaussdb", self.on("ss -ltnp"))
+        self.on(f"gaussha copy close {copy}; rm -r {copy}", database.OWNER)
+
+    def step_the_database_starts_only_when_nft_works(self):
+        self.on("mount --bind /bin/false $(which nft); systemctl start gausshad")
+        self.on(f"pcs node unstandby {self.standby}")
+        self.lab.wait_until(lambda: "the packet filter does not close the ports" in self.on("crm_mon -1f"), 90,
+                            "the start is refused", 1)
+        self.assertNotIn("gaussdb", self.on("ss -ltnp"))
+        self.on("umount -l $(which nft)")
+        self.stage.wait_whole(180)
+
+
 class Deleted(Case):
     def test_the_filter_goes_with_the_resource(self):
         """Also where the keeper misses the stop."""

@@ -74,27 +74,12 @@ class Restore(Kept):
         print(said, flush=True)
         self.assertEqual(killed.returncode, 0, said)
 
-    def connects(self, user):
-        """Can this user reach the server that recovers the backup?"""
-        return self.lab.exec_(self.source, "bash", "-c", ": </dev/tcp/127.0.0.1/29400",
-                              user=user).returncode == 0
-
-    def lose_filter(self, late):
-        """Deletes the rules during a recovery that waits at the first missing WAL file."""
-        hold = f"{ARCHIVE}.hold"
-        wait = f"while test -e {hold} -a $(expr length %f) = 24; do sleep 0.1; done; false"
-        self.own(self.source, f"touch {hold}; sed -i 's,%p,%p || {{ {wait}; }},' "
-                 f"{late}/recovery.conf")
-        child = self.lab.popen(self.source, "gaussha", "restore", "--yes", late)
-        try:
-            self.stage.wait(lambda: self.connects("root"), COPY_S, "its server listens")
-            self.lab.exec_(self.source, "nft", "delete table inet gaussha_restore", check=True)
-            self.stage.wait(lambda: not self.connects("hacluster"), 20, "the rules are back")
-            self.assertTrue(self.connects("root"))
-        finally:
-            self.own(self.source, f"rm {hold}")
-            said = "".join(child.communicate(timeout=COPY_S))
-        self.assertIn("the WAL ended before the recovery target", said)
+    def assert_recovers_without_tcp(self):
+        self.stage.wait(lambda: self.has(self.source, f"{RESTORED}/gaussha-sockets/.s.PGSQL.29400"),
+                        COPY_S, "its server listens")
+        pid = self.lab.exec_(self.source, "head", "-1", f"{RESTORED}/postmaster.pid", check=True).stdout.strip()
+        self.assertIn(f"pid={pid},", self.lab.exec_(self.source, "ss", "-lxp", check=True).stdout)
+        self.assertNotIn(f"pid={pid},", self.lab.exec_(self.source, "ss", "-ltnp", check=True).stdout)
 
     def reports(self):
         said = self.lab.exec_(self.source, "gaussha", "status", "--json").stdout
@@ -166,8 +151,8 @@ class Restore(Kept):
         if MB <= 500:
             self.own(self.source, f"cp -a {RESTORED} {DATADIR}.late; sed -i "
                      f"\"s/_time = .*/_time = '2099-01-01'/\" {DATADIR}.late/recovery.conf")
-            self.lose_filter(f"{DATADIR}.late")
-            self.refused("the WAL ended before the recovery target", "--yes", f"{DATADIR}.late")
+            for _ in range(2):  # the second command finds the recovery done
+                self.refused("the WAL ended before the recovery target", "--yes", f"{DATADIR}.late")
             said = self.refused("nothing was done", f"{DATADIR}.late", stdin="yes\n")
             self.assertIn("THE TARGET WAS NOT REACHED", said)
             self.own(self.source, f"rm -r {DATADIR}.late")
@@ -178,19 +163,9 @@ class Restore(Kept):
         self.lab.power_off(self.absent)
         self.stage.wait(lambda: self.absent not in self.stage.status().unclean and
                         self.absent not in self.stage.status().online, 60, "it is fenced")
-        if MB <= 500:
-            self.own(self.source, f"cp -a {RESTORED} {DATADIR}.second")
         self.interrupt(lambda: self.has(self.source, f"{RESTORED}/postmaster.pid"),
                        "the recovery begins")
-        self.stage.wait(lambda: self.connects("root"), COPY_S, "its server listens")
-        if MB <= 500:
-            self.refused("is in use, perhaps by an interrupted restore", "--yes",
-                         f"{DATADIR}.second")
-            self.own(self.source, f"rm -r {DATADIR}.second")
-        self.assertFalse(self.connects("hacluster"))
-        self.lab.exec_(self.source, "nft", "flush", "ruleset", check=True)
-        self.stage.wait(lambda: not self.connects("hacluster"), 20, "the keeper has the rules")
-        self.assertTrue(self.connects("root"))
+        self.assert_recovers_without_tcp()
         self.assertEqual(self.stage.need_primary(), self.old)
         self.interrupt(lambda: not self.has(self.source, RESTORED), "the data is replaced")
         # The old primary has more WAL, but its data is not even started.
@@ -201,10 +176,6 @@ class Restore(Kept):
         self.assertEqual(self.kept(self.old), [])
         done = self.restore("--yes", RESTORED)
         self.assertEqual(done.returncode, 0)
-        self.assertNotIn("gaussha_restore", self.lab.exec_(
-            self.source, "nft", "list", "tables", check=True).stdout)
-        self.assertNotIn("29400", self.lab.exec_(
-            self.source, "nft", "list", "ruleset", check=True).stdout)
         self.assertIn(f"{self.old}: its former data is in {self.kept(self.old)[0]}", done.stdout)
         self.assertIn(f"{self.absent}: is rebuilt later", done.stdout)
         self.assertEqual(self.kept(self.source), self.kept(self.old))

@@ -534,7 +534,6 @@ void sim_notify_alive(struct moment now UNUSED) {}
 void sim_notify_tolerate(int64_t stall_ms UNUSED) {}
 void sim_freeifaddrs(struct ifaddrs *all UNUSED) {}
 uid_t sim_last_run_owner(const char *resource UNUSED, const char *datadir UNUSED) { return 0; }
-struct recovery_note sim_restore_note_read(void) { return (struct recovery_note){ 0 }; }
 void sim_defect_file_read(const char *directory UNUSED, const char *resource UNUSED,
     struct defect_file *ret_file) { memset(ret_file, 0, sizeof(*ret_file)); }
 void sim_access_facts_load(const char *directory UNUSED, struct access_facts *ret_facts UNUSED) {}

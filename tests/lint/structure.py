@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
-usage: structure.py includes | libraries | forks | json | purity | boundary | names
+usage: structure.py includes | libraries | forks | starts | json | purity | boundary | names
 Run it in the checkout.  The last three read the objects in build/."""
 import collections
 import pathlib
@@ -51,6 +51,20 @@ FORKERS = {
     "lib/child.c": "calls a function with a deadline, or detached",
     "lib/worker.c": "starts a child that serves requests",
     "lib/background_task.c": "starts a child whose end the event loop reports",
+}
+
+# A command line that can start a server: as an array, as the verb of gs_ctl.c, or as a text.
+STARTS_SERVER = re.compile(r'''"gs_ctl",\s*"(?:start|restart|build)"
+    | begin_command\([^;]*"(?:start|restart|build)"
+    | argv\[\w*\]\ =\ {\s*"(?:gaussdb|mogdb)",
+    | (?:"|bin/|[;&|]\ )(?:gs_ctl(?:\\")?\ (?:start|restart|build)|gaussdb(?:\\")?)\ -[A-Za-z]''', re.VERBOSE)
+# The only functions that may have one, each with the code that keeps the ports closed.
+STARTERS = {
+    "server_start_alone": "server_start_closed(&ports",
+    "gs_ctl_begin_start": "command.ports = ports",
+    "plan_start": "starts_server = true",
+    "gs_ctl_begin_build": '"-q"',                   # omits the start
+    "conf_trial_run_file": "CONF_TRIAL_NOWHERE",    # the program ends before it listens
 }
 
 # The only files that may read JSON by key.  All others get the keeper's replies
@@ -117,6 +131,21 @@ def check_forks():
         for call in re.findall(r"\b(v?fork|daemon|popen|system|posix_spawnp?)\(", code):
             if call != "fork" or source not in FORKERS:
                 yield f"{source}: calls {call}(); use lib/child.h or lib/run.h"
+
+
+def check_starts():
+    """Every server is started by server_start_closed(), which closes its ports first."""
+    unseen = set(STARTERS)
+    for source in sources("*.[ch]"):
+        code = re.sub(r"(?<!\S)/\*.*?\*/", "", pathlib.Path(source).read_text(encoding="utf-8"), flags=re.DOTALL)
+        for part in code.split("\n}\n"):
+            function = "".join(re.findall(r"^(\w+)\(", part, re.MULTILINE)[-1:])
+            for command in STARTS_SERVER.findall(part):
+                if function not in unseen or STARTERS[function] not in part:
+                    yield f"{source}: {command} starts a server; use gauss/programs/server_start.h"
+                unseen.discard(function)
+    for function in sorted(unseen):
+        yield f"{function}() starts no server any more: update STARTERS"
 
 
 def status_members():
@@ -213,7 +242,7 @@ def check_names():
 
 CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": check_forks,
           "json": check_json, "purity": check_purity, "boundary": check_boundary,
-          "names": check_names}
+          "names": check_names, "starts": check_starts}
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in CHECKS:

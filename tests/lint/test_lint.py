@@ -12,6 +12,7 @@ RULES = {
     "folders include only what they may": "structure.py includes",
     "a foreign library is used in few files": "structure.py libraries",
     "processes are started in lib": "structure.py forks",
+    "servers are started with closed ports": "structure.py starts",
     "only parsers read JSON by key": "structure.py json",
     "decisions are pure": "structure.py purity",
     "the keeper has one boundary and one state": "structure.py boundary",

@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 
 #include "gauss/instance.h"
+#include "gauss/programs/server_start.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
@@ -17,6 +18,7 @@
 	"echo \"$@\" > \"$3/call\"; id -u >> \"$3/call\"\n"                    \
 	"echo \"$GAUSSHOME $PWD\" >> \"$3/call\"\n"
 
+static const struct server_ports ports = { .closure = SERVER_PORTS_UNCHANGED };
 static struct instance instance;
 static struct gs_ctl_child child;
 static struct why why;
@@ -94,7 +96,7 @@ a_start_is_always_as_a_standby(void)
 
 	scratch_file(&scratch, "postgresql.conf", "logging_collector = on\n");
 	CHECK(gs_ctl_begin_start(
-	    &instance, ROLE_PRIMARY, 0, in_s(9), &child, &why));
+	    &instance, &ports, ROLE_PRIMARY, 0, in_s(9), &child, &why));
 	await_end();
 	CHECK_EQ(child.exit_status, 0);
 	snprintf(words, sizeof(words), "start -D %s -M standby -t 9",
@@ -111,7 +113,7 @@ a_server_without_a_collector_has_its_log_on_the_disk(void)
 
 	scratch_file(&scratch, "postgresql.conf", "logging_collector = off\n");
 	CHECK(gs_ctl_begin_start(
-	    &instance, ROLE_CASCADE_STANDBY, 0, in_s(9), &child, &why));
+	    &instance, &ports, ROLE_CASCADE_STANDBY, 0, in_s(9), &child, &why));
 	await_end();
 	snprintf(words, sizeof(words),
 	    "start -D %s -M cascade_standby -l %s/pg_log/gaussdb-stderr.log "
@@ -129,7 +131,7 @@ what_it_said_last_is_told(void)
 	    "echo could not start server >&2\nexit 3\n");
 
 	CHECK(gs_ctl_begin_start(
-	    &instance, ROLE_STANDBY, 0, in_s(5), &child, &why));
+	    &instance, &ports, ROLE_STANDBY, 0, in_s(5), &child, &why));
 	await_end();
 	CHECK_EQ(child.exit_status, 3);
 	gs_ctl_last_message(&child, &why);
@@ -137,7 +139,7 @@ what_it_said_last_is_told(void)
 	/* The next one's words are its own. */
 	scratch_program(&scratch, "gs_ctl", "#!/bin/sh\nexit 0\n");
 	CHECK(gs_ctl_begin_start(
-	    &instance, ROLE_STANDBY, 0, in_s(5), &child, &why));
+	    &instance, &ports, ROLE_STANDBY, 0, in_s(5), &child, &why));
 	await_end();
 	gs_ctl_last_message(&child, &why);
 	CHECK_EQ(why.text[0], '\0');
@@ -153,7 +155,7 @@ its_output_takes_no_space_in_run(void)
 	struct stat output, run, ours;
 
 	CHECK(gs_ctl_begin_start(
-	    &instance, ROLE_STANDBY, 0, in_s(5), &child, &why));
+	    &instance, &ports, ROLE_STANDBY, 0, in_s(5), &child, &why));
 	await_end();
 	CHECK(IS_EQ(stat(child.output_path, &output), 0) &&
 	      IS_EQ(output.st_size, 2));
@@ -232,7 +234,7 @@ a_program_that_cannot_be_run_is_told_at_once(void)
 	struct scratch scratch = scratch_with("gs_ctl", "#!/no/such/shell\n");
 
 	CHECK(!gs_ctl_begin_start(
-	    &instance, ROLE_STANDBY, 0, in_s(5), &child, &why));
+	    &instance, &ports, ROLE_STANDBY, 0, in_s(5), &child, &why));
 	CHECK_HAS(why.text, "gs_ctl");
 	drop(&scratch);
 }

@@ -273,21 +273,35 @@ a_refused_node_is_refused_at_all_its_addresses(void)
 		   "tcp dport 15400-15401 reject") != NULL);
 }
 
-static void
-a_recovery_has_rules_without_a_database(void)
+static bool
+allows_start(enum server_closure closure, unsigned port)
 {
-	begin(LOCAL_ACCESS_OWNER);
-	facts.n = 0;
-	facts.recovery = (struct recovery_note){ 29400, 1001 };
-	CHECK(
-	    from(
-		"{ 0, 1001 } return\nip daddr 127.0.0.1 tcp dport 29400-29401 reject") !=
-	    NULL);
+	const struct server_ports ports = { .closure = closure, .port = port };
+
+	return decide_server_is_filtered(&ports, from(""));
+}
+
+static void
+a_start_recognizes_the_rules_for_its_ports(void)
+{
+	for (unsigned i = 0; i < 6; i++) {
+		enum local_access access = (enum local_access)(i / 2);
+
+		begin(access);
+		strcpy(facts.databases[0].replication_access, "nodes");
+		if (i % 2 != 0)
+			facts.databases[0].claim = ACCESS_CLAIM_SHARED;
+		CHECK_EQ(allows_start(SERVER_CLOSED_TO_USERS, 15400),
+		    access != LOCAL_ACCESS_ALL);
+		CHECK(allows_start(SERVER_CLOSED_TO_HOSTS, 15400));
+		CHECK(!allows_start(SERVER_CLOSED_TO_USERS, 15401));
+		CHECK(!allows_start(SERVER_CLOSED_TO_HOSTS, 5400));
+	}
 }
 
 CHECK_CASES(the_other_region_is_admitted_only_at_the_addresses_of_regions,
     a_refused_node_is_refused_at_all_its_addresses,
-    a_recovery_has_rules_without_a_database,
+    a_start_recognizes_the_rules_for_its_ports,
     the_owner_answers_no_stranger_at_a_port_that_stays_open,
     the_replication_port_is_closed_without_local_access,
     other_users_do_not_connect_to_the_nodes, the_virtual_address_can_stay_open,

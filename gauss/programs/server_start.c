@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/programs/server_start.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "gauss/files/conf_file.h"
+#include "gauss/instance.h"
+#include "gauss/programs/owner_process.h"
+#include "lib/run.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+/* The keeper repeats a failed attempt after 10 s. */
+#define RULES_MS   20000
+#define REQUEST_MS 1000
+#define POLL_MS    100
+#define RULES_MAX  (512 * 1024)
+/* gs_ctl gets this much time beyond its own timeout. */
+#define GRACE_S 60
+
+#define LISTENERS_MAX 64
+
+/* The settings that make a server listen, each as it was last assigned. */
+struct listeners {
+	unsigned n;
+	struct listener {
+		char name[CONF_NAME_MAX];
+		struct why cause; /* "" if the value has no address */
+	} at[LISTENERS_MAX];
+};
+
+static void
+note_listener(const struct conf_entry *entry, void *context)
+{
+	struct listeners *listeners = context;
+	unsigned i = 0;
+
+	if (strcasestr(entry->name, "listen_addresses") == NULL &&
+	    strcasestr(entry->name, "replconninfo") == NULL)
+		return;
+	while (i < listeners->n &&
+	       strcasecmp(listeners->at[i].name, entry->name) != 0)
+		i++;
+	/* No server knows so many names, so it will not start. */
+	if (i == LISTENERS_MAX)
+		return;
+	if (i == listeners->n)
+		listeners->n++;
+	TEXT_COPY(listeners->at[i].name, entry->name);
+	if (entry->value[strspn(entry->value, " ")] == '\0')
+		listeners->at[i].cause.text[0] = '\0';
+	else
+		why_set(&listeners->at[i].cause, "line %u of %.200s sets %s",
+		    entry->number, entry->file, entry->name);
+}
+
+static bool
+opens_no_port(const struct instance *instance, struct why *why)
+{
+	static struct listeners listeners;
+
+	listeners.n = 1;
+	listeners.at[0] = (struct listener){ "listen_addresses",
+		{ "listen_addresses has its default" } };
+	conf_walk(instance, note_listener, &listeners);
+	for (unsigned i = 0; i < listeners.n; i++)
+		if (listeners.at[i].cause.text[0] != '\0')
+			return why_fail(why,
+			    "the server is not started, because other users could reach it by TCP: %.300s",
+			    listeners.at[i].cause.text);
+	return true;
+}
+
+bool
+decide_server_is_filtered(const struct server_ports *ports, const char *rules)
+{
+	char match[48];
+
+	if (ports->closure == SERVER_CLOSED_TO_USERS)
+		snprintf(match, sizeof(match), "dport %u-%u ", ports->port,
+		    ports->port + 1);
+	else /* as dport or sport */
+		snprintf(match, sizeof(match), "port %u ", ports->port + 1);
+	return strstr(rules, match) != NULL;
+}
+
+/* Reads the kernel's rules, which outlast a keeper that is stopped. */
+static bool
+is_filtered(const struct server_ports *ports, struct moment deadline)
+{
+	static const char *const argv[] = { "nft", "-nn", "list", "table",
+		"inet", SERVER_FILTER_TABLE, NULL };
+	static char rules[RULES_MAX];
+	static struct run nft;
+
+	nft = (struct run){ .argv = argv,
+		.deadline = deadline,
+		.buffer = rules,
+		.buffer_size = sizeof(rules) };
+	return run(&nft, NULL) && decide_server_is_filtered(ports, rules);
+}
+
+static bool
+await_filter(
+    const struct server_ports *ports, struct moment deadline, struct why *why)
+{
+	struct moment until =
+	    moment_earlier(deadline, moment_after(moment_now(), RULES_MS));
+	struct moment requested_at = MOMENT_UNSET;
+
+	while (!is_filtered(ports, until)) {
+		if (moment_left_ms(until, moment_now()) == 0)
+			return why_fail(why,
+			    "the packet filter does not close the ports %u and %u, so the server is not started: check that gausshad runs and nft works on this node",
+			    ports->port, ports->port + 1);
+		if (ports->request_rules != NULL &&
+		    !moment_is_recent(requested_at, REQUEST_MS, moment_now())) {
+			ports->request_rules(ports->context);
+			requested_at = moment_now();
+		}
+		(void)poll(NULL, 0, POLL_MS);
+	}
+	return true;
+}
+
+static bool
+close_ports(
+    const struct server_ports *ports, struct moment deadline, struct why *why)
+{
+	if (ports->closure == SERVER_WITHOUT_TCP)
+		return opens_no_port(ports->instance, why);
+	return ports->closure == SERVER_PORTS_UNCHANGED ||
+	       await_filter(ports, deadline, why);
+}
+
+bool
+server_start_closed(const struct server_ports *ports, struct run *command,
+    const struct server_detached *detached, struct why *why)
+{
+	if (!close_ports(ports, command->deadline, why))
+		return false;
+	if (detached == NULL)
+		return run(command, why);
+	return run_detached(
+	    command, detached->output_path, detached->ret_pid, why);
+}
+
+bool
+server_start_alone(const struct instance *instance, const char *log,
+    unsigned wait_s, struct why *why)
+{
+	const struct server_ports ports = { .closure = SERVER_WITHOUT_TCP,
+		.instance = instance };
+	char program[OWNER_RUN_PROGRAM_MAX], path[PATH_MAX + NAME_MAX],
+	    timeout[16];
+	const char *argv[] = { "gs_ctl", "start", "-D", instance->datadir, "-l",
+		path, "-t", timeout, NULL };
+	struct run command;
+
+	snprintf(path, sizeof(path), "%s/%s", instance->datadir, log);
+	snprintf(timeout, sizeof(timeout), "%u", wait_s);
+	owner_run_prepare(instance, argv,
+	    moment_after(moment_now(), (int64_t)(wait_s + GRACE_S) * 1000),
+	    program, &command);
+	return server_start_closed(&ports, &command, NULL, why);
+}
