@@ -65,7 +65,7 @@ opens_no_port(const struct instance *instance, struct why *why)
 	listeners.n = 1;
 	listeners.at[0] = (struct listener){ "listen_addresses",
 		{ "listen_addresses has its default" } };
-	conf_walk(instance, note_listener, &listeners);
+	conf_walk(instance, "postgresql.conf", note_listener, &listeners);
 	for (unsigned i = 0; i < listeners.n; i++)
 		if (listeners.at[i].cause.text[0] != '\0')
 			return why_fail(why,
