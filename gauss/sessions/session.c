@@ -117,8 +117,6 @@ begin_connect(
 	return libpq()->connectStartParams(keys, values, 0);
 }
 
-/* Begins to connect with the owner's rights. Only this part needs them, because
- * connectStartParams() calls connect(), and nothing later does. */
 static PGconn *
 begin_connect_as_owner(
     const struct instance *instance, const struct session_target *target)
@@ -131,6 +129,23 @@ begin_connect_as_owner(
 	conn = begin_connect(instance, target);
 	owner_euid_restore(&saved_ids);
 	return conn;
+}
+
+/* libpq may call connect() again at any step. Without an instance, the caller's
+ * rights apply. */
+static PostgresPollingStatusType
+continue_connect(const struct instance *instance, PGconn *conn)
+{
+	PostgresPollingStatusType next;
+	struct owner_euid saved_ids;
+
+	if (instance == NULL)
+		return libpq()->connectPoll(conn);
+	if (!owner_euid_switch(instance, &saved_ids))
+		return PGRES_POLLING_FAILED;
+	next = libpq()->connectPoll(conn);
+	owner_euid_restore(&saved_ids);
+	return next;
 }
 
 /* Counts the sessions of this process that were abandoned while the server owed
@@ -201,8 +216,9 @@ leads_elsewhere(PGconn *conn)
 }
 
 static bool
-finish_connect(PGconn *conn, const struct session_target *target,
-    struct moment deadline, enum session_failure *ret_failure, struct why *why)
+finish_connect(const struct instance *instance, PGconn *conn,
+    const struct session_target *target, struct moment deadline,
+    enum session_failure *ret_failure, struct why *why)
 {
 	PostgresPollingStatusType next = PGRES_POLLING_WRITING;
 
@@ -227,7 +243,7 @@ finish_connect(PGconn *conn, const struct session_target *target,
 			*ret_failure = SESSION_DENIED;
 			return false;
 		}
-		next = libpq()->connectPoll(conn);
+		next = continue_connect(instance, conn);
 	}
 	if (libpq()->status(conn) == CONNECTION_OK &&
 	    libpq()->setnonblocking(conn, 1) == 0)
@@ -270,8 +286,8 @@ session_open_target(const struct instance *instance,
 		ret_refusal->failure = SESSION_REFUSED;
 		why_set(why, "a process that is not %s's listens on %s port %u",
 		    instance->owner, target->host, target->port);
-	} else if (!finish_connect(
-		       conn, target, deadline, &ret_refusal->failure, why)) {
+	} else if (!finish_connect(instance, conn, target, deadline,
+		       &ret_refusal->failure, why)) {
 		ret_refusal->wants_password =
 		    libpq()->connectionNeedsPassword(conn) ||
 		    server_text_want_password(libpq()->errorMessage(conn));
@@ -300,7 +316,7 @@ session_open_conninfo(
 
 	if (session == NULL || conn == NULL)
 		why_set(why, "no memory for a connection");
-	else if (finish_connect(conn, &target, deadline, &failure, why)) {
+	else if (finish_connect(NULL, conn, &target, deadline, &failure, why)) {
 		session->conn = conn;
 		return session;
 	}

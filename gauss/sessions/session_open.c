@@ -71,9 +71,18 @@ open_at_socket(const struct instance *instance, const char *database,
 		.port = instance->port + 1,
 		.database = database,
 		.must_be_here = true };
-	struct session *session =
-	    open_by_name(instance, &target, deadline, ret_refusal, why);
+	struct session *session;
 
+	/* libpq would take anything else for a host name, or for a list. */
+	if (target.host[0] != '/' || strchr(target.host, ',') != NULL) {
+		*ret_refusal =
+		    (struct session_refusal){ .failure = SESSION_DENIED };
+		why_set(why,
+		    "unix_socket_directory must be an absolute path without a comma, not %.200s",
+		    target.host);
+		return NULL;
+	}
+	session = open_by_name(instance, &target, deadline, ret_refusal, why);
 	if (session != NULL || ret_refusal->failure != SESSION_REFUSED)
 		return session;
 	target.port = instance->port;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/sessions/session.h"
 
+#include <poll.h>
 #include <signal.h>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -178,7 +179,26 @@ a_reply_that_is_too_long_is_not_read(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_CASES(a_reply_that_is_too_long_is_not_read,
+static void
+a_socket_directory_is_never_a_list_of_hosts(void)
+{
+	struct scratch scratch = scratch_with_state(1);
+	struct pollfd second = { listen_at(&scratch, 15401), POLLIN, 0 };
+
+	snprintf(instance.socket_dir, sizeof(instance.socket_dir), "%s,%s",
+	    scratch.datadir, scratch.root);
+	CHECK_EQ(failure_of_a_try(), SESSION_DENIED);
+	CHECK_HAS(why.text, "without a comma");
+	CHECK_EQ(poll(&second, 1, 0), 0);
+	strcpy(instance.socket_dir, "@gaussha-test");
+	CHECK_EQ(failure_of_a_try(), SESSION_DENIED);
+	CHECK_HAS(why.text, "an absolute path");
+	close(second.fd);
+	scratch_drop(&scratch);
+}
+
+CHECK_CASES(a_socket_directory_is_never_a_list_of_hosts,
+    a_reply_that_is_too_long_is_not_read,
     a_server_that_cuts_connections_may_only_be_starting,
     a_stranger_at_a_socket_is_not_asked, the_caller_s_variables_do_not_count,
     where_nobody_listens_its_file_says_nothing)
