@@ -7,8 +7,10 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/utsname.h>
@@ -145,6 +147,9 @@ archive_program_machine(const char *bytes, size_t n)
 #define MB          (1024 * 1024)
 /* Space for file system overhead and for the first log files. */
 #define SPARE_MB 64
+/* A copy takes at most this fraction of the free space, because the archive may
+ * be unpacked on the same disk. */
+#define COPY_SHARE 8
 
 /* Without an account of this name, its usual ids. */
 #define NOBODY    "nobody"
@@ -268,6 +273,16 @@ find_server(int fd, const char *path, struct archive *archive,
 	    path);
 }
 
+/* Returns a read-only descriptor with a position of its own, or -1. */
+static int
+open_again(int fd)
+{
+	char path[32];
+
+	snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
+	return open(path, O_RDONLY | O_CLOEXEC);
+}
+
 /*
  * Returns the processor of the archive's programs, or NULL. Opens the file
  * again, because tar's decompressor may outlive a tar that ends early, and
@@ -277,12 +292,10 @@ static const char *
 find_machine(int fd, const struct archive *archive,
     const struct archive_listing *listing)
 {
-	char path[32], head[128];
+	int again = open_again(fd);
+	char head[128];
 	ssize_t n;
-	int again;
 
-	snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
-	again = open(path, O_RDONLY | O_CLOEXEC);
 	if (again < 0)
 		return NULL;
 	n = run_on_archive(again, archive,
@@ -311,12 +324,7 @@ is_intact(int fd, const char *path, const char *sha256,
     const struct archive *archive, struct why *why)
 {
 	char sum[128];
-	struct stat st;
 
-	if (fstat(fd, &st) != 0 || (st.st_mode & S_IWOTH) != 0)
-		return why_fail(why,
-		    "every user can change %.200s, and so become the database's owner: copy it again, with mode 644",
-		    path);
 	if (sha256[0] == '\0')
 		return true;
 	if (run_on_archive(fd, archive, "sha256sum", "", sum, sizeof(sum)) < 0)
@@ -329,34 +337,98 @@ is_intact(int fd, const char *path, const char *sha256,
 	    path, sum);
 }
 
+/* Returns a read-only descriptor of a copy without a name, or -1. */
+static int
+copy_into(const char *directory, int fd, off_t size)
+{
+	char path[64];
+	uint64_t available;
+	off_t done = 0;
+	int copy, result;
+
+	if (!find_free_space(directory, &available) ||
+	    available / COPY_SHARE < (uint64_t)size)
+		return -1;
+	snprintf(path, sizeof(path), "%s/gaussha-archive-XXXXXX", directory);
+	copy = mkostemp(path, O_CLOEXEC);
+	if (copy < 0)
+		return -1;
+	(void)unlink(path);
+	while (
+	    done < size && sendfile(copy, fd, &done, (size_t)(size - done)) > 0)
+		continue;
+	result = done == size ? open_again(copy) : -1;
+	close(copy);
+	return result;
+}
+
+/* Returns a descriptor of the content that only root can change, or -1. */
+static int
+protect_content(int fd, const char *path, struct why *why)
+{
+	static const char *const places[] = { "/var/tmp", "/tmp", "/opt",
+		"/dev/shm" };
+	struct stat st;
+	int copy = -1;
+
+	if (fstat(fd, &st) != 0 || (st.st_mode & S_IWOTH) != 0) {
+		why_set(why,
+		    "every user can change %.200s, and so become the database's owner: copy it again, with mode 644",
+		    path);
+		return -1;
+	}
+	for (size_t i = 0; copy < 0 && i < sizeof(places) / sizeof(places[0]);
+	     i++)
+		copy = copy_into(places[i], fd, st.st_size);
+	if (copy < 0 && st.st_uid == 0 && (st.st_mode & S_IWGRP) == 0)
+		copy = open_again(fd);
+	if (copy < 0)
+		why_set(why,
+		    "another user can change %.200s, and it cannot be copied to /var/tmp: make room there, or give the file to root with mode 644",
+		    path);
+	return copy;
+}
+
+static int
+open_protected(const char *path, struct why *why)
+{
+	int fd = small_file_open_regular(path[0] == '/' ? "" : ".", path);
+	int copy = -1;
+
+	if (fd == -EINVAL) {
+		why_set(why, "%.200s is not a regular file", path);
+	} else if (fd < 0) {
+		why_set(why, "%.200s: %s", path, strerror(-fd));
+	} else {
+		copy = protect_content(fd, path, why);
+		close(fd);
+	}
+	return copy;
+}
+
 bool
 archive_check(const char *path, const char *sha256, const char *directory,
     struct archive *ret_archive, struct why *why)
 {
 	struct archive_listing listing;
 	char begin[ARCHIVE_KIND_BYTES];
-	int fd = small_file_open_regular(path[0] == '/' ? "" : ".", path);
-	ssize_t n = fd < 0 ? -1 : read(fd, begin, sizeof(begin));
-	bool fine = false;
+	int fd = open_protected(path, why);
+	ssize_t n;
 
 	memset(ret_archive, 0, sizeof(*ret_archive));
-	if (fd == -EINVAL) {
-		why_set(why, "%.200s is not a regular file", path);
-	} else if (n < 0) {
-		why_set(
-		    why, "%.200s: %s", path, strerror(fd < 0 ? -fd : errno));
-	} else {
-		ret_archive->unzip = archive_kind(begin, (size_t)n);
-		fine = is_intact(fd, path, sha256, ret_archive, why) &&
-		       find_server(fd, path, ret_archive, &listing, why) &&
-		       is_for_this_host(path,
-			   find_machine(fd, ret_archive, &listing), why) &&
-		       archive_fits(directory, listing.bytes, why) &&
-		       lseek(fd, 0, SEEK_SET) == 0;
-	}
-	if (fine)
-		ret_archive->fd = fd;
-	else if (fd >= 0)
+	if (fd < 0)
+		return false;
+	n = read(fd, begin, sizeof(begin));
+	ret_archive->unzip = archive_kind(begin, n < 0 ? 0 : (size_t)n);
+	if (!is_intact(fd, path, sha256, ret_archive, why) ||
+	    !find_server(fd, path, ret_archive, &listing, why) ||
+	    !is_for_this_host(
+		path, find_machine(fd, ret_archive, &listing), why) ||
+	    !archive_fits(directory, listing.bytes, why) ||
+	    lseek(fd, 0, SEEK_SET) != 0) {
 		close(fd);
-	return fine;
+		return false;
+	}
+	ret_archive->fd = fd;
+	return true;
 }

@@ -55,7 +55,9 @@ void archive_listing_read(
 const char *archive_program_machine(const char *bytes, size_t n);
 
 struct archive {
-	int fd;            /* the file that was checked, at its beginning */
+	/* The content that was checked, at its beginning. Only root can change
+	 * it. */
+	int fd;
 	const char *unzip; /* tar's option for its compression, or "" */
 	/* The archive in it that has the server, or "". */
 	char inner[ARCHIVE_MEMBER_MAX];
@@ -64,10 +66,10 @@ struct archive {
 };
 
 /*
- * Reads the whole archive, as an unprivileged user. Returns false and sets *why
- * if everybody can write to it, or if it is damaged, has another checksum than
- * sha256 (unless that is ""), has no server or one for another processor, or
- * does not fit on the disk with this directory.
+ * Copies the archive, and reads the copy as an unprivileged user. Returns false
+ * and sets *why if everybody can write to it, or if it is damaged, has another
+ * checksum than sha256 (unless that is ""), has no server or one for another
+ * processor, or does not fit on the disk with this directory.
  */
 bool archive_check(const char *path, const char *sha256, const char *directory,
     struct archive *ret_archive, struct why *why);

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 
@@ -104,5 +105,31 @@ an_archive_for_another_processor_is_refused(void)
 	}
 }
 
-CHECK_CASES(
+static void
+a_change_after_the_check_is_not_unpacked(void)
+{
+	char directory[] = "/tmp/gaussha-archive-XXXXXX", path[64],
+	     member[16] = "";
+	struct archive archive;
+	struct stat st;
+	struct why why;
+
+	check_need_root();
+	CHECK(mkdtemp(directory) != NULL);
+	shell(directory,
+	    "mkdir bin && touch bin/gs_initdb && tar -cf a bin/gs_initdb && chown nobody a && chmod 664 a");
+	snprintf(path, sizeof(path), "%s/a", directory);
+	CHECK(archive_check(path, "", directory, &archive, &why));
+	shell(directory, "echo changed >a && rm -r a bin");
+	CHECK_EQ(read(archive.fd, member, 15), 15);
+	CHECK_STR(member, "bin/gs_initdb");
+	/* Programs of other users get this descriptor. */
+	CHECK_EQ(write(archive.fd, "x", 1), -1);
+	CHECK(IS_EQ(fstat(archive.fd, &st), 0) && IS_EQ(st.st_uid, 0) &&
+	      IS_EQ(st.st_mode & 0777, 0600) && IS_EQ(st.st_nlink, 0));
+	close(archive.fd);
+	CHECK_EQ(rmdir(directory), 0);
+}
+
+CHECK_CASES(a_change_after_the_check_is_not_unpacked,
     the_header_names_the_processor, an_archive_for_another_processor_is_refused)
