@@ -21,6 +21,7 @@
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
 #include "lib/run.h"
+#include "lib/shell_words.h"
 #include "lib/why.h"
 
 #define LOG "gaussha-copy.log"
@@ -92,12 +93,15 @@ start_server(const struct instance *copy, struct why *why)
 static bool
 open_copy(const struct instance *copy, struct why *why)
 {
+	char quoted[SHELL_WORDS_PATH_MAX];
+
 	if (!kept_copy_isolate(copy, why) ||
 	    (!process_runs_server(copy) &&
 		(!can_start(copy, why) || !start_server(copy, why))))
 		return false;
+	shell_words_path(copy->datadir, quoted);
 	printf("The copy is open for reading: gsql -h %s -p %d -d postgres\n",
-	    copy->datadir, KEPT_SETTINGS_PORT);
+	    quoted, KEPT_SETTINGS_PORT);
 	return true;
 }
 

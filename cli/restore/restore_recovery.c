@@ -24,6 +24,7 @@
 #include "gauss/programs/server_start.h"
 #include "gauss/sessions/session.h"
 #include "lib/run.h"
+#include "lib/shell_words.h"
 #include "lib/why.h"
 
 #define LOG     RESTORE_RESULT_LOG
@@ -193,6 +194,11 @@ isolate(const struct instance *instance, const char *resource, struct why *why)
 {
 	char added[ADDED_MAX], sockets[PATH_MAX + 32];
 
+	/* session_open() would refuse the socket. */
+	if (strchr(instance->datadir, ',') != NULL)
+		return why_fail(why,
+		    "the path %.300s has a comma: rename the directory",
+		    instance->datadir);
 	format_isolation(instance, added);
 	snprintf(sockets, sizeof(sockets), "%s/" SOCKETS, instance->datadir);
 	return kept_directory_relink(instance, why) &&
@@ -381,9 +387,11 @@ bool
 restore_recovery_finish(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
+	char quoted[SHELL_WORDS_PATH_MAX];
 
-	why_set(why, "a server runs in %.200s: run gaussha copy close %.200s",
-	    instance->datadir, instance->datadir);
+	shell_words_path(instance->datadir, quoted);
+	why_set(why, "a server runs in %.200s: run gaussha copy close %s",
+	    instance->datadir, quoted);
 	if (server_runs(instance) || !install_own_settings(restore, why))
 		return false;
 	why_set(why, "the files for TLS cannot be copied from %.300s",

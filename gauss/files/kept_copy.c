@@ -17,6 +17,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
+#include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -517,6 +518,7 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 {
 	const struct kept_settings settings = { copy->datadir,
 		kept_copy_has_workers(copy) };
+	char quoted[SHELL_WORDS_PATH_MAX];
 
 	if (!read_conf(copy, why))
 		return false;
@@ -524,10 +526,11 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 		return check_result(copy, CONF, -EFBIG, why);
 	if (strcmp(text, changed) == 0)
 		return true;
+	shell_words_path(copy->datadir, quoted);
 	if (process_runs_server(copy))
 		return why_fail(why,
-		    "a server with other settings runs in %.200s: run gaussha copy close %.200s",
-		    copy->datadir, copy->datadir);
+		    "a server with other settings runs in %.200s: run gaussha copy close %s",
+		    copy->datadir, quoted);
 	return kept_directory_relink(copy, why) &&
 	       instance_remove_signal_files(copy, why) &&
 	       /* Another server may have that pid by now. */
