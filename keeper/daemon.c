@@ -107,6 +107,7 @@ static const struct module {
 	{ firewalld_nodes_tick, NULL },
 	{ peer_entries_tick, NULL },
 	{ virtual_ips_tick, NULL },
+	{ tcp_sharing_tick, NULL },
 	{ tick_pacemaker_messages, NULL },
 	{ notify_systemd, NULL },
 };
@@ -380,6 +381,7 @@ daemon_stop(struct keeper *keeper)
 	node_lease_done(keeper);
 	links_stop(keeper);
 	remote_runner_stop(keeper);
+	tcp_sharing_stop(keeper);
 	connection_stop(keeper);
 	databases_done(keeper);
 	pacemaker_messages_stop(keeper);

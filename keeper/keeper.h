@@ -36,6 +36,7 @@
 #include "keeper/replication/settings_exchange.h"
 #include "keeper/status/stalls.h"
 #include "keeper/status/virtual_ips.h"
+#include "keeper/tcp/tcp_sharing.h"
 
 /* The state of databases.c. */
 struct databases {
@@ -63,6 +64,7 @@ struct keeper {
 	struct links links;
 	struct qdevice_state qdevice_state;
 	struct remote_runner remote_runner;
+	struct tcp_sharing tcp_sharing;
 
 	/* The lease, and what depends on it. */
 	struct node_lease node_lease;

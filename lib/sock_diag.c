@@ -18,6 +18,10 @@
 /* All states of connections with a peer that can still be reset. */
 #define STATES                                                                 \
 	(~0U & ~(1U << TCP_LISTEN | 1U << TCP_CLOSE | 1U << TCP_TIME_WAIT))
+/* The peer has completed the handshake, and has not acknowledged a FIN. */
+#define CONNECTED                                                              \
+	(1U << TCP_ESTABLISHED | 1U << TCP_CLOSE_WAIT | 1U << TCP_FIN_WAIT1 |  \
+	    1U << TCP_CLOSING | 1U << TCP_LAST_ACK)
 
 /* Returns true for an IPv4 address in IPv6 form, "::ffff:192.0.2.1". An IPv4
  * client has such an address if the server listens on "::". */
@@ -42,9 +46,9 @@ parse_end(int family, const void *raw, struct ip *ret_ip)
 
 bool
 sock_diag_parse(
-    const void *body, size_t size, struct connection *ret_connection)
+    const void *body, size_t size, struct tcp_connection *ret_connection)
 {
-	struct connection connection;
+	struct tcp_connection connection;
 	struct inet_diag_msg msg;
 
 	if (size < sizeof(msg))
@@ -61,7 +65,8 @@ sock_diag_parse(
 
 /* Parameters for listing all connections of ip. */
 struct listing {
-	const struct ip *ip;
+	const struct ip *ip; /* NULL: of all addresses */
+	uint32_t states;
 	void (*each)(const struct nlmsg *msg, void *context);
 	void *context;
 };
@@ -82,7 +87,7 @@ destroy_socket(const struct nlmsg *msg, void *context)
 	struct nlmsg_request request;
 	struct inet_diag_req_v2 head = { .sdiag_protocol = IPPROTO_TCP,
 		.idiag_states = STATES };
-	struct connection connection;
+	struct tcp_connection connection;
 	struct inet_diag_msg found;
 	int result;
 
@@ -108,7 +113,7 @@ list_family(
 	struct inet_diag_req_v2 head = {
 		.sdiag_family = (uint8_t)family,
 		.sdiag_protocol = IPPROTO_TCP,
-		.idiag_states = STATES,
+		.idiag_states = listing->states,
 	};
 	struct nlmsg_request request;
 	int result;
@@ -125,7 +130,7 @@ list_family(
 static int
 list_all(struct nlmsg_socket *lister, const struct listing *listing)
 {
-	bool is_four = listing->ip->family == AF_INET;
+	bool is_four = listing->ip == NULL || listing->ip->family == AF_INET;
 	int result = is_four ? list_family(lister, AF_INET, listing) : 0;
 
 	if (result == 0) {
@@ -156,7 +161,7 @@ sock_diag_reset(const struct ip *ip, struct moment deadline,
     unsigned *ret_nreset, struct why *why)
 {
 	struct sweep sweep = { .ip = ip, .destroyer.fd = -1 };
-	struct listing listing = { ip, destroy_socket, &sweep };
+	struct listing listing = { ip, STATES, destroy_socket, &sweep };
 	struct nlmsg_socket lister = { .fd = -1 };
 	int result = 0;
 	bool opened =
@@ -177,7 +182,7 @@ sock_diag_reset(const struct ip *ip, struct moment deadline,
 
 struct visit {
 	const struct ip *ip;
-	void (*each)(const struct connection *connection, void *context);
+	void (*each)(const struct tcp_connection *connection, void *context);
 	void *context;
 };
 
@@ -185,20 +190,20 @@ static void
 visit(const struct nlmsg *msg, void *context)
 {
 	const struct visit *visit = context;
-	struct connection connection;
+	struct tcp_connection connection;
 
 	if (sock_diag_parse(msg->body, msg->size, &connection) &&
-	    ip_equal(&connection.own, visit->ip))
+	    (visit->ip == NULL || ip_equal(&connection.own, visit->ip)))
 		visit->each(&connection, visit->context);
 }
 
-int
-sock_diag_list(const struct ip *ip, struct moment deadline,
-    void (*each)(const struct connection *connection, void *context),
+static int
+visit_all(const struct ip *ip, uint32_t states, struct moment deadline,
+    void (*each)(const struct tcp_connection *connection, void *context),
     void *context)
 {
 	struct visit wanted = { ip, each, context };
-	struct listing listing = { ip, visit, &wanted };
+	struct listing listing = { ip, states, visit, &wanted };
 	struct nlmsg_socket lister;
 	int result;
 
@@ -207,4 +212,20 @@ sock_diag_list(const struct ip *ip, struct moment deadline,
 	result = list_all(&lister, &listing);
 	nlmsg_close(&lister);
 	return result;
+}
+
+int
+sock_diag_list(const struct ip *ip, struct moment deadline,
+    void (*each)(const struct tcp_connection *connection, void *context),
+    void *context)
+{
+	return visit_all(ip, STATES, deadline, each, context);
+}
+
+int
+sock_diag_list_connected(struct moment deadline,
+    void (*each)(const struct tcp_connection *connection, void *context),
+    void *context)
+{
+	return visit_all(NULL, CONNECTED, deadline, each, context);
 }

@@ -14,7 +14,7 @@
 
 struct why;
 
-struct connection {
+struct tcp_connection {
 	struct ip own, client;
 	uint16_t own_port, client_port;
 };
@@ -32,11 +32,17 @@ bool sock_diag_reset(const struct ip *ip, struct moment deadline,
 /* Lists existing connections, even after ip was removed from this host. Calls
  * each() while the list is read. Returns 0 or -errno. */
 int sock_diag_list(const struct ip *ip, struct moment deadline,
-    void (*each)(const struct connection *connection, void *context),
+    void (*each)(const struct tcp_connection *connection, void *context),
+    void *context);
+
+/* The same for all addresses of this host, but only for connections on which
+ * the peer may still wait for data. */
+int sock_diag_list_connected(struct moment deadline,
+    void (*each)(const struct tcp_connection *connection, void *context),
     void *context);
 
 /* Pure. Returns false if the bytes are not a valid entry. */
 bool sock_diag_parse(
-    const void *body, size_t size, struct connection *ret_connection);
+    const void *body, size_t size, struct tcp_connection *ret_connection);
 
 #endif

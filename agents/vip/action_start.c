@@ -15,6 +15,7 @@
 #include "agents/vip/facts.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/observe.h"
+#include "agents/vip/old_connections.h"
 #include "agents/vip/params.h"
 #include "fencing/fenced_marker.h"
 #include "lib/log.h"
@@ -158,6 +159,25 @@ announce(const struct facts *facts, const struct vip_params *params)
 		    link->name, why.text);
 }
 
+/* Announces the address, and then ends its old connections. A failure is not an
+ * error of the action, because new clients are served. */
+static void
+notify_clients(const struct facts *facts, const struct vip_params *params)
+{
+	const struct link *link = link_of(facts);
+	unsigned nrepeats =
+	    params->announcements > 0 ? params->announcements - 1 : 0;
+	struct why why = { "" };
+
+	announce(facts, params);
+	if (params->reset_connections && link != NULL &&
+	    !old_connections_end(link, &facts->target.ip,
+		nrepeats * params->announce_interval_ms, &why))
+		log_warning(
+		    "Connections to the former holder of %s may hang: %s",
+		    facts->target.text, why.text);
+}
+
 /* Checks the result in the kernel. */
 static enum ocf_status
 verify_address(
@@ -183,7 +203,7 @@ acquire_address(const struct facts *facts, const struct vip_params *params,
 	result = add_address(facts, call->deadline, why);
 	if (result != 0 && result != -EEXIST)
 		return OCF_ERR_GENERIC;
-	announce(facts, params);
+	notify_clients(facts, params);
 	return verify_address(&facts->target, call->deadline, why);
 }
 
@@ -277,7 +297,7 @@ start_address(
 	}
 	decide_acquire_explain(verdict, &facts, why);
 	if (verdict == ACQUIRE_ALREADY_HELD)
-		announce(&facts, params);
+		notify_clients(&facts, params);
 	if (verdict != ACQUIRE_NOW)
 		return decide_acquire_status(verdict);
 	return acquire_address(&facts, params, call, why);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/vip/actions.h"
 
+#include "agents/vip/background.h"
 #include "agents/vip/decide_address.h"
 #include "agents/vip/facts.h"
 #include "agents/vip/observe.h"
@@ -22,6 +23,8 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
 	verdict = decide_health(&facts);
+	if (verdict == HEALTH_GOOD)
+		background_create_lock(&target.ip);
 	decide_health_explain(verdict, &facts, why);
 	return decide_health_status(verdict);
 }
@@ -104,7 +107,7 @@ const struct agent vip_agent = {
 	    "leaves, clients' connections are reset, so that they connect "
 	    "again at once instead of waiting for answers that never come. "
 	    "Clients that connect before the next node has announced the "
-	    "address are refused, for three seconds at most.\n\nThe interface "
+	    "address are refused, for three seconds at most. If the former holder has failed, the next one resets its connections.\n\nThe interface "
 	    "and the prefix length are those of the connected network that the "
 	    "address belongs to. An interface that is down or has no carrier "
 	    "is a failure: nobody could reach the address there.",

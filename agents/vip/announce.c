@@ -2,7 +2,6 @@
 #include "agents/vip/announce.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <stdio.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -10,6 +9,7 @@
 #include "agents/vip/arp_ndisc.h"
 #include "agents/vip/background.h"
 #include "agents/vip/netlink.h"
+#include "agents/vip/observe.h"
 #include "agents/vip/packet.h"
 #include "lib/moment.h"
 #include "lib/nlmsg.h"
@@ -110,6 +110,10 @@ notify_neighbour(const struct netlink_neighbour *neighbour, void *context)
 		size = arp_build_answer(round->link, round->ip, neighbour->mac,
 		    &neighbour->ip, bytes);
 	} else {
+		size = ndisc_build_question(
+		    round->link, round->ip, &neighbour->ip, bytes);
+		(void)packet_send(round->packet, neighbour->mac,
+		    neighbour->nmac, bytes, size, NULL);
 		size = ndisc_build_answer(round->link, round->ip,
 		    round->is_router, &neighbour->ip, bytes);
 	}
@@ -154,61 +158,6 @@ announce_once(const struct link *link, const struct ip *ip, struct why *why)
 	return sent;
 }
 
-/* The state of the child that repeats announcements. */
-struct watch {
-	const struct link *link;
-	const struct ip *ip;
-	bool is_here;
-};
-
-static void
-visit_address(const struct netlink_address *address, void *context)
-{
-	struct watch *watch = context;
-
-	if (address->index == watch->link->index &&
-	    ip_equal(&address->ip, watch->ip))
-		watch->is_here = true;
-}
-
-/*
- * If the check fails, returns false, because another host may have the address.
- */
-static bool
-is_still_here(const struct link *link, const struct ip *ip, struct moment end)
-{
-	struct watch watch = { .link = link, .ip = ip };
-	struct netlink_visitor visitor = { .address = visit_address,
-		.context = &watch };
-	struct nlmsg_socket netlink;
-
-	if (!netlink_open(&netlink, end, NULL))
-		return false;
-	if (netlink_list_addresses(&netlink, ip->family, &visitor) != 0)
-		watch.is_here = false;
-	nlmsg_close(&netlink);
-	return watch.is_here;
-}
-
-/* Waits until `due`. Returns false as soon as the address was removed. */
-static bool
-stays_until(struct nlmsg_socket *events, const struct link *link,
-    const struct ip *ip, struct moment due)
-{
-	for (;;) {
-		struct pollfd pollfd = { .fd = events->fd, .events = POLLIN };
-		int64_t left = moment_left_ms(due, moment_now());
-
-		if (left == 0)
-			return true;
-		if (poll(&pollfd, 1, (int)left) <= 0)
-			continue;
-		nlmsg_drain(events);
-		if (!is_still_here(link, ip, due))
-			return false;
-	}
-}
-
 /* Announces the address if it is still on this host. Returns false if it was
  * removed. */
 static bool
@@ -219,7 +168,7 @@ announce_if_here(
 	    moment_earlier(end, moment_after(moment_now(), LOCK_MS));
 	int fd;
 	enum address_lock lock = background_lock_address(ip, until, &fd);
-	bool here = is_still_here(link, ip, end);
+	bool here = observe_is_here(link, ip, end);
 
 	/* The process that holds the lock may be removing the address. */
 	if (here && lock != ADDRESS_LOCK_BUSY)
@@ -241,7 +190,7 @@ repeat_announcements(const struct link *link, const struct ip *ip,
 		return;
 	for (unsigned i = 0; i < times; i++) {
 		due = moment_after(due, interval_ms);
-		if (!stays_until(&events, link, ip, due) ||
+		if (!observe_stays_until(&events, link, ip, due) ||
 		    !announce_if_here(link, ip, end))
 			break;
 	}

@@ -205,22 +205,31 @@ ndisc_build_probe(const struct ip *ip, uint8_t ret_bytes[NDISC_BYTES_MAX],
 	return sizeof(message);
 }
 
+/* Completes a message from ip, with the hardware address as an option. */
+static size_t
+finish_with_mac(struct message *message, uint8_t option_type,
+    const struct link *link, const struct ip *ip, uint8_t *bytes)
+{
+	uint8_t option[8] = { option_type, 1 };
+
+	memcpy(option + 2, link->mac, NDISC_MAC);
+	memcpy(&message->ip6.ip6_src, ip->bytes, 16);
+	memcpy(bytes + sizeof(*message), option, sizeof(option));
+	finish_message(message, bytes, NDISC_BYTES_MAX);
+	return NDISC_BYTES_MAX;
+}
+
 static size_t
 advertise(const struct link *link, const struct ip *ip, bool is_router,
     const uint8_t to[16], uint8_t *bytes)
 {
-	uint8_t option[8] = { ND_OPT_TARGET_LINKADDR, 1 };
-	size_t size = sizeof(struct message) + sizeof(option);
 	struct message message;
 
-	memcpy(option + 2, link->mac, NDISC_MAC);
-	begin_message(&message, ND_NEIGHBOR_ADVERT, ip, to, size);
-	memcpy(&message.ip6.ip6_src, ip->bytes, 16);
+	begin_message(&message, ND_NEIGHBOR_ADVERT, ip, to, NDISC_BYTES_MAX);
 	message.icmp6.icmp6_dataun.icmp6_un_data32[0] =
 	    ND_NA_FLAG_OVERRIDE | (is_router ? ND_NA_FLAG_ROUTER : 0);
-	memcpy(bytes + sizeof(message), option, sizeof(option));
-	finish_message(&message, bytes, size);
-	return size;
+	return finish_with_mac(
+	    &message, ND_OPT_TARGET_LINKADDR, link, ip, bytes);
 }
 
 size_t
@@ -237,6 +246,18 @@ ndisc_build_answer(const struct link *link, const struct ip *ip, bool is_router,
     const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX])
 {
 	return advertise(link, ip, is_router, to->bytes, ret_bytes);
+}
+
+size_t
+ndisc_build_question(const struct link *link, const struct ip *ip,
+    const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX])
+{
+	struct message message;
+
+	begin_message(
+	    &message, ND_NEIGHBOR_SOLICIT, to, to->bytes, NDISC_BYTES_MAX);
+	return finish_with_mac(
+	    &message, ND_OPT_SOURCE_LINKADDR, link, ip, ret_bytes);
 }
 
 /* Reads the hardware address from the options. Returns false if they are

@@ -92,6 +92,11 @@ size_t ndisc_build_announcement(const struct link *link, const struct ip *ip,
 size_t ndisc_build_answer(const struct link *link, const struct ip *ip,
     bool is_router, const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX]);
 
+/* A solicitation from ip to such a neighbour. It updates the neighbour's cache
+ * (RFC 4861, 7.2.3) even if unsolicited advertisements are dropped. */
+size_t ndisc_build_question(const struct link *link, const struct ip *ip,
+    const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX]);
+
 /*
  * Returns false unless the packet is a complete solicitation or advertisement.
  */

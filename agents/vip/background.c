@@ -11,6 +11,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "keeper/api/tcp_list.h"
 #include "lib/child.h"
 #include "lib/ip.h"
 #include "lib/own_files.h"
@@ -41,10 +42,19 @@ open_lock_file(const struct ip *ip)
 	    path[sizeof(OWN_DIRECTORY_RUN) + 8 + IP_TEXT_MAX];
 
 	(void)own_directory_make(OWN_DIRECTORY_RUN);
-	snprintf(
-	    path, sizeof(path), OWN_DIRECTORY_RUN "/vip-%s", ip_text(ip, text));
+	snprintf(path, sizeof(path),
+	    OWN_DIRECTORY_RUN "/" TCP_LIST_LOCK_PREFIX "%s", ip_text(ip, text));
 	return open(
 	    path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+}
+
+void
+background_create_lock(const struct ip *ip)
+{
+	int fd = open_lock_file(ip);
+
+	if (fd >= 0)
+		close(fd);
 }
 
 /* flock() has no timeout, so poll. */

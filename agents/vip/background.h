@@ -45,6 +45,9 @@ enum address_lock background_lock_address(
     const struct ip *ip, struct moment until, int *ret_fd);
 void background_unlock_address(int fd);
 
+/* Only creates the lock file, by which the keeper recognizes a virtual IP. */
+void background_create_lock(const struct ip *ip);
+
 /*
  * One background process can register for an address.
  *

@@ -206,8 +206,8 @@ client_reset_build(const struct ip *departed, const uint8_t *bytes, size_t size,
 }
 
 size_t
-client_reset_provoke(
-    const struct connection *connection, uint8_t ret_bytes[TCP_RESET_BYTES_MAX])
+client_reset_provoke(const struct tcp_connection *connection,
+    enum provocation kind, uint8_t ret_bytes[TCP_RESET_BYTES_MAX])
 {
 	struct segment segment = { .from = connection->client,
 		.to = connection->own };
@@ -217,26 +217,22 @@ client_reset_provoke(
 	memset(tcp, 0, TCP_HEAD);
 	put_be(tcp, 2, connection->own_port);
 	put_be(tcp + 2, 2, connection->client_port);
-	tcp[13] = SYN | ACK;
+	tcp[13] = kind == PROVOKE_BY_SYN ? SYN | ACK : FIN | ACK;
 	finish_tcp(&segment, tcp);
 	return head + TCP_HEAD;
 }
 
-/*
- * A nudge makes clients send a packet if their connections still exist after
- * the address was removed.
- *
- * Some kernels cannot reset connections (RHEL 8.0 to 8.7 and 9.0 to 9.2). A
- * client that waits for an answer would then wait until its keepalive. The
- * packet that it sends is answered with a reset, either by this host or by the
- * next holder.
- */
+/* Packets for clients that are off wait 3 s for ARP, and must not fill the
+ * socket's buffer meanwhile. */
+#define NUDGE_BUFFER_BYTES (32 << 20)
 
 /* The port must be 0, because raw IPv6 sockets use it as the protocol. */
 static socklen_t
-write_address(const struct ip *ip, struct sockaddr_storage *to)
+write_address(
+    const struct link *link, const struct ip *ip, struct sockaddr_storage *to)
 {
-	struct sockaddr_in6 six = { .sin6_family = AF_INET6 };
+	struct sockaddr_in6 six = { .sin6_family = AF_INET6,
+		.sin6_scope_id = (uint32_t)link->index };
 	struct sockaddr_in four = { .sin_family = AF_INET };
 
 	memset(to, 0, sizeof(*to));
@@ -250,32 +246,70 @@ write_address(const struct ip *ip, struct sockaddr_storage *to)
 	return sizeof(six);
 }
 
-/*
- * The host no longer has the address, so the packet includes its own IP header.
- */
-static void
-nudge_client(const struct connection *connection, void *context)
-{
-	const int *fd = context;
-	uint8_t bytes[TCP_RESET_BYTES_MAX];
-	size_t size = client_reset_provoke(connection, bytes);
-	struct sockaddr_storage to;
-	socklen_t nto = write_address(&connection->client, &to);
-
-	(void)sendto(
-	    *fd, bytes, size, MSG_DONTWAIT, (struct sockaddr *)&to, nto);
-}
-
-/* Sends one packet to each client. */
-static void
-nudge_clients(const struct ip *ip, struct moment deadline)
+/* The packets include their IP header, so they can be sent without the address.
+ * If the host has it, bind() selects the routing rules for that source. */
+int
+client_reset_open_nudges(const struct link *link, const struct ip *ip)
 {
 	int fd = socket(ip->family, SOCK_RAW | SOCK_CLOEXEC, IPPROTO_RAW);
+	int bytes = NUDGE_BUFFER_BYTES;
+	struct sockaddr_storage own;
+	socklen_t nown = write_address(link, ip, &own);
 
 	if (fd < 0)
+		return -1;
+	(void)setsockopt(fd, SOL_SOCKET, SO_SNDBUFFORCE, &bytes, sizeof(bytes));
+	(void)bind(fd, (struct sockaddr *)&own, nown);
+	return fd;
+}
+
+void
+client_reset_nudge(int fd, const struct link *link,
+    const struct tcp_connection *connection, enum provocation kind)
+{
+	uint8_t bytes[TCP_RESET_BYTES_MAX];
+	size_t size = client_reset_provoke(connection, kind, bytes);
+	struct sockaddr_storage to;
+	socklen_t nto = write_address(link, &connection->client, &to);
+
+	(void)sendto(
+	    fd, bytes, size, MSG_DONTWAIT, (struct sockaddr *)&to, nto);
+}
+
+struct nudges {
+	int fd;
+	const struct link *link;
+};
+
+static void
+nudge_client(const struct tcp_connection *connection, void *context)
+{
+	const struct nudges *nudges = context;
+
+	client_reset_nudge(
+	    nudges->fd, nudges->link, connection, PROVOKE_BY_SYN);
+}
+
+/*
+ * Makes clients send a packet if their connections still exist after the
+ * address was removed.
+ *
+ * Some kernels cannot reset connections (RHEL 8.0 to 8.7 and 9.0 to 9.2). A
+ * client that waits for an answer would then wait until its keepalive. The
+ * packet that it sends is answered with a reset, either by this host or by the
+ * next holder.
+ */
+static void
+nudge_clients(const struct client_reset *reset, struct moment deadline)
+{
+	const struct link *link = &reset->listeners[0].link;
+	struct nudges nudges = { client_reset_open_nudges(link, &reset->ip),
+		link };
+
+	if (nudges.fd < 0)
 		return;
-	(void)sock_diag_list(ip, deadline, nudge_client, &fd);
-	close(fd);
+	(void)sock_diag_list(&reset->ip, deadline, nudge_client, &nudges);
+	close(nudges.fd);
 }
 
 enum {
@@ -459,7 +493,7 @@ refuse_clients(
 		return;
 	while (moment_left_ms(end, moment_now()) > 0) {
 		if (moment_left_ms(next, moment_now()) == 0) {
-			nudge_clients(&reset->ip, end);
+			nudge_clients(reset, end);
 			next = moment_after(moment_now(), NUDGE_MS);
 		}
 		if (wait_for_event(reset, events, moment_earlier(next, end)) &&

@@ -21,7 +21,7 @@
 #include "agents/vip/facts.h"
 #include "agents/vip/packet.h"
 
-struct connection;
+struct tcp_connection;
 struct ip;
 struct why;
 
@@ -42,15 +42,32 @@ struct why;
 size_t client_reset_build(const struct ip *departed, const uint8_t *bytes,
     size_t size, uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
 
+/* Neither kind creates an entry in a firewall's connection tracking. A bare ACK
+ * would, and that entry would block a new connection from the same port. */
+enum provocation {
+	/* SYN, ACK passes connection tracking on an established connection. But
+	 * Linux before 6.0 replies to only about 1000 of them in a second. */
+	PROVOKE_BY_SYN,
+	/* FIN, ACK outside of the window has no such limit, but connection
+	 * tracking regards it as invalid. */
+	PROVOKE_BY_FIN,
+};
+
 /*
- * Builds a packet that a client must answer if its connection still exists,
- * even if it is waiting for data. This is an unexpected SYN, ACK: RFC 5961
- * requires a bare ACK as the answer, whatever the sequence numbers are. The
- * client accepts a reset that follows this ACK. Connection tracking passes a
- * SYN, ACK on an established connection, but not a bare SYN.
+ * Builds a packet that a client must answer with a bare ACK if its connection
+ * still exists, even if it is waiting for data (RFC 9293, 3.10.7.4). The client
+ * accepts a reset that follows this ACK.
  */
-size_t client_reset_provoke(const struct connection *connection,
-    uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
+size_t client_reset_provoke(const struct tcp_connection *connection,
+    enum provocation kind, uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
+
+/* Returns a socket for client_reset_nudge(), or -1 with errno. */
+int client_reset_open_nudges(const struct link *link, const struct ip *ip);
+
+/* Sends such a packet by this host's routes. link is the interface of
+ * link-local clients. */
+void client_reset_nudge(int fd, const struct link *link,
+    const struct tcp_connection *connection, enum provocation kind);
 
 /* Initialize with { 0 }. */
 struct client_reset {

@@ -2,6 +2,7 @@
 #include "agents/vip/observe.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
@@ -383,4 +384,54 @@ observe_conflict(struct facts *facts, const struct link *link,
 	write_mac(&answer, facts->prober_mac, sizeof(facts->prober_mac));
 	find_own_nic(facts, link, &answer, deadline);
 	return true;
+}
+
+struct watch {
+	const struct link *link;
+	const struct ip *ip;
+	bool is_here;
+};
+
+static void
+watch_address(const struct netlink_address *address, void *context)
+{
+	struct watch *watch = context;
+
+	if (address->index == watch->link->index &&
+	    ip_equal(&address->ip, watch->ip))
+		watch->is_here = true;
+}
+
+bool
+observe_is_here(const struct link *link, const struct ip *ip, struct moment end)
+{
+	struct watch watch = { .link = link, .ip = ip };
+	struct netlink_visitor visitor = { .address = watch_address,
+		.context = &watch };
+	struct nlmsg_socket netlink;
+
+	if (!netlink_open(&netlink, end, NULL))
+		return false;
+	if (netlink_list_addresses(&netlink, ip->family, &visitor) != 0)
+		watch.is_here = false;
+	nlmsg_close(&netlink);
+	return watch.is_here;
+}
+
+bool
+observe_stays_until(struct nlmsg_socket *events, const struct link *link,
+    const struct ip *ip, struct moment due)
+{
+	for (;;) {
+		struct pollfd pollfd = { .fd = events->fd, .events = POLLIN };
+		int64_t left = moment_left_ms(due, moment_now());
+
+		if (left == 0)
+			return true;
+		if (poll(&pollfd, 1, (int)left) <= 0)
+			continue;
+		nlmsg_drain(events);
+		if (!observe_is_here(link, ip, due))
+			return false;
+	}
 }

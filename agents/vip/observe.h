@@ -11,7 +11,9 @@
 #include "lib/moment.h"
 
 struct facts;
+struct ip;
 struct link;
+struct nlmsg_socket;
 struct target;
 struct vip_params;
 struct why;
@@ -30,5 +32,17 @@ bool observe_host(const struct target *target, struct moment deadline,
  */
 bool observe_conflict(struct facts *facts, const struct link *link,
     const struct vip_params *params, struct moment deadline, struct why *why);
+
+/* Background processes send from the address only while it is on this host. */
+
+/* Returns false if the check fails, because another host may have the address.
+ */
+bool observe_is_here(
+    const struct link *link, const struct ip *ip, struct moment end);
+
+/* Waits until `due`. Returns false as soon as the address was removed. events
+ * is from netlink_open_events(). */
+bool observe_stays_until(struct nlmsg_socket *events, const struct link *link,
+    const struct ip *ip, struct moment due);
 
 #endif

@@ -313,16 +313,15 @@ const struct param vip_params[] = {
 	    .type = PARAM_FLAG,
 	    .fallback = "true",
 	    .reloadable = true,
-	    .brief = "Reset connections through the address when it leaves",
+	    .brief = "Reset connections through the address when it moves",
 	    .advice =
 		"Every TCP connection to the address is ended with a reset, so "
 		"that clients connect again at once.  Programs that listen on "
 		"the address are not touched.  Clients that connect before "
 		"another node has announced the address are refused, for three "
-		"seconds at most.  This needs a kernel with "
-		"CONFIG_INET_DIAG_DESTROY, as distributions have it.  Without "
-		"it a warning is logged, and clients that wait for an answer "
-		"depend on their own keepalive.",
+		"seconds at most.  The next holder also resets the connections "
+		"of a node that has failed, up to 20000 of them, which it "
+		"knows from the keepers.",
 	},
 	{
 	    FIELD(database),

@@ -182,8 +182,8 @@ is_same(const struct sockaddr *on, const char *address)
 	       strcmp(text, address) == 0;
 }
 
-static bool
-is_on(const struct ifaddrs *all, const char *address)
+bool
+addresses_contain(const struct ifaddrs *all, const char *address)
 {
 	for (; all != NULL; all = all->ifa_next)
 		if (is_same(all->ifa_addr, address))
@@ -207,7 +207,7 @@ addresses_tick(struct keeper *keeper, struct moment now)
 
 		if (held->address[0] == '\0' ||
 		    moment_between_ms(held->since, now) < PROMISE_MS ||
-		    is_on(all, held->address))
+		    addresses_contain(all, held->address))
 			continue;
 		log_info("%s is no longer on this node", held->address);
 		addresses_leave(keeper, held->address);
@@ -226,8 +226,8 @@ addresses_strays(struct keeper *keeper, const char *address)
 		return false;
 	/* If an administrator configures a host's own address by mistake, it
 	 * must not be removed. */
-	is_here =
-	    is_on(all, address) && !is_on(keeper->addresses.former, address);
+	is_here = addresses_contain(all, address) &&
+		  !addresses_contain(keeper->addresses.former, address);
 	keeper->io->freeifaddrs(all);
 	return is_here;
 }

@@ -64,6 +64,9 @@ void addresses_tick(struct keeper *keeper, struct moment now);
 
 bool addresses_any(const struct keeper *keeper);
 
+/* True if a list of getifaddrs() has the address. */
+bool addresses_contain(const struct ifaddrs *all, const char *address);
+
 /*
  * True if the address is on an interface although no agent has requested it
  * from this keeper. Addresses that the host had when the keeper started do not

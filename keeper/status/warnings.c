@@ -607,6 +607,9 @@ warnings_print_remarks(struct json *json, const char *name,
 		json_text(json, NULL, why.text);
 	if (links_trouble(database->keeper)[0] != '\0')
 		json_text(json, NULL, links_trouble(database->keeper));
+	if (database->keeper->tcp_sharing.warning.text[0] != '\0')
+		json_text(
+		    json, NULL, database->keeper->tcp_sharing.warning.text);
 	print_surplus_vote(json, &database->view);
 	json_close(json, ']');
 }

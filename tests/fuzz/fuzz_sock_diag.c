@@ -13,7 +13,7 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char text[IP_TEXT_MAX];
-	struct connection found;
+	struct tcp_connection found;
 
 	if (sock_diag_parse(data, size, &found))
 		(void)ip_text(&found.client, text);

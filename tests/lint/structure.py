@@ -84,7 +84,7 @@ PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+
 
 KEEPER_ENTRIES = ("daemon_start", "daemon_stop", "request_handler_answer")
 # Finds the name of a function that the keeper runs in a child process.
-STARTS_CHILD = r"(?:background_task_begin|worker_exec_start|run_child)\(\s*(?:keeper,)?[^,;]*,\s*(\w+),"
+STARTS_CHILD = r"(?:background_task_begin|>worker_start|worker_exec_start|run_child)\(\s*(?:keeper,)?[^,;]*,\s*(\w+),"
 # Beside pure functions: the log, computations of libraries, the argument of the
 # next child, and the one of peers_names().
 KEEPER_MAY_USE = re.compile(r"log_(error|warning|info|debug)|corosync_log_bad_packet"
@@ -220,11 +220,13 @@ def check_purity():
 def check_boundary():
     """The keeper reaches the outside only through keeper->io, and has no state
     outside of struct keeper.  A static variable of a function counts as a buffer."""
-    in_children = {(source, f".text.{name}") for source in sources("*.c") for name in re.findall(
+    started = {(source, name) for source in sources("*.c") for name in re.findall(
         STARTS_CHILD, pathlib.Path(source).read_text(encoding="utf-8"))}
+    in_children = {(source, f".text.{name}") for source, name in started}
+    exported = {name for _, name in started}    # from another file than the caller's
 
     def is_exempt(symbol, section):
-        return (KEEPER_MAY_USE.fullmatch(symbol) or section in in_children
+        return (KEEPER_MAY_USE.fullmatch(symbol) or section in in_children or symbol in exported
                 or section is not None and re.fullmatch(r"\.(bss|data)\..*\.\d+", section[1]))
 
     return find_impurities(lambda symbol, source: symbol in KEEPER_ENTRIES, is_exempt)

@@ -21,7 +21,7 @@ with_source(int family, const char *text)
 static bool
 is(const struct inet_diag_msg *msg, const char *text)
 {
-	struct connection found;
+	struct tcp_connection found;
 	struct ip wanted;
 
 	CHECK(ip_parse(text, &wanted));
@@ -51,7 +51,7 @@ static void
 the_client_and_both_ports_are_read(void)
 {
 	struct inet_diag_msg msg = with_source(AF_INET, "192.0.2.1");
-	struct connection found;
+	struct tcp_connection found;
 	char text[IP_TEXT_MAX];
 
 	CHECK_EQ(inet_pton(AF_INET, "192.0.2.9", msg.id.idiag_dst), 1);
@@ -66,7 +66,7 @@ static void
 what_is_cut_or_of_another_family_is_refused(void)
 {
 	struct inet_diag_msg msg = with_source(AF_INET, "192.0.2.1");
-	struct connection found;
+	struct tcp_connection found;
 
 	CHECK(!sock_diag_parse(&msg, sizeof(msg) - 1, &found));
 	msg.idiag_family = AF_UNIX;

@@ -202,14 +202,14 @@ a_header_with_a_wrong_checksum_is_refused(void)
 static void
 what_provokes_an_answer_is_a_whole_segment_for_the_client(void)
 {
-	struct connection connection = { .own = vip4,
+	struct tcp_connection connection = { .own = vip4,
 		.client = { AF_INET, { 192, 0, 2, 2 } },
 		.own_port = 5432,
 		.client_port = 40000 };
 	uint8_t bytes[TCP_RESET_BYTES_MAX], reset[TCP_RESET_BYTES_MAX];
 	uint32_t pseudo = IPPROTO_TCP + 20;
 
-	CHECK_EQ(client_reset_provoke(&connection, bytes), 40);
+	CHECK_EQ(client_reset_provoke(&connection, PROVOKE_BY_SYN, bytes), 40);
 	CHECK(IS_MEM(bytes + 12, refused4 + 12, 12));
 	CHECK_EQ(bytes[FLAGS4], 0x12);
 	CHECK_EQ(ip_checksum_end(ip_checksum_add(0, bytes, 20)), 0);
@@ -217,7 +217,8 @@ what_provokes_an_answer_is_a_whole_segment_for_the_client(void)
 	CHECK_EQ(client_reset_build(&connection.client, bytes, 40, reset), 40);
 	connection.own = vip6;
 	connection.client = (struct ip){ AF_INET6, { 0x20, [15] = 1 } };
-	CHECK_EQ(client_reset_provoke(&connection, bytes), 60);
+	CHECK_EQ(client_reset_provoke(&connection, PROVOKE_BY_FIN, bytes), 60);
+	CHECK_EQ(bytes[40 + 13], 0x11);
 	pseudo = IPPROTO_TCP + 20;
 	CHECK_EQ(ip_checksum_end(ip_checksum_add(pseudo, bytes + 8, 52)), 0);
 }

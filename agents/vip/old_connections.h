@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * old_connections.h - ends the connections that clients had to the address's
+ * former holder (keeper/api/tcp_list.h).
+ *
+ * A client that waits for a reply sends nothing, so it would never notice that
+ * its server is gone. The new holder provokes a packet from it. The reset is
+ * left to the kernel, which sends none for a connection that it has accepted.
+ */
+#ifndef AGENTS_VIP_OLD_CONNECTIONS_H
+#define AGENTS_VIP_OLD_CONNECTIONS_H
+
+#include <stdbool.h>
+
+struct ip;
+struct link;
+struct why;
+
+/*
+ * Starts a child process if the address has a list. The child repeats its
+ * packets until the announcements are over, after announce_ms, because a reply
+ * reaches this host only after one of them. It ends if the address is removed.
+ */
+bool old_connections_end(const struct link *link, const struct ip *ip,
+    unsigned announce_ms, struct why *why);
+
+#endif

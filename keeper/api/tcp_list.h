@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * tcp_list.h - the TCP connections to a virtual IP. Since 0.7.0.
+ *
+ * The keepers copy the list from the address's holder to a file on each node
+ * (keeper/tcp/). The vip agent reads that file when it takes the address. All
+ * functions are pure, except for those of the file.
+ */
+#ifndef KEEPER_API_TCP_LIST_H
+#define KEEPER_API_TCP_LIST_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "lib/ip.h"
+#include "lib/wire.h"
+
+struct tcp_connection;
+
+/* The vip agent's lock file in OWN_DIRECTORY_RUN is named by this prefix and
+ * the address. The keeper recognizes a virtual IP by that file. */
+#define TCP_LIST_LOCK_PREFIX "vip-"
+
+#define TCP_LIST_KIND 42
+#define TCP_LIST_MAX  20000
+/* The packet is largest if each connection has another IPv6 client. */
+#define TCP_LIST_BYTES_MAX                                                     \
+	(WIRE_HEADER + 32 + TCP_LIST_MAX * (IP_BYTES_MAX + 6))
+
+/*
+ * A connection stays in the list for so many scans after its end, because its
+ * client may not know of the end. A holder without a network destroys its
+ * sockets in vain, and a new holder may fail before it has reset the old ones.
+ */
+#define TCP_LIST_LINGER_SCANS 3
+
+struct tcp_entry {
+	uint8_t client[IP_BYTES_MAX];
+	uint16_t own_port, client_port;
+	uint8_t nmissed; /* scans that have not found it; not in the packet */
+};
+
+/* Too large for the stack. */
+struct tcp_list {
+	struct ip address;
+	uint32_t nleft_out; /* connections above TCP_LIST_MAX */
+	unsigned n;
+	struct tcp_entry entries[TCP_LIST_MAX];
+};
+
+void tcp_list_init(struct tcp_list *list, const struct ip *address);
+
+/* Skips connections to other addresses, and those from the address itself. Call
+ * tcp_list_sort() after the last one: all other functions need that order. */
+void tcp_list_add(
+    struct tcp_list *list, const struct tcp_connection *connection);
+void tcp_list_sort(struct tcp_list *list);
+
+void tcp_list_at(const struct tcp_list *list, unsigned i,
+    struct tcp_connection *ret_connection);
+
+/* Returns the connection's index, or -1. */
+int tcp_list_find(
+    const struct tcp_list *list, const struct tcp_connection *connection);
+
+/* Makes the next list of a new scan and, as far as there is room, the lingering
+ * connections of the former list. Returns true if it differs from that list. */
+bool tcp_list_merge(const struct tcp_list *former, const struct tcp_list *scan,
+    struct tcp_list *ret_next);
+
+/* Returns the size of the packet, or 0 if it does not fit. */
+size_t tcp_list_put(
+    unsigned char *buf, size_t size, const struct tcp_list *list);
+
+/* Returns false if the packet is invalid; ret_list is undefined then. */
+bool tcp_list_get(const void *bytes, size_t nbytes, struct tcp_list *ret_list);
+
+/* Stores a packet as the address's file. Returns 0 or -errno. */
+int tcp_list_save(const struct ip *address, const void *bytes, size_t nbytes);
+bool tcp_list_is_saved(const struct ip *address);
+
+/* The list is empty if the file is missing or invalid. */
+void tcp_list_load(const struct ip *address, struct tcp_list *ret_list);
+
+#endif
