@@ -109,6 +109,17 @@ parse_port(struct arguments *arguments, const char *value)
 	return conf_file_port(value, &arguments->port);
 }
 
+/* pooler_check() validates the value, because the message here would repeat a
+ * password. */
+static bool
+parse_pooler(struct arguments *arguments, const char *value)
+{
+	if (value[0] == '\0' || arguments->npoolers == POOLERS_MAX)
+		return false;
+	arguments->poolers[arguments->npoolers++] = value;
+	return true;
+}
+
 #define FIELD(field) .offset = offsetof(struct arguments, field)
 
 static const struct row {
@@ -219,6 +230,12 @@ static const struct row {
 	[OPTION_TOLERATE] = { { "--tolerate", "SECONDS",
 				  "Tolerates stalls this long; by default 2, in a VM 5." },
 	    TOLERANCE_RANGE, .parse = parse_tolerance },
+	[OPTION_POOLER] = { { "--pooler", "CONNINFO",
+				"Pauses this PgBouncer during the switchover." },
+	    "a connection string, at most 8 times", .parse = parse_pooler },
+	[OPTION_POOLER_WAIT] = { { "--wait", "SECONDS",
+				     "Gives the pooler's transactions this long to end." },
+	    "a number from 1 to 3600", .parse = parse_wait },
 };
 
 const struct option_text *
@@ -355,6 +372,10 @@ is_complete(const struct subcommand *subcommand, uint64_t given,
 			    rows[i].text.value == NULL ? "" : " ",
 			    rows[i].text.value == NULL ? ""
 						       : rows[i].text.value);
+	if ((given & ACCEPTS(OPTION_POOLER_WAIT)) != 0 &&
+	    arguments->npoolers == 0)
+		return why_fail(why, "%s takes --wait only with --pooler",
+		    subcommand->name);
 	if (subcommand->operand != NULL && subcommand->operand[0] != '[' &&
 	    (arguments->operand[0] == '\0' ||
 		(has_two_operands(subcommand) && arguments->second[0] == '\0')))

@@ -52,6 +52,8 @@ enum option {
 	OPTION_STRICT,
 	OPTION_LOCAL_ACCESS,
 	OPTION_TOLERATE,
+	OPTION_POOLER,
+	OPTION_POOLER_WAIT,
 	OPTIONS_COUNT,
 };
 
@@ -61,6 +63,7 @@ enum option {
 #define OPERANDS_OTHER_MAX 64
 
 #define ARGUMENTS_VIP_MAX 512
+#define POOLERS_MAX       8
 
 #define ACCEPTS(option) (UINT64_C(1) << (option))
 _Static_assert(OPTIONS_COUNT <= 64, "each option needs a bit of a uint64_t");
@@ -94,6 +97,8 @@ struct arguments {
 	unsigned timeout_s;
 	unsigned wait_s;                 /* 0 if not given */
 	const char *since, *begin, *end; /* time_span.h; NULL if not given */
+	unsigned npoolers;
+	const char *poolers[POOLERS_MAX]; /* connection strings */
 	bool local, strict;
 	const char
 	    *local_access; /* "owner", "vip" or "all"; NULL if not given */

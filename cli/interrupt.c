@@ -16,6 +16,7 @@
 static const int signals[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
 
 static const char *_Atomic present_advice;
+static const char *_Atomic present_note;
 static const struct termios *_Atomic terminal_mode;
 static atomic_flag is_ending = ATOMIC_FLAG_INIT;
 static pid_t command;
@@ -31,7 +32,7 @@ write_stderr(const char *text)
 static void
 end_command(void)
 {
-	const char *advice = present_advice;
+	const char *advice = present_advice, *note = present_note;
 	const struct termios *mode = terminal_mode;
 
 	progress_abort();
@@ -42,6 +43,10 @@ end_command(void)
 		return;
 	write_stderr("\ngaussha: interrupted: ");
 	write_stderr(advice);
+	if (note != NULL) {
+		write_stderr("; ");
+		write_stderr(note);
+	}
 	write_stderr("\n");
 }
 
@@ -76,6 +81,12 @@ void
 interrupt_advise(const char *advice)
 {
 	present_advice = advice;
+}
+
+void
+interrupt_note(const char *note)
+{
+	present_note = note;
 }
 
 void

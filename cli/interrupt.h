@@ -24,6 +24,9 @@ void interrupt_catch(void);
  * no message, as suits a command that changes nothing. */
 void interrupt_advise(const char *advice);
 
+/* Adds a remark on the present step to the advice; NULL removes it. */
+void interrupt_note(const char *note);
+
 /* Sets the mode that stdin's terminal gets back, which must stay valid; NULL
  * for none. */
 void interrupt_restore_terminal(const struct termios *mode);

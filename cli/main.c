@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cli/admin/command_tolerate.h"
+#include "cli/admin/pooler.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/help.h"
@@ -120,7 +121,8 @@ static const struct subcommand subcommands[] = {
 	    "printf 'GET /primary HTTP/1.0\\r\\n\\r\\n' | gaussha health" },
 	{ "switchover", "[DATABASE]",
 	    ACCEPTS(OPTION_TO) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_WAIT),
+		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_WAIT) |
+		ACCEPTS(OPTION_POOLER),
 	    0, "make another node the primary; nothing is lost",
 	    command_switchover, PURPOSE_OPERATE,
 	    "Makes a standby the primary, and the old primary its standby. No commit is\n"
@@ -128,7 +130,8 @@ static const struct subcommand subcommands[] = {
 	    "gaussha switchover --to n2" },
 	{ "restart", "[DATABASE]",
 	    ACCEPTS(OPTION_NODE) | ACCEPTS(OPTION_TO) |
-		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DRY_RUN),
+		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DRY_RUN) |
+		ACCEPTS(OPTION_POOLER) | ACCEPTS(OPTION_POOLER_WAIT),
 	    0, "restart openGauss, one node after another", command_restart,
 	    PURPOSE_OPERATE,
 	    "Restarts openGauss so that changed settings take effect: first the standbys,\n"
@@ -190,7 +193,8 @@ static const struct subcommand subcommands[] = {
 	    ACCEPTS(OPTION_ARCHIVE) | ACCEPTS(OPTION_SHA256) |
 		ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_COMMIT) |
 		ACCEPTS(OPTION_ROLL_BACK) | ACCEPTS(OPTION_CATALOG) |
-		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT),
+		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_POOLER) | ACCEPTS(OPTION_POOLER_WAIT),
 	    0, "take openGauss to a later release", command_upgrade,
 	    PURPOSE_OPERATE,
 	    "Upgrades openGauss and its catalog, one node after another. As root, run it\n"
@@ -361,6 +365,8 @@ run_command(int argc, char **argv)
 		return tolerate_part_main();
 	if (strcmp(argv[1], "unlogged-part") == 0)
 		return unlogged_part_main();
+	if (strcmp(argv[1], "pooler-guard") == 0)
+		return pooler_guard_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

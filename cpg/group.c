@@ -54,7 +54,8 @@ members_changed(cpg_handle_t handle, const struct cpg_name *name,
 	(void)njoined;
 	for (size_t i = 0; i < nmembers && n < RING_MEMBERS_MAX; i++)
 		nodeids[n++] = members[i].nodeid;
-	group->listener->members(group->context, nodeids, n);
+	if (group->listener->members != NULL)
+		group->listener->members(group->context, nodeids, n);
 }
 
 static void
@@ -65,8 +66,9 @@ ring_changed(cpg_handle_t handle, struct cpg_ring_id id, uint32_t nmembers,
 
 	(void)nmembers;
 	(void)members;
-	group->listener->ring(
-	    group->context, (struct ring){ .node = id.nodeid, .seq = id.seq });
+	if (group->listener->ring != NULL)
+		group->listener->ring(group->context,
+		    (struct ring){ .node = id.nodeid, .seq = id.seq });
 }
 
 static bool

@@ -22,7 +22,8 @@ struct why;
 
 #define GROUP_MESSAGE_MAX 65536
 
-/* Callbacks of a member. Only group_dispatch() calls them. */
+/* Callbacks of a member. Only group_dispatch() calls them. members and ring
+ * may be NULL. */
 struct group_listener {
 	/* The nodes that have a member in the group, including this one. */
 	void (*members)(

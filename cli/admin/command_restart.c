@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/admin/follow_task.h"
+#include "cli/admin/pooler.h"
 #include "cli/admin/switch_over.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
@@ -262,8 +263,7 @@ restart_primary(const struct arguments *arguments, const char *command,
 	if (!ok)
 		return false;
 	progress = task_progress_begin(selection.database, primary, false);
-	ok = switch_over(
-	    &selection, arguments->to, command, arguments->timeout_s, why);
+	ok = switch_over(&selection, arguments, command, why);
 	selection_close(&selection);
 	return ok && follow_task_progress(
 			 &progress, database, arguments->timeout_s, why);
@@ -335,6 +335,8 @@ command_restart(const struct arguments *arguments)
 {
 	struct why why;
 
+	if (!pooler_check(arguments, &why))
+		return output_failure(&why);
 	if (!arguments->dry_run)
 		interrupt_advise(
 		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");

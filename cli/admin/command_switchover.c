@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "cli/admin/pooler.h"
 #include "cli/admin/switch_over.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
@@ -174,8 +175,7 @@ switch_now(
 		why_set(why,
 		    "the primary was lost during the wait: see gaussha status");
 	else
-		ok = switch_over(&now, arguments->to, "switchover",
-		    arguments->timeout_s, why);
+		ok = switch_over(&now, arguments, "switchover", why);
 	selection_close(&now);
 	return ok;
 }
@@ -261,8 +261,10 @@ static bool
 run_switchover(const struct selection *selection,
     const struct arguments *arguments, struct why *why)
 {
-	if (arguments->wait_s > 0 &&
-	    !switchover_drain_is_supported(selection->database, why))
+	/* A pooler's clients must not get read-only transactions. */
+	bool drains = arguments->wait_s > 0 && arguments->npoolers == 0;
+
+	if (drains && !switchover_drain_is_supported(selection->database, why))
 		return false;
 	if (arguments->dry_run)
 		return dry_run(selection, arguments->to, why);
@@ -270,11 +272,10 @@ run_switchover(const struct selection *selection,
 		return false;
 	(void)unlogged_tables_warn(
 	    selection->name, status_lookup_primary_name(selection->database));
-	if (arguments->wait_s > 0)
+	if (drains)
 		return drained_switchover_run(selection, arguments, why);
 	interrupt_advise(SWITCH_OVER_CONTINUES);
-	return switch_over(
-	    selection, arguments->to, "switchover", arguments->timeout_s, why);
+	return switch_over(selection, arguments, "switchover", why);
 }
 
 int
@@ -285,6 +286,8 @@ command_switchover(const struct arguments *arguments)
 	bool ok;
 
 	interrupt_advise(INTERRUPT_UNCHANGED);
+	if (!pooler_check(arguments, &why))
+		return output_failure(&why);
 	if (arguments->dry_run && makes_sense(arguments))
 		follow_surveys(arguments->operand);
 	if (!switch_over_choose(

@@ -6,6 +6,8 @@
 #include <stdio.h>
 
 #include "cli/admin/handover.h"
+#include "cli/admin/pooler.h"
+#include "cli/arguments.h"
 #include "cli/check/check_cluster.h"
 #include "cli/check/check_facts.h"
 #include "cli/follow.h"
@@ -30,6 +32,7 @@ switch_primary(const struct selection *selection, enum request_kind kind,
 	if (!inquiry_send(&request, why))
 		return false;
 	output_line(stdout, why->text);
+	(void)fflush(stdout);
 	/* After a forced promotion the new primary has no standbys yet, so do
 	 * not wait for them. */
 	return follow_handover(&handover,
@@ -158,12 +161,54 @@ switch_over_next(
 	return NULL;
 }
 
-bool
-switch_over(const struct selection *selection, const char *to, const char *what,
-    unsigned timeout_s, struct why *why)
+/* Reads the status again, because the checkpoint and the pause may have taken
+ * long. */
+static bool
+switch_paused(const struct selection *before, const struct arguments *arguments,
+    const char *what, struct why *why)
 {
+	struct selection now;
+	bool ok;
+
+	if (!selection_open(before->name, &now, why))
+		return false;
+	if (now.database->record.term > before->database->record.term)
+		ok = why_fail(why,
+		    "the primary has changed meanwhile: see gaussha status");
+	else
+		ok = switch_primary(&now, REQUEST_SWITCHOVER, arguments->to,
+		    what, arguments->timeout_s, why);
+	selection_close(&now);
+	return ok;
+}
+
+static bool
+switch_behind_pooler(const struct selection *selection,
+    const struct arguments *arguments, const char *what, struct why *why)
+{
+	bool ok;
+
+	/* Do not hold the clients for a switchover that would be refused. */
+	if (switch_over_next(selection, arguments->to, why) == NULL ||
+	    !pooler_pause(arguments, selection->name, why))
+		return false;
+	ok = switch_paused(selection, arguments, what, why);
+	if (!pooler_resume() && ok)
+		return why_fail(why,
+		    "the switchover is done, but a pooler is not resumed yet");
+	return ok;
+}
+
+bool
+switch_over(const struct selection *selection,
+    const struct arguments *arguments, const char *what, struct why *why)
+{
+	const char *to = arguments->to;
+
+	if (arguments->npoolers > 0)
+		return switch_behind_pooler(selection, arguments, what, why);
 	return switch_over_makes_sense(selection, to, why) &&
 	       is_free_to_move(selection, to, why) &&
-	       switch_primary(
-		   selection, REQUEST_SWITCHOVER, to, what, timeout_s, why);
+	       switch_primary(selection, REQUEST_SWITCHOVER, to, what,
+		   arguments->timeout_s, why);
 }

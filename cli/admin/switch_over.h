@@ -10,6 +10,7 @@
 
 #include "keeper/api/request.h"
 
+struct arguments;
 struct selection;
 struct status_node;
 struct why;
@@ -25,10 +26,10 @@ bool switch_primary(const struct selection *selection, enum request_kind kind,
 #define SWITCH_OVER_CONTINUES                                                  \
 	"a switchover that has begun continues: see gaussha status"
 
-/* to: the new primary, or "" for the best standby. what: the command for the
- * history.  Returns false and sets *why on failure. */
-bool switch_over(const struct selection *selection, const char *to,
-    const char *what, unsigned timeout_s, struct why *why);
+/* Follows --to, --timeout and --pooler. what: the command for the history.
+ * Returns false and sets *why on failure. */
+bool switch_over(const struct selection *selection,
+    const struct arguments *arguments, const char *what, struct why *why);
 
 /* Returns the node that would take over: the requested one, or the best standby
  * if to is "".  Returns NULL and sets *why if it could not. */

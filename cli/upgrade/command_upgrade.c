@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cli/admin/command_restart.h"
+#include "cli/admin/pooler.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/files.h"
@@ -420,6 +421,8 @@ command_upgrade(const struct arguments *arguments)
 		why_set(&why, "upgrade changes the cluster: run it as root");
 		return output_failure(&why);
 	}
+	if (!pooler_check(arguments, &why))
+		return output_failure(&why);
 	interrupt_advise(INTERRUPT_REPEAT);
 	if (arguments->archive[0] != '\0')
 		ok = file_try_lock_nodes(&why) &&

@@ -300,15 +300,12 @@ session_open_target(const struct instance *instance,
 	return NULL;
 }
 
-/* Parameters in the connection string override the earlier ones. */
-struct session *
-session_open_conninfo(
-    const char *conninfo, struct moment deadline, struct why *why)
+/* The first dbname is a connection string, which overrides the parameters
+ * before it. */
+static struct session *
+open_with_parameters(const char *const keys[], const char *const values[],
+    struct moment deadline, struct why *why)
 {
-	const char *const keys[] = { "options", "fallback_application_name",
-		"dbname", NULL };
-	const char *const values[] = { "-c statement_timeout=5000", "gaussha",
-		conninfo, NULL };
 	struct session_target target = { .host = NULL };
 	struct session *session = calloc(1, sizeof(*session));
 	PGconn *conn = libpq()->connectStartParams(keys, values, 1);
@@ -323,6 +320,36 @@ session_open_conninfo(
 	libpq()->finish(conn);
 	free(session);
 	return NULL;
+}
+
+struct session *
+session_open_conninfo(
+    const char *conninfo, struct moment deadline, struct why *why)
+{
+	const char *const keys[] = { "options", "fallback_application_name",
+		"dbname", NULL };
+	const char *const values[] = { "-c statement_timeout=5000", "gaussha",
+		conninfo, NULL };
+
+	return open_with_parameters(keys, values, deadline, why);
+}
+
+struct session *
+session_open_pooler(
+    const char *conninfo, struct moment deadline, struct why *why)
+{
+	const char *const keys[] = { "fallback_application_name", "dbname",
+		"dbname", NULL };
+	const char *const values[] = { "gaussha", conninfo, "pgbouncer", NULL };
+	const struct linger discard = { .l_onoff = 1 };
+	struct session *session =
+	    open_with_parameters(keys, values, deadline, why);
+
+	/* A closed socket must not retransmit a PAUSE after the RESUME. */
+	if (session != NULL)
+		(void)setsockopt(libpq()->socket(session->conn), SOL_SOCKET,
+		    SO_LINGER, &discard, sizeof(discard));
+	return session;
 }
 
 void
@@ -391,6 +418,14 @@ has_succeeded(const PGresult *result)
 	return status == PGRES_TUPLES_OK || status == PGRES_COMMAND_OK;
 }
 
+static void
+store_sqlstate(struct session *session, const PGresult *result)
+{
+	const char *code = libpq()->resultErrorField(result, PG_DIAG_SQLSTATE);
+
+	TEXT_COPY(session->sqlstate, code == NULL ? "" : code);
+}
+
 /* The caller must clear the result. Returns NULL and sets *why on failure. */
 static PGresult *
 run_query(struct session *session, const char *sql, struct moment deadline,
@@ -398,7 +433,6 @@ run_query(struct session *session, const char *sql, struct moment deadline,
 {
 	char sentence[SENTENCE_MAX];
 	PGresult *result = NULL;
-	const char *code;
 
 	session->sqlstate[0] = '\0';
 	if (!session->broken)
@@ -417,8 +451,7 @@ run_query(struct session *session, const char *sql, struct moment deadline,
 	nsilent = 0;
 	if (has_succeeded(result))
 		return result;
-	code = libpq()->resultErrorField(result, PG_DIAG_SQLSTATE);
-	TEXT_COPY(session->sqlstate, code == NULL ? "" : code);
+	store_sqlstate(session, result);
 	server_text_sentence(
 	    libpq()->resultErrorMessage(result), sentence, sizeof(sentence));
 	why_set(why, "the database says: %s", sentence);
@@ -520,8 +553,10 @@ session_has_answered(struct session *session, struct moment deadline)
 	begin_reply();
 	while (answered &&
 	       (answered = next_result(session->conn, deadline, &result)) &&
-	       result != NULL)
+	       result != NULL) {
+		store_sqlstate(session, result);
 		libpq()->clear(result);
+	}
 	return answered;
 }
 

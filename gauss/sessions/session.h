@@ -141,8 +141,8 @@ bool session_is_broken(struct session *session);
 bool session_send(struct session *session, struct moment deadline,
     const char *sql, struct why *why);
 
-/* Waits for the result of session_send() and discards it. Returns false if it
- * has not arrived by the deadline. */
+/* Waits for the result of session_send() and keeps only its SQLSTATE. Returns
+ * false if it has not arrived by the deadline. */
 bool session_has_answered(struct session *session, struct moment deadline);
 
 /* Quotes the text as an SQL literal; returns false if it does not fit. */
@@ -158,6 +158,11 @@ bool session_quote(
  * deadline, so call this only in a process that can be killed.
  */
 struct session *session_open_conninfo(
+    const char *conninfo, struct moment deadline, struct why *why);
+
+/* The same for the console of a PgBouncer, whatever database the string names.
+ */
+struct session *session_open_pooler(
     const char *conninfo, struct moment deadline, struct why *why);
 
 /*

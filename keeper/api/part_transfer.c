@@ -26,13 +26,6 @@ on_members(void *context, const uint32_t *nodeids, unsigned nnodeids)
 }
 
 static void
-on_ring(void *context, struct ring ring)
-{
-	(void)context;
-	(void)ring;
-}
-
-static void
 on_message(void *context, uint32_t nodeid, const void *bytes, size_t nbytes)
 {
 	struct part_transfer *transfer = context;
@@ -55,7 +48,7 @@ bool
 part_transfer_open(
     struct part_transfer *transfer, uint32_t id, uint32_t node, struct why *why)
 {
-	static const struct group_listener listener = { on_members, on_ring,
+	static const struct group_listener listener = { on_members, NULL,
 		on_message };
 	char name[64];
 

@@ -1,0 +1,569 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/admin/pooler.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <poll.h>
+#include <signal.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/admin/pooler_code.h"
+#include "cli/interrupt.h"
+#include "cli/output.h"
+#include "cli/progress.h"
+#include "cli/remote.h"
+#include "cli/selection.h"
+#include "cli/setup/tcp_probe.h"
+#include "cli/status_lookup.h"
+#include "cpg/group.h"
+#include "gauss/sessions/libpq.h"
+#include "keeper/api/client.h"
+#include "lib/child.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+/* These count from the last message: the guards take over, the pause ends even
+ * without a primary, and a pooler that does not reply is given up. */
+#define TAKE_OVER_MS 3000
+#define PAUSE_MAX_MS 60000
+#define GIVE_UP_MS   900000
+
+#define WAIT_S        2 /* for running transactions, without --wait */
+#define REPLY_MS      3000
+#define POLL_MS       100
+#define RETRY_MS      1000
+#define START_MS      30000 /* of a guard */
+#define CHECKPOINT_MS 60000
+
+/* The command and each guard have their own view of the pause. */
+struct pause {
+	struct pooler_order order;
+	/* For RESUME.  They are opened beforehand, because a login may need a
+	 * query, which the pause would hold. */
+	struct session *consoles[POOLERS_MAX];
+	unsigned paused; /* a bit for each pooler that is left to resume */
+
+	struct group *group;
+	unsigned nmessages;
+	unsigned resumed; /* the bits that some message has lacked */
+	struct moment heard_at;
+
+	/* The virtual IPs that this node reached before the pause. */
+	unsigned nprobes;
+	struct tcp_probe probes[TCP_PROBES_MAX];
+	char addresses[TCP_PROBES_MAX][INET6_ADDRSTRLEN];
+};
+
+static struct moment
+from_now(int64_t ms)
+{
+	return moment_after(moment_now(), ms);
+}
+
+static bool
+has_passed(struct moment deadline)
+{
+	return moment_left_ms(deadline, moment_now()) == 0;
+}
+
+/*
+ * PgBouncer's console.
+ */
+
+/* Ignores PGPASSWORD and the like, because the guards do not have them. */
+static struct session *
+open_console(const char *conninfo, struct why *why)
+{
+	struct session *console;
+
+	libpq_forget_environment();
+	console = session_open_pooler(conninfo, from_now(REPLY_MS), why);
+	if (console == NULL)
+		why_prefix(
+		    why, "cannot connect to the pooler \"%s\"", conninfo);
+	return console;
+}
+
+/* All errors of the console have the same SQLSTATE. */
+static bool
+send_resume(struct session *console, const char *command, struct why *why)
+{
+	return session_execute(console, from_now(REPLY_MS), command, why) ||
+	       strstr(why->text, "is not paused") != NULL;
+}
+
+/* The console's own database is never paused, so resuming it only tests the
+ * user's rights. */
+static bool
+check_console(const char *conninfo, struct why *why)
+{
+	struct session *console;
+	bool ok;
+
+	if (strchr(conninfo, '\n') != NULL)
+		return why_fail(why, "--pooler: it has more than one line");
+	if (!session_conninfo_is_fit(conninfo, why)) {
+		why_prefix(why, "--pooler");
+		return false;
+	}
+	console = open_console(conninfo, why);
+	if (console == NULL)
+		return false;
+	ok = send_resume(console, "RESUME pgbouncer", why);
+	session_close(console);
+	if (!ok)
+		why_prefix(why,
+		    "\"%s\" must name a PgBouncer and one of its admin_users",
+		    conninfo);
+	return ok;
+}
+
+bool
+pooler_check(const struct arguments *arguments, struct why *why)
+{
+	if (arguments->npoolers > 0 && geteuid() != 0)
+		return why_fail(why,
+		    "--pooler starts a process on every node: run it as root");
+	for (unsigned i = 0; i < arguments->npoolers; i++)
+		if (!check_console(arguments->poolers[i], why))
+			return false;
+	return true;
+}
+
+static bool
+resume_one(struct pause *pause, unsigned i, struct why *why)
+{
+	struct session **console = &pause->consoles[i];
+
+	if (*console != NULL && send_resume(*console, "RESUME", why))
+		return true;
+	session_close(*console);
+	*console = open_console(pause->order.poolers[i], why);
+	return *console != NULL && send_resume(*console, "RESUME", why);
+}
+
+/*
+ * The process group of the command and its guards.
+ */
+
+static void
+on_pause_message(
+    void *context, uint32_t nodeid, const void *bytes, size_t nbytes)
+{
+	struct pause *pause = context;
+	unsigned paused;
+
+	(void)nodeid;
+	if (!pooler_message_get(bytes, nbytes, &paused))
+		return;
+	pause->nmessages++;
+	pause->resumed |= ~paused;
+	pause->heard_at = moment_now();
+}
+
+/* Without Corosync it only waits, so that a guard continues alone. */
+static void
+receive_messages(struct pause *pause, int wait_ms)
+{
+	struct pollfd fd = { .events = POLLIN };
+
+	fd.fd = pause->group == NULL ? -1 : group_fd(pause->group);
+	if (poll(&fd, 1, wait_ms) > 0 && !group_dispatch(pause->group, NULL)) {
+		group_close(pause->group);
+		pause->group = NULL;
+	}
+}
+
+/* Sends pause->paused, and waits until Corosync has delivered it. */
+static bool
+announce_paused(struct pause *pause, struct why *why)
+{
+	unsigned char buf[WIRE_HEADER + 4];
+	size_t n = pooler_message_put(buf, sizeof(buf), pause->paused);
+	struct moment deadline = from_now(REPLY_MS);
+	unsigned before = pause->nmessages;
+	bool is_sent = false;
+
+	while (pause->group != NULL && !has_passed(deadline)) {
+		is_sent =
+		    is_sent || group_send(pause->group, buf, n) == GROUP_SENT;
+		receive_messages(pause, POLL_MS);
+		if (is_sent && pause->nmessages != before)
+			return true;
+	}
+	return why_fail(why, "Corosync delivers no message to the other nodes");
+}
+
+/*
+ * The steps that the command shares with its guards.
+ */
+
+static bool
+find_addresses(struct pause *pause, struct why *why)
+{
+	const struct status_node *primary;
+	struct selection selection;
+	unsigned n = 0;
+
+	if (!selection_open(pause->order.database, &selection, why))
+		return false;
+	primary = status_lookup_primary(selection.database);
+	for (const struct status_text *ip = selection.database->virtual_ips;
+	     primary != NULL && ip != NULL && n < TCP_PROBES_MAX;
+	     ip = ip->next, n++) {
+		TEXT_COPY(pause->addresses[n], ip->text);
+		pause->probes[n].address = pause->addresses[n];
+		pause->probes[n].port = (unsigned)primary->port;
+	}
+	selection_close(&selection);
+	tcp_probe_run(pause->probes, n, false, from_now(RETRY_MS));
+	for (unsigned i = 0; i < n; i++)
+		if (pause->probes[i].answers)
+			pause->probes[pause->nprobes++] = pause->probes[i];
+	return true;
+}
+
+static bool
+join_pause(struct pause *pause, struct why *why)
+{
+	static const struct group_listener listener = { .message =
+							    on_pause_message };
+	char name[WIRE_NAME_MAX + 16];
+
+	for (unsigned i = 0; i < pause->order.npoolers; i++) {
+		pause->consoles[i] = open_console(pause->order.poolers[i], why);
+		if (pause->consoles[i] == NULL)
+			return false;
+	}
+	snprintf(name, sizeof(name), "gaussha-pooler-%s", pause->order.group);
+	pause->group = group_open(name, &listener, pause, why);
+	pause->heard_at = moment_now();
+	return pause->group != NULL && find_addresses(pause, why);
+}
+
+/* The addresses must be up too: after one refused connection PgBouncer rejects
+ * its clients for server_login_retry. */
+static bool
+is_served(struct pause *pause)
+{
+	struct selection selection;
+	struct why why;
+	bool is_so;
+
+	if (!selection_open(pause->order.database, &selection, &why))
+		return false;
+	is_so = !selection.database->has.wish &&
+		status_lookup_primary(selection.database) != NULL;
+	selection_close(&selection);
+	if (is_so && pause->nprobes > 0)
+		tcp_probe_run(
+		    pause->probes, pause->nprobes, false, from_now(POLL_MS));
+	for (unsigned i = 0; i < pause->nprobes; i++)
+		is_so &= pause->probes[i].answers;
+	return is_so;
+}
+
+static bool
+resume_all(struct pause *pause)
+{
+	unsigned before = pause->paused;
+	struct why why;
+
+	for (unsigned i = 0; i < pause->order.npoolers; i++) {
+		if ((pause->paused & 1u << i) == 0 ||
+		    resume_one(pause, i, &why)) {
+			pause->paused &= ~(1u << i);
+			continue;
+		}
+		why_prefix(&why,
+		    "\"%s\" may still be paused, and the nodes try to resume it for %d minutes",
+		    pause->order.poolers[i], GIVE_UP_MS / 60000);
+		(void)output_failure(&why);
+	}
+	if (pause->paused != before)
+		(void)announce_paused(pause, NULL);
+	return pause->paused == 0;
+}
+
+static void
+leave_pause(struct pause *pause)
+{
+	for (unsigned i = 0; i < pause->order.npoolers; i++)
+		session_close(pause->consoles[i]);
+	group_close(pause->group);
+}
+
+/*
+ * A guard.
+ */
+
+enum pooler_guard_verdict
+decide_pooler_guard(const struct pooler_guard_facts *facts)
+{
+	if (facts->is_resumed || facts->silent_ms >= GIVE_UP_MS)
+		return POOLER_GUARD_EXIT;
+	if (!facts->has_begun || facts->silent_ms < TAKE_OVER_MS)
+		return POOLER_GUARD_WAIT;
+	return facts->silent_ms < PAUSE_MAX_MS ? POOLER_GUARD_RESUME_IF_SERVED
+					       : POOLER_GUARD_RESUME;
+}
+
+static void
+guard_pause(struct pause *pause)
+{
+	enum pooler_guard_verdict verdict;
+
+	pause->paused = (1u << pause->order.npoolers) - 1;
+	do {
+		receive_messages(pause, POLL_MS);
+		pause->paused &= ~pause->resumed;
+		verdict = decide_pooler_guard(&(struct pooler_guard_facts){
+		    .has_begun = pause->nmessages > 0,
+		    .is_resumed = pause->paused == 0,
+		    .silent_ms =
+			moment_between_ms(pause->heard_at, moment_now()) });
+		if ((verdict == POOLER_GUARD_RESUME ||
+			(verdict == POOLER_GUARD_RESUME_IF_SERVED &&
+			    is_served(pause))) &&
+		    !resume_all(pause))
+			receive_messages(pause, RETRY_MS);
+	} while (verdict != POOLER_GUARD_EXIT);
+}
+
+/* Replies with the reason of a failure, or with an empty one. */
+static void
+run_guard(struct pause *pause, int reply_fd)
+{
+	struct why why = { "" };
+	sigset_t none;
+	bool ok;
+
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+	ok = join_pause(pause, &why);
+	if (ok)
+		why.text[0] = '\0';
+	if (child_reply(reply_fd, &why, sizeof(why)) && ok)
+		guard_pause(pause);
+	leave_pause(pause);
+	_exit(0);
+}
+
+static bool
+detach_guard(struct pause *pause, struct why *why)
+{
+	int ends[2], side = -1;
+
+	if (pipe2(ends, O_CLOEXEC) == 0)
+		side = child_detach(
+		    "gaussha-pooler", (int *const[]){ &ends[1] }, 1);
+	if (side < 0)
+		return why_fail(
+		    why, "cannot start a process: %s", strerror(errno));
+	if (side == 0)
+		run_guard(pause, ends[1]);
+	close(ends[1]);
+	if (!child_receive(&(struct child){ .pid = -1, .fd = ends[0] },
+		from_now(START_MS), why, sizeof(*why)))
+		why_set(why, "gaussha-pooler has not started");
+	close(ends[0]);
+	return why->text[0] == '\0';
+}
+
+/* The primary writes its checkpoint now, because during the pause all clients
+ * would wait for it. */
+int
+pooler_guard_main(void)
+{
+	static struct pause pause;
+	static char text[POOLER_ORDER_MAX];
+	struct why why = { "the request is not understood" };
+
+	if (fread(text, 1, sizeof(text) - 1, stdin) > 0 &&
+	    pooler_order_parse(text, &pause.order)) {
+		client_await_checkpoint(
+		    pause.order.database, from_now(CHECKPOINT_MS));
+		if (detach_guard(&pause, &why))
+			return 0;
+	}
+	fputs(why.text, stdout);
+	return 1;
+}
+
+/*
+ * The command.
+ */
+
+static struct pause own_pause;
+
+static bool
+await_guard(struct remote_node *node)
+{
+	bool has_run = remote_finish(node);
+
+	if (has_run && node->exit_status == 0)
+		return true;
+	if (node->state != REMOTE_OFFLINE)
+		output_line_format(stdout,
+		    "warning: %s could not resume the pooler if this command failed: %s",
+		    node->name, has_run ? node->output : node->why.text);
+	return false;
+}
+
+static bool
+start_guards(const struct pooler_order *order, struct why *why)
+{
+	static struct remote_nodes nodes;
+	static struct settings corosync;
+	static char text[POOLER_ORDER_MAX];
+	bool has_guard;
+
+	progress_begin("waiting for a checkpoint before the pooler's pause");
+	pooler_order_format(order, text);
+	(void)settings_read(&corosync);
+	remote_list(&corosync, &nodes);
+	for (unsigned i = 0; i < nodes.n; i++)
+		remote_start(&nodes.others[i], REMOTE_COMMAND_POOLER, text);
+	remote_start(&nodes.self, REMOTE_COMMAND_POOLER, text);
+	has_guard = await_guard(&nodes.self);
+	for (unsigned i = 0; i < nodes.n; i++)
+		has_guard |= await_guard(&nodes.others[i]);
+	progress_end();
+	(void)fflush(stdout);
+	return has_guard ||
+	       why_fail(why, "no node could resume the pooler after a failure");
+}
+
+/* Closes each session whose PAUSE has returned.  A pooler that refuses was
+ * paused by another administrator, and must not be resumed. */
+static bool
+poll_pauses(struct pause *pause, struct session *sessions[],
+    const char **ret_busy, struct why *why)
+{
+	bool ok = true;
+
+	*ret_busy = NULL;
+	for (unsigned i = 0; i < pause->order.npoolers; i++) {
+		const char *name = pause->order.poolers[i];
+		struct moment deadline = from_now(POLL_MS);
+
+		if (sessions[i] == NULL)
+			continue;
+		if (!session_has_answered(sessions[i], deadline)) {
+			*ret_busy = name;
+			if (!has_passed(deadline))
+				ok = why_fail(why,
+				    "the pooler \"%s\" has closed the connection",
+				    name);
+			continue;
+		}
+		if (session_sqlstate(sessions[i])[0] != '\0') {
+			pause->paused &= ~(1u << i);
+			ok = why_fail(why,
+			    "the pooler \"%s\" is paused already, or is named twice",
+			    name);
+		}
+		session_close(sessions[i]);
+		sessions[i] = NULL;
+	}
+	return ok;
+}
+
+/* PAUSE blocks its session until all transactions have ended. */
+static bool
+pause_all(struct pause *pause, struct session *sessions[], unsigned wait_s,
+    struct why *why)
+{
+	const struct pooler_order *order = &pause->order;
+	struct moment deadline;
+	const char *busy;
+
+	for (unsigned i = 0; i < order->npoolers; i++)
+		if ((sessions[i] = open_console(order->poolers[i], why)) ==
+		    NULL)
+			return false;
+	pause->paused = (1u << order->npoolers) - 1;
+	if (!announce_paused(pause, why)) {
+		pause->paused = 0;
+		return false;
+	}
+	deadline = from_now((int64_t)wait_s * 1000);
+	/* poll_pauses() reports a failure. */
+	for (unsigned i = 0; i < order->npoolers; i++)
+		(void)session_send(sessions[i], deadline, "PAUSE", NULL);
+	do {
+		if (!poll_pauses(pause, sessions, &busy, why) ||
+		    !announce_paused(pause, why))
+			return false;
+		if ((pause->paused & pause->resumed) != 0)
+			return why_fail(why,
+			    "this command has stalled, so the nodes have resumed the pooler");
+	} while (busy != NULL && !has_passed(deadline));
+	return busy == NULL ||
+	       why_fail(why,
+		   "the pooler \"%s\" still has a transaction after %u s, or its pool_mode is session: try again, or allow more time with --wait",
+		   busy, wait_s);
+}
+
+static bool
+end_pause(struct pause *pause)
+{
+	bool ok = resume_all(pause);
+
+	/* Also dismisses the guards of a pause that has not begun. */
+	(void)announce_paused(pause, NULL);
+	leave_pause(pause);
+	interrupt_note(NULL);
+	return ok;
+}
+
+bool
+pooler_pause(
+    const struct arguments *arguments, const char *database, struct why *why)
+{
+	struct session *sessions[POOLERS_MAX] = { NULL };
+	struct pooler_order *order = &own_pause.order;
+	bool ok;
+
+	own_pause = (struct pause){ .order.npoolers = arguments->npoolers };
+	snprintf(order->group, sizeof(order->group), "%lld-%d",
+	    (long long)time(NULL), (int)getpid());
+	TEXT_COPY(order->database, database);
+	for (unsigned i = 0; i < order->npoolers; i++)
+		TEXT_COPY(order->poolers[i], arguments->poolers[i]);
+	ok = join_pause(&own_pause, why) && start_guards(order, why);
+	interrupt_note("the nodes resume the pooler by themselves");
+	progress_begin("waiting for the pooler's transactions to end");
+	ok = ok && pause_all(&own_pause, sessions,
+		       arguments->wait_s > 0 ? arguments->wait_s : WAIT_S, why);
+	progress_end();
+	for (unsigned i = 0; i < order->npoolers; i++)
+		session_close(sessions[i]);
+	if (ok) {
+		output_line(stdout, "the pooler is paused");
+		return true;
+	}
+	(void)end_pause(&own_pause);
+	why_prefix(why, "there was no switchover");
+	return false;
+}
+
+bool
+pooler_resume(void)
+{
+	struct moment deadline = moment_after(own_pause.heard_at, PAUSE_MAX_MS);
+
+	progress_begin("waiting for a primary, to resume the pooler");
+	receive_messages(&own_pause, 0);
+	while ((own_pause.paused &= ~own_pause.resumed) != 0 &&
+	       !is_served(&own_pause) && !has_passed(deadline))
+		receive_messages(&own_pause, POLL_MS / 4);
+	progress_end();
+	if (!end_pause(&own_pause))
+		return false;
+	output_line(stdout, "the pooler is resumed");
+	return true;
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * pooler.h - pauses the PgBouncers of --pooler during a switchover.
+ *
+ * PgBouncer never ends a pause by itself.  So the command first starts a guard
+ * on every node, and sends them messages while it waits for the pause.  When
+ * the messages stop, for whatever reason, the guards resume the poolers as soon
+ * as a primary serves.
+ */
+#ifndef CLI_ADMIN_POOLER_H
+#define CLI_ADMIN_POOLER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct arguments;
+struct why;
+
+/* Verifies that this user can pause all poolers, if there are any. */
+bool pooler_check(const struct arguments *arguments, struct why *why);
+
+/* Returns true when no pooler has a connection to a server.  Request the
+ * switchover immediately, and call pooler_resume() whatever its result.  After
+ * a failure the poolers are resumed already. */
+bool pooler_pause(
+    const struct arguments *arguments, const char *database, struct why *why);
+
+/* First waits for a primary.  Prints a failure itself. */
+bool pooler_resume(void);
+
+/* The internal command "gaussha pooler-guard". */
+int pooler_guard_main(void);
+
+struct pooler_guard_facts {
+	bool has_begun;    /* the command has announced the pause */
+	bool is_resumed;   /* no pooler is left to resume */
+	int64_t silent_ms; /* since the last message, or the guard's start */
+};
+
+enum pooler_guard_verdict {
+	POOLER_GUARD_WAIT,
+	POOLER_GUARD_RESUME_IF_SERVED,
+	POOLER_GUARD_RESUME,
+	POOLER_GUARD_EXIT,
+};
+
+enum pooler_guard_verdict decide_pooler_guard(
+    const struct pooler_guard_facts *facts);
+
+#endif
