@@ -81,6 +81,7 @@ chaos-broken: lab-programs
 # make bench: the table of clients' waits, then the limits on time of all tests.
 # With ONLY=name or RUNS=n, only the table.  tests/bench/bench explains TOLERATE and BESIDE.
 bench: lab-programs
+	$(Q)packaging/deps drivers
 	$(if $(BESIDE),$(Q)tests/compat/build optimized)
 	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
 	$(if $(ONLY)$(RUNS),,$(Q)$(MAKE) --no-print-directory bench-limits)
