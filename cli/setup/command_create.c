@@ -2,6 +2,7 @@
 #include "cli/setup/command_create.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "cli/arguments.h"
@@ -81,6 +82,38 @@ create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
 		      "this one with --apply.\n",
 		    out);
 	(void)fflush(out);
+}
+
+/* Omits a prefix length. */
+static void
+print_url_host(const char *address, unsigned port, FILE *out)
+{
+	bool is_ipv6 = strchr(address, ':') != NULL;
+
+	fprintf(out, "%s%.*s%s:%u", is_ipv6 ? "[" : "",
+	    (int)strcspn(address, "/"), address, is_ipv6 ? "]" : "", port);
+}
+
+void
+create_print_url(const struct create_facts *facts, FILE *out)
+{
+	const char *vips = facts->client_networks;
+	unsigned port = facts->adopt.instance.port;
+	char vip[NODE_CONF_NAME_MAX];
+
+	fputs("JDBC URL: jdbc:postgresql://", out);
+	if (items_next(&vips, vip)) {
+		print_url_host(vip, port, out);
+		fputs("/postgres\n", out);
+		return;
+	}
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		fputs(i > 0 ? "," : "", out);
+		print_url_host(facts->nodes[i].addresses[0], port, out);
+	}
+	fputs(
+	    "/postgres?targetServerType=master&connectTimeout=2&socketTimeout=10\n",
+	    out);
 }
 
 /* pcsd describes the other nodes as soon as pcs is authorised.  So runs the
@@ -174,6 +207,7 @@ apply_creation(const struct arguments *arguments, struct create_facts *facts,
 	}
 	puts("The database serves, and a standby can take over. "
 	     "\"gaussha check\" says whether all is well.");
+	create_print_url(facts, stdout);
 	return true;
 }
 

@@ -11,9 +11,14 @@
 #include "cli/setup/plan.h"
 
 struct adopt_facts;
+struct create_facts;
 
 /* applies: the commands are run, once the caller has confirmed them. */
 void create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
     bool applies, FILE *out);
+
+/* Prints the JDBC URL with the first address of --vip, or else with all nodes.
+ */
+void create_print_url(const struct create_facts *facts, FILE *out);
 
 #endif

@@ -933,7 +933,34 @@ a_trouble_stays_with_its_node_when_the_own_becomes_first(void)
 	CHECK_HAS(facts.troubles[1].text, "bad=x");
 }
 
-CHECK_CASES(a_trouble_stays_with_its_node_when_the_own_becomes_first,
+static const char *
+url_with(const char *vips)
+{
+	static char text[512];
+	FILE *out = fmemopen(text, sizeof(text), "w");
+
+	strcpy(facts.client_networks, vips);
+	create_print_url(&facts, out);
+	CHECK_EQ(fclose(out), 0);
+	return text;
+}
+
+static void
+the_url_has_the_virtual_ip_or_all_nodes(void)
+{
+	begin(2);
+	facts.adopt.instance.port = 15500;
+	strcpy(facts.nodes[0].addresses[0], "10.0.0.1");
+	strcpy(facts.nodes[1].addresses[0], "fd00::2");
+	CHECK_STR(url_with(" 10.0.0.9/24 10.0.1.9/24"),
+	    "JDBC URL: jdbc:postgresql://10.0.0.9:15500/postgres\n");
+	CHECK_HAS(url_with(" fd00::9/64"), "//[fd00::9]:15500/postgres\n");
+	CHECK_HAS(url_with(""),
+	    "//10.0.0.1:15500,[fd00::2]:15500/postgres?targetServerType=master&");
+}
+
+CHECK_CASES(the_url_has_the_virtual_ip_or_all_nodes,
+    a_trouble_stays_with_its_node_when_the_own_becomes_first,
     clients_get_a_rule_or_the_administrator_a_warning,
     no_database_is_made_beside_that_of_another_node,
     the_database_is_made_again_only_if_no_node_has_it,
