@@ -879,6 +879,8 @@ static const struct sample samples[] = {
 	{ "set.change", write_set_change, repeat_change },
 	{ "hba.change", write_hba_change, repeat_change },
 	{ "upgrade.phases", write_phases, repeat_phases },
+	{ "pooler.order", write_pooler_order, repeat_pooler_order },
+	{ "pooler.packet", write_pooler_message, repeat_pooler_message },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

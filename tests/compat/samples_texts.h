@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "agents/opengauss/saved_state.h"
+#include "cli/admin/pooler_code.h"
 #include "cli/settings/change.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/last_run.h"
@@ -201,6 +202,44 @@ repeat_stop_line(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	return conf_write_stop_is_marked(sample_text(bytes, n))
 		   ? write_stop_line(buf)
+		   : 0;
+}
+
+/* Since 0.7.0: the input of a pooler's guard, and the message that follows. */
+static size_t
+write_pooler_order(unsigned char *buf)
+{
+	static const struct pooler_order order = { "1700000000-4711", "db", 2,
+		{ "host=10.0.0.50 port=6432 user=gaussha", "service=second" } };
+
+	pooler_order_format(&order, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+repeat_pooler_order(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct pooler_order order;
+
+	if (!pooler_order_parse(sample_text(bytes, n), &order))
+		return 0;
+	pooler_order_format(&order, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+write_pooler_message(unsigned char *buf)
+{
+	return pooler_message_put(buf, STORE_BYTES_MAX, 2);
+}
+
+static size_t
+repeat_pooler_message(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	unsigned paused;
+
+	return pooler_message_get(bytes, n, &paused)
+		   ? pooler_message_put(buf, STORE_BYTES_MAX, paused)
 		   : 0;
 }
 

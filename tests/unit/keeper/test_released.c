@@ -152,7 +152,8 @@ more_text(const char *name)
 {
 	if (ends_with(name, ".notice"))
 		return " 9 more";
-	if (ends_with(name, ".last-run") || ends_with(name, ".state"))
+	if (ends_with(name, ".last-run") || ends_with(name, ".order") ||
+	    ends_with(name, ".state"))
 		return "more 9\n";
 	if (ends_with(name, ".conf"))
 		return "more = 9\n";
