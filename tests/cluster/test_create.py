@@ -67,6 +67,7 @@ class Create(unittest.TestCase):
                            "--apply", *([] if answer else ["--yes"]), answer=answer)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual(done.stdout.count("pcs resource create db "), 1, "one plan")
+        self.assertIn(f"JDBC URL: jdbc:postgresql://{VIP}:", done.stdout.splitlines()[-1])
         print(f"{len(words)} nodes: {time.monotonic() - begun:.0f} s", flush=True)
 
     def refused(self, *words):
