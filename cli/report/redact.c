@@ -9,10 +9,16 @@
 #include <strings.h>
 
 #include "cli/report/time_span.h"
+#include "lib/text.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
 #define COMMAND "_command"
+/* Part of the name of a queued change: cli/settings/change_queue.h. */
+#define CHANGE        "-change-"
+#define CHANGE_DIGITS 8
+
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 static const char *const keywords[] = {
 	/* connection strings, fence agents, pg_hba.conf, webhooks */
@@ -37,6 +43,15 @@ static const char *const keywords[] = {
 	"hexadecimal_kg",
 	"trap_options",
 	"://hooks.",
+	/* settings with a command line or a key */
+	"archive_command",
+	"restore_command",
+	"archive_cleanup_command",
+	"recovery_end_command",
+	"pljava_vmoptions",
+	"transparent_encrypted_string",
+	"transparent_encrypt_kms_url",
+	"tde_cmk_id",
 	/* the server's echo of archive_command and the like */
 	"command was",
 	"archive command \"",
@@ -44,6 +59,8 @@ static const char *const keywords[] = {
 	/* Corosync; Pacemaker's hash of all parameters */
 	"totem.key",
 	"op-digest",
+	/* free text in Pacemaker's configuration */
+	"description=",
 	/* openGauss, which also quotes parts of a statement in its errors */
 	"repl_uuid",
 	"identified",
@@ -57,6 +74,7 @@ static const char *const keywords[] = {
 
 /* These begin with one of the words above, and matter for an analysis. */
 static const char *const harmless[] = {
+	"archive_command is empty",
 	"password authentication failed",
 	"password,login denied",
 	"password_effect_time",
@@ -119,6 +137,18 @@ is_command(const char *text, size_t n)
 	       (n - at >= 3 && strncasecmp(text + at, "to ", 3) == 0);
 }
 
+static bool
+is_queued_change(const char *text, size_t n)
+{
+	size_t at = strlen(CHANGE);
+
+	if (!begins_keyword(text, n, CHANGE))
+		return false;
+	while (at < n && isxdigit((unsigned char)text[at]))
+		at++;
+	return at >= strlen(CHANGE) + CHANGE_DIGITS;
+}
+
 /* Returns the end of the first word that announces a secret, or NULL. */
 static const char *
 find_secret_keyword(const char *text, size_t n)
@@ -142,6 +172,8 @@ find_secret_keyword(const char *text, size_t n)
 			return text + at + length;
 		if (is_command(text + at, n - at))
 			return text + at + strlen(COMMAND);
+		if (is_queued_change(text + at, n - at))
+			return text + at + strlen(CHANGE);
 		/* -W is the password of openGauss's tools, -w of gs_initdb. */
 		if (is_login(text + at, n - at) ||
 		    begins_keyword(text + at, n - at, " -W") ||
@@ -152,7 +184,9 @@ find_secret_keyword(const char *text, size_t n)
 }
 
 #define SECRET_MIN  4
-#define SECRET_LONG 8 /* is not part of a word by chance */
+#define SECRET_LONG 8  /* is not part of a word by chance */
+#define WORD_MIN    6  /* of a part of a value that is learned by itself */
+#define WORD_LONG   12 /* letters; is no ordinary word */
 #define MASK        "********"
 
 struct text {
@@ -160,40 +194,126 @@ struct text {
 	size_t n;
 };
 
+/* A longer secret must be masked first, because it may contain another. */
 void
 redact_learn(struct redact_known *known, const char *secret)
 {
+	size_t length = strlen(secret);
+	unsigned at = known->n;
+
 	for (unsigned i = 0; i < known->n; i++)
 		if (strcmp(known->secrets[i], secret) == 0)
 			return;
-	if (strlen(secret) >= SECRET_MIN && known->n < REDACT_KNOWN_MAX)
-		snprintf(known->secrets[known->n++], REDACT_SECRET_MAX, "%s",
-		    secret);
+	if (length < SECRET_MIN || known->n == REDACT_KNOWN_MAX)
+		return;
+	for (; at > 0 && strlen(known->secrets[at - 1]) < length; at--)
+		memcpy(known->secrets[at], known->secrets[at - 1],
+		    REDACT_SECRET_MAX);
+	TEXT_COPY(known->secrets[at], secret);
+	known->n++;
+}
+
+/* Returns true for ordinary words, small numbers and IPv4 addresses. A report
+ * in which those are masked everywhere would be useless. */
+static bool
+is_plain(struct text text)
+{
+	bool has_digit = false, has_letter = false;
+	size_t run = 0;
+
+	for (size_t i = 0; i < text.n; i++) {
+		int c = (unsigned char)text.at[i];
+
+		run = c == '-' || c == '_' || c == '.' ? 0 : run + 1;
+		has_digit |= isdigit(c) != 0;
+		has_letter |= isalpha(c) != 0;
+		if ((run > 0 && !isalnum(c)) || (run > 1 && isupper(c)) ||
+		    run >= (has_digit ? SECRET_LONG : WORD_LONG))
+			return false;
+	}
+	return !has_digit || !has_letter;
+}
+
+/* Learns a text that may be a secret. Such texts fill at most half of the list,
+ * so that those with a secret's name always find a place. */
+static void
+learn_suspect(struct redact_known *known, struct text text)
+{
+	char secret[REDACT_SECRET_MAX];
+
+	if (text.n < WORD_MIN || is_plain(text) ||
+	    known->n >= REDACT_KNOWN_MAX / 2)
+		return;
+	snprintf(secret, sizeof(secret), "%.*s", (int)text.n, text.at);
+	redact_learn(known, secret);
+}
+
+/* Learns the parts of "-pSECRET", "user:SECRET" or a URL, but no host name. */
+static void
+learn_argument(struct redact_known *known, const char *argument)
+{
+	const char *at = argument;
+
+	learn_suspect(known, (struct text){ at, strlen(at) });
+	if (at[0] == '-' && at[1] != '\0')
+		at += 2;
+	while (*at != '\0') {
+		size_t n = strcspn(at, ":=,%@/?&");
+		bool is_host = (at > argument && at[-1] == '@') ||
+			       strncmp(at + n, ":/", 2) == 0;
+
+		if (!is_host) {
+			learn_suspect(known, (struct text){ at, n });
+			/* A password can contain separators itself. */
+			learn_suspect(known, (struct text){ at, strlen(at) });
+		}
+		at += n + (at[n] != '\0');
+	}
+}
+
+/* A program that fails may print any of its arguments. Paths are no secrets. */
+static void
+learn_command(struct redact_known *known, const char *command)
+{
+	char argument[REDACT_SECRET_MAX];
+
+	if (strchr(command, ' ') != NULL)
+		learn_suspect(known, (struct text){ command, strlen(command) });
+	while (*command != '\0') {
+		size_t n = strcspn(command, " \t\r'\"\\;<>");
+
+		snprintf(argument, sizeof(argument), "%.*s", (int)n, command);
+		if (argument[0] != '/' && strstr(argument, "=/") == NULL)
+			learn_argument(known, argument);
+		command += n + (command[n] != '\0');
+	}
+}
+
+/* A name with a dot is an application's or an extension's, and can mean
+ * anything. */
+void
+redact_learn_setting(
+    struct redact_known *known, const char *name, const char *value)
+{
+	bool is_custom = strchr(name, '.') != NULL;
+	unsigned i = 0;
+
+	while (i < known->nnames && strcasecmp(known->names[i], name) != 0)
+		i++;
+	if (is_custom && i == known->nnames && i < REDACT_NAMES_MAX) {
+		TEXT_COPY(known->names[i], name);
+		known->nnames++;
+	}
+	if (strcasecmp(name, "repl_uuid") == 0)
+		redact_learn(known, value);
+	else if (is_custom || find_secret_keyword(name, strlen(name)) != NULL)
+		learn_command(known, value);
 }
 
 static void
 put(FILE *out, const char *begin, const char *end)
 {
 	(void)fwrite(begin, 1, (size_t)(end - begin), out);
-}
-
-/* Returns true if something was removed. Pacemaker logs XML, in which the value
- * can precede the name. */
-static bool
-put_cut(FILE *out, const char *begin, const char *end)
-{
-	const char *cut = find_secret_keyword(begin, (size_t)(end - begin));
-	const char *value;
-
-	if (cut == NULL) {
-		put(out, begin, end);
-		return false;
-	}
-	value =
-	    memmem(begin, (size_t)(cut - begin), "value=", strlen("value="));
-	put(out, begin, value != NULL ? value : cut);
-	fputs(" " REDACT_MARK, out);
-	return true;
 }
 
 static const char *
@@ -204,10 +324,104 @@ find_or_end(const char *at, const char *end, char wanted)
 	return found != NULL ? found : end;
 }
 
+static const char *
+find_word(const char *at, const char *end, const char *word)
+{
+	return memmem(at, (size_t)(end - at), word, strlen(word));
+}
+
+/* Returns the end of the first keyword or name of a custom setting, or NULL. */
+static const char *
+find_cut(const struct redact_known *known, const char *begin, const char *end)
+{
+	const char *cut = find_secret_keyword(begin, (size_t)(end - begin));
+
+	for (unsigned i = 0; i < known->nnames; i++) {
+		size_t n = strlen(known->names[i]);
+
+		for (const char *at = begin;
+		     (cut != NULL ? cut : end) - at >= (ptrdiff_t)n; at++)
+			if (strncasecmp(at, known->names[i], n) == 0)
+				cut = at + n;
+	}
+	return cut;
+}
+
+/* Pacemaker logs each change of its configuration, so also values that are not
+ * known any more. Returns true if the line has one that may be a secret. */
+static bool
+has_suspect_pair(const char *begin, const char *value, const char *end)
+{
+	const char *at = value + strlen("value=");
+
+	if (find_word(begin, value, "<recipient") == NULL &&
+	    find_word(begin, value, "/recipient[") == NULL &&
+	    (find_word(begin, value, "nvpair") == NULL ||
+		find_word(begin, value, "status-") != NULL))
+		return false;
+	if (at < end && *at == '"')
+		end = find_or_end(++at, end, '"');
+	return !is_plain((struct text){ at, (size_t)(end - at) });
+}
+
+/* Returns true if something was removed. Pacemaker logs XML, in which the value
+ * can precede the name. */
+static bool
+put_cut(FILE *out, const struct redact_known *known, const char *begin,
+    const char *end)
+{
+	const char *cut = find_cut(known, begin, end);
+	const char *value = find_word(begin, cut != NULL ? cut : end, "value=");
+
+	if (value != NULL &&
+	    (cut != NULL || has_suspect_pair(begin, value, end)))
+		cut = value;
+	put(out, begin, cut != NULL ? cut : end);
+	if (cut != NULL)
+		fputs(" " REDACT_MARK, out);
+	return cut != NULL;
+}
+
+/* Learns a setting that was commented out, and the value of an option such as
+ * ldapbindpasswd. */
+static void
+learn_line(struct redact_known *known, const char *at, const char *end)
+{
+	char line[2 * CONF_VALUE_MAX], name[CONF_NAME_MAX],
+	    value[CONF_VALUE_MAX];
+	const char *rest;
+
+	snprintf(line, sizeof(line), "%.*s", (int)(end - at), at);
+	/* Without an equals sign, two words of prose would be a setting. */
+	if ((strchr(line, '#') == NULL || strchr(line, '=') != NULL) &&
+	    conf_file_parse_line(
+		line + strspn(line, "# \t" BYTE_ORDER_MARK), name, value))
+		redact_learn_setting(known, name, value);
+	rest = find_secret_keyword(line, strlen(line));
+	if (rest != NULL && (sscanf(rest, "=\"%255[^\"]", value) == 1 ||
+				sscanf(rest, "=%255[^ \t\r']", value) == 1))
+		learn_suspect(known, (struct text){ value, strlen(value) });
+}
+
+/* A comment can have a secret in any form. The lines keep their numbers. */
+static void
+put_conf(FILE *out, struct redact_known *known, const char *at, const char *end)
+{
+	while (at < end) {
+		const char *stop = find_or_end(at, end, '\n');
+
+		learn_line(known, at, stop);
+		(void)put_cut(out, known, at, find_or_end(at, stop, '#'));
+		fputc('\n', out);
+		at = stop < end ? stop + 1 : end;
+	}
+}
+
 /* In a log, a line continues an entry if it is indented, or if only the entry
  * has a time. */
 static void
-put_lines(FILE *out, const char *at, const char *end, bool is_log)
+put_lines(FILE *out, const struct redact_known *known, const char *at,
+    const char *end, bool is_log)
 {
 	bool is_cut = false, had_time = false;
 
@@ -223,7 +437,7 @@ put_lines(FILE *out, const char *at, const char *end, bool is_log)
 			had_time = has_time;
 		}
 		if (!is_cut) {
-			is_cut = put_cut(out, at, stop);
+			is_cut = put_cut(out, known, at, stop);
 			fputc('\n', out);
 		}
 		at = stop < end ? stop + 1 : end;
@@ -231,14 +445,15 @@ put_lines(FILE *out, const char *at, const char *end, bool is_log)
 }
 
 static void
-put_json(FILE *out, const char *at, const char *end)
+put_json(FILE *out, const struct redact_known *known, const char *at,
+    const char *end)
 {
 	while (at < end) {
 		const char *stop = at;
 
 		while (stop < end && *stop != '"')
 			stop += *stop == '\\' && stop + 1 < end ? 2 : 1;
-		(void)put_cut(out, at, stop);
+		(void)put_cut(out, known, at, stop);
 		if (stop < end)
 			fputc(*stop++, out);
 		at = stop;
@@ -285,16 +500,15 @@ has_secret(struct text text)
 	return find_secret_keyword(text.at, text.n) != NULL;
 }
 
-/* Learns the value as programs get it, without XML's entities. */
+/* Returns the value as programs get it, without XML's entities. */
 static void
-learn_value(struct redact_known *known, struct text value)
+decode_value(struct text value, char secret[REDACT_SECRET_MAX])
 {
 	static const char *const entities[] = { "&&amp;", "<&lt;", ">&gt;",
 		"\"&quot;", "'&apos;" };
-	char secret[REDACT_SECRET_MAX];
 	size_t n = 0;
 
-	for (size_t i = 0; i < value.n && n < sizeof(secret) - 1; i++, n++) {
+	for (size_t i = 0; i < value.n && n < REDACT_SECRET_MAX - 1; i++, n++) {
 		secret[n] = value.at[i];
 		for (size_t k = 0; k < sizeof(entities) / sizeof(entities[0]);
 		     k++) {
@@ -310,7 +524,6 @@ learn_value(struct redact_known *known, struct text value)
 		}
 	}
 	secret[n] = '\0';
-	redact_learn(known, secret);
 }
 
 /* Returns true if the attributes "value" and "op-digest" of this tag are
@@ -357,25 +570,39 @@ attribute(const char *at, const char *end, const char *wanted)
 	return (struct text){ "", 0 };
 }
 
-/* Returns true if the text after this tag belongs to another project's fence
- * agent or alert, whose secret parameters are not known. */
-static bool
-is_foreign_after(const char *at, const char *end, bool was_foreign)
+/* The secret parameters of other projects' agents are not known. */
+enum agent {
+	AGENT_OWN,        /* or none */
+	AGENT_RESOURCE,   /* most of its values are paths and names */
+	AGENT_WITH_LOGIN, /* a fence agent or an alert */
+};
+
+/* Returns the agent to which the text after this tag belongs. */
+static enum agent
+find_agent(const char *at, const char *end, enum agent before)
 {
 	struct text path;
 
-	if (begins(at, end, "<primitive") || begins(at, end, "<template"))
+	if (begins(at, end, "<primitive") || begins(at, end, "<template")) {
+		if (is(attribute(at, end, "provider"), "gaussha") ||
+		    is(attribute(at, end, "type"), "fence_gaussha"))
+			return AGENT_OWN;
 		return attribute(at, end, "template").n > 0 ||
-		       (is(attribute(at, end, "class"), "stonith") &&
-			   !is(attribute(at, end, "type"), "fence_gaussha"));
+			       is(attribute(at, end, "class"), "stonith")
+			   ? AGENT_WITH_LOGIN
+			   : AGENT_RESOURCE;
+	}
 	if (begins(at, end, "<alert ")) {
 		path = attribute(at, end, "path");
-		return memmem(path.at, path.n, "/gaussha-alert",
-			   strlen("/gaussha-alert")) == NULL;
+		return find_word(path.at, path.at + path.n, "/gaussha-alert") !=
+			       NULL
+			   ? AGENT_OWN
+			   : AGENT_WITH_LOGIN;
 	}
-	return was_foreign && !begins(at, end, "</primitive") &&
-	       !begins(at, end, "</template") && !begins(at, end, "</alert") &&
-	       !begins(at, end, "</resources");
+	if (begins(at, end, "</primitive") || begins(at, end, "</template") ||
+	    begins(at, end, "</alert") || begins(at, end, "</resources"))
+		return AGENT_OWN;
+	return before;
 }
 
 static bool
@@ -404,27 +631,40 @@ is_common(struct text value)
 	       is(value, "false") || is(value, "null");
 }
 
-/* Returns the position after the tag's last attribute. Other hidden values
- * fill at most half of the list of known secrets, so that those with a secret's
- * name always find a place. */
+/* The words of a queued change are mostly harmless, and no program has got them
+ * yet. For the limit, see learn_suspect(). */
+static void
+learn_value(struct redact_known *known, struct text name, struct text value,
+    bool is_secret, enum agent agent)
+{
+	char secret[REDACT_SECRET_MAX];
+
+	decode_value(value, secret);
+	if (is_secret || (agent == AGENT_WITH_LOGIN && !is_common(value) &&
+			     known->n < REDACT_KNOWN_MAX / 2))
+		redact_learn(known, secret);
+	if (find_word(name.at, name.at + name.n, CHANGE) == NULL)
+		learn_command(known, secret);
+}
+
+/* Returns the position after the tag's last attribute. */
 static const char *
 put_attributes(FILE *out, struct redact_known *known, const char *at,
-    const char *end, bool is_foreign)
+    const char *end, enum agent agent)
 {
+	struct text parameter = attribute(at, end, "name");
 	bool is_secret = is_secret_tag(at, end);
 	bool is_hidden =
-	    is_secret ||
-	    (is_foreign && !is_harmless(attribute(at, end, "name")));
+	    is_secret || (agent != AGENT_OWN && !is_harmless(parameter));
 	struct text name, value;
 
 	for (; next_attribute(at, end, &name, &value); at = after(value, end)) {
 		put(out, at, value.at);
-		if (is(name, "value") &&
-		    (is_secret || (is_hidden && !is_common(value) &&
-				      known->n < REDACT_KNOWN_MAX / 2)))
-			learn_value(known, value);
+		if (is(name, "value") && is_hidden)
+			learn_value(known, parameter, value, is_secret, agent);
 		if ((is_hidden &&
 			(is(name, "value") || is(name, "op-digest"))) ||
+		    is(name, "description") ||
 		    (!holds_names(name) && has_secret(value)))
 			fputs(REDACT_MARK, out);
 		else
@@ -437,7 +677,7 @@ put_attributes(FILE *out, struct redact_known *known, const char *at,
 static void
 put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 {
-	bool is_foreign = false;
+	enum agent agent = AGENT_OWN;
 
 	while (at < end) {
 		const char *stop;
@@ -448,13 +688,13 @@ put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 			continue;
 		}
 		if (*at == '<') {
-			is_foreign = is_foreign_after(at, end, is_foreign);
-			at = put_attributes(out, known, at, end, is_foreign);
+			agent = find_agent(at, end, agent);
+			at = put_attributes(out, known, at, end, agent);
 		}
 		if (at == end)
 			break;
 		stop = find_or_end(at + 1, end, '<');
-		(void)put_cut(out, at, stop);
+		(void)put_cut(out, known, at, stop);
 		at = stop;
 	}
 }
@@ -506,10 +746,12 @@ redact_text(struct redact_known *known, enum redact_format format,
 		return NULL;
 	if (format == REDACT_XML)
 		put_xml(out, known, text, text + n);
+	else if (format == REDACT_CONF)
+		put_conf(out, known, text, text + n);
 	else if (format == REDACT_JSON)
-		put_json(out, text, text + n);
+		put_json(out, known, text, text + n);
 	else
-		put_lines(out, text, text + n, format == REDACT_LOG);
+		put_lines(out, known, text, text + n, format == REDACT_LOG);
 	if (fclose(out) != 0) {
 		free(copy);
 		return NULL;

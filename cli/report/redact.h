@@ -2,22 +2,28 @@
 /*
  * redact.h - removes secrets from configuration and logs. Pure.
  *
- * Quoting cannot be trusted in a log, so everything after a word such as
- * "password" is removed, up to the end of the entry. Secrets that are known
- * from the configuration are also removed where no such word precedes them.
+ * Secrets are found by their place in the configuration, and then removed from
+ * every text, whatever sentence quotes them. A log can also have former values,
+ * and its quoting cannot be trusted. So everything after the name of a secret
+ * setting, or after a word such as "password", is removed up to the end of the
+ * entry.
  */
 #ifndef CLI_REPORT_REDACT_H
 #define CLI_REPORT_REDACT_H
 
 #include <stddef.h>
 
+#include "gauss/files/conf_file.h"
+
 #define REDACT_MARK "[removed]"
 
 #define REDACT_KNOWN_MAX  256
 #define REDACT_SECRET_MAX 256
+#define REDACT_NAMES_MAX  64
 
 enum redact_format {
 	REDACT_LINES, /* each line is an entry */
+	REDACT_CONF,  /* the same, without comments; its secrets become known */
 	REDACT_LOG,   /* an entry can have several lines */
 	REDACT_JSON,  /* remains valid */
 	REDACT_XML,   /* remains valid; its secrets become known */
@@ -25,11 +31,18 @@ enum redact_format {
 
 struct redact_known {
 	unsigned n;
-	char secrets[REDACT_KNOWN_MAX][REDACT_SECRET_MAX];
+	char secrets[REDACT_KNOWN_MAX]
+		    [REDACT_SECRET_MAX]; /* the longest first */
+	unsigned nnames;
+	char names[REDACT_NAMES_MAX][CONF_NAME_MAX]; /* of custom settings */
 };
 
 /* Ignores a secret of fewer than four bytes, which would match everywhere. */
 void redact_learn(struct redact_known *known, const char *secret);
+
+/* Learns a setting of openGauss, if its value can have a secret. */
+void redact_learn_setting(
+    struct redact_known *known, const char *name, const char *value);
 
 /* Returns a NUL-terminated copy without secrets, which the caller frees, or
  * NULL if memory is short. The text may contain NULs. */

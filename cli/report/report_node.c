@@ -13,6 +13,7 @@
 #include "cli/cib.h"
 #include "cli/corosync_settings.h"
 #include "cli/report/report_part.h"
+#include "cli/settings/differences.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/small_file.h"
@@ -28,7 +29,7 @@
 #define DATABASE_MS 30000
 #define POLL_MS     20
 
-enum { LOG_DIRECTORY, LOG_TIMEZONE, REPL_UUID, NSETTINGS };
+enum { LOG_DIRECTORY, LOG_TIMEZONE, NSETTINGS };
 
 static void
 add_database_file(struct report_part *part, const struct instance *instance,
@@ -42,7 +43,7 @@ add_database_file(struct report_part *part, const struct instance *instance,
 	if (n < 0)
 		report_part_note(part, "%s: %s", name, strerror((int)-n));
 	else
-		report_part_add(part, name, REDACT_LINES, text, (size_t)n);
+		report_part_add(part, name, REDACT_CONF, text, (size_t)n);
 }
 
 static void
@@ -107,13 +108,18 @@ open_damaged(const struct cib_database *database, struct instance *ret_instance)
 }
 
 static void
+learn_setting(const struct conf_entry *entry, void *known)
+{
+	redact_learn_setting(known, entry->name, entry->value);
+}
+
+static void
 add_instance(struct report_part *part, const struct cib_database *database)
 {
 	static struct instance instance;
 	static struct conf_setting settings[NSETTINGS] = {
 		[LOG_DIRECTORY] = { .name = "log_directory" },
 		[LOG_TIMEZONE] = { .name = "log_timezone" },
-		[REPL_UUID] = { .name = "repl_uuid" },
 	};
 	char prefix[CIB_NAME_MAX + 1];
 	struct why why;
@@ -131,7 +137,7 @@ add_instance(struct report_part *part, const struct cib_database *database)
 	if (!conf_file_read(
 		&instance, "postgresql.conf", settings, NSETTINGS, &why))
 		memset(settings, 0, sizeof(settings));
-	redact_learn(&part->known, settings[REPL_UUID].value);
+	conf_walk(&instance, "postgresql.conf", learn_setting, &part->known);
 	add_database_file(part, &instance, prefix, "postgresql.conf");
 	add_database_file(part, &instance, prefix, "pg_hba.conf");
 	use_zone(settings[LOG_TIMEZONE].value);
@@ -339,7 +345,7 @@ collect(struct report_part *part, const struct settings *corosync)
 
 	redact_learn(&part->known, key != NULL ? key : "");
 	add_cib_and_databases(part);
-	(void)add_file(part, "/etc/corosync", "corosync.conf", REDACT_LINES);
+	(void)add_file(part, "/etc/corosync", "corosync.conf", REDACT_CONF);
 	for (size_t i = 0; i < COUNT(journals); i++)
 		add_journal(part, &journals[i]);
 	add_corosync_log(part, settings_find(corosync, "logging.logfile"));
@@ -347,6 +353,9 @@ collect(struct report_part *part, const struct settings *corosync)
 		if (report_logs_add(part, &logs[i]) == 0)
 			report_part_note(part, "%s/%s: no such file",
 			    logs[i].directory, logs[i].patterns[0]);
+	/* The secrets of other nodes are not known here. */
+	if (setenv(DIFFERENCES_WITHOUT_VALUES, "1", 1) != 0)
+		part->error = errno;
 	for (size_t i = 0; i < COUNT(tools); i++)
 		(void)add_tool(
 		    part, tools[i].name, tools[i].format, tools[i].argv);

@@ -25,6 +25,7 @@ struct comparison {
 	unsigned n, nlines;
 	unsigned differing; /* a bit for each node */
 	const char *database;
+	bool hides_values;
 	FILE *out;
 };
 
@@ -55,6 +56,10 @@ print_difference(struct comparison *comparison, const char *sentence,
 
 	if (comparison->nlines++ >= LINES_MAX)
 		return;
+	if (comparison->hides_values) {
+		output_line(comparison->out, sentence);
+		return;
+	}
 	(void)shell_words_quote(operand, quoted, sizeof(quoted));
 	snprintf(line, sizeof(line),
 	    "%.1500s: run gaussha %.16s %s%s%.64s --apply", sentence, command,
@@ -90,15 +95,21 @@ compare_setting(struct comparison *comparison, const char *name)
 			continue;
 		why_set(
 		    &text, "'%.100s' on %s", value, comparison->nodes[i].name);
-		items_join(others, sizeof(others), text.text);
+		items_join(others, sizeof(others),
+		    comparison->hides_values ? comparison->nodes[i].name
+					     : text.text);
 		comparison->differing |= 1u << i;
 		if (!is_usable)
 			strcpy(item.value, value);
 	}
 	if (others[0] == '\0')
 		return;
-	why_set(&text, "%s is '%.100s' on %s, but %s", name, primary,
-	    comparison->nodes[0].name, others);
+	if (comparison->hides_values)
+		why_set(&text, "a setting on %s is not as on %s: %s", others,
+		    comparison->nodes[0].name, name);
+	else
+		why_set(&text, "%s is '%.100s' on %s, but %s", name, primary,
+		    comparison->nodes[0].name, others);
 	change_operand(&item, operand);
 	print_difference(comparison, text.text, "set", operand);
 }
@@ -206,7 +217,11 @@ differences_print(const struct node_files nodes[], unsigned n,
     const char *database, FILE *out)
 {
 	struct comparison comparison = {
-		.nodes = nodes, .n = n, .database = database, .out = out
+		.nodes = nodes,
+		.n = n,
+		.database = database,
+		.out = out,
+		.hides_values = getenv(DIFFERENCES_WITHOUT_VALUES) != NULL,
 	};
 
 	for (unsigned i = 0; i < n; i++)

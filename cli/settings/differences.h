@@ -32,4 +32,7 @@ const char *differences_find(
 /* Returns true if the last call of differences_find() has named this node. */
 bool differences_concern(const char *node);
 
+/* With this variable in the environment, no value and no rule is printed. */
+#define DIFFERENCES_WITHOUT_VALUES "GAUSSHA_WITHOUT_VALUES"
+
 #endif

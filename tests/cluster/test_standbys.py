@@ -37,12 +37,32 @@ class Hook(http.server.BaseHTTPRequestHandler):
 
 http.server.HTTPServer(("", 8080), Hook).serve_forever()
 """
-FENCE_SECRET, SQL_SECRET, ROOTS_SECRET = "Fence-4711", "Sql@4711x", "only-root-reads-this"
-# A resource that Pacemaker does not start.
-DEVICE = f"""<primitive id="spare" class="ocf" provider="pacemaker" type="Dummy">
-<meta_attributes id="spare-m"><nvpair id="spare-r" name="target-role" value="Stopped"/></meta_attributes>
-<instance_attributes id="spare-i"><nvpair id="spare-p" value="{FENCE_SECRET}" name="passwd"/>
-</instance_attributes></primitive>"""
+# Each planted secret is this mark, followed by the name of its place.
+MARK = "Xq7z"
+FENCE_SECRET, SQL_SECRET, ROOTS_SECRET = f"{MARK}Fence", f"{MARK}@Sql", "only-root-reads-this"
+STOPPED = '<meta_attributes id="{0}-m"><nvpair id="{0}-r" name="target-role" value="Stopped"/></meta_attributes>'
+# (section, element, id, attributes, content); Pacemaker starts none of them.
+SECRETS_OF_CIB = (
+    ("resources", "primitive", "spare", f'class="ocf" provider="pacemaker" type="Dummy" description="{MARK}Text"',
+     STOPPED.format("spare") + f"""<instance_attributes id="spare-i">
+     <nvpair id="spare-p" value="{FENCE_SECRET}" name="passwd"/>
+     <nvpair id="spare-f" name="fake" value="-u root -p{MARK}Resource"/></instance_attributes>"""),
+    ("resources", "template", "pdu", 'class="stonith" type="fence_pdu"',
+     f'<instance_attributes id="pdu-i"><nvpair id="pdu-a" name="auth" value="{MARK}Device"/></instance_attributes>'),
+    ("configuration", "alerts", None, "", f"""<alert id="chat" path="/bin/true">
+     <instance_attributes id="chat-i"><nvpair id="chat-s" name="sign" value="{MARK}Alert"/></instance_attributes>
+     <recipient id="chat-r" value="http://127.0.0.1/{MARK}Hook"/></alert>"""),
+)
+SECRETS_OF_FILES = {
+    f"{database.DATADIR}/postgresql.conf":
+        f"archive_command = 'true -u backup:{MARK}ByHand %p %f' # {MARK}Remark\n"
+        f"#archive_command = 'true {MARK}Disabled'\nshop.key = '{MARK}Custom'\ninclude_if_exists 'site.conf'\n",
+    f"{database.DATADIR}/site.conf": f"site.key = '{MARK}Included'\n",
+    f"{database.DATADIR}/pg_hba.conf":
+        f"# {MARK}HbaRemark\nhost none none 127.0.0.9/32 ldap ldapserver=127.0.0.1 ldapbasedn=a ldapbindpasswd={MARK}Ldap\n",
+    "/etc/corosync/corosync.conf": f"# {MARK}Corosync\n",
+}
+QUOTED = "Resource Device Alert Hook ByHand Disabled Custom Included Ldap".split()
 
 
 class Standbys(Lossless):
@@ -404,11 +424,30 @@ class Reporting(Standbys):
             return out, {one.name.partition("/")[2]: archive.extractfile(one).read().decode(
                 errors="replace") for one in archive if one.isfile()}
 
+    def plant_in_cib(self):
+        for section, element, name, attributes, content in SECRETS_OF_CIB:
+            tag = f'{element} id="{name}"' if name else element
+            self.lab.exec_("n1", "cibadmin", "--create", "--scope", section, "--xml-pipe",
+                           stdin=f"<{tag} {attributes}>{content}</{element}>", check=True)
+            self.addCleanup(self.lab.exec_, "n1", "cibadmin", "--delete", "--xml-text", f"<{tag}/>")
+        self.stage.update_database(f"metadatabase=postgresql://u:{MARK}Meta@127.0.0.1:1/m")
+        self.stage.update_database("metadatabase=")
+
+    def plant_in_settings(self):
+        """Only one standby gets the edits by hand, so that gaussha status prints a difference."""
+        for value in ("Former", "Present"):
+            self.said("set", f"archive_command=true -u backup:{MARK}{value} %p %f", "--apply", "--yes")
+        node = self.standbys[0]
+        for path, lines in SECRETS_OF_FILES.items():
+            self.lab.exec_(node, "sh", "-c", f"cat >>{path}", stdin=lines, check=True)
+            self.addCleanup(self.lab.exec_, node, "sed", "-i", f"/{MARK}/d; /site.conf/d", path, check=True)
+        self.wait("the status shows the value", lambda: f"{MARK}ByHand" in self.gaussha("status").stdout)
+        for place in QUOTED:
+            self.lab.exec_(node, "logger", "-t", "gaussha", f"{MARK}{place} is in a new sentence", check=True)
+
     def plant_secrets(self):
-        self.lab.exec_("n1", "cibadmin", "--create", "--scope", "resources", "--xml-pipe",
-                       stdin=DEVICE, check=True)
-        self.addCleanup(self.lab.exec_, "n1", "cibadmin", "--delete", "--xml-text",
-                        '<primitive id="spare"/>')
+        self.plant_in_cib()
+        self.plant_in_settings()
         self.client(f"create user 4711 password\n'{SQL_SECRET}'")
         logs = database.sql(self.lab, "n2", "show log_directory")
         self.lab.exec_("n2", "sh", "-ec", f"""
@@ -443,8 +482,11 @@ class Reporting(Standbys):
                             in files.items() if name.startswith(f"{self.primary}/db-")))
         self.assertTrue(files["n2/db-large.log"].endswith("last line\n"))
         self.assertIn("roots.log: Permission denied", files["n2/notes.txt"])
-        for word in (FENCE_SECRET, SQL_SECRET, ROOTS_SECRET, "long ago"):
-            self.assertEqual([name for name, text in files.items() if word in text], [], word)
+        for word in (MARK, ROOTS_SECRET, "long ago"):
+            self.assertEqual([(name, line) for name, text in files.items()
+                              for line in text.splitlines() if word in line], [])
+        self.assertEqual(files[f"{self.standbys[0]}/messages"].count("**** is in a new sentence"), len(QUOTED))
+        self.assertIn(f"is not as on {self.primary}: archive_command", files["n1/status.txt"])
 
     def test_report_names_missing_nodes_and_needs_no_cluster(self):
         down = self.standbys[0]

@@ -12,7 +12,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	static struct redact_known known;
 	size_t n;
 
-	known.n = 0;
+	known.n = known.nnames = 0;
 	for (int format = REDACT_XML; format >= REDACT_LINES; format--)
 		free(redact_text(&known, (enum redact_format)format,
 		    (const char *)data, size, &n));

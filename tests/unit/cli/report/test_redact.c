@@ -139,7 +139,63 @@ a_foreign_agents_value_is_removed_from_logs(void)
 	known.n = 0;
 }
 
-CHECK_CASES(a_foreign_agents_value_is_removed_from_logs,
+static void
+a_secret_of_a_file_is_removed_from_any_sentence(void)
+{
+	static const char *const lines[] = {
+		"archive_command = 'curl -u backup:S3cr@t42 -T %p sftp://h/%f'",
+		"\xef\xbb\xbf"
+		"ARCHIVE_COMMAND 'lftp -u ''u,S3cr@t42'' h'\r",
+		"#archive_command = '/bin/send -pS3cr@t42' # until May",
+		"Shop.Key = 'S3cr@t42'",
+		"pljava_vmoptions = '-Dk=S3cr@t42'",
+		"replconninfo1 = 'localhost=a password=S3cr@t42'",
+		"host all all ::1/128 ldap ldapbindpasswd=\"S3cr@t42\" ldapport=1",
+	};
+
+	for (size_t i = 0; i < sizeof(lines) / sizeof(lines[0]); i++) {
+		known.n = known.nnames = 0;
+		CHECK(gives(REDACT_CONF, lines[i], NULL));
+		CHECK(gives(
+		    REDACT_LOG, "no S3cr@t42 here", "no ******** here\n"));
+	}
+	CHECK(gives(REDACT_CONF, "# S3cr\nport = 1 # S3cr\n", "\nport = 1 \n"));
+}
+
+static void
+a_former_value_is_removed_with_its_name(void)
+{
+	static const char *const lines[] = {
+		"archive_command is 'x S3cr' on n1",
+		"archive_command: S3cr",
+		"SHOP.KEY was S3cr",
+		"* db-change-1790000000-7 : set 0 0 other.key=S3cr",
+		"nvpair[@id='gone-auth']:  @value=S3cr",
+		"++ <recipient id=\"gone\" value=\"https://h/S3cr\"/>",
+	};
+
+	known.n = known.nnames = 0;
+	redact_learn_setting(&known, "shop.key", "new");
+	for (size_t i = 0; i < sizeof(lines) / sizeof(lines[0]); i++)
+		CHECK(gives(REDACT_LOG, lines[i], NULL));
+}
+
+static void
+the_ordinary_words_of_a_command_stay_elsewhere(void)
+{
+	static const char text[] =
+	    "standby node01 at 10.99.0.11 has /opt/openGauss/bin\n"
+	    "<nvpair name=\"target-role\" value=\"Stopped\"/>\n";
+
+	redact_learn_setting(&known, "archive_command",
+	    "PATH=/opt/openGauss/bin rsync 10.99.0.11 /opt/openGauss omm@node01:/standby");
+	CHECK(gives(REDACT_LINES, text, text));
+}
+
+CHECK_CASES(a_secret_of_a_file_is_removed_from_any_sentence,
+    a_former_value_is_removed_with_its_name,
+    the_ordinary_words_of_a_command_stay_elsewhere,
+    a_foreign_agents_value_is_removed_from_logs,
     a_foreign_agent_keeps_only_harmless_parameters,
     secrets_in_lines_are_removed, what_an_analysis_needs_stays,
     the_rest_of_a_statement_goes_with_its_first_line, json_and_xml_stay_valid,
