@@ -221,10 +221,10 @@ static const struct {
 	  "directory. It asks before it stops the database.",
 	    "将所有节点恢复到已还原至 DIRECTORY 的备份，数据库将不再包含此后的事务。\n"
 	    "请以 root 用户在该目录所在节点执行。停止数据库之前会要求确认。" },
-	{ "Starts or stops a server on port 25400 in a data directory that a restore or\n"
+	{ "Starts or stops a private server in a data directory that a restore or\n"
 	  "a rebuild has kept, so that you can read its rows. Run it as the database's\n"
 	  "owner.",
-	    "在恢复或重建时保留的数据目录中启动或停止数据库（端口 25400），\n"
+	    "在恢复或重建时保留的数据目录中启动或停止数据库（仅属主可连接），\n"
 	    "以便读取其中的数据。请以数据库属主用户执行。" },
 
 	/* Options, from cli/arguments.c. */

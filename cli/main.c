@@ -272,7 +272,7 @@ static const struct subcommand subcommands[] = {
 	{ "copy", "open|close DIRECTORY", 0, 0,
 	    "start or stop a server in a kept copy, to read its rows",
 	    command_copy, PURPOSE_EMERGENCY,
-	    "Starts or stops a server on port 25400 in a data directory that a restore or\n"
+	    "Starts or stops a private server in a data directory that a restore or\n"
 	    "a rebuild has kept, so that you can read its rows. Run it as the database's\n"
 	    "owner.",
 	    "gaussha copy open /var/lib/opengauss/db.before-TIME" },
