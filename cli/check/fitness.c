@@ -131,7 +131,7 @@ fitness_try_start(
     const char *owner, const char *gausshome, struct trial_start *ret_trial)
 {
 	static const char *const programs[] = { "gs_initdb", "gs_ctl",
-		"gaussdb" };
+		"gaussdb", "gsql" };
 	static char script[2048];
 	static struct run tool;
 	const char *const argv[] = { "su", "-", owner, "-c", script, NULL };

@@ -34,8 +34,8 @@ struct trial_start {
 };
 
 /*
- * Runs gs_initdb, gs_ctl and gaussdb with --version, as the owner.  They get
- * only the libraries of gausshome and of the system, as in the cluster.  If
+ * Runs gs_initdb, gs_ctl, gaussdb and gsql with --version, as the owner.  They
+ * get only the libraries of gausshome and of the system, as in the cluster.  If
  * gausshome is "", the owner's login shell provides programs and libraries.
  * Returns true if all start.
  */
