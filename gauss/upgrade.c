@@ -11,6 +11,7 @@
 
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
@@ -139,7 +140,8 @@ upgrade_state_describe(struct upgrade_state state, struct why *ret_why)
 		    state.from, state.to, progress);
 }
 
-#define NEW_FORMATS "new-formats"
+#define NEW_FORMATS      "new-formats"
+#define VERSION_FILE_MAX 1024
 
 enum { HOME, NEW, OLD, DIRECTORIES };
 
@@ -153,18 +155,28 @@ upgrade_store_path(
 	return ret_path;
 }
 
+/* Returns the number in line 2 of a file below GAUSSHOME, or 0. */
+static unsigned
+read_version(const struct instance *instance, const char *name,
+    char ret_text[VERSION_FILE_MAX])
+{
+	char path[PATH_MAX];
+	const char *end;
+
+	if (owner_file_read(instance, upgrade_store_path(instance, name, path),
+		ret_text, VERSION_FILE_MAX) < 0)
+		return 0;
+	end = strchr(ret_text, '\n');
+	return end == NULL ? 0 : upgrade_state_parse_number(end + 1);
+}
+
 unsigned
 upgrade_store_number(const struct instance *instance, const char *directory)
 {
-	char name[NAME_MAX], path[PATH_MAX], text[1024];
-	const char *end;
+	char name[NAME_MAX], text[VERSION_FILE_MAX];
 
 	snprintf(name, sizeof(name), "%s/version.cfg", directory);
-	if (owner_file_read(instance, upgrade_store_path(instance, name, path),
-		text, sizeof(text)) < 0)
-		return 0;
-	end = strchr(text, '\n');
-	return end == NULL ? 0 : upgrade_state_parse_number(end + 1);
+	return read_version(instance, name, text);
 }
 
 /* A part that only one release has is missing in the other, which is no error.
@@ -296,4 +308,88 @@ upgrade_store_has_new_formats(const struct instance *instance)
 
 	return owner_file_exists(instance,
 	    upgrade_store_path(instance, UPGRADE_STORE "/" NEW_FORMATS, path));
+}
+
+#define OM_VERSION "upgrade_version"
+
+/* gs_om stores "openGauss-Server-7.0.0-RC1" as "7.0.0". */
+bool
+upgrade_convert_version(const char *text, char ret_text[UPGRADE_VERSION_MAX])
+{
+	char release[12], number[8], commit[41];
+
+	if (sscanf(text + strcspn(text, "0123456789\n"), "%11[0-9.]",
+		release) != 1 ||
+	    sscanf(text, "%*[^\n] %7s %40[0-9A-Za-z]", number, commit) != 2 ||
+	    upgrade_state_parse_number(number) == 0)
+		return false;
+	snprintf(ret_text, UPGRADE_VERSION_MAX, "%s\n%s\n%s\n", release, number,
+	    commit);
+	return true;
+}
+
+/* Returns the number in gs_om's file if it is below the programs', or 0. */
+static unsigned
+find_old_version(
+    const struct instance *instance, char ret_current[UPGRADE_VERSION_MAX])
+{
+	char text[VERSION_FILE_MAX];
+	unsigned number = read_version(instance, "bin/" OM_VERSION, text);
+
+	if (number == 0 ||
+	    number >= read_version(instance, "version.cfg", text))
+		return 0;
+	return upgrade_convert_version(text, ret_current) ? number : 0;
+}
+
+/* Returns 0 or -errno. */
+static int
+write_version(const struct instance *instance, const char *text)
+{
+	struct owner_euid saved_ids;
+	char path[PATH_MAX];
+	int error;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return -errno;
+	error = small_file_write(upgrade_store_path(instance, "bin", path),
+	    OM_VERSION, text, strlen(text));
+	owner_euid_restore(&saved_ids);
+	return error;
+}
+
+bool
+upgrade_remove_old_number(const struct instance *instance, struct why *why)
+{
+	struct conf_setting mode = { .name = "upgrade_mode" };
+	char current[UPGRADE_VERSION_MAX];
+	unsigned old = find_old_version(instance, current);
+	bool has_option = server_opts_has_number(instance);
+	int error;
+
+	why->text[0] = '\0';
+	if (!has_option && old == 0)
+		return true;
+	if (!conf_file_read(instance, "postgresql.conf", &mode, 1, why))
+		return false;
+	if (mode.found && strcmp(mode.value, "0") != 0)
+		return true;
+	error = has_option ? server_opts_remove_number(instance) : 0;
+	if (error != 0)
+		return why_fail(why,
+		    "cannot remove the option -u from postmaster.opts: %s",
+		    strerror(-error));
+	error = old != 0 ? write_version(instance, current) : 0;
+	if (error != 0)
+		return why_fail(why,
+		    "cannot update bin/" OM_VERSION " in %s: %s",
+		    instance->gausshome, strerror(-error));
+	if (old == 0)
+		why_set(why, "the option -u is removed from postmaster.opts");
+	else
+		why_set(why,
+		    "the number %u is removed from bin/" OM_VERSION "%s", old,
+		    has_option ? ", and the option -u from postmaster.opts"
+			       : "");
+	return true;
 }

@@ -114,4 +114,23 @@ bool upgrade_store_set_mode(const struct instance *instance,
 
 bool upgrade_store_has_new_formats(const struct instance *instance);
 
+/*
+ * Two files still have the old release's number after a commit. With the one in
+ * postmaster.opts, gs_ctl restart would bring back the old formats. With the
+ * one in bin/upgrade_version, gs_upgradectl would run the wrong scripts.
+ */
+
+#define UPGRADE_VERSION_MAX 64
+
+/* Converts the text of version.cfg into that of bin/upgrade_version. Returns
+ * false if it is invalid. Pure. */
+bool upgrade_convert_version(
+    const char *text, char ret_text[UPGRADE_VERSION_MAX]);
+
+/* Corrects both files, unless upgrade_mode shows that an upgrade is open, which
+ * may be another tool's. Sets *why if it fails or changes a file, and otherwise
+ * clears it. */
+bool upgrade_remove_old_number(
+    const struct instance *instance, struct why *why);
+
 #endif

@@ -17,7 +17,9 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/files/lone_run.h"
+#include "gauss/upgrade.h"
 #include "keeper/api/params.h"
+#include "lib/child.h"
 #include "lib/log.h"
 
 /* Maximum time from the start of a server's process until it listens. */
@@ -28,6 +30,8 @@
 /* How long the keepers may take to permit a rebuild that was just requested. */
 #define PERMITTED_MS   500
 #define KEEPER_POLL_MS 100
+/* The time for the files that an upgrade has left. */
+#define TIDY_MS 1000
 
 /* Waits for the server to listen, because a demote action ends as soon as the
  * standby's process exists. */
@@ -186,6 +190,32 @@ detect_manual_start(const struct observer *observer, struct facts *facts)
 	facts->ran_alone |= lone_run_is_noted(&observer->instance);
 }
 
+static bool
+remove_old_number(const void *instance, int reply_fd)
+{
+	struct why change = { "" };
+
+	return upgrade_remove_old_number(instance, &change) &&
+	       child_reply(reply_fd, &change, sizeof(change));
+}
+
+/* A commit leaves the old number behind if it is interrupted, lacks a node, or
+ * was made by GaussHA 0.6.0. This runs in a child, because the disk of
+ * GAUSSHOME may hang. The next monitor retries after a failure. */
+static void
+tidy_after_upgrade(const struct observer *observer, struct moment deadline)
+{
+	struct why change;
+
+	if (!upgrade_state_is_open(
+		upgrade_state_parse(observer->params->upgrade)) &&
+	    child_call(remove_old_number, &observer->instance,
+		moment_earlier(deadline, moment_after(moment_now(), TIDY_MS)),
+		&change, sizeof(change)) &&
+	    change.text[0] != '\0')
+		log_info("openGauss was upgraded, so %s", change.text);
+}
+
 /* Does not restart a running server if its next start would fail. */
 static void
 repair_standby(struct observer *observer, const struct call *call,
@@ -235,8 +265,10 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
 	repair_standby(observer, call, &facts, &health, why);
-	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND)
+	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND) {
 		queued_changes_start(observer->resource, call->deadline);
+		tidy_after_upgrade(observer, call->deadline);
+	}
 	result = (struct monitor_result){ health.slow,
 		decide_monitor_has_wrong_role(&facts),
 		facts.memory.reason_hash };

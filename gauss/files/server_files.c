@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/server_files.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
@@ -123,6 +127,77 @@ server_opts_role(const struct instance *instance)
 		       strstr(text, " \"-M\" \"normal\"") != NULL
 		   ? ROLE_NORMAL
 		   : ROLE_UNKNOWN;
+}
+
+bool
+server_opts_strip_number(char *text)
+{
+	static const char option[] = " \"-u\" \"";
+	char *end = text + strcspn(text, "\r\n"), *at = text;
+	bool is_found = false;
+
+	while ((at = strstr(at, option)) != NULL && at < end) {
+		size_t n = strlen(option);
+
+		n += strspn(at + n, "0123456789");
+		if (at[n++] != '"') {
+			at++;
+			continue;
+		}
+		memmove(at, at + n, (size_t)(end - at) - n);
+		memset(end - n, ' ', n);
+		is_found = true;
+	}
+	return is_found;
+}
+
+bool
+server_opts_has_number(const struct instance *instance)
+{
+	char text[OPTS_FILE_MAX];
+
+	return owner_file_read(
+		   instance, "postmaster.opts", text, sizeof(text)) > 0 &&
+	       server_opts_strip_number(text);
+}
+
+/* Writes in place, because a rename could replace the file that the server
+ * writes at a promotion. The length stays, so one write suffices. */
+static bool
+strip_file(int fd)
+{
+	char text[OPTS_FILE_MAX];
+	ssize_t n = pread(fd, text, sizeof(text) - 1, 0);
+	struct stat st;
+
+	if (n < 0 || fstat(fd, &st) != 0)
+		return false;
+	text[n] = '\0';
+	return !server_opts_strip_number(text) ||
+	       (pwrite(fd, text, (size_t)n, 0) == n &&
+		   futimens(fd,
+		       (struct timespec[]){ st.st_atim, st.st_mtim }) == 0 &&
+		   fsync(fd) == 0);
+}
+
+int
+server_opts_remove_number(const struct instance *instance)
+{
+	char path[PATH_MAX + 16];
+	struct owner_euid saved_ids;
+	int fd, error;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return -errno;
+	snprintf(path, sizeof(path), "%s/postmaster.opts", instance->datadir);
+	error = fd = small_file_open(path, O_RDWR | O_NOFOLLOW);
+	if (fd >= 0) {
+		errno = EIO; /* a short write sets none */
+		error = strip_file(fd) ? 0 : -errno;
+		close(fd);
+	}
+	owner_euid_restore(&saved_ids);
+	return error;
 }
 
 /* Offsets of the members of openGauss's struct GaussState. The server writes it

@@ -64,6 +64,17 @@ bool server_opts_gausshome(
  * otherwise ROLE_UNKNOWN. openGauss updates the file at a promotion. */
 enum role server_opts_role(const struct instance *instance);
 
+/* Removes every option "-u NUMBER" from the first line, and pads that line with
+ * blanks to its former length. Returns false if there is none. */
+bool server_opts_strip_number(char *text);
+
+/* Returns true if the instance's file has that option. */
+bool server_opts_has_number(const struct instance *instance);
+
+/* Removes it from the file, and keeps the file's time, which lone_run.h takes
+ * for that of the last start. Returns 0 or -errno. */
+int server_opts_remove_number(const struct instance *instance);
+
 /*
  * An instance stores its state in gaussdb.state.
  *

@@ -356,6 +356,8 @@ def test_the_end_of_the_upgrade_mode_raises_the_working_number(t):
     assert t.sql("a", "select working_version_num()") == "92862"
     set_mode("0")
     assert t.sql("a", "select working_version_num()") == "92974"
+    t.ctl("a", "restart -M primary")
+    assert t.sql("a", "select working_version_num()") == "92862", "postmaster.opts keeps -u"
 
 
 def test_a_standby_stops_after_reloads_while_its_primary_is_unreachable(bed):

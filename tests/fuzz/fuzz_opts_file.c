@@ -18,6 +18,9 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(text, data, size);
 	text[size] = 0;
 	(void)server_opts_parse_gausshome(text, home, sizeof(home));
+	size = strlen(text);
+	if (server_opts_strip_number(text) && strlen(text) != size)
+		abort();
 	free(text);
 	return 0;
 }

@@ -21,6 +21,16 @@ fuzz_state(const char *text)
 		abort();
 }
 
+static void
+fuzz_version(const char *text)
+{
+	char once[UPGRADE_VERSION_MAX], twice[UPGRADE_VERSION_MAX];
+
+	if (upgrade_convert_version(text, once) &&
+	    (!upgrade_convert_version(once, twice) || strcmp(once, twice) != 0))
+		abort();
+}
+
 /* The names become part of an SQL literal. */
 static void
 fuzz_bki(char *text)
@@ -45,6 +55,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (text == NULL)
 		return 0;
 	fuzz_state(text);
+	fuzz_version(text);
 	fuzz_bki(text);
 	free(text);
 	return 0;

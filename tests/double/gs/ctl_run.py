@@ -213,11 +213,12 @@ def await_stop(options, pid_file, immediate, dots=True):
     return 1
 
 
-def role_of_opts(options):
+def last_option(options, name):
+    """Returns the value that the last server had for this option, or None."""
     try:
         with open(options.path("postmaster.opts"), encoding="utf-8") as file:
             import re
-            match = re.search(r'"-M" "([a-z_]+)"', file.read())
+            match = re.search(rf'"{name}" "(\w+)"', file.read())
         return match[1] if match else None
     except OSError:
         return None
@@ -225,7 +226,9 @@ def role_of_opts(options):
 
 def restart(options):
     pid_file = PidFile(options.datadir)
-    role = options.role or role_of_opts(options)
+    role = options.role or last_option(options, "-M")
+    if not options.server_options and (number := last_option(options, "-u")):
+        options.server_options = f"-u {number}"
     if pid_file.exists and not pid_file.valid:
         say(f" invalid data in PID file \"{pid_file.path}\"")
         return 1

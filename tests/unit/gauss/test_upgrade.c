@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/upgrade.h"
 
+#include <fcntl.h>
+
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
@@ -119,7 +122,91 @@ a_mode_that_was_ended_by_hand_is_remembered(void)
 	CHECK(upgrade_store_has_new_formats(&instance));
 }
 
-CHECK_CASES_WITH(set_up, tear_down, a_mode_that_was_ended_by_hand_is_remembered,
+#define SERVER "/og/bin/gaussdb \"-D\" \"/d -u 1\""
+#define OPTION " \"-u\" \"92862\""
+#define BLANKS "             "
+#define ROLE   " \"-M\" \"primary\""
+#define OM_OLD "5.0.3\n92.862\n89d144c2\n"
+
+static const char *
+text_of(const char *directory, const char *name)
+{
+	static char text[256];
+
+	return small_file_read(directory, name, text, sizeof(text)) < 0
+		   ? "missing"
+		   : text;
+}
+
+static void
+leave_old_number(void)
+{
+	write_file("version.cfg",
+	    "\xef\xbb\xbfopenGauss-Server-7.0.0-RC1\r\n93.042\r\n0123abcd\r\nrelease\r\n");
+	write_file("bin/upgrade_version", OM_OLD);
+	scratch_file(&scratch, "postmaster.opts", SERVER OPTION ROLE "\n");
+}
+
+static void
+the_old_number_is_removed_and_the_time_of_the_start_stays(void)
+{
+	const struct timespec times[] = { { 1000, 0 }, { 2000, 5000000 } };
+	struct stat st;
+
+	leave_old_number();
+	CHECK_EQ(chdir(scratch.datadir), 0);
+	CHECK_EQ(utimensat(AT_FDCWD, "postmaster.opts", times, 0), 0);
+	CHECK(upgrade_remove_old_number(&instance, &why));
+	CHECK_HAS(why.text, "92862");
+	CHECK_STR(text_of(".", "postmaster.opts"), SERVER ROLE BLANKS "\n");
+	CHECK_STR(text_of(scratch.gausshome, "bin/upgrade_version"),
+	    "7.0.0\n93.042\n0123abcd\n");
+	CHECK_EQ(stat("postmaster.opts", &st), 0);
+	CHECK_EQ(st.st_mtim.tv_sec, times[1].tv_sec);
+	CHECK_EQ(st.st_mtim.tv_nsec, times[1].tv_nsec);
+	CHECK(upgrade_remove_old_number(&instance, &why));
+	CHECK_STR(why.text, "");
+}
+
+static void
+an_open_upgrade_keeps_the_old_number(void)
+{
+	leave_old_number();
+	scratch_file(
+	    &scratch, "postgresql.conf", "Upgrade_Mode = '2' # gs_om\r\n");
+	CHECK(upgrade_remove_old_number(&instance, &why));
+	CHECK(server_opts_has_number(&instance));
+	CHECK_STR(text_of(scratch.gausshome, "bin/upgrade_version"), OM_OLD);
+}
+
+static void
+the_file_of_gs_om_is_neither_created_nor_guessed(void)
+{
+	write_file("version.cfg", VERSION "0123abcd\n");
+	CHECK(upgrade_remove_old_number(&instance, &why));
+	CHECK_STR(text_of(scratch.gausshome, "bin/upgrade_version"), "missing");
+	leave_old_number();
+	write_file("version.cfg", VERSION);
+	CHECK(upgrade_remove_old_number(&instance, &why));
+	CHECK(!server_opts_has_number(&instance));
+	CHECK_STR(text_of(scratch.gausshome, "bin/upgrade_version"), OM_OLD);
+}
+
+static void
+only_whole_options_are_removed(void)
+{
+	char twice[] = SERVER OPTION ROLE OPTION, cut[] = SERVER " \"-u\" \"92";
+
+	CHECK(server_opts_strip_number(twice));
+	CHECK_STR(twice, SERVER ROLE BLANKS BLANKS);
+	CHECK(!server_opts_strip_number(cut));
+}
+
+CHECK_CASES_WITH(set_up, tear_down,
+    the_old_number_is_removed_and_the_time_of_the_start_stays,
+    an_open_upgrade_keeps_the_old_number,
+    the_file_of_gs_om_is_neither_created_nor_guessed,
+    only_whole_options_are_removed, a_mode_that_was_ended_by_hand_is_remembered,
     each_phase_gets_its_programs,
     a_power_cut_between_two_renames_is_mended_in_both_directions,
     a_node_without_the_release_does_not_start,
