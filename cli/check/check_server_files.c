@@ -210,8 +210,8 @@ decide_check_server_files(const struct check_server_files *files,
 		    findings_add(findings, SEVERITY_WARNING, database,
 			"other users can change %s, and so run any program as %s",
 			files->loose_program, owner),
-		    "give it to root or %s with chown, and remove others' write permission with chmod o-w",
-		    owner);
+		    "move the programs to a directory of root or %s; use chown and chmod o-w only if you know this path, because a link of %s can lead anywhere",
+		    owner, owner);
 	if (files->has_single_log)
 		findings_set_guc_remedy(
 		    findings_add(findings, SEVERITY_NOTE, database,

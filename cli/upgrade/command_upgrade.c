@@ -183,6 +183,9 @@ verify_step(const struct arguments *arguments, struct upgrade_state next,
 	if (next.phase == UPGRADE_UNDOING && cluster.facts.primary != NULL)
 		(void)unlogged_tables_warn(
 		    cluster.resource.name, cluster.facts.primary->name);
+	if (cluster.facts.state.phase == UPGRADE_NONE &&
+	    !decide_upgrade_is_known(next, why))
+		output_line_format(stdout, "WARNING: %s", why->text);
 	return run_task("Checking programs and settings", NULL,
 		   UPGRADE_TASK_VERIFY, next, why) &&
 	       (next.phase != UPGRADE_PREPARING ||

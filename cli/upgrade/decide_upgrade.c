@@ -6,6 +6,61 @@
 /* Earlier releases need steps beyond the catalog scripts. */
 #define RELEASE_5_0_0 92848
 
+/* The releases whose needs are known, in the order of their numbers.
+ * doc/developers/operations.md says what to read before adding one. */
+static const struct release {
+	unsigned number;
+	unsigned month; /* of its tag; the date of a build says nothing */
+} releases[] = {
+	{ RELEASE_5_0_0, 202303 }, /* 5.0.0 */
+	{ 92854, 202312 },         /* 5.0.1 */
+	{ 92861, 202405 },         /* 5.0.2 */
+	{ 92862, 202407 },         /* 5.0.3 */
+	{ 92913, 202309 },         /* 5.1.0 */
+	{ 92926, 202403 },         /* 6.0.0-RC1 */
+	{ 92954, 202409 },         /* 6.0.0 */
+	{ 92964, 202501 },         /* 6.0.1 */
+	{ 92974, 202507 },         /* 6.0.2 */
+	{ 93042, 202503 },         /* 7.0.0-RC1 */
+};
+
+/* An unknown number gets the release below it, of which it is a later patch or
+ * a successor. Returns zeros if there is none. */
+static struct release
+find_release(unsigned number)
+{
+	struct release found = { 0 };
+
+	for (size_t i = 0; i < sizeof(releases) / sizeof(releases[0]); i++)
+		if (releases[i].number <= number)
+			found = releases[i];
+	return found;
+}
+
+static bool
+is_listed(unsigned number)
+{
+	return find_release(number).number == number;
+}
+
+static bool
+leads_to_earlier_release(unsigned from, unsigned to)
+{
+	return is_listed(to) &&
+	       find_release(to).month < find_release(from).month;
+}
+
+bool
+decide_upgrade_is_known(struct upgrade_state step, struct why *why)
+{
+	if (is_listed(step.from) && is_listed(step.to) &&
+	    !leads_to_earlier_release(step.from, step.to))
+		return true;
+	return why_fail(why,
+	    "GaussHA does not know what the step from %u to %u needs besides the catalog scripts. Check in openGauss's release notes that the new release was published later than the old one, and which settings it needs, such as enable_subscription for logical replication. Rehearse the step on a copy; see upgrade-opengauss.md.",
+	    step.from, step.to);
+}
+
 unsigned
 decide_upgrade_programs(const struct upgrade_report *report)
 {
@@ -45,6 +100,12 @@ decide_upgrade_accepts(struct upgrade_state state,
 		    "the archive has %s (%u), but %s (%u) is installed, and openGauss cannot be downgraded: use a later release",
 		    report->staged_release, report->staged, report->release,
 		    decide_upgrade_programs(report));
+	else if (state.phase == UPGRADE_NONE &&
+		 leads_to_earlier_release(
+		     decide_upgrade_programs(report), report->staged))
+		why_set(why,
+		    "the archive has %s, which was published before the installed %s and lacks some of its changes: openGauss supports only a step to a release that was published later",
+		    report->staged_release, report->release);
 	else
 		return true;
 	return false;

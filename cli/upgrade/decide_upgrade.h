@@ -80,6 +80,10 @@ bool decide_upgrade_may_unpack(struct upgrade_state state,
 bool decide_upgrade_accepts(struct upgrade_state state,
     const struct upgrade_report *report, struct why *why);
 
+/* Returns false and sets *why to a warning unless GaussHA knows what the step
+ * between these two releases needs. */
+bool decide_upgrade_is_known(struct upgrade_state step, struct why *why);
+
 /* Returns the number of the node's programs. */
 unsigned decide_upgrade_programs(const struct upgrade_report *report);
 

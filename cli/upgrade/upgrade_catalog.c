@@ -382,6 +382,18 @@ upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
 }
 
 static bool
+run_query(const struct instance *instance, const struct database *database,
+    struct upgrade_state state, const char *sql, struct why *why)
+{
+	FILE *input = begin_input(why);
+
+	if (input == NULL)
+		return false;
+	fprintf(input, "%s;\n", sql);
+	return run_gsql(instance, database, state, input, why);
+}
+
+static bool
 has_library(
     const struct instance *instance, const char *home, const char *library)
 {
@@ -399,16 +411,12 @@ verify_libraries(const struct instance *instance,
     const struct database *database, struct upgrade_state state,
     struct why *why)
 {
-	FILE *input = begin_input(why);
 	char *rest = gsql.output;
 	const char *library;
 
-	if (input == NULL)
-		return false;
-	fputs(
-	    "SELECT DISTINCT substr(probin, 9) FROM pg_proc WHERE probin LIKE '$libdir/%';\n",
-	    input);
-	if (!run_gsql(instance, database, state, input, why))
+	if (!run_query(instance, database, state,
+		"SELECT DISTINCT substr(probin, 9) FROM pg_proc WHERE probin LIKE '$libdir/%'",
+		why))
 		return false;
 	while (state.phase == UPGRADE_PREPARING &&
 	       (library = strsep(&rest, "\n")) != NULL)
@@ -421,6 +429,40 @@ verify_libraries(const struct instance *instance,
 	return true;
 }
 
+/* From this number on, a server with MOT tables needs enable_mot_server=on.
+ * Earlier releases reject that setting, and the primary copies its settings to
+ * the standbys, so the two cannot run together. */
+#define MOT_IS_OFF 93039
+#define MOT_TABLE  "MOT table "
+
+static bool
+verify_no_mot(const struct instance *instance, const struct database *database,
+    struct upgrade_state state, struct why *why)
+{
+	const char *table;
+
+	if (state.phase != UPGRADE_PREPARING || state.from >= MOT_IS_OFF ||
+	    state.to < MOT_IS_OFF || strcmp(database->name, "template0") == 0)
+		return true;
+	if (!database->allows_connections)
+		return why_fail(why,
+		    "the database %s cannot be searched for MOT tables, with which the new release would not start: allow connections to it first",
+		    database->name);
+	if (!run_query(instance, database, state,
+		"SELECT concat('" MOT_TABLE "', ftrelid::regclass)"
+		" FROM pg_foreign_table JOIN pg_foreign_server s ON s.oid = ftserver"
+		" JOIN pg_foreign_data_wrapper w ON w.oid = srvfdw"
+		" WHERE srvname = 'mot_server' OR fdwname = 'mot_fdw' LIMIT 1",
+		why))
+		return false;
+	table = strstr(gsql.output, MOT_TABLE);
+	if (table == NULL)
+		return true;
+	return why_fail(why,
+	    "the database %s has the %.*s, and the new release would not start, because it turns MOT off: move the rows of all MOT tables into ordinary tables first; see upgrade-opengauss.md",
+	    database->name, (int)strcspn(table, "\n"), table);
+}
+
 bool
 upgrade_catalog_verify(const struct instance *instance,
     struct upgrade_state state, struct why *why)
@@ -431,8 +473,9 @@ upgrade_catalog_verify(const struct instance *instance,
 		if (database.rank == 0)
 			return archive_fits(
 			    instance->datadir, n * DATABASE_BYTES, why);
-		if (database.allows_connections &&
-		    !verify_libraries(instance, &database, state, why))
+		if (!verify_no_mot(instance, &database, state, why) ||
+		    (database.allows_connections &&
+			!verify_libraries(instance, &database, state, why)))
 			break;
 	}
 	return false;

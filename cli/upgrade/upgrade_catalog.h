@@ -21,7 +21,8 @@ void upgrade_scripts_include(const struct instance *instance,
     struct upgrade_state state, bool is_main, FILE *out);
 
 /* Checks that the disk has room for the scripts, that gsql can connect, and
- * that the new programs have the libraries of all functions. */
+ * that the new programs have the libraries of all functions and can load all
+ * tables. */
 bool upgrade_catalog_verify(const struct instance *instance,
     struct upgrade_state state, struct why *why);
 

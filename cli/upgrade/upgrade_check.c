@@ -6,6 +6,8 @@
 
 #include "cli/check/findings.h"
 #include "cli/cib.h"
+#include "cli/upgrade/decide_upgrade.h"
+#include "cli/upgrade/upgrade_node.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
@@ -81,21 +83,17 @@ add_missing(void *context, const char *const columns[])
 	return columns[0] != NULL;
 }
 
-/* Other checks report a database that does not answer. */
 static void
-find_missing(const struct cib_database *resource, struct why *missing)
+find_missing(const struct instance *instance, struct why *missing)
 {
-	static struct instance instance;
 	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
 	struct session *session = NULL;
 	enum session_failure failure;
 	struct why why;
-	char *sql = NULL;
+	char *sql = make_query(instance);
 
-	if (cib_open_instance(resource, &instance, &why))
-		sql = make_query(&instance);
 	if (sql != NULL)
-		session = session_open(&instance, deadline, &failure, &why);
+		session = session_open(instance, deadline, &failure, &why);
 	if (session != NULL)
 		(void)session_ask(
 		    session, deadline, sql, 1, add_missing, missing, &why);
@@ -103,10 +101,43 @@ find_missing(const struct cib_database *resource, struct why *missing)
 	free(sql);
 }
 
+/* Below this number, a server treats every B-tree as one of the old format. */
+#define NEW_BTREES 92902
+
+void
+decide_upgrade_formats(const struct upgrade_report *report,
+    const char *database, struct findings *findings)
+{
+	bool harms_indexes =
+	    report->working < NEW_BTREES && report->installed >= NEW_BTREES;
+
+	if (report->working == 0 || report->working >= report->installed)
+		return;
+	if (strcmp(report->mode, "0") != 0) {
+		findings_add(findings, SEVERITY_WARNING, database,
+		    "upgrade_mode is %s, and the server works with the old number %u: finish the upgrade that another tool has begun, because the cluster would start the server with %u",
+		    report->mode, report->working, report->installed);
+		return;
+	}
+	findings_set_remedy(
+	    findings_add(findings, SEVERITY_FAULT, database,
+		"the server works with the old number %u, but its programs have %u: it refuses new features%s",
+		report->working, report->installed,
+		harms_indexes
+		    ? ", and can damage the indexes that were built since the upgrade"
+		    : ""),
+	    "gaussha restart %s   # %ssee upgrade-opengauss.md", database,
+	    harms_indexes
+		? "then REINDEX those indexes, if this server has been the primary; "
+		: "");
+}
+
 static void
 check_database(const struct cib_database *resource, struct findings *findings)
 {
-	struct why what = { "" };
+	static struct instance instance;
+	struct upgrade_report report;
+	struct why what = { "" }, why;
 
 	if (resource->upgrade.phase != UPGRADE_NONE) {
 		upgrade_state_describe(resource->upgrade, &what);
@@ -120,7 +151,13 @@ check_database(const struct cib_database *resource, struct findings *findings)
 		    resource->name);
 		return;
 	}
-	find_missing(resource, &what);
+	/* Other checks report a database that does not answer. */
+	if (!cib_open_instance(resource, &instance, &why))
+		return;
+	upgrade_node_observe(&instance, &report);
+	decide_upgrade_formats(&report, resource->name, findings);
+	if (report.working != 0)
+		find_missing(&instance, &what);
 	if (what.text[0] != '\0')
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_WARNING, resource->name,

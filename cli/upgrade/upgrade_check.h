@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * upgrade_check.h - the findings of gaussha check about upgrades of openGauss:
- * one that has not ended, and a catalog that is older than its programs.
+ * one that has not ended, a server that works with an old number, and a catalog
+ * that is older than its programs.
  *
  * The catalog stores no release. So it is compared with postgres.bki, from
  * which the installed gs_initdb would create one.
@@ -13,8 +14,14 @@
 
 struct cib;
 struct findings;
+struct upgrade_report;
 
 void upgrade_check(const struct cib *cib, struct findings *findings);
+
+/* Reports a server that keeps to an earlier release's formats, although the
+ * cluster has no open upgrade. */
+void decide_upgrade_formats(const struct upgrade_report *report,
+    const char *database, struct findings *findings);
 
 /* Prints the names of the tables, indexes, types, collations and access methods
  * in the text of a postgres.bki, each followed by a blank. They have only

@@ -18,6 +18,7 @@
 #include "cli/upgrade/upgrade_catalog.h"
 #include "gauss/defect.h"
 #include "gauss/files/conf_change.h"
+#include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/conf_trial.h"
@@ -25,6 +26,7 @@
 #include "gauss/upgrade.h"
 #include "lib/json.h"
 #include "lib/run.h"
+#include "lib/shell_words.h"
 #include "lib/text.h"
 
 /*
@@ -46,18 +48,24 @@
 #define REMOVE_PARTIAL                                                         \
 	"[ ! -e " PARTIAL " ] || chmod -R u+w " PARTIAL "; rm -rf " PARTIAL "\n"
 
-/* The scripts run in GAUSSHOME. With this exit status, their output is a
- * sentence for the user. */
-#define REFUSED 99
-#define REFUSE  "refuse() { printf %s \"$1\"; exit 99; }\n"
+/* The scripts run in GAUSSHOME. They refuse with one of these exit statuses and
+ * print no advice, because the owner could choose what root reads there. */
+#define NOT_WRITABLE     90
+#define NO_SCRIPTS       91
+#define HAS_OLD_PROGRAMS 92
+#define HAS_DATA         93
+#define HAS_MOUNT        94
 
-static const char begin_store[] = REFUSE
-    "[ -w . ] || refuse \"$USER cannot write to $PWD: run chown -R $USER: $PWD/\"\n" REMOVE_PARTIAL
+#define DIGITS(status) #status
+#define REFUSE(status) "exit " DIGITS(status) "\n"
+
+/* clang-format off */
+static const char begin_store[] =
+    "[ -w . ] || " REFUSE(NOT_WRITABLE)
+    REMOVE_PARTIAL
     "mkdir " PARTIAL "; cd " PARTIAL "; mkdir new old parts\n"
     "tar $1 -xOf - --no-anchored " ARCHIVE_SCRIPTS " | tar -xzf -\n"
-    "[ -d upgrade_sql/upgrade_catalog_maindb ] ||\n"
-    "refuse \"the archive's " ARCHIVE_SCRIPTS
-    " has no catalog scripts: download it again\"";
+    "[ -d upgrade_sql/upgrade_catalog_maindb ] || " REFUSE(NO_SCRIPTS);
 
 static const char unpack_server[] =
     "umask 022; cd " PARTIAL "/new\n"
@@ -79,22 +87,20 @@ static const char drop_programs[] =
 /* The previous store has old programs only if the parameter was removed by
  * hand. */
 static const char publish_store[] =
-    REFUSE "[ ! -e " UPGRADE_STORE "/old/bin ] ||\n"
-	   "refuse \"$PWD/" UPGRADE_STORE
-	   " has the programs from before an earlier upgrade: move it away\"\n"
-	   "rm -f " UPGRADE_STORE "/version.cfg; rm -rf " UPGRADE_STORE "\n"
-	   "sync -f .; mv -T " PARTIAL " " UPGRADE_STORE "; sync .";
+    "[ ! -e " UPGRADE_STORE "/old/bin ] || " REFUSE(HAS_OLD_PROGRAMS)
+    "rm -f " UPGRADE_STORE "/version.cfg; rm -rf " UPGRADE_STORE "\n"
+    "sync -f .; mv -T " PARTIAL " " UPGRADE_STORE "; sync .";
 
 /* $1: the data directory. Moving a directory needs write permission on it. */
-static const char check_parts[] = REFUSE
+static const char check_parts[] =
     "for part in " UPGRADE_STORE "/parts/*; do\n"
     "path=$(pwd -P)/${part##*/}\n"
     "[ -d \"$path\" ] && [ ! -L \"$path\" ] || continue\n"
-    "case $1/ in \"$path\"/*) refuse \"$path will be replaced, but contains the data directory: move the data first\"; esac\n"
-    "! mountpoint -q \"$path\" || refuse \"$path will be replaced, but is a mount point: copy its files to the file system above\"\n"
-    "[ -w \"$path\" ] || chmod u+w \"$path\" 2>/dev/null ||\n"
-    "refuse \"$USER cannot move $path: run chown -R $USER: $PWD/\"\n"
+    "case $1/ in \"$path\"/*) " REFUSE(HAS_DATA) "esac\n"
+    "! mountpoint -q \"$path\" || " REFUSE(HAS_MOUNT)
+    "[ -w \"$path\" ] || chmod u+w \"$path\" || " REFUSE(NOT_WRITABLE)
     "done";
+/* clang-format on */
 
 /*
  * Files that the new release lacks are the site's: keys, the installer's
@@ -137,15 +143,59 @@ static const struct script_input into_new = { .arguments = { "new" } };
 static const struct script_input into_old = { .arguments = { "old" } };
 
 static bool
+is_path_of_root(const char *path)
+{
+	struct path_walk walk;
+
+	path_walk_open(path, &walk);
+	path_walk_close(&walk);
+	return walk.error == 0 && walk.is_roots && walk.link_owner == 0;
+}
+
+static void
+explain_status(const struct instance *instance, int status, struct why *why)
+{
+	const char *owner = instance->owner;
+	char home[SHELL_WORDS_PATH_MAX];
+
+	shell_words_path(instance->gausshome, home);
+	if (status == NOT_WRITABLE && is_path_of_root(instance->gausshome))
+		why_set(why,
+		    "%s cannot write to the directories of the programs: run chown -R %s: %s/",
+		    owner, owner, home);
+	else if (status == NOT_WRITABLE)
+		why_set(why,
+		    "%s cannot write to %s or a directory in it: as %s, add the permission or replace it with a copy; do not change it as root, because another user can redirect that path",
+		    owner, home, owner);
+	else if (status == NO_SCRIPTS)
+		why_set(why, "the archive's " ARCHIVE_SCRIPTS
+			     " has no catalog scripts: download it again");
+	else if (status == HAS_OLD_PROGRAMS)
+		why_set(why,
+		    "%s/" UPGRADE_STORE
+		    " has the programs from before an earlier upgrade: move it away, as %s",
+		    home, owner);
+	else if (status == HAS_DATA)
+		why_set(why,
+		    "a directory in %s will be replaced, but contains the data directory: move the data first",
+		    home);
+	else if (status == HAS_MOUNT)
+		why_set(why,
+		    "a directory in %s will be replaced, but is a mount point, as findmnt shows: copy its files to the file system above",
+		    home);
+	else
+		why_prefix(why, "cannot change the files in %s", home);
+}
+
+static bool
 run_script(const struct instance *instance, const char *script,
     const struct script_input *input, struct why *why)
 {
-	char user[OWNER_MAX + 8];
 	const char *const argv[] = { "sh", "-ec", script, "sh",
 		input->arguments[0], input->arguments[1], input->arguments[2],
 		NULL };
 	const char *const environment[] = { "PATH=/usr/local/bin:/usr/bin:/bin",
-		"LC_ALL=C", user, NULL };
+		"LC_ALL=C", NULL };
 	struct run shell = { .argv = argv,
 		.env = environment,
 		.directory = instance->gausshome,
@@ -154,16 +204,11 @@ run_script(const struct instance *instance, const char *script,
 		.deadline = moment_after(moment_now(), SCRIPT_MS),
 		.input_fd = input->fd };
 
-	snprintf(user, sizeof(user), "USER=%s", instance->owner);
 	if (input->fd != 0)
 		(void)lseek(input->fd, 0, SEEK_SET);
 	if (run(&shell, why))
 		return true;
-	if (shell.exit_status == REFUSED)
-		why_set(why, "%s", shell.output);
-	else
-		why_prefix(
-		    why, "cannot change the files in %s", instance->gausshome);
+	explain_status(instance, shell.exit_status, why);
 	return false;
 }
 
@@ -314,7 +359,7 @@ upgrade_programs_prepare(
 }
 
 /* Makes the exchange of the programs durable. After a commit, also removes the
- * store, except for the old programs. */
+ * old number, and the store except for the old programs. */
 static bool
 upgrade_programs_finish(const struct instance *instance,
     struct upgrade_state state, struct why *why)
@@ -323,9 +368,10 @@ upgrade_programs_finish(const struct instance *instance,
 	const struct script_input input = { .arguments = { number } };
 
 	snprintf(number, sizeof(number), "%u", state.from);
-	return run_script(instance,
-	    state.phase == UPGRADE_COMMITTED ? retire_store : "sync -f .",
-	    &input, why);
+	if (state.phase != UPGRADE_COMMITTED)
+		return run_script(instance, "sync -f .", &no_input, why);
+	return upgrade_remove_old_number(instance, why) &&
+	       run_script(instance, retire_store, &input, why);
 }
 
 #define ANSWER_MS 5000
@@ -351,8 +397,8 @@ read_server(void *context, const char *const columns[])
 
 /* Reads the files first. The agent exchanges them only while no server runs, so
  * a server that answers afterwards is not older than they are. */
-static void
-observe_instance(
+void
+upgrade_node_observe(
     const struct instance *instance, struct upgrade_report *ret_report)
 {
 	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
@@ -384,7 +430,7 @@ print_report(const struct cib_database *resource)
 	struct why why;
 
 	if (cib_open_instance(resource, &instance, &why))
-		observe_instance(&instance, &report);
+		upgrade_node_observe(&instance, &report);
 	json_open(&json, NULL, '{');
 	json_flag(&json, "has_run", cib_database_has_run(resource));
 	json_flag(&json, "busy", file_are_nodes_locked());
@@ -431,7 +477,7 @@ set_mode(const struct instance *instance, struct upgrade_state state,
 		    mode);
 		if (!follow_wait(deadline))
 			break;
-		observe_instance(instance, &report);
+		upgrade_node_observe(instance, &report);
 		if (strcmp(report.mode, mode) == 0)
 			return true;
 	}
@@ -508,7 +554,7 @@ upgrade_node_stage(const struct arguments *arguments, struct why *why)
 	selection_close(&selection);
 	if (resource == NULL || !cib_open_instance(resource, &instance, why))
 		return false;
-	observe_instance(&instance, &report);
+	upgrade_node_observe(&instance, &report);
 	output_line_format(
 	    stdout, "Checking and unpacking %s", arguments->archive);
 	(void)fflush(stdout);
@@ -520,7 +566,7 @@ upgrade_node_stage(const struct arguments *arguments, struct why *why)
 		return false;
 	if (report.staged == decide_upgrade_programs(&report))
 		output_line_format(stdout,
-		    "openGauss %s is installed already, so only its scripts were unpacked, for gaussha upgrade --from.",
+		    "openGauss %s is installed already, so only its scripts were unpacked, for gaussha upgrade --from. To install another build with the same number, see upgrade-opengauss.md.",
 		    report.staged_release);
 	else
 		output_line_format(stdout,

@@ -12,6 +12,8 @@
 #include <stdbool.h>
 
 struct arguments;
+struct instance;
+struct upgrade_report;
 struct why;
 
 #define UPGRADE_TASK_REPORT  "report"
@@ -19,6 +21,9 @@ struct why;
 #define UPGRADE_TASK_MODE    "mode"
 #define UPGRADE_TASK_SCRIPTS "scripts"
 #define UPGRADE_TASK_FINISH  "finish"
+
+void upgrade_node_observe(
+    const struct instance *instance, struct upgrade_report *ret_report);
 
 /* Carries out --archive. */
 bool upgrade_node_stage(const struct arguments *arguments, struct why *why);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/check/findings.h"
 #include "cli/upgrade/upgrade_check.h"
 #include "tests/unit/check.h"
 
@@ -250,7 +251,59 @@ the_objects_of_a_bootstrap_file_are_listed(void)
 	CHECK_STR(names, "pg_type bool pg_operator one two ");
 }
 
-CHECK_CASES_WITH(set_up, NULL,
+static const char *
+judge_step(unsigned from, unsigned to)
+{
+	set_up();
+	for (unsigned i = 0; i < facts.nnodes; i++)
+		facts.nodes[i].report =
+		    (struct upgrade_report){ .installed = from,
+			    .staged = to,
+			    .working = from,
+			    .mode = "0" };
+	return strcmp(run_at_most(GOAL_APPLY, 1), "B") == 0 &&
+		       decide_upgrade_is_known(facts.state, &why)
+		   ? "known"
+		   : why.text;
+}
+
+static void
+a_step_is_known_refused_or_warned_of(void)
+{
+	CHECK_STR(judge_step(OLD, NEW), "known");
+	CHECK_STR(judge_step(92964, 93042), "known");
+	CHECK_HAS(judge_step(NEW, 93042), "was published before");
+	CHECK_HAS(judge_step(NEW + 5, 93042), "was published before");
+	CHECK_HAS(judge_step(OLD, 92913), "was published before");
+	CHECK_HAS(judge_step(NEW, NEW + 5), "does not know");
+	CHECK_HAS(judge_step(NEW, 93060), "does not know");
+	CHECK_HAS(judge_step(OLD + 4, NEW), "does not know");
+}
+
+static void
+a_server_with_an_old_number_is_reported(void)
+{
+	static const struct upgrade_report reports[] = {
+		{ .installed = NEW, .working = NEW, .mode = "0" },
+		{ .installed = NEW },
+		{ .working = OLD, .mode = "0" },
+		{ .installed = NEW, .working = OLD, .mode = "0" },
+		{ .installed = NEW, .working = 92964, .mode = "0" },
+		{ .installed = NEW, .working = OLD, .mode = "2" },
+	};
+	static struct findings found;
+
+	for (size_t i = 0; i < sizeof(reports) / sizeof(reports[0]); i++)
+		decide_upgrade_formats(&reports[i], "db", &found);
+	CHECK_EQ(found.n, 3);
+	CHECK_EQ(findings_count(&found, SEVERITY_FAULT), 2);
+	CHECK_HAS(found.list[0].remedy, "gaussha restart db   # then REINDEX");
+	CHECK_LACKS(found.list[1].remedy, "REINDEX");
+	CHECK_HAS(found.list[2].what.text, "another tool");
+}
+
+CHECK_CASES_WITH(set_up, NULL, a_step_is_known_refused_or_warned_of,
+    a_server_with_an_old_number_is_reported,
     the_primary_gets_the_mode_first_and_restarts_last,
     an_incomplete_upgrade_can_be_undone_but_not_committed,
     an_undo_turns_back_only_before_the_restarts,
