@@ -41,6 +41,9 @@ static const struct {
 	    true },
 	[DEFECT_FAILED] = { "failed_start", "failed to start",
 	    "correct that, then run pcs resource cleanup", true, true },
+	[DEFECT_LIMITS] = { "limits", "would lose standbys as the primary",
+	    "give all nodes the same value, then run gaussha restart --node for that node",
+	    true, false },
 	[DEFECT_UNKNOWN] = { "unknown", "has a defect",
 	    "run gaussha check on that node", false, false },
 };

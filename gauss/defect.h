@@ -17,7 +17,8 @@ struct why;
 
 #define DEFECT_CAUSE_MAX 320
 
-/* From the least to the most severe. The numbers are sent to other nodes. */
+/* From the least to the most severe, up to DEFECT_FAILED. The numbers are sent
+ * to other nodes. */
 enum defect_kind {
 	DEFECT_NONE,
 	DEFECT_DEVICE,    /* the quorum device does not run */
@@ -28,6 +29,7 @@ enum defect_kind {
 	DEFECT_HOST,      /* a disk or the memory fails: faults.h */
 	DEFECT_SETTINGS,  /* the server ignores its whole postgresql.conf */
 	DEFECT_FAILED,    /* the last start has failed */
+	DEFECT_LIMITS,    /* no standby could follow it; since 0.7.0 */
 	DEFECT_UNKNOWN,   /* a kind of a later release */
 };
 

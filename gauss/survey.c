@@ -10,6 +10,8 @@
 
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/hazards.h"
+#include "gauss/files/hazards_observe.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
@@ -196,6 +198,27 @@ lowers_locks(const struct instance *instance,
 	       SETTING_IS_LOWERED;
 }
 
+/* Only a hot standby compares its locks with the primary's. */
+static void
+observe_limits(const struct instance *instance,
+    const struct running_settings *settings, struct survey_limits *ret_limits)
+{
+	static const char name[] = "max_locks_per_transaction";
+	static struct hazard_facts file;
+	uint32_t locks = (uint32_t)strtoul(value_of(settings, name), NULL, 10);
+	double next;
+
+	hazards_observe(instance, "postgresql.conf", &file);
+	next = hazards_number(&file, name);
+	*ret_limits = (struct survey_limits){ .locks = locks,
+		.has_no_slots =
+		    strcmp(value_of(settings, "max_replication_slots"), "0") ==
+		    0 };
+	if (conf_value_is_on(hazards_text(&file, "hot_standby")))
+		ret_limits->locks_followed =
+		    next > locks && next <= INT_MAX ? (uint32_t)next : locks;
+}
+
 static void
 note_settings(const struct instance *instance,
     struct running_settings *settings, struct survey *survey)
@@ -316,7 +339,7 @@ bool
 survey_make(const struct instance *instance, struct session *session,
     const struct server_state *state, struct moment deadline,
     struct survey *ret_survey, char ret_fullest[DISK_USAGE_MOUNT_MAX],
-    struct why *why)
+    struct survey_limits *ret_limits, struct why *why)
 {
 	static struct running_settings settings;
 	struct disk_usage usage;
@@ -332,6 +355,7 @@ survey_make(const struct instance *instance, struct session *session,
 	note_lost_socket(instance, ret_survey);
 	ret_survey->lowers_locks =
 	    lowers_locks(instance, &settings, state->role, deadline);
+	observe_limits(instance, &settings, ret_limits);
 	observe_peers(instance, ret_survey);
 	slots_observe(session, state->lsn, deadline, &ret_survey->slots);
 	observe_wal(instance, &settings, ret_survey);

@@ -102,11 +102,21 @@ struct survey {
 	uint16_t conf_mark;
 };
 
-/* ret_fullest is disk_usage.mount. It is no member of the survey, whose size
- * the database workers of earlier releases rely on. */
+/* Limits of the running server that decide whether a standby can follow a
+ * primary. A number is 0 if it is unknown. */
+struct survey_limits {
+	uint32_t locks; /* max_locks_per_transaction; not in reports */
+	/* The most locks of a primary that this server can follow, now or after
+	 * a restart; 0 also for any number. */
+	uint32_t locks_followed;
+	bool has_no_slots; /* not in reports */
+};
+
+/* ret_fullest is disk_usage.mount. It and the limits are no members of the
+ * survey, whose size the database workers of earlier releases rely on. */
 bool survey_make(const struct instance *instance, struct session *session,
     const struct server_state *state, struct moment deadline,
     struct survey *ret_survey, char ret_fullest[DISK_USAGE_MOUNT_MAX],
-    struct why *why);
+    struct survey_limits *ret_limits, struct why *why);
 
 #endif

@@ -176,6 +176,7 @@ handle_exit(struct database *database, struct moment now)
 	observer->pid = 0;
 	observer->is_seen = false;
 	observer->survey.pending[0] = '\0'; /* the next start applies it */
+	observer->limits = (struct survey_limits){ 0 };
 	observer->has_died |=
 	    observer->was_primary && !observer->is_standing_down;
 	observer->holds_back |= observer->was_primary;
@@ -357,6 +358,7 @@ store_survey(struct observer *observer, const struct db_worker_answer *answer)
 	observer->survey = answer->survey;
 	observer->survey.number = number;
 	strcpy(observer->fullest, answer->fullest);
+	observer->limits = answer->limits;
 	observer->surveyed_run = answer->seen.run;
 	if (answer->survey.port != 0)
 		observer->worker.instance.port = answer->survey.port;

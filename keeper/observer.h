@@ -56,8 +56,9 @@ struct observer {
 	struct readers suspects; /* of blocking the standby's replay */
 	struct survey survey; /* the last one, also of an earlier postmaster */
 	char fullest[DISK_USAGE_MOUNT_MAX];
-	int64_t surveyed_run;    /* seen.run of that survey */
-	unsigned nrequested;     /* surveys to make at once */
+	struct survey_limits limits; /* of the present postmaster */
+	int64_t surveyed_run;        /* seen.run of that survey */
+	unsigned nrequested;         /* surveys to make at once */
 	unsigned survey_request; /* number of the last request for surveys */
 	struct moment requested_at;
 	uint32_t readdressed; /* the last DB_WORKER_READDRESS that succeeded */

@@ -18,6 +18,7 @@
 #include "keeper/promotion/restart_in_place.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/archive_handover.h"
+#include "keeper/replication/decide_limits.h"
 #include "keeper/replication/hot_standby.h"
 #include "keeper/replication/own_data.h"
 #include "keeper/replication/port_watch.h"
@@ -73,6 +74,7 @@ own_defect_read(struct database *database, struct moment now)
 	if (lacks_device(database, now))
 		decide_defect_add(&file.worst, DEFECT_DEVICE,
 		    "its quorum device (gaussha-quorumd) does not run");
+	decide_limits(&database->own, &database->peers, &file.worst);
 	if (file.worst.kind != own->defect.kind) {
 		log_defect(database, &file.worst);
 		own->since = now;
@@ -176,6 +178,7 @@ add_more(const struct database *database, struct report *report)
 	archive_handover_correct(database, &report->survey);
 	report->survey_request = observer->survey_request;
 	strcpy(report->fullest, observer->fullest);
+	report->limits = observer->limits;
 	report->defect = database->own_defect.defect;
 	report->knows_electors = true;
 	report->region = region_bits(database, report);

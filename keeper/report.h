@@ -198,6 +198,7 @@ struct report {
 	struct holdup holdup;
 	struct defect defect;               /* why this node could not serve */
 	char fullest[DISK_USAGE_MOUNT_MAX]; /* of survey.used_percent */
+	struct survey_limits limits;        /* since 0.7.0 */
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -197,6 +197,8 @@ static const struct field last_fields[] = {
 	{ NULL, TEXT(fullest), .is_optional = true },
 	{ NULL, FLAG(survey.has_kept_copy), .is_optional = true },
 	{ NULL, NUMBER(survey.conf_mark, 2), .is_optional = true },
+	/* since 0.7.0 */
+	{ NULL, NUMBER(limits.locks_followed, 4), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

@@ -179,6 +179,7 @@ find_defects(const struct status_database *database, int64_t self,
 		if (defect == NULL ||
 		    (node->id == self && !is_of_kind(defect, DEFECT_DEVICE) &&
 			!is_of_kind(defect, DEFECT_HOST) &&
+			!is_of_kind(defect, DEFECT_LIMITS) &&
 			!is_of_kind(defect, DEFECT_FAILED)))
 			continue;
 		TEXT_COPY(to->database, database->name);

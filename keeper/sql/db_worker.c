@@ -128,6 +128,7 @@ check_answer(struct db_worker_answer *answer, size_t size)
 	UNTRUSTED_END_TEXT(answer->why.text);
 	UNTRUSTED_END_TEXT(answer->notice);
 	UNTRUSTED_END_TEXT(answer->fullest);
+	untrusted_read_flag(&answer->limits.has_no_slots);
 	untrusted_read_flag(&answer->probe_waited);
 	untrusted_read_flag(&answer->has_resumed);
 	untrusted_read_flag(&answer->is_building);

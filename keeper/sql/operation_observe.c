@@ -123,7 +123,7 @@ operation_observe(struct operation_context *context,
 		if (request->survey)
 			(void)survey_make(context->instance, context->session,
 			    &seen->state, request->deadline, &answer->survey,
-			    answer->fullest, NULL);
+			    answer->fullest, &answer->limits, NULL);
 	} else {
 		read_role(context->instance, seen);
 	}

@@ -801,6 +801,17 @@ write_service_report(unsigned char *buf)
 	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
 }
 
+/* Since 0.7.0. */
+static size_t
+write_limits_report(unsigned char *buf)
+{
+	struct report *report = sample_larger_report();
+
+	report->defect = (struct defect){ DEFECT_LIMITS, "n2 has only 256" };
+	report->limits.locks_followed = 512;
+	return message_code_put_report(buf, SAMPLE_MAX, "db", report);
+}
+
 static size_t
 write_awaiting_link(unsigned char *buf)
 {
@@ -881,6 +892,7 @@ static const struct sample samples[] = {
 	{ "upgrade.phases", write_phases, repeat_phases },
 	{ "pooler.order", write_pooler_order, repeat_pooler_order },
 	{ "pooler.packet", write_pooler_message, repeat_pooler_message },
+	{ "limits-report.packet", write_limits_report, repeat_report },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

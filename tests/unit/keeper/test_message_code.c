@@ -183,6 +183,7 @@ a_report_arrives_as_it_was_sent(void)
 	strcpy(sent.fullest, "/space");
 	sent.survey.has_kept_copy = true;
 	sent.survey.conf_mark = UINT16_MAX;
+	sent.limits.locks_followed = INT32_MAX;
 	sent.nsenders = REPORT_SENDERS_MAX;
 	for (unsigned i = 0; i < REPORT_SENDERS_MAX; i++) {
 		strcpy(sent.senders[i].name, "dn_1");
