@@ -56,6 +56,10 @@ class Set(Bed):
             return all(text in said for text in texts)
         self.stage.wait(has_all, WAIT_S, f"status says {texts}")
 
+    def wait_status_lacks(self, text):
+        self.stage.wait(lambda: text not in self.on(self.here, "gaussha status"), WAIT_S,
+                        f"status no longer says {text}")
+
     @pytest.mark.rotating
     def test_all_nodes_change_and_nothing_restarts(self):
         servers = [self.stage.postmaster(node) for node in self.left()]
@@ -81,8 +85,12 @@ class Set(Bed):
                                 ("wrok_mem=1MB", "unrecognized"),
                                 ("shared_buffers=7000GB", "memory"),
                                 ("max_locks_per_transaction=10", "no standby would start"),
+                                ("thread_pool_attr=16,2,(cpubind:0-9999)", "a processor of this"),
+                                ("FSync=of", "a power cut"),
                                 ("port=1", "gs_guc")):
             self.assertIn(reason, self.change("set", "temp_buffers=17MB", setting, status=1))
+        self.assertIn("MB of huge pages", self.change(
+            "set", "enable_huge_pages=on", "shared_buffers=7000GB", status=1))
         self.assertIn("unix socket", self.change("hba", "add", "local all all reject", status=1))
         self.assertIn("a rebuild needs", self.change(
             "hba", "add", f"host all omm {address(self.other)}/32 reject", status=1))
@@ -105,6 +113,38 @@ class Set(Bed):
         said = self.gaussha("switchover", "--dry-run", "--to", self.other)
         self.assertNotIn("--apply", said)
         self.assertNotIn("pg_hba.conf", said)
+
+    @pytest.mark.rotating
+    def test_harmful_edits_are_found_in_an_included_file(self):
+        extra = f"{database.DATADIR}/extra.conf"
+        servers = [self.stage.postmaster(node) for node in self.left()]
+        self.on(self.primary, f"""printf '%s\\r\\n' "FSync 'Of'" "Thread_Pool_Attr = '16,65'" >{extra}
+                chown {database.OWNER} {extra}; echo "include_if_exists 'extra.conf'" >>{CONF}""")
+        self.wait_status(f"{self.primary} would not start again: thread_pool_attr is 16,65")
+        self.assertIn(f"fsync is Of in {extra}", self.gaussha("check", status=1))
+        self.on(self.primary, f"rm {extra}; sed -i /extra.conf/d {CONF}")
+        self.everywhere(f"sed -i /extra.conf/d {CONF}")
+        self.wait_status_lacks("would not start again")
+        self.assertEqual([self.stage.postmaster(node) for node in self.left()], servers)
+
+    @pytest.mark.rotating
+    def test_more_locks_are_undone_after_one_standby_has_them(self):
+        name, defect = "max_locks_per_transaction", f"{self.other} would lose standbys"
+        locks = int(database.sql(self.lab, self.primary, f"show {name}"))
+        self.change("set", f"{name}={2 * locks}")
+        self.gaussha("restart", "--node", self.other)
+        self.assertRegex(self.change("set", f"{name}={locks}", status=1),
+                         f"on {self.other}, .* runs with {2 * locks}")
+        self.assertNotIn(defect, self.gaussha("status"))
+        for node in (self.primary, self.here, self.other):
+            database.everywhere(self.lab, [node], "gs_guc", "gs_guc", "set", "-D", database.DATADIR,
+                                "-c", f"{name}={locks}")
+        self.wait_status(defect, f"{self.here} would take over")
+        self.assertIn(defect, self.gaussha("check", status=1))
+        self.assertIn(defect, self.gaussha("switchover", "--to", self.other, status=1))
+        self.gaussha("restart", "--node", self.other)
+        self.wait_value(name, str(locks))
+        self.wait_status_lacks(defect)
 
     def test_a_node_that_is_off_gets_the_changes_before_it_starts(self):
         rule = "host all late 10.7.0.0/16 sha256"

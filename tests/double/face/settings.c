@@ -90,6 +90,7 @@ static const struct bool_setting bools[] = {
 	    &settings_stream_replication },
 	{ "xc_maintenance_mode", false, PGC_USERSET, NULL },
 	{ "enable_dcf", false, PGC_POSTMASTER, NULL },
+	{ "enable_huge_pages", false, PGC_POSTMASTER, NULL },
 	{ "enable_slot_log", false, PGC_USERSET, NULL },
 	{ "ha_module_debug", false, PGC_USERSET, NULL },
 	{ "enable_availablezone", false, PGC_POSTMASTER, NULL },
