@@ -276,7 +276,8 @@ can_switch(const struct arguments *arguments, const struct selection *selection,
     const struct restart_plan *plan, struct why *why)
 {
 	if (plan->primary[0] != '\0')
-		return switch_over_next(selection, arguments->to, why) != NULL;
+		return switch_over_is_possible(
+		    selection, arguments->to, plan->nstandbys > 0, why);
 	if (arguments->to[0] == '\0')
 		return true;
 	return why_fail(why,

@@ -16,6 +16,7 @@
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
+#include "gauss/defect.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 
@@ -137,9 +138,19 @@ find_next(const struct selection *selection, const char *to)
 	    selection->database, to[0] == '\0' ? forecast : to);
 }
 
-const struct status_node *
-switch_over_next(
-    const struct selection *selection, const char *to, struct why *why)
+/* A server gets new limits when it starts. */
+static bool
+has_only_old_limits(const struct status_node *node)
+{
+	return node->has.defect &&
+	       strcmp(node->defect.kind, decide_defect_text(DEFECT_LIMITS)) ==
+		   0 &&
+	       strcmp(node->objection, node->defect.sentence) == 0;
+}
+
+static const struct status_node *
+check_next(const struct selection *selection, const char *to,
+    bool restarts_first, struct why *why)
 {
 	const struct status_node *next = find_next(selection, to);
 
@@ -151,7 +162,8 @@ switch_over_next(
 	}
 	if (!is_free_to_move(selection, to, why))
 		return NULL;
-	if (next != NULL && next->objection[0] == '\0')
+	if (next != NULL && (next->objection[0] == '\0' ||
+				(restarts_first && has_only_old_limits(next))))
 		return next;
 	if (next == NULL)
 		why_set(why, "no standby could take over");
@@ -159,6 +171,20 @@ switch_over_next(
 		why_set(why, "%.64s could not take over: %.400s", next->name,
 		    next->objection);
 	return NULL;
+}
+
+const struct status_node *
+switch_over_next(
+    const struct selection *selection, const char *to, struct why *why)
+{
+	return check_next(selection, to, false, why);
+}
+
+bool
+switch_over_is_possible(const struct selection *selection, const char *to,
+    bool restarts_first, struct why *why)
+{
+	return check_next(selection, to, restarts_first, why) != NULL;
 }
 
 /* Reads the status again, because the checkpoint and the pause may have taken

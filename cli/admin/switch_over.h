@@ -36,6 +36,11 @@ bool switch_over(const struct selection *selection,
 const struct status_node *switch_over_next(
     const struct selection *selection, const char *to, struct why *why);
 
+/* The same check for a later switchover.  restarts_first: the standbys are
+ * restarted before it. */
+bool switch_over_is_possible(const struct selection *selection, const char *to,
+    bool restarts_first, struct why *why);
+
 /*
  * Like selection_open(), but retries for some seconds while there seems to be
  * no primary, because a database on a busy host can miss a status query, or
