@@ -73,12 +73,27 @@ struct listing {
 
 struct sweep {
 	const struct ip *ip;
+	/* Unless the port is 0, ip is the client's, and the socket this user's.
+	 */
+	uint16_t client_port;
+	uid_t owner;
 	/* A second socket for the resets, because the first one is still
 	 * reading the list. */
 	struct nlmsg_socket destroyer;
 	unsigned nreset;
 	int error; /* the first error */
 };
+
+static bool
+is_swept(const struct sweep *sweep, const struct tcp_connection *connection,
+    uid_t owner)
+{
+	if (sweep->client_port == 0)
+		return ip_equal(&connection->own, sweep->ip);
+	return ip_equal(&connection->client, sweep->ip) &&
+	       connection->client_port == sweep->client_port &&
+	       owner == sweep->owner;
+}
 
 static void
 destroy_socket(const struct nlmsg *msg, void *context)
@@ -91,10 +106,11 @@ destroy_socket(const struct nlmsg *msg, void *context)
 	struct inet_diag_msg found;
 	int result;
 
-	if (!sock_diag_parse(msg->body, msg->size, &connection) ||
-	    !ip_equal(&connection.own, sweep->ip))
+	if (!sock_diag_parse(msg->body, msg->size, &connection))
 		return;
 	memcpy(&found, msg->body, sizeof(found));
+	if (!is_swept(sweep, &connection, found.idiag_uid))
+		return;
 	head.sdiag_family = found.idiag_family;
 	/* Includes the cookie, which identifies this socket. */
 	head.id = found.id;
@@ -156,12 +172,11 @@ explain_error(int error, struct why *why)
 		    strerror(-error));
 }
 
-bool
-sock_diag_reset(const struct ip *ip, struct moment deadline,
-    unsigned *ret_nreset, struct why *why)
+static bool
+run_sweep(struct sweep sweep, struct moment deadline, unsigned *ret_nreset,
+    struct why *why)
 {
-	struct sweep sweep = { .ip = ip, .destroyer.fd = -1 };
-	struct listing listing = { ip, STATES, destroy_socket, &sweep };
+	struct listing listing = { sweep.ip, STATES, destroy_socket, &sweep };
 	struct nlmsg_socket lister = { .fd = -1 };
 	int result = 0;
 	bool opened =
@@ -178,6 +193,28 @@ sock_diag_reset(const struct ip *ip, struct moment deadline,
 	nlmsg_close(&lister);
 	*ret_nreset = sweep.nreset;
 	return opened && result == 0;
+}
+
+bool
+sock_diag_reset(const struct ip *ip, struct moment deadline,
+    unsigned *ret_nreset, struct why *why)
+{
+	const struct sweep sweep = { .ip = ip, .destroyer.fd = -1 };
+
+	return run_sweep(sweep, deadline, ret_nreset, why);
+}
+
+bool
+sock_diag_reset_client(
+    const struct ip *client, uint16_t port, uid_t owner, struct moment deadline)
+{
+	const struct sweep sweep = { .ip = client,
+		.client_port = port,
+		.owner = owner,
+		.destroyer.fd = -1 };
+	unsigned nreset;
+
+	return port != 0 && run_sweep(sweep, deadline, &nreset, NULL);
 }
 
 struct visit {

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/types.h>
 
 #include "lib/ip.h"
 #include "lib/moment.h"
@@ -28,6 +29,11 @@ struct tcp_connection {
  */
 bool sock_diag_reset(const struct ip *ip, struct moment deadline,
     unsigned *ret_nreset, struct why *why);
+
+/* Resets the connection from this client's port, if its socket is the owner's.
+ * Returns false if the kernel cannot. */
+bool sock_diag_reset_client(const struct ip *client, uint16_t port, uid_t owner,
+    struct moment deadline);
 
 /* Lists existing connections, even after ip was removed from this host. Calls
  * each() while the list is read. Returns 0 or -errno. */

@@ -11,6 +11,7 @@
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
+#include "lib/why.h"
 
 /* clang-format off */
 /* pg_stat_activity hides the sessions of a dropped database or user. */
@@ -20,6 +21,7 @@
 	" application_name, coalesce(host(client_addr), 'local')"
 #define SENDS "sessionid in (select sessionid from pg_thread_wait_status" \
 	" where wait_status = 'flush data')"
+#define SENDERS CLIENTS " and pg_is_in_recovery() and " SENDS
 /* Every transaction holds a lock on its virtual id, even with track_activities
  * off. An idle session of the thread pool may show another one's pid. */
 #define SUSPECTS CLIENTS " and (" SENDS " or (state <> 'idle'" \
@@ -43,6 +45,7 @@ enum column {
 };
 
 struct threads {
+	unsigned n;
 	bool conflicts, uses_disk, sleeps, is_held;
 };
 
@@ -56,6 +59,7 @@ parse_thread_row(void *context, const char *const columns[])
 		return true;
 	if (!proc_stat_read(atoi(columns[0]), &stat))
 		stat.state = 'S';
+	threads->n++;
 	threads->conflicts |= strstr(columns[1], "recovery conflict") != NULL;
 	threads->uses_disk |=
 	    stat.state == 'D' || strcmp(columns[1], "wait io") == 0;
@@ -80,16 +84,17 @@ readers_observe_replay(struct session *session, struct moment deadline)
 		return REPLAY_WORKS;
 	if (threads.conflicts)
 		return REPLAY_CONFLICTS;
-	return threads.sleeps && !threads.uses_disk && !threads.is_held
-		   ? REPLAY_SLEEPS
-		   : REPLAY_WORKS;
+	if (!threads.sleeps || threads.uses_disk || threads.is_held)
+		return REPLAY_WORKS;
+	return threads.n > 1 ? REPLAY_MAY_SLEEP : REPLAY_SLEEPS;
 }
 
 /* Clients choose these texts, which go to logs and terminals. */
 static void
 copy_printable(char *to, size_t size, const char *text)
 {
-	snprintf(to, size, "%s", text == NULL || text[0] == '\0' ? "-" : text);
+	snprintf(to, size, "%.*s", (int)size - 1,
+	    text == NULL || text[0] == '\0' ? "-" : text);
 	for (; *to != '\0'; to++)
 		if (*to < ' ' || *to > '~')
 			*to = '?';
@@ -161,18 +166,41 @@ readers_end(struct session *session, struct moment deadline,
 	    COLUMNS + 1, parse_reader_row, ended, NULL);
 }
 
+static bool
+parse_unread_row(void *context, const char *const columns[])
+{
+	struct unread_clients *unread = context;
+	struct unread_client *client;
+
+	if (unread->n == UNREAD_CLIENTS_MAX || columns[1] == NULL)
+		return true;
+	client = &unread->clients[unread->n++];
+	snprintf(client->host, sizeof(client->host), "%s",
+	    columns[0] != NULL ? columns[0] : "");
+	client->port = (uint16_t)atoi(columns[1]);
+	return true;
+}
+
 /* Closes the connection if the session is blocked in send(), where openGauss
- * ignores a termination. NULL means all such sessions. */
+ * ignores a termination. NULL means all such sessions. If the server cannot do
+ * that, their clients are listed in *unread. */
 static void
 readers_disconnect(struct session *session, struct moment deadline,
-    const struct reader *reader)
+    const struct reader *reader, struct unread_clients *unread)
 {
-	(void)session_execute(session, deadline,
-	    limited(
-		"select pg_terminate_active_session_socket(pid, sessionid) " CLIENTS
-		" and pg_is_in_recovery() and " SENDS,
-		reader),
-	    NULL);
+	struct why why;
+
+	if (unread->n > 0 ||
+	    session_execute(session, deadline,
+		limited(
+		    "select pg_terminate_active_session_socket(pid, sessionid) " SENDERS,
+		    reader),
+		&why))
+		return;
+	copy_printable(unread->error, sizeof(unread->error), why.text);
+	(void)session_ask_once(session, deadline,
+	    limited("select host(client_addr), client_port " SENDERS, reader),
+	    2, parse_unread_row, unread, NULL);
 }
 
 /* An ordinary refusal is over by then, so it costs no further query. */
@@ -186,6 +214,8 @@ readers_disconnect(struct session *session, struct moment deadline,
  * end of its WAL. The latter outlasts an attempt to reach a dead primary. */
 #define SLEEP_MS        1000
 #define SLEEP_UNSURE_MS 4000
+/* How long one record may take with parallel redo. */
+#define SLEEP_PARALLEL_MS 15000
 /* Time for an ended session to exit, and then for replay to notice it. */
 #define EXIT_MS   2000
 #define NOTICE_MS 400
@@ -250,10 +280,13 @@ decide_stall_is_blocked(struct replay_stall *stall,
 	int64_t quiet_ms = moment_between_ms(stall->quiet_since, now);
 
 	stall->looked_at = now;
-	if (activity != REPLAY_SLEEPS) {
+	if (activity == REPLAY_WORKS || activity == REPLAY_CONFLICTS) {
 		stall->quiet_since = now;
 		return activity == REPLAY_CONFLICTS;
 	}
+	if (activity == REPLAY_MAY_SLEEP &&
+	    !moment_is_due(stall->since, SLEEP_PARALLEL_MS, now))
+		return false;
 	if (lsn_cmp(stall->replayed, stall->complete) < 0 &&
 	    !(is_needed && stall->receives))
 		return quiet_ms >= SLEEP_MS;
@@ -312,14 +345,14 @@ remedy(struct replay_watch *watch, struct session *session,
 	case STALL_WAIT:
 		break;
 	case STALL_DISCONNECT:
-		readers_disconnect(session, deadline, victim);
+		readers_disconnect(session, deadline, victim, &watch->unread);
 		break;
 	case STALL_END_VICTIM:
 		readers_end(session, deadline, victim, &watch->ended);
 		break;
 	case STALL_END_ALL:
 		readers_end(session, deadline, NULL, &watch->ended);
-		readers_disconnect(session, deadline, NULL);
+		readers_disconnect(session, deadline, NULL, &watch->unread);
 		break;
 	}
 }

@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "gauss/lsn.h"
+#include "lib/ip.h"
 #include "lib/moment.h"
 
 struct server_state;
@@ -36,11 +37,28 @@ struct readers {
 	struct reader named[READERS_NAMED_MAX];
 };
 
+#define UNREAD_CLIENTS_MAX 16
+
+/* Clients that do not read their result, and that the server has failed to
+ * disconnect. Releases such as 5.0.0 and 6.0.0 have no function for that. */
+struct unread_clients {
+	uint32_t n;
+	struct unread_client {
+		char host[IP_TEXT_MAX]; /* "": at the unix socket */
+		uint16_t port;
+	} clients[UNREAD_CLIENTS_MAX];
+	char error[160]; /* the server's */
+};
+
 /* What the threads that replay WAL are doing. */
 enum replay_activity {
 	REPLAY_WORKS,     /* also if it is paused or delayed, or unknown */
 	REPLAY_SLEEPS,    /* it waits for WAL, a buffer pin or a connection */
 	REPLAY_CONFLICTS, /* it waits for a transaction */
+	/* One of several threads sleeps. Idle workers do so too, and a thread
+	 * that waits for a worker may spin, so this can also be one long
+	 * record. */
+	REPLAY_MAY_SLEEP,
 };
 
 /*
@@ -103,8 +121,9 @@ enum stall_remedy decide_stall_remedy(struct replay_stall *stall,
 /* Begins as zeros for each run of the server. */
 struct replay_watch {
 	struct replay_stall stall;
-	struct readers suspects; /* none unless replay is blocked */
-	struct readers ended;    /* the caller empties it */
+	struct readers suspects;      /* none unless replay is blocked */
+	struct readers ended;         /* the caller empties it */
+	struct unread_clients unread; /* likewise, and resets them as root */
 };
 
 /* Call this after each session_state() of a standby. Ends readers only if

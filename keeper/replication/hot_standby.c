@@ -6,9 +6,11 @@
 #include <strings.h>
 
 #include "keeper/database.h"
+#include "keeper/keeper.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/upstream.h"
 #include "lib/log.h"
+#include "lib/sock_diag.h"
 
 /* A report may be this old when it arrives. */
 #define REPORT_AGE_MS 1500
@@ -187,6 +189,50 @@ hot_standby_consistency_tick(struct database *database, struct moment now)
 
 #define SESSION "session %" PRIu64 " (%s, %s, %s)"
 
+#define RESET_MS     2000
+#define LOG_AGAIN_MS 30000
+
+/* Runs in a child. The worker is not trusted, so only the sockets of the
+ * database's owner are reset. */
+static bool
+reset_unread(const void *subject)
+{
+	const struct database *database = subject;
+	const struct unread_clients *unread =
+	    &database->blocking_readers.unread;
+	struct moment deadline = moment_after(moment_now(), RESET_MS);
+	bool ok = true;
+
+	for (unsigned i = 0; i < unread->n; i++) {
+		struct ip client;
+
+		ok &= ip_parse(unread->clients[i].host, &client) &&
+		      sock_diag_reset_client(&client, unread->clients[i].port,
+			  database->observer.worker.instance.uid, deadline);
+	}
+	return ok;
+}
+
+static void
+on_unread_reset(void *context)
+{
+	struct database *database = context;
+	struct blocking_readers *readers = &database->blocking_readers;
+	struct moment now = keeper_now(database->keeper);
+
+	if (readers->resetter.is_done) {
+		log_warning(
+		    "%s: reset the connections of readers that do not read their result, which the server could not close: %s",
+		    database->name, readers->unread.error);
+	} else if (!moment_is_set(readers->logged_at) ||
+		   moment_is_due(readers->logged_at, LOG_AGAIN_MS, now)) {
+		log_error(
+		    "%s: neither the kernel nor the server can disconnect a reader that does not read its result, so end its client program: %s",
+		    database->name, readers->unread.error);
+		readers->logged_at = now;
+	}
+}
+
 void
 hot_standby_on_answer(
     struct database *database, const struct db_worker_answer *answer)
@@ -194,6 +240,12 @@ hot_standby_on_answer(
 	struct blocking_readers *readers = &database->blocking_readers;
 	const struct readers *ended = &answer->ended;
 
+	if (answer->unread.n > 0) {
+		readers->unread = answer->unread;
+		readers->resetter.may_be_left = true;
+		database->keeper->io->background_task_begin(&readers->resetter,
+		    reset_unread, database, on_unread_reset, database);
+	}
 	/* A session that is slow to exit is ended again. */
 	if (ended->n == 0 ||
 	    (ended->n == 1 && ended->named[0].id == readers->last.id &&

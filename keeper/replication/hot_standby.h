@@ -11,6 +11,7 @@
 
 #include "gauss/lsn.h"
 #include "gauss/sessions/replay_readers.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 
 struct database;
@@ -80,15 +81,20 @@ void hot_standby_consistency_tick(struct database *database, struct moment now);
  * them (gauss/sessions/replay_readers.h).
  */
 
-/* Ended sessions that the history does not name yet. */
 struct blocking_readers {
+	/* Ended sessions that the history does not name yet. */
 	uint32_t nended;
 	struct reader last;
 	uint64_t term; /* the standby's, when the first one was ended */
 	struct moment sent_at;
+	/* The connections that the keeper resets, because the server cannot. */
+	struct unread_clients unread;
+	struct background_task resetter;
+	struct moment logged_at;
 };
 
-/* Logs and remembers the sessions that an operation has ended. */
+/* Logs and remembers the sessions that an operation has ended, and resets
+ * the connections that it could not close. */
 void hot_standby_on_answer(
     struct database *database, const struct db_worker_answer *answer);
 

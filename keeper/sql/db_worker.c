@@ -110,6 +110,16 @@ check_readers(struct readers *readers)
 	}
 }
 
+static void
+check_unread(struct unread_clients *unread)
+{
+	if (unread->n > UNREAD_CLIENTS_MAX)
+		unread->n = 0;
+	for (unsigned i = 0; i < unread->n; i++)
+		UNTRUSTED_END_TEXT(unread->clients[i].host);
+	UNTRUSTED_END_TEXT(unread->error);
+}
+
 /*
  * Returns false if the answer is invalid. Otherwise all texts are terminated,
  * all counts are within their arrays, and enumerators of another release read
@@ -137,6 +147,7 @@ check_answer(struct db_worker_answer *answer, size_t size)
 	check_survey(&answer->survey);
 	check_readers(&answer->suspects);
 	check_readers(&answer->ended);
+	check_unread(&answer->unread);
 	return check_observation(&answer->seen);
 }
 

@@ -81,7 +81,8 @@ run_operation(struct operation_context *context,
 		answer->outcome = DB_WORKER_DONE;
 	answer->suspects = context->readers.suspects;
 	answer->ended = context->readers.ended;
-	context->readers.ended.n = 0;
+	answer->unread = context->readers.unread;
+	context->readers.ended.n = context->readers.unread.n = 0;
 }
 
 /* Leaves out the unused end. A keeper of an earlier release reads only as much
@@ -93,7 +94,8 @@ size_of_answer(const struct db_worker_request *request,
 	if (request->operation == DB_WORKER_REGION_READ ||
 	    request->operation == DB_WORKER_REGION_POST ||
 	    answer->suspects.n > 0 || answer->ended.n > 0 ||
-	    answer->fullest[0] != '\0' || answer->limits.locks != 0)
+	    answer->unread.n > 0 || answer->fullest[0] != '\0' ||
+	    answer->limits.locks != 0)
 		return sizeof(struct db_worker_answer);
 	return request->survey || request->operation == DB_WORKER_DRAIN
 		   ? DB_WORKER_ANSWER_SURVEYED

@@ -156,6 +156,7 @@ struct db_worker_answer {
 	struct readers suspects, ended;
 	char fullest[DISK_USAGE_MOUNT_MAX]; /* with the survey */
 	struct survey_limits limits;        /* likewise; since 0.7.0 */
+	struct unread_clients unread;       /* since 0.7.0 */
 };
 
 /* Sizes in releases before 0.3.0 and before 0.5.0. */

@@ -4,11 +4,13 @@ import json
 import os
 import re
 import subprocess
+from unittest import mock
 
 import pytest
 
 from tests.harness import database
 from tests.harness.kept import Kept
+from tests.lab.cluster import address
 
 pytestmark = pytest.mark.rotating
 
@@ -24,6 +26,7 @@ GO_ON = "/tmp/readers-go-on"
 class Readers(Kept):
 
     def setUp(self):
+        self.clients = {}
         self.stage.wait_whole()
         self.wait("both standbys count", self.stage.all_standbys_count)
         self.primary = self.stage.need_primary()
@@ -63,9 +66,9 @@ class Readers(Kept):
         return self.sql(node, "select sessionid from pg_stat_activity "
                         f"where application_name = '{name}' and {condition}")
 
-    def read(self, node, name, *statements, db="postgres"):
+    def read(self, node, name, *statements, db="postgres", psql=PSQL):
         """Returns the session's id once the last statement has begun.  Nothing reads the output."""
-        child = self.shell(node, name, f"exec {PSQL} -d {db}")
+        child = self.clients[name] = self.shell(node, name, f"exec {psql} -d {db}")
         child.stdin.write("\n".join(statements) + "\n")
         child.stdin.flush()
         last = statements[-1].split(";")[-2].strip()
@@ -145,6 +148,42 @@ class Readers(Kept):
         self.await_blocked(self.busy, deaf)
         self.survives(self.lose_primary(), f"{self.busy} ended session {deaf}")
 
+    def remove_the_function_that_disconnects(self):
+        """As in openGauss 6.0.0.  A real server's functions are built in."""
+        name = "pg_terminate_active_session_socket"
+        if database.is_double(self.lab):
+            self.write(f"alter function {name} rename to hidden")
+            self.addCleanup(lambda: self.sql(self.stage.need_primary(), f"alter function hidden rename to {name}"))
+        elif self.sql(self.primary, f"select 1 from pg_proc where proname = '{name}'"):
+            self.skipTest(f"this openGauss has {name}")
+
+    def test_the_kernel_disconnects_a_client_if_the_server_cannot(self):
+        self.remove_the_function_that_disconnects()
+        self.write(f"grant select on sales to {database.CLIENT_USER}")
+        psql = (f"env PGPASSWORD={database.PASSWORD} psql -XAtq -h {address(self.busy)} "
+                f"-p {database.PORT} -U {database.CLIENT_USER}")
+        pooled = self.read(self.busy, "pooled", "select 1;", psql=psql)
+        deaf = self.read(self.busy, "deaf", FLOOD.replace("10000", "100000"), psql=psql)
+        self.sql(self.primary, "truncate sales")
+        self.await_blocked(self.busy, deaf)
+        fault = self.lose_primary()
+        self.survives(fault, f"{self.busy} ended session {deaf}")
+        self.assertIn("reset the connections of readers", "".join(self.lab.logs([self.busy])))
+        if fault.new != self.busy:
+            self.assertEqual(self.sessions(self.busy, "pooled"), pooled)
+
+    @pytest.mark.release
+    def test_the_log_names_the_remedy_if_a_client_cannot_be_disconnected(self):
+        self.remove_the_function_that_disconnects()
+        deaf = self.read(self.busy, "deaf", FLOOD)
+        self.sql(self.primary, "truncate sales")
+        self.await_blocked(self.busy, deaf)
+        self.lab.power_off(self.primary)
+        self.addCleanup(self.stage.power_on, self.primary)
+        self.wait("the log says why", lambda: "end its client program" in "".join(self.lab.logs([self.busy])))
+        self.clients["deaf"].stdout.close()
+        self.stage.wait_server(lambda node: node != self.primary, "another node serves")
+
     @pytest.mark.release
     def test_readers_reconnect_at_once(self):
         self.lab.exec_(self.busy, "touch", GO_ON, check=True)
@@ -203,3 +242,13 @@ class Readers(Kept):
         self.assertEqual(self.sessions(self.busy, "innocent"), reader)
         self.lab.exec_(self.busy, "rmdir", path, check=True)
         self.stage.wait_server(lambda node: node != self.primary, "another node serves")
+
+
+@pytest.mark.real
+class ParallelRedo(Readers):
+    """The stand-in replays with one process."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.enterClassContext(mock.patch.dict(database.SETTINGS, recovery_max_workers=4))
+        super().setUpClass()

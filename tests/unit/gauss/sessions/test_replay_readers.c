@@ -99,6 +99,22 @@ sleep_before_complete_records_is_a_buffer_pin(void)
 }
 
 static void
+parallel_redo_gets_time_for_a_long_record(void)
+{
+	begin();
+	CHECK(!is_blocked_within(2000, REPLAY_MAY_SLEEP, false));
+	state.lsn.bytes++;
+	CHECK(!is_blocked_within(6000, REPLAY_MAY_SLEEP, false));
+	state.receiving = false;
+	CHECK(!is_blocked_within(6000, REPLAY_MAY_SLEEP, true));
+	replayed.bytes++;
+	CHECK(!is_blocked_within(14000, REPLAY_MAY_SLEEP, true));
+	CHECK(is_blocked_within(1300, REPLAY_MAY_SLEEP, true));
+	replayed.bytes++;
+	CHECK(is_blocked_within(1300, REPLAY_CONFLICTS, true));
+}
+
+static void
 a_standby_without_a_primary_is_not_blocked(void)
 {
 	begin();
@@ -126,5 +142,6 @@ CHECK_CASES(replay_that_advances_or_is_complete_costs_no_query,
     a_known_conflict_gets_no_second_grace, slow_replay_is_no_fault_of_readers,
     an_incomplete_last_record_ends_no_reader,
     sleep_before_complete_records_is_a_buffer_pin,
+    parallel_redo_gets_time_for_a_long_record,
     a_standby_without_a_primary_is_not_blocked,
     readers_are_ended_singly_and_then_together)
