@@ -97,7 +97,7 @@ class Takeover:
             speed.limit(crowd.last_error() - begun, within_s, "the last client's wait")
 
     def await_last_round(self):
-        assert eventually(lambda: not self.new.processes("vip-reset"))
+        assert eventually(lambda: not self.new.processes("vip-reset"), 20)
 
 
 @pytest.fixture
@@ -185,7 +185,7 @@ def test_a_network_that_loses_the_first_packets_gets_them_again(takeover, a, b, 
     a.ip("neigh", "replace", crowd.ends[0][0], "lladdr", b.mac(), "dev", "eth0")
     drop(b, "tcp flags & fin == fin counter")
     drop(b, "")
-    takeover.start(address, announcements=10)
+    takeover.start(address, announcements=12)
     assert eventually(lambda: "packets 0 " not in sh(*b.inside("nft", "list ruleset")))
     assert crowd.count_open() == 3 and b.neighbour(address) != a.mac()
     sh(*b.inside("nft", "delete table netdev switch"))
@@ -198,7 +198,7 @@ def test_a_new_connection_from_the_same_port_survives(takeover, a, b, address):
         sh(*host.inside("nft", FIREWALL))
     old = takeover.connect(b, address, count=1)
     takeover.fail(address, old.ends)
-    takeover.check_ends(old, announcements=10)
+    takeover.check_ends(old, announcements=12)
     old.end()
     new = takeover.connect(b, address, count=1, own_port=old.ends[0][1])
     capture = Capture(b, f"tcp and src host {address}")

@@ -27,6 +27,7 @@
 #include "keeper/record/pause.h"
 #include "keeper/record/region.h"
 #include "keeper/record/store.h"
+#include "keeper/tcp/tcp_transfer.h"
 #include "qdevice/peer_message.h"
 #include "tests/compat/samples_nodes.h"
 #include "tests/compat/samples_texts.h"
@@ -492,6 +493,52 @@ repeat_path_probe(const unsigned char *bytes, size_t n, unsigned char *buf)
 		   : 0;
 }
 
+static struct tcp_list sample_connections;
+static struct tcp_transfer sample_transfer;
+
+static size_t
+write_connections(unsigned char *buf)
+{
+	static const struct tcp_entry entries[] = {
+		{ { 192, 0, 2, 7 }, 5432, 40000, 0 },
+		{ { 192, 0, 2, 7 }, 5432, 40001, 0 },
+		{ { 198, 51, 100, 9 }, 15400, 1024, 0 },
+	};
+
+	(void)ip_parse("192.0.2.1", &sample_connections.address);
+	sample_connections.nleft_out = 70000;
+	sample_connections.n = sizeof(entries) / sizeof(entries[0]);
+	memcpy(sample_connections.entries, entries, sizeof(entries));
+	return tcp_list_put(buf, SAMPLE_MAX, &sample_connections);
+}
+
+static size_t
+repeat_connections(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	return tcp_list_get(bytes, n, &sample_connections)
+		   ? tcp_list_put(buf, SAMPLE_MAX, &sample_connections)
+		   : 0;
+}
+
+static size_t
+write_connections_piece(unsigned char *buf)
+{
+	sample_transfer.size =
+	    (uint32_t)write_connections(sample_transfer.bytes);
+	sample_transfer.ndone = 0;
+	return tcp_transfer_put(&sample_transfer, buf, SAMPLE_MAX);
+}
+
+static size_t
+repeat_connections_piece(
+    const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	if (!tcp_transfer_get(&sample_transfer, bytes, n))
+		return 0;
+	sample_transfer.ndone = 0;
+	return tcp_transfer_put(&sample_transfer, buf, SAMPLE_MAX);
+}
+
 static size_t
 repeat_link(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
@@ -893,6 +940,9 @@ static const struct sample samples[] = {
 	{ "pooler.order", write_pooler_order, repeat_pooler_order },
 	{ "pooler.packet", write_pooler_message, repeat_pooler_message },
 	{ "limits-report.packet", write_limits_report, repeat_report },
+	{ "connections-192.0.2.1", write_connections, repeat_connections },
+	{ "connections.packet", write_connections_piece,
+	    repeat_connections_piece },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))
