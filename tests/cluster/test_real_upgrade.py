@@ -52,8 +52,7 @@ class RealReleases(Upgrading, unittest.TestCase):
 
     def step_the_upgrade_is_finished_and_committed(self):
         self.upgrade("--apply")
-        self.upgrade("--commit")
-        self.assert_servers(NEW, 0, True)
+        self.commit_and_restart_by_hand(OLD, NEW)
 
     def step_the_catalog_has_the_new_objects(self):
         self.execute("create database fresh")

@@ -4,7 +4,7 @@ import unittest
 
 import pytest
 
-from tests.harness import database, releases
+from tests.harness import releases
 from tests.harness.created import Created
 from tests.harness.releases import ARCHIVE, NEW, NEW_TABLE, NEW_TYPE, OLD
 from tests.harness.stage import Stage
@@ -34,6 +34,55 @@ class Pair(Upgrading, unittest.TestCase):
         self.assert_no_loss()
 
 
+class OldNumber(Upgrading, unittest.TestCase):
+    def test_a_restart_by_hand_keeps_the_new_formats(self):
+        self.begin(self.enterContext(Stage(nodes=2)))
+        self.unpack(releases.make(f"{self.lab.state}/later"))
+        self.assertIn(f"WARNING: GaussHA does not know what the step from {OLD} to {NEW} needs",
+                      self.upgrade("--apply"))
+        self.commit_and_restart_by_hand(OLD, NEW)
+        self.assert_no_loss()
+
+
+class Refusals(Upgrading, unittest.TestCase):
+    def test_a_step_that_cannot_work_does_not_begin(self):
+        self.begin(self.enterContext(Stage(nodes=2)))
+        self.path = f"{self.lab.state}/archive"
+        run_steps(self)
+
+    def step_the_archive_must_be_later_and_have_a_working_gsql(self):
+        for reason, options in (("was published before", {"release": "7.0.0-RC1", "number": 93042}),
+                                ("the new gsql does not start", {"changed": {"./bin/gsql": b""}})):
+            releases.deliver(self.lab, releases.make(self.path, **options), ["n1"])
+            self.assert_refused(reason, "--archive", ARCHIVE)
+
+    def step_chown_is_advised_only_for_a_path_that_root_controls(self):
+        def advice(setup):
+            return self.run_on(
+                "n1", "unshare", "--mount", "sh", "-ec",
+                f"mkdir -p /run/opt; mount -t tmpfs -o mode=755 opt /run/opt; cd /run/opt; "
+                f"cp -a {INSTALLATION} .; chmod u-w openGauss; {setup}; "
+                f"mount --bind . /opt; gaussha upgrade --archive {ARCHIVE}", status=1)
+        self.assertIn(f"run chown -R omm: {INSTALLATION}/", advice("true"))
+        said = advice("mv openGauss 'app; x'; ln -s 'app; x' openGauss; chown -h omm . openGauss")
+        self.assertIn("do not change it as root", said)
+        self.assertNotRegex(said, "chown|app; x")
+
+    def step_mot_tables_prevent_the_step_to_7(self):
+        self.unpack(releases.make(self.path, release="7.0.0", number=93060))
+        self.execute("create database shop")
+        self.execute("create foreign data wrapper mot_fdw",
+                     "create server mot_server foreign data wrapper mot_fdw",
+                     "create foreign table public.cart (i int) server mot_server", name="shop")
+        self.assert_refused("the database shop has the MOT table public.cart", "--apply")
+        self.execute("drop foreign table public.cart", name="shop")
+        self.execute("alter database shop allow_connections false")
+        self.assert_refused("shop cannot be searched for MOT tables", "--apply")
+        self.execute("alter database shop allow_connections true")
+        self.assert_servers(OLD, 0, False)
+        self.assertIn("Add --apply to upgrade", self.upgrade())
+
+
 class ThreeNodes(Upgrading, unittest.TestCase):
     def test_an_upgrade_is_refused_undone_interrupted_and_committed(self):
         self.begin(self.enterContext(Stage()))
@@ -41,9 +90,6 @@ class ThreeNodes(Upgrading, unittest.TestCase):
 
     def archive(self, **options):
         return releases.make(f"{self.lab.state}/archive", **options)
-
-    def own(self, node, line):
-        return self.lab.exec_(node, "sh", "-ec", line, user=database.OWNER, check=True).stdout
 
     def step_bad_archives_leave_nothing(self):
         before = self.own("n1", f"ls -A {INSTALLATION}")

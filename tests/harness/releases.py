@@ -56,12 +56,12 @@ def pack_scripts():
         for kind, number, text in SCRIPTS for scope in ("maindb", "otherdb")})
 
 
-def make(path, release="6.0.3", number=NEW, layout=ALL):
-    """Returns the path."""
+def make(path, release="6.0.3", number=NEW, layout=ALL, changed=None):
+    """Returns the path.  changed has contents by name, which replace files of the programs."""
     home = f"{CHECKOUT}/build/double"
     name = f"openGauss-{LITE if layout == LITE else SERVER}-{release}"
     version = {"./version.cfg": f"{name}\n{number / 1000:.3f}\n0123abcd\nrelease\n".encode()}
-    files = {"./share/postgresql/postgres.bki": BKI.encode()}
+    files = {"./share/postgresql/postgres.bki": BKI.encode(), **(changed or {})}
     scripts = {"upgrade_sql.tar.gz": pack_scripts()}
     if layout == LITE:
         content = pack("gz", {f"./{name}.bin": pack("gz", files, home), **version, **scripts})

@@ -9,6 +9,7 @@ from tests.lab.cluster import INSTALLATION, LabError
 LONG_S, UPGRADE_S = 300, 1800
 UPGRADE = ("gaussha", "upgrade", "--yes", "--timeout", str(LONG_S))
 STORE = f"{INSTALLATION}/gaussha-upgrade"
+OPTS, OM_VERSION = f"{database.DATADIR}/postmaster.opts", f"{INSTALLATION}/bin/upgrade_version"
 
 
 class Upgrading:
@@ -28,6 +29,10 @@ class Upgrading:
         print(f"{node}: {' '.join(words)}\n{said}", flush=True)
         self.assertEqual(done.returncode, status, said)
         return said
+
+    def own(self, node, line):
+        return self.lab.exec_(node, "sh", "-ec", line, user=database.OWNER, timeout=LONG_S,
+                              check=True).stdout
 
     def upgrade(self, *options, node="n1"):
         return self.run_on(node, *UPGRADE, *options)
@@ -80,6 +85,39 @@ class Upgrading:
         self.upgrade(option)
         self.assertEqual(self.term(), term + 1)
         self.stage.wait_answer(now_ms(), LONG_S)
+
+    def restart_by_hand(self, primary, *options):
+        """Follows doc/maintenance.md.  Returns the number with which the server then works."""
+        self.run_on(primary, "sh", "-ec", "gaussha pause; pcs resource unmanage db --monitor")
+        database.finish("gs_ctl restart", {primary: database.own(
+            self.lab, primary, "gs_ctl", "restart", "-D", database.DATADIR, "-M", "primary",
+            *options)}, LONG_S)
+        self.stage.wait(lambda: self.lab.attribute(primary, "master-db") == "1000", LONG_S,
+                        "Pacemaker knows the primary again")
+        self.run_on(primary, "sh", "-ec", "pcs resource manage db --monitor; gaussha resume")
+        self.stage.wait_whole(LONG_S)
+        return int(database.sql(self.lab, primary, "select working_version_num()"))
+
+    def commit_and_restart_by_hand(self, old, new):
+        """The commit removes the old number.  If it is there all the same, as after a commit by
+        0.6.0, the monitor removes it, and check reports a server that has started with it."""
+        def has_old_number(node):
+            return str(old) in self.own(node, f"cat {OPTS} {OM_VERSION}").replace(".", "")
+        primary = self.stage.need_primary()
+        as_gs_om = f"printf '%s\\n' 5.0.3 {old / 1000:.3f} 0123abcd >{OM_VERSION}"
+        for node in self.stage.names:
+            self.own(node, f"grep {old} {OPTS}; {as_gs_om}")
+        self.upgrade("--commit")
+        self.assertEqual(list(filter(has_old_number, self.stage.names)), [])
+        self.assertEqual(self.restart_by_hand(primary), new)
+
+        self.own(primary, as_gs_om)
+        self.assertEqual(self.restart_by_hand(primary, "-o", f"-u {old}"), old)
+        self.stage.wait(lambda: not has_old_number(primary), LONG_S, "the monitor has tidied up")
+        self.assertIn(f"works with the old number {old}", self.findings())
+        self.run_on(primary, "gaussha", "restart", "db", "--timeout", str(LONG_S))
+        self.assert_servers(new, 0, True)
+        self.assertNotIn("old number", self.findings())
 
     def boot_node(self, node):
         """A fencing that was still pending may switch it off again.  The node itself is asked
