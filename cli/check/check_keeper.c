@@ -559,10 +559,13 @@ check_filters(const struct check_facts *facts, struct findings *findings)
 
 		if (!decide_check_database_has_filter(wanted)) {
 			if (filter->trouble[0] != '\0')
-				findings_add(findings, SEVERITY_FAULT,
-				    filter->database,
-				    "replication_access may have no full effect on %s: %s",
-				    filter->node, filter->trouble);
+				findings_set_remedy(
+				    findings_add(findings, SEVERITY_FAULT,
+					filter->database,
+					"replication_access may have no full effect on %s: %s",
+					filter->node, filter->trouble),
+				    "on %s: nft list tables   # without rules the database does not start again",
+				    filter->node);
 			continue;
 		}
 		if (strcmp(filter->rules, wanted) == 0 &&
@@ -577,7 +580,7 @@ check_filters(const struct check_facts *facts, struct findings *findings)
 			: "the keeper has not set the rules yet");
 		if (strcmp(filter->rules, wanted) != 0)
 			findings_set_remedy(finding,
-			    "on %s: nft list tables; ss -ltnp   # is nftables there? who listens at the port?",
+			    "on %s: nft list tables; ss -ltnp   # is nftables there? who listens at the port? without rules the database does not start again",
 			    filter->node);
 	}
 }

@@ -529,7 +529,7 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 	shell_words_path(copy->datadir, quoted);
 	if (process_runs_server(copy))
 		return why_fail(why,
-		    "a server with other settings runs in %.200s: run gaussha copy close %s",
+		    "a server with other settings runs in %.200s, and may admit other users: run gaussha copy close %s",
 		    copy->datadir, quoted);
 	return kept_directory_relink(copy, why) &&
 	       instance_remove_signal_files(copy, why) &&

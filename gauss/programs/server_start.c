@@ -114,7 +114,7 @@ await_filter(
 	while (!is_filtered(ports, until)) {
 		if (moment_left_ms(until, moment_now()) == 0)
 			return why_fail(why,
-			    "the packet filter does not close the ports %u and %u, so the server is not started: check that gausshad runs and nft works on this node",
+			    "the packet filter does not close the ports %u and %u, so the server is not started: check that gausshad runs and nft works on this node, or turn the filter off with local_access=all replication_access=all",
 			    ports->port, ports->port + 1);
 		if (ports->request_rules != NULL &&
 		    !moment_is_recent(requested_at, REQUEST_MS, moment_now())) {

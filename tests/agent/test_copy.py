@@ -42,3 +42,15 @@ def test_a_copy_that_would_listen_is_not_started(bed):
     assert status == 1
     assert f"could reach it by TCP: line 1 of {bed.path(COPY)}/site.conf" in output
     assert bed.servers_in(COPY) == []
+
+
+def test_a_copy_that_an_earlier_release_opened_must_be_closed_first(bed):
+    bed.ok(f"touch {COPY}/site.conf; gaussha copy open {COPY} && gaussha copy close {COPY}")
+    bed.ok(f"""sed -i "s/^listen_addresses = ' '/listen_addresses = '127.0.0.1'/" {COPY}/postgresql.conf""")
+    bed.ok(f"gs_ctl start -D {bed.path(COPY)} -l log")
+    assert ":25400" in tcp_listeners()
+    output, status = bed.shell(f"gaussha copy open {COPY}")
+    assert status == 1
+    assert "may admit other users: run gaussha copy close" in output
+    bed.ok(f"gaussha copy close {COPY} && gaussha copy open {COPY}")
+    assert tcp_listeners() == ""

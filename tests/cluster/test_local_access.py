@@ -384,6 +384,13 @@ class Starts(Case):
         self.on("umount -l $(which nft)")
         self.stage.wait_whole(180)
 
+    def step_a_restart_has_a_new_port_closed(self):
+        self.on(f"gs_guc set -D {database.DATADIR} -c port=15500", database.OWNER)
+        self.lab.exec_(self.standby, "gaussha", "restart", "--node", self.standby, "--timeout", "5", timeout=100)
+        self.lab.wait_until(lambda: ":15500 " in self.on("ss -ltn"), 60, "the server has the new port")
+        self.assertIn("dport 15500-15501", self.rules(self.standby))
+        self.assertNotIn("does not close the ports 15500", "".join(self.lab.logs([self.standby])))
+
 
 class Deleted(Case):
     def test_the_filter_goes_with_the_resource(self):
