@@ -72,6 +72,7 @@ static const struct json_row node_rows[] = {
 	JSON_VALUE_ROW(status_node, inconsistent),
 	JSON_VALUE_ROW(status_node, could_serve),
 	JSON_OBJECT_ROW(status_node, defect, status_defect),
+	JSON_VALUE_ROW(status_node, started_without),
 	JSON_VALUE_ROW(status_node, application_name),
 	JSON_VALUE_ROW(status_node, address),
 	JSON_VALUE_ROW(status_node, peers),
@@ -335,9 +336,18 @@ static const struct json_row history_promotion_rows[] = {
 static const struct json_table history_promotion_table =
     JSON_TABLE(history_promotion, history_promotion_rows);
 
+static const struct json_row history_fallback_rows[] = {
+	JSON_VALUE_ROW(history_fallback, when),
+	JSON_VALUE_ROW(history_fallback, node),
+	JSON_VALUE_ROW(history_fallback, settings),
+};
+static const struct json_table history_fallback_table =
+    JSON_TABLE(history_fallback, history_fallback_rows);
+
 static const struct json_row history_database_rows[] = {
 	JSON_VALUE_ROW(history_database, name),
 	JSON_LIST_ROW(history_database, promotions, history_promotion),
+	JSON_LIST_ROW(history_database, fallbacks, history_fallback),
 };
 static const struct json_table history_database_table =
     JSON_TABLE(history_database, history_database_rows);

@@ -76,6 +76,7 @@ struct status_node {
 	const char *lsn;
 	bool inconsistent, could_serve;
 	struct status_defect defect;
+	const char *started_without; /* settings of gaussha set, or "" */
 
 	/* Replication. */
 	const char *application_name;
@@ -277,10 +278,17 @@ struct history_promotion {
 	const char *from, *to, *lsn, *cause;
 };
 
+struct history_fallback {
+	const struct history_fallback *next;
+	int64_t when;
+	const char *node, *settings;
+};
+
 struct history_database {
 	const struct history_database *next;
 	const char *name;
 	const struct history_promotion *promotions;
+	const struct history_fallback *fallbacks;
 };
 
 struct history_fencing {

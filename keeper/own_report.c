@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/own_report.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -27,6 +28,7 @@
 #include "keeper/report_code.h"
 #include "lib/log.h"
 #include "lib/text.h"
+#include "lib/wire.h"
 
 /* A start may fail before the agent can register the database. */
 #define READ_MS 2000
@@ -60,6 +62,21 @@ log_defect(const struct database *database, const struct defect *defect)
 	log_warning("%s: %s", database->name, why.text);
 }
 
+static void
+read_fallback(const struct database *database, struct fallback *ret_fallback)
+{
+	const struct keeper *keeper = database->keeper;
+	unsigned char bytes[FALLBACK_BYTES_MAX];
+	char name[NAME_MAX];
+	ssize_t n;
+
+	snprintf(name, sizeof(name), FALLBACK_FILE, database->name);
+	n = keeper->io->small_file_read_head(
+	    keeper->run_directory, name, (char *)bytes, sizeof(bytes));
+	fallback_get(&(struct wire_in){ bytes, n < 0 ? 0 : (size_t)n, 0, true },
+	    ret_fallback);
+}
+
 void
 own_defect_read(struct database *database, struct moment now)
 {
@@ -81,7 +98,9 @@ own_defect_read(struct database *database, struct moment now)
 		own->had_it_as_standby = false;
 	}
 	own->defect = file.worst;
+	read_fallback(database, &own->fallback);
 	own->read_at = now;
+	own->read_for = database->observer.pid;
 }
 
 void
@@ -89,7 +108,8 @@ own_defect_tick(struct database *database, struct moment now)
 {
 	struct own_defect *own = &database->own_defect;
 
-	if (moment_between_ms(own->read_at, now) >= READ_MS)
+	if (moment_between_ms(own->read_at, now) >= READ_MS ||
+	    own->read_for != database->observer.pid)
 		own_defect_read(database, now);
 	own->had_it_as_standby |= database->own.role == ROLE_STANDBY;
 }
@@ -180,6 +200,9 @@ add_more(const struct database *database, struct report *report)
 	strcpy(report->fullest, observer->fullest);
 	report->limits = observer->limits;
 	report->defect = database->own_defect.defect;
+	report->fallback = database->own_defect.fallback;
+	if (!report->answered)
+		report->fallback.lacking[0] = '\0';
 	report->knows_electors = true;
 	report->region = region_bits(database, report);
 	report->access = database->access;

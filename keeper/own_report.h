@@ -7,8 +7,10 @@
 #define KEEPER_OWN_REPORT_H
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 #include "gauss/defect.h"
+#include "gauss/fallback.h"
 #include "lib/moment.h"
 
 struct database;
@@ -24,7 +26,10 @@ struct own_defect {
 	struct moment since; /* when this kind was first seen */
 	bool had_it_as_standby;
 	struct moment silent_since; /* of the quorum device; 0: it is not */
+	struct fallback
+	    fallback; /* the agent's notice, which is read with it */
 	struct moment read_at;
+	pid_t read_for; /* the server at that time */
 };
 
 /* Call this at each registration. */

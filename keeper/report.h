@@ -13,6 +13,7 @@
 
 #include "gauss/db_state.h"
 #include "gauss/defect.h"
+#include "gauss/fallback.h"
 #include "gauss/lsn.h"
 #include "gauss/survey.h"
 #include "keeper/firewall/access_proof.h"
@@ -199,6 +200,7 @@ struct report {
 	struct defect defect;               /* why this node could not serve */
 	char fullest[DISK_USAGE_MOUNT_MAX]; /* of survey.used_percent */
 	struct survey_limits limits;        /* since 0.7.0 */
+	struct fallback fallback;
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

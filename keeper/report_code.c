@@ -199,6 +199,9 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(survey.conf_mark, 2), .is_optional = true },
 	/* since 0.7.0 */
 	{ NULL, NUMBER(limits.locks_followed, 4), .is_optional = true },
+	{ "started_without", TEXT(fallback.lacking), .is_optional = true },
+	{ NULL, NUMBER(fallback.last_s, 8), .is_optional = true },
+	{ NULL, TEXT(fallback.last), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

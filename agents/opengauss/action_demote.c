@@ -10,6 +10,7 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
+#include "agents/opengauss/trial_start.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/client.h"
 #include "keeper/api/params.h"
@@ -152,6 +153,7 @@ action_demote(const void *params, const struct call *call, struct why *why)
 			log_info("The primary is dead: it is started as a "
 				 "standby");
 			count_restart(&observer, &facts);
+			trial_start_count_failure(&observer, false);
 		}
 		status = launch_restart(
 			     &observer, LAUNCH_HANDED, call->deadline, why)

@@ -15,6 +15,7 @@
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
 #include "agents/opengauss/saved_state.h"
+#include "agents/opengauss/trial_start.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/upgrade.h"
@@ -232,6 +233,19 @@ repair_standby(struct observer *observer, const struct call *call,
 		rebuild_if_needed(observer, call, facts, health, why);
 }
 
+static void
+watch_trial(const struct observer *observer, const struct facts *facts,
+    enum ocf_status status)
+{
+	if (facts->disk.trouble != DISK_SOUND)
+		return;
+	if (facts->answers)
+		trial_start_update(observer, facts->pid);
+	else if (status == OCF_NOT_RUNNING || status == OCF_ERR_GENERIC ||
+		 status == OCF_FAILED_PROMOTED)
+		trial_start_count_failure(observer, false);
+}
+
 static enum ocf_status
 monitor(struct observer *observer, const struct call *call, struct why *why)
 {
@@ -264,6 +278,8 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
+	if (!call->probe)
+		watch_trial(observer, &facts, health.status);
 	repair_standby(observer, call, &facts, &health, why);
 	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND) {
 		queued_changes_start(observer->resource, call->deadline);

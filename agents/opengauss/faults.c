@@ -30,6 +30,7 @@
 #include "lib/child.h"
 #include "lib/log.h"
 #include "lib/moment.h"
+#include "lib/run_file.h"
 #include "lib/why.h"
 
 #define BLOCK_BYTES 512 /* of st_blocks, on any file system */
@@ -308,7 +309,7 @@ faults_probe_disk(const struct observer *observer, struct moment deadline,
 	*ret_disk = (struct disk_facts){ .trouble = DISK_SOUND };
 	/* The child inherits the lock, so no other check can start before it
 	 * exits. */
-	lock = saved_state_lock_file(observer->resource, "probe",
+	lock = run_file_lock(observer->resource, "probe",
 	    moment_earlier(until, moment_after(now, OTHERS_MS)));
 	if (lock < 0) {
 		if (errno != EWOULDBLOCK)

@@ -17,6 +17,7 @@
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/server_log.h"
+#include "agents/opengauss/trial_start.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/lone_run.h"
@@ -446,8 +447,14 @@ follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
 		   upgrade_store_set_mode(instance, upgrade, deadline, why));
 }
 
-bool
-launch(struct observer *observer, enum launch_until until,
+enum attempt {
+	ATTEMPT_DONE,
+	ATTEMPT_FAILED,
+	ATTEMPT_NOT_MADE, /* so no setting is the cause */
+};
+
+static enum attempt
+attempt_start(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment before = moment_after(deadline, -MARGIN_MS);
@@ -461,14 +468,11 @@ launch(struct observer *observer, enum launch_until until,
 	struct timespec begun;
 	bool up;
 
-	/* Clients wait for a demote, so it leaves this to the next monitor. */
-	if (until != LAUNCH_HANDED)
-		queued_changes_apply(observer->resource, before);
 	if (!reopen_instance(observer, why) ||
 	    !examination_allows_start(observer, before, why) ||
 	    !follow_upgrade(&observer->instance, upgrade, before, why) ||
 	    !prepare_start(observer, before, why))
-		return false;
+		return ATTEMPT_NOT_MADE;
 	remember_start(observer, role);
 	environment_find(observer);
 	make_directories(observer, &missing);
@@ -479,10 +483,10 @@ launch(struct observer *observer, enum launch_until until,
 	if (!gs_ctl_begin_start(&observer->instance, &ports, role,
 		upgrade_state_keeps_old_formats(upgrade) ? upgrade.from : 0,
 		before, &child, why))
-		return false;
+		return ATTEMPT_NOT_MADE;
 	if (until == LAUNCH_HANDED) {
 		remember_gs_ctl(observer, &child);
-		return true;
+		return ATTEMPT_DONE;
 	}
 	up = await_up(observer, until, &child, &begun, before, why);
 	/* gs_ctl still waits for the server, and holds a lock meanwhile. */
@@ -497,7 +501,56 @@ launch(struct observer *observer, enum launch_until until,
 	if (!params_are_lite(observer->params) && (!up || until == LAUNCH_UP))
 		(void)lone_run_check(
 		    &observer->instance, observer->resource, NULL);
-	return up;
+	return up ? ATTEMPT_DONE : ATTEMPT_FAILED;
+}
+
+/* Call this after trial_start_undo(). A server that has only begun may not have
+ * read its file yet, so a monitor writes the changes back. */
+static bool
+start_with_former_values(struct observer *observer, enum launch_until until,
+    struct moment deadline, struct why *why)
+{
+	pid_t pid;
+
+	if (attempt_start(observer, until, deadline, why) != ATTEMPT_DONE) {
+		trial_start_update(observer, 0);
+		return false;
+	}
+	if (until == LAUNCH_UP &&
+	    process_find(&observer->instance, &pid) == PROCESS_RUNNING)
+		trial_start_update(observer, pid);
+	return true;
+}
+
+bool
+launch(struct observer *observer, enum launch_until until,
+    struct moment deadline, struct why *why)
+{
+	struct moment halfway = moment_share(deadline, moment_now(), 50);
+	enum attempt attempt;
+	pid_t pid;
+
+	/* A power cut may have left the former values in the file. */
+	trial_start_update(observer, 0);
+	/* Clients wait for a demote, so it leaves this to the next monitor. */
+	if (until != LAUNCH_HANDED)
+		queued_changes_apply(
+		    observer->resource, moment_after(deadline, -MARGIN_MS));
+	if (!trial_start_begin(observer) && trial_start_undo(observer))
+		return start_with_former_values(observer, until, deadline, why);
+	/* This attempt gets all the time, because a slow start may need it. */
+	attempt = attempt_start(observer, until, deadline, why);
+	if (attempt != ATTEMPT_FAILED)
+		return attempt == ATTEMPT_DONE;
+	if (moment_left_ms(halfway, moment_now()) == 0 ||
+	    process_find(&observer->instance, &pid) != PROCESS_ABSENT) {
+		trial_start_count_failure(observer, true);
+		return false;
+	}
+	if (!trial_start_undo(observer))
+		return false;
+	log_warning("With the new values, %s", why->text);
+	return start_with_former_values(observer, until, deadline, why);
 }
 
 /* Percentage of the time reserved for the start after the stop. */

@@ -28,7 +28,8 @@ enum launch_until {
  * true as soon as it is a running standby, or has been in recovery for a
  * moment. It does not wait for the end of the recovery, because Pacemaker
  * promotes another node only after this action. If the server does not come up,
- * stops it, sets *why to the server's own message, and returns false.
+ * stops it, sets *why to the server's own message, and returns false. Before
+ * that it tries without the latest changes of gaussha set: trial_start.h.
  */
 bool launch(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why);

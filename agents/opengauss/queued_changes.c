@@ -5,10 +5,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agents/opengauss/saved_state.h"
 #include "gauss/files/small_file.h"
 #include "lib/log.h"
 #include "lib/run.h"
+#include "lib/run_file.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
@@ -34,7 +34,7 @@ prepare_run(const char *resource, struct moment deadline, struct run *ret_run)
 	pacemaker_change_prefix(resource, node, prefix);
 	if (strstr(cib, prefix) == NULL)
 		return false;
-	fd = saved_state_lock_file(resource, "change-request", moment_now());
+	fd = run_file_lock(resource, "change-request", moment_now());
 	if (fd < 0)
 		return false;
 	*ret_run = (struct run){ .argv = argv,

@@ -2,7 +2,6 @@
 #include "agents/opengauss/saved_state.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <poll.h>
@@ -10,61 +9,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "agents/opengauss/faults.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
-
-/* Interval between attempts to lock. Locks are held for milliseconds, and there
- * is no event for their release. */
-#define TRY_AGAIN_MS 2
-
-/*
- * Only root may open these files: a lock that another user holds would make the
- * disk look hung.  Earlier releases could create them readable for all users.
- */
-static int
-open_file(const char *resource, const char *suffix)
-{
-	char path[PATH_MAX];
-	int fd;
-
-	if (resource[0] == '\0' || strchr(resource, '/') != NULL ||
-	    snprintf(path, sizeof(path), RUN_DIR "/%s.%s", resource, suffix) >=
-		(int)sizeof(path)) {
-		errno = EINVAL;
-		return -1;
-	}
-	if (own_directory_make(RUN_DIR) != 0)
-		return -1;
-	fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	if (fd >= 0)
-		(void)fchmod(fd, 0600);
-	return fd;
-}
-
-int
-saved_state_lock_file(
-    const char *resource, const char *suffix, struct moment deadline)
-{
-	int fd = open_file(resource, suffix);
-
-	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
-		if (errno == EWOULDBLOCK &&
-		    moment_left_ms(deadline, moment_now()) > 0) {
-			(void)poll(NULL, 0, TRY_AGAIN_MS);
-			continue;
-		}
-		close(fd);
-		errno = EWOULDBLOCK;
-		return -1;
-	}
-	return fd;
-}
+#include "lib/run_file.h"
 
 #define TEXT_MAX       1024
 #define SAVED_STATE_MS 200
@@ -202,7 +153,7 @@ saved_state_open(const char *resource, struct moment deadline,
 	ssize_t n;
 
 	memset(ret_file, 0, sizeof(*ret_file));
-	ret_file->fd = saved_state_lock_file(resource, "state", deadline);
+	ret_file->fd = run_file_lock(resource, "state", deadline);
 	if (ret_file->fd < 0)
 		return false;
 	n = pread(ret_file->fd, text, sizeof(text) - 1, 0);

@@ -23,15 +23,6 @@
 
 #define RUN_DIR OWN_DIRECTORY_RUN
 
-/*
- * Opens RUN_DIR/<resource>.<suffix> for reading and writing, creates it if
- * needed, and locks it until the process closes the descriptor or exits.
- * Returns -1 and sets errno on failure, EWOULDBLOCK if another process still
- * has the lock at the deadline.
- */
-int saved_state_lock_file(
-    const char *resource, const char *suffix, struct moment deadline);
-
 struct saved_state_file {
 	int fd; /* -1: nothing can be stored */
 	struct memory memory;

@@ -285,6 +285,30 @@ can_switch(const struct arguments *arguments, const struct selection *selection,
 	    arguments->node);
 }
 
+/* An upgrade continues in any case, because gaussha set is refused until it has
+ * ended. */
+static bool
+has_new_settings(const char *command, const char *database, const char *name,
+    struct why *why)
+{
+	const struct status_node *node;
+	struct selection selection;
+	bool ok;
+
+	if (strcmp(command, "upgrade") == 0)
+		return true;
+	if (!selection_open(database, &selection, why))
+		return false;
+	node = status_lookup_node(selection.database, name);
+	ok = node == NULL || node->started_without[0] == '\0';
+	if (!ok)
+		why_set(why,
+		    "%s started only with the former values of %s, so no further node is restarted: find the cause in its log, and correct the value with gaussha set",
+		    name, node->started_without);
+	selection_close(&selection);
+	return ok;
+}
+
 static bool
 restart_all(const struct arguments *arguments, const char *command,
     const struct selection *selection, struct why *why)
@@ -305,11 +329,15 @@ restart_all(const struct arguments *arguments, const char *command,
 		return true;
 	for (unsigned i = 0; i < plan.nstandbys; i++)
 		if (!follow_task(selection->name, plan.standbys[i],
-			REQUEST_TASK_RESTART, "", arguments->timeout_s, why))
+			REQUEST_TASK_RESTART, "", arguments->timeout_s, why) ||
+		    !has_new_settings(
+			command, selection->name, plan.standbys[i], why))
 			return false;
 	return plan.primary[0] == '\0' ||
-	       restart_primary(
-		   arguments, command, selection->name, plan.primary, why);
+	       (restart_primary(
+		    arguments, command, selection->name, plan.primary, why) &&
+		   has_new_settings(
+		       command, selection->name, plan.primary, why));
 }
 
 bool

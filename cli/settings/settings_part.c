@@ -16,6 +16,7 @@
 #include "cli/items.h"
 #include "cli/settings/change.h"
 #include "cli/settings/change_queue.h"
+#include "cli/settings/former_values.h"
 #include "cli/settings/hba_edit.h"
 #include "cli/tool.h"
 #include "gauss/files/conf_change.h"
@@ -532,6 +533,34 @@ drop_superseded(const struct part *part, struct change *change)
 	change->n = n;
 }
 
+/* A failure does not stop the change, which the other nodes have made. */
+static void
+record_former_values(
+    const struct part *part, const struct change *change, bool is_rejected)
+{
+	const struct local_change *local = &part->local;
+	bool is_reloadable[CHANGE_ITEMS_MAX];
+	const struct former_facts facts = { .database = part->database,
+		.instance = &local->instance,
+		.conf = local->before,
+		.server_answers = local->nsettings > 0,
+		.is_rejected = is_rejected,
+		.is_reloadable = is_reloadable };
+	struct why why;
+
+	for (unsigned i = 0; i < change->n; i++) {
+		const struct server_setting *setting =
+		    local_change_setting(local, change->items[i].name);
+
+		is_reloadable[i] = setting != NULL &&
+				   strcmp(setting->context, "postmaster") != 0;
+	}
+	if (!former_values_record(change, &facts, &why))
+		syslog(LOG_WARNING,
+		    "%s: the values from before the change are not stored: %s",
+		    part->database, why.text);
+}
+
 /* Returns true if the change is settled, which includes its rejection.  A file
  * that is broken anyway gets the change, because other nodes have accepted it.
  */
@@ -552,12 +581,16 @@ apply_queued(struct part *part, struct change *change, bool may_be_edited,
 		verdict = LOCAL_REJECTED;
 	else if (strcmp(local->before, local->after) != 0)
 		verdict = local_change_try(local, change, why);
+	if (verdict == LOCAL_UNKNOWN)
+		return false;
+	if (change->kind == CHANGE_SET)
+		record_former_values(part, change, verdict == LOCAL_REJECTED);
 	if (verdict == LOCAL_REJECTED) {
 		syslog(LOG_WARNING, "%s: a queued change of %s is dropped: %s",
 		    part->database, change_file(change), why->text);
 		return true;
 	}
-	if (verdict == LOCAL_UNKNOWN || !local_change_write(local, change, why))
+	if (!local_change_write(local, change, why))
 		return false;
 	for (unsigned i = 0; i < change->n; i++)
 		syslog(LOG_NOTICE, "%s: changed %s in %s", part->database,
@@ -706,6 +739,8 @@ run_request(struct part *part, struct why *why)
 	    !local_change_edit(local, change, why))
 		return false;
 	describe_change(local, change);
+	if (strcmp(part->verb, "try") == 0 && change->kind == CHANGE_SET)
+		former_values_save_file(part->database, local->before);
 	if (strcmp(part->verb, "try") == 0)
 		return local_change_try(local, change, why) == LOCAL_ACCEPTED;
 	why_set(why, "its %s was edited at the same time, and lacks the change",

@@ -92,6 +92,26 @@ print_database(const struct history_database *database, FILE *out)
 }
 
 static void
+print_fallbacks(const struct history_fallback *fallback, FILE *out)
+{
+	enum { WHEN, NODE, SETTINGS, COUNT };
+	static const char *const titles[] = { "WHEN", "NODE", "SETTINGS" };
+	static struct table table;
+
+	if (fallback == NULL)
+		return;
+	fputs("\nlast starts with the values from before gaussha set:\n", out);
+	table_begin(&table, titles, COUNT);
+	for (; fallback != NULL; fallback = fallback->next) {
+		table_row(&table);
+		put_when(&table, WHEN, (time_t)fallback->when);
+		table_set(&table, NODE, "%s", fallback->node);
+		table_set(&table, SETTINGS, "%s", fallback->settings);
+	}
+	table_print(&table, out);
+}
+
+static void
 put_fencing(struct table *table, const struct history_fencing *fencing)
 {
 	table_row(table);
@@ -127,6 +147,7 @@ history_table_print(const struct keeper_history *history, FILE *out)
 		    "the keeper knows no database yet: an agent registers it when it is started");
 	for (; database != NULL; database = database->next) {
 		print_database(database, out);
+		print_fallbacks(database->fallbacks, out);
 		if (database->next != NULL)
 			fputc('\n', out);
 	}

@@ -95,6 +95,23 @@ line_end_of(const char *text)
 	return end != NULL && end > text && end[-1] == '\r' ? "\r\n" : "\n";
 }
 
+static ssize_t
+remove_assignment(
+    const char *text, const char *name, char *ret_text, size_t size)
+{
+	struct location location;
+	const char *rest;
+	int n;
+
+	find_assignment(text, name, &location);
+	if (location.begin == NULL)
+		return 0;
+	rest = location.end + (*location.end == '\r');
+	n = snprintf(ret_text, size, "%.*s%s", (int)(location.begin - text),
+	    text, rest + (*rest == '\n'));
+	return n > 0 && (size_t)n < size ? n : -1;
+}
+
 ssize_t
 conf_text_set(const char *text, const char *name, const char *value,
     char *ret_text, size_t size)
@@ -104,6 +121,8 @@ conf_text_set(const char *text, const char *name, const char *value,
 	size_t length = strlen(text);
 	int n;
 
+	if (value == NULL)
+		return remove_assignment(text, name, ret_text, size);
 	if (!conf_text_assignment(name, value, assignment))
 		return -1;
 	find_assignment(text, name, &location);
@@ -201,7 +220,7 @@ read_conf(const struct instance *instance, const char *name, const char *value,
 	if (conf->size >= 0)
 		return true;
 	return why_fail(
-	    why, "%.64s cannot be set to '%.128s' in %s", name, value, path);
+	    why, "%.64s cannot be set to its new value in %s", name, path);
 }
 
 /* Writes the new text into the existing file, for a postgresql.conf that is a

@@ -44,7 +44,8 @@ bool conf_text_assignment(const char *name, const char *value,
  *
  * The last assignment of a name takes effect in openGauss, and its own tools
  * change that one, so this function does too. If an include or a line that is
- * not understood follows it, a new assignment is added at the end.
+ * not understood follows it, a new assignment is added at the end. The value
+ * NULL removes the assignment that would be changed.
  */
 ssize_t conf_text_set(const char *text, const char *name, const char *value,
     char *ret_text, size_t size);

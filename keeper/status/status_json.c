@@ -452,6 +452,24 @@ print_fencing(struct json *json, const struct fencing *entry)
 	json_close(json, '}');
 }
 
+static void
+print_fallbacks(struct json *json, const struct peers *peers)
+{
+	json_open(json, "fallbacks", '[');
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct report *report = &peers->peer[i].report;
+
+		if (!peers->peer[i].has_report || report->fallback.last_s == 0)
+			continue;
+		json_open(json, NULL, '{');
+		json_number(json, "when", report->fallback.last_s);
+		json_text(json, "node", report->name);
+		json_text(json, "settings", report->fallback.last);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 size_t
 status_json_print_history(
     struct keeper *keeper, const char *database, char *text, size_t size)
@@ -470,6 +488,7 @@ status_json_print_history(
 		for (unsigned e = 0; e < one->history.n; e++)
 			print_promotion(&json, &one->history.entries[e]);
 		json_close(&json, ']');
+		print_fallbacks(&json, &one->peers);
 		json_close(&json, '}');
 	}
 	json_close(&json, ']');

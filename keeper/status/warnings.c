@@ -357,6 +357,25 @@ print_remark(struct json *json, const struct warning *warning)
 	json_text(json, NULL, warning->sentence.text);
 }
 
+static void
+print_fallbacks(struct json *json, const struct peers *peers, struct moment now,
+    void (*print)(struct json *json, const struct warning *warning))
+{
+	struct warning warning = { .is_fault = true };
+
+	PEERS_EACH_REPORTING (report, peers, now) {
+		if (report->fallback.lacking[0] == '\0')
+			continue;
+		why_set(&warning.sentence,
+		    "%s did not start after gaussha set, and was started with the former values of %s",
+		    report->name, report->fallback.lacking);
+		why_set(&warning.remedy,
+		    "gaussha set NAME=VALUE --apply   # or repair %s, whose log has the cause, and run gaussha restart",
+		    report->name);
+		print(json, &warning);
+	}
+}
+
 static unsigned
 count_unreachable(const struct peers *peers, struct moment now)
 {
@@ -390,6 +409,7 @@ warnings_print_service(
 	if (waits)
 		print_warning(json, &wait);
 	print_ports(json, peers, now, print_warning);
+	print_fallbacks(json, peers, now, print_warning);
 	json_close(json, ']');
 	json_close(json, '}');
 }
@@ -586,6 +606,7 @@ warnings_print_remarks(struct json *json, const char *name,
 		json_text(json, NULL, why.text);
 	print_content_remarks(json, peers, now);
 	print_port_remarks(json, peers, now);
+	print_fallbacks(json, peers, now, print_remark_with_remedy);
 	PEERS_EACH_REPORTING (report, peers, now)
 		print_of_node(json, database, report);
 	if (database->observer.pid != 0 &&

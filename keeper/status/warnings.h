@@ -34,8 +34,8 @@ void warnings_print_content(
 void warnings_print_defect(struct json *json, const struct report *report);
 
 /*
- * Warnings about the service concern waiting writes, and ports that other nodes
- * cannot reach.
+ * Warnings about the service concern waiting writes, ports that other nodes
+ * cannot reach, and settings with which a server did not start.
  */
 
 /* Adds the member "service" to a database. */

@@ -10,6 +10,7 @@ from tests.harness import database
 from tests.harness.interrupted import LONG_S, PREPARE, InterruptedCase
 from tests.harness.kept import Bed
 from tests.harness.new_hosts import SECRET_FILE
+from tests.harness.story import run_steps
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.release
@@ -18,7 +19,7 @@ WAIT_S = 120
 CONF, HBA = f"{database.DATADIR}/postgresql.conf", f"{database.DATADIR}/pg_hba.conf"
 
 
-class Set(Bed):
+class Commands(Bed):
     def setUp(self):
         self.stage.wait_whole()
         self.primary = self.stage.need_primary()
@@ -60,6 +61,8 @@ class Set(Bed):
         self.stage.wait(lambda: text not in self.on(self.here, "gaussha status"), WAIT_S,
                         f"status no longer says {text}")
 
+
+class Set(Commands):
     @pytest.mark.rotating
     def test_all_nodes_change_and_nothing_restarts(self):
         servers = [self.stage.postmaster(node) for node in self.left()]
@@ -173,6 +176,79 @@ class Set(Bed):
         self.wait_status(f"'true 4' on {self.primary}, but 'true 5' on {self.other}")
         self.wait_value("work_mem", "14MB")
         self.change("set", "archive_command=true 4")
+
+
+class FormerValues(Commands):
+    NOTICE = "did not start after gaussha set, and was started with the former values of "
+
+    def test_bad_values_stop_no_node(self):
+        # A size that no check knows, and with which the server cannot get its memory.
+        self.name, self.fatal, self.good = (
+            ("min_dynamic_shared_memory", "198765{}GB", "0") if database.is_double(self.lab)
+            else ("cstore_buffers", "98{}GB", "16MB"))
+        run_steps(self)
+
+    def setting(self, number):
+        return f"{self.name}={self.fatal.format(number)}"
+
+    def said(self, command):
+        return " ".join(self.on(self.here, f"gaussha {command} || true").split())
+
+    def wait_notices(self, count):
+        self.stage.wait(lambda: self.said("status").count(self.NOTICE) == count, WAIT_S,
+                        f"{count} nodes have the former values")
+
+    def step_a_restart_stops_at_the_first_standby(self):
+        self.stage.update_database("sync_standbys=0", "local_access=everybody")
+        self.change("set", self.setting(1), "work_mem=15MB")
+        self.change("set", self.setting(2))
+        servers = {node: self.stage.postmaster(node) for node in self.left()}
+        self.assertIn(f"started only with the former values of {self.name},",
+                      self.gaussha("restart", status=1))
+        self.assertEqual(sum(self.stage.postmaster(node) != pid
+                             for node, pid in servers.items()), 1)
+        self.wait_notices(1)
+
+    def step_all_nodes_start_after_a_power_cut(self):
+        self.lab.power_off(self.other)
+        self.stage.wait(lambda: self.other not in self.lab.online(self.here)
+                        and not self.stage.status().unclean, WAIT_S, "the node is missed")
+        self.assertIn("Queued for", self.change("set", self.setting(3)))
+        for node in self.left():
+            self.lab.power_off(node)
+        for node in self.stage.names:
+            self.lab.power_on(node, services=False)
+        self.lab.start_services(self.stage.names)
+        self.stage.wait_whole(2 * WAIT_S)
+        self.wait_notices(3)
+        self.wait_value("work_mem", "15MB")
+        self.stage.wait(lambda: self.rule(self.here) == (1, self.standbys(self.stage.served())),
+                        WAIT_S, "both standbys are synchronous")
+
+    def step_the_commands_name_the_setting_without_its_value(self):
+        check, history = self.said("check"), self.said("history")
+        print(check, history, sep="\n")
+        self.assertIn(self.NOTICE + self.name, check)
+        self.assertIn("is more than sync_standbys=0", check)
+        for node in self.stage.names:
+            self.assertIn(f"{node} {self.name}", history)
+        self.assertNotRegex(check + history + self.said("status --json"), self.fatal.format(r"\d"))
+
+    def step_a_rebuilt_node_starts(self):
+        self.gaussha("rebuild", self.standbys(self.stage.need_primary())[0])
+        self.wait_notices(3)
+
+    def step_a_primary_that_dies_comes_back(self):
+        self.stage.wait(self.stage.all_standbys_count, WAIT_S, "a standby could take over")
+        fault = self.stage.kill_primary()
+        self.stage.wait_whole()
+        self.wait_notices(3)
+        self.assert_nothing_lost(fault)
+
+    def step_a_good_value_ends_the_notice(self):
+        self.change("set", f"{self.name}={self.good}")
+        self.wait_notices(0)
+        self.assertIn(self.name, self.said("history"))
 
 
 class LaterNodes(InterruptedCase, unittest.TestCase):

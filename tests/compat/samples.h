@@ -18,6 +18,7 @@
 #include "cpg/link/path_probes.h"
 #include "fencing/lease.h"
 #include "gauss/defect.h"
+#include "gauss/files/untried.h"
 #include "keeper/api/request.h"
 #include "keeper/lease/address_conflict.h"
 #include "keeper/lease/fence.h"
@@ -874,6 +875,76 @@ write_awaiting_link(unsigned char *buf)
 	return link_message_put(&message, key, buf);
 }
 
+/* Since 0.7.0. The file db.fallback is the beginning of this one. */
+static const struct untried sample_untried = {
+	.notice = { "wal_buffers", 1700000000, "wal_buffers, work_mem" },
+	.is_on_trial = true,
+	.nfailures = 1,
+	.n = 2,
+	.changes = { { "wal_buffers", "9GB", "16MB", true, false, false, true,
+			 false, 77, 4711 },
+	    { "work_mem", "1GB", "", false, true, true, false, true, 78,
+		4712 } },
+};
+
+static size_t
+put_untried(const struct untried *list, unsigned char *buf)
+{
+	struct wire_out out = { buf, SAMPLE_MAX, 0, true };
+
+	untried_put(&out, list);
+	return out.n;
+}
+
+static size_t
+write_untried(unsigned char *buf)
+{
+	return put_untried(&sample_untried, buf);
+}
+
+static size_t
+repeat_untried(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	static struct untried list;
+
+	untried_get(&(struct wire_in){ bytes, n, 0, true }, &list);
+	return put_untried(&list, buf);
+}
+
+static size_t
+write_fallback_report(unsigned char *buf)
+{
+	const struct report report = { .name = "n2",
+		.has_more = true,
+		.fallback = sample_untried.notice };
+
+	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+}
+
+static size_t
+put_param(const char *zones, unsigned char *buf)
+{
+	return conf_text_assignment("zones", zones, (char *)buf)
+		   ? strlen((char *)buf)
+		   : 0;
+}
+
+/* A line of db.params. */
+static size_t
+write_param(unsigned char *buf)
+{
+	return put_param("az1@north az2@south", buf);
+}
+
+static size_t
+repeat_param(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct conf_setting zones = { .name = "zones" };
+
+	conf_file_parse(sample_text(bytes, n), &zones, 1);
+	return put_param(zones.value, buf);
+}
+
 static const struct sample samples[] = {
 	{ "greeting.packet", write_greeting, repeat_message },
 	{ "promise.packet", write_promise, repeat_message },
@@ -943,6 +1014,9 @@ static const struct sample samples[] = {
 	{ "connections-192.0.2.1", write_connections, repeat_connections },
 	{ "connections.packet", write_connections_piece,
 	    repeat_connections_piece },
+	{ "db.untried", write_untried, repeat_untried },
+	{ "fallback-report.packet", write_fallback_report, repeat_report },
+	{ "db.params", write_param, repeat_param },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

@@ -48,6 +48,7 @@ add_nodes(struct database *database)
 		.drain.is_on = true,
 		.service.client_port = 5432,
 		.defect.kind = DEFECT_HOST,
+		.fallback.last_s = 1,
 		.survey = { .is_made = true,
 		    .conf_mark = 1,
 		    .wal.mb = 1,

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "agents/opengauss/saved_state.h"
+#include "lib/run_file.h"
 
 #define FILE_PATH RUN_DIR "/test-run-dir.probe"
 
@@ -16,10 +17,10 @@ only_root_can_lock_the_files(void)
 	int fd;
 
 	/* As an earlier release made it. */
-	fd = saved_state_lock_file("test-run-dir", "probe", moment_now());
+	fd = run_file_lock("test-run-dir", "probe", moment_now());
 	CHECK(IS_GE(fd, 0) && IS_EQ(fchmod(fd, 0644), 0));
 	close(fd);
-	fd = saved_state_lock_file("test-run-dir", "probe", moment_now());
+	fd = run_file_lock("test-run-dir", "probe", moment_now());
 	CHECK(IS_GE(fd, 0) && IS_EQ(fstat(fd, &stat), 0));
 	CHECK_EQ(stat.st_mode & 0777, 0600);
 	close(fd);

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/trial_start.h"
+
+#include <time.h>
+#include <unistd.h>
+
+#include "agents/opengauss/observe.h"
+#include "gauss/files/conf_change.h"
+#include "gauss/files/untried.h"
+#include "gauss/owner.h"
+#include "lib/log.h"
+#include "lib/why.h"
+
+/* A server that has run for this time has passed. */
+#define PASSED_MS 30000
+/* A single early crash may have any cause. */
+#define FAILURES_MAX 2
+#define WRITE_MS     2000
+
+static struct untried list;
+static char conf[CONF_FILE_MAX];
+
+/* Returns the lock, or -1. */
+static int
+open_list(const struct observer *observer)
+{
+	return untried_exists(observer->resource)
+		   ? untried_open(observer->resource, &list)
+		   : -1;
+}
+
+static bool
+store_list(const struct observer *observer)
+{
+	struct why why;
+
+	if (untried_store(observer->resource, &list, &why))
+		return true;
+	log_warning("The untried settings are not stored: %s", why.text);
+	return false;
+}
+
+static void
+close_list(const struct observer *observer, int lock)
+{
+	(void)store_list(observer);
+	close(lock);
+}
+
+static void
+read_conf(const struct observer *observer)
+{
+	if (list.n == 0 || owner_file_read(&observer->instance,
+			       "postgresql.conf", conf, sizeof(conf)) < 0)
+		conf[0] = '\0';
+}
+
+enum direction { UNDO, REDO };
+
+/* A setting that has been edited meanwhile keeps its value. */
+static bool
+write_values(const struct observer *observer, enum direction direction)
+{
+	struct why why;
+
+	for (unsigned i = 0; i < list.n; i++) {
+		const struct untried_change *change = &list.changes[i];
+		const char *before = change->had_line ? change->before : NULL;
+
+		if (!change->is_undone ||
+		    conf_change_from(&observer->instance, change->name,
+			direction == UNDO ? change->value : change->before,
+			direction == UNDO ? before : change->value,
+			moment_after(moment_now(), WRITE_MS), &why))
+			continue;
+		log_warning("%s is not changed: %s", change->name, why.text);
+		return false;
+	}
+	return true;
+}
+
+bool
+trial_start_begin(const struct observer *observer)
+{
+	int lock = open_list(observer);
+
+	if (lock < 0)
+		return true;
+	read_conf(observer);
+	decide_untried_begin(&list, conf);
+	close_list(observer, lock);
+	return list.nfailures < FAILURES_MAX;
+}
+
+void
+trial_start_count_failure(const struct observer *observer, bool is_final)
+{
+	int lock = open_list(observer);
+
+	if (lock < 0)
+		return;
+	if (list.is_on_trial)
+		list.nfailures += is_final ? FAILURES_MAX : 1;
+	list.is_on_trial = false;
+	close_list(observer, lock);
+}
+
+bool
+trial_start_undo(const struct observer *observer)
+{
+	int lock = open_list(observer);
+	bool is_undone;
+
+	if (lock < 0)
+		return false;
+	read_conf(observer);
+	is_undone = decide_untried_undo(&list, conf);
+	decide_untried_notice(&list, conf, 0);
+	is_undone &= store_list(observer);
+	if (is_undone) {
+		log_warning(
+		    "The database is started with the values from before gaussha set: %s",
+		    list.notice.lacking);
+		(void)write_values(observer, UNDO);
+	}
+	close(lock);
+	return is_undone;
+}
+
+void
+trial_start_update(const struct observer *observer, pid_t pid)
+{
+	int lock = open_list(observer);
+	int64_t age_ms = 0;
+	uint64_t server;
+
+	if (lock < 0)
+		return;
+	server = untried_identify_server(pid, &age_ms);
+	if (decide_untried_is_undone(&list) && write_values(observer, REDO)) {
+		decide_untried_redone(&list, server, time(NULL));
+		(void)conf_change_reload(&observer->instance, NULL);
+	}
+	if (age_ms >= PASSED_MS)
+		decide_untried_settle(&list, server);
+	read_conf(observer);
+	decide_untried_notice(&list, conf, server);
+	close_list(observer, lock);
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * trial_start.h - watches the first starts after gaussha set, and undoes its
+ * changes for a server that does not start with them: gauss/files/untried.h.
+ *
+ * An error here is logged, and never fails the action.
+ */
+#ifndef AGENTS_OPENGAUSS_TRIAL_START_H
+#define AGENTS_OPENGAUSS_TRIAL_START_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+struct observer;
+
+/* Call this before a start. Returns false if the changes have failed already,
+ * and should be undone without another attempt. */
+bool trial_start_begin(const struct observer *observer);
+
+/* The server has died or hangs. is_final: skip the second attempt. */
+void trial_start_count_failure(const struct observer *observer, bool is_final);
+
+/* Writes the values from before. Returns false if there are none. */
+bool trial_start_undo(const struct observer *observer);
+
+/* Writes the changes back if they are undone, and forgets those that have
+ * passed. pid is that of a server that is up, or 0 if none runs. */
+void trial_start_update(const struct observer *observer, pid_t pid);
+
+#endif

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/fallback.h"
+
+#include <string.h>
+
+#include "lib/field.h"
+#include "lib/wire.h"
+
+static const struct field fields[] = {
+	{ NULL, FIELD_IS_TEXT(struct fallback, lacking) },
+	{ NULL, FIELD_IS_NUMBER(struct fallback, last_s, 8) },
+	{ NULL, FIELD_IS_TEXT(struct fallback, last) },
+};
+
+void
+fallback_put(struct wire_out *out, const struct fallback *fallback)
+{
+	FIELDS_PUT(out, fields, fallback);
+}
+
+void
+fallback_get(struct wire_in *in, struct fallback *ret_fallback)
+{
+	FIELDS_GET(in, fields, ret_fallback);
+	if (!in->ok)
+		memset(ret_fallback, 0, sizeof(*ret_fallback));
+}

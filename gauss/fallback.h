@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * fallback.h - the notice that a server was started without the latest changes
+ * of gaussha set (gauss/files/untried.h).
+ *
+ * The agent writes it to /run/gaussha/RESOURCE.fallback, and the keeper sends
+ * it to the other nodes. It has no values, because they may be secret. Pure.
+ */
+#ifndef GAUSS_FALLBACK_H
+#define GAUSS_FALLBACK_H
+
+#include <stdint.h>
+
+struct wire_in;
+struct wire_out;
+
+#define FALLBACK_FILE      "%.100s.fallback"
+#define FALLBACK_NAMES_MAX 160
+#define FALLBACK_BYTES_MAX 512
+
+/* The names of settings are separated by commas. */
+struct fallback {
+	char lacking[FALLBACK_NAMES_MAX]; /* in the present server; "": none */
+	/* The last such start, in seconds since 1970; 0: never. */
+	int64_t last_s;
+	char last[FALLBACK_NAMES_MAX];
+};
+
+void fallback_put(struct wire_out *out, const struct fallback *fallback);
+
+/* Invalid input reads as no notice. */
+void fallback_get(struct wire_in *in, struct fallback *ret_fallback);
+
+#endif

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "lib/run_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "lib/own_files.h"
+
+/* Interval between attempts to lock. Locks are held for milliseconds, and there
+ * is no event for their release. */
+#define TRY_AGAIN_MS 2
+
+/*
+ * Only root may open these files: a lock that another user holds would make the
+ * disk look hung.  Earlier releases could create them readable for all users.
+ */
+static int
+open_file(const char *resource, const char *suffix)
+{
+	char path[PATH_MAX];
+	int fd;
+
+	if (resource[0] == '\0' || strchr(resource, '/') != NULL ||
+	    snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/%s.%s", resource,
+		suffix) >= (int)sizeof(path)) {
+		errno = EINVAL;
+		return -1;
+	}
+	if (own_directory_make(OWN_DIRECTORY_RUN) != 0)
+		return -1;
+	fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	if (fd >= 0)
+		(void)fchmod(fd, 0600);
+	return fd;
+}
+
+int
+run_file_lock(const char *resource, const char *suffix, struct moment deadline)
+{
+	int fd = open_file(resource, suffix);
+
+	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
+		if (errno == EWOULDBLOCK &&
+		    moment_left_ms(deadline, moment_now()) > 0) {
+			(void)poll(NULL, 0, TRY_AGAIN_MS);
+			continue;
+		}
+		close(fd);
+		errno = EWOULDBLOCK;
+		return -1;
+	}
+	return fd;
+}
