@@ -434,10 +434,10 @@ class Reporting(Standbys):
         self.stage.update_database("metadatabase=")
 
     def plant_in_settings(self):
-        """Only one standby gets the edits by hand, so that gaussha status prints a difference."""
+        """Edits the primary by hand, because it may replace the file of a standby at any time."""
         for value in ("Former", "Present"):
             self.said("set", f"archive_command=true -u backup:{MARK}{value} %p %f", "--apply", "--yes")
-        node = self.standbys[0]
+        node = self.primary
         for path, lines in SECRETS_OF_FILES.items():
             self.lab.exec_(node, "sh", "-c", f"cat >>{path}", stdin=lines, check=True)
             self.addCleanup(self.lab.exec_, node, "sed", "-i", f"/{MARK}/d; /site.conf/d", path, check=True)
@@ -485,7 +485,7 @@ class Reporting(Standbys):
         for word in (MARK, ROOTS_SECRET, "long ago"):
             self.assertEqual([(name, line) for name, text in files.items()
                               for line in text.splitlines() if word in line], [])
-        self.assertEqual(files[f"{self.standbys[0]}/messages"].count("**** is in a new sentence"), len(QUOTED))
+        self.assertEqual(files[f"{self.primary}/messages"].count("**** is in a new sentence"), len(QUOTED))
         self.assertIn(f"is not as on {self.primary}: archive_command", files["n1/status.txt"])
 
     def test_report_names_missing_nodes_and_needs_no_cluster(self):
