@@ -107,10 +107,12 @@ const struct agent vip_agent = {
 	    "leaves, clients' connections are reset, so that they connect "
 	    "again at once instead of waiting for answers that never come. "
 	    "Clients that connect before the next node has announced the "
-	    "address are refused, for three seconds at most. If the former holder has failed, the next one resets its connections.\n\nThe interface "
-	    "and the prefix length are those of the connected network that the "
-	    "address belongs to. An interface that is down or has no carrier "
-	    "is a failure: nobody could reach the address there.",
+	    "address are refused, for three seconds at most. If the former "
+	    "holder has failed, the next one resets its connections.\n\nThe "
+	    "interface and the prefix length are those of the connected "
+	    "network that the address belongs to. An interface that is down or "
+	    "has no carrier is a failure: nobody could reach the address "
+	    "there.",
 	.params = vip_params,
 	.nparams = VIP_NPARAMS,
 	.params_size = sizeof(struct vip_params),

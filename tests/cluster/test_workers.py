@@ -12,8 +12,8 @@ from tests.harness.stage import Stage, now_ms
 pytestmark = pytest.mark.rotating
 
 PROCESSES = ("gausshad-sql", "gausshad-attrd", "gausshad-links", "gausshad-filter",
-             "gausshad-store", "gausshad-cpg", "gausshad", "gaussha-query", "gaussha-vote",
-             "gaussha-starter", "gaussha-quorumd")
+             "gausshad-tcp", "gausshad-store", "gausshad-cpg", "gausshad", "gaussha-query",
+             "gaussha-vote", "gaussha-starter", "gaussha-quorumd")
 # Started by another worker.
 GRANDCHILDREN = ("gausshad-filter",)
 AGAIN_S = 10
