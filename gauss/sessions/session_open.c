@@ -111,7 +111,8 @@ open_at_own_address(const struct instance *instance, const char *database,
 	struct session_target target = {
 		.key = "hostaddr", .database = database, .must_be_here = true
 	};
-	char directory[SHELL_WORDS_PATH_MAX];
+	char directory[SHELL_WORDS_PATH_MAX], quoted[WHY_MAX];
+	struct why rule;
 
 	if (!replconninfo_read(instance, peers, &npeers, NULL) || npeers == 0 ||
 	    !is_address(peers[0].local_host)) {
@@ -125,11 +126,12 @@ open_at_own_address(const struct instance *instance, const char *database,
 	if (session != NULL)
 		return session;
 	shell_words_path(instance->datadir, directory);
-	why_set(why,
-	    "pg_hba.conf asks %s for a password: gs_guc reload -D %s "
-	    "-h 'host all %s %s/%s trust'",
-	    instance->owner, directory, instance->owner, target.host,
+	why_set(&rule, "host all %s %s/%s trust", instance->owner, target.host,
 	    strchr(target.host, ':') != NULL ? "128" : "32");
+	(void)shell_words_quote(rule.text, quoted, sizeof(quoted));
+	why_set(why,
+	    "pg_hba.conf asks %s for a password: gs_guc reload -D %s -h %s",
+	    instance->owner, directory, quoted);
 	return session;
 }
 
