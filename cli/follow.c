@@ -86,10 +86,12 @@ bool
 follow_handover(struct handover *handover, enum handover_step target,
     const char *database, unsigned timeout_s, struct why *why)
 {
-	struct moment begun = moment_now();
+	struct moment begun =
+	    moment_is_set(handover->begun) ? handover->begun : moment_now();
 	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
 	bool is_answered;
 
+	handover->begun = begun;
 	progress_begin("waiting for the keeper (gausshad) to answer");
 	do {
 		is_answered = poll_handover(handover, database, begun, why);

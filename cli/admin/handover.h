@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "cli/keeper_status.h"
+#include "lib/moment.h"
 
 struct why;
 
@@ -31,6 +32,7 @@ struct handover {
 	int64_t term;       /* the record's term before the request */
 	char from[HANDOVER_NAME_MAX]; /* the previous primary, or "" */
 	char to[HANDOVER_NAME_MAX];   /* the requested node, "" for any other */
+	struct moment begun;          /* set by the first follow_handover() */
 };
 
 /* Saves the state before the request is sent. */

@@ -20,12 +20,11 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
-bool
-switch_primary(const struct selection *selection, enum request_kind kind,
-    const char *node, const char *what, unsigned timeout_s, struct why *why)
+static bool
+request_primary(const struct selection *selection, enum request_kind kind,
+    const char *node, const char *what, struct why *why)
 {
 	static struct request request;
-	struct handover handover = handover_begin(selection->database, node);
 
 	if (!selection_request(selection, kind, node, &request, why))
 		return false;
@@ -34,6 +33,17 @@ switch_primary(const struct selection *selection, enum request_kind kind,
 		return false;
 	output_line(stdout, why->text);
 	(void)fflush(stdout);
+	return true;
+}
+
+bool
+switch_primary(const struct selection *selection, enum request_kind kind,
+    const char *node, const char *what, unsigned timeout_s, struct why *why)
+{
+	struct handover handover = handover_begin(selection->database, node);
+
+	if (!request_primary(selection, kind, node, what, why))
+		return false;
 	/* After a forced promotion the new primary has no standbys yet, so do
 	 * not wait for them. */
 	return follow_handover(&handover,
@@ -190,7 +200,7 @@ switch_over_is_possible(const struct selection *selection, const char *to,
 /* Reads the status again, because the checkpoint and the pause may have taken
  * long. */
 static bool
-switch_paused(const struct selection *before, const struct arguments *arguments,
+request_in_same_term(const struct selection *before, const char *to,
     const char *what, struct why *why)
 {
 	struct selection now;
@@ -202,27 +212,33 @@ switch_paused(const struct selection *before, const struct arguments *arguments,
 		ok = why_fail(why,
 		    "the primary has changed meanwhile: see gaussha status");
 	else
-		ok = switch_primary(&now, REQUEST_SWITCHOVER, arguments->to,
-		    what, arguments->timeout_s, why);
+		ok = request_primary(&now, REQUEST_SWITCHOVER, to, what, why);
 	selection_close(&now);
 	return ok;
 }
 
+/* Resumes the pooler before the standbys are back, so that it opens its
+ * connections meanwhile. */
 static bool
 switch_behind_pooler(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why)
 {
+	struct handover handover =
+	    handover_begin(selection->database, arguments->to);
 	bool ok;
 
 	/* Do not hold the clients for a switchover that would be refused. */
 	if (switch_over_next(selection, arguments->to, why) == NULL ||
 	    !pooler_pause(arguments, selection->name, why))
 		return false;
-	ok = switch_paused(selection, arguments, what, why);
+	ok = request_in_same_term(selection, arguments->to, what, why) &&
+	     follow_handover(&handover, HANDOVER_NAMED, selection->name,
+		 arguments->timeout_s, why);
 	if (!pooler_resume() && ok)
 		return why_fail(why,
-		    "the switchover is done, but a pooler is not resumed yet");
-	return ok;
+		    "the primary has moved, but a pooler is not resumed yet");
+	return ok && follow_handover(&handover, HANDOVER_DONE, selection->name,
+			 arguments->timeout_s, why);
 }
 
 bool
