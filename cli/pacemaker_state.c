@@ -123,6 +123,34 @@ pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 	return ok;
 }
 
+/* Longer than a keeper delays an attribute after a change. */
+#define QUIET_MS 3000
+
+/* The CIB's root element counts all updates. */
+void
+pacemaker_await_quiet(int64_t timeout_ms)
+{
+	static const char *const argv[] = { "cibadmin", "--query", "--xpath",
+		"/cib", "--no-children", NULL };
+	static struct run tool;
+	static char last[RUN_OUTPUT_MAX];
+	struct moment changed_at = moment_now();
+	struct moment deadline = moment_after(changed_at, timeout_ms);
+	struct why why;
+
+	progress_begin("waiting for the nodes to update their attributes");
+	while (tool_run(argv, &tool, &why)) {
+		if (strcmp(last, tool.output) != 0)
+			changed_at = moment_now();
+		TEXT_COPY(last, tool.output);
+		if (moment_between_ms(changed_at, moment_now()) >= QUIET_MS ||
+		    moment_left_ms(deadline, moment_now()) == 0)
+			break;
+		(void)poll(NULL, 0, POLL_MS);
+	}
+	progress_end();
+}
+
 #define QUERY_MS 5000
 
 struct search {

@@ -25,6 +25,11 @@ bool pacemaker_await_no_failure(const char *node, struct why *why);
 /* Waits until Pacemaker has no actions left to run. */
 bool pacemaker_await_idle(int64_t timeout_ms, struct why *why);
 
+/* Waits until the CIB has not changed for some seconds.  The keepers update
+ * their attributes only some time after a switchover, and each update starts a
+ * transition.  A large cluster may never be quiet, so a timeout is no error. */
+void pacemaker_await_quiet(int64_t timeout_ms);
+
 /* Returns the XML of crm_mon, valid until the next call, or NULL. */
 const char *pacemaker_read_status(struct why *why);
 

@@ -23,8 +23,9 @@
 
 #define POLL_MS 1000
 /* Before an upgrade, a node that is not ready is refused after this time. */
-#define READY_MS  5000
-#define SETTLE_MS 30000
+#define READY_MS      5000
+#define SETTLE_MS     30000
+#define ATTRIBUTES_MS 12000
 /* How often in a row a step may have no effect. */
 #define REPEATS_MAX 3
 
@@ -267,7 +268,12 @@ run_step(const struct arguments *arguments, struct upgrade_step step,
 		    step.node, UPGRADE_TASK_MODE, state, why);
 	case ACTION_RESTART:
 		await_pacemaker();
-		return restart_node(arguments, step.node, why);
+		if (!restart_node(arguments, step.node, why))
+			return false;
+		/* The next step changes the phase. */
+		if (step.node == cluster.facts.primary)
+			pacemaker_await_quiet(ATTRIBUTES_MS);
+		return true;
 	case ACTION_RUN_SCRIPTS:
 		return run_task(scripts_title(state.phase), step.node,
 			   UPGRADE_TASK_SCRIPTS, state, why) &&
