@@ -63,9 +63,8 @@ sock_diag_parse(
 	return true;
 }
 
-/* Parameters for listing all connections of ip. */
+/* Parameters for listing the connections in these states. */
 struct listing {
-	const struct ip *ip; /* NULL: of all addresses */
 	uint32_t states;
 	void (*each)(const struct nlmsg *msg, void *context);
 	void *context;
@@ -122,40 +121,20 @@ destroy_socket(const struct nlmsg *msg, void *context)
 		sweep->error = result; /* ENOENT: it was closed meanwhile */
 }
 
+/* SOCK_DIAG_BY_FAMILY would walk the kernel's table once for each family, and
+ * IPv4 connections may be of both, see is_mapped(). */
 static int
-list_family(
-    struct nlmsg_socket *lister, int family, const struct listing *listing)
+list_all(struct nlmsg_socket *lister, const struct listing *listing)
 {
-	struct inet_diag_req_v2 head = {
-		.sdiag_family = (uint8_t)family,
-		.sdiag_protocol = IPPROTO_TCP,
-		.idiag_states = listing->states,
-	};
+	struct inet_diag_req head = { .idiag_states = listing->states };
 	struct nlmsg_request request;
 	int result;
 
-	nlmsg_begin(
-	    &request, SOCK_DIAG_BY_FAMILY, NLM_F_DUMP, &head, sizeof(head));
+	nlmsg_begin(&request, TCPDIAG_GETSOCK, NLM_F_DUMP, &head, sizeof(head));
 	result =
 	    nlmsg_exchange(lister, &request, listing->each, listing->context);
 	/* Resets change the list while it is read. */
 	return result == -EAGAIN ? 0 : result;
-}
-
-/* IPv4 connections may be in both lists, see is_mapped(). */
-static int
-list_all(struct nlmsg_socket *lister, const struct listing *listing)
-{
-	bool is_four = listing->ip == NULL || listing->ip->family == AF_INET;
-	int result = is_four ? list_family(lister, AF_INET, listing) : 0;
-
-	if (result == 0) {
-		result = list_family(lister, AF_INET6, listing);
-		/* Kernels without IPv6 return ENOENT. */
-		if (is_four && result == -ENOENT)
-			result = 0;
-	}
-	return result;
 }
 
 static void
@@ -176,7 +155,7 @@ static bool
 run_sweep(struct sweep sweep, struct moment deadline, unsigned *ret_nreset,
     struct why *why)
 {
-	struct listing listing = { sweep.ip, STATES, destroy_socket, &sweep };
+	struct listing listing = { STATES, destroy_socket, &sweep };
 	struct nlmsg_socket lister = { .fd = -1 };
 	int result = 0;
 	bool opened =
@@ -218,7 +197,7 @@ sock_diag_reset_client(
 }
 
 struct visit {
-	const struct ip *ip;
+	const struct ip *ip; /* NULL: all addresses */
 	void (*each)(const struct tcp_connection *connection, void *context);
 	void *context;
 };
@@ -240,7 +219,7 @@ visit_all(const struct ip *ip, uint32_t states, struct moment deadline,
     void *context)
 {
 	struct visit wanted = { ip, each, context };
-	struct listing listing = { ip, states, visit, &wanted };
+	struct listing listing = { states, visit, &wanted };
 	struct nlmsg_socket lister;
 	int result;
 

@@ -81,7 +81,8 @@ old_connections_end(const struct link *link, const struct ip *ip,
     unsigned announce_ms, struct why *why)
 {
 	unsigned last_ms = LAST_ROUND_MS;
-	int fd, side, *const keep[] = { &fd };
+	int fd = -1, side;
+	int *const keep[] = { &fd };
 
 	if (!tcp_list_is_saved(ip))
 		return true;

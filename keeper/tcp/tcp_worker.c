@@ -20,7 +20,7 @@
 
 #define GROUP "gaussha-tcp"
 /* All nodes must know a connection after 2 s; the rest is for the transfer. */
-#define SCAN_MS       1500
+#define SCAN_MS       1700
 #define SEND_AGAIN_MS 50 /* while Corosync changes its membership */
 /* An unchanged list is repeated, because a node may have lost its file. */
 #define REPEAT_MS 20000
