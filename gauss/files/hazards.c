@@ -10,6 +10,9 @@
 
 #define KB 1024.0
 #define MB (1024 * KB)
+/* With its default settings, 5.0.3 needs about so much more than
+ * least_shared_bytes(). */
+#define UNCOUNTED_BYTES (256 * MB)
 
 /* The setting that a rule judges. */
 struct subject {
@@ -22,19 +25,19 @@ struct row {
 	const char *name;     /* a pattern, if the row judges no value */
 	const char *fallback; /* openGauss's default */
 	const char *unit;     /* of a number without one */
-	/* A rule for the value alone, with its grade and reason, */
+	/* A rule for the value alone, with its reason, */
 	bool (*is_bad)(const char *text);
-	enum hazard_grade grade;
 	const char *reason;
 	/* or a rule that needs other facts. It sets *why for a hazard. */
 	enum hazard_grade (*judge)(const struct subject *at, struct why *why);
 	const char *safe;
-	bool needs_restart;
 	/* The least shared memory for each kB of a size, or for each unit of
 	 * another number and each session. */
 	double shared_bytes;
-	const char *refusal; /* why gaussha set refuses every value */
-	bool may_differ;     /* implied by a refusal */
+	const char *refusal;     /* why gaussha set refuses every value */
+	bool may_differ;         /* implied by a refusal */
+	bool needs_restart;      /* for the safe value */
+	enum hazard_grade grade; /* of is_bad */
 };
 
 static double least_shared_bytes(
@@ -198,11 +201,13 @@ judge_hot_standby(const struct subject *at, struct why *why)
 static enum hazard_grade
 judge_pool(const struct subject *at, struct why *why)
 {
-	return has_on(at, "enable_thread_pool") &&
-		       !thread_attr_check_pool(
-			   at->text, &at->facts->processors, why)
-		   ? HAZARD_FATAL
-		   : HAZARD_NONE;
+	if (!has_on(at, "enable_thread_pool"))
+		return HAZARD_NONE;
+	if (!thread_attr_check_pool(at->text, &at->facts->processors, why))
+		return HAZARD_FATAL;
+	why_set(why, "with fewer threads than groups, sessions get no thread");
+	return thread_attr_has_empty_groups(at->text) ? HAZARD_FAULT
+						      : HAZARD_NONE;
 }
 
 static enum hazard_grade
@@ -256,9 +261,12 @@ judge_huge_pages(const struct subject *at, struct why *why)
 		return HAZARD_NONE;
 	bytes = least_shared_bytes(at->facts, &largest);
 	why_set(why,
-	    "the server needs more than %.0f MB of huge pages, and this node has %.0f MB (vm.nr_hugepages)",
-	    bytes / MB, at->facts->huge_bytes / MB);
-	return bytes > at->facts->huge_bytes ? HAZARD_FATAL : HAZARD_NONE;
+	    "the server needs about %.0f MB of huge pages or more, and this node has %.0f MB (vm.nr_hugepages)",
+	    (bytes + UNCOUNTED_BYTES) / MB, at->facts->huge_bytes / MB);
+	if (bytes > at->facts->huge_bytes)
+		return HAZARD_FATAL;
+	return bytes + UNCOUNTED_BYTES > at->facts->huge_bytes ? HAZARD_RISK
+							       : HAZARD_NONE;
 }
 
 /* Blames the setting with the largest share. A kernel that overcommits grants
@@ -359,7 +367,7 @@ static const struct row rows[] = {
 	{ "max_wal_senders", "16", .judge = judge_senders, .safe = "16",
 	    RESTART },
 	{ "max_replication_slots", "8", .judge = judge_slots },
-	{ "primary_slotname", .judge = judge_slot_name, .safe = "''" },
+	{ "primary_slotname", .judge = judge_slot_name },
 	{ "max_locks_per_transaction", "256", .judge = judge_locks,
 	    .shared_bytes = 270 },
 	{ "max_prepared_transactions", "10", .judge = judge_prepared },
@@ -396,7 +404,8 @@ static const struct row rows[] = {
 	{ "shared_buffers", "1024", "8kB", .shared_bytes = KB },
 	{ "segment_buffers", "1024", "8kB", .shared_bytes = KB },
 	{ "wal_buffers", "2048", "8kB", .shared_bytes = KB },
-	{ "max_pred_locks_per_transaction", "64", .shared_bytes = 200 },
+	{ "data_replicate_buffer_size", "16384", "1kB", .shared_bytes = KB },
+	{ "max_pred_locks_per_transaction", "64", .shared_bytes = 180 },
 	{ "track_activity_query_size", "1024", .shared_bytes = 1 },
 	{ "max_connections", .fallback = "200" },
 	{ "comm_proxy_attr", "none", BAD(is_proxy, HAZARD_RISK, "'none'",
@@ -416,6 +425,9 @@ static const struct row rows[] = {
 	{ "shared_preload_libraries", .fallback = "" },
 	{ "local_preload_libraries", .fallback = "" },
 	{ "dynamic_library_path", .fallback = "$libdir" },
+	{ "enable_nvm", .fallback = "off" },
+	{ "nvm_buffers", "0", .unit = "8kB" },
+	{ "nvm_file_path", .fallback = "" },
 	{ "hba_file", "pg_hba.conf", .refusal = is_copied },
 	{ "listen_addresses", .refusal = of_node },
 

@@ -298,6 +298,21 @@ has_each(const struct examination *exam, const char *setting,
 }
 
 static bool
+has_nvm_file(const struct examination *exam, struct why *why)
+{
+	const char *name = value_of(exam, "nvm_file_path");
+	char path[FULL_PATH_MAX];
+
+	if (!conf_value_is_on(value_of(exam, "enable_nvm")) ||
+	    hazards_number(&exam->facts, "nvm_buffers") <= 0)
+		return true;
+	locate_file(exam, name, path);
+	why_set(
+	    why, "enable_nvm is on, but nvm_file_path names no writable file");
+	return name[0] != '\0' && access(path, R_OK | W_OK) == 0;
+}
+
+static bool
 has_no_fatal_value(const struct examination *exam, struct why *why)
 {
 	struct hazard hazard;
@@ -316,7 +331,7 @@ could_start(const struct examination *exam, struct why *why)
 	       has_each(exam, "local_preload_libraries", has_plugin, why) &&
 	       (strchr(value_of(exam, "listen_addresses"), '*') != NULL ||
 		   has_each(exam, "listen_addresses", has_address, why)) &&
-	       has_no_fatal_value(exam, why) &&
+	       has_nvm_file(exam, why) && has_no_fatal_value(exam, why) &&
 	       server_directories_are_usable(exam->instance, why);
 }
 

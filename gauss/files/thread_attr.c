@@ -11,10 +11,11 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define BLANKS      " \t\n\r\f\v"
-#define THREADS_MAX 4096
-#define GROUPS_MAX  64
-#define RATIO_MAX   8
+#define BLANKS         " \t\n\r\f\v"
+#define THREADS_MAX    4096
+#define GROUPS_MAX     64
+#define GROUPS_DEFAULT 2
+#define RATIO_MAX      8
 
 static char *
 trim(char *text, const char *padding)
@@ -38,14 +39,13 @@ next_field(char **rest, const char *separator)
 	return trim(field, BLANKS);
 }
 
-/* An empty field is valid. */
+/* The server ignores what follows the digits, and reads other text as 0. */
 static bool
-is_number(const char *field, const char *what, long most, struct why *why)
+is_in_range(const char *field, const char *what, long most, struct why *why)
 {
-	char *end;
-	long number = strtol(field, &end, 10);
+	long number = strtol(field, NULL, 10);
 
-	if (*end == '\0' && number >= 0 && number <= most)
+	if (number >= 0 && number <= most)
 		return true;
 	return why_fail(
 	    why, "%s must be from 0 to %ld, not \"%.32s\"", what, most, field);
@@ -60,8 +60,8 @@ check_ranges(char *list, const char *what, unsigned count, struct why *why)
 	if (range[0] == '\0')
 		return why_fail(why, "it lacks %s after a colon", what);
 	for (; range[0] != '\0'; range = next_field(&list, ","))
-		if (!is_number(next_field(&range, "-"), what, most, why) ||
-		    !is_number(range, what, most, why))
+		if (!is_in_range(next_field(&range, "-"), what, most, why) ||
+		    !is_in_range(range, what, most, why))
 			return false;
 	return true;
 }
@@ -101,9 +101,9 @@ thread_attr_check_pool(
 
 	TEXT_COPY(text, value);
 	rest = trim(text, BLANKS);
-	if (!is_number(next_field(&rest, ","), "the number of threads",
+	if (!is_in_range(next_field(&rest, ","), "the number of threads",
 		THREADS_MAX, why) ||
-	    !is_number(next_field(&rest, ","), "the number of groups",
+	    !is_in_range(next_field(&rest, ","), "the number of groups",
 		GROUPS_MAX, why))
 		return false;
 	rest = trim(rest, BLANKS);
@@ -114,6 +114,22 @@ thread_attr_check_pool(
 		return why_fail(why, "the binding must be in parentheses");
 	*last = '\0';
 	return check_binding(rest + 1, true, host, why);
+}
+
+/* With 0 the server chooses a number. */
+bool
+thread_attr_has_empty_groups(const char *value)
+{
+	char text[CONF_VALUE_MAX], *rest = text;
+	const char *groups;
+	long nthreads;
+
+	TEXT_COPY(text, value);
+	nthreads = strtol(next_field(&rest, ","), NULL, 10);
+	groups = next_field(&rest, ",");
+	return nthreads > 0 &&
+	       nthreads < (groups[0] == '\0' ? GROUPS_DEFAULT
+					     : strtol(groups, NULL, 10));
 }
 
 /* The server ignores the fields after the ratio. */
@@ -135,7 +151,7 @@ thread_attr_check_stream(const char *value, struct why *why)
 		return why_fail(why,
 		    "it must begin with the number of threads, and a ratio above 0 and up to %d",
 		    RATIO_MAX);
-	return is_number(threads, "the number of threads", THREADS_MAX, why);
+	return is_in_range(threads, "the number of threads", THREADS_MAX, why);
 }
 
 bool

@@ -15,7 +15,10 @@ struct processors {
 	unsigned ncpus, nnuma_nodes;
 };
 
-/* Each function returns false and sets *why if the start would fail. */
+/* Returns true if thread_pool_attr has fewer threads than groups. */
+bool thread_attr_has_empty_groups(const char *value);
+
+/* Each check returns false and sets *why if the start would fail. */
 
 /* thread_pool_attr, such as "16, 2, (cpubind: 0-3, 8)" */
 bool thread_attr_check_pool(

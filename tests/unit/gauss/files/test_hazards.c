@@ -2,6 +2,7 @@
 #include "gauss/files/hazards.h"
 
 #include "lib/text.h"
+#include "tests/unit/captures.h"
 #include "tests/unit/check.h"
 
 #define GB   (1024.0 * 1024 * 1024)
@@ -38,6 +39,14 @@ first_grade(void)
 
 	return decide_hazard_next(&facts, &i, &hazard) ? hazard.grade
 						       : HAZARD_NONE;
+}
+
+static bool
+has_grade(const char *label, enum hazard_grade grade)
+{
+	if (first_grade() != grade)
+		puts(label);
+	return IS_EQ(first_grade(), grade);
 }
 
 static void
@@ -86,6 +95,9 @@ values_are_graded_in_every_spelling(void)
 		    HAZARD_RISK },
 		{ "walwriter_cpu_bind=3", HAZARD_NONE },
 		{ "walwriter_cpu_bind=4", HAZARD_FATAL },
+		{ "enable_huge_pages=on\nshared_buffers=900MB", HAZARD_RISK },
+		{ POOL "1", HAZARD_FAULT },
+		{ POOL "'1,1'", HAZARD_NONE },
 		{ "thread_pool_attr=unused", HAZARD_NONE },
 		{ POOL "'16,2,(cpubind:0,3-1)'", HAZARD_NONE },
 		{ POOL "'16,2,(cpubind:0,4-1)'", HAZARD_FATAL },
@@ -93,9 +105,30 @@ values_are_graded_in_every_spelling(void)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		configure(rows[i].lines);
-		if (first_grade() != rows[i].grade)
-			puts(rows[i].lines);
-		CHECK_EQ(first_grade(), rows[i].grade);
+		CHECK(has_grade(rows[i].lines, rows[i].grade));
+	}
+}
+
+static void
+fatal_values_are_those_of_the_real_server(void)
+{
+	const char *rest = capture("trial-starts");
+	char outcome[8], settings[256], lines[512];
+	struct text_line line;
+
+	CHECK(text_next_line(&rest, &line));
+	while (text_next_line(&rest, &line)) {
+		CHECK_EQ(
+		    sscanf(line.at, "%7s %255[^\n]", outcome, settings), 2);
+		snprintf(
+		    lines, sizeof(lines), "enable_thread_pool=on;%s", settings);
+		for (char *at = lines; (at = strchr(at, ';')) != NULL;)
+			*at = '\n';
+		configure(lines);
+		facts.huge_bytes = 0;
+		CHECK(has_grade(lines, strcmp(outcome, "fails") == 0
+					   ? HAZARD_FATAL
+					   : HAZARD_NONE));
 	}
 }
 
@@ -159,7 +192,7 @@ a_refusal_says_whether_a_standby_keeps_its_value(void)
 }
 
 CHECK_CASES(values_are_graded_in_every_spelling,
-    only_a_certain_failure_is_fatal,
+    fatal_values_are_those_of_the_real_server, only_a_certain_failure_is_fatal,
     a_hot_standby_needs_the_running_servers_wal_level,
     a_change_answers_only_for_its_own_hazards,
     a_refusal_says_whether_a_standby_keeps_its_value)
