@@ -154,17 +154,17 @@ an_own_address_that_leads_elsewhere_gets_no_byte(void)
 
 /* libpq reads a comma as the beginning of another host. */
 static void
-a_socket_directory_that_names_a_host_gets_no_byte(void)
+a_socket_directory_that_names_a_host_is_not_used(void)
 {
 	enum session_failure failure;
 
 	begin();
 	strcat(observer.instance.socket_dir, "," THERE);
 	CHECK(session_open(&observer.instance, soon(), &failure, NULL) == NULL);
-	CHECK_EQ(end(), NO_BYTE);
+	CHECK_EQ(end(), NO_VISIT);
 }
 
 CHECK_CASES(the_size_of_the_primary_is_queried_by_a_child,
     the_settings_of_the_other_region_are_queried_by_a_child,
     an_own_address_that_leads_elsewhere_gets_no_byte,
-    a_socket_directory_that_names_a_host_gets_no_byte)
+    a_socket_directory_that_names_a_host_is_not_used)
