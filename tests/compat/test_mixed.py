@@ -6,6 +6,7 @@ import unittest
 import pytest
 
 from tests.harness import pairs, speed
+from tests.harness import database
 from tests.harness.mixed import CURRENT, FORMER, Mixed
 from tests.harness.stage import FAILOVER_S, now_ms
 
@@ -94,6 +95,40 @@ class Check(Case):
         self.assertIn("checked: n1, n2\n", said)
         self.assertIn("n3 was not checked: it runs GaussHA 0.5.0", said)
         self.assertNotIn("unreadable message", "".join(self.lab.logs(["n3"])))
+
+
+class WithCommands(Mixed):
+    """The first release that runs commands for other nodes."""
+
+    def __init__(self, nodes):
+        super().__init__(nodes=nodes, version="0.6.0")
+
+
+@pytest.mark.rotating
+class Commands(Case):
+    STAGE, CHANGING = WithCommands, ("n2",)
+
+    def gaussha(self, node, *words, check=True):
+        done = self.lab.exec_(node, "gaussha", *words, timeout=300, check=check)
+        return done.stdout + done.stderr
+
+    def test_each_release_carries_out_the_commands_of_the_other(self):
+        stage = self.stage
+        self.change("n2", CURRENT)
+        stage.wait_whole()
+        for node, value in ("n1", "13MB"), ("n2", "14MB"):
+            self.assertRegex(self.gaussha(node, "check", check=False), r"checked: n\d, n\d, n\d\n")
+            self.gaussha(node, "set", f"work_mem={value}", "--apply", "--yes")
+            stage.wait(lambda: {database.sql(self.lab, one, "show work_mem") for one in stage.names} == {value},
+                       FAILOVER_S, f"all have {value}")
+        stage.wait(stage.all_standbys_count, FAILOVER_S, "both standbys are waited for")
+        stage.wait(stage.all_have_scores, FAILOVER_S, "both standbys may be promoted")
+        if stage.need_primary() == "n2":
+            self.judge(stage.switchover("n1"))
+            stage.wait_whole()
+            stage.wait(stage.all_have_scores, FAILOVER_S, "n2 may be promoted")
+        self.assertIn("could not be searched for them: its GaussHA 0.6.0 does not have this command",
+                      self.gaussha("n2", "switchover", "--to", "n2"))
 
 
 class Earlier(Mixed):
