@@ -131,7 +131,8 @@ summarize(struct upgrade_state next, struct summary *summary)
 		    facts->primary->report.release);
 		summary_add(summary, "Nodes",
 		    "all leave the upgrade mode, and none restarts");
-		summary_add(summary, "Clients", "stay connected");
+		summary_add(summary, "Clients",
+		    "stay connected, and keep the old formats until they reconnect");
 		summary_add(summary, "Data",
 		    "is written in the new release's formats from now on");
 		summary_add(summary, "Undo", "not possible");
@@ -232,7 +233,7 @@ finish_upgrade(struct upgrade_state next, struct why *why)
 		    report.release, cluster.resource.gausshome);
 	else
 		output_line_format(stdout,
-		    "The upgrade is final, and all nodes run openGauss %s. Run gaussha check, and make a new base backup.",
+		    "The upgrade is final, and all nodes run openGauss %s. Reconnect all clients before you build an index or use new features. Run gaussha check, and make a new base backup.",
 		    report.release);
 	return true;
 }
