@@ -184,7 +184,19 @@ fi
 
 %changelog
 * Tue Dec 29 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.7.0-1
-- Runs beside nodes of 0.6.0.
+- An open kept copy and a restore listen on no TCP port. Close and reopen a
+  copy that is open during this upgrade.
+- A server does not start while the packet filter that its parameters require
+  is missing.
+- gaussha report masks the configuration's secrets in all its files.
+- A restart by hand after gaussha upgrade keeps the new formats, also in
+  clusters that 0.6.0 has upgraded.
+- gaussha set refuses harmful settings, and gaussha check reports them. A
+  server that does not start with a change starts with the former values.
+- An invalid parameter leaves the last valid value in force.
+- switchover, restart and upgrade name the unlogged tables that they empty,
+  and pause PgBouncer with --pooler.
+- The new holder of a virtual IP resets the connections to the former one.
 
 * Sun Dec 27 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.6.0-1
 - gaussha import reads node.conf as editors save it, as 0.4.8 did.
