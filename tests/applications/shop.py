@@ -50,7 +50,7 @@ def by_libpq(conninfo):
             if line == "done\n":
                 return
             text += line
-        state = re.search(r"(?:ERROR|FATAL): +(\w{5}):", text)
+        state = re.search(r"(?:ERROR|FATAL|SQLSTATE): +([0-9A-Z]{5})[:\n]", text)
         raise Failure(state and state[1], repr(text))
     with subprocess.Popen(["psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=verbose", conninfo],
                           stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,

@@ -17,7 +17,8 @@ class Drivers(unittest.TestCase):
         self.stage = self.enterContext(Stage())
         self.stage.set_up()
         self.addCleanup(self.stage.drop_writer)
-        self.stage.begin_writing()
+        # The faults need the writer, but the applications need the CPU.
+        self.stage.begin_writing(options=("--pause-ms", "200", "--limit-ms", "5000"))
         applications.create_table(self.stage)
         self.running = self.start_applications()
         run_steps(self, self.settle)
