@@ -10,6 +10,7 @@ static const struct field fields[] = {
 	{ NULL, FIELD_IS_TEXT(struct fallback, lacking) },
 	{ NULL, FIELD_IS_NUMBER(struct fallback, last_s, 8) },
 	{ NULL, FIELD_IS_TEXT(struct fallback, last) },
+	{ NULL, FIELD_IS_FLAG(struct fallback, is_on_trial) },
 };
 
 void

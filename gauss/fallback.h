@@ -9,6 +9,7 @@
 #ifndef GAUSS_FALLBACK_H
 #define GAUSS_FALLBACK_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct wire_in;
@@ -24,6 +25,9 @@ struct fallback {
 	/* The last such start, in seconds since 1970; 0: never. */
 	int64_t last_s;
 	char last[FALLBACK_NAMES_MAX];
+	/* The last server was started with untried changes. Not sent to other
+	 * nodes. */
+	bool is_on_trial;
 };
 
 void fallback_put(struct wire_out *out, const struct fallback *fallback);

@@ -99,9 +99,9 @@ trial_start_count_failure(const struct observer *observer, bool is_final)
 
 	if (lock < 0)
 		return;
-	if (list.is_on_trial)
+	if (list.notice.is_on_trial)
 		list.nfailures += is_final ? FAILURES_MAX : 1;
-	list.is_on_trial = false;
+	list.notice.is_on_trial = false;
 	close_list(observer, lock);
 }
 

@@ -20,7 +20,7 @@ drop_change(struct untried *list, unsigned i)
 	list->n--;
 	memmove(&list->changes[i], &list->changes[i + 1],
 	    (list->n - i) * sizeof(list->changes[0]));
-	list->is_on_trial = false;
+	list->notice.is_on_trial = false;
 	list->nfailures = 0;
 }
 
@@ -81,12 +81,12 @@ is_in_file(const struct untried_change *change, const char *conf)
 void
 decide_untried_begin(struct untried *list, const char *conf)
 {
-	list->is_on_trial = false;
+	list->notice.is_on_trial = false;
 	for (unsigned i = 0; i < list->n; i++) {
 		if (!is_in_file(&list->changes[i], conf))
 			continue;
 		list->changes[i].is_awaited = false;
-		list->is_on_trial = true;
+		list->notice.is_on_trial = true;
 	}
 }
 
@@ -96,7 +96,7 @@ decide_untried_undo(struct untried *list, const char *conf)
 	for (unsigned i = 0; i < list->n; i++)
 		list->changes[i].is_undone |=
 		    is_in_file(&list->changes[i], conf);
-	list->is_on_trial = false;
+	list->notice.is_on_trial = false;
 	list->nfailures = 0;
 	return decide_untried_is_undone(list);
 }
@@ -173,7 +173,6 @@ decide_untried_notice(struct untried *list, const char *conf, uint64_t server)
 
 /* A later release may append data after the last change. */
 static const struct field list_fields[] = {
-	{ NULL, FIELD_IS_FLAG(struct untried, is_on_trial) },
 	{ NULL, FIELD_IS_NUMBER(struct untried, nfailures, 4) },
 	{ NULL, FIELD_IS_NUMBER(struct untried, n, 2), .max = UNTRIED_MAX },
 };

@@ -41,8 +41,7 @@ struct untried_change {
 /* Too large for the stack. */
 struct untried {
 	struct fallback notice;
-	bool is_on_trial;   /* the last server was started with the changes */
-	unsigned nfailures; /* of such servers, soon after their start */
+	unsigned nfailures; /* of servers on trial */
 	unsigned n;
 	struct untried_change changes[UNTRIED_MAX];
 };

@@ -120,10 +120,24 @@ is_sentence(const struct line *line)
 	return has_word;
 }
 
+/* A server that fails before it has opened its log adds such lines after the
+ * cause, with its log_line_prefix. */
+static bool
+is_server_remark(const struct line *line)
+{
+	static const char *const labels[] = { "] LOG:  ", "] DETAIL:  " };
+
+	for (size_t i = 0; i < COUNT(labels); i++)
+		if (memmem(line->text, line->length, labels[i],
+			strlen(labels[i])) != NULL)
+			return true;
+	return false;
+}
+
 static enum weight
 weigh_line(const struct line *line)
 {
-	if (!is_sentence(line) ||
+	if (!is_sentence(line) || is_server_remark(line) ||
 	    begins_with_one(line, progress, COUNT(progress)))
 		return WEIGHT_NONE;
 	if (begins_with_one(line, outcomes, COUNT(outcomes)))

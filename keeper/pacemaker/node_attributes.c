@@ -322,7 +322,11 @@ node_attributes_on_death(struct database *database, struct moment now)
 		return;
 	}
 	log_error("%s: the standby has ended", database->name);
-	attributes->is_failure_due = true;
+	/* The agent handles the failure of a server on trial. After a report,
+	 * Pacemaker would stop the one that it starts with the former values.
+	 */
+	own_defect_read(database, now);
+	attributes->is_failure_due = !database->own_defect.fallback.is_on_trial;
 }
 
 void

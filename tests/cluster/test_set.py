@@ -182,10 +182,10 @@ class FormerValues(Commands):
     NOTICE = "did not start after gaussha set, and was started with the former values of "
 
     def test_bad_values_stop_no_node(self):
-        # A size that no check knows, and with which the server cannot get its memory.
+        # No check knows these values, with which the server lacks memory or file descriptors.
         self.name, self.fatal, self.good = (
             ("min_dynamic_shared_memory", "198765{}GB", "0") if database.is_double(self.lab)
-            else ("cstore_buffers", "98{}GB", "16MB"))
+            else ("max_files_per_process", "2{}", "1000"))
         run_steps(self)
 
     def setting(self, number):
@@ -200,20 +200,22 @@ class FormerValues(Commands):
 
     def step_a_restart_stops_at_the_first_standby(self):
         self.stage.update_database("sync_standbys=0", "local_access=everybody")
-        self.change("set", self.setting(1), "work_mem=15MB")
-        self.change("set", self.setting(2))
+        self.change("set", self.setting(5), "work_mem=15MB")
+        self.change("set", self.setting(6))
         servers = {node: self.stage.postmaster(node) for node in self.left()}
         self.assertIn(f"started only with the former values of {self.name},",
                       self.gaussha("restart", status=1))
         self.assertEqual(sum(self.stage.postmaster(node) != pid
                              for node, pid in servers.items()), 1)
         self.wait_notices(1)
+        self.assertRegex("".join(self.everywhere("grep -rh 'With the new values' /var/log || true")),
+                         "shared memory|file descriptors")
 
     def step_all_nodes_start_after_a_power_cut(self):
         self.lab.power_off(self.other)
         self.stage.wait(lambda: self.other not in self.lab.online(self.here)
                         and not self.stage.status().unclean, WAIT_S, "the node is missed")
-        self.assertIn("Queued for", self.change("set", self.setting(3)))
+        self.assertIn("Queued for", self.change("set", self.setting(7)))
         for node in self.left():
             self.lab.power_off(node)
         for node in self.stage.names:
@@ -232,7 +234,8 @@ class FormerValues(Commands):
         self.assertIn("is more than sync_standbys=0", check)
         for node in self.stage.names:
             self.assertIn(f"{node} {self.name}", history)
-        self.assertNotRegex(check + history + self.said("status --json"), self.fatal.format(r"\d"))
+        self.assertNotRegex(check + history + self.said("status --json"),
+                            rf"198765\dGB|{self.name}\W+2\d\b")
 
     def step_a_rebuilt_node_starts(self):
         self.gaussha("rebuild", self.standbys(self.stage.need_primary())[0])

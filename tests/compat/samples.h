@@ -877,8 +877,7 @@ write_awaiting_link(unsigned char *buf)
 
 /* Since 0.7.0. The file db.fallback is the beginning of this one. */
 static const struct untried sample_untried = {
-	.notice = { "wal_buffers", 1700000000, "wal_buffers, work_mem" },
-	.is_on_trial = true,
+	.notice = { "wal_buffers", 1700000000, "wal_buffers, work_mem", true },
 	.nfailures = 1,
 	.n = 2,
 	.changes = { { "wal_buffers", "9GB", "16MB", true, false, false, true,

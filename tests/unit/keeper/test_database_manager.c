@@ -1225,8 +1225,34 @@ a_standby_that_died_half_built_has_failed_when_no_agent_comes(void)
 	CHECK(publishes_failure(0, 100));
 }
 
-CHECK_CASES_WITH(begin, NULL, three_keepers_have_a_view,
-    two_of_three_go_on_and_one_does_not, everybody_has_the_same_reports,
+static ssize_t
+read_trial_notice(
+    const char *directory, const char *name, char *buf, size_t size)
+{
+	struct wire_out out = { (unsigned char *)buf, size, 0, true };
+
+	(void)directory, (void)name;
+	fallback_put(&out, &(struct fallback){ .is_on_trial = true });
+	return (ssize_t)out.n;
+}
+
+static void
+the_death_of_a_standby_on_trial_is_left_to_the_agent(void)
+{
+	all_see_standbys();
+	keepers[0]->observer.pid = 0;
+	keepers[0]->observer.is_found = true;
+	node_attributes_on_death(keepers[0], now);
+	CHECK(publishes_failure(0, 50000));
+	lone_io.small_file_read_head = read_trial_notice;
+	node_attributes_on_death(keepers[0], now);
+	CHECK(!publishes_failure(0, 50000));
+}
+
+CHECK_CASES_WITH(begin, NULL,
+    the_death_of_a_standby_on_trial_is_left_to_the_agent,
+    three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
+    everybody_has_the_same_reports,
     without_a_view_a_grant_waits_and_then_is_refused,
     who_does_not_refuse_is_not_promoted,
     a_primary_whose_names_are_still_to_come_waits_while_nobody_can_say_more,

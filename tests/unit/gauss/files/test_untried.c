@@ -149,9 +149,9 @@ a_refused_change_is_kept_until_the_primary_has_copied_it(void)
 	list.changes[0].is_awaited = true;
 	decide_untried_begin(&list, "a = 1\n");
 	decide_untried_settle(&list, NEW_SERVER);
-	CHECK(IS_EQ(list.n, 1) && !list.is_on_trial);
+	CHECK(IS_EQ(list.n, 1) && !list.notice.is_on_trial);
 	decide_untried_begin(&list, "a = 2\n");
-	CHECK(list.is_on_trial);
+	CHECK(list.notice.is_on_trial);
 	decide_untried_settle(&list, NEXT_SERVER);
 	CHECK_EQ(list.n, 0);
 }

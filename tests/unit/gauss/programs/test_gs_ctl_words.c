@@ -109,7 +109,21 @@ a_long_sentence_is_cut(void)
 	CHECK_STR(words, "it does");
 }
 
-CHECK_CASES(a_lock_that_another_holds_is_told,
+static void
+the_remarks_of_a_dying_server_do_not_hide_the_cause(void)
+{
+	char message[256];
+
+	gs_ctl_summarize(
+	    "dn 53000  0 [BACKEND] FATAL:  insufficient file descriptors\n"
+	    "dn 53000  0 [BACKEND] DETAIL:  System allows 14\n"
+	    "dn 00000  0 [BACKEND] LOG:  FiniNuma allocIndex: 0.\n",
+	    message, sizeof(message));
+	CHECK_HAS(message, "insufficient file descriptors");
+}
+
+CHECK_CASES(the_remarks_of_a_dying_server_do_not_hide_the_cause,
+    a_lock_that_another_holds_is_told,
     a_reason_counts_more_than_the_outcome_after_it,
     without_a_reason_the_outcome_is_told,
     the_server_s_own_last_words_are_the_reason,
