@@ -4,7 +4,7 @@ import unittest
 
 import pytest
 
-from tests.harness import releases
+from tests.harness import database, releases
 from tests.harness.created import Created
 from tests.harness.releases import ARCHIVE, NEW, NEW_TABLE, NEW_TYPE, OLD
 from tests.harness.stage import Stage
