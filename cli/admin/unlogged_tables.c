@@ -20,7 +20,8 @@
 /*
  * A table's size stands for its rows, because a query of a user's table could
  * run that user's functions as the superuser. The size of a table with an
- * exclusive lock cannot be read, so it counts as filled.
+ * exclusive lock cannot be read, so it counts as filled. A column store is
+ * never of size 0, so its two auxiliary tables are measured.
  */
 static const char tables_query[] =
     "select quote_ident(current_database()) || '.' || quote_ident(nspname)"
@@ -30,7 +31,10 @@ static const char tables_query[] =
     " or relkind not in ('r', 'm') or c.oid < 16384 then false"
     " when c.oid in (select relation from pg_locks"
     " where mode = 'AccessExclusiveLock') then true"
-    " else pg_relation_size(c.oid) > 0 end order by 1";
+    " else coalesce((select sum(pg_relation_size(a.oid)) from pg_class a"
+    " where a.relname in (concat('pg_cudesc_', c.oid)::name,"
+    " concat('pg_delta_', c.oid)::name) having count(*) = 2),"
+    " pg_relation_size(c.oid)) > 0 end order by 1";
 
 struct search {
 	struct instance instance;

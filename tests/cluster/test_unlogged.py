@@ -37,6 +37,14 @@ class Unlogged(Bed):
         self.assertEqual(done.stderr, "")
         self.assertIn("and nothing would be lost", done.stdout)
 
+    def step_a_column_store_is_named_only_with_rows(self):
+        if database.is_double(self.lab):
+            return  # The stand-in has none.
+        self.sql("create unlogged table facts (id int) with (orientation = column)", "insert into facts values (1)")
+        self.assertEqual(self.gaussha("switchover", "--dry-run").stderr, f"{WARNING}postgres.public.facts\n")
+        self.sql("truncate facts")
+        self.assertEqual(self.gaussha("switchover", "--dry-run").stderr, "")
+
     def step_every_node_names_the_tables_of_all_databases(self):
         self.sql('create database "old shop"', f"create unlogged table staging {ROWS}")
         self.sql("create schema etl", f'create unlogged table etl."Day 1" {ROWS}', database="old shop")

@@ -117,9 +117,16 @@ class ThreeNodes(Upgrading, unittest.TestCase):
         self.assertIn("not confirmed", self.run_on("n1", "gaussha", "upgrade", "--apply", status=1))
         self.assert_servers(OLD, 0, False)
 
+    def assert_unlogged_table_is_named(self, option):
+        self.execute("create unlogged table public.staging as select 1 as id")
+        self.assertRegex(self.run_on("n1", "gaussha", "upgrade", option, status=1),
+                         "(?s)empties these unlogged tables: postgres.public.staging\n.*Type yes")
+        self.execute("drop table public.staging")
+
     def step_all_databases_are_upgraded_with_one_switchover(self):
         self.own("n2", f"echo secret >{KEY}")
         self.execute(f'create database "{ODD_NAME}"')
+        self.assert_unlogged_table_is_named("--apply")
         self.switch_once("--apply")
         self.assert_servers(OLD, 2, True)
         self.execute(f'alter database "{ODD_NAME}" rename to odd',
@@ -147,6 +154,7 @@ class ThreeNodes(Upgrading, unittest.TestCase):
 
     def step_the_undo_restores_programs_and_catalog(self):
         self.own("n2", f"echo renewed >{KEY}")
+        self.assert_unlogged_table_is_named("--undo")
         self.switch_once("--undo")
         self.assertEqual(self.own("n2", f"cat {KEY}"), "renewed\n")
         self.assert_servers(OLD, 0, False)
