@@ -11,7 +11,7 @@ from tests.harness.story import run_steps
 pytestmark = pytest.mark.rotating
 
 WARNING = "warning: the switchover empties these unlogged tables: "
-NAMED = WARNING + '"old shop".etl."Day 1", postgres.public.staging\n'
+NAMED = WARNING + '"Shop".etl."Day 1", postgres.public.staging\n'
 ROWS = "as select generate_series(1, 1000) as id"
 
 
@@ -46,8 +46,8 @@ class Unlogged(Bed):
         self.assertEqual(self.gaussha("switchover", "--dry-run").stderr, "")
 
     def step_every_node_names_the_tables_of_all_databases(self):
-        self.sql('create database "old shop"', f"create unlogged table staging {ROWS}")
-        self.sql("create schema etl", f'create unlogged table etl."Day 1" {ROWS}', database="old shop")
+        self.sql('create database "Shop"', f"create unlogged table staging {ROWS}")
+        self.sql("create schema etl", f'create unlogged table etl."Day 1" {ROWS}', database="Shop")
         for node in self.primary, self.standby:
             done = self.gaussha("switchover", "--dry-run", node=node)
             self.assertEqual(done.stderr, NAMED)
