@@ -578,3 +578,20 @@ pacemaker_fenced_at(const char *node, struct moment deadline)
 		   ? pacemaker_xml_fenced_at(history.output, node)
 		   : 0;
 }
+
+/* A constraint may name the address or its group, and the database or its
+ * clone. */
+void
+pacemaker_vips_path(
+    const char *database, char ret_path[PACEMAKER_VIPS_PATH_MAX])
+{
+	snprintf(ret_path, PACEMAKER_VIPS_PATH_MAX,
+	    "/cib/configuration/resources//primitive[@provider='gaussha' and @type='vip']"
+	    "[not(meta_attributes/nvpair[@name='target-role' and @value='Stopped'])]"
+	    "[ancestor-or-self::*/@id=/cib/configuration/constraints/rsc_colocation"
+	    "[@score='INFINITY' or @score='+INFINITY']"
+	    "[@with-rsc-role='Promoted' or @with-rsc-role='Master']"
+	    "[@with-rsc=/cib/configuration/resources//primitive[@id='%s']/ancestor-or-self::*/@id]"
+	    "/@rsc]/instance_attributes/nvpair[@name='ip']",
+	    database);
+}

@@ -189,4 +189,11 @@ const struct known_node *pacemaker_node_by_id(
 bool pacemaker_forget_node(
     const char *name, struct moment deadline, struct why *why);
 
+#define PACEMAKER_VIPS_PATH_MAX 1024
+
+/* Writes the XPath expression that finds the parameter ip of each enabled
+ * address of the database. Pure. */
+void pacemaker_vips_path(
+    const char *database, char ret_path[PACEMAKER_VIPS_PATH_MAX]);
+
 #endif

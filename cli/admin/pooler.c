@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <netinet/in.h>
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
@@ -16,14 +15,16 @@
 #include "cli/progress.h"
 #include "cli/remote.h"
 #include "cli/selection.h"
-#include "cli/setup/tcp_probe.h"
 #include "cli/status_lookup.h"
+#include "cli/tool.h"
 #include "cpg/group.h"
 #include "gauss/sessions/libpq.h"
 #include "keeper/api/client.h"
 #include "lib/child.h"
+#include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "ocf/pacemaker.h"
 
 /* These count from the last message: the guards take over, the pause ends even
  * without a primary, and a pooler that does not reply is given up. */
@@ -37,6 +38,8 @@
 #define RETRY_MS      1000
 #define START_MS      30000 /* of a guard */
 #define CHECKPOINT_MS 60000
+/* The wait for further virtual IPs, because another zone may have fewer. */
+#define ADDRESSES_MS 5000
 
 /* The command and each guard have their own view of the pause. */
 struct pause {
@@ -51,10 +54,8 @@ struct pause {
 	unsigned resumed; /* the bits that some message has lacked */
 	struct moment heard_at;
 
-	/* The virtual IPs that this node reached before the pause. */
-	unsigned nprobes;
-	struct tcp_probe probes[TCP_PROBES_MAX];
-	char addresses[TCP_PROBES_MAX][INET6_ADDRSTRLEN];
+	int naddresses; /* the primary's virtual IPs before the pause */
+	struct moment first_address_at;
 };
 
 static struct moment
@@ -201,29 +202,46 @@ announce_paused(struct pause *pause, struct why *why)
  * The steps that the command shares with its guards.
  */
 
-static bool
-find_addresses(struct pause *pause, struct why *why)
+/* Asks Pacemaker, because the packet filter lets no other node connect to a
+ * virtual IP. */
+static int
+count_started_addresses(const char *database, const char *node)
+{
+	char vips[PACEMAKER_VIPS_PATH_MAX], path[2 * PACEMAKER_VIPS_PATH_MAX];
+	const char *const argv[] = { "cibadmin", "--query", "--node-path",
+		"--xpath", path, NULL };
+	static struct run tool;
+	struct why why;
+	int n = 0;
+
+	pacemaker_vips_path(database, vips);
+	snprintf(path, sizeof(path),
+	    "/cib/status/node_state[@uname='%.255s']//lrm_resource[@id=%s/../../@id]"
+	    "[lrm_rsc_op[@id=concat(../@id,'_last_0') and @rc-code='0' and @operation!='stop']]",
+	    node, vips);
+	if (tool_run(argv, &tool, &why))
+		for (const char *at = tool.output;
+		     (at = strstr(at, "/cib/")) != NULL; at++)
+			n++;
+	return n;
+}
+
+/* Returns -1 during a switchover, or if no primary is known. */
+static int
+count_primary_addresses(const char *database)
 {
 	const struct status_node *primary;
 	struct selection selection;
-	unsigned n = 0;
+	struct why why;
+	int n = -1;
 
-	if (!selection_open(pause->order.database, &selection, why))
-		return false;
+	if (!selection_open(database, &selection, &why))
+		return -1;
 	primary = status_lookup_primary(selection.database);
-	for (const struct status_text *ip = selection.database->virtual_ips;
-	     primary != NULL && ip != NULL && n < TCP_PROBES_MAX;
-	     ip = ip->next, n++) {
-		TEXT_COPY(pause->addresses[n], ip->text);
-		pause->probes[n].address = pause->addresses[n];
-		pause->probes[n].port = (unsigned)primary->port;
-	}
+	if (primary != NULL && !selection.database->has.wish)
+		n = count_started_addresses(database, primary->name);
 	selection_close(&selection);
-	tcp_probe_run(pause->probes, n, false, from_now(RETRY_MS));
-	for (unsigned i = 0; i < n; i++)
-		if (pause->probes[i].answers)
-			pause->probes[pause->nprobes++] = pause->probes[i];
-	return true;
+	return n;
 }
 
 static bool
@@ -240,8 +258,9 @@ join_pause(struct pause *pause, struct why *why)
 	}
 	snprintf(name, sizeof(name), "gaussha-pooler-%s", pause->order.group);
 	pause->group = group_open(name, &listener, pause, why);
+	pause->naddresses = count_primary_addresses(pause->order.database);
 	pause->heard_at = moment_now();
-	return pause->group != NULL && find_addresses(pause, why);
+	return pause->group != NULL;
 }
 
 /* The addresses must be up too: after one refused connection PgBouncer rejects
@@ -249,21 +268,13 @@ join_pause(struct pause *pause, struct why *why)
 static bool
 is_served(struct pause *pause)
 {
-	struct selection selection;
-	struct why why;
-	bool is_so;
+	int n = count_primary_addresses(pause->order.database);
 
-	if (!selection_open(pause->order.database, &selection, &why))
-		return false;
-	is_so = !selection.database->has.wish &&
-		status_lookup_primary(selection.database) != NULL;
-	selection_close(&selection);
-	if (is_so && pause->nprobes > 0)
-		tcp_probe_run(
-		    pause->probes, pause->nprobes, false, from_now(POLL_MS));
-	for (unsigned i = 0; i < pause->nprobes; i++)
-		is_so &= pause->probes[i].answers;
-	return is_so;
+	if (n > 0 && !moment_is_set(pause->first_address_at))
+		pause->first_address_at = moment_now();
+	return (n >= 0 && n >= pause->naddresses) ||
+	       (n > 0 && has_passed(moment_after(
+			     pause->first_address_at, ADDRESSES_MS)));
 }
 
 static bool

@@ -11,6 +11,7 @@
 #include "keeper/pacemaker/cib_watch.h"
 #include "lib/background_task.h"
 #include "lib/run.h"
+#include "ocf/pacemaker.h"
 
 #define CHANGED_MS 5000 /* least time between queries */
 #define FAILED_MS  15000
@@ -18,22 +19,6 @@
 #define TOOL_MS    10000
 /* Exit status of cibadmin if nothing matches (CRM_EX_NOSUCH). */
 #define STATUS_NO_SUCH 105
-
-/* A constraint may name the address or its group, and the database or its
- * clone. */
-void
-virtual_ips_path(const char *database, char ret_path[VIRTUAL_IPS_PATH_MAX])
-{
-	snprintf(ret_path, VIRTUAL_IPS_PATH_MAX,
-	    "/cib/configuration/resources//primitive[@provider='gaussha' and @type='vip']"
-	    "[not(meta_attributes/nvpair[@name='target-role' and @value='Stopped'])]"
-	    "[ancestor-or-self::*/@id=/cib/configuration/constraints/rsc_colocation"
-	    "[@score='INFINITY' or @score='+INFINITY']"
-	    "[@with-rsc-role='Promoted' or @with-rsc-role='Master']"
-	    "[@with-rsc=/cib/configuration/resources//primitive[@id='%s']/ancestor-or-self::*/@id]"
-	    "/@rsc]/instance_attributes/nvpair[@name='ip']",
-	    database);
-}
 
 void
 virtual_ips_parse(const char *text, struct virtual_ips *ret_ips)
@@ -76,7 +61,7 @@ query_all(const void *subject)
 {
 	const struct keeper *keeper = subject;
 	const struct virtual_ip_poll *state = &keeper->virtual_ip_poll;
-	char path[VIRTUAL_IPS_PATH_MAX];
+	char path[PACEMAKER_VIPS_PATH_MAX];
 	const char *const argv[] = { "cibadmin", "--query", "--xpath", path,
 		NULL };
 
@@ -88,7 +73,7 @@ query_all(const void *subject)
 
 		snprintf(state->shared[i].database, WIRE_NAME_MAX, "%s",
 		    database->name);
-		virtual_ips_path(database->name, path);
+		pacemaker_vips_path(database->name, path);
 		if (run(&query, NULL))
 			virtual_ips_parse(query.output, &state->shared[i].ips);
 		else if (query.exit_status != STATUS_NO_SUCH)

@@ -16,21 +16,15 @@
 
 struct keeper;
 
-#define VIRTUAL_IPS_MAX      8
-#define VIRTUAL_IPS_PATH_MAX (WIRE_NAME_MAX + 768)
+#define VIRTUAL_IPS_MAX 8
 
 struct virtual_ips {
 	unsigned n;
 	char addresses[VIRTUAL_IPS_MAX][INET6_ADDRSTRLEN];
 };
 
-/* Writes the XPath expression that finds the parameter ip of each enabled
- * address of the database. Pure. */
-void virtual_ips_path(
-    const char *database, char ret_path[VIRTUAL_IPS_PATH_MAX]);
-
-/* Parses the nvpair elements that cibadmin prints for it, and skips values that
- * are not addresses. Pure. */
+/* Parses the nvpair elements that cibadmin prints for pacemaker_vips_path(),
+ * and skips values that are not addresses. Pure. */
 void virtual_ips_parse(const char *text, struct virtual_ips *ret_ips);
 
 /* The clients' addresses of one database. */

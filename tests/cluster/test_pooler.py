@@ -68,6 +68,7 @@ class UnderLoad(Pooled):
             waits.append(max(one.longest_wait_s(begun_ms) for one in self.running))
             print(f"the longest wait was {waits[-1]:.2f} s", flush=True)
         print(f"the median of {len(waits)} switchovers is {statistics.median(waits):.2f} s")
+        self.assertNotIn("connect failed", self.pooler.log.read_text(), "a resume came before the address")
         speed.limit(max(waits), WAIT_LIMIT_S, "longest wait behind the pooler")
 
 

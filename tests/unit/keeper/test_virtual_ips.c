@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "ocf/pacemaker.h"
 #include "tests/unit/check.h"
 
 #define VIP(meta)                                                                 \
@@ -19,7 +20,7 @@ static int
 count(
     const char *resources, const char *what, const char *with, const char *role)
 {
-	char text[2048], path[VIRTUAL_IPS_PATH_MAX];
+	char text[2048], path[PACEMAKER_VIPS_PATH_MAX];
 	xmlXPathContext *context;
 	xmlXPathObject *found;
 	xmlDoc *document;
@@ -30,7 +31,7 @@ count(
 	    "<constraints><rsc_colocation rsc='%s' with-rsc='%s' with-rsc-role='%s' score='INFINITY'/>"
 	    "</constraints></configuration></cib>",
 	    resources, what, with, role);
-	virtual_ips_path("db", path);
+	pacemaker_vips_path("db", path);
 	document = xmlReadMemory(text, (int)strlen(text), NULL, NULL, 0);
 	context = xmlXPathNewContext(document);
 	found = xmlXPathEvalExpression((const xmlChar *)path, context);
