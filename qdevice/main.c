@@ -23,9 +23,8 @@
 static void
 ended(void *context)
 {
-	(void)context;
 	log_info("the quorum device ends, as it was told to");
-	quorumd_end_soon();
+	quorumd_end_soon(context);
 }
 
 static int
@@ -50,6 +49,7 @@ raise_priority(void)
 static int
 serve(void)
 {
+	static struct quorumd quorumd;
 	struct why why = { "no event loop" };
 	struct privilege_user user;
 
@@ -58,15 +58,15 @@ serve(void)
 	if (!worker_starter_open(&why) ||
 	    !privilege_drop(&user, UINT32_C(1) << CAP_NET_RAW, &why))
 		return fail(&why);
-	if (!loop_open() || !loop_on_signals(ended, NULL))
+	if (!loop_open() || !loop_on_signals(ended, &quorumd))
 		return fail(&why);
-	if (!quorumd_start(&why))
+	if (!quorumd_start(&quorumd, &why))
 		return fail(&why);
 	log_info("the quorum device (version %s) runs", GAUSSHA_VERSION);
 	notify_ready();
 	loop_run();
 	notify_stopping();
-	quorumd_stop();
+	quorumd_stop(&quorumd);
 	return EXIT_SUCCESS;
 }
 

@@ -18,16 +18,13 @@
 #define ARP_URGENT_MS  200
 #define MAC_MS         5000
 
-static void (*notify_received)(void);
-static struct quorumd *us; /* for the callbacks of the event loop */
-
 bool
-probing_init(struct quorumd *quorumd, void (*received)(void), struct why *why)
+probing_init(struct quorumd *quorumd, void (*received)(struct quorumd *quorumd),
+    struct why *why)
 {
 	struct probing *probing = &quorumd->probing;
 
-	us = quorumd;
-	notify_received = received;
+	probing->received = received;
 	probing->echo = (struct echo){ .fd4 = -1, .fd6 = -1 };
 	probing->ether = (struct ether){ .fd = -1 };
 	if (getrandom(&quorumd->facts.epoch, sizeof(quorumd->facts.epoch), 0) ==
@@ -84,58 +81,63 @@ count_gateways(struct quorumd *quorumd)
 }
 
 static void
-handle_echo(const struct address *from, uint16_t number)
+handle_echo(
+    struct quorumd *quorumd, const struct address *from, uint16_t number)
 {
-	const struct setting *setting = &us->facts.setting;
-	unsigned owner = find_owner(&us->facts.config, from);
+	const struct setting *setting = &quorumd->facts.setting;
+	unsigned owner = find_owner(&quorumd->facts.config, from);
 
 	for (unsigned i = 0; i < setting->ngateways; i++)
 		if (memcmp(&setting->gateways[i], from, sizeof(*from)) == 0)
-			ping_gateway_on_reply(
-			    &us->probing.gateways[i], &setting->rules, number);
+			ping_gateway_on_reply(&quorumd->probing.gateways[i],
+			    &setting->rules, number);
 	if (owner < VOTE_NODES_MAX)
-		peer_liveness_on_sign(&us->facts.liveness, owner,
+		peer_liveness_on_sign(&quorumd->facts.liveness, owner,
 		    PEER_LIVENESS_ECHO, moment_now());
 }
 
 static void
-receive_echoes(int fd)
+receive_echoes(struct quorumd *quorumd, int fd)
 {
 	enum packet what = PACKET_OURS;
 	struct address from;
 	uint16_t number;
 
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
-		what = ping_receive(&us->probing.echo, fd, &from, &number);
+		what = ping_receive(&quorumd->probing.echo, fd, &from, &number);
 		if (what == PACKET_OURS)
-			handle_echo(&from, number);
+			handle_echo(quorumd, &from, number);
 	}
-	count_gateways(us);
-	notify_received();
+	count_gateways(quorumd);
+	quorumd->probing.received(quorumd);
 }
 
 static void
 echo4_ready(void *context)
 {
-	(void)context;
-	receive_echoes(us->probing.echo.fd4);
+	struct quorumd *quorumd = context;
+
+	receive_echoes(quorumd, quorumd->probing.echo.fd4);
 }
 
 static void
 echo6_ready(void *context)
 {
-	(void)context;
-	receive_echoes(us->probing.echo.fd6);
+	struct quorumd *quorumd = context;
+
+	receive_echoes(quorumd, quorumd->probing.echo.fd6);
 }
 
 static void
-handle_message(const void *bytes, size_t nbytes, struct moment now)
+handle_message(struct quorumd *quorumd, const void *bytes, size_t nbytes,
+    struct moment now)
 {
-	struct facts *facts = &us->facts;
+	struct facts *facts = &quorumd->facts;
 	struct peer_message message;
 	unsigned index;
 
-	if (!peer_message_get(bytes, nbytes, us->probing.key.bytes, &message))
+	if (!peer_message_get(
+		bytes, nbytes, quorumd->probing.key.bytes, &message))
 		return;
 	index = config_index(&facts->config, message.sender);
 	if (index == VOTE_NODES_MAX || index == find_self(facts))
@@ -145,9 +147,8 @@ handle_message(const void *bytes, size_t nbytes, struct moment now)
 }
 
 static void
-socket_ready(void *context)
+receive_messages(struct quorumd *quorumd, int fd)
 {
-	int fd = *(const int *)context;
 	uint8_t bytes[PEER_MESSAGE_BYTES_MAX];
 	enum packet what = PACKET_OURS;
 	struct address from;
@@ -156,81 +157,93 @@ socket_ready(void *context)
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
 		what = peer_socket_receive(fd, bytes, sizeof(bytes), &n, &from);
 		if (what == PACKET_OURS)
-			handle_message(bytes, n, moment_now());
+			handle_message(quorumd, bytes, n, moment_now());
 	}
-	notify_received();
 }
 
 static void
-watch_mac(unsigned owner, const uint8_t mac[ETHER_MAC], struct moment now)
+socket_ready(void *context)
 {
-	bool is_missing = find_missing(&us->facts) >> owner & 1;
+	struct quorumd *quorumd = context;
+	const struct peer_socket *socket = &quorumd->probing.socket;
+
+	for (unsigned i = 0; i < socket->n; i++)
+		if (socket->links[i].fd >= 0)
+			receive_messages(quorumd, socket->links[i].fd);
+	quorumd->probing.received(quorumd);
+}
+
+static void
+watch_mac(struct quorumd *quorumd, unsigned owner, const uint8_t mac[ETHER_MAC],
+    struct moment now)
+{
+	bool is_missing = find_missing(&quorumd->facts) >> owner & 1;
 
 	if (peer_mac_record(
-		&us->probing.mac_watch, owner, mac, is_missing, now))
-		repeat_log_add(&us->probing.foreign_answers,
+		&quorumd->probing.mac_watch, owner, mac, is_missing, now))
+		repeat_log_add(&quorumd->probing.foreign_answers,
 		    "the host %02x:%02x:%02x:%02x:%02x:%02x answers ARP for %s, which is missing: %s counts as alive",
 		    mac[0], mac[1], mac[2], mac[3], mac[4], mac[5],
-		    us->facts.config.nodes[owner].name,
-		    us->facts.config.nodes[owner].name);
+		    quorumd->facts.config.nodes[owner].name,
+		    quorumd->facts.config.nodes[owner].name);
 }
 
 static void
-handle_arp(const struct address *from, const uint8_t mac[ETHER_MAC])
+handle_arp(struct quorumd *quorumd, const struct address *from,
+    const uint8_t mac[ETHER_MAC])
 {
-	const struct setting *setting = &us->facts.setting;
-	unsigned owner = find_owner(&us->facts.config, from);
+	const struct setting *setting = &quorumd->facts.setting;
+	unsigned owner = find_owner(&quorumd->facts.config, from);
 	struct moment now = moment_now();
 
 	if (owner < VOTE_NODES_MAX) {
 		peer_liveness_on_sign(
-		    &us->facts.liveness, owner, PEER_LIVENESS_ARP, now);
-		watch_mac(owner, mac, now);
+		    &quorumd->facts.liveness, owner, PEER_LIVENESS_ARP, now);
+		watch_mac(quorumd, owner, mac, now);
 	}
 	for (unsigned i = 0; i < setting->ngateways; i++)
 		if (memcmp(&setting->gateways[i], from, sizeof(*from)) == 0) {
-			memcpy(us->probing.mac, mac, ETHER_MAC);
-			us->probing.has_mac = true;
+			memcpy(quorumd->probing.mac, mac, ETHER_MAC);
+			quorumd->probing.has_mac = true;
 		}
 }
 
 static void
 ether_ready(void *context)
 {
+	struct quorumd *quorumd = context;
 	enum packet what = PACKET_OURS;
 	struct address from;
 	uint8_t mac[ETHER_MAC];
 
-	(void)context;
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
-		what = ether_receive(&us->probing.ether, &from, mac);
+		what = ether_receive(&quorumd->probing.ether, &from, mac);
 		if (what == PACKET_OURS)
-			handle_arp(&from, mac);
+			handle_arp(quorumd, &from, mac);
 	}
-	notify_received();
+	quorumd->probing.received(quorumd);
 }
 
 /* Opening the sockets. */
 
 static bool
-watch(int fd, void (*ready)(void *context))
+watch(struct quorumd *quorumd, int fd, void (*ready)(void *context))
 {
-	return fd < 0 || loop_watch(fd, ready, NULL);
+	return fd < 0 || loop_watch(fd, ready, quorumd);
 }
 
 static bool
-watch_all(struct probing *probing)
+watch_all(struct quorumd *quorumd)
 {
+	const struct probing *probing = &quorumd->probing;
 	bool is_watched = true;
 
-	for (unsigned i = 0; i < probing->socket.n; i++) {
-		int *fd = &probing->socket.links[i].fd;
-
-		is_watched &= *fd < 0 || loop_watch(*fd, socket_ready, fd);
-	}
-	return is_watched && watch(probing->echo.fd4, echo4_ready) &&
-	       watch(probing->echo.fd6, echo6_ready) &&
-	       watch(probing->ether.fd, ether_ready);
+	for (unsigned i = 0; i < probing->socket.n; i++)
+		is_watched &=
+		    watch(quorumd, probing->socket.links[i].fd, socket_ready);
+	return is_watched && watch(quorumd, probing->echo.fd4, echo4_ready) &&
+	       watch(quorumd, probing->echo.fd6, echo6_ready) &&
+	       watch(quorumd, probing->ether.fd, ether_ready);
 }
 
 void
@@ -283,7 +296,7 @@ open_all(struct quorumd *quorumd, struct why *why)
 		facts->setting.ngateways, &remark))
 		log_warning("%s", remark.text);
 	why_set(why, "too much is watched already");
-	return watch_all(probing);
+	return watch_all(quorumd);
 }
 
 static void

@@ -9,8 +9,8 @@
 #include "qdevice/quorumd.h"
 
 /* received() is called after packets that may change the vote. */
-bool probing_init(
-    struct quorumd *quorumd, void (*received)(void), struct why *why);
+bool probing_init(struct quorumd *quorumd,
+    void (*received)(struct quorumd *quorumd), struct why *why);
 
 /* Must be called when the configuration has changed. Opens all sockets again,
  * and retries if that fails. */

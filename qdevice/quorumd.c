@@ -323,37 +323,32 @@ casting_forget(struct quorumd *quorumd)
 #define SLEPT_MS   500  /* a longer gap between two ticks is a pause */
 #define INQUIRY_MS 3000 /* a silent keeper worker hangs */
 
-static struct quorumd us = { .device_worker = { .fd = -1 },
-	.keeper_worker = { .fd = -1 } };
-static struct loop_timer tick;
-static struct moment last_tick;
-static struct moment signalled; /* when it was told to end; 0: not yet */
-
 static void
-update_vote(struct moment now)
+update_vote(struct quorumd *quorumd, struct moment now)
 {
-	if (us.has_config && !us.is_waiting && quorumd_update_vote(&us, now))
-		probing_send_state(&us, now);
+	if (quorumd->has_config && !quorumd->is_waiting &&
+	    quorumd_update_vote(quorumd, now))
+		probing_send_state(quorumd, now);
 }
 
 static void
-on_packets(void)
+on_packets(struct quorumd *quorumd)
 {
-	update_vote(moment_now());
+	update_vote(quorumd, moment_now());
 }
 
 /* Corosync. */
 
 static void
-lose_corosync(const char *sentence, struct moment now)
+lose_corosync(struct quorumd *quorumd, const char *sentence, struct moment now)
 {
-	us.is_waiting = false;
-	corosync_log_absence(&us.absence, sentence, now);
-	if (!us.facts.has_corosync)
+	quorumd->is_waiting = false;
+	corosync_log_absence(&quorumd->absence, sentence, now);
+	if (!quorumd->facts.has_corosync)
 		return;
-	us.facts.has_corosync = false;
-	quorumd_on_ring(&us, (struct ring){ .seq = 0 }, NULL, 0, now);
-	update_vote(now);
+	quorumd->facts.has_corosync = false;
+	quorumd_on_ring(quorumd, (struct ring){ .seq = 0 }, NULL, 0, now);
+	update_vote(quorumd, now);
 }
 
 static bool
@@ -387,65 +382,71 @@ log_setting(const struct config *config, const struct setting *setting)
 }
 
 static bool
-store_key(const struct device_worker_key *key)
+store_key(struct quorumd *quorumd, const struct device_worker_key *key)
 {
-	struct device_worker_key before = us.probing.key;
+	struct device_worker_key before = quorumd->probing.key;
 
-	us.probing.key = *key;
+	quorumd->probing.key = *key;
 	return key->is_there != before.is_there ||
 	       !sha256_equal(key->bytes, before.bytes);
 }
 
 static void
-configure(const struct config *config, const struct device_worker_key *key)
+configure(struct quorumd *quorumd, const struct config *config,
+    const struct device_worker_key *key)
 {
-	bool is_new_key = store_key(key);
+	bool is_new_key = store_key(quorumd, key);
 
-	if (us.has_config && !is_new_key &&
-	    config_equal(config, &us.facts.config))
+	if (quorumd->has_config && !is_new_key &&
+	    config_equal(config, &quorumd->facts.config))
 		return;
-	if (us.has_config && !has_same_nodes(config, &us.facts.config)) {
-		casting_forget(&us);
-		memset(&us.facts.liveness, 0, sizeof(us.facts.liveness));
-		memset(&us.probing.mac_watch, 0, sizeof(us.probing.mac_watch));
+	if (quorumd->has_config &&
+	    !has_same_nodes(config, &quorumd->facts.config)) {
+		casting_forget(quorumd);
+		memset(&quorumd->facts.liveness, 0,
+		    sizeof(quorumd->facts.liveness));
+		memset(&quorumd->probing.mac_watch, 0,
+		    sizeof(quorumd->probing.mac_watch));
 	}
-	us.facts.config = *config;
-	us.facts.liveness.tolerance_ms = (int64_t)config->tolerance_s * 1000;
-	setting_read(config, &us.facts.setting);
-	log_setting(config, &us.facts.setting);
-	us.has_config = config->has_device;
+	quorumd->facts.config = *config;
+	quorumd->facts.liveness.tolerance_ms =
+	    (int64_t)config->tolerance_s * 1000;
+	setting_read(config, &quorumd->facts.setting);
+	log_setting(config, &quorumd->facts.setting);
+	quorumd->has_config = config->has_device;
 	if (config->has_device)
-		probing_configure(&us);
+		probing_configure(quorumd);
 	else
-		probing_close(&us);
+		probing_close(quorumd);
 }
 
 static void
-handle_event(const struct device_worker_event *event, struct moment now)
+handle_event(struct quorumd *quorumd, const struct device_worker_event *event,
+    struct moment now)
 {
-	us.beat = now;
-	us.is_joining = event->kind == DEVICE_WORKER_JOINS;
+	quorumd->beat = now;
+	quorumd->is_joining = event->kind == DEVICE_WORKER_JOINS;
 	switch (event->kind) {
 	case DEVICE_WORKER_ABSENT:
-		lose_corosync(event->why.text, now);
+		lose_corosync(quorumd, event->why.text, now);
 		return;
 	case DEVICE_WORKER_CONFIG:
-		if (!us.facts.has_corosync)
+		if (!quorumd->facts.has_corosync)
 			log_info("corosync runs; this is node %u",
 			    event->config.self);
-		us.facts.has_corosync = true;
-		memset(&us.absence, 0, sizeof(us.absence));
-		us.is_waiting &= event->config.has_device;
-		configure(&event->config, &event->key);
+		quorumd->facts.has_corosync = true;
+		memset(&quorumd->absence, 0, sizeof(quorumd->absence));
+		quorumd->is_waiting &= event->config.has_device;
+		configure(quorumd, &event->config, &event->key);
 		return;
 	case DEVICE_WORKER_RING:
-		us.is_waiting = false;
+		quorumd->is_waiting = false;
 		quorumd_on_ring(
-		    &us, event->ring, event->members, event->nmembers, now);
-		update_vote(now);
+		    quorumd, event->ring, event->members, event->nmembers, now);
+		update_vote(quorumd, now);
 		return;
 	case DEVICE_WORKER_WAITS:
-		us.is_waiting = true;
+		quorumd->is_waiting = true;
 		return;
 	case DEVICE_WORKER_BEAT:
 	case DEVICE_WORKER_JOINS:
@@ -456,8 +457,8 @@ handle_event(const struct device_worker_event *event, struct moment now)
 /* Returns false if the former worker has not ended yet. If the process that
  * starts the workers fails, this daemon ends, and systemd restarts it. */
 static bool
-start_worker(enum worker_starter_kind kind, int *ret_fd,
-    void (*ready)(void *context), const char *what)
+start_worker(struct quorumd *quorumd, enum worker_starter_kind kind,
+    int *ret_fd, void (*ready)(void *context), const char *what)
 {
 	struct why why;
 
@@ -466,7 +467,7 @@ start_worker(enum worker_starter_kind kind, int *ret_fd,
 		return false;
 	case WORKER_STARTER_STARTED:
 		why_set(&why, "too much is watched already");
-		if (loop_watch(*ret_fd, ready, NULL))
+		if (loop_watch(*ret_fd, ready, quorumd))
 			return true;
 		break;
 	case WORKER_STARTER_FAILED:
@@ -480,37 +481,38 @@ start_worker(enum worker_starter_kind kind, int *ret_fd,
 static void device_worker_ready(void *context);
 
 static void
-begin_device_worker(struct moment now)
+begin_device_worker(struct quorumd *quorumd, struct moment now)
 {
-	if (!start_worker(WORKER_STARTER_DEVICE, &us.device_worker.fd,
-		device_worker_ready, "corosync"))
+	if (!start_worker(quorumd, WORKER_STARTER_DEVICE,
+		&quorumd->device_worker.fd, device_worker_ready, "corosync"))
 		return;
-	us.beat = now;
-	us.is_joining = false;
+	quorumd->beat = now;
+	quorumd->is_joining = false;
 }
 
 /* Disconnects from the device worker, and treats corosync as dead.
- * watch_workers() starts another worker. */
+ * watch_workers(quorumd, ) starts another worker. */
 static void
-lose_device_worker(const char *sentence, struct moment now)
+lose_device_worker(
+    struct quorumd *quorumd, const char *sentence, struct moment now)
 {
-	loop_unwatch(us.device_worker.fd);
-	device_worker_leave(&us.device_worker);
-	lose_corosync(sentence, now);
+	loop_unwatch(quorumd->device_worker.fd);
+	device_worker_leave(&quorumd->device_worker);
+	lose_corosync(quorumd, sentence, now);
 }
 
 static void
 device_worker_ready(void *context)
 {
+	struct quorumd *quorumd = context;
 	static struct device_worker_event event;
 	enum worker_result what;
 
-	(void)context;
-	while ((what = device_worker_receive(&us.device_worker, &event)) ==
-	       WORKER_MESSAGE)
-		handle_event(&event, moment_now());
+	while ((what = device_worker_receive(
+		    &quorumd->device_worker, &event)) == WORKER_MESSAGE)
+		handle_event(quorumd, &event, moment_now());
 	if (what == WORKER_GONE)
-		lose_device_worker(
+		lose_device_worker(quorumd,
 		    "the connection to corosync has ended", moment_now());
 }
 
@@ -519,116 +521,119 @@ device_worker_ready(void *context)
 static void keeper_worker_ready(void *context);
 
 static void
-restart_keeper_worker(struct moment now)
+restart_keeper_worker(struct quorumd *quorumd, struct moment now)
 {
 	struct keeper_worker_answer answer = { .ok = false };
 
-	loop_unwatch(us.keeper_worker.fd);
-	keeper_worker_leave(&us.keeper_worker);
+	loop_unwatch(quorumd->keeper_worker.fd);
+	keeper_worker_leave(&quorumd->keeper_worker);
 	why_set(&answer.why, "the process that asks the keeper has ended");
-	casting_on_answer(&us, &answer, now);
-	(void)start_worker(WORKER_STARTER_KEEPER, &us.keeper_worker.fd,
-	    keeper_worker_ready, "the keeper");
+	casting_on_answer(quorumd, &answer, now);
+	(void)start_worker(quorumd, WORKER_STARTER_KEEPER,
+	    &quorumd->keeper_worker.fd, keeper_worker_ready, "the keeper");
 }
 
 static void
 keeper_worker_ready(void *context)
 {
+	struct quorumd *quorumd = context;
 	static struct keeper_worker_answer answer;
 	struct moment now = moment_now();
 	enum worker_result what;
 
-	(void)context;
-	while ((what = keeper_worker_receive(&us.keeper_worker, &answer)) ==
-	       WORKER_MESSAGE)
-		casting_on_answer(&us, &answer, now);
+	while ((what = keeper_worker_receive(
+		    &quorumd->keeper_worker, &answer)) == WORKER_MESSAGE)
+		casting_on_answer(quorumd, &answer, now);
 	if (what == WORKER_GONE)
-		restart_keeper_worker(now);
-	update_vote(now);
+		restart_keeper_worker(quorumd, now);
+	update_vote(quorumd, now);
 }
 
 /* Timers. */
 
 static void
-watch_workers(struct moment now)
+watch_workers(struct quorumd *quorumd, struct moment now)
 {
-	if (us.device_worker.fd < 0)
-		begin_device_worker(now);
-	else if (us.device_worker.fd >= 0 && !us.is_joining &&
-		 moment_between_ms(us.beat, now) > facts_hung_ms(&us.facts))
-		lose_device_worker("corosync does not answer", now);
-	if (us.casting.is_asking &&
-	    moment_between_ms(us.casting.asked, now) > INQUIRY_MS)
-		restart_keeper_worker(now);
+	if (quorumd->device_worker.fd < 0)
+		begin_device_worker(quorumd, now);
+	else if (quorumd->device_worker.fd >= 0 && !quorumd->is_joining &&
+		 moment_between_ms(quorumd->beat, now) >
+		     facts_hung_ms(&quorumd->facts))
+		lose_device_worker(quorumd, "corosync does not answer", now);
+	if (quorumd->casting.is_asking &&
+	    moment_between_ms(quorumd->casting.asked, now) > INQUIRY_MS)
+		restart_keeper_worker(quorumd, now);
 }
 
 static void
 on_tick(void *context)
 {
+	struct quorumd *quorumd = context;
 	struct moment now = moment_now();
 
-	(void)context;
-	if (moment_between_ms(last_tick, now) > SLEPT_MS) {
+	if (moment_between_ms(quorumd->last_tick, now) > SLEPT_MS) {
 		log_warning("this process stood still for %d ms: it forgets "
 			    "what it knew of the network",
-		    (int)moment_between_ms(last_tick, now));
-		probing_forget(&us, now);
+		    (int)moment_between_ms(quorumd->last_tick, now));
+		probing_forget(quorumd, now);
 		/* The workers were not silent: this process did not listen. */
-		us.beat = now;
-		if (us.casting.is_asking)
-			us.casting.asked = now;
+		quorumd->beat = now;
+		if (quorumd->casting.is_asking)
+			quorumd->casting.asked = now;
 	}
-	last_tick = now;
-	notify_tolerate(us.facts.liveness.tolerance_ms);
+	quorumd->last_tick = now;
+	notify_tolerate(quorumd->facts.liveness.tolerance_ms);
 	notify_alive(now);
-	if (us.has_config)
-		probing_tick(&us, now);
-	watch_workers(now);
-	update_vote(now);
-	if (moment_is_set(signalled) && decide_exit(&us.facts, signalled, now))
+	if (quorumd->has_config)
+		probing_tick(quorumd, now);
+	watch_workers(quorumd, now);
+	update_vote(quorumd, now);
+	if (moment_is_set(quorumd->signalled) &&
+	    decide_exit(&quorumd->facts, quorumd->signalled, now))
 		loop_end();
-	loop_set(&tick, TICK_MS, on_tick, NULL);
+	loop_set(&quorumd->tick, TICK_MS, on_tick, quorumd);
 }
 
 bool
-quorumd_start(struct why *why)
+quorumd_start(struct quorumd *quorumd, struct why *why)
 {
 	struct moment now = moment_now();
 
-	peer_liveness_begin(&us.facts.liveness, now);
-	us.beat = last_tick = now;
-	if (!probing_init(&us, on_packets, why))
+	quorumd->device_worker.fd = quorumd->keeper_worker.fd = -1;
+	peer_liveness_begin(&quorumd->facts.liveness, now);
+	quorumd->beat = quorumd->last_tick = now;
+	if (!probing_init(quorumd, on_packets, why))
 		return false;
 	why_set(why, "the processes that ask corosync and the keeper are not "
 		     "there");
-	if (!start_worker(WORKER_STARTER_DEVICE, &us.device_worker.fd,
-		device_worker_ready, "corosync") ||
-	    !start_worker(WORKER_STARTER_KEEPER, &us.keeper_worker.fd,
-		keeper_worker_ready, "the keeper"))
+	if (!start_worker(quorumd, WORKER_STARTER_DEVICE,
+		&quorumd->device_worker.fd, device_worker_ready, "corosync") ||
+	    !start_worker(quorumd, WORKER_STARTER_KEEPER,
+		&quorumd->keeper_worker.fd, keeper_worker_ready, "the keeper"))
 		return false;
-	on_tick(NULL);
+	on_tick(quorumd);
 	return true;
 }
 
 void
-quorumd_end_soon(void)
+quorumd_end_soon(struct quorumd *quorumd)
 {
-	if (!moment_is_set(signalled))
-		signalled = moment_now();
+	if (!moment_is_set(quorumd->signalled))
+		quorumd->signalled = moment_now();
 }
 
 /* Stops the device. First sends this node's last state several times, so that a
  * half that waits for this node to yield can continue. */
 void
-quorumd_stop(void)
+quorumd_stop(struct quorumd *quorumd)
 {
-	loop_unset(&tick);
-	if (us.has_config)
+	loop_unset(&quorumd->tick);
+	if (quorumd->has_config)
 		for (unsigned i = 0; i < 3; i++)
-			probing_send_state(&us, moment_now());
-	loop_unwatch(us.keeper_worker.fd);
-	keeper_worker_leave(&us.keeper_worker);
-	loop_unwatch(us.device_worker.fd);
-	device_worker_leave(&us.device_worker);
-	probing_close(&us);
+			probing_send_state(quorumd, moment_now());
+	loop_unwatch(quorumd->keeper_worker.fd);
+	keeper_worker_leave(&quorumd->keeper_worker);
+	loop_unwatch(quorumd->device_worker.fd);
+	device_worker_leave(&quorumd->device_worker);
+	probing_close(quorumd);
 }

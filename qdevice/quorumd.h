@@ -13,6 +13,7 @@
 
 #include "cpg/corosync_service.h"
 #include "cpg/link/peer_socket.h"
+#include "lib/loop.h"
 #include "lib/repeat_log.h"
 #include "qdevice/device_worker.h"
 #include "qdevice/ether.h"
@@ -21,10 +22,12 @@
 #include "qdevice/peer_liveness.h"
 #include "qdevice/ping.h"
 
+struct quorumd;
 struct why;
 
 /* Pings and messages. */
 struct probing {
+	void (*received)(struct quorumd *quorumd);
 	bool is_open;
 	struct moment tried; /* last attempt to open the sockets */
 	struct echo echo;
@@ -70,6 +73,9 @@ struct quorumd {
 	struct keeper_worker keeper_worker;
 	struct probing probing;
 	struct casting casting;
+	struct loop_timer tick;
+	struct moment last_tick;
+	struct moment signalled; /* when it was told to end; 0: not yet */
 };
 
 /* Decides about the vote again, and sends it if necessary. Returns true if the
@@ -81,10 +87,10 @@ bool quorumd_update_vote(struct quorumd *quorumd, struct moment now);
 void quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
     const uint32_t *members, unsigned nmembers, struct moment now);
 
-/* The event loop must be open. */
-bool quorumd_start(struct why *why);
+/* The event loop must be open, and the structure zeroed. */
+bool quorumd_start(struct quorumd *quorumd, struct why *why);
 /* Ends the event loop once decide_exit() allows it. */
-void quorumd_end_soon(void);
-void quorumd_stop(void);
+void quorumd_end_soon(struct quorumd *quorumd);
+void quorumd_stop(struct quorumd *quorumd);
 
 #endif

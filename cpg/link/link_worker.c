@@ -31,39 +31,49 @@ handle_order(int fd)
 
 static bool
 have_peers_changed(
-    const struct link_update *update, const struct link_update *sent)
+    const struct link_peer peers[], const struct link_peer sent[])
 {
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)
-		if (update->peers[i].mutual != sent->peers[i].mutual ||
-		    !lease_direct_equal(
-			&update->peers[i].lease, &sent->peers[i].lease))
+		if (peers[i].mutual != sent[i].mutual ||
+		    !lease_direct_equal(&peers[i].lease, &sent[i].lease))
 			return true;
 	return false;
+}
+
+bool
+link_worker_renew_update(const struct link_watch *of, bool is_sent,
+    struct moment now, struct link_update *update)
+{
+	uint32_t beside = heartbeats_beside(&of->heartbeats, now);
+	bool is_left_out = of->left_out_by != 0;
+	struct why why, narrow = { "" };
+
+	if (!link_watch_has_begun(of))
+		return false;
+	link_watch_text(of, now, &why);
+	link_watch_narrow_text(of, now, &narrow);
+	if (is_sent && strcmp(why.text, update->why.text) == 0 &&
+	    strcmp(narrow.text, update->narrow.text) == 0 &&
+	    is_left_out == update->is_left_out && beside == update->beside &&
+	    !have_peers_changed(of->peers, update->peers))
+		return false;
+	update->why = why;
+	update->narrow = narrow;
+	update->is_left_out = is_left_out;
+	update->is_outserved = is_left_out && of->is_outserved;
+	update->beside = beside;
+	memcpy(update->peers, of->peers, sizeof(update->peers));
+	return true;
 }
 
 static void
 send_update(int fd, struct moment now)
 {
-	static struct link_update sent;
+	static struct link_update update;
 	static bool is_sent;
-	struct link_update update;
 
-	memset(&update, 0, sizeof(update));
-	link_watch_text(&watch, now, &update.why);
-	link_watch_narrow_text(&watch, now, &update.narrow);
-	update.is_left_out = watch.left_out_by != 0;
-	update.is_outserved = update.is_left_out && watch.is_outserved;
-	update.beside = heartbeats_beside(&watch.heartbeats, now);
-	memcpy(update.peers, watch.peers, sizeof(update.peers));
-	if (is_sent && strcmp(update.why.text, sent.why.text) == 0 &&
-	    strcmp(update.narrow.text, sent.narrow.text) == 0 &&
-	    update.is_left_out == sent.is_left_out &&
-	    update.beside == sent.beside && !have_peers_changed(&update, &sent))
-		return;
-	if (!link_watch_has_begun(&watch))
-		return;
-	is_sent = worker_send(fd, &update, sizeof(update));
-	sent = update;
+	if (link_worker_renew_update(&watch, is_sent, now, &update))
+		is_sent = worker_send(fd, &update, sizeof(update));
 }
 
 /* Starts the privileged child, then drops root's rights. */

@@ -31,6 +31,11 @@ struct link_update {
 	struct link_peer peers[CONFIG_NODES_MAX];
 };
 
+/* Runs in the worker. Returns true if the update must be sent. is_sent: the
+ * keeper has received its previous content. */
+bool link_worker_renew_update(const struct link_watch *of, bool is_sent,
+    struct moment now, struct link_update *update);
+
 /* directory: where to store files that must survive a restart; user: the user
  * to run as. */
 bool link_worker_start(struct link_worker *worker, const char *directory,
