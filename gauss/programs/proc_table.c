@@ -53,6 +53,21 @@ proc_stat_read(pid_t pid, struct proc_stat *ret_stat)
 	       proc_stat_parse(text, ret_stat);
 }
 
+unsigned long
+proc_present_sleep(pid_t thread)
+{
+	static const char key[] = "\nvoluntary_ctxt_switches:";
+	char directory[32], text[8192];
+	const char *line;
+
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)thread);
+	if (small_file_read(directory, "status", text, sizeof(text)) < 0 ||
+	    strstr(text, "\nState:\tS") == NULL)
+		return 0;
+	line = strstr(text, key);
+	return 1 + (line == NULL ? 0 : strtoul(line + strlen(key), NULL, 10));
+}
+
 #define LETTERS_MAX 15
 #define STATUS_MAX  1024 /* the users are at its beginning */
 

@@ -31,6 +31,10 @@ bool proc_stat_read(pid_t pid, struct proc_stat *ret_stat);
 /* Parses the content of such a file; returns false for any other text. */
 bool proc_stat_parse(const char *text, struct proc_stat *ret_stat);
 
+/* Returns a number that identifies the thread's present sleep, or 0 if the
+ * thread does not sleep or does not exist. */
+unsigned long proc_present_sleep(pid_t thread);
+
 /*
  * Returns the pid of a process with this command name, or 0. Any local user can
  * run a process of that name, so it must belong to root, or to this user unless

@@ -258,6 +258,31 @@ process_any_thread(pid_t pid,
 	return found;
 }
 
+struct thread_search {
+	const char *name;
+	pid_t *ret_thread;
+};
+
+static bool
+has_name(pid_t thread, const void *context)
+{
+	const struct thread_search *search = context;
+	struct proc_stat stat;
+
+	*search->ret_thread = thread;
+	return proc_stat_read(thread, &stat) &&
+	       strcmp(stat.name, search->name) == 0;
+}
+
+pid_t
+process_find_thread(pid_t pid, const char *name)
+{
+	pid_t thread = 0;
+	const struct thread_search search = { name, &thread };
+
+	return process_any_thread(pid, has_name, &search) ? thread : 0;
+}
+
 /* Returns true if datadir is the thread's working directory. Compares paths as
  * text, because stat() would block on a dead disk. */
 static bool

@@ -53,6 +53,9 @@ bool process_is_stuck(pid_t pid);
 bool process_any_thread(pid_t pid,
     bool (*matches)(pid_t thread, const void *context), const void *context);
 
+/* Returns the process's first thread of this name, or 0. */
+pid_t process_find_thread(pid_t pid, const char *name);
+
 /*
  * Returns a descriptor that becomes readable when the process exits; the caller
  * closes it. Returns -1 and sets errno on failure, ESRCH if there is no such

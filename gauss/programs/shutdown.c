@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "gauss/files/server_files.h"
-#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/proc_table.h"
@@ -135,43 +134,16 @@ shutdown_control_read(const struct instance *instance, struct moment deadline,
 /* During a round, txnsnapcapturer wakes every 10 ms. */
 #define ASLEEP_MS 25
 
-/* Returns how often the thread has gone to sleep, or 0 if that is unknown. */
-static unsigned long
-count_sleeps(pid_t thread)
-{
-	static const char key[] = "\nvoluntary_ctxt_switches:";
-	char directory[32], text[8192];
-	const char *line;
-
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)thread);
-	if (small_file_read(directory, "status", text, sizeof(text)) < 0)
-		return 0;
-	line = strstr(text, key);
-	return line == NULL ? 0 : strtoul(line + strlen(key), NULL, 10);
-}
-
 /* Returns false unless the thread sleeps throughout ASLEEP_MS, or has ended. */
 static bool
 stays_asleep(pid_t thread)
 {
-	unsigned long before = count_sleeps(thread);
+	unsigned long before = proc_present_sleep(thread);
 	struct proc_stat stat;
 
 	(void)poll(NULL, 0, ASLEEP_MS);
 	return !proc_stat_read(thread, &stat) ||
-	       (stat.state == 'S' && count_sleeps(thread) == before);
-}
-
-/* context points to the address at which the thread's id is stored. */
-static bool
-is_capturer(pid_t thread, const void *context)
-{
-	pid_t *const *ret_thread = context;
-	struct proc_stat stat;
-
-	**ret_thread = thread;
-	return proc_stat_read(thread, &stat) &&
-	       strcmp(stat.name, "txnsnapcapturer") == 0;
+	       (before != 0 && proc_present_sleep(thread) == before);
 }
 
 /* Watches the thread in /proc, because a server that must be stopped may not
@@ -179,9 +151,9 @@ is_capturer(pid_t thread, const void *context)
 bool
 shutdown_await_moment(pid_t postmaster, struct moment deadline)
 {
-	pid_t capturer = 0, *found = &capturer;
+	pid_t capturer = process_find_thread(postmaster, "txnsnapcapturer");
 
-	if (!process_any_thread(postmaster, is_capturer, &found))
+	if (capturer == 0)
 		return true;
 	while (!stays_asleep(capturer))
 		if (moment_left_ms(deadline, moment_now()) <= 0)

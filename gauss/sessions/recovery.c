@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "gauss/programs/proc_table.h"
 #include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
@@ -42,52 +43,37 @@ replay_pause_end(struct session *session, struct moment deadline)
 }
 
 /*
- * When its stream has ended, recovery searches its local files for more WAL
- * this many times, with a pause after each, before it reports that replay is
- * complete. A wake-up ends one pause.
- */
-#define LOOKS    10
-#define PAUSE_MS 100
-/* Number of pauses assumed to be over if the end of the stream is unknown: one
- * wake-up too many would make recovery start a new walreceiver at once. */
-#define PASSED 3
-
-/*
- * After the last pause, recovery sleeps 50 ms and starts a new walreceiver.
- * Prohibiting a walreceiver that is starting takes 3 s. Therefore never send
- * more quick wake-ups than there are pauses; and if the end of replay is
- * noticed more than SURE_MS late, wait for PASSES_MS until the new walreceiver
- * has started.
+ * When its stream has ended, recovery searches its local files for more WAL ten
+ * times, with a pause of 0.1 s after each, before it reports that replay is
+ * complete. Then it sleeps 50 ms and starts a new walreceiver.
+ *
+ * Prohibiting a walreceiver that is starting takes 3 s. Therefore that last
+ * sleep is never ended; and if the end of replay is noticed more than SURE_MS
+ * late, wait for PASSES_MS until the new walreceiver has started.
  */
 #define SURE_MS   25
 #define PASSES_MS 100
 
-/* LOOK_MS: interval between checks. LAST_MS: pause after the last quick
- *     wake-up. SLOW_MS: interval between slow wake-ups. */
-#define LOOK_MS 5
-#define LAST_MS 150
-#define SLOW_MS 60
-/* After so many slow wake-ups the interval grows: recovery is probably
- * replaying. */
-#define SLOW_MAX 6
+/* The interval between checks is shorter after the first QUICK_MAX signals. If
+ * recovery needs more of them, it is still replaying. */
+#define LOOK_MS   5
+#define QUICK_MS  1
+#define QUICK_MAX 30
 
-/*
- * The server handles one reload at a time and drops requests that arrive
- * meanwhile. So send the next wake-up only after this session has seen the
- * previous reload, or after this time, when it counts as lost.
- */
-#define LOST_MS 100
+/* While no signal can be sent, a reload is sent at this interval, which grows
+ * after SLOW_MAX reloads. A reload has arrived after RELOAD_MS. */
+#define SLOW_MS   60
+#define SLOW_MAX  6
+#define RELOAD_MS 100
 
 struct end {
-	/* end of the stream, as given by the caller or as observed */
-	struct moment ended;
+	struct startup_thread thread;
+	/* The thread's sleep before the last query of the state. */
+	unsigned long sleep;
 	/* last time replay was seen incomplete; 0 if never */
 	struct moment undone;
-	bool is_over;    /* the stream has ended */
-	unsigned nquick; /* quick wake-ups left to send */
-	unsigned nslow;  /* slow wake-ups sent */
-	struct moment next;
-	struct recovery_wake last; /* the last quick wake-up */
+	unsigned nsignals, nreloads;
+	struct moment reloaded, next_reload;
 };
 
 void
@@ -100,89 +86,34 @@ recovery_end_wake(struct session *session, struct moment deadline)
 	    session, deadline, "select pg_reload_conf()", &why);
 }
 
-/* Returns how many pauses recovery has left. Counts the present one too,
- * because a wake-up ends that as well. */
-static unsigned
-pauses_left(struct moment ended, struct moment now)
-{
-	int64_t passed = !moment_is_set(ended)
-			     ? PASSED
-			     : moment_between_ms(ended, now) / PAUSE_MS + 1;
-
-	return passed < LOOKS ? (unsigned)(LOOKS - passed) : 0;
-}
-
-static int64_t
-next_in_ms(struct end *end)
-{
-	if (end->nquick > 0)
-		return --end->nquick > 0 ? 0 : LAST_MS;
-	return ++end->nslow < SLOW_MAX ? SLOW_MS : SLOW_MS * end->nslow;
-}
-
-static bool
-parse_time_row(void *context, const char *const columns[])
-{
-	struct recovery_wake *wake = context;
-
-	snprintf(wake->loaded, sizeof(wake->loaded), "%.60s",
-	    columns[0] == NULL ? "" : columns[0]);
-	return true;
-}
-
-static bool
-read_time(
-    struct recovery_wake *wake, struct session *session, struct moment deadline)
-{
-	struct why why;
-
-	return session_ask(session, deadline, "select pg_conf_load_time()", 1,
-	    parse_time_row, wake, &why);
-}
-
-void
-recovery_end_begin_wake(
-    struct session *session, struct moment deadline, struct recovery_wake *wake)
-{
-	*wake = (struct recovery_wake){ .sent = { 0 } };
-	if (read_time(wake, session, deadline))
-		wake->sent = moment_now();
-}
-
-static bool
-has_reloaded(
-    struct recovery_wake *wake, struct session *session, struct moment deadline)
-{
-	char before[sizeof(wake->loaded)];
-
-	memcpy(before, wake->loaded, sizeof(before));
-	return read_time(wake, session, deadline) &&
-	       strcmp(wake->loaded, before) != 0;
-}
-
-static void
+/*
+ * Call this after a query has found the replay incomplete. A sleep that has
+ * lasted throughout that query cannot be the last one. Returns the time until
+ * the next check.
+ */
+static int
 wake(struct end *end, struct session *session, struct moment deadline,
     bool receives)
 {
 	struct moment now = moment_now();
 
-	if (receives) {
-		end->ended = now;
-	} else if (!end->is_over) {
-		end->is_over = true;
-		end->nquick = pauses_left(end->ended, now);
-		end->next = now;
-		if (!moment_is_set(end->last.sent))
-			(void)read_time(&end->last, session, deadline);
+	if (receives || end->thread.id == 0) {
+		if (moment_left_ms(end->next_reload, now) > 0)
+			return LOOK_MS;
+		recovery_end_wake(session, deadline);
+		end->reloaded = now;
+		end->nreloads++;
+		end->next_reload = moment_after(
+		    now, (int64_t)SLOW_MS *
+			     (end->nreloads < SLOW_MAX ? 1 : end->nreloads));
+		return LOOK_MS;
 	}
-	if (moment_left_ms(end->next, now) > 0 ||
-	    (moment_is_set(end->last.sent) &&
-		!has_reloaded(&end->last, session, deadline) &&
-		moment_between_ms(end->last.sent, now) < LOST_MS))
-		return;
-	recovery_end_wake(session, deadline);
-	end->last.sent = end->nquick > 0 ? now : MOMENT_UNSET;
-	end->next = moment_after(now, next_in_ms(end));
+	/* A reload that is still on its way could end the last sleep. */
+	if (moment_is_recent(end->reloaded, RELOAD_MS, now) ||
+	    !startup_thread_end_sleep(end->thread, end->sleep))
+		return LOOK_MS;
+	end->undone = now;
+	return ++end->nsignals <= QUICK_MAX ? QUICK_MS : LOOK_MS;
 }
 
 /* If the end of replay was noticed late, a new walreceiver may be about to
@@ -209,22 +140,28 @@ end_pause(struct session *session, struct moment deadline,
 	return false;
 }
 
-bool
+/*
+ * Wakes the recovery repeatedly until the server reports that replay is
+ * complete. As far as can be known, it returns at a moment when no new
+ * walreceiver is starting. If the server cannot report the end of replay, it
+ * returns after each wake-up, and the caller must retry.
+ */
+static bool
 recovery_end_await(struct session *session, struct moment deadline,
-    struct moment ended, const struct recovery_wake *first,
-    struct recovery_pause *pause, struct why *why)
+    struct startup_thread thread, struct recovery_pause *pause, struct why *why)
 {
 	bool is_pause_known = false, is_paused = false;
 	struct end end = {
-		.ended = ended,
-		.last = *first,
-		.next = moment_after(moment_now(), SLOW_MS),
+		.thread = thread,
+		.next_reload =
+		    moment_after(moment_now(), thread.id == 0 ? 0 : SLOW_MS),
 	};
 
 	while (moment_left_ms(deadline, moment_now()) > LOOK_MS) {
 		struct moment begun = moment_now();
 		struct server_state state;
 
+		end.sleep = proc_present_sleep(thread.id);
 		if (!session_state(session, deadline, &state, why))
 			return false;
 		if (pause->readers != NULL &&
@@ -245,8 +182,8 @@ recovery_end_await(struct session *session, struct moment deadline,
 			is_pause_known = true;
 		}
 		end.undone = begun;
-		wake(&end, session, deadline, state.receiving);
-		(void)poll(NULL, 0, LOOK_MS);
+		(void)poll(
+		    NULL, 0, wake(&end, session, deadline, state.receiving));
 	}
 	return why_fail(why,
 	    "the database has not replayed all of its log yet%s",
@@ -264,6 +201,8 @@ recovery_end_await(struct session *session, struct moment deadline,
  * A standby's recovery sleeps 50 ms between attempts to connect, or 1 s in a
  * lite build. A wake-up ends the sleep, but is lost while an attempt is
  * running, so it is repeated until the stream is up, for at most STREAMS_MS.
+ * Reloads follow every WAKE_MS, because with recovery_parse_workers another
+ * thread makes the attempts.
  */
 #define STREAMS_MS     250
 #define WAKE_MS        100
@@ -272,11 +211,10 @@ recovery_end_await(struct session *session, struct moment deadline,
 /* Waits until the server has replayed all WAL that it received, then prohibits
  * its connection. Retries if the server refuses. */
 static bool
-prohibit(struct session *session, struct moment deadline, struct moment ended,
-    struct recovery_wake *wake, struct recovery_pause *pause, struct why *why)
+prohibit(struct session *session, struct moment deadline,
+    struct startup_thread thread, struct recovery_pause *pause, struct why *why)
 {
-	while (recovery_end_await(session, deadline, ended, wake, pause, why)) {
-		wake->sent = MOMENT_UNSET;
+	while (recovery_end_await(session, deadline, thread, pause, why)) {
 		if (session_execute(session, deadline,
 			"select disable_conn('prohibit_connection', '', 0)",
 			why))
@@ -307,39 +245,27 @@ specify(struct session *session, struct moment deadline, const char *host,
  * "prohibit_connection" could still acknowledge commits. Only the success of
  * "prohibit_connection" proves that there is no stream, not that of
  * "specify_connection".
- *
- * An idle standby is not woken: it would start a new walreceiver, and
- * prohibiting a walreceiver that is starting takes 3 s.
  */
 bool
 recovery_refuse_all(struct session *session, struct moment deadline,
-    struct moment ended, struct recovery_pause *pause, struct why *why)
+    struct startup_thread thread, struct recovery_pause *pause, struct why *why)
 {
-	struct recovery_wake wake = { .sent = { 0 } };
-	struct server_state state;
-	bool is_idle;
-
-	if (!session_state(session, deadline, &state, why))
-		return false;
-	is_idle = !state.receiving && state.replayed_all;
-	if (!is_idle)
-		recovery_end_begin_wake(session, deadline, &wake);
-	if (!specify(session, deadline, NOWHERE, NOWHERE_PORT, why))
-		return false;
-	if (!is_idle)
-		recovery_end_wake(session, deadline);
-	return prohibit(session, deadline, ended, &wake, pause, why);
+	return specify(session, deadline, NOWHERE, NOWHERE_PORT, why) &&
+	       prohibit(session, deadline, thread, pause, why);
 }
 
 static void
-await_stream(struct session *session, struct moment deadline)
+await_stream(struct session *session, struct moment deadline,
+    struct startup_thread thread)
 {
-	struct moment now = moment_now(), wake = now;
+	struct moment now = moment_now();
+	struct moment wake = moment_after(now, thread.id == 0 ? 0 : WAKE_MS);
 	struct moment until =
 	    moment_earlier(deadline, moment_after(now, STREAMS_MS));
 	struct server_state state = { 0 };
 
 	while (!state.receiving && moment_left_ms(until, now) > 0) {
+		startup_thread_wake(thread);
 		if (moment_left_ms(wake, now) == 0) {
 			recovery_end_wake(session, deadline);
 			wake = moment_after(now, WAKE_MS);
@@ -353,11 +279,12 @@ await_stream(struct session *session, struct moment deadline)
 
 bool
 recovery_follow_one(struct session *session, struct moment deadline,
-    const char *host, unsigned port, struct why *why)
+    struct startup_thread thread, const char *host, unsigned port,
+    struct why *why)
 {
 	if (!specify(session, deadline, host, port, why))
 		return false;
-	await_stream(session, deadline);
+	await_stream(session, deadline, thread);
 	return true;
 }
 

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "gauss/programs/startup_thread.h"
 #include "lib/moment.h"
 
 struct recovery_pause;
@@ -36,30 +37,6 @@ struct recovery_pause {
 /* Makes recovery look for its stream immediately, if it sleeps. */
 void recovery_end_wake(struct session *session, struct moment deadline);
 
-/* A wake-up that the server may not have handled yet. */
-struct recovery_wake {
-	struct moment sent; /* 0 if there is none */
-	char loaded[64];    /* pg_conf_load_time() before the wake-up */
-};
-
-/* Call this before recovery_end_wake(), to record the wake-up. */
-void recovery_end_begin_wake(struct session *session, struct moment deadline,
-    struct recovery_wake *wake);
-
-/*
- * Wakes the recovery repeatedly until the server reports that replay is
- * complete; otherwise it would do so only a second after its stream has ended.
- * As far as can be known, it returns at a moment when no new walreceiver is
- * starting. If the server cannot report the end of replay, it returns after
- * each wake-up, and the caller must retry. ended is the time at which the
- * stream ended or an earlier one; 0 if unknown. first is a wake-up that was
- * sent just before. Paused replay is resumed if WAL is left to replay and
- * *pause allows it, and readers that block replay are ended.
- */
-bool recovery_end_await(struct session *session, struct moment deadline,
-    struct moment ended, const struct recovery_wake *first,
-    struct recovery_pause *pause, struct why *why);
-
 /*
  * These choose the server from which a standby streams, by openGauss's
  * disable_conn().
@@ -78,18 +55,18 @@ enum following {
  * Makes the standby drop its stream and connect to no server. Returns true once
  * the server has proven that no stream is up and that it has replayed all WAL
  * that it received. After false, a stream may or may not be up: call this
- * again, or recovery_follow_any(). ended is the time at which the standby's
- * primary died, or 0 if the primary runs or this is unknown. Paused replay
- * would never finish: pause determines whether to resume it (see
- * recovery_end.h).
+ * again, or recovery_follow_any(). Paused replay would never finish: pause
+ * determines whether to resume it.
  */
 bool recovery_refuse_all(struct session *session, struct moment deadline,
-    struct moment ended, struct recovery_pause *pause, struct why *why);
+    struct startup_thread thread, struct recovery_pause *pause,
+    struct why *why);
 
 /* Makes the standby stream only from host and port, which are remotehost and
  * remoteport of its replconninfo. */
 bool recovery_follow_one(struct session *session, struct moment deadline,
-    const char *host, unsigned port, struct why *why);
+    struct startup_thread thread, const char *host, unsigned port,
+    struct why *why);
 
 bool recovery_follow_any(
     struct session *session, struct moment deadline, struct why *why);

@@ -23,8 +23,6 @@
  * Time for a standby to receive the last data that a failed primary had sent.
  */
 #define RECEIVED_MS 50
-/* In a planned shutdown, connections end this long before the process. */
-#define STOPPING_MS 100
 /* Pacemaker repeats a refused promotion sooner. */
 #define STALE_MS 30000
 
@@ -252,22 +250,6 @@ must_try_again(const struct database *database, struct moment now)
 		   refuses_early(database, now));
 }
 
-/* When the primary's connection ended; 0: unknown. */
-static int64_t
-stream_ended_ms(const struct database *database, struct moment now)
-{
-	int64_t lost_ms = database->upstream.lost_at.ms;
-
-	if (lost_ms == 0)
-		return 0;
-	if (has_died(database, now))
-		return lost_ms - RECEIVED_MS;
-	return has_ended(database,
-		   view_last_record(&database->view)->primary.node, now)
-		   ? lost_ms - STOPPING_MS
-		   : 0;
-}
-
 /* Replay may be resumed, and readers that block it ended, if this node is a
  * candidate or a rule depends on it. */
 static bool
@@ -305,7 +287,6 @@ attempt_refusal(struct database *database, struct moment now)
 		mark_processed(database, upstream->ncalls, now);
 		return;
 	}
-	request.since = stream_ended_ms(database, now);
 	request.prove = may_resume_replay(database);
 	/* A running refusal also answers requests that arrive meanwhile. */
 	if (!db_worker_is_busy_with(

@@ -75,8 +75,7 @@ struct db_worker_request {
 	enum db_worker_operation operation;
 	struct moment deadline;
 	/* OBSERVE: the since of an earlier answer; does an older statement
-	 * still run? FIND: the watched postmaster. REFUSE: when the primary
-	 * died; 0: unknown */
+	 * still run? FIND: the watched postmaster. */
 	int64_t since;
 	char names[DB_WORKER_NAMES_MAX]; /* NAME */
 	/* NAME. REFUSE: resume a paused replay if necessary. REFUSE and FOLLOW:

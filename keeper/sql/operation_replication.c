@@ -60,7 +60,7 @@ operation_refuse(struct operation_context *context,
 		return true;
 	pause.readers = operation_readers(context);
 	refuses = recovery_refuse_all(context->session, request->deadline,
-	    (struct moment){ request->since }, &pause, why);
+	    startup_thread_find(context->instance), &pause, why);
 	answer->has_resumed = pause.has_ended;
 	if (!refuses)
 		return false;
@@ -107,7 +107,8 @@ operation_follow(struct operation_context *context,
 	if (!operation_connect(
 		context, request->deadline, &failure, &answer->why) ||
 	    !recovery_follow_one(context->session, request->deadline,
-		request->host, request->port, &answer->why))
+		startup_thread_find(context->instance), request->host,
+		request->port, &answer->why))
 		return false;
 	if (request->prove)
 		unblock_replay(context, request->deadline);

@@ -178,7 +178,8 @@ probe_refuse(struct probe *probe)
 
 	return connect_to(probe, NULL) &&
 	       recovery_refuse_all(probe->session, probe->deadline,
-		   (struct moment){ 0 }, &pause, &probe->why) &&
+		   startup_thread_find(&probe->instance), &pause,
+		   &probe->why) &&
 	       print_state(probe);
 }
 

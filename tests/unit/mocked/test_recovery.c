@@ -1,15 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/sessions/recovery.h"
 
+#include <poll.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdatomic.h>
 #include <stddef.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "gauss/programs/proc_table.h"
+#include "gauss/programs/process.h"
 #include "gauss/sessions/session_internal.h"
 #include "tests/unit/check.h"
 
 /* A standby in the place of gauss/sessions/session.c, which streams once it has
  * been woken so often. */
 static unsigned nwakes, nwakes_needed;
+
+/* It has replayed all WAL after this many sleeps of its startup thread. */
+#define PAUSES 10
+static atomic_uint nsleeps;
 
 bool
 session_execute(struct session *session, struct moment deadline,
@@ -43,7 +54,8 @@ session_state(struct session *session, struct moment deadline,
 {
 	(void)session, (void)deadline, (void)why;
 	*ret_state =
-	    (struct server_state){ .receiving = nwakes >= nwakes_needed };
+	    (struct server_state){ .receiving = nwakes >= nwakes_needed,
+		    .replayed_all = nsleeps >= PAUSES };
 	return true;
 }
 
@@ -94,8 +106,8 @@ follows(unsigned needed)
 {
 	nwakes = 0;
 	nwakes_needed = needed;
-	return recovery_follow_one(
-	    NULL, moment_after(moment_now(), 10000), "10.0.0.1", 5433, NULL);
+	return recovery_follow_one(NULL, moment_after(moment_now(), 10000),
+	    (struct startup_thread){ 0 }, "10.0.0.1", 5433, NULL);
 }
 
 /* It may be lost, and a lite build then sleeps for a second. */
@@ -112,6 +124,62 @@ one_that_cannot_stream_is_left_alone(void)
 	CHECK(follows(1000) && IS_GT(nwakes, 0) && IS_LT(nwakes, 10));
 }
 
-CHECK_CASES(the_three_modes_are_known, another_word_says_nothing,
+static void
+ignore_signal(int number)
+{
+	(void)number;
+}
+
+static void *
+recover(void *unused)
+{
+	while (poll(NULL, 0, 60000) < 0)
+		nsleeps++;
+	return unused;
+}
+
+static struct startup_thread
+start_recovery(void)
+{
+	pthread_t thread;
+
+	signal(SIGUSR2, ignore_signal);
+	CHECK_EQ(pthread_create(&thread, NULL, recover, NULL), 0);
+	CHECK_EQ(pthread_setname_np(thread, "startup"), 0);
+	return (struct startup_thread){ getpid(),
+		process_find_thread(getpid(), "startup") };
+}
+
+static unsigned long
+await_sleep(struct startup_thread thread, struct moment deadline)
+{
+	unsigned long sleep;
+
+	while ((sleep = proc_present_sleep(thread.id)) == 0 &&
+	       moment_left_ms(deadline, moment_now()) > 0)
+		(void)poll(NULL, 0, 1);
+	return sleep;
+}
+
+/* The end of the sleep after the pauses would start a walreceiver. */
+static void
+a_refusal_ends_exactly_the_pauses_and_needs_no_reload(void)
+{
+	struct moment deadline = moment_after(moment_now(), 10000);
+	struct startup_thread thread = start_recovery();
+	unsigned long first = await_sleep(thread, deadline);
+	struct recovery_pause pause = { 0 };
+
+	nwakes = 0;
+	nwakes_needed = 1000;
+	CHECK(recovery_refuse_all(NULL, deadline, thread, &pause, NULL));
+	CHECK_GT(await_sleep(thread, deadline), first);
+	CHECK_EQ((unsigned)nsleeps, PAUSES);
+	CHECK_EQ(nwakes, 0);
+	CHECK(!startup_thread_end_sleep(thread, first));
+}
+
+CHECK_CASES(a_refusal_ends_exactly_the_pauses_and_needs_no_reload,
+    the_three_modes_are_known, another_word_says_nothing,
     one_that_does_not_stream_is_woken_again,
     one_that_cannot_stream_is_left_alone)
