@@ -15,6 +15,9 @@
 
 /* Interval between checks of the instance and requests to the keeper. */
 #define POLL_MS 30
+/* The interval is shorter for as long as a promotion usually takes. */
+#define QUICK_POLL_MS 8
+#define USUAL_MS      1000
 /* Percentage of the time reserved for undoing a failed promotion. */
 #define BACK_SHARE 30
 /* A server that has received the request begins its promotion within this
@@ -199,6 +202,7 @@ has_role(struct promotion *promotion, struct why *why)
 static enum step
 promote(struct promotion *promotion, struct why *why)
 {
+	struct moment begun = moment_now();
 	enum step step;
 
 	do {
@@ -208,7 +212,12 @@ promote(struct promotion *promotion, struct why *why)
 			step = request_grant(promotion, why);
 		if (step != STEP_AGAIN)
 			return step;
-		(void)poll(NULL, 0, POLL_MS);
+		(void)poll(NULL, 0,
+		    moment_is_recent(begun, USUAL_MS, moment_now())
+			? QUICK_POLL_MS
+			: POLL_MS);
+		if (promotion->begun)
+			failover_hasten(&promotion->failover);
 	} while (moment_left_ms(promotion->until, moment_now()) > 0);
 	if (why->text[0] == '\0')
 		why_set(why, "the database did not become the primary");

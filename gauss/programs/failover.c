@@ -57,10 +57,18 @@ failover_begin(const struct instance *instance, uint64_t term,
 		.term = term,
 		.begun = moment_now(),
 		.deadline = deadline,
+		.startup = startup_thread_find(instance),
 		.child = { .exit_status = -1, .promoted = instance },
 	};
 	return signal_server(instance, term) ||
 	       failover_insist(ret_failover, why);
+}
+
+void
+failover_hasten(const struct failover *failover)
+{
+	if (moment_is_recent(failover->begun, BEGINS_MS, moment_now()))
+		startup_thread_wake(failover->startup);
 }
 
 bool

@@ -14,12 +14,14 @@
 #include <stdint.h>
 
 #include "gauss/programs/gs_ctl.h"
+#include "gauss/programs/startup_thread.h"
 #include "lib/moment.h"
 
 struct failover {
 	const struct instance *instance;
 	uint64_t term;
 	struct moment begun, deadline;
+	struct startup_thread startup;
 	bool has_insisted;
 	struct gs_ctl_child child;
 };
@@ -27,6 +29,11 @@ struct failover {
 /* Begins the promotion. The caller must call failover_end() in every case. */
 bool failover_begin(const struct instance *instance, uint64_t term,
     struct moment deadline, struct failover *ret_failover, struct why *why);
+
+/* Call this repeatedly. The request ends only the present sleep of the
+ * recovery, which sleeps once more before it acts: 50 ms, or 1 s in a lite
+ * build. */
+void failover_hasten(const struct failover *failover);
 
 /* While this returns true, the caller need not check whether the promotion has
  * begun. */

@@ -31,3 +31,10 @@ startup_thread_wake(struct startup_thread thread)
 {
 	(void)startup_thread_end_sleep(thread, proc_present_sleep(thread.id));
 }
+
+bool
+startup_thread_has_receiver(struct startup_thread thread)
+{
+	return thread.id != 0 &&
+	       process_find_thread(thread.server, "WALreceiver") != 0;
+}

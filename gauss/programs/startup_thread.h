@@ -31,4 +31,8 @@ bool startup_thread_end_sleep(
 /* Ends any sleep. */
 void startup_thread_wake(struct startup_thread thread);
 
+/* Returns true if it has started a walreceiver, which may still be connecting.
+ */
+bool startup_thread_has_receiver(struct startup_thread thread);
+
 #endif

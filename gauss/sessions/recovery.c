@@ -201,8 +201,8 @@ recovery_end_await(struct session *session, struct moment deadline,
  * A standby's recovery sleeps 50 ms between attempts to connect, or 1 s in a
  * lite build. A wake-up ends the sleep, but is lost while an attempt is
  * running, so it is repeated until the stream is up, for at most STREAMS_MS.
- * Reloads follow every WAKE_MS, because with recovery_parse_workers another
- * thread makes the attempts.
+ * While no attempt runs, reloads follow every WAKE_MS, because with
+ * recovery_parse_workers another thread makes the attempts.
  */
 #define STREAMS_MS     250
 #define WAKE_MS        100
@@ -267,7 +267,8 @@ await_stream(struct session *session, struct moment deadline,
 	while (!state.receiving && moment_left_ms(until, now) > 0) {
 		startup_thread_wake(thread);
 		if (moment_left_ms(wake, now) == 0) {
-			recovery_end_wake(session, deadline);
+			if (!startup_thread_has_receiver(thread))
+				recovery_end_wake(session, deadline);
 			wake = moment_after(now, WAKE_MS);
 		}
 		(void)poll(NULL, 0, FOLLOW_POLL_MS);
