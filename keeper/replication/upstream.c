@@ -153,15 +153,22 @@ is_in_ring(const struct partition_verdict *verdict, uint32_t node)
 	return true;
 }
 
-/* True if the server has stopped and will not be restarted as primary on its
- * node. */
+/*
+ * True if the server has stopped and will not be restarted as primary on its
+ * node. That remains true when the demotion has started it as a standby, which
+ * happens before the candidate requests the refusals.
+ */
 static bool
 has_ended(const struct database *database, uint32_t node, struct moment now)
 {
 	const struct report *report = peers_find(&database->peers, node, now);
 
-	return report != NULL && report->has_database && !report->running &&
-	       report->reviving == 0 && !report->building;
+	if (report == NULL || !report->has_database || report->reviving != 0 ||
+	    report->building)
+		return false;
+	return !report->running ||
+	       (moment_is_set(database->upstream.lost_at) &&
+		   !report->has_grant && !report_is_primary(report));
 }
 
 /* The survivor of a pair has no active view for a lease's time. If its stream
@@ -203,6 +210,7 @@ static void
 note_loss(struct database *database, struct moment now)
 {
 	struct upstream *upstream = &database->upstream;
+	const struct observer *observer = &database->observer;
 
 	if (!is_primary_lost(database, now)) {
 		upstream->lost_at = MOMENT_UNSET;
@@ -210,13 +218,19 @@ note_loss(struct database *database, struct moment now)
 	} else if (!moment_is_set(upstream->lost_at)) {
 		upstream->lost_at = moment_after(
 		    now, has_died(database, now) ? RECEIVED_MS : 0);
+	} else if (observer_sees_standby(database) &&
+		   !observer->seen.state.receiving &&
+		   moment_is_recent(observer->observed_at, RECEIVED_MS, now)) {
+		/* The stream has ended, so no more WAL will arrive. */
+		upstream->lost_at =
+		    moment_earlier(upstream->lost_at, observer->observed_at);
 	}
 }
 
 /*
  * Cutting the stream of a dead primary takes the server up to 1 s. The keeper
- * starts it early, while Pacemaker is still fencing, so that the candidate gets
- * its answer without delay.
+ * starts it early, while Pacemaker still fences or demotes, so that the
+ * candidate gets its answer without delay.
  */
 static bool
 refuses_early(const struct database *database, struct moment now)
