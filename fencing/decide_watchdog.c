@@ -165,7 +165,8 @@ driver_of(const struct watchdog_traits *device)
 		LEASE_TIME_WATCHDOG_LEAST_S, .is_tco = false };
 
 	for (size_t i = 0; i < sizeof(drivers) / sizeof(drivers[0]); i++)
-		if (strcmp(drivers[i].identity, device->identity) == 0)
+		if (drivers[i].identity[0] == device->identity[0] &&
+		    strcmp(drivers[i].identity, device->identity) == 0)
 			return &drivers[i];
 	return &usual;
 }

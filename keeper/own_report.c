@@ -271,37 +271,49 @@ own_report_make(const struct database *database, struct report *report)
 	loss_limit_report(database, keeper_now(keeper), report);
 }
 
-/* Encodes the report without positions. They change all the time and are sent
- * with the next regular report. */
+/* Positions change all the time, and are sent with the next regular report. */
+static void
+copy_without_positions(const struct report *report, struct report *still)
+{
+	memcpy(still, report, sizeof(*still));
+	still->lsn = still->acknowledged = (struct lsn){ 0 };
+	still->lsn_age_ms = 0;
+	still->service.waited_s = 0;
+	still->counter = 0;
+	still->replayed_all = false;
+	still->nsenders = 0;
+	memset(still->senders, 0, sizeof(still->senders));
+	still->survey.replay_ms = 0;
+	still->survey.archive = (struct wal_archive){ 0 };
+	still->survey.wal = (struct wal_usage){ 0 };
+	still->survey.slots.oldest = (struct slot){ 0 };
+	still->survey.fingerprint.free_mb = 0;
+}
+
 static size_t
-put_without_positions(
-    unsigned char *buf, size_t size, const struct report *report)
+encode(unsigned char *buf, size_t size, const struct report *report)
 {
 	struct wire_out out = { .bytes = buf, .size = size, .ok = true };
-	static struct report still;
 
-	still = *report;
-	still.lsn = still.acknowledged = (struct lsn){ 0 };
-	still.lsn_age_ms = 0;
-	still.service.waited_s = 0;
-	still.counter = 0;
-	still.replayed_all = false;
-	still.nsenders = 0;
-	still.survey.replay_ms = 0;
-	still.survey.archive = (struct wal_archive){ 0 };
-	still.survey.wal = (struct wal_usage){ 0 };
-	still.survey.slots.oldest = (struct slot){ 0 };
-	still.survey.fingerprint.free_mb = 0;
-	report_code_put(&out, &still);
+	report_code_put(&out, report);
 	return out.ok ? out.n : 0;
 }
 
+/* Most reports have the same bytes as the last one. The others are encoded,
+ * because they may differ only in bytes that are not sent. */
 bool
 own_report_has_changed(const struct report *before, const struct report *now)
 {
 	static unsigned char old[MESSAGE_CODE_MAX], new[MESSAGE_CODE_MAX];
-	size_t nold = put_without_positions(old, sizeof(old), before);
-	size_t nnew = put_without_positions(new, sizeof(new), now);
+	static struct report still_before, still_now;
+	size_t n;
 
-	return nold != nnew || memcmp(old, new, nnew) != 0;
+	copy_without_positions(before, &still_before);
+	copy_without_positions(now, &still_now);
+	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
+	if (memcmp(&still_before, &still_now, sizeof(still_now)) == 0)
+		return false;
+	n = encode(old, sizeof(old), &still_before);
+	return encode(new, sizeof(new), &still_now) != n ||
+	       memcmp(old, new, n) != 0;
 }

@@ -246,10 +246,14 @@ peers_primary(const struct peers *peers, struct moment now)
 {
 	const struct report *found = NULL;
 
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->running && report->role == ROLE_PRIMARY &&
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct report *report = &peers->peer[i].report;
+
+		if (report->role == ROLE_PRIMARY && report->running &&
+		    peers_presence(&peers->peer[i], now) == PEERS_REPORTING &&
 		    (found == NULL || report->term > found->term))
 			found = report;
+	}
 	return found;
 }
 

@@ -15,23 +15,32 @@ enum header {
 	AT_NAME = 16,
 };
 
-/* The table of a CRC-32C for four bits at a time. */
-#define CRC_BIT(crc) ((crc) >> 1 ^ ((crc) % 2 * UINT32_C(0x82F63B78)))
-#define CRC_OF(bits) CRC_BIT(CRC_BIT(CRC_BIT(CRC_BIT(UINT32_C(bits)))))
-static const uint32_t crc_table[16] = { CRC_OF(0), CRC_OF(1), CRC_OF(2),
-	CRC_OF(3), CRC_OF(4), CRC_OF(5), CRC_OF(6), CRC_OF(7), CRC_OF(8),
-	CRC_OF(9), CRC_OF(10), CRC_OF(11), CRC_OF(12), CRC_OF(13), CRC_OF(14),
-	CRC_OF(15) };
+/* The CRC-32C of a byte that is followed by 0 to 3 zero bytes. */
+static uint32_t crc_tables[4][256];
+
+static void __attribute__((constructor)) fill_crc_tables(void)
+{
+	for (uint32_t byte = 0; byte < 256; byte++) {
+		uint32_t crc = byte;
+
+		for (unsigned bit = 0; bit < 32; bit++) {
+			crc = crc >> 1 ^ (crc % 2 * UINT32_C(0x82F63B78));
+			crc_tables[bit / 8][byte] = crc;
+		}
+	}
+}
 
 static uint32_t
 checksum(uint32_t crc, const unsigned char *bytes, size_t n)
 {
 	crc = ~crc;
-	for (size_t i = 0; i < n; i++) {
-		crc ^= bytes[i];
-		crc = crc >> 4 ^ crc_table[crc & 15];
-		crc = crc >> 4 ^ crc_table[crc & 15];
-	}
+	for (; n >= 4; n -= 4, bytes += 4)
+		crc = crc_tables[3][(bytes[0] ^ crc) & 0xff] ^
+		      crc_tables[2][(bytes[1] ^ crc >> 8) & 0xff] ^
+		      crc_tables[1][(bytes[2] ^ crc >> 16) & 0xff] ^
+		      crc_tables[0][bytes[3] ^ crc >> 24];
+	for (; n > 0; n--, bytes++)
+		crc = crc >> 8 ^ crc_tables[0][(bytes[0] ^ crc) & 0xff];
 	return ~crc;
 }
 
@@ -47,13 +56,17 @@ packet_checksum(const unsigned char *bytes, size_t n)
 void
 wire_put(struct wire_out *out, uint64_t value, unsigned nbytes)
 {
+	unsigned char *at;
+
 	if (out->size - out->n < nbytes ||
 	    (nbytes < 8 && value >> (8 * nbytes) != 0))
 		out->ok = false;
 	if (!out->ok)
 		return;
+	at = out->bytes + out->n;
+	out->n += nbytes;
 	for (unsigned i = 0; i < nbytes; i++)
-		out->bytes[out->n++] = (unsigned char)(value >> (8 * i));
+		at[i] = (unsigned char)(value >> (8 * i));
 }
 
 uint64_t
@@ -66,7 +79,8 @@ wire_get(struct wire_in *in, unsigned nbytes)
 	if (!in->ok)
 		return 0;
 	for (unsigned i = 0; i < nbytes; i++)
-		value |= (uint64_t)in->bytes[in->at++] << (8 * i);
+		value |= (uint64_t)in->bytes[in->at + i] << (8 * i);
+	in->at += nbytes;
 	return value;
 }
 
@@ -221,15 +235,21 @@ wire_open(const void *bytes, size_t nbytes, struct wire_packet *ret_packet)
 	return WIRE_GOOD;
 }
 
+static bool
+is_letter_of_name(char c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+	       (c >= '0' && c <= '9') || c == '_' || c == '-' || c == '.';
+}
+
 /* Accepts the names that Pacemaker allows for a resource. */
 bool
 wire_is_name(const char *text)
 {
-	static const char letters[] = "abcdefghijklmnopqrstuvwxyz"
-				      "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				      "0123456789_-.";
-	size_t length = strspn(text, letters);
+	size_t length = 0;
 
+	while (is_letter_of_name(text[length]))
+		length++;
 	return length > 0 && length < WIRE_NAME_MAX && text[length] == '\0' &&
 	       text[0] != '.';
 }

@@ -127,7 +127,7 @@ $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 
 # Whole keepers in virtual time.
 $(BUILD)/keepersim: $(call objects,tests/keepersim/main.c tests/keepersim/seams.c) $(KEEPERSIM) $(SHARED)
-	$(LINK) @tests/keepersim/log.flags @tests/keepersim/seams.flags $(DAEMON_LIBS)
+	$(LINK) $(patsubst %,@tests/keepersim/%.flags,log seams shortcuts) $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.
 VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c

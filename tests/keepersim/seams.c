@@ -8,11 +8,6 @@
 
 enum omission seams_omission;
 
-#define SEAM(type, name, parameters)                                           \
-	type __real_##name parameters;                                         \
-	type __wrap_##name parameters;                                         \
-	type __wrap_##name parameters
-
 SEAM(struct promotion_verdict, decide_promotion,
     (const struct promotion_facts *facts))
 {

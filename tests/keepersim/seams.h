@@ -27,4 +27,9 @@ enum omission {
 
 extern enum omission seams_omission;
 
+#define SEAM(type, name, parameters)                                           \
+	type __real_##name parameters;                                         \
+	type __wrap_##name parameters;                                         \
+	type __wrap_##name parameters
+
 #endif
