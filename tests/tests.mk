@@ -29,7 +29,7 @@ $(foreach folder,$(UNIT_FOLDERS),$(eval \
     $(BUILD)/$(folder)cases: $(folder) $(call objects,$(wildcard $(folder)*.c))))
 $(UNIT_MOCKED:%.c=$(BUILD)/%): %: %.o
 $(BUILD)/tests/unit/simulated/cases: $(KEEPERSIM)
-$(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/keepersim/log.flags
+$(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/keepersim/system.flags
 $(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))
 	$(Q)$(CC) $(ALL_LDFLAGS) $(sort $(filter %.o,$^)) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@ \
 	    -lxml2 -lpq $(DAEMON_LIBS)
@@ -127,7 +127,7 @@ $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 
 # Whole keepers in virtual time.
 $(BUILD)/keepersim: $(call objects,tests/keepersim/main.c tests/keepersim/seams.c) $(KEEPERSIM) $(SHARED)
-	$(LINK) $(patsubst %,@tests/keepersim/%.flags,log seams shortcuts) $(DAEMON_LIBS)
+	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.
 VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * corosync.c - Corosync's rings, process group and votes, and the keepers'
- * direct messages beside it.
+ * corosync.c - Corosync's rings, process group and votes.
  *
  * A ring delivers messages to all members in one order, and none while it lacks
  * a member.  Nodes that move from one ring to the next together have received
  * the same messages.  The last messages of other nodes may or may not arrive.
+ * A new ring has no verdict and delivers nothing until its quorum devices have
+ * voted.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -13,8 +14,6 @@
 #include "lib/node_set.h"
 #include "lib/text.h"
 #include "tests/keepersim/world.h"
-
-#define DIRECT_MS 200
 
 /* The kinds of letters in a node's outbox. */
 enum { SEND, SEND_BEGUN /* another ring has received it */, JOIN, LEAVE };
@@ -25,19 +24,98 @@ timers(void)
 	return tolerance_timers(world.config.tolerance_s);
 }
 
+/* The configuration. */
+
 struct lease_times
-corosync_lease_times(void)
+corosync_lease_times(const struct node *node)
 {
-	struct tolerance_cluster cluster = { .token_ms = timers().token_ms,
-		.consensus_ms = timers().consensus_ms };
+	struct tolerance_timers all = timers();
+	struct tolerance_cluster cluster = { .token_ms = all.token_ms,
+		.consensus_ms = all.consensus_ms,
+		.sync_timeout_ms =
+		    node->conf.has_device ? all.sync_timeout_ms : 0,
+		.has_device_vote = node->conf.device_votes > 0,
+		.is_gateway_pair = node->conf.has_device &&
+				   node_set_count(node->cluster) == 2 };
 
 	return tolerance_lease(&cluster);
 }
 
-bool
-corosync_is_quorate(const struct node *node)
+/* pcs sets this option. */
+static bool
+has_two_node(const struct node *node)
 {
-	return 2 * node_set_count(node->ring_nodes) > node->expected_votes;
+	return !node->conf.has_device && node_set_count(node->cluster) == 2;
+}
+
+void
+corosync_read_config(const struct node *node, struct config *ret_config)
+{
+	*ret_config = (struct config){ .self = node->id,
+		.has_device = node->conf.has_device,
+		.device_votes = node->conf.device_votes,
+		.nrows = node->conf.has_device,
+		.rows = { { "address", GATEWAY } },
+		.timeout_ms = timers().device_timeout_ms,
+		.sync_timeout_ms = timers().sync_timeout_ms,
+		.tolerance_s = world.config.tolerance_s };
+	if (has_two_node(node))
+		strcpy(ret_config->not_exclusive, "two_node");
+	EACH_IN (listed, node->cluster) {
+		struct config_node *entry = ret_config->nodes;
+
+		EACH_IN (other, node->cluster)
+			entry += other->id < listed->id;
+		*entry = (struct config_node){ .id = listed->id,
+			.votes = 1,
+			.naddresses = 1,
+			.addresses = { listed->address } };
+		TEXT_COPY(entry->name, listed->name);
+		ret_config->nnodes++;
+	}
+}
+
+/* Corosync knows a node only by the key, its id and its address. */
+static bool
+accepts(const struct node *node, const struct node *other)
+{
+	EACH_IN (listed, node->cluster & ~node->blocked & ~node->bit)
+		if (listed->id == other->id &&
+		    strcmp(listed->host, other->host) == 0)
+			return node->conf.key == other->conf.key;
+	return node == other;
+}
+
+void
+corosync_relink(void)
+{
+	EACH_NODE (node) {
+		node->linked = 0;
+		EACH_NODE (other)
+			if (accepts(node, other) && accepts(other, node))
+				node->linked |= other->bit;
+	}
+}
+
+static unsigned
+present_votes(const struct node *node)
+{
+	return node_set_count(node->ring_nodes) +
+	       (node->has_vote ? node->conf.device_votes : 0);
+}
+
+static unsigned
+needed_votes(const struct node *node)
+{
+	return has_two_node(node) && node->has_seen_all
+		   ? 1
+		   : node->expected_votes / 2 + 1;
+}
+
+static bool
+has_quorum(const struct node *node)
+{
+	return present_votes(node) >= needed_votes(node);
 }
 
 /* Events for a keeper. */
@@ -63,21 +141,35 @@ static void
 post_tally(struct node *node, enum corosync_worker_kind kind)
 {
 	struct corosync_worker_event event = { .kind = kind };
-	struct tally_facts facts = { .quorum = node->expected_votes / 2 + 1,
+	struct tally_facts facts = { .quorum = needed_votes(node),
 		.expected = node->expected_votes,
-		.present = node_set_count(node->ring_nodes) };
+		.present = present_votes(node),
+		.device_votes = node->conf.device_votes,
+		.has_device = node->conf.device_votes > 0,
+		.is_cast = node->has_vote,
+		.two_node = has_two_node(node) };
 
 	EACH_IN (voter, node->cluster)
 		event.tally.voters[event.tally.nvoters++] =
 		    (struct tally_voter){ voter->id, 1 };
 	tally_count(&event.tally, &facts);
-	event.tally.times = corosync_lease_times();
+	event.tally.times = corosync_lease_times(node);
+	event.tally.is_gateway = node->conf.has_device;
 	event.verdict.ring = node->ring;
-	event.verdict.quorate = corosync_is_quorate(node);
+	event.verdict.quorate = node->is_quorate;
 	EACH_IN (member, node->ring_nodes)
 		event.verdict.members[event.verdict.nmembers++] = member->id;
 	node->tally_at = world.now + COROSYNC_WORKER_BEAT_MS;
 	post(node, &event, NULL, 0);
+}
+
+static void
+post_verdict(struct node *node)
+{
+	if (node->is_syncing)
+		return;
+	node->is_quorate = has_quorum(node);
+	post_tally(node, COROSYNC_WORKER_VERDICT);
 }
 
 static void
@@ -145,7 +237,7 @@ companions(const struct node *node)
 {
 	unsigned nodes = 0;
 
-	EACH_IN (other, node->ring_nodes)
+	EACH_IN (other, node->ring_nodes & node->linked)
 		if (node_reaches(node, other) &&
 		    ring_equal(other->ring, node->ring))
 			nodes |= other->bit;
@@ -155,7 +247,7 @@ companions(const struct node *node)
 bool
 corosync_delivers(const struct node *node)
 {
-	return companions(node) == node->ring_nodes;
+	return !node->is_syncing && companions(node) == node->ring_nodes;
 }
 
 int64_t
@@ -210,12 +302,14 @@ form_ring(unsigned nodes)
 {
 	unsigned ended = 0, expected = node_set_count(nodes);
 	struct ring ring = { 0 };
+	bool has_device = false;
 
 	EACH_IN (node, nodes) {
 		if ((ended & node->bit) == 0)
 			end_ring(node, companions(node));
 		ended |= companions(node);
-		if (ring.node == 0)
+		has_device |= node->vote_ends_at != 0;
+		if (ring.node == 0 || node->id < ring.node)
 			ring.node = node->id;
 		if (node->ring.seq + 4 > ring.seq)
 			ring.seq = node->ring.seq + 4;
@@ -226,6 +320,10 @@ form_ring(unsigned nodes)
 		node->ring = ring;
 		node->ring_nodes = nodes;
 		node->expected_votes = expected;
+		node->ring_at = world.now;
+		node->has_seen_all |= nodes == node->cluster;
+		node->is_syncing = has_device;
+		node->awaits_vote = node->vote_ends_at != 0;
 		node->regroups_at = node->lacks_since = 0;
 		world_trace(node, "ring %llu of the nodes %#x",
 		    (unsigned long long)ring.seq, nodes);
@@ -235,11 +333,12 @@ form_ring(unsigned nodes)
 		bool is_verdict_first = world_one_in(2);
 
 		if (is_verdict_first)
-			post_tally(node, COROSYNC_WORKER_VERDICT);
+			post_verdict(node);
 		post_group(node);
 		if (!is_verdict_first)
-			post_tally(node, COROSYNC_WORKER_VERDICT);
+			post_verdict(node);
 		pacemaker_on_ring(node);
+		device_on_ring(node);
 	}
 }
 
@@ -249,7 +348,7 @@ form_ring(unsigned nodes)
 static bool
 is_ring_due(struct node *node, unsigned reached)
 {
-	if (corosync_delivers(node) && reached == node->ring_nodes) {
+	if (companions(node) == reached && reached == node->ring_nodes) {
 		node->regroups_at = node->lacks_since = 0;
 		return false;
 	}
@@ -267,26 +366,28 @@ is_ring_due(struct node *node, unsigned reached)
 	return node->regroups_at <= world.now;
 }
 
-static void
-step_ring(struct node *node)
+/* Returns the nodes that belong into this one's ring.  Those in placed belong
+ * into another. */
+static unsigned
+step_ring(const struct node *node, unsigned placed)
 {
 	unsigned reached = 0;
 	bool is_due = true;
 
-	EACH_IN (other, node->cluster)
-		if (node_reaches(node, other))
+	EACH_IN (other, node->linked & ~placed)
+		if (node_reaches(node, other) &&
+		    (reached & ~other->linked) == 0)
 			reached |= other->bit;
-	if ((reached & (node->bit - 1)) != 0)
-		return;
-	if (reached == node->ring_nodes && corosync_delivers(node)) {
+	if (reached == node->ring_nodes && companions(node) == reached) {
 		EACH_IN (other, reached)
 			other->regroups_at = other->lacks_since = 0;
-		return;
+		return reached;
 	}
 	EACH_IN (other, reached)
 		is_due &= is_ring_due(other, reached);
 	if (is_due)
 		form_ring(reached);
+	return reached;
 }
 
 void
@@ -295,7 +396,15 @@ corosync_boot(struct node *node)
 	queue_clear(&node->outbox);
 	node->ring = (struct ring){ node->id, node->ring.seq + 4 };
 	node->ring_nodes = node->bit;
-	node->expected_votes = node_set_count(node->cluster);
+	node->expected_votes =
+	    node_set_count(node->cluster) + node->conf.device_votes;
+	node->ring_at = world.now;
+	node->is_quorate = node->has_seen_all = node->is_registered = false;
+	node->has_vote = node->is_syncing = node->awaits_vote = false;
+	node->vote_ends_at = 0;
+	node->blocked = 0;
+	node->reloads++;
+	corosync_relink();
 	node->joined = 0;
 	node->regroups_at = node->lacks_since = 0;
 }
@@ -317,7 +426,7 @@ sim_corosync_worker_start(struct corosync_worker *worker,
 	    &here->connection, sizeof(here->connection));
 	post(here, &event, NULL, 0);
 	post_nodes(here);
-	post_tally(here, COROSYNC_WORKER_VERDICT);
+	post_verdict(here);
 	return true;
 }
 
@@ -392,84 +501,63 @@ void
 sim_corosync_worker_expect(
     struct corosync_worker *worker UNUSED, unsigned nvotes)
 {
-	if (!corosync_delivers(here) ||
-	    nvotes < node_set_count(here->ring_nodes))
+	if (!corosync_delivers(here) || nvotes < present_votes(here))
 		return;
 	EACH_IN (node, here->ring_nodes) {
 		node->expected_votes = nvotes;
-		post_tally(node, COROSYNC_WORKER_VERDICT);
+		post_verdict(node);
 	}
 }
 
-/* The keeper's link worker, which repeats its order to all nodes. */
+/* The quorum device's vote. */
+
+void
+corosync_vote(struct node *node, struct ring ring, bool cast)
+{
+	if (!ring_equal(ring, node->ring))
+		return;
+	node->has_vote = cast;
+	node->awaits_vote = false;
+	node->vote_ends_at = world.now + timers().device_timeout_ms;
+}
 
 static void
-send_directly(const struct node *from, struct node *to)
+step_votes(struct node *node)
 {
-	const struct lease_direct_message *order = &from->link_order.lease;
-	struct link_peer *known = &to->link_update.peers[from->id - 1];
-	struct link_peer peer = { .mutual = from->id,
-		.node = from->id,
-		.lease.question = order->question };
-
-	if (from == to || !from->keeper_runs || !to->keeper_runs ||
-	    !node_reaches(from, to) || world.links_lost_until > world.now)
+	if (node->vote_ends_at <= world.now ||
+	    (node->awaits_vote &&
+		world.now - node->ring_at >= timers().sync_timeout_ms)) {
+		node->has_vote = node->awaits_vote = false;
+		node->vote_ends_at = 0;
+	}
+	if (!node->is_syncing) {
+		if (node->is_quorate != has_quorum(node))
+			post_verdict(node);
 		return;
-	for (unsigned i = 0; i < order->nreplies; i++)
-		if (order->replies[i].node == to->id)
-			peer.lease.replies[peer.lease.nreplies++] =
-			    order->replies[i];
-	if (known->mutual != 0 &&
-	    lease_direct_equal(&known->lease, &peer.lease))
+	}
+	EACH_IN (member, node->ring_nodes)
+		if (member->awaits_vote)
+			return;
+	if (companions(node) != node->ring_nodes)
 		return;
-	*known = peer;
-	node_answer(to, FD_LINKS, &to->link_update, sizeof(to->link_update));
-}
-
-bool
-sim_link_worker_start(struct link_worker *worker, const char *directory UNUSED,
-    const struct privilege_user *user UNUSED, struct why *why UNUSED)
-{
-	worker->fd = FD_LINKS;
-	memset(&here->link_order, 0, sizeof(here->link_order));
-	memset(&here->link_update, 0, sizeof(here->link_update));
-	return true;
-}
-
-void
-sim_link_worker_stop(struct link_worker *worker)
-{
-	worker->fd = -1;
-}
-
-void
-sim_link_worker_send(
-    struct link_worker *worker UNUSED, const struct link_order *order)
-{
-	node_effect();
-	here->link_order = *order;
-	EACH_IN (other, here->cluster)
-		send_directly(here, other);
-}
-
-enum worker_result
-sim_link_worker_receive(
-    struct link_worker *worker UNUSED, struct link_update *ret_update)
-{
-	return node_receive(FD_LINKS, ret_update, sizeof(*ret_update));
+	EACH_IN (member, node->ring_nodes) {
+		member->is_syncing = false;
+		post_verdict(member);
+	}
 }
 
 void
 corosync_step(void)
 {
+	unsigned placed = 0;
+
 	EACH_NODE (node) {
 		if (!node_runs(node))
 			continue;
-		step_ring(node);
+		if ((placed & node->bit) == 0)
+			placed |= step_ring(node, placed);
+		step_votes(node);
 		if (node->is_connected && node->tally_at <= world.now)
 			post_tally(node, COROSYNC_WORKER_TALLY);
-		if (world.now % DIRECT_MS == 0)
-			EACH_IN (other, node->cluster)
-				send_directly(node, other);
 	}
 }

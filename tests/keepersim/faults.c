@@ -139,7 +139,8 @@ stall(struct node *node)
 static void
 isolate(struct node *node)
 {
-	node->side = node->id;
+	node->side = node->bit;
+	node->keeps_gateway = false;
 }
 
 static void
@@ -221,6 +222,28 @@ fence_anyhow(struct node *target)
 	if (node != target && node->cluster == target->cluster &&
 	    node->resource.target == NULL)
 		pacemaker_begin_fencing(node, target);
+}
+
+/* Faults of the quorum device and its gateway. */
+
+static void
+kill_device(struct node *node)
+{
+	device_kill(node, world_between(200, world_one_in(2) ? 200 : 10000));
+}
+
+static void
+lose_gateway(struct node *node UNUSED)
+{
+	world.gateway_lost_until = until(200, 12000);
+}
+
+/* The node reaches the others only through the gateway. */
+static void
+cut_direct_path(struct node *node)
+{
+	isolate(node);
+	node->keeps_gateway = true;
 }
 
 /* Faults of whole regions, and the commands for them. */
@@ -321,6 +344,13 @@ static const struct fault faults[] = {
 	FAULT(fence_anyhow),
 };
 
+static const struct fault device_faults[] = {
+	FAULT(kill_device),
+	FAULT(lose_gateway),
+	FAULT(cut_direct_path),
+	FAULT(cut_power),
+};
+
 static const struct fault region_faults[] = {
 	FAULT(cut_regions),
 	FAULT(reconnect),
@@ -385,7 +415,24 @@ isolate_briefly(struct node *node)
 	reconnect(node);
 }
 
+static void
+lose_only_gateway(struct node *node)
+{
+	if (!node->conf.has_device)
+		return;
+	lose_gateway(node);
+	world_pass(world.gateway_lost_until - world.now);
+}
+
+static void
+kill_device_briefly(struct node *node)
+{
+	device_kill(node, 200);
+}
+
 static const struct fault harmless_faults[] = {
+	FAULT(lose_only_gateway),
+	FAULT(kill_device_briefly),
 	FAULT(kill_standby),
 	FAULT(cut_standbys_power),
 	FAULT(cut_two_standbys_power),
@@ -499,6 +546,8 @@ run_faults(void)
 	     world.now < end && world.violation == NULL;) {
 		if (world.knows_regions && world_one_in(2))
 			cause_one_of(region_faults, COUNT(region_faults));
+		else if (any_node()->conf.has_device && world_one_in(4))
+			cause_one_of(device_faults, COUNT(device_faults));
 		else
 			cause_one_of(faults, COUNT(faults));
 		if (world_one_in(3))
@@ -547,6 +596,11 @@ choose_config(uint64_t seed)
 	config.tolerance_s = world_one_in(4) ? 5 : 2;
 	config.sync_standbys = world_one_in(3) ? 1 : 2;
 	config.sync_least = world_one_in(4) ? 0 : 1;
+	if (seed % 3 == 0 && !config.has_regions) {
+		config.nnodes = 2;
+		config.sync_standbys = 1;
+		config.sync_least = world_one_in(4) ? 1 : 0;
+	}
 	config.revive_s = world_one_in(5) ? 10 : 0;
 	config.promote_s = world_one_in(3) ? 5 : 42;
 	return config;

@@ -543,12 +543,8 @@ void sim_access_hold_start(void) {}
 void sim_access_hold_on_set(void) {}
 bool sim_access_hold_is_in_force(void) { return false; }
 bool sim_access_hold_has_lost(void) { return false; }
-bool sim_left_out_exists(const char *directory UNUSED) { return false; }
 void sim_left_out_prepare(const char *directory UNUSED) {}
-bool sim_left_out_save(const char *directory UNUSED, uint64_t cluster UNUSED, uint32_t by UNUSED,
-    struct why *why UNUSED) { return true; }
 void sim_privilege_find_user(struct privilege_user *ret_user UNUSED) {}
-void sim_ring_filter_clear(void) {}
 int sim_cib_watch_open(void) { return FD_CIB; }
 bool sim_cib_watch_read(int fd UNUSED, bool *ret_lost) { return *ret_lost = false; }
 bool sim_worker_start(const char *name UNUSED, void (*serve)(int fd) UNUSED, int *ret_fd UNUSED,

@@ -57,7 +57,14 @@ judge_commit(const struct node *node, uint64_t end)
 	world.last_commit.at = world.now;
 }
 
-/* A view has at least two electors, all of which have stored the grant. */
+static bool
+is_majority_alone(const struct node *node)
+{
+	return node->cluster == node->bit ||
+	       (node->has_vote && node_set_count(node->cluster) == 2);
+}
+
+/* Any other view has at least two electors, which have stored the grant. */
 void
 judge_grant(const struct node *node, uint64_t term)
 {
@@ -65,7 +72,7 @@ judge_grant(const struct node *node, uint64_t term)
 
 	EACH_IN (other, node->cluster)
 		nstored += host_stored_term(other) >= term;
-	if (nstored < 2)
+	if (nstored < (is_majority_alone(node) ? 1 : 2))
 		judge_violation("S3: a grant is not stored by a majority");
 }
 
@@ -142,6 +149,8 @@ has_support(const struct node *node)
 {
 	if (!node_keeper_responds(node))
 		return false;
+	if (is_majority_alone(node))
+		return true;
 	EACH_IN (other, node->cluster & ~node->bit)
 		if (other->keeper_runs && node_reaches(node, other))
 			return true;
@@ -157,7 +166,7 @@ check_lease(struct node *node)
 	if (has_support(node) || is_excused(node) || !server_is_primary(node))
 		node->supported_at = world.now;
 	else if (world.now - node->supported_at >
-		 corosync_lease_times().blind_ms)
+		 corosync_lease_times(node).blind_ms)
 		judge_violation(
 		    "S5: a primary runs on without a majority or a keeper");
 }

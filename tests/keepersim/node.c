@@ -127,6 +127,7 @@ end_keeper(struct node *node)
 		node->tasks[i].is_orphan = true;
 	memset(node->timers, 0, sizeof(node->timers));
 	corosync_disconnect(node);
+	links_end(node);
 	node->server.refused_pid = 0;
 	node->server.notice[0] = '\0';
 	node->keeper_runs = false;
@@ -152,6 +153,7 @@ node_power_off(struct node *node, int64_t for_ms)
 		return;
 	world_trace(node, "the node is off");
 	end_keeper(node);
+	device_kill(node, 0);
 	node->is_on = node->has_address = false;
 	server_kill(node);
 	node->server.build_source = NULL;
@@ -182,9 +184,8 @@ node_reboot(void)
 	longjmp(crashed, 1);
 }
 
-/* Returns false if the keeper has crashed meanwhile. */
-static bool
-run_keeper(struct node *node, void (*function)(void *context), void *context)
+bool
+node_run(struct node *node, void (*function)(void *context), void *context)
 {
 	here = node;
 	if (setjmp(crashed) == 0) {
@@ -217,7 +218,7 @@ void
 node_restart_keeper(struct node *node, int64_t for_ms)
 {
 	if (node_keeper_responds(node) &&
-	    run_keeper(node, stop_daemon, &node->keeper))
+	    node_run(node, stop_daemon, &node->keeper))
 		node_kill_keeper(node, for_ms);
 }
 
@@ -234,7 +235,7 @@ start_keeper(struct node *node)
 	node->keeper_runs = true;
 	node->keeper_starts_at = NEVER;
 	world_trace(node, "the keeper starts");
-	(void)run_keeper(node, start_daemon, keeper);
+	(void)node_run(node, start_daemon, keeper);
 }
 
 static void
@@ -244,6 +245,7 @@ boot(struct node *node)
 	node->is_on = true;
 	node->booted_at = world.now;
 	node->keeper_starts_at = world.now + world_between(0, 300);
+	node->device.starts_at = world.now + world_between(0, 300);
 	host_boot(node);
 	corosync_boot(node);
 	pacemaker_boot(node);
@@ -274,7 +276,7 @@ node_request(
 
 	memset(ret_answer, 0, sizeof(*ret_answer));
 	if (node_keeper_responds(node) &&
-	    run_keeper(node, answer_request, &exchange))
+	    node_run(node, answer_request, &exchange))
 		return true;
 	/* A keeper that has crashed sends no part of its answer. */
 	memset(ret_answer, 0, sizeof(*ret_answer));
@@ -377,9 +379,8 @@ sim_background_task_begin(struct background_task *task,
 	node_wake(here, here->tasks[i].at);
 }
 
-/* Returns true if the time has come.  Otherwise the node wakes up then. */
-static bool
-is_due(struct node *node, int64_t at)
+bool
+node_is_due(struct node *node, int64_t at)
 {
 	node_wake(node, at > world.now ? at : world.now);
 	return at <= world.now;
@@ -394,7 +395,7 @@ advance_children(struct node *node)
 		struct queue *jobs = &node->channels[port].jobs;
 		struct letter *job;
 
-		if (jobs->first == NULL || !is_due(node, jobs->first->at))
+		if (jobs->first == NULL || !node_is_due(node, jobs->first->at))
 			continue;
 		job = queue_take(jobs);
 		do_job(node, (enum port)port, job->bytes);
@@ -404,7 +405,7 @@ advance_children(struct node *node)
 	     task++) {
 		if (task->task == NULL)
 			continue;
-		if (!task->has_ended && is_due(node, task->at)) {
+		if (!task->has_ended && node_is_due(node, task->at)) {
 			task->has_ended = true;
 			task->is_done =
 			    host_do_task(node, task->task, task->is_orphan);
@@ -421,18 +422,17 @@ advance_keeper(struct node *node)
 	for (struct channel *channel = node->channels;
 	     channel < node->channels + NPORTS; channel++)
 		if (channel->ready != NULL && channel->answers.first != NULL &&
-		    is_due(node, channel->answers.first->at)) {
-			(void)run_keeper(
-			    node, channel->ready, channel->context);
+		    node_is_due(node, channel->answers.first->at)) {
+			(void)node_run(node, channel->ready, channel->context);
 			return;
 		}
 	for (unsigned i = 0; i < TIMERS_MAX; i++) {
 		struct loop_timer *timer = node->timers[i].timer;
 
-		if (timer == NULL || !is_due(node, node->timers[i].at))
+		if (timer == NULL || !node_is_due(node, node->timers[i].at))
 			continue;
 		node->timers[i].timer = NULL;
-		(void)run_keeper(node, timer->expired, timer->context);
+		(void)node_run(node, timer->expired, timer->context);
 		return;
 	}
 	for (struct task *task = node->tasks; task < node->tasks + TASKS_MAX;
@@ -446,7 +446,7 @@ advance_keeper(struct node *node)
 		own->is_done = task->is_done;
 		node_wake(node, world.now);
 		if (own->ended != NULL)
-			(void)run_keeper(node, own->ended, own->context);
+			(void)node_run(node, own->ended, own->context);
 		return;
 	}
 }
@@ -456,7 +456,7 @@ node_advance(struct node *node)
 {
 	node->wakes_at = NEVER;
 	if (!node->is_on) {
-		if (is_due(node, node->boots_at))
+		if (node_is_due(node, node->boots_at))
 			boot(node);
 		return;
 	}
@@ -472,11 +472,15 @@ node_advance(struct node *node)
 		node_wake(node, node->stalled_until);
 		return;
 	}
+	device_advance(node);
+	links_advance(node);
+	if (!node->is_on)
+		return;
 	advance_children(node);
 	if (node->hangs_until > world.now)
 		node_wake(node, node->hangs_until);
 	else if (node->keeper_runs)
 		advance_keeper(node);
-	else if (is_due(node, node->keeper_starts_at))
+	else if (node_is_due(node, node->keeper_starts_at))
 		start_keeper(node);
 }

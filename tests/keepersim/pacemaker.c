@@ -260,8 +260,7 @@ schedule_fencing(const struct node *controller, unsigned members)
 static void
 run_scheduler(const struct node *controller, unsigned members)
 {
-	bool may_run =
-	    corosync_is_quorate(controller) || world.config.ignores_quorum;
+	bool may_run = controller->is_quorate || world.config.ignores_quorum;
 	struct node *primary = may_run ? choose_primary(members) : NULL;
 	bool waits = false;
 

@@ -88,7 +88,7 @@ world_first_logger(void)
 	return first_logger;
 }
 
-/* log.flags puts it in the place of all levels of lib/log.h. */
+/* system.flags puts it in the place of all levels of lib/log.h. */
 void world_log(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 void
@@ -172,6 +172,17 @@ world_usual_config(void)
 		.promote_s = 42 };
 }
 
+struct sim_config
+world_pair_config(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.nnodes = 2;
+	config.sync_standbys = 1;
+	config.sync_least = 0;
+	return config;
+}
+
 static void
 create_node(struct node *node, unsigned i)
 {
@@ -181,6 +192,8 @@ create_node(struct node *node, unsigned i)
 	for (int port = 0; port < NPORTS; port++)
 		node_close(node, (enum port)port);
 	queue_clear(&node->outbox);
+	queue_clear(&node->links.inbox);
+	queue_clear(&node->device.inbox);
 	memset(node, 0, offsetof(struct node, keeper));
 	node->id = i + 1;
 	node->bit = 1U << i;
@@ -193,6 +206,10 @@ create_node(struct node *node, unsigned i)
 	snprintf(node->host, sizeof(node->host), "192.0.2.%c", '1' + i);
 	snprintf(node->application_name, sizeof(node->application_name),
 	    "dn_%c", '1' + i);
+	(void)link_address_parse(node->host, &node->address);
+	node->conf.key = world.seed << 8 | node->cluster;
+	node->conf.has_device = world.config.nnodes == 2;
+	node->conf.device_votes = node->conf.has_device;
 	node->boots_at = node->wakes_at = world_between(1, 500);
 	server_create(node);
 }
@@ -206,6 +223,7 @@ world_begin(const struct sim_config *config, uint64_t seed)
 	world_watch_log(NULL);
 	world.is_traced = is_traced;
 	world.config = *config;
+	world.nservers = config->nnodes;
 	world.seed = world.chance = seed;
 	world.last_run = 2; /* the first runs are those of gs_initdb */
 	for (unsigned i = 0; i < config->nnodes; i++)

@@ -12,13 +12,16 @@
 #include <stdint.h>
 
 #include "keeper/keeper.h"
+#include "qdevice/quorumd.h"
 
-#define SIM_NODES_MAX 6
-#define DATABASE      "db"
-#define ADDRESS       "192.0.2.100"
-#define NEVER         (INT64_MAX / 2)
-#define STEP_MS       20 /* of the models */
-#define UNUSED        __attribute__((unused))
+#define SIM_NODES_MAX   6
+#define SIM_SERVERS_MAX 12 /* with those that join or have left */
+#define GATEWAY         "192.0.2.254"
+#define DATABASE        "db"
+#define ADDRESS         "192.0.2.100"
+#define NEVER           (INT64_MAX / 2)
+#define STEP_MS         20 /* of the models */
+#define UNUSED          __attribute__((unused))
 
 /* A queue in which each letter is due at its time, but not before the letters
  * in front of it. */
@@ -157,18 +160,61 @@ struct file {
 #define TIMERS_MAX 12
 #define TASKS_MAX  16
 
+/* The descriptors of a quorum device, which are the kinds of its letters. */
+enum device_port {
+	DEVICE_COROSYNC = 1,
+	DEVICE_KEEPER,
+	DEVICE_UDP,
+	DEVICE_PING,
+	DEVICE_ARP,
+	NDEVICE_PORTS
+};
+
+struct device_process {
+	bool runs;
+	int64_t starts_at, tick_at, beat_at;
+	struct queue inbox;
+	void (*ready[NDEVICE_PORTS])(void *context);
+	/* In its workers. */
+	unsigned reloads;
+	bool is_connected;
+	int64_t asked_at; /* 0: no question waits for the keeper */
+	struct keeper_worker_question question;
+	struct quorumd quorumd;
+};
+
+struct link_process {
+	bool runs, is_sent;
+	int64_t tick_at;
+	struct queue inbox;
+	struct link_report report; /* in its privileged child */
+	struct link_update update;
+	struct link_watch watch;
+};
+
+/* corosync.conf without its list of nodes, and the key. */
+struct conf {
+	uint64_t key;
+	bool has_device;
+	unsigned device_votes;
+};
+
 enum crash { CRASH_KEEPER, CRASH_POWER };
 
+/* A server.  One that was removed may have the id, name and address of another.
+ */
 struct node {
 	uint32_t id;
 	unsigned bit;     /* in sets of nodes */
-	unsigned cluster; /* the set of its region's nodes */
+	unsigned cluster; /* the nodes in its corosync.conf */
 	char name[8], host[16], application_name[8];
+	struct address address;
 
 	bool is_on;
 	int64_t boots_at, booted_at;
 	int64_t stalled_until; /* nothing runs, except the watchdog */
 	unsigned side;         /* nodes reach those on the same side */
+	bool keeps_gateway;    /* otherwise only side 0 has it */
 	bool has_address;
 	struct file disk[FILES_MAX], run[FILES_MAX];
 	int64_t disk_hangs_until, disk_fails_until;
@@ -198,6 +244,16 @@ struct node {
 	} tasks[TASKS_MAX];
 
 	/* Corosync. */
+	struct conf conf;
+	unsigned reloads;
+	unsigned blocked; /* by the packet filter */
+	unsigned linked;  /* the nodes with which it can form a ring */
+	bool is_quorate, has_seen_all;
+	bool is_registered; /* the quorum device */
+	bool has_vote;
+	int64_t vote_ends_at; /* 0: the device counts as dead */
+	bool is_syncing, awaits_vote;
+	int64_t ring_at;
 	struct ring ring;
 	unsigned ring_nodes, expected_votes;
 	unsigned lacks; /* the members that it does not reach */
@@ -206,8 +262,9 @@ struct node {
 	/* Counts the keeper's connections; the one that is in the group. */
 	unsigned connection, joined;
 	bool is_connected;
-	struct link_order link_order;
-	struct link_update link_update;
+
+	struct link_process links;
+	struct device_process device;
 
 	struct server server;
 	struct resource resource;
@@ -244,6 +301,8 @@ struct world {
 	unsigned last_run;
 	bool knows_regions;       /* the resources have the parameter */
 	int64_t links_lost_until; /* direct messages are lost */
+	int64_t gateway_lost_until;
+	unsigned nservers;
 
 	/* The judge's. */
 	const char *violation;
@@ -259,27 +318,27 @@ struct world {
 		uint64_t term;
 	} promotions[256];
 
-	struct node nodes[SIM_NODES_MAX];
+	struct node nodes[SIM_SERVERS_MAX];
 };
 
 extern struct world world;
-/* The node whose keeper is running just now. */
+/* The node whose keeper or quorum device is running just now. */
 extern struct node *here;
 
 /* NOLINTBEGIN(bugprone-macro-parentheses) */
 #define EACH_NODE(one)                                                         \
 	for (struct node *one = world.nodes;                                   \
-	     one < world.nodes + world.config.nnodes; one++)
+	     one < world.nodes + world.nservers; one++)
 #define EACH_IN(one, set)                                                      \
-	for (struct node *one = world_first_in(set, 0); one != NULL;           \
-	     one = world_first_in(set, one->id))
+	for (struct node *one = world_first_in(set); one != NULL;              \
+	     one = world_first_in((set) & -(2 * one->bit)))
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-/* Returns the first node of the set whose id is higher than after, or NULL. */
+/* Returns the first node of the set, or NULL. */
 static inline struct node *
-world_first_in(unsigned set, unsigned after)
+world_first_in(unsigned set)
 {
-	set &= (1U << world.config.nnodes) - (1U << after);
+	set &= (1U << world.nservers) - 1;
 	return set == 0 ? NULL : &world.nodes[__builtin_ctz(set)];
 }
 
@@ -287,6 +346,8 @@ world_first_in(unsigned set, unsigned after)
 
 /* Three nodes, as gaussha create makes them. */
 struct sim_config world_usual_config(void);
+/* Likewise, two nodes with a quorum device. */
+struct sim_config world_pair_config(void);
 /* All nodes boot, with copies of one database in each region. */
 void world_begin(const struct sim_config *config, uint64_t seed);
 void world_pass(int64_t ms);
@@ -334,6 +395,11 @@ void node_effect(void);
 enum worker_result node_receive(enum port port, void *ret_bytes, size_t size);
 void node_close(struct node *node, enum port port);
 void node_reboot(void) __attribute__((noreturn));
+/* Returns false if the keeper has crashed meanwhile. */
+bool node_run(
+    struct node *node, void (*function)(void *context), void *context);
+/* Returns true if the time has come.  Otherwise the node wakes up then. */
+bool node_is_due(struct node *node, int64_t at);
 void node_wake(struct node *node, int64_t at);
 void node_advance(struct node *node);
 
@@ -351,7 +417,7 @@ void host_revoke_registration(struct node *node);
 /* Returns the term in the record on the node's disk. */
 uint64_t host_stored_term(const struct node *node);
 
-/* corosync.c: rings, the process group, votes and direct messages. */
+/* corosync.c: rings, the process group and votes. */
 
 void corosync_boot(struct node *node);
 void corosync_disconnect(struct node *node);
@@ -360,8 +426,26 @@ void corosync_step(void);
 int64_t corosync_deliver(void);
 /* False while its ring lacks a member. */
 bool corosync_delivers(const struct node *node);
-bool corosync_is_quorate(const struct node *node);
-struct lease_times corosync_lease_times(void);
+struct lease_times corosync_lease_times(const struct node *node);
+void corosync_read_config(const struct node *node, struct config *ret_config);
+/* Must be called when a configuration or a packet filter has changed. */
+void corosync_relink(void);
+void corosync_vote(struct node *node, struct ring ring, bool cast);
+
+/* network.c: packets beside Corosync, and the gateway. */
+
+/* Calls the function, which can read the letter once, and frees the letter. */
+void network_deliver(
+    struct letter *letter, void (*ready)(void *context), void *context);
+enum worker_result network_read(void *ret_bytes, size_t size);
+
+/* links.c and device.c: the processes that use these packets. */
+
+void links_end(struct node *node);
+void links_advance(struct node *node);
+void device_kill(struct node *node, int64_t for_ms);
+void device_on_ring(struct node *node);
+void device_advance(struct node *node);
 
 /* server.c: openGauss, and its clients. */
 
@@ -430,5 +514,10 @@ const char *faults_run_history(uint64_t seed);
 /* The simulator's side of the keeper's boundary. */
 #define SIMULATED(function) __typeof__(function) sim_##function;
 KEEPER_IO(SIMULATED)
+
+/* Defines what the linker calls in the place of a function in system.flags. */
+#define REPLACE(type, name, parameters)                                        \
+	__typeof__(name) __wrap_##name;                                        \
+	type __wrap_##name parameters
 
 #endif

@@ -42,7 +42,7 @@ fence_from_minority(void)
 	 */
 	CHECK(
 	    STAYS(request_fencing(lonely, cast.primary).kind == ANSWER_REFUSED,
-		2 * corosync_lease_times().wait_ms));
+		2 * corosync_lease_times(cast.primary).wait_ms));
 	lonely->side = 0;
 	CHECK(AWAIT(judge_is_whole()));
 	CHECK_EQ(script_rebooted(), 0);
@@ -70,7 +70,8 @@ fence_standby_without_lease(void)
 	world.healthy = cast.primary;
 	/* A keeper has a lease for a while after its start. */
 	CHECK(AWAIT(!is_leased(silent)));
-	CHECK(STAYS(!is_leased(silent), corosync_lease_times().wait_ms));
+	CHECK(STAYS(
+	    !is_leased(silent), corosync_lease_times(cast.primary).wait_ms));
 	silent->side = 1;
 	CHECK(AWAIT(script_have_view(silent->cluster & ~silent->bit)));
 	answer = request_fencing(cast.primary, silent);

@@ -13,7 +13,7 @@ run(void (*script)(void))
 static int64_t
 beyond_lease_ms(void)
 {
-	return corosync_lease_times().wait_ms + 2000;
+	return corosync_lease_times(cast.primary).wait_ms + 2000;
 }
 
 static void
@@ -24,7 +24,8 @@ hang_other_keepers(void)
 	world_watch_log("the database is killed: this node's lease ends");
 	cast.standbys[0]->hangs_until = cast.standbys[1]->hangs_until = NEVER;
 	CHECK(AWAIT(!script_primary_lives()));
-	CHECK_LT(world.now - since, corosync_lease_times().lease_ms);
+	CHECK_LT(
+	    world.now - since, corosync_lease_times(cast.primary).lease_ms);
 	CHECK(IS_PTR(world_first_logger(), cast.primary));
 	CHECK(!cast.standbys[0]->has_address && !cast.standbys[1]->has_address);
 	script_wake_keeper(cast.standbys[0]);

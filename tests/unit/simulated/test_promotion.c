@@ -65,13 +65,16 @@ a_standby_that_was_promoted_by_hand_is_demoted(void)
 static bool
 standbys_await(uint32_t node)
 {
-	return cast.standbys[0]->link_order.awaited == node &&
-	       cast.standbys[1]->link_order.awaited == node;
+	return cast.standbys[0]->links.watch.order.awaited == node &&
+	       cast.standbys[1]->links.watch.order.awaited == node;
 }
 
 static void
 lose_only_candidate(void)
 {
+	EACH_IN (standby, ~cast.primary->bit)
+		standby->server.lags_until = world.now + 1000;
+	world_pass(100);
 	node_power_off(cast.primary, 20000);
 	CHECK(AWAIT(standbys_await(cast.primary->id)));
 	CHECK(STAYS(standbys_await(cast.primary->id) || judge_primary() != NULL,

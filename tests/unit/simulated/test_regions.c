@@ -21,7 +21,7 @@ second_region(void)
 static struct node *
 second_node(void)
 {
-	return world_first_in(second_region(), 0);
+	return world_first_in(second_region());
 }
 
 static const struct database *

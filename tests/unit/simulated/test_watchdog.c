@@ -24,8 +24,9 @@ switch_over(void)
 	CHECK_STR(script_refusal(cast.primary, request), "");
 	CHECK(AWAIT(script_serves(heir)) && heir->watchdog.is_running);
 	CHECK(AWAIT(!cast.primary->watchdog.is_running));
-	cast.primary->hangs_until = world.now + corosync_lease_times().wait_ms;
-	world_pass(corosync_lease_times().wait_ms);
+	cast.primary->hangs_until =
+	    world.now + corosync_lease_times(cast.primary).wait_ms;
+	world_pass(corosync_lease_times(cast.primary).wait_ms);
 	CHECK(AWAIT(judge_is_whole()) && script_serves(heir));
 	CHECK_EQ(script_rebooted(), 0);
 }
@@ -47,10 +48,11 @@ cut_off_primary(void)
 	 */
 	cast.primary->resource.joins_at = NEVER;
 	CHECK(AWAIT(!script_primary_lives()));
-	CHECK_LT(world.now - since, corosync_lease_times().lease_ms);
+	CHECK_LT(
+	    world.now - since, corosync_lease_times(cast.primary).lease_ms);
 	CHECK(!cast.standbys[0]->has_address && !cast.standbys[1]->has_address);
 	CHECK(AWAIT(!cast.primary->watchdog.is_running));
-	world_pass(corosync_lease_times().wait_ms);
+	world_pass(corosync_lease_times(cast.primary).wait_ms);
 	CHECK(AWAIT(script_standby_serves()));
 	cast.primary->side = 0;
 	cast.primary->resource.joins_at = world.now;
