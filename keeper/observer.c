@@ -6,6 +6,7 @@
 
 #include "gauss/files/last_run.h"
 #include "gauss/instance.h"
+#include "gauss/programs/death.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/request.h"
@@ -194,6 +195,50 @@ postmaster_ended(void *context)
 
 	if (!resume_watching(database))
 		handle_exit(database, keeper_now(database->keeper));
+}
+
+/* Runs in a child, because the server may have thousands of threads. */
+static bool
+prove_death(const void *subject)
+{
+	const struct observer *observer = subject;
+
+	return death_is_proven(death_prove(&observer->worker.instance,
+	    observer->suspected, moment_after(moment_now(), OBSERVE_MS)));
+}
+
+static void
+prover_ended(void *context)
+{
+	struct database *database = context;
+	const struct observer *observer = &database->observer;
+
+	if (!observer->prover.is_done || observer->pid == 0 ||
+	    observer->pid != observer->suspected)
+		return;
+	log_info(
+	    "%s: the database is dead; its process remains for a dump, or to release its memory",
+	    database->name);
+	handle_exit(database, keeper_now(database->keeper));
+}
+
+/* The descriptor reports only the exit, which may be minutes after a crash. */
+static void
+check_for_death(struct database *database)
+{
+	const struct keeper_io *io = database->keeper->io;
+	struct observer *observer = &database->observer;
+	struct proc_stat stat = { .flags = 0 };
+
+	if (observer->pid == 0 ||
+	    background_task_is_under_way(&observer->prover) ||
+	    !io->proc_stat_read(observer->pid, &stat) ||
+	    !death_is_possible(&stat))
+		return;
+	observer->suspected = observer->pid;
+	observer->prover.may_be_left = true;
+	io->background_task_begin(
+	    &observer->prover, prove_death, observer, prover_ended, database);
 }
 
 /* A postmaster that does not answer may have shut down: its process can remain
@@ -500,6 +545,7 @@ observer_stop(struct database *database)
 	struct keeper *keeper = database->keeper;
 	struct observer *observer = &database->observer;
 	struct instance_opening opening = observer->opening;
+	struct background_task prover = observer->prover;
 	bool has_died = observer->has_died;
 
 	stop_watching(keeper, observer);
@@ -509,6 +555,7 @@ observer_stop(struct database *database)
 	}
 	observer_init(database);
 	observer->opening = opening;
+	observer->prover = prover;
 	observer->has_died = observer->holds_back = has_died;
 }
 
@@ -558,6 +605,7 @@ observer_tick(struct database *database, struct moment now)
 	start_late(database, now);
 	if (!observer->has_worker)
 		return;
+	check_for_death(database);
 	ask_for_postmaster(database, now);
 	if (moment_left_ms(db_worker_due(&observer->worker, now), now) == 0)
 		db_worker_ready(database);

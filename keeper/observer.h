@@ -15,6 +15,7 @@
 #include "keeper/api/request.h"
 #include "keeper/host.h"
 #include "keeper/sql/db_worker.h"
+#include "lib/background_task.h"
 #include "lib/moment.h"
 #include "ocf/status.h"
 
@@ -75,6 +76,9 @@ struct observer {
 	bool is_found;    /* it is known whether a postmaster runs */
 	bool is_building; /* its data is incomplete */
 	int percent;      /* of the build; -1: not known */
+	/* Proves the death of a postmaster that still exists. */
+	struct background_task prover;
+	pid_t suspected;
 };
 
 void observer_init(struct database *database);

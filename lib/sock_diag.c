@@ -71,6 +71,9 @@ struct listing {
 };
 
 struct sweep {
+	/* Unless NULL, these alone select the sockets. */
+	const uint32_t *inodes;
+	size_t ninodes;
 	const struct ip *ip;
 	/* Unless the port is 0, ip is the client's, and the socket this user's.
 	 */
@@ -85,13 +88,19 @@ struct sweep {
 
 static bool
 is_swept(const struct sweep *sweep, const struct tcp_connection *connection,
-    uid_t owner)
+    const struct inet_diag_msg *found)
 {
+	if (sweep->inodes != NULL) {
+		for (size_t i = 0; i < sweep->ninodes; i++)
+			if (sweep->inodes[i] == found->idiag_inode)
+				return true;
+		return false;
+	}
 	if (sweep->client_port == 0)
 		return ip_equal(&connection->own, sweep->ip);
 	return ip_equal(&connection->client, sweep->ip) &&
 	       connection->client_port == sweep->client_port &&
-	       owner == sweep->owner;
+	       found->idiag_uid == sweep->owner;
 }
 
 static void
@@ -108,7 +117,7 @@ destroy_socket(const struct nlmsg *msg, void *context)
 	if (!sock_diag_parse(msg->body, msg->size, &connection))
 		return;
 	memcpy(&found, msg->body, sizeof(found));
-	if (!is_swept(sweep, &connection, found.idiag_uid))
+	if (!is_swept(sweep, &connection, &found))
 		return;
 	head.sdiag_family = found.idiag_family;
 	/* Includes the cookie, which identifies this socket. */
@@ -162,6 +171,8 @@ run_sweep(struct sweep sweep, struct moment deadline, unsigned *ret_nreset,
 	    nlmsg_open(&lister, NETLINK_SOCK_DIAG, 0, deadline, why) &&
 	    nlmsg_open(&sweep.destroyer, NETLINK_SOCK_DIAG, 0, deadline, why);
 
+	if (sweep.inodes != NULL)
+		listing.states |= 1U << TCP_LISTEN;
 	if (opened)
 		result = list_all(&lister, &listing);
 	if (result == 0)
@@ -194,6 +205,18 @@ sock_diag_reset_client(
 	unsigned nreset;
 
 	return port != 0 && run_sweep(sweep, deadline, &nreset, NULL);
+}
+
+bool
+sock_diag_reset_inodes(
+    const uint32_t *inodes, size_t ninodes, struct moment deadline)
+{
+	const struct sweep sweep = {
+		.inodes = inodes, .ninodes = ninodes, .destroyer.fd = -1
+	};
+	unsigned nreset;
+
+	return run_sweep(sweep, deadline, &nreset, NULL);
 }
 
 struct visit {

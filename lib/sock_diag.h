@@ -35,6 +35,10 @@ bool sock_diag_reset(const struct ip *ip, struct moment deadline,
 bool sock_diag_reset_client(const struct ip *client, uint16_t port, uid_t owner,
     struct moment deadline);
 
+/* The same for the sockets with these inodes, also listening ones. */
+bool sock_diag_reset_inodes(
+    const uint32_t *inodes, size_t ninodes, struct moment deadline);
+
 /* Lists existing connections, even after ip was removed from this host. Calls
  * each() while the list is read. Returns 0 or -errno. */
 int sock_diag_list(const struct ip *ip, struct moment deadline,

@@ -24,7 +24,8 @@ static bool
 is_demoted(const struct facts *facts)
 {
 	if (facts->build == BUILD_RUNNING ||
-	    (facts->starts && facts->presence != PROCESS_RUNNING))
+	    ((facts->starts || facts->memory.start_deferred) &&
+		facts->presence != PROCESS_RUNNING))
 		return true;
 	if (facts->presence != PROCESS_RUNNING)
 		return false;

@@ -7,6 +7,7 @@
 #include "agents/opengauss/environment.h"
 #include "agents/opengauss/examination.h"
 #include "agents/opengauss/faults.h"
+#include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
@@ -17,6 +18,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/trial_start.h"
 #include "agents/opengauss/zones.h"
+#include "fencing/fenced_marker.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/upgrade.h"
 #include "keeper/api/params.h"
@@ -33,6 +35,8 @@
 #define KEEPER_POLL_MS 100
 /* The time for the files that an upgrade has left. */
 #define TIDY_MS 1000
+/* How long a monitor waits for a dead server to release its memory. */
+#define EXIT_MS 2000
 
 /* Waits for the server to listen, because a demote action ends as soon as the
  * standby's process exists. */
@@ -246,6 +250,24 @@ watch_trial(const struct observer *observer, const struct facts *facts,
 		trial_start_count_failure(observer, false);
 }
 
+/* Returns false if the start that launch() has deferred is due and fails. */
+static bool
+start_if_deferred(struct observer *observer, const struct call *call,
+    struct facts *facts, struct why *why)
+{
+	if (call->probe || !facts->memory.start_deferred ||
+	    facts->presence == PROCESS_RUNNING ||
+	    !halt_await_exit(
+		&observer->instance, moment_after(call->begun, EXIT_MS)))
+		return true;
+	if (fenced_marker_forbids(why) ||
+	    !launch_restart(observer, LAUNCH_HANDED, call->deadline, why))
+		return false;
+	observe_process(observer, facts);
+	facts->failure = SESSION_STARTING;
+	return true;
+}
+
 static enum ocf_status
 monitor(struct observer *observer, const struct call *call, struct why *why)
 {
@@ -254,6 +276,8 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 	struct health health;
 
 	observe_until_it_listens(observer, call, &facts);
+	if (!start_if_deferred(observer, call, &facts, why))
+		return OCF_ERR_GENERIC;
 	if (facts.starts && facts.presence == PROCESS_RUNNING)
 		launch_is_over(observer);
 	examine_node(observer, call, &facts);

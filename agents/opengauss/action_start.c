@@ -94,6 +94,14 @@ has_readable_mark(const struct observer *observer, struct why *why)
 	    observer->instance.datadir);
 }
 
+/* launch() defers the start while a dead server remains; a rebuild cannot. */
+static bool
+is_deferrable(const struct facts *facts)
+{
+	return facts->presence == PROCESS_DYING && !facts->half_built &&
+	       !facts->superseded;
+}
+
 static enum ocf_status
 start_instance(struct observer *observer, struct moment deadline,
     struct facts *facts, struct why *why)
@@ -113,7 +121,9 @@ start_instance(struct observer *observer, struct moment deadline,
 	if (facts->presence != PROCESS_ABSENT ||
 	    gs_ctl_lock_starter(&observer->instance) != 0) {
 		keeper_stand_down(observer, deadline);
-		if (!halt(observer, HALT_ENDED, deadline, why))
+		if (!halt(observer,
+			is_deferrable(facts) ? HALT_SAVED : HALT_ENDED,
+			deadline, why))
 			return OCF_ERR_GENERIC;
 	}
 	if (facts->presence != PROCESS_ABSENT)

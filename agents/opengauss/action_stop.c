@@ -22,9 +22,31 @@ reset_saved_state(const char *resource)
 	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
 	file.memory.slow = 0;
 	file.memory.rebuilding = false;
+	file.memory.start_deferred = false;
 	file.memory.last_role = ROLE_UNKNOWN;
 	saved_state_close(&file);
 	return file.memory.launched_s != 0;
+}
+
+static bool
+is_dying(const struct observer *observer)
+{
+	pid_t pid;
+
+	return process_find(&observer->instance, &pid) == PROCESS_DYING;
+}
+
+/* A dead server counts as stopped, because a promotion may wait for this
+ * action. It may also crash during its shutdown. */
+static bool
+stop_instance(
+    struct observer *observer, struct moment deadline, struct why *why)
+{
+	if (is_dying(observer))
+		return halt(observer, HALT_SAVED, deadline, why);
+	return halt(observer, HALT_ENDED, deadline, why) ||
+	       (is_dying(observer) &&
+		   halt(observer, HALT_SAVED, deadline, why));
 }
 
 enum ocf_status
@@ -47,7 +69,7 @@ action_stop(const void *params, const struct call *call, struct why *why)
 		return OCF_SUCCESS;
 	}
 	keeper_stand_down(&observer, call->deadline);
-	if (!halt(&observer, HALT_ENDED, call->deadline, why))
+	if (!stop_instance(&observer, call->deadline, why))
 		return OCF_ERR_GENERIC;
 	/* No monitor has seen the server that a demote action has started. */
 	if (reset_saved_state(call->instance) &&

@@ -55,8 +55,10 @@ is_death_reported(const struct facts *facts)
 bool
 decide_monitor_awaits_keeper(const struct facts *facts)
 {
-	return facts->presence == PROCESS_STRAY && was_primary(facts) &&
-	       facts->is_registered && !facts->around.death_is_reported;
+	return (facts->presence == PROCESS_STRAY ||
+		   facts->presence == PROCESS_DYING) &&
+	       was_primary(facts) && facts->is_registered &&
+	       !facts->around.death_is_reported;
 }
 
 /* Returns the beginning of the reason; the caller appends the number of
@@ -229,6 +231,18 @@ judge_surroundings(
 						      : OCF_DEGRADED_PROMOTED);
 }
 
+/* Only an administrator may give up a dump, so a long one is reported. */
+static struct health
+judge_deferred_start(const struct facts *facts, unsigned tries, struct why *why)
+{
+	if (facts->presence != PROCESS_DYING || facts->memory.slow + 1 < tries)
+		return (struct health){ OCF_SUCCESS, true };
+	why_set(why,
+	    "the database has died, and starts again when process %d has written its dump and exited",
+	    (int)facts->pid);
+	return (struct health){ OCF_DEGRADED, true };
+}
+
 struct health
 decide_monitor(
     const struct facts *facts, bool probe, unsigned tries, struct why *ret_why)
@@ -238,10 +252,14 @@ decide_monitor(
 		return judge_rebuild(facts, ret_why);
 	if (facts->starts && facts->presence != PROCESS_RUNNING)
 		return health_of(OCF_SUCCESS);
+	if (facts->memory.start_deferred &&
+	    facts->presence != PROCESS_RUNNING && !probe)
+		return judge_deferred_start(facts, tries, ret_why);
 	if (is_death_reported(facts) && !probe)
 		return health_of(OCF_RUNNING_PROMOTED);
 	switch (facts->presence) {
 	case PROCESS_ABSENT:
+	case PROCESS_DYING:
 		if (!probe)
 			why_set(ret_why, "the database is not running");
 		return health_of(OCF_NOT_RUNNING);

@@ -26,6 +26,8 @@ struct memory {
 	enum role last_role; /* last role that the server reported */
 	/* the instance is down because this agent rebuilds it */
 	bool rebuilding;
+	/* A monitor starts the server when the dead one has exited. */
+	bool start_deferred;
 	unsigned builds;     /* builds since it last streamed */
 	unsigned built_term; /* of the primary that the last one copied */
 	unsigned built_s; /* start of the last build, in seconds since boot */

@@ -12,6 +12,7 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
+#include "gauss/programs/death.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/shutdown.h"
@@ -139,10 +140,12 @@ await_end(const struct instance *instance, pid_t postmaster, int fd,
 
 		if (ms > SAVED_POLL_MS)
 			ms = SAVED_POLL_MS;
-		ended = has_ended(fd, ms) ||
-			(fd < 0 && !process_is_of(instance, postmaster)) ||
-			(what == HALT_SAVED &&
-			    shutdown_is_saved(instance, postmaster, until));
+		ended =
+		    has_ended(fd, ms) ||
+		    (fd < 0 && !process_is_of(instance, postmaster)) ||
+		    death_is_proven(death_prove(instance, postmaster, until)) ||
+		    (what == HALT_SAVED &&
+			shutdown_is_saved(instance, postmaster, until));
 		if (ended || is_over ||
 		    !shutdown_is_over(instance, postmaster, until))
 			continue;
@@ -299,6 +302,20 @@ ask_to_stop(const struct instance *instance, enum halt_until what,
 }
 
 bool
+halt_await_exit(const struct instance *instance, struct moment deadline)
+{
+	pid_t pid;
+
+	while (process_find(instance, &pid) == PROCESS_DYING) {
+		if (moment_left_ms(deadline, moment_now()) == 0 ||
+		    death_observe(instance, pid) == DEATH_DUMPING)
+			return false;
+		(void)poll(NULL, 0, DRAIN_POLL_MS);
+	}
+	return true;
+}
+
+bool
 halt(struct observer *observer, enum halt_until until, struct moment deadline,
     struct why *why)
 {
@@ -314,7 +331,12 @@ halt(struct observer *observer, enum halt_until until, struct moment deadline,
 	end_helper(observer);
 	if (process_find(instance, &pid) == PROCESS_ABSENT)
 		return true;
-	if (is_unresponsive(instance))
+	if (death_prove(instance, pid, moment_after(moment_now(), DEATH_MS)) ==
+	    DEATH_DUMPING)
+		log_info(
+		    "The database in %s has crashed: process %d remains until its dump is complete",
+		    instance->datadir, (int)pid);
+	else if (is_unresponsive(instance))
 		log_warning("The process of the database in %s is stopped, or "
 			    "stuck in the kernel: it is killed",
 		    instance->datadir);
@@ -322,5 +344,10 @@ halt(struct observer *observer, enum halt_until until, struct moment deadline,
 		ask_to_stop(instance, until, deadline);
 	/* Kill all remaining processes, including children and threads that are
 	 * blocked on a dead disk. */
-	return process_kill_all(instance, deadline, why);
+	if (!process_kill_all(instance, deadline, why))
+		return false;
+	return until == HALT_SAVED || halt_await_exit(instance, deadline) ||
+	       why_fail(why,
+		   "the database is dead, but its process %d has not exited yet",
+		   (int)pid);
 }

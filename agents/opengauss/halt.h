@@ -10,6 +10,7 @@
 #include "lib/moment.h"
 
 struct drain;
+struct instance;
 struct observer;
 struct why;
 
@@ -36,7 +37,8 @@ enum halt_until {
 	/* Kill it as soon as the standbys have all of its WAL
 	 * (see decide_end()), or as it has written and sent everything
 	 * (shutdown.h), so that clients need not wait for its exit. For an
-	 * instance that is restarted immediately. */
+	 * instance that is restarted immediately. A dead server may remain, as
+	 * PROCESS_DYING. */
 	HALT_SAVED,
 };
 
@@ -49,5 +51,9 @@ enum halt_until {
  */
 bool halt(struct observer *observer, enum halt_until until,
     struct moment deadline, struct why *why);
+
+/* Waits while a dead server releases its memory. Returns false if its process
+ * remains; does not wait for a dump. */
+bool halt_await_exit(const struct instance *instance, struct moment deadline);
 
 #endif

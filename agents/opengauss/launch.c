@@ -49,6 +49,8 @@
 /* Maximum time that init takes to reap a process. */
 #define REAPED_MS 3000
 #define LOG_MS    500
+/* How long a successor may have to wait for the exit of a dead server. */
+#define EXIT_MS 300
 
 /*
  * Sets synchronous_standby_names so that the server acknowledges no commit in
@@ -152,6 +154,8 @@ check_start(struct observer *observer, enum launch_until until,
 	why_set(ret_state, "%s",
 	    facts.presence == PROCESS_RUNNING ? facts.refusal
 					      : "it has no process yet");
+	if (facts.presence == PROCESS_DYING)
+		return START_DOWN;
 	if (facts.presence != PROCESS_RUNNING)
 		return child_lives ? START_PENDING : START_DOWN;
 	if (until == LAUNCH_BEGUN)
@@ -356,6 +360,7 @@ remember_start(const struct observer *observer, enum role role)
 	saved_state_end_helper(&file);
 	file.memory.slow = 0;
 	file.memory.rebuilding = false;
+	file.memory.start_deferred = false;
 	file.memory.last_role = role;
 	file.memory.launched_before_s = file.memory.launched_s;
 	file.memory.launched_s = (unsigned)(moment_now().ms / 1000);
@@ -522,6 +527,22 @@ start_with_former_values(struct observer *observer, enum launch_until until,
 	return true;
 }
 
+/* The dead server still has the shared memory and the lock of the directory. */
+static void
+defer_start(const struct observer *observer)
+{
+	struct saved_state_file file;
+
+	log_info(
+	    "The database is started when the process of the dead one has exited");
+	(void)saved_state_open(observer->resource,
+	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	file.memory.slow = 0;
+	file.memory.start_deferred = true;
+	file.memory.last_role = ROLE_STANDBY;
+	saved_state_close(&file);
+}
+
 bool
 launch(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
@@ -530,6 +551,11 @@ launch(struct observer *observer, enum launch_until until,
 	enum attempt attempt;
 	pid_t pid;
 
+	if (!halt_await_exit(
+		&observer->instance, moment_after(moment_now(), EXIT_MS))) {
+		defer_start(observer);
+		return true;
+	}
 	/* A power cut may have left the former values in the file. */
 	trial_start_update(observer, 0);
 	/* Clients wait for a demote, so it leaves this to the next monitor. */

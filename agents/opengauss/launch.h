@@ -30,6 +30,8 @@ enum launch_until {
  * promotes another node only after this action. If the server does not come up,
  * stops it, sets *why to the server's own message, and returns false. Before
  * that it tries without the latest changes of gaussha set: trial_start.h.
+ *
+ * While a dead server remains, leaves the start to a monitor and returns true.
  */
 bool launch(struct observer *observer, enum launch_until until,
     struct moment deadline, struct why *why);

@@ -88,6 +88,9 @@ parse_line(const char *key, const char *value, struct saved_state_file *file)
 		file->memory.score_withdrawn = flag == 1;
 	else if (strcmp(key, "keeper_late") == 0 && parse_count(value, &flag))
 		file->memory.keeper_late = flag == 1;
+	else if (strcmp(key, "start_deferred") == 0 &&
+		 parse_count(value, &flag))
+		file->memory.start_deferred = flag == 1;
 	else if (strcmp(key, "role") == 0)
 		file->memory.last_role = db_role_parse(value);
 	else if (strcmp(key, "zone") == 0)
@@ -134,7 +137,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    "keeper_late %d\nrole %s\nhelper %d %" PRIu64 "\n"
 	    "hangs %u\nmisplaced %u\nrestarts %u\nrestarts_begun_s %u\n"
 	    "launched_s %u\nlaunched_before_s %u\nbuilt_s %u\nzone_read_s %u\n"
-	    "told %u\nzone %s\n%s%s%s",
+	    "told %u\nzone %s\n%s%s%s%s",
 	    file->memory.slow, file->memory.builds, file->memory.rebuilding,
 	    file->memory.score_withdrawn, file->memory.keeper_late,
 	    db_role_text(file->memory.last_role), (int)file->helper,
@@ -142,7 +145,8 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    file->memory.restarts, file->memory.restarts_begun_s,
 	    file->memory.launched_s, file->memory.launched_before_s,
 	    file->memory.built_s, file->memory.zone_read_s,
-	    file->memory.reason_hash, file->memory.zone, term, held, data);
+	    file->memory.reason_hash, file->memory.zone, term, held, data,
+	    file->memory.start_deferred ? "start_deferred 1\n" : "");
 }
 
 bool
@@ -209,6 +213,7 @@ saved_state_learn(
 	memory->hangs = decide_sick_times(facts, memory->hangs);
 	if (facts->answers) {
 		memory->last_role = facts->server.role;
+		memory->start_deferred = false;
 		memory->rebuilding &= facts->build == BUILD_RUNNING;
 		if (facts->server.role == ROLE_PRIMARY ||
 		    facts->server.receiving)

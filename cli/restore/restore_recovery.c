@@ -49,6 +49,7 @@ server_runs(const struct instance *instance)
 
 	switch (process_find(instance, &pid)) {
 	case PROCESS_RUNNING:
+	case PROCESS_DYING:
 		return true;
 	case PROCESS_STRAY:
 		return process_runs_server(instance);

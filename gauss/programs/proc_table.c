@@ -18,9 +18,9 @@
 
 /*
  * The second field is the name, which may contain any byte, so parsing
- * continues after the last ')'. Of the fields from the state on, the terminal
- * is the fifth, the number of threads the eighteenth and the start time the
- * twentieth.
+ * continues after the last ')'. Of the fields from the state on, the parent
+ * is the second, the terminal the fifth, the flags the seventh, the number of
+ * threads the eighteenth and the start time the twentieth.
  */
 bool
 proc_stat_parse(const char *text, struct proc_stat *ret_stat)
@@ -30,10 +30,10 @@ proc_stat_parse(const char *text, struct proc_stat *ret_stat)
 
 	if (open_at == NULL || close_at == NULL ||
 	    sscanf(close_at,
-		") %c %*d %*d %*d %d %*d %*u %*u %*u %*u %*u %*u %*u %*d "
+		") %c %d %*d %*d %d %*d %u %*u %*u %*u %*u %*u %*u %*d "
 		"%*d %*d %*d %d %*d %llu",
-		&ret_stat->state, &ret_stat->terminal, &ret_stat->nthreads,
-		&ticks) != 4)
+		&ret_stat->state, &ret_stat->parent, &ret_stat->terminal,
+		&ret_stat->flags, &ret_stat->nthreads, &ticks) != 6)
 		return false;
 	snprintf(ret_stat->name, sizeof(ret_stat->name), "%.*s",
 	    (int)(close_at - open_at - 1), open_at + 1);

@@ -18,8 +18,10 @@
 struct proc_stat {
 	char name[32]; /* truncated to 15 bytes by the kernel */
 	char state; /* state letter of proc(5): 'R', 'S', 'D', 'T', 'Z', ... */
-	int terminal; /* 0 if there is none */
-	int nthreads; /* threads that have not exited */
+	pid_t parent;
+	unsigned flags; /* the kernel's PF_* */
+	int terminal;   /* 0 if there is none */
+	int nthreads;   /* threads that have not exited */
 	/* start time since boot, rounded down to the kernel's tick of 10 ms */
 	struct moment began;
 	uint64_t began_ticks; /* the same in ticks */

@@ -19,6 +19,7 @@
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
+#include "gauss/programs/death.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/child.h"
 #include "lib/why.h"
@@ -180,6 +181,8 @@ open_exit_watch(pid_t pid)
 /* The same on a kernel without pidfd, where the end of a process is not
  * reported. */
 #define LOOK_AGAIN_BLIND_MS 10
+/* A crashed server whose death is not proven in this time loses its dump. */
+#define PROOF_MS 200
 
 /* The kernel appends this to the path of a deleted file. */
 #define DELETED " (deleted)"
@@ -410,14 +413,38 @@ find_all(const struct instance *instance, pid_t *ret_pids, int max)
 	return npids;
 }
 
+/* As find_server(), but also finds a postmaster whose threads have exited and
+ * are still held by its dumper. They have no working directory. */
+static pid_t
+find_server_or_remains(const struct instance *instance, bool *ret_is_server)
+{
+	struct proc_status info;
+	struct proc_stat stat;
+	struct pid_file file;
+
+	*ret_is_server = false;
+	if (!server_pid_file_read(instance, &file))
+		return 0;
+	*ret_is_server = process_is_of(instance, file.pid);
+	return *ret_is_server || (proc_stat_read(file.pid, &stat) &&
+				     stat.state == 'Z' && stat.nthreads > 1 &&
+				     inspect_process(file.pid, &info) &&
+				     info.uid == instance->uid)
+		   ? file.pid
+		   : 0;
+}
+
 enum process_presence
 process_find(const struct instance *instance, pid_t *ret_pid)
 {
 	pid_t stray = 0;
+	bool is_server;
 	int n;
 
-	*ret_pid = find_server(instance);
-	if (*ret_pid != 0)
+	*ret_pid = find_server_or_remains(instance, &is_server);
+	if (death_is_proven(death_observe(instance, *ret_pid)))
+		return PROCESS_DYING;
+	if (is_server)
 		return PROCESS_RUNNING;
 	n = find_all(instance, &stray, 1);
 	*ret_pid = stray;
@@ -425,16 +452,24 @@ process_find(const struct instance *instance, pid_t *ret_pid)
 	return n == 0 ? PROCESS_ABSENT : PROCESS_STRAY;
 }
 
+int
+process_find_servers(
+    const struct instance *instance, pid_t ret_pids[PROCESS_SERVERS_MAX])
+{
+	int npids = find_all(instance, ret_pids, PROCESS_SERVERS_MAX), n = 0;
+
+	for (int i = 0; i < npids; i++)
+		if (!has_other_program(ret_pids[i]))
+			ret_pids[n++] = ret_pids[i];
+	return npids < 0 ? -1 : n;
+}
+
 bool
 process_runs_server(const struct instance *instance)
 {
-	pid_t pids[VICTIMS_MAX];
-	int npids = find_all(instance, pids, VICTIMS_MAX);
+	pid_t pids[PROCESS_SERVERS_MAX];
 
-	for (int i = 0; i < npids; i++)
-		if (!has_other_program(pids[i]))
-			return true;
-	return npids < 0;
+	return process_find_servers(instance, pids) != 0;
 }
 
 bool
@@ -552,12 +587,19 @@ bool
 process_kill_all(
     const struct instance *instance, struct moment deadline, struct why *why)
 {
-	pid_t pids[VICTIMS_MAX];
+	bool is_server;
+	pid_t pids[VICTIMS_MAX],
+	    server = find_server_or_remains(instance, &is_server);
 
+	if (death_prove(instance, server,
+		moment_after(moment_now(), PROOF_MS)) == DEATH_DUMPING)
+		return true;
 	for (;;) {
 		int npids = find_all(instance, pids, VICTIMS_MAX);
 
-		if (npids == 0)
+		if (npids == 0 ||
+		    (npids == 1 && pids[0] == server &&
+			death_is_proven(death_observe(instance, server))))
 			return true;
 		if (npids < 0)
 			return why_fail(

@@ -23,12 +23,14 @@ enum process_presence {
 	PROCESS_ABSENT,
 	PROCESS_RUNNING, /* the postmaster in postmaster.pid runs */
 	PROCESS_STRAY, /* no postmaster, but another process still runs there */
+	PROCESS_DYING, /* the postmaster is proven dead, but exists: death.h */
 };
 
 /*
  * Checks postmaster.pid first, which is cheap, and scans /proc only if that
  * does not name a running postmaster. *ret_pid is the postmaster for
- * PROCESS_RUNNING, one of the other processes for PROCESS_STRAY, otherwise 0.
+ * PROCESS_RUNNING and PROCESS_DYING, one of the other processes for
+ * PROCESS_STRAY, otherwise 0.
  */
 enum process_presence process_find(
     const struct instance *instance, pid_t *ret_pid);
@@ -68,7 +70,14 @@ int process_watch(pid_t pid);
  * the same pid. */
 bool process_signal(int fd, pid_t pid, int number);
 
-/* Sends SIGKILL to all processes of the instance until none is left. Returns
+/* Returns the number of processes that may be a server, by the name of their
+ * program, or -1 if /proc cannot be read. */
+#define PROCESS_SERVERS_MAX 64
+int process_find_servers(
+    const struct instance *instance, pid_t ret_pids[PROCESS_SERVERS_MAX]);
+
+/* Sends SIGKILL to all processes of the instance until at most a dead server is
+ * left. Kills nothing while that is being dumped. Returns
  * false at the deadline, and names a process that did not exit in *why. */
 bool process_kill_all(
     const struct instance *instance, struct moment deadline, struct why *why);

@@ -11,12 +11,15 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/un.h>
 #include <unistd.h>
 
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
+#include "lib/sock_diag.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -334,4 +337,103 @@ sockets_have_other_listener(unsigned first, unsigned n, uid_t user)
 {
 	return has_other("/proc/net/tcp", first, n, user) ||
 	       has_other("/proc/net/tcp6", first, n, user);
+}
+
+/* Since Linux 5.6; a build host may have older headers. */
+#ifndef SYS_pidfd_getfd
+#define SYS_pidfd_getfd 438
+#endif
+
+#define UNCLOSED_MAX 65536
+
+/* The sockets that could not be shut down. */
+struct unclosed {
+	size_t n;
+	uint32_t inodes[UNCLOSED_MAX];
+};
+
+/* Unlike a reset, this still delivers the WAL that the kernel has buffered. */
+static bool
+shut_down(int process_fd, int number)
+{
+	int fd = (int)syscall(SYS_pidfd_getfd, process_fd, number, 0);
+
+	if (fd < 0)
+		return false;
+	(void)shutdown(fd, SHUT_RDWR);
+	close(fd);
+	return true;
+}
+
+/* Spares the standard streams, which other programs may share. Returns false if
+ * the thread has released its descriptors. */
+static bool
+close_sockets_of(pid_t thread, int process_fd, struct unclosed *unclosed)
+{
+	const struct dirent *entry;
+	char path[32], link[48];
+	bool has_any = false;
+	DIR *directory;
+
+	snprintf(path, sizeof(path), "/proc/%d/fd", (int)thread);
+	directory = opendir(path);
+	if (directory == NULL)
+		return false;
+	while ((entry = readdir(directory)) != NULL) {
+		ssize_t n = readlinkat(
+		    dirfd(directory), entry->d_name, link, sizeof(link) - 1);
+		int number = atoi(entry->d_name);
+		unsigned inode;
+
+		link[n > 0 ? n : 0] = '\0';
+		has_any |= n > 0;
+		if (number > STDERR_FILENO &&
+		    sscanf(link, "socket:[%u]", &inode) == 1 &&
+		    !shut_down(process_fd, number) &&
+		    unclosed->n < UNCLOSED_MAX)
+			unclosed->inodes[unclosed->n++] = inode;
+	}
+	closedir(directory);
+	return has_any;
+}
+
+struct closing {
+	int process_fd;
+	struct unclosed *unclosed;
+};
+
+static bool
+close_by_thread(pid_t thread, const void *context)
+{
+	const struct closing *closing = context;
+
+	return close_sockets_of(thread, closing->process_fd, closing->unclosed);
+}
+
+void
+server_sockets_close(
+    const struct instance *instance, pid_t server, struct moment deadline)
+{
+	static struct unclosed unclosed;
+	pid_t pids[PROCESS_SERVERS_MAX];
+	int npids = process_find_servers(instance, pids);
+
+	unclosed.n = 0;
+	for (int i = 0; i < npids; i++) {
+		struct closing closing = { process_watch(pids[i]), &unclosed };
+		struct proc_stat stat;
+
+		if (closing.process_fd < 0)
+			continue;
+		/* The next server may have begun meanwhile. */
+		if (process_is_of(instance, pids[i]) &&
+		    proc_stat_read(pids[i], &stat) &&
+		    (pids[i] == server || stat.parent == server))
+			(void)process_any_thread(
+			    pids[i], close_by_thread, &closing);
+		close(closing.process_fd);
+	}
+	if (unclosed.n > 0)
+		(void)sock_diag_reset_inodes(
+		    unclosed.inodes, unclosed.n, deadline);
 }

@@ -15,6 +15,8 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+#include "lib/moment.h"
+
 struct instance;
 struct why;
 
@@ -69,5 +71,13 @@ unsigned server_sockets_remove_foreign(
  * beginning with the first.
  */
 bool sockets_have_other_listener(unsigned first, unsigned n, uid_t user);
+
+/*
+ * Closes the connections and the listening sockets of a dead server, so that
+ * clients and standbys do not wait for its exit. Needs Linux 5.6, or for TCP
+ * alone a kernel that can destroy sockets.
+ */
+void server_sockets_close(
+    const struct instance *instance, pid_t server, struct moment deadline);
 
 #endif

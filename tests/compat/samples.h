@@ -1016,6 +1016,7 @@ static const struct sample samples[] = {
 	{ "db.untried", write_untried, repeat_untried },
 	{ "fallback-report.packet", write_fallback_report, repeat_report },
 	{ "db.params", write_param, repeat_param },
+	{ "deferred.state", write_deferred_state, repeat_state },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

@@ -270,6 +270,15 @@ write_held_state(unsigned char *buf)
 	return (size_t)saved_state_format(&file, (char *)buf, STORE_BYTES_MAX);
 }
 
+static size_t
+write_deferred_state(unsigned char *buf)
+{
+	const struct saved_state_file file = { .fd = -1,
+		.memory.start_deferred = true };
+
+	return (size_t)saved_state_format(&file, (char *)buf, STORE_BYTES_MAX);
+}
+
 /* A queued change, as the value of its node attribute. */
 static size_t
 put_change(const struct change *change, unsigned char *buf)

@@ -10,6 +10,7 @@
 #include "settings.h"
 
 #define TERM_PATH ".double/term"
+#define COREDUMP  9
 
 struct gauss_state {
 	int32 mode, conn_num, state;
@@ -79,6 +80,17 @@ files_write_state(void)
 	}
 	if (replace_file("gaussdb.state", &now, sizeof(now)))
 		written = now;
+}
+
+void
+files_write_coredump(void)
+{
+	struct gauss_state now;
+
+	if (read_file("gaussdb.state", &now, sizeof(now)) != sizeof(now))
+		return;
+	now.state = COREDUMP;
+	replace_file("gaussdb.state", &now, sizeof(now));
 }
 
 void

@@ -28,4 +28,7 @@ uint64 files_read_term_file(void);
 void files_read_disable_conn(struct board *to);
 bool files_write_disable_conn(const struct board *from);
 
+/* Sets the state in gaussdb.state to Coredump. Safe in a signal handler. */
+void files_write_coredump(void);
+
 #endif

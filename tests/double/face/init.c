@@ -7,6 +7,7 @@
 #include "admit.h"
 #include "alter_system.h"
 #include "board.h"
+#include "crash.h"
 #include "pool.h"
 #include "receiver.h"
 #include "recovery.h"
@@ -30,6 +31,7 @@ _PG_init(void)
 	if (IsPostmasterEnvironment) {
 		settings_apply();
 		recovery_init();
+		crash_init();
 	}
 	board_init();
 	term_init();

@@ -65,13 +65,33 @@ is_server_in(pid_t pid, const char *datadir)
 	       strstr(exe, "/lib/double/gaussdb") != NULL;
 }
 
+/* Returns the child that traces the postmaster (crash.h), or 0. */
+static pid_t
+find_dumper(pid_t postmaster)
+{
+	char line[256], state;
+	pid_t tracer = 0, parent;
+	FILE *file;
+
+	snprintf(line, sizeof(line), "/proc/%d/status", postmaster);
+	file = fopen(line, "r");
+	if (file == NULL)
+		return 0;
+	while (fgets(line, sizeof(line), file) != NULL &&
+	       sscanf(line, "TracerPid: %d", &tracer) != 1)
+		continue;
+	fclose(file);
+	return look_at(tracer, &state, &parent) && parent == postmaster ? tracer
+									: 0;
+}
+
 /* Signals what fits: children of parent, or servers in datadir. */
 static int
 signal_all(int sig, pid_t parent, const char *datadir)
 {
 	DIR *dir = opendir("/proc");
 	struct dirent *entry;
-	pid_t of = 0;
+	pid_t of = 0, dumper = find_dumper(parent);
 	char state;
 	int n = 0;
 
@@ -79,8 +99,8 @@ signal_all(int sig, pid_t parent, const char *datadir)
 		pid_t pid = (pid_t)atoi(entry->d_name);
 
 		if (!isdigit((unsigned char)entry->d_name[0]) ||
-		    pid == getpid() || !look_at(pid, &state, &of) ||
-		    state == 'Z')
+		    pid == getpid() || pid == dumper ||
+		    !look_at(pid, &state, &of) || state == 'Z')
 			continue;
 		if (parent != 0 ? of == parent : is_server_in(pid, datadir))
 			n += kill(pid, sig) == 0;
@@ -123,13 +143,15 @@ static void
 watch(int pidfd, pid_t postmaster, const char *datadir)
 {
 	struct pollfd item = { .fd = pidfd, .events = POLLIN };
-	bool frozen = false;
+	bool frozen = false, dumped = false;
 	pid_t parent;
 	char state;
 
 	while (poll(&item, 1, LOOK_MS) == 0) {
 		if (!look_at(postmaster, &state, &parent) || state == 'Z')
 			break;
+		if (state == 't' && !dumped && find_dumper(postmaster) != 0)
+			dumped = signal_all(SIGSTOP, postmaster, NULL) > 0;
 		if (state == 'T' && !frozen)
 			while (signal_all(SIGSTOP, postmaster, NULL) == 0)
 				break;

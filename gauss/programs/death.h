@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * death.h - proves that a server is dead while its process still exists, to be
+ * dumped or to release its memory.
+ *
+ * Uses only /proc, because a server that crashes on a full disk cannot write
+ * its state. doc/developers/deaths.md lists the ways in which a server ends.
+ */
+#ifndef GAUSS_PROGRAMS_DEATH_H
+#define GAUSS_PROGRAMS_DEATH_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "lib/moment.h"
+
+struct instance;
+struct proc_stat;
+
+enum death {
+	DEATH_NONE, /* the process may live, or does not exist */
+	/* openGauss's dumper has begun, but threads run or would run again. */
+	DEATH_UNPROVEN,
+	DEATH_DUMPING, /* proven; a SIGKILL would destroy the dump */
+	DEATH_EXITING, /* proven */
+};
+
+struct death_facts {
+	unsigned nthreads;
+	/* The threads that are not exiting. Of these, the ones that are not
+	 * stopped, and the ones that death_prove()'s signal would not end. */
+	unsigned nalive, nrunning, nimmune;
+	bool is_signal_pending;
+	bool has_dumper, kernel_dumps;
+};
+
+enum death decide_death(const struct death_facts *facts);
+
+/* Returns false if the main thread's state rules out a death. Pure. */
+bool death_is_possible(const struct proc_stat *stat);
+
+enum death death_observe(const struct instance *instance, pid_t server);
+
+/*
+ * As death_observe(), but tries to turn DEATH_UNPROVEN into a proof, and closes
+ * the connections of a dead server. Never affects a server that has not
+ * crashed, also while a debugger holds it.
+ */
+enum death death_prove(
+    const struct instance *instance, pid_t server, struct moment deadline);
+
+static inline bool
+death_is_proven(enum death death)
+{
+	return death == DEATH_DUMPING || death == DEATH_EXITING;
+}
+
+#endif
