@@ -5,6 +5,7 @@
 
 #include "agents/opengauss/examination.h"
 #include "agents/opengauss/faults.h"
+#include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
@@ -119,6 +120,7 @@ action_demote(const void *params, const struct call *call, struct why *why)
 {
 	struct observer observer;
 	struct facts facts;
+	enum patience patience;
 	enum ocf_status status;
 
 	release_store_param(params, call->instance);
@@ -134,7 +136,9 @@ action_demote(const void *params, const struct call *call, struct why *why)
 		observe_close(&observer);
 		return OCF_SUCCESS;
 	}
-	checkpoint_before_stop(&observer, call);
+	patience = halt_patience(&observer);
+	if (patience == PATIENCE_FULL)
+		checkpoint_before_stop(&observer, call);
 	/* Withdraw the promotion score first: `pcs resource move` removes its
 	 * constraint as soon as the role has moved, and the former primary's
 	 * score must not attract the role back. This also withdraws an unused
@@ -142,8 +146,9 @@ action_demote(const void *params, const struct call *call, struct why *why)
 	keeper_stand_down(&observer, call->deadline);
 	/* Only the server itself can confirm that it is no longer a primary. */
 	observe_process(&observer, &facts);
-	if (!keeper_sees(&observer, call->deadline, &facts) ||
-	    facts.server.role != ROLE_PRIMARY)
+	if (patience != PATIENCE_NONE &&
+	    (!keeper_sees(&observer, call->deadline, &facts) ||
+		facts.server.role != ROLE_PRIMARY))
 		observe_database(&observer, call->deadline, &facts);
 	if (is_demoted(&facts)) {
 		/* A running build will stop the server. */

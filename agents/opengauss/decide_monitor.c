@@ -218,6 +218,8 @@ judge_surroundings(
 		reason = &facts->ailment;
 	else if (facts->keeper_problem.text[0] != '\0')
 		reason = &facts->keeper_problem;
+	else if (reason->text[0] == '\0')
+		reason = &facts->disk.warning;
 	if ((reason->text[0] == '\0' && !is_flawed) ||
 	    (health.status != OCF_SUCCESS &&
 		health.status != OCF_RUNNING_PROMOTED))

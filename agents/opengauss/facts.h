@@ -68,7 +68,7 @@ enum disk_trouble {
 	DISK_HANGS, /* a write did not finish in time */
 };
 
-/* The first fault of a file system that has data. */
+/* The first fault of a file system that has data, audit files or logs. */
 struct disk_facts {
 	enum disk_trouble trouble;
 	int error;
@@ -78,6 +78,9 @@ struct disk_facts {
 	 * finished. */
 	bool is_new;
 	char mount[160]; /* mount point of that file system */
+	/* Without a fault: that of the audit files or logs is filling, or "".
+	 */
+	struct why warning;
 };
 
 struct facts {

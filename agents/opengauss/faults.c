@@ -19,6 +19,7 @@
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
+#include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/volumes.h"
@@ -31,6 +32,7 @@
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/run_file.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define BLOCK_BYTES 512 /* of st_blocks, on any file system */
@@ -83,6 +85,9 @@ struct probe_report {
 	enum disk_trouble trouble;
 	int error;
 	unsigned free_mb, temporary_mb;
+	/* Without trouble: of the fullest disk with only audit files or logs.
+	 */
+	struct disk_usage usage;
 };
 
 /* The following functions run in the disk probe's child. */
@@ -218,19 +223,77 @@ try_volume(const struct volume *volume, void *probe)
 	try_directory(probe, volume->path, volume->is_link);
 }
 
+/*
+ * Checks the disk of audit files or logs, unless it has data too. A hang stops
+ * the server. So does a lack of space for audits, whereas log lines are
+ * dropped. server_directories_are_usable() reports all other errors.
+ */
+static void
+try_output(struct probe *probe, const char *value, bool needs_space,
+    struct probe_report *result)
+{
+	struct probe_report report = { .is_over = false };
+	char path[PATH_MAX] = "", real[PATH_MAX];
+	int fd;
+
+	if (value[0] != '/')
+		TEXT_APPEND(path, "%s/", probe->datadir);
+	TEXT_APPEND(path, "%s", value);
+	report_path(probe, path, &report);
+	if (realpath(path, real) == NULL)
+		return;
+	report_path(probe, real, &report);
+	fd = open(real, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
+		return;
+	if (is_new_device(probe, fd)) {
+		check_free_space(fd, &report);
+		if (report.trouble == DISK_SOUND)
+			write_page(fd, &report);
+		if (needs_space && report.trouble == DISK_FULL)
+			*result = report;
+		else if (volumes_measure_disk(real, &result->usage))
+			TEXT_COPY(result->path, report.path);
+	}
+	close(fd);
+}
+
+/* The audits come first, because the logs may share their disk. */
+static void
+try_outputs(struct probe *probe, const struct instance *instance,
+    struct probe_report *result)
+{
+	struct conf_setting settings[] = { { .name = "audit_enabled" },
+		{ .name = "audit_directory" }, { .name = "log_directory" } };
+	const char *audits = settings[1].value, *logs = settings[2].value;
+
+	if (!conf_file_read(instance, "postgresql.conf", settings,
+		sizeof(settings) / sizeof(settings[0]), NULL))
+		return;
+	if (!conf_value_is_off(settings[0].value))
+		try_output(probe, audits[0] != '\0' ? audits : "pg_audit", true,
+		    result);
+	if (result->trouble == DISK_SOUND)
+		try_output(
+		    probe, logs[0] != '\0' ? logs : "pg_log", false, result);
+}
+
 /* Runs as the owner, because root may also write into the reserved space. */
 static bool
 probe_in_child(const void *context, int out)
 {
 	const struct instance *instance = context;
 	struct probe probe = { .datadir = instance->datadir, .out = out };
+	struct probe_report result = { .trouble = DISK_SOUND };
 
 	(void)signal(SIGPIPE, SIG_DFL);
 	if (!owner_setuid_become(instance))
 		return false;
 	try_directory(&probe, instance->datadir, false);
 	volumes_each(instance->datadir, try_volume, &probe);
-	send_report(out, &(struct probe_report){ .is_over = true });
+	try_outputs(&probe, instance, &result);
+	result.is_over = true;
+	send_report(out, &result);
 	return true;
 }
 
@@ -246,8 +309,8 @@ name_mount(const char *path, struct disk_facts *disk)
 /* Reads the child's reports until the first fault. If the child stops
  * reporting, the file system hangs. */
 static void
-collect_reports(
-    const struct child *child, struct moment until, struct disk_facts *disk)
+collect_reports(const struct child *child, unsigned warning_percent,
+    struct moment until, struct disk_facts *disk)
 {
 	struct probe_report report = { .is_over = true };
 
@@ -261,19 +324,26 @@ collect_reports(
 	disk->temporary_mb = report.temporary_mb;
 	if (!report.is_over && moment_left_ms(until, moment_now()) == 0)
 		disk->trouble = DISK_HANGS;
-	if (disk->trouble != DISK_SOUND)
+	if (disk->trouble != DISK_SOUND) {
 		name_mount(report.path, disk);
+	} else if (warning_percent != 0 &&
+		   report.usage.percent >= warning_percent) {
+		name_mount(report.path, disk);
+		why_set(&disk->warning,
+		    "the disk of the audit files or logs is %u %% full: %s",
+		    report.usage.percent, disk->mount);
+	}
 }
 
 static void
-run_probe(const struct instance *instance, struct moment until,
+run_probe(const struct observer *observer, struct moment until,
     struct disk_facts *disk)
 {
 	struct child child;
 
-	if (!child_start(probe_in_child, instance, &child))
+	if (!child_start(probe_in_child, &observer->instance, &child))
 		return;
-	collect_reports(&child, until, disk);
+	collect_reports(&child, observer->params->disk_warning, until, disk);
 	disk->is_new = disk->trouble == DISK_HANGS;
 	/* Do not kill a child that hangs: as long as it has the lock, later
 	 * checks know that its write hangs. Any other child must be gone before
@@ -318,7 +388,7 @@ faults_probe_disk(const struct observer *observer, struct moment deadline,
 		recall_mount(observer, ret_disk);
 		return;
 	}
-	run_probe(&observer->instance, until, ret_disk);
+	run_probe(observer, until, ret_disk);
 	if (ret_disk->is_new &&
 	    pwrite(lock, ret_disk->mount, sizeof(ret_disk->mount), 0) < 0)
 		log_debug("The file system that hangs is not remembered");

@@ -32,9 +32,10 @@ unsigned faults_temporary_mb(const char *datadir, dev_t device);
 
 /*
  * Writes and syncs a page as the owner, in an unnamed file on each file system
- * that has data (gauss/files/volumes.h). A child process does this, because a
- * disk may hang forever. It gets a share of the time until the deadline; after
- * that it is left alone, and no second check is started while it runs.
+ * that has data (gauss/files/volumes.h), audit files or logs. A child process
+ * does this, because a disk may hang forever. It gets a share of the time until
+ * the deadline; after that it is left alone, and no second check is started
+ * while it runs.
  */
 void faults_probe_disk(const struct observer *observer, struct moment deadline,
     struct disk_facts *ret_disk);

@@ -18,6 +18,7 @@
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/session.h"
+#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 
@@ -32,6 +33,14 @@ decide_end(const struct drain *drain)
 	return decide_sent(drain->senders, drain->nsenders, drain->end)
 		   ? END_KILL
 		   : END_LATER;
+}
+
+enum patience
+decide_patience(const struct memory *memory, unsigned tries)
+{
+	if (memory->slow >= tries)
+		return PATIENCE_NONE;
+	return memory->hangs >= tries ? PATIENCE_SHORT : PATIENCE_FULL;
 }
 
 /*
@@ -106,7 +115,8 @@ await_drained(const struct instance *instance, struct moment deadline)
  * is killed. */
 #define EXIT_MS 1000
 /* The longest wait for a moment at which a shutdown does not stall. */
-#define MOMENT_MS 5000
+#define MOMENT_MS         5000
+#define SHORT_PATIENCE_MS 4000
 
 /* Returns the end of a percentage of the time left. */
 static struct moment
@@ -301,6 +311,17 @@ ask_to_stop(const struct instance *instance, enum halt_until what,
 	    instance->datadir);
 }
 
+enum patience
+halt_patience(const struct observer *observer)
+{
+	struct saved_state_file file;
+
+	(void)saved_state_open(observer->resource,
+	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	saved_state_close(&file);
+	return decide_patience(&file.memory, observer->params->degraded_tries);
+}
+
 bool
 halt_await_exit(const struct instance *instance, struct moment deadline)
 {
@@ -320,6 +341,7 @@ halt(struct observer *observer, enum halt_until until, struct moment deadline,
     struct why *why)
 {
 	const struct instance *instance = &observer->instance;
+	enum patience patience = halt_patience(observer);
 	pid_t pid;
 
 	observe_close(observer);
@@ -340,6 +362,14 @@ halt(struct observer *observer, enum halt_until until, struct moment deadline,
 		log_warning("The process of the database in %s is stopped, or "
 			    "stuck in the kernel: it is killed",
 		    instance->datadir);
+	else if (patience == PATIENCE_NONE)
+		log_warning(
+		    "The database in %s has not answered its monitors: it is killed",
+		    instance->datadir);
+	else if (patience == PATIENCE_SHORT)
+		ask_to_stop(instance, until,
+		    moment_earlier(deadline,
+			moment_after(moment_now(), SHORT_PATIENCE_MS)));
 	else
 		ask_to_stop(instance, until, deadline);
 	/* Kill all remaining processes, including children and threads that are

@@ -11,6 +11,7 @@
 
 struct drain;
 struct instance;
+struct memory;
 struct observer;
 struct why;
 
@@ -32,6 +33,20 @@ enum end {
 
 enum end decide_end(const struct drain *drain);
 
+/* How much time a server gets for its shutdown. */
+enum patience {
+	PATIENCE_FULL,
+	PATIENCE_SHORT, /* its disk is full or hangs, so a shutdown may hang too
+			 */
+	PATIENCE_NONE,  /* it has failed because it does not answer */
+};
+
+/* tries is the parameter degraded_tries. */
+enum patience decide_patience(const struct memory *memory, unsigned tries);
+
+/* The same for what the monitors have stored. */
+enum patience halt_patience(const struct observer *observer);
+
 enum halt_until {
 	HALT_ENDED, /* wait until it has exited by itself, if possible */
 	/* Kill it as soon as the standbys have all of its WAL
@@ -44,10 +59,10 @@ enum halt_until {
 
 /*
  * Tries a fast shutdown, then an immediate one, then SIGKILL, each for a share
- * of the time left. Returns true once it is proven that no process of the
- * instance runs. A gs_ctl of this agent that is still starting or building the
- * instance is killed first: it would start the server again, or prevent the
- * directory from being unmounted.
+ * of the time that decide_patience() allows. Returns true once it is proven
+ * that no process of the instance runs. A gs_ctl of this agent that is still
+ * starting or building the instance is killed first: it would start the server
+ * again, or prevent the directory from being unmounted.
  */
 bool halt(struct observer *observer, enum halt_until until,
     struct moment deadline, struct why *why);

@@ -168,10 +168,8 @@ struct usage_search {
 	struct disk_usage *fullest;
 };
 
-/* Replaces *fullest and returns true if this file system is fuller. Space
- * reserved for root does not count as free. */
-static bool
-measure_disk(const char *directory, struct disk_usage *fullest)
+bool
+volumes_measure_disk(const char *directory, struct disk_usage *fullest)
 {
 	struct statvfs st;
 	uint64_t used, all;
@@ -198,7 +196,7 @@ measure_volume(const struct volume *volume, void *context)
 	struct stat st;
 
 	if (stat(volume->path, &st) == 0 && st.st_dev != search->own &&
-	    measure_disk(volume->path, search->fullest) &&
+	    volumes_measure_disk(volume->path, search->fullest) &&
 	    realpath(volume->path, real) != NULL)
 		(void)file_system_find_listed(FILE_SYSTEM_MOUNTS, real,
 		    search->fullest->mount, DISK_USAGE_MOUNT_MAX);
@@ -243,5 +241,5 @@ volumes_observe_usage(const struct instance *instance, struct moment deadline,
 		     ret_usage, sizeof(*ret_usage)))
 		last = *ret_usage;
 	*ret_usage = last;
-	(void)measure_disk(instance->datadir, ret_usage);
+	(void)volumes_measure_disk(instance->datadir, ret_usage);
 }

@@ -62,4 +62,8 @@ struct disk_usage {
 void volumes_observe_usage(const struct instance *instance,
     struct moment deadline, struct disk_usage *ret_usage);
 
+/* Replaces *fullest and returns true if this file system is fuller. Space
+ * reserved for root does not count as free. */
+bool volumes_measure_disk(const char *directory, struct disk_usage *fullest);
+
 #endif

@@ -34,6 +34,7 @@ static const char options[] =
 
 struct session {
 	PGconn *conn;
+	PostgresPollingStatusType login; /* after session_begin_login() */
 	bool broken;  /* a reply is outstanding, or the connection is down */
 	bool is_owed; /* a reply is outstanding */
 	char sqlstate[6]; /* SQLSTATE of the last statement's error, or "" */
@@ -298,6 +299,40 @@ session_open_target(const struct instance *instance,
 	libpq()->finish(conn);
 	free(session);
 	return NULL;
+}
+
+struct session *
+session_begin_login(
+    const struct instance *instance, const struct session_target *target)
+{
+	struct session *session = calloc(1, sizeof(*session));
+	PGconn *conn = begin_connect(instance, target);
+
+	if (session == NULL || libpq()->status(conn) == CONNECTION_BAD ||
+	    !is_owners(conn, instance)) {
+		libpq()->finish(conn);
+		free(session);
+		return NULL;
+	}
+	libpq()->setNoticeProcessor(conn, ignore_notice, NULL);
+	session->conn = conn;
+	session->login = PGRES_POLLING_WRITING;
+	return session;
+}
+
+bool
+session_login_is_pending(struct session *session)
+{
+	while (session->login != PGRES_POLLING_OK &&
+	       session->login != PGRES_POLLING_FAILED) {
+		short events =
+		    session->login == PGRES_POLLING_READING ? POLLIN : POLLOUT;
+
+		if (poll_socket(session->conn, events, 0) <= 0)
+			return true;
+		session->login = libpq()->connectPoll(session->conn);
+	}
+	return false;
 }
 
 /* The first dbname is a connection string, which overrides the parameters

@@ -33,6 +33,18 @@ struct session *session_open_target(const struct instance *instance,
     const struct session_target *target, struct moment deadline,
     struct session_refusal *ret_refusal, struct why *why);
 
+/* Begins a login at a unix socket, for a process of the owner. The session runs
+ * no statements. Returns NULL if the owner does not listen there. */
+struct session *session_begin_login(
+    const struct instance *instance, const struct session_target *target);
+
+/* Continues that login without waiting. Returns false when the server has
+ * admitted or refused it. */
+bool session_login_is_pending(struct session *session);
+
+/* Returns false if libpq would take the text for a host name, or for a list. */
+bool session_is_socket_directory(const char *text);
+
 /* Returns the number of consecutive sessions that were abandoned without a
  * reply, by this process and by earlier ones. */
 unsigned session_silences(const struct instance *instance);

@@ -56,6 +56,12 @@ open_by_name(const struct instance *instance, struct session_target *target,
 	return session;
 }
 
+bool
+session_is_socket_directory(const char *text)
+{
+	return text[0] == '/' && strchr(text, ',') == NULL;
+}
+
 /*
  * Prefers the socket of the next port, because its sessions are not queued:
  * with enable_thread_pool=on, a session at the ordinary port waits until a
@@ -73,8 +79,7 @@ open_at_socket(const struct instance *instance, const char *database,
 		.must_be_here = true };
 	struct session *session;
 
-	/* libpq would take anything else for a host name, or for a list. */
-	if (target.host[0] != '/' || strchr(target.host, ',') != NULL) {
+	if (!session_is_socket_directory(target.host)) {
 		*ret_refusal =
 		    (struct session_refusal){ .failure = SESSION_DENIED };
 		why_set(why,

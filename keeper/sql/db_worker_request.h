@@ -138,9 +138,10 @@ struct db_worker_answer {
 	/* NAME with prove: the server's clock in microseconds when all sessions
 	 * had the names. OBSERVE: pid of a session with an old statement, 0. */
 	int64_t since;
-	struct lsn mark; /* NAME with prove: decide_sync_names.h's reload */
-	bool probe_waited, has_resumed; /* NAME with from_nothing; REFUSE */
-	uint64_t incarnation;           /* RENEW */
+	struct lsn mark;   /* NAME with prove: decide_sync_names.h's reload */
+	bool probe_waited; /* NAME with from_nothing; OBSERVE: a login hangs */
+	bool has_resumed;  /* REFUSE */
+	uint64_t incarnation; /* RENEW */
 	/* FIND: the postmaster, 0 if there is none or it has shut down.
 	 * is_building: the data is being built, or is incomplete. percent -1:
 	 * not known. */

@@ -66,6 +66,7 @@ operation_readers(struct operation_context *context)
 void
 operation_disconnect(struct operation_context *context)
 {
+	login_watch_end(&context->logins);
 	session_close(context->session);
 	context->session = NULL;
 	context->run = 0;

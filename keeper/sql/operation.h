@@ -8,6 +8,7 @@
 #ifndef KEEPER_SQL_OPERATION_H
 #define KEEPER_SQL_OPERATION_H
 
+#include "gauss/sessions/login_watch.h"
 #include "gauss/sessions/replay_readers.h"
 #include "keeper/sql/db_worker_request.h"
 
@@ -24,6 +25,7 @@ struct operation_context {
 	char names[DB_WORKER_NAMES_MAX];
 	char ha_host[DB_WORKER_HOST_MAX];
 	unsigned ha_port;
+	struct login_watch logins;
 	struct replay_watch readers;
 	int64_t watched_run; /* the run to which readers belongs */
 };

@@ -96,6 +96,20 @@ observe_server(struct operation_context *context,
 	return observe_senders(context, request, answer);
 }
 
+/* A login begins only with a survey, which is never made during an operation.
+ * Replay may delay a standby's logins for long. */
+static void
+observe_logins(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	if (answer->seen.state.role != ROLE_PRIMARY)
+		return;
+	if (request->survey)
+		login_watch_begin(&context->logins, context->instance);
+	answer->probe_waited = login_watch_hangs(
+	    &context->logins, context->session, request->deadline);
+}
+
 /* Reads the role from the state file, since the server refuses connections. */
 static void
 read_role(const struct instance *instance, struct db_worker_observation *seen)
@@ -124,6 +138,7 @@ operation_observe(struct operation_context *context,
 			(void)survey_make(context->instance, context->session,
 			    &seen->state, request->deadline, &answer->survey,
 			    answer->fullest, &answer->limits, NULL);
+		observe_logins(context, request, answer);
 	} else {
 		read_role(context->instance, seen);
 	}

@@ -4,10 +4,12 @@ import glob
 import os
 import signal
 import socket
+import subprocess
 
 import pytest
 
-from tests.agent.opengauss_bed import DEGRADED, NOT_RUNNING, OK, cluster, expect
+from tests.agent.opengauss_bed import (
+    DEGRADED, DEGRADED_PROMOTED, FAILED_PROMOTED, NOT_RUNNING, OK, PROMOTED, cluster, expect)
 from tests.harness.one_host import read, wait_for
 
 pytestmark = pytest.mark.rotating
@@ -33,3 +35,32 @@ def test_a_crashed_server_keeps_its_dump_and_starts_afterwards(bed):
     os.unlink(f"{n1.datadir}/.double/slow_dump")
     wait_for("it is a standby", lambda: n1.monitor().code == OK and n1.role() == "Standby")
     assert glob.glob(f"{n1.datadir}/core-gaussdb-{crashed}-*-bbox.lz4")
+
+
+def test_a_server_that_failed_by_silence_is_not_asked_to_stop(bed):
+    n1, _ = cluster(bed, 2)
+    os.makedirs(f"{n1.datadir}/pg_audit", exist_ok=True)
+    os.mkfifo(f"{n1.datadir}/pipe")
+    os.chmod(f"{n1.datadir}/pipe", 0o666)
+    os.rename(f"{n1.datadir}/pipe", f"{n1.datadir}/pg_audit/0_adt")
+    expect(n1.monitor(degraded_tries=1), FAILED_PROMOTED, "does not answer")
+    expect(n1.agent("stop", degraded_tries=1), OK)
+    assert not n1.processes()
+    assert "has not answered its monitors: it is killed" in read(n1.log)
+
+
+def test_a_full_disk_is_a_fault_for_audits_and_a_warning_for_logs(bed):
+    n1, _ = cluster(bed, 2)
+    disk, conf = f"{bed.top}/var", read(f"{n1.datadir}/postgresql.conf")
+    subprocess.run(f"mkdir {disk} && mount -t tmpfs -o size=1m none {disk} && "
+                   f"fallocate -l 1m {disk}/other", shell=True, check=True)
+    try:
+        for lines, *result in (
+                (f"log_directory = '{disk}'", DEGRADED_PROMOTED, f"logs is 100 % full: {disk}"),
+                (f"audit_directory = '{disk}'", DEGRADED_PROMOTED, f"on {disk} is full"),
+                (f"audit_directory = '{disk}'\naudit_enabled = off", PROMOTED)):
+            n1.write("postgresql.conf", f"{conf}\n{lines}\n")
+            n1.monitor()    # a changed reason is reported by the second monitor
+            expect(n1.monitor(), *result)
+    finally:
+        subprocess.run(["umount", "-l", disk], check=False)

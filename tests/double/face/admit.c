@@ -21,6 +21,7 @@
 #include "postmaster/postmaster.h"
 #include "replication/walsender.h"
 
+#include "audit.h"
 #include "board.h"
 #include "pool.h"
 #include "settings.h"
@@ -218,6 +219,7 @@ authenticate(Port *port, int status)
 	if (is_agent(port))
 		pool_count_agent();
 	pool_take();
+	audit_login();
 }
 
 void

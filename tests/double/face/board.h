@@ -88,7 +88,8 @@ struct board {
 
 	int busy; /* workers of the thread pool */
 	ConditionVariable worker_free;
-	int agents; /* sessions that call themselves cm_agent */
+	int agents;    /* sessions that call themselves cm_agent */
+	int unaudited; /* logins since the disk of the audits is full */
 };
 
 /* NULL until shared memory is there. */

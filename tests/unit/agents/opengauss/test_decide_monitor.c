@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
+#include "agents/opengauss/halt.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
@@ -353,7 +354,33 @@ what_a_demotion_has_begun_to_start_is_a_standby(void)
 	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 }
 
-CHECK_CASES(what_could_not_be_started_again_runs_and_says_so,
+static void
+only_a_verdict_shortens_a_shutdown(void)
+{
+	struct memory memory = { .slow = TRIES - 1, .hangs = TRIES - 1 };
+
+	CHECK(decide_patience(&memory, TRIES) == PATIENCE_FULL);
+	memory.hangs++;
+	CHECK(decide_patience(&memory, TRIES) == PATIENCE_SHORT);
+	memory.slow++;
+	CHECK(decide_patience(&memory, TRIES) == PATIENCE_NONE);
+}
+
+static void
+a_deferred_start_never_fails_by_waiting(void)
+{
+	struct facts facts = { .presence = PROCESS_DYING };
+
+	CHECK(status(&facts) == OCF_NOT_RUNNING);
+	facts.memory.start_deferred = true;
+	CHECK(status(&facts) == OCF_SUCCESS);
+	facts.memory.slow = 100 * TRIES;
+	CHECK(status(&facts) == OCF_DEGRADED);
+}
+
+CHECK_CASES(only_a_verdict_shortens_a_shutdown,
+    a_deferred_start_never_fails_by_waiting,
+    what_could_not_be_started_again_runs_and_says_so,
     a_death_that_was_told_is_not_told_again,
     what_the_keeper_complains_of_degrades_what_runs_well,
     what_the_keeper_complains_of_hides_nothing_worse,

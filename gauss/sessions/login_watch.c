@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/sessions/login_watch.h"
+
+#include <string.h>
+
+#include "gauss/instance.h"
+#include "gauss/sessions/session_internal.h"
+
+struct moment
+decide_next_login(struct moment begun, struct moment answered)
+{
+	return moment_between_ms(begun, answered) < LOGIN_LATE_MS
+		   ? moment_after(begun, LOGIN_PAUSE_MS)
+		   : moment_after(answered, LOGIN_BUSY_PAUSE_MS);
+}
+
+/* The next port bypasses the thread pool, and this name takes none of the ten
+ * reserved sessions: session_open.c. */
+void
+login_watch_begin(struct login_watch *watch, const struct instance *instance)
+{
+	const struct session_target target = { .key = "host",
+		.host = instance->socket_dir,
+		.port = instance->port + 1,
+		.application = "gs_clean" };
+	struct moment now = moment_now();
+
+	if (watch->login != NULL || !session_is_socket_directory(target.host) ||
+	    (moment_is_set(watch->next) &&
+		moment_left_ms(watch->next, now) > 0))
+		return;
+	watch->begun = now;
+	watch->login = session_begin_login(instance, &target);
+}
+
+static bool
+parse_count_row(void *has_none, const char *const columns[])
+{
+	*(bool *)has_none = columns[0] != NULL && strcmp(columns[0], "0") == 0;
+	return true;
+}
+
+/* Logins wait for statements such as a VACUUM FULL of a catalog. */
+static bool
+are_catalogs_free(struct session *session, struct moment deadline)
+{
+	bool has_none = false;
+
+	return session_ask_once(session, deadline,
+		   "select count(*) from pg_locks where not granted"
+		   " and (relation < 16384 or locktype = 'object')",
+		   1, parse_count_row, &has_none, NULL) &&
+	       has_none;
+}
+
+bool
+login_watch_hangs(
+    struct login_watch *watch, struct session *session, struct moment deadline)
+{
+	struct moment now = moment_now();
+
+	if (watch->login == NULL)
+		return false;
+	if (session_login_is_pending(watch->login))
+		return moment_between_ms(watch->begun, now) >= LOGIN_LATE_MS &&
+		       are_catalogs_free(session, deadline);
+	watch->next = decide_next_login(watch->begun, now);
+	login_watch_end(watch);
+	return false;
+}
+
+void
+login_watch_end(struct login_watch *watch)
+{
+	session_close(watch->login);
+	watch->login = NULL;
+}
