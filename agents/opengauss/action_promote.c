@@ -78,7 +78,10 @@ check_progress(struct promotion *promotion, struct why *why)
 				     : "is not running");
 		return STEP_BACK;
 	}
-	if (!promotion->begun || is_new)
+	/* The answer changes when the keeper has seen the server as a primary.
+	 */
+	if (!promotion->begun || is_new ||
+	    promotion->answer.kind != ANSWER_GRANTED)
 		return STEP_AGAIN;
 	observe_database(&promotion->observer, promotion->until, facts);
 	if (is_promoting(facts) || failover_insist(&promotion->failover, why))

@@ -490,7 +490,10 @@ node_attributes_tick(
 	attributes->seen = values;
 	if (peers_primary(&database->peers, now) != NULL)
 		attributes->primary_at = now;
-	if (database->grant != DATABASE_GRANT_NONE)
+	/* The promote action also waits for the first names. */
+	if (database->grant != DATABASE_GRANT_NONE ||
+	    (database->syncrep.step == RULE_CHANGE_NAMING &&
+		database->syncrep.is_unproven))
 		attributes->grant_at = now;
 	if (moment_between_ms(attributes->all_at, now) >= ALL_MS)
 		attributes->is_all_due = true;

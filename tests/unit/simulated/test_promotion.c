@@ -118,7 +118,41 @@ a_primary_that_a_standby_can_replace_is_never_awaited(void)
 	script_run(&config, boot_standbys_first);
 }
 
-CHECK_CASES(a_standby_that_was_promoted_by_hand_is_demoted,
+static void
+set_names_slowly(void)
+{
+	struct node *successor;
+	struct letter *job;
+	int score;
+
+	CHECK(AWAIT(cast.standbys[0]->resource.score == SCORE_READY &&
+		    cast.standbys[1]->resource.score == SCORE_READY));
+	world_watch_log("to setting the names");
+	server_kill(cast.primary);
+	CHECK(AWAIT(world_first_logger() != NULL));
+	successor = world_first_logger();
+	job = successor == NULL ? NULL : successor->channels[FD_SQL].jobs.first;
+	CHECK(job != NULL);
+	if (job == NULL)
+		return;
+	job->at = world.now + 1000;
+	score = successor->resource.score;
+	CHECK(AWAIT(successor->has_address));
+	CHECK_EQ(successor->resource.score, score);
+	CHECK(AWAIT(successor->resource.score > score));
+}
+
+/* A new score would restart Pacemaker's transition before the address. */
+static void
+a_slow_promotion_keeps_its_score_until_the_address_is_up(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, set_names_slowly);
+}
+
+CHECK_CASES(a_slow_promotion_keeps_its_score_until_the_address_is_up,
+    a_standby_that_was_promoted_by_hand_is_demoted,
     a_crash_at_any_step_loses_no_commit_and_resets_no_node,
     a_primary_that_acknowledged_alone_is_awaited_until_it_is_promoted,
     a_primary_that_a_standby_can_replace_is_never_awaited)
