@@ -79,7 +79,7 @@ chaos-broken: lab-programs
 	$(Q)$(PYTEST) tests/chaos/test_broken.py
 
 # make bench: the table of clients' waits, then the limits on time of all tests.
-# With ONLY=name or RUNS=n, only the table.  tests/bench/bench explains TOLERATE and BESIDE.
+# With ONLY=name or RUNS=n, only the table.  tests/bench/bench explains TOLERATE, BESIDE and PEER.
 bench: lab-programs
 	$(Q)packaging/deps drivers
 	$(if $(BESIDE),$(Q)tests/compat/build optimized)

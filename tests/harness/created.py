@@ -10,12 +10,13 @@ from tests.harness.stage import Stage
 from tests.lab.cluster import VIP
 
 CREATE_S = 900
+CLIENT_CHANGES = (("-c", "password_encryption_type=1"),
+                  ("-h", f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5"))
 
 
 def admit_client(stage):
     """Lets the stage's writer use a database that gaussha create has made."""
-    for change in (("-c", "password_encryption_type=1"),
-                   ("-h", f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5")):
+    for change in CLIENT_CHANGES:
         database.everywhere(stage.lab, stage.names, "gs_guc", "gs_guc", "reload", "-D",
                             database.DATADIR, *change)
     database.make_client_database(stage.lab, stage.need_primary())
@@ -47,12 +48,25 @@ class Created(Stage):
 
     def set_up(self):
         new_hosts.start(self.lab, self.count, self.root)
+        self.before_create()
         for node in self.names:
             self.gaussha(node, "prepare")
         self.gaussha("n1", "create", *self.names, "--vip", f"{VIP}/24", "--apply", "--yes")
         new_hosts.rest_idle_token(self.lab, self.names)
-        admit_client(self)
+        self.after_create()
         self.wait_whole()
+
+    def before_create(self):
+        """The hosts have no database."""
+
+    def after_create(self):
+        admit_client(self)
+
+    def wait_ready(self):
+        """Until the cluster has recovered from the previous fault."""
+        self.wait(self.all_standbys_count, 60, "all standbys count")
+        self.wait(self.all_have_scores, 60, "every node has a score")
+        self.lab.exec_("n1", "crm_resource", "--wait", timeout=60, check=True)
 
     def power_on(self, node):
         self.booted_at = time.monotonic()

@@ -249,12 +249,19 @@ def create(lab, node):
         finish("gs_initdb", {node: own(
             lab, node, "gs_initdb", "-D", DATADIR, "--nodename=dn", "-E", "UTF-8",
             "--locale=C", "-U", OWNER, "-w", PASSWORD)}, INITDB_S)
-        with tempfile.NamedTemporaryFile(dir=BUILT, delete=False) as file:
-            finish("keeping the instance", {node: lab.popen(
-                node, *pack(), user=OWNER, stdout=file)})
-        os.rename(file.name, kept)
-        return
-    with open(kept, "rb") as file:
+        keep(lab, node, kept)
+    else:
+        restore(lab, node, kept)
+
+
+def keep(lab, node, archive):
+    with tempfile.NamedTemporaryFile(dir=BUILT, delete=False) as file:
+        finish("keeping the instance", {node: lab.popen(node, *pack(), user=OWNER, stdout=file)})
+    os.rename(file.name, archive)
+
+
+def restore(lab, node, archive):
+    with open(archive, "rb") as file:
         finish("unpacking the instance", {node: lab.popen(
             node, "sh", "-c", unpack(), user=OWNER, stdin=file)})
 

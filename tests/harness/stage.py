@@ -67,6 +67,7 @@ class Stage:
     """One lab with the README's resources in it."""
 
     watchdog = False    # its nodes have one; else leases are soft
+    host = VIP          # where the benchmark's clients connect
 
     def __init__(self, name=None, nodes=3):
         self.lab = Lab(name)
@@ -343,8 +344,8 @@ class Stage:
                               f"{database.DATADIR}/postmaster.pid", check=True).stdout
         return text.strip()
 
-    def kill_primary(self):
-        """SIGKILL to the primary's postmaster.  Its sessions outlive it by a
+    def kill_primary(self, signal="KILL"):
+        """A signal to the primary's postmaster.  Its sessions outlive it by a
         moment, and answer; until Pacemaker has heard of it, it seems to serve."""
         old = self.need_primary()
         pid = self.postmaster(old)
@@ -355,7 +356,7 @@ class Stage:
             except LabError:
                 return False    # it is being started again
         begun_ms = now_ms()
-        self.lab.exec_(old, "kill", "-KILL", pid, check=True)
+        self.lab.exec_(old, "kill", f"-{signal}", pid, check=True)
         return self.settled("kill", begun_ms, old, is_another)
 
     def power_off(self):
