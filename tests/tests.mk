@@ -126,8 +126,9 @@ $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 	$(LINK) -lcrypto
 
 # Whole keepers in virtual time.
-$(BUILD)/keepersim: $(call objects,tests/keepersim/main.c tests/keepersim/seams.c) $(KEEPERSIM) $(SHARED)
-	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) $(DAEMON_LIBS)
+$(BUILD)/keepersim: $(call objects,tests/keepersim/main.c tests/keepersim/seams.c) $(KEEPERSIM) \
+    $(call archives,cli) $(SHARED)
+	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) -lxml2 -ldl $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.
 VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c

@@ -420,31 +420,28 @@ forget_lost(const struct survive_plan *plan, struct why *why)
 	return ok;
 }
 
-enum stage { STAGE_WAITS, STAGE_SERVES, STAGE_NEEDS_FORCE };
-
 /* Forces a promotion only once the databases of all remaining nodes answer,
  * since a better candidate could still start. */
-static enum stage
-find_stage(const struct selection *selection, const struct survive_plan *plan)
+const struct status_node *
+survive_find_forced(
+    const struct status_database *database, const struct survive_plan *plan)
 {
 	unsigned nleft = 0, nrunning = 0;
-	const struct status_node *best = find_best(selection->database);
+	const struct status_node *best = find_best(database);
 	struct why why;
 	char buf[32];
 
-	if (status_lookup_primary(selection->database) != NULL)
-		return STAGE_SERVES;
 	for (unsigned i = 0; i < plan->nnodes; i++)
 		nleft += plan->nodes[i].is_here;
-	for (const struct status_node *node = selection->database->nodes;
-	     node != NULL; node = node->next)
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
 		nrunning += status_lookup_is_online(node) && node->answered;
-	if (best == NULL || nrunning < nleft ||
-	    !selection->database->view.active ||
-	    data_loss_judge(selection->database, status_lookup_name(best, buf),
-		&why) != DATA_LOSS_POSSIBLE)
-		return STAGE_WAITS;
-	return STAGE_NEEDS_FORCE;
+	if (status_lookup_primary(database) != NULL || best == NULL ||
+	    nrunning < nleft || !database->view.active ||
+	    data_loss_judge(database, status_lookup_name(best, buf), &why) !=
+		DATA_LOSS_POSSIBLE)
+		return NULL;
+	return best;
 }
 
 static bool
@@ -453,7 +450,8 @@ await_primary(const struct arguments *arguments,
 {
 	struct moment until = moment_after(
 	    moment_now(), (int64_t)arguments->timeout_s * 1000 + UNFORCED_MS);
-	enum stage stage = STAGE_WAITS;
+	const struct status_node *forced;
+	bool waits = true;
 	struct selection selection;
 	char buf[32];
 	bool ok = true;
@@ -461,19 +459,20 @@ await_primary(const struct arguments *arguments,
 	printf("The database starts ...\n");
 	(void)fflush(stdout);
 	progress_begin_logged("waiting for a primary");
-	while (stage == STAGE_WAITS && follow_wait(until)) {
+	while (waits && follow_wait(until)) {
 		if (!selection_open(arguments->operand, &selection, why))
 			continue;
-		stage = find_stage(&selection, plan);
-		if (stage == STAGE_NEEDS_FORCE)
+		forced = survive_find_forced(selection.database, plan);
+		waits = forced == NULL &&
+			status_lookup_primary(selection.database) == NULL;
+		if (forced != NULL)
 			ok = switch_primary(&selection, REQUEST_FORCE,
-			    status_lookup_name(
-				find_best(selection.database), buf),
-			    "survive", arguments->timeout_s, why);
+			    status_lookup_name(forced, buf), "survive",
+			    arguments->timeout_s, why);
 		selection_close(&selection);
 	}
 	progress_end();
-	if (stage != STAGE_WAITS)
+	if (!waits)
 		return ok;
 	return why_fail(why,
 	    "the cluster consists of the remaining nodes, but no database was promoted in time: gaussha status shows why");

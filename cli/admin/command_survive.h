@@ -12,6 +12,8 @@
 #include "cli/corosync_settings.h"
 #include "cli/setup/import_plan.h"
 
+struct status_database;
+struct status_node;
 struct why;
 
 /* The plan has the lost nodes, and the commands that remove them. */
@@ -46,5 +48,9 @@ struct survive_facts {
 /* Returns false and sets *why if no node is lost. */
 bool survive_plan_make(const struct survive_facts *facts,
     struct survive_plan *ret_plan, struct why *why);
+
+/* Returns the node whose promotion must be forced now, or NULL. */
+const struct status_node *survive_find_forced(
+    const struct status_database *database, const struct survive_plan *plan);
 
 #endif

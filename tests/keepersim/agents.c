@@ -32,6 +32,7 @@ static void
 fill_registration(const struct node *node, struct request_registration *of)
 {
 	const struct sim_config *config = &world.config;
+	bool is_member = world_has_member(node);
 
 	strcpy(of->node, node->name);
 	if (config->has_watchdog)
@@ -44,12 +45,14 @@ fill_registration(const struct node *node, struct request_registration *of)
 	of->revive_s = config->revive_s;
 	of->double_primary_s = 10;
 	of->wants_build = needs_build(node);
-	of->sync_least = config->sync_least;
+	of->sync_least = is_member ? config->sync_least : node->sync_least;
 	of->nsync_targets = 1;
 	of->sync_targets[0] =
-	    (struct request_sync_target){ .wanted = config->sync_standbys,
+	    (struct request_sync_target){ .wanted = is_member
+							? config->sync_standbys
+							: node->sync_standbys,
 		    .acks = 1,
-		    .least = config->sync_least };
+		    .least = of->sync_least };
 }
 
 /* The answer is in resource.answer. */

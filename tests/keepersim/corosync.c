@@ -75,6 +75,15 @@ corosync_read_config(const struct node *node, struct config *ret_config)
 	}
 }
 
+bool
+corosync_lists(const struct node *node, const struct node *other)
+{
+	EACH_IN (listed, node->cluster)
+		if (listed->address.bytes[3] == other->address.bytes[3])
+			return true;
+	return false;
+}
+
 /* Corosync knows a node only by the key, its id and its address. */
 static bool
 accepts(const struct node *node, const struct node *other)
@@ -95,6 +104,18 @@ corosync_relink(void)
 			if (accepts(node, other) && accepts(other, node))
 				node->linked |= other->bit;
 	}
+}
+
+void
+corosync_reload(struct node *node, const struct conf *conf, unsigned nodes)
+{
+	node->conf = *conf;
+	node->cluster = nodes;
+	node->expected_votes = node_set_count(nodes) + conf->device_votes;
+	node->has_seen_all = true;
+	node->reloads++;
+	corosync_relink();
+	node_wake(node, world.now);
 }
 
 static unsigned
@@ -138,6 +159,22 @@ post(struct node *node, const struct corosync_worker_event *event,
 }
 
 static void
+post_nodes(struct node *node)
+{
+	struct corosync_worker_event event = { .kind = COROSYNC_WORKER_NODES };
+	static struct corosync_worker_nodes nodes = { .has_cluster = true,
+		.cluster = "sim" };
+
+	node->posted_nodes = node->cluster;
+	nodes.nnodes = 0;
+	EACH_IN (listed, node->cluster) {
+		nodes.nodes[nodes.nnodes].node = listed->id;
+		TEXT_COPY(nodes.nodes[nodes.nnodes++].name, listed->name);
+	}
+	post(node, &event, &nodes, sizeof(nodes));
+}
+
+static void
 post_tally(struct node *node, enum corosync_worker_kind kind)
 {
 	struct corosync_worker_event event = { .kind = kind };
@@ -149,6 +186,8 @@ post_tally(struct node *node, enum corosync_worker_kind kind)
 		.is_cast = node->has_vote,
 		.two_node = has_two_node(node) };
 
+	if (node->posted_nodes != node->cluster)
+		post_nodes(node);
 	EACH_IN (voter, node->cluster)
 		event.tally.voters[event.tally.nvoters++] =
 		    (struct tally_voter){ voter->id, 1 };
@@ -170,21 +209,6 @@ post_verdict(struct node *node)
 		return;
 	node->is_quorate = has_quorum(node);
 	post_tally(node, COROSYNC_WORKER_VERDICT);
-}
-
-static void
-post_nodes(struct node *node)
-{
-	struct corosync_worker_event event = { .kind = COROSYNC_WORKER_NODES };
-	static struct corosync_worker_nodes nodes = { .has_cluster = true,
-		.cluster = "sim" };
-
-	nodes.nnodes = 0;
-	EACH_IN (listed, node->cluster) {
-		nodes.nodes[nodes.nnodes].node = listed->id;
-		TEXT_COPY(nodes.nodes[nodes.nnodes++].name, listed->name);
-	}
-	post(node, &event, &nodes, sizeof(nodes));
 }
 
 static bool
@@ -352,7 +376,7 @@ is_ring_due(struct node *node, unsigned reached)
 		node->regroups_at = node->lacks_since = 0;
 		return false;
 	}
-	if ((node->ring_nodes & ~reached) != 0) {
+	if ((node->ring_nodes & ~reached & ~world.stopped) != 0) {
 		if (node->lacks_since == 0 ||
 		    (node->ring_nodes & ~reached & ~node->lacks) != 0)
 			node->lacks_since = world.now;

@@ -4,15 +4,16 @@
 
 #include "tests/keepersim/world.h"
 
-#define FAULTS_MS 45000
-#define HEAL_MS   180000 /* the longest timeouts of Pacemaker, in a row */
+#define CHANGES_FROM 1000000 /* higher seeds change the nodes */
+#define FAULTS_MS    45000
+#define HEAL_MS      180000 /* the longest timeouts of Pacemaker, in a row */
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static struct node *
 any_node(void)
 {
-	return &world.nodes[world_between(0, world.config.nnodes - 1)];
+	return world_any_in(world.members);
 }
 
 static int64_t
@@ -455,7 +456,7 @@ choose_victim(void)
 
 	if (world_one_in(2))
 		return any_node();
-	EACH_NODE (node)
+	EACH_IN (node, world.members)
 		if (node->is_on && node->resource.action == ACTION_PROMOTE)
 			return node;
 	return primary != NULL ? primary : any_node();
@@ -507,8 +508,8 @@ help_as_administrator(void)
 		world.taking_over = later->cluster;
 }
 
-static bool
-await_whole(void)
+bool
+faults_await_whole(void)
 {
 	for (int64_t end = world.now + HEAL_MS;
 	     world.now < end && world.violation == NULL;
@@ -523,26 +524,26 @@ bool
 faults_set_up(const struct sim_config *config, uint64_t seed)
 {
 	world_begin(config, seed);
-	if (!await_whole())
+	if (!faults_await_whole())
 		return false;
 	world.knows_regions = config->has_regions;
-	return await_whole();
+	return faults_await_whole();
 }
 
 static bool
 is_promotion_under_way(void)
 {
-	EACH_NODE (node)
+	EACH_IN (node, world.members)
 		if (node->is_on && node->resource.action == ACTION_PROMOTE)
 			return true;
 	return false;
 }
 
 /* The next fault often comes during the promotion that this one has caused. */
-static void
-run_faults(void)
+void
+faults_run(int64_t ms)
 {
-	for (int64_t end = world.now + FAULTS_MS;
+	for (int64_t end = world.now + ms;
 	     world.now < end && world.violation == NULL;) {
 		if (world.knows_regions && world_one_in(2))
 			cause_one_of(region_faults, COUNT(region_faults));
@@ -566,7 +567,7 @@ run_harmless_faults(void)
 	world_pass(2 * ATTRIBUTE_SETTLED_MS);
 	world.healthy = judge_primary();
 	for (int64_t end = world.now + FAULTS_MS;
-	     world.now < end && await_whole();) {
+	     world.now < end && faults_await_whole();) {
 		cause_one_of(harmless_faults, COUNT(harmless_faults));
 		world_pass(world_between(3000, 8000));
 	}
@@ -575,6 +576,8 @@ run_harmless_faults(void)
 enum history_kind
 faults_kind(uint64_t seed)
 {
+	if (seed > CHANGES_FROM)
+		return HISTORY_CHANGES;
 	if (seed % 10 == 0)
 		return HISTORY_REGIONS;
 	return seed % 5 == 1 ? HISTORY_HARMLESS : HISTORY_FAULTS;
@@ -616,13 +619,17 @@ faults_run_history(uint64_t seed)
 	    config.nnodes, config.has_watchdog, config.has_fencing,
 	    config.ignores_quorum ? "ignore" : "stop", config.tolerance_s,
 	    config.sync_standbys, config.sync_least, config.revive_s);
+	if (faults_kind(seed) == HISTORY_CHANGES) {
+		changes_run_history(&config, seed);
+		return world.violation;
+	}
 	if (!faults_set_up(&config, seed))
 		return world.violation;
 	if (faults_kind(seed) == HISTORY_HARMLESS)
 		run_harmless_faults();
 	else
-		run_faults();
+		faults_run(FAULTS_MS);
 	faults_heal();
-	(void)await_whole();
+	(void)faults_await_whole();
 	return world.violation;
 }

@@ -14,6 +14,7 @@
 /* A keeper that starts cannot know what its node's lease was, and asks for one.
  */
 #define RESTART_MS 10000
+#define HEARING_MS 3000 /* for a link watch to read its list and to reply */
 
 void
 judge_violation(const char *violation)
@@ -29,7 +30,31 @@ judge_violation(const char *violation)
 static bool
 has_the_database(const struct node *node)
 {
-	return node->server.wal.system == 1;
+	return node->server.wal.system == 1 && world_has_member(node);
+}
+
+/* Nodes that gaussha survive has removed may be a majority of their old list.
+ * Nothing can stop them until they hear a member. */
+static bool
+may_serve_apart(const struct node *node)
+{
+	return node->was_in_lost_majority && node->unheard_at != 0 &&
+	       world.now - node->unheard_at <
+		   corosync_lease_times(node).blind_ms + HEARING_MS;
+}
+
+static void
+note_hearing(struct node *node)
+{
+	if (!node->keeper_runs)
+		return;
+	EACH_IN (member, world.members)
+		if (node_keeper_responds(member) &&
+		    node_reaches(node, member) &&
+		    corosync_lists(node, member) &&
+		    world.links_lost_until <= world.now)
+			return;
+	node->unheard_at = world.now;
 }
 
 static bool
@@ -44,6 +69,9 @@ judge_commit(const struct node *node, uint64_t end)
 {
 	const struct server *server = &node->server;
 
+	if (!world_has_member(node) && !may_serve_apart(node))
+		judge_violation(
+		    "S2: a server that is no node acknowledges a commit");
 	if (!has_the_database(node) ||
 	    ((world.disowned & node->bit) != 0 && world.taking_over == 0))
 		return;
@@ -114,11 +142,28 @@ judge_overwrite(const struct node *node, const struct node *source)
 	const struct commit *commits[] = { &world.last_commit,
 		&world.given_up };
 
-	for (unsigned i = 0; i < 2; i++)
+	for (unsigned i = 0; i < 2 && world_has_member(node); i++)
 		if (server_has(node, commits[i]->run, commits[i]->end) &&
 		    !server_has(source, commits[i]->run, commits[i]->end))
 			judge_violation(
 			    "S1: an acknowledged commit is overwritten without a copy");
+}
+
+void
+judge_give_up(unsigned lost)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < world.npromotions; i++)
+		if ((world.promotions[i].node->bit & lost) == 0)
+			world.promotions[n++] = world.promotions[i];
+	world.npromotions = n;
+	EACH_IN (node, lost)
+		node->was_in_lost_majority = true;
+	EACH_IN (node, world.members & ~lost)
+		if (has_last_commit(node))
+			return;
+	world.last_commit = (struct commit){ 0 };
 }
 
 void
@@ -196,9 +241,13 @@ judge_step(void)
 	EACH_NODE (node) {
 		check_lease(node);
 		check_deadlines(node);
-		if (!node->has_address || is_excused(node))
+		if (!world_has_member(node))
+			note_hearing(node);
+		if (!node->has_address || is_excused(node) ||
+		    may_serve_apart(node))
 			continue;
-		if ((holders & node->cluster) != 0)
+		if ((world.config.has_regions ? holders & node->cluster
+					      : holders) != 0)
 			judge_violation("S4: two nodes have the address");
 		holders |= node->bit;
 	}
@@ -260,11 +309,12 @@ judge_is_whole(void)
 	const struct node *primary = judge_primary();
 
 	if (primary == NULL || !primary->has_address ||
-	    (primary->server.ngroups == 0 && world.config.sync_standbys > 0) ||
+	    (primary->server.ngroups == 0 && world.config.sync_standbys > 0 &&
+		primary->cluster != primary->bit) ||
 	    primary->resource.score != SCORE_PRIMARY ||
 	    world.now - world.last_commit.at > 100)
 		return false;
-	EACH_NODE (node)
+	EACH_IN (node, world.members)
 		if (!is_at_rest(node) ||
 		    (node != primary && !follows(node, primary)))
 			return false;

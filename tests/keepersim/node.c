@@ -41,11 +41,14 @@ node_reaches(const struct node *from, const struct node *to)
 struct node *
 node_named(const char *name_or_host)
 {
+	struct node *found = NULL;
+
 	EACH_NODE (node)
-		if (strcmp(node->name, name_or_host) == 0 ||
-		    strcmp(node->host, name_or_host) == 0)
-			return node;
-	return NULL;
+		if ((strcmp(node->name, name_or_host) == 0 ||
+			strcmp(node->host, name_or_host) == 0) &&
+		    (found == NULL || world_has_member(node)))
+			found = node;
+	return found;
 }
 
 void
@@ -147,6 +150,13 @@ node_kill_keeper(struct node *node, int64_t for_ms)
 }
 
 void
+node_boot_in(struct node *node, int64_t ms)
+{
+	node->boots_at = world.now + ms;
+	node_wake(node, node->boots_at);
+}
+
+void
 node_power_off(struct node *node, int64_t for_ms)
 {
 	if (!node->is_on)
@@ -160,8 +170,7 @@ node_power_off(struct node *node, int64_t for_ms)
 	memset(node->tasks, 0, sizeof(node->tasks));
 	memset(&node->watchdog, 0, sizeof(node->watchdog));
 	node->stalled_until = 0;
-	node->boots_at = world.now + for_ms;
-	node_wake(node, node->boots_at);
+	node_boot_in(node, for_ms);
 }
 
 static int64_t
@@ -346,7 +355,11 @@ sim_loop_unwatch(int fd)
 void
 sim_loop_end(void)
 {
-	judge_violation("a keeper ends by itself");
+	if (!here->has_void_records && world_has_member(here))
+		judge_violation(
+		    "S8: a node discards the records of its own cluster");
+	here->crash = CRASH_KEEPER;
+	longjmp(crashed, 1);
 }
 
 int

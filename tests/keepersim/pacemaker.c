@@ -25,7 +25,8 @@ pacemaker_boot(struct node *node)
 void
 pacemaker_on_ring(struct node *node)
 {
-	node->resource.unclean = node->cluster & ~node->ring_nodes;
+	node->resource.unclean =
+	    node->cluster & ~node->ring_nodes & ~world.stopped;
 }
 
 void
@@ -197,7 +198,7 @@ score_of(const struct node *node)
 	const struct resource *resource = &node->resource;
 
 	if (!resource->is_started || resource->must_stop ||
-	    resource->must_demote)
+	    resource->must_demote || resource->is_leaving)
 		return SCORE_NEVER;
 	return resource->score != SCORE_UNSET ? resource->score
 					      : resource->permanent_score;
@@ -227,7 +228,8 @@ action_to_step_down(
 		return ACTION_STOP_ADDRESS;
 	if (resource->is_promoted && !is_chosen)
 		return ACTION_DEMOTE;
-	return resource->is_started && (resource->must_stop || !may_run)
+	return resource->is_started &&
+		       (resource->must_stop || resource->is_leaving || !may_run)
 		   ? ACTION_STOP
 		   : ACTION_NONE;
 }
@@ -277,8 +279,10 @@ run_scheduler(const struct node *controller, unsigned members)
 	if (waits || !may_run)
 		return;
 	EACH_IN (node, members)
-		waits |= schedule(node,
-		    node->resource.is_started ? ACTION_NONE : ACTION_START);
+		waits |= schedule(
+		    node, node->resource.is_started || node->resource.is_leaving
+			      ? ACTION_NONE
+			      : ACTION_START);
 	if (primary == NULL)
 		return;
 	if (!primary->resource.is_promoted)

@@ -144,3 +144,12 @@ SEAM(void, region_upstream_fill_answer,
 	    around->content != CONTENT_UNSEEN)
 		around->content = CONTENT_CONTAINED;
 }
+
+SEAM(unsigned, link_service_seconds_against,
+    (const struct service_time *time, const struct left_out_facts *facts,
+	struct moment now))
+{
+	return seams_omission == OMIT_REMOVING_PRIMARY
+		   ? link_service_seconds(time, now)
+		   : __real_link_service_seconds_against(time, facts, now);
+}

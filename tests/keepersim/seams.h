@@ -23,6 +23,7 @@ enum omission {
 	OMIT_REGION_CONFIRMATION,
 	OMIT_REGION_WAL,
 	OMIT_REGION_COPY,
+	OMIT_REMOVING_PRIMARY,
 };
 
 extern enum omission seams_omission;

@@ -41,7 +41,7 @@ server_create(struct node *node)
 		.nruns = 1,
 		.runs = { { .id = system, .term = 1 } },
 		.end = 0x1000000 };
-	node->server.following = FOLLOWING_ANYBODY;
+	node->server.is_half_built = false;
 }
 
 bool
@@ -223,7 +223,9 @@ may_serve(const struct node *source, const struct node *standby)
 	       source->server.role == (server->role == ROLE_STANDBY
 					      ? ROLE_PRIMARY
 					      : ROLE_STANDBY) &&
-	       (source->cluster == standby->cluster || world.knows_regions);
+	       ((corosync_lists(source, standby) &&
+		    corosync_lists(standby, source)) ||
+		   world.knows_regions);
 }
 
 static void
@@ -255,13 +257,11 @@ static void
 seek_source(struct node *node)
 {
 	struct server *server = &node->server;
-	unsigned first = (unsigned)world_between(0, SIM_NODES_MAX);
+	unsigned first = (unsigned)world_between(0, world.nservers);
 
 	server->connects_at = world.now + world_between(40, 300);
-	for (unsigned i = 0; i < world.config.nnodes && server->source == NULL;
-	     i++)
-		try_source(
-		    node, &world.nodes[(first + i) % world.config.nnodes]);
+	for (unsigned i = 0; i < world.nservers && server->source == NULL; i++)
+		try_source(node, &world.nodes[(first + i) % world.nservers]);
 }
 
 /* A stream ends at once only if the network carries its end. */

@@ -88,7 +88,8 @@ make_survey(const struct node *node, struct survey *survey)
 	survey->fingerprint.free_mb = 100000;
 	TEXT_COPY(survey->own_host, node->host);
 	EACH_NODE (other)
-		if (other != node)
+		if (other != node && (world.config.has_regions ||
+					 (node->cluster & other->bit) != 0))
 			TEXT_APPEND(survey->peers, "%s ", other->host);
 }
 

@@ -36,6 +36,14 @@ world_one_in(unsigned n)
 	return next_chance() % n == 0;
 }
 
+struct node *
+world_any_in(unsigned set)
+{
+	for (int64_t n = world_between(1, __builtin_popcount(set)); n > 1; n--)
+		set &= set - 1;
+	return &world.nodes[__builtin_ctz(set)];
+}
+
 /* The log. */
 
 static void __attribute__((format(printf, 3, 0)))
@@ -183,30 +191,42 @@ world_pair_config(void)
 	return config;
 }
 
-static void
-create_node(struct node *node, unsigned i)
+struct node *
+world_add_server(void)
 {
-	unsigned all = (1U << world.config.nnodes) - 1;
-	unsigned first_half = (1U << world.config.nnodes / 2) - 1;
+	unsigned i = world.nservers++;
+	struct node *node = &world.nodes[i];
 
+	if (i >= SIM_SERVERS_MAX)
+		abort();
 	for (int port = 0; port < NPORTS; port++)
 		node_close(node, (enum port)port);
 	queue_clear(&node->outbox);
 	queue_clear(&node->links.inbox);
 	queue_clear(&node->device.inbox);
 	memset(node, 0, offsetof(struct node, keeper));
-	node->id = i + 1;
 	node->bit = 1U << i;
-	node->cluster = all;
-	if (world.config.has_regions)
-		node->cluster = (node->bit & first_half) != 0
-				    ? first_half
-				    : all & ~first_half;
-	snprintf(node->name, sizeof(node->name), "n%c", '1' + i);
-	snprintf(node->host, sizeof(node->host), "192.0.2.%c", '1' + i);
+	snprintf(node->name, sizeof(node->name), "n%x", i + 1);
+	snprintf(node->host, sizeof(node->host), "192.0.2.%u", i + 1);
 	snprintf(node->application_name, sizeof(node->application_name),
-	    "dn_%c", '1' + i);
+	    "dn_%x", i + 1);
 	(void)link_address_parse(node->host, &node->address);
+	node->boots_at = node->wakes_at = NEVER;
+	server_erase(node);
+	return node;
+}
+
+static void
+create_node(void)
+{
+	unsigned first_half = (1U << world.config.nnodes / 2) - 1;
+	struct node *node = world_add_server();
+
+	node->id = world.nservers;
+	node->cluster = world.members;
+	if (world.config.has_regions)
+		node->cluster &=
+		    (node->bit & first_half) != 0 ? first_half : ~first_half;
 	node->conf.key = world.seed << 8 | node->cluster;
 	node->conf.has_device = world.config.nnodes == 2;
 	node->conf.device_votes = node->conf.has_device;
@@ -223,11 +243,11 @@ world_begin(const struct sim_config *config, uint64_t seed)
 	world_watch_log(NULL);
 	world.is_traced = is_traced;
 	world.config = *config;
-	world.nservers = config->nnodes;
+	world.members = (1U << config->nnodes) - 1;
 	world.seed = world.chance = seed;
 	world.last_run = 2; /* the first runs are those of gs_initdb */
 	for (unsigned i = 0; i < config->nnodes; i++)
-		create_node(&world.nodes[i], i);
+		create_node();
 }
 
 static void

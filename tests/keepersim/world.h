@@ -126,6 +126,7 @@ enum action {
 /* What Pacemaker knows about a node, and the agent that it runs there. */
 struct resource {
 	int64_t joins_at;
+	bool is_leaving;
 	bool is_started, is_promoted, has_address;
 	/* Failures, and the action that each needs. */
 	bool must_stop, must_demote, must_stop_address;
@@ -156,7 +157,7 @@ struct file {
 	unsigned char bytes[STORE_BYTES_MAX];
 };
 
-#define FILES_MAX  8
+#define FILES_MAX  12
 #define TIMERS_MAX 12
 #define TASKS_MAX  16
 
@@ -245,7 +246,7 @@ struct node {
 
 	/* Corosync. */
 	struct conf conf;
-	unsigned reloads;
+	unsigned reloads, posted_nodes;
 	unsigned blocked; /* by the packet filter */
 	unsigned linked;  /* the nodes with which it can form a ring */
 	bool is_quorate, has_seen_all;
@@ -269,7 +270,13 @@ struct node {
 	struct server server;
 	struct resource resource;
 
+	bool has_successor; /* at its address, so that it must stay off */
+	/* The parameters that it had when it left the cluster. */
+	unsigned sync_standbys, sync_least;
+
 	/* For the judge. */
+	bool has_void_records, was_in_lost_majority;
+	int64_t unheard_at; /* when it last could hear no member */
 	int64_t supported_at, responds_since, excused_until;
 
 	struct keeper keeper;
@@ -303,6 +310,8 @@ struct world {
 	int64_t links_lost_until; /* direct messages are lost */
 	int64_t gateway_lost_until;
 	unsigned nservers;
+	unsigned members; /* the servers that are nodes now */
+	unsigned stopped; /* those that have left their ring in good order */
 
 	/* The judge's. */
 	const char *violation;
@@ -342,6 +351,12 @@ world_first_in(unsigned set)
 	return set == 0 ? NULL : &world.nodes[__builtin_ctz(set)];
 }
 
+static inline bool
+world_has_member(const struct node *node)
+{
+	return (world.members & node->bit) != 0;
+}
+
 /* world.c: time, chance and the log. */
 
 /* Three nodes, as gaussha create makes them. */
@@ -350,6 +365,10 @@ struct sim_config world_usual_config(void);
 struct sim_config world_pair_config(void);
 /* All nodes boot, with copies of one database in each region. */
 void world_begin(const struct sim_config *config, uint64_t seed);
+/* Returns a new server, which is off and has neither data nor a cluster. */
+struct node *world_add_server(void);
+/* The set must not be empty. */
+struct node *world_any_in(unsigned set);
 void world_pass(int64_t ms);
 /* Returns false after ms, or at a violation. */
 bool world_await(bool (*holds)(void), int64_t ms);
@@ -374,12 +393,14 @@ void queue_clear(struct queue *queue);
 /* node.c: a host, and the process of its keeper. */
 
 void node_power_off(struct node *node, int64_t for_ms);
+void node_boot_in(struct node *node, int64_t ms);
 void node_kill_keeper(struct node *node, int64_t for_ms);
 /* As systemctl restart. */
 void node_restart_keeper(struct node *node, int64_t for_ms);
 bool node_runs(const struct node *node);
 bool node_keeper_responds(const struct node *node);
 bool node_reaches(const struct node *from, const struct node *to);
+/* Prefers a member. */
 struct node *node_named(const char *name_or_host);
 /* Returns false if the keeper has not answered.  node_reply() is the text. */
 bool node_request(struct node *node, const struct request *request,
@@ -430,6 +451,10 @@ struct lease_times corosync_lease_times(const struct node *node);
 void corosync_read_config(const struct node *node, struct config *ret_config);
 /* Must be called when a configuration or a packet filter has changed. */
 void corosync_relink(void);
+void corosync_reload(
+    struct node *node, const struct conf *conf, unsigned nodes);
+/* True if the node's corosync.conf has the other's address. */
+bool corosync_lists(const struct node *node, const struct node *other);
 void corosync_vote(struct node *node, struct ring ring, bool cast);
 
 /* network.c: packets beside Corosync, and the gateway. */
@@ -490,22 +515,47 @@ void judge_promotion(const struct node *node);
 void judge_overwrite(const struct node *node, const struct node *source);
 void judge_stop(const struct node *node);
 void judge_fencing(const struct node *target);
+/* An administrator accepts the loss of what only these nodes have. */
+void judge_give_up(unsigned lost);
 void judge_step(void);
 /* Returns the server that runs as a primary with the highest term, or NULL. */
 struct node *judge_primary(void);
 /* All is as it is without faults. */
 bool judge_is_whole(void);
 
+/* commands.c: they return false if they refuse, or do not finish. */
+
+bool commands_add(struct node *self, struct node *server, bool is_replacement);
+bool commands_remove(struct node *self, struct node *node);
+/* Only the first half; commands_add() is the second. */
+bool commands_replace(
+    struct node *self, struct node *lost, const struct node *server);
+bool commands_survive(struct node *self);
+
+/* changes.c: histories in which the nodes change. */
+
+/* pcs has just removed the node from the members' list. */
+void changes_on_removal(struct node *node);
+void changes_run_history(const struct sim_config *config, uint64_t seed);
+
 /* faults.c: faults, commands and random histories. */
 
 /* world_begin(), until the cluster is whole. */
 bool faults_set_up(const struct sim_config *config, uint64_t seed);
+void faults_run(int64_t ms);
 void faults_heal(void);
+/* With the help of an administrator.  A failure violates S8. */
+bool faults_await_whole(void);
 /* Sends a request about the database, as a command would. */
 bool faults_command(
     struct node *node, struct request *request, struct answer *ret_answer);
 
-enum history_kind { HISTORY_FAULTS, HISTORY_HARMLESS, HISTORY_REGIONS };
+enum history_kind {
+	HISTORY_FAULTS,
+	HISTORY_HARMLESS,
+	HISTORY_REGIONS,
+	HISTORY_CHANGES
+};
 
 enum history_kind faults_kind(uint64_t seed);
 /* Returns the violation, or NULL. */
