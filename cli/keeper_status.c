@@ -182,6 +182,7 @@ static const struct json_row outlook_rows[] = {
 	JSON_VALUE_ROW(status_outlook, node),
 	JSON_VALUE_ROW(status_outlook, sentence),
 	JSON_VALUE_ROW(status_outlook, replay_ms),
+	JSON_VALUE_ROW(status_outlook, takeover_ms),
 	JSON_HAS_ROW(status_outlook, safe),
 };
 static const struct json_table status_outlook_table =

@@ -167,6 +167,7 @@ struct status_outlook {
 	const char *node; /* that would take over, or "" */
 	const char *sentence;
 	int64_t replay_ms;
+	int64_t takeover_ms; /* 0: unknown */
 	struct {
 		bool safe;
 	} has;

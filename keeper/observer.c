@@ -380,8 +380,9 @@ remember_role(struct database *database)
 
 static void
 store_observation(struct database *database,
-    const struct db_worker_observation *seen, struct moment now)
+    const struct db_worker_answer *answer, struct moment now)
 {
+	const struct db_worker_observation *seen = &answer->seen;
 	struct observer *observer = &database->observer;
 	bool restarted = observer->is_seen && observer->seen.run != 0 &&
 			 seen->run != 0 && observer->seen.run != seen->run;
@@ -389,6 +390,7 @@ store_observation(struct database *database,
 	if (restarted)
 		syncrep_on_cut(database, now);
 	observer->seen = *seen;
+	observer->replayed = answer->replayed;
 	observer->is_seen = true;
 	observer->nseen++;
 	remember_role(database);
@@ -437,13 +439,13 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		database->observer.login_hangs = answer->probe_waited;
 		database->observer.old_session = answer->since;
 		if (answer->outcome == DB_WORKER_DONE)
-			store_observation(database, &answer->seen, now);
+			store_observation(database, answer, now);
 		else
 			database->observer.is_seen = false;
 		break;
 	case DB_WORKER_REFUSE:
 		if (answer->outcome == DB_WORKER_DONE)
-			store_observation(database, &answer->seen, now);
+			store_observation(database, answer, now);
 		database_manager_on_act(database, answer, now);
 		break;
 	case DB_WORKER_NAME:

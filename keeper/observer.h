@@ -47,6 +47,7 @@ struct observer {
 	int pid_fd;   /* -1: none */
 	bool is_seen; /* seen was read since this postmaster started */
 	struct db_worker_observation seen;
+	struct lsn replayed; /* with seen; 0 unless it is a standby */
 	int64_t old_session; /* its pid, if seen.is_statement_old; 0: unknown */
 	struct why denial;   /* why the server admits no session, or "" */
 	bool login_hangs;    /* gauss/sessions/login_watch.h */

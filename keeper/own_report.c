@@ -199,6 +199,8 @@ add_more(const struct database *database, struct report *report)
 	report->survey_request = observer->survey_request;
 	strcpy(report->fullest, observer->fullest);
 	report->limits = observer->limits;
+	if (report->answered)
+		report->replayed = observer->replayed;
 	report->defect = database->own_defect.defect;
 	report->fallback = database->own_defect.fallback;
 	if (!report->answered)
@@ -276,7 +278,7 @@ static void
 copy_without_positions(const struct report *report, struct report *still)
 {
 	memcpy(still, report, sizeof(*still));
-	still->lsn = still->acknowledged = (struct lsn){ 0 };
+	still->lsn = still->replayed = still->acknowledged = (struct lsn){ 0 };
 	still->lsn_age_ms = 0;
 	still->service.waited_s = 0;
 	still->counter = 0;

@@ -99,15 +99,43 @@ find_standby(const struct peers *peers, const char *application_name)
 }
 
 static void
-note_standbys(
+note_replay(
+    struct peer *peer, struct lsn replayed, struct lsn end, struct moment now)
+{
+	struct replay_sample sample = { replayed, end,
+		.is_held = peer->report.survey.is_replay_paused ||
+			   peer->report.holdup.reader[0] != '\0' };
+
+	wal_replay_note(&peer->replay, &sample, now);
+}
+
+/* Without a stream, a standby reports the end of its WAL only after replay. */
+static void
+note_own_replay(struct peer *peer, struct moment now)
+{
+	const struct report *report = &peer->report;
+	bool has_end = report->receiving || report->replayed_all;
+
+	if (report->replayed.bytes != 0)
+		note_replay(peer, report->replayed,
+		    has_end ? report->lsn : (struct lsn){ 0 }, now);
+	else if (!report->running || (report->answered && !report->receiving))
+		peer->replay = (struct replay_progress){ 0 };
+}
+
+/* Before 0.7.0, only its primary reports a standby's replay. */
+static void
+note_older_standbys(
     struct peers *peers, const struct report *primary, struct moment now)
 {
 	for (unsigned i = 0; i < primary->nsenders; i++) {
 		const struct report_sender *standby = &primary->senders[i];
 		unsigned at = find_standby(peers, standby->name);
 
-		if (at < peers->npeers)
-			wal_replay_note(&peers->peer[at].replay, standby, now);
+		if (at < peers->npeers && peers->peer[at].report.receiving &&
+		    peers->peer[at].report.replayed.bytes == 0)
+			note_replay(&peers->peer[at], standby->replayed,
+			    standby->flushed, now);
 	}
 }
 
@@ -127,7 +155,8 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	peer->has_report = true;
 	peer->is_current = true;
 	wal_rate_note(&peer->rate, report->lsn, now);
-	note_standbys(peers, report, now);
+	note_own_replay(peer, now);
+	note_older_standbys(peers, report, now);
 	return true;
 }
 

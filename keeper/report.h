@@ -201,6 +201,7 @@ struct report {
 	char fullest[DISK_USAGE_MOUNT_MAX]; /* of survey.used_percent */
 	struct survey_limits limits;        /* since 0.7.0 */
 	struct fallback fallback;
+	struct lsn replayed; /* of a standby; 0: not known */
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

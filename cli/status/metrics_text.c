@@ -161,6 +161,13 @@ node_synchronous(const struct point *point, int64_t *ret_value)
 }
 
 static bool
+takeover_time(const struct point *point, int64_t *ret_value)
+{
+	*ret_value = (point->database->outlook.takeover_ms + 500) / 1000;
+	return point->database->outlook.takeover_ms != 0;
+}
+
+static bool
 node_replay_age(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = point->node->replay_age_ms / 1000;
@@ -239,6 +246,9 @@ static const struct family {
 	{ "takeover_safe",
 	    "1 if another node would take over without losing a commit if the primary failed",
 	    DATABASE(outlook.safe) },
+	{ "takeover_seconds",
+	    "How long commits would wait if the primary's node failed now",
+	    .measure = takeover_time },
 	{ "writes_waiting_seconds",
 	    "How long commits on the primary have waited for standbys",
 	    DATABASE(service.writes_waiting_s),

@@ -12,6 +12,12 @@
 #include "gauss/sessions/session_internal.h"
 #include "lib/why.h"
 
+struct lsn
+recovery_replayed(struct session *session)
+{
+	return session_memory(session)->replayed;
+}
+
 static bool
 parse_pause_row(void *context, const char *const columns[])
 {
@@ -33,10 +39,8 @@ recovery_is_paused(struct session *session, struct moment deadline)
 	       is_paused;
 }
 
-/* Resumes replay. The server continues within a second, or at the next wake-up
- * (recovery_end_wake()). */
-static bool
-replay_pause_end(struct session *session, struct moment deadline)
+bool
+recovery_resume(struct session *session, struct moment deadline)
 {
 	return session_execute(
 	    session, deadline, "select pg_xlog_replay_resume()", NULL);
@@ -134,7 +138,7 @@ end_pause(struct session *session, struct moment deadline,
 {
 	if (!recovery_is_paused(session, deadline))
 		return false;
-	if (!pause->may_end || !replay_pause_end(session, deadline))
+	if (!pause->may_end || !recovery_resume(session, deadline))
 		return true;
 	pause->has_ended = true;
 	return false;

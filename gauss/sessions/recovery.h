@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "gauss/lsn.h"
 #include "gauss/programs/startup_thread.h"
 #include "lib/moment.h"
 
@@ -15,6 +16,9 @@ struct recovery_pause;
 struct replay_watch;
 struct session;
 struct why;
+
+/* Returns the position of replay at the last session_state(). */
+struct lsn recovery_replayed(struct session *session);
 
 /*
  * A standby's replay can be paused.
@@ -26,6 +30,10 @@ struct why;
 /* Returns true if replay is paused; false also on a primary, and if the query
  * fails. */
 bool recovery_is_paused(struct session *session, struct moment deadline);
+
+/* Resumes replay. The server continues within a second, or at the next wake-up
+ * (recovery_end_wake()). */
+bool recovery_resume(struct session *session, struct moment deadline);
 
 /* What to do if replay is paused, or blocked by readers. */
 struct recovery_pause {

@@ -28,8 +28,9 @@ enum column {
  *
  * - pg_stat_get_wal_receiver() has a row only while a stream is up, and then
  *   returns the flushed position. pg_last_xlog_receive_location() is null
- *   without a stream. gs_get_recv_locations() is not, but it is missing in 5.0
- *   and 5.1, and reads all WAL files on a standby that never streamed.
+ *   once recovery looks for a new stream. gs_get_recv_locations() is not, but
+ *   it is missing in 5.0 and 5.1, and reads all WAL files on a standby that
+ *   never streamed.
  * - Without a stream, the end of the WAL is the end of the replay, once the
  *   server reports that replay is complete (redo_finished). It reports that
  *   repeatedly while it looks for a primary, but not while it is connecting to

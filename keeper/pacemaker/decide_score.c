@@ -2,6 +2,8 @@
 #include "keeper/pacemaker/decide_score.h"
 
 #include "gauss/survey.h"
+#include "keeper/promotion/decide_takeover.h"
+#include "keeper/replication/wal_progress.h"
 
 /* A disk with less free space than this, four files of WAL, is almost full. */
 #define FULL_MB 64
@@ -190,6 +192,24 @@ another_is_better(const struct score_facts *facts)
 	return false;
 }
 
+/* Returns true if another node that could be promoted would end its replay much
+ * sooner. */
+static bool
+another_is_quicker(const struct score_facts *facts)
+{
+	const struct candidate *self = own(facts);
+
+	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
+		const struct candidate *other = &facts->world.candidates[i];
+
+		if (wal_replay_is_much_longer(
+			self->replay_ms, other->replay_ms) &&
+		    is_promotable(facts, other))
+			return true;
+	}
+	return false;
+}
+
 static struct score_verdict
 out_of_reach(const struct score_facts *facts, const char *other)
 {
@@ -237,6 +257,8 @@ of_candidate(
 	if (facts->holds_back && !facts->is_reviving &&
 	    is_other_promotable(facts))
 		return of_former_primary(facts);
+	if (another_is_quicker(facts))
+		return with_score(SCORE_REPLAYING);
 	if (facts->has_primary && (facts->catches_up || !facts->in_rule))
 		return with_score(SCORE_LAGGING);
 	if (!facts->has_primary && another_is_better(facts))
@@ -256,6 +278,21 @@ decide_score_is_as_full(const struct survey *own, const struct survey *other)
 	return is_almost_full(own) && is_almost_full(other);
 }
 
+/* The replay of a requested node was checked with the request. */
+static bool
+awaits_replay(const struct score_facts *facts,
+    const char *(*name)(uint32_t node), struct why *ret_why)
+{
+	uint32_t node;
+
+	if (facts->has_primary || facts->is_wanted || facts->is_forced)
+		return false;
+	node = decide_takeover_postponed_by(&facts->world);
+	if (node != 0)
+		why_set(ret_why, "%s must replay its WAL first", name(node));
+	return node != 0;
+}
+
 struct score_verdict
 decide_score(
     const struct score_facts *facts, const char *(*name)(uint32_t node))
@@ -263,7 +300,8 @@ decide_score(
 	struct score_verdict verdict = { .score = SCORE_NONE };
 	struct promotion_verdict promotion;
 
-	if (judge_by_own_state(facts, &verdict))
+	if (judge_by_own_state(facts, &verdict) ||
+	    awaits_replay(facts, name, &verdict.why))
 		return verdict;
 	if (facts->is_unsettled ||
 	    (facts->world.record == NULL && !facts->is_view_missing)) {

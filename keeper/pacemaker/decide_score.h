@@ -23,11 +23,12 @@ enum score {
 	/* Never promoted. Pacemaker gets -INFINITY, because a location
 	 * constraint could promote a node without a score. */
 	SCORE_NONE = 0,
-	SCORE_SICK = 10,    /* has a fault that a restart does not correct */
-	SCORE_FLAWED = 15,  /* would serve, but another node has no defect */
-	SCORE_LAST = 20,    /* only if no other node can be promoted */
-	SCORE_LAGGING = 50, /* catching up, or not in the rule */
-	SCORE_NEXT = 100,   /* could be promoted, but another node is better */
+	SCORE_SICK = 10,      /* has a fault that a restart does not correct */
+	SCORE_FLAWED = 15,    /* would serve, but another node has no defect */
+	SCORE_LAST = 20,      /* only if no other node can be promoted */
+	SCORE_REPLAYING = 40, /* another node would be ready much sooner */
+	SCORE_LAGGING = 50,   /* catching up, or not in the rule */
+	SCORE_NEXT = 100, /* could be promoted, but another node is better */
 	/*
 	 * Follows the primary closely, or has lost it and has the latest WAL.
 	 * Both cases have the same score, because each change starts

@@ -122,7 +122,8 @@ fill_others(const struct database *database, struct moment now,
 }
 
 /*
- * A standby that still replays received WAL will soon report a later position.
+ * A standby that still replays received WAL will soon report a later position,
+ * unless its replay is late.
  */
 static bool
 somebody_replays(const struct database *database, struct moment now)
@@ -131,7 +132,8 @@ somebody_replays(const struct database *database, struct moment now)
 
 	PEERS_EACH_REPORTING (report, peers, now)
 		if (report_has_position(report) && !report_is_primary(report) &&
-		    !report->replayed_all)
+		    !report->replayed_all &&
+		    peers_get(peers, report->node)->replay.delay_ms < REPLAY_MS)
 			return true;
 	return false;
 }

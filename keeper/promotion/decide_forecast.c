@@ -7,16 +7,22 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "fencing/tolerance.h"
 #include "gauss/files/fingerprint.h"
+#include "keeper/replication/wal_progress.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define LONG_REPLAY_MS    2000
-#define LONG_REPLAY_BYTES (UINT64_C(64) << 20)
+#define LONG_REPLAY_MS 2000
+/* The usual steps of a failover: fencing ends this long after the tolerance,
+ * and then the server is promoted and gets the address. */
+#define FENCING_MS   1500
+#define PROMOTION_MS 1000
 
 struct choice {
 	unsigned i; /* index into world.candidates */
 	struct promotion_verdict verdict;
+	struct takeover takeover;
 };
 
 static const struct candidate *
@@ -43,10 +49,18 @@ is_ready(const struct forecast_facts *facts, const struct choice *choice)
 		   rule_names(rule, candidate_of(facts, choice)->data.node));
 }
 
+static bool
+differ_much(int64_t one_ms, int64_t other_ms)
+{
+	return wal_replay_is_much_longer(one_ms, other_ms) ||
+	       wal_replay_is_much_longer(other_ms, one_ms);
+}
+
 /*
- * Order of preference: may be promoted, the least defect, not marked as last
- * choice, ready, nearest to the primary, most WAL. Ties go to the lower node
- * id, because candidates are sorted by it.
+ * Order of preference: may be promoted, a much earlier grant, the least defect,
+ * not marked as last choice, a much shorter replay, ready, nearest to the
+ * primary, most WAL. Ties go to the lower node id, because candidates are
+ * sorted by it.
  */
 static bool
 is_better(const struct forecast_facts *facts, const struct choice *one,
@@ -58,13 +72,19 @@ is_better(const struct forecast_facts *facts, const struct choice *one,
 	    decide_defect_rank(facts->nodes[one->i].defect.kind);
 	unsigned others_rank =
 	    decide_defect_rank(facts->nodes[other->i].defect.kind);
+	int64_t ones_ms = candidate_of(facts, one)->replay_ms;
+	int64_t others_ms = candidate_of(facts, other)->replay_ms;
 
 	if (is_promotable(one) != is_promotable(other))
 		return is_promotable(one);
+	if (differ_much(one->takeover.grant.ms, other->takeover.grant.ms))
+		return one->takeover.grant.ms < other->takeover.grant.ms;
 	if (ones_rank != others_rank)
 		return ones_rank < others_rank;
 	if (facts->nodes[one->i].is_last != facts->nodes[other->i].is_last)
 		return facts->nodes[other->i].is_last;
+	if (differ_much(ones_ms, others_ms))
+		return ones_ms < others_ms;
 	if (is_ready(facts, one) != is_ready(facts, other))
 		return is_ready(facts, one);
 	if (one_is != other_is)
@@ -73,6 +93,7 @@ is_better(const struct forecast_facts *facts, const struct choice *one,
 		   &candidate_of(facts, other)->position) > 0;
 }
 
+/* A laggard whose replay advances will refuse when it has ended. */
 static struct promotion_facts
 world_of(const struct forecast_facts *facts, uint32_t node)
 {
@@ -83,7 +104,8 @@ world_of(const struct forecast_facts *facts, uint32_t node)
 		for (unsigned l = 0; l < world.nlaggards; l++)
 			if (world.laggards[l].node ==
 			    world.candidates[i].data.node)
-				world.candidates[i].refusing = false;
+				world.candidates[i].refusing =
+				    world.candidates[i].replay_advances;
 	return world;
 }
 
@@ -129,10 +151,11 @@ choose_successor(const struct forecast_facts *facts)
 	struct choice best = { 0 };
 
 	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
-		struct choice choice = { .i = i };
+		struct promotion_facts world =
+		    world_of(facts, facts->world.candidates[i].data.node);
+		struct choice choice = { i, decide_promotion(&world),
+			decide_takeover(&world) };
 
-		choice.verdict =
-		    judge_node(facts, facts->world.candidates[i].data.node);
 		if (i == 0 || is_better(facts, &choice, &best))
 			best = choice;
 	}
@@ -201,6 +224,7 @@ decide_forecast(const struct forecast_facts *facts)
 	verdict.node = candidate_of(facts, &best)->data.node;
 	verdict.promotion = best.verdict;
 	if (is_promotable(&best)) {
+		verdict.takeover = best.takeover;
 		verdict.forecast =
 		    is_worse(facts, best.i) || facts->nodes[best.i].is_closed
 			? FORECAST_CANNOT_SERVE
@@ -208,6 +232,22 @@ decide_forecast(const struct forecast_facts *facts)
 		heed_requests(facts, &verdict);
 	}
 	return verdict;
+}
+
+/* Replay continues while the lost node is fenced. */
+int64_t
+decide_forecast_ms(
+    const struct forecast_facts *facts, const struct forecast_verdict *verdict)
+{
+	struct replay_wait wait = verdict->takeover.commits;
+	int64_t noticed_s =
+	    facts->tolerance_s != 0 ? facts->tolerance_s : TOLERANCE_MIN_S;
+	int64_t fenced_ms =
+	    facts->primary == 0 ? 0 : noticed_s * 1000 + FENCING_MS;
+
+	if (wait.node == 0 || wait.ms == REPLAY_UNKNOWN_MS)
+		return 0;
+	return (wait.ms > fenced_ms ? wait.ms : fenced_ms) + PROMOTION_MS;
 }
 
 /* Names one of the missing nodes. */
@@ -390,26 +430,44 @@ add_pauses(const struct forecast_facts *facts,
 		    why->text, nodes.text);
 }
 
-/* A short replay is part of every failover. */
+/* Writes "12 MB", rounded up. */
+static void
+describe_backlog(
+    const struct forecast_facts *facts, uint32_t node, struct why *ret_text)
+{
+	uint64_t bytes = facts->nodes[index_of(facts, node)].backlog;
+
+	if (bytes == 0)
+		why_set(ret_text, "its WAL");
+	else
+		why_set(ret_text, "%" PRIu64 " MB", ((bytes - 1) >> 20) + 1);
+}
+
+/* A short replay is part of every failover. The sentence names the longest
+ * wait, because clients cannot write before its end. */
 static void
 add_replay(const struct forecast_facts *facts,
-    const struct forecast_verdict *verdict, struct why *why)
+    const struct forecast_verdict *verdict, const char *(*name)(uint32_t node),
+    struct why *why)
 {
-	unsigned i = index_of(facts, verdict->node);
+	struct replay_wait wait = verdict->takeover.commits;
+	struct why backlog;
 
-	if (i == facts->world.ncandidates || facts->nodes[i].is_replay_paused ||
-	    verdict->promotion.veto != PROMOTION_SAFE)
+	if (wait.ms < LONG_REPLAY_MS)
 		return;
-	if (facts->nodes[i].replay_ms >= LONG_REPLAY_MS)
+	describe_backlog(facts, wait.node, &backlog);
+	if (wait.node == verdict->takeover.grant.node)
+		why_set(why, "%s; %s would first replay %s", why->text,
+		    wait.node == verdict->node ? "it" : name(wait.node),
+		    backlog.text);
+	else
+		why_set(why, "%s; commits would wait until %s has replayed %s",
+		    why->text, name(wait.node), backlog.text);
+	if (wait.ms != REPLAY_UNKNOWN_MS)
 		why_set(why,
-		    "%s; it would first replay %" PRIu64
-		    " MB, in about %" PRId64 " s",
-		    why->text, facts->nodes[i].backlog >> 20,
-		    (facts->nodes[i].replay_ms + 500) / 1000);
-	else if (facts->nodes[i].replay_ms < 0 &&
-		 facts->nodes[i].backlog >= LONG_REPLAY_BYTES)
-		why_set(why, "%s; it would first replay %" PRIu64 " MB",
-		    why->text, facts->nodes[i].backlog >> 20);
+		    "%s, so the takeover would take about %" PRId64 " s",
+		    why->text,
+		    (decide_forecast_ms(facts, verdict) + 500) / 1000);
 }
 
 static void
@@ -491,7 +549,7 @@ decide_forecast_why(const struct forecast_facts *facts,
 			    facts->nkeepers_here == 1 ? "is" : "are");
 		break;
 	}
-	add_replay(facts, verdict, ret_why);
+	add_replay(facts, verdict, name, ret_why);
 	add_pauses(facts, name, ret_why);
 }
 

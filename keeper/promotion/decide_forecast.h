@@ -6,6 +6,7 @@
 #include <stdbool.h>
 
 #include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/decide_takeover.h"
 #include "keeper/report.h"
 
 struct fingerprint;
@@ -41,13 +42,11 @@ struct forecast_facts {
 		bool is_last; /* promoted only if no other node can be */
 		bool is_replay_paused;
 		struct holdup holdup;
-		/* It must first replay so many bytes, in so many ms; -1 if the
-		 * time is not known. */
-		uint64_t backlog;
-		int64_t replay_ms;
+		uint64_t backlog; /* bytes to replay; 0: none, or unknown */
 	} nodes[PARTITION_NODES_MAX];
 	uint32_t primary; /* node id of the running primary; 0: none */
 	enum defect_kind primarys_defect;
+	unsigned tolerance_s;
 	unsigned nkeepers;      /* configured */
 	unsigned nkeepers_here; /* online */
 	unsigned votes;  /* of the nodes online, without the primary's node */
@@ -75,9 +74,15 @@ struct forecast_verdict {
 	enum forecast forecast;
 	uint32_t node; /* the new primary, or the best candidate; 0: none */
 	struct promotion_verdict promotion; /* verdict about that node */
+	struct takeover takeover;           /* zero unless it may be promoted */
 };
 
 struct forecast_verdict decide_forecast(const struct forecast_facts *facts);
+
+/* Returns the time until the successor would acknowledge commits. Returns 0 if
+ * there is none, or if the time of a replay is unknown. */
+int64_t decide_forecast_ms(
+    const struct forecast_facts *facts, const struct forecast_verdict *verdict);
 
 /* Explains the verdict in a sentence. name(node) returns a node's name. */
 void decide_forecast_why(const struct forecast_facts *facts,

@@ -53,6 +53,7 @@ struct promotion_facts {
 	struct loss_facts loss;
 	enum region_gate gate;
 	struct position offer; /* for REGION_GATE_OFFERED */
+	unsigned sync_least;   /* only for decide_takeover.h */
 	/* Only for the explanation. */
 	unsigned nlaggards;
 	struct promotion_laggard laggards[PARTITION_NODES_MAX];

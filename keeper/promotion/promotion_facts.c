@@ -42,8 +42,8 @@ has_answered(const struct database *database, const struct report *report)
 /*
  * A standby confirms that it has left the old primary only after it has
  * replayed all received WAL. A promotion does not wait for a standby with
- * delayed, paused or blocked replay, unless it may hold the only copy of a
- * commit.
+ * late, delayed, paused or blocked replay, unless it may hold the only copy of
+ * a commit.
  */
 static bool
 is_not_needed(const struct database *database, uint32_t node)
@@ -51,7 +51,8 @@ is_not_needed(const struct database *database, uint32_t node)
 	const struct peer *peer = peers_get(&database->peers, node);
 
 	return node != database->self && peer != NULL &&
-	       (peer->report.survey.delay_ms != 0 ||
+	       (peer->replay.delay_ms != 0 ||
+		   peer->report.survey.delay_ms != 0 ||
 		   peer->report.survey.is_replay_paused ||
 		   peer->report.holdup.reader[0] != '\0') &&
 	       !decide_refusal_is_needed(
@@ -205,6 +206,35 @@ promotion_facts_term(const struct promotion_facts *facts)
 	return highest;
 }
 
+/* How long to wait for further refusals. */
+#define IMPROVES_MS 10000
+
+/* The wait is longer if the node's replay will end before the deadline. */
+static bool
+may_refuse_soon(
+    const struct database *database, uint32_t node, struct moment now)
+{
+	const struct promotion_run *run = &database->promotion_run;
+	const struct replay_progress *replay =
+	    &peers_get(&database->peers, node)->replay;
+
+	return moment_between_ms(run->called_at, now) < IMPROVES_MS ||
+	       (replay->delay_ms > 0 &&
+		   replay->delay_ms < moment_left_ms(run->deadline, now));
+}
+
+/* A candidate that still replays answers its own request only when its first
+ * attempt to refuse has timed out. */
+static bool
+is_awaited(const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict, const struct report *report)
+{
+	if (verdict->veto == PROMOTION_NOT_REPORTING)
+		return report->node == facts->node &&
+		       report->replayed.bytes != 0;
+	return decide_promotion_awaits(facts, verdict, report->node);
+}
+
 bool
 promotion_facts_may_improve(const struct database *database,
     const struct promotion_facts *facts,
@@ -218,7 +248,8 @@ promotion_facts_may_improve(const struct database *database,
 
 		if (report != NULL && report->running && !report->refusing &&
 		    !report->building && !report_is_primary(report) &&
-		    decide_promotion_awaits(facts, verdict, report->node))
+		    is_awaited(facts, verdict, report) &&
+		    may_refuse_soon(database, report->node, now))
 			return true;
 	}
 	return false;
@@ -250,6 +281,8 @@ static struct candidate
 candidate_of(const struct database *database, const struct report *report,
     const struct location *home, struct moment now)
 {
+	const struct peer *peer = peers_get(&database->peers, report->node);
+
 	return (struct candidate){
 		.data = report_data(report),
 		.refusing = true,
@@ -264,6 +297,11 @@ candidate_of(const struct database *database, const struct report *report,
 		.position = report_has_position(report)
 				? position_of(database, report, now)
 				: (struct position){ 0 },
+		.replay_ms = peer->replay.delay_ms,
+		.replay_advances = peer->replay.advances,
+		.may_acknowledge = !report->cascaded &&
+				   (database_preferences(database, report) &
+				       PREFERENCE_NEVER_SYNC) == 0,
 	};
 }
 
@@ -297,6 +335,8 @@ promotion_facts_simulate(const struct database *database, uint32_t node,
 	    node == database->self && switchover_is_for_us(database, now);
 	ret_world->is_lite = lite_holds(database);
 	region_grant_facts(database, now, ret_world);
+	if (!lite_is_on(database))
+		ret_world->sync_least = database->registration.sync_least;
 	ret_world->ndatabases = database->registration.ndatabases;
 	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report->has_database || report_is_primary(report) ||
@@ -374,8 +414,9 @@ promotion_facts_of_switchover(const struct database *database, uint32_t node,
 	if (primary != NULL)
 		ret_facts->primarys_defect = primary->defect.kind;
 	ret_facts->is_under_way = is_under_way(database, now);
-	if (report == NULL)
+	if (peer == NULL || report == NULL)
 		return;
+	ret_facts->replay_ms = peer->replay.delay_ms;
 	ret_facts->is_primary = report->running && report->role == ROLE_PRIMARY;
 	ret_facts->is_reporting = report->running && report->answered;
 	ret_facts->defect = report->defect;
@@ -454,12 +495,9 @@ promotion_facts_of_forecast(const struct database *database, struct moment now,
 		ret_facts->nodes[i].is_replay_paused =
 		    peer->report.survey.is_replay_paused;
 		ret_facts->nodes[i].holdup = peer->report.holdup;
-		if (primary == NULL)
-			continue; /* positions of an earlier primary */
-		ret_facts->nodes[i].backlog = peer->replay.backlog;
-		ret_facts->nodes[i].replay_ms =
-		    wal_replay_left_ms(&peer->replay);
+		ret_facts->nodes[i].backlog = wal_replay_backlog(&peer->replay);
 	}
+	ret_facts->tolerance_s = database->peers.tolerance_s;
 	count_votes(&database->view, ret_facts);
 	ret_facts->lacks_gateway =
 	    lacks_gateway(&database->peers, ret_facts->primary, now);

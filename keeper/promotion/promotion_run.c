@@ -43,8 +43,7 @@ decide_give_way(struct give_way *state, const struct give_way_facts *facts,
 	return node;
 }
 
-#define ANSWERS_MS   1000  /* how long a candidate waits for all members */
-#define IMPROVES_MS  10000 /* how long to wait for further refusals */
+#define ANSWERS_MS   1000 /* how long a candidate waits for all members */
 #define RAISE_MS     5000
 #define INCUMBENT_MS 30000
 
@@ -96,8 +95,7 @@ judge_promotion(struct database *database, struct moment now)
 	verdict = decide_promotion(&facts);
 	decide_promotion_why(
 	    &facts, &verdict, peers_names(&database->peers), &run->why);
-	if (moment_between_ms(run->called_at, now) < IMPROVES_MS &&
-	    promotion_facts_may_improve(database, &facts, &verdict, now))
+	if (promotion_facts_may_improve(database, &facts, &verdict, now))
 		return;
 	if (verdict.veto == PROMOTION_SAFE &&
 	    awaits_other_region(database, &facts, now))

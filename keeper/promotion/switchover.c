@@ -10,6 +10,17 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
+/* True if the request could expire during the node's replay. */
+static bool
+replays_too_long(const struct switchover_facts *facts)
+{
+	int64_t for_ms =
+	    facts->is_forced ? SWITCHOVER_FORCED_MS : SWITCHOVER_PLANNED_MS;
+
+	return facts->replay_ms != REPLAY_UNKNOWN_MS &&
+	       facts->replay_ms > for_ms / 2;
+}
+
 static const char *
 find_veto(const struct switchover_facts *facts)
 {
@@ -21,6 +32,8 @@ find_veto(const struct switchover_facts *facts)
 		return "has to wait: another promotion is under way";
 	if (!facts->is_reporting)
 		return "does not answer: its keeper and its database must both run";
+	if (replays_too_long(facts))
+		return "has too much WAL to replay: try again when it has caught up";
 	if (facts->is_forced)
 		return NULL;
 	if (!facts->has_primary)
@@ -83,6 +96,7 @@ choose_target(const struct database *database, bool is_last, struct moment now,
 
 		if (report == NULL || report_is_primary(report) ||
 		    (promotion_facts_is_last(database, report) ||
+			peers->peer[i].replay.delay_ms > 0 ||
 			report->defect.kind != DEFECT_NONE) != is_last)
 			continue;
 		if (may_switch_to(database, node, false, false, now, why))

@@ -39,6 +39,7 @@ struct switchover_facts {
 	bool is_reporting; /* its keeper and its database answer */
 	bool follows;      /* streams from the primary */
 	bool is_near;      /* not far behind the primary */
+	int64_t replay_ms; /* the delay of a late replay, otherwise 0 */
 	struct defect defect;
 	enum defect_kind primarys_defect;
 	bool has_primary;

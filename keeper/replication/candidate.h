@@ -36,6 +36,10 @@ struct candidate {
 	enum defect_kind defect;
 	uint32_t max_lag_bytes;   /* decide_loss.h; 0: no loss is allowed */
 	struct position position; /* lsn 0: unknown */
+	/* Only for decide_takeover.h. */
+	int64_t replay_ms; /* the delay of a late replay, otherwise 0 */
+	bool replay_advances;
+	bool may_acknowledge; /* the commits of the next primary */
 };
 
 #endif

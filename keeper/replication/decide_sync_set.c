@@ -4,7 +4,20 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "keeper/replication/wal_progress.h"
 #include "lib/why.h"
+
+static unsigned
+smaller(unsigned a, unsigned b)
+{
+	return a < b ? a : b;
+}
+
+static unsigned
+larger(unsigned a, unsigned b)
+{
+	return a > b ? a : b;
+}
 
 static bool
 is_of_zone(const struct sync_standby *standby, const struct sync_target *target)
@@ -37,21 +50,54 @@ is_present(const struct sync_facts *facts, const struct sync_standby *standby)
 	return false;
 }
 
+static bool
+is_fit(const struct sync_facts *facts, const struct sync_standby *standby)
+{
+	return can_acknowledge(standby) && !standby->delayed &&
+	       !standby->defective &&
+	       (standby->is_near || is_present(facts, standby));
+}
+
+/* Returns the number of members below which commits would be on fewer disks. */
+static unsigned
+count_needed(const struct sync_facts *facts, const struct sync_target *target)
+{
+	return smaller(target->wanted,
+	    larger(target->acks, larger(target->least, facts->least)));
+}
+
+/* True if the target has enough standbys whose replay would end much sooner. A
+ * standby outside the rule counts as slower than it is, so that it does not
+ * return at the limit at which it has left. */
+static bool
+is_outpaced(const struct sync_facts *facts, const struct sync_target *target,
+    const struct sync_standby *standby)
+{
+	int64_t ms = is_present(facts, standby) ? standby->replay_ms
+						: standby->replay_ms * 3 / 2;
+	unsigned nquicker = 0;
+
+	for (unsigned i = 0; i < facts->nstandbys; i++) {
+		const struct sync_standby *other = &facts->standbys[i];
+
+		nquicker += is_of_zone(other, target) && is_fit(facts, other) &&
+			    wal_replay_is_much_longer(ms, other->replay_ms);
+	}
+	return nquicker > 0 && nquicker >= count_needed(facts, target);
+}
+
 /* Members of the present rule come first, to avoid unnecessary changes. */
 static bool
 stays_member(const struct sync_facts *facts, const struct sync_standby *standby)
 {
-	return can_acknowledge(standby) && !standby->delayed &&
-	       !standby->defective && is_present(facts, standby);
+	return is_fit(facts, standby) && is_present(facts, standby);
 }
 
 static bool
 should_be_added(
     const struct sync_facts *facts, const struct sync_standby *standby)
 {
-	return can_acknowledge(standby) && !standby->delayed &&
-	       !standby->defective && standby->is_near &&
-	       !is_present(facts, standby);
+	return is_fit(facts, standby) && !is_present(facts, standby);
 }
 
 /* A standby that could not serve still stores commits. It is used if they would
@@ -104,21 +150,10 @@ add_all(const struct sync_facts *facts, const struct sync_target *target,
 
 		if (group->nmembers < up_to && is_of_zone(standby, target) &&
 		    standby->data.node != facts->primary.node &&
-		    fits(facts, standby))
+		    fits(facts, standby) &&
+		    !is_outpaced(facts, target, standby))
 			rule_group_add(group, standby->data);
 	}
-}
-
-static unsigned
-smaller(unsigned a, unsigned b)
-{
-	return a < b ? a : b;
-}
-
-static unsigned
-larger(unsigned a, unsigned b)
-{
-	return a > b ? a : b;
 }
 
 /* Returns false if there are fewer than the minimum. The present rule stays
@@ -131,9 +166,7 @@ choose_group(const struct sync_facts *facts, const struct sync_target *target,
 	add_all(facts, target, stays_member, target->wanted, ret_group);
 	add_all(facts, target, should_be_added, target->wanted, ret_group);
 	add_all(facts, target, is_needed_though_defective,
-	    smaller(target->wanted,
-		larger(target->acks, larger(target->least, facts->least))),
-	    ret_group);
+	    count_needed(facts, target), ret_group);
 	add_all(facts, target, is_needed_though_late, target->least, ret_group);
 	add_all(facts, target, will_come_back, target->least, ret_group);
 	add_all(facts, target, is_waited_for, target->least, ret_group);
@@ -154,6 +187,8 @@ removal_text(const struct sync_standby *standby)
 		return "does not stream";
 	if (!can_acknowledge(standby))
 		return "cannot acknowledge commits";
+	if (standby->replay_ms > 0)
+		return "replays late";
 	return standby->defective ? "could not serve"
 				  : "is not needed any more";
 }

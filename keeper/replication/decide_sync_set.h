@@ -29,6 +29,7 @@ struct sync_standby {
 	bool excluded; /* cascaded, or listed in never_sync */
 	/* Replay is delayed by configuration, which would delay a failover. */
 	bool delayed;
+	int64_t replay_ms; /* the delay of a late replay, otherwise 0 */
 	/* It could not serve, so it should not be the only standby with the
 	 * last commit. */
 	bool defective;
@@ -58,6 +59,9 @@ struct sync_facts {
  * Standbys stay in the rule while they stream, but are added only when they are
  * also close to the primary. So a standby near the limit does not change the
  * rule all the time.
+ *
+ * A promotion waits for the replay of the rule's members. So a standby with
+ * late replay is left out if enough others are much quicker.
  */
 bool decide_sync_set(const struct sync_facts *facts,
     const char *(*name)(uint32_t node), struct rule *ret_rule, struct why *why);

@@ -240,6 +240,10 @@ hot_standby_on_answer(
 	struct blocking_readers *readers = &database->blocking_readers;
 	const struct readers *ended = &answer->ended;
 
+	if (answer->has_resumed)
+		log_warning(
+		    "%s: the replay of WAL was paused here and has been resumed: the next primary needs this standby, which must first replay all that it received",
+		    database->name);
 	if (answer->unread.n > 0) {
 		readers->unread = answer->unread;
 		readers->resetter.may_be_left = true;

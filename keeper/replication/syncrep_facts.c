@@ -258,6 +258,7 @@ standby_of(
 			(report->region & REPORT_REGION_CASCADE) == 0) ||
 		    (report->preferences & PREFERENCE_NEVER_SYNC) != 0,
 		.delayed = report->survey.delay_ms > 0,
+		.replay_ms = peer->replay.delay_ms,
 		.defective = decide_defect_is_worse(
 		    report->defect.kind, database->own.defect.kind),
 		.building = report_must_be_built(report),
@@ -440,12 +441,16 @@ syncrep_facts_of_candidate(const struct database *database, struct moment now,
 	add_recorded(record, ret_facts);
 }
 
-/* A standby with delayed replay reconnects only after it has replayed all its
- * WAL. */
+#define SOON_MS 10000
+
+/* A standby with delayed or late replay reconnects only after it has replayed
+ * all its WAL. */
 static bool
-may_stream_soon(const struct report *report)
+may_stream_soon(const struct peer *peer)
 {
-	return !report_must_be_built(report) && report->survey.delay_ms == 0;
+	return !report_must_be_built(&peer->report) &&
+	       peer->report.survey.delay_ms == 0 &&
+	       peer->replay.delay_ms < SOON_MS;
 }
 
 void
@@ -465,7 +470,7 @@ syncrep_facts_of_deadlock(const struct database *database, struct moment now,
 		    peers_presence(peer, now) != PEERS_REPORTING ||
 		    !peer->report.has_database)
 			continue;
-		ret_facts->is_other_left |= may_stream_soon(&peer->report);
+		ret_facts->is_other_left |= may_stream_soon(peer);
 		if (peer->report.wants_build &&
 		    (peer->report.task == REQUEST_TASK_NONE ||
 			report_is_stranded(&peer->report)) &&

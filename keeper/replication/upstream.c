@@ -103,10 +103,6 @@ upstream_on_answer(struct database *database,
 {
 	uint32_t n = database->upstream.nattempted;
 
-	if (answer->has_resumed)
-		log_warning(
-		    "%s: the replay of WAL was paused here and has been resumed: no standby can be promoted until this one has replayed all that it received",
-		    database->name);
 	database->upstream.failed_at = MOMENT_UNSET;
 	database->upstream.failure.text[0] = '\0';
 	/* The refusal failed: drop the cached state. */
@@ -346,6 +342,16 @@ follows(const struct database *database, const char *host)
 	       strcmp(seen->state.upstream, host) == 0;
 }
 
+/* True if commits wait for a standby, and this one could be it. A rule names it
+ * only when it streams. */
+static bool
+is_missed_by(const struct database *database, const struct report *primary)
+{
+	return primary->service.cause == WAIT_TOO_FEW &&
+	       (database->registration.preferences & PREFERENCE_NEVER_SYNC) ==
+		   0;
+}
+
 /* Follows the recorded primary as soon as it reports that it is primary and its
  * address. */
 static void
@@ -363,7 +369,8 @@ follow_primary(struct database *database, struct moment now)
 	TEXT_COPY(request.host, primary->ha_host);
 	request.port = primary->ha_port;
 	request.prove = upstream_verdict(database) == REFUSAL_FOLLOWS &&
-			decide_refusal_is_needed(record, database->self);
+			(decide_refusal_is_needed(record, database->self) ||
+			    is_missed_by(database, primary));
 	if (observer_ask(database, &request, FOLLOW_MS, now) == 0)
 		return;
 	database->upstream.tried_at = now;

@@ -78,7 +78,7 @@ struct db_worker_request {
 	 * still run? FIND: the watched postmaster. */
 	int64_t since;
 	char names[DB_WORKER_NAMES_MAX]; /* NAME */
-	/* NAME. REFUSE: resume a paused replay if necessary. REFUSE and FOLLOW:
+	/* NAME. REFUSE and FOLLOW: resume a paused replay, and
 	 * end the readers that block replay. */
 	bool prove;
 	bool from_nothing;             /* NAME, implies prove */
@@ -138,9 +138,13 @@ struct db_worker_answer {
 	/* NAME with prove: the server's clock in microseconds when all sessions
 	 * had the names. OBSERVE: pid of a session with an old statement, 0. */
 	int64_t since;
-	struct lsn mark;   /* NAME with prove: decide_sync_names.h's reload */
+	union {
+		/* NAME with prove: decide_sync_names.h's reload */
+		struct lsn mark;
+		struct lsn replayed; /* with a standby's seen; since 0.7.0 */
+	};
 	bool probe_waited; /* NAME with from_nothing; OBSERVE: a login hangs */
-	bool has_resumed;  /* REFUSE */
+	bool has_resumed;  /* REFUSE, FOLLOW */
 	uint64_t incarnation; /* RENEW */
 	/* FIND: the postmaster, 0 if there is none or it has shut down.
 	 * is_building: the data is being built, or is incomplete. percent -1:

@@ -132,6 +132,8 @@ operation_observe(struct operation_context *context,
 	if (observe_server(context, request, answer)) {
 		answer->why.text[0] = '\0';
 		seen->run = context->run;
+		if (operation_is_standby(seen->state.role))
+			answer->replayed = recovery_replayed(context->session);
 		memcpy(seen->ha_host, context->ha_host, sizeof(seen->ha_host));
 		seen->ha_port = context->ha_port;
 		if (request->survey)

@@ -110,8 +110,12 @@ operation_follow(struct operation_context *context,
 		startup_thread_find(context->instance), request->host,
 		request->port, &answer->why))
 		return false;
-	if (request->prove)
-		unblock_replay(context, request->deadline);
+	if (!request->prove)
+		return true;
+	answer->has_resumed =
+	    recovery_is_paused(context->session, request->deadline) &&
+	    recovery_resume(context->session, request->deadline);
+	unblock_replay(context, request->deadline);
 	return true;
 }
 

@@ -921,6 +921,16 @@ write_fallback_report(unsigned char *buf)
 }
 
 static size_t
+write_replay_report(unsigned char *buf)
+{
+	const struct report report = {
+		.name = "n2", .has_more = true, .replayed = { 0x5001EA0 }
+	};
+
+	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+}
+
+static size_t
 put_param(const char *zones, unsigned char *buf)
 {
 	return conf_text_assignment("zones", zones, (char *)buf)
@@ -1017,6 +1027,7 @@ static const struct sample samples[] = {
 	{ "fallback-report.packet", write_fallback_report, repeat_report },
 	{ "db.params", write_param, repeat_param },
 	{ "deferred.state", write_deferred_state, repeat_state },
+	{ "replay-report.packet", write_replay_report, repeat_report },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

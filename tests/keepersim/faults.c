@@ -78,6 +78,13 @@ delay_stream(struct node *node)
 }
 
 static void
+slow_replay(struct node *node)
+{
+	node->server.replay_step = (uint64_t)world_between(0, 48);
+	node->server.slow_until = until(3000, 40000);
+}
+
+static void
 cut_power(struct node *node)
 {
 	node_power_off(node, world_between(3000, 15000));
@@ -320,6 +327,7 @@ static const struct fault faults[] = {
 	FAULT(mute_server),
 	FAULT(delay_stream),
 	FAULT(delay_stream),
+	FAULT(slow_replay),
 	FAULT(cut_power),
 	FAULT(cut_all_power),
 	FAULT(kill_keeper),
@@ -481,6 +489,7 @@ faults_heal(void)
 	EACH_NODE (node) {
 		node->side = 0;
 		node->crashes_in = 0;
+		node->server.slow_until = 0;
 	}
 }
 

@@ -32,6 +32,24 @@ server_has(const struct node *node, unsigned run, uint64_t end)
 	return false;
 }
 
+uint64_t
+server_replayed(const struct node *node)
+{
+	return node->server.wal.end - node->server.backlog;
+}
+
+/* A standby learns a term from the records that it replays. */
+static uint64_t
+replayed_term(const struct server *server)
+{
+	const struct wal_run *run = last_run(&server->wal);
+
+	while (run > server->wal.runs &&
+	       run->start >= server->wal.end - server->backlog)
+		run--;
+	return run->term;
+}
+
 void
 server_create(struct node *node)
 {
@@ -97,7 +115,7 @@ server_launch(struct node *node, enum role role)
 	server->answers_at = server->connects_at =
 	    world.now + world_between(200, 900);
 	server->role = role;
-	server->term = last_run(&server->wal)->term;
+	server->term = replayed_term(server);
 	server->flaw = DETAIL_UNKNOWN;
 }
 
@@ -123,10 +141,12 @@ receive_wal(struct server *server, const struct wal *from)
 {
 	if (from->end <= server->wal.end)
 		return;
+	if (server->slow_until > world.now)
+		server->backlog += from->end - server->wal.end;
 	if (server->wal.nruns != from->nruns)
 		server->wal = *from;
 	server->wal.end = from->end;
-	server->term = last_run(from)->term;
+	server->term = replayed_term(server);
 }
 
 void
@@ -287,6 +307,17 @@ step_stream(struct node *node)
 		receive_wal(server, &source->server.wal);
 }
 
+static void
+step_replay(struct server *server)
+{
+	if (server->slow_until > world.now &&
+	    server->backlog > server->replay_step)
+		server->backlog -= server->replay_step;
+	else
+		server->backlog = 0;
+	server->term = replayed_term(server);
+}
+
 /* A build. */
 
 void
@@ -296,6 +327,7 @@ server_erase(struct node *node)
 
 	server->is_half_built = true;
 	server->wal.nruns = 0;
+	server->backlog = 0;
 	server->incarnation = 0;
 	server->following = FOLLOWING_ANYBODY;
 }
@@ -337,13 +369,16 @@ server_step(struct node *node)
 		end_build(node);
 	if (server->pid == 0)
 		return;
-	if (server->promoted_at != 0 && server->promoted_at <= world.now)
+	if (server->backlog > 0)
+		step_replay(server);
+	if (server->promoted_at != 0 && server->promoted_at <= world.now &&
+	    server->backlog == 0)
 		end_promotion(node);
 	if (server->role == ROLE_PRIMARY)
 		step_primary(node);
 	else if (server->source != NULL)
 		step_stream(node);
 	else if (server->following != FOLLOWING_NOBODY &&
-		 server->connects_at <= world.now)
+		 server->connects_at <= world.now && server->backlog == 0)
 		seek_source(node);
 }

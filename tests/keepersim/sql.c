@@ -21,9 +21,9 @@ read_state(const struct node *node, struct server_state *ret_state)
 		.db_state = is_well ? DB_STATE_NORMAL : DB_STATE_NEED_REPAIR,
 		.detail = is_well ? DETAIL_NORMAL : DETAIL_DISCONNECTED,
 		.term = server->term,
-		.lsn = { server->wal.end },
+		.lsn = { is_well ? server->wal.end : server_replayed(node) },
 		.receiving = server->source != NULL,
-		.replayed_all = true };
+		.replayed_all = server->backlog == 0 };
 	if (server->flaw != DETAIL_UNKNOWN)
 		ret_state->detail = server->flaw;
 	if (server->promoted_at != 0)
@@ -53,6 +53,8 @@ read_senders(const struct node *node, struct db_worker_observation *seen)
 		strcpy(sender->sync_state, is_named ? "Quorum" : "Async");
 		sender->sent.bytes = sender->flushed.bytes =
 		    sender->replayed.bytes = standby->server.confirmed;
+		if (server_replayed(standby) < sender->flushed.bytes)
+			sender->replayed.bytes = server_replayed(standby);
 		seen->nsenders++;
 	}
 }
@@ -143,7 +145,11 @@ operate_on_server(struct node *node, const struct db_worker_request *request,
 	bool is_standby = server->role != ROLE_PRIMARY;
 
 	if (request->operation == DB_WORKER_REFUSE && is_standby) {
-		choose_source(server, FOLLOWING_NOBODY, NULL);
+		choose_source(server,
+		    server->backlog > 0 ? FOLLOWING_ONE : FOLLOWING_NOBODY,
+		    NULL);
+		if (server->backlog > 0)
+			return false;
 		observe(node, &answer->seen);
 	} else if (request->operation == DB_WORKER_FOLLOW && is_standby) {
 		choose_source(server, FOLLOWING_ONE, node_named(request->host));
@@ -203,6 +209,8 @@ sql_work(
 	memset(&answer, 0, sizeof(answer));
 	answer.id = request->id;
 	answer.operation = request->operation;
+	if (!server_is_primary(node) && request->operation != DB_WORKER_NAME)
+		answer.replayed.bytes = server_replayed(node);
 	if (!operate(node, request, &answer)) {
 		answer.outcome = DB_WORKER_FAILED;
 		why_set(&answer.why,
@@ -227,7 +235,9 @@ duration_ms(const struct db_worker_request *request, struct moment now)
 	if (hangs)
 		return moment_left_ms(request->deadline, now);
 	if (request->operation == DB_WORKER_REFUSE)
-		return world_between(20, 400);
+		return server->backlog > 0
+			   ? moment_left_ms(request->deadline, now)
+			   : world_between(20, 400);
 	if (request->operation == DB_WORKER_NAME)
 		return world_between(20, 60) + (request->prove ? 100 : 0) +
 		       (request->from_nothing ? 500 : 0);

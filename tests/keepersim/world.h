@@ -102,6 +102,10 @@ struct server {
 	int64_t received_at, connects_at;
 	int64_t lags_until; /* it receives nothing, though its stream is up */
 	int64_t mute_until; /* it answers no query */
+	/* Until slow_until, it replays only so many bytes at each step. */
+	uint64_t replay_step;
+	int64_t slow_until;
+	uint64_t backlog; /* received, but not replayed */
 
 	struct node *build_source;
 	int64_t built_at;
@@ -486,6 +490,7 @@ void server_set_names(struct node *node, const char *names);
 bool server_answers(const struct node *node);
 bool server_is_primary(const struct node *node);
 bool server_has(const struct node *node, unsigned run, uint64_t end);
+uint64_t server_replayed(const struct node *node);
 void server_step(struct node *node);
 
 /* sql.c: the database workers. */

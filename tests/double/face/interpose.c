@@ -104,6 +104,33 @@ unlink(const char *path)
 	return NEXT(unlink)(path);
 }
 
+/* Slow replay: recovery takes so many milliseconds for each page that it reads
+ * as the file .double/replay_ms says. */
+static void
+slow_replay_down(void)
+{
+	FILE *file = fopen(".double/replay_ms", "r");
+	char text[16];
+
+	if (file == NULL)
+		return;
+	if (fgets(text, sizeof(text), file) != NULL)
+		pg_usleep(atol(text) * 1000);
+	fclose(file);
+}
+
+ssize_t
+pread(int fd, void *buf, size_t size, off_t offset)
+{
+	static __typeof__(&pread) next;
+
+	if (next == NULL)
+		next = NEXT(pread);
+	if (MyBackendType == B_STARTUP)
+		slow_replay_down();
+	return next(fd, buf, size, offset);
+}
+
 /* openGauss's word for a digest is not PostgreSQL's. */
 static void
 copy_hba(FILE *from, FILE *to)

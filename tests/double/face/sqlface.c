@@ -85,10 +85,12 @@ PG_FUNCTION_INFO_V1(face_receive_location);
 Datum
 face_receive_location(PG_FUNCTION_ARGS)
 {
-	if (!RecoveryInProgress() || !board->streaming)
+	XLogRecPtr flush = GetWalRcvFlushRecPtr(NULL, NULL);
+
+	/* It outlasts the stream until recovery asks for a new one. */
+	if (!RecoveryInProgress() || board->exhausted || flush == 0)
 		PG_RETURN_NULL();
-	PG_RETURN_TEXT_P(
-	    cstring_to_text(lsn_text(GetWalRcvFlushRecPtr(NULL, NULL))));
+	PG_RETURN_TEXT_P(cstring_to_text(lsn_text(flush)));
 }
 
 PG_FUNCTION_INFO_V1(face_current_location);

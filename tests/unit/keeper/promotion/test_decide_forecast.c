@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "keeper/replication/wal_progress.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
@@ -120,20 +121,62 @@ a_paused_replay_is_reported_with_its_remedy(void)
 static void
 a_long_replay_of_the_successor_is_reported(void)
 {
+	struct candidate *n2 = &facts.world.candidates[0], *n3 = n2 + 1;
+
 	all_is_well();
 	facts.nodes[0].backlog = UINT64_C(129) << 20;
-	facts.nodes[0].replay_ms = 4600;
-	facts.nodes[1].replay_ms = 60000;
+	n2->replay_ms = 4600;
+	n3->replay_ms = 4000;
 	CHECK(says(FORECAST_TAKES_OVER,
 	    "n2 would take over, nothing would be lost; it would first replay "
-	    "129 MB, in about 5 s"));
-	facts.nodes[0].replay_ms = -1;
+	    "129 MB, so the takeover would take about 6 s"));
+	n2->replay_ms = n3->replay_ms = REPLAY_UNKNOWN_MS;
 	CHECK(says(FORECAST_TAKES_OVER,
 	    "n2 would take over, nothing would be lost; it would first replay "
 	    "129 MB"));
-	facts.nodes[0].replay_ms = 1999;
+	n2->replay_ms = n3->replay_ms = 1999;
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
+}
+
+static void
+the_replay_of_another_standby_is_reported_if_it_is_needed(void)
+{
+	all_is_well();
+	facts.nodes[0].backlog = 1000;
+	facts.world.candidates[0].replay_ms = 59000;
+	facts.world.candidates[0].may_acknowledge = true;
+	CHECK(says(FORECAST_TAKES_OVER,
+	    "n3 would take over, nothing would be lost; n2 would first replay "
+	    "1 MB, so the takeover would take about 60 s"));
+	record.rules[0].groups[0].k = 2;
+	CHECK(says(
+	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
+	facts.world.sync_least = 1;
+	CHECK(says(FORECAST_TAKES_OVER,
+	    "n3 would take over, nothing would be lost; commits would wait "
+	    "until n2 has replayed 1 MB, so the takeover would take about 60 s"));
+}
+
+static void
+only_a_long_replay_that_advances_postpones_a_promotion(void)
+{
+	struct candidate *n2 = &facts.world.candidates[0];
+
+	all_is_well();
+	facts.world.node = 3;
+	facts.world.sync_least = 1;
+	n2->may_acknowledge = true;
+	n2->replay_ms = 59000;
+	CHECK_EQ(decide_takeover_postponed_by(&facts.world), 0);
+	n2->replay_advances = true;
+	CHECK_EQ(decide_takeover_postponed_by(&facts.world), 2);
+	record.rules[0].groups[0].k = 2;
+	CHECK_EQ(decide_takeover_postponed_by(&facts.world), 0);
+	record.primary.node = 3; /* a restart waits for its standby */
+	CHECK_EQ(decide_takeover_postponed_by(&facts.world), 2);
+	n2->replay_ms = 4000;
+	CHECK_EQ(decide_takeover_postponed_by(&facts.world), 0);
 }
 
 static void
@@ -402,6 +445,8 @@ CHECK_CASES(a_missing_quorum_device_matters_if_its_vote_is_needed,
     of_equals_who_is_in_the_primarys_zone_takes_over,
     a_paused_replay_is_reported_with_its_remedy,
     a_long_replay_of_the_successor_is_reported,
+    the_replay_of_another_standby_is_reported_if_it_is_needed,
+    only_a_long_replay_that_advances_postpones_a_promotion,
     an_old_rule_asks_for_who_is_not_here,
     a_standby_that_is_built_or_remote_is_reported,
     a_primary_that_acknowledges_alone_is_followed_by_nobody,

@@ -297,7 +297,43 @@ a_defective_standby_counts_only_where_a_disk_would_be_lost(void)
 	CHECK(decide(&facts, &why) && rule_names(&present, 2));
 }
 
-CHECK_CASES(a_defective_standby_counts_only_where_a_disk_would_be_lost,
+static void
+a_much_slower_standby_leaves_and_returns_below_a_lower_limit(void)
+{
+	struct sync_facts facts = a_trio();
+	struct why why;
+
+	CHECK(decide(&facts, &why));
+	facts.standbys[0].replay_ms = 19000;
+	facts.standbys[1].replay_ms = 10000;
+	CHECK(!decide(&facts, &why));
+	facts.standbys[0].replay_ms = 21000;
+	CHECK(decide(&facts, &why));
+	CHECK_STR(why.text, "n2 is no longer synchronous: it replays late");
+	facts.standbys[0].replay_ms = 19000;
+	CHECK(!decide(&facts, &why));
+	facts.standbys[0].replay_ms = 12000;
+	CHECK(decide(&facts, &why) && rule_names(&present, 2));
+}
+
+static void
+late_replay_never_lowers_the_number_of_copies(void)
+{
+	struct sync_facts facts = a_trio();
+	struct why why;
+
+	facts.standbys[0].replay_ms = 60000;
+	facts.targets[0].acks = 2;
+	CHECK(decide(&facts, &why) && IS_EQ(present.groups[0].k, 2));
+	facts.targets[0] =
+	    (struct sync_target){ .zone = 1, .wanted = 1, .acks = 1 };
+	facts.standbys[1].zone = 2;
+	CHECK(decide(&facts, &why) && rule_names(&present, 2));
+}
+
+CHECK_CASES(a_much_slower_standby_leaves_and_returns_below_a_lower_limit,
+    late_replay_never_lowers_the_number_of_copies,
+    a_defective_standby_counts_only_where_a_disk_would_be_lost,
     near_standbys_are_added_and_then_all_is_well,
     a_standby_that_does_not_stream_is_dropped,
     a_lagging_standby_stays_in_the_set_but_is_not_added,
