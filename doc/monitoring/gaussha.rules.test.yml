@@ -144,3 +144,18 @@ tests:
           - exp_labels: {severity: critical, database: db, node: n1}
             exp_annotations:
               summary: "db takes no writes: default_transaction_read_only is on on n1"
+  - interval: 15s
+    input_series:
+      - {series: 'gaussha_takeover_seconds{database="db",instance="n1"}', values: "5x8 90x12"}
+      - {series: 'gaussha_node_replay_age_seconds{database="db",node="n2",instance="n1"}', values: "20x20"}
+      - {series: 'gaussha_takeover_seconds{database="tolerant",instance="n1"}', values: "63x20"}
+      - {series: 'gaussha_node_replay_age_seconds{database="tolerant",node="n2",instance="n1"}', values: "0x20"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: GausshaTakeoverSlow, exp_alerts: []}
+      - eval_time: 5m
+        alertname: GausshaTakeoverSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, database: db}
+            exp_annotations:
+              summary: "a takeover of db would take 1m 30s"
+              description: "The last line of gaussha status names the standby that replays late."

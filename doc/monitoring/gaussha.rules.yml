@@ -44,6 +44,13 @@ groups:
         annotations:
           summary: "nobody would take over from the primary of {{ $labels.database }}"
           description: "The last line of gaussha status says why."
+      - alert: GausshaTakeoverSlow
+        expr: max by (database) (gaussha_takeover_seconds) > 30 and max by (database) (gaussha_node_replay_age_seconds) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "a takeover of {{ $labels.database }} would take {{ $value | humanizeDuration }}"
+          description: "The last line of gaussha status names the standby that replays late."
       - alert: GausshaNodeDefect
         expr: max by (database, node, kind, remedy) (gaussha_node_defect) == 1
         for: 2m

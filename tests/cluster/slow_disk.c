@@ -1,26 +1,29 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Preloaded: while SLOW exists, the disk of the databases answers after two
- * seconds to who asks for a file to be on it.
+ * Preloaded: the disk of the databases flushes slowly while the file
+ * SLOW_FLUSHES exists, and reads pages slowly while SLOW_READS exists.
  */
 #include <dlfcn.h>
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
-#define SLOW   "/run/slow-disk"
-#define BELOW  "/var/lib/opengauss/"
-#define LATE_S 2
+#define SLOW_FLUSHES "/run/slow-disk"
+#define SLOW_READS   "/run/slow-reads"
+#define BELOW        "/var/lib/opengauss/"
+#define FLUSH_MS     2000
+#define READ_MS      25
 
 static void
-answer_late(int fd)
+answer_late(int fd, const char *trigger, long ms)
 {
-	const struct timespec late = { .tv_sec = LATE_S };
+	const struct timespec late = { ms / 1000, ms % 1000 * 1000000 };
 	char link[64], path[256];
 	ssize_t n;
 
-	if (access(SLOW, F_OK) != 0)
+	if (access(trigger, F_OK) != 0)
 		return;
 	snprintf(link, sizeof(link), "/proc/self/fd/%d", fd);
 	n = readlink(link, path, sizeof(path));
@@ -34,7 +37,7 @@ fsync(int fd)
 {
 	int (*next)(int) = dlsym(RTLD_NEXT, "fsync");
 
-	answer_late(fd);
+	answer_late(fd, SLOW_FLUSHES, FLUSH_MS);
 	return next(fd);
 }
 
@@ -43,6 +46,23 @@ fdatasync(int fd)
 {
 	int (*next)(int) = dlsym(RTLD_NEXT, "fdatasync");
 
-	answer_late(fd);
+	answer_late(fd, SLOW_FLUSHES, FLUSH_MS);
 	return next(fd);
+}
+
+ssize_t
+pread(int fd, void *buf, size_t size, off_t offset)
+{
+	ssize_t (*next)(int, void *, size_t, off_t) = dlsym(RTLD_NEXT, "pread");
+	int saved = errno;
+
+	answer_late(fd, SLOW_READS, READ_MS);
+	errno = saved;
+	return next(fd, buf, size, offset);
+}
+
+ssize_t
+pread64(int fd, void *buf, size_t size, off64_t offset)
+{
+	return pread(fd, buf, size, offset);
 }

@@ -12,32 +12,18 @@ import pytest
 from tests.harness import database
 from tests.harness.keepers import BUILT
 from tests.harness.kept import Kept
-from tests.harness.stage import CHECKOUT, Stage, VIP, now_ms
+from tests.harness.slow_disks import SLOW_FLUSHES, SlowDisks
+from tests.harness.stage import CHECKOUT, VIP, now_ms
 
 pytestmark = pytest.mark.rotating
 
 BUSY_S = float(os.environ.get("BUSY_S", "20"))
-SLOW = "/run/slow-disk"
-
-
-class SlowDisks(Stage):
-    """Its databases' disks can be made slow."""
-
-    def make_database(self):
-        preloaded = self.lab.add_tool(f"{BUILT}/slow_disk.so")
-        for node in self.names:
-            self.lab.exec_(node, "sh", "-c", f"echo {preloaded} >/etc/ld.so.preload",
-                           check=True)
-        super().make_database()
 
 
 def build():
     os.makedirs(BUILT, exist_ok=True)
-    for source, *options in (
-            ("slow_disk.c", "-shared", "-fPIC", "-o", f"{BUILT}/slow_disk.so"),
-            ("sessions.c", "-I/usr/include/postgresql", "-lpq", "-o", f"{BUILT}/sessions")):
-        subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1",
-                        f"{CHECKOUT}/tests/cluster/{source}", *options], check=True)
+    subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", f"{CHECKOUT}/tests/cluster/sessions.c",
+                    "-I/usr/include/postgresql", "-lpq", "-o", f"{BUILT}/sessions"], check=True)
 
 
 class Busy(Kept):
@@ -115,12 +101,12 @@ class Busy(Kept):
         self.assert_still_there("no core free")
 
     def test_a_disk_that_answers_after_two_seconds(self):
-        self.lab.exec_(self.primary, "touch", SLOW, check=True)
+        self.lab.exec_(self.primary, "touch", SLOW_FLUSHES, check=True)
         try:
             since, rows = time.monotonic(), self.stage.acknowledged()
             self.assert_stays()
             # The disk was slow indeed: each commit took at least two seconds.
             self.assertLessEqual(self.stage.acknowledged() - rows, (time.monotonic() - since) / 2 + 1)
         finally:
-            self.lab.exec_(self.primary, "rm", SLOW, check=True)
+            self.lab.exec_(self.primary, "rm", SLOW_FLUSHES, check=True)
         self.assert_still_there("a slow disk")

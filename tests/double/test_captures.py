@@ -495,3 +495,22 @@ def replication_needs_the_uuid(s):
     answer, _ = s.bed.shell(f"psql -X 'host=/tmp port={port} replication=true' "
                             "-c IDENTIFY_SYSTEM", PGOPTIONS="-c repl_uuid=word1")
     assert "systemid" in answer, "replication with the right repl_uuid"
+
+
+def test_a_standby_connects_only_after_its_replay(s):
+    """The capture is from 5.0.3 with a slow disk."""
+    pair(s)
+    primary, standby = s.port("dn1"), s.port("dn2")
+    slow = os.path.join(s.directory("dn2"), ".double/replay_ms")
+    s.bed.ok(f"echo 500 >{slow}")
+    s.bed.sql(primary, "create table stock as select generate_series(1, 30000) as id")
+    end = s.bed.sql(primary, "select pg_current_xlog_location()")
+    wait_for("the standby has the WAL", lambda: s.bed.sql(
+        standby, f"select pg_xlog_location_diff(pg_last_xlog_receive_location(), '{end}') >= 0") == "t")
+    s.bed.sql(standby, "select disable_conn('specify_connection', '127.0.0.9', 1)")
+    wait_for("its stream has ended",
+             lambda: s.bed.sql(standby, "select count(*) from pg_stat_get_wal_receiver()") == "0")
+    s.bed.sql(standby, f"select disable_conn('specify_connection', '127.0.0.1', {primary + 1})")
+    s.replay("slow-replay-01-standby-does-not-connect", drop=(r"^detail_information",))
+    os.unlink(slow)
+    s.await_normal("dn2")
