@@ -261,7 +261,6 @@ print_forecast(struct json *json, const struct database *database,
 {
 	struct forecast_verdict verdict = decide_forecast(facts);
 	const struct peer *next = peers_get(&database->peers, verdict.node);
-	int64_t takeover_ms = decide_forecast_ms(facts, &verdict);
 	struct why why;
 
 	decide_forecast_why(
@@ -278,8 +277,7 @@ print_forecast(struct json *json, const struct database *database,
 	json_text(json, "sentence", why.text);
 	if (next != NULL && next->replay.delay_ms != REPLAY_UNKNOWN_MS)
 		json_number(json, "replay_ms", next->replay.delay_ms);
-	if (takeover_ms != 0)
-		json_number(json, "takeover_ms", takeover_ms);
+	json_number(json, "takeover_ms", decide_forecast_ms(facts, &verdict));
 	json_close(json, '}');
 	warnings_print_remarks(
 	    json, "remarks", database, wal, verdict.node, now);
