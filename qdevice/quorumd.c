@@ -276,6 +276,9 @@ quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
 		facts->former_ring = facts->ring;
 	facts->ring = ring;
 	facts->ring_since = now;
+	quorumd->nmembers = nmembers;
+	for (unsigned i = 0; i < nmembers; i++)
+		quorumd->members[i] = members[i];
 	facts->members = facts_set(&facts->config, members, nmembers);
 	quorumd->casting.is_logged = false;
 	/* Send the next request at once, because it is about this ring. Keep
@@ -409,6 +412,8 @@ configure(struct quorumd *quorumd, const struct config *config,
 		    sizeof(quorumd->probing.mac_watch));
 	}
 	quorumd->facts.config = *config;
+	quorumd->facts.members =
+	    facts_set(config, quorumd->members, quorumd->nmembers);
 	quorumd->facts.liveness.tolerance_ms =
 	    (int64_t)config->tolerance_s * 1000;
 	setting_read(config, &quorumd->facts.setting);

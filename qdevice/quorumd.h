@@ -65,6 +65,10 @@ struct casting {
 struct quorumd {
 	struct facts facts;
 	bool has_config;
+	/* The ids of facts.members, whose indices change with the list of
+	 * nodes. */
+	unsigned nmembers;
+	uint32_t members[RING_MEMBERS_MAX];
 	struct device_worker device_worker;
 	struct moment beat; /* last message of the device worker */
 	bool is_joining;    /* corosync is registering the device */

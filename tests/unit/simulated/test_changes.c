@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Changes of the nodes, with the plans of the real commands. */
+#include "tests/unit/simulated/script.h"
+
+/* The new node gets the id 1, and so comes before the other in the list. */
+static void
+replace_first_node_with_a_reboot_between(void)
+{
+	struct node *lost = &world.nodes[0], *other = &world.nodes[1];
+
+	world_pass(2000);
+	node_power_off(lost, NEVER);
+	CHECK(AWAIT(script_serves(other) && script_have_view(other->bit)));
+	CHECK(AWAIT(commands_replace(other, lost, lost)));
+	node_power_off(other, 3000);
+	CHECK(AWAIT(judge_is_whole()));
+	world.healthy = other;
+	CHECK(commands_add(other, world_add_server(), false));
+}
+
+static void
+a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added(void)
+{
+	struct sim_config config = world_pair_config();
+
+	script_run(&config, replace_first_node_with_a_reboot_between);
+}
+
+CHECK_CASES(a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added)
