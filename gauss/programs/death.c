@@ -21,8 +21,8 @@
 /*
  * The dumper stops all threads with ptrace, but resumes them before the process
  * exits. This signal stays pending meanwhile, and ends the process before a
- * resumed thread executes an instruction. openGauss neither blocks nor handles
- * it, except in the crashed thread, which only exits.
+ * resumed thread executes an instruction. openGauss does not handle it. Only
+ * the crashed thread and the heartbeat block it, and they serve no client.
  */
 #define LAST_SIGNAL SIGPROF
 
@@ -51,7 +51,7 @@ decide_death(const struct death_facts *facts)
 	if (!facts->has_dumper)
 		return DEATH_NONE;
 	return facts->is_signal_pending && facts->nrunning == 0 &&
-		       facts->nimmune <= 1
+		       (facts->nimmune < facts->nalive || facts->nalive == 1)
 		   ? DEATH_DUMPING
 		   : DEATH_UNPROVEN;
 }

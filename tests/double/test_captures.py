@@ -12,7 +12,7 @@ import pytest
 
 from tests.double.scenario import Scenario
 from tests.harness import speed
-from tests.harness.one_host import wait_for
+from tests.harness.one_host import read, wait_for
 
 pytestmark = pytest.mark.rotating
 
@@ -514,3 +514,21 @@ def test_a_standby_connects_only_after_its_replay(s):
     s.replay("slow-replay-01-standby-does-not-connect", drop=(r"^detail_information",))
     os.unlink(slow)
     s.await_normal("dn2")
+
+
+def test_a_full_audit_disk_and_a_dump(s):
+    """These captures are from openGauss 5.0.3."""
+    data = s.directory("dn1")
+    s.bed.make(s.names["dn1"], s.port("dn1"), [s.port("dn2")])
+    s.ctl("start -D /data/dn1 -M primary -l /var/log/omm/dn1.log")
+    s.bed.ok(f"mkdir -p {data}/pg_audit && ln -sf /dev/full {data}/pg_audit/0_adt")
+    s.bed.ok(f"yes '\\c' | head -99 | psql -Xq -h /tmp -p {s.port('dn1')} postgres")
+    s.replay("audit-01-login-with-full-disk")
+    os.unlink(f"{data}/pg_audit/0_adt")
+    s.replay("audit-02-login-with-space-again")
+    pid = int(read(f"{data}/postmaster.pid").split()[0])
+    s.bed.ok(f"touch {data}/.double/slow_dump && kill -SEGV {pid}")
+    wait_for("the dump begins", lambda: ") t " in read(f"/proc/{pid}/stat"))
+    for name in ("01-state-file", "02-process", "03-login"):
+        s.replay(f"dump-{name}")
+    os.kill(pid, signal.SIGKILL)

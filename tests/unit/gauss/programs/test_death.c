@@ -6,7 +6,7 @@
 
 static const struct death_facts held = { .nthreads = 49,
 	.nalive = 49,
-	.nimmune = 1,
+	.nimmune = 2,
 	.is_signal_pending = true,
 	.has_dumper = true };
 
@@ -17,7 +17,7 @@ a_dump_proves_a_death_only_if_no_thread_can_run_again(void)
 
 	unsignalled.is_signal_pending = false;
 	running.nrunning = 1;
-	immune.nimmune = 2;
+	immune.nimmune = 49;
 	CHECK(decide_death(&held) == DEATH_DUMPING);
 	CHECK(decide_death(&unsignalled) == DEATH_UNPROVEN);
 	CHECK(decide_death(&running) == DEATH_UNPROVEN);
