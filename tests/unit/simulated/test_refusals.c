@@ -70,17 +70,12 @@ refusals_end_if_no_candidate_requests_them(void)
 }
 
 static void
-kill_without_refusals(void)
-{
-	delay_pacemaker(3000);
-	server_kill(cast.primary);
-	CHECK(STAYS(count_refusing() == 0, 3000));
-}
-
-static void
 restart_in_place(void)
 {
-	kill_without_refusals();
+	world_watch_log("to waiting for refusals");
+	server_kill(cast.primary);
+	CHECK(AWAIT(count_refusing() > 0 || world_logged() > 0));
+	CHECK(world_first_logger() == cast.primary);
 	CHECK(AWAIT(script_serves(cast.primary)));
 }
 
@@ -97,7 +92,9 @@ static void
 kill_in_pause(void)
 {
 	CHECK(script_set_pause(cast.primary, true));
-	kill_without_refusals();
+	delay_pacemaker(3000);
+	server_kill(cast.primary);
+	CHECK(STAYS(count_refusing() == 0, 3000));
 	CHECK(script_set_pause(cast.primary, false));
 }
 
