@@ -82,7 +82,7 @@ notify_systemd(struct keeper *keeper, struct moment now)
  * The modules of a node. The order is behaviour. A tick runs from the top, so
  * that the lease follows what the databases need now. A change of the group
  * runs from the bottom, so that fencing and lease know the group before a
- * database acts on it.
+ * database acts on it, and the introduction is the first message.
  */
 static const struct module {
 	void (*tick)(struct keeper *keeper, struct moment now);
@@ -102,6 +102,7 @@ static const struct module {
 	{ fencing_poll_tick, fencing_poll_on_group },
 	{ fencing_history_tick, fencing_history_on_group },
 	{ NULL, regroup_qdevice },
+	{ identity_tick, identity_on_group },
 	{ tick_links, NULL },
 	{ access_filter_tick, NULL },
 	{ firewalld_nodes_tick, NULL },
@@ -195,7 +196,7 @@ bool
 daemon_may_join(const struct keeper *keeper)
 {
 	return keeper->daemon.store_worker.fd >= 0 &&
-	       !links_are_left_out(keeper);
+	       !keeper->identity.is_void && !links_are_left_out(keeper);
 }
 
 void
@@ -210,8 +211,8 @@ daemon_on_left_out(struct keeper *keeper)
 	if (links_are_left_out(keeper))
 		daemon_leave_group(
 		    keeper, "the cluster goes on without this node");
-	else if (databases_remove_records(keeper))
-		keeper->io->loop_end();
+	else
+		identity_renew(keeper, "the cluster went on without this node");
 	if (links_are_outserved(keeper))
 		node_lease_end(keeper, "the cluster serves without this node");
 }
@@ -238,6 +239,7 @@ daemon_on_vote(struct keeper *keeper, const struct request *request,
 	    &request->evidence, now, ret_status);
 	fencing_history_mark_fenced(keeper, ret_status);
 	qdevice_state_add_confirmed(device, ret_status);
+	identity_fill_status(keeper, ret_status);
 }
 
 void
@@ -295,6 +297,8 @@ store_worker_ready(void *context)
 			fencing_history_on_written(keeper, answer.ok);
 		else if (answer.tag == ACCESS_FILTER_TAG)
 			access_filter_on_written(keeper, answer.ok);
+		else if (answer.tag == IDENTITY_TAG)
+			identity_on_written(keeper, answer.ok);
 		else if (answer.tag != PEER_ENTRIES_TAG &&
 			 answer.tag != STALLS_TAG)
 			databases_on_written(
@@ -346,6 +350,7 @@ daemon_start(struct keeper *keeper, struct why *why)
 	if (!io->loop_watch(store_worker->fd, store_worker_ready, keeper))
 		return why_fail(why,
 		    "the process that writes the records cannot be watched");
+	identity_start(keeper);
 	access_filter_start(keeper, keeper_now(keeper));
 	stalls_start(keeper);
 	peer_entries_start(keeper);

@@ -524,6 +524,10 @@ database_manager_is_busy(const struct database *database)
 static void
 tick_electors(struct database *database, struct moment now)
 {
+	struct view_effects effects;
+
+	view_announce_witness(&database->view, &effects);
+	apply_effects(database, &effects, now);
 	electors_tick(database, &database->manager.attendance,
 	    !database_manager_is_busy(database), now);
 }

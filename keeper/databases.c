@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "cpg/link/left_out.h"
-#include "gauss/files/small_file.h"
 #include "keeper/api/registry.h"
 #include "keeper/connection.h"
 #include "keeper/database_manager.h"
@@ -336,41 +334,4 @@ databases_unregister_revoked(struct keeper *keeper, struct moment now)
 {
 	DATABASES_EACH (database, keeper)
 		databases_unregister_if_revoked(database, now);
-}
-
-static bool
-remove_record(const struct keeper *keeper, const char *database)
-{
-	char name[STORE_NAME_MAX];
-	int error;
-
-	store_record_file(database, name);
-	error = keeper->io->small_file_remove(keeper->state_directory, name);
-	if (error != 0)
-		log_error("%s/%s cannot be removed: %s",
-		    keeper->state_directory, name, strerror(-error));
-	else
-		log_warning("%s: the cluster went on without this node, so the "
-			    "record here is void",
-		    database);
-	return error == 0;
-}
-
-/* Deletes the mark that this node was left out only after all records, so that
- * a failed removal is repeated. */
-bool
-databases_remove_records(const struct keeper *keeper)
-{
-	char names[DATABASES_MAX][WIRE_NAME_MAX];
-	unsigned n = keeper->io->store_list(
-	    keeper->state_directory, names, DATABASES_MAX);
-	bool done = true;
-	struct why why;
-
-	for (unsigned i = 0; i < n; i++)
-		done &= remove_record(keeper, names[i]);
-	if (done &&
-	    !keeper->io->left_out_save(keeper->state_directory, 0, 0, &why))
-		log_error("%s", why.text);
-	return n > 0;
 }

@@ -93,16 +93,4 @@ void databases_unregister_if_revoked(
  * often. */
 void databases_unregister_revoked(struct keeper *keeper, struct moment now);
 
-/*
- * This node's records are removed when the cluster includes it again after
- * having continued without it.
- *
- * The records of the nodes that served meanwhile are the valid ones. If an
- * administrator let this node act alone, its own records may look newer.
- */
-
-/* Returns true if there were any records. Then the keeper must end, and start
- * again without them. */
-bool databases_remove_records(const struct keeper *keeper);
-
 #endif

@@ -16,7 +16,7 @@
 #define BIT(i) (UINT32_C(1) << (i))
 
 /* True if the node's keeper is a witness in this view. A keeper that joined
- * without a record becomes one in the next view. */
+ * without a record greets again when it has stored one. */
 static bool
 is_witness(const struct view *view, uint32_t node)
 {

@@ -71,6 +71,7 @@
 	X(store_worker_write) X(store_worker_receive) \
 	X(store_list) X(store_read) X(store_read_state) X(store_read_history) \
 	X(store_read_exported) X(store_read_watermark) X(store_read_fencings) \
+	X(store_keep_as_former) \
 	/* Files for the next keeper and of the agents. */ \
 	X(own_file_replace) X(small_file_read) X(small_file_read_head) \
 	X(small_file_remove) \

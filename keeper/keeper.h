@@ -18,6 +18,7 @@
 #include "keeper/firewall/access_filter.h"
 #include "keeper/firewall/firewalld_nodes.h"
 #include "keeper/history/fencing_history.h"
+#include "keeper/identity.h"
 #include "keeper/io.h"
 #include "keeper/lease/address_conflict.h"
 #include "keeper/lease/addresses.h"
@@ -60,6 +61,7 @@ struct keeper {
 
 	/* The other nodes. */
 	struct connection connection;
+	struct identity identity;
 	struct silent_keeper silent_keeper;
 	struct links links;
 	struct qdevice_state qdevice_state;

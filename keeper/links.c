@@ -28,6 +28,9 @@ on_link_status(struct keeper *keeper, const struct link_update *next)
 		log_warning("%s", next->why.text);
 	else if (is_new)
 		log_info("every node hears every other one again");
+	if (next->strangers.text[0] != '\0' &&
+	    strcmp(next->strangers.text, before.strangers.text) != 0)
+		log_warning("%s", next->strangers.text);
 	links->status = *next;
 	if (links->status.is_left_out != before.is_left_out)
 		daemon_on_left_out(keeper);
@@ -104,6 +107,8 @@ fill_order(struct keeper *keeper, struct link_order *ret_order)
 	     i++)
 		ret_order->electors[ret_order->nelectors++] =
 		    electors->nodes[i];
+	ret_order->roster = keeper->identity.roster;
+	ret_order->clock_s = keeper_clock_s(keeper);
 	ret_order->awaited = keeper->links.awaited;
 	ret_order->lease = keeper->links.heartbeat;
 }
@@ -134,6 +139,8 @@ links_start(struct keeper *keeper)
 	io->left_out_prepare(keeper->state_directory);
 	io->privilege_find_user(&links->user);
 	start_link_worker(keeper);
+	/* It needs the roster before it judges any other server. */
+	links_tick(keeper);
 }
 
 void
@@ -152,12 +159,14 @@ links_stop(struct keeper *keeper)
 		io->ring_filter_clear();
 }
 
+/* A changed roster is sent with the next second of the clock. */
 static bool
 is_same_order(const struct link_order *a, const struct link_order *b)
 {
 	return a->has_primary == b->has_primary && a->is_unfit == b->is_unfit &&
 	       a->awaited == b->awaited && a->nelectors == b->nelectors &&
 	       memcmp(a->electors, b->electors, sizeof(a->electors)) == 0 &&
+	       a->clock_s == b->clock_s &&
 	       lease_direct_equal(&a->lease, &b->lease);
 }
 

@@ -72,13 +72,14 @@ on_liveness(struct keeper *keeper, uint32_t sender,
 	return true;
 }
 
-/* A remote command is appended to this notice, so that older keepers ignore
- * it. */
+/* An introduction or a remote command is appended to this notice, so that older
+ * keepers ignore it. */
 static bool
 on_here(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)
 {
-	return remote_runner_on_packet(keeper, sender, packet, now) ||
+	return identity_on_packet(keeper, sender, packet) ||
+	       remote_runner_on_packet(keeper, sender, packet, now) ||
 	       on_liveness(keeper, sender, packet, now);
 }
 
@@ -242,6 +243,9 @@ dispatch_packet(struct keeper *keeper, uint32_t sender,
 
 	if (packet->kind < sizeof(handlers) / sizeof(handlers[0]))
 		handler = handlers[packet->kind];
+	if ((handler.of_node == NULL || packet->kind == FENCINGS_KIND) &&
+	    identity_ignores(keeper, sender))
+		return true;
 	if (handler.of_node != NULL &&
 	    handler.of_node(keeper, sender, packet, now))
 		return true;

@@ -14,6 +14,9 @@
 
 #define OWN_DIRECTORY_RUN   "/run/gaussha" /* emptied by a reboot */
 #define OWN_DIRECTORY_STATE "/var/lib/gaussha"
+/* A keeper that starts with this file in OWN_DIRECTORY_STATE sets its records
+ * aside. */
+#define OWN_FILE_VOID "void"
 
 /* Creates the directory if it is missing. Returns 0 or -errno. */
 int own_directory_make(const char *path);

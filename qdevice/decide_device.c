@@ -78,3 +78,30 @@ decide_off(const struct vote_facts *facts, const struct vote_verdict *verdict,
 		return QDEVICE_OFF_NOT_SEEN;
 	return QDEVICE_OFF_MAY_BE_SAID;
 }
+
+bool
+decide_peer_counts(const struct facts *facts,
+    const struct peer_message *message, const struct address *from)
+{
+	unsigned index = config_index(&facts->config, message->sender);
+
+	if (index == VOTE_NODES_MAX)
+		return false;
+	/* A member of the ring may be a new installation that has no seat yet.
+	 */
+	for (unsigned i = 0; i < facts->qdevice.nechoes; i++) {
+		const struct qdevice_echo *echo = &facts->qdevice.echoes[i];
+
+		if (echo->node == message->sender &&
+		    (facts->members >> index & 1) == 0 &&
+		    echo->installation != 0 && message->installation != 0 &&
+		    echo->installation != message->installation &&
+		    message->epoch != facts->liveness.peers[index].member_epoch)
+			return false;
+	}
+	/* A gateway may replace the source of a message that it relays. */
+	return config_has_address(&facts->config, message->sender, from) ||
+	       (message->way == PEER_MESSAGE_RELAYED &&
+		   message->epoch ==
+		       facts->liveness.peers[index].message.epoch);
+}

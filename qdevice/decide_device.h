@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * decide_device.h - the quorum device's decisions beside its vote: when it may
- * exit and register, and when a node may be confirmed as off. Pure.
+ * exit and register, when a node may be confirmed as off, and which messages
+ * count. Pure.
  */
 #ifndef QDEVICE_DECIDE_DEVICE_H
 #define QDEVICE_DECIDE_DEVICE_H
@@ -66,5 +67,13 @@ bool decide_register(const struct register_facts *facts);
 /* verdict is the result of decide_vote() for the same facts. */
 enum qdevice_off decide_off(const struct vote_facts *facts,
     const struct vote_verdict *verdict, unsigned index);
+
+/*
+ * Does this message come from the node whose id it has? A replaced server or a
+ * clone has the key too. Its yield would let this half act beside the real
+ * node, and its signs of life would prevent a failover.
+ */
+bool decide_peer_counts(const struct facts *facts,
+    const struct peer_message *message, const struct address *from);
 
 #endif

@@ -283,6 +283,7 @@ facts_fill_message(const struct facts *facts,
 
 	memset(ret_message, 0, sizeof(*ret_message));
 	ret_message->sender = facts->config.self;
+	ret_message->installation = facts->qdevice.installation;
 	ret_message->ring = facts->ring;
 	ret_message->has_corosync = facts->has_corosync;
 	ret_message->has_keeper = report->has_keeper;

@@ -49,6 +49,8 @@ peer_liveness_on_message(struct peer_liveness *liveness, unsigned index,
 	peer->has_message = true;
 	peer->message = *message;
 	peer->message_at = now;
+	if (!is_missing)
+		peer->member_epoch = message->epoch;
 	if (is_missing && message->yields > peer->yields)
 		peer->yields = message->yields;
 	return true;

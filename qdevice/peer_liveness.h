@@ -42,7 +42,9 @@ struct peer_liveness_peer {
 	struct peer_message message;
 	struct moment message_at;
 	struct peer_message_past past;
-	uint64_t yields; /* latest view that it gave up while it was missing */
+	uint64_t
+	    member_epoch; /* of its last message while it was in the ring */
+	uint64_t yields;  /* latest view that it gave up while it was missing */
 	/* Whether messages were relayed, in at least one direction, and whether
 	 * any arrived, when the node was last in the ring. */
 	bool relay_worked, messages_came;

@@ -97,6 +97,12 @@ peer_message_put(const struct peer_message *message,
 	put_nodes(&out, &message->hears);
 	put_nodes(&out, &message->yielded);
 	put_nodes(&out, &message->relayed);
+	if (message->installation != 0) {
+		size_t block = wire_begin_block(&out);
+
+		wire_put(&out, message->installation, 4);
+		wire_end_block(&out, block);
+	}
 	if (!out.ok || !sha256_hmac(key, SHA256_BYTES, ret_bytes, out.n,
 			   ret_bytes + out.n))
 		return 0;
@@ -106,6 +112,8 @@ peer_message_put(const struct peer_message *message,
 static void
 read_fields(struct wire_in *in, struct peer_message *message)
 {
+	struct wire_in block;
+
 	FIELDS_GET(in, head_fields, message);
 	unpack_flags(wire_get_upto(in, 2, 0x1ff), message);
 	message->view = wire_get(in, 8);
@@ -114,6 +122,8 @@ read_fields(struct wire_in *in, struct peer_message *message)
 	get_nodes(in, &message->hears);
 	get_nodes(in, &message->yielded);
 	get_nodes(in, &message->relayed);
+	if (wire_get_block(in, &block))
+		message->installation = (uint32_t)wire_get(&block, 4);
 }
 
 bool

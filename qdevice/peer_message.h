@@ -53,6 +53,7 @@ struct peer_message {
 	struct peer_message_nodes yielded;
 	/* Nodes from which relayed messages arrive. */
 	struct peer_message_nodes relayed;
+	uint32_t installation; /* cpg/roster.h; 0: unknown */
 };
 
 /* Derives the key of the messages from the content of corosync's key file, so

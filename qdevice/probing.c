@@ -7,6 +7,7 @@
 
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "qdevice/decide_device.h"
 #include "qdevice/ether.h"
 #include "qdevice/peer_message.h"
 
@@ -129,8 +130,8 @@ echo6_ready(void *context)
 }
 
 static void
-handle_message(struct quorumd *quorumd, const void *bytes, size_t nbytes,
-    struct moment now)
+handle_message(struct quorumd *quorumd, const struct address *from,
+    const void *bytes, size_t nbytes, struct moment now)
 {
 	struct facts *facts = &quorumd->facts;
 	struct peer_message message;
@@ -140,7 +141,8 @@ handle_message(struct quorumd *quorumd, const void *bytes, size_t nbytes,
 		bytes, nbytes, quorumd->probing.key.bytes, &message))
 		return;
 	index = config_index(&facts->config, message.sender);
-	if (index == VOTE_NODES_MAX || index == find_self(facts))
+	if (index == VOTE_NODES_MAX || index == find_self(facts) ||
+	    !decide_peer_counts(facts, &message, from))
 		return;
 	(void)peer_liveness_on_message(&facts->liveness, index, &message,
 	    find_missing(facts) >> index & 1, now);
@@ -157,7 +159,7 @@ receive_messages(struct quorumd *quorumd, int fd)
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
 		what = peer_socket_receive(fd, bytes, sizeof(bytes), &n, &from);
 		if (what == PACKET_OURS)
-			handle_message(quorumd, bytes, n, moment_now());
+			handle_message(quorumd, &from, bytes, n, moment_now());
 	}
 }
 

@@ -291,6 +291,16 @@ quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
 			peer_liveness_meet(&facts->liveness, i);
 }
 
+/* Must be called when the list of nodes has changed, because the state refers
+ * to nodes by their index in it, and when the keeper has set its records aside,
+ * because it refers to their views. */
+static void
+casting_forget(struct quorumd *quorumd)
+{
+	memset(&quorumd->casting.state, 0, sizeof(quorumd->casting.state));
+	quorumd->casting.is_logged = false;
+}
+
 static void
 casting_on_answer(struct quorumd *quorumd,
     const struct keeper_worker_answer *answer, struct moment now)
@@ -308,18 +318,12 @@ casting_on_answer(struct quorumd *quorumd,
 	facts->has_keeper_state = answer->ok;
 	if (!answer->ok)
 		return;
+	if (answer->qdevice.installation != facts->qdevice.installation &&
+	    answer->qdevice.view < facts->qdevice.view)
+		casting_forget(quorumd);
 	facts->qdevice = answer->qdevice;
 	facts->asked = answer->at;
 	facts->answered = now;
-}
-
-/* Must be called when the list of nodes has changed, because the state refers
- * to nodes by their index in it. */
-static void
-casting_forget(struct quorumd *quorumd)
-{
-	memset(&quorumd->casting.state, 0, sizeof(quorumd->casting.state));
-	quorumd->casting.is_logged = false;
 }
 
 #define TICK_MS    50

@@ -152,6 +152,20 @@ config_index(const struct config *config, uint32_t id)
 }
 
 bool
+config_has_address(
+    const struct config *config, uint32_t id, const struct address *address)
+{
+	unsigned i = config_index(config, id);
+
+	for (unsigned j = 0;
+	     i < CONFIG_NODES_MAX && j < config->nodes[i].naddresses; j++)
+		if (memcmp(&config->nodes[i].addresses[j], address,
+			sizeof(*address)) == 0)
+			return true;
+	return false;
+}
+
+bool
 config_lists(const struct config *config, const uint32_t *ids, unsigned n)
 {
 	if (n != config->nnodes)

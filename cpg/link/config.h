@@ -90,6 +90,10 @@ struct config {
  * there is none. */
 unsigned config_index(const struct config *config, uint32_t id);
 
+/* Returns true if this is an address of the node with this id. */
+bool config_has_address(
+    const struct config *config, uint32_t id, const struct address *address);
+
 /* Returns true if the configuration lists exactly these nodes, in this
  * order. */
 bool config_lists(const struct config *config, const uint32_t *ids, unsigned n);

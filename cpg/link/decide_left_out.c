@@ -8,6 +8,27 @@
 #define LONGER_S 10
 #define SURELY_S 12
 
+#define CLOCK_RESET_S 3600 /* a smaller step back is a correction */
+#define AGE_MAX_S     1000000000
+
+unsigned
+decide_left_out_claim(
+    unsigned served_s, unsigned removed_s, unsigned other_removed_s)
+{
+	return other_removed_s == 0 && removed_s > served_s ? removed_s
+							    : served_s;
+}
+
+unsigned
+decide_left_out_age(int64_t removed_at_s, int64_t now_s)
+{
+	int64_t age_s = now_s - removed_at_s;
+
+	if (age_s < -CLOCK_RESET_S || age_s > AGE_MAX_S)
+		return AGE_MAX_S;
+	return age_s < 1 ? 1 : (unsigned)age_s;
+}
+
 bool
 decide_left_out_at_once(const struct left_out_facts *facts)
 {
@@ -18,7 +39,8 @@ decide_left_out_at_once(const struct left_out_facts *facts)
 bool
 decide_left_out(const struct left_out_facts *facts)
 {
-	if (!facts->is_fresh || (facts->has_it && facts->has_us))
+	if (!facts->is_fresh || facts->is_other_left_out ||
+	    (facts->has_it && facts->has_us))
 		return false;
 	if (decide_left_out_at_once(facts))
 		return true;
@@ -89,8 +111,8 @@ link_service_seconds_against(const struct service_time *time,
 {
 	unsigned seconds = link_service_seconds(time, now);
 
-	if (time->primary == facts->other && facts->has_it && !facts->has_us &&
-	    seconds > facts->other_served_s)
+	if ((time->primary == facts->other || facts->has_our_primary) &&
+	    facts->has_it && !facts->has_us && seconds > facts->other_served_s)
 		return facts->other_served_s;
 	return seconds;
 }

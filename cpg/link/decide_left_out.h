@@ -28,7 +28,22 @@ struct left_out_facts {
 	/* For how many seconds each of the two lists has had a primary without
 	 * interruption, accurate to one second. */
 	unsigned served_s, other_served_s;
+	bool is_other_left_out; /* it has stopped, so it displaces no node */
+	bool has_our_primary;   /* its list has the primary last seen here */
 };
+
+/*
+ * Returns the time that a node claims against another one. removed_s is the age
+ * of its removal of that node, and other_removed_s the reverse; 0: none. A
+ * removal counts as service, so it holds against all service that began later,
+ * whichever side boots first. Mutual removals cancel each other.
+ */
+unsigned decide_left_out_claim(
+    unsigned served_s, unsigned removed_s, unsigned other_removed_s);
+
+/* Returns the age of a removal, at least 1. If the clock has been reset since,
+ * the removal counts as older than any service. */
+unsigned decide_left_out_age(int64_t removed_at_s, int64_t now_s);
 
 /*
  * Two nodes have different node lists in corosync.conf. Returns true if this
@@ -88,7 +103,7 @@ unsigned link_service_seconds(
 
 /*
  * Returns the time that counts against the other node of these facts. If that
- * node was the last primary here and has removed this node, this node knows of
+ * node has removed this one and kept the last primary here, this node knows of
  * no commit that the other lacks. The time is then at most the other's, so
  * that this node stops and the primary continues.
  */

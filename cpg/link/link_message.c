@@ -101,6 +101,14 @@ static const struct field reply_fields[] = {
 	{ FIELD_IS_NUMBER(struct lease_reply, number, 8) },
 };
 
+static const struct field identity_fields[] = {
+	{ FIELD_IS_NUMBER(struct link_identity, cluster, 4) },
+	{ FIELD_IS_NUMBER(struct link_identity, installation, 4) },
+	{ FIELD_IS_FLAG(struct link_identity, is_left_out) },
+	{ FIELD_IS_FLAG(struct link_identity, awaits) },
+	{ FIELD_IS_NUMBER(struct link_identity, removed_s, 4) },
+};
+
 /* Writes nothing while all long packets arrive. */
 static void
 put_sizes(struct wire_out *out, const struct heartbeat_sizes *sizes)
@@ -153,7 +161,9 @@ static void
 put_rest(struct wire_out *out, const struct link_message *message)
 {
 	const struct freshness_numbers *numbers = &message->numbers;
-	bool has_numbers = numbers->question != 0 || numbers->answer != 0;
+	bool has_identity = message->identity.installation != 0;
+	bool has_numbers =
+	    has_identity || numbers->question != 0 || numbers->answer != 0;
 	size_t block;
 
 	if (has_numbers || message->lease.question.number != 0 ||
@@ -164,6 +174,11 @@ put_rest(struct wire_out *out, const struct link_message *message)
 	block = wire_begin_block(out);
 	wire_put(out, numbers->question, 8);
 	wire_put(out, numbers->answer, 8);
+	wire_end_block(out, block);
+	if (!has_identity)
+		return;
+	block = wire_begin_block(out);
+	FIELDS_PUT(out, identity_fields, &message->identity);
 	wire_end_block(out, block);
 }
 
@@ -251,6 +266,17 @@ get_numbers(struct wire_in *in, struct freshness_numbers *numbers)
 	return block.ok;
 }
 
+static bool
+get_identity(struct wire_in *in, struct link_identity *identity)
+{
+	struct wire_in block;
+
+	if (!wire_get_block(in, &block))
+		return true;
+	FIELDS_GET(&block, identity_fields, identity);
+	return block.ok && identity->installation != 0;
+}
+
 bool
 link_message_get(const void *bytes, size_t nbytes,
     const uint8_t key[SHA256_BYTES], struct link_message *ret_message)
@@ -273,5 +299,6 @@ link_message_get(const void *bytes, size_t nbytes,
 			return false;
 	}
 	return wire_is_read(&in) && get_lease(&in, &ret_message->lease) &&
-	       get_numbers(&in, &ret_message->numbers);
+	       get_numbers(&in, &ret_message->numbers) &&
+	       get_identity(&in, &ret_message->identity);
 }

@@ -66,6 +66,16 @@ bool link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
 
 #define LINK_MESSAGE_BYTES_MAX 1024
 
+/* Who sends a message (cpg/roster.h). Zeros before release 0.7.0. */
+struct link_identity {
+	uint32_t cluster, installation;
+	bool is_left_out;
+	/* In a reply: the sender's cluster has just added the receiver, or has
+	 * removed it so many seconds ago; 0: it has not. */
+	bool awaits;
+	unsigned removed_s;
+};
+
 struct link_message {
 	uint32_t sender; /* node id */
 	/* Seconds for which the sender's list of nodes has had a primary. */
@@ -80,6 +90,7 @@ struct link_message {
 	struct heartbeat heartbeats[CONFIG_NODES_MAX];
 	struct lease_direct_message lease;
 	struct freshness_numbers numbers;
+	struct link_identity identity;
 };
 
 /* Derives the key of the messages from the content of corosync's key file, so

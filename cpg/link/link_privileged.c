@@ -175,7 +175,7 @@ handle_order(const struct order *order)
 		block_nodes(order->value);
 		break;
 	case LEAVE_OUT:
-		/* Refuse 0, which would delete the record: only databases.h
+		/* Refuse 0, which would delete the record: only the keeper
 		 * does that. */
 		reply.ok = order->value != 0 &&
 			   left_out_save(directory, find_cluster(),

@@ -10,6 +10,21 @@
 #include "cpg/link/link_text.h"
 #include "lib/why.h"
 
+/* Where a message has come from. */
+struct origin {
+	unsigned link; /* index of the socket that received the message */
+	struct address address;
+	enum sender_kind sender;
+	unsigned removed_s; /* the age of its removal; 0: none */
+};
+
+static bool
+is_listed(const struct origin *from)
+{
+	return from->sender != SENDER_UNLISTED &&
+	       from->sender != SENDER_REMOVED;
+}
+
 /*
  * The first functions gather the input of decide_left_out() from a message of a
  * node that has another list of nodes.
@@ -43,21 +58,29 @@ is_fresh(const struct link_watch *watch, const struct link_message *message)
 
 static void
 left_out_facts_gather(const struct link_watch *watch,
-    const struct link_message *message, struct moment now,
-    struct left_out_facts *ret_facts)
+    const struct link_message *message, const struct origin *from,
+    struct moment now, struct left_out_facts *ret_facts)
 {
 	const struct config *config = &watch->corosync.config;
 
 	*ret_facts = (struct left_out_facts){
 		.is_fresh = is_fresh(watch, message),
-		.has_it =
-		    config_index(config, message->sender) < CONFIG_NODES_MAX,
+		.has_it = is_listed(from),
 		.self = config->self,
 		.other = message->sender,
-		.other_served_s = message->served_s,
+		.other_served_s = decide_left_out_claim(message->served_s,
+		    message->identity.removed_s, from->removed_s),
+		.is_other_left_out = message->identity.is_left_out,
 	};
-	for (unsigned i = 0; i < message->nnodes; i++)
+	for (unsigned i = 0; i < message->nnodes; i++) {
+		const struct heartbeat *heartbeat = &message->heartbeats[i];
+
 		ret_facts->has_us |= message->nodes[i] == config->self;
+		/* A standby with that id is another server. */
+		if (message->nodes[i] == watch->service.primary)
+			ret_facts->has_our_primary =
+			    heartbeat->has_primary || heartbeat->epoch == 0;
+	}
 	if (watch->left_out_by == 0)
 		ret_facts->served_s = link_service_seconds_against(
 		    &watch->service, ret_facts, now);
@@ -189,29 +212,27 @@ count_served(const struct link_watch *watch, struct moment now)
 		   : 0;
 }
 
-/* Writes this node's message, as a reply to answers unless that is NULL. */
-static size_t
-write_message(struct link_watch *watch, const struct link_message *answers,
-    unsigned served_s, uint8_t ret_bytes[LINK_MESSAGE_BYTES_MAX])
+/* Fills in this node's message. Its list omits the node without, if not 0. */
+static void
+fill_message(const struct link_watch *watch, unsigned served_s,
+    uint32_t without, struct link_message *ret_message)
 {
-	struct link_message message = { .sender = watch->corosync.config.self,
-		.served_s = served_s,
-		.is_answer = answers != NULL,
-		.nnodes = watch->heartbeats.nnodes,
-		.lease = watch->order.lease,
-		.numbers.question = watch->freshness.question };
+	const struct config *config = &watch->corosync.config;
 
-	if (answers != NULL) {
-		message.numbers.answer = answers->numbers.question;
-		/* Ask nothing here, or both nodes reply forever. */
-		if (answers->is_answer)
-			message.numbers.question = 0;
+	*ret_message = (struct link_message){ .sender = config->self,
+		.served_s = served_s,
+		.lease = watch->order.lease,
+		.numbers.question = watch->freshness.question,
+		.identity = { .cluster = watch->order.roster.cluster,
+		    .installation = watch->order.roster.installation,
+		    .is_left_out = watch->left_out_by != 0 } };
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++) {
+		if (config->nodes[i].id == without)
+			continue;
+		ret_message->nodes[ret_message->nnodes] = config->nodes[i].id;
+		ret_message->heartbeats[ret_message->nnodes++] =
+		    watch->heartbeats.nodes[i].heartbeat;
 	}
-	for (unsigned i = 0; i < message.nnodes; i++) {
-		message.nodes[i] = watch->corosync.config.nodes[i].id;
-		message.heartbeats[i] = watch->heartbeats.nodes[i].heartbeat;
-	}
-	return link_message_put(&message, watch->key, ret_bytes);
 }
 
 static void
@@ -219,8 +240,11 @@ send_to_all(struct link_watch *watch, struct moment now)
 {
 	const struct config *config = &watch->corosync.config;
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = write_message(watch, NULL, count_served(watch, now), bytes);
+	struct link_message message;
+	size_t n;
 
+	fill_message(watch, count_served(watch, now), 0, &message);
+	n = link_message_put(&message, watch->key, bytes);
 	for (unsigned i = 0; n > 0 && i < watch->heartbeats.nnodes; i++)
 		for (unsigned j = 0; i != watch->heartbeats.self &&
 				     j < config->nodes[i].naddresses;
@@ -435,30 +459,43 @@ link_watch_tick(struct link_watch *watch, struct moment now)
 
 /* Receiving. */
 
-struct origin {
-	unsigned link; /* index of the socket that received the message */
-	struct address address;
-};
-
 static void
 set_left_out(struct link_watch *watch, uint32_t by)
 {
 	if (by == watch->left_out_by)
 		return;
 	watch->left_out_by = by;
-	/* 0 would delete the record, which only databases.h may do. */
+	/* 0 would delete the record, which only the keeper may do. */
 	if (by != 0)
 		(void)link_privileged_leave_out(
 		    &watch->privileged, by, &watch->trouble);
 }
 
+/* A server whose id now belongs to another one gets a list without that id. */
 static void
 send_reply(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, unsigned served_s)
 {
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = write_message(watch, message, served_s, bytes);
+	struct link_message reply;
+	size_t n;
 
+	fill_message(
+	    watch, served_s, is_listed(from) ? 0 : message->sender, &reply);
+	reply.is_answer = true;
+	reply.numbers.answer = message->numbers.question;
+	/* Ask nothing here, or both nodes reply forever. */
+	if (message->is_answer)
+		reply.numbers.question = 0;
+	reply.identity.awaits =
+	    roster_seat_of(&watch->order.roster, message->sender).is_awaited;
+	if (watch->left_out_by == 0)
+		reply.identity.removed_s = from->removed_s;
+	/* An older release reads only the service time. */
+	if (message->identity.installation == 0)
+		reply.served_s = decide_left_out_claim(
+		    served_s, reply.identity.removed_s, 0);
+	n = link_message_put(&reply, watch->key, bytes);
 	if (n > 0)
 		peer_socket_send(
 		    &watch->socket, from->link, &from->address, bytes, n);
@@ -470,21 +507,25 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
 	struct left_out_facts facts;
+	unsigned served_s;
 
-	left_out_facts_gather(watch, message, now, &facts);
+	left_out_facts_gather(watch, message, from, now, &facts);
+	served_s = facts.served_s;
+	facts.served_s = decide_left_out_claim(
+	    served_s, from->removed_s, message->identity.removed_s);
 	if (decide_left_out(&facts)) {
 		/* Only once: served_s is 0 after set_left_out(). */
 		if (watch->left_out_by == 0)
 			watch->is_outserved = decide_left_out_at_once(&facts);
 		set_left_out(watch, message->sender);
-		facts.served_s = 0;
+		served_s = 0;
 	}
 	/* The sender has an older release, which sends no number. Reply only if
 	 * this node's list does not contain it, and never to a reply. */
 	if (message->numbers.question == 0 &&
 	    (message->is_answer || facts.has_it))
 		return;
-	send_reply(watch, message, from, facts.served_s);
+	send_reply(watch, message, from, served_s);
 }
 
 /* Accepts a status of an earlier run of a keeper, and the end of this node's
@@ -498,13 +539,15 @@ record_heartbeats(struct link_watch *watch, const struct link_message *message,
 	    &watch->freshness, message->sender, &message->numbers);
 	bool is_asked = message->is_answer && message->numbers.question != 0;
 
-	if (message->sender == watch->left_out_by) {
-		if (is_proven)
-			set_left_out(watch, 0);
-		else
+	if (watch->left_out_by != 0 && !message->identity.is_left_out) {
+		if (!is_proven)
 			is_asked |= !message->is_answer;
+		else if (message->sender == watch->left_out_by ||
+			 message->identity.awaits)
+			set_left_out(watch, 0);
 	}
-	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++) {
+	for (unsigned i = 0;
+	     from->sender == SENDER_NODE && i < watch->heartbeats.nnodes; i++) {
 		const struct heartbeat *heartbeat = &message->heartbeats[i];
 
 		if (!is_proven && heartbeats_is_from_earlier_run(
@@ -519,13 +562,15 @@ record_heartbeats(struct link_watch *watch, const struct link_message *message,
 }
 
 static void
-note_lease(struct link_watch *watch, const struct link_message *message)
+note_peer(struct link_watch *watch, const struct link_message *message,
+    struct moment now)
 {
 	unsigned index = config_index(&watch->corosync.config, message->sender);
 	struct link_peer *peer = &watch->peers[index];
 
 	if (index >= CONFIG_NODES_MAX || index == watch->heartbeats.self)
 		return;
+	watch->heard[index] = now;
 	memset(&peer->lease, 0, sizeof(peer->lease));
 	if ((message->heartbeats[index].hears & BIT(watch->heartbeats.self)) !=
 	    0)
@@ -539,28 +584,87 @@ note_lease(struct link_watch *watch, const struct link_message *message)
 			    message->lease.replies[i];
 }
 
+/* Returns true if the sender is a node with the same list of nodes. */
+static bool
+identify(const struct link_watch *watch, const struct link_message *message,
+    struct origin *from, struct moment now)
+{
+	const struct config *config = &watch->corosync.config;
+	unsigned index = config_index(config, message->sender);
+	const struct sender_facts facts = {
+		.node = message->sender,
+		.cluster = message->identity.cluster,
+		.installation = message->identity.installation,
+		.is_listed = index < CONFIG_NODES_MAX,
+		.is_at_address =
+		    config_has_address(config, message->sender, &from->address),
+		.has_same_list =
+		    config_lists(config, message->nodes, message->nnodes),
+		.has_rival = index < CONFIG_NODES_MAX &&
+			     strangers_overlap(&watch->strangers,
+				 &from->address, watch->heard[index], now),
+	};
+	int64_t when_s = 0;
+
+	from->sender = decide_sender(&watch->order.roster, &facts, &when_s);
+	from->removed_s =
+	    from->sender == SENDER_REMOVED
+		? decide_left_out_age(when_s, watch->order.clock_s)
+		: 0;
+	return facts.has_same_list && is_listed(from) &&
+	       from->sender != SENDER_COPY;
+}
+
+/* A keeper runs on after pcs cluster destroy, but without Corosync it does no
+ * harm. A node's heartbeats with two epochs come from two servers. */
 static void
-handle_message(struct link_watch *watch, const struct link_message *message,
+note_stranger(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
+	unsigned index = config_index(&watch->corosync.config, message->sender);
+	uint64_t epoch = index < CONFIG_NODES_MAX
+			     ? watch->heartbeats.nodes[index].heartbeat.epoch
+			     : 0;
+
+	for (unsigned i = 0; i < message->nnodes; i++)
+		if (message->nodes[i] == message->sender &&
+		    message->heartbeats[i].has_corosync &&
+		    watch->left_out_by == 0 &&
+		    (from->sender != SENDER_NODE ||
+			message->heartbeats[i].epoch < epoch))
+			strangers_note(&watch->strangers, &from->address,
+			    message->sender, from->sender, now);
+}
+
+static void
+handle_message(struct link_watch *watch, const struct link_message *message,
+    struct origin *from, struct moment now)
+{
+	bool is_peer = identify(watch, message, from, now);
+
 	link_nonce_note_sender(
 	    &watch->freshness, message->sender, &message->numbers);
 	/* This node's own list may be outdated: read it again. */
-	if (!config_lists(
-		&watch->corosync.config, message->nodes, message->nnodes) &&
+	if (!is_peer &&
 	    moment_between_ms(watch->corosync.read, now) > STRANGER_MS) {
 		watch->corosync.read = MOMENT_UNSET;
 		if (!read_corosync(watch, now) || !watch->is_open)
 			return;
+		is_peer = identify(watch, message, from, now);
 	}
-	if (!config_lists(
-		&watch->corosync.config, message->nodes, message->nnodes)) {
-		on_other_nodelist(watch, message, from, now);
+	note_stranger(watch, message, from, now);
+	if (!is_peer) {
+		/* To a removed server, the nodes may look like copies. */
+		if (from->sender != SENDER_COPY ||
+		    message->identity.removed_s != 0)
+			on_other_nodelist(watch, message, from, now);
 		return;
 	}
-	link_service_learn(&watch->service, message->served_s, now);
 	record_heartbeats(watch, message, from, now);
-	note_lease(watch, message);
+	if (from->sender != SENDER_NODE)
+		return;
+	link_service_learn(&watch->service, message->served_s, now);
+	note_peer(watch, message, now);
 }
 
 /* Returns true if a valid message was received. */
@@ -580,7 +684,7 @@ receive_on_link(struct link_watch *watch, unsigned link, struct moment now)
 		if (peer_socket_receive(watch->socket.links[link].fd, bytes,
 			sizeof(bytes), &n, &from.address) == PACKET_NONE)
 			break;
-		if (probes_handle(watch, bytes, n) ||
+		if (probes_handle(watch, &from.address, bytes, n) ||
 		    !link_message_get(bytes, n, watch->key, &message))
 			continue;
 		handle_message(watch, &message, &from, now);

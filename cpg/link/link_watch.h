@@ -13,6 +13,7 @@
 #include "cpg/link/link_privileged.h"
 #include "cpg/link/path_probes.h"
 #include "cpg/link/peer_socket.h"
+#include "cpg/link/strangers.h"
 #include "lib/why.h"
 
 /* UDP. firewalld opens this port for corosync, which does not use it with
@@ -31,6 +32,8 @@ struct link_order {
 	 * of the votes in corosync.conf. */
 	unsigned nelectors;
 	uint32_t electors[CONFIG_NODES_MAX];
+	struct roster roster;
+	int64_t clock_s; /* the wall clock */
 	/* Sent with every message until the next order. */
 	struct lease_direct_message lease;
 };
@@ -73,6 +76,8 @@ struct link_watch {
 	bool has_rules; /* the last request that succeeded kept nodes off */
 	struct service_time service;
 	struct freshness freshness;
+	struct strangers strangers;
+	struct moment heard[CONFIG_NODES_MAX]; /* a node's last own message */
 	/* Node that reported that the cluster has removed this one; 0: it has
 	 * not. */
 	uint32_t left_out_by;

@@ -46,19 +46,22 @@ link_worker_renew_update(const struct link_watch *of, bool is_sent,
 {
 	uint32_t beside = heartbeats_beside(&of->heartbeats, now);
 	bool is_left_out = of->left_out_by != 0;
-	struct why why, narrow = { "" };
+	struct why why, narrow = { "" }, strangers = { "" };
 
 	if (!link_watch_has_begun(of))
 		return false;
 	link_watch_text(of, now, &why);
 	link_watch_narrow_text(of, now, &narrow);
+	strangers_text(&of->strangers, &of->corosync.config, now, &strangers);
 	if (is_sent && strcmp(why.text, update->why.text) == 0 &&
 	    strcmp(narrow.text, update->narrow.text) == 0 &&
+	    strcmp(strangers.text, update->strangers.text) == 0 &&
 	    is_left_out == update->is_left_out && beside == update->beside &&
 	    !have_peers_changed(of->peers, update->peers))
 		return false;
 	update->why = why;
 	update->narrow = narrow;
+	update->strangers = strangers;
 	update->is_left_out = is_left_out;
 	update->is_outserved = is_left_out && of->is_outserved;
 	update->beside = beside;
@@ -171,6 +174,7 @@ check_update(struct link_update *update)
 {
 	UNTRUSTED_END_TEXT(update->why.text);
 	UNTRUSTED_END_TEXT(update->narrow.text);
+	UNTRUSTED_END_TEXT(update->strangers.text);
 	untrusted_read_flag(&update->is_left_out);
 	untrusted_read_flag(&update->is_outserved);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)

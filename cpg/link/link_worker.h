@@ -20,8 +20,9 @@ struct link_worker {
 };
 
 struct link_update {
-	struct why why;    /* describes the problem; "" if there is none */
-	struct why narrow; /* the part about lost long packets */
+	struct why why;       /* describes the problem; "" if there is none */
+	struct why narrow;    /* the part about lost long packets */
+	struct why strangers; /* strangers_text() */
 	/* The cluster has removed this node (decide_left_out.h). */
 	bool is_left_out;
 	bool is_outserved; /* that cluster has had a primary for longer */

@@ -389,7 +389,8 @@ probes_tick(struct link_watch *watch, struct moment now)
 }
 
 bool
-probes_handle(struct link_watch *watch, const void *bytes, size_t nbytes)
+probes_handle(struct link_watch *watch, const struct address *from,
+    const void *bytes, size_t nbytes)
 {
 	const struct config *config = &watch->corosync.config;
 	const struct heartbeats *heartbeats = &watch->heartbeats;
@@ -400,6 +401,7 @@ probes_handle(struct link_watch *watch, const void *bytes, size_t nbytes)
 		return false;
 	index = config_index(config, message.sender);
 	if (index >= heartbeats->nnodes ||
+	    !config_has_address(config, message.sender, from) ||
 	    message.link >= config->nodes[index].naddresses ||
 	    message.epoch !=
 		heartbeats->nodes[heartbeats->self].heartbeat.epoch)

@@ -134,7 +134,8 @@ struct probes {
 void probes_tick(struct link_watch *watch, struct moment now);
 
 /* Handles a probe or an echo. Returns false if the packet is neither. */
-bool probes_handle(struct link_watch *watch, const void *bytes, size_t nbytes);
+bool probes_handle(struct link_watch *watch, const struct address *from,
+    const void *bytes, size_t nbytes);
 
 /* Must be called after each query of corosync. */
 void probes_note_retransmits(struct probes *probes, uint64_t retransmits);

@@ -93,6 +93,7 @@ struct qdevice_vote {
 /* Ages in milliseconds at the time of the answer. */
 struct qdevice_echo {
 	uint32_t node;
+	uint32_t installation; /* cpg/roster.h; 0: unknown. Was padding. */
 	/* Since the node last acknowledged a lease of this node while the last
 	 * installed view was active. Never less than the real age. */
 	int64_t received_ms;
@@ -121,6 +122,8 @@ struct qdevice {
 	/* T_lease; 0: unknown, so half of the nodes get no vote. */
 	int64_t lease_ms;
 	uint32_t nechoes;
+	/* Of this node. Was padding, so older keepers send 0. */
+	uint32_t installation;
 	struct qdevice_echo echoes[QDEVICE_NODES_MAX];
 	/* The nodes that an administrator has confirmed to be off, and the
 	 * situation in which that was. */

@@ -108,6 +108,13 @@ decide_view_quorate(const struct partition_group *group,
 	       all_are_blank(group, greetings, verdict);
 }
 
+bool
+decide_view_greets_again(
+    const struct stored_state *stored, const struct greeting *sent)
+{
+	return stored->counts && !sent->counts;
+}
+
 uint64_t
 decide_view_number(const struct greeting greetings[], unsigned n)
 {

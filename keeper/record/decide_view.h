@@ -52,6 +52,11 @@ bool decide_view_quorate(const struct partition_group *group,
 bool decide_view_has_witnesses(const struct partition_group *group,
     const struct greeting greetings[], const struct partition_verdict *verdict);
 
+/* True if this node has become a witness since its greeting. Unless it greets
+ * again, it does not count before the next view, which may never come. */
+bool decide_view_greets_again(
+    const struct stored_state *stored, const struct greeting *sent);
+
 /* The number of the next view, which is above all promised numbers. */
 uint64_t decide_view_number(const struct greeting greetings[], unsigned n);
 

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cpg/roster.h"
 #include "keeper/record/record_code.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
@@ -26,6 +27,7 @@ enum kind {
 	KIND_FENCINGS,
 	KIND_STATE_ELECTORS, /* its record names electors */
 	KIND_WATERMARK,
+	KIND_ROSTER,
 };
 
 size_t
@@ -237,6 +239,26 @@ store_get_watermark(const void *bytes, size_t nbytes, const char *database,
 	return true;
 }
 
+size_t
+store_put_roster(unsigned char *buf, size_t size, const struct roster *roster)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, KIND_ROSTER, WIRE_NO_DATABASE);
+
+	roster_put(&out, roster);
+	return wire_end(&out);
+}
+
+bool
+store_get_roster(const void *bytes, size_t nbytes, struct roster *ret_roster)
+{
+	struct wire_packet packet;
+
+	return open_packet(
+		   bytes, nbytes, KIND_ROSTER, WIRE_NO_DATABASE, &packet) &&
+	       roster_get(&packet.in, ret_roster);
+}
+
 static void
 name_file(
     const char *database, const char *suffix, char ret_name[STORE_NAME_MAX])
@@ -279,6 +301,24 @@ store_write(const char *directory, const char *name, const void *bytes,
 		why_set(why, "%s/%s cannot be written: %s", directory, name,
 		    strerror(-error));
 	return error == 0;
+}
+
+bool
+store_keep_as_former(const char *directory, const char *name, struct why *why)
+{
+	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	char former[STORE_NAME_MAX + 8];
+	int error = 0;
+
+	snprintf(former, sizeof(former), "%s.former", name);
+	if (fd < 0 || renameat(fd, name, fd, former) != 0 || fsync(fd) != 0)
+		error = errno;
+	if (fd >= 0)
+		close(fd);
+	if (error == 0 || error == ENOENT)
+		return true;
+	return why_fail(why, "%s/%s cannot be renamed: %s", directory, name,
+	    strerror(error));
 }
 
 /* Returns the length or -errno. -EFBIG: too large for a file of ours. */

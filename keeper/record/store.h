@@ -4,8 +4,8 @@
  *
  * <database>.record has the stored state, <database>.history the completed
  * promotions, <database>.told the entries that were exported to the
- * metadatabase, <database>.watermark this node's watermark, and fencings the
- * fencings of all nodes.
+ * metadatabase, <database>.watermark this node's watermark, fencings the
+ * fencings of all nodes, and roster the identities to which all these belong.
  *
  * A file is replaced as a whole and synced before the call returns, because a
  * promise must survive a power loss. A node without a record file is new: it
@@ -22,11 +22,13 @@
 #include "keeper/record/watermark.h"
 #include "lib/wire.h"
 
+struct roster;
 struct why;
 
 #define STORE_BYTES_MAX     16384
 #define STORE_NAME_MAX      (WIRE_NAME_MAX + 16)
 #define STORE_FENCINGS_FILE "fencings"
+#define STORE_ROSTER_FILE   "roster"
 
 /* The contents of the files. They return 0 or false if the data does not fit or
  * is invalid. */
@@ -46,6 +48,10 @@ size_t store_put_fencings(
     unsigned char *buf, size_t size, const struct fencings *fencings);
 bool store_get_fencings(
     const void *bytes, size_t nbytes, struct fencings *ret_fencings);
+size_t store_put_roster(
+    unsigned char *buf, size_t size, const struct roster *roster);
+bool store_get_roster(
+    const void *bytes, size_t nbytes, struct roster *ret_roster);
 
 /* The exported entries of a history, and the metadatabase that has them.
  * store_get_exported() sets both in the history. */
@@ -66,6 +72,10 @@ void store_exported_file(const char *database, char ret_name[STORE_NAME_MAX]);
  */
 bool store_write(const char *directory, const char *name, const void *bytes,
     size_t nbytes, struct why *why);
+
+/* Renames the file to <name>.former if it exists, and syncs that. */
+bool store_keep_as_former(
+    const char *directory, const char *name, struct why *why);
 
 enum store_found {
 	STORE_FOUND,

@@ -428,6 +428,21 @@ view_retry_disk(struct view *view, struct view_effects *ret_effects)
 }
 
 void
+view_announce_witness(struct view *view, struct view_effects *ret_effects)
+{
+	struct greeting own;
+
+	ret_effects->n = 0;
+	if (view_record(view) == NULL || view->is_volatile ||
+	    !decide_view_greeting(
+		&view->group, view->greetings, view->self, &own) ||
+	    !decide_view_greets_again(&view->stored, &own))
+		return;
+	own.counts = true;
+	send_message(view, MESSAGE_GREETING, ret_effects)->greeting = own;
+}
+
+void
 view_request(struct view *view, const struct record *next,
     struct view_effects *ret_effects)
 {

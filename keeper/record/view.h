@@ -116,6 +116,10 @@ void view_on_written(
     struct view *view, bool ok, struct view_effects *ret_effects);
 void view_retry_disk(struct view *view, struct view_effects *ret_effects);
 
+/* Repeats this node's greeting in an active view if it has become a witness.
+ * Keepers of all releases then replace the first one. */
+void view_announce_witness(struct view *view, struct view_effects *ret_effects);
+
 /* Requests an update of the record. next is a changed copy of view_record().
  * The request is refused if that is NULL now, another request is pending, or
  * the record has changed. The result is one of the three UPDATE effects. */

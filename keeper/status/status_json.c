@@ -376,7 +376,7 @@ print_database(
 	print_metadatabase(json, database);
 	warnings_print_wal(json, &wal);
 	warnings_print_content(json, &database->peers, now);
-	warnings_print_service(json, &database->peers, now);
+	warnings_print_service(json, database->keeper, &database->peers, now);
 	region_json_print(json, database, now);
 	print_nodes(json, database, &forecast, now);
 	json_close(json, '}');

@@ -376,6 +376,22 @@ print_fallbacks(struct json *json, const struct peers *peers, struct moment now,
 	}
 }
 
+static void
+print_strangers(struct json *json, const struct keeper *keeper,
+    void (*print)(struct json *json, const struct warning *warning))
+{
+	struct warning warning = { .is_fault = true };
+
+	if (identity_trouble(keeper, &warning.sentence, &warning.remedy))
+		print(json, &warning);
+	warning = (struct warning){
+		.sentence = keeper->links.status.strangers,
+		.remedy = { "unless it is a node of the cluster that serves, run pcs cluster destroy there, or switch it off" }
+	};
+	if (warning.sentence.text[0] != '\0')
+		print(json, &warning);
+}
+
 static unsigned
 count_unreachable(const struct peers *peers, struct moment now)
 {
@@ -389,8 +405,8 @@ count_unreachable(const struct peers *peers, struct moment now)
 }
 
 void
-warnings_print_service(
-    struct json *json, const struct peers *peers, struct moment now)
+warnings_print_service(struct json *json, const struct keeper *keeper,
+    const struct peers *peers, struct moment now)
 {
 	const struct report *primary = peers_primary(peers, now);
 	bool waits = primary != NULL && primary->service.cause != WAIT_NONE;
@@ -410,6 +426,7 @@ warnings_print_service(
 		print_warning(json, &wait);
 	print_ports(json, peers, now, print_warning);
 	print_fallbacks(json, peers, now, print_warning);
+	print_strangers(json, keeper, print_warning);
 	json_close(json, ']');
 	json_close(json, '}');
 }
@@ -607,6 +624,7 @@ warnings_print_remarks(struct json *json, const char *name,
 	print_content_remarks(json, peers, now);
 	print_port_remarks(json, peers, now);
 	print_fallbacks(json, peers, now, print_remark_with_remedy);
+	print_strangers(json, database->keeper, print_remark_with_remedy);
 	PEERS_EACH_REPORTING (report, peers, now)
 		print_of_node(json, database, report);
 	if (database->observer.pid != 0 &&

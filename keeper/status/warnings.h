@@ -14,6 +14,7 @@
 
 struct database;
 struct json;
+struct keeper;
 struct peers;
 struct report;
 
@@ -39,8 +40,8 @@ void warnings_print_defect(struct json *json, const struct report *report);
  */
 
 /* Adds the member "service" to a database. */
-void warnings_print_service(
-    struct json *json, const struct peers *peers, struct moment now);
+void warnings_print_service(struct json *json, const struct keeper *keeper,
+    const struct peers *peers, struct moment now);
 
 /*
  * Warnings about WAL concern retained WAL and logical slots.

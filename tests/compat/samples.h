@@ -1028,6 +1028,11 @@ static const struct sample samples[] = {
 	{ "db.params", write_param, repeat_param },
 	{ "deferred.state", write_deferred_state, repeat_state },
 	{ "replay-report.packet", write_replay_report, repeat_report },
+	{ "roster", write_roster, repeat_roster },
+	{ "introduction.packet", write_introduction, repeat_introduction },
+	{ "identified-link.packet", write_identified_link, repeat_link },
+	{ "identified-witness.packet", write_identified_witness,
+	    repeat_witness },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

@@ -2,21 +2,24 @@
 /*
  * samples_nodes.h - samples of what keepers exchange and store about their
  * nodes: filter rules, settings, the parts of a report, silent keepers,
- * commands for other nodes, and watermarks.
+ * commands for other nodes, watermarks, and identities.
  */
 #ifndef TESTS_SAMPLES_NODES_H
 #define TESTS_SAMPLES_NODES_H
 
 #include <sys/socket.h>
 
+#include "cpg/link/link_message.h"
 #include "cpg/silent_keeper.h"
 #include "gauss/files/primary_settings.h"
 #include "keeper/api/part_code.h"
 #include "keeper/api/remote_command.h"
 #include "keeper/firewall/access_facts.h"
 #include "keeper/firewall/close_order.h"
+#include "keeper/identity.h"
 #include "keeper/record/store.h"
 #include "keeper/replication/settings_exchange.h"
+#include "qdevice/peer_message.h"
 
 static size_t
 write_close(unsigned char *buf)
@@ -293,6 +296,79 @@ repeat_watermark(const unsigned char *bytes, size_t n, unsigned char *buf)
 	return store_get_watermark(bytes, n, "db", &mark)
 		   ? store_put_watermark(buf, STORE_BYTES_MAX, "db", &mark)
 		   : 0;
+}
+
+static const struct introduction sample_introduction = { .is_served = true,
+	.roster = { .cluster = 7,
+	    .node = 1,
+	    .installation = 10,
+	    .is_inherited = true,
+	    .nseats = 2,
+	    .seats = { { 1, 10, false }, { 2, 0, true } },
+	    .nretired = 1,
+	    .retired = { { 2, 20, 1700000000, true } } } };
+
+static size_t
+write_roster(unsigned char *buf)
+{
+	return store_put_roster(
+	    buf, STORE_BYTES_MAX, &sample_introduction.roster);
+}
+
+static size_t
+repeat_roster(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct roster roster;
+
+	return store_get_roster(bytes, n, &roster)
+		   ? store_put_roster(buf, STORE_BYTES_MAX, &roster)
+		   : 0;
+}
+
+static size_t
+write_introduction(unsigned char *buf)
+{
+	return identity_put_introduction(
+	    buf, STORE_BYTES_MAX, &sample_introduction);
+}
+
+static size_t
+repeat_introduction(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct introduction introduction;
+	struct wire_packet packet;
+
+	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
+		       identity_get_introduction(&packet, &introduction)
+		   ? identity_put_introduction(
+			 buf, STORE_BYTES_MAX, &introduction)
+		   : 0;
+}
+
+static size_t
+write_identified_link(unsigned char *buf)
+{
+	const struct link_message message = { .sender = 1,
+		.is_answer = true,
+		.numbers = { 5, 71 },
+		.identity = { 7, 10, false, true, 600 } };
+	uint8_t key[SHA256_BYTES];
+
+	link_message_key("secret", 6, key);
+	return link_message_put(&message, key, buf);
+}
+
+static size_t
+write_identified_witness(unsigned char *buf)
+{
+	const struct peer_message message = { .sender = 1,
+		.epoch = 77,
+		.way = PEER_MESSAGE_DIRECT,
+		.installation = 10 };
+	uint8_t key[SHA256_BYTES];
+
+	peer_message_key("secret", 6, key);
+	return peer_message_put(&message, key, buf);
 }
 
 #endif

@@ -127,6 +127,14 @@ sim_small_file_remove(const char *directory, const char *name)
 	return remove_file(files_in(directory), name);
 }
 
+bool
+sim_store_keep_as_former(
+    const char *directory, const char *name, struct why *why UNUSED)
+{
+	(void)sim_small_file_remove(directory, name);
+	return true;
+}
+
 void
 sim_registry_save(const char *database UNUSED,
     const struct request_registration *registration)

@@ -119,7 +119,7 @@ static size_t
 grow_packet(const char *name, size_t n)
 {
 	static const unsigned char more[] = { 9, 0, 'm', 'o', 'r', 'e' };
-	bool is_witness = strcmp(name, "witness.packet") == 0;
+	bool is_witness = strstr(name, "witness.packet") != NULL;
 	bool is_link = strstr(name, "link.packet") != NULL;
 	struct wire_out out = { bytes, sizeof(bytes), n, true };
 	uint8_t key[SHA256_BYTES];

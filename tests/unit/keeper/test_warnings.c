@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "keeper/keeper.h"
 #include "keeper/message_code.h"
 #include "keeper/replication/port_watch.h"
 #include "lib/json.h"
@@ -12,6 +13,7 @@
 
 static const uint32_t nodes[] = { 1, 7, 4000 };
 static const struct moment now = { 1 };
+static struct keeper keeper;
 static struct peers peers;
 static struct report reports[3];
 
@@ -59,7 +61,7 @@ shows(const char *phrase)
 		CHECK(peers_post(&peers, &report, now));
 	}
 	json_open(&json, NULL, '{');
-	warnings_print_service(&json, &peers, now);
+	warnings_print_service(&json, &keeper, &peers, now);
 	json_close(&json, '}');
 	return HAS_STR(text, phrase);
 }

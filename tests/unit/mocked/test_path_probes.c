@@ -28,6 +28,12 @@ static struct world {
 	struct moment now;
 } world;
 
+static const struct address *
+address_of(unsigned place)
+{
+	return &world.nodes[place].corosync.config.nodes[place].addresses[0];
+}
+
 /* The socket's port is the node's place. */
 unsigned
 peer_socket_mtu(
@@ -50,7 +56,8 @@ peer_socket_send(const struct peer_socket *socket, unsigned link,
 	    nbytes + HEADER <= world.mtu[place] &&
 	    nbytes + HEADER <= world.passes[socket->port][place][link] &&
 	    (unsigned)(random() % 100) >= world.percent)
-		CHECK(probes_handle(&world.nodes[place], bytes, nbytes));
+		CHECK(probes_handle(&world.nodes[place],
+		    address_of(socket->port), bytes, nbytes));
 }
 
 static void
@@ -376,7 +383,7 @@ is_echoed(struct probe_message probe, uint8_t key_byte, size_t nbytes)
 
 	world.npackets = 0;
 	CHECK(probe_message_put(&probe, key, bytes));
-	(void)probes_handle(&world.nodes[0], bytes, nbytes);
+	(void)probes_handle(&world.nodes[0], address_of(1), bytes, nbytes);
 	return IS_GT(world.npackets, 0);
 }
 

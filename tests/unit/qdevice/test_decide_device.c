@@ -118,8 +118,38 @@ who_never_joins_is_not_waited_for(void)
 	CHECK(decide_register(&device));
 }
 
-CHECK_CASES(it_stays_until_its_yield_is_accepted, the_wait_is_bounded,
-    it_does_not_wait_for_a_node_that_needs_no_yield,
+static void
+only_the_node_itself_counts(void)
+{
+	struct peer_message message = {
+		.sender = 10, .epoch = 5, .way = PEER_MESSAGE_DIRECT
+	};
+	struct address *own = facts.config.nodes[0].addresses, elsewhere;
+
+	begin();
+	facts.config.nodes[0] =
+	    (struct config_node){ .id = 10, .naddresses = 1 };
+	CHECK(link_address_parse("10.0.0.1", own) &&
+	      link_address_parse("10.0.0.9", &elsewhere));
+	facts.qdevice.nechoes = 1;
+	facts.qdevice.echoes[0] =
+	    (struct qdevice_echo){ .node = 10, .installation = 7 };
+	CHECK(decide_peer_counts(&facts, &message, own));
+	message.installation = 7;
+	CHECK(decide_peer_counts(&facts, &message, own));
+	CHECK(!decide_peer_counts(&facts, &message, &elsewhere));
+	message.way = PEER_MESSAGE_RELAYED;
+	CHECK(!decide_peer_counts(&facts, &message, &elsewhere));
+	other->message.epoch = 5;
+	CHECK(decide_peer_counts(&facts, &message, &elsewhere));
+	message.installation = 6;
+	CHECK(!decide_peer_counts(&facts, &message, own));
+	other->member_epoch = 5;
+	CHECK(decide_peer_counts(&facts, &message, own));
+}
+
+CHECK_CASES(only_the_node_itself_counts, it_stays_until_its_yield_is_accepted,
+    the_wait_is_bounded, it_does_not_wait_for_a_node_that_needs_no_yield,
     who_is_in_one_ring_with_all_registers,
     nobody_registers_while_a_ring_is_being_formed,
     who_was_registered_is_at_once_again, who_never_joins_is_not_waited_for)

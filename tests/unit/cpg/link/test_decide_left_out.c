@@ -238,7 +238,44 @@ the_time_counts_against_a_primary_that_was_itself_removed(void)
 	}
 }
 
-CHECK_CASES(who_was_taken_out_stands_aside, who_has_served_all_the_time_goes_on,
+static void
+a_removal_holds_against_service_that_began_later(void)
+{
+	struct left_out_facts survivor = { .is_fresh = true,
+		.has_us = true,
+		.served_s = decide_left_out_claim(
+		    0, decide_left_out_age(1000, 1600), 0),
+		.other_served_s = 500 };
+
+	CHECK(!decide_left_out(&survivor));
+	survivor.other_served_s = 700;
+	CHECK(decide_left_out(&survivor));
+	survivor.is_other_left_out = true;
+	CHECK(!decide_left_out(&survivor));
+	CHECK_EQ(decide_left_out_claim(5, 600, 60), 5);
+	CHECK_EQ(decide_left_out_age(1700000000, 1699999990), 1);
+	CHECK_GT(decide_left_out_age(1700000000, 60), 100000000);
+}
+
+static void
+a_removed_node_displaces_no_standby_of_its_primary(void)
+{
+	const struct moment now = { 1000000 };
+	const struct service_time time = {
+		.since = { 400000 }, .last = now, .primary = 1
+	};
+	struct left_out_facts facts = {
+		.has_it = true, .other = 2, .other_served_s = 3
+	};
+
+	CHECK_EQ(link_service_seconds_against(&time, &facts, now), 600);
+	facts.has_our_primary = true;
+	CHECK_EQ(link_service_seconds_against(&time, &facts, now), 3);
+}
+
+CHECK_CASES(a_removed_node_displaces_no_standby_of_its_primary,
+    a_removal_holds_against_service_that_began_later,
+    who_was_taken_out_stands_aside, who_has_served_all_the_time_goes_on,
     a_list_that_is_being_changed_does_no_harm,
     what_serves_ends_at_once_where_another_has_served_for_longer,
     a_word_that_may_be_old_ends_nothing,

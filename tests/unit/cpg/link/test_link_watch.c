@@ -31,6 +31,13 @@ begin(int fd)
 			.nnodes = 3,
 			.nodes = { { .id = 1 }, { .id = 2 }, { .id = 3 } } } }
 	};
+	/* A message over a unix socket comes from the empty second address. */
+	for (unsigned i = 0; i < 3; i++) {
+		struct config_node *node = &watch.corosync.config.nodes[i];
+
+		node->naddresses = 2;
+		CHECK(link_address_parse("127.0.0.1", node->addresses));
+	}
 	heartbeats_begin(&watch.heartbeats, 3, 2, 99, now);
 	watch.begun = now;
 	link_nonce_renew(&watch.freshness, 71, now);

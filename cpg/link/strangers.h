@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * strangers.h - recognises and names servers that have the cluster's key, but
+ * are not the node whose id they use. Pure.
+ */
+#ifndef CPG_LINK_STRANGERS_H
+#define CPG_LINK_STRANGERS_H
+
+#include "cpg/link/config.h"
+#include "cpg/roster.h"
+#include "lib/moment.h"
+
+struct why;
+
+struct sender_facts {
+	/* From its message. A release before 0.7.0 sends only the node. */
+	uint32_t node, cluster, installation;
+	bool is_listed;     /* corosync.conf has its node id */
+	bool is_at_address; /* it has sent from an address of that node */
+	bool has_same_list;
+	bool has_rival; /* that node is heard at the same time */
+};
+
+enum sender_kind {
+	SENDER_NODE,     /* the node whose id it uses */
+	SENDER_UNLISTED, /* not in this node's list, which may be outdated */
+	SENDER_REMOVED,  /* the roster has its removal or replacement */
+	SENDER_COPY,     /* it uses a node's id at another address */
+	/* It has a node's place, but void records. It will set them aside when
+	 * it joins the group. */
+	SENDER_NEWCOMER,
+};
+
+/* For SENDER_REMOVED, ret_when_s gets the time of the removal. */
+enum sender_kind decide_sender(const struct roster *roster,
+    const struct sender_facts *facts, int64_t *ret_when_s);
+
+#define STRANGERS_MAX 8
+
+/* Must be zeroed before the first use. */
+struct strangers {
+	struct stranger {
+		struct address address;
+		uint32_t node;
+		/* SENDER_NODE: two servers send as that node. */
+		enum sender_kind kind;
+		struct moment since, last;
+	} all[STRANGERS_MAX];
+};
+
+void strangers_note(struct strangers *strangers, const struct address *address,
+    uint32_t node, enum sender_kind kind, struct moment now);
+
+/* True if a stranger at this address had been heard for some seconds at the
+ * time of a node's heartbeat, and is still heard. */
+bool strangers_overlap(const struct strangers *strangers,
+    const struct address *address, struct moment heartbeat, struct moment now);
+
+/* Names the strangers that have been heard for some seconds; "" if none. */
+void strangers_text(const struct strangers *strangers,
+    const struct config *config, struct moment now, struct why *ret_why);
+
+#endif

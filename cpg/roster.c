@@ -1,0 +1,287 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cpg/roster.h"
+
+#include <string.h>
+
+#include "lib/field.h"
+#include "lib/wire.h"
+
+static const struct field owner_fields[] = {
+	{ FIELD_IS_NUMBER(struct roster, cluster, 4) },
+	{ FIELD_IS_NUMBER(struct roster, node, 4) },
+	{ FIELD_IS_NUMBER(struct roster, installation, 4) },
+	{ FIELD_IS_FLAG(struct roster, is_inherited) },
+};
+
+static const struct field seat_fields[] = {
+	{ FIELD_IS_NUMBER(struct roster_seat, node, 4) },
+	{ FIELD_IS_NUMBER(struct roster_seat, installation, 4) },
+	{ FIELD_IS_FLAG(struct roster_seat, is_awaited) },
+};
+
+static const struct field retired_fields[] = {
+	{ FIELD_IS_NUMBER(struct roster_retired, node, 4) },
+	{ FIELD_IS_NUMBER(struct roster_retired, installation, 4) },
+	{ FIELD_IS_NUMBER(struct roster_retired, when_s, 8) },
+	{ FIELD_IS_FLAG(struct roster_retired, was_removed) },
+};
+
+void
+roster_put(struct wire_out *out, const struct roster *roster)
+{
+	FIELDS_PUT(out, owner_fields, roster);
+	wire_put(out, roster->nseats, 1);
+	for (unsigned i = 0; i < roster->nseats; i++)
+		FIELDS_PUT(out, seat_fields, &roster->seats[i]);
+	wire_put(out, roster->nretired, 1);
+	for (unsigned i = 0; i < roster->nretired; i++)
+		FIELDS_PUT(out, retired_fields, &roster->retired[i]);
+}
+
+bool
+roster_get(struct wire_in *in, struct roster *ret_roster)
+{
+	memset(ret_roster, 0, sizeof(*ret_roster));
+	FIELDS_GET(in, owner_fields, ret_roster);
+	ret_roster->nseats = wire_get_upto(in, 1, PARTITION_NODES_MAX);
+	for (unsigned i = 0; i < ret_roster->nseats; i++)
+		FIELDS_GET(in, seat_fields, &ret_roster->seats[i]);
+	ret_roster->nretired = wire_get_upto(in, 1, ROSTER_RETIRED_MAX);
+	for (unsigned i = 0; i < ret_roster->nretired; i++) {
+		FIELDS_GET(in, retired_fields, &ret_roster->retired[i]);
+		if (ret_roster->retired[i].when_s < 0)
+			return false;
+	}
+	return wire_is_read(in) && ret_roster->installation != 0;
+}
+
+/* Returns nseats if the node has no seat. */
+static unsigned
+index_of(const struct roster *roster, uint32_t node)
+{
+	unsigned i = 0;
+
+	while (i < roster->nseats && roster->seats[i].node != node)
+		i++;
+	return i;
+}
+
+struct roster_seat
+roster_seat_of(const struct roster *roster, uint32_t node)
+{
+	unsigned i = index_of(roster, node);
+
+	return i < roster->nseats ? roster->seats[i]
+				  : (struct roster_seat){ .node = 0 };
+}
+
+const struct roster_retired *
+roster_find_retired(
+    const struct roster *roster, uint32_t node, uint32_t installation)
+{
+	for (unsigned i = 0; i < roster->nretired; i++)
+		if (roster->retired[i].installation == installation &&
+		    (installation != 0 || roster->retired[i].node == node))
+			return &roster->retired[i];
+	return NULL;
+}
+
+static bool
+is_retired(const struct roster *roster, uint32_t installation)
+{
+	return installation != 0 &&
+	       roster_find_retired(roster, 0, installation) != NULL;
+}
+
+/* Changes. */
+
+bool
+roster_list(struct roster *roster, uint32_t node, bool is_added)
+{
+	unsigned i = index_of(roster, node);
+
+	if (i == PARTITION_NODES_MAX || (i < roster->nseats && !is_added))
+		return false;
+	if (i == roster->nseats)
+		roster->seats[roster->nseats++] =
+		    (struct roster_seat){ .node = node };
+	roster->seats[i].is_awaited = is_added;
+	return true;
+}
+
+/* A node that cannot store its roster has a new installation at each start.
+ * Those must not displace the removed servers. */
+static bool
+matters_less(const struct roster_retired *a, const struct roster_retired *b)
+{
+	return a->was_removed != b->was_removed ? b->was_removed
+						: a->when_s < b->when_s;
+}
+
+static bool
+retire(struct roster *roster, struct roster_retired entry)
+{
+	struct roster_retired *least = roster->retired;
+
+	if (roster_find_retired(roster, entry.node, entry.installation) != NULL)
+		return false;
+	if (roster->nretired < ROSTER_RETIRED_MAX) {
+		roster->retired[roster->nretired++] = entry;
+		return true;
+	}
+	for (unsigned i = 1; i < roster->nretired; i++)
+		if (matters_less(&roster->retired[i], least))
+			least = &roster->retired[i];
+	if (!matters_less(least, &entry))
+		return false;
+	*least = entry;
+	return true;
+}
+
+static const struct roster *
+find_member(const struct roster_view *view, uint32_t node)
+{
+	for (unsigned i = 0; i < view->nmembers; i++)
+		if (view->members[i]->node == node)
+			return view->members[i];
+	return NULL;
+}
+
+static bool
+is_listed(const struct roster_view *view, uint32_t node)
+{
+	for (unsigned i = 0; i < view->nlisted; i++)
+		if (view->listed[i] == node)
+			return true;
+	return false;
+}
+
+/* A new identity needs all nodes, because an absent one may have one already.
+ */
+static uint32_t
+find_cluster(const struct roster_view *view)
+{
+	for (unsigned i = 0; i < view->nmembers; i++)
+		if (view->members[i]->cluster != 0)
+			return view->members[i]->cluster;
+	for (unsigned i = 0; i < view->nlisted; i++) {
+		const struct roster *member =
+		    find_member(view, view->listed[i]);
+
+		if (member == NULL || member->installation == 0)
+			return 0;
+	}
+	return view->members[0]->installation;
+}
+
+static bool
+seat_member(struct roster *roster, struct roster_seat *seat,
+    uint32_t installation, int64_t now_s)
+{
+	if (seat->installation == installation && !seat->is_awaited)
+		return false;
+	if (seat->installation != installation && seat->installation != 0 &&
+	    installation != 0)
+		(void)retire(roster, (struct roster_retired){ seat->node,
+					 seat->installation, now_s, false });
+	*seat = (struct roster_seat){ seat->node, installation, false };
+	return true;
+}
+
+/* A member may know the installation of an absent node. */
+static bool
+seat_absent(const struct roster *roster, struct roster_seat *seat,
+    const struct roster_view *view)
+{
+	if (seat->installation != 0 && !is_retired(roster, seat->installation))
+		return false;
+	for (unsigned i = 0; i < view->nmembers; i++) {
+		struct roster_seat known =
+		    roster_seat_of(view->members[i], seat->node);
+
+		if (known.installation != 0 &&
+		    !is_retired(roster, known.installation)) {
+			*seat = known;
+			return true;
+		}
+	}
+	return false;
+}
+
+bool
+roster_update(struct roster *roster, const struct roster_view *view)
+{
+	bool has_changed = false;
+
+	if (roster->cluster == 0) {
+		roster->cluster = find_cluster(view);
+		has_changed = roster->cluster != 0;
+	}
+	for (unsigned i = 0; i < view->nmembers; i++)
+		for (unsigned j = 0; j < view->members[i]->nretired; j++)
+			has_changed |=
+			    retire(roster, view->members[i]->retired[j]);
+	for (unsigned i = roster->nseats; i-- > 0;) {
+		struct roster_seat *seat = &roster->seats[i];
+		const struct roster *member = find_member(view, seat->node);
+
+		if (member != NULL) {
+			has_changed |= seat_member(
+			    roster, seat, member->installation, view->now_s);
+			continue;
+		}
+		has_changed |= seat_absent(roster, seat, view);
+		if (is_listed(view, seat->node))
+			continue;
+		(void)retire(
+		    roster, (struct roster_retired){ seat->node,
+				seat->installation, view->now_s, true });
+		*seat = roster->seats[--roster->nseats];
+		has_changed = true;
+	}
+	return has_changed;
+}
+
+/* Decisions. */
+
+bool
+decide_roster_is_copy(const struct roster *roster, uint32_t self)
+{
+	return roster->node != 0 && roster->node != self;
+}
+
+static bool
+rejects(const struct roster *own, const struct roster *other)
+{
+	if (is_retired(own, other->installation))
+		return true;
+	if (own->cluster != 0 && other->cluster != 0)
+		return own->cluster != other->cluster;
+	/* A node that has just been added can have no records of this cluster.
+	 */
+	return roster_seat_of(own, other->node).is_awaited &&
+	       (other->cluster != 0 || other->is_inherited);
+}
+
+static unsigned
+rank(const struct introduction *own, const struct roster *other)
+{
+	return 4u * own->is_served +
+	       2u * roster_seat_of(&own->roster, other->node).is_awaited +
+	       rejects(&own->roster, other);
+}
+
+enum roster_meeting
+decide_roster_meeting(
+    const struct introduction *own, const struct introduction *other)
+{
+	unsigned ours = rank(own, &other->roster);
+	unsigned theirs = rank(other, &own->roster);
+
+	if (!rejects(&own->roster, &other->roster) &&
+	    !rejects(&other->roster, &own->roster))
+		return ROSTER_AGREE;
+	if (ours == theirs)
+		return ROSTER_UNDECIDED;
+	return ours < theirs ? ROSTER_OWN_VOID : ROSTER_OTHER_VOID;
+}

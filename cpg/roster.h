@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * roster.h - which cluster a node belongs to, and which servers are its nodes.
+ *
+ * Corosync's node ids are reused, so they do not identify a server. An
+ * installation does: it is a random number that lasts as long as the node's
+ * records. An installation that was retired never counts again. Pure.
+ */
+#ifndef CPG_ROSTER_H
+#define CPG_ROSTER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cpg/partition.h"
+
+struct wire_in;
+struct wire_out;
+
+#define ROSTER_RETIRED_MAX 32
+
+/* A node of corosync.conf. */
+struct roster_seat {
+	uint32_t node;
+	uint32_t installation; /* 0: unknown, or a release before 0.7.0 */
+	/* It was added to the running cluster, and has been in no view yet. */
+	bool is_awaited;
+};
+
+struct roster_retired {
+	uint32_t node, installation; /* as in its seat */
+	int64_t when_s;              /* by the wall clock */
+	bool was_removed; /* false: another installation took its seat */
+};
+
+struct roster {
+	uint32_t cluster; /* 0 until all nodes have met with a roster */
+	uint32_t node, installation; /* of the roster's owner */
+	bool is_inherited;           /* its records are older than the roster */
+	unsigned nseats, nretired;
+	struct roster_seat seats[PARTITION_NODES_MAX];
+	struct roster_retired retired[ROSTER_RETIRED_MAX];
+};
+
+void roster_put(struct wire_out *out, const struct roster *roster);
+bool roster_get(struct wire_in *in, struct roster *ret_roster);
+
+/* Returns a seat of zeros if the node has none. */
+struct roster_seat roster_seat_of(const struct roster *roster, uint32_t node);
+
+/* Returns NULL unless the installation was retired. The installation 0 is found
+ * by its node. */
+const struct roster_retired *roster_find_retired(
+    const struct roster *roster, uint32_t node, uint32_t installation);
+
+/* The functions that change a roster return true if they have changed it. */
+
+/* Gives a node of corosync.conf a seat. is_added: it has just been added. */
+bool roster_list(struct roster *roster, uint32_t node, bool is_added);
+
+/* An active view. */
+struct roster_view {
+	unsigned nlisted, nmembers;
+	uint32_t listed[PARTITION_NODES_MAX]; /* the nodes of corosync.conf */
+	/* A member that has sent no roster has one with only its node. */
+	const struct roster *members[PARTITION_NODES_MAX];
+	int64_t now_s;
+};
+
+/* Adopts what the members know, seats them, and retires the installations of
+ * nodes that were removed or replaced. */
+bool roster_update(struct roster *roster, const struct roster_view *view);
+
+/* True if the roster and its records were made by a node with another id. */
+bool decide_roster_is_copy(const struct roster *roster, uint32_t self);
+
+/* The first message of a keeper in each group. */
+struct introduction {
+	struct roster roster;
+	bool is_served; /* it has just been in an active view with a primary */
+};
+
+enum roster_meeting {
+	ROSTER_AGREE,
+	ROSTER_OWN_VOID,   /* this node's records do not belong here */
+	ROSTER_OTHER_VOID, /* the other node's do not */
+	ROSTER_UNDECIDED,  /* one of the two, but nothing shows which */
+};
+
+/*
+ * May two keepers use each other's records? If not, the side that has a primary
+ * keeps its records; then the side that has added the other; then the side that
+ * has retired the other. Both keepers reach the same result.
+ */
+enum roster_meeting decide_roster_meeting(
+    const struct introduction *own, const struct introduction *other);
+
+#endif
