@@ -349,6 +349,12 @@ fail(struct why *why, const char *what, const char *path)
 }
 
 bool
+corosync_file_is_missing(void)
+{
+	return access(COROSYNC_FILE, F_OK) != 0 && errno == ENOENT;
+}
+
+bool
 corosync_file_lock(struct why *why)
 {
 	int fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);

@@ -93,6 +93,9 @@ unsigned settings_complete_tolerance_s(const struct settings *settings);
 #define COROSYNC_FILE        "/etc/corosync/corosync.conf"
 #define COROSYNC_FILE_BACKUP COROSYNC_FILE ".before-gaussha"
 
+/* True if the file does not exist, as after pcs cluster destroy. */
+bool corosync_file_is_missing(void);
+
 /* Locks corosync.conf until the program exits, so that no other gaussha command
  * changes it between reading and replacing.  Returns false and sets *why if
  * another command has the lock. */

@@ -61,8 +61,7 @@ file_await_lock(const char *name, struct why *why)
 bool
 file_try_lock_nodes(struct why *why)
 {
-	return file_try_lock(
-	    NODES_LOCK, "add, remove, replace, tolerate or upgrade", why);
+	return file_try_lock(NODES_LOCK, FILE_NODES_COMMANDS, why);
 }
 
 bool

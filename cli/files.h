@@ -21,6 +21,7 @@ bool file_try_lock(const char *name, const char *commands, struct why *why);
 bool file_await_lock(const char *name, struct why *why);
 
 /* The lock of the commands that change the nodes, their timers or programs. */
+#define FILE_NODES_COMMANDS "add, remove, replace, tolerate or upgrade"
 bool file_try_lock_nodes(struct why *why);
 bool file_are_nodes_locked(void);
 

@@ -14,6 +14,7 @@
 #include "cli/arguments.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
+#include "cli/nodes/command_nodes.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/settings/settings_part.h"
@@ -367,6 +368,8 @@ run_command(int argc, char **argv)
 		return unlogged_part_main();
 	if (strcmp(argv[1], "pooler-guard") == 0)
 		return pooler_guard_main();
+	if (strcmp(argv[1], "lock-part") == 0)
+		return nodes_lock_part_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

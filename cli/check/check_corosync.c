@@ -775,8 +775,8 @@ decide_check_corosync(
 	if (!corosync->is_known) {
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, subject,
-			"there is no cluster here yet, or /etc/corosync/corosync.conf cannot be read"),
-		    "gaussha create NODE...   # on one node; where a database with standbys already runs: gaussha adopt");
+			"this server belongs to no cluster, or /etc/corosync/corosync.conf cannot be read"),
+		    "gaussha create NODE...   # on one node; where a database with standbys already runs: gaussha adopt; to join a cluster: gaussha add, on one of its nodes");
 		return;
 	}
 	if (corosync->is_late)

@@ -607,6 +607,8 @@ decide_check_keeper(const struct check_facts *facts, struct findings *findings)
 	findings_add(findings, SEVERITY_OK, "keeper", "it answers");
 	/* This keeper's other information is about a cluster that has removed
 	 * its node. */
+	if (!facts->corosync.is_known && facts->keeper.lacks_majority)
+		return;
 	if (facts->keeper.removal.text[0] != '\0') {
 		findings_add(findings, SEVERITY_FAULT, "keeper", "%s",
 		    facts->keeper.removal.text);

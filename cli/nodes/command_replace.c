@@ -8,7 +8,6 @@
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
 #include "cli/corosync_settings.h"
-#include "cli/files.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
@@ -556,7 +555,7 @@ command_replace(const struct arguments *arguments)
 		why_set(&why, "replace changes the cluster: run it as root");
 		return output_failure(&why);
 	}
-	if ((arguments->apply && !file_try_lock_nodes(&why)) ||
+	if ((arguments->apply && !nodes_lock(&why)) ||
 	    !selection_open(arguments->database, &selection, &why))
 		return output_failure(&why);
 	ok = replace_node(arguments, &selection, &why);

@@ -10,6 +10,7 @@
 #include "cli/setup/plan.h"
 #include "gauss/instance.h"
 #include "lib/firewalld_sets.h"
+#include "lib/own_files.h"
 
 #define LIST(module)                                                           \
 	"mkdir -p /etc/modules-load.d && echo " module                         \
@@ -334,6 +335,12 @@ decide_prepare_plan(const struct prepare_facts *facts,
 		begin_step(ret_plan,
 		    "Remove the example cluster of Debian's package, which has no other node",
 		    "pcs cluster destroy");
+	if (facts->has_former_records) {
+		begin_step(ret_plan,
+		    "The keeper sets the records of this server's former cluster aside",
+		    "touch " OWN_DIRECTORY_STATE "/" OWN_FILE_VOID);
+		plan_step_begin(ret_plan, "systemctl restart gausshad");
+	}
 	plan_service(&facts->pcsd,
 	    "Start pcsd, by which the nodes configure each other", ret_plan);
 	nunpacking = plan_database(facts, options, ret_plan);

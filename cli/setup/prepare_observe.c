@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <dlfcn.h>
+#include <glob.h>
 #include <shadow.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +15,7 @@
 #include "cli/check/check_watchdog.h"
 #include "cli/check/fitness.h"
 #include "cli/check/logind.h"
+#include "cli/corosync_settings.h"
 #include "cli/setup/decide_prepare.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
@@ -22,6 +24,7 @@
 #include "gauss/programs/server_sockets.h"
 #include "lib/account.h"
 #include "lib/firewalld_sets.h"
+#include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/why.h"
 
@@ -287,6 +290,19 @@ observe_owner(const struct plan_host *local, struct prepare_facts *facts)
 	try_programs(facts->gausshome, facts->has_programs, facts);
 }
 
+static bool
+has_former_records(void)
+{
+	glob_t found;
+
+	if (!corosync_file_is_missing() ||
+	    proc_daemon_runs("corosync", "root") ||
+	    glob(OWN_DIRECTORY_STATE "/*.record", 0, NULL, &found) != 0)
+		return false;
+	globfree(&found);
+	return true;
+}
+
 void
 prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 {
@@ -306,6 +322,7 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	ret_facts->has_password = has_password("hacluster");
 	plan_host_observe("", &local);
 	ret_facts->has_cluster = local.has_cluster;
+	ret_facts->has_former_records = has_former_records();
 	observe_firewall(port, ret_facts);
 	observe_owner(&local, ret_facts);
 }

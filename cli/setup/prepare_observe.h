@@ -37,6 +37,7 @@ struct prepare_facts {
 	enum known removes_ipc;
 	bool profile_names_libraries; /* in /etc/profile */
 	struct host_watchdog watchdog;
+	bool has_former_records;      /* of a cluster that it has left */
 	bool has_cluster;             /* this server is a node of one */
 	bool has_example;             /* see plan_host.h */
 	bool has_password;            /* hacluster has a password */

@@ -18,6 +18,7 @@
 #include "cli/check/check_cluster.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/disks.h"
+#include "cli/corosync_settings.h"
 #include "cli/files.h"
 #include "cli/inquiry.h"
 #include "cli/keeper_status.h"
@@ -36,6 +37,8 @@
 #define WATCH_MS     1000
 #define PACEMAKER_MS 2000
 #define CIB_MS       30000
+
+#define NO_CLUSTER "this server belongs to no cluster"
 
 static bool
 show_json(const char *database, struct why *why)
@@ -60,6 +63,15 @@ has_stopped_database(const struct keeper_status *status)
 			if (status_lookup_is_online(node) && !node->running)
 				return true;
 	return false;
+}
+
+/* The keeper of a removed node runs on, and remembers its former cluster. */
+static bool
+has_left_cluster(const struct keeper_status *status)
+{
+	return corosync_file_is_missing() &&
+	       (status->databases == NULL ||
+		   status->databases->view.group == NULL);
 }
 
 /* Returns Pacemaker's configuration, or NULL if it has never answered.  It is
@@ -121,9 +133,15 @@ show_table(const struct arguments *arguments, struct keeper_status *before,
 	/* Only now, so that the screen is not empty during a slow answer. */
 	if (arguments->watch)
 		begin_update(is_terminal);
+	if (!ok && corosync_file_is_missing())
+		why_prefix(why, NO_CLUSTER);
 	if (!ok)
 		return false;
-	status_table_print(&status, &options, stdout);
+	if (has_left_cluster(&status))
+		output_line(stdout, NO_CLUSTER
+		    ": to join one, run gaussha prepare here, then gaussha add on one of its nodes");
+	else
+		status_table_print(&status, &options, stdout);
 	disks_print(stdout);
 	keeper_status_free(before);
 	*before = status;

@@ -30,6 +30,7 @@ static const struct {
 	[REMOTE_COMMAND_TOLERATE] = { { "gaussha", "tolerate-part" }, 90000 },
 	[REMOTE_COMMAND_UNLOGGED] = { { "gaussha", "unlogged-part" }, 12000 },
 	[REMOTE_COMMAND_POOLER] = { { "gaussha", "pooler-guard" }, 100000 },
+	[REMOTE_COMMAND_LOCK] = { { "gaussha", "lock-part" }, 8000 },
 };
 
 /* The call is appended to the packet by which a keeper shows that it responds.

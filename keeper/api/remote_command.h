@@ -27,6 +27,7 @@ enum remote_command {
 	REMOTE_COMMAND_TOLERATE,
 	REMOTE_COMMAND_UNLOGGED, /* since 0.7.0 */
 	REMOTE_COMMAND_POOLER,   /* since 0.7.0 */
+	REMOTE_COMMAND_LOCK,     /* since 0.7.0 */
 };
 
 /* Time for the keeper's child to join the transfer, on a busy host. */

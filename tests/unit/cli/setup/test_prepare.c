@@ -379,7 +379,19 @@ a_service_that_is_open_to_everybody_is_left_to_the_keeper(void)
 	CHECK_EQ(plan.nsteps, 0);
 }
 
-CHECK_CASES(a_server_without_opengauss_is_not_called_ready,
+static void
+the_records_of_a_former_cluster_are_set_aside(void)
+{
+	begin();
+	facts.has_former_records = true;
+	decide();
+	CHECK(IS_EQ(plan.nsteps, 2) &&
+	      has_step("touch /var/lib/gaussha/void") &&
+	      has_step("restart gausshad"));
+}
+
+CHECK_CASES(the_records_of_a_former_cluster_are_set_aside,
+    a_server_without_opengauss_is_not_called_ready,
     a_service_that_is_open_to_everybody_is_left_to_the_keeper,
     only_an_installation_for_another_system_is_replaced,
     a_directory_of_another_user_is_a_fault,

@@ -1,0 +1,193 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""After gaussha survive, remove and replace, the manual's commands lead to a cluster that
+survives the loss of its primary.  Former nodes and their records do no harm."""
+import contextlib
+import subprocess
+import unittest
+
+import pytest
+
+from tests.harness import database, new_hosts
+from tests.harness.created import CREATE_S, Created, admit_client
+from tests.harness.stage import LabError, now_ms
+from tests.lab.cluster import VIP, address
+
+pytestmark = [pytest.mark.release, pytest.mark.timeout(1800)]
+
+APPLY = ("--apply", "--yes")
+TOLERATE = ("--tolerate", "10")     # five nodes share the host's processors
+PASSWORD = ("--password-file", new_hosts.SECRET_FILE)
+TAKEN_OUT = "taken out of the cluster"
+WAIT_S = 180
+
+
+class WayBack(unittest.TestCase):
+    def begin(self, hosts, members):
+        """Returns the primary and its standbys."""
+        stack = contextlib.ExitStack()
+        self.addCleanup(stack.close)
+        self.stage = stage = stack.enter_context(Created(nodes=hosts))
+        self.lab = stage.lab
+        new_hosts.start(self.lab, hosts)
+        database.finish("gaussha prepare", {
+            node: self.lab.popen(node, "gaussha", "prepare", *PASSWORD)
+            for node in stage.names}, CREATE_S)
+        self.expect(*stage.names[:members])
+        stage.gaussha("n1", "create", *stage.names, "--vip", f"{VIP}/24", *TOLERATE, *APPLY)
+        new_hosts.rest_idle_token(self.lab, stage.names)
+        admit_client(stage)
+        stage.wait_whole()
+        primary = stage.need_primary()
+        return primary, *(node for node in stage.names if node != primary)
+
+    def expect(self, *nodes):
+        self.stage.names, self.stage.count = sorted(nodes), len(nodes)
+
+    def on(self, node, *words):
+        return self.lab.exec_(node, *words, timeout=CREATE_S, check=True).stdout
+
+    def says(self, node, *words):
+        done = self.lab.exec_(node, "gaussha", *words, timeout=CREATE_S)
+        return " ".join((done.stdout + done.stderr).split())
+
+    def wait_status(self, node, words):
+        self.stage.wait(lambda: words in self.says(node, "status"), WAIT_S, f"{node} says: {words}")
+
+    def is_primary(self, node):
+        try:
+            return database.sql(self.lab, node, "select pg_is_in_recovery()").strip() == "f"
+        except (LabError, subprocess.TimeoutExpired):
+            return False
+
+    def survive(self, *left):
+        """All nodes lose power, and only these return."""
+        self.stage.wait(self.stage.all_standbys_count, WAIT_S, "all standbys count")
+        for node in self.stage.names:
+            self.lab.power_off(node)
+        for node in left:
+            self.lab.power_on(node)
+        self.expect(*left)
+        self.wait_status(left[0], "run gaussha survive")
+        self.stage.wait(lambda: "Current DC: n" in self.lab.exec_(left[0], "crm_mon", "-1").stdout,
+                        WAIT_S, "Pacemaker runs")
+        self.on(left[0], "gaussha", "survive", "--yes")
+
+    @contextlib.contextmanager
+    def undisturbed(self):
+        primary = self.stage.wait_server(lambda _: True, "a primary serves")
+        server = self.stage.postmaster(primary)
+        if self.stage.writer is None:
+            self.stage.begin_writing(options=("--pause-ms", 200))
+        yield
+        self.stage.wait_answer(now_ms(), WAIT_S)
+        self.assertEqual((self.stage.need_primary(), self.stage.postmaster(primary)),
+                         (primary, server))
+
+    def add(self, node):
+        self.stage.gaussha(self.stage.names[0], "add", node, *APPLY)
+        self.expect(*self.stage.names, node)
+
+    def assert_failover(self):
+        self.stage.wait_whole()
+        self.wait_status(self.stage.need_primary(), "nothing would be lost")
+        fault = self.stage.power_off()
+        self.stage.end_writing()
+        judged = self.stage.judge(fault)
+        self.assertEqual((judged["lost"], judged["violations"]), (0, []))
+
+    def assert_named(self, here, removed):
+        sentence = f"the server at {address(removed)} was removed or replaced"
+        self.wait_status(removed, TAKEN_OUT)
+        self.wait_status(here, sentence)
+        self.assertRegex(self.says(here, "check", "--local"), f"{sentence}.*pcs cluster destroy")
+        self.assertFalse(self.is_primary(removed))
+
+    def test_lost_nodes_return_after_new_ones_have_got_their_ids(self):
+        left, *lost = self.begin(hosts=5, members=3)
+        self.survive(left)
+        with self.undisturbed():
+            self.add("n4")
+            self.add("n5")
+            for node in lost:
+                self.lab.power_on(node)
+            for node in lost:
+                self.assert_named(left, node)
+        self.assert_failover()
+
+    def test_a_survivor_that_boots_last_prevails_and_becomes_a_pair(self):
+        left, *lost = self.begin(hosts=3, members=3)
+        self.survive(left)
+        database.sql(self.lab, left, "create table since_the_loss (n int)")
+        self.lab.power_off(left)
+        for node in lost:
+            self.lab.power_on(node)
+        self.stage.wait(lambda: any(map(self.is_primary, lost)), WAIT_S, "the lost nodes serve")
+        self.stage.begin_writing(options=("--pause-ms", 200))
+        self.stage.wait_answer(now_ms() + 15000, WAIT_S)    # beyond the margins of decide_left_out()
+        self.stage.drop_writer()
+        self.lab.power_on(left)
+        for node in lost:
+            self.assert_named(left, node)
+        self.lab.power_off(lost[1])
+        with self.undisturbed():
+            self.on(lost[0], "pcs", "cluster", "destroy")
+            self.stage.gaussha(lost[0], "prepare")
+            self.on(lost[0], "test", "-s", "/var/lib/gaussha/db.record.former")
+            self.add(lost[0])
+        self.assert_failover()
+        database.sql(self.lab, lost[0], "select * from since_the_loss")
+
+    def test_a_server_brings_the_record_of_another_cluster(self):
+        """It is not prepared again, which would set that record aside."""
+        def view(node):
+            return self.stage.keeper(node).get("view", {}).get("number", 0)
+        self.begin(hosts=4, members=2)
+        self.stage.gaussha("n3", "create", "n4", "n3", "--vip", "10.99.0.101/24", *TOLERATE, *APPLY)
+        while (before := view("n3")) < view("n1") + 6:
+            self.on("n4", "systemctl", "restart", "gausshad")
+            self.stage.wait(lambda: view("n3") > before, WAIT_S, "the other cluster has a new view")
+        self.on("n3", "pcs", "cluster", "destroy", "--all")
+        self.lab.power_off("n4")
+        self.on("n3", "rm", "-rf", database.DATADIR)
+        with self.undisturbed():
+            self.add("n3")
+        self.on("n3", "test", "-s", "/var/lib/gaussha/db.record.former")
+        self.assert_failover()
+
+    def test_a_node_is_replaced_and_another_is_removed(self):
+        primary, lost, removed = self.begin(hosts=4, members=3)
+        with self.undisturbed():
+            self.lab.power_off(lost)
+            self.stage.wait(lambda: f"OFFLINE: [ {lost} ]" in self.on(primary, "crm_mon", "-1"),
+                            WAIT_S, "the lost node is fenced")
+            self.stage.gaussha(primary, "replace", lost, "n4", "--addr", address("n4"), *APPLY)
+            self.lab.power_on(lost)
+            self.assert_named(primary, lost)
+            self.assert_one_change_at_a_time(primary, "n4", removed)
+            self.on(primary, "gaussha", "remove", removed, *APPLY)
+            self.expect(primary, "n4")
+        for words in (["status"], ["check", "--local"]):
+            said = self.says(removed, *words)
+            self.assertIn("this server belongs to no cluster", said)
+            self.assertNotIn(TAKEN_OUT, said)
+        self.assert_failover()
+
+    def assert_one_change_at_a_time(self, one, other, node):
+        undecided = self.lab.popen(one, "gaussha", "remove", node, "--apply", stdin=subprocess.PIPE)
+        self.assertNotEqual(undecided.stdout.readline(), "")
+        said = self.says(other, "remove", node, *APPLY)
+        undecided.communicate("no\n")
+        self.assertIn(f"runs on {one}: wait until it ends", said)
+
+    def test_the_survivor_of_a_pair_takes_the_other_node_back(self):
+        """That node keeps its id, and is not prepared again."""
+        left, lost = self.begin(hosts=2, members=2)
+        self.survive(left)
+        with self.undisturbed():
+            self.lab.cut(lost)
+            self.lab.power_on(lost)
+            self.on(lost, "sh", "-c", "pcs cluster destroy && systemctl stop gausshad")
+            self.lab.heal(lost)
+            self.add(lost)
+        self.on(lost, "test", "-s", "/var/lib/gaussha/db.record.former")
+        self.assert_failover()
