@@ -38,7 +38,7 @@ begin(void)
 		.is_complete = true,
 		.lease_ms = 6000,
 		.nechoes = 1,
-		.echoes = { { 10, 1000, 500 } } };
+		.echoes = { { 10, 0, 1000, 500 } } };
 }
 
 static void
