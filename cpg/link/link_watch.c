@@ -616,8 +616,9 @@ identify(const struct link_watch *watch, const struct link_message *message,
 }
 
 /* A keeper runs on after pcs cluster destroy, but without Corosync it does no
- * harm. A node's heartbeats with two epochs come from two servers. */
-static void
+ * harm. A node's heartbeats with two epochs come from two servers. Returns true
+ * for a new stranger. */
+static bool
 note_stranger(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
@@ -632,8 +633,9 @@ note_stranger(struct link_watch *watch, const struct link_message *message,
 		    watch->left_out_by == 0 &&
 		    (from->sender != SENDER_NODE ||
 			message->heartbeats[i].epoch < epoch))
-			strangers_note(&watch->strangers, &from->address,
+			return strangers_note(&watch->strangers, &from->address,
 			    message->sender, from->sender, now);
+	return false;
 }
 
 static void
@@ -641,18 +643,18 @@ handle_message(struct link_watch *watch, const struct link_message *message,
     struct origin *from, struct moment now)
 {
 	bool is_peer = identify(watch, message, from, now);
+	bool is_new = note_stranger(watch, message, from, now);
 
 	link_nonce_note_sender(
 	    &watch->freshness, message->sender, &message->numbers);
 	/* This node's own list may be outdated: read it again. */
-	if (!is_peer &&
-	    moment_between_ms(watch->corosync.read, now) > STRANGER_MS) {
+	if (!is_peer && (is_new || moment_between_ms(watch->corosync.read,
+				       now) > STRANGER_MS)) {
 		watch->corosync.read = MOMENT_UNSET;
 		if (!read_corosync(watch, now) || !watch->is_open)
 			return;
 		is_peer = identify(watch, message, from, now);
 	}
-	note_stranger(watch, message, from, now);
 	if (!is_peer) {
 		/* To a removed server, the nodes may look like copies. */
 		if (from->sender != SENDER_COPY ||

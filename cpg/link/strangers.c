@@ -65,21 +65,22 @@ index_of(const struct strangers *strangers, const struct address *address,
 	return i;
 }
 
-void
+bool
 strangers_note(struct strangers *strangers, const struct address *address,
     uint32_t node, enum sender_kind kind, struct moment now)
 {
 	unsigned i = index_of(strangers, address, now);
-	struct moment since = now;
+	bool is_new = i == STRANGERS_MAX;
+	struct moment since = is_new ? now : strangers->all[i].since;
 
-	if (i < STRANGERS_MAX)
-		since = strangers->all[i].since;
 	for (unsigned j = 0; i == STRANGERS_MAX && j < STRANGERS_MAX; j++)
 		if (!is_heard(&strangers->all[j], now))
 			i = j;
-	if (i < STRANGERS_MAX)
-		strangers->all[i] =
-		    (struct stranger){ *address, node, kind, since, now };
+	if (i == STRANGERS_MAX)
+		return false;
+	strangers->all[i] =
+	    (struct stranger){ *address, node, kind, since, now };
+	return is_new;
 }
 
 bool

@@ -48,7 +48,8 @@ struct strangers {
 	} all[STRANGERS_MAX];
 };
 
-void strangers_note(struct strangers *strangers, const struct address *address,
+/* Returns true if it has noted a new one. */
+bool strangers_note(struct strangers *strangers, const struct address *address,
     uint32_t node, enum sender_kind kind, struct moment now);
 
 /* True if a stranger at this address had been heard for some seconds at the

@@ -61,7 +61,9 @@ a_stranger_is_named_while_it_keeps_sending(void)
 		strangers_text(&strangers, &config, now, &why);
 		CHECK_STR(why.text, "");
 		now = moment_after(now, 1000);
-		strangers_note(&strangers, &address, 2, SENDER_COPY, now);
+		CHECK_EQ(
+		    strangers_note(&strangers, &address, 2, SENDER_COPY, now),
+		    i == 0);
 	}
 	strangers_text(&strangers, &config, now, &why);
 	CHECK_STR(why.text,
