@@ -334,6 +334,20 @@ check_settings(const struct examined_database *at)
 			report_hazard(at, &hazard);
 }
 
+static void
+check_defaults(const struct examined_database *at)
+{
+	struct hazard_advice advice;
+
+	for (unsigned i = 0;
+	     decide_hazard_next_advice(&at->database->settings, &i, &advice);)
+		findings_set_remedy(
+		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
+			"%s is not set: %s", advice.name, advice.drawback),
+		    "gaussha set %s=%s --db %s --apply   # then gaussha restart",
+		    advice.name, advice.value, at->of->name);
+}
+
 /* A primary keeps all WAL that it could not archive. */
 static void
 check_archive(const struct examined_database *at)
@@ -645,6 +659,7 @@ decide_check_database(
 	decide_check_server_files(&database->files, at.of->name,
 	    database->owner, at.of->datadir, findings);
 	check_settings(&at);
+	check_defaults(&at);
 	check_own_levels(&at);
 	check_loss(&at);
 	check_archive(&at);

@@ -102,7 +102,7 @@ check_replay(
 	    strcmp(facts->keeper.slow_replay, name) == 0)
 		suggest_setting(facts, i,
 		    findings_add(findings, SEVERITY_NOTE, name,
-			"a failover would first replay WAL for %ld s: recovery_time_target limits that by slowing the primary down (not in a server built with --enable-lite-mode)",
+			"a failover would first replay WAL for %ld s: recovery_time_target limits that by delaying commits, for seconds if replay stalls (not in a server built with --enable-lite-mode)",
 			facts->keeper.replay_ms / 1000),
 		    "recovery_time_target=10");
 }

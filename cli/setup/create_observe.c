@@ -31,6 +31,7 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/hazards.h"
+#include "gauss/files/hazards_observe.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/small_file.h"
@@ -380,6 +381,8 @@ observe_settings(struct create_facts *facts)
 {
 	struct server_settings settings;
 
+	hazards_observe(
+	    &facts->adopt.instance, "postgresql.conf", &facts->settings);
 	if (!server_settings_read(&facts->adopt.instance, &settings))
 		return;
 	facts->is_local = is_local(settings.listen_addresses);

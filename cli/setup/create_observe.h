@@ -14,6 +14,7 @@
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/cluster_steps.h"
 #include "gauss/decide_overwrite.h"
+#include "gauss/files/hazards.h"
 
 struct arguments;
 
@@ -86,6 +87,7 @@ struct create_facts {
 	/* This release can serve the database's pages to everybody. */
 	bool serves_pages;
 	enum create_data data;
+	struct hazard_facts settings; /* all zero without data */
 	struct create_directory directory;
 	struct create_peer peers[OPERANDS_MAX];
 	bool has_record; /* the keepers remember a primary of this resource */

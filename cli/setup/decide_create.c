@@ -730,6 +730,16 @@ plan_rules(
 }
 
 static void
+add_advised_settings(const struct create_facts *facts, struct plan *plan)
+{
+	struct hazard_advice advice;
+
+	for (unsigned i = 0;
+	     decide_hazard_next_advice(&facts->settings, &i, &advice);)
+		plan_step_add(plan, "-c %s=%s", advice.name, advice.value);
+}
+
+static void
 plan_settings(const struct create_facts *facts, struct plan *plan)
 {
 	char setting[64];
@@ -748,12 +758,26 @@ plan_settings(const struct create_facts *facts, struct plan *plan)
 			      : "remote_read_mode=non_authentication");
 	add_setting(plan, THREAD_POOL_ON);
 	add_setting(plan, WAL_SENDERS_FOR_ALL);
+	add_advised_settings(facts, plan);
 }
 
 /* An existing database keeps its other settings. */
 static void
-plan_missing_settings(const struct create_facts *facts, struct plan *plan)
+plan_missing_settings(
+    const struct create_facts *facts, const char *command, struct plan *plan)
 {
+	struct hazard_advice advice;
+	unsigned position = 0;
+
+	if (decide_hazard_next_advice(&facts->settings, &position, &advice)) {
+		begin_owner_step(facts, plan,
+		    "Standbys replay faster than with openGauss's defaults",
+		    command);
+		add_advised_settings(facts, plan);
+	}
+	/* For the others, the primary itself must restart. */
+	if (facts->data == CREATE_DATA_SERVES)
+		return;
 	if (facts->adopt.lacks_thread_pool) {
 		begin_owner_step(facts, plan,
 		    "Without the thread pool, openGauss does not always ask clients for a password",
@@ -792,8 +816,8 @@ plan_data(const struct create_facts *facts, struct plan *plan)
 		decide_directory_plan(facts, plan);
 	if (facts->adopt.is_new && facts->data != CREATE_DATA_SERVES)
 		plan_settings(facts, plan);
-	else if (facts->data != CREATE_DATA_SERVES)
-		plan_missing_settings(facts, plan);
+	else
+		plan_missing_settings(facts, command, plan);
 	if (!facts->names_peers) {
 		begin_owner_step(
 		    facts, plan, "Where the other nodes are", command);

@@ -31,6 +31,8 @@ struct row {
 	/* or a rule that needs other facts. It sets *why for a hazard. */
 	enum hazard_grade (*judge)(const struct subject *at, struct why *why);
 	const char *safe;
+	/* Better than the default, whose drawback is the reason. */
+	const char *advised;
 	/* The least shared memory for each kB of a size, or for each unit of
 	 * another number and each session. */
 	double shared_bytes;
@@ -417,6 +419,11 @@ static const struct row rows[] = {
 	    .may_differ = true },
 	{ "enable_dolphin_proto", .fallback = "off" },
 
+	/* This default delays a failover. The server reloads the setting, but its
+	 * page writers keep the old value until a restart. */
+	{ "standby_shared_buffers_fraction", .advised = "1", .reason =
+	    "a standby uses only 30% of shared_buffers, which slows its replay and can delay a failover" },
+
 	/* requirements.c looks for the files and addresses that these name. */
 	{ "ssl", .fallback = "off" },
 	{ "ssl_cert_file", .fallback = "server.crt" },
@@ -617,6 +624,22 @@ decide_hazard_next(const struct hazard_facts *facts, unsigned *position,
 		*ret_hazard = judge_row(facts, (*position)++);
 		if (ret_hazard->grade != HAZARD_NONE)
 			return true;
+	}
+	return false;
+}
+
+bool
+decide_hazard_next_advice(const struct hazard_facts *facts, unsigned *position,
+    struct hazard_advice *ret_advice)
+{
+	while (*position < NROWS) {
+		unsigned i = (*position)++;
+
+		if (rows[i].advised != NULL && !facts->values[i].is_set) {
+			*ret_advice = (struct hazard_advice){ rows[i].name,
+				rows[i].advised, rows[i].reason };
+			return true;
+		}
 	}
 	return false;
 }

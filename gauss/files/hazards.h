@@ -2,7 +2,8 @@
 /*
  * hazards.h - the table of openGauss's settings that can cost an acknowledged
  * commit, stop replication or prevent a start, although the server accepts them
- * when it reads its file. Pure; hazards_observe.h collects the facts.
+ * when it reads its file. It also has the defaults that delay a failover.
+ * Pure; hazards_observe.h collects the facts.
  *
  * doc/developers/settings.md says how the settings were chosen.
  */
@@ -55,6 +56,11 @@ struct hazard {
 	struct why what; /* "NAME is VALUE: REASON" */
 };
 
+struct hazard_advice {
+	const char *name, *value;
+	const char *drawback; /* of the default */
+};
+
 /* These two accept any letter case, and ignore a setting that the table lacks.
  */
 void hazards_assign(struct hazard_facts *facts, const char *name,
@@ -70,6 +76,11 @@ double hazards_number(const struct hazard_facts *facts, const char *name);
 /* Finds the next harmful value. *position is 0 for the first call. */
 bool decide_hazard_next(const struct hazard_facts *facts, unsigned *position,
     struct hazard *ret_hazard);
+
+/* Likewise, finds the next setting that has a better value than its default.
+ * Any value in the files is the site's choice, and gets no advice. */
+bool decide_hazard_next_advice(const struct hazard_facts *facts,
+    unsigned *position, struct hazard_advice *ret_advice);
 
 /* Returns false and sets *why if gaussha set refuses this on any cluster. The
  * name is in lower case. */

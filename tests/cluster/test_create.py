@@ -107,6 +107,7 @@ class Create(unittest.TestCase):
             said = self.checked(node)
             self.assertIn("\n0 faults", said)
             self.assertNotIn("the next failure may stop the service", said)
+            self.assertNotIn("standby_shared_buffers_fraction", said)
         self.assertIn(VIP, self.on("n1", "ip address"))
         self.assertIn("db: primary n1, term 1", self.on("n1", "gaussha status"))
 

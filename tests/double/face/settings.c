@@ -81,6 +81,7 @@ static const struct text_setting texts[] = {
 	{ "xlog_file_path", "", PGC_POSTMASTER, NULL },
 	{ "audit_file_remain_time", "90", PGC_SIGHUP, NULL },
 	{ "cstore_buffers", "16MB", PGC_POSTMASTER, NULL },
+	{ "standby_shared_buffers_fraction", "0.3", PGC_SIGHUP, NULL },
 	{ "max_process_memory", "2GB", PGC_POSTMASTER, NULL },
 };
 static const struct bool_setting bools[] = {

@@ -69,6 +69,8 @@ all_is_well(void)
 	};
 	bind_vip(cib);
 	database->is_fit = database->gs_ctl_runs = true;
+	hazards_assign(
+	    &database->settings, "standby_shared_buffers_fraction", "1", "");
 	strcpy(database->owner, "omm");
 	database->uid = 1000;
 	strcpy(database->listen_addresses, "*");
@@ -723,6 +725,10 @@ slots_and_slow_replay_get_advice(void)
 	facts.databases[0].loses_slots = true;
 	CHECK(finds(SEVERITY_NOTE, "db", "enable_slot_log is off",
 	    "enable_slot_log=on"));
+	all_is_well();
+	memset(&facts.databases[0].settings, 0, sizeof(struct hazard_facts));
+	CHECK(finds(SEVERITY_NOTE, "db", "only 30% of shared_buffers",
+	    "gaussha set standby_shared_buffers_fraction=1 --db db --apply   # then gaussha restart"));
 	all_is_well();
 	strcpy(facts.keeper.slow_replay, "db");
 	facts.keeper.replay_ms = 42000;

@@ -229,6 +229,8 @@ what_is_done_is_not_done_again(void)
 	facts.adopt.is_new = false;
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
+	hazards_assign(
+	    &facts.settings, "standby_shared_buffers_fraction", "1", "");
 	make_plan();
 	CHECK_EQ(find("pcs host") + find("pcs cluster s") + find("{ od") +
 		     find("gs_ctl"),
@@ -386,6 +388,33 @@ every_standby_gets_a_wal_sender(void)
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
 	CHECK(IS_EQ(count_faults(), 1) && is_said("too low for 9 nodes"));
+}
+
+static void
+standbys_get_all_buffers_unless_the_site_has_chosen(void)
+{
+	static const char reload[] =
+	    "gs_guc reload -D /data/db -c standby_shared_buffers_fraction=1";
+	static char line[PLAN_COMMAND_MAX];
+
+	begin(3);
+	make_plan();
+	CHECK(plan_format_step(
+	    &plan.steps[find("gs_guc set -D /data/db -c port=") - 1], line));
+	CHECK_HAS(line, " -c standby_shared_buffers_fraction=1");
+	facts.adopt.is_new = false;
+	facts.data = CREATE_DATA_STOPPED;
+	make_plan();
+	CHECK_GT(
+	    find("gs_guc set -D /data/db -c standby_shared_buffers_fraction=1"),
+	    0);
+	facts.data = CREATE_DATA_SERVES;
+	make_plan();
+	CHECK_GT(find(reload), 0);
+	hazards_assign(&facts.settings, "Standby_Shared_Buffers_Fraction",
+	    "0.3", "site.conf");
+	make_plan();
+	CHECK_EQ(find(reload), 0);
 }
 
 static void
@@ -969,6 +998,7 @@ CHECK_CASES(the_url_has_the_virtual_ip_or_all_nodes,
     an_interrupted_pair_gets_its_quorum_device_on_both_nodes,
     an_interrupted_address_gets_only_the_missing_steps,
     every_standby_gets_a_wal_sender,
+    standbys_get_all_buffers_unless_the_site_has_chosen,
     an_existing_database_is_not_opened_without_the_thread_pool,
     a_new_database_starts_after_all_nodes_have_the_rules,
     a_release_that_serves_pages_to_everybody_does_not,

@@ -172,6 +172,8 @@ a_change_answers_only_for_its_own_hazards(void)
 {
 	CHECK(may_change("fsync=off", "fsync=off\nshared_buffers=1GB"));
 	CHECK(may_change("fsync=off", "fsync=on"));
+	CHECK(may_change("standby_shared_buffers_fraction=1",
+	    "standby_shared_buffers_fraction=0.3"));
 	CHECK(!may_change("max_wal_senders=1", "max_wal_senders=2"));
 	CHECK(!may_change("full_page_writes=off",
 	    "full_page_writes=off\nenable_incremental_checkpoint=off"));
