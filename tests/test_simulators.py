@@ -10,7 +10,7 @@ from tests.harness.programs import succeeds
 pytestmark = pytest.mark.quick
 
 OPTIONS = {"sim": "--seed 1 --seconds 2", "votesim": "--seed 1 --seconds 2",
-           "electorsim": "--seed 1 --seconds 5", "losssim": "", "regionsim": "", "leasesim": ""}
+           "electorsim": "--seed 1 --seconds 5", "regionsim": "", "leasesim": ""}
 
 
 def passes(name, options):

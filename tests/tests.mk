@@ -8,7 +8,7 @@ CLIENTS := tests/chaos/client tests/writer
 $(foreach folder,$(CLIENTS),$(eval $(call archive,$(folder))))
 
 # The world of the simulator of whole keepers.
-KEEPERSIM := $(call objects,$(filter-out %/main.c %/seams.c,$(wildcard tests/keepersim/*.c)))
+KEEPERSIM := $(call objects,$(filter-out %/main.c %/seams.c tests/keepersim/stories%,$(wildcard tests/keepersim/*.c)))
 
 ## Unit tests.
 
@@ -110,11 +110,6 @@ $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 $(BUILD)/electorsim: $(ELECTORSIM:%.c=$(BUILD)/electors/%.o) tests/electorsim/seams.flags
 	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/electorsim/seams.flags $(filter %.o,$^) -o $@
 
-# A primary that commits alone, and a standby that may replace it by max_lag_bytes.
-LOSSSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/losssim/*.c))
-$(BUILD)/losssim: $(LOSSSIM) $(SHARED)
-	$(LINK)
-
 # Two regions, their link, and people who type commands in both.
 REGIONSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/regionsim/*.c))
 $(BUILD)/regionsim: $(REGIONSIM) $(SHARED)
@@ -126,8 +121,7 @@ $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 	$(LINK) -lcrypto
 
 # Whole keepers in virtual time.
-$(BUILD)/keepersim: $(call objects,tests/keepersim/main.c tests/keepersim/seams.c) $(KEEPERSIM) \
-    $(call archives,cli) $(SHARED)
+$(BUILD)/keepersim: $(call objects,$(wildcard tests/keepersim/*.c)) $(call archives,cli) $(SHARED)
 	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) -lxml2 -ldl $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.
@@ -202,7 +196,7 @@ UNIT_UNSANITIZED = $(patsubst %,$(BUILD)/%cases,$(dir $(shell grep -l __SANITIZE
 # The last release comes first, because its packaging uses only one core.
 check-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) WERROR=1 last-release all lab sanitized-programs \
-	    $(addprefix $(BUILD)/,sim votesim electorsim losssim regionsim leasesim keepersim keeper_double old-kernel later/gausshad) \
+	    $(addprefix $(BUILD)/,sim votesim electorsim regionsim leasesim keepersim keeper_double old-kernel later/gausshad) \
 	    $(UNIT_UNSANITIZED)
 sanitized-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) SAN=1 unit build-san/vip

@@ -43,6 +43,7 @@ fill_registration(const struct node *node, struct request_registration *of)
 	of->full = true;
 	of->ndatabases = node_set_count(node->cluster);
 	of->revive_s = config->revive_s;
+	of->max_lag_bytes = config->max_lag_bytes;
 	of->double_primary_s = 10;
 	of->wants_build = needs_build(node);
 	of->sync_least = is_member ? config->sync_least : node->sync_least;
@@ -256,6 +257,7 @@ step_promote(struct node *node)
 	    !server_is_primary(node)) {
 		resource->has_begun = true;
 		judge_grant(node, resource->answer.term);
+		loss_on_grant(node);
 		server_promote(node, resource->answer.term);
 	}
 	return 0;

@@ -36,6 +36,7 @@ corosync_lease_times(const struct node *node)
 		    node->conf.has_device ? all.sync_timeout_ms : 0,
 		.has_device_vote = node->conf.device_votes > 0,
 		.is_gateway_pair = node->conf.has_device &&
+				   !world.config.has_arbiter &&
 				   node_set_count(node->cluster) == 2 };
 
 	return tolerance_lease(&cluster);
@@ -193,7 +194,8 @@ post_tally(struct node *node, enum corosync_worker_kind kind)
 		    (struct tally_voter){ voter->id, 1 };
 	tally_count(&event.tally, &facts);
 	event.tally.times = corosync_lease_times(node);
-	event.tally.is_gateway = node->conf.has_device;
+	event.tally.is_gateway =
+	    node->conf.has_device && !world.config.has_arbiter;
 	event.verdict.ring = node->ring;
 	event.verdict.quorate = node->is_quorate;
 	EACH_IN (member, node->ring_nodes)
@@ -545,9 +547,22 @@ corosync_vote(struct node *node, struct ring ring, bool cast)
 	node->vote_ends_at = world.now + timers().device_timeout_ms;
 }
 
+/* An arbiter votes for a ring of all nodes that it reaches. */
+static bool
+has_arbiters_vote(const struct node *node)
+{
+	EACH_IN (other, node->cluster)
+		if (node_runs(other) && other->side == 0 &&
+		    (node->ring_nodes & other->bit) == 0)
+			return false;
+	return node->side == 0;
+}
+
 static void
 step_votes(struct node *node)
 {
+	if (world.config.has_arbiter)
+		corosync_vote(node, node->ring, has_arbiters_vote(node));
 	if (node->vote_ends_at <= world.now ||
 	    (node->awaits_vote &&
 		world.now - node->ring_at >= timers().sync_timeout_ms)) {

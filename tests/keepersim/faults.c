@@ -8,6 +8,8 @@
 #define FAULTS_MS    45000
 #define HEAL_MS      180000 /* the longest timeouts of Pacemaker, in a row */
 
+#define LOSSY_SEEDS 900000 /* higher seeds allow losses */
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static struct node *
@@ -38,8 +40,8 @@ faults_command(
 	       ret_answer->kind == ANSWER_DONE;
 }
 
-static bool
-order_region(struct node *node, enum request_region action)
+bool
+faults_order_region(struct node *node, enum request_region action)
 {
 	struct request request = { .kind = REQUEST_REGION, .action = action };
 	struct answer answer;
@@ -192,6 +194,29 @@ switch_over(struct node *node)
 	(void)faults_command(node, &request, &answer);
 }
 
+/* An administrator forces a promotion only while no primary runs. */
+static void
+force_promotion(struct node *node)
+{
+	struct node *heir = any_node();
+
+	delay_stream(heir);
+	world_pass(world_between(0, 4000));
+	node_power_off(node, world_between(8000, 20000));
+	world_pass(world_between(3000, 7000));
+	if (judge_primary() == NULL)
+		(void)loss_force(heir);
+}
+
+static void
+cut_power_after_lag(struct node *node)
+{
+	EACH_NODE (other)
+		delay_stream(other);
+	world_pass(world_between(0, 4000));
+	node_power_off(node, world_between(8000, 20000));
+}
+
 /* The keepers must be safe whatever Pacemaker does. */
 
 static void
@@ -269,7 +294,7 @@ switch_region(struct node *node)
 	if (world_one_in(2))
 		EACH_IN (other, ~node->cluster)
 			delay_stream(other);
-	(void)order_region(node, REQUEST_REGION_SWITCH);
+	(void)faults_order_region(node, REQUEST_REGION_SWITCH);
 }
 
 /* An administrator takes over only when the other region is off. */
@@ -285,7 +310,7 @@ take_over(struct node *node)
 		EACH_IN (other, node->cluster)
 			if (other->is_on)
 				return;
-		if (order_region(heir, REQUEST_REGION_TAKEOVER)) {
+		if (faults_order_region(heir, REQUEST_REGION_TAKEOVER)) {
 			world.taking_over = heir->cluster;
 			return;
 		}
@@ -306,7 +331,7 @@ order_to_follow(void)
 		if (node_keeper_responds(node) &&
 		    node->keeper.databases.n > 0 &&
 		    (stance == REGION_LEADS || stance == REGION_HELD) &&
-		    order_region(node, REQUEST_REGION_FOLLOW))
+		    faults_order_region(node, REQUEST_REGION_FOLLOW))
 			return;
 	}
 }
@@ -351,6 +376,11 @@ static const struct fault faults[] = {
 	FAULT(replace_disks),
 	FAULT(start_address_anyhow),
 	FAULT(fence_anyhow),
+};
+
+static const struct fault lossy_faults[] = {
+	FAULT(force_promotion),
+	FAULT(cut_power_after_lag),
 };
 
 static const struct fault device_faults[] = {
@@ -513,7 +543,7 @@ help_as_administrator(void)
 	if (world.knows_regions && of_north.stance == REGION_LEADS &&
 	    of_south.stance == REGION_LEADS && of_north.turn != of_south.turn &&
 	    world.now - world.last_commit.at > 60000 &&
-	    order_region(later, REQUEST_REGION_TAKEOVER))
+	    faults_order_region(later, REQUEST_REGION_TAKEOVER))
 		world.taking_over = later->cluster;
 }
 
@@ -556,6 +586,8 @@ faults_run(int64_t ms)
 	     world.now < end && world.violation == NULL;) {
 		if (world.knows_regions && world_one_in(2))
 			cause_one_of(region_faults, COUNT(region_faults));
+		else if (world.config.max_lag_bytes != 0 && world_one_in(4))
+			cause_one_of(lossy_faults, COUNT(lossy_faults));
 		else if (any_node()->conf.has_device && world_one_in(4))
 			cause_one_of(device_faults, COUNT(device_faults));
 		else
@@ -615,6 +647,11 @@ choose_config(uint64_t seed)
 	}
 	config.revive_s = world_one_in(5) ? 10 : 0;
 	config.promote_s = world_one_in(3) ? 5 : 42;
+	if (faults_kind(seed) == HISTORY_FAULTS && seed > LOSSY_SEEDS) {
+		config.max_lag_bytes = SIM_LAG_BYTES;
+		if (world_one_in(2))
+			config.sync_standbys = config.sync_least = 0;
+	}
 	return config;
 }
 

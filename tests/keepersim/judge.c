@@ -83,6 +83,7 @@ judge_commit(const struct node *node, uint64_t end)
 	world.last_commit.term = server->term;
 	world.last_commit.end = end;
 	world.last_commit.at = world.now;
+	loss_on_commit();
 }
 
 static bool
@@ -130,6 +131,7 @@ judge_promotion(const struct node *node)
 		world.last_commit.run = 0;
 		world.last_commit.term = term;
 	}
+	loss_on_promotion(node);
 	/* A promotion with an outdated grant is harmless: it is undone. */
 	if (term > world.last_commit.term && !has_last_commit(node))
 		judge_violation(
@@ -239,6 +241,7 @@ judge_step(void)
 	unsigned holders = 0;
 
 	EACH_NODE (node) {
+		loss_on_step(node);
 		check_lease(node);
 		check_deadlines(node);
 		if (!world_has_member(node))

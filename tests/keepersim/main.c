@@ -5,58 +5,101 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/keepersim/seams.h"
-#include "tests/keepersim/world.h"
+#include "tests/keepersim/stories.h"
 
-#define USAGE                                                                  \
-	"usage: keepersim FIRST LAST   runs the histories with these seeds\n"  \
-	"       keepersim SEED         prints one history\n"                   \
-	"       keepersim omissions    leaves out each rule, and must find a fault\n"
+#define USAGE                                                                         \
+	"usage: keepersim FIRST LAST   runs the histories with these seeds\n"         \
+	"       keepersim SEED         prints one history\n"                          \
+	"       keepersim omissions    leaves out each rule, and must find a fault\n" \
+	"       keepersim omissions TEXT  does so for the rules with this text\n"
 
-#define SEARCHED_MAX 5000
+#define SEEDS_MAX 20 /* for a story that depends on a race */
 
 static const struct {
 	const char *rule;
 	enum omission omission;
-	enum history_kind kind;
 	const char *invariants; /* of which one must be violated */
-	uint64_t first_seed;    /* one that has found it, to save time */
+	void (*story)(void);
 } omissions[] = {
-	{ "a candidate has the newest WAL", OMIT_NEWEST_WAL, HISTORY_FAULTS,
-	    "S1 S3", 7 },
-	{ "enough standbys have refused", OMIT_WITNESSES, HISTORY_FAULTS,
-	    "S1 S3", 7 },
+	{ "a candidate has the newest WAL", OMIT_NEWEST_WAL, "S1 S3",
+	    story_lagging_standby },
+	{ "enough standbys have refused", OMIT_WITNESSES, "S1 S3",
+	    story_mute_witness },
 	{ "only a primary that ran alone has its commits", OMIT_OWNER_ONLY,
-	    HISTORY_FAULTS, "S1 S3", 32 },
-	{ "a new rule waits for the barrier", OMIT_BARRIER, HISTORY_FAULTS,
-	    "S1 S3", 344 },
+	    "S1 S3", story_large_lag },
+	{ "a new rule waits for the barrier", OMIT_BARRIER, "S1 S3",
+	    story_lagging_substitute },
 
-	{ "a grant is on the disks", OMIT_STORING, HISTORY_FAULTS, "S3", 2 },
-	{ "the others wait for the end of a lease", OMIT_LEASE_WAIT,
-	    HISTORY_FAULTS, "S4 S5", 3 },
-	{ "a primary is killed at the end of its lease", OMIT_LEASE_END,
-	    HISTORY_FAULTS, "S5", 417 },
-	{ "a watchdog guards the keeper", OMIT_WATCHDOG, HISTORY_FAULTS,
-	    "S4 S5", 23 },
-	{ "a fencing waits until all has stopped", OMIT_FENCE_PROOF,
-	    HISTORY_FAULTS, "S5", 8 },
-	{ "an address waits for its last holder", OMIT_ADDRESS_HOLDER,
-	    HISTORY_FAULTS, "S4", 19 },
-	{ "a promotion can be stopped", OMIT_DEADLINE, HISTORY_FAULTS, "S6",
-	    484 },
-	{ "a primary has a permanent score", OMIT_PERMANENT_SCORE,
-	    HISTORY_HARMLESS, "S7", 1 },
-	{ "direct messages renew a lease", OMIT_DIRECT_MESSAGES,
-	    HISTORY_HARMLESS, "S7", 71 },
-	{ "a refusal ends", OMIT_FOLLOWING, HISTORY_FAULTS, "S8", 2 },
+	{ "a grant is on the disks", OMIT_STORING, "S3", story_failover },
+	{ "the others wait for the end of a lease", OMIT_LEASE_WAIT, "S4 S5",
+	    story_dead_keeper },
+	{ "a primary is killed at the end of its lease", OMIT_LEASE_END, "S5",
+	    story_isolated_soft_primary },
+	{ "a watchdog guards the keeper", OMIT_WATCHDOG, "S4 S5",
+	    story_dead_keeper },
+	{ "a fencing waits until all has stopped", OMIT_FENCE_PROOF, "S5",
+	    story_fenced_primary },
+	{ "an address waits for its last holder", OMIT_ADDRESS_HOLDER, "S4",
+	    story_second_address },
+	{ "a promotion can be stopped", OMIT_DEADLINE, "S6",
+	    story_endless_promotion },
+	{ "a primary has a permanent score", OMIT_PERMANENT_SCORE, "S7",
+	    story_lost_attributes },
+	{ "direct messages renew a lease", OMIT_DIRECT_MESSAGES, "S7",
+	    story_two_lost_standbys },
+	{ "a refusal ends", OMIT_FOLLOWING, "S8", story_failover },
 	{ "a region that follows does not promote", OMIT_REGION_GATE,
-	    HISTORY_REGIONS, "S1 S2 S3", 10 },
+	    "S1 S2 S3", story_regions_apart },
 	{ "a region that returns asks the other", OMIT_REGION_CONFIRMATION,
-	    HISTORY_REGIONS, "S2", 70 },
-	{ "a switch waits for the last WAL", OMIT_REGION_WAL, HISTORY_REGIONS,
-	    "S1 S3", 50 },
-	{ "a replaced region keeps a copy", OMIT_REGION_COPY, HISTORY_REGIONS,
-	    "S1", 10 },
+	    "S2", story_region_returns },
+	{ "a switch waits for the last WAL", OMIT_REGION_WAL, "S1 S3",
+	    story_switch_to_lagging_region },
+	{ "a replaced region keeps a copy", OMIT_REGION_COPY, "S1",
+	    story_region_returns },
+	{ "a later turn confirms no region", OMIT_REGION_TURN_HEARD, "S2",
+	    story_region_returns },
+	{ "a pending takeover confirms no region", OMIT_REGION_INTENT, "S2",
+	    story_region_returns_during_takeover },
+	{ "a region stops at a later turn", OMIT_REGION_REPLACEMENT, "S2",
+	    story_region_wrongly_declared_lost },
+	{ "a region that leads confirms no other", OMIT_REGION_CONTEST, "S2 S3",
+	    story_two_takeovers },
+	{ "a primary stops only for another primary", OMIT_REGION_PRIMARY, "S7",
+	    story_two_takeovers },
+	{ "the region that serves gets the later turn", OMIT_REGION_NEW_TURN,
+	    "S8", story_two_takeovers },
+	{ "each region has its own turns", OMIT_REGION_SIDES, "S3",
+	    story_two_takeovers },
+	{ "a region without a primary loses its confirmation",
+	    OMIT_REGION_DOUBT, "S3 S7", story_stalled_takeover },
+	{ "a turn that is far ahead is ignored", OMIT_REGION_LIMIT, "S8",
+	    story_false_turn },
+	{ "only a node with its WAL accepts an offer", OMIT_REGION_OFFER, "S3",
+	    story_offer_to_lost_leader },
+	{ "max_lag_bytes allows a takeover", OMIT_LOSS_TAKEOVER, "S8",
+	    story_small_lag },
+	{ "the lost bytes are limited", OMIT_LOSS_BYTES, "S3",
+	    story_large_lag },
+	{ "the lost time is limited", OMIT_LOSS_TIME, "S3",
+	    story_old_position },
+	{ "a position is older than its report", OMIT_LOSS_AGE, "S1",
+	    story_old_position },
+	{ "a takeover with loss waits for the lease", OMIT_LOSS_LEASE, "S1 S2",
+	    story_lone_primary_without_keeper },
+	{ "a takeover with loss needs a watchdog", OMIT_LOSS_WATCHDOG, "S1 S2",
+	    story_soft_primary_without_keeper },
+	{ "a pause voids the last report", OMIT_LOSS_PAUSE, "S1 S2",
+	    story_paused_primary_without_keeper },
+	{ "a lent vote may have renewed the lease", OMIT_LOSS_LENT_VOTE,
+	    "S1 S2", story_lent_vote },
+	{ "a lag is measured within one term", OMIT_LOSS_TERM, "S1",
+	    story_standby_of_other_term },
+	{ "only data that has streamed has a lag", OMIT_LOSS_FOLLOWERS, "S1",
+	    story_standby_with_other_data },
+	{ "a pair's limit ends the lease", OMIT_PAIR_LIMIT, "S4 S5",
+	    story_pair_isolates_primary },
+	{ "evidence extends a pair's limit", OMIT_PAIR_COVER, "S7",
+	    story_pair_loses_standby },
 };
 
 static int
@@ -86,39 +129,68 @@ run_histories(uint64_t first, uint64_t last)
 	return close_with(last - first + 1 - nfailed, nfailed);
 }
 
+/* The story must not fail if no rule is left out. */
+static bool
+is_sound(size_t i, uint64_t seed)
+{
+	static void (*last_story)(void);
+	static uint64_t last_seed;
+	const char *violation;
+
+	if (omissions[i].story == last_story && seed == last_seed)
+		return true;
+	violation = story_tell(omissions[i].story, OMIT_NOTHING, seed);
+	if (violation != NULL) {
+		printf("FAILED with \"%s\": seed %" PRIu64 ", %s\n",
+		    omissions[i].rule, seed, violation);
+		return false;
+	}
+	last_story = omissions[i].story;
+	last_seed = seed;
+	return true;
+}
+
 static bool
 finds_omission(size_t i)
 {
-	seams_omission = omissions[i].omission;
-	for (uint64_t n = 0; n < SEARCHED_MAX; n++) {
-		uint64_t seed = omissions[i].first_seed + n;
-		const char *violation = faults_kind(seed) == omissions[i].kind
-					    ? faults_run_history(seed)
-					    : NULL;
+	const char *only = getenv("SEED"), *violation = NULL;
+	uint64_t seed = only == NULL ? 1 : strtoull(only, NULL, 10);
+
+	for (int n = only == NULL ? SEEDS_MAX : 1; n > 0; n--, seed++) {
 		char invariant[3] = "";
 
+		violation =
+		    story_tell(omissions[i].story, omissions[i].omission, seed);
 		if (violation == NULL)
 			continue;
 		memcpy(invariant, violation, 2);
 		if (strstr(omissions[i].invariants, invariant) == NULL)
 			continue;
+		if (!is_sound(i, seed))
+			return false;
 		printf("ok without \"%s\": seed %" PRIu64 ", %s\n",
 		    omissions[i].rule, seed, violation);
 		return true;
 	}
-	printf(
-	    "FAILED without \"%s\": no fault was found\n", omissions[i].rule);
+	printf("FAILED without \"%s\": %s\n", omissions[i].rule,
+	    violation == NULL ? "no fault was found" : violation);
 	return false;
 }
 
 static int
-run_omissions(void)
+run_omissions(const char *text)
 {
-	size_t n = sizeof(omissions) / sizeof(omissions[0]), nfound = 0;
+	size_t n = 0, nfound = 0;
 
-	for (size_t i = 0; i < n; i++)
-		nfound += finds_omission(i);
-	return close_with(nfound, n - nfound);
+	for (size_t i = 0; i < sizeof(omissions) / sizeof(omissions[0]); i++)
+		if (strstr(omissions[i].rule, text) != NULL) {
+			n++;
+			nfound += finds_omission(i);
+		}
+	if (n > 0)
+		return close_with(nfound, n - nfound);
+	fprintf(stderr, "no rule contains \"%s\"\n", text);
+	return 2;
 }
 
 static bool
@@ -137,8 +209,8 @@ main(int argc, char **argv)
 	uint64_t first, last;
 
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	if (argc == 2 && strcmp(argv[1], "omissions") == 0)
-		return run_omissions();
+	if ((argc == 2 || argc == 3) && strcmp(argv[1], "omissions") == 0)
+		return run_omissions(argc == 3 ? argv[2] : "");
 	if (argc < 2 || argc > 3 || !parse_seed(argv[1], &first) ||
 	    !parse_seed(argv[argc - 1], &last) || last < first) {
 		fprintf(stderr, USAGE);

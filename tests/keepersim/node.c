@@ -485,7 +485,8 @@ node_advance(struct node *node)
 		node_wake(node, node->stalled_until);
 		return;
 	}
-	device_advance(node);
+	if (!world.config.has_arbiter)
+		device_advance(node);
 	links_advance(node);
 	if (!node->is_on)
 		return;

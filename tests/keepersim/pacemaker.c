@@ -49,6 +49,7 @@ pacemaker_on_result(struct node *node, enum action action, bool ok)
 	case ACTION_PROMOTE:
 		resource->is_promoted = true;
 		resource->must_demote = !ok;
+		loss_on_result(node, ok);
 		break;
 	case ACTION_DEMOTE:
 		resource->is_promoted = resource->must_demote = false;
@@ -323,7 +324,7 @@ pacemaker_step(void)
 		if (node->is_on)
 			agents_step(node);
 		members = members_of(node);
-		if (members != 0)
+		if (members != 0 && (world.unscheduled & node->bit) == 0)
 			run_scheduler(node, members);
 	}
 }

@@ -19,6 +19,8 @@ SEAM(struct promotion_verdict, decide_promotion,
 		verdict.veto == PROMOTION_TOO_FEW) ||
 	    (seams_omission == OMIT_REGION_GATE &&
 		verdict.veto == PROMOTION_OTHER_REGION) ||
+	    (seams_omission == OMIT_REGION_OFFER &&
+		verdict.veto == PROMOTION_LACKS_OFFER) ||
 	    (seams_omission == OMIT_OWNER_ONLY &&
 		verdict.veto == PROMOTION_OWNER_ONLY))
 		return (struct promotion_verdict){ .veto = PROMOTION_SAFE };
@@ -152,4 +154,132 @@ SEAM(unsigned, link_service_seconds_against,
 	return seams_omission == OMIT_REMOVING_PRIMARY
 		   ? link_service_seconds(time, now)
 		   : __real_link_service_seconds_against(time, facts, now);
+}
+
+SEAM(bool, decide_region_confirms, (const struct region_facts *facts))
+{
+	struct region_facts changed = *facts;
+
+	if (seams_omission == OMIT_REGION_TURN_HEARD)
+		return facts->is_reporting;
+	if (seams_omission == OMIT_REGION_INTENT)
+		changed.other_is_taking_over = false;
+	if (seams_omission == OMIT_REGION_CONTEST)
+		changed.other.stance = REGION_FOLLOWS;
+	return __real_decide_region_confirms(&changed);
+}
+
+/* A region that stops at a later turn would hide a false confirmation. */
+SEAM(struct region, decide_region_next, (const struct region_facts *facts))
+{
+	struct region_facts changed = *facts;
+
+	if (facts->own.stance == REGION_LEADS &&
+	    (seams_omission == OMIT_REGION_REPLACEMENT ||
+		seams_omission == OMIT_REGION_TURN_HEARD))
+		return facts->own;
+	if (seams_omission == OMIT_REGION_PRIMARY)
+		changed.has_primary = changed.other_is_unconfirmed = false;
+	if (seams_omission == OMIT_REGION_LIMIT &&
+	    decide_region_is_far_ahead(facts))
+		changed.own.turn = facts->other.turn - 1;
+	return __real_decide_region_next(&changed);
+}
+
+SEAM(bool, decide_region_doubts, (const struct region_facts *facts))
+{
+	return seams_omission != OMIT_REGION_DOUBT &&
+	       __real_decide_region_doubts(facts);
+}
+
+SEAM(bool, decide_region_renews, (const struct region_facts *facts))
+{
+	return seams_omission != OMIT_REGION_NEW_TURN &&
+	       __real_decide_region_renews(facts);
+}
+
+SEAM(uint64_t, decide_region_forced_turn,
+    (const struct region_facts *facts, uint64_t term))
+{
+	struct region_facts changed = *facts;
+
+	if (seams_omission == OMIT_REGION_SIDES)
+		changed.side = 0;
+	return __real_decide_region_forced_turn(&changed, term);
+}
+
+SEAM(enum loss_verdict, decide_loss,
+    (const struct loss_facts *facts, const struct member *owner,
+	const struct candidate *asking, struct loss *ret_loss))
+{
+	struct loss_facts changed = *facts;
+	struct candidate candidate = *asking;
+
+	changed.is_ended |= seams_omission == OMIT_LOSS_LEASE;
+	changed.last.is_guarded |= seams_omission == OMIT_LOSS_WATCHDOG;
+	if (seams_omission == OMIT_LOSS_TAKEOVER)
+		candidate.max_lag_bytes = 0;
+	if (seams_omission == OMIT_LOSS_BYTES)
+		candidate.max_lag_bytes = UINT32_MAX;
+	if (seams_omission == OMIT_LOSS_TIME)
+		changed.most_ms = INT64_MAX;
+	if (seams_omission == OMIT_LOSS_TERM)
+		changed.last.position.term = asking->position.term;
+	if (seams_omission == OMIT_LOSS_FOLLOWERS) {
+		changed.last.nfollowers = 1;
+		changed.last.followers[0] = asking->data;
+	}
+	return __real_decide_loss(&changed, owner, &candidate, ret_loss);
+}
+
+SEAM(void, loss_limit_report,
+    (const struct database *database, struct moment now, struct report *report))
+{
+	__real_loss_limit_report(database, now, report);
+	if (seams_omission == OMIT_LOSS_AGE && report->lsn_age_ms != 0)
+		report->lsn_age_ms = 1;
+}
+
+SEAM(void, loss_limit_tick, (struct database * database, struct moment now))
+{
+	static struct record record;
+
+	if (seams_omission != OMIT_LOSS_PAUSE ||
+	    !view_last_record(&database->view)->paused) {
+		__real_loss_limit_tick(database, now);
+		return;
+	}
+	record = *view_last_record(&database->view);
+	record.paused = false;
+	loss_watch_on_view(&database->loss_watch, &record,
+	    view_is_active(&database->view) ? LOSS_VIEW_ACTIVE : LOSS_VIEW_NONE,
+	    now);
+}
+
+SEAM(void, loss_limit_facts,
+    (const struct database *database, struct moment now,
+	struct loss_facts *ret_facts))
+{
+	const struct lease *lease = node_lease_lease(database->keeper);
+	struct loss_watch watch = database->loss_watch;
+
+	__real_loss_limit_facts(database, now, ret_facts);
+	if (seams_omission != OMIT_LOSS_LENT_VOTE || !watch.was_lent)
+		return;
+	watch.was_lent = false;
+	loss_watch_facts(&watch, lease->times.wait_ms,
+	    lease_over(lease, watch.last.owner.node), now, ret_facts);
+}
+
+SEAM(void, lease_pair_on_evidence,
+    (struct lease * lease, const struct lease_evidence *evidence,
+	struct moment now))
+{
+	struct lease_evidence changed = *evidence;
+
+	if (seams_omission == OMIT_PAIR_COVER)
+		changed.covered = MOMENT_UNSET;
+	if (seams_omission == OMIT_PAIR_LIMIT)
+		lease->pair.covered = now;
+	__real_lease_pair_on_evidence(lease, &changed, now);
 }

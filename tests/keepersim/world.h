@@ -150,6 +150,8 @@ struct resource {
 	struct answer answer; /* the keeper's last one */
 };
 
+#define SIM_LAG_BYTES 8000 /* the WAL of 2.5 s */
+
 #define CONTROLLER_PID INT32_MAX
 
 #define SCORE_UNSET (-2)
@@ -278,6 +280,13 @@ struct node {
 	/* The parameters that it had when it left the cluster. */
 	unsigned sync_standbys, sync_least;
 
+	/* For loss.c: the order, the grant, and the primary's last report. */
+	int64_t forced_until;
+	bool is_forced, has_stated_loss;
+	struct loss stated_loss;
+	struct moment report_read_at;
+	int64_t up_to_date_at, report_delay_ms;
+
 	/* For the judge. */
 	bool has_void_records, was_in_lost_majority;
 	int64_t unheard_at; /* when it last could hear no member */
@@ -291,6 +300,8 @@ struct sim_config {
 	bool has_regions; /* half of the nodes are a second region */
 	bool has_watchdog, has_fencing;
 	bool ignores_quorum; /* Pacemaker acts in a minority, too */
+	bool has_arbiter;    /* the quorum device is a third host on side 0 */
+	uint32_t max_lag_bytes;
 	unsigned tolerance_s;
 	unsigned sync_standbys, sync_least;
 	unsigned promote_s; /* the time that the agent allows */
@@ -308,6 +319,7 @@ struct world {
 	struct sim_config config;
 	int64_t now;
 	bool is_traced;
+	unsigned unscheduled; /* nodes on which Pacemaker's scheduler rests */
 	pid_t last_pid;
 	unsigned last_run;
 	bool knows_regions;       /* the resources have the parameter */
@@ -320,6 +332,7 @@ struct world {
 	/* The judge's. */
 	const char *violation;
 	int64_t violated_at;
+	unsigned ncommits;
 	struct commit last_commit;
 	struct commit given_up; /* the last one before a takeover */
 	unsigned taking_over;   /* the region in which one was ordered */
@@ -543,6 +556,16 @@ bool commands_survive(struct node *self);
 void changes_on_removal(struct node *node);
 void changes_run_history(const struct sim_config *config, uint64_t seed);
 
+/* loss.c: the commits that a promotion may lose. */
+
+/* Orders a forced promotion.  Returns false if that is refused. */
+bool loss_force(struct node *node);
+void loss_on_commit(void);
+void loss_on_step(struct node *node);
+void loss_on_grant(struct node *node);
+void loss_on_promotion(const struct node *node);
+void loss_on_result(struct node *node, bool ok);
+
 /* faults.c: faults, commands and random histories. */
 
 /* world_begin(), until the cluster is whole. */
@@ -551,6 +574,7 @@ void faults_run(int64_t ms);
 void faults_heal(void);
 /* With the help of an administrator.  A failure violates S8. */
 bool faults_await_whole(void);
+bool faults_order_region(struct node *node, enum request_region action);
 /* Sends a request about the database, as a command would. */
 bool faults_command(
     struct node *node, struct request *request, struct answer *ret_answer);

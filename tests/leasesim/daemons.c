@@ -142,9 +142,8 @@ ask_directly(struct node *node)
 	struct keeper *keeper = &node->keeper;
 	struct lease_question question;
 
-	if (omits(OMIT_DIRECT) || node->is_split ||
-	    !lease_direct_ask(
-		&keeper->lease, keeper->group.ring.seq, world.now, &question))
+	if (node->is_split || !lease_direct_ask(&keeper->lease,
+				  keeper->group.ring.seq, world.now, &question))
 		return;
 	EACH_NODE (other) {
 		struct lease_reply reply = { node->id, question.epoch,
@@ -237,8 +236,6 @@ keeper_step(struct node *node)
 	while ((delivery = world_receive(node)) != NULL)
 		receive(node, *delivery);
 	count_votes(node);
-	if (omits(OMIT_LIMIT))
-		lease->pair.covered = world.now;
 	if (omits(OMIT_REPETITION))
 		lease->pair.limit_ms = lease->pair.offered_ms;
 	qdevice_state_on_lease(&keeper->qdevice, lease);
@@ -297,8 +294,6 @@ ask_keeper(struct node *node)
 		.may_act =
 		    node->device.verdict.cast && node->device.verdict.may_act };
 
-	if (omits(OMIT_COVER))
-		evidence.covered.ms = 0;
 	if (omits(OMIT_QUIET))
 		evidence.quiet.ms = 1;
 	if (omits(OMIT_CONTINUITY))

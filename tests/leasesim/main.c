@@ -97,7 +97,7 @@ static const struct story {
 	{ "a standby of 0.5.0 is lost", "23", SURVIVES, .steps = {
 	  { DOWNGRADE, 2, 2000 }, { POWER_OFF, 2, 0 } } },
 	{ "a standby is lost", "235", SURVIVES, { { POWER_OFF, 2, 0 } },
-	  OMIT_COVER, 2600 },
+	  OMIT_NOTHING, 2600 },
 	{ "a standby is isolated and returns", "23", SURVIVES, .steps = {
 	  { ISOLATE, 2, SETTLE }, { LOSE_GATEWAY, 1, ANY }, { HEAL, 2, 0 } } },
 	{ "a standby's Corosync hangs", "23", SURVIVES, .steps = {
@@ -105,13 +105,13 @@ static const struct story {
 	{ "a standby is heard only through the gateway", "2", SURVIVES,
 	  .steps = { { SPLIT, 2, 0 } } },
 	{ "two standbys are lost in turn", "5", SURVIVES, {
-	  { POWER_OFF, 2, ANY }, { POWER_OFF, 3, 0 } }, OMIT_DIRECT, 0 },
+	  { POWER_OFF, 2, ANY }, { POWER_OFF, 3, 0 } }, OMIT_NOTHING, 0 },
 	{ "the primary is lost", "35", REPLACED, { { POWER_OFF, 1, 0 } },
 	  OMIT_NOTHING, 2400 },
 	{ "the primary of a pair is lost", "2", REPLACED,
 	  { { POWER_OFF, 1, 0 } }, OMIT_NOTHING, 2700 },
 	{ "the primary of a pair is isolated", "2", REPLACED,
-	  { { ISOLATE, 1, 0 } }, OMIT_LIMIT, 2700 },
+	  { { ISOLATE, 1, 0 } }, OMIT_NOTHING, 2700 },
 	{ "the primary's keeper hangs", "23", REPLACED, .steps = {
 	  { HANG_KEEPER, 1, 0 } } },
 	{ "the primary's Corosync hangs", "23", REPLACED,

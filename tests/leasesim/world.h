@@ -26,12 +26,9 @@ enum omission {
 	OMIT_HANDOVER,     /* a restarted keeper knows its longest promise */
 	OMIT_STARVING,     /* the watchdog is fed only within the lease */
 	OMIT_OLD_TIMEOUT,  /* so a lower T must not set its timeout either */
-	OMIT_DIRECT,       /* renewal outside the ring */
-	OMIT_LIMIT,        /* a pair's limit ends the lease */
-	OMIT_CONTINUITY,   /* it also ends the continuity */
+	OMIT_CONTINUITY,   /* a pair's limit ends the continuity */
 	OMIT_QUEUED, /* a message from before a freeze does not renew that */
 	OMIT_REPETITION,  /* a longer limit binds only when it is repeated */
-	OMIT_COVER,       /* evidence extends the limit */
 	OMIT_REPORT,      /* a node that is heard must say that it hears */
 	OMIT_FORMER_RING, /* no yield to a node without a new ring */
 	OMIT_PINGS,       /* a host that only answers pings covers too */

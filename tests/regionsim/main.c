@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * regionsim [WALKS] - searches for two regions that write, and for commits that
- * a switch or a rebuild loses. Each rule is left out once, and the search must
- * then find the fault.
+ * a switch or a rebuild loses. The rules that keepersim lacks are left out
+ * in turn, and the search must then find the fault.
  */
 #include <stdbool.h>
 #include <stdio.h>
@@ -21,27 +21,12 @@ static const struct {
 	enum ending expected;
 } cases[] = {
 	{ "all rules", NOTHING, SOUND },
-	{ "without the gate", THE_GATE, TWO_WRITERS },
-	{ "without the confirmation", THE_CONFIRMATION, BLIND_RETURN },
-	{ "without the turn in the confirmation", THE_TURN_HEARD,
-	    BLIND_RETURN },
-	{ "without the takeover in the notice", THE_INTENT, BLIND_RETURN },
-	{ "without the replacement", THE_REPLACEMENT, LASTING_SPLIT },
-	{ "without the wait after two takeovers", THE_CONTEST, BLIND_RETURN },
-	{ "without the primary in the replacement", THE_PRIMARY,
-	    SERVICE_TAKEN },
-	{ "without the doubt", THE_DOUBT, SERVICE_TAKEN },
-	{ "without the new turn", THE_NEW_TURN, NO_SERVICE },
 	{ "without the proof of the handover", THE_HANDOVER, ROW_DESTROYED },
-	{ "without the sides", THE_SIDES, LASTING_SPLIT },
-	{ "without the WAL of the offer", THE_OFFER_WAL, SWITCH_LOSES },
 	{ "without the turn of the WAL", THE_LATER_WAL, LASTING_SPLIT },
 	{ "without the stop before the offer", THE_STOP, SWITCH_LOSES },
 	{ "without the skipped turn", THE_SKIP, ROW_DESTROYED },
 	{ "without the same turn before an offer", THE_SAME_TURN,
 	    ROW_DESTROYED },
-	{ "without the limit of the turn", THE_LIMIT, NO_SERVICE },
-	{ "without the copy", THE_COPY, ROW_DESTROYED },
 };
 
 int

@@ -95,17 +95,15 @@ static struct region_facts
 facts_of(const struct site *site)
 {
 	return (struct region_facts){
-		.side = world.left_out != THE_SIDES && site != world.sites,
+		.side = site != world.sites,
 		.own = region(site),
-		.is_confirmed =
-		    site->is_confirmed || world.left_out == THE_CONFIRMATION,
+		.is_confirmed = site->is_confirmed,
 		.has_primary = site->writes,
-		.is_stalled = site->is_stalled && world.left_out != THE_DOUBT,
+		.is_stalled = site->is_stalled,
 		.is_reporting = site->heard.is_valid,
 		.is_since_return = true,
 		.other = site->heard.region,
-		.other_is_taking_over =
-		    site->heard.is_taking_over && world.left_out != THE_INTENT,
+		.other_is_taking_over = site->heard.is_taking_over,
 		.other_is_unconfirmed = site->heard.is_unconfirmed,
 		.has_head = site->heard.has_head,
 		.head = site->heard.head,
@@ -262,11 +260,7 @@ confirm(struct site *site, struct region_facts facts)
 	site->is_overtaken |= site->is_stalled &&
 			      decide_region_is_contested(&facts) &&
 			      facts.has_head;
-	if (world.left_out == THE_CONTEST)
-		facts.other.stance = REGION_FOLLOWS;
-	site->is_confirmed |=
-	    decide_region_confirms(&facts) ||
-	    (world.left_out == THE_TURN_HEARD && facts.is_reporting);
+	site->is_confirmed |= decide_region_confirms(&facts);
 	site->is_confirmed &= !decide_region_doubts(&facts);
 }
 
@@ -283,14 +277,6 @@ receive_notice(struct site *site)
 	confirm(site, facts);
 	if (decide_region_offered_turn(&facts) != 0)
 		site->offered_turn = decide_region_offered_turn(&facts);
-	if (world.left_out == THE_PRIMARY)
-		facts.has_primary = facts.other_is_unconfirmed = false;
-	if (facts.own.stance == REGION_LEADS &&
-	    (world.left_out == THE_REPLACEMENT ||
-		(world.left_out == THE_TURN_HEARD && !site->writes)))
-		return;
-	if (world.left_out == THE_LIMIT && decide_region_is_far_ahead(&facts))
-		facts.own.turn = facts.other.turn - 1;
 	next = decide_region_next(&facts);
 	if (next.stance == REGION_LEADS)
 		return;
@@ -320,8 +306,7 @@ stream(struct site *site)
 		    site->heard.region.turn < own.turn ||
 		    site->heard.region.turn != region(other).turn)
 			return;
-		if (own.stance == REGION_RETURNS &&
-		    world.left_out != THE_COPY) {
+		if (own.stance == REGION_RETURNS) {
 			world.kept |= site->wal.rows;
 			world.tally->ncopies++;
 		}
@@ -391,16 +376,9 @@ candidacy(const struct site *site, const struct member *data)
 	};
 
 	promotion.gate = decide_region_gate(&facts);
-	if (world.left_out == THE_OFFER_WAL)
-		promotion.offer = end_of(&site->wal);
 	if (world.left_out == THE_LATER_WAL &&
 	    site->wal.term > promotion.offer.term)
 		promotion.offer.term = site->wal.term;
-	if (world.left_out == THE_GATE &&
-	    promotion.gate == REGION_GATE_CLOSED) {
-		promotion.gate = REGION_GATE_OFFERED;
-		promotion.offer = end_of(&site->wal);
-	}
 	return promotion;
 }
 
@@ -454,7 +432,7 @@ renew(struct site *site)
 {
 	struct region_facts facts = facts_of(site);
 
-	if (!decide_region_renews(&facts) || world.left_out == THE_NEW_TURN)
+	if (!decide_region_renews(&facts))
 		return;
 	declare_lost(site, NULL);
 	grant(site);

@@ -17,24 +17,11 @@
 
 enum left_out {
 	NOTHING,
-	THE_GATE,         /* a region that follows promotes by itself */
-	THE_CONFIRMATION, /* a region writes at once after a boot */
-	THE_TURN_HEARD,   /* any answer confirms */
-	THE_INTENT,       /* so does a region in which a takeover was typed */
-	THE_REPLACEMENT,  /* a region that hears a later turn goes on */
-	THE_CONTEST,      /* a region that leads in a lower turn confirms */
-	THE_PRIMARY,      /* a primary stops for a higher turn that has none */
-	THE_DOUBT, /* a region that has long had no primary stays confirmed */
-	THE_NEW_TURN,  /* the region that serves keeps the lower turn */
 	THE_HANDOVER,  /* only WAL that is three turns old is kept */
-	THE_SIDES,     /* both regions use the same turns */
-	THE_OFFER_WAL, /* a node accepts the offer with any WAL */
-	THE_LATER_WAL, /* or with WAL of a later turn */
+	THE_LATER_WAL, /* a node accepts the offer with WAL of a later turn */
 	THE_STOP,      /* the primary writes during the offer */
 	THE_SKIP,      /* a takeover uses the next turn */
 	THE_SAME_TURN, /* an offer is made to a region that missed a turn */
-	THE_LIMIT,     /* any turn is recorded */
-	THE_COPY,      /* a returning region keeps none */
 };
 
 enum ending {
