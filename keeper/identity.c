@@ -87,9 +87,9 @@ begin_installation(struct keeper *keeper)
 	char name[1][WIRE_NAME_MAX];
 
 	memset(roster, 0, sizeof(*roster));
-	(void)keeper->io->getrandom(
-	    &roster->installation, sizeof(roster->installation), GRND_NONBLOCK);
-	if (roster->installation == 0)
+	if (keeper->io->getrandom(&roster->installation,
+		sizeof(roster->installation), GRND_NONBLOCK) < 0 ||
+	    roster->installation == 0)
 		roster->installation =
 		    (uint32_t)keeper->io->host_clock_us() | 1;
 	roster->is_inherited =
