@@ -19,7 +19,7 @@
 static void
 answer_late(int fd, const char *trigger, long ms)
 {
-	const struct timespec late = { ms / 1000, ms % 1000 * 1000000 };
+	struct timespec late = { ms / 1000, ms % 1000 * 1000000 };
 	char link[64], path[256];
 	ssize_t n;
 
@@ -29,7 +29,9 @@ answer_late(int fd, const char *trigger, long ms)
 	n = readlink(link, path, sizeof(path));
 	if (n >= (ssize_t)strlen(BELOW) &&
 	    strncmp(path, BELOW, strlen(BELOW)) == 0)
-		(void)clock_nanosleep(CLOCK_MONOTONIC, 0, &late, NULL);
+		while (
+		    clock_nanosleep(CLOCK_MONOTONIC, 0, &late, &late) == EINTR)
+			continue;
 }
 
 int
