@@ -37,20 +37,29 @@ is_silent(const struct silent_keeper *silent_keeper, unsigned i, int64_t for_ms,
 	return moment_between_ms(silent_keeper->nodes[i].heard, now) >= for_ms;
 }
 
+bool
+silent_keeper_hears_itself(
+    const struct silent_keeper *silent_keeper, uint32_t self, struct moment now)
+{
+	for (unsigned i = 0; i < silent_keeper->nnodes; i++)
+		if (silent_keeper->nodes[i].node == self &&
+		    is_silent(silent_keeper, i, SELF_MS, now))
+			return false;
+	return true;
+}
+
 uint32_t
 silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
     uint32_t self, int64_t mute_ms, struct moment now)
 {
 	uint32_t mute = 0;
 
-	for (unsigned i = 0; i < silent_keeper->nnodes; i++) {
-		if (silent_keeper->nodes[i].node == self) {
-			if (is_silent(silent_keeper, i, SELF_MS, now))
-				return 0;
-		} else if (is_silent(silent_keeper, i, mute_ms, now)) {
+	if (!silent_keeper_hears_itself(silent_keeper, self, now))
+		return 0;
+	for (unsigned i = 0; i < silent_keeper->nnodes; i++)
+		if (silent_keeper->nodes[i].node != self &&
+		    is_silent(silent_keeper, i, mute_ms, now))
 			mute = silent_keeper->nodes[i].node;
-		}
-	}
 	return mute;
 }
 

@@ -36,6 +36,11 @@ void silent_keeper_regroup(struct silent_keeper *silent_keeper,
 void silent_keeper_on_message(
     struct silent_keeper *silent_keeper, uint32_t node, struct moment now);
 
+/* Returns false if this keeper has not received its own messages lately. Its
+ * group may then have ended on the other nodes. */
+bool silent_keeper_hears_itself(const struct silent_keeper *silent_keeper,
+    uint32_t self, struct moment now);
+
 /*
  * Returns a member that has been silent for mute_ms, or 0. A keeper that has
  * not received its own messages lately was paused itself, and gets 0.

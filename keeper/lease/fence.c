@@ -355,6 +355,17 @@ views_are_active(struct keeper *keeper)
 	return true;
 }
 
+/* A node that is cut off keeps its view until its own new ring, while the
+ * others may already renew the target's lease. Keepers without a database send
+ * nothing. */
+static bool
+is_group_current(struct keeper *keeper, struct moment now)
+{
+	return databases_at(keeper, 0) == NULL ||
+	       silent_keeper_hears_itself(
+		   &keeper->silent_keeper, keeper->fence.self, now);
+}
+
 /* Time until all leases that depend on this node's replies have expired. */
 static int64_t
 unarmed_ms(const struct keeper *keeper, struct moment now)
@@ -386,7 +397,8 @@ gather_facts(struct keeper *keeper, const struct fence_round *round,
 		.is_minority =
 		    fence->verdict.nvoters > 0 && !fence->verdict.quorate &&
 		    ring_equal(fence->verdict.ring, fence->group.ring),
-		.is_active = views_are_active(keeper),
+		.is_active =
+		    views_are_active(keeper) && is_group_current(keeper, now),
 		.all_reported = lease_all_reported(node_lease_lease(keeper),
 		    fence->group.nodes, fence->group.nnodes),
 		.is_alone =
