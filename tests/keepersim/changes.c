@@ -7,16 +7,14 @@
 #include <string.h>
 
 #include "lib/node_set.h"
-#include "tests/keepersim/world.h"
+#include "tests/keepersim/changes.h"
 
 #define NODES_MOST  5
-#define ATTEMPTS_MS 90000
+#define ATTEMPTS_MS 180000
 #define CALM_MS     15000 /* the longest fault */
 #define FAILOVER_MS 60000
 
-/* A node of another cluster; only its disks are used. */
-static struct node foreigner;
-static bool has_foreigner;
+static const struct node *foreigner; /* NULL: this history has none */
 
 static unsigned
 count_members(void)
@@ -76,8 +74,8 @@ changes_on_removal(struct node *node)
 
 /* New servers. */
 
-static void
-copy_disks(struct node *server, const struct node *from, bool with_data)
+void
+changes_copy_disks(struct node *server, const struct node *from, bool with_data)
 {
 	memcpy(server->disk, from->disk, sizeof(server->disk));
 	server->has_void_records = true;
@@ -89,23 +87,24 @@ copy_disks(struct node *server, const struct node *from, bool with_data)
 }
 
 /* The other cluster has seen more views and terms than a young one. */
-static void
-run_foreign_cluster(uint64_t seed)
+const struct node *
+changes_make_foreigner(uint64_t seed, uint32_t id)
 {
+	static struct node kept;
 	struct sim_config config = world_usual_config();
-	struct wal *wal = &foreigner.server.wal;
+	struct wal *wal = &kept.server.wal;
 
 	world_trace(NULL, "another cluster runs first");
-	if (!faults_set_up(&config, ~seed))
-		return;
+	(void)faults_set_up(&config, ~seed);
 	for (int64_t n = world_between(1, 6); n > 0; n--) {
 		node_restart_keeper(world_any_in(world.members), 0);
 		world_pass(600);
 	}
-	copy_disks(&foreigner, world_any_in(world.members), true);
+	changes_copy_disks(&kept, &world.nodes[id - 1], true);
 	wal->system = 3;
 	for (unsigned i = 0; i < wal->nruns; i++)
 		wal->runs[i].id += 1000000;
+	return &kept;
 }
 
 static struct node *
@@ -115,19 +114,19 @@ obtain_server(void)
 	struct node *other = world_any_in(server->bit - 1);
 	bool with_data = world_one_in(2);
 
-	if (has_foreigner && !world_one_in(3)) {
+	if (foreigner != NULL && !world_one_in(3)) {
 		world_trace(server, "it comes from another cluster");
-		copy_disks(server, &foreigner, with_data);
+		changes_copy_disks(server, foreigner, with_data);
 	} else if (world_has_member(other) && world_one_in(3)) {
 		world_trace(server, "it is a clone of %s", other->name);
-		copy_disks(server, other, with_data);
+		changes_copy_disks(server, other, with_data);
 	} else if (!world_has_member(other) && !other->has_successor &&
 		   world_one_in(2)) {
 		world_trace(server, "it was %s", other->name);
 		take_address(server, other);
 		if (!world_has_member(node_named(other->name)))
 			take_name(server, other);
-		copy_disks(server, other, with_data);
+		changes_copy_disks(server, other, with_data);
 	}
 	return server;
 }
@@ -144,23 +143,55 @@ protect_primary(void)
 	    primary != NULL && primary->has_address ? primary : NULL;
 }
 
+static bool
+await_calm(void)
+{
+	if (world.healed_at != 0)
+		world_pass(world.healed_at + CALM_MS - world.now);
+	return faults_await_whole();
+}
+
 /* Returns false once a command has been repeated for too long. */
 static bool
 may_repeat(int64_t since)
 {
 	world_pass(2000);
+	faults_help();
 	if (world.now - since > ATTEMPTS_MS)
 		judge_violation("S8: a change of the nodes does not finish");
 	return world.violation == NULL;
 }
 
-static void
-add_server(struct node *server, bool is_replacement)
+void
+changes_add(struct node *server, bool is_replacement)
 {
 	struct node *self = world_any_in(world.members);
 	int64_t since = world.now;
 
 	while (!commands_add(self, server, is_replacement) && may_repeat(since))
+		;
+}
+
+void
+changes_remove(struct node *node)
+{
+	struct node *self = world_any_in(world.members & ~node->bit);
+	struct request request = { .kind = REQUEST_SWITCHOVER };
+	int64_t since = world.now;
+	struct answer answer;
+
+	while (!commands_remove(self, node) && may_repeat(since))
+		if (node == judge_primary())
+			(void)faults_command(self, &request, &answer);
+}
+
+void
+changes_replace(struct node *lost, const struct node *server)
+{
+	struct node *self = world_any_in(world.members & ~lost->bit);
+	int64_t since = world.now;
+
+	while (!commands_replace(self, lost, server) && may_repeat(since))
 		;
 }
 
@@ -183,11 +214,11 @@ has_failed_over(void)
 	       corosync_delivers(primary);
 }
 
-/* A keeper needs some seconds until a node that has returned counts again. */
-static void
-lose_one(struct node *node)
+/* The leases of a new group need some beats to settle. */
+void
+changes_lose(struct node *node)
 {
-	world_pass(world_between(2000, 12000));
+	world_pass(world_between(2000, 6000));
 	lose(node->bit);
 	if (!world_await(has_failed_over, FAILOVER_MS))
 		judge_violation(
@@ -198,10 +229,20 @@ lose_one(struct node *node)
 /* Changes.  Each begins in a whole cluster. */
 
 static void
+allow_disturbance(void)
+{
+	world.disturbs_commands = world_one_in(4);
+	if (world.disturbs_commands)
+		world.healthy = NULL;
+}
+
+static void
 add(void)
 {
+	allow_disturbance();
 	if (count_members() < NODES_MOST)
-		add_server(obtain_server(), false);
+		changes_add(obtain_server(), false);
+	world.disturbs_commands = false;
 }
 
 static void
@@ -210,34 +251,32 @@ remove_one(void)
 	bool is_lost = world_one_in(2);
 	struct node *node =
 	    world_any_in(world.members & ~(is_lost ? 0 : judge_primary()->bit));
-	struct node *self = world_any_in(world.members & ~node->bit);
 
 	if (count_members() < 3)
 		return;
 	if (is_lost)
-		lose_one(node);
-	for (int64_t since = world.now;
-	     !commands_remove(self, node) && may_repeat(since);)
-		;
+		changes_lose(node);
+	else
+		allow_disturbance();
+	changes_remove(node);
+	world.disturbs_commands = false;
 }
 
 static void
 replace(void)
 {
 	struct node *lost = world_any_in(world.members);
-	struct node *self = world_any_in(world.members & ~lost->bit);
+
 	struct node *server = obtain_server();
 
-	lose_one(lost);
+	changes_lose(lost);
 	if (count_members() == 2 || world_one_in(3))
 		take_name(server, lost);
 	if (world_one_in(3))
 		take_address(server, lost);
-	for (int64_t since = world.now; !commands_replace(self, lost, server);)
-		if (!may_repeat(since))
-			return;
+	changes_replace(lost, server);
 	world_pass(world_between(1000, 6000));
-	add_server(server, true);
+	changes_add(server, true);
 }
 
 /* The old servers may serve for a while, if they are a majority. */
@@ -277,35 +316,34 @@ survive(void)
 	}
 	if (world_one_in(3))
 		boot_old_servers(world_one_in(2) ? 1000 : 30000);
-	else if (world_one_in(3) && faults_await_whole())
+	else if (world_one_in(3) && await_calm())
 		boot_members_last();
-	for (int64_t n = world_between(1, 2); n > 0 && faults_await_whole();
-	     n--) {
+	for (int64_t n = world_between(1, 2); n > 0 && await_calm(); n--) {
 		protect_primary();
-		if (n == 2) /* the administrator does not insist on the pair */
-			(void)commands_add(
-			    world_any_in(left), obtain_server(), false);
-		else
-			add();
+		add();
 	}
 }
 
-/* A copy of a node's virtual machine, of which only the address was changed. */
-static void
-start_clone(void)
+void
+changes_start_clone(const struct node *original)
 {
-	const struct node *original = world_any_in(world.members);
 	struct node *clone = world_add_server();
 
 	world_trace(clone, "it is a clone of %s", original->name);
 	take_name(clone, original);
-	copy_disks(clone, original, true);
+	changes_copy_disks(clone, original, true);
 	clone->id = original->id;
 	clone->sync_standbys = world.config.sync_standbys;
 	clone->sync_least = world.config.sync_least;
 	corosync_reload(clone, &original->conf,
 	    (world.members & ~original->bit) | clone->bit);
-	node_boot_in(clone, world_between(0, 20000));
+	node_boot_in(clone, world_between(0, 5000));
+}
+
+static void
+start_clone(void)
+{
+	changes_start_clone(world_any_in(world.members));
 }
 
 static const struct {
@@ -334,36 +372,29 @@ follow_change(void)
 		world.healthy = NULL;
 		faults_run(world_between(1, 12000));
 		faults_heal();
-		world_pass(CALM_MS);
 	}
 }
 
 void
 changes_run_history(const struct sim_config *config, uint64_t seed)
 {
-	struct sim_config chosen = *config;
-
-	/* Otherwise a pair has no failover. */
-	if (chosen.nnodes == 2)
-		chosen.sync_least = 0;
-	has_foreigner = world_one_in(4);
-	if (has_foreigner)
-		run_foreign_cluster(seed);
-	if ((has_foreigner && world.violation != NULL) ||
-	    !faults_set_up(&chosen, seed))
+	foreigner = world_one_in(4) ? changes_make_foreigner(
+					  seed, (uint32_t)world_between(1, 3))
+				    : NULL;
+	if ((foreigner != NULL && world.violation != NULL) ||
+	    !faults_set_up(config, seed))
 		return;
 	world_pass(world_between(1000, 6000));
-	for (int64_t n = world_between(1, 3); n > 0 && faults_await_whole();
-	     n--) {
+	for (int64_t n = world_between(1, 3); n > 0 && await_calm(); n--) {
 		int64_t i =
 		    world_between(0, sizeof(changes) / sizeof(changes[0]) - 1);
 
 		world_trace(NULL, "CHANGE %s", changes[i].name);
 		protect_primary();
 		changes[i].make();
-		if (faults_await_whole())
+		if (await_calm())
 			follow_change();
 	}
-	if (faults_await_whole())
-		lose_one(judge_primary());
+	if (await_calm())
+		changes_lose(judge_primary());
 }

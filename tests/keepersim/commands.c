@@ -16,7 +16,7 @@
 #include "cpg/decide_device_votes.h"
 #include "lib/node_set.h"
 #include "lib/text.h"
-#include "tests/keepersim/world.h"
+#include "tests/keepersim/changes.h"
 
 #define POLL_MS 500
 #define WAIT_MS 60000
@@ -332,6 +332,13 @@ run_plan(unsigned nsteps)
 	for (unsigned i = 0; ok && i < nsteps; i++) {
 		enum nodes_action action = plan.actions[i];
 
+		if (world.disturbs_commands && world_one_in(3)) {
+			world.disturbs_commands = false;
+			faults_run(world_between(1, 4000));
+			faults_heal();
+			return refuse("it is interrupted");
+		}
+
 		if (action == NODES_RUN || action == NODES_FORGET)
 			ok = run_step(&plan.script.steps[i]);
 		else if (action == NODES_SET_VOTES)
@@ -425,8 +432,7 @@ plan_survival(struct survive_plan *ret_plan)
 static bool
 await_survivor(const struct survive_plan *survival)
 {
-	struct request request = { .kind = REQUEST_FORCE };
-	struct answer answer;
+	bool has_forced = false;
 
 	for (int64_t end = world.now + WAIT_MS; poll_until(end);) {
 		const struct status_database *status = read_status();
@@ -437,11 +443,12 @@ await_survivor(const struct survive_plan *survival)
 		if (status_lookup_primary(status) != NULL)
 			return true;
 		forced = survive_find_forced(status, survival);
-		if (forced == NULL || request.node[0] != '\0')
+		if (forced == NULL || has_forced)
 			continue;
-		TEXT_COPY(request.node, forced->name);
-		if (!faults_command(command.self, &request, &answer))
-			return refuse(answer.why.text);
+		has_forced = loss_force(node_named(forced->name));
+		if (!has_forced)
+			return refuse(
+			    "the keeper refuses to force a promotion");
 	}
 	return refuse("no database was promoted in time");
 }
@@ -458,7 +465,8 @@ commands_survive(struct node *self)
 		return refuse("the remaining nodes need no help");
 	if (!plan_survival(&survival))
 		return false;
-	judge_give_up(command.subjects);
+	EACH_IN (lost, command.subjects)
+		lost->was_in_lost_majority = true;
 	if (survival.is_alone)
 		command.listed = self->bit;
 	return run_steps(&survival.steps) && await_survivor(&survival);

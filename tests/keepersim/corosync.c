@@ -114,6 +114,7 @@ corosync_reload(struct node *node, const struct conf *conf, unsigned nodes)
 	node->cluster = nodes;
 	node->expected_votes = node_set_count(nodes) + conf->device_votes;
 	node->has_seen_all = true;
+	node->was_single |= nodes == node->bit;
 	node->reloads++;
 	corosync_relink();
 	node_wake(node, world.now);

@@ -2,11 +2,10 @@
 /* faults.c - faults and commands, and random histories of them. */
 #include <string.h>
 
-#include "tests/keepersim/world.h"
+#include "tests/keepersim/changes.h"
 
-#define CHANGES_FROM 1000000 /* higher seeds change the nodes */
-#define FAULTS_MS    45000
-#define HEAL_MS      180000 /* the longest timeouts of Pacemaker, in a row */
+#define FAULTS_MS 45000
+#define HEAL_MS   180000 /* the longest timeouts of Pacemaker, in a row */
 
 #define LOSSY_SEEDS 900000 /* higher seeds allow losses */
 
@@ -516,6 +515,7 @@ void
 faults_heal(void)
 {
 	world_trace(NULL, "no more faults");
+	world.healed_at = world.now;
 	EACH_NODE (node) {
 		node->side = 0;
 		node->crashes_in = 0;
@@ -526,8 +526,8 @@ faults_heal(void)
 /* A keeper that has crashed during its node's fencing leaves the node isolated,
  * and two regions without a primary wait for each other.  Both are as the
  * manual says. */
-static void
-help_as_administrator(void)
+void
+faults_help(void)
 {
 	struct node *north = &world.nodes[0],
 		    *south = &world.nodes[SIM_NODES_MAX / 2];
@@ -551,8 +551,7 @@ bool
 faults_await_whole(void)
 {
 	for (int64_t end = world.now + HEAL_MS;
-	     world.now < end && world.violation == NULL;
-	     help_as_administrator())
+	     world.now < end && world.violation == NULL; faults_help())
 		if (world_await(judge_is_whole, 1000))
 			return true;
 	judge_violation("S8: the cluster does not heal");
@@ -617,9 +616,9 @@ run_harmless_faults(void)
 enum history_kind
 faults_kind(uint64_t seed)
 {
-	if (seed > CHANGES_FROM)
+	if (seed % 3 == 2)
 		return HISTORY_CHANGES;
-	if (seed % 10 == 0)
+	if (seed % 15 == 10)
 		return HISTORY_REGIONS;
 	return seed % 5 == 1 ? HISTORY_HARMLESS : HISTORY_FAULTS;
 }
@@ -640,10 +639,13 @@ choose_config(uint64_t seed)
 	config.tolerance_s = world_one_in(4) ? 5 : 2;
 	config.sync_standbys = world_one_in(3) ? 1 : 2;
 	config.sync_least = world_one_in(4) ? 0 : 1;
-	if (seed % 3 == 0 && !config.has_regions) {
+	if (seed % 3 == 0 ||
+	    (faults_kind(seed) == HISTORY_CHANGES && world_one_in(3))) {
 		config.nnodes = 2;
 		config.sync_standbys = 1;
-		config.sync_least = world_one_in(4) ? 1 : 0;
+		/* A history with changes needs a failover. */
+		config.sync_least =
+		    world_one_in(4) && faults_kind(seed) != HISTORY_CHANGES;
 	}
 	config.revive_s = world_one_in(5) ? 10 : 0;
 	config.promote_s = world_one_in(3) ? 5 : 42;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * judge.c - checks the invariants.  It looks at the models, and at a keeper's
- * state only for its deadlines and to see that it has come to rest.
+ * state only for its deadlines and electors, and to see that it has come to
+ * rest.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -86,10 +87,21 @@ judge_commit(const struct node *node, uint64_t end)
 	loss_on_commit();
 }
 
+/* A single node remains the only elector for some seconds after an addition. */
+static bool
+is_only_elector(const struct node *node)
+{
+	const struct electors *electors =
+	    &node->keeper.databases.all[0].view.stored.record.electors;
+
+	return node->was_single && electors->n == 1 &&
+	       electors->nodes[0] == node->id;
+}
+
 static bool
 is_majority_alone(const struct node *node)
 {
-	return node->cluster == node->bit ||
+	return node->cluster == node->bit || is_only_elector(node) ||
 	       (node->has_vote && node_set_count(node->cluster) == 2);
 }
 
@@ -149,23 +161,6 @@ judge_overwrite(const struct node *node, const struct node *source)
 		    !server_has(source, commits[i]->run, commits[i]->end))
 			judge_violation(
 			    "S1: an acknowledged commit is overwritten without a copy");
-}
-
-void
-judge_give_up(unsigned lost)
-{
-	unsigned n = 0;
-
-	for (unsigned i = 0; i < world.npromotions; i++)
-		if ((world.promotions[i].node->bit & lost) == 0)
-			world.promotions[n++] = world.promotions[i];
-	world.npromotions = n;
-	EACH_IN (node, lost)
-		node->was_in_lost_majority = true;
-	EACH_IN (node, world.members & ~lost)
-		if (has_last_commit(node))
-			return;
-	world.last_commit = (struct commit){ 0 };
 }
 
 void

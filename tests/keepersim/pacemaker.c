@@ -25,8 +25,9 @@ pacemaker_boot(struct node *node)
 void
 pacemaker_on_ring(struct node *node)
 {
-	node->resource.unclean =
-	    node->cluster & ~node->ring_nodes & ~world.stopped;
+	node->resource.unclean = node->cluster & ~node->ring_nodes &
+				 ~world.stopped & ~node->resource.fenced;
+	node->resource.fenced &= node->ring_nodes;
 }
 
 void
@@ -187,8 +188,10 @@ step_fencing(struct node *node)
 	if (host_is_fenced(target))
 		target->resource.joins_at = NEVER;
 	resource->fences_until = 0;
-	EACH_IN (member, node->ring_nodes)
+	EACH_IN (member, node->ring_nodes) {
 		member->resource.unclean &= ~target->bit;
+		member->resource.fenced |= target->bit & node->ring_nodes;
+	}
 }
 
 /* The scheduler. */

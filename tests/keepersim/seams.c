@@ -283,3 +283,65 @@ SEAM(void, lease_pair_on_evidence,
 		lease->pair.covered = now;
 	__real_lease_pair_on_evidence(lease, &changed, now);
 }
+
+SEAM(bool, decide_left_out, (const struct left_out_facts *facts))
+{
+	return seams_omission != OMIT_SHUT_OUT && __real_decide_left_out(facts);
+}
+
+SEAM(unsigned, decide_left_out_claim,
+    (unsigned served_s, unsigned removed_s, unsigned other_removed_s))
+{
+	return seams_omission == OMIT_STORED_REMOVAL
+		   ? served_s
+		   : __real_decide_left_out_claim(
+			 served_s, removed_s, other_removed_s);
+}
+
+SEAM(enum sender_kind, decide_sender,
+    (const struct roster *roster, const struct sender_facts *facts,
+	int64_t *ret_when_s))
+{
+	return seams_omission == OMIT_SENDER_IDENTITY && facts->is_listed
+		   ? SENDER_NODE
+		   : __real_decide_sender(roster, facts, ret_when_s);
+}
+
+SEAM(enum roster_meeting, decide_roster_meeting,
+    (const struct introduction *own, const struct introduction *other))
+{
+	return seams_omission == (own->roster.cluster == other->roster.cluster
+					 ? OMIT_RETIRED_RECORDS
+					 : OMIT_FOREIGN_RECORDS)
+		   ? ROSTER_AGREE
+		   : __real_decide_roster_meeting(own, other);
+}
+
+SEAM(bool, decide_roster_is_copy, (const struct roster *roster, uint32_t self))
+{
+	return seams_omission != OMIT_CLONE_RECORDS &&
+	       __real_decide_roster_is_copy(roster, self);
+}
+
+SEAM(bool, decide_peer_counts,
+    (const struct facts *facts, const struct peer_message *message,
+	const struct address *from))
+{
+	return seams_omission == OMIT_PEER_IDENTITY ||
+	       __real_decide_peer_counts(facts, message, from);
+}
+
+SEAM(bool, decide_view_greets_again,
+    (const struct stored_state *stored, const struct greeting *sent))
+{
+	return seams_omission != OMIT_WITNESS_GREETING &&
+	       __real_decide_view_greets_again(stored, sent);
+}
+
+SEAM(bool, silent_keeper_hears_itself,
+    (const struct silent_keeper *silent_keeper, uint32_t self,
+	struct moment now))
+{
+	return seams_omission == OMIT_CURRENT_GROUP ||
+	       __real_silent_keeper_hears_itself(silent_keeper, self, now);
+}

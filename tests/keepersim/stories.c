@@ -48,10 +48,8 @@ story_power_off(unsigned nodes)
 void
 story_boot(unsigned nodes)
 {
-	EACH_IN (node, nodes) {
-		node->boots_at = world.now;
-		node_wake(node, world.now);
-	}
+	EACH_IN (node, nodes & ~world.stopped)
+		node_boot_in(node, 0);
 }
 
 void
@@ -197,6 +195,23 @@ story_fenced_primary(void)
 {
 	if (story_begin(world_usual_config()))
 		pacemaker_begin_fencing(standby, primary);
+}
+
+/* The second loss delays the ring of the node that fences. */
+void
+story_fencing_in_an_old_ring(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.nnodes = 5;
+	config.has_fencing = false;
+	if (!story_begin(config))
+		return;
+	standby->side = second->side = 1;
+	pacemaker_begin_fencing(standby, primary);
+	world_pass(2200);
+	story_power_off(second->bit);
+	world_pass(5000);
 }
 
 void

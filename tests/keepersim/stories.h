@@ -41,6 +41,7 @@ void story_lost_attributes(void);
 void story_dead_keeper(void);
 void story_isolated_soft_primary(void);
 void story_fenced_primary(void);
+void story_fencing_in_an_old_ring(void);
 void story_second_address(void);
 void story_two_lost_standbys(void);
 void story_pair_loses_standby(void);
@@ -65,5 +66,16 @@ void story_stalled_takeover(void);
 void story_switch_to_lagging_region(void);
 void story_false_turn(void);
 void story_offer_to_lost_leader(void);
+
+/* stories_changes.c */
+void story_lost_nodes_return(void);
+void story_replaced_node_boots_at_once(void);
+void story_lost_nodes_return_after_add(void);
+void story_survivor_boots_last(void);
+void story_foreign_server(void);
+void story_lost_node_is_added_again(void);
+void story_clone_joins_and_leaves(void);
+void story_clone_of_lost_primary(void);
+void story_pair_after_survive(void);
 
 #endif

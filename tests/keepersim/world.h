@@ -136,6 +136,7 @@ struct resource {
 	bool must_stop, must_demote, must_stop_address;
 	int score, permanent_score; /* SCORE_UNSET if there is none */
 	int64_t monitor_at;
+	unsigned fenced;     /* while they were still in the ring */
 	unsigned unclean;    /* nodes that must be fenced */
 	struct node *target; /* of the fencing that this node carries out */
 	int64_t fences_until;
@@ -288,6 +289,7 @@ struct node {
 	int64_t up_to_date_at, report_delay_ms;
 
 	/* For the judge. */
+	bool was_single; /* the only node of its list */
 	bool has_void_records, was_in_lost_majority;
 	int64_t unheard_at; /* when it last could hear no member */
 	int64_t supported_at, responds_since, excused_until;
@@ -325,8 +327,10 @@ struct world {
 	bool knows_regions;       /* the resources have the parameter */
 	int64_t links_lost_until; /* direct messages are lost */
 	int64_t gateway_lost_until;
+	int64_t healed_at;
 	unsigned nservers;
-	unsigned members; /* the servers that are nodes now */
+	unsigned members;       /* the servers that are nodes now */
+	bool disturbs_commands; /* faults come between their steps */
 	unsigned stopped; /* those that have left their ring in good order */
 
 	/* The judge's. */
@@ -533,28 +537,11 @@ void judge_promotion(const struct node *node);
 void judge_overwrite(const struct node *node, const struct node *source);
 void judge_stop(const struct node *node);
 void judge_fencing(const struct node *target);
-/* An administrator accepts the loss of what only these nodes have. */
-void judge_give_up(unsigned lost);
 void judge_step(void);
 /* Returns the server that runs as a primary with the highest term, or NULL. */
 struct node *judge_primary(void);
 /* All is as it is without faults. */
 bool judge_is_whole(void);
-
-/* commands.c: they return false if they refuse, or do not finish. */
-
-bool commands_add(struct node *self, struct node *server, bool is_replacement);
-bool commands_remove(struct node *self, struct node *node);
-/* Only the first half; commands_add() is the second. */
-bool commands_replace(
-    struct node *self, struct node *lost, const struct node *server);
-bool commands_survive(struct node *self);
-
-/* changes.c: histories in which the nodes change. */
-
-/* pcs has just removed the node from the members' list. */
-void changes_on_removal(struct node *node);
-void changes_run_history(const struct sim_config *config, uint64_t seed);
 
 /* loss.c: the commits that a promotion may lose. */
 
@@ -572,6 +559,7 @@ void loss_on_result(struct node *node, bool ok);
 bool faults_set_up(const struct sim_config *config, uint64_t seed);
 void faults_run(int64_t ms);
 void faults_heal(void);
+void faults_help(void);
 /* With the help of an administrator.  A failure violates S8. */
 bool faults_await_whole(void);
 bool faults_order_region(struct node *node, enum request_region action);

@@ -16,8 +16,10 @@ histories_of_each_kind_violate_nothing(void)
 {
 	CHECK(IS_EQ(faults_kind(1), HISTORY_HARMLESS) &&
 	      IS_STR(violation_of(1), ""));
-	CHECK(IS_EQ(faults_kind(2), HISTORY_FAULTS) &&
+	CHECK(IS_EQ(faults_kind(2), HISTORY_CHANGES) &&
 	      IS_STR(violation_of(2), ""));
+	CHECK(IS_EQ(faults_kind(3), HISTORY_FAULTS) &&
+	      IS_STR(violation_of(3), ""));
 	CHECK(IS_EQ(faults_kind(10), HISTORY_REGIONS) &&
 	      IS_STR(violation_of(10), ""));
 }
