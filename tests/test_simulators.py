@@ -25,12 +25,12 @@ def test_simulator(name):
 
 # The workers share the histories, because each class is one unit of their work.
 class TestWholeKeepers:
-    @pytest.mark.parametrize("options", ["1 500", "omissions"])
+    @pytest.mark.parametrize("options", ["1 350", "omissions"])
     def test_histories(self, options):
         passes("keepersim", options)
 
 
 class TestMoreWholeKeepers:
-    @pytest.mark.parametrize("options", ["501 1000", pytest.param("1001 10000", marks=pytest.mark.release)])
+    @pytest.mark.parametrize("options", ["351 700", pytest.param("701 10000", marks=pytest.mark.release)])
     def test_histories(self, options):
         passes("keepersim", options)
