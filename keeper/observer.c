@@ -556,6 +556,8 @@ observer_stop(struct database *database)
 		keeper->io->loop_unwatch(db_worker_fd(&observer->worker));
 		keeper->io->db_worker_stop(&observer->worker);
 	}
+	/* A pending refusal is never answered now. */
+	database->upstream.nattempted = 0;
 	observer_init(database);
 	observer->opening = opening;
 	observer->prover = prover;
