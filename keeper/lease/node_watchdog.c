@@ -578,8 +578,7 @@ find_problem(const struct database *database, struct why *ret_why)
 enum watchdog_state
 node_watchdog_state(const struct database *database, struct why *ret_why)
 {
-	if (ret_why != NULL)
-		ret_why->text[0] = '\0';
+	ret_why->text[0] = '\0';
 	if (!wants_watchdog(database))
 		return WATCHDOG_SOFT;
 	if (find_problem(database, ret_why))

@@ -86,10 +86,10 @@ KEEPER_ENTRIES = ("daemon_start", "daemon_stop", "request_handler_answer")
 # Finds the name of a function that the keeper runs in a child process.
 STARTS_CHILD = r"(?:background_task_begin|>worker_start|worker_exec_start|run_child)\(\s*(?:keeper,)?[^,;]*,\s*(\w+),"
 # Beside pure functions: the log, computations of libraries, the argument of the
-# next child, and the one of peers_names().
+# next child, the one of peers_names(), and tables that are filled before main().
 KEEPER_MAY_USE = re.compile(r"log_(error|warning|info|debug)|corosync_log_bad_packet"
                             r"|HMAC|EVP_sha256|CRYPTO_memcmp|(__)?explicit_bzero(_chk)?"
-                            r"|(\.bss\.)?(next_call|part_order|part_node|named)")
+                            r"|(\.bss\.)?(next_call|part_order|part_node|named|crc_tables)")
 
 
 def sources(pattern):

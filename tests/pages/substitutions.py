@@ -52,7 +52,7 @@ ROWS = (
 )
 # A real openGauss brings its own gsql.
 ROWS_OF_DOUBLE = (
-    (r'(-c "enable_thread_pool=on")$', r'\1 -c "password_encryption_type=1"',
+    (r'(-c "enable_thread_pool=on")', r'\1 -c "password_encryption_type=1"',
      "the clients are PostgreSQL's, which do not know openGauss's digest"),
     (r"(\bhost all app \S+) sha256\b", r"\1 md5",
      "the same"),
