@@ -34,7 +34,7 @@ fuzz: deps-fuzz
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
 	$(Q)FOR=$(FOR) $(PYTEST) tests/fuzz
 
-# The rotating cases; with SHARE=n a quarter of them.  ONLY also selects among the
+# The rotating cases; with SHARE=n a sixth of them.  ONLY also selects among the
 # other cases of the lab's suites.
 MORE = $(if $(ONLY),--ignore=tests/vm --ignore=tests/chaos/test_broken.py --tier=smoke --tier=release) --tier=rotating
 more: JOURNAL ?= $(BUILD)/more.tsv

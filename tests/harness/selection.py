@@ -7,14 +7,14 @@ import pytest
 from tests.harness import results
 
 TIERS = ("quick", "smoke", "analyser", "rotating", "release", "real")
-SHARES = 4
+SHARES = 6
 
 
 def pytest_addoption(parser):
     parser.addoption("--tier", action="append", choices=TIERS,
                      help="run only this tier; may be repeated")
     parser.addoption("--share", type=int, metavar="N",
-                     help="run a quarter of the tier 'rotating'; four consecutive numbers run all")
+                     help="run a sixth of the tier 'rotating'; six consecutive numbers run all")
     parser.addoption("--only", default="", metavar="WORDS",
                      help="run only the cases that have one of these words in their name")
     parser.addoption("--resume", action="store_true",
