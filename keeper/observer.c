@@ -161,7 +161,7 @@ resume_watching(struct database *database)
 /* Reports the death at once, and discards all observations of this postmaster.
  */
 static void
-handle_exit(struct database *database, struct moment now)
+handle_exit(struct database *database, bool is_proven, struct moment now)
 {
 	struct observer *observer = &database->observer;
 
@@ -181,7 +181,9 @@ handle_exit(struct database *database, struct moment now)
 	observer->has_died |=
 	    observer->was_primary && !observer->is_standing_down;
 	observer->holds_back |= observer->was_primary;
-	observer->is_found = false;
+	/* A failover need not wait for a search: no server can start beside a
+	 * dead one. */
+	observer->is_found = is_proven && observer->has_died;
 	/* A server that is only restarted runs again by the next tick. */
 	if (observer->has_died)
 		ask_for_postmaster(database, now);
@@ -194,7 +196,7 @@ postmaster_ended(void *context)
 	struct database *database = context;
 
 	if (!resume_watching(database))
-		handle_exit(database, keeper_now(database->keeper));
+		handle_exit(database, false, keeper_now(database->keeper));
 }
 
 /* Runs in a child, because the server may have thousands of threads. */
@@ -211,7 +213,8 @@ static void
 prover_ended(void *context)
 {
 	struct database *database = context;
-	const struct observer *observer = &database->observer;
+	struct observer *observer = &database->observer;
+	struct moment now = keeper_now(database->keeper);
 
 	if (!observer->prover.is_done || observer->pid == 0 ||
 	    observer->pid != observer->suspected)
@@ -219,7 +222,8 @@ prover_ended(void *context)
 	log_info(
 	    "%s: the database is dead; its process remains for a dump, or to release its memory",
 	    database->name);
-	handle_exit(database, keeper_now(database->keeper));
+	observer->dead = (struct dead_server){ observer->pid, now };
+	handle_exit(database, true, now);
 }
 
 /* The descriptor reports only the exit, which may be minutes after a crash. */
@@ -290,21 +294,25 @@ watch_postmaster(struct database *database, pid_t pid)
 	return false;
 }
 
-/*
- * Returns true if the postmaster began after the last stand-down. Pacemaker
- * stops a database right after it was demoted, and the agent may have announced
- * that before the new postmaster was found here: its end must not count as a
- * death.
- */
+/* Returns false if the process is gone. */
 static bool
-is_newer_than_stand_down(
-    const struct keeper *keeper, pid_t pid, struct moment stood_down_at)
+began_after(const struct keeper *keeper, pid_t pid, struct moment moment)
 {
 	struct proc_stat stat;
 
-	/* A process that is gone already ended as announced. */
 	return keeper->io->proc_stat_read(pid, &stat) &&
-	       moment_between_ms(stood_down_at, stat.began) + TICK_MS > 0;
+	       moment_between_ms(moment, stat.began) + TICK_MS > 0;
+}
+
+/* A proof is final. A search may have begun before it, and the threads seem to
+ * run for a moment when the dumper releases them. */
+static bool
+is_dead(const struct database *database, pid_t pid)
+{
+	const struct dead_server *dead = &database->observer.dead;
+
+	return pid != 0 && pid == dead->pid &&
+	       !began_after(database->keeper, pid, dead->proven_at);
 }
 
 static void
@@ -312,32 +320,35 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
 	struct observer *observer = &database->observer;
+	pid_t pid = is_dead(database, answer->pid) ? 0 : answer->pid;
 
-	if (observer->pid_fd >= 0 && answer->pid == observer->pid)
+	if (observer->pid_fd >= 0 && pid == observer->pid)
 		return;
 	if (observer->pid_fd >= 0) {
 		log_info("%s: the database has shut down, only its process "
 			 "remains",
 		    database->name);
-		handle_exit(database, now);
+		handle_exit(database, false, now);
 	}
 	observer->is_building = answer->is_building;
 	observer->percent = answer->percent;
 	/* A postmaster that cannot be watched is not known to be down. */
-	observer->is_found = answer->pid == 0 || observer->pid_fd >= 0;
-	if (observer->is_found || !watch_postmaster(database, answer->pid))
+	observer->is_found = pid == 0 || observer->pid_fd >= 0;
+	if (observer->is_found || !watch_postmaster(database, pid))
 		return;
 	observer->is_found = true;
-	observer->pid = answer->pid;
+	observer->pid = pid;
 	observer->is_seen = false;
 	observer->has_answered = observer->was_primary = false;
-	if (is_newer_than_stand_down(
-		database->keeper, answer->pid, observer->stood_down_at))
+	/* Pacemaker stops a database right after it was demoted, and the agent
+	 * may have announced that before the new postmaster was found here: its
+	 * end must not count as a death. */
+	if (began_after(database->keeper, pid, observer->stood_down_at))
 		observer->is_standing_down = false;
 	observer->is_building = false;
 	observer->surveyed_at = MOMENT_UNSET;
-	log_info("%s: the database runs as process %d", database->name,
-	    (int)answer->pid);
+	log_info(
+	    "%s: the database runs as process %d", database->name, (int)pid);
 	observer_poll_soon(database);
 	observer_tick(database, now);
 }
@@ -372,7 +383,10 @@ remember_role(struct database *database)
 		return;
 	observer->has_answered = true;
 	observer->was_primary = observer->seen.state.role == ROLE_PRIMARY;
-	if (observer->was_primary && observer->pid != 0)
+	/* An observation may arrive after the death. */
+	if (observer->pid == 0)
+		return;
+	if (observer->was_primary)
 		node_attributes_on_primary(database);
 	if (observer->was_primary || observer->seen.state.receiving)
 		observer->holds_back = observer->has_died = false;
@@ -549,6 +563,7 @@ observer_stop(struct database *database)
 	struct observer *observer = &database->observer;
 	struct instance_opening opening = observer->opening;
 	struct background_task prover = observer->prover;
+	struct dead_server dead = observer->dead;
 	bool has_died = observer->has_died;
 
 	stop_watching(keeper, observer);
@@ -561,6 +576,7 @@ observer_stop(struct database *database)
 	observer_init(database);
 	observer->opening = opening;
 	observer->prover = prover;
+	observer->dead = dead;
 	observer->has_died = observer->holds_back = has_died;
 }
 

@@ -39,6 +39,11 @@ void observer_request_surveys(struct database *database, struct moment now);
 
 #define OBSERVER_INTERVAL_MS 500
 
+struct dead_server {
+	pid_t pid;
+	struct moment proven_at;
+};
+
 struct observer {
 	struct instance_opening opening;
 	bool has_worker;
@@ -81,6 +86,7 @@ struct observer {
 	/* Proves the death of a postmaster that still exists. */
 	struct background_task prover;
 	pid_t suspected;
+	struct dead_server dead; /* of the last proof */
 };
 
 void observer_init(struct database *database);

@@ -45,6 +45,8 @@ class Deaths(Healing):
                         "the dump is complete")
         speed.limit(self.assert_healed(fault)["silence_s"], 2, "clients' wait")
         self.assert_nobody_was_fenced()
+        self.assertFalse(self.logged(self.primary, "not promoted: the database is not running"))
+        self.assertFalse(self.logged(self.primary, "the standby has ended"))
 
     def test_a_full_audit_disk_is_named_and_the_primary_hands_over(self):
         begun = now_ms()

@@ -16,6 +16,7 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
+#include "gauss/programs/proc_table.h"
 #include "keeper/database_manager.h"
 #include "lib/loop.h"
 #include "lib/why.h"
@@ -220,6 +221,50 @@ a_primary_that_died_holds_back_after_a_stop_too(void)
 	end_a_primary(true);
 }
 
+static bool
+read_as_traced(pid_t pid, struct proc_stat *ret_stat)
+{
+	bool exists = proc_stat_read(pid, ret_stat);
+
+	ret_stat->state = 't';
+	return exists;
+}
+
+static void
+prove_at_once(struct background_task *task, bool (*work)(const void *subject),
+    const void *subject, void (*ended)(void *context), void *context)
+{
+	(void)work, (void)subject;
+	task->is_done = true;
+	ended(context);
+}
+
+/* The process really runs, so every search finds it. */
+static void
+a_server_that_was_proven_dead_stays_dead(void)
+{
+	struct scratch scratch = scratch_make();
+	pid_t pid = start_server(&scratch);
+
+	observe(&scratch);
+	CHECK(comes_true(runs, 20000));
+	database->observer.was_primary = true;
+	lone_io.proc_stat_read = read_as_traced;
+	lone_io.background_task_begin = prove_at_once;
+	observer_tick(database, moment_now());
+	lone_io.proc_stat_read = proc_stat_read;
+	CHECK(is_gone() && database->observer.is_found);
+	CHECK(!comes_true(runs, 500));
+	CHECK(database->observer.was_primary);
+	/* Now it looks like a later server with the same pid. */
+	database->observer.dead.proven_at = moment_after(moment_now(), -30000);
+	CHECK(comes_true(runs, 20000));
+	observer_stop(database);
+	kill(pid, SIGKILL);
+	waitpid(pid, NULL, 0);
+	scratch_drop(&scratch);
+}
+
 /* Returns the process that stands in for a pidfd, or 0. It has the other end of
  * the pipe as its descriptor 4. */
 static pid_t
@@ -371,6 +416,7 @@ CHECK_CASES_WITH(open_loop, NULL, a_disk_that_hangs_does_not_block_the_keeper,
     a_database_is_harmless_when_it_has_ended,
     one_that_has_shut_down_has_ended_though_its_process_remains,
     a_primary_that_died_holds_back_after_a_stop_too,
+    a_server_that_was_proven_dead_stays_dead,
     one_that_cannot_be_watched_is_not_taken_for_ended,
     a_kernel_without_pidfd_is_there,
     without_pidfd_an_ended_database_is_harmless,
