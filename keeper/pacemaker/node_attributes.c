@@ -566,6 +566,10 @@ is_urgent(const struct database *database, struct moment now)
 
 	if (!attributes->is_judged || strcmp(seen, published) == 0)
 		return false;
+	/* A start may follow the stop. Without a score, Pacemaker would use a
+	 * failed primary's permanent one, and promote that node again. */
+	if (seen[0] == '\0' && strcmp(published, ATTRIBUTE_NEVER) == 0)
+		return false;
 	facts = attribute_update_facts(database, now);
 	return decide_attribute_update_score(
 	    &facts, attributes->score.score, atoi(published));

@@ -1200,6 +1200,18 @@ the_score_of_a_released_database_is_deleted_only_once(void)
 	CHECK_EQ(count_scores_sent(keepers[0], 200), 1);
 }
 
+static void
+a_withdrawn_score_outlasts_the_moment_between_stop_and_start(void)
+{
+	all_see_standbys();
+	keepers[0]->observer.is_standing_down = true;
+	(void)count_scores_sent(keepers[0], 20);
+	keepers[0]->is_registered = false;
+	CHECK_EQ(count_scores_sent(keepers[0], 1), 0);
+	CHECK(node_attributes_has_no_score(keepers[0]));
+	CHECK_EQ(count_scores_sent(keepers[0], 20), 1);
+}
+
 /* Pacemaker may lose a monitor, which would have it built. */
 static void
 a_standby_that_died_half_built_has_failed_when_no_agent_comes(void)
@@ -1250,6 +1262,7 @@ the_death_of_a_standby_on_trial_is_left_to_the_agent(void)
 }
 
 CHECK_CASES_WITH(begin, NULL,
+    a_withdrawn_score_outlasts_the_moment_between_stop_and_start,
     the_death_of_a_standby_on_trial_is_left_to_the_agent,
     three_keepers_have_a_view, two_of_three_go_on_and_one_does_not,
     everybody_has_the_same_reports,
