@@ -63,6 +63,17 @@ count_restart(const struct observer *observer, struct facts *facts)
 	saved_state_close(&file);
 }
 
+static void
+remember_successor(const struct observer *observer)
+{
+	struct saved_state_file file;
+
+	(void)saved_state_open(observer->resource,
+	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	file.memory.successor_waits = true;
+	saved_state_close(&file);
+}
+
 /* Reports to the keeper that the start failed, so that another node is promoted
  * without waiting for this one. */
 static void
@@ -165,6 +176,8 @@ action_demote(const void *params, const struct call *call, struct why *why)
 			     &observer, LAUNCH_HANDED, call->deadline, why)
 			     ? OCF_SUCCESS
 			     : OCF_ERR_GENERIC;
+		if (patience == PATIENCE_NONE)
+			remember_successor(&observer);
 		facts.answers = false;
 		facts.memory.last_role = ROLE_STANDBY;
 		diagnose_crash(&observer, call, &facts);

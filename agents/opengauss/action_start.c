@@ -135,7 +135,9 @@ start_instance(struct observer *observer, struct moment deadline,
 	    !has_readable_mark(observer, why))
 		return OCF_ERR_GENERIC;
 	rebuild_finish(observer);
-	if (!launch(observer, LAUNCH_UP, deadline, why))
+	if (!launch(observer,
+		facts->memory.successor_waits ? LAUNCH_BEGUN : LAUNCH_UP,
+		deadline, why))
 		return OCF_ERR_GENERIC;
 	facts->memory.last_role = wanted;
 	facts->ran_alone = lone_run_is_noted(&observer->instance);
@@ -196,7 +198,7 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 		observe_close(&observer);
 		return OCF_SUCCESS;
 	}
-	if (facts.presence == PROCESS_ABSENT)
+	if (facts.presence == PROCESS_ABSENT || facts.presence == PROCESS_DYING)
 		keeper_register(
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);
 	status = start_instance(&observer, call->deadline, &facts, why);

@@ -28,6 +28,9 @@ struct memory {
 	bool rebuilding;
 	/* A monitor starts the server when the dead one has exited. */
 	bool start_deferred;
+	/* A primary that hung was demoted. Pacemaker may stop and start it
+	 * before it promotes the successor. */
+	bool successor_waits;
 	unsigned builds;     /* builds since it last streamed */
 	unsigned built_term; /* of the primary that the last one copied */
 	unsigned built_s; /* start of the last build, in seconds since boot */

@@ -361,6 +361,7 @@ remember_start(const struct observer *observer, enum role role)
 	file.memory.slow = 0;
 	file.memory.rebuilding = false;
 	file.memory.start_deferred = false;
+	file.memory.successor_waits = false;
 	file.memory.last_role = role;
 	file.memory.launched_before_s = file.memory.launched_s;
 	file.memory.launched_s = (unsigned)(moment_now().ms / 1000);
