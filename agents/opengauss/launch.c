@@ -149,8 +149,11 @@ check_start(struct observer *observer, enum launch_until until,
 	struct facts facts;
 
 	/* gs_ctl was checked first, because it may exit when the server is
-	 * up. */
-	observe_database(observer, deadline, &facts);
+	 * up. A login may take seconds while the server starts. */
+	if (until == LAUNCH_BEGUN)
+		observe_process(observer, &facts);
+	else
+		observe_database(observer, deadline, &facts);
 	why_set(ret_state, "%s",
 	    facts.presence == PROCESS_RUNNING ? facts.refusal
 					      : "it has no process yet");
