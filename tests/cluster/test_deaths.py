@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A standby takes over from a primary that dumps or admits no client: doc/developers/deaths.md."""
+import os
+
 import pytest
 
 from tests.harness import database, speed
@@ -60,6 +62,8 @@ class Deaths(Healing):
             self.shell(f"rm {AUDITS}/other")
         self.assert_healed(fault)
 
+    @pytest.mark.skipif(bool(os.environ.get("GAUSSHOME")),
+                        reason="a real openGauss admits clients despite pre_auth_delay")
     def test_a_primary_whose_logins_hang_is_replaced(self):
         conf, server = f"{database.DATADIR}/postgresql.conf", self.stage.postmaster(self.primary)
         self.shell(f"echo 'sync_config_strategy = none_node' >>{conf}; kill -HUP {server}")
