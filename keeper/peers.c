@@ -109,12 +109,14 @@ note_replay(
 	wal_replay_note(&peer->replay, &sample, now);
 }
 
-/* Without a stream, a standby reports the end of its WAL only after replay. */
+/* A standby that has not streamed since its start reports the end of its WAL
+ * only after replay. */
 static void
 note_own_replay(struct peer *peer, struct moment now)
 {
 	const struct report *report = &peer->report;
-	bool has_end = report->receiving || report->replayed_all;
+	bool has_end = report->receiving || report->replayed_all ||
+		       lsn_cmp(report->lsn, report->replayed) > 0;
 
 	if (report->replayed.bytes != 0)
 		note_replay(peer, report->replayed,

@@ -21,20 +21,22 @@ enum column {
 	COLUMN_FLUSHED,
 	COLUMN_CHANNEL,
 	COLUMN_REDO_FINISHED,
+	COLUMN_RECEIVED,
 };
 
 /*
  * A single statement, to need only one round trip. It relies on these facts:
  *
  * - pg_stat_get_wal_receiver() has a row only while a stream is up, and then
- *   returns the flushed position. pg_last_xlog_receive_location() is null
- *   once recovery looks for a new stream. gs_get_recv_locations() is not, but
- *   it is missing in 5.0 and 5.1, and reads all WAL files on a standby that
- *   never streamed.
+ *   returns the flushed position.
  * - Without a stream, the end of the WAL is the end of the replay, once the
  *   server reports that replay is complete (redo_finished). It reports that
  *   repeatedly while it looks for a primary, but not while it is connecting to
  *   one.
+ * - Until then, pg_last_xlog_receive_location() is the flushed position of the
+ *   ended stream. That may include a record that cannot be replayed, so it must
+ *   not count afterwards. It is reset before the server connects again, and is
+ *   therefore read after redo_finished.
  * - pg_current_xlog_location() fails on a standby.
  */
 /* clang-format off */
@@ -46,7 +48,8 @@ enum column {
 	" w.receiver_flush_location, w.channel, "
 #define REDO \
 	"case when pg_is_in_recovery() then" \
-	" (select redo_finished from read_disable_conn_file()) end"
+	" (select redo_finished from read_disable_conn_file()) end," \
+	" pg_last_xlog_receive_location()"
 #define FROM \
 	" from pg_stat_get_stream_replications() s" \
 	" cross join pg_last_xlog_replay_location() p" \
@@ -56,7 +59,7 @@ enum column {
 const char *
 state_query_sql(bool with_redo)
 {
-	return with_redo ? SELECT REDO FROM : SELECT "null" FROM;
+	return with_redo ? SELECT REDO FROM : SELECT "null, null" FROM;
 }
 
 static const char *
@@ -96,7 +99,6 @@ state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
 	ret_state->detail = db_detail_parse(columns[COLUMN_DETAIL]);
 	ret_state->connections = atoi(or_empty(columns[COLUMN_CONNECTIONS]));
 	ret_state->term = strtoull(or_empty(columns[COLUMN_TERM]), NULL, 10);
-	ret_state->lsn = end_of_wal(current, flushed, replayed);
 	ret_state->receiving = columns[COLUMN_CHANNEL] != NULL;
 	if (ret_state->receiving)
 		ret_state->replayed_all = lsn_cmp(replayed, flushed) >= 0;
@@ -104,6 +106,9 @@ state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
 		ret_state->replayed_all =
 		    strcmp(or_empty(columns[COLUMN_REDO_FINISHED]), "true") ==
 		    0;
+	if (!ret_state->receiving && !ret_state->replayed_all)
+		flushed = lsn_of(columns[COLUMN_RECEIVED]);
+	ret_state->lsn = end_of_wal(current, flushed, replayed);
 	server_text_upstream(
 	    or_empty(columns[COLUMN_CHANNEL]), ret_state->upstream);
 }

@@ -13,7 +13,7 @@
 struct sender;
 struct server_state;
 
-#define STATE_QUERY_COLUMNS 10
+#define STATE_QUERY_COLUMNS 11
 
 /*
  * with_redo: include the state of the replay from read_disable_conn_file(),

@@ -148,10 +148,7 @@ judge_by_own_state(
 static const struct candidate *
 own(const struct score_facts *facts)
 {
-	for (unsigned i = 0; i < facts->world.ncandidates; i++)
-		if (facts->world.candidates[i].data.node == facts->world.node)
-			return &facts->world.candidates[i];
-	return NULL;
+	return decide_promotion_candidate(&facts->world, facts->world.node);
 }
 
 static bool
@@ -311,9 +308,12 @@ decide_score(
 	if (facts->is_forced && facts->world.record != NULL)
 		return with_score(SCORE_WANTED);
 	promotion = decide_promotion(&facts->world);
-	if (promotion.veto == PROMOTION_SAFE)
+	if (promotion.veto != PROMOTION_SAFE)
+		decide_promotion_why(
+		    &facts->world, &promotion, name, &verdict.why);
+	else if (facts->has_primary ||
+		 !decide_takeover_why_yield(&facts->world, name, &verdict.why))
 		return of_candidate(facts, name);
-	decide_promotion_why(&facts->world, &promotion, name, &verdict.why);
 	return verdict;
 }
 

@@ -23,6 +23,7 @@ struct choice {
 	unsigned i; /* index into world.candidates */
 	struct promotion_verdict verdict;
 	struct takeover takeover;
+	bool yields;
 };
 
 static const struct candidate *
@@ -57,10 +58,10 @@ differ_much(int64_t one_ms, int64_t other_ms)
 }
 
 /*
- * Order of preference: may be promoted, a much earlier grant, the least defect,
- * not marked as last choice, a much shorter replay, ready, nearest to the
- * primary, most WAL. Ties go to the lower node id, because candidates are
- * sorted by it.
+ * Order of preference: may be promoted, does not yield, a much earlier grant,
+ * the least defect, not marked as last choice, a much shorter replay, ready,
+ * nearest to the primary, most WAL. Ties go to the lower node id, because
+ * candidates are sorted by it.
  */
 static bool
 is_better(const struct forecast_facts *facts, const struct choice *one,
@@ -77,12 +78,15 @@ is_better(const struct forecast_facts *facts, const struct choice *one,
 
 	if (is_promotable(one) != is_promotable(other))
 		return is_promotable(one);
+	if (one->yields != other->yields)
+		return other->yields;
 	if (differ_much(one->takeover.grant.ms, other->takeover.grant.ms))
 		return one->takeover.grant.ms < other->takeover.grant.ms;
 	if (ones_rank != others_rank)
 		return ones_rank < others_rank;
-	if (facts->nodes[one->i].is_last != facts->nodes[other->i].is_last)
-		return facts->nodes[other->i].is_last;
+	if (candidate_of(facts, one)->is_last !=
+	    candidate_of(facts, other)->is_last)
+		return candidate_of(facts, other)->is_last;
 	if (differ_much(ones_ms, others_ms))
 		return ones_ms < others_ms;
 	if (is_ready(facts, one) != is_ready(facts, other))
@@ -154,7 +158,9 @@ choose_successor(const struct forecast_facts *facts)
 		struct promotion_facts world =
 		    world_of(facts, facts->world.candidates[i].data.node);
 		struct choice choice = { i, decide_promotion(&world),
-			decide_takeover(&world) };
+			decide_takeover(&world),
+			facts->primary == 0 &&
+			    decide_takeover_yields_to(&world) != 0 };
 
 		if (i == 0 || is_better(facts, &choice, &best))
 			best = choice;
@@ -468,6 +474,9 @@ add_replay(const struct forecast_facts *facts,
 		    "%s, so the takeover would take about %" PRId64 " s",
 		    why->text,
 		    (decide_forecast_ms(facts, verdict) + 500) / 1000);
+	if (verdict->takeover.may_rebuild)
+		why_set(why, "%s, or longer if %s must be rebuilt", why->text,
+		    name(wait.node));
 }
 
 static void

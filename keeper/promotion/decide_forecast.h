@@ -39,7 +39,6 @@ struct forecast_facts {
 		bool lacks_device; /* its quorum device does not run */
 		bool is_closed; /* its clients' port, unlike another node's */
 		bool catches_up;
-		bool is_last; /* promoted only if no other node can be */
 		bool is_replay_paused;
 		struct holdup holdup;
 		uint64_t backlog; /* bytes to replay; 0: none, or unknown */

@@ -19,8 +19,8 @@ decide_promotion_is_untaken(
 	return record_is_primary(record, data) && own_term < record->term;
 }
 
-static const struct candidate *
-find_candidate(const struct promotion_facts *facts, uint32_t node)
+const struct candidate *
+decide_promotion_candidate(const struct promotion_facts *facts, uint32_t node)
 {
 	for (unsigned i = 0; i < facts->ncandidates; i++)
 		if (facts->candidates[i].data.node == node)
@@ -33,7 +33,8 @@ find_candidate(const struct promotion_facts *facts, uint32_t node)
 static const struct candidate *
 find_data(const struct promotion_facts *facts, const struct member *data)
 {
-	const struct candidate *candidate = find_candidate(facts, data->node);
+	const struct candidate *candidate =
+	    decide_promotion_candidate(facts, data->node);
 
 	if (candidate == NULL || !rule_same_data(&candidate->data, data))
 		return NULL;
@@ -354,7 +355,8 @@ blocking_node(
 struct promotion_verdict
 decide_promotion(const struct promotion_facts *facts)
 {
-	const struct candidate *asking = find_candidate(facts, facts->node);
+	const struct candidate *asking =
+	    decide_promotion_candidate(facts, facts->node);
 	struct promotion_verdict allowed = { PROMOTION_SAFE };
 
 	for (size_t i = 0; i < sizeof(vetoes) / sizeof(vetoes[0]); i++)

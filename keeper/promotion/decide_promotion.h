@@ -127,4 +127,8 @@ void decide_promotion_why(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
     struct why *ret_why);
 
+/* Returns NULL if the node is not among the candidates. */
+const struct candidate *decide_promotion_candidate(
+    const struct promotion_facts *facts, uint32_t node);
+
 #endif

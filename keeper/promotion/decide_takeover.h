@@ -7,7 +7,7 @@
  * candidate and of the witnesses that it needs, and the first commit also waits
  * for the standbys that must acknowledge it.
  *
- * The times are estimates. No grant depends on them.
+ * The times are estimates. The safety of a grant does not depend on them.
  */
 #ifndef KEEPER_PROMOTION_DECIDE_TAKEOVER_H
 #define KEEPER_PROMOTION_DECIDE_TAKEOVER_H
@@ -16,6 +16,7 @@
 #include <stdint.h>
 
 struct promotion_facts;
+struct why;
 
 struct replay_wait {
 	uint32_t node;
@@ -25,6 +26,9 @@ struct replay_wait {
 struct takeover {
 	struct replay_wait grant;
 	struct replay_wait commits; /* never shorter than grant */
+	/* Commits wait for a standby that would be rebuilt, not promoted, if it
+	 * had later WAL. */
+	bool may_rebuild;
 };
 
 /* world is a simulated promotion, in which all standbys refuse. */
@@ -36,5 +40,17 @@ struct takeover decide_takeover(const struct promotion_facts *world);
  * action must not begin yet.
  */
 uint32_t decide_takeover_postponed_by(const struct promotion_facts *world);
+
+/*
+ * Returns a late standby that should succeed the lost primary instead, or 0.
+ * It has later WAL, so it could follow the candidate only after its replay and
+ * a rebuild, and commits would wait for both. The candidate can follow it at
+ * once.
+ */
+uint32_t decide_takeover_yields_to(const struct promotion_facts *world);
+
+/* Returns true, with the reason, if there is such a standby. */
+bool decide_takeover_why_yield(const struct promotion_facts *world,
+    const char *(*name)(uint32_t node), struct why *ret_why);
 
 #endif

@@ -299,6 +299,7 @@ candidate_of(const struct database *database, const struct report *report,
 				: (struct position){ 0 },
 		.replay_ms = peer->replay.delay_ms,
 		.replay_advances = peer->replay.advances,
+		.is_last = promotion_facts_is_last(database, report),
 		.may_acknowledge = !report->cascaded &&
 				   (database_preferences(database, report) &
 				       PREFERENCE_NEVER_SYNC) == 0,
@@ -345,6 +346,20 @@ promotion_facts_simulate(const struct database *database, uint32_t node,
 		ret_world->candidates[ret_world->ncandidates++] =
 		    candidate_of(database, report, &home, now);
 	}
+}
+
+bool
+promotion_facts_must_yield(
+    const struct database *database, struct moment now, struct why *ret_why)
+{
+	struct promotion_facts world;
+
+	if (peers_primary(&database->peers, now) != NULL ||
+	    database->promotion_run.is_handover)
+		return false;
+	promotion_facts_simulate(database, database->self, now, &world);
+	return decide_takeover_why_yield(
+	    &world, peers_names(&database->peers), ret_why);
 }
 
 static bool
@@ -490,8 +505,6 @@ promotion_facts_of_forecast(const struct database *database, struct moment now,
 		    &database->peers, peer->node, PORT_CLIENTS, now);
 		ret_facts->nodes[i].catches_up =
 		    peer->report.db_state == DB_STATE_CATCHUP;
-		ret_facts->nodes[i].is_last =
-		    promotion_facts_is_last(database, &peer->report);
 		ret_facts->nodes[i].is_replay_paused =
 		    peer->report.survey.is_replay_paused;
 		ret_facts->nodes[i].holdup = peer->report.holdup;

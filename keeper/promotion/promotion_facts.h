@@ -83,4 +83,8 @@ void promotion_facts_of_switchover(const struct database *database,
 void promotion_facts_of_forecast(const struct database *database,
     struct moment now, struct forecast_facts *ret_facts);
 
+/* Applies decide_takeover_yields_to() to this node's own request. */
+bool promotion_facts_must_yield(
+    const struct database *database, struct moment now, struct why *ret_why);
+
 #endif

@@ -100,6 +100,10 @@ judge_promotion(struct database *database, struct moment now)
 	if (verdict.veto == PROMOTION_SAFE &&
 	    awaits_other_region(database, &facts, now))
 		return;
+	/* Pacemaker may have chosen this node before it lost its score. */
+	if (verdict.veto == PROMOTION_SAFE &&
+	    promotion_facts_must_yield(database, now, &run->why))
+		verdict.veto = PROMOTION_IS_BEHIND;
 	log_info("%s: %s", database->name, run->why.text);
 	run->loses = verdict.limit == LOSS_ALLOWED;
 	run->ran_alone = database->own_data.ran_alone;

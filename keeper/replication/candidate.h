@@ -39,6 +39,7 @@ struct candidate {
 	/* Only for decide_takeover.h. */
 	int64_t replay_ms; /* the delay of a late replay, otherwise 0 */
 	bool replay_advances;
+	bool is_last;         /* promoted only if no other node can be */
 	bool may_acknowledge; /* the commits of the next primary */
 };
 

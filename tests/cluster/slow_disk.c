@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Preloaded: the disk of the databases flushes slowly while the file
- * SLOW_FLUSHES exists, and reads pages slowly while SLOW_READS exists.
+ * SLOW_FLUSHES exists. Each read takes the milliseconds that SLOW_READS
+ * contains.
  */
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -14,7 +17,6 @@
 #define SLOW_READS   "/run/slow-reads"
 #define BELOW        "/var/lib/opengauss/"
 #define FLUSH_MS     2000
-#define READ_MS      25
 
 static void
 answer_late(int fd, const char *trigger, long ms)
@@ -56,9 +58,14 @@ ssize_t
 pread(int fd, void *buf, size_t size, off_t offset)
 {
 	ssize_t (*next)(int, void *, size_t, off_t) = dlsym(RTLD_NEXT, "pread");
-	int saved = errno;
+	int saved = errno, trigger = open(SLOW_READS, O_RDONLY | O_CLOEXEC);
+	char ms[16] = "";
 
-	answer_late(fd, SLOW_READS, READ_MS);
+	if (trigger >= 0) {
+		if (read(trigger, ms, sizeof(ms) - 1) > 0)
+			answer_late(fd, SLOW_READS, atol(ms));
+		close(trigger);
+	}
 	errno = saved;
 	return next(fd, buf, size, offset);
 }

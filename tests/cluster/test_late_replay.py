@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Standbys have all WAL but replay it late, and then the primary's node loses its power."""
+import contextlib
 import re
 
 import pytest
@@ -36,15 +37,29 @@ class LateReplay(Bed):
         self.sql(self.primary, "drop table if exists stock",
                  "create table stock (id int, amount int, filler char(500)) with (fillfactor=10)",
                  f"insert into stock select generate_series(1, {PAGES}), 0, 'x'", "checkpoint")
-        if database.is_double(self.lab):
-            path = f"{database.DATADIR}/.double/replay_ms"
-        else:
-            path = slow_disks.SLOW_READS
+        if not database.is_double(self.lab):
             self.empty_caches(nodes)
-        for node in nodes:
-            self.lab.exec_(node, "sh", "-c", f"echo 200 >{path}", check=True)
-            self.addCleanup(self.lab.exec_, node, "rm", "-f", path)
+        self.slow_down(nodes)
         self.sql(self.primary, "update stock set amount = 1")
+
+    def slow_down(self, nodes, times=1):
+        path, ms = ((f"{database.DATADIR}/.double/replay_ms", 200) if database.is_double(self.lab)
+                    else (slow_disks.SLOW_READS, 25))
+        for node in nodes:
+            self.lab.exec_(node, "sh", "-c", f"echo {ms * times} >{path}.new && mv {path}.new {path}",
+                           check=True)
+            self.addCleanup(self.lab.exec_, node, "rm", "-f", path)
+
+    @contextlib.contextmanager
+    def wal_withheld(self, node):
+        """The primary writes WAL that only the other standby receives."""
+        self.lab.exec_(node, "nft", "table inet withheld { chain input { type filter hook input priority 0; "
+                       f"tcp sport {database.PORT + 1} drop; }}; }}", check=True)
+        try:
+            self.sql(self.primary, "set synchronous_commit = local", "insert into stock values (0, 0, 'x')")
+            yield
+        finally:
+            self.lab.exec_(node, "nft", "delete table inet withheld", check=True)
 
     def empty_caches(self, nodes):
         end = self.sql(self.primary, "select pg_current_xlog_location()")
@@ -55,42 +70,75 @@ class LateReplay(Bed):
             self.lab.exec_(self.primary, "gaussha", "restart", "--node", node, check=True, timeout=200)
         self.wait("both standbys count", self.stage.all_standbys_count)
 
-    def cut_power(self, words):
-        """Waits until the last line of the status has these words.  Returns the time of the cut, and
-        the announced seconds."""
+    def cut_power(self, words, behind):
+        """Waits until the last line of the status has these words.  The node `behind` misses the last
+        WAL.  Returns the time of the cut, and the announced seconds."""
         self.wait(f"status says '{words}'", lambda: re.search(
             rf"{words} \d+ MB, so the takeover would take about \d\d+ s\n\Z", self.said("status")))
         announced = int(re.search(r"(?m)^gaussha_takeover_seconds\S* (\d+)$", self.said("metrics"))[1])
-        begun_ms = now_ms()
-        self.lab.power_off(self.primary)
+        self.servers = {node: self.stage.postmaster(node) for node in (self.slow, self.other)}
+        self.failed_before = self.failed_promotions()
+        with self.wal_withheld(behind):
+            begun_ms = now_ms()
+            self.lab.power_off(self.primary)
         self.addCleanup(self.stage.power_on, self.primary)
         return begun_ms, announced
 
-    def await_commits(self, begun_ms, announced):
-        """Returns the clients' wait."""
-        self.stage.wait_answer(now_ms(), 400)
+    def failed_promotions(self):
+        logs = "\n".join(self.lab.logs([self.slow, self.other]))
+        return len(re.findall(r"Result of promote operation for db on \w+: (?!ok).* call=", logs))
+
+    def await_commits(self, begun_ms, failures):
+        """Returns the clients' wait.  No standby may have been restarted or rebuilt."""
+        self.stage.wait_answer(now_ms(), 200)
         waited = self.assert_nothing_lost(self.stage.settled("power-off", begun_ms, self.primary))["silence_s"]
-        print(f"\nannounced {announced} s, clients waited {waited:.1f} s", flush=True)
-        logs = "".join(self.lab.logs(self.left()))
-        if "The standby is rebuilt" not in logs[logs.rfind("commits return"):]:    # which nobody can foresee
-            speed.limit(waited, 2 * announced, "clients' wait")
-        speed.limit(announced, 2 * waited, "announced time")
-        self.assertNotIn("not promoted", logs)
+        self.assertEqual({node: self.stage.postmaster(node) for node in self.servers}, self.servers)
+        self.assertEqual(self.failed_promotions() - self.failed_before, failures)
         return waited
 
-    @pytest.mark.speed
-    def test_the_ready_standby_is_promoted_while_the_other_replays(self):
+    def await_announced(self, begun_ms, announced):
+        waited = self.await_commits(begun_ms, failures=0)
+        print(f"\nannounced {announced} s, clients waited {waited:.1f} s", flush=True)
+        speed.limit(waited, 2 * announced, "clients' wait")
+        speed.limit(announced, 2 * waited, "announced time")
+        return waited
+
+    def cut_power_with_one_late(self, behind):
         self.fall_behind(self.slow)
         self.wait("it has left the rule", lambda: self.rule(self.primary) == (1, [self.other]))
-        begun_ms, announced = self.cut_power(f"commits would wait until {self.slow} has replayed")
-        self.stage.wait_server(lambda node: node == self.other, "the ready standby has the address")
-        speed.limit((now_ms() - begun_ms) / 1000, 6, "promotion")
-        self.assertEqual(self.sql(self.slow, "select amount from stock limit 1"), "0")
-        self.await_commits(begun_ms, announced)
+        return self.cut_power(f"commits would wait until {self.slow} has replayed", behind)
 
-    @pytest.mark.speed
-    def test_the_successor_replays_for_longer_than_a_promotion_may_take(self):
+    def cut_power_with_both_late(self):
         self.lab.exec_(self.primary, "pcs", "resource", "update", "db", "op", "promote",
                        f"timeout={PROMOTE_S}s", "on-fail=demote", check=True)
         self.fall_behind(self.slow, self.other)
-        self.assertGreater(self.await_commits(*self.cut_power("would first replay")), PROMOTE_S)
+        return self.cut_power("would first replay", behind=self.other)
+
+    @pytest.mark.speed
+    def test_the_ready_standby_is_promoted_while_the_other_replays(self):
+        begun_ms, announced = self.cut_power_with_one_late(behind=self.slow)
+        self.stage.wait_server(lambda node: node == self.other, "the ready standby has the address")
+        speed.limit((now_ms() - begun_ms) / 1000, 6, "promotion")
+        self.assertEqual(self.sql(self.slow, "select amount from stock limit 1"), "0")
+        self.await_announced(begun_ms, announced)
+
+    @pytest.mark.speed
+    def test_the_late_standby_is_promoted_if_it_alone_has_the_last_wal(self):
+        begun_ms, announced = self.cut_power_with_one_late(behind=self.other)
+        self.wait("the ready standby yields", lambda: "has later WAL" in self.attribute(self.other, "promotion"))
+        self.await_announced(begun_ms, announced)
+        self.assertEqual(self.stage.served(), self.slow)
+
+    @pytest.mark.speed
+    def test_the_successor_replays_for_longer_than_a_promotion_may_take(self):
+        self.assertGreater(self.await_announced(*self.cut_power_with_both_late()), PROMOTE_S)
+
+    def test_a_promotion_that_begins_too_early_costs_no_replay(self):
+        begun_ms, _ = self.cut_power_with_both_late()
+        self.wait("it has no score", lambda: self.lab.attribute(self.slow, "master-db") == "-INFINITY")
+        self.wait("it has a score", lambda: self.lab.attribute(self.slow, "master-db") != "-INFINITY")
+        self.slow_down([self.slow], times=20)
+        self.wait("the promotion fails", lambda: self.failed_promotions() > self.failed_before)
+        self.slow_down([self.slow])
+        self.await_commits(begun_ms, failures=1)
+        self.assertEqual(self.stage.served(), self.slow)

@@ -21,7 +21,9 @@ read_state(const struct node *node, struct server_state *ret_state)
 		.db_state = is_well ? DB_STATE_NORMAL : DB_STATE_NEED_REPAIR,
 		.detail = is_well ? DETAIL_NORMAL : DETAIL_DISCONNECTED,
 		.term = server->term,
-		.lsn = { is_well ? server->wal.end : server_replayed(node) },
+		.lsn = { is_well || server->received_at > server->started_at
+			     ? server->wal.end
+			     : server_replayed(node) },
 		.receiving = server->source != NULL,
 		.replayed_all = server->backlog == 0 };
 	if (server->flaw != DETAIL_UNKNOWN)

@@ -28,8 +28,9 @@ static void
 a_primary_is_where_it_writes(void)
 {
 	/* It still tells how far it had replayed when it was promoted. */
-	static const char *const row[] = { "Primary", "Normal", "Normal", "2",
-		"7", "0/5001EA0", "0/6000000", NULL, NULL, NULL };
+	static const char *const row[STATE_QUERY_COLUMNS] = { "Primary",
+		"Normal", "Normal", "2", "7", "0/5001EA0", "0/6000000", NULL,
+		NULL, NULL };
 	struct server_state state = read_row(row);
 
 	CHECK_EQ(state.role, ROLE_PRIMARY);
@@ -42,8 +43,8 @@ a_primary_is_where_it_writes(void)
 static void
 a_standby_that_streams_is_where_it_has_flushed(void)
 {
-	static const char *const row[] = { "Standby", "Normal", "Normal", "1",
-		"3", "0/5000000", NULL, "0/6000000",
+	static const char *const row[STATE_QUERY_COLUMNS] = { "Standby",
+		"Normal", "Normal", "1", "3", "0/5000000", NULL, "0/6000000",
 		"10.0.0.2:41390<--10.0.0.1:15401", "false" };
 	struct server_state state = read_row(row);
 
@@ -55,8 +56,9 @@ a_standby_that_streams_is_where_it_has_flushed(void)
 static void
 a_standby_that_has_replayed_what_it_flushed_has_replayed_all(void)
 {
-	static const char *const row[] = { "Standby", "Normal", "Normal", "1",
-		"3", "0/6000000", NULL, "0/6000000", "a:1<--b:2", "false" };
+	static const char *const row[STATE_QUERY_COLUMNS] = { "Standby",
+		"Normal", "Normal", "1", "3", "0/6000000", NULL, "0/6000000",
+		"a:1<--b:2", "false" };
 
 	CHECK(read_row(row).replayed_all);
 }
@@ -64,8 +66,9 @@ a_standby_that_has_replayed_what_it_flushed_has_replayed_all(void)
 static void
 without_a_stream_the_server_s_word_makes_the_position_final(void)
 {
-	const char *row[] = { "Standby", "Need repair", "Disconnected", "1",
-		"3", "0/5001EA0", NULL, NULL, NULL, "true" };
+	const char *row[STATE_QUERY_COLUMNS] = { "Standby", "Need repair",
+		"Disconnected", "1", "3", "0/5001EA0", NULL, NULL, NULL, "true",
+		"0/5002000" };
 	struct server_state state = read_row(row);
 
 	CHECK(!state.receiving && state.replayed_all);
@@ -73,7 +76,10 @@ without_a_stream_the_server_s_word_makes_the_position_final(void)
 	CHECK(is_at(state.lsn, "0/5001EA0"));
 	row[9] = "false";
 	CHECK(!read_row(row).replayed_all);
-	row[9] = NULL;
+	CHECK(is_at(read_row(row).lsn, "0/5002000"));
+	row[10] = "0/5000000"; /* the start of a new stream */
+	CHECK(is_at(read_row(row).lsn, "0/5001EA0"));
+	row[9] = row[10] = NULL;
 	CHECK(!read_row(row).replayed_all);
 }
 
@@ -92,6 +98,7 @@ static void
 a_server_may_be_asked_without_its_redo(void)
 {
 	CHECK_HAS(state_query_sql(true), "read_disable_conn_file");
+	CHECK_LACKS(state_query_sql(false), "receive_location");
 	CHECK_LACKS(state_query_sql(false), "read_disable_conn_file");
 	/* Absent from 5.0 and 5.1. */
 	CHECK_LACKS(state_query_sql(true), "gs_get_recv_locations");

@@ -153,9 +153,40 @@ the_replay_of_another_standby_is_reported_if_it_is_needed(void)
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 	facts.world.sync_least = 1;
+	facts.world.candidates[1].may_acknowledge = true;
 	CHECK(says(FORECAST_TAKES_OVER,
 	    "n3 would take over, nothing would be lost; commits would wait "
 	    "until n2 has replayed 1 MB, so the takeover would take about 60 s"));
+	facts.world.candidates[0].excluded = true;
+	CHECK(says(FORECAST_TAKES_OVER,
+	    "n3 would take over, nothing would be lost; commits would wait "
+	    "until n2 has replayed 1 MB, so the takeover would take about 60 s, "
+	    "or longer if n2 must be rebuilt"));
+}
+
+static void
+a_candidate_yields_only_if_commits_then_return_sooner(void)
+{
+	struct candidate *n2 = &facts.world.candidates[0], *n3 = n2 + 1;
+	bool *const obstacles[] = { &n2->excluded, &n2->is_last, &n2->remote,
+		&n2->may_acknowledge, &n3->may_acknowledge,
+		&facts.world.is_wanted };
+
+	all_is_well();
+	facts.world.node = 3;
+	facts.world.sync_least = 1;
+	n2->may_acknowledge = n3->may_acknowledge = true;
+	n2->replay_ms = 59000;
+	CHECK_EQ(decide_takeover_yields_to(&facts.world), 0);
+	n2->position.lsn.bytes += 240;
+	CHECK_EQ(decide_takeover_yields_to(&facts.world), 2);
+	for (size_t i = 0; i < sizeof(obstacles) / sizeof(obstacles[0]); i++) {
+		*obstacles[i] = !*obstacles[i];
+		CHECK_EQ(decide_takeover_yields_to(&facts.world), 0);
+		*obstacles[i] = !*obstacles[i];
+	}
+	facts.world.sync_least = 0;
+	CHECK_EQ(decide_takeover_yields_to(&facts.world), 0);
 }
 
 static void
@@ -354,10 +385,10 @@ static void
 a_node_promoted_last_displaces_no_other_successor(void)
 {
 	all_is_well();
-	facts.nodes[0].is_last = true;
+	facts.world.candidates[0].is_last = true;
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
-	facts.nodes[1].is_last = true;
+	facts.world.candidates[1].is_last = true;
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 	facts.world.candidates[0].excluded = true;
@@ -402,7 +433,7 @@ no_takeover_is_promised_by_a_node_that_could_not_serve(void)
 {
 	all_is_well();
 	facts.nodes[0].defect = (struct defect){ DEFECT_TLS, "no key" };
-	facts.nodes[1].is_last = true;
+	facts.world.candidates[1].is_last = true;
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 	CHECK(objects(2, "n2 could not serve clients with TLS: no key"));
@@ -446,6 +477,7 @@ CHECK_CASES(a_missing_quorum_device_matters_if_its_vote_is_needed,
     a_paused_replay_is_reported_with_its_remedy,
     a_long_replay_of_the_successor_is_reported,
     the_replay_of_another_standby_is_reported_if_it_is_needed,
+    a_candidate_yields_only_if_commits_then_return_sooner,
     only_a_long_replay_that_advances_postpones_a_promotion,
     an_old_rule_asks_for_who_is_not_here,
     a_standby_that_is_built_or_remote_is_reported,
