@@ -209,7 +209,9 @@ promotion_facts_term(const struct promotion_facts *facts)
 /* How long to wait for further refusals. */
 #define IMPROVES_MS 10000
 
-/* The wait is longer if the node's replay will end before the deadline. */
+/* The wait is longer if the node's replay will end in the first half of the
+ * time. A later grant could expire while the server is promoted. The server
+ * would then be restarted, and repeat its replay. */
 static bool
 may_refuse_soon(
     const struct database *database, uint32_t node, struct moment now)
@@ -217,10 +219,12 @@ may_refuse_soon(
 	const struct promotion_run *run = &database->promotion_run;
 	const struct replay_progress *replay =
 	    &peers_get(&database->peers, node)->replay;
+	int64_t waited_ms = moment_between_ms(run->called_at, now);
 
-	return moment_between_ms(run->called_at, now) < IMPROVES_MS ||
+	return waited_ms < IMPROVES_MS ||
 	       (replay->delay_ms > 0 &&
-		   replay->delay_ms < moment_left_ms(run->deadline, now));
+		   waited_ms + replay->delay_ms <
+		       moment_between_ms(run->called_at, run->deadline) / 2);
 }
 
 /* A candidate that still replays answers its own request only when its first

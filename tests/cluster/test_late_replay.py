@@ -42,12 +42,13 @@ class LateReplay(Bed):
         self.slow_down(nodes)
         self.sql(self.primary, "update stock set amount = 1")
 
-    def slow_down(self, nodes, times=1):
+    def slow_down(self, nodes, times=1, when="true"):
+        """The shell's condition `when` is awaited on the node, to act without delay."""
         path, ms = ((f"{database.DATADIR}/.double/replay_ms", 200) if database.is_double(self.lab)
                     else (slow_disks.SLOW_READS, 25))
         for node in nodes:
-            self.lab.exec_(node, "sh", "-c", f"echo {ms * times} >{path}.new && mv {path}.new {path}",
-                           check=True)
+            self.lab.exec_(node, "sh", "-c", f"echo {ms * times} >{path}.new; "
+                           f"until {when}; do sleep 0.1; done; mv {path}.new {path}", check=True, timeout=200)
             self.addCleanup(self.lab.exec_, node, "rm", "-f", path)
 
     @contextlib.contextmanager
@@ -136,8 +137,7 @@ class LateReplay(Bed):
     def test_a_promotion_that_begins_too_early_costs_no_replay(self):
         begun_ms, _ = self.cut_power_with_both_late()
         self.wait("it has no score", lambda: self.lab.attribute(self.slow, "master-db") == "-INFINITY")
-        self.wait("it has a score", lambda: self.lab.attribute(self.slow, "master-db") != "-INFINITY")
-        self.slow_down([self.slow], times=20)
+        self.slow_down([self.slow], times=20, when="attrd_updater -Q -n master-db | grep -qv INFINITY")
         self.wait("the promotion fails", lambda: self.failed_promotions() > self.failed_before)
         self.slow_down([self.slow])
         self.await_commits(begun_ms, failures=1)

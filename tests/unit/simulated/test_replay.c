@@ -346,6 +346,33 @@ a_wrong_estimate_costs_one_promote_action(void)
 	script_run(&config, slow_down_during_promotion);
 }
 
+/* Whenever the replay ends, the server has time for a slow promotion. */
+static void
+end_replay_near_the_deadline(void)
+{
+	struct node *slow = make_late_with_last_wal();
+	pid_t pid = slow->server.pid;
+	int64_t attempt_ms = (int64_t)world.config.promote_s * 1000;
+
+	node_power_off(cast.primary, (int64_t)2 * SOON_MS);
+	world_pass(SOON_MS / 2);
+	CHECK(AWAIT(slow->resource.action == ACTION_PROMOTE));
+	slow->server.replay_step = 1;
+	slow->server.backlog = (uint64_t)(attempt_ms * 3 / 4 / STEP_MS);
+	CHECK(AWAIT(slow->server.promoted_at != 0));
+	slow->server.promoted_at += attempt_ms / 3;
+	CHECK(AWAIT(script_serves(slow)));
+	CHECK_EQ(slow->server.pid, pid);
+}
+
+static void
+no_grant_is_given_too_late_to_be_used(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, end_replay_near_the_deadline);
+}
+
 CHECK_CASES(a_late_standby_is_synchronous_only_if_commits_need_it,
     a_late_standby_does_not_delay_the_promotion_of_another,
     commits_do_not_wait_for_it_if_another_standby_is_left,
@@ -356,4 +383,5 @@ CHECK_CASES(a_late_standby_is_synchronous_only_if_commits_need_it,
     a_replay_that_stops_does_not_hold_back_the_ready_standby,
     a_crash_before_the_rule_has_changed_does_not_wait_for_replay,
     a_wait_that_nobody_has_foreseen_is_announced_after_the_failure,
-    a_wrong_estimate_costs_one_promote_action)
+    a_wrong_estimate_costs_one_promote_action,
+    no_grant_is_given_too_late_to_be_used)
