@@ -364,6 +364,24 @@ is_early(const struct vote_state *state, const struct vote_facts *facts)
 }
 
 /*
+ * Returns true while a node that has interrupted the wait may still join this
+ * ring. That needs no continuity, so the vote outlasts it. Otherwise a node
+ * that returns late in the wait would stop the primary.
+ */
+static bool
+is_meeting(const struct weighing *weighing, enum vote_reason reason)
+{
+	const struct vote_state *state = weighing->state;
+	const struct vote_facts *facts = weighing->facts;
+
+	return (reason == VOTE_LIFE_SEEN || reason == VOTE_NO_CONTINUITY) &&
+	       moment_between_ms(facts->ring_since, state->interrupted) > 0 &&
+	       is_early(state, facts) &&
+	       (facts->hears & decide_tie_missing(facts)) != 0 &&
+	       !is_lower(weighing);
+}
+
+/*
  * Returns the view to give up. While the device starts it has no ring yet, but
  * its keeper may already be in an active view with all others. That view must
  * not be given up: no node waits for it, and this node would have no continuity
@@ -387,12 +405,13 @@ finish(struct weighing *weighing, struct vote_verdict *verdict)
 	struct vote_state *state = weighing->state;
 	const struct vote_facts *facts = weighing->facts;
 	uint64_t lost = state->lost_view;
+	bool is_interrupted = verdict->reason == VOTE_LIFE_SEEN &&
+			      decide_tie_is_broken(state->is_holding, false) &&
+			      !is_lower(weighing);
 
 	if (ends_here(weighing, verdict->reason))
 		give_up(state, last_view(weighing, verdict->reason));
-	else if (decide_tie_is_broken(
-		     state->is_holding, is_evidence(verdict->reason)) &&
-		 verdict->reason == VOTE_LIFE_SEEN) {
+	if (is_interrupted) {
 		state->is_holding = state->is_due = false;
 		state->interrupted = facts->now;
 	}
@@ -431,7 +450,10 @@ decide_vote(struct vote_state *state, const struct vote_facts *facts)
 			  state->latched == facts->ring;
 	verdict.wait = is_evidence_pending(verdict.reason) &&
 		       !verdict.gave_up && is_early(state, facts);
-	verdict.yields = yields(&weighing, &verdict);
+	if (is_meeting(&weighing, verdict.reason))
+		verdict.wait = true;
+	else
+		verdict.yields = yields(&weighing, &verdict);
 	verdict.report = *own(&weighing);
 	state->last = facts->now;
 	return verdict;

@@ -193,6 +193,8 @@ decide(struct world *world, unsigned i, bool has_corosync)
 
 	hear_words(world, i);
 	fill_facts(world, i, &facts);
+	/* No vote is kept for a meeting here, so no yield waits for one. */
+	facts.ring_since = world->now;
 	facts.has_corosync = has_corosync;
 	if (!has_corosync) {
 		facts.ring = 0;

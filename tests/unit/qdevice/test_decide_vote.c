@@ -216,6 +216,28 @@ who_is_back_during_the_hold_is_waited_for(void)
 }
 
 static void
+a_node_that_returns_after_a_lease_may_still_join(void)
+{
+	struct vote_state state = begun();
+	struct vote_facts facts = alone(2200);
+	struct vote_verdict verdict;
+
+	for (; facts.now.ms < T0 + LEASE; facts.now.ms += 250)
+		CHECK(decide_vote(&state, &facts).cast);
+	facts.hears = 2;
+	verdict = decide_vote(&state, &facts);
+	CHECK(verdict.gave_up && verdict.wait && IS_EQ(verdict.yields, 0));
+	/* Without continuity, not even its yield lets this node act. */
+	facts.yielded = 2;
+	facts.now.ms += VOTE_MEETING_MS - 1;
+	verdict = decide_vote(&state, &facts);
+	CHECK(verdict.wait && !verdict.cast && !verdict.may_act);
+	facts.now.ms++;
+	verdict = decide_vote(&state, &facts);
+	CHECK(!verdict.wait && !verdict.cast && IS_GT(verdict.yields, 0));
+}
+
+static void
 where_life_is_seen_the_lower_side_yields_and_the_higher_waits(void)
 {
 	struct vote_state state = begun();
@@ -616,7 +638,8 @@ every_reason_has_its_sentence(void)
 		CHECK_GT(strlen(decide_vote_text((enum vote_reason)i)), 10);
 }
 
-CHECK_CASES(most_nodes_have_the_vote_whatever_else_is_known,
+CHECK_CASES(a_node_that_returns_after_a_lease_may_still_join,
+    most_nodes_have_the_vote_whatever_else_is_known,
     a_survivor_acts_at_once_when_the_other_was_fenced,
     a_survivor_has_the_vote_at_once_and_acts_when_the_lease_is_over,
     without_continuity_there_is_no_vote, a_keeper_is_needed_for_half,
