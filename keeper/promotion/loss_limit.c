@@ -49,7 +49,30 @@ loss_cause_read(const char *cause, struct loss *ret_loss)
 static void
 forget_primary(struct loss_watch *watch)
 {
-	memset(watch, 0, sizeof(*watch));
+	*watch = (struct loss_watch){ .delivery = watch->delivery };
+}
+
+/* The reports that have waited during a stall arrive within this time. */
+#define BACKLOG_MS 500
+
+/*
+ * Returns the time at which a report counts as sent. Every keeper reports twice
+ * a second, so a longer gap means that Corosync or this keeper has stalled. The
+ * reports that follow it may have been sent when the gap began.
+ */
+static struct moment
+note_delivery(struct loss_delivery *delivery, struct moment now)
+{
+	if (moment_is_due(delivery->last_at, LEASE_TIME_MARGIN_MS, now)) {
+		if (!moment_is_recent(
+			delivery->resumed_at, BACKLOG_MS, delivery->last_at))
+			delivery->stalled_at = delivery->last_at;
+		delivery->resumed_at = now;
+	}
+	delivery->last_at = now;
+	return moment_is_recent(delivery->resumed_at, BACKLOG_MS, now)
+		   ? delivery->stalled_at
+		   : now;
 }
 
 /* Only a primary with max_lag_bytes reports the age of its position. */
@@ -61,8 +84,8 @@ is_of_primary(const struct report *report)
 }
 
 static void
-note_primary(
-    struct loss_watch *watch, const struct report *report, struct moment now)
+note_primary(struct loss_watch *watch, const struct report *report,
+    struct moment sent_at)
 {
 	struct member data = report_data(report);
 
@@ -71,7 +94,7 @@ note_primary(
 		forget_primary(watch);
 	watch->last.owner = data;
 	watch->last.position = (struct position){ report->term, report->lsn };
-	watch->read_at = moment_after(now, -(int64_t)report->lsn_age_ms);
+	watch->read_at = moment_after(sent_at, -(int64_t)report->lsn_age_ms);
 }
 
 static void
@@ -101,10 +124,11 @@ loss_watch_on_report(
     struct loss_watch *watch, const struct report *report, struct moment now)
 {
 	bool is_owner = report->node == watch->last.owner.node;
+	struct moment sent_at = note_delivery(&watch->delivery, now);
 
 	if (is_of_primary(report) &&
 	    (is_owner || report->term > watch->last.position.term))
-		note_primary(watch, report, now);
+		note_primary(watch, report, sent_at);
 	else if (is_owner && (!report->running || report->answered))
 		forget_primary(watch);
 	if (report->node != watch->last.owner.node) {

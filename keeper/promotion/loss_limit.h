@@ -38,8 +38,14 @@ bool loss_cause_read(const char *cause, struct loss *ret_loss);
  * that was restarted cannot know what the primary has done meanwhile.
  */
 
+/* When reports have arrived, and the last interruption between them. */
+struct loss_delivery {
+	struct moment last_at, stalled_at, resumed_at;
+};
+
 /* All zero: nothing is known. */
 struct loss_watch {
+	struct loss_delivery delivery;
 	struct loss_report last;
 	struct moment read_at; /* of the position, by this node's clock */
 	/* The active view that excludes the primary's node, and when it was

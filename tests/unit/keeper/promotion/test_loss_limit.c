@@ -321,7 +321,23 @@ the_history_keeps_the_loss(void)
 	    &loss));
 }
 
-CHECK_CASES(a_standby_at_the_limit_takes_over_and_states_the_loss,
+static void
+a_report_after_a_stall_counts_from_its_beginning(void)
+{
+	begin();
+	report_both(2900);
+	report_both(2910);
+	CHECK(ends_as(LOSS_ALLOWED));
+	CHECK_EQ(ask(10000).loss.unreported_ms, 10000);
+	begin();
+	report_both(2400);
+	report_both(2900);
+	CHECK(ends_as(LOSS_ALLOWED));
+	CHECK_EQ(ask(10000).loss.unreported_ms, 7500);
+}
+
+CHECK_CASES(a_report_after_a_stall_counts_from_its_beginning,
+    a_standby_at_the_limit_takes_over_and_states_the_loss,
     one_byte_more_is_too_much, the_default_allows_no_loss,
     the_lease_must_have_ended, without_a_lent_vote_the_known_lease_counts,
     a_primary_that_continued_unseen_is_not_replaced,
