@@ -225,6 +225,13 @@ on_history_written(struct database *database, bool ok, struct moment now)
 	manager->history_retry_at = moment_after(now, DAEMON_WRITE_AGAIN_MS);
 }
 
+bool
+database_manager_has_stored_history(const struct database *database)
+{
+	return !database->manager.is_history_new &&
+	       !database->manager.is_history_written;
+}
+
 /* Send the history to nodes that have just joined. */
 static void
 send_history(struct database *database)

@@ -61,6 +61,8 @@ void database_report(struct database *database, struct moment now);
 void database_manager_tick(struct database *database, struct moment now);
 bool database_manager_is_busy(const struct database *database);
 
+bool database_manager_has_stored_history(const struct database *database);
+
 /* This node's database is being promoted. */
 bool database_manager_is_promoting(const struct database *database);
 

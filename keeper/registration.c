@@ -243,10 +243,12 @@ registration_accept(struct database *database, const struct request *request,
 	own_defect_read(database, now);
 	agent_reload_on_registration(
 	    &database->agent_reload, request->is_reload, now);
-	if (request->monitor_s > 0)
+	if (request->monitor_s > 0) {
 		monitor_watch_on_monitor(database, request->monitor_s, now);
-	else
+		promotion_run_on_monitor(database);
+	} else {
 		reload_probe_record_on_action(database, now);
+	}
 	if (!is_same || request->flag || is_elsewhere || is_guarded_anew ||
 	    is_opened_anew)
 		database->keeper->io->registry_save(

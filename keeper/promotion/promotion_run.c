@@ -126,6 +126,7 @@ request_refusals(struct database *database, struct moment now)
 	run->view = record->view;
 	run->call_term = record->term;
 	run->term = 0;
+	run->entered_s = 0;
 	run->called_at = now;
 	run->refused_at = MOMENT_UNSET;
 	run->is_given_up = false;
@@ -188,10 +189,37 @@ propose_grant(struct database *database, struct moment now)
 	database_request(database, DATABASE_PROMOTION, &next);
 }
 
+/*
+ * WAL of the new term wins every later comparison, so commits can be lost even
+ * if this promotion never ends. Without its entry in the history, the nodes
+ * that have these commits would be rebuilt without a copy.
+ */
+static void
+enter_possible_loss(struct database *database, struct moment now)
+{
+	struct promotion_entry entry;
+
+	promotion_cause_entry(database, now, &entry);
+	if (!decide_content_may_have_lost(&entry))
+		return;
+	database->promotion_run.entered_s = entry.when_s;
+	database_send_promotion(database, &entry);
+	database_manager_on_promotion(database, &entry, now);
+}
+
 /* The lease was requested with the grant, so it is usually held by now. */
 static void
 pursue_leasing(struct database *database, struct moment now)
 {
+	struct promotion_run *run = &database->promotion_run;
+
+	if (run->entered_s != 0 &&
+	    !database_manager_has_stored_history(database)) {
+		why_set(&run->why, "waiting until the history is on the disk");
+		return;
+	}
+	why_set(
+	    &run->why, "waiting until a majority has echoed this node's lease");
 	if (node_lease_is_held(database->keeper, now) &&
 	    node_watchdog_may_serve(database->keeper, now) &&
 	    promotion_status_is_guarded(database))
@@ -203,8 +231,7 @@ acquire_lease(struct database *database, struct moment now)
 {
 	database->promotion_run.term = view_last_record(&database->view)->term;
 	database->promotion_run.lsn = database->observer.seen.state.lsn;
-	why_set(&database->promotion_run.why,
-	    "waiting until a majority has echoed this node's lease");
+	enter_possible_loss(database, now);
 	pursue_leasing(database, now);
 }
 
@@ -437,6 +464,14 @@ promotion_run_on_effect(
 	case VIEW_LEAVE:
 		break;
 	}
+}
+
+void
+promotion_run_on_monitor(struct database *database)
+{
+	if (observer_sees_standby(database) &&
+	    database->observer.seen.state.db_state != DB_STATE_PROMOTING)
+		forget_grant(database);
 }
 
 void

@@ -82,6 +82,8 @@ struct promotion_run {
 	bool ran_alone;            /* at the grant; see own_data.h */
 	bool loses; /* max_lag_bytes allowed the grant, with this loss */
 	struct loss loss;
+	/* When the grant has entered the history; 0: it has not. */
+	int64_t entered_s;
 	struct give_way give_way;
 	char cause[HISTORY_CAUSE_MAX];
 	char from[HISTORY_NAME_MAX];
@@ -116,6 +118,9 @@ void promotion_run_on_over(struct database *database, uint32_t candidate,
 /* Handles the result of an update of the record, or the end of the view. */
 void promotion_run_on_effect(
     struct database *database, enum view_effect effect, struct moment now);
+
+/* A recurring monitor runs, so no agent is promoting. */
+void promotion_run_on_monitor(struct database *database);
 
 /* The server has stopped. */
 void promotion_run_on_down(struct database *database, struct moment now);

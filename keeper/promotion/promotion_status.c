@@ -221,7 +221,9 @@ promotion_cause_entry(const struct database *database, struct moment now,
 
 	*ret_entry = (struct promotion_entry){
 		.term = run->term,
-		.when_s = keeper_clock_s(database->keeper),
+		.when_s = run->entered_s != 0
+			      ? run->entered_s
+			      : keeper_clock_s(database->keeper),
 		.lsn = run->lsn,
 		.duration_ms = (unsigned)moment_between_ms(run->lost_at, now),
 	};

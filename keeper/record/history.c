@@ -121,10 +121,16 @@ history_amend(struct history *history, const struct promotion_entry *entry)
 {
 	unsigned at = index_of(history, entry->term);
 	struct promotion_entry *known = &history->entries[at];
+	bool is_longer;
 
 	if (at == history->n || known->term != entry->term ||
-	    known->when_s != entry->when_s || !says_more(entry, known))
+	    known->when_s != entry->when_s)
 		return false;
+	is_longer = entry->duration_ms > known->duration_ms;
+	if (is_longer)
+		known->duration_ms = entry->duration_ms;
+	if (!says_more(entry, known))
+		return is_longer;
 	memcpy(known->cause, entry->cause, sizeof(known->cause));
 	return true;
 }

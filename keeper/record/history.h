@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * history.h - the list of completed promotions: when, from which node, to which
- * node, and why.
+ * node, and why. One that may lose commits is entered at its grant already,
+ * with the time of the grant.
  *
  * Keeps the newest HISTORY_MAX, in order of their terms. A term is granted only
  * once, so the histories of several keepers can be merged by term.
@@ -69,7 +70,8 @@ bool history_name_readers(struct promotion_entry *entry, const char *node,
     const struct reader *reader, uint32_t n);
 
 /* Takes the cause of a known promotion from an entry that names a loss or
- * continues the known cause. Returns true if that is a change. */
+ * continues the known cause, and also a longer duration. Returns true if that
+ * is a change. */
 bool history_amend(
     struct history *history, const struct promotion_entry *entry);
 

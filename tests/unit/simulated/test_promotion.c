@@ -151,7 +151,85 @@ a_slow_promotion_keeps_its_score_until_the_address_is_up(void)
 	script_run(&config, set_names_slowly);
 }
 
-CHECK_CASES(a_slow_promotion_keeps_its_score_until_the_address_is_up,
+static struct node *
+force_lagging_standby(void)
+{
+	struct node *heir = cast.standbys[0];
+
+	world_pass(2000);
+	heir->server.lags_until = world.now + 8000;
+	world_pass(2000);
+	CHECK(loss_force(heir));
+	return heir;
+}
+
+static void
+lose_power_during_forced_promotion(void)
+{
+	const struct node *heir = force_lagging_standby();
+
+	CHECK(AWAIT(server_is_primary(heir)));
+	CHECK_NE(world.given_up.run, 0);
+	EACH_NODE (node)
+		node_power_off(node, 3000);
+}
+
+static void
+an_interrupted_forced_promotion_leaves_copies_of_the_lost_commits(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, lose_power_during_forced_promotion);
+}
+
+static void
+complete_forced_promotion(void)
+{
+	const struct history *history =
+	    &cast.standbys[1]->keeper.databases.all[0].history;
+	const struct node *heir = force_lagging_standby();
+	unsigned at_grant_ms;
+
+	CHECK(AWAIT(history->n == 2) && !server_is_primary(heir));
+	at_grant_ms = history->entries[1].duration_ms;
+	CHECK(AWAIT(script_serves(heir)));
+	CHECK_EQ(history->n, 2);
+	CHECK_GT(history->entries[1].duration_ms, at_grant_ms);
+}
+
+static void
+a_forced_promotion_has_one_entry_with_its_whole_duration(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, complete_forced_promotion);
+}
+
+/* Only the old primary has all commits, and it needs the other's consent. */
+static void
+crash_with_unused_grant(void)
+{
+	world_crash_at_log("to taking the lease");
+	(void)force_lagging_standby();
+	CHECK(AWAIT(world_first_logger() != NULL));
+	CHECK(AWAIT(script_serves(cast.primary)));
+	world.healthy = cast.primary;
+	world_pass(SWITCHOVER_FORCED_MS);
+}
+
+static void
+a_restarted_keeper_gives_up_an_unused_grant(void)
+{
+	struct sim_config config = world_pair_config();
+
+	config.sync_standbys = config.sync_least = 0;
+	script_run(&config, crash_with_unused_grant);
+}
+
+CHECK_CASES(an_interrupted_forced_promotion_leaves_copies_of_the_lost_commits,
+    a_forced_promotion_has_one_entry_with_its_whole_duration,
+    a_restarted_keeper_gives_up_an_unused_grant,
+    a_slow_promotion_keeps_its_score_until_the_address_is_up,
     a_standby_that_was_promoted_by_hand_is_demoted,
     a_crash_at_any_step_loses_no_commit_and_resets_no_node,
     a_primary_that_acknowledged_alone_is_awaited_until_it_is_promoted,
