@@ -4,8 +4,8 @@
  * the other one?
  *
  * The regions have no consensus. Each reads the other's record now and then,
- * and changes only its own. build/regionsim finds the fault when a rule is left
- * out.
+ * and changes only its own. build/keepersim or build/regionsim finds the fault
+ * when a rule is left out.
  */
 #ifndef KEEPER_REGION_DECIDE_REGION_H
 #define KEEPER_REGION_DECIDE_REGION_H

@@ -86,6 +86,16 @@ changes_copy_disks(struct node *server, const struct node *from, bool with_data)
 	server->server.is_half_built = from->server.is_half_built;
 }
 
+void
+changes_reuse(struct node *server, struct node *old, bool with_data)
+{
+	world_trace(server, "it was %s", old->name);
+	take_address(server, old);
+	if (!world_has_member(node_named(old->name)))
+		take_name(server, old);
+	changes_copy_disks(server, old, with_data);
+}
+
 /* The other cluster has seen more views and terms than a young one. */
 const struct node *
 changes_make_foreigner(uint64_t seed, uint32_t id)
@@ -122,11 +132,7 @@ obtain_server(void)
 		changes_copy_disks(server, other, with_data);
 	} else if (!world_has_member(other) && !other->has_successor &&
 		   world_one_in(2)) {
-		world_trace(server, "it was %s", other->name);
-		take_address(server, other);
-		if (!world_has_member(node_named(other->name)))
-			take_name(server, other);
-		changes_copy_disks(server, other, with_data);
+		changes_reuse(server, other, with_data);
 	}
 	return server;
 }

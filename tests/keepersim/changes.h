@@ -27,6 +27,8 @@ void changes_lose(struct node *node);
 const struct node *changes_make_foreigner(uint64_t seed, uint32_t id);
 void changes_copy_disks(
     struct node *server, const struct node *from, bool with_data);
+/* The new server is the old one, with its address and its disks. */
+void changes_reuse(struct node *server, struct node *old, bool with_data);
 /* A copy of the node's virtual machine boots with another address. */
 void changes_start_clone(const struct node *original);
 /* pcs has just removed the node from the members' list. */

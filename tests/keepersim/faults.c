@@ -7,8 +7,6 @@
 #define FAULTS_MS 45000
 #define HEAL_MS   180000 /* the longest timeouts of Pacemaker, in a row */
 
-#define LOSSY_SEEDS 900000 /* higher seeds allow losses */
-
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static struct node *
@@ -649,7 +647,7 @@ choose_config(uint64_t seed)
 	}
 	config.revive_s = world_one_in(5) ? 10 : 0;
 	config.promote_s = world_one_in(3) ? 5 : 42;
-	if (faults_kind(seed) == HISTORY_FAULTS && seed > LOSSY_SEEDS) {
+	if (faults_kind(seed) == HISTORY_FAULTS && world_one_in(3)) {
 		config.max_lag_bytes = SIM_LAG_BYTES;
 		if (world_one_in(2))
 			config.sync_standbys = config.sync_least = 0;

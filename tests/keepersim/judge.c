@@ -236,7 +236,6 @@ judge_step(void)
 	unsigned holders = 0;
 
 	EACH_NODE (node) {
-		loss_on_step(node);
 		check_lease(node);
 		check_deadlines(node);
 		if (!world_has_member(node))

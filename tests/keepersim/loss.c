@@ -11,7 +11,6 @@
 
 #include "tests/keepersim/world.h"
 
-#define DELIVERY_MS 1000
 #define COMMITS_MAX (3600 * 1000 / STEP_MS)
 
 /* The first world.ncommits are those that were not given up, oldest first. */
@@ -38,24 +37,6 @@ loss_on_commit(void)
 	commits[world.ncommits++] = world.last_commit;
 }
 
-/* The stated time assumes that the primary's last report arrived within a
- * second.  A ring that stands still, or a keeper that hangs, delays it more. */
-void
-loss_on_step(struct node *node)
-{
-	struct moment read_at =
-	    node->keeper.databases.all[0].loss_watch.read_at;
-
-	if (world.config.max_lag_bytes == 0)
-		return;
-	if (read_at.ms != node->report_read_at.ms)
-		node->report_delay_ms = world.now - node->up_to_date_at;
-	node->report_read_at = read_at;
-	if (node_keeper_responds(node) && corosync_delivers(node) &&
-	    node->channels[FD_COROSYNC].answers.first == NULL)
-		node->up_to_date_at = world.now;
-}
-
 void
 loss_on_grant(struct node *node)
 {
@@ -63,11 +44,9 @@ loss_on_grant(struct node *node)
 	const struct promotion_run *run = &database->promotion_run;
 
 	node->is_forced = node->forced_until > world.now;
+	node->granted_term = run->term;
 	node->has_stated_loss = run->loses;
 	node->stated_loss = run->loss;
-	if (node->report_delay_ms > DELIVERY_MS)
-		node->stated_loss.unreported_ms +=
-		    node->report_delay_ms - DELIVERY_MS;
 	if (run->loses &&
 	    (world.config.max_lag_bytes == 0 ||
 		run->loss.bytes > world.config.max_lag_bytes ||
@@ -101,6 +80,7 @@ loss_on_promotion(const struct node *node)
 	unsigned n = world.ncommits;
 
 	if (node->server.term <= world.last_commit.term ||
+	    node->server.term != node->granted_term ||
 	    !(node->is_forced || node->has_stated_loss))
 		return;
 	while (
@@ -121,7 +101,6 @@ loss_on_promotion(const struct node *node)
 void
 loss_on_result(struct node *node, bool ok)
 {
-	node->is_forced = node->has_stated_loss = false;
 	if (ok)
 		node->forced_until = 0;
 }

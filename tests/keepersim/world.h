@@ -281,12 +281,11 @@ struct node {
 	/* The parameters that it had when it left the cluster. */
 	unsigned sync_standbys, sync_least;
 
-	/* For loss.c: the order, the grant, and the primary's last report. */
+	/* For loss.c: the order and the grant. */
 	int64_t forced_until;
+	uint64_t granted_term;
 	bool is_forced, has_stated_loss;
 	struct loss stated_loss;
-	struct moment report_read_at;
-	int64_t up_to_date_at, report_delay_ms;
 
 	/* For the judge. */
 	bool was_single; /* the only node of its list */
@@ -548,7 +547,6 @@ bool judge_is_whole(void);
 /* Orders a forced promotion.  Returns false if that is refused. */
 bool loss_force(struct node *node);
 void loss_on_commit(void);
-void loss_on_step(struct node *node);
 void loss_on_grant(struct node *node);
 void loss_on_promotion(const struct node *node);
 void loss_on_result(struct node *node, bool ok);

@@ -393,7 +393,7 @@ only_a_whole_probe_for_this_keeper_is_echoed(void)
 	const struct probe_message good = {
 		.sender = 2, .epoch = 1000000, .size = 1000 + HEADER
 	};
-	struct probe_message bad[] = { good, good, good };
+	struct probe_message bad[] = { good, good, good, good };
 
 	begin(3, 1500);
 	CHECK(is_echoed(good, 0, 1000));
@@ -401,6 +401,7 @@ only_a_whole_probe_for_this_keeper_is_echoed(void)
 	bad[0].epoch--;
 	bad[1].sender = 4;
 	bad[2].link = LINKS;
+	bad[3].sender = 3; /* a node that has another address */
 	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
 		CHECK(!is_echoed(bad[i], 0, 1000));
 }

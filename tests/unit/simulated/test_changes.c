@@ -27,4 +27,29 @@ a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added(void)
 	script_run(&config, replace_first_node_with_a_reboot_between);
 }
 
-CHECK_CASES(a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added)
+/* Meanwhile the last node has had its place in the list. */
+static void
+add_running_server_again(void)
+{
+	struct node *old = &world.nodes[1], *server = world_add_server();
+	const struct link_watch *watch = &world.nodes[0].links.watch;
+
+	changes_lose(old);
+	changes_remove(old);
+	node_boot_in(old, 0);
+	world_pass(10000);
+	changes_reuse(server, old, false);
+	CHECK(!moment_is_set(watch->heard[2]));
+	changes_add(server, false);
+}
+
+static void
+a_removed_server_is_not_its_own_rival_when_it_is_added_again(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, add_running_server_again);
+}
+
+CHECK_CASES(a_removed_server_is_not_its_own_rival_when_it_is_added_again,
+    a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added)

@@ -106,7 +106,35 @@ standbys_do_not_refuse_early_in_a_pause(void)
 	script_run(&config, kill_in_pause);
 }
 
-CHECK_CASES(refusals_begin_at_the_end_of_the_primary_and_outlast_its_demotion,
+static void
+stop_standby_during_refusal(void)
+{
+	struct node *standby = cast.standbys[0];
+	const struct upstream *upstream =
+	    &standby->keeper.databases.all[0].upstream;
+
+	standby->server.replay_step = 0;
+	standby->server.slow_until = NEVER;
+	world_pass(100);
+	server_kill(cast.primary);
+	CHECK(AWAIT(upstream->nattempted != 0));
+	agents_begin(standby, ACTION_STOP);
+	CHECK(AWAIT(!standby->resource.is_started));
+	standby->server.slow_until = 0;
+	CHECK(AWAIT(judge_is_whole()));
+	CHECK_EQ(upstream->nattempted, 0);
+}
+
+static void
+a_refusal_ends_when_its_standby_is_stopped(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, stop_standby_during_refusal);
+}
+
+CHECK_CASES(a_refusal_ends_when_its_standby_is_stopped,
+    refusals_begin_at_the_end_of_the_primary_and_outlast_its_demotion,
     refusals_end_if_no_candidate_requests_them,
     standbys_do_not_refuse_early_for_a_restart_in_place,
     standbys_do_not_refuse_early_in_a_pause)
