@@ -105,6 +105,9 @@ judge_promotion(struct database *database, struct moment now)
 	    promotion_facts_must_yield(database, now, &run->why))
 		verdict.veto = PROMOTION_IS_BEHIND;
 	log_info("%s: %s", database->name, run->why.text);
+	/* The order may have arrived after the agent's request. */
+	if (facts.is_forced)
+		promotion_cause_find(database, "", now, run->cause);
 	run->loses = verdict.limit == LOSS_ALLOWED;
 	run->ran_alone = database->own_data.ran_alone;
 	run->loss = verdict.loss;
@@ -331,9 +334,9 @@ promotion_run_ask(struct database *database, const char *cause,
 	if (run->step == PROMOTION_WITHDRAWING)
 		run->is_given_up = true;
 	run->deadline = moment_after(now, deadline_ms);
-	promotion_cause_find(database, cause, now, run->cause);
 	if (run->step != PROMOTION_IDLE && run->step != PROMOTION_WITHDRAWING)
 		return;
+	promotion_cause_find(database, cause, now, run->cause);
 	run->is_writable = run->is_handover = false;
 	run->asked_at = now;
 	run->lost_at = promotion_cause_since(database, now);

@@ -226,7 +226,33 @@ a_restarted_keeper_gives_up_an_unused_grant(void)
 	script_run(&config, crash_with_unused_grant);
 }
 
-CHECK_CASES(an_interrupted_forced_promotion_leaves_copies_of_the_lost_commits,
+static void
+force_during_promotion(void)
+{
+	const struct history *history =
+	    &cast.standbys[0]->keeper.databases.all[0].history;
+
+	world_watch_log("to waiting for refusals");
+	server_kill(cast.primary);
+	CHECK(AWAIT(world_first_logger() != NULL) &&
+	      loss_force(world_first_logger()));
+	CHECK(AWAIT(history->n == 2));
+	CHECK(decide_content_may_have_lost(&history->entries[1]));
+}
+
+/* Before a restart in place no standby refuses early, so the grant takes time.
+ */
+static void
+a_promotion_that_is_forced_after_its_start_is_recorded_as_forced(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.revive_s = 30;
+	script_run(&config, force_during_promotion);
+}
+
+CHECK_CASES(a_promotion_that_is_forced_after_its_start_is_recorded_as_forced,
+    an_interrupted_forced_promotion_leaves_copies_of_the_lost_commits,
     a_forced_promotion_has_one_entry_with_its_whole_duration,
     a_restarted_keeper_gives_up_an_unused_grant,
     a_slow_promotion_keeps_its_score_until_the_address_is_up,
