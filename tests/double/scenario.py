@@ -40,7 +40,7 @@ MASKS = [(re.compile(pattern, re.M), mask) for pattern, mask in (
     (r"port \d{4,5}", "port PORT"),
     (r"(port=)\d+", r"\1PORT"),
     (r"shut down\.+", "shut down..."),
-    (r"^\.+$", "."),
+    (r"^\.+(?=$|\[T\])", "."),
     (r"^    \[[^]]+\]    \[", "    [HOST]    ["),
     (r"(?<!\n)(\[exit code)", r"\n\1"),
     (r"\[exit code (\d+)(; elapsed [0-9.]+ s)?\]", r"[exit code \1]"),

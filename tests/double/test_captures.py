@@ -532,3 +532,11 @@ def test_a_full_audit_disk_and_a_dump(s):
     for name in ("01-state-file", "02-process", "03-login"):
         s.replay(f"dump-{name}")
     os.kill(pid, signal.SIGKILL)
+
+
+def test_a_standby_with_empty_wal_crashes_at_its_start(s):
+    """These captures are from openGauss 5.0.3."""
+    pair(s)
+    s.ctl("stop -D /data/dn2 -m immediate")
+    s.replay("damaged-01-start-with-empty-wal")
+    s.replay("damaged-02-log")

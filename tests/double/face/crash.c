@@ -16,6 +16,10 @@
 
 #define DUMP_S  3
 #define LOOK_US 20000
+#define SHORT_READ                                                             \
+	"could not read from log segment %s, offset %u: read %d of %zu"
+
+static emit_log_hook_type next_hook;
 
 static void
 dump(pid_t server)
@@ -57,6 +61,24 @@ on_crash(int number)
 	_exit(0);
 }
 
+/* PostgreSQL would fetch an empty WAL file from the primary again. */
+static void
+on_log(ErrorData *error)
+{
+	if (MyBackendType == B_STARTUP && error->message_id != NULL &&
+	    strcmp(error->message_id, SHORT_READ) == 0) {
+		error->elevel = PANIC;
+		error->message_id = error->message = pstrdup(
+		    "Invalid xlog offset at 0/0. Please check xlog files or rebuild the primary/standby relationship.");
+		EmitErrorReport();
+		kill(PostmasterPid, SIGABRT);
+		for (;;)
+			pause();
+	}
+	if (next_hook != NULL)
+		next_hook(error);
+}
+
 void
 crash_init(void)
 {
@@ -67,4 +89,6 @@ crash_init(void)
 	sigfillset(&action.sa_mask);
 	for (size_t i = 0; i < lengthof(numbers); i++)
 		sigaction(numbers[i], &action, NULL);
+	next_hook = emit_log_hook;
+	emit_log_hook = on_log;
 }

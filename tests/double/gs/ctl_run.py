@@ -70,6 +70,12 @@ def complain_of_port(options):
         say("port conflict when start server")
 
 
+def is_dumping(options, since):
+    state = face.read_state(options.datadir)
+    return (state is not None and face.STATES.get(state[2]) == "Coredump"
+            and os.path.getmtime(options.path("gaussdb.state")) >= since)
+
+
 def run_server(options, role):
     """Starts and waits; the status of gs_ctl."""
     since = time.time() - 0.01
@@ -86,11 +92,14 @@ def run_server(options, role):
             time.sleep(max(end - time.monotonic(), 0.001))
         put(".", end="")
         status = child.poll()
-        if status is not None:
+        has_crashed = is_dumping(options, since)
+        if status is not None or has_crashed:
             show_output(options, output)
-        if status is not None:
-            code = status << 8 if status >= 0 else -status
-            say(f"waitpid {child.pid} failed, exitstatus is {code}, ret is 2\n")
+            if has_crashed:
+                say(" gaussDB state is Coredump\n")
+            else:
+                code = status << 8 if status >= 0 else -status
+                say(f"waitpid {child.pid} failed, exitstatus is {code}, ret is 2\n")
             say("stopped waiting")
             say("could not start server\nExamine the log output.")
             return 1
