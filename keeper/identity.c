@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/identity.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "keeper/keeper.h"
+#include "keeper/region/region_trust.h"
 #include "lib/log.h"
 
 #define PACKET_MAX 1024
@@ -46,8 +48,41 @@ set_aside(struct keeper *keeper, const char *file)
 	    keeper->state_directory, file, &keeper->identity.failure);
 }
 
-/* The watermark stays, because it describes the data. The record is last,
- * because a repeated attempt finds the database by it. */
+/* A watermark describes the data, and stays if it names its cluster. */
+static bool
+set_watermark_aside(struct keeper *keeper, const char *database)
+{
+	char file[STORE_NAME_MAX];
+	struct watermark mark;
+	struct why why;
+
+	if (keeper->io->store_read_watermark(keeper->state_directory, database,
+		&mark, &why) == STORE_FOUND &&
+	    mark.cluster != 0)
+		return true;
+	store_watermark_file(database, file);
+	return set_aside(keeper, file);
+}
+
+/* A new data directory would get the former cluster's peers and clients from
+ * the files of gauss/files/last_run.h. */
+static bool
+set_settings_aside(struct keeper *keeper, const char *database)
+{
+	static const char *const suffixes[] = { ".last-run", ".postgresql.conf",
+		".pg_hba.conf", ".params", REGION_KEY_MARK };
+	char file[STORE_NAME_MAX];
+
+	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
+		snprintf(
+		    file, sizeof(file), "%.63s%.16s", database, suffixes[i]);
+		if (!set_aside(keeper, file))
+			return false;
+	}
+	return true;
+}
+
+/* The record is last, because a repeated attempt finds the database by it. */
 static bool
 set_database_aside(struct keeper *keeper, const char *database)
 {
@@ -59,7 +94,9 @@ set_database_aside(struct keeper *keeper, const char *database)
 	store_record_file(database, record);
 	log_warning("%s: the record here is void, and is kept as %s.former",
 	    database, record);
-	return set_aside(keeper, history) && set_aside(keeper, exported) &&
+	return set_settings_aside(keeper, database) &&
+	       set_watermark_aside(keeper, database) &&
+	       set_aside(keeper, history) && set_aside(keeper, exported) &&
 	       set_aside(keeper, record);
 }
 

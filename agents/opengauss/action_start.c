@@ -166,6 +166,22 @@ examine_node(struct observer *observer, struct moment deadline)
 }
 
 static enum ocf_status
+open_or_renew(struct observer *observer, const struct opengauss_params *params,
+    const struct call *call, struct why *why)
+{
+	enum ocf_status status =
+	    observe_open(observer, params, call->instance, why);
+
+	if (status != OCF_SUCCESS)
+		status = renew(observer, status, params, call->instance,
+		    call->deadline, why);
+	if (status == OCF_SUCCESS &&
+	    rebuild_isolate_copies(&observer->instance))
+		status = observe_open(observer, params, call->instance, why);
+	return status;
+}
+
+static enum ocf_status
 open_and_start(const void *params, const struct call *call, struct why *why)
 {
 	struct observer observer;
@@ -180,12 +196,7 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 		return OCF_ERR_GENERIC;
 	launch_switch_programs(params, call->instance);
 	release_store_param(params, call->instance);
-	status = observe_open(&observer, params, call->instance, why);
-	if (status != OCF_SUCCESS)
-		status = renew(&observer, status, params, call->instance,
-		    call->deadline, why);
-	if (status == OCF_SUCCESS && rebuild_isolate_copies(&observer.instance))
-		status = observe_open(&observer, params, call->instance, why);
+	status = open_or_renew(&observer, params, call, why);
 	if (status != OCF_SUCCESS)
 		return status;
 	observe_remember_user(&observer);
@@ -201,6 +212,10 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 	if (facts.presence == PROCESS_ABSENT || facts.presence == PROCESS_DYING)
 		keeper_register(
 		    &observer, KEEPER_FORGOTTEN, call->deadline, &facts);
+	if (renew_keep_foreign_data(&observer, &facts, call->deadline))
+		status = open_or_renew(&observer, params, call, why);
+	if (status != OCF_SUCCESS)
+		return status;
 	status = start_instance(&observer, call->deadline, &facts, why);
 	if (status != OCF_SUCCESS)
 		report_start_failure(&observer, call->deadline, &facts, why);

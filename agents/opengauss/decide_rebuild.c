@@ -278,6 +278,15 @@ decide_rebuild_is_wanted(const struct facts *facts, enum rebuild_policy policy)
 }
 
 bool
+decide_rebuild_may_precede_start(
+    const struct facts *facts, enum rebuild_policy policy)
+{
+	return policy == REBUILD_ALWAYS && facts->presence == PROCESS_ABSENT &&
+	       !facts->half_built && facts->build != BUILD_RUNNING &&
+	       check_source(facts) == REBUILD_BEGIN;
+}
+
+bool
 decide_rebuild_fits_beside(const struct facts *facts)
 {
 	uint64_t needed_mb = facts->space.needed_mb;

@@ -61,6 +61,10 @@ enum rebuild decide_rebuild(
 bool decide_rebuild_is_wanted(
     const struct facts *facts, enum rebuild_policy policy);
 
+/* Returns true if stopped data may be renamed, and a new copy built now. */
+bool decide_rebuild_may_precede_start(
+    const struct facts *facts, enum rebuild_policy policy);
+
 /* Returns what a rebuild would destroy, from the keeper's verdict and from what
  * only the agent knows. */
 enum content decide_rebuild_content(const struct facts *facts);

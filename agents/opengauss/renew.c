@@ -8,16 +8,19 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
+#include <time.h>
 
 #include "agents/opengauss/decide_rebuild.h"
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/release.h"
+#include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/primary_settings.h"
 #include "gauss/files/server_directories.h"
+#include "gauss/files/server_files.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/client.h"
 #include "keeper/api/params.h"
@@ -235,6 +238,40 @@ fetch_first_settings(const struct opengauss_params *params,
 		why_set(why, "%.150s has no database, and none is made: %.300s",
 		    params->datadir, flaw.text);
 	return false;
+}
+
+bool
+renew_keep_foreign_data(const struct observer *observer,
+    const struct facts *facts, struct moment deadline)
+{
+	static struct primary_files settings;
+	static struct last_run last;
+	const struct instance *instance = &observer->instance;
+	char path[KEPT_DIRECTORY_MAX];
+	bool has_keeper;
+	struct why why;
+
+	if (!decide_rebuild_may_precede_start(
+		facts, decide_rebuild_policy(observer->params)) ||
+	    last_run_read(observer->resource, NULL, &last) ||
+	    !kept_directory_can_move(instance, &why) ||
+	    !receive_files(
+		observer->resource, deadline, &settings, &has_keeper, &why))
+		return false;
+	if (!facts->superseded &&
+	    !primary_settings_name_other_database(
+		settings.conf, server_system_identifier(instance)))
+		return false;
+	log_warning("The data is not overwritten: it %s",
+	    decide_overwrite_text(facts->superseded ? CONTENT_SUPERSEDED
+						    : CONTENT_OTHER_DATABASE));
+	kept_directory_name(instance->datadir, (unsigned)time(NULL), path);
+	if (!kept_directory_move(instance, path, &why)) {
+		log_warning("%s", why.text);
+		return false;
+	}
+	log_warning("The data is kept in %s", path);
+	return true;
 }
 
 void

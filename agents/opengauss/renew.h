@@ -14,6 +14,14 @@ struct observer;
 struct opengauss_params;
 struct why;
 
+/*
+ * Renames the data that a new node has brought along, if it can never follow
+ * the primary, and then returns true. Its server is not started, because its
+ * settings name the peers, clients and archive of another cluster.
+ */
+bool renew_keep_foreign_data(const struct observer *observer,
+    const struct facts *facts, struct moment deadline);
+
 /* Stores what renew() needs. Does so only while the database runs well. */
 void renew_prepare(const struct observer *observer, const struct facts *facts);
 

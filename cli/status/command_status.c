@@ -357,6 +357,8 @@ command_metrics(const struct arguments *arguments)
 	bool has_status = inquiry_status(arguments->operand, &status, &why);
 	int exit_status = 0;
 
+	if (has_status && has_left_cluster(&status))
+		status.databases = NULL;
 	if (arguments->output[0] != '\0')
 		exit_status = write_metrics_file(
 		    arguments->output, has_status ? &status : NULL, &why);

@@ -2,8 +2,10 @@
 #include "gauss/files/primary_settings.h"
 
 #include <arpa/inet.h>
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
@@ -12,12 +14,15 @@
 #include "gauss/files/hba.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/replconninfo.h"
+#include "gauss/files/server_files.h"
+#include "gauss/instance.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
 #define BLANKS  " \t\r"
 #define RELEASE "# release "
+#define SYSTEM  "# system identifier "
 
 bool
 primary_settings_strip(const char *text, char *ret_text, size_t size)
@@ -67,6 +72,28 @@ primary_settings_release(const char *conf, char ret_name[RELEASE_NAME_MAX])
 	memcpy(ret_name, conf, n);
 	ret_name[n] = '\0';
 	return true;
+}
+
+static size_t
+put_system_identifier(const struct last_run *last, char *conf)
+{
+	struct instance instance = { .uid = last->uid, .gid = last->gid };
+
+	strcpy(instance.datadir, last->directory);
+	return (size_t)sprintf(
+	    conf, SYSTEM "%" PRIu64 "\n", server_system_identifier(&instance));
+}
+
+bool
+primary_settings_name_other_database(const char *conf, uint64_t own)
+{
+	uint64_t named = 0;
+	struct text_line line;
+
+	while (named == 0 && text_next_line(&conf, &line))
+		if (strncmp(line.at, SYSTEM, strlen(SYSTEM)) == 0)
+			named = strtoull(line.at + strlen(SYSTEM), NULL, 10);
+	return named != 0 && own != 0 && named != own;
 }
 
 void
@@ -184,6 +211,7 @@ primary_settings_read(const char *resource, const char *datadir,
 	    !account_find(last.uid, &owner))
 		return false;
 	n = put_release(gausshome, last.uid, last.gid, files.conf);
+	n += put_system_identifier(&last, files.conf + n);
 	if (!read_copy(resource, "postgresql.conf", files.conf + n,
 		sizeof(files.conf) - n) ||
 	    !read_copy(resource, "pg_hba.conf", files.hba, sizeof(files.hba)))

@@ -27,8 +27,8 @@ struct why;
 struct primary_files {
 	char owner[ACCOUNT_NAME_MAX]; /* OS user */
 	char version[16];             /* content of PG_VERSION */
-	/* Both files, without comments. The first line of conf can name the
-	 * release of openGauss: see primary_settings_release(). */
+	/* Both files, without comments. The first lines of conf can name the
+	 * release of openGauss and the system identifier. */
 	char conf[CONF_FILE_MAX];
 	char hba[CONF_FILE_HBA_MAX];
 	uint32_t nreceived, mark; /* of the pieces so far */
@@ -81,6 +81,9 @@ bool primary_settings_collect(
 /* Returns false if the primary has not named its release. Pure. */
 bool primary_settings_release(
     const char *conf, char ret_name[RELEASE_NAME_MAX]);
+
+/* Returns true if both system identifiers are known, and differ. Pure. */
+bool primary_settings_name_other_database(const char *conf, uint64_t own);
 
 /* Removes blank lines and comments. Returns false if the result does not fit.
  * Pure. */

@@ -347,3 +347,19 @@ server_term_file_complete(
 	memcpy(&value, bytes, sizeof(value));
 	state->term = value;
 }
+
+uint64_t
+server_system_identifier(const struct instance *instance)
+{
+	uint64_t identifier = 0;
+	char head[sizeof(identifier) + 1];
+	struct owner_euid saved_ids;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return 0;
+	if (small_file_read_head(instance->datadir, "global/pg_control", head,
+		sizeof(head)) == (ssize_t)sizeof(identifier))
+		memcpy(&identifier, head, sizeof(identifier));
+	owner_euid_restore(&saved_ids);
+	return identifier;
+}

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * server_files.h - the small files that describe the server of a data
- * directory: postmaster.pid, postmaster.opts, gaussdb.state and term_file.
+ * directory: postmaster.pid, postmaster.opts, gaussdb.state, term_file and
+ * pg_control.
  */
 #ifndef GAUSS_FILES_SERVER_FILES_H
 #define GAUSS_FILES_SERVER_FILES_H
@@ -124,5 +125,9 @@ bool server_term_file_write(
  */
 void server_term_file_complete(
     const struct instance *instance, struct server_state *state);
+
+/* Returns the system identifier, with which global/pg_control begins, or 0. It
+ * is the same in all copies of a database. */
+uint64_t server_system_identifier(const struct instance *instance);
 
 #endif

@@ -212,6 +212,12 @@ store_put_watermark(unsigned char *buf, size_t size, const char *database,
 	wire_put(&out, mark->lost.to.bytes, 8);
 	wire_put(&out, mark->lost.was_allowed, 1);
 	wire_put(&out, mark->other_loss_id, 4);
+	if (mark->cluster != 0) {
+		size_t block = wire_begin_block(&out);
+
+		wire_put(&out, mark->cluster, 4);
+		wire_end_block(&out, block);
+	}
 	return wire_end(&out);
 }
 
@@ -221,6 +227,7 @@ store_get_watermark(const void *bytes, size_t nbytes, const char *database,
 {
 	struct wire_packet packet;
 	struct watermark mark = { 0 };
+	struct wire_in block;
 
 	if (!open_packet(bytes, nbytes, KIND_WATERMARK, database, &packet))
 		return false;
@@ -233,6 +240,8 @@ store_get_watermark(const void *bytes, size_t nbytes, const char *database,
 	mark.lost.to.bytes = wire_get(&packet.in, 8);
 	mark.lost.was_allowed = wire_get_upto(&packet.in, 1, 1) != 0;
 	mark.other_loss_id = (uint32_t)wire_get(&packet.in, 4);
+	if (wire_get_block(&packet.in, &block))
+		mark.cluster = (uint32_t)wire_get(&block, 4);
 	if (!wire_is_read(&packet.in))
 		return false;
 	*ret_mark = mark;

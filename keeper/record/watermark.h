@@ -32,6 +32,7 @@ struct watermark {
 	/* The other region's loss_id when the data last followed a primary. */
 	uint32_t other_loss_id;
 	struct lost_wal lost; /* until the node has no kept copy any more */
+	uint32_t cluster;     /* that has granted the term; 0: not known */
 };
 
 #endif

@@ -59,6 +59,18 @@ decide_watermark(const struct rule *rule, struct lsn end,
 	return end;
 }
 
+bool
+decide_watermark_cluster(struct watermark *mark, uint32_t cluster)
+{
+	if (cluster == 0 || mark->cluster == cluster || mark->incarnation == 0)
+		return false;
+	if (mark->cluster != 0)
+		*mark = (struct watermark){ 0 };
+	else
+		mark->cluster = cluster;
+	return true;
+}
+
 static bool
 starts_with(const char *text, const char *prefix)
 {
@@ -710,6 +722,10 @@ own_data_on_written(struct database *database, bool ok, struct moment now)
 void
 own_data_tick(struct database *database, struct moment now)
 {
+	struct own_data *own = &database->own_data;
+
+	own->is_new |= decide_watermark_cluster(
+	    &own->watermark, database->keeper->identity.roster.cluster);
 	note_primary(database, now);
 	note_acknowledged(database, now);
 	follow_commits(database, now);

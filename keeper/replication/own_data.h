@@ -29,6 +29,10 @@ struct report;
 struct lsn decide_watermark(const struct rule *rule, struct lsn end,
     const struct sender_fact senders[], unsigned nsenders);
 
+/* Ties the watermark to the cluster, and empties that of another cluster, whose
+ * terms prove nothing here. Returns true if it has changed. */
+bool decide_watermark_cluster(struct watermark *mark, uint32_t cluster);
+
 /*
  * Can a standby that does not follow have acknowledged commits that the primary
  * lacks? The result is for gauss/decide_overwrite.h.

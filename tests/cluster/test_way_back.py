@@ -137,8 +137,8 @@ class WayBack(unittest.TestCase):
         self.assert_failover()
         database.sql(self.lab, lost[0], "select * from since_the_loss")
 
-    def test_a_server_brings_the_record_of_another_cluster(self):
-        """It is not prepared again, which would set that record aside."""
+    def test_servers_bring_the_records_of_another_cluster(self):
+        """n3 keeps its data and is not prepared again.  n4 is prepared, and has no data."""
         def view(node):
             return self.stage.keeper(node).get("view", {}).get("number", 0)
         self.begin(hosts=4, members=2)
@@ -147,11 +147,18 @@ class WayBack(unittest.TestCase):
             self.on("n4", "systemctl", "restart", "gausshad")
             self.stage.wait(lambda: view("n3") > before, WAIT_S, "the other cluster has a new view")
         self.on("n3", "pcs", "cluster", "destroy", "--all")
-        self.lab.power_off("n4")
-        self.on("n3", "rm", "-rf", database.DATADIR)
+        digest = "cd {} && cat global/pg_control pg_hba.conf base/*/* | md5sum".format
+        foreign = self.on("n3", "sh", "-c", digest(database.DATADIR))
+        self.on("n4", "rm", "-rf", database.DATADIR)
+        self.stage.gaussha("n4", "prepare")
         with self.undisturbed():
-            self.add("n3")
-        self.on("n3", "test", "-s", "/var/lib/gaussha/db.record.former")
+            for node in "n3", "n4":
+                self.add(node)
+                self.on(node, "test", "-s", "/var/lib/gaussha/db.record.former")
+                self.on(node, "grep", "-w", database.CLIENT_USER, f"{database.DATADIR}/pg_hba.conf")
+        self.assertEqual(self.on("n3", "sh", "-c", digest(f"{database.DATADIR}.before-*")), foreign)
+        self.wait_status("n1", "n3 has former data")
+        self.assertNotIn("commits are lost", self.says("n1", "status"))
         self.assert_failover()
 
     def test_a_node_is_replaced_and_another_is_removed(self):
@@ -170,6 +177,8 @@ class WayBack(unittest.TestCase):
             said = self.says(removed, *words)
             self.assertIn("this server belongs to no cluster", said)
             self.assertNotIn(TAKEN_OUT, said)
+            self.assertNotIn("pcs cluster start", said)
+        self.assertNotIn('database="db"', self.on(removed, "gaussha", "metrics"))
         self.assert_failover()
 
     def assert_one_change_at_a_time(self, one, other, node):

@@ -1033,6 +1033,8 @@ static const struct sample samples[] = {
 	{ "identified-link.packet", write_identified_link, repeat_link },
 	{ "identified-witness.packet", write_identified_witness,
 	    repeat_witness },
+	{ "identified.watermark", write_identified_watermark,
+	    repeat_watermark },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

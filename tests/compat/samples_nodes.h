@@ -289,6 +289,14 @@ write_watermark(unsigned char *buf)
 }
 
 static size_t
+write_identified_watermark(unsigned char *buf)
+{
+	const struct watermark mark = { .incarnation = 77, .cluster = 7 };
+
+	return store_put_watermark(buf, STORE_BYTES_MAX, "db", &mark);
+}
+
+static size_t
 repeat_watermark(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct watermark mark;

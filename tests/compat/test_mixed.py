@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Clusters that stay of two releases: every fault in every mixture of three nodes,
 fencing by proof, and a pair with its quorum device, under a client that writes."""
+import re
 import unittest
 
 import pytest
@@ -11,6 +12,9 @@ from tests.harness.mixed import CURRENT, FORMER, Mixed
 from tests.harness.stage import FAILOVER_S, now_ms
 
 pytestmark = pytest.mark.rotating
+
+ROSTER = "/var/lib/gaussha/roster"
+REJECTED = "is void|earlier membership|taken out of the cluster|unreadable message"
 
 
 class Case(unittest.TestCase):
@@ -35,6 +39,29 @@ class Case(unittest.TestCase):
                                    lambda: self.stage.install(node, version))
         self.judge(fault)
         self.stage.wait_one_view()
+
+    def identities(self, node):
+        """The cluster and the installation, which follow the header of the node's roster."""
+        self.stage.wait(lambda: self.lab.exec_(node, "test", "-s", ROSTER).returncode == 0, 30,
+                        f"{node} has a roster")
+        said = self.lab.exec_(node, "od", "-An", "-j80", "-N12", "-tu4", ROSTER, check=True).stdout
+        cluster, _, installation = map(int, said.split())
+        return cluster, installation
+
+    def upgrade_last_node(self):
+        """Only this gives the cluster its identity.  The primary and all records stay."""
+        stage = self.stage
+        last, = (node for node in stage.names if stage.versions[node] != CURRENT)
+        self.assertEqual({self.identities(node)[0] for node in stage.names if node != last}, {0})
+        primary = stage.need_primary()
+        server = stage.postmaster(primary)
+        self.change(last, CURRENT)
+        stage.wait(lambda: all(self.identities(node)[0] for node in stage.names), 30,
+                   "the cluster has an identity")
+        clusters, installations = map(set, zip(*map(self.identities, stage.names)))
+        self.assertEqual((len(clusters), len(installations)), (1, stage.count))
+        self.assertEqual((stage.need_primary(), stage.postmaster(primary)), (primary, server))
+        self.assertEqual([line for line in self.lab.logs() if re.search(REJECTED, line)], [])
 
 
 @pytest.mark.smoke
@@ -98,7 +125,7 @@ class Check(Case):
 
 
 class WithCommands(Mixed):
-    """The first release that runs commands for other nodes."""
+    """The first release that runs commands for other nodes, and the last without identities."""
 
     def __init__(self, nodes):
         super().__init__(nodes=nodes, version="0.6.0")
@@ -129,6 +156,21 @@ class Commands(Case):
             stage.wait(stage.all_have_scores, FAILOVER_S, "n2 may be promoted")
         self.assertIn("could not be searched for them: its GaussHA 0.6.0 does not have this command",
                       self.gaussha("n2", "switchover", "--to", "n2"))
+
+
+@pytest.mark.release
+class Identities(Case):
+    STAGE = WithCommands
+
+    def test_a_rolling_upgrade_brings_them(self):
+        stage = self.stage
+        self.change("n1", CURRENT)
+        self.change("n2", CURRENT)
+        fault = stage.power_off()
+        self.judge(fault)
+        stage.power_on(fault.old)
+        self.upgrade_last_node()
+        self.judge(stage.power_off())
 
 
 class Earlier(Mixed):
@@ -175,7 +217,7 @@ class Fencing(Case):
             stage.power_on(target)
 
 
-class MixedPair(Mixed):
+class MixedPair(WithCommands):
     """sync_least=0: a node that is alone, and may act, goes on alone."""
     more = {"quorum": pairs.device()}
 
@@ -187,16 +229,20 @@ class MixedPair(Mixed):
 class Pair(Case):
     STAGE, NODES = MixedPair, 2
 
+    def lose_primary(self):
+        stage = self.stage
+        stage.wait(stage.all_standbys_count, 30, "the standby is waited for")
+        begun, old = now_ms(), stage.need_primary()
+        self.lab.power_off(old)
+        fault = stage.settled("power-off", begun, old, lambda new: new != old)
+        speed.limit((fault.answered_ms - begun) / 1000, FAILOVER_S, "the failover")
+        self.judge(fault)
+        return old
+
     @pytest.mark.speed
     def test_either_half_of_a_pair_goes_on_alone(self):
-        stage = self.stage
-        for node in (stage.need_primary(), None):
-            if node is not None:
-                self.change(node, CURRENT)
-            stage.wait(stage.all_standbys_count, 30, "the standby is waited for")
-            begun, old = now_ms(), stage.need_primary()
-            self.lab.power_off(old)
-            fault = stage.settled("power-off", begun, old, lambda new, old=old: new != old)
-            speed.limit((fault.answered_ms - begun) / 1000, FAILOVER_S, "the failover")
-            self.judge(fault)
-            stage.power_on(old)
+        self.change(self.stage.need_primary(), CURRENT)
+        for _ in range(2):
+            self.stage.power_on(self.lose_primary())
+        self.upgrade_last_node()
+        self.lose_primary()

@@ -31,5 +31,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		data += n + 1;
 		size -= n + 1;
 	}
+	if (primary_settings_name_other_database(files.conf, 0))
+		abort();
 	return 0;
 }

@@ -41,6 +41,18 @@ start_as(uint32_t self)
 }
 
 static void
+write_watermark(const char *database, uint32_t cluster)
+{
+	const struct watermark mark = { .incarnation = 5, .cluster = cluster };
+	char file[STORE_NAME_MAX];
+	unsigned char buf[256];
+
+	store_watermark_file(database, file);
+	CHECK(store_write(scratch.datadir, file, buf,
+	    store_put_watermark(buf, sizeof(buf), database, &mark), NULL));
+}
+
+static void
 a_clone_sets_its_records_aside(void)
 {
 	uint32_t original;
@@ -49,7 +61,9 @@ a_clone_sets_its_records_aside(void)
 	scratch_file(&scratch, "db.record", "x");
 	scratch_file(&scratch, "pay.record", "x");
 	scratch_file(&scratch, "db.history", "x");
-	scratch_file(&scratch, "db.watermark", "x");
+	scratch_file(&scratch, "db.last-run", "x");
+	write_watermark("db", 7);
+	write_watermark("pay", 0);
 	original = start_as(2);
 	CHECK(IS_EQ(start_as(2), original) && !has_ended);
 	CHECK(left_out_save(scratch.datadir, 7, 1, NULL));
@@ -59,6 +73,8 @@ a_clone_sets_its_records_aside(void)
 	CHECK(scratch_has(&scratch, "db.record.former") &&
 	      scratch_has(&scratch, "pay.record.former") &&
 	      scratch_has(&scratch, "db.history.former") &&
+	      scratch_has(&scratch, "db.last-run.former") &&
+	      scratch_has(&scratch, "pay.watermark.former") &&
 	      scratch_has(&scratch, "db.watermark"));
 	CHECK(!left_out_exists(scratch.datadir) &&
 	      !scratch_has(&scratch, OWN_FILE_VOID));

@@ -461,6 +461,21 @@ superseded_data_that_cannot_be_kept_waits_for_an_order(void)
 	CHECK_EQ(decide_rebuild(&facts, REBUILD_ALWAYS), REBUILD_BEGIN);
 }
 
+static void
+only_stopped_data_that_no_commit_needs_is_renamed_at_a_start(void)
+{
+	struct facts facts = diverged();
+
+	CHECK(!decide_rebuild_may_precede_start(&facts, REBUILD_ALWAYS));
+	facts.presence = PROCESS_ABSENT;
+	CHECK(decide_rebuild_may_precede_start(&facts, REBUILD_ALWAYS));
+	CHECK(!decide_rebuild_may_precede_start(&facts, REBUILD_UNLESS_LOST));
+	facts.half_built = true;
+	CHECK(!decide_rebuild_may_precede_start(&facts, REBUILD_ALWAYS));
+	facts.half_built = facts.around.may_build = false;
+	CHECK(!decide_rebuild_may_precede_start(&facts, REBUILD_ALWAYS));
+}
+
 CHECK_CASES(another_database_is_never_overwritten_unasked,
     a_server_that_the_keeper_does_not_see_is_left_alone,
     a_broken_build_is_repeated_without_a_copy,
@@ -486,4 +501,5 @@ CHECK_CASES(another_database_is_never_overwritten_unasked,
     it_is_wanted_where_only_the_record_may_stand_against_it,
     a_person_may_have_a_sound_standby_rebuilt,
     superseded_data_is_never_started_and_is_rebuilt_under_every_policy,
-    data_is_kept_only_if_a_new_copy_fits_with_a_margin)
+    data_is_kept_only_if_a_new_copy_fits_with_a_margin,
+    only_stopped_data_that_no_commit_needs_is_renamed_at_a_start)

@@ -267,6 +267,20 @@ a_file_system_that_should_be_mounted_is_found(void)
 	unlink(fstab);
 }
 
+static void
+an_unknown_system_identifier_shows_no_other_database(void)
+{
+	const char *conf = "# release 5.0.3\n# system identifier 17\na = 1\n";
+
+	CHECK(primary_settings_name_other_database(conf, 18));
+	CHECK(!primary_settings_name_other_database(conf, 17));
+	CHECK(!primary_settings_name_other_database(conf, 0));
+	CHECK(!primary_settings_name_other_database(
+	    "# system identifier 0\n", 18));
+	CHECK(!primary_settings_name_other_database(
+	    "a = 1 # system identifier 17\n", 18));
+}
+
 CHECK_CASES(the_primary_s_settings_become_those_of_another_node,
     the_other_nodes_are_seen_from_the_new_one,
     a_node_that_the_primary_does_not_name_gets_none, comments_are_not_sent,
@@ -276,4 +290,5 @@ CHECK_CASES(the_primary_s_settings_become_those_of_another_node,
     small_files_travel_as_in_earlier_releases,
     files_that_change_on_the_way_are_not_mixed,
     a_file_above_the_limit_is_refused_by_its_name,
-    a_file_system_that_should_be_mounted_is_found)
+    a_file_system_that_should_be_mounted_is_found,
+    an_unknown_system_identifier_shows_no_other_database)

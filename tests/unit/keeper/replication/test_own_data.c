@@ -290,7 +290,7 @@ static void
 the_file_keeps_every_field_and_rejects_damage(void)
 {
 	const struct watermark written = { DATA, 2, "n1", { FORK }, true, 99,
-		{ { 10 }, { 20 }, true } };
+		{ { 10 }, { 20 }, true }, 7 };
 	static unsigned char buf[STORE_BYTES_MAX];
 	size_t n = store_put_watermark(buf, sizeof(buf), "db", &written);
 	struct watermark got;
@@ -301,12 +301,26 @@ the_file_keeps_every_field_and_rejects_damage(void)
 	CHECK(IS_STR(got.primary, "n1") && IS_EQ(got.lsn.bytes, FORK));
 	CHECK(IS_EQ(got.lost.from.bytes, 10) && IS_EQ(got.lost.to.bytes, 20) &&
 	      got.lost.was_allowed);
-	CHECK_EQ(got.other_loss_id, 99);
+	CHECK(IS_EQ(got.other_loss_id, 99) && IS_EQ(got.cluster, 7));
 	CHECK(!store_get_watermark(buf, n, "other", &got));
 	CHECK(!store_get_watermark(buf, n - 1, "db", &got));
 }
 
-CHECK_CASES(the_other_region_learns_of_the_last_promotion_that_may_have_lost,
+static void
+the_watermark_of_another_cluster_proves_nothing(void)
+{
+	struct content_facts facts = after_failover();
+
+	CHECK(decide_watermark_cluster(&mark, 7));
+	CHECK(!decide_watermark_cluster(&mark, 7));
+	CHECK(!decide_watermark_cluster(&mark, 0));
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
+	CHECK(decide_watermark_cluster(&mark, 8));
+	CHECK_EQ(content(&facts), CONTENT_STRANGER);
+}
+
+CHECK_CASES(the_watermark_of_another_cluster_proves_nothing,
+    the_other_region_learns_of_the_last_promotion_that_may_have_lost,
     a_region_that_follows_remembers_its_own_promotions,
     after_a_failover_the_rest_was_never_acknowledged,
     a_standby_that_lags_behind_is_contained,
