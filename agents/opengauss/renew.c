@@ -21,6 +21,7 @@
 #include "gauss/files/primary_settings.h"
 #include "gauss/files/server_directories.h"
 #include "gauss/files/server_files.h"
+#include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/client.h"
 #include "keeper/api/params.h"
@@ -240,6 +241,27 @@ fetch_first_settings(const struct opengauss_params *params,
 	return false;
 }
 
+/* Returns NULL if the data may be able to follow this primary. */
+static const char *
+describe_foreign_data(const struct instance *instance,
+    const struct facts *facts, const struct primary_files *primary)
+{
+	static char conf[CONF_FILE_MAX];
+	struct standby_node node = { .name = "" };
+
+	if (primary_settings_name_other_database(
+		primary->conf, server_system_identifier(instance)))
+		return decide_overwrite_text(CONTENT_OTHER_DATABASE);
+	if (facts->superseded)
+		return decide_overwrite_text(CONTENT_SUPERSEDED);
+	find_addresses(&node);
+	if (owner_file_read(instance, "postgresql.conf", conf, sizeof(conf)) >
+		0 &&
+	    primary_settings_are_of_other_host(conf, &node))
+		return "has the replconninfo of a server with another address";
+	return NULL;
+}
+
 bool
 renew_keep_foreign_data(const struct observer *observer,
     const struct facts *facts, struct moment deadline)
@@ -248,6 +270,7 @@ renew_keep_foreign_data(const struct observer *observer,
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
 	char path[KEPT_DIRECTORY_MAX];
+	const char *reason;
 	bool has_keeper;
 	struct why why;
 
@@ -258,13 +281,10 @@ renew_keep_foreign_data(const struct observer *observer,
 	    !receive_files(
 		observer->resource, deadline, &settings, &has_keeper, &why))
 		return false;
-	if (!facts->superseded &&
-	    !primary_settings_name_other_database(
-		settings.conf, server_system_identifier(instance)))
+	reason = describe_foreign_data(instance, facts, &settings);
+	if (reason == NULL)
 		return false;
-	log_warning("The data is not overwritten: it %s",
-	    decide_overwrite_text(facts->superseded ? CONTENT_SUPERSEDED
-						    : CONTENT_OTHER_DATABASE));
+	log_warning("The data is not started: it %s", reason);
 	kept_directory_name(instance->datadir, (unsigned)time(NULL), path);
 	if (!kept_directory_move(instance, path, &why)) {
 		log_warning("%s", why.text);

@@ -17,7 +17,7 @@ struct why;
 /*
  * Renames the data that a new node has brought along, if it can never follow
  * the primary, and then returns true. Its server is not started, because its
- * settings name the peers, clients and archive of another cluster.
+ * settings may name the peers, clients and archive of another cluster.
  */
 bool renew_keep_foreign_data(const struct observer *observer,
     const struct facts *facts, struct moment deadline);

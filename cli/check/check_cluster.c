@@ -349,7 +349,10 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 	if (!facts->cluster.is_there) {
 		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
 					subject, "%s", facts->cluster.why.text),
-		    "pcs cluster start");
+		    "%s",
+		    facts->corosync.is_known
+			? "pcs cluster start"
+			: "it starts when this server joins a cluster");
 		return;
 	}
 	if (cib->is_too_large)

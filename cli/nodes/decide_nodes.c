@@ -573,7 +573,7 @@ note_new_node(const struct nodes_facts *facts, struct plan *script)
 
 		if (database->has_data)
 			plan_note(script,
-			    "%s has data in %s, which is renamed unless it is an earlier copy of this database",
+			    "%s has data in %s, which is renamed unless it is its own earlier copy of this database",
 			    name, database->resource.datadir);
 		else if (facts->server.is_examined &&
 			 (database->its_release == 0 || database->free_mb == 0))

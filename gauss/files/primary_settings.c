@@ -306,6 +306,27 @@ is_peer(const char *name)
 	return strncasecmp(name, PEER, strlen(PEER)) == 0;
 }
 
+bool
+primary_settings_are_of_other_host(
+    const char *conf, const struct standby_node *node)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], host[64];
+	unsigned char bytes[16];
+	struct text_line line;
+	bool has_other = false;
+
+	while (parse_line(&conf, &line, name, value)) {
+		if (!is_peer(name) ||
+		    !field(value, "local", "host", host, sizeof(host)))
+			continue;
+		if (is_own(node, host))
+			return false;
+		has_other |= inet_pton(AF_INET, host, bytes) == 1 ||
+			     inet_pton(AF_INET6, host, bytes) == 1;
+	}
+	return has_other && node->naddresses > 0;
+}
+
 /* Finds the primary's replconninfo for this node. */
 static bool
 find_link(const char *conf, const struct standby_node *node,

@@ -102,6 +102,11 @@ struct standby_node {
 	char addresses[STANDBY_SETTINGS_ADDRESSES_MAX][64];
 };
 
+/* Returns true if replconninfo has local addresses, and this node has none of
+ * them, as on a clone of another node. */
+bool primary_settings_are_of_other_host(
+    const char *conf, const struct standby_node *node);
+
 /*
  * Swaps the sides of the primary's replconninfo for this node, and makes this
  * node the local side of the others. Returns false and sets *why if no

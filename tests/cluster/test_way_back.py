@@ -23,7 +23,10 @@ WAIT_S = 180
 
 class WayBack(unittest.TestCase):
     def begin(self, hosts, members):
-        """Returns the primary and its standbys."""
+        self.prepare(hosts)
+        return self.create(members)
+
+    def prepare(self, hosts):
         stack = contextlib.ExitStack()
         self.addCleanup(stack.close)
         self.stage = stage = stack.enter_context(Created(nodes=hosts))
@@ -32,6 +35,10 @@ class WayBack(unittest.TestCase):
         database.finish("gaussha prepare", {
             node: self.lab.popen(node, "gaussha", "prepare", *PASSWORD)
             for node in stage.names}, CREATE_S)
+
+    def create(self, members):
+        """Returns the primary and its standbys."""
+        stage = self.stage
         self.expect(*stage.names[:members])
         stage.gaussha("n1", "create", *stage.names, "--vip", f"{VIP}/24", *TOLERATE, *APPLY)
         new_hosts.rest_idle_token(self.lab, stage.names)
@@ -121,11 +128,13 @@ class WayBack(unittest.TestCase):
         self.lab.power_off(left)
         for node in lost:
             self.lab.power_on(node)
-        self.stage.wait(lambda: any(map(self.is_primary, lost)), WAIT_S, "the lost nodes serve")
+        self.expect(*lost)
+        self.stage.wait(self.stage.served, WAIT_S, "the lost nodes serve")
         self.stage.begin_writing(options=("--pause-ms", 200))
         self.stage.wait_answer(now_ms() + 15000, WAIT_S)    # beyond the margins of decide_left_out()
         self.stage.drop_writer()
         self.lab.power_on(left)
+        self.expect(left)
         for node in lost:
             self.assert_named(left, node)
         self.lab.power_off(lost[1])
@@ -141,8 +150,11 @@ class WayBack(unittest.TestCase):
         """n3 keeps its data and is not prepared again.  n4 is prepared, and has no data."""
         def view(node):
             return self.stage.keeper(node).get("view", {}).get("number", 0)
-        self.begin(hosts=4, members=2)
-        self.stage.gaussha("n3", "create", "n4", "n3", "--vip", "10.99.0.101/24", *TOLERATE, *APPLY)
+        self.prepare(hosts=4)
+        other = self.lab.popen("n3", "gaussha", "create", "n4", "n3", "--vip", "10.99.0.101/24",
+                               *TOLERATE, *PASSWORD, *APPLY)
+        self.create(members=2)
+        database.finish("gaussha create", {"n3": other}, CREATE_S)
         while (before := view("n3")) < view("n1") + 6:
             self.on("n4", "systemctl", "restart", "gausshad")
             self.stage.wait(lambda: view("n3") > before, WAIT_S, "the other cluster has a new view")
@@ -161,8 +173,14 @@ class WayBack(unittest.TestCase):
         self.assertNotIn("commits are lost", self.says("n1", "status"))
         self.assert_failover()
 
-    def test_a_node_is_replaced_and_another_is_removed(self):
+    def clone(self, original, copy):
+        files = self.lab.popen(original, "tar", "-cP", database.DATADIR, "/var/lib/gaussha")
+        database.finish("tar", {copy: self.lab.popen(copy, "tar", "-xP", stdin=files.stdout)}, WAIT_S)
+        files.communicate()
+
+    def test_a_node_is_replaced_by_a_clone_and_another_is_removed(self):
         primary, lost, removed = self.begin(hosts=4, members=3)
+        self.clone(removed, "n4")
         with self.undisturbed():
             self.lab.power_off(lost)
             self.stage.wait(lambda: f"OFFLINE: [ {lost} ]" in self.on(primary, "crm_mon", "-1"),
@@ -170,6 +188,7 @@ class WayBack(unittest.TestCase):
             self.stage.gaussha(primary, "replace", lost, "n4", "--addr", address("n4"), *APPLY)
             self.lab.power_on(lost)
             self.assert_named(primary, lost)
+            self.wait_status(primary, "n4 has former data")
             self.assert_one_change_at_a_time(primary, "n4", removed)
             self.on(primary, "gaussha", "remove", removed, *APPLY)
             self.expect(primary, "n4")

@@ -31,7 +31,9 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		data += n + 1;
 		size -= n + 1;
 	}
-	if (primary_settings_name_other_database(files.conf, 0))
+	if (primary_settings_name_other_database(files.conf, 0) ||
+	    primary_settings_are_of_other_host(
+		files.conf, &(struct standby_node){ .naddresses = 0 }))
 		abort();
 	return 0;
 }

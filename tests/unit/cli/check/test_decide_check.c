@@ -898,7 +898,7 @@ before_anything_is_set_up_the_first_step_is_told(void)
 	why_set(&facts.keeper.why, "no keeper");
 	CHECK(finds(SEVERITY_FAULT, "corosync", "belongs to no cluster",
 	    "gaussha create NODE..."));
-	CHECK(finds(SEVERITY_FAULT, "pacemaker", "not connected", "start"));
+	CHECK(finds(SEVERITY_FAULT, "pacemaker", "not connected", "joins"));
 	CHECK(finds(SEVERITY_FAULT, "keeper", "no keeper", "systemctl"));
 }
 

@@ -270,18 +270,31 @@ a_file_system_that_should_be_mounted_is_found(void)
 static void
 an_unknown_system_identifier_shows_no_other_database(void)
 {
-	const char *conf = "# release 5.0.3\n# system identifier 17\na = 1\n";
+	const char *named = "# release 5.0.3\n# system identifier 17\na = 1\n";
 
-	CHECK(primary_settings_name_other_database(conf, 18));
-	CHECK(!primary_settings_name_other_database(conf, 17));
-	CHECK(!primary_settings_name_other_database(conf, 0));
+	CHECK(primary_settings_name_other_database(named, 18));
+	CHECK(!primary_settings_name_other_database(named, 17));
+	CHECK(!primary_settings_name_other_database(named, 0));
 	CHECK(!primary_settings_name_other_database(
 	    "# system identifier 0\n", 18));
 	CHECK(!primary_settings_name_other_database(
 	    "a = 1 # system identifier 17\n", 18));
 }
 
-CHECK_CASES(the_primary_s_settings_become_those_of_another_node,
+static void
+a_clone_has_the_settings_of_another_host(void)
+{
+	CHECK(primary_settings_are_of_other_host(conf, &third));
+	CHECK(!primary_settings_are_of_other_host(
+	    "replconninfo1 = 'localhost=10.0.0.1'\nReplConnInfo1 = 'localhost=10.0.0.3'\r\n",
+	    &third));
+	CHECK(!primary_settings_are_of_other_host(
+	    "replconninfo1 = 'localhost=n3'\n#replconninfo2 = 'localhost=10.0.0.1'\n",
+	    &third));
+}
+
+CHECK_CASES(a_clone_has_the_settings_of_another_host,
+    the_primary_s_settings_become_those_of_another_node,
     the_other_nodes_are_seen_from_the_new_one,
     a_node_that_the_primary_does_not_name_gets_none, comments_are_not_sent,
     the_new_node_trusts_its_own_address_once,
