@@ -105,7 +105,8 @@ unlink(const char *path)
 }
 
 /* Slow replay: recovery takes so many milliseconds for each page that it reads
- * as the file .double/replay_ms says. */
+ * as the file .double/replay_ms says. Like a disk's, this wait ignores
+ * signals. */
 static void
 slow_replay_down(void)
 {
@@ -114,8 +115,13 @@ slow_replay_down(void)
 
 	if (file == NULL)
 		return;
-	if (fgets(text, sizeof(text), file) != NULL)
-		pg_usleep(atol(text) * 1000);
+	if (fgets(text, sizeof(text), file) != NULL) {
+		long ms = atol(text);
+		struct timespec left = { ms / 1000, ms % 1000 * 1000000 };
+
+		while (nanosleep(&left, &left) != 0 && errno == EINTR)
+			continue;
+	}
 	fclose(file);
 }
 
