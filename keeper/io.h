@@ -33,6 +33,7 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "keeper/api/registry.h"
+#include "keeper/api/repairer_file.h"
 #include "keeper/firewall/access_facts.h"
 #include "keeper/firewall/access_persistence.h"
 #include "keeper/host.h"
@@ -76,7 +77,7 @@
 	X(own_file_replace) X(small_file_read) X(small_file_read_head) \
 	X(small_file_remove) \
 	X(registry_init) X(registry_save) X(registry_load) X(registry_forget) \
-	X(registry_is_revoked) \
+	X(registry_is_revoked) X(repairer_file_wake) \
 	X(fenced_marker_set) X(fenced_marker_forbids) X(fenced_marker_remove) \
 	X(defect_file_read) X(last_run_owner) \
 	/* The database server. */ \

@@ -21,7 +21,7 @@ report_must_be_built(const struct report *report)
 bool
 report_is_stranded(const struct report *report)
 {
-	return report->held != 0 ||
+	return report->held != 0 || !report->running ||
 	       (report->answered && db_detail_needs_build(report->detail));
 }
 

@@ -209,7 +209,8 @@ bool report_is_primary(const struct report *report);
 
 /* Returns true if its data is useless until it is rebuilt. */
 bool report_must_be_built(const struct report *report);
-/* The same without a rebuild that is under way, or only requested. */
+/* Returns true if it acknowledges no commit, whether or not a rebuild is
+ * requested. */
 bool report_is_stranded(const struct report *report);
 
 /* Returns true if the end of its WAL is known. */

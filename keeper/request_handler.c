@@ -281,6 +281,13 @@ claim_task(const struct exchange *exchange)
 }
 
 static void
+reply_about_failover(const struct exchange *exchange)
+{
+	if (!start_retry_delays_failover(exchange->database, exchange->now))
+		refuse(exchange->answer, "no failover waits");
+}
+
+static void
 readdress_peer(const struct exchange *exchange)
 {
 	refuse_unless(exchange, peer_readdress_request(exchange->database,
@@ -566,6 +573,8 @@ static const struct request_handler {
 	[REQUEST_PARTS] = { collect_parts, OF_NODE, ROOT_ONLY },
 	[REQUEST_REGION] = { reply_about_region, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_REMOTE] = { run_remotely, OF_NODE, ROOT_ONLY },
+	[REQUEST_FAILOVER_WAITS] = { reply_about_failover, OF_DATABASE,
+	    ROOT_ONLY },
 };
 
 static bool

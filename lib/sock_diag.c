@@ -74,6 +74,7 @@ struct sweep {
 	/* Unless NULL, these alone select the sockets. */
 	const uint32_t *inodes;
 	size_t ninodes;
+	bool is_for_unanswered;
 	const struct ip *ip;
 	/* Unless the port is 0, ip is the client's, and the socket this user's.
 	 */
@@ -90,6 +91,8 @@ static bool
 is_swept(const struct sweep *sweep, const struct tcp_connection *connection,
     const struct inet_diag_msg *found)
 {
+	if (sweep->is_for_unanswered && found->idiag_retrans == 0)
+		return false;
 	if (sweep->inodes != NULL) {
 		for (size_t i = 0; i < sweep->ninodes; i++)
 			if (sweep->inodes[i] == found->idiag_inode)
@@ -171,7 +174,9 @@ run_sweep(struct sweep sweep, struct moment deadline, unsigned *ret_nreset,
 	    nlmsg_open(&lister, NETLINK_SOCK_DIAG, 0, deadline, why) &&
 	    nlmsg_open(&sweep.destroyer, NETLINK_SOCK_DIAG, 0, deadline, why);
 
-	if (sweep.inodes != NULL)
+	if (sweep.is_for_unanswered)
+		listing.states = 1U << TCP_SYN_SENT;
+	else if (sweep.inodes != NULL)
 		listing.states |= 1U << TCP_LISTEN;
 	if (opened)
 		result = list_all(&lister, &listing);
@@ -214,6 +219,19 @@ sock_diag_reset_inodes(
 	const struct sweep sweep = {
 		.inodes = inodes, .ninodes = ninodes, .destroyer.fd = -1
 	};
+	unsigned nreset;
+
+	return run_sweep(sweep, deadline, &nreset, NULL);
+}
+
+bool
+sock_diag_reset_unanswered(
+    const uint32_t *inodes, size_t ninodes, struct moment deadline)
+{
+	const struct sweep sweep = { .inodes = inodes,
+		.ninodes = ninodes,
+		.is_for_unanswered = true,
+		.destroyer.fd = -1 };
 	unsigned nreset;
 
 	return run_sweep(sweep, deadline, &nreset, NULL);

@@ -39,6 +39,10 @@ bool sock_diag_reset_client(const struct ip *client, uint16_t port, uid_t owner,
 bool sock_diag_reset_inodes(
     const uint32_t *inodes, size_t ninodes, struct moment deadline);
 
+/* The same, but only for those that have had to repeat their SYN. */
+bool sock_diag_reset_unanswered(
+    const uint32_t *inodes, size_t ninodes, struct moment deadline);
+
 /* Lists existing connections, even after ip was removed from this host. Calls
  * each() while the list is read. Returns 0 or -errno. */
 int sock_diag_list(const struct ip *ip, struct moment deadline,

@@ -10,6 +10,7 @@
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/release.h"
+#include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/trial_start.h"
 #include "gauss/programs/process.h"
@@ -22,7 +23,7 @@
 #define CHECKPOINT_SHARE 15
 
 static bool
-is_demoted(const struct facts *facts)
+is_demoted(const struct agent_facts *facts)
 {
 	if (facts->build == BUILD_RUNNING ||
 	    ((facts->starts || facts->memory.start_deferred) &&
@@ -41,7 +42,7 @@ is_demoted(const struct facts *facts)
 /* Counts a restart in place: Pacemaker demotes a dead primary before it
  * promotes it again. */
 static void
-count_restart(const struct observer *observer, struct facts *facts)
+count_restart(const struct agent_observer *observer, struct agent_facts *facts)
 {
 	struct moment now = moment_now();
 	struct saved_state_file file;
@@ -64,7 +65,7 @@ count_restart(const struct observer *observer, struct facts *facts)
 }
 
 static void
-remember_successor(const struct observer *observer)
+remember_successor(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
@@ -77,8 +78,8 @@ remember_successor(const struct observer *observer)
 /* Reports to the keeper that the start failed, so that another node is promoted
  * without waiting for this one. */
 static void
-report_failed_start(struct observer *observer, const struct call *call,
-    struct facts *facts, const struct why *why)
+report_failed_start(struct agent_observer *observer, const struct call *call,
+    struct agent_facts *facts, const struct why *why)
 {
 	facts->is_sick = true;
 	facts->ailment = *why;
@@ -88,8 +89,8 @@ report_failed_start(struct observer *observer, const struct call *call,
 /* Checks why the primary died: after a memory error or with a full disk it must
  * not be promoted here again. */
 static void
-diagnose_crash(const struct observer *observer, const struct call *call,
-    struct facts *facts)
+diagnose_crash(const struct agent_observer *observer, const struct call *call,
+    struct agent_facts *facts)
 {
 	if (facts->presence == PROCESS_RUNNING)
 		return;
@@ -105,7 +106,8 @@ diagnose_crash(const struct observer *observer, const struct call *call,
 /* Writes most dirty buffers before the stop. Clients that do not use the
  * virtual address are still served meanwhile. */
 static void
-checkpoint_before_stop(const struct observer *observer, const struct call *call)
+checkpoint_before_stop(
+    const struct agent_observer *observer, const struct call *call)
 {
 	pid_t pid;
 
@@ -129,11 +131,12 @@ checkpoint_before_stop(const struct observer *observer, const struct call *call)
 enum ocf_status
 action_demote(const void *params, const struct call *call, struct why *why)
 {
-	struct observer observer;
-	struct facts facts;
+	struct agent_observer observer;
+	struct agent_facts facts;
 	enum patience patience;
 	enum ocf_status status;
 
+	repairer_end(call);
 	release_store_param(params, call->instance);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS) {
@@ -182,11 +185,13 @@ action_demote(const void *params, const struct call *call, struct why *why)
 		facts.memory.last_role = ROLE_STANDBY;
 		diagnose_crash(&observer, call, &facts);
 	}
-	if (status == OCF_SUCCESS)
+	if (status == OCF_SUCCESS) {
 		keeper_register(
 		    &observer, KEEPER_USUAL, call->deadline, &facts);
-	else
+		repairer_leave(&observer, &facts);
+	} else {
 		report_failed_start(&observer, call, &facts, why);
+	}
 	observe_close(&observer);
 	return status;
 }

@@ -7,18 +7,16 @@
 #include "agents/opengauss/environment.h"
 #include "agents/opengauss/examination.h"
 #include "agents/opengauss/faults.h"
-#include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/queued_changes.h"
-#include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
+#include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/trial_start.h"
 #include "agents/opengauss/zones.h"
-#include "fencing/fenced_marker.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/upgrade.h"
 #include "keeper/api/params.h"
@@ -35,14 +33,14 @@
 #define KEEPER_POLL_MS 100
 /* The time for the files that an upgrade has left. */
 #define TIDY_MS 1000
-/* How long a monitor waits for a dead server to release its memory. */
-#define EXIT_MS 2000
+/* How long a monitor waits for the end of a step of the repair. */
+#define REPAIR_STEP_MS 1000
 
 /* Waits for the server to listen, because a demote action ends as soon as the
  * standby's process exists. */
 static void
-observe_until_it_listens(
-    struct observer *observer, const struct call *call, struct facts *facts)
+observe_until_it_listens(struct agent_observer *observer,
+    const struct call *call, struct agent_facts *facts)
 {
 	struct moment until = moment_earlier(
 	    call->deadline, moment_after(call->begun, LISTENS_MS));
@@ -62,35 +60,11 @@ observe_until_it_listens(
 	}
 }
 
-/* Rebuilds the standby if needed. The reason then describes the rebuild,
- * instead of only "must be rebuilt". */
-static void
-rebuild_if_needed(struct observer *observer, const struct call *call,
-    struct facts *facts, struct health *health, struct why *why)
-{
-	struct why error = { "" };
-	struct why reason;
-	enum rebuild verdict;
-
-	verdict = rebuild(observer, facts, call->deadline, &error);
-	if (verdict == REBUILD_NOT_NEEDED)
-		return;
-	if (error.text[0] != '\0')
-		log_warning("%s", error.text);
-	*health =
-	    decide_monitor(facts, false, observer->params->degraded_tries, why);
-	if (health->status != OCF_DEGRADED || verdict <= REBUILD_DONE)
-		return;
-	decide_rebuild_why(facts, verdict, &reason);
-	why_set(why, "%.250s%s%.250s", reason.text,
-	    error.text[0] != '\0' ? ": " : "", error.text);
-}
-
 /* Restarts the standby as an administrator or the keeper requested. The monitor
  * reports an error only if the restart fails. */
 static void
-restart_standby(struct observer *observer, const struct call *call,
-    struct facts *facts, struct health *health, struct why *why)
+restart_standby(struct agent_observer *observer, const struct call *call,
+    struct agent_facts *facts, struct health *health, struct why *why)
 {
 	const char *was = db_role_text(facts->server.role);
 	const char *wanted = db_role_text(facts->wanted);
@@ -109,8 +83,8 @@ restart_standby(struct observer *observer, const struct call *call,
 }
 
 static void
-restart_on_request(struct observer *observer, const struct call *call,
-    struct facts *facts, struct health *health, struct why *why)
+restart_on_request(struct agent_observer *observer, const struct call *call,
+    struct agent_facts *facts, struct health *health, struct why *why)
 {
 	struct why source;
 
@@ -120,15 +94,14 @@ restart_on_request(struct observer *observer, const struct call *call,
 
 /* Asks the keeper again while is_awaited() holds, for at most most_ms. */
 static void
-await_keeper(struct observer *observer, const struct call *call,
-    bool (*is_awaited)(const struct observer *, const struct facts *),
-    int64_t most_ms, struct facts *facts)
+await_keeper(struct agent_observer *observer, const struct call *call,
+    bool (*is_awaited)(const struct agent_facts *), int64_t most_ms,
+    struct agent_facts *facts)
 {
 	struct moment until =
 	    moment_earlier(call->deadline, moment_after(moment_now(), most_ms));
 
-	while (is_awaited(observer, facts) &&
-	       moment_left_ms(until, moment_now()) > 0) {
+	while (is_awaited(facts) && moment_left_ms(until, moment_now()) > 0) {
 		(void)poll(NULL, 0, KEEPER_POLL_MS);
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 	}
@@ -142,29 +115,27 @@ await_keeper(struct observer *observer, const struct call *call,
  * another one.
  */
 static bool
-lacks_death_report(const struct observer *observer, const struct facts *facts)
+lacks_death_report(const struct agent_facts *facts)
 {
-	(void)observer;
 	return decide_monitor_awaits_keeper(facts);
 }
 
-/* The keepers learn of a needed rebuild from this monitor, and may have to
- * change their record or observe the server first. If commits wait for this
- * standby, the next monitor would be seconds too late. */
+/* The keepers may have to change their record or observe the server first. A
+ * short wait for that is not worth a degraded result. */
 static bool
-lacks_rebuild_permission(
-    const struct observer *observer, const struct facts *facts)
+lacks_rebuild_permission(const struct agent_facts *facts)
 {
-	enum rebuild verdict =
-	    decide_rebuild(facts, decide_rebuild_policy(observer->params));
+	enum repair_obstacle obstacle = decide_repair_obstacle(facts);
 
-	return verdict == REBUILD_COUNTED_ON || verdict == REBUILD_UNEXAMINED;
+	return decide_repair_event(REPAIR_ON_NEED, facts) &&
+	       (obstacle == OBSTACLE_COUNTED_ON ||
+		   obstacle == OBSTACLE_UNEXAMINED);
 }
 
 /* Collects more facts, except for a probe, which only checks what runs. */
 static void
-examine_node(
-    struct observer *observer, const struct call *call, struct facts *facts)
+examine_node(struct agent_observer *observer, const struct call *call,
+    struct agent_facts *facts)
 {
 	if (call->probe)
 		return;
@@ -181,7 +152,8 @@ examine_node(
 
 /* Detects a server that an administrator has started. */
 static void
-detect_manual_start(const struct observer *observer, struct facts *facts)
+detect_manual_start(
+    const struct agent_observer *observer, struct agent_facts *facts)
 {
 	struct why why;
 
@@ -190,9 +162,9 @@ detect_manual_start(const struct observer *observer, struct facts *facts)
 		return;
 	if (!lone_run_check(&observer->instance, observer->resource, &why)) {
 		log_warning("%s", why.text);
-		facts->ran_alone = true;
+		facts->origin.ran_alone = true;
 	}
-	facts->ran_alone |= lone_run_is_noted(&observer->instance);
+	facts->origin.ran_alone |= lone_run_is_noted(&observer->instance);
 }
 
 static bool
@@ -208,7 +180,8 @@ remove_old_number(const void *instance, int reply_fd)
  * was made by GaussHA 0.6.0. This runs in a child, because the disk of
  * GAUSSHOME may hang. The next monitor retries after a failure. */
 static void
-tidy_after_upgrade(const struct observer *observer, struct moment deadline)
+tidy_after_upgrade(
+    const struct agent_observer *observer, struct moment deadline)
 {
 	struct why change;
 
@@ -223,8 +196,8 @@ tidy_after_upgrade(const struct observer *observer, struct moment deadline)
 
 /* Does not restart a running server if its next start would fail. */
 static void
-repair_standby(struct observer *observer, const struct call *call,
-    struct facts *facts, struct health *health, struct why *why)
+restart_if_due(struct agent_observer *observer, const struct call *call,
+    struct agent_facts *facts, struct health *health, struct why *why)
 {
 	bool would_start = facts->flaw.text[0] == '\0';
 
@@ -233,13 +206,11 @@ repair_standby(struct observer *observer, const struct call *call,
 	else if (!call->probe && would_start &&
 		 decide_monitor_must_be_restarted(facts))
 		restart_on_request(observer, call, facts, health, why);
-	else if (!call->probe && (would_start || facts->flaw_allows_build))
-		rebuild_if_needed(observer, call, facts, health, why);
 }
 
 static void
-watch_trial(const struct observer *observer, const struct facts *facts,
-    enum ocf_status status)
+watch_trial(const struct agent_observer *observer,
+    const struct agent_facts *facts, enum ocf_status status)
 {
 	if (facts->disk.trouble != DISK_SOUND)
 		return;
@@ -250,34 +221,15 @@ watch_trial(const struct observer *observer, const struct facts *facts,
 		trial_start_count_failure(observer, false);
 }
 
-/* Returns false if the start that launch() has deferred is due and fails. */
-static bool
-start_if_deferred(struct observer *observer, const struct call *call,
-    struct facts *facts, struct why *why)
-{
-	if (call->probe || !facts->memory.start_deferred ||
-	    facts->presence == PROCESS_RUNNING ||
-	    !halt_await_exit(
-		&observer->instance, moment_after(call->begun, EXIT_MS)))
-		return true;
-	if (fenced_marker_forbids(why) ||
-	    !launch_restart(observer, LAUNCH_HANDED, call->deadline, why))
-		return false;
-	observe_process(observer, facts);
-	facts->failure = SESSION_STARTING;
-	return true;
-}
-
 static enum ocf_status
-monitor(struct observer *observer, const struct call *call, struct why *why)
+monitor(
+    struct agent_observer *observer, const struct call *call, struct why *why)
 {
 	struct monitor_result result;
-	struct facts facts;
+	struct agent_facts facts;
 	struct health health;
 
 	observe_until_it_listens(observer, call, &facts);
-	if (!start_if_deferred(observer, call, &facts, why))
-		return OCF_ERR_GENERIC;
 	if (facts.starts && facts.presence == PROCESS_RUNNING)
 		launch_is_over(observer);
 	examine_node(observer, call, &facts);
@@ -299,12 +251,18 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 		    DEATH_REPORT_MS, &facts);
 		await_keeper(observer, call, lacks_rebuild_permission,
 		    PERMITTED_MS, &facts);
+		/* Only a start begins the repair of an instance that may be
+		 * stopped on purpose. */
+		if (facts.presence == PROCESS_RUNNING ||
+		    facts.memory.rebuilding ||
+		    facts.memory.repair != REPAIR_IDLE)
+			repairer_catch_up(observer, &facts);
 	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
 	if (!call->probe)
 		watch_trial(observer, &facts, health.status);
-	repair_standby(observer, call, &facts, &health, why);
+	restart_if_due(observer, call, &facts, &health, why);
 	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND) {
 		queued_changes_start(observer->resource, call->deadline);
 		tidy_after_upgrade(observer, call->deadline);
@@ -316,13 +274,16 @@ monitor(struct observer *observer, const struct call *call, struct why *why)
 		result.reason_hash = decide_monitor_refresh_reason(
 		    facts.memory.reason_hash, &health, why);
 	saved_state_learn(call->instance, &facts, result);
+	if (!call->probe &&
+	    (health.status == OCF_SUCCESS || health.status == OCF_DEGRADED))
+		repairer_leave(observer, &facts);
 	return health.status;
 }
 
 /* The instance cannot be started, so normally nothing runs. Checks that,
  * because a probe must detect a running server. */
 static enum ocf_status
-monitor_remains(struct observer *observer, enum ocf_status open_status,
+monitor_remains(struct agent_observer *observer, enum ocf_status open_status,
     const struct opengauss_params *params, const struct call *call)
 {
 	pid_t pid;
@@ -333,13 +294,36 @@ monitor_remains(struct observer *observer, enum ocf_status open_status,
 	return OCF_NOT_RUNNING;
 }
 
+/* During a step of the repair the server may stop or start, and the directory
+ * may be missing. The keeper must still learn that monitors run. */
+static enum ocf_status
+monitor_during_step(const struct opengauss_params *params,
+    const struct call *call, struct why *why)
+{
+	struct agent_observer observer;
+	struct agent_facts facts;
+
+	if (observe_open(&observer, params, call->instance, why) != OCF_SUCCESS)
+		return OCF_SUCCESS;
+	observe_process(&observer, &facts);
+	(void)keeper_sees(&observer, call->deadline, &facts);
+	keeper_register(&observer,
+	    call->probe ? KEEPER_FORGOTTEN : KEEPER_USUAL, call->deadline,
+	    &facts);
+	why_set(why, "%s", facts.memory.repair_error);
+	return call->probe || why->text[0] == '\0' ? OCF_SUCCESS : OCF_DEGRADED;
+}
+
 enum ocf_status
 action_monitor(const void *params, const struct call *call, struct why *why)
 {
-	struct observer observer;
+	struct agent_observer observer;
 	enum ocf_status status;
 
 	release_store_param(params, call->instance);
+	if (!repairer_dismiss(
+		call->instance, moment_after(call->begun, REPAIR_STEP_MS)))
+		return monitor_during_step(params, call, why);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS)
 		return monitor_remains(&observer, status, params, call);

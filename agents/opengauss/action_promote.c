@@ -6,6 +6,7 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/files/conf_change.h"
@@ -29,10 +30,10 @@
 #define CONF_MS 500
 
 struct promotion {
-	struct observer observer;
-	struct facts facts;   /* from the latest check */
-	struct answer answer; /* the keeper's latest reply */
-	struct moment until;  /* the attempt is given up at this time */
+	struct agent_observer observer;
+	struct agent_facts facts; /* from the latest check */
+	struct answer answer;     /* the keeper's latest reply */
+	struct moment until;      /* the attempt is given up at this time */
 	struct moment replied_at;
 	struct failover failover;
 	bool asked;      /* a grant was requested from the keeper */
@@ -43,14 +44,14 @@ struct promotion {
 enum step { STEP_AGAIN, STEP_DONE, STEP_BACK };
 
 static bool
-is_primary(const struct facts *facts)
+is_primary(const struct agent_facts *facts)
 {
 	return facts->answers && facts->server.role == ROLE_PRIMARY &&
 	       facts->server.db_state == DB_STATE_NORMAL;
 }
 
 static bool
-is_promoting(const struct facts *facts)
+is_promoting(const struct agent_facts *facts)
 {
 	return !facts->answers || facts->server.role == ROLE_PRIMARY ||
 	       facts->server.db_state == DB_STATE_PROMOTING ||
@@ -65,7 +66,7 @@ is_promoting(const struct facts *facts)
 static enum step
 check_progress(struct promotion *promotion, struct why *why)
 {
-	struct facts *facts = &promotion->facts;
+	struct agent_facts *facts = &promotion->facts;
 	/* Check gs_ctl before the server, because gs_ctl may exit when the
 	 * promotion has succeeded. */
 	bool is_new =
@@ -110,7 +111,7 @@ resume_writes(const struct instance *instance)
 static enum step
 use_grant(struct promotion *promotion, struct why *why)
 {
-	struct facts *facts = &promotion->facts;
+	struct agent_facts *facts = &promotion->facts;
 
 	if (promotion->begun || promotion->is_primary)
 		return STEP_AGAIN;
@@ -189,7 +190,7 @@ request_grant(struct promotion *promotion, struct why *why)
 static bool
 has_role(struct promotion *promotion, struct why *why)
 {
-	struct facts *facts = &promotion->facts;
+	struct agent_facts *facts = &promotion->facts;
 
 	if (!keeper_sees(&promotion->observer, promotion->until, facts))
 		observe_database(&promotion->observer, promotion->until, facts);
@@ -233,7 +234,7 @@ promote(struct promotion *promotion, struct why *why)
 static void
 demote(struct promotion *promotion, const struct call *call)
 {
-	struct observer *observer = &promotion->observer;
+	struct agent_observer *observer = &promotion->observer;
 	struct why why = { "" };
 
 	keeper_stand_down(observer, call->deadline);
@@ -261,7 +262,7 @@ has_begun(struct promotion *promotion, const struct call *call)
 {
 	struct moment until = moment_earlier(
 	    call->deadline, moment_after(moment_now(), SETTLED_MS));
-	struct facts *facts = &promotion->facts;
+	struct agent_facts *facts = &promotion->facts;
 
 	do {
 		observe_database(&promotion->observer, call->deadline, facts);
@@ -293,7 +294,7 @@ undo_promotion(struct promotion *promotion, const struct call *call)
 static void
 await_process(struct promotion *promotion)
 {
-	struct facts *facts = &promotion->facts;
+	struct agent_facts *facts = &promotion->facts;
 
 	do {
 		observe_process(&promotion->observer, facts);
@@ -340,6 +341,7 @@ action_promote(const void *params, const struct call *call, struct why *why)
 	struct why unfit = { "" };
 	enum ocf_status status;
 
+	repairer_end(call);
 	/* Do not refuse invalid parameters: the keeper applies them as far as
 	 * possible, as it does for a running primary. */
 	if (!params_fit(params, &unfit))

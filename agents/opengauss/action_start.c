@@ -6,10 +6,12 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/renew.h"
+#include "agents/opengauss/repair_actions.h"
+#include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
+#include "agents/opengauss/server_log.h"
 #include "agents/opengauss/zones.h"
 #include "fencing/fenced_marker.h"
 #include "gauss/files/lone_run.h"
@@ -21,7 +23,7 @@
 #define SAVED_STATE_MS 1000
 
 static bool
-is_up(const struct facts *facts, enum role wanted)
+is_up(const struct agent_facts *facts, enum role wanted)
 {
 	if (facts->presence != PROCESS_RUNNING)
 		return false;
@@ -31,59 +33,63 @@ is_up(const struct facts *facts, enum role wanted)
 }
 
 static void
-remember_rebuild(const struct observer *observer, bool rebuilding)
+adopt_running_copy(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
 	(void)saved_state_open(observer->resource,
 	    moment_after(moment_now(), SAVED_STATE_MS), &file);
-	file.memory.rebuilding = rebuilding;
-	if (!rebuilding)
-		file.memory.builds = 0;
+	file.memory.rebuilding = true;
+	file.memory.repair = REPAIR_COPYING;
 	saved_state_close(&file);
 }
 
-/*
- * Starts or continues a rebuild without waiting for it, because a build may
- * take hours. The monitor follows its progress, or waits for a primary to copy
- * from, so that the start of the other instances is not delayed.
- */
+/* Does not wait for the rebuild, which may take hours, or for a primary to copy
+ * from. */
 static enum ocf_status
-start_half_built(struct observer *observer, struct facts *facts,
+start_by_rebuild(struct agent_observer *observer, struct agent_facts *facts,
     struct moment deadline, struct why *why)
 {
-	enum rebuild verdict;
-	struct why reason;
+	struct saved_state_file file;
 
+	(void)saved_state_open(observer->resource,
+	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	repair_note_start(facts, &file.memory);
+	facts->memory = file.memory;
+	saved_state_close(&file);
 	keeper_register(observer, KEEPER_FORGOTTEN, deadline, facts);
-	verdict = rebuild(observer, facts, deadline, why);
-	decide_rebuild_why(facts, verdict, &reason);
-	/* Data that cannot be kept is no failure: the node waits, or an
-	 * administrator has given it up. */
-	if (facts->is_immovable) {
-		log_warning("%s", why->text);
-		why_set(why, "%s", "");
-	}
-	if (why->text[0] != '\0')
-		return OCF_ERR_GENERIC;
-	if (verdict == REBUILD_FORBIDDEN || verdict == REBUILD_GIVEN_UP) {
-		/* Allow builds again at the next start, because the cause may
-		 * have been repaired by then. */
-		remember_rebuild(observer, false);
+	if (origin_forbids_start(&facts->origin) &&
+	    decide_repair_obstacle(facts) == OBSTACLE_FORBIDDEN) {
+		decide_repair_why(facts, why);
 		why_set(why, "a build was begun in %s and never finished; %s",
-		    observer->instance.datadir, reason.text);
+		    observer->instance.datadir, why->text);
 		return OCF_ERR_GENERIC;
 	}
-	remember_rebuild(observer, true);
-	log_info("The data directory is %s: %s",
-	    facts->superseded ? "from before the last restore" : "half built",
-	    reason.text);
+	if (origin_forbids_start(&facts->origin))
+		log_info("The data directory is %s",
+		    facts->origin.superseded ? "from before the last restore"
+					     : "half built");
+	repairer_catch_up(observer, facts);
 	return OCF_SUCCESS;
+}
+
+/* The start succeeds if a rebuild will repair the cause, which is in *why. */
+static enum ocf_status
+judge_failed_launch(struct agent_observer *observer, struct agent_facts *facts,
+    struct moment deadline, const struct why *why)
+{
+	if (!decide_log_shows_damage(why->text))
+		return OCF_ERR_GENERIC;
+	observe_process(observer, facts);
+	facts->origin.damage = *why;
+	keeper_register(observer, KEEPER_USUAL, deadline, facts);
+	repairer_catch_up(observer, facts);
+	return facts->memory.is_damaged ? OCF_SUCCESS : OCF_ERR_GENERIC;
 }
 
 /* Without its mark, data may be from before the last restore. */
 static bool
-has_readable_mark(const struct observer *observer, struct why *why)
+has_readable_mark(const struct agent_observer *observer, struct why *why)
 {
 	static struct restore_mark mark;
 
@@ -94,26 +100,21 @@ has_readable_mark(const struct observer *observer, struct why *why)
 	    observer->instance.datadir);
 }
 
-/* launch() defers the start while a dead server remains; a rebuild cannot. */
-static bool
-is_deferrable(const struct facts *facts)
-{
-	return facts->presence == PROCESS_DYING && !facts->half_built &&
-	       !facts->superseded;
-}
-
 static enum ocf_status
-start_instance(struct observer *observer, struct moment deadline,
-    struct facts *facts, struct why *why)
+start_instance(struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *facts, struct why *why)
 {
 	enum role wanted = zones_start_role(observer, deadline);
+	/* The next observation discards the keeper's reply, which may have an
+	 * order. */
+	bool rebuilds = decide_start_rebuilds(facts);
 
 	observe_database(observer, deadline, facts);
 	if (is_up(facts, wanted))
 		return OCF_SUCCESS;
 	if (facts->presence == PROCESS_ABSENT &&
 	    facts->build == BUILD_RUNNING) {
-		remember_rebuild(observer, true);
+		adopt_running_copy(observer);
 		return OCF_SUCCESS;
 	}
 	/* Stop a server that hangs or has another role, leftover processes, and
@@ -122,33 +123,34 @@ start_instance(struct observer *observer, struct moment deadline,
 	    gs_ctl_lock_starter(&observer->instance) != 0) {
 		keeper_stand_down(observer, deadline);
 		if (!halt(observer,
-			is_deferrable(facts) ? HALT_SAVED : HALT_ENDED,
+			facts->presence == PROCESS_DYING ? HALT_SAVED
+							 : HALT_ENDED,
 			deadline, why))
 			return OCF_ERR_GENERIC;
 	}
 	if (facts->presence != PROCESS_ABSENT)
 		observe_process(observer, facts);
-	facts->presence = PROCESS_ABSENT;
-	if (facts->half_built || facts->superseded)
-		return start_half_built(observer, facts, deadline, why);
+	if (rebuilds || decide_start_rebuilds(facts))
+		return start_by_rebuild(observer, facts, deadline, why);
 	if (observer->params->restored != 0 &&
 	    !has_readable_mark(observer, why))
 		return OCF_ERR_GENERIC;
-	rebuild_finish(observer);
+	repair_finish_directory(observer);
 	if (!launch(observer,
 		facts->memory.successor_waits ? LAUNCH_BEGUN : LAUNCH_UP,
 		deadline, why))
-		return OCF_ERR_GENERIC;
+		return judge_failed_launch(observer, facts, deadline, why);
+	repair_note_reset(REPAIR_STARTING, facts->now_s, &facts->memory);
 	facts->memory.last_role = wanted;
-	facts->ran_alone = lone_run_is_noted(&observer->instance);
+	facts->origin.ran_alone = lone_run_is_noted(&observer->instance);
 	return OCF_SUCCESS;
 }
 
 /* Reports to the keeper that the start failed, so that the other nodes do not
  * wait for this one. */
 static void
-report_start_failure(const struct observer *observer, struct moment deadline,
-    struct facts *facts, const struct why *why)
+report_start_failure(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts, const struct why *why)
 {
 	facts->is_sick = true;
 	facts->ailment = *why;
@@ -157,17 +159,18 @@ report_start_failure(const struct observer *observer, struct moment deadline,
 
 /* Pacemaker may promote the node before its first monitor has ended. */
 static void
-examine_node(struct observer *observer, struct moment deadline)
+examine_node(struct agent_observer *observer, struct moment deadline)
 {
-	struct facts facts;
+	struct agent_facts facts;
 
 	observe_process(observer, &facts);
 	examination_run(observer, deadline, &facts);
 }
 
 static enum ocf_status
-open_or_renew(struct observer *observer, const struct opengauss_params *params,
-    const struct call *call, struct why *why)
+open_or_renew(struct agent_observer *observer,
+    const struct opengauss_params *params, const struct call *call,
+    struct why *why)
 {
 	enum ocf_status status =
 	    observe_open(observer, params, call->instance, why);
@@ -175,8 +178,7 @@ open_or_renew(struct observer *observer, const struct opengauss_params *params,
 	if (status != OCF_SUCCESS)
 		status = renew(observer, status, params, call->instance,
 		    call->deadline, why);
-	if (status == OCF_SUCCESS &&
-	    rebuild_isolate_copies(&observer->instance))
+	if (status == OCF_SUCCESS && repair_isolate_copies(&observer->instance))
 		status = observe_open(observer, params, call->instance, why);
 	return status;
 }
@@ -184,8 +186,8 @@ open_or_renew(struct observer *observer, const struct opengauss_params *params,
 static enum ocf_status
 open_and_start(const void *params, const struct call *call, struct why *why)
 {
-	struct observer observer;
-	struct facts facts;
+	struct agent_observer observer;
+	struct agent_facts facts;
 	enum ocf_status status;
 
 	/* OCF_ERR_ARGS affects only this node; OCF_ERR_CONFIGURED would also
@@ -226,6 +228,7 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 		if (facts.keeper_problem.text[0] != '\0')
 			log_warning("It is started, but: %s",
 			    facts.keeper_problem.text);
+		repairer_leave(&observer, &facts);
 	}
 	observe_close(&observer);
 	return status;
@@ -236,6 +239,7 @@ action_start(const void *params, const struct call *call, struct why *why)
 {
 	enum ocf_status status;
 
+	repairer_end(call);
 	examination_note_failure(call->instance, "");
 	status = open_and_start(params, call, why);
 	if (status != OCF_SUCCESS)

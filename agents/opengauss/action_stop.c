@@ -5,6 +5,7 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/release.h"
+#include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/lone_run.h"
 #include "keeper/api/params.h"
@@ -21,7 +22,7 @@ reset_saved_state(const char *resource)
 	(void)saved_state_open(
 	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
 	file.memory.slow = 0;
-	file.memory.rebuilding = false;
+	repair_note_reset(REPAIR_IDLE, 0, &file.memory);
 	file.memory.start_deferred = false;
 	file.memory.last_role = ROLE_UNKNOWN;
 	saved_state_close(&file);
@@ -29,7 +30,7 @@ reset_saved_state(const char *resource)
 }
 
 static bool
-is_dying(const struct observer *observer)
+is_dying(const struct agent_observer *observer)
 {
 	pid_t pid;
 
@@ -40,7 +41,7 @@ is_dying(const struct observer *observer)
  * action. It may also crash during its shutdown. */
 static bool
 stop_instance(
-    struct observer *observer, struct moment deadline, struct why *why)
+    struct agent_observer *observer, struct moment deadline, struct why *why)
 {
 	if (is_dying(observer))
 		return halt(observer, HALT_SAVED, deadline, why);
@@ -52,8 +53,9 @@ stop_instance(
 enum ocf_status
 action_stop(const void *params, const struct call *call, struct why *why)
 {
-	struct observer observer;
+	struct agent_observer observer;
 
+	repairer_end(call);
 	if (observe_open(&observer, params, call->instance, why) !=
 	    OCF_SUCCESS) {
 		/* An instance that cannot be started may still be running. */

@@ -4,6 +4,7 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/release.h"
+#include "agents/opengauss/repairer.h"
 #include "agents/opengauss/valid_params.h"
 #include "keeper/api/params.h"
 #include "lib/log.h"
@@ -14,8 +15,8 @@ static enum ocf_status
 action_reload_agent(
     const void *params, const struct call *call, struct why *why)
 {
-	struct observer observer;
-	struct facts facts;
+	struct agent_observer observer;
+	struct agent_facts facts;
 	enum ocf_status status;
 
 	release_store_param(params, call->instance);
@@ -23,6 +24,8 @@ action_reload_agent(
 	if (status != OCF_SUCCESS)
 		return status;
 	keeper_reload(&observer, call->deadline);
+	/* It has the old values. */
+	(void)repairer_dismiss(call->instance, moment_now());
 	observe_database(&observer, call->deadline, &facts);
 	keeper_register(&observer, KEEPER_RELOAD, call->deadline, &facts);
 	/* Only log the problem: the next monitor sends the values again and
@@ -41,7 +44,7 @@ enum ocf_status
 action_validate_all(
     const void *params, const struct call *call, struct why *why)
 {
-	struct observer observer;
+	struct agent_observer observer;
 
 	if (!params_fit(params, why) || !params_metadatabase_fits(params, why))
 		return OCF_ERR_CONFIGURED;

@@ -12,7 +12,7 @@
 #include "ocf/agent.h"
 
 /* Starts the server as a standby; replay may continue afterwards. If the data
- * directory is half built, starts a rebuild. */
+ * must be rebuilt, leaves that to the repairer and succeeds. */
 enum ocf_status action_start(
     const void *params, const struct call *call, struct why *why);
 

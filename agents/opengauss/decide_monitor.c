@@ -6,7 +6,7 @@
 #include "lib/why.h"
 
 static bool
-was_primary(const struct facts *facts)
+was_primary(const struct agent_facts *facts)
 {
 	return facts->memory.last_role == ROLE_PRIMARY;
 }
@@ -21,22 +21,24 @@ health_of(enum ocf_status status)
  * That is not an error: for "not running" Pacemaker would restart the
  * resource. */
 static bool
-is_being_built(const struct facts *facts)
+is_being_built(const struct agent_facts *facts)
 {
 	return facts->build == BUILD_RUNNING ||
-	       (facts->memory.rebuilding && facts->presence == PROCESS_ABSENT);
+	       (facts->memory.rebuilding &&
+		   (facts->presence == PROCESS_ABSENT ||
+		       facts->presence == PROCESS_DYING));
 }
 
 /* A rebuild that runs counts as healthy, because gaussha status shows it.
  * Pacemaker would clear a degraded result at the next change of parameters, and
  * might then restart the address (keeper/pacemaker/agent_reload.h). */
 static struct health
-judge_rebuild(const struct facts *facts, struct why *why)
+judge_rebuild(const struct agent_facts *facts, struct why *why)
 {
-	if (facts->build == BUILD_RUNNING)
-		return health_of(OCF_SUCCESS);
-	why_set(why, "waits to be rebuilt from a primary");
-	return health_of(OCF_DEGRADED);
+	if (facts->build != BUILD_RUNNING &&
+	    facts->memory.repair != REPAIR_COPYING)
+		decide_repair_why(facts, why);
+	return health_of(why->text[0] == '\0' ? OCF_SUCCESS : OCF_DEGRADED);
 }
 
 /*
@@ -46,14 +48,14 @@ judge_rebuild(const struct facts *facts, struct why *why)
  * count.
  */
 static bool
-is_death_reported(const struct facts *facts)
+is_death_reported(const struct agent_facts *facts)
 {
 	return facts->presence != PROCESS_RUNNING && facts->is_registered &&
 	       facts->around.death_is_reported && was_primary(facts);
 }
 
 bool
-decide_monitor_awaits_keeper(const struct facts *facts)
+decide_monitor_awaits_keeper(const struct agent_facts *facts)
 {
 	return (facts->presence == PROCESS_STRAY ||
 		   facts->presence == PROCESS_DYING) &&
@@ -64,7 +66,7 @@ decide_monitor_awaits_keeper(const struct facts *facts)
 /* Returns the beginning of the reason; the caller appends the number of
  * attempts. */
 static const char *
-silence_text(const struct facts *facts)
+silence_text(const struct agent_facts *facts)
 {
 	if (facts->stuck)
 		return "does not answer: its process is stopped, or stuck in "
@@ -85,7 +87,7 @@ silence_text(const struct facts *facts)
 }
 
 static struct health
-judge_silence(const struct facts *facts, unsigned tries, struct why *why)
+judge_silence(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
 	unsigned times = facts->memory.slow + 1;
 
@@ -104,7 +106,7 @@ judge_silence(const struct facts *facts, unsigned tries, struct why *why)
 /* The server runs and rejects the agent's connection with a reason. That is not
  * a failure of the server. */
 static struct health
-judge_denial(const struct facts *facts, struct why *why)
+judge_denial(const struct agent_facts *facts, struct why *why)
 {
 	why_set(
 	    why, "the database %s: %s", silence_text(facts), facts->refusal);
@@ -113,7 +115,7 @@ judge_denial(const struct facts *facts, struct why *why)
 }
 
 static struct health
-without_answer(const struct facts *facts, unsigned tries, struct why *why)
+without_answer(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
 	if (facts->stuck)
 		return judge_silence(facts, tries, why);
@@ -131,17 +133,19 @@ without_answer(const struct facts *facts, unsigned tries, struct why *why)
 }
 
 static struct health
-judge_standby(const struct facts *facts, struct why *why)
+judge_standby(const struct agent_facts *facts, struct why *why)
 {
 	if (!db_detail_needs_build(facts->server.detail))
 		return health_of(OCF_SUCCESS);
+	if (facts->memory.repair >= REPAIR_WAITING)
+		return judge_rebuild(facts, why);
 	why_set(why, "the standby does not follow and must be rebuilt: %s",
 	    db_detail_text(facts->server.detail));
 	return health_of(OCF_DEGRADED);
 }
 
 bool
-decide_monitor_has_wrong_role(const struct facts *facts)
+decide_monitor_has_wrong_role(const struct agent_facts *facts)
 {
 	enum role role = facts->server.role;
 
@@ -153,14 +157,14 @@ decide_monitor_has_wrong_role(const struct facts *facts)
 }
 
 bool
-decide_monitor_must_change_role(const struct facts *facts)
+decide_monitor_must_change_role(const struct agent_facts *facts)
 {
 	return decide_monitor_has_wrong_role(facts) &&
 	       facts->memory.misplaced > 0;
 }
 
 bool
-decide_monitor_must_be_restarted(const struct facts *facts)
+decide_monitor_must_be_restarted(const struct agent_facts *facts)
 {
 	enum role role = facts->server.role;
 
@@ -170,7 +174,7 @@ decide_monitor_must_be_restarted(const struct facts *facts)
 }
 
 static struct health
-by_role(const struct facts *facts, struct why *why)
+by_role(const struct agent_facts *facts, struct why *why)
 {
 	switch (facts->server.role) {
 	case ROLE_PRIMARY:
@@ -195,7 +199,7 @@ by_role(const struct facts *facts, struct why *why)
 }
 
 static struct health
-judge_running(const struct facts *facts, unsigned tries, struct why *why)
+judge_running(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
 	if (!facts->answers)
 		return without_answer(facts, tries, why);
@@ -209,7 +213,7 @@ judge_running(const struct facts *facts, unsigned tries, struct why *why)
  */
 static struct health
 judge_surroundings(
-    const struct facts *facts, struct health health, struct why *why)
+    const struct agent_facts *facts, struct health health, struct why *why)
 {
 	const struct why *reason = &facts->lost_socket;
 	bool is_flawed = facts->flaw.text[0] != '\0';
@@ -235,7 +239,8 @@ judge_surroundings(
 
 /* Only an administrator may give up a dump, so a long one is reported. */
 static struct health
-judge_deferred_start(const struct facts *facts, unsigned tries, struct why *why)
+judge_deferred_start(
+    const struct agent_facts *facts, unsigned tries, struct why *why)
 {
 	if (facts->presence != PROCESS_DYING || facts->memory.slow + 1 < tries)
 		return (struct health){ OCF_SUCCESS, true };
@@ -246,8 +251,8 @@ judge_deferred_start(const struct facts *facts, unsigned tries, struct why *why)
 }
 
 struct health
-decide_monitor(
-    const struct facts *facts, bool probe, unsigned tries, struct why *ret_why)
+decide_monitor(const struct agent_facts *facts, bool probe, unsigned tries,
+    struct why *ret_why)
 {
 	why_set(ret_why, "%s", "");
 	if (is_being_built(facts) && (!probe || facts->build == BUILD_RUNNING))

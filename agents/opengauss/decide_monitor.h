@@ -15,7 +15,7 @@
 
 #include "ocf/status.h"
 
-struct facts;
+struct agent_facts;
 struct why;
 
 struct health {
@@ -27,7 +27,7 @@ struct health {
 
 /* Returns true if the parameter cascades was changed, so that the standby must
  * become a cascade standby, or the other way round. */
-bool decide_monitor_has_wrong_role(const struct facts *facts);
+bool decide_monitor_has_wrong_role(const struct agent_facts *facts);
 
 /*
  * Returns true if the standby that decide_monitor_has_wrong_role() has found
@@ -39,15 +39,15 @@ bool decide_monitor_has_wrong_role(const struct facts *facts);
  * transition that changed the parameters, and a failover would have to wait for
  * it.
  */
-bool decide_monitor_must_change_role(const struct facts *facts);
+bool decide_monitor_must_change_role(const struct agent_facts *facts);
 
 /* Returns true if a dead primary has left processes, and the keeper has not
  * reported its death to Pacemaker yet. */
-bool decide_monitor_awaits_keeper(const struct facts *facts);
+bool decide_monitor_awaits_keeper(const struct agent_facts *facts);
 
 /* Returns true if an administrator requested a restart of this standby.
  * Primaries are never restarted this way. */
-bool decide_monitor_must_be_restarted(const struct facts *facts);
+bool decide_monitor_must_be_restarted(const struct agent_facts *facts);
 
 /*
  * Makes Pacemaker show a changed reason. It keeps the reason of the first of
@@ -61,7 +61,7 @@ unsigned decide_monitor_refresh_reason(
 
 /* tries is the number of consecutive monitors without a reply after which the
  * server has failed. *ret_why is "" if the instance is healthy. */
-struct health decide_monitor(
-    const struct facts *facts, bool probe, unsigned tries, struct why *ret_why);
+struct health decide_monitor(const struct agent_facts *facts, bool probe,
+    unsigned tries, struct why *ret_why);
 
 #endif

@@ -82,7 +82,7 @@ read_remembered(
 }
 
 void
-environment_find(struct observer *observer)
+environment_find(struct agent_observer *observer)
 {
 	struct instance *instance = &observer->instance;
 	struct server_environment *environment = &instance->environment;
@@ -104,7 +104,7 @@ environment_find(struct observer *observer)
 }
 
 void
-environment_remember(const struct observer *observer, pid_t server)
+environment_remember(const struct agent_observer *observer, pid_t server)
 {
 	struct server_environment now, before;
 	char name[NAME_MAX];

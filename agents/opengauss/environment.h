@@ -9,17 +9,17 @@
 #include <sys/types.h>
 
 struct instance;
-struct observer;
+struct agent_observer;
 
 /*
  * Sets the environment for the instance's programs. It comes from the file in
  * the parameter envfile; otherwise from the owner's ~/.bashrc, if that sets
  * GAUSSHOME to this installation; otherwise from the last server that ran.
  */
-void environment_find(struct observer *observer);
+void environment_find(struct agent_observer *observer);
 
 /* Stores the environment of the running server, for when no file has it. */
-void environment_remember(const struct observer *observer, pid_t server);
+void environment_remember(const struct agent_observer *observer, pid_t server);
 
 /*
  * The server needs resource limits of its own.

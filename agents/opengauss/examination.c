@@ -2,10 +2,12 @@
 #include "agents/opengauss/examination.h"
 
 #include <string.h>
+#include <time.h>
 
 #include "agents/opengauss/environment.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
+#include "agents/opengauss/server_log.h"
 #include "gauss/defect.h"
 #include "gauss/files/requirements.h"
 #include "gauss/programs/conf_trial.h"
@@ -47,7 +49,7 @@ stamp_for(const struct defect *trial, const struct requirements *found)
 
 /* A trial costs as much as many monitors, so it runs only after a change. */
 static void
-update_trial(struct observer *observer, const struct requirements *found,
+update_trial(struct agent_observer *observer, const struct requirements *found,
     struct moment deadline, struct defect_file *file)
 {
 	uint32_t now_s = (uint32_t)(moment_now().ms / 1000);
@@ -68,7 +70,7 @@ update_trial(struct observer *observer, const struct requirements *found,
 
 /* Returns false if a disk has not answered. */
 static bool
-examine_files(struct observer *observer, const struct facts *facts,
+examine_files(struct agent_observer *observer, const struct agent_facts *facts,
     struct moment deadline, struct defect_file *file,
     struct requirements *ret_found)
 {
@@ -91,8 +93,8 @@ examine_files(struct observer *observer, const struct facts *facts,
 }
 
 void
-examination_run(
-    struct observer *observer, struct moment deadline, struct facts *facts)
+examination_run(struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *facts)
 {
 	bool runs =
 	    facts->presence == PROCESS_RUNNING && facts->build != BUILD_RUNNING;
@@ -122,8 +124,8 @@ examination_run(
 }
 
 bool
-examination_allows_start(
-    const struct observer *observer, struct moment deadline, struct why *why)
+examination_allows_start(const struct agent_observer *observer,
+    struct moment deadline, struct why *why)
 {
 	struct defect defect;
 
@@ -137,8 +139,8 @@ examination_allows_start(
 }
 
 bool
-examination_explain_failure(
-    const struct observer *observer, struct moment deadline, struct why *why)
+examination_explain_failure(const struct agent_observer *observer,
+    struct moment deadline, struct why *why)
 {
 	struct requirements found;
 	struct defect defect;
@@ -152,6 +154,25 @@ examination_explain_failure(
 	if (defect.kind != DEFECT_NONE)
 		why_set(why, "%s", defect.cause);
 	return defect.kind != DEFECT_NONE;
+}
+
+void
+examination_find_damage(
+    const struct agent_observer *observer, struct agent_facts *facts)
+{
+	struct timespec launched = {
+		.tv_sec =
+		    time(NULL) - (facts->now_s - facts->memory.launched_s) - 1
+	};
+	struct why message;
+
+	if (facts->memory.repair == REPAIR_STARTING &&
+	    decide_repair_event(REPAIR_ON_FAILED_START, facts) &&
+	    facts->disk.trouble == DISK_SOUND &&
+	    server_log_last_error(&observer->instance, &launched, message.text,
+		sizeof(message.text)) &&
+	    decide_log_shows_damage(message.text))
+		facts->origin.damage = message;
 }
 
 void

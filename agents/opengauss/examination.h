@@ -10,23 +10,28 @@
 
 #include "lib/moment.h"
 
-struct facts;
-struct observer;
+struct agent_facts;
+struct agent_observer;
 struct why;
 
 /* For a monitor, after decide_sick(). Sets facts->flaw and facts->ailment if it
  * finds a defect and they are empty. */
-void examination_run(
-    struct observer *observer, struct moment deadline, struct facts *facts);
+void examination_run(struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *facts);
 
 /* Returns false and sets *why if a volume forbids the start: volumes.h. */
-bool examination_allows_start(
-    const struct observer *observer, struct moment deadline, struct why *why);
+bool examination_allows_start(const struct agent_observer *observer,
+    struct moment deadline, struct why *why);
 
 /* Searches the files for the reason why the server did not start. Returns false
  * and leaves *why unchanged if they have none. */
-bool examination_explain_failure(
-    const struct observer *observer, struct moment deadline, struct why *why);
+bool examination_explain_failure(const struct agent_observer *observer,
+    struct moment deadline, struct why *why);
+
+/* Sets facts->origin.damage if the server has died in REPAIR_STARTING, and its
+ * log blames the data. */
+void examination_find_damage(
+    const struct agent_observer *observer, struct agent_facts *facts);
 
 /* Stores why a start has failed; "" when the next one begins. */
 void examination_note_failure(const char *resource, const char *reason);

@@ -12,6 +12,8 @@
 #include <limits.h>
 #include <stdbool.h>
 
+#include "agents/opengauss/origin.h"
+#include "agents/opengauss/repair_rules.h"
 #include "gauss/db_state.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/programs/gs_ctl.h"
@@ -24,20 +26,28 @@
 struct memory {
 	unsigned slow;       /* consecutive monitors without a reply in time */
 	enum role last_role; /* last role that the server reported */
+	enum repair_step repair;
+	/* When that step began, or its copy last advanced, in seconds since
+	 * boot. */
+	unsigned repair_s;
+	unsigned copied_kb; /* agent_facts.copy.kb at that time */
+	bool is_damaged;    /* the repair began with data_origin.damage */
+	bool is_ordered;    /* a rebuild that was ordered has begun */
+	char repair_error[WHY_MAX]; /* why the last check refused, or "" */
 	/* the instance is down because this agent rebuilds it */
 	bool rebuilding;
-	/* A monitor starts the server when the dead one has exited. */
+	/* The repairer starts the server when the dead one has exited. */
 	bool start_deferred;
 	/* A primary that hung was demoted. Pacemaker may stop and start it
 	 * before it promotes the successor. */
 	bool successor_waits;
 	unsigned builds;     /* builds since it last streamed */
 	unsigned built_term; /* of the primary that the last one copied */
-	unsigned built_s; /* start of the last build, in seconds since boot */
+	unsigned built_s;    /* end of the last build, in seconds since boot */
 	/* Why the rebuild waits for an administrator: an enum content, or 0 if
 	 * it does not wait. */
 	unsigned held;
-	unsigned built_data; /* observe_data_id() before the last build */
+	unsigned built_data; /* data_origin.data_id of the data in repair */
 	/* The agent set the score to -INFINITY because no keeper replied. The
 	 * keeper does not know that. */
 	bool score_withdrawn;
@@ -86,29 +96,41 @@ struct disk_facts {
 	struct why warning;
 };
 
-struct facts {
+/* Facts that cost too much for every observation. They are zero outside of
+ * REPAIR_CHECKING. */
+struct repair_inspection {
+	bool is_done;
+	bool is_empty;  /* no build has copied data into the directory yet */
+	bool has_guest; /* see no_data_has_guest() */
+	/* For an empty directory: free space on its disk, and size of the
+	 * primary's data. 0 if unknown. */
+	unsigned free_mb, needed_mb;
+	char tablespaces[PATH_MAX]; /* the primary's, separated by tabs */
+	bool is_immovable;          /* REPAIR_DO_KEEP has failed */
+	bool has_failed;  /* REPAIR_DO_COPY has failed, or the node is fenced */
+	struct why error; /* of either */
+};
+
+struct agent_facts {
+	unsigned now_s; /* seconds since boot */
+	enum rebuild_policy policy;
+
 	/* State of the process. */
 	enum process_presence presence;
 	pid_t pid;
 	bool stuck;  /* stopped or in uninterruptible sleep */
 	bool starts; /* a gs_ctl of this agent is still starting the server */
-	bool half_built; /* a full build was begun and did not finish */
-	/* No server runs, and the data is from before the last restore. */
-	bool superseded;
-	bool ran_alone;    /* see gauss/files/lone_run.h */
-	bool was_async;    /* see lone_run_was_async() */
-	bool is_replaced;  /* not the data that the last build began with */
-	bool has_guest;    /* see no_data_has_guest() */
-	bool is_immovable; /* an attempt to keep the data has just failed */
+
+	/* State of the data and of its repair. */
+	struct data_origin origin;
+	struct repair_inspection inspection;
 	enum build_progress build;
-	/* For a build into a new directory: free space on its disk, and size of
-	 * the primary's data. 0 if unknown. */
 	struct {
-		unsigned free_mb, needed_mb;
-		/* The primary's locations, separated by tabs. */
-		char tablespaces[PATH_MAX];
-	} space;
-	unsigned build_age_s; /* time since the last build began */
+		bool is_own;  /* a build runs that this agent has begun */
+		pid_t pid;    /* of its gs_ctl */
+		bool is_busy; /* it waits for the disk, or cannot be measured */
+		unsigned kb;  /* read and written so far */
+	} copy;
 
 	/* State of the database. */
 	bool answers;

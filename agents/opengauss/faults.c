@@ -336,7 +336,7 @@ collect_reports(const struct child *child, unsigned warning_percent,
 }
 
 static void
-run_probe(const struct observer *observer, struct moment until,
+run_probe(const struct agent_observer *observer, struct moment until,
     struct disk_facts *disk)
 {
 	struct child child;
@@ -356,7 +356,7 @@ run_probe(const struct observer *observer, struct moment until,
 
 /* The check that began to hang has left the mount point in its lock file. */
 static void
-recall_mount(const struct observer *observer, struct disk_facts *disk)
+recall_mount(const struct agent_observer *observer, struct disk_facts *disk)
 {
 	char name[PATH_MAX];
 
@@ -367,7 +367,7 @@ recall_mount(const struct observer *observer, struct disk_facts *disk)
 }
 
 void
-faults_probe_disk(const struct observer *observer, struct moment deadline,
+faults_probe_disk(const struct agent_observer *observer, struct moment deadline,
     struct disk_facts *ret_disk)
 {
 	struct moment now = moment_now();
@@ -470,7 +470,7 @@ search_crash_reports(const struct instance *instance, const char *parent,
 /* Returns the start time of the server in seconds since boot; earlier memory
  * errors did not affect it. */
 static unsigned
-runs_since_s(const struct facts *facts)
+runs_since_s(const struct agent_facts *facts)
 {
 	struct proc_stat stat;
 
@@ -484,7 +484,8 @@ runs_since_s(const struct facts *facts)
 }
 
 void
-faults_find_memory_error(const struct observer *observer, struct facts *facts)
+faults_find_memory_error(
+    const struct agent_observer *observer, struct agent_facts *facts)
 {
 	const struct instance *instance = &observer->instance;
 	char *message = facts->memory_error, home[PATH_MAX];
@@ -513,7 +514,7 @@ faults_find_memory_error(const struct observer *observer, struct facts *facts)
 /* Returns true if the host has a memory error. A restart does not help: more
  * memory may fail, and the lost page may have had data. */
 static bool
-memory_fails(const struct facts *facts, struct why *ret_why)
+memory_fails(const struct agent_facts *facts, struct why *ret_why)
 {
 	if (facts->memory_error[0] == '\0')
 		return false;
@@ -531,7 +532,7 @@ is_full_of_temporary_files(const struct disk_facts *disk)
 }
 
 static bool
-runs_as_primary(const struct facts *facts)
+runs_as_primary(const struct agent_facts *facts)
 {
 	enum role role =
 	    facts->answers ? facts->server.role : facts->memory.last_role;
@@ -540,7 +541,7 @@ runs_as_primary(const struct facts *facts)
 }
 
 unsigned
-decide_sick_times(const struct facts *facts, unsigned before)
+decide_sick_times(const struct agent_facts *facts, unsigned before)
 {
 	const struct disk_facts *disk = &facts->disk;
 
@@ -556,7 +557,7 @@ decide_sick_times(const struct facts *facts, unsigned before)
  * which would die again without room for WAL. But if only temporary files fill
  * the disk, a server that is down can start, because it deletes them. */
 static bool
-is_too_full(const struct facts *facts, unsigned times, unsigned tries,
+is_too_full(const struct agent_facts *facts, unsigned times, unsigned tries,
     struct why *ret_why)
 {
 	const struct disk_facts *disk = &facts->disk;
@@ -575,7 +576,8 @@ is_too_full(const struct facts *facts, unsigned times, unsigned tries,
 }
 
 bool
-decide_sick(const struct facts *facts, unsigned tries, struct why *ret_why)
+decide_sick(
+    const struct agent_facts *facts, unsigned tries, struct why *ret_why)
 {
 	const struct disk_facts *disk = &facts->disk;
 	unsigned times = decide_sick_times(facts, facts->memory.hangs);

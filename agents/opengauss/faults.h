@@ -13,8 +13,8 @@
 #include "lib/moment.h"
 
 struct disk_facts;
-struct facts;
-struct observer;
+struct agent_facts;
+struct agent_observer;
 struct why;
 
 /*
@@ -37,8 +37,8 @@ unsigned faults_temporary_mb(const char *datadir, dev_t device);
  * the deadline; after that it is left alone, and no second check is started
  * while it runs.
  */
-void faults_probe_disk(const struct observer *observer, struct moment deadline,
-    struct disk_facts *ret_disk);
+void faults_probe_disk(const struct agent_observer *observer,
+    struct moment deadline, struct disk_facts *ret_disk);
 
 /* A memory error of the host may have affected the server. */
 
@@ -50,7 +50,7 @@ void faults_probe_disk(const struct observer *observer, struct moment deadline,
  * host.
  */
 void faults_find_memory_error(
-    const struct observer *observer, struct facts *facts);
+    const struct agent_observer *observer, struct agent_facts *facts);
 
 /*
  * decide_sick() judges the faults that were found.
@@ -66,12 +66,12 @@ void faults_find_memory_error(
 
 /* Returns the number of consecutive monitors that found the disk full or a
  * write unfinished, including this one. before is the number without it. */
-unsigned decide_sick_times(const struct facts *facts, unsigned before);
+unsigned decide_sick_times(const struct agent_facts *facts, unsigned before);
 
 /* Returns true if the node is sick. *ret_why is the fault, with the mount
  * point, or "". */
 bool decide_sick(
-    const struct facts *facts, unsigned tries, struct why *ret_why);
+    const struct agent_facts *facts, unsigned tries, struct why *ret_why);
 
 /*
  * These detect a failure of the host's memory.

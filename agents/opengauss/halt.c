@@ -211,7 +211,7 @@ stop_by(const struct instance *instance, int signal, enum halt_until what,
 /* Returns the gs_ctl that is starting the instance, or 0. It may be one from an
  * earlier action of this agent, or an administrator's "gs_ctl restart". */
 static pid_t
-find_starter(const struct observer *observer)
+find_starter(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
@@ -224,7 +224,7 @@ find_starter(const struct observer *observer)
 }
 
 static void
-end_helper(const struct observer *observer)
+end_helper(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
@@ -241,7 +241,7 @@ end_helper(const struct observer *observer)
  * Returns true if a start was in progress.
  */
 static bool
-end_starter(const struct observer *observer, struct moment until)
+end_starter(const struct agent_observer *observer, struct moment until)
 {
 	pid_t starter = find_starter(observer), pid;
 	int fd = starter == 0 ? -1 : process_watch(starter);
@@ -312,7 +312,7 @@ ask_to_stop(const struct instance *instance, enum halt_until what,
 }
 
 enum patience
-halt_patience(const struct observer *observer)
+halt_patience(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
@@ -337,8 +337,8 @@ halt_await_exit(const struct instance *instance, struct moment deadline)
 }
 
 bool
-halt(struct observer *observer, enum halt_until until, struct moment deadline,
-    struct why *why)
+halt(struct agent_observer *observer, enum halt_until until,
+    struct moment deadline, struct why *why)
 {
 	const struct instance *instance = &observer->instance;
 	enum patience patience = halt_patience(observer);

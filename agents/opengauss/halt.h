@@ -12,7 +12,7 @@
 struct drain;
 struct instance;
 struct memory;
-struct observer;
+struct agent_observer;
 struct why;
 
 /*
@@ -45,7 +45,7 @@ enum patience {
 enum patience decide_patience(const struct memory *memory, unsigned tries);
 
 /* The same for what the monitors have stored. */
-enum patience halt_patience(const struct observer *observer);
+enum patience halt_patience(const struct agent_observer *observer);
 
 enum halt_until {
 	HALT_ENDED, /* wait until it has exited by itself, if possible */
@@ -64,7 +64,7 @@ enum halt_until {
  * starting or building the instance is killed first: it would start the server
  * again, or prevent the directory from being unmounted.
  */
-bool halt(struct observer *observer, enum halt_until until,
+bool halt(struct agent_observer *observer, enum halt_until until,
     struct moment deadline, struct why *why);
 
 /* Waits while a dead server releases its memory. Returns false if its process

@@ -7,7 +7,6 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/rebuild.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/decide_overwrite.h"
@@ -55,10 +54,9 @@ count_databases(const struct instance *instance)
 	return npeers + 1;
 }
 
-/* Pacemaker passes the interval in milliseconds. Returns 0 if this is not a
- * recurring monitor. */
-static uint16_t
-monitor_interval_s(void)
+/* Pacemaker passes the interval in milliseconds. */
+uint16_t
+keeper_monitor_interval_s(void)
 {
 	const char *given = param_from_environment("CRM_meta_interval");
 	unsigned long ms = given == NULL ? 0 : strtoul(given, NULL, 10);
@@ -104,7 +102,7 @@ local_access(const struct opengauss_params *params)
 }
 
 enum server_closure
-keeper_closure(const struct observer *observer)
+keeper_closure(const struct agent_observer *observer)
 {
 	const struct opengauss_params *params = observer->params;
 
@@ -117,7 +115,7 @@ keeper_closure(const struct observer *observer)
 }
 
 static bool
-fill_registration(const struct observer *observer, bool must_refresh,
+fill_registration(const struct agent_observer *observer, bool must_refresh,
     struct moment deadline, struct request_registration *of,
     struct why *ret_complaint)
 {
@@ -186,9 +184,9 @@ remember_late(const char *resource, bool late)
  * keeper: a failover runs many actions on a node one after the other, and
  * clients wait for all of them. */
 static enum client_outcome
-send_request(const struct observer *observer, const struct request *request,
-    struct moment deadline, struct answer *ret_answer, char *text, size_t size,
-    struct why *why)
+send_request(const struct agent_observer *observer,
+    const struct request *request, struct moment deadline,
+    struct answer *ret_answer, char *text, size_t size, struct why *why)
 {
 	const char *resource = observer->resource;
 	bool late = was_late(resource);
@@ -205,7 +203,7 @@ send_request(const struct observer *observer, const struct request *request,
 }
 
 static enum client_outcome
-ask_keeper(const struct observer *observer, struct request *request,
+ask_keeper(const struct agent_observer *observer, struct request *request,
     struct moment deadline, struct answer *ret_answer, struct why *why)
 {
 	bool must_refresh = request->kind == REQUEST_REGISTER && request->flag;
@@ -268,7 +266,7 @@ withdraw_score(const char *resource, struct moment deadline)
 }
 
 static bool
-is_primary(const struct facts *facts)
+is_primary(const struct agent_facts *facts)
 {
 	enum role role =
 	    facts->answers ? facts->server.role : facts->memory.last_role;
@@ -279,7 +277,7 @@ is_primary(const struct facts *facts)
 /* Returns how long the keeper waits for a restart on this node if the primary
  * dies, or 0 for an immediate failover. */
 static unsigned
-revive_s(const struct opengauss_params *params, const struct facts *facts)
+revive_s(const struct opengauss_params *params, const struct agent_facts *facts)
 {
 	struct restart_facts restart = {
 		.is_wanted = strcmp(params->on_primary_failure, "restart") == 0,
@@ -302,8 +300,8 @@ check_params(const struct opengauss_params *params, struct why *ret_complaint)
 }
 
 bool
-keeper_sees(const struct observer *observer, struct moment deadline,
-    struct facts *facts)
+keeper_sees(const struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *facts)
 {
 	struct request request = { .kind = REQUEST_SERVER };
 	struct why why = { "" };
@@ -327,9 +325,23 @@ keeper_sees(const struct observer *observer, struct moment deadline,
 	return true;
 }
 
+bool
+keeper_awaits_failover(const struct agent_observer *observer)
+{
+	struct request request = { .kind = REQUEST_FAILOVER_WAITS };
+	struct answer answer;
+	struct why why;
+
+	TEXT_COPY(request.database, observer->resource);
+	return client_ask(&request, moment_after(moment_now(), LATE_MS),
+		   &answer, NULL, 0, &why) == CLIENT_ANSWERED &&
+	       answer.kind == ANSWER_DONE;
+}
+
 void
-keeper_register(const struct observer *observer, enum keeper_occasion occasion,
-    struct moment deadline, struct facts *facts)
+keeper_register(const struct agent_observer *observer,
+    enum keeper_occasion occasion, struct moment deadline,
+    struct agent_facts *facts)
 {
 	struct request request = { .kind = REQUEST_REGISTER };
 	struct answer answer;
@@ -342,18 +354,17 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 		return;
 	request.registration.ndatabases = count_databases(&observer->instance);
 	request.registration.revive_s = revive_s(observer->params, facts);
-	request.registration.wants_build = decide_rebuild_is_wanted(
-	    facts, decide_rebuild_policy(observer->params));
+	request.registration.wants_build = decide_repair_is_wanted(facts);
 	if (facts->is_sick)
 		snprintf(request.registration.sick,
 		    sizeof(request.registration.sick), "%.255s",
 		    facts->ailment.text);
 	request.flag =
 	    occasion == KEEPER_FORGOTTEN || facts->memory.score_withdrawn;
-	request.action =
-	    facts->memory.held | (facts->ran_alone ? CONTENT_RAN_ALONE : 0);
+	request.action = facts->memory.held |
+			 (facts->origin.ran_alone ? CONTENT_RAN_ALONE : 0);
 	request.is_reload = occasion == KEEPER_RELOAD;
-	request.monitor_s = monitor_interval_s();
+	request.monitor_s = keeper_monitor_interval_s();
 	outcome = ask_keeper(observer, &request,
 	    share_of_time(deadline, most_ms), &answer, &facts->keeper_problem);
 	facts->is_registered =
@@ -373,7 +384,7 @@ keeper_register(const struct observer *observer, enum keeper_occasion occasion,
 /* Sends a short request first, because it takes time to collect the data for a
  * registration. */
 void
-keeper_reload(const struct observer *observer, struct moment deadline)
+keeper_reload(const struct agent_observer *observer, struct moment deadline)
 {
 	struct request request = { .kind = REQUEST_RELOAD };
 	struct request_registration *of = &request.registration;
@@ -389,7 +400,7 @@ keeper_reload(const struct observer *observer, struct moment deadline)
 }
 
 void
-keeper_stand_down(const struct observer *observer, struct moment deadline)
+keeper_stand_down(const struct agent_observer *observer, struct moment deadline)
 {
 	struct request request = { .kind = REQUEST_STAND_DOWN };
 	struct answer answer;
@@ -406,7 +417,7 @@ keeper_stand_down(const struct observer *observer, struct moment deadline)
 }
 
 void
-keeper_stay(const struct observer *observer, struct moment deadline)
+keeper_stay(const struct agent_observer *observer, struct moment deadline)
 {
 	struct request request = { .kind = REQUEST_STAND_DOWN, .flag = true };
 	struct answer answer;
@@ -417,7 +428,7 @@ keeper_stay(const struct observer *observer, struct moment deadline)
 }
 
 bool
-keeper_claim_task(const struct observer *observer, struct moment deadline,
+keeper_claim_task(const struct agent_observer *observer, struct moment deadline,
     struct why *ret_source)
 {
 	struct request request = { .kind = REQUEST_TASK_CLAIM };
@@ -435,7 +446,7 @@ keeper_claim_task(const struct observer *observer, struct moment deadline,
 }
 
 void
-keeper_unregister(const struct observer *observer, struct moment deadline)
+keeper_unregister(const struct agent_observer *observer, struct moment deadline)
 {
 	struct request request = { .kind = REQUEST_UNREGISTER };
 	struct answer answer;
@@ -453,7 +464,7 @@ keeper_unregister(const struct observer *observer, struct moment deadline)
 }
 
 enum client_outcome
-keeper_grant(const struct observer *observer, enum request_kind kind,
+keeper_grant(const struct agent_observer *observer, enum request_kind kind,
     struct moment until, struct answer *ret_answer, struct why *why)
 {
 	struct moment now = moment_now();
@@ -469,7 +480,7 @@ keeper_grant(const struct observer *observer, enum request_kind kind,
 #define REGION_MS 1000
 
 static bool
-ask_region(const struct observer *observer, struct moment deadline,
+ask_region(const struct agent_observer *observer, struct moment deadline,
     struct answer *ret_answer)
 {
 	struct request request = { .kind = REQUEST_REGION,
@@ -485,7 +496,8 @@ ask_region(const struct observer *observer, struct moment deadline,
 }
 
 enum role
-keeper_region_role(const struct observer *observer, struct moment deadline)
+keeper_region_role(
+    const struct agent_observer *observer, struct moment deadline)
 {
 	struct answer answer;
 
@@ -495,8 +507,8 @@ keeper_region_role(const struct observer *observer, struct moment deadline)
 }
 
 bool
-keeper_region_source(const struct observer *observer, struct moment deadline,
-    struct why *ret_source)
+keeper_region_source(const struct agent_observer *observer,
+    struct moment deadline, struct why *ret_source)
 {
 	struct answer answer;
 

@@ -17,8 +17,8 @@
 #include "keeper/api/request.h"
 #include "lib/moment.h"
 
-struct facts;
-struct observer;
+struct agent_facts;
+struct agent_observer;
 
 /* How long the keeper may fail to reply before a promotion fails. */
 #define KEEPER_SILENCE_MS 5000
@@ -34,50 +34,63 @@ enum keeper_occasion {
 };
 
 /*
- * Registers the instance and stores the keeper's reply in *facts. If no keeper
- * takes a standby, its score is set to -INFINITY, because Pacemaker would
- * otherwise request a promotion that must be refused.
+ * Registers the instance and stores the reply of the keeper's
+ * registration_accept() in *facts. If no keeper takes a standby, its score is
+ * set to -INFINITY, because Pacemaker would otherwise request a promotion that
+ * must be refused.
  */
-void keeper_register(const struct observer *observer,
-    enum keeper_occasion occasion, struct moment deadline, struct facts *facts);
+void keeper_register(const struct agent_observer *observer,
+    enum keeper_occasion occasion, struct moment deadline,
+    struct agent_facts *facts);
+
+/* Returns 0 if this action is not a recurring monitor. */
+uint16_t keeper_monitor_interval_s(void);
+
+/* Returns the keeper's start_retry_delays_failover(), or false without a reply.
+ */
+bool keeper_awaits_failover(const struct agent_observer *observer);
 
 /* Returns how the keeper closes the ports of the registered instance. */
-enum server_closure keeper_closure(const struct observer *observer);
+enum server_closure keeper_closure(const struct agent_observer *observer);
 
 /* Reads the server's state as the keeper last saw it. Returns false if the
  * caller must query the server itself. */
-bool keeper_sees(const struct observer *observer, struct moment deadline,
-    struct facts *facts);
+bool keeper_sees(const struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *facts);
 
 /* Announces a reload-agent action, as early as possible. An error is ignored
  * here; the registration that follows reports it. */
-void keeper_reload(const struct observer *observer, struct moment deadline);
+void keeper_reload(
+    const struct agent_observer *observer, struct moment deadline);
 
 /* Announces that the instance is about to be stopped on purpose. If no keeper
  * replies, logs that and sets the promotion score to -INFINITY, as the keeper
  * would. */
-void keeper_stand_down(const struct observer *observer, struct moment deadline);
+void keeper_stand_down(
+    const struct agent_observer *observer, struct moment deadline);
 
 /* Revokes keeper_stand_down(): the instance is not stopped after all. */
-void keeper_stay(const struct observer *observer, struct moment deadline);
+void keeper_stay(const struct agent_observer *observer, struct moment deadline);
 
 /*
- * Starts the task that an administrator requested (around.task). *ret_source is
- * the source for a rebuild in gs_ctl's format, or "" for the primary. Returns
- * false if the keeper does not confirm the task.
+ * Starts the task that an administrator requested (around.task); the keeper
+ * answers in standby_task_claim(). *ret_source is the source for a rebuild in
+ * gs_ctl's format, or "" for the primary. Returns false if the keeper does not
+ * confirm the task.
  */
-bool keeper_claim_task(const struct observer *observer, struct moment deadline,
-    struct why *ret_source);
+bool keeper_claim_task(const struct agent_observer *observer,
+    struct moment deadline, struct why *ret_source);
 
 /* Call this after a stop. */
-void keeper_unregister(const struct observer *observer, struct moment deadline);
+void keeper_unregister(
+    const struct agent_observer *observer, struct moment deadline);
 
 /*
  * Sends REQUEST_GRANT_ASK, REQUEST_GRANT_STATE or REQUEST_GRANT_OVER. The
  * request, and a grant that it asks for, expire at `until`. *why is set unless
  * the result is CLIENT_ANSWERED.
  */
-enum client_outcome keeper_grant(const struct observer *observer,
+enum client_outcome keeper_grant(const struct agent_observer *observer,
     enum request_kind kind, struct moment until, struct answer *ret_answer,
     struct why *why);
 
@@ -88,10 +101,10 @@ enum client_outcome keeper_grant(const struct observer *observer,
 
 /* Returns ROLE_UNKNOWN if the keeper does not know it. */
 enum role keeper_region_role(
-    const struct observer *observer, struct moment deadline);
+    const struct agent_observer *observer, struct moment deadline);
 
 /* Returns false if there is no source. */
-bool keeper_region_source(const struct observer *observer,
+bool keeper_region_source(const struct agent_observer *observer,
     struct moment deadline, struct why *ret_source);
 
 #endif

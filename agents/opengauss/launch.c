@@ -37,7 +37,8 @@
 #include "lib/why.h"
 
 /* Interval between checks of a starting instance. */
-#define POLL_MS 10
+#define POLL_MS          10
+#define FAILOVER_POLL_MS 200
 /* A server that reports "starting up" may still fail. After this time it counts
  * as up; most servers are ready by then. */
 #define SETTLED_MS 1000
@@ -58,8 +59,8 @@
  * record.
  */
 static bool
-close_names(
-    const struct observer *observer, struct moment deadline, struct why *why)
+close_names(const struct agent_observer *observer, struct moment deadline,
+    struct why *why)
 {
 	release_remember(observer);
 	return lone_run_note(&observer->instance, observer->resource, why) &&
@@ -140,13 +141,13 @@ struct state_since {
 };
 
 static enum start_state
-check_start(struct observer *observer, enum launch_until until,
+check_start(struct agent_observer *observer, enum launch_until until,
     struct gs_ctl_child *child, struct moment deadline,
     struct state_since *state_since, struct why *ret_state)
 {
 	bool child_lives = gs_ctl_is_running(child);
 	struct moment now = moment_now();
-	struct facts facts;
+	struct agent_facts facts;
 
 	/* gs_ctl was checked first, because it may exit when the server is
 	 * up. A login may take seconds while the server starts. */
@@ -221,7 +222,7 @@ await_log(const struct instance *instance, const struct timespec *begun,
  * the server's last message seldom names it, and then the server's own log.
  * gs_ctl has only the messages from before that was open. */
 static void
-explain_failed_start(const struct observer *observer,
+explain_failed_start(const struct agent_observer *observer,
     const struct gs_ctl_child *child, const struct timespec *begun,
     struct moment deadline, struct why *why)
 {
@@ -254,15 +255,22 @@ explain_failed_start(const struct observer *observer,
 }
 
 static bool
-await_up(struct observer *observer, enum launch_until until,
+await_up(struct agent_observer *observer, enum launch_until *until,
     struct gs_ctl_child *child, const struct timespec *begun,
     struct moment deadline, struct why *why)
 {
 	struct state_since state_since = { 0 };
+	struct moment asked = moment_now();
 
 	while (moment_left_ms(deadline, moment_now()) > 0) {
+		if (*until == LAUNCH_UP &&
+		    !moment_is_recent(asked, FAILOVER_POLL_MS, moment_now())) {
+			asked = moment_now();
+			if (keeper_awaits_failover(observer))
+				*until = LAUNCH_BEGUN;
+		}
 		switch (check_start(
-		    observer, until, child, deadline, &state_since, why)) {
+		    observer, *until, child, deadline, &state_since, why)) {
 		case START_UP:
 			return true;
 		case START_DOWN:
@@ -303,8 +311,8 @@ remove_foreign_sockets(const struct instance *instance)
 }
 
 static bool
-prepare_start(
-    const struct observer *observer, struct moment deadline, struct why *why)
+prepare_start(const struct agent_observer *observer, struct moment deadline,
+    struct why *why)
 {
 	await_reaped(&observer->instance, deadline);
 	remove_foreign_sockets(&observer->instance);
@@ -320,7 +328,7 @@ prepare_start(
  * *ret_missing is reported only if it does not.
  */
 static void
-make_directories(const struct observer *observer, struct why *ret_missing)
+make_directories(const struct agent_observer *observer, struct why *ret_missing)
 {
 	static struct server_directory missing[SERVER_DIRECTORIES_MAX];
 	const struct instance *instance = &observer->instance;
@@ -343,7 +351,7 @@ make_directories(const struct observer *observer, struct why *ret_missing)
 /* Reads the files again, because they may differ from the settings of the
  * server that ran until now. */
 static bool
-reopen_instance(struct observer *observer, struct why *why)
+reopen_instance(struct agent_observer *observer, struct why *why)
 {
 	const struct opengauss_params *params = observer->params;
 
@@ -354,7 +362,7 @@ reopen_instance(struct observer *observer, struct why *why)
 }
 
 static void
-remember_start(const struct observer *observer, enum role role)
+remember_start(const struct agent_observer *observer, enum role role)
 {
 	struct saved_state_file file;
 
@@ -362,7 +370,8 @@ remember_start(const struct observer *observer, enum role role)
 	    moment_after(moment_now(), SAVED_STATE_MS), &file);
 	saved_state_end_helper(&file);
 	file.memory.slow = 0;
-	file.memory.rebuilding = false;
+	repair_note_reset(
+	    REPAIR_STARTING, (unsigned)(moment_now().ms / 1000), &file.memory);
 	file.memory.start_deferred = false;
 	file.memory.successor_waits = false;
 	file.memory.last_role = role;
@@ -375,7 +384,7 @@ remember_start(const struct observer *observer, enum role role)
  * progress. */
 static void
 remember_gs_ctl(
-    const struct observer *observer, const struct gs_ctl_child *child)
+    const struct agent_observer *observer, const struct gs_ctl_child *child)
 {
 	struct saved_state_file file;
 
@@ -386,7 +395,7 @@ remember_gs_ctl(
 }
 
 void
-launch_is_over(const struct observer *observer)
+launch_is_over(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
@@ -402,7 +411,7 @@ launch_switch_programs(
     const struct opengauss_params *params, const char *resource)
 {
 	struct upgrade_state upgrade = upgrade_state_parse(params->upgrade);
-	struct observer observer;
+	struct agent_observer observer;
 	const struct instance *instance = &observer.instance;
 	struct why why;
 	int percent;
@@ -421,8 +430,8 @@ launch_switch_programs(
 static void
 request_rules(void *context)
 {
-	struct observer *observer = context;
-	struct facts facts;
+	struct agent_observer *observer = context;
+	struct agent_facts facts;
 
 	observe_process(observer, &facts);
 	keeper_register(observer, KEEPER_FORGOTTEN,
@@ -431,8 +440,8 @@ request_rules(void *context)
 
 /* Clients wait for a demote, so it checks the filter only for a new port. */
 static struct server_ports
-describe_ports(
-    struct observer *observer, enum launch_until until, unsigned former_port)
+describe_ports(struct agent_observer *observer, enum launch_until until,
+    unsigned former_port)
 {
 	unsigned port = observer->instance.port;
 
@@ -463,7 +472,7 @@ enum attempt {
 };
 
 static enum attempt
-attempt_start(struct observer *observer, enum launch_until until,
+attempt_start(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment before = moment_after(deadline, -MARGIN_MS);
@@ -497,7 +506,7 @@ attempt_start(struct observer *observer, enum launch_until until,
 		remember_gs_ctl(observer, &child);
 		return ATTEMPT_DONE;
 	}
-	up = await_up(observer, until, &child, &begun, before, why);
+	up = await_up(observer, &until, &child, &begun, before, why);
 	/* gs_ctl still waits for the server, and holds a lock meanwhile. */
 	gs_ctl_end(&child);
 	if (!up) {
@@ -516,8 +525,8 @@ attempt_start(struct observer *observer, enum launch_until until,
 /* Call this after trial_start_undo(). A server that has only begun may not have
  * read its file yet, so a monitor writes the changes back. */
 static bool
-start_with_former_values(struct observer *observer, enum launch_until until,
-    struct moment deadline, struct why *why)
+start_with_former_values(struct agent_observer *observer,
+    enum launch_until until, struct moment deadline, struct why *why)
 {
 	pid_t pid;
 
@@ -533,7 +542,7 @@ start_with_former_values(struct observer *observer, enum launch_until until,
 
 /* The dead server still has the shared memory and the lock of the directory. */
 static void
-defer_start(const struct observer *observer)
+defer_start(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
@@ -542,13 +551,15 @@ defer_start(const struct observer *observer)
 	(void)saved_state_open(observer->resource,
 	    moment_after(moment_now(), SAVED_STATE_MS), &file);
 	file.memory.slow = 0;
+	repair_note_reset(
+	    REPAIR_STARTING, (unsigned)(moment_now().ms / 1000), &file.memory);
 	file.memory.start_deferred = true;
 	file.memory.last_role = ROLE_STANDBY;
 	saved_state_close(&file);
 }
 
 bool
-launch(struct observer *observer, enum launch_until until,
+launch(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment halfway = moment_share(deadline, moment_now(), 50);
@@ -587,7 +598,7 @@ launch(struct observer *observer, enum launch_until until,
 #define START_SHARE 40
 
 bool
-launch_restart(struct observer *observer, enum launch_until until,
+launch_restart(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment stopped_by =

@@ -9,7 +9,7 @@
 
 #include "lib/moment.h"
 
-struct observer;
+struct agent_observer;
 struct opengauss_params;
 struct why;
 
@@ -18,7 +18,8 @@ enum launch_until {
 	 * wait */
 	LAUNCH_HANDED,
 	LAUNCH_BEGUN, /* the server's process exists */
-	/* the server replies, or has been in recovery for a moment */
+	/* the server replies, or has been in recovery for a moment; as
+	   LAUNCH_BEGUN while a failover waits */
 	LAUNCH_UP,
 };
 
@@ -31,14 +32,15 @@ enum launch_until {
  * stops it, sets *why to the server's own message, and returns false. Before
  * that it tries without the latest changes of gaussha set: trial_start.h.
  *
- * While a dead server remains, leaves the start to a monitor and returns true.
+ * While a dead server remains, leaves the start to the repairer and returns
+ * true.
  */
-bool launch(struct observer *observer, enum launch_until until,
+bool launch(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why);
 
 /* Call this when a server started with LAUNCH_HANDED runs: ends gs_ctl, which
  * still holds its lock. */
-void launch_is_over(const struct observer *observer);
+void launch_is_over(const struct agent_observer *observer);
 
 /* During an upgrade, installs the programs of its phase unless a server or a
  * build runs. launch() does so too, but after a power cut in that step the
@@ -48,7 +50,7 @@ void launch_switch_programs(
 
 /* Stops the instance if it runs, and starts it. Call keeper_stand_down() first.
  */
-bool launch_restart(struct observer *observer, enum launch_until until,
+bool launch_restart(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why);
 
 #endif

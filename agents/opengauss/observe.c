@@ -13,6 +13,7 @@
 #include "gauss/files/restore_files.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/owner.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/session.h"
 #include "keeper/api/params.h"
@@ -44,7 +45,7 @@ find_user(const struct opengauss_params *params, const char *resource,
 }
 
 void
-observe_remember_user(const struct observer *observer)
+observe_remember_user(const struct agent_observer *observer)
 {
 	const struct instance *instance = &observer->instance;
 
@@ -72,8 +73,9 @@ has_run_here(const struct opengauss_params *params, const char *resource)
 }
 
 enum ocf_status
-observe_open(struct observer *observer, const struct opengauss_params *params,
-    const char *resource, struct why *why)
+observe_open(struct agent_observer *observer,
+    const struct opengauss_params *params, const char *resource,
+    struct why *why)
 {
 	enum ocf_status status;
 	uid_t uid;
@@ -122,7 +124,7 @@ find_remains(const struct opengauss_params *params, const char *resource,
 }
 
 bool
-observe_open_remains(struct observer *observer,
+observe_open_remains(struct agent_observer *observer,
     const struct opengauss_params *params, const char *resource)
 {
 	struct instance *instance = &observer->instance;
@@ -137,14 +139,27 @@ observe_open_remains(struct observer *observer,
 }
 
 void
-observe_close(struct observer *observer)
+observe_close(struct agent_observer *observer)
 {
 	session_close(observer->session);
 	observer->session = NULL;
 }
 
 static void
-begin_facts(const struct observer *observer, struct facts *facts)
+observe_own_copy(pid_t builder, struct agent_facts *facts)
+{
+	struct proc_activity activity = proc_group_activity(builder);
+
+	facts->build = BUILD_RUNNING;
+	facts->copy.is_own = true;
+	facts->copy.pid = builder;
+	facts->copy.is_busy = activity.awaits_disk || activity.bytes == 0;
+	facts->copy.kb =
+	    (unsigned)(activity.bytes / 1024 % SAVED_STATE_COUNT_MAX);
+}
+
+static void
+begin_facts(const struct agent_observer *observer, struct agent_facts *facts)
 {
 	struct moment now = moment_now();
 	struct saved_state_file file;
@@ -154,11 +169,12 @@ begin_facts(const struct observer *observer, struct facts *facts)
 		observer->resource, moment_after(now, SAVED_STATE_MS), &file))
 		facts->memory = file.memory;
 	saved_state_close(&file);
-	facts->build_age_s = (unsigned)(now.ms / 1000) - facts->memory.built_s;
+	facts->now_s = (unsigned)(now.ms / 1000);
+	facts->policy = decide_repair_policy(observer->params);
 	if (!saved_state_helper_runs(&file))
 		return;
 	if (file.memory.rebuilding)
-		facts->build = BUILD_RUNNING;
+		observe_own_copy(file.helper, facts);
 	else
 		facts->starts = true;
 }
@@ -166,7 +182,7 @@ begin_facts(const struct observer *observer, struct facts *facts)
 /* Finds the state and progress of a build. Trusts the saved state if that says
  * that a build runs, because gs_ctl writes its pid file only after a moment. */
 static void
-find_build(const struct observer *observer, struct facts *facts)
+find_build(const struct agent_observer *observer, struct agent_facts *facts)
 {
 	int percent;
 	enum build_progress progress =
@@ -189,7 +205,7 @@ find_lost_socket(const struct instance *instance, struct why *ret_lost)
 }
 
 static bool
-is_superseded(const struct observer *observer)
+is_superseded(const struct agent_observer *observer)
 {
 	static struct restore_mark mark;
 
@@ -198,8 +214,8 @@ is_superseded(const struct observer *observer)
 	       mark.time_s < observer->params->restored;
 }
 
-unsigned
-observe_data_id(const struct observer *observer)
+static unsigned
+observe_data_id(const struct agent_observer *observer)
 {
 	struct stat st;
 	uint64_t id[3];
@@ -213,8 +229,20 @@ observe_data_id(const struct observer *observer)
 	       1;
 }
 
+static void
+observe_origin(const struct agent_observer *observer,
+    enum process_presence presence, struct data_origin *origin)
+{
+	origin->data_id = observe_data_id(observer);
+	origin->half_built = instance_is_half_built(&observer->instance);
+	origin->superseded = presence != PROCESS_RUNNING &&
+			     !origin->half_built && is_superseded(observer);
+	origin->ran_alone = lone_run_is_noted(&observer->instance);
+	origin->was_async = lone_run_was_async(&observer->instance);
+}
+
 void
-observe_process(struct observer *observer, struct facts *ret_facts)
+observe_process(struct agent_observer *observer, struct agent_facts *ret_facts)
 {
 	begin_facts(observer, ret_facts);
 	ret_facts->flaw = observer->flaw;
@@ -224,21 +252,15 @@ observe_process(struct observer *observer, struct facts *ret_facts)
 		(void)instance_follow_server(&observer->instance);
 		find_lost_socket(&observer->instance, &ret_facts->lost_socket);
 	}
-	ret_facts->half_built = instance_is_half_built(&observer->instance);
-	ret_facts->ran_alone = lone_run_is_noted(&observer->instance);
-	ret_facts->was_async = lone_run_was_async(&observer->instance);
-	ret_facts->is_replaced =
-	    ret_facts->memory.rebuilding &&
-	    observe_data_id(observer) != ret_facts->memory.built_data;
+	/* A build that has ended changes the data no more, so look at it first.
+	 */
 	find_build(observer, ret_facts);
-	ret_facts->superseded = ret_facts->presence != PROCESS_RUNNING &&
-				!ret_facts->half_built &&
-				is_superseded(observer);
+	observe_origin(observer, ret_facts->presence, &ret_facts->origin);
 }
 
 /* Reuses the previous session; the server may have closed it since. */
 static bool
-query_open_session(struct observer *observer, struct moment deadline,
+query_open_session(struct agent_observer *observer, struct moment deadline,
     struct server_state *ret_server)
 {
 	if (observer->session != NULL &&
@@ -265,7 +287,7 @@ belongs_to_other_user(const struct instance *instance, const char *path)
  */
 static bool
 is_socket_of_other_instance(
-    const struct observer *observer, struct facts *facts)
+    const struct agent_observer *observer, struct agent_facts *facts)
 {
 	const struct instance *instance = &observer->instance;
 	char path[PATH_MAX + 48], text[512];
@@ -286,8 +308,8 @@ is_socket_of_other_instance(
 }
 
 static bool
-query_new_session(
-    struct observer *observer, struct moment deadline, struct facts *facts)
+query_new_session(struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *facts)
 {
 	struct why why = { "" };
 	bool answers = false;
@@ -312,8 +334,8 @@ query_new_session(
 }
 
 void
-observe_database(
-    struct observer *observer, struct moment deadline, struct facts *ret_facts)
+observe_database(struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *ret_facts)
 {
 	struct moment until =
 	    moment_earlier(deadline, moment_after(moment_now(), ANSWER_MS));

@@ -14,7 +14,7 @@
 #include "lib/moment.h"
 #include "ocf/status.h"
 
-struct observer;
+struct agent_observer;
 struct opengauss_params;
 struct session;
 struct why;
@@ -27,10 +27,10 @@ struct why;
  */
 
 /* Stores the user for the keeper, after the parameter has changed. */
-void observe_remember_user(const struct observer *observer);
+void observe_remember_user(const struct agent_observer *observer);
 
 /* The observed instance; the session is reused by later calls. */
-struct observer {
+struct agent_observer {
 	const struct opengauss_params *params;
 	const char *resource;
 	struct instance instance;
@@ -42,10 +42,10 @@ struct observer {
 
 /* Returns an OCF error and sets *why if no server runs and the instance cannot
  * be started. A running server is accepted whatever the state of its files. */
-enum ocf_status observe_open(struct observer *observer,
+enum ocf_status observe_open(struct agent_observer *observer,
     const struct opengauss_params *params, const char *resource,
     struct why *why);
-void observe_close(struct observer *observer);
+void observe_close(struct agent_observer *observer);
 
 /*
  * For actions that must continue if observe_open() fails. Sets only what is
@@ -53,20 +53,17 @@ void observe_close(struct observer *observer);
  * run. Returns false if there is neither a last run nor a directory of an
  * ordinary user.
  */
-bool observe_open_remains(struct observer *observer,
+bool observe_open_remains(struct agent_observer *observer,
     const struct opengauss_params *params, const char *resource);
 
 /* Checks the process, the files and the saved state, but does not query the
  * database. */
-void observe_process(struct observer *observer, struct facts *ret_facts);
+void observe_process(
+    struct agent_observer *observer, struct agent_facts *ret_facts);
 
 /* As observe_process(), and queries the database. Waits until the deadline, but
  * at most for the time after which a server counts as slow. */
-void observe_database(
-    struct observer *observer, struct moment deadline, struct facts *ret_facts);
-
-/* Returns a number, never 0, that changes when other data is moved, copied or
- * mounted to the data directory. */
-unsigned observe_data_id(const struct observer *observer);
+void observe_database(struct agent_observer *observer, struct moment deadline,
+    struct agent_facts *ret_facts);
 
 #endif

@@ -70,7 +70,7 @@ release_store_param(const struct opengauss_params *params, const char *resource)
 }
 
 bool
-release_is_requested(const struct observer *observer)
+release_is_requested(const struct agent_observer *observer)
 {
 	char path[256];
 	struct stat stat;
@@ -81,8 +81,8 @@ release_is_requested(const struct observer *observer)
 }
 
 static void
-name_file(
-    const struct observer *observer, const char *suffix, char ret_name[128])
+name_file(const struct agent_observer *observer, const char *suffix,
+    char ret_name[128])
 {
 	snprintf(ret_name, 128, "%.90s.%s", observer->resource, suffix);
 }
@@ -117,7 +117,7 @@ write_setting(const struct conf_setting *setting, char *ret_text, size_t size)
 }
 
 void
-release_remember(const struct observer *observer)
+release_remember(const struct agent_observer *observer)
 {
 	static struct former former;
 	struct why why = { "" };
@@ -158,7 +158,7 @@ release_remember_defaults(const char *resource)
 }
 
 static void
-mark_restored(const struct observer *observer)
+mark_restored(const struct agent_observer *observer)
 {
 	char from[256], to[256], file[128];
 
@@ -170,7 +170,7 @@ mark_restored(const struct observer *observer)
 }
 
 static bool
-restore_settings(const struct observer *observer, struct moment deadline,
+restore_settings(const struct agent_observer *observer, struct moment deadline,
     const char **ret_names, struct why *why)
 {
 	static struct former former;
@@ -244,7 +244,7 @@ reload_settings(const struct instance *instance, const char *names,
 }
 
 void
-release_do(struct observer *observer, struct moment deadline)
+release_do(struct agent_observer *observer, struct moment deadline)
 {
 	struct why why = { "" };
 	const char *names;

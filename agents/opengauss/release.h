@@ -10,7 +10,7 @@
 
 #include "lib/moment.h"
 
-struct observer;
+struct agent_observer;
 struct opengauss_params;
 
 /*
@@ -22,18 +22,18 @@ void release_store_param(
     const struct opengauss_params *params, const char *resource);
 
 /* Returns true if a stop must leave the server running. */
-bool release_is_requested(const struct observer *observer);
+bool release_is_requested(const struct agent_observer *observer);
 
 /*
  * Stores the values in postgresql.conf of the settings that the keeper changes.
  * Call this before the first change; it does nothing until the stored values
  * have been restored.
  */
-void release_remember(const struct observer *observer);
+void release_remember(const struct agent_observer *observer);
 
 /* Unregisters the instance and restores its settings. A failure is only logged,
  * because a failed stop would make Pacemaker fence the node. */
-void release_do(struct observer *observer, struct moment deadline);
+void release_do(struct agent_observer *observer, struct moment deadline);
 
 /* For a node that has never had the database. The settings that it copies are
  * the keeper's, and may name no standby. */

@@ -10,11 +10,11 @@
 #include <string.h>
 #include <time.h>
 
-#include "agents/opengauss/decide_rebuild.h"
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/release.h"
+#include "agents/opengauss/repair_rules.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/no_data.h"
@@ -226,7 +226,7 @@ fetch_first_settings(const struct opengauss_params *params,
 	struct why flaw = { "" };
 
 	*ret_may_come = false;
-	if (decide_rebuild_policy(params) == REBUILD_NEVER)
+	if (decide_repair_policy(params) == REBUILD_NEVER)
 		return false;
 	if (fetch_conf(
 		resource, deadline, &settings, conf, ret_may_come, &flaw) &&
@@ -244,7 +244,7 @@ fetch_first_settings(const struct opengauss_params *params,
 /* Returns NULL if the data may be able to follow this primary. */
 static const char *
 describe_foreign_data(const struct instance *instance,
-    const struct facts *facts, const struct primary_files *primary)
+    const struct agent_facts *facts, const struct primary_files *primary)
 {
 	static char conf[CONF_FILE_MAX];
 	struct standby_node node = { .name = "" };
@@ -252,7 +252,7 @@ describe_foreign_data(const struct instance *instance,
 	if (primary_settings_name_other_database(
 		primary->conf, server_system_identifier(instance)))
 		return decide_overwrite_text(CONTENT_OTHER_DATABASE);
-	if (facts->superseded)
+	if (facts->origin.superseded)
 		return decide_overwrite_text(CONTENT_SUPERSEDED);
 	find_addresses(&node);
 	if (owner_file_read(instance, "postgresql.conf", conf, sizeof(conf)) >
@@ -263,8 +263,8 @@ describe_foreign_data(const struct instance *instance,
 }
 
 bool
-renew_keep_foreign_data(const struct observer *observer,
-    const struct facts *facts, struct moment deadline)
+renew_keep_foreign_data(const struct agent_observer *observer,
+    const struct agent_facts *facts, struct moment deadline)
 {
 	static struct primary_files settings;
 	static struct last_run last;
@@ -274,8 +274,7 @@ renew_keep_foreign_data(const struct observer *observer,
 	bool has_keeper;
 	struct why why;
 
-	if (!decide_rebuild_may_precede_start(
-		facts, decide_rebuild_policy(observer->params)) ||
+	if (!decide_repair_may_precede_start(facts) ||
 	    last_run_read(observer->resource, NULL, &last) ||
 	    !kept_directory_can_move(instance, &why) ||
 	    !receive_files(
@@ -295,7 +294,8 @@ renew_keep_foreign_data(const struct observer *observer,
 }
 
 void
-renew_prepare(const struct observer *observer, const struct facts *facts)
+renew_prepare(
+    const struct agent_observer *observer, const struct agent_facts *facts)
 {
 	const char *datadir = observer->params->datadir;
 
@@ -312,8 +312,9 @@ renew_prepare(const struct observer *observer, const struct facts *facts)
 /* Stops the old server, which still runs in the deleted directory and holds the
  * port. */
 static bool
-end_remains(struct observer *observer, const struct opengauss_params *params,
-    const char *resource, struct moment deadline, struct why *why)
+end_remains(struct agent_observer *observer,
+    const struct opengauss_params *params, const char *resource,
+    struct moment deadline, struct why *why)
 {
 	pid_t pid;
 
@@ -323,7 +324,7 @@ end_remains(struct observer *observer, const struct opengauss_params *params,
 }
 
 enum ocf_status
-renew(struct observer *observer, enum ocf_status status,
+renew(struct agent_observer *observer, enum ocf_status status,
     const struct opengauss_params *params, const char *resource,
     struct moment deadline, struct why *why)
 {

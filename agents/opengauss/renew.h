@@ -9,8 +9,8 @@
 #include "lib/moment.h"
 #include "ocf/status.h"
 
-struct facts;
-struct observer;
+struct agent_facts;
+struct agent_observer;
 struct opengauss_params;
 struct why;
 
@@ -19,18 +19,19 @@ struct why;
  * the primary, and then returns true. Its server is not started, because its
  * settings may name the peers, clients and archive of another cluster.
  */
-bool renew_keep_foreign_data(const struct observer *observer,
-    const struct facts *facts, struct moment deadline);
+bool renew_keep_foreign_data(const struct agent_observer *observer,
+    const struct agent_facts *facts, struct moment deadline);
 
 /* Stores what renew() needs. Does so only while the database runs well. */
-void renew_prepare(const struct observer *observer, const struct facts *facts);
+void renew_prepare(
+    const struct agent_observer *observer, const struct agent_facts *facts);
 
 /*
  * Call this after observe_open() has failed; status and *why are its results.
  * Returns OCF_SUCCESS and an open observer if a directory was created;
  * otherwise the status for the start, with the reason in *why.
  */
-enum ocf_status renew(struct observer *observer, enum ocf_status status,
+enum ocf_status renew(struct agent_observer *observer, enum ocf_status status,
     const struct opengauss_params *params, const char *resource,
     struct moment deadline, struct why *why);
 

@@ -16,15 +16,13 @@
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/run_file.h"
+#include "lib/text.h"
 
-#define TEXT_MAX       1024
+#define TEXT_MAX       2048
 #define SAVED_STATE_MS 200
 
 /* How long a killed process may take to exit. */
 #define DEATH_MS 1000
-
-/* Maximum of any number, to limit the effect of a corrupt line. */
-#define COUNT_MAX 1000000000
 
 static bool
 parse_count(const char *text, unsigned *ret_count)
@@ -32,7 +30,8 @@ parse_count(const char *text, unsigned *ret_count)
 	char *end;
 	unsigned long count = strtoul(text, &end, 10);
 
-	if (text[0] < '0' || text[0] > '9' || *end != '\0' || count > COUNT_MAX)
+	if (text[0] < '0' || text[0] > '9' || *end != '\0' ||
+	    count > SAVED_STATE_COUNT_MAX)
 		return false;
 	*ret_count = (unsigned)count;
 	return true;
@@ -51,22 +50,43 @@ parse_helper(const char *text, struct saved_state_file *file)
 }
 
 static void
+parse_repair_line(const char *key, const char *value, struct memory *memory)
+{
+	unsigned number;
+
+	if (strcmp(key, "repair_error") == 0)
+		TEXT_COPY(memory->repair_error, value);
+	if (!parse_count(value, &number))
+		return;
+	if (strcmp(key, "repair") == 0 && number <= REPAIR_COPYING)
+		memory->repair = (enum repair_step)number;
+	else if (strcmp(key, "repair_s") == 0)
+		memory->repair_s = number;
+	else if (strcmp(key, "copied_kb") == 0)
+		memory->copied_kb = number;
+	else if (strcmp(key, "builds") == 0)
+		memory->builds = number;
+	else if (strcmp(key, "built_s") == 0)
+		memory->built_s = number;
+	else if (strcmp(key, "built_term") == 0)
+		memory->built_term = number;
+	else if (strcmp(key, "built_data") == 0)
+		memory->built_data = number;
+	else if (strcmp(key, "held") == 0)
+		memory->held = number;
+	else if (strcmp(key, "damaged") == 0)
+		memory->is_damaged = number == 1;
+	else if (strcmp(key, "ordered") == 0)
+		memory->is_ordered = number == 1;
+}
+
+static void
 parse_line(const char *key, const char *value, struct saved_state_file *file)
 {
 	unsigned flag = 0;
 
 	if (strcmp(key, "slow") == 0)
 		(void)parse_count(value, &file->memory.slow);
-	else if (strcmp(key, "builds") == 0)
-		(void)parse_count(value, &file->memory.builds);
-	else if (strcmp(key, "built_s") == 0)
-		(void)parse_count(value, &file->memory.built_s);
-	else if (strcmp(key, "built_term") == 0)
-		(void)parse_count(value, &file->memory.built_term);
-	else if (strcmp(key, "built_data") == 0)
-		(void)parse_count(value, &file->memory.built_data);
-	else if (strcmp(key, "held") == 0)
-		(void)parse_count(value, &file->memory.held);
 	else if (strcmp(key, "hangs") == 0)
 		(void)parse_count(value, &file->memory.hangs);
 	else if (strcmp(key, "misplaced") == 0)
@@ -103,6 +123,8 @@ parse_line(const char *key, const char *value, struct saved_state_file *file)
 		(void)parse_count(value, &file->memory.zone_read_s);
 	else if (strcmp(key, "helper") == 0)
 		parse_helper(value, file);
+	else
+		parse_repair_line(key, value, &file->memory);
 }
 
 void
@@ -120,13 +142,26 @@ saved_state_parse(char *text, struct saved_state_file *file)
 	}
 }
 
+static void
+format_repair(const struct memory *memory, char *buf, size_t size)
+{
+	snprintf(buf, size,
+	    "repair %d\nrepair_s %u\ncopied_kb %u\ndamaged %d\nordered %d\nrepair_error %.*s\n",
+	    (int)memory->repair, memory->repair_s, memory->copied_kb,
+	    memory->is_damaged, memory->is_ordered,
+	    (int)strcspn(memory->repair_error, "\n"), memory->repair_error);
+}
+
 int
 saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 {
 	char term[sizeof("built_term 4294967295\n")] = "";
 	char data[sizeof("built_data 4294967295\n")] = "";
 	char held[sizeof("held 4294967295\n")] = "";
+	char repair[TEXT_MAX / 2] = "";
 
+	if (file->memory.repair != REPAIR_IDLE)
+		format_repair(&file->memory, repair, sizeof(repair));
 	if (file->memory.built_data != 0)
 		snprintf(data, sizeof(data), "built_data %u\n",
 		    file->memory.built_data);
@@ -140,7 +175,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    "keeper_late %d\nrole %s\nhelper %d %" PRIu64 "\n"
 	    "hangs %u\nmisplaced %u\nrestarts %u\nrestarts_begun_s %u\n"
 	    "launched_s %u\nlaunched_before_s %u\nbuilt_s %u\nzone_read_s %u\n"
-	    "told %u\nzone %s\n%s%s%s%s%s",
+	    "told %u\nzone %s\n%s%s%s%s%s%s",
 	    file->memory.slow, file->memory.builds, file->memory.rebuilding,
 	    file->memory.score_withdrawn, file->memory.keeper_late,
 	    db_role_text(file->memory.last_role), (int)file->helper,
@@ -150,7 +185,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    file->memory.built_s, file->memory.zone_read_s,
 	    file->memory.reason_hash, file->memory.zone, term, held, data,
 	    file->memory.start_deferred ? "start_deferred 1\n" : "",
-	    file->memory.successor_waits ? "successor_waits 1\n" : "");
+	    file->memory.successor_waits ? "successor_waits 1\n" : "", repair);
 }
 
 bool
@@ -203,8 +238,8 @@ saved_state_close(struct saved_state_file *file)
 }
 
 void
-saved_state_learn(
-    const char *resource, const struct facts *facts, struct monitor_result was)
+saved_state_learn(const char *resource, const struct agent_facts *facts,
+    struct monitor_result was)
 {
 	struct saved_state_file file;
 	struct memory *memory = &file.memory;
@@ -216,14 +251,8 @@ saved_state_learn(
 	memory->successor_waits = false;
 	memory->reason_hash = was.reason_hash;
 	memory->hangs = decide_sick_times(facts, memory->hangs);
-	if (facts->answers) {
+	if (facts->answers)
 		memory->last_role = facts->server.role;
-		memory->start_deferred = false;
-		memory->rebuilding &= facts->build == BUILD_RUNNING;
-		if (facts->server.role == ROLE_PRIMARY ||
-		    facts->server.receiving)
-			memory->builds = 0;
-	}
 	saved_state_close(&file);
 }
 

@@ -23,6 +23,9 @@
 
 #define RUN_DIR OWN_DIRECTORY_RUN
 
+/* Maximum of any number, to limit the effect of a corrupt line. */
+#define SAVED_STATE_COUNT_MAX 1000000000
+
 struct saved_state_file {
 	int fd; /* -1: nothing can be stored */
 	struct memory memory;
@@ -51,8 +54,8 @@ struct monitor_result {
 };
 
 /* Updates the stored data with the results of a monitor. */
-void saved_state_learn(
-    const char *resource, const struct facts *facts, struct monitor_result was);
+void saved_state_learn(const char *resource, const struct agent_facts *facts,
+    struct monitor_result was);
 
 /* Parse and format the file's content. Lines that are not understood are
  * ignored. */

@@ -113,6 +113,62 @@ server_log_find_error(char *text, char *ret_message, size_t size)
 	return found;
 }
 
+/* Parts of the messages of openGauss and of requirements_examine(). */
+static const char *const signs_of_damage[] = {
+	"checkpoint record",
+	"control file",
+	"global/pg_control",
+	"has no WAL files",
+	"invalid xlog",
+	"translate name to xlog",
+	"invalid redo",
+	"invalid page",
+	"invalid data in",
+	"invalid next transaction",
+	"WAL ends before",
+	"redo check error",
+	"read file size mismatch",
+	"checksum mismatch",
+	"replication slot file",
+	"relation mapping file",
+	"could not access status of transaction",
+	"failed to locate backup block",
+	"lsn check error",
+	"is corrupt",
+	NULL,
+};
+
+/* These may be part of the same messages. */
+static const char *const signs_of_host[] = {
+	"no space left",
+	"quota exceeded",
+	"permission denied",
+	"not permitted",
+	"read-only file",
+	"input/output error",
+	"allocate memory",
+	"out of memory",
+	"too many open files",
+	"could not write",
+	"could not fsync",
+	NULL,
+};
+
+static bool
+has_any_sign(const char *message, const char *const *signs)
+{
+	while (*signs != NULL && strcasestr(message, *signs) == NULL)
+		signs++;
+	return *signs != NULL;
+}
+
+bool
+decide_log_shows_damage(const char *message)
+{
+	return has_any_sign(message, signs_of_damage) &&
+	       !has_any_sign(message, signs_of_host);
+}
+
 static bool
 is_later(const struct timespec *a, const struct timespec *b)
 {

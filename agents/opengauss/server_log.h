@@ -27,4 +27,8 @@ bool server_log_last_error(const struct instance *instance,
 /* The parser of server_log_last_error(), exported for the tests. */
 bool server_log_find_error(char *text, char *ret_message, size_t size);
 
+/* Returns true if the reason for a failed start lies in the data, so that a
+ * rebuild repairs it. */
+bool decide_log_shows_damage(const char *message);
+
 #endif

@@ -22,7 +22,7 @@ static char conf[CONF_FILE_MAX];
 
 /* Returns the lock, or -1. */
 static int
-open_list(const struct observer *observer)
+open_list(const struct agent_observer *observer)
 {
 	return untried_exists(observer->resource)
 		   ? untried_open(observer->resource, &list)
@@ -30,7 +30,7 @@ open_list(const struct observer *observer)
 }
 
 static bool
-store_list(const struct observer *observer)
+store_list(const struct agent_observer *observer)
 {
 	struct why why;
 
@@ -41,14 +41,14 @@ store_list(const struct observer *observer)
 }
 
 static void
-close_list(const struct observer *observer, int lock)
+close_list(const struct agent_observer *observer, int lock)
 {
 	(void)store_list(observer);
 	close(lock);
 }
 
 static void
-read_conf(const struct observer *observer)
+read_conf(const struct agent_observer *observer)
 {
 	if (list.n == 0 || owner_file_read(&observer->instance,
 			       "postgresql.conf", conf, sizeof(conf)) < 0)
@@ -59,7 +59,7 @@ enum direction { UNDO, REDO };
 
 /* A setting that has been edited meanwhile keeps its value. */
 static bool
-write_values(const struct observer *observer, enum direction direction)
+write_values(const struct agent_observer *observer, enum direction direction)
 {
 	struct why why;
 
@@ -80,7 +80,7 @@ write_values(const struct observer *observer, enum direction direction)
 }
 
 bool
-trial_start_begin(const struct observer *observer)
+trial_start_begin(const struct agent_observer *observer)
 {
 	int lock = open_list(observer);
 
@@ -93,7 +93,7 @@ trial_start_begin(const struct observer *observer)
 }
 
 void
-trial_start_count_failure(const struct observer *observer, bool is_final)
+trial_start_count_failure(const struct agent_observer *observer, bool is_final)
 {
 	int lock = open_list(observer);
 
@@ -106,7 +106,7 @@ trial_start_count_failure(const struct observer *observer, bool is_final)
 }
 
 bool
-trial_start_undo(const struct observer *observer)
+trial_start_undo(const struct agent_observer *observer)
 {
 	int lock = open_list(observer);
 	bool is_undone;
@@ -128,7 +128,7 @@ trial_start_undo(const struct observer *observer)
 }
 
 void
-trial_start_update(const struct observer *observer, pid_t pid)
+trial_start_update(const struct agent_observer *observer, pid_t pid)
 {
 	int lock = open_list(observer);
 	int64_t age_ms = 0;

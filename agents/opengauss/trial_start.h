@@ -11,20 +11,21 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-struct observer;
+struct agent_observer;
 
 /* Call this before a start. Returns false if the changes have failed already,
  * and should be undone without another attempt. */
-bool trial_start_begin(const struct observer *observer);
+bool trial_start_begin(const struct agent_observer *observer);
 
 /* The server has died or hangs. is_final: skip the second attempt. */
-void trial_start_count_failure(const struct observer *observer, bool is_final);
+void trial_start_count_failure(
+    const struct agent_observer *observer, bool is_final);
 
 /* Writes the values from before. Returns false if there are none. */
-bool trial_start_undo(const struct observer *observer);
+bool trial_start_undo(const struct agent_observer *observer);
 
 /* Writes the changes back if they are undone, and forgets those that have
  * passed. pid is that of a server that is up, or 0 if none runs. */
-void trial_start_update(const struct observer *observer, pid_t pid);
+void trial_start_update(const struct agent_observer *observer, pid_t pid);
 
 #endif

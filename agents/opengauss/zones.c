@@ -38,8 +38,8 @@ is_fresh(const struct memory *memory, unsigned now_s)
 /* Reads the node attribute from Pacemaker; if that fails, uses the last known
  * value. */
 static void
-read_zone(const struct observer *observer, const char *node, bool must_refresh,
-    struct moment deadline, char ret_zone[REQUEST_NAME_MAX])
+read_zone(const struct agent_observer *observer, const char *node,
+    bool must_refresh, struct moment deadline, char ret_zone[REQUEST_NAME_MAX])
 {
 	struct moment now = moment_now();
 	unsigned now_s = (unsigned)(now.ms / 1000) + 1;
@@ -81,7 +81,7 @@ preferences_of(const struct opengauss_params *params, const char *node)
 }
 
 void
-zones_describe_node(const struct observer *observer, const char *node,
+zones_describe_node(const struct agent_observer *observer, const char *node,
     bool must_refresh, struct moment deadline, struct request_registration *of,
     struct why *ret_complaint)
 {
@@ -102,7 +102,7 @@ zones_describe_node(const struct observer *observer, const char *node,
 }
 
 static enum role
-configured_role(const struct observer *observer, struct moment deadline)
+configured_role(const struct agent_observer *observer, struct moment deadline)
 {
 	char node[NODE_NAME_MAX] = "";
 
@@ -113,7 +113,7 @@ configured_role(const struct observer *observer, struct moment deadline)
 }
 
 enum role
-zones_node_role(const struct observer *observer, struct moment deadline)
+zones_node_role(const struct agent_observer *observer, struct moment deadline)
 {
 	return observer->params->regions[0] != '\0'
 		   ? keeper_region_role(observer, deadline)
@@ -121,7 +121,7 @@ zones_node_role(const struct observer *observer, struct moment deadline)
 }
 
 enum role
-zones_start_role(const struct observer *observer, struct moment deadline)
+zones_start_role(const struct agent_observer *observer, struct moment deadline)
 {
 	enum role role = zones_node_role(observer, deadline);
 

@@ -11,7 +11,7 @@
 #include "gauss/db_state.h"
 #include "lib/moment.h"
 
-struct observer;
+struct agent_observer;
 struct request_registration;
 struct why;
 
@@ -21,18 +21,18 @@ struct why;
  * must_refresh is set. *ret_complaint is set if the parameter zones does not
  * have the node's zone.
  */
-void zones_describe_node(const struct observer *observer, const char *node,
-    bool must_refresh, struct moment deadline, struct request_registration *of,
-    struct why *ret_complaint);
+void zones_describe_node(const struct agent_observer *observer,
+    const char *node, bool must_refresh, struct moment deadline,
+    struct request_registration *of, struct why *ret_complaint);
 
 /* Returns the role for this node's standby. With regions the keeper decides,
  * and the result is ROLE_UNKNOWN until it has. Otherwise the parameter cascades
  * does. */
 enum role zones_node_role(
-    const struct observer *observer, struct moment deadline);
+    const struct agent_observer *observer, struct moment deadline);
 
 /* The same, but the parameter cascades decides if the keeper has not. */
 enum role zones_start_role(
-    const struct observer *observer, struct moment deadline);
+    const struct agent_observer *observer, struct moment deadline);
 
 #endif

@@ -15,6 +15,8 @@
 #include "lib/why.h"
 
 #define REPORT_PERCENT 10
+/* Pacemaker has repeated a failed start within this time. */
+#define RESTARTED_MS 20000
 
 static unsigned
 count_synchronous(const struct status_database *database)
@@ -75,6 +77,9 @@ find_step(struct task_progress *progress,
 			   ? TASK_DONE
 			   : TASK_BACK;
 	}
+	/* A server may be down before its agent has claimed the rebuild. */
+	if (progress->is_rebuild && strcmp(node->task, "rebuild") == 0)
+		return TASK_ASKED;
 	return is_under_way(node) ? TASK_BEGUN : TASK_ASKED;
 }
 
@@ -138,7 +143,9 @@ task_progress_update(struct task_progress *progress,
 static void
 task_progress_awaited(const struct task_progress *progress, struct why *ret_why)
 {
-	if (progress->step == TASK_ASKED)
+	if (progress->step == TASK_ASKED && progress->is_rebuild)
+		why_set(ret_why, "waiting for %s to begin", progress->node);
+	else if (progress->step == TASK_ASKED)
 		why_set(ret_why, "waiting for %s to shut down", progress->node);
 	else if (progress->step == TASK_BEGUN)
 		why_set(ret_why,
@@ -147,6 +154,22 @@ task_progress_awaited(const struct task_progress *progress, struct why *ret_why)
 	else
 		why_set(ret_why,
 		    "waiting until as many standbys are synchronous as before");
+}
+
+/* The agent cannot even open the instance, or the new copy does not start
+ * either. */
+static bool
+is_rebuild_in_vain(
+    const struct status_node *node, struct moment begun, struct why *why)
+{
+	const struct status_defect *defect = status_lookup_defect(node);
+
+	if (defect == NULL || node->has_database ||
+	    moment_is_recent(begun, RESTARTED_MS, moment_now()))
+		return false;
+	why_set(why, "a rebuild does not help: %s; %s", defect->sentence,
+	    defect->remedy);
+	return true;
 }
 
 static bool
@@ -172,9 +195,10 @@ poll_task(struct task_progress *progress, const char *database,
 		follow_show_awaited(begun, why, status_lookup_percent(node));
 	}
 	/* The agent may find a new defect only when it is about to begin. */
-	*ret_is_refused = progress->step == TASK_ASKED &&
-			  !progress->is_rebuild &&
-			  !status_lookup_would_start(node, why);
+	*ret_is_refused = progress->is_rebuild
+			      ? is_rebuild_in_vain(node, begun, why)
+			      : progress->step == TASK_ASKED &&
+				    !status_lookup_would_start(node, why);
 	selection_close(&selection);
 	return true;
 }
@@ -229,6 +253,7 @@ follow_task(const char *database, const char *node, enum request_task task,
 	if (TEXT_COPY(request.address, source) >= (int)sizeof(request.address))
 		return why_fail(why, "the node's name is too long: %s", source);
 	request.action = task;
+	/* The keeper answers in standby_task_request(). */
 	if (!inquiry_send(&request, why))
 		return false;
 	/* A restart has printed its plan already. */

@@ -23,12 +23,14 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/run.h"
+#include "lib/sock_diag.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -324,7 +326,8 @@ stderr_log_open(
  * first runs a checkpoint, which takes minutes on a busy server. */
 #define BUILD_RECEIVE_TIMEOUT_S "600"
 
-#define ARGV_MAX 16
+#define ARGV_MAX        16
+#define OUTPUT_NAME_MAX 96
 
 struct command {
 	char program[OWNER_RUN_PROGRAM_MAX];
@@ -368,6 +371,18 @@ add_timeout(struct command *command, struct moment deadline)
 	add_arg(command, command->timeout_s);
 }
 
+static void
+name_output(const struct instance *instance, const char *verb,
+    char ret_name[OUTPUT_NAME_MAX], struct gs_ctl_child *child)
+{
+	const char *last = strrchr(instance->datadir, '/');
+
+	snprintf(ret_name, OUTPUT_NAME_MAX, "gs_ctl-%s-%.64s-%08" PRIx32 ".log",
+	    verb, last == NULL ? "" : last + 1, fnv1a(instance->datadir));
+	snprintf(child->output_path, sizeof(child->output_path),
+	    OUTPUT_DIR "/gaussha-%s", ret_name);
+}
+
 /*
  * Creates the file for gs_ctl's output, and a link to it in /run/gaussha. The
  * owner may replace gs_ctl and write without limit, so the file is not in /run,
@@ -382,16 +397,12 @@ static void
 prepare_output(const struct instance *instance, const char *verb,
     struct gs_ctl_child *child)
 {
-	const char *last = strrchr(instance->datadir, '/');
-	char name[96], link[sizeof(child->output_path)];
+	char name[OUTPUT_NAME_MAX], link[sizeof(child->output_path)];
 	int fd;
 
 	(void)own_directory_make(LINK_DIR);
-	snprintf(name, sizeof(name), "gs_ctl-%s-%.64s-%08" PRIx32 ".log", verb,
-	    last == NULL ? "" : last + 1, fnv1a(instance->datadir));
+	name_output(instance, verb, name, child);
 	snprintf(link, sizeof(link), LINK_DIR "/%s", name);
-	snprintf(child->output_path, sizeof(child->output_path),
-	    OUTPUT_DIR "/gaussha-%s", name);
 	/* A server that still uses the old file as its stderr keeps it open. */
 	(void)unlink(child->output_path);
 	(void)unlink(link);
@@ -534,6 +545,16 @@ gs_ctl_last_message(const struct gs_ctl_child *child, struct why *ret_why)
 	if (read_tail(child->output_path, output))
 		gs_ctl_summarize(output, words, sizeof(words));
 	why_set(ret_why, "%s", words);
+}
+
+void
+gs_ctl_last_build_message(const struct instance *instance, struct why *ret_why)
+{
+	char name[OUTPUT_NAME_MAX];
+	struct gs_ctl_child child;
+
+	name_output(instance, "build", name, &child);
+	gs_ctl_last_message(&child, ret_why);
 }
 
 /* Waits until the child has exited, because only then is its lock free, and
@@ -688,6 +709,36 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 		return false;
 	return start_command(
 	    instance, &command, MOMENT_UNSET, 0, ret_child, why);
+}
+
+/* gs_ctl has few files open while it connects. */
+#define BUILD_FDS_MAX 32
+#define RESET_MS      200
+
+static void
+abort_silent_connections(pid_t pid, void *context)
+{
+	uint32_t inodes[BUILD_FDS_MAX];
+	size_t n = 0;
+
+	(void)context;
+	for (int fd = 0; fd < BUILD_FDS_MAX; fd++) {
+		char path[48], link[32] = "";
+
+		snprintf(path, sizeof(path), "/proc/%d/fd/%d", (int)pid, fd);
+		if (readlink(path, link, sizeof(link) - 1) > 0 &&
+		    sscanf(link, "socket:[%" SCNu32 "]", &inodes[n]) == 1)
+			n++;
+	}
+	if (n > 0)
+		(void)sock_diag_reset_unanswered(
+		    inodes, n, moment_after(moment_now(), RESET_MS));
+}
+
+void
+gs_ctl_skip_silent_nodes(pid_t builder)
+{
+	proc_group_each(builder, abort_silent_connections, NULL);
 }
 
 /*

@@ -89,6 +89,15 @@ bool gs_ctl_is_running(struct gs_ctl_child *child);
 /* Extracts the last meaningful message from gs_ctl's output, or "". */
 void gs_ctl_last_message(const struct gs_ctl_child *child, struct why *ret_why);
 
+/* The same for the last build, which another process may have begun. */
+void gs_ctl_last_build_message(
+    const struct instance *instance, struct why *ret_why);
+
+/* A build tries the nodes in the order of replconninfo, for each of its
+ * connections, and waits two minutes for a node that is off. This aborts the
+ * attempts that have had no reply for a second, if the kernel can. */
+void gs_ctl_skip_silent_nodes(pid_t builder);
+
 /*
  * Kills the child if it still runs, which frees its lock, and removes the file
  * that a failover leaves behind. A server that was started, or a promotion that

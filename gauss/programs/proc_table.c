@@ -53,6 +53,49 @@ proc_stat_read(pid_t pid, struct proc_stat *ret_stat)
 	       proc_stat_parse(text, ret_stat);
 }
 
+void
+proc_group_each(
+    pid_t group, void (*each)(pid_t pid, void *context), void *context)
+{
+	DIR *proc = opendir("/proc");
+	const struct dirent *entry;
+
+	if (proc == NULL)
+		return;
+	while ((entry = readdir(proc)) != NULL) {
+		pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
+
+		if (pid > 0 && getpgid(pid) == group)
+			each(pid, context);
+	}
+	closedir(proc);
+}
+
+static void
+add_activity(pid_t pid, void *context)
+{
+	struct proc_activity *activity = context;
+	unsigned long long nread, nwritten;
+	char directory[32], text[512];
+	struct proc_stat stat;
+
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
+	if (small_file_read(directory, "io", text, sizeof(text)) > 0 &&
+	    sscanf(text, "rchar: %llu wchar: %llu", &nread, &nwritten) == 2)
+		activity->bytes += nread + nwritten;
+	activity->awaits_disk |=
+	    proc_stat_read(pid, &stat) && stat.state == 'D';
+}
+
+struct proc_activity
+proc_group_activity(pid_t group)
+{
+	struct proc_activity activity = { 0 };
+
+	proc_group_each(group, add_activity, &activity);
+	return activity;
+}
+
 unsigned long
 proc_present_sleep(pid_t thread)
 {

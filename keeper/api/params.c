@@ -230,7 +230,7 @@ const struct param opengauss_params[OPENGAUSS_NPARAMS] = {
 	    .reloadable = true,
 	    .brief = "Rebuild a standby that cannot follow",
 	    .advice =
-		"auto: a standby whose data has diverged, or whose log the "
+		"auto: a standby whose data has diverged or is damaged, or whose log the "
 		"primary no longer has, is rebuilt from the primary with "
 		"gs_ctl build.  After three failed tries it rests, and tries "
 		"again.  If the standby may have commits that no other node "

@@ -99,7 +99,7 @@ enum request_kind {
 	REQUEST_RELEASE,
 	/* Has request->node's standby restarted or rebuilt: request->action.
 	 * Rebuilt from the node request->address, if it is set. DONE when its
-	 * keeper was informed; its agent does it at the next monitor. */
+	 * keeper was informed: standby_task_request(). */
 	REQUEST_TASK,
 	/* The agent begins the task that REQUEST_TASK has requested for its
 	 * node. DONE: the sentence names the source of a rebuild; "" for the
@@ -133,6 +133,8 @@ enum request_kind {
 	/* Starts request->remote_call on another node: remote_command.h.
 	 * action: the id. One byte follows the answer: enum remote_state. */
 	REQUEST_REMOTE,
+	/* From a start action. DONE: start_retry_delays_failover(). */
+	REQUEST_FAILOVER_WAITS,
 };
 
 enum answer_kind {

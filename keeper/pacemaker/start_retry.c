@@ -74,6 +74,18 @@ do_clients_wait(const struct database *database, struct moment now)
 	return peers_primary(&database->peers, now) == NULL;
 }
 
+bool
+start_retry_delays_failover(const struct database *database, struct moment now)
+{
+	struct score_facts scores;
+
+	if (peers_primary(&database->peers, now) != NULL ||
+	    !do_clients_wait(database, now))
+		return false;
+	score_facts_gather(database, now, &scores);
+	return decide_score_has_other_candidate(&scores);
+}
+
 static bool
 is_due(const struct database *database, int64_t waited_ms, struct moment now)
 {
@@ -132,15 +144,25 @@ start_retry_tick(struct database *database, struct moment now)
 	    &retry->clients_wait_since, do_clients_wait(database, now), now);
 
 	log_giving_up(database, waited_ms);
+	retry->is_ordered &=
+	    database->standby_task.kind == REQUEST_TASK_REBUILD;
 	/* Pacemaker stops the database after a failed start, which ends the
 	 * registration. */
-	if (!moment_is_set(retry->failed_at) || database->is_registered ||
-	    background_task_is_under_way(&retry->task) ||
-	    !is_due(database, waited_ms, now))
+	if (database->is_registered ||
+	    background_task_is_under_way(&retry->task))
 		return;
-	log_info(
-	    "%s: clients wait: clearing this node's failed start, so that Pacemaker may repeat it",
-	    database->name);
+	if (retry->is_ordered)
+		log_info(
+		    "%s: clearing this node's failed start, so that the rebuild can begin",
+		    database->name);
+	else if (moment_is_set(retry->failed_at) &&
+		 is_due(database, waited_ms, now))
+		log_info(
+		    "%s: clients wait: clearing this node's failed start, so that Pacemaker may repeat it",
+		    database->name);
+	else
+		return;
+	retry->is_ordered = false;
 	retry->failed_at = MOMENT_UNSET;
 	retry->task.may_be_left = true;
 	database->keeper->io->background_task_begin(

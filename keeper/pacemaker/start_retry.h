@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * start_retry.h - makes Pacemaker repeat a failed start of this node's database
- * while clients wait for it.
+ * while clients wait for it, or for gaussha rebuild.
  */
 #ifndef KEEPER_PACEMAKER_START_RETRY_H
 #define KEEPER_PACEMAKER_START_RETRY_H
@@ -52,7 +52,8 @@ struct start_retry {
 	struct moment failed_at;
 	int64_t took_ms;                  /* duration of that start */
 	struct moment clients_wait_since; /* 0: they do not wait */
-	bool has_given_up;                /* for this failure and this wait */
+	bool is_ordered;   /* gaussha rebuild needs a start action */
+	bool has_given_up; /* for this failure and this wait */
 	struct background_task task;
 };
 
@@ -60,6 +61,11 @@ struct start_retry {
  * and when it ends. */
 void start_retry_on_registration(struct database *database,
     const struct request *request, struct moment now);
+
+/* Returns true if another node could be promoted now. Pacemaker does that only
+ * after this node's start action has ended. */
+bool start_retry_delays_failover(
+    const struct database *database, struct moment now);
 
 /* Must be called often. */
 void start_retry_tick(struct database *database, struct moment now);

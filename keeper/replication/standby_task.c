@@ -4,6 +4,7 @@
 #include <stddef.h>
 
 #include "keeper/database_manager.h"
+#include "keeper/keeper.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/lite.h"
 #include "keeper/replication/upstream.h"
@@ -15,7 +16,8 @@ node_veto(const struct standby_task_facts *facts)
 {
 	if (!facts->is_reporting)
 		return "is not online";
-	if (!facts->has_database)
+	if (!facts->has_database &&
+	    !(facts->has_failed_start && facts->task == REQUEST_TASK_REBUILD))
 		return "has no database that runs: crm_mon -1 shows why, and pcs resource cleanup has it started again";
 	if (!facts->understands)
 		return "cannot do this while a node has an older GaussHA: upgrade that one first";
@@ -76,10 +78,11 @@ decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
 	return true;
 }
 
-/* The agent starts the task at a monitor, every few seconds, and the
- * synchronous standbys may have to change first. */
+/* The synchronous standbys may have to change before the task can begin. */
 #define FOR_MS     120000
 #define FOR_MAX_MS 600000
+/* The signal is repeated, because no repairer runs during a monitor. */
+#define WAKE_MS 250
 
 static const char *
 task_participle(uint32_t task)
@@ -144,6 +147,7 @@ gather_task_facts(const struct database *database,
 		return;
 	report = &peer->report;
 	facts->is_reporting = peers_presence(peer, now) == PEERS_REPORTING;
+	facts->has_failed_start = report->defect.kind == DEFECT_FAILED;
 	facts->understands = report->has_more;
 	facts->is_primary = report_is_primary(report);
 	facts->is_busy =
@@ -177,6 +181,7 @@ standby_task_request(struct database *database, const struct request *request,
 		return false;
 	message.node = peer->node;
 	message.source = facts.from.is_named ? source->node : 0;
+	/* Every keeper receives it in standby_task_on_message(). */
 	if (database_send_task(database, &message)) {
 		why_set(why, "%s is to be %s", request->node,
 		    task_participle(request->action));
@@ -184,6 +189,18 @@ standby_task_request(struct database *database, const struct request *request,
 	}
 	return why_fail(
 	    why, "cannot notify the other keepers: corosync is not running");
+}
+
+static void
+wake_repairer(struct database *database, struct moment now)
+{
+	const struct keeper *keeper = database->keeper;
+
+	if (database->own.building || !report_must_be_built(&database->own) ||
+	    moment_is_recent(database->standby_task.woken_at, WAKE_MS, now))
+		return;
+	database->standby_task.woken_at = now;
+	keeper->io->repairer_file_wake(keeper->run_directory, database->name);
 }
 
 void
@@ -203,7 +220,10 @@ standby_task_on_message(struct database *database,
 	};
 	log_info("%s: the standby is to be %s, as an administrator requested",
 	    database->name, task_participle(message->task));
+	/* If no repairer runs, start_retry_tick() causes an action_start(). */
+	database->start_retry.is_ordered = true;
 	database_report(database, now);
+	wake_repairer(database, now);
 }
 
 /* The keeper's own request for a restart. An administrator's task comes first.
@@ -263,6 +283,7 @@ standby_task_tick(struct database *database, struct moment now)
 {
 	struct standby_task *task = &database->standby_task;
 
+	wake_repairer(database, now);
 	/* Otherwise the restart would follow the repair unexpectedly. */
 	if (task->kind == REQUEST_TASK_RESTART &&
 	    decide_defect_prevents_start(database->own.defect.kind)) {

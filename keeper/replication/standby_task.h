@@ -4,8 +4,8 @@
  * administrator's, and the keeper's own for a stalled standby.
  *
  * All keepers know an administrator's request. Each one expires by itself. The
- * node's agent carries it out at its next monitor, because only the agent
- * starts a server.
+ * node's agent carries it out, because only the agent starts a server: a
+ * rebuild at once in repairer_run(), a restart at its next monitor.
  */
 #ifndef KEEPER_REPLICATION_STANDBY_TASK_H
 #define KEEPER_REPLICATION_STANDBY_TASK_H
@@ -38,10 +38,11 @@ struct task_source {
 
 struct standby_task_facts {
 	enum request_task task;
-	const char *node;   /* its name */
-	const char *source; /* "" for the primary */
-	bool is_known;      /* the node is known */
-	bool has_database;  /* running or stopped */
+	const char *node;      /* its name */
+	const char *source;    /* "" for the primary */
+	bool is_known;         /* the node is known */
+	bool has_database;     /* running or stopped */
+	bool has_failed_start; /* Pacemaker has therefore stopped it */
 	bool is_reporting;
 	bool understands; /* its keeper's release is new enough */
 	bool is_primary;
@@ -61,6 +62,7 @@ struct standby_task {
 	enum request_task kind;
 	uint32_t source; /* source of a rebuild; 0: the primary */
 	struct moment until;
+	struct moment woken_at; /* the last repairer_file_wake() */
 };
 
 /* Uses request->node, action and address. Returns false with the reason if the
@@ -79,7 +81,7 @@ void standby_task_fill_answer(
  * source of a rebuild as an option for gs_ctl, or "" for the primary. */
 void standby_task_claim(struct database *database, struct why *ret_source);
 
-/* Drops an expired request. */
+/* Drops an expired request, and wakes the agent's repairer if it has work. */
 void standby_task_tick(struct database *database, struct moment now);
 
 /*

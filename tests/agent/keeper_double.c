@@ -12,7 +12,8 @@
  *   withdraw_late       a grant is withdrawn when the database is primary
  *   complain            what is not as it should be
  *   forbid_build        nobody may be rebuilt
- *   permit_next         forbid_build ends after the next registration
+ *   order_rebuild       gaussha rebuild was run, until an agent claims that
+ *   failover_waits      another node could be promoted
  *   blind               the keeper does not see the servers
  *   slow                each reply takes SLOW_MS
  * While the file "status" exists, it is the answer to gaussha status, and all
@@ -192,6 +193,15 @@ is_replicated(struct node *node)
 }
 
 static void
+forget_told(const char *name)
+{
+	char path[4096];
+
+	snprintf(path, sizeof(path), "%s/%s", directory, name);
+	(void)unlink(path);
+}
+
+static void
 register_it(
     struct node *node, const struct request *request, struct answer *answer)
 {
@@ -201,12 +211,8 @@ register_it(
 	look_around(&answer->around);
 	answer->around.death_is_reported = is_death_told(node);
 	answer->around.is_replicated = is_replicated(node);
-	if (is_told("permit_next", NULL)) {
-		char path[4096];
-
-		snprintf(path, sizeof(path), "%s/forbid_build", directory);
-		(void)unlink(path);
-	}
+	if (is_told("order_rebuild", NULL))
+		answer->around.task = REQUEST_TASK_REBUILD;
 	(void)is_told("complain", &answer->why);
 }
 
@@ -351,6 +357,7 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 	}
 	/* What an agent did not get is no act of it. */
 	if (request->kind != REQUEST_SERVER &&
+	    request->kind != REQUEST_FAILOVER_WAITS &&
 	    request->kind != REQUEST_CHECKPOINT)
 		note(request);
 	complain_of_datagrams();
@@ -384,6 +391,13 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 	case REQUEST_GRANT_OVER:
 		node->grant = 0;
 		break;
+	case REQUEST_FAILOVER_WAITS:
+		if (!is_told("failover_waits", NULL))
+			answer->kind = ANSWER_REFUSED;
+		break;
+	case REQUEST_TASK_CLAIM:
+		forget_told("order_rebuild");
+		break;
 	case REQUEST_PAUSE:
 	case REQUEST_REARM:
 	case REQUEST_SWITCHOVER:
@@ -399,7 +413,6 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 	case REQUEST_ADDRESS_CONFLICT:
 	case REQUEST_RELEASE:
 	case REQUEST_TASK:
-	case REQUEST_TASK_CLAIM:
 	case REQUEST_NEW_PEER:
 	case REQUEST_OFF:
 	case REQUEST_SERVER: /* the agent looks for itself */

@@ -66,9 +66,62 @@ def test_a_rebuild_that_is_permitted_a_moment_later_does_not_wait_for_the_next_m
     bed.keeper.say("forbid_build", "the rule of n1 counts on n2")
     expect(n2.agent("start"), OK)
     before = len(bed.keeper.asked(n2))
-    bed.keeper.say("permit_next", "")
-    n2.monitor()
-    assert "stand-down" in bed.keeper.asked(n2)[before:], bed.keeper.asked(n2)
+    wait_for("the repairer was refused", lambda: len(bed.keeper.asked(n2)) > before + 1)
+    bed.keeper.say_no_more("forbid_build")
+    n2.await_streaming()
+
+
+@pytest.mark.rotating
+@pytest.mark.parametrize("action", ["stop", "monitor"])
+def test_the_repairer_ends_with_a_stop_and_when_monitors_cease(bed, action):
+    node, _ = bed.make_nodes(2)
+    node.write("build_completed.start", "")
+    expect(node.agent("start"), OK)
+    inode = os.stat(f"{node.run}/{RESOURCE}.repairer").st_ino
+    assert f":{inode} " in read("/proc/locks")
+    node.agent(action, interval=1)
+    wait_for("the repairer has ended", lambda: f":{inode} " not in read("/proc/locks"), 20)
+
+
+def stopped_standby(bed):
+    """n2 has run well, so that its settings are stored."""
+    _, n2 = cluster(bed, 2)
+    expect(n2.monitor(), OK)
+    expect(n2.agent("stop"), OK)
+    return n2
+
+
+@pytest.mark.rotating
+def test_damaged_data_is_kept_and_rebuilt_without_a_monitor(bed):
+    n2 = stopped_standby(bed)
+    os.rename(n2.datadir + "/global/pg_control", n2.datadir + "/evidence")
+    expect(n2.agent("start", rebuild="never"), ERROR, "pg_control")
+    expect(n2.agent("start"), OK)
+    n2.await_streaming()
+    assert len(glob.glob(n2.datadir + ".before-*/evidence")) == 1
+
+
+@pytest.mark.rotating
+def test_a_start_that_fails_for_another_cause_is_rebuilt_only_on_request(bed):
+    n2 = stopped_standby(bed)
+    os.chmod(n2.datadir + "/global/pg_control", 0)
+    expect(n2.agent("start"), ERROR, "Permission denied")
+    bed.keeper.say("order_rebuild", "")
+    expect(n2.agent("start", rebuild="never"), OK)
+    n2.await_streaming()
+    assert len(glob.glob(n2.datadir + ".before-*")) == 1
+
+
+@pytest.mark.rotating
+def test_a_copy_without_progress_is_ended_and_begun_again(bed):
+    n2 = stopped_standby(bed)
+    n2.write("build_completed.start", "")
+    n2.home = fake_home(bed, f"echo $$ >>{n2.datadir}/built; exec sleep 1000\n")
+    expect(n2.agent("start"), OK)
+    wait_for("the second copy", lambda: len(read(n2.datadir + "/built").split()) == 2, 40)
+    assert not os.path.exists(f"/proc/{read(n2.datadir + '/built').split()[0]}/exe")
+    assert "the copy makes no progress" in read(n2.log)
+    expect(n2.agent("stop"), OK)
 
 
 def test_a_standby_that_was_started_by_hand_is_kept_once_its_keeper_sees_it(bed):
@@ -109,11 +162,7 @@ esac
         file.write(text)
     expect(n2.agent("start"), OK)
 
-    def is_building():
-        """If the keeper or the disk answered the start too late, a monitor begins it."""
-        n2.monitor()
-        return os.path.exists(n2.datadir + "/gs_build.pid")
-    wait_for("the build", is_building)
+    wait_for("the build", lambda: os.path.exists(n2.datadir + "/gs_build.pid"))
     expect(n2.monitor(), OK)
     expect(n2.monitor(), OK)
     expect(n2.probe(), OK)

@@ -60,6 +60,14 @@ def test_the_start_after_a_hang_does_not_wait_for_a_login(bed):
     expect(n1.monitor(), DEGRADED, "does not answer")
 
 
+def test_a_start_does_not_wait_for_a_login_while_a_failover_waits(bed):
+    node, _ = bed.make_nodes(2)
+    node.write("postgresql.conf", read(f"{node.datadir}/postgresql.conf") + "\npre_auth_delay = 60\n")
+    bed.keeper.say("failover_waits", "")
+    expect(node.agent("start"), OK)
+    assert node.postmaster()
+
+
 def test_a_full_disk_is_a_fault_for_audits_and_a_warning_for_logs(bed):
     n1, _ = cluster(bed, 2)
     disk, conf = f"{bed.top}/var", read(f"{n1.datadir}/postgresql.conf")

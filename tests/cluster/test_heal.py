@@ -121,12 +121,12 @@ class Restart(Case):
     def test_a_primary_that_cannot_be_started_is_handed_over_and_comes_back_later(self):
         self.forget_restarts()
         control = f"{database.DATADIR}/global/pg_control"
-        self.lab.exec_(self.primary, "mv", control, f"{control}.away", check=True)
+        self.lab.exec_(self.primary, "chmod", "0", control, check=True)
         try:
             fault = self.kill_primary()
             self.assertNotEqual(fault.new, self.primary)
         finally:
-            self.lab.exec_(self.primary, "mv", f"{control}.away", control)
+            self.lab.exec_(self.primary, "chmod", "600", control)
         self.assert_healed(fault, 180)
         self.assert_nobody_was_fenced()
 
@@ -155,11 +155,11 @@ class Sick(Case):
         self.lab.exec_("n1", *meta, "failure-timeout=600s", check=True)
         try:
             for node in nodes:
-                self.lab.exec_(node, "mv", control, f"{control}.away", check=True)
+                self.lab.exec_(node, "chmod", "0", control, check=True)
             yield
         finally:
             for node in nodes:
-                self.lab.exec_(node, "mv", f"{control}.away", control)
+                self.lab.exec_(node, "chmod", "600", control)
 
     @contextlib.contextmanager
     def failed_starts_everywhere(self):

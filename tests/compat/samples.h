@@ -1027,6 +1027,7 @@ static const struct sample samples[] = {
 	{ "fallback-report.packet", write_fallback_report, repeat_report },
 	{ "db.params", write_param, repeat_param },
 	{ "deferred.state", write_deferred_state, repeat_state },
+	{ "repair.state", write_repair_state, repeat_state },
 	{ "replay-report.packet", write_replay_report, repeat_report },
 	{ "roster", write_roster, repeat_roster },
 	{ "introduction.packet", write_introduction, repeat_introduction },

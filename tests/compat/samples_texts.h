@@ -271,6 +271,20 @@ write_held_state(unsigned char *buf)
 }
 
 static size_t
+write_repair_state(unsigned char *buf)
+{
+	const struct saved_state_file file = { .fd = -1,
+		.memory = { .repair = REPAIR_REFUSED,
+		    .repair_s = 600,
+		    .copied_kb = 4096,
+		    .is_damaged = true,
+		    .is_ordered = true,
+		    .repair_error = "no copy can be kept" } };
+
+	return (size_t)saved_state_format(&file, (char *)buf, STORE_BYTES_MAX);
+}
+
+static size_t
 write_deferred_state(unsigned char *buf)
 {
 	const struct saved_state_file file = { .fd = -1,

@@ -136,6 +136,12 @@ sim_store_keep_as_former(
 }
 
 void
+sim_repairer_file_wake(
+    const char *directory UNUSED, const char *resource UNUSED)
+{
+}
+
+void
 sim_registry_save(const char *database UNUSED,
     const struct request_registration *registration)
 {

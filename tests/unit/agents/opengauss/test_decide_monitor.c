@@ -12,19 +12,19 @@
 
 static struct why why;
 
-static struct facts
+static struct agent_facts
 running(enum role role)
 {
-	return (struct facts){ .presence = PROCESS_RUNNING,
+	return (struct agent_facts){ .presence = PROCESS_RUNNING,
 		.pid = 4711,
 		.answers = true,
 		.server = { .role = role, .db_state = DB_STATE_NORMAL } };
 }
 
-static struct facts
+static struct agent_facts
 silent(enum session_failure failure)
 {
-	struct facts facts = running(ROLE_UNKNOWN);
+	struct agent_facts facts = running(ROLE_UNKNOWN);
 
 	facts.answers = false;
 	facts.failure = failure;
@@ -32,7 +32,7 @@ silent(enum session_failure failure)
 }
 
 static enum ocf_status
-status(const struct facts *facts)
+status(const struct agent_facts *facts)
 {
 	return decide_monitor(facts, false, TRIES, &why).status;
 }
@@ -40,7 +40,7 @@ status(const struct facts *facts)
 static void
 roles_are_told_as_pacemaker_calls_them(void)
 {
-	struct facts facts = running(ROLE_PRIMARY);
+	struct agent_facts facts = running(ROLE_PRIMARY);
 
 	CHECK_EQ(status(&facts), OCF_RUNNING_PROMOTED);
 	facts.server.role = ROLE_STANDBY;
@@ -52,7 +52,7 @@ roles_are_told_as_pacemaker_calls_them(void)
 static void
 a_dead_instance_is_not_running_whatever_it_was(void)
 {
-	struct facts facts = { .presence = PROCESS_ABSENT };
+	struct agent_facts facts = { .presence = PROCESS_ABSENT };
 
 	facts.memory.last_role = ROLE_PRIMARY;
 	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
@@ -64,7 +64,7 @@ a_dead_instance_is_not_running_whatever_it_was(void)
 static void
 a_process_left_behind_is_a_failure_that_a_stop_heals(void)
 {
-	struct facts facts = { .presence = PROCESS_STRAY, .pid = 4711 };
+	struct agent_facts facts = { .presence = PROCESS_STRAY, .pid = 4711 };
 
 	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 	CHECK_HAS(why.text, "4711");
@@ -73,7 +73,7 @@ a_process_left_behind_is_a_failure_that_a_stop_heals(void)
 static void
 starting_is_running(void)
 {
-	struct facts facts = silent(SESSION_STARTING);
+	struct agent_facts facts = silent(SESSION_STARTING);
 
 	facts.memory.slow = 99;
 	CHECK_EQ(status(&facts), OCF_SUCCESS);
@@ -83,7 +83,7 @@ starting_is_running(void)
 static void
 no_answer_is_degraded_until_it_was_so_n_times(void)
 {
-	struct facts facts = silent(SESSION_NO_ANSWER);
+	struct agent_facts facts = silent(SESSION_NO_ANSWER);
 
 	CHECK_EQ(status(&facts), OCF_DEGRADED);
 	CHECK(decide_monitor(&facts, false, TRIES, &why).slow);
@@ -96,7 +96,7 @@ no_answer_is_degraded_until_it_was_so_n_times(void)
 static void
 a_silent_primary_is_degraded_and_failed_as_a_primary(void)
 {
-	struct facts facts = silent(SESSION_NO_ANSWER);
+	struct agent_facts facts = silent(SESSION_NO_ANSWER);
 
 	facts.memory.last_role = ROLE_PRIMARY;
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
@@ -107,7 +107,7 @@ a_silent_primary_is_degraded_and_failed_as_a_primary(void)
 static void
 a_stopped_process_says_so(void)
 {
-	struct facts facts = silent(SESSION_NO_ANSWER);
+	struct agent_facts facts = silent(SESSION_NO_ANSWER);
 
 	facts.stuck = true;
 	CHECK_EQ(status(&facts), OCF_DEGRADED);
@@ -117,7 +117,7 @@ a_stopped_process_says_so(void)
 static void
 too_many_clients_is_never_a_failure(void)
 {
-	struct facts facts = silent(SESSION_DENIED);
+	struct agent_facts facts = silent(SESSION_DENIED);
 
 	facts.memory.slow = 99;
 	strcpy(facts.refusal, "sorry, too many clients already");
@@ -129,7 +129,7 @@ too_many_clients_is_never_a_failure(void)
 static void
 a_lost_primary_is_no_fault_of_the_standby(void)
 {
-	struct facts facts = running(ROLE_STANDBY);
+	struct agent_facts facts = running(ROLE_STANDBY);
 
 	facts.server.db_state = DB_STATE_NEED_REPAIR;
 	facts.server.detail = DETAIL_CONNECTING;
@@ -141,7 +141,7 @@ a_lost_primary_is_no_fault_of_the_standby(void)
 static void
 a_standby_that_must_be_built_is_degraded(void)
 {
-	struct facts facts = running(ROLE_STANDBY);
+	struct agent_facts facts = running(ROLE_STANDBY);
 
 	facts.server.db_state = DB_STATE_NEED_REPAIR;
 	facts.server.detail = DETAIL_WAL_SEGMENT_REMOVED;
@@ -152,7 +152,7 @@ a_standby_that_must_be_built_is_degraded(void)
 static void
 what_ails_the_node_is_told_before_what_the_keeper_says(void)
 {
-	struct facts facts = running(ROLE_PRIMARY);
+	struct agent_facts facts = running(ROLE_PRIMARY);
 
 	why_set(&facts.keeper_problem, "commits wait");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
@@ -169,7 +169,7 @@ what_ails_the_node_is_told_before_what_the_keeper_says(void)
 static void
 a_hung_standby_fails_after_so_many_times_and_a_full_one_never(void)
 {
-	struct facts facts = silent(SESSION_NO_ANSWER);
+	struct agent_facts facts = silent(SESSION_NO_ANSWER);
 
 	facts.stuck = true;
 	facts.memory.last_role = ROLE_STANDBY;
@@ -184,7 +184,7 @@ a_hung_standby_fails_after_so_many_times_and_a_full_one_never(void)
 static void
 a_role_that_nobody_gave_is_a_failure(void)
 {
-	struct facts facts = running(ROLE_NORMAL);
+	struct agent_facts facts = running(ROLE_NORMAL);
 
 	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 	facts.server.role = ROLE_PENDING;
@@ -194,7 +194,7 @@ a_role_that_nobody_gave_is_a_failure(void)
 static void
 a_rebuild_is_healthy_and_waiting_for_one_degraded(void)
 {
-	struct facts facts = { .presence = PROCESS_ABSENT,
+	struct agent_facts facts = { .presence = PROCESS_ABSENT,
 		.build = BUILD_RUNNING };
 
 	CHECK_EQ(status(&facts), OCF_SUCCESS);
@@ -209,7 +209,7 @@ a_rebuild_is_healthy_and_waiting_for_one_degraded(void)
 static void
 a_death_that_was_told_is_not_told_again(void)
 {
-	struct facts facts = { .presence = PROCESS_ABSENT,
+	struct agent_facts facts = { .presence = PROCESS_ABSENT,
 		.is_registered = true,
 		.around = { .death_is_reported = true } };
 
@@ -224,7 +224,7 @@ a_death_that_was_told_is_not_told_again(void)
 static void
 what_the_keeper_complains_of_degrades_what_runs_well(void)
 {
-	struct facts facts = running(ROLE_PRIMARY);
+	struct agent_facts facts = running(ROLE_PRIMARY);
 
 	why_set(&facts.keeper_problem, "commits wait: nobody streams");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
@@ -239,12 +239,12 @@ what_the_keeper_complains_of_degrades_what_runs_well(void)
 static void
 what_the_keeper_complains_of_hides_nothing_worse(void)
 {
-	struct facts facts = running(ROLE_NORMAL);
+	struct agent_facts facts = running(ROLE_NORMAL);
 
 	why_set(&facts.keeper_problem, "no keeper runs");
 	CHECK_EQ(status(&facts), OCF_ERR_GENERIC);
 	CHECK_HAS(why.text, "Normal");
-	facts = (struct facts){ .presence = PROCESS_ABSENT };
+	facts = (struct agent_facts){ .presence = PROCESS_ABSENT };
 	why_set(&facts.keeper_problem, "no keeper runs");
 	CHECK_EQ(status(&facts), OCF_NOT_RUNNING);
 	facts = running(ROLE_STANDBY);
@@ -257,7 +257,7 @@ what_the_keeper_complains_of_hides_nothing_worse(void)
 static void
 a_death_without_a_keeper_was_told_to_nobody(void)
 {
-	struct facts facts = { .presence = PROCESS_ABSENT,
+	struct agent_facts facts = { .presence = PROCESS_ABSENT,
 		.around = { .death_is_reported = true } };
 
 	facts.memory.last_role = ROLE_PRIMARY;
@@ -268,7 +268,7 @@ a_death_without_a_keeper_was_told_to_nobody(void)
 static void
 a_standby_that_is_to_be_a_cascade_is_started_again_at_the_second_look(void)
 {
-	struct facts facts = running(ROLE_STANDBY);
+	struct agent_facts facts = running(ROLE_STANDBY);
 
 	facts.wanted = ROLE_STANDBY;
 	CHECK(!decide_monitor_has_wrong_role(&facts));
@@ -293,7 +293,7 @@ a_standby_that_is_to_be_a_cascade_is_started_again_at_the_second_look(void)
 static void
 what_could_not_be_started_again_runs_and_says_so(void)
 {
-	struct facts facts = running(ROLE_PRIMARY);
+	struct agent_facts facts = running(ROLE_PRIMARY);
 
 	why_set(&facts.flaw, "chmod 0700 it");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
@@ -345,7 +345,8 @@ another_reason_is_told_after_one_monitor_that_finds_it_well(void)
 static void
 what_a_demotion_has_begun_to_start_is_a_standby(void)
 {
-	struct facts facts = { .presence = PROCESS_ABSENT, .starts = true };
+	struct agent_facts facts = { .presence = PROCESS_ABSENT,
+		.starts = true };
 
 	CHECK_EQ(status(&facts), OCF_SUCCESS);
 	facts.presence = PROCESS_STRAY;
@@ -369,7 +370,7 @@ only_a_verdict_shortens_a_shutdown(void)
 static void
 a_deferred_start_never_fails_by_waiting(void)
 {
-	struct facts facts = { .presence = PROCESS_DYING };
+	struct agent_facts facts = { .presence = PROCESS_DYING };
 
 	CHECK(status(&facts) == OCF_NOT_RUNNING);
 	facts.memory.start_deferred = true;

@@ -7,7 +7,7 @@
 #include "tests/unit/scratch.h"
 
 static struct opengauss_params params;
-static struct observer observer;
+static struct agent_observer observer;
 
 /* Of a resource that nothing is remembered of. */
 static bool

@@ -15,10 +15,10 @@
 
 static struct why why;
 
-static struct facts
+static struct agent_facts
 with(enum disk_trouble trouble)
 {
-	struct facts facts = { .presence = PROCESS_RUNNING };
+	struct agent_facts facts = { .presence = PROCESS_RUNNING };
 
 	facts.disk.trouble = trouble;
 	strcpy(facts.disk.mount, "/data");
@@ -28,7 +28,7 @@ with(enum disk_trouble trouble)
 static void
 a_disk_that_is_written_is_nothing_to_speak_of(void)
 {
-	struct facts facts = with(DISK_SOUND);
+	struct agent_facts facts = with(DISK_SOUND);
 
 	CHECK(!decide_sick(&facts, TRIES, &why) && IS_EQ(why.text[0], '\0'));
 }
@@ -36,7 +36,7 @@ a_disk_that_is_written_is_nothing_to_speak_of(void)
 static void
 what_is_full_read_only_or_fails_is_sick_and_is_named(void)
 {
-	struct facts facts = with(DISK_FULL);
+	struct agent_facts facts = with(DISK_FULL);
 
 	facts.disk.free_mb = 3;
 	CHECK(decide_sick(&facts, TRIES, &why));
@@ -53,7 +53,7 @@ what_is_full_read_only_or_fails_is_sick_and_is_named(void)
 static void
 a_primary_with_a_full_disk_is_sick_only_after_so_many_times(void)
 {
-	struct facts facts = with(DISK_FULL);
+	struct agent_facts facts = with(DISK_FULL);
 
 	facts.memory.last_role = ROLE_PRIMARY;
 	CHECK(!decide_sick(&facts, TRIES, &why));
@@ -69,7 +69,7 @@ a_primary_with_a_full_disk_is_sick_only_after_so_many_times(void)
 static void
 a_primary_stays_where_temporary_files_fill_the_disk(void)
 {
-	struct facts facts = with(DISK_FULL);
+	struct agent_facts facts = with(DISK_FULL);
 
 	facts.memory.last_role = ROLE_PRIMARY;
 	facts.memory.hangs = 100;
@@ -90,7 +90,7 @@ a_primary_stays_where_temporary_files_fill_the_disk(void)
 static void
 a_slow_disk_is_told_at_once_and_sick_only_after_so_many_times(void)
 {
-	struct facts facts = with(DISK_HANGS);
+	struct agent_facts facts = with(DISK_HANGS);
 
 	CHECK(!decide_sick(&facts, TRIES, &why));
 	CHECK_HAS(why.text, "(1 of 5 times in a row)");
@@ -109,7 +109,7 @@ a_slow_disk_is_told_at_once_and_sick_only_after_so_many_times(void)
 static void
 a_memory_error_is_sick_and_told(void)
 {
-	struct facts facts = with(DISK_SOUND);
+	struct agent_facts facts = with(DISK_SOUND);
 
 	strcpy(facts.memory_error, "UCE error at 7");
 	CHECK(decide_sick(&facts, TRIES, &why));

@@ -11,7 +11,7 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/rebuild.h"
+#include "agents/opengauss/repair_actions.h"
 #include "cli/check/check_region.h"
 #include "gauss/sessions/session_internal.h"
 #include "tests/unit/check.h"
@@ -22,7 +22,7 @@
 enum visit { NO_VISIT, NO_BYTE, BY_CALLER, BY_CHILD };
 
 static struct scratch scratch;
-static struct observer observer;
+static struct agent_observer observer;
 static unsigned port;
 static pid_t server;
 
@@ -114,12 +114,12 @@ soon(void)
 static void
 the_size_of_the_primary_is_queried_by_a_child(void)
 {
-	static struct facts facts;
+	static struct agent_facts facts;
 
 	begin();
-	rebuild_measure_space(&observer, soon(), &facts);
+	repair_measure_space(&observer, soon(), &facts);
 	CHECK_EQ(end(), BY_CHILD);
-	CHECK_EQ(facts.space.needed_mb, 0);
+	CHECK_EQ(facts.inspection.needed_mb, 0);
 }
 
 static void

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/rebuild.h"
+#include "agents/opengauss/repair_actions.h"
 
 #include <limits.h>
 #include <stdint.h>
@@ -10,13 +10,16 @@
 #include <sys/statvfs.h>
 #include <time.h>
 
-#include "agents/opengauss/decide_rebuild.h"
+#include "agents/opengauss/examination.h"
 #include "agents/opengauss/facts.h"
+#include "agents/opengauss/faults.h"
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/repair_rules.h"
 #include "agents/opengauss/saved_state.h"
+#include "fencing/fenced_marker.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
@@ -48,14 +51,6 @@ struct needs {
 	unsigned is_primary, mb;
 	char tablespaces[PATH_MAX];
 };
-
-/* Returns true if no build has copied data into the directory yet, so that the
- * disk's free space is all that a build can use. */
-static bool
-is_new_directory(const struct observer *observer)
-{
-	return !owner_file_exists(&observer->instance, "base");
-}
 
 static bool
 parse_size(void *context, const char *const columns[])
@@ -137,8 +132,8 @@ free_elsewhere_mb(const struct instance *instance, const char *tablespaces)
 }
 
 void
-rebuild_measure_space(const struct observer *observer, struct moment deadline,
-    struct facts *facts)
+repair_measure_space(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts)
 {
 	const struct instance *instance = &observer->instance;
 	struct peer_address peers[PEERS_MAX];
@@ -155,11 +150,13 @@ rebuild_measure_space(const struct observer *observer, struct moment deadline,
 		    moment_earlier(
 			deadline, moment_after(moment_now(), PEER_MS)),
 		    &needs, sizeof(needs));
-	facts->space.needed_mb = needs.mb;
-	snprintf(facts->space.tablespaces, sizeof(facts->space.tablespaces),
-	    "%.*s", PATH_MAX - 1, needs.tablespaces);
-	facts->space.free_mb = free_mb(&fs) + free_elsewhere_mb(instance,
-						  facts->space.tablespaces);
+	facts->inspection.needed_mb = needs.mb;
+	snprintf(facts->inspection.tablespaces,
+	    sizeof(facts->inspection.tablespaces), "%.*s", PATH_MAX - 1,
+	    needs.tablespaces);
+	facts->inspection.free_mb =
+	    free_mb(&fs) +
+	    free_elsewhere_mb(instance, facts->inspection.tablespaces);
 }
 
 struct search {
@@ -190,11 +187,12 @@ check_volume(const struct volume *volume, void *search)
 /* Returns false and sets *why if a build would copy WAL or a tablespace to a
  * place whose disk is not mounted. */
 static bool
-are_volumes_mounted(
-    const struct observer *observer, const struct facts *facts, struct why *why)
+are_volumes_mounted(const struct agent_observer *observer,
+    const struct agent_facts *facts, struct why *why)
 {
 	struct search search = { observer->instance.datadir, why, false };
-	char list[PATH_MAX], *rest = strcpy(list, facts->space.tablespaces);
+	char list[PATH_MAX],
+	    *rest = strcpy(list, facts->inspection.tablespaces);
 	struct owner_euid credentials;
 	const char *path;
 
@@ -210,32 +208,32 @@ are_volumes_mounted(
 /* Renames what this node has in those tablespaces, because the build would
  * delete it. Returns false and sets *why if that is impossible. */
 static bool
-clear_tablespaces(
-    const struct observer *observer, const struct facts *facts, struct why *why)
+clear_tablespaces(const struct agent_observer *observer,
+    const struct agent_facts *facts, struct why *why)
 {
 	static struct last_run parts;
 
-	strcpy(parts.tablespaces, facts->space.tablespaces);
+	strcpy(parts.tablespaces, facts->inspection.tablespaces);
 	return no_data_keep_parts(
 	    observer->resource, &observer->instance, &parts, why);
 }
 
 static bool
-has_space_for_copy(
-    const struct observer *observer, struct moment deadline, struct why *why)
+has_space_for_copy(const struct agent_observer *observer,
+    struct moment deadline, struct why *why)
 {
-	struct facts facts = { 0 };
+	struct agent_facts facts = { 0 };
 
-	rebuild_measure_space(observer, deadline, &facts);
-	if (decide_rebuild_fits_beside(&facts))
+	repair_measure_space(observer, deadline, &facts);
+	if (decide_repair_fits_beside(&facts))
 		return true;
 	return why_fail(why, "%u MB are free, the primary has %u MB",
-	    facts.space.free_mb, facts.space.needed_mb);
+	    facts.inspection.free_mb, facts.inspection.needed_mb);
 }
 
 /* Sets the node attribute from which "gaussha restore" reports. */
 static void
-publish_kept_copy(const struct observer *observer, const char *prefix,
+publish_kept_copy(const struct agent_observer *observer, const char *prefix,
     const char *path, struct moment deadline)
 {
 	char name[ATTRIBUTE_MAX], value[KEPT_DIRECTORY_MAX + 8];
@@ -249,7 +247,7 @@ publish_kept_copy(const struct observer *observer, const char *prefix,
 
 /* Returns true if the data directory can be renamed and a new one made. */
 static bool
-can_keep(const struct observer *observer, struct moment deadline,
+can_keep(const struct agent_observer *observer, struct moment deadline,
     struct last_run *ret_last, struct why *why)
 {
 	why_set(why, "no copy of this node's settings is stored");
@@ -270,7 +268,7 @@ isolate_copies(const struct instance *instance)
 
 /* Call this after the rename to path. */
 static bool
-renew_directory(const struct observer *observer, const char *path,
+renew_directory(const struct agent_observer *observer, const char *path,
     struct last_run *last, struct moment deadline, struct why *why)
 {
 	log_warning("The data is kept in %s", path);
@@ -288,8 +286,8 @@ renew_directory(const struct observer *observer, const char *path,
  * data directory and creates a new one. Returns false and sets *why if either
  * is impossible. */
 static bool
-keep_superseded_data(
-    const struct observer *observer, struct moment deadline, struct why *why)
+keep_superseded_data(const struct agent_observer *observer,
+    struct moment deadline, struct why *why)
 {
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
@@ -315,7 +313,7 @@ keep_superseded_data(
 /* The same for any other data; stops the server first. */
 static bool
 stop_and_keep_data(
-    struct observer *observer, struct moment deadline, struct why *why)
+    struct agent_observer *observer, struct moment deadline, struct why *why)
 {
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
@@ -335,7 +333,7 @@ stop_and_keep_data(
 }
 
 bool
-rebuild_isolate_copies(const struct instance *instance)
+repair_isolate_copies(const struct instance *instance)
 {
 	struct why why;
 
@@ -455,8 +453,8 @@ set_node_name(const struct instance *instance, const char *name,
 /* source: "remotehost=... remoteport=...", or "" for the primary. Call this
  * after a copy of the data was kept, which needs its own name. */
 static enum region_name
-copy_source_name(
-    const struct observer *observer, const char *source, struct moment deadline)
+copy_source_name(const struct agent_observer *observer, const char *source,
+    struct moment deadline)
 {
 	const struct instance *instance = &observer->instance;
 	int64_t left_ms = moment_left_ms(deadline, moment_now());
@@ -480,6 +478,9 @@ copy_source_name(
 }
 
 #define SAVED_STATE_MS 1000
+/* The time for an inspection, and for stopping a server whose data is given up.
+ */
+#define BRIEF_MS 10000
 
 /* For a standby that cannot follow: gs_ctl does an incremental build if
  * possible, otherwise a full one. */
@@ -489,33 +490,14 @@ copy_source_name(
 #define BUILD_FULL         "full"
 #define BUILD_FROM_STANDBY "standby_full"
 
-static void
-remember_build(const struct observer *observer, const struct facts *facts,
-    bool rebuilding, unsigned builds, const struct gs_ctl_child *child)
-{
-	struct saved_state_file file;
-
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
-	file.memory.rebuilding = rebuilding;
-	file.memory.builds = builds;
-	if (child == NULL)
-		file.memory.built_data = observe_data_id(observer);
-	file.memory.built_term = (unsigned)facts->around.primary_term;
-	file.memory.built_s = (unsigned)(moment_now().ms / 1000);
-	if (child != NULL)
-		saved_state_keep_helper(&file, child->pid);
-	saved_state_close(&file);
-}
-
 /* Logs which WAL the rebuild destroys, so that an administrator can search a
  * backup for it. */
 static void
-log_lost_wal(const struct facts *facts)
+log_lost_wal(const struct agent_facts *facts)
 {
 	char from[LSN_TEXT_MAX], to[LSN_TEXT_MAX];
 
-	switch (decide_rebuild_loss(facts)) {
+	switch (decide_origin_loss(facts)) {
 	case REBUILD_LOSES_NOTHING:
 		break;
 	case REBUILD_LOSES_RANGE:
@@ -537,14 +519,11 @@ log_lost_wal(const struct facts *facts)
 /* Chooses the kind of build and its source. Returns false if an administrator
  * requested the rebuild and the keeper does not confirm it. */
 static bool
-choose_mode(const struct observer *observer, const struct facts *facts,
-    struct moment deadline, const char **ret_mode, struct why *ret_source)
+choose_build_mode(const struct agent_observer *observer,
+    const struct agent_facts *facts, struct moment deadline,
+    const char **ret_mode, struct why *ret_source)
 {
-	/* An incremental build needs existing data, and would keep its term. */
-	*ret_mode = facts->around.is_foreign || facts->superseded ||
-			    is_new_directory(observer)
-			? BUILD_FULL
-			: BUILD_NEEDED;
+	*ret_mode = decide_repair_copies_all(facts) ? BUILD_FULL : BUILD_NEEDED;
 	why_set(ret_source, "%s", "");
 	if (facts->around.task == REQUEST_TASK_REBUILD) {
 		if (!keeper_claim_task(observer, deadline, ret_source))
@@ -561,8 +540,9 @@ choose_mode(const struct observer *observer, const struct facts *facts,
 /* Returns false if the build must wait. An administrator's request would be
  * lost by waiting, and gaussha check reports a wrong name. */
 static bool
-adopt_source_name(const struct observer *observer, const struct facts *facts,
-    const char *source, struct moment deadline, const char **mode)
+adopt_source_name(const struct agent_observer *observer,
+    const struct agent_facts *facts, const char *source, struct moment deadline,
+    const char **mode)
 {
 	enum region_name name = copy_source_name(observer, source, deadline);
 
@@ -572,46 +552,77 @@ adopt_source_name(const struct observer *observer, const struct facts *facts,
 	       facts->around.task == REQUEST_TASK_REBUILD;
 }
 
+/* One write marks the helper as a build; otherwise it would pass for a start.
+ */
 static void
-start_rebuild(struct observer *observer, struct facts *facts,
-    struct moment deadline, struct why *why)
+remember_builder(const struct agent_observer *observer, pid_t builder)
 {
+	struct saved_state_file file;
+
+	(void)saved_state_open(observer->resource,
+	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	file.memory.rebuilding = true;
+	saved_state_keep_helper(&file, builder);
+	saved_state_close(&file);
+}
+
+static bool
+begin_data_copy(struct agent_observer *observer,
+    const struct agent_facts *facts, struct moment deadline, struct why *why)
+{
+	unsigned tries = decide_repair_tries(facts);
 	struct gs_ctl_child child;
 	struct why source;
 	const char *mode;
 
-	if (!choose_mode(observer, facts, deadline, &mode, &source) ||
-	    !adopt_source_name(observer, facts, source.text, deadline, &mode) ||
-	    !outside_links_park(&observer->instance, why))
-		return;
+	/* After a failed build the tablespaces have only its remains. */
+	if (!are_volumes_mounted(observer, facts, why) ||
+	    (facts->inspection.is_empty && tries == 0 &&
+		!clear_tablespaces(observer, facts, why)))
+		return false;
+	if (!choose_build_mode(observer, facts, deadline, &mode, &source) ||
+	    !adopt_source_name(observer, facts, source.text, deadline, &mode))
+		return why_fail(
+		    why, "its source is not known, or does not answer");
+	if (!outside_links_park(&observer->instance, why))
+		return false;
 	log_lost_wal(facts);
-	observe_close(observer);
-	/* gs_ctl stops the server first. */
 	keeper_stand_down(observer, deadline);
-	remember_build(observer, facts, true, facts->memory.builds + 1, NULL);
 	(void)lone_run_check(&observer->instance, observer->resource, NULL);
-	if (!gs_ctl_begin_build(
-		&observer->instance, mode, source.text, &child, why)) {
-		remember_build(observer, facts,
-		    facts->presence == PROCESS_ABSENT, facts->memory.builds + 1,
-		    NULL);
-		return;
-	}
-	remember_build(observer, facts, true, facts->memory.builds + 1, &child);
-	facts->build = BUILD_RUNNING;
-	facts->memory.rebuilding = true;
-	if (facts->memory.builds < REBUILDS_MAX)
-		log_info("The standby is rebuilt from the primary, try %u of "
-			 "%u",
-		    facts->memory.builds + 1, REBUILDS_MAX);
+	if (!halt(observer, HALT_ENDED, moment_after(moment_now(), BRIEF_MS),
+		why) ||
+	    !gs_ctl_begin_build(
+		&observer->instance, mode, source.text, &child, why))
+		return false;
+	remember_builder(observer, child.pid);
+	if (tries < REBUILDS_MAX)
+		log_info(
+		    "The standby is rebuilt from the primary, try %u of %u",
+		    tries + 1, REBUILDS_MAX);
 	else
-		log_info("The standby is rebuilt from the primary again, after "
-			 "%u failed tries",
-		    facts->memory.builds);
+		log_info(
+		    "The standby is rebuilt from the primary again, after %u failed tries",
+		    tries);
+	return true;
+}
+
+/* A server that runs now was started by hand, and is judged anew. */
+static void
+end_data_copy(struct agent_observer *observer, const struct agent_facts *facts,
+    struct moment deadline)
+{
+	struct why why;
+
+	gs_ctl_last_build_message(&observer->instance, &why);
+	if (why.text[0] != '\0')
+		log_warning("The last message of gs_ctl build: %s", why.text);
+	if ((facts->copy.is_own || facts->presence != PROCESS_RUNNING) &&
+	    !halt(observer, HALT_ENDED, deadline, &why))
+		log_warning("%s", why.text);
 }
 
 void
-rebuild_finish(const struct observer *observer)
+repair_finish_directory(const struct agent_observer *observer)
 {
 	struct why why;
 
@@ -622,83 +633,21 @@ rebuild_finish(const struct observer *observer)
 		log_warning("%s", why.text);
 }
 
+/* Renames the data and creates a new directory. */
 static bool
-is_in_service(const struct facts *facts)
-{
-	return decide_rebuild_follows(facts) ||
-	       (facts->answers && facts->server.role == ROLE_PRIMARY);
-}
-
-/* Renames the data and creates a new directory, or sets is_immovable. */
-static void
-make_kept_copy(struct observer *observer, struct facts *facts,
+make_kept_copy(struct agent_observer *observer, const struct agent_facts *facts,
     struct moment deadline, struct why *why)
 {
-	enum content content = decide_rebuild_content(facts);
-
 	if (facts->memory.held == 0)
 		log_warning("The data is not overwritten: it %s",
-		    decide_overwrite_text(content));
-	facts->is_immovable =
-	    !(facts->superseded ? keep_superseded_data(observer, deadline, why)
-				: stop_and_keep_data(observer, deadline, why));
-	if (facts->is_immovable)
-		return;
-	remember_build(
-	    observer, facts, true, decide_rebuild_tries(facts), NULL);
-	facts->presence = PROCESS_ABSENT;
-	facts->memory.rebuilding = facts->half_built = true;
-	facts->answers = facts->around.is_foreign = facts->superseded = false;
-	facts->has_guest = false;
-}
-
-/* Stores why the rebuild waits for an administrator, and has the keeper show
- * it. */
-static void
-hold_for_administrator(const struct observer *observer, struct facts *facts,
-    enum rebuild verdict, struct moment deadline)
-{
-	enum content content = decide_rebuild_content(facts);
-	struct saved_state_file file;
-
-	if (verdict != REBUILD_KEPT && verdict != REBUILD_NO_COPY)
-		content = CONTENT_UNSEEN;
-	else if (decide_overwrite_is_proof(content))
-		content = CONTENT_UNPROVEN;
-	/* Another obstacle in between, or a lost connection, does not end the
-	 * wait. */
-	if (content == facts->memory.held ||
-	    (content == CONTENT_UNSEEN && facts->build != BUILD_RUNNING &&
-		!is_in_service(facts)))
-		return;
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
-	file.memory.held = facts->memory.held = content;
-	saved_state_close(&file);
-	keeper_register(observer, KEEPER_USUAL, deadline, facts);
-}
-
-/* An administrator may also have started the server after a failed build. */
-static void
-update_lone_run_note(const struct observer *observer, struct facts *facts)
-{
-	const struct instance *instance = &observer->instance;
-
-	if (facts->presence == PROCESS_ABSENT && facts->memory.rebuilding &&
-	    facts->build != BUILD_RUNNING && facts->build != BUILD_DONE)
-		facts->ran_alone =
-		    !lone_run_check(instance, observer->resource, NULL) ||
-		    lone_run_is_noted(instance);
-	if (!facts->ran_alone && facts->is_registered &&
-	    facts->around.is_astray)
-		(void)lone_run_write_note(instance, NULL);
-	else if ((facts->ran_alone || facts->was_async) &&
-		 decide_rebuild_is_replicated(facts))
-		lone_run_forget(instance);
+		    decide_overwrite_text(decide_origin_content(facts)));
+	return facts->origin.superseded
+		   ? keep_superseded_data(observer, deadline, why)
+		   : stop_and_keep_data(observer, deadline, why);
 }
 
 static bool
-has_guest(const struct instance *instance, struct moment deadline)
+has_guest_data(const struct instance *instance, struct moment deadline)
 {
 	char node[NODE_NAME_MAX];
 
@@ -707,41 +656,71 @@ has_guest(const struct instance *instance, struct moment deadline)
 		   incarnation_has_returned(instance, node));
 }
 
-enum rebuild
-rebuild(struct observer *observer, struct facts *facts, struct moment deadline,
-    struct why *why)
+static void
+inspect_for_copy(struct agent_observer *observer, struct agent_facts *facts)
 {
-	enum rebuild_policy policy = decide_rebuild_policy(observer->params);
-	enum rebuild verdict;
+	struct moment deadline = moment_after(moment_now(), BRIEF_MS);
+	struct repair_inspection *inspection = &facts->inspection;
 
-	update_lone_run_note(observer, facts);
-	verdict = decide_rebuild(facts, policy);
-	if (verdict == REBUILD_BEGIN) {
-		facts->has_guest = has_guest(&observer->instance, deadline);
-		verdict = decide_rebuild(facts, policy);
+	faults_probe_disk(observer, deadline, &facts->disk);
+	if (facts->flaw.text[0] == '\0')
+		examination_run(observer, deadline, facts);
+	inspection->has_guest = has_guest_data(&observer->instance, deadline);
+	inspection->is_empty = !owner_file_exists(&observer->instance, "base");
+	if (inspection->is_empty)
+		repair_measure_space(observer, deadline, facts);
+	inspection->is_done = true;
+}
+
+/* A failure leaves the server down, which the next observation shows. */
+static void
+start_repaired_server(struct agent_observer *observer,
+    const struct agent_facts *facts, struct moment deadline)
+{
+	struct saved_state_file file;
+	struct why why;
+
+	repair_finish_directory(observer);
+	if (!fenced_marker_forbids(&why) &&
+	    launch_restart(observer,
+		facts->memory.start_deferred ? LAUNCH_HANDED : LAUNCH_UP,
+		deadline, &why))
+		return;
+	log_warning("%s", why.text);
+	(void)saved_state_open(observer->resource,
+	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	file.memory.start_deferred = false;
+	saved_state_close(&file);
+}
+
+bool
+repair_act(enum repair_action action, struct agent_observer *observer,
+    struct agent_facts *facts, struct moment deadline)
+{
+	struct repair_inspection *inspection = &facts->inspection;
+
+	switch (action) {
+	case REPAIR_DO_NOTHING:
+		break;
+	case REPAIR_DO_INSPECT:
+		inspect_for_copy(observer, facts);
+		inspection->has_failed =
+		    fenced_marker_forbids(&inspection->error);
+		break;
+	case REPAIR_DO_KEEP:
+		inspection->is_immovable = !make_kept_copy(
+		    observer, facts, deadline, &inspection->error);
+		return !inspection->is_immovable;
+	case REPAIR_DO_COPY:
+		inspection->has_failed = !begin_data_copy(
+		    observer, facts, deadline, &inspection->error);
+		return !inspection->has_failed;
+	case REPAIR_DO_END_COPY:
+		end_data_copy(observer, facts, deadline);
+		break;
+	case REPAIR_DO_START:
+		start_repaired_server(observer, facts, deadline);
+		break;
 	}
-	if (verdict == REBUILD_KEEP_FIRST) {
-		make_kept_copy(observer, facts, deadline, why);
-		verdict = decide_rebuild(facts, policy);
-	}
-	if (verdict == REBUILD_BEGIN && is_new_directory(observer)) {
-		rebuild_measure_space(observer, deadline, facts);
-		verdict = decide_rebuild(facts, policy);
-	}
-	facts->memory.builds = decide_rebuild_tries(facts);
-	/* After a failed build the tablespaces have only its remains. */
-	if (verdict == REBUILD_BEGIN &&
-	    are_volumes_mounted(observer, facts, why) &&
-	    (!is_new_directory(observer) || facts->memory.builds > 0 ||
-		clear_tablespaces(observer, facts, why)))
-		start_rebuild(observer, facts, deadline, why);
-	if (verdict == REBUILD_DONE)
-		rebuild_finish(observer);
-	if (verdict == REBUILD_DONE &&
-	    launch(observer, LAUNCH_UP, deadline, why)) {
-		observe_database(observer, deadline, facts);
-		keeper_register(observer, KEEPER_USUAL, deadline, facts);
-	}
-	hold_for_administrator(observer, facts, verdict, deadline);
-	return verdict;
+	return true;
 }

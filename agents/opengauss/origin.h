@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * origin.h - where this node's data came from, and what a rebuild would destroy
+ * with it. All of it is pure.
+ */
+#ifndef AGENTS_OPENGAUSS_ORIGIN_H
+#define AGENTS_OPENGAUSS_ORIGIN_H
+
+#include <stdbool.h>
+
+#include "gauss/decide_overwrite.h"
+#include "lib/why.h"
+
+struct agent_facts;
+
+/* What the data directory shows; observe_origin() reads it. */
+struct data_origin {
+	/* Changes when other data is moved, copied or mounted there; never 0.
+	 */
+	unsigned data_id;
+	bool half_built; /* a build has begun to write, and did not finish */
+	/* No server runs, and the data is from before the last restore. */
+	bool superseded;
+	bool ran_alone; /* see lone_run_is_noted() */
+	bool was_async; /* see lone_run_was_async() */
+	/* Why the server has just failed to start with it, or "":
+	 * examination_find_damage(). */
+	struct why damage;
+};
+
+bool origin_forbids_start(const struct data_origin *origin);
+
+/* Returns the input of the gate, from the origin and from the keeper's verdict,
+ * which is that of decide_content(). */
+enum content decide_origin_content(const struct agent_facts *facts);
+
+/* Returns true if the server streams from its upstream, which proves that its
+ * WAL is a beginning of the upstream's. */
+bool decide_origin_follows(const struct agent_facts *facts);
+
+/* Returns true if another node has all that this data had when its server was
+ * started or promoted. */
+bool decide_origin_is_replicated(const struct agent_facts *facts);
+
+/* Returns true if the WAL has a term that this cluster never granted. */
+bool decide_origin_is_foreign(const struct agent_facts *facts);
+
+/* The WAL that a rebuild destroys although no other node may have it. */
+enum rebuild_loss {
+	REBUILD_LOSES_NOTHING,
+	/* from where the next primary took over to the end of its WAL */
+	REBUILD_LOSES_RANGE,
+	REBUILD_LOSES_UNKNOWN,
+};
+
+enum rebuild_loss decide_origin_loss(const struct agent_facts *facts);
+
+#endif

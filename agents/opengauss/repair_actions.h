@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * repair_actions.h - carries out the actions of repair_table.h.
+ */
+#ifndef AGENTS_OPENGAUSS_REPAIR_ACTIONS_H
+#define AGENTS_OPENGAUSS_REPAIR_ACTIONS_H
+
+#include <stdbool.h>
+
+#include "agents/opengauss/repair_table.h"
+#include "lib/moment.h"
+
+struct agent_facts;
+struct instance;
+struct agent_observer;
+struct why;
+
+/* Queries the primary for the size of its data and its tablespaces; 0 and none
+ * if it does not reply in time. */
+void repair_measure_space(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts);
+
+/* Call this before a start. Isolates the copies beside the data directory.
+ * Returns true if that directory was a copy itself, and its settings have
+ * changed. */
+bool repair_isolate_copies(const struct instance *instance);
+
+/* Returns false if the action has failed; facts->inspection then has the
+ * reason, for the next decision. */
+bool repair_act(enum repair_action action, struct agent_observer *observer,
+    struct agent_facts *facts, struct moment deadline);
+
+/* Call this before a start: restores this node's pg_hba.conf in a data
+ * directory that was newly created. */
+void repair_finish_directory(const struct agent_observer *observer);
+
+#endif

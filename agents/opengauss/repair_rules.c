@@ -1,0 +1,443 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/repair_rules.h"
+
+#include <string.h>
+
+#include "agents/opengauss/facts.h"
+#include "keeper/api/params.h"
+#include "lib/why.h"
+
+/* Space for the WAL of a new copy, which the primary's size does not include.
+ */
+#define WAL_SPACE_MB 512
+
+static bool
+is_up_and_unusable(const struct agent_facts *facts)
+{
+	return facts->presence == PROCESS_RUNNING && facts->answers &&
+	       (facts->server.role == ROLE_STANDBY ||
+		   facts->server.role == ROLE_CASCADE_STANDBY) &&
+	       (db_detail_needs_build(facts->server.detail) ||
+		   decide_origin_is_foreign(facts));
+}
+
+static bool
+is_server_down(const struct agent_facts *facts)
+{
+	return (facts->presence == PROCESS_ABSENT ||
+		   facts->presence == PROCESS_DYING) &&
+	       !facts->starts;
+}
+
+static bool
+is_down_and_unusable(const struct agent_facts *facts)
+{
+	return is_server_down(facts) &&
+	       (origin_forbids_start(&facts->origin) ||
+		   facts->memory.is_damaged ||
+		   (facts->memory.rebuilding && facts->memory.builds > 0));
+}
+
+bool
+decide_repair_is_ordered(const struct agent_facts *facts)
+{
+	enum role role =
+	    facts->answers ? facts->server.role : facts->memory.last_role;
+
+	return facts->is_registered &&
+	       facts->around.task == REQUEST_TASK_REBUILD &&
+	       role != ROLE_PRIMARY &&
+	       (facts->presence == PROCESS_RUNNING || is_server_down(facts));
+}
+
+static bool
+is_rebuild_needed(const struct agent_facts *facts)
+{
+	return is_up_and_unusable(facts) || is_down_and_unusable(facts) ||
+	       decide_repair_is_ordered(facts);
+}
+
+/* A restore counts as an order. */
+static enum rebuild_policy
+policy_in_force(const struct agent_facts *facts)
+{
+	return facts->origin.superseded || facts->memory.is_ordered ||
+		       decide_repair_is_ordered(facts)
+		   ? REBUILD_ALWAYS
+		   : facts->policy;
+}
+
+static bool
+has_primary_changed(const struct agent_facts *facts)
+{
+	return facts->is_registered && facts->memory.built_term != 0 &&
+	       facts->around.primary_term > facts->memory.built_term;
+}
+
+unsigned
+decide_repair_tries(const struct agent_facts *facts)
+{
+	return has_primary_changed(facts) ? 0 : facts->memory.builds;
+}
+
+static unsigned
+doubled_s(unsigned seconds, unsigned times)
+{
+	return seconds << (times < REBUILD_DOUBLES ? times : REBUILD_DOUBLES);
+}
+
+static bool
+is_too_soon_to_rebuild(const struct agent_facts *facts)
+{
+	unsigned tries = decide_repair_tries(facts);
+
+	if (tries == 0 || decide_repair_is_ordered(facts))
+		return false;
+	return facts->now_s <
+	       facts->memory.built_s +
+		   (tries < REBUILDS_MAX
+			   ? doubled_s(REBUILD_RETRY_S, tries - 1)
+			   : doubled_s(REBUILD_REST_S, tries - REBUILDS_MAX));
+}
+
+static enum repair_obstacle
+obstacle_on_node(const struct agent_facts *facts)
+{
+	if (policy_in_force(facts) == REBUILD_NEVER)
+		return OBSTACLE_FORBIDDEN;
+	/* A full disk does not prevent a build, which first empties the
+	 * directory. */
+	if (facts->disk.trouble != DISK_SOUND &&
+	    facts->disk.trouble != DISK_FULL)
+		return OBSTACLE_DISK;
+	if (facts->flaw.text[0] != '\0' && !facts->flaw_allows_build)
+		return OBSTACLE_FLAW;
+	if (is_too_soon_to_rebuild(facts))
+		return OBSTACLE_PAUSE;
+	return facts->presence == PROCESS_DYING ? OBSTACLE_DUMP : OBSTACLE_NONE;
+}
+
+/* gs_ctl copies from the first primary that it finds. If there are two, that
+ * may be the wrong one; a primary with an older term than this standby's is
+ * certainly wrong. */
+static enum repair_obstacle
+obstacle_in_cluster(const struct agent_facts *facts)
+{
+	const struct answer_surroundings *around = &facts->around;
+
+	if (!facts->is_registered)
+		return OBSTACLE_NO_KEEPER;
+	if (around->nprimaries > 1)
+		return OBSTACLE_TWO_PRIMARIES;
+	if (around->nprimaries == 0 || around->primary[0] == '\0' ||
+	    (facts->answers && !around->is_foreign &&
+		around->primary_term < facts->server.term))
+		return OBSTACLE_NO_PRIMARY;
+	return around->may_build ? OBSTACLE_NONE : OBSTACLE_COUNTED_ON;
+}
+
+/* Every build passes here. */
+static enum overwrite
+ask_overwrite_gate(const struct agent_facts *facts)
+{
+	return decide_overwrite(&(struct overwrite_facts){
+	    .content = decide_origin_content(facts),
+	    .can_keep = !facts->inspection.is_immovable,
+	    .is_ordered = decide_repair_is_ordered(facts),
+	});
+}
+
+static enum repair_obstacle
+obstacle_in_data(const struct agent_facts *facts)
+{
+	enum content content = decide_origin_content(facts);
+
+	if (ask_overwrite_gate(facts) == OVERWRITE_REFUSED)
+		return content == CONTENT_UNSEEN ? OBSTACLE_UNEXAMINED
+						 : OBSTACLE_NEEDS_ORDER;
+	/* The keeper publishes such a loss only if the server runs. */
+	if (facts->memory.is_damaged && content == CONTENT_ACKNOWLEDGED &&
+	    !decide_repair_is_ordered(facts))
+		return OBSTACLE_NEEDS_ORDER;
+	return facts->inspection.needed_mb > facts->inspection.free_mb
+		   ? OBSTACLE_SPACE
+		   : OBSTACLE_NONE;
+}
+
+/* rebuild=keep also keeps commits that were never acknowledged. A restore and a
+ * change of regions are orders to keep a copy and continue. */
+static bool
+is_kept_in_place(const struct agent_facts *facts)
+{
+	enum content content = decide_origin_content(facts);
+
+	if (policy_in_force(facts) != REBUILD_UNLESS_LOST ||
+	    facts->around.keeps_copy || content == CONTENT_NONE ||
+	    content == CONTENT_UNSEEN)
+		return false;
+	return !decide_overwrite_is_proof(content) ||
+	       decide_origin_loss(facts) != REBUILD_LOSES_NOTHING;
+}
+
+enum repair_obstacle
+decide_repair_obstacle(const struct agent_facts *facts)
+{
+	enum repair_obstacle obstacle = obstacle_on_node(facts);
+
+	if (obstacle == OBSTACLE_NONE)
+		obstacle = obstacle_in_cluster(facts);
+	/* Only an administrator ends this wait, so say so even while the record
+	 * forbids the rebuild. */
+	if ((obstacle == OBSTACLE_NONE ||
+		(obstacle == OBSTACLE_COUNTED_ON &&
+		    !decide_origin_is_foreign(facts))) &&
+	    is_kept_in_place(facts))
+		return OBSTACLE_POLICY_KEEPS;
+	return obstacle == OBSTACLE_NONE ? obstacle_in_data(facts) : obstacle;
+}
+
+static bool
+has_step_lasted(const struct agent_facts *facts, unsigned seconds)
+{
+	return facts->now_s >= facts->memory.repair_s + seconds;
+}
+
+/* An administrator may have put other data in the place of a failed build. That
+ * is started too, and then judged anew. */
+static bool
+is_data_startable(const struct agent_facts *facts)
+{
+	if (!is_server_down(facts) || !facts->memory.rebuilding ||
+	    origin_forbids_start(&facts->origin))
+		return false;
+	return facts->origin.data_id != facts->memory.built_data ||
+	       !is_rebuild_needed(facts) ||
+	       (obstacle_in_cluster(facts) == OBSTACLE_NO_PRIMARY &&
+		   has_step_lasted(facts, REBUILD_NO_SOURCE_S));
+}
+
+static bool
+is_rebuild_permitted(const struct agent_facts *facts)
+{
+	return is_rebuild_needed(facts) && facts->build != BUILD_RUNNING &&
+	       !is_data_startable(facts) &&
+	       decide_repair_obstacle(facts) == OBSTACLE_NONE;
+}
+
+/* Otherwise the start fails, so that no promotion waits for this node. */
+static bool
+is_damage_repairable(const struct agent_facts *facts)
+{
+	return facts->origin.damage.text[0] != '\0' && is_server_down(facts) &&
+	       facts->policy != REBUILD_NEVER && facts->is_registered &&
+	       facts->around.primary[0] != '\0';
+}
+
+static bool
+is_copy_complete(const struct agent_facts *facts)
+{
+	return facts->build == BUILD_DONE &&
+	       facts->presence != PROCESS_RUNNING &&
+	       !origin_forbids_start(&facts->origin);
+}
+
+/* A missing primary alone ends no copy: its keeper may only be restarting. */
+static bool
+has_copy_stalled(const struct agent_facts *facts)
+{
+	bool is_patient = facts->memory.builds > 0 &&
+			  obstacle_in_cluster(facts) != OBSTACLE_NO_PRIMARY;
+
+	return facts->copy.is_own &&
+	       has_step_lasted(
+		   facts, doubled_s(REBUILD_STALL_S,
+			      is_patient ? facts->memory.builds - 1 : 0));
+}
+
+bool
+decide_repair_event(enum repair_event event, const struct agent_facts *facts)
+{
+	const struct memory *memory = &facts->memory;
+
+	switch (event) {
+	case REPAIR_ON_NEED:
+		return is_rebuild_needed(facts) &&
+		       facts->build != BUILD_RUNNING;
+	case REPAIR_ON_NO_NEED:
+		return !is_rebuild_needed(facts) && !memory->rebuilding;
+	case REPAIR_ON_DAMAGE:
+		return is_damage_repairable(facts);
+	case REPAIR_ON_SERVICE:
+		return decide_origin_follows(facts) ||
+		       (facts->answers && facts->server.role == ROLE_PRIMARY);
+	case REPAIR_ON_EXIT:
+		return memory->start_deferred &&
+		       (facts->presence == PROCESS_ABSENT ||
+			   facts->presence == PROCESS_STRAY);
+	case REPAIR_ON_FAILED_START:
+		return is_server_down(facts) && !memory->start_deferred;
+	case REPAIR_ON_STARTABLE:
+		return is_data_startable(facts);
+	case REPAIR_ON_MANUAL_COPY:
+		return facts->build == BUILD_RUNNING && memory->rebuilding;
+	case REPAIR_ON_PERMIT:
+		return is_rebuild_permitted(facts);
+	case REPAIR_ON_NO_PERMIT:
+		return !is_rebuild_permitted(facts) ||
+		       !facts->inspection.is_done;
+	case REPAIR_ON_HOLD:
+		return is_rebuild_needed(facts) &&
+		       decide_repair_obstacle(facts) >= OBSTACLE_POLICY_KEEPS;
+	case REPAIR_ON_FAILED_CHECK:
+		return facts->inspection.has_failed ||
+		       decide_repair_obstacle(facts) == OBSTACLE_SPACE;
+	case REPAIR_ON_GATE_KEEP:
+		return ask_overwrite_gate(facts) == OVERWRITE_KEEP;
+	case REPAIR_ON_GATE_OPEN:
+		return ask_overwrite_gate(facts) == OVERWRITE_ALLOWED;
+	case REPAIR_ON_PAUSE_OVER:
+		return has_step_lasted(facts,
+		    decide_repair_is_ordered(facts) ? 1 : REBUILD_RECHECK_S);
+	case REPAIR_ON_COPY_DONE:
+		return is_copy_complete(facts);
+	case REPAIR_ON_COPY_FAILED:
+		return facts->build != BUILD_RUNNING;
+	case REPAIR_ON_NEW_PRIMARY:
+		return facts->copy.is_own && has_primary_changed(facts);
+	case REPAIR_ON_STALL:
+		return has_copy_stalled(facts);
+	}
+	return false;
+}
+
+bool
+decide_repair_is_wanted(const struct agent_facts *facts)
+{
+	return facts->build != BUILD_RUNNING &&
+	       !(facts->memory.repair == REPAIR_COPYING &&
+		   is_copy_complete(facts)) &&
+	       (is_up_and_unusable(facts) || is_down_and_unusable(facts)) &&
+	       policy_in_force(facts) == REBUILD_ALWAYS &&
+	       obstacle_on_node(facts) == OBSTACLE_NONE;
+}
+
+/* An incremental build needs existing data, and would keep its term and its
+ * damage. */
+bool
+decide_repair_copies_all(const struct agent_facts *facts)
+{
+	return facts->inspection.is_empty || facts->around.is_foreign ||
+	       facts->origin.superseded || facts->memory.is_damaged ||
+	       facts->memory.is_ordered || decide_repair_is_ordered(facts);
+}
+
+bool
+decide_repair_may_precede_start(const struct agent_facts *facts)
+{
+	return facts->policy == REBUILD_ALWAYS &&
+	       facts->presence == PROCESS_ABSENT && !facts->origin.half_built &&
+	       facts->build != BUILD_RUNNING &&
+	       obstacle_in_cluster(facts) == OBSTACLE_NONE;
+}
+
+bool
+decide_repair_fits_beside(const struct agent_facts *facts)
+{
+	uint64_t needed_mb = facts->inspection.needed_mb;
+
+	return facts->inspection.free_mb >=
+	       needed_mb + needed_mb / 4 + WAL_SPACE_MB;
+}
+
+static const char *const obstacle_texts[] = {
+	[OBSTACLE_NONE] =
+	    "the standby must be rebuilt, but the copy cannot begin",
+	[OBSTACLE_FORBIDDEN] =
+	    "the standby must be rebuilt by hand, with gs_ctl build as the owner of its data, since rebuild=never or mode=lite",
+	[OBSTACLE_DISK] =
+	    "the standby must be rebuilt and waits until its disk can be written",
+	[OBSTACLE_PAUSE] =
+	    "rebuilding the standby failed several times: look at its log",
+	[OBSTACLE_FLAW] =
+	    "the standby must be rebuilt, but its next start would fail",
+	[OBSTACLE_DUMP] =
+	    "the standby must be rebuilt, and waits until its dead server has exited",
+	[OBSTACLE_NO_KEEPER] =
+	    "the standby must be rebuilt, but no keeper says from which node",
+	[OBSTACLE_NO_PRIMARY] =
+	    "the standby must be rebuilt, and waits for a primary",
+	[OBSTACLE_TWO_PRIMARIES] =
+	    "the standby must be rebuilt, but there are two primaries",
+	[OBSTACLE_COUNTED_ON] =
+	    "the standby must be rebuilt, but that is not allowed yet",
+	[OBSTACLE_UNEXAMINED] =
+	    "the standby must be rebuilt, but the keeper has not examined its data yet",
+	[OBSTACLE_SPACE] =
+	    "the standby must be rebuilt, but its disk is too small",
+	[OBSTACLE_POLICY_KEEPS] =
+	    "the standby must be rebuilt, but may have commits that no other node has, and rebuild=keep",
+	[OBSTACLE_NEEDS_ORDER] =
+	    "the standby is not rebuilt until you run gaussha rebuild",
+};
+
+static void
+describe_obstacle(const struct agent_facts *facts,
+    enum repair_obstacle obstacle, struct why *ret_why)
+{
+	const char *text = obstacle_texts[obstacle];
+	char from[LSN_TEXT_MAX], to[LSN_TEXT_MAX];
+
+	if (obstacle == OBSTACLE_NO_KEEPER)
+		why_set(ret_why, "%s: %s", text, facts->keeper_problem.text);
+	else if (obstacle == OBSTACLE_FLAW)
+		why_set(ret_why, "%s: %s", text, facts->flaw.text);
+	else if (obstacle == OBSTACLE_COUNTED_ON)
+		why_set(ret_why, "%s: %s", text, facts->around.build_veto.text);
+	else if (obstacle == OBSTACLE_POLICY_KEEPS &&
+		 decide_origin_loss(facts) == REBUILD_LOSES_RANGE)
+		why_set(ret_why, "%s: its log from %s to %s", text,
+		    lsn_text((struct lsn){ facts->around.fork_lsn }, from),
+		    lsn_text(facts->server.lsn, to));
+	else if (obstacle == OBSTACLE_NEEDS_ORDER)
+		why_set(ret_why, "%s: its data %s%s", text,
+		    facts->memory.is_damaged ? "is damaged, and " : "",
+		    decide_overwrite_text(decide_origin_content(facts)));
+	else if (obstacle == OBSTACLE_SPACE)
+		why_set(ret_why, "%s: %u MB are free, the primary has %u MB",
+		    text, facts->inspection.free_mb,
+		    facts->inspection.needed_mb);
+	else
+		why_set(ret_why, "%s", text);
+}
+
+void
+decide_repair_why(const struct agent_facts *facts, struct why *ret_why)
+{
+	enum repair_obstacle obstacle = decide_repair_obstacle(facts);
+
+	/* A monitor has no inspection, so it repeats the result of the last
+	 * one. */
+	if ((obstacle == OBSTACLE_NONE && !facts->inspection.has_failed) ||
+	    (obstacle == OBSTACLE_PAUSE &&
+		facts->memory.builds < REBUILDS_MAX)) {
+		why_set(ret_why, "%s", facts->memory.repair_error);
+		return;
+	}
+	describe_obstacle(facts, obstacle, ret_why);
+	if (facts->inspection.error.text[0] != '\0')
+		why_set(ret_why, "%s: %s", ret_why->text,
+		    facts->inspection.error.text);
+}
+
+enum rebuild_policy
+decide_repair_policy(const struct opengauss_params *params)
+{
+	const char *value = params->rebuild;
+
+	/* A build overwrites settings with the primary's, which mode=lite
+	 * forbids. */
+	if (strcmp(value, "never") == 0 || params_are_lite(params))
+		return REBUILD_NEVER;
+	return strcmp(value, "keep") == 0 ? REBUILD_UNLESS_LOST
+					  : REBUILD_ALWAYS;
+}

@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/repair_table.h"
+
+#include <stddef.h>
+
+#include "agents/opengauss/facts.h"
+#include "agents/opengauss/repair_rules.h"
+#include "lib/text.h"
+
+/* Less than this may be gs_ctl's own messages. */
+#define COPY_PROGRESS_KB 32
+
+static const struct repair_transition repair_transitions[] = {
+	{ REPAIR_IDLE, REPAIR_ON_NEED, REPAIR_WAITING, REPAIR_DO_NOTHING },
+
+	{ REPAIR_STARTING, REPAIR_ON_DAMAGE, REPAIR_WAITING,
+	    REPAIR_DO_NOTHING },
+	{ REPAIR_STARTING, REPAIR_ON_NEED, REPAIR_WAITING, REPAIR_DO_NOTHING },
+	{ REPAIR_STARTING, REPAIR_ON_SERVICE, REPAIR_IDLE, REPAIR_DO_NOTHING },
+	{ REPAIR_STARTING, REPAIR_ON_EXIT, REPAIR_STARTING, REPAIR_DO_START },
+	{ REPAIR_STARTING, REPAIR_ON_FAILED_START, REPAIR_IDLE,
+	    REPAIR_DO_NOTHING },
+
+	{ REPAIR_WAITING, REPAIR_ON_MANUAL_COPY, REPAIR_COPYING,
+	    REPAIR_DO_NOTHING },
+	{ REPAIR_WAITING, REPAIR_ON_STARTABLE, REPAIR_STARTING,
+	    REPAIR_DO_START },
+	{ REPAIR_WAITING, REPAIR_ON_NO_NEED, REPAIR_IDLE, REPAIR_DO_NOTHING },
+	{ REPAIR_WAITING, REPAIR_ON_HOLD, REPAIR_REFUSED, REPAIR_DO_NOTHING },
+	{ REPAIR_WAITING, REPAIR_ON_PERMIT, REPAIR_CHECKING,
+	    REPAIR_DO_INSPECT },
+
+	{ REPAIR_CHECKING, REPAIR_ON_HOLD, REPAIR_REFUSED, REPAIR_DO_NOTHING },
+	{ REPAIR_CHECKING, REPAIR_ON_FAILED_CHECK, REPAIR_REFUSED,
+	    REPAIR_DO_NOTHING },
+	{ REPAIR_CHECKING, REPAIR_ON_NO_PERMIT, REPAIR_WAITING,
+	    REPAIR_DO_NOTHING },
+	{ REPAIR_CHECKING, REPAIR_ON_GATE_KEEP, REPAIR_WAITING,
+	    REPAIR_DO_KEEP },
+	{ REPAIR_CHECKING, REPAIR_ON_GATE_OPEN, REPAIR_COPYING,
+	    REPAIR_DO_COPY },
+
+	{ REPAIR_REFUSED, REPAIR_ON_PAUSE_OVER, REPAIR_WAITING,
+	    REPAIR_DO_NOTHING },
+
+	{ REPAIR_COPYING, REPAIR_ON_COPY_DONE, REPAIR_STARTING,
+	    REPAIR_DO_START },
+	{ REPAIR_COPYING, REPAIR_ON_COPY_FAILED, REPAIR_WAITING,
+	    REPAIR_DO_END_COPY },
+	{ REPAIR_COPYING, REPAIR_ON_NEW_PRIMARY, REPAIR_WAITING,
+	    REPAIR_DO_END_COPY },
+	{ REPAIR_COPYING, REPAIR_ON_STALL, REPAIR_WAITING, REPAIR_DO_END_COPY },
+};
+
+const struct repair_transition *
+decide_repair(const struct agent_facts *facts)
+{
+	for (size_t i = 0;
+	     i < sizeof(repair_transitions) / sizeof(repair_transitions[0]);
+	     i++) {
+		const struct repair_transition *row = &repair_transitions[i];
+
+		if (row->step == facts->memory.repair &&
+		    decide_repair_event(row->event, facts))
+			return row;
+	}
+	return NULL;
+}
+
+void
+repair_note_reset(enum repair_step step, unsigned now_s, struct memory *memory)
+{
+	memory->repair = step;
+	memory->repair_s = now_s;
+	memory->rebuilding = memory->is_damaged = memory->is_ordered = false;
+	memory->repair_error[0] = '\0';
+}
+
+bool
+decide_start_rebuilds(const struct agent_facts *facts)
+{
+	return decide_repair_is_ordered(facts) ||
+	       origin_forbids_start(&facts->origin);
+}
+
+void
+repair_note_start(const struct agent_facts *facts, struct memory *memory)
+{
+	repair_note_reset(REPAIR_IDLE, facts->now_s, memory);
+	/* pcs resource cleanup ends a long pause. */
+	if (memory->builds >= REBUILDS_MAX)
+		memory->builds = 1;
+}
+
+/* From now on a server that is down is no failure for Pacemaker. */
+static void
+note_repair_need(const struct agent_facts *facts, struct memory *memory)
+{
+	memory->rebuilding = facts->presence != PROCESS_RUNNING;
+	memory->start_deferred = false;
+	memory->is_damaged = facts->origin.damage.text[0] != '\0';
+	memory->built_data =
+	    origin_forbids_start(&facts->origin) ? 0 : facts->origin.data_id;
+}
+
+static void
+note_data_given_up(const struct agent_facts *facts, struct memory *memory)
+{
+	memory->rebuilding = true;
+	memory->is_ordered |=
+	    decide_repair_is_ordered(facts) || facts->origin.superseded;
+	memory->builds = decide_repair_tries(facts);
+	memory->built_term = (unsigned)facts->around.primary_term;
+	memory->built_data = facts->origin.data_id;
+	memory->held = CONTENT_UNSEEN;
+	memory->repair_error[0] = '\0';
+}
+
+static void
+note_repair_refusal(enum repair_event event, const struct agent_facts *facts,
+    struct memory *memory)
+{
+	enum content content = decide_origin_content(facts);
+	struct why why;
+
+	if (event == REPAIR_ON_HOLD)
+		memory->held = decide_overwrite_is_proof(content)
+				   ? CONTENT_UNPROVEN
+				   : content;
+	decide_repair_why(facts, &why);
+	TEXT_COPY(memory->repair_error, why.text);
+}
+
+void
+repair_note_transition(const struct repair_transition *row,
+    const struct agent_facts *facts, struct memory *memory)
+{
+	if (row->next == REPAIR_IDLE || row->next == REPAIR_STARTING)
+		repair_note_reset(row->next, facts->now_s, memory);
+	else if (row->step == REPAIR_IDLE || row->step == REPAIR_STARTING)
+		note_repair_need(facts, memory);
+	else if (row->next == REPAIR_REFUSED)
+		note_repair_refusal(row->event, facts, memory);
+	else if (row->action == REPAIR_DO_KEEP || row->action == REPAIR_DO_COPY)
+		note_data_given_up(facts, memory);
+	if (row->action == REPAIR_DO_COPY) {
+		memory->builds++;
+		memory->copied_kb = 0;
+	}
+	if (row->event == REPAIR_ON_COPY_DONE)
+		memory->built_data = facts->origin.data_id;
+	if (row->step == REPAIR_COPYING)
+		memory->built_s = facts->now_s;
+	memory->repair = row->next;
+	memory->repair_s = facts->now_s;
+}
+
+void
+repair_note_facts(const struct agent_facts *facts, struct memory *memory)
+{
+	/* The copy was begun by an earlier release, or before a start action.
+	 */
+	if (memory->rebuilding && memory->repair == REPAIR_IDLE)
+		memory->repair = REPAIR_COPYING;
+	/* The sum falls if a process of the copy is orphaned and exits. */
+	if (facts->copy.is_own &&
+	    (facts->copy.is_busy || facts->copy.kb < memory->copied_kb ||
+		facts->copy.kb >= memory->copied_kb + COPY_PROGRESS_KB)) {
+		memory->copied_kb = facts->copy.kb;
+		memory->repair_s = facts->now_s;
+	}
+	/* What was permitted for a copy does not hold for data that has
+	 * replaced it. */
+	if (memory->repair != REPAIR_COPYING && !facts->origin.half_built &&
+	    facts->origin.data_id != memory->built_data)
+		memory->builds = 0;
+	if (!facts->answers || facts->build == BUILD_RUNNING)
+		return;
+	memory->rebuilding = memory->is_damaged = memory->start_deferred =
+	    false;
+	if (decide_repair_event(REPAIR_ON_SERVICE, facts)) {
+		memory->builds = 0;
+		memory->held = CONTENT_UNSEEN;
+	}
+}
+
+const char *
+repair_step_text(enum repair_step step)
+{
+	switch (step) {
+	case REPAIR_IDLE:
+		return "idle";
+	case REPAIR_STARTING:
+		return "starting";
+	case REPAIR_WAITING:
+		return "waiting";
+	case REPAIR_CHECKING:
+		return "checking";
+	case REPAIR_REFUSED:
+		return "refused";
+	case REPAIR_COPYING:
+		return "copying";
+	}
+	return "unknown";
+}
+
+const char *
+repair_event_text(enum repair_event event)
+{
+	switch (event) {
+	case REPAIR_ON_NEED:
+		return "a rebuild is needed or ordered";
+	case REPAIR_ON_NO_NEED:
+		return "no rebuild is needed";
+	case REPAIR_ON_DAMAGE:
+		return "the data is damaged";
+	case REPAIR_ON_SERVICE:
+		return "the server is in service";
+	case REPAIR_ON_EXIT:
+		return "the dead server has exited";
+	case REPAIR_ON_FAILED_START:
+		return "the server is down";
+	case REPAIR_ON_STARTABLE:
+		return "the data may start";
+	case REPAIR_ON_MANUAL_COPY:
+		return "a copy runs already";
+	case REPAIR_ON_PERMIT:
+		return "the rebuild is permitted";
+	case REPAIR_ON_NO_PERMIT:
+		return "the permission has ended";
+	case REPAIR_ON_HOLD:
+		return "an administrator must decide";
+	case REPAIR_ON_FAILED_CHECK:
+		return "the copy cannot begin";
+	case REPAIR_ON_GATE_KEEP:
+		return "the data must be kept";
+	case REPAIR_ON_GATE_OPEN:
+		return "the data may be overwritten";
+	case REPAIR_ON_PAUSE_OVER:
+		return "the pause is over";
+	case REPAIR_ON_COPY_DONE:
+		return "the copy is complete";
+	case REPAIR_ON_COPY_FAILED:
+		return "the copy has failed";
+	case REPAIR_ON_NEW_PRIMARY:
+		return "the primary has changed";
+	case REPAIR_ON_STALL:
+		return "the copy makes no progress";
+	}
+	return "unknown";
+}

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * repair_table.h - the state machine that repairs a standby. All of it is pure.
+ *
+ * repairer_run() drives it, and doc/developers/repair.md has its diagram.
+ */
+#ifndef AGENTS_OPENGAUSS_REPAIR_TABLE_H
+#define AGENTS_OPENGAUSS_REPAIR_TABLE_H
+
+#include <stdbool.h>
+
+struct agent_facts;
+struct memory;
+
+/* The numbers are stored: add new ones at the end. */
+enum repair_step {
+	REPAIR_IDLE,
+	REPAIR_STARTING, /* from any start until the server streams */
+	REPAIR_WAITING,  /* until decide_repair_obstacle() finds none */
+	REPAIR_CHECKING, /* at the gate, decide_overwrite() */
+	REPAIR_REFUSED,  /* a pause before the next check */
+	REPAIR_COPYING,
+};
+
+/* decide_repair_event() defines them. */
+enum repair_event {
+	REPAIR_ON_NEED,
+	REPAIR_ON_NO_NEED,
+	REPAIR_ON_DAMAGE,
+	REPAIR_ON_SERVICE,
+	REPAIR_ON_EXIT,
+	REPAIR_ON_FAILED_START,
+	REPAIR_ON_STARTABLE,
+	REPAIR_ON_MANUAL_COPY,
+	REPAIR_ON_PERMIT,
+	REPAIR_ON_NO_PERMIT,
+	REPAIR_ON_HOLD,
+	REPAIR_ON_FAILED_CHECK,
+	REPAIR_ON_GATE_KEEP,
+	REPAIR_ON_GATE_OPEN,
+	REPAIR_ON_PAUSE_OVER,
+	REPAIR_ON_COPY_DONE,
+	REPAIR_ON_COPY_FAILED,
+	REPAIR_ON_NEW_PRIMARY,
+	REPAIR_ON_STALL,
+};
+
+/* repair_act() carries them out. */
+enum repair_action {
+	REPAIR_DO_NOTHING,
+	REPAIR_DO_INSPECT, /* fill in struct repair_inspection */
+	REPAIR_DO_KEEP,    /* stop the server, and rename its data */
+	REPAIR_DO_COPY,    /* begin gs_ctl build, which destroys the data */
+	REPAIR_DO_END_COPY,
+	REPAIR_DO_START,
+};
+
+struct repair_transition {
+	enum repair_step step;
+	enum repair_event event;
+	enum repair_step next;
+	enum repair_action action;
+};
+
+/* Returns the first row of the present step whose event has occurred, or NULL.
+ */
+const struct repair_transition *decide_repair(const struct agent_facts *facts);
+
+/* Call this with the same facts when the row's action has succeeded. */
+void repair_note_transition(const struct repair_transition *row,
+    const struct agent_facts *facts, struct memory *memory);
+
+/* Call this after each observation, before decide_repair(). */
+void repair_note_facts(const struct agent_facts *facts, struct memory *memory);
+
+/* Pacemaker's actions interrupt any step: a stop or start with REPAIR_IDLE, and
+ * the launch of a server with REPAIR_STARTING. */
+void repair_note_reset(
+    enum repair_step step, unsigned now_s, struct memory *memory);
+
+/* Returns true if a start action launches no server. It then calls
+ * repair_note_start(). */
+bool decide_start_rebuilds(const struct agent_facts *facts);
+void repair_note_start(const struct agent_facts *facts, struct memory *memory);
+
+const char *repair_step_text(enum repair_step step);
+const char *repair_event_text(enum repair_event event);
+
+#endif

@@ -1,0 +1,327 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/repairer.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/file.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "agents/opengauss/examination.h"
+#include "agents/opengauss/keeper.h"
+#include "agents/opengauss/observe.h"
+#include "agents/opengauss/repair_actions.h"
+#include "agents/opengauss/saved_state.h"
+#include "gauss/files/lone_run.h"
+#include "keeper/api/params.h"
+#include "keeper/api/repairer_file.h"
+#include "lib/child.h"
+#include "lib/log.h"
+#include "lib/run_file.h"
+#include "ocf/agent.h"
+
+#define SAVED_STATE_MS 1000
+/* The deadline of an action of the table. SIGALRM ends a repairer that exceeds
+ * it. */
+#define STEP_S        120
+#define STEP_MARGIN_S 10
+/* The repairer outlives the monitors' interval by this time. */
+#define LATE_MONITOR_S 2
+/* The first monitor may wait for a promotion, and that for the repair. */
+#define FIRST_MONITOR_S 60
+/* More transitions without a pause would be a loop. */
+#define TRANSITIONS_MAX 12
+#define END_SHARE       30 /* percentage of an action's time */
+
+/* A step is observed more often in its first seconds. */
+#define EAGER_S       10
+#define EAGER_POLL_MS 100
+#define POLL_MS       250
+/* Each registration that fails runs attrd_updater. */
+#define NO_KEEPER_POLL_MS 2000
+
+/* Holds the lock of the saved state, so that no write of it is cut off. */
+static void
+kill_repairer(const char *resource, int fd)
+{
+	struct saved_state_file file;
+
+	(void)saved_state_open(
+	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
+	repairer_file_signal(fd, SIGKILL);
+	saved_state_close(&file);
+}
+
+bool
+repairer_dismiss(const char *resource, struct moment deadline)
+{
+	int fd = run_file_lock(resource, REPAIRER_FILE, deadline);
+	bool is_between_steps;
+
+	if (fd < 0)
+		return errno != EWOULDBLOCK;
+	is_between_steps = repairer_file_lock(fd, REPAIRER_ACTS, deadline);
+	if (is_between_steps)
+		kill_repairer(resource, fd);
+	close(fd);
+	return is_between_steps;
+}
+
+void
+repairer_end(const struct call *call)
+{
+	int fd;
+
+	if (repairer_dismiss(call->instance,
+		moment_share(call->deadline, moment_now(), END_SHARE)))
+		return;
+	log_warning("A step of the repair is interrupted");
+	fd = run_file_lock(call->instance, REPAIRER_FILE, moment_now());
+	if (fd < 0)
+		return;
+	kill_repairer(call->instance, fd);
+	close(fd);
+}
+
+/* An administrator may also have started the server after a failed build. */
+static void
+update_lone_run_note(
+    const struct agent_observer *observer, struct agent_facts *facts)
+{
+	const struct instance *instance = &observer->instance;
+
+	if (facts->presence == PROCESS_ABSENT && facts->memory.rebuilding &&
+	    facts->build != BUILD_RUNNING && facts->build != BUILD_DONE)
+		facts->origin.ran_alone =
+		    !lone_run_check(instance, observer->resource, NULL) ||
+		    lone_run_is_noted(instance);
+	if (!facts->origin.ran_alone && facts->is_registered &&
+	    facts->around.is_astray)
+		(void)lone_run_write_note(instance, NULL);
+	else if ((facts->origin.ran_alone || facts->origin.was_async) &&
+		 decide_origin_is_replicated(facts))
+		lone_run_forget(instance);
+}
+
+/* Stores the transition, or with NULL what the facts show. */
+static bool
+store_repair(const struct agent_observer *observer,
+    const struct repair_transition *row, struct agent_facts *facts)
+{
+	struct moment now = moment_now();
+	struct saved_state_file file;
+
+	if (!saved_state_open(
+		observer->resource, moment_after(now, SAVED_STATE_MS), &file))
+		return false;
+	facts->now_s = (unsigned)(now.ms / 1000);
+	if (row == NULL)
+		repair_note_facts(facts, &file.memory);
+	else
+		repair_note_transition(row, facts, &file.memory);
+	facts->memory = file.memory;
+	saved_state_close(&file);
+	return true;
+}
+
+/* A check that is refused again and again is logged once. */
+static bool
+make_transition(const struct repair_transition *row,
+    struct agent_observer *observer, struct agent_facts *facts)
+{
+	bool is_news = facts->memory.repair_error[0] == '\0' ||
+		       row->action == REPAIR_DO_START;
+
+	if (row->event == REPAIR_ON_DAMAGE)
+		log_warning(
+		    "The data is damaged: %s", facts->origin.damage.text);
+	if (is_news)
+		log_info("Repair: %s -> %s: %s", repair_step_text(row->step),
+		    repair_step_text(row->next), repair_event_text(row->event));
+	if (repair_act(row->action, observer, facts,
+		moment_after(moment_now(), (int64_t)STEP_S * 1000)))
+		return store_repair(observer, row, facts);
+	if (is_news)
+		log_warning("%s", facts->inspection.error.text);
+	return true;
+}
+
+void
+repairer_catch_up(struct agent_observer *observer, struct agent_facts *facts)
+{
+	update_lone_run_note(observer, facts);
+	examination_find_damage(observer, facts);
+	if (!store_repair(observer, NULL, facts))
+		return;
+	for (unsigned n = 0; n < TRANSITIONS_MAX; n++) {
+		const struct repair_transition *row = decide_repair(facts);
+
+		if (row == NULL || row->action != REPAIR_DO_NOTHING ||
+		    !make_transition(row, observer, facts))
+			return;
+	}
+}
+
+/* Only monitors and inspections examine the node. */
+static void
+keep_costly_facts(const struct agent_facts *before, struct agent_facts *facts)
+{
+	facts->disk = before->disk;
+	facts->is_sick = before->is_sick;
+	facts->ailment = before->ailment;
+	if (facts->presence == PROCESS_RUNNING && facts->pid == before->pid) {
+		facts->flaw = before->flaw;
+		facts->flaw_allows_build = before->flaw_allows_build;
+		facts->origin.ran_alone |= before->origin.ran_alone;
+	}
+	if (facts->memory.repair == REPAIR_CHECKING)
+		facts->inspection = before->inspection;
+}
+
+/* Asks the keeper last, so that its permission is fresh. A server that only
+ * starts costs neither a login nor a registration. */
+static bool
+observe_for_repair(struct agent_observer *observer, bool must_register,
+    struct agent_facts *facts)
+{
+	struct moment deadline =
+	    moment_after(moment_now(), (int64_t)STEP_S * 1000);
+	const struct agent_facts before = *facts;
+	bool is_rebuild =
+	    must_register || before.memory.repair >= REPAIR_WAITING;
+
+	observe_process(observer, facts);
+	if (facts->presence == PROCESS_RUNNING &&
+	    !keeper_sees(observer, deadline, facts) && is_rebuild)
+		observe_database(observer, deadline, facts);
+	keep_costly_facts(&before, facts);
+	examination_find_damage(observer, facts);
+	if (is_rebuild || facts->origin.damage.text[0] != '\0') {
+		keeper_register(observer, KEEPER_USUAL, deadline, facts);
+		update_lone_run_note(observer, facts);
+	}
+	return store_repair(observer, NULL, facts);
+}
+
+/* Makes transitions until none is due. Returns false if the repairer must exit.
+ */
+static bool
+repairer_advance(int fd, struct agent_observer *observer, bool must_register,
+    struct agent_facts *facts)
+{
+	for (unsigned n = 0; n < TRANSITIONS_MAX; n++) {
+		const struct repair_transition *row;
+
+		(void)alarm(STEP_S + STEP_MARGIN_S);
+		if (!observe_for_repair(observer, must_register, facts))
+			return false;
+		row = decide_repair(facts);
+		if (row == NULL) {
+			(void)alarm(0);
+			repairer_file_unlock(fd, REPAIRER_ACTS);
+			return true;
+		}
+		if (!repairer_file_lock(fd, REPAIRER_ACTS, moment_now()) ||
+		    !make_transition(row, observer, facts))
+			return false;
+		must_register |= row->action != REPAIR_DO_NOTHING;
+	}
+
+	return false;
+}
+
+static int64_t
+repairer_pause_ms(const struct agent_facts *facts)
+{
+	if (facts->memory.repair >= REPAIR_WAITING && !facts->is_registered)
+		return NO_KEEPER_POLL_MS;
+	return facts->memory.repair == REPAIR_WAITING &&
+		       facts->now_s < facts->memory.repair_s + EAGER_S
+		   ? EAGER_POLL_MS
+		   : POLL_MS;
+}
+
+/* Returns true if the keeper has called repairer_file_wake(). */
+static bool
+repairer_sleep(int64_t ms)
+{
+	struct timespec timeout = { ms / 1000, ms % 1000 * 1000000 };
+	sigset_t wake;
+
+	sigemptyset(&wake);
+	sigaddset(&wake, REPAIRER_WAKE);
+	return sigtimedwait(&wake, NULL, &timeout) > 0;
+}
+
+static void
+repairer_run(int fd, struct agent_observer *observer, struct agent_facts *facts)
+{
+	int64_t interval_s = keeper_monitor_interval_s();
+	struct moment end = moment_after(
+	    moment_now(), 1000 * (interval_s > 0 ? interval_s + LATE_MONITOR_S
+						 : FIRST_MONITOR_S));
+	bool is_woken = false;
+
+	/* Even monitors in quick succession must leave time for a step. */
+	if (!repairer_file_lock(
+		fd, REPAIRER_LIVES, moment_after(moment_now(), POLL_MS)) ||
+	    (facts->memory.repair != REPAIR_IDLE &&
+		decide_repair(facts) != NULL &&
+		!repairer_file_lock(fd, REPAIRER_ACTS, moment_now())))
+		return;
+	(void)flock(fd, LOCK_UN);
+	while (moment_left_ms(end, moment_now()) > 0) {
+		if ((is_woken || facts->memory.repair != REPAIR_IDLE) &&
+		    !repairer_advance(fd, observer, is_woken, facts))
+			return;
+		if (facts->copy.is_own)
+			gs_ctl_skip_silent_nodes(facts->copy.pid);
+		is_woken =
+		    repairer_sleep(facts->memory.repair == REPAIR_IDLE
+				       ? moment_left_ms(end, moment_now())
+				       : repairer_pause_ms(facts));
+	}
+}
+
+void
+repairer_leave(struct agent_observer *observer, struct agent_facts *facts)
+{
+	const char *program = log_name();
+	struct saved_state_file file;
+	sigset_t blocked;
+	int fd, result = -1;
+
+	if (observer->params->release)
+		return;
+	/* launch() may have changed the step. */
+	if (saved_state_open(observer->resource,
+		moment_after(moment_now(), SAVED_STATE_MS), &file))
+		facts->memory = file.memory;
+	saved_state_close(&file);
+	if (facts->memory.repair == REPAIR_IDLE &&
+	    facts->memory.last_role == ROLE_PRIMARY)
+		return;
+	/* The child keeps neither the session's descriptor nor those of the
+	 * log. */
+	observe_close(observer);
+	log_close();
+	log_open_at_need(program);
+	fd = run_file_lock(observer->resource, REPAIRER_FILE, moment_now());
+	if (fd >= 0)
+		result =
+		    child_detach("gaussha-repair", (int *const[]){ &fd }, 1);
+	if (result == 0) {
+		sigemptyset(&blocked);
+		sigaddset(&blocked, REPAIRER_WAKE);
+		sigprocmask(SIG_SETMASK, &blocked, NULL);
+		repairer_run(fd, observer, facts);
+		_exit(0);
+	}
+	if (result < 0)
+		log_warning(
+		    "The process that repairs the standby cannot be started: %s",
+		    strerror(errno));
+	if (fd >= 0)
+		close(fd);
+}
