@@ -2,7 +2,9 @@
 """A real openGauss with pgbench's tables, and the loads that run on it during a fault."""
 import contextlib
 import dataclasses
+import functools
 import glob
+import itertools
 import os
 import select
 import subprocess
@@ -19,6 +21,7 @@ SESSIONS = 2000
 SETTINGS = ("shared_buffers=64MB", f"max_connections={SESSIONS + 100}", f"port={database.PORT}",
             "listen_addresses='*'", "remote_read_mode=non_authentication")
 FILL_S, LOGINS_S = 1800, 600
+BALLAST_MB = 370
 # pgbench -i leaves the fillers empty, which openGauss stores as NULL.
 TABLES = """
 create schema {schema} authorization {user};
@@ -87,10 +90,10 @@ def fill(lab, node, statements):
     run_program(lab, node, "gs_ctl", "stop")
 
 
-def install(lab, node):
+def install(lab, node, schemas=tuple(SCALES)):
     """Gives the node a stopped instance with the tables.  Filling takes minutes, so it is kept."""
-    statements = ";".join(TABLES.format(schema=schema, scale=scale, user=CLIENT_USER)
-                          for schema, scale in SCALES.items())
+    statements = ";".join(TABLES.format(schema=schema, scale=SCALES[schema], user=CLIENT_USER)
+                          for schema in schemas)
     kept = database.pristine(lab).replace(".tar", f"-{zlib.crc32(statements.encode()):x}.tar")
     if os.path.exists(kept):
         database.restore(lab, node, kept)
@@ -108,6 +111,52 @@ class Loaded(Created):
 
     def after_create(self):
         """The instance admits the client already."""
+
+
+class Sized(Loaded):
+    """Has the small tables, and another database that brings it to a size."""
+
+    def before_create(self):
+        install(self.lab, "n1", ["small"])
+
+    def sql(self, *statements, **options):
+        return database.sql(self.lab, self.need_primary(), *statements, timeout=FILL_S, **options)
+
+    def after_create(self):
+        """Each row has a page to itself, so the table costs little WAL."""
+        self.sql("create database ballast")
+        self.sql("create table ballast with (fillfactor=10) as select repeat('x', 450) "
+                 f"from generate_series(1, {BALLAST_MB * 128})", "vacuum freeze", database="ballast")
+        self.checkpoint()
+
+    def size_mb(self):
+        return float(self.sql("select sum(pg_database_size(oid)) / 1e6 from pg_database"))
+
+    def resize(self, megabytes):
+        """Adds or drops tables.  A new one gets a copy of the first one's frozen file on each node,
+        which is much quicker than inserting and replaying its rows."""
+        change = round((megabytes - self.size_mb()) * 1e6 / (BALLAST_MB << 20))
+        if not change:
+            return
+        sql = functools.partial(self.sql, database="ballast")
+        count = int(sql("select count(*) from pg_class where relname like 'ballast%'"))
+        added = [f"ballast{i}" for i in range(count, count + change)]
+        first, *files = sql(*(f"drop table ballast{i}" for i in range(count + change, count)),
+                            *(f"create table {name} (like ballast)" for name in added),
+                            *(f"select pg_relation_filepath('{name}')" for name in ("ballast", *added))).split()
+        self.checkpoint()
+        for file, node in itertools.product(files, self.names):
+            self.lab.exec_(node, "dd", f"if={DATADIR}/{first}", f"of={DATADIR}/{file}", "bs=16M",
+                           "oflag=dsync", user=OWNER, timeout=FILL_S, check=True)
+
+    def checkpoint(self):
+        """No later recovery or build has to repeat what was done so far."""
+        end = self.sql("checkpoint", "select pg_current_xlog_location()")
+        query = f"select pg_xlog_location_diff(lsn, '{end}') >= 0 from pg_last_xlog_replay_location()"
+        for node in self.status().nodes_of("db", "Unpromoted"):
+            self.wait(lambda node=node: database.sql(self.lab, node, query) == "t", FILL_S,
+                      f"{node} has replayed the checkpoint")
+            database.sql(self.lab, node, "checkpoint", timeout=FILL_S)
 
 
 @contextlib.contextmanager

@@ -178,6 +178,20 @@ def streaming(lab, primary):
                         "pg_stat_replication where lower(state) = 'streaming'"))
 
 
+@contextlib.contextmanager
+def replication_dropped(lab, node, condition=""):
+    """What the node's server sends to standbys and builds is lost, if it meets this condition
+    of nftables.  Yields a function that returns whether a packet was lost."""
+    table = "table inet dropped"
+    lab.exec_(node, "nft", f"{table} {{ chain output {{ type filter hook output priority 0; "
+              f"oif != lo tcp sport {PORT + 1} {condition} counter drop; }}; }}", check=True)
+    try:
+        yield lambda: "packets 0 " not in lab.exec_(node, "nft", f"list {table}", check=True).stdout
+    finally:
+        if lab.is_on(node):
+            lab.exec_(node, "nft", f"delete {table}")
+
+
 def names_in(rows):
     """`WalSender to Standby[dn_6002]` -> {"n2"}; a line each."""
     return {by_node(row.partition("[")[2].partition("]")[0]) for row in rows.splitlines()}
