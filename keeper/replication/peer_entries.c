@@ -291,6 +291,9 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 	struct peer_entries *state = &keeper->peer_entries;
 	const char *peers = database->observer.survey.peers;
 	bool is_single = peer_host_count(peers) == 1;
+	/* The last entry goes right behind an addition. Otherwise the new node
+	 * would copy it, and keep it because it never knew that node. */
+	bool is_adding = state->last[db_index].at.ms == now.ms;
 
 	for (unsigned i = 0; i < state->nremoved; i++) {
 		const char *host = state->removed[i].host;
@@ -300,7 +303,7 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 
 		if (removal->state == ENTRY_REMOVED ||
 		    (removal->state == ENTRY_RETAINED && is_listed &&
-			is_single) ||
+			is_single && !is_adding) ||
 		    (removal->request != 0 &&
 			moment_between_ms(removal->at, now) < REMOVE_MS))
 			continue;
@@ -313,7 +316,7 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 			log_info(
 			    "%s: %s has left the cluster: it is removed from pg_hba.conf%s",
 			    database->name, host,
-			    is_single ? "" : " and replconninfo");
+			    is_single && !is_adding ? "" : " and replconninfo");
 		return;
 	}
 }

@@ -2,6 +2,7 @@
 """After gaussha survive, remove and replace, the manual's commands lead to a cluster that
 survives the loss of its primary.  Former nodes and their records do no harm."""
 import contextlib
+import re
 import subprocess
 import unittest
 
@@ -94,8 +95,14 @@ class WayBack(unittest.TestCase):
         self.stage.gaussha(self.stage.names[0], "add", node, *APPLY)
         self.expect(*self.stage.names, node)
 
+    def names_only_nodes(self, node):
+        entries = self.on(node, "grep", "^replconninfo", f"{database.DATADIR}/postgresql.conf")
+        return set(re.findall(r"remotehost=(\S+)", entries)) <= set(map(address, self.stage.names))
+
     def assert_failover(self):
         self.stage.wait_whole()
+        self.stage.wait(lambda: all(map(self.names_only_nodes, self.stage.names)), WAIT_S,
+                        "no replconninfo has a former node")
         self.wait_status(self.stage.need_primary(), "nothing would be lost")
         fault = self.stage.power_off()
         self.stage.end_writing()
