@@ -41,9 +41,10 @@ struct memory {
 	/* A primary that hung was demoted. Pacemaker may stop and start it
 	 * before it promotes the successor. */
 	bool successor_waits;
-	unsigned builds;     /* builds since it last streamed */
-	unsigned built_term; /* of the primary that the last one copied */
-	unsigned built_s;    /* end of the last build, in seconds since boot */
+	unsigned builds;       /* builds since it last streamed */
+	unsigned built_term;   /* of the primary that the last one copied */
+	unsigned built_leader; /* agent_facts.leader_id at that time */
+	unsigned built_s; /* end of the last build, in seconds since boot */
 	/* Why the rebuild waits for an administrator: an enum content, or 0 if
 	 * it does not wait. */
 	unsigned held;
@@ -166,6 +167,9 @@ struct agent_facts {
 	struct why
 	    keeper_problem; /* a problem that the keeper reports, or "" */
 	struct answer_surroundings around; /* valid if kept */
+	/* Identifies the region's leader if that is the source of a copy;
+	 * otherwise 0. */
+	unsigned leader_id;
 
 	struct memory memory;
 };

@@ -80,10 +80,14 @@ decide_repair_tries(const struct agent_facts *facts)
 	return has_primary_changed(facts) ? 0 : facts->memory.builds;
 }
 
+/* Doubles first_s with each try, and from try REBUILDS_MAX on later_s. */
 static unsigned
-doubled_s(unsigned seconds, unsigned times)
+seconds_for_try(unsigned tries, unsigned first_s, unsigned later_s)
 {
-	return seconds << (times < REBUILD_DOUBLES ? times : REBUILD_DOUBLES);
+	if (tries < REBUILDS_MAX)
+		return tries == 0 ? first_s : first_s << (tries - 1);
+	tries -= REBUILDS_MAX;
+	return later_s << (tries < REBUILD_DOUBLES ? tries : REBUILD_DOUBLES);
 }
 
 static bool
@@ -95,9 +99,7 @@ is_too_soon_to_rebuild(const struct agent_facts *facts)
 		return false;
 	return facts->now_s <
 	       facts->memory.built_s +
-		   (tries < REBUILDS_MAX
-			   ? doubled_s(REBUILD_RETRY_S, tries - 1)
-			   : doubled_s(REBUILD_REST_S, tries - REBUILDS_MAX));
+		   seconds_for_try(tries, REBUILD_RETRY_S, REBUILD_REST_S);
 }
 
 static enum repair_obstacle
@@ -245,13 +247,13 @@ is_copy_complete(const struct agent_facts *facts)
 static bool
 has_copy_stalled(const struct agent_facts *facts)
 {
-	bool is_patient = facts->memory.builds > 0 &&
+	bool has_source = facts->leader_id == facts->memory.built_leader &&
 			  obstacle_in_cluster(facts) != OBSTACLE_NO_PRIMARY;
 
 	return facts->copy.is_own &&
 	       has_step_lasted(
-		   facts, doubled_s(REBUILD_STALL_S,
-			      is_patient ? facts->memory.builds - 1 : 0));
+		   facts, seconds_for_try(has_source ? facts->memory.builds : 1,
+			      REBUILD_STALL_S, REBUILD_LONG_STALL_S));
 }
 
 bool
@@ -372,8 +374,6 @@ static const char *const obstacle_texts[] = {
 	    "the standby must be rebuilt, but that is not allowed yet",
 	[OBSTACLE_UNEXAMINED] =
 	    "the standby must be rebuilt, but the keeper has not examined its data yet",
-	[OBSTACLE_SPACE] =
-	    "the standby must be rebuilt, but its disk is too small",
 	[OBSTACLE_POLICY_KEEPS] =
 	    "the standby must be rebuilt, but may have commits that no other node has, and rebuild=keep",
 	[OBSTACLE_NEEDS_ORDER] =
@@ -403,9 +403,9 @@ describe_obstacle(const struct agent_facts *facts,
 		    facts->memory.is_damaged ? "is damaged, and " : "",
 		    decide_overwrite_text(decide_origin_content(facts)));
 	else if (obstacle == OBSTACLE_SPACE)
-		why_set(ret_why, "%s: %u MB are free, the primary has %u MB",
-		    text, facts->inspection.free_mb,
-		    facts->inspection.needed_mb);
+		why_set(ret_why,
+		    "the standby must be rebuilt, but its disk is too small: %u MB are free, the primary has %u MB",
+		    facts->inspection.free_mb, facts->inspection.needed_mb);
 	else
 		why_set(ret_why, "%s", text);
 }

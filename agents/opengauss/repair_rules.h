@@ -27,6 +27,9 @@ struct why;
 /* How long a copy may stand still. This doubles with each try, because the
  * source first runs a checkpoint, which may take minutes. */
 #define REBUILD_STALL_S 7
+/* The same from try REBUILDS_MAX on. gs_ctl itself waits 120 s for a node that
+ * hangs. */
+#define REBUILD_LONG_STALL_S 150
 /* The duration of REPAIR_REFUSED. */
 #define REBUILD_RECHECK_S 4
 /* Without a primary, data that no copy has changed is started after this time,

@@ -111,7 +111,8 @@ note_data_given_up(const struct agent_facts *facts, struct memory *memory)
 	    decide_repair_is_ordered(facts) || facts->origin.superseded;
 	memory->builds = decide_repair_tries(facts);
 	memory->built_term = (unsigned)facts->around.primary_term;
-	memory->built_data = facts->origin.data_id;
+	memory->built_leader = facts->leader_id;
+	memory->built_data = 0; /* renamed data may be moved back */
 	memory->held = CONTENT_UNSEEN;
 	memory->repair_error[0] = '\0';
 }
@@ -147,7 +148,7 @@ repair_note_transition(const struct repair_transition *row,
 		memory->builds++;
 		memory->copied_kb = 0;
 	}
-	if (row->event == REPAIR_ON_COPY_DONE)
+	if (row->action == REPAIR_DO_COPY || row->event == REPAIR_ON_COPY_DONE)
 		memory->built_data = facts->origin.data_id;
 	if (row->step == REPAIR_COPYING)
 		memory->built_s = facts->now_s;

@@ -17,6 +17,7 @@
 #include "keeper/api/params.h"
 #include "keeper/api/repairer_file.h"
 #include "lib/child.h"
+#include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/run_file.h"
 #include "ocf/agent.h"
@@ -188,6 +189,7 @@ observe_for_repair(struct agent_observer *observer, bool must_register,
 	struct moment deadline =
 	    moment_after(moment_now(), (int64_t)STEP_S * 1000);
 	const struct agent_facts before = *facts;
+	struct why leader;
 	bool is_rebuild =
 	    must_register || before.memory.repair >= REPAIR_WAITING;
 
@@ -201,6 +203,10 @@ observe_for_repair(struct agent_observer *observer, bool must_register,
 		keeper_register(observer, KEEPER_USUAL, deadline, facts);
 		update_lone_run_note(observer, facts);
 	}
+	if (facts->around.builds_from_leader &&
+	    keeper_region_source(observer, deadline, &leader))
+		facts->leader_id =
+		    fnv1a(leader.text) % SAVED_STATE_COUNT_MAX + 1;
 	return store_repair(observer, NULL, facts);
 }
 

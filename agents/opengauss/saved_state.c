@@ -70,6 +70,8 @@ parse_repair_line(const char *key, const char *value, struct memory *memory)
 		memory->built_s = number;
 	else if (strcmp(key, "built_term") == 0)
 		memory->built_term = number;
+	else if (strcmp(key, "built_leader") == 0)
+		memory->built_leader = number;
 	else if (strcmp(key, "built_data") == 0)
 		memory->built_data = number;
 	else if (strcmp(key, "held") == 0)
@@ -146,9 +148,9 @@ static void
 format_repair(const struct memory *memory, char *buf, size_t size)
 {
 	snprintf(buf, size,
-	    "repair %d\nrepair_s %u\ncopied_kb %u\ndamaged %d\nordered %d\nrepair_error %.*s\n",
+	    "repair %d\nrepair_s %u\ncopied_kb %u\nbuilt_leader %u\ndamaged %d\nordered %d\nrepair_error %.*s\n",
 	    (int)memory->repair, memory->repair_s, memory->copied_kb,
-	    memory->is_damaged, memory->is_ordered,
+	    memory->built_leader, memory->is_damaged, memory->is_ordered,
 	    (int)strcspn(memory->repair_error, "\n"), memory->repair_error);
 }
 

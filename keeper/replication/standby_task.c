@@ -150,8 +150,12 @@ gather_task_facts(const struct database *database,
 	facts->has_failed_start = report->defect.kind == DEFECT_FAILED;
 	facts->understands = report->has_more;
 	facts->is_primary = report_is_primary(report);
+	/* Between two tries the directory is half built, and has no percentage.
+	 */
 	facts->is_busy =
-	    report->building || report->has_grant || report->task != 0;
+	    (report->building && (report->percent >= 0 ||
+				     facts->task != REQUEST_TASK_REBUILD)) ||
+	    report->has_grant || report->task != 0;
 	if (report->running)
 		facts->defect = report->defect;
 	facts->from.is_itself = source == peer;

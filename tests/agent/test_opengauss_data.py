@@ -3,6 +3,7 @@
 import glob
 import os
 import shutil
+import socket
 import subprocess
 
 import pytest
@@ -121,6 +122,20 @@ def test_a_copy_without_progress_is_ended_and_begun_again(bed):
     wait_for("the second copy", lambda: len(read(n2.datadir + "/built").split()) == 2, 40)
     assert not os.path.exists(f"/proc/{read(n2.datadir + '/built').split()[0]}/exe")
     assert "the copy makes no progress" in read(n2.log)
+    expect(n2.agent("stop"), OK)
+
+
+@pytest.mark.release
+def test_a_copy_does_not_wait_for_a_node_that_is_silent(bed):
+    n2 = stopped_standby(bed)
+    n2.write("build_completed.start", "")
+    # A full backlog drops the next SYN.
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, \
+            socket.create_connection(silent.getsockname()):
+        port = silent.getsockname()[1]
+        n2.home = fake_home(bed, f"bash -c ': </dev/tcp/127.0.0.1/{port}' 2>>{n2.datadir}/error\n")
+        expect(n2.agent("start"), OK)
+        wait_for("the attempt is aborted", lambda: "abort" in read(n2.datadir + "/error"), 30)
     expect(n2.agent("stop"), OK)
 
 

@@ -187,6 +187,16 @@ class Sick(Case):
         self.lab.heal()
         self.assert_healed(fault)
 
+    @pytest.mark.release
+    def test_a_standby_whose_start_has_failed_is_rebuilt_on_request(self):
+        node, begun = self.standbys(self.primary)[0], now_ms()
+        with self.failing_starts(node):
+            self.kill(node)
+            self.await_said(node, "the database did not start")
+            self.await_logged(node, "this node failed to start")
+            self.lab.exec_(self.primary, "gaussha", "rebuild", node, check=True, timeout=180)
+        self.assert_healed(self.stage.settled("failed start", begun, self.primary))
+
     def test_a_failed_start_is_repeated_while_no_other_node_can_be_promoted(self):
         begun = now_ms()
         with self.failed_starts_everywhere():

@@ -277,6 +277,7 @@ write_repair_state(unsigned char *buf)
 		.memory = { .repair = REPAIR_REFUSED,
 		    .repair_s = 600,
 		    .copied_kb = 4096,
+		    .built_leader = 77,
 		    .is_damaged = true,
 		    .is_ordered = true,
 		    .repair_error = "no copy can be kept" } };

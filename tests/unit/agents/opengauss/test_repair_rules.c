@@ -569,7 +569,7 @@ static void
 stalled_copies_get_more_patience_and_longer_pauses(void)
 {
 	struct agent_facts facts = copying();
-	const unsigned patience_s[] = { 7, 14, 28, 56 },
+	const unsigned patience_s[] = { 7, 14, 150, 300 },
 		       pause_s[] = { 2, 4, 60, 120 };
 
 	for (unsigned i = 0; i < 4; i++) {
@@ -579,8 +579,11 @@ stalled_copies_get_more_patience_and_longer_pauses(void)
 		CHECK_EQ(seconds_until(&facts, REPAIR_DO_COPY), pause_s[i]);
 		set_build(&facts, BUILD_RUNNING);
 	}
-	facts.around.nprimaries = 0;
-	CHECK_EQ(seconds_until(&facts, REPAIR_DO_END_COPY), REBUILD_STALL_S);
+	facts.now_s += REBUILD_STALL_S;
+	facts.leader_id = 1;
+	CHECK_EQ(action_under(&facts, REBUILD_ALWAYS), REPAIR_DO_END_COPY);
+	facts.leader_id = facts.around.nprimaries = 0;
+	CHECK_EQ(advance(&facts), REPAIR_DO_END_COPY);
 }
 
 static void

@@ -64,6 +64,8 @@ what_cannot_be_is_refused_with_its_reason(void)
 	CHECK(says(&facts,
 	    "n2 has no database that runs: crm_mon -1 shows why, and pcs "
 	    "resource cleanup has it started again"));
+	facts.has_failed_start = true;
+	CHECK(says(&facts, ""));
 	facts = healthy(REQUEST_TASK_REBUILD);
 	facts.is_busy = true;
 	CHECK(
