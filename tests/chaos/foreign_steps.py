@@ -36,8 +36,8 @@ class Step:
 
 
 def builds(seen):
-    """From the start of gs_ctl build until the keeper reports its end.  The wait for the
-    monitor that then starts the server is GaussHA's.  That report may lag behind the start."""
+    """From the start of gs_ctl build until the agent or the keeper reports its end, whichever is
+    first.  The waits before and after it are GaussHA's."""
     begun, needed = {}, set()
     for at, node, words in seen:
         done = re.search(r"Setting db-state\[(n\d+)\]: building \d+% -> \(unset\)", words)
@@ -49,13 +49,16 @@ def builds(seen):
         elif re.search(r"the keeper \(version|executing - rsc:db action:start", words):
             begun.pop(node, None)
             needed.discard(node)
-        elif node in begun and (done or "the database runs as process" in words):
+        elif "Repair: copying -> waiting" in words:
+            begun.pop(node, None)
+        elif node in begun and (done or "Repair: copying -> starting" in words):
             yield Step(BUILD, node, begun.pop(node), at, holds_up_all=node in needed)
             needed.discard(node)
 
 
 def starts(seen):
-    """A start action that launched a server and succeeded.  It includes the crash recovery."""
+    """A start action that launched a server and succeeded.  It includes the crash recovery.
+    It must not delay a majority that does not need this node."""
     begun, launched = {}, {}
     for at, node, words in seen:
         if "executing - rsc:db action:start" in words:
@@ -63,7 +66,7 @@ def starts(seen):
         elif "the database runs as process" in words:
             launched[node] = True
         elif node in begun and launched[node] and re.search(r" db start \(call .* status 0 ", words):
-            yield Step(START, node, begun.pop(node), at)
+            yield Step(START, node, begun.pop(node), at, holds_up_all=False)
 
 
 def lost_results(seen):

@@ -9,7 +9,6 @@ import itertools
 import re
 
 from tests.chaos import logtime
-from tests.chaos.faults import HalfBuilt
 from tests.chaos.history import NEVER
 
 MAJORITY, FENCING, SERVER, WITNESS = "a majority", "a fencing", "a server that starts", "a witness"
@@ -36,7 +35,6 @@ LINES = tuple((re.compile(pattern), changes) for pattern, changes in (
     (r"Requesting fencing \(\w+\) (of|targeting) node (?P<node>n\d+)", {"is_target": True}),
     (r"Peer (?P<node>n\d+) was (not )?terminated", {"is_target": False}),
 ))
-REBUILD_US = 15 * 10 ** 6
 MARKS = {"vip": "has_address", "power": "is_on", "stopped": "is_stopped"}
 
 
@@ -108,34 +106,30 @@ def is_at_work(done, at, marks):
             for when, *mark in marks))
 
 
-def has_majority(at, faults, marks, names, needed, including=frozenset()):
-    """Were the needed nodes on, unharmed and connected?"""
+def has_majority(at, faults, marks, names, needed, copies=()):
+    """Were the needed nodes on, unharmed and connected, and did they have the data?"""
     power = {node: so for when, node, what, so in marks if what == "power" and when <= at}
     working = [one.fault for one in faults if is_at_work(one, at, marks)]
     groups = itertools.combinations([name for name in names if power.get(name, True)], needed)
-    return any(including <= set(group) and not any(fault.harms(group) for fault in working)
-               for group in groups)
+    return any(not any(fault.harms(group) for fault in working)
+               and not any(copy.is_lacked_by(group, at) for copy in copies) for group in groups)
 
 
 def longest_with_majority_s(faults, marks, names, begin, end, needed=0, steps=(), copies=()):
     """The longest part of a silence in which a majority was up and connected: more than
     half of the nodes, unless needed says how many.  The clock stands still during these
     foreign steps, unless a majority could do without the nodes that they hold up.
-    During one of these sole copies, a majority must include its node."""
+    Nodes that lack one of these sole copies are no majority."""
     needed = needed or len(names) // 2 + 1
-    # A node without data is rebuilt only from a primary.
-    names = set(names) - {one.fault.node for one in faults if isinstance(one.fault, HalfBuilt)
-                          and one.fault.has_struck and begin - REBUILD_US < one.begun < end}
     moments = [at for one in faults for at in (one.begun, one.healed)] + [one[0] for one in marks]
     moments += [at for span in (*steps, *copies) for at in (span.begun, span.ended)]
     cuts = sorted({begin, end, *(at for at in moments if begin < at < end)})
     longest = length = 0
     for since, until in zip(cuts, cuts[1:]):
         free = {name for name in names if not any(step.holds_up(name, since) for step in steps)}
-        holders = {copy.node for copy in copies if copy.begun <= since < copy.ended}
-        if not has_majority(since, faults, marks, names, needed, holders):
+        if not has_majority(since, faults, marks, names, needed, copies):
             length = 0
-        elif has_majority(since, faults, marks, free, needed, holders):
+        elif has_majority(since, faults, marks, free, needed, copies):
             length += until - since
         longest = max(longest, length)
     return longest / 1e6

@@ -3,7 +3,7 @@
 import dataclasses
 import html
 
-from tests.chaos import foreign_steps, missing, outage
+from tests.chaos import foreign_steps, missing, outage, sole_copy
 from tests.chaos.verdict import shortest
 
 WIDTH, LEFT, ROW, GRAPH = 1180, 110, 16, 90
@@ -53,6 +53,9 @@ class Run:
         return outage.long_ones(self.faults,
                                 outage.silences(self.ops, self.begun, self.ended))
 
+    def sole_copies(self):
+        return [*self.copies, *sole_copy.of_emptied(self.faults, self.steps, self.changes)]
+
     def with_majority_s(self, begin, end):
         return missing.longest_with_majority_s(
             self.faults, self.marks, self.nodes, begin, end, self.needed)
@@ -62,7 +65,7 @@ class Run:
         and without the absence of the only node that had all commits."""
         return missing.longest_with_majority_s(
             self.faults, self.marks, self.nodes, begin, end, self.needed,
-            foreign_steps.awaited(self.steps, begin, end), self.copies)
+            foreign_steps.awaited(self.steps, begin, end), self.sole_copies())
 
     def needless_silences(self):
         return [(begin, end) for begin, end, _ in self.long_silences()
@@ -139,9 +142,9 @@ def text(run):
         steps = foreign_steps.awaited(run.steps, begin, end)
         lines += [f"      {run.seconds(step.begun):.1f} to {run.seconds(step.ended):.1f} s: "
                   f"{step.name} {step.node}" for step in steps]
-        copies = [copy for copy in run.copies if copy.begun < end and begin < copy.ended]
+        copies = [copy for copy in run.sole_copies() if copy.begun < end and begin < copy.ended]
         lines += [f"      from {run.seconds(copy.begun):.1f} s only {copy.node} had all commits, "
-                  "because its standbys had to be rebuilt" for copy in copies]
+                  f"because {copy.emptied or 'its standbys'} had to be rebuilt" for copy in copies]
         if steps or copies:
             lines.append(f"      without the waits for these: {run.needless_s(begin, end):.1f} s")
     lines += ["", *outage.print_table(outage.classes(run.outages(), run.overlapping))]

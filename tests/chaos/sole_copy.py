@@ -10,6 +10,8 @@ import dataclasses
 import re
 
 from tests.chaos import logtime
+from tests.chaos.faults import HalfBuilt
+from tests.chaos.foreign_steps import BUILD
 from tests.chaos.history import NEVER
 
 BEGINS = re.compile(r"gausshad.* must be rebuilt before commits return: until then (n\d+) alone")
@@ -22,6 +24,22 @@ class SoleCopy:
     node: str
     begun: int
     ended: int = NEVER
+    emptied: str = ""   # if set, only a majority with this node needs the copy
+
+    def is_lacked_by(self, group, at):
+        return (self.begun <= at < self.ended and self.node not in group
+                and (not self.emptied or self.emptied in group))
+
+
+def of_emptied(faults, steps, changes):
+    """A standby whose data a fault has destroyed cannot tell what it had acknowledged.  It needs
+    its primary until its build is complete, or until another node is promoted."""
+    for one in faults:
+        if isinstance(one.fault, HalfBuilt) and one.fault.has_struck:
+            node, primary = one.fault.node, one.fault.primary
+            ends = [step.ended for step in steps if (step.name, step.node) == (BUILD, node)]
+            ends += [at for at, name, fields in changes if fields.get("is_primary") and name != primary]
+            yield SoleCopy(primary, one.begun, min((at for at in ends if at > one.begun), default=NEVER), node)
 
 
 def find(lines, year, epoch_us):

@@ -2,6 +2,7 @@
 """Which waits are excused, by lines that were captured in the lab with Pacemaker 2.1.5.
 
 builds.log: both standbys were left half built.
+repeated-build.log: n3's source lost its power, on openGauss 5.0.3.
 restart.log: seed 302; n3 is promoted again and waits for n2's build, while n1 boots.
 lost-result.log: n1's controller was stopped; the timeout and cluster-delay were 3 s each.
 lost-fencing.log: n1 lost its power while it fenced n3; stonith-timeout was 10 s.
@@ -49,7 +50,8 @@ def test_each_step_is_found_with_its_times():
 
 
 @pytest.mark.parametrize("capture, old, new", [
-    pytest.param("builds", "unset|runs as process", "", id="unfinished build"),
+    pytest.param("builds", "unset", "", id="unfinished build"),
+    pytest.param("repeated-build", r"\[597\] info: The standby", "", id="build that was ended"),
     pytest.param("lost-result", "action timeout plus cluster-delay",
                  "ignoring because transition not in progress", id="result not awaited"),
     pytest.param("lost-fencing", "Node n1 state is now lost", "", id="same membership"),
@@ -61,8 +63,9 @@ def test_a_similar_wait_is_no_step(capture, old, new):
     assert steps(capture, old, new) == []
 
 
-def test_a_build_has_ended_at_the_latest_when_the_server_runs():
-    assert spans(steps("builds", "db-state", ""))[0] == (BUILD, "n1", 42.468, 53.188)
+def test_the_waits_before_and_after_a_build_are_no_part_of_it():
+    step, = steps("repeated-build")
+    assert (step.name, step.node, (step.ended - step.begun) / SECOND) == (BUILD, "n3", 12.432)
 
 
 def test_of_a_repeated_build_only_the_last_try_is_a_step():
@@ -87,6 +90,12 @@ def test_only_a_successful_start_of_a_server_is_a_step():
                                            (START, "n2", 1196.08, 1197.592)]
     for old, new in (("status 0", "status 1"), ("runs as process", "")):
         assert [step.name for step in steps("restart", old, new)] == [BUILD]
+
+
+def test_a_start_is_excused_only_if_the_majority_needs_that_node():
+    start = steps("restart")[:1]
+    assert needless_s(start, 1190, 1200) == 10
+    assert needless_s(start, 1190, 1200, off=["n1"]) == 9
 
 
 def test_a_step_that_outlasts_the_silence_excuses_nothing():

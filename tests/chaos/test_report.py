@@ -76,10 +76,9 @@ class Missing(unittest.TestCase):
         return missing.longest_with_majority_s(
             [fault("cut", 10, 20, fault=links)], marks, self.NODES, 0, 60 * SECOND)
 
-    def test_a_boot_ends_a_full_disk_and_a_half_built_node_is_no_member(self):
+    def test_a_boot_ends_a_full_disk(self):
         def longest(kind, marks):
             fault = kind(types.SimpleNamespace(pid=lambda node: 1), "n1", None)
-            fault.has_struck = True
             return missing.longest_with_majority_s(
                 [nemesis.Done("", "", 0, fault=fault, lasts=kind.lasts)],
                 [(0, "n3", "power", False), *marks], self.NODES, 0, 60 * SECOND)
@@ -87,7 +86,6 @@ class Missing(unittest.TestCase):
         self.assertEqual(longest(faults.FullDisk, []), 0)
         self.assertEqual(longest(faults.FullDisk, boot), 40)
         self.assertEqual(longest(faults.Loss, boot), 0)
-        self.assertEqual(longest(faults.HalfBuilt, boot), 0)
 
     def test_a_majority_is_two_nodes_that_are_on_and_reach_each_other(self):
         off = [(0, "n3", "power", False)]

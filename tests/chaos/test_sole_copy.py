@@ -6,10 +6,11 @@ n1 and n3 waited for it for 26 s.
 """
 import datetime
 import pathlib
+import types
 
 import pytest
 
-from tests.chaos import report, sole_copy
+from tests.chaos import faults, foreign_steps, nemesis, report, sole_copy
 from tests.chaos.sole_copy import SoleCopy
 
 pytestmark = pytest.mark.quick
@@ -59,6 +60,22 @@ def test_the_loss_of_another_node_is_not_excused():
 
 def test_a_later_loss_of_that_node_is_not_excused():
     assert needless_s(copies(), "n2", 66, 90) == 70
+
+
+@pytest.mark.parametrize("off, steps, changes, seconds", [
+    pytest.param("n3", [], [], 70, id="its primary could rebuild it"),
+    pytest.param("n2", [], [], 10, id="its primary is off"),
+    pytest.param("n2", [], [(40 * SECOND, "n3", {"is_primary": True})], 60, id="another is promoted"),
+    pytest.param("n2", [foreign_steps.Step(foreign_steps.BUILD, "n1", 21 * SECOND, 29 * SECOND)], [], 70,
+                 id="it was rebuilt"),
+])
+def test_a_half_built_node_is_excused_only_without_a_source(off, steps, changes, seconds):
+    fault = faults.HalfBuilt(types.SimpleNamespace(pid=lambda node: 1), "n1", None)
+    fault.has_struck, fault.primary = True, "n2"
+    run = silent_run([], off, 30, 90)
+    run.faults = [nemesis.Done("", "", 20 * SECOND, fault=fault, lasts=False)]
+    run.steps, run.changes = steps, changes
+    assert run.needless_s(run.begun, run.ended) == seconds
 
 
 def test_the_report_names_the_node():
