@@ -117,6 +117,23 @@ class Proof(Unproven):
                         "status names the copy")
 
     @pytest.mark.release
+    def test_a_new_node_keeps_foreign_data_without_starting_it(self):
+        node = self.standby
+
+        def join(reason):
+            self.lab.exec_(node, "rm", "-f", "/var/lib/gaussha/db.last-run", check=True)
+            self.put_back(node)
+            self.assert_kept(node, "brought-along")
+            self.assertTrue(self.logged(node, f"The data is not started: it {reason}"))
+            self.delete_copies(node)
+        self.give_another_database(node, "brought-along")
+        join("belongs to another database")
+        self.take_out(node)
+        self.as_owner(node, "sed", "-i", "s/localhost=[^ ]*/localhost=10.99.0.19/; $a # brought-along",
+                      f"{DATADIR}/postgresql.conf")
+        join("has the replconninfo of a server with another address")
+
+    @pytest.mark.release
     def test_data_that_cannot_be_kept_waits_for_the_command_that_status_names(self):
         node, command = self.standby, f"gaussha rebuild {self.standby}"
         self.give_another_database(node, "on-a-mount-point")
