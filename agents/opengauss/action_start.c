@@ -73,6 +73,18 @@ start_by_rebuild(struct agent_observer *observer, struct agent_facts *facts,
 	return OCF_SUCCESS;
 }
 
+/* Returns true if the data is damaged, and the repairer will rebuild it. */
+static bool
+hands_damage_to_repairer(struct agent_observer *observer,
+    struct agent_facts *facts, struct moment deadline)
+{
+	if (facts->origin.damage.text[0] == '\0')
+		return false;
+	keeper_register(observer, KEEPER_USUAL, deadline, facts);
+	repairer_catch_up(observer, facts);
+	return facts->memory.is_damaged;
+}
+
 /* The start succeeds if a rebuild will repair the cause, which is in *why. */
 static enum ocf_status
 judge_failed_launch(struct agent_observer *observer, struct agent_facts *facts,
@@ -82,9 +94,9 @@ judge_failed_launch(struct agent_observer *observer, struct agent_facts *facts,
 		return OCF_ERR_GENERIC;
 	observe_process(observer, facts);
 	facts->origin.damage = *why;
-	keeper_register(observer, KEEPER_USUAL, deadline, facts);
-	repairer_catch_up(observer, facts);
-	return facts->memory.is_damaged ? OCF_SUCCESS : OCF_ERR_GENERIC;
+	return hands_damage_to_repairer(observer, facts, deadline)
+		   ? OCF_SUCCESS
+		   : OCF_ERR_GENERIC;
 }
 
 /* Without its mark, data may be from before the last restore. */
@@ -135,6 +147,10 @@ start_instance(struct agent_observer *observer, struct moment deadline,
 	if (observer->params->restored != 0 &&
 	    !has_readable_mark(observer, why))
 		return OCF_ERR_GENERIC;
+	if (facts->memory.repair == REPAIR_IDLE)
+		examination_find_damage(observer, facts);
+	if (hands_damage_to_repairer(observer, facts, deadline))
+		return OCF_SUCCESS;
 	repair_finish_directory(observer);
 	if (!launch(observer,
 		facts->memory.successor_waits ? LAUNCH_BEGUN : LAUNCH_UP,

@@ -15,14 +15,15 @@
 
 /* Returns true if the agent has started a server since the boot. */
 static bool
-reset_saved_state(const char *resource)
+reset_saved_state(const char *resource, bool was_dead)
 {
 	struct saved_state_file file;
 
 	(void)saved_state_open(
 	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
 	file.memory.slow = 0;
-	repair_note_reset(REPAIR_IDLE, 0, &file.memory);
+	repair_note_stop(
+	    was_dead, (unsigned)(moment_now().ms / 1000), &file.memory);
 	file.memory.start_deferred = false;
 	file.memory.last_role = ROLE_UNKNOWN;
 	saved_state_close(&file);
@@ -54,6 +55,8 @@ enum ocf_status
 action_stop(const void *params, const struct call *call, struct why *why)
 {
 	struct agent_observer observer;
+	bool was_dead;
+	pid_t pid;
 
 	repairer_end(call);
 	if (observe_open(&observer, params, call->instance, why) !=
@@ -71,10 +74,12 @@ action_stop(const void *params, const struct call *call, struct why *why)
 		return OCF_SUCCESS;
 	}
 	keeper_stand_down(&observer, call->deadline);
+	was_dead = process_find(&observer.instance, &pid) != PROCESS_RUNNING;
 	if (!stop_instance(&observer, call->deadline, why))
 		return OCF_ERR_GENERIC;
 	/* No monitor has seen the server that a demote action has started. */
-	if (reset_saved_state(call->instance) &&
+	if (reset_saved_state(
+		call->instance, was_dead || is_dying(&observer)) &&
 	    !params_are_lite(observer.params))
 		(void)lone_run_check(&observer.instance, call->instance, NULL);
 	keeper_unregister(&observer, call->deadline);

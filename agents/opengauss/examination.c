@@ -166,8 +166,7 @@ examination_find_damage(
 	};
 	struct why message;
 
-	if (facts->memory.repair == REPAIR_STARTING &&
-	    decide_repair_event(REPAIR_ON_FAILED_START, facts) &&
+	if (decide_start_has_crashed(facts) &&
 	    facts->disk.trouble == DISK_SOUND &&
 	    server_log_last_error(&observer->instance, &launched, message.text,
 		sizeof(message.text)) &&

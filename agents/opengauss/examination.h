@@ -28,7 +28,7 @@ bool examination_allows_start(const struct agent_observer *observer,
 bool examination_explain_failure(const struct agent_observer *observer,
     struct moment deadline, struct why *why);
 
-/* Sets facts->origin.damage if the server has died in REPAIR_STARTING, and its
+/* Sets facts->origin.damage if the server has died at its start, and its
  * log blames the data. */
 void examination_find_damage(
     const struct agent_observer *observer, struct agent_facts *facts);

@@ -31,6 +31,7 @@ struct memory {
 	 * boot. */
 	unsigned repair_s;
 	unsigned copied_kb; /* agent_facts.copy.kb at that time */
+	unsigned crashed_s; /* when a stop found a starting server dead, or 0 */
 	bool is_damaged;    /* the repair began with data_origin.damage */
 	bool is_ordered;    /* a rebuild that was ordered has begun */
 	char repair_error[WHY_MAX]; /* why the last check refused, or "" */

@@ -35,7 +35,7 @@ decide_origin_is_replicated(const struct agent_facts *facts)
 static bool
 is_repeated_build(const struct agent_facts *facts)
 {
-	return facts->presence == PROCESS_ABSENT && facts->memory.builds > 0 &&
+	return facts->memory.builds > 0 &&
 	       facts->memory.built_term == facts->around.primary_term &&
 	       !facts->origin.ran_alone;
 }
@@ -44,13 +44,14 @@ enum content
 decide_origin_content(const struct agent_facts *facts)
 {
 	enum content content = (enum content)facts->around.content;
-	bool runs = facts->presence != PROCESS_ABSENT;
+	bool runs = facts->presence != PROCESS_ABSENT &&
+		    facts->presence != PROCESS_DYING;
 
 	if (facts->origin.superseded)
 		return CONTENT_SUPERSEDED;
 	if (facts->inspection.has_guest)
 		return CONTENT_UNPROVEN;
-	if ((!runs && facts->origin.half_built) || is_repeated_build(facts))
+	if (!runs && (facts->origin.half_built || is_repeated_build(facts)))
 		return CONTENT_NONE;
 	if (facts->answers &&
 	    facts->server.detail == DETAIL_SYSTEM_ID_NOT_MATCHED)

@@ -2,6 +2,8 @@
 #include "agents/opengauss/repair_actions.h"
 
 #include <limits.h>
+#include <poll.h>
+#include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -480,7 +482,8 @@ copy_source_name(const struct agent_observer *observer, const char *source,
 #define SAVED_STATE_MS 1000
 /* The time for an inspection, and for stopping a server whose data is given up.
  */
-#define BRIEF_MS 10000
+#define BRIEF_MS     10000
+#define EXIT_POLL_MS 10
 
 /* For a standby that cannot follow: gs_ctl does an incremental build if
  * possible, otherwise a full one. */
@@ -693,6 +696,24 @@ start_repaired_server(struct agent_observer *observer,
 	saved_state_close(&file);
 }
 
+/* A dump may take minutes, and halt() spares it. The dumper counts as a server.
+ */
+static void
+give_up_dump(struct agent_observer *observer, struct moment deadline)
+{
+	pid_t pids[PROCESS_SERVERS_MAX];
+	int npids = process_find_servers(&observer->instance, pids);
+
+	log_info("The rebuild does not wait for the dump of the dead server");
+	for (int i = 0; i < npids; i++)
+		(void)kill(pids[i], SIGKILL);
+	deadline =
+	    moment_earlier(deadline, moment_after(moment_now(), BRIEF_MS));
+	while (!halt_await_exit(&observer->instance, deadline) &&
+	       moment_left_ms(deadline, moment_now()) > 0)
+		(void)poll(NULL, 0, EXIT_POLL_MS);
+}
+
 bool
 repair_act(enum repair_action action, struct agent_observer *observer,
     struct agent_facts *facts, struct moment deadline)
@@ -703,6 +724,8 @@ repair_act(enum repair_action action, struct agent_observer *observer,
 	case REPAIR_DO_NOTHING:
 		break;
 	case REPAIR_DO_INSPECT:
+		if (facts->presence == PROCESS_DYING)
+			give_up_dump(observer, deadline);
 		inspect_for_copy(observer, facts);
 		inspection->has_failed =
 		    fenced_marker_forbids(&inspection->error);

@@ -114,9 +114,7 @@ obstacle_on_node(const struct agent_facts *facts)
 		return OBSTACLE_DISK;
 	if (facts->flaw.text[0] != '\0' && !facts->flaw_allows_build)
 		return OBSTACLE_FLAW;
-	if (is_too_soon_to_rebuild(facts))
-		return OBSTACLE_PAUSE;
-	return facts->presence == PROCESS_DYING ? OBSTACLE_DUMP : OBSTACLE_NONE;
+	return is_too_soon_to_rebuild(facts) ? OBSTACLE_PAUSE : OBSTACLE_NONE;
 }
 
 /* gs_ctl copies from the first primary that it finds. If there are two, that
@@ -362,8 +360,6 @@ static const char *const obstacle_texts[] = {
 	    "rebuilding the standby failed several times: look at its log",
 	[OBSTACLE_FLAW] =
 	    "the standby must be rebuilt, but its next start would fail",
-	[OBSTACLE_DUMP] =
-	    "the standby must be rebuilt, and waits until its dead server has exited",
 	[OBSTACLE_NO_KEEPER] =
 	    "the standby must be rebuilt, but no keeper says from which node",
 	[OBSTACLE_NO_PRIMARY] =

@@ -49,7 +49,6 @@ enum repair_obstacle {
 	OBSTACLE_DISK,
 	OBSTACLE_PAUSE,
 	OBSTACLE_FLAW,
-	OBSTACLE_DUMP,
 	OBSTACLE_NO_KEEPER,
 	OBSTACLE_NO_PRIMARY, /* or only one with an older term */
 	OBSTACLE_TWO_PRIMARIES,

@@ -9,8 +9,13 @@
 
 /* Less than this may be gs_ctl's own messages. */
 #define COPY_PROGRESS_KB 32
+/* A server may stream already while it replays its old WAL. */
+#define YOUNG_SERVER_S 60
+/* After a longer stop an administrator may have repaired the files. */
+#define CRASH_RECALL_S 10
 
 static const struct repair_transition repair_transitions[] = {
+	{ REPAIR_IDLE, REPAIR_ON_DAMAGE, REPAIR_WAITING, REPAIR_DO_NOTHING },
 	{ REPAIR_IDLE, REPAIR_ON_NEED, REPAIR_WAITING, REPAIR_DO_NOTHING },
 
 	{ REPAIR_STARTING, REPAIR_ON_DAMAGE, REPAIR_WAITING,
@@ -72,8 +77,34 @@ repair_note_reset(enum repair_step step, unsigned now_s, struct memory *memory)
 {
 	memory->repair = step;
 	memory->repair_s = now_s;
+	memory->crashed_s = 0;
 	memory->rebuilding = memory->is_damaged = memory->is_ordered = false;
 	memory->repair_error[0] = '\0';
+}
+
+void
+repair_note_stop(bool was_dead, unsigned now_s, struct memory *memory)
+{
+	bool was_starting = memory->repair == REPAIR_STARTING ||
+			    memory->is_damaged ||
+			    now_s < memory->launched_s + YOUNG_SERVER_S;
+	bool has_crashed =
+	    was_dead && was_starting && memory->launched_s != 0 &&
+	    memory->repair != REPAIR_COPYING && memory->held == CONTENT_UNSEEN;
+
+	repair_note_reset(REPAIR_IDLE, now_s, memory);
+	memory->crashed_s = has_crashed ? now_s : 0;
+}
+
+bool
+decide_start_has_crashed(const struct agent_facts *facts)
+{
+	const struct memory *memory = &facts->memory;
+
+	return decide_repair_event(REPAIR_ON_FAILED_START, facts) &&
+	       (memory->repair == REPAIR_STARTING ||
+		   (memory->crashed_s != 0 &&
+		       facts->now_s <= memory->crashed_s + CRASH_RECALL_S));
 }
 
 bool

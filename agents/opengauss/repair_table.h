@@ -48,7 +48,7 @@ enum repair_event {
 /* repair_act() carries them out. */
 enum repair_action {
 	REPAIR_DO_NOTHING,
-	REPAIR_DO_INSPECT, /* fill in struct repair_inspection */
+	REPAIR_DO_INSPECT, /* end a dump; fill in struct repair_inspection */
 	REPAIR_DO_KEEP,    /* stop the server, and rename its data */
 	REPAIR_DO_COPY,    /* begin gs_ctl build, which destroys the data */
 	REPAIR_DO_END_COPY,
@@ -77,6 +77,14 @@ void repair_note_facts(const struct agent_facts *facts, struct memory *memory);
  * the launch of a server with REPAIR_STARTING. */
 void repair_note_reset(
     enum repair_step step, unsigned now_s, struct memory *memory);
+
+/* Pacemaker answers a crash with a stop and a start, which must not hide
+ * damage. was_dead: the stop found no live server. */
+void repair_note_stop(bool was_dead, unsigned now_s, struct memory *memory);
+
+/* Returns true if the server has just died at its start, so that its log may
+ * show damage. */
+bool decide_start_has_crashed(const struct agent_facts *facts);
 
 /* Returns true if a start action launches no server. It then calls
  * repair_note_start(). */

@@ -72,6 +72,8 @@ parse_repair_line(const char *key, const char *value, struct memory *memory)
 		memory->built_term = number;
 	else if (strcmp(key, "built_leader") == 0)
 		memory->built_leader = number;
+	else if (strcmp(key, "crashed_s") == 0)
+		memory->crashed_s = number;
 	else if (strcmp(key, "built_data") == 0)
 		memory->built_data = number;
 	else if (strcmp(key, "held") == 0)
@@ -148,10 +150,11 @@ static void
 format_repair(const struct memory *memory, char *buf, size_t size)
 {
 	snprintf(buf, size,
-	    "repair %d\nrepair_s %u\ncopied_kb %u\nbuilt_leader %u\ndamaged %d\nordered %d\nrepair_error %.*s\n",
-	    (int)memory->repair, memory->repair_s, memory->copied_kb,
-	    memory->built_leader, memory->is_damaged, memory->is_ordered,
-	    (int)strcspn(memory->repair_error, "\n"), memory->repair_error);
+	    "repair %d\nrepair_s %u\ncrashed_s %u\ncopied_kb %u\nbuilt_leader %u\ndamaged %d\nordered %d\nrepair_error %.*s\n",
+	    (int)memory->repair, memory->repair_s, memory->crashed_s,
+	    memory->copied_kb, memory->built_leader, memory->is_damaged,
+	    memory->is_ordered, (int)strcspn(memory->repair_error, "\n"),
+	    memory->repair_error);
 }
 
 int
@@ -162,7 +165,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	char held[sizeof("held 4294967295\n")] = "";
 	char repair[TEXT_MAX / 2] = "";
 
-	if (file->memory.repair != REPAIR_IDLE)
+	if (file->memory.repair != REPAIR_IDLE || file->memory.crashed_s != 0)
 		format_repair(&file->memory, repair, sizeof(repair));
 	if (file->memory.built_data != 0)
 		snprintf(data, sizeof(data), "built_data %u\n",

@@ -37,6 +37,24 @@ def test_a_crashed_server_keeps_its_dump_and_starts_afterwards(bed):
     assert glob.glob(f"{n1.datadir}/core-gaussdb-{crashed}-*-bbox.lz4")
 
 
+def test_a_rebuild_follows_a_late_panic_and_does_not_wait_for_the_dump(bed):
+    _, n2 = cluster(bed, 2)
+    expect(n2.monitor(), OK)
+    for action in ("stop", "start"):
+        expect(n2.agent(action), OK)
+    expect(n2.probe(), OK)
+    crashed = n2.postmaster()
+    n2.write(".double/slow_dump", "")
+    n2.kill(signal.SIGSEGV)
+    wait_for("the dump begins", lambda: ") t " in read(f"/proc/{crashed}/stat"))
+    expect(n2.agent("stop"), OK)
+    with open(max(glob.glob(f"{n2.datadir}/pg_log/*.log")), "a", encoding="ascii") as log:
+        log.write("PANIC:  WAL contains references to invalid pages\n")
+    expect(n2.agent("start"), OK)
+    wait_for("the data is kept", lambda: glob.glob(n2.datadir + ".before-*"))
+    n2.await_built()
+
+
 def test_a_server_that_failed_by_silence_is_not_asked_to_stop(bed):
     n1, _ = cluster(bed, 2)
     os.makedirs(f"{n1.datadir}/pg_audit", exist_ok=True)

@@ -276,6 +276,7 @@ write_repair_state(unsigned char *buf)
 	const struct saved_state_file file = { .fd = -1,
 		.memory = { .repair = REPAIR_REFUSED,
 		    .repair_s = 600,
+		    .crashed_s = 590,
 		    .copied_kb = 4096,
 		    .built_leader = 77,
 		    .is_damaged = true,

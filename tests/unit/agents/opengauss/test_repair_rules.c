@@ -738,7 +738,25 @@ only_stopped_data_that_no_commit_needs_is_renamed_at_a_start(void)
 	CHECK(!decide_repair_may_precede_start(&facts));
 }
 
-CHECK_CASES(only_stopped_data_that_no_commit_needs_is_renamed_at_a_start,
+static void
+damage_outlasts_a_recovery_by_pacemaker_and_waits_for_no_dump(void)
+{
+	struct agent_facts facts = damaged();
+
+	facts.presence = PROCESS_DYING;
+	facts.memory.launched_s = 1;
+	repair_note_stop(true, 500, &facts.memory);
+	facts.now_s = 600;
+	CHECK(!decide_start_has_crashed(&facts));
+	facts.now_s = 501;
+	CHECK(decide_start_has_crashed(&facts));
+	CHECK_EQ(advance(&facts), REPAIR_DO_KEEP);
+	repair_note_stop(false, 501, &facts.memory);
+	CHECK(!decide_start_has_crashed(&facts));
+}
+
+CHECK_CASES(damage_outlasts_a_recovery_by_pacemaker_and_waits_for_no_dump,
+    only_stopped_data_that_no_commit_needs_is_renamed_at_a_start,
     stalled_copies_get_more_patience_and_longer_pauses,
     a_copy_that_advances_is_ended_only_by_a_new_primary,
     a_copy_by_hand_is_never_ended, a_copy_of_an_earlier_release_is_finished,
