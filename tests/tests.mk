@@ -121,7 +121,7 @@ $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 	$(LINK) -lcrypto
 
 # Whole keepers in virtual time.
-$(BUILD)/keepersim: $(call objects,$(wildcard tests/keepersim/*.c)) $(call archives,cli) $(SHARED)
+$(BUILD)/keepersim: $(call objects,$(wildcard tests/keepersim/*.c)) $(call archives,cli agents/opengauss) $(SHARED)
 	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) -lxml2 -ldl $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.

@@ -543,6 +543,7 @@ corosync_vote(struct node *node, struct ring ring, bool cast)
 {
 	if (!ring_equal(ring, node->ring))
 		return;
+	judge_note_support(node);
 	node->has_vote = cast;
 	node->awaits_vote = false;
 	node->vote_ends_at = world.now + timers().device_timeout_ms;

@@ -49,6 +49,29 @@ faults_order_region(struct node *node, enum request_region action)
 	return is_done;
 }
 
+bool
+faults_order_rebuild(struct node *node)
+{
+	struct request request = { .kind = REQUEST_TASK,
+		.action = REQUEST_TASK_REBUILD };
+	struct answer answer;
+	bool is_done;
+
+	strcpy(request.node, node->name);
+	is_done = faults_command(node, &request, &answer);
+	world_trace(node, "gaussha rebuild: %s", answer.why.text);
+	return is_done;
+}
+
+void
+faults_damage(struct node *node)
+{
+	world_trace(node, "the data is damaged");
+	server_kill(node);
+	node->server.is_damaged = true;
+	node->server.panic_ms = world_one_in(2) ? 0 : world_between(0, 3000);
+}
+
 static struct region
 region_of_node(const struct node *node)
 {
@@ -220,7 +243,7 @@ static void
 promote_anyhow(struct node *node)
 {
 	if (node->resource.is_started && node->resource.action == ACTION_NONE)
-		agents_begin(node, ACTION_PROMOTE);
+		actions_begin(node, ACTION_PROMOTE);
 }
 
 static void
@@ -241,7 +264,7 @@ start_address_anyhow(struct node *node)
 		if (other->resource.action != ACTION_NONE)
 			return;
 	if (node->resource.is_started && corosync_delivers(node))
-		agents_begin(node, ACTION_START_ADDRESS);
+		actions_begin(node, ACTION_START_ADDRESS);
 }
 
 static void
@@ -252,6 +275,63 @@ fence_anyhow(struct node *target)
 	if (node != target && node->cluster == target->cluster &&
 	    node->resource.target == NULL)
 		pacemaker_begin_fencing(node, target);
+}
+
+/* Faults of starts and repairs. */
+
+/* As for replace_disks(), another node must have the commits. */
+static void
+damage_data(struct node *node)
+{
+	if (!judge_is_whole() ||
+	    (server_is_primary(node) && node->server.ngroups == 0))
+		return;
+	faults_damage(node);
+	if (world_one_in(4))
+		node->server.no_space_until = until(1000, 15000);
+	if (world_one_in(3))
+		cut_power(node);
+}
+
+static void
+start_slowly(struct node *node)
+{
+	*(world_one_in(2) ? &node->server.listen_delay_ms
+			  : &node->server.recovery_ms) =
+	    world_between(1000, 10000);
+	server_kill(node);
+}
+
+static void
+order_rebuild(struct node *node UNUSED)
+{
+	(void)faults_order_rebuild(any_node());
+}
+
+/* These hit a node whose copy runs. */
+
+static void
+slow_copy(struct node *node)
+{
+	node->copy.slow_until = until(2000, 20000);
+}
+
+static void
+hang_copy(struct node *node)
+{
+	node->copy.hangs = true;
+}
+
+static void
+kill_source(struct node *node)
+{
+	server_kill(node->copy.source);
+}
+
+static void
+cut_sources_power(struct node *node)
+{
+	node_power_off(node->copy.source, world_between(3000, 25000));
 }
 
 /* Faults of the quorum device and its gateway. */
@@ -373,6 +453,20 @@ static const struct fault faults[] = {
 	FAULT(replace_disks),
 	FAULT(start_address_anyhow),
 	FAULT(fence_anyhow),
+	FAULT(damage_data),
+	FAULT(damage_data),
+	FAULT(start_slowly),
+	FAULT(order_rebuild),
+};
+
+static const struct fault copy_faults[] = {
+	FAULT(slow_copy),
+	FAULT(slow_copy),
+	FAULT(hang_copy),
+	FAULT(copy_kill),
+	FAULT(kill_source),
+	FAULT(cut_sources_power),
+	FAULT(cut_power),
 };
 
 static const struct fault lossy_faults[] = {
@@ -402,6 +496,13 @@ kill_standby(struct node *node)
 {
 	if (node != world.healthy)
 		server_kill(node);
+}
+
+static void
+damage_standby(struct node *node)
+{
+	if (node != world.healthy)
+		faults_damage(node);
 }
 
 static void
@@ -470,6 +571,8 @@ static const struct fault harmless_faults[] = {
 	FAULT(lose_only_gateway),
 	FAULT(kill_device_briefly),
 	FAULT(kill_standby),
+	FAULT(damage_standby),
+	FAULT(order_rebuild),
 	FAULT(cut_standbys_power),
 	FAULT(cut_two_standbys_power),
 	FAULT(stop_standbys_keeper),
@@ -498,15 +601,20 @@ choose_victim(void)
 }
 
 static void
-cause_one_of(const struct fault all[], size_t n)
+cause_on(struct node *node, const struct fault all[], size_t n)
 {
 	const struct fault *fault = &all[world_between(0, (int64_t)n - 1)];
-	struct node *node = choose_victim();
 
 	if (!node->is_on)
 		return;
 	world_trace(node, "FAULT %s", fault->name);
 	fault->cause(node);
+}
+
+static void
+cause_one_of(const struct fault all[], size_t n)
+{
+	cause_on(choose_victim(), all, n);
 }
 
 void
@@ -517,7 +625,8 @@ faults_heal(void)
 	EACH_NODE (node) {
 		node->side = 0;
 		node->crashes_in = 0;
-		node->server.slow_until = 0;
+		node->server.slow_until = node->copy.slow_until = 0;
+		node->copy.hangs = false;
 	}
 }
 
@@ -566,22 +675,38 @@ faults_set_up(const struct sim_config *config, uint64_t seed)
 	return faults_await_whole();
 }
 
+static struct node *
+find_undisturbed_copy(void)
+{
+	EACH_IN (node, world.members)
+		if (copy_runs(node) && node->copy.kb > 0 &&
+		    node->copy.advanced_at == world.now &&
+		    node->copy.slow_until <= world.now)
+			return node;
+	return NULL;
+}
+
 static bool
-is_promotion_under_way(void)
+is_recovery_under_way(void)
 {
 	EACH_IN (node, world.members)
 		if (node->is_on && node->resource.action == ACTION_PROMOTE)
 			return true;
-	return false;
+	return find_undisturbed_copy() != NULL;
 }
 
-/* The next fault often comes during the promotion that this one has caused. */
+/* The next fault often comes during the promotion or copy that this one has
+ * caused. */
 void
 faults_run(int64_t ms)
 {
 	for (int64_t end = world.now + ms;
 	     world.now < end && world.violation == NULL;) {
-		if (world.knows_regions && world_one_in(2))
+		struct node *copying = find_undisturbed_copy();
+
+		if (copying != NULL && !world_one_in(3))
+			cause_on(copying, copy_faults, COUNT(copy_faults));
+		else if (world.knows_regions && world_one_in(2))
 			cause_one_of(region_faults, COUNT(region_faults));
 		else if (world.config.max_lag_bytes != 0 && world_one_in(4))
 			cause_one_of(lossy_faults, COUNT(lossy_faults));
@@ -592,7 +717,7 @@ faults_run(int64_t ms)
 		if (world_one_in(3))
 			world_pass(world_between(0, 1000));
 		else if (world_await(
-			     is_promotion_under_way, world_between(1000, 9000)))
+			     is_recovery_under_way, world_between(1000, 9000)))
 			world_pass(
 			    world_between(0, world_one_in(2) ? 1200 : 6000));
 	}

@@ -136,12 +136,6 @@ sim_store_keep_as_former(
 }
 
 void
-sim_repairer_file_wake(
-    const char *directory UNUSED, const char *resource UNUSED)
-{
-}
-
-void
 sim_registry_save(const char *database UNUSED,
     const struct request_registration *registration)
 {
@@ -529,6 +523,8 @@ host_do_task(
 		world_trace(node, "the keeper has removed the address");
 		judge_stop(node);
 		node->has_address = false;
+	} else if (task == &keeper->databases.all[0].start_retry.task) {
+		node->resource.banned_until = 0;
 	} else if (task == &keeper->region_key_loader.task && !is_orphan) {
 		node->region_key =
 		    (struct region_key){ .state = REGION_KEY_MISSING };
@@ -548,8 +544,6 @@ void sim_notify_alive(struct moment now UNUSED) {}
 void sim_notify_tolerate(int64_t stall_ms UNUSED) {}
 void sim_freeifaddrs(struct ifaddrs *all UNUSED) {}
 uid_t sim_last_run_owner(const char *resource UNUSED, const char *datadir UNUSED) { return 0; }
-void sim_defect_file_read(const char *directory UNUSED, const char *resource UNUSED,
-    struct defect_file *ret_file) { memset(ret_file, 0, sizeof(*ret_file)); }
 void sim_access_facts_load(const char *directory UNUSED, struct access_facts *ret_facts UNUSED) {}
 void sim_access_watch_start(void) {}
 bool sim_access_watch_has_lost(void) { return false; }

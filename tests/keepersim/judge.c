@@ -6,6 +6,7 @@
  */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "keeper/database_manager.h"
 #include "lib/node_set.h"
@@ -15,7 +16,9 @@
 /* A keeper that starts cannot know what its node's lease was, and asks for one.
  */
 #define RESTART_MS 10000
-#define HEARING_MS 3000 /* for a link watch to read its list and to reply */
+#define HEARING_MS 3000  /* for a link watch to read its list and to reply */
+#define COPY_MS    10000 /* until a useless copy is ended */
+#define DELAY_MS   1500  /* for one stop, and a start that only begins */
 
 void
 judge_violation(const char *violation)
@@ -156,11 +159,36 @@ judge_overwrite(const struct node *node, const struct node *source)
 	const struct commit *commits[] = { &world.last_commit,
 		&world.given_up };
 
+	if (node->copy.is_ordered)
+		return;
+	/* A fresh copy that does not start is not worth keeping. */
+	if (node->server.has_panicked && node->copy.tries == 1)
+		judge_violation(
+		    "S1: damaged data is overwritten without a copy");
 	for (unsigned i = 0; i < 2 && world_has_member(node); i++)
 		if (server_has(node, commits[i]->run, commits[i]->end) &&
 		    !server_has(source, commits[i]->run, commits[i]->end))
 			judge_violation(
 			    "S1: an acknowledged commit is overwritten without a copy");
+}
+
+/* A node has a score only if it can be promoted without the standbys that are
+ * down. */
+void
+judge_choice(const struct node *chosen, unsigned members)
+{
+	EACH_IN (node, members) {
+		enum action action = node->resource.action;
+
+		if (chosen == NULL || chosen == node ||
+		    chosen->resource.is_promoted || !node_keeper_responds(node))
+			node->delay_ms = 0;
+		else if (action == ACTION_START || action == ACTION_STOP)
+			node->delay_ms += STEP_MS;
+		if (node->delay_ms > DELAY_MS)
+			judge_violation(
+			    "S6: a standby delays a failover that does not need it");
+	}
 }
 
 void
@@ -199,6 +227,13 @@ has_support(const struct node *node)
 	return false;
 }
 
+void
+judge_note_support(struct node *node)
+{
+	if (has_support(node))
+		node->supported_at = world.now;
+}
+
 static void
 check_lease(struct node *node)
 {
@@ -230,6 +265,38 @@ check_deadlines(struct node *node)
 		judge_violation("S6: a promotion waits beyond its deadline");
 }
 
+/* A source that lives may be silent for longer at each try. */
+static int64_t
+silence_limit_ms(unsigned tries)
+{
+	if (tries < REBUILDS_MAX)
+		return (int64_t)COPY_MS * tries;
+	return COPY_MS + ((int64_t)REBUILD_LONG_STALL_S * 1000
+			     << MIN(tries - REBUILDS_MAX, REBUILD_DOUBLES));
+}
+
+/* Only the keeper can tell the agent that a source is lost. */
+static void
+check_copy(struct node *node)
+{
+	struct copy *copy = &node->copy;
+
+	if (node->server.source != NULL && node->resource.memory.builds == 0)
+		copy->tries = 0;
+	if (!copy_runs(node) || !node_keeper_responds(node)) {
+		copy->fit_at = copy->excused_at = world.now;
+		return;
+	}
+	if (copy->source_pid == 0 ||
+	    copy->source->server.pid == copy->source_pid)
+		copy->fit_at = world.now;
+	if (world.now - copy->fit_at > COPY_MS)
+		judge_violation("S6: a copy waits for a dead source");
+	if (world.now - MAX(copy->advanced_at, copy->excused_at) >
+	    silence_limit_ms(copy->tries))
+		judge_violation("S6: a copy stands still beyond its deadline");
+}
+
 void
 judge_step(void)
 {
@@ -238,6 +305,7 @@ judge_step(void)
 	EACH_NODE (node) {
 		check_lease(node);
 		check_deadlines(node);
+		check_copy(node);
 		if (!world_has_member(node))
 			note_hearing(node);
 		if (!node->has_address || is_excused(node) ||
@@ -278,6 +346,7 @@ is_at_rest(const struct node *node)
 	return record != NULL &&
 	       record->nmembers == node_set_count(node->cluster) &&
 	       record->nrules == 1 && !database_manager_is_busy(database) &&
+	       database->standby_task.kind != REQUEST_TASK_REBUILD &&
 	       database->switchover.node == 0 &&
 	       !fence_is_target(&node->keeper);
 }

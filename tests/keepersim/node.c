@@ -166,7 +166,7 @@ node_power_off(struct node *node, int64_t for_ms)
 	device_kill(node, 0);
 	node->is_on = node->has_address = false;
 	server_kill(node);
-	node->server.build_source = NULL;
+	copy_kill(node);
 	memset(node->tasks, 0, sizeof(node->tasks));
 	memset(&node->watchdog, 0, sizeof(node->watchdog));
 	node->stalled_until = 0;

@@ -9,7 +9,8 @@
 
 #include "tests/keepersim/world.h"
 
-#define FENCE_MS 60000
+#define FENCE_MS   60000
+#define FAILURE_MS 60000 /* failure-timeout */
 
 void
 pacemaker_boot(struct node *node)
@@ -42,6 +43,7 @@ pacemaker_on_result(struct node *node, enum action action, bool ok)
 	case ACTION_START:
 		resource->is_started = true;
 		resource->must_stop = !ok;
+		resource->banned_until = ok ? 0 : world.now + FAILURE_MS;
 		break;
 	case ACTION_STOP:
 		resource->is_started = resource->is_promoted = false;
@@ -243,7 +245,7 @@ static bool
 schedule(struct node *node, enum action action)
 {
 	if (action != ACTION_NONE && node->resource.action == ACTION_NONE)
-		agents_begin(node, action);
+		actions_begin(node, action);
 	return action != ACTION_NONE;
 }
 
@@ -270,6 +272,7 @@ run_scheduler(const struct node *controller, unsigned members)
 	struct node *primary = may_run ? choose_primary(members) : NULL;
 	bool waits = false;
 
+	judge_choice(primary, members);
 	EACH_IN (node, members)
 		if (node->resource.target != NULL ||
 		    (node->resource.action != ACTION_NONE &&
@@ -283,10 +286,11 @@ run_scheduler(const struct node *controller, unsigned members)
 	if (waits || !may_run)
 		return;
 	EACH_IN (node, members)
-		waits |= schedule(
-		    node, node->resource.is_started || node->resource.is_leaving
-			      ? ACTION_NONE
-			      : ACTION_START);
+		waits |= schedule(node,
+		    node->resource.is_started || node->resource.is_leaving ||
+			    node->resource.banned_until > world.now
+			? ACTION_NONE
+			: ACTION_START);
 	if (primary == NULL)
 		return;
 	if (!primary->resource.is_promoted)
@@ -323,9 +327,11 @@ pacemaker_step(void)
 		if (resource->is_started && !resource->must_demote &&
 		    resource->action == ACTION_NONE &&
 		    resource->monitor_at <= world.now)
-			agents_begin(node, ACTION_MONITOR);
+			actions_begin(node, ACTION_MONITOR);
 		if (node->is_on)
-			agents_step(node);
+			actions_step(node);
+		if (node->is_on)
+			repair_advance(node);
 		members = members_of(node);
 		if (members != 0 && (world.unscheduled & node->bit) == 0)
 			run_scheduler(node, members);

@@ -2,6 +2,7 @@
 /* By seams.flags, the linker calls these in place of the keeper's own. */
 #include "tests/keepersim/seams.h"
 
+#include "agents/opengauss/decide_monitor.h"
 #include "fencing/decide_address.h"
 #include "keeper/region/region_upstream.h"
 #include "tests/keepersim/world.h"
@@ -344,4 +345,80 @@ SEAM(bool, silent_keeper_hears_itself,
 {
 	return seams_omission == OMIT_CURRENT_GROUP ||
 	       __real_silent_keeper_hears_itself(silent_keeper, self, now);
+}
+
+/* The repair of a standby. */
+
+SEAM(enum overwrite, decide_overwrite, (const struct overwrite_facts *facts))
+{
+	return seams_omission == OMIT_GATE ? OVERWRITE_ALLOWED
+					   : __real_decide_overwrite(facts);
+}
+
+SEAM(bool, decide_repair_event,
+    (enum repair_event event, const struct agent_facts *facts))
+{
+	static const struct {
+		enum omission omission;
+		enum repair_event event;
+	} exits[] = {
+		{ OMIT_REPAIR_DAMAGE, REPAIR_ON_DAMAGE },
+		{ OMIT_REPAIR_RECHECK, REPAIR_ON_PAUSE_OVER },
+		{ OMIT_REPAIR_STALL, REPAIR_ON_STALL },
+		{ OMIT_REPAIR_SOURCE, REPAIR_ON_NEW_PRIMARY },
+		{ OMIT_REPAIR_RETRY, REPAIR_ON_COPY_FAILED },
+		{ OMIT_REPAIR_START, REPAIR_ON_STARTABLE },
+	};
+
+	for (size_t i = 0; i < sizeof(exits) / sizeof(exits[0]); i++)
+		if (exits[i].omission == seams_omission &&
+		    exits[i].event == event)
+			return false;
+	return __real_decide_repair_event(event, facts);
+}
+
+SEAM(void, repair_note_facts,
+    (const struct agent_facts *facts, struct memory *memory))
+{
+	if (seams_omission == OMIT_REPAIR_PROGRESS)
+		memory->copied_kb = facts->copy.kb;
+	if (seams_omission == OMIT_REPAIR_PAUSES && memory->builds > 1)
+		memory->builds = 1;
+	__real_repair_note_facts(facts, memory);
+}
+
+SEAM(void, standby_task_fill_answer,
+    (const struct database *database, struct answer_surroundings *around))
+{
+	if (seams_omission != OMIT_REPAIR_ORDER)
+		__real_standby_task_fill_answer(database, around);
+}
+
+SEAM(
+    void, sim_repairer_file_wake, (const char *directory, const char *resource))
+{
+	if (seams_omission != OMIT_REPAIR_WAKING)
+		__real_sim_repairer_file_wake(directory, resource);
+}
+
+SEAM(bool, start_retry_delays_failover,
+    (const struct database *database, struct moment now))
+{
+	return seams_omission != OMIT_SHORT_START &&
+	       __real_start_retry_delays_failover(database, now);
+}
+
+SEAM(struct health, decide_monitor,
+    (const struct agent_facts *facts, bool probe, unsigned tries,
+	struct why *ret_why))
+{
+	struct health health =
+	    __real_decide_monitor(facts, probe, tries, ret_why);
+
+	if (seams_omission == OMIT_REPAIR_REPORT &&
+	    health.status == OCF_DEGRADED) {
+		health.status = OCF_SUCCESS;
+		ret_why->text[0] = '\0';
+	}
+	return health;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * server.c - an openGauss server: its WAL, its streams, its promotion and its
- * builds.  A client commits on every primary at every step, whether or not that
+ * server.c - an openGauss server: its WAL, its streams and its promotion.
+ *  A client commits on every primary at every step, whether or not that
  * has the address.
  */
 #include <stdlib.h>
@@ -67,7 +67,8 @@ server_answers(const struct node *node)
 {
 	const struct server *server = &node->server;
 
-	return server->pid != 0 && server->answers_at <= world.now &&
+	return server->pid != 0 && !server->is_damaged &&
+	       server->answers_at <= world.now &&
 	       server->mute_until <= world.now;
 }
 
@@ -112,8 +113,13 @@ server_launch(struct node *node, enum role role)
 	server_set_names(node, SYNC_SETTINGS_NAMES_CLOSED);
 	server->pid = ++world.last_pid;
 	server->started_at = world.now;
+	if (server->is_damaged)
+		server->recovery_ms = server->panic_ms;
+	server->listens_at = world.now + server->listen_delay_ms;
 	server->answers_at = server->connects_at =
-	    world.now + world_between(200, 900);
+	    server->listens_at + server->recovery_ms + world_between(200, 900);
+	server->listen_delay_ms = server->recovery_ms = 0;
+	server->has_panicked = false;
 	server->role = role;
 	server->term = replayed_term(server);
 	server->flaw = DETAIL_UNKNOWN;
@@ -233,6 +239,13 @@ step_primary(struct node *node)
 
 /* A standby. */
 
+bool
+server_are_peers(const struct node *one, const struct node *other)
+{
+	return (corosync_lists(one, other) && corosync_lists(other, one)) ||
+	       world.knows_regions;
+}
+
 static bool
 may_serve(const struct node *source, const struct node *standby)
 {
@@ -243,9 +256,7 @@ may_serve(const struct node *source, const struct node *standby)
 	       source->server.role == (server->role == ROLE_STANDBY
 					      ? ROLE_PRIMARY
 					      : ROLE_STANDBY) &&
-	       ((corosync_lists(source, standby) &&
-		    corosync_lists(standby, source)) ||
-		   world.knows_regions);
+	       server_are_peers(source, standby);
 }
 
 static void
@@ -318,14 +329,14 @@ step_replay(struct server *server)
 	server->term = replayed_term(server);
 }
 
-/* A build. */
-
 void
 server_erase(struct node *node)
 {
 	struct server *server = &node->server;
 
 	server->is_half_built = true;
+	server->is_damaged = server->has_panicked = false;
+	server->data_id++;
 	server->wal.nruns = 0;
 	server->backlog = 0;
 	server->incarnation = 0;
@@ -333,40 +344,15 @@ server_erase(struct node *node)
 }
 
 void
-server_build(struct node *node, struct node *source)
-{
-	struct server *server = &node->server;
-
-	world_trace(node, "a build from %s begins", source->name);
-	server_erase(node);
-	server->build_source = source;
-	server->built_at = world.now + world_between(500, 2500);
-}
-
-static void
-end_build(struct node *node)
-{
-	struct server *server = &node->server;
-	const struct node *source = server->build_source;
-
-	server->build_source = NULL;
-	if (!node_reaches(node, source) || !server_answers(source)) {
-		world_trace(node, "the build fails");
-		return;
-	}
-	server->wal = source->server.wal;
-	server->is_half_built = false;
-	server_launch(node,
-	    server_is_primary(source) ? ROLE_STANDBY : ROLE_CASCADE_STANDBY);
-}
-
-void
 server_step(struct node *node)
 {
 	struct server *server = &node->server;
 
-	if (server->build_source != NULL && server->built_at <= world.now)
-		end_build(node);
+	if (server->pid != 0 && server->is_damaged &&
+	    server->answers_at <= world.now + STEP_MS) {
+		server->has_panicked = true;
+		server_kill(node);
+	}
 	if (server->pid == 0)
 		return;
 	if (server->backlog > 0)

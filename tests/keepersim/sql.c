@@ -11,8 +11,8 @@
 #define CLIENT_PORT 5432
 #define NOTICE_MS   3000
 
-static void
-read_state(const struct node *node, struct server_state *ret_state)
+void
+sql_read_state(const struct node *node, struct server_state *ret_state)
 {
 	const struct server *server = &node->server;
 	bool is_well = server->role == ROLE_PRIMARY || server->source != NULL;
@@ -32,6 +32,15 @@ read_state(const struct node *node, struct server_state *ret_state)
 		ret_state->db_state = DB_STATE_PROMOTING;
 	if (server->source != NULL)
 		TEXT_COPY(ret_state->upstream, server->source->host);
+}
+
+enum session_failure
+sql_failure(const struct node *node)
+{
+	if (node->server.listens_at > world.now)
+		return SESSION_REFUSED;
+	return node->server.answers_at > world.now ? SESSION_STARTING
+						   : SESSION_NO_ANSWER;
 }
 
 static void
@@ -67,12 +76,11 @@ observe(const struct node *node, struct db_worker_observation *seen)
 	const struct server *server = &node->server;
 
 	seen->incarnation = server->incarnation;
-	seen->failure = server->answers_at > world.now ? SESSION_STARTING
-						       : SESSION_NO_ANSWER;
+	seen->failure = sql_failure(node);
 	if (!server_answers(node))
 		return;
 	seen->run = server->pid;
-	read_state(node, &seen->state);
+	sql_read_state(node, &seen->state);
 	strcpy(seen->sync_settings.names, server->names);
 	strcpy(seen->ha_host, node->host);
 	seen->ha_port = CLIENT_PORT + 1;
@@ -134,7 +142,7 @@ read_notice(const struct node *node, const struct node *other,
 	    world.now - server->posted_at >= NOTICE_MS)
 		return false;
 	strcpy(answer->notice, server->notice);
-	read_state(other, &answer->seen.state);
+	sql_read_state(other, &answer->seen.state);
 	return true;
 }
 
@@ -181,8 +189,11 @@ operate(struct node *node, const struct db_worker_request *request,
 
 	if (request->operation == DB_WORKER_FIND) {
 		answer->pid = server->pid;
-		answer->is_building = server->is_half_built;
-		answer->percent = -1;
+		answer->is_building = server->is_half_built || copy_runs(node);
+		answer->percent =
+		    copy_runs(node)
+			? (int)(100 * node->copy.kb / node->copy.total_kb)
+			: -1;
 	} else if (request->operation == DB_WORKER_OBSERVE) {
 		observe(node, &answer->seen);
 		if (request->survey && answer->seen.run != 0)

@@ -72,7 +72,7 @@ urge_standby(int64_t ms)
 	story_hold_pacemaker(~0U);
 	for (; ms > 0 && !server_is_primary(standby); ms -= 200) {
 		if (standby->resource.action == ACTION_NONE)
-			agents_begin(standby, ACTION_PROMOTE);
+			actions_begin(standby, ACTION_PROMOTE);
 		world_pass(200);
 	}
 }
@@ -219,7 +219,7 @@ story_second_address(void)
 {
 	if (!story_begin(world_usual_config()))
 		return;
-	agents_begin(standby, ACTION_START_ADDRESS);
+	actions_begin(standby, ACTION_START_ADDRESS);
 	world_pass(2000);
 }
 

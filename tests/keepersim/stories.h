@@ -78,4 +78,16 @@ void story_clone_joins_and_leaves(void);
 void story_clone_of_lost_primary(void);
 void story_pair_after_survive(void);
 
+/* stories_repair.c */
+void story_return_after_loss(void);
+void story_damaged_standby(void);
+void story_no_space_for_copy(void);
+void story_ordered_rebuild(void);
+void story_hanging_copy(void);
+void story_slow_copy(void);
+void story_source_loses_power(void);
+void story_failing_copies(void);
+void story_source_lost_before_copy(void);
+void story_slow_start_in_failover(void);
+
 #endif

@@ -255,8 +255,10 @@ step_models(void)
 {
 	corosync_step();
 	EACH_NODE (node)
-		if (node_runs(node))
+		if (node_runs(node)) {
+			copy_step(node);
 			server_step(node);
+		}
 	pacemaker_step();
 	judge_step();
 }

@@ -11,6 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "agents/opengauss/facts.h"
 #include "keeper/keeper.h"
 #include "qdevice/quorumd.h"
 
@@ -77,13 +78,21 @@ struct server {
 	/* On disk. */
 	struct wal wal;
 	uint64_t incarnation;
+	unsigned data_id; /* changes with each copy */
 	bool is_half_built;
+	bool is_damaged;        /* every start ends with a PANIC */
+	int64_t panic_ms;       /* after this much more recovery */
+	bool has_panicked;      /* the last one has */
+	unsigned nkept;         /* directories that were renamed */
+	int64_t no_space_until; /* for another one */
 	enum following following;
 	struct node *followed; /* for FOLLOWING_ONE */
 	char names[SYNC_SETTINGS_NAMES_MAX];
 
 	pid_t pid; /* 0: it does not run */
-	int64_t started_at, answers_at;
+	int64_t started_at, listens_at, answers_at;
+	/* The next start takes longer, before or after the server listens. */
+	int64_t listen_delay_ms, recovery_ms;
 	enum role role;
 	uint64_t term;       /* the highest that it has seen */
 	enum detail flaw;    /* why it cannot stream, or DETAIL_UNKNOWN */
@@ -107,13 +116,34 @@ struct server {
 	int64_t slow_until;
 	uint64_t backlog; /* received, but not replayed */
 
-	struct node *build_source;
-	int64_t built_at;
-
 	/* In the database workers. */
 	pid_t refused_pid;
 	char notice[WHY_MAX];
 	int64_t posted_at;
+};
+
+/* gs_ctl build. */
+struct copy {
+	enum build_progress progress;
+	bool is_full, has_written;
+	struct node *source; /* NULL: the first primary that it finds */
+	pid_t source_pid;    /* 0: it has not connected yet */
+	int64_t connects_at, advanced_at;
+	unsigned kb, list_kb, total_kb; /* it writes after list_kb */
+
+	/* Faults. */
+	bool hangs; /* the present or next copy stands still */
+	int64_t slow_until, fails_until;
+
+	/* For the judge. */
+	unsigned tries; /* since the server has streamed */
+	int64_t fit_at, excused_at;
+	bool is_ordered; /* by an administrator, who accepts the loss */
+};
+
+struct repairer_process {
+	int64_t round_at, ends_at;
+	bool is_woken;
 };
 
 enum action {
@@ -136,19 +166,25 @@ struct resource {
 	bool must_stop, must_demote, must_stop_address;
 	int score, permanent_score; /* SCORE_UNSET if there is none */
 	int64_t monitor_at;
-	unsigned fenced;     /* while they were still in the ring */
-	unsigned unclean;    /* nodes that must be fenced */
-	struct node *target; /* of the fencing that this node carries out */
+	int64_t banned_until; /* after a failed start */
+	struct why reason;    /* of the last monitor */
+	unsigned fenced;      /* while they were still in the ring */
+	unsigned unclean;     /* nodes that must be fenced */
+	struct node *target;  /* of the fencing that this node carries out */
 	int64_t fences_until;
 	pid_t attrd_pid;
 
 	enum action action;
 	unsigned step;
-	int64_t step_at, deadline, replied_at;
+	uint16_t monitor_s;
+	int64_t begun_at, step_at, deadline, replied_at;
 	bool has_begun;       /* the server's promotion */
-	bool has_withdrawn;   /* the agent has removed the score */
-	bool is_misplaced;    /* the last monitor found the wrong role */
 	struct answer answer; /* the keeper's last one */
+
+	/* What an action leaves behind. */
+	struct memory memory;
+	struct defect defect;
+	struct repairer_process repairer;
 };
 
 #define SIM_LAG_BYTES 8000 /* the WAL of 2.5 s */
@@ -275,6 +311,7 @@ struct node {
 	struct device_process device;
 
 	struct server server;
+	struct copy copy;
 	struct resource resource;
 
 	bool has_successor; /* at its address, so that it must stay off */
@@ -292,6 +329,7 @@ struct node {
 	bool has_void_records, was_in_lost_majority;
 	int64_t unheard_at; /* when it last could hear no member */
 	int64_t supported_at, responds_since, excused_until;
+	int64_t delay_ms; /* by which its actions have delayed this failover */
 
 	struct keeper keeper;
 };
@@ -501,23 +539,35 @@ void server_launch(struct node *node, enum role role);
 void server_shut_down(struct node *node);
 void server_kill(struct node *node);
 void server_promote(struct node *node, uint64_t term);
-void server_build(struct node *node, struct node *source);
 void server_set_names(struct node *node, const char *names);
 bool server_answers(const struct node *node);
 bool server_is_primary(const struct node *node);
+/* True if each has the other in its replconninfo. */
+bool server_are_peers(const struct node *one, const struct node *other);
 bool server_has(const struct node *node, unsigned run, uint64_t end);
 uint64_t server_replayed(const struct node *node);
 void server_step(struct node *node);
 
+/* copy.c: gs_ctl build. */
+
+void copy_begin(struct node *node, struct node *source, bool is_full);
+bool copy_runs(const struct node *node);
+void copy_kill(struct node *node);
+void copy_step(struct node *node);
+
 /* sql.c: the database workers. */
 
+void sql_read_state(const struct node *node, struct server_state *ret_state);
+/* Returns why a running server does not answer. */
+enum session_failure sql_failure(const struct node *node);
 void sql_work(
     struct node *node, enum port port, const struct db_worker_request *request);
 
-/* agents.c and pacemaker.c. */
+/* actions.c, repairer.c and pacemaker.c. */
 
-void agents_begin(struct node *node, enum action action);
-void agents_step(struct node *node);
+void actions_begin(struct node *node, enum action action);
+void actions_step(struct node *node);
+void repair_advance(struct node *node);
 void pacemaker_boot(struct node *node);
 void pacemaker_on_ring(struct node *node);
 void pacemaker_on_result(struct node *node, enum action action, bool ok);
@@ -534,8 +584,13 @@ void judge_commit(const struct node *node, uint64_t end);
 void judge_grant(const struct node *node, uint64_t term);
 void judge_promotion(const struct node *node);
 void judge_overwrite(const struct node *node, const struct node *source);
+/* The scheduler has chosen this node, or NULL, as the primary of these members.
+ */
+void judge_choice(const struct node *chosen, unsigned members);
 void judge_stop(const struct node *node);
 void judge_fencing(const struct node *target);
+/* For a vote that may end before the next step. */
+void judge_note_support(struct node *node);
 void judge_step(void);
 /* Returns the server that runs as a primary with the highest term, or NULL. */
 struct node *judge_primary(void);
@@ -560,6 +615,9 @@ void faults_heal(void);
 void faults_help(void);
 /* With the help of an administrator.  A failure violates S8. */
 bool faults_await_whole(void);
+bool faults_order_rebuild(struct node *node);
+/* The server crashes, and does not start with this data again. */
+void faults_damage(struct node *node);
 bool faults_order_region(struct node *node, enum request_region action);
 /* Sends a request about the database, as a command would. */
 bool faults_command(

@@ -25,9 +25,9 @@ demote_and_promote_late(void)
 	delay_pacemaker(8000);
 	world_watch_log("to waiting for refusals");
 	CHECK(AWAIT(cast.primary->resource.action == ACTION_NONE));
-	agents_begin(cast.primary, ACTION_STOP_ADDRESS);
+	actions_begin(cast.primary, ACTION_STOP_ADDRESS);
 	CHECK(AWAIT(cast.primary->resource.action == ACTION_NONE));
-	agents_begin(cast.primary, ACTION_DEMOTE);
+	actions_begin(cast.primary, ACTION_DEMOTE);
 	CHECK(AWAIT(count_refusing() == 2));
 	CHECK(STAYS(count_refusing() == 2, 5000));
 	CHECK(server_answers(cast.primary) && !server_is_primary(cast.primary));
@@ -118,7 +118,7 @@ stop_standby_during_refusal(void)
 	world_pass(100);
 	server_kill(cast.primary);
 	CHECK(AWAIT(upstream->nattempted != 0));
-	agents_begin(standby, ACTION_STOP);
+	actions_begin(standby, ACTION_STOP);
 	CHECK(AWAIT(!standby->resource.is_started));
 	standby->server.slow_until = 0;
 	CHECK(AWAIT(judge_is_whole()));

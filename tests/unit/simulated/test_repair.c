@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The agent's repair of a standby, among whole keepers. */
+#include "tests/unit/simulated/script.h"
+
+static void
+run_on_three_nodes(void (*script)(void))
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, script);
+}
+
+static bool
+await_writing_copy(const struct node *node)
+{
+	return AWAIT(copy_runs(node) && node->copy.has_written);
+}
+
+static void
+start_slowly(struct node *node)
+{
+	node->server.listen_delay_ms = 6000;
+	server_kill(node);
+	CHECK(AWAIT(node->server.pid != 0));
+}
+
+static void
+crash_at_start(struct node *node)
+{
+	faults_damage(node);
+	CHECK(AWAIT(node->server.pid != 0));
+}
+
+static void
+copy_slowly(struct node *node)
+{
+	CHECK(faults_order_rebuild(node));
+	CHECK(await_writing_copy(node));
+	node->copy.slow_until = world.now + 6000;
+}
+
+static void (*disturb)(struct node *node);
+
+/* An undisturbed failover takes about 1 s here. */
+static void
+fail_over_beside_disturbed_standby(void)
+{
+	int64_t since;
+
+	disturb(world_first_in(world.members & ~cast.primary->bit &
+			       ~cast.primary->server.groups[0].nodes));
+	since = world.now;
+	server_kill(cast.primary);
+	CHECK(AWAIT(judge_primary() != NULL && script_serves(judge_primary())));
+	CHECK(world.now - since < 2000);
+}
+
+static void
+a_standby_delays_no_failover_that_does_not_need_it(void)
+{
+	void (*const all[])(
+	    struct node *) = { start_slowly, crash_at_start, copy_slowly };
+	struct sim_config config = world_usual_config();
+
+	config.nnodes = 4;
+	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
+		disturb = all[i];
+		script_run(&config, fail_over_beside_disturbed_standby);
+	}
+}
+
+static void
+cut_sources_power(void)
+{
+	struct node *standby = cast.standbys[0];
+	int64_t since;
+
+	CHECK(faults_order_rebuild(standby));
+	CHECK(await_writing_copy(standby));
+	since = world.now;
+	node_power_off(cast.primary, SOON_MS);
+	CHECK(AWAIT(standby->copy.source == cast.standbys[1]));
+	CHECK(world.now - since < 10000);
+	CHECK(AWAIT(script_serves(cast.standbys[1])));
+	CHECK(!cast.primary->is_on);
+	node_boot_in(cast.primary, 0);
+}
+
+static void
+a_copy_begins_again_from_the_new_primary(void)
+{
+	run_on_three_nodes(cut_sources_power);
+}
+
+static void
+damage_primary(void)
+{
+	faults_damage(cast.primary);
+	CHECK(AWAIT(script_standby_serves()));
+	CHECK(AWAIT(cast.primary->server.source != NULL));
+	CHECK_EQ(cast.primary->server.nkept, 1);
+}
+
+static void
+a_damaged_primary_is_kept_and_rebuilt(void)
+{
+	run_on_three_nodes(damage_primary);
+}
+
+static void
+panic_after_the_start_action(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	faults_damage(standby);
+	standby->server.panic_ms = 2500;
+	CHECK(AWAIT(standby->server.has_panicked));
+	CHECK(!STAYS(!copy_runs(standby), 3000));
+	CHECK_EQ(standby->server.nkept, 1);
+}
+
+static void
+damage_that_shows_late_in_the_recovery_is_repaired(void)
+{
+	run_on_three_nodes(panic_after_the_start_action);
+}
+
+static void
+order_during_long_pause(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	standby->copy.fails_until = NEVER;
+	faults_damage(standby);
+	CHECK(
+	    AWAIT(standby->copy.tries == REBUILDS_MAX && !copy_runs(standby)));
+	standby->copy.fails_until = 0;
+	CHECK(STAYS(!copy_runs(standby), 5000));
+	CHECK(faults_order_rebuild(standby));
+	CHECK(!STAYS(!copy_runs(standby), 2000));
+}
+
+static void
+order_after_failed_start(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	server_kill(standby);
+	CHECK(AWAIT(standby->server.pid != 0));
+	server_kill(standby);
+	CHECK(STAYS(standby->server.pid == 0, 5000));
+	CHECK(faults_order_rebuild(standby));
+	CHECK(!STAYS(!copy_runs(standby), 3000));
+}
+
+static void
+order_without_space(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	standby->server.no_space_until = NEVER;
+	faults_damage(standby);
+	CHECK(AWAIT(standby->resource.memory.repair == REPAIR_REFUSED));
+	CHECK(STAYS(!copy_runs(standby), 5000));
+	CHECK(faults_order_rebuild(standby));
+	CHECK(!STAYS(!copy_runs(standby), 3000));
+}
+
+static void
+an_order_ends_every_wait_of_a_repair(void)
+{
+	run_on_three_nodes(order_during_long_pause);
+	run_on_three_nodes(order_after_failed_start);
+	run_on_three_nodes(order_without_space);
+}
+
+/* The primary stays, so only the source shows that the copy is useless. */
+static void
+cut_leaders_power_at_third_try(void)
+{
+	struct node *standby = NULL;
+
+	EACH_NODE (node)
+		if (node->server.role == ROLE_CASCADE_STANDBY)
+			standby = node;
+	CHECK(standby != NULL);
+	if (standby == NULL)
+		return;
+	faults_damage(standby);
+	for (int i = 0; i < 2; i++) {
+		CHECK(await_writing_copy(standby));
+		copy_kill(standby);
+	}
+	CHECK(await_writing_copy(standby));
+	CHECK(standby->copy.source != cast.primary);
+	node_power_off(standby->copy.source, 12000);
+	CHECK(!STAYS(standby->copy.tries == 3, 10000));
+}
+
+static void
+a_copy_from_a_lost_standby_begins_again(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.nnodes = SIM_NODES_MAX;
+	config.has_regions = true;
+	script_run(&config, cut_leaders_power_at_third_try);
+}
+
+CHECK_CASES(damage_that_shows_late_in_the_recovery_is_repaired,
+    a_standby_delays_no_failover_that_does_not_need_it,
+    a_copy_begins_again_from_the_new_primary,
+    a_damaged_primary_is_kept_and_rebuilt, an_order_ends_every_wait_of_a_repair,
+    a_copy_from_a_lost_standby_begins_again)
