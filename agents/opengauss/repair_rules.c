@@ -74,10 +74,19 @@ has_primary_changed(const struct agent_facts *facts)
 	       facts->around.primary_term > facts->memory.built_term;
 }
 
+static bool
+has_leader_changed(const struct agent_facts *facts)
+{
+	return facts->leader_id != 0 && facts->memory.built_leader != 0 &&
+	       facts->leader_id != facts->memory.built_leader;
+}
+
 unsigned
 decide_repair_tries(const struct agent_facts *facts)
 {
-	return has_primary_changed(facts) ? 0 : facts->memory.builds;
+	return has_primary_changed(facts) || has_leader_changed(facts)
+		   ? 0
+		   : facts->memory.builds;
 }
 
 /* Doubles first_s with each try, and from try REBUILDS_MAX on later_s. */

@@ -90,7 +90,7 @@ bool decide_repair_copies_all(const struct agent_facts *facts);
  * margin. If the primary's size is unknown, only the margin must fit. */
 bool decide_repair_fits_beside(const struct agent_facts *facts);
 
-/* Returns the number of builds that have failed. Those from an earlier primary
+/* Returns the number of builds that have failed. Those from an earlier source
  * do not count: its loss may have been the cause. */
 unsigned decide_repair_tries(const struct agent_facts *facts);
 
