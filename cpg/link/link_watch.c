@@ -515,10 +515,12 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 	facts.served_s = decide_left_out_claim(
 	    served_s, from->removed_s, message->identity.removed_s);
 	if (decide_left_out(&facts)) {
-		/* Only once: served_s is 0 after set_left_out(). */
-		if (watch->left_out_by == 0)
+		/* Only once: served_s is 0 after set_left_out(), and each
+		 * change is stored and logged. */
+		if (watch->left_out_by == 0) {
 			watch->is_outserved = decide_left_out_at_once(&facts);
-		set_left_out(watch, message->sender);
+			set_left_out(watch, message->sender);
+		}
 		served_s = 0;
 	}
 	/* The sender has an older release, which sends no number. Reply only if
