@@ -164,7 +164,7 @@ examination_find_damage(
 		.tv_sec =
 		    time(NULL) - (facts->now_s - facts->memory.launched_s) - 1
 	};
-	struct why message;
+	struct why message = { "" };
 
 	if (decide_start_has_crashed(facts) &&
 	    facts->disk.trouble == DISK_SOUND &&

@@ -551,7 +551,7 @@ void
 gs_ctl_last_build_message(const struct instance *instance, struct why *ret_why)
 {
 	char name[OUTPUT_NAME_MAX];
-	struct gs_ctl_child child;
+	struct gs_ctl_child child = { .pid = 0 };
 
 	name_output(instance, "build", name, &child);
 	gs_ctl_last_message(&child, ret_why);
