@@ -164,7 +164,7 @@ is_rebuild_in_vain(
 {
 	const struct status_defect *defect = status_lookup_defect(node);
 
-	if (defect == NULL || node->has_database ||
+	if (node == NULL || defect == NULL || node->has_database ||
 	    moment_is_recent(begun, RESTARTED_MS, moment_now()))
 		return false;
 	why_set(why, "a rebuild does not help: %s; %s", defect->sentence,
