@@ -25,7 +25,7 @@ BOOT = "booting and joining", "Pacemaker"
 DUMP = "writing the dump", "openGauss"
 SERVER = "starting, replaying, connecting", "openGauss"
 BUILD = "gs_ctl build", "openGauss"
-NOTICING = "noticing the divergence", "GaussHA"
+NOTICING = "ending the diverged server", "GaussHA"
 BETWEEN = "beginning the next step", "GaussHA"
 
 
