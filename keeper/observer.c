@@ -448,6 +448,9 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 	case DB_WORKER_OBSERVE:
 		if (answer->survey.is_made && database->observer.pid != 0)
 			store_survey(&database->observer, answer);
+		else if (!database->observer.has_answered)
+			/* A rebuild may wait for the first survey. */
+			database->observer.surveyed_at = MOMENT_UNSET;
 		store_denial(&database->observer, answer);
 		database->observer.observed_at = database->observer.began_at;
 		database->observer.login_hangs = answer->probe_waited;
