@@ -39,7 +39,7 @@ bool sock_diag_reset_client(const struct ip *client, uint16_t port, uid_t owner,
 bool sock_diag_reset_inodes(
     const uint32_t *inodes, size_t ninodes, struct moment deadline);
 
-/* The same, but only for those that have had to repeat their SYN. */
+/* The same, but only for connecting sockets that have retransmitted a SYN. */
 bool sock_diag_reset_unanswered(
     const uint32_t *inodes, size_t ninodes, struct moment deadline);
 

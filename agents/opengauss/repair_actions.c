@@ -480,8 +480,7 @@ copy_source_name(const struct agent_observer *observer, const char *source,
 }
 
 #define SAVED_STATE_MS 1000
-/* The time for an inspection, and for stopping a server whose data is given up.
- */
+/* The timeout of an inspection, and of the stop before a rebuild. */
 #define BRIEF_MS     10000
 #define EXIT_POLL_MS 10
 

@@ -62,8 +62,7 @@ struct repair_transition {
 	enum repair_action action;
 };
 
-/* Returns the first row of the present step whose event has occurred, or NULL.
- */
+/* Returns the first transition from the current step that is due, or NULL. */
 const struct repair_transition *decide_repair(const struct agent_facts *facts);
 
 /* Call this with the same facts when the row's action has succeeded. */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * history.h - the list of completed promotions: when, from which node, to which
- * node, and why. One that may lose commits is entered at its grant already,
- * with the time of the grant.
+ * node, and why. A promotion that may lose commits is recorded as soon as it
+ * is granted, with the time of the grant.
  *
  * Keeps the newest HISTORY_MAX, in order of their terms. A term is granted only
  * once, so the histories of several keepers can be merged by term.

@@ -29,8 +29,8 @@ struct report;
 struct lsn decide_watermark(const struct rule *rule, struct lsn end,
     const struct sender_fact senders[], unsigned nsenders);
 
-/* Ties the watermark to the cluster, and empties that of another cluster, whose
- * terms prove nothing here. Returns true if it has changed. */
+/* Stores the cluster's id in the watermark. Clears a watermark from another
+ * cluster, because its terms are unrelated. Returns true after a change. */
 bool decide_watermark_cluster(struct watermark *mark, uint32_t cluster);
 
 /*

@@ -308,7 +308,7 @@ order_rebuild(struct node *node UNUSED)
 	(void)faults_order_rebuild(any_node());
 }
 
-/* These hit a node whose copy runs. */
+/* These faults hit a node during its rebuild. */
 
 static void
 slow_copy(struct node *node)

@@ -6,7 +6,7 @@
 
 static struct node *primary, *standby;
 
-/* Of five nodes, the standby is one that no commit and no failover needs. */
+/* With five nodes, no commit and no failover needs the chosen standby. */
 static bool
 begin_with(unsigned nnodes)
 {
