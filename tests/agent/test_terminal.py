@@ -158,7 +158,7 @@ def test_ctrl_c_at_a_question_has_changed_nothing(slow_import):
 
 def test_a_copy_has_a_bar(keeper):
     with Terminal(CLI, "rebuild", "n2") as terminal:
-        terminal.expect("waiting for n2 to shut down")
+        terminal.expect("waiting for n2 to begin")
         keeper.change(n2={"building": True, "percent": 25})
         terminal.expect(r"\[#{5}-{15}\] 25% waiting for n2 to copy the data")
         keeper.change(n2={"percent": 90})
@@ -172,7 +172,7 @@ def test_a_copy_has_a_bar(keeper):
 @pytest.mark.parametrize("words, awaited, left", [
     ("switchover", "to write a checkpoint", "a switchover that has begun continues"),
     ("switchover --wait 600", "running transactions", "there is no switchover"),
-    ("rebuild n2", "to shut down", "a rebuild that has begun continues")])
+    ("rebuild n2", "to begin", "a rebuild that has begun continues")])
 def test_ctrl_c_in_a_wait_says_what_is_left(keeper, words, awaited, left):
     with Terminal(CLI, *words.split()) as terminal:
         terminal.expect(awaited)
