@@ -134,6 +134,7 @@ handle_answer(struct promotion *promotion, struct why *why)
 	case ANSWER_WAITING:
 		return STEP_AGAIN;
 	case ANSWER_GRANTED:
+		why_set(why, "the database did not become the primary");
 		return use_grant(promotion, why);
 	case ANSWER_WRITABLE:
 		return STEP_DONE;
