@@ -163,3 +163,9 @@ state_query_is_streaming(const struct sender *sender)
 {
 	return strcasecmp(sender->state, "Streaming") == 0;
 }
+
+bool
+state_query_is_listed(const struct sender *sender)
+{
+	return strcasecmp(sender->sync_state, "Async") != 0;
+}

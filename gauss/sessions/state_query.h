@@ -44,4 +44,8 @@ bool state_query_read_sender(
 
 bool state_query_is_streaming(const struct sender *sender);
 
+/* True if the walsender finds its standby in its own copy of
+ * synchronous_standby_names. */
+bool state_query_is_listed(const struct sender *sender);
+
 #endif

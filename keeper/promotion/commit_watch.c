@@ -279,7 +279,8 @@ commit_watch_report(
 static bool
 counts_for(const struct sender *sender, const struct sync_group *group)
 {
-	return strcasecmp(sender->state, "Streaming") == 0 &&
+	return state_query_is_streaming(sender) &&
+	       state_query_is_listed(sender) &&
 	       strcasecmp(sender->sync_state, "Potential") != 0 &&
 	       (group->nmembers == 0 ||
 		   sync_names_group_has(group, sender->name));

@@ -59,11 +59,33 @@ decide_sync_names_in_force(
 	if (decide_sync_names_had_empty_rule(record) &&
 	    (facts->is_statement_old || !facts->probe_waited))
 		return false;
-	for (unsigned i = 0; i < facts->nsenders; i++)
-		if (is_asked(record, facts->senders[i].node) &&
-		    lsn_cmp(facts->senders[i].flushed, facts->reload) < 0)
+	for (unsigned i = 0; i < facts->nsenders; i++) {
+		const struct sender_fact *sender = &facts->senders[i];
+
+		if (!is_asked(record, sender->node))
+			continue;
+		if (lsn_cmp(sender->flushed, facts->reload) < 0 ||
+		    (sender->is_listed &&
+			!rule_names(record_last_rule(record), sender->node)))
 			return false;
+	}
 	return true;
+}
+
+/* A sender that does not stream yet may be shown as asynchronous although it is
+ * listed. */
+uint32_t
+decide_sync_names_stale_sender(
+    const struct rule *rule, const struct force_facts *facts)
+{
+	for (unsigned i = 0; i < facts->nsenders; i++) {
+		const struct sender_fact *sender = &facts->senders[i];
+
+		if ((sender->is_streaming || sender->is_listed) &&
+		    sender->is_listed != rule_names(rule, sender->node))
+			return sender->node;
+	}
+	return 0;
 }
 
 /* Any running statement may still write, for example in a function, and reads

@@ -37,6 +37,8 @@ struct sender_fact {
 	uint32_t node;
 	struct incarnation incarnation; /* of the standby's data; 0: unknown */
 	struct lsn flushed, replayed;
+	bool is_streaming;
+	bool is_listed; /* in the walsender's own copy of the setting */
 };
 
 /* Observations since synchronous_standby_names was changed and reloaded. */
@@ -58,6 +60,11 @@ struct force_facts {
  */
 bool decide_sync_names_in_force(
     const struct record *record, const struct force_facts *facts);
+
+/* Returns the node whose walsender does not act on the rule, or 0. A thread of
+ * openGauss that starts during a reload keeps the old settings. */
+uint32_t decide_sync_names_stale_sender(
+    const struct rule *rule, const struct force_facts *facts);
 
 /*
  * True if only the proof by a test commit is missing. That commit came before

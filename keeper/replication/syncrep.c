@@ -128,6 +128,8 @@ syncrep_first_rule(struct database *database, struct moment now,
 /* An old statement that delays a change for this long is reported. */
 #define DELAY_MS 5000
 
+#define RELOAD_AGAIN_MS 60000
+
 static void handle_event(
     struct database *database, enum rule_change_event event, struct moment now);
 
@@ -546,8 +548,57 @@ advance_waiting(struct database *database, struct moment now)
 }
 
 static void
+repeat_names(struct database *database, const struct rule *rule,
+    uint32_t stale_node, struct moment now)
+{
+	struct db_worker_request request = { .operation = DB_WORKER_NAME };
+	const char *setting = database->observer.seen.sync_settings.names;
+	struct why why;
+
+	if (!rule_text_instead_of(
+		setting, rule, &database->peers, request.names, &why) ||
+	    strcmp(request.names, setting) != 0)
+		return;
+	log_warning(
+	    "%s: the walsender for %s has missed a change of synchronous_standby_names: the settings are reloaded",
+	    database->name, peers_name(&database->peers, stale_node));
+	(void)observer_ask(database, &request, NAME_MS, now);
+}
+
+/* Sets the names again for a walsender that has missed their reload. Each pause
+ * doubles, up to RELOAD_AGAIN_MS, in case that does not help. */
+static void
+reload_stale_senders(struct database *database, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+	const struct rule *rule =
+	    record_last_rule(view_record(&database->view));
+	struct force_facts facts;
+	uint32_t node;
+	int64_t pause_ms;
+
+	syncrep_facts_of_force(database, now, &facts);
+	node = decide_sync_names_stale_sender(rule, &facts);
+	if (node == 0 || syncrep->step == RULE_CHANGE_NAMING ||
+	    syncrep->step == RULE_CHANGE_RECORDING_BOTH) {
+		syncrep->stale_since = MOMENT_UNSET;
+		return;
+	}
+	if (!moment_is_set(syncrep->stale_since))
+		syncrep->stale_since = now;
+	pause_ms = moment_between_ms(syncrep->stale_since, now) / 2;
+	if (pause_ms > RELOAD_AGAIN_MS)
+		pause_ms = RELOAD_AGAIN_MS;
+	if (!moment_is_recent(syncrep->stale_since, AGAIN_MS, now) &&
+	    !moment_is_recent(syncrep->sent_at, pause_ms, now) &&
+	    may_try(database, now))
+		repeat_names(database, rule, node, now);
+}
+
+static void
 advance_change(struct database *database, struct moment now)
 {
+	reload_stale_senders(database, now);
 	switch (database->syncrep.step) {
 	case RULE_CHANGE_IDLE:
 		advance_idle(database, now);

@@ -109,6 +109,8 @@ struct syncrep {
 	struct moment short_since; /* since when too few standbys stream */
 	/* Since when this is a primary without a valid grant. */
 	struct moment stray_since;
+	/* Since when a walsender has old settings; unset if none has. */
+	struct moment stale_since;
 	struct lsn barrier;
 	struct lite lite;
 	struct moment sent_at, closed_gap_at;

@@ -498,7 +498,9 @@ syncrep_facts_of_force(const struct database *database, struct moment now,
 		const struct peer *peer =
 		    peers_sender(&database->peers, sender);
 		struct sender_fact fact = { .flushed = sender->flushed,
-			.replayed = sender->replayed };
+			.replayed = sender->replayed,
+			.is_streaming = state_query_is_streaming(sender),
+			.is_listed = state_query_is_listed(sender) };
 
 		if (peer == NULL || ret_facts->nsenders == RULE_MEMBERS_MAX)
 			continue;

@@ -18,6 +18,17 @@
 
 #define SHOW_AGAIN_MS   5
 #define RELOAD_AGAIN_MS 300
+/* Time for the server to read its settings and to inform its sessions. */
+#define RELOADED_MS 100
+
+/* A session or walsender that starts during a reload keeps the old settings
+ * until the next one. */
+static bool
+reload_for_new_threads(struct operation_context *context, struct why *why)
+{
+	(void)poll(NULL, 0, RELOADED_MS);
+	return conf_change_reload(context->instance, why);
+}
 
 /* Waits until this session shows the names: it existed before the change, so
  * the reload has reached sessions. A server that is sending its settings to a
@@ -114,7 +125,8 @@ prove_names(struct operation_context *context, struct moment deadline,
  * primary first receives the names and right afterwards the request for the
  * proof. The second reload is skipped, because all threads of the server would
  * read their settings again while standbys connect. Only once, because the file
- * may change in between.
+ * may change in between. A walsender that has missed the first reload has the
+ * closed names, which is safe; reload_stale_senders() finds it.
  */
 static bool
 was_set_before(struct operation_context *context, const char *names,
@@ -167,7 +179,8 @@ operation_name(struct operation_context *context,
 		return false;
 	remember_names(context, request->names);
 	return !is_primary || !(request->prove || request->from_nothing) ||
-	       prove_names(context, deadline, answer);
+	       (reload_for_new_threads(context, why) &&
+		   prove_names(context, deadline, answer));
 }
 
 /*
@@ -190,8 +203,6 @@ operation_repair(struct operation_context *context,
 }
 
 #define READ_ONLY WRITE_STOP_SETTING
-/* Time for the server to read its settings and to inform its sessions. */
-#define RELOADED_MS 100
 
 static bool
 is_set(struct operation_context *context, struct moment deadline,
@@ -205,7 +216,8 @@ is_set(struct operation_context *context, struct moment deadline,
 }
 
 /* Reloads until the server shows the value, because a server that cannot lock
- * its settings at that moment ignores a reload. */
+ * its settings at that moment ignores a reload. No session may stay
+ * read-only by mistake. */
 static bool
 reload_until_shown(struct operation_context *context, struct moment deadline,
     const char *value, struct why *why)
@@ -215,7 +227,8 @@ reload_until_shown(struct operation_context *context, struct moment deadline,
 			return false;
 		(void)poll(NULL, 0, RELOADED_MS);
 		if (is_set(context, deadline, value, why))
-			return true;
+			return strcmp(value, "on") == 0 ||
+			       reload_for_new_threads(context, why);
 	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
 	return why_fail(why, READ_ONLY " could not be set to %s", value);
 }

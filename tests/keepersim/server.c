@@ -85,6 +85,7 @@ server_set_names(struct node *node, const char *names)
 	struct server *server = &node->server;
 
 	TEXT_COPY(server->names, names);
+	server->stale = 0;
 	for (server->ngroups = 0; (names = strstr(names, "ANY ")) != NULL;
 	     server->ngroups++) {
 		const char *end = strchr(names, ')');
@@ -226,8 +227,8 @@ step_primary(struct node *node)
 	uint64_t end = server->wal.end += RECORD_BYTES;
 
 	for (unsigned i = 0; i < server->ngroups; i++) {
-		uint64_t confirmed = confirmed_by(
-		    node, server->groups[i].k, server->groups[i].nodes);
+		uint64_t confirmed = confirmed_by(node, server->groups[i].k,
+		    server->groups[i].nodes & ~server->stale);
 
 		end = confirmed < end ? confirmed : end;
 	}

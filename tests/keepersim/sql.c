@@ -56,8 +56,8 @@ read_senders(const struct node *node, struct db_worker_observation *seen)
 		    standby->server.source_pid != server->pid)
 			continue;
 		for (unsigned i = 0; i < server->ngroups; i++)
-			is_named |=
-			    (server->groups[i].nodes & standby->bit) != 0;
+			is_named |= (server->groups[i].nodes & ~server->stale &
+					standby->bit) != 0;
 		strcpy(sender->name, standby->application_name);
 		strcpy(sender->address, standby->host);
 		strcpy(sender->state, "Streaming");

@@ -103,6 +103,7 @@ struct server {
 	struct {
 		unsigned k, nodes;
 	} groups[RULE_GROUPS_MAX];
+	unsigned stale; /* until the next reload, these standbys do not count */
 	uint64_t acknowledged;
 
 	struct node *source; /* of its stream */

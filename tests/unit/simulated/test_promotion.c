@@ -251,7 +251,32 @@ a_promotion_that_is_forced_after_its_start_is_recorded_as_forced(void)
 	script_run(&config, force_during_promotion);
 }
 
-CHECK_CASES(a_promotion_that_is_forced_after_its_start_is_recorded_as_forced,
+static void
+miss_reload(void)
+{
+	const struct history *history =
+	    &cast.primary->keeper.databases.all[0].history;
+	int64_t missed_at = world.now;
+
+	cast.primary->server.stale = ~cast.primary->bit;
+	CHECK(AWAIT(!script_serves(cast.primary)));
+	CHECK(AWAIT(script_serves(cast.primary)));
+	CHECK(world.now - missed_at < 3000);
+	CHECK_EQ(history->n, 1);
+}
+
+static void
+walsenders_that_missed_a_reload_get_another_one(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, miss_reload);
+	config = world_pair_config();
+	script_run(&config, miss_reload);
+}
+
+CHECK_CASES(walsenders_that_missed_a_reload_get_another_one,
+    a_promotion_that_is_forced_after_its_start_is_recorded_as_forced,
     an_interrupted_forced_promotion_leaves_copies_of_the_lost_commits,
     a_forced_promotion_has_one_entry_with_its_whole_duration,
     a_restarted_keeper_gives_up_an_unused_grant,

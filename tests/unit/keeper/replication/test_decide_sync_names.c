@@ -138,7 +138,30 @@ the_barrier_needs_k_of_the_same_data(void)
 	CHECK(!decide_sync_names_barrier(&rule, (struct lsn){ 0 }, senders, 0));
 }
 
-CHECK_CASES(only_the_primary_of_the_newest_grant_has_names,
+static void
+a_sender_with_the_old_names_is_found(void)
+{
+	struct rule old = rule_of(1, 2, 0), new = rule_of(1, 3, 0);
+	struct force_facts facts = { .reload = { 100 },
+		.nsenders = 2,
+		.senders = {
+		    { .node = 2, .flushed = { 100 }, .is_listed = true },
+		    { .node = 3, .flushed = { 100 } } } };
+
+	record_rules(&old, &new);
+	CHECK_EQ(decide_sync_names_stale_sender(&new, &facts), 2);
+	CHECK(!decide_sync_names_in_force(&record, &facts));
+	facts.senders[0].is_listed = false;
+	CHECK_EQ(decide_sync_names_stale_sender(&new, &facts), 0);
+	CHECK(decide_sync_names_in_force(&record, &facts));
+	facts.senders[1].is_streaming = true;
+	CHECK_EQ(decide_sync_names_stale_sender(&new, &facts), 3);
+	facts.senders[1].is_listed = true;
+	CHECK_EQ(decide_sync_names_stale_sender(&new, &facts), 0);
+}
+
+CHECK_CASES(a_sender_with_the_old_names_is_found,
+    only_the_primary_of_the_newest_grant_has_names,
     every_sender_of_both_lists_must_have_obeyed,
     who_waited_for_nobody_must_be_seen_to_wait,
     what_only_a_probe_can_show_is_probed_again,
