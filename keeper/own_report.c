@@ -254,7 +254,7 @@ own_report_make(const struct database *database, struct report *report)
 	report->relearning = agent_reload_is_under_way(
 	    &database->agent_reload, keeper_now(keeper));
 	/* Announce the rebuild early, because the primary must choose other
-	 * synchronous standbys first. */
+	 * synchronous standbys first: standby_of() and can_acknowledge(). */
 	report->wants_build = of->wants_build || database->standby_task.kind ==
 						     REQUEST_TASK_REBUILD;
 	report->reach =

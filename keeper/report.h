@@ -163,7 +163,7 @@ struct report {
 	unsigned ha_port;
 	bool cascaded;
 	bool building;
-	bool wants_build; /* it must be rebuilt, and can be now */
+	bool wants_build; /* a rebuild is needed or ordered */
 	int percent;      /* of the build; -1: not known */
 	bool refusing; /* it refuses its primary, and lsn was read after that */
 	struct report_heeded heeded;

@@ -45,8 +45,8 @@ task_progress_begin(
 	return progress;
 }
 
-/* A restart is complete when a new server answers, a rebuild when the data is
- * new. */
+/* A restart is complete when a new server answers, a rebuild when
+ * assign_incarnation() has given the data a new id. */
 static bool
 is_complete(
     const struct task_progress *progress, const struct status_node *node)

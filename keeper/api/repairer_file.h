@@ -16,7 +16,7 @@
 #include "lib/moment.h"
 
 #define REPAIRER_FILE "repairer"
-/* Other processes ignore this signal. */
+/* Ends the sleep in repairer_run(). Other processes ignore this signal. */
 #define REPAIRER_WAKE SIGURG
 
 enum repairer_lock {

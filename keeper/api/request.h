@@ -21,9 +21,11 @@
 #include "keeper/api/qdevice.h"
 #include "lib/why.h"
 
+/* The keeper dispatches them by the table of struct request_handler. */
 enum request_kind {
 	/* An agent registers its database. Sent again by every monitor, because
-	 * a keeper that was restarted knows nothing of it. */
+	 * a keeper that was restarted knows nothing of it:
+	 * registration_accept(). */
 	REQUEST_REGISTER = 1,
 	/*
 	 * Sent before the instance is stopped on purpose (demote, stop), so
@@ -55,7 +57,8 @@ enum request_kind {
 	/* mode=lite: allows the next automatic failover. REFUSED: what is still
 	 * missing. */
 	REQUEST_REARM,
-	/* Returns JSON for one database, or for all if no name is given. */
+	/* Returns JSON for one database, or for all if no name is given:
+	   status_json_print(). */
 	REQUEST_STATUS,
 	REQUEST_HISTORY,
 	/* The quorum device reports its vote and requests the state of this
@@ -98,12 +101,12 @@ enum request_kind {
 	 * it under this name starts afresh. REFUSED while a node manages it. */
 	REQUEST_RELEASE,
 	/* Has request->node's standby restarted or rebuilt: request->action.
-	 * Rebuilt from the node request->address, if it is set. DONE when its
-	 * keeper was informed: standby_task_request(). */
+	 * Rebuilt from the node request->address, if it is set. DONE when the
+	 * message was sent: standby_task_request(). */
 	REQUEST_TASK,
 	/* The agent begins the task that REQUEST_TASK has requested for its
 	 * node. DONE: the sentence names the source of a rebuild; "" for the
-	 * primary. */
+	 * primary. See standby_task_claim(). */
 	REQUEST_TASK_CLAIM,
 	/* A new machine (request->address) replaces the old address in
 	   request->node: every keeper reconfigures its database. */
@@ -297,7 +300,8 @@ struct request {
 
 #define ANSWER_TEXT_MAX 98304
 
-/* Facts that an agent cannot observe on its node. */
+/* Facts that an agent cannot observe on its node, from
+ * registration_surroundings(). */
 struct answer_surroundings {
 	/* The postmaster has died, and Pacemaker has just been informed. */
 	bool death_is_reported;

@@ -116,7 +116,8 @@ struct db_worker_observation {
 	bool is_statement_old; /* relative to since; true if that was not set */
 	unsigned nsenders;     /* of a primary */
 	struct sender senders[SENDERS_MAX];
-	uint64_t incarnation; /* 0: none, or another node's: send RENEW */
+	/* 0: none, or another node's; then send DB_WORKER_RENEW. */
+	uint64_t incarnation;
 	/* The address from which its standbys would stream; "" if unknown. */
 	char ha_host[DB_WORKER_HOST_MAX];
 	unsigned ha_port;
@@ -145,7 +146,7 @@ struct db_worker_answer {
 	};
 	bool probe_waited; /* NAME with from_nothing; OBSERVE: a login hangs */
 	bool has_resumed;  /* REFUSE, FOLLOW */
-	uint64_t incarnation; /* RENEW */
+	uint64_t incarnation; /* DB_WORKER_RENEW */
 	/* FIND: the postmaster, 0 if there is none or it has shut down.
 	 * is_building: the data is being built, or is incomplete. percent -1:
 	 * not known. */
