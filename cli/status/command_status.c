@@ -40,17 +40,6 @@
 
 #define NO_CLUSTER "this server belongs to no cluster"
 
-static bool
-show_json(const char *database, struct why *why)
-{
-	const char *text;
-
-	if (!inquiry_text(REQUEST_STATUS, database, &text, why))
-		return false;
-	puts(text);
-	return true;
-}
-
 /* Returns true if a node whose keeper answers does not run a database. */
 static bool
 has_stopped_database(const struct keeper_status *status)
@@ -72,6 +61,24 @@ has_left_cluster(const struct keeper_status *status)
 	return corosync_file_is_missing() &&
 	       (status->databases == NULL ||
 		   status->databases->view.group == NULL);
+}
+
+static bool
+show_json(const char *database, struct why *why)
+{
+	struct keeper_status status;
+	const char *text;
+
+	if (!inquiry_text(REQUEST_STATUS, database, &text, why))
+		return false;
+	puts(text);
+	if (corosync_file_is_missing() &&
+	    inquiry_status(database, &status, why)) {
+		if (has_left_cluster(&status))
+			output_line(stderr, "gaussha: " NO_CLUSTER);
+		keeper_status_free(&status);
+	}
+	return true;
 }
 
 /* Returns Pacemaker's configuration, or NULL if it has never answered.  It is

@@ -204,6 +204,7 @@ class WayBack(unittest.TestCase):
             self.assertIn("this server belongs to no cluster", said)
             self.assertNotIn(TAKEN_OUT, said)
             self.assertNotIn("pcs cluster start", said)
+        self.assertIn("this server belongs to no cluster", self.says(removed, "status", "--json"))
         self.assertNotIn('database="db"', self.on(removed, "gaussha", "metrics"))
         self.assert_failover()
 
