@@ -122,8 +122,8 @@ static void
 the_barrier_needs_k_of_the_same_data(void)
 {
 	struct rule rule = rule_of(2, 2, 3);
-	struct sender_fact senders[] = { { 2, { 2 }, { 100 }, { 100 } },
-		{ 3, { 3 }, { 100 }, { 100 } } };
+	struct sender_fact senders[] = { { 2, { 2 }, .flushed = { 100 } },
+		{ 3, { 3 }, .flushed = { 100 } } };
 	struct lsn lsn = { 100 };
 
 	CHECK(decide_sync_names_barrier(&rule, lsn, senders, 2));

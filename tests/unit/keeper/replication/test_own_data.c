@@ -269,9 +269,9 @@ the_watermark_is_what_k_members_have_replayed(void)
 		.ngroups = 1,
 		.groups = { { 1, 2, { { 2, { 22 } }, { 3, { 33 } } } } } };
 	struct sender_fact senders[] = {
-		{ 2, { 22 }, { 900 }, { 300 } },
-		{ 3, { 33 }, { 900 }, { 500 } },
-		{ 4, { 44 }, { 900 }, { 800 } },
+		{ 2, { 22 }, { 900 }, .replayed = { 300 } },
+		{ 3, { 33 }, { 900 }, .replayed = { 500 } },
+		{ 4, { 44 }, { 900 }, .replayed = { 800 } },
 	};
 	struct lsn end = { 1000 };
 
