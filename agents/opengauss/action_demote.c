@@ -64,17 +64,6 @@ count_restart(const struct agent_observer *observer, struct agent_facts *facts)
 	saved_state_close(&file);
 }
 
-static void
-remember_successor(const struct agent_observer *observer)
-{
-	struct saved_state_file file;
-
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
-	file.memory.successor_waits = true;
-	saved_state_close(&file);
-}
-
 /* Reports to the keeper that the start failed, so that another node is promoted
  * without waiting for this one. */
 static void
@@ -179,8 +168,6 @@ action_demote(const void *params, const struct call *call, struct why *why)
 			     &observer, LAUNCH_HANDED, call->deadline, why)
 			     ? OCF_SUCCESS
 			     : OCF_ERR_GENERIC;
-		if (patience == PATIENCE_NONE)
-			remember_successor(&observer);
 		facts.answers = false;
 		facts.memory.last_role = ROLE_STANDBY;
 		diagnose_crash(&observer, call, &facts);

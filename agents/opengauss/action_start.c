@@ -152,9 +152,7 @@ start_instance(struct agent_observer *observer, struct moment deadline,
 	if (hands_damage_to_repairer(observer, facts, deadline))
 		return OCF_SUCCESS;
 	repair_finish_directory(observer);
-	if (!launch(observer,
-		facts->memory.successor_waits ? LAUNCH_BEGUN : LAUNCH_UP,
-		deadline, why))
+	if (!launch(observer, LAUNCH_UP, deadline, why))
 		return judge_failed_launch(observer, facts, deadline, why);
 	repair_note_reset(REPAIR_STARTING, facts->now_s, &facts->memory);
 	facts->memory.last_role = wanted;

@@ -39,9 +39,6 @@ struct memory {
 	bool rebuilding;
 	/* The repairer starts the server when the dead one has exited. */
 	bool start_deferred;
-	/* A primary that hung was demoted. Pacemaker may stop and start it
-	 * before it promotes the successor. */
-	bool successor_waits;
 	unsigned builds;       /* builds since it last streamed */
 	unsigned built_term;   /* of the primary that the last one copied */
 	unsigned built_leader; /* agent_facts.leader_id at that time */

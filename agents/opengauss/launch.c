@@ -373,7 +373,6 @@ remember_start(const struct agent_observer *observer, enum role role)
 	repair_note_reset(
 	    REPAIR_STARTING, (unsigned)(moment_now().ms / 1000), &file.memory);
 	file.memory.start_deferred = false;
-	file.memory.successor_waits = false;
 	file.memory.last_role = role;
 	file.memory.launched_before_s = file.memory.launched_s;
 	file.memory.launched_s = (unsigned)(moment_now().ms / 1000);

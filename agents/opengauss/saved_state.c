@@ -115,9 +115,6 @@ parse_line(const char *key, const char *value, struct saved_state_file *file)
 	else if (strcmp(key, "start_deferred") == 0 &&
 		 parse_count(value, &flag))
 		file->memory.start_deferred = flag == 1;
-	else if (strcmp(key, "successor_waits") == 0 &&
-		 parse_count(value, &flag))
-		file->memory.successor_waits = flag == 1;
 	else if (strcmp(key, "role") == 0)
 		file->memory.last_role = db_role_parse(value);
 	else if (strcmp(key, "zone") == 0)
@@ -180,7 +177,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    "keeper_late %d\nrole %s\nhelper %d %" PRIu64 "\n"
 	    "hangs %u\nmisplaced %u\nrestarts %u\nrestarts_begun_s %u\n"
 	    "launched_s %u\nlaunched_before_s %u\nbuilt_s %u\nzone_read_s %u\n"
-	    "told %u\nzone %s\n%s%s%s%s%s%s",
+	    "told %u\nzone %s\n%s%s%s%s%s",
 	    file->memory.slow, file->memory.builds, file->memory.rebuilding,
 	    file->memory.score_withdrawn, file->memory.keeper_late,
 	    db_role_text(file->memory.last_role), (int)file->helper,
@@ -189,8 +186,7 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 	    file->memory.launched_s, file->memory.launched_before_s,
 	    file->memory.built_s, file->memory.zone_read_s,
 	    file->memory.reason_hash, file->memory.zone, term, held, data,
-	    file->memory.start_deferred ? "start_deferred 1\n" : "",
-	    file->memory.successor_waits ? "successor_waits 1\n" : "", repair);
+	    file->memory.start_deferred ? "start_deferred 1\n" : "", repair);
 }
 
 bool
@@ -253,7 +249,6 @@ saved_state_learn(const char *resource, const struct agent_facts *facts,
 	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
 	memory->slow = was.slow ? memory->slow + 1 : 0;
 	memory->misplaced = was.misplaced ? memory->misplaced + 1 : 0;
-	memory->successor_waits = false;
 	memory->reason_hash = was.reason_hash;
 	memory->hangs = decide_sick_times(facts, memory->hangs);
 	if (facts->answers)

@@ -67,23 +67,16 @@ def test_a_server_that_failed_by_silence_is_not_asked_to_stop(bed):
     assert "has not answered its monitors: it is killed" in read(n1.log)
 
 
-def test_the_start_after_a_hang_does_not_wait_for_a_login(bed):
+def test_the_start_after_a_hang_does_not_wait_for_a_login_while_a_failover_waits(bed):
     n1, _ = cluster(bed, 2)
     n1.kill(signal.SIGSTOP)
     expect(n1.monitor(degraded_tries=1), FAILED_PROMOTED, "does not answer")
     expect(n1.agent("demote", degraded_tries=1), OK)
     expect(n1.agent("stop"), OK)
     n1.write("postgresql.conf", read(f"{n1.datadir}/postgresql.conf") + "\npre_auth_delay = 60\n")
+    bed.keeper.say("failover_waits", "")
     expect(n1.agent("start"), OK)
     expect(n1.monitor(), DEGRADED, "does not answer")
-
-
-def test_a_start_does_not_wait_for_a_login_while_a_failover_waits(bed):
-    node, _ = bed.make_nodes(2)
-    node.write("postgresql.conf", read(f"{node.datadir}/postgresql.conf") + "\npre_auth_delay = 60\n")
-    bed.keeper.say("failover_waits", "")
-    expect(node.agent("start"), OK)
-    assert node.postmaster()
 
 
 def test_a_full_disk_is_a_fault_for_audits_and_a_warning_for_logs(bed):

@@ -290,7 +290,7 @@ static size_t
 write_deferred_state(unsigned char *buf)
 {
 	const struct saved_state_file file = { .fd = -1,
-		.memory = { .start_deferred = true, .successor_waits = true } };
+		.memory.start_deferred = true };
 
 	return (size_t)saved_state_format(&file, (char *)buf, STORE_BYTES_MAX);
 }
