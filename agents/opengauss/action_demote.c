@@ -18,7 +18,6 @@
 #include "keeper/api/params.h"
 #include "lib/log.h"
 
-#define SAVED_STATE_MS 1000
 /* Percentage of the time left that may be spent waiting for a checkpoint. */
 #define CHECKPOINT_SHARE 15
 
@@ -48,8 +47,7 @@ count_restart(const struct agent_observer *observer, struct agent_facts *facts)
 	struct saved_state_file file;
 	struct restart_facts restart;
 
-	(void)saved_state_open(
-	    observer->resource, moment_after(now, SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	restart = (struct restart_facts){
 		.window_s = observer->params->restart_window,
 		.now_s = (unsigned)(now.ms / 1000),

@@ -20,8 +20,6 @@
 #include "keeper/api/params.h"
 #include "lib/log.h"
 
-#define SAVED_STATE_MS 1000
-
 static bool
 is_up(const struct agent_facts *facts, enum role wanted)
 {
@@ -37,8 +35,7 @@ adopt_running_copy(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	file.memory.rebuilding = true;
 	file.memory.repair = REPAIR_COPYING;
 	saved_state_close(&file);
@@ -52,8 +49,7 @@ start_by_rebuild(struct agent_observer *observer, struct agent_facts *facts,
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	repair_note_start(facts, &file.memory);
 	facts->memory = file.memory;
 	saved_state_close(&file);

@@ -11,16 +11,13 @@
 #include "keeper/api/params.h"
 #include "lib/log.h"
 
-#define SAVED_STATE_MS 1000
-
 /* Returns true if the agent has started a server since the boot. */
 static bool
 reset_saved_state(const char *resource, bool was_dead)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(
-	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(resource, &file);
 	file.memory.slow = 0;
 	repair_note_stop(
 	    was_dead, (unsigned)(moment_now().ms / 1000), &file.memory);

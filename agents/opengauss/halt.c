@@ -105,12 +105,11 @@ await_drained(const struct instance *instance, struct moment deadline)
 	return is_drained;
 }
 
-#define SAVED_STATE_MS 1000
-#define BEGUN_POLL_MS  10
-#define DEATH_MS       1000
-#define STUCK_POLLS    10
-#define STUCK_POLL_MS  30
-#define SAVED_POLL_MS  20
+#define BEGUN_POLL_MS 10
+#define DEATH_MS      1000
+#define STUCK_POLLS   10
+#define STUCK_POLL_MS 30
+#define SAVED_POLL_MS 20
 /* How long the process may take to exit after its shutdown is complete; then it
  * is killed. */
 #define EXIT_MS 1000
@@ -215,8 +214,7 @@ find_starter(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	saved_state_close(&file);
 	if (!file.memory.rebuilding && saved_state_helper_runs(&file))
 		return file.helper;
@@ -228,8 +226,7 @@ end_helper(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	saved_state_end_helper(&file);
 	saved_state_close(&file);
 }
@@ -316,8 +313,7 @@ halt_patience(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	saved_state_close(&file);
 	return decide_patience(&file.memory, observer->params->degraded_tries);
 }

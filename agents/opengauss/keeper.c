@@ -22,11 +22,10 @@
 #include "ocf/pacemaker.h"
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */
-#define KEEPER_MS      2000
-#define LATE_MS        200 /* shorter timeout after a request that timed out */
-#define SHARE          25  /* percentage of the time left */
-#define SCORE_MS       3000
-#define SAVED_STATE_MS 200
+#define KEEPER_MS 2000
+#define LATE_MS   200 /* shorter timeout after a request that timed out */
+#define SHARE     25  /* percentage of the time left */
+#define SCORE_MS  3000
 
 static struct moment
 share_of_time(struct moment deadline, int64_t most_ms)
@@ -163,8 +162,7 @@ was_late(const char *resource)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(
-	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(resource, &file);
 	saved_state_close(&file);
 	return file.memory.keeper_late;
 }
@@ -174,8 +172,7 @@ remember_late(const char *resource, bool late)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(
-	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(resource, &file);
 	file.memory.keeper_late = late;
 	saved_state_close(&file);
 }
@@ -243,8 +240,7 @@ remember_score(const char *resource, bool withdrawn)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(
-	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(resource, &file);
 	file.memory.score_withdrawn = withdrawn;
 	saved_state_close(&file);
 }

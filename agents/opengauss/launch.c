@@ -45,8 +45,7 @@
 /* How long the server may refuse sessions while it starts. */
 #define DENIED_MS 3000
 /* Time reserved for ending a failed start. */
-#define MARGIN_MS      2000
-#define SAVED_STATE_MS 1000
+#define MARGIN_MS 2000
 /* Maximum time that init takes to reap a process. */
 #define REAPED_MS 3000
 #define LOG_MS    500
@@ -366,8 +365,7 @@ remember_start(const struct agent_observer *observer, enum role role)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	saved_state_end_helper(&file);
 	file.memory.slow = 0;
 	repair_note_reset(
@@ -387,8 +385,7 @@ remember_gs_ctl(
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	saved_state_keep_helper(&file, child->pid);
 	saved_state_close(&file);
 }
@@ -398,8 +395,7 @@ launch_is_over(const struct agent_observer *observer)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	if (!file.memory.rebuilding)
 		saved_state_end_helper(&file);
 	saved_state_close(&file);
@@ -547,8 +543,7 @@ defer_start(const struct agent_observer *observer)
 
 	log_info(
 	    "The database is started when the process of the dead one has exited");
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	file.memory.slow = 0;
 	repair_note_reset(
 	    REPAIR_STARTING, (unsigned)(moment_now().ms / 1000), &file.memory);

@@ -58,8 +58,7 @@ observe_remember_user(const struct agent_observer *observer)
 /* The range of observe_data_id(): the saved state has only small numbers. */
 #define DATA_IDS 999983
 /* A server that needs longer than this to report its state is slow. */
-#define ANSWER_MS      2000
-#define SAVED_STATE_MS 200
+#define ANSWER_MS 2000
 
 /* Returns true if the database has run on this node before. Then an error must
  * not be reported as "not installed", after which Pacemaker would never try
@@ -165,8 +164,7 @@ begin_facts(const struct agent_observer *observer, struct agent_facts *facts)
 	struct saved_state_file file;
 
 	memset(facts, 0, sizeof(*facts));
-	if (saved_state_open(
-		observer->resource, moment_after(now, SAVED_STATE_MS), &file))
+	if (saved_state_open(observer->resource, &file))
 		facts->memory = file.memory;
 	saved_state_close(&file);
 	facts->now_s = (unsigned)(now.ms / 1000);

@@ -479,7 +479,6 @@ copy_source_name(const struct agent_observer *observer, const char *source,
 		   : REGION_NAME_NEEDS_FULL_BUILD;
 }
 
-#define SAVED_STATE_MS 1000
 /* The timeout of an inspection, and of the stop before a rebuild. */
 #define BRIEF_MS     10000
 #define EXIT_POLL_MS 10
@@ -561,8 +560,7 @@ remember_builder(const struct agent_observer *observer, pid_t builder)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	file.memory.rebuilding = true;
 	saved_state_keep_helper(&file, builder);
 	saved_state_close(&file);
@@ -689,8 +687,7 @@ start_repaired_server(struct agent_observer *observer,
 		deadline, &why))
 		return;
 	log_warning("%s", why.text);
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	file.memory.start_deferred = false;
 	saved_state_close(&file);
 }

@@ -22,7 +22,6 @@
 #include "lib/run_file.h"
 #include "ocf/agent.h"
 
-#define SAVED_STATE_MS 1000
 /* The deadline of an action of the table. SIGALRM ends a repairer that exceeds
  * it. */
 #define STEP_S        120
@@ -48,8 +47,7 @@ kill_repairer(const char *resource, int fd)
 {
 	struct saved_state_file file;
 
-	(void)saved_state_open(
-	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(resource, &file);
 	repairer_file_signal(fd, SIGKILL);
 	saved_state_close(&file);
 }
@@ -113,8 +111,7 @@ store_repair(const struct agent_observer *observer,
 	struct moment now = moment_now();
 	struct saved_state_file file;
 
-	if (!saved_state_open(
-		observer->resource, moment_after(now, SAVED_STATE_MS), &file))
+	if (!saved_state_open(observer->resource, &file))
 		return false;
 	facts->now_s = (unsigned)(now.ms / 1000);
 	if (row == NULL)
@@ -301,8 +298,7 @@ repairer_leave(struct agent_observer *observer, struct agent_facts *facts)
 	if (observer->params->release)
 		return;
 	/* launch() may have changed the step. */
-	if (saved_state_open(observer->resource,
-		moment_after(moment_now(), SAVED_STATE_MS), &file))
+	if (saved_state_open(observer->resource, &file))
 		facts->memory = file.memory;
 	saved_state_close(&file);
 	if (facts->memory.repair == REPAIR_IDLE &&

@@ -14,12 +14,13 @@
 #include "agents/opengauss/faults.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/log.h"
+#include "lib/moment.h"
 #include "lib/own_files.h"
 #include "lib/run_file.h"
 #include "lib/text.h"
 
-#define TEXT_MAX       2048
-#define SAVED_STATE_MS 200
+#define TEXT_MAX 2048
+#define LOCK_MS  1000
 
 /* How long a killed process may take to exit. */
 #define DEATH_MS 1000
@@ -190,14 +191,14 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 }
 
 bool
-saved_state_open(const char *resource, struct moment deadline,
-    struct saved_state_file *ret_file)
+saved_state_open(const char *resource, struct saved_state_file *ret_file)
 {
 	char text[TEXT_MAX];
 	ssize_t n;
 
 	memset(ret_file, 0, sizeof(*ret_file));
-	ret_file->fd = run_file_lock(resource, "state", deadline);
+	ret_file->fd = run_file_lock(
+	    resource, "state", moment_after(moment_now(), LOCK_MS));
 	if (ret_file->fd < 0)
 		return false;
 	n = pread(ret_file->fd, text, sizeof(text) - 1, 0);
@@ -245,8 +246,7 @@ saved_state_learn(const char *resource, const struct agent_facts *facts,
 	struct saved_state_file file;
 	struct memory *memory = &file.memory;
 
-	(void)saved_state_open(
-	    resource, moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(resource, &file);
 	memory->slow = was.slow ? memory->slow + 1 : 0;
 	memory->misplaced = was.misplaced ? memory->misplaced + 1 : 0;
 	memory->reason_hash = was.reason_hash;

@@ -16,7 +16,6 @@
 #include <sys/types.h>
 
 #include "agents/opengauss/facts.h"
-#include "lib/moment.h"
 #include "lib/own_files.h"
 
 /* Each resource has its own set of files below /run. */
@@ -35,10 +34,9 @@ struct saved_state_file {
 	uint64_t helper_begun;
 };
 
-/* Returns false if the lock is not available by the deadline. *ret_file can be
+/* Returns false if the lock is not available within a second. *ret_file can be
  * used in any case. */
-bool saved_state_open(const char *resource, struct moment deadline,
-    struct saved_state_file *ret_file);
+bool saved_state_open(const char *resource, struct saved_state_file *ret_file);
 
 /* Writes the data if it has changed, and releases the lock. */
 void saved_state_close(struct saved_state_file *file);

@@ -16,9 +16,8 @@
 #define FRESH_S   60
 /* shorter if the attribute is missing: an administrator may be about to set it
  */
-#define MISSING_S      5
-#define SAVED_STATE_MS 200
-#define QUERY_MS       2000
+#define MISSING_S 5
+#define QUERY_MS  2000
 
 static bool
 has_zones(const struct opengauss_params *params)
@@ -47,8 +46,7 @@ read_zone(const struct agent_observer *observer, const char *node,
 	struct saved_state_file file;
 	bool is_read = false;
 
-	(void)saved_state_open(
-	    observer->resource, moment_after(now, SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	saved_state_close(&file);
 	strcpy(ret_zone, file.memory.zone);
 	if (is_fresh(&file.memory, now_s) && !must_refresh)
@@ -59,8 +57,7 @@ read_zone(const struct agent_observer *observer, const char *node,
 	if (!is_read)
 		return;
 	strcpy(ret_zone, value);
-	(void)saved_state_open(observer->resource,
-	    moment_after(moment_now(), SAVED_STATE_MS), &file);
+	(void)saved_state_open(observer->resource, &file);
 	strcpy(file.memory.zone, value);
 	file.memory.zone_read_s = now_s;
 	saved_state_close(&file);
