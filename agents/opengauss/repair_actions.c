@@ -692,15 +692,16 @@ start_repaired_server(struct agent_observer *observer,
 	saved_state_close(&file);
 }
 
-/* A dump may take minutes, and halt() spares it. The dumper counts as a server.
- */
+/* Ends a dump that is no longer OBSTACLE_DUMP; halt() would spare it. The
+ * dumper counts as a server. */
 static void
 give_up_dump(struct agent_observer *observer, struct moment deadline)
 {
 	pid_t pids[PROCESS_SERVERS_MAX];
 	int npids = process_find_servers(&observer->instance, pids);
 
-	log_info("The rebuild does not wait for the dump of the dead server");
+	log_warning(
+	    "The rebuild does not wait for the dump of the dead server");
 	for (int i = 0; i < npids; i++)
 		(void)kill(pids[i], SIGKILL);
 	deadline =

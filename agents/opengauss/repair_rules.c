@@ -156,6 +156,12 @@ ask_overwrite_gate(const struct agent_facts *facts)
 	});
 }
 
+static bool
+has_step_lasted(const struct agent_facts *facts, unsigned seconds)
+{
+	return facts->now_s >= facts->memory.repair_s + seconds;
+}
+
 static enum repair_obstacle
 obstacle_in_data(const struct agent_facts *facts)
 {
@@ -168,6 +174,10 @@ obstacle_in_data(const struct agent_facts *facts)
 	if (facts->memory.is_damaged && content == CONTENT_ACKNOWLEDGED &&
 	    !decide_repair_is_ordered(facts))
 		return OBSTACLE_NEEDS_ORDER;
+	if (facts->presence == PROCESS_DYING &&
+	    !decide_repair_is_ordered(facts) &&
+	    !has_step_lasted(facts, REBUILD_DUMP_S))
+		return OBSTACLE_DUMP;
 	return facts->inspection.needed_mb > facts->inspection.free_mb
 		   ? OBSTACLE_SPACE
 		   : OBSTACLE_NONE;
@@ -203,12 +213,6 @@ decide_repair_obstacle(const struct agent_facts *facts)
 	    is_kept_in_place(facts))
 		return OBSTACLE_POLICY_KEEPS;
 	return obstacle == OBSTACLE_NONE ? obstacle_in_data(facts) : obstacle;
-}
-
-static bool
-has_step_lasted(const struct agent_facts *facts, unsigned seconds)
-{
-	return facts->now_s >= facts->memory.repair_s + seconds;
 }
 
 /* An administrator may have put other data in the place of a failed build. That
@@ -379,6 +383,8 @@ static const char *const obstacle_texts[] = {
 	    "the standby must be rebuilt, but that is not allowed yet",
 	[OBSTACLE_UNEXAMINED] =
 	    "the standby must be rebuilt, but the keeper has not examined its data yet",
+	[OBSTACLE_DUMP] =
+	    "the standby is rebuilt when its dead server has written its dump; gaussha rebuild gives up the dump",
 	[OBSTACLE_POLICY_KEEPS] =
 	    "the standby must be rebuilt, but may have commits that no other node has, and rebuild=keep",
 	[OBSTACLE_NEEDS_ORDER] =

@@ -35,6 +35,8 @@ struct why;
 /* Without a primary, data that no copy has changed is started after this time,
  * because a promotion may need it. */
 #define REBUILD_NO_SOURCE_S 3
+/* The longest wait for the dump of a dead server. */
+#define REBUILD_DUMP_S 600
 
 enum rebuild_policy {
 	REBUILD_ALWAYS,      /* rebuild=auto */
@@ -54,6 +56,7 @@ enum repair_obstacle {
 	OBSTACLE_TWO_PRIMARIES,
 	OBSTACLE_COUNTED_ON, /* the keeper's decide_build() forbids it */
 	OBSTACLE_UNEXAMINED,
+	OBSTACLE_DUMP,
 	OBSTACLE_SPACE,
 	/* Only gaussha rebuild removes these two. */
 	OBSTACLE_POLICY_KEEPS,

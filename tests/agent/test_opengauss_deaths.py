@@ -37,7 +37,8 @@ def test_a_crashed_server_keeps_its_dump_and_starts_afterwards(bed):
     assert glob.glob(f"{n1.datadir}/core-gaussdb-{crashed}-*-bbox.lz4")
 
 
-def test_a_rebuild_follows_a_late_panic_and_does_not_wait_for_the_dump(bed):
+@pytest.mark.parametrize("is_ordered", [False, True])
+def test_the_rebuild_after_a_late_panic_waits_for_the_dump_or_an_order(bed, is_ordered):
     _, n2 = cluster(bed, 2)
     expect(n2.monitor(), OK)
     for action in ("stop", "start"):
@@ -51,8 +52,14 @@ def test_a_rebuild_follows_a_late_panic_and_does_not_wait_for_the_dump(bed):
     with open(max(glob.glob(f"{n2.datadir}/pg_log/*.log")), "a", encoding="ascii") as log:
         log.write("PANIC:  WAL contains references to invalid pages\n")
     expect(n2.agent("start"), OK)
-    wait_for("the data is kept", lambda: glob.glob(n2.datadir + ".before-*"))
+    expect(n2.monitor(), DEGRADED, "gaussha rebuild gives up the dump")
+    if is_ordered:
+        bed.keeper.say("order_rebuild", "")
+    else:
+        os.unlink(f"{n2.datadir}/.double/slow_dump")
     n2.await_built()
+    kept, = glob.glob(n2.datadir + ".before-*")
+    assert bool(glob.glob(f"{kept}/core-gaussdb-{crashed}-*-bbox.lz4")) != is_ordered
 
 
 def test_a_server_that_failed_by_silence_is_not_asked_to_stop(bed):

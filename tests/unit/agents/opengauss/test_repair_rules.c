@@ -739,7 +739,7 @@ only_stopped_data_that_no_commit_needs_is_renamed_at_a_start(void)
 }
 
 static void
-damage_outlasts_a_recovery_by_pacemaker_and_waits_for_no_dump(void)
+damage_outlasts_a_recovery_by_pacemaker_and_a_dump(void)
 {
 	struct agent_facts facts = damaged();
 
@@ -750,12 +750,31 @@ damage_outlasts_a_recovery_by_pacemaker_and_waits_for_no_dump(void)
 	CHECK(!decide_start_has_crashed(&facts));
 	facts.now_s = 501;
 	CHECK(decide_start_has_crashed(&facts));
+	CHECK_EQ(advance(&facts), REPAIR_DO_NOTHING);
+	facts.presence = PROCESS_ABSENT;
 	CHECK_EQ(advance(&facts), REPAIR_DO_KEEP);
 	repair_note_stop(false, 501, &facts.memory);
 	CHECK(!decide_start_has_crashed(&facts));
 }
 
-CHECK_CASES(damage_outlasts_a_recovery_by_pacemaker_and_waits_for_no_dump,
+static void
+only_an_order_or_the_deadline_gives_up_a_dump(void)
+{
+	struct agent_facts facts = damaged();
+
+	facts.presence = PROCESS_DYING;
+	CHECK_EQ(advance(&facts), REPAIR_DO_NOTHING);
+	facts.now_s += REBUILD_DUMP_S - 1;
+	CHECK(decide_repair(&facts) == NULL);
+	facts.now_s++;
+	CHECK(decide_repair_event(REPAIR_ON_PERMIT, &facts));
+	facts.now_s--;
+	facts.around.task = REQUEST_TASK_REBUILD;
+	CHECK_EQ(advance(&facts), REPAIR_DO_KEEP);
+}
+
+CHECK_CASES(only_an_order_or_the_deadline_gives_up_a_dump,
+    damage_outlasts_a_recovery_by_pacemaker_and_a_dump,
     only_stopped_data_that_no_commit_needs_is_renamed_at_a_start,
     stalled_copies_get_more_patience_and_longer_pauses,
     a_copy_that_advances_is_ended_only_by_a_new_primary,
