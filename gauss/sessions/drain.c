@@ -11,11 +11,27 @@
 
 #include "gauss/sessions/session.h"
 
+#define SEGMENT_BYTES        (UINT64_C(16) << 20)
+#define SEGMENT_HEADER_BYTES 40
+#define PAGE_BYTES           8192
+#define PAGE_HEADER_BYTES    24
+
+/* If the last record fills its page, the insert position is behind the next
+ * page's header, which is sent only with the next record. */
+static struct lsn
+before_header(struct lsn end)
+{
+	if (end.bytes % SEGMENT_BYTES == SEGMENT_HEADER_BYTES ||
+	    end.bytes % PAGE_BYTES == PAGE_HEADER_BYTES)
+		end.bytes -= end.bytes % PAGE_BYTES;
+	return end;
+}
+
 bool
 decide_sent(const struct sender senders[], unsigned nsenders, struct lsn end)
 {
 	for (unsigned i = 0; i < nsenders; i++)
-		if (lsn_cmp(senders[i].flushed, end) < 0)
+		if (lsn_cmp(senders[i].flushed, before_header(end)) < 0)
 			return false;
 	return true;
 }
@@ -64,10 +80,9 @@ drain_end_clients(
 	    "select pg_terminate_session(pid, sessionid) " CLIENTS, why);
 }
 
-/* Sizes in bytes of WAL. Switching segments early has a cost: the unused rest
+/* Switching segments early has a cost: the unused rest
  * of the old segment is sent to the standbys as well. */
-#define SEGMENT_BYTES (UINT64_C(16) << 20)
-#define WORTH_BYTES   (UINT64_C(2) << 20)
+#define WORTH_BYTES (UINT64_C(2) << 20)
 
 /* Do not wait longer than this for standbys that lag behind. */
 #define SENT_MS 3000

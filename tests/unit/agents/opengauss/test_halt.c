@@ -48,6 +48,25 @@ each_standby_is_waited_for(void)
 	}
 }
 
+static enum end
+end_at(const char *flushed, const char *inserted)
+{
+	struct drain drain = nothing_left_to_do();
+
+	drain.senders[0].flushed = drain.senders[1].flushed = lsn_of(flushed);
+	drain.end = lsn_of(inserted);
+	return decide_end(&drain);
+}
+
+static void
+the_header_of_an_empty_page_is_not_waited_for(void)
+{
+	CHECK_EQ(end_at("0/164C000", "0/164C018"), END_KILL);
+	CHECK_EQ(end_at("0/2000000", "0/2000028"), END_KILL);
+	CHECK_EQ(end_at("0/164C000", "0/164C028"), END_LATER);
+	CHECK_EQ(end_at("0/164BFF8", "0/164C018"), END_LATER);
+}
+
 static void
 what_no_standby_has_is_shut_down(void)
 {
@@ -79,5 +98,6 @@ a_log_of_unknown_end_is_shut_down(void)
 }
 
 CHECK_CASES(what_has_nothing_left_to_do_is_killed, clients_are_ended_first,
-    each_standby_is_waited_for, what_no_standby_has_is_shut_down,
-    what_repairs_no_pages_is_shut_down, a_log_of_unknown_end_is_shut_down)
+    each_standby_is_waited_for, the_header_of_an_empty_page_is_not_waited_for,
+    what_no_standby_has_is_shut_down, what_repairs_no_pages_is_shut_down,
+    a_log_of_unknown_end_is_shut_down)
