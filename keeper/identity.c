@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "gauss/files/last_run.h"
 #include "keeper/keeper.h"
 #include "keeper/region/region_trust.h"
 #include "lib/log.h"
@@ -69,13 +70,13 @@ set_watermark_aside(struct keeper *keeper, const char *database)
 static bool
 set_settings_aside(struct keeper *keeper, const char *database)
 {
-	static const char *const suffixes[] = { ".last-run", ".postgresql.conf",
-		".pg_hba.conf", ".params", REGION_KEY_MARK };
+	static const char *const suffixes[] = { LAST_RUN_FACTS, LAST_RUN_COPIES,
+		LAST_RUN_PARAMS, REGION_KEY_MARK };
 	char file[STORE_NAME_MAX];
 
 	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
 		snprintf(
-		    file, sizeof(file), "%.63s%.16s", database, suffixes[i]);
+		    file, sizeof(file), "%.63s.%.15s", database, suffixes[i]);
 		if (!set_aside(keeper, file))
 			return false;
 	}

@@ -9,7 +9,6 @@
 #include "lib/text.h"
 #include "ocf/agent.h"
 
-#define SUFFIX   "params"
 #define FILE_MAX (OPENGAUSS_NPARAMS * CONF_TEXT_ASSIGNMENT_MAX)
 
 /* These describe the data. A node that was off may have an outdated value, with
@@ -46,8 +45,8 @@ store_values(const char *resource, const char *before,
 			TEXT_APPEND(text, "%s\n", line);
 	/* Outdated values are worse than none. */
 	if (strcmp(text, before) != 0 &&
-	    last_run_replace_file(resource, SUFFIX, text) != 0)
-		(void)last_run_remove_file(resource, SUFFIX);
+	    last_run_replace_file(resource, LAST_RUN_PARAMS, text) != 0)
+		(void)last_run_remove_file(resource, LAST_RUN_PARAMS);
 }
 
 void
@@ -64,7 +63,8 @@ valid_params_recall(const struct call *call, struct why *ret_error)
 	invalid = params_find_invalid(texts, &error);
 	if ((invalid & params_set_of("datadir")) != 0)
 		return;
-	if (last_run_file(call->instance, SUFFIX, file, sizeof(file)) < 0)
+	if (last_run_file(call->instance, LAST_RUN_PARAMS, file, sizeof(file)) <
+	    0)
 		file[0] = '\0';
 	parse_stored(file, param_from_environment("datadir"), stored);
 	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++) {

@@ -17,7 +17,7 @@
 #define DIRECTORY "/var/lib/gaussha"
 #define OWNER     "owner"
 
-static const char *const files[] = { "postgresql.conf", "pg_hba.conf" };
+static const char *const files[] = { LAST_RUN_COPIES };
 
 #define NFILES (sizeof(files) / sizeof(files[0]))
 
@@ -165,7 +165,7 @@ last_run_read(
 {
 	char text[LAST_RUN_TEXT_MAX];
 
-	return read_file(resource, "last-run", text, sizeof(text)) >= 0 &&
+	return read_file(resource, LAST_RUN_FACTS, text, sizeof(text)) >= 0 &&
 	       last_run_parse(text, ret_last) &&
 	       (datadir == NULL || strcmp(ret_last->datadir, datadir) == 0);
 }
@@ -232,7 +232,7 @@ last_run_write(const char *resource, const struct last_run *last)
 	char text[LAST_RUN_TEXT_MAX];
 	int n = last_run_format(last, text);
 
-	return write_record(resource, "last-run", text, n);
+	return write_record(resource, LAST_RUN_FACTS, text, n);
 }
 
 int

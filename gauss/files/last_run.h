@@ -30,6 +30,10 @@
 struct instance;
 struct why;
 
+#define LAST_RUN_FACTS  "last-run"
+#define LAST_RUN_PARAMS "params"
+#define LAST_RUN_COPIES "postgresql.conf", "pg_hba.conf"
+
 #define LAST_RUN_TEXT_MAX (6 * PATH_MAX)
 
 struct last_run {

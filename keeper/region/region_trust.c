@@ -134,14 +134,14 @@ void
 region_key_load(const char *path, const char *directory, const char *database,
     bool sets_mark, struct region_key *ret_key)
 {
-	char name[WIRE_NAME_MAX + sizeof(REGION_KEY_MARK)];
+	char name[WIRE_NAME_MAX + sizeof("." REGION_KEY_MARK)];
 	char mark[PATH_MAX + sizeof(name)];
 	struct stat about;
 	int error;
 
 	memset(ret_key, 0, sizeof(*ret_key));
 	ret_key->state = read_key(path, ret_key->bytes, &ret_key->flaw);
-	snprintf(name, sizeof(name), "%s" REGION_KEY_MARK, database);
+	snprintf(name, sizeof(name), "%s." REGION_KEY_MARK, database);
 	snprintf(mark, sizeof(mark), "%s/%s", directory, name);
 	/* A disk that fails must not end the requirement. */
 	ret_key->is_marked = lstat(mark, &about) == 0 || errno != ENOENT;

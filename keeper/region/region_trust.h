@@ -59,7 +59,7 @@ const char *decide_region_trust_admits(const struct region_filter_facts *facts);
 
 #define REGION_KEY_FILE "/etc/corosync/gaussha-region.key"
 /* The mark is DATABASE.signed in the keeper's directory. */
-#define REGION_KEY_MARK ".signed"
+#define REGION_KEY_MARK "signed"
 
 enum region_key_state {
 	REGION_KEY_UNKNOWN, /* not read yet */
