@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """How long an old primary takes to stream again, whose time that is, and how much it receives.
 
-The steps are found by sampling the node's processes and gaussdb.state from the host.  All time
-that is not proven to be Pacemaker's or openGauss's counts as GaussHA's.
+The steps are found by sampling the node's processes, gaussdb.state and log from the host.
+All time that is not proven to be Pacemaker's or openGauss's counts as GaussHA's.
 """
 import concurrent.futures
 import contextlib
@@ -25,7 +25,9 @@ BOOT = "booting and joining", "Pacemaker"
 DUMP = "writing the dump", "openGauss"
 SERVER = "starting, replaying, connecting", "openGauss"
 BUILD = "gs_ctl build", "openGauss"
-NOTICING = "ending the diverged server", "GaussHA"
+# An incremental gs_ctl build begins with the same shutdown if it finds a server.
+SHUTDOWN = "shutting down for the build", "openGauss"
+NOTICING = "noticing the divergence", "GaussHA"
 BETWEEN = "beginning the next step", "GaussHA"
 
 
@@ -36,6 +38,14 @@ class Sample:
     is_building: bool = False
     is_starting: bool = False           # Pacemaker runs the agent's start
     has_diverged: bool = False
+    is_stopping: bool = False           # the diverged server has logged the signal
+
+
+def has_logged_shutdown(lab, node):
+    with contextlib.suppress(OSError, ValueError):
+        newest = max(pathlib.Path(f"{lab.state}/{node}{database.DATADIR}/pg_log").glob("postgresql-*.log"))
+        return b"received fast shutdown request" in newest.read_bytes()
+    return False
 
 
 def take_sample(lab, node):
@@ -49,7 +59,7 @@ def take_sample(lab, node):
             pathlib.Path(f"{lab.state}/{node}{database.DATADIR}/gaussdb.state").read_bytes())
     return Sample(now_ms(), frozenset(pid for pid, words in commands.items() if words[0] == b"gaussdb"),
                   [b"gs_ctl", b"build"] in commands.values(), [b"opengauss", b"start"] in commands.values(),
-                  reason == DIVERGED)
+                  reason == DIVERGED, reason == DIVERGED and has_logged_shutdown(lab, node))
 
 
 @contextlib.contextmanager
@@ -74,6 +84,8 @@ def step_of(sample, crashed):
         return DUMP
     if sample.is_building:
         return BUILD
+    if sample.servers and sample.is_stopping:
+        return SHUTDOWN
     if sample.servers:
         return NOTICING if sample.has_diverged else SERVER
     return BETWEEN

@@ -10,10 +10,11 @@ pytestmark = pytest.mark.quick
 
 def test_after_a_boot_every_wait_since_the_start_action_is_ours():
     samples = [Sample(0), Sample(1000), Sample(3000, is_starting=True), Sample(3100), Sample(3200, {1}),
-               Sample(5000, {1}, has_diverged=True), Sample(5400, is_building=True), Sample(11000),
+               Sample(5000, {1}, has_diverged=True), Sample(5400, {1}, has_diverged=True, is_stopping=True),
+               Sample(7000, is_stopping=True), Sample(7100, is_building=True), Sample(11000),
                Sample(11300, {2}), Sample(13000, {2})]
     assert waterfall.by_owner(rejoin.steps(samples, 0)) == {
-        "Pacemaker": 3000, "GaussHA": 900, "openGauss": 9100}
+        "Pacemaker": 3000, "GaussHA": 1000, "openGauss": 9000}
 
 
 def test_after_a_crash_the_time_begins_with_the_signal():
