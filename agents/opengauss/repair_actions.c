@@ -566,6 +566,21 @@ remember_builder(const struct agent_observer *observer, pid_t builder)
 	saved_state_close(&file);
 }
 
+static void
+log_begun_copy(const char *source, unsigned tries)
+{
+	const char *kind =
+	    source[0] == '\0' ? "the primary" : "the standby at ";
+
+	if (tries < REBUILDS_MAX)
+		log_info("The standby is rebuilt from %s%s, try %u of %u", kind,
+		    source, tries + 1, REBUILDS_MAX);
+	else
+		log_info(
+		    "The standby is rebuilt from %s%s again, after %u failed tries",
+		    kind, source, tries);
+}
+
 static bool
 begin_data_copy(struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline, struct why *why)
@@ -595,14 +610,7 @@ begin_data_copy(struct agent_observer *observer,
 		&observer->instance, mode, source.text, &child, why))
 		return false;
 	remember_builder(observer, child.pid);
-	if (tries < REBUILDS_MAX)
-		log_info(
-		    "The standby is rebuilt from the primary, try %u of %u",
-		    tries + 1, REBUILDS_MAX);
-	else
-		log_info(
-		    "The standby is rebuilt from the primary again, after %u failed tries",
-		    tries);
+	log_begun_copy(source.text, tries);
 	return true;
 }
 
