@@ -19,6 +19,7 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/renew.h"
 #include "agents/opengauss/repair_rules.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
@@ -314,8 +315,8 @@ keep_superseded_data(const struct agent_observer *observer,
 
 /* The same for any other data; stops the server first. */
 static bool
-stop_and_keep_data(
-    struct agent_observer *observer, struct moment deadline, struct why *why)
+stop_and_keep_data(struct agent_observer *observer,
+    const struct agent_facts *facts, struct moment deadline, struct why *why)
 {
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
@@ -329,8 +330,11 @@ stop_and_keep_data(
 	}
 	kept_directory_name(instance->datadir, (unsigned)time(NULL), path);
 	keeper_stand_down(observer, deadline);
-	return halt(observer, HALT_ENDED, deadline, why) &&
-	       kept_directory_move(instance, path, why) &&
+	if (!halt(observer, HALT_ENDED, deadline, why))
+		return false;
+	/* The settings may have changed since the last monitor. */
+	renew_prepare(observer, facts);
+	return kept_directory_move(instance, path, why) &&
 	       renew_directory(observer, path, &last, deadline, why);
 }
 
@@ -651,7 +655,7 @@ make_kept_copy(struct agent_observer *observer, const struct agent_facts *facts,
 		    decide_overwrite_text(decide_origin_content(facts)));
 	return facts->origin.superseded
 		   ? keep_superseded_data(observer, deadline, why)
-		   : stop_and_keep_data(observer, deadline, why);
+		   : stop_and_keep_data(observer, facts, deadline, why);
 }
 
 static bool
