@@ -484,6 +484,26 @@ try_alternatives(struct database *database, struct moment now)
 		handle_event(database, RULE_CHANGE_DEADLOCKED, now);
 }
 
+/* The name of a standby is unknown until its keeper has reported it, which may
+ * never happen. */
+static void
+advance_naming(struct database *database, struct moment now)
+{
+	char names[DB_WORKER_NAMES_MAX];
+	struct why why;
+
+	if (!is_naming(database) &&
+	    !rule_text_instead_of(database->observer.seen.sync_settings.names,
+		record_last_rule(view_record(&database->view)),
+		&database->peers, names, &why)) {
+		try_alternatives(database, now);
+		if (database->syncrep.step != RULE_CHANGE_NAMING)
+			return;
+		database->syncrep.why = why;
+	}
+	set_names(database, now);
+}
+
 static bool
 may_probe_again(const struct database *database, struct moment now)
 {
@@ -607,7 +627,7 @@ advance_change(struct database *database, struct moment now)
 	case RULE_CHANGE_RECORDING_NEW:
 		break;
 	case RULE_CHANGE_NAMING:
-		set_names(database, now);
+		advance_naming(database, now);
 		break;
 	case RULE_CHANGE_ENFORCING:
 		advance_enforcing(database, now);

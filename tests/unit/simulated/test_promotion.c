@@ -275,7 +275,36 @@ walsenders_that_missed_a_reload_get_another_one(void)
 	script_run(&config, miss_reload);
 }
 
-CHECK_CASES(walsenders_that_missed_a_reload_get_another_one,
+/* The keeper that starts has never received the lost standby's name. */
+static void
+lose_standby_and_keeper_during_change(void)
+{
+	const struct syncrep *syncrep =
+	    &cast.primary->keeper.databases.all[0].syncrep;
+	struct node *lost = cast.standbys[0];
+
+	node_power_off(lost, 8000);
+	CHECK(AWAIT(lost->is_on));
+	CHECK(AWAIT(syncrep->step == RULE_CHANGE_NAMING));
+	node_power_off(lost, NEVER);
+	node_kill_keeper(cast.primary, 0);
+	CHECK(AWAIT(script_have_view(world.members & ~lost->bit) &&
+		    script_record(cast.primary)->nrules == 1));
+	CHECK(AWAIT(script_serves(cast.primary)));
+	CHECK(script_primary_lives());
+	node_boot_in(lost, 0);
+}
+
+static void
+a_standby_whose_name_is_unknown_leaves_the_rule(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, lose_standby_and_keeper_during_change);
+}
+
+CHECK_CASES(a_standby_whose_name_is_unknown_leaves_the_rule,
+    walsenders_that_missed_a_reload_get_another_one,
     a_promotion_that_is_forced_after_its_start_is_recorded_as_forced,
     an_interrupted_forced_promotion_leaves_copies_of_the_lost_commits,
     a_forced_promotion_has_one_entry_with_its_whole_duration,

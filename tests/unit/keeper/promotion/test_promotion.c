@@ -150,8 +150,9 @@ static void
 what_is_waited_for_in_vain_is_not_waited_for_for_ever(void)
 {
 	for (int s = RULE_CHANGE_IDLE; s <= RULE_CHANGE_RECORDING_NEW; s++) {
-		bool waits =
-		    s == RULE_CHANGE_ENFORCING || s == RULE_CHANGE_WAITING;
+		bool waits = s == RULE_CHANGE_NAMING ||
+			     s == RULE_CHANGE_ENFORCING ||
+			     s == RULE_CHANGE_WAITING;
 
 		CHECK_EQ(does(s, RULE_CHANGE_DEADLOCKED,
 			     RULE_CHANGE_RECORD_OWNER_ONLY),
