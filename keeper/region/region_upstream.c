@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/promotion/decide_promotion.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/own_data.h"
 #include "lib/log.h"
@@ -98,9 +99,23 @@ is_foreign(const struct database *database, const struct region_facts *facts)
 		   own->term > facts->head.term);
 }
 
+/* The proof for the data holds for the primary's WAL, of which the leader may
+ * have received less. */
+static bool
+is_ahead_of(const struct database *database, const struct report *leader)
+{
+	const struct server_state *own = &database->observer.seen.state;
+
+	return observer_sees_standby(database) && !own->receiving &&
+	       decide_promotion_compare(
+		   &(struct position){ .term = own->term, .lsn = own->lsn },
+		   &(struct position){
+		       .term = leader->term, .lsn = leader->lsn }) > 0;
+}
+
 static const char *
 rebuild_veto(const struct database *database, enum refusal_verdict refusal,
-    const struct region_facts *facts, struct moment now)
+    const struct region_facts *facts, enum content content, struct moment now)
 {
 	const struct report *leader = region_state_head(database, now);
 
@@ -115,9 +130,12 @@ rebuild_veto(const struct database *database, enum refusal_verdict refusal,
 		return "the keepers have not recorded the other region's primary yet";
 	if (refusal == REFUSAL_STAYS)
 		return "another node's promotion needs its answer";
-	if (builds_from_leader(database) &&
-	    (leader == NULL || !leader->receiving))
+	if (!builds_from_leader(database))
+		return NULL;
+	if (leader == NULL || !leader->receiving)
 		return "it is copied from this region's leader, which does not stream yet";
+	if (decide_overwrite_is_proof(content) && is_ahead_of(database, leader))
+		return "it is copied from this region's leader, which has less WAL so far";
 	return NULL;
 }
 
@@ -219,7 +237,8 @@ region_upstream_fill_answer(const struct database *database,
 	strcpy(around->primary, database->region.other.head);
 	around->primary_term = facts.head.term;
 	around->is_foreign = is_foreign(database, &facts);
-	veto = rebuild_veto(database, refusal, &facts, now);
+	veto = rebuild_veto(
+	    database, refusal, &facts, (enum content)around->content, now);
 	around->may_build = veto == NULL;
 	why_set(&around->build_veto, "%s", veto == NULL ? "" : veto);
 }

@@ -122,6 +122,31 @@ a_region_that_was_declared_lost_stops_when_it_reaches_the_other(void)
 	run(take_over_from_running_region);
 }
 
-CHECK_CASES(a_switch_to_a_paused_region_is_refused,
+/* A cascade gets ahead if it streams from the primary, as during a switch. */
+static void
+overtake_leader(void)
+{
+	struct node *leader = second_node(), *cascade;
+
+	if (leader->server.role != ROLE_STANDBY)
+		leader = leader->server.source;
+	cascade = world_first_in(second_region() & ~leader->bit);
+	leader->server.lags_until = NEVER;
+	world_pass(3000);
+	cascade->server.wal = cast.primary->server.wal;
+	cascade->server.source = NULL;
+	CHECK(AWAIT(cascade->resource.memory.repair != REPAIR_IDLE));
+	CHECK(STAYS(!copy_runs(cascade), 5000));
+	leader->server.lags_until = 0;
+}
+
+static void
+a_cascade_is_not_rebuilt_from_a_leader_with_less_wal(void)
+{
+	run(overtake_leader);
+}
+
+CHECK_CASES(a_cascade_is_not_rebuilt_from_a_leader_with_less_wal,
+    a_switch_to_a_paused_region_is_refused,
     after_a_power_cut_of_both_the_same_region_leads,
     a_region_that_was_declared_lost_stops_when_it_reaches_the_other)
