@@ -43,6 +43,13 @@ decide_give_way(struct give_way *state, const struct give_way_facts *facts,
 	return node;
 }
 
+bool
+decide_barrier_needs_repair(const struct barrier_repair_facts *facts)
+{
+	return facts->short_ms >= BARRIER_REPAIR_MS &&
+	       facts->has_broken_standby && facts->nusable < facts->nneeded;
+}
+
 #define ANSWERS_MS   1000 /* how long a candidate waits for all members */
 #define RAISE_MS     5000
 #define INCUMBENT_MS 30000
@@ -530,6 +537,30 @@ promotion_run_gives_way(
 	return node != 0;
 }
 
+static bool
+barrier_needs_repair(const struct database *database, struct moment now)
+{
+	const struct syncrep *syncrep = &database->syncrep;
+	struct barrier_repair_facts facts = { 0 };
+	const struct rule_group *group;
+
+	if (database->promotion_run.is_writable || !syncrep->waits_for_barrier)
+		return false;
+	group = syncrep_facts_shortage(database, NULL);
+	if (group == NULL)
+		return false;
+	facts.short_ms = moment_between_ms(syncrep->short_since, now);
+	facts.nneeded = group->k;
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report_must_be_built(report) ||
+		    report->defect.kind == DEFECT_FAILED ||
+		    (report->died && !report->running))
+			facts.has_broken_standby = true;
+		else if (rule_group_find(group, report->node) != NULL)
+			facts.nusable += report->running;
+	return decide_barrier_needs_repair(&facts);
+}
+
 static void
 start_promotion(struct database *database, struct moment now)
 {
@@ -622,6 +653,8 @@ pursue_step(struct database *database, struct moment now)
 	switch (database->promotion_run.step) {
 	case PROMOTION_IDLE:
 		start_promotion(database, now);
+		if (barrier_needs_repair(database, now))
+			promotion_run_on_writable(database, now);
 		break;
 	case PROMOTION_REFUSING:
 		pursue_refusing(database, now);

@@ -57,6 +57,26 @@ struct give_way {
 uint32_t decide_give_way(struct give_way *state,
     const struct give_way_facts *facts, struct moment now);
 
+/*
+ * Should that promotion end without the barrier?
+ *
+ * The repair of a standby needs a primary that runs for longer than a promote
+ * action, and after a failure it also needs Pacemaker.
+ */
+
+/* By then the rule has the other standbys that stream. */
+#define BARRIER_REPAIR_MS 3000
+
+struct barrier_repair_facts {
+	int64_t short_ms; /* how long too few standbys have streamed */
+	/* A node must be rebuilt, or its server has failed. */
+	bool has_broken_standby;
+	unsigned nusable; /* other members of the rule whose server runs */
+	unsigned nneeded;
+};
+
+bool decide_barrier_needs_repair(const struct barrier_repair_facts *facts);
+
 struct promotion_run {
 	enum promotion_step step;
 	bool is_asked;    /* requested, but not started yet */

@@ -207,7 +207,43 @@ a_copy_from_a_lost_standby_begins_again(void)
 	script_run(&config, cut_leaders_power_at_third_try);
 }
 
-CHECK_CASES(damage_that_shows_late_in_the_recovery_is_repaired,
+static void
+restart_primary_beside_damaged_standby(void)
+{
+	faults_damage(cast.standbys[0]);
+	cast.standbys[0]->server.panic_ms = world.seed % 2 == 0 ? 2500 : 0;
+	EACH_NODE (node)
+		node_power_off(node, 3000);
+	CHECK(AWAIT(script_serves(cast.primary)));
+	CHECK_EQ(cast.standbys[0]->server.nkept, 1);
+}
+
+static void
+restart_primary_during_long_copy(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	faults_damage(standby);
+	CHECK(await_writing_copy(standby));
+	standby->copy.slow_until = NEVER;
+	server_kill(cast.primary);
+	CHECK(AWAIT(server_is_primary(cast.primary)));
+	CHECK(STAYS(server_is_primary(cast.primary), 15000));
+}
+
+static void
+a_restarted_primary_lets_its_only_standby_be_repaired(void)
+{
+	struct sim_config config = world_pair_config();
+
+	config.sync_least = 1;
+	config.promote_s = 10;
+	script_run(&config, restart_primary_beside_damaged_standby);
+	script_run(&config, restart_primary_during_long_copy);
+}
+
+CHECK_CASES(a_restarted_primary_lets_its_only_standby_be_repaired,
+    damage_that_shows_late_in_the_recovery_is_repaired,
     a_standby_delays_no_failover_that_does_not_need_it,
     a_copy_begins_again_from_the_new_primary,
     a_damaged_primary_is_kept_and_rebuilt, an_order_ends_every_wait_of_a_repair,

@@ -52,5 +52,22 @@ each_promotion_gets_the_whole_time(void)
 	    0);
 }
 
-CHECK_CASES(each_node_is_a_reason_once, a_rebuild_is_not_interrupted,
+static bool
+needs_repair(int64_t short_ms, bool has_broken_standby, unsigned nusable)
+{
+	return decide_barrier_needs_repair(&(struct barrier_repair_facts){
+	    short_ms, has_broken_standby, nusable, 2 });
+}
+
+static void
+only_a_barrier_that_needs_a_repair_is_not_awaited(void)
+{
+	CHECK(needs_repair(BARRIER_REPAIR_MS, true, 1));
+	CHECK(!needs_repair(BARRIER_REPAIR_MS - 1, true, 1));
+	CHECK(!needs_repair(BARRIER_REPAIR_MS, false, 1));
+	CHECK(!needs_repair(BARRIER_REPAIR_MS, true, 2));
+}
+
+CHECK_CASES(only_a_barrier_that_needs_a_repair_is_not_awaited,
+    each_node_is_a_reason_once, a_rebuild_is_not_interrupted,
     each_promotion_gets_the_whole_time)
