@@ -523,6 +523,10 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 		}
 		served_s = 0;
 	}
+	if (message->sender == watch->left_out_by &&
+	    !message->identity.is_left_out)
+		watch->is_id_reused = !config_has_address(
+		    &watch->corosync.config, message->sender, &from->address);
 	/* The sender has an older release, which sends no number. Reply only if
 	 * this node's list does not contain it, and never to a reply. */
 	if (message->numbers.question == 0 &&
@@ -728,8 +732,8 @@ link_watch_text(
 		why_set(ret_why,
 		    "this node was taken out of the cluster, which goes on "
 		    "with %s: type pcs cluster destroy here, then add it again",
-		    link_text_name(
-			&watch->corosync.config, watch->left_out_by));
+		    link_text_name(&watch->corosync.config,
+			watch->is_id_reused ? 0 : watch->left_out_by));
 	else if (watch->is_open && watch->trouble.text[0] == '\0')
 		link_text(&watch->heartbeats, &watch->corosync.config,
 		    watch->outside, now, ret_why);

@@ -81,6 +81,8 @@ struct link_watch {
 	/* Node that reported that the cluster has removed this one; 0: it has
 	 * not. */
 	uint32_t left_out_by;
+	/* This node's list has that id for another server. */
+	bool is_id_reused;
 	bool is_outserved; /* that cluster has had a primary for longer */
 	struct link_peer peers[CONFIG_NODES_MAX];
 	/* A problem with the key, the socket, nft or a file. */
