@@ -559,7 +559,7 @@ survive(const struct arguments *arguments, const struct selection *selection,
 	if (plan.is_alone &&
 	    (resource == NULL || !cib_is_asynchronous(resource)))
 		printf(
-		    "Once it has standbys again, run pcs resource update %s sync_least=1\n",
+		    "gaussha add restores the failover of %s with a second node, and undoes sync_least=0 with a third\n",
 		    selection->name);
 	return true;
 }

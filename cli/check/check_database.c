@@ -548,7 +548,10 @@ check_peers(const struct examined_database *at)
 	for (unsigned i = 0; i < at->database->nhosts; i++) {
 		const struct check_peer *peer = &at->database->peers[i];
 
-		if (peer->is_trusted)
+		/* The only node of a cluster retains one entry of a removed
+		 * node, which must not be trusted again. */
+		if (peer->is_trusted || (i == 0 && nnodes == 1 && npeers == 1 &&
+					    at->database->npeers == 1))
 			continue;
 		suggest_rule(at,
 		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,

@@ -17,6 +17,7 @@
 #include "keeper/firewall/close_order.h"
 #include "keeper/keeper.h"
 #include "keeper/record/store.h"
+#include "keeper/replication/peer_entries.h"
 #include "lib/account.h"
 #include "lib/background_task.h"
 #include "lib/log.h"
@@ -91,7 +92,8 @@ note_server(const struct database *database, struct access_server *server)
 	if (!server->has_routes)
 		return;
 	snprintf(routes->hosts, sizeof(routes->hosts), "%s %s",
-	    observer->survey.own_host, observer->survey.peers);
+	    observer->survey.own_host,
+	    peer_entries_are_retained(database) ? "" : observer->survey.peers);
 	routes->has_more_channels = observer->survey.has_more_channels;
 	routes->local_port = observer->survey.other_local_port;
 	routes->other_port =

@@ -321,6 +321,22 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 	}
 }
 
+bool
+peer_entries_are_retained(const struct database *database)
+{
+	const struct keeper *keeper = database->keeper;
+	const struct peer_entries *state = &keeper->peer_entries;
+	const char *peers = database->observer.survey.peers;
+	size_t db_index = (size_t)(database - keeper->databases.all);
+
+	for (unsigned i = 0; i < state->nremoved; i++)
+		if (state->removed[i].entries[db_index].state ==
+			ENTRY_RETAINED &&
+		    peer_host_is_listed(peers, state->removed[i].host))
+			return peer_host_count(peers) == 1;
+	return false;
+}
+
 /* Returns true if a database of this node may still trust the address. */
 static bool
 is_pending(struct keeper *keeper, const struct removed_host *removed)

@@ -81,6 +81,10 @@ void peer_entries_start(struct keeper *keeper);
 /* Must be called often. */
 void peer_entries_tick(struct keeper *keeper, struct moment now);
 
+/* True if replconninfo has only the entry of a removed node, which pg_hba.conf
+ * no longer trusts. */
+bool peer_entries_are_retained(const struct database *database);
+
 /* True while this node and the primary are about to add each other to
  * replconninfo. A rebuild would fail until then. */
 bool peer_entries_awaits(

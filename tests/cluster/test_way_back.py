@@ -80,6 +80,12 @@ class WayBack(unittest.TestCase):
                         WAIT_S, "Pacemaker runs")
         self.on(left[0], "gaussha", "survive", "--yes")
 
+    def assert_no_advice_to_trust(self, left, lost):
+        self.stage.wait(lambda: address(lost) not in self.on(left, "cat", f"{database.DATADIR}/pg_hba.conf"),
+                        WAIT_S, "the lost node is no longer trusted")
+        self.stage.wait(lambda: address(lost) not in self.says(left, "check", "--local"),
+                        WAIT_S, "check does not mind its retained entry")
+
     @contextlib.contextmanager
     def undisturbed(self):
         primary = self.stage.wait_server(lambda _: True, "a primary serves")
@@ -112,6 +118,8 @@ class WayBack(unittest.TestCase):
     def assert_named(self, here, removed):
         sentence = f"the server at {address(removed)} was removed or replaced"
         self.wait_status(removed, TAKEN_OUT)
+        named = re.search(r"goes on with (\w+)", self.says(removed, "status"))[1]
+        self.assertIn(named, [*self.stage.names, "others"])
         self.wait_status(here, sentence)
         self.assertRegex(self.says(here, "check", "--local"), f"{sentence}.*pcs cluster destroy")
         self.assertFalse(self.is_primary(removed))
@@ -219,6 +227,7 @@ class WayBack(unittest.TestCase):
         """That node keeps its id, and is not prepared again."""
         left, lost = self.begin(hosts=2, members=2)
         self.survive(left)
+        self.assert_no_advice_to_trust(left, lost)
         with self.undisturbed():
             self.lab.cut(lost)
             self.lab.power_on(lost)

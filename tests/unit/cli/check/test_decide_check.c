@@ -856,6 +856,17 @@ every_node_must_be_let_in(void)
 }
 
 static void
+a_survivor_is_not_told_to_trust_a_lost_node(void)
+{
+	all_is_well();
+	facts.databases[0].peers[0].is_trusted = false;
+	facts.databases[0].npeers = 1;
+	CHECK(finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
+	facts.corosync.nnodes = 1;
+	CHECK(!finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
+}
+
+static void
 what_cannot_run_is_told_with_its_reason(void)
 {
 	all_is_well();
@@ -1209,6 +1220,7 @@ CHECK_CASES(timeouts_that_cannot_be_read_are_a_warning,
     a_node_that_pacemaker_takes_for_a_removed_one_is_named,
     votes_that_were_written_by_hand_are_counted,
     what_corosync_would_refuse_is_told_before, every_node_must_be_let_in,
+    a_survivor_is_not_told_to_trust_a_lost_node,
     what_cannot_run_is_told_with_its_reason,
     a_gateway_that_does_not_do_its_work_is_told,
     before_anything_is_set_up_the_first_step_is_told,
