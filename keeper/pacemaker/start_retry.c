@@ -77,10 +77,14 @@ do_clients_wait(const struct database *database, struct moment now)
 bool
 start_retry_delays_failover(const struct database *database, struct moment now)
 {
+	const struct record *record = view_last_record(&database->view);
+	const struct report *primary = peers_primary(&database->peers, now);
 	struct score_facts scores;
 
-	if (peers_primary(&database->peers, now) != NULL ||
-	    !do_clients_wait(database, now))
+	if (primary != NULL)
+		return primary->node != record->primary.node &&
+		       primary->term < record->term;
+	if (!do_clients_wait(database, now))
 		return false;
 	score_facts_gather(database, now, &scores);
 	return decide_score_has_other_candidate(&scores);

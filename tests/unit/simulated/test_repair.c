@@ -242,7 +242,29 @@ a_restarted_primary_lets_its_only_standby_be_repaired(void)
 	script_run(&config, restart_primary_during_long_copy);
 }
 
-CHECK_CASES(a_restarted_primary_lets_its_only_standby_be_repaired,
+/* Pacemaker demotes the second primary, and the first one is overruled. */
+static void
+start_slowly_beside_overruled_primary(void)
+{
+	struct node *second = cast.standbys[0];
+
+	cast.standbys[1]->server.lags_until = world.now + 2000;
+	world_pass(200);
+	CHECK(AWAIT(second->resource.action == ACTION_NONE));
+	actions_begin(second, ACTION_PROMOTE);
+	CHECK(AWAIT(second->resource.action == ACTION_DEMOTE));
+	start_slowly(cast.standbys[1]);
+	CHECK(!STAYS(cast.standbys[1]->resource.action == ACTION_START, 3000));
+}
+
+static void
+a_standby_delays_no_failover_from_an_overruled_primary(void)
+{
+	run_on_three_nodes(start_slowly_beside_overruled_primary);
+}
+
+CHECK_CASES(a_standby_delays_no_failover_from_an_overruled_primary,
+    a_restarted_primary_lets_its_only_standby_be_repaired,
     damage_that_shows_late_in_the_recovery_is_repaired,
     a_standby_delays_no_failover_that_does_not_need_it,
     a_copy_begins_again_from_the_new_primary,
