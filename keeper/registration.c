@@ -26,6 +26,8 @@
 #include "lib/why.h"
 
 #define SHORT_MS 3000
+/* By then an announced stop has begun. */
+#define STOP_MS 10000
 
 /* Counts the primaries, and finds the one with the highest term. If two have
  * that term, the name stays empty, because it is not known which is the right
@@ -210,6 +212,18 @@ is_new_registration(const struct database *database,
 	       strcmp(database->registration.node, registration->node) != 0;
 }
 
+/* The agent may have been killed after it announced a stop, or its cancellation
+ * may have been lost. The standby would then never get a score again. */
+static void
+expire_announced_stop(struct database *database, struct moment now)
+{
+	const struct observer *observer = &database->observer;
+
+	if (observer_sees_standby(database) && !observer->is_building &&
+	    !moment_is_recent(observer->stood_down_at, STOP_MS, now))
+		observer_stay(database);
+}
+
 void
 registration_accept(struct database *database, const struct request *request,
     struct answer *answer, struct moment now)
@@ -246,6 +260,7 @@ registration_accept(struct database *database, const struct request *request,
 	if (request->monitor_s > 0) {
 		monitor_watch_on_monitor(database, request->monitor_s, now);
 		promotion_run_on_monitor(database);
+		expire_announced_stop(database, now);
 	} else {
 		reload_probe_record_on_action(database, now);
 	}

@@ -303,7 +303,28 @@ a_standby_whose_name_is_unknown_leaves_the_rule(void)
 	script_run(&config, lose_standby_and_keeper_during_change);
 }
 
-CHECK_CASES(a_standby_whose_name_is_unknown_leaves_the_rule,
+static void
+lose_end_of_demote(void)
+{
+	struct request request = { .kind = REQUEST_STAND_DOWN };
+	struct node *standby = cast.standbys[0];
+	struct answer answer;
+
+	CHECK(faults_command(standby, &request, &answer));
+	CHECK(AWAIT(standby->resource.score == SCORE_NEVER));
+	CHECK(AWAIT(standby->resource.score == SCORE_READY));
+}
+
+static void
+a_standby_whose_announced_stop_never_comes_gets_its_score_again(void)
+{
+	struct sim_config config = world_pair_config();
+
+	script_run(&config, lose_end_of_demote);
+}
+
+CHECK_CASES(a_standby_whose_announced_stop_never_comes_gets_its_score_again,
+    a_standby_whose_name_is_unknown_leaves_the_rule,
     walsenders_that_missed_a_reload_get_another_one,
     a_promotion_that_is_forced_after_its_start_is_recorded_as_forced,
     an_interrupted_forced_promotion_leaves_copies_of_the_lost_commits,
