@@ -81,10 +81,14 @@ start_retry_delays_failover(const struct database *database, struct moment now)
 	const struct report *primary = peers_primary(&database->peers, now);
 	struct score_facts scores;
 
+	if (database->switchover.node != 0 &&
+	    database->switchover.node != database->self &&
+	    (primary == NULL || primary->node != database->switchover.node))
+		return true;
 	if (primary != NULL)
 		return primary->node != record->primary.node &&
 		       primary->term < record->term;
-	if (!do_clients_wait(database, now))
+	if (region_state_leads(database) && !do_clients_wait(database, now))
 		return false;
 	score_facts_gather(database, now, &scores);
 	return decide_score_has_other_candidate(&scores);

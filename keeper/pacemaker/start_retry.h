@@ -62,9 +62,9 @@ struct start_retry {
 void start_retry_on_registration(struct database *database,
     const struct request *request, struct moment now);
 
-/* Returns true if another node could be promoted now, or a replaced primary
- * must be demoted. Pacemaker does that only after this node's start action has
- * ended. */
+/* Returns true if another node was requested or could be promoted now, or a
+ * replaced primary must be demoted. Pacemaker does that only after this node's
+ * start action has ended. */
 bool start_retry_delays_failover(
     const struct database *database, struct moment now);
 

@@ -263,7 +263,25 @@ a_standby_delays_no_failover_from_an_overruled_primary(void)
 	run_on_three_nodes(start_slowly_beside_overruled_primary);
 }
 
-CHECK_CASES(a_standby_delays_no_failover_from_an_overruled_primary,
+static void
+switch_over_during_slow_start(void)
+{
+	struct request request = { .kind = REQUEST_SWITCHOVER };
+
+	start_slowly(cast.standbys[0]);
+	CHECK(AWAIT(script_refusal(cast.primary, request)[0] == '\0'));
+	CHECK_EQ(cast.standbys[0]->resource.action, ACTION_START);
+	CHECK(!STAYS(script_primary_lives(), 2000));
+}
+
+static void
+a_standby_delays_no_switchover(void)
+{
+	run_on_three_nodes(switch_over_during_slow_start);
+}
+
+CHECK_CASES(a_standby_delays_no_switchover,
+    a_standby_delays_no_failover_from_an_overruled_primary,
     a_restarted_primary_lets_its_only_standby_be_repaired,
     damage_that_shows_late_in_the_recovery_is_repaired,
     a_standby_delays_no_failover_that_does_not_need_it,
