@@ -2,6 +2,7 @@
 /* faults.c - faults and commands, and random histories of them. */
 #include <string.h>
 
+#include "lib/node_set.h"
 #include "tests/keepersim/changes.h"
 
 #define FAULTS_MS 45000
@@ -119,12 +120,14 @@ cut_all_power(struct node *node)
 		cut_power(other);
 }
 
-/* S1 holds only if the other nodes have the commits. */
+/* S1 holds only if the other nodes have the commits, and S8 only if they are a
+ * majority. */
 static void
 replace_disks(struct node *node)
 {
 	if (!judge_is_whole() || world.config.sync_least == 0 ||
-	    world.config.has_regions)
+	    world.config.has_regions ||
+	    (node_set_count(node->cluster) == 2 && !node->conf.has_device))
 		return;
 	cut_power(node);
 	host_erase_disk(node);
@@ -733,6 +736,9 @@ run_harmless_faults(void)
 	     world.now < end && faults_await_whole();) {
 		cause_one_of(harmless_faults, COUNT(harmless_faults));
 		world_pass(world_between(3000, 8000));
+		/* A fault right after a stall would prolong it. */
+		EACH_NODE (node)
+			world_pass(node->stalled_until + 1000 - world.now);
 	}
 }
 

@@ -275,7 +275,8 @@ silence_limit_ms(unsigned tries)
 			     << MIN(tries - REBUILDS_MAX, REBUILD_DOUBLES));
 }
 
-/* Only the keeper can tell the agent that a source is lost. */
+/* Only the keeper can tell the agent that a source is lost.  No repairer runs
+ * between a failed promote and its demote. */
 static void
 check_copy(struct node *node)
 {
@@ -283,7 +284,8 @@ check_copy(struct node *node)
 
 	if (node->server.source != NULL && node->resource.memory.builds == 0)
 		copy->tries = 0;
-	if (!copy_runs(node) || !node_keeper_responds(node)) {
+	if (!copy_runs(node) || !node_keeper_responds(node) ||
+	    node->resource.must_demote) {
 		copy->fit_at = copy->excused_at = world.now;
 		return;
 	}
