@@ -226,6 +226,8 @@ is_data_startable(const struct agent_facts *facts)
 	return facts->origin.data_id != facts->memory.built_data ||
 	       !is_rebuild_needed(facts) ||
 	       (obstacle_in_cluster(facts) == OBSTACLE_NO_PRIMARY &&
+		   !(facts->memory.is_damaged &&
+		       facts->around.builds_from_leader) &&
 		   has_step_lasted(facts, REBUILD_NO_SOURCE_S));
 }
 
@@ -237,13 +239,16 @@ is_rebuild_permitted(const struct agent_facts *facts)
 	       decide_repair_obstacle(facts) == OBSTACLE_NONE;
 }
 
-/* Otherwise the start fails, so that no promotion waits for this node. */
+/* Otherwise the start fails, so that no promotion waits for this node. None
+ * waits for a region's cascade, whose keeper learns of the primary only some
+ * time after the start has begun. */
 static bool
 is_damage_repairable(const struct agent_facts *facts)
 {
 	return facts->origin.damage.text[0] != '\0' && is_server_down(facts) &&
 	       facts->policy != REBUILD_NEVER && facts->is_registered &&
-	       facts->around.primary[0] != '\0';
+	       (facts->around.primary[0] != '\0' ||
+		   facts->around.builds_from_leader);
 }
 
 static bool

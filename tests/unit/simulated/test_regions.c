@@ -146,7 +146,31 @@ a_cascade_is_not_rebuilt_from_a_leader_with_less_wal(void)
 	run(overtake_leader);
 }
 
-CHECK_CASES(a_cascade_is_not_rebuilt_from_a_leader_with_less_wal,
+static void
+damage_cascade_without_notices(void)
+{
+	struct node *cascade = second_node();
+
+	if (cascade->server.role == ROLE_STANDBY)
+		cascade++;
+	EACH_IN (node, second_region())
+		node->side = 1;
+	faults_damage(cascade);
+	CHECK(AWAIT(cascade->server.has_panicked));
+	CHECK(STAYS(cascade->server.pid == 0, 5000));
+	faults_heal();
+	CHECK(!STAYS(!copy_runs(cascade), 10000));
+	CHECK_EQ(cascade->server.nkept, 1);
+}
+
+static void
+a_damaged_cascade_waits_until_the_primary_is_known(void)
+{
+	run(damage_cascade_without_notices);
+}
+
+CHECK_CASES(a_damaged_cascade_waits_until_the_primary_is_known,
+    a_cascade_is_not_rebuilt_from_a_leader_with_less_wal,
     a_switch_to_a_paused_region_is_refused,
     after_a_power_cut_of_both_the_same_region_leads,
     a_region_that_was_declared_lost_stops_when_it_reaches_the_other)
