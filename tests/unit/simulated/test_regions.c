@@ -150,17 +150,21 @@ static void
 damage_cascade_without_notices(void)
 {
 	struct node *cascade = second_node();
+	unsigned nkept;
 
 	if (cascade->server.role == ROLE_STANDBY)
 		cascade++;
+	nkept = cascade->server.nkept;
 	EACH_IN (node, second_region())
 		node->side = 1;
+	world_pass(5000);
 	faults_damage(cascade);
+	cascade->server.panic_ms = 0;
 	CHECK(AWAIT(cascade->server.has_panicked));
 	CHECK(STAYS(cascade->server.pid == 0, 5000));
 	faults_heal();
 	CHECK(!STAYS(!copy_runs(cascade), 10000));
-	CHECK_EQ(cascade->server.nkept, 1);
+	CHECK_EQ(cascade->server.nkept, nkept + 1);
 }
 
 static void
