@@ -206,9 +206,10 @@ is_excused(const struct node *node)
 }
 
 void
-judge_fencing(const struct node *target)
+judge_fencing(const struct node *node, const struct node *target)
 {
 	if (!is_excused(target) &&
+	    !(may_serve_apart(node) && world_has_member(target)) &&
 	    (server_is_primary(target) || target->has_address))
 		judge_violation(
 		    "S5: a fencing is confirmed while its target serves");

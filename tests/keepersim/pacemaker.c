@@ -186,7 +186,7 @@ step_fencing(struct node *node)
 		resource->fences_until = world.now + 1000;
 		return;
 	}
-	judge_fencing(target);
+	judge_fencing(node, target);
 	if (host_is_fenced(target))
 		target->resource.joins_at = NEVER;
 	resource->fences_until = 0;

@@ -589,7 +589,7 @@ void judge_overwrite(const struct node *node, const struct node *source);
  */
 void judge_choice(const struct node *chosen, unsigned members);
 void judge_stop(const struct node *node);
-void judge_fencing(const struct node *target);
+void judge_fencing(const struct node *node, const struct node *target);
 /* For a vote that may end before the next step. */
 void judge_note_support(struct node *node);
 void judge_step(void);
