@@ -488,7 +488,9 @@ send_reply(struct link_watch *watch, const struct link_message *message,
 	/* Ask nothing here, or both nodes reply forever. */
 	if (message->is_answer)
 		reply.numbers.question = 0;
+	/* A keeper that was off during the addition has no awaited seat. */
 	reply.identity.awaits =
+	    from->sender == SENDER_NEWCOMER ||
 	    roster_seat_of(&watch->order.roster, message->sender).is_awaited;
 	if (watch->left_out_by == 0)
 		reply.identity.removed_s = from->removed_s;

@@ -51,5 +51,44 @@ a_removed_server_is_not_its_own_rival_when_it_is_added_again(void)
 	script_run(&config, add_running_server_again);
 }
 
-CHECK_CASES(a_removed_server_is_not_its_own_rival_when_it_is_added_again,
+/* The node that shut the server out is gone, and the other one is off while the
+ * list changes. */
+static void
+add_shut_out_server_during_reboot(void)
+{
+	struct node *old = &world.nodes[2], *server = world_add_server();
+	struct node *first = &world.nodes[0], *last = &world.nodes[1];
+
+	changes_lose(old);
+	changes_remove(old);
+	node_boot_in(old, 0);
+	CHECK(AWAIT(old->is_on && old->links.watch.left_out_by != 0));
+	if (old->links.watch.left_out_by == last->id) {
+		last = first;
+		first = &world.nodes[1];
+	}
+	changes_reuse(server, old, false);
+	changes_lose(first);
+	changes_replace(first, first);
+	world_pass(3000);
+	world.healthy = NULL;
+	node_power_off(last, 3000);
+	server->id = first->id;
+	world.members |= server->bit;
+	EACH_IN (node, world.members)
+		corosync_reload(node, &last->conf, world.members);
+	node_boot_in(server, 0);
+	CHECK(AWAIT(script_have_view(world.members)));
+}
+
+static void
+a_shut_out_server_joins_a_node_that_has_missed_its_addition(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, add_shut_out_server_during_reboot);
+}
+
+CHECK_CASES(a_shut_out_server_joins_a_node_that_has_missed_its_addition,
+    a_removed_server_is_not_its_own_rival_when_it_is_added_again,
     a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added)
