@@ -659,6 +659,9 @@ fill_message(struct database *database, struct moment now,
 		if (is_due(attributes, (enum attribute_kind)i, is_settled, now))
 			add_attribute(
 			    database, (enum attribute_kind)i, message);
+	/* The next score must be sent, even if it equals the forgotten one. */
+	if (attributes->is_forgotten && !attributes->is_judged)
+		strcpy(attributes->published.value[ATTR_SCORE], "?");
 	if (attributes->is_sent[ATTR_LSN])
 		attributes->positions_at = now;
 	if (attributes->is_all_due && is_settled) {

@@ -280,7 +280,32 @@ a_standby_delays_no_switchover(void)
 	run_on_three_nodes(switch_over_during_slow_start);
 }
 
-CHECK_CASES(a_standby_delays_no_switchover,
+/* Without its score, Pacemaker prefers the old primary by the permanent one. */
+static void
+lose_attributes_between_two_crashes(void)
+{
+	struct node *old = cast.primary;
+
+	CHECK(AWAIT(old->resource.permanent_score > 0));
+	EACH_IN (node, world.members & ~old->bit)
+		node->server.mute_until = world.now + 9000;
+	world_pass(3000);
+	faults_damage(old);
+	old->server.panic_ms = 1500;
+	CHECK(AWAIT(old->resource.action == ACTION_START));
+	world_pass(200);
+	pacemaker_crash_attrd(old);
+	CHECK(!STAYS(old->resource.score != SCORE_NEVER, 3500));
+}
+
+static void
+a_lost_score_is_set_again_although_the_server_never_answers(void)
+{
+	run_on_three_nodes(lose_attributes_between_two_crashes);
+}
+
+CHECK_CASES(a_lost_score_is_set_again_although_the_server_never_answers,
+    a_standby_delays_no_switchover,
     a_standby_delays_no_failover_from_an_overruled_primary,
     a_restarted_primary_lets_its_only_standby_be_repaired,
     damage_that_shows_late_in_the_recovery_is_repaired,
