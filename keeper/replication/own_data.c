@@ -188,11 +188,33 @@ judge_other_history(const struct content_facts *facts)
 	    facts, (struct lsn){ 0 }, facts->primary_term, false);
 }
 
+/* After a promotion with loss, a node that still has the lost commits may be
+ * promoted. Until a standby has WAL of its term, a lossless promotion can give
+ * them up again. */
+static bool
+may_have_revived_commits(const struct content_facts *facts, uint64_t term)
+{
+	bool is_after_loss = false;
+
+	for (unsigned i = 0; i < facts->history->n; i++) {
+		const struct promotion_entry *entry =
+		    &facts->history->entries[i];
+
+		if (entry->term == term &&
+		    acknowledged_lsn(facts).bytes > entry->lsn.bytes)
+			return false;
+		is_after_loss |=
+		    entry->term < term && decide_content_may_have_lost(entry);
+	}
+	return is_after_loss;
+}
+
 static enum content
 doubt_about(const struct content_facts *facts,
     const struct promotion_entry *entry, uint64_t term)
 {
-	if (decide_content_may_have_lost(entry))
+	if (decide_content_may_have_lost(entry) ||
+	    may_have_revived_commits(facts, term))
 		return CONTENT_AFTER_LOSS;
 	if (is_first_promotion(entry))
 		return CONTENT_UNPROVEN;

@@ -323,7 +323,48 @@ a_standby_whose_announced_stop_never_comes_gets_its_score_again(void)
 	script_run(&config, lose_end_of_demote);
 }
 
-CHECK_CASES(a_standby_whose_announced_stop_never_comes_gets_its_score_again,
+static void
+promote_both_lines_in_turn(void)
+{
+	struct node *old = cast.primary, *heir = cast.standbys[0];
+
+	heir->server.lags_until = world.now + 2000;
+	world_pass(1000);
+	cast.standbys[1]->server.lags_until = NEVER;
+	cast.standbys[1]->server.no_space_until = NEVER;
+	world.unscheduled = world.members;
+	node_power_off(old, NEVER);
+	CHECK(AWAIT(
+	    script_have_view(world.members & ~old->bit) && loss_force(heir)));
+	world_pass(500);
+	world.unscheduled = 0;
+	CHECK(AWAIT(server_is_primary(heir)));
+	world_pass(1000);
+	node_power_off(heir, NEVER);
+	node_boot_in(old, 0);
+	CHECK(AWAIT(server_is_primary(old)));
+	world_pass(2000);
+	node_power_off(old, NEVER);
+	node_boot_in(heir, 0);
+	CHECK(AWAIT(server_is_primary(heir)));
+	cast.standbys[1]->server.lags_until = 0;
+	cast.standbys[1]->server.no_space_until = 0;
+	node_boot_in(old, 0);
+	CHECK(AWAIT(old->server.source == heir));
+	CHECK_EQ(old->server.nkept, 1);
+}
+
+static void
+commits_that_are_given_up_twice_are_kept(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.has_fencing = false;
+	script_run(&config, promote_both_lines_in_turn);
+}
+
+CHECK_CASES(commits_that_are_given_up_twice_are_kept,
+    a_standby_whose_announced_stop_never_comes_gets_its_score_again,
     a_standby_whose_name_is_unknown_leaves_the_rule,
     walsenders_that_missed_a_reload_get_another_one,
     a_promotion_that_is_forced_after_its_start_is_recorded_as_forced,

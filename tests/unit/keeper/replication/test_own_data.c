@@ -319,7 +319,26 @@ the_watermark_of_another_cluster_proves_nothing(void)
 	CHECK_EQ(content(&facts), CONTENT_STRANGER);
 }
 
-CHECK_CASES(the_watermark_of_another_cluster_proves_nothing,
+/* n1 is promoted with the commits that n2 gave up, and then n2 wins again. */
+static void
+a_loss_is_in_doubt_until_a_later_term_is_acknowledged(void)
+{
+	struct content_facts facts =
+	    old_primary("gaussha promote --force, by root");
+
+	promote(4, "n2", "n1", FORK + 100, "n2 was not in the cluster");
+	promote(5, "n1", "n2", FORK + 500, "n1 was not in the cluster");
+	facts.term = mark.term = 4;
+	facts.primary_term = 5;
+	facts.end.bytes = FORK + 600;
+	mark.lsn.bytes = FORK + 100;
+	CHECK_EQ(content(&facts), CONTENT_AFTER_LOSS);
+	mark.lsn.bytes++;
+	CHECK_EQ(content(&facts), CONTENT_UNACKNOWLEDGED);
+}
+
+CHECK_CASES(a_loss_is_in_doubt_until_a_later_term_is_acknowledged,
+    the_watermark_of_another_cluster_proves_nothing,
     the_other_region_learns_of_the_last_promotion_that_may_have_lost,
     a_region_that_follows_remembers_its_own_promotions,
     after_a_failover_the_rest_was_never_acknowledged,
