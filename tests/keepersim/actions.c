@@ -320,6 +320,9 @@ actions_step(struct node *node)
 	enum action action = resource->action;
 	int64_t result;
 
+	/* Pacemaker's monitors of the database go on meanwhile. */
+	if (action == ACTION_START_ADDRESS && resource->repairer.ends_at != 0)
+		resource->repairer.ends_at += STEP_MS;
 	if (action == ACTION_NONE || resource->step_at > world.now ||
 	    agent_awaits_keeper(node, resource->step_at))
 		return;

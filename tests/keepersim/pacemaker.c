@@ -21,6 +21,8 @@ pacemaker_boot(struct node *node)
 		    .permanent_score = SCORE_UNSET,
 		    .unclean = node->cluster & ~node->bit,
 		    .attrd_pid = ++world.last_pid };
+	EACH_NODE (other)
+		other->resource.fenced &= ~node->bit;
 }
 
 void
