@@ -419,11 +419,19 @@ view_on_written(struct view *view, bool ok, struct view_effects *ret_effects)
 	advance_view(view, ret_effects);
 }
 
+/* The other members may begin the next round at any time. A write would keep
+ * this node in the present one, and it would drop their messages. */
+static bool
+has_answered_round(const struct view *view)
+{
+	return view->has_sent && (view->phase != VIEW_ACTIVE || view->updating);
+}
+
 void
 view_retry_disk(struct view *view, struct view_effects *ret_effects)
 {
 	ret_effects->n = 0;
-	if (view->disk_fails && !view->is_writing)
+	if (view->disk_fails && !view->is_writing && !has_answered_round(view))
 		(void)begin_write(view, ret_effects);
 }
 

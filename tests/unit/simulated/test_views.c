@@ -94,6 +94,39 @@ a_silent_keeper_is_left_out_until_it_responds(void)
 	run(hang_keeper);
 }
 
-CHECK_CASES(a_killed_keeper_returns_with_its_record,
+/* The retry of the disk is due while the greeting of a hung keeper is missing.
+ */
+static void
+retry_disk_during_greetings(void)
+{
+	struct node *failing = cast.standbys[0], *other = cast.standbys[1];
+	const struct database *database = &failing->keeper.databases.all[0];
+
+	failing->disk_fails_until = NEVER;
+	node_restart_keeper(other, 0);
+	CHECK(AWAIT(
+	    database->view.is_volatile && script_have_view(world.members)));
+	world_pass(3000);
+	here = failing;
+	world_pass(4400 - moment_between_ms(database->manager.writing_since,
+			      sim_moment_now()));
+	cast.primary->hangs_until = world.now + 1100;
+	node_restart_keeper(other, 0);
+	failing->disk_hangs_until = world.now + 1600;
+	world_pass(2000);
+	CHECK(!STAYS(!script_have_view(world.members), 2000));
+	failing->disk_fails_until = 0;
+}
+
+static void
+a_view_forms_while_a_failed_disk_is_due_for_a_retry(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, retry_disk_during_greetings);
+}
+
+CHECK_CASES(a_view_forms_while_a_failed_disk_is_due_for_a_retry,
+    a_killed_keeper_returns_with_its_record,
     a_minority_decides_nothing_and_learns_what_it_has_missed,
     a_silent_keeper_is_left_out_until_it_responds)
