@@ -391,14 +391,20 @@ view_on_message(struct view *view, const struct message *message,
 }
 
 /* True if the state of this node's disk has changed since the group formed, and
- * other members may depend on it. */
+ * other members may depend on it. A node that is no elector may have to be a
+ * witness to become one. */
 static bool
 must_regroup(const struct view *view)
 {
+	const struct electors *electors = view_electors(view);
+	bool is_elector =
+	    electors_are_open(electors) || electors_have(electors, view->self);
+
 	if (view->phase == VIEW_OUT)
 		return false;
-	return view->disk_fails ? !view->is_volatile
-				: view->is_volatile && !is_quorate(view);
+	return view->disk_fails
+		   ? !view->is_volatile
+		   : view->is_volatile && (!is_quorate(view) || !is_elector);
 }
 
 void

@@ -89,6 +89,32 @@ a_shut_out_server_joins_a_node_that_has_missed_its_addition(void)
 	script_run(&config, add_shut_out_server_during_reboot);
 }
 
-CHECK_CASES(a_shut_out_server_joins_a_node_that_has_missed_its_addition,
+static void
+fail_new_nodes_disk(void)
+{
+	struct node *last = cast.primary, *server = world_add_server();
+	const struct view *view = &server->keeper.databases.all[0].view;
+
+	EACH_IN (node, world.members & ~last->bit)
+		node_power_off(node, NEVER);
+	world_pass(10000);
+	CHECK(commands_survive(last));
+	CHECK(AWAIT(judge_is_whole()));
+	world_watch_log("the record cannot be written here");
+	server->disk_fails_until = world.now + 9000;
+	CHECK(commands_add(last, server, false));
+	CHECK(world_logged() > 0 && !view->is_volatile);
+}
+
+static void
+a_new_node_becomes_an_elector_when_its_disk_has_recovered(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, fail_new_nodes_disk);
+}
+
+CHECK_CASES(a_new_node_becomes_an_elector_when_its_disk_has_recovered,
+    a_shut_out_server_joins_a_node_that_has_missed_its_addition,
     a_removed_server_is_not_its_own_rival_when_it_is_added_again,
     a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added)
