@@ -132,7 +132,9 @@ rebuild_veto(const struct database *database, enum refusal_verdict refusal,
 		return "another node's promotion needs its answer";
 	if (!builds_from_leader(database))
 		return NULL;
-	if (leader == NULL || !leader->receiving)
+	/* A new leader may still be a cascade of the last one. */
+	if (leader == NULL || !leader->receiving ||
+	    leader->role != ROLE_STANDBY)
 		return "it is copied from this region's leader, which does not stream yet";
 	if (decide_overwrite_is_proof(content) && is_ahead_of(database, leader))
 		return "it is copied from this region's leader, which has less WAL so far";

@@ -173,7 +173,41 @@ a_damaged_cascade_waits_until_the_primary_is_known(void)
 	run(damage_cascade_without_notices);
 }
 
-CHECK_CASES(a_damaged_cascade_waits_until_the_primary_is_known,
+/* Its stream then shows nothing about the other region's WAL. */
+static bool
+stays_cascade(struct node *leader, struct node *source)
+{
+	leader->server.role = ROLE_CASCADE_STANDBY;
+	leader->server.source = source;
+	leader->server.source_pid = source->server.pid;
+	leader->resource.monitor_at = world.now + 1000;
+	return server_answers(leader);
+}
+
+static void
+let_leader_stream_from_standby(void)
+{
+	struct node *leader = second_node(), *cascade;
+
+	world_pass(3000);
+	if (leader->server.role != ROLE_STANDBY)
+		leader = leader->server.source;
+	cascade = world_first_in(second_region() & ~leader->bit);
+	CHECK(STAYS(stays_cascade(leader, cast.standbys[0]), 1000));
+	faults_damage(cascade);
+	CHECK(STAYS(
+	    stays_cascade(leader, cast.standbys[0]) && !copy_runs(cascade),
+	    6000));
+}
+
+static void
+no_node_is_rebuilt_from_a_leader_that_is_still_a_cascade(void)
+{
+	run(let_leader_stream_from_standby);
+}
+
+CHECK_CASES(no_node_is_rebuilt_from_a_leader_that_is_still_a_cascade,
+    a_damaged_cascade_waits_until_the_primary_is_known,
     a_cascade_is_not_rebuilt_from_a_leader_with_less_wal,
     a_switch_to_a_paused_region_is_refused,
     after_a_power_cut_of_both_the_same_region_leads,
