@@ -633,6 +633,21 @@ faults_heal(void)
 	}
 }
 
+/* The remedy for the records of different clusters. */
+static void
+void_foreign_records(struct node *node)
+{
+	struct why sentence, remedy;
+
+	here = node;
+	if (!node->has_void_records || !node_keeper_responds(node) ||
+	    world.now - world.last_commit.at < 60000 ||
+	    !identity_trouble(&node->keeper, &sentence, &remedy))
+		return;
+	(void)sim_own_file_replace(OWN_DIRECTORY_STATE, OWN_FILE_VOID, "", 0);
+	node_restart_keeper(node, 0);
+}
+
 /* A keeper that has crashed during its node's fencing leaves the node isolated,
  * and two regions without a primary wait for each other.  Both are as the
  * manual says. */
@@ -649,6 +664,8 @@ faults_help(void)
 		if (node->keeper_runs && fence_is_target(&node->keeper) &&
 		    node->keeper.fence.action == FENCE_ISOLATE)
 			node_power_off(node, 5000);
+	EACH_IN (node, world.members)
+		void_foreign_records(node);
 	order_to_follow();
 	if (world.knows_regions && of_north.stance == REGION_LEADS &&
 	    of_south.stance == REGION_LEADS && of_north.turn != of_south.turn &&

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * judge.c - checks the invariants.  It looks at the models, and at a keeper's
- * state only for its deadlines and electors, and to see that it has come to
- * rest.
+ * state only for its deadlines, view and electors, and to see that it has come
+ * to rest.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -173,7 +173,7 @@ judge_overwrite(const struct node *node, const struct node *source)
 }
 
 /* A node has a score only if it can be promoted without the standbys that are
- * down. */
+ * down.  It keeps that score for some seconds without a view. */
 void
 judge_choice(const struct node *chosen, unsigned members)
 {
@@ -181,7 +181,9 @@ judge_choice(const struct node *chosen, unsigned members)
 		enum action action = node->resource.action;
 
 		if (chosen == NULL || chosen == node ||
-		    chosen->resource.is_promoted || !node_keeper_responds(node))
+		    chosen->resource.is_promoted ||
+		    !view_is_active(&chosen->keeper.databases.all[0].view) ||
+		    !node_keeper_responds(node))
 			node->delay_ms = 0;
 		else if (action == ACTION_START || action == ACTION_STOP)
 			node->delay_ms += STEP_MS;
