@@ -182,6 +182,7 @@ judge_choice(const struct node *chosen, unsigned members)
 
 		if (chosen == NULL || chosen == node ||
 		    chosen->resource.is_promoted ||
+		    !node_keeper_responds(chosen) ||
 		    !view_is_active(&chosen->keeper.databases.all[0].view) ||
 		    !node_keeper_responds(node))
 			node->delay_ms = 0;
