@@ -48,6 +48,10 @@ decide_left_out(const struct left_out_facts *facts)
 		return false;
 	if (facts->has_it != facts->has_us)
 		return facts->has_it;
+	if (facts->has_other_no_removal && facts->other_served_s == 0)
+		return false;
+	if (facts->is_only_self_removed && facts->served_s == 0)
+		return true;
 	return facts->self > facts->other;
 }
 

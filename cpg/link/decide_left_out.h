@@ -30,6 +30,10 @@ struct left_out_facts {
 	unsigned served_s, other_served_s;
 	bool is_other_left_out; /* it has stopped, so it displaces no node */
 	bool has_our_primary;   /* its list has the primary last seen here */
+	/* It stores removals, and has none of this node. */
+	bool has_other_no_removal;
+	/* It has removed this node, but this node has not removed it. */
+	bool is_only_self_removed;
 };
 
 /*
@@ -51,7 +55,8 @@ unsigned decide_left_out_age(int64_t removed_at_s, int64_t now_s);
  * other's list. But a node whose list has had a primary for clearly longer
  * continues, because it was removed by mistake. At least one of the two nodes
  * stops, unless each list contains the other node: then a third node is being
- * added or removed, and both continue.
+ * added or removed, and both continue. If neither list contains the other node,
+ * a server that neither serves nor has removed this node does not stop it.
  */
 bool decide_left_out(const struct left_out_facts *facts);
 

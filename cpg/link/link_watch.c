@@ -71,6 +71,10 @@ left_out_facts_gather(const struct link_watch *watch,
 		.other_served_s = decide_left_out_claim(message->served_s,
 		    message->identity.removed_s, from->removed_s),
 		.is_other_left_out = message->identity.is_left_out,
+		.has_other_no_removal = message->identity.installation != 0 &&
+					message->identity.removed_s == 0,
+		.is_only_self_removed =
+		    message->identity.removed_s != 0 && from->removed_s == 0,
 	};
 	for (unsigned i = 0; i < message->nnodes; i++) {
 		const struct heartbeat *heartbeat = &message->heartbeats[i];
@@ -418,6 +422,8 @@ find_awaited(const struct link_watch *watch)
 	return i < CONFIG_NODES_MAX ? BIT(i) : 0;
 }
 
+/* The relayed heartbeat of a dead node looks alive to a keeper that has just
+ * started, so a primary counts only once it was heard directly. */
 static void
 note_service(struct link_watch *watch, struct moment now)
 {
@@ -427,6 +433,8 @@ note_service(struct link_watch *watch, struct moment now)
 
 	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++)
 		if ((alive >> i & 1) != 0 &&
+		    (i == watch->heartbeats.self ||
+			moment_is_set(watch->heard[i])) &&
 		    watch->heartbeats.nodes[i].heartbeat.has_primary) {
 			node = watch->corosync.config.nodes[i].id;
 			n++;

@@ -114,7 +114,61 @@ a_new_node_becomes_an_elector_when_its_disk_has_recovered(void)
 	script_run(&config, fail_new_nodes_disk);
 }
 
-CHECK_CASES(a_new_node_becomes_an_elector_when_its_disk_has_recovered,
+/* The clone's list lacks the primary's id, but has its address. */
+static void
+remove_original_of_old_clone(void)
+{
+	struct node *original = &world.nodes[0], *last = &world.nodes[2];
+	struct node *clone;
+
+	changes_start_clone(original);
+	clone = &world.nodes[3];
+	world_add_server();
+	world.nodes[4].id = 9;
+	world.nodes[4].address = last->address;
+	corosync_reload(
+	    clone, &original->conf, clone->bit | world.nodes[4].bit);
+	world_pass(6000);
+	EACH_IN (node, world.members)
+		node_power_off(node, node == original ? NEVER : 3000);
+	CHECK(AWAIT(judge_primary() != NULL && script_serves(judge_primary())));
+	changes_remove(original);
+	node_boot_in(original, NEVER);
+	CHECK(STAYS(last->links.watch.left_out_by == 0, 5000));
+}
+
+static void
+an_idle_clone_displaces_no_node_that_it_has_never_known(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, remove_original_of_old_clone);
+}
+
+/* The other node still relays the last heartbeat of the lost primary. */
+static void
+boot_after_loss_of_primary(void)
+{
+	struct node *late = cast.standbys[0];
+
+	node_power_off(late, 8000);
+	node_power_off(cast.primary, 15000);
+	CHECK(AWAIT(late->links.runs));
+	CHECK(
+	    STAYS(late->links.watch.service.primary != cast.primary->id, 2000));
+}
+
+static void
+a_dead_primary_gives_a_booting_node_no_time_of_service(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, boot_after_loss_of_primary);
+}
+
+CHECK_CASES(an_idle_clone_displaces_no_node_that_it_has_never_known,
+    a_dead_primary_gives_a_booting_node_no_time_of_service,
+    a_new_node_becomes_an_elector_when_its_disk_has_recovered,
     a_shut_out_server_joins_a_node_that_has_missed_its_addition,
     a_removed_server_is_not_its_own_rival_when_it_is_added_again,
     a_single_node_keeps_its_vote_when_a_node_with_a_lower_id_is_added)

@@ -273,7 +273,23 @@ a_removed_node_displaces_no_standby_of_its_primary(void)
 	CHECK_EQ(link_service_seconds_against(&time, &facts, now), 3);
 }
 
-CHECK_CASES(a_removed_node_displaces_no_standby_of_its_primary,
+static void
+an_idle_stranger_loses_whatever_its_id(void)
+{
+	struct left_out_facts facts = { .is_fresh = true,
+		.self = 3,
+		.other = 1,
+		.served_s = 9,
+		.has_other_no_removal = true };
+
+	CHECK(!decide_left_out(&facts));
+	facts = turned(facts);
+	facts.is_only_self_removed = true;
+	CHECK(decide_left_out(&facts));
+}
+
+CHECK_CASES(an_idle_stranger_loses_whatever_its_id,
+    a_removed_node_displaces_no_standby_of_its_primary,
     a_removal_holds_against_service_that_began_later,
     who_was_taken_out_stands_aside, who_has_served_all_the_time_goes_on,
     a_list_that_is_being_changed_does_no_harm,
