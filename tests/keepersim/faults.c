@@ -633,7 +633,7 @@ faults_heal(void)
 	}
 }
 
-/* The remedy for the records of different clusters. */
+/* The remedy for the records of different clusters, on the newest server. */
 static void
 void_foreign_records(struct node *node)
 {
@@ -677,8 +677,7 @@ faults_help(void)
 		if (node->keeper_runs && fence_is_target(&node->keeper) &&
 		    node->keeper.fence.action == FENCE_ISOLATE)
 			node_power_off(node, 5000);
-	EACH_IN (node, world.members)
-		void_foreign_records(node);
+	void_foreign_records(&world.nodes[world.nservers - 1]);
 	take_over_from_empty_region(north);
 	take_over_from_empty_region(south);
 	order_to_follow();
