@@ -74,6 +74,22 @@ do_clients_wait(const struct database *database, struct moment now)
 	return peers_primary(&database->peers, now) == NULL;
 }
 
+/* Only a keeper that has the primary's last report can judge such a takeover.
+ */
+static bool
+may_another_accept_loss(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	if (peers_find(&database->peers, record->primary.node, now) != NULL)
+		return false;
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->node != database->self &&
+		    report->max_lag_bytes != 0 && report_has_position(report))
+			return region_state_leads(database);
+	return false;
+}
+
 bool
 start_retry_delays_failover(const struct database *database, struct moment now)
 {
@@ -91,7 +107,8 @@ start_retry_delays_failover(const struct database *database, struct moment now)
 	if (region_state_leads(database) && !do_clients_wait(database, now))
 		return false;
 	score_facts_gather(database, now, &scores);
-	return decide_score_has_other_candidate(&scores);
+	return decide_score_has_other_candidate(&scores) ||
+	       may_another_accept_loss(database, now);
 }
 
 static bool

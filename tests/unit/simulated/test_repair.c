@@ -304,7 +304,32 @@ a_lost_score_is_set_again_although_the_server_never_answers(void)
 	run_on_three_nodes(lose_attributes_between_two_crashes);
 }
 
-CHECK_CASES(a_lost_score_is_set_again_although_the_server_never_answers,
+/* Only the heir's keeper has the primary's last report. */
+static void
+take_over_with_loss_during_slow_start(void)
+{
+	struct node *late = cast.standbys[0], *heir = cast.standbys[1];
+
+	world_pass(3000);
+	node_power_off(cast.primary, 30000);
+	node_restart_keeper(late, 0);
+	start_slowly(late);
+	CHECK(AWAIT(script_serves(heir)));
+	CHECK(!server_answers(late));
+}
+
+static void
+a_standby_delays_no_takeover_that_it_cannot_judge(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.sync_standbys = config.sync_least = 0;
+	config.max_lag_bytes = SIM_LAG_BYTES;
+	script_run(&config, take_over_with_loss_during_slow_start);
+}
+
+CHECK_CASES(a_standby_delays_no_takeover_that_it_cannot_judge,
+    a_lost_score_is_set_again_although_the_server_never_answers,
     a_standby_delays_no_switchover,
     a_standby_delays_no_failover_from_an_overruled_primary,
     a_restarted_primary_lets_its_only_standby_be_repaired,
