@@ -70,7 +70,9 @@ class Scenario:
             command = command.replace(f"/var/log/omm/{old}", self.bed.path(f"{old}.out"))
         command = command.replace("/data/single", self.bed.path("single"))
         command = command.replace(INSTALLED, self.bed.path(self.names.get("dn1", "dn1")))
-        return command
+        # Process ids wrap around, so they do not always give the order of the starts.
+        return command.replace("order by lwtid",
+                               "order by (select backend_start from pg_stat_get_activity(lwtid))")
 
     def directories(self):
         ours = [(self.bed.path(self.names[name]), f"/data/{name}") for name in self.names]
