@@ -37,7 +37,7 @@ HARDEN   := -fstack-protector-strong -fPIE \
 SANITIZE := $(if $(SAN),-fsanitize=address$(comma)undefined -fno-sanitize-recover,$(HARDEN))
 # Evaluated once, when the first source is compiled: `make deps` may have to
 # install pkg-config first.
-LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0))$(LIBRARIES)
+LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0 json-c))$(LIBRARIES)
 DEFINES  := -D_GNU_SOURCE -DGAUSSHA_VERSION='"$(VERSION)"' \
             -DDB_WORKER_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-hand"' \
             -DEXPORT_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-courier"' \
@@ -141,7 +141,7 @@ $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,age
 	$(LINK) -ldl -lqb
 
 $(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli) $(SHARED)
-	$(LINK) -lxml2 -ldl -lqb -lcpg -lcorosync_common
+	$(LINK) -lxml2 -ljson-c -ldl -lqb -lcpg -lcorosync_common
 
 include tests/tests.mk
 include tests/tiers.mk

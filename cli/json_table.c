@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/json_table.h"
 
+#include <json-c/json.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/json_read.h"
 #include "lib/why.h"
 
 /* The memory of one element of a list. */
@@ -14,23 +15,62 @@ struct block {
 };
 
 struct json_storage {
-	struct json_document document; /* has the texts */
+	struct json_object *root; /* has the texts */
 	struct block *blocks;
 };
 
+static struct json_object *
+parse_with(struct json_tokener *tokener, const char *text, struct why *why)
+{
+	size_t n = strlen(text);
+	struct json_object *root;
+	enum json_tokener_error error;
+
+	if (n >= INT_MAX) {
+		why_set(why, "not JSON: the text is too long");
+		return NULL;
+	}
+	/* The strict mode rejects text after the value.  The parser gets the
+	 * NUL too, so that it expects no more input. */
+	json_tokener_set_flags(tokener, JSON_TOKENER_STRICT);
+	root = json_tokener_parse_ex(tokener, text, (int)n + 1);
+	error = json_tokener_get_error(tokener);
+	if (root == NULL && error == json_tokener_success)
+		why_set(why, "the JSON text has no value");
+	else if (root == NULL)
+		why_set(why, "not JSON: %s at byte %d",
+		    json_tokener_error_desc(error), tokener->char_offset);
+	return root;
+}
+
+struct json_object *
+json_table_parse_tree(const char *text, struct why *why)
+{
+	struct json_tokener *tokener =
+	    json_tokener_new_ex(JSON_TABLE_DEPTH_MAX);
+	struct json_object *root;
+
+	if (tokener == NULL) {
+		why_set(why, "there is not enough memory to parse JSON");
+		return NULL;
+	}
+	root = parse_with(tokener, text, why);
+	json_tokener_free(tokener);
+	return root;
+}
+
 static bool fill_structure(struct json_storage *storage,
-    const struct json_table *table, const struct json_value *value,
-    void *structure);
+    const struct json_table *table, struct json_object *value, void *structure);
 
 /* link: where the pointer to the first element goes. */
 static bool
 fill_list(struct json_storage *storage, const struct json_table *table,
-    const struct json_value *list, void *link)
+    struct json_object *list, void *link)
 {
-	if (list->kind != JSON_LIST)
+	if (!json_object_is_type(list, json_type_array))
 		return true;
-	for (const struct json_value *value = list->first; value != NULL;
-	     value = value->next) {
+	for (size_t i = 0; i < json_object_array_length(list); i++) {
+		struct json_object *value = json_object_array_get_idx(list, i);
 		struct block *block = calloc(1, sizeof(*block) + table->size);
 		void *element;
 
@@ -47,25 +87,30 @@ fill_list(struct json_storage *storage, const struct json_table *table,
 	return true;
 }
 
-/* value: NULL if the key is absent. */
+/* The types are checked here, because json-c's getters convert any value. */
 static bool
 fill_member(struct json_storage *storage, const struct json_row *row,
-    const struct json_value *value, void *member)
+    struct json_object *parent, void *member)
 {
-	static const struct json_value null = { .kind = JSON_NULL, .text = "" };
-	const bool is_present = value != NULL;
+	struct json_object *value = row->key == NULL ? parent : NULL;
+	const bool is_present =
+	    row->key == NULL ||
+	    json_object_object_get_ex(parent, row->key, &value);
+	const enum json_type type = json_object_get_type(value);
 
-	if (!is_present)
-		value = &null;
 	switch (row->kind) {
 	case JSON_ROW_FLAG:
-		*(bool *)member = value->flag;
+		*(bool *)member =
+		    type == json_type_boolean && json_object_get_boolean(value);
 		break;
 	case JSON_ROW_NUMBER:
-		*(int64_t *)member = value->number;
+		*(int64_t *)member =
+		    type == json_type_int ? json_object_get_int64(value) : 0;
 		break;
 	case JSON_ROW_TEXT:
-		*(const char **)member = value->text;
+		*(const char **)member = type == json_type_string
+					     ? json_object_get_string(value)
+					     : "";
 		break;
 	case JSON_ROW_HAS:
 		*(bool *)member = is_present;
@@ -82,15 +127,13 @@ fill_member(struct json_storage *storage, const struct json_row *row,
  * tables are nested. */
 static bool
 fill_structure(struct json_storage *storage, const struct json_table *table,
-    const struct json_value *value, void *structure)
+    struct json_object *value, void *structure)
 {
 	for (size_t i = 0; i < table->nrows; i++) {
 		const struct json_row *row = &table->rows[i];
 
-		if (!fill_member(storage, row,
-			row->key == NULL ? value
-					 : json_read_member(value, row->key),
-			(char *)structure + row->offset))
+		if (!fill_member(
+			storage, row, value, (char *)structure + row->offset))
 			return false;
 	}
 	return true;
@@ -104,14 +147,15 @@ json_table_parse(const char *text, const struct json_table *table,
 
 	memset(ret_structure, 0, table->size);
 	if (storage == NULL) {
-		why_set(why, "out of memory");
+		why_set(why, "there is not enough memory to parse JSON");
 		return NULL;
 	}
-	if (json_read_open(text, strlen(text), &storage->document, why)) {
+	storage->root = json_table_parse_tree(text, why);
+	if (storage->root != NULL) {
 		if (fill_structure(
-			storage, table, storage->document.root, ret_structure))
+			storage, table, storage->root, ret_structure))
 			return storage;
-		why_set(why, "out of memory");
+		why_set(why, "there is not enough memory to parse JSON");
 	}
 	json_table_free(storage);
 	return NULL;
@@ -128,6 +172,6 @@ json_table_free(struct json_storage *storage)
 		storage->blocks = block->next;
 		free(block);
 	}
-	json_read_close(&storage->document);
+	json_object_put(storage->root);
 	free(storage);
 }

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * json_table.h - parses JSON into structures, by tables with one row for each
- * member.  The key is the member's name.
+ * member.  The key is the member's name.  The parser is json-c.
+ *
+ * A member is false, 0 or "" if its key is missing or has another type, because
+ * other releases may send more or fewer keys.
  */
 #ifndef CLI_JSON_TABLE_H
 #define CLI_JSON_TABLE_H
@@ -10,8 +13,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct json_object;
 struct json_storage;
 struct why;
+
+#define JSON_TABLE_DEPTH_MAX 32
 
 enum json_row_kind {
 	JSON_ROW_FLAG,   /* bool */
@@ -73,5 +79,10 @@ struct json_storage *json_table_parse(const char *text,
 
 /* Accepts NULL. */
 void json_table_free(struct json_storage *storage);
+
+/* For keys that no table can list: returns json-c's tree, which the caller
+ * frees with json_object_put().  Returns NULL and sets *why if the text is not
+ * one complete value, is nested too deeply, or is null. */
+struct json_object *json_table_parse_tree(const char *text, struct why *why);
 
 #endif

@@ -59,12 +59,13 @@ Source0:        %{name}-%{version}.tar.gz
 # packaging/deps installs these.  The unit tests need nothing else.
 BuildRequires:  gcc
 BuildRequires:  make
-# On RHEL: libqb-devel, libpq-devel, libxml2-devel, openssl-devel and
+# On RHEL: libqb-devel, libpq-devel, libxml2-devel, json-c-devel, openssl-devel and
 # corosynclib-devel (in the HighAvailability or CodeReady Builder repository).
 # The packages' names differ between systems, but not what they provide.
 BuildRequires:  pkgconfig(libqb)
 BuildRequires:  pkgconfig(libpq)
 BuildRequires:  pkgconfig(libxml-2.0)
+BuildRequires:  pkgconfig(json-c)
 BuildRequires:  pkgconfig(libcrypto)
 BuildRequires:  pkgconfig(libcpg)
 BuildRequires:  pkgconfig(libquorum) >= 3.1

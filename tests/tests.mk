@@ -32,7 +32,7 @@ $(BUILD)/tests/unit/simulated/cases: $(KEEPERSIM)
 $(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/keepersim/system.flags
 $(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))
 	$(Q)$(CC) $(ALL_LDFLAGS) $(sort $(filter %.o,$^)) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@ \
-	    -lxml2 -lpq $(DAEMON_LIBS)
+	    -lxml2 -ljson-c -lpq $(DAEMON_LIBS)
 
 unit: $(UNIT)
 	@:
@@ -122,7 +122,7 @@ $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 
 # Whole keepers in virtual time.
 $(BUILD)/keepersim: $(call objects,$(wildcard tests/keepersim/*.c)) $(call archives,cli agents/opengauss) $(SHARED)
-	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) -lxml2 -ldl $(DAEMON_LIBS)
+	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) -lxml2 -ljson-c -ldl $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.
 VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c
@@ -185,7 +185,7 @@ build-fuzz/all.a: $(FUZZED)
 	$(Q)rm -f $@ && ar rcs $@ $^
 build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $(filter-out %.h,$^) -o $@ \
-	    -lxml2 $(DAEMON_LIBS)
+	    -lxml2 -ljson-c $(DAEMON_LIBS)
 fuzzers: $(FUZZ)
 
 ## Everything that make check runs.

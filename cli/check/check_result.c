@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/json_read.h"
+#include "cli/json_table.h"
 #include "lib/json.h"
 #include "lib/text.h"
 
@@ -106,19 +106,43 @@ check_result_init(
 		append(result, &own->list[i], NODE_BIT(0));
 }
 
+/* What "gaussha check --json" has printed on another node. */
+struct sent_finding {
+	const struct sent_finding *next;
+	const char *severity, *subject, *sentence, *remedy;
+};
+
+struct sent_result {
+	const struct sent_finding *findings;
+};
+
+static const struct json_row sent_finding_rows[] = {
+	JSON_VALUE_ROW(sent_finding, severity),
+	JSON_VALUE_ROW(sent_finding, subject),
+	JSON_VALUE_ROW(sent_finding, sentence),
+	JSON_VALUE_ROW(sent_finding, remedy),
+};
+static const struct json_table sent_finding_table =
+    JSON_TABLE(sent_finding, sent_finding_rows);
+
+static const struct json_row sent_result_rows[] = {
+	JSON_LIST_ROW(sent_result, findings, sent_finding),
+};
+static const struct json_table sent_result_table =
+    JSON_TABLE(sent_result, sent_result_rows);
+
 /* A severity of a later release counts as a warning. */
 static struct finding
-parse_finding(const struct json_value *value)
+parse_finding(const struct sent_finding *sent)
 {
 	struct finding finding = { .severity = SEVERITY_WARNING };
 
 	for (enum severity s = SEVERITY_OK; s <= SEVERITY_FAULT; s++)
-		if (strcmp(json_read_text(value, "severity"),
-			findings_severity(s)) == 0)
+		if (strcmp(sent->severity, findings_severity(s)) == 0)
 			finding.severity = s;
-	TEXT_COPY(finding.subject, json_read_text(value, "subject"));
-	why_set(&finding.what, "%s", json_read_text(value, "sentence"));
-	TEXT_COPY(finding.remedy, json_read_text(value, "remedy"));
+	TEXT_COPY(finding.subject, sent->subject);
+	why_set(&finding.what, "%s", sent->sentence);
+	TEXT_COPY(finding.remedy, sent->remedy);
 	return finding;
 }
 
@@ -126,23 +150,28 @@ parse_finding(const struct json_value *value)
 static bool
 merge_output(struct check_result *result, const char *output, uint64_t reporter)
 {
-	const char *line = strstr(output, "{\"faults\":");
-	const struct json_value *first;
-	struct json_document document;
+	const char *begin = strstr(output, "{\"faults\":");
+	char *line =
+	    begin == NULL ? NULL : strndup(begin, strcspn(begin, "\n"));
+	struct json_storage *storage;
+	struct sent_result sent;
 	struct why why;
 	bool has_findings;
 
-	if (line == NULL ||
-	    !json_read_open(line, strcspn(line, "\n"), &document, &why))
+	if (line == NULL)
 		return false;
-	first = json_read_first(document.root, "findings");
-	has_findings = first != NULL;
-	for (const struct json_value *at = first; at != NULL; at = at->next) {
+	storage = json_table_parse(line, &sent_result_table, &sent, &why);
+	free(line);
+	if (storage == NULL)
+		return false;
+	for (const struct sent_finding *at = sent.findings; at != NULL;
+	     at = at->next) {
 		struct finding finding = parse_finding(at);
 
 		merge(result, &finding, reporter);
 	}
-	json_read_close(&document);
+	has_findings = sent.findings != NULL;
+	json_table_free(storage);
 	return has_findings;
 }
 

@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <json-c/json.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,7 +16,7 @@
 #include <unistd.h>
 
 #include "cli/items.h"
-#include "cli/json_read.h"
+#include "cli/json_table.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
 #include "gauss/files/fingerprint.h"
@@ -37,29 +38,56 @@ copy_checked(const char *text, const char *allowed, char *ret_text, size_t size)
 	return n > 0 && n < size && strspn(text, allowed) == n;
 }
 
+/* Returns NULL unless the member exists and has this type.  object may be
+ * NULL. */
+static struct json_object *
+member(struct json_object *object, const char *key, enum json_type type)
+{
+	struct json_object *value;
+
+	return json_object_object_get_ex(object, key, &value) &&
+		       json_object_is_type(value, type)
+		   ? value
+		   : NULL;
+}
+
+static const char *
+member_text(struct json_object *object, const char *key)
+{
+	struct json_object *value = member(object, key, json_type_string);
+
+	return value == NULL ? "" : json_object_get_string(value);
+}
+
+/* Returns NULL beyond the end of the list, or if there is no such list. */
+static struct json_object *
+element(struct json_object *object, const char *key, size_t i)
+{
+	struct json_object *list = member(object, key, json_type_array);
+
+	return list == NULL ? NULL : json_object_array_get_idx(list, i);
+}
+
 bool
 pcsd_host_parse(const char *text, const char *node, struct pcsd_host *ret_host)
 {
-	struct json_document document;
-	const struct json_value *host, *destination;
 	struct why why;
-	int64_t port;
-	bool is_usable;
-
-	if (!json_read_open(text, strlen(text), &document, &why))
-		return false;
-	host = json_read_member(
-	    json_read_member(document.root, "known_hosts"), node);
-	destination = json_read_first(host, "dest_list");
-	port = json_read_number(destination, "port");
-	ret_host->port = (unsigned)port;
-	is_usable =
+	struct json_object *root = json_table_parse_tree(text, &why);
+	struct json_object *host =
+	    member(member(root, "known_hosts", json_type_object), node,
+		json_type_object);
+	struct json_object *destination = element(host, "dest_list", 0);
+	int64_t port =
+	    json_object_get_int64(member(destination, "port", json_type_int));
+	bool is_usable =
 	    port > 0 && port <= UINT16_MAX &&
-	    copy_checked(json_read_text(destination, "addr"), LETTERS ".:-_",
+	    copy_checked(member_text(destination, "addr"), LETTERS ".:-_",
 		ret_host->address, sizeof(ret_host->address)) &&
-	    copy_checked(json_read_text(host, "token"), LETTERS "+/=-_",
+	    copy_checked(member_text(host, "token"), LETTERS "+/=-_",
 		ret_host->token, sizeof(ret_host->token));
-	json_read_close(&document);
+
+	ret_host->port = (unsigned)port;
+	json_object_put(root);
 	return is_usable;
 }
 
@@ -78,31 +106,29 @@ pcsd_host_read(const char *node, struct pcsd_host *ret_host)
 #define FIELD "device_list="
 
 static bool
-find_answer(const struct json_value *root, const char *path, bool *ret_exists)
+find_answer(struct json_object *root, const char *path, bool *ret_exists)
 {
-	const struct json_value *file = json_read_first(root, "device_list");
-	const struct json_value *exists;
+	struct json_object *file, *exists;
+	size_t i = 0;
 
-	while (file != NULL && strcmp(json_read_text(file, "path"), path) != 0)
-		file = file->next;
-	exists = json_read_member(file, "exist");
-	*ret_exists = json_read_flag(file, "exist");
-	return exists != NULL && exists->kind == JSON_FLAG;
+	do
+		file = element(root, "device_list", i++);
+	while (file != NULL && strcmp(member_text(file, "path"), path) != 0);
+	exists = member(file, "exist", json_type_boolean);
+	*ret_exists = json_object_get_boolean(exists);
+	return exists != NULL;
 }
 
 bool
 pcsd_files_parse(const char *reply, const char *const paths[], bool ret_exist[],
     struct why *why)
 {
-	struct json_document document;
-	bool is_whole = json_read_open(reply, strlen(reply), &document, why);
+	struct json_object *root = json_table_parse_tree(reply, why);
+	bool is_whole = root != NULL;
 
-	if (is_whole) {
-		for (size_t i = 0; paths[i] != NULL; i++)
-			is_whole &=
-			    find_answer(document.root, paths[i], &ret_exist[i]);
-		json_read_close(&document);
-	}
+	for (size_t i = 0; paths[i] != NULL; i++)
+		is_whole &= find_answer(root, paths[i], &ret_exist[i]);
+	json_object_put(root);
 	if (!is_whole)
 		why_set(why, "its pcsd does not report whether files exist");
 	return is_whole;

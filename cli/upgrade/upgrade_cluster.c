@@ -8,7 +8,7 @@
 #include "cli/admin/command_restart.h"
 #include "cli/admin/switch_over.h"
 #include "cli/check/check_facts.h"
-#include "cli/json_read.h"
+#include "cli/json_table.h"
 #include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
@@ -69,18 +69,36 @@ await_success(struct remote_node *remote, struct why *why)
 	return false;
 }
 
+/* A node's reply to the question for its release. */
+struct reply {
+	int64_t installed, staged, working;
+	const char *mode, *release, *staged_release;
+	bool had_new_formats, has_run, busy;
+};
+
+static const struct json_row reply_rows[] = {
+	JSON_VALUE_ROW(reply, installed),
+	JSON_VALUE_ROW(reply, staged),
+	JSON_VALUE_ROW(reply, working),
+	JSON_VALUE_ROW(reply, mode),
+	JSON_VALUE_ROW(reply, release),
+	JSON_VALUE_ROW(reply, staged_release),
+	JSON_VALUE_ROW(reply, had_new_formats),
+	JSON_VALUE_ROW(reply, has_run),
+	JSON_VALUE_ROW(reply, busy),
+};
+static const struct json_table reply_table = JSON_TABLE(reply, reply_rows);
+
 static void
-read_report(const struct json_value *root, struct upgrade_report *report)
+read_report(const struct reply *reply, struct upgrade_report *report)
 {
-	report->installed = (unsigned)json_read_number(root, "installed");
-	report->staged = (unsigned)json_read_number(root, "staged");
-	report->working = (unsigned)json_read_number(root, "working");
-	report->had_new_formats = json_read_flag(root, "had_new_formats");
-	TEXT_COPY(report->mode, json_read_text(root, "mode"));
-	snprintf(report->release, RELEASE_NAME_MAX, "%s",
-	    json_read_text(root, "release"));
-	snprintf(report->staged_release, RELEASE_NAME_MAX, "%s",
-	    json_read_text(root, "staged_release"));
+	report->installed = (unsigned)reply->installed;
+	report->staged = (unsigned)reply->staged;
+	report->working = (unsigned)reply->working;
+	report->had_new_formats = reply->had_new_formats;
+	TEXT_COPY(report->mode, reply->mode);
+	TEXT_COPY(report->release, reply->release);
+	TEXT_COPY(report->staged_release, reply->staged_release);
 }
 
 /* A server may stream although its node's keeper does not run. */
@@ -92,18 +110,20 @@ add_node(struct remote_node *remote, const struct status_database *database,
 	    status_lookup_node(database, remote->name);
 	const struct status_node *primary = status_lookup_primary(database);
 	struct upgrade_node node = { .name = remote->name };
-	struct json_document reply;
+	struct json_storage *storage = NULL;
+	struct reply reply;
 	bool only_votes = false;
 
-	if (await_success(remote, &node.silence) &&
-	    json_read_open(remote->output, strlen(remote->output), &reply,
-		&node.silence)) {
-		read_report(reply.root, &node.report);
-		only_votes = !json_read_flag(reply.root, "has_run") &&
-			     (status == NULL || !status->has_database);
-		if (!remote->is_self && json_read_flag(reply.root, "busy"))
+	if (await_success(remote, &node.silence))
+		storage = json_table_parse(
+		    remote->output, &reply_table, &reply, &node.silence);
+	if (storage != NULL) {
+		read_report(&reply, &node.report);
+		only_votes =
+		    !reply.has_run && (status == NULL || !status->has_database);
+		if (!remote->is_self && reply.busy)
 			facts->busy_node = remote->name;
-		json_read_close(&reply);
+		json_table_free(storage);
 	}
 	if (only_votes)
 		return;

@@ -19,7 +19,7 @@ trap 'rm -r "$work"' EXIT
 } >"$work/oldest.h"
 
 too_new=$(
-	git grep -lE '^#include <(corosync|libpq|qb|sys/syscall)' -- \
+	git grep -lE '^#include <(corosync|json-c|libpq|qb|sys/syscall)' -- \
 		lib ocf gauss fencing cpg qdevice keeper agents cli packaging |
 	grep '\.c$' |
 	xargs -P2 -n8 cc -fsyntax-only -std=gnu11 -D_GNU_SOURCE -DGAUSSHA_VERSION='""' \

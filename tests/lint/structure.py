@@ -31,6 +31,7 @@ MAY_INCLUDE = {
 LIBRARY_USERS = {
     "libpq-fe.h": "gauss/sessions/libpq.h",
     "libxml/": "ocf/metadata.c cli/xml.c cli/xml.h",
+    "json-c/": "cli/json_table.c cli/setup/pcsd.c",
     "qb/qblog.h": "lib/log.c",
     "corosync/cpg.h": "cpg/group.c",
     "corosync/votequorum.h": "cpg/votes.c qdevice/device.c",
@@ -65,15 +66,6 @@ STARTERS = {
     "plan_start": "starts_server = true",
     "gs_ctl_begin_build": '"-q"',                   # omits the start
     "conf_trial_run_file": "CONF_TRIAL_NOWHERE",    # the program ends before it listens
-}
-
-# The only files that may read JSON by key.  All others get the keeper's replies
-# as structures, from cli/keeper_status.h.
-JSON_READERS = {
-    "cli/json_read.c", "cli/json_read.h", "cli/json_table.c",
-    "cli/setup/pcsd.c",                 # the files and replies of pcsd
-    "cli/check/check_result.c",         # the findings of other nodes
-    "cli/upgrade/upgrade_cluster.c",    # the releases of openGauss on other nodes
 }
 
 # What a decision may use of the C library and the compiler.
@@ -161,10 +153,7 @@ def status_members():
 
 
 def check_json():
-    """Only parsers read JSON by key, and no member of the status stays 0 for lack of a row."""
-    for source in sorted(set(sources("*.[ch]")) - JSON_READERS):
-        if re.search(r"\bjson_read[_.]", pathlib.Path(source).read_text(encoding="utf-8")):
-            yield f"{source}: reads JSON by key; use a member of cli/keeper_status.h"
+    """No member of the status stays 0 for lack of a row."""
     rows = re.findall(r"JSON_(\w+)_ROW\(\s*(\w+),\s*(\w+)",
                       pathlib.Path("cli/keeper_status.c").read_text(encoding="utf-8"))
     filled = {(structure, member, kind == "HAS") for kind, structure, member in rows}

@@ -13,7 +13,7 @@ RULES = {
     "a foreign library is used in few files": "structure.py libraries",
     "processes are started in lib": "structure.py forks",
     "servers are started with closed ports": "structure.py starts",
-    "only parsers read JSON by key": "structure.py json",
+    "every member of the status has a row": "structure.py json",
     "decisions are pure": "structure.py purity",
     "the keeper has one boundary and one state": "structure.py boundary",
     "nothing is too new for the oldest systems": "oldest.sh build",

@@ -98,7 +98,7 @@ a_failure_leaves_nothing_to_free(void)
 
 	CHECK(!keeper_status_parse("{\"node\":", &status, &why));
 	CHECK_STR(why.text,
-	    "the keeper's answer is invalid: not JSON: a value is missing at byte 8");
+	    "the keeper's answer is invalid: not JSON: unexpected end of data at byte 8");
 	CHECK(!keeper_status_parse("{\"error\":\"too much\"}", &status, &why));
 	CHECK_STR(why.text, "the keeper reports: too much");
 	CHECK(status.storage == NULL);

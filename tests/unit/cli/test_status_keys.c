@@ -4,10 +4,10 @@
  * object and with that type.  If it prints a new key only in some state, add
  * that state to add_nodes() or add_features().
  */
+#include <json-c/json.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/json_read.h"
 #include "cli/json_table.h"
 #include "cli/keeper_status.h"
 #include "fencing/lease.h"
@@ -28,7 +28,7 @@ static struct keeper keeper;
 static const struct moment earlier = { 1000000 }, now = { 1060000 };
 static struct scratch stored;
 static char text[ANSWER_TEXT_MAX];
-static struct json_document document;
+static struct json_object *document;
 
 /* A primary whose WAL piles up, and a standby that could take over. */
 static void
@@ -86,28 +86,30 @@ add_features(struct database *database)
 }
 
 static bool
-has_type_of(const struct json_row *row, const struct json_value *value)
+has_type_of(const struct json_row *row, struct json_object *value)
 {
-	static const enum json_kind kinds[] = { [JSON_ROW_FLAG] = JSON_FLAG,
-		[JSON_ROW_NUMBER] = JSON_NUMBER,
-		[JSON_ROW_TEXT] = JSON_TEXT,
-		[JSON_ROW_OBJECT] = JSON_OBJECT,
-		[JSON_ROW_LIST] = JSON_LIST };
+	static const enum json_type types[] = { [JSON_ROW_FLAG] =
+						    json_type_boolean,
+		[JSON_ROW_NUMBER] = json_type_int,
+		[JSON_ROW_TEXT] = json_type_string,
+		[JSON_ROW_OBJECT] = json_type_object,
+		[JSON_ROW_LIST] = json_type_array };
 
-	return row->kind == JSON_ROW_HAS || value->kind == kinds[row->kind];
+	return row->kind == JSON_ROW_HAS ||
+	       json_object_is_type(value, types[row->kind]);
 }
 
 /* Returns true if this value, or one below it, fills the wanted row. */
 static bool
-fills(const struct json_table *table, const struct json_value *value,
+fills(const struct json_table *table, struct json_object *value,
     const struct json_row *wanted)
 {
 	for (size_t i = 0; i < table->nrows; i++) {
 		const struct json_row *row = &table->rows[i];
-		const struct json_value *member =
-		    row->key == NULL ? value
-				     : json_read_member(value, row->key);
+		struct json_object *member = value;
 
+		if (row->key != NULL)
+			json_object_object_get_ex(value, row->key, &member);
 		if (member == NULL || !has_type_of(row, member))
 			continue;
 		if (row == wanted || (row->kind == JSON_ROW_OBJECT &&
@@ -115,9 +117,9 @@ fills(const struct json_table *table, const struct json_value *value,
 			return true;
 		if (row->kind != JSON_ROW_LIST)
 			continue;
-		for (member = member->first; member != NULL;
-		     member = member->next)
-			if (fills(row->table, member, wanted))
+		for (size_t k = 0; k < json_object_array_length(member); k++)
+			if (fills(row->table,
+				json_object_array_get_idx(member, k), wanted))
 				return true;
 	}
 	return false;
@@ -133,7 +135,7 @@ list_unfilled(const struct json_table *root, const struct json_table *table,
 
 		snprintf(below, sizeof(below), "%s.%s", path,
 		    row->key == NULL ? "[]" : row->key);
-		if (!fills(root, document.root, row))
+		if (!fills(root, document, row))
 			fprintf(out, "%s ", below);
 		else if (row->table != NULL)
 			list_unfilled(root, row->table, below, out);
@@ -149,9 +151,10 @@ never_printed(const struct json_table *table)
 	struct why why;
 
 	paths[0] = '\0';
-	CHECK(json_read_open(text, strlen(text), &document, &why));
+	document = json_table_parse_tree(text, &why);
+	CHECK(document != NULL);
 	list_unfilled(table, table, "", out);
-	json_read_close(&document);
+	json_object_put(document);
 	fclose(out);
 	return paths;
 }
