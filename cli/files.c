@@ -11,10 +11,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/cluster_lock.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
-
-#define NODES_LOCK "nodes.lock"
 
 /* Returns 0, EAGAIN if another process has the lock, or another errno. Unlike
  * flock(), fcntl() can test a lock without holding it for a moment. */
@@ -61,13 +60,13 @@ file_await_lock(const char *name, struct why *why)
 bool
 file_try_lock_nodes(struct why *why)
 {
-	return file_try_lock(NODES_LOCK, FILE_NODES_COMMANDS, why);
+	return cluster_lock_take("tolerate or upgrade", LOCK_NODE, why);
 }
 
 bool
 file_are_nodes_locked(void)
 {
-	return lock(NODES_LOCK, F_OFD_GETLK, NULL) == EAGAIN;
+	return cluster_lock_is_taken();
 }
 
 #define DIRECTORY (O_PATH | O_DIRECTORY | O_CLOEXEC)

@@ -12,9 +12,9 @@
 #include "cli/admin/pooler.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
+#include "cli/cluster_lock.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
-#include "cli/nodes/command_nodes.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/settings/settings_part.h"
@@ -369,7 +369,7 @@ run_command(int argc, char **argv)
 	if (strcmp(argv[1], "pooler-guard") == 0)
 		return pooler_guard_main();
 	if (strcmp(argv[1], "lock-part") == 0)
-		return nodes_lock_part_main();
+		return cluster_lock_part_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

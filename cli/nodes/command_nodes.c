@@ -7,7 +7,7 @@
 
 #include "cli/arguments.h"
 #include "cli/corosync_settings.h"
-#include "cli/files.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/nodes/nodes_observe.h"
 #include "cli/output.h"
@@ -339,38 +339,6 @@ nodes_change(const struct arguments *arguments,
 	return NODES_DONE;
 }
 
-#define STATUS_LOCKED 3
-
-int
-nodes_lock_part_main(void)
-{
-	return file_are_nodes_locked() ? STATUS_LOCKED : 0;
-}
-
-bool
-nodes_lock(struct why *why)
-{
-	static struct remote_nodes nodes;
-	static struct settings corosync;
-
-	if (!file_try_lock_nodes(why))
-		return false;
-	if (!settings_read(&corosync))
-		return true;
-	remote_list(&corosync, &nodes);
-	for (unsigned i = 0; i < nodes.n; i++) {
-		struct remote_node *node = &nodes.others[i];
-
-		remote_start(node, REMOTE_COMMAND_LOCK, "");
-		if (remote_finish(node) && node->exit_status == STATUS_LOCKED)
-			return why_fail(why,
-			    "another gaussha " FILE_NODES_COMMANDS
-			    " runs on %s: wait until it ends",
-			    node->name);
-	}
-	return true;
-}
-
 /* The whole of gaussha add or remove.  Completes the request from the
  * arguments, and returns the exit status. */
 static int
@@ -387,7 +355,9 @@ nodes_change_run(
 	}
 	if (!nodes_change_parse(
 		arguments->operand, arguments->addr, &request->node, &why) ||
-	    (arguments->apply && !nodes_lock(&why)) ||
+	    (arguments->apply &&
+		!cluster_lock_take(
+		    request->joins ? "add" : "remove", LOCK_CLUSTER, &why)) ||
 	    nodes_change(arguments, request, "", &why) != NODES_DONE)
 		return output_failure(&why);
 	return 0;

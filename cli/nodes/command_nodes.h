@@ -29,13 +29,6 @@ enum nodes_result {
 	NODES_FAILED,
 };
 
-/* Takes file_try_lock_nodes(), and fails if another node has that lock too. A
- * node that does not reply counts as free. */
-bool nodes_lock(struct why *why);
-
-/* "gaussha lock-part" replies to nodes_lock() of another node. */
-int nodes_lock_part_main(void);
-
 /* Parses NAME or NAME=ADDRESS,ADDRESS; addresses is the option --addr. */
 bool nodes_change_parse(const char *operand, const char *addresses,
     struct cluster_node *ret_node, struct why *why);

@@ -8,6 +8,7 @@
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
 #include "cli/corosync_settings.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
@@ -555,7 +556,8 @@ command_replace(const struct arguments *arguments)
 		why_set(&why, "replace changes the cluster: run it as root");
 		return output_failure(&why);
 	}
-	if ((arguments->apply && !nodes_lock(&why)) ||
+	if ((arguments->apply &&
+		!cluster_lock_take("replace", LOCK_CLUSTER, &why)) ||
 	    !selection_open(arguments->database, &selection, &why))
 		return output_failure(&why);
 	ok = replace_node(arguments, &selection, &why);

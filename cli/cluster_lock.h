@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cluster_lock.h - lets one command at a time change the cluster.
+ *
+ * A command locks a file in /run on its own node, and then asks the other nodes
+ * whether theirs is locked.  Of two commands, at least one therefore sees the
+ * other.  The kernel ends the lock with its process, so it never needs
+ * cleaning.  A node that cannot be asked counts as free, so the lock needs
+ * neither a quorum nor a cluster.
+ *
+ * A command's child processes share its lock.
+ */
+#ifndef CLI_CLUSTER_LOCK_H
+#define CLI_CLUSTER_LOCK_H
+
+#include <stdbool.h>
+
+struct why;
+
+enum cluster_lock_scope {
+	LOCK_CLUSTER,
+	/* Does not ask the others: the command changes only this node, and may
+	 * run on all nodes at once. */
+	LOCK_NODE,
+	/* Like LOCK_NODE, but only warns if another command has the lock. */
+	LOCK_EMERGENCY,
+	LOCK_NOTHING,
+};
+
+/* Keeps the lock until the process exits.  Returns false and sets *why if
+ * another command has it, with that command, its node and its start. */
+bool cluster_lock_take(
+    const char *command, enum cluster_lock_scope scope, struct why *why);
+
+/* Returns true if a command other than the caller and its parents has the lock
+ * on this node. */
+bool cluster_lock_is_taken(void);
+
+/* "gaussha lock-part" replies to cluster_lock_take() of another node. */
+int cluster_lock_part_main(void);
+
+/* The rest is exported for tests. */
+
+enum cluster_lock_state {
+	LOCK_IS_FREE,
+	LOCK_IS_WANTED, /* its holder is still asking the other nodes */
+	LOCK_IS_HELD,
+};
+
+struct cluster_lock_holder {
+	enum cluster_lock_state state;
+	/* Zero or empty if unknown, as for a command of release 0.6.0. */
+	int pid;
+	long long since_s;
+	char command[32];
+};
+
+/* Parses the output of lock-part on a node whose file is locked. */
+struct cluster_lock_holder cluster_lock_parse(const char *reply);
+
+#endif

@@ -1,0 +1,328 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/driver.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/arguments.h"
+#include "cli/follow.h"
+#include "cli/interrupt.h"
+#include "cli/output.h"
+#include "cli/progress.h"
+
+#define POLL_MS 500
+/* How often in a row an act may have no effect. */
+#define REPEATS_MAX 3
+
+static bool
+is_root(void)
+{
+	return geteuid() == 0;
+}
+
+static void
+sleep_ms(unsigned ms)
+{
+	(void)poll(NULL, 0, (int)ms);
+}
+
+static bool
+call_act(const struct driver_command *command, void *state,
+    const struct driver_step *step, struct why *why)
+{
+	return command->act(state, step, why);
+}
+
+struct driver_io driver_io = { is_root, cluster_lock_take, moment_now, sleep_ms,
+	call_act };
+
+static bool
+is_same(const struct driver_step *a, const struct driver_step *b)
+{
+	return a->verdict == b->verdict && a->action == b->action &&
+	       a->target == b->target;
+}
+
+/* Starts as { 0 }. */
+struct wait {
+	struct driver_step step;
+	struct moment begun, progressed;
+	struct why printed;
+};
+
+/* Shows the wait.  Returns false if its timeout has passed. */
+static bool
+note_wait(struct wait *wait, const struct driver_step *step, int64_t timeout_ms,
+    const struct why *missing)
+{
+	struct moment now = driver_io.now();
+
+	if (wait->step.verdict != DRIVER_WAIT)
+		wait->begun = now;
+	if (!is_same(step, &wait->step) || step->percent > wait->step.percent)
+		wait->progressed = now;
+	wait->step = *step;
+	if (missing->text[0] != '\0')
+		progress_update(missing->text, step->percent);
+	if (step->is_printed && strcmp(wait->printed.text, missing->text) != 0)
+		follow_print_progress(wait->begun, missing);
+	wait->printed = *missing;
+	return moment_between_ms(wait->progressed, now) < timeout_ms;
+}
+
+bool
+driver_await(
+    const char *what, driver_poll *look, void *context, struct why *why)
+{
+	struct wait wait = { 0 };
+	struct driver_step step;
+
+	progress_begin_logged("%s", what);
+	for (;;) {
+		why->text[0] = '\0';
+		step = look(context, why);
+		if (step.verdict != DRIVER_WAIT ||
+		    !note_wait(&wait, &step, step.timeout_ms, why))
+			break;
+		driver_io.sleep(POLL_MS);
+	}
+	progress_end();
+	return step.verdict == DRIVER_DONE;
+}
+
+struct drive {
+	const struct driver_command *command;
+	void *state;
+	const struct arguments *arguments;
+	struct driver_attempt attempt;
+	bool has_facts;
+	bool is_nested;    /* within another command's act */
+	bool has_acted;    /* an act has begun */
+	bool is_described; /* any step */
+	bool is_confirmed; /* the next act */
+	unsigned nrepeats;
+};
+
+static const char *
+examining(const struct driver_command *command)
+{
+	return command->examining != NULL ? command->examining
+					  : "examining the cluster";
+}
+
+static struct driver_step
+decide(struct drive *drive, struct why *why)
+{
+	why->text[0] = '\0';
+	return drive->command->decide(drive->state, &drive->attempt, why);
+}
+
+static struct driver_step
+observe_and_decide(struct drive *drive, struct why *why)
+{
+	bool has_facts = drive->has_facts;
+
+	drive->has_facts = false;
+	if (!has_facts && !drive->command->observe(drive->state, why))
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	return decide(drive, why);
+}
+
+/* The outer command's advice holds for a command that it runs. */
+static void
+advise(const struct drive *drive, const struct driver_step *step)
+{
+	const char *advice = drive->command->advice;
+
+	if (drive->is_nested || !drive->attempt.applies)
+		return;
+	if (step->advice != NULL)
+		interrupt_advise(step->advice);
+	else if (drive->has_acted)
+		interrupt_advise(advice != NULL ? advice : INTERRUPT_RESUME);
+	else
+		interrupt_advise(INTERRUPT_UNCHANGED);
+}
+
+/* Returns DRIVER_WAIT only after the timeout. */
+static struct driver_step
+await_end(struct drive *drive, struct driver_step step, struct why *why)
+{
+	const struct driver_command *command = drive->command;
+	struct wait wait = { 0 };
+
+	progress_begin_logged("%s", examining(command));
+	while (step.verdict == DRIVER_WAIT) {
+		int64_t timeout_ms =
+		    step.timeout_ms != 0
+			? step.timeout_ms
+			: (int64_t)drive->arguments->timeout_s * 1000;
+
+		advise(drive, &step);
+		if (note_wait(&wait, &step, timeout_ms, why)) {
+			driver_io.sleep(
+			    command->poll_ms != 0 ? command->poll_ms : POLL_MS);
+			step = observe_and_decide(drive, why);
+			continue;
+		}
+		drive->attempt.has_waited = true;
+		step = decide(drive, why);
+		drive->attempt.has_waited = false;
+		if (is_same(&step, &wait.step))
+			break;
+	}
+	progress_end();
+	return step;
+}
+
+static struct driver_step
+find_step(struct drive *drive, struct why *why)
+{
+	struct driver_step step;
+
+	progress_begin("%s", examining(drive->command));
+	step = observe_and_decide(drive, why);
+	progress_end();
+	return step.verdict == DRIVER_WAIT ? await_end(drive, step, why) : step;
+}
+
+enum consent { CONSENT_GIVEN, CONSENT_STALE, CONSENT_PLAN_ONLY, CONSENT_NONE };
+
+static enum consent
+ask(struct drive *drive, const struct driver_step *step, struct why *why)
+{
+	const struct driver_command *command = drive->command;
+	struct driver_question question = {
+		.text = "Make this change? Type yes:",
+		.word = "yes",
+		.declined = { SUMMARY_DECLINED },
+		.unapplied =
+		    "Nothing was changed. To make the change, repeat the command with --apply."
+	};
+
+	if (drive->is_confirmed || (drive->is_described && !step->asks))
+		return CONSENT_GIVEN;
+	drive->is_described = drive->is_confirmed = true;
+	if (command->describe != NULL &&
+	    !command->describe(
+		drive->state, &drive->attempt, step, &question, why))
+		return CONSENT_NONE;
+	if (!drive->attempt.applies) {
+		if (question.unapplied != NULL)
+			output_line(stdout, question.unapplied);
+		return CONSENT_PLAN_ONLY;
+	}
+	if (!drive->attempt.asks || question.summary.nlines == 0)
+		return CONSENT_GIVEN;
+	if (summary_confirm(&question.summary, question.text, question.word))
+		return question.keeps_facts ? CONSENT_GIVEN : CONSENT_STALE;
+	*why = question.declined;
+	return CONSENT_NONE;
+}
+
+static bool
+act(struct drive *drive, const struct driver_step *step, struct why *why)
+{
+	bool is_done;
+
+	drive->nrepeats =
+	    is_same(step, &drive->attempt.last) ? drive->nrepeats + 1 : 0;
+	if (drive->nrepeats == REPEATS_MAX)
+		return why_fail(why,
+		    "the last step has had no effect: see crm_mon and gaussha check");
+	drive->has_acted = true;
+	drive->is_confirmed = false;
+	advise(drive, step);
+	(void)fflush(stdout);
+	is_done = driver_io.act(drive->command, drive->state, step, why);
+	(void)fflush(stdout);
+	drive->has_facts = step->keeps_facts;
+	drive->attempt.last = *step;
+	drive->attempt.nacts++;
+	return is_done;
+}
+
+static bool
+fail(const struct drive *drive, const struct driver_step *step, struct why *why)
+{
+	const char *prefix = step->unfinished;
+
+	if (prefix == NULL && drive->has_acted)
+		prefix = drive->command->unfinished;
+	if (prefix != NULL && prefix[0] != '\0' && why->text[0] != '\0')
+		why_prefix(why, "%s", prefix);
+	return false;
+}
+
+static bool
+reach_goal(struct drive *drive, struct why *why)
+{
+	for (;;) {
+		const struct driver_step step = find_step(drive, why);
+		enum consent consent;
+
+		if (step.verdict == DRIVER_DONE) {
+			if (why->text[0] != '\0')
+				output_line(stdout, why->text);
+			return true;
+		}
+		if (step.verdict != DRIVER_ACT)
+			return fail(drive, &step, why);
+		consent = ask(drive, &step, why);
+		if (consent == CONSENT_NONE || consent == CONSENT_PLAN_ONLY)
+			return consent == CONSENT_PLAN_ONLY;
+		if (consent == CONSENT_STALE)
+			continue;
+		if (!act(drive, &step, why))
+			return fail(drive, &step, why);
+		if (step.is_last)
+			return true;
+	}
+}
+
+/* Only root can use the lock. */
+static bool
+may_begin(const struct drive *drive, struct why *why)
+{
+	const struct driver_command *command = drive->command;
+	bool has_root = driver_io.is_root();
+
+	if (!has_root && command->needs_root != NULL)
+		return why_fail(why, "%s", command->needs_root);
+	advise(drive, &drive->attempt.last);
+	return !has_root || !drive->attempt.applies ||
+	       driver_io.lock(command->name, command->lock, why);
+}
+
+bool
+driver_reach(const struct driver_command *command, void *state,
+    const struct arguments *arguments, bool applies, struct why *why)
+{
+	static unsigned depth;
+	struct drive drive = { .command = command,
+		.state = state,
+		.arguments = arguments,
+		.attempt = { .applies = applies,
+		    .asks = applies && !arguments->yes },
+		.is_nested = depth > 0 };
+	bool is_done;
+
+	depth++;
+	is_done = may_begin(&drive, why) && reach_goal(&drive, why);
+	depth--;
+	(void)fflush(stdout);
+	return is_done;
+}
+
+int
+driver_run(const struct driver_command *command, void *state,
+    const struct arguments *arguments, bool applies)
+{
+	struct why why = { "" };
+
+	if (driver_reach(command, state, arguments, applies, &why))
+		return 0;
+	return why.text[0] != '\0' ? output_failure(&why) : 1;
+}

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * driver.h - runs a command that changes something.
+ *
+ * The driver checks for root, takes the lock, and then repeats three calls of
+ * the command until it is done: observe, decide, act.  Before the first act it
+ * shows the plan and asks.  It shows the progress, polls during a wait, and
+ * gives the advice for Ctrl-C and for a failure.
+ *
+ * Nothing is remembered between two attempts.  A command resumes because it
+ * observes what is left to do; tests/unit/walk.h tests this.
+ */
+#ifndef CLI_DRIVER_H
+#define CLI_DRIVER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cli/cluster_lock.h"
+#include "cli/summary.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+struct arguments;
+
+/* Each says what *why must be. */
+enum driver_verdict {
+	DRIVER_REFUSE, /* the error; "" if the command has printed it */
+	DRIVER_WAIT,   /* what is missing; also the error after the timeout */
+	DRIVER_ACT,    /* ignored */
+	DRIVER_DONE,   /* the last line of the output, or "" */
+};
+
+struct driver_step {
+	enum driver_verdict verdict;
+	/* The command's own numbers, such as an enum and a node.  They identify
+	 * the step: the driver gives up if the same act is due four times in a
+	 * row, and another wait starts the timeout again. */
+	unsigned action, target;
+	/* If not NULL, these replace the command's texts for this step, also
+	 * before the first act.  An empty prefix is omitted. */
+	const char *advice, *unfinished;
+
+	/* For DRIVER_ACT. */
+	bool asks;        /* describe() comes first, also after other acts */
+	bool keeps_facts; /* the next step is decided without observe() */
+	bool is_last;     /* the command is done after this act */
+
+	/* For DRIVER_WAIT. */
+	int64_t timeout_ms; /* 0: the option --timeout */
+	int percent;        /* a rise starts the timeout again */
+	bool is_printed; /* prints *why with the seconds, if it has changed */
+};
+
+/* What has happened since the command was typed. */
+struct driver_attempt {
+	bool applies; /* false: only the plan is shown */
+	bool asks;    /* it applies, and --yes was not given */
+	unsigned nacts;
+	/* The last completed act, or zeros.  It leads to the next step if the
+	 * act's effect cannot be observed.  Such an act must be repeatable. */
+	struct driver_step last;
+	bool has_waited; /* the timeout of the present wait has passed */
+};
+
+/* describe() gets it with the usual texts. */
+struct driver_question {
+	struct summary summary; /* nothing is asked if it stays empty */
+	char text[WHY_MAX];     /* "Make this change? Type yes:" */
+	const char *word;       /* "yes" */
+	struct why declined;    /* SUMMARY_DECLINED */
+	/* The line after a plan that is not applied, or NULL. */
+	const char *unapplied;
+	/* Otherwise the driver observes and decides again after the answer,
+	 * which may take hours. */
+	bool keeps_facts;
+};
+
+/* The functions get the state that was passed to driver_run().  Those of type
+ * bool return false and set *why to end the command. */
+struct driver_command {
+	const char *name; /* as other administrators see it: "adopt --undo" */
+	/* The error for a user other than root; NULL admits every user. */
+	const char *needs_root;
+	enum cluster_lock_scope lock; /* taken only if the command applies */
+	const char *examining; /* shown during observe(); NULL for the usual */
+	/* From the first act on: the advice at Ctrl-C, NULL for
+	 * INTERRUPT_RESUME; and the prefix of an error, NULL for none. */
+	const char *advice, *unfinished;
+	unsigned poll_ms; /* during a wait; 0 for 500 */
+
+	/* Reads the facts into the state, and changes nothing else. */
+	bool (*observe)(void *state, struct why *why);
+	/* Pure. */
+	struct driver_step (*decide)(const void *state,
+	    const struct driver_attempt *attempt, struct why *why);
+	/* Prints the plan and fills in the question, before the first act.  It
+	 * may run checks that change nothing.  May be NULL. */
+	bool (*describe)(void *state, const struct driver_attempt *attempt,
+	    const struct driver_step *step, struct driver_question *question,
+	    struct why *why);
+	bool (*act)(
+	    void *state, const struct driver_step *step, struct why *why);
+};
+
+/* Returns the exit status, after printing any error.  Unless applies is set,
+ * the command ends after describe().  Of the arguments, only --yes and
+ * --timeout are read. */
+int driver_run(const struct driver_command *command, void *state,
+    const struct arguments *arguments, bool applies);
+
+/* Like driver_run(), but returns the error.  An act may call it to run another
+ * command, which then shares the lock. */
+bool driver_reach(const struct driver_command *command, void *state,
+    const struct arguments *arguments, bool applies, struct why *why);
+
+/* Returns DRIVER_DONE, DRIVER_REFUSE, or DRIVER_WAIT with a timeout_ms. */
+typedef struct driver_step driver_poll(void *context, struct why *why);
+
+/* A wait within an act.  Returns true for DRIVER_DONE.  what is shown until the
+ * first reply, and whenever that leaves *why empty. */
+bool driver_await(
+    const char *what, driver_poll *look, void *context, struct why *why);
+
+/* The driver reaches the host only through these calls, which tests replace. */
+struct driver_io {
+	bool (*is_root)(void);
+	bool (*lock)(const char *command, enum cluster_lock_scope scope,
+	    struct why *why);
+	struct moment (*now)(void);
+	void (*sleep)(unsigned ms);
+	bool (*act)(const struct driver_command *command, void *state,
+	    const struct driver_step *step, struct why *why);
+};
+
+extern struct driver_io driver_io;
+
+#endif
