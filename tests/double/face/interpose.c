@@ -168,6 +168,8 @@ hba_with_peers(FILE *file)
 			fprintf(all, "host replication all %s/%d trust\n",
 			    peer.host, strchr(peer.host, ':') ? 128 : 32);
 	copy_hba(file, all);
+	/* openGauss admits the owner's gs_probackup at its socket. */
+	fputs("\nlocal replication all peer\n", all);
 	fclose(file);
 	rewind(all);
 	return all;

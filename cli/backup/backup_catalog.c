@@ -1,0 +1,369 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/backup_catalog.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/cib.h"
+#include "cli/tool.h"
+#include "cli/xml.h"
+#include "gauss/files/small_file.h"
+#include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define CONTROL_MAX 16384
+#define VALUE_MAX   64
+#define LOCK        ".gaussha-lock"
+
+void
+backup_place_of(
+    const char *directory, const char *instance, struct backup_place *ret_place)
+{
+	TEXT_COPY(ret_place->instance, instance);
+	snprintf(ret_place->catalog, BACKUP_PATH_MAX, "%s/backup", directory);
+	snprintf(ret_place->backups, BACKUP_PATH_MAX, "%s/backup/backups/%s",
+	    directory, instance);
+	snprintf(ret_place->archive, BACKUP_PATH_MAX, "%s/archive", directory);
+}
+
+bool
+backup_property_query(
+    const char *name, char ret_value[BACKUP_TEXT_MAX], struct why *why)
+{
+	struct cib_answer answer;
+	xmlDoc *document = NULL;
+
+	if (cib_query("crm_config", moment_after(moment_now(), TOOL_MS),
+		&answer, why))
+		document = xml_read(answer.text, answer.size, why);
+	if (document == NULL) {
+		why_prefix(why, "Pacemaker's configuration cannot be read");
+		return false;
+	}
+	if (!xml_find_pair(xmlDocGetRootElement(document),
+		"cluster_property_set", name, ret_value, BACKUP_TEXT_MAX))
+		ret_value[0] = '\0';
+	xmlFreeDoc(document);
+	return true;
+}
+
+int
+backup_config_query(
+    const char *database, struct backup_config *ret_config, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+
+	if (!backup_property_query(backup_property_name(BACKUP_PROPERTY_CONFIG,
+				       database, "", name),
+		value, why))
+		return -1;
+	if (backup_config_parse(value, ret_config))
+		return 1;
+	if (value[0] == '\0')
+		why_set(why,
+		    "backups of %s are not set up: run gaussha backup setup DIRECTORY --keep 7",
+		    database);
+	else
+		why_set(why,
+		    "the cluster property %s is invalid: repeat gaussha backup setup",
+		    name);
+	return 0;
+}
+
+/* Returns ret_value: the value in a line "name = value", without quotes. */
+static const char *
+find_value(const char *text, const char *name, char ret_value[VALUE_MAX])
+{
+	size_t n = strlen(name);
+	struct text_line line;
+
+	ret_value[0] = '\0';
+	while (text_next_line(&text, &line)) {
+		const char *at;
+
+		if (!line.has_newline || strncmp(line.at, name, n) != 0 ||
+		    strncmp(line.at + n, " = ", 3) != 0)
+			continue;
+		at = line.at + n + 3;
+		at += *at == '\'';
+		snprintf(ret_value, VALUE_MAX, "%.*s",
+		    (int)strcspn(at, "'\r\n"), at);
+	}
+	return ret_value;
+}
+
+/* Parses "2026-01-31 12:00:00+08".  Returns 0 for other formats. */
+static int64_t
+parse_time(const char *text)
+{
+	unsigned hours, minutes = 0;
+	struct tm tm = { 0 };
+	const char *zone = strptime(text, "%Y-%m-%d %H:%M:%S", &tm);
+	int64_t offset;
+
+	if (zone == NULL || (*zone != '+' && *zone != '-') ||
+	    sscanf(zone + 1, "%2u:%2u", &hours, &minutes) < 1)
+		return 0;
+	offset = (int64_t)hours * 3600 + (int64_t)minutes * 60;
+	return timegm(&tm) - (*zone == '+' ? offset : -offset);
+}
+
+static int64_t
+find_bytes(const char *text, const char *name)
+{
+	char value[VALUE_MAX];
+	int64_t n = strtoll(find_value(text, name, value), NULL, 10);
+
+	return n > 0 && n < INT64_MAX / 2 ? n : 0;
+}
+
+static enum backup_status
+status_of(const char *word)
+{
+	if (strcmp(word, "OK") == 0)
+		return BACKUP_GOOD;
+	if (strcmp(word, "RUNNING") == 0)
+		return BACKUP_UNFINISHED;
+	if (text_has_word("ERROR DELETING DELETED", word))
+		return BACKUP_FAILED;
+	return word[0] == '\0' ? BACKUP_UNREADABLE : BACKUP_DOUBTFUL;
+}
+
+/* An id is the start in seconds, to the base of 36. */
+static bool
+is_id(const char *name)
+{
+	size_t n = strspn(name, "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+
+	return name[n] == '\0' && n >= 6 && n <= 7;
+}
+
+void
+backup_control_parse(
+    const char *id, const char *text, struct backup *ret_backup)
+{
+	struct backup *backup = ret_backup;
+	char value[VALUE_MAX];
+
+	*backup = (struct backup){
+		.start_s = is_id(id) ? strtoll(id, NULL, 36) : 0,
+		.bytes = find_bytes(text, "data-bytes") +
+			 find_bytes(text, "wal-bytes"),
+		.restored_bytes = find_bytes(text, "pgdata-bytes") +
+				  find_bytes(text, "wal-bytes"),
+	};
+	TEXT_COPY(backup->id, id);
+	TEXT_COPY(backup->parent, find_value(text, "parent-backup-id", value));
+	TEXT_COPY(backup->status_text, find_value(text, "status", value));
+	backup->status = status_of(backup->status_text);
+	backup->end_s = parse_time(find_value(text, "end-time", value));
+	backup->recovery_s =
+	    parse_time(find_value(text, "recovery-time", value));
+	backup->pinned_s = parse_time(find_value(text, "expire-time", value));
+	backup->start_lsn = lsn_of(find_value(text, "start-lsn", value));
+	backup->stop_lsn = lsn_of(find_value(text, "stop-lsn", value));
+	if (backup->status == BACKUP_GOOD &&
+	    (backup->start_lsn.bytes == 0 || backup->stop_lsn.bytes == 0))
+		backup->status = BACKUP_UNREADABLE;
+	(void)find_value(text, "note", value);
+	backup->is_mid_upgrade = strcmp(value, BACKUP_NOTE_UPGRADE) == 0;
+	if (strncmp(value, BACKUP_NOTE_RELEASE, strlen(BACKUP_NOTE_RELEASE)) ==
+	    0)
+		backup->release = (unsigned)strtoul(
+		    value + strlen(BACKUP_NOTE_RELEASE), NULL, 10);
+}
+
+/* gs_probackup writes the file list after backup.control, and deletes it
+ * before.  So a directory without both has no data. */
+static void
+read_backup(const char *directory, const char *id, struct backup *ret_backup)
+{
+	static char text[CONTROL_MAX];
+	char path[BACKUP_PATH_MAX + BACKUP_ID_MAX];
+	ssize_t n;
+
+	snprintf(path, sizeof(path), "%s/%.8s", directory, id);
+	n = small_file_read(path, "backup.control", text, sizeof(text));
+	backup_control_parse(id, n < 0 ? "" : text, ret_backup);
+	if (n == -ENOENT && small_file_read_head(path, "backup_content.control",
+				text, 2) == -ENOENT)
+		ret_backup->status = BACKUP_UNFINISHED;
+}
+
+static int
+compare_backups(const void *a, const void *b)
+{
+	const struct backup *one = a, *other = b;
+
+	return (one->start_s > other->start_s) -
+	       (one->start_s < other->start_s);
+}
+
+/* Returns 0 or an errno. */
+static int
+list_backups(const char *path, struct backup_catalog *catalog)
+{
+	DIR *directory = opendir(path);
+	const struct dirent *entry;
+	int error;
+
+	if (directory == NULL)
+		return errno;
+	for (errno = 0; (entry = readdir(directory)) != NULL; errno = 0) {
+		struct backup *more;
+
+		if (!is_id(entry->d_name))
+			continue;
+		more = reallocarray(
+		    catalog->backups, catalog->n + 1, sizeof(*more));
+		if (more == NULL)
+			break;
+		catalog->backups = more;
+		read_backup(path, entry->d_name, &more[catalog->n++]);
+	}
+	error = errno;
+	closedir(directory);
+	if (catalog->n > 0)
+		qsort(catalog->backups, catalog->n, sizeof(struct backup),
+		    compare_backups);
+	return error;
+}
+
+static int
+read_catalog(const char *path, struct backup_catalog *catalog)
+{
+	static char text[CONTROL_MAX];
+	char value[VALUE_MAX];
+	ssize_t n =
+	    small_file_read(path, "pg_probackup.conf", text, sizeof(text));
+
+	if (n < 0)
+		return (int)-n;
+	catalog->system_identifier =
+	    strtoull(find_value(text, "system-identifier", value), NULL, 10);
+	return list_backups(path, catalog);
+}
+
+bool
+backup_catalog_read(const struct instance *owner,
+    const struct backup_place *place, struct backup_catalog *ret_catalog,
+    struct why *why)
+{
+	struct owner_euid saved;
+	int error;
+
+	*ret_catalog = (struct backup_catalog){ 0 };
+	if (!owner_euid_switch(owner, &saved))
+		return why_fail(why, "cannot act as the database's owner: %s",
+		    strerror(errno));
+	error = read_catalog(place->backups, ret_catalog);
+	owner_euid_restore(&saved);
+	if (error == 0)
+		return true;
+	backup_catalog_done(ret_catalog);
+	if (error == ENOENT)
+		return why_fail(why,
+		    "%s has no backup catalog: is the storage mounted?",
+		    place->catalog);
+	return why_fail(
+	    why, "%s cannot be read: %s", place->backups, strerror(error));
+}
+
+void
+backup_catalog_done(struct backup_catalog *catalog)
+{
+	free(catalog->backups);
+	*catalog = (struct backup_catalog){ 0 };
+}
+
+int
+backup_catalog_lock(const struct instance *owner,
+    const struct backup_place *place, enum backup_lock lock)
+{
+	struct flock range = {
+		.l_type = lock == BACKUP_LOCK_READ ? F_RDLCK : F_WRLCK,
+		.l_start = lock != BACKUP_LOCK_MAKE,
+		.l_len = 1,
+	};
+	char path[BACKUP_PATH_MAX + sizeof(LOCK)];
+	struct owner_euid saved;
+	int fd, error = 0;
+
+	snprintf(path, sizeof(path), "%s/" LOCK, place->backups);
+	if (!owner_euid_switch(owner, &saved))
+		return -errno;
+	fd = open(path, O_RDWR | O_CREAT | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC,
+	    S_IRUSR | S_IWUSR);
+	if (fd < 0 || fcntl(fd, F_OFD_SETLK, &range) != 0)
+		error = fd >= 0 && errno == EACCES ? EAGAIN : errno;
+	owner_euid_restore(&saved);
+	if (error != 0 && fd >= 0)
+		close(fd);
+	return error != 0 ? -error : fd;
+}
+
+bool
+backup_suits_release(const struct backup *backup, unsigned release)
+{
+	return !backup->is_mid_upgrade &&
+	       (backup->release == 0 || release == 0 ||
+		   backup->release == release);
+}
+
+/* Returns the time of the last restore up to this time, or 0. */
+static int64_t
+restore_before(const struct archived_wal *archive, int64_t time_s)
+{
+	int64_t last = 0;
+
+	for (size_t i = 0; i < archive->n; i++) {
+		const struct archived_file *file = &archive->files[i];
+
+		if (file->begin.bytes == 0 && file->time <= time_s &&
+		    file->time > last)
+			last = file->time;
+	}
+	return last;
+}
+
+/* A backup contains its WAL up to stop_lsn.  Files that are older than the
+ * restore before it belong to an abandoned history. */
+struct backup_reach
+backup_reach_of(const struct backup *backup, const struct archived_wal *archive)
+{
+	int64_t since_s = restore_before(archive, backup->start_s);
+	int64_t restore_s =
+	    wal_archived_restore_after(archive, backup->start_s);
+	struct lsn wanted = wal_archive_file_begin(backup->stop_lsn);
+	struct backup_reach reach = { .until_s = backup->recovery_s };
+
+	for (size_t i = 0; i < archive->n; i++) {
+		const struct archived_file *file = &archive->files[i];
+
+		if (file->begin.bytes == 0 ||
+		    lsn_cmp(file->begin, wanted) < 0 || file->time < since_s)
+			continue;
+		if (lsn_cmp(file->begin, wanted) > 0) {
+			reach.limit = BACKUP_LIMIT_GAP;
+			break;
+		}
+		if (file->time > reach.until_s)
+			reach.until_s = file->time;
+		wanted.bytes += WAL_ARCHIVE_FILE_BYTES;
+	}
+	if (restore_s != 0 &&
+	    (reach.until_s >= restore_s || reach.limit != BACKUP_LIMIT_GAP))
+		reach.limit = BACKUP_LIMIT_RESTORE;
+	if (restore_s != 0 && reach.until_s > restore_s)
+		reach.until_s = restore_s;
+	return reach;
+}

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/api/backup_state.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define DIGITS  "0123456789"
+#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+/* The last word of a result; its value may have spaces. */
+#define FAILURE " failure="
+
+static const char *const events[] = {
+	[BACKUP_EVENT_NONE] = "nothing",
+	[BACKUP_EVENT_RESTORE] = "restore",
+	[BACKUP_EVENT_UPGRADE] = "upgrade",
+};
+
+const char *
+backup_property_name(enum backup_property property, const char *database,
+    const char *node, char ret_name[BACKUP_TEXT_MAX])
+{
+	if (property == BACKUP_PROPERTY_STORAGE)
+		snprintf(ret_name, BACKUP_TEXT_MAX,
+		    "gaussha-backup-storage-%.64s-%.128s", database, node);
+	else
+		snprintf(ret_name, BACKUP_TEXT_MAX, "gaussha-backup-%s-%.64s",
+		    property == BACKUP_PROPERTY_CONFIG ? "config" : "result",
+		    database);
+	return ret_name;
+}
+
+/* Leaves "" if the word is missing or its value does not fit. */
+static void
+read_word(const char *text, const char *name, char *ret_value, size_t size)
+{
+	const char *end = strstr(text, FAILURE);
+	size_t skip = strlen(name) + 1;
+
+	ret_value[0] = '\0';
+	while (*text != '\0' && (end == NULL || text < end)) {
+		size_t n = strcspn(text, " ");
+
+		if (strncmp(text, name, skip - 1) == 0 &&
+		    text[skip - 1] == '=' && n >= skip && n - skip < size)
+			snprintf(ret_value, size, "%.*s", (int)(n - skip),
+			    text + skip);
+		text += n + (text[n] == ' ');
+	}
+}
+
+static int64_t
+read_number(const char *text, const char *name)
+{
+	char value[12];
+
+	read_word(text, name, value, sizeof(value));
+	return value[strspn(value, DIGITS)] == '\0' ? strtoll(value, NULL, 10)
+						    : 0;
+}
+
+bool
+backup_directory_is_valid(const char *path, struct why *why)
+{
+	if (path[0] != '/')
+		return why_fail(why,
+		    "the directory must be an absolute path, such as /mnt/db");
+	if (strlen(path) >= BACKUP_DIRECTORY_MAX)
+		return why_fail(why,
+		    "the directory's path is longer than %d characters",
+		    BACKUP_DIRECTORY_MAX - 1);
+	if (path[strspn(path, LETTERS DIGITS "/_.,+@:-")] != '\0')
+		return why_fail(why,
+		    "the directory's path may have only ASCII letters, digits and /_.,+@:- because it becomes part of archive_command");
+	return true;
+}
+
+bool
+backup_minute_parse(const char *text, unsigned *ret_minute)
+{
+	size_t n = strspn(text, DIGITS);
+	unsigned long hour, minute;
+
+	if (n < 1 || n > 2 || text[n] != ':' ||
+	    strspn(text + n + 1, DIGITS) != 2 || text[n + 3] != '\0')
+		return false;
+	hour = strtoul(text, NULL, 10);
+	minute = strtoul(text + n + 1, NULL, 10);
+	*ret_minute = (unsigned)(hour * 60 + minute);
+	return hour < 24 && minute < 60;
+}
+
+bool
+backup_config_parse(const char *text, struct backup_config *ret_config)
+{
+	struct backup_config *config = ret_config;
+	int64_t keep = read_number(text, "keep");
+	char at[8];
+
+	*config = (struct backup_config){
+		.keep = keep <= BACKUP_KEEP_MAX ? (unsigned)keep : 0,
+		.since_s = read_number(text, "since"),
+	};
+	config->is_off = config->since_s == 0;
+	read_word(
+	    text, "directory", config->directory, sizeof(config->directory));
+	read_word(text, "instance", config->instance, sizeof(config->instance));
+	read_word(text, "at", at, sizeof(at));
+	return backup_directory_is_valid(config->directory, NULL) &&
+	       config->instance[0] != '\0' && config->instance[0] != '.' &&
+	       strchr(config->instance, '/') == NULL && config->keep > 0 &&
+	       backup_minute_parse(at, &config->minute);
+}
+
+void
+backup_config_format(
+    const struct backup_config *config, char ret_text[BACKUP_TEXT_MAX])
+{
+	ret_text[0] = '\0';
+	(void)text_append(ret_text, BACKUP_TEXT_MAX,
+	    "directory=%s instance=%s keep=%u at=%02u:%02u", config->directory,
+	    config->instance, config->keep, config->minute / 60,
+	    config->minute % 60);
+	if (!config->is_off)
+		(void)text_append(ret_text, BACKUP_TEXT_MAX, " since=%" PRId64,
+		    config->since_s);
+}
+
+void
+backup_result_parse(const char *text, struct backup_result *ret_result)
+{
+	const char *failure = strstr(text, FAILURE);
+	char event[16];
+
+	*ret_result = (struct backup_result){
+		.good_s = read_number(text, "good"),
+		.took_s = read_number(text, "took"),
+		.begun_s = read_number(text, "begun"),
+		.ended_s = read_number(text, "ended"),
+	};
+	read_word(text, "node", ret_result->node, sizeof(ret_result->node));
+	read_word(text, "then", event, sizeof(event));
+	for (size_t i = 0; i < sizeof(events) / sizeof(events[0]); i++)
+		if (strcmp(event, events[i]) == 0)
+			ret_result->event = (enum backup_event)i;
+	if (failure != NULL)
+		backup_text_append(
+		    ret_result->failure, failure + strlen(FAILURE));
+}
+
+void
+backup_result_format(
+    const struct backup_result *result, char ret_text[BACKUP_TEXT_MAX])
+{
+	ret_text[0] = '\0';
+	(void)text_append(ret_text, BACKUP_TEXT_MAX,
+	    "good=%" PRId64 " took=%" PRId64 " then=%s begun=%" PRId64
+	    " ended=%" PRId64 " node=%s",
+	    result->good_s, result->took_s, events[result->event],
+	    result->begun_s, result->ended_s, result->node);
+	if (result->failure[0] == '\0')
+		return;
+	backup_text_append(ret_text, FAILURE);
+	backup_text_append(ret_text, result->failure);
+}
+
+void
+backup_text_append(char text[BACKUP_TEXT_MAX], const char *sentence)
+{
+	size_t n = strlen(text);
+
+	for (; *sentence != '\0' && n < BACKUP_TEXT_MAX - 1; sentence++)
+		text[n++] =
+		    (char)(*sentence >= ' ' && *sentence <= '~' ? *sentence
+								: '?');
+	text[n] = '\0';
+}

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * backup_state.h - what Pacemaker's configuration says about a database's
+ * backups.  Pure.  Since 0.7.0.
+ *
+ * gaussha backup writes three kinds of cluster properties, and the keeper
+ * judges them.  So all nodes know the state without reading the shared storage,
+ * which may hang.  A value consists of words NAME=VALUE; unknown ones are
+ * skipped, because later releases may add some.
+ */
+#ifndef KEEPER_API_BACKUP_STATE_H
+#define KEEPER_API_BACKUP_STATE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct why;
+
+/* The size of a property's name or value. */
+#define BACKUP_TEXT_MAX      256
+#define BACKUP_DIRECTORY_MAX 128
+#define BACKUP_NAME_MAX      64
+#define BACKUP_KEEP_MAX      999
+
+enum backup_property {
+	BACKUP_PROPERTY_CONFIG, /* struct backup_config */
+	BACKUP_PROPERTY_RESULT, /* struct backup_result */
+	/* Why a node cannot use the directory; missing while it can. */
+	BACKUP_PROPERTY_STORAGE,
+};
+
+/* Returns ret_name.  node is used only for BACKUP_PROPERTY_STORAGE. */
+const char *backup_property_name(enum backup_property property,
+    const char *database, const char *node, char ret_name[BACKUP_TEXT_MAX]);
+
+/* "directory=/mnt instance=db keep=7 at=02:00 since=1767225600"; without
+ * "since" the schedule is off. */
+struct backup_config {
+	/* It contains gs_probackup's catalog "backup", and "archive". */
+	char directory[BACKUP_DIRECTORY_MAX];
+	char instance[BACKUP_NAME_MAX]; /* gs_probackup's --instance */
+	unsigned keep;                  /* how many good full backups */
+	unsigned minute;                /* of the day, in local time */
+	int64_t since_s;                /* when the schedule was turned on */
+	bool is_off;                    /* the schedule is turned off */
+};
+
+/* The path becomes part of a shell command in postgresql.conf, so it must be
+ * absolute and consist of letters, digits and "/_.,+@:-". */
+bool backup_directory_is_valid(const char *path, struct why *why);
+
+/* Parses "2:00" or "02:00" into the minute of the day. */
+bool backup_minute_parse(const char *text, unsigned *ret_minute);
+
+/* Returns false unless the text is a complete and valid configuration. */
+bool backup_config_parse(const char *text, struct backup_config *ret_config);
+void backup_config_format(
+    const struct backup_config *config, char ret_text[BACKUP_TEXT_MAX]);
+
+/* What has happened to the database since its newest good backup. */
+enum backup_event {
+	BACKUP_EVENT_NONE,
+	BACKUP_EVENT_RESTORE,
+	BACKUP_EVENT_UPGRADE,
+};
+
+/* Times are in seconds since 1970, and 0 for never. */
+struct backup_result {
+	int64_t good_s; /* the start of the newest good backup */
+	int64_t took_s; /* its duration */
+	enum backup_event event;
+	/* The last attempt.  It has no end while it runs. */
+	int64_t begun_s, ended_s;
+	char node[BACKUP_NAME_MAX];
+	char failure[BACKUP_TEXT_MAX]; /* "" if it has succeeded */
+};
+
+/* Members that the text lacks are zero. */
+void backup_result_parse(const char *text, struct backup_result *ret_result);
+
+/* The failure is shortened to fit. */
+void backup_result_format(
+    const struct backup_result *result, char ret_text[BACKUP_TEXT_MAX]);
+
+/* Copies a sentence for a property's value, with "?" for each byte that is not
+ * printable ASCII. */
+void backup_text_append(char text[BACKUP_TEXT_MAX], const char *sentence);
+
+#endif
