@@ -8,18 +8,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/admin/command_tolerate.h"
-#include "cli/admin/pooler.h"
-#include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/cluster_lock.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/progress.h"
+#include "cli/remote_server.h"
 #include "cli/settings/settings_part.h"
 #include "cli/subcommand.h"
-#include "cli/upgrade/upgrade_node.h"
 #include "lib/clean_environment.h"
 #include "lib/why.h"
 
@@ -358,16 +355,10 @@ run_command(int argc, char **argv)
 		printf("gaussha %s\n", GAUSSHA_VERSION);
 		return 0;
 	}
-	if (argc == 2 && strcmp(argv[1], "upgrade-node") == 0)
-		return upgrade_node_serve();
+	if (remote_server_has(argv[1]))
+		return remote_server_run(argv[1]);
 	if (strcmp(argv[1], "settings-part") == 0)
 		return settings_part_main();
-	if (strcmp(argv[1], "tolerate-part") == 0)
-		return tolerate_part_main();
-	if (strcmp(argv[1], "unlogged-part") == 0)
-		return unlogged_part_main();
-	if (strcmp(argv[1], "pooler-guard") == 0)
-		return pooler_guard_main();
 	if (strcmp(argv[1], "lock-part") == 0)
 		return cluster_lock_part_main();
 	subcommand = find(argv[1]);

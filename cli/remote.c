@@ -116,7 +116,7 @@ send_call(struct remote_node *node)
 	if (getrandom(&request.action, sizeof(request.action), 0) < 0)
 		request.action += (uint32_t)getpid();
 	snprintf(request.remote_call, sizeof(request.remote_call), "%u %u",
-	    node->id, (unsigned)node->command);
+	    node->id, node->command);
 	if (!part_transfer_open(
 		&node->transfer, request.action, node->id, &node->why) ||
 	    client_ask(&request, moment_after(moment_now(), ANSWER_MS), &answer,
@@ -144,8 +144,7 @@ send_input(struct remote_node *node)
 }
 
 void
-remote_start(
-    struct remote_node *node, enum remote_command command, const char *input)
+remote_start(struct remote_node *node, uint32_t command, const char *input)
 {
 	free(node->output);
 	node->output = NULL;
@@ -212,4 +211,86 @@ remote_finish(struct remote_node *node)
 	}
 	part_transfer_close(&node->transfer);
 	return node->state == REMOTE_DONE;
+}
+
+void
+remote_send(struct remote_node *node, const struct envelope_command *command,
+    const void *arguments)
+{
+	static char text[REMOTE_INPUT_MAX];
+	bool fits =
+	    envelope_format_request(command, arguments, text, sizeof(text));
+
+	free(node->request);
+	free(node->legacy_request);
+	node->request = strdup(text);
+	if (fits && command->legacy != NULL)
+		command->legacy->format_request(arguments, text, sizeof(text));
+	node->legacy_request = strdup(text);
+	node->sent = command;
+	node->data = NULL;
+	node->state = REMOTE_NOT_SENT;
+	if (!fits)
+		why_set(&node->why, "the request is too long, or is not UTF-8");
+	else if (node->request == NULL || node->legacy_request == NULL)
+		why_set(&node->why, "out of memory");
+	else
+		remote_start(node, REMOTE_COMMAND_ENVELOPE + command->timeout_s,
+		    node->request);
+}
+
+static bool
+read_reply(struct remote_node *node, const char *output)
+{
+	struct envelope *reply = &node->reply;
+
+	if (!envelope_parse_reply(
+		output, node->sent->data, reply, &node->why)) {
+		node->state = REMOTE_FAILED;
+		return false;
+	}
+	why_set(&node->why, "%s", reply->reason);
+	if (reply->result == ENVELOPE_UNKNOWN)
+		node->state = REMOTE_TOO_OLD;
+	else
+		node->data = reply->body;
+	return reply->result == ENVELOPE_DONE;
+}
+
+static bool
+ask_as_legacy(struct remote_node *node)
+{
+	const struct envelope_legacy *legacy = node->sent->legacy;
+	static char text[ENVELOPE_REPLY_MAX];
+	struct json reply = envelope_begin_reply(text, sizeof(text));
+	struct why why = { "" };
+	bool ok;
+
+	remote_start(node, legacy->number, node->legacy_request);
+	if (!remote_finish(node))
+		return false;
+	ok = legacy->parse_reply(node->output, node->exit_status, &reply, &why);
+	envelope_end_reply(
+	    &reply, ok ? ENVELOPE_DONE : ENVELOPE_FAILED, why.text);
+	return read_reply(node, text);
+}
+
+bool
+remote_receive(struct remote_node *node)
+{
+	if (remote_finish(node))
+		return read_reply(node, node->output);
+	if (node->state != REMOTE_FAILED ||
+	    strstr(node->why.text, REMOTE_COMMAND_UNKNOWN) == NULL)
+		return false;
+	node->state = REMOTE_TOO_OLD;
+	return node->sent->legacy != NULL && ask_as_legacy(node);
+}
+
+bool
+remote_ask(struct remote_node *node, const struct envelope_command *command,
+    const void *arguments)
+{
+	remote_send(node, command, arguments);
+	return remote_receive(node);
 }

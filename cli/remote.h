@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * remote.h - runs a command of keeper/api/remote_command.h on nodes of the
+ * remote.h - runs a command of cli/envelope.h on nodes of the
  * cluster, through their keepers and Corosync.  Only root may.
  *
  * The command runs as root, with the keeper's environment and in its control
  * group.  It continues if the caller exits, and gets SIGTERM if that keeper
  * stops.  Calls do not exclude each other.  To run a command on several nodes
- * in parallel, start it on all of them before finishing the first.
+ * in parallel, send it to all of them before receiving the first reply.
  */
 #ifndef CLI_REMOTE_H
 #define CLI_REMOTE_H
 
 #include "cli/corosync_settings.h"
+#include "cli/envelope.h"
 #include "keeper/api/part_transfer.h"
 #include "keeper/api/remote_command.h"
 
@@ -28,9 +29,14 @@ struct remote_node {
 	struct why why;  /* of a failure; "it" stands for the node */
 	int exit_status; /* if REMOTE_DONE */
 	char *output;    /* if REMOTE_DONE: stdout and stderr */
+	const void
+	    *data; /* of the reply to an envelope; NULL if there is none */
 
-	enum remote_command command;
+	uint32_t command;
 	const char *input;
+	const struct envelope_command *sent;
+	char *request, *legacy_request;
+	struct envelope reply;
 	struct moment deadline;
 	struct part_transfer transfer;
 };
@@ -53,15 +59,31 @@ void remote_list_offline(
 /* Returns the node of this name, which may be this one, or NULL. */
 struct remote_node *remote_find(struct remote_nodes *nodes, const char *name);
 
+/* Starts the command.  On this node it runs only in remote_receive(). */
+void remote_send(struct remote_node *node,
+    const struct envelope_command *command, const void *arguments);
+
+/* Waits for the reply, and returns true if the command has succeeded.  The
+ * state is REMOTE_DONE if the node has replied, also with a failure, and
+ * REMOTE_TOO_OLD if it does not have the command.  After REMOTE_FAILED it is
+ * unknown whether the command has run.  The data is valid until the node's next
+ * command. */
+bool remote_receive(struct remote_node *node);
+
+/* Both of the above. */
+bool remote_ask(struct remote_node *node,
+    const struct envelope_command *command, const void *arguments);
+
+/* The layer below, for a command that has a number of its own. */
+
 /* Starts the command with this text as its standard input.  A node that is off
  * or too old fails at once.  On this node the command runs only in
  * remote_finish(), and input must stay valid until then. */
 void remote_start(
-    struct remote_node *node, enum remote_command command, const char *input);
+    struct remote_node *node, uint32_t command, const char *input);
 
 /* Waits for the result.  Returns true if the command has exited, with any
- * status.  After REMOTE_FAILED it is unknown whether the command has run.  The
- * output is valid until the node's next command. */
+ * status. */
 bool remote_finish(struct remote_node *node);
 
 #endif

@@ -15,10 +15,8 @@
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/check_timeouts.h"
-#include "cli/check/check_watchdog.h"
 #include "cli/corosync_settings.h"
 #include "cli/files.h"
-#include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/output.h"
@@ -27,62 +25,6 @@
 #include "cli/setup/plan_apply.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
-
-/* A node that has no watchdog now loses nothing.  A keeper changes to another
- * device if it must, unless the present one cannot be stopped. */
-static bool
-keeps_watchdog(const struct watchdog_survey *survey,
-    const struct host_watchdog *present, unsigned reset_s, struct why *why)
-{
-	unsigned order[WATCHDOG_DEVICES_MAX];
-
-	if (decide_watchdog_trust_order(
-		survey, present->goal_s, present->limit_s, order, why) == 0)
-		return true;
-	for (unsigned i = 0; i < survey->n; i++)
-		if (survey->devices[i].is_keepers &&
-		    survey->devices[i].is_nowayout &&
-		    decide_watchdog_trust(&survey->devices[i],
-			survey->is_virtual, reset_s, why) != TRUST_GIVEN)
-			return false;
-	return decide_watchdog_trust_order(
-		   survey, reset_s, reset_s, order, why) > 0;
-}
-
-bool
-decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
-    unsigned reset_s, struct why *why)
-{
-	unsigned sbd_s = facts->corosync.sbd_watchdog_s;
-	struct why cause;
-
-	if (!facts->cluster.is_there)
-		return why_fail(
-		    why, "Pacemaker does not answer: run pcs cluster start");
-	if (facts->corosync.refusal.text[0] != '\0')
-		return why_fail(why, "corosync.conf has an error: %s",
-		    facts->corosync.refusal.text);
-	if (sbd_s != 0 && sbd_s <= seconds)
-		return why_fail(why,
-		    "SBD resets a node that stalls for %u s: raise SBD_WATCHDOG_TIMEOUT first",
-		    sbd_s);
-	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
-		const struct cib_database *of =
-		    &facts->cluster.cib.databases[i];
-		const struct watchdog_survey *survey =
-		    strcmp(of->watchdog_device, WATCHDOG_DEFAULT) == 0
-			? &facts->watchdog.survey
-			: &facts->databases[i].watchdog.named;
-
-		if (of->is_soft ||
-		    keeps_watchdog(survey, &facts->watchdog, reset_s, &cause))
-			continue;
-		return why_fail(why,
-		    "%.300s: choose a higher tolerance, or another watchdog",
-		    cause.text);
-	}
-	return true;
-}
 
 const char *
 decide_tolerate_find_pending(
@@ -101,13 +43,15 @@ decide_tolerate_find_pending(
 }
 
 static bool
-accepts_reply(const struct remote_node *node, bool needs_all, struct why *why)
+accepts_reply(
+    const struct tolerate_node *reply, bool needs_all, struct why *why)
 {
+	const struct remote_node *node = reply->remote;
+
 	switch (node->state) {
 	case REMOTE_DONE:
-		why_set(why, "on %s, %.*s", node->name,
-		    (int)strcspn(node->output, "\n"), node->output);
-		return node->exit_status == 0;
+		why_set(why, "on %s, %s", node->name, node->why.text);
+		return reply->has_succeeded;
 	case REMOTE_OFFLINE:
 		why_set(why,
 		    "%s is offline, and would return with other timers: start it, or run gaussha remove %s",
@@ -136,7 +80,7 @@ decide_tolerate_replies(
     const struct tolerate_nodes *nodes, bool needs_all, struct why *why)
 {
 	for (unsigned i = 0; i < nodes->n; i++)
-		if (!accepts_reply(nodes->list[i].remote, needs_all, why))
+		if (!accepts_reply(&nodes->list[i], needs_all, why))
 			return false;
 	return true;
 }
@@ -179,125 +123,6 @@ decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes)
 	return (nnodes % 2 == 0 ? 2 * tolerance_s : tolerance_s) + 3;
 }
 
-#define LOCK_MS      15000
-#define LOCK_POLL_MS 100
-
-static struct check_facts facts;
-static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
-
-/* The reload must not put half of such a change into effect. */
-static bool
-has_present_votes(struct why *why)
-{
-	static struct settings file;
-
-	why_set(why,
-	    "corosync.conf has other nodes or votes than are in effect: finish gaussha add, remove or quorum first");
-	return settings_of_file(before, &file) &&
-	       settings_nodes(&file) == facts.corosync.nnodes &&
-	       settings_number(&file, "quorum.device.votes", -1) ==
-		   facts.corosync.device_votes;
-}
-
-static bool
-edit_text(unsigned seconds, struct why *why)
-{
-	struct tolerance_timers timers = tolerance_timers(seconds);
-
-	return corosync_file_read(before, why) &&
-	       corosync_conf_set_timers(before, &timers, after, why) &&
-	       has_present_votes(why);
-}
-
-static bool
-try_tolerance(unsigned seconds, struct why *why)
-{
-	struct host_watchdog limits;
-
-	why_set(why,
-	    "a gaussha add, remove, replace, tolerate or upgrade is running: wait until it ends");
-	if (file_are_nodes_locked())
-		return false;
-	check_observe_cluster(&facts.cluster);
-	check_observe_watchdogs(&facts);
-	watchdog_assume_tolerance(&limits, seconds);
-	return decide_tolerate_node(&facts, seconds, limits.limit_s, why) &&
-	       edit_text(seconds, why);
-}
-
-/* The part of an interrupted command may still have the lock. */
-static bool
-write_tolerance(unsigned seconds, struct why *why)
-{
-	struct moment until = moment_after(moment_now(), LOCK_MS);
-
-	while (!corosync_file_lock(why)) {
-		if (moment_left_ms(until, moment_now()) == 0)
-			return false;
-		(void)poll(NULL, 0, LOCK_POLL_MS);
-	}
-	return edit_text(seconds, why) &&
-	       (strcmp(before, after) == 0 ||
-		   corosync_file_replace(after, why));
-}
-
-static bool
-print_state(struct why *why)
-{
-	struct keeper_status status;
-
-	if (!inquiry_status("", &status, why))
-		return false;
-	printf("tolerance %u %u %u\n", facts.corosync.file_complete_s,
-	    facts.corosync.complete_s, (unsigned)status.tolerance_s);
-	keeper_status_free(&status);
-	return true;
-}
-
-static bool
-run_part(struct why *why)
-{
-	char verb[8], number[8];
-	unsigned seconds;
-
-	why_set(why, "the request is not understood");
-	if (scanf("%7s %7s", verb, number) != 2 ||
-	    !items_have("show try write", verb) ||
-	    !settings_parse_tolerance(number, &seconds))
-		return false;
-	check_observe_corosync(&facts.corosync);
-	why_set(why, "Corosync does not answer");
-	if (!facts.corosync.runs)
-		return false;
-	if (strcmp(verb, "try") == 0 && facts.corosync.complete_s != seconds &&
-	    !try_tolerance(seconds, why))
-		return false;
-	if (strcmp(verb, "write") == 0 && !write_tolerance(seconds, why))
-		return false;
-	return print_state(why);
-}
-
-int
-tolerate_part_main(void)
-{
-	struct why why;
-
-	if (run_part(&why))
-		return 0;
-	puts(why.text);
-	return 1;
-}
-
-bool
-tolerate_part_parse(const char *output, struct tolerate_state *ret_state)
-{
-	const char *line = strstr(output, "tolerance ");
-
-	return line != NULL &&
-	       sscanf(line, "tolerance %3u %3u %3u", &ret_state->file_s,
-		   &ret_state->corosync_s, &ret_state->keeper_s) == 3;
-}
-
 #define ADAPT_MS 60000
 #define POLL_MS  500
 
@@ -313,18 +138,19 @@ static void
 run_parts(struct change *change, const char *verb)
 {
 	struct tolerate_nodes *nodes = &change->nodes;
-	static char request[32];
+	const struct tolerate_request request = { verb, change->new_s };
 
-	snprintf(request, sizeof(request), "%s %u\n", verb, change->new_s);
 	for (unsigned i = 0; i < nodes->n; i++)
-		remote_start(
-		    nodes->list[i].remote, REMOTE_COMMAND_TOLERATE, request);
+		remote_send(
+		    nodes->list[i].remote, &tolerate_node_command, &request);
 	for (unsigned i = 0; i < nodes->n; i++) {
 		struct tolerate_node *node = &nodes->list[i];
 
-		if (!remote_finish(node->remote) ||
-		    !tolerate_part_parse(node->remote->output, &node->state))
-			node->state = (struct tolerate_state){ 0 };
+		node->has_succeeded = remote_receive(node->remote);
+		node->state =
+		    node->has_succeeded
+			? *(const struct tolerate_state *)node->remote->data
+			: (struct tolerate_state){ 0 };
 	}
 }
 

@@ -7,49 +7,19 @@
 
 #include <stdbool.h>
 
+#include "cli/admin/tolerate_node.h"
 #include "cli/check/check_facts.h"
 #include "cli/remote.h"
 #include "cli/setup/import_plan.h"
-
-/*
- * "gaussha tolerate-part" does one node's share of the work. It is not for
- * users.
- *
- * Its input is "VERB SECONDS":
- *
- *   show   changes nothing
- *   try    also tests whether this node could have that tolerance
- *   write  puts its timers into this node's corosync.conf
- *
- * It prints the numbers of struct tolerate_state from before any change, or a
- * reason and exits with 1.
- */
-
-/* The tolerance in each place; 0 unless all timers there belong to one. */
-struct tolerate_state {
-	unsigned file_s, corosync_s, keeper_s;
-};
-
-/* Returns the exit status. */
-int tolerate_part_main(void);
-
-bool tolerate_part_parse(const char *output, struct tolerate_state *ret_state);
-
-/* May the tolerance change, and by which commands? */
 
 struct tolerate_nodes {
 	unsigned n;
 	struct tolerate_node {
 		struct remote_node *remote;
-		struct tolerate_state
-		    state; /* if remote->state is REMOTE_DONE */
+		bool has_succeeded;
+		struct tolerate_state state; /* if so */
 	} list[SETTINGS_NODES_MAX + 1];
 };
-
-/* Returns false and sets *why if this node cannot have the tolerance, for which
- * a watchdog must reset it within reset_s. */
-bool decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
-    unsigned reset_s, struct why *why);
 
 /* Returns a node that has replied and lacks the tolerance, or NULL. */
 const char *decide_tolerate_find_pending(

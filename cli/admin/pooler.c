@@ -386,23 +386,24 @@ detach_guard(struct pause *pause, struct why *why)
 
 /* The primary writes its checkpoint now, because during the pause all clients
  * would wait for it. */
-int
-pooler_guard_main(void)
+static bool
+serve_guard(const void *arguments, struct json *data, struct why *why)
 {
 	static struct pause pause;
-	static char text[POOLER_ORDER_MAX];
-	struct why why = { "the request is not understood" };
 
-	if (fread(text, 1, sizeof(text) - 1, stdin) > 0 &&
-	    pooler_order_parse(text, &pause.order)) {
-		client_await_checkpoint(
-		    pause.order.database, from_now(CHECKPOINT_MS));
-		if (detach_guard(&pause, &why))
-			return 0;
-	}
-	fputs(why.text, stdout);
-	return 1;
+	(void)data;
+	if (!pooler_order_of(arguments, &pause.order))
+		return why_fail(why, "the request is invalid");
+	client_await_checkpoint(pause.order.database, from_now(CHECKPOINT_MS));
+	return detach_guard(&pause, why);
 }
+
+const struct envelope_command pooler_guard_command = {
+	.name = "pooler-guard",
+	.timeout_s = (CHECKPOINT_MS + START_MS) / 1000 + 10,
+	.arguments = &pooler_request_table,
+	.serve = serve_guard,
+};
 
 /*
  * The command.
@@ -413,14 +414,12 @@ static struct pause own_pause;
 static bool
 await_guard(struct remote_node *node)
 {
-	bool has_run = remote_finish(node);
-
-	if (has_run && node->exit_status == 0)
+	if (remote_receive(node))
 		return true;
 	if (node->state != REMOTE_OFFLINE)
 		output_line_format(stdout,
 		    "warning: %s could not resume the pooler if this command failed: %s",
-		    node->name, has_run ? node->output : node->why.text);
+		    node->name, node->why.text);
 	return false;
 }
 
@@ -429,16 +428,22 @@ start_guards(const struct pooler_order *order, struct why *why)
 {
 	static struct remote_nodes nodes;
 	static struct settings corosync;
-	static char text[POOLER_ORDER_MAX];
+	struct pooler_name names[POOLERS_MAX];
+	const struct pooler_request request = { order->group, order->database,
+		names };
 	bool has_guard;
 
 	progress_begin("waiting for a checkpoint before the pooler's pause");
-	pooler_order_format(order, text);
+	for (unsigned i = 0; i < order->npoolers; i++)
+		names[i] = (struct pooler_name){
+			i + 1 < order->npoolers ? &names[i + 1] : NULL,
+			order->poolers[i]
+		};
 	(void)settings_read(&corosync);
 	remote_list(&corosync, &nodes);
 	for (unsigned i = 0; i < nodes.n; i++)
-		remote_start(&nodes.others[i], REMOTE_COMMAND_POOLER, text);
-	remote_start(&nodes.self, REMOTE_COMMAND_POOLER, text);
+		remote_send(&nodes.others[i], &pooler_guard_command, &request);
+	remote_send(&nodes.self, &pooler_guard_command, &request);
 	has_guard = await_guard(&nodes.self);
 	for (unsigned i = 0; i < nodes.n; i++)
 		has_guard |= await_guard(&nodes.others[i]);

@@ -28,8 +28,8 @@ bool pooler_pause(
 /* First waits for a primary.  Prints a failure itself. */
 bool pooler_resume(void);
 
-/* The internal command "gaussha pooler-guard". */
-int pooler_guard_main(void);
+/* Starts a guard on one node. */
+extern const struct envelope_command pooler_guard_command;
 
 struct pooler_guard_facts {
 	bool has_begun;    /* the command has announced the pause */

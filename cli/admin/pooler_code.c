@@ -7,64 +7,38 @@
 
 #define KIND_PAUSED 1
 
-void
-pooler_order_format(
-    const struct pooler_order *order, char ret_text[POOLER_ORDER_MAX])
-{
-	snprintf(ret_text, POOLER_ORDER_MAX, "group %s\ndatabase %s\n",
-	    order->group, order->database);
-	for (unsigned i = 0; i < order->npoolers; i++)
-		(void)text_append(ret_text, POOLER_ORDER_MAX, "pooler %s\n",
-		    order->poolers[i]);
-}
+static const struct json_row name_rows[] = {
+	JSON_ELEMENT_ROW(pooler_name, conninfo),
+};
+static const struct json_table pooler_name_table =
+    JSON_TABLE(pooler_name, name_rows);
 
-static bool
-skip_key(struct text_line *line, const char *key)
-{
-	size_t n = strlen(key);
-
-	if (strncmp(line->at, key, n) != 0)
-		return false;
-	line->at += n;
-	line->length -= n;
-	return true;
-}
-
-static bool
-copy_value(struct text_line line, char *ret_value, size_t size)
-{
-	if (!line.has_newline || line.length >= size)
-		return false;
-	memcpy(ret_value, line.at, line.length);
-	ret_value[line.length] = '\0';
-	return true;
-}
-
-static bool
-parse_order_line(struct text_line line, struct pooler_order *order)
-{
-	if (skip_key(&line, "group "))
-		return copy_value(line, order->group, WIRE_NAME_MAX);
-	if (skip_key(&line, "database "))
-		return copy_value(line, order->database, WIRE_NAME_MAX);
-	if (skip_key(&line, "pooler "))
-		return order->npoolers < POOLERS_MAX &&
-		       copy_value(line, order->poolers[order->npoolers++],
-			   CONNINFO_MAX);
-	return true;
-}
+static const struct json_row request_rows[] = {
+	JSON_VALUE_ROW(pooler_request, group),
+	JSON_VALUE_ROW(pooler_request, database),
+	JSON_LIST_ROW(pooler_request, poolers, pooler_name),
+};
+const struct json_table pooler_request_table =
+    JSON_TABLE(pooler_request, request_rows);
 
 bool
-pooler_order_parse(const char *text, struct pooler_order *ret_order)
+pooler_order_of(
+    const struct pooler_request *request, struct pooler_order *ret_order)
 {
-	struct text_line line;
-
 	memset(ret_order, 0, sizeof(*ret_order));
-	while (text_next_line(&text, &line))
-		if (!parse_order_line(line, ret_order))
+	if (!wire_is_name(request->group) || !wire_is_name(request->database))
+		return false;
+	TEXT_COPY(ret_order->group, request->group);
+	TEXT_COPY(ret_order->database, request->database);
+	for (const struct pooler_name *name = request->poolers; name != NULL;
+	     name = name->next) {
+		if (ret_order->npoolers == POOLERS_MAX ||
+		    strlen(name->conninfo) >= CONNINFO_MAX)
 			return false;
-	return wire_is_name(ret_order->group) &&
-	       wire_is_name(ret_order->database) && ret_order->npoolers > 0;
+		strcpy(
+		    ret_order->poolers[ret_order->npoolers++], name->conninfo);
+	}
+	return ret_order->npoolers > 0;
 }
 
 size_t

@@ -7,23 +7,32 @@
 #define CLI_ADMIN_POOLER_CODE_H
 
 #include "cli/arguments.h"
+#include "cli/json_table.h"
 #include "gauss/sessions/session.h"
 #include "lib/wire.h"
 
-#define POOLER_ORDER_MAX 4096
+/* The arguments of the command that starts a guard. */
+struct pooler_request {
+	const char *group; /* the process group of this pause */
+	const char *database;
+	const struct pooler_name {
+		const struct pooler_name *next;
+		const char *conninfo;
+	} * poolers;
+};
 
-/* The standard input of a guard, as lines of "KEY VALUE".  Unknown keys are
- * skipped. */
+extern const struct json_table pooler_request_table;
+
 struct pooler_order {
-	char group[WIRE_NAME_MAX]; /* the process group of this pause */
+	char group[WIRE_NAME_MAX];
 	char database[WIRE_NAME_MAX];
 	unsigned npoolers;
 	char poolers[POOLERS_MAX][CONNINFO_MAX];
 };
 
-void pooler_order_format(
-    const struct pooler_order *order, char ret_text[POOLER_ORDER_MAX]);
-bool pooler_order_parse(const char *text, struct pooler_order *ret_order);
+/* Returns false if the request is incomplete or too large. */
+bool pooler_order_of(
+    const struct pooler_request *request, struct pooler_order *ret_order);
 
 /* The group's only message has a bit for each pooler of the order that may be
  * paused.  pooler_message_put() returns its size. */

@@ -36,6 +36,22 @@ static const char tables_query[] =
     " concat('pg_delta_', c.oid)::name) having count(*) = 2),"
     " pg_relation_size(c.oid)) > 0 end order by 1";
 
+struct unlogged_request {
+	const char *database;
+};
+
+/* Also of a search that has failed in some database. */
+struct unlogged_reply {
+	const char *tables;
+};
+
+static const struct json_row request_rows[] = {
+	JSON_VALUE_ROW(unlogged_request, database),
+};
+static const struct json_row reply_rows[] = {
+	JSON_VALUE_ROW(unlogged_reply, tables),
+};
+
 struct search {
 	struct instance instance;
 	struct moment deadline;
@@ -78,17 +94,14 @@ search_database(void *context, const char *const columns[])
 }
 
 static bool
-search_server(struct search *search, struct why *why)
+search_server(const char *name, struct search *search, struct why *why)
 {
 	static struct cib cib;
 	const struct cib_database *resource;
 	enum session_failure failure;
 	struct session *session;
-	char name[CIB_NAME_MAX];
 	bool ok;
 
-	if (scanf("%63s", name) != 1)
-		return why_fail(why, "the request is invalid");
 	resource = cib_query_database(name, &cib, why);
 	if (resource == NULL ||
 	    !cib_open_instance(resource, &search->instance, why))
@@ -104,24 +117,32 @@ search_server(struct search *search, struct why *why)
 	return ok;
 }
 
-int
-unlogged_part_main(void)
+static bool
+serve_search(const void *arguments, struct json *data, struct why *why)
 {
+	const struct unlogged_request *request = arguments;
 	static struct search search;
-	struct why why;
 
 	search.deadline = moment_after(moment_now(), SEARCH_MS);
-	if (!search_server(&search, &why))
-		search.failure = why;
+	if (!search_server(request->database, &search, why))
+		search.failure = *why;
 	if (search.ntables > NAMED_MAX)
 		(void)TEXT_APPEND(
 		    search.names, " and %u more", search.ntables - NAMED_MAX);
-	output_line(stdout, search.names);
-	if (search.failure.text[0] == '\0')
-		return 0;
-	output_line(stdout, search.failure.text);
-	return 1;
+	json_text(data, "tables", search.names);
+	*why = search.failure;
+	return why->text[0] == '\0';
 }
+
+const struct envelope_command unlogged_tables_command = {
+	.name = "unlogged-tables",
+	.timeout_s = SEARCH_MS / 1000 + 2,
+	.arguments = &(const struct json_table)JSON_TABLE(
+	    unlogged_request, request_rows),
+	.data =
+	    &(const struct json_table)JSON_TABLE(unlogged_reply, reply_rows),
+	.serve = serve_search,
+};
 
 /* Returns false if the search is incomplete. It may have found tables anyway.
  */
@@ -132,7 +153,8 @@ search_node(const char *resource, const char *name, const char **ret_tables,
 	static struct remote_nodes nodes;
 	static struct settings corosync;
 	struct remote_node *node;
-	char *rest;
+	const struct unlogged_reply *reply;
+	bool ok;
 
 	*ret_tables = "";
 	if (geteuid() != 0)
@@ -142,14 +164,13 @@ search_node(const char *resource, const char *name, const char **ret_tables,
 	node = remote_find(&nodes, name);
 	if (node == NULL)
 		return why_fail(why, "corosync.conf has no node of this name");
-	remote_start(node, REMOTE_COMMAND_UNLOGGED, resource);
-	if (!remote_finish(node))
-		return why_fail(why, "%s", node->why.text);
-	rest = node->output;
-	if (node->exit_status <= 1)
-		*ret_tables = strsep(&rest, "\n");
-	why_set(why, "%s", rest != NULL ? strsep(&rest, "\n") : "");
-	return node->exit_status == 0;
+	ok = remote_ask(node, &unlogged_tables_command,
+	    &(struct unlogged_request){ resource });
+	reply = node->data;
+	if (reply != NULL)
+		*ret_tables = reply->tables;
+	*why = node->why;
+	return ok;
 }
 
 bool

@@ -14,9 +14,7 @@
  * may be the remedy for a primary that does not answer. */
 bool unlogged_tables_warn(const char *resource, const char *primary);
 
-/* Carries out "gaussha unlogged-part", which only keeper/api/remote_command.h
- * runs. It reads the resource's name, and prints a line with the tables. If the
- * search is incomplete, a second line has the reason, and the result is 1. */
-int unlogged_part_main(void);
+/* Searches the server of one node. */
+extern const struct envelope_command unlogged_tables_command;
 
 #endif

@@ -8,15 +8,12 @@
 #include "cli/admin/command_restart.h"
 #include "cli/admin/switch_over.h"
 #include "cli/check/check_facts.h"
-#include "cli/json_table.h"
 #include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "gauss/files/conf_file.h"
 #include "lib/text.h"
-
-#define INPUT_MAX (16 + CIB_NAME_MAX + UPGRADE_STATE_MAX)
 
 static bool
 is_same_directory(const char *one, const char *other)
@@ -56,41 +53,8 @@ observe_resource(
 	return true;
 }
 
-static bool
-await_success(struct remote_node *remote, struct why *why)
-{
-	if (!remote_finish(remote))
-		*why = remote->why;
-	else if (remote->exit_status != 0)
-		why_set(why, "%.*s", (int)strcspn(remote->output, "\n"),
-		    remote->output);
-	else
-		return true;
-	return false;
-}
-
-/* A node's reply to the question for its release. */
-struct reply {
-	int64_t installed, staged, working;
-	const char *mode, *release, *staged_release;
-	bool had_new_formats, has_run, busy;
-};
-
-static const struct json_row reply_rows[] = {
-	JSON_VALUE_ROW(reply, installed),
-	JSON_VALUE_ROW(reply, staged),
-	JSON_VALUE_ROW(reply, working),
-	JSON_VALUE_ROW(reply, mode),
-	JSON_VALUE_ROW(reply, release),
-	JSON_VALUE_ROW(reply, staged_release),
-	JSON_VALUE_ROW(reply, had_new_formats),
-	JSON_VALUE_ROW(reply, has_run),
-	JSON_VALUE_ROW(reply, busy),
-};
-static const struct json_table reply_table = JSON_TABLE(reply, reply_rows);
-
 static void
-read_report(const struct reply *reply, struct upgrade_report *report)
+read_report(const struct upgrade_reply *reply, struct upgrade_report *report)
 {
 	report->installed = (unsigned)reply->installed;
 	report->staged = (unsigned)reply->staged;
@@ -110,20 +74,18 @@ add_node(struct remote_node *remote, const struct status_database *database,
 	    status_lookup_node(database, remote->name);
 	const struct status_node *primary = status_lookup_primary(database);
 	struct upgrade_node node = { .name = remote->name };
-	struct json_storage *storage = NULL;
-	struct reply reply;
 	bool only_votes = false;
 
-	if (await_success(remote, &node.silence))
-		storage = json_table_parse(
-		    remote->output, &reply_table, &reply, &node.silence);
-	if (storage != NULL) {
-		read_report(&reply, &node.report);
-		only_votes =
-		    !reply.has_run && (status == NULL || !status->has_database);
-		if (!remote->is_self && reply.busy)
+	if (remote_receive(remote)) {
+		const struct upgrade_reply *reply = remote->data;
+
+		read_report(reply, &node.report);
+		only_votes = !reply->has_run &&
+			     (status == NULL || !status->has_database);
+		if (!remote->is_self && reply->busy)
 			facts->busy_node = remote->name;
-		json_table_free(storage);
+	} else {
+		node.silence = remote->why;
 	}
 	if (only_votes)
 		return;
@@ -143,17 +105,16 @@ observe_nodes(
 	static struct settings corosync;
 	struct remote_nodes *nodes = &cluster->nodes;
 	struct upgrade_facts *facts = &cluster->facts;
-	char input[INPUT_MAX];
+	const struct upgrade_order request = { .database =
+						   cluster->resource.name };
 	unsigned n = 0;
 
 	(void)settings_read(&corosync);
 	remote_list(&corosync, nodes);
-	snprintf(input, sizeof(input), UPGRADE_TASK_REPORT " %s",
-	    cluster->resource.name);
 	for (unsigned i = 0; i < nodes->n; i++)
-		remote_start(
-		    &nodes->others[i], REMOTE_COMMAND_UPGRADE_REPORT, input);
-	remote_start(&nodes->self, REMOTE_COMMAND_UPGRADE_REPORT, input);
+		remote_send(
+		    &nodes->others[i], &upgrade_report_command, &request);
+	remote_send(&nodes->self, &upgrade_report_command, &request);
 	while (n < nodes->n && nodes->others[n].id < nodes->self.id)
 		add_node(&nodes->others[n++], selection->database, facts);
 	add_node(&nodes->self, selection->database, facts);
@@ -186,11 +147,11 @@ upgrade_cluster_run(struct upgrade_cluster *cluster,
     const struct upgrade_node *node, const char *task,
     struct upgrade_state state, struct why *why)
 {
-	char input[INPUT_MAX], text[UPGRADE_STATE_MAX];
+	char text[UPGRADE_STATE_MAX];
+	const struct upgrade_order request = { cluster->resource.name, task,
+		text };
 
 	upgrade_state_format(state, text);
-	snprintf(input, sizeof(input), "%s %s %s", task, cluster->resource.name,
-	    text);
 	for (unsigned i = 0; i < cluster->facts.nnodes; i++) {
 		const struct upgrade_node *one = &cluster->facts.nodes[i];
 		struct remote_node *remote =
@@ -198,11 +159,9 @@ upgrade_cluster_run(struct upgrade_cluster *cluster,
 
 		if (node != NULL ? one != node : one->report.working == 0)
 			continue;
-		remote_start(remote, REMOTE_COMMAND_UPGRADE_TASK, input);
-		if (!await_success(remote, why)) {
-			why_prefix(why, "%s", one->name);
-			return false;
-		}
+		if (!remote_ask(remote, &upgrade_task_command, &request))
+			return why_fail(
+			    why, "%s: %s", one->name, remote->why.text);
 	}
 	return true;
 }

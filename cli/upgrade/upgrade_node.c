@@ -8,6 +8,7 @@
 #include "cli/arguments.h"
 #include "cli/check/fitness.h"
 #include "cli/cib.h"
+#include "cli/envelope.h"
 #include "cli/files.h"
 #include "cli/follow.h"
 #include "cli/output.h"
@@ -420,29 +421,52 @@ upgrade_node_observe(
 	session_close(session);
 }
 
-static void
-print_report(const struct cib_database *resource)
+static const struct json_row request_rows[] = {
+	JSON_VALUE_ROW(upgrade_order, database),
+	JSON_VALUE_ROW(upgrade_order, task),
+	JSON_VALUE_ROW(upgrade_order, state),
+};
+static const struct json_table request_table =
+    JSON_TABLE(upgrade_order, request_rows);
+
+static const struct json_row reply_rows[] = {
+	JSON_VALUE_ROW(upgrade_reply, has_run),
+	JSON_VALUE_ROW(upgrade_reply, busy),
+	JSON_VALUE_ROW(upgrade_reply, installed),
+	JSON_VALUE_ROW(upgrade_reply, staged),
+	JSON_VALUE_ROW(upgrade_reply, working),
+	JSON_VALUE_ROW(upgrade_reply, had_new_formats),
+	JSON_VALUE_ROW(upgrade_reply, mode),
+	JSON_VALUE_ROW(upgrade_reply, release),
+	JSON_VALUE_ROW(upgrade_reply, staged_release),
+};
+static const struct json_table reply_table =
+    JSON_TABLE(upgrade_reply, reply_rows);
+
+static bool
+serve_report(const void *arguments, struct json *data, struct why *why)
 {
+	const struct upgrade_order *request = arguments;
+	const struct cib_database *resource =
+	    cib_query_database(request->database, &cib, why);
 	static struct instance instance;
 	struct upgrade_report report = { 0 };
-	char text[1024];
-	struct json json = json_begin(text, sizeof(text));
-	struct why why;
 
-	if (cib_open_instance(resource, &instance, &why))
+	if (resource == NULL)
+		return false;
+	if (cib_open_instance(resource, &instance, why))
 		upgrade_node_observe(&instance, &report);
-	json_open(&json, NULL, '{');
-	json_flag(&json, "has_run", cib_database_has_run(resource));
-	json_flag(&json, "busy", file_are_nodes_locked());
-	json_number(&json, "installed", report.installed);
-	json_number(&json, "staged", report.staged);
-	json_number(&json, "working", report.working);
-	json_flag(&json, "had_new_formats", report.had_new_formats);
-	json_text(&json, "mode", report.mode);
-	json_text(&json, "release", report.release);
-	json_text(&json, "staged_release", report.staged_release);
-	json_close(&json, '}');
-	puts(text);
+	envelope_add_members(data, &reply_table,
+	    &(struct upgrade_reply){ .has_run = cib_database_has_run(resource),
+		.busy = file_are_nodes_locked(),
+		.installed = report.installed,
+		.staged = report.staged,
+		.working = report.working,
+		.had_new_formats = report.had_new_formats,
+		.mode = report.mode,
+		.release = report.release,
+		.staged_release = report.staged_release });
+	return true;
 }
 
 static bool
@@ -507,37 +531,129 @@ run_task(const char *task, const struct cib_database *resource,
 }
 
 static bool
-serve_request(struct why *why)
+serve_task(const void *arguments, struct json *data, struct why *why)
 {
-	char task[16] = "", name[CIB_NAME_MAX], text[UPGRADE_STATE_MAX] = "";
-	int n = scanf("%15s %63s %31s", task, name, text);
-	struct upgrade_state state = upgrade_state_parse(text);
-	bool is_report = strcmp(task, UPGRADE_TASK_REPORT) == 0;
+	const struct upgrade_order *request = arguments;
+	struct upgrade_state state = upgrade_state_parse(request->state);
 	const struct cib_database *resource;
 
-	why_set(why, "the request is invalid");
-	if (n != (is_report ? 2 : 3) || state.phase == UPGRADE_INVALID ||
-	    (!is_report && !file_await_lock("upgrade-task.lock", why)))
+	(void)data;
+	if (request->state[0] == '\0' || state.phase == UPGRADE_INVALID)
+		return why_fail(why, "the request is invalid");
+	if (!file_await_lock("upgrade-task.lock", why))
 		return false;
-	resource = cib_query_database(name, &cib, why);
-	if (resource == NULL)
+	resource = cib_query_database(request->database, &cib, why);
+	return resource != NULL &&
+	       run_task(request->task, resource, state, why);
+}
+
+/*
+ * 0.6.0 sends "report DATABASE" or "TASK DATABASE STATE".  The output is the
+ * report as JSON, or the reason for a failure.
+ */
+
+static void
+format_legacy_request(const void *arguments, char *text, size_t size)
+{
+	const struct upgrade_order *request = arguments;
+
+	if (request->state == NULL)
+		snprintf(text, size, "report %s", request->database);
+	else
+		snprintf(text, size, "%s %s %s", request->task,
+		    request->database, request->state);
+}
+
+static bool
+parse_legacy_task(char *text, void *arguments)
+{
+	struct upgrade_order *request = arguments;
+
+	request->task = strtok_r(text, " \n", &text);
+	request->database = strtok_r(NULL, " \n", &text);
+	request->state = strtok_r(NULL, " \n", &text);
+	return request->state != NULL;
+}
+
+static bool
+parse_legacy_report(char *text, void *arguments)
+{
+	const struct upgrade_order *request = arguments;
+
+	return !parse_legacy_task(text, arguments) &&
+	       request->database != NULL &&
+	       strcmp(request->task, "report") == 0;
+}
+
+static void
+print_legacy_task(const void *data, const struct why *failure)
+{
+	(void)data;
+	if (failure != NULL)
+		output_line(stdout, failure->text);
+}
+
+static void
+print_legacy_report(const void *data, const struct why *failure)
+{
+	char text[1024];
+	struct json json = json_begin(text, sizeof(text));
+
+	json_open(&json, NULL, '{');
+	envelope_add_members(&json, &reply_table, data);
+	json_close(&json, '}');
+	output_line(stdout, failure != NULL ? failure->text : text);
+}
+
+static bool
+read_legacy_task(
+    char *output, int exit_status, struct json *data, struct why *why)
+{
+	(void)data;
+	why_set(why, "%s", strsep(&output, "\n"));
+	return exit_status == 0;
+}
+
+static bool
+read_legacy_report(
+    char *output, int exit_status, struct json *data, struct why *why)
+{
+	struct json_storage *storage;
+	struct upgrade_reply reply;
+
+	if (exit_status != 0)
+		return read_legacy_task(output, exit_status, data, why);
+	storage = json_table_parse(output, &reply_table, &reply, why);
+	if (storage == NULL)
 		return false;
-	if (!is_report)
-		return run_task(task, resource, state, why);
-	print_report(resource);
+	envelope_add_members(data, &reply_table, &reply);
+	json_table_free(storage);
 	return true;
 }
 
-int
-upgrade_node_serve(void)
-{
-	struct why why;
+static const struct envelope_legacy legacy_report = { "upgrade-node",
+	REMOTE_COMMAND_UPGRADE_REPORT, format_legacy_request,
+	parse_legacy_report, print_legacy_report, read_legacy_report };
+static const struct envelope_legacy legacy_task = { "upgrade-node",
+	REMOTE_COMMAND_UPGRADE_TASK, format_legacy_request, parse_legacy_task,
+	print_legacy_task, read_legacy_task };
 
-	if (serve_request(&why))
-		return 0;
-	output_line(stdout, why.text);
-	return 1;
-}
+const struct envelope_command upgrade_report_command = {
+	.name = "upgrade-report",
+	.timeout_s = 30,
+	.arguments = &request_table,
+	.data = &reply_table,
+	.serve = serve_report,
+	.legacy = &legacy_report,
+};
+
+const struct envelope_command upgrade_task_command = {
+	.name = "upgrade-task",
+	.timeout_s = 4 * 3600,
+	.arguments = &request_table,
+	.serve = serve_task,
+	.legacy = &legacy_task,
+};
 
 bool
 upgrade_node_stage(const struct arguments *arguments, struct why *why)

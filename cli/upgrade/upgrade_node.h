@@ -1,22 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * upgrade_node.h - the parts of gaussha upgrade that run on each node.
- *
- * The request on standard input is "TASK DATABASE STATE", with the state as in
- * gauss/upgrade.h. The task "report" prints JSON. The others print only
- * the reason for a failure, and run one at a time.
  */
 #ifndef CLI_UPGRADE_UPGRADE_NODE_H
 #define CLI_UPGRADE_UPGRADE_NODE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct arguments;
 struct instance;
 struct upgrade_report;
 struct why;
 
-#define UPGRADE_TASK_REPORT  "report"
 #define UPGRADE_TASK_VERIFY  "verify" /* could the node enter this state? */
 #define UPGRADE_TASK_MODE    "mode"
 #define UPGRADE_TASK_SCRIPTS "scripts"
@@ -28,8 +24,23 @@ void upgrade_node_observe(
 /* Carries out --archive. */
 bool upgrade_node_stage(const struct arguments *arguments, struct why *why);
 
-/* Carries out "gaussha upgrade-node", which only keeper/api/remote_command.h
- * runs. Returns the exit status. */
-int upgrade_node_serve(void);
+struct upgrade_order {
+	const char *database;
+	/* Not for a report.  The state is as in gauss/upgrade.h. */
+	const char *task, *state;
+};
+
+/* Has the members of struct upgrade_report, and two more. */
+struct upgrade_reply {
+	bool has_run; /* the database has run on that node */
+	bool busy;    /* a command there has the cluster's lock */
+	int64_t installed, staged, working;
+	bool had_new_formats;
+	const char *mode, *release, *staged_release;
+};
+
+/* A node runs one task at a time, and a task has no data. */
+extern const struct envelope_command upgrade_report_command;
+extern const struct envelope_command upgrade_task_command;
 
 #endif

@@ -28,8 +28,6 @@ static const struct {
 	[REMOTE_COMMAND_SETTINGS_LIST] = { { "gaussha", "settings-part" },
 	    8000 },
 	[REMOTE_COMMAND_TOLERATE] = { { "gaussha", "tolerate-part" }, 90000 },
-	[REMOTE_COMMAND_UNLOGGED] = { { "gaussha", "unlogged-part" }, 12000 },
-	[REMOTE_COMMAND_POOLER] = { { "gaussha", "pooler-guard" }, 100000 },
 	[REMOTE_COMMAND_LOCK] = { { "gaussha", "lock-part" }, 8000 },
 };
 
@@ -61,9 +59,13 @@ remote_command_get(
 }
 
 int64_t
-remote_command_timeout_ms(enum remote_command command)
+remote_command_timeout_ms(uint32_t command)
 {
-	return commands[command].timeout_ms;
+	if (command / REMOTE_COMMAND_ENVELOPE == 1)
+		return (int64_t)(command % REMOTE_COMMAND_ENVELOPE) * 1000;
+	return command < sizeof(commands) / sizeof(commands[0])
+		   ? commands[command].timeout_ms
+		   : 0;
 }
 
 static int
@@ -103,17 +105,20 @@ int
 remote_command_run(
     uint32_t command, const void *input, size_t ninput, struct why *why)
 {
+	static const char *const envelope[] = { "gaussha",
+		REMOTE_COMMAND_SUBCOMMAND, NULL };
+	int64_t timeout_ms = remote_command_timeout_ms(command);
 	struct run tool = { .ends_descendants = true };
 	int fd;
 
-	if (command >= sizeof(commands) / sizeof(commands[0])) {
-		why_set(why, "its GaussHA " GAUSSHA_VERSION
-			     " does not have this command");
+	if (timeout_ms == 0) {
+		why_set(why,
+		    "its GaussHA " GAUSSHA_VERSION " " REMOTE_COMMAND_UNKNOWN);
 		return -1;
 	}
-	tool.argv = commands[command].argv;
-	tool.deadline =
-	    moment_after(moment_now(), commands[command].timeout_ms);
+	tool.argv = command >= REMOTE_COMMAND_ENVELOPE ? envelope
+						       : commands[command].argv;
+	tool.deadline = moment_after(moment_now(), timeout_ms);
 	tool.input_fd = make_file(input, ninput, why);
 	if (tool.input_fd < 0)
 		return -1;

@@ -3,7 +3,7 @@
  * remote_command.h - the gaussha commands that root may have run on another
  * node, and the packet that starts one.  Since 0.6.0.
  *
- * Only the number of a command is sent.  Its arguments are fixed; anything else
+ * Only a number is sent.  The arguments of gaussha are fixed; anything else
  * that it needs comes from standard input, which it must validate.
  * cli/remote.h is the client, keeper/remote_runner.h the server.
  */
@@ -17,18 +17,26 @@
 struct why;
 struct wire_packet;
 
-/* These numbers are sent between releases, so only append. */
+/* These numbers are sent between releases.  A new command needs none, because
+ * it goes in an envelope: cli/envelope.h. */
 enum remote_command {
 	REMOTE_COMMAND_CHECK,
+	/* These are used only if the sender or the receiver is of 0.6.0. */
 	REMOTE_COMMAND_UPGRADE_REPORT,
 	REMOTE_COMMAND_UPGRADE_TASK,
 	REMOTE_COMMAND_SETTINGS,
 	REMOTE_COMMAND_SETTINGS_LIST, /* with a short timeout */
 	REMOTE_COMMAND_TOLERATE,
-	REMOTE_COMMAND_UNLOGGED, /* since 0.7.0 */
-	REMOTE_COMMAND_POOLER,   /* since 0.7.0 */
-	REMOTE_COMMAND_LOCK,     /* since 0.7.0 */
+	REMOTE_COMMAND_LOCK, /* since 0.7.0 */
+	/* Since 0.7.0.  The timeout in seconds is added to this number. */
+	REMOTE_COMMAND_ENVELOPE = 0x100000,
 };
+
+/* The subcommand of gaussha that serves an envelope. */
+#define REMOTE_COMMAND_SUBCOMMAND "envelope"
+
+/* 0.6.0 refuses an envelope with these words. */
+#define REMOTE_COMMAND_UNKNOWN "does not have this command"
 
 /* Time for the keeper's child to join the transfer, on a busy host. */
 #define REMOTE_COMMAND_JOIN_MS 10000
@@ -56,7 +64,8 @@ size_t remote_command_put(
 bool remote_command_get(
     const struct wire_packet *packet, struct remote_call *ret_call);
 
-int64_t remote_command_timeout_ms(enum remote_command command);
+/* Returns 0 if the command is unknown. */
+int64_t remote_command_timeout_ms(uint32_t command);
 
 /* Runs the command on this node.  Returns the descriptor of a file with one
  * byte for the exit status, followed by stdout and stderr.  Returns -1 if the

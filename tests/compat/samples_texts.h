@@ -11,7 +11,10 @@
 #include <string.h>
 
 #include "agents/opengauss/saved_state.h"
+#include "cli/admin/pooler.h"
 #include "cli/admin/pooler_code.h"
+#include "cli/admin/tolerate_node.h"
+#include "cli/envelope.h"
 #include "cli/settings/change.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/last_run.h"
@@ -205,28 +208,73 @@ repeat_stop_line(const unsigned char *bytes, size_t n, unsigned char *buf)
 		   : 0;
 }
 
-/* Since 0.7.0: the input of a pooler's guard, and the message that follows. */
+/* Since 0.7.0: the envelopes of a command for another node, and of a reply. */
 static size_t
-write_pooler_order(unsigned char *buf)
+put_request(const struct pooler_request *request, unsigned char *buf)
 {
-	static const struct pooler_order order = { "1700000000-4711", "db", 2,
-		{ "host=10.0.0.50 port=6432 user=gaussha", "service=second" } };
-
-	pooler_order_format(&order, (char *)buf);
-	return strlen((char *)buf);
+	return envelope_format_request(
+		   &pooler_guard_command, request, (char *)buf, STORE_BYTES_MAX)
+		   ? strlen((char *)buf)
+		   : 0;
 }
 
 static size_t
-repeat_pooler_order(const unsigned char *bytes, size_t n, unsigned char *buf)
+write_request_envelope(unsigned char *buf)
 {
-	struct pooler_order order;
+	static const struct pooler_name second = { NULL, "service=second" };
+	static const struct pooler_name first = { &second,
+		"host=10.0.0.50 port=6432 user=gaussha" };
 
-	if (!pooler_order_parse(sample_text(bytes, n), &order))
-		return 0;
-	pooler_order_format(&order, (char *)buf);
-	return strlen((char *)buf);
+	return put_request(
+	    &(struct pooler_request){ "1700000000-4711", "db", &first }, buf);
 }
 
+static size_t
+repeat_request_envelope(
+    const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	static struct envelope request;
+	struct why why;
+
+	return envelope_parse_request(sample_text(bytes, n),
+		   pooler_guard_command.arguments, &request, &why) &&
+		       strcmp(request.command, pooler_guard_command.name) == 0
+		   ? put_request(request.body, buf)
+		   : 0;
+}
+
+static size_t
+put_reply(const struct envelope *reply, unsigned char *buf)
+{
+	struct json json = envelope_begin_reply((char *)buf, STORE_BYTES_MAX);
+
+	envelope_add_members(&json, tolerate_node_command.data, reply->body);
+	envelope_end_reply(&json, reply->result, reply->reason);
+	return json.n;
+}
+
+static size_t
+write_reply_envelope(unsigned char *buf)
+{
+	return put_reply(&(struct envelope){ .result = ENVELOPE_FAILED,
+			     .reason = "the disk is full",
+			     .body = &(struct tolerate_state){ 30, 2, 2 } },
+	    buf);
+}
+
+static size_t
+repeat_reply_envelope(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	static struct envelope reply;
+	struct why why;
+
+	return envelope_parse_reply(sample_text(bytes, n),
+		   tolerate_node_command.data, &reply, &why)
+		   ? put_reply(&reply, buf)
+		   : 0;
+}
+
+/* Since 0.7.0: the message to the guards of a pooler. */
 static size_t
 write_pooler_message(unsigned char *buf)
 {

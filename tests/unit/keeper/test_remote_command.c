@@ -46,5 +46,13 @@ a_command_of_a_later_release_is_refused(void)
 	CHECK_HAS(why.text, "does not have this command");
 }
 
-CHECK_CASES(a_call_is_only_a_sign_of_life_for_older_keepers,
+static void
+the_number_of_an_envelope_has_its_timeout(void)
+{
+	CHECK_EQ(remote_command_timeout_ms(REMOTE_COMMAND_ENVELOPE + 8), 8000);
+	CHECK_EQ(remote_command_timeout_ms(2 * REMOTE_COMMAND_ENVELOPE + 8), 0);
+}
+
+CHECK_CASES(the_number_of_an_envelope_has_its_timeout,
+    a_call_is_only_a_sign_of_life_for_older_keepers,
     a_plain_sign_of_life_is_no_call, a_command_of_a_later_release_is_refused)

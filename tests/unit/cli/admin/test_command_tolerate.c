@@ -124,7 +124,7 @@ a_node_that_is_off_or_old_prevents_a_change(void)
 	CHECK(!decide_tolerate_replies(&nodes, false, &why));
 	CHECK_HAS(why.text, "upgrade it first");
 	remote.state = REMOTE_DONE;
-	CHECK(tolerate_part_parse("tolerance 30 2 2\n", &nodes.list[0].state));
+	nodes.list[0].state = (struct tolerate_state){ 30, 2, 2 };
 	CHECK_STR(decide_tolerate_find_pending(&nodes, 30), "n2");
 	CHECK_STR(decide_tolerate_find_pending(&nodes, 2), "n2");
 }

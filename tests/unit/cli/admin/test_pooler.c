@@ -2,7 +2,6 @@
 #include "cli/admin/pooler.h"
 
 #include "cli/admin/pooler_code.h"
-#include "lib/text.h"
 #include "tests/unit/check.h"
 
 #define VERDICT(...)                                                           \
@@ -34,18 +33,25 @@ a_guard_ends_no_other_pause(void)
 static void
 an_incomplete_or_oversized_order_is_refused(void)
 {
-	char text[POOLER_ORDER_MAX] = "group 1\ndatabase db\n";
+	struct pooler_name names[POOLERS_MAX + 1];
+	struct pooler_request request = { "1", "db", NULL };
+	char oversized[CONNINFO_MAX + 1];
 	struct pooler_order order;
 
-	CHECK(!pooler_order_parse(text, &order));
-	CHECK(!pooler_order_parse("group 1\npooler host=a\n", &order));
-	CHECK(!pooler_order_parse("group 1\ndatabase db\npooler ho", &order));
-	for (unsigned i = 0; i < POOLERS_MAX; i++)
-		CHECK(TEXT_APPEND(text, "pooler host=%0250u\n", i));
-	CHECK(pooler_order_parse(text, &order));
+	for (unsigned i = 0; i <= POOLERS_MAX; i++)
+		names[i] = (struct pooler_name){ i > 0 ? &names[i - 1] : NULL,
+			"host=a" };
+	CHECK(!pooler_order_of(&request, &order));
+	request.poolers = &names[POOLERS_MAX];
+	CHECK(!pooler_order_of(&request, &order));
+	request.poolers = &names[POOLERS_MAX - 1];
+	CHECK(pooler_order_of(&request, &order));
 	CHECK_EQ(order.npoolers, POOLERS_MAX);
-	CHECK(TEXT_APPEND(text, "pooler host=a\n"));
-	CHECK(!pooler_order_parse(text, &order));
+	CHECK(!pooler_order_of(
+	    &(struct pooler_request){ "1", "", names }, &order));
+	snprintf(oversized, sizeof(oversized), "%0*d", CONNINFO_MAX, 0);
+	names[0].conninfo = oversized;
+	CHECK(!pooler_order_of(&request, &order));
 }
 
 CHECK_CASES(a_guard_takes_over_from_a_silent_command,

@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/admin/tolerate_node.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/check/check_facts.h"
+#include "cli/check/check_watchdog.h"
+#include "cli/corosync_settings.h"
+#include "cli/envelope.h"
+#include "cli/files.h"
+#include "cli/inquiry.h"
+#include "cli/items.h"
+
+/* A node that has no watchdog now loses nothing.  A keeper changes to another
+ * device if it must, unless the present one cannot be stopped. */
+static bool
+keeps_watchdog(const struct watchdog_survey *survey,
+    const struct host_watchdog *present, unsigned reset_s, struct why *why)
+{
+	unsigned order[WATCHDOG_DEVICES_MAX];
+
+	if (decide_watchdog_trust_order(
+		survey, present->goal_s, present->limit_s, order, why) == 0)
+		return true;
+	for (unsigned i = 0; i < survey->n; i++)
+		if (survey->devices[i].is_keepers &&
+		    survey->devices[i].is_nowayout &&
+		    decide_watchdog_trust(&survey->devices[i],
+			survey->is_virtual, reset_s, why) != TRUST_GIVEN)
+			return false;
+	return decide_watchdog_trust_order(
+		   survey, reset_s, reset_s, order, why) > 0;
+}
+
+bool
+decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
+    unsigned reset_s, struct why *why)
+{
+	unsigned sbd_s = facts->corosync.sbd_watchdog_s;
+	struct why cause;
+
+	if (!facts->cluster.is_there)
+		return why_fail(
+		    why, "Pacemaker does not answer: run pcs cluster start");
+	if (facts->corosync.refusal.text[0] != '\0')
+		return why_fail(why, "corosync.conf has an error: %s",
+		    facts->corosync.refusal.text);
+	if (sbd_s != 0 && sbd_s <= seconds)
+		return why_fail(why,
+		    "SBD resets a node that stalls for %u s: raise SBD_WATCHDOG_TIMEOUT first",
+		    sbd_s);
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
+		const struct cib_database *of =
+		    &facts->cluster.cib.databases[i];
+		const struct watchdog_survey *survey =
+		    strcmp(of->watchdog_device, WATCHDOG_DEFAULT) == 0
+			? &facts->watchdog.survey
+			: &facts->databases[i].watchdog.named;
+
+		if (of->is_soft ||
+		    keeps_watchdog(survey, &facts->watchdog, reset_s, &cause))
+			continue;
+		return why_fail(why,
+		    "%.300s: choose a higher tolerance, or another watchdog",
+		    cause.text);
+	}
+	return true;
+}
+
+#define LOCK_MS      15000
+#define LOCK_POLL_MS 100
+
+static struct check_facts facts;
+static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
+
+/* The reload must not put half of such a change into effect. */
+static bool
+has_present_votes(struct why *why)
+{
+	static struct settings file;
+
+	why_set(why,
+	    "corosync.conf has other nodes or votes than are in effect: finish gaussha add, remove or quorum first");
+	return settings_of_file(before, &file) &&
+	       settings_nodes(&file) == facts.corosync.nnodes &&
+	       settings_number(&file, "quorum.device.votes", -1) ==
+		   facts.corosync.device_votes;
+}
+
+static bool
+edit_text(unsigned seconds, struct why *why)
+{
+	struct tolerance_timers timers = tolerance_timers(seconds);
+
+	return corosync_file_read(before, why) &&
+	       corosync_conf_set_timers(before, &timers, after, why) &&
+	       has_present_votes(why);
+}
+
+static bool
+try_tolerance(unsigned seconds, struct why *why)
+{
+	struct host_watchdog limits;
+
+	why_set(why,
+	    "a gaussha add, remove, replace, tolerate or upgrade is running: wait until it ends");
+	if (file_are_nodes_locked())
+		return false;
+	check_observe_cluster(&facts.cluster);
+	check_observe_watchdogs(&facts);
+	watchdog_assume_tolerance(&limits, seconds);
+	return decide_tolerate_node(&facts, seconds, limits.limit_s, why) &&
+	       edit_text(seconds, why);
+}
+
+/* The part of an interrupted command may still have the lock. */
+static bool
+write_tolerance(unsigned seconds, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), LOCK_MS);
+
+	while (!corosync_file_lock(why)) {
+		if (moment_left_ms(until, moment_now()) == 0)
+			return false;
+		(void)poll(NULL, 0, LOCK_POLL_MS);
+	}
+	return edit_text(seconds, why) &&
+	       (strcmp(before, after) == 0 ||
+		   corosync_file_replace(after, why));
+}
+
+static const struct json_row request_rows[] = {
+	JSON_VALUE_ROW(tolerate_request, verb),
+	JSON_VALUE_ROW(tolerate_request, seconds),
+};
+static const struct json_table request_table =
+    JSON_TABLE(tolerate_request, request_rows);
+
+static const struct json_row state_rows[] = {
+	JSON_VALUE_ROW(tolerate_state, file_s),
+	JSON_VALUE_ROW(tolerate_state, corosync_s),
+	JSON_VALUE_ROW(tolerate_state, keeper_s),
+};
+static const struct json_table state_table =
+    JSON_TABLE(tolerate_state, state_rows);
+
+static bool
+add_state(struct json *data, struct why *why)
+{
+	struct keeper_status status;
+
+	if (!inquiry_status("", &status, why))
+		return false;
+	envelope_add_members(data, &state_table,
+	    &(struct tolerate_state){ facts.corosync.file_complete_s,
+		facts.corosync.complete_s, status.tolerance_s });
+	keeper_status_free(&status);
+	return true;
+}
+
+static bool
+serve_part(const void *arguments, struct json *data, struct why *why)
+{
+	const struct tolerate_request *request = arguments;
+	const char *verb = request->verb;
+	unsigned seconds = (unsigned)request->seconds;
+
+	if (!items_have("show try write", verb) ||
+	    request->seconds < TOLERANCE_MIN_S ||
+	    request->seconds > TOLERANCE_MAX_S)
+		return why_fail(why, "the request is invalid");
+	check_observe_corosync(&facts.corosync);
+	if (!facts.corosync.runs)
+		return why_fail(why, "Corosync does not answer");
+	if (strcmp(verb, "try") == 0 && facts.corosync.complete_s != seconds &&
+	    !try_tolerance(seconds, why))
+		return false;
+	if (strcmp(verb, "write") == 0 && !write_tolerance(seconds, why))
+		return false;
+	return add_state(data, why);
+}
+
+/*
+ * 0.6.0 sends "VERB SECONDS".  The output is "tolerance" and the three numbers
+ * of the state, or the reason for a failure.
+ */
+
+static void
+format_legacy_request(const void *arguments, char *text, size_t size)
+{
+	const struct tolerate_request *request = arguments;
+
+	snprintf(
+	    text, size, "%s %u\n", request->verb, (unsigned)request->seconds);
+}
+
+static bool
+parse_legacy_request(char *text, void *arguments)
+{
+	struct tolerate_request *request = arguments;
+
+	request->verb = strsep(&text, " ");
+	if (text == NULL)
+		return false;
+	request->seconds = strtol(text, NULL, 10);
+	return true;
+}
+
+static void
+print_legacy_reply(const void *data, const struct why *failure)
+{
+	const struct tolerate_state *state = data;
+
+	if (failure != NULL)
+		puts(failure->text);
+	else
+		printf("tolerance %u %u %u\n", (unsigned)state->file_s,
+		    (unsigned)state->corosync_s, (unsigned)state->keeper_s);
+}
+
+static bool
+parse_legacy_reply(
+    char *output, int exit_status, struct json *data, struct why *why)
+{
+	const char *line = strstr(output, "tolerance ");
+	unsigned file_s, corosync_s, keeper_s;
+
+	if (exit_status != 0 || line == NULL ||
+	    sscanf(line, "tolerance %3u %3u %3u", &file_s, &corosync_s,
+		&keeper_s) != 3)
+		return why_fail(why, "%s", strsep(&output, "\n"));
+	envelope_add_members(data, &state_table,
+	    &(struct tolerate_state){ file_s, corosync_s, keeper_s });
+	return true;
+}
+
+static const struct envelope_legacy legacy = { "tolerate-part",
+	REMOTE_COMMAND_TOLERATE, format_legacy_request, parse_legacy_request,
+	print_legacy_reply, parse_legacy_reply };
+
+const struct envelope_command tolerate_node_command = {
+	.name = "tolerate",
+	.timeout_s = 90,
+	.arguments = &request_table,
+	.data = &state_table,
+	.serve = serve_part,
+	.legacy = &legacy,
+};
