@@ -20,6 +20,17 @@ static const struct json_row id_rows[] = {
 };
 static const struct json_table status_id_table = JSON_TABLE(status_id, id_rows);
 
+static const struct json_row finding_rows[] = {
+	JSON_VALUE_ROW(status_finding, id),
+	JSON_VALUE_ROW(status_finding, severity),
+	JSON_VALUE_ROW(status_finding, node),
+	JSON_VALUE_ROW(status_finding, sentence),
+	JSON_VALUE_ROW(status_finding, remedy),
+	JSON_VALUE_ROW(status_finding, accepted),
+};
+static const struct json_table status_finding_table =
+    JSON_TABLE(status_finding, finding_rows);
+
 static const struct json_row warning_rows[] = {
 	JSON_VALUE_ROW(status_warning, sentence),
 	JSON_VALUE_ROW(status_warning, remedy),
@@ -299,6 +310,7 @@ static const struct json_row database_rows[] = {
 	JSON_OBJECT_ROW(status_database, content, status_content),
 	JSON_OBJECT_ROW(status_database, service, status_service),
 	JSON_OBJECT_ROW(status_database, region, status_region),
+	JSON_LIST_ROW(status_database, findings, status_finding),
 	JSON_LIST_ROW(status_database, remarks, status_text),
 	JSON_LIST_ROW(status_database, virtual_ips, status_text),
 	JSON_HAS_ROW(status_database, wish),
@@ -309,6 +321,7 @@ static const struct json_row database_rows[] = {
 	JSON_HAS_ROW(status_database, wal),
 	JSON_HAS_ROW(status_database, service),
 	JSON_HAS_ROW(status_database, region),
+	JSON_HAS_ROW(status_database, findings),
 };
 static const struct json_table status_database_table =
     JSON_TABLE(status_database, database_rows);

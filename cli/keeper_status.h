@@ -32,6 +32,13 @@ struct status_id {
 	int64_t id;
 };
 
+/* keeper/api/findings.h explains the members. */
+struct status_finding {
+	const struct status_finding *next;
+	const char *id, *severity, *node, *sentence, *remedy;
+	bool accepted;
+};
+
 struct status_warning {
 	const struct status_warning *next;
 	const char *sentence, *remedy;
@@ -254,12 +261,14 @@ struct status_database {
 	struct status_content content;
 	struct status_service service;
 	struct status_region region;
+	const struct status_finding *findings;
 	const struct status_text *remarks;
 	const struct status_text *virtual_ips;
 	struct {
 		bool wish; /* a switchover is in progress */
 		bool lost_monitor, loss_limit, last_loss, metadatabase;
 		bool wal, service, region;
+		bool findings; /* since 0.7.0 */
 	} has;
 };
 

@@ -206,6 +206,16 @@ links_trouble(const struct keeper *keeper)
 }
 
 const char *
+links_removal(const struct keeper *keeper)
+{
+	if (!links_are_left_out(keeper))
+		return "";
+	return links_trouble(keeper)[0] != '\0'
+		   ? links_trouble(keeper)
+		   : "this node was taken out of the cluster";
+}
+
+const char *
 links_narrow(const struct keeper *keeper)
 {
 	return keeper->links.status.narrow.text;

@@ -50,6 +50,10 @@ const char *links_narrow(const struct keeper *keeper);
 bool links_serves_beside(const struct keeper *keeper, uint32_t node);
 
 bool links_are_left_out(const struct keeper *keeper);
+
+/* Returns that as a sentence, or "". */
+const char *links_removal(const struct keeper *keeper);
+
 /* Returns true if this node was left out, and must also stop its databases at
  * once (decide_left_out.h). */
 bool links_are_outserved(const struct keeper *keeper);

@@ -20,7 +20,7 @@
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "keeper/replication/upstream.h"
-#include "keeper/status/warnings.h"
+#include "keeper/status/diagnosis.h"
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -194,7 +194,7 @@ registration_complaint(
 {
 	find_complaint(database, now, ret_why);
 	if (ret_why->text[0] == '\0')
-		warnings_of_disk(database, ret_why);
+		diagnosis_of_disk(database, ret_why);
 }
 
 /* Returns true if the database is new or has changed. Each monitor registers it

@@ -585,8 +585,8 @@ decide_check_corosync_prefer_votes(
 {
 	const struct check_corosync *corosync = &facts->corosync;
 
-	if (has_gateway(corosync) && facts->keeper.lacks_majority &&
-	    facts->keeper.nonline == corosync->nnodes &&
+	if (has_gateway(corosync) &&
+	    decide_check_keeper_lacks_vote(&facts->keeper, corosync->nnodes) &&
 	    corosync->device_votes >
 		(long)decide_device_votes(corosync->nnodes))
 		suggest_enable(corosync, finding);

@@ -116,10 +116,9 @@ int64_t decide_check_corosync_lease_ms(const struct check_corosync *corosync);
  * the database's configuration already names. */
 bool decide_check_corosync_awaits_node(const struct check_facts *facts);
 
-/* For a finding that ends when a missing node is added, as during gaussha
- * replace. If replconninfo names more nodes than the cluster has, adding the
- * node becomes the remedy, and the finding's own is the alternative. finding
- * may be NULL. */
+/* If replconninfo names more nodes than the cluster has, as during gaussha
+ * replace, changes the finding's remedy to gaussha add, and mentions its former
+ * remedy as an alternative. finding may be NULL. */
 void decide_check_corosync_prefer_node(
     const struct check_facts *facts, struct finding *finding);
 

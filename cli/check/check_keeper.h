@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * check_keeper.h - gaussha check's facts and rules from the local keeper's
- * status: about itself, the other keepers and their databases.
+ * check_keeper.h - shows the local keeper's findings in gaussha check, and
+ * compares its status with Corosync's and Pacemaker's configuration.
  */
 #ifndef CLI_CHECK_CHECK_KEEPER_H
 #define CLI_CHECK_CHECK_KEEPER_H
 
 #include <stdbool.h>
 
+#include "cli/keeper_status.h"
+#include "cli/pacemaker_state.h"
 #include "lib/why.h"
 
 struct check_facts;
@@ -18,58 +20,21 @@ struct findings;
 struct check_keeper {
 	bool answers;
 	struct why why;
-	/* The quorum option with which two parts of the cluster could be
-	 * quorate at the same time, or "" if they could not. */
-	char not_exclusive[256];
-	/* A database whose history the keeper cannot export to the
-	 * metadatabase: its name, the number of events that wait for the
-	 * export, and the error. */
-	char unexported[64]; /* "" if there is none */
-	long backlog;
-	char trouble[256];
-	/* The newest release in the cluster, and the nodes with an older
-	 * one. */
-	char newest[16], behind[256];
-	/* An application_name used by two nodes, or "", and these nodes. */
-	char shared_name[64], sharing[2][64];
-	char nodes[1024]; /* known node names, separated by blanks */
-	bool lacks_majority;
-	unsigned nonline;
-	long online[32];     /* ids of the nodes whose keepers report */
-	struct why forecast; /* why a failover would not succeed, or "" */
-	bool has_primary;    /* the database in forecast has a primary */
-	char paused[256];    /* nodes with paused replay, separated by commas */
-	char down[256];      /* nodes whose database should run and does not */
-	/* Databases that need a restart to apply a setting that
-	 * restricts access. */
-	char unrestarted[256];
-	/* A database on the local node that Pacemaker does not monitor, or "",
-	 * and the name of the node. */
-	char unmonitored[64], unmonitored_on[64];
-	struct why unmonitored_why;
-	/* What the nodes that report it have in force of local_access. */
-	unsigned nfilters;
-	struct check_filter {
-		char database[64], node[64], rules[8], trouble[256];
-	} filters[128];
-	/* Warnings about kept WAL and logical slots. */
-	unsigned nwarnings;
-	struct check_warning {
-		char database[64];
-		struct why what, remedy;
-		bool is_fault;
-	} warnings[32];
-	/* The database with the longest replay at a failover, and its time. */
-	char slow_replay[64];
-	long replay_ms;
+	int64_t self; /* this node's id */
+	/* Valid until the next call of check_observe_keeper(). */
+	const struct status_database *databases;
+	/* Pacemaker's nodes in standby; read only if a database is down. */
+	char in_standby[STANDBY_NODES_MAX];
 	/* The longest stall that the keeper has seen, or 0, and its time. */
 	long stall_ms;
 	char stall_time[24];
-	struct why removal;      /* set if the cluster has removed this node */
-	struct why lost_packets; /* set if a link loses long packets */
 };
 
 void check_observe_keeper(struct check_keeper *ret_keeper);
+
+/* Returns true if the keepers of so many nodes report, but have no majority. */
+bool decide_check_keeper_lacks_vote(
+    const struct check_keeper *keeper, unsigned nnodes);
 
 void decide_check_keeper(
     const struct check_facts *facts, struct findings *findings);

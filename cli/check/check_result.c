@@ -109,7 +109,7 @@ check_result_init(
 /* What "gaussha check --json" has printed on another node. */
 struct sent_finding {
 	const struct sent_finding *next;
-	const char *severity, *subject, *sentence, *remedy;
+	const char *id, *severity, *subject, *node, *sentence, *remedy;
 };
 
 struct sent_result {
@@ -117,6 +117,8 @@ struct sent_result {
 };
 
 static const struct json_row sent_finding_rows[] = {
+	JSON_VALUE_ROW(sent_finding, id),
+	JSON_VALUE_ROW(sent_finding, node),
 	JSON_VALUE_ROW(sent_finding, severity),
 	JSON_VALUE_ROW(sent_finding, subject),
 	JSON_VALUE_ROW(sent_finding, sentence),
@@ -131,16 +133,15 @@ static const struct json_row sent_result_rows[] = {
 static const struct json_table sent_result_table =
     JSON_TABLE(sent_result, sent_result_rows);
 
-/* A severity of a later release counts as a warning. */
 static struct finding
 parse_finding(const struct sent_finding *sent)
 {
-	struct finding finding = { .severity = SEVERITY_WARNING };
+	struct finding finding = { 0 };
 
-	for (enum severity s = SEVERITY_OK; s <= SEVERITY_FAULT; s++)
-		if (strcmp(sent->severity, findings_severity(s)) == 0)
-			finding.severity = s;
+	TEXT_COPY(finding.id, sent->id);
+	finding.severity = findings_parse_severity(sent->severity);
 	TEXT_COPY(finding.subject, sent->subject);
+	TEXT_COPY(finding.node, sent->node);
 	why_set(&finding.what, "%s", sent->sentence);
 	TEXT_COPY(finding.remedy, sent->remedy);
 	return finding;
@@ -269,10 +270,13 @@ write_finding(struct json *json, const struct check_result *result, unsigned i)
 	const struct finding *finding = &result->findings.list[i];
 
 	json_open(json, NULL, '{');
+	json_text(json, "id", finding->id);
 	json_text(json, "severity", findings_severity(finding->severity));
 	json_text(json, "subject", finding->subject);
 	json_text(json, "sentence", finding->what.text);
 	json_text(json, "remedy", finding->remedy);
+	json_text(json, "node", finding->node);
+	json_flag(json, "accepted", finding->is_accepted);
 	json_open(json, "nodes", '[');
 	for (unsigned node = 0; node < result->nnodes; node++)
 		if ((result->reporters[i] & NODE_BIT(node)) != 0)

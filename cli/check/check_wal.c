@@ -85,12 +85,22 @@ suggest_setting(const struct check_facts *facts, unsigned i,
 	    "on every node");
 }
 
+static long
+find_replay_ms(const struct status_database *database, const char *name)
+{
+	for (; database != NULL; database = database->next)
+		if (strcmp(database->name, name) == 0)
+			return (long)database->outlook.replay_ms;
+	return 0;
+}
+
 static void
 check_replay(
     const struct check_facts *facts, unsigned i, struct findings *findings)
 {
 	const struct check_database *database = &facts->databases[i];
 	const char *name = facts->cluster.cib.databases[i].name;
+	long replay_ms = find_replay_ms(facts->keeper.databases, name);
 
 	if (database->is_lite && database->has_replay_target)
 		suggest_setting(facts, i,
@@ -98,29 +108,17 @@ check_replay(
 			"recovery_time_target is set: it breaks the replication of openGauss Lite"),
 		    "recovery_time_target=0");
 	if (!database->is_lite && !database->has_replay_target &&
-	    facts->keeper.replay_ms >= LONG_REPLAY_MS &&
-	    strcmp(facts->keeper.slow_replay, name) == 0)
+	    replay_ms >= LONG_REPLAY_MS)
 		suggest_setting(facts, i,
 		    findings_add(findings, SEVERITY_NOTE, name,
 			"a failover would first replay WAL for %ld s: recovery_time_target limits that by delaying commits, for seconds if replay stalls (not in a server built with --enable-lite-mode)",
-			facts->keeper.replay_ms / 1000),
+			replay_ms / 1000),
 		    "recovery_time_target=10");
 }
 
 void
 decide_check_wal(const struct check_facts *facts, struct findings *findings)
 {
-	for (unsigned i = 0; i < facts->keeper.nwarnings; i++) {
-		const struct check_warning *one = &facts->keeper.warnings[i];
-		struct finding *finding = findings_add(findings,
-		    one->is_fault ? SEVERITY_FAULT : SEVERITY_WARNING,
-		    one->database, "%s", one->what.text);
-
-		findings_set_remedy(finding, "%s", one->remedy.text);
-		/* Without a majority, a new node's start would fail again. */
-		if (strstr(one->remedy.text, "pcs resource cleanup") != NULL)
-			decide_check_corosync_prefer_votes(facts, finding);
-	}
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
 		if (!facts->databases[i].is_fit)
 			continue;

@@ -1,45 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/findings.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/check/check_result.h"
 #include "cli/output.h"
 #include "lib/shell_words.h"
-#include "lib/text.h"
-
-struct finding *
-findings_add(struct findings *findings, enum severity severity,
-    const char *subject, const char *format, ...)
-{
-	struct finding *finding = &findings->list[findings->n];
-	va_list ap;
-
-	if (findings->n == FINDINGS_MAX)
-		return NULL;
-	findings->n++;
-	memset(finding, 0, sizeof(*finding));
-	finding->severity = severity;
-	TEXT_COPY(finding->subject, subject);
-	va_start(ap, format);
-	vsnprintf(finding->what.text, sizeof(finding->what.text), format, ap);
-	va_end(ap);
-	return finding;
-}
-
-void
-findings_set_remedy(struct finding *finding, const char *format, ...)
-{
-	va_list ap;
-
-	if (finding == NULL)
-		return;
-	va_start(ap, format);
-	vsnprintf(finding->remedy, sizeof(finding->remedy), format, ap);
-	va_end(ap);
-}
 
 void
 findings_set_guc_remedy(struct finding *finding, const char *owner,
@@ -54,32 +21,6 @@ findings_set_guc_remedy(struct finding *finding, const char *owner,
 	if (shell_words_as(owner, words, command,
 		sizeof(command) - strlen(sign) - strlen(comment)))
 		findings_set_remedy(finding, "%s%s%s", command, sign, comment);
-}
-
-unsigned
-findings_count(const struct findings *findings, enum severity severity)
-{
-	unsigned n = 0;
-
-	for (unsigned i = 0; i < findings->n; i++)
-		n += findings->list[i].severity == severity;
-	return n;
-}
-
-const char *
-findings_severity(enum severity severity)
-{
-	switch (severity) {
-	case SEVERITY_OK:
-		return "ok";
-	case SEVERITY_NOTE:
-		return "note";
-	case SEVERITY_WARNING:
-		return "warning";
-	case SEVERITY_FAULT:
-		return "fault";
-	}
-	return "unknown";
 }
 
 static const enum color colors[] = {

@@ -441,6 +441,36 @@ print_database(size_t family, const struct status_database *database, FILE *out)
 		print_point(family, &point, out);
 }
 
+/* A series must not appear twice. */
+static bool
+is_first_of_series(const struct status_database *database,
+    const struct status_finding *finding)
+{
+	const struct status_finding *other = database->findings;
+
+	for (; other != finding; other = other->next)
+		if (strcmp(other->id, finding->id) == 0 &&
+		    strcmp(other->node, finding->node) == 0)
+			return false;
+	return true;
+}
+
+static void
+print_findings(const struct status_database *database, FILE *out)
+{
+	const struct status_finding *finding = database->findings;
+
+	for (; finding != NULL; finding = finding->next) {
+		if (!is_first_of_series(database, finding))
+			continue;
+		put_label(out, "gaussha_finding{database", database->name);
+		put_label(out, ",node", finding->node);
+		put_label(out, ",id", finding->id);
+		put_label(out, ",severity", finding->severity);
+		fprintf(out, "} %d\n", !finding->accepted);
+	}
+}
+
 static void
 print_keeper(bool answers, FILE *out)
 {
@@ -469,6 +499,12 @@ metrics_text_print(const struct keeper_status *status, FILE *out)
 		for (; database != NULL; database = database->next)
 			print_database(i, database, out);
 	}
+	fputs(
+	    "# HELP gaussha_finding 1 for each finding of the keeper, or 0 if it is accepted.\n# TYPE gaussha_finding gauge\n",
+	    out);
+	for (const struct status_database *database = status->databases;
+	     database != NULL; database = database->next)
+		print_findings(database, out);
 	disks_print_metrics(out);
 	fputs("# EOF\n", out);
 }

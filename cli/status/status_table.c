@@ -10,6 +10,7 @@
 #include "cli/status_lookup.h"
 #include "cli/table.h"
 #include "gauss/lsn.h"
+#include "keeper/api/findings.h"
 #include "lib/why.h"
 
 enum column {
@@ -425,13 +426,50 @@ print_address(
 		output_line_format(out, "port %" PRId64, port);
 }
 
+/* The heading says why writes wait.  A finding of a later release is shown with
+ * its remedy. */
+static void
+print_finding(const struct status_finding *finding, FILE *out)
+{
+	const struct finding_kind *kind = finding_kind_named(finding->id);
+
+	if (finding->accepted || kind == finding_kind(FINDING_WRITES_WAIT))
+		return;
+	if (finding->remedy[0] != '\0' &&
+	    (kind == NULL || (kind->places & IN_REMARKS) != 0))
+		output_line_format(
+		    out, "%s; %s", finding->sentence, finding->remedy);
+	else
+		output_line(out, finding->sentence);
+}
+
+/* For a status without a list of findings. */
 static void
 print_remarks(const struct status_database *database, FILE *out)
 {
+	const struct status_warning *warning = database->region.warnings;
+	const struct status_metadatabase *export = &database->metadatabase;
 	const struct status_text *remark = database->remarks;
 
+	for (; warning != NULL; warning = warning->next)
+		output_line(out, warning->sentence);
 	for (; remark != NULL; remark = remark->next)
 		output_line(out, remark->text);
+	if (export->trouble[0] != '\0')
+		output_line_format(out,
+		    "the metadatabase gets no events, %ld waiting: %s",
+		    (long)export->backlog, export->trouble);
+}
+
+static void
+print_findings(const struct status_database *database, FILE *out)
+{
+	const struct status_finding *finding = database->findings;
+
+	if (!database->has.findings)
+		print_remarks(database, out);
+	for (; finding != NULL; finding = finding->next)
+		print_finding(finding, out);
 }
 
 /* Refers to crm_mon if a database does not run: only Pacemaker, not the
@@ -468,20 +506,6 @@ print_survive_hint(const struct status_database *database, FILE *out)
 		    "if the other node is off and the gateway has no vote for this one, run gaussha quorum confirm --off NODE");
 	output_line(out,
 	    "if the missing nodes are permanently lost, run gaussha survive");
-}
-
-static void
-print_metadatabase(const struct status_metadatabase *of, FILE *out)
-{
-	const char *trouble = of->trouble;
-	char line[512];
-
-	if (trouble[0] == '\0')
-		return;
-	snprintf(line, sizeof(line),
-	    "the metadatabase gets no events, %" PRId64 " waiting: %s",
-	    of->backlog, trouble);
-	output_line(out, line);
 }
 
 static void
@@ -542,14 +566,11 @@ describe_regions(const struct status_region *region, struct why ret_lines[2])
 static void
 print_regions(const struct status_region *region, FILE *out)
 {
-	const struct status_warning *warning = region->warnings;
 	struct why lines[2];
 
 	describe_regions(region, lines);
 	output_line(out, lines[0].text);
 	output_line(out, lines[1].text);
-	for (; warning != NULL; warning = warning->next)
-		output_line(out, warning->sentence);
 }
 
 /* before: the same database in the previous status, or NULL. */
@@ -583,7 +604,7 @@ print_database(const struct keeper_status *status,
 	if (is_unmanaged(database)) {
 		output_line(out,
 		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why");
-		print_remarks(database, out);
+		print_findings(database, out);
 		return;
 	}
 	if (tolerance_s != 0)
@@ -593,7 +614,7 @@ print_database(const struct keeper_status *status,
 	if (database->has.region)
 		print_regions(&database->region, out);
 	print_crm_mon_hint(database, options->in_standby, out);
-	print_remarks(database, out);
+	print_findings(database, out);
 	if (options->find_differences != NULL)
 		fputs(options->find_differences(status, database), out);
 	print_survive_hint(database, out);
@@ -602,7 +623,6 @@ print_database(const struct keeper_status *status,
 	    in_color ? forecast_color(database) : COLOR_NONE,
 	    before != NULL && strcmp(database->outlook.sentence,
 				  before->outlook.sentence) != 0);
-	print_metadatabase(&database->metadatabase, out);
 }
 
 void

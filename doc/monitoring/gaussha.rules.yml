@@ -3,6 +3,20 @@
 groups:
   - name: gaussha
     rules:
+      - alert: GausshaFault
+        expr: max by (database, node, id) (gaussha_finding{severity="fault"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.database }} has the fault {{ $labels.id }}"
+          description: "gaussha check has the cause and the remedy."
+      - alert: GausshaWarning
+        expr: max by (database, node, id) (gaussha_finding{severity="warning"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.database }} has the warning {{ $labels.id }}"
+          description: "gaussha check has the cause and the remedy."
       - alert: GausshaNoPrimary
         expr: max by (database) (gaussha_has_primary) == 0 unless max by (database) (gaussha_region_leads) == 0
         for: 30s

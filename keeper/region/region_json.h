@@ -10,12 +10,13 @@
 #include "lib/moment.h"
 
 struct database;
+struct findings;
 struct json;
 struct why;
 
 /* Adds nothing without the parameter regions. */
-void region_json_print(
-    struct json *json, const struct database *database, struct moment now);
+void region_json_print(struct json *json, const struct database *database,
+    const struct findings *findings, struct moment now);
 
 /* Replaces the failover forecast of a region that does not lead. */
 void region_json_forecast(

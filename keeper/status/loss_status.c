@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/status/loss_status.h"
 
-#include <inttypes.h>
-
+#include "keeper/api/findings.h"
 #include "keeper/database.h"
 #include "keeper/promotion/decide_forecast.h"
 #include "keeper/promotion/loss_limit.h"
@@ -109,33 +108,27 @@ loss_status_print(struct json *json, const struct database *database,
 }
 
 void
-loss_status_print_remarks(
-    struct json *json, const struct database *database, struct moment now)
+loss_status_add_findings(const struct database *database, struct moment now,
+    struct findings *findings)
 {
 	const struct report *primary = peers_primary(&database->peers, now);
 	uint32_t bytes = loss_limit_bytes(database, now);
 	struct loss loss;
 	const struct promotion_entry *last =
 	    find_last(&database->history, &loss);
-	struct why why;
 
-	if (bytes != 0 && primary != NULL &&
-	    primary->watchdog == WATCHDOG_SOFT) {
-		json_text(
-		    json, NULL, "max_lag_bytes has no effect with lease=soft");
-	} else if (bytes != 0) {
-		why_set(&why,
-		    "max_lag_bytes is set: while commits wait for no standby, a failover may lose %" PRIu32
-		    " bytes of WAL and %.1f s of later commits",
+	if (bytes != 0 && primary != NULL && primary->watchdog == WATCHDOG_SOFT)
+		findings_raise_on(findings, FINDING_MAX_LAG_USELESS, "",
+		    "max_lag_bytes has no effect with lease=soft");
+	else if (bytes != 0)
+		findings_raise_on(findings, FINDING_MAX_LAG_SET, "",
+		    "max_lag_bytes is set: while commits wait for no standby, a failover may lose %u bytes of WAL and %.1f s of later commits",
 		    bytes, (double)loss_limit_most_ms(database) / 1000);
-		json_text(json, NULL, why.text);
-	}
-	if (last == NULL ||
-	    last->term != view_last_record(&database->view)->term)
-		return;
-	why_set(&why, "%s took over from %s by %s", last->to, last->from,
-	    last->cause);
-	json_text(json, NULL, why.text);
+	if (last != NULL &&
+	    last->term == view_last_record(&database->view)->term)
+		findings_raise_on(findings, FINDING_MAX_LAG_USED, last->to,
+		    "%s took over from %s by %s", last->to, last->from,
+		    last->cause);
 }
 
 void

@@ -12,6 +12,7 @@
 #include "lib/moment.h"
 
 struct database;
+struct findings;
 struct json;
 struct forecast_facts;
 struct promotion_entry;
@@ -27,9 +28,8 @@ void loss_status_print(struct json *json, const struct database *database,
 void loss_status_forecast(const struct database *database,
     const struct forecast_facts *facts, struct moment now, struct why *why);
 
-/* Adds sentences to the open array of remarks. */
-void loss_status_print_remarks(
-    struct json *json, const struct database *database, struct moment now);
+void loss_status_add_findings(const struct database *database,
+    struct moment now, struct findings *findings);
 
 /* Adds the member loss to a promotion of the history. */
 void loss_status_print_entry(

@@ -17,12 +17,14 @@
 #include "keeper/record/fencings.h"
 #include "keeper/record/pause.h"
 #include "keeper/region/region_json.h"
+#include "keeper/replication/port_watch.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report_code.h"
+#include "keeper/status/diagnosis.h"
+#include "keeper/status/findings_json.h"
 #include "keeper/status/loss_status.h"
 #include "keeper/status/stalls.h"
 #include "keeper/status/virtual_ips.h"
-#include "keeper/status/warnings.h"
 #include "lib/json.h"
 #include "lib/moment.h"
 
@@ -66,6 +68,27 @@ print_reach(struct json *json, const struct reach *reach)
 	json_text(json, "gateway", text);
 }
 
+static void
+print_defect(struct json *json, const struct report *report)
+{
+	enum defect_kind kind = report->defect.kind;
+	struct why why;
+
+	json_flag(json, "could_serve",
+	    report->running && !report->sick &&
+		!decide_defect_harms_clients(kind));
+	if (kind == DEFECT_NONE)
+		return;
+	decide_defect_why(&report->defect, report->name, &why);
+	json_open(json, "defect", '{');
+	json_text(json, "kind", decide_defect_text(kind));
+	json_text(json, "cause", report->defect.cause);
+	json_text(json, "sentence", why.text);
+	json_text(json, "remedy", decide_defect_remedy(kind));
+	json_flag(json, "prevents_start", decide_defect_prevents_start(kind));
+	json_close(json, '}');
+}
+
 /* Adds a node's object: the last report of its keeper, and the reason why it
  * could not be promoted. */
 static void
@@ -91,7 +114,7 @@ print_node(struct json *json, const struct database *database,
 		print_reach(json, &report.reach);
 		json_text(json, "data", incarnation);
 		report_code_print(json, &report);
-		warnings_print_defect(json, &report);
+		print_defect(json, &report);
 		json_number(json, "wal_kept_mb",
 		    wal_forecast_retained_mb(&database->peers, peer, now));
 		print_unlike(
@@ -176,16 +199,6 @@ print_record(struct json *json, const struct database *database)
 	json_close(json, '}');
 }
 
-static const char *
-taken_out(const struct keeper *keeper)
-{
-	if (!links_are_left_out(keeper))
-		return "";
-	return links_trouble(keeper)[0] != '\0'
-		   ? links_trouble(keeper)
-		   : "this node was taken out of the cluster";
-}
-
 static void
 print_view(struct json *json, const struct database *database)
 {
@@ -208,7 +221,7 @@ print_view(struct json *json, const struct database *database)
 		print_numbers(json, "electors", electors->nodes, electors->n);
 	json_text(json, "not_exclusive",
 	    database->not_exclusive == NULL ? "" : database->not_exclusive);
-	json_text(json, "taken_out", taken_out(database->keeper));
+	json_text(json, "taken_out", links_removal(database->keeper));
 	json_text(json, "lost_packets", links_narrow(database->keeper));
 	json_close(json, '}');
 }
@@ -256,8 +269,7 @@ print_monitor(
 
 static void
 print_forecast(struct json *json, const struct database *database,
-    const struct forecast_facts *facts, const struct wal_warnings *wal,
-    struct moment now)
+    const struct forecast_facts *facts, struct moment now)
 {
 	struct forecast_verdict verdict = decide_forecast(facts);
 	const struct peer *next = peers_get(&database->peers, verdict.node);
@@ -279,8 +291,6 @@ print_forecast(struct json *json, const struct database *database,
 		json_number(json, "replay_ms", next->replay.delay_ms);
 	json_number(json, "takeover_ms", decide_forecast_ms(facts, &verdict));
 	json_close(json, '}');
-	warnings_print_remarks(
-	    json, "remarks", database, wal, verdict.node, now);
 }
 
 static void
@@ -354,14 +364,61 @@ print_nodes(struct json *json, const struct database *database,
 }
 
 static void
-print_database(
-    struct json *json, const struct database *database, struct moment now)
+print_wal(struct json *json, const struct database *database,
+    const struct findings *findings, struct moment now)
+{
+	struct wal_forecast forecast;
+
+	wal_forecast_make(&database->peers, &database->wal_limit.names,
+	    database->registration.wal_limit != 0, now, &forecast);
+	json_open(json, "wal", '{');
+	json_number(json, "slot_mb", forecast.slot_mb);
+	if (forecast.full_in_s >= 0)
+		json_number(json, "full_in_s", forecast.full_in_s);
+	findings_json_print_warnings(json, findings, IN_WAL);
+	json_close(json, '}');
+}
+
+static unsigned
+count_unreachable(const struct peers *peers, struct moment now)
+{
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (target, peers, now)
+		for (enum port_kind kind = 0; kind < PORT_KINDS; kind++)
+			n += port_results_is_unreachable(
+			    peers, target->node, kind, now);
+	return n;
+}
+
+static void
+print_service(struct json *json, const struct peers *peers,
+    const struct findings *findings, struct moment now)
+{
+	const struct finding *wait =
+	    findings_find(findings, FINDING_WRITES_WAIT);
+	const struct report *primary = peers_primary(peers, now);
+
+	json_open(json, "service", '{');
+	/* Keepers before 0.6.0 report neither their port nor a wait. */
+	if (primary != NULL && primary->service.client_port != 0)
+		json_number(
+		    json, "writes_waiting_s", primary->service.waited_s);
+	json_text(json, "sentence", wait == NULL ? "" : wait->what.text);
+	json_number(json, "ports_unreachable", count_unreachable(peers, now));
+	findings_json_print_warnings(json, findings, IN_SERVICE);
+	json_close(json, '}');
+}
+
+static void
+print_database(struct json *json, const struct database *database,
+    bool has_findings, struct moment now)
 {
 	static struct forecast_facts forecast;
-	struct wal_warnings wal;
+	static struct findings findings;
 
 	promotion_facts_of_forecast(database, now, &forecast);
-	warnings_find_wal(database, now, &wal);
+	diagnosis_make(database, now, &findings);
 	json_open(json, NULL, '{');
 	json_text(json, "name", database->name);
 	json_flag(json, "registered", database->is_registered);
@@ -369,15 +426,20 @@ print_database(
 	print_record(json, database);
 	print_machines(json, database);
 	print_switchover(json, database, now);
-	print_forecast(json, database, &forecast, &wal, now);
+	print_forecast(json, database, &forecast, now);
+	if (has_findings)
+		findings_json_print(json, &findings);
+	findings_json_print_remarks(json, &findings);
 	loss_status_print(json, database, &forecast, now);
 	print_monitor(json, database, now);
 	print_virtual_ips(json, database);
 	print_metadatabase(json, database);
-	warnings_print_wal(json, &wal);
-	warnings_print_content(json, &database->peers, now);
-	warnings_print_service(json, database->keeper, &database->peers, now);
-	region_json_print(json, database, now);
+	print_wal(json, database, &findings, now);
+	json_open(json, "content", '{');
+	findings_json_print_warnings(json, &findings, IN_CONTENT);
+	json_close(json, '}');
+	print_service(json, &database->peers, &findings, now);
+	region_json_print(json, database, &findings, now);
 	print_nodes(json, database, &forecast, now);
 	json_close(json, '}');
 }
@@ -400,8 +462,8 @@ finish_json(struct json *json)
 	return json->n;
 }
 
-size_t
-status_json_print(struct keeper *keeper, const char *database,
+static struct json
+print_status(struct keeper *keeper, const char *database, bool has_findings,
     struct moment now, char *text, size_t size)
 {
 	struct json json = json_begin(text, size);
@@ -419,9 +481,23 @@ status_json_print(struct keeper *keeper, const char *database,
 	json_open(&json, "databases", '[');
 	for (unsigned i = 0; (one = databases_at(keeper, i)) != NULL; i++)
 		if (is_selected(database, one))
-			print_database(&json, one, now);
+			print_database(&json, one, has_findings, now);
 	json_close(&json, ']');
 	json_close(&json, '}');
+	return json;
+}
+
+/* The size of an answer is fixed.  If the findings do not fit, the commands
+ * still get the keys of earlier releases. */
+size_t
+status_json_print(struct keeper *keeper, const char *database,
+    struct moment now, char *text, size_t size)
+{
+	struct json json =
+	    print_status(keeper, database, true, now, text, size);
+
+	if (!json.ok)
+		json = print_status(keeper, database, false, now, text, size);
 	return finish_json(&json);
 }
 

@@ -127,7 +127,7 @@ class Metadatabase(Bed):
                             "the keeper and the database reply while an export hangs")
             self.lab.wait_until(lambda: self.metric(fault.new, "reached") == 0, 60,
                                 "it is told that it does not answer", 1)
-            self.assertIn("the metadatabase gets no events, 1 waiting: it does not answer",
+            self.assertIn("the metadatabase gets no events from this node, 1 waiting: it does not answer",
                           self.gaussha(fault.new, "status").replace("\n", " "))
         finally:
             self.postgres.signal("CONT")

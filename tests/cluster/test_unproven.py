@@ -113,7 +113,7 @@ class Proof(Unproven):
         self.give_another_database(self.standby, "of-another-database")
         self.put_back(self.standby)
         self.assert_kept(self.standby, "of-another-database")
-        self.stage.wait(lambda: f"{self.standby} has former data" in self.said(self.primary, "status"), 60,
+        self.stage.wait(lambda: f"former data is kept on {self.standby}" in self.said(self.primary, "status"), 60,
                         "status names the copy")
 
     @pytest.mark.release

@@ -184,7 +184,7 @@ class WayBack(unittest.TestCase):
                 self.on(node, "test", "-s", "/var/lib/gaussha/db.record.former")
                 self.on(node, "grep", "-w", database.CLIENT_USER, f"{database.DATADIR}/pg_hba.conf")
         self.assertEqual(self.on("n3", "sh", "-c", digest(f"{database.DATADIR}.before-*")), foreign)
-        self.wait_status("n1", "n3 has former data")
+        self.wait_status("n1", "n3: gaussha copy list")
         self.assertNotIn("commits are lost", self.says("n1", "status"))
         self.assert_failover()
 
@@ -203,7 +203,7 @@ class WayBack(unittest.TestCase):
             self.stage.gaussha(primary, "replace", lost, "n4", "--addr", address("n4"), *APPLY)
             self.lab.power_on(lost)
             self.assert_named(primary, lost)
-            self.wait_status(primary, "n4 has former data")
+            self.wait_status(primary, "n4: gaussha copy list")
             self.assert_one_change_at_a_time(primary, "n4", removed)
             self.on(primary, "gaussha", "remove", removed, *APPLY)
             self.expect(primary, "n4")

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "tests/unit/check.h"
+#include "tests/unit/keeper_says.h"
 
 static struct check_facts facts;
 static struct findings findings;
@@ -33,7 +34,10 @@ static void
 a_paused_replay_is_a_warning(void)
 {
 	memset(&facts, 0, sizeof(facts));
-	strcpy(facts.keeper.paused, "n2, n3");
+	facts.keeper.databases =
+	    keeper_read(keeper_spoilt(keeper_says, "\"role\":\"Standby\"",
+			    "\"replay_paused\":true"))
+		->databases;
 	CHECK(finds_one(SEVERITY_WARNING, "keeper",
 	    "select pg_xlog_replay_resume(); in gsql, on n2, n3"));
 }

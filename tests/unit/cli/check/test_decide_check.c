@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "tests/unit/check.h"
+#include "tests/unit/keeper_says.h"
 
 static struct check_facts facts;
 static struct findings findings;
@@ -79,6 +80,26 @@ all_is_well(void)
 	for (int i = 0; i < 3; i++)
 		database->peers[i] = (struct check_peer){ "10.0.0.2", true, 0 };
 }
+
+/* The keeper's status of "db" has these members, with ' for a quote. */
+static void
+keeper_has(const char *members)
+{
+	char text[2048];
+
+	snprintf(
+	    text, sizeof(text), "{'databases':[{'name':'db',%s}]}", members);
+	facts.keeper.databases =
+	    keeper_read(keeper_spoilt(text, "'", "\""))->databases;
+}
+
+#define ONLINE(id, more)                                                       \
+	"{'id':" #id ",'name':'n" #id "','presence':'heard'," more "}"
+#define RUNS(id, more) ONLINE(id, "'running':true,'answered':true," more)
+#define OWNER          "'local_access':'owner'"
+#define NO_SUCCESSOR                                                           \
+	"'outlook':{'safe':false,'sentence':'nobody could take over'}"
+#define ACTIVE "'view':{'active':true},"
 
 static void
 configure(const char *name, const char *value)
@@ -317,7 +338,7 @@ two_nodes_that_await_a_third_are_not_to_be_stopped(void)
 	all_is_well();
 	facts.corosync.nnodes = 2;
 	facts.corosync.two_node = true;
-	strcpy(facts.keeper.not_exclusive, "two_node");
+	keeper_has("'view':{'not_exclusive':'two_node'}");
 	CHECK(finds(SEVERITY_FAULT, "corosync", "replconninfo names a third",
 	    "gaussha add"));
 	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
@@ -340,12 +361,10 @@ what_makes_two_halves_quorate_is_a_fault(void)
 	facts.databases[0].npeers = 1;
 	CHECK(finds(SEVERITY_FAULT, "corosync", "2 nodes and no quorum device",
 	    "gaussha quorum"));
-	strcpy(facts.keeper.unexported, "db");
-	strcpy(facts.keeper.trouble, "nobody answers");
-	facts.keeper.backlog = 3;
+	keeper_has("'metadatabase':{'backlog':3,'trouble':'nobody answers'}");
 	CHECK(finds(SEVERITY_WARNING, "db",
 	    "no events from this node, 3 waiting: nobody answers", ""));
-	strcpy(facts.keeper.not_exclusive, "two_node");
+	keeper_has("'view':{'not_exclusive':'two_node'}");
 	CHECK(finds(SEVERITY_FAULT, "keeper", "quorate at the same time", ""));
 }
 
@@ -693,9 +712,11 @@ static void
 a_database_that_does_not_run_is_a_warning(void)
 {
 	all_is_well();
-	strcpy(facts.keeper.down, "db on n1");
+	keeper_has("'nodes':[" ONLINE(1, OWNER) "]");
 	CHECK(finds(SEVERITY_WARNING, "keeper", "no database runs: db on n1",
 	    "crm_mon -1"));
+	strcpy(facts.keeper.in_standby, "n1");
+	CHECK(!finds(SEVERITY_WARNING, "keeper", "no database runs", ""));
 }
 
 static void
@@ -730,8 +751,7 @@ slots_and_slow_replay_get_advice(void)
 	CHECK(finds(SEVERITY_NOTE, "db", "only 30% of shared_buffers",
 	    "gaussha set standby_shared_buffers_fraction=1 --db db --apply   # then gaussha restart"));
 	all_is_well();
-	strcpy(facts.keeper.slow_replay, "db");
-	facts.keeper.replay_ms = 42000;
+	keeper_has("'outlook':{'replay_ms':42000}");
 	CHECK(finds(SEVERITY_NOTE, "db", "replay WAL for 42 s",
 	    "recovery_time_target=10"));
 	facts.databases[0].is_lite = facts.databases[0].has_replay_target =
@@ -745,9 +765,8 @@ static void
 two_databases_must_not_share_a_name(void)
 {
 	all_is_well();
-	strcpy(facts.keeper.shared_name, "dn_6001");
-	strcpy(facts.keeper.sharing[0], "n1");
-	strcpy(facts.keeper.sharing[1], "n2");
+	keeper_has("'nodes':[" RUNS(1, "'application_name':'dn_6001'") "," RUNS(
+	    2, "'application_name':'DN_6001'") "]");
 	CHECK(finds(SEVERITY_FAULT, "keeper",
 	    "n1 and n2 have the same application_name, dn_6001",
 	    "owner on n2: gs_guc set -D DIRECTORY -c "
@@ -781,8 +800,8 @@ static void
 an_upgrade_that_is_under_way_is_no_fault(void)
 {
 	all_is_well();
-	strcpy(facts.keeper.newest, "0.2.0");
-	strcpy(facts.keeper.behind, "n2, n3");
+	keeper_has("'nodes':[" RUNS(1, "'version':'0.2.0'") "," RUNS(
+	    2, "'version':'0.1.0'") "," RUNS(3, "'version':'0.1.0'") "]");
 	CHECK(finds(SEVERITY_NOTE, "keeper", "an earlier release is on n2, n3",
 	    "dnf upgrade ./gaussha-0.2.0-*.rpm   # on n2, n3"));
 }
@@ -944,11 +963,10 @@ static void
 a_failover_that_is_not_possible_is_told(void)
 {
 	all_is_well();
-	why_set(&facts.keeper.forecast, "db: nobody could take over");
-	facts.keeper.has_primary = true;
+	keeper_has(NO_SUCCESSOR ",'nodes':[" RUNS(1, "'role':'Primary'") "]");
 	CHECK(finds(SEVERITY_WARNING, "keeper",
 	    "the next failure may stop the service: db: nobody", "crm_mon -1"));
-	facts.keeper.has_primary = false;
+	keeper_has(NO_SUCCESSOR);
 	CHECK(finds(SEVERITY_FAULT, "keeper", "there is no primary: db: nobody",
 	    "crm_mon -1"));
 }
@@ -957,8 +975,8 @@ static void
 lost_long_packets_are_a_fault(void)
 {
 	all_is_well();
-	why_set(&facts.keeper.lost_packets,
-	    "packets of more than 1400 bytes are lost to n3");
+	keeper_has(
+	    "'view':{'lost_packets':'packets of more than 1400 bytes are lost to n3'}");
 	CHECK(finds(
 	    SEVERITY_FAULT, "network", "1400 bytes are lost to n3", "mtu"));
 }
@@ -967,18 +985,17 @@ static void
 whoever_was_taken_out_is_told_that_alone(void)
 {
 	all_is_well();
-	why_set(&facts.keeper.forecast, "db: nobody could take over");
-	why_set(&facts.keeper.removal,
-	    "this node was taken out of the cluster, which goes on with n3");
+	keeper_has(NO_SUCCESSOR
+	    ",'view':{'taken_out':'this node was taken out of the cluster, which goes on with n3'}");
 	CHECK(finds(SEVERITY_FAULT, "keeper", "which goes on with n3", ""));
-	CHECK(!finds(SEVERITY_WARNING, "keeper", "nobody", ""));
+	CHECK(!finds(SEVERITY_FAULT, "keeper", "nobody", ""));
 }
 
 static void
 a_parameter_that_names_nobody_is_told(void)
 {
 	all_is_well();
-	strcpy(facts.keeper.nodes, " n1 n2");
+	keeper_has("'nodes':[{'name':'n1'},{'name':'n2'}]");
 	strcpy(facts.cluster.cib.databases[0].never_promoted, "n2,N1");
 	CHECK(finds(SEVERITY_WARNING, "db",
 	    "never_promoted names N1, which the keepers do not know; the nodes are n1 n2",
@@ -991,20 +1008,19 @@ a_parameter_that_names_nobody_is_told(void)
 static void
 nodes_without_the_rules_of_local_access_are_named(void)
 {
-	struct check_filter *filter = &facts.keeper.filters[0];
-
 	all_is_well();
-	facts.keeper.nfilters = 1;
-	*filter = (struct check_filter){ "db", "n2", "owner", "" };
+	keeper_has("'nodes':[" RUNS(2, OWNER) "]");
 	CHECK(!finds(SEVERITY_FAULT, "db", "on n2", ""));
-	strcpy(filter->trouble, "replconninfo has the host db2");
+	keeper_has("'nodes':[" RUNS(2, OWNER
+	    ",'local_access_trouble':'replconninfo has the host db2'") "]");
 	CHECK(finds(SEVERITY_FAULT, "db", "no full effect on n2", ""));
-	*filter = (struct check_filter){ "db", "n2", "all", "no nft" };
+	keeper_has("'nodes':[" RUNS(
+	    2, "'local_access':'all','local_access_trouble':'no nft'") "]");
 	CHECK(finds(SEVERITY_FAULT, "db", "no nft", "on n2: nft list tables"));
 	strcpy(facts.cluster.cib.databases[0].local_access, "");
 	CHECK(
 	    finds(SEVERITY_FAULT, "db", "replication_access may have no", ""));
-	filter->trouble[0] = '\0';
+	keeper_has("'nodes':[" RUNS(2, "'local_access':'all'") "]");
 	CHECK(!finds(SEVERITY_FAULT, "db", "on n2", ""));
 }
 
@@ -1035,7 +1051,8 @@ what_the_filter_and_the_agent_do_not_prevent_is_reported(void)
 	CHECK(finds(SEVERITY_FAULT, "db", "localport=15400", "plus 1"));
 	strcpy(facts.databases[0].files.loose_program, "/opt");
 	CHECK(finds(SEVERITY_WARNING, "db", "can change /opt", "chmod o-w"));
-	strcpy(facts.keeper.unrestarted, "db on n2");
+	keeper_has("'nodes':[" RUNS(
+	    2, "'waits_for_restart':'port, enable_thread_pool'") "]");
 	CHECK(finds(SEVERITY_WARNING, "keeper", "not in effect yet: db on n2",
 	    "gaussha restart"));
 }
@@ -1047,9 +1064,9 @@ an_offline_node_is_named(void)
 	facts.corosync.nodes[0] = (struct check_node){ 1, "n1" };
 	facts.corosync.nodes[1] = (struct check_node){ 7, "n2" };
 	CHECK(!finds(SEVERITY_WARNING, "keeper", "is offline", ""));
-	facts.keeper.online[facts.keeper.nonline++] = 1;
+	keeper_has("'nodes':[" RUNS(1, OWNER) ",{'id':7}]");
 	CHECK(finds(SEVERITY_WARNING, "keeper", "n2 is offline", "on n2: pcs"));
-	facts.keeper.online[facts.keeper.nonline++] = 7;
+	keeper_has("'nodes':[" RUNS(1, OWNER) "," RUNS(7, OWNER) "]");
 	CHECK(!finds(SEVERITY_WARNING, "keeper", "is offline", ""));
 }
 
@@ -1096,7 +1113,7 @@ a_grown_pair_must_not_keep_its_settings(void)
 	struct cib_database *of = &facts.cluster.cib.databases[0];
 
 	all_is_well();
-	strcpy(facts.keeper.nodes, "n1 n2 n3");
+	keeper_has("'nodes':[{'name':'n1'},{'name':'n2'},{'name':'n3'}]");
 	of->wants_one_standby = true;
 	CHECK(finds(SEVERITY_NOTE, "db", "one of 2", "db sync_standbys=2"));
 	of->may_stand_alone = true;
@@ -1112,6 +1129,9 @@ a_grown_pair_must_not_keep_its_settings(void)
 	CHECK(!finds(SEVERITY_WARNING, "db", "on its disk only", ""));
 }
 
+#define N3_IS_DOWN                                                             \
+	"'nodes':[" RUNS(1, OWNER) "," RUNS(2, OWNER) "," ONLINE(3, OWNER) "]"
+
 static void
 a_pair_that_cannot_grow_gets_one_remedy(void)
 {
@@ -1124,20 +1144,18 @@ a_pair_that_cannot_grow_gets_one_remedy(void)
 	strcpy(facts.corosync.relay, "required");
 	facts.corosync.device_votes = 1;
 	facts.databases[0].npeers = 1;
-	facts.keeper.nonline = 3;
-	strcpy(facts.keeper.down, "db on n3");
+	keeper_has(ACTIVE N3_IS_DOWN);
 	CHECK(finds(SEVERITY_WARNING, "corosync", "a wrong number", enable));
 	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", "cleanup"));
-	facts.keeper.lacks_majority = true;
+	keeper_has(N3_IS_DOWN);
 	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", enable));
 	CHECK(finds(SEVERITY_WARNING, "db", "replconninfo1..8", enable));
-	facts.keeper.warnings[facts.keeper.nwarnings++] =
-	    (struct check_warning){ "db", { "n3 failed to start" },
-		    { "run pcs resource cleanup" }, false };
+	keeper_has(N3_IS_DOWN
+	    ",'findings':[{'id':'defect_while_down','severity':'warning','node':'n3','sentence':'n3 failed to start','remedy':'run pcs resource cleanup'}]");
 	CHECK(finds(SEVERITY_WARNING, "db", "n3 failed to start", enable));
 	facts.databases[0].is_fit = false;
 	CHECK(finds(SEVERITY_FAULT, "db", "", enable));
-	facts.keeper.nonline = 1;
+	keeper_has("'nodes':[" ONLINE(3, OWNER) "]");
 	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", "cleanup"));
 }
 

@@ -1,27 +1,32 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/status/warnings.h"
+#include "keeper/status/diagnosis.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "keeper/databases.h"
 #include "keeper/keeper.h"
 #include "keeper/message_code.h"
 #include "keeper/replication/port_watch.h"
-#include "lib/json.h"
+#include "keeper/status/status_json.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
+#include "tests/unit/lone_keeper.h"
 
 static const uint32_t nodes[] = { 1, 7, 4000 };
 static const struct moment now = { 1 };
 static struct keeper keeper;
-static struct peers peers;
+static struct peers *peers;
 static struct report reports[3];
 
 static void
 begin(void)
 {
-	peers_init(&peers);
-	peers_regroup(&peers, nodes, 3);
+	lone_keeper_init(&keeper, NO_DIRECTORY);
+	lone_keeper_lease(&keeper);
+	databases_init(&keeper);
+	peers = &databases_add(&keeper, "db", now)->peers;
+	peers_regroup(peers, nodes, 3);
 	for (unsigned i = 0; i < 3; i++) {
 		reports[i] = (struct report){ .running = true,
 			.answered = true,
@@ -39,7 +44,7 @@ static void
 probe(unsigned from, unsigned to, enum port_kind kind, enum port_state state)
 {
 	reports[from - 1].service.ports[kind] |=
-	    port_results_bits(&peers, nodes[to - 1], state);
+	    port_results_bits(peers, nodes[to - 1], state);
 }
 
 /* The reports are encoded and decoded on their way. */
@@ -47,8 +52,7 @@ static bool
 shows(const char *phrase)
 {
 	static unsigned char buf[MESSAGE_CODE_MAX];
-	static char text[4096];
-	struct json json = json_begin(text, sizeof(text));
+	static char text[ANSWER_TEXT_MAX];
 	struct wire_packet packet;
 	struct report report;
 
@@ -58,11 +62,9 @@ shows(const char *phrase)
 
 		CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 		CHECK(message_code_get_report(&packet, nodes[i], &report));
-		CHECK(peers_post(&peers, &report, now));
+		CHECK(peers_post(peers, &report, now));
 	}
-	json_open(&json, NULL, '{');
-	warnings_print_service(&json, &keeper, &peers, now);
-	json_close(&json, '}');
+	(void)status_json_print(&keeper, "", now, text, sizeof(text));
 	return HAS_STR(text, phrase);
 }
 

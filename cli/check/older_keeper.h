@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * older_keeper.h - makes findings of a status that has no list of them.  Pure.
+ *
+ * A keeper before 0.7.0 sends such a status, and so does one whose findings do
+ * not fit into its answer.  A new kind of finding needs nothing here.
+ */
+#ifndef CLI_CHECK_OLDER_KEEPER_H
+#define CLI_CHECK_OLDER_KEEPER_H
+
+struct findings;
+struct status_database;
+
+void older_keeper_add_findings(
+    const struct status_database *database, struct findings *findings);
+
+#endif
