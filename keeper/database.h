@@ -17,6 +17,7 @@
 #include "keeper/api/request.h"
 #include "keeper/electors_update.h"
 #include "keeper/firewall/close_order.h"
+#include "keeper/history/cause_watch.h"
 #include "keeper/history/metadatabase_export.h"
 #include "keeper/lease/leased_database.h"
 #include "keeper/message_code.h"
@@ -68,11 +69,12 @@ enum database_requester {
 };
 
 /* The low bits of a tag identify the file of the database. */
-#define DATABASE_TAGS          4u
+#define DATABASE_TAGS          8u
 #define DATABASE_TAG_STATE     0u
 #define DATABASE_TAG_HISTORY   1u
 #define DATABASE_TAG_EXPORTED  2u
 #define DATABASE_TAG_WATERMARK 3u
+#define DATABASE_TAG_ENDING    4u
 
 /* The progress of this node's promotion. */
 enum database_grant {
@@ -158,6 +160,7 @@ struct database {
 	struct monitor_watch monitor_watch;
 	struct probe_record probe_record;
 	struct start_retry start_retry;
+	struct cause_watch cause_watch;
 	struct metadatabase_export metadatabase_export;
 	struct leased_database leased_database;
 	struct checkpoint_run checkpoint_run;

@@ -285,6 +285,10 @@ database_manager_on_written(
 		own_data_on_written(database, ok, now);
 		return;
 	}
+	if (tag % DATABASE_TAGS == DATABASE_TAG_ENDING) {
+		cause_watch_on_written(database, ok, now);
+		return;
+	}
 	if (tag % DATABASE_TAGS == DATABASE_TAG_EXPORTED) {
 		metadatabase_export_on_written(database, ok);
 		return;
@@ -583,6 +587,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	port_watch_tick,
 	track_primary,
 	note_active_view,
+	cause_watch_tick,
 	tick_history,
 	metadatabase_export_tick,
 	database_report,

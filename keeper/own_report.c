@@ -205,6 +205,7 @@ add_more(const struct database *database, struct report *report)
 	report->fallback = database->own_defect.fallback;
 	if (!report->answered)
 		report->fallback.lacking[0] = '\0';
+	report->ending = database->cause_watch.ending.kind;
 	report->knows_electors = true;
 	report->region = region_bits(database, report);
 	report->access = database->access;

@@ -202,6 +202,7 @@ struct report {
 	struct survey_limits limits;        /* since 0.7.0 */
 	struct fallback fallback;
 	struct lsn replayed; /* of a standby; 0: not known */
+	unsigned ending;     /* enum ending_kind */
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -203,6 +203,7 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(fallback.last_s, 8), .is_optional = true },
 	{ NULL, TEXT(fallback.last), .is_optional = true },
 	{ NULL, POSITION(replayed), .is_optional = true },
+	{ NULL, NUMBER(ending, 1), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

@@ -149,11 +149,7 @@ void
 promotion_cause_find(const struct database *database, const char *asked,
     struct moment now, char ret_cause[HISTORY_CAUSE_MAX])
 {
-	const struct peers *peers = &database->peers;
-	const struct record *record = view_last_record(&database->view);
-	uint32_t node = record->primary.node;
-	const struct peer *peer = peers_get(peers, node);
-	const char *name = peers_name(peers, node);
+	uint32_t node = view_last_record(&database->view)->primary.node;
 
 	if (switchover_is_for_us(database, now) &&
 	    database->switchover.cause[0] != '\0')
@@ -169,21 +165,7 @@ promotion_cause_find(const struct database *database, const char *asked,
 	else if (node == REGION_NODE)
 		snprintf(ret_cause, HISTORY_CAUSE_MAX,
 		    "gaussha region switch, in the other region");
-	else if (peer == NULL || !peer->is_member)
-		snprintf(ret_cause, HISTORY_CAUSE_MAX,
-		    "%.63s was not in the cluster", name);
-	else if (peer->report.service.hands_over)
-		snprintf(ret_cause, HISTORY_CAUSE_MAX,
-		    "writes waited: the standbys could not stream from %.63s",
-		    name);
-	else if (peer->report.died)
-		snprintf(ret_cause, HISTORY_CAUSE_MAX,
-		    "the database of %.63s died", name);
-	else if (decide_defect_harms_clients(peer->report.defect.kind))
-		snprintf(ret_cause, HISTORY_CAUSE_MAX,
-		    "%.24s could not serve: %.84s", name,
-		    peer->report.defect.cause);
-	else
+	else if (!cause_watch_find(database, node, now, ret_cause))
 		snprintf(ret_cause, HISTORY_CAUSE_MAX, "%.127s", asked);
 }
 

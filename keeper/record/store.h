@@ -4,8 +4,9 @@
  *
  * <database>.record has the stored state, <database>.history the completed
  * promotions, <database>.told the entries that were exported to the
- * metadatabase, <database>.watermark this node's watermark, fencings the
- * fencings of all nodes, and roster the identities to which all these belong.
+ * metadatabase, <database>.watermark this node's watermark, <database>.ending
+ * what has ended its service, fencings the fencings of all nodes, and roster
+ * the identities to which all these belong.
  *
  * A file is replaced as a whole and synced before the call returns, because a
  * promise must survive a power loss. A node without a record file is new: it

@@ -20,6 +20,7 @@
 #include "gauss/defect.h"
 #include "gauss/files/untried.h"
 #include "keeper/api/request.h"
+#include "keeper/history/cause_watch.h"
 #include "keeper/lease/address_conflict.h"
 #include "keeper/lease/fence.h"
 #include "keeper/lease/node_lease.h"
@@ -931,6 +932,28 @@ write_replay_report(unsigned char *buf)
 }
 
 static size_t
+write_ending(unsigned char *buf)
+{
+	return cause_watch_put(buf, (struct ending){ ENDING_CUT_OFF, 7 });
+}
+
+static size_t
+repeat_ending(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	return cause_watch_put(buf, cause_watch_get(bytes, n));
+}
+
+static size_t
+write_ending_report(unsigned char *buf)
+{
+	const struct report report = {
+		.name = "n2", .has_more = true, .ending = ENDING_RESET
+	};
+
+	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+}
+
+static size_t
 put_param(const char *zones, unsigned char *buf)
 {
 	return conf_text_assignment("zones", zones, (char *)buf)
@@ -1037,6 +1060,8 @@ static const struct sample samples[] = {
 	    repeat_witness },
 	{ "identified.watermark", write_identified_watermark,
 	    repeat_watermark },
+	{ "db.ending", write_ending, repeat_ending },
+	{ "ending-report.packet", write_ending_report, repeat_report },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

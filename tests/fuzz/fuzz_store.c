@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "keeper/history/cause_watch.h"
 #include "tests/fuzz/again.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -31,6 +32,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (size < 1 || size > 32768)
 		return 0;
 	(void)store_get_state(data, size, "db", &ledger);
+	if (cause_watch_get(data, size).kind >= ENDING_KINDS)
+		abort();
 	n = seal(64 + data[0] % 6, data + 1, size - 1);
 	(void)store_get_history(buf, n, "db", &history);
 	(void)store_get_watermark(buf, n, "db", &(struct watermark){ 0 });

@@ -187,11 +187,10 @@ cut_leaders_power_at_third_try(void)
 	if (standby == NULL)
 		return;
 	faults_damage(standby);
-	for (int i = 0; i < 2; i++) {
-		CHECK(await_writing_copy(standby));
+	/* Pacemaker's recovery may end a try, too. */
+	while (await_writing_copy(standby) && standby->copy.tries < 3)
 		copy_kill(standby);
-	}
-	CHECK(await_writing_copy(standby));
+	CHECK(copy_runs(standby) && standby->copy.tries == 3);
 	CHECK(standby->copy.source != cast.primary);
 	node_power_off(standby->copy.source, 12000);
 	CHECK(!STAYS(standby->copy.tries == 3, 10000));
