@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +13,7 @@
 #include <unistd.h>
 
 #include "cli/corosync_settings.h"
+#include "cli/inquiry.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
@@ -20,17 +22,30 @@
 
 /*
  * Release 0.6.0 locks the whole of the same file, and writes nothing.  Here the
- * locked length is the enum cluster_lock_state.  The file names the holder only
- * while that is LOCK_IS_HELD.
+ * locked length is the enum lock_state.  The file names the holder only
+ * while that is IS_HELD.
  */
 #define PATH OWN_DIRECTORY_RUN "/nodes.lock"
 /* Has the holder's process id in the environment of its children. */
-#define VARIABLE      "GAUSSHA_LOCK_HOLDER"
-#define STATUS_LOCKED 3
-#define RECORD_MAX    96
+#define VARIABLE   "GAUSSHA_LOCK_HOLDER"
+#define RECORD_MAX 96
 /* Two commands that start at once both step back, for a random time. */
 #define TIE_MS   30000
 #define PAUSE_MS 1000
+
+/* These numbers are sent between nodes. */
+enum lock_state {
+	IS_FREE,
+	IS_WANTED, /* its holder is still asking the other nodes */
+	IS_HELD,
+};
+
+struct lock_holder {
+	int64_t state;
+	/* Zero or empty if unknown, as for a command of release 0.6.0. */
+	int64_t pid, since_s;
+	const char *command;
+};
 
 /* Returns the descriptor, or -1.  It is never closed, because closing any
  * descriptor of the file would end the lock. */
@@ -47,69 +62,61 @@ open_file(void)
 }
 
 static bool
-set_state(enum cluster_lock_state state)
+set_state(enum lock_state state)
 {
-	struct flock range = { .l_type =
-				   state == LOCK_IS_FREE ? F_UNLCK : F_WRLCK,
+	struct flock range = { .l_type = state == IS_FREE ? F_UNLCK : F_WRLCK,
 		.l_whence = SEEK_SET,
 		.l_len = state };
 
 	return fcntl(open_file(), F_SETLK, &range) == 0;
 }
 
-struct cluster_lock_holder
-cluster_lock_parse(const char *reply)
+/* Finds another process that has locked this node's file.  The name of its
+ * command is valid until the next call. */
+static struct lock_holder
+find_here(void)
 {
-	struct cluster_lock_holder holder = { .state = LOCK_IS_HELD };
+	struct flock range = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+	struct lock_holder holder = { .state = IS_FREE, .command = "" };
+	char record[RECORD_MAX] = "";
+	static char command[32];
 
-	if (strncmp(reply, "wanted", strlen("wanted")) == 0)
-		holder.state = LOCK_IS_WANTED;
-	else if (sscanf(reply, "held %9d %12lld %31[-a-z ]", &holder.pid,
-		     &holder.since_s, holder.command) != 3)
-		return (struct cluster_lock_holder){ .state = LOCK_IS_HELD };
+	if (fcntl(open_file(), F_GETLK, &range) != 0 || range.l_type == F_UNLCK)
+		return holder;
+	holder.state = range.l_len == IS_WANTED ? IS_WANTED : IS_HELD;
+	if (range.l_len == IS_HELD &&
+	    pread(open_file(), record, sizeof(record) - 1, 0) > 0 &&
+	    sscanf(record, "%9" SCNd64 " %12" SCNd64 " %31[^\n]", &holder.pid,
+		&holder.since_s, command) == 3)
+		holder.command = command;
 	return holder;
 }
 
-/* Returns false unless another process has locked this node's file. */
-static bool
-read_record(char ret_record[RECORD_MAX])
-{
-	struct flock range = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+static const struct json_row holder_rows[] = {
+	JSON_VALUE_ROW(lock_holder, state),
+	JSON_VALUE_ROW(lock_holder, pid),
+	JSON_VALUE_ROW(lock_holder, since_s),
+	JSON_VALUE_ROW(lock_holder, command),
+};
+static const struct json_table holder_table =
+    JSON_TABLE(lock_holder, holder_rows);
 
-	memset(ret_record, 0, RECORD_MAX);
-	if (fcntl(open_file(), F_GETLK, &range) != 0 || range.l_type == F_UNLCK)
-		return false;
-	if (range.l_len == LOCK_IS_WANTED)
-		strcpy(ret_record, "wanted\n");
-	else if (range.l_len == LOCK_IS_HELD &&
-		 pread(open_file(), ret_record, RECORD_MAX - 1, 0) < 0)
-		ret_record[0] = '\0';
+static bool
+serve(const void *arguments, struct json *data, struct why *why)
+{
+	const struct lock_holder holder = find_here();
+
+	(void)arguments, (void)why;
+	envelope_add_members(data, &holder_table, &holder);
 	return true;
 }
 
-int
-cluster_lock_part_main(void)
-{
-	char record[RECORD_MAX];
-
-	if (!read_record(record))
-		return 0;
-	fputs(record, stdout);
-	return STATUS_LOCKED;
-}
-
-static struct cluster_lock_holder
-find_here(void)
-{
-	char record[RECORD_MAX];
-
-	return read_record(record)
-		   ? cluster_lock_parse(record)
-		   : (struct cluster_lock_holder){ .state = LOCK_IS_FREE };
-}
+const struct envelope_command cluster_lock_command = {
+	.name = "lock", .timeout_s = 8, .data = &holder_table, .serve = serve
+};
 
 static bool
-is_parent(const struct cluster_lock_holder *holder)
+is_parent(const struct lock_holder *holder)
 {
 	const char *pid = getenv(VARIABLE);
 
@@ -120,15 +127,14 @@ is_parent(const struct cluster_lock_holder *holder)
 bool
 cluster_lock_is_taken(void)
 {
-	const struct cluster_lock_holder holder = find_here();
+	const struct lock_holder holder = find_here();
 
-	return holder.state != LOCK_IS_FREE && !is_parent(&holder);
+	return holder.state != IS_FREE && !is_parent(&holder);
 }
 
 /* node: NULL for this one. */
 static void
-describe(
-    const struct cluster_lock_holder *holder, const char *node, struct why *why)
+describe(const struct lock_holder *holder, const char *node, struct why *why)
 {
 	time_t since = (time_t)holder->since_s;
 	char when[32] = "";
@@ -136,46 +142,82 @@ describe(
 
 	if (localtime_r(&since, &parts) != NULL)
 		(void)strftime(when, sizeof(when), "%F %T", &parts);
-	if (holder->pid == 0 && node == NULL)
+	if (holder->command[0] == '\0' && node == NULL)
 		why_set(why,
 		    "another gaussha command runs on this node: wait until it ends");
-	else if (holder->pid == 0)
+	else if (holder->command[0] == '\0')
 		why_set(why,
 		    "another gaussha command runs on %s: wait until it ends",
 		    node);
 	else if (node == NULL)
 		why_set(why,
-		    "another gaussha command (%s, process %d, since %s) runs on this node: wait until it ends",
-		    holder->command, holder->pid, when);
+		    "another gaussha command (%.64s, process %lld, since %s) runs on this node: wait until it ends",
+		    holder->command, (long long)holder->pid, when);
 	else
 		why_set(why,
-		    "another gaussha command (%s, process %d, since %s) runs on %s: wait until it ends",
-		    holder->command, holder->pid, when, node);
+		    "another gaussha command (%.64s, process %lld, since %s) runs on %s: wait until it ends",
+		    holder->command, (long long)holder->pid, when, node);
+}
+
+struct old_report {
+	bool busy;
+};
+
+/* Release 0.6.0 shows its lock only in the report for an upgrade. */
+static bool
+is_old_node_busy(struct remote_node *node)
+{
+	static const struct json_row rows[] = { JSON_VALUE_ROW(
+	    old_report, busy) };
+	static const struct json_table table = JSON_TABLE(old_report, rows);
+	struct old_report report = { .busy = false };
+	struct keeper_status status;
+	static char request[128];
+	struct why why;
+
+	if (!inquiry_status("", &status, &why))
+		return false;
+	snprintf(request, sizeof(request), "report %.63s\n",
+	    status.databases != NULL ? status.databases->name : "");
+	keeper_status_free(&status);
+	remote_start(node, REMOTE_COMMAND_UPGRADE_REPORT, request);
+	if (remote_finish(node) && node->exit_status == 0)
+		json_table_free(
+		    json_table_parse(node->output, &table, &report, &why));
+	return report.busy;
+}
+
+static struct lock_holder
+receive_holder(struct remote_node *node)
+{
+	if (remote_receive(node))
+		return *(const struct lock_holder *)node->data;
+	return (struct lock_holder){ .command = "",
+		.state = node->state == REMOTE_TOO_OLD && is_old_node_busy(node)
+			     ? IS_HELD
+			     : IS_FREE };
 }
 
 /* Returns the highest state of the other nodes, and describes its holder. */
-static enum cluster_lock_state
+static enum lock_state
 ask_others(struct why *why)
 {
-	enum cluster_lock_state highest = LOCK_IS_FREE;
+	enum lock_state highest = IS_FREE;
 	static struct remote_nodes nodes;
 	static struct settings corosync;
 
 	if (!settings_read(&corosync))
-		return LOCK_IS_FREE;
+		return IS_FREE;
 	remote_list(&corosync, &nodes);
 	for (unsigned i = 0; i < nodes.n; i++)
-		remote_start(&nodes.others[i], REMOTE_COMMAND_LOCK, "");
+		remote_send(&nodes.others[i], &cluster_lock_command, NULL);
 	for (unsigned i = 0; i < nodes.n; i++) {
 		struct remote_node *node = &nodes.others[i];
-		struct cluster_lock_holder holder;
+		const struct lock_holder holder = receive_holder(node);
 
-		if (!remote_finish(node) || node->exit_status != STATUS_LOCKED)
-			continue;
-		holder = cluster_lock_parse(node->output);
 		if (holder.state <= highest)
 			continue;
-		highest = holder.state;
+		highest = holder.state == IS_WANTED ? IS_WANTED : IS_HELD;
 		describe(&holder, node->name, why);
 	}
 	return highest;
@@ -190,40 +232,39 @@ hold(const char *command)
 	snprintf(pid, sizeof(pid), "%d", (int)getpid());
 	if (ftruncate(open_file(), 0) == 0 &&
 	    lseek(open_file(), 0, SEEK_SET) == 0)
-		(void)dprintf(open_file(), "held %s %lld %.31s\n", pid,
+		(void)dprintf(open_file(), "%s %lld %.31s\n", pid,
 		    (long long)time(NULL), command);
-	(void)set_state(LOCK_IS_HELD);
+	(void)set_state(IS_HELD);
 	(void)setenv(VARIABLE, pid, 1);
 }
 
-/* Returns the state of the rival, or LOCK_IS_FREE if the caller has the lock
+/* Returns the state of the rival, or IS_FREE if the caller has the lock
  * now. */
-static enum cluster_lock_state
+static enum lock_state
 try_once(const char *command, enum cluster_lock_scope scope, struct why *why)
 {
-	enum cluster_lock_state rival;
+	enum lock_state rival;
 
-	if (!set_state(LOCK_IS_WANTED)) {
+	if (!set_state(IS_WANTED)) {
 		int error = errno;
-		const struct cluster_lock_holder holder = find_here();
+		const struct lock_holder holder = find_here();
 
 		if (is_parent(&holder))
-			return LOCK_IS_FREE;
+			return IS_FREE;
 		if (error != EAGAIN && error != EACCES) {
 			why_set(
 			    why, "cannot lock %s: %s", PATH, strerror(error));
-			return LOCK_IS_HELD;
+			return IS_HELD;
 		}
 		describe(&holder, NULL, why);
 		/* The holder may have exited just now. */
-		return holder.state == LOCK_IS_HELD ? LOCK_IS_HELD
-						    : LOCK_IS_WANTED;
+		return holder.state == IS_HELD ? IS_HELD : IS_WANTED;
 	}
-	rival = scope == LOCK_CLUSTER ? ask_others(why) : LOCK_IS_FREE;
-	if (rival == LOCK_IS_FREE)
+	rival = scope == LOCK_CLUSTER ? ask_others(why) : IS_FREE;
+	if (rival == IS_FREE)
 		hold(command);
 	else
-		(void)set_state(LOCK_IS_FREE);
+		(void)set_state(IS_FREE);
 	return rival;
 }
 
@@ -231,12 +272,12 @@ static bool
 contend(const char *command, enum cluster_lock_scope scope, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), TIE_MS);
-	enum cluster_lock_state rival;
+	enum lock_state rival;
 
 	if (open_file() < 0)
 		return why_fail(
 		    why, "cannot lock %s: %s", PATH, strerror(errno));
-	while ((rival = try_once(command, scope, why)) == LOCK_IS_WANTED &&
+	while ((rival = try_once(command, scope, why)) == IS_WANTED &&
 	       scope != LOCK_EMERGENCY &&
 	       moment_left_ms(until, moment_now()) > 0) {
 		unsigned chance;
@@ -245,7 +286,7 @@ contend(const char *command, enum cluster_lock_scope scope, struct why *why)
 			chance = (unsigned)(moment_now().ms + getpid());
 		(void)poll(NULL, 0, (int)(chance % PAUSE_MS));
 	}
-	return rival == LOCK_IS_FREE;
+	return rival == IS_FREE;
 }
 
 bool

@@ -15,6 +15,7 @@
 
 #include <stdbool.h>
 
+struct envelope_command;
 struct why;
 
 enum cluster_lock_scope {
@@ -36,26 +37,7 @@ bool cluster_lock_take(
  * on this node. */
 bool cluster_lock_is_taken(void);
 
-/* "gaussha lock-part" replies to cluster_lock_take() of another node. */
-int cluster_lock_part_main(void);
-
-/* The rest is exported for tests. */
-
-enum cluster_lock_state {
-	LOCK_IS_FREE,
-	LOCK_IS_WANTED, /* its holder is still asking the other nodes */
-	LOCK_IS_HELD,
-};
-
-struct cluster_lock_holder {
-	enum cluster_lock_state state;
-	/* Zero or empty if unknown, as for a command of release 0.6.0. */
-	int pid;
-	long long since_s;
-	char command[32];
-};
-
-/* Parses the output of lock-part on a node whose file is locked. */
-struct cluster_lock_holder cluster_lock_parse(const char *reply);
+/* Replies to cluster_lock_take() of another node. */
+extern const struct envelope_command cluster_lock_command;
 
 #endif

@@ -105,6 +105,9 @@ struct drive {
 	unsigned nrepeats;
 };
 
+/* Also by an earlier command of this process, as in gaussha replace. */
+static bool has_changed;
+
 static const char *
 examining(const struct driver_command *command)
 {
@@ -140,7 +143,7 @@ advise(const struct drive *drive, const struct driver_step *step)
 		return;
 	if (step->advice != NULL)
 		interrupt_advise(step->advice);
-	else if (drive->has_acted)
+	else if (has_changed)
 		interrupt_advise(advice != NULL ? advice : INTERRUPT_RESUME);
 	else
 		interrupt_advise(INTERRUPT_UNCHANGED);
@@ -232,7 +235,7 @@ act(struct drive *drive, const struct driver_step *step, struct why *why)
 	if (drive->nrepeats == REPEATS_MAX)
 		return why_fail(why,
 		    "the last step has had no effect: see crm_mon and gaussha check");
-	drive->has_acted = true;
+	drive->has_acted = has_changed = true;
 	drive->is_confirmed = false;
 	advise(drive, step);
 	(void)fflush(stdout);

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "cli/arguments.h"
-#include "cli/cluster_lock.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
@@ -359,8 +358,6 @@ run_command(int argc, char **argv)
 		return remote_server_run(argv[1]);
 	if (strcmp(argv[1], "settings-part") == 0)
 		return settings_part_main();
-	if (strcmp(argv[1], "lock-part") == 0)
-		return cluster_lock_part_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

@@ -406,7 +406,7 @@ close_ports(const struct exchange *exchange)
 			    peer->report.access.trouble);
 	}
 	/* Until the order has arrived, rules may be those for another port. */
-	if (nnodes >= request->registration.ndatabases &&
+	if (nnodes >= request->registration.nnodes &&
 	    database->order.port == order.port)
 		answer->kind = ANSWER_DONE;
 }

@@ -28,6 +28,8 @@ $(BUILD)/tests/unit/fencing/%.o: ALL_CFLAGS += -O2
 $(foreach folder,$(UNIT_FOLDERS),$(eval \
     $(BUILD)/$(folder)cases: $(folder) $(call objects,$(wildcard $(folder)*.c))))
 $(UNIT_MOCKED:%.c=$(BUILD)/%): %: %.o
+# These replace single functions, not whole files.
+$(BUILD)/tests/unit/mocked/test_walk_%: private ALL_LDFLAGS += -Wl,--allow-multiple-definition
 $(BUILD)/tests/unit/simulated/cases: $(KEEPERSIM)
 $(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/keepersim/system.flags
 $(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))

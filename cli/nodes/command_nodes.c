@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/arguments.h"
 #include "cli/corosync_settings.h"
@@ -13,7 +12,6 @@
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
 #include "cli/progress.h"
-#include "cli/remote.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/node_list.h"
 #include "cli/setup/password.h"
@@ -138,20 +136,16 @@ await_keepers(
 }
 
 static bool
-run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
-    struct why *why)
+run_step(const struct nodes_facts *facts, const struct nodes_plan *plan,
+    unsigned i, struct why *why)
 {
 	const struct plan_step *step = &plan->script.steps[i];
 	enum nodes_action action = plan->actions[i];
 
-	interrupt_advise(
-	    action == NODES_RUN && !step->takes_password
-		? "the cluster may tolerate no failure now; " INTERRUPT_REPEAT
-		: INTERRUPT_REPEAT);
 	if (action == NODES_RUN)
-		return plan_apply_steps(&plan->script, i, i + 1, why);
+		return plan_apply_step(&plan->script, i, why);
 	if (action == NODES_FORGET)
-		return plan_apply_steps(&plan->script, i, i + 1, why) &&
+		return plan_apply_step(&plan->script, i, why) &&
 		       nodes_apply_forget(step->args[step->nargs - 1], why);
 	plan_print_steps(&plan->script, i, i + 1, stdout);
 	(void)fflush(stdout);
@@ -163,22 +157,16 @@ run_step(const struct nodes_facts *facts, struct nodes_plan *plan, unsigned i,
 	return await_keepers(facts, action, why);
 }
 
-bool
-nodes_apply(const struct nodes_facts *facts, struct nodes_plan *plan,
-    unsigned nsteps, struct why *why)
+static bool
+apply_step(const struct nodes_facts *facts, const struct nodes_plan *plan,
+    unsigned i, struct why *why)
 {
-	for (unsigned i = 0; i < nsteps; i++) {
-		if (run_step(facts, plan, i, why))
-			continue;
-		if (i > 0 && plan->actions[i - 1] == NODES_SET_VOTES)
-			restore_votes();
-		return false;
-	}
-	return true;
+	if (run_step(facts, plan, i, why))
+		return true;
+	if (i > 0 && plan->actions[i - 1] == NODES_SET_VOTES)
+		restore_votes();
+	return false;
 }
-
-static struct nodes_facts observed;
-static struct nodes_plan planned;
 
 bool
 nodes_change_parse(const char *operand, const char *addresses,
@@ -196,101 +184,135 @@ nodes_change_parse(const char *operand, const char *addresses,
 	    text);
 }
 
-static bool
-make_plan(const struct nodes_request *request, struct why *why)
-{
-	bool is_observed;
+/* In their order. */
+enum action {
+	AUTHORISE = 1, /* without it, pcsd describes nothing */
+	PRINT_NOTES,
+	PREPARE, /* runs one of the plan's first npreparing steps */
+	NOTE_REMOVAL,
+	RUN_STEP,
+	CONCLUDE,
+};
 
-	progress_begin("waiting for the state of the nodes");
-	is_observed = nodes_observe(request, &observed, why);
-	progress_end();
-	if (!is_observed ||
-	    !(request->joins ? decide_nodes_may_add(&observed, why)
-			     : decide_nodes_may_remove(&observed, why)))
+struct change {
+	const struct arguments *arguments;
+	const struct nodes_request *request;
+	const char *password;
+	struct nodes_facts facts;
+	struct nodes_plan plan;
+	bool has_begun; /* the cluster may have changed */
+};
+
+/* Runs again after the question and after any long preparation, because the
+ * primary may have moved meanwhile. */
+static bool
+observe(void *state, struct why *why)
+{
+	struct change *it = state;
+	bool joins = it->request->joins;
+
+	if (!nodes_observe(it->request, &it->facts, why) ||
+	    !(joins ? decide_nodes_may_add(&it->facts, why)
+		    : decide_nodes_may_remove(&it->facts, why)))
 		return false;
-	if (request->joins)
-		decide_nodes_plan_add(&observed, &planned);
+	if (joins)
+		decide_nodes_plan_add(&it->facts, &it->plan);
 	else
-		decide_nodes_plan_remove(&observed, &planned);
-	return plan_check(&planned.script, why);
+		decide_nodes_plan_remove(&it->facts, &it->plan);
+	it->plan.script.is_printed = !it->arguments->yes;
+	return plan_check(&it->plan.script, why);
 }
 
-static void
-print_plan(void)
+static struct driver_step
+step_of_plan(const struct nodes_plan *plan, enum action action, unsigned i)
 {
-	plan_print_steps(&planned.script, 0, planned.script.nsteps, stdout);
-	plan_print_notes(&planned.script, stdout);
-	(void)fflush(stdout);
+	struct driver_step step = plan_act(action, i + 1);
+
+	step.keeps_facts = action == RUN_STEP || i + 1 < plan->npreparing;
+	if (plan->actions[i] == NODES_RUN && action != AUTHORISE)
+		step.advice =
+		    "the cluster may tolerate no failure now; " INTERRUPT_REPEAT;
+	return step;
+}
+
+static struct driver_step
+decide(const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct change *it = state;
+	const struct nodes_plan *plan = &it->plan;
+	const struct driver_step *last = &attempt->last;
+	const char *node = it->facts.node.name;
+	/* A new plan is followed from its beginning. */
+	unsigned ndone = last->keeps_facts ? last->target : 0;
+
+	if (attempt->nacts == 0 && plan->script.nsteps == 0) {
+		why_set(why,
+		    "%s is already a node of this cluster, and nothing is left to be done.",
+		    node);
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
+	if (password_is_needed(&plan->script)) {
+		if (attempt->nacts == 0)
+			return step_of_plan(plan, AUTHORISE, 0);
+		why_set(why,
+		    "pcsd of %s does not accept this node: pcs pcsd status %s says why",
+		    node, node);
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	}
+	if (last->action == AUTHORISE ||
+	    (attempt->nacts == 0 && !attempt->asks))
+		return plan_act(PRINT_NOTES, 0);
+	if (ndone < plan->npreparing &&
+	    (last->action < PREPARE ||
+		(last->action == PREPARE && last->keeps_facts)))
+		return step_of_plan(plan, PREPARE, ndone);
+	if (last->action < NOTE_REMOVAL && !it->request->joins &&
+	    it->facts.is_listed)
+		return plan_act(NOTE_REMOVAL, 0);
+	return ndone < plan->script.nsteps ? step_of_plan(plan, RUN_STEP, ndone)
+					   : plan_last_act(CONCLUDE);
 }
 
 static bool
-confirm_change(const struct nodes_request *request, struct why *why)
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
 {
-	struct summary summary = { 0 };
+	const struct change *it = state;
+	const struct plan *script = &it->plan.script;
 
-	print_plan();
-	request->summarise(&observed, &planned, &summary);
-	why_set(why, "not confirmed: %s was not %s" SUMMARY_YES_HINT,
-	    observed.node.name, request->joins ? "added" : "removed");
-	return summary_confirm(
-	    &summary, "Run these commands? Type yes:", "yes");
+	(void)step, (void)why;
+	if (attempt->applies && !attempt->asks)
+		return true;
+	plan_print_steps(script, 0, script->nsteps, stdout);
+	plan_print_notes(script, stdout);
+	plan_ask(question);
+	question->keeps_facts = false;
+	question->unapplied =
+	    "# Nothing was changed. To run these commands, repeat this one with --apply.";
+	it->request->summarise(&it->facts, &it->plan, &question->summary);
+	if (it->request->joins)
+		why_set(&question->declined,
+		    "not confirmed: %s was not added" SUMMARY_YES_HINT,
+		    it->facts.node.name);
+	else
+		why_set(&question->declined,
+		    "not confirmed: %s was not removed" SUMMARY_YES_HINT,
+		    it->facts.node.name);
+	return true;
 }
 
-/* Runs the plan's first step, without which pcsd describes nothing. */
 static bool
-authorise_node(
-    const struct arguments *arguments, const char *known, struct why *why)
+authorise_node(struct change *it, struct why *why)
 {
 	char password[PASSWORD_MAX];
 
-	TEXT_COPY(password, known);
-	planned.script.is_printed = !arguments->yes;
-	return (known[0] != '\0' || password_read(arguments->password_file,
-					PASSWORD_EXISTING, password, why)) &&
-	       password_supply(&planned.script, "", password, why) &&
-	       nodes_apply(&observed, &planned, 1, why);
-}
-
-/* Plans again after any wait, because the primary may have moved meanwhile. */
-static bool
-prepare_change(const struct arguments *arguments,
-    const struct nodes_request *request, const char *password, struct why *why)
-{
-	bool needs_password = password_is_needed(&planned.script);
-
-	if (!arguments->yes && !confirm_change(request, why))
-		return false;
-	interrupt_advise(INTERRUPT_REPEAT);
-	if ((needs_password && !authorise_node(arguments, password, why)) ||
-	    ((needs_password || !arguments->yes) && !make_plan(request, why)))
-		return false;
-	if (password_is_needed(&planned.script))
-		return why_fail(why,
-		    "pcsd of %s does not accept this node: pcs pcsd status %s says why",
-		    observed.node.name, observed.node.name);
-	if (needs_password || arguments->yes)
-		plan_print_notes(&planned.script, stdout);
-	return true;
-}
-
-static bool
-apply_change(
-    const struct nodes_request *request, bool is_printed, struct why *why)
-{
-	planned.script.is_printed = is_printed;
-	if (planned.npreparing > 0 &&
-	    (!nodes_apply(&observed, &planned, planned.npreparing, why) ||
-		!make_plan(request, why)))
-		return false;
-	if (!request->joins && observed.is_listed &&
-	    !nodes_apply_begin_removal(
-		observed.node.name, !observed.is_online, why))
-		return false;
-	planned.script.is_printed = is_printed;
-	if (!nodes_apply(&observed, &planned, planned.script.nsteps, why))
-		return false;
-	(void)small_file_remove(NODES_NOTE_DIRECTORY, NODES_NOTE);
-	return true;
+	TEXT_COPY(password, it->password);
+	return (password[0] != '\0' ||
+		   password_read(it->arguments->password_file,
+		       PASSWORD_EXISTING, password, why)) &&
+	       password_supply(&it->plan.script, "", password, why) &&
+	       apply_step(&it->facts, &it->plan, 0, why);
 }
 
 void
@@ -301,42 +323,77 @@ nodes_change_warn_of_keys(void)
 	    "# Wipe it, or revoke them as in /usr/share/doc/gaussha/replace-node.md.");
 }
 
+static void
+conclude(const struct change *it)
+{
+	const struct nodes_request *request = it->request;
+
+	(void)small_file_remove(NODES_NOTE_DIRECTORY, NODES_NOTE);
+	if (!request->joins || request->is_replacement)
+		nodes_change_warn_of_keys();
+	printf("%s %s. The cluster has %u nodes.\n", it->facts.node.name,
+	    request->joins ? "has joined and can take over" : "is removed",
+	    it->facts.nothers + request->joins);
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	struct change *it = state;
+
+	it->has_begun = step->action >= PREPARE;
+	switch ((enum action)step->action) {
+	case AUTHORISE:
+		return authorise_node(it, why);
+	case PRINT_NOTES:
+		plan_print_notes(&it->plan.script, stdout);
+		break;
+	case NOTE_REMOVAL:
+		return nodes_apply_begin_removal(
+		    it->facts.node.name, !it->facts.is_online, why);
+	case PREPARE:
+	case RUN_STEP:
+		return apply_step(&it->facts, &it->plan, step->target - 1, why);
+	case CONCLUDE:
+		conclude(it);
+		break;
+	}
+	return true;
+}
+
 enum nodes_result
 nodes_change(const struct arguments *arguments,
     const struct nodes_request *request, const char *password, struct why *why)
 {
-	if (!make_plan(request, why))
-		return NODES_REFUSED;
-	if (planned.script.nsteps == 0) {
-		printf(
-		    "%s is already a node of this cluster, and nothing is left to be done.\n",
-		    observed.node.name);
+	const struct driver_command command = {
+		.name = request->joins ? "add" : "remove",
+		.needs_root =
+		    request->joins
+			? "add changes the cluster: run it as root"
+			: "remove changes the cluster: run it as root",
+		.examining = "waiting for the state of the nodes",
+		.advice = INTERRUPT_REPEAT,
+		.observe = observe,
+		.decide = decide,
+		.describe = describe,
+		.act = act
+	};
+	static struct change change;
+
+	change.arguments = arguments;
+	change.request = request;
+	change.password = password;
+	if (driver_reach(&command, &change, arguments, arguments->apply, why))
 		return NODES_DONE;
-	}
-	if (!arguments->apply) {
-		print_plan();
-		puts(
-		    "# Nothing was changed. To run these commands, repeat this one with --apply.");
-		return NODES_DONE;
-	}
-	if (!prepare_change(arguments, request, password, why))
+	if (!change.has_begun)
 		return NODES_REFUSED;
-	if (!apply_change(request, !arguments->yes, why)) {
-		puts(
-		    "# Solve the problem below, and type the same command again to continue.");
-		if (request->joins && observed.nothers > 1)
-			printf(
-			    "# To go back instead: gaussha remove %s --apply\n",
-			    observed.node.name);
-		(void)fflush(stdout);
-		return NODES_FAILED;
-	}
-	if (!request->joins || request->is_replacement)
-		nodes_change_warn_of_keys();
-	printf("%s %s. The cluster has %u nodes.\n", observed.node.name,
-	    request->joins ? "has joined and can take over" : "is removed",
-	    observed.nothers + request->joins);
-	return NODES_DONE;
+	puts(
+	    "# Solve the problem below, and type the same command again to continue.");
+	if (request->joins && change.facts.nothers > 1)
+		printf("# To go back instead: gaussha remove %s --apply\n",
+		    change.facts.node.name);
+	(void)fflush(stdout);
+	return NODES_FAILED;
 }
 
 /* The whole of gaussha add or remove.  Completes the request from the
@@ -348,16 +405,8 @@ nodes_change_run(
 	struct why why;
 
 	request->gateway = arguments->gateway;
-	if (geteuid() != 0) {
-		why_set(&why, "%s changes the cluster: run it as root",
-		    request->joins ? "add" : "remove");
-		return output_failure(&why);
-	}
 	if (!nodes_change_parse(
 		arguments->operand, arguments->addr, &request->node, &why) ||
-	    (arguments->apply &&
-		!cluster_lock_take(
-		    request->joins ? "add" : "remove", LOCK_CLUSTER, &why)) ||
 	    nodes_change(arguments, request, "", &why) != NODES_DONE)
 		return output_failure(&why);
 	return 0;

@@ -11,10 +11,6 @@
 
 struct arguments;
 
-/* Runs the first nsteps steps.  Returns false and sets *why if one fails. */
-bool nodes_apply(const struct nodes_facts *facts, struct nodes_plan *plan,
-    unsigned nsteps, struct why *why);
-
 /* Removes a node from the memory of Pacemaker's controllers. */
 bool nodes_apply_forget(const char *node, struct why *why);
 

@@ -9,13 +9,11 @@
 #include "cli/check/check_facts.h"
 #include "cli/corosync_settings.h"
 #include "cli/driver.h"
-#include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/nodes/command_nodes.h"
 #include "cli/output.h"
-#include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/password.h"
@@ -25,6 +23,7 @@
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
+#include "gauss/files/small_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -232,7 +231,6 @@ replace_plan_make(const struct status_database *database,
 	plan_last(options, &ret_plan->last);
 	cluster_steps_spread(&ret_plan->rest);
 	cluster_steps_forget(options->old, &ret_plan->rest);
-	ret_plan->removal.is_resumable = ret_plan->rest.is_resumable = true;
 	return plan_check(&ret_plan->removal, why) &&
 	       plan_check(&ret_plan->last, why);
 }
@@ -309,58 +307,83 @@ print_rest(
 	nodes_change_warn_of_keys();
 }
 
-static bool
-await_changed(const char *database, const char *to, struct why *why)
-{
-	struct moment until = moment_after(moment_now(), CHANGED_MS);
-	const char *missing;
-	struct selection selection;
+/* In their order. */
+enum action {
+	CHANGE_PEERS = 1,
+	REMOVE_NODE,
+	RUN_REST, /* a step of replace_plan.rest */
+	FORGET_NODE,
+};
 
-	do {
-		if (!selection_open(database, &selection, why))
-			return false;
-		missing = replace_plan_missing(selection.database, to);
-		if (missing != NULL)
-			why_set(why,
-			    "%s has not added %s to its configuration: run this command again, or change replconninfo and pg_hba.conf there by hand",
-			    missing, to);
-		selection_close(&selection);
-	} while (missing != NULL && follow_wait(until));
-	return missing == NULL;
+/* The first half of the command, which removes the lost node. */
+struct removal {
+	const struct arguments *arguments;
+	char password[PASSWORD_MAX]; /* of --password-file, or "" */
+	bool is_open;
+	struct selection selection;
+	struct replace_options options;
+	bool only_adds; /* the removal is done */
+	struct nodes_facts facts;
+	struct replace_plan plan;
+	struct why obstacle; /* or "" */
+	bool needs_rest; /* corosync.conf has changed, but pcs has not finished
+			  */
+};
+
+static struct driver_step
+poll_peers(void *state, struct why *why)
+{
+	struct driver_step step = { .verdict = DRIVER_DONE,
+		.timeout_ms = CHANGED_MS };
+	const struct removal *it = state;
+	struct selection selection;
+	const char *missing;
+
+	if (!selection_open(it->selection.name, &selection, why))
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	missing = replace_plan_missing(selection.database, it->plan.to);
+	if (missing != NULL) {
+		why_set(why, "%s has not added %s to its configuration",
+		    missing, it->plan.to);
+		step.verdict = DRIVER_WAIT;
+	}
+	selection_close(&selection);
+	return step;
 }
 
 static bool
-change_peers(const struct selection *selection, const struct replace_plan *plan,
-    struct why *why)
+change_peers(struct removal *it, struct why *why)
 {
 	static struct request request;
-	bool is_changed;
+	struct why cause;
 
 	if (!selection_request(
-		selection, REQUEST_NEW_PEER, plan->from, &request, why))
+		&it->selection, REQUEST_NEW_PEER, it->plan.from, &request, why))
 		return false;
-	TEXT_COPY(request.address, plan->to);
-	progress_begin("waiting for the nodes to configure %s", plan->to);
-	is_changed = inquiry_send(&request, why) &&
-		     await_changed(selection->name, plan->to, why);
-	progress_end();
-	return is_changed;
+	TEXT_COPY(request.address, it->plan.to);
+	if (!inquiry_send(&request, why))
+		return false;
+	return driver_await(
+		   "waiting for the nodes to configure the new address",
+		   poll_peers, it, &cause) ||
+	       why_fail(why,
+		   "%.300s: run this command again, or change replconninfo and pg_hba.conf there by hand",
+		   cause.text);
 }
 
 /* On a busy host pcs can time out after it has changed corosync.conf.  That
  * file proves nothing about the other nodes, so the rest must succeed. */
 static bool
-remove_node(const char *node, const struct replace_plan *plan, struct why *why)
+remove_node(struct removal *it, struct why *why)
 {
-	if (!is_unlisted(node)) {
-		if (!nodes_apply_begin_removal(node, true, why))
-			return false;
-		if (plan_apply(&plan->removal, why))
-			return true;
-		if (!is_unlisted(node))
-			return false;
-	}
-	return plan_apply(&plan->rest, why);
+	const char *node = it->options.old;
+
+	if (!nodes_apply_begin_removal(node, true, why))
+		return false;
+	if (plan_apply(&it->plan.removal, why))
+		return true;
+	it->needs_rest = is_unlisted(node);
+	return it->needs_rest;
 }
 
 /* Scripts for earlier releases add the new node themselves, which would fail if
@@ -370,80 +393,6 @@ adds_node(const struct arguments *arguments)
 {
 	return arguments->password_file[0] != '\0' ||
 	       (!arguments->yes && isatty(STDIN_FILENO));
-}
-
-/* A script may run just after the loss, so --apply waits for the fencing. */
-static bool
-check_lost(const struct arguments *arguments, struct nodes_facts *ret_facts,
-    struct why *why)
-{
-	struct moment until = moment_after(moment_now(), FENCED_MS);
-	struct nodes_request request = { .is_replacement = true };
-	bool is_observed;
-
-	TEXT_COPY(request.node.name, arguments->operand);
-	progress_begin("waiting until %s is fenced", request.node.name);
-	do
-		is_observed = nodes_observe(&request, ret_facts, why);
-	while (is_observed && ret_facts->is_unclean && arguments->apply &&
-	       follow_wait(until));
-	progress_end();
-	return is_observed && decide_nodes_may_replace(ret_facts, why);
-}
-
-static bool
-confirm_removal(const struct arguments *arguments)
-{
-	struct summary summary = { 0 };
-
-	summary_add(&summary, "Action",
-	    "remove the lost node %s from the cluster", arguments->operand);
-	summary_add(&summary, "Nodes", "%s %s", arguments->second,
-	    adds_node(arguments) ? "is added next, after a second question"
-				 : "must be added afterwards");
-	summary_add(&summary, "Clients", "stay connected");
-	summary_add(&summary, "Data", "the remaining nodes keep all of theirs");
-	summary_add(&summary, "Undo",
-	    "none; the old server can only be added as a new one");
-	return summary_confirm(
-	    &summary, "Is the old machine off permanently? Type yes:", "yes");
-}
-
-static bool
-apply_removal(const struct arguments *arguments,
-    const struct selection *selection, const struct replace_plan *plan,
-    struct why *why)
-{
-	static struct nodes_facts facts;
-
-	why_set(why, SUMMARY_DECLINED);
-	/* The node may have returned while the question was open. */
-	if (!arguments->yes && (!confirm_removal(arguments) ||
-				   !check_lost(arguments, &facts, why)))
-		return false;
-	/* Changes the databases first, while the keepers know the old address.
-	 */
-	if ((plan->is_filtered || change_peers(selection, plan, why)) &&
-	    remove_node(arguments->operand, plan, why) &&
-	    nodes_apply_forget(arguments->operand, why))
-		return true;
-	why_prefix(why, UNFINISHED);
-	return false;
-}
-
-static enum nodes_result
-add_node(
-    const struct arguments *arguments, const char *password, struct why *why)
-{
-	struct nodes_request request = { .gateway = "",
-		.joins = true,
-		.is_replacement = true,
-		.summarise = command_add_summarise };
-
-	if (!nodes_change_parse(
-		arguments->second, arguments->addr, &request.node, why))
-		return NODES_REFUSED;
-	return nodes_change(arguments, &request, password, why);
 }
 
 /* Returns true if an earlier attempt has come as far as adding the new node. */
@@ -472,95 +421,210 @@ is_prepared(const struct arguments *arguments, struct why *why)
 	return nodes_observe_answers(&node);
 }
 
-/* At a terminal the new server need not be ready yet. */
+/* Returns false and sets *why if the removal may not begin. */
 static bool
-finish_replacement(const struct arguments *arguments,
-    const struct replace_plan *plan, const struct replace_options *options,
-    const char *password, struct why *why)
+plan_removal(struct removal *it, struct why *why)
 {
-	enum nodes_result result;
+	return replace_plan_make(
+		   it->selection.database, &it->options, &it->plan, why) &&
+	       decide_nodes_may_replace(&it->facts, why) &&
+	       (it->password[0] == '\0' ||
+		   (decide_nodes_may_add_next(&it->facts, why) &&
+		       is_prepared(it->arguments, why)));
+}
 
-	printf("\n# %s is removed.\n", options->old);
-	(void)fflush(stdout);
-	interrupt_advise(INTERRUPT_REPEAT);
-	result = add_node(arguments, password, why);
-	if (result != NODES_REFUSED)
-		return result == NODES_DONE;
-	why_prefix(why, "%s is not added yet", options->new);
-	if (arguments->password_file[0] != '\0')
+/* Runs again after the question, because the node may have returned. */
+static bool
+observe(void *state, struct why *why)
+{
+	struct removal *it = state;
+	const struct arguments *arguments = it->arguments;
+	struct nodes_request request = { .is_replacement = true };
+	static struct check_cluster cluster;
+
+	if (it->is_open)
+		selection_close(&it->selection);
+	it->is_open = selection_open(arguments->database, &it->selection, why);
+	if (!it->is_open)
 		return false;
-	printf("# %s.\n", why->text);
-	print_rest(plan, options);
+	it->options = (struct replace_options){ arguments->operand,
+		arguments->second, arguments->addr, count_links(),
+		is_unlisted(arguments->operand) };
+	it->needs_rest = it->options.is_removed;
+	check_observe_cluster(&cluster);
+	if (cib_has_open_upgrade(&cluster.cib, "", why))
+		return false;
+	if (it->options.is_removed &&
+	    !nodes_observe_was_listed(it->options.old))
+		return why_fail(why, "no node is lost that could be \"%s\"",
+		    it->options.old);
+	if (arguments->apply && arguments->password_file[0] != '\0' &&
+	    it->password[0] == '\0' &&
+	    !password_read(
+		arguments->password_file, PASSWORD_EXISTING, it->password, why))
+		return false;
+	it->only_adds =
+	    adds_node(arguments) && is_new_listed(&it->selection, &it->options);
+	if (it->only_adds)
+		return true;
+	TEXT_COPY(request.node.name, arguments->operand);
+	if (!nodes_observe(&request, &it->facts, why))
+		return false;
+	if (plan_removal(it, &it->obstacle))
+		it->obstacle.text[0] = '\0';
+	return true;
+}
+
+static struct driver_step
+decide(const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct removal *it = state;
+	const struct driver_step *last = &attempt->last;
+
+	if (it->only_adds)
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	/* A script may run just after the loss. */
+	if (it->facts.is_unclean && attempt->applies && !attempt->has_waited) {
+		why_set(why, "waiting until %s is fenced", it->options.old);
+		return (struct driver_step){ .verdict = DRIVER_WAIT,
+			.timeout_ms = FENCED_MS };
+	}
+	if (it->obstacle.text[0] != '\0') {
+		*why = it->obstacle;
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	}
+	/* The databases come first, while the keepers know the old address. */
+	if (last->action < CHANGE_PEERS && !it->plan.is_filtered)
+		return plan_act(CHANGE_PEERS, 0);
+	if (last->action < REMOVE_NODE && !it->needs_rest)
+		return plan_act(REMOVE_NODE, 0);
+	if (it->needs_rest && last->target < it->plan.rest.nsteps)
+		return plan_act(RUN_REST, last->target + 1);
+	return plan_last_act(FORGET_NODE);
+}
+
+static bool
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct removal *it = state;
+	struct summary *summary = &question->summary;
+
+	(void)attempt, (void)step, (void)why;
+	print_removal(&it->plan, &it->options);
+	if (it->facts.offline[0] != '\0')
+		printf(
+		    "# Note: nodes that are off keep the old list of nodes, so replace them too: %s.\n",
+		    it->facts.offline);
+	question->unapplied = NULL;
+	TEXT_COPY(
+	    question->text, "Is the old machine off permanently? Type yes:");
+	summary_add(summary, "Action",
+	    "remove the lost node %s from the cluster", it->options.old);
+	summary_add(summary, "Nodes", "%s %s", it->options.new,
+	    adds_node(it->arguments) ? "is added next, after a second question"
+				     : "must be added afterwards");
+	summary_add(summary, "Clients", "stay connected");
+	summary_add(summary, "Data", "the remaining nodes keep all of theirs");
+	summary_add(summary, "Undo",
+	    "none; the old server can only be added as a new one");
 	return true;
 }
 
 static bool
-replace_node(const struct arguments *arguments,
-    const struct selection *selection, struct why *why)
+act(void *state, const struct driver_step *step, struct why *why)
 {
-	static struct replace_plan plan;
-	const struct replace_options options = { arguments->operand,
-		arguments->second, arguments->addr, count_links(),
-		is_unlisted(arguments->operand) };
-	char password[PASSWORD_MAX] = "";
-	static struct check_cluster cluster;
-	static struct nodes_facts facts;
+	struct removal *it = state;
 
-	check_observe_cluster(&cluster);
-	if (cib_has_open_upgrade(&cluster.cib, "", why))
-		return false;
-	if (options.is_removed && !nodes_observe_was_listed(options.old))
-		return why_fail(
-		    why, "no node is lost that could be \"%s\"", options.old);
-	if (arguments->apply && arguments->password_file[0] != '\0' &&
-	    !password_read(
-		arguments->password_file, PASSWORD_EXISTING, password, why))
-		return false;
-	if (adds_node(arguments) && is_new_listed(selection, &options))
-		return add_node(arguments, password, why) == NODES_DONE;
-	if (!replace_plan_make(selection->database, &options, &plan, why) ||
-	    !check_lost(arguments, &facts, why) ||
-	    (password[0] != '\0' && (!decide_nodes_may_add_next(&facts, why) ||
-					!is_prepared(arguments, why))))
-		return false;
-	if (arguments->apply)
-		interrupt_advise(UNFINISHED);
-	print_removal(&plan, &options);
-	if (facts.offline[0] != '\0')
-		printf(
-		    "# Note: nodes that are off keep the old list of nodes, so replace them too: %s.\n",
-		    facts.offline);
+	if (step->action == CHANGE_PEERS)
+		return change_peers(it, why);
+	if (step->action == REMOVE_NODE)
+		return remove_node(it, why);
+	if (step->action == RUN_REST)
+		return plan_apply_step(&it->plan.rest, step->target - 1, why);
+	return nodes_apply_forget(it->options.old, why);
+}
+
+static enum nodes_result
+add_node(
+    const struct arguments *arguments, const char *password, struct why *why)
+{
+	struct nodes_request request = { .gateway = "",
+		.joins = true,
+		.is_replacement = true,
+		.summarise = command_add_summarise };
+
+	if (!nodes_change_parse(
+		arguments->second, arguments->addr, &request.node, why))
+		return NODES_REFUSED;
+	return nodes_change(arguments, &request, password, why);
+}
+
+/* At a terminal the new server need not be ready yet. */
+static bool
+finish_replacement(const struct removal *it, struct why *why)
+{
+	enum nodes_result result;
+
+	printf("\n# %s is removed.\n", it->options.old);
 	(void)fflush(stdout);
-	if (arguments->apply &&
-	    !apply_removal(arguments, selection, &plan, why))
+	result = add_node(it->arguments, it->password, why);
+	if (result != NODES_REFUSED)
+		return result == NODES_DONE;
+	why_prefix(why, "%s is not added yet", it->options.new);
+	if (it->arguments->password_file[0] != '\0')
 		return false;
+	printf("# %s.\n", why->text);
+	print_rest(&it->plan, &it->options);
+	return true;
+}
+
+/* The second half: adds the new node, or prints how to. */
+static bool
+add_or_advise(const struct removal *it, struct why *why)
+{
+	const struct arguments *arguments = it->arguments;
+
+	if (it->only_adds) {
+		if (add_node(arguments, it->password, why) != NODES_DONE)
+			return false;
+		/* The node may have joined after an interruption. */
+		if (arguments->apply)
+			(void)small_file_remove(
+			    NODES_NOTE_DIRECTORY, NODES_NOTE);
+		return true;
+	}
 	if (arguments->apply && adds_node(arguments))
-		return finish_replacement(
-		    arguments, &plan, &options, password, why);
-	print_rest(&plan, &options);
+		return finish_replacement(it, why);
+	print_rest(&it->plan, &it->options);
 	if (adds_node(arguments))
 		printf(
 		    "# With --apply, this command also adds %s if it is prepared.\n",
-		    options.new);
+		    it->options.new);
 	return true;
 }
 
 int
 command_replace(const struct arguments *arguments)
 {
-	struct selection selection;
+	static const struct driver_command command = { .name = "replace",
+		.needs_root = "replace changes the cluster: run it as root",
+		.advice = UNFINISHED,
+		.unfinished = UNFINISHED,
+		.observe = observe,
+		.decide = decide,
+		.describe = describe,
+		.act = act };
+	static struct removal removal;
 	struct why why;
 	bool ok;
 
-	if (geteuid() != 0) {
-		why_set(&why, "replace changes the cluster: run it as root");
-		return output_failure(&why);
-	}
-	if ((arguments->apply &&
-		!cluster_lock_take("replace", LOCK_CLUSTER, &why)) ||
-	    !selection_open(arguments->database, &selection, &why))
-		return output_failure(&why);
-	ok = replace_node(arguments, &selection, &why);
-	selection_close(&selection);
+	removal.arguments = arguments;
+	ok = driver_reach(
+		 &command, &removal, arguments, arguments->apply, &why) &&
+	     add_or_advise(&removal, &why);
+	if (removal.is_open)
+		selection_close(&removal.selection);
 	return ok ? 0 : output_failure(&why);
 }

@@ -384,7 +384,6 @@ static void
 init_plan(struct nodes_plan *plan, unsigned nnodes)
 {
 	memset(plan, 0, sizeof(*plan));
-	plan->script.is_resumable = true;
 	plan->votes = decide_device_votes(nnodes);
 }
 

@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/await_database.h"
 
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/driver.h"
 #include "cli/inquiry.h"
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
 #include "cli/progress.h"
 #include "cli/status_lookup.h"
 #include "gauss/db_state.h"
-#include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -123,7 +122,6 @@ await_read_state(enum plan_await what, const struct status_database *database,
 /* How long to wait for the standbys since the last progress of a copy.  A copy
  * that takes longer continues without gaussha. */
 #define STANDBYS_MS 300000
-#define POLL_MS     500
 
 static void
 poll_state(const char *name, await_reader *reader, const void *context,
@@ -158,44 +156,53 @@ print_progress(const char *text)
 	(void)fflush(stdout);
 }
 
+struct wait {
+	const char *name;
+	await_reader *reader;
+	const void *context;
+	int64_t ms;
+	struct awaited_state state;
+	struct why printed;
+};
+
+static struct driver_step
+poll_database(void *context, struct why *why)
+{
+	struct wait *wait = context;
+	const struct awaited_state *now = &wait->state;
+
+	poll_state(wait->name, wait->reader, wait->context, &wait->state);
+	if (now->is_reached)
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	*why = now->missing;
+	/* The keeper's reason sounds like a fault, but is normal here. */
+	if (now->is_settling)
+		why_set(why, "waiting until a standby is ready to take over");
+	/* The bar has the percentage that follows the comma. */
+	if (now->percent > 0 && progress_is_live())
+		why->text[strcspn(why->text, ",")] = '\0';
+	/* The reason for a repair may be too long for the terminal's line. */
+	if (strcmp(wait->printed.text, why->text) != 0 &&
+	    (!progress_is_live() || now->needs_repair))
+		print_progress(why->text);
+	wait->printed = *why;
+	return (struct driver_step){ .verdict = DRIVER_WAIT,
+		.timeout_ms = wait->ms,
+		.percent = now->percent };
+}
+
 bool
 await_database_until(const char *name, await_reader *reader,
     const void *context, int64_t ms, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), ms);
-	struct awaited_state now;
-	struct why printed = { "" };
-	int percent = 0;
+	struct wait wait = {
+		.name = name, .reader = reader, .context = context, .ms = ms
+	};
 
-	progress_begin_logged("waiting for the database");
-	for (poll_state(name, reader, context, &now); !now.is_reached;
-	     poll_state(name, reader, context, &now)) {
-		if (now.percent > percent)
-			until = moment_after(moment_now(), ms);
-		percent = now.percent;
-		if (moment_left_ms(until, moment_now()) == 0) {
-			*why = now.missing;
-			break;
-		}
-		/* The keeper's reason sounds like a fault, but is normal here.
-		 */
-		if (now.is_settling)
-			why_set(&now.missing,
-			    "waiting until a standby is ready to take over");
-		/* The bar has the percentage that follows the comma. */
-		if (now.percent > 0 && progress_is_live())
-			now.missing.text[strcspn(now.missing.text, ",")] = '\0';
-		progress_update(now.missing.text, now.percent);
-		/* The reason for a repair may be too long for the terminal's
-		 * line. */
-		if (strcmp(printed.text, now.missing.text) != 0 &&
-		    (!progress_is_live() || now.needs_repair))
-			print_progress(now.missing.text);
-		printed = now.missing;
-		(void)poll(NULL, 0, POLL_MS);
-	}
-	progress_end();
-	return now.is_reached;
+	if (driver_await("waiting for the database", poll_database, &wait, why))
+		return true;
+	*why = wait.state.missing;
+	return false;
 }
 
 static void

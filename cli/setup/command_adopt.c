@@ -3,20 +3,18 @@
  * command_adopt.c - gaussha adopt puts a running database under the cluster's
  * control, and --undo takes it out again.
  */
-#include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/findings.h"
-#include "cli/follow.h"
+#include "cli/driver.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/output.h"
-#include "cli/progress.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/decide_adopt.h"
 #include "cli/setup/local_access.h"
@@ -33,6 +31,8 @@
 /* The first release with the agent's parameter "release". */
 #define RELEASE_SINCE "0.2.0"
 #define RELEASE_MS    10000
+
+enum action { RUN_STEP, CONCLUDE };
 
 static bool
 is_named(const struct cib_database *database, const char *name)
@@ -147,51 +147,25 @@ can_release(const struct cib_database *database, struct why *why)
 	return knows;
 }
 
-static bool
-confirm_undo(const struct plan *plan, const char *name,
-    const struct arguments *arguments, struct why *why)
+/* The other nodes' keepers report the end of their instances a moment later. */
+static struct driver_step
+poll_release(void *request, struct why *why)
 {
-	struct summary summary = { 0 };
-
-	fputs(
-	    "# The packet filter ends: the trust lines of pg_hba.conf then admit every local user\n"
-	    "# of a node, and only your firewall protects the replication port.\n"
-	    "# The database keeps running with its previous settings. The cluster will no\n# longer start or promote it:\n",
-	    stdout);
-	plan_print_steps(plan, 0, plan->nsteps, stdout);
-	(void)fflush(stdout);
-	summary_add(&summary, "Action", "the cluster stops managing %s", name);
-	summary_add(&summary, "Nodes",
-	    "no failover, and the cluster does not start it after a boot");
-	summary_add(&summary, "Clients",
-	    "stay connected; a virtual IP no longer follows the primary");
-	summary_add(&summary, "Data",
-	    "is unchanged, but the packet filter no longer protects it");
-	summary_add(&summary, "Undo", "gaussha adopt --apply");
-	if (arguments->yes ||
-	    summary_confirm(&summary, "Run these commands? Type yes:", "yes"))
-		return true;
-	return why_fail(why, SUMMARY_DECLINED);
+	return (struct driver_step){ .verdict = inquiry_send(request, why)
+						    ? DRIVER_DONE
+						    : DRIVER_WAIT,
+		.timeout_ms = RELEASE_MS };
 }
 
-/* The other nodes' keepers report the end of their instances a moment later. */
 static bool
 release_record(const char *name, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), RELEASE_MS);
 	static struct request request;
-	bool ok;
 
-	if (is_unknown(name))
-		return true;
-	if (!inquiry_make(REQUEST_RELEASE, name, &request, why))
-		return false;
-	progress_begin("waiting for all nodes to release %s", name);
-	do
-		ok = inquiry_send(&request, why);
-	while (!ok && follow_wait(until));
-	progress_end();
-	return ok;
+	return is_unknown(name) ||
+	       (inquiry_make(REQUEST_RELEASE, name, &request, why) &&
+		   driver_await("waiting for all nodes to release the database",
+		       poll_release, &request, why));
 }
 
 static bool
@@ -243,20 +217,105 @@ find_deleted(
 	return n == 1;
 }
 
+struct release {
+	const struct arguments *arguments;
+	struct check_cluster cluster;
+	/* NULL if an interrupted command has deleted the resource. */
+	const struct cib_database *database;
+	char name[CIB_NAME_MAX];
+	bool uses_archiver, has_wal_limit;
+	struct plan plan;
+};
+
+/* The keeper's WAL limits end 1 kB short of a whole MB, as does the default. */
 static void
-warn_of_archive(const struct cib_database *database)
+observe_settings(struct release *it)
 {
+	struct conf_setting settings[] = { { .name = "archive_command" },
+		{ .name = "max_size_for_xlog_prune" } };
 	static struct instance instance;
-	struct conf_setting command = { .name = "archive_command" };
+	unsigned long limit_kb;
 	struct why why;
 
-	if (instance_open_leniently(database->datadir, database->gausshome, 0,
-		0, &instance, &why) == OCF_SUCCESS &&
-	    conf_file_read(&instance, "postgresql.conf", &command, 1, &why) &&
-	    strstr(command.value, "/gaussha/gaussha-archive") != NULL)
-		fputs(
-		    "Warning: archive_command runs gaussha-archive, which is removed with the package. Before that, copy it elsewhere and change archive_command on every node; otherwise WAL fills the primary's disk.\n",
-		    stdout);
+	if (!cib_open_instance(it->database, &instance, &why) ||
+	    !conf_file_read(&instance, "postgresql.conf", settings, 2, &why))
+		return;
+	it->uses_archiver =
+	    strstr(settings[0].value, "/gaussha/gaussha-archive") != NULL;
+	limit_kb = strtoul(settings[1].value, NULL, 10);
+	it->has_wal_limit = limit_kb % 1024 == 1023 && limit_kb != INT32_MAX;
+}
+
+static bool
+observe_release(void *state, struct why *why)
+{
+	struct release *it = state;
+	const char *operand = it->arguments->operand;
+	const struct cib *cib = &it->cluster.cib;
+
+	check_observe_cluster(&it->cluster);
+	if (!it->cluster.is_there)
+		return why_fail(why, "Pacemaker does not answer: %.400s",
+		    it->cluster.why.text);
+	it->database = choose_database(cib, operand, why);
+	if (it->database == NULL)
+		return (operand[0] != '\0' || cib->ndatabases == 0) &&
+		       find_deleted(cib, operand, it->name);
+	strcpy(it->name, it->database->name);
+	if (cib_has_open_upgrade(cib, it->name, why) ||
+	    (!is_unknown(it->name) && !can_release(it->database, why)))
+		return false;
+	observe_settings(it);
+	plan_release(cib, it->database, &it->plan);
+	return plan_check(&it->plan, why);
+}
+
+static struct driver_step
+decide_release(
+    const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct release *it = state;
+	unsigned ndone = attempt->last.target;
+
+	(void)why;
+	return ndone < it->plan.nsteps ? plan_act(RUN_STEP, ndone + 1)
+				       : plan_last_act(CONCLUDE);
+}
+
+static bool
+describe_release(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct release *it = state;
+	struct summary *summary = &question->summary;
+
+	(void)attempt, (void)step, (void)why;
+	if (it->database == NULL)
+		return true;
+	fputs(
+	    "# The packet filter ends: the trust lines of pg_hba.conf then admit every local user\n"
+	    "# of a node, and only your firewall protects the replication port.\n"
+	    "# The database keeps running with its previous replication settings. The cluster\n# will no longer start or promote it:\n",
+	    stdout);
+	plan_print_steps(&it->plan, 0, it->plan.nsteps, stdout);
+	if (it->has_wal_limit)
+		puts(
+		    "# Note: max_size_for_xlog_prune keeps the limit that GaussHA has set, so that WAL for a lost standby cannot fill the disk. openGauss's default is 2147483647.");
+	if (it->uses_archiver)
+		puts(
+		    "Warning: archive_command runs gaussha-archive, which is removed with the package. Before that, copy it elsewhere and change archive_command on every node; otherwise WAL fills the primary's disk. gaussha set can do this only before the release.");
+	plan_ask(question);
+	summary_add(
+	    summary, "Action", "the cluster stops managing %s", it->name);
+	summary_add(summary, "Nodes",
+	    "no failover, and the cluster does not start it after a boot");
+	summary_add(summary, "Clients",
+	    "stay connected; a virtual IP no longer follows the primary");
+	summary_add(summary, "Data",
+	    "is unchanged, but the packet filter no longer protects it");
+	summary_add(summary, "Undo", "gaussha adopt --apply");
+	return true;
 }
 
 /* Nothing promotes a standby once release=true is set. */
@@ -271,59 +330,20 @@ print_undo_result(bool was_interrupted)
 }
 
 static bool
-release_database(const struct cib *cib, const struct cib_database *database,
-    const struct arguments *arguments, struct why *why)
+act_release(void *state, const struct driver_step *step, struct why *why)
 {
-	static struct plan plan;
+	const struct release *it = state;
 
-	if (!is_unknown(database->name) && !can_release(database, why))
+	if (step->action == RUN_STEP)
+		return plan_apply_step(&it->plan, step->target - 1, why);
+	if (!release_record(it->name, why))
 		return false;
-	plan_release(cib, database, &plan);
-	if (!confirm_undo(&plan, database->name, arguments, why))
-		return false;
-	if (!plan_apply(&plan, why) || !release_record(database->name, why)) {
-		why_prefix(why, INTERRUPT_REPEAT);
-		return false;
-	}
-	warn_of_archive(database);
-	print_undo_result(database->is_released);
+	print_undo_result(it->database == NULL || it->database->is_released);
 	return true;
-}
-
-/* Returns the exit status, after printing any error. */
-static int
-adopt_undo(const struct arguments *arguments)
-{
-	static struct check_cluster cluster;
-	const struct cib_database *database;
-	char deleted[CIB_NAME_MAX];
-	struct why why;
-
-	interrupt_advise(INTERRUPT_RESUME);
-	check_observe_cluster(&cluster);
-	if (!cluster.is_there) {
-		why_prefix(&cluster.why, "Pacemaker does not answer");
-		return output_failure(&cluster.why);
-	}
-	database = choose_database(&cluster.cib, arguments->operand, &why);
-	if (database != NULL)
-		return !cib_has_open_upgrade(
-			   &cluster.cib, database->name, &why) &&
-			       release_database(
-				   &cluster.cib, database, arguments, &why)
-			   ? 0
-			   : output_failure(&why);
-	if ((arguments->operand[0] == '\0' && cluster.cib.ndatabases > 0) ||
-	    !find_deleted(&cluster.cib, arguments->operand, deleted) ||
-	    !release_record(deleted, &why))
-		return output_failure(&why);
-	print_undo_result(true);
-	return 0;
 }
 
 /* How long to wait for the first acknowledged commit after the last command. */
 #define TAKEOVER_MS 60000
-#define POLL_MS     200
 
 #define UNFINISHED INTERRUPT_REPEAT ", or gaussha adopt --undo to go back"
 
@@ -385,81 +405,153 @@ is_other_primary(const struct status_node *primary, int64_t self)
 	return primary != NULL && !primary->has_grant && primary->id != self;
 }
 
-/* Returns true once the keeper reports that commits are acknowledged, or that
- * another node has been promoted since an interrupted command. */
-static bool
-is_taken_over(const char *name, struct why *why)
+/* Done once the keeper reports that commits are acknowledged, or that another
+ * node has been promoted since an interrupted command. */
+static struct driver_step
+poll_takeover(void *name, struct why *why)
 {
+	struct driver_step step = { .verdict = DRIVER_WAIT,
+		.timeout_ms = TAKEOVER_MS };
 	const struct status_database *database;
 	struct keeper_status status;
-	bool writable;
 
 	if (!inquiry_status(name, &status, why))
-		return false;
+		return step;
 	database = status.databases;
-	writable =
-	    database != NULL &&
+	if (database != NULL &&
 	    (database->promotion.writable ||
-		is_other_primary(status_lookup_primary(database), status.node));
+		is_other_primary(status_lookup_primary(database), status.node)))
+		step.verdict = DRIVER_DONE;
 	why_set(why, "%s", database == NULL ? "" : database->promotion.why);
 	keeper_status_free(&status);
-	return writable;
+	return step;
 }
 
-static bool
-await_takeover(const char *name, struct why *why)
-{
-	struct moment until = moment_after(moment_now(), TAKEOVER_MS);
+struct takeover {
+	const struct arguments *arguments;
+	struct adopt_facts facts;
+	const struct cib_database *existing; /* of an interrupted command */
+	struct findings findings;
+	struct plan plan;
+};
 
-	progress_begin_logged("waiting for the primary to acknowledge commits");
-	while (!is_taken_over(name, why)) {
-		if (moment_left_ms(until, moment_now()) == 0) {
-			progress_end();
-			why_prefix(why,
-			    "the cluster manages the database, but writes still wait; \"pcs resource restart %s-clone\" tries again, \"gaussha adopt --undo\" ends the cluster's management",
-			    name);
-			return false;
-		}
-		(void)poll(NULL, 0, POLL_MS);
-	}
-	progress_end();
+static bool
+observe_takeover(void *state, struct why *why)
+{
+	struct takeover *it = state;
+	const struct arguments *arguments = it->arguments;
+	const struct resource_options options = {
+		.database = arguments->database, .vips = arguments->vip
+	};
+	struct adopt_facts *facts = &it->facts;
+	static struct adopt_server server;
+
+	if (!adopt_server_choose(arguments->operand, &server, why) ||
+	    !adopt_observe(&server, facts, why))
+		return false;
+	adopt_observe_vips(options.vips, facts);
+	adopt_observe_tolerance(
+	    arguments->tolerance_s, facts->has_cluster, facts);
+	it->existing = arguments->apply ? decide_resources_find(facts) : NULL;
+	if (it->existing != NULL)
+		decide_adopt_rest(
+		    facts, &options, arguments->local_access, &it->findings);
+	else
+		decide_adopt(facts, &options, &it->findings);
+	decide_adopt_plan(facts, &options, &it->plan);
+	if (it->existing != NULL && it->existing->local_access[0] != '\0')
+		it->plan.local_access = it->existing->local_access;
 	return true;
 }
 
-static bool
-confirm_takeover(
-    const struct adopt_facts *facts, const char *vips, struct why *why)
+static struct driver_step
+decide_takeover(
+    const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	struct summary summary = { 0 };
+	const struct plan *plan = &((const struct takeover *)state)->plan;
+	unsigned ndone =
+	    attempt->nacts > 0 ? attempt->last.target : plan->nfirst;
+	struct driver_step step;
+
+	(void)why;
+	if (ndone == plan->nsteps)
+		return plan_last_act(CONCLUDE);
+	step = plan_act(RUN_STEP, ndone + 1);
+	step.unfinished = UNFINISHED;
+	return step;
+}
+
+static void
+summarise_takeover(const struct takeover *it, struct summary *summary)
+{
+	const struct adopt_facts *facts = &it->facts;
+	const char *vips = it->arguments->vip;
 	char nodes[WHY_MAX] = "";
 
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		items_append(nodes, sizeof(nodes), facts->nodes[i].name);
-	summary_add(&summary, "Action", "the cluster takes over %s",
+	summary_add(summary, "Action", "the cluster takes over %s",
 	    facts->instance.datadir);
-	summary_add(&summary, "Nodes",
+	summary_add(summary, "Nodes",
 	    "%s; a lost node is rebooted with all its programs", nodes);
-	summary_add(&summary, "Address", "%s, port %u",
+	summary_add(summary, "Address", "%s, port %u",
 	    vips[0] != '\0' ? vips : "no virtual IP is added",
 	    facts->instance.port);
-	summary_add(&summary, "Clients",
+	summary_add(summary, "Clients",
 	    "the database keeps serving; writes wait for a moment");
-	summary_add(&summary, "Undo", "gaussha adopt --undo");
-	why_set(why, SUMMARY_DECLINED);
-	return summary_confirm(
-	    &summary, "Run these commands? Type yes:", "yes");
+	summary_add(summary, "Undo", "gaussha adopt --undo");
+}
+
+/* A plan with faults is shown too, because its first commands may solve them.
+ */
+static bool
+describe_takeover(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	struct takeover *it = state;
+	unsigned nfaults = findings_count(&it->findings, SEVERITY_FAULT);
+
+	(void)step;
+	print_nodes(&it->facts);
+	if (it->findings.n > 0)
+		fputs(nfaults > 0 ? "\nThis must be solved first:\n"
+				  : "\nNote:\n",
+		    stdout);
+	findings_print(&it->findings, stdout);
+	if (!plan_check(&it->plan, why) ||
+	    (it->existing == NULL &&
+		!local_access_choose(it->arguments,
+		    attempt->applies && nfaults == 0, &it->plan, why)))
+		return false;
+	print_plan(&it->plan);
+	if (decide_resources_is_soft(&it->facts))
+		plan_warn_soft_lease(
+		    &it->facts.watchdog, it->plan.database, stdout);
+	plan_ask(question);
+	summarise_takeover(it, &question->summary);
+	why->text[0] = '\0';
+	if (nfaults > 0 && attempt->applies)
+		why_set(why,
+		    "nothing was done: %u of the above must be solved first",
+		    nfaults);
+	return nfaults == 0;
 }
 
 static bool
-apply_takeover(const struct plan *plan, struct why *why)
+act_takeover(void *state, const struct driver_step *step, struct why *why)
 {
-	interrupt_advise("the completed steps remain in effect; " UNFINISHED);
-	if (!plan_apply(plan, why)) {
-		why_prefix(why, UNFINISHED);
+	struct plan *plan = &((struct takeover *)state)->plan;
+
+	if (step->action == RUN_STEP)
+		return plan_apply_step(plan, step->target - 1, why);
+	if (!driver_await("waiting for the primary to acknowledge commits",
+		poll_takeover, plan->database, why)) {
+		why_prefix(why,
+		    "the cluster manages the database, but writes still wait; \"pcs resource restart %s-clone\" tries again, \"gaussha adopt --undo\" ends the cluster's management",
+		    plan->database);
 		return false;
 	}
-	if (!await_takeover(plan->database, why))
-		return false;
 	plan_warn_cluster_watchdogs(plan->database, stdout);
 	fputs(
 	    "The cluster manages the database: \"gaussha status\" shows it, \"gaussha adopt --undo\" ends this.\n",
@@ -467,88 +559,41 @@ apply_takeover(const struct plan *plan, struct why *why)
 	return true;
 }
 
-static int
-adopt(const struct arguments *arguments)
-{
-	static struct adopt_server server;
-	static struct adopt_facts facts;
-	static struct findings findings;
-	static struct plan plan;
-	const struct resource_options options = {
-		.database = arguments->database, .vips = arguments->vip
-	};
-	const struct cib_database *existing;
-	unsigned nfaults;
-	bool is_found;
-	struct why why;
-
-	progress_begin("examining the database and the cluster");
-	is_found = adopt_server_choose(arguments->operand, &server, &why) &&
-		   adopt_observe(&server, &facts, &why);
-	if (is_found)
-		adopt_observe_vips(options.vips, &facts);
-	progress_end();
-	if (!is_found)
-		return output_failure(&why);
-	adopt_observe_tolerance(
-	    arguments->tolerance_s, facts.has_cluster, &facts);
-	existing = arguments->apply ? decide_resources_find(&facts) : NULL;
-	if (existing != NULL)
-		decide_adopt_rest(
-		    &facts, &options, arguments->local_access, &findings);
-	else
-		decide_adopt(&facts, &options, &findings);
-	decide_adopt_plan(&facts, &options, &plan);
-	nfaults = findings_count(&findings, SEVERITY_FAULT);
-	print_nodes(&facts);
-	if (findings.n > 0)
-		fputs(nfaults > 0 ? "\nThis must be solved first:\n"
-				  : "\nNote:\n",
-		    stdout);
-	findings_print(&findings, stdout);
-	if (existing != NULL && existing->local_access[0] != '\0')
-		plan.local_access = existing->local_access;
-	if (!plan_check(&plan, &why) ||
-	    (existing == NULL &&
-		!local_access_choose(
-		    arguments, arguments->apply && nfaults == 0, &plan, &why)))
-		return output_failure(&why);
-	print_plan(&plan);
-	if (decide_resources_is_soft(&facts))
-		plan_warn_soft_lease(&facts.watchdog, plan.database, stdout);
-	if (nfaults > 0 && arguments->apply)
-		why_set(&why,
-		    "nothing was done: %u of the above must be solved first",
-		    nfaults);
-	if (nfaults > 0)
-		return arguments->apply ? output_failure(&why) : 1;
-	if (!arguments->apply ||
-	    ((arguments->yes || confirm_takeover(&facts, options.vips, &why)) &&
-		apply_takeover(&plan, &why)))
-		return 0;
-	return output_failure(&why);
-}
+#define NEEDS_ROOT                                                             \
+	"adopt reads the database's files and processes: run it as root"
 
 int
 command_adopt(const struct arguments *arguments)
 {
+	static const struct driver_command adopt = { .name = "adopt",
+		.needs_root = NEEDS_ROOT,
+		.examining = "examining the database and the cluster",
+		.advice = "the completed steps remain in effect; " UNFINISHED,
+		.observe = observe_takeover,
+		.decide = decide_takeover,
+		.describe = describe_takeover,
+		.act = act_takeover };
+	static const struct driver_command undo = { .name = "adopt --undo",
+		.needs_root = NEEDS_ROOT,
+		.unfinished = INTERRUPT_REPEAT,
+		.observe = observe_release,
+		.decide = decide_release,
+		.describe = describe_release,
+		.act = act_release };
+	static struct takeover takeover;
+	static struct release release;
 	struct why why;
 
-	if (geteuid() != 0) {
-		why_set(&why,
-		    "adopt reads the database's files and processes: run it as root");
-		return output_failure(&why);
-	}
-	if (arguments->undo && arguments->local_access != NULL) {
+	takeover.arguments = release.arguments = arguments;
+	if (!arguments->undo)
+		return driver_run(
+		    &adopt, &takeover, arguments, arguments->apply);
+	if (arguments->local_access != NULL)
 		why_set(&why,
 		    "--undo removes the packet filter, and takes no --local-access");
-		return output_failure(&why);
-	}
-	if (arguments->undo && arguments->tolerance_s != 0) {
+	else if (arguments->tolerance_s != 0)
 		why_set(&why, "--undo takes no --tolerate");
-		return output_failure(&why);
-	}
-	if (arguments->apply)
-		interrupt_advise(INTERRUPT_UNCHANGED);
-	return arguments->undo ? adopt_undo(arguments) : adopt(arguments);
+	else
+		return driver_run(&undo, &release, arguments, true);
+	return output_failure(&why);
 }

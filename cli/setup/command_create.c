@@ -3,13 +3,12 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/arguments.h"
 #include "cli/check/findings.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
-#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/create_observe.h"
@@ -45,16 +44,13 @@ warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)
 		    plan->rules.owner, plan->rules.owner, plan->database);
 }
 
-/* Warns of what the cluster may do to its nodes, and of lease=soft, if the plan
- * has steps. */
+/* Warns of what the cluster may do to its nodes, and of lease=soft. */
 static void
-create_print_warnings(
+print_warnings(
     const struct plan *plan, const struct adopt_facts *facts, FILE *out)
 {
 	bool is_soft = decide_resources_is_soft(facts);
 
-	if (plan->nsteps == 0)
-		return;
 	warn_of_cluster(plan, is_soft, out);
 	if (is_soft)
 		plan_warn_soft_lease(&facts->watchdog, plan->database, out);
@@ -64,19 +60,15 @@ void
 create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
     bool applies, FILE *out)
 {
-	bool is_soft = decide_resources_is_soft(facts);
-
 	if (plan->nsteps == 0) {
 		fputs("Nothing is left to be done: \"gaussha check\" says "
 		      "whether all is well.\n",
 		    out);
 		return;
 	}
-	warn_of_cluster(plan, is_soft, out);
 	plan_print_steps(plan, 0, plan->nsteps, out);
-	/* After the steps, so that it is on the screen with the question. */
-	if (is_soft)
-		plan_warn_soft_lease(&facts->watchdog, plan->database, out);
+	/* After the steps, so that they are on the screen with the question. */
+	print_warnings(plan, facts, out);
 	if (!applies)
 		fputs("# Nothing was changed. To run these commands, repeat "
 		      "this one with --apply.\n",
@@ -116,16 +108,65 @@ create_print_url(const struct create_facts *facts, FILE *out)
 	    out);
 }
 
-/* pcsd describes the other nodes as soon as pcs is authorised.  So runs the
- * step that authorises it, then examines these nodes. */
+enum action { READ_PASSWORD, RUN_STEP, EXAMINE_PEERS, CONCLUDE };
+
+struct creation {
+	const struct arguments *arguments;
+	struct create_facts facts;
+	struct findings findings;
+	struct plan plan;
+};
+
 static bool
-authorise_nodes(const char *database, struct create_facts *facts,
-    const struct plan *plan, struct why *why)
+observe(void *state, struct why *why)
+{
+	struct creation *it = state;
+	const struct arguments *arguments = it->arguments;
+	const struct create_options options = {
+		.resources = { arguments->database, arguments->vip },
+		.gateway = arguments->gateway
+	};
+	unsigned nfaults;
+
+	create_observe(arguments, &it->facts);
+	decide_create(&it->facts, &options, &it->findings);
+	nfaults = findings_count(&it->findings, SEVERITY_FAULT);
+	findings_print(&it->findings, stdout);
+	if (nfaults > 0)
+		return why_fail(why,
+		    "nothing was done: %u of the above must be solved first",
+		    nfaults);
+	decide_create_plan(&it->facts, &options, &it->plan);
+	return plan_check(&it->plan, why);
+}
+
+static struct driver_step
+decide(const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct creation *it = state;
+	unsigned ndone = attempt->last.target;
+
+	(void)why;
+	if (attempt->nacts == 0 && password_is_needed(&it->plan)) {
+		struct driver_step step = plan_act(READ_PASSWORD, 0);
+
+		step.advice = INTERRUPT_UNCHANGED;
+		return step;
+	}
+	/* Without authorisation the plan begins with the step that gets it. */
+	if (!it->facts.is_authorised && attempt->last.action == RUN_STEP &&
+	    ndone == 1)
+		return plan_act(EXAMINE_PEERS, ndone);
+	return ndone < it->plan.nsteps ? plan_act(RUN_STEP, ndone + 1)
+				       : plan_last_act(CONCLUDE);
+}
+
+/* pcsd describes the other nodes only when pcs is authorised. */
+static bool
+examine_peers(const char *database, struct create_facts *facts, struct why *why)
 {
 	static struct findings findings;
 
-	if (!plan_apply_steps(plan, 0, 1, why))
-		return false;
 	progress_begin("examining the other nodes");
 	pcsd_status_query(facts);
 	create_observe_remote_directories(database, facts);
@@ -140,66 +181,56 @@ authorise_nodes(const char *database, struct create_facts *facts,
 	    why, "no cluster was set up: the above must be solved first");
 }
 
-static bool
-is_confirmed(const struct create_facts *facts)
+static void
+summarise(const struct create_facts *facts, struct summary *summary)
 {
 	const struct instance *instance = &facts->adopt.instance;
-	struct summary summary = { 0 };
 	char nodes[WHY_MAX] = "";
 
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		items_append(nodes, sizeof(nodes), facts->nodes[i].name);
-	summary_add(&summary, "Nodes", "%s", nodes);
-	summary_add(&summary, "Address", "%s",
+	summary_add(summary, "Nodes", "%s", nodes);
+	summary_add(summary, "Address", "%s",
 	    facts->client_networks[0] != '\0' ? facts->client_networks
 					      : "no virtual IP is added");
-	summary_add(&summary, "Port", "%u", instance->port);
-	summary_add(&summary, "Directory", "%s (%s database)",
-	    instance->datadir,
+	summary_add(summary, "Port", "%u", instance->port);
+	summary_add(summary, "Directory", "%s (%s database)", instance->datadir,
 	    facts->data == CREATE_DATA_NONE ? "a new" : "the existing");
-	summary_add(&summary, "Lost node",
-	    "is rebooted with all its programs%s",
+	summary_add(summary, "Lost node", "is rebooted with all its programs%s",
 	    decide_resources_is_soft(&facts->adopt)
 		? ", unless it hangs (lease=soft)"
 		: "; a standby takes over");
-	return summary_confirm(
-	    &summary, "Run these commands? Type yes:", "yes");
 }
 
 static bool
-apply_creation(const struct arguments *arguments, struct create_facts *facts,
-    struct plan *plan, struct why *why)
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
 {
-	/* Without authorisation the plan begins with the step that gets it. */
-	unsigned nauthorising = facts->is_authorised ? 0 : 1;
-	bool is_ready;
-	char password[PASSWORD_MAX];
+	struct creation *it = state;
+	struct plan *plan = &it->plan;
 
-	plan->is_resumable = true;
-	plan->is_printed = !arguments->yes;
-	if (arguments->yes)
-		create_print_warnings(plan, &facts->adopt, stdout);
-	else if (plan->nsteps > 0) {
-		create_print_plan(plan, &facts->adopt, true, stdout);
-		if (!is_confirmed(facts))
-			return why_fail(why, SUMMARY_DECLINED);
-	}
-	if (password_is_needed(plan) &&
-	    (!password_read(
-		 arguments->password_file, PASSWORD_EXISTING, password, why) ||
-		!password_supply(plan, "", password, why)))
-		return false;
-	interrupt_advise(INTERRUPT_RESUME);
-	if ((nauthorising > 0 &&
-		!authorise_nodes(arguments->database, facts, plan, why)) ||
-	    !plan_apply_steps(plan, nauthorising, plan->nsteps, why)) {
-		puts("# Solve what follows, and type the same command again: "
-		     "it continues at this step.");
-		(void)fflush(stdout);
-		return false;
-	}
-	is_ready = await_database(plan->database, PLAN_AWAIT_TAKEOVER, why);
-	plan_warn_cluster_watchdogs(plan->database, stdout);
+	(void)step, (void)why;
+	plan_ask(question);
+	if (attempt->applies && plan->nsteps == 0)
+		return true;
+	plan->is_printed = attempt->asks;
+	if (attempt->applies && !attempt->asks)
+		print_warnings(plan, &it->facts.adopt, stdout);
+	else
+		create_print_plan(
+		    plan, &it->facts.adopt, attempt->applies, stdout);
+	summarise(&it->facts, &question->summary);
+	return true;
+}
+
+static bool
+conclude(const struct creation *it, struct why *why)
+{
+	const char *database = it->plan.database;
+	bool is_ready = await_database(database, PLAN_AWAIT_TAKEOVER, why);
+
+	plan_warn_cluster_watchdogs(database, stdout);
 	if (!is_ready) {
 		why_prefix(why,
 		    "the database serves, but a standby could not take over yet; \"gaussha status\" shows when it can");
@@ -207,49 +238,43 @@ apply_creation(const struct arguments *arguments, struct create_facts *facts,
 	}
 	puts("The database serves, and a standby can take over. "
 	     "\"gaussha check\" says whether all is well.");
-	create_print_url(facts, stdout);
+	create_print_url(&it->facts, stdout);
 	return true;
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	struct creation *it = state;
+	char password[PASSWORD_MAX];
+
+	if (step->action == READ_PASSWORD)
+		return password_read(it->arguments->password_file,
+			   PASSWORD_EXISTING, password, why) &&
+		       password_supply(&it->plan, "", password, why);
+	if (step->action == CONCLUDE)
+		return conclude(it, why);
+	if (step->action == RUN_STEP
+		? plan_apply_step(&it->plan, step->target - 1, why)
+		: examine_peers(it->arguments->database, &it->facts, why))
+		return true;
+	puts("# Solve what follows, and type the same command again: "
+	     "it continues at this step.");
+	return false;
 }
 
 int
 command_create(const struct arguments *arguments)
 {
-	static struct create_facts facts;
-	static struct findings findings;
-	static struct plan plan;
-	const struct create_options options = {
-		.resources = { arguments->database, arguments->vip },
-		.gateway = arguments->gateway
-	};
-	unsigned nfaults;
-	struct why why;
+	static const struct driver_command command = { .name = "create",
+		.needs_root = "create makes a cluster: run it as root",
+		.examining = "examining the nodes and openGauss",
+		.observe = observe,
+		.decide = decide,
+		.describe = describe,
+		.act = act };
+	static struct creation creation;
 
-	if (geteuid() != 0) {
-		why_set(&why, "create makes a cluster: run it as root");
-		return output_failure(&why);
-	}
-	if (arguments->apply)
-		interrupt_advise(INTERRUPT_UNCHANGED);
-	progress_begin("examining the nodes and openGauss");
-	create_observe(arguments, &facts);
-	progress_end();
-	decide_create(&facts, &options, &findings);
-	nfaults = findings_count(&findings, SEVERITY_FAULT);
-	findings_print(&findings, stdout);
-	if (nfaults > 0) {
-		why_set(&why,
-		    "nothing was done: %u of the above must be solved first",
-		    nfaults);
-		return output_failure(&why);
-	}
-	decide_create_plan(&facts, &options, &plan);
-	if (!plan_check(&plan, &why))
-		return output_failure(&why);
-	if (!arguments->apply) {
-		create_print_plan(&plan, &facts.adopt, false, stdout);
-		return 0;
-	}
-	return apply_creation(arguments, &facts, &plan, &why)
-		   ? 0
-		   : output_failure(&why);
+	creation.arguments = arguments;
+	return driver_run(&command, &creation, arguments, arguments->apply);
 }

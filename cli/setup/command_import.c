@@ -7,9 +7,10 @@
 
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
+#include "cli/check/check_timeouts.h"
 #include "cli/check/check_watchdog.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
-#include "cli/output.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/import_plan.h"
 #include "cli/setup/local_access.h"
@@ -26,6 +27,17 @@
 #include "lib/why.h"
 
 #define FILE_MAX 65536
+
+enum action { RUN_STEP, CONCLUDE };
+
+struct import {
+	const struct arguments *arguments;
+	struct node_conf conf;
+	struct plan_host local;
+	struct check_cluster cluster;
+	bool is_begun; /* the cluster has the database's resource */
+	struct plan plan;
+};
 
 /* Returns true for standard input, and for <(COMMAND) of bash and of zsh. */
 static bool
@@ -94,10 +106,10 @@ read_whole(
 }
 
 static bool
-plan_of_file(const char *path, struct node_conf *conf, struct plan *plan,
-    struct why *why)
+plan_of_file(struct import *it, struct why *why)
 {
-	static struct plan_host local;
+	const char *path = it->arguments->operand;
+	struct node_conf *conf = &it->conf;
 	/* Two bytes of UTF-16 can become three of UTF-8. */
 	static char bytes[FILE_MAX], text[FILE_MAX * 2];
 	size_t n;
@@ -107,8 +119,8 @@ plan_of_file(const char *path, struct node_conf *conf, struct plan *plan,
 	if (plain_text_of(bytes, n, text, sizeof(text), why) &&
 	    node_conf_parse(text, conf, why)) {
 		plan_host_observe(
-		    node_conf_value(conf, "config", "db_datadir"), &local);
-		if (import_plan_make(conf, &local, plan, why))
+		    node_conf_value(conf, "config", "db_datadir"), &it->local);
+		if (import_plan_make(conf, &it->local, &it->plan, why))
 			return true;
 	}
 	why_prefix(why, "%s", path);
@@ -125,50 +137,17 @@ warn_of_watchdog(void)
 	plan_warn_no_watchdog(&verdict, "db", stdout);
 }
 
-/* Prints the plan and asks for confirmation. */
-static bool
-is_confirmed(
-    const struct plan *plan, const struct node_conf *conf, struct why *why)
+static const struct cib_database *
+find_resource(const struct cib *cib, const char *datadir)
 {
-	struct summary summary = { 0 };
-
-	char question[128];
-
-	plan_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
-	plan_print_access(plan, stdout);
-	warn_of_watchdog();
-	(void)fflush(stdout);
-	snprintf(question, sizeof(question),
-	    "Run these %u commands in this cluster? Type yes:",
-	    plan->nsteps - plan->nfirst);
-	summary_add(&summary, "Action",
-	    "the cluster starts and manages the database; MogHA must be off");
-	summary_add(
-	    &summary, "Nodes", "a lost node is rebooted with all its programs");
-	summary_add(&summary, "Clients",
-	    "can write once the cluster has promoted a node");
-	summary_add(&summary, "Data", "%s",
-	    node_conf_value(conf, "config", "db_datadir"));
-	summary_add(&summary, "Undo", "gaussha adopt --undo");
-	if (summary_confirm(&summary, question, "yes"))
-		return true;
-	return why_fail(why, SUMMARY_DECLINED);
-}
-
-static bool
-is_managed(const char *datadir)
-{
-	static struct check_cluster cluster;
-
-	check_observe_cluster(&cluster);
-	for (unsigned i = 0; i < cluster.cib.ndatabases; i++)
-		if (strcmp(cluster.cib.databases[i].datadir, datadir) == 0)
-			return true;
-	return false;
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].datadir, datadir) == 0)
+			return &cib->databases[i];
+	return NULL;
 }
 
 /* Returns true and sets *ret_why if a primary runs in datadir, or a standby
- * that follows one, and the cluster does not manage it.  Such a database must
+ * that follows one.  Unless the cluster manages it, such a database must
  * be adopted, not imported: Pacemaker would demote a running primary that has
  * no promotion score yet. */
 static bool
@@ -185,7 +164,7 @@ is_in_use(const char *datadir, struct why *ret_why)
 		return false;
 	follows =
 	    state.role == ROLE_STANDBY && state.db_state == DB_STATE_NORMAL;
-	if ((state.role != ROLE_PRIMARY && !follows) || is_managed(datadir))
+	if (state.role != ROLE_PRIMARY && !follows)
 		return false;
 	why_set(ret_why,
 	    "the database in %s is in use, and the cluster would stop it first: run gaussha adopt on the primary's node, which takes it over without a stop",
@@ -193,38 +172,142 @@ is_in_use(const char *datadir, struct why *ret_why)
 	return true;
 }
 
+static bool
+has_short_timeouts(const struct import *it)
+{
+	static struct timeouts timeouts;
+	struct why why;
+
+	return it->local.tolerance_s != 0 &&
+	       check_observe_timeouts(&it->cluster.cib, &timeouts, &why) &&
+	       decide_timeouts_find_short(&timeouts, it->local.tolerance_s) !=
+		   NULL;
+}
+
+static bool
+observe(void *state, struct why *why)
+{
+	struct import *it = state;
+	const struct cib_database *existing;
+	const char *datadir;
+
+	if (!plan_of_file(it, why))
+		return false;
+	if (!it->arguments->apply)
+		return true;
+	datadir = node_conf_value(&it->conf, "config", "db_datadir");
+	check_observe_cluster(&it->cluster);
+	existing = find_resource(&it->cluster.cib, datadir);
+	if (existing == NULL && is_in_use(datadir, why))
+		it->plan.obstacle = *why;
+	it->is_begun =
+	    existing != NULL && strcmp(existing->name, it->plan.database) == 0;
+	if (it->is_begun)
+		import_plan_rest(&it->conf, &it->local, &it->cluster.cib,
+		    has_short_timeouts(it), &it->plan);
+	return true;
+}
+
+static struct driver_step
+decide(const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct import *it = state;
+	const struct plan *plan = &it->plan;
+	unsigned ndone =
+	    attempt->nacts > 0 ? attempt->last.target : plan->nfirst;
+
+	if (attempt->applies && plan->obstacle.text[0] != '\0')
+		why_set(why, "nothing was done: %.490s", plan->obstacle.text);
+	else if (plan->nsteps == plan->nfirst)
+		why_set(why,
+		    "nothing was done: the cluster has this database and its addresses already; pcs resource update changes their parameters");
+	else if (ndone < plan->nsteps)
+		return plan_act(RUN_STEP, ndone + 1);
+	else
+		return plan_last_act(CONCLUDE);
+	return (struct driver_step){ .verdict = DRIVER_REFUSE };
+}
+
+static void
+ask_to_run(const struct import *it, struct driver_question *question)
+{
+	const struct plan *plan = &it->plan;
+	struct summary *summary = &question->summary;
+
+	plan_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
+	plan_print_access(plan, stdout);
+	warn_of_watchdog();
+	snprintf(question->text, sizeof(question->text),
+	    "Run these %u commands in this cluster? Type yes:",
+	    plan->nsteps - plan->nfirst);
+	summary_add(summary, "Action",
+	    "the cluster starts and manages the database; MogHA must be off");
+	summary_add(
+	    summary, "Nodes", "a lost node is rebooted with all its programs");
+	summary_add(summary, "Clients",
+	    "can write once the cluster has promoted a node");
+	summary_add(summary, "Data", "%s",
+	    node_conf_value(&it->conf, "config", "db_datadir"));
+	summary_add(summary, "Undo", "gaussha adopt --undo");
+}
+
+static bool
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	struct import *it = state;
+	struct plan *plan = &it->plan;
+
+	(void)step;
+	plan_ask(question);
+	if (attempt->applies)
+		plan_print_notes(plan, stdout);
+	if (it->is_begun) {
+		const struct cib_database *existing =
+		    cib_find_database(&it->cluster.cib, plan->database, why);
+
+		puts(
+		    "# Note: the cluster has the database already, which keeps its parameters: only what is missing is done.");
+		if (existing != NULL && existing->local_access[0] != '\0')
+			plan->local_access = existing->local_access;
+	} else if (!local_access_choose(
+		       it->arguments, attempt->applies, plan, why)) {
+		return false;
+	}
+	if (attempt->asks)
+		ask_to_run(it, question);
+	if (!attempt->applies) {
+		import_print(plan, &it->conf, stdout);
+		warn_of_watchdog();
+	}
+	return true;
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	const struct plan *plan = &((const struct import *)state)->plan;
+
+	if (step->action == RUN_STEP)
+		return plan_apply_step(plan, step->target - 1, why);
+	import_print_rest(plan, stdout);
+	warn_of_watchdog();
+	return true;
+}
+
 int
 command_import(const struct arguments *arguments)
 {
-	static struct node_conf conf;
-	static struct plan plan;
-	struct why why;
+	static const struct driver_command command = { .name = "import",
+		.examining = "reading the file",
+		.unfinished = INTERRUPT_RESUME,
+		.observe = observe,
+		.decide = decide,
+		.describe = describe,
+		.act = act };
+	static struct import import;
 
-	if (!plan_of_file(arguments->operand, &conf, &plan, &why))
-		return output_failure(&why);
-	if (!arguments->apply) {
-		if (!local_access_choose(arguments, false, &plan, &why))
-			return output_failure(&why);
-		import_print(&plan, &conf, stdout);
-		warn_of_watchdog();
-		return 0;
-	}
-	if (!is_in_use(node_conf_value(&conf, "config", "db_datadir"), &why))
-		why = plan.obstacle;
-	if (why.text[0] != '\0') {
-		why_prefix(&why, "nothing was done");
-		return output_failure(&why);
-	}
-	plan_print_notes(&plan, stdout);
-	interrupt_advise(INTERRUPT_UNCHANGED);
-	if (!local_access_choose(arguments, true, &plan, &why) ||
-	    (!arguments->yes && !is_confirmed(&plan, &conf, &why)))
-		return output_failure(&why);
-	interrupt_advise(
-	    "the completed steps remain in effect; gaussha import without --apply lists all steps, so that you can run the others");
-	if (!plan_apply(&plan, &why))
-		return output_failure(&why);
-	import_print_rest(&plan, stdout);
-	warn_of_watchdog();
-	return 0;
+	import.arguments = arguments;
+	return driver_run(&command, &import, arguments, arguments->apply);
 }

@@ -7,8 +7,8 @@
 #include "cli/check/check_watchdog.h"
 #include "cli/check/findings.h"
 #include "cli/check/fitness.h"
+#include "cli/driver.h"
 #include "cli/files.h"
-#include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/archive.h"
@@ -20,6 +20,18 @@
 #include "cli/subcommand.h"
 #include "cli/tool.h"
 #include "lib/run.h"
+
+enum action { RUN_STEP, TRY_UNPACKED, CONCLUDE };
+
+struct preparation {
+	const struct arguments *arguments;
+	struct prepare_facts facts;
+	struct archive archive;
+	struct prepare_options options;
+	char password[PASSWORD_MAX]; /* "" until it is read */
+	struct plan plan;
+	unsigned nunpacking; /* the result of decide_prepare_plan() */
+};
 
 static bool
 has_versions(const struct prepare_facts *facts, struct why *why)
@@ -57,17 +69,63 @@ open_archive(const struct arguments *arguments, const char *owner,
 	return true;
 }
 
-/* password: that of the file, or "" to ask for it. */
 static bool
-supply_password(struct plan *plan, char password[PASSWORD_MAX], struct why *why)
+observe(void *state, struct why *why)
 {
-	if (!password_is_needed(plan))
+	struct preparation *it = state;
+	const struct arguments *arguments = it->arguments;
+
+	prepare_observe(arguments->port, &it->facts);
+	if (!has_versions(&it->facts, why) ||
+	    (arguments->password_file[0] != '\0' &&
+		!password_read(arguments->password_file, PASSWORD_NEW,
+		    it->password, why)) ||
+	    (decide_prepare_installs(&it->facts, arguments->archive) &&
+		!open_archive(arguments, it->facts.owner, &it->archive, why))) {
+		why_prefix(why, "nothing was done");
+		return false;
+	}
+	it->options = (struct prepare_options){ .path = arguments->archive,
+		.archive = &it->archive,
+		.port = arguments->port,
+		.sets_password =
+		    it->password[0] != '\0' &&
+		    !prepare_observe_same_password("hacluster", it->password) };
+	it->nunpacking =
+	    decide_prepare_plan(&it->facts, &it->options, &it->plan);
+	return true;
+}
+
+static struct driver_step
+decide(const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct preparation *it = state;
+	unsigned ndone = attempt->last.target;
+
+	(void)why;
+	if (ndone > 0 && ndone == it->nunpacking &&
+	    attempt->last.action == RUN_STEP)
+		return plan_act(TRY_UNPACKED, ndone);
+	return ndone < it->plan.nsteps ? plan_act(RUN_STEP, ndone + 1)
+				       : plan_last_act(CONCLUDE);
+}
+
+/* Asks only for the password. */
+static bool
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	struct preparation *it = state;
+
+	(void)attempt, (void)step, (void)question;
+	if (!password_is_needed(&it->plan))
 		return true;
-	if (password[0] == '\0' &&
-	    !password_read("", PASSWORD_NEW, password, why))
+	if (it->password[0] == '\0' &&
+	    !password_read("", PASSWORD_NEW, it->password, why))
 		return false;
 	/* chpasswd reads "USER:PASSWORD". */
-	return password_supply(plan, "hacluster:", password, why);
+	return password_supply(&it->plan, "hacluster:", it->password, why);
 }
 
 /* Removes the unpacked files if their programs do not start. */
@@ -96,81 +154,68 @@ try_unpacked(
 	    path);
 }
 
-/* nunpacking: the result of decide_prepare_plan(). */
+/* Prints what is left for the administrator, and fails if that is a fault. */
 static bool
-apply_preparation(struct prepare_facts *facts, const char *path,
-    const struct plan *plan, unsigned nunpacking, struct why *why)
+conclude(struct preparation *it, struct why *why)
 {
-	if (nunpacking == 0)
-		return plan_apply(plan, why);
-	if (!plan_apply_steps(plan, 0, nunpacking, why) ||
-	    !try_unpacked(facts, path, why) ||
-	    !plan_apply_steps(plan, nunpacking, plan->nsteps, why))
+	struct prepare_facts *facts = &it->facts;
+	static struct findings findings;
+
+	if (it->nunpacking > 0)
+		prepare_observe_installed(facts);
+	pcsd_marks_write(
+	    it->nunpacking > 0 ? PREPARE_GAUSSHOME : facts->gausshome,
+	    facts->release);
+	decide_prepare(facts, &it->options, &findings);
+	if (it->options.path[0] != '\0' && it->nunpacking == 0)
+		findings_add(&findings, SEVERITY_NOTE, "database",
+		    "the archive was not used, because openGauss is installed: in a cluster, use gaussha upgrade; on a new server, first move openGauss's directory away");
+	/* Again, because only a device proves that softdog was loaded. */
+	watchdog_observe_host(&facts->watchdog);
+	decide_check_watchdog_of_host(&facts->watchdog, "watchdog", &findings);
+	findings_print(&findings, stdout);
+	why->text[0] = '\0';
+	if (findings_count(&findings, SEVERITY_FAULT) > 0)
 		return false;
-	prepare_observe_installed(facts);
+	if (facts->has_password && !facts->has_cluster &&
+	    it->password[0] == '\0' && isatty(STDOUT_FILENO))
+		puts(
+		    "hacluster keeps its password, which must be the same on all nodes: \"passwd hacluster\" changes it.");
+	puts(decide_prepare_next(facts, &it->options));
 	return true;
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	struct preparation *it = state;
+
+	if (step->action == RUN_STEP)
+		return plan_apply_step(&it->plan, step->target - 1, why);
+	if (step->action == TRY_UNPACKED)
+		return try_unpacked(&it->facts, it->options.path, why);
+	return conclude(it, why);
 }
 
 int
 command_prepare(const struct arguments *arguments)
 {
-	static struct prepare_facts facts;
-	static struct findings findings;
-	static struct plan plan;
-	struct archive archive = { .unzip = "" };
-	struct prepare_options options = { .path = arguments->archive,
-		.archive = &archive,
-		.port = arguments->port };
-	char password[PASSWORD_MAX] = "";
-	unsigned nunpacking;
+	static const struct driver_command command = { .name = "prepare",
+		.needs_root = "prepare sets up this server: run it as root",
+		.lock = LOCK_NODE,
+		.examining = "examining this server",
+		.observe = observe,
+		.decide = decide,
+		.describe = describe,
+		.act = act };
+	static struct preparation preparation;
 	struct why why;
 
-	if (geteuid() != 0) {
-		why_set(&why, "prepare sets up this server: run it as root");
-		return output_failure(&why);
-	}
 	if (arguments->sha256[0] != '\0' && arguments->archive[0] == '\0') {
 		why_set(&why, "--sha256 needs --archive FILE");
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
-	interrupt_advise(INTERRUPT_RESUME);
-	progress_begin("examining this server");
-	prepare_observe(arguments->port, &facts);
-	progress_end();
-	if (!has_versions(&facts, &why) ||
-	    (arguments->password_file[0] != '\0' &&
-		!password_read(
-		    arguments->password_file, PASSWORD_NEW, password, &why)) ||
-	    (decide_prepare_installs(&facts, arguments->archive) &&
-		!open_archive(arguments, facts.owner, &archive, &why))) {
-		why_prefix(&why, "nothing was done");
-		return output_failure(&why);
-	}
-	options.sets_password =
-	    password[0] != '\0' &&
-	    !prepare_observe_same_password("hacluster", password);
-	nunpacking = decide_prepare_plan(&facts, &options, &plan);
-	if (!supply_password(&plan, password, &why) ||
-	    !apply_preparation(
-		&facts, arguments->archive, &plan, nunpacking, &why))
-		return output_failure(&why);
-	pcsd_marks_write(nunpacking > 0 ? PREPARE_GAUSSHOME : facts.gausshome,
-	    facts.release);
-	decide_prepare(&facts, &options, &findings);
-	if (arguments->archive[0] != '\0' && nunpacking == 0)
-		findings_add(&findings, SEVERITY_NOTE, "database",
-		    "the archive was not used, because openGauss is installed: in a cluster, use gaussha upgrade; on a new server, first move openGauss's directory away");
-	/* Again, because only a device proves that softdog was loaded. */
-	watchdog_observe_host(&facts.watchdog);
-	decide_check_watchdog_of_host(&facts.watchdog, "watchdog", &findings);
-	findings_print(&findings, stdout);
-	if (findings_count(&findings, SEVERITY_FAULT) > 0)
-		return 1;
-	if (facts.has_password && !facts.has_cluster && password[0] == '\0' &&
-	    isatty(STDOUT_FILENO))
-		puts(
-		    "hacluster keeps its password, which must be the same on all nodes: \"passwd hacluster\" changes it.");
-	puts(decide_prepare_next(&facts, &options));
-	return 0;
+	preparation.arguments = arguments;
+	return driver_run(&command, &preparation, arguments, true);
 }

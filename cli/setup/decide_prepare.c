@@ -315,7 +315,6 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	unsigned nunpacking;
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
-	ret_plan->is_resumable = true;
 	plan_service(&facts->clock, "The clocks of the nodes agree", ret_plan);
 	if (facts->has_firewall && !facts->is_narrowed)
 		plan_firewall(facts, options->port, ret_plan);

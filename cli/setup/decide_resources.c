@@ -212,10 +212,9 @@ plan_others(
 		plan_step_arg(plan, "%s", facts->others[i]);
 }
 
-/* Returns true if an order, or else a colocation, ties the address to the
- * primary. */
-static bool
-has_bond(const struct cib *cib, const struct cib_vip *vip, bool is_order)
+bool
+decide_resources_has_bond(
+    const struct cib *cib, const struct cib_vip *vip, bool is_order)
 {
 	for (unsigned i = 0; i < cib->nbonds; i++)
 		if (strcmp(cib->bonds[i].what, vip->whole) == 0 &&
@@ -224,13 +223,13 @@ has_bond(const struct cib *cib, const struct cib_vip *vip, bool is_order)
 	return false;
 }
 
-static bool
-has_name(const struct cib *cib, const char *name)
+const struct cib_vip *
+decide_resources_find_vip(const struct cib *cib, const char *name)
 {
 	for (unsigned i = 0; i < cib->nvips; i++)
 		if (strcmp(cib->vips[i].name, name) == 0)
-			return true;
-	return false;
+			return &cib->vips[i];
+	return NULL;
 }
 
 /* Chooses the next free name: vip, vip2 and so on, or sales-vip, sales-vip2.
@@ -248,7 +247,7 @@ name_vip(const struct cib *cib, const char *database, unsigned *number,
 			snprintf(digits, sizeof(digits), "%u", *number);
 		snprintf(ret_name, CLONE_MAX, "%.48s%svip%s",
 		    is_usual ? "" : database, is_usual ? "" : "-", digits);
-	} while (has_name(cib, ret_name));
+	} while (decide_resources_find_vip(cib, ret_name) != NULL);
 }
 
 /*
@@ -260,8 +259,8 @@ static void
 plan_existing_vip(const struct cib *cib, const struct cib_vip *existing,
     const char *clone, struct plan *plan)
 {
-	bool is_with = has_bond(cib, existing, false);
-	bool is_after = has_bond(cib, existing, true);
+	bool is_with = decide_resources_has_bond(cib, existing, false);
+	bool is_after = decide_resources_has_bond(cib, existing, true);
 
 	if (!is_with)
 		cluster_steps_colocate(plan, existing->whole, clone, "");

@@ -23,6 +23,15 @@ struct resource_options {
 const struct cib_database *decide_resources_find(
     const struct adopt_facts *facts);
 
+/* Returns the address whose resource has this name, or NULL. */
+const struct cib_vip *decide_resources_find_vip(
+    const struct cib *cib, const char *name);
+
+/* Returns true if an order, or else a colocation, ties the address to the
+ * primary. */
+bool decide_resources_has_bond(
+    const struct cib *cib, const struct cib_vip *vip, bool is_order);
+
 void decide_resources_check(const struct adopt_facts *facts,
     const struct resource_options *options, struct findings *findings);
 

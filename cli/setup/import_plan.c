@@ -11,6 +11,7 @@
 #include "cli/items.h"
 #include "cli/output.h"
 #include "cli/setup/cluster_steps.h"
+#include "cli/setup/decide_resources.h"
 #include "cli/setup/import_mapping.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan.h"
@@ -644,25 +645,35 @@ plan_database(const struct import_conversion *conversion)
 
 /* Plans the address of a zone, which stays in it.  A zone for which no hosts
  * are configured contains all of them.  Without influence=false the constraints
- * of the address would also influence which node Pacemaker promotes. */
+ * of the address would also influence which node Pacemaker promotes.  It is
+ * enabled last.  cib: NULL for a new plan. */
 static void
-plan_vip(const struct import_conversion *conversion, unsigned number)
+plan_vip(const struct import_conversion *conversion, unsigned number,
+    const struct cib *cib)
 {
 	const char *zone = zones[number - 1];
 	const char *inside = value(conversion, zone, "hosts");
 	char name[16], outside[IMPORT_HOSTS_MAX * SETTINGS_VALUE_MAX + 1] = "";
+	const struct cib_vip *existing;
 
-	if (value(conversion, zone, "vip")[0] == '\0')
+	snprintf(name, sizeof(name), "vip%u", number);
+	existing = cib != NULL ? decide_resources_find_vip(cib, name) : NULL;
+	if (value(conversion, zone, "vip")[0] == '\0' ||
+	    (existing != NULL && !existing->is_disabled))
 		return;
 	for (unsigned h = 0; inside[0] != '\0' && h < conversion->nhosts; h++)
 		if (!items_have(inside, conversion->hosts[h]))
 			items_append(
 			    outside, sizeof(outside), conversion->names[h]);
-	snprintf(name, sizeof(name), "vip%u", number);
-	cluster_steps_address(
-	    conversion->plan, name, value(conversion, zone, "vip"));
-	cluster_steps_bind(conversion->plan, name, "db-clone",
-	    outside[0] != '\0' ? "influence=false" : "");
+	if (existing == NULL)
+		cluster_steps_address(
+		    conversion->plan, name, value(conversion, zone, "vip"));
+	if (existing == NULL ||
+	    !decide_resources_has_bond(cib, existing, false))
+		cluster_steps_colocate(conversion->plan, name, "db-clone",
+		    outside[0] != '\0' ? "influence=false" : "");
+	if (existing == NULL || !decide_resources_has_bond(cib, existing, true))
+		cluster_steps_order(conversion->plan, name, "db-clone");
 	if (outside[0] != '\0') {
 		plan_step_begin(conversion->plan,
 		    "pcs constraint location %s avoids", name);
@@ -702,10 +713,28 @@ import_plan_make(const struct node_conf *conf, const struct plan_host *local,
 	plan_zones(&conversion);
 	plan_database(&conversion);
 	for (unsigned number = 1; number <= IMPORT_ZONES_MAX; number++)
-		plan_vip(&conversion, number);
+		plan_vip(&conversion, number, NULL);
 	plan_timeouts(&conversion);
 	import_notes(&conversion);
 	return plan_check(ret_plan, why);
+}
+
+void
+import_plan_rest(const struct node_conf *conf, const struct plan_host *local,
+    const struct cib *cib, bool has_short_timeouts, struct plan *plan)
+{
+	struct why why;
+	struct import_conversion conversion = {
+		.conf = conf, .local = local, .plan = plan, .why = &why
+	};
+
+	if (!import_check(&conversion))
+		return;
+	plan->nsteps = plan->nfirst;
+	for (unsigned number = 1; number <= IMPORT_ZONES_MAX; number++)
+		plan_vip(&conversion, number, cib);
+	if (plan->nsteps > plan->nfirst || has_short_timeouts)
+		plan_timeouts(&conversion);
 }
 
 /* These steps are left to the administrator: gaussha cannot create the

@@ -15,6 +15,7 @@
 #include "cli/setup/plan.h"
 #include "lib/why.h"
 
+struct cib;
 struct plan_host;
 struct import_conversion;
 
@@ -55,6 +56,13 @@ void import_notes(const struct import_conversion *conversion);
  */
 bool import_plan_make(const struct node_conf *conf,
     const struct plan_host *local, struct plan *ret_plan, struct why *why);
+
+/* Replaces the plan with the steps that an interrupted import has left, if the
+ * cluster has the database's resource.  has_short_timeouts: for its tolerance.
+ */
+void import_plan_rest(const struct node_conf *conf,
+    const struct plan_host *local, const struct cib *cib,
+    bool has_short_timeouts, struct plan *plan);
 
 /* Prints, as comments, what remains to be done by hand after all steps. */
 void import_print_rest(const struct plan *plan, FILE *out);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/plan_apply.h"
 
-#include <poll.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -148,7 +147,6 @@ plan_find_pcs_cause(const char *output, char *ret_causes, size_t size)
  * takes one. */
 #define STEP_MS  300000
 #define RULES_MS 60000
-#define POLL_MS  500
 
 static void
 print_output(const char *text)
@@ -178,26 +176,29 @@ explain_failure(
 		    causes);
 }
 
+static struct driver_step
+poll_rules(void *request, struct why *why)
+{
+	return (struct driver_step){ .verdict = inquiry_send(request, why)
+						    ? DRIVER_DONE
+						    : DRIVER_WAIT,
+		.timeout_ms = RULES_MS };
+}
+
 /* Makes all nodes set the rules of local_access=owner for a database that does
  * not run yet, and waits until they have. */
 static bool
 await_rules(const struct plan *plan, struct why *why)
 {
 	static struct request request;
-	struct moment until = moment_after(moment_now(), RULES_MS);
-	bool is_set;
 
 	if (!inquiry_make(REQUEST_CLOSE, plan->database, &request, why))
 		return false;
 	request.registration.port = plan->rules.port;
-	request.registration.ndatabases = plan->rules.nnodes;
+	request.registration.nnodes = plan->rules.nnodes;
 	TEXT_COPY(request.owner, plan->rules.owner);
-	progress_begin_logged("waiting for the packet filters of all nodes");
-	while (!(is_set = inquiry_send(&request, why)) &&
-	       moment_left_ms(until, moment_now()) > 0)
-		(void)poll(NULL, 0, POLL_MS);
-	progress_end();
-	return is_set;
+	return driver_await("waiting for the packet filters of all nodes",
+	    poll_rules, &request, why);
 }
 
 /* Names only the beginning of the command, which has no secret. */
@@ -262,40 +263,27 @@ announce_step(const struct plan *plan, unsigned i)
 	(void)fflush(stdout);
 }
 
-/* Completed steps are not undone.  Prints the failed command and, unless the
- * plan can be resumed, those after it. */
-static void
-report_failure(const struct plan *plan, unsigned begin, unsigned failed,
-    unsigned end, struct why *why)
+bool
+plan_apply_step(const struct plan *plan, unsigned i, struct why *why)
 {
-	if (plan->is_resumable) {
-		if (plan->is_printed)
-			plan_print_steps(plan, failed, failed + 1, stdout);
-		(void)fflush(stdout);
-		return;
-	}
-	printf(
-	    "# This command failed. Remaining commands, including this one:\n");
-	plan_print_steps(plan, failed, end, stdout);
+	if (!plan_check(plan, why))
+		return false;
+	announce_step(plan, i);
+	if (run_step(plan, &plan->steps[i], why))
+		return true;
+	if (plan->is_printed)
+		plan_print_steps(plan, i, i + 1, stdout);
 	(void)fflush(stdout);
-	why_prefix(why,
-	    "%u of %u steps are done and remain in effect; the others are listed above",
-	    failed - begin, end - begin);
+	return false;
 }
 
 bool
 plan_apply_steps(
     const struct plan *plan, unsigned begin, unsigned end, struct why *why)
 {
-	if (!plan_check(plan, why))
-		return false;
-	for (unsigned i = begin; i < end; i++) {
-		announce_step(plan, i);
-		if (run_step(plan, &plan->steps[i], why))
-			continue;
-		report_failure(plan, begin, i, end, why);
-		return false;
-	}
+	for (unsigned i = begin; i < end; i++)
+		if (!plan_apply_step(plan, i, why))
+			return false;
 	return true;
 }
 
@@ -303,4 +291,29 @@ bool
 plan_apply(const struct plan *plan, struct why *why)
 {
 	return plan_apply_steps(plan, plan->nfirst, plan->nsteps, why);
+}
+
+struct driver_step
+plan_act(unsigned action, unsigned ndone)
+{
+	return (struct driver_step){ .verdict = DRIVER_ACT,
+		.action = action,
+		.target = ndone,
+		.keeps_facts = true };
+}
+
+struct driver_step
+plan_last_act(unsigned action)
+{
+	return (struct driver_step){
+		.verdict = DRIVER_ACT, .action = action, .is_last = true
+	};
+}
+
+void
+plan_ask(struct driver_question *question)
+{
+	TEXT_COPY(question->text, "Run these commands? Type yes:");
+	question->unapplied = NULL;
+	question->keeps_facts = true;
 }

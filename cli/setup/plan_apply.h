@@ -8,6 +8,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "cli/driver.h"
+
 struct plan;
 struct why;
 
@@ -20,13 +22,29 @@ struct why;
  */
 bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
 
-/* Runs the steps from begin up to, but not including, end.  Prints each
- * command, or its purpose, before it runs.  If one fails, sets *why and returns
- * false. */
+/* Prints the command, or its purpose, and runs it.  If it fails, prints its
+ * output, sets *why and returns false. */
+bool plan_apply_step(const struct plan *plan, unsigned i, struct why *why);
+
+/* Runs the steps from begin up to, but not including, end. */
 bool plan_apply_steps(
     const struct plan *plan, unsigned begin, unsigned end, struct why *why);
 
 /* Runs all steps but the first nfirst, which the administrator runs by hand. */
 bool plan_apply(const struct plan *plan, struct why *why);
+
+/*
+ * Returns an act of a command that follows a plan, and so keeps its facts.  Its
+ * target is the number of the plan's steps that are done after it: the act that
+ * runs step i has i + 1.  Pure.
+ */
+struct driver_step plan_act(unsigned action, unsigned ndone);
+
+/* The same for the command's last act. */
+struct driver_step plan_last_act(unsigned action);
+
+/* Sets the question for a printed plan, which is then run as it was shown.
+ * Nothing more is printed after a plan that is not applied. */
+void plan_ask(struct driver_question *question);
 
 #endif

@@ -28,7 +28,6 @@ static const struct {
 	[REMOTE_COMMAND_SETTINGS_LIST] = { { "gaussha", "settings-part" },
 	    8000 },
 	[REMOTE_COMMAND_TOLERATE] = { { "gaussha", "tolerate-part" }, 90000 },
-	[REMOTE_COMMAND_LOCK] = { { "gaussha", "lock-part" }, 8000 },
 };
 
 /* The call is appended to the packet by which a keeper shows that it responds.

@@ -27,7 +27,6 @@ enum remote_command {
 	REMOTE_COMMAND_SETTINGS,
 	REMOTE_COMMAND_SETTINGS_LIST, /* with a short timeout */
 	REMOTE_COMMAND_TOLERATE,
-	REMOTE_COMMAND_LOCK, /* since 0.7.0 */
 	/* Since 0.7.0.  The timeout in seconds is added to this number. */
 	REMOTE_COMMAND_ENVELOPE = 0x100000,
 };

@@ -123,7 +123,7 @@ enum request_kind {
 	REQUEST_SETTINGS,
 	/* All nodes must set the rules of local_access=owner for a database
 	 * that has no resource yet. It has request->owner, and port and
-	 * ndatabases in the registration. WAITING until all have reported
+	 * nnodes in the registration. WAITING until all have reported
 	 * them. */
 	REQUEST_CLOSE,
 	/* The primary of term request->action takes no new writes for the next
@@ -235,7 +235,10 @@ struct request_registration {
 	uint8_t read_only_at;
 	/* Number of nodes with this database (clone-max): all of them must have
 	 * reported before the very first promotion. */
-	uint32_t ndatabases;
+	union {
+		uint32_t ndatabases;
+		uint32_t nnodes; /* CLOSE: how many must set the rules */
+	};
 	/* Seconds within which a primary that died must be back to be promoted
 	 * in place; 0: another node takes over at once. */
 	uint32_t revive_s;

@@ -97,13 +97,17 @@ class Administration(unittest.TestCase):
         self.wait("n2", "the address is there",
                   lambda: self.lab.exec_("client", "ping", "-c1", "-W1", VIP).returncode == 0)
 
-    def step_a_second_time_it_stops_at_what_is_there(self):
+    def step_a_second_time_it_does_only_what_is_missing(self):
         done = self.gaussha("n1", "import", "--apply", "/root/node.conf", stdin="yes\n")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("5 of 10 steps are done", done.stderr)
-        self.assertIn("Remaining commands, including this one:\npcs resource create db ", done.stdout)
+        self.assertIn("nothing was done: the cluster has this database", done.stderr)
+        self.lab.exec_("n1", "pcs", "resource", "disable", "vip1", check=True)
         refused = self.gaussha("n1", "import", "--apply", "/root/node.conf", stdin="no\n")
         self.assertIn("not confirmed: nothing was done", refused.stderr)
+        self.assertIn("only what is missing is done.\npcs resource enable vip1\n",
+                      self.said("n1", "import", "--apply", "--yes", "/root/node.conf"))
+        self.wait("n2", "the address is back",
+                  lambda: self.lab.exec_("client", "ping", "-c1", "-W1", VIP).returncode == 0)
 
     def findings(self, node):
         found = json.loads(self.gaussha(node, "check", "--local", "--json").stdout)["findings"]

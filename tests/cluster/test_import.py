@@ -126,14 +126,10 @@ class Bed:
     def assert_followed(self, fault):
         self.assertNotEqual(fault.new, fault.old)
 
-    def step_a_failing_command_stops_it_and_what_is_left_is_told(self):
+    def step_a_second_import_changes_nothing(self):
         done = self.stage.import_("--apply", "--yes")
         self.assertEqual(done.returncode, 1)
-        # The zone of each and Pacemaker's properties are said again, which changes
-        # nothing.
-        self.assertRegex(done.stderr,
-                         rf"{self.NODES + 2} of \d+ steps are done and remain in effect; the others are listed above: pcs")
-        self.assertIn("Remaining commands, including this one:\npcs resource create db ", done.stdout)
+        self.assertIn("nothing was done: the cluster has this database", done.stderr)
 
 
 class ALitePair(Bed, unittest.TestCase):

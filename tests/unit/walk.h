@@ -10,7 +10,8 @@
  *
  * Each attempt is a process of its own, so only the host outlives it.  The
  * caller is root, the lock is free, and waits take no time.  The example is
- * tests/unit/cli/test_driver.c.
+ * tests/unit/cli/test_driver.c.  A program tests/unit/mocked/test_walk_*.c may
+ * replace single functions of the product, and so run a whole command.
  */
 #ifndef TESTS_WALK_H
 #define TESTS_WALK_H
@@ -47,6 +48,9 @@ struct walk {
 	/* Follows the advice of a repeated command that has failed.  Returns
 	 * false if that failure is wrong. */
 	bool (*mend)(void *host, const char *said);
+	/* Returns true if a repeated command has failed because nothing is
+	 * left. */
+	bool (*is_done)(const char *said);
 	/* Compares two final states; the default is memcmp(). */
 	bool (*is_same)(const void *host, const void *expected);
 };
@@ -66,6 +70,7 @@ static struct {
 		unsigned npoints;
 		int nfailures;
 		bool has_struck;
+		bool is_acting; /* a failure there may be repaired by the act */
 	} * shared;
 } walk_state;
 
@@ -90,8 +95,15 @@ static inline bool
 walk_io_act(const struct driver_command *command, void *state,
     const struct driver_step *step, struct why *why)
 {
-	return walk_point(why) && command->act(state, step, why) &&
-	       walk_point(why);
+	bool is_done;
+
+	if (!walk_point(why))
+		return false;
+	walk_state.shared->is_acting = true;
+	is_done = command->act(state, step, why);
+	if (!walk_state.shared->has_struck)
+		walk_state.shared->is_acting = false;
+	return is_done && walk_point(why);
 }
 
 static inline bool
@@ -209,13 +221,16 @@ walk_strike(const struct walk *walk, enum walk_way way, unsigned point)
 	    walk->mend != NULL && walk->mend(walk->host, walk_said))
 		status = walk_attempt(walk, way, point);
 	if (!walk_state.shared->has_struck) {
-		CHECK_EQ(status, 0);
+		if (status != 1 || walk->is_done == NULL ||
+		    !walk->is_done(walk_said))
+			CHECK_EQ(status, 0);
 		return false;
 	}
 	if (way == WALK_CTRL_C) {
 		CHECK_EQ(status, 128 + SIGINT);
 		CHECK_HAS(walk_said, "gaussha: interrupted: ");
-	} else if (way == WALK_FAILURE) {
+	} else if (way == WALK_FAILURE &&
+		   (status != 0 || !walk_state.shared->is_acting)) {
 		CHECK_EQ(status, 1);
 		CHECK_HAS(walk_said, WALK_FAILED);
 	}
