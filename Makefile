@@ -63,7 +63,7 @@ COMMANDS := gaussha
 # Scripts for other programs to run, in LIBEXECDIR.
 SCRIPTS  := packaging/alerts/gaussha-alert packaging/archive/gaussha-archive
 # By a timer: a NAME.service and a NAME.timer, without a page of their own.
-TIMERS   := gaussha-metrics
+TIMERS   := gaussha-metrics gaussha-backup
 # Once, at boot: a NAME.service.
 BOOTED   := gaussha-access
 # By a socket: a NAME.socket, a NAME.service, and a NAME@.service for one

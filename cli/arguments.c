@@ -9,6 +9,7 @@
 #include "cli/corosync_settings.h"
 #include "cli/subcommand.h"
 #include "gauss/files/conf_file.h"
+#include "keeper/api/backup_state.h"
 #include "lib/why.h"
 
 #define TIMEOUT_S     60
@@ -118,6 +119,22 @@ parse_pooler(struct arguments *arguments, const char *value)
 		return false;
 	arguments->poolers[arguments->npoolers++] = value;
 	return true;
+}
+
+static bool
+parse_keep(struct arguments *arguments, const char *value)
+{
+	return parse_seconds(value, &arguments->keep) &&
+	       arguments->keep <= BACKUP_KEEP_MAX;
+}
+
+static bool
+parse_at(struct arguments *arguments, const char *value)
+{
+	unsigned minute;
+
+	arguments->at = value;
+	return backup_minute_parse(value, &minute);
 }
 
 #define FIELD(field) .offset = offsetof(struct arguments, field)
@@ -230,6 +247,12 @@ static const struct row {
 	[OPTION_TOLERATE] = { { "--tolerate", "SECONDS",
 				  "Tolerates stalls this long; by default 2, in a VM 5." },
 	    TOLERANCE_RANGE, .parse = parse_tolerance },
+	[OPTION_KEEP] = { { "--keep", "NUMBER",
+			      "Keeps this many good backups." },
+	    "a number from 1 to 999", .parse = parse_keep },
+	[OPTION_AT] = { { "--at", "HH:MM",
+			    "Makes the daily backup then; the default is 02:00." },
+	    "a time of day such as 02:30", .parse = parse_at },
 	[OPTION_POOLER] = { { "--pooler", "CONNINFO",
 				"Pauses this PgBouncer during the switchover." },
 	    "a connection string, at most 8 times", .parse = parse_pooler },
@@ -378,7 +401,8 @@ is_complete(const struct subcommand *subcommand, uint64_t given,
 		    subcommand->name);
 	if (subcommand->operand != NULL && subcommand->operand[0] != '[' &&
 	    (arguments->operand[0] == '\0' ||
-		(has_two_operands(subcommand) && arguments->second[0] == '\0')))
+		(has_two_operands(subcommand) && arguments->second[0] == '\0' &&
+		    strchr(subcommand->operand, '[') == NULL)))
 		return why_fail(
 		    why, "%s needs %s", subcommand->name, subcommand->operand);
 	return true;

@@ -54,6 +54,8 @@ enum option {
 	OPTION_TOLERATE,
 	OPTION_POOLER,
 	OPTION_POOLER_WAIT,
+	OPTION_KEEP,
+	OPTION_AT,
 	OPTIONS_COUNT,
 };
 
@@ -99,6 +101,8 @@ struct arguments {
 	const char *since, *begin, *end; /* time_span.h; NULL if not given */
 	unsigned npoolers;
 	const char *poolers[POOLERS_MAX]; /* connection strings */
+	unsigned keep;                    /* backups; 0 if not given */
+	const char *at;                   /* a time of day; NULL if not given */
 	bool local, strict;
 	const char
 	    *local_access; /* "owner", "vip" or "all"; NULL if not given */

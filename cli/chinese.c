@@ -47,6 +47,18 @@ static const struct {
 	{ "continue with the remaining nodes when most are permanently lost",
 	    "多数节点永久丢失后，由剩余节点继续提供服务" },
 	{ "take openGauss to a later release", "将 openGauss 升级到更高版本" },
+	{ "set up daily backups, list them, or make one now",
+	    "配置每日备份、查看备份或立即备份" },
+	{ "setup tries a directory that all nodes share, archives the WAL there, makes the\n"
+	  "first backup and schedules the others. list shows the backups and the times\n"
+	  "that can be restored. now makes a backup on this node, and off ends the\n"
+	  "schedule. A timer runs due on every node. Run it as root on any node.",
+	    "setup 检查各节点的共享目录，开启 WAL 归档，执行首次备份并安排后续备份。\n"
+	    "list 列出备份及可恢复的时间范围。now 在本节点立即备份，off 关闭定时备份。\n"
+	    "due 由各节点的定时器执行。以 root 用户在任一节点上执行。" },
+	{ "Keeps this many good backups.", "保留的有效备份个数。" },
+	{ "Makes the daily backup then; the default is 02:00.",
+	    "每日备份的时间，默认为 02:00。" },
 	{ "run a command, such as a backup, on one node of a role",
 	    "在指定角色的一个节点上执行命令，例如备份" },
 	{ "find faults on all nodes of the cluster, with remedies",

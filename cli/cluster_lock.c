@@ -124,6 +124,12 @@ is_parent(const struct lock_holder *holder)
 	       strtol(pid, NULL, 10) == holder->pid;
 }
 
+void
+cluster_lock_release(void)
+{
+	(void)set_state(IS_FREE);
+}
+
 bool
 cluster_lock_is_taken(void)
 {

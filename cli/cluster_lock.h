@@ -33,6 +33,9 @@ enum cluster_lock_scope {
 bool cluster_lock_take(
     const char *command, enum cluster_lock_scope scope, struct why *why);
 
+/* For a last step that takes long, and that disturbs no other command. */
+void cluster_lock_release(void);
+
 /* Returns true if a command other than the caller and its parents has the lock
  * on this node. */
 bool cluster_lock_is_taken(void);

@@ -198,6 +198,17 @@ static const struct subcommand subcommands[] = {
 	    "with --archive on every node, then with --apply on one of them, and finally\n"
 	    "with --commit or --undo. Without an option it checks and prints its plan.",
 	    "gaussha upgrade --archive openGauss-All.tar.gz" },
+	{ "backup", "setup|list|now|off|due [DIRECTORY]",
+	    ACCEPTS(OPTION_KEEP) | ACCEPTS(OPTION_AT) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_JSON) |
+		ACCEPTS(OPTION_DATABASE),
+	    0, "set up daily backups, list them, or make one now",
+	    command_backup, PURPOSE_OPERATE,
+	    "setup tries a directory that all nodes share, archives the WAL there, makes the\n"
+	    "first backup and schedules the others. list shows the backups and the times\n"
+	    "that can be restored. now makes a backup on this node, and off ends the\n"
+	    "schedule. A timer runs due on every node. Run it as root on any node.",
+	    "gaussha backup setup /mnt/db --keep 7" },
 	{ "run", "-- COMMAND...",
 	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |
 		ACCEPTS(OPTION_DATABASE),

@@ -9,12 +9,14 @@
 #include "cli/admin/tolerate_node.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/cluster_lock.h"
+#include "cli/backup/backup_setup.h"
 #include "cli/envelope.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "keeper/api/part_code.h"
 
 /* All that another node may have run here, as root. */
 static const struct envelope_command *const commands[] = {
+	&backup_setup_part,
 	&cluster_lock_command,
 	&pooler_guard_command,
 	&tolerate_node_command,

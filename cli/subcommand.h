@@ -43,6 +43,7 @@ int command_switchover(const struct arguments *arguments);
 int command_tolerate(const struct arguments *arguments);
 int command_promote(const struct arguments *arguments);
 int command_survive(const struct arguments *arguments);
+int command_backup(const struct arguments *arguments);
 int command_restore(const struct arguments *arguments);
 int command_copy(const struct arguments *arguments);
 int command_region(const struct arguments *arguments);

@@ -7,7 +7,7 @@
 # DAEMONS in the Makefile.
 %global daemons gausshad.service gaussha-quorumd.service
 # TIMERS and SOCKETS in the Makefile, which an upgrade does not restart.
-%global timers gaussha-metrics.timer gaussha-health.socket
+%global timers gaussha-metrics.timer gaussha-backup.timer gaussha-health.socket
 # The services that these sockets start.
 %global served gaussha-health.service
 # BOOTED in the Makefile: always enabled.

@@ -52,8 +52,8 @@ role_of(const char *name)
 	return strcmp(name, "standby") == 0 ? RUN_STANDBY : RUN_ANY;
 }
 
-static struct run_node
-node_of(const struct status_node *node)
+struct run_node
+command_run_node_of(const struct status_node *node)
 {
 	bool answers = status_lookup_is_online(node) &&
 		       status_lookup_answers(node) && !node->inconsistent;
@@ -67,10 +67,8 @@ node_of(const struct status_node *node)
 	};
 }
 
-/* Returns 1 if the command is to run here.  Otherwise sets *why, and returns 0
- * if it runs on another node, or -1 if that is not known. */
-static int
-runs_here(
+int
+command_run_is_here(
     const struct selection *selection, enum run_role role, struct why *why)
 {
 	struct run_node nodes[PARTITION_NODES_MAX];
@@ -84,7 +82,7 @@ runs_here(
 		return -1;
 	}
 	for (; node != NULL && n < PARTITION_NODES_MAX; node = node->next)
-		nodes[n++] = node_of(node);
+		nodes[n++] = command_run_node_of(node);
 	if (decide_run(RUN_PRIMARY, nodes, n) < 0) {
 		why_set(why, "%s has no primary", selection->name);
 		return -1;
@@ -113,7 +111,8 @@ await_role(const struct arguments *arguments, struct why *why)
 	do {
 		if (!selection_open(arguments->database, &selection, why))
 			return -1;
-		here = runs_here(&selection, role_of(arguments->on), why);
+		here = command_run_is_here(
+		    &selection, role_of(arguments->on), why);
 		selection_close(&selection);
 	} while (here < 0 && moment_left_ms(until, moment_now()) > 0 &&
 		 poll(NULL, 0, POLL_MS) == 0);

@@ -10,6 +10,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct selection;
+struct status_node;
+struct why;
+
 /*
  * All nodes choose the same one, because only lasting properties of a node
  * count.
@@ -32,5 +36,12 @@ struct run_node {
 
 /* Returns the id of the node, or -1 if none has the role. */
 int64_t decide_run(enum run_role role, const struct run_node nodes[], size_t n);
+
+struct run_node command_run_node_of(const struct status_node *node);
+
+/* Returns 1 if this node is chosen.  Otherwise sets *why, and returns 0 if
+ * another node is, or -1 if that is not known. */
+int command_run_is_here(
+    const struct selection *selection, enum run_role role, struct why *why);
 
 #endif

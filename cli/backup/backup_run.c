@@ -1,0 +1,419 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/backup_run.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/admin/command_run.h"
+#include "cli/cib.h"
+#include "cli/driver.h"
+#include "cli/output.h"
+#include "cli/progress.h"
+#include "cli/selection.h"
+#include "cli/status_lookup.h"
+#include "cli/tool.h"
+#include "gauss/programs/owner_process.h"
+#include "lib/run.h"
+#include "lib/text.h"
+
+/* Another node's timer may hold the lock for a moment. */
+#define LOCK_MS    10000
+#define OUTPUT_MAX (1024 * 1024)
+
+static enum backup_role
+role_of(const struct selection *selection, const struct status_node *self)
+{
+	struct run_node node = command_run_node_of(self);
+	int chosen = command_run_is_here(selection, RUN_ANY, NULL);
+
+	if (chosen != 0)
+		return chosen > 0 ? BACKUP_ROLE_CHOSEN : BACKUP_ROLE_NONE;
+	if (node.is_standby)
+		return BACKUP_ROLE_STANDBY;
+	return node.is_primary ? BACKUP_ROLE_PRIMARY : BACKUP_ROLE_NONE;
+}
+
+static bool
+observe_role(struct backup_run *run, struct why *why)
+{
+	const struct status_node *self;
+	struct selection selection;
+
+	if (!selection_open(run->database, &selection, why))
+		return false;
+	TEXT_COPY(run->database, selection.name);
+	self =
+	    status_lookup_node_by_id(selection.database, selection.status.node);
+	TEXT_COPY(run->facts.node, self != NULL ? self->name : "");
+	run->facts.role =
+	    self != NULL ? role_of(&selection, self) : BACKUP_ROLE_NONE;
+	run->follows_region = status_lookup_follows_region(selection.database);
+	selection_close(&selection);
+	return true;
+}
+
+bool
+backup_run_observe_node(struct backup_run *run, struct why *why)
+{
+	const struct cib_database *resource;
+	static struct cib cib;
+
+	memset(&cib, 0, sizeof(cib));
+	if (!observe_role(run, why))
+		return false;
+	resource = cib_query_database(run->database, &cib, why);
+	if (resource == NULL)
+		return false;
+	if (!cib_database_has_run(resource) || run->facts.node[0] == '\0')
+		return why_fail(why,
+		    "this node has no data of %s: use another node",
+		    run->database);
+	if (!backup_storage_open(resource, &run->storage, why))
+		return false;
+	run->facts.now_s = time(NULL);
+	run->facts.restored_s = resource->restored_s;
+	run->facts.upgrade = resource->upgrade;
+	run->facts.release = upgrade_store_number(&run->storage.owner, ".");
+	return true;
+}
+
+static int64_t
+last_time_of_day(time_t now, unsigned minute)
+{
+	time_t then = 0;
+	struct tm tm;
+
+	for (int days = 0; days < 2 && (then == 0 || then > now); days++) {
+		(void)localtime_r(&now, &tm);
+		tm.tm_mday -= days;
+		tm.tm_hour = (int)minute / 60;
+		tm.tm_min = (int)minute % 60;
+		tm.tm_sec = 0;
+		tm.tm_isdst = -1;
+		then = mktime(&tm);
+	}
+	return then;
+}
+
+static bool
+observe_config(struct backup_run *run, struct why *why)
+{
+	const struct backup_config *config = &run->facts.config;
+
+	if (backup_config_query(run->database, &run->facts.config, why) <= 0)
+		return false;
+	backup_place_of(
+	    config->directory, config->instance, &run->storage.place);
+	run->facts.scheduled_s = last_time_of_day(time(NULL), config->minute);
+	return true;
+}
+
+static bool
+observe_catalog(struct backup_run *run, struct why *why)
+{
+	const struct backup_storage *storage = &run->storage;
+	struct backup_catalog *catalog = &run->facts.catalog;
+
+	backup_catalog_done(catalog);
+	run->facts.now_s = time(NULL);
+	if (!backup_storage_check(storage, why) ||
+	    !backup_catalog_read(
+		&storage->owner, &storage->place, catalog, why))
+		return false;
+	return catalog->system_identifier == storage->identifier ||
+	       why_fail(why, "%s has the backups of another database",
+		   storage->place.backups);
+}
+
+static bool
+observe_result(struct backup_run *run, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+
+	if (!backup_property_query(backup_property_name(BACKUP_PROPERTY_RESULT,
+				       run->database, "", name),
+		value, why))
+		return false;
+	backup_result_parse(value, &run->facts.result);
+	return true;
+}
+
+bool
+backup_run_observe(struct backup_run *run, struct why *why)
+{
+	return backup_run_observe_node(run, why) && observe_config(run, why) &&
+	       observe_catalog(run, why) && observe_result(run, why);
+}
+
+/* Each change makes Pacemaker compute a transition, so an equal value is not
+ * written. */
+bool
+backup_run_store(const char *name, const char *value, struct why *why)
+{
+	const char *const argv[] = { "crm_attribute", "--type", "crm_config",
+		"--name", name, value[0] != '\0' ? "--update" : "--delete",
+		value[0] != '\0' ? value : NULL, NULL };
+	char present[BACKUP_TEXT_MAX];
+	static struct run tool;
+
+	return backup_property_query(name, present, why) &&
+	       (strcmp(present, value) == 0 || tool_run(argv, &tool, why));
+}
+
+static bool
+store_result(struct backup_run *run, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+
+	backup_result_format(&run->facts.result, value);
+	return backup_run_store(backup_property_name(BACKUP_PROPERTY_RESULT,
+				    run->database, "", name),
+	    value, why);
+}
+
+static void
+print_output(const char *output)
+{
+	struct text_line line;
+
+	while (text_next_line(&output, &line))
+		output_line_format(stderr, "%.*s", (int)line.length, line.at);
+}
+
+/* The first error is the cause; the later ones follow from it. */
+static void
+explain(const struct backup_run *run, const char *output, struct why *why)
+{
+	const char *error = strstr(output, "ERROR: ");
+
+	if (strstr(output, "No space left on device") != NULL ||
+	    strstr(output, "Disk quota exceeded") != NULL)
+		why_set(
+		    why, "the disk of %s is full", run->storage.place.catalog);
+	else if (error != NULL)
+		why_set(why, "gs_probackup: %.*s",
+		    (int)strcspn(error + 7, "\r\n"), error + 7);
+}
+
+static bool
+run_probackup(const struct backup_run *backup, struct why *why)
+{
+	const struct backup_storage *storage = &backup->storage;
+	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[64];
+	const char *argv[] = { "gs_probackup", "backup", "-B",
+		storage->place.catalog, "--instance", storage->place.instance,
+		"-b", "FULL", "-D", storage->owner.datadir, "-h",
+		storage->owner.socket_dir, "-p", port, "-d", "postgres", "-w",
+		note, NULL };
+	static char output[OUTPUT_MAX];
+	static struct run tool;
+	bool ok;
+
+	snprintf(port, sizeof(port), "%u", storage->owner.port);
+	snprintf(note, sizeof(note), "--note=" BACKUP_NOTE_RELEASE "%u",
+	    backup->facts.release);
+	if (upgrade_state_is_open(backup->facts.upgrade))
+		TEXT_COPY(note, "--note=" BACKUP_NOTE_UPGRADE);
+	owner_run_prepare(&storage->owner, argv,
+	    moment_after(moment_now(), BACKUP_RUN_MS), program, &tool);
+	tool.buffer = output;
+	tool.buffer_size = sizeof(output);
+	progress_begin_logged("waiting for gs_probackup to make the backup");
+	ok = run(&tool, why);
+	progress_end();
+	if (ok)
+		return true;
+	print_output(output);
+	explain(backup, output, why);
+	return false;
+}
+
+/* The exit status of gs_probackup does not prove that there is a backup. */
+static bool
+has_new_backup(const struct backup_run *run, struct why *why)
+{
+	const struct backup *newest = decide_backup_newest(&run->facts);
+
+	if (newest == NULL || newest->start_s < run->facts.result.begun_s)
+		return why_fail(why,
+		    "gs_probackup has ended without a backup of the status OK");
+	printf("Backup %s of %s is made on %s, and is valid.\n", newest->id,
+	    run->database, run->facts.node);
+	return true;
+}
+
+/* Records the end of the attempt, and returns ok unless that fails. */
+static bool
+conclude(struct backup_run *run, bool ok, struct why *why)
+{
+	struct backup_result *result = &run->facts.result;
+
+	result->ended_s = time(NULL);
+	TEXT_COPY(result->node, run->facts.node);
+	result->failure[0] = '\0';
+	if (!ok)
+		backup_text_append(result->failure, why->text);
+	/* A catalog that could not be read says nothing of the backups. */
+	if (run->facts.catalog.system_identifier == run->storage.identifier)
+		*result = decide_backup_result(&run->facts);
+	return store_result(run, ok ? why : &(struct why){ "" }) && ok;
+}
+
+/* The deletion before the backup frees what an interrupted one has left.  The
+ * one after a failure gives the space back to the archive. */
+static bool
+make_backup(struct backup_run *run, struct why *why)
+{
+	struct backup_result *result = &run->facts.result;
+	struct why other;
+	bool ok;
+
+	(void)backup_storage_prune(&run->storage, &run->facts, &other);
+	result->begun_s = time(NULL);
+	result->ended_s = 0;
+	TEXT_COPY(result->node, run->facts.node);
+	if (!store_result(run, why))
+		return false;
+	ok = run_probackup(run, why);
+	if (!observe_catalog(run, why))
+		return conclude(run, false, why);
+	ok = ok && has_new_backup(run, why);
+	ok = backup_storage_prune(
+		 &run->storage, &run->facts, ok ? why : &other) &&
+	     ok;
+	return conclude(run, ok, why);
+}
+
+/* The facts are read again, because another node may have ended its backup. */
+static bool
+work_locked(struct backup_run *run, bool is_forced, struct why *why)
+{
+	enum backup_work work;
+
+	if (!observe_catalog(run, why) || !observe_result(run, why))
+		return false;
+	work = is_forced ? BACKUP_WORK_MAKE : decide_backup_work(&run->facts);
+	run->facts.result = decide_backup_result(&run->facts);
+	if (work == BACKUP_WORK_MAKE)
+		return make_backup(run, why);
+	if (work == BACKUP_WORK_DELETE)
+		return conclude(run,
+		    backup_storage_prune(&run->storage, &run->facts, why), why);
+	return store_result(run, why);
+}
+
+struct locking {
+	const struct backup_storage *storage;
+	int64_t timeout_ms;
+	int fd;
+};
+
+static struct driver_step
+try_lock(void *context, struct why *why)
+{
+	struct locking *locking = context;
+
+	(void)why;
+	locking->fd = backup_catalog_lock(&locking->storage->owner,
+	    &locking->storage->place, BACKUP_LOCK_MAKE);
+	return (struct driver_step){
+		.verdict = locking->fd == -EAGAIN ? DRIVER_WAIT : DRIVER_DONE,
+		.timeout_ms = locking->timeout_ms,
+	};
+}
+
+/* Returns as backup_run_now() does. */
+static int
+work(struct backup_run *run, bool is_forced, struct why *why)
+{
+	struct locking locking = { &run->storage, is_forced ? LOCK_MS : 0, -1 };
+	bool ok;
+
+	if (!driver_await(
+		"waiting for another backup", try_lock, &locking, why)) {
+		why_set(why, "another backup of %s is running", run->database);
+		return 0;
+	}
+	if (locking.fd < 0) {
+		why_set(why, "%s cannot be locked: %s",
+		    run->storage.place.backups, strerror(-locking.fd));
+		return -1;
+	}
+	ok = work_locked(run, is_forced, why);
+	close(locking.fd);
+	return ok ? 1 : -1;
+}
+
+int
+backup_run_now(struct backup_run *run, struct why *why)
+{
+	if (!backup_run_observe(run, why))
+		return -1;
+	if (run->facts.role != BACKUP_ROLE_NONE)
+		return work(run, true, why);
+	why_set(why,
+	    "%s is neither the primary nor a standby that streams from it: see gaussha status",
+	    run->facts.node);
+	return -1;
+}
+
+static bool
+report_storage(const struct backup_run *run, const char *flaw, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX] = "";
+
+	backup_text_append(value, flaw);
+	return backup_run_store(backup_property_name(BACKUP_PROPERTY_STORAGE,
+				    run->database, run->facts.node, name),
+	    value, why);
+}
+
+static void
+check_archiving(const struct backup_storage *storage, struct why *ret_flaw)
+{
+	struct backup_archiving archiving;
+
+	if (backup_storage_read_archiving(storage, &archiving, NULL) &&
+	    !archiving.is_here)
+		why_set(ret_flaw, "its settings do not archive the WAL into %s",
+		    storage->place.archive);
+}
+
+static bool
+has_news(const struct backup_facts *facts)
+{
+	struct backup_result result = decide_backup_result(facts);
+
+	return result.good_s != facts->result.good_s ||
+	       result.event != facts->result.event ||
+	       result.ended_s != facts->result.ended_s;
+}
+
+/* A node without Pacemaker, data or a schedule has nothing to do.  If that
+ * holds for all nodes, the keepers report the missing backup. */
+bool
+backup_run_due(struct backup_run *run, struct why *why)
+{
+	struct why flaw = { "" };
+	bool is_usable;
+
+	if (!observe_config(run, why) || run->facts.config.is_off ||
+	    !backup_run_observe_node(run, why))
+		return true;
+	is_usable = observe_catalog(run, &flaw);
+	if (is_usable)
+		check_archiving(&run->storage, &flaw);
+	if (!report_storage(run, flaw.text, why))
+		return false;
+	if (!is_usable)
+		return why_fail(why, "%s", flaw.text);
+	if (!observe_result(run, why))
+		return false;
+	if (!has_news(&run->facts) &&
+	    decide_backup_work(&run->facts) == BACKUP_WORK_NONE)
+		return true;
+	return work(run, false, why) >= 0;
+}

@@ -1,0 +1,602 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/backup_setup.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/cib.h"
+#include "cli/output.h"
+#include "cli/progress.h"
+#include "cli/remote.h"
+#include "cli/tool.h"
+#include "gauss/files/file_system.h"
+#include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
+#include "gauss/sessions/session.h"
+#include "lib/run.h"
+#include "lib/text.h"
+
+#define DEFAULT_MINUTE (2 * 60)
+/* The instance and the file that the manual of release 0.6.0 has named. */
+#define FORMER_INSTANCE "db"
+#define FORMER_CRON     "/etc/cron.d/gaussha-backup"
+
+#define PART_S     240
+#define ARCHIVE_MS 180000
+#define SET_MS     600000
+#define QUERY_MS   15000
+
+/* The part that runs on each node. */
+
+struct part_arguments {
+	const char *verb; /* "show", "try", "prove" or "schedule" */
+	const char *database;
+	const char *path; /* the directory; for "try" that of the trial */
+};
+
+struct part_data {
+	bool has_data, archives, has_dest, has_cron;
+	int64_t zone_s; /* local time minus UTC */
+};
+
+static const struct json_row argument_rows[] = {
+	JSON_VALUE_ROW(part_arguments, verb),
+	JSON_VALUE_ROW(part_arguments, database),
+	JSON_VALUE_ROW(part_arguments, path),
+};
+static const struct json_row data_rows[] = {
+	JSON_VALUE_ROW(part_data, has_data),
+	JSON_VALUE_ROW(part_data, archives),
+	JSON_VALUE_ROW(part_data, has_dest),
+	JSON_VALUE_ROW(part_data, has_cron),
+	JSON_VALUE_ROW(part_data, zone_s),
+};
+static const struct json_table argument_table =
+    JSON_TABLE(part_arguments, argument_rows);
+static const struct json_table data_table = JSON_TABLE(part_data, data_rows);
+
+static int64_t
+zone_s(void)
+{
+	time_t now = time(NULL);
+	struct tm tm;
+
+	return localtime_r(&now, &tm) != NULL ? tm.tm_gmtoff : 0;
+}
+
+static bool
+show(const struct backup_storage *storage, struct json *json, struct why *why)
+{
+	struct backup_archiving archiving;
+
+	if (!backup_storage_read_archiving(storage, &archiving, why))
+		return false;
+	envelope_add_members(json, &data_table,
+	    &(struct part_data){ .has_data = true,
+		.archives = archiving.is_as_set_up,
+		.has_dest = archiving.has_dest,
+		.has_cron = access(FORMER_CRON, F_OK) == 0,
+		.zone_s = zone_s() });
+	return true;
+}
+
+struct proof {
+	const struct backup_storage *storage;
+	char file[WAL_ARCHIVE_NAME_MAX];
+};
+
+static bool
+note_file(void *context, const char *const columns[])
+{
+	struct proof *proof = context;
+
+	return columns[0] != NULL &&
+	       TEXT_COPY(proof->file, columns[0]) == WAL_ARCHIVE_NAME_MAX - 1;
+}
+
+static struct driver_step
+look_for_file(void *context, struct why *why)
+{
+	const struct proof *proof = context;
+	char path[BACKUP_PATH_MAX + WAL_ARCHIVE_NAME_MAX];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/%s", proof->storage->place.archive,
+	    proof->file);
+	why_set(why,
+	    "the primary has not archived %s: its server's log has the reason",
+	    path);
+	return (struct driver_step){
+		.verdict =
+		    owner_file_stat(&proof->storage->owner, path, &st) == 0
+			? DRIVER_DONE
+			: DRIVER_WAIT,
+		.timeout_ms = ARCHIVE_MS,
+	};
+}
+
+/* Does nothing on a standby.  Without the restore point, an idle server would
+ * not complete its file. */
+static bool
+prove(const struct backup_storage *storage, struct why *why)
+{
+	struct moment deadline = moment_after(moment_now(), QUERY_MS);
+	struct proof proof = { .storage = storage };
+	enum session_failure failure;
+	struct session *session =
+	    session_open(&storage->owner, deadline, &failure, why);
+	bool ok;
+
+	if (session == NULL)
+		return failure == SESSION_REFUSED;
+	ok =
+	    session_execute(session, deadline,
+		"select pg_create_restore_point('gaussha backup setup') where not pg_is_in_recovery()",
+		why) &&
+	    session_ask(session, deadline,
+		"select pg_xlogfile_name(pg_switch_xlog()) where not pg_is_in_recovery()",
+		1, note_file, &proof, why);
+	session_close(session);
+	return ok &&
+	       (proof.file[0] == '\0' || driver_await("waiting for the archive",
+					     look_for_file, &proof, why));
+}
+
+static bool
+serve(const void *context, struct json *data, struct why *why)
+{
+	const char *const start[] = { "systemctl", "start", BACKUP_TIMER,
+		NULL };
+	const struct part_arguments *arguments = context;
+	const struct cib_database *resource;
+	static struct backup_storage storage;
+	static struct run tool;
+	static struct cib cib;
+
+	if (strcmp(arguments->verb, "schedule") == 0)
+		return tool_run(start, &tool, why);
+	resource = cib_query_database(arguments->database, &cib, why);
+	if (resource == NULL || !cib_database_has_run(resource))
+		return resource != NULL;
+	if (!backup_storage_open(resource, &storage, why))
+		return false;
+	if (strcmp(arguments->verb, "try") == 0)
+		return backup_trial_join(&storage.owner, arguments->path, why);
+	if (!backup_directory_is_valid(arguments->path, why))
+		return false;
+	backup_place_of(arguments->path, resource->name, &storage.place);
+	if (strcmp(arguments->verb, "prove") == 0)
+		return prove(&storage, why);
+	return strcmp(arguments->verb, "show") == 0
+		   ? show(&storage, data, why)
+		   : why_fail(why, "it does not know this step");
+}
+
+const struct envelope_command backup_setup_part = {
+	.name = "backup-setup",
+	.timeout_s = PART_S,
+	.arguments = &argument_table,
+	.data = &data_table,
+	.serve = serve,
+};
+
+/* The command. */
+
+static struct remote_nodes nodes;
+
+static struct remote_node *
+node_at(unsigned i)
+{
+	return i < nodes.n ? &nodes.others[i] : &nodes.self;
+}
+
+/* A node that is off is no failure. */
+static bool
+ask_all(const struct backup_setup *setup, const char *verb, const char *path,
+    struct why *why)
+{
+	const struct part_arguments arguments = { verb, setup->run.database,
+		path };
+	static struct settings corosync;
+	bool ok = true;
+
+	if (nodes.self.name[0] == '\0') {
+		if (!settings_read(&corosync))
+			return why_fail(why, "corosync.conf cannot be read");
+		remote_list(&corosync, &nodes);
+	}
+	for (unsigned i = 0; i <= nodes.n; i++)
+		remote_send(node_at(i), &backup_setup_part, &arguments);
+	for (unsigned i = 0; i <= nodes.n; i++) {
+		struct remote_node *node = node_at(i);
+
+		if (!remote_receive(node) && node->state != REMOTE_OFFLINE &&
+		    ok)
+			ok = why_fail(
+			    why, "%s: %.400s", node->name, node->why.text);
+	}
+	return ok;
+}
+
+static bool
+observe_nodes(struct backup_setup *setup, struct why *why)
+{
+	setup->all_archive = true;
+	setup->any_has_dest = false;
+	setup->silent[0] = setup->other_zone[0] = setup->with_cron[0] = '\0';
+	if (!ask_all(setup, "show", setup->wanted.directory, why))
+		return false;
+	for (unsigned i = 0; i <= nodes.n; i++) {
+		const struct remote_node *node = node_at(i);
+		const struct part_data *data = node->data;
+
+		if (node->state == REMOTE_OFFLINE)
+			snprintf(setup->silent, BACKUP_NAME_MAX, "%.63s",
+			    node->name);
+		if (node->state != REMOTE_DONE || !data->has_data)
+			continue;
+		setup->all_archive &= data->archives;
+		setup->any_has_dest |= data->has_dest;
+		if (data->zone_s != zone_s())
+			snprintf(setup->other_zone, BACKUP_NAME_MAX, "%.63s",
+			    node->name);
+		if (data->has_cron)
+			snprintf(setup->with_cron, BACKUP_NAME_MAX, "%.63s",
+			    node->name);
+	}
+	return true;
+}
+
+static bool
+check_directory(const char *directory, struct why *why)
+{
+	char resolved[PATH_MAX], mount[PATH_MAX];
+	struct stat st;
+
+	file_system_resolve(directory, resolved, sizeof(resolved));
+	if (file_system_find_unmounted(UNMOUNTED_FSTAB, resolved, mount))
+		return why_fail(why,
+		    "%.200s is in /etc/fstab, but is not mounted: mount it first",
+		    mount);
+	/* With root_squash, root may be unable to look. */
+	if (stat(directory, &st) == 0 ? S_ISDIR(st.st_mode) : errno == EACCES)
+		return true;
+	return why_fail(why,
+	    "%s is not a directory: mount the shared storage, and create the directory on it",
+	    directory);
+}
+
+/* Takes over an instance that has this database's backups.  Otherwise the
+ * instance gets the resource's name, and the catalog stays zero unless that
+ * exists. */
+static void
+observe_catalog(struct backup_setup *setup)
+{
+	struct backup_storage *storage = &setup->run.storage;
+	struct backup_catalog *catalog = &setup->run.facts.catalog;
+	const char *const names[] = { setup->run.facts.config.instance,
+		FORMER_INSTANCE, setup->run.database };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		if (names[i][0] == '\0')
+			continue;
+		backup_catalog_done(catalog);
+		snprintf(
+		    setup->wanted.instance, BACKUP_NAME_MAX, "%s", names[i]);
+		backup_place_of(
+		    setup->wanted.directory, names[i], &storage->place);
+		if (backup_catalog_read(
+			&storage->owner, &storage->place, catalog, NULL) &&
+		    catalog->system_identifier == storage->identifier)
+			return;
+	}
+}
+
+static bool
+observe(void *state, struct why *why)
+{
+	struct backup_setup *setup = state;
+	struct backup_config *config = &setup->run.facts.config;
+	int found;
+
+	if (!backup_run_observe_node(&setup->run, why) ||
+	    !check_directory(setup->wanted.directory, why))
+		return false;
+	found = backup_config_query(setup->run.database, config, why);
+	if (found < 0)
+		return false;
+	if (found == 0)
+		*config = (struct backup_config){ .minute = DEFAULT_MINUTE,
+			.is_off = true };
+	if (setup->wanted.keep == 0)
+		setup->wanted.keep = config->keep;
+	if (!setup->has_minute)
+		setup->wanted.minute = config->minute;
+	observe_catalog(setup);
+	return backup_storage_read_mark(
+		   &setup->run.storage, &setup->mark, why) &&
+	       backup_storage_read_archiving(
+		   &setup->run.storage, &setup->archiving, why) &&
+	       observe_nodes(setup, why);
+}
+
+static bool
+has_catalog(const struct backup_setup *setup)
+{
+	return setup->run.facts.catalog.system_identifier ==
+	       setup->run.storage.identifier;
+}
+
+static bool
+keeps_place(const struct backup_setup *setup)
+{
+	const struct backup_config *config = &setup->run.facts.config;
+
+	return strcmp(config->directory, setup->wanted.directory) == 0 &&
+	       strcmp(config->instance, setup->wanted.instance) == 0;
+}
+
+static bool
+decide_is_possible(const struct backup_setup *setup, struct why *why)
+{
+	const struct backup_run *run = &setup->run;
+
+	if (setup->wanted.keep == 0)
+		return why_fail(why,
+		    "say how many backups to keep, for example with --keep 7");
+	if (setup->mark == BACKUP_MARK_FOREIGN ||
+	    (run->facts.catalog.system_identifier != 0 && !has_catalog(setup)))
+		return why_fail(why,
+		    "%s is used by another database: give each database a directory of its own",
+		    setup->wanted.directory);
+	if (setup->mark == BACKUP_MARK_UNKNOWN_WAL &&
+	    !setup->archiving.is_here && !has_catalog(setup))
+		return why_fail(why,
+		    "%s has WAL that may be another database's: move it away, or choose another directory",
+		    run->storage.place.archive);
+	if (setup->silent[0] != '\0' && !keeps_place(setup))
+		return why_fail(why,
+		    "%s is offline, so the directory cannot be tried there: start the node, or remove it",
+		    setup->silent);
+	if (setup->other_zone[0] != '\0')
+		return why_fail(why,
+		    "%s has another time zone than this node: give all nodes the same one, with timedatectl set-timezone",
+		    setup->other_zone);
+	if (run->facts.role == BACKUP_ROLE_NONE && !run->follows_region)
+		return why_fail(why,
+		    "%s is neither the primary nor a standby that streams from it: see gaussha status",
+		    run->facts.node);
+	return true;
+}
+
+/* Returns 0 if nothing is left to do. */
+static enum backup_setup_action
+decide_action(const struct backup_setup *setup, unsigned last)
+{
+	const struct backup_config *config = &setup->run.facts.config;
+	const struct backup *newest = decide_backup_newest(&setup->run.facts);
+
+	if (setup->mark != BACKUP_MARK_OURS || !has_catalog(setup))
+		return BACKUP_SETUP_PREPARE;
+	if (!config->is_off && !(setup->all_archive && keeps_place(setup)))
+		return BACKUP_SETUP_SUSPEND;
+	if (!setup->all_archive)
+		return BACKUP_SETUP_ARCHIVE;
+	if (config->is_off && last != BACKUP_SETUP_PROVE)
+		return BACKUP_SETUP_PROVE;
+	if (config->is_off || config->keep != setup->wanted.keep ||
+	    config->minute != setup->wanted.minute)
+		return BACKUP_SETUP_STORE;
+	if (last < BACKUP_SETUP_TIMERS)
+		return BACKUP_SETUP_TIMERS;
+	if (!setup->run.follows_region &&
+	    (newest == NULL || newest->start_s < config->since_s))
+		return BACKUP_SETUP_BACKUP;
+	return 0;
+}
+
+static struct driver_step
+decide(const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct backup_setup *setup = state;
+	enum backup_setup_action action =
+	    decide_action(setup, attempt->last.action);
+
+	if (!decide_is_possible(setup, why))
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	/* The backup gives up the cluster's lock, so nothing follows it. */
+	if (action != 0 && attempt->last.action != BACKUP_SETUP_BACKUP)
+		return (struct driver_step){ .verdict = DRIVER_ACT,
+			.action = action,
+			.keeps_facts = action == BACKUP_SETUP_BACKUP };
+	why_set(why,
+	    "Backups of %s are set up, daily at %02u:%02u. gaussha backup list shows them.",
+	    setup->run.database, setup->wanted.minute / 60,
+	    setup->wanted.minute % 60);
+	return (struct driver_step){ .verdict = DRIVER_DONE };
+}
+
+static bool
+try_everywhere(
+    const struct backup_setup *setup, const char *directory, struct why *why)
+{
+	const struct instance *owner = &setup->run.storage.owner;
+	char trial[BACKUP_TRIAL_MAX];
+	bool ok;
+
+	if (!backup_trial_begin(owner, directory, trial, why))
+		return false;
+	progress_begin("trying the directory on all nodes");
+	ok = ask_all(setup, "try", trial, why);
+	progress_end();
+	backup_trial_end(owner, trial);
+	return ok;
+}
+
+static void
+summarize(const struct backup_setup *setup, struct summary *summary)
+{
+	const struct backup_config *wanted = &setup->wanted;
+	size_t n = setup->run.facts.catalog.n;
+
+	summary_add(summary, "Action", "back up %s into %s, daily at %02u:%02u",
+	    setup->run.database, wanted->directory, wanted->minute / 60,
+	    wanted->minute % 60);
+	if (setup->archiving.present[0] != '\0' && !setup->archiving.is_here)
+		summary_add(summary, "Nodes",
+		    "all archive into %s; THIS IS REPLACED: %.200s",
+		    setup->run.storage.place.archive, setup->archiving.present);
+	else
+		summary_add(summary, "Nodes",
+		    "all archive into %s; a standby makes the backups",
+		    setup->run.storage.place.archive);
+	summary_add(summary, "Clients", "stay connected");
+	if (n > 0)
+		summary_add(summary, "Data",
+		    "of %zu backups and the new ones, %u are kept; older ones and their WAL are DELETED",
+		    n, wanted->keep);
+	else
+		summary_add(summary, "Data",
+		    "%u backups are kept; older ones and their WAL are deleted",
+		    wanted->keep);
+	summary_add(summary, "Undo", "gaussha backup off");
+}
+
+static bool
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct backup_setup *setup = state;
+	const struct backup_place *place = &setup->run.storage.place;
+
+	(void)step;
+	if (!try_everywhere(setup, place->archive, why) ||
+	    !try_everywhere(setup, place->catalog, why))
+		return false;
+	if (setup->silent[0] != '\0')
+		printf("%s is offline, so the directory was not tried there.\n",
+		    setup->silent);
+	else
+		printf("All nodes share %s, and %s can write there.\n",
+		    setup->wanted.directory, setup->run.storage.owner.owner);
+	if (setup->with_cron[0] != '\0')
+		printf(
+		    "%s still has " FORMER_CRON
+		    ": delete it on every node, or two backups are made each day.\n",
+		    setup->with_cron);
+	summarize(setup, &question->summary);
+	question->unapplied = "Nothing was changed.";
+	if (!attempt->applies)
+		summary_print(&question->summary, stdout);
+	return true;
+}
+
+static bool
+store(const struct backup_setup *setup, const struct backup_config *config,
+    struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+
+	backup_config_format(config, value);
+	return backup_run_store(backup_property_name(BACKUP_PROPERTY_CONFIG,
+				    setup->run.database, "", name),
+	    value, why);
+}
+
+static bool
+turn_archive_on(const struct backup_setup *setup, struct why *why)
+{
+	char command[BACKUP_COMMAND_MAX], setting[BACKUP_COMMAND_MAX + 32];
+	const char *const argv[] = { "gaussha", "set", "--apply", "--yes",
+		"--db", setup->run.database, setting, "archive_mode=on",
+		setup->any_has_dest ? "archive_dest=''" : NULL, NULL };
+	static struct run tool;
+	bool ok;
+
+	backup_storage_archive_command(&setup->run.storage, command);
+	snprintf(setting, sizeof(setting), "archive_command=%s", command);
+	tool = (struct run){ .argv = argv,
+		.deadline = moment_after(moment_now(), SET_MS) };
+	progress_begin_logged("turning the archive on");
+	ok = run(&tool, why);
+	progress_end();
+	return ok;
+}
+
+static bool
+prove_archive(const struct backup_setup *setup, struct why *why)
+{
+	bool ok;
+
+	progress_begin_logged("waiting for the primary to archive a WAL file");
+	ok = ask_all(setup, "prove", setup->wanted.directory, why);
+	progress_end();
+	return ok;
+}
+
+/* A timer may have been quicker. */
+static struct driver_step
+make_first_backup(void *context, struct why *why)
+{
+	struct backup_run *run = context;
+	const struct backup *newest;
+	int result = -1;
+
+	if (backup_run_observe(run, why)) {
+		newest = decide_backup_newest(&run->facts);
+		result = newest != NULL &&
+				 newest->start_s >= run->facts.config.since_s
+			     ? 1
+			     : backup_run_now(run, why);
+	}
+	if (result == 0)
+		return (struct driver_step){ .verdict = DRIVER_WAIT,
+			.timeout_ms = BACKUP_RUN_MS };
+	return (struct driver_step){ .verdict = result > 0 ? DRIVER_DONE
+							   : DRIVER_REFUSE };
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	struct backup_setup *setup = state;
+	struct backup_config config = setup->run.facts.config;
+
+	switch ((enum backup_setup_action)step->action) {
+	case BACKUP_SETUP_PREPARE:
+		return backup_storage_prepare(&setup->run.storage, why);
+	case BACKUP_SETUP_SUSPEND:
+		config.is_off = true;
+		return store(setup, &config, why);
+	case BACKUP_SETUP_ARCHIVE:
+		return turn_archive_on(setup, why);
+	case BACKUP_SETUP_PROVE:
+		return prove_archive(setup, why);
+	case BACKUP_SETUP_STORE:
+		setup->wanted.since_s =
+		    config.is_off ? time(NULL) : config.since_s;
+		return store(setup, &setup->wanted, why);
+	case BACKUP_SETUP_TIMERS:
+		return ask_all(setup, "schedule", "", why);
+	case BACKUP_SETUP_BACKUP:
+		break;
+	}
+	cluster_lock_release();
+	return driver_await(
+	    "making the first backup", make_first_backup, &setup->run, why);
+}
+
+const struct driver_command backup_setup_command = {
+	.name = "backup setup",
+	.needs_root = "this command changes all nodes: run it as root",
+	.unfinished = "the setup is not finished",
+	.observe = observe,
+	.decide = decide,
+	.describe = describe,
+	.act = act,
+};

@@ -1,0 +1,492 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/backup_storage.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <ftw.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/backup/decide_backup.h"
+#include "cli/cib.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/small_file.h"
+#include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
+#include "gauss/programs/shutdown.h"
+#include "lib/run.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+/* Followed by the system identifier.  gaussha-archive knows it too. */
+#define MARK ".gaussha-database-"
+/* Followed by a backup's id.  gs_probackup ignores hidden directories. */
+#define DISCARDED  ".gaussha-deleted-"
+#define PATH_SIZE  (BACKUP_PATH_MAX + NAME_MAX + 2)
+#define PROGRAM_MS 60000
+#define CHECK_MS   30000
+#define WAL_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
+
+static bool
+become(
+    const struct instance *owner, struct owner_euid *ret_saved, struct why *why)
+{
+	return owner_euid_switch(owner, ret_saved) ||
+	       why_fail(
+		   why, "cannot act as %s: %s", owner->owner, strerror(errno));
+}
+
+static bool
+begins_with(const char *text, const char *prefix)
+{
+	return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+bool
+backup_storage_open(const struct cib_database *resource,
+    struct backup_storage *ret_storage, struct why *why)
+{
+	struct control control;
+
+	if (!cib_open_instance(resource, &ret_storage->owner, why) ||
+	    !shutdown_control_read(&ret_storage->owner,
+		moment_after(moment_now(), PROGRAM_MS), &control, why))
+		return false;
+	ret_storage->identifier = control.system_identifier;
+	return true;
+}
+
+/* openGauss runs it without a shell.  An older gaussha-archive would refuse an
+ * option, but ignores the variable. */
+void
+backup_storage_archive_command(
+    const struct backup_storage *storage, char ret_command[BACKUP_COMMAND_MAX])
+{
+	const char *helper = DB_WORKER_PROGRAM; /* the script is beside it */
+
+	snprintf(ret_command, BACKUP_COMMAND_MAX,
+	    "/usr/bin/env GAUSSHA_DATABASE=%" PRIu64
+	    " %.*s/gaussha-archive %%p %s/%%f",
+	    storage->identifier, (int)(strrchr(helper, '/') - helper), helper,
+	    storage->place.archive);
+}
+
+bool
+backup_storage_read_archiving(const struct backup_storage *storage,
+    struct backup_archiving *ret_archiving, struct why *why)
+{
+	enum { MODE, COMMAND, DEST, COUNT };
+	struct conf_setting settings[COUNT] = {
+		[MODE] = { .name = "archive_mode" },
+		[COMMAND] = { .name = "archive_command" },
+		[DEST] = { .name = "archive_dest" },
+	};
+	const char *command = settings[COMMAND].value;
+	char wanted[BACKUP_COMMAND_MAX], directory[PATH_MAX] = "";
+	struct backup_archiving *archiving = ret_archiving;
+
+	if (!conf_file_read(
+		&storage->owner, "postgresql.conf", settings, COUNT, why))
+		return false;
+	*archiving = (struct backup_archiving){
+		.has_dest = settings[DEST].value[0] != '\0',
+	};
+	if (!conf_value_is_on(settings[MODE].value))
+		return true;
+	snprintf(archiving->present, BACKUP_COMMAND_MAX, "%.500s",
+	    archiving->has_dest ? settings[DEST].value : command);
+	if (archiving->has_dest)
+		TEXT_COPY(directory, settings[DEST].value);
+	else
+		(void)wal_archived_directory(command, directory);
+	backup_storage_archive_command(storage, wanted);
+	archiving->is_here = strcmp(directory, storage->place.archive) == 0;
+	archiving->is_as_set_up = strcmp(archiving->present, wanted) == 0;
+	return true;
+}
+
+static const char *
+mark_name(const struct backup_storage *storage, char ret_name[64])
+{
+	snprintf(ret_name, 64, MARK "%" PRIu64, storage->identifier);
+	return ret_name;
+}
+
+static bool
+is_wal(const char *name)
+{
+	return strspn(name, "0123456789ABCDEF") == WAL_DIGITS;
+}
+
+bool
+backup_storage_read_mark(const struct backup_storage *storage,
+    enum backup_mark *ret_mark, struct why *why)
+{
+	struct owner_euid saved;
+	struct dirent **entries = NULL;
+	char ours[64];
+	int n, error;
+
+	if (!become(&storage->owner, &saved, why))
+		return false;
+	n = scandir(storage->place.archive, &entries, NULL, NULL);
+	error = errno;
+	owner_euid_restore(&saved);
+	*ret_mark = BACKUP_MARK_NONE;
+	for (int i = 0; i < n; i++) {
+		const char *name = entries[i]->d_name;
+		enum backup_mark mark =
+		    is_wal(name) ? BACKUP_MARK_UNKNOWN_WAL : BACKUP_MARK_NONE;
+
+		if (begins_with(name, MARK))
+			mark = strcmp(name, mark_name(storage, ours)) == 0
+				   ? BACKUP_MARK_OURS
+				   : BACKUP_MARK_FOREIGN;
+		if (mark > *ret_mark)
+			*ret_mark = mark;
+		free(entries[i]);
+	}
+	free(entries);
+	return n >= 0 || error == ENOENT ||
+	       why_fail(why, "%s cannot read %s: %s", storage->owner.owner,
+		   storage->place.archive, strerror(error));
+}
+
+/* Root creates it only if the owner may not. */
+static bool
+make_directory(const struct instance *owner, const char *path, struct why *why)
+{
+	struct owner_euid saved;
+	int error;
+
+	if (!become(owner, &saved, why))
+		return false;
+	error = mkdir(path, S_IRWXU) == 0 || errno == EEXIST ? 0 : errno;
+	owner_euid_restore(&saved);
+	if (error == 0 || (error == EACCES && owner_directory_make_as_root(path,
+						  owner->uid, owner->gid) == 0))
+		return true;
+	return why_fail(why, "%s cannot create a directory in %.*s: %s",
+	    owner->owner, (int)(strrchr(path, '/') - path), path,
+	    strerror(error));
+}
+
+static bool
+write_mark(const struct backup_storage *storage, struct why *why)
+{
+	struct owner_euid saved;
+	char name[64];
+	int result;
+
+	if (!become(&storage->owner, &saved, why))
+		return false;
+	result = small_file_write(
+	    storage->place.archive, mark_name(storage, name), "", 0);
+	owner_euid_restore(&saved);
+	return result == 0 || why_fail(why, "cannot write in %s: %s",
+				  storage->place.archive, strerror(-result));
+}
+
+/* add-instance refuses the empty directories that it leaves if it is
+ * interrupted. */
+static bool
+add_instance(const struct backup_storage *storage, struct why *why)
+{
+	const struct backup_place *place = &storage->place;
+	const char *argv[] = { "gs_probackup", "add-instance", "-B",
+		place->catalog, "--instance", place->instance, "-D",
+		storage->owner.datadir, NULL };
+	char program[OWNER_RUN_PROGRAM_MAX], path[PATH_SIZE];
+	struct owner_euid saved;
+	static struct run tool;
+
+	if (!become(&storage->owner, &saved, why))
+		return false;
+	(void)small_file_remove(place->backups, "pg_probackup.conf.tmp");
+	(void)rmdir(place->backups);
+	snprintf(
+	    path, sizeof(path), "%s/wal/%s", place->catalog, place->instance);
+	(void)rmdir(path);
+	owner_euid_restore(&saved);
+	owner_run_prepare(&storage->owner, argv,
+	    moment_after(moment_now(), PROGRAM_MS), program, &tool);
+	return run(&tool, why);
+}
+
+/* "gs_probackup init" creates the same directories, but cannot be repeated, and
+ * refuses a mount point with lost+found. */
+bool
+backup_storage_prepare(const struct backup_storage *storage, struct why *why)
+{
+	const struct backup_place *place = &storage->place;
+	const struct instance *owner = &storage->owner;
+	char backups[PATH_SIZE], wal[PATH_SIZE], conf[PATH_SIZE];
+	struct stat st;
+
+	snprintf(backups, sizeof(backups), "%s/backups", place->catalog);
+	snprintf(wal, sizeof(wal), "%s/wal", place->catalog);
+	snprintf(conf, sizeof(conf), "%s/pg_probackup.conf", place->backups);
+	return make_directory(owner, place->archive, why) &&
+	       write_mark(storage, why) &&
+	       make_directory(owner, place->catalog, why) &&
+	       make_directory(owner, backups, why) &&
+	       make_directory(owner, wal, why) &&
+	       (owner_file_stat(owner, conf, &st) == 0 ||
+		   add_instance(storage, why));
+}
+
+/* Leaves the result empty if the storage is usable. */
+static void
+check_as_owner(const struct instance *owner, const void *argument,
+    struct moment deadline, void *ret_why)
+{
+	const struct backup_storage *storage = argument;
+	const char *const directories[] = { storage->place.archive,
+		storage->place.backups };
+	char path[PATH_SIZE], name[64];
+
+	(void)deadline;
+	snprintf(path, sizeof(path), "%s/%s", storage->place.archive,
+	    mark_name(storage, name));
+	if (access(path, F_OK) != 0 && errno == ENOENT) {
+		why_set(ret_why,
+		    "%s is not this database's archive: is the storage mounted?",
+		    storage->place.archive);
+		return;
+	}
+	for (size_t i = 0; i < 2; i++)
+		if (access(directories[i], R_OK | W_OK | X_OK) != 0) {
+			why_set(ret_why, "%s cannot write in %s: %s",
+			    owner->owner, directories[i], strerror(errno));
+			return;
+		}
+}
+
+bool
+backup_storage_check(const struct backup_storage *storage, struct why *why)
+{
+	struct why flaw;
+
+	if (!owner_call(&storage->owner, check_as_owner, storage,
+		moment_after(moment_now(), CHECK_MS), &flaw, sizeof(flaw)))
+		return why_fail(
+		    why, "%s does not respond", storage->place.archive);
+	flaw.text[WHY_MAX - 1] = '\0';
+	return flaw.text[0] == '\0' || why_fail(why, "%s", flaw.text);
+}
+
+static int
+remove_entry(const char *path, const struct stat *st, int kind, struct FTW *at)
+{
+	(void)st, (void)kind, (void)at;
+	return remove(path) == 0 || errno == ENOENT ? 0 : -1;
+}
+
+/* Follows no links, and stays on the file system. */
+static bool
+remove_tree(const char *path)
+{
+	return nftw(path, remove_entry, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) ==
+	       0;
+}
+
+bool
+backup_trial_begin(const struct instance *owner, const char *directory,
+    char ret_trial[BACKUP_TRIAL_MAX], struct why *why)
+{
+	int n = (int)strlen(directory);
+	uint64_t number;
+	struct stat st;
+
+	if (getrandom(&number, sizeof(number), 0) != sizeof(number))
+		return why_fail(why, "no random number: %s", strerror(errno));
+	if (owner_file_stat(owner, directory, &st) == -ENOENT)
+		n = (int)(strrchr(directory, '/') - directory);
+	snprintf(ret_trial, BACKUP_TRIAL_MAX, "%.*s" BACKUP_TRIAL "%" PRIx64, n,
+	    directory, number);
+	return make_directory(owner, ret_trial, why);
+}
+
+bool
+backup_trial_join(
+    const struct instance *owner, const char *trial, struct why *why)
+{
+	const char *name = strstr(trial, BACKUP_TRIAL);
+	char path[BACKUP_TRIAL_MAX + 8];
+	struct owner_euid saved;
+	int fd, error = 0;
+
+	if (name == NULL || strlen(trial) >= BACKUP_TRIAL_MAX)
+		return why_fail(why, "this is not the directory of a trial");
+	snprintf(path, sizeof(path), "%s/XXXXXX", trial);
+	if (!become(owner, &saved, why))
+		return false;
+	fd = mkostemp(path, O_CLOEXEC);
+	if (fd < 0 || write(fd, "\n", 1) != 1 || fsync(fd) != 0)
+		error = errno;
+	if (fd >= 0)
+		close(fd);
+	owner_euid_restore(&saved);
+	if (error == ENOENT)
+		return why_fail(why,
+		    "%.*s is not the same directory as on the other node: mount the shared storage there",
+		    (int)(name - trial), trial);
+	return error == 0 ||
+	       why_fail(why, "%s (user id %u) cannot write in %.*s: %s",
+		   owner->owner, (unsigned)owner->uid, (int)(name - trial),
+		   trial, strerror(error));
+}
+
+void
+backup_trial_end(const struct instance *owner, const char *trial)
+{
+	struct owner_euid saved;
+	bool is_removed;
+
+	if (!become(owner, &saved, NULL))
+		return;
+	is_removed = remove_tree(trial);
+	owner_euid_restore(&saved);
+	/* Root has created it. */
+	if (!is_removed)
+		(void)rmdir(trial);
+}
+
+static bool
+sync_directory(const char *path)
+{
+	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	bool ok = fd >= 0 && (fsync(fd) == 0 || errno == EINVAL);
+
+	if (fd >= 0)
+		close(fd);
+	return ok;
+}
+
+/*
+ * A rename takes a backup out of the catalog as a whole.  "gs_probackup delete"
+ * first writes a file, which fails on a full disk, and it refuses for good if a
+ * power cut has left an empty backup.pid.
+ *
+ * The newest goes first, so that no backup remains without its parent.
+ */
+static bool
+discard_backups(
+    const char *directory, struct backup_facts *facts, struct why *why)
+{
+	struct backup_catalog *catalog = &facts->catalog;
+	char from[PATH_SIZE], to[PATH_SIZE];
+
+	for (size_t i = catalog->n; i-- > 0;) {
+		struct backup *backup = &catalog->backups[i];
+
+		if (!decide_backup_deletes(facts, backup))
+			continue;
+		snprintf(from, sizeof(from), "%s/%s", directory, backup->id);
+		snprintf(to, sizeof(to), "%s/" DISCARDED "%s", directory,
+		    backup->id);
+		if (rename(from, to) != 0)
+			return why_fail(why, "%.300s cannot be deleted: %s",
+			    from, strerror(errno));
+		memmove(
+		    backup, backup + 1, (--catalog->n - i) * sizeof(*backup));
+	}
+	return sync_directory(directory) ||
+	       why_fail(
+		   why, "%s cannot be synced: %s", directory, strerror(errno));
+}
+
+static bool
+is_discarded(const char *name, const char *limit)
+{
+	(void)limit;
+	return begins_with(name, DISCARDED);
+}
+
+/* Also a file that gaussha-archive has set aside as NAME.TIME, or has left
+ * unfinished as .NAME.RANDOM. */
+static bool
+is_wal_before(const char *name, const char *limit)
+{
+	name += name[0] == '.';
+	return is_wal(name) && strncmp(name, limit, 8) == 0 &&
+	       strncmp(name, limit, WAL_DIGITS) < 0;
+}
+
+/* In the order of the names, so that an interruption leaves no gap in the
+ * archive. */
+static bool
+remove_entries(const char *directory,
+    bool (*matches)(const char *name, const char *limit), const char *limit,
+    struct why *why)
+{
+	struct dirent **entries = NULL;
+	int n = scandir(directory, &entries, NULL, alphasort);
+	bool ok = n >= 0 || why_fail(why, "%s cannot be read: %s", directory,
+				strerror(errno));
+	char path[PATH_SIZE];
+
+	for (int i = 0; i < n; i++) {
+		snprintf(
+		    path, sizeof(path), "%s/%s", directory, entries[i]->d_name);
+		if (ok && matches(entries[i]->d_name, limit) &&
+		    !remove_tree(path))
+			ok = why_fail(why, "%.300s cannot be deleted: %s", path,
+			    strerror(errno));
+		free(entries[i]);
+	}
+	free(entries);
+	return ok;
+}
+
+/* The WAL goes only after the backups are off the disk's catalog.  Both follow
+ * from what remains, so the next call completes an interrupted one. */
+static bool
+prune(const struct backup_place *place, struct backup_facts *facts,
+    struct why *why)
+{
+	char limit[WAL_ARCHIVE_NAME_MAX];
+	const struct backup *unknown;
+	struct lsn oldest;
+
+	if (!discard_backups(place->backups, facts, why) ||
+	    !remove_entries(place->backups, is_discarded, NULL, why))
+		return false;
+	oldest = decide_backup_oldest_wal(facts, &unknown);
+	if (unknown != NULL)
+		return why_fail(why,
+		    "all WAL is kept until you repair or delete the unreadable backup %s/%s",
+		    place->backups, unknown->id);
+	return oldest.bytes == 0 ||
+	       remove_entries(place->archive, is_wal_before,
+		   wal_archive_name(oldest, limit), why);
+}
+
+bool
+backup_storage_prune(const struct backup_storage *storage,
+    struct backup_facts *facts, struct why *why)
+{
+	int lock = backup_catalog_lock(
+	    &storage->owner, &storage->place, BACKUP_LOCK_DELETE);
+	struct owner_euid saved;
+	bool ok;
+
+	if (lock < 0)
+		return lock == -EAGAIN ||
+		       why_fail(why, "%s cannot be locked: %s",
+			   storage->place.backups, strerror(-lock));
+	ok = become(&storage->owner, &saved, why);
+	if (ok) {
+		ok = prune(&storage->place, facts, why);
+		owner_euid_restore(&saved);
+	}
+	close(lock);
+	return ok;
+}

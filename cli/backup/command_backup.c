@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/arguments.h"
+#include "cli/backup/backup_list.h"
+#include "cli/backup/backup_setup.h"
+#include "cli/cib.h"
+#include "cli/interrupt.h"
+#include "cli/output.h"
+#include "cli/selection.h"
+#include "cli/subcommand.h"
+#include "cli/tool.h"
+#include "gauss/files/wal_files.h"
+#include "lib/text.h"
+
+static struct backup_setup setup;
+
+static int
+usage_error(const struct why *why)
+{
+	(void)output_failure(why);
+	return STATUS_USAGE;
+}
+
+static int
+set_up(const struct arguments *arguments)
+{
+	char *directory = setup.wanted.directory;
+	struct why why;
+
+	if (!backup_directory_is_valid(arguments->second, &why))
+		return usage_error(&why);
+	TEXT_COPY(setup.wanted.directory, arguments->second);
+	for (size_t n = strlen(directory); n > 1 && directory[n - 1] == '/';)
+		directory[--n] = '\0';
+	setup.wanted.keep = arguments->keep;
+	setup.has_minute =
+	    arguments->at != NULL &&
+	    backup_minute_parse(arguments->at, &setup.wanted.minute);
+	return driver_run(
+	    &backup_setup_command, &setup, arguments, !arguments->dry_run);
+}
+
+static int
+list(const struct arguments *arguments)
+{
+	struct backup_run *run = &setup.run;
+	struct archived_wal archive = { 0 };
+	struct why why;
+	bool ok = backup_run_observe(run, &why) &&
+		  (wal_archived_read(&run->storage.owner,
+		       run->storage.place.archive, &archive) ||
+		      why_fail(&why, "%s cannot be read",
+			  run->storage.place.archive)) &&
+		  (backup_list_print(run->database, &run->facts, &archive,
+		       arguments->json, stdout) ||
+		      why_fail(&why, "out of memory"));
+
+	wal_archived_done(&archive);
+	return ok ? 0 : output_failure(&why);
+}
+
+static int
+make_now(const struct arguments *arguments)
+{
+	struct why why;
+
+	(void)arguments;
+	interrupt_advise(
+	    "no good backup is lost; type the same command again to make this one");
+	return backup_run_now(&setup.run, &why) > 0 ? 0 : output_failure(&why);
+}
+
+static bool
+store_off(struct backup_config *ret_config, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+	struct selection selection;
+
+	if (!cluster_lock_take("backup off", LOCK_CLUSTER, why) ||
+	    !selection_open(setup.run.database, &selection, why))
+		return false;
+	selection_close(&selection);
+	if (backup_config_query(selection.name, ret_config, why) <= 0)
+		return false;
+	ret_config->is_off = true;
+	backup_config_format(ret_config, value);
+	return backup_run_store(backup_property_name(BACKUP_PROPERTY_CONFIG,
+				    selection.name, "", name),
+	    value, why);
+}
+
+static int
+turn_off(const struct arguments *arguments)
+{
+	struct backup_config config;
+	struct why why;
+
+	(void)arguments;
+	if (!store_off(&config, &why))
+		return output_failure(&why);
+	printf(
+	    "The schedule is off; gaussha backup setup %s turns it on again.\n"
+	    "WAL is still archived, and is no longer deleted. To end that too:\n"
+	    "gaussha set archive_mode=off --apply\n",
+	    config.directory);
+	return 0;
+}
+
+/* A node whose Pacemaker does not run has nothing to do. */
+static int
+make_due(const struct arguments *arguments)
+{
+	struct cib_answer answer;
+	static struct cib cib;
+	struct why why;
+	int status = 0;
+
+	if (!cib_query("resources", moment_after(moment_now(), TOOL_MS),
+		&answer, &why) ||
+	    !cib_add(answer.text, answer.size, &cib, &why))
+		return strcmp(why.text, CIB_QUERY_STOPPED) == 0
+			   ? 0
+			   : output_failure(&why);
+	for (unsigned i = 0; i < cib.ndatabases; i++) {
+		TEXT_COPY(setup.run.database, cib.databases[i].name);
+		if ((arguments->database[0] == '\0' ||
+			strcmp(arguments->database, setup.run.database) == 0) &&
+		    !backup_run_due(&setup.run, &why))
+			status = output_failure(&why);
+	}
+	return status;
+}
+
+static const struct verb {
+	const char *name;
+	int (*run)(const struct arguments *arguments);
+} verbs[] = {
+	{ "setup", set_up },
+	{ "list", list },
+	{ "now", make_now },
+	{ "off", turn_off },
+	{ "due", make_due },
+};
+
+static bool
+check_usage(
+    const struct verb *verb, const struct arguments *arguments, struct why *why)
+{
+	bool is_setup = verb != NULL && verb->run == set_up;
+
+	if (verb == NULL)
+		return why_fail(why,
+		    "backup takes setup, list, now, off or due, not \"%.200s\"",
+		    arguments->operand);
+	if (is_setup && arguments->second[0] == '\0')
+		return why_fail(why,
+		    "backup setup needs a directory, as in: gaussha backup setup /mnt/db --keep 7");
+	if (!is_setup && arguments->second[0] != '\0')
+		return why_fail(why,
+		    "unexpected argument of backup %s: \"%.200s\"", verb->name,
+		    arguments->second);
+	if (!is_setup && (arguments->keep != 0 || arguments->at != NULL ||
+			     arguments->dry_run))
+		return why_fail(
+		    why, "only backup setup takes --keep, --at and --dry-run");
+	if (arguments->json && verb->run != list)
+		return why_fail(why, "only backup list takes --json");
+	return strlen(arguments->database) < BACKUP_NAME_MAX ||
+	       why_fail(why, "the name of the database is too long");
+}
+
+int
+command_backup(const struct arguments *arguments)
+{
+	const struct verb *verb = NULL;
+	struct why why;
+	int status;
+
+	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
+		if (strcmp(verbs[i].name, arguments->operand) == 0)
+			verb = &verbs[i];
+	if (!check_usage(verb, arguments, &why))
+		return usage_error(&why);
+	why_set(&why, "backup %s needs root", verb->name);
+	if (verb->run != set_up && geteuid() != 0)
+		return output_failure(&why);
+	TEXT_COPY(setup.run.database, arguments->database);
+	status = verb->run(arguments);
+	backup_catalog_done(&setup.run.facts.catalog);
+	return status;
+}
