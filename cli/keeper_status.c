@@ -296,6 +296,7 @@ static const struct json_table status_region_table =
 static const struct json_row database_rows[] = {
 	JSON_VALUE_ROW(status_database, name),
 	JSON_VALUE_ROW(status_database, registered),
+	JSON_VALUE_ROW(status_database, retains_peer),
 	JSON_LIST_ROW(status_database, nodes, status_node),
 	JSON_OBJECT_ROW(status_database, view, status_view),
 	JSON_OBJECT_ROW(status_database, record, status_record),

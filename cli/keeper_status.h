@@ -246,7 +246,8 @@ struct status_region {
 struct status_database {
 	const struct status_database *next;
 	const char *name;
-	bool registered; /* by an agent on this node, since its boot */
+	bool registered;   /* by an agent on this node, since its boot */
+	bool retains_peer; /* replconninfo has only a removed node */
 	const struct status_node *nodes;
 	struct status_view view;
 	struct status_record record;

@@ -36,14 +36,15 @@ check_local_users(const struct examined_database *at)
 		return;
 	if (strcmp(access, "vip") == 0)
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_WARNING, name,
+		    findings_raise(at->findings, FINDING_LOCAL_LOGIN_BY_VIP,
+			name,
 			"a local user of a node can log in as %s by the virtual address",
 			owner),
 		    "pcs resource update %s local_access=owner   # if no application runs on a node",
 		    name);
 	else
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_WARNING, name,
+		    findings_raise(at->findings, FINDING_LOCAL_LOGIN, name,
 			"every local user of a node can log in as %s: pg_hba.conf trusts the nodes' addresses",
 			owner),
 		    "pcs resource update %s local_access=owner   # vip, if an application runs on a node",
@@ -63,7 +64,8 @@ check_replication_port(const struct examined_database *at)
 	if (!replication_access_is_closed(at->of->replication_access,
 		decide_check_database_has_filter(at->of->local_access)))
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+		    findings_raise(at->findings, FINDING_REPLICATION_PORT_OPEN,
+			at->of->name,
 			"only your firewall keeps other machines from the replication port, where openGauss does not always ask for a password"),
 		    "pcs resource update %s replication_access=nodes   # \"nodes ADDRESS...\" also admits subscribers",
 		    at->of->name);
@@ -81,7 +83,8 @@ check_admitted_hosts(const struct examined_database *at)
 			items_append(hosts, sizeof(hosts), item);
 	if (hosts[0] != '\0')
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
+		    findings_raise(at->findings, FINDING_REPLICATION_HOSTS,
+			at->of->name,
 			"replication_access admits %s to the replication port: any user there may become the superuser",
 			hosts + strspn(hosts, " ")),
 		    "pcs resource update %s replication_access=nodes   # when no other host needs it",
@@ -93,7 +96,8 @@ check_open_port(const struct examined_database *at)
 {
 	if (at->database->open_port != 0)
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
+		    findings_raise(at->findings, FINDING_LOCAL_PORT_OPEN,
+			at->of->name,
 			"replconninfo or cross_cluster_replconninfo has localport=%u: the packet filter leaves that port open, and openGauss does not always ask for a password there",
 			at->database->open_port),
 		    "make localport the database's port plus 1, on all nodes, then run gaussha restart");
@@ -155,12 +159,13 @@ check_replication_clients(const struct examined_database *at)
 		return;
 	if (database->version[0] >= 3)
 		suggest_restart(at,
-		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
-			THREAD_POOL_RISK),
+		    findings_raise(at->findings, FINDING_THREAD_POOL_RISK,
+			at->of->name, THREAD_POOL_RISK),
 		    THREAD_POOL_ON);
 	else if (find_lookalike(database, address, &node))
 		suggest_restart(at,
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+		    findings_raise(at->findings, FINDING_COPY_WITHOUT_PASSWORD,
+			at->of->name,
 			"the host %s can copy the database without a password, whatever pg_hba.conf says: openGauss takes its address for %s while enable_thread_pool is off",
 			address, node),
 		    THREAD_POOL_ON);
@@ -175,7 +180,8 @@ check_remote_read(const struct examined_database *at)
 	if (strcmp(at->database->remote_read_mode, "non_authentication") == 0 &&
 	    (version[0] == 1 || (version[0] == 2 && version[1] == 0)))
 		suggest_restart(at,
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+		    findings_raise(at->findings, FINDING_REMOTE_READ,
+			at->of->name,
 			"every host that reaches the port localservice of replconninfo can read the database's pages without a password: openGauss before 2.1 serves them there with remote_read_mode=non_authentication"),
 		    "remote_read_mode=off");
 }

@@ -164,13 +164,13 @@ check_fencing(const struct cib *cib, struct findings *findings)
 {
 	if (is_off(cib->stonith_enabled))
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_FENCING_OFF, subject,
 			"fencing is switched off: a node that hangs keeps its addresses"),
 		    "pcs property set %s-enabled=true",
 		    cib->has_new_name ? "fencing" : "stonith");
 	if (cib->nstonith == 0)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_NO_FENCING_DEVICE, subject,
 			"there is no fencing device: no node can take over from a lost one"),
 		    "pcs stonith create fence fence_gaussha   # or that of your power hardware");
 	else
@@ -183,22 +183,22 @@ check_properties(const struct cib *cib, struct findings *findings)
 {
 	if (is_on(cib->maintenance_mode))
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_MAINTENANCE_MODE, subject,
 			"it is in maintenance mode and does not react to failures"),
 		    "pcs property set maintenance-mode=false");
 	if (strcmp(cib->no_quorum_policy, "ignore") == 0)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_NO_QUORUM_IGNORED, subject,
 			"no-quorum-policy=ignore: a node that loses contact continues as if it were the whole cluster"),
 		    "pcs property set no-quorum-policy=stop");
 	if (cib->load_threshold[0] == '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_NOTE, subject,
+		    findings_raise(findings, FINDING_LOAD_THRESHOLD, subject,
 			"it limits parallel actions while a host is busy, which delays a failover"),
 		    "pcs property set load-threshold=0%%");
 	if (cib->transition_delay[0] == '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_NOTE, subject,
+		    findings_raise(findings, FINDING_TRANSITION_DELAY, subject,
 			"it may sleep for a second after the loss of a node, which delays a failover"),
 		    CIB_SET_TRANSITION_DELAY);
 }
@@ -212,8 +212,9 @@ check_leftovers(const struct cib *cib, struct findings *findings)
 
 		decide_leftover_describe(leftover, &left);
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, leftover->what,
-			"%.300s: it affects every failover%s", left.text,
+		    findings_raise(findings, FINDING_LEFTOVER_CONSTRAINT,
+			leftover->what, "%.300s: it affects every failover%s",
+			left.text,
 			leftover->end[0] == '\0' ? "" : " until then"),
 		    "pcs resource clear %s", leftover->what);
 	}
@@ -224,15 +225,16 @@ check_clone(const struct cib_database *database, struct findings *findings)
 {
 	if (database->invalid != 0)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database->name,
+		    findings_raise(findings, FINDING_INVALID_PARAMETER,
+			database->name,
 			"%.300s; a node uses its last valid value, and may not start if it has none",
 			database->error.text),
 		    "pcs resource update %s NAME=VALUE   # NAME= restores the default",
 		    database->name);
 	if (!database->is_promotable)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database->name,
-			"it is not a promotable clone"),
+		    findings_raise(findings, FINDING_NOT_PROMOTABLE,
+			database->name, "it is not a promotable clone"),
 		    database->clone[0] == '\0'
 			? "pcs resource promotable %s"
 			: "pcs resource meta %s promotable=true",
@@ -240,8 +242,8 @@ check_clone(const struct cib_database *database, struct findings *findings)
 					       : database->clone);
 	if (!database->monitors_promoted || !database->monitors_unpromoted)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database->name,
-			"it is not monitored in the role %s",
+		    findings_raise(findings, FINDING_MONITOR_MISSING,
+			database->name, "it is not monitored in the role %s",
 			database->monitors_promoted ? "Unpromoted"
 						    : "Promoted"),
 		    "pcs resource op add %s monitor interval=%s role=%s",
@@ -249,7 +251,8 @@ check_clone(const struct cib_database *database, struct findings *findings)
 		    database->monitors_promoted ? "Unpromoted" : "Promoted");
 	if (!database->demotes_on_failure)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_NOTE, database->name,
+		    findings_raise(findings, FINDING_PROMOTE_ON_FAIL,
+			database->name,
 			"if a standby may not be promoted, it is restarted before another one is tried, which delays a failover by 3 s"),
 		    "pcs resource update %s " PLAN_STEP_PROMOTE,
 		    database->name);
@@ -294,14 +297,14 @@ check_bonds(
 		return false;
 	if (!is_with)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, vip->name,
+		    findings_raise(findings, FINDING_VIP_CONSTRAINT, vip->name,
 			"no constraint keeps %s on the primary's node",
 			vip->ip),
 		    "pcs constraint colocation add %s with Promoted %s",
 		    vip->whole, clone);
 	if (!is_after)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, vip->name,
+		    findings_raise(findings, FINDING_VIP_CONSTRAINT, vip->name,
 			"%s may start before its node has a primary", vip->ip),
 		    "pcs constraint order promote %s then start %s", clone,
 		    vip->whole);
@@ -319,14 +322,15 @@ check_vip(const struct check_cluster *cluster, unsigned which,
 
 	if (owner[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, vip->name,
+		    findings_raise(findings, FINDING_VIP_IS_OWN_ADDRESS,
+			vip->name,
 			"%s is %s's own address, which the node loses: choose a free address",
 			vip->ip, owner),
 		    "pcs resource update %s ip=ADDRESS", vip->name);
 	is_bonded = check_bonds(cib, vip, findings);
 	if (cluster->vip_has_failed[which])
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, vip->name,
+		    findings_raise(findings, FINDING_VIP_FAILED, vip->name,
 			"%s failed to start and is on no node: clients cannot reach the database through it",
 			vip->ip),
 		    "crm_mon -1   # shows why; then: pcs resource cleanup %s",
@@ -342,13 +346,14 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 	const struct cib *cib = &facts->cluster.cib;
 
 	if (facts->cluster.is_late) {
-		findings_add(findings, SEVERITY_FAULT, subject,
+		findings_raise(findings, FINDING_PACEMAKER_SILENT, subject,
 		    "cibadmin timed out: the host is busy, or Pacemaker hangs");
 		return;
 	}
 	if (!facts->cluster.is_there) {
-		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
-					subject, "%s", facts->cluster.why.text),
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_PACEMAKER_SILENT, subject,
+			"%s", facts->cluster.why.text),
 		    "%s",
 		    facts->corosync.is_known
 			? "pcs cluster start"
@@ -356,14 +361,14 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 		return;
 	}
 	if (cib->is_too_large)
-		findings_add(findings, SEVERITY_WARNING, subject,
+		findings_raise(findings, FINDING_TOO_MANY_RESOURCES, subject,
 		    "there are too many resources or constraints to check: the findings below may be wrong");
 	check_fencing(cib, findings);
 	check_properties(cib, findings);
 	check_leftovers(cib, findings);
 	if (cib->ndatabases == 0)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_NO_DATABASE, subject,
 			"there is no database: no resource of the agent ocf:gaussha:opengauss"),
 		    "gaussha adopt   # on the primary's node, if a database already runs; otherwise pcs resource create db ocf:gaussha:opengauss datadir=DIRECTORY gausshome=DIRECTORY local_access=owner " PLAN_STEP_OPERATIONS
 		    " promotable");

@@ -418,7 +418,7 @@ check_expected_votes(
 	if (expected == 0 || expected >= (long)corosync->nnodes + device)
 		return;
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_FAULT, subject,
+	    findings_raise(findings, FINDING_EXPECTED_VOTES, subject,
 		"expected_votes is %ld, and the nodes%s have %ld votes: %s",
 		expected, device > 0 ? " and the quorum device" : "",
 		(long)corosync->nnodes + device,
@@ -434,7 +434,7 @@ check_names(const struct check_corosync *corosync, struct findings *findings)
 	if (corosync->nnameless == 0)
 		return;
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_FAULT, subject,
+	    findings_raise(findings, FINDING_NAMELESS_NODES, subject,
 		"%u of %u nodes of corosync.conf have no name: fence_gaussha lists their addresses, which Pacemaker does not know, so they cannot be fenced",
 		corosync->nnameless, corosync->nnodes),
 	    "in /etc/corosync/corosync.conf, nodelist, each node: name: as crm_node -l has it; then pcs cluster sync && pcs cluster reload corosync");
@@ -450,7 +450,7 @@ check_mistaken(const struct check_corosync *corosync, struct findings *findings)
 	if (node[0] == '\0')
 		return;
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_FAULT, subject,
+	    findings_raise(findings, FINDING_REUSED_NODE_ID, subject,
 		"%s has the node id of %s, which was removed, and Pacemaker takes it for %s: %s stays pending",
 		node, old, old, node),
 	    "pcs cluster stop & sleep 2; pcs cluster kill; wait   # on %s; when crm_node -l does not show %s any more, on %s: pcs cluster start",
@@ -464,12 +464,12 @@ check_votes(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (!corosync->has_provider)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_NO_VOTE_PROVIDER, subject,
 			"it counts no votes: no node has quorum, and nothing is started"),
 		    "in /etc/corosync/corosync.conf, quorum: provider: corosync_votequorum; then pcs cluster sync && pcs cluster stop --all && pcs cluster start --all");
 	if (corosync->votes[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_NODE_VOTES, subject,
 			"a node has %s votes instead of one: without it the others may have no quorum",
 			corosync->votes),
 		    "in /etc/corosync/corosync.conf, nodelist: remove quorum_votes; then pcs cluster sync && pcs cluster reload corosync");
@@ -521,11 +521,14 @@ report_no_device(const struct check_facts *facts, struct findings *findings)
 	struct finding *finding;
 
 	if (decide_check_corosync_awaits_node(facts))
-		finding = findings_add(findings, SEVERITY_FAULT, subject,
+		finding = findings_raise(findings, FINDING_NODE_AWAITED,
+		    subject,
 		    "2 nodes and no quorum device, but replconninfo names a third node: the cluster tolerates no failure until that node is added");
 	else
-		finding = findings_add(findings,
-		    nnodes == 2 ? SEVERITY_FAULT : SEVERITY_WARNING, subject,
+		finding = findings_raise(findings,
+		    nnodes == 2 ? FINDING_PAIR_WITHOUT_DEVICE
+				: FINDING_EVEN_WITHOUT_DEVICE,
+		    subject,
 		    "%u nodes and no quorum device: half of them stop when the other half fails",
 		    nnodes);
 	findings_set_remedy(finding, "gaussha quorum enable --gateway ADDRESS");
@@ -539,7 +542,7 @@ check_two_node(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->two_node)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_QUORUM_OPTION, subject,
 			"two_node lets two parts of a cluster be quorate at the same time: a node that is alone must not continue"),
 		    "in /etc/corosync/corosync.conf, quorum: two_node: 0; then pcs cluster sync && pcs cluster reload corosync");
 }
@@ -561,7 +564,8 @@ check_features(const struct check_corosync *corosync, struct findings *findings)
 	for (size_t i = 0; i < sizeof(features) / sizeof(features[0]); i++)
 		if (features[i].is_set)
 			findings_set_remedy(
-			    findings_add(findings, SEVERITY_FAULT, subject,
+			    findings_raise(findings, FINDING_QUORUM_OPTION,
+				subject,
 				"%s lets two parts of a cluster be quorate at the same time: a node that is alone must not continue",
 				features[i].name),
 			    "in /etc/corosync/corosync.conf, quorum: remove %s; then pcs cluster sync; when the service may be interrupted: pcs cluster stop --all && pcs cluster start --all",
@@ -601,8 +605,9 @@ check_device_votes(const struct check_facts *facts, struct findings *findings)
 
 	if (corosync->device_votes == votes)
 		return;
-	finding = findings_add(findings,
-	    corosync->device_votes == 1 ? SEVERITY_WARNING : SEVERITY_FAULT,
+	finding = findings_raise(findings,
+	    corosync->device_votes == 1 ? FINDING_DEVICE_SURPLUS_VOTE
+					: FINDING_DEVICE_VOTES,
 	    subject, "the quorum device has %s of votes for %u nodes%s",
 	    corosync->device_votes < 0 ? "no number" : "a wrong number",
 	    corosync->nnodes,
@@ -622,13 +627,13 @@ check_device(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->sync_timeout_ms > SYNC_TIMEOUT_MAX)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_SYNC_TIMEOUT, subject,
 			"the cluster may pause for sync_timeout = %ld ms at every membership change, until the quorum device answers",
 			corosync->sync_timeout_ms),
 		    "in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; then pcs cluster sync && pcs cluster reload corosync");
 	if (corosync->wait_for_all != KNOWN_NO)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_WAIT_FOR_ALL, subject,
 			"wait_for_all is not set to 0: after a full stop a healthy majority would wait for every node"),
 		    "in /etc/corosync/corosync.conf, quorum: wait_for_all: 0; then pcs cluster sync && pcs cluster reload corosync");
 }
@@ -641,8 +646,8 @@ check_sbd(const struct check_corosync *corosync, struct findings *findings)
 	if (decide_sbd_allows(
 		corosync->sbd_watchdog_s, corosync->sync_timeout_ms, &why))
 		return;
-	findings_set_remedy(
-	    findings_add(findings, SEVERITY_FAULT, subject, "%s", why.text),
+	findings_set_remedy(findings_raise(findings, FINDING_SBD_TIMEOUT,
+				subject, "%s", why.text),
 	    "in /etc/sysconfig/sbd or /etc/default/sbd: SBD_WATCHDOG_TIMEOUT, or in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; on every node, then stop and start the cluster");
 }
 
@@ -651,12 +656,12 @@ check_section(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->section_error.text[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_DEVICE_INVALID, subject,
 			"the quorum device gives half of the nodes no vote: %s",
 			corosync->section_error.text),
 		    "gaussha quorum enable --gateway ADDRESS  # on every node");
 	if (corosync->hint.text[0] != '\0')
-		findings_add(findings, SEVERITY_WARNING, subject,
+		findings_raise(findings, FINDING_DEVICE_HINT, subject,
 		    "the quorum device warns: %s", corosync->hint.text);
 }
 
@@ -676,7 +681,7 @@ check_relay(const struct check_facts *facts, struct findings *findings)
 		    "the gateway relays between the nodes");
 	else
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_GATEWAY_RELAY, subject,
 			"the gateway as a relay between the nodes: %s; two nodes that lose contact while both reach it are less protected",
 			relay),
 		    "let the gateway route packets back to the same network, or accept this");
@@ -690,16 +695,16 @@ check_gateway(const struct check_facts *facts, struct findings *findings)
 	if (!facts->corosync.runs || !facts->cluster.is_there)
 		return;
 	if (gateway->is_late)
-		findings_add(findings, SEVERITY_WARNING, subject,
+		findings_raise(findings, FINDING_GATEWAY_UNKNOWN, subject,
 		    "Pacemaker timed out: it is unknown whether the gateway answers");
 	else if (!gateway->is_published)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_DEVICE_SILENT, subject,
 			"the quorum device (gaussha-quorumd) does not report whether the gateway answers"),
 		    "systemctl enable --now gaussha-quorumd; its log: journalctl -u gaussha-quorumd");
 	else if (gateway->nanswering == 0)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_GATEWAY_SILENT, subject,
 			"no gateway answers: a node that is left alone stops"),
 		    "ping it; or on every node gaussha quorum enable --gateway ADDRESS, with another");
 	else
@@ -738,7 +743,7 @@ check_loss(const struct check_corosync *corosync, struct findings *findings)
 				 PINGS_MIN * corosync->ping_interval_ms))
 		return;
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_NOTE, subject,
+	    findings_raise(findings, FINDING_PACKET_LOSS_TIMERS, subject,
 		"a network that loses packets, for example because of a bad cable, would interrupt the membership again and again, and with it the service"),
 	    "in /etc/corosync/corosync.conf, totem: link_mode: active; token_retransmits_before_loss_const: 10; interface { linknumber: 0; knet_ping_interval: 200; knet_ping_timeout: 800; knet_pong_count: 1 }, each on its own line; then pcs cluster sync && pcs cluster reload corosync");
 }
@@ -748,12 +753,13 @@ check_links(const struct check_corosync *corosync, struct findings *findings)
 {
 	if (corosync->nlinks < 2)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_NOTE, subject,
+		    findings_raise(findings, FINDING_SINGLE_LINK, subject,
 			"it has one link: when that network fails, so does the cluster"),
 		    "pcs cluster link add NODE=ADDRESS...");
 	if (!corosync->is_encrypted)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_COROSYNC_UNENCRYPTED,
+			subject,
 			"it is not encrypted: any host that can send to its network can impersonate a keeper"),
 		    "pcs cluster config update crypto cipher=aes256 hash=sha256");
 }
@@ -766,7 +772,7 @@ decide_check_corosync(
 
 	if (corosync->refusal.text[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_COROSYNC_INVALID, subject,
 			"it will not start with its corosync.conf: %s",
 			corosync->refusal.text),
 		    "corosync -t   # until it reports no error");
@@ -774,17 +780,18 @@ decide_check_corosync(
 		return;
 	if (!corosync->is_known) {
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, subject,
+		    findings_raise(findings, FINDING_NO_CLUSTER, subject,
 			"this server belongs to no cluster, or /etc/corosync/corosync.conf cannot be read"),
 		    "gaussha create NODE...   # on one node; where a database with standbys already runs: gaussha adopt; to join a cluster: gaussha add, on one of its nodes");
 		return;
 	}
 	if (corosync->is_late)
-		findings_add(findings, SEVERITY_FAULT, subject,
+		findings_raise(findings, FINDING_COROSYNC_SILENT, subject,
 		    "corosync-cmapctl timed out: the host is busy, or corosync hangs");
 	else if (!corosync->runs)
-		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
-					subject, "it does not run here"),
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_COROSYNC_SILENT, subject,
+			"it does not run here"),
 		    "pcs cluster start");
 	check_names(corosync, findings);
 	check_mistaken(corosync, findings);

@@ -305,8 +305,9 @@ suggest_setting(const struct examined_database *at, struct finding *finding,
 static void
 report_hazard(const struct examined_database *at, const struct hazard *hazard)
 {
-	struct finding *finding = findings_add(at->findings,
-	    hazard->grade == HAZARD_RISK ? SEVERITY_WARNING : SEVERITY_FAULT,
+	struct finding *finding = findings_raise(at->findings,
+	    hazard->grade == HAZARD_RISK ? FINDING_SETTING_RISKY
+					 : FINDING_SETTING_HARMFUL,
 	    at->of->name, "%s%s",
 	    hazard->grade == HAZARD_FATAL ? "this node would not start again: "
 					  : "",
@@ -342,8 +343,9 @@ check_defaults(const struct examined_database *at)
 	for (unsigned i = 0;
 	     decide_hazard_next_advice(&at->database->settings, &i, &advice);)
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
-			"%s is not set: %s", advice.name, advice.drawback),
+		    findings_raise(at->findings, FINDING_SETTING_ADVISED,
+			at->of->name, "%s is not set: %s", advice.name,
+			advice.drawback),
 		    "gaussha set %s=%s --db %s --apply   # then gaussha restart",
 		    advice.name, advice.value, at->of->name);
 }
@@ -354,7 +356,8 @@ check_archive(const struct examined_database *at)
 {
 	if (at->database->archives_nowhere)
 		suggest_setting(at,
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+		    findings_raise(at->findings, FINDING_ARCHIVE_WITHOUT_TARGET,
+			at->of->name,
 			"archive_mode is on here, but archive_command and archive_dest are not set: as the primary, this node keeps all WAL until its disk is full"),
 		    "archive_command",
 		    "'/usr/libexec/gaussha/gaussha-archive %p DIRECTORY/%f'");
@@ -367,7 +370,8 @@ check_archive_gap(const struct examined_database *at)
 
 	if (gap->nmissing != 0)
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+		    findings_raise(at->findings, FINDING_ARCHIVE_GAP,
+			at->of->name,
 			"the WAL archive has a gap, at which a restore of an older backup ends: it lacks %s, and continues with %s",
 			gap->first, gap->next),
 		    "make a new base backup; then move the files before %s out of the archive",
@@ -386,8 +390,8 @@ check_own_levels(const struct examined_database *at)
 		if (conf_value_is_off(own->level) ||
 		    strcasecmp(own->level, "local") == 0)
 			findings_set_remedy(
-			    findings_add(at->findings, SEVERITY_WARNING,
-				at->of->name,
+			    findings_raise(at->findings,
+				FINDING_ASYNCHRONOUS_SESSIONS, at->of->name,
 				"sessions of %s have synchronous_commit=%s: a failover can lose their commits",
 				own->whose, own->level),
 			    "alter %s reset synchronous_commit; in gsql, on the primary",
@@ -423,13 +427,15 @@ check_hot_standby(const struct examined_database *at)
 
 	if (conf_value_is_on(database->hot_standby) && both == KNOWN_NO)
 		suggest_gs_guc(at,
-		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
+		    findings_raise(at->findings, FINDING_HOT_STANDBY_CONFLICT,
+			at->of->name,
 			"hot_standby is on and recovery_parse_workers is %ld: this version does not start with both",
 			database->parse_workers),
 		    "set", "hot_standby=off");
 	else if (conf_value_is_off(database->hot_standby) && both == KNOWN_YES)
 		suggest_gs_guc(at,
-		    findings_add(at->findings, SEVERITY_NOTE, at->of->name,
+		    findings_raise(at->findings, FINDING_HOT_STANDBY_OFF,
+			at->of->name,
 			"hot_standby is off: clients can read from no standby; a change takes effect at the next start"),
 		    "set", "hot_standby=on");
 }
@@ -442,7 +448,8 @@ check_crash_report(const struct examined_database *at)
 	if (conf_value_is_off(at->database->enable_ffic_log) &&
 	    !conf_value_is_off(at->of->uce_detection))
 		findings_set_guc_remedy(
-		    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+		    findings_raise(at->findings, FINDING_CRASH_REPORT_OFF,
+			at->of->name,
 			"enable_ffic_log is %s: uce_detection does not see that a memory error ended the database",
 			at->database->enable_ffic_log),
 		    at->database->owner, at->of->datadir, "set",
@@ -471,8 +478,8 @@ check_listening(const struct examined_database *at)
 		if (!listens_to(
 			at->database->listen_addresses, cib->vips[i].ip))
 			suggest_setting(at,
-			    findings_add(at->findings, SEVERITY_WARNING,
-				at->of->name,
+			    findings_raise(at->findings,
+				FINDING_VIP_NOT_LISTENED, at->of->name,
 				"it does not listen on the address of %s, %s",
 				cib->vips[i].name, cib->vips[i].ip),
 			    "listen_addresses", "'*'");
@@ -529,6 +536,17 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 		findings_set_remedy(finding, "%s", command);
 }
 
+/* A removed node must not be trusted again.  Only the keeper knows whether the
+ * entry in replconninfo is of such a node. */
+static bool
+may_be_removed(const struct examined_database *at)
+{
+	if (!at->facts->keeper.answers)
+		return at->facts->corosync.nnodes == 1;
+	return decide_check_keeper_retains_peer(
+	    &at->facts->keeper, at->of->name);
+}
+
 static void
 check_peers(const struct examined_database *at)
 {
@@ -536,8 +554,8 @@ check_peers(const struct examined_database *at)
 	unsigned npeers = at->database->npeers - at->database->region.npeers;
 
 	if (at->database->npeers == 0 || npeers + 1 < nnodes) {
-		struct finding *finding = findings_add(at->findings,
-		    npeers == 0 ? SEVERITY_FAULT : SEVERITY_WARNING,
+		struct finding *finding = findings_raise(at->findings,
+		    npeers == 0 ? FINDING_NO_PEERS : FINDING_PEERS_MISSING,
 		    at->of->name,
 		    "replconninfo1..8 name %u other nodes, but the cluster has %u: it cannot replicate with the rest",
 		    npeers, nnodes > 0 ? nnodes - 1 : 0);
@@ -548,13 +566,12 @@ check_peers(const struct examined_database *at)
 	for (unsigned i = 0; i < at->database->nhosts; i++) {
 		const struct check_peer *peer = &at->database->peers[i];
 
-		/* The only node of a cluster retains one entry of a removed
-		 * node, which must not be trusted again. */
-		if (peer->is_trusted || (i == 0 && nnodes == 1 && npeers == 1 &&
-					    at->database->npeers == 1))
+		if (peer->is_trusted ||
+		    (i < at->database->npeers && may_be_removed(at)))
 			continue;
 		suggest_rule(at,
-		    findings_add(at->findings, SEVERITY_FAULT, at->of->name,
+		    findings_raise(at->findings, FINDING_PEER_NOT_TRUSTED,
+			at->of->name,
 			"pg_hba.conf does not let %s in from %s%s: the keepers cannot compare the databases, and no node can be rebuilt",
 			at->database->owner, peer->host,
 			i == at->database->npeers
@@ -590,8 +607,8 @@ check_strangers(const struct examined_database *at)
 
 	for (unsigned i = 0; i < database->nstrangers; i++) {
 		const struct hba_stranger *stranger = &database->strangers[i];
-		struct finding *finding = findings_add(at->findings,
-		    SEVERITY_WARNING, at->of->name,
+		struct finding *finding = findings_raise(at->findings,
+		    FINDING_STRANGER_TRUSTED, at->of->name,
 		    "line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
 		    stranger->line, stranger->from, database->owner);
 
@@ -606,7 +623,7 @@ static void
 check_loss(const struct examined_database *at)
 {
 	if (at->of->allows_loss)
-		findings_add(at->findings, SEVERITY_NOTE, at->of->name,
+		findings_raise(at->findings, FINDING_MAX_LAG_SET, at->of->name,
 		    "max_lag_bytes is set: a failover can lose acknowledged commits");
 }
 
@@ -620,7 +637,7 @@ check_port(const struct examined_database *at)
 		return;
 	snprintf(setting, sizeof(setting), "port=%u", database->port_now);
 	suggest_gs_guc(at,
-	    findings_add(at->findings, SEVERITY_WARNING, at->of->name,
+	    findings_raise(at->findings, FINDING_PORT_CHANGES, at->of->name,
 		"it listens on port %u, and on %u after its next start",
 		database->port_now, database->port_next),
 	    "set", setting);
@@ -636,28 +653,28 @@ decide_check_database(
 
 	if (!database->is_fit) {
 		decide_check_corosync_prefer_votes(
-		    facts, findings_add(findings, SEVERITY_FAULT, at.of->name,
-			       "%s", database->unfit.text));
+		    facts, findings_raise(findings, FINDING_DATABASE_UNFIT,
+			       at.of->name, "%s", database->unfit.text));
 		return;
 	}
 	if (database->gs_ctl_runs)
 		findings_add(findings, SEVERITY_OK, at.of->name,
 		    "%s runs as %s", database->gs_ctl_version, database->owner);
 	else if (database->gs_ctl_is_late)
-		findings_add(findings, SEVERITY_WARNING, at.of->name,
+		findings_raise(findings, FINDING_PROGRAM_SLOW, at.of->name,
 		    "gs_ctl did not print its version in time: the host is busy, or the file system of GAUSSHOME hangs");
 	else
-		findings_add(findings, SEVERITY_FAULT, at.of->name,
+		findings_raise(findings, FINDING_GS_CTL_FAILS, at.of->name,
 		    "gs_ctl does not run as %s: %s", database->owner,
 		    database->gs_ctl_why.text);
 	if (database->unreadable.text[0] != '\0') {
-		findings_add(findings, SEVERITY_FAULT, at.of->name, "%s",
-		    database->unreadable.text);
+		findings_raise(findings, FINDING_SETTINGS_UNREADABLE,
+		    at.of->name, "%s", database->unreadable.text);
 		return;
 	}
 	if (database->refusal.text[0] != '\0')
-		findings_add(findings, SEVERITY_FAULT, at.of->name, "%s",
-		    database->refusal.text);
+		findings_raise(findings, FINDING_SETTINGS_REFUSED, at.of->name,
+		    "%s", database->refusal.text);
 	check_port(&at);
 	decide_check_server_files(&database->files, at.of->name,
 	    database->owner, at.of->datadir, findings);

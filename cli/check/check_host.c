@@ -243,7 +243,7 @@ void
 decide_profile(struct findings *findings)
 {
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_WARNING, "host",
+	    findings_raise(findings, FINDING_ROOT_ENVIRONMENT, "host",
 		"root's environment or /etc/profile sets LD_LIBRARY_PATH or PYTHONPATH to a directory of another user, as openGauss's installer does: programs of root, such as pcs, load libraries that this user can replace"),
 	    "in /etc/profile, /etc/profile.d and root's .bashrc: move the lines with GPHOME or GAUSSHOME to .bashrc of the database's owner, and log in again");
 }
@@ -274,7 +274,8 @@ decide_check_programs(
 		const struct check_version *version = &facts->host.programs[i];
 
 		if (version->is_late)
-			findings_add(findings, SEVERITY_WARNING, "programs",
+			findings_raise(findings, FINDING_PROGRAM_SLOW,
+			    "programs",
 			    "%s is installed, but did not print its version in time: the host is busy, or the program hangs",
 			    programs[i].name);
 		else if (version->is_there)
@@ -282,7 +283,8 @@ decide_check_programs(
 			    programs[i].name, version->version);
 		else
 			findings_set_remedy(
-			    findings_add(findings, SEVERITY_FAULT, "programs",
+			    findings_raise(findings, FINDING_PROGRAM_MISSING,
+				"programs",
 				"%s is not installed, or not in PATH",
 				programs[i].name),
 			    "%s install %s", installer(facts),
@@ -312,7 +314,7 @@ check_oom_policy(const struct check_facts *facts, struct findings *findings)
 	if (policy[0] == '\0' || strcmp(policy, "continue") == 0)
 		return;
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_WARNING, "host",
+	    findings_raise(findings, FINDING_OOM_POLICY, "host",
 		"OOMPolicy of pacemaker.service is %s: when the kernel kills one of its processes because memory is short, systemd stops Pacemaker and the database",
 		policy),
 	    "mkdir -p /etc/systemd/system/pacemaker.service.d && printf '[Service]\\nOOMPolicy=continue\\n' >/etc/systemd/system/pacemaker.service.d/oom.conf && systemctl daemon-reload");
@@ -323,7 +325,7 @@ check_packet_user(const struct check_host *host, struct findings *findings)
 {
 	if (host->lacks_packet_user && host->programs[PROGRAM_KEEPER].is_there)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, "host",
+		    findings_raise(findings, FINDING_NO_PACKET_USER, "host",
 			"the user gaussha does not exist: packets from the network are read as root"),
 		    "systemd-sysusers && systemctl try-restart gausshad gaussha-quorumd");
 }
@@ -340,16 +342,16 @@ check_pcsd(const struct check_facts *facts, struct findings *findings)
 	if (!host->runs_pcsd || !facts->corosync.runs)
 		return;
 	if (!host->runs_firewalld)
-		findings_add(findings, SEVERITY_NOTE, "host",
+		findings_raise(findings, FINDING_NO_FIREWALL, "host",
 		    "firewalld does not run: unless another firewall prevents it, " PCSD_RISK);
 	if (host->opens_service)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "host",
+		    findings_raise(findings, FINDING_PCSD_OPEN, "host",
 			"firewalld opens the service high-availability: " PCSD_RISK),
 		    "gaussha prepare   # the keeper then closes it within a minute, or logs why not; with your own rules, see doc/security.md");
 	if (host->opens_pcsd_port)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "host",
+		    findings_raise(findings, FINDING_PCSD_OPEN, "host",
 			"firewalld opens the port: " PCSD_RISK),
 		    "firewall-cmd --permanent --remove-port=2224/tcp && firewall-cmd --reload   # if another rule admits the nodes");
 }
@@ -368,7 +370,7 @@ check_clock(const struct check_host *host, struct findings *findings)
 	else if (host->is_debian)
 		remedy = "apt install chrony";
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_WARNING, "host",
+	    findings_raise(findings, FINDING_CLOCK, "host",
 		"this host's clock is not synchronised: times in histories and logs of the nodes cannot be compared"),
 	    "%s", remedy);
 }
@@ -379,7 +381,7 @@ check_metrics(const struct check_facts *facts, struct findings *findings)
 {
 	if (facts->host.metrics_timer_fails && facts->keeper.answers)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "host",
+		    findings_raise(findings, FINDING_METRICS_TIMER, "host",
 			"the last run of gaussha-metrics.timer failed: Prometheus gets no current metrics from this node"),
 		    "journalctl -u gaussha-metrics -n 5   # the directory of the file in GAUSSHA_METRICS must exist");
 }
@@ -427,7 +429,8 @@ decide_check_boot(const struct check_facts *facts, struct findings *findings)
 		return;
 	if (enabled[UNIT_PACEMAKER] == KNOWN_NO)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "host",
+		    findings_raise(findings, FINDING_CLUSTER_NOT_AT_BOOT,
+			"host",
 			"this node does not start %s at boot: it stays out of the cluster after a fencing or a power cut",
 			enabled[UNIT_COROSYNC] == KNOWN_NO
 			    ? "corosync and pacemaker"
@@ -435,12 +438,12 @@ decide_check_boot(const struct check_facts *facts, struct findings *findings)
 		    "pcs cluster enable   # unless you start the cluster by hand on purpose");
 	else if (lacks_device(facts))
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "host",
+		    findings_raise(findings, FINDING_DEVICE_NOT_AT_BOOT, "host",
 			"this node does not start its quorum device at boot: it then lacks that vote, and cannot continue alone"),
 		    "pcs cluster enable");
 	if (enabled[UNIT_KEEPER] == KNOWN_NO)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "host",
+		    findings_raise(findings, FINDING_KEEPER_NOT_AT_BOOT, "host",
 			"this node does not start gausshad with the cluster at boot: its databases then do not start"),
 		    "systemctl enable gausshad");
 }

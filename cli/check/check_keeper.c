@@ -108,6 +108,17 @@ decide_check_keeper_lacks_vote(
 	return lacks_majority(keeper) && count_online(keeper) == nnodes;
 }
 
+bool
+decide_check_keeper_retains_peer(
+    const struct check_keeper *keeper, const char *name)
+{
+	for (const struct status_database *database = keeper->databases;
+	     database != NULL; database = database->next)
+		if (strcmp(database->name, name) == 0)
+			return database->retains_peer;
+	return false;
+}
+
 /*
  * The keeper's findings.
  */
@@ -143,6 +154,13 @@ cluster_subject(const struct finding *finding)
 	    finding_is(finding, FINDING_SURPLUS_VOTE))
 		return "keeper";
 	return NULL;
+}
+
+static bool
+is_forecast(const struct finding *finding)
+{
+	return finding_is(finding, FINDING_NO_PRIMARY) ||
+	       finding_is(finding, FINDING_FAILOVER_UNSAFE);
 }
 
 /* Returns true if another finding says the same. */
@@ -193,14 +211,17 @@ show_findings(const struct check_facts *facts,
 		older_keeper_add_findings(database, findings);
 	for (unsigned i = nkept; i < findings->n; i++) {
 		struct finding finding = findings->list[i];
-		const char *subject = cluster_subject(&finding);
+		const char *subject = is_forecast(&finding)
+					  ? "keeper"
+					  : cluster_subject(&finding);
 
 		if (is_redundant(facts, database, &finding))
 			continue;
 		TEXT_COPY(finding.subject,
 		    subject == NULL ? database->name : subject);
 		/* Without a majority, a new node's start would fail again. */
-		if (strstr(finding.remedy, "pcs resource cleanup") != NULL)
+		if (is_forecast(&finding) ||
+		    strstr(finding.remedy, "pcs resource cleanup") != NULL)
 			decide_check_corosync_prefer_votes(facts, &finding);
 		findings->list[nkept++] = finding;
 	}
@@ -357,46 +378,29 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 	    newest, behind.text);
 }
 
-static void
-check_forecast(const struct check_facts *facts,
-    const struct status_database *database, struct findings *findings)
-{
-	const struct status_outlook *forecast = &database->outlook;
-	struct finding *finding;
-
-	if (!forecast->has.safe || forecast->safe ||
-	    status_lookup_follows_region(database))
-		return;
-	if (status_lookup_primary(database) != NULL)
-		finding = findings_raise(findings, FINDING_FAILOVER_UNSAFE,
-		    "keeper", "the next failure may stop the service: %s: %s",
-		    database->name, forecast->sentence);
-	else
-		finding = findings_raise(findings, FINDING_NO_PRIMARY, "keeper",
-		    "there is no primary: %s: %s", database->name,
-		    forecast->sentence);
-	findings_set_remedy(finding,
-	    "gaussha status; crm_mon -1 shows why a database does not run");
-	decide_check_corosync_prefer_votes(facts, finding);
-}
-
 /* Uses Corosync's list, because a keeper knows only the nodes that it has met.
  * Without a database or without Corosync it knows none, not even its own. */
 static void
 check_offline(const struct check_facts *facts, struct findings *findings)
 {
-	for (unsigned i = 0;
-	     count_online(&facts->keeper) > 0 && i < SETTINGS_NODES_MAX; i++) {
+	if (count_online(&facts->keeper) == 0)
+		return;
+	for (unsigned i = 0; i < SETTINGS_NODES_MAX; i++) {
 		const struct check_node *node = &facts->corosync.nodes[i];
+		struct finding *finding;
 
-		if (node->id != 0 &&
-		    !status_lookup_is_online(status_lookup_node_by_id(
+		if (node->id == 0 ||
+		    status_lookup_is_online(status_lookup_node_by_id(
 			facts->keeper.databases, node->id)))
-			findings_set_remedy(
-			    findings_raise(findings, FINDING_NODE_OFFLINE,
-				"keeper", DECIDE_CHECK_OFFLINE, node->name),
-			    "on %s: pcs cluster start; systemctl status gausshad",
-			    node->name);
+			continue;
+		finding = findings_raise(findings, FINDING_NODE_OFFLINE,
+		    "keeper", "%s is offline, or its keeper does not respond",
+		    node->name);
+		if (finding != NULL)
+			TEXT_COPY(finding->node, node->name);
+		findings_set_remedy(finding,
+		    "on %s: pcs cluster start; systemctl status gausshad",
+		    node->name);
 	}
 }
 
@@ -488,7 +492,6 @@ static void
 check_database(const struct check_facts *facts,
     const struct status_database *database, struct findings *findings)
 {
-	check_forecast(facts, database, findings);
 	show_findings(facts, database, findings);
 	for (const struct status_node *node = database->nodes; node != NULL;
 	     node = node->next) {

@@ -15,8 +15,6 @@
 struct check_facts;
 struct findings;
 
-#define DECIDE_CHECK_OFFLINE "%s is offline, or its keeper does not respond"
-
 struct check_keeper {
 	bool answers;
 	struct why why;
@@ -35,6 +33,11 @@ void check_observe_keeper(struct check_keeper *ret_keeper);
 /* Returns true if the keepers of so many nodes report, but have no majority. */
 bool decide_check_keeper_lacks_vote(
     const struct check_keeper *keeper, unsigned nnodes);
+
+/* Returns true if the only node of a cluster keeps a removed node in
+ * replconninfo, because the server needs one entry there. */
+bool decide_check_keeper_retains_peer(
+    const struct check_keeper *keeper, const char *name);
 
 void decide_check_keeper(
     const struct check_facts *facts, struct findings *findings);

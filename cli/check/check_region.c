@@ -167,7 +167,7 @@ check_denials(const struct examined_link *at)
 	for (unsigned i = 0; i < region->other.nhosts; i++)
 		if (region->servers[i].denial.text[0] != '\0')
 			findings_set_remedy(
-			    findings_add(at->findings, SEVERITY_WARNING,
+			    findings_raise(at->findings, FINDING_REGION_DENIES,
 				at->name,
 				"a node of the region %s does not admit this one: %s",
 				region->other.name,
@@ -196,13 +196,14 @@ check_uuid(const struct examined_link *at)
 		if (region->servers[i].has_answered &&
 		    strcmp(uuid_hash_of(&region->servers[i]),
 			uuid_hash_of(&region->own)) != 0)
-			finding = findings_add(at->findings, SEVERITY_FAULT,
-			    at->name,
+			finding = findings_raise(at->findings,
+			    FINDING_REGION_UUID_DIFFERS, at->name,
 			    "repl_auth_mode or repl_uuid differs on %s of the region %s: a new stream or a rebuild between the two nodes is refused",
 			    region->other.hosts[i], region->other.name);
 	if (finding == NULL && uuid_hash_of(&region->own)[0] == '\0' &&
 	    region->own.values[CHECK_REGION_AUTH_MODE][0] != '\0')
-		finding = findings_add(at->findings, SEVERITY_WARNING, at->name,
+		finding = findings_raise(at->findings, FINDING_REGION_NO_UUID,
+		    at->name,
 		    "repl_auth_mode=uuid with a repl_uuid is not set: only its address identifies a standby in %s",
 		    region->other.name);
 	findings_set_remedy(finding,
@@ -230,7 +231,8 @@ check_tls(const struct examined_link *at)
 
 	if (!conf_value_is_on(own->values[CHECK_REGION_SSL]))
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_NOTE, at->name,
+		    findings_raise(at->findings, FINDING_REGION_UNENCRYPTED,
+			at->name,
 			"ssl is off: this node sends WAL to %s unencrypted, unless the network encrypts it",
 			at->region->other.name),
 		    "set ssl=on, ssl_cert_file and ssl_key_file " EVERYWHERE
@@ -239,7 +241,8 @@ check_tls(const struct examined_link *at)
 		     own->values[CHECK_REGION_CERTIFICATE], at->datadir) ||
 		 is_in_directory(own->values[CHECK_REGION_KEY], at->datadir))
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_WARNING, at->name,
+		    findings_raise(at->findings, FINDING_REGION_KEY_IN_DATA,
+			at->name,
 			"the server's certificate or key is in the data directory: gaussha region follow replaces that without them, and TLS then fails"),
 		    "copy them to another directory, set ssl_cert_file, ssl_key_file and any ssl_ca_file to their absolute paths, then gaussha restart");
 }
@@ -266,7 +269,8 @@ check_copied(const struct examined_link *at, enum check_region_setting setting)
 		    (keeps_settings(&region->own) && keeps_settings(server)))
 			continue;
 		findings_set_guc_remedy(
-		    findings_add(at->findings, SEVERITY_WARNING, at->name,
+		    findings_raise(at->findings, FINDING_REGION_SETTING_DIFFERS,
+			at->name,
 			"%s is '%s' here and '%s' on %s of the region %s, but openGauss copies the primary's value to both regions",
 			names[setting], local, server->values[setting],
 			region->other.hosts[i], region->other.name),
@@ -285,7 +289,8 @@ check_tablespaces(const struct examined_link *at)
 
 	if (stored[0] != '\0')
 		findings_set_remedy(
-		    findings_add(at->findings, SEVERITY_FAULT, at->name,
+		    findings_raise(at->findings, FINDING_REGION_TABLESPACE_NAME,
+			at->name,
 			"a tablespace is stored under the pgxc_node_name %s, but the server has the name %s and cannot read it",
 			stored, at->region->own.values[CHECK_REGION_NODE_NAME]),
 		    "gaussha rebuild NODE   # if this node is a standby; on a primary, set pgxc_node_name = '%s' in postgresql.conf, then gaussha restart",
@@ -307,9 +312,10 @@ check_node_name(const struct examined_link *at)
 		if (!server->has_answered || strcmp(local, remote) == 0)
 			continue;
 		findings_set_remedy(
-		    findings_add(at->findings,
-			region->tablespaces.has_tablespaces ? SEVERITY_FAULT
-							    : SEVERITY_WARNING,
+		    findings_raise(at->findings,
+			region->tablespaces.has_tablespaces
+			    ? FINDING_REGION_TABLESPACE_NAME
+			    : FINDING_REGION_NODE_NAME,
 			at->name,
 			"pgxc_node_name is %s here and %s on %s of the region %s: tablespaces and scheduled jobs work only under one name",
 			local, remote, region->other.hosts[i],

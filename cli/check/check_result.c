@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/check_facts.h"
 #include "cli/json_table.h"
 #include "lib/json.h"
 #include "lib/text.h"
@@ -179,11 +178,9 @@ merge_output(struct check_result *result, const char *output, uint64_t reporter)
 static bool
 has_offline_warning(const struct findings *findings, const char *node)
 {
-	struct why wanted;
-
-	why_set(&wanted, DECIDE_CHECK_OFFLINE, node);
 	for (unsigned i = 0; i < findings->n; i++)
-		if (strcmp(findings->list[i].what.text, wanted.text) == 0)
+		if (finding_is(&findings->list[i], FINDING_NODE_OFFLINE) &&
+		    strcmp(findings->list[i].node, node) == 0)
 			return true;
 	return false;
 }
@@ -194,12 +191,15 @@ static void
 add_unchecked(struct check_result *result, const struct remote_node *node,
     const struct why *why)
 {
-	struct finding finding = { .severity = SEVERITY_WARNING,
+	bool is_expected = node->state == REMOTE_TOO_OLD ||
+			   has_offline_warning(&result->findings, node->name);
+	const struct finding_kind *kind = finding_kind(
+	    is_expected ? FINDING_NODE_SKIPPED : FINDING_NODE_UNCHECKED);
+	struct finding finding = { .severity = kind->severity,
 		.subject = "nodes" };
 
-	if (node->state == REMOTE_TOO_OLD ||
-	    has_offline_warning(&result->findings, node->name))
-		finding.severity = SEVERITY_NOTE;
+	TEXT_COPY(finding.id, kind->id);
+	snprintf(finding.node, sizeof(finding.node), "%.63s", node->name);
 	why_set(
 	    &finding.what, "%s was not checked: %.400s", node->name, why->text);
 	if (node->state != REMOTE_OFFLINE)

@@ -158,8 +158,8 @@ struct finding *
 decide_unix_socket(const char *subject, const char *owner, const char *datadir,
     struct findings *findings)
 {
-	struct finding *finding = findings_add(findings, SEVERITY_FAULT,
-	    subject,
+	struct finding *finding = findings_raise(findings,
+	    FINDING_SOCKET_PERMISSIONS, subject,
 	    "unix_socket_permissions admits other users than %s: they can be the database's superuser without a password, whatever pg_hba.conf says",
 	    owner);
 
@@ -179,7 +179,7 @@ check_defect(const struct defect *defect, const char *database,
 		return;
 	decide_defect_why(defect, "this node", &why);
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_FAULT, database, "%s", why.text),
+	    findings_raise(findings, FINDING_DEFECT, database, "%s", why.text),
 	    "%s", decide_defect_remedy(defect->kind));
 }
 
@@ -192,13 +192,13 @@ decide_check_server_files(const struct check_server_files *files,
 	check_defect(&files->tls, database, findings);
 	if (files->lost_socket[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, database,
+		    findings_raise(findings, FINDING_SOCKET_MISSING, database,
 			"%s is missing while the server listens there: local clients cannot connect",
 			files->lost_socket),
 		    "gaussha restart --node $(crm_node -n)   # first exclude the sockets from any cleanup of their directory");
 	for (unsigned i = 0; i < files->nmissing; i++)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, database,
+		    findings_raise(findings, FINDING_FILE_MISSING, database,
 			"%s, which %s names, does not exist",
 			files->missing[i].path, files->missing[i].setting),
 		    "if no other program uses it, create it for %s with mode 0700; if a boot removes it, add it to a file in /etc/tmpfiles.d (man tmpfiles.d)",
@@ -207,14 +207,14 @@ decide_check_server_files(const struct check_server_files *files,
 		decide_unix_socket(database, owner, datadir, findings);
 	if (files->loose_program[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, database,
+		    findings_raise(findings, FINDING_PROGRAM_WRITABLE, database,
 			"other users can change %s, and so run any program as %s",
 			files->loose_program, owner),
 		    "move the programs to a directory of root or %s; use chown and chmod o-w only if you know this path, because a link of %s can lead anywhere",
 		    owner, owner);
 	if (files->has_single_log)
 		findings_set_guc_remedy(
-		    findings_add(findings, SEVERITY_NOTE, database,
+		    findings_raise(findings, FINDING_LOG_UNLIMITED, database,
 			"logging_collector is off: the server's log is a single file that grows without limit"),
 		    owner, datadir, "set", "logging_collector=on",
 		    "from the next start on");

@@ -333,7 +333,7 @@ check_consistency(const struct check_facts *facts, unsigned tolerance_s,
 
 	if (corosync->file_tolerance_s != tolerance_s)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_TIMERS_DIFFER, subject,
 			"corosync.conf has other timers than are in effect, as after an interrupted gaussha tolerate"),
 		    REMEDY,
 		    corosync->file_tolerance_s != 0 ? corosync->file_tolerance_s
@@ -341,18 +341,19 @@ check_consistency(const struct check_facts *facts, unsigned tolerance_s,
 	else if (tolerance_s != 0 &&
 		 find_short_timer(facts, tolerance_s, &timer))
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_TIMEOUT_SHORT, subject,
 			"%s is too short for stalls of %u s", timer.text,
 			tolerance_s),
 		    REMEDY, tolerance_s);
 	if (facts->timeouts_error.text[0] != '\0')
-		findings_add(findings, SEVERITY_WARNING, subject,
+		findings_raise(findings, FINDING_TIMEOUTS_UNKNOWN, subject,
 		    "Pacemaker's timeouts were not compared with the tolerance: %s",
 		    facts->timeouts_error.text);
 	if (corosync->sbd_watchdog_s != 0 &&
 	    corosync->sbd_watchdog_s <= tolerance_s)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_SBD_BELOW_TOLERANCE,
+			subject,
 			"SBD resets a node that stalls for %u s, although the tolerance is %u s",
 			corosync->sbd_watchdog_s, tolerance_s),
 		    "in /etc/sysconfig/sbd or /etc/default/sbd: raise SBD_WATCHDOG_TIMEOUT; on every node, then stop and start the cluster");
@@ -372,7 +373,7 @@ check_stall(const struct check_facts *facts, struct findings *findings)
 		advised_s = TOLERANCE_MAX_S;
 	if (advised_s > tolerated_s)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_NOTE, subject,
+		    findings_raise(findings, FINDING_STALL, subject,
 			"a node or the network stalled for %.1f s at %s, and a node is rebooted after about %ld s",
 			(double)keeper->stall_ms / 1000, keeper->stall_time,
 			tolerated_s),

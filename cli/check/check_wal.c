@@ -104,13 +104,13 @@ check_replay(
 
 	if (database->is_lite && database->has_replay_target)
 		suggest_setting(facts, i,
-		    findings_add(findings, SEVERITY_FAULT, name,
+		    findings_raise(findings, FINDING_REPLAY_TARGET_LITE, name,
 			"recovery_time_target is set: it breaks the replication of openGauss Lite"),
 		    "recovery_time_target=0");
 	if (!database->is_lite && !database->has_replay_target &&
 	    replay_ms >= LONG_REPLAY_MS)
 		suggest_setting(facts, i,
-		    findings_add(findings, SEVERITY_NOTE, name,
+		    findings_raise(findings, FINDING_REPLAY_SLOW, name,
 			"a failover would first replay WAL for %ld s: recovery_time_target limits that by delaying commits, for seconds if replay stalls (not in a server built with --enable-lite-mode)",
 			replay_ms / 1000),
 		    "recovery_time_target=10");
@@ -124,7 +124,7 @@ decide_check_wal(const struct check_facts *facts, struct findings *findings)
 			continue;
 		if (facts->databases[i].loses_slots)
 			suggest_setting(facts, i,
-			    findings_add(findings, SEVERITY_NOTE,
+			    findings_raise(findings, FINDING_SLOT_LOG_OFF,
 				facts->cluster.cib.databases[i].name,
 				"wal_level is logical, but enable_slot_log is off: a logical replication slot that is made now does not survive a failover"),
 			    "enable_slot_log=on");

@@ -290,8 +290,9 @@ names_device(const struct cib_database *of)
 static void
 check_soft(const struct cib_database *of, struct findings *findings)
 {
-	struct finding *finding = findings_add(findings,
-	    of->may_stand_alone ? SEVERITY_WARNING : SEVERITY_NOTE, of->name,
+	struct finding *finding = findings_raise(findings,
+	    of->may_stand_alone ? FINDING_SOFT_LEASE_ALONE : FINDING_SOFT_LEASE,
+	    of->name,
 	    "lease=soft: nothing stops a primary whose keeper hangs. Until its node is fenced,%s clients may read old data from it",
 	    of->may_stand_alone
 		? " it may acknowledge commits alone (sync_least=0), and"
@@ -333,7 +334,7 @@ check_device(const struct cib_database *of, const struct host_watchdog *host,
 	    device->identity, device->identity[0] == '\0' ? "" : ")", reset_s,
 	    (double)lease_ms / 1000);
 	if (device->is_nowayout)
-		findings_add(findings, SEVERITY_NOTE, of->name,
+		findings_raise(findings, FINDING_WATCHDOG_NOWAYOUT, of->name,
 		    "the kernel never stops this watchdog (nowayout): once it was opened, the node is reset if its keeper stops for %u s, even on a standby",
 		    reset_s);
 }
@@ -349,7 +350,7 @@ check_reserve(const struct cib_database *of, const struct host_watchdog *host,
 
 	if (tolerance_s != 0 && reset_s <= tolerance_s)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_NOTE, of->name,
+		    findings_raise(findings, FINDING_WATCHDOG_EARLY, of->name,
 			"the watchdog %s can reset this node just before a stall has lasted %u s, because it needs an odd tolerance",
 			device->path, tolerance_s),
 		    "gaussha tolerate %u --apply",
@@ -371,7 +372,7 @@ check_in_use(const struct cib_database *of, const struct host_watchdog *host,
 			host->limit_s, &why) == TRUST_GIVEN)
 			continue;
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, of->name,
+		    findings_raise(findings, FINDING_WATCHDOG_UNFIT, of->name,
 			"%s, but the running keeper relies on it", why.text),
 		    "systemctl restart gausshad   # it loads softdog; the database keeps running");
 		return true;
@@ -401,13 +402,13 @@ check_boot(const struct cib_database *of, const struct host_watchdog *all,
 {
 	if (verdict->after_boot.text[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, of->name,
-			"%s: this node will not be promoted",
+		    findings_raise(findings, FINDING_WATCHDOG_AFTER_BOOT,
+			of->name, "%s: this node will not be promoted",
 			verdict->after_boot.text),
 		    "%s", verdict->remedy);
 	else if (may_be_renumbered(of, all))
 		suggest_remedy(
-		    findings_add(findings, SEVERITY_WARNING, of->name,
+		    findings_raise(findings, FINDING_WATCHDOG_NUMBER, of->name,
 			"watchdog_device is %s, and the devices' numbers can change at a boot: it may then be an unsuitable one, and this node would not be promoted",
 			of->watchdog_device),
 		    of, any);
@@ -432,20 +433,20 @@ decide_check_watchdog(const struct check_facts *facts, unsigned which,
 	else if (lease_ms != 0 &&
 		 check_corosync_times(&facts->corosync).limit_s == 0)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, of->name,
+		    findings_raise(findings, FINDING_LEASE_TOO_SHORT, of->name,
 			"a lease of %.1f s is too short for a watchdog: no node is promoted",
 			(double)lease_ms / 1000),
 		    "gaussha tolerate 2 --apply");
 	else if (watchdog->rejection.text[0] != '\0')
-		suggest_remedy(findings_add(findings, SEVERITY_FAULT, of->name,
-				   "%s: this node is not promoted",
+		suggest_remedy(findings_raise(findings, FINDING_WATCHDOG_UNFIT,
+				   of->name, "%s: this node is not promoted",
 				   watchdog->rejection.text),
 		    of, &any);
 	else if (!names_device(of) && check_in_use(of, &host, findings))
 		return;
 	else if (!is_usable(&verdict))
 		suggest_remedy(
-		    findings_add(findings, SEVERITY_FAULT, of->name,
+		    findings_raise(findings, FINDING_NO_WATCHDOG, of->name,
 			"%s, and lease=soft is not set: this node is not promoted",
 			verdict.rejections.text),
 		    of, &any);
@@ -471,7 +472,7 @@ decide_check_watchdog_of_host(const struct host_watchdog *host,
 	identity = verdict.device.identity;
 	if (!is_usable(&verdict)) {
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, subject,
+		    findings_raise(findings, FINDING_WATCHDOG_ABSENT, subject,
 			"%s: without a watchdog a node is promoted only with lease=soft, and then nothing resets it if its keeper hangs",
 			verdict.rejections.text),
 		    "%s", verdict.remedy);
@@ -485,7 +486,8 @@ decide_check_watchdog_of_host(const struct host_watchdog *host,
 		findings_add(findings, SEVERITY_OK, subject, "not used: %s",
 		    verdict.rejections.text);
 	if (verdict.after_boot.text[0] != '\0')
-		findings_set_remedy(findings_add(findings, SEVERITY_WARNING,
-					subject, "%s", verdict.after_boot.text),
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_WATCHDOG_ABSENT, subject,
+			"%s", verdict.after_boot.text),
 		    "%s", verdict.remedy);
 }

@@ -25,16 +25,16 @@ decide_one(const struct disk *disk, struct findings *findings)
 {
 	if (disk->is_read_only)
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, "disk",
+		    findings_raise(findings, FINDING_DISK_READ_ONLY, "disk",
 			"the disk of %s is read-only: this node does not count towards the majority that a failover needs",
 			disk->path),
 		    "dmesg | tail   # shows why; then: mount -o remount,rw \"$(findmnt -nT %s -o TARGET)\"",
 		    disk->path);
 	else if (disk->used_percent >= NEARLY_FULL_PERCENT)
 		findings_set_remedy(
-		    findings_add(findings,
-			disk->used_percent >= 100 ? SEVERITY_FAULT
-						  : SEVERITY_WARNING,
+		    findings_raise(findings,
+			disk->used_percent >= 100 ? FINDING_DISK_FULL
+						  : FINDING_DISK_NEARLY_FULL,
 			"disk",
 			"the disk of %s is %u %% full: Pacemaker and Corosync cannot save their state on a full disk",
 			disk->path, disk->used_percent),

@@ -195,11 +195,11 @@ check_version(const struct check_version *found, const char *name,
 	if (!found->is_there)
 		return;
 	if (strchr(found->version, '.') == NULL)
-		findings_add(findings, SEVERITY_WARNING, "packages",
+		findings_raise(findings, FINDING_VERSION_UNKNOWN, "packages",
 		    "%s did not print its version: GaussHA needs %s or later",
 		    name, least);
 	else if (is_before(found->version, least))
-		findings_add(findings, SEVERITY_FAULT, "packages",
+		findings_raise(findings, FINDING_PACEMAKER_TOO_OLD, "packages",
 		    "%s %s does not know the role Promoted: upgrade it to %s or later on every node; doc/platforms.md lists the systems that have it",
 		    name, found->version, least);
 }

@@ -190,8 +190,10 @@ decide_ipc(enum known removes, unsigned owner_uid, struct findings *findings)
 
 	if (removes == KNOWN_NO || owner_uid <= SYSTEM_UID_MAX)
 		return NULL;
-	finding = findings_add(findings,
-	    removes == KNOWN_YES ? SEVERITY_FAULT : SEVERITY_WARNING, "host",
+	finding = findings_raise(findings,
+	    removes == KNOWN_YES ? FINDING_REMOVE_IPC
+				 : FINDING_REMOVE_IPC_UNSET,
+	    "host",
 	    "RemoveIPC is %s: when the database's owner logs out, systemd may remove the semaphores of the running database, which then crashes",
 	    removes == KNOWN_YES ? "yes" : "not set");
 	findings_set_remedy(finding,

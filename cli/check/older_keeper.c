@@ -19,6 +19,27 @@ add_warnings(const struct status_warning *warning, struct findings *findings)
 }
 
 static void
+add_forecast(const struct status_database *database, struct findings *findings)
+{
+	const struct status_outlook *forecast = &database->outlook;
+	struct finding *finding;
+
+	if (!forecast->has.safe || forecast->safe ||
+	    status_lookup_follows_region(database))
+		return;
+	if (status_lookup_primary(database) != NULL)
+		finding = findings_raise_on(findings, FINDING_FAILOVER_UNSAFE,
+		    "", "the next failure may stop the service: %s: %s",
+		    database->name, forecast->sentence);
+	else
+		finding = findings_raise_on(findings, FINDING_NO_PRIMARY, "",
+		    "there is no primary: %s: %s", database->name,
+		    forecast->sentence);
+	findings_set_remedy(finding,
+	    "gaussha status; crm_mon -1 shows why a database does not run");
+}
+
+static void
 add_defects(const struct status_node *node, struct findings *findings)
 {
 	for (; node != NULL; node = node->next) {
@@ -50,6 +71,7 @@ older_keeper_add_findings(
 	const struct status_lost_monitor *lost = &database->lost_monitor;
 	const struct status_view *view = &database->view;
 
+	add_forecast(database, findings);
 	add_defects(database->nodes, findings);
 	add_warnings(database->content.warnings, findings);
 	add_warnings(database->service.warnings, findings);

@@ -426,14 +426,22 @@ print_address(
 		output_line_format(out, "port %" PRId64, port);
 }
 
-/* The heading says why writes wait.  A finding of a later release is shown with
- * its remedy. */
+/* Returns true if the heading or the forecast says the same. */
+static bool
+has_own_line(const struct finding_kind *kind)
+{
+	return kind == finding_kind(FINDING_WRITES_WAIT) ||
+	       kind == finding_kind(FINDING_NO_PRIMARY) ||
+	       kind == finding_kind(FINDING_FAILOVER_UNSAFE);
+}
+
+/* A finding of a later release is shown with its remedy. */
 static void
 print_finding(const struct status_finding *finding, FILE *out)
 {
 	const struct finding_kind *kind = finding_kind_named(finding->id);
 
-	if (finding->accepted || kind == finding_kind(FINDING_WRITES_WAIT))
+	if (finding->accepted || has_own_line(kind))
 		return;
 	if (finding->remedy[0] != '\0' &&
 	    (kind == NULL || (kind->places & IN_REMARKS) != 0))

@@ -114,13 +114,13 @@ decide_upgrade_formats(const struct upgrade_report *report,
 	if (report->working == 0 || report->working >= report->installed)
 		return;
 	if (strcmp(report->mode, "0") != 0) {
-		findings_add(findings, SEVERITY_WARNING, database,
+		findings_raise(findings, FINDING_FOREIGN_UPGRADE, database,
 		    "upgrade_mode is %s, and the server works with the old number %u: finish the upgrade that another tool has begun, because the cluster would start the server with %u",
 		    report->mode, report->working, report->installed);
 		return;
 	}
 	findings_set_remedy(
-	    findings_add(findings, SEVERITY_FAULT, database,
+	    findings_raise(findings, FINDING_OLD_WORKING_VERSION, database,
 		"the server works with the old number %u, but its programs have %u: it refuses new features%s",
 		report->working, report->installed,
 		harms_indexes
@@ -142,10 +142,10 @@ check_database(const struct cib_database *resource, struct findings *findings)
 	if (resource->upgrade.phase != UPGRADE_NONE) {
 		upgrade_state_describe(resource->upgrade, &what);
 		findings_set_remedy(
-		    findings_add(findings,
+		    findings_raise(findings,
 			resource->upgrade.phase == UPGRADE_INVALID
-			    ? SEVERITY_FAULT
-			    : SEVERITY_WARNING,
+			    ? FINDING_UPGRADE_INVALID
+			    : FINDING_UPGRADE_UNFINISHED,
 			resource->name, "%s", what.text),
 		    "%s %s", upgrade_state_command(resource->upgrade),
 		    resource->name);
@@ -160,7 +160,8 @@ check_database(const struct cib_database *resource, struct findings *findings)
 		find_missing(&instance, &what);
 	if (what.text[0] != '\0')
 		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, resource->name,
+		    findings_raise(findings, FINDING_CATALOG_OLD,
+			resource->name,
 			"the catalog is older than the programs, and lacks objects such as %s: openGauss was replaced without its upgrade scripts",
 			what.text),
 		    "gaussha upgrade %s --from NUMBER   # line 2 of the former version.cfg; see upgrade-opengauss.md",

@@ -14,6 +14,8 @@
 #include "keeper/promotion/decide_forecast.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/region/region_findings.h"
+#include "keeper/region/region_json.h"
+#include "keeper/region/region_state.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
@@ -37,6 +39,65 @@ pass_on(struct findings *findings, enum finding_id id, const char *node,
 	if (sentence[0] == '\0')
 		return NULL;
 	return findings_raise_on(findings, id, node, "%s", sentence);
+}
+
+/*
+ * The next failure.
+ */
+
+bool
+diagnosis_forecast(const struct database *database,
+    const struct forecast_facts *facts, struct moment now, struct why *ret_why)
+{
+	struct forecast_verdict verdict = decide_forecast(facts);
+
+	decide_forecast_why(
+	    facts, &verdict, peers_names(&database->peers), ret_why);
+	loss_status_forecast(database, facts, now, ret_why);
+	region_json_forecast(database, now, ret_why);
+	return verdict.forecast == FORECAST_TAKES_OVER ||
+	       verdict.forecast == FORECAST_WITH_DEVICE;
+}
+
+/* A region that follows the other one has no primary. */
+static void
+find_unsafe_failover(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	static struct forecast_facts facts;
+	struct finding *finding;
+	struct why why;
+
+	promotion_facts_of_forecast(database, now, &facts);
+	if (diagnosis_forecast(database, &facts, now, &why) ||
+	    (region_state_is_on(database) &&
+		region_state_facts(database, now).own.stance != REGION_LEADS))
+		return;
+	if (peers_primary(&database->peers, now) != NULL)
+		finding = findings_raise_on(findings, FINDING_FAILOVER_UNSAFE,
+		    "", "the next failure may stop the service: %s: %s",
+		    database->name, why.text);
+	else
+		finding = findings_raise_on(findings, FINDING_NO_PRIMARY, "",
+		    "there is no primary: %s: %s", database->name, why.text);
+	findings_set_remedy(finding,
+	    "gaussha status; crm_mon -1 shows why a database does not run");
+}
+
+/* Under a rule without groups, commits wait for no standby. */
+static void
+find_single_copy(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+	const struct record *record = view_last_record(&database->view);
+
+	if (primary != NULL && primary->answered && primary->nsenders == 0 &&
+	    database->view.verdict.nvoters > 1 && record->nrules > 0 &&
+	    record->rules[record->nrules - 1].ngroups == 0)
+		findings_raise_on(findings, FINDING_SINGLE_COPY, primary->name,
+		    "no standby streams: new commits are only on the disk of %s",
+		    primary->name);
 }
 
 /*
@@ -424,6 +485,7 @@ find_export_error(const struct database *database, struct moment now,
 /* In the order in which the status shows their findings. */
 static void (*const finders[])(const struct database *database,
     struct moment now, struct findings *findings) = {
+	find_unsafe_failover,
 	region_findings_add,
 	find_maintenance,
 	find_content,
@@ -439,6 +501,7 @@ static void (*const finders[])(const struct database *database,
 	find_links,
 	find_votes,
 	find_export_error,
+	find_single_copy,
 };
 
 void

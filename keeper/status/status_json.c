@@ -274,15 +274,10 @@ print_forecast(struct json *json, const struct database *database,
 	struct forecast_verdict verdict = decide_forecast(facts);
 	const struct peer *next = peers_get(&database->peers, verdict.node);
 	struct why why;
+	bool is_safe = diagnosis_forecast(database, facts, now, &why);
 
-	decide_forecast_why(
-	    facts, &verdict, peers_names(&database->peers), &why);
-	loss_status_forecast(database, facts, now, &why);
-	region_json_forecast(database, now, &why);
 	json_open(json, "outlook", '{');
-	json_flag(json, "safe",
-	    verdict.forecast == FORECAST_TAKES_OVER ||
-		verdict.forecast == FORECAST_WITH_DEVICE);
+	json_flag(json, "safe", is_safe);
 	json_text(json, "node",
 	    verdict.node == 0 ? ""
 			      : peers_name(&database->peers, verdict.node));
@@ -422,6 +417,7 @@ print_database(struct json *json, const struct database *database,
 	json_open(json, NULL, '{');
 	json_text(json, "name", database->name);
 	json_flag(json, "registered", database->is_registered);
+	json_flag(json, "retains_peer", peer_entries_are_retained(database));
 	print_view(json, database);
 	print_record(json, database);
 	print_machines(json, database);

@@ -71,6 +71,11 @@ status_with(enum finding_id id)
 	json_open(&json, NULL, '{');
 	json_text(&json, "name", "db");
 	findings_json_print(&json, &findings);
+	json_open(&json, "outlook", '{');
+	json_text(&json, "sentence",
+	    id == FINDING_NO_PRIMARY || id == FINDING_FAILOVER_UNSAFE ? SENTENCE
+								      : "");
+	json_close(&json, '}');
 	json_open(&json, "service", '{');
 	json_text(&json, "sentence", id == FINDING_WRITES_WAIT ? SENTENCE : "");
 	json_close(&json, '}');
@@ -198,8 +203,7 @@ each_id_has_a_rule_where_the_table_says(void)
 		    has_symbol(id) == is_of_keeper(id));
 	read_symbols_in("cli");
 	for (enum finding_id id = 0; id < FINDING_IDS_COUNT; id++)
-		if ((finding_kind(id)->places & IN_CHECK_RULES) != 0 &&
-		    id != FINDING_MAX_LAG_SET && id != FINDING_GATEWAY_SILENT)
+		if ((finding_kind(id)->places & IN_CHECK_RULES) != 0)
 			expect(id, "cli/", has_symbol(id));
 }
 

@@ -72,9 +72,9 @@ static void
 an_older_primary_has_no_metric(void)
 {
 	begin();
-	CHECK(shows("\"writes_waiting_s\":0") && !shows("remedy"));
+	CHECK(shows("\"writes_waiting_s\":0") && !shows("\"fault\":"));
 	reports[0].service = (struct service_state){ 0 };
-	CHECK(!shows("writes_waiting_s") && !shows("remedy"));
+	CHECK(!shows("writes_waiting_s") && !shows("\"fault\":"));
 }
 
 static void
@@ -107,7 +107,7 @@ one_standby_without_a_stream_is_named(void)
 	begin();
 	probe(2, 1, PORT_REPLICATION, PORT_OPEN);
 	probe(3, 1, PORT_REPLICATION, PORT_CLOSED);
-	CHECK(!shows("remedy"));
+	CHECK(!shows("\"fault\":"));
 	reports[2].receiving = false;
 	CHECK(shows("\"n3 cannot reach the replication port 5433 of n1"));
 }

@@ -127,8 +127,7 @@ an_unchecked_node_is_named_and_is_no_fault(void)
 	char cut[] = "{\"faults\":1,\"findings\":[{",
 	     empty[] = "{\"faults\":0}";
 
-	findings_add(
-	    &own, SEVERITY_WARNING, "keeper", DECIDE_CHECK_OFFLINE, "n2");
+	findings_raise_on(&own, FINDING_NODE_OFFLINE, "n2", "n2 is offline");
 	check_result_init(&result, "n1", &own);
 	CHECK_EQ(
 	    add_failure("n2", REMOTE_OFFLINE, NULL)->severity, SEVERITY_NOTE);

@@ -112,6 +112,9 @@ finds(enum severity severity, const char *subject, const char *what,
     const char *remedy)
 {
 	decide_check(&facts, &findings);
+	for (unsigned i = 0; i < findings.n; i++)
+		CHECK(findings.list[i].severity == SEVERITY_OK ||
+		      finding_kind_named(findings.list[i].id) != NULL);
 	for (unsigned i = 0; i < findings.n; i++) {
 		const struct finding *finding = &findings.list[i];
 
@@ -882,6 +885,10 @@ a_survivor_is_not_told_to_trust_a_lost_node(void)
 	facts.databases[0].npeers = 1;
 	CHECK(finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
 	facts.corosync.nnodes = 1;
+	CHECK(finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
+	keeper_has("'retains_peer':true");
+	CHECK(!finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
+	facts.keeper = (struct check_keeper){ .answers = false };
 	CHECK(!finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
 }
 

@@ -154,8 +154,8 @@ versions_are_shown_while_they_differ(void)
 	    keeper_spoilt(keeper_says, "\"zone\":\"\"",
 		"\"zone\":\"\",\"version\":\"0.9.0\""));
 	CHECK_LACKS(show(same), "0.9.0");
-	show(keeper_spoilt(same, "\"name\":\"n3\",\"has",
-	    "\"name\":\"n3\",\"version\":\"0.10.0\",\"has"));
+	show(keeper_spoilt(same, "\"n3\",\"zone\":\"\",\"version\":\"0.9.0\"",
+	    "\"n3\",\"zone\":\"\",\"version\":\"0.10.0\""));
 	CHECK_HAS(shown, "SYNC    VERSION\n");
 	CHECK_HAS(shown, "Quorum  0.9.0\n");
 	CHECK_HAS(shown, "Quorum  0.10.0\n");

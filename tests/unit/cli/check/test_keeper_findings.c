@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Follows findings from the nodes' reports through a real keeper's status to
+ * gaussha check.
+ */
+#include "cli/check/check_facts.h"
+
+#include <string.h>
+
+#include "keeper/databases.h"
+#include "keeper/status/status_json.h"
+#include "tests/unit/check.h"
+#include "tests/unit/keeper_says.h"
+#include "tests/unit/lone_keeper.h"
+
+static const struct moment now = { 1000000 };
+static struct keeper keeper;
+static struct database *database;
+static struct report primary;
+static struct findings findings;
+static char text[ANSWER_TEXT_MAX];
+
+static void
+set_up(void)
+{
+	static const uint32_t ids[] = { 1, 2 };
+
+	lone_keeper_init(&keeper, NO_DIRECTORY);
+	lone_keeper_lease(&keeper);
+	databases_init(&keeper);
+	database = databases_add(&keeper, "db", now);
+	peers_regroup(&database->peers, ids, 2);
+	primary = (struct report){ .node = 1,
+		.name = "n1",
+		.has_database = true,
+		.running = true,
+		.answered = true,
+		.role = ROLE_PRIMARY,
+		.has_more = true,
+		.survey.is_made = true };
+}
+
+static void
+tear_down(void)
+{
+	(void)keeper_read(NULL);
+}
+
+/* size: of the keeper's answer.  Returns the size of the status. */
+static size_t
+run_check(size_t size)
+{
+	static struct check_facts facts = { .keeper.answers = true,
+		.corosync.is_known = true };
+	size_t n;
+
+	CHECK(peers_post(&database->peers, &primary, now));
+	n = status_json_print(&keeper, "", now, text, size);
+	facts.keeper.databases = keeper_read(text)->databases;
+	findings.n = 0;
+	decide_check_keeper(&facts, &findings);
+	return n;
+}
+
+static bool
+finds(enum finding_id id, enum severity severity, const char *sentence)
+{
+	const struct finding *found = findings_find(&findings, id);
+
+	return found != NULL && IS_EQ(found->severity, severity) &&
+	       HAS_STR(found->what.text, sentence);
+}
+
+static void
+a_failing_archive_is_a_fault(void)
+{
+	primary.survey.archive =
+	    (struct wal_archive){ .nwaiting = 2, .late_s = 299 };
+	run_check(sizeof(text));
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 0);
+	primary.survey.archive.late_s = 300;
+	run_check(sizeof(text));
+	CHECK(finds(FINDING_ARCHIVE_LATE, SEVERITY_FAULT,
+	    "n1 does not archive its WAL: 2 files wait"));
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
+}
+
+/* That is also the status of a keeper before 0.7.0. */
+static void
+a_status_without_the_list_has_the_same_faults_and_warnings(void)
+{
+	static struct findings listed;
+	size_t n;
+
+	primary.survey.archive =
+	    (struct wal_archive){ .nwaiting = 2, .late_s = 300 };
+	primary.held = CONTENT_UNSEEN + 1;
+	primary.service =
+	    (struct service_state){ .client_port = 5432, .cause = WAIT_REPLAY };
+	primary.defect = (struct defect){ DEFECT_HOST, "no space" };
+	database->monitor_watch.is_lost = true;
+	database->not_exclusive = "two_node";
+	why_set(&keeper.links.status.narrow, "long packets are lost");
+	n = run_check(sizeof(text));
+	listed = findings;
+	CHECK_EQ(findings_count(&listed, SEVERITY_FAULT), 6);
+	CHECK_EQ(findings_count(&listed, SEVERITY_WARNING), 2);
+	run_check(n - 1);
+	CHECK_LACKS(text, "\"findings\"");
+	CHECK_EQ(findings.n, listed.n);
+	for (unsigned i = 0; i < listed.n; i++) {
+		const struct finding *a = &listed.list[i];
+		bool is_there = false;
+
+		for (const struct finding *b = findings.list;
+		     b < findings.list + findings.n; b++)
+			is_there |= a->severity == b->severity &&
+				    strcmp(a->subject, b->subject) == 0 &&
+				    strncmp(a->what.text, b->what.text,
+					strlen(a->what.text)) == 0;
+		CHECK(is_there || IS_STR(a->what.text, ""));
+	}
+}
+
+static void
+a_pair_on_one_node_says_that_commits_are_on_one_disk(void)
+{
+	struct record *record =
+	    (struct record *)view_last_record(&database->view);
+
+	database->view.verdict.nvoters = 2;
+	record->nrules = 1;
+	record->rules[0].ngroups = 1;
+	run_check(sizeof(text));
+	CHECK(findings_find(&findings, FINDING_SINGLE_COPY) == NULL);
+	record->rules[0].ngroups = 0;
+	run_check(sizeof(text));
+	CHECK(finds(FINDING_SINGLE_COPY, SEVERITY_NOTE,
+	    "new commits are only on the disk of n1"));
+	primary.nsenders = 1;
+	run_check(sizeof(text));
+	CHECK(findings_find(&findings, FINDING_SINGLE_COPY) == NULL);
+}
+
+CHECK_CASES_WITH(set_up, tear_down, a_failing_archive_is_a_fault,
+    a_status_without_the_list_has_the_same_faults_and_warnings,
+    a_pair_on_one_node_says_that_commits_are_on_one_disk)
