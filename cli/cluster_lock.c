@@ -150,18 +150,18 @@ describe(const struct lock_holder *holder, const char *node, struct why *why)
 		(void)strftime(when, sizeof(when), "%F %T", &parts);
 	if (holder->command[0] == '\0' && node == NULL)
 		why_set(why,
-		    "another gaussha command runs on this node: wait until it ends");
+		    "another gaussha command runs on this node: wait until it ends, or interrupt it and repeat it later");
 	else if (holder->command[0] == '\0')
 		why_set(why,
-		    "another gaussha command runs on %s: wait until it ends",
+		    "another gaussha command runs on %s: wait until it ends, or interrupt it and repeat it later",
 		    node);
 	else if (node == NULL)
 		why_set(why,
-		    "another gaussha command (%.64s, process %lld, since %s) runs on this node: wait until it ends",
+		    "another gaussha command (%.64s, process %lld, since %s) runs on this node: wait until it ends, or interrupt it and repeat it later",
 		    holder->command, (long long)holder->pid, when);
 	else
 		why_set(why,
-		    "another gaussha command (%.64s, process %lld, since %s) runs on %s: wait until it ends",
+		    "another gaussha command (%.64s, process %lld, since %s) runs on %s: wait until it ends, or interrupt it and repeat it later",
 		    holder->command, (long long)holder->pid, when, node);
 }
 
@@ -313,6 +313,7 @@ cluster_lock_take(
 		output_line_format(stderr,
 		    "gaussha: warning: this emergency command continues without the lock: %s",
 		    why->text);
-	taker = getpid();
+	else
+		taker = getpid();
 	return true;
 }

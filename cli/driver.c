@@ -103,6 +103,7 @@ struct drive {
 	bool is_described; /* any step */
 	bool is_confirmed; /* the next act */
 	unsigned nrepeats;
+	struct moment waited_since; /* the last wait, or the command */
 };
 
 /* Also by an earlier command of this process, as in gaussha replace. */
@@ -156,6 +157,7 @@ await_end(struct drive *drive, struct driver_step step, struct why *why)
 	const struct driver_command *command = drive->command;
 	struct wait wait = { 0 };
 
+	drive->waited_since = driver_io.now();
 	progress_begin_logged("%s", examining(command));
 	while (step.verdict == DRIVER_WAIT) {
 		int64_t timeout_ms =
@@ -267,7 +269,9 @@ reach_goal(struct drive *drive, struct why *why)
 		enum consent consent;
 
 		if (step.verdict == DRIVER_DONE) {
-			if (why->text[0] != '\0')
+			if (step.is_printed)
+				follow_print_progress(drive->waited_since, why);
+			else if (why->text[0] != '\0')
 				output_line(stdout, why->text);
 			return true;
 		}
@@ -309,7 +313,8 @@ driver_reach(const struct driver_command *command, void *state,
 		.arguments = arguments,
 		.attempt = { .applies = applies,
 		    .asks = applies && !arguments->yes },
-		.is_nested = depth > 0 };
+		.is_nested = depth > 0,
+		.waited_since = driver_io.now() };
 	bool is_done;
 
 	depth++;

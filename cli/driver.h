@@ -49,7 +49,9 @@ struct driver_step {
 	/* For DRIVER_WAIT. */
 	int64_t timeout_ms; /* 0: the option --timeout */
 	int percent;        /* a rise starts the timeout again */
-	bool is_printed; /* prints *why with the seconds, if it has changed */
+	/* Prints *why with the seconds of the wait, whenever it changes.  Also
+	 * for DRIVER_DONE. */
+	bool is_printed;
 };
 
 /* What has happened since the command was typed. */

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Each command that changes a cluster is interrupted at every step (walk.py): by Ctrl-C, by
-the failure of the step, and by a power cut.  Typed again, it finishes.
+"""Commands are interrupted on a real cluster (walk.py).  Typed again, they finish.
 
-A new command needs one such case, which checks the result."""
+A command whose unit test interrupts it at every step needs one interruption here, to show
+that it observes a real half-finished state."""
 import unittest
 
 import pytest
@@ -22,28 +22,23 @@ ADOPT = ("gaussha", "adopt", "--vip", f"{VIP}/24", "--apply", "--yes")
 ARCHIVE, RESTORED = "/var/lib/opengauss/archive", f"{DATADIR}.restored"
 
 
-class Commands(InterruptedCase):
+class Once(InterruptedCase, unittest.TestCase):
     def test_a_host_is_prepared(self):
-        def start_firewall():
-            self.addCleanup(firewalld.start(self.lab, "n4").kill)
         self.start_hosts(prepared=())
         archive = "/root/openGauss-Server.tar.gz"
         files = f"cd {INSTALLATION}; find bin lib share | sort"
         before = self.on("n4", files)
         self.on("n4", f"cd {INSTALLATION}; tar -czf {archive} *; rm -r *")
-        start_firewall()
-        said = self.walk("n4", *PREPARE, "--archive", archive, ready=start_firewall)
+        self.addCleanup(firewalld.start(self.lab, "n4").kill)
+        said = self.walk("n4", *PREPARE, "--archive", archive, way=CTRL_C, at="line .* tar ")
         self.assertIn("This server is ready", said)
         self.assertEqual(self.on("n4", files), before)
         self.on("n4", "cmp /etc/firewalld/running /etc/firewalld/permanent; "
                 "systemctl is-active pcsd")
 
     def test_create(self):
-        def destroy():
-            for node in self.stage.names:
-                self.on(node, "pcs cluster destroy")
         self.start_hosts()
-        self.walk("n1", *CREATE, ways_back={"type pcs cluster destroy there": destroy})
+        self.walk("n1", *CREATE, way=POWER_CUT, at="child .*gs_ctl start")
         self.share_cluster()
         self.assert_whole()
         primary = self.stage.need_primary()
@@ -52,6 +47,47 @@ class Commands(InterruptedCase):
         self.assertNotRegex(self.on("n1", f"ls {DATADIR}"), r"gaussha\.(new|made)")
         self.assertIn("\n0 faults",
                       self.lab.exec_("n1", "gaussha", "check", "--local", timeout=LONG_S).stdout)
+
+    def test_giving_back_and_adopting(self):
+        self.need_cluster()
+        primary = self.stage.need_primary()
+        standby = next(node for node in self.stage.names if node != primary)
+        pid = self.stage.postmaster(primary)
+        self.walk(standby, "gaussha", "adopt", "--undo", "--yes", way=CTRL_C,
+                  at="child .*pcs resource delete")
+        self.assertNotIn("ocf:gaussha:opengauss", self.on(primary, "pcs resource config"))
+        self.assertEqual(self.stage.postmaster(primary), pid)
+        self.assertEqual(self.sql(primary, "show synchronous_standby_names"), "*")
+        self.wait(lambda: len(database.streaming(self.lab, primary)) == 2, "the standbys stream")
+        self.on(primary, "pcs resource delete vip")
+        self.walk(primary, *ADOPT, way=FAILURE, at="child .*pcs constraint colocation")
+        self.assert_whole()
+        self.assertEqual(self.stage.postmaster(primary), pid)
+
+    def test_replace(self):
+        def wait_primary():
+            self.wait(lambda: self.stage.served() and not self.stage.status().unclean
+                      and "primary n" in self.lab.exec_("n1", "gaussha", "status").stdout,
+                      "a primary serves")
+            self.wait(lambda: all(node.get("peers") for node in self.stage.keeper("n1")["nodes"]
+                                  if node["presence"] == "heard"), "both report their peers")
+        self.need_cluster()
+        self.lose("n3")
+        wait_primary()
+        self.walk("n1", "gaussha", "replace", "n3", "n4", "--addr", address("n4"), "--apply",
+                  "--yes", ready=wait_primary, way=POWER_CUT, at="middle of .*node remove")
+        for node in ("n1", "n2"):
+            self.assertNotRegex(self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
+                                        "crm_node --list; cibadmin --query -o nodes"), r"\bn3\b")
+        self.lab.exec_("n4", *PREPARE, timeout=LONG_S, check=True)
+        self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}; "
+                f"pcs cluster node add n4 addr={address('n4')} --start --enable")
+        self.stage.names[2] = "n4"
+        self.assert_whole()
+
+
+class Commands(InterruptedCase):
+    """These are interrupted at every step."""
 
     def starts(self):
         return {self.sql(node, "select pg_postmaster_start_time()") for node in self.stage.names}
@@ -62,31 +98,6 @@ class Commands(InterruptedCase):
         self.walk("n1", "gaussha", "restart", ready=self.assert_whole)
         self.assert_whole()
         self.assertEqual(self.starts() & before, set())
-
-    def run_by_hand(self, primary):
-        """Starts the database of a node that has booted, unless the cluster does."""
-        if self.succeeds(primary, "crm_resource", "--resource", "db", "--query-xml"):
-            self.wait(lambda: self.sql(primary, "select 1") == "1", "the cluster has started it")
-            return
-        self.own(primary, f"gs_ctl start -D {DATADIR} -M primary")
-        self.wait(lambda: len(database.streaming(self.lab, primary)) == 2, "the standbys stream")
-
-    def test_giving_back_and_adopting(self):
-        self.need_cluster()
-        primary = self.stage.need_primary()
-        standby = next(node for node in self.stage.names if node != primary)
-        pid = self.stage.postmaster(primary)
-        self.walk(standby, "gaussha", "adopt", "--undo", "--yes")
-        self.assertNotIn("ocf:gaussha:opengauss", self.on(primary, "pcs resource config"))
-        self.assertEqual(self.stage.postmaster(primary), pid)
-        self.assertEqual(self.sql(primary, "show synchronous_standby_names"), "*")
-        self.own(standby, f"gs_ctl status -D {DATADIR} || gs_ctl start -D {DATADIR} -M standby")
-        self.wait(lambda: len(database.streaming(self.lab, primary)) == 2, "the standbys stream")
-        self.on(primary, "pcs resource delete vip")
-        self.walk(primary, *ADOPT, ready=lambda: self.run_by_hand(primary))
-        self.assert_whole()
-        if self.WAY != POWER_CUT:
-            self.assertEqual(self.stage.postmaster(primary), pid)
 
     def test_restore(self):
         self.need_cluster()
@@ -108,27 +119,6 @@ class Commands(InterruptedCase):
         self.walk(node, "gaussha", "restore", "--yes", "--timeout", str(LONG_S), RESTORED,
                   ready=lambda: self.wait(lambda: self.succeeds(node, "gaussha", "history"),
                                           "the keeper knows the database"))
-        self.assert_whole()
-
-    def test_replace(self):
-        def wait_primary():
-            self.wait(lambda: self.stage.served() and not self.stage.status().unclean
-                      and "primary n" in self.lab.exec_("n1", "gaussha", "status").stdout,
-                      "a primary serves")
-            self.wait(lambda: all(node.get("peers") for node in self.stage.keeper("n1")["nodes"]
-                                  if node["presence"] == "heard"), "both report their peers")
-        self.need_cluster()
-        self.lose("n3")
-        wait_primary()
-        self.walk("n1", "gaussha", "replace", "n3", "n4", "--addr", address("n4"), "--apply",
-                  "--yes", ready=wait_primary)
-        for node in ("n1", "n2"):
-            self.assertNotRegex(self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
-                                        "crm_node --list; cibadmin --query -o nodes"), r"\bn3\b")
-        self.lab.exec_("n4", *PREPARE, timeout=LONG_S, check=True)
-        self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}; "
-                f"pcs cluster node add n4 addr={address('n4')} --start --enable")
-        self.stage.names[2] = "n4"
         self.assert_whole()
 
     def test_survive(self):

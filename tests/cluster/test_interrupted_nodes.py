@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha add, remove and replace: while a client writes, with bad input, and
-interrupted at every step (walk.py).  Each case begins and ends with the pair n1, n2."""
+interrupted once (walk.py).  Each case begins and ends with the pair n1, n2."""
 import contextlib
 import re
 import unittest
@@ -205,7 +205,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
         self.assert_whole()
         self.assert_cluster("n1", "n2")
 
-    def walk_with(self, node, *words):
+    def walk_with(self, way, at, *words):
         """The command is typed on the pair's standby."""
         def wait_cluster():
             self.wait(lambda: self.stage.served() and not self.stage.status().unclean and re.search(
@@ -214,41 +214,22 @@ class Nodes(InterruptedCase, unittest.TestCase):
         primary = self.stage.need_primary()
         here, server = "n1" if primary == "n2" else "n2", self.stage.postmaster(primary)
         self.expect("n1", "n2")
-        print(self.walk(here, "gaussha", *words, *APPLY, ready=wait_cluster, ways_back={
-            "type pcs cluster destroy there": lambda: self.on(node, "pcs cluster destroy")}))
+        print(self.walk(here, "gaussha", *words, *APPLY, ready=wait_cluster, way=way, at=at))
         # Without the standby, the primary may be one of three listed nodes.
-        if self.WAY != POWER_CUT:
+        if way != POWER_CUT:
             self.assertEqual((self.stage.need_primary(), self.stage.postmaster(primary)),
                              (primary, server))
 
-    def walk_add(self):
+    def test_interrupted(self):
+        """tests/unit/mocked/test_walk_nodes.c has the other steps."""
         self.prepare("n3")
-        self.walk_with("n3", "add", "n3", *PASSWORD)
+        self.walk_with(CTRL_C, "line .*has copied the database", "add", "n3", *PASSWORD)
         self.assert_cluster("n1", "n2", "n3")
-
-    def walk_replace(self):
-        """n3 is stopped, because pcs waits long for a node that is off."""
         self.prepare("n4")
-        self.on("n3", "pcs cluster stop --force")
-        self.walk_with("n4", "replace", "n3", "n4", "--addr", address("n4"), *PASSWORD)
+        self.on("n3", "pcs cluster stop --force")   # pcs waits long for a node that is off
+        self.walk_with(FAILURE, "child .*pcs host auth",
+                       "replace", "n3", "n4", "--addr", address("n4"), *PASSWORD)
         self.assert_cluster("n1", "n2", "n4")
         self.on("n3", "pcs cluster destroy")
-
-    def walk_remove(self, node):
-        self.walk_with(node, "remove", node)
+        self.walk_with(POWER_CUT, "line crm_node --force", "remove", "n4")
         self.assert_cluster("n1", "n2")
-
-    def walk_all(self, way):
-        self.WAY = way
-        self.walk_add()
-        self.walk_replace()
-        self.walk_remove("n4")
-
-    def test_ctrl_c(self):
-        self.walk_all(CTRL_C)
-
-    def test_failure(self):
-        self.walk_all(FAILURE)
-
-    def test_power_cut(self):
-        self.walk_all(POWER_CUT)

@@ -14,7 +14,7 @@ CREATE = ("gaussha", "create", "n1", "n2", "n3", "--vip", f"{VIP}/24",
 
 class InterruptedCase:
     """The cases share a cluster where they can, because gaussha create is slow.  n4 is the
-    spare machine.  Mix it into a TestCase, and set WAY to one of walk.py's."""
+    spare machine.  Mix it into a TestCase, and give each walk a way, or set WAY."""
     WAY = None
 
     @classmethod
@@ -64,12 +64,12 @@ class InterruptedCase:
                 return False    # a node or its database is down
         self.stage.wait(holds_now, LONG_S, what)
 
-    def walk(self, node, *words, ready=lambda: None, ways_back=None):
+    def walk(self, node, *words, ready=lambda: None, ways_back=None, way=None, at=None):
         """ready() is what the administrator does after the boot."""
         def boot():
             self.boot(node)
             ready()
-        return Walk(self.lab, node, self.WAY, boot, ways_back).run(*words)
+        return Walk(self.lab, node, way or self.WAY, boot, ways_back, at).run(*words)
 
     def share_cluster(self):
         """Writes the row that assert_whole() expects."""

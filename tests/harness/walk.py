@@ -7,6 +7,9 @@ one, and so on until it finishes.
 The steps are found by watching the command, so a new command needs no list of them.  A step
 is a line of output or a child process that no earlier attempt had.  Children before the
 first line only observe, and do not count.  A slow child is also interrupted in its middle.
+
+If a unit test walks the command on a simulated host (tests/unit/walk.h), one interruption is
+enough here.  at= selects it, by a pattern for "line TEXT", "child WORDS" or "middle of WORDS".
 """
 import collections
 import contextlib
@@ -131,8 +134,8 @@ class Walk:
     may say to a function that follows this advice, or to None if it says that the work is done.
     Any other refusal is an error."""
 
-    def __init__(self, lab, node, way, boot=None, ways_back=None):
-        self.lab, self.node, self.way = lab, node, way
+    def __init__(self, lab, node, way, boot=None, ways_back=None, at=None):
+        self.lab, self.node, self.way, self.at = lab, node, way, at
         self.boot, self.ways_back = boot, dict(ways_back or {})
         self.done = set()
         self.interruptions, self.advised = 0, None
@@ -153,9 +156,13 @@ class Walk:
             return said
         raise LabError(f"{' '.join(words)} has not finished in {ATTEMPTS_MAX} attempts")
 
+    def is_wanted(self, step):
+        return self.at is None or (
+            self.interruptions == 0 and re.search(self.at, f"{step[0]} {step[2]}"))
+
     def take(self, steps):
         """Returns the last step that is new, or None."""
-        new = [step for step in steps if step not in self.done]
+        new = [step for step in steps if step not in self.done and self.is_wanted(step)]
         self.done.update(new)
         return new[-1] if new else None
 
@@ -179,7 +186,7 @@ class Walk:
                         killed, must_fail = found, must_fail or is_announced
                 elif OBSERVERS.search(found[2]):
                     continue
-                elif self.take([found]) and not (found[0] == "child" and is_announced):
+                elif self.take([found]) and (self.at or found[0] != "child" or not is_announced):
                     step = found
             if step and self.way != FAILURE and self.interrupt(attempt):
                 self.note(step)

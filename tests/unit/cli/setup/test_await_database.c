@@ -64,29 +64,32 @@ normal_standbys_are_not_enough_for_a_takeover(void)
 	    "\"role\":\"Standby\"", "there is no primary yet"));
 }
 
+/* The members are added last, so they replace those of n3. */
+static bool
+n3_lacks(const char *members, const char *missing)
+{
+	char end[128];
+
+	snprintf(end, sizeof(end), "than n2\",%s}", members);
+	return lacks(PLAN_AWAIT_STANDBYS, "than n2\"}", end, missing);
+}
+
 static void
 the_node_that_is_missing_is_named(void)
 {
-	static const char n3[] = "\"name\":\"n3\",\"has_database\":true,";
-
-	CHECK(lacks(PLAN_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
-	    "\"building\":true,\"percent\":40,\"name\":\"n3\",\"has",
+	CHECK(n3_lacks("\"building\":true,\"percent\":40",
 	    "n3 is being copied from the primary, 40%"));
 	CHECK_EQ(state.percent, 40);
-	CHECK(lacks(PLAN_AWAIT_STANDBYS, "\"name\":\"n3\",\"has",
-	    "\"building\":true,\"percent\":-1,\"name\":\"n3\",\"has",
-	    "n3 is being copied from the primary"));
-	CHECK(
-	    lacks(PLAN_AWAIT_STANDBYS, n3, "\"name\":\"n3\",\"running\":false,",
-		"the database does not run on n3 yet"));
+	CHECK(n3_lacks(
+	    "\"building\":true", "n3 is being copied from the primary"));
+	CHECK(n3_lacks(
+	    "\"running\":false", "the database does not run on n3 yet"));
 	CHECK_STR(state.stopped, "n3");
-	CHECK(lacks(PLAN_AWAIT_STANDBYS, n3,
-	    "\"name\":\"n3\",\"detail\":\"Version not matched\",",
+	CHECK(n3_lacks("\"detail\":\"Version not matched\"",
 	    "n3 has another version of openGauss than the primary: install "
 	    "the same one there"));
-	CHECK(lacks(PLAN_AWAIT_STANDBYS, n3,
-	    "\"name\":\"n3\",\"receiving\":false,",
-	    "the standby on n3 does not stream yet"));
+	CHECK(n3_lacks(
+	    "\"receiving\":false", "the standby on n3 does not stream yet"));
 	CHECK(lacks(PLAN_AWAIT_STANDBYS, "\"id\":3,\"presence\":\"heard\"",
 	    "\"id\":3,\"presence\":\"away\"",
 	    "the keeper (gausshad) of n3 does not answer"));
