@@ -5,6 +5,7 @@ import subprocess
 import tempfile
 import time
 import unittest
+from unittest import mock
 
 import pytest
 
@@ -65,6 +66,15 @@ class Archive(unittest.TestCase):
         for text in "abcd":
             self.assertEqual(self.archive(text).returncode, 0)
         self.assertEqual([text for _, text in sorted(self.archived().items())], list("dabc"))
+
+    def test_nothing_is_written_into_a_directory_without_the_database_s_mark(self):
+        with mock.patch.dict(os.environ, GAUSSHA_DATABASE="42"):
+            self.write("archive dir/.gaussha-database-43", "")
+            self.assertIn("is the storage mounted?", self.archive("new").stdout)
+            self.assertEqual(list(self.archived()), [".gaussha-database-43"])
+            self.write("archive dir/.gaussha-database-42", "")
+            self.assertEqual(self.archive("new").returncode, 0)
+        self.assertEqual(self.archived()[NAME], "new")
 
     def test_a_kept_copy_archives_nothing(self):
         self.archive("true")

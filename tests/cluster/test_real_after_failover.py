@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What only a real openGauss has: logical slots on standbys, and gs_probackup.  The
-commands are those of doc/backups.md and doc/after-a-failover.md.
+commands are those of doc/after-a-failover.md, and of backups that a site has set up by hand.
 DATA_MB as in test_wal.py."""
 import re
 import subprocess
@@ -14,14 +14,20 @@ from tests.harness.wal_bed import BUILT_S, WalBed
 pytestmark = pytest.mark.real
 
 ARCHIVE, BACKUPS, RESTORED = "/mnt/archive", "/mnt/backup", "/var/lib/opengauss/restored"
+BY_HAND = """
+gaussha set archive_command='/usr/libexec/gaussha/gaussha-archive %p /mnt/archive/%f' \
+archive_mode=on --apply
+gs_probackup init -B /mnt/backup
+gs_probackup add-instance -B /mnt/backup --instance db -D /var/lib/opengauss/db
+gaussha run --on any -- su - omm -c 'gs_probackup backup -B /mnt/backup --instance db -b FULL \
+-p 15400 -d postgres'
+"""
 
 
 def taught(word):
-    """The pages' commands that have this word."""
-    blocks = ""
-    for name in ("backups.md", "after-a-failover.md"):
-        with open(f"{CHECKOUT}/doc/{name}", encoding="utf-8") as file:
-            blocks += "".join(file.read().split("```")[1::2])
+    """The commands that have this word."""
+    with open(f"{CHECKOUT}/doc/after-a-failover.md", encoding="utf-8") as file:
+        blocks = BY_HAND + "".join(file.read().split("```")[1::2])
     found = [line.partition("  # ")[0] for line in blocks.splitlines() if word in line]
     assert found, f"the page has no command with {word}"
     return [line.replace("/mnt/", "/var/lib/opengauss/") for line in found]

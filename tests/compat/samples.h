@@ -1062,6 +1062,8 @@ static const struct sample samples[] = {
 	    repeat_watermark },
 	{ "db.ending", write_ending, repeat_ending },
 	{ "ending-report.packet", write_ending_report, repeat_report },
+	{ "backup-config.property", write_backup_config, repeat_backup_config },
+	{ "backup-result.property", write_backup_result, repeat_backup_result },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

@@ -20,6 +20,7 @@
 #include "gauss/files/last_run.h"
 #include "gauss/files/restore_files.h"
 #include "gauss/upgrade.h"
+#include "keeper/api/backup_state.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_notice.h"
@@ -422,6 +423,49 @@ repeat_phases(const unsigned char *bytes, size_t n, unsigned char *buf)
 		size += put_phase(
 		    upgrade_state_parse(strsep(&rest, "\n")), buf + size);
 	return size;
+}
+
+/* Since 0.7.0: the cluster properties of gaussha backup. */
+static size_t
+write_backup_config(unsigned char *buf)
+{
+	static const struct backup_config config = { "/mnt/shop", "db", 7, 150,
+		1767225600, false };
+
+	backup_config_format(&config, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+repeat_backup_config(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct backup_config config;
+
+	if (!backup_config_parse(sample_text(bytes, n), &config))
+		return 0;
+	backup_config_format(&config, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+write_backup_result(unsigned char *buf)
+{
+	static const struct backup_result result = { 1767232800, 95,
+		BACKUP_EVENT_RESTORE, 1767319200, 1767319260, "n2",
+		"gs_probackup: good=1 is no word here" };
+
+	backup_result_format(&result, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+repeat_backup_result(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct backup_result result;
+
+	backup_result_parse(sample_text(bytes, n), &result);
+	backup_result_format(&result, (char *)buf);
+	return strlen((char *)buf);
 }
 
 #endif

@@ -20,6 +20,8 @@ ROWS = (
      "the lab has one version of openGauss, and its directory is a mount point"),
     (r"/mnt/(archive|backup)\b", r"/run/lab/\1",
      "this is the only directory that the lab's nodes share"),
+    (r"^(gaussha backup setup) /mnt ", r"echo yes | \1 /run/lab ",
+     "the same, and nobody is there to confirm"),
     (r"systemctl show --value --property MainPID gausshad", "pgrep -ox gausshad",
      "the lab's systemctl has no show"),
     (r"^read -rsp .* APP_PASSWORD$", "",

@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/decide_backup.h"
+
+#include <string.h>
+
+#include "cli/backup/backup_list.h"
+#include "gauss/files/wal_files.h"
+#include "lib/text.h"
+#include "tests/unit/check.h"
+
+#define DAY    INT64_C(86400)
+#define TODAY  (20000 * DAY)
+#define WAL(n) ((struct lsn){ (n)*WAL_ARCHIVE_FILE_BYTES })
+
+static struct backup backups[16];
+static struct archived_file files[32];
+static struct archived_wal archive = { .files = files };
+static struct backup_facts facts = {
+	.config = { .keep = 2, .since_s = TODAY - 30 * DAY },
+	.catalog.backups = backups,
+	.node = "n2",
+	.role = BACKUP_ROLE_CHOSEN,
+	.now_s = TODAY + 60,
+	.scheduled_s = TODAY,
+	.release = 92862,
+};
+
+/* The ids are A, B, C and so on. */
+static struct backup *
+add(int days_ago, enum backup_status status, unsigned file)
+{
+	struct backup *backup = &backups[facts.catalog.n];
+
+	*backup = (struct backup){ .id = { (char)('A' + facts.catalog.n++) },
+		.status = status,
+		.start_s = TODAY - days_ago * DAY,
+		.recovery_s = TODAY - days_ago * DAY + 10,
+		.start_lsn = WAL(file),
+		.stop_lsn = WAL(file) };
+	return backup;
+}
+
+static const char *
+deleted(void)
+{
+	static char ids[32];
+
+	ids[0] = '\0';
+	for (size_t i = 0; i < facts.catalog.n; i++)
+		if (decide_backup_deletes(&facts, &backups[i]))
+			(void)TEXT_APPEND(ids, "%s", backups[i].id);
+	return ids;
+}
+
+static uint64_t
+oldest_file(void)
+{
+	const struct backup *unknown;
+
+	return decide_backup_oldest_wal(&facts, &unknown).bytes /
+	       WAL_ARCHIVE_FILE_BYTES;
+}
+
+static enum backup_work
+work_at(int64_t seconds, enum backup_role role)
+{
+	facts.now_s = TODAY + seconds;
+	facts.role = role;
+	return decide_backup_work(&facts);
+}
+
+static void
+the_chosen_node_makes_a_backup_and_the_others_make_it_up(void)
+{
+	add(3, BACKUP_GOOD, 1);
+	CHECK_EQ(work_at(0, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(1799, BACKUP_ROLE_STANDBY), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(1800, BACKUP_ROLE_STANDBY), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(1800, BACKUP_ROLE_PRIMARY), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(2400, BACKUP_ROLE_PRIMARY), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(9000, BACKUP_ROLE_NONE), BACKUP_WORK_NONE);
+	facts.config.is_off = true;
+	CHECK_EQ(work_at(9000, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+	facts.config.is_off = false;
+	add(0, BACKUP_GOOD, 2);
+	CHECK_EQ(work_at(9000, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+}
+
+static void
+a_failed_backup_is_repeated_by_another_node_first(void)
+{
+	add(0, BACKUP_GOOD, 1);
+	facts.result = (struct backup_result){ .begun_s = TODAY + 50,
+		.ended_s = TODAY + 100,
+		.node = "n2",
+		.failure = "full" };
+	CHECK_EQ(work_at(3699, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(3700, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
+	strcpy(facts.node, "n3");
+	CHECK_EQ(work_at(1899, BACKUP_ROLE_STANDBY), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(1900, BACKUP_ROLE_STANDBY), BACKUP_WORK_MAKE);
+}
+
+static void
+an_interrupted_deletion_is_reported_and_needs_no_new_backup(void)
+{
+	facts.result = (struct backup_result){ .begun_s = TODAY, .node = "n3" };
+	CHECK_STR(decide_backup_result(&facts).failure, "it was interrupted");
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_MAKE);
+	add(0, BACKUP_GOOD, 1);
+	CHECK_HAS(decide_backup_result(&facts).failure, "deletion");
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_DELETE);
+}
+
+static void
+a_restore_or_an_upgrade_needs_a_backup_and_stops_deletions(void)
+{
+	add(2, BACKUP_GOOD, 1);
+	add(1, BACKUP_GOOD, 2);
+	add(0, BACKUP_GOOD, 3)->release = 92862;
+	CHECK_STR(deleted(), "A");
+	facts.restored_s = TODAY + 30;
+	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_RESTORE);
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_MAKE);
+	CHECK_STR(deleted(), "");
+	CHECK_EQ(oldest_file(), 0);
+	facts.restored_s = 0;
+	facts.release = 92974;
+	facts.upgrade = upgrade_state_parse("92862:92974:applied");
+	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_NONE);
+	facts.upgrade = upgrade_state_parse("");
+	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_UPGRADE);
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_MAKE);
+	backups[2] = (struct backup){
+		.status = BACKUP_GOOD, .start_s = TODAY, .is_mid_upgrade = true
+	};
+	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_UPGRADE);
+}
+
+static void
+no_backup_begins_while_an_upgrade_restarts_the_servers(void)
+{
+	facts.upgrade.phase = UPGRADE_SWITCHING;
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_NONE);
+	facts.upgrade.phase = UPGRADE_APPLIED;
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_MAKE);
+}
+
+static void
+only_good_full_backups_count(void)
+{
+	add(9, BACKUP_GOOD, 1);
+	add(8, BACKUP_GOOD, 2);
+	add(7, BACKUP_FAILED, 0);
+	add(6, BACKUP_DOUBTFUL, 4);
+	strcpy(add(5, BACKUP_GOOD, 5)->parent, "B");
+	add(4, BACKUP_UNFINISHED, 0);
+	CHECK_STR(deleted(), "C");
+	facts.result.begun_s = backups[5].start_s - 1;
+	CHECK_STR(deleted(), "CF");
+	add(1, BACKUP_GOOD, 7);
+	CHECK_STR(deleted(), "ACF");
+}
+
+static void
+a_pinned_backup_and_the_parents_of_a_kept_one_stay(void)
+{
+	add(9, BACKUP_GOOD, 1)->pinned_s = TODAY + DAY;
+	add(8, BACKUP_GOOD, 2);
+	add(7, BACKUP_GOOD, 3);
+	strcpy(add(6, BACKUP_GOOD, 4)->parent, "C");
+	add(5, BACKUP_GOOD, 5);
+	strcpy(add(4, BACKUP_GOOD, 6)->parent, "D");
+	add(3, BACKUP_GOOD, 7);
+	CHECK_STR(deleted(), "B");
+}
+
+static void
+a_backup_from_the_future_displaces_none(void)
+{
+	facts.config.keep = 1;
+	add(1, BACKUP_GOOD, 1);
+	add(-400, BACKUP_GOOD, 2);
+	CHECK_STR(deleted(), "");
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_MAKE);
+}
+
+static void
+all_wal_stays_while_a_backups_needs_are_unknown(void)
+{
+	add(5, BACKUP_DOUBTFUL, 9);
+	CHECK_EQ(oldest_file(), 0);
+	add(4, BACKUP_GOOD, 12);
+	CHECK_EQ(oldest_file(), 9);
+	add(3, BACKUP_GOOD, 5); /* after a restore */
+	CHECK_EQ(oldest_file(), 5);
+	backups[0].status = BACKUP_UNREADABLE;
+	CHECK_EQ(oldest_file(), 0);
+	CHECK_STR(deleted(), "");
+}
+
+/* File 0 is the note of a restore. */
+static void
+archived(unsigned file, int64_t hours_ago)
+{
+	files[archive.n++] =
+	    (struct archived_file){ WAL(file), TODAY - hours_ago * 3600 };
+}
+
+/* Returns "FROM-UNTIL:LIMIT " for each span, in hours before today. */
+static const char *
+spans(void)
+{
+	struct backup_span found[16];
+	size_t n = backup_list_spans(&facts, &archive, found);
+	static char text[256];
+
+	text[0] = '\0';
+	for (size_t i = 0; i < n; i++)
+		(void)TEXT_APPEND(text, "%d-%d:%c ",
+		    (int)((TODAY + 10 - found[i].from_s) / 3600),
+		    (int)((TODAY + 10 - found[i].reach.until_s) / 3600),
+		    "agr"[found[i].reach.limit]);
+	return text;
+}
+
+static void
+a_gap_divides_the_times_that_can_be_restored(void)
+{
+	add(3, BACKUP_GOOD, 1);
+	add(1, BACKUP_GOOD, 4);
+	archived(1, 70);
+	archived(2, 60);
+	archived(3, 40);
+	archived(4, 20);
+	archived(5, 2);
+	CHECK_STR(spans(), "72-2:a ");
+	files[2] = files[1];
+	CHECK_STR(spans(), "72-60:g 24-2:a ");
+	backups[0].release = 1;
+	CHECK_STR(spans(), "24-2:a ");
+}
+
+static void
+a_restore_ends_a_span_and_its_abandoned_wal_extends_none(void)
+{
+	add(3, BACKUP_GOOD, 1);
+	archived(0, 30);
+	archived(1, 70);
+	archived(2, 25);
+	archived(3, 20);
+	archived(4, 35);
+	archived(7, 31);
+	CHECK_STR(spans(), "72-30:r ");
+	add(1, BACKUP_GOOD, 3);
+	CHECK_STR(spans(), "72-30:r 24-20:a ");
+}
+
+CHECK_CASES(the_chosen_node_makes_a_backup_and_the_others_make_it_up,
+    a_failed_backup_is_repeated_by_another_node_first,
+    an_interrupted_deletion_is_reported_and_needs_no_new_backup,
+    a_restore_or_an_upgrade_needs_a_backup_and_stops_deletions,
+    no_backup_begins_while_an_upgrade_restarts_the_servers,
+    only_good_full_backups_count,
+    a_pinned_backup_and_the_parents_of_a_kept_one_stay,
+    a_backup_from_the_future_displaces_none,
+    all_wal_stays_while_a_backups_needs_are_unknown,
+    a_gap_divides_the_times_that_can_be_restored,
+    a_restore_ends_a_span_and_its_abandoned_wal_extends_none)
