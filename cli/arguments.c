@@ -219,6 +219,8 @@ static const struct row {
 	[OPTION_ROLL_BACK] = { { "--undo", NULL,
 				   "Goes back to the old release, until the commit." },
 	    NULL, FIELD(undo) },
+	[OPTION_UNACCEPT] = { { "--undo", NULL, "Shows these findings again." },
+	    NULL, FIELD(undo) },
 	[OPTION_CATALOG] = { { "--from", "NUMBER",
 				 "Upgrades only the catalog, from this release." },
 	    "the number of a release", FIELD(from) },

@@ -87,6 +87,13 @@ static const struct subcommand subcommands[] = {
 	    "remedies. It changes nothing. Run it as root on any node. The exit status\n"
 	    "is 1 if it finds a fault.",
 	    "gaussha check" },
+	{ "accept", "[ID...]", ACCEPTS(OPTION_UNACCEPT), 0,
+	    "silence a warning or note of gaussha check, or list those",
+	    command_accept, PURPOSE_INSPECT,
+	    "Accepts warnings and notes by the ids that gaussha check prints. They no longer\n"
+	    "appear on any node, nor count for --strict or the alerts. A fault cannot be\n"
+	    "accepted. Without an id it lists the accepted ones. Run it as root on any node.",
+	    "gaussha accept single_link" },
 	{ "history", "[DATABASE]", ACCEPTS(OPTION_JSON), 0,
 	    "show every promotion: when, from which node to which, why",
 	    command_history, PURPOSE_INSPECT,

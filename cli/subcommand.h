@@ -60,6 +60,7 @@ int command_resume(const struct arguments *arguments);
 int command_rearm(const struct arguments *arguments);
 int command_run(const struct arguments *arguments);
 int command_check(const struct arguments *arguments);
+int command_accept(const struct arguments *arguments);
 int command_report(const struct arguments *arguments);
 int command_prepare(const struct arguments *arguments);
 int command_create(const struct arguments *arguments);

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/check/acceptances.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/check_result.h"
 #include "cli/check/check_timeouts.h"
@@ -111,6 +112,8 @@ check_nodes(bool is_local, struct findings_display *display,
 	static struct check_facts facts;
 	static struct findings own;
 	static struct remote_nodes nodes;
+	static struct acceptances accepted;
+	struct why why;
 
 	progress_begin("checking Corosync");
 	check_observe_corosync(&facts.corosync);
@@ -126,6 +129,9 @@ check_nodes(bool is_local, struct findings_display *display,
 		check_result_add(ret_result, &nodes.others[i]);
 	}
 	check_result_finish(ret_result);
+	/* If they cannot be read, all findings are shown. */
+	if (facts.cluster.is_there && acceptances_query(&accepted, &why))
+		acceptances_apply(&accepted, &ret_result->findings);
 }
 
 int

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/check/check_result.h"
+#include "cli/items.h"
 #include "cli/output.h"
 #include "lib/shell_words.h"
 
@@ -82,10 +83,15 @@ static void
 print_with_nodes(const struct findings_display *display,
     const struct check_result *result, unsigned i)
 {
+	const struct finding *finding = &result->findings.list[i];
 	uint64_t reporters = result->reporters[i];
 
-	print_finding(
-	    &result->findings.list[i], display->has_color, display->out);
+	if (finding->is_accepted)
+		return;
+	print_finding(finding, display->has_color, display->out);
+	if (finding->id[0] != '\0')
+		output_line_format(
+		    display->out, "         id: %s", finding->id);
 	if (reporters != 0 && result->nnodes > 1 &&
 	    (display->is_terminal || reporters != result->checked))
 		output_line_format(display->out, "         reported by: %s",
@@ -106,6 +112,26 @@ print_by_severity(
 		if (findings_count(findings, s) > 0)
 			fputc('\n', display->out);
 	}
+}
+
+/* One line names the ids that were silenced. */
+static void
+print_accepted(
+    const struct findings_display *display, const struct findings *findings)
+{
+	struct finding line = { .severity = SEVERITY_OK,
+		.subject = "accepted" };
+	char *ids = line.what.text;
+
+	for (unsigned i = 0; i < findings->n; i++) {
+		const struct finding *finding = &findings->list[i];
+
+		if (finding->is_accepted && !items_have(ids, finding->id))
+			why_set(&line.what, "%s%s%s", ids,
+			    ids[0] == '\0' ? "" : ", ", finding->id);
+	}
+	if (ids[0] != '\0')
+		print_finding(&line, display->has_color, display->out);
 }
 
 static void
@@ -129,6 +155,7 @@ void
 findings_print_result(
     const struct findings_display *display, const struct check_result *result)
 {
+	print_accepted(display, &result->findings);
 	if (display->is_terminal)
 		print_by_severity(display, result);
 	else

@@ -24,6 +24,7 @@
 #include "cli/keeper_status.h"
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
+#include "cli/selection.h"
 #include "cli/settings/differences.h"
 #include "cli/status/history_table.h"
 #include "cli/status/metrics_text.h"
@@ -63,21 +64,33 @@ has_left_cluster(const struct keeper_status *status)
 		   status->databases->view.group == NULL);
 }
 
+/* Improves the reason why there is no status of this database. */
+static void
+explain_failure(const char *database, struct why *why)
+{
+	if (corosync_file_is_missing())
+		why_prefix(why, NO_CLUSTER);
+	else if (selection_error(database) == SELECTION_ERROR_IS_NODE)
+		why_set(why,
+		    "%s is a node, not a database: run gaussha status, which shows all nodes",
+		    database);
+}
+
 static bool
 show_json(const char *database, struct why *why)
 {
 	struct keeper_status status;
 	const char *text;
 
-	if (!inquiry_text(REQUEST_STATUS, database, &text, why))
+	if (!inquiry_text(REQUEST_STATUS, database, &text, why)) {
+		explain_failure(database, why);
 		return false;
-	puts(text);
-	if (corosync_file_is_missing() &&
-	    inquiry_status(database, &status, why)) {
-		if (has_left_cluster(&status))
-			output_line(stderr, "gaussha: " NO_CLUSTER);
-		keeper_status_free(&status);
 	}
+	puts(text);
+	if (keeper_status_parse(text, &status, why) &&
+	    has_left_cluster(&status))
+		output_line(stderr, "gaussha: " NO_CLUSTER);
+	keeper_status_free(&status);
 	return true;
 }
 
@@ -140,10 +153,10 @@ show_table(const struct arguments *arguments, struct keeper_status *before,
 	/* Only now, so that the screen is not empty during a slow answer. */
 	if (arguments->watch)
 		begin_update(is_terminal);
-	if (!ok && corosync_file_is_missing())
-		why_prefix(why, NO_CLUSTER);
-	if (!ok)
+	if (!ok) {
+		explain_failure(arguments->operand, why);
 		return false;
+	}
 	if (has_left_cluster(&status))
 		output_line(stdout, NO_CLUSTER
 		    ": to join one, run gaussha prepare here, then gaussha add on one of its nodes");

@@ -159,3 +159,35 @@ tests:
             exp_annotations:
               summary: "a takeover of db would take 1m 30s"
               description: "The last line of gaussha status names the standby that replays late."
+  - interval: 15s
+    input_series:
+      - {series: 'gaussha_finding{database="db",node="n1",id="archive_late",severity="fault",instance="n1"}', values: "1x60"}
+      - {series: 'gaussha_finding{database="db",node="n1",id="archive_late",severity="fault",instance="n2"}', values: "1x60"}
+      - {series: 'gaussha_finding{database="db",node="n2",id="data_disk_fills",severity="warning",instance="n1"}', values: "1x30 0x30"}
+      - {series: 'gaussha_finding{database="db",node="",id="kept_copy",severity="note",instance="n1"}', values: "1x60"}
+      - {series: 'gaussha_node_disk_percent{database="db",node="n2",instance="n1"}', values: "90x60"}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: GausshaFault
+        exp_alerts:
+          - exp_labels: {severity: critical, database: db, node: n1, id: archive_late}
+            exp_annotations:
+              summary: "db has the fault archive_late"
+              description: "gaussha check has the cause and the remedy."
+      - {eval_time: 2m, alertname: GausshaWarning, exp_alerts: []}
+      - eval_time: 6m
+        alertname: GausshaWarning
+        exp_alerts:
+          - exp_labels: {severity: warning, database: db, node: n2, id: data_disk_fills}
+            exp_annotations:
+              summary: "db has the warning data_disk_fills"
+              description: "gaussha check has the cause and the remedy."
+      - eval_time: 6m
+        alertname: GausshaDiskFills
+        exp_alerts:
+          - exp_labels: {severity: warning, database: db, node: n2}
+            exp_annotations:
+              summary: "the disk of db on n2 is 90 % full"
+      # The warning has been accepted.
+      - {eval_time: 10m, alertname: GausshaWarning, exp_alerts: []}
+      - {eval_time: 10m, alertname: GausshaDiskFills, exp_alerts: []}

@@ -52,7 +52,7 @@ groups:
           summary: "{{ $labels.database }} has two primaries"
           description: "Only one of them can acknowledge; the other is ended after double_primary_timeout."
       - alert: GausshaNobodyWouldTakeOver
-        expr: max by (database) (gaussha_takeover_safe) == 0 and max by (database) (gaussha_promotions_paused) == 0 unless max by (database) (gaussha_region_leads) == 0
+        expr: max by (database) (gaussha_takeover_safe) == 0 and max by (database) (gaussha_promotions_paused) == 0 unless max by (database) (gaussha_region_leads) == 0 unless on (database) gaussha_finding{id="failover_unsafe"} == 0
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -111,7 +111,7 @@ groups:
           summary: "{{ $labels.database }} has had a new primary in the last five minutes"
           description: "gaussha history says which, and why."
       - alert: GausshaDiskFills
-        expr: max by (database, node) (gaussha_node_disk_percent) >= 85
+        expr: max by (database, node) (gaussha_node_disk_percent) >= 85 unless on (database) gaussha_finding{id="data_disk_fills"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -123,13 +123,13 @@ groups:
         annotations:
           summary: "{{ $labels.node }} has not archived WAL of {{ $labels.database }} for {{ $value | humanizeDuration }}, and keeps it"
       - alert: GausshaWalPilesUp
-        expr: min by (database) (gaussha_wal_disk_full_seconds) < 3600
+        expr: min by (database) (gaussha_wal_disk_full_seconds) < 3600 unless on (database) gaussha_finding{id="wal_kept"} == 0
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "WAL of {{ $labels.database }} piles up, and would fill the disk in {{ $value | humanizeDuration }}"
       - alert: GausshaReadOnly
-        expr: max by (database, node) (gaussha_node_read_only and on (database, node) gaussha_node_primary == 1) == 1
+        expr: max by (database, node) (gaussha_node_read_only and on (database, node) gaussha_node_primary == 1) == 1 unless on (database) gaussha_finding{id="read_only"} == 0
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -153,7 +153,7 @@ groups:
         annotations:
           summary: "{{ $labels.database }} has failed over once, and will not again before gaussha rearm"
       - alert: GausshaMetadatabaseAway
-        expr: max by (database) (gaussha_metadatabase_reached) == 0
+        expr: max by (database) (gaussha_metadatabase_reached) == 0 unless on (database) gaussha_finding{id="metadatabase"} == 0
         for: 10m
         labels: {severity: warning}
         annotations:

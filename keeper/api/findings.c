@@ -110,6 +110,24 @@ findings_find(const struct findings *findings, enum finding_id id)
 	return NULL;
 }
 
+void
+findings_mark_accepted(struct findings *findings,
+    bool (*is_set)(const void *context, const char *property),
+    const void *context)
+{
+	char property[sizeof(FINDING_ACCEPTED_PREFIX) + FINDING_ID_MAX];
+
+	for (unsigned i = 0; i < findings->n; i++) {
+		struct finding *finding = &findings->list[i];
+
+		snprintf(property, sizeof(property),
+		    FINDING_ACCEPTED_PREFIX "%s", finding->id);
+		finding->is_accepted = finding->id[0] != '\0' &&
+				       finding->severity != SEVERITY_FAULT &&
+				       is_set(context, property);
+	}
+}
+
 unsigned
 findings_count(const struct findings *findings, enum severity severity)
 {

@@ -102,6 +102,15 @@ bool finding_is(const struct finding *finding, enum finding_id id);
 const struct finding *findings_find(
     const struct findings *findings, enum finding_id id);
 
+/* An id is accepted while this prefix and the id name a cluster property. */
+#define FINDING_ACCEPTED_PREFIX "gaussha-accepted-"
+
+/* Marks the warnings and notes whose property is set.  A fault is never
+ * accepted. */
+void findings_mark_accepted(struct findings *findings,
+    bool (*is_set)(const void *context, const char *property),
+    const void *context);
+
 /* Accepted findings are not counted. */
 unsigned findings_count(
     const struct findings *findings, enum severity severity);

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/check/acceptances.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/cib.h"
+#include "cli/tool.h"
+#include "cli/xml.h"
+#include "lib/run.h"
+
+#define PREFIX_LENGTH (sizeof(FINDING_ACCEPTED_PREFIX) - 1)
+
+static void
+add_pair(const xmlNode *pair, struct acceptances *acceptances)
+{
+	struct acceptance *one = &acceptances->list[acceptances->n];
+	char name[PREFIX_LENGTH + FINDING_ID_MAX];
+
+	if (!xml_is(pair, "nvpair") || acceptances->n == ACCEPTANCES_MAX)
+		return;
+	xml_copy(pair, "name", name, sizeof(name));
+	if (strncmp(name, FINDING_ACCEPTED_PREFIX, PREFIX_LENGTH) != 0)
+		return;
+	strcpy(one->id, name + PREFIX_LENGTH);
+	xml_copy(pair, "value", one->origin, sizeof(one->origin));
+	/* For the keeper, an empty property is not set. */
+	if (one->origin[0] != '\0')
+		acceptances->n++;
+}
+
+bool
+acceptances_parse(const char *xml, size_t n,
+    struct acceptances *ret_acceptances, struct why *why)
+{
+	xmlDoc *document = xml_read(xml, n, why);
+
+	ret_acceptances->n = 0;
+	if (document == NULL)
+		return false;
+	for (const xmlNode *set = xmlDocGetRootElement(document)->children;
+	     set != NULL; set = set->next)
+		for (const xmlNode *pair = xml_is(set, "cluster_property_set")
+					       ? set->children
+					       : NULL;
+		     pair != NULL; pair = pair->next)
+			add_pair(pair, ret_acceptances);
+	xmlFreeDoc(document);
+	return true;
+}
+
+bool
+acceptances_query(struct acceptances *ret_acceptances, struct why *why)
+{
+	struct cib_answer answer;
+
+	if (cib_query("crm_config", moment_after(moment_now(), TOOL_MS),
+		&answer, why) &&
+	    acceptances_parse(answer.text, answer.size, ret_acceptances, why))
+		return true;
+	why_prefix(why, "Pacemaker's configuration cannot be read");
+	return false;
+}
+
+bool
+acceptances_store(const char *id, const char *origin, struct why *why)
+{
+	char name[PREFIX_LENGTH + FINDING_ID_MAX];
+	const char *const argv[] = { "crm_attribute", "--type", "crm_config",
+		"--name", name, origin != NULL ? "--update" : "--delete",
+		origin, NULL };
+	static struct run tool;
+
+	snprintf(name, sizeof(name), FINDING_ACCEPTED_PREFIX "%s", id);
+	return tool_run(argv, &tool, why);
+}
+
+bool
+acceptances_have(const struct acceptances *acceptances, const char *id)
+{
+	for (unsigned i = 0; i < acceptances->n; i++)
+		if (strcmp(acceptances->list[i].id, id) == 0)
+			return true;
+	return false;
+}
+
+static bool
+has_property(const void *acceptances, const char *property)
+{
+	return acceptances_have(acceptances, property + PREFIX_LENGTH);
+}
+
+void
+acceptances_apply(
+    const struct acceptances *acceptances, struct findings *findings)
+{
+	findings_mark_accepted(findings, has_property, acceptances);
+}
+
+/* Returns the kind of "Single-Link" as well, or NULL. */
+static const struct finding_kind *
+find_similar(const char *typed)
+{
+	char id[FINDING_ID_MAX];
+
+	snprintf(id, sizeof(id), "%s", typed);
+	for (char *c = id; *c != '\0'; c++)
+		*c = (char)(*c == '-' ? '_' : tolower((unsigned char)*c));
+	return finding_kind_named(id);
+}
+
+bool
+decide_acceptance(const struct acceptances *present, const char *id, bool undo,
+    struct why *why)
+{
+	const struct finding_kind *kind = finding_kind_named(id);
+	const struct finding_kind *similar = find_similar(id);
+
+	if (undo && acceptances_have(present, id))
+		return true;
+	if (kind == NULL && similar != NULL)
+		return why_fail(why,
+		    "no finding has the id \"%s\": did you mean %s?", id,
+		    similar->id);
+	if (kind == NULL)
+		return why_fail(why,
+		    "no finding has the id \"%s\": gaussha check prints the id below each finding",
+		    id);
+	if (!undo && kind->severity == SEVERITY_FAULT)
+		return why_fail(why,
+		    "%s is a fault, and only warnings and notes can be accepted: gaussha check prints its remedy",
+		    id);
+	return true;
+}

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_accept.c - gaussha accept, which silences warnings and notes by their
+ * ids in the whole cluster, and lists them.
+ */
+#include <stdio.h>
+#include <time.h>
+
+#include "cli/arguments.h"
+#include "cli/check/acceptances.h"
+#include "cli/driver.h"
+#include "cli/inquiry.h"
+#include "cli/output.h"
+#include "cli/subcommand.h"
+
+struct accept {
+	const struct arguments *arguments;
+	struct acceptances present;
+};
+
+static bool
+observe(void *state, struct why *why)
+{
+	struct accept *accept = state;
+
+	return acceptances_query(&accept->present, why);
+}
+
+/* One wrong id refuses the whole command. */
+static struct driver_step
+decide_accept(
+    const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct accept *accept = state;
+	const struct arguments *arguments = accept->arguments;
+
+	(void)attempt;
+	for (unsigned i = 0; i < arguments->noperands; i++)
+		if (!decide_acceptance(&accept->present, arguments->operands[i],
+			arguments->undo, why))
+			return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	for (unsigned i = 0; i < arguments->noperands; i++)
+		if (acceptances_have(&accept->present,
+			arguments->operands[i]) == arguments->undo)
+			return (struct driver_step){ .verdict = DRIVER_ACT,
+				.target = i };
+	why_set(why, "%s", "");
+	return (struct driver_step){ .verdict = DRIVER_DONE };
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	const struct arguments *arguments = ((struct accept *)state)->arguments;
+	char day[16] = "", caller[104], origin[128];
+	time_t now = time(NULL);
+	struct tm parts;
+
+	if (localtime_r(&now, &parts) != NULL)
+		(void)strftime(day, sizeof(day), "%F", &parts);
+	inquiry_describe_caller("accept", caller, sizeof(caller));
+	snprintf(origin, sizeof(origin), "%s, %s", day, caller);
+	return acceptances_store(arguments->operands[step->target],
+	    arguments->undo ? NULL : origin, why);
+}
+
+/* Each id is a property of its own, so two callers need no lock. */
+static const struct driver_command command = {
+	.name = "accept",
+	.needs_root = "accept uses Pacemaker's configuration: run it as root",
+	.lock = LOCK_NOTHING,
+	.observe = observe,
+	.decide = decide_accept,
+	.act = act,
+};
+
+static void
+print_acceptances(const struct acceptances *present)
+{
+	if (present->n == 0)
+		output_line(stdout, "No finding is accepted.");
+	else
+		output_line(stdout,
+		    "These findings are accepted on all nodes; gaussha accept --undo ID shows one again:");
+	for (unsigned i = 0; i < present->n; i++)
+		output_line_format(stdout, "  %-24s %s", present->list[i].id,
+		    present->list[i].origin);
+}
+
+int
+command_accept(const struct arguments *arguments)
+{
+	static struct accept accept;
+	struct why why;
+	int status;
+
+	if (arguments->undo && arguments->noperands == 0) {
+		why_set(&why,
+		    "accept --undo needs an id: gaussha accept lists the accepted ones");
+		(void)output_failure(&why);
+		return STATUS_USAGE;
+	}
+	accept.arguments = arguments;
+	status = driver_run(&command, &accept, arguments, true);
+	if (status == 0)
+		print_acceptances(&accept.present);
+	return status;
+}
