@@ -12,6 +12,7 @@ PREFIX     ?= /usr
 BINDIR     ?= $(PREFIX)/bin
 SBINDIR    ?= $(PREFIX)/sbin
 LIBEXECDIR ?= $(PREFIX)/libexec
+LOCALEDIR  ?= $(PREFIX)/share/locale
 MANDIR     ?= $(PREFIX)/share/man
 DOCDIR     ?= $(PREFIX)/share/doc/gaussha
 COMPDIR    ?= $(PREFIX)/share/bash-completion/completions
@@ -41,6 +42,7 @@ LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2
 DEFINES  := -D_GNU_SOURCE -DGAUSSHA_VERSION='"$(VERSION)"' \
             -DDB_WORKER_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-hand"' \
             -DEXPORT_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-courier"' \
+            -DLOCALE_DIRECTORY='"$(LOCALEDIR)"' \
             -DVIP_PROGRAM='"$(OCFDIR)/gaussha/vip"'
 # With a section for each function, a program contains only what it calls.
 ALL_CFLAGS = -std=gnu11 -pthread -ffunction-sections -fdata-sections $(DEFINES) -I. \
@@ -140,8 +142,19 @@ $(BUILD)/gausshad-courier: $(BUILD)/keeper/history/main.o $(SHARED)
 $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha) $(SHARED)
 	$(LINK) -ldl -lqb
 
-$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli) $(SHARED)
+$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli) $(SHARED) | $(BUILD)/gaussha.mo
 	$(LINK) -lxml2 -ljson-c -ldl -lqb -lcpg -lcorosync_common
+
+## Translations: po/README.md.
+
+$(BUILD)/gaussha.mo: po/zh_CN.po
+	@mkdir -p $(@D)
+	$(Q)msgfmt --check -o $@ $<
+update-po:
+	@mkdir -p $(BUILD)
+	$(Q)po/extract >$(BUILD)/gaussha.pot
+	$(Q)msgmerge --quiet po/zh_CN.po $(BUILD)/gaussha.pot | msgattrib --no-obsolete --no-wrap -o $(BUILD)/zh_CN.po
+	$(Q)mv $(BUILD)/zh_CN.po po/zh_CN.po
 
 include tests/tests.mk
 include tests/tiers.mk
@@ -164,6 +177,7 @@ install: all
 	$(call put,755,$(addprefix $(BUILD)/,$(DAEMONS) $(FENCES)),$(SBINDIR))
 	$(call put,755,$(HELPERS:%=$(BUILD)/%) $(SCRIPTS),$(LIBEXECDIR)/gaussha)
 	$(call put,755,$(COMMANDS:%=$(BUILD)/%),$(BINDIR))
+	$(call put,644,$(BUILD)/gaussha.mo,$(LOCALEDIR)/zh_CN/LC_MESSAGES)
 	$(call put,644,$(COMMANDS:%=packaging/completion/%),$(COMPDIR))
 	$(call put,644,$(call page,1,$(COMMANDS)),$(MANDIR)/man1)
 	$(call put,644,$(AGENTS:%=$(BUILD)/man/ocf_gaussha_%.7) $(call page,7,gaussha),$(MANDIR)/man7)
@@ -196,6 +210,6 @@ deb:
 clean:
 	rm -rf build build-san build-fuzz
 
-.PHONY: all deps install rpm deb clean FORCE
+.PHONY: all deps update-po install rpm deb clean FORCE
 .SECONDARY:
 -include $(shell find build build-san build-fuzz -regex '[^/]*/\(root\|deb\|rpm\|systems\|vm\|released\)' -prune -o -name '*.d' -type f -print 2>/dev/null)

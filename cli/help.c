@@ -2,130 +2,14 @@
 #include "cli/help.h"
 
 #include <ctype.h>
-#include <iconv.h>
-#include <langinfo.h>
-#include <locale.h>
 #include <stdbool.h>
-#include <stdint.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/param.h>
 
 #include "cli/arguments.h"
+#include "cli/language.h"
 #include "cli/subcommand.h"
-
-#define CHARSET_MAX 32
-#define TEXT_MAX    1024
-
-/* Returns the locale of a category such as "LC_CTYPE", as in locale(7).  It is
- * read from the environment.  gettext would translate nothing unless the locale
- * is installed, and servers often lack the locale that ssh passes on.  The
- * process stays in the C locale, so that parsing is unaffected. */
-static const char *
-locale_of(const char *category)
-{
-	const char *const variables[] = { "LC_ALL", category, "LANG" };
-
-	for (size_t i = 0; i < sizeof(variables) / sizeof(variables[0]); i++) {
-		const char *value = getenv(variables[i]);
-
-		if (value != NULL && value[0] != '\0')
-			return value;
-	}
-	return "C";
-}
-
-/* locale: such as "zh_CN.GBK", or the rest of a list such as "zh:en". */
-static bool
-has_language(const char *locale, const char *language)
-{
-	size_t n = strcspn(locale, "_.@:");
-
-	return n == strlen(language) && strncmp(locale, language, n) == 0;
-}
-
-static bool
-is_c_locale(const char *locale)
-{
-	return has_language(locale, "C") || has_language(locale, "POSIX");
-}
-
-/* As in gettext, LANGUAGE takes precedence over every locale but C. */
-static bool
-wants_chinese(void)
-{
-	const char *locale = locale_of("LC_MESSAGES");
-	const char *list = getenv("LANGUAGE");
-
-	if (is_c_locale(locale))
-		return false;
-	while (list != NULL && *list != '\0') {
-		if (has_language(list, "zh"))
-			return true;
-		if (has_language(list, "en") || is_c_locale(list))
-			return false;
-		list += strcspn(list, ":");
-		list += strspn(list, ":");
-	}
-	return has_language(locale, "zh");
-}
-
-/* Uses the character set of the installed locale, or else the one in its name,
- * or else UTF-8. */
-static void
-find_charset(char charset[CHARSET_MAX])
-{
-	const char *name = locale_of("LC_CTYPE");
-	const char *dot;
-	locale_t locale;
-
-	if (strcmp(name, "C") == 0 || strcmp(name, "POSIX") == 0)
-		name = locale_of("LC_MESSAGES");
-	dot = strchr(name, '.');
-	locale = newlocale(LC_CTYPE_MASK, name, NULL);
-	if (locale != NULL) {
-		snprintf(
-		    charset, CHARSET_MAX, "%s", nl_langinfo_l(CODESET, locale));
-		freelocale(locale);
-	} else if (dot != NULL && strcspn(dot + 1, "@/") > 0)
-		snprintf(charset, CHARSET_MAX, "%.*s",
-		    (int)strcspn(dot + 1, "@/"), dot + 1);
-	else
-		snprintf(charset, CHARSET_MAX, "UTF-8");
-}
-
-/* Returns false, and prints nothing, if the text cannot be converted. */
-static bool
-put_converted(FILE *out, const char *utf8)
-{
-	char charset[CHARSET_MAX], text[TEXT_MAX];
-	char *from = (char *)utf8, *to = text;
-	size_t left = strlen(utf8), nfree = sizeof(text);
-	iconv_t converter;
-	bool is_converted;
-
-	find_charset(charset);
-	converter = iconv_open(charset, "UTF-8");
-	if ((intptr_t)converter == -1)
-		return false;
-	is_converted = iconv(converter, &from, &left, &to, &nfree) == 0;
-	iconv_close(converter);
-	if (is_converted)
-		fwrite(text, 1, (size_t)(to - text), out);
-	return is_converted;
-}
-
-/* Prints the translation of a text in the user's character set.  Prints the
- * English text if there is no translation, or if it cannot be converted. */
-static void
-put_translated(FILE *out, const char *english)
-{
-	const char *chinese = wants_chinese() ? chinese_find(english) : NULL;
-
-	if (chinese == NULL || !put_converted(out, chinese))
-		fputs(english, out);
-}
 
 #define WORD_MAX 24
 /* A word that needs so many corrections is no typo. */
@@ -143,8 +27,7 @@ static const char *const headings[PURPOSES_COUNT] = {
 static void
 put_line(FILE *out, const char *english)
 {
-	put_translated(out, english);
-	fputc('\n', out);
+	fprintf(out, "%s\n", language_translate(out, english));
 }
 
 static void
@@ -174,14 +57,14 @@ put_form(FILE *out, const struct subcommand *subcommand)
 void
 help_usage(FILE *out, const struct subcommand *subcommand)
 {
-	put_translated(out, "usage: ");
+	language_print(out, "usage: ");
 	put_form(out, subcommand);
 }
 
 void
 help_all(FILE *out, const struct subcommand *subcommands, size_t n)
 {
-	put_translated(out, "usage: ");
+	language_print(out, "usage: ");
 	fputs("gaussha COMMAND [OPTION...] [OPERAND]\n\n", out);
 	for (unsigned purpose = 0; purpose < PURPOSES_COUNT; purpose++) {
 		put_line(out, headings[purpose]);
@@ -253,7 +136,7 @@ help_suggest(
 		least = MIN(least, distance(word, subcommands[i].name));
 	if (least == FAR)
 		return false;
-	put_translated(out, "Did you mean: ");
+	language_print(out, "Did you mean: ");
 	for (size_t i = 0; i < n; i++)
 		if (distance(word, subcommands[i].name) == least) {
 			fprintf(out, "%sgaussha %s", separator,
@@ -291,6 +174,6 @@ help_one(FILE *out, const struct subcommand *subcommand)
 			put_brief(out, text);
 	}
 	fputc('\n', out);
-	put_translated(out, "Example: ");
+	language_print(out, "Example: ");
 	fprintf(out, "%s\n", subcommand->example);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * help.h - usage messages and help texts, generated from the table of
- * subcommands.  They are in Chinese if the user's locale is.
+ * subcommands.
  */
 #ifndef CLI_HELP_H
 #define CLI_HELP_H
@@ -25,10 +25,5 @@ bool help_suggest(FILE *out, const char *word,
 
 /* Describes one subcommand and its options, with an example. */
 void help_one(FILE *out, const struct subcommand *subcommand);
-
-/* Returns the translation in UTF-8, or NULL if there is none.
- * tests/agent/test_help.py reports missing, unused and too wide translations.
- */
-const char *chinese_find(const char *english);
 
 #endif

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/language.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -91,6 +92,6 @@ output_failure(const struct why *why)
 	/* Both streams may lead to one file. */
 	(void)fflush(stdout);
 	fputs("gaussha: ", stderr);
-	output_line(stderr, why->text);
+	output_line(stderr, language_translate_whole(stderr, why->text));
 	return 1;
 }

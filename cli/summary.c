@@ -4,7 +4,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "cli/language.h"
 #include "cli/output.h"
 
 void
@@ -23,20 +25,21 @@ summary_add(struct summary *summary, const char *label, const char *format, ...)
 void
 summary_print(const struct summary *summary, FILE *out)
 {
-	size_t width = 0;
+	int width = 0;
 
 	for (unsigned i = 0; i < summary->nlines; i++)
-		if (strlen(summary->lines[i].label) > width)
-			width = strlen(summary->lines[i].label);
+		width =
+		    MAX(width, language_width(out, summary->lines[i].label));
 	fputc('\n', out);
 	for (unsigned i = 0; i < summary->nlines; i++) {
 		const char *label = summary->lines[i].label;
 		const char *text = summary->lines[i].text;
 
-		fprintf(out, "  %s:%*s", label,
-		    (int)(width - strlen(label) + 1), "");
+		fprintf(out, "  %s:%*s", language_translate(out, label),
+		    width - language_width(out, label) + 1, "");
 		/* A list of items.h begins with a blank. */
-		output_line(out, text + strspn(text, " "));
+		output_line(
+		    out, language_translate(out, text + strspn(text, " ")));
 	}
 	fputc('\n', out);
 }
@@ -55,7 +58,7 @@ summary_prompt(const char *question, const char *word)
 {
 	char line[128];
 
-	fprintf(stderr, "%s ", question);
+	fprintf(stderr, "%s ", language_translate(stderr, question));
 	(void)fflush(stderr);
 	if (fgets(line, sizeof(line), stdin) == NULL) {
 		fputc('\n', stderr);

@@ -59,6 +59,7 @@ Source0:        %{name}-%{version}.tar.gz
 # packaging/deps installs these.  The unit tests need nothing else.
 BuildRequires:  gcc
 BuildRequires:  make
+BuildRequires:  gettext
 # On RHEL: libqb-devel, libpq-devel, libxml2-devel, json-c-devel, openssl-devel and
 # corosynclib-devel (in the HighAvailability or CodeReady Builder repository).
 # The packages' names differ between systems, but not what they provide.
@@ -129,7 +130,8 @@ A standby is promoted only if it holds every commit that was acknowledged.
 # The package has exactly the files that the Makefile installs.
 # tests/packaging/files.txt lists the expected ones.  Manual pages are
 # compressed after this step.
-find %{buildroot} ! -type d -printf '/%%P\n' | sed 's|^%{_mandir}/.*|&*|' >installed
+find %{buildroot} ! -type d -printf '/%%P\n' | sed -e 's|^%{_mandir}/.*|&*|' \
+    -e 's|^%{_datadir}/locale/zh_CN/|%%lang(zh_CN) &|' >installed
 echo '%dir %{_prefix}/lib/ocf/resource.d/gaussha' >>installed
 echo '%dir %{_libexecdir}/gaussha' >>installed
 echo '%dir %{_docdir}/%{name}' >>installed

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/language.h"
 #include "cli/setup/plan.h"
 
 static const struct {
@@ -27,7 +28,7 @@ print_choices(const char *value, FILE *out)
 	for (size_t i = 0; i < NCHOICES; i++)
 		if (value == NULL || strcmp(value, choices[i].value) == 0)
 			fprintf(out, "#     %-6s %s\n", choices[i].value,
-			    choices[i].meaning);
+			    language_translate(out, choices[i].meaning));
 }
 
 /* There is no default, so the question is repeated.  Returns NULL at the end of
@@ -38,12 +39,12 @@ prompt_for_value(void)
 	char line[128], word[sizeof(line)];
 
 	(void)fflush(stdout);
-	fputs(
-	    "\n# pg_hba.conf trusts the nodes. local_access limits their users other than root\n# and the database's owner:\n",
-	    stderr);
+	language_print(stderr,
+	    "\n# pg_hba.conf trusts the nodes. local_access limits their users other than root\n# and the database's owner:\n");
 	print_choices(NULL, stderr);
 	for (;;) {
-		fputs("Choose local_access. Type owner, vip or all: ", stderr);
+		language_print(
+		    stderr, "Choose local_access. Type owner, vip or all: ");
 		if (fgets(line, sizeof(line), stdin) == NULL) {
 			fputc('\n', stderr);
 			return NULL;

@@ -11,6 +11,7 @@
 
 #include "cli/files.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan.h"
@@ -45,7 +46,7 @@ prompt_password(
 		silent.c_lflag &= ~(tcflag_t)ECHO;
 		(void)tcsetattr(STDIN_FILENO, TCSAFLUSH, &silent);
 	}
-	fprintf(stderr, "%s ", question);
+	fprintf(stderr, "%s ", language_translate(stderr, question));
 	(void)fflush(stderr);
 	done = read_line(ret_password, why);
 	if (is_terminal)
@@ -84,13 +85,14 @@ choose_password(char ret_password[PASSWORD_MAX], struct why *why)
 		if (!prompt_password(CHOOSE, ret_password, why))
 			return false;
 		if (is_short(ret_password)) {
-			fprintf(stderr,
+			language_print(stderr,
 			    "It needs at least %d characters, because it is equal to root on all nodes.\n",
 			    PASSWORD_LEAST);
 			continue;
 		}
 		if (may_be_cut(ret_password)) {
-			fprintf(stderr, "It must be shorter than %d bytes.\n",
+			language_print(stderr,
+			    "It must be shorter than %d bytes.\n",
 			    PASSWORD_MAX - 1);
 			continue;
 		}
@@ -98,7 +100,7 @@ choose_password(char ret_password[PASSWORD_MAX], struct why *why)
 			return false;
 		if (strcmp(ret_password, again) == 0)
 			return true;
-		fputs("The two passwords differ.\n", stderr);
+		language_print(stderr, "The two passwords differ.\n");
 	}
 	return why_fail(why,
 	    "no password was chosen in %d attempts: nothing was done",

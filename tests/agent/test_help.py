@@ -1,16 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""gaussha help is in Chinese if the user's locale is, and is translated completely."""
+"""gaussha help is in Chinese on a terminal with a Chinese locale, and is translated completely."""
+import contextlib
 import os
+import pty
 import re
 import subprocess
 import tempfile
+import tty
 import unicodedata
 import unittest
 
 import pytest
 
 from tests import CHECKOUT
-from tests.lint import quotes
 
 pytestmark = pytest.mark.quick
 
@@ -20,9 +22,17 @@ COLUMNS = 80
 
 
 def gaussha(*words, **environment):
-    return subprocess.run([CLI, *words], env=environment, stdin=subprocess.DEVNULL,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=60,
-                          check=False).stdout
+    """Returns what the command writes to a terminal."""
+    screen, line = pty.openpty()
+    tty.setraw(line)
+    with subprocess.Popen([CLI, *words], env=environment, stdin=subprocess.DEVNULL,
+                          stdout=line, stderr=line):
+        os.close(line)
+        text = b""
+        with open(screen, "rb", buffering=0) as file, contextlib.suppress(OSError):
+            while part := file.read(65536):
+                text += part
+    return text
 
 
 def all_help(locale, encoding="utf-8"):
@@ -42,15 +52,16 @@ class Texts(unittest.TestCase):
 
     def test_every_text_has_a_translation(self):
         missing = sorted({line for line in all_help("zh_CN.UTF-8") if line.isascii()})
-        self.assertFalse(missing, "\ncli/chinese.c has no translation of:\n" + "\n".join(missing))
+        self.assertFalse(missing, "\npo/zh_CN.po has no translation of:\n" + "\n".join(missing))
 
-    def test_every_translation_is_used(self):
-        shown = "\n".join(all_help("zh_CN.UTF-8")) + gaussha("stauts", LANG="zh").decode()
-        source = quotes.read(f"{CHECKOUT}/cli/chinese.c")
-        translations = [text.replace("\\n", "\n") for text in quotes.sentences(source)
-                        if not text.isascii()]
-        self.assertGreater(len(translations), 40)
-        self.assertEqual([text for text in translations if text not in shown], [])
+    def test_a_pipe_gets_english(self):
+        piped = subprocess.run([CLI, "help"], env={"LANG": "zh_CN.UTF-8"}, capture_output=True,
+                               timeout=60, check=True)
+        self.assertEqual(piped.stdout, gaussha("help"))
+
+    def test_an_error_and_its_advice_have_one_language(self):
+        self.assertEqual(gaussha("stauts", LANG="zh").decode(),
+                         'gaussha: 没有 "stauts" 命令\n您是否要执行：gaussha status\n')
 
     def test_descriptions_fit_a_terminal_with_two_columns_for_a_chinese_character(self):
         self.assertEqual(width("主机：n1"), 8)

@@ -23,8 +23,9 @@ RULES = {
     "the page on a failover matches the code": "diagrams.py",
     "pages quote and link to what there is": "quotes.py",
     "every user page has a matching Chinese page": "languages.py",
+    "every text for people has a translation": "translations.sh",
     "every source carries its licence": "texts.sh",
-    "pyflakes and shellcheck find nothing": "scripts.sh",
+    "pyflakes, mypy and shellcheck find nothing": "scripts.sh",
 }
 PRODUCT = ("*.c", ":!tests")
 

@@ -23,5 +23,5 @@ xargs -P 2 -n 12 sh -c '
 	checks=$1 flags=$2
 	shift 2
 	clang-tidy --quiet --warnings-as-errors="*" --checks="$checks" "$@" -- \
-	    -std=gnu11 -D_GNU_SOURCE -I. -DGAUSSHA_VERSION=\"0\" -DDB_WORKER_PROGRAM=\"h\" -DEXPORT_PROGRAM=\"c\" -DVIP_PROGRAM=\"v\" $flags 2>/dev/null
+	    -std=gnu11 -D_GNU_SOURCE -I. -DGAUSSHA_VERSION=\"0\" -DDB_WORKER_PROGRAM=\"h\" -DEXPORT_PROGRAM=\"c\" -DLOCALE_DIRECTORY=\"l\" -DVIP_PROGRAM=\"v\" $flags 2>/dev/null
 ' tidy "$checks" "$flags"
