@@ -6,6 +6,7 @@
 
 #include "cli/check/check_result.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "lib/shell_words.h"
 
@@ -35,14 +36,18 @@ static void
 print_finding(const struct finding *finding, bool has_color, FILE *out)
 {
 	enum color color = has_color ? colors[finding->severity] : COLOR_NONE;
+	const char *severity = findings_severity(finding->severity);
 
 	output_begin_color(out, color, false);
-	fprintf(out, "%-8s", findings_severity(finding->severity));
+	fprintf(out, "%s%*s", language_translate(out, severity),
+	    8 - language_width(out, severity), "");
 	output_end_color(out, color, false);
-	output_line_format(
-	    out, " %-10s %s", finding->subject, finding->what.text);
+	output_line_format(out, " %-10s %s", finding->subject,
+	    language_translate(out, finding->what.text));
 	if (finding->remedy[0] != '\0')
-		output_line_format(out, "         type: %s", finding->remedy);
+		output_line_format(out, "         %s %s",
+		    language_translate(out, "type:"),
+		    language_translate(out, finding->remedy));
 }
 
 void
@@ -94,7 +99,8 @@ print_with_nodes(const struct findings_display *display,
 		    display->out, "         id: %s", finding->id);
 	if (reporters != 0 && result->nnodes > 1 &&
 	    (display->is_terminal || reporters != result->checked))
-		output_line_format(display->out, "         reported by: %s",
+		output_line_format(display->out, "         %s %s",
+		    language_translate(display->out, "reported by:"),
 		    check_result_names(result, reporters));
 }
 
@@ -147,8 +153,9 @@ print_totals(
 
 	snprintf(line, sizeof(line), "%u fault%s, %u warning%s", nfaults,
 	    nfaults == 1 ? "" : "s", nwarnings, nwarnings == 1 ? "" : "s");
-	output_line_in_color(
-	    display->out, line, display->has_color ? color : COLOR_NONE, false);
+	output_line_in_color(display->out,
+	    language_translate(display->out, line),
+	    display->has_color ? color : COLOR_NONE, false);
 }
 
 void

@@ -6,6 +6,7 @@
 
 #include "cli/cib.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/status_lookup.h"
 #include "cli/table.h"
@@ -361,12 +362,12 @@ static void
 write_forecast(const struct status_database *database, bool is_terminal,
     struct why *ret_forecast)
 {
-	static const char condition[] = "if the quorum device votes for it";
+	static const char condition[] = " if the quorum device votes for it";
 	const char *sentence = database->outlook.sentence;
 	const char *found = strstr(sentence, condition);
 
 	if (is_terminal && found != NULL)
-		why_set(ret_forecast, "%.*swith the quorum device's vote%s",
+		why_set(ret_forecast, "%.*s with the quorum device's vote%s",
 		    (int)(found - sentence), sentence,
 		    found + strlen(condition));
 	else
@@ -445,10 +446,11 @@ print_finding(const struct status_finding *finding, FILE *out)
 		return;
 	if (finding->remedy[0] != '\0' &&
 	    (kind == NULL || (kind->places & IN_REMARKS) != 0))
-		output_line_format(
-		    out, "%s; %s", finding->sentence, finding->remedy);
+		output_line_format(out, "%s; %s",
+		    language_translate(out, finding->sentence),
+		    language_translate(out, finding->remedy));
 	else
-		output_line(out, finding->sentence);
+		output_line(out, language_translate(out, finding->sentence));
 }
 
 /* For a status without a list of findings. */
@@ -460,9 +462,9 @@ print_remarks(const struct status_database *database, FILE *out)
 	const struct status_text *remark = database->remarks;
 
 	for (; warning != NULL; warning = warning->next)
-		output_line(out, warning->sentence);
+		output_line(out, language_translate(out, warning->sentence));
 	for (; remark != NULL; remark = remark->next)
-		output_line(out, remark->text);
+		output_line(out, language_translate(out, remark->text));
 	if (export->trouble[0] != '\0')
 		output_line_format(out,
 		    "the metadatabase gets no events, %ld waiting: %s",
@@ -494,8 +496,8 @@ print_crm_mon_hint(
 		   is_in_standby(node, in_standby)))
 		node = node->next;
 	if (node != NULL)
-		output_line(
-		    out, "crm_mon -1 shows why a database does not run");
+		language_print(
+		    out, "crm_mon -1 shows why a database does not run\n");
 }
 
 /* Suggests gaussha survive if too few nodes are left for a quorum.  A keeper
@@ -510,10 +512,10 @@ print_survive_hint(const struct status_database *database, FILE *out)
 	    view->taken_out[0] != '\0')
 		return;
 	if (view->keepers == 2)
-		output_line(out,
-		    "if the other node is off and the gateway has no vote for this one, run gaussha quorum confirm --off NODE");
-	output_line(out,
-	    "if the missing nodes are permanently lost, run gaussha survive");
+		language_print(out,
+		    "if the other node is off and the gateway has no vote for this one, run gaussha quorum confirm --off NODE\n");
+	language_print(out,
+	    "if the missing nodes are permanently lost, run gaussha survive\n");
 }
 
 static void
@@ -610,14 +612,14 @@ print_database(const struct keeper_status *status,
 	else
 		table_print(&table, out);
 	if (is_unmanaged(database)) {
-		output_line(out,
-		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why");
+		language_print(out,
+		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why\n");
 		print_findings(database, out);
 		return;
 	}
 	if (tolerance_s != 0)
-		output_line_format(out,
-		    "the cluster tolerates stalls of %" PRId64 " s",
+		language_print(out,
+		    "the cluster tolerates stalls of %" PRId64 " s\n",
 		    tolerance_s);
 	if (database->has.region)
 		print_regions(&database->region, out);
@@ -627,7 +629,7 @@ print_database(const struct keeper_status *status,
 		fputs(options->find_differences(status, database), out);
 	print_survive_hint(database, out);
 	write_forecast(database, options->is_terminal, &forecast);
-	output_line_in_color(out, forecast.text,
+	output_line_in_color(out, language_translate(out, forecast.text),
 	    in_color ? forecast_color(database) : COLOR_NONE,
 	    before != NULL && strcmp(database->outlook.sentence,
 				  before->outlook.sentence) != 0);
