@@ -157,6 +157,15 @@ class Commands(Case):
         self.assertIn("could not be searched for them: its GaussHA 0.6.0 does not have this command",
                       self.gaussha("n2", "switchover", "--to", "n2"))
 
+    def test_commands_with_an_envelope_fall_back_to_the_formats_before_it(self):
+        self.change("n2", CURRENT)
+        self.stage.wait_whole()
+        for node, seconds in ("n1", "9"), ("n2", "12"):
+            self.assertIn(f"now tolerates stalls of {seconds} s",
+                          self.gaussha(node, "tolerate", seconds, "--apply", "--yes"))
+            said = self.gaussha(node, "upgrade", check=False)
+            self.assertEqual(re.findall(r"openGauss on (n\d): \d", said), self.stage.names, said)
+
 
 @pytest.mark.release
 class Identities(Case):
