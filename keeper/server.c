@@ -228,7 +228,8 @@ validate_frame(struct frame *frame, size_t size)
 	struct request *request = &frame->request;
 	struct request_registration *of = &request->registration;
 
-	if (size < sizeof(*frame) || request->version != REQUEST_VERSION ||
+	if (size < offsetof(struct frame, request.extension) ||
+	    request->version != REQUEST_VERSION ||
 	    of->nsync_targets > REQUEST_SYNC_TARGETS_MAX ||
 	    request->vote.nnodes > QDEVICE_NODES_MAX)
 		return false;

@@ -111,7 +111,7 @@ send_and_receive(struct exchange *exchange)
 {
 	struct iovec piece = {
 		.iov_base = &exchange->frame,
-		.iov_len = sizeof(exchange->frame),
+		.iov_len = (size_t)exchange->frame.header.size,
 	};
 	size_t size = offsetof(struct exchange, text) -
 		      offsetof(struct exchange, header) + exchange->ntext;
@@ -167,7 +167,9 @@ start_exchange(
 	exchange->ntext = ntext;
 	exchange->until = deadline;
 	exchange->frame.header.id = (int32_t)request->kind;
-	exchange->frame.header.size = sizeof(exchange->frame);
+	exchange->frame.header.size =
+	    (int32_t)(offsetof(struct frame, request) +
+		      request_used_size(request));
 	exchange->frame.request = *request;
 	exchange->frame.request.version = REQUEST_VERSION;
 	/* Limit malloc() to one arena: another one for the thread would cost

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * request.c - asserts the layout of a request at compile time.
+ * request.c - asserts the layout of a request at compile time, and encodes its
+ * extension.
  *
  * Programs of different releases exchange these structs as raw bytes, and
- * registry.c stores the registration so. A new member must fit into padding or
- * into the unused end of a text. Any other change needs a new REQUEST_VERSION,
- * which older programs refuse.
+ * registry.c stores the registration so. Any change before the extension needs
+ * a new REQUEST_VERSION, which older programs refuse.
  */
 #include "keeper/api/request.h"
 
 #include <stddef.h>
+#include <string.h>
 
 #define ASSERT_SIZE(type, size)                                                \
 	_Static_assert(sizeof(type) == (size), "other releases need this size")
@@ -55,7 +56,6 @@ ASSERT_OFFSET(struct request_registration, sync_targets, 2860);
 
 /* These hold on x86_64 and aarch64. Some 32-bit ABIs align int64_t to 4. */
 #ifdef __LP64__
-ASSERT_SIZE(struct request, 3528);
 ASSERT_OFFSET(struct request, version, 0);
 ASSERT_OFFSET(struct request, kind, 4);
 ASSERT_OFFSET(struct request, database, 8);
@@ -76,4 +76,74 @@ ASSERT_OFFSET(struct request, monitor_s, 3274);
 ASSERT_OFFSET(struct request, vote, 3280);
 ASSERT_OFFSET(struct request, occasion, 3488);
 ASSERT_OFFSET(struct request, evidence, 3488);
+ASSERT_OFFSET(struct request, extension, 3528);
 #endif
+
+/* Precedes each value in the extension. */
+struct entry {
+	uint16_t tag, size;
+};
+
+/* Returns the offset of the entry with this tag.  If there is none, returns the
+ * offset behind the last whole entry, and sets *ret_entry to zeros. */
+static size_t
+find_entry(const struct request *request, enum request_tag tag,
+    struct entry *ret_entry)
+{
+	size_t at = 0;
+
+	while (at + sizeof(*ret_entry) <= REQUEST_EXTENSION_MAX) {
+		size_t next;
+
+		memcpy(ret_entry, request->extension + at, sizeof(*ret_entry));
+		next = at + sizeof(*ret_entry) + ret_entry->size;
+		if (ret_entry->tag == REQUEST_TAG_END ||
+		    next > REQUEST_EXTENSION_MAX)
+			break;
+		if (ret_entry->tag == tag)
+			return at;
+		at = next;
+	}
+	*ret_entry = (struct entry){ 0 };
+	return at;
+}
+
+bool
+request_extend(struct request *request, enum request_tag tag, const void *value,
+    size_t size)
+{
+	struct entry entry;
+	size_t at = find_entry(request, REQUEST_TAG_END, &entry);
+
+	if (size > REQUEST_EXTENSION_MAX ||
+	    at + sizeof(entry) + size > REQUEST_EXTENSION_MAX)
+		return false;
+	entry = (struct entry){ (uint16_t)tag, (uint16_t)size };
+	memcpy(request->extension + at, &entry, sizeof(entry));
+	memcpy(request->extension + at + sizeof(entry), value, size);
+	return true;
+}
+
+bool
+request_read_extension(const struct request *request, enum request_tag tag,
+    void *ret_value, size_t size)
+{
+	struct entry entry;
+	size_t at = find_entry(request, tag, &entry);
+
+	memset(ret_value, 0, size);
+	if (entry.tag == REQUEST_TAG_END)
+		return false;
+	memcpy(ret_value, request->extension + at + sizeof(entry),
+	    entry.size < size ? entry.size : size);
+	return true;
+}
+
+size_t
+request_used_size(const struct request *request)
+{
+	struct entry entry;
+
+	return offsetof(struct request, extension) +
+	       find_entry(request, REQUEST_TAG_END, &entry);
+}

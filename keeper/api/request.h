@@ -6,12 +6,14 @@
  * Plain values of fixed size, between programs on one node. Some fields were
  * padding in an earlier release, whose programs send 0 there. No request
  * blocks: a client repeats it until the state is final.
- * request.c asserts the layout of a request.
+ * request.c asserts the layout of a request.  A new value goes into its
+ * extension.
  */
 #ifndef KEEPER_API_REQUEST_H
 #define KEEPER_API_REQUEST_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "fencing/lease_pair.h"
@@ -208,6 +210,7 @@ enum local_access {
 #define REQUEST_SYNC_TARGETS_MAX 4
 #define REQUEST_SENTENCE_MAX     256
 #define REQUEST_TEXT_MAX         128
+#define REQUEST_EXTENSION_MAX    1024
 
 /* How many synchronous standbys are required: one entry for each zone, or a
  * single one with zone 0 for all nodes. See decide_sync_set.h. */
@@ -299,7 +302,32 @@ struct request {
 		struct qdevice_occasion occasion; /* OFF */
 		struct lease_evidence evidence;   /* VOTE_STATUS */
 	};
+	/* Since 0.7.0.  Use the functions below. */
+	unsigned char extension[REQUEST_EXTENSION_MAX];
 };
+
+/*
+ * The extension is a list of values, each with a tag and a length.  A keeper
+ * ignores the tags that it does not know, and before 0.7.0 all of them.  An
+ * older client sends none, so zero must mean "not given".
+ */
+
+/* Each tag has one meaning and one type in all releases, so only append. */
+enum request_tag {
+	REQUEST_TAG_END,
+};
+
+/* Appends a value.  Returns false if it does not fit. */
+bool request_extend(struct request *request, enum request_tag tag,
+    const void *value, size_t size);
+
+/* Copies at most size bytes of the value, and zeroes the rest.  Returns false
+ * if the request lacks it.  The caller must validate the value. */
+bool request_read_extension(const struct request *request, enum request_tag tag,
+    void *ret_value, size_t size);
+
+/* Returns how many of the request's bytes must be sent. */
+size_t request_used_size(const struct request *request);
 
 #define ANSWER_TEXT_MAX 98304
 

@@ -335,7 +335,7 @@ static const struct {
 	size_t now, first;
 } numbers[] = {
 #ifdef __LP64__
-	{ SIZE(struct request), 3528 },
+	{ OFFSET(struct request, extension), 3528 },
 	{ OFFSET(struct request, registration), 72 },
 	{ OFFSET(struct request, deadline_ms), 2996 },
 	{ OFFSET(struct request, vote), 3280 },
