@@ -120,6 +120,9 @@ static struct driver_step
 decide(struct drive *drive, struct why *why)
 {
 	why->text[0] = '\0';
+	if (drive->command->decide == NULL)
+		return (struct driver_step){ .verdict = DRIVER_ACT,
+			.is_last = true };
 	return drive->command->decide(drive->state, &drive->attempt, why);
 }
 
@@ -129,7 +132,8 @@ observe_and_decide(struct drive *drive, struct why *why)
 	bool has_facts = drive->has_facts;
 
 	drive->has_facts = false;
-	if (!has_facts && !drive->command->observe(drive->state, why))
+	if (!has_facts && drive->command->observe != NULL &&
+	    !drive->command->observe(drive->state, why))
 		return (struct driver_step){ .verdict = DRIVER_REFUSE };
 	return decide(drive, why);
 }

@@ -91,9 +91,10 @@ struct driver_command {
 	const char *advice, *unfinished;
 	unsigned poll_ms; /* during a wait; 0 for 500 */
 
-	/* Reads the facts into the state, and changes nothing else. */
+	/* Reads the facts into the state, and changes nothing else.  May be
+	 * NULL. */
 	bool (*observe)(void *state, struct why *why);
-	/* Pure. */
+	/* Pure.  NULL for a command with a single act. */
 	struct driver_step (*decide)(const void *state,
 	    const struct driver_attempt *attempt, struct why *why);
 	/* Prints the plan and fills in the question, before the first act.  It

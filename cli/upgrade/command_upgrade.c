@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/admin/command_restart.h"
 #include "cli/admin/pooler.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
-#include "cli/files.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
@@ -26,15 +24,152 @@
 #define READY_MS      5000
 #define SETTLE_MS     30000
 #define ATTRIBUTES_MS 12000
-/* How often in a row a step may have no effect. */
-#define REPEATS_MAX 3
 
-static struct upgrade_cluster cluster;
+#define NEEDS_ROOT "upgrade changes the cluster: run it as root"
+#define UNFINISHED "not finished; remove the cause and run the command again"
+
+struct upgrade_job {
+	const struct arguments *arguments;
+	struct upgrade_request request;
+	struct upgrade_cluster cluster;
+};
+
+/* The target of the first two is a node's index.  That of the others is the
+ * phase to which they lead. */
+enum act {
+	ACT_SET_MODE,
+	ACT_RESTART,
+	/* An undo that failed in its second database would leave the first one
+	 * with the old catalog, so it is tried first. */
+	ACT_TRY_ROLLBACK,
+	ACT_RUN_SCRIPTS,
+	ACT_TIDY,
+	ACT_ENTER,
+};
+
+static struct driver_step
+make_act(enum act action, unsigned target)
+{
+	return (struct driver_step){ .verdict = DRIVER_ACT,
+		.action = action,
+		.target = target,
+		.unfinished = UNFINISHED,
+		.keeps_facts = action > ACT_RESTART && action != ACT_ENTER,
+		.is_last = action == ACT_ENTER && target == UPGRADE_NONE };
+}
+
+static struct driver_step
+make_beginning(struct upgrade_state state, struct upgrade_state next)
+{
+	struct driver_step step = make_act(
+	    state.phase == UPGRADE_APPLIED && next.phase == UPGRADE_UNDOING
+		? ACT_TRY_ROLLBACK
+		: ACT_ENTER,
+	    next.phase);
+
+	step.asks = true;
+	step.unfinished = NULL;
+	return step;
+}
+
+static struct driver_step
+make_wait(const struct upgrade_facts *facts,
+    const struct driver_attempt *attempt, struct why *why)
+{
+	const struct why awaited = *why;
+
+	if (attempt->has_waited)
+		why_set(why,
+		    "%.400s: see gaussha status, and repeat the command when that is mended",
+		    awaited.text);
+	return (struct driver_step){ .verdict = DRIVER_WAIT,
+		.timeout_ms =
+		    facts->state.phase == UPGRADE_NONE || !attempt->applies
+			? READY_MS
+			: 0 };
+}
+
+static struct driver_step
+find_act(const struct upgrade_job *job, const struct driver_attempt *attempt,
+    struct why *why)
+{
+	const struct upgrade_facts *facts = &job->cluster.facts;
+	struct upgrade_request request = job->request;
+	struct upgrade_step step;
+
+	request.has_waited = attempt->has_waited;
+	request.has_acted = attempt->nacts > 0;
+	step = decide_upgrade(facts, &request, why);
+	switch (step.action) {
+	case ACTION_REFUSE:
+		break;
+	case ACTION_WAIT:
+		return make_wait(facts, attempt, why);
+	case ACTION_BEGIN:
+		return make_beginning(facts->state, step.next);
+	case ACTION_SET_MODE:
+		return make_act(
+		    ACT_SET_MODE, (unsigned)(step.node - facts->nodes));
+	case ACTION_RESTART:
+		return make_act(
+		    ACT_RESTART, (unsigned)(step.node - facts->nodes));
+	case ACTION_RUN_SCRIPTS:
+		return make_act(ACT_RUN_SCRIPTS, step.next.phase);
+	case ACTION_ADVANCE:
+		return make_act(ACT_ENTER, step.next.phase);
+	case ACTION_FINISH:
+		return make_act(ACT_TIDY, step.next.phase);
+	case ACTION_DONE:
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
+	return (struct driver_step){ .verdict = DRIVER_REFUSE };
+}
+
+/* Only the phase records that scripts have run, so it is entered next. */
+static struct driver_step
+decide(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct upgrade_job *job = context;
+	const struct driver_step *last = &attempt->last;
+	struct driver_step step;
+
+	if (last->keeps_facts)
+		return make_act(ACT_ENTER, last->target);
+	if (last->action == ACT_ENTER &&
+	    last->target != job->cluster.facts.state.phase) {
+		why_set(why,
+		    "the last step has had no effect: see crm_mon and gaussha check");
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	}
+	step = find_act(job, attempt, why);
+	/* A plan shows the nodes' releases even if the upgrade is refused. */
+	if (!attempt->applies &&
+	    (step.verdict != DRIVER_WAIT || attempt->has_waited))
+		step.verdict = DRIVER_ACT;
+	return step;
+}
+
+static struct upgrade_state
+find_next_state(const struct upgrade_job *job, const struct driver_step *step)
+{
+	const struct upgrade_facts *facts = &job->cluster.facts;
+	struct upgrade_state next = facts->state;
+	struct why why;
+
+	if (next.phase == UPGRADE_NONE)
+		return decide_upgrade(facts, &job->request, &why).next;
+	next.phase = (enum upgrade_phase)step->target;
+	return next;
+}
 
 static bool
-is_plan_only(const struct arguments *arguments)
+observe(void *context, struct why *why)
 {
-	return !arguments->apply && !arguments->commit && !arguments->undo;
+	struct upgrade_job *job = context;
+
+	return upgrade_cluster_observe(
+	    job->arguments->operand, &job->cluster, why);
 }
 
 /* Pacemaker reloads the agents after a change of the parameter. Until then they
@@ -50,10 +185,8 @@ await_pacemaker(void)
 /* A lasting failure prevents only the beginning, because an open upgrade must
  * be able to end. A standby that fails to start must not delay the undo. */
 static bool
-await_no_failure(struct why *why)
+await_no_failure(const struct upgrade_facts *facts, struct why *why)
 {
-	const struct upgrade_facts *facts = &cluster.facts;
-
 	if (facts->state.phase == UPGRADE_NONE)
 		return pacemaker_await_no_failure("", why);
 	if (facts->primary != NULL)
@@ -64,7 +197,8 @@ await_no_failure(struct why *why)
 /* The state is read again, because the last step or the question may have taken
  * long. */
 static bool
-enter_state(struct upgrade_state next, struct why *why)
+enter_state(
+    struct upgrade_cluster *cluster, struct upgrade_state next, struct why *why)
 {
 	static struct run tool;
 	char name[CIB_NAME_MAX], value[UPGRADE_STATE_MAX];
@@ -73,16 +207,16 @@ enter_state(struct upgrade_state next, struct why *why)
 		NULL };
 	const char *const unset[] = { "crm_resource", "--resource", name,
 		"--delete-parameter", "upgrade", NULL };
-	const struct upgrade_state before = cluster.facts.state;
+	const struct upgrade_state before = cluster->facts.state;
 
-	strcpy(name, cluster.resource.name);
+	strcpy(name, cluster->resource.name);
 	upgrade_state_format(next, value);
-	if (!await_no_failure(why))
+	if (!await_no_failure(&cluster->facts, why))
 		return false;
 	await_pacemaker();
-	if (!upgrade_cluster_observe(name, &cluster, why))
+	if (!upgrade_cluster_observe(name, cluster, why))
 		return false;
-	if (memcmp(&before, &cluster.facts.state, sizeof(before)) != 0)
+	if (memcmp(&before, &cluster->facts.state, sizeof(before)) != 0)
 		return why_fail(
 		    why, "the upgrade's phase was changed meanwhile");
 	if (!tool_run(next.phase == UPGRADE_NONE ? unset : set, &tool, why))
@@ -92,7 +226,8 @@ enter_state(struct upgrade_state next, struct why *why)
 }
 
 static bool
-run_task(const char *title, const struct upgrade_node *node, const char *task,
+run_task(struct upgrade_cluster *cluster, const char *title,
+    const struct upgrade_node *node, const char *task,
     struct upgrade_state state, struct why *why)
 {
 	const char *where = node != NULL ? node->name : "all nodes";
@@ -101,7 +236,7 @@ run_task(const char *title, const struct upgrade_node *node, const char *task,
 	printf("%s on %s\n", title, where);
 	(void)fflush(stdout);
 	progress_begin_logged("waiting for this step on %s", where);
-	ok = upgrade_cluster_run(&cluster, node, task, state, why);
+	ok = upgrade_cluster_run(cluster, node, task, state, why);
 	progress_end();
 	return ok;
 }
@@ -120,10 +255,11 @@ restart_node(const struct arguments *arguments, const struct upgrade_node *node,
 }
 
 static void
-summarize(struct upgrade_state next, struct summary *summary)
+summarize(const struct upgrade_cluster *cluster, struct upgrade_state next,
+    struct summary *summary)
 {
-	const struct upgrade_facts *facts = &cluster.facts;
-	const char *name = cluster.resource.name;
+	const struct upgrade_facts *facts = &cluster->facts;
+	const char *name = cluster->resource.name;
 
 	if (next.phase == UPGRADE_COMMITTED) {
 		summary_add(summary, "Action",
@@ -176,65 +312,124 @@ summarize(struct upgrade_state next, struct summary *summary)
 }
 
 static bool
-verify_step(const struct arguments *arguments, struct upgrade_state next,
-    struct why *why)
+verify_step(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 {
+	struct upgrade_cluster *cluster = &job->cluster;
+
 	if (next.phase == UPGRADE_COMMITTED || next.phase == UPGRADE_COMPLETING)
 		return true;
 	/* On the way up, the plan of the restarts has this warning. */
-	if (next.phase == UPGRADE_UNDOING && cluster.facts.primary != NULL)
+	if (next.phase == UPGRADE_UNDOING && cluster->facts.primary != NULL)
 		(void)unlogged_tables_warn(
-		    cluster.resource.name, cluster.facts.primary->name);
-	if (cluster.facts.state.phase == UPGRADE_NONE &&
+		    cluster->resource.name, cluster->facts.primary->name);
+	if (cluster->facts.state.phase == UPGRADE_NONE &&
 	    !decide_upgrade_is_known(next, why))
 		output_line_format(stdout, "WARNING: %s", why->text);
-	return run_task("Checking programs and settings", NULL,
+	return run_task(cluster, "Checking programs and settings", NULL,
 		   UPGRADE_TASK_VERIFY, next, why) &&
 	       (next.phase != UPGRADE_PREPARING ||
-		   restart_node(arguments, NULL, why));
+		   restart_node(job->arguments, NULL, why));
 }
 
-/* An undo that failed in its second database would leave the first one with the
- * old catalog, so it is tried first. */
+/* Returns false and sets *why if the upgrade could not begin. */
 static bool
-begin_change(const struct arguments *arguments, struct upgrade_step step,
+print_plan(struct upgrade_job *job, const struct driver_step *step,
+    struct driver_question *question, struct why *why)
+{
+	const struct upgrade_state state = job->cluster.facts.state;
+	struct upgrade_state next;
+
+	upgrade_cluster_print(&job->cluster, stdout);
+	if (state.phase != UPGRADE_NONE && state.phase != UPGRADE_INVALID) {
+		upgrade_state_describe(state, why);
+		printf("%s: %s: run %s\n", job->cluster.resource.name,
+		    why->text, upgrade_state_command(state));
+		question->unapplied = NULL;
+		return true;
+	}
+	if (!step->asks) {
+		(void)find_act(
+		    job, &(struct driver_attempt){ .has_waited = true }, why);
+		return false;
+	}
+	next = find_next_state(job, step);
+	if (!verify_step(job, next, why))
+		return false;
+	summarize(&job->cluster, next, &question->summary);
+	summary_print(&question->summary, stdout);
+	question->unapplied = "Nothing was changed. Add --apply to upgrade.";
+	return true;
+}
+
+static bool
+describe(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	const struct upgrade_state state = cluster.facts.state;
-	struct summary summary = { 0 };
+	struct upgrade_job *job = context;
+	struct upgrade_state next;
 
-	if (!verify_step(arguments, step.next, why))
-		return false;
-	summarize(step.next, &summary);
-	if (!arguments->yes &&
-	    !summary_confirm(&summary, "Continue? Type yes:", "yes"))
-		return why_fail(why, SUMMARY_DECLINED);
-	if (state.phase == UPGRADE_APPLIED &&
-	    step.next.phase == UPGRADE_UNDOING &&
-	    !run_task("Trying the rollback of the catalog", step.node,
-		UPGRADE_TASK_SCRIPTS, state, why))
-		return false;
-	return enter_state(step.next, why);
+	if (!attempt->applies)
+		return print_plan(job, step, question, why);
+	if (!step->asks)
+		return true;
+	next = find_next_state(job, step);
+	summarize(&job->cluster, next, &question->summary);
+	strcpy(question->text, "Continue? Type yes:");
+	/* enter_state() reads the phase again. */
+	question->keeps_facts = true;
+	return verify_step(job, next, why);
 }
 
 static bool
-finish_upgrade(struct upgrade_state next, struct why *why)
+finish_upgrade(
+    struct upgrade_cluster *cluster, struct upgrade_state next, struct why *why)
 {
-	const struct upgrade_state state = cluster.facts.state;
-	const struct upgrade_report report = cluster.facts.primary->report;
+	const struct upgrade_state state = cluster->facts.state;
+	const struct upgrade_report report = cluster->facts.primary->report;
 
-	if (!run_task("Tidying up", NULL, UPGRADE_TASK_FINISH, state, why) ||
-	    !enter_state(next, why))
+	if (!enter_state(cluster, next, why))
 		return false;
 	if (state.phase == UPGRADE_UNDONE)
 		output_line_format(stdout,
 		    "The upgrade is undone, and all nodes run openGauss %s. The new release stays in %s/" UPGRADE_STORE
 		    ".",
-		    report.release, cluster.resource.gausshome);
+		    report.release, cluster->resource.gausshome);
 	else
 		output_line_format(stdout,
 		    "The upgrade is final, and all nodes run openGauss %s. Reconnect all clients before you build an index or use new features. Run gaussha check, and make a new base backup.",
 		    report.release);
+	return true;
+}
+
+static bool
+advance(struct upgrade_job *job, struct upgrade_state next, struct why *why)
+{
+	if (next.phase == UPGRADE_NONE)
+		return finish_upgrade(&job->cluster, next, why);
+	if (!enter_state(&job->cluster, next, why))
+		return false;
+	/* A repair ends as a commit does, also if it is abandoned. */
+	if (job->request.goal == GOAL_UNDO && next.phase == UPGRADE_COMMITTED) {
+		printf(
+		    "THE REPAIR IS ABANDONED. Some databases may keep the old catalog, even if gaussha check finds nothing.\n"
+		    "To finish it later, unpack the archive again and run gaussha upgrade --from %u --apply.\n",
+		    next.from);
+		job->request.goal = GOAL_COMMIT;
+	}
+	return true;
+}
+
+static bool
+restart_and_settle(const struct upgrade_job *job,
+    const struct upgrade_node *node, struct why *why)
+{
+	await_pacemaker();
+	if (!restart_node(job->arguments, node, why))
+		return false;
+	/* The next step changes the phase. */
+	if (node == job->cluster.facts.primary)
+		pacemaker_await_quiet(ATTRIBUTES_MS);
 	return true;
 }
 
@@ -251,140 +446,61 @@ scripts_title(enum upgrade_phase phase)
 }
 
 static bool
-run_step(const struct arguments *arguments, struct upgrade_step step,
-    struct why *why)
+act(void *context, const struct driver_step *step, struct why *why)
 {
-	const struct upgrade_state state = cluster.facts.state;
+	struct upgrade_job *job = context;
+	struct upgrade_cluster *cluster = &job->cluster;
+	const struct upgrade_facts *facts = &cluster->facts;
+	const struct upgrade_state state = facts->state;
 
-	switch (step.action) {
-	case ACTION_REFUSE:
-	case ACTION_WAIT:
+	switch ((enum act)step->action) {
+	case ACT_SET_MODE:
+		return run_task(cluster,
+		    upgrade_state_is_open(state) ? "Entering the upgrade mode"
+						 : "Leaving the upgrade mode",
+		    &facts->nodes[step->target], UPGRADE_TASK_MODE, state, why);
+	case ACT_RESTART:
+		return restart_and_settle(
+		    job, &facts->nodes[step->target], why);
+	case ACT_TRY_ROLLBACK:
+		return run_task(cluster, "Trying the rollback of the catalog",
+		    facts->primary, UPGRADE_TASK_SCRIPTS, state, why);
+	case ACT_RUN_SCRIPTS:
+		return run_task(cluster, scripts_title(state.phase),
+		    facts->primary, UPGRADE_TASK_SCRIPTS, state, why);
+	case ACT_TIDY:
+		return run_task(cluster, "Tidying up", NULL,
+		    UPGRADE_TASK_FINISH, state, why);
+	case ACT_ENTER:
 		break;
-	case ACTION_BEGIN:
-		return begin_change(arguments, step, why);
-	case ACTION_SET_MODE:
-		return run_task(upgrade_state_is_open(state)
-				    ? "Entering the upgrade mode"
-				    : "Leaving the upgrade mode",
-		    step.node, UPGRADE_TASK_MODE, state, why);
-	case ACTION_RESTART:
-		await_pacemaker();
-		if (!restart_node(arguments, step.node, why))
-			return false;
-		/* The next step changes the phase. */
-		if (step.node == cluster.facts.primary)
-			pacemaker_await_quiet(ATTRIBUTES_MS);
-		return true;
-	case ACTION_RUN_SCRIPTS:
-		return run_task(scripts_title(state.phase), step.node,
-			   UPGRADE_TASK_SCRIPTS, state, why) &&
-		       enter_state(step.next, why);
-	case ACTION_ADVANCE:
-		return enter_state(step.next, why);
-	case ACTION_FINISH:
-		return finish_upgrade(step.next, why);
-	case ACTION_DONE:
-		output_line(stdout, why->text);
-		return true;
 	}
-	return false;
+	return advance(job, find_next_state(job, step), why);
 }
 
-/* Returns ACTION_WAIT only after the timeout. */
-static struct upgrade_step
-await_step(const struct arguments *arguments, struct upgrade_request request,
-    struct why *why)
-{
-	struct moment begun = moment_now();
-	struct upgrade_step step;
-
-	progress_begin_logged("waiting for the nodes");
-	for (;;) {
-		step = (struct upgrade_step){ .action = ACTION_REFUSE };
-		if (!upgrade_cluster_observe(arguments->operand, &cluster, why))
-			break;
-		request.has_waited =
-		    moment_between_ms(begun, moment_now()) >=
-		    (cluster.facts.state.phase == UPGRADE_NONE ||
-				is_plan_only(arguments)
-			    ? READY_MS
-			    : (int64_t)arguments->timeout_s * 1000);
-		step = decide_upgrade(&cluster.facts, &request, why);
-		if (step.action != ACTION_WAIT || request.has_waited)
-			break;
-		progress_update(why->text, 0);
-		(void)poll(NULL, 0, POLL_MS);
-	}
-	progress_end();
-	if (step.action == ACTION_WAIT) {
-		const struct why awaited = *why;
-
-		why_set(why,
-		    "%.400s: see gaussha status, and repeat the command when that is mended",
-		    awaited.text);
-	}
-	return step;
-}
+static const struct driver_command upgrade = { .name = "upgrade",
+	.needs_root = NEEDS_ROOT,
+	.examining = "waiting for the nodes",
+	.advice = INTERRUPT_REPEAT,
+	.poll_ms = POLL_MS,
+	.observe = observe,
+	.decide = decide,
+	.describe = describe,
+	.act = act };
 
 static bool
-reach_goal(const struct arguments *arguments, struct upgrade_request request,
-    struct why *why)
+stage(void *context, const struct driver_step *step, struct why *why)
 {
-	struct upgrade_step last = { .action = ACTION_REFUSE };
-	unsigned nrepeats = 0;
+	const struct upgrade_job *job = context;
 
-	while (last.action != ACTION_DONE && last.action != ACTION_FINISH) {
-		struct upgrade_step step = await_step(arguments, request, why);
-
-		nrepeats = step.action == last.action && step.node == last.node
-			       ? nrepeats + 1
-			       : 0;
-		if (nrepeats == REPEATS_MAX)
-			return why_fail(why,
-			    "the last step has had no effect: see crm_mon and gaussha check");
-		if (!run_step(arguments, step, why)) {
-			if (step.action > ACTION_BEGIN)
-				why_prefix(why,
-				    "not finished; remove the cause and run the command again");
-			return false;
-		}
-		/* A repair ends as a commit does, also if it is abandoned. */
-		if (request.goal == GOAL_UNDO &&
-		    step.next.phase == UPGRADE_COMMITTED) {
-			printf(
-			    "THE REPAIR IS ABANDONED. Some databases may keep the old catalog, even if gaussha check finds nothing.\n"
-			    "To finish it later, unpack the archive again and run gaussha upgrade --from %u --apply.\n",
-			    step.next.from);
-			request.goal = GOAL_COMMIT;
-		}
-		last = step;
-	}
-	return true;
+	(void)step;
+	return upgrade_node_stage(job->arguments, why);
 }
 
-static bool
-print_plan(const struct arguments *arguments, struct upgrade_request request,
-    struct why *why)
-{
-	struct upgrade_step step = await_step(arguments, request, why);
-	const struct upgrade_state state = cluster.facts.state;
-	struct summary summary = { 0 };
-
-	upgrade_cluster_print(&cluster, stdout);
-	if (state.phase != UPGRADE_NONE && state.phase != UPGRADE_INVALID) {
-		upgrade_state_describe(state, why);
-		printf("%s: %s: run %s\n", cluster.resource.name, why->text,
-		    upgrade_state_command(state));
-		return true;
-	}
-	if (step.action != ACTION_BEGIN ||
-	    !verify_step(arguments, step.next, why))
-		return false;
-	summarize(step.next, &summary);
-	summary_print(&summary, stdout);
-	puts("Nothing was changed. Add --apply to upgrade.");
-	return true;
-}
+static const struct driver_command unpack = { .name = "upgrade --archive",
+	.needs_root = NEEDS_ROOT,
+	.lock = LOCK_NODE,
+	.advice = INTERRUPT_REPEAT,
+	.act = stage };
 
 static bool
 parse_request(const struct arguments *arguments,
@@ -419,29 +535,18 @@ parse_request(const struct arguments *arguments,
 int
 command_upgrade(const struct arguments *arguments)
 {
-	struct upgrade_request request;
+	static struct upgrade_job job;
 	struct why why;
-	bool ok;
 
-	if (!parse_request(arguments, &request, &why)) {
+	job.arguments = arguments;
+	if (!parse_request(arguments, &job.request, &why)) {
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
-	if (geteuid() != 0) {
-		why_set(&why, "upgrade changes the cluster: run it as root");
-		return output_failure(&why);
-	}
 	if (!pooler_check(arguments, &why))
 		return output_failure(&why);
-	interrupt_advise(INTERRUPT_REPEAT);
 	if (arguments->archive[0] != '\0')
-		ok = file_try_lock_nodes(&why) &&
-		     upgrade_node_stage(arguments, &why);
-	else if (is_plan_only(arguments))
-		ok = print_plan(arguments, request, &why);
-	else
-		ok = file_try_lock_nodes(&why) &&
-		     reach_goal(arguments, request, &why);
-	(void)fflush(stdout);
-	return ok ? 0 : output_failure(&why);
+		return driver_run(&unpack, &job, arguments, true);
+	return driver_run(&upgrade, &job, arguments,
+	    arguments->apply || arguments->commit || arguments->undo);
 }

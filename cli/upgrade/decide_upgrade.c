@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/upgrade/decide_upgrade.h"
+#include "lib/text.h"
 
 #include <string.h>
 
@@ -179,9 +180,9 @@ static bool
 is_allowed(const struct upgrade_facts *facts,
     const struct upgrade_request *request, struct why *why)
 {
-	if (facts->busy_node != NULL)
+	if (facts->busy_node != NULL && !request->has_acted)
 		why_set(why,
-		    "another gaussha add, remove, replace, tolerate or upgrade runs on %s: wait until it ends",
+		    "another gaussha command runs on %s: wait until it ends",
 		    facts->busy_node);
 	else if (facts->is_in_maintenance)
 		why_set(why,
@@ -227,25 +228,40 @@ is_ready(const struct upgrade_facts *facts,
 	return false;
 }
 
+/* needs_later: an archive of the running release does not count, because it
+ * serves only --from. */
 static bool
-have_archives(
-    const struct upgrade_facts *facts, unsigned number, struct why *why)
+have_archives(const struct upgrade_facts *facts, unsigned number,
+    bool needs_later, struct why *why)
 {
+	char names[WHY_MAX / 2] = "";
+	unsigned nlacking = 0;
+
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const struct upgrade_node *node = &facts->nodes[i];
 
-		if (node->report.staged == 0)
-			why_set(why,
-			    "%s lacks the new release: run gaussha upgrade --archive FILE there",
-			    node->name);
-		else if (number != 0 && node->report.staged != number)
-			why_set(why,
+		if (node->report.staged == 0 ||
+		    (needs_later &&
+			node->report.staged == node->report.working))
+			(void)TEXT_APPEND(names, "%s%s",
+			    nlacking++ > 0 ? ", " : "", node->name);
+	}
+	if (nlacking == 1)
+		return why_fail(why,
+		    "%s lacks the new release: run gaussha upgrade --archive FILE there",
+		    names);
+	if (nlacking > 1)
+		return why_fail(why,
+		    "%s lack the new release: run gaussha upgrade --archive FILE on each of them",
+		    names);
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		const struct upgrade_node *node = &facts->nodes[i];
+
+		if (node->report.staged != number)
+			return why_fail(why,
 			    "%s has the archive of %s (%u) instead of %u: run gaussha upgrade --archive with the same file on every node",
 			    node->name, node->report.staged_release,
 			    node->report.staged, number);
-		else
-			continue;
-		return false;
 	}
 	return true;
 }
@@ -275,6 +291,16 @@ run_one_release(const struct upgrade_facts *facts, struct why *why)
 	return true;
 }
 
+static bool
+all_have_own_archive(const struct upgrade_facts *facts)
+{
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (facts->nodes[i].report.staged !=
+		    facts->nodes[i].report.working)
+			return false;
+	return true;
+}
+
 static struct upgrade_step
 open_upgrade(
     const struct upgrade_facts *facts, unsigned catalog, struct why *why)
@@ -285,7 +311,8 @@ open_upgrade(
 		    report->working, report->staged, UPGRADE_PREPARING } };
 
 	if (!run_one_release(facts, why) ||
-	    !have_archives(facts, report->staged, why) ||
+	    !have_archives(facts, report->staged,
+		catalog == 0 && !all_have_own_archive(facts), why) ||
 	    !decide_upgrade_accepts(facts->state, report, why))
 		return step;
 	if (catalog != 0)
@@ -485,7 +512,7 @@ decide_upgrade(const struct upgrade_facts *facts,
 			   ? open_upgrade(facts, request->catalog, why)
 			   : end_without_upgrade(facts, goal, why);
 	if (goal == GOAL_APPLY && upgrade_state_is_open(facts->state) &&
-	    !have_archives(facts, facts->state.to, why))
+	    !have_archives(facts, facts->state.to, false, why))
 		return step;
 	return align_nodes(facts, &step, why) ? step
 					      : leave_phase(facts, goal, why);

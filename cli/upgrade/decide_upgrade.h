@@ -48,6 +48,7 @@ struct upgrade_request {
 	enum upgrade_goal goal;
 	unsigned catalog; /* the option --from, or 0 */
 	bool has_waited;  /* as long as --timeout allows */
+	bool has_acted;   /* so another command would have been refused */
 };
 
 enum upgrade_action {

@@ -8,6 +8,7 @@
 #include "cli/arguments.h"
 #include "cli/check/fitness.h"
 #include "cli/cib.h"
+#include "cli/cluster_lock.h"
 #include "cli/envelope.h"
 #include "cli/files.h"
 #include "cli/follow.h"
@@ -458,7 +459,7 @@ serve_report(const void *arguments, struct json *data, struct why *why)
 		upgrade_node_observe(&instance, &report);
 	envelope_add_members(data, &reply_table,
 	    &(struct upgrade_reply){ .has_run = cib_database_has_run(resource),
-		.busy = file_are_nodes_locked(),
+		.busy = cluster_lock_is_taken(),
 		.installed = report.installed,
 		.staged = report.staged,
 		.working = report.working,

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""gaussha upgrade is interrupted at every step, as the commands of test_interrupted.py are."""
+"""gaussha upgrade is interrupted once on each of its ways.  tests/unit/mocked/test_walk_upgrade.c
+interrupts it at every step, but cannot simulate the shell scripts of --archive."""
 import unittest
 
 import pytest
@@ -8,16 +9,15 @@ from tests.harness import releases
 from tests.harness.releases import NEW, OLD
 from tests.harness.stage import Stage
 from tests.harness.upgrading import UPGRADE, Upgrading
-from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT, Walk
+from tests.harness.walk import CTRL_C, POWER_CUT, Walk
 
-pytestmark = [pytest.mark.release, pytest.mark.timeout(7200)]
+pytestmark = [pytest.mark.release, pytest.mark.timeout(1800)]
 
 
-class Upgrade(Upgrading):
-    WAY = None
+class Upgrade(Upgrading, unittest.TestCase):
 
-    def walk_upgrade(self, *options):
-        Walk(self.lab, "n1", self.WAY, lambda: self.boot_node("n1")).run(*UPGRADE, *options)
+    def walk_upgrade(self, way, at, *options):
+        Walk(self.lab, "n1", way, lambda: self.boot_node("n1"), at=at).run(*UPGRADE, *options)
 
     def test_upgrade(self):
         self.stage = self.enterContext(Stage())
@@ -27,25 +27,13 @@ class Upgrade(Upgrading):
         later = releases.make(f"{self.lab.state}/later")
         self.unpack(later, ["n2", "n3"])
         releases.deliver(self.lab, later, ["n1"])
-        self.walk_upgrade("--archive", releases.ARCHIVE)
-        self.walk_upgrade("--apply")
+        self.walk_upgrade(CTRL_C, None, "--archive", releases.ARCHIVE)
+        self.walk_upgrade(POWER_CUT, "line Preparing the catalog", "--apply")
         self.assert_servers(OLD, 2, True)
-        self.walk_upgrade("--undo")
+        self.walk_upgrade(CTRL_C, "line Rolling back the catalog", "--undo")
         self.assert_servers(OLD, 0, False)
         self.upgrade("--apply")
-        self.walk_upgrade("--commit")
+        self.walk_upgrade(CTRL_C, "line Leaving the upgrade mode", "--commit")
         self.assert_servers(NEW, 0, True)
         self.assertEqual(self.execute("table kept"), "a row")
         self.assertEqual(self.lab.crashes(), [])
-
-
-class CtrlC(Upgrade, unittest.TestCase):
-    WAY = CTRL_C
-
-
-class Failure(Upgrade, unittest.TestCase):
-    WAY = FAILURE
-
-
-class PowerCut(Upgrade, unittest.TestCase):
-    WAY = POWER_CUT

@@ -215,6 +215,17 @@ an_unsuitable_cluster_is_refused(void)
 }
 
 static void
+all_nodes_without_a_new_release_are_named(void)
+{
+	facts.nodes[1].report.staged = n3->report.staged = 0;
+	CHECK_HAS(run_to(GOAL_APPLY), "n2, n3 lack the new release");
+	facts.nodes[0].report.staged = OLD;
+	CHECK_HAS(run_to(GOAL_APPLY), "n1, n2, n3 lack the new release");
+	facts.nodes[1].report.staged = n3->report.staged = OLD;
+	CHECK_HAS(run_to(GOAL_APPLY), "has the installed release");
+}
+
+static void
 an_unsuitable_archive_is_refused(void)
 {
 	const struct upgrade_state open = { OLD, NEW, UPGRADE_SWITCHING };
@@ -311,5 +322,6 @@ CHECK_CASES_WITH(set_up, NULL, a_step_is_known_refused_or_warned_of,
     a_silent_node_whose_server_streams_prevents_the_commit,
     the_primary_does_not_restart_without_a_successor,
     new_formats_prevent_the_undo, a_repair_restarts_nothing,
-    an_unsuitable_cluster_is_refused, an_unsuitable_archive_is_refused,
+    all_nodes_without_a_new_release_are_named, an_unsuitable_cluster_is_refused,
+    an_unsuitable_archive_is_refused,
     the_objects_of_a_bootstrap_file_are_listed)
