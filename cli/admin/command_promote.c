@@ -4,23 +4,39 @@
 #include "cli/admin/data_loss.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
-#include "cli/interrupt.h"
+#include "cli/driver.h"
 #include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/subcommand.h"
-#include "cli/summary.h"
 #include "lib/why.h"
 
-/* Prints which commits may be lost and asks for confirmation. */
-static bool
-is_confirmed(const struct arguments *arguments,
-    const struct selection *selection, struct why *why)
-{
-	const char *node = arguments->force;
-	const char *loss = "no acknowledged commit is lost";
-	struct summary summary = { 0 };
-	char question[256];
+struct forcing {
+	const struct arguments *arguments;
+	struct selection selection;
+};
 
+static bool
+observe(void *context, struct why *why)
+{
+	struct forcing *forcing = context;
+
+	return selection_open(
+	    forcing->arguments->operand, &forcing->selection, why);
+}
+
+/* Prints which commits may be lost. */
+static bool
+describe(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct forcing *forcing = context;
+	const struct selection *selection = &forcing->selection;
+	const char *node = forcing->arguments->force;
+	const char *loss = "no acknowledged commit is lost";
+	struct summary *summary = &question->summary;
+
+	(void)attempt, (void)step;
 	switch (data_loss_judge(selection->database, node, why)) {
 	case DATA_LOSS_NOT_PROMOTABLE:
 		return false;
@@ -36,40 +52,46 @@ is_confirmed(const struct arguments *arguments,
 		break;
 	}
 	(void)fflush(stdout);
-	if (arguments->yes)
-		return true;
-	snprintf(question, sizeof(question),
+	snprintf(question->text, sizeof(question->text),
 	    "Promote %s of %s? Type the name of the node:", node,
 	    selection->name);
-	summary_add(&summary, "Action", "make %s the primary of %s by force",
+	question->word = node;
+	question->keeps_facts = true;
+	summary_add(summary, "Action", "make %s the primary of %s by force",
 	    node, selection->name);
-	summary_add(&summary, "Nodes",
+	summary_add(summary, "Nodes",
 	    "the others follow %s, and are rebuilt if their data differs",
 	    node);
-	summary_add(&summary, "Clients",
+	summary_add(summary, "Clients",
 	    "can connect again; writes may wait for a standby");
-	summary_add(&summary, "Data", "%s", loss);
-	summary_add(&summary, "Undo", "none");
-	if (summary_confirm(&summary, question, node))
-		return true;
-	return why_fail(why, SUMMARY_DECLINED);
+	summary_add(summary, "Data", "%s", loss);
+	summary_add(summary, "Undo", "none");
+	return true;
 }
+
+static bool
+act(void *context, const struct driver_step *step, struct why *why)
+{
+	const struct forcing *forcing = context;
+
+	(void)step;
+	return switch_primary(&forcing->selection, REQUEST_FORCE,
+	    forcing->arguments->force, "promote --force",
+	    forcing->arguments->timeout_s, why);
+}
+
+static const struct driver_command promote = { .name = "promote --force",
+	.lock = LOCK_EMERGENCY,
+	.advice = "a promotion that has begun continues: see gaussha status",
+	.observe = observe,
+	.describe = describe,
+	.act = act };
 
 int
 command_promote(const struct arguments *arguments)
 {
-	struct selection selection;
-	struct why why;
-	bool ok;
+	static struct forcing forcing;
 
-	if (!selection_open(arguments->operand, &selection, &why))
-		return output_failure(&why);
-	interrupt_advise(INTERRUPT_UNCHANGED);
-	ok = is_confirmed(arguments, &selection, &why);
-	interrupt_advise(
-	    "a promotion that has begun continues: see gaussha status");
-	ok = ok && switch_primary(&selection, REQUEST_FORCE, arguments->force,
-		       "promote --force", arguments->timeout_s, &why);
-	selection_close(&selection);
-	return ok ? 0 : output_failure(&why);
+	forcing.arguments = arguments;
+	return driver_run(&promote, &forcing, arguments, true);
 }

@@ -14,12 +14,11 @@
 #include "cli/arguments.h"
 #include "cli/check/check_corosync.h"
 #include "cli/corosync_settings.h"
+#include "cli/driver.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
-#include "cli/progress.h"
 #include "cli/subcommand.h"
-#include "cli/summary.h"
 #include "cli/tool.h"
 #include "cpg/link/config.h"
 #include "gauss/files/small_file.h"
@@ -201,31 +200,39 @@ print_conditions(const char *node, const struct answer *answer)
 	(void)fflush(stdout);
 }
 
+struct confirmation {
+	const char *node;
+	struct answer answer; /* has the situation that is confirmed */
+	bool is_sent, is_active;
+};
+
 static bool
-is_confirmed(const struct arguments *arguments, const struct answer *answer,
+describe_confirmation(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	struct summary summary = { 0 };
-	char alone[32], question[256];
+	const struct confirmation *confirmation = context;
+	const char *node = confirmation->node;
+	struct summary *summary = &question->summary;
+	char alone[32];
 
-	if (arguments->yes)
-		return true;
-	put_age(answer->alone_ms, alone, sizeof(alone));
-	snprintf(question, sizeof(question),
-	    "%s has been off since before %s? Type the name of the node:",
-	    arguments->off, alone);
-	summary_add(&summary, "Action", "this node continues without %s",
-	    arguments->off);
-	summary_add(&summary, "Nodes", "%s must have been off since before %s",
-	    arguments->off, alone);
-	summary_add(&summary, "Clients",
-	    "may reach two primaries if %s still runs", arguments->off);
-	summary_add(&summary, "Data",
-	    "if %s ran longer, its last commits are lost", arguments->off);
-	summary_add(&summary, "Undo", "none");
-	if (summary_confirm(&summary, question, arguments->off))
-		return true;
-	return why_fail(why, SUMMARY_DECLINED);
+	(void)attempt, (void)step, (void)why;
+	print_conditions(node, &confirmation->answer);
+	put_age(confirmation->answer.alone_ms, alone, sizeof(alone));
+	snprintf(question->text, sizeof(question->text),
+	    "%s has been off since before %s? Type the name of the node:", node,
+	    alone);
+	question->word = node;
+	question->keeps_facts = true;
+	summary_add(summary, "Action", "this node continues without %s", node);
+	summary_add(summary, "Nodes", "%s must have been off since before %s",
+	    node, alone);
+	summary_add(summary, "Clients",
+	    "may reach two primaries if %s still runs", node);
+	summary_add(summary, "Data",
+	    "if %s ran longer, its last commits are lost", node);
+	summary_add(summary, "Undo", "none");
+	return true;
 }
 
 /* Returns true if all databases are in an active view, in which the keepers can
@@ -250,44 +257,69 @@ is_active(struct why *why)
 }
 
 static bool
-await_active(struct why *why)
+observe_confirmation(void *context, struct why *why)
 {
-	const struct timespec pause = { 0, PAUSE_MS * 1000000 };
-	struct moment until = moment_after(moment_now(), ACTIVE_MS);
-	bool ok;
+	struct confirmation *confirmation = context;
 
-	progress_begin("waiting for the quorum");
-	while (
-	    !(ok = is_active(why)) && moment_left_ms(until, moment_now()) > 0)
-		(void)nanosleep(&pause, NULL);
-	progress_end();
-	if (ok)
-		return true;
-	return why_fail(why,
-	    "this node still waits after %d s: if several nodes remain, run this on each of them for each missing node; the log of gaussha-quorumd shows what is missing",
-	    ACTIVE_MS / 1000);
+	if (!confirmation->is_sent)
+		return request_off(
+		    confirmation->node, NULL, &confirmation->answer, why);
+	confirmation->is_active = is_active(why);
+	return true;
+}
+
+static struct driver_step
+decide_confirmation(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct confirmation *confirmation = context;
+
+	if (!confirmation->is_sent)
+		return (struct driver_step){ .verdict = DRIVER_ACT };
+	if (confirmation->is_active) {
+		why_set(
+		    why, "This node continues without %s.", confirmation->node);
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
+	if (attempt->has_waited)
+		why_set(why,
+		    "this node still waits after %d s: if several nodes remain, run this on each of them for each missing node; the log of gaussha-quorumd shows what is missing",
+		    ACTIVE_MS / 1000);
+	else
+		why_set(why, "waiting for the quorum");
+	return (struct driver_step){ .verdict = DRIVER_WAIT,
+		.timeout_ms = ACTIVE_MS };
+}
+
+static bool
+send_confirmation(
+    void *context, const struct driver_step *step, struct why *why)
+{
+	struct confirmation *confirmation = context;
+
+	(void)step;
+	confirmation->is_sent = request_off(confirmation->node,
+	    &confirmation->answer.occasion, &confirmation->answer, why);
+	return confirmation->is_sent;
 }
 
 /* Runs "gaussha quorum confirm --off NODE" and returns its exit status. */
 static int
 quorum_confirm(const struct arguments *arguments)
 {
-	static struct answer answer;
-	struct why why;
+	static const struct driver_command command = { .name = "quorum confirm",
+		.lock = LOCK_EMERGENCY,
+		.advice =
+		    "the confirmation may be in effect: see gaussha status",
+		.poll_ms = PAUSE_MS,
+		.observe = observe_confirmation,
+		.decide = decide_confirmation,
+		.describe = describe_confirmation,
+		.act = send_confirmation };
+	static struct confirmation confirmation;
 
-	if (!request_off(arguments->off, NULL, &answer, &why))
-		return output_failure(&why);
-	print_conditions(arguments->off, &answer);
-	interrupt_advise(INTERRUPT_UNCHANGED);
-	if (!is_confirmed(arguments, &answer, &why))
-		return output_failure(&why);
-	interrupt_advise(
-	    "the confirmation may be in effect: see gaussha status");
-	if (!request_off(arguments->off, &answer.occasion, &answer, &why) ||
-	    !await_active(&why))
-		return output_failure(&why);
-	printf("This node continues without %s.\n", arguments->off);
-	return 0;
+	confirmation.node = arguments->off;
+	return driver_run(&command, &confirmation, arguments, true);
 }
 
 #define SERVICE    "gaussha-quorumd"
@@ -347,30 +379,31 @@ reload_corosync(struct why *why)
 	return !proc_daemon_runs("corosync", NULL) || run_tool(argv, why);
 }
 
+static struct driver_step
+look_for_device(void *context, struct why *why)
+{
+	static const char *const argv[] = { "corosync-quorumtool", "-s", NULL };
+
+	(void)context, (void)why;
+	(void)run_tool(argv, NULL);
+	return (struct driver_step){ .verdict = strstr(tool.output,
+						    "Qdevice \n") == NULL
+						    ? DRIVER_DONE
+						    : DRIVER_WAIT,
+		.timeout_ms = RETIRE_MS };
+}
+
 /* Waits until gaussha-quorumd has unregistered the quorum device.  It does so
  * when it reads the new configuration. */
 static bool
 wait_until_retired(struct why *why)
 {
-	static const char *const argv[] = { "corosync-quorumtool", "-s", NULL };
-	struct moment until = moment_after(moment_now(), RETIRE_MS);
-	const struct timespec pause = { 0, 100 * 1000000 };
-
-	if (!proc_daemon_runs("corosync", NULL) ||
-	    !proc_daemon_runs(SERVICE, PRIVILEGE_USER))
-		return true;
-	progress_begin("waiting for Corosync to drop the quorum device");
-	while (moment_left_ms(until, moment_now()) > 0) {
-		(void)run_tool(argv, NULL);
-		if (strstr(tool.output, "Qdevice \n") == NULL) {
-			progress_end();
-			return true;
-		}
-		(void)nanosleep(&pause, NULL);
-	}
-	progress_end();
-	return why_fail(why, "corosync still has the quorum device after %d s",
-	    RETIRE_MS / 1000);
+	return !proc_daemon_runs("corosync", NULL) ||
+	       !proc_daemon_runs(SERVICE, PRIVILEGE_USER) ||
+	       driver_await("waiting for Corosync to drop the quorum device",
+		   look_for_device, NULL, why) ||
+	       why_fail(why, "corosync still has the quorum device after %d s",
+		   RETIRE_MS / 1000);
 }
 
 static void
@@ -401,30 +434,114 @@ add_device(const char *gateway, const char *relay, struct why *why)
 	return corosync_conf_enable(before, &device, after, why);
 }
 
+static bool
+replace_file(struct why *why)
+{
+	return strcmp(before, after) == 0 || corosync_file_replace(after, why);
+}
+
+static bool
+run_systemctl(const char *verb, struct why *why)
+{
+	const char *const argv[] = { "systemctl", verb, SERVICE, NULL };
+
+	return run_tool(argv, why);
+}
+
+static bool
+start_service(struct why *why)
+{
+	return run_systemctl("enable", why) && run_systemctl("start", why);
+}
+
+static bool
+stop_service(struct why *why)
+{
+	static const char *const of_pcs[] = { "systemctl", "disable", "--now",
+		"corosync-qdevice", NULL };
+
+	return run_systemctl("disable", why) && run_systemctl("stop", why) &&
+	       (!quorum_unit_is_there() || run_tool(of_pcs, why));
+}
+
+typedef bool device_act(struct why *why);
+
+/* Each act can be repeated.  The lists end with NULL. */
+static device_act *const enabling[] = { replace_file, quorum_unit_write,
+	start_service, reload_corosync, NULL };
+static device_act *const disabling[] = { replace_file, reload_corosync,
+	wait_until_retired, stop_service, quorum_unit_remove, NULL };
+
+struct device_change {
+	const struct arguments *arguments;
+	const char *relay;
+	device_act *const *acts;
+};
+
+/* The placeholder is removed last, so it shows an interrupted disable. */
+static bool
+edit_text(void *context, struct why *why)
+{
+	const struct device_change *change = context;
+	char model[64];
+
+	if (change->acts == enabling && !can_enable(change->arguments, why))
+		return false;
+	if (!corosync_file_lock(why) || !corosync_file_read(before, why))
+		return false;
+	if (change->acts == enabling)
+		return add_device(
+		    change->arguments->gateway, change->relay, why);
+	if (corosync_conf_disable(before, after, why))
+		return true;
+	strcpy(after, before);
+	return !corosync_conf_get(
+		   before, "quorum.device.model", model, sizeof(model)) &&
+	       find_unit(UNIT_DIRECTORY) == FOUND_OURS;
+}
+
+static struct driver_step
+decide_device_act(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct device_change *change = context;
+
+	(void)why;
+	return (struct driver_step){ .verdict = DRIVER_ACT,
+		.action = attempt->nacts,
+		.unfinished =
+		    attempt->nacts > 0 ? "corosync.conf is changed, but" : NULL,
+		.keeps_facts = true,
+		.is_last = change->acts[attempt->nacts + 1] == NULL };
+}
+
+static bool
+run_device_act(void *context, const struct driver_step *step, struct why *why)
+{
+	const struct device_change *change = context;
+
+	return change->acts[step->action](why);
+}
+
+static const struct driver_command device_command = { .name = "quorum",
+	.lock = LOCK_NODE,
+	.advice = "corosync.conf may have changed; " INTERRUPT_REPEAT,
+	.observe = edit_text,
+	.decide = decide_device_act,
+	.act = run_device_act };
+
 static int
 enable_device(const struct arguments *arguments)
 {
-	static const char *const start[] = { "systemctl", "start", SERVICE,
-		NULL };
-	static const char *const at_boot[] = { "systemctl", "enable", SERVICE,
-		NULL };
 	const char *relay =
 	    arguments->relay[0] != '\0' ? arguments->relay : "on";
+	struct device_change change = { arguments, relay, enabling };
+	int status = driver_run(&device_command, &change, arguments, true);
 	char typed[600];
-	struct why why;
 	unsigned nnodes;
 
-	if (!can_enable(arguments, &why) || !corosync_file_lock(&why) ||
-	    !corosync_file_read(before, &why) ||
-	    !add_device(arguments->gateway, relay, &why))
-		return output_failure(&why);
-	if (strcmp(before, after) != 0 && !corosync_file_replace(after, &why))
-		return output_failure(&why);
-	if (!quorum_unit_write(&why) || !run_tool(at_boot, &why) ||
-	    !run_tool(start, &why) || !reload_corosync(&why)) {
-		why_prefix(&why, "corosync.conf is changed, but");
-		return output_failure(&why);
-	}
+	if (status != 0)
+		return status;
 	nnodes = corosync_conf_count_nodes(after);
 	printf("The gateway %s is this node's quorum device.\n",
 	    arguments->gateway);
@@ -438,33 +555,30 @@ enable_device(const struct arguments *arguments)
 	return 0;
 }
 
+/* A cluster is stopped before it is removed, and then needs no advice. */
+static void
+warn_of_pair(void)
+{
+	if (proc_daemon_runs("corosync", NULL))
+		printf(
+		    "Without it, two nodes stop if one of them fails. Set two_node: 1 in the section quorum only if you have power fencing.\n");
+	else
+		printf(
+		    "If you start this cluster again, both nodes stop when one of them fails.\n");
+}
+
 static int
 disable_device(const struct arguments *arguments)
 {
-	static const char *const stop[] = { "systemctl", "stop", SERVICE,
-		NULL };
-	static const char *const not_at_boot[] = { "systemctl", "disable",
-		SERVICE, NULL };
-	static const char *const pcs_s[] = { "systemctl", "disable", "--now",
-		"corosync-qdevice", NULL };
-	struct why why;
+	struct device_change change = { .arguments = arguments,
+		.acts = disabling };
+	int status = driver_run(&device_command, &change, arguments, true);
 
-	(void)arguments;
-	if (!corosync_file_lock(&why) || !corosync_file_read(before, &why) ||
-	    !corosync_conf_disable(before, after, &why) ||
-	    !corosync_file_replace(after, &why))
-		return output_failure(&why);
-	if (!reload_corosync(&why) || !wait_until_retired(&why) ||
-	    !run_tool(not_at_boot, &why) || !run_tool(stop, &why) ||
-	    (quorum_unit_is_there() && !run_tool(pcs_s, &why)) ||
-	    !quorum_unit_remove(&why)) {
-		why_prefix(&why, "corosync.conf is changed, but");
-		return output_failure(&why);
-	}
+	if (status != 0)
+		return status;
 	printf("This node no longer has a quorum device.\n");
 	if (corosync_conf_count_nodes(after) == 2)
-		printf(
-		    "Without it, two nodes stop if one of them fails. Set two_node: 1 in the section quorum only if you have power fencing.\n");
+		warn_of_pair();
 	print_next_steps("disable");
 	return 0;
 }
@@ -577,9 +691,6 @@ run_verb(const struct verb *verb, const struct arguments *arguments)
 			return usage_error("quorum %s needs %s %s", verb->name,
 			    text->name, text->value);
 	}
-	if (verb->run == enable_device || verb->run == disable_device)
-		interrupt_advise(
-		    "corosync.conf may have changed; " INTERRUPT_REPEAT);
 	return verb->run(arguments);
 }
 

@@ -10,6 +10,7 @@
 #include <time.h>
 
 #include "cli/arguments.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
@@ -18,7 +19,6 @@
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
-#include "cli/summary.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "lib/run.h"
@@ -27,11 +27,30 @@
 #define ATTRIBUTE_MS 5000
 #define BEGINS_MS    2000 /* until the keepers have received a request */
 
+#define POLL_MS 100
+
+#define CONTINUES "the keepers continue what was requested; " INTERRUPT_REPEAT
+
 enum step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
 
 /* Describes the present step in *why. */
 typedef enum step step_finder(const struct status_database *database,
     const struct status_region *region, struct why *why);
+
+struct region_job {
+	const struct arguments *arguments;
+	char name[REQUEST_NAME_MAX]; /* of the database; "" until it is read */
+	struct selection selection;
+	bool has_status;    /* the selection is open */
+	struct why silence; /* if not */
+
+	/* From the first status. */
+	bool had_primary; /* this region led, and had a primary */
+	bool is_resumed;  /* the keepers have the request already */
+	unsigned begun_s;
+
+	bool awaits_copies; /* follow has done all its acts */
+};
 
 static int
 copied_percent(const struct status_database *database)
@@ -44,52 +63,35 @@ copied_percent(const struct status_database *database)
 	return status_lookup_percent(node);
 }
 
-static bool
-poll_steps(
-    const char *name, step_finder *find, unsigned timeout_s, struct why *why)
+/* The time does not count while a node is being rebuilt. */
+static struct driver_step
+await_steps(const struct region_job *job, step_finder *find,
+    const struct driver_attempt *attempt, struct why *why)
 {
-	struct moment begun = moment_now(), since = begun;
-	struct why printed = { "" };
-	struct selection selection;
-	enum step step;
+	const struct status_database *database = job->selection.database;
+	struct driver_step step = { .verdict = DRIVER_WAIT,
+		.advice = CONTINUES,
+		.is_printed = job->has_status };
 
-	do {
-		if (!selection_open(name, &selection, why))
-			continue;
-		step =
-		    find(selection.database, &selection.database->region, why);
-		if (step != STEP_FAILED)
-			progress_update(
-			    why->text, step == STEP_WORKS
-					   ? copied_percent(selection.database)
-					   : 0);
-		selection_close(&selection);
-		if (step == STEP_FAILED &&
-		    moment_between_ms(begun, moment_now()) >= BEGINS_MS)
-			return false;
-		if (step != STEP_FAILED && strcmp(printed.text, why->text) != 0)
-			follow_print_progress(begun, why);
-		printed = *why;
-		if (step == STEP_DONE)
-			return true;
-		if (step == STEP_WORKS)
-			since = moment_now();
-	} while (follow_wait(moment_after(since, (int64_t)timeout_s * 1000)));
-	why_prefix(
-	    why, "not finished after %u s, see gaussha status", timeout_s);
-	return false;
-}
-
-static bool
-await_steps(
-    const char *name, step_finder *find, unsigned timeout_s, struct why *why)
-{
-	bool ok;
-
-	progress_begin_logged("waiting for the keepers to begin");
-	ok = poll_steps(name, find, timeout_s, why);
-	progress_end();
-	return ok;
+	if (job->has_status)
+		step.action = find(database, &database->region, why);
+	else
+		*why = job->silence;
+	if (step.action == STEP_DONE) {
+		step.verdict = DRIVER_DONE;
+	} else if (step.action == STEP_WORKS) {
+		step.timeout_ms = INT64_MAX;
+		step.percent = copied_percent(database);
+	} else if (step.action == STEP_FAILED) {
+		step.timeout_ms = BEGINS_MS;
+		step.is_printed = false;
+		if (!attempt->has_waited)
+			why_set(why, "waiting for the keepers to begin");
+	} else if (attempt->has_waited) {
+		why_prefix(why, "not finished after %u s, see gaussha status",
+		    job->arguments->timeout_s);
+	}
+	return step;
 }
 
 static enum step
@@ -121,13 +123,6 @@ find_switch_step(const struct status_database *database,
 	return STEP_DONE;
 }
 
-/* Returns false and sets *why after a failure or timeout_s. */
-static bool
-region_await_switch(const char *database, unsigned timeout_s, struct why *why)
-{
-	return await_steps(database, find_switch_step, timeout_s, why);
-}
-
 static enum step
 find_takeover_step(const struct status_database *database,
     const struct status_region *region, struct why *why)
@@ -141,12 +136,6 @@ find_takeover_step(const struct status_database *database,
 	why_set(
 	    why, "%s leads, with the primary %s", region->name, primary->name);
 	return STEP_DONE;
-}
-
-static bool
-region_await_primary(const char *database, unsigned timeout_s, struct why *why)
-{
-	return await_steps(database, find_takeover_step, timeout_s, why);
 }
 
 static enum step
@@ -195,27 +184,6 @@ print_kept(
 	}
 }
 
-/* The time does not count while a node is being rebuilt. Prints where the nodes
- * have kept their data since the time begun_s. */
-static bool
-region_await_following(
-    const char *database, unsigned timeout_s, unsigned begun_s, struct why *why)
-{
-	bool is_done;
-	struct selection selection;
-	struct why ignored;
-
-	is_done = await_steps(database, find_follow_step, timeout_s, why);
-	if (!selection_open(database, &selection, &ignored))
-		return is_done;
-	for (const struct status_node *node = selection.database->nodes;
-	     node != NULL; node = node->next)
-		if (status_lookup_is_online(node))
-			print_kept(database, node->name, begun_s, is_done);
-	selection_close(&selection);
-	return is_done;
-}
-
 /* A refusal may rest on a notice of a region that has just been lost, or on a
  * leader that is being replaced. */
 #define REPEAT_MS 5000
@@ -229,14 +197,14 @@ region_of(const struct selection *selection)
 }
 
 static bool
-send_region_request(const struct selection *selection,
-    enum request_region action, bool only_asks, struct why *why)
+send_region_request(const struct region_job *job, enum request_region action,
+    bool only_asks, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), REPEAT_MS);
 	static struct request request;
 	bool ok;
 
-	if (!selection_request(selection, REQUEST_REGION, "", &request, why))
+	if (!inquiry_make(REQUEST_REGION, job->name, &request, why))
 		return false;
 	request.action = action;
 	request.flag = only_asks;
@@ -251,16 +219,70 @@ send_region_request(const struct selection *selection,
 }
 
 static bool
-is_confirmed(const struct arguments *arguments, const struct summary *summary,
-    const char *question, const char *name, struct why *why)
+leads_without_doubt(const struct status_region *region)
 {
-	char line[256];
+	return region->leads && region->confirmed;
+}
 
-	(void)fflush(stdout);
-	snprintf(line, sizeof(line), "%s Type its name, %s:", question, name);
-	if (arguments->yes || summary_confirm(summary, line, name))
+static bool
+read_status(struct region_job *job)
+{
+	if (job->has_status)
+		selection_close(&job->selection);
+	job->has_status = selection_open(
+	    job->name[0] != '\0' ? job->name : job->arguments->database,
+	    &job->selection, &job->silence);
+	return job->has_status;
+}
+
+static bool
+read_first_status(struct region_job *job, struct why *why)
+{
+	const struct selection *selection = &job->selection;
+
+	if (!read_status(job))
+		return why_fail(why, "%s", job->silence.text);
+	strcpy(job->name, selection->name);
+	job->had_primary = leads_without_doubt(region_of(selection)) &&
+			   region_of(selection)->head[0] != '\0';
+	if (selection->database->has.region)
 		return true;
-	return why_fail(why, SUMMARY_DECLINED);
+	/* The keeper gets the parameter from the agent. */
+	if (selection->database->registered)
+		return why_fail(why,
+		    "%s has no second region: set its parameter regions in both clusters",
+		    job->name);
+	return why_fail(why,
+	    "Pacemaker has not started %s on this node: wait for that, or use another node",
+	    job->name);
+}
+
+/* Returns false at the first call.  Later, the keeper may be missing for a
+ * while. */
+static bool
+read_later_status(struct region_job *job)
+{
+	if (job->name[0] == '\0')
+		return false;
+	(void)read_status(job);
+	return true;
+}
+
+static struct driver_step
+make_act(unsigned action)
+{
+	return (struct driver_step){ .verdict = DRIVER_ACT, .action = action };
+}
+
+static void
+ask_for_name(
+    struct driver_question *question, const char *text, const char *name)
+{
+	(void)fflush(stdout);
+	snprintf(question->text, sizeof(question->text),
+	    "%s Type its name, %s:", text, name);
+	question->word = name;
+	question->keeps_facts = true;
 }
 
 /* True if a switch is in progress. It continues without the command that began
@@ -276,38 +298,71 @@ is_switching(const struct status_region *region)
 }
 
 static bool
-switch_regions(const struct arguments *arguments,
-    const struct selection *selection, struct why *why)
+observe_switch(void *context, struct why *why)
 {
-	return (is_switching(region_of(selection)) ||
-		   send_region_request(
-		       selection, REQUEST_REGION_SWITCH, false, why)) &&
-	       region_await_switch(selection->name, arguments->timeout_s, why);
+	struct region_job *job = context;
+
+	if (read_later_status(job))
+		return true;
+	if (!read_first_status(job, why))
+		return false;
+	job->is_resumed = is_switching(region_of(&job->selection));
+	return true;
+}
+
+static struct driver_step
+decide_switch(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct region_job *job = context;
+
+	return attempt->nacts == 0 && !job->is_resumed
+		   ? make_act(0)
+		   : await_steps(job, find_switch_step, attempt, why);
 }
 
 static bool
-leads_without_doubt(const struct status_region *region)
+request_switch(void *context, const struct driver_step *step, struct why *why)
 {
-	return region->leads && region->confirmed;
+	(void)step;
+	return send_region_request(context, REQUEST_REGION_SWITCH, false, why);
 }
 
 /* Call this after the keeper has refused a takeover. Returns true if an
  * earlier, interrupted command has started one, and the region had no primary
  * yet when this command began. */
 static bool
-was_taking_over(const struct selection *selection)
+was_taking_over(struct region_job *job)
 {
-	struct selection present;
-	struct why ignored;
-	bool leads;
+	return !job->had_primary && read_status(job) &&
+	       leads_without_doubt(region_of(&job->selection));
+}
 
-	if ((leads_without_doubt(region_of(selection)) &&
-		region_of(selection)->head[0] != '\0') ||
-	    !selection_open(selection->name, &present, &ignored))
+static bool
+observe_takeover(void *context, struct why *why)
+{
+	struct region_job *job = context;
+
+	if (read_later_status(job))
+		return true;
+	if (!read_first_status(job, why))
 		return false;
-	leads = leads_without_doubt(region_of(&present));
-	selection_close(&present);
-	return leads;
+	if (send_region_request(job, REQUEST_REGION_TAKEOVER, true, why))
+		return read_status(job) ||
+		       why_fail(why, "%s", job->silence.text);
+	job->is_resumed = was_taking_over(job);
+	return job->is_resumed;
+}
+
+static struct driver_step
+decide_takeover(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct region_job *job = context;
+
+	return attempt->nacts == 0 && !job->is_resumed
+		   ? make_act(0)
+		   : await_steps(job, find_takeover_step, attempt, why);
 }
 
 #define TIME_MAX 40
@@ -351,146 +406,189 @@ describe_loss(
 }
 
 static bool
-take_over(const struct arguments *arguments, const struct selection *selection,
+describe_takeover(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	const char *other = region_of(selection)->other.name;
-	struct selection present;
-	struct summary summary = { 0 };
+	const struct region_job *job = context;
+	const char *other = region_of(&job->selection)->other.name;
+	struct summary *summary = &question->summary;
 
-	if (!send_region_request(selection, REQUEST_REGION_TAKEOVER, true, why))
-		return was_taking_over(selection) &&
-		       region_await_primary(
-			   selection->name, arguments->timeout_s, why);
-	if (!selection_open(selection->name, &present, why))
-		return false;
-	describe_loss(region_of(&present), time(NULL), why);
-	selection_close(&present);
+	(void)attempt, (void)step;
+	describe_loss(region_of(&job->selection), time(NULL), why);
 	output_line(stdout, why->text);
 	output_line_format(stdout,
 	    "If %s still runs, both regions accept writes until they reach each other.",
 	    other);
-	summary_add(
-	    &summary, "Action", "this region takes over from %s", other);
-	summary_add(&summary, "Nodes",
+	summary_add(summary, "Action", "this region takes over from %s", other);
+	summary_add(summary, "Nodes",
 	    "if %s still runs, both regions accept writes", other);
-	summary_add(&summary, "Clients", "must connect to this region");
-	summary_add(&summary, "Data",
+	summary_add(summary, "Clients", "must connect to this region");
+	summary_add(summary, "Data",
 	    "commits that have not reached this region are lost");
-	summary_add(&summary, "Undo",
+	summary_add(summary, "Undo",
 	    "gaussha region follow in %s, then gaussha region switch here",
 	    other);
-	return is_confirmed(arguments, &summary, "Is the other region lost?",
-		   other, why) &&
-	       (send_region_request(
-		    selection, REQUEST_REGION_TAKEOVER, false, why) ||
-		   was_taking_over(selection)) &&
-	       region_await_primary(selection->name, arguments->timeout_s, why);
+	ask_for_name(question, "Is the other region lost?", other);
+	return true;
+}
+
+static bool
+request_takeover(void *context, const struct driver_step *step, struct why *why)
+{
+	(void)step;
+	return send_region_request(
+		   context, REQUEST_REGION_TAKEOVER, false, why) ||
+	       was_taking_over(context);
+}
+
+enum follow_act { ACT_RECORD, ACT_FORGET_RESTORE };
+
+static bool
+observe_follow(void *context, struct why *why)
+{
+	struct region_job *job = context;
+
+	if (read_later_status(job))
+		return true;
+	job->begun_s = (unsigned)time(NULL) - SKEW_S;
+	return read_first_status(job, why) &&
+	       send_region_request(job, REQUEST_REGION_FOLLOW, true, why);
+}
+
+static struct driver_step
+decide_follow(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	return attempt->nacts <= ACT_FORGET_RESTORE
+		   ? make_act(attempt->nacts)
+		   : await_steps(context, find_follow_step, attempt, why);
+}
+
+static bool
+describe_follow(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct region_job *job = context;
+	const char *name = region_of(&job->selection)->name;
+	const char *other = region_of(&job->selection)->other.name;
+	struct summary *summary = &question->summary;
+
+	(void)attempt, (void)step, (void)why;
+	output_line_format(stdout,
+	    "%s stops accepting writes and gets the data of %s. A node with rows that only this region has keeps its data directory as a copy, until you delete it.",
+	    name, other);
+	summary_add(summary, "Action", "%s follows %s", name, other);
+	summary_add(summary, "Nodes", "all nodes of %s become standbys", name);
+	summary_add(summary, "Clients", "must connect to %s to write", other);
+	summary_add(summary, "Data",
+	    "is replaced; rows that only %s has stay in a kept copy", name);
+	summary_add(
+	    summary, "Undo", "none; gaussha copy open reads a kept copy");
+	ask_for_name(question, "Replace the data of this region?", name);
+	return true;
 }
 
 /* Repeats the request, because another change of the record can displace it. */
 static bool
-record_return(const struct selection *selection, struct why *why)
+record_return(struct region_job *job, struct why *why)
 {
 	struct moment until = moment_after(moment_now(), REPEAT_MS);
-	struct selection present;
-	bool returns = false;
 
-	while (!returns && send_region_request(
-			       selection, REQUEST_REGION_FOLLOW, false, why)) {
-		why_set(why, "the keepers have not recorded the request");
-		if (!follow_wait(until) ||
-		    !selection_open(selection->name, &present, why))
-			return false;
-		returns = status_lookup_follows_region(present.database) &&
-			  strcmp(region_of(&present)->stance, "replaced") != 0;
-		selection_close(&present);
+	while (send_region_request(job, REQUEST_REGION_FOLLOW, false, why)) {
+		if (!follow_wait(until))
+			return why_fail(
+			    why, "the keepers have not recorded the request");
+		if (!read_status(job))
+			return why_fail(why, "%s", job->silence.text);
+		if (status_lookup_follows_region(job->selection.database) &&
+		    strcmp(region_of(&job->selection)->stance, "replaced") != 0)
+			return true;
 	}
-	return returns;
+	return false;
 }
 
 /* The other region's data would count as older than this cluster's last
  * restore, and would not be started. */
 static bool
-forget_restore(const struct selection *selection, struct why *why)
+forget_restore(const char *database, struct why *why)
 {
-	const char *const argv[] = { "crm_resource", "--resource",
-		selection->name, "--delete-parameter", "restored", NULL };
+	const char *const argv[] = { "crm_resource", "--resource", database,
+		"--delete-parameter", "restored", NULL };
 	static struct run tool;
 
 	return tool_run(argv, &tool, why);
 }
 
 static bool
-follow_other_region(const struct arguments *arguments,
-    const struct selection *selection, struct why *why)
+act_to_follow(void *context, const struct driver_step *step, struct why *why)
 {
-	const char *name = region_of(selection)->name;
-	unsigned begun_s = (unsigned)time(NULL) - SKEW_S;
-	const char *other = region_of(selection)->other.name;
-	struct summary summary = { 0 };
+	struct region_job *job = context;
 
-	if (!send_region_request(selection, REQUEST_REGION_FOLLOW, true, why))
-		return false;
-	output_line_format(stdout,
-	    "%s stops accepting writes and gets the data of %s. A node with rows that only this region has keeps its data directory as a copy, until you delete it.",
-	    name, other);
-	summary_add(&summary, "Action", "%s follows %s", name, other);
-	summary_add(&summary, "Nodes", "all nodes of %s become standbys", name);
-	summary_add(&summary, "Clients", "must connect to %s to write", other);
-	summary_add(&summary, "Data",
-	    "is replaced; rows that only %s has stay in a kept copy", name);
-	summary_add(
-	    &summary, "Undo", "none; gaussha copy open reads a kept copy");
-	return is_confirmed(arguments, &summary,
-		   "Replace the data of this region?", name, why) &&
-	       record_return(selection, why) &&
-	       forget_restore(selection, why) &&
-	       region_await_following(
-		   selection->name, arguments->timeout_s, begun_s, why);
+	if (step->action == ACT_RECORD)
+		return record_return(job, why);
+	job->awaits_copies = forget_restore(job->name, why);
+	return job->awaits_copies;
 }
 
-static const struct {
-	const char *name;
-	bool (*run)(const struct arguments *arguments,
-	    const struct selection *selection, struct why *why);
-} verbs[] = {
-	{ "follow", follow_other_region },
-	{ "switch", switch_regions },
-	{ "takeover", take_over },
+/* Prints where the nodes have kept their data. */
+static void
+print_copies(const struct region_job *job, bool is_done)
+{
+	for (const struct status_node *node = job->selection.database->nodes;
+	     node != NULL; node = node->next)
+		if (status_lookup_is_online(node))
+			print_kept(
+			    job->name, node->name, job->begun_s, is_done);
+	(void)fflush(stdout);
+}
+
+/* Each name is "region VERB". */
+static const struct driver_command verbs[] = {
+	{ .name = "region follow",
+	    .advice = CONTINUES,
+	    .poll_ms = POLL_MS,
+	    .observe = observe_follow,
+	    .decide = decide_follow,
+	    .describe = describe_follow,
+	    .act = act_to_follow },
+	{ .name = "region switch",
+	    .advice = CONTINUES,
+	    .poll_ms = POLL_MS,
+	    .observe = observe_switch,
+	    .decide = decide_switch,
+	    .act = request_switch },
+	{ .name = "region takeover",
+	    .lock = LOCK_EMERGENCY,
+	    .advice = CONTINUES,
+	    .poll_ms = POLL_MS,
+	    .observe = observe_takeover,
+	    .decide = decide_takeover,
+	    .describe = describe_takeover,
+	    .act = request_takeover },
 };
 
 int
 command_region(const struct arguments *arguments)
 {
 	const size_t nverbs = sizeof(verbs) / sizeof(verbs[0]);
-	struct selection selection;
+	static struct region_job job;
 	struct why why;
 	size_t i = 0;
 	bool ok;
 
-	while (i < nverbs && strcmp(arguments->operand, verbs[i].name) != 0)
+	while (i < nverbs && strcmp(arguments->operand,
+				 verbs[i].name + strlen("region ")) != 0)
 		i++;
 	if (i == nverbs) {
 		why_set(&why, "region needs follow, switch or takeover");
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
-	if (!selection_open(arguments->database, &selection, &why))
-		return output_failure(&why);
-	/* The keeper gets the parameter from the agent. */
-	if (selection.database->registered)
-		why_set(&why,
-		    "%s has no second region: set its parameter regions in both clusters",
-		    selection.name);
-	else
-		why_set(&why,
-		    "Pacemaker has not started %s on this node: wait for that, or use another node",
-		    selection.name);
-	interrupt_advise(
-	    "the keepers continue what was requested; " INTERRUPT_REPEAT);
-	ok = selection.database->has.region &&
-	     verbs[i].run(arguments, &selection, &why);
-	selection_close(&selection);
+	job.arguments = arguments;
+	ok = driver_reach(&verbs[i], &job, arguments, true, &why);
+	if (job.awaits_copies && job.has_status)
+		print_copies(&job, ok);
 	return ok ? 0 : output_failure(&why);
 }

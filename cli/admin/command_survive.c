@@ -4,7 +4,6 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/admin/data_loss.h"
 #include "cli/admin/fence_devices.h"
@@ -12,7 +11,7 @@
 #include "cli/arguments.h"
 #include "cli/cib.h"
 #include "cli/corosync_settings.h"
-#include "cli/follow.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/output.h"
@@ -23,7 +22,6 @@
 #include "cli/setup/plan_apply.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
-#include "cli/summary.h"
 #include "cli/table.h"
 #include "cli/tool.h"
 #include "cpg/corosync_conf.h"
@@ -184,7 +182,6 @@ survive_plan_make(const struct survive_facts *facts,
 	format_names(ret_plan, false, &ret_plan->lost);
 	format_names(ret_plan, true, &ret_plan->left);
 	ret_plan->is_alone = nleft == 1;
-	ret_plan->steps.is_resumable = true;
 	if (ret_plan->is_alone)
 		plan_alone(facts->resource, ret_plan);
 	else
@@ -237,6 +234,7 @@ survive_note_remove(void)
 }
 
 #define PING_MS 3000
+#define POLL_MS 100
 /* Added to the timeout, since Pacemaker itself promotes a node that has all
  * commits some seconds after its database has started. */
 #define UNFORCED_MS 20000
@@ -328,13 +326,12 @@ are_off(const struct survive_plan *plan, struct why *why)
 	return !is_on;
 }
 
-static bool
-is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
-    const struct selection *selection, struct why *why)
+static void
+print_plan(const struct survive_plan *plan, const struct selection *selection,
+    struct driver_question *question)
 {
 	const struct status_node *self = selection->database->nodes;
-	char question[WHY_MAX + 64];
-	struct summary summary = { 0 };
+	struct summary *summary = &question->summary;
 	struct why owners;
 	bool may_lose = data_loss_owners(selection->database, &owners);
 	char buf[32];
@@ -356,25 +353,20 @@ is_confirmed(const struct arguments *arguments, const struct survive_plan *plan,
 	printf(
 	    "A lost node that comes back stays out of the cluster until you add it again.\n");
 	(void)fflush(stdout);
-	if (arguments->yes)
-		return true;
-	snprintf(question, sizeof(question),
+	snprintf(question->text, sizeof(question->text),
 	    "Are these nodes off permanently: %.400s? Type yes:",
 	    plan->lost.text);
 	summary_add(
-	    &summary, "Action", "remove %s from the cluster", plan->lost.text);
-	summary_add(&summary, "Nodes", "the cluster continues with %s",
-	    plan->left.text);
-	summary_add(&summary, "Clients",
+	    summary, "Action", "remove %s from the cluster", plan->lost.text);
+	summary_add(
+	    summary, "Nodes", "the cluster continues with %s", plan->left.text);
+	summary_add(summary, "Clients",
 	    "may reach two primaries if a removed node still runs");
-	summary_add(&summary, "Data", "%s",
+	summary_add(summary, "Data", "%s",
 	    may_lose ? "acknowledged commits may be lost"
 		     : "no acknowledged commit should be lost");
 	summary_add(
-	    &summary, "Undo", "none; a node that returns must be added again");
-	if (summary_confirm(&summary, question, "yes"))
-		return true;
-	return why_fail(why, SUMMARY_DECLINED);
+	    summary, "Undo", "none; a node that returns must be added again");
 }
 
 /* Returns the node with the most WAL of those with a running database, or
@@ -445,40 +437,6 @@ survive_find_forced(
 }
 
 static bool
-await_primary(const struct arguments *arguments,
-    const struct survive_plan *plan, struct why *why)
-{
-	struct moment until = moment_after(
-	    moment_now(), (int64_t)arguments->timeout_s * 1000 + UNFORCED_MS);
-	const struct status_node *forced;
-	bool waits = true;
-	struct selection selection;
-	char buf[32];
-	bool ok = true;
-
-	printf("The database starts ...\n");
-	(void)fflush(stdout);
-	progress_begin_logged("waiting for a primary");
-	while (waits && follow_wait(until)) {
-		if (!selection_open(arguments->operand, &selection, why))
-			continue;
-		forced = survive_find_forced(selection.database, plan);
-		waits = forced == NULL &&
-			status_lookup_primary(selection.database) == NULL;
-		if (forced != NULL)
-			ok = switch_primary(&selection, REQUEST_FORCE,
-			    status_lookup_name(forced, buf), "survive",
-			    arguments->timeout_s, why);
-		selection_close(&selection);
-	}
-	progress_end();
-	if (!waits)
-		return ok;
-	return why_fail(why,
-	    "the cluster consists of the remaining nodes, but no database was promoted in time: gaussha status shows why");
-}
-
-static bool
 remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 {
 	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
@@ -499,90 +457,214 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 	return true;
 }
 
-static bool
-reduce_to_one(struct survive_plan *plan, struct why *why)
-{
-	const struct plan *steps = &plan->steps;
+struct survival {
+	const struct arguments *arguments;
+	struct selection selection;
+	bool has_status; /* the selection is open */
+	struct survive_plan plan;
+	bool loses_failover;
+};
 
-	return plan_apply_steps(steps, 0, 1, why) &&
-	       remove_from_nodelist(plan, why) &&
-	       plan_apply_steps(steps, 1, steps->nsteps, why) &&
-	       forget_lost(plan, why);
-}
+/* In their order. */
+enum act {
+	ACT_NOTE,
+	ACT_RUN,  /* the target is the step of the plan */
+	ACT_EDIT, /* corosync.conf, after the first step of a single node */
+	ACT_FORGET,
+	ACT_ANNOUNCE,
+	ACT_FORCE,
+	ACT_FINISH,
+};
 
+/* The lock of corosync.conf is kept until the command ends. */
 static bool
-reduce_cluster(const struct arguments *arguments, struct survive_plan *plan,
-    struct why *why)
+examine_cluster(struct survival *survival, struct why *why)
 {
-	interrupt_advise("the completed steps remain in effect; " UNFINISHED);
-	if (!survive_note_write(plan, why))
-		return false;
-	if (!(plan->is_alone ? reduce_to_one(plan, why)
-			     : plan_apply(&plan->steps, why)) ||
-	    !await_primary(arguments, plan, why) || !forget_lost(plan, why)) {
-		why_prefix(why, UNFINISHED);
-		return false;
-	}
-	return true;
-}
-
-static bool
-survive(const struct arguments *arguments, const struct selection *selection,
-    struct why *why)
-{
+	const struct selection *selection = &survival->selection;
 	const char *taken_out = selection->database->view.taken_out;
-	static struct survive_plan plan;
-	static struct cib cib;
+	struct survive_plan *plan = &survival->plan;
 	const struct cib_database *resource;
+	static struct cib cib;
+	struct why cause;
 
 	/* The rest of the cluster has removed this node and continued without
 	 * it, so it may have newer commits. */
 	if (taken_out[0] != '\0')
 		return why_fail(why, "%s", taken_out);
-	if (!corosync_file_lock(why) ||
-	    !read_nodes(selection->name, &plan, why))
+	if (!corosync_file_lock(&cause))
+		return why_fail(why,
+		    "%.300s: interrupt any other gaussha command on this node, and repeat this one",
+		    cause.text);
+	if (!read_nodes(selection->name, plan, why))
 		return false;
-	if (!plan.is_reduced && selection->database->view.active)
+	if (!plan->is_reduced && selection->database->view.active)
 		return why_fail(why,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or gaussha remove");
 	/* sync_least=0 has no effect beside an invalid sync_acks. */
 	resource = cib_query_database(selection->name, &cib, why);
-	if (plan.is_alone && resource != NULL &&
-	    !cib_has_valid(resource, params_set_of("sync_least"), why))
+	survival->loses_failover =
+	    plan->is_alone &&
+	    (resource == NULL || !cib_is_asynchronous(resource));
+	return !plan->is_alone || resource == NULL ||
+	       cib_has_valid(resource, params_set_of("sync_least"), why);
+}
+
+/* After the first time it reads only the status, which may be missing for a
+ * while. */
+static bool
+observe(void *context, struct why *why)
+{
+	struct survival *survival = context;
+	const char *name = survival->arguments->operand;
+
+	if (survival->has_status)
+		selection_close(&survival->selection);
+	survival->has_status = selection_open(name, &survival->selection, why);
+	if (survival->plan.nnodes > 0)
+		return true;
+	if (survival->has_status)
+		return examine_cluster(survival, why);
+	if (selection_error(name) != SELECTION_ERROR_NONE)
+		why_set(why,
+		    "there is no database \"%.64s\". survive detects the remaining nodes itself: run gaussha survive",
+		    name);
+	return false;
+}
+
+static struct driver_step
+make_act(enum act action, unsigned target)
+{
+	return (struct driver_step){ .verdict = DRIVER_ACT,
+		.action = action,
+		.target = target,
+		.unfinished = action == ACT_NOTE ? "" : NULL,
+		.keeps_facts = action != ACT_ANNOUNCE,
+		.is_last = action == ACT_FINISH };
+}
+
+static struct driver_step
+await_primary(const struct survival *survival,
+    const struct driver_attempt *attempt, struct why *why)
+{
+	const struct status_database *database = survival->selection.database;
+
+	if (survival->has_status && status_lookup_primary(database) != NULL)
+		return make_act(ACT_FINISH, 0);
+	if (survival->has_status &&
+	    survive_find_forced(database, &survival->plan) != NULL)
+		return make_act(ACT_FORCE, 0);
+	if (attempt->has_waited)
+		why_set(why,
+		    "the cluster consists of the remaining nodes, but no database was promoted in time: gaussha status shows why");
+	else
+		why_set(why, "waiting for a primary");
+	return (struct driver_step){ .verdict = DRIVER_WAIT,
+		.timeout_ms = (int64_t)survival->arguments->timeout_s * 1000 +
+			      UNFORCED_MS };
+}
+
+static struct driver_step
+decide(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct survival *survival = context;
+	const struct survive_plan *plan = &survival->plan;
+	const struct driver_step *last = &attempt->last;
+
+	if (attempt->nacts == 0)
+		return make_act(ACT_NOTE, 0);
+	if (last->action == ACT_NOTE)
+		return make_act(ACT_RUN, 0);
+	if (last->action == ACT_RUN && last->target == 0 && plan->is_alone)
+		return make_act(ACT_EDIT, 0);
+	if (last->action <= ACT_EDIT && last->target + 1 < plan->steps.nsteps)
+		return make_act(ACT_RUN, last->target + 1);
+	if (last->action <= ACT_EDIT && plan->is_alone)
+		return make_act(ACT_FORGET, 0);
+	if (last->action <= ACT_FORGET)
+		return make_act(ACT_ANNOUNCE, 0);
+	return last->action == ACT_FORCE
+		   ? make_act(ACT_FINISH, 0)
+		   : await_primary(survival, attempt, why);
+}
+
+static bool
+describe(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct survival *survival = context;
+
+	(void)attempt, (void)step;
+	if (!answer_no_ping(&survival->plan, why) ||
+	    !are_off(&survival->plan, why))
 		return false;
-	interrupt_advise(INTERRUPT_UNCHANGED);
-	if (!answer_no_ping(&plan, why) || !are_off(&plan, why) ||
-	    !is_confirmed(arguments, &plan, selection, why) ||
-	    !reduce_cluster(arguments, &plan, why))
-		return false;
-	survive_note_remove();
-	if (plan.is_alone &&
-	    (resource == NULL || !cib_is_asynchronous(resource)))
-		printf(
-		    "gaussha add restores the failover of %s with a second node, and undoes sync_least=0 with a third\n",
-		    selection->name);
+	print_plan(&survival->plan, &survival->selection, question);
+	question->keeps_facts = true;
 	return true;
 }
+
+static bool
+force_promotion(const struct survival *survival, struct why *why)
+{
+	const struct selection *selection = &survival->selection;
+	char buf[32];
+
+	return switch_primary(selection, REQUEST_FORCE,
+	    status_lookup_name(
+		survive_find_forced(selection->database, &survival->plan), buf),
+	    "survive", survival->arguments->timeout_s, why);
+}
+
+static bool
+act(void *context, const struct driver_step *step, struct why *why)
+{
+	const struct survival *survival = context;
+	const struct survive_plan *plan = &survival->plan;
+
+	switch ((enum act)step->action) {
+	case ACT_NOTE:
+		return survive_note_write(plan, why);
+	case ACT_RUN:
+		return plan_apply_step(&plan->steps, step->target, why);
+	case ACT_EDIT:
+		return remove_from_nodelist(plan, why);
+	case ACT_FORGET:
+		return forget_lost(plan, why);
+	case ACT_ANNOUNCE:
+		printf("The database starts ...\n");
+		return true;
+	case ACT_FORCE:
+		return force_promotion(survival, why);
+	case ACT_FINISH:
+		break;
+	}
+	if (!forget_lost(plan, why))
+		return false;
+	survive_note_remove();
+	if (survival->loses_failover)
+		printf(
+		    "gaussha add restores the failover of %s with a second node, and undoes sync_least=0 with a third\n",
+		    survival->selection.name);
+	return true;
+}
+
+static const struct driver_command survive = { .name = "survive",
+	.needs_root = "survive changes the cluster: run it as root",
+	.lock = LOCK_EMERGENCY,
+	.advice = "the completed steps remain in effect; " UNFINISHED,
+	.unfinished = UNFINISHED,
+	.poll_ms = POLL_MS,
+	.observe = observe,
+	.decide = decide,
+	.describe = describe,
+	.act = act };
 
 int
 command_survive(const struct arguments *arguments)
 {
-	struct selection selection;
-	struct why why;
-	bool ok;
+	static struct survival survival;
 
-	if (geteuid() != 0) {
-		why_set(&why, "survive changes the cluster: run it as root");
-		return output_failure(&why);
-	}
-	if (!selection_open(arguments->operand, &selection, &why)) {
-		if (selection_error(arguments->operand) != SELECTION_ERROR_NONE)
-			why_set(&why,
-			    "there is no database \"%.64s\". survive detects the remaining nodes itself: run gaussha survive",
-			    arguments->operand);
-		return output_failure(&why);
-	}
-	ok = survive(arguments, &selection, &why);
-	selection_close(&selection);
-	return ok ? 0 : output_failure(&why);
+	survival.arguments = arguments;
+	return driver_run(&survive, &survival, arguments, true);
 }

@@ -9,6 +9,7 @@
 #include "cli/admin/switch_over.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
@@ -257,49 +258,87 @@ makes_sense(const struct arguments *arguments)
 	return is_so;
 }
 
-static bool
-run_switchover(const struct selection *selection,
-    const struct arguments *arguments, struct why *why)
-{
-	/* A pooler's clients must not get read-only transactions. */
-	bool drains = arguments->wait_s > 0 && arguments->npoolers == 0;
+struct switchover {
+	const struct arguments *arguments;
+	struct selection selection;
+};
 
-	if (drains && !switchover_drain_is_supported(selection->database, why))
+/* A pooler's clients must not get read-only transactions. */
+static bool
+drains(const struct arguments *arguments)
+{
+	return arguments->wait_s > 0 && arguments->npoolers == 0;
+}
+
+static bool
+observe(void *context, struct why *why)
+{
+	struct switchover *switchover = context;
+	const struct arguments *arguments = switchover->arguments;
+
+	if (!pooler_check(arguments, why))
 		return false;
-	if (arguments->dry_run)
-		return dry_run(selection, arguments->to, why);
-	if (!switch_over_makes_sense(selection, arguments->to, why))
+	if (arguments->dry_run && makes_sense(arguments))
+		follow_surveys(arguments->operand);
+	if (switch_over_choose(
+		arguments->operand, arguments->to, &switchover->selection, why))
+		return true;
+	if (selection_error(arguments->operand) == SELECTION_ERROR_IS_NODE)
+		why_set(why,
+		    "%s is a node, not a database: run gaussha switchover --to %s",
+		    arguments->operand, arguments->operand);
+	return false;
+}
+
+static bool
+describe(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct switchover *switchover = context;
+	const struct selection *selection = &switchover->selection;
+	const char *to = switchover->arguments->to;
+
+	(void)step;
+	question->unapplied = NULL;
+	if (drains(switchover->arguments) &&
+	    !switchover_drain_is_supported(selection->database, why))
+		return false;
+	if (!attempt->applies)
+		return dry_run(selection, to, why);
+	if (!switch_over_makes_sense(selection, to, why))
 		return false;
 	(void)unlogged_tables_warn(
 	    selection->name, status_lookup_primary_name(selection->database));
-	if (drains)
-		return drained_switchover_run(selection, arguments, why);
-	interrupt_advise(SWITCH_OVER_CONTINUES);
-	return switch_over(selection, arguments, "switchover", why);
+	return true;
 }
+
+static bool
+act(void *context, const struct driver_step *step, struct why *why)
+{
+	const struct switchover *switchover = context;
+	const struct arguments *arguments = switchover->arguments;
+
+	(void)step;
+	if (drains(arguments))
+		return drained_switchover_run(
+		    &switchover->selection, arguments, why);
+	return switch_over(
+	    &switchover->selection, arguments, "switchover", why);
+}
+
+static const struct driver_command command = { .name = "switchover",
+	.advice = SWITCH_OVER_CONTINUES,
+	.observe = observe,
+	.describe = describe,
+	.act = act };
 
 int
 command_switchover(const struct arguments *arguments)
 {
-	struct selection selection;
-	struct why why;
-	bool ok;
+	static struct switchover switchover;
 
-	interrupt_advise(INTERRUPT_UNCHANGED);
-	if (!pooler_check(arguments, &why))
-		return output_failure(&why);
-	if (arguments->dry_run && makes_sense(arguments))
-		follow_surveys(arguments->operand);
-	if (!switch_over_choose(
-		arguments->operand, arguments->to, &selection, &why)) {
-		if (selection_error(arguments->operand) ==
-		    SELECTION_ERROR_IS_NODE)
-			why_set(&why,
-			    "%s is a node, not a database: run gaussha switchover --to %s",
-			    arguments->operand, arguments->operand);
-		return output_failure(&why);
-	}
-	ok = run_switchover(&selection, arguments, &why);
-	selection_close(&selection);
-	return ok ? 0 : output_failure(&why);
+	switchover.arguments = arguments;
+	return driver_run(
+	    &command, &switchover, arguments, !arguments->dry_run);
 }

@@ -7,24 +7,22 @@
  */
 #include "cli/admin/command_tolerate.h"
 
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/check_timeouts.h"
 #include "cli/corosync_settings.h"
-#include "cli/files.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/output.h"
 #include "cli/progress.h"
-#include "cli/setup/plan.h"
-#include "cli/setup/plan_apply.h"
 #include "cli/subcommand.h"
 #include "cli/summary.h"
+#include "lib/run.h"
+#include "lib/shell_words.h"
 
 const char *
 decide_tolerate_find_pending(
@@ -85,36 +83,6 @@ decide_tolerate_replies(
 	return true;
 }
 
-/* pcs would replace the whole operation, and drop its other options. */
-void
-decide_tolerate_step(
-    const struct timeout *timeout, unsigned goal_s, struct plan *plan)
-{
-	switch (timeout->kind) {
-	case TIMEOUT_OPERATION:
-	case TIMEOUT_SLOW_OPERATION:
-	case TIMEOUT_ADDRESS_START:
-	case TIMEOUT_PROMOTION:
-		plan_step_begin(
-		    plan, "cibadmin --modify --scope resources --xml-text");
-		plan_step_arg(plan, "<op id=\"%s\" timeout=\"%us\"/>",
-		    timeout->name, goal_s);
-		break;
-	case TIMEOUT_PROOF:
-	case TIMEOUT_FENCING:
-		plan_step_begin(plan,
-		    "crm_resource --resource %s --set-parameter=%s --parameter-value=%u",
-		    timeout->resource, timeout->name, goal_s);
-		break;
-	case TIMEOUT_WAL_SENDER:
-	case TIMEOUT_WAL_RECEIVER:
-		plan_step_begin(plan,
-		    "gaussha set --apply --yes --db %s %s=%us",
-		    timeout->resource, timeout->name, goal_s);
-		break;
-	}
-}
-
 unsigned
 decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes)
 {
@@ -123,8 +91,8 @@ decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes)
 	return (nnodes % 2 == 0 ? 2 * tolerance_s : tolerance_s) + 3;
 }
 
-#define ADAPT_MS 60000
-#define POLL_MS  500
+#define ADAPT_MS   60000
+#define COMMAND_MS 300000
 
 struct change {
 	unsigned old_s, new_s; /* old_s is 0 if the cluster has no tolerance */
@@ -155,7 +123,18 @@ run_parts(struct change *change, const char *verb)
 }
 
 static bool
-observe_change(struct change *change, struct why *why)
+read_present(struct change *change, struct why *why)
+{
+	check_observe_corosync(&change->corosync);
+	if (!change->corosync.is_known)
+		return why_fail(why,
+		    "this node has no cluster, or its corosync.conf cannot be read: for a new cluster, use gaussha create --tolerate");
+	change->old_s = check_corosync_times(&change->corosync).tolerance_s;
+	return true;
+}
+
+static bool
+examine_nodes(struct change *change, struct why *why)
 {
 	struct tolerate_nodes *nodes = &change->nodes;
 	static struct check_cluster cluster;
@@ -186,15 +165,6 @@ goal_of(const struct change *change, unsigned i)
 {
 	return decide_timeouts_goal_s(
 	    &change->timeouts.list[i], change->old_s, change->new_s);
-}
-
-static bool
-has_work(const struct change *change)
-{
-	for (unsigned i = 0; i < change->timeouts.n; i++)
-		if (goal_of(change, i) != 0)
-			return true;
-	return change->changes_corosync;
 }
 
 static void
@@ -246,151 +216,212 @@ print_plan(const struct change *change)
 	(void)fflush(stdout);
 }
 
-static bool
-confirm_change(const struct change *change)
+static void
+summarize(const struct change *change, struct summary *summary)
 {
-	struct summary summary = { 0 };
 	char nodes[WHY_MAX] = "";
 
 	for (unsigned i = 0; i < change->nodes.n; i++)
 		items_append(
 		    nodes, sizeof(nodes), change->nodes.list[i].remote->name);
-	summary_add(&summary, "Action",
+	summary_add(summary, "Action",
 	    "a node that stalls for more than %u s will be rebooted",
 	    change->new_s);
-	summary_add(&summary, "Nodes", "%s", nodes);
-	summary_add(
-	    &summary, "Clients", "stay connected; no database restarts");
-	summary_add(&summary, "Failover",
+	summary_add(summary, "Nodes", "%s", nodes);
+	summary_add(summary, "Clients", "stay connected; no database restarts");
+	summary_add(summary, "Failover",
 	    "after a power cut, writes wait for about %u s",
 	    decide_tolerate_failover_s(change->new_s, change->nodes.n));
 	if (change->old_s != 0)
-		summary_add(&summary, "Undo", "gaussha tolerate %u --apply",
+		summary_add(summary, "Undo", "gaussha tolerate %u --apply",
 		    change->old_s);
 	else
-		summary_add(&summary, "Undo",
+		summary_add(summary, "Undo",
 		    "pcs cluster config update totem token=%ld consensus=%ld",
 		    change->corosync.token_ms, change->corosync.consensus_ms);
-	return summary_confirm(&summary, "Make this change? Type yes:", "yes");
 }
 
-/* Returns an empty plan for one command.  There may be hundreds of timeouts to
- * change, and a plan holds only PLAN_STEPS_MAX commands. */
-static struct plan *
-begin_plan(void)
-{
-	static struct plan plan;
+enum act {
+	ACT_SET_TIMEOUT, /* the target is its index */
+	ACT_WRITE,
+	ACT_RELOAD,
+};
 
-	plan.is_resumable = true;
-	plan.nsteps = 0;
-	return &plan;
-}
-
+/* After the first time, only the nodes' timers are read. */
 static bool
-change_timeouts(const struct change *change, struct why *why)
+observe(void *context, struct why *why)
 {
-	for (unsigned i = 0; i < change->timeouts.n; i++) {
-		struct plan *plan = begin_plan();
+	struct change *change = context;
 
-		if (goal_of(change, i) == 0)
-			continue;
-		decide_tolerate_step(
-		    &change->timeouts.list[i], goal_of(change, i), plan);
-		/* One command changes both settings of a database. */
-		if (change->timeouts.list[i].kind == TIMEOUT_WAL_SENDER &&
-		    goal_of(change, i + 1) != 0) {
-			i++;
-			plan_step_arg(plan, "%s=%us",
-			    change->timeouts.list[i].name, goal_of(change, i));
-		}
-		if (!plan_apply(plan, why))
-			return false;
-	}
-	return true;
-}
-
-static bool
-poll_nodes(struct change *change, struct why *why)
-{
-	struct moment until = moment_after(moment_now(), ADAPT_MS);
-	const char *pending;
-
-	do {
-		(void)poll(NULL, 0, POLL_MS);
+	if (change->nodes.n > 0) {
 		run_parts(change, "show");
-		if (!decide_tolerate_replies(&change->nodes, true, why))
-			return false;
-		pending =
-		    decide_tolerate_find_pending(&change->nodes, change->new_s);
-		if (pending == NULL)
-			return true;
-	} while (moment_left_ms(until, moment_now()) > 0);
-	return why_fail(why,
-	    "%s does not use the new timers: see Corosync's log there",
-	    pending);
-}
-
-static bool
-change_corosync(struct change *change, struct why *why)
-{
-	struct plan *plan = begin_plan();
-	bool is_done;
-
-	puts("# Write the timers to corosync.conf on every node");
-	(void)fflush(stdout);
-	progress_begin_logged("waiting for all nodes to use the new timers");
-	run_parts(change, "write");
-	plan_step_begin(plan, "corosync-cfgtool -R");
-	is_done = decide_tolerate_replies(&change->nodes, true, why) &&
-		  plan_apply(plan, why) && poll_nodes(change, why);
-	progress_end();
-	return is_done;
-}
-
-static bool
-apply_change(struct change *change, struct why *why)
-{
-	interrupt_advise(INTERRUPT_RESUME);
-	if (!change_timeouts(change, why) ||
-	    (change->changes_corosync && !change_corosync(change, why))) {
-		why_prefix(why, INTERRUPT_RESUME);
-		return false;
+		return decide_tolerate_replies(&change->nodes, true, why);
 	}
-	printf("The cluster now tolerates stalls of %u s.\n", change->new_s);
-	return true;
-}
-
-static bool
-tolerate(
-    const struct arguments *arguments, struct change *change, struct why *why)
-{
-	bool is_possible;
-
-	progress_begin("examining the nodes");
-	is_possible = observe_change(change, why);
-	progress_end();
-	if (!is_possible) {
+	if (!read_present(change, why))
+		return false;
+	if (!examine_nodes(change, why)) {
 		why_prefix(why, "nothing was changed");
 		return false;
 	}
 	print_present(change);
 	print_omissions(change);
-	if (!has_work(change)) {
-		puts("Nothing is left to be done.");
-		return true;
-	}
-	print_plan(change);
-	if (!arguments->apply) {
-		puts(
-		    "Nothing was changed. To make the change, repeat the command with --apply.");
-		return true;
-	}
-	if (!file_try_lock_nodes(why))
-		return false;
-	why_set(why, SUMMARY_DECLINED);
-	return (arguments->yes || confirm_change(change)) &&
-	       apply_change(change, why);
+	return true;
 }
+
+/* One command changes both settings of a database. */
+static bool
+goes_with_next(const struct change *change, unsigned i)
+{
+	return change->timeouts.list[i].kind == TIMEOUT_WAL_SENDER &&
+	       goal_of(change, i + 1) != 0;
+}
+
+static struct driver_step
+make_act(enum act action, unsigned target)
+{
+	return (struct driver_step){ .verdict = DRIVER_ACT,
+		.action = action,
+		.target = target,
+		.keeps_facts = action != ACT_RELOAD };
+}
+
+static struct driver_step
+decide(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct change *change = context;
+	const struct driver_step *last = &attempt->last;
+	const char *pending =
+	    decide_tolerate_find_pending(&change->nodes, change->new_s);
+	unsigned i = 0;
+
+	if (last->action == ACT_WRITE)
+		return make_act(ACT_RELOAD, 0);
+	if (last->action == ACT_RELOAD && pending != NULL) {
+		if (attempt->has_waited)
+			why_set(why,
+			    "%s does not use the new timers: see Corosync's log there",
+			    pending);
+		else
+			why_set(
+			    why, "waiting for all nodes to use the new timers");
+		return (struct driver_step){ .verdict = DRIVER_WAIT,
+			.timeout_ms = ADAPT_MS };
+	}
+	if (attempt->nacts > 0)
+		i = last->target + 1 + goes_with_next(change, last->target);
+	for (; last->action == ACT_SET_TIMEOUT && i < change->timeouts.n; i++)
+		if (goal_of(change, i) != 0)
+			return make_act(ACT_SET_TIMEOUT, i);
+	if (pending != NULL)
+		return make_act(ACT_WRITE, 0);
+	if (attempt->nacts == 0)
+		why_set(why, "Nothing is left to be done.");
+	else
+		why_set(why, "The cluster now tolerates stalls of %u s.",
+		    change->new_s);
+	return (struct driver_step){ .verdict = DRIVER_DONE };
+}
+
+static bool
+describe(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	(void)attempt, (void)step, (void)why;
+	print_plan(context);
+	summarize(context, &question->summary);
+	question->keeps_facts = true;
+	return true;
+}
+
+/* Prints the command, and after a failure its output. */
+static bool
+run_shown(const char *const argv[], struct why *why)
+{
+	static struct run tool;
+	char line[1024], *rest = tool.output;
+	bool ok;
+
+	(void)shell_words_join(argv, line, sizeof(line));
+	output_line(stdout, line);
+	(void)fflush(stdout);
+	tool = (struct run){ .argv = argv,
+		.deadline = moment_after(moment_now(), COMMAND_MS),
+		.ends_descendants = true };
+	progress_begin_logged("waiting for %s", argv[0]);
+	ok = run(&tool, why);
+	progress_end();
+	while (!ok && rest != NULL && *rest != '\0')
+		output_line_format(stdout, "#   %s", strsep(&rest, "\n"));
+	return ok;
+}
+
+/* pcs would replace a whole operation, and drop its other options. */
+static bool
+set_timeout(const struct change *change, unsigned i, struct why *why)
+{
+	const struct timeout *timeout = &change->timeouts.list[i];
+	unsigned goal_s = goal_of(change, i);
+	char one[256], two[256] = "";
+	const char *const operation[] = { "cibadmin", "--modify", "--scope",
+		"resources", "--xml-text", one, NULL };
+	const char *const parameter[] = { "crm_resource", "--resource",
+		timeout->resource, one, two, NULL };
+	const char *const setting[] = { "gaussha", "set", "--apply", "--yes",
+		"--db", timeout->resource, one,
+		goes_with_next(change, i) ? two : NULL, NULL };
+
+	switch (timeout->kind) {
+	case TIMEOUT_OPERATION:
+	case TIMEOUT_SLOW_OPERATION:
+	case TIMEOUT_ADDRESS_START:
+	case TIMEOUT_PROMOTION:
+		snprintf(one, sizeof(one), "<op id=\"%s\" timeout=\"%us\"/>",
+		    timeout->name, goal_s);
+		return run_shown(operation, why);
+	case TIMEOUT_PROOF:
+	case TIMEOUT_FENCING:
+		snprintf(one, sizeof(one), "--set-parameter=%s", timeout->name);
+		snprintf(two, sizeof(two), "--parameter-value=%u", goal_s);
+		return run_shown(parameter, why);
+	case TIMEOUT_WAL_SENDER:
+	case TIMEOUT_WAL_RECEIVER:
+		break;
+	}
+	snprintf(one, sizeof(one), "%s=%us", timeout->name, goal_s);
+	if (goes_with_next(change, i))
+		snprintf(two, sizeof(two), "%s=%us", timeout[1].name,
+		    goal_of(change, i + 1));
+	return run_shown(setting, why);
+}
+
+static bool
+act(void *context, const struct driver_step *step, struct why *why)
+{
+	static const char *const reload[] = { "corosync-cfgtool", "-R", NULL };
+	struct change *change = context;
+
+	if (step->action == ACT_SET_TIMEOUT)
+		return set_timeout(change, step->target, why);
+	if (step->action == ACT_RELOAD)
+		return run_shown(reload, why);
+	puts("# Write the timers to corosync.conf on every node");
+	(void)fflush(stdout);
+	progress_begin_logged("waiting for all nodes to use the new timers");
+	run_parts(change, "write");
+	progress_end();
+	return decide_tolerate_replies(&change->nodes, true, why);
+}
+
+static const struct driver_command tolerate = { .name = "tolerate",
+	.needs_root = "this command changes all nodes: run it as root",
+	.examining = "examining the nodes",
+	.unfinished = INTERRUPT_RESUME,
+	.observe = observe,
+	.decide = decide,
+	.describe = describe,
+	.act = act };
 
 static void
 show_tolerance(const struct change *change)
@@ -420,20 +451,11 @@ command_tolerate(const struct arguments *arguments)
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
-	why_set(&why, "this command changes all nodes: run it as root");
-	if (!is_query && geteuid() != 0)
+	if (!is_query)
+		return driver_run(
+		    &tolerate, &change, arguments, arguments->apply);
+	if (!read_present(&change, &why))
 		return output_failure(&why);
-	if (arguments->apply)
-		interrupt_advise(INTERRUPT_UNCHANGED);
-	check_observe_corosync(&change.corosync);
-	why_set(&why,
-	    "this node has no cluster, or its corosync.conf cannot be read: for a new cluster, use gaussha create --tolerate");
-	if (!change.corosync.is_known)
-		return output_failure(&why);
-	change.old_s = check_corosync_times(&change.corosync).tolerance_s;
-	if (is_query)
-		show_tolerance(&change);
-	else if (!tolerate(arguments, &change, &why))
-		return output_failure(&why);
+	show_tolerance(&change);
 	return 0;
 }

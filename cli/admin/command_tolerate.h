@@ -10,7 +10,6 @@
 #include "cli/admin/tolerate_node.h"
 #include "cli/check/check_facts.h"
 #include "cli/remote.h"
-#include "cli/setup/import_plan.h"
 
 struct tolerate_nodes {
 	unsigned n;
@@ -29,10 +28,6 @@ const char *decide_tolerate_find_pending(
  * needs_all is set, a node may be off. */
 bool decide_tolerate_replies(
     const struct tolerate_nodes *nodes, bool needs_all, struct why *why);
-
-/* Adds the command that gives the timeout this value. */
-void decide_tolerate_step(
-    const struct timeout *timeout, unsigned goal_s, struct plan *plan);
 
 /* Estimates how long writes wait after a power cut of the primary. */
 unsigned decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes);

@@ -8,9 +8,9 @@
 
 #include "cli/check/check_facts.h"
 #include "cli/check/check_watchdog.h"
+#include "cli/cluster_lock.h"
 #include "cli/corosync_settings.h"
 #include "cli/envelope.h"
-#include "cli/files.h"
 #include "cli/inquiry.h"
 #include "cli/items.h"
 
@@ -105,9 +105,8 @@ try_tolerance(unsigned seconds, struct why *why)
 {
 	struct host_watchdog limits;
 
-	why_set(why,
-	    "a gaussha add, remove, replace, tolerate or upgrade is running: wait until it ends");
-	if (file_are_nodes_locked())
+	why_set(why, "another gaussha command is running: wait until it ends");
+	if (cluster_lock_is_taken())
 		return false;
 	check_observe_cluster(&facts.cluster);
 	check_observe_watchdogs(&facts);
