@@ -22,14 +22,19 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-enum column { COLUMN_NAME, COLUMN_VALUE, COLUMN_UNIT, COLUMN_CONTEXT };
+enum column {
+	COLUMN_NAME,
+	COLUMN_VALUE,
+	COLUMN_UNIT,
+	COLUMN_CONTEXT,
+	COLUMN_DEFAULT, /* NULL unless the value came from a file */
+};
 
 /*
  * Marks the settings that take effect only after a restart: those of context
  * "postmaster", unless the command line or the server itself sets them, because
- * postgresql.conf then has no effect. Strings and enums are not marked, because
- * the server displays paths, lists and old names differently from how they are
- * written. Commands are long and only compared, so their hash is enough.
+ * postgresql.conf then has no effect. The server displays bbox_blanklist_items
+ * in other words than the file has. Commands are long and only compared, so their hash is enough.
  */
 static const char *
 running_settings_sql(void)
@@ -37,9 +42,10 @@ running_settings_sql(void)
 	return "select name, case when name in ('archive_command',"
 	       " 'archive_dest') then md5(setting) else setting end,"
 	       " unit, case when context = 'postmaster'"
-	       " and vartype not in ('string', 'enum')"
+	       " and name <> 'bbox_blanklist_items'"
 	       " and source in ('default', 'configuration file')"
-	       " then 'restart' end from pg_settings"
+	       " then 'restart' end, case when source = 'configuration file'"
+	       " then boot_val end from pg_settings"
 	       " where context = 'postmaster' or name in"
 	       " ('recovery_min_apply_delay', 'default_transaction_read_only',"
 	       " 'password_encryption_type', 'ssl', 'archive_mode',"
@@ -65,6 +71,8 @@ survey_settings_add_row(
 		return true;
 	memset(next, 0, sizeof(*next));
 	next->needs_restart = columns[COLUMN_CONTEXT] != NULL;
+	next->was_in_file = columns[COLUMN_DEFAULT] != NULL &&
+	    copy_column(next->fallback, sizeof(next->fallback), columns[COLUMN_DEFAULT]);
 	if (copy_column(next->name, sizeof(next->name), columns[COLUMN_NAME]) &&
 	    copy_column(
 		next->value, sizeof(next->value), columns[COLUMN_VALUE]) &&
@@ -88,27 +96,35 @@ survey_settings_find(const struct running_settings *settings, const char *name)
 	return find_setting((struct running_settings *)settings, name);
 }
 
-/* Goes through all lines, because the last assignment of a name takes
- * effect. */
 void
-survey_settings_compare(struct running_settings *settings, char *text)
+survey_settings_assign(
+    struct running_settings *settings, const char *name, const char *value)
 {
-	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
-	char *rest;
+	struct running_setting *setting = find_setting(settings, name);
 
-	for (char *line = strtok_r(text, "\n", &rest); line != NULL;
-	     line = strtok_r(NULL, "\n", &rest)) {
-		struct running_setting *setting =
-		    conf_file_parse_line(line, name, value)
-			? find_setting(settings, name)
-			: NULL;
+	settings->has_unread_line |= name[0] == '\0';
+	if (setting == NULL || !setting->needs_restart)
+		return;
+	setting->is_in_file = true;
+	TEXT_COPY(setting->written, value);
+	setting->change =
+	    conf_value_compare(value, setting->value, setting->unit);
+}
 
-		if (setting == NULL || !setting->needs_restart)
+/* The default -1 lets the server choose, which may give another value. */
+void
+survey_settings_find_removed(struct running_settings *settings)
+{
+	for (unsigned i = 0; i < settings->n && !settings->has_unread_line; i++) {
+		struct running_setting *setting = &settings->settings[i];
+
+		if (!setting->needs_restart || !setting->was_in_file ||
+		    setting->is_in_file)
 			continue;
-		snprintf(
-		    setting->written, sizeof(setting->written), "%.63s", value);
-		setting->change =
-		    conf_value_compare(value, setting->value, setting->unit);
+		strcpy(setting->written, setting->fallback);
+		setting->change = strcmp(setting->fallback, "-1") == 0 &&
+		    strcmp(setting->value, "-1") != 0 ? SETTING_IS_CHANGED :
+		    conf_value_compare(setting->fallback, setting->value, setting->unit);
 	}
 }
 
@@ -134,6 +150,26 @@ static bool
 parse_setting_row(void *context, const char *const columns[])
 {
 	return survey_settings_add_row(context, columns);
+}
+
+static void
+assign_entry(const struct conf_entry *entry, void *context)
+{
+	survey_settings_assign(context, entry->name, entry->value);
+}
+
+bool
+survey_settings_observe(const struct instance *instance, struct session *session,
+    struct moment deadline, struct running_settings *ret_settings, struct why *why)
+{
+	ret_settings->n = 0;
+	ret_settings->has_unread_line = false;
+	if (!session_ask(session, deadline, running_settings_sql(),
+		RUNNING_SETTINGS_COLUMNS, parse_setting_row, ret_settings, why))
+		return false;
+	conf_walk(instance, "postgresql.conf", assign_entry, ret_settings);
+	survey_settings_find_removed(ret_settings);
+	return true;
 }
 
 static bool
@@ -221,7 +257,7 @@ observe_limits(const struct instance *instance,
 
 static void
 note_settings(const struct instance *instance,
-    struct running_settings *settings, struct survey *survey)
+    const struct running_settings *settings, struct survey *survey)
 {
 	static char text[CONF_FILE_MAX];
 
@@ -229,7 +265,6 @@ note_settings(const struct instance *instance,
 	    0) {
 		survey->has_write_stop = conf_write_stop_is_marked(text);
 		survey->conf_mark = fingerprint_hash_conf(text);
-		survey_settings_compare(settings, text);
 	}
 	survey_settings_pending(
 	    settings, survey->pending, sizeof(survey->pending));
@@ -346,10 +381,8 @@ survey_make(const struct instance *instance, struct session *session,
 	pid_t pid;
 
 	memset(ret_survey, 0, sizeof(*ret_survey));
-	settings.n = 0;
 	if (!observe_replay(session, state, deadline, ret_survey, why) ||
-	    !session_ask(session, deadline, running_settings_sql(),
-		RUNNING_SETTINGS_COLUMNS, parse_setting_row, &settings, why))
+	    !survey_settings_observe(instance, session, deadline, &settings, why))
 		return false;
 	note_settings(instance, &settings, ret_survey);
 	note_lost_socket(instance, ret_survey);

@@ -29,17 +29,19 @@ struct why;
  */
 
 #define RUNNING_SETTINGS_MAX     512
-#define RUNNING_SETTINGS_COLUMNS 4
+#define RUNNING_SETTINGS_COLUMNS 5
 
 struct running_setting {
-	char name[64], value[64], unit[8];
+	char name[64], value[256], unit[8];
 	bool needs_restart;
-	/* The present value in postgresql.conf, or "". */
-	char written[64];
+	bool was_in_file, is_in_file; /* at the server's start, and now */
+	char fallback[256];           /* the default, if was_in_file */
+	char written[256];            /* the value at the next start, or "" */
 	enum setting_change change;
 };
 
 struct running_settings {
+	bool has_unread_line;
 	unsigned n;
 	struct running_setting settings[RUNNING_SETTINGS_MAX];
 };
@@ -53,9 +55,19 @@ bool survey_settings_add_row(
 const struct running_setting *survey_settings_find(
     const struct running_settings *settings, const char *name);
 
-/* Records which of the settings that need a restart differ in text, which is
- * postgresql.conf. Modifies text. */
-void survey_settings_compare(struct running_settings *settings, char *text);
+/* Call this for each line of the files, in the server's order. The name is ""
+ * if a line or file is unreadable. */
+void survey_settings_assign(
+    struct running_settings *settings, const char *name, const char *value);
+
+/* After the last line, compares the settings that have lost their line with
+ * their defaults. */
+void survey_settings_find_removed(struct running_settings *settings);
+
+/* Queries the server, and compares its settings with postgresql.conf and the
+ * files that it includes. */
+bool survey_settings_observe(const struct instance *instance, struct session *session,
+    struct moment deadline, struct running_settings *ret_settings, struct why *why);
 
 /* Lists the settings that need a restart, separated by commas; "" if there are
  * none. */

@@ -562,12 +562,37 @@ conf_value_is_off(const char *text)
 	    "off of false fals fal fa f no n 0", text);
 }
 
+/* Skips what the server removes from a path: a repeated or final slash, and a
+ * final "/.". */
+static const char *
+skip_idle_slashes(const char *path)
+{
+	while (path[0] == '/' && path[1] == '/')
+		path++;
+	return path[0] == '/' && path[strspn(path, "/.")] == '\0' &&
+	    strstr(path, "..") == NULL ? "" : path;
+}
+
+static bool
+is_same_path(const char *one, const char *other)
+{
+	if (*one == '\0' || *other == '\0')
+		return false;
+	for (;; one++, other++) {
+		one = skip_idle_slashes(one);
+		other = skip_idle_slashes(other);
+		if (*one != *other || *one == '\0')
+			return *one == *other;
+	}
+}
+
 enum setting_change
 conf_value_compare(const char *text, const char *setting, const char *unit)
 {
 	double wanted, present;
 
-	if (strcasecmp(text, setting) == 0 || strcmp(text, "-1") == 0)
+	if (strcasecmp(text, setting) == 0 || strcmp(text, "-1") == 0 ||
+	    is_same_path(text, setting))
 		return SETTING_IS_SAME;
 	if (read_number(text, unit, &wanted) &&
 	    read_number(setting, unit, &present)) {

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lib/text.h"
 #include "tests/unit/check.h"
 
 static struct running_settings settings;
@@ -10,7 +11,15 @@ static struct running_settings settings;
 static void
 add(const char *name, const char *value, const char *unit, const char *restart)
 {
-	const char *const columns[] = { name, value, unit, restart };
+	const char *const columns[] = { name, value, unit, restart, NULL };
+
+	CHECK(survey_settings_add_row(&settings, columns));
+}
+
+static void
+add_from_file(const char *name, const char *value, const char *fallback)
+{
+	const char *const columns[] = { name, value, NULL, "restart", fallback };
 
 	CHECK(survey_settings_add_row(&settings, columns));
 }
@@ -19,6 +28,7 @@ static void
 begin(void)
 {
 	settings.n = 0;
+	settings.has_unread_line = false;
 	add("max_connections", "200", NULL, "restart");
 	add("shared_buffers", "131072", "8kB", "restart");
 	add("port", "15400", NULL, NULL); /* by the command line */
@@ -28,10 +38,13 @@ begin(void)
 static bool
 pends(const char *conf, const char *names)
 {
-	char text[512], found[64];
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], found[64];
+	struct text_line line;
 
-	snprintf(text, sizeof(text), "%s", conf);
-	survey_settings_compare(&settings, text);
+	while (text_next_line(&conf, &line))
+		survey_settings_assign(&settings,
+		    conf_file_parse_line(line.at, name, value) ? name : "", value);
+	survey_settings_find_removed(&settings);
 	survey_settings_pending(&settings, found, sizeof(found));
 	if (strcmp(found, names) != 0)
 		printf("pending: %s\n", found);
@@ -81,6 +94,32 @@ names_are_whole_or_left_out(void)
 	CHECK_STR(names, "max_connections");
 }
 
-CHECK_CASES(what_the_file_has_otherwise_waits_for_a_restart,
+static void
+strings_and_enums_wait_too(void)
+{
+	begin();
+	add_from_file("wal_level", "hot_standby", "minimal");
+	add_from_file("audit_directory", "/var/log/audit", "pg_audit");
+	CHECK(pends("wal_level = Hot_Standby\n"
+		    "audit_directory = '/var//log/audit/./'\n", ""));
+	CHECK(pends("wal_level = logical\naudit_directory = '/var/log/audit/..'\n",
+	    "wal_level, audit_directory"));
+}
+
+static void
+a_removed_line_waits_unless_it_had_the_default(void)
+{
+	begin();
+	add_from_file("max_wal_senders", "16", "16");
+	add_from_file("max_files_per_process", "987", "1000");
+	add_from_file("wal_buffers", "2048", "-1");
+	CHECK(pends("", "max_files_per_process, wal_buffers"));
+	/* The line that is not understood may be the one that sets it. */
+	begin();
+	add_from_file("max_files_per_process", "987", "1000");
+	CHECK(pends("max_files_per_process = '987\n", ""));
+}
+
+CHECK_CASES(strings_and_enums_wait_too, a_removed_line_waits_unless_it_had_the_default, what_the_file_has_otherwise_waits_for_a_restart,
     the_last_line_of_a_name_counts, a_lower_value_is_known_as_such,
     names_are_whole_or_left_out)
