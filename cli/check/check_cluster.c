@@ -11,6 +11,7 @@
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
+#include "keeper/api/params.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -220,6 +221,25 @@ check_leftovers(const struct cib *cib, struct findings *findings)
 	}
 }
 
+/* Returns the invalid parameter that the error names first. */
+static const char *
+invalid_parameter(const struct cib_database *database)
+{
+	const char *name = "NAME", *first = NULL;
+
+	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++) {
+		const char *at =
+		    strstr(database->error.text, opengauss_params[i].name);
+
+		if ((database->invalid >> i & 1) != 0 && at != NULL &&
+		    (first == NULL || at < first)) {
+			first = at;
+			name = opengauss_params[i].name;
+		}
+	}
+	return name;
+}
+
 static void
 check_clone(const struct cib_database *database, struct findings *findings)
 {
@@ -229,8 +249,8 @@ check_clone(const struct cib_database *database, struct findings *findings)
 			database->name,
 			"%.300s; a node uses its last valid value, and may not start if it has none",
 			database->error.text),
-		    "pcs resource update %s NAME=VALUE   # NAME= restores the default",
-		    database->name);
+		    "pcs resource update %s %s=VALUE   # an empty value restores the default",
+		    database->name, invalid_parameter(database));
 	if (!database->is_promotable)
 		findings_set_remedy(
 		    findings_raise(findings, FINDING_NOT_PROMOTABLE,
