@@ -31,7 +31,9 @@ enum option {
 	OPTION_VIP,
 	OPTION_UNDO,
 	OPTION_DRY_RUN,
+	OPTION_DEFAULT,
 	OPTION_NODE,
+	OPTION_ALL,
 	OPTION_FROM,
 	OPTION_DATABASE,
 	OPTION_ADDR,
@@ -104,7 +106,7 @@ struct arguments {
 	const char *poolers[POOLERS_MAX]; /* connection strings */
 	unsigned keep;                    /* backups; 0 if not given */
 	const char *at;                   /* a time of day; NULL if not given */
-	bool local, strict;
+	bool local, strict, all, to_default;
 	const char
 	    *local_access; /* "owner", "vip" or "all"; NULL if not given */
 };

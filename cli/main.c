@@ -11,10 +11,10 @@
 #include "cli/arguments.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote_server.h"
-#include "cli/settings/settings_part.h"
 #include "cli/subcommand.h"
 #include "lib/clean_environment.h"
 #include "lib/why.h"
@@ -133,31 +133,31 @@ static const struct subcommand subcommands[] = {
 	    "lost, but clients must reconnect. Without --to, the best standby is chosen.",
 	    "gaussha switchover --to n2" },
 	{ "restart", "[DATABASE]",
-	    ACCEPTS(OPTION_NODE) | ACCEPTS(OPTION_TO) |
+	    ACCEPTS(OPTION_NODE) | ACCEPTS(OPTION_ALL) | ACCEPTS(OPTION_TO) |
 		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DRY_RUN) |
 		ACCEPTS(OPTION_POOLER) | ACCEPTS(OPTION_POOLER_WAIT),
 	    0, "restart openGauss, one node after another", command_restart,
 	    PURPOSE_OPERATE,
-	    "Restarts openGauss so that changed settings take effect: first the standbys,\n"
-	    "one by one, then the primary by a switchover.",
+	    "Restarts openGauss on the nodes whose settings wait for a restart: first the\n"
+	    "standbys, one by one, then the primary by a switchover. It does not ask.",
 	    "gaussha restart --node n3" },
-	{ "set", "NAME=VALUE...",
+	{ "set", "NAME[=VALUE]...",
 	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
-		ACCEPTS(OPTION_DATABASE),
-	    0, "change settings of openGauss on all nodes", command_set,
+		ACCEPTS(OPTION_DEFAULT) | ACCEPTS(OPTION_DATABASE),
+	    0, "show or change settings of openGauss on all nodes", command_set,
 	    PURPOSE_OPERATE,
-	    "Changes settings in postgresql.conf on all nodes, also on one that is off and\n"
-	    "returns, and says whether a restart is needed. Run it as root on any node.\n"
-	    "Without --apply it only checks the values and prints its plan.",
+	    "Shows each NAME on all nodes, or changes it in postgresql.conf, also on a node\n"
+	    "that is off and returns, and says whether a restart is needed. Run it as root\n"
+	    "on any node. Without --apply it only checks the values and prints its plan.",
 	    "gaussha set work_mem=64MB max_connections=1000 --apply" },
-	{ "hba", "add|remove RULE...",
+	{ "hba", "list|add|remove [RULE...]",
 	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
 		ACCEPTS(OPTION_DATABASE),
-	    0, "add or remove a rule of pg_hba.conf on all nodes", command_hba,
-	    PURPOSE_OPERATE,
-	    "Adds or removes a rule of pg_hba.conf on all nodes, also on one that is off\n"
-	    "and returns. A new rule goes before any rule that would hide it. Run it as\n"
-	    "root on any node. Without --apply it only checks the rule and prints its plan.",
+	    0, "list, add or remove rules of pg_hba.conf on all nodes",
+	    command_hba, PURPOSE_OPERATE,
+	    "Lists the rules of pg_hba.conf, or adds or removes one on all nodes, also on\n"
+	    "one that is off and returns. A new rule goes before any that would hide it.\n"
+	    "Run it as root on any node. Without --apply it only prints its plan.",
 	    "gaussha hba add 'host all app 10.0.5.0/24 sha256' --apply" },
 	{ "rebuild", "NODE",
 	    ACCEPTS(OPTION_FROM) | ACCEPTS(OPTION_TIMEOUT) |
@@ -318,7 +318,8 @@ refuse_subcommand(const char *argument)
 	why_set(&why, "there is no command \"%s\"", argument);
 	(void)output_failure(&why);
 	if (!help_suggest(stderr, argument, subcommands, NSUBCOMMANDS))
-		help_all(stderr, subcommands, NSUBCOMMANDS);
+		language_print(
+		    stderr, "To list the commands, run: gaussha help\n");
 	return STATUS_USAGE;
 }
 
@@ -374,8 +375,6 @@ run_command(int argc, char **argv)
 	}
 	if (remote_server_has(argv[1]))
 		return remote_server_run(argv[1]);
-	if (strcmp(argv[1], "settings-part") == 0)
-		return settings_part_main();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);

@@ -8,9 +8,10 @@
 #include "cli/admin/pooler.h"
 #include "cli/admin/tolerate_node.h"
 #include "cli/admin/unlogged_tables.h"
-#include "cli/cluster_lock.h"
 #include "cli/backup/backup_setup.h"
+#include "cli/cluster_lock.h"
 #include "cli/envelope.h"
+#include "cli/settings/settings_part.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "keeper/api/part_code.h"
 
@@ -19,6 +20,8 @@ static const struct envelope_command *const commands[] = {
 	&backup_setup_part,
 	&cluster_lock_command,
 	&pooler_guard_command,
+	&settings_part_change,
+	&settings_part_list,
 	&tolerate_node_command,
 	&unlogged_tables_command,
 	&upgrade_report_command,

@@ -34,7 +34,8 @@ enum column {
  * Marks the settings that take effect only after a restart: those of context
  * "postmaster", unless the command line or the server itself sets them, because
  * postgresql.conf then has no effect. The server displays bbox_blanklist_items
- * in other words than the file has. Commands are long and only compared, so their hash is enough.
+ * in other words than the file has. Commands are long and only compared, so
+ * their hash is enough.
  */
 static const char *
 running_settings_sql(void)
@@ -72,7 +73,8 @@ survey_settings_add_row(
 	memset(next, 0, sizeof(*next));
 	next->needs_restart = columns[COLUMN_CONTEXT] != NULL;
 	next->was_in_file = columns[COLUMN_DEFAULT] != NULL &&
-	    copy_column(next->fallback, sizeof(next->fallback), columns[COLUMN_DEFAULT]);
+			    copy_column(next->fallback, sizeof(next->fallback),
+				columns[COLUMN_DEFAULT]);
 	if (copy_column(next->name, sizeof(next->name), columns[COLUMN_NAME]) &&
 	    copy_column(
 		next->value, sizeof(next->value), columns[COLUMN_VALUE]) &&
@@ -115,7 +117,8 @@ survey_settings_assign(
 void
 survey_settings_find_removed(struct running_settings *settings)
 {
-	for (unsigned i = 0; i < settings->n && !settings->has_unread_line; i++) {
+	for (unsigned i = 0; i < settings->n && !settings->has_unread_line;
+	     i++) {
 		struct running_setting *setting = &settings->settings[i];
 
 		if (!setting->needs_restart || !setting->was_in_file ||
@@ -123,8 +126,10 @@ survey_settings_find_removed(struct running_settings *settings)
 			continue;
 		strcpy(setting->written, setting->fallback);
 		setting->change = strcmp(setting->fallback, "-1") == 0 &&
-		    strcmp(setting->value, "-1") != 0 ? SETTING_IS_CHANGED :
-		    conf_value_compare(setting->fallback, setting->value, setting->unit);
+					  strcmp(setting->value, "-1") != 0
+				      ? SETTING_IS_CHANGED
+				      : conf_value_compare(setting->fallback,
+					    setting->value, setting->unit);
 	}
 }
 
@@ -159,8 +164,9 @@ assign_entry(const struct conf_entry *entry, void *context)
 }
 
 bool
-survey_settings_observe(const struct instance *instance, struct session *session,
-    struct moment deadline, struct running_settings *ret_settings, struct why *why)
+survey_settings_observe(const struct instance *instance,
+    struct session *session, struct moment deadline,
+    struct running_settings *ret_settings, struct why *why)
 {
 	ret_settings->n = 0;
 	ret_settings->has_unread_line = false;
@@ -382,7 +388,8 @@ survey_make(const struct instance *instance, struct session *session,
 
 	memset(ret_survey, 0, sizeof(*ret_survey));
 	if (!observe_replay(session, state, deadline, ret_survey, why) ||
-	    !survey_settings_observe(instance, session, deadline, &settings, why))
+	    !survey_settings_observe(
+		instance, session, deadline, &settings, why))
 		return false;
 	note_settings(instance, &settings, ret_survey);
 	note_lost_socket(instance, ret_survey);

@@ -66,8 +66,9 @@ void survey_settings_find_removed(struct running_settings *settings);
 
 /* Queries the server, and compares its settings with postgresql.conf and the
  * files that it includes. */
-bool survey_settings_observe(const struct instance *instance, struct session *session,
-    struct moment deadline, struct running_settings *ret_settings, struct why *why);
+bool survey_settings_observe(const struct instance *instance,
+    struct session *session, struct moment deadline,
+    struct running_settings *ret_settings, struct why *why);
 
 /* Lists the settings that need a restart, separated by commas; "" if there are
  * none. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/trial_start.h"
 
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -66,11 +67,14 @@ write_values(const struct agent_observer *observer, enum direction direction)
 	for (unsigned i = 0; i < list.n; i++) {
 		const struct untried_change *change = &list.changes[i];
 		const char *before = change->had_line ? change->before : NULL;
+		bool has_line = strcmp(change->value, UNTRIED_NO_LINE) != 0;
+		const char *value = has_line ? change->value : NULL;
+		const char *from = direction == UNDO ? value : before;
 
 		if (!change->is_undone ||
 		    conf_change_from(&observer->instance, change->name,
-			direction == UNDO ? change->value : change->before,
-			direction == UNDO ? before : change->value,
+			from == NULL ? "" : from,
+			direction == UNDO ? before : value,
 			moment_after(moment_now(), WRITE_MS), &why))
 			continue;
 		log_warning("%s is not changed: %s", change->name, why.text);

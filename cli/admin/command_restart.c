@@ -1,50 +1,113 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/command_restart.h"
 
-#include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
 
-#include "cli/admin/follow_task.h"
 #include "cli/admin/pooler.h"
 #include "cli/admin/switch_over.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/follow.h"
-#include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/output.h"
-#include "cli/progress.h"
-#include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
+#include "gauss/files/small_file.h"
+#include "lib/own_files.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
-static bool
-is_selected(const struct status_node *node, const char *only)
+/* Earlier keepers compare only numbers and switches with postgresql.conf. */
+#define REPORTS_ALL_SETTINGS "0.7.0"
+
+static const struct restart_server *
+find_server(const struct restart_plan *plan, const char *node)
 {
-	return only[0] == '\0' || strcmp(node->name, only) == 0;
+	for (unsigned i = 0; i < plan->n; i++)
+		if (strcmp(plan->servers[i].node, node) == 0)
+			return &plan->servers[i];
+	return NULL;
+}
+
+static bool
+is_running(const struct status_node *node)
+{
+	return status_lookup_is_online(node) && node->running;
+}
+
+static bool
+has_waiting_settings(const struct status_node *node)
+{
+	return node->waits_for_restart[0] != '\0' ||
+	       node->started_without[0] != '\0';
+}
+
+static bool
+may_hide_settings(const struct status_node *node)
+{
+	return !node->has.waits_for_restart ||
+	       status_lookup_is_older(node, REPORTS_ALL_SETTINGS);
+}
+
+static bool
+is_finished(const struct restart *restart, const struct status_node *node)
+{
+	const struct restart_server *earlier =
+	    find_server(&restart->earlier, node->name);
+
+	return earlier != NULL && node->answered &&
+	       earlier->began_us != node->began_us &&
+	       !has_waiting_settings(node);
+}
+
+/* --to asks for a switchover, unless that node is the primary already. */
+static bool
+is_selected(const struct restart *restart, const struct status_node *node)
+{
+	const struct arguments *arguments = restart->arguments;
+
+	if (arguments->node[0] != '\0')
+		return strcmp(node->name, arguments->node) == 0;
+	if (node == status_lookup_primary(restart->selection.database) &&
+	    arguments->to[0] != '\0' && strcmp(arguments->to, node->name) != 0)
+		return true;
+	return has_waiting_settings(node) ||
+	       ((restart->takes_all || may_hide_settings(node)) &&
+		   !is_finished(restart, node));
 }
 
 static void
-add_standbys(const struct status_database *database, const char *only,
-    bool synchronous, struct restart_plan *plan)
+add_server(struct restart_plan *plan, const char *node, int64_t began_us)
 {
+	if (plan->n == RESTART_PLAN_MAX)
+		return;
+	TEXT_COPY(plan->servers[plan->n].node, node);
+	plan->servers[plan->n++].began_us = began_us;
+}
+
+static void
+add_standbys(
+    const struct restart *restart, bool synchronous, struct restart_plan *plan)
+{
+	const struct status_database *database = restart->selection.database;
 	const struct status_node *primary = status_lookup_primary(database);
 	const struct status_node *node = database->nodes;
 
 	for (; node != NULL; node = node->next)
-		if (node != primary && is_selected(node, only) &&
-		    status_lookup_is_online(node) && node->running &&
-		    status_lookup_is_synchronous(primary, node) ==
-			synchronous &&
-		    plan->nstandbys < RESTART_PLAN_MAX)
-			plan->standbys[plan->nstandbys++] = node->name;
+		if (node != primary && is_running(node) &&
+		    is_selected(restart, node) &&
+		    status_lookup_is_synchronous(primary, node) == synchronous)
+			add_server(plan, node->name, node->began_us);
 }
 
 /* Returns true and sets *why if only one standby runs although there should be
- * more.  Writes would wait while it restarts, and permanently if it does not
- * start again. */
+ * more.  Writes would wait while a node restarts, and permanently if it does
+ * not start again. */
 static bool
 is_last_standby(const struct status_database *database,
     const struct restart_plan *plan, struct why *why)
@@ -52,9 +115,10 @@ is_last_standby(const struct status_database *database,
 	/* Nodes that are in the cluster only for their vote have no instance,
 	 * so count the primary's peers. */
 	const struct status_node *primary = status_lookup_primary(database);
-	const char *peers = primary == NULL ? "" : primary->peers;
+	const char *peers = primary == NULL ? "" : primary->peers,
+		   *standby = "";
 	char address[NODE_CONF_NAME_MAX];
-	unsigned nothers = 0;
+	unsigned nothers = 0, nrunning = 0;
 
 	while (items_next(&peers, address))
 		nothers++;
@@ -62,11 +126,17 @@ is_last_standby(const struct status_database *database,
 		nothers = status_lookup_follows_region(database)
 			      ? 0
 			      : (unsigned)database->region.nodes - 1;
-	if (plan->nstandbys != 1 || nothers < 2)
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
+		if (node != primary && is_running(node)) {
+			standby = node->name;
+			nrunning++;
+		}
+	if (plan->n == 0 || nrunning != 1 || nothers < 2)
 		return false;
 	why_set(why,
-	    "%s is the only running standby: see gaussha status for the others, or restart only this one with --node %s",
-	    plan->standbys[0], plan->standbys[0]);
+	    "%s is the only running standby: see gaussha status for the others, or restart only one node with --node %s",
+	    standby, plan->servers[0].node);
 	return true;
 }
 
@@ -88,40 +158,56 @@ lowers_locks(const struct status_database *database, struct why *why)
 }
 
 static bool
-would_all_start(
-    const struct status_database *database, const char *only, struct why *why)
+would_all_start(const struct restart *restart, struct why *why)
 {
-	const struct status_node *node = database->nodes;
+	const struct status_node *node = restart->selection.database->nodes;
 
-	while (node != NULL && (!is_selected(node, only) ||
+	while (node != NULL && (!is_selected(restart, node) ||
 				   status_lookup_would_start(node, why)))
 		node = node->next;
 	return node == NULL;
 }
 
 bool
-restart_plan_make(const struct status_database *database, const char *only,
-    struct restart_plan *ret_plan, struct why *why)
+restart_plan_make(const struct restart *restart, struct restart_plan *ret_plan,
+    struct why *why)
 {
+	const struct status_database *database = restart->selection.database;
 	const struct status_node *primary = status_lookup_primary(database);
+	const char *only = restart->arguments->node;
 
-	*ret_plan = (struct restart_plan){ .primary = "" };
+	*ret_plan = (struct restart_plan){ 0 };
 	if (only[0] != '\0' && status_lookup_node(database, only) == NULL)
 		return why_fail(why, "the keepers know no node \"%s\"", only);
 	if (primary == NULL && !status_lookup_follows_region(database))
 		return why_fail(why, "there is no primary: see gaussha status");
-	if (lowers_locks(database, why) ||
-	    !would_all_start(database, only, why))
+	if (lowers_locks(database, why) || !would_all_start(restart, why))
 		return false;
-	add_standbys(database, only, false, ret_plan);
-	add_standbys(database, only, true, ret_plan);
-	if (only[0] == '\0' && is_last_standby(database, ret_plan, why))
-		return false;
-	if (primary != NULL && is_selected(primary, only))
-		ret_plan->primary = primary->name;
-	if (ret_plan->nstandbys > 0 || ret_plan->primary[0] != '\0')
-		return true;
-	return why_fail(why, "%s has no running database", only);
+	add_standbys(restart, false, ret_plan);
+	add_standbys(restart, true, ret_plan);
+	ret_plan->ends_with_primary =
+	    primary != NULL && is_selected(restart, primary);
+	if (ret_plan->ends_with_primary)
+		add_server(ret_plan, primary->name, primary->began_us);
+	if (only[0] == '\0')
+		return !is_last_standby(database, ret_plan, why);
+	return ret_plan->n > 0 ||
+	       why_fail(why, "%s has no running database", only);
+}
+
+struct restart_plan
+restart_plan_note(const struct restart *restart)
+{
+	struct restart_plan note = restart->plan;
+
+	for (unsigned i = 0; i < restart->earlier.n; i++) {
+		const struct restart_server *server =
+		    &restart->earlier.servers[i];
+
+		if (find_server(&note, server->node) == NULL)
+			add_server(&note, server->node, server->began_us);
+	}
+	return note;
 }
 
 /* A node has no database for a moment between Pacemaker's stop and start, and
@@ -160,216 +246,394 @@ restart_plan_must_wait(
 	return true;
 }
 
+/* Returns "" if the primary is not restarted. */
+static const char *
+planned_primary(const struct restart_plan *plan)
+{
+	return plan->ends_with_primary ? plan->servers[plan->n - 1].node : "";
+}
+
 void
 restart_plan_describe(const struct restart_plan *plan, struct why *ret_why)
 {
+	const char *primary = planned_primary(plan);
+	unsigned nstandbys = plan->n - plan->ends_with_primary;
 	char text[WHY_MAX] = "";
-	size_t n = 0;
 
-	for (unsigned i = 0; i < plan->nstandbys && n < sizeof(text); i++)
-		n += (size_t)snprintf(text + n, sizeof(text) - n, "%s%s",
-		    i == 0                     ? ""
-		    : i + 1 == plan->nstandbys ? " and "
-					       : ", ",
-		    plan->standbys[i]);
-	if (plan->nstandbys > 0)
+	for (unsigned i = 0; i < nstandbys; i++)
+		TEXT_APPEND(text, "%s%s",
+		    i == 0               ? ""
+		    : i + 1 == nstandbys ? " and "
+					 : ", ",
+		    plan->servers[i].node);
+	if (nstandbys > 0)
 		why_set(ret_why, "%.300s %s%s%.64s%s", text,
-		    plan->nstandbys == 1 ? "will be restarted"
-					 : "will be restarted, one by one",
-		    plan->primary[0] == '\0' ? "" : ", then ", plan->primary,
-		    plan->primary[0] == '\0' ? "" : ", by a switchover");
+		    nstandbys == 1 ? "will be restarted"
+				   : "will be restarted, one by one",
+		    primary[0] == '\0' ? "" : ", then ", primary,
+		    primary[0] == '\0' ? "" : ", by a switchover");
 	else
-		why_set(ret_why, "%s will be restarted by a switchover",
-		    plan->primary);
+		why_set(
+		    ret_why, "%s will be restarted by a switchover", primary);
 }
 
 #define SUCCESSOR_MS 15000
 #define QUIET_MS     30000
+#define POLL_MS      200
 
-/* Prints the settings that wait for a restart. */
-static void
-print_pending_settings(const struct status_database *database)
+/* A new server reports its settings some seconds after its start. */
+static bool
+awaits_survey(const struct restart *restart, struct why *why)
 {
-	const struct status_node *node = database->nodes;
-	char line[256];
+	const struct status_node *node = restart->selection.database->nodes;
 
-	for (; node != NULL; node = node->next) {
-		const char *settings = node->waits_for_restart;
+	if (restart->takes_all || restart->arguments->node[0] != '\0')
+		return false;
+	while (
+	    node != NULL && (!is_running(node) || node->has.waits_for_restart))
+		node = node->next;
+	if (node != NULL)
+		why_set(why, "waiting for the settings of %s", node->name);
+	return node != NULL;
+}
 
-		if (settings[0] == '\0')
-			continue;
-		snprintf(line, sizeof(line), "%s waits for a restart: %s",
-		    node->name, settings);
-		output_line(stdout, line);
+static struct driver_step
+decide_turn(const struct restart *restart, const struct restart_plan *plan,
+    unsigned i, struct why *why)
+{
+	const char *primary =
+	    status_lookup_primary_name(restart->selection.database);
+	struct driver_step step = {
+		.verdict = DRIVER_ACT, .action = RESTART_STANDBY, .target = i
+	};
+
+	if (!plan->ends_with_primary || i + 1 < plan->n)
+		return step;
+	step.action = RESTART_PRIMARY;
+	if (primary[0] != '\0' && strcmp(primary, planned_primary(plan)) != 0) {
+		step.verdict = DRIVER_REFUSE;
+		why_set(why,
+		    "%s has become the primary meanwhile: see gaussha status, and type the same command again",
+		    primary);
 	}
+	return step;
 }
 
 /* The keepers finish the step of an interrupted command by themselves.  A node
- * that is still not ready after most_ms is left to the plan.  Returns the
- * status that was judged, because the next one may differ. */
-static bool
-await_quiet(const char *database, int64_t most_ms,
-    struct selection *ret_selection, struct why *why)
+ * that is still not ready after QUIET_MS is left to the plan. */
+static struct driver_step
+decide_first(const struct restart *restart,
+    const struct driver_attempt *attempt, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), most_ms);
-	struct why printed = { "" };
+	struct restart_plan plan;
 
-	for (;;) {
-		if (!selection_open(database, ret_selection, why))
-			return false;
-		if (!restart_plan_must_wait(ret_selection->database, why) ||
-		    !follow_wait(until))
-			return true;
-		selection_close(ret_selection);
-		if (strcmp(why->text, printed.text) != 0) {
-			output_line(stdout, why->text);
-			(void)fflush(stdout);
-			printed = *why;
-		}
-	}
+	if (attempt->applies && !attempt->has_waited &&
+	    (restart_plan_must_wait(restart->selection.database, why) ||
+		awaits_survey(restart, why)))
+		return (struct driver_step){ .verdict = DRIVER_WAIT,
+			.timeout_ms = QUIET_MS,
+			.is_printed = true };
+	if (!restart_plan_make(restart, &plan, why))
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	if (plan.n > 0)
+		return decide_turn(restart, &plan, 0, why);
+	if (restart->earlier.n > 0)
+		why_set(why, "The earlier command has restarted all nodes.");
+	else
+		why_set(why,
+		    "No node needs a restart. To restart anyway, repeat the command with --all or --node NODE.");
+	return (struct driver_step){ .verdict = DRIVER_DONE };
 }
 
-/* Reads the status until a standby could take over, for at most SUCCESSOR_MS. A
- * restarted standby becomes synchronous a moment after it streams. Returns
- * false only if the status cannot be read. */
+/* An upgrade continues in any case, because gaussha set is refused until it has
+ * ended. */
 static bool
-await_successor(const char *database, const char *to,
-    struct selection *ret_selection, struct why *why)
+has_new_settings(
+    const struct restart *restart, const char *name, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), SUCCESSOR_MS);
+	const struct status_node *node =
+	    status_lookup_node(restart->selection.database, name);
 
-	while (selection_open(database, ret_selection, why)) {
-		if (switch_over_next(ret_selection, to, why) != NULL ||
-		    !follow_wait(until))
-			return true;
-		selection_close(ret_selection);
-	}
-	return false;
+	if (node == NULL || node->started_without[0] == '\0' ||
+	    strcmp(restart->command, "upgrade") == 0)
+		return true;
+	return why_fail(why,
+	    "%s started only with the former values of %s, so no further node is restarted: find the cause in its log, and correct the value with gaussha set",
+	    name, node->started_without);
 }
 
-/* Restarts the primary by a switchover, after which the old primary starts
- * again as a standby. */
-static bool
-restart_primary(const struct arguments *arguments, const char *command,
-    const char *database, const char *primary, struct why *why)
+static struct driver_step
+decide_restart_step(
+    const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	struct task_progress progress;
-	struct selection selection;
-	bool ok;
+	const struct restart *restart = state;
+	const struct restart_plan *plan = &restart->plan;
+	unsigned last = attempt->last.target;
 
-	progress_begin("waiting until a standby is ready to take over");
-	ok = await_successor(database, arguments->to, &selection, why);
-	progress_end();
-	if (!ok)
-		return false;
-	progress = task_progress_begin(selection.database, primary, false);
-	ok = switch_over(&selection, arguments, command, why);
-	selection_close(&selection);
-	return ok && follow_task_progress(
-			 &progress, database, arguments->timeout_s, why);
+	if (attempt->nacts == 0)
+		return decide_first(restart, attempt, why);
+	if (!has_new_settings(restart, plan->servers[last].node, why))
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	if (last + 1 == plan->n)
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	return decide_turn(restart, plan, last + 1, why);
+}
+
+static void
+print_reasons(const struct restart *restart)
+{
+	const struct status_node *node = restart->selection.database->nodes;
+	bool is_by_need =
+	    !restart->takes_all && restart->arguments->node[0] == '\0';
+
+	for (; node != NULL; node = node->next) {
+		bool is_planned =
+		    find_server(&restart->plan, node->name) != NULL;
+
+		if (node->waits_for_restart[0] != '\0')
+			output_line_format(stdout, "%s waits for a restart: %s",
+			    node->name, node->waits_for_restart);
+		else if (!is_planned && is_finished(restart, node))
+			output_line_format(stdout,
+			    "%s was restarted by the earlier command",
+			    node->name);
+		else if (is_by_need && is_planned && may_hide_settings(node))
+			output_line_format(stdout,
+			    "%s may need a restart: its keeper does not report all settings",
+			    node->name);
+		else if (is_by_need && !is_planned && is_running(node))
+			output_line_format(
+			    stdout, "%s needs no restart", node->name);
+	}
 }
 
 /* Returns false and sets *why if the switchover at the end of the restart is
- * not possible.  Called before anything is restarted. */
+ * not possible. */
 static bool
-can_switch(const struct arguments *arguments, const struct selection *selection,
-    const struct restart_plan *plan, struct why *why)
+can_switch(const struct restart *restart, struct why *why)
 {
-	if (plan->primary[0] != '\0')
-		return switch_over_is_possible(
-		    selection, arguments->to, plan->nstandbys > 0, why);
-	if (arguments->to[0] == '\0')
+	const struct arguments *arguments = restart->arguments;
+
+	if (restart->plan.ends_with_primary)
+		return switch_over_is_possible(&restart->selection,
+		    arguments->to, restart->plan.n > 1, why);
+	if (arguments->to[0] == '\0' || arguments->node[0] == '\0')
 		return true;
 	return why_fail(why,
 	    "--to names the new primary, but %s, which is to be restarted, is not the primary",
 	    arguments->node);
 }
 
-/* An upgrade continues in any case, because gaussha set is refused until it has
- * ended. */
+/* There is no question, because scripts run the command without --yes. */
 static bool
-has_new_settings(const char *command, const char *database, const char *name,
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	const struct status_node *node;
-	struct selection selection;
-	bool ok;
+	struct restart *restart = state;
 
-	if (strcmp(command, "upgrade") == 0)
-		return true;
-	if (!selection_open(database, &selection, why))
+	(void)attempt, (void)step;
+	question->unapplied = NULL;
+	if (!restart_plan_make(restart, &restart->plan, why) ||
+	    !can_switch(restart, why))
 		return false;
-	node = status_lookup_node(selection.database, name);
-	ok = node == NULL || node->started_without[0] == '\0';
-	if (!ok)
-		why_set(why,
-		    "%s started only with the former values of %s, so no further node is restarted: find the cause in its log, and correct the value with gaussha set",
-		    name, node->started_without);
-	selection_close(&selection);
-	return ok;
+	print_reasons(restart);
+	restart_plan_describe(&restart->plan, why);
+	output_line(stdout, why->text);
+	(void)fflush(stdout);
+	if (restart->plan.ends_with_primary)
+		(void)unlogged_tables_warn(
+		    restart->selection.name, planned_primary(&restart->plan));
+	return true;
+}
+
+/*
+ * The note has a line "NODE BEGAN_US" for each server of restart_plan_note().
+ * It outlives only a command that does not finish, and expires, because a later
+ * restart has another reason.  Without it, nodes are restarted once more.
+ */
+
+#define NOTE_FILE    "%.100s.restart"
+#define NOTE_VALID_S 900
+#define NOTE_MAX     (RESTART_PLAN_MAX * (TASK_PROGRESS_NAME_MAX + 24))
+
+static bool
+keeps_note(const struct restart *restart)
+{
+	return restart->arguments->node[0] == '\0' &&
+	       strcmp(restart->command, "restart") == 0;
+}
+
+static void
+read_note(struct restart *restart)
+{
+	char path[PATH_MAX], text[NOTE_MAX], node[TASK_PROGRESS_NAME_MAX];
+	long long began_us;
+	struct stat st;
+	int n;
+
+	restart->earlier.n = 0;
+	snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/" NOTE_FILE,
+	    restart->selection.name);
+	if (stat(path, &st) != 0 || time(NULL) - st.st_mtime > NOTE_VALID_S ||
+	    small_file_read(OWN_DIRECTORY_RUN, strrchr(path, '/') + 1, text,
+		sizeof(text)) < 0)
+		return;
+	for (const char *at = text;
+	     sscanf(at, "%63s %lld%n", node, &began_us, &n) == 2; at += n)
+		add_server(&restart->earlier, node, began_us);
+}
+
+static void
+write_note(const struct restart *restart)
+{
+	const struct restart_plan note = restart_plan_note(restart);
+	char name[NAME_MAX], text[NOTE_MAX] = "";
+
+	for (unsigned i = 0; i < note.n; i++)
+		TEXT_APPEND(text, "%s %lld\n", note.servers[i].node,
+		    (long long)note.servers[i].began_us);
+	snprintf(name, sizeof(name), NOTE_FILE, restart->selection.name);
+	(void)own_file_replace(OWN_DIRECTORY_RUN, name, text, strlen(text));
+}
+
+static void
+remove_note(const struct restart *restart)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/" NOTE_FILE,
+	    restart->selection.name);
+	(void)unlink(path);
+}
+
+static void
+close_status(struct restart *restart)
+{
+	if (restart->selection.database != NULL)
+		selection_close(&restart->selection);
+	restart->selection.database = NULL;
 }
 
 static bool
-restart_all(const struct arguments *arguments, const char *command,
-    const struct selection *selection, struct why *why)
+observe(void *state, struct why *why)
 {
-	struct restart_plan plan;
+	struct restart *restart = state;
+	const struct arguments *arguments = restart->arguments;
+	bool is_first = restart->selection.database == NULL;
+	struct selection selection;
 
-	if (!restart_plan_make(
-		selection->database, arguments->node, &plan, why) ||
-	    !can_switch(arguments, selection, &plan, why))
+	if (is_first)
+		follow_surveys(arguments->operand);
+	close_status(restart);
+	if (!selection_open(arguments->operand, &selection, why))
 		return false;
-	print_pending_settings(selection->database);
-	restart_plan_describe(&plan, why);
-	output_line(stdout, why->text);
-	(void)fflush(stdout);
-	if (plan.primary[0] != '\0')
-		(void)unlogged_tables_warn(selection->name, plan.primary);
-	if (arguments->dry_run)
-		return true;
-	for (unsigned i = 0; i < plan.nstandbys; i++)
-		if (!follow_task(selection->name, plan.standbys[i],
-			REQUEST_TASK_RESTART, "", arguments->timeout_s, why) ||
-		    !has_new_settings(
-			command, selection->name, plan.standbys[i], why))
-			return false;
-	return plan.primary[0] == '\0' ||
-	       (restart_primary(
-		    arguments, command, selection->name, plan.primary, why) &&
-		   has_new_settings(
-		       command, selection->name, plan.primary, why));
+	restart->selection = selection;
+	if (is_first && keeps_note(restart))
+		read_note(restart);
+	return true;
+}
+
+/* A restarted standby becomes synchronous a moment after it streams. */
+static struct driver_step
+find_successor(void *state, struct why *why)
+{
+	struct restart *restart = state;
+	struct driver_step step = { .timeout_ms = SUCCESSOR_MS };
+	struct why reason;
+
+	if (!observe(restart, why))
+		step.verdict = DRIVER_REFUSE;
+	else if (switch_over_next(&restart->selection, restart->arguments->to,
+		     &reason) == NULL)
+		step.verdict = DRIVER_WAIT;
+	else
+		step.verdict = DRIVER_DONE;
+	return step;
+}
+
+/* Without a successor, switch_over() gives the reason.  Afterwards the old
+ * primary starts again as a standby. */
+static bool
+restart_primary(struct restart *restart, const char *node, struct why *why)
+{
+	const struct selection *selection = &restart->selection;
+	struct task_progress progress;
+
+	(void)driver_await("waiting until a standby is ready to take over",
+	    find_successor, restart, why);
+	if (selection->database == NULL)
+		return false;
+	progress = task_progress_begin(selection->database, node, false);
+	return switch_over(
+		   selection, restart->arguments, restart->command, why) &&
+	       follow_task_progress(&progress, selection->name,
+		   restart->arguments->timeout_s, why);
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	struct restart *restart = state;
+	const char *node = restart->plan.servers[step->target].node;
+
+	if (keeps_note(restart))
+		write_note(restart);
+	if (step->action == RESTART_PRIMARY)
+		return restart_primary(restart, node, why);
+	return follow_task(restart->selection.name, node, REQUEST_TASK_RESTART,
+	    "", restart->arguments->timeout_s, why);
+}
+
+const struct driver_command restart_driver = {
+	.name = "restart",
+	.advice =
+	    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again",
+	.poll_ms = POLL_MS,
+	.observe = observe,
+	.decide = decide_restart_step,
+	.describe = describe,
+	.act = act,
+};
+
+static bool
+reach(struct restart *restart, struct why *why)
+{
+	bool applies = !restart->arguments->dry_run;
+	bool ok = driver_reach(
+	    &restart_driver, restart, restart->arguments, applies, why);
+
+	if (ok && applies && keeps_note(restart))
+		remove_note(restart);
+	close_status(restart);
+	return ok;
 }
 
 bool
 command_restart_run(
     const struct arguments *arguments, const char *command, struct why *why)
 {
-	struct selection selection;
-	bool ok;
+	struct restart restart = {
+		.arguments = arguments, .command = command, .takes_all = true
+	};
 
-	follow_surveys(arguments->operand);
-	progress_begin("waiting until all nodes are ready");
-	ok = await_quiet(arguments->operand, arguments->dry_run ? 0 : QUIET_MS,
-	    &selection, why);
-	progress_end();
-	if (!ok)
-		return false;
-	ok = restart_all(arguments, command, &selection, why);
-	selection_close(&selection);
-	return ok;
+	return reach(&restart, why);
 }
 
 int
 command_restart(const struct arguments *arguments)
 {
+	struct restart restart = { .arguments = arguments,
+		.command = "restart",
+		.takes_all = arguments->all };
 	struct why why;
 
-	if (!pooler_check(arguments, &why))
-		return output_failure(&why);
-	if (!arguments->dry_run)
-		interrupt_advise(
-		    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again");
-	return command_restart_run(arguments, "restart", &why)
+	if (arguments->all && arguments->node[0] != '\0') {
+		why_set(&why, "restart takes --all or --node, but not both");
+		(void)output_failure(&why);
+		return STATUS_USAGE;
+	}
+	return pooler_check(arguments, &why) && reach(&restart, &why)
 		   ? 0
 		   : output_failure(&why);
 }

@@ -100,7 +100,7 @@ check_open_port(const struct examined_database *at)
 			at->of->name,
 			"replconninfo or cross_cluster_replconninfo has localport=%u: the packet filter leaves that port open, and openGauss does not always ask for a password there",
 			at->database->open_port),
-		    "make localport the database's port plus 1, on all nodes, then run gaussha restart");
+		    "make localport the database's port plus 1, on all nodes, then run gaussha restart --all");
 }
 
 #define DIGITS "0123456789abcdefABCDEF"

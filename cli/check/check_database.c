@@ -346,7 +346,7 @@ check_defaults(const struct examined_database *at)
 		    findings_raise(at->findings, FINDING_SETTING_ADVISED,
 			at->of->name, "%s is not set: %s", advice.name,
 			advice.drawback),
-		    "gaussha set %s=%s --db %s --apply   # then gaussha restart",
+		    "gaussha set %s=%s --db %s --apply   # then gaussha restart --all",
 		    advice.name, advice.value, at->of->name);
 }
 

@@ -10,11 +10,13 @@
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
+#include "gauss/files/wal_files.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
 /* openGauss's tools handle lines of at most 1024 bytes. */
 #define LINE_BYTES_MAX 1000
+#define TO_DEFAULT     1 /* as a position */
 #define RULE_EXAMPLE   "\"host all app 10.0.5.0/24 sha256\""
 
 static const char *const verbs[] = {
@@ -182,6 +184,31 @@ change_add(struct change *change, const char *operand, struct why *why)
 	return true;
 }
 
+bool
+change_is_name(const char *operand)
+{
+	int n = 0;
+
+	(void)sscanf(operand, "%*63[A-Za-z0-9_.]%n", &n);
+	return isalpha((unsigned char)operand[0]) && operand[n] == '\0';
+}
+
+bool
+change_add_default(struct change *change, const char *name, struct why *why)
+{
+	char operand[CONF_NAME_MAX + 1];
+
+	if (!change_is_name(name))
+		return why_fail(why,
+		    "\"%.200s\" is not a name: write --default work_mem, without a value",
+		    name);
+	snprintf(operand, sizeof(operand), "%s=", name);
+	if (!change_add(change, operand, why))
+		return false;
+	change->items[change->n - 1].is_default = true;
+	return true;
+}
+
 void
 change_operand(
     const struct change_item *item, char ret_operand[CHANGE_OPERAND_MAX])
@@ -217,7 +244,8 @@ change_format(const struct change *change, char ret_text[CHANGE_TEXT_MAX])
 		    CHANGE_TEXT_MAX)
 			return false;
 		out += sprintf(out, "%s %08x %08x ", verbs[change->kind],
-		    item->previous, item->position);
+		    item->previous,
+		    item->is_default ? TO_DEFAULT : item->position);
 		for (const unsigned char *at = (unsigned char *)operand;
 		     *at != '\0'; at++)
 			if (*at < ' ' || *at > '~' ||
@@ -274,6 +302,8 @@ change_parse(const char *text, struct change *ret_change, struct why *why)
 			return false;
 		ret_change->items[ret_change->n - 1].previous = previous;
 		ret_change->items[ret_change->n - 1].position = position;
+		ret_change->items[ret_change->n - 1].is_default =
+		    ret_change->kind == CHANGE_SET && position == TO_DEFAULT;
 	}
 	return true;
 }
@@ -350,6 +380,21 @@ decide_change_rule(const struct change *change,
 	    owner, owner);
 	return !hba_edit_admits_locally(before, owner) ||
 	       hba_edit_admits_locally(after, owner);
+}
+
+/* Any other command may make its directory, as the server does for
+ * archive_dest, or reach one on another host. */
+bool
+decide_change_archive(
+    const struct change_item *item, char ret_directory[PATH_MAX])
+{
+	const char *value = item->value;
+
+	return strcmp(item->name, "archive_command") == 0 &&
+	       strpbrk(value, ";&|$`\\") == NULL &&
+	       (strncmp(value, "cp ", 3) == 0 ||
+		   strstr(value, "gaussha-archive %p ") != NULL) &&
+	       wal_archived_directory(value, ret_directory);
 }
 
 void

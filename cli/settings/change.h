@@ -5,10 +5,15 @@
  *
  * As text, a change is one line that needs no quoting in XML.  Each item is
  * "set|add|remove PREVIOUS POSITION TEXT;", with %XX for special bytes.
+ *
+ * A setting that goes back to its default has that value and the position 1.
+ * 0.6.0 ignores a setting's position, so it writes the value instead of
+ * removing the line.
  */
 #ifndef CLI_SETTINGS_CHANGE_H
 #define CLI_SETTINGS_CHANGE_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -28,6 +33,7 @@ struct change_item {
 	char value[CONF_VALUE_MAX]; /* or the rule */
 	uint32_t previous; /* a hash of the value or rule that it replaces */
 	uint32_t position; /* hba_edit_position(), or 0 */
+	bool is_default;   /* the setting's lines are removed */
 };
 
 struct change {
@@ -39,6 +45,14 @@ struct change {
 /* Adds "NAME=VALUE" or a rule, according to the change's kind.  Returns false
  * and sets *why if its syntax is invalid. */
 bool change_add(struct change *change, const char *operand, struct why *why);
+
+bool change_is_name(const char *operand);
+
+/* Adds a setting that goes back to its default, whose value the caller fills
+ * in.
+ */
+bool change_add_default(
+    struct change *change, const char *name, struct why *why);
 
 /* Writes the operand that change_add() would turn into this item. */
 void change_operand(
@@ -70,6 +84,11 @@ struct change_facts {
 bool decide_change_rule(const struct change *change,
     const struct change_facts *facts, const char *before, const char *after,
     struct why *why);
+
+/* Finds the directory into which the server will archive by this setting.
+ * Returns false unless it is certain. */
+bool decide_change_archive(
+    const struct change_item *item, char ret_directory[PATH_MAX]);
 
 /* Explains the units if cause, the server's error, is about the value of this
  * setting.  unit: as in pg_settings.  Otherwise leaves *remedy as it is. */

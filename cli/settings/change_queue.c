@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "cli/cib.h"
-#include "cli/setup/plan.h"
 #include "cli/tool.h"
 #include "cli/xml.h"
 #include "lib/run.h"
@@ -97,48 +96,54 @@ change_queue_delete(const struct queued_change *change, struct why *why)
 	return tool_run(argv, &tool, why);
 }
 
-void
-change_queue_begin_step(struct plan *plan)
+struct change_batch
+change_queue_begin(const char *database)
 {
-	struct plan_step *step;
+	int fd = memfd_create("change.xml", MFD_CLOEXEC);
 
-	plan_step_begin(plan, "cibadmin --modify --scope nodes --xml-pipe");
-	step = plan_step_last(plan);
-	step->why =
-	    "Queue the change for all nodes, in Pacemaker's configuration";
-	step->input = "change.xml";
-	step->input_fd = memfd_create(step->input, MFD_CLOEXEC);
-	plan->is_cut |= dprintf(step->input_fd, "<nodes>") < 0;
+	return (
+	    struct change_batch){ database, fd, dprintf(fd, "<nodes>") > 0 };
 }
 
 /* The set has the id that crm_attribute and pcs would give it. */
 void
-change_queue_add(struct plan *plan, uint32_t node, const struct change *change)
+change_queue_add(
+    struct change_batch *batch, uint32_t node, const struct change *change)
 {
 	char text[CHANGE_TEXT_MAX], name[NODE_NAME_MAX], prefix[ATTRIBUTE_MAX],
 	    serial[48];
 
 	if (!change_queue_node_name(node, name) ||
 	    !change_format(change, text)) {
-		plan->is_cut = true;
+		batch->ok = false;
 		return;
 	}
-	pacemaker_change_prefix(plan->database, name, prefix);
+	pacemaker_change_prefix(batch->database, name, prefix);
 	snprintf(serial, sizeof(serial), "%lld-%d", (long long)time(NULL),
 	    (int)getpid());
-	plan->is_cut |=
-	    dprintf(plan_step_last(plan)->input_fd,
+	batch->ok &=
+	    dprintf(batch->fd,
 		"<node id=\"%u\"><instance_attributes id=\"nodes-%u\">"
 		"<nvpair id=\"%s%s\" name=\"%s-change-%s\" value=\"%s\"/>"
 		"</instance_attributes></node>",
-		node, node, prefix, serial, plan->database, serial, text) < 0;
+		node, node, prefix, serial, batch->database, serial, text) > 0;
 }
 
-void
-change_queue_end_step(struct plan *plan)
+bool
+change_queue_commit(struct change_batch *batch, struct why *why)
 {
-	int fd = plan_step_last(plan)->input_fd;
+	static const char *const argv[] = { "cibadmin", "--modify", "--scope",
+		"nodes", "--xml-pipe", NULL };
+	static struct run tool;
+	bool ok = batch->ok && dprintf(batch->fd, "</nodes>\n") > 0 &&
+		  lseek(batch->fd, 0, SEEK_SET) == 0;
 
-	plan->is_cut |=
-	    dprintf(fd, "</nodes>\n") < 0 || lseek(fd, 0, SEEK_SET) != 0;
+	tool = (struct run){ .argv = argv,
+		.input_fd = batch->fd,
+		.deadline = moment_after(moment_now(), TOOL_MS) };
+	why_set(why, "the change cannot be written for cibadmin");
+	ok = ok && run(&tool, why);
+	if (batch->fd >= 0)
+		close(batch->fd);
+	return ok;
 }

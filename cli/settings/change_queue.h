@@ -16,8 +16,6 @@
 #include "cli/settings/change.h"
 #include "ocf/pacemaker.h"
 
-struct plan;
-
 struct queued_change {
 	char id[2 * ATTRIBUTE_MAX];
 	time_t queued_s;
@@ -36,11 +34,16 @@ bool change_queue_get(const char *database, const char *node, unsigned i,
 
 bool change_queue_delete(const struct queued_change *change, struct why *why);
 
-/* These three add a step to the plan that queues a change for several nodes
- * atomically.  The plan is marked as cut if they fail. */
-void change_queue_begin_step(struct plan *plan);
+/* Queues a change for several nodes atomically. */
+struct change_batch {
+	const char *database;
+	int fd; /* of the XML for cibadmin */
+	bool ok;
+};
+
+struct change_batch change_queue_begin(const char *database);
 void change_queue_add(
-    struct plan *plan, uint32_t node, const struct change *change);
-void change_queue_end_step(struct plan *plan);
+    struct change_batch *batch, uint32_t node, const struct change *change);
+bool change_queue_commit(struct change_batch *batch, struct why *why);
 
 #endif

@@ -11,10 +11,12 @@
 #include "cli/remote.h"
 #include "cli/settings/change.h"
 #include "cli/settings/settings_part.h"
+#include "cli/settings/settings_reply.h"
 #include "cli/status_lookup.h"
 #include "gauss/files/hazards.h"
 #include "lib/fnv1a.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 
 #define COMPARED_MAX 16
 #define LINES_MAX    10
@@ -68,12 +70,32 @@ print_difference(struct comparison *comparison, const char *sentence,
 	output_line(comparison->out, line);
 }
 
+/* Returns the last line of this name that is compared, or NULL. */
+static const struct written_setting *
+find_shared(const struct node_files *node, const char *name)
+{
+	const struct written_setting *found = NULL;
+
+	for (const struct written_setting *line = node->reply->written;
+	     line != NULL; line = line->next)
+		if (line->is_shared && strcmp(line->name, name) == 0)
+			found = line;
+	return found;
+}
+
 static bool
 find_value(const struct node_files *node, const char *name,
     char ret_value[CONF_VALUE_MAX])
 {
-	return settings_part_find(node->list, "setting", name, ret_value) ||
-	       settings_part_find(node->list, "default", name, ret_value);
+	const struct written_setting *written = find_shared(node, name);
+	const struct shown_setting *shown =
+	    settings_reply_shown(node->reply, name);
+
+	snprintf(ret_value, CONF_VALUE_MAX, "%s",
+	    written != NULL ? written->value
+	    : shown != NULL ? shown->fallback
+			    : "");
+	return written != NULL || shown != NULL;
 }
 
 /* Proposes the primary's value, if there is one that gaussha set accepts. */
@@ -86,7 +108,7 @@ compare_setting(struct comparison *comparison, const char *name)
 	struct change_item item;
 	struct why text;
 
-	strcpy(item.name, name);
+	TEXT_COPY(item.name, name);
 	strcpy(item.value, primary);
 	is_usable &= decide_hazard_may_set(name, primary, NULL);
 	for (unsigned i = 1; i < comparison->n; i++) {
@@ -118,41 +140,33 @@ compare_setting(struct comparison *comparison, const char *name)
 static void
 compare_settings(struct comparison *comparison, unsigned node)
 {
-	const char *at = comparison->nodes[node].list;
-	char name[CONF_NAME_MAX];
+	const struct node_files *nodes = comparison->nodes;
 
-	while (at != NULL) {
-		bool is_new = sscanf(at, "setting:%63s", name) == 1;
+	for (const struct written_setting *line = nodes[node].reply->written;
+	     line != NULL; line = line->next) {
+		bool is_new = find_shared(&nodes[node], line->name) == line;
 
-		at = strchr(at, '\n');
-		at = at == NULL || at[1] == '\t' ? NULL : at + 1;
 		for (unsigned i = 0; is_new && i < node; i++)
-			is_new = !settings_part_find(
-			    comparison->nodes[i].list, "setting", name, NULL);
-		if (is_new && !settings_part_find(at, "setting", name, NULL))
-			compare_setting(comparison, name);
+			is_new = find_shared(&nodes[i], line->name) == NULL;
+		if (is_new)
+			compare_setting(comparison, line->name);
 	}
 }
 
-/* The rules end the list, each after a tab. */
 static const char *
 rules_of(const struct node_files *node)
 {
-	const char *first = strstr(node->list, "\n\t");
-
-	return first == NULL ? "\n" : first;
+	return node->reply->shared_rules;
 }
 
 /* Returns a bit for each node that has the rule. */
 static unsigned
 find_holders(const struct comparison *comparison, const char *rule)
 {
-	char line[HBA_EDIT_RULE_MAX + 4];
 	unsigned bits = 0;
 
-	snprintf(line, sizeof(line), "\n\t%s\n", rule);
 	for (unsigned i = 0; i < comparison->n; i++)
-		if (strstr(comparison->nodes[i].list, line) != NULL)
+		if (hba_edit_has_line(rules_of(&comparison->nodes[i]), rule))
 			bits |= 1u << i;
 	return bits;
 }
@@ -167,7 +181,7 @@ compare_rules(struct comparison *comparison, unsigned node)
 	unsigned all = (1u << comparison->n) - 1;
 	struct why text;
 
-	for (const char *at = rules_of(&nodes[node]) + 1;
+	for (const char *at = rules_of(&nodes[node]);
 	     hba_edit_next(&at, rule);) {
 		unsigned holders = find_holders(comparison, rule);
 		unsigned differing = node == 0 ? all & ~holders : holders;
@@ -212,8 +226,8 @@ compare_order(struct comparison *comparison, unsigned node)
 	}
 }
 
-unsigned
-differences_print(const struct node_files nodes[], unsigned n,
+static unsigned
+compare(const struct node_files nodes[], unsigned n, bool has_settings,
     const char *database, FILE *out)
 {
 	struct comparison comparison = {
@@ -229,13 +243,27 @@ differences_print(const struct node_files nodes[], unsigned n,
 	for (unsigned i = 1; i < n; i++)
 		if ((comparison.differing >> i & 1) == 0)
 			compare_order(&comparison, i);
-	for (unsigned i = 0; i < n; i++)
+	for (unsigned i = 0; has_settings && i < n; i++)
 		compare_settings(&comparison, i);
 	if (comparison.nlines > LINES_MAX)
 		fprintf(out,
 		    "further differences, shown when these are gone: %u\n",
 		    comparison.nlines - LINES_MAX);
 	return comparison.differing;
+}
+
+unsigned
+differences_print(const struct node_files nodes[], unsigned n,
+    const char *database, FILE *out)
+{
+	return compare(nodes, n, true, database, out);
+}
+
+unsigned
+differences_print_rules(const struct node_files nodes[], unsigned n,
+    const char *database, FILE *out)
+{
+	return compare(nodes, n, false, database, out);
 }
 
 /* Lists the primary, and then the nodes whose hash differs from its own. */
@@ -270,23 +298,22 @@ fetch_lists(const char *database, struct node_files nodes[], unsigned n)
 {
 	static struct remote_nodes cluster;
 	static struct settings corosync;
-	static char request[128];
+	const struct settings_request request = { "list", database, "-", "" };
 	struct remote_node *asked[COMPARED_MAX];
 	bool ok = true;
 
 	(void)settings_read(&corosync);
 	remote_list(&corosync, &cluster);
-	snprintf(request, sizeof(request), "list %s -\n", database);
 	for (unsigned i = 0; i < n; i++) {
 		asked[i] = remote_find(&cluster, nodes[i].name);
 		if (asked[i] == NULL)
 			return false;
 	}
 	for (unsigned i = 0; i < n; i++)
-		remote_start(asked[i], REMOTE_COMMAND_SETTINGS_LIST, request);
+		remote_send(asked[i], &settings_part_list, &request);
 	for (unsigned i = 0; i < n; i++) {
-		ok &= remote_finish(asked[i]) && asked[i]->exit_status == 0;
-		nodes[i].list = asked[i]->output;
+		ok &= remote_receive(asked[i]);
+		nodes[i].reply = settings_reply_decode(asked[i]->data);
 	}
 	return ok;
 }

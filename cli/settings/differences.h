@@ -12,16 +12,21 @@
 #include <stdio.h>
 
 struct keeper_status;
+struct settings_reply;
 struct status_database;
 
 struct node_files {
 	const char *name;
-	const char *list; /* the output of "list": settings_part.h */
+	const struct settings_reply *reply; /* to "list" */
 };
 
 /* Prints a line for each difference from nodes[0].  The commands name the
  * database unless it is "".  Returns a bit for each node that differs. */
 unsigned differences_print(const struct node_files nodes[], unsigned n,
+    const char *database, FILE *out);
+
+/* The same for pg_hba.conf alone. */
+unsigned differences_print_rules(const struct node_files nodes[], unsigned n,
     const char *database, FILE *out);
 
 /* Returns those lines for a database of this status, or "".  They are valid

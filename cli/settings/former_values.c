@@ -32,17 +32,17 @@ read_copy(const char *database, const char *file, struct conf_setting *setting)
 
 /* Returns false if the value is unknown, or if the item changes nothing. */
 static bool
-find_former(const struct change_item *item, const struct former_facts *facts,
-    struct conf_setting *setting)
+find_former(const struct change_item *item, const struct untried_change *change,
+    const struct former_facts *facts, struct conf_setting *setting)
 {
 	conf_file_parse(facts->conf, setting, 1);
-	if (!setting->found || strcmp(setting->value, item->value) != 0)
+	if (!decide_untried_is_in_file(change, facts->conf))
 		return true;
 	if (read_copy(facts->database, SAVED_FILE, setting) &&
 	    fnv1a(setting->value) == item->previous)
 		return true;
 	/* A node that was being built has not seen the command. */
-	return fnv1a(item->value) != item->previous &&
+	return fnv1a(item->is_default ? "" : item->value) != item->previous &&
 	       read_copy(facts->database, "postgresql.conf", setting);
 }
 
@@ -66,10 +66,11 @@ former_values_record(const struct change *change,
 		const struct change_item *item = &change->items[i];
 		struct conf_setting former = { .name = item->name };
 
-		if (!find_former(item, facts, &former))
-			continue;
 		strcpy(added.name, item->name);
-		strcpy(added.value, item->value);
+		strcpy(added.value,
+		    item->is_default ? UNTRIED_NO_LINE : item->value);
+		if (!find_former(item, &added, facts, &former))
+			continue;
 		strcpy(added.before, former.value);
 		added.had_line = former.found;
 		added.replaced = fnv1a(former.value);

@@ -36,6 +36,18 @@ hba_edit_next(const char **text, char ret_rule[HBA_EDIT_RULE_MAX])
 }
 
 bool
+hba_edit_has_line(const char *text, const char *rule)
+{
+	size_t n = strlen(rule);
+	struct text_line line;
+
+	while (text_next_line(&text, &line))
+		if (line.length == n && memcmp(line.at, rule, n) == 0)
+			return true;
+	return false;
+}
+
+bool
 hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes)
 {
 	char copy[HBA_EDIT_RULE_MAX];

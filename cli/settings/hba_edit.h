@@ -25,6 +25,9 @@ struct hba_nodes {
  * advances *text.  Returns false at the end of the text. */
 bool hba_edit_next(const char **text, char ret_rule[HBA_EDIT_RULE_MAX]);
 
+/* Returns true if a line of the text is exactly this rule. */
+bool hba_edit_has_line(const char *text, const char *rule);
+
 /* Returns true if the rule names no node, so all nodes should have it. */
 bool hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes);
 

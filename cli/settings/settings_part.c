@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/settings/settings_part.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <syslog.h>
 #include <unistd.h>
@@ -18,10 +20,10 @@
 #include "cli/settings/change_queue.h"
 #include "cli/settings/former_values.h"
 #include "cli/settings/hba_edit.h"
+#include "cli/settings/settings_reply.h"
 #include "cli/tool.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/fingerprint.h"
 #include "gauss/files/hazards.h"
 #include "gauss/files/hazards_observe.h"
 #include "gauss/files/hba.h"
@@ -33,6 +35,7 @@
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
+#include "gauss/survey.h"
 #include "lib/fnv1a.h"
 #include "lib/own_files.h"
 #include "lib/text.h"
@@ -49,6 +52,7 @@
 struct server_setting {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], unit[8], context[16];
 	char fallback[CONF_VALUE_MAX]; /* the value if no file sets it */
+	bool is_of_session;            /* other sessions have another value */
 };
 
 /* Too large for the stack. */
@@ -57,6 +61,7 @@ struct local_change {
 	struct hba_nodes nodes;
 	unsigned nsettings; /* 0 unless the server answers */
 	struct server_setting settings[LOCAL_CHANGE_SETTINGS_MAX];
+	struct running_settings surveyed;
 	/* The file without and with the change. */
 	char before[CONF_FILE_HBA_MAX], after[CONF_FILE_HBA_MAX];
 };
@@ -97,6 +102,7 @@ add_setting(void *context, const char *const columns[])
 	copy_column(row->unit, sizeof(row->unit), columns[2]);
 	copy_column(row->context, sizeof(row->context), columns[3]);
 	copy_column(row->fallback, sizeof(row->fallback), columns[4]);
+	row->is_of_session = columns[5] != NULL;
 	local->nsettings++;
 	return true;
 }
@@ -123,8 +129,11 @@ local_change_observe(struct local_change *local)
 	(void)session_ask(session, deadline,
 	    "select lower(name), setting, unit, context, case when source ="
 	    " 'default' and vartype <> 'string' then setting"
-	    " else boot_val end from pg_settings",
-	    5, add_setting, local, &why);
+	    " else boot_val end, case when source in ('client', 'session',"
+	    " 'user', 'database', 'database user') then 1 end from pg_settings",
+	    6, add_setting, local, &why);
+	(void)survey_settings_observe(
+	    instance, session, deadline, &local->surveyed, &why);
 	session_close(session);
 }
 
@@ -185,6 +194,8 @@ local_change_edit(
 		else if (change->kind == CHANGE_REMOVE)
 			hba_edit_remove(
 			    local->before, item->value, local->after);
+		else if (item->is_default)
+			conf_text_unset(local->after, item->name);
 		else
 			n = conf_text_set(local->after, item->name, item->value,
 			    text, sizeof(text));
@@ -261,6 +272,11 @@ explain_rejection(const struct local_change *local, const struct change *change,
 		if (setting != NULL)
 			decide_change_explain_unit(
 			    cause, setting->name, setting->unit, &remedy);
+		if (setting != NULL && strstr(cause, setting->name) != NULL &&
+		    strcasecmp(change->items[i].value, "default") == 0)
+			why_set(&remedy,
+			    "to take it back to its default, run gaussha set --default %s",
+			    setting->name);
 	}
 	why_set(why, "openGauss would not start with this (%.*s): %s",
 	    length_without_file(cause), cause, remedy.text);
@@ -369,6 +385,49 @@ local_change_try(
 					  : try_rule(local, change, why);
 }
 
+/* Returns 0 or an errno. */
+static int
+try_directory(const struct instance *instance, const char *directory)
+{
+	char path[PATH_MAX + 32];
+	struct owner_euid saved;
+	int fd, error = 0;
+
+	if (!owner_euid_switch(instance, &saved))
+		return errno;
+	snprintf(path, sizeof(path), "%s/.gaussha-trial-XXXXXX", directory);
+	fd = mkostemp(path, O_CLOEXEC);
+	if (fd < 0 || write(fd, "", 1) < 0 || fsync(fd) != 0)
+		error = errno;
+	if (fd >= 0) {
+		close(fd);
+		(void)unlink(path);
+	}
+	owner_euid_restore(&saved);
+	return error;
+}
+
+/* A queued change is not tried like this, because a node that has just booted
+ * may get its mounts later. */
+static bool
+local_change_try_archive(const struct local_change *local,
+    const struct change *change, struct why *why)
+{
+	char directory[PATH_MAX];
+
+	for (unsigned i = 0; i < change->n; i++) {
+		int error = decide_change_archive(&change->items[i], directory)
+				? try_directory(&local->instance, directory)
+				: 0;
+
+		if (error != 0)
+			return why_fail(why,
+			    "%s cannot write in the archive's directory %.300s (%s): correct the path, or make the directory on every node first",
+			    local->instance.owner, directory, strerror(error));
+	}
+	return true;
+}
+
 /* Writes the change, and makes a running server reload its files. */
 static bool
 local_change_write(
@@ -400,6 +459,8 @@ local_change_write(
 
 /* Ends a run in the background that hangs, or waits for one that does. */
 #define LIFETIME_S 300
+#define CHANGE_S   120
+#define LIST_S     8 /* gaussha status waits for it */
 
 enum presence {
 	PRESENCE_READY,
@@ -408,55 +469,27 @@ enum presence {
 };
 
 struct part {
-	char verb[8], database[CIB_NAME_MAX], node[NODE_NAME_MAX];
+	const char *verb, *database, *node;
 	struct change change;
 	enum presence presence;
 	struct local_change local;
 };
 
-/* The database's owner controls the texts, so they must not begin a line. */
-static void
-print_line(const char *key, const char *name, const char *text)
-{
-	printf("%s%s%.*s %.*s\n", key, name[0] == '\0' ? "" : ":",
-	    (int)strcspn(name, " \n"), name, (int)strcspn(text, "\n"), text);
-}
-
-bool
-settings_part_find(
-    const char *output, const char *key, const char *name, char *ret_text)
-{
-	char start[2 * CONF_NAME_MAX];
-	const char *found = NULL;
-
-	snprintf(start, sizeof(start), "%s%s%s ", key,
-	    name[0] == '\0' ? "" : ":", name);
-	for (const char *at = output;
-	     at != NULL && (at = strstr(at, start)) != NULL; at++)
-		if (at == output || at[-1] == '\n')
-			found = at + strlen(start);
-	if (ret_text != NULL)
-		ret_text[0] = '\0';
-	if (ret_text != NULL && found != NULL)
-		snprintf(ret_text, CONF_VALUE_MAX, "%.*s",
-		    (int)strcspn(found, "\n"), found);
-	return found != NULL;
-}
-
 static bool
-read_request(struct part *part, struct why *why)
+read_request(const struct settings_request *request, const char *verbs,
+    struct part *part, struct why *why)
 {
-	static char text[2 * CHANGE_TEXT_MAX];
-	int n;
+	size_t n = strlen(request->database);
 
+	part->verb = request->verb;
+	part->database = request->database;
+	part->node = request->node;
 	why_set(why,
 	    "only GaussHA runs this command, as root: see gaussha help set");
-	return geteuid() == 0 && !isatty(STDIN_FILENO) &&
-	       fread(text, 1, sizeof(text) - 1, stdin) > 0 &&
-	       sscanf(text, "%7s %63[^/ ] %255s %n", part->verb, part->database,
-		   part->node, &n) == 3 &&
-	       text_has_word("try apply list", part->verb) &&
-	       change_parse(text + n, &part->change, why);
+	return geteuid() == 0 && text_has_word(verbs, part->verb) && n > 0 &&
+	       n < CIB_NAME_MAX && strchr(part->database, '/') == NULL &&
+	       strlen(part->node) < NODE_NAME_MAX &&
+	       change_parse(request->change, &part->change, why);
 }
 
 /* The lock lasts until the process exits. */
@@ -488,7 +521,7 @@ open_instance(const struct cib_database *of, struct instance *ret_instance)
 
 /* A node whose Pacemaker is stopped counts as one that is off. */
 static bool
-observe_instance(struct part *part, struct why *why)
+observe_instance(struct part *part, struct json *data, struct why *why)
 {
 	static struct cib cib;
 	const struct cib_database *database;
@@ -504,8 +537,7 @@ observe_instance(struct part *part, struct why *why)
 	part->presence = open_instance(database, &part->local.instance);
 	if (part->presence == PRESENCE_READY)
 		local_change_observe(&part->local);
-	if (database->regions[0] != '\0')
-		print_line("regions", "", "");
+	json_flag(data, "has_regions", database->regions[0] != '\0');
 	return true;
 }
 
@@ -639,128 +671,216 @@ apply_queue(struct part *part, struct why *why)
 	return true;
 }
 
-/* Adds the unit, which may have a factor, as "8kB" does. */
-static void
-print_default(const struct server_setting *setting)
+/* Returns true if the node has the database's files. */
+static bool
+add_presence(const struct part *part, struct json *data)
 {
-	char text[64], *unit;
-	double factor = strtod(setting->unit, &unit);
-	double number = strtod(setting->fallback, NULL);
-
-	snprintf(text, sizeof(text), "%.15g%.7s",
-	    factor > 0 ? number * factor : number, unit);
-	print_line("default", setting->name,
-	    number > 0 && unit[0] != '\0' ? text : setting->fallback);
+	json_flag(data, "is_later", part->presence == PRESENCE_LATER);
+	json_flag(data, "is_never", part->presence == PRESENCE_NEVER);
+	return part->presence == PRESENCE_READY;
 }
 
 static void
-describe_setting(
-    const struct local_change *local, const struct change_item *item)
+add_written(struct json *data, const char *name, const char *value,
+    const char *included)
 {
-	const struct server_setting *running =
-	    local_change_setting(local, item->name);
-
-	if (running == NULL)
-		return;
-	print_default(running);
-	print_line("context", item->name, running->context);
-	if (strcmp(running->context, "postmaster") == 0 &&
-	    (conf_value_compare(item->value, running->value, running->unit) !=
-		    SETTING_IS_SAME ||
-		(strcmp(item->value, "-1") == 0 &&
-		    strcmp(local->before, local->after) != 0)))
-		print_line("restart", item->name, "");
+	json_open(data, NULL, '{');
+	json_text(data, "name", name);
+	settings_reply_add_text(data, "value", value);
+	settings_reply_add_text(data, "included", included);
+	json_flag(data, "is_shared",
+	    included[0] == '\0' && !hazards_may_differ(name));
+	json_close(data, '}');
 }
 
 static void
-describe_change(const struct local_change *local, const struct change *change)
+add_shown(
+    struct json *data, const struct server_setting *setting, bool needs_restart)
+{
+	json_open(data, NULL, '{');
+	json_text(data, "name", setting->name);
+	settings_reply_add_text(data, "value", setting->value);
+	settings_reply_add_text(data, "fallback", setting->fallback);
+	json_text(data, "unit", setting->unit);
+	json_text(data, "context", setting->context);
+	json_flag(data, "has_value", !setting->is_of_session);
+	json_flag(data, "needs_restart", needs_restart);
+	json_close(data, '}');
+}
+
+/* -1 lets the server choose the value. */
+static bool
+would_need_restart(const struct local_change *local,
+    const struct change_item *item, const struct server_setting *running)
+{
+	return strcmp(running->context, "postmaster") == 0 &&
+	       (conf_value_compare(item->value, running->value,
+		    running->unit) != SETTING_IS_SAME ||
+		   (strcmp(item->value, "-1") == 0 &&
+		       strcmp(local->before, local->after) != 0));
+}
+
+static void
+describe_settings(const struct local_change *local, const struct change *change,
+    struct json *data)
+{
+	char text[CONF_VALUE_MAX];
+
+	json_open(data, "written", '[');
+	for (unsigned i = 0; i < change->n; i++)
+		if (local_change_previous(local, &change->items[i], text))
+			add_written(data, change->items[i].name, text, "");
+	json_close(data, ']');
+	json_open(data, "shown", '[');
+	for (unsigned i = 0; i < change->n; i++) {
+		const struct change_item *item = &change->items[i];
+		const struct server_setting *running =
+		    local_change_setting(local, item->name);
+
+		if (running != NULL)
+			add_shown(data, running,
+			    would_need_restart(local, item, running));
+	}
+	json_close(data, ']');
+}
+
+static void
+describe_rule(const struct local_change *local, const struct change *change,
+    struct json *data)
 {
 	char text[CONF_VALUE_MAX], rivals[CONF_VALUE_MAX] = "";
 	const char *rule = change->items[0].value, *rules = local->after;
 
-	if (strcmp(local->before, local->after) != 0)
-		print_line("changes", "", "");
-	for (unsigned i = 0; i < change->n; i++) {
-		if (local_change_previous(local, &change->items[i], text))
-			print_line("previous", change->items[i].name, text);
-		describe_setting(local, &change->items[i]);
-	}
+	if (local_change_previous(local, change->items, text))
+		settings_reply_add_text(data, "previous_rule", text);
 	if (change->kind != CHANGE_ADD)
 		return;
-	printf("position %u\n",
+	json_number(data, "position",
 	    hba_edit_position(local->after, rule, &local->nodes));
 	while (hba_edit_next_rival(&rules, rule, text))
 		items_join(rivals, sizeof(rivals), text);
-	if (rivals[0] != '\0')
-		print_line("rivals", "", rivals);
+	settings_reply_add_text(data, "rivals", rivals);
 }
 
 static bool
-list_files(struct local_change *local, struct why *why)
-{
-	char name[CONF_NAME_MAX], text[CONF_VALUE_MAX];
-
-	if (!local_change_read(local, "postgresql.conf", why))
-		return false;
-	for (const char *at = local->before;
-	     fingerprint_next_setting(&at, name, text);)
-		print_line("setting", name, text);
-	for (unsigned i = 0; i < local->nsettings; i++)
-		print_line("default", local->settings[i].name,
-		    local->settings[i].fallback);
-	if (!local_change_read(local, "pg_hba.conf", why))
-		return false;
-	print_line("rules", "", "follow");
-	for (const char *at = local->before; hba_edit_next(&at, text);)
-		if (hba_edit_is_shared(text, &local->nodes))
-			printf("\t%s\n", text);
-	return true;
-}
-
-static bool
-run_request(struct part *part, struct why *why)
+run_change(struct part *part, struct json *data, struct why *why)
 {
 	struct local_change *local = &part->local;
 	const struct change *change = &part->change;
 
-	if (strcmp(part->verb, "list") == 0)
-		return observe_instance(part, why) &&
-		       part->presence == PRESENCE_READY &&
-		       list_files(local, why);
-	if (!lock_queue(part->database, why) || !observe_instance(part, why) ||
+	if (!lock_queue(part->database, why) ||
+	    !observe_instance(part, data, why) ||
 	    (part->presence != PRESENCE_LATER && !apply_queue(part, why)))
 		return false;
-	if (part->presence != PRESENCE_READY) {
-		print_line(part->presence == PRESENCE_LATER ? "later" : "never",
-		    "", "");
+	if (!add_presence(part, data))
 		return true;
-	}
 	if (!local_change_read(local, change_file(change), why) ||
 	    !local_change_edit(local, change, why))
 		return false;
-	describe_change(local, change);
+	json_flag(data, "changes", strcmp(local->before, local->after) != 0);
+	if (change->kind == CHANGE_SET)
+		describe_settings(local, change, data);
+	else
+		describe_rule(local, change, data);
 	if (strcmp(part->verb, "try") == 0 && change->kind == CHANGE_SET)
 		former_values_save_file(part->database, local->before);
 	if (strcmp(part->verb, "try") == 0)
-		return local_change_try(local, change, why) == LOCAL_ACCEPTED;
+		return local_change_try(local, change, why) == LOCAL_ACCEPTED &&
+		       local_change_try_archive(local, change, why);
 	why_set(why, "its %s was edited at the same time, and lacks the change",
 	    change_file(change));
 	return strcmp(local->before, local->after) == 0;
 }
 
-int
-settings_part_main(void)
+static struct part part_of_process;
+
+static bool
+serve_change(const void *arguments, struct json *data, struct why *why)
 {
-	static struct part part;
-	struct why why;
+	struct part *part = &part_of_process;
 
 	(void)alarm(LIFETIME_S);
 	openlog("gaussha", LOG_PID, LOG_DAEMON);
-	if (read_request(&part, &why) && run_request(&part, &why))
-		return 0;
-	if (strcmp(part.verb, "apply") == 0)
+	if (read_request(arguments, "try apply", part, why) &&
+	    run_change(part, data, why))
+		return true;
+	if (strcmp(part->verb, "apply") == 0)
 		syslog(LOG_WARNING, "%s: a queued change is not applied: %s",
-		    part.database, why.text);
-	print_line("error", "", why.text);
-	return 1;
+		    part->database, why->text);
+	return false;
 }
+
+static void
+list_line(const struct conf_entry *entry, void *data)
+{
+	char name[CONF_NAME_MAX];
+
+	TEXT_COPY(name, entry->name);
+	for (char *at = name; *at != '\0'; at++)
+		*at = (char)tolower((unsigned char)*at);
+	if (name[0] != '\0')
+		add_written(data, name, entry->value,
+		    entry->is_included ? entry->file : "");
+}
+
+static void
+list_settings(const struct local_change *local, struct json *data)
+{
+	json_open(data, "written", '[');
+	conf_walk(&local->instance, "postgresql.conf", list_line, data);
+	json_close(data, ']');
+	json_open(data, "shown", '[');
+	for (unsigned i = 0; i < local->nsettings; i++) {
+		const struct running_setting *surveyed = survey_settings_find(
+		    &local->surveyed, local->settings[i].name);
+
+		add_shown(data, &local->settings[i],
+		    surveyed != NULL && surveyed->change != SETTING_IS_SAME);
+	}
+	json_close(data, ']');
+}
+
+/* Collects the rules of local->before in local->after. */
+static const char *
+collect_rules(struct local_change *local, bool only_shared)
+{
+	char rule[HBA_EDIT_RULE_MAX], *out = local->after;
+
+	for (const char *at = local->before; *at != '\0';)
+		if (hba_edit_next(&at, rule) && rule[0] != '\0' &&
+		    (!only_shared || hba_edit_is_shared(rule, &local->nodes)))
+			out = stpcpy(stpcpy(out, rule), "\n");
+	*out = '\0';
+	return local->after;
+}
+
+static bool
+serve_list(const void *arguments, struct json *data, struct why *why)
+{
+	struct part *part = &part_of_process;
+	struct local_change *local = &part->local;
+
+	if (!read_request(arguments, "list", part, why) ||
+	    !observe_instance(part, data, why))
+		return false;
+	if (!add_presence(part, data))
+		return why_fail(
+		    why, "the database's files are missing or being built");
+	if (!local_change_read(local, "postgresql.conf", why) ||
+	    !local_change_read(local, "pg_hba.conf", why))
+		return false;
+	json_flag(data, "is_whole", true);
+	list_settings(local, data);
+	settings_reply_add_text(data, "rules", collect_rules(local, false));
+	settings_reply_add_text(
+	    data, "shared_rules", collect_rules(local, true));
+	return true;
+}
+
+const struct envelope_command settings_part_change = { "settings-change",
+	CHANGE_S, &settings_request_table, &settings_reply_table, serve_change,
+	&settings_change_legacy };
+
+const struct envelope_command settings_part_list = { "settings-list", LIST_S,
+	&settings_request_table, &settings_reply_table, serve_list,
+	&settings_list_legacy };

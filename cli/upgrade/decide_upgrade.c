@@ -281,7 +281,7 @@ run_one_release(const struct upgrade_facts *facts, struct why *why)
 		else if (node->report.working != number ||
 			 decide_upgrade_programs(&node->report) != number)
 			why_set(why,
-			    "%s has the programs %u and runs %u, but the primary runs %u: install one release on all nodes, and run gaussha restart",
+			    "%s has the programs %u and runs %u, but the primary runs %u: install one release on all nodes, and run gaussha restart --all",
 			    node->name, decide_upgrade_programs(&node->report),
 			    node->report.working, number);
 		else

@@ -126,7 +126,7 @@ decide_upgrade_formats(const struct upgrade_report *report,
 		harms_indexes
 		    ? ", and can damage the indexes that were built since the upgrade"
 		    : ""),
-	    "gaussha restart %s   # %ssee upgrade-opengauss.md", database,
+	    "gaussha restart %s --all   # %ssee upgrade-opengauss.md", database,
 	    harms_indexes
 		? "then REINDEX those indexes, if this server has been the primary; "
 		: "");

@@ -140,6 +140,25 @@ conf_text_set(const char *text, const char *name, const char *value,
 	return n >= 0 && (size_t)n < size ? n : -1;
 }
 
+void
+conf_text_unset(char *text, const char *name)
+{
+	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+
+	while (*text != '\0') {
+		const char *end = conf_file_parse_assignment(text, key, value);
+
+		if (end == NULL || strcasecmp(key, name) != 0) {
+			text = strchrnul(text, '\n');
+			text += *text == '\n';
+			continue;
+		}
+		end += strspn(end, " \t\r");
+		end += *end == '\n';
+		memmove(text, end, strlen(end) + 1);
+	}
+}
+
 #define CONF     "postgresql.conf"
 #define CONF_BAK CONF ".bak"
 

@@ -50,6 +50,9 @@ bool conf_text_assignment(const char *name, const char *value,
 ssize_t conf_text_set(const char *text, const char *name, const char *value,
     char *ret_text, size_t size);
 
+/* Removes every assignment of the name, in place. A comment after it stays. */
+void conf_text_unset(char *text, const char *name);
+
 /*
  * Changes the setting as the database's owner. The file is on disk when this
  * returns true, and is not written if it already has the value. conf_text_set()

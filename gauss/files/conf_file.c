@@ -570,7 +570,9 @@ skip_idle_slashes(const char *path)
 	while (path[0] == '/' && path[1] == '/')
 		path++;
 	return path[0] == '/' && path[strspn(path, "/.")] == '\0' &&
-	    strstr(path, "..") == NULL ? "" : path;
+		       strstr(path, "..") == NULL
+		   ? ""
+		   : path;
 }
 
 static bool

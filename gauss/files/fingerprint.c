@@ -115,8 +115,10 @@ fingerprint_read_hba(const struct instance *instance,
 	return fingerprint_hash_hba(text, peers, npeers);
 }
 
-bool
-fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
+/* Gets the next setting that all nodes should share, with its name in lower
+ * case. */
+static bool
+next_shared_setting(const char **text, char ret_name[CONF_NAME_MAX],
     char ret_value[CONF_VALUE_MAX])
 {
 	struct text_line line;
@@ -139,7 +141,7 @@ fingerprint_hash_conf(const char *text)
 	uint32_t names[NAMES_MAX], values[NAMES_MAX], sum = 0;
 	unsigned n = 0;
 
-	while (n < NAMES_MAX && fingerprint_next_setting(&text, name, value)) {
+	while (n < NAMES_MAX && next_shared_setting(&text, name, value)) {
 		unsigned i = 0;
 
 		names[n] = fnv1a(name);

@@ -43,12 +43,8 @@ uint32_t fingerprint_hash_hba(
 uint32_t fingerprint_read_hba(const struct instance *instance,
     const struct peer_address peers[], unsigned npeers);
 
-/* Advances *text, from postgresql.conf, past the next assignment that should be
- * equal on all nodes. The name is in lower case. Pure. */
-bool fingerprint_next_setting(const char **text, char ret_name[CONF_NAME_MAX],
-    char ret_value[CONF_VALUE_MAX]);
-
-/* Returns a hash of those settings that ignores their order, never 0. Pure. */
+/* Returns a hash, never 0, of the settings in this postgresql.conf that should
+ * be equal on all nodes. It ignores their order. Pure. */
 uint16_t fingerprint_hash_conf(const char *text);
 
 /* Fills in the server's limit of open files and the host's memory; leaves the

@@ -24,10 +24,16 @@ drop_change(struct untried *list, unsigned i)
 	list->nfailures = 0;
 }
 
+static const char *
+value_before(const struct untried_change *change)
+{
+	return change->had_line ? change->before : UNTRIED_NO_LINE;
+}
+
 static bool
 is_no_change(const struct untried_change *change)
 {
-	return change->had_line && strcmp(change->before, change->value) == 0;
+	return strcmp(value_before(change), change->value) == 0;
 }
 
 void
@@ -45,8 +51,7 @@ decide_untried_add(struct untried *list, const struct untried_change *change)
 		    (known->replaced == change->replaced ||
 			is_no_change(change)))
 			return;
-		if (change->had_line &&
-		    strcmp(known->value, change->before) == 0) {
+		if (strcmp(known->value, value_before(change)) == 0) {
 			strcpy(added.before, known->before);
 			added.had_line = known->had_line;
 		}
@@ -69,13 +74,14 @@ decide_untried_settle(struct untried *list, uint64_t server)
 			drop_change(list, i);
 }
 
-static bool
-is_in_file(const struct untried_change *change, const char *conf)
+bool
+decide_untried_is_in_file(const struct untried_change *change, const char *conf)
 {
 	struct conf_setting setting = { .name = change->name };
 
 	conf_file_parse(conf, &setting, 1);
-	return setting.found && strcmp(setting.value, change->value) == 0;
+	return strcmp(setting.found ? setting.value : UNTRIED_NO_LINE,
+		   change->value) == 0;
 }
 
 void
@@ -83,7 +89,7 @@ decide_untried_begin(struct untried *list, const char *conf)
 {
 	list->notice.is_on_trial = false;
 	for (unsigned i = 0; i < list->n; i++) {
-		if (!is_in_file(&list->changes[i], conf))
+		if (!decide_untried_is_in_file(&list->changes[i], conf))
 			continue;
 		list->changes[i].is_awaited = false;
 		list->notice.is_on_trial = true;
@@ -95,7 +101,7 @@ decide_untried_undo(struct untried *list, const char *conf)
 {
 	for (unsigned i = 0; i < list->n; i++)
 		list->changes[i].is_undone |=
-		    is_in_file(&list->changes[i], conf);
+		    decide_untried_is_in_file(&list->changes[i], conf);
 	list->notice.is_on_trial = false;
 	list->nfailures = 0;
 	return decide_untried_is_undone(list);
@@ -166,7 +172,7 @@ decide_untried_notice(struct untried *list, const char *conf, uint64_t server)
 
 		if (is_suspect(list, change) ||
 		    (change->has_failed && change->server == server &&
-			is_in_file(change, conf)))
+			decide_untried_is_in_file(change, conf)))
 			add_name(list->notice.lacking, change->name);
 	}
 }

@@ -25,6 +25,9 @@
 #define UNTRIED_BYTES_MAX                                                      \
 	(FALLBACK_BYTES_MAX + UNTRIED_MAX * (sizeof(struct untried_change) + 8))
 
+/* The value of a change that removes the line. No line can hold it. */
+#define UNTRIED_NO_LINE "\n"
+
 struct untried_change {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	char before[CONF_VALUE_MAX];
@@ -50,6 +53,9 @@ struct untried {
  * In the decisions, conf is the text of postgresql.conf, and server is the id
  * of the running server, or 0.
  */
+
+bool decide_untried_is_in_file(
+    const struct untried_change *change, const char *conf);
 
 /* Adds a change that is about to be written. After several changes of a setting
  * the value from before the first one is kept. A full list loses its oldest. */

@@ -101,9 +101,10 @@ class Guidance(unittest.TestCase):
                 self.assertEqual(gaussha(*words).decode().splitlines()[1:],
                                  [f"Did you mean: gaussha {meant}"], words)
 
-    def test_another_word_gets_all_commands(self):
+    def test_another_word_gets_the_way_to_the_help(self):
         for word in ("", "xyz", "stop", "frobnicate", "状态", "s" * 5000):
-            self.assertIn(b"\n    status ", gaussha(word), word)
+            self.assertEqual(gaussha(word).splitlines()[1:],
+                             [b"To list the commands, run: gaussha help"], word)
 
 
 class Locale(unittest.TestCase):

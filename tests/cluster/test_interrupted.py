@@ -95,7 +95,7 @@ class Commands(InterruptedCase):
     def test_restart(self):
         self.need_cluster()
         before = self.starts()
-        self.walk("n1", "gaussha", "restart", ready=self.assert_whole)
+        self.walk("n1", "gaussha", "restart", "--all", ready=self.assert_whole)
         self.assert_whole()
         self.assertEqual(self.starts() & before, set())
 

@@ -75,7 +75,7 @@ class UnderLoad(Pooled):
 class Maintenance(Upgrading, Pooled):
     def test_a_restart_and_an_upgrade_cause_no_error(self):
         self.settle()
-        self.gaussha("restart", *self.options)
+        self.gaussha("restart", "--all", *self.options)
         self.assert_unharmed(has_switched=True)
         self.assertEqual(self.pooler.pauses(), 1)
         if not database.is_double(self.lab):

@@ -71,7 +71,7 @@ class Link(RegionCase):
 
     @classmethod
     def restart(cls, region):
-        cls.lab.exec_(cls.stage.live(region), "gaussha", "restart", timeout=300, check=True)
+        cls.lab.exec_(cls.stage.live(region), "gaussha", "restart", "--all", timeout=300, check=True)
         cls.stage.wait(lambda: cls.stage.is_protected(region), 90, f"{region} is whole")
 
     @classmethod

@@ -309,7 +309,8 @@ class Leader(TwoRegions):
                         f"{leader} is monitored again")
 
     def test_nodes_of_the_following_region_are_restarted_and_rebuilt(self):
-        self.lab.exec_(self.head(self.second), "gaussha", "restart", timeout=180, check=True)
+        self.lab.exec_(self.head(self.second), "gaussha", "restart", "--all", timeout=180,
+                       check=True)
         for node in self.stage.nodes[self.second]:
             self.settle(self.first)
             self.lab.exec_(node, "gaussha", "rebuild", node, timeout=180, check=True)

@@ -267,6 +267,7 @@ class Maintenance(Standbys):
             self.assertEqual(database.sql(self.lab, node["name"], "show max_connections"), "210")
         self.wait("no node waits for a restart", lambda: all(
             node.get("waits_for_restart") == "" for node in self.status()["nodes"]))
+        self.assertIn("No node needs a restart", self.said("restart"))
         self.assertIn("gaussha restart, by root", self.said("history"))
         self.assertEqual(self.stage.wait_no_complaint(), [])
 

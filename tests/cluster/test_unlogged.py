@@ -54,7 +54,7 @@ class Unlogged(Bed):
             self.assertIn("and nothing else would be lost", done.stdout)
 
     def step_only_a_restart_of_the_primary_names_them(self):
-        self.assertEqual(self.gaussha("restart", "--dry-run").stderr, NAMED)
+        self.assertEqual(self.gaussha("restart", "--all", "--dry-run").stderr, NAMED)
         self.assertEqual(self.gaussha("restart", "--dry-run", "--node", self.standby).stderr, "")
 
     def step_another_user_learns_that_they_were_not_searched(self):

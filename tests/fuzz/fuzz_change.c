@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The operands of gaussha set and hba, a queued change, the pg_hba.conf that it
- * edits, and the lists that gaussha status compares. */
+ * edits, and the replies of a node with 0.6.0. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,9 @@
 #include "cli/settings/change.h"
 #include "cli/settings/differences.h"
 #include "cli/settings/hba_edit.h"
+#include "gauss/files/conf_change.h"
 #include "gauss/files/fingerprint.h"
+#include "tests/unit/settings_lines.h"
 
 #define RULE "host all app 10.0.5.0/24 sha256"
 
@@ -36,8 +38,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const struct hba_nodes none;
 	static char text[4096], added[8192], removed[8192];
-	const struct node_files nodes[] = { { "n1", text },
-		{ "n2", "setting:a 1\n\t" RULE "\n" } };
+	struct node_files nodes[] = { { .name = "n1" }, { .name = "n2" } };
+	struct conf_setting setting = { .name = "a" };
 	char found[HBA_EDIT_RULE_MAX];
 	FILE *out;
 
@@ -53,6 +55,15 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	    hba_edit_find(removed, RULE, found) ||
 	    fingerprint_hash_conf(text) == 0)
 		abort();
+	strcpy(removed, text);
+	conf_text_unset(removed, "a");
+	conf_file_parse(removed, &setting, 1);
+	if (setting.found)
+		abort();
+	(void)reply_of_lines(&settings_change_legacy, text);
+	nodes[0].reply = reply_of_lines(&settings_list_legacy, text);
+	nodes[1].reply =
+	    reply_of_lines(&settings_list_legacy, "setting:a 1\n\t" RULE "\n");
 	out = fmemopen(added, sizeof(added), "w");
 	if (out != NULL) {
 		(void)differences_print(nodes, 2, "", out);

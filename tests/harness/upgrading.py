@@ -115,7 +115,7 @@ class Upgrading:
         self.assertEqual(self.restart_by_hand(primary, "-o", f"-u {old}"), old)
         self.stage.wait(lambda: not has_old_number(primary), LONG_S, "the monitor has tidied up")
         self.assertIn(f"works with the old number {old}", self.findings())
-        self.run_on(primary, "gaussha", "restart", "db", "--timeout", str(LONG_S))
+        self.run_on(primary, "gaussha", "restart", "db", "--all", "--timeout", str(LONG_S))
         self.assert_servers(new, 0, True)
         self.assertNotIn("old number", self.findings())
 

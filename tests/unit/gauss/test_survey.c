@@ -19,7 +19,8 @@ add(const char *name, const char *value, const char *unit, const char *restart)
 static void
 add_from_file(const char *name, const char *value, const char *fallback)
 {
-	const char *const columns[] = { name, value, NULL, "restart", fallback };
+	const char *const columns[] = { name, value, NULL, "restart",
+		fallback };
 
 	CHECK(survey_settings_add_row(&settings, columns));
 }
@@ -43,7 +44,8 @@ pends(const char *conf, const char *names)
 
 	while (text_next_line(&conf, &line))
 		survey_settings_assign(&settings,
-		    conf_file_parse_line(line.at, name, value) ? name : "", value);
+		    conf_file_parse_line(line.at, name, value) ? name : "",
+		    value);
 	survey_settings_find_removed(&settings);
 	survey_settings_pending(&settings, found, sizeof(found));
 	if (strcmp(found, names) != 0)
@@ -101,8 +103,10 @@ strings_and_enums_wait_too(void)
 	add_from_file("wal_level", "hot_standby", "minimal");
 	add_from_file("audit_directory", "/var/log/audit", "pg_audit");
 	CHECK(pends("wal_level = Hot_Standby\n"
-		    "audit_directory = '/var//log/audit/./'\n", ""));
-	CHECK(pends("wal_level = logical\naudit_directory = '/var/log/audit/..'\n",
+		    "audit_directory = '/var//log/audit/./'\n",
+	    ""));
+	CHECK(pends(
+	    "wal_level = logical\naudit_directory = '/var/log/audit/..'\n",
 	    "wal_level, audit_directory"));
 }
 
@@ -120,6 +124,8 @@ a_removed_line_waits_unless_it_had_the_default(void)
 	CHECK(pends("max_files_per_process = '987\n", ""));
 }
 
-CHECK_CASES(strings_and_enums_wait_too, a_removed_line_waits_unless_it_had_the_default, what_the_file_has_otherwise_waits_for_a_restart,
+CHECK_CASES(strings_and_enums_wait_too,
+    a_removed_line_waits_unless_it_had_the_default,
+    what_the_file_has_otherwise_waits_for_a_restart,
     the_last_line_of_a_name_counts, a_lower_value_is_known_as_such,
     names_are_whole_or_left_out)

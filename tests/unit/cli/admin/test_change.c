@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "cli/settings/differences.h"
+#include "gauss/files/conf_change.h"
 #include "gauss/files/fingerprint.h"
 #include "gauss/files/hazards.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
+#include "tests/unit/settings_lines.h"
 
 #define LOCAL   "local all all trust\n"
 #define NODE    "host all omm 10.0.0.2/32 trust\n"
@@ -75,8 +77,12 @@ may_edit(enum change_kind kind, const char *rule)
 static const char *
 compared(const char *primary, const char *standbys, const char *database)
 {
-	const struct node_files nodes[] = { { "n1", primary },
-		{ "n2", standbys }, { "n3", standbys } };
+	const struct settings_reply *first =
+	    reply_of_lines(&settings_list_legacy, primary);
+	const struct settings_reply *other =
+	    reply_of_lines(&settings_list_legacy, standbys);
+	const struct node_files nodes[] = { { "n1", first }, { "n2", other },
+		{ "n3", other } };
 	FILE *out = fmemopen(text, sizeof(text), "w");
 
 	text[0] = '\0';
@@ -264,7 +270,56 @@ a_rejected_value_gets_the_units_of_its_setting(void)
 	CHECK(strstr(remedy.text, "range, which is in units of 8kB") != NULL);
 }
 
-CHECK_CASES(a_rejected_value_gets_the_units_of_its_setting,
+static void
+a_default_is_not_the_word_default(void)
+{
+	CHECK(IS_STR(received("a=default"), "default") &&
+	      !change.items[0].is_default);
+	change.n = 0;
+	CHECK(!change_add_default(&change, "a=1", &why));
+	CHECK(!change_add_default(&change, "", &why));
+	CHECK(change_add_default(&change, "Work_Mem", &why));
+	CHECK(!change_add_default(&change, "work_mem", &why));
+	CHECK(
+	    change_format(&change, text) && change_parse(text, &change, &why));
+	CHECK(IS_STR(change.items[0].name, "work_mem") &&
+	      change.items[0].is_default);
+}
+
+static void
+a_default_removes_every_line_of_the_setting(void)
+{
+	strcpy(text, "a = 1\r\n#a = 2\nab = 3\ninclude 'x'\n A '4' # why\na=5");
+	conf_text_unset(text, "a");
+	CHECK_STR(text, "#a = 2\nab = 3\ninclude 'x'\n# why\n");
+}
+
+static const char *
+archive_of(const char *operand)
+{
+	return parses(CHANGE_SET, operand) &&
+		       decide_change_archive(change.items, text)
+		   ? text
+		   : "";
+}
+
+static void
+only_a_certain_archive_is_tried(void)
+{
+	CHECK_STR(
+	    archive_of(
+		"archive_command=/usr/bin/env A=1 /lib/gaussha-archive %p /mnt/a/%f"),
+	    "/mnt/a");
+	CHECK_STR(archive_of("archive_command=cp %p /mnt/a/%f"), "/mnt/a");
+	CHECK_STR(archive_of("archive_command=ssh far test -f /mnt/a/%f"), "");
+	CHECK_STR(archive_of("archive_command=cp %p /mnt/$HOSTNAME/%f"), "");
+	CHECK_STR(archive_of("log_line_prefix=cp %p /mnt/a/%f"), "");
+}
+
+CHECK_CASES(a_default_is_not_the_word_default,
+    a_default_removes_every_line_of_the_setting,
+    only_a_certain_archive_is_tried,
+    a_rejected_value_gets_the_units_of_its_setting,
     values_arrive_as_they_were_meant, malformed_settings_are_refused,
     settings_of_gaussha_and_of_one_node_are_refused,
 

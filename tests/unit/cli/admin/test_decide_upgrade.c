@@ -308,7 +308,8 @@ a_server_with_an_old_number_is_reported(void)
 		decide_upgrade_formats(&reports[i], "db", &found);
 	CHECK_EQ(found.n, 3);
 	CHECK_EQ(findings_count(&found, SEVERITY_FAULT), 2);
-	CHECK_HAS(found.list[0].remedy, "gaussha restart db   # then REINDEX");
+	CHECK_HAS(
+	    found.list[0].remedy, "gaussha restart db --all   # then REINDEX");
 	CHECK_LACKS(found.list[1].remedy, "REINDEX");
 	CHECK_HAS(found.list[2].what.text, "another tool");
 }

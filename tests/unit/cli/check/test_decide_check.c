@@ -752,7 +752,7 @@ slots_and_slow_replay_get_advice(void)
 	all_is_well();
 	memset(&facts.databases[0].settings, 0, sizeof(struct hazard_facts));
 	CHECK(finds(SEVERITY_NOTE, "db", "only 30% of shared_buffers",
-	    "gaussha set standby_shared_buffers_fraction=1 --db db --apply   # then gaussha restart"));
+	    "gaussha set standby_shared_buffers_fraction=1 --db db --apply   # then gaussha restart --all"));
 	all_is_well();
 	keeper_has("'outlook':{'replay_ms':42000}");
 	CHECK(finds(SEVERITY_NOTE, "db", "replay WAL for 42 s",

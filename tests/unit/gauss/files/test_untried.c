@@ -156,7 +156,24 @@ a_refused_change_is_kept_until_the_primary_has_copied_it(void)
 	CHECK_EQ(list.n, 0);
 }
 
-CHECK_CASES(a_refused_change_is_kept_until_the_primary_has_copied_it,
+static void
+a_removed_line_is_undone_while_it_is_missing(void)
+{
+	set("a", "1", "2");
+	set("a", "2", UNTRIED_NO_LINE);
+	CHECK(IS_EQ(list.n, 1) && IS_STR(list.changes[0].before, "1"));
+	CHECK(!decide_untried_undo(&list, "a = ''\n"));
+	CHECK(decide_untried_undo(&list, "#a = 2\n"));
+	set("a", NULL, "1");
+	CHECK_EQ(list.n, 0);
+	set("b", NULL, "2");
+	set("b", "2", UNTRIED_NO_LINE);
+	set("c", NULL, UNTRIED_NO_LINE);
+	CHECK_EQ(list.n, 0);
+}
+
+CHECK_CASES(a_removed_line_is_undone_while_it_is_missing,
+    a_refused_change_is_kept_until_the_primary_has_copied_it,
     several_changes_keep_the_first_value, an_edit_by_hand_is_never_undone,
     only_a_server_that_started_with_a_change_settles_it,
     the_notice_ends_with_the_value_or_the_server,

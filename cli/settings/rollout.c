@@ -1,0 +1,450 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/settings/rollout.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/follow.h"
+#include "cli/interrupt.h"
+#include "cli/items.h"
+#include "cli/output.h"
+#include "cli/progress.h"
+#include "cli/settings/change_queue.h"
+#include "gauss/files/hazards.h"
+#include "lib/fnv1a.h"
+#include "lib/text.h"
+
+#define NAMES_MAX 4096
+#define UNCHANGED "nothing was changed"
+
+/* Returns the first node that has judged the change, or NULL. */
+static const struct settings_node *
+find_reference(const struct settings_nodes *nodes)
+{
+	for (unsigned i = 0; i < nodes->n; i++)
+		if (nodes->all[i].timing == TIMING_NOW)
+			return &nodes->all[i];
+	return NULL;
+}
+
+/* What any of the nodes has replied. */
+static struct settings_reply
+merge_replies(const struct settings_nodes *nodes)
+{
+	struct settings_reply any = { .previous_rule = "", .rivals = "" };
+
+	for (unsigned i = nodes->n; i-- > 0;) {
+		const struct settings_reply *reply = nodes->all[i].reply;
+
+		any.changes |= reply->changes;
+		any.has_regions |= reply->has_regions;
+		if (reply->rivals[0] != '\0')
+			any.rivals = reply->rivals;
+		if (reply->previous_rule[0] != '\0') {
+			any.previous_rule = reply->previous_rule;
+			any.position = reply->position;
+		}
+	}
+	return any;
+}
+
+static bool
+ask_nodes(struct rollout *rollout, const char *verb, unsigned first,
+    unsigned end, struct why *why)
+{
+	char text[CHANGE_TEXT_MAX];
+	bool ok;
+
+	if (!change_format(&rollout->change, text))
+		return why_fail(why,
+		    "the change is too large: split it into several commands");
+	progress_begin_logged("waiting for the nodes to %s the change", verb);
+	ok = settings_nodes_ask(&rollout->nodes, first, end, verb, text, why);
+	progress_end();
+	return ok;
+}
+
+static bool
+find_default(const struct settings_nodes *nodes, struct change_item *item,
+    struct why *why)
+{
+	const struct shown_setting *shown =
+	    settings_nodes_shown(nodes, item->name);
+
+	if (shown == NULL)
+		return why_fail(why,
+		    "no running server shows the default of %s: check its spelling, or set a value",
+		    item->name);
+	for (unsigned i = 0; i < nodes->n; i++)
+		for (const struct written_setting *line =
+			 nodes->all[i].reply->written;
+		     line != NULL; line = line->next)
+			if (line->included[0] != '\0' &&
+			    strcmp(line->name, item->name) == 0)
+				return why_fail(why,
+				    "on %s, the included file %.300s sets %s: delete that line first",
+				    nodes->all[i].name, line->included,
+				    item->name);
+	TEXT_COPY(item->value, shown->fallback);
+	return decide_hazard_may_set(item->name, item->value, why);
+}
+
+/* Fills in the values of gaussha set --default. */
+static bool
+find_defaults(struct rollout *rollout, struct why *why)
+{
+	struct change *change = &rollout->change;
+
+	if (!change->items[0].is_default)
+		return true;
+	if (!settings_nodes_list(&rollout->nodes, why))
+		return false;
+	for (unsigned i = 0; i < change->n; i++)
+		if (!find_default(&rollout->nodes, &change->items[i], why))
+			return false;
+	return true;
+}
+
+/* A rule that a node already has gets the same position on the others. */
+static bool
+try_everywhere(struct rollout *rollout, struct why *why)
+{
+	struct change_item *first = &rollout->change.items[0];
+
+	first->position = 0;
+	if (!ask_nodes(rollout, "try", 0, rollout->nodes.n, why))
+		return false;
+	first->position = (uint32_t)merge_replies(&rollout->nodes).position;
+	return first->position == 0 ||
+	       ask_nodes(rollout, "try", 0, rollout->nodes.n, why);
+}
+
+static bool
+needs_restart(const struct settings_nodes *nodes, const char *name)
+{
+	for (unsigned i = 0; i < nodes->n; i++) {
+		const struct shown_setting *shown =
+		    settings_reply_shown(nodes->all[i].reply, name);
+
+		if (shown != NULL && shown->needs_restart)
+			return true;
+	}
+	return false;
+}
+
+static void
+describe_effect(const struct rollout *rollout, struct why *ret_effect)
+{
+	char restart[NAMES_MAX] = "", unknown[NAMES_MAX] = "";
+	bool is_set = rollout->change.kind == CHANGE_SET,
+	     spares_sessions = !is_set;
+	const char *database = rollout->database;
+
+	for (unsigned i = 0; is_set && i < rollout->change.n; i++) {
+		const char *name = rollout->change.items[i].name;
+		const struct shown_setting *shown =
+		    settings_nodes_shown(&rollout->nodes, name);
+
+		if (shown == NULL)
+			items_join(unknown, sizeof(unknown), name);
+		else if (needs_restart(&rollout->nodes, name))
+			items_join(restart, sizeof(restart), name);
+		spares_sessions |=
+		    shown != NULL && strstr(shown->context, "backend") != NULL;
+	}
+	if (restart[0] != '\0')
+		why_set(ret_effect,
+		    "A restart is needed for %.380s: run gaussha restart%s%.64s",
+		    restart, database[0] == '\0' ? "" : " ", database);
+	else if (unknown[0] != '\0')
+		why_set(ret_effect,
+		    "No running server shows %.380s, so it may take effect only at the next start.",
+		    unknown);
+	else if (spares_sessions)
+		why_set(ret_effect,
+		    "No restart is needed. The change applies to new connections.");
+	else
+		why_set(ret_effect, "No restart is needed.");
+}
+
+/* A trial also finishes the change of an interrupted command. */
+static bool
+observe(void *state, struct why *why)
+{
+	struct rollout *rollout = state;
+	struct settings_nodes *nodes = &rollout->nodes;
+	bool ok = settings_nodes_find(rollout->database, nodes, why);
+
+	if (ok && !nodes->has_majority)
+		ok = why_fail(why,
+		    "this node is not in a majority, so the change could get lost: start more nodes, or run it on another one");
+	if (!ok || !find_defaults(rollout, why) ||
+	    !try_everywhere(rollout, why)) {
+		why_prefix(why, UNCHANGED);
+		return false;
+	}
+	describe_effect(rollout, &rollout->effect);
+	return true;
+}
+
+/* A mistyped rule must not seem to be removed. */
+static bool
+has_work(const struct rollout *rollout, struct why *why)
+{
+	const struct settings_reply any = merge_replies(&rollout->nodes);
+
+	if (find_reference(&rollout->nodes) == NULL)
+		return why_fail(why,
+		    "no node that is on has the database's files to check the change: start one first");
+	if (rollout->change.kind != CHANGE_REMOVE || any.changes)
+		return true;
+	if (any.previous_rule[0] != '\0')
+		return why_fail(why,
+		    "the rule is \"%.300s\": name its method, or none",
+		    any.previous_rule);
+	return why_fail(why,
+	    "no running node has this rule: it is already removed, or pg_hba.conf has it with another database, user or address");
+}
+
+/* A node whose file has the change still reloads it, so no step is skipped. */
+static struct driver_step
+decide_rollout_step(
+    const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	if (attempt->nacts == 0 && !has_work(state, why))
+		return (struct driver_step){ .verdict = DRIVER_REFUSE,
+			.unfinished = UNCHANGED };
+	return (struct driver_step){ .verdict = DRIVER_ACT,
+		.action = attempt->last.action + 1,
+		.keeps_facts = true,
+		.is_last = attempt->last.action + 1 == ROLLOUT_APPLY_OTHERS };
+}
+
+/* The result is valid until the next call for this timing. */
+static const char *
+list_nodes(const struct settings_nodes *nodes, enum timing timing)
+{
+	static char lists[TIMING_NEVER + 1][NAMES_MAX];
+
+	lists[timing][0] = '\0';
+	for (unsigned i = 0; i < nodes->n; i++)
+		if (nodes->all[i].timing == timing)
+			items_join(
+			    lists[timing], NAMES_MAX, nodes->all[i].name);
+	return lists[timing];
+}
+
+/* Returns the value or rule that the item replaces, or NULL. */
+static const char *
+find_previous(
+    const struct settings_reply *reply, const struct change_item *item)
+{
+	const struct written_setting *written =
+	    settings_reply_written(reply, item->name);
+
+	if (reply->previous_rule[0] != '\0')
+		return reply->previous_rule;
+	return written == NULL ? NULL : written->value;
+}
+
+static void
+print_present(const struct settings_node *node, const struct change_item *item)
+{
+	const struct shown_setting *shown =
+	    settings_reply_shown(node->reply, item->name);
+	const char *previous = find_previous(node->reply, item);
+	char text[CONF_VALUE_MAX];
+
+	if (node->timing == TIMING_LATER)
+		output_line_format(stdout,
+		    "  %s is off or being built, and gets the change when its database starts",
+		    node->name);
+	else if (node->timing == TIMING_NEVER)
+		output_line_format(stdout, "  %s has no database", node->name);
+	else if (previous != NULL)
+		output_line_format(
+		    stdout, "  %s has '%s'", node->name, previous);
+	else if (shown != NULL) {
+		settings_reply_with_unit(shown->fallback, shown->unit, text);
+		output_line_format(
+		    stdout, "  %s has the default, '%s'", node->name, text);
+	} else
+		output_line_format(stdout, "  %s does not have it", node->name);
+}
+
+static void
+print_item(const struct rollout *rollout, const struct change_item *item)
+{
+	const struct shown_setting *shown =
+	    settings_nodes_shown(&rollout->nodes, item->name);
+	char text[CONF_VALUE_MAX];
+
+	if (item->is_default) {
+		settings_reply_with_unit(
+		    shown == NULL ? item->value : shown->fallback,
+		    shown == NULL ? "" : shown->unit, text);
+		output_line_format(stdout,
+		    "Remove %s from postgresql.conf, so that it has its default, '%s':",
+		    item->name, text);
+	} else if (rollout->change.kind == CHANGE_SET)
+		output_line_format(stdout,
+		    "Set %s to '%s' in postgresql.conf:", item->name,
+		    item->value);
+	else if (rollout->change.kind == CHANGE_REMOVE)
+		output_line_format(
+		    stdout, "Remove '%s' from pg_hba.conf:", item->value);
+	else
+		output_line_format(stdout,
+		    "Add '%s' to pg_hba.conf%s:", item->value,
+		    merge_replies(&rollout->nodes).previous_rule[0] != '\0'
+			? ", in place of the rule for the same connections"
+			: "");
+	for (unsigned i = 0; i < rollout->nodes.n; i++)
+		print_present(&rollout->nodes.all[i], item);
+}
+
+static void
+print_plan(const struct rollout *rollout)
+{
+	const struct settings_reply any = merge_replies(&rollout->nodes);
+	const struct change *change = &rollout->change;
+	const char *rule = change->items[0].value;
+
+	for (unsigned i = 0; i < change->n; i++)
+		print_item(rollout, &change->items[i]);
+	if (any.rivals[0] != '\0')
+		output_line_format(stdout,
+		    "Warning: the new rule does not apply to connections that match an earlier one: %s",
+		    any.rivals);
+	if (change->kind == CHANGE_ADD && strncmp(rule, "host", 4) == 0 &&
+	    hba_edit_uses_method(rule, "trust"))
+		puts(
+		    "Warning: trust admits anyone at these addresses who poses as a tool of openGauss, and refuses ordinary remote clients. Use sha256 for them.");
+	if (any.has_regions)
+		puts(
+		    "This changes one region. Run the same command in the other one.");
+}
+
+static void
+summarize(const struct rollout *rollout, struct summary *summary)
+{
+	const char *now = list_nodes(&rollout->nodes, TIMING_NOW);
+	const char *later = list_nodes(&rollout->nodes, TIMING_LATER);
+	enum change_kind kind = rollout->change.kind;
+
+	if (kind == CHANGE_SET)
+		summary_add(
+		    summary, "Action", "change the settings above, and reload");
+	else if (kind == CHANGE_ADD)
+		summary_add(
+		    summary, "Action", "add the rule above, and reload");
+	else
+		summary_add(
+		    summary, "Action", "remove the rule above, and reload");
+	if (later[0] == '\0')
+		summary_add(summary, "Nodes", "%s", now);
+	else
+		summary_add(summary, "Nodes", "%s; later %s", now, later);
+	summary_add(summary, "Clients",
+	    "stay connected; this command restarts nothing");
+	summary_add(summary, "Effect", "%s", rollout->effect.text);
+	if (kind == CHANGE_SET)
+		summary_add(
+		    summary, "Undo", "gaussha set with the old values above");
+	else if (kind == CHANGE_ADD)
+		summary_add(summary, "Undo",
+		    "gaussha hba remove, or hba add with a rule that it replaces");
+	else
+		summary_add(
+		    summary, "Undo", "gaussha hba add with the same rule");
+}
+
+static bool
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct rollout *rollout = state;
+
+	(void)step, (void)why;
+	print_plan(rollout);
+	if (!attempt->applies)
+		output_line(stdout, rollout->effect.text);
+	(void)fflush(stdout);
+	summarize(rollout, &question->summary);
+	return true;
+}
+
+/* A node that is off is expected to have the primary's values. */
+static bool
+queue_change(struct rollout *rollout, struct why *why)
+{
+	const struct settings_nodes *nodes = &rollout->nodes;
+	struct change *change = &rollout->change;
+	struct change_batch batch = change_queue_begin(nodes->database);
+
+	puts("# Queue the change for all nodes, in Pacemaker's configuration");
+	(void)fflush(stdout);
+	for (unsigned i = 0; i < nodes->n; i++) {
+		const struct settings_node *node = &nodes->all[i];
+		const struct settings_node *source =
+		    node->timing == TIMING_NOW ? node : find_reference(nodes);
+
+		for (unsigned k = 0; k < change->n; k++) {
+			const char *previous =
+			    find_previous(source->reply, &change->items[k]);
+
+			change->items[k].previous =
+			    fnv1a(previous == NULL ? "" : previous);
+		}
+		if (node->timing != TIMING_NEVER)
+			change_queue_add(&batch, node->remote->id, change);
+	}
+	return change_queue_commit(&batch, why);
+}
+
+/* The keepers would otherwise compare old files with new ones for a while, and
+ * report a difference. */
+static void
+finish(const struct rollout *rollout)
+{
+	const char *later = list_nodes(&rollout->nodes, TIMING_LATER);
+
+	follow_surveys(rollout->nodes.database);
+	output_line_format(
+	    stdout, "Done on %s.", list_nodes(&rollout->nodes, TIMING_NOW));
+	if (later[0] != '\0')
+		output_line_format(stdout,
+		    "Queued for %s, until the database starts there.", later);
+	output_line(stdout, rollout->effect.text);
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	struct rollout *rollout = state;
+
+	if (step->action == ROLLOUT_QUEUE)
+		return queue_change(rollout, why);
+	if (step->action == ROLLOUT_APPLY_FIRST) {
+		output_line_format(stdout, "# Write %s and reload it",
+		    change_file(&rollout->change));
+		(void)fflush(stdout);
+		return ask_nodes(rollout, "apply", 0, 1, why);
+	}
+	if (!ask_nodes(rollout, "apply", 1, rollout->nodes.n, why))
+		return false;
+	finish(rollout);
+	return true;
+}
+
+const struct driver_command rollout_driver = {
+	.name = "set",
+	.needs_root = "this command changes all nodes: run it as root",
+	.advice = INTERRUPT_REPEAT,
+	.unfinished = INTERRUPT_REPEAT,
+	.observe = observe,
+	.decide = decide_rollout_step,
+	.describe = describe,
+	.act = act,
+};

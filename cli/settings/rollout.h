@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * rollout.h - brings a change of settings or rules to all nodes.
+ *
+ * Every node that is on tries the change; then one step queues it for all
+ * nodes, and each applies its queue.  So an interrupted command has changed
+ * either no node or, seconds later, all of them.
+ */
+#ifndef CLI_SETTINGS_ROLLOUT_H
+#define CLI_SETTINGS_ROLLOUT_H
+
+#include "cli/driver.h"
+#include "cli/settings/change.h"
+#include "cli/settings/settings_nodes.h"
+
+/* Too large for the stack. */
+struct rollout {
+	const char *database; /* as typed; "" for the only one */
+	struct change change;
+	struct settings_nodes nodes; /* with their replies to the trial */
+	struct why effect;           /* whether a restart is needed */
+};
+
+/* The primary goes first, or it could overwrite a standby's new postgresql.conf
+ * with its old one. */
+enum rollout_action {
+	ROLLOUT_QUEUE = 1,
+	ROLLOUT_APPLY_FIRST,
+	ROLLOUT_APPLY_OTHERS,
+};
+
+/* Its state is a struct rollout. */
+extern const struct driver_command rollout_driver;
+
+#endif

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/settings/settings_nodes.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/progress.h"
+#include "cli/selection.h"
+#include "cli/settings/change_queue.h"
+#include "cli/settings/settings_part.h"
+#include "cli/status_lookup.h"
+
+static void
+add_node(struct settings_nodes *nodes, struct remote_node *remote)
+{
+	struct settings_node *node = &nodes->all[nodes->n];
+
+	free(node->queue);
+	*node = (struct settings_node){ .remote = remote,
+		.reply = &settings_reply_none };
+	nodes->n += change_queue_node_name(remote->id, node->name);
+}
+
+bool
+settings_nodes_find(
+    const char *database, struct settings_nodes *nodes, struct why *why)
+{
+	static struct remote_nodes cluster;
+	static struct settings corosync;
+	struct remote_node *primary;
+	struct selection selection;
+
+	if (!selection_open(database, &selection, why))
+		return false;
+	(void)settings_read(&corosync);
+	remote_list(&corosync, &cluster);
+	strcpy(nodes->database, selection.name);
+	primary = remote_find(
+	    &cluster, status_lookup_primary_name(selection.database));
+	nodes->has_majority = selection.database->view.active;
+	nodes->n = 0;
+	selection_close(&selection);
+	if (!change_queue_read(why))
+		return false;
+	if (primary != NULL)
+		add_node(nodes, primary);
+	if (primary != &cluster.self)
+		add_node(nodes, &cluster.self);
+	for (unsigned i = 0; i < cluster.n; i++)
+		if (primary != &cluster.others[i])
+			add_node(nodes, &cluster.others[i]);
+	return true;
+}
+
+static bool
+receive_reply(struct settings_node *node)
+{
+	struct remote_node *remote = node->remote;
+	bool ok = remote_receive(remote);
+
+	node->reply = settings_reply_decode(remote->data);
+	node->failure.text[0] = '\0';
+	if (node->reply->is_later || remote->state == REMOTE_OFFLINE ||
+	    remote->state == REMOTE_NO_KEEPER)
+		node->timing = TIMING_LATER;
+	else if (node->reply->is_never)
+		node->timing = TIMING_NEVER;
+	else if (remote->state == REMOTE_TOO_OLD)
+		why_set(&node->failure,
+		    "%s runs a GaussHA before 0.6.0: upgrade it first, or use gs_guc on every node",
+		    remote->name);
+	else if (remote->state != REMOTE_DONE)
+		why_set(&node->failure, "%s has not replied: %s", remote->name,
+		    remote->why.text);
+	else if (!ok)
+		why_set(&node->failure, "on %s, %s", remote->name,
+		    remote->why.text);
+	return node->failure.text[0] == '\0';
+}
+
+bool
+settings_nodes_ask(struct settings_nodes *nodes, unsigned first, unsigned end,
+    const char *verb, const char *change, struct why *why)
+{
+	const struct envelope_command *command = strcmp(verb, "list") == 0
+						     ? &settings_part_list
+						     : &settings_part_change;
+	bool ok = true;
+
+	for (unsigned i = first; i < end; i++) {
+		const struct settings_node *node = &nodes->all[i];
+		const struct settings_request request = { verb, nodes->database,
+			node->name, change };
+
+		if (node->timing == TIMING_NOW)
+			remote_send(node->remote, command, &request);
+	}
+	for (unsigned i = first; i < end; i++) {
+		struct settings_node *node = &nodes->all[i];
+
+		if (node->timing == TIMING_NOW && !receive_reply(node) && ok)
+			ok = why_fail(why, "%s", node->failure.text);
+	}
+	return ok;
+}
+
+static void
+read_queue(const char *database, struct settings_node *node)
+{
+	static struct queued_change queued;
+	size_t size;
+	FILE *out;
+
+	free(node->queue);
+	node->queue = NULL;
+	out = open_memstream(&node->queue, &size);
+	if (out == NULL)
+		return;
+	for (unsigned i = 0; change_queue_get(database, node->name, i, &queued);
+	     i++)
+		fprintf(out, "%s\n", queued.text);
+	(void)fclose(out);
+}
+
+bool
+settings_nodes_list(struct settings_nodes *nodes, struct why *why)
+{
+	bool ok;
+
+	for (unsigned i = 0; i < nodes->n; i++)
+		read_queue(nodes->database, &nodes->all[i]);
+	progress_begin("waiting for the settings of all nodes");
+	ok = settings_nodes_ask(nodes, 0, nodes->n, "list", "", why);
+	progress_end();
+	return ok;
+}
+
+const struct shown_setting *
+settings_nodes_shown(const struct settings_nodes *nodes, const char *name)
+{
+	const struct shown_setting *shown = NULL;
+
+	for (unsigned i = 0; i < nodes->n && shown == NULL; i++)
+		shown = settings_reply_shown(nodes->all[i].reply, name);
+	return shown;
+}

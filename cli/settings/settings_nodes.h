@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * settings_nodes.h - sends a request of settings_part.h to the cluster's nodes.
+ */
+#ifndef CLI_SETTINGS_SETTINGS_NODES_H
+#define CLI_SETTINGS_SETTINGS_NODES_H
+
+#include "cli/remote.h"
+#include "cli/settings/settings_reply.h"
+#include "keeper/api/request.h"
+#include "ocf/pacemaker.h"
+
+/* When a node can take a change. */
+enum timing { TIMING_NOW, TIMING_LATER, TIMING_NEVER };
+
+struct settings_node {
+	struct remote_node *remote;
+	char name[NODE_NAME_MAX]; /* in Pacemaker */
+	enum timing timing;
+	/* These are valid until the next request to this node. */
+	const struct settings_reply *reply; /* never NULL */
+	struct why failure;                 /* "" after a success */
+	char *queue; /* settings_nodes_list(): a queued change in each line */
+};
+
+struct settings_nodes {
+	char database[REQUEST_NAME_MAX];
+	bool has_majority;
+	unsigned n;
+	struct settings_node
+	    all[SETTINGS_NODES_MAX + 1]; /* the primary first */
+};
+
+/* database: "" for the only one.  The result starts as all zeros. */
+bool settings_nodes_find(
+    const char *database, struct settings_nodes *nodes, struct why *why);
+
+/* Asks those of the nodes from first up to end that are on, in parallel.
+ * Returns false and sets *why to the first failure. */
+bool settings_nodes_ask(struct settings_nodes *nodes, unsigned first,
+    unsigned end, const char *verb, const char *change, struct why *why);
+
+/* Likewise asks all nodes for their lists, and reads their queues. */
+bool settings_nodes_list(struct settings_nodes *nodes, struct why *why);
+
+/* Returns the setting of the first server that shows it, or NULL. */
+const struct shown_setting *settings_nodes_shown(
+    const struct settings_nodes *nodes, const char *name);
+
+#endif

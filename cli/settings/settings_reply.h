@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * settings_reply.h - what gaussha set, hba and status ask of a node, and its
+ * reply.  Pure.
+ *
+ * The files may be in any encoding, so their texts travel with %XX for special
+ * bytes.  0.6.0 sends "VERB DATABASE NODE" and the change in a second line, and
+ * replies with lines of the form "KEY TEXT" or "KEY:NAME TEXT".
+ */
+#ifndef CLI_SETTINGS_SETTINGS_REPLY_H
+#define CLI_SETTINGS_SETTINGS_REPLY_H
+
+#include "cli/envelope.h"
+#include "gauss/files/conf_file.h"
+
+struct settings_request {
+	const char *verb; /* settings_part.h */
+	const char *database;
+	const char *node;   /* its name in Pacemaker */
+	const char *change; /* as from change_format(), or "" */
+};
+
+/* A line of postgresql.conf, or of a file that it includes. */
+struct written_setting {
+	const struct written_setting *next;
+	const char *name; /* in lower case, as below */
+	const char *value;
+	const char *included; /* that file, or "" */
+	bool is_shared;       /* the nodes are compared in it */
+};
+
+/* A setting of the running server. */
+struct shown_setting {
+	const struct shown_setting *next;
+	const char *name;
+	const char *value, *fallback; /* in force, and without any line */
+	const char *unit;             /* of both, such as "8kB" */
+	const char *context;
+	bool has_value; /* false if GaussHA's session overrides it */
+	bool needs_restart;
+};
+
+struct settings_reply {
+	bool is_later; /* the data is missing or being built */
+	bool is_never; /* the node has never had the database */
+	bool has_regions;
+	/* Those that the change names, or all in a list. */
+	const struct written_setting *written;
+	const struct shown_setting *shown;
+
+	/* For a change. */
+	bool changes;
+	const char *previous_rule; /* for the same connections */
+	int64_t position;          /* hba_edit_position() */
+	const char *rivals;
+
+	/* For a list.  0.6.0 reports only defaults and what is shared. */
+	bool is_whole;
+	const char *rules, *shared_rules; /* each ends with a newline */
+};
+
+extern const struct json_table settings_request_table, settings_reply_table;
+extern const struct envelope_legacy settings_change_legacy,
+    settings_list_legacy;
+
+/* Stands for the reply of a node that has sent none. */
+extern const struct settings_reply settings_reply_none;
+
+/* Adds a text from the files, with its special bytes escaped. */
+void settings_reply_add_text(
+    struct json *data, const char *key, const char *text);
+
+/* Unescapes the texts of a parsed reply in place.  Call it only once. */
+const struct settings_reply *settings_reply_decode(const void *data);
+
+/* These return NULL if there is none.  The last line of a name counts. */
+const struct written_setting *settings_reply_written(
+    const struct settings_reply *reply, const char *name);
+const struct shown_setting *settings_reply_shown(
+    const struct settings_reply *reply, const char *name);
+
+/* Writes a value as one would type it: 131072 in units of 8kB is "1GB". */
+void settings_reply_with_unit(
+    const char *value, const char *unit, char ret_text[CONF_VALUE_MAX]);
+
+#endif

@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/settings/settings_show.h"
+
+#include <string.h>
+
+#include "cli/items.h"
+#include "cli/output.h"
+#include "cli/settings/change.h"
+#include "cli/settings/differences.h"
+#include "lib/text.h"
+
+#define NAMES_MAX 1024
+
+static bool
+has_list(const struct settings_node *node)
+{
+	return node->timing == TIMING_NOW && node->failure.text[0] == '\0';
+}
+
+bool
+settings_show_is_known(
+    const struct settings_nodes *nodes, const char *name, struct why *why)
+{
+	bool has_server = false;
+
+	for (unsigned i = 0; i < nodes->n; i++) {
+		const struct settings_reply *reply = nodes->all[i].reply;
+
+		if (settings_reply_written(reply, name) != NULL ||
+		    settings_reply_shown(reply, name) != NULL)
+			return true;
+		has_server |= reply->shown != NULL;
+	}
+	return !has_server ||
+	       why_fail(why,
+		   "openGauss has no setting \"%s\": check its spelling, or write NAME=VALUE to change a setting",
+		   name);
+}
+
+static void
+print_absent(const struct settings_node *node, const char *indent, FILE *out)
+{
+	if (node->timing == TIMING_LATER)
+		output_line_format(
+		    out, "%s%s is off or being built", indent, node->name);
+	else if (node->timing == TIMING_NEVER)
+		output_line_format(
+		    out, "%s%s has no database", indent, node->name);
+	else
+		output_line_format(out, "%s%s", indent, node->failure.text);
+}
+
+static void
+print_queued_item(const char *node, enum change_kind kind,
+    const struct change_item *item, FILE *out)
+{
+	if (kind == CHANGE_ADD)
+		output_line_format(
+		    out, "%s has yet to add '%s'", node, item->value);
+	else if (kind == CHANGE_REMOVE)
+		output_line_format(
+		    out, "%s has yet to remove '%s'", node, item->value);
+	else if (item->is_default)
+		output_line_format(
+		    out, "  %s has yet to take it back to its default", node);
+	else
+		output_line_format(
+		    out, "  %s has yet to set it to '%s'", node, item->value);
+}
+
+/* name: "" for the rules. */
+static void
+print_queue(const struct settings_node *node, const char *name, FILE *out)
+{
+	static struct change change;
+	static char text[CHANGE_TEXT_MAX];
+	const char *rest = node->queue == NULL ? "" : node->queue;
+	struct text_line line;
+
+	while (text_next_line(&rest, &line)) {
+		snprintf(text, sizeof(text), "%.*s", (int)line.length, line.at);
+		if (!change_parse(text, &change, NULL))
+			continue;
+		for (unsigned i = 0; i < change.n; i++)
+			if (strcmp(change.items[i].name, name) == 0)
+				print_queued_item(node->name, change.kind,
+				    &change.items[i], out);
+	}
+}
+
+static const char *
+file_of(const struct written_setting *written)
+{
+	return written->included[0] == '\0' ? "postgresql.conf"
+					    : written->included;
+}
+
+/* The value in force is not known. */
+static void
+print_files(const struct settings_node *node,
+    const struct written_setting *written, FILE *out)
+{
+	const char *reason =
+	    !node->reply->is_whole
+		? "its GaussHA 0.6.0 does not report the value in force"
+	    : node->reply->shown == NULL
+		? "its server does not answer"
+		: "its server does not show the value in force";
+
+	if (written != NULL)
+		output_line_format(out, "  %s has '%s' in %s; %s", node->name,
+		    written->value, file_of(written), reason);
+	else if (node->reply->is_whole)
+		output_line_format(
+		    out, "  %s has no line for it; %s", node->name, reason);
+	else
+		output_line_format(
+		    out, "  %s is unknown: %s", node->name, reason);
+}
+
+static void
+print_value(const struct settings_node *node, const char *name, FILE *out)
+{
+	const struct written_setting *written =
+	    settings_reply_written(node->reply, name);
+	const struct shown_setting *shown =
+	    settings_reply_shown(node->reply, name);
+	char value[CONF_VALUE_MAX];
+
+	if (shown == NULL || !shown->has_value) {
+		print_files(node, written, out);
+		return;
+	}
+	settings_reply_with_unit(shown->value, shown->unit, value);
+	if (shown->needs_restart && written == NULL)
+		output_line_format(out,
+		    "  %s runs with '%s'; the default waits for a restart",
+		    node->name, value);
+	else if (shown->needs_restart)
+		output_line_format(out,
+		    "  %s runs with '%s'; '%s' waits for a restart", node->name,
+		    value, written->value);
+	else if (written == NULL)
+		output_line_format(out,
+		    "  %s runs with '%s', which no file sets", node->name,
+		    value);
+	else if (written->included[0] != '\0' ||
+		 conf_value_compare(written->value, shown->value,
+		     shown->unit) != SETTING_IS_SAME)
+		output_line_format(out, "  %s runs with '%s'; %s has '%s'",
+		    node->name, value, file_of(written), written->value);
+	else
+		output_line_format(
+		    out, "  %s runs with '%s'", node->name, value);
+}
+
+void
+settings_show_setting(const struct settings_nodes *nodes, const char *name,
+    const char *database, FILE *out)
+{
+	const struct shown_setting *first = NULL;
+	char fallback[CONF_VALUE_MAX];
+	bool needs_restart = false;
+
+	/* 0.6.0 does not report the unit. */
+	for (unsigned i = 0; i < nodes->n; i++) {
+		const struct shown_setting *shown =
+		    settings_reply_shown(nodes->all[i].reply, name);
+
+		if (first == NULL && nodes->all[i].reply->is_whole)
+			first = shown;
+		needs_restart |= shown != NULL && shown->needs_restart;
+	}
+	if (first != NULL) {
+		settings_reply_with_unit(
+		    first->fallback, first->unit, fallback);
+		output_line_format(out, "%s, by default '%s':", name, fallback);
+	} else
+		output_line_format(out, "%s:", name);
+	for (unsigned i = 0; i < nodes->n; i++) {
+		if (has_list(&nodes->all[i]))
+			print_value(&nodes->all[i], name, out);
+		else
+			print_absent(&nodes->all[i], "  ", out);
+		print_queue(&nodes->all[i], name, out);
+	}
+	if (needs_restart)
+		output_line_format(out,
+		    "A restart is needed for %s: run gaussha restart%s%s", name,
+		    database[0] == '\0' ? "" : " ", database);
+}
+
+static const char *
+rules_of(const struct node_files *node)
+{
+	return node->reply->is_whole ? node->reply->rules
+				     : node->reply->shared_rules;
+}
+
+/* Prints the rules that this node is the first to have. */
+static void
+print_rules(
+    const struct node_files nodes[], unsigned n, unsigned node, FILE *out)
+{
+	const char *rest = rules_of(&nodes[node]);
+	char rule[HBA_EDIT_RULE_MAX];
+	unsigned nprinted = 0;
+
+	while (hba_edit_next(&rest, rule)) {
+		bool is_shared =
+		    hba_edit_has_line(nodes[node].reply->shared_rules, rule);
+		bool is_new = true;
+		char lacking[NAMES_MAX] = "";
+
+		for (unsigned i = 0; i < n; i++)
+			if (hba_edit_has_line(rules_of(&nodes[i]), rule))
+				is_new &= i >= node;
+			else if (is_shared || nodes[i].reply->is_whole)
+				items_join(
+				    lacking, sizeof(lacking), nodes[i].name);
+		if (!is_new)
+			continue;
+		if (nprinted++ == 0 && node > 0)
+			output_line_format(
+			    out, "Further rules on %s:", nodes[node].name);
+		if (lacking[0] == '\0')
+			output_line_format(out, "  %s", rule);
+		else
+			output_line_format(
+			    out, "  %s   # not on %s", rule, lacking);
+	}
+}
+
+void
+settings_show_rules(
+    const struct settings_nodes *nodes, const char *database, FILE *out)
+{
+	struct node_files listed[SETTINGS_NODES_MAX + 1];
+	char names[NAMES_MAX] = "";
+	unsigned n = 0;
+	bool is_whole = true;
+
+	for (unsigned i = 0; i < nodes->n; i++) {
+		const struct settings_node *node = &nodes->all[i];
+
+		if (!has_list(node))
+			continue;
+		listed[n++] = (struct node_files){ node->name, node->reply };
+		items_join(names, sizeof(names), node->name);
+		is_whole &= node->reply->is_whole;
+	}
+	if (n > 0)
+		output_line_format(out,
+		    "pg_hba.conf on %s, in the order in which the rules are tried:",
+		    listed[0].name);
+	for (unsigned i = 0; i < n; i++)
+		print_rules(listed, n, i, out);
+	if (!is_whole)
+		output_line(out,
+		    "A node with GaussHA 0.6.0 does not report its rules for the nodes' addresses.");
+	if (n > 1 && differences_print_rules(listed, n, database, out) == 0)
+		output_line_format(
+		    out, "The rules for clients are equal on %s.", names);
+	for (unsigned i = 0; i < nodes->n; i++) {
+		if (!has_list(&nodes->all[i]))
+			print_absent(&nodes->all[i], "", out);
+		print_queue(&nodes->all[i], "", out);
+	}
+}
