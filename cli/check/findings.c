@@ -94,14 +94,14 @@ print_with_nodes(const struct findings_display *display,
 	if (finding->is_accepted)
 		return;
 	print_finding(finding, display->has_color, display->out);
-	if (finding->id[0] != '\0')
-		output_line_format(
-		    display->out, "         id: %s", finding->id);
 	if (reporters != 0 && result->nnodes > 1 &&
 	    (display->is_terminal || reporters != result->checked))
 		output_line_format(display->out, "         %s %s",
 		    language_translate(display->out, "reported by:"),
 		    check_result_names(result, reporters));
+	if (finding->id[0] != '\0')
+		output_line_format(
+		    display->out, "         id: %s", finding->id);
 }
 
 static void

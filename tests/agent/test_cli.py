@@ -303,6 +303,34 @@ class Check(unittest.TestCase):
         self.assertEqual(found, [f"10.99.0.{i} follows the primary"
                                  for i in addresses])
 
+    def test_a_note_is_accepted_and_taken_back(self):
+        with tempfile.TemporaryDirectory() as top:
+            with open(f"{top}/cib.xml", "w", encoding="utf-8") as file:
+                file.write(CIB.format("", ""))
+            for tool in ("cibadmin", "crm_mon", "crm_attribute"):
+                with open(f"{top}/{tool}", "w", encoding="utf-8") as file:
+                    file.write(f"#!/bin/sh\nCIB_file={top}/cib.xml exec {shutil.which(tool)} \"$@\"\n")
+                os.chmod(file.name, 0o755)
+
+            def run(*words):
+                return gaussha(*words, env=dict(os.environ, PATH=f"{top}:{os.environ['PATH']}"))
+
+            self.assertIn("id: load_threshold\n", run("check").stdout)
+            for wrong, said in ("no_fencing_device", "is a fault"), ("klock", "no finding has the id"):
+                done = run("accept", "clock", wrong)
+                self.assertEqual(done.returncode, 1)
+                self.assertIn(said, done.stderr)
+            self.assertEqual(run("accept").stdout, "No finding is accepted.\n")
+            self.assertRegex(run("accept", "load_threshold", "clock", "clock").stdout,
+                             r":\n  load_threshold +20\d\d-.*by \w+.*\n  clock .*\n$")
+            said = run("check").stdout
+            self.assertNotIn("id: load_threshold", said)
+            self.assertRegex(said, "(?m)^ok +accepted .*load_threshold")
+            self.assertEqual(run("accept", "--undo").returncode, 2)
+            self.assertNotIn("load_threshold", run("accept", "--undo", "load_threshold").stdout)
+            self.assertEqual(run("accept", "--undo", "load_threshold").returncode, 0)
+            self.assertIn("id: load_threshold\n", run("check").stdout)
+
     @pytest.mark.rotating
     def test_a_program_that_starts_slowly_is_not_missing(self):
         """As pcs is on a host that swaps: a large program in Python."""

@@ -70,6 +70,7 @@ class CommandLine(DatabasesByHand):
     def step_of_a_healthy_database_everything_is_shown(self):
         self.assert_promoted("n1")
         self.wait_for_verdict("n2 would take over, nothing would be lost")
+        self.assertIn("n2 is a node, not a database", self.refused("n1", "status", "n2"))
         for node in NODES:
             for standby in ("n2", "n3"):
                 self.wait_for_row(node, rf"^{standby} .* 0 B +Quorum( +held \(soft\))?$")
