@@ -211,10 +211,10 @@ static const struct subcommand subcommands[] = {
 		ACCEPTS(OPTION_DATABASE),
 	    0, "set up daily backups, list them, or make one now",
 	    command_backup, PURPOSE_OPERATE,
-	    "setup tries a directory that all nodes share, archives the WAL there, makes the\n"
-	    "first backup and schedules the others. list shows the backups and the times\n"
-	    "that can be restored. now makes a backup on this node, and off ends the\n"
-	    "schedule. A timer runs due on every node. Run it as root on any node.",
+	    "With setup, tries a directory that all nodes share, archives the WAL there,\n"
+	    "makes the first backup and schedules the others. Use list to see what can be\n"
+	    "restored, now for a backup on this node, and off to end the schedule. A timer\n"
+	    "runs due on every node. Run it as root on any node.",
 	    "gaussha backup setup /mnt/db --keep 7" },
 	{ "run", "-- COMMAND...",
 	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |
