@@ -26,8 +26,10 @@
  * while that is IS_HELD.
  */
 #define PATH OWN_DIRECTORY_RUN "/nodes.lock"
-/* Has the holder's process id in the environment of its children. */
+/* In the environment of a command's children: the holder's process id, or
+ * EMERGENCY if the command runs in spite of another holder. */
 #define VARIABLE   "GAUSSHA_LOCK_HOLDER"
+#define EMERGENCY  "emergency"
 #define RECORD_MAX 96
 /* Two commands that start at once both step back, for a random time. */
 #define TIE_MS   30000
@@ -116,6 +118,14 @@ const struct envelope_command cluster_lock_command = {
 };
 
 static bool
+is_emergency(void)
+{
+	const char *value = getenv(VARIABLE);
+
+	return value != NULL && strcmp(value, EMERGENCY) == 0;
+}
+
+static bool
 is_parent(const struct lock_holder *holder)
 {
 	const char *pid = getenv(VARIABLE);
@@ -124,18 +134,13 @@ is_parent(const struct lock_holder *holder)
 	       strtol(pid, NULL, 10) == holder->pid;
 }
 
-void
-cluster_lock_release(void)
-{
-	(void)set_state(IS_FREE);
-}
-
 bool
 cluster_lock_is_taken(void)
 {
 	const struct lock_holder holder = find_here();
 
-	return holder.state != IS_FREE && !is_parent(&holder);
+	return holder.state != IS_FREE && !is_parent(&holder) &&
+	       !is_emergency();
 }
 
 /* node: NULL for this one. */
@@ -149,19 +154,16 @@ describe(const struct lock_holder *holder, const char *node, struct why *why)
 	if (localtime_r(&since, &parts) != NULL)
 		(void)strftime(when, sizeof(when), "%F %T", &parts);
 	if (holder->command[0] == '\0' && node == NULL)
-		why_set(why,
-		    "another gaussha command runs on this node: wait until it ends, or interrupt it and repeat it later");
+		why_set(why, "another gaussha command runs on this node");
 	else if (holder->command[0] == '\0')
-		why_set(why,
-		    "another gaussha command runs on %s: wait until it ends, or interrupt it and repeat it later",
-		    node);
+		why_set(why, "another gaussha command runs on %s", node);
 	else if (node == NULL)
 		why_set(why,
-		    "another gaussha command (%.64s, process %lld, since %s) runs on this node: wait until it ends, or interrupt it and repeat it later",
+		    "another gaussha command (%.64s, process %lld, since %s) runs on this node",
 		    holder->command, (long long)holder->pid, when);
 	else
 		why_set(why,
-		    "another gaussha command (%.64s, process %lld, since %s) runs on %s: wait until it ends, or interrupt it and repeat it later",
+		    "another gaussha command (%.64s, process %lld, since %s) runs on %s",
 		    holder->command, (long long)holder->pid, when, node);
 }
 
@@ -252,16 +254,10 @@ try_once(const char *command, enum cluster_lock_scope scope, struct why *why)
 	enum lock_state rival;
 
 	if (!set_state(IS_WANTED)) {
-		int error = errno;
 		const struct lock_holder holder = find_here();
 
 		if (is_parent(&holder))
 			return IS_FREE;
-		if (error != EAGAIN && error != EACCES) {
-			why_set(
-			    why, "cannot lock %s: %s", PATH, strerror(error));
-			return IS_HELD;
-		}
 		describe(&holder, NULL, why);
 		/* The holder may have exited just now. */
 		return holder.state == IS_HELD ? IS_HELD : IS_WANTED;
@@ -280,9 +276,6 @@ contend(const char *command, enum cluster_lock_scope scope, struct why *why)
 	struct moment until = moment_after(moment_now(), TIE_MS);
 	enum lock_state rival;
 
-	if (open_file() < 0)
-		return why_fail(
-		    why, "cannot lock %s: %s", PATH, strerror(errno));
 	while ((rival = try_once(command, scope, why)) == IS_WANTED &&
 	       scope != LOCK_EMERGENCY &&
 	       moment_left_ms(until, moment_now()) > 0) {
@@ -295,25 +288,43 @@ contend(const char *command, enum cluster_lock_scope scope, struct why *why)
 	return rival == IS_FREE;
 }
 
+/* The process that has the lock, or shares it.  A fork does not. */
+static pid_t taker;
+
+void
+cluster_lock_release(void)
+{
+	(void)set_state(IS_FREE);
+	taker = 0;
+}
+
 bool
 cluster_lock_take(
     const char *command, enum cluster_lock_scope scope, struct why *why)
 {
-	static pid_t taker;
+	struct why rival;
 	bool is_taken;
 
-	if (scope == LOCK_NOTHING || taker == getpid())
+	if (scope == LOCK_NOTHING || taker == getpid() || is_emergency())
 		return true;
+	if (open_file() < 0)
+		return scope == LOCK_EMERGENCY ||
+		       why_fail(
+			   why, "cannot lock %s: %s", PATH, strerror(errno));
 	progress_begin("checking that no other command changes the cluster");
-	is_taken = contend(command, scope, why);
+	is_taken = contend(command, scope, &rival);
 	progress_end();
-	if (!is_taken && scope != LOCK_EMERGENCY)
-		return false;
-	if (!is_taken)
-		output_line_format(stderr,
-		    "gaussha: warning: this emergency command continues without the lock: %s",
-		    why->text);
-	else
+	if (is_taken) {
 		taker = getpid();
+		return true;
+	}
+	if (scope != LOCK_EMERGENCY)
+		return why_fail(why,
+		    "%.400s: wait until it ends, or interrupt it and repeat it later",
+		    rival.text);
+	output_line_format(stderr,
+	    "gaussha: warning: this emergency command continues, although %s",
+	    rival.text);
+	(void)setenv(VARIABLE, EMERGENCY, 1);
 	return true;
 }

@@ -117,16 +117,23 @@ a_child_that_outlives_the_command_does_not_keep_the_lock(void)
 	CHECK(!cluster_lock_is_taken());
 }
 
+static bool
+take_for_survive(void)
+{
+	return cluster_lock_take("survive", LOCK_EMERGENCY, &why);
+}
+
 static void
 an_emergency_is_not_blocked_but_blocks_others(void)
 {
-	pid_t first = start(take_for_undo);
+	pid_t holder = start(take_for_survive);
 
-	CHECK(cluster_lock_take("survive", LOCK_EMERGENCY, &why));
-	CHECK_HAS(why.text, "adopt --undo");
-	end(first);
-	CHECK(cluster_lock_take("survive", LOCK_EMERGENCY, &why));
-	end(start(is_locked_out));
+	CHECK(!take_for_undo());
+	end(holder);
+	holder = start(take_for_undo);
+	CHECK(take_for_survive());
+	end(start(shares_lock));
+	end(holder);
 }
 
 static bool
