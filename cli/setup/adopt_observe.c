@@ -545,7 +545,6 @@ examine_cluster(struct adopt_facts *facts, struct why *why)
 		facts->nodes[i].has_keeper = adopt_observe_has_keeper(
 		    tool.output, facts->nodes[i].address);
 	check_observe_cluster(&facts->cluster);
-	check_observe_keeper(&facts->keeper);
 	return true;
 }
 

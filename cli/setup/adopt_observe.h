@@ -65,7 +65,6 @@ struct adopt_facts {
 	char others[SETTINGS_NODES_MAX][64];
 	struct check_cluster cluster;
 	struct cluster_tolerance tolerance;
-	struct check_keeper keeper;
 	bool has_watchdog; /* here, at least once softdog is loaded */
 	struct host_watchdog_verdict watchdog;
 	enum known removes_ipc;
