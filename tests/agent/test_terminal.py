@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What gaussha shows on a terminal, and what a script gets instead.  The keeper's stand-in
 answers with the status that the case gives it."""
+import codecs
 import json
 import os
 import pathlib
@@ -40,6 +41,7 @@ class Terminal:
             stdin=line, stdout=line, stderr=line, env=ENVIRONMENT)
         os.close(line)
         self.text = ""
+        self.decoder = codecs.getincrementaldecoder("utf-8")()
         self.until = time.monotonic() + LONG_S
 
     def __enter__(self):
@@ -55,7 +57,7 @@ class Terminal:
         left_s = self.until - time.monotonic()
         assert left_s > 0 and select.select([self.fd], [], [], left_s)[0], self.text
         try:
-            self.text += os.read(self.fd, 65536).decode()
+            self.text += self.decoder.decode(os.read(self.fd, 65536))
         except OSError:
             return False
         return True

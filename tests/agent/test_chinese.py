@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A terminal with a Chinese locale gets Chinese, and a script never does.  test_help.py tests
+the help and the choice of the language."""
+import gettext
+import itertools
+import json
+import os
+import re
+import subprocess
+
+import pytest
+
+from tests.agent import test_terminal
+from tests.agent.test_help import width
+from tests.agent.test_terminal import CLI, ENVIRONMENT, OUTLOOK, Terminal
+
+pytestmark = test_terminal.pytestmark
+directory, keeper = test_terminal.directory, test_terminal.keeper
+
+CHINESE = ("env", "LANG=zh_CN.UTF-8", CLI)
+CONVERSION = re.compile(r"%(?:(\d+)\$)?(\.0)?([a-zA-Z%])")
+
+
+def screen_of(*words):
+    with Terminal(*CHINESE, *words) as terminal:
+        return terminal.finish()[1]
+
+
+def set_findings(keeper, findings):
+    path = keeper.directory / "status"
+    status = json.loads(path.read_text())
+    status["databases"][0]["findings"] = [
+        {"id": "of_a_later_release", "severity": "warning", "node": "", "sentence": sentence,
+         "remedy": remedy} for sentence, remedy in findings]
+    path.write_text(json.dumps(status))
+
+
+def test_the_last_line_and_the_findings_are_chinese_only_on_a_terminal(keeper):
+    set_findings(keeper, [("the disk of n2 is 97 % full", "df -h   # on every node")])
+    assert screen_of("status").splitlines()[-2:] == [
+        "n2 的磁盘已用 97 %; df -h   # 在每个节点上执行", "n2 将接管（借助仲裁设备的一票），不会丢失数据"]
+    assert screen_of("status", "--json").isascii() and screen_of("metrics").isascii()
+    piped = subprocess.run([*CHINESE, "status"], env=ENVIRONMENT, capture_output=True, text=True,
+                           timeout=60, check=True).stdout
+    assert piped.isascii() and OUTLOOK in piped
+
+
+def test_a_summary_is_aligned_and_the_answer_is_not_translated(keeper):
+    keeper.change(n1={"presence": "away"})
+    with Terminal(*CHINESE, "promote", "--force", "n2") as terminal:
+        summary = terminal.expect(r"\n\n((?:  \S+: +\S.*\n){5})\n是否将 db 的节点 n2 升主？")[1]
+        terminal.type("是\n")
+        terminal.expect("gaussha: 未确认：未执行任何操作")
+    assert not re.search("[a-z]{3} [a-z]{2}", summary), summary
+    assert len({width(label) for label in re.findall(r"(?m)^  \S+: +", summary)}) == 1
+
+
+def test_check_has_chinese_findings_and_totals():
+    screen = screen_of("check", "--local")
+    assert re.search(r"(?m)^故障 +keeper +本节点上未运行守护进程（gausshad）\n +处理： systemctl ", screen)
+    assert re.search(r"\n\d+ 个故障，\d+ 个警告\n$", screen)
+
+
+def filled(text, arguments):
+    """Like printf, for arguments that are texts."""
+    following = itertools.count(1)
+
+    def argument(found):
+        if found[3] == "%":
+            return "%"
+        value = arguments[int(found[1] or next(following)) - 1]
+        return "" if found[2] else value
+
+    return CONVERSION.sub(argument, text)
+
+
+def sample(english, chinese):
+    """Returns a sentence of this format, and its translation."""
+    kinds = [found for found in CONVERSION.finditer(english) if found[3] != "%"]
+    shown = [found for found in CONVERSION.finditer(chinese) if found[3] != "%"]
+    dropped = {int(found[1] or i + 1) for i, found in enumerate(shown) if found[2]}
+    arguments = ["s" if i in dropped else str(i) if found[3] != "s"
+                 else "" if english[found.end():].startswith("%s") else f"n{i}"
+                 for i, found in enumerate(kinds, 1)]
+    return filled(english, arguments), filled(chinese, arguments)
+
+
+def test_every_format_of_the_catalog_is_recognised(keeper):
+    with open(os.path.join(os.path.dirname(CLI), "gaussha.mo"), "rb") as file:
+        catalog = gettext.GNUTranslations(file)._catalog
+    samples = [sample(*entry) for entry in catalog.items()
+               if "%" in entry[0] and "\n" not in entry[0] and re.search("[a-z]{3}", entry[0])]
+    assert len(samples) > 400
+    wrong = []
+    for first in range(0, len(samples), 100):
+        part = samples[first:first + 100]
+        set_findings(keeper, [(english, "") for english, _ in part])
+        lines = screen_of("status").splitlines()[-len(part) - 1:-1]
+        wrong += [(english, line) for (english, chinese), line in zip(part, lines)
+                  if "".join(line.split()) != "".join(chinese.split())]
+    assert not wrong, "\n".join(map(" -> ".join, wrong))
+
+
+@pytest.mark.parametrize("sentence", ["No such file or directory", "mount -o remount,rw /data",
+                                      "FATAL: role omm is not permitted in this mode"])
+def test_a_foreign_sentence_is_not_changed(keeper, sentence):
+    set_findings(keeper, [(sentence, "")])
+    assert screen_of("status").splitlines()[-2] == sentence
