@@ -419,9 +419,10 @@ command_add_summarise(const struct nodes_facts *facts,
 	const char *name = facts->node.name;
 
 	(void)plan;
-	summary_add(summary, "Action", "%s %s (%s) to the cluster",
-	    facts->is_listed ? "finish adding" : "add", name,
-	    facts->node.addresses[0]);
+	summary_add(summary, "Action",
+	    facts->is_listed ? "finish adding %s (%s) to the cluster"
+			     : "add %s (%s) to the cluster",
+	    name, facts->node.addresses[0]);
 	summary_add(summary, "Nodes", "%s %s afterwards", facts->others, name);
 	summary_add(summary, "Clients",
 	    "stay connected; commits may pause, and the copy loads the primary");
@@ -449,8 +450,10 @@ summarise_removal(const struct nodes_facts *facts,
 {
 	const char *name = facts->node.name;
 
-	summary_add(summary, "Action", "%s %s from the cluster%s",
-	    facts->is_listed ? "remove" : "finish removing", name,
+	summary_add(summary, "Action",
+	    facts->is_listed ? "remove %s from the cluster%s"
+			     : "finish removing %s from the cluster%s",
+	    name,
 	    facts->is_listed && !facts->is_online ? "; it must stay off" : "");
 	summary_add(summary, "Nodes", "%s afterwards%s", facts->others,
 	    plan->allows_lone_primary ? "; one alone may acknowledge commits"

@@ -288,10 +288,12 @@ decide_create_peers(const struct create_facts *facts, struct findings *findings)
 			continue;
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, nodes,
-			"the clock of %s is %" PRId64
-			" s %s: the times of backups and logs would be wrong",
-			facts->nodes[i].name, ahead_s < 0 ? -ahead_s : ahead_s,
-			ahead_s < 0 ? "behind" : "ahead"),
+			ahead_s < 0
+			    ? "the clock of %s is %" PRId64
+			      " s behind: the times of backups and logs would be wrong"
+			    : "the clock of %s is %" PRId64
+			      " s ahead: the times of backups and logs would be wrong",
+			facts->nodes[i].name, ahead_s < 0 ? -ahead_s : ahead_s),
 		    "chronyc makestep   # on every node; without a time server, date -s");
 	}
 }
