@@ -107,7 +107,7 @@ static const struct module {
 	{ access_filter_tick, NULL },
 	{ firewalld_nodes_tick, NULL },
 	{ peer_entries_tick, NULL },
-	{ virtual_ips_tick, NULL },
+	{ snapshot_tick, NULL },
 	{ tcp_sharing_tick, NULL },
 	{ tick_pacemaker_messages, NULL },
 	{ notify_systemd, NULL },
@@ -381,7 +381,7 @@ daemon_stop(struct keeper *keeper)
 
 	io->loop_unset(&daemon->tick);
 	pacemaker_watch_done(keeper);
-	maintenance_done(keeper);
+	cib_watch_stop(keeper);
 	node_watchdog_done(keeper, keeper_now(keeper));
 	node_lease_done(keeper);
 	links_stop(keeper);

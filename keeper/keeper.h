@@ -14,7 +14,6 @@
 #include "keeper/daemon.h"
 #include "keeper/database.h"
 #include "keeper/databases.h"
-#include "keeper/firewall/access_cib.h"
 #include "keeper/firewall/access_filter.h"
 #include "keeper/firewall/firewalld_nodes.h"
 #include "keeper/history/fencing_history.h"
@@ -30,13 +29,13 @@
 #include "keeper/pacemaker/cib_watch.h"
 #include "keeper/pacemaker/pacemaker_messages.h"
 #include "keeper/pacemaker/removed_nodes.h"
+#include "keeper/pacemaker/snapshot.h"
 #include "keeper/qdevice_state.h"
 #include "keeper/region/region_trust.h"
 #include "keeper/remote_runner.h"
 #include "keeper/replication/peer_entries.h"
 #include "keeper/replication/settings_exchange.h"
 #include "keeper/status/stalls.h"
-#include "keeper/status/virtual_ips.h"
 #include "keeper/tcp/tcp_sharing.h"
 
 /* The state of databases.c. */
@@ -80,18 +79,17 @@ struct keeper {
 	struct pacemaker_messages pacemaker_messages;
 	struct pacemaker_daemon pacemaker_daemons[PACEMAKER_DAEMONS];
 	struct cib_watch cib_watch;
+	struct snapshot_reader snapshot_reader;
 	struct removed_nodes removed_nodes;
 
 	/* The packet filter. */
 	struct access_filter access_filter;
-	struct access_cib_poll access_cib_poll;
 	struct firewalld_nodes firewalld_nodes;
 
 	/* History and status. */
 	struct fencing_history fencing_history;
 	struct fencing_poll fencing_poll;
 	struct stalls stalls;
-	struct virtual_ip_poll virtual_ip_poll;
 
 	/* The databases, and what they share. */
 	struct peer_entries peer_entries;

@@ -118,8 +118,9 @@ spawn_fail(int failure_fd, enum spawn_step step)
 /* Sets up stdin, stdout and stderr, and closes all other descriptors except for
  * the failure pipe. Returns the pipe's new number. */
 static int
-arrange_descriptors(int in_fd, int out_fd, int failure_fd)
+arrange_descriptors(const struct run *run, int out_fd, int failure_fd)
 {
+	int in_fd = run->input_fd;
 	int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
 
 	/* First move all descriptors above 3, because the caller may have
@@ -129,7 +130,7 @@ arrange_descriptors(int in_fd, int out_fd, int failure_fd)
 	out_fd = out_fd < 0 ? null_fd : fcntl(out_fd, F_DUPFD_CLOEXEC, 4);
 	in_fd = in_fd <= 0 ? null_fd : fcntl(in_fd, F_DUPFD_CLOEXEC, 4);
 	if (dup2(in_fd, STDIN_FILENO) < 0 || dup2(out_fd, STDOUT_FILENO) < 0 ||
-	    dup2(out_fd, STDERR_FILENO) < 0 ||
+	    dup2(run->drops_stderr ? null_fd : out_fd, STDERR_FILENO) < 0 ||
 	    dup3(failure_fd, 3, O_CLOEXEC) < 0)
 		spawn_fail(failure_fd, SPAWN_OUTPUT);
 	process_close_from(4);
@@ -180,7 +181,7 @@ static void __attribute__((noreturn)) spawn_exec(const struct run *run,
 	struct foreign_file stranger;
 
 	process_reset_signals();
-	failure_fd = arrange_descriptors(run->input_fd, out_fd, failure_fd);
+	failure_fd = arrange_descriptors(run, out_fd, failure_fd);
 	if (run->home != NULL)
 		process_end_priority();
 	if (!become_user(run))

@@ -62,6 +62,8 @@ struct run {
 	/* At the deadline, also end the child's descendants outside its process
 	 * group, such as the command of su. */
 	bool ends_descendants;
+	/* Discard stderr, because the output is parsed as a whole. */
+	bool drops_stderr;
 	/* For run() only: a larger buffer for the output, which is
 	 * NUL-terminated; NULL to use `output`. */
 	char *buffer;

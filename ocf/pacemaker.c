@@ -13,7 +13,6 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
-#include "ocf/pacemaker_xml.h"
 
 #define AGAIN_MS 100
 
@@ -530,53 +529,6 @@ pacemaker_fence(const char *node, struct moment deadline, struct why *why)
 
 	snprintf(node_option, sizeof(node_option), "--reboot=%s", node);
 	return run(&fence, why);
-}
-
-bool
-pacemaker_fencings(
-    struct fence_event *ret_events, unsigned *ret_n, struct moment deadline)
-{
-	const char *const argv[] = { "stonith_admin", "--history=*",
-		"--verbose", "--output-as=xml", NULL };
-	static struct run history;
-
-	memset(&history, 0, sizeof(history));
-	history.argv = argv;
-	history.deadline = deadline;
-	if (!run(&history, NULL))
-		return false;
-	*ret_n = pacemaker_xml_fencings(history.output, ret_events);
-	return true;
-}
-
-bool
-pacemaker_state(char ret_xml[PACEMAKER_STATE_MAX], struct moment deadline)
-{
-	const char *const argv[] = { "crm_mon", "--one-shot",
-		"--include=none,dc,nodes,resources", "--output-as=xml", NULL };
-	static struct run state;
-
-	memset(&state, 0, sizeof(state));
-	state.argv = argv;
-	state.deadline = deadline;
-	state.buffer = ret_xml;
-	state.buffer_size = PACEMAKER_STATE_MAX;
-	return run(&state, NULL) && strstr(ret_xml, "</pacemaker-result>");
-}
-
-int64_t
-pacemaker_fenced_at(const char *node, struct moment deadline)
-{
-	char history_option[OPTION_MAX];
-	/* Without --verbose stonith_admin prints only one event, the oldest. */
-	const char *const argv[] = { "stonith_admin", history_option,
-		"--verbose", "--output-as=xml", NULL };
-	struct run history = { .argv = argv, .deadline = deadline };
-
-	snprintf(history_option, sizeof(history_option), "--history=%s", node);
-	return run(&history, NULL)
-		   ? pacemaker_xml_fenced_at(history.output, node)
-		   : 0;
 }
 
 /* A constraint may name the address or its group, and the database or its

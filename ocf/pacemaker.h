@@ -15,7 +15,6 @@
 
 #include "lib/moment.h"
 
-struct fence_event;
 struct why;
 
 #define NODE_NAME_MAX 256
@@ -130,20 +129,6 @@ bool pacemaker_get_meta(const char *resource, const char *name,
 /* Makes Pacemaker fence the node and waits for the result. Returns false and
  * sets *why on failure or at the deadline; the fencing then continues. */
 bool pacemaker_fence(const char *node, struct moment deadline, struct why *why);
-
-/* Lists all fencings that Pacemaker remembers; returns false if the query
- * fails. */
-bool pacemaker_fencings(
-    struct fence_event *ret_events, unsigned *ret_n, struct moment deadline);
-
-/* Returns crm_mon's XML output about nodes and resources. Returns false if no
- * cluster runs here, or if the text does not fit. */
-#define PACEMAKER_STATE_MAX 262144
-bool pacemaker_state(char ret_xml[PACEMAKER_STATE_MAX], struct moment deadline);
-
-/* Returns the time of the node's last successful fencing, in seconds since
- * 1970; 0 if never, or if the query fails. */
-int64_t pacemaker_fenced_at(const char *node, struct moment deadline);
 
 /*
  * Known nodes are those that Pacemaker's controller has in its cache.

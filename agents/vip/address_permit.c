@@ -9,6 +9,7 @@
 #include "keeper/api/client.h"
 #include "lib/log.h"
 #include "lib/why.h"
+#include "ocf/fence_events.h"
 
 #define ASK_MS     2000 /* a keeper normally answers within 2 ms */
 #define AGAIN_MS   20
@@ -70,6 +71,7 @@ static void
 read_fencing_history(const struct answer *answer, struct request *request,
     struct moment *read_at, struct moment deadline)
 {
+	static struct fence_events events;
 	struct moment now = moment_now();
 
 	if (answer->around.primary[0] == '\0' ||
@@ -78,8 +80,11 @@ read_fencing_history(const struct answer *answer, struct request *request,
 	*read_at = now;
 	snprintf(request->node, sizeof(request->node), "%.63s",
 	    answer->around.primary);
-	request->fenced_at_s = pacemaker_fenced_at(request->node,
-	    moment_earlier(deadline, moment_after(now, HISTORY_MS)));
+	if (!fence_events_read(request->node,
+		moment_earlier(deadline, moment_after(now, HISTORY_MS)),
+		&events))
+		events.n = 0;
+	request->fenced_at_s = fence_events_newest_s(&events, request->node);
 }
 
 static bool

@@ -10,12 +10,12 @@
 #include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/databases.h"
-#include "keeper/firewall/access_cib.h"
 #include "keeper/firewall/access_facts.h"
 #include "keeper/firewall/access_persistence.h"
 #include "keeper/firewall/access_rules.h"
 #include "keeper/firewall/close_order.h"
 #include "keeper/keeper.h"
+#include "keeper/pacemaker/snapshot.h"
 #include "keeper/record/store.h"
 #include "keeper/replication/peer_entries.h"
 #include "lib/account.h"
@@ -145,18 +145,25 @@ apply_order(const struct close_order *order, struct access_database *facts)
 	return true;
 }
 
+#define CIB_AGAIN_MS 60000
+
+/* For a database that neither an agent nor another keeper describes. Its rules
+ * stay as they are until the current configuration is known. */
 static bool
 apply_configuration(struct keeper *keeper, const struct access_last_run *run,
-    struct access_database *facts)
+    struct moment now, struct access_database *facts)
 {
-	const struct access_cib *cib;
+	const struct snapshot_access *cib;
 	bool had_rules = facts->port != 0;
 
 	if (!had_rules && run->port == 0)
 		return false;
-	cib = access_cib_get(keeper, facts->name);
-	if (cib->answer != ACCESS_CIB_FOUND)
-		return had_rules && (cib->answer == ACCESS_CIB_UNKNOWN ||
+	snapshot_want(keeper, SNAPSHOT_CIB,
+	    moment_later(run->described_at, moment_after(now, -CIB_AGAIN_MS)));
+	cib = snapshot_access(
+	    snapshot_current_cib(keeper, run->described_at), facts->name);
+	if (cib->answer != SNAPSHOT_ACCESS_FOUND)
+		return had_rules && (cib->answer == SNAPSHOT_ACCESS_UNKNOWN ||
 					facts->awaits_resource);
 	if (!had_rules) {
 		facts->port = run->port;
@@ -205,15 +212,19 @@ add_known(const struct database *database, struct access_last_run *run,
 	if (former != NULL)
 		memcpy(&facts, former, sizeof(facts));
 	TEXT_COPY(facts.name, database->name);
-	if (database->is_registered && observer->has_worker)
-		*run = (struct access_last_run){ observer->worker.instance.port,
-			observer->worker.instance.uid };
+	if (database->is_registered && observer->has_worker) {
+		run->port = observer->worker.instance.port;
+		run->owner = observer->worker.instance.uid;
+	}
+	if (database->is_registered || is_ordered(database, now))
+		run->described_at = now;
 	if (database->is_registered)
 		is_wanted = apply_registration(database, &facts);
 	else if (is_ordered(database, now))
 		is_wanted = apply_order(&database->order, &facts);
 	else
-		is_wanted = apply_configuration(database->keeper, run, &facts);
+		is_wanted =
+		    apply_configuration(database->keeper, run, now, &facts);
 	if (!is_wanted)
 		return;
 	memcpy(&plan->facts.databases[plan->facts.n], &facts, sizeof(facts));
@@ -268,7 +279,8 @@ access_plan_make(struct keeper *keeper, const struct access_facts *last,
 		struct access_database facts;
 
 		memcpy(&facts, &last->databases[i], sizeof(facts));
-		if (remains[i] && apply_configuration(keeper, &never, &facts))
+		if (remains[i] &&
+		    apply_configuration(keeper, &never, now, &facts))
 			memcpy(
 			    &next->databases[next->n++], &facts, sizeof(facts));
 	}
@@ -534,7 +546,6 @@ access_filter_tick(struct keeper *keeper, struct moment now)
 	filter->is_lost |= io->access_hold_has_lost();
 	access_plan_make(
 	    keeper, &filter->plan.facts, filter->is_over, now, &next);
-	access_cib_tick(keeper, now);
 	if (!is_due(keeper, &next, now)) {
 		publish_state(keeper);
 		return;

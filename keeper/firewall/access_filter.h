@@ -45,6 +45,9 @@ struct access_plan {
 struct access_last_run {
 	unsigned port;
 	uid_t owner;
+	/* When an agent or an order last supplied its parameters. An older
+	 * snapshot of the CIB may have former ones. */
+	struct moment described_at;
 };
 
 /* The result of the child process, in shared memory. */

@@ -15,8 +15,7 @@
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/why.h"
-#include "ocf/pacemaker.h"
-#include "ocf/pacemaker_xml.h"
+#include "ocf/fence_events.h"
 
 void
 fencing_history_init(struct keeper *keeper)
@@ -240,8 +239,8 @@ read_history(const void *subject)
 {
 	const struct keeper *keeper = subject;
 
-	return pacemaker_fencings(keeper->fencing_poll.page->events,
-	    &keeper->fencing_poll.page->n, moment_after(moment_now(), TOOL_MS));
+	return fence_events_read("*", moment_after(moment_now(), TOOL_MS),
+	    keeper->fencing_poll.page);
 }
 
 static void
@@ -260,14 +259,7 @@ on_history_read(void *context)
 int64_t
 fencing_poll_newest_s(const struct keeper *keeper, const char *node)
 {
-	const struct fencing_poll *poll_state = &keeper->fencing_poll;
-	int64_t newest = 0;
-
-	for (unsigned i = 0; i < poll_state->last.n; i++)
-		if (strcmp(poll_state->last.events[i].target, node) == 0 &&
-		    poll_state->last.events[i].when_s > newest)
-			newest = poll_state->last.events[i].when_s;
-	return newest;
+	return fence_events_newest_s(&keeper->fencing_poll.last, node);
 }
 
 static bool
@@ -313,7 +305,7 @@ fencing_poll_tick(struct keeper *keeper, struct moment now)
 		return;
 	poll_state->read = now;
 	poll_state->npromoting += is_promoting;
-	poll_state->page->n = 0;
+	poll_state->reader.may_be_left = true;
 	keeper->io->background_task_begin(
 	    &poll_state->reader, read_history, keeper, on_history_read, keeper);
 }

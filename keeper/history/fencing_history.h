@@ -14,8 +14,7 @@
 #include "keeper/record/fencings.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
-#include "ocf/pacemaker.h"
-#include "ocf/pacemaker_xml.h"
+#include "ocf/fence_events.h"
 
 struct keeper;
 struct qdevice;
@@ -71,14 +70,9 @@ struct moment fencing_history_event_at(const struct keeper *keeper);
  * Pacemaker loses its history when the whole cluster stops. The first member of
  * the group reads it and sends new entries to the others. A node that promotes
  * a database after a loss also reads it, because the next step, the start of
- * the clients' address, needs the same proof.
+ * the clients' address, needs the same proof. So this read is no part of
+ * keeper/pacemaker/snapshot.h, where it could wait for a slow CIB.
  */
-
-/* The result of the child process, in shared memory. */
-struct fence_events {
-	unsigned n;
-	struct fence_event events[FENCE_EVENTS_MAX];
-};
 
 /* The state of these reads. */
 struct fencing_poll {

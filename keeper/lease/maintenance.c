@@ -6,10 +6,8 @@
 #include "keeper/database_manager.h"
 #include "keeper/databases.h"
 #include "keeper/keeper.h"
-#include "keeper/pacemaker/cib_watch.h"
-#include "lib/background_task.h"
+#include "keeper/pacemaker/snapshot.h"
 #include "lib/log.h"
-#include "ocf/pacemaker.h"
 
 /* If the record differs from Pacemaker's mode for longer, the administrator is
  * informed. */
@@ -75,9 +73,7 @@ decide_maintenance_why(
 		    facts->node, facts->node);
 }
 
-#define TOOL_MS  5000
 #define AGAIN_MS 10000
-#define SOON_MS  200 /* combines several changes in a row */
 
 static const char *
 name_of_primary(const struct database *database)
@@ -87,86 +83,46 @@ name_of_primary(const struct database *database)
 	return node == 0 ? "" : peers_name(&database->peers, node);
 }
 
-static bool
-read_pacemaker(const void *subject)
+/*
+ * The last read suffices to order a pause, so that a series of changes does not
+ * delay it. To withdraw one, the snapshot must be current and newer than the
+ * pause: another keeper may have seen the change first.
+ */
+static enum maintenance
+find_mode(unsigned i, const struct database *database)
 {
-	const struct keeper *keeper = subject;
-	static char xml[PACEMAKER_STATE_MAX];
+	const struct keeper *keeper = database->keeper;
+	const struct snapshot_status *status = snapshot_latest_status(keeper);
+	enum maintenance mode = snapshot_maintenance(
+	    status, database->name, name_of_primary(database));
 
-	if (!pacemaker_state(xml, moment_after(moment_now(), TOOL_MS)))
-		return false;
-	for (unsigned i = 0; i < keeper->databases.n; i++) {
-		const struct database *database = &keeper->databases.all[i];
+	if (mode == MAINTENANCE_OFF &&
+	    snapshot_current_status(
+		keeper, keeper->maintenance.unpaused_at[i]) == NULL)
+		return MAINTENANCE_UNKNOWN;
+	return mode;
+}
 
-		keeper->maintenance.page->seen[i] = pacemaker_xml_maintenance(
-		    xml, database->name, name_of_primary(database));
+/* Pacemaker is read regularly during a pause, and while it does not know a
+ * running database. */
+static void
+want_mode(unsigned i, const struct database *database, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct moment *unpaused_at = &keeper->maintenance.unpaused_at[i];
+	struct moment since = moment_after(now, -AGAIN_MS);
+
+	if (pause_is_ordered(
+		view_last_record(&database->view), PAUSE_BY_MAINTENANCE)) {
+		snapshot_want(
+		    keeper, SNAPSHOT_STATUS, moment_later(*unpaused_at, since));
+		return;
 	}
-	return true;
-}
-
-/* If the child failed, the old result stays and Pacemaker is queried again. */
-static void
-on_mode_read(void *context)
-{
-	struct keeper *keeper = context;
-	struct maintenance_watch *maintenance = &keeper->maintenance;
-
-	for (unsigned i = 0; maintenance->reader.is_done && i < DATABASES_MAX;
-	     i++)
-		maintenance->last.seen[i] = maintenance->page->seen[i];
-	maintenance_tick(keeper, keeper_now(keeper));
-}
-
-void
-maintenance_on_cib_change(struct keeper *keeper)
-{
-	keeper->maintenance.is_due = true;
-}
-
-static bool
-is_uncertain(struct keeper *keeper)
-{
-	const struct database *database;
-
-	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL; i++)
-		if (database->is_registered &&
-		    (keeper->maintenance.last.seen[i] == MAINTENANCE_UNKNOWN ||
-			pause_is_ordered(view_last_record(&database->view),
-			    PAUSE_BY_MAINTENANCE)))
-			return true;
-	return false;
-}
-
-static bool
-has_page(struct keeper *keeper)
-{
-	struct maintenance_watch *maintenance = &keeper->maintenance;
-
-	maintenance->page = keeper->io->background_task_share(
-	    maintenance->page, sizeof(*maintenance->page));
-	return maintenance->page != NULL;
-}
-
-static void
-poll_pacemaker(struct keeper *keeper, struct moment now)
-{
-	struct maintenance_watch *maintenance = &keeper->maintenance;
-	int64_t since_ms = moment_between_ms(maintenance->read, now);
-
-	if (databases_at(keeper, 0) == NULL || since_ms < SOON_MS ||
-	    background_task_is_under_way(&maintenance->reader))
-		return;
-	if (since_ms >= AGAIN_MS &&
-	    (!cib_watch_start(keeper) || is_uncertain(keeper)))
-		maintenance->is_due = true;
-	if (!maintenance->is_due || !has_page(keeper))
-		return;
-	maintenance->is_due = false;
-	maintenance->read = now;
-	maintenance->reader.may_be_left = true;
-	memset(maintenance->page, 0, sizeof(*maintenance->page));
-	keeper->io->background_task_begin(
-	    &maintenance->reader, read_pacemaker, keeper, on_mode_read, keeper);
+	*unpaused_at = now;
+	if (database->is_registered &&
+	    snapshot_maintenance(snapshot_latest_status(keeper), database->name,
+		"") == MAINTENANCE_UNKNOWN)
+		snapshot_want(keeper, SNAPSHOT_STATUS, since);
 }
 
 static enum maintenance_primary
@@ -208,7 +164,7 @@ gather_facts(unsigned i, const struct database *database, struct moment now)
 	const struct record *record = view_last_record(&database->view);
 
 	return (struct maintenance_facts){
-		.seen = maintenance->last.seen[i],
+		.seen = find_mode(i, database),
 		.is_active = view_record(&database->view) != NULL,
 		.is_ordered = pause_is_ordered(record, PAUSE_BY_MAINTENANCE),
 		.next = pause_next(record),
@@ -247,11 +203,12 @@ maintenance_tick(struct keeper *keeper, struct moment now)
 {
 	struct database *database;
 
-	poll_pacemaker(keeper, now);
 	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL;
 	     i++) {
-		struct maintenance_facts facts = gather_facts(i, database, now);
+		struct maintenance_facts facts;
 
+		want_mode(i, database, now);
+		facts = gather_facts(i, database, now);
 		if (!decide_maintenance_differs(&facts))
 			keeper->maintenance.agreed[i] = now;
 		if (facts.primary != MAINTENANCE_PRIMARY_AWAY)
@@ -280,13 +237,6 @@ maintenance_init(struct keeper *keeper, struct moment now)
 	struct maintenance_watch *maintenance = &keeper->maintenance;
 
 	memset(maintenance, 0, sizeof(*maintenance));
-	maintenance->is_due = true;
 	for (unsigned i = 0; i < DATABASES_MAX; i++)
 		maintenance->agreed[i] = maintenance->alive_at[i] = now;
-}
-
-void
-maintenance_done(struct keeper *keeper)
-{
-	cib_watch_stop(keeper);
 }

@@ -3,8 +3,8 @@
  * maintenance.h - keeps the record's pause in line with Pacemaker's maintenance
  * mode.
  *
- * Also carries out the steps of all other pauses. Pacemaker is queried when its
- * configuration has changed, and regularly during a pause for maintenance.
+ * Also carries out the steps of all other pauses. The mode comes from
+ * keeper/pacemaker/snapshot.h.
  */
 #ifndef KEEPER_LEASE_MAINTENANCE_H
 #define KEEPER_LEASE_MAINTENANCE_H
@@ -13,11 +13,10 @@
 #include <stdint.h>
 
 #include "keeper/databases.h"
+#include "keeper/pacemaker/snapshot_xml.h"
 #include "keeper/record/pause.h"
-#include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/why.h"
-#include "ocf/pacemaker_xml.h"
 
 struct database;
 struct keeper;
@@ -78,17 +77,10 @@ enum maintenance_verdict decide_maintenance(
 void decide_maintenance_why(
     const struct maintenance_facts *facts, struct why *ret_why);
 
-/* The result of the child process, in shared memory. */
-struct maintenance_modes {
-	enum maintenance seen[DATABASES_MAX];
-};
-
 /* The state of maintenance.c. */
 struct maintenance_watch {
-	struct maintenance_modes *page, last;
-	struct background_task reader;
-	bool is_due; /* the configuration has changed */
-	struct moment read;
+	/* When the record last had no pause for maintenance. */
+	struct moment unpaused_at[DATABASES_MAX];
 	/* When Pacemaker and the record last agreed. */
 	struct moment agreed[DATABASES_MAX];
 	/* The last sign of the recorded primary's node. */
@@ -96,9 +88,6 @@ struct maintenance_watch {
 };
 
 void maintenance_init(struct keeper *keeper, struct moment now);
-void maintenance_done(struct keeper *keeper);
-
-void maintenance_on_cib_change(struct keeper *keeper);
 
 /* Must be called often. */
 void maintenance_tick(struct keeper *keeper, struct moment now);

@@ -5,6 +5,8 @@
 
 #include "keeper/database.h"
 #include "keeper/keeper.h"
+#include "keeper/pacemaker/cib_watch.h"
+#include "keeper/pacemaker/snapshot.h"
 #include "lib/log.h"
 #include "lib/run.h"
 #include "lib/why.h"
@@ -66,24 +68,10 @@ agent_reload_may_follow(
 #define CHANGING_MS 10000
 #define LATER_MS    10000
 
-void
-decide_probe_record_path(const char *node, char ret_path[PROBE_RECORD_PATH_MAX])
+int64_t
+decide_probe_record_age_ms(int64_t action_ms)
 {
-	snprintf(ret_path, PROBE_RECORD_PATH_MAX,
-	    "/cib/status/node_state[@uname='%s']/lrm/lrm_resources"
-	    "/lrm_resource[@provider='gaussha']"
-	    "[lrm_rsc_op[@id=concat(../@id,'_last_0')]]"
-	    "/lrm_rsc_op[@id=concat(../@id,'_last_failure_0') and "
-	    "@operation='monitor' and @interval='0' and "
-	    "(@rc-code='0' or @rc-code='8' or "
-	    "@rc-code='190' or @rc-code='191')]",
-	    node);
-}
-
-bool
-decide_probe_record_search(int64_t action_ms, int64_t searched_ms)
-{
-	return searched_ms >= (action_ms < CHANGING_MS ? SOON_MS : LATER_MS);
+	return action_ms < CHANGING_MS ? SOON_MS : LATER_MS;
 }
 
 #define TOOLS_MS 20000
@@ -94,29 +82,25 @@ reload_probe_record_on_action(struct database *database, struct moment now)
 	database->probe_record.acted_at = now;
 }
 
-/* Runs in a child process, because Pacemaker's tools may be slow. Searches
- * first: unlike a query, a deletion is sent to all nodes even if it finds
- * nothing.  It removes one entry; the next search finds the others. */
+/* Runs in a child process, because Pacemaker's tools may be slow. It removes
+ * one entry; the next snapshot shows the others. The path repeats the
+ * conditions, because a real failure may have replaced the entry. */
 static bool
 remove_entry(const void *subject)
 {
 	const struct database *database = subject;
-	struct moment deadline = moment_after(moment_now(), TOOLS_MS);
-	char path[PROBE_RECORD_PATH_MAX];
-	const char *const search[] = { "cibadmin", "--query", "--node-path",
-		"--xpath", path, NULL };
-	const char *const removal[] = { "cibadmin", "--delete", "--xpath", path,
+	char path[NODE_NAME_MAX + sizeof(SNAPSHOT_PROBE_RECORDS) + 64];
+	const char *const argv[] = { "cibadmin", "--delete", "--xpath", path,
 		NULL };
-	struct run query = { .argv = search, .deadline = deadline };
-	struct run deletion = { .argv = removal, .deadline = deadline };
+	struct run deletion = { .argv = argv,
+		.deadline = moment_after(moment_now(), TOOLS_MS) };
 	struct why why;
 
-	decide_probe_record_path(database->registration.node, path);
-	if (!run(&query, NULL))
-		return true;
+	snprintf(path, sizeof(path), "/cib/status/node_state[@uname='%s']/%s",
+	    database->registration.node, SNAPSHOT_PROBE_RECORDS);
 	if (!run(&deletion, &why)) {
 		log_warning(
-		    "%s: a change of parameters may restart the database or its address, because Pacemaker's record of a probe cannot be removed: %s",
+		    "%s: the next change of a parameter may restart the database or its address, so make it at a quiet time. Pacemaker found them already running, and its note of that (last_failure_0 in the CIB) could not be deleted; the keeper tries again: %s",
 		    database->name, why.text);
 		return false;
 	}
@@ -126,20 +110,38 @@ remove_entry(const void *subject)
 	return true;
 }
 
+static void
+on_entry_removed(void *context)
+{
+	struct database *database = context;
+
+	database->probe_record.removed_at = keeper_now(database->keeper);
+}
+
+/* Unlike a query, a deletion is sent to all nodes even if it finds nothing. So
+ * it waits for a snapshot that has the entry. */
 void
 reload_probe_record_tick(struct database *database, struct moment now)
 {
+	struct keeper *keeper = database->keeper;
 	struct probe_record *record = &database->probe_record;
+	int64_t age_ms = decide_probe_record_age_ms(
+	    moment_between_ms(record->acted_at, now));
 
 	if (!database->is_registered ||
 	    background_task_is_under_way(&record->task) ||
-	    agent_reload_is_under_way(&database->agent_reload, now) ||
-	    !decide_probe_record_search(
-		moment_between_ms(record->acted_at, now),
-		moment_between_ms(record->searched_at, now)))
+	    agent_reload_is_under_way(&database->agent_reload, now))
 		return;
-	record->searched_at = now;
+	snapshot_want(keeper, SNAPSHOT_CIB, moment_after(now, -age_ms));
+	/* Each change brings a snapshot, and a deletion would abort the
+	 * transition of its reload. After a probe the deletion cannot wait. */
+	if (age_ms == LATER_MS && cib_watch_reload_may_follow(keeper, now))
+		return;
+	if (!snapshot_has_probe_record(
+		snapshot_current_cib(keeper, record->removed_at),
+		database->registration.node))
+		return;
 	record->task.may_be_left = true;
-	database->keeper->io->background_task_begin(
-	    &record->task, remove_entry, database, NULL, NULL);
+	keeper->io->background_task_begin(
+	    &record->task, remove_entry, database, on_entry_removed, database);
 }

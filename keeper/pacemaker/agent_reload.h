@@ -24,7 +24,6 @@
 
 #include "lib/background_task.h"
 #include "lib/moment.h"
-#include "ocf/pacemaker.h"
 
 struct database;
 
@@ -70,24 +69,17 @@ bool agent_reload_may_follow(
  * restarts the resource.
  */
 
-#define PROBE_RECORD_PATH_MAX (NODE_NAME_MAX + 512)
-
-/* Writes the XPath expression that finds the second entry of every resource of
- * GaussHA on this node, if the first one exists. Real failures do not match. */
-void decide_probe_record_path(
-    const char *node, char ret_path[PROBE_RECORD_PATH_MAX]);
-
 /*
- * Is it time to search? action_ms is the time since an agent's last action that
- * was not a recurring monitor, and may have been a probe; searched_ms the time
- * since the last search. The search never ends, because a controller writes the
- * entry again when there is a new DC.
+ * Returns how old the snapshot may be in which the second entry is searched
+ * for. action_ms is the time since an agent's last action that was not a
+ * recurring monitor, and may have been a probe. The search never ends, because
+ * a controller writes the entry again when there is a new DC.
  */
-bool decide_probe_record_search(int64_t action_ms, int64_t searched_ms);
+int64_t decide_probe_record_age_ms(int64_t action_ms);
 
 struct probe_record {
-	struct moment acted_at; /* an action other than a recurring monitor */
-	struct moment searched_at;
+	struct moment acted_at;   /* an action other than a recurring monitor */
+	struct moment removed_at; /* an older snapshot still has the entry */
 	struct background_task task;
 };
 

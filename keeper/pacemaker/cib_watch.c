@@ -59,27 +59,27 @@ on_inotify(void *context)
 	agent_reload_on_change(&watch->changes, keeper_now(keeper));
 	if (is_lost)
 		cib_watch_stop(keeper);
-	if (!is_about_it && !is_lost)
-		return;
-	watch->count++;
-	maintenance_on_cib_change(keeper);
+	if (is_about_it || is_lost)
+		watch->count++;
 }
 
-bool
+/* A new watch counts as a change, because one may have been missed. */
+void
 cib_watch_start(struct keeper *keeper)
 {
 	const struct keeper_io *io = keeper->io;
 	struct cib_watch *watch = &keeper->cib_watch;
 
 	if (watch->is_open)
-		return true;
+		return;
 	watch->fd = io->cib_watch_open();
 	if (watch->fd < 0)
-		return false;
+		return;
 	watch->is_open = io->loop_watch(watch->fd, on_inotify, keeper);
-	if (!watch->is_open)
+	if (watch->is_open)
+		watch->count++;
+	else
 		io->close(watch->fd);
-	return watch->is_open;
 }
 
 void

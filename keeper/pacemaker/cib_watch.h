@@ -30,9 +30,9 @@ int cib_watch_open(void);
  * replaced. */
 bool cib_watch_read(int fd, bool *ret_lost);
 
-/* Each change is passed to maintenance.h. Returns false if the directory does
- * not exist or cannot be watched. Does nothing if the watch exists. */
-bool cib_watch_start(struct keeper *keeper);
+/* Does nothing if the watch exists, or if the directory does not exist or
+ * cannot be watched. */
+void cib_watch_start(struct keeper *keeper);
 
 void cib_watch_stop(struct keeper *keeper);
 

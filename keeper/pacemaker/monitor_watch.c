@@ -5,10 +5,10 @@
 
 #include "keeper/database.h"
 #include "keeper/keeper.h"
+#include "keeper/pacemaker/snapshot.h"
 #include "keeper/region/region_state.h"
 #include "lib/log.h"
 #include "ocf/pacemaker.h"
-#include "ocf/pacemaker_xml.h"
 
 /* Returns the time without a monitor after which it counts as lost. One may be
  * skipped while Pacemaker is busy. */
@@ -76,22 +76,19 @@ judge_monitor(const struct database *database, struct moment now)
 	return decide_lost_monitor(&facts);
 }
 
-/* Runs in a child process, because Pacemaker's tools may be slow. */
-
 static bool
-should_be_monitored(const void *subject)
+should_be_monitored(const struct database *database)
 {
-	const struct database *database = subject;
 	const char *node = database->registration.node;
-	struct moment deadline = moment_after(moment_now(), TOOLS_MS);
-	static char xml[PACEMAKER_STATE_MAX];
+	const struct snapshot_status *status = snapshot_current_status(
+	    database->keeper, database->monitor_watch.queried_at);
 
-	return pacemaker_has_joined(node, deadline, NULL) &&
-	       pacemaker_state(xml, deadline) &&
-	       pacemaker_xml_maintenance(xml, database->name, node) ==
+	return snapshot_is_online(status, node) &&
+	       snapshot_maintenance(status, database->name, node) ==
 		   MAINTENANCE_OFF;
 }
 
+/* Runs in a child process, because Pacemaker's tools may be slow. */
 static bool
 refresh_resource(const void *subject)
 {
@@ -107,20 +104,16 @@ refresh_resource(const void *subject)
 	return false;
 }
 
-/* Pacemaker's tools have ended. The verdict is made again, because a monitor
- * may have run in the meantime. */
 static void
-on_query_end(void *context)
+on_snapshot(struct database *database, struct moment now)
 {
-	struct database *database = context;
 	struct monitor_watch *watch = &database->monitor_watch;
-	struct moment now = keeper_now(database->keeper);
 	bool was_lost = watch->is_lost;
 	enum lost_monitor verdict;
 
 	/* Pacemaker should not monitor the database now, for example in
 	 * maintenance mode, so the time starts anew. */
-	if (!watch->tool.is_done) {
+	if (!should_be_monitored(database)) {
 		watch->since = now;
 		watch->managed_since = MOMENT_UNSET;
 	} else if (!moment_is_set(watch->managed_since)) {
@@ -140,6 +133,7 @@ on_query_end(void *context)
 	    "%s: refreshing the resource, so that Pacemaker starts the monitor again",
 	    database->name);
 	watch->was_refreshed = true;
+	watch->tool.may_be_left = true;
 	database->keeper->io->background_task_begin(
 	    &watch->tool, refresh_resource, database, NULL, NULL);
 }
@@ -158,17 +152,22 @@ monitor_watch_tick(struct database *database, struct moment now)
 	    database->grant != DATABASE_GRANT_NONE) {
 		watch->since = now;
 		watch->managed_since = MOMENT_UNSET;
-		watch->is_lost = false;
+		watch->is_lost = watch->is_querying = false;
 		return;
 	}
-	if (judge_monitor(database, now) == LOST_MONITOR_NOT ||
-	    moment_between_ms(watch->queried_at, now) < again_ms ||
-	    background_task_is_under_way(&watch->tool))
-		return;
-	watch->queried_at = now;
-	watch->tool.may_be_left = true;
-	database->keeper->io->background_task_begin(&watch->tool,
-	    should_be_monitored, database, on_query_end, database);
+	if (judge_monitor(database, now) == LOST_MONITOR_NOT) {
+		watch->is_querying = false;
+	} else if (watch->is_querying) {
+		watch->is_querying = snapshot_is_pending(
+		    database->keeper, SNAPSHOT_STATUS, watch->queried_at);
+		if (!watch->is_querying)
+			on_snapshot(database, now);
+	} else if (moment_between_ms(watch->queried_at, now) >= again_ms &&
+		   !background_task_is_under_way(&watch->tool)) {
+		watch->queried_at = now;
+		watch->is_querying = true;
+		snapshot_want(database->keeper, SNAPSHOT_STATUS, now);
+	}
 }
 
 void

@@ -63,7 +63,8 @@ struct monitor_watch {
 	 * then; 0: not yet. */
 	struct moment managed_since;
 	struct moment ticked_at;  /* when monitor_watch_tick() last ran */
-	struct moment queried_at; /* Pacemaker's tools were called */
+	struct moment queried_at; /* a snapshot was ordered */
+	bool is_querying;         /* it has not arrived yet */
 	bool was_refreshed;       /* since the last monitor */
 	bool is_lost; /* Pacemaker should run the monitor but does not */
 	struct background_task tool;

@@ -24,7 +24,6 @@
 #include "keeper/status/findings_json.h"
 #include "keeper/status/loss_status.h"
 #include "keeper/status/stalls.h"
-#include "keeper/status/virtual_ips.h"
 #include "lib/json.h"
 #include "lib/moment.h"
 
@@ -306,14 +305,15 @@ print_switchover(
 static void
 print_virtual_ips(struct json *json, const struct database *database)
 {
-	const struct virtual_ips *ips =
-	    virtual_ips_get(database->keeper, database->name);
+	const struct snapshot_cib *cib = snapshot_known_cib(database->keeper);
+	const struct snapshot_database *found =
+	    snapshot_database(cib, database->name);
 
-	if (ips == NULL)
+	if (cib == NULL)
 		return;
 	json_open(json, "virtual_ips", '[');
-	for (unsigned i = 0; i < ips->n; i++)
-		json_text(json, NULL, ips->addresses[i]);
+	for (unsigned i = 0; found != NULL && i < found->nips; i++)
+		json_text(json, NULL, found->ips[i]);
 	json_close(json, ']');
 }
 

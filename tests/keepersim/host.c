@@ -502,11 +502,14 @@ sim_getrandom(void *buffer, size_t size, unsigned flags UNUSED)
 	return (ssize_t)size;
 }
 
-/* Only the regions' key is read.  Without memory, the keeper begins no task
- * that would ask Pacemaker's tools or change the packet filter. */
+/* Only the regions' key and Pacemaker's snapshot are read.  Without memory, the
+ * keeper begins no task that would read fencings or change the packet filter.
+ */
 void *
 sim_background_task_share(void *shared UNUSED, size_t size)
 {
+	if (size == sizeof(here->snapshot))
+		return &here->snapshot;
 	return size == sizeof(here->region_key) ? &here->region_key : NULL;
 }
 
@@ -525,6 +528,8 @@ host_do_task(
 		node->has_address = false;
 	} else if (task == &keeper->databases.all[0].start_retry.task) {
 		node->resource.banned_until = 0;
+	} else if (task == &keeper->snapshot_reader.task && !is_orphan) {
+		pacemaker_read_snapshot(node);
 	} else if (task == &keeper->region_key_loader.task && !is_orphan) {
 		node->region_key =
 		    (struct region_key){ .state = REGION_KEY_MISSING };
@@ -553,8 +558,6 @@ bool sim_access_hold_is_in_force(void) { return false; }
 bool sim_access_hold_has_lost(void) { return false; }
 void sim_left_out_prepare(const char *directory UNUSED) {}
 void sim_privilege_find_user(struct privilege_user *ret_user UNUSED) {}
-int sim_cib_watch_open(void) { return FD_CIB; }
-bool sim_cib_watch_read(int fd UNUSED, bool *ret_lost) { return *ret_lost = false; }
 bool sim_worker_start(const char *name UNUSED, void (*serve)(int fd) UNUSED, int *ret_fd UNUSED,
     pid_t *ret_pid UNUSED, struct why *why) { return why_fail(why, "not simulated"); }
 void sim_worker_stop(int *fd UNUSED, pid_t *pid UNUSED) {}

@@ -116,6 +116,51 @@ pacemaker_crash_attrd(struct node *node)
 		node_answer(node, FD_ATTRD, NULL, 0);
 }
 
+void
+pacemaker_read_snapshot(struct node *node)
+{
+	struct snapshot *snapshot = &node->snapshot;
+	struct nodes *online = &snapshot->status.online;
+	bool responds = node->resource.joins_at <= world.now &&
+			!node->resource.has_failing_tools;
+
+	snapshot->has[SNAPSHOT_STATUS] = snapshot->has[SNAPSHOT_CIB] = responds;
+	snapshot->status.ndatabases = 1;
+	snapshot->status.databases[0] =
+	    (struct snapshot_resource){ DATABASE, !world.is_in_maintenance };
+	online->n = 0;
+	EACH_IN (member, node->ring_nodes)
+		strcpy(online->name[online->n++], member->name);
+	snapshot->cib.has_joined = node->is_quorate;
+	snapshot->cib.ndatabases = 1;
+	strcpy(snapshot->cib.databases[0].name, DATABASE);
+	memcpy(snapshot->cib.properties, world.properties,
+	    sizeof(world.properties));
+}
+
+void
+pacemaker_announce_change(unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		if (node->channels[FD_CIB].ready != NULL)
+			node_answer(node, FD_CIB, "", 1);
+}
+
+int
+sim_cib_watch_open(void)
+{
+	return FD_CIB;
+}
+
+bool
+sim_cib_watch_read(int fd UNUSED, bool *ret_lost)
+{
+	char event;
+
+	*ret_lost = false;
+	return node_receive(FD_CIB, &event, 1) == WORKER_MESSAGE;
+}
+
 bool
 sim_pacemaker_worker_start(
     struct pacemaker_worker *worker, struct why *why UNUSED)

@@ -174,6 +174,7 @@ struct resource {
 	struct node *target;  /* of the fencing that this node carries out */
 	int64_t fences_until;
 	pid_t attrd_pid;
+	bool has_failing_tools; /* crm_mon and cibadmin */
 
 	enum action action;
 	unsigned step;
@@ -268,7 +269,9 @@ struct node {
 		unsigned timeout_s;
 		int64_t resets_at;
 	} watchdog;
-	struct region_key region_key; /* the result of a task */
+	/* The results of tasks. */
+	struct region_key region_key;
+	struct snapshot snapshot;
 
 	/* The keeper's process. */
 	bool keeper_runs;
@@ -359,6 +362,9 @@ struct world {
 	struct sim_config config;
 	int64_t now;
 	bool is_traced;
+	bool is_in_maintenance; /* only the keepers see it */
+	/* Cluster properties, in the form of struct snapshot_cib. */
+	char properties[1024];
 	unsigned unscheduled; /* nodes on which Pacemaker's scheduler rests */
 	pid_t last_pid;
 	unsigned last_run;
@@ -576,6 +582,10 @@ void pacemaker_work(
     struct node *node, const struct pacemaker_worker_message *message);
 void pacemaker_begin_fencing(struct node *node, struct node *target);
 void pacemaker_crash_attrd(struct node *node);
+/* Fills in node->snapshot. */
+void pacemaker_read_snapshot(struct node *node);
+/* Tells these nodes' keepers that the configuration has changed. */
+void pacemaker_announce_change(unsigned nodes);
 void pacemaker_step(void);
 
 /* judge.c: the invariants S1 to S8 of doc/developers/safety.md. */

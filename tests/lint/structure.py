@@ -30,7 +30,7 @@ MAY_INCLUDE = {
 # The only files that may include a foreign header.
 LIBRARY_USERS = {
     "libpq-fe.h": "gauss/sessions/libpq.h",
-    "libxml/": "ocf/metadata.c cli/xml.c cli/xml.h",
+    "libxml/": "ocf/metadata.c ocf/xpath.c cli/xml.c cli/xml.h",
     "json-c/": "cli/json_table.c cli/setup/pcsd.c",
     "qb/qblog.h": "lib/log.c",
     "corosync/cpg.h": "cpg/group.c",

@@ -15,7 +15,6 @@
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/status/status_json.h"
-#include "keeper/status/virtual_ips.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 #include "tests/unit/scratch.h"
@@ -166,10 +165,13 @@ set_up(void)
 	lone_keeper_lease(&keeper);
 	databases_init(&keeper);
 	fencing_history_init(&keeper);
-	strcpy(keeper.virtual_ip_poll.entries[0].database,
+	keeper.snapshot_reader.last = (struct snapshot){
+		.has[SNAPSHOT_CIB] = true,
+		.cib = { .ndatabases = 1,
+		    .databases = { { .nips = 1, .ips = { "192.0.2.1" } } } },
+	};
+	strcpy(keeper.snapshot_reader.last.cib.databases[0].name,
 	    databases_at(&keeper, 0)->name);
-	keeper.virtual_ip_poll.entries[0].ips =
-	    (struct virtual_ips){ 1, { "192.0.2.1" } };
 	add_nodes(databases_at(&keeper, 0));
 	add_features(databases_at(&keeper, 0));
 }

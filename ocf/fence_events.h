@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * fence_events.h - reads the successful fencings from Pacemaker's history.
+ */
+#ifndef OCF_FENCE_EVENTS_H
+#define OCF_FENCE_EVENTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "lib/moment.h"
+
+struct xpath_document;
+
+#define FENCE_EVENTS_MAX 32
+#define FENCE_NAME_MAX   64
+
+/* A successful "off" or "reboot". */
+struct fence_event {
+	int64_t when_s;
+	char target[FENCE_NAME_MAX];
+	char delegate[FENCE_NAME_MAX]; /* node that executed it, or "" */
+	char client[FENCE_NAME_MAX];   /* program that requested it */
+	char origin[FENCE_NAME_MAX];   /* node of that program */
+};
+
+/* Of a longer history, the list has the newest events. */
+struct fence_events {
+	unsigned n;
+	struct fence_event events[FENCE_EVENTS_MAX];
+};
+
+/* document is the output of stonith_admin --history, and is closed. Returns
+ * false if it cannot be read. */
+bool fence_events_parse(
+    struct xpath_document *document, struct fence_events *ret_events);
+
+/* Queries the history of a node, or of all nodes for "*". Returns false if the
+ * query fails. */
+bool fence_events_read(
+    const char *node, struct moment deadline, struct fence_events *ret_events);
+
+/* Returns the time of the node's last fencing in seconds since 1970, or 0 if
+ * there is none. Pure. */
+int64_t fence_events_newest_s(
+    const struct fence_events *events, const char *node);
+
+#endif
