@@ -10,6 +10,7 @@
 #include "keeper/lease/maintenance.h"
 #include "keeper/links.h"
 #include "keeper/pacemaker/monitor_watch.h"
+#include "keeper/pacemaker/snapshot.h"
 #include "keeper/peers.h"
 #include "keeper/promotion/decide_forecast.h"
 #include "keeper/promotion/promotion_facts.h"
@@ -504,6 +505,14 @@ static void (*const finders[])(const struct database *database,
 	find_single_copy,
 };
 
+static bool
+has_property(const void *keeper, const char *name)
+{
+	const char *value = snapshot_property(keeper, name);
+
+	return value != NULL && value[0] != '\0';
+}
+
 void
 diagnosis_make(const struct database *database, struct moment now,
     struct findings *ret_findings)
@@ -511,4 +520,5 @@ diagnosis_make(const struct database *database, struct moment now,
 	ret_findings->n = 0;
 	for (size_t i = 0; i < sizeof(finders) / sizeof(finders[0]); i++)
 		finders[i](database, now, ret_findings);
+findings_mark_accepted(ret_findings, has_property, database->keeper);
 }

@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#include "cli/status/metrics_text.h"
+#include "cli/status/status_table.h"
 #include "keeper/databases.h"
 #include "keeper/status/status_json.h"
 #include "tests/unit/check.h"
@@ -142,6 +144,38 @@ a_pair_on_one_node_says_that_commits_are_on_one_disk(void)
 	CHECK(findings_find(&findings, FINDING_SINGLE_COPY) == NULL);
 }
 
-CHECK_CASES_WITH(set_up, tear_down, a_failing_archive_is_a_fault,
+static const char *
+print_view(bool is_metrics)
+{
+	static char shown[32768];
+	const struct status_options options = { .in_standby = "" };
+	FILE *out = fmemopen(shown, sizeof(shown), "w");
+
+	run_check(sizeof(text));
+	if (is_metrics)
+		metrics_text_print(keeper_read(text), out);
+	else
+		status_table_print(keeper_read(text), &options, out);
+	fclose(out);
+	return shown;
+}
+
+/* Scripts still find it among the remarks. */
+static void
+an_accepted_warning_leaves_the_table_and_the_alert(void)
+{
+	primary.survey.is_read_only = true;
+	primary.held = CONTENT_UNSEEN + 1;
+	CHECK_HAS(print_view(false), "n1 takes no writes");
+	CHECK_HAS(print_view(true), "id=\"read_only\",severity=\"warning\"} 1");
+	keeper.snapshot_reader.last = (struct snapshot){ .has[SNAPSHOT_CIB] = true,
+		.cib.properties = "gaussha-accepted-read_only\0x\0gaussha-accepted-rebuild_held\0x" };
+	CHECK_LACKS(print_view(false), "n1 takes no writes");
+	CHECK_HAS(print_view(true), "id=\"read_only\",severity=\"warning\"} 0");
+	CHECK_HAS(print_view(true), "id=\"rebuild_held\",severity=\"fault\"} 1");
+	CHECK_HAS(strstr(text, "\"remarks\""), "n1 takes no writes");
+}
+
+CHECK_CASES_WITH(set_up, tear_down, an_accepted_warning_leaves_the_table_and_the_alert, a_failing_archive_is_a_fault,
     a_status_without_the_list_has_the_same_faults_and_warnings,
     a_pair_on_one_node_says_that_commits_are_on_one_disk)
