@@ -11,7 +11,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/cluster_lock.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
 
@@ -55,18 +54,6 @@ bool
 file_await_lock(const char *name, struct why *why)
 {
 	return lock(name, F_OFD_SETLKW, why) == 0;
-}
-
-bool
-file_try_lock_nodes(struct why *why)
-{
-	return cluster_lock_take("tolerate or upgrade", LOCK_NODE, why);
-}
-
-bool
-file_are_nodes_locked(void)
-{
-	return cluster_lock_is_taken();
 }
 
 #define DIRECTORY (O_PATH | O_DIRECTORY | O_CLOEXEC)

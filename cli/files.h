@@ -20,11 +20,6 @@ bool file_try_lock(const char *name, const char *commands, struct why *why);
 /* Waits for the lock. */
 bool file_await_lock(const char *name, struct why *why);
 
-/* The lock of the commands that change the nodes, their timers or programs. */
-#define FILE_NODES_COMMANDS "add, remove, replace, tolerate or upgrade"
-bool file_try_lock_nodes(struct why *why);
-bool file_are_nodes_locked(void);
-
 /* Opens the directory of a file that root writes for another user.  That user
  * may own the directory or one above it, and could replace it with a link to a
  * directory of the system.  So a link is followed only in a directory where

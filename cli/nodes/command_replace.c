@@ -380,7 +380,7 @@ remove_node(struct removal *it, struct why *why)
 
 	if (!nodes_apply_begin_removal(node, true, why))
 		return false;
-	if (plan_apply(&it->plan.removal, why))
+	if (plan_apply_step(&it->plan.removal, 0, why))
 		return true;
 	it->needs_rest = is_unlisted(node);
 	return it->needs_rest;

@@ -50,9 +50,6 @@ struct plan {
 	/* The administrator has read the commands: --apply prints only what
 	 * they are for. */
 	bool is_printed;
-	/* The same command continues after a failure, so the remaining steps
-	 * are not listed. */
-	bool is_resumable;
 	/* read by the steps that need a password; 0 for none */
 	int password_fd;
 	/* The first nfirst steps ask for a password or create a cluster, so the

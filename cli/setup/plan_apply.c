@@ -277,22 +277,6 @@ plan_apply_step(const struct plan *plan, unsigned i, struct why *why)
 	return false;
 }
 
-bool
-plan_apply_steps(
-    const struct plan *plan, unsigned begin, unsigned end, struct why *why)
-{
-	for (unsigned i = begin; i < end; i++)
-		if (!plan_apply_step(plan, i, why))
-			return false;
-	return true;
-}
-
-bool
-plan_apply(const struct plan *plan, struct why *why)
-{
-	return plan_apply_steps(plan, plan->nfirst, plan->nsteps, why);
-}
-
 struct driver_step
 plan_act(unsigned action, unsigned ndone)
 {

@@ -26,13 +26,6 @@ bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
  * output, sets *why and returns false. */
 bool plan_apply_step(const struct plan *plan, unsigned i, struct why *why);
 
-/* Runs the steps from begin up to, but not including, end. */
-bool plan_apply_steps(
-    const struct plan *plan, unsigned begin, unsigned end, struct why *why);
-
-/* Runs all steps but the first nfirst, which the administrator runs by hand. */
-bool plan_apply(const struct plan *plan, struct why *why);
-
 /*
  * Returns an act of a command that follows a plan, and so keeps its facts.  Its
  * target is the number of the plan's steps that are done after it: the act that

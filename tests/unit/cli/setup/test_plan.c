@@ -29,7 +29,7 @@ is_refused(void)
 	return !plan_check(&plan, &why) &&
 	       IS_STRN(shown, "# Not printed: ", 15) &&
 	       IS_EQ(strchr(shown, '\n')[1], '\0') &&
-	       !plan_apply(&plan, &why) &&
+	       !plan_apply_step(&plan, 0, &why) &&
 	       IS_STRN(why.text, "the commands would be too long", 30);
 }
 
