@@ -55,6 +55,9 @@ enum option {
 	OPTION_UNACCEPT,
 	OPTION_LOCAL_ACCESS,
 	OPTION_TOLERATE,
+	OPTION_RESTORE_TO,
+	OPTION_TRIAL,
+	OPTION_BACKUPS,
 	OPTION_POOLER,
 	OPTION_POOLER_WAIT,
 	OPTION_KEEP,
@@ -102,6 +105,8 @@ struct arguments {
 	unsigned timeout_s;
 	unsigned wait_s;                 /* 0 if not given */
 	const char *since, *begin, *end; /* time_span.h; NULL if not given */
+	bool trial;
+	const char *backups; /* a path; NULL if not given */
 	unsigned npoolers;
 	const char *poolers[POOLERS_MAX]; /* connection strings */
 	unsigned keep;                    /* backups; 0 if not given */

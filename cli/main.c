@@ -275,21 +275,22 @@ static const struct subcommand subcommands[] = {
 	    "others serve again. Run it as root on a remaining node. It shows what may be\n"
 	    "lost, and asks. This cannot be undone.",
 	    "gaussha survive" },
-	{ "restore", "DIRECTORY",
-	    ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT) |
-		ACCEPTS(OPTION_DATABASE),
-	    0, "replace the data of all nodes with a restored backup",
+	{ "restore", "[DIRECTORY]",
+	    ACCEPTS(OPTION_RESTORE_TO) | ACCEPTS(OPTION_TRIAL) |
+		ACCEPTS(OPTION_BACKUPS) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DATABASE),
+	    0, "take all nodes back to a point in time, or try a backup",
 	    command_restore, PURPOSE_EMERGENCY,
-	    "Takes all nodes back to the backup that you have restored into DIRECTORY.\n"
-	    "The database loses all later commits. Run it as root on the node with that\n"
-	    "directory. It asks before it stops the database.",
-	    "gaussha restore /var/lib/opengauss/restored" },
-	{ "copy", "open|close DIRECTORY", 0, 0,
-	    "start or stop a server in a kept copy, to read its rows",
-	    command_copy, PURPOSE_EMERGENCY,
-	    "Starts or stops a private server in a data directory that a restore or\n"
-	    "a rebuild has kept, so that you can read its rows. Run it as the database's\n"
-	    "owner.",
+	    "Unpacks a backup and recovers it to a time. It shows the result and asks\n"
+	    "before it replaces the data of all nodes, which lose all later commits. Run it\n"
+	    "as root on any node. Without --to it uses the data that is in DIRECTORY.",
+	    "gaussha restore --to '2026-01-31 12:00:00+08'" },
+	{ "copy", "list|open|close [DIRECTORY]", 0, 0,
+	    "list the kept copies, or open one to read its rows", command_copy,
+	    PURPOSE_EMERGENCY,
+	    "Lists the data directories that a restore or a rebuild has kept, or starts or\n"
+	    "stops a private server in one, so that you can read its rows. Run it as root;\n"
+	    "open and close also work for the database's owner.",
 	    "gaussha copy open /var/lib/opengauss/db.before-TIME" },
 };
 

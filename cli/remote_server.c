@@ -5,12 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/admin/copy_list.h"
 #include "cli/admin/pooler.h"
 #include "cli/admin/tolerate_node.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/backup/backup_setup.h"
 #include "cli/cluster_lock.h"
 #include "cli/envelope.h"
+#include "cli/restore/restore_last_wal.h"
 #include "cli/settings/settings_part.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "keeper/api/part_code.h"
@@ -19,7 +21,9 @@
 static const struct envelope_command *const commands[] = {
 	&backup_setup_part,
 	&cluster_lock_command,
+	&copy_list_command,
 	&pooler_guard_command,
+	&restore_last_wal_command,
 	&settings_part_change,
 	&settings_part_list,
 	&tolerate_node_command,

@@ -1,20 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * gaussha copy - starts and stops a server in a kept copy, so that its rows can
- * be read. It needs no cluster, and no rights but the owner's.
+ * be read. That needs no cluster, and no rights but the owner's.
  */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/un.h>
+#include <unistd.h>
 
+#include "cli/admin/copy_list.h"
 #include "cli/arguments.h"
+#include "cli/cib.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/subcommand.h"
 #include "gauss/files/kept_copy.h"
+#include "gauss/files/last_run.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
@@ -37,17 +41,47 @@
 #define STOP_S  "15"
 #define STOP_MS 75000
 
+/* Root has no GAUSSHOME, and takes that of the resource after whose data
+ * directory the copy is named. */
+static const char *
+find_gausshome(const char *path)
+{
+	static struct cib cib;
+	static struct last_run last;
+	const char *gausshome = getenv("GAUSSHOME");
+	size_t longest = 0;
+
+	if (geteuid() != 0 || !copy_list_resources(&cib, NULL))
+		return gausshome;
+	for (unsigned i = 0; i < cib.ndatabases; i++) {
+		const struct cib_database *resource = &cib.databases[i];
+
+		if (last_run_read_owner(
+			resource->name, resource->datadir, &last) &&
+		    strlen(last.directory) > longest &&
+		    strncmp(path, last.directory, strlen(last.directory)) ==
+			0) {
+			longest = strlen(last.directory);
+			gausshome = resource->gausshome;
+		}
+	}
+	return gausshome == NULL && cib.ndatabases == 1
+		   ? cib.databases[0].gausshome
+		   : gausshome;
+}
+
 static bool
 find_copy(const char *directory, struct instance *ret_copy, struct why *why)
 {
-	const char *gausshome = getenv("GAUSSHOME");
+	const char *gausshome;
 	char path[PATH_MAX];
 
+	if (realpath(directory, path) == NULL)
+		return why_fail(why, "%.300s: %s", directory, strerror(errno));
+	gausshome = find_gausshome(path);
 	if (gausshome == NULL)
 		return why_fail(why,
 		    "GAUSSHOME is not set: run this as the database's owner, for example after su - omm");
-	if (realpath(directory, path) == NULL)
-		return why_fail(why, "%.300s: %s", directory, strerror(errno));
 	if (strpbrk(path, UNQUOTABLE) != NULL)
 		return why_fail(why,
 		    "the directory's name must have no quote, backslash, dollar sign or line break");
@@ -100,8 +134,14 @@ open_copy(const struct instance *copy, struct why *why)
 		(!can_start(copy, why) || !start_server(copy, why))))
 		return false;
 	shell_words_path(copy->datadir, quoted);
-	printf("The copy is open for reading: gsql -h %s -p %d -d postgres\n",
-	    quoted, KEPT_SETTINGS_PORT);
+	if (geteuid() == 0)
+		printf(
+		    "The copy is open for reading. As %s: gsql -h %s -p %d -d postgres\n",
+		    copy->owner, quoted, KEPT_SETTINGS_PORT);
+	else
+		printf(
+		    "The copy is open for reading: gsql -h %s -p %d -d postgres\n",
+		    quoted, KEPT_SETTINGS_PORT);
 	return true;
 }
 
@@ -135,6 +175,23 @@ close_copy(const struct instance *copy, struct why *why)
 	return true;
 }
 
+static bool
+check_operands(const struct arguments *arguments, struct why *why)
+{
+	const char *verb = arguments->operand;
+
+	if (strcmp(verb, "list") == 0)
+		return arguments->second[0] == '\0' ||
+		       why_fail(why, "copy list takes no directory");
+	if (strcmp(verb, "open") != 0 && strcmp(verb, "close") != 0)
+		return why_fail(
+		    why, "copy takes list, open or close, not \"%.64s\"", verb);
+	return arguments->second[0] != '\0' ||
+	       why_fail(why,
+		   "copy %s needs DIRECTORY, which gaussha copy list shows",
+		   verb);
+}
+
 int
 command_copy(const struct arguments *arguments)
 {
@@ -142,12 +199,12 @@ command_copy(const struct arguments *arguments)
 	const bool opens = strcmp(arguments->operand, "open") == 0;
 	struct why why;
 
-	if (!opens && strcmp(arguments->operand, "close") != 0) {
-		why_set(&why, "copy takes open or close, not \"%.64s\"",
-		    arguments->operand);
+	if (!check_operands(arguments, &why)) {
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
+	if (strcmp(arguments->operand, "list") == 0)
+		return copy_list_print(&why) ? 0 : output_failure(&why);
 	interrupt_advise(
 	    "the copy's server may be running; type the same command again, or stop it with gaussha copy close");
 	if (!find_copy(arguments->second, &copy, &why) ||

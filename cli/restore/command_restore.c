@@ -1,251 +1,41 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The order of the steps makes every interruption safe. Until the parameter
- * "restored" is set, the other nodes' data is valid, and the cluster can be
- * started with it. From then on, only the restored data is started.
+ * gaussha restore - recovers a backup beside the running cluster, and then
+ * replaces the data of all nodes with it. decide_restore.h has the steps.
  */
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
-#include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
-#include "cli/files.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
-#include "cli/interrupt.h"
 #include "cli/output.h"
-#include "cli/pacemaker_state.h"
 #include "cli/progress.h"
+#include "cli/restore/restore_follow.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_recovery.h"
 #include "cli/restore/restore_result.h"
-#include "cli/selection.h"
-#include "cli/status_lookup.h"
+#include "cli/restore/restore_time.h"
+#include "cli/restore/restore_trial.h"
+#include "cli/restore/restore_unpack.h"
 #include "cli/subcommand.h"
-#include "cli/summary.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
+#include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
 #include "lib/run.h"
+#include "lib/shell_words.h"
 
-/*
- * Once the cluster starts the restored data, the command follows its promotion
- * and the rebuilds of the other nodes.
- */
-
-#define ATTRIBUTE_MS 5000
-
-static struct moment
-after_s(unsigned seconds)
-{
-	return moment_after(moment_now(), (int64_t)seconds * 1000);
-}
-
-/* Returns true if there is a primary, or this node has become it. */
-static bool
-promote(const struct restore *restore, const struct selection *selection,
-    unsigned timeout_s, struct why *why)
-{
-	const struct status_record *record = &selection->database->record;
-	const char *last = record->primary.name;
-	const struct status_node *self =
-	    status_lookup_node(selection->database, restore->node);
-
-	if (status_lookup_primary(selection->database) != NULL)
-		return true;
-	if (!decide_restore_may_force(restore->mark.term,
-		(uint64_t)record->term, strcmp(last, restore->node) == 0))
-		why_set(why,
-		    "there is no primary, and %s was the primary after the restore: see gaussha status",
-		    last);
-	else if (self == NULL || !status_lookup_answers(self))
-		why_set(why, "the restored database does not answer");
-	else
-		return switch_primary(selection, REQUEST_FORCE, restore->node,
-		    "restore", timeout_s, why);
-	return false;
-}
-
-/* Forces the promotion of this node unless there is a primary. Returns false
- * and sets *why after the timeout. */
-static bool
-restore_follow_promotion(
-    const struct restore *restore, unsigned timeout_s, struct why *why)
-{
-	struct moment until = after_s(timeout_s);
-	struct selection selection;
-	struct why reason;
-	bool ok = false;
-
-	progress_begin_logged("waiting for the restored database to start");
-	do {
-		if (!selection_open(restore->resource.name, &selection, why))
-			continue;
-		ok = promote(restore, &selection, timeout_s, why);
-		selection_close(&selection);
-	} while (!ok && follow_wait(until));
-	progress_end();
-	if (!ok && pacemaker_find_exit_reason(
-		       restore->resource.name, restore->node, &reason))
-		why_set(why, "the restored database does not run: %.400s",
-		    reason.text);
-	return ok;
-}
-
-enum copy { COPY_UNKNOWN, COPY_KEPT, COPY_IMPOSSIBLE };
-
-/* Reads the node's attribute, which may be from an earlier restore. */
-static enum copy
-find_copy(const struct restore *restore, const char *node,
-    char ret_path[ATTRIBUTE_MAX])
-{
-	char path[KEPT_DIRECTORY_MAX], name[ATTRIBUTE_MAX];
-	const char *stamp, *theirs;
-
-	kept_directory_name(
-	    restore->present.datadir, restore->mark.time_s, path);
-	snprintf(name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE,
-	    restore->resource.name);
-	if (!pacemaker_get_attribute(
-		node, name, ret_path, moment_after(moment_now(), ATTRIBUTE_MS)))
-		return COPY_UNKNOWN;
-	stamp = strrchr(path, '.');
-	theirs = strrchr(ret_path, '.');
-	if (theirs == NULL || stamp == NULL || strcmp(theirs, stamp) != 0)
-		return COPY_UNKNOWN;
-	return strncmp(ret_path, KEPT_DIRECTORY_NOT,
-		   strlen(KEPT_DIRECTORY_NOT)) == 0
-		   ? COPY_IMPOSSIBLE
-		   : COPY_KEPT;
-}
-
-enum progress {
-	PROGRESS_WAITS,
-	PROGRESS_BUILDS,
-	PROGRESS_HELD, /* the remaining nodes wait for an administrator */
-	PROGRESS_DONE,
+struct restore_state {
+	struct restore_order order;
+	struct restore restore;
+	struct restore_progress progress;
+	struct restore_result result;
+	enum restore_action last; /* that this attempt has begun */
+	bool was_asked;           /* before the recovery */
+	struct moment promoted;
 };
-
-/* Nodes on which Pacemaker has not started the database are not waited for. */
-static enum progress
-find_progress(const struct restore *restore,
-    const struct status_database *database, int *ret_percent,
-    struct why *ret_why)
-{
-	const struct status_record *record = &database->record;
-	const char *primary = record->primary.name;
-	enum progress progress = PROGRESS_DONE;
-	char buf[32], path[ATTRIBUTE_MAX];
-
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next) {
-		const char *name = status_lookup_name(node, buf);
-
-		if (!status_lookup_is_online(node) || !node->has_database ||
-		    strcmp(name, primary) == 0 || node->receiving)
-			continue;
-		if (node->building) {
-			why_set(ret_why, "%s is being rebuilt", name);
-			*ret_percent = status_lookup_percent(node);
-			return PROGRESS_BUILDS;
-		}
-		if (!node->wants_build ||
-		    find_copy(restore, name, path) != COPY_IMPOSSIBLE) {
-			why_set(ret_why, "%s does not stream yet", name);
-			progress = PROGRESS_WAITS;
-		} else if (progress == PROGRESS_DONE) {
-			why_set(ret_why,
-			    "%s cannot keep its former data, and waits: save the data if you need it, and run gaussha rebuild %s",
-			    name, name);
-			progress = PROGRESS_HELD;
-		}
-	}
-	return progress;
-}
-
-static void
-print_kept(const struct restore *restore, const struct status_node *node)
-{
-	char path[KEPT_DIRECTORY_MAX], value[ATTRIBUTE_MAX], buf[32];
-	const char *name = status_lookup_name(node, buf);
-	const bool runs = node->running && status_lookup_is_online(node);
-
-	switch (find_copy(restore, name, value)) {
-	case COPY_UNKNOWN:
-		kept_directory_name(
-		    restore->present.datadir, restore->mark.time_s, path);
-		printf(
-		    "%s: %sif there is room, its former data is kept in %s\n",
-		    name, runs ? "" : "is rebuilt later; ", path);
-		break;
-	case COPY_KEPT:
-		output_line_format(
-		    stdout, "%s: its former data is in %s", name, value);
-		break;
-	case COPY_IMPOSSIBLE:
-		printf(
-		    "%s: its former data could not be kept; its log says why\n",
-		    name);
-		break;
-	}
-}
-
-static void
-print_all_kept(const struct restore *restore)
-{
-	struct selection selection;
-	struct why why;
-	char buf[32];
-
-	if (!selection_open(restore->resource.name, &selection, &why))
-		return;
-	for (const struct status_node *node = selection.database->nodes;
-	     node != NULL; node = node->next)
-		if (strcmp(status_lookup_name(node, buf), restore->node) != 0)
-			print_kept(restore, node);
-	selection_close(&selection);
-}
-
-/* Waits until the online nodes stream, and prints where each has kept its data.
- * Returns false and sets *why if no rebuild runs for timeout_s before that,
- * or if a node cannot keep its data and waits for gaussha rebuild. */
-static bool
-restore_follow_rebuilds(
-    const struct restore *restore, unsigned timeout_s, struct why *why)
-{
-	struct moment begun = moment_now(), until = after_s(timeout_s);
-	enum progress progress = PROGRESS_WAITS;
-	struct why printed = { "" };
-	struct selection selection;
-
-	progress_begin_logged("waiting for the standbys");
-	do {
-		int percent = 0;
-
-		if (!selection_open(restore->resource.name, &selection, why))
-			continue;
-		progress =
-		    find_progress(restore, selection.database, &percent, why);
-		progress_update(why->text, percent);
-		selection_close(&selection);
-		if (progress == PROGRESS_BUILDS)
-			until = after_s(timeout_s);
-		if (progress < PROGRESS_HELD &&
-		    strcmp(printed.text, why->text) != 0)
-			follow_print_progress(begun, why);
-		printed = *why;
-	} while (progress < PROGRESS_HELD && follow_wait(until));
-	progress_end();
-	print_all_kept(restore);
-	if (progress == PROGRESS_HELD)
-		why_prefix(why, "the database is restored");
-	else if (progress != PROGRESS_DONE)
-		why_prefix(why,
-		    "the database is restored, and the rebuilds continue by themselves");
-	return progress == PROGRESS_DONE;
-}
 
 /* A shutdown writes all dirty pages. */
 #define STOP_WAIT "--wait=1800"
@@ -294,7 +84,7 @@ start_everywhere(const struct restore *restore, struct why *why)
 	const char *const enable[] = { "pcs", "resource", "enable",
 		clone_of(restore), NULL };
 
-	return restore->has_primary ||
+	return restore->primary[0] != '\0' ||
 	       (run_step(cleanup, why) && run_step(enable, why));
 }
 
@@ -333,17 +123,6 @@ keep_present(const struct restore *restore, struct why *why)
 	return true;
 }
 
-/* Observes again, because the recovery and the question may take hours. */
-static bool
-may_still_begin(
-    const struct arguments *arguments, struct restore *restore, struct why *why)
-{
-	why_set(why, "%s", "the directory has changed meanwhile");
-	return restore_observe(
-		   arguments->database, arguments->operand, restore, why) &&
-	       decide_restore(&restore->facts, why) == RESTORE_BEGINS;
-}
-
 static bool
 write_mark(struct restore *restore, struct why *why)
 {
@@ -351,36 +130,136 @@ write_mark(struct restore *restore, struct why *why)
 	    restore->resource.restored_s, restore->mark.time_s);
 	restore->mark.term = restore->term;
 	strcpy(restore->mark.origin, restore->origin);
+	/* The cluster is stopped, but the keepers may not have seen it yet. */
+	restore->primary[0] = '\0';
 	return restore_mark_write(&restore->restored, &restore->mark, why);
 }
 
-static bool
-replace_data(
-    const struct arguments *arguments, struct restore *restore, struct why *why)
+/* Without this note, only later backups lead to the times after the restore. */
+static void
+note_target(const struct restore_state *state)
 {
-	static struct restore stopped;
+	const struct restore_result *result = &state->result;
+	char archive[PATH_MAX];
 
-	interrupt_advise(
-	    "the database may be stopped on all nodes; " INTERRUPT_REPEAT);
-	/* The term is final only after the stop. */
-	if (!stop_everywhere(restore, why) ||
-	    !may_still_begin(arguments, &stopped, why) ||
-	    !restore_recovery_finish(&stopped, why) ||
-	    !write_mark(&stopped, why) || !keep_present(&stopped, why)) {
-		why_prefix(why,
-		    "nothing is restored yet; run the command again, or pcs resource enable %s to keep the present data",
-		    clone_of(restore));
+	if (result->log.target_s != 0 &&
+	    state->progress.missed.text[0] == '\0' &&
+	    wal_archived_directory(result->target.command, archive))
+		(void)wal_archived_note_target(&state->restore.present, archive,
+		    state->restore.mark.time_s, result->log.target_s);
+}
+
+static bool
+act(void *context, const struct driver_step *step, struct why *why)
+{
+	struct restore_state *state = context;
+	struct restore *restore = &state->restore;
+
+	state->last = step->action;
+	switch (state->last) {
+	case RESTORE_DISCARD:
+		output_line_format(stdout, "Deleting the earlier attempt in %s",
+		    restore->restored.datadir);
+		return restore_unpack_discard(restore, why);
+	case RESTORE_UNPACK:
+		return restore_unpack(restore, why);
+	case RESTORE_RECOVER:
+	case RESTORE_ACCEPT:
+		return restore_recovery_run(restore, why);
+	case RESTORE_STOP:
+		return stop_everywhere(restore, why);
+	case RESTORE_MARK:
+		return restore_recovery_finish(restore, why) &&
+		       write_mark(restore, why);
+	case RESTORE_KEEP:
+		return keep_present(restore, why);
+	case RESTORE_SUPERSEDE:
+		return supersede_others(restore, why);
+	case RESTORE_MOVE:
+		return restore->facts.is_in_place ||
+		       kept_directory_move(
+			   &restore->restored, restore->present.datadir, why);
+	case RESTORE_START:
+		/* The links of its tablespaces have the directory's former
+		 * name. */
+		return kept_directory_relink(&restore->present, why) &&
+		       start_everywhere(restore, why);
+	case RESTORE_PROMOTE:
+		if (!restore_follow_promotion(restore, why))
+			return false;
+		state->promoted = moment_now();
+		note_target(state);
+		break;
+	case RESTORE_REPORT:
+		if (state->progress.rebuilds == REBUILDS_DONE)
+			follow_print_progress(
+			    state->promoted, &state->progress.awaited);
+		restore_follow_print_kept(restore);
+		break;
+	case RESTORE_NOTHING:
+		break;
+	}
+	return true;
+}
+
+static bool
+observe_recovery(struct restore_state *state, struct why *why)
+{
+	struct restore_progress *progress = &state->progress;
+	const struct restore *restore = &state->restore;
+
+	progress->recovery =
+	    restore_recovery_examine(&restore->restored, &progress->refusal);
+	if (!restore_result_observe(restore, &state->result, why))
+		return false;
+	progress->has_failed = progress->recovery == RECOVERY_START &&
+			       state->result.log.error[0] != '\0';
+	(void)decide_restore_reached(&state->result.facts, &progress->missed);
+	return true;
+}
+
+/* The backups' storage may hang, so it is not read once the result is accepted.
+ * The term is final only after the stop. */
+static bool
+observe(void *context, struct why *why)
+{
+	struct restore_state *state = context;
+	struct restore_progress *progress = &state->progress;
+	struct restore *restore = &state->restore;
+	const struct restore_facts *facts = &restore->facts;
+	struct why reason;
+
+	if (state->last >= RESTORE_PROMOTE) {
+		restore_follow_rebuilds(restore, progress);
+		return true;
+	}
+	if (!restore_observe(&state->order, restore, why)) {
+		if (state->last == RESTORE_STOP)
+			why_prefix(why, "%s", progress->way_back.text);
 		return false;
 	}
-	restore->mark = stopped.mark;
-	restore->has_primary = false;
-	if (supersede_others(restore, why) &&
-	    (restore->facts.is_in_place ||
-		kept_directory_move(
-		    &restore->restored, restore->present.datadir, why)))
+	if (state->last >= RESTORE_ACCEPT ||
+	    decide_restore(facts, &reason) != RESTORE_BEGINS)
 		return true;
-	why_prefix(why, "the database is stopped; run the command again");
-	return false;
+	*progress = (struct restore_progress){ 0 };
+	why_set(&progress->way_back,
+	    "nothing is restored yet; run the command again, or pcs resource enable %s to keep the present data",
+	    clone_of(restore));
+	if (facts->has_time && state->last < RESTORE_UNPACK &&
+	    !restore_source_find(restore, &restore->source, &reason))
+		progress->no_backup = reason;
+	return (facts->has_time && !facts->is_unpacked) ||
+	       observe_recovery(state, why);
+}
+
+static struct driver_step
+decide(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct restore_state *state = context;
+
+	return decide_restore_step(
+	    &state->restore.facts, &state->progress, attempt, why);
 }
 
 static void
@@ -394,150 +273,189 @@ print_plan(const struct restore *restore)
 	(void)fflush(stdout);
 }
 
-/* last_commit: its time, or "" if it is not known. */
-static bool
-is_confirmed(const struct restore *restore, const char *last_commit,
-    bool is_short, struct why *why)
+static void
+fill_question(
+    const struct restore_state *state, struct driver_question *question)
 {
-	struct summary summary = { 0 };
+	const struct restore *restore = &state->restore;
+	const char *last_commit = state->result.log.last_commit;
+	struct summary *summary = &question->summary;
 
-	char question[NODE_NAME_MAX + 128];
-
-	print_plan(restore);
-	snprintf(question, sizeof(question),
+	snprintf(question->text, sizeof(question->text),
 	    "Restore %s on all nodes? Type the name of this node, %s:",
 	    restore->resource.name, restore->node);
-	summary_add(&summary, "Action", "replace %s with %s",
+	question->word = restore->node;
+	why_set(&question->declined,
+	    "not confirmed: nothing was done to the cluster" SUMMARY_YES_HINT);
+	summary_add(summary, "Action", "replace %s with %s",
 	    restore->resource.name, restore->restored.datadir);
-	summary_add(&summary, "Nodes",
+	summary_add(summary, "Nodes",
 	    "%s becomes the primary, and the others copy its data",
 	    restore->node);
-	summary_add(&summary, "Clients",
+	summary_add(summary, "Clients",
 	    "are disconnected; writes may wait until a standby has its copy");
-	summary_add(&summary, "Data", "%sall commits after %s are lost",
-	    is_short ? "the target was missed; " : "",
-	    last_commit[0] != '\0' ? last_commit : "those in that directory");
-	summary_add(&summary, "Undo", "restore the copy %s.before-TIME, %s",
-	    restore->present.datadir,
-	    restore->facts.is_in_place ? "if another node can keep one"
-				       : "which this node keeps");
-	if (summary_confirm(&summary, question, restore->node))
-		return true;
-	return why_fail(why,
-	    "not confirmed: nothing was done to the cluster" SUMMARY_YES_HINT);
+	if (last_commit[0] == '\0')
+		summary_add(summary, "Data",
+		    "all commits after those in that directory are lost");
+	else if (state->progress.missed.text[0] != '\0')
+		summary_add(summary, "Data",
+		    "the target was missed; all commits after %s are lost",
+		    last_commit);
+	else
+		summary_add(summary, "Data", "all commits after %s are lost",
+		    last_commit);
+	if (restore->facts.is_in_place)
+		summary_add(summary, "Undo",
+		    "restore the copy %s.before-TIME, if another node can keep one",
+		    restore->present.datadir);
+	else
+		summary_add(summary, "Undo",
+		    "restore the copy %s.before-TIME, which this node keeps",
+		    restore->present.datadir);
 }
 
-/* Shows how far the recovery has come. was_asked: before the recovery, which is
- * enough unless the archive has added to the data. */
+/* Shows how far the recovery has come. A question before the recovery is
+ * enough, unless the archive has added to the data. */
 static bool
-is_accepted(const struct arguments *arguments, const struct restore *restore,
-    bool was_asked, struct why *why)
+describe_result(const struct restore_state *state,
+    const struct driver_attempt *attempt, struct driver_question *question,
+    struct why *why)
 {
-	static struct restore_result result;
-	bool is_short;
+	const struct restore *restore = &state->restore;
+	const char *missed = state->progress.missed.text;
+	char quoted[SHELL_WORDS_PATH_MAX];
 
-	if (!restore_result_observe(restore, &result, why))
-		return false;
-	restore_result_print(&result);
-	is_short = !decide_restore_reached(&result.facts, why);
-	if (is_short) {
-		const struct why missed = *why;
-
-		if (arguments->yes)
-			return why_fail(why,
-			    "the cluster is unchanged: %.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
-			    missed.text);
+	/* An interrupted attempt may have removed the recovery's files. */
+	if (state->result.facts.has_conf || !restore->facts.has_time)
+		restore_result_print(&state->result);
+	if (missed[0] != '\0' && !attempt->asks)
+		return why_fail(why,
+		    "the cluster is unchanged: %.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
+		    missed);
+	if (missed[0] != '\0')
 		output_line_format(
-		    stdout, "THE TARGET WAS NOT REACHED: %s.", missed.text);
-	}
-	if (arguments->yes)
-		print_plan(restore);
-	return arguments->yes || (was_asked && !result.facts.has_conf) ||
-	       is_confirmed(restore, result.log.last_commit, is_short, why);
-}
-
-static bool
-leave_unchanged(struct why *why)
-{
-	why_prefix(why, "the cluster is unchanged");
-	return false;
-}
-
-/* Returns true if the directory is recovered, and may replace the data. */
-static bool
-recover(
-    const struct arguments *arguments, struct restore *restore, struct why *why)
-{
-	const bool asks_first =
-	    decide_restore_asks_first(&restore->facts, arguments->yes);
-
-	if (restore_recovery_examine(&restore->restored, why) ==
-	    RECOVERY_REFUSED)
-		return false;
-	interrupt_advise(
-	    "the cluster is unchanged; type the same command again to finish it");
-	if (asks_first) {
-		output_line_format(stdout,
-		    "%s is no backup: its own data will be recovered.",
-		    restore->restored.datadir);
-		if (!is_confirmed(restore, "", false, why))
-			return false;
-	}
-	if (!restore_recovery_run(restore, why))
-		return leave_unchanged(why);
-	if (!is_accepted(arguments, restore, asks_first, why))
-		return false;
-	/* The administrator may have opened the directory to read it. */
-	return (may_still_begin(arguments, restore, why) &&
-		   restore_recovery_run(restore, why)) ||
-	       leave_unchanged(why);
-}
-
-static bool
-begin_restore(
-    const struct arguments *arguments, struct restore *restore, struct why *why)
-{
-	switch (decide_restore(&restore->facts, why)) {
-	case RESTORE_REFUSED:
-		break;
-	case RESTORE_CONTINUES:
-		printf(
-		    "%s has replaced the data already: finishing that restore\n",
-		    restore->restored.datadir);
+		    stdout, "THE TARGET WAS NOT REACHED: %s.", missed);
+	if (state->was_asked && !state->result.facts.has_conf)
 		return true;
-	case RESTORE_BEGINS:
-		return recover(arguments, restore, why) &&
-		       replace_data(arguments, restore, why);
+	shell_words_path(restore->restored.datadir, quoted);
+	if (attempt->asks && !restore->facts.is_in_place)
+		output_line_format(stdout,
+		    "To check the rows before you answer, run gaussha copy open %s",
+		    quoted);
+	print_plan(restore);
+	fill_question(state, question);
+	return true;
+}
+
+static bool
+describe(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	struct restore_state *state = context;
+	const struct restore *restore = &state->restore;
+	const struct restore_order *order = &state->order;
+	char time[RESTORE_TIME_TEXT_MAX], age[RESTORE_TIME_TEXT_MAX];
+
+	if (step->action == RESTORE_ACCEPT)
+		return describe_result(state, attempt, question, why);
+	if (order->has_time && attempt->nacts == 0)
+		printf("Restoring %s to %s, which is %s ago\n",
+		    restore->resource.name,
+		    restore_time_text(order->time, time),
+		    restore_time_age(order->now_s - order->time.tv_sec, age));
+	if (step->action == RESTORE_START)
+		output_line_format(stdout,
+		    "%s has replaced the data already: finishing that restore",
+		    restore->restored.datadir);
+	if (!step->asks)
+		return true;
+	output_line_format(stdout,
+	    "%s is no backup: its own data will be recovered.",
+	    restore->restored.datadir);
+	print_plan(restore);
+	fill_question(state, question);
+	state->was_asked = true;
+	return true;
+}
+
+static const struct driver_command restore_command = {
+	.name = "restore",
+	.needs_root = "restore changes the cluster: run it as root",
+	.observe = observe,
+	.decide = decide,
+	.describe = describe,
+	.act = act,
+};
+
+/* A command with a relative time cannot be repeated, so the administrator must
+ * see which time it means. */
+static bool
+parse_time(const struct arguments *arguments, struct restore_order *order,
+    struct why *why)
+{
+	char text[RESTORE_TIME_TEXT_MAX];
+	struct timespec now;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	order->now_s = now.tv_sec;
+	if (arguments->end == NULL) {
+		/* A trial takes even a backup that has ended in this second. */
+		order->time.tv_sec = order->is_trial ? ++order->now_s : 0;
+		return true;
 	}
-	return false;
+	if (!restore_time_parse(arguments->end, now, &order->time, why))
+		return false;
+	if (order->is_trial || !restore_time_is_relative(arguments->end))
+		return true;
+	(void)restore_time_text(order->time, text);
+	if (arguments->yes)
+		return why_fail(why,
+		    "a repeated command would mean another time: with --yes, give --to \"%s\"",
+		    text);
+	printf("To repeat or continue this restore, give --to \"%s\"\n", text);
+	return true;
+}
+
+static bool
+parse_order(const struct arguments *arguments, struct restore_order *ret_order,
+    struct why *why)
+{
+	const char *directory = arguments->operand;
+
+	*ret_order = (struct restore_order){ .database = arguments->database,
+		.backups = arguments->backups != NULL ? arguments->backups : "",
+		.directory = directory,
+		.is_trial = arguments->trial,
+		.has_time = arguments->trial || arguments->end != NULL,
+		.timeout_s = arguments->timeout_s };
+	if (!ret_order->has_time && directory[0] == '\0')
+		return why_fail(
+		    why, "restore needs --to TIME, --trial or DIRECTORY");
+	if (!ret_order->has_time && arguments->backups != NULL)
+		return why_fail(
+		    why, "restore takes --backups only with --to or --trial");
+	if (arguments->backups != NULL && arguments->backups[0] != '/')
+		return why_fail(why, "--backups takes an absolute path");
+	if (ret_order->has_time && directory[0] != '\0' && directory[0] != '/')
+		return why_fail(why,
+		    "\"%.64s\" is no absolute path: if it belongs to the time, put the whole time in quotes",
+		    directory);
+	return parse_time(arguments, ret_order, why);
 }
 
 int
 command_restore(const struct arguments *arguments)
 {
-	static struct restore restore;
+	static struct restore_state state;
 	struct why why;
 
-	if (geteuid() != 0) {
-		why_set(&why, "restore changes the cluster: run it as root");
-		return output_failure(&why);
+	if (!parse_order(arguments, &state.order, &why)) {
+		(void)output_failure(&why);
+		return STATUS_USAGE;
 	}
-	interrupt_advise(INTERRUPT_RESUME);
-	if (!file_try_lock("restore.lock", "restore", &why) ||
-	    !restore_observe(
-		arguments->database, arguments->operand, &restore, &why) ||
-	    !begin_restore(arguments, &restore, &why))
-		return output_failure(&why);
-	if (!start_everywhere(&restore, &why) ||
-	    !restore_follow_promotion(&restore, arguments->timeout_s, &why)) {
-		why_prefix(&why, "not finished; run the command again");
-		return output_failure(&why);
-	}
-	interrupt_advise(
-	    "the database is restored, and the standbys continue to copy it: see gaussha status");
-	if (!restore_follow_rebuilds(&restore, arguments->timeout_s, &why))
-		return output_failure(&why);
-	printf("%s is restored. Make a new base backup now.\n",
-	    restore.resource.name);
-	return 0;
+	if (state.order.is_trial)
+		return restore_trial(&state.order, &why) ? 0
+							 : output_failure(&why);
+	return driver_run(&restore_command, &state, arguments, true);
 }

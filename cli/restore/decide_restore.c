@@ -3,7 +3,10 @@
 
 #include <stddef.h>
 
+#include "cli/backup/backup_catalog.h"
+#include "cli/interrupt.h"
 #include "gauss/decide_overwrite.h"
+#include "gauss/files/wal_files.h"
 #include "lib/why.h"
 
 static const char *
@@ -27,7 +30,7 @@ cluster_veto(const struct restore_facts *facts)
 static bool
 can_replace(const struct restore_facts *facts, struct why *why)
 {
-	if (!facts->exists)
+	if (!facts->exists && !facts->has_time)
 		why_set(why, "there is no directory %.300s", facts->directory);
 	else if (facts->is_of_other)
 		why_set(why, "%.300s has the data of another resource",
@@ -36,6 +39,11 @@ can_replace(const struct restore_facts *facts, struct why *why)
 		why_set(why,
 		    "the cluster uses %.200s: run pcs resource disable %.64s, and then restore the backup there",
 		    facts->datadir, facts->name);
+	else if (facts->has_time && !facts->is_in_place &&
+		 facts->obstacle[0] != '\0')
+		why_set(why,
+		    "%.200s: run pcs resource disable %.64s, save and empty %.100s, and repeat the command with that directory",
+		    facts->obstacle, facts->name, facts->datadir);
 	else if (!facts->is_in_place && facts->obstacle[0] != '\0')
 		why_set(why,
 		    "%.200s: run pcs resource disable %.64s, and restore the backup into %.150s itself",
@@ -58,6 +66,7 @@ static bool
 has_replaced(const struct restore_facts *facts)
 {
 	return facts->is_marked &&
+	       (!facts->has_time || facts->is_datadir_unpacked) &&
 	       (facts->is_in_place ? facts->is_started_here : !facts->exists);
 }
 
@@ -89,6 +98,102 @@ decide_restore_asks_first(const struct restore_facts *facts, bool is_yes)
 	return decide_overwrite(&directory) != OVERWRITE_ALLOWED;
 }
 
+/* Finds the last restore up to this time; its time is 0 if there is none. */
+static struct archived_file
+last_restore(const struct choice_facts *facts, time_t time_s)
+{
+	struct archived_file last = { 0 };
+
+	if (facts->last_restore_s <= time_s)
+		last.time = facts->last_restore_s;
+	for (size_t i = 0; i < facts->archive->n; i++) {
+		const struct archived_file *note = &facts->archive->files[i];
+
+		if (note->begin.bytes == 0 && note->time <= time_s &&
+		    (note->time > last.time ||
+			(note->time == last.time && note->target != 0)))
+			last = *note;
+	}
+	return last;
+}
+
+/* Returns the newest backup that began since begin_s and ended before end_s.
+ * Its time is rounded down, so a backup of the same second may be too late. */
+static const struct backup *
+newest_between(const struct choice_facts *facts, time_t begin_s, time_t end_s)
+{
+	for (size_t i = facts->catalog->n; i > 0; i--) {
+		const struct backup *backup = &facts->catalog->backups[i - 1];
+
+		if (backup->status == BACKUP_GOOD && backup->recovery_s != 0 &&
+		    backup_suits_release(backup, facts->release) &&
+		    backup->start_s >= begin_s && backup->recovery_s < end_s)
+			return backup;
+	}
+	return NULL;
+}
+
+/* Returns the first time that a backup begun since begin_s restores, or 0. */
+static time_t
+first_time(const struct choice_facts *facts, time_t begin_s)
+{
+	time_t first_s = INT64_MAX;
+	const struct backup *backup;
+
+	for (time_t end_s = first_s;
+	     (backup = newest_between(facts, begin_s, end_s)) != NULL;
+	     end_s = backup->recovery_s)
+		first_s = backup->recovery_s + 1;
+	return first_s == INT64_MAX ? 0 : first_s;
+}
+
+/*
+ * openGauss has no timelines, and would replay the WAL of one history into a
+ * backup of another. A backup from before a restore is part of the history
+ * after it only if it ended before that restore's target. Even then the archive
+ * lacks that history if the restore has gone back beyond a still earlier one.
+ */
+struct backup_choice
+decide_restore_backup(const struct choice_facts *facts)
+{
+	struct backup_choice choice = { .from_s = first_time(facts, 0) };
+	struct archived_file restore = last_restore(facts, facts->time_s);
+
+	if (choice.from_s == 0)
+		choice.verdict = CHOICE_NO_BACKUP;
+	else if (facts->time_s > facts->now_s)
+		choice.verdict = CHOICE_FUTURE;
+	else if (facts->time_s < choice.from_s)
+		choice.verdict = CHOICE_TOO_EARLY;
+	if (choice.verdict != CHOICE_MADE)
+		return choice;
+	choice.restore_s = restore.time;
+	choice.next_s = first_time(facts, restore.time);
+	choice.backup = newest_between(facts, restore.time, facts->time_s);
+	while (choice.backup == NULL && restore.target != 0) {
+		const time_t target_s = restore.target;
+
+		if (target_s > restore.time)
+			break;
+		restore = last_restore(facts, restore.time - 1);
+		if (restore.time > target_s)
+			break;
+		choice.backup = newest_between(facts, restore.time, target_s);
+	}
+	if (choice.backup == NULL)
+		choice.verdict = CHOICE_AFTER_RESTORE;
+	return choice;
+}
+
+/* The replay lets the data grow, and the node's database needs room too. */
+uint64_t
+decide_restore_room(const struct restore_disk *disk, uint64_t data_mb)
+{
+	const uint64_t reserve_mb = disk->total_mb / 50;
+
+	return data_mb + data_mb / 10 + (reserve_mb < 2048 ? reserve_mb : 2048);
+}
+
 /*
  * openGauss renames recovery.conf as soon as it finds the target, and removes
  * only the WAL after the first commit that it must not replay. A server that is
@@ -111,6 +216,11 @@ decide_restore_recovery(const struct recovery_facts *facts, struct why *ret_why)
 	if (facts->is_running)
 		why_set(ret_why,
 		    "a server runs in %.200s: if it pauses at its target, run select pg_xlog_replay_resume() there; then stop it with gs_ctl stop",
+		    facts->directory);
+	else if (facts->has_conf && !facts->has_label && facts->has_log &&
+		 !facts->has_sockets)
+		why_set(ret_why,
+		    "%.200s was recovered already, and cannot take more WAL: delete it and unpack the backup again, or remove recovery.conf to use this data as it is",
 		    facts->directory);
 	else if (facts->has_conf || facts->has_label)
 		return RECOVERY_START;
@@ -164,4 +274,132 @@ decide_restore_time(unsigned now_s, unsigned parameter_s, unsigned mark_s)
 	if (mark_s > latest && (mark_s <= now_s || mark_s - now_s <= year_s))
 		latest = mark_s;
 	return now_s > latest ? now_s : latest + 1;
+}
+
+#define UNCHANGED  "the cluster is unchanged"
+#define STOPPED    "the database may be stopped on all nodes; " INTERRUPT_REPEAT
+#define RESTORED   "the database is restored"
+#define FOREVER_MS (INT64_C(366) * 24 * 3600 * 1000)
+
+static const struct driver_step refusal = { .verdict = DRIVER_REFUSE };
+
+static struct driver_step
+act(enum restore_action action, const struct restore_progress *progress)
+{
+	struct driver_step step = { .verdict = DRIVER_ACT,
+		.action = action,
+		.asks = action == RESTORE_ACCEPT,
+		/* The data directory is being replaced. */
+		.keeps_facts =
+		    action >= RESTORE_MARK && action != RESTORE_PROMOTE,
+		.advice = STOPPED };
+
+	if (action <= RESTORE_ACCEPT) {
+		step.advice = UNCHANGED "; " INTERRUPT_REPEAT;
+		step.unfinished = UNCHANGED;
+	} else if (action <= RESTORE_KEEP)
+		step.unfinished = progress->way_back.text;
+	else if (action <= RESTORE_MOVE)
+		step.unfinished =
+		    "the database is stopped; run the command again";
+	else
+		step.unfinished = "not finished; run the command again";
+	return step;
+}
+
+/* The archive may have more WAL by now than an earlier attempt has found. */
+static bool
+is_spoiled(const struct restore_progress *progress)
+{
+	return progress->recovery == RECOVERY_REFUSED || progress->has_failed ||
+	       (progress->recovery == RECOVERY_DONE &&
+		   progress->missed.text[0] != '\0');
+}
+
+static struct driver_step
+prepare_step(const struct restore_facts *facts,
+    const struct restore_progress *progress,
+    const struct driver_attempt *attempt, struct why *why)
+{
+	const bool is_first = attempt->nacts == 0;
+	struct driver_step step = act(RESTORE_RECOVER, progress);
+
+	if (facts->has_time &&
+	    (!facts->is_unpacked ||
+		(is_first && facts->is_own && is_spoiled(progress)))) {
+		*why = progress->no_backup;
+		if (why->text[0] != '\0')
+			return refusal;
+		if (facts->is_empty || facts->is_own)
+			return act(
+			    facts->is_empty ? RESTORE_UNPACK : RESTORE_DISCARD,
+			    progress);
+		why_set(why,
+		    "%.300s is not empty, and was not unpacked for this time: save what you need of it, and empty it",
+		    facts->directory);
+		return refusal;
+	}
+	*why = progress->refusal;
+	step.asks = decide_restore_asks_first(facts, !attempt->asks);
+	return progress->recovery == RECOVERY_REFUSED ? refusal : step;
+}
+
+/* A rebuild takes as long as it takes. */
+static struct driver_step
+follow_step(const struct restore_facts *facts,
+    const struct restore_progress *progress,
+    const struct driver_attempt *attempt, struct why *why)
+{
+	struct driver_step step = { .verdict = DRIVER_WAIT,
+		.target = progress->rebuilds,
+		.timeout_ms =
+		    progress->rebuilds == REBUILDS_RUN ? FOREVER_MS : 0,
+		.percent = progress->percent,
+		.is_printed = true };
+
+	*why = progress->awaited;
+	if (attempt->last.action != RESTORE_REPORT) {
+		if (progress->rebuilds >= REBUILDS_HELD || attempt->has_waited)
+			step = act(RESTORE_REPORT, progress);
+		step.advice = RESTORED
+		    ", and the standbys continue to copy it: see gaussha status";
+		return step;
+	}
+	if (progress->rebuilds == REBUILDS_DONE) {
+		why_set(why, "%s is restored. Make a new base backup now.",
+		    facts->name);
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
+	return (struct driver_step){ .verdict = DRIVER_REFUSE,
+		.unfinished = progress->rebuilds == REBUILDS_HELD ? RESTORED
+								  : RESTORED
+				  ", and the rebuilds continue by themselves" };
+}
+
+struct driver_step
+decide_restore_step(const struct restore_facts *facts,
+    const struct restore_progress *progress,
+    const struct driver_attempt *attempt, struct why *ret_why)
+{
+	const enum restore_action last = attempt->last.action;
+	struct driver_step step = { .unfinished = attempt->last.unfinished };
+	enum restore_verdict verdict;
+
+	if (last >= RESTORE_PROMOTE)
+		return follow_step(facts, progress, attempt, ret_why);
+	if (last >= RESTORE_MARK)
+		return act(last + 1, progress);
+	/* The recovery and the question may have taken hours. */
+	verdict = decide_restore(facts, ret_why);
+	if (verdict == RESTORE_REFUSED)
+		return step;
+	if (last < RESTORE_RECOVER)
+		return verdict == RESTORE_CONTINUES
+			   ? act(RESTORE_START, progress)
+			   : prepare_step(facts, progress, attempt, ret_why);
+	if (verdict == RESTORE_BEGINS &&
+	    (!facts->has_time || facts->is_unpacked))
+		return act(last + 1, progress);
+	why_set(ret_why, "the directory has changed meanwhile");
+	return step;
 }

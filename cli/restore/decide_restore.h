@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * decide_restore.h - the decisions of gaussha restore: whether it may begin,
- * what the restored directory needs, whether its recovery has reached the
- * target, and whether a promotion is forced. Pure.
+ * which backup it takes, what the restored directory needs, whether its
+ * recovery has reached the target, whether a promotion is forced, and the next
+ * step. Pure.
  */
 #ifndef CLI_RESTORE_DECIDE_RESTORE_H
 #define CLI_RESTORE_DECIDE_RESTORE_H
@@ -12,9 +13,12 @@
 #include <stdint.h>
 #include <time.h>
 
+#include "cli/driver.h"
 #include "gauss/programs/shutdown.h"
 
-struct why;
+struct archived_wal;
+struct backup;
+struct backup_catalog;
 
 struct restore_facts {
 	bool follows_region;
@@ -37,6 +41,13 @@ struct restore_facts {
 	/* datadir has the mark of the cluster's last restore, and that was from
 	 * this directory on this node. */
 	bool is_marked;
+
+	bool has_time; /* --to: the command unpacks the backup */
+	bool is_own; /* the command has chosen the directory, and may delete it
+		      */
+	bool is_empty; /* or missing */
+	/* The directory, and datadir, were unpacked for that time. */
+	bool is_unpacked, is_datadir_unpacked;
 };
 
 enum restore_verdict {
@@ -52,10 +63,47 @@ enum restore_verdict decide_restore(
  * would change data that may exist nowhere else. */
 bool decide_restore_asks_first(const struct restore_facts *facts, bool is_yes);
 
+struct choice_facts {
+	const struct backup_catalog *catalog;
+	const struct archived_wal *archive;
+	unsigned release;      /* of openGauss */
+	time_t last_restore_s; /* the archive may not have its note; 0: none */
+	time_t time_s, now_s;
+};
+
+enum choice_verdict {
+	CHOICE_MADE,
+	CHOICE_NO_BACKUP,
+	CHOICE_FUTURE,
+	CHOICE_TOO_EARLY,
+	/* All earlier backups may have commits that a restore has removed. */
+	CHOICE_AFTER_RESTORE,
+};
+
+struct backup_choice {
+	enum choice_verdict verdict;
+	const struct backup *backup; /* NULL unless it is made */
+	time_t from_s;               /* the first time that can be restored */
+	/* For CHOICE_AFTER_RESTORE: that restore, and the next time that can be
+	 * restored, or 0. */
+	time_t restore_s, next_s;
+};
+
+/* Chooses the newest good backup from which the WAL leads to the time. */
+struct backup_choice decide_restore_backup(const struct choice_facts *facts);
+
+struct restore_disk {
+	uint64_t total_mb, free_mb;
+};
+
+/* Returns the free space that unpacking so much data needs. */
+uint64_t decide_restore_room(const struct restore_disk *disk, uint64_t data_mb);
+
 struct recovery_facts {
 	const char *directory;
 	bool is_running;
-	bool has_log; /* gaussha restore has started a server in it */
+	bool has_log;     /* gaussha restore has started a server in it */
+	bool has_sockets; /* their directory: that recovery is unfinished */
 	bool has_conf, has_done; /* recovery.conf, recovery.done */
 	bool has_label;          /* backup_label */
 	enum control_state state;
@@ -97,5 +145,54 @@ bool decide_restore_may_force(
  * clock was set back. */
 unsigned decide_restore_time(
     unsigned now_s, unsigned parameter_s, unsigned mark_s);
+
+enum restore_rebuilds {
+	REBUILDS_AWAITED,
+	REBUILDS_RUN,
+	REBUILDS_HELD, /* the remaining nodes wait for an administrator */
+	REBUILDS_DONE,
+};
+
+/* How far the restore has come. A text that does not apply is "". */
+struct restore_progress {
+	/* Until the cluster is stopped. */
+	struct why no_backup; /* why none can be unpacked */
+	enum recovery_step recovery;
+	struct why refusal; /* of RECOVERY_REFUSED */
+	bool has_failed;    /* the last recovery has ended with an error */
+	struct why missed;  /* why the target was not reached */
+	/* The prefix of an error while the former data is still valid. */
+	struct why way_back;
+
+	/* After the promotion. */
+	enum restore_rebuilds rebuilds;
+	struct why awaited;
+	int percent;
+};
+
+/*
+ * This order makes every interruption safe. Until RESTORE_SUPERSEDE, the other
+ * nodes' data is valid, and the cluster can be started with it. From then on,
+ * only the restored data is started.
+ */
+enum restore_action {
+	RESTORE_NOTHING,
+	RESTORE_DISCARD, /* the directory of an earlier attempt */
+	RESTORE_UNPACK,
+	RESTORE_RECOVER,
+	RESTORE_ACCEPT, /* asks, and closes the directory if it was opened */
+	RESTORE_STOP,
+	RESTORE_MARK,
+	RESTORE_KEEP,      /* renames the data directory */
+	RESTORE_SUPERSEDE, /* sets the parameter "restored" */
+	RESTORE_MOVE,      /* renames the restored directory */
+	RESTORE_START,
+	RESTORE_PROMOTE,
+	RESTORE_REPORT,
+};
+
+struct driver_step decide_restore_step(const struct restore_facts *facts,
+    const struct restore_progress *progress,
+    const struct driver_attempt *attempt, struct why *ret_why);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/restore/restore_observe.h"
 
+#include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 
 #include "cli/check/check_facts.h"
 #include "cli/restore/restore_result.h"
+#include "cli/restore/restore_unpack.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "gauss/files/kept_copy.h"
@@ -30,7 +32,7 @@ read_status(const struct status_database *database, struct restore *restore)
 	struct restore_facts *facts = &restore->facts;
 
 	restore->term = (uint64_t)record->term;
-	restore->has_primary = status_lookup_primary(database) != NULL;
+	TEXT_COPY(restore->primary, status_lookup_primary_name(database));
 	facts->has_majority = database->view.active;
 	facts->is_paused = record->held;
 	facts->follows_region = status_lookup_follows_region(database);
@@ -63,6 +65,7 @@ static bool
 find_present(struct restore *restore, struct why *why)
 {
 	static struct last_run last;
+	static struct account account;
 	struct instance *present = &restore->present;
 
 	if (!last_run_read(
@@ -74,6 +77,10 @@ find_present(struct restore *restore, struct why *why)
 	TEXT_COPY(present->gausshome, restore->resource.gausshome);
 	present->uid = last.uid;
 	present->gid = last.gid;
+	if (account_find(last.uid, &account)) {
+		TEXT_COPY(present->owner, account.name);
+		TEXT_COPY(present->home, account.home);
+	}
 	(void)restore_mark_read(present, &restore->mark);
 	return true;
 }
@@ -123,29 +130,65 @@ is_of_other(const struct restore *restore)
 	return false;
 }
 
-/* A server that recovers beside the cluster's one would write into the same
- * tablespaces. */
-static void
-find_obstacle(const struct instance *instance, struct why *obstacle)
+/* A directory that cannot be read is not empty. */
+static bool
+is_empty(const struct instance *instance)
 {
-	if (kept_directory_can_move(instance, obstacle) &&
-	    kept_directory_has_tablespaces(instance))
-		why_set(obstacle, "%.300s has tablespaces", instance->datadir);
+	const struct dirent *entry;
+	struct owner_euid saved;
+	unsigned n = 0;
+	DIR *directory;
+
+	if (!owner_euid_switch(instance, &saved))
+		return false;
+	directory = opendir(instance->datadir);
+	owner_euid_restore(&saved);
+	if (directory == NULL)
+		return false;
+	while ((entry = readdir(directory)) != NULL)
+		n += strcmp(entry->d_name, "lost+found") != 0;
+	closedir(directory);
+	return n <= 2;
 }
 
 static bool
-find_restored(const char *directory, struct restore *restore, struct why *why)
+find_path(struct restore *restore, char ret_path[PATH_MAX], struct why *why)
+{
+	const struct restore_order *order = &restore->order;
+	const char *datadir = restore->present.datadir;
+	const char *name = strrchr(datadir, '/');
+	char parent[PATH_MAX];
+
+	restore->facts.is_own = order->is_trial || order->directory[0] == '\0';
+	snprintf(
+	    parent, sizeof(parent), "%.*s", (int)(name - datadir), datadir);
+	if (order->directory[0] != '\0' &&
+	    (!resolve(&restore->present, order->directory,
+		 order->is_trial ? parent : ret_path) ||
+		(order->is_trial &&
+		    !owner_file_exists(&restore->present, parent))))
+		return why_fail(why,
+		    "there is no directory %.300s that the database's owner can access",
+		    order->directory);
+	if (restore->facts.is_own &&
+	    snprintf(ret_path, PATH_MAX, "%s%s%s", parent, name,
+		order->is_trial ? RESTORE_TRIAL_SUFFIX : RESTORE_SUFFIX) >=
+		PATH_MAX)
+		return why_fail(why, "the path %.300s is too long", parent);
+	return strpbrk(ret_path, UNQUOTABLE) == NULL ||
+	       why_fail(why,
+		   "the directory's name must have no quote, backslash, dollar sign or line break");
+}
+
+static bool
+find_restored(struct restore *restore, struct why *why)
 {
 	struct restore_facts *facts = &restore->facts;
 	char path[PATH_MAX];
 
-	if (!resolve(&restore->present, directory, path))
-		return why_fail(why,
-		    "there is no directory %.300s that the database's owner can access",
-		    directory);
-	if (strpbrk(path, UNQUOTABLE) != NULL)
-		return why_fail(why,
-		    "the directory's name must have no quote, backslash, dollar sign or line break");
+	if (!find_path(restore, path, why))
+		return false;
+	restore->restored = restore->present;
 	strcpy(restore->restored.datadir, path);
 	snprintf(restore->origin, sizeof(restore->origin), "%s:%s",
 	    restore->node, path);
@@ -154,7 +197,13 @@ find_restored(const char *directory, struct restore *restore, struct why *why)
 	facts->is_beside = kept_directory_is_beside(path, facts->datadir);
 	facts->is_kept_copy = kept_directory_is_copy(path);
 	facts->is_of_other = is_of_other(restore);
-	if (!facts->exists)
+	facts->is_empty = !facts->exists || is_empty(&restore->restored);
+	facts->is_unpacked =
+	    restore_unpack_is_for(&restore->restored, restore->order.time);
+	facts->is_datadir_unpacked =
+	    restore_unpack_is_for(&restore->present, restore->order.time);
+	(void)kept_directory_can_move(&restore->present, &restore->obstacle);
+	if (!facts->exists || (facts->has_time && !facts->is_unpacked))
 		return true;
 	if (instance_open(path, restore->resource.gausshome, 0,
 		restore->present.uid, &restore->restored, why) != OCF_SUCCESS)
@@ -165,32 +214,34 @@ find_restored(const char *directory, struct restore *restore, struct why *why)
 	facts->is_backup =
 	    owner_file_exists(&restore->restored, "backup_label") ||
 	    owner_file_exists(&restore->restored, RESTORE_RESULT_LOG);
-	find_obstacle(&restore->restored, &restore->obstacle);
-	find_obstacle(&restore->present, &restore->obstacle);
+	if (restore->obstacle.text[0] == '\0')
+		(void)kept_directory_can_move(
+		    &restore->restored, &restore->obstacle);
 	return true;
 }
 
 bool
-restore_observe(const char *database, const char *directory,
-    struct restore *ret_restore, struct why *why)
+restore_observe(const struct restore_order *order, struct restore *ret_restore,
+    struct why *why)
 {
 	struct restore_facts *facts = &ret_restore->facts;
 	struct selection selection;
 	bool ok;
 
 	memset(ret_restore, 0, sizeof(*ret_restore));
+	ret_restore->order = *order;
+	facts->has_time = order->has_time;
 	facts->name = ret_restore->resource.name;
 	facts->directory = ret_restore->restored.datadir;
 	facts->datadir = ret_restore->present.datadir;
 	facts->obstacle = ret_restore->obstacle.text;
 	if (!pacemaker_node_name(
 		ret_restore->node, moment_after(moment_now(), NAME_MS), why) ||
-	    !selection_open(database, &selection, why))
+	    !selection_open(order->database, &selection, why))
 		return false;
 	read_status(selection.database, ret_restore);
 	ok = find_resource(selection.name, ret_restore, why) &&
-	     find_present(ret_restore, why) &&
-	     find_restored(directory, ret_restore, why);
+	     find_present(ret_restore, why) && find_restored(ret_restore, why);
 	selection_close(&selection);
 	facts->is_lite = ret_restore->resource.is_lite;
 	facts->is_marked =

@@ -10,28 +10,47 @@
 
 #include "cli/cib.h"
 #include "cli/restore/decide_restore.h"
+#include "cli/restore/restore_source.h"
 #include "gauss/files/restore_files.h"
 #include "gauss/instance.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
+/* The directories that the command chooses have these after the name of the
+ * data directory. */
+#define RESTORE_SUFFIX       ".gaussha-restore"
+#define RESTORE_TRIAL_SUFFIX ".gaussha-trial"
+
+/* What the administrator has typed. A text that is not given is "". */
+struct restore_order {
+	const char *database, *backups;
+	const char *directory; /* of a trial: its parent */
+	bool is_trial, has_time;
+	struct timespec time;
+	time_t now_s; /* when it was typed */
+	unsigned timeout_s;
+};
+
 struct restore {
+	struct restore_order order;
 	struct cib_database resource;
 	char node[NODE_NAME_MAX];
 	char origin[RESTORE_MARK_ORIGIN_MAX];
 	/* The data directory, which may be missing: only paths and owner. */
 	struct instance present;
 	struct restore_mark mark; /* of the data directory */
-	struct instance restored; /* only the path if it does not exist */
-	uint64_t term;            /* of the last grant */
-	bool has_primary;
+	struct instance
+	    restored;  /* only paths and owner until it is unpacked */
+	uint64_t term; /* of the last grant */
+	char primary[NODE_NAME_MAX];  /* "" if there is none */
+	struct restore_source source; /* the caller finds it */
 	struct why obstacle;
 	struct restore_facts facts; /* points into this struct */
 };
 
-/* database: "" for the only one. Returns false and sets *why if something
+/* Returns false and sets *why if something
  * cannot be determined, or if the directory exists and has no database. */
-bool restore_observe(const char *database, const char *directory,
+bool restore_observe(const struct restore_order *order,
     struct restore *ret_restore, struct why *why);
 
 #endif

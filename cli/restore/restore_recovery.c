@@ -7,11 +7,13 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/types.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include "cli/progress.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_result.h"
+#include "cli/restore/restore_unpack.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/incarnation.h"
 #include "gauss/files/kept_copy.h"
@@ -30,6 +32,10 @@
 #define LOG     RESTORE_RESULT_LOG
 #define SOCKETS "gaussha-sockets"
 #define PORT    29400 /* only names the unix socket */
+
+#define DIRECTORY_MAX                                                          \
+	(sizeof(((struct sockaddr_un *)0)->sun_path) -                         \
+	    sizeof("/" SOCKETS "/.s.PGSQL.65535"))
 
 #define CONTROL_MS 30000
 #define QUERY_MS   5000
@@ -66,6 +72,7 @@ restore_recovery_examine(const struct instance *instance, struct why *why)
 		.directory = instance->datadir,
 		.is_running = server_runs(instance),
 		.has_log = owner_file_exists(instance, LOG),
+		.has_sockets = owner_file_exists(instance, SOCKETS),
 		.has_conf = owner_file_exists(instance, "recovery.conf"),
 		.has_done = owner_file_exists(instance, "recovery.done"),
 		.has_label = owner_file_exists(instance, "backup_label"),
@@ -150,6 +157,7 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 	    "audit_directory = 'pg_audit'\n"
 	    "job_queue_processes = 0\n"
 	    "enable_thread_pool = off\n"
+	    "ssl = off\n"
 	    "shared_buffers = 256MB\n",
 	    instance->datadir, instance->datadir, instance->datadir, PORT);
 
@@ -190,16 +198,27 @@ remove_file(const struct instance *instance, const char *name, struct why *why)
 	    instance, name, owner_file_remove(instance, name), why);
 }
 
+/* session_open() would refuse a socket with a comma. */
+bool
+restore_recovery_suits_path(const char *directory, struct why *why)
+{
+	if (strchr(directory, ',') != NULL)
+		return why_fail(why,
+		    "the path %.300s has a comma: rename the directory",
+		    directory);
+	return strlen(directory) <= DIRECTORY_MAX ||
+	       why_fail(why,
+		   "the path %.300s is too long for a socket: choose one of at most %zu bytes",
+		   directory, DIRECTORY_MAX);
+}
+
 static bool
 isolate(const struct instance *instance, const char *resource, struct why *why)
 {
 	char added[ADDED_MAX], sockets[PATH_MAX + 32];
 
-	/* session_open() would refuse the socket. */
-	if (strchr(instance->datadir, ',') != NULL)
-		return why_fail(why,
-		    "the path %.300s has a comma: rename the directory",
-		    instance->datadir);
+	if (!restore_recovery_suits_path(instance->datadir, why))
+		return false;
 	format_isolation(instance, added);
 	snprintf(sockets, sizeof(sockets), "%s/" SOCKETS, instance->datadir);
 	return kept_directory_relink(instance, why) &&
@@ -251,16 +270,27 @@ prepare_recovery(const struct restore *restore, struct why *why)
 }
 
 static bool
-stop_server(const struct instance *instance, struct why *why)
+stop_server(const struct instance *instance, const char *mode, struct why *why)
 {
 	const char *argv[] = { "gs_ctl", "stop", "-D", instance->datadir, "-m",
-		"fast", "-t", STOP_S, NULL };
+		mode, "-t", STOP_S, NULL };
 	char program[OWNER_RUN_PROGRAM_MAX];
 	static struct run tool;
 
 	owner_run_prepare(instance, argv, moment_after(moment_now(), STOP_MS),
 	    program, &tool);
 	return run(&tool, why);
+}
+
+/* Killing it would leave its shared memory behind. */
+bool
+restore_recovery_abort(const struct instance *instance, struct why *why)
+{
+	if (server_runs(instance))
+		(void)stop_server(instance, "immediate", why);
+	return !server_runs(instance) ||
+	       why_fail(why, "the server in %.300s does not stop",
+		   instance->datadir);
 }
 
 /* gs_ctl fails if the recovery takes long, so await_end() finds the result. */
@@ -306,16 +336,25 @@ has_recovered(const struct instance *instance)
 }
 
 static bool
-await_end(const struct instance *instance, struct why *why)
+await_end(const struct restore *restore, struct why *why)
 {
+	const struct instance *instance = &restore->restored;
 	struct recovery_log log;
 
 	while (server_runs(instance)) {
 		if (has_recovered(instance))
-			return stop_server(instance, why);
+			return stop_server(instance, "fast", why);
+		if (restore->facts.is_own &&
+		    !restore_unpack_leaves_room(instance, why)) {
+			(void)restore_recovery_abort(instance, NULL);
+			return false;
+		}
 		(void)poll(NULL, 0, POLL_MS);
 	}
 	restore_result_read_log(instance, &log);
+	if (restore->order.is_trial)
+		return why_fail(why, "the recovery has failed: %s",
+		    log.error[0] == '\0' ? "its server has ended" : log.error);
 	return why_fail(why, "the recovery has failed, see %.200s/" LOG "%s%s",
 	    instance->datadir, log.error[0] == '\0' ? "" : ": ", log.error);
 }
@@ -323,12 +362,11 @@ await_end(const struct instance *instance, struct why *why)
 static bool
 recover(const struct restore *restore, enum recovery_step step, struct why *why)
 {
-	const struct instance *instance = &restore->restored;
 	bool ok;
 
 	progress_begin_logged("waiting for the backup to replay its WAL");
 	ok = (step != RECOVERY_START || start_recovery(restore, why)) &&
-	     await_end(instance, why);
+	     await_end(restore, why);
 	progress_end();
 	return ok;
 }

@@ -17,6 +17,13 @@ struct instance;
 struct restore;
 struct why;
 
+/* Returns false and sets *why if no server could be reached in this directory.
+ */
+bool restore_recovery_suits_path(const char *directory, struct why *why);
+
+/* Stops the directory's server at once, if one runs. */
+bool restore_recovery_abort(const struct instance *instance, struct why *why);
+
 /* Examines the directory; changes nothing. Sets *why for RECOVERY_REFUSED. */
 enum recovery_step restore_recovery_examine(
     const struct instance *instance, struct why *why);

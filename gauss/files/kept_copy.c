@@ -28,10 +28,6 @@
 #define LOCATIONS "/pg_location/"
 #define NEW_LINK  "gaussha-link"
 
-struct tablespaces {
-	unsigned n, noutside;
-};
-
 void
 kept_directory_name(
     const char *directory, unsigned time_s, char ret_path[KEPT_DIRECTORY_MAX])
@@ -94,10 +90,10 @@ leads_outside(const char *directory, const char *name)
 	       (S_ISDIR(st.st_mode) && st.st_dev != own.st_dev);
 }
 
-static struct tablespaces
-count_tablespaces(const char *directory)
+static bool
+has_outer_tablespace(const char *directory)
 {
-	struct tablespaces found = { 0 };
+	bool found = false;
 	const struct dirent *entry;
 	char path[PATH_MAX + 16];
 	DIR *links;
@@ -110,8 +106,7 @@ count_tablespaces(const char *directory)
 		if (entry->d_name[0] == '.')
 			continue;
 		snprintf(path, sizeof(path), "pg_tblspc/%s", entry->d_name);
-		found.n++;
-		found.noutside += leads_outside(directory, path);
+		found |= leads_outside(directory, path);
 	}
 	closedir(links);
 	return found;
@@ -144,7 +139,7 @@ find_outside_part(const char *directory)
 {
 	if (leads_outside(directory, "pg_xlog"))
 		return "has its WAL in another directory";
-	if (count_tablespaces(directory).noutside > 0)
+	if (has_outer_tablespace(directory))
 		return "has a tablespace in another directory";
 	return NULL;
 }
@@ -188,14 +183,14 @@ kept_directory_is_whole(const struct instance *instance, struct why *why)
 }
 
 bool
-kept_directory_has_tablespaces(const struct instance *instance)
+kept_directory_has_outer_tablespace(const struct instance *instance)
 {
 	struct owner_euid saved_ids;
 	bool has_any;
 
 	if (!owner_euid_switch(instance, &saved_ids))
 		return true;
-	has_any = count_tablespaces(instance->datadir).n > 0;
+	has_any = has_outer_tablespace(instance->datadir);
 	owner_euid_restore(&saved_ids);
 	return has_any;
 }

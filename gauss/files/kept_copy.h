@@ -47,7 +47,7 @@ bool kept_directory_can_move(const struct instance *instance, struct why *why);
 /* Returns false and sets *why if its WAL or a tablespace is elsewhere. */
 bool kept_directory_is_whole(const struct instance *instance, struct why *why);
 
-bool kept_directory_has_tablespaces(const struct instance *instance);
+bool kept_directory_has_outer_tablespace(const struct instance *instance);
 
 /* openGauss links a tablespace by an absolute path, even inside the data
  * directory. Corrects these links after the directory was renamed. */

@@ -14,6 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/why.h"
@@ -123,6 +124,22 @@ has_own_wal(int directory_fd, const char *name, struct lsn begin)
 	return n == (ssize_t)sizeof(address) && address == begin.bytes;
 }
 
+bool
+wal_archive_has_file(const struct instance *instance, struct lsn begin)
+{
+	char name[WAL_ARCHIVE_NAME_MAX], path[PATH_MAX + 64];
+	struct owner_euid saved_ids;
+	bool has_it;
+
+	snprintf(path, sizeof(path), "%s/pg_xlog/%s", instance->datadir,
+	    wal_archive_name(begin, name));
+	if (!owner_euid_switch(instance, &saved_ids))
+		return false;
+	has_it = has_own_wal(AT_FDCWD, path, begin);
+	owner_euid_restore(&saved_ids);
+	return has_it;
+}
+
 struct lsn
 wal_archive_oldest(const struct instance *instance, struct lsn end)
 {
@@ -211,6 +228,7 @@ wal_archive_resume(const struct instance *instance, struct lsn from,
 }
 
 #define NOTE          ".gaussha-restored-"
+#define NOTE_TARGET   "-to-"
 #define FILES_AT_ONCE 4096
 
 bool
@@ -250,7 +268,13 @@ describe_archived(
 
 	*ret_file = (struct archived_file){ 0 };
 	if (strncmp(name, NOTE, strlen(NOTE)) == 0) {
-		ret_file->time = (time_t)strtoll(name + strlen(NOTE), NULL, 10);
+		char *rest;
+
+		ret_file->time =
+		    (time_t)strtoll(name + strlen(NOTE), &rest, 10);
+		if (strncmp(rest, NOTE_TARGET, strlen(NOTE_TARGET)) == 0)
+			ret_file->target = (time_t)strtoll(
+			    rest + strlen(NOTE_TARGET), NULL, 10);
 		return true;
 	}
 	if (!parse_archived_name(name, &ret_file->begin))
@@ -332,6 +356,23 @@ wal_archived_done(struct archived_wal *archive)
 {
 	free(archive->files);
 	*archive = (struct archived_wal){ 0 };
+}
+
+int
+wal_archived_note_target(const struct instance *instance, const char *directory,
+    time_t restore_s, time_t target_s)
+{
+	struct owner_euid saved_ids;
+	char name[80];
+	int error;
+
+	snprintf(name, sizeof(name), NOTE "%lld" NOTE_TARGET "%lld",
+	    (long long)restore_s, (long long)target_s);
+	if (!owner_euid_switch(instance, &saved_ids))
+		return -errno;
+	error = small_file_write(directory, name, "", 0);
+	owner_euid_restore(&saved_ids);
+	return error;
 }
 
 bool

@@ -54,6 +54,9 @@ bool wal_archive_observe(const struct instance *instance, struct lsn end,
  * ones may be recycled files that a rebuild has left. Run it as the owner. */
 struct lsn wal_archive_oldest(const struct instance *instance, struct lsn end);
 
+/* Returns true if pg_xlog has WAL in the file that begins there. */
+bool wal_archive_has_file(const struct instance *instance, struct lsn begin);
+
 /* Has the server archive all complete files between from and end, and none
  * before them. Run it as the owner. */
 bool wal_archive_resume(const struct instance *instance, struct lsn from,
@@ -65,12 +68,14 @@ bool wal_archive_resume(const struct instance *instance, struct lsn from,
  *
  * openGauss has no timelines, so the primary after a restore uses the same file
  * names again. gaussha-archive keeps the former files, and notes the time of
- * each restore in the name of an empty file.
+ * each restore in the name of an empty file. gaussha restore adds a second note
+ * with the restore's target.
  */
 
 struct archived_file {
 	struct lsn begin; /* 0 for the note of a restore */
 	time_t time;      /* when it was archived, or of that restore */
+	time_t target;    /* to which that restore went back; 0: unknown */
 };
 
 struct archived_wal {
@@ -94,6 +99,10 @@ bool wal_archived_read(const struct instance *instance, const char *directory,
     struct archived_wal *ret_archive);
 
 void wal_archived_done(struct archived_wal *archive);
+
+/* Returns 0 or -errno. */
+int wal_archived_note_target(const struct instance *instance,
+    const char *directory, time_t restore_s, time_t target_s);
 
 /* The functions below are pure. */
 

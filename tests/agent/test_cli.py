@@ -383,6 +383,12 @@ class Refusals(unittest.TestCase):
         self.assert_refused(2, "quorum needs enable, disable, status or confirm",
                             "quorum", "reset")
         self.assert_refused(2, "quorum confirm needs --off NODE", "quorum", "confirm")
+        self.assert_refused(2, "restore needs --to TIME, --trial or DIRECTORY", "restore")
+        self.assert_refused(2, '"+08" is no absolute path: if it belongs to the time, put the whole '
+                            "time in quotes", "restore", "--to", "12:00", "+08")
+        self.assert_refused(2, "restore takes --backups only with --to or --trial",
+                            "restore", "--backups", "/mnt", "/data/db.restored")
+        self.assert_refused(2, "copy open needs DIRECTORY, which gaussha copy list shows", "copy", "open")
         self.assertEqual(gaussha().returncode, 2)
         self.assertIn("usage: gaussha status", gaussha("status", "--x").stderr)
 

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a restored backup or a kept copy has: recovery.conf, the log of its
- * recovery, and postgresql.conf. */
+ * recovery, and postgresql.conf. Also the time of --to. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/restore/restore_result.h"
+#include "cli/restore/restore_time.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/wal_files.h"
 
@@ -28,6 +29,22 @@ isolate(const char *text)
 		abort();
 }
 
+/* A time is shown as a text that means the same. */
+static void
+parse_time(const char *text)
+{
+	const struct timespec now = { 1769860800, 0 };
+	char shown[RESTORE_TIME_TEXT_MAX];
+	struct timespec time, again;
+
+	if (restore_time_parse(text, now, &time, NULL) &&
+	    time.tv_sec > now.tv_sec / 2 && time.tv_sec < 2 * now.tv_sec &&
+	    (!restore_time_parse(
+		 restore_time_text(time, shown), now, &again, NULL) ||
+		again.tv_sec != time.tv_sec || again.tv_nsec != time.tv_nsec))
+		abort();
+}
+
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -40,6 +57,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(text, data, size);
 	text[size] = '\0';
 	isolate(text);
+	parse_time(text);
 	restore_result_parse_line(text, &log);
 	(void)restore_target_parse_time(text);
 	if (wal_archived_directory(text, directory) && directory[0] != '/')

@@ -10,7 +10,7 @@ from tests.lab.cluster import Lab, address
 from tests.pages.reader import COMMAND_S, LOOK_S, PREPARE, SEEN_S, Reader
 
 ACCEPTANCE, ADDRESSES = "acceptance.md", "change-addresses.md"
-RESTORE = f"gaussha restore {database.DATADIR}.restored"
+RESTORE = "gaussha restore --to"
 
 
 class Pair(unittest.TestCase):
@@ -147,17 +147,18 @@ class Backups(Pair):
         self.reader.follow_page("backups.md")
 
     def step_lose_a_table(self):
+        self.reader.follow_page("restore.md", "Prove a backup")
         primary = self.reader.primary()
         self.sql(primary, "create table app.orders as select generate_series(1, 100) n")
-        self.reader.values["2026-01-31 12:00:00+08"] = self.sql(primary, "select now()")
+        self.time = self.reader.values["2026-01-31 12:00:00+08"] = self.sql(primary, "select now()")
         self.sql(primary, "drop table app.orders")
-        self.reader.follow_page("restore.md", "1. Unpack a backup")
 
     def step_check_the_rows(self):
-        self.reader.values[RESTORE] = f"echo no | {RESTORE} 2>&1 | grep 'not confirmed'"
-        self.reader.follow_page("restore.md", "2. Recover it and check the rows")
+        declined = self.reader.type_("n1", "root", f"echo no | {RESTORE} '{self.time}'")
+        self.assertIn("not confirmed", declined.stderr)
+        self.reader.follow_page("restore.md", "Check the rows first")
 
     def step_restore(self):
         self.reader.values[RESTORE] = f"echo n1 | {RESTORE}"
-        self.reader.follow_page("restore.md", "3. Replace the data of all nodes")
+        self.reader.follow_page("restore.md", "Restore to a time")
         self.assertEqual(self.sql("n1", "select count(*) from app.orders"), "100")

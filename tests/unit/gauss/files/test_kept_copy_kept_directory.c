@@ -46,11 +46,11 @@ a_database_with_parts_elsewhere_cannot_be_kept(void)
 	CHECK_HAS(why.text, "may not change");
 	CHECK_EQ(chmod(scratch.root, 0777), 0);
 	CHECK(kept_directory_can_move(&instance, &why));
-	CHECK(!kept_directory_has_tablespaces(&instance));
 	make_link(&scratch, "pg_tblspc/16384", path);
 	CHECK(kept_directory_can_move(&instance, &why));
-	CHECK(kept_directory_has_tablespaces(&instance));
+	CHECK(!kept_directory_has_outer_tablespace(&instance));
 	make_link(&scratch, "pg_tblspc/16384", scratch.gausshome);
+	CHECK(kept_directory_has_outer_tablespace(&instance));
 	CHECK(!kept_directory_can_move(&instance, &why));
 	CHECK_HAS(why.text, "a tablespace");
 	make_link(&scratch, "pg_tblspc/16384", "/not/mounted");

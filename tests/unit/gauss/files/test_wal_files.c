@@ -112,6 +112,8 @@ the_oldest_wal_is_not_behind_a_missing_or_recycled_file(void)
 	CHECK_EQ(wal_archive_oldest(&instance, end).bytes, FILE_AT(256));
 	write_wal(&scratch, 255, 7);
 	CHECK_EQ(wal_archive_oldest(&instance, end).bytes, FILE_AT(256));
+	CHECK(!wal_archive_has_file(&instance, (struct lsn){ FILE_AT(255) }));
+	CHECK(wal_archive_has_file(&instance, (struct lsn){ FILE_AT(256) }));
 	write_wal(&scratch, 255, 255);
 	CHECK_EQ(wal_archive_oldest(&instance, end).bytes, FILE_AT(253));
 	scratch_drop(&scratch);
@@ -203,6 +205,23 @@ the_first_restore_after_a_time_is_found(void)
 	finish();
 }
 
+/* Later releases must read this name. */
+static void
+a_restore_is_noted_with_its_target(void)
+{
+	struct instance instance;
+
+	scratch = scratch_make();
+	instance = scratch_instance(&scratch);
+	CHECK_EQ(
+	    wal_archived_note_target(&instance, scratch.datadir, 300, 250), 0);
+	CHECK(scratch_has(&scratch, ".gaussha-restored-300-to-250"));
+	add(WAL "0001", 150);
+	CHECK(IS_EQ(archive.files[0].time, 300) &&
+	      IS_EQ(archive.files[0].target, 250));
+	finish();
+}
+
 static void
 only_files_of_the_same_history_count_as_beyond_the_end(void)
 {
@@ -240,6 +259,6 @@ CHECK_CASES(the_oldest_wal_is_not_behind_a_missing_or_recycled_file,
     the_first_file_that_waits_says_how_far_the_archive_is,
     complete_files_behind_the_archives_end_are_marked_again,
     the_directory_is_found_in_a_command, the_newest_gap_is_found,
-    the_first_restore_after_a_time_is_found,
+    the_first_restore_after_a_time_is_found, a_restore_is_noted_with_its_target,
     only_files_of_the_same_history_count_as_beyond_the_end,
     the_files_are_counted)

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * restore_follow.h - follows the promotion of the restored data and the
+ * rebuilds of the other nodes, once the cluster starts that data.
+ */
+#ifndef CLI_RESTORE_RESTORE_FOLLOW_H
+#define CLI_RESTORE_RESTORE_FOLLOW_H
+
+#include <stdbool.h>
+
+struct restore;
+struct restore_progress;
+struct why;
+
+/* Forces the promotion of this node unless there is a primary. Returns false
+ * and sets *why after the timeout. */
+bool restore_follow_promotion(struct restore *restore, struct why *why);
+
+/* Sets rebuilds, awaited and percent. */
+void restore_follow_rebuilds(
+    const struct restore *restore, struct restore_progress *progress);
+
+/* Prints where each of the other nodes has kept its data. */
+void restore_follow_print_kept(const struct restore *restore);
+
+#endif

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_last_wal.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "cli/progress.h"
+#include "cli/remote.h"
+#include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_unpack.h"
+#include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
+#include "gauss/sessions/session.h"
+
+#define POLL_MS 200
+/* The primary's clock may be behind that of the node that asks. */
+#define SKEW_MS    10000
+#define WAIT_MAX_S 3600
+
+struct last_wal_request {
+	const char *database;
+	int64_t after_s; /* since 1970 */
+	int64_t wait_s;
+};
+
+static const struct json_row request_rows[] = {
+	JSON_VALUE_ROW(last_wal_request, database),
+	JSON_VALUE_ROW(last_wal_request, after_s),
+	JSON_VALUE_ROW(last_wal_request, wait_s),
+};
+
+static bool
+note_position(void *context, const char *const columns[])
+{
+	return columns[0] != NULL && lsn_parse(columns[0], context);
+}
+
+/* A transaction with an id writes a commit record, although it changes nothing.
+ * *ret_last is a position in the file that has this record. */
+static bool
+close_file(const struct instance *instance, struct moment deadline,
+    struct lsn *ret_last, struct why *why)
+{
+	enum session_failure failure;
+	struct session *session =
+	    session_open(instance, deadline, &failure, why);
+	const bool ok =
+	    session != NULL &&
+	    /* openGauss adds a checkpoint to the switch. */
+	    session_execute(
+		session, deadline, "set statement_timeout = 0", why) &&
+	    session_execute(
+		session, deadline, "set synchronous_commit = local", why) &&
+	    session_execute(session, deadline, "select txid_current()", why) &&
+	    session_ask(session, deadline, "select pg_switch_xlog()", 1,
+		note_position, ret_last, why);
+
+	session_close(session);
+	ret_last->bytes--;
+	return ok;
+}
+
+/* The archive may have a file of that name from before a restore, so only the
+ * server's own mark counts. */
+static bool
+await_archived(const struct instance *instance, struct lsn last,
+    struct moment deadline, struct why *why)
+{
+	char name[WAL_ARCHIVE_NAME_MAX], mark[WAL_ARCHIVE_NAME_MAX + 32];
+
+	snprintf(mark, sizeof(mark), "pg_xlog/archive_status/%s.done",
+	    wal_archive_name(last, name));
+	while (!owner_file_exists(instance, mark)) {
+		if (moment_left_ms(deadline, moment_now()) == 0)
+			return why_fail(why,
+			    "it has not archived the WAL file %s in time: see gaussha check",
+			    name);
+		(void)poll(NULL, 0, POLL_MS);
+	}
+	return true;
+}
+
+static bool
+serve_last_wal(const void *arguments, struct json *data, struct why *why)
+{
+	static struct instance instance;
+	static struct cib cib;
+	const struct last_wal_request *request = arguments;
+	const struct cib_database *resource =
+	    cib_query_database(request->database, &cib, why);
+	struct lsn last = { 0 };
+	struct moment deadline;
+
+	(void)data;
+	if (resource == NULL || !cib_open_instance(resource, &instance, why))
+		return false;
+	if (request->wait_s < 0 || request->wait_s > WAIT_MAX_S)
+		return why_fail(why, "the request is invalid");
+	for (int ms = 0; time(NULL) <= request->after_s; ms += POLL_MS) {
+		if (ms >= SKEW_MS)
+			return why_fail(
+			    why, "its clock has not reached that time yet");
+		(void)poll(NULL, 0, POLL_MS);
+	}
+	deadline = moment_after(moment_now(), request->wait_s * 1000);
+	return close_file(&instance, deadline, &last, why) &&
+	       await_archived(&instance, last, deadline, why);
+}
+
+const struct envelope_command restore_last_wal_command = {
+	.name = "archive-last-wal",
+	.timeout_s = WAIT_MAX_S + 60,
+	.arguments = &(const struct json_table)JSON_TABLE(
+	    last_wal_request, request_rows),
+	.serve = serve_last_wal,
+};
+
+bool
+restore_last_wal_archive(const struct restore *restore, struct why *why)
+{
+	static struct remote_nodes nodes;
+	static struct settings corosync;
+	const struct last_wal_request request = { restore->resource.name,
+		restore->order.time.tv_sec, restore->order.timeout_s };
+	struct remote_node *node;
+	bool ok;
+
+	(void)settings_read(&corosync);
+	remote_list(&corosync, &nodes);
+	node = remote_find(&nodes, restore->primary);
+	if (restore->primary[0] == '\0' || node == NULL)
+		return why_fail(why, "there is no primary");
+	progress_begin_logged(
+	    "waiting for %s to archive its last WAL", node->name);
+	ok = remote_ask(node, &restore_last_wal_command, &request);
+	progress_end();
+	return ok || why_fail(why, "%s: %.400s", node->name, node->why.text);
+}
+
+static bool
+copy_file(const struct restore *restore, const char *name, struct why *why)
+{
+	char from[PATH_MAX + 64], to[PATH_MAX + 64];
+	const char *const copy[] = { "cp", "--", from, to, NULL };
+	const char *const flush[] = { "sync", "--", to, NULL };
+
+	snprintf(from, sizeof(from), "%s/pg_xlog/%s", restore->present.datadir,
+	    name);
+	snprintf(
+	    to, sizeof(to), "%s/pg_xlog/%s", restore->restored.datadir, name);
+	return restore_unpack_as_owner(restore, copy, why) &&
+	       restore_unpack_as_owner(restore, flush, why);
+}
+
+/* The recovery reads a file in pg_xlog if restore_command does not find it. */
+bool
+restore_last_wal_copy(const struct restore *restore, struct why *why)
+{
+	const struct instance *present = &restore->present;
+	struct lsn begin =
+	    wal_archive_file_begin(restore->source.backup.stop_lsn);
+	char name[WAL_ARCHIVE_NAME_MAX], path[PATH_MAX];
+
+	/* Superseded data has the WAL of an abandoned history. */
+	if (restore->facts.is_in_place ||
+	    restore->mark.time_s < restore->resource.restored_s)
+		return true;
+	for (;; begin.bytes += WAL_ARCHIVE_FILE_BYTES) {
+		snprintf(path, sizeof(path), "%s/%s",
+		    restore->source.place.archive,
+		    wal_archive_name(begin, name));
+		if (owner_file_exists(present, path))
+			continue;
+		if (!wal_archive_has_file(present, begin))
+			return true;
+		if (!copy_file(restore, name, why))
+			return false;
+	}
+}

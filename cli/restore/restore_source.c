@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_source.h"
+
+#include <glob.h>
+#include <libgen.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_time.h"
+#include "gauss/files/conf_file.h"
+#include "gauss/files/last_run.h"
+#include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
+#include "lib/text.h"
+
+/* The paths become words of restore_command, which no shell parses. */
+#define UNUSABLE " \t\n'\"\\$`%;|&<>*?["
+
+/* Returns false if this node's settings name no directory for the archive. */
+static bool
+find_own_archive(const struct restore *restore, char ret_path[PATH_MAX])
+{
+	static char text[CONF_FILE_MAX];
+	struct conf_setting settings[] = { { .name = "archive_dest" },
+		{ .name = "archive_command" } };
+
+	if (last_run_file(restore->resource.name, "postgresql.conf", text,
+		sizeof(text)) < 0)
+		return false;
+	conf_file_parse(text, settings, 2);
+	strcpy(ret_path, settings[0].value);
+	return ret_path[0] == '/' ||
+	       wal_archived_directory(settings[1].value, ret_path);
+}
+
+/* Finds gs_probackup's instance: that of the resource's name, or the only one.
+ * Returns false if the directory is no catalog, or has several others. */
+static bool
+find_instance(const struct restore *restore, const char *catalog,
+    struct backup_place *place)
+{
+	const char *instance = restore->resource.name;
+	char path[2 * PATH_MAX];
+	struct owner_euid saved;
+	glob_t found = { 0 };
+	bool ok;
+
+	snprintf(path, sizeof(path), "%s/backups/*/pg_probackup.conf", catalog);
+	if (!owner_euid_switch(&restore->present, &saved))
+		return false;
+	if (glob(path, 0, NULL, &found) == 0 && found.gl_pathc == 1)
+		instance = strrchr(dirname(found.gl_pathv[0]), '/') + 1;
+	owner_euid_restore(&saved);
+	ok = TEXT_COPY(place->instance, instance) < BACKUP_NAME_MAX &&
+	     TEXT_COPY(place->catalog, catalog) < BACKUP_PATH_MAX &&
+	     snprintf(place->backups, BACKUP_PATH_MAX, "%s/backups/%s", catalog,
+		 instance) < BACKUP_PATH_MAX;
+	globfree(&found);
+	return ok && owner_file_exists(&restore->present, place->backups);
+}
+
+/* The directory is that of gaussha backup setup, or a catalog. */
+static bool
+find_named_place(const struct restore *restore, const char *directory,
+    struct backup_place *place, struct why *why)
+{
+	char catalog[PATH_MAX + 16], archive[PATH_MAX + 16];
+
+	snprintf(catalog, sizeof(catalog), "%s/backup", directory);
+	snprintf(archive, sizeof(archive), "%s/archive", directory);
+	if (!find_instance(restore, catalog, place) &&
+	    !find_instance(restore, directory, place))
+		return why_fail(why,
+		    "%.200s has no catalog of gs_probackup with the instance %s: is the storage mounted?",
+		    directory, restore->resource.name);
+	if (!owner_file_exists(&restore->present, archive) &&
+	    !find_own_archive(restore, archive))
+		snprintf(archive, sizeof(archive), "%s/../archive", directory);
+	return TEXT_COPY(place->archive, archive) < BACKUP_PATH_MAX ||
+	       why_fail(why, "the path %.300s is too long", archive);
+}
+
+/* Without gaussha backup, the catalog is often beside the archive. */
+static bool
+find_place(
+    const struct restore *restore, struct backup_place *place, struct why *why)
+{
+	struct backup_config config;
+	char archive[PATH_MAX];
+	int found;
+
+	if (restore->order.backups[0] != '\0')
+		return find_named_place(
+		    restore, restore->order.backups, place, why);
+	found = backup_config_query(restore->resource.name, &config, why);
+	if (found > 0)
+		backup_place_of(config.directory, config.instance, place);
+	if (found != 0)
+		return found > 0;
+	if (find_own_archive(restore, archive) &&
+	    strlen(archive) < BACKUP_PATH_MAX) {
+		char catalog[PATH_MAX + 16];
+
+		strcpy(place->archive, archive);
+		snprintf(
+		    catalog, sizeof(catalog), "%s/backup", dirname(archive));
+		if (find_instance(restore, catalog, place))
+			return true;
+	}
+	return why_fail(why,
+	    "gaussha backup is not set up for %s: name the directory of your backups with --backups",
+	    restore->resource.name);
+}
+
+static bool
+explain(const struct restore *restore, const struct backup_place *place,
+    const struct backup_choice *choice, struct why *why)
+{
+	char time[RESTORE_TIME_TEXT_MAX], first[RESTORE_TIME_TEXT_MAX],
+	    last[RESTORE_TIME_TEXT_MAX];
+
+	(void)restore_time_text(restore->order.time, time);
+	(void)restore_time_seconds(choice->from_s, first);
+	switch (choice->verdict) {
+	case CHOICE_MADE:
+		return true;
+	case CHOICE_NO_BACKUP:
+		return why_fail(why,
+		    "%s has no good backup of this release of openGauss",
+		    place->catalog);
+	case CHOICE_FUTURE:
+		return why_fail(why,
+		    "%s is in the future: the times from %s until now, %s, can be restored",
+		    time, first,
+		    restore_time_seconds(restore->order.now_s, last));
+	case CHOICE_TOO_EARLY:
+		return why_fail(why,
+		    "%s is before the oldest backup: the times from %s until now, %s, can be restored",
+		    time, first,
+		    restore_time_seconds(restore->order.now_s, last));
+	case CHOICE_AFTER_RESTORE:
+		break;
+	}
+	(void)restore_time_seconds(choice->restore_s, last);
+	if (choice->next_s == 0)
+		return why_fail(why,
+		    "no backup leads to %s, because none was made since the restore at %s: the times from %s until that restore can be restored",
+		    time, last, first);
+	return why_fail(why,
+	    "no backup leads to %s, because it is between the restore at %s and the next backup: the times from %s on can be restored",
+	    time, last, restore_time_seconds(choice->next_s, first));
+}
+
+static bool
+choose(const struct restore *restore, const struct backup_catalog *catalog,
+    struct restore_source *source, struct why *why)
+{
+	struct archived_wal archive;
+	const struct choice_facts facts = { .catalog = catalog,
+		.archive = &archive,
+		.release = upgrade_store_number(&restore->present, "."),
+		.last_restore_s = restore->resource.restored_s,
+		.time_s = restore->order.time.tv_sec,
+		.now_s = restore->order.now_s };
+	struct backup_choice choice;
+
+	if (!wal_archived_read(
+		&restore->present, source->place.archive, &archive))
+		return why_fail(why,
+		    "the WAL archive %s cannot be read: is the storage mounted?",
+		    source->place.archive);
+	choice = decide_restore_backup(&facts);
+	source->is_present_history =
+	    facts.last_restore_s <= facts.time_s &&
+	    wal_archived_restore_after(&archive, facts.time_s) == 0;
+	wal_archived_done(&archive);
+	if (choice.backup != NULL)
+		source->backup = *choice.backup;
+	return explain(restore, &source->place, &choice, why);
+}
+
+bool
+restore_source_find(const struct restore *restore,
+    struct restore_source *ret_source, struct why *why)
+{
+	struct backup_place *place = &ret_source->place;
+	struct backup_catalog catalog;
+	bool ok;
+
+	memset(ret_source, 0, sizeof(*ret_source));
+	if (!find_place(restore, place, why))
+		return false;
+	if (strpbrk(place->archive, UNUSABLE) != NULL)
+		return why_fail(why,
+		    "the archive's path %s has a blank or a special character: unpack the backup yourself, and run gaussha restore DIRECTORY",
+		    place->archive);
+	ok = backup_catalog_read(&restore->present, place, &catalog, why) &&
+	     choose(restore, &catalog, ret_source, why);
+	backup_catalog_done(&catalog);
+	return ok;
+}
