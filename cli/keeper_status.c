@@ -227,6 +227,12 @@ static const struct json_row last_loss_rows[] = {
 static const struct json_table status_last_loss_table =
     JSON_TABLE(status_last_loss, last_loss_rows);
 
+static const struct json_row backup_rows[] = {
+	JSON_VALUE_ROW(status_backup, when),
+};
+static const struct json_table status_backup_table =
+    JSON_TABLE(status_backup, backup_rows);
+
 static const struct json_row metadatabase_rows[] = {
 	JSON_VALUE_ROW(status_metadatabase, reached),
 	JSON_VALUE_ROW(status_metadatabase, backlog),
@@ -307,6 +313,7 @@ static const struct json_row database_rows[] = {
 	JSON_OBJECT_ROW(status_database, loss_limit, status_loss_limit),
 	JSON_OBJECT_ROW(status_database, last_loss, status_last_loss),
 	JSON_OBJECT_ROW(status_database, metadatabase, status_metadatabase),
+	JSON_OBJECT_ROW(status_database, backup, status_backup),
 	JSON_OBJECT_ROW(status_database, wal, status_wal),
 	JSON_OBJECT_ROW(status_database, content, status_content),
 	JSON_OBJECT_ROW(status_database, service, status_service),
@@ -319,6 +326,7 @@ static const struct json_row database_rows[] = {
 	JSON_HAS_ROW(status_database, loss_limit),
 	JSON_HAS_ROW(status_database, last_loss),
 	JSON_HAS_ROW(status_database, metadatabase),
+	JSON_HAS_ROW(status_database, backup),
 	JSON_HAS_ROW(status_database, wal),
 	JSON_HAS_ROW(status_database, service),
 	JSON_HAS_ROW(status_database, region),

@@ -197,6 +197,10 @@ struct status_last_loss {
 	int64_t when, bytes, unreported_ms;
 };
 
+struct status_backup {
+	int64_t when; /* the start of the newest good one, or 0 */
+};
+
 struct status_metadatabase {
 	bool reached;
 	int64_t backlog;
@@ -258,6 +262,7 @@ struct status_database {
 	struct status_loss_limit loss_limit;
 	struct status_last_loss last_loss;
 	struct status_metadatabase metadatabase;
+	struct status_backup backup;
 	struct status_wal wal;
 	struct status_content content;
 	struct status_service service;
@@ -267,7 +272,7 @@ struct status_database {
 	const struct status_text *virtual_ips;
 	struct {
 		bool wish; /* a switchover is in progress */
-		bool lost_monitor, loss_limit, last_loss, metadatabase;
+		bool lost_monitor, loss_limit, last_loss, metadatabase, backup;
 		bool wal, service, region;
 		bool findings; /* since 0.7.0 */
 	} has;

@@ -358,7 +358,10 @@ decide_is_possible(const struct backup_setup *setup, struct why *why)
 		return why_fail(why,
 		    "%s has WAL that may be another database's: move it away, or choose another directory",
 		    run->storage.place.archive);
-	if (setup->silent[0] != '\0' && !keeps_place(setup))
+	/* Alone, this node cannot tell the storage from an empty mount point.
+	 */
+	if (setup->silent[0] != '\0' &&
+	    !(keeps_place(setup) && setup->mark == BACKUP_MARK_OURS))
 		return why_fail(why,
 		    "%s is offline, so the directory cannot be tried there: start the node, or remove it",
 		    setup->silent);
@@ -457,8 +460,8 @@ summarize(const struct backup_setup *setup, struct summary *summary)
 	summary_add(summary, "Clients", "stay connected");
 	if (n > 0)
 		summary_add(summary, "Data",
-		    "of %zu backups and the new ones, %u are kept; older ones and their WAL are DELETED",
-		    n, wanted->keep);
+		    "%u backups are kept, of the %zu there and new ones; older ones and their WAL are DELETED",
+		    wanted->keep, n);
 	else
 		summary_add(summary, "Data",
 		    "%u backups are kept; older ones and their WAL are deleted",
@@ -467,14 +470,10 @@ summarize(const struct backup_setup *setup, struct summary *summary)
 }
 
 static bool
-describe(void *state, const struct driver_attempt *attempt,
-    const struct driver_step *step, struct driver_question *question,
-    struct why *why)
+try_directory(const struct backup_setup *setup, struct why *why)
 {
-	const struct backup_setup *setup = state;
 	const struct backup_place *place = &setup->run.storage.place;
 
-	(void)step;
 	if (!try_everywhere(setup, place->archive, why) ||
 	    !try_everywhere(setup, place->catalog, why))
 		return false;
@@ -484,6 +483,19 @@ describe(void *state, const struct driver_attempt *attempt,
 	else
 		printf("All nodes share %s, and %s can write there.\n",
 		    setup->wanted.directory, setup->run.storage.owner.owner);
+	return true;
+}
+
+static bool
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct backup_setup *setup = state;
+
+	/* A mere change of --keep must work on a full disk. */
+	if (step->action != BACKUP_SETUP_STORE && !try_directory(setup, why))
+		return false;
 	if (setup->with_cron[0] != '\0')
 		printf(
 		    "%s still has " FORMER_CRON

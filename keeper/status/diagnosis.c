@@ -20,6 +20,7 @@
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
+#include "keeper/status/backup_findings.h"
 #include "keeper/status/loss_status.h"
 #include "keeper/status/service_findings.h"
 
@@ -496,6 +497,7 @@ static void (*const finders[])(const struct database *database,
 	find_on_nodes,
 	find_unlike,
 	find_wal,
+	backup_findings_add,
 	loss_status_add_findings,
 	find_old_statement,
 	find_lost_monitor,
@@ -520,5 +522,5 @@ diagnosis_make(const struct database *database, struct moment now,
 	ret_findings->n = 0;
 	for (size_t i = 0; i < sizeof(finders) / sizeof(finders[0]); i++)
 		finders[i](database, now, ret_findings);
-findings_mark_accepted(ret_findings, has_property, database->keeper);
+	findings_mark_accepted(ret_findings, has_property, database->keeper);
 }

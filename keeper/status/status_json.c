@@ -20,6 +20,7 @@
 #include "keeper/replication/port_watch.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report_code.h"
+#include "keeper/status/backup_findings.h"
 #include "keeper/status/diagnosis.h"
 #include "keeper/status/findings_json.h"
 #include "keeper/status/loss_status.h"
@@ -430,6 +431,7 @@ print_database(struct json *json, const struct database *database,
 	print_monitor(json, database, now);
 	print_virtual_ips(json, database);
 	print_metadatabase(json, database);
+	backup_findings_print(json, database);
 	print_wal(json, database, &findings, now);
 	json_open(json, "content", '{');
 	findings_json_print_warnings(json, &findings, IN_CONTENT);

@@ -72,6 +72,10 @@ add_features(struct database *database)
 	struct region_state *region = &database->region;
 
 	database->is_registered = database->observer.has_worker = true;
+	keeper.snapshot_reader.last.has[SNAPSHOT_CIB] = true;
+	(void)snprintf(keeper.snapshot_reader.last.cib.properties, 256,
+	    "gaussha-backup-config-%s%cdirectory=/mnt instance=db keep=1 at=2:00",
+	    database->name, '\0');
 	database->switchover.node = 2;
 	database->monitor_watch.is_lost = true;
 	strcpy(database->registration.metadatabase, "host=192.0.2.9");

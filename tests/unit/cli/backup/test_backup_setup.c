@@ -162,6 +162,9 @@ a_directory_that_is_not_known_to_be_free_is_refused(void)
 	cluster.catalog = IDENTIFIER;
 	strcpy(cluster.silent, "n2");
 	refuses("n2 is offline");
+	cluster.config = (struct backup_config){ "/mnt", "db", .keep = 7 };
+	cluster.mark = BACKUP_MARK_NONE;
+	refuses("n2 is offline");
 }
 
 CHECK_CASES(an_interrupted_setup_is_finished_by_repeating_it,
