@@ -203,8 +203,8 @@ all_wal_stays_while_a_backups_needs_are_unknown(void)
 static void
 archived(unsigned file, int64_t hours_ago)
 {
-	files[archive.n++] =
-	    (struct archived_file){ WAL(file), TODAY - hours_ago * 3600 };
+	files[archive.n++] = (struct archived_file){ .begin = WAL(file),
+		.time = TODAY - hours_ago * 3600 };
 }
 
 /* Returns "FROM-UNTIL:LIMIT " for each span, in hours before today. */
