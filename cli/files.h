@@ -2,8 +2,8 @@
 /*
  * files.h - locks, and the files that root shares with other users.
  *
- * A lock is a file in /run/gaussha.  It excludes other commands on this node,
- * and lasts until the process exits.
+ * A lock is a file in /run/gaussha.  It excludes other processes on this node,
+ * and lasts until the process exits.  Commands use cluster_lock.h instead.
  */
 #ifndef CLI_FILES_H
 #define CLI_FILES_H
@@ -12,10 +12,6 @@
 #include <sys/types.h>
 
 struct why;
-
-/* Fails if another process has the lock. The error message then names the
- * given commands as its possible holders. */
-bool file_try_lock(const char *name, const char *commands, struct why *why);
 
 /* Waits for the lock. */
 bool file_await_lock(const char *name, struct why *why);

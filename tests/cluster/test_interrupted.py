@@ -64,6 +64,29 @@ class Once(InterruptedCase, unittest.TestCase):
         self.assert_whole()
         self.assertEqual(self.stage.postmaster(primary), pid)
 
+    def test_restore(self):
+        self.need_cluster()
+        node = self.stage.need_primary()
+        self.own(node, f"echo 'local replication all trust' >>{DATADIR}/pg_hba.conf; "
+                 f"mkdir -m 700 {ARCHIVE} {RESTORED}; gs_guc reload -D {DATADIR} -c "
+                 f"\"archive_command='/usr/libexec/gaussha/gaussha-archive %p {ARCHIVE}/%f'\" "
+                 f"-c archive_mode=on; gs_basebackup -D {RESTORED} -X stream -c fast "
+                 f"-h {database.SOCKETS} -p {database.PORT}")
+        self.sql(node, "create table after_backup (i int)")
+        target = self.sql(node, "select clock_timestamp()")
+        self.sql(node, "delete from kept")
+        last = self.sql(node, "select pg_walfile_name(pg_switch_wal())" if database.is_double(
+            self.lab) else "select pg_xlogfile_name(pg_switch_xlog())")
+        self.wait(lambda: self.succeeds(node, "test", "-e", f"{ARCHIVE}/{last}"), "it is archived")
+        self.own(node, f"cat >{RESTORED}/recovery.conf <<END\n"
+                 f"restore_command = 'cp {ARCHIVE}/%f %p'\n"
+                 f"recovery_target_time = '{target}'\nEND")
+        self.walk(node, "gaussha", "restore", "--yes", "--timeout", str(LONG_S), RESTORED,
+                  way=POWER_CUT, at="child .*--set-parameter restored",
+                  ready=lambda: self.wait(lambda: self.succeeds(node, "gaussha", "history"),
+                                          "the keeper knows the database"))
+        self.assert_whole()
+
     def test_replace(self):
         def wait_primary():
             self.wait(lambda: self.stage.served() and not self.stage.status().unclean
@@ -85,41 +108,16 @@ class Once(InterruptedCase, unittest.TestCase):
         self.stage.names[2] = "n4"
         self.assert_whole()
 
-
-class Commands(InterruptedCase):
-    """These are interrupted at every step."""
-
     def starts(self):
         return {self.sql(node, "select pg_postmaster_start_time()") for node in self.stage.names}
 
+    @pytest.mark.rotating
     def test_restart(self):
         self.need_cluster()
         before = self.starts()
-        self.walk("n1", "gaussha", "restart", "--all", ready=self.assert_whole)
+        self.walk("n1", "gaussha", "restart", "--all", way=CTRL_C, at=r"line n\d is being")
         self.assert_whole()
         self.assertEqual(self.starts() & before, set())
-
-    def test_restore(self):
-        self.need_cluster()
-        node = self.stage.need_primary()
-        self.own(node, f"echo 'local replication all trust' >>{DATADIR}/pg_hba.conf; "
-                 f"mkdir -m 700 {ARCHIVE} {RESTORED}; gs_guc reload -D {DATADIR} -c "
-                 f"\"archive_command='/usr/libexec/gaussha/gaussha-archive %p {ARCHIVE}/%f'\" "
-                 f"-c archive_mode=on; gs_basebackup -D {RESTORED} -X stream -c fast "
-                 f"-h {database.SOCKETS} -p {database.PORT}")
-        self.sql(node, "create table after_backup (i int)")
-        target = self.sql(node, "select clock_timestamp()")
-        self.sql(node, "delete from kept")
-        last = self.sql(node, "select pg_walfile_name(pg_switch_wal())" if database.is_double(
-            self.lab) else "select pg_xlogfile_name(pg_switch_xlog())")
-        self.wait(lambda: self.succeeds(node, "test", "-e", f"{ARCHIVE}/{last}"), "it is archived")
-        self.own(node, f"cat >{RESTORED}/recovery.conf <<END\n"
-                 f"restore_command = 'cp {ARCHIVE}/%f %p'\n"
-                 f"recovery_target_time = '{target}'\nEND")
-        self.walk(node, "gaussha", "restore", "--yes", "--timeout", str(LONG_S), RESTORED,
-                  ready=lambda: self.wait(lambda: self.succeeds(node, "gaussha", "history"),
-                                          "the keeper knows the database"))
-        self.assert_whole()
 
     def test_survive(self):
         def wait_status():
@@ -133,15 +131,15 @@ class Commands(InterruptedCase):
         self.lose(*self.stage.names[1:])
         self.wait(lambda: "no majority" in self.lab.exec_("n1", "gaussha", "status").stdout,
                   "the last node is alone")
-        self.walk("n1", "gaussha", "survive", "--yes", ready=wait_status)
+        self.walk("n1", "gaussha", "survive", "--yes", ready=wait_status, way=POWER_CUT,
+                  at="line corosync-cfgtool -R")
         self.wait(lambda: self.stage.served() == "n1", "n1 serves")
         self.assertEqual(self.sql("n1", "insert into kept values ('more')",
                                   "select count(*) from kept"), "2")
 
 
-class RegionCommands:
+class Region(RegionCase):
     """follow, then switch, then takeover."""
-    WAY = None
 
     @classmethod
     def setUpClass(cls):
@@ -149,7 +147,7 @@ class RegionCommands:
         cls.stage.set_up()
         cls.stage.introduce()
 
-    def walk(self, region, verb, ways_back=None):
+    def walk(self, region, verb, way, ways_back=None):
         """Types the command on a node that is not the region's primary or leader."""
         def has_joined():
             self.stage.boot(region)
@@ -160,17 +158,17 @@ class RegionCommands:
             self.stage.wait(has_joined, LONG_S, f"{node} has joined")
         node = next(one for one in self.stage.nodes[region]
                     if one != self.stage.region(region)["head"])
-        Walk(self.lab, node, self.WAY, boot, ways_back).run(
+        Walk(self.lab, node, way, boot, ways_back, at="line ").run(
             "gaussha", "region", verb, "--yes", "--timeout", str(LONG_S))
 
     def test_region(self):
         database.sql(self.lab, self.stage.region("north")["head"], "create table kept (i int)")
-        self.walk("south", "follow")
+        self.walk("south", "follow", CTRL_C)
         self.settle("north")
-        self.walk("north", "switch", {"this region does not lead": None})
+        self.walk("north", "switch", POWER_CUT, {"this region does not lead": None})
         self.settle("south")
         self.stage.off("south")
-        self.walk("north", "takeover", {"this region leads already": None})
+        self.walk("north", "takeover", CTRL_C, {"this region leads already": None})
         self.stage.wait(lambda: self.stage.writers("north"), LONG_S, "north acknowledges commits")
         database.sql(self.lab, self.stage.region("north")["head"], "insert into kept values (1)")
         self.assert_early_command_is_refused(self.stage.nodes["south"][0])
@@ -183,28 +181,3 @@ class RegionCommands:
         self.stage.wait(lambda: self.stage.keeper(node), LONG_S, "the keeper has read its record")
         self.assertIn("Pacemaker has not started db on this node",
                       self.lab.exec_(node, "gaussha", "region", "follow", "--yes").stderr)
-
-
-class CtrlC(Commands, unittest.TestCase):
-    WAY = CTRL_C
-
-    @pytest.mark.rotating
-    def test_restart(self):
-        super().test_restart()
-
-
-class Failure(Commands, unittest.TestCase):
-    WAY = FAILURE
-    test_restart = None   # the keepers do its work, so it has no child that could fail
-
-
-class PowerCut(Commands, unittest.TestCase):
-    WAY = POWER_CUT
-
-
-class RegionCtrlC(RegionCommands, RegionCase):
-    WAY = CTRL_C
-
-
-class RegionPowerCut(RegionCommands, RegionCase):
-    WAY = POWER_CUT
