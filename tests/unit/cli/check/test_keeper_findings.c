@@ -168,14 +168,20 @@ an_accepted_warning_leaves_the_table_and_the_alert(void)
 	primary.held = CONTENT_UNSEEN + 1;
 	CHECK_HAS(print_view(false), "n1 takes no writes");
 	CHECK_HAS(print_view(true), "id=\"read_only\",severity=\"warning\"} 1");
-	keeper.snapshot_reader.last = (struct snapshot){ .has[SNAPSHOT_CIB] = true,
-		.cib.properties = "gaussha-accepted-read_only\0x\0gaussha-accepted-rebuild_held\0x" };
+	keeper.snapshot_reader.last = (struct snapshot){
+		.has[SNAPSHOT_CIB] = true,
+		.cib.properties =
+		    "gaussha-accepted-read_only\0x\0gaussha-accepted-rebuild_held\0x"
+	};
 	CHECK_LACKS(print_view(false), "n1 takes no writes");
 	CHECK_HAS(print_view(true), "id=\"read_only\",severity=\"warning\"} 0");
-	CHECK_HAS(print_view(true), "id=\"rebuild_held\",severity=\"fault\"} 1");
+	CHECK_HAS(
+	    print_view(true), "id=\"rebuild_held\",severity=\"fault\"} 1");
 	CHECK_HAS(strstr(text, "\"remarks\""), "n1 takes no writes");
 }
 
-CHECK_CASES_WITH(set_up, tear_down, an_accepted_warning_leaves_the_table_and_the_alert, a_failing_archive_is_a_fault,
+CHECK_CASES_WITH(set_up, tear_down,
+    an_accepted_warning_leaves_the_table_and_the_alert,
+    a_failing_archive_is_a_fault,
     a_status_without_the_list_has_the_same_faults_and_warnings,
     a_pair_on_one_node_says_that_commits_are_on_one_disk)
