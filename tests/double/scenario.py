@@ -44,6 +44,7 @@ MASKS = [(re.compile(pattern, re.M), mask) for pattern, mask in (
     (r"^    \[[^]]+\]    \[", "    [HOST]    ["),
     (r"(?<!\n)(\[exit code)", r"\n\1"),
     (r"\[exit code (\d+)(; elapsed [0-9.]+ s)?\]", r"[exit code \1]"),
+    (r"(backup ID:|Backup) [0-9A-Z]{6}\b", r"\1 ID"),
     (r"workdir is \([^)]*\)", "workdir is (DIR)"),
 )]
 

@@ -540,3 +540,14 @@ def test_a_standby_with_empty_wal_crashes_at_its_start(s):
     s.ctl("stop -D /data/dn2 -m immediate")
     s.replay("damaged-01-start-with-empty-wal")
     s.replay("damaged-02-log")
+
+
+def test_gs_probackup_keeps_its_catalog(s):
+    """These captures are from openGauss 5.0.3."""
+    s.bed.make(s.names["dn1"], s.port("dn1"))
+    for name in ("01-init", "02-init-again", "03-add-instance", "04-add-instance-again",
+                 "06-unknown-instance", "07-missing-catalog", "08-restore-without-backup",
+                 "09-restore-into-data"):
+        s.replay(f"probackup-{name}")
+    s.replay("probackup-05-conf", drop=(r"^system-identifier = \d+$",))
+    s.replay("probackup-10-no-server")

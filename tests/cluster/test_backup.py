@@ -1,0 +1,207 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""gaussha backup on three nodes.  The lab has no timers, so the test runs the command of
+gaussha-backup.service, and moves the times in Pacemaker's properties instead of waiting."""
+import json
+import re
+import time
+
+import pytest
+
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.story import run_steps
+
+pytestmark = pytest.mark.release
+
+STORAGE = "/run/lab/storage"
+CATALOG, ARCHIVE = f"{STORAGE}/backup", f"{STORAGE}/archive"
+BACKUPS = f"{CATALOG}/backups/db"
+CONFIG, RESULT = "gaussha-backup-config-db", "gaussha-backup-result-db"
+BACKUP_S = 400
+TIMER = "$(sed -n 's/^ExecStart=//p' /usr/lib/systemd/system/gaussha-backup.service)"
+
+
+class Backups(Kept):
+    def setUp(self):
+        self.stage.end_writing()
+        self.primary = self.stage.need_primary()
+        self.chosen, self.other = [node for node in self.stage.names if node != self.primary]
+        self.ids = []
+
+    def shell(self, node, command, check=True):
+        done = self.lab.exec_(node, "sh", "-ec", command, timeout=BACKUP_S)
+        print(f"{node}# {command}\n{done.stdout}{done.stderr}", flush=True)
+        self.assertEqual(done.returncode == 0, check)
+        return done.stdout + done.stderr
+
+    def own(self, node, command):
+        return self.lab.exec_(node, "env", *database.ENVIRONMENT, "sh", "-ec", command,
+                              user=database.OWNER, timeout=BACKUP_S, check=True).stdout
+
+    def listed(self):
+        return json.loads(self.shell(self.other, "gaussha backup list --json"))
+
+    def good(self):
+        return [one["id"] for one in self.listed()["backups"] if one["status"] == "OK"]
+
+    def tick(self):
+        """All timers elapse at once."""
+        children = [self.lab.popen(node, "sh", "-c", TIMER)
+                    for node in self.stage.names if self.lab.is_on(node)]
+        said = "".join("".join(child.communicate(timeout=BACKUP_S)) for child in children)
+        print(said, flush=True)
+        return re.findall(r"^Backup \w+ of db is made on (\w+)", said, re.M)
+
+    def set_word(self, name, word, value):
+        where = f"crm_attribute --type crm_config --name {name}"
+        old = self.shell(self.other, f"{where} --query --quiet").strip()
+        new = re.sub(rf"\b{word}=\d+", f"{word}={int(value)}", old)
+        self.lab.exec_(self.other, *where.split(), "--update", new, check=True)
+
+    def make_due(self):
+        newest = max(one["started"] for one in self.listed()["backups"])
+        self.stage.wait(lambda: time.time() > newest + 1, 5, "a second has passed")
+        self.set_word(CONFIG, "since", newest + 1)
+
+    def await_findings(self, *wanted):
+        found = {}
+
+        def agrees():
+            said = self.lab.exec_(self.other, "gaussha", "status", "--json", check=True).stdout
+            found.clear()
+            found.update({one["id"]: one["sentence"]
+                          for one in json.loads(said)["databases"][0]["findings"]
+                          if one["id"].startswith("backup_")})
+            return set(found) == set(wanted)
+        self.stage.wait(agrees, 90, f"the findings are {wanted}")
+        return " ".join(found.values())
+
+    def switch_wal(self):
+        return database.sql(self.lab, self.primary, "create table switched (i int)",
+                            "drop table switched", "select pg_xlogfile_name(pg_switch_xlog())")
+
+    def await_archived(self, name):
+        self.stage.wait(lambda: name in self.own(self.other, f"ls {ARCHIVE}"), 120,
+                        f"{name} is archived")
+
+    def hide_storage(self, node):
+        """An empty mount point, in which somebody has made the directories."""
+        self.shell(node, f"mount -t tmpfs -o mode=755 none {STORAGE}; "
+                   f"install -d -o {database.OWNER} {ARCHIVE} {CATALOG}")
+
+    @pytest.mark.timeout(1500)
+    def test_backups_outlast_faults_of_the_storage_and_of_nodes(self):
+        run_steps(self)
+
+    def step_a_directory_that_is_not_shared_is_refused(self):
+        self.shell(self.primary, f"mkdir {STORAGE}")
+        self.assertEqual(self.tick(), [])
+        self.hide_storage(self.other)
+        self.assertIn(f"{self.other}: {STORAGE} is not the same directory", self.shell(
+            self.primary, f"gaussha backup setup {STORAGE} --keep 2 --yes", check=False))
+        self.shell(self.other, f"umount {STORAGE}")
+        self.assertIn("Nothing was changed", self.shell(
+            self.primary, f"gaussha backup setup {STORAGE} --keep 2 --dry-run"))
+        self.assertEqual(self.shell(self.primary, f"ls -A {STORAGE}"), "")
+
+    def step_a_catalog_that_was_made_by_hand_is_taken_over(self):
+        self.shell(self.primary, f"install -d -o {database.OWNER} -m 700 {ARCHIVE} {CATALOG}; "
+                   "gaussha set archive_mode=on --apply --yes "
+                   f"archive_command='/usr/libexec/gaussha/gaussha-archive %p {ARCHIVE}/%f'")
+        self.own(self.primary, f"gs_probackup init -B {CATALOG}; gs_probackup add-instance "
+                 f"-B {CATALOG} --instance db -D {database.DATADIR}; gs_probackup backup "
+                 f"-B {CATALOG} --instance db -b FULL -h {database.SOCKETS} "
+                 f"-p {database.PORT} -d postgres")
+        at = time.strftime("%H:%M", time.localtime(time.time() - 3600))
+        self.shell(self.primary, f"echo yes | gaussha backup setup {STORAGE}/ --keep 2 --at {at}")
+        self.ids = self.good()
+        self.assertEqual(len(self.ids), 2)
+        self.assertEqual(len(self.listed()["restorable"]), 1)
+        self.assertIn("Can be restored: ", self.shell(self.chosen, "gaussha backup list"))
+        self.shell(self.chosen, f"gaussha backup setup {STORAGE} --yes")
+        self.assertEqual(self.tick(), [])
+        self.assertEqual(self.good(), self.ids)
+        self.await_findings()
+
+    def step_one_standby_makes_the_next_and_deletes_the_oldest_with_its_wal(self):
+        first = min(self.own(self.other, f"ls {ARCHIVE}").split())
+        self.make_due()
+        self.assertEqual(self.tick(), [self.chosen])
+        self.assertEqual(self.good()[:-1], self.ids[1:])
+        self.ids = self.good()
+        self.await_archived(self.switch_wal())
+        self.assertNotIn(first, self.own(self.other, f"ls {ARCHIVE}").split())
+        self.assertEqual([span["limit"] for span in self.listed()["restorable"]], ["archive"])
+        started = self.listed()["backups"][-1]["started"]
+        self.stage.wait(lambda: re.search(
+            rf"^gaussha_last_backup_timestamp_seconds\S* {started}$",
+            self.lab.exec_(self.primary, "gaussha", "metrics").stdout, re.M), 90, "the metric")
+
+    def step_nothing_is_written_into_an_empty_mount_point(self):
+        self.hide_storage(self.primary)
+        name = self.switch_wal()
+        self.assertIn("is the storage mounted?",
+                      self.shell(self.primary, "gaussha backup now", check=False))
+        self.assertEqual(self.tick(), [])
+        self.assertIn(self.primary, self.await_findings("backup_storage"))
+        self.stage.wait(lambda: self.lab.exec_(
+            self.primary, "grep", "-rqs", "is not this database's archive",
+            "/var/lib/opengauss", "/var/log", "--include=*.log").returncode == 0, 90,
+            "the server has tried to archive")
+        self.assertEqual(self.shell(self.primary, f"find {STORAGE} -mindepth 2"), "")
+        self.shell(self.primary, f"umount {STORAGE}")
+        self.await_archived(name)
+        self.tick()
+        self.await_findings()
+
+    def step_a_full_disk_costs_no_backup(self):
+        self.shell(self.chosen, f"""mkdir /run/small
+            mount -t tmpfs -o size=$(($(du -sm {CATALOG} | cut -f1) + 10))m none /run/small
+            cp -a {CATALOG}/. /run/small; mount --bind /run/small {CATALOG}""")
+        self.make_due()
+        self.assertEqual(self.tick(), [])
+        self.assertIn("is full", self.await_findings("backup_failed"))
+        self.assertEqual(self.own(self.chosen, f"ls {BACKUPS}").split(),
+                         [*self.ids, "pg_probackup.conf"])
+        self.own(self.chosen, f"gs_probackup validate -B {CATALOG} --instance db -i {self.ids[0]}")
+        self.assertEqual(self.tick(), [])
+        self.shell(self.chosen, f"umount {CATALOG} /run/small; gaussha backup now")
+        self.assertEqual(self.good()[:-1], self.ids[1:])
+        self.ids = self.good()
+        self.await_findings()
+
+    def step_a_power_cut_during_a_backup_is_reported_and_made_up(self):
+        self.make_due()
+        self.own(self.other, f"touch {CATALOG}/.double-holds")
+        child = self.lab.popen(self.chosen, "sh", "-c", TIMER)
+        self.stage.wait(lambda: len(self.own(self.other, f"ls {BACKUPS}").split()) == 4,
+                        BACKUP_S, "the backup has begun")
+        self.lab.power_off(self.chosen)
+        child.communicate()
+        self.own(self.other, f"rm {CATALOG}/.double-holds")
+        self.assertEqual(self.good(), self.ids)
+        self.stage.wait(lambda: self.chosen not in self.stage.status().online, 60, "it is missed")
+        self.shell(self.primary, TIMER)
+        self.assertIn("interrupted", self.await_findings("backup_failed"))
+        self.assertEqual(self.tick(), [self.other])
+        self.assertEqual([one["status"] for one in self.listed()["backups"]], ["OK", "OK"])
+        self.await_findings()
+        self.stage.power_on(self.chosen)
+
+    def step_backups_and_archive_continue_after_a_failover(self):
+        self.lab.power_off(old := self.primary)
+        self.primary = self.stage.wait_server(lambda new: new != old, "another node serves")
+        self.other, = [node for node in self.stage.names
+                       if node != self.primary and self.lab.is_on(node)]
+        self.make_due()
+        self.stage.wait(lambda: len(self.tick()) == 1, BACKUP_S, "a node has made the backup")
+        self.await_archived(self.switch_wal())
+        self.assertEqual([span["limit"] for span in self.listed()["restorable"]], ["archive"])
+
+    def step_a_schedule_that_does_not_run_is_reported_until_it_is_off(self):
+        self.set_word(RESULT, "good", time.time() - 2 * 86400)
+        self.set_word(CONFIG, "since", time.time() - 2 * 86400)
+        self.await_findings("backup_overdue")
+        self.shell(self.primary, "gaussha backup off")
+        self.await_findings()
+        self.assertFalse(self.listed()["scheduled"])
