@@ -28,6 +28,7 @@ enum column {
 	COLUMN_UNIT,
 	COLUMN_CONTEXT,
 	COLUMN_DEFAULT, /* NULL unless the value came from a file */
+	COLUMN_CHOICES, /* NULL unless it is an enum */
 };
 
 /*
@@ -46,7 +47,8 @@ running_settings_sql(void)
 	       " and name <> 'bbox_blanklist_items'"
 	       " and source in ('default', 'configuration file')"
 	       " then 'restart' end, case when source = 'configuration file'"
-	       " then boot_val end from pg_settings"
+	       " then boot_val end, array_to_string(enumvals, ' ')"
+	       " from pg_settings"
 	       " where context = 'postmaster' or name in"
 	       " ('recovery_min_apply_delay', 'default_transaction_read_only',"
 	       " 'password_encryption_type', 'ssl', 'archive_mode',"
@@ -75,6 +77,9 @@ survey_settings_add_row(
 	next->was_in_file = columns[COLUMN_DEFAULT] != NULL &&
 			    copy_column(next->fallback, sizeof(next->fallback),
 				columns[COLUMN_DEFAULT]);
+	if (!copy_column(
+		next->choices, sizeof(next->choices), columns[COLUMN_CHOICES]))
+		next->choices[0] = '\0';
 	if (copy_column(next->name, sizeof(next->name), columns[COLUMN_NAME]) &&
 	    copy_column(
 		next->value, sizeof(next->value), columns[COLUMN_VALUE]) &&
@@ -111,6 +116,10 @@ survey_settings_assign(
 	TEXT_COPY(setting->written, value);
 	setting->change =
 	    conf_value_compare(value, setting->value, setting->unit);
+	/* The server displays an enum's old names as its present ones. */
+	if (setting->choices[0] != '\0' &&
+	    !text_has_word_any_case(setting->choices, value))
+		setting->change = SETTING_IS_SAME;
 }
 
 /* The default -1 lets the server choose, which may give another value. */

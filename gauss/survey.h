@@ -29,7 +29,7 @@ struct why;
  */
 
 #define RUNNING_SETTINGS_MAX     512
-#define RUNNING_SETTINGS_COLUMNS 5
+#define RUNNING_SETTINGS_COLUMNS 6
 
 struct running_setting {
 	char name[64], value[256], unit[8];
@@ -37,6 +37,7 @@ struct running_setting {
 	bool was_in_file, is_in_file; /* at the server's start, and now */
 	char fallback[256];           /* the default, if was_in_file */
 	char written[256];            /* the value at the next start, or "" */
+	char choices[128]; /* an enum's values, with blanks between them */
 	enum setting_change change;
 };
 

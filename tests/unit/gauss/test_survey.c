@@ -11,7 +11,8 @@ static struct running_settings settings;
 static void
 add(const char *name, const char *value, const char *unit, const char *restart)
 {
-	const char *const columns[] = { name, value, unit, restart, NULL };
+	const char *const columns[RUNNING_SETTINGS_COLUMNS] = { name, value,
+		unit, restart, NULL };
 
 	CHECK(survey_settings_add_row(&settings, columns));
 }
@@ -19,8 +20,8 @@ add(const char *name, const char *value, const char *unit, const char *restart)
 static void
 add_from_file(const char *name, const char *value, const char *fallback)
 {
-	const char *const columns[] = { name, value, NULL, "restart",
-		fallback };
+	const char *const columns[RUNNING_SETTINGS_COLUMNS] = { name, value,
+		NULL, "restart", fallback };
 
 	CHECK(survey_settings_add_row(&settings, columns));
 }
@@ -124,7 +125,19 @@ a_removed_line_waits_unless_it_had_the_default(void)
 	CHECK(pends("max_files_per_process = '987\n", ""));
 }
 
-CHECK_CASES(strings_and_enums_wait_too,
+static void
+an_old_name_of_an_enum_does_not_wait(void)
+{
+	const char *const columns[] = { "wal_level", "replica", NULL, "restart",
+		"replica", "minimal replica logical" };
+
+	begin();
+	CHECK(survey_settings_add_row(&settings, columns));
+	CHECK(pends("wal_level = hot_standby\n", ""));
+	CHECK(pends("wal_level = Logical\n", "wal_level"));
+}
+
+CHECK_CASES(an_old_name_of_an_enum_does_not_wait, strings_and_enums_wait_too,
     a_removed_line_waits_unless_it_had_the_default,
     what_the_file_has_otherwise_waits_for_a_restart,
     the_last_line_of_a_name_counts, a_lower_value_is_known_as_such,
