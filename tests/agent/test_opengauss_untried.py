@@ -80,6 +80,19 @@ def test_the_start_after_one_that_hung_has_the_former_values(bed):
     assert not start(node) and notice(node) == HARMLESS[0]
 
 
+@pytest.mark.release
+def test_a_removed_line_returns_only_for_the_start(bed):
+    node, _ = bed.make_nodes(2)
+    stored = bytes(17) + struct.pack("<H", 1)
+    for text in (HARMLESS[0], "\n", HARMLESS[1]):
+        stored += struct.pack("<H", len(text)) + text.encode()
+    pathlib.Path(node.run, "db.untried").write_bytes(stored + b"\1" + bytes(16))
+    expect(node.agent("start", timeout=10, gausshome=fake_home(bed, "exec sleep 600\n")),
+           ERROR, "in time")
+    assert start(node) and notice(node) == HARMLESS[0]
+    assert f"\n{HARMLESS[0]} " not in read(f"{node.datadir}/postgresql.conf")
+
+
 def test_a_server_that_dies_twice_gets_the_former_values_once(bed):
     node, _ = bed.make_nodes(2)
     change(node, HARMLESS)

@@ -75,9 +75,15 @@ class Set(Commands):
         self.wait_value("log_line_prefix", prefix)
         before, rule = self.everywhere(f"cat {HBA}"), "host all app fd00:5::/64 sha256"
         self.change("hba", "add", *rule.split())
+        self.assertNotIn("pg_hba.conf", self.gaussha("status"))
         self.assertEqual(self.everywhere(f"grep -c '{rule}' {HBA}"), ["1\n"] * 3)
+        self.assertRegex(self.gaussha("hba", "list"), f"(?s)\n  {rule}\n.*clients are equal on")
         self.change("hba", "remove", "host all app fd00:5::/64")
         self.assertEqual(self.everywhere(f"cat {HBA}"), before)
+        self.assertEqual(self.gaussha("set", "work_mem").count(" runs with '13MB'\n"), 3)
+        self.change("set", "--default", "work_mem")
+        self.assertNotIn("13MB", "".join(self.everywhere(f"cat {CONF}")))
+        self.assertEqual(self.gaussha("set", "work_mem").count("which no file sets"), 3)
         self.assertEqual(self.queue(), [])
         self.assertEqual([self.stage.postmaster(node) for node in self.left()], servers)
 
@@ -90,6 +96,9 @@ class Set(Commands):
                                 ("max_locks_per_transaction=10", "no standby would start"),
                                 ("thread_pool_attr=16,2,(cpubind:0-9999)", "a processor of this"),
                                 ("FSync=of", "a power cut"),
+                                ("work_mem=default", "gaussha set --default work_mem"),
+                                ("archive_command=/usr/libexec/gaussha/gaussha-archive %p /etc/%f",
+                                 "cannot write in the archive's directory /etc (Permission"),
                                 ("port=1", "gs_guc")):
             self.assertIn(reason, self.change("set", "temp_buffers=17MB", setting, status=1))
         self.assertIn("MB of huge pages", self.change(
@@ -149,6 +158,20 @@ class Set(Commands):
         self.wait_value(name, str(locks))
         self.wait_status_lacks(defect)
 
+    def test_only_nodes_with_a_waiting_string_or_default_restart(self):
+        name = "event_source"
+        for change, waiting, value in ((f"{name}=default",), "'default'", "default"), \
+                (("--default", name), "the default", "PostgreSQL"):
+            self.assertIn(f"A restart is needed for {name}", self.change("set", *change))
+            self.assertEqual(self.gaussha("set", name).count(f"; {waiting} waits for a restart"), 3)
+            self.gaussha("restart", "--node", self.other)
+            server = self.stage.postmaster(self.other)
+            self.assertIn(f"{self.other} needs no restart", self.gaussha("restart", "--to", self.here))
+            self.assertEqual(self.stage.postmaster(self.other), server)
+            self.wait_value(name, value)
+            self.assertIn("No node needs a restart", self.gaussha("restart"))
+            self.setUp()
+
     def test_a_node_that_is_off_gets_the_changes_before_it_starts(self):
         rule = "host all late 10.7.0.0/16 sha256"
         self.lab.power_off(self.other)
@@ -158,13 +181,18 @@ class Set(Commands):
         self.assertIn("A restart is needed for max_files_per_process:",
                       self.change("set", "archive_command=true 3", "max_files_per_process=987"))
         self.change("hba", "add", rule)
-        self.assertEqual(len(self.queue()), 3)
+        self.change("set", "--default", "log_line_prefix")
+        self.assertEqual(len(self.queue()), 4)
+        self.assertIn(f"{self.other} has yet to set it to '987'",
+                      self.gaussha("set", "max_files_per_process"))
+        self.assertIn(f"{self.other} has yet to add '{rule}'", self.gaussha("hba", "list"))
         self.stage.power_on(self.other)
         self.stage.wait_whole()
         self.stage.wait(lambda: not self.queue(), WAIT_S, "the queue is empty")
         self.assertEqual(database.sql(self.lab, self.other, "show max_files_per_process"), "987")
         self.assertIn("'true 3'", self.on(self.other, f"grep ^archive_command {CONF} | tail -1"))
         self.assertIn(rule, self.on(self.other, f"cat {HBA}"))
+        self.assertNotIn("\nlog_line_prefix", self.on(self.other, f"cat {CONF}"))
 
     def test_a_later_edit_outlasts_a_queued_change(self):
         self.on(self.other, "pcs cluster stop")
