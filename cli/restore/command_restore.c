@@ -183,7 +183,8 @@ act(void *context, const struct driver_step *step, struct why *why)
 		/* The links of its tablespaces have the directory's former
 		 * name. */
 		return kept_directory_relink(&restore->present, why) &&
-		       start_everywhere(restore, why);
+		       start_everywhere(restore, why) &&
+		       restore_unpack_retire(&restore->present, why);
 	case RESTORE_PROMOTE:
 		if (!restore_follow_promotion(restore, why))
 			return false;

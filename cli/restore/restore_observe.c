@@ -201,7 +201,7 @@ find_restored(struct restore *restore, struct why *why)
 	facts->is_unpacked =
 	    restore_unpack_is_for(&restore->restored, restore->order.time);
 	facts->is_datadir_unpacked =
-	    restore_unpack_is_for(&restore->present, restore->order.time);
+	    restore_unpack_was_for(&restore->present, restore->order.time);
 	(void)kept_directory_can_move(&restore->present, &restore->obstacle);
 	if (!facts->exists || (facts->has_time && !facts->is_unpacked))
 		return true;

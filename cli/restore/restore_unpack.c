@@ -24,6 +24,7 @@
 #include "lib/text.h"
 
 #define TARGET  "gaussha.target"
+#define RETIRED "gaussha.restored-to"
 #define LONG_MS (INT64_C(7) * 24 * 3600 * 1000)
 #define MB      (1024 * 1024)
 
@@ -31,15 +32,44 @@
 /* gs_probackup has no longer paths. */
 #define MAPPING_MAX 2048
 
-bool
-restore_unpack_is_for(const struct instance *directory, struct timespec time)
+static bool
+has_time(
+    const struct instance *directory, const char *name, struct timespec time)
 {
 	char found[RESTORE_TIME_TEXT_MAX + 1], wanted[RESTORE_TIME_TEXT_MAX];
 
-	if (owner_file_read(directory, TARGET, found, sizeof(found)) < 0)
+	if (owner_file_read(directory, name, found, sizeof(found)) < 0)
 		return false;
 	found[strcspn(found, "\n")] = '\0';
 	return strcmp(found, restore_time_utc(time, wanted)) == 0;
+}
+
+bool
+restore_unpack_is_for(const struct instance *directory, struct timespec time)
+{
+	return has_time(directory, TARGET, time);
+}
+
+bool
+restore_unpack_was_for(const struct instance *present, struct timespec time)
+{
+	return has_time(present,
+	    owner_file_exists(present, TARGET) ? TARGET : RETIRED, time);
+}
+
+bool
+restore_unpack_retire(const struct instance *present, struct why *why)
+{
+	char text[RESTORE_TIME_TEXT_MAX + 1];
+	const ssize_t n = owner_file_read(present, TARGET, text, sizeof(text));
+	int error =
+	    n < 0 ? 0 : owner_file_write(present, RETIRED, text, (size_t)n);
+
+	if (error == 0)
+		error = owner_file_remove(present, TARGET);
+	return error == 0 ||
+	       why_fail(why, TARGET " in %.300s cannot be renamed: %s",
+		   present->datadir, strerror(-error));
 }
 
 bool
@@ -185,6 +215,11 @@ run_probackup(
 	find_error(output, why);
 	why_prefix(why, "gs_probackup cannot unpack the backup %s",
 	    restore->source.backup.id);
+	/* gs_probackup has noted that in the catalog. */
+	if (strstr(why->text, " is corrupt") != NULL &&
+	    !restore->order.is_trial)
+		(void)TEXT_APPEND(
+		    why->text, " Repeat the command to use an earlier backup");
 	return false;
 }
 

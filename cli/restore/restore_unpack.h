@@ -4,7 +4,9 @@
  *
  * The file gaussha.target, with the time in UTC, is written last and deleted
  * first. So a directory that has it is complete, and is never recovered to
- * another time.
+ * another time. When the cluster starts the data, the file is renamed to
+ * gaussha.restored-to, because backups copy it: it must not make a half
+ * unpacked backup look complete.
  */
 #ifndef CLI_RESTORE_RESTORE_UNPACK_H
 #define CLI_RESTORE_RESTORE_UNPACK_H
@@ -19,6 +21,13 @@ struct why;
 /* Returns true if the directory was unpacked for this time. */
 bool restore_unpack_is_for(
     const struct instance *directory, struct timespec time);
+
+/* Returns true if the data directory was restored to this time. */
+bool restore_unpack_was_for(
+    const struct instance *present, struct timespec time);
+
+/* Renames gaussha.target, if the data directory has it. */
+bool restore_unpack_retire(const struct instance *present, struct why *why);
 
 /* Unpacks the restore's source into its directory, which is missing or empty,
  * and writes recovery.conf. */

@@ -8,6 +8,7 @@ import pytest
 
 from tests.harness import database
 from tests.harness.kept import Kept
+from tests.harness.pair_stage import PairStage
 from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.release
@@ -21,7 +22,7 @@ ARCHIVER = f"/usr/libexec/gaussha/gaussha-archive %p {SHARED}/archive/%f"
 
 
 class RestoreTo(Kept):
-    NODES = 2
+    NODES, STAGE = 2, PairStage
 
     def sql(self, *statements):
         return database.sql(self.lab, self.stage.need_primary(), *statements, timeout=LONG_S)
@@ -73,6 +74,7 @@ class RestoreTo(Kept):
                  f"gs_probackup backup {CATALOG} -b FULL -h {database.SOCKETS} -p {database.PORT} -d postgres")
         self.sql("insert into orders values (0)")
         old = self.stage.need_primary()
+        self.stage.wait_synchronous()
         self.stage.power_off()
         self.stage.end_writing()
         self.lab.power_on(old)

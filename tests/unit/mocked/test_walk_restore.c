@@ -18,7 +18,8 @@
 #define PRESENT (NOON + 999)
 
 struct directory {
-	bool exists, is_running, is_recovered, has_result, is_marked;
+	bool exists, is_running, is_recovered, has_result, is_marked,
+	    is_retired;
 	unsigned mark_s;
 	time_t unpacked_for; /* 0: incomplete, or not by this command */
 	time_t until;        /* its last commit */
@@ -77,7 +78,8 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 			     host->data.mark_s == host->restored_s,
 		.has_time = order->has_time,
 		.is_own = order->directory[0] == '\0',
-		.is_unpacked = own->unpacked_for == order->time.tv_sec,
+		.is_unpacked =
+		    !own->is_retired && own->unpacked_for == order->time.tv_sec,
 		.is_datadir_unpacked =
 		    host->data.unpacked_for == order->time.tv_sec };
 	return true;
@@ -115,6 +117,14 @@ restore_unpack_discard(const struct restore *restore, struct why *why)
 		return false;
 	host->beside = (struct directory){ 0 };
 	return true;
+}
+
+bool
+restore_unpack_retire(const struct instance *present, struct why *why)
+{
+	(void)present;
+	host->data.is_retired = true;
+	return walk_point(why);
 }
 
 enum recovery_step
