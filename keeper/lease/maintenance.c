@@ -30,6 +30,7 @@ may_end(const struct maintenance_facts *facts)
 	case MAINTENANCE_PRIMARY_SAFE:
 		return true;
 	case MAINTENANCE_PRIMARY_UNSURE:
+	case MAINTENANCE_PRIMARY_JOINING:
 	case MAINTENANCE_PRIMARY_BESIDE:
 		break;
 	case MAINTENANCE_PRIMARY_AWAY:
@@ -73,7 +74,8 @@ decide_maintenance_why(
 		    facts->node, facts->node);
 }
 
-#define AGAIN_MS 10000
+#define AGAIN_MS   10000
+#define JOINING_MS 1000
 
 static const char *
 name_of_primary(const struct database *database)
@@ -125,20 +127,34 @@ want_mode(unsigned i, const struct database *database, struct moment now)
 		snapshot_want(keeper, SNAPSHOT_STATUS, since);
 }
 
+static bool
+is_joining(unsigned i, const struct database *database, struct moment now)
+{
+	const struct keeper *keeper = database->keeper;
+	struct moment outside_at = keeper->maintenance.outside_at[i];
+
+	return moment_is_recent(outside_at, MAINTENANCE_JOIN_MS, now) &&
+	       !snapshot_is_online(snapshot_current_status(keeper, outside_at),
+		   name_of_primary(database));
+}
+
 static enum maintenance_primary
-find_primary(const struct database *database, struct moment now)
+find_primary(unsigned i, const struct database *database, struct moment now)
 {
 	uint32_t node = view_last_record(&database->view)->primary.node;
 	const struct report *report = peers_find(&database->peers, node, now);
 
 	if (node == 0)
 		return MAINTENANCE_PRIMARY_NONE;
-	if (report != NULL)
-		return report->leased || !report->running ||
-			       (report->answered && !report_is_primary(report))
-			   ? MAINTENANCE_PRIMARY_SAFE
-			   : MAINTENANCE_PRIMARY_UNSURE;
-	if (decide_view_has(&database->view.group, node))
+	if (report != NULL &&
+	    (!report->running ||
+		(report->answered && !report_is_primary(report))))
+		return MAINTENANCE_PRIMARY_SAFE;
+	if (report != NULL && report->leased)
+		return is_joining(i, database, now)
+			   ? MAINTENANCE_PRIMARY_JOINING
+			   : MAINTENANCE_PRIMARY_SAFE;
+	if (report != NULL || decide_view_has(&database->view.group, node))
 		return MAINTENANCE_PRIMARY_UNSURE;
 	return links_serves_beside(database->keeper, node)
 		   ? MAINTENANCE_PRIMARY_BESIDE
@@ -168,7 +184,7 @@ gather_facts(unsigned i, const struct database *database, struct moment now)
 		.is_active = view_record(&database->view) != NULL,
 		.is_ordered = pause_is_ordered(record, PAUSE_BY_MAINTENANCE),
 		.next = pause_next(record),
-		.primary = find_primary(database, now),
+		.primary = find_primary(i, database, now),
 		.node = name_of_primary(database),
 		.away_ms = moment_between_ms(maintenance->alive_at[i], now),
 		.differs_ms = moment_between_ms(maintenance->agreed[i], now),
@@ -213,6 +229,14 @@ maintenance_tick(struct keeper *keeper, struct moment now)
 			keeper->maintenance.agreed[i] = now;
 		if (facts.primary != MAINTENANCE_PRIMARY_AWAY)
 			keeper->maintenance.alive_at[i] = now;
+		if (!facts.is_active ||
+		    facts.primary == MAINTENANCE_PRIMARY_AWAY ||
+		    facts.primary == MAINTENANCE_PRIMARY_BESIDE)
+			keeper->maintenance.outside_at[i] = now;
+		if (facts.primary == MAINTENANCE_PRIMARY_JOINING &&
+		    facts.next == PAUSE_ENDS)
+			snapshot_want(keeper, SNAPSHOT_STATUS,
+			    moment_after(now, -JOINING_MS));
 		facts = gather_facts(i, database, now);
 		update_pause(database, decide_maintenance(&facts));
 	}

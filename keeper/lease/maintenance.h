@@ -34,6 +34,9 @@ struct why;
 
 /* A node is gone if there was no sign of it for this long. */
 #define MAINTENANCE_GONE_MS 10000
+/* After the primary's node has returned, the end of a pause waits this long for
+ * its Pacemaker. Until that has joined, the DC would promote another node. */
+#define MAINTENANCE_JOIN_MS 30000
 /* The first member of the group acts at once, each further one after this
  * additional delay, in case Pacemaker is stopped on the first. */
 #define MAINTENANCE_TURN_MS 2000
@@ -42,6 +45,8 @@ enum maintenance_primary {
 	MAINTENANCE_PRIMARY_NONE,   /* the record names no primary */
 	MAINTENANCE_PRIMARY_SAFE,   /* online with a lease, or stopped */
 	MAINTENANCE_PRIMARY_UNSURE, /* online, but without a lease so far */
+	/* It has just returned with a lease, but its Pacemaker has not. */
+	MAINTENANCE_PRIMARY_JOINING,
 	/* Running while the cluster is stopped on its node. */
 	MAINTENANCE_PRIMARY_BESIDE,
 	MAINTENANCE_PRIMARY_AWAY, /* no sign of it */
@@ -85,6 +90,8 @@ struct maintenance_watch {
 	struct moment agreed[DATABASES_MAX];
 	/* The last sign of the recorded primary's node. */
 	struct moment alive_at[DATABASES_MAX];
+	/* When that node was last outside of an active view. */
+	struct moment outside_at[DATABASES_MAX];
 };
 
 void maintenance_init(struct keeper *keeper, struct moment now);

@@ -130,7 +130,8 @@ pacemaker_read_snapshot(struct node *node)
 	    (struct snapshot_resource){ DATABASE, !world.is_in_maintenance };
 	online->n = 0;
 	EACH_IN (member, node->ring_nodes)
-		strcpy(online->name[online->n++], member->name);
+		if (member->resource.joins_at <= world.now)
+			strcpy(online->name[online->n++], member->name);
 	snapshot->cib.has_joined = node->is_quorate;
 	snapshot->cib.ndatabases = 1;
 	strcpy(snapshot->cib.databases[0].name, DATABASE);

@@ -91,6 +91,62 @@ a_series_of_changes_does_not_delay_the_pause(void)
 }
 
 static bool
+are_promotions_paused(void)
+{
+	return view_last_record(&cast.standbys[0]->keeper.databases.all[0].view)
+	    ->paused;
+}
+
+/* The scheduler rests, so that only the keepers act. Returns the time from the
+ * return of the primary's node until promotions are allowed. */
+static int64_t
+return_before_pacemaker(int64_t joins_in_ms)
+{
+	struct node *primary = cast.primary;
+	int64_t returned_at;
+
+	set_maintenance(true, ALL);
+	CHECK(AWAIT(is_paused() && pause_frees_leases(script_record(primary))));
+	world.unscheduled = ALL;
+	primary->side = 1;
+	CHECK(AWAIT(script_have_view(ALL & ~primary->bit)));
+	set_maintenance(false, ALL);
+	world_pass(3000);
+	primary->side = 0;
+	returned_at = world.now;
+	primary->resource.joins_at = world.now + joins_in_ms;
+	CHECK(AWAIT(!are_promotions_paused()));
+	CHECK(script_primary_lives());
+	world.unscheduled = 0;
+	return world.now - returned_at;
+}
+
+static void
+join_late(void)
+{
+	int64_t ms = return_before_pacemaker(10000);
+
+	CHECK(ms >= 10000 && ms < 12000);
+}
+
+static void
+join_too_late(void)
+{
+	int64_t ms = return_before_pacemaker(50000);
+
+	CHECK(ms >= MAINTENANCE_JOIN_MS && ms < 40000);
+}
+
+static void
+a_pause_ends_when_the_pacemaker_of_the_primary_is_back_or_overdue(void)
+{
+	struct sim_config config = script_unfenced_config();
+
+	script_run(&config, join_late);
+	script_run(&config, join_too_late);
+}
+
+static bool
 has_property(const struct keeper *keeper, const char *value)
 {
 	const char *found = snapshot_property(keeper, "gaussha-a");
@@ -131,4 +187,5 @@ after_a_change_the_old_cib_is_shown_but_proves_nothing(void)
 CHECK_CASES(a_snapshot_from_before_the_pause_does_not_end_it,
     a_node_that_cannot_read_pacemaker_neither_ends_nor_orders_a_pause,
     a_series_of_changes_does_not_delay_the_pause,
+    a_pause_ends_when_the_pacemaker_of_the_primary_is_back_or_overdue,
     after_a_change_the_old_cib_is_shown_but_proves_nothing)

@@ -73,6 +73,8 @@ promotions_are_allowed_when_the_primary_has_a_lease_or_is_gone(void)
 	CHECK_EQ(decide(), MAINTENANCE_ADVANCES);
 	facts.primary = MAINTENANCE_PRIMARY_UNSURE;
 	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
+	facts.primary = MAINTENANCE_PRIMARY_JOINING;
+	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.primary = MAINTENANCE_PRIMARY_AWAY;
 	CHECK_EQ(decide(), MAINTENANCE_NOTHING);
 	facts.away_ms = MAINTENANCE_GONE_MS;
