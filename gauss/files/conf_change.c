@@ -390,6 +390,13 @@ conf_change_reload(const struct instance *instance, struct why *why)
 }
 
 bool
+conf_change_reload_again(const struct instance *instance, struct why *why)
+{
+	(void)poll(NULL, 0, CONF_CHANGE_RELOADED_MS);
+	return conf_change_reload(instance, why);
+}
+
+bool
 conf_change_is_link(const struct instance *instance)
 {
 	char path[PATH_MAX + sizeof(CONF)];

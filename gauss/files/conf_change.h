@@ -78,6 +78,15 @@ int conf_change_file(const struct instance *instance, const char *file,
  * the file is locked, so check the result. */
 bool conf_change_reload(const struct instance *instance, struct why *why);
 
+/* Time for the server to read its settings and to pass them to its sessions. */
+#define CONF_CHANGE_RELOADED_MS 100
+
+/* Waits for the last reload to finish, and reloads again. A session or
+ * walsender that starts during a reload gets no signal, and keeps the old
+ * settings until the next one. The server does not show that a reload has
+ * finished, so this waits for CONF_CHANGE_RELOADED_MS. */
+bool conf_change_reload_again(const struct instance *instance, struct why *why);
+
 /* Returns true if postgresql.conf is a symbolic link, which ALTER SYSTEM would
  * replace by a file. */
 bool conf_change_is_link(const struct instance *instance);

@@ -37,9 +37,6 @@ sync_settings_text(unsigned gaps, char *buf, size_t size)
 	return buf;
 }
 
-/* Time for the server to reload its settings and pass them to its sessions. */
-#define RELOADED_MS 100
-
 enum column {
 	COLUMN_NAMES,
 	COLUMN_MOST_AVAILABLE,
@@ -209,13 +206,14 @@ await_closed(const struct instance *instance, struct session *session,
 	do {
 		if (!conf_change_reload(instance, why))
 			return false;
-		(void)poll(NULL, 0, RELOADED_MS);
+		(void)poll(NULL, 0, CONF_CHANGE_RELOADED_MS);
 		if (!sync_settings_observe(
 			instance, session, deadline, &settings, why))
 			return false;
 		if (settings.gaps == 0)
-			return true;
-	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
+			return conf_change_reload_again(instance, why);
+	} while (
+	    moment_left_ms(deadline, moment_now()) > CONF_CHANGE_RELOADED_MS);
 	return why_fail(why, "%s, though postgresql.conf says otherwise",
 	    sync_settings_text(settings.gaps, text, sizeof(text)));
 }

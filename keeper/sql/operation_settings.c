@@ -18,17 +18,6 @@
 
 #define SHOW_AGAIN_MS   5
 #define RELOAD_AGAIN_MS 300
-/* Time for the server to read its settings and to inform its sessions. */
-#define RELOADED_MS 100
-
-/* A session or walsender that starts during a reload keeps the old settings
- * until the next one. */
-static bool
-reload_for_new_threads(struct operation_context *context, struct why *why)
-{
-	(void)poll(NULL, 0, RELOADED_MS);
-	return conf_change_reload(context->instance, why);
-}
 
 /* Waits until this session shows the names: it existed before the change, so
  * the reload has reached sessions. A server that is sending its settings to a
@@ -179,7 +168,7 @@ operation_name(struct operation_context *context,
 		return false;
 	remember_names(context, request->names);
 	return !is_primary || !(request->prove || request->from_nothing) ||
-	       (reload_for_new_threads(context, why) &&
+	       (conf_change_reload_again(context->instance, why) &&
 		   prove_names(context, deadline, answer));
 }
 
@@ -225,11 +214,12 @@ reload_until_shown(struct operation_context *context, struct moment deadline,
 	do {
 		if (!conf_change_reload(context->instance, why))
 			return false;
-		(void)poll(NULL, 0, RELOADED_MS);
+		(void)poll(NULL, 0, CONF_CHANGE_RELOADED_MS);
 		if (is_set(context, deadline, value, why))
 			return strcmp(value, "on") == 0 ||
-			       reload_for_new_threads(context, why);
-	} while (moment_left_ms(deadline, moment_now()) > RELOADED_MS);
+			       conf_change_reload_again(context->instance, why);
+	} while (
+	    moment_left_ms(deadline, moment_now()) > CONF_CHANGE_RELOADED_MS);
 	return why_fail(why, READ_ONLY " could not be set to %s", value);
 }
 
