@@ -213,6 +213,31 @@ is_gap_recorded(const struct record *record)
 	       decide_sync_names_had_empty_rule(record);
 }
 
+/* How the server's synchronous_standby_names relates to the record's last rule.
+ */
+enum naming {
+	NAMING_UNKNOWN, /* the name of a standby is unknown */
+	NAMING_OUTDATED,
+	NAMING_DONE,
+};
+
+/* Writes the value that the rule needs, unless it is unknown: then it sets
+ * *why. ret_names may be NULL. */
+static enum naming
+compare_names(const struct database *database, char *ret_names, struct why *why)
+{
+	const char *setting = database->observer.seen.sync_settings.names;
+	char names[DB_WORKER_NAMES_MAX];
+
+	if (!rule_text_instead_of(setting,
+		record_last_rule(view_record(&database->view)),
+		&database->peers, names, why))
+		return NAMING_UNKNOWN;
+	if (ret_names != NULL)
+		strcpy(ret_names, names);
+	return strcmp(names, setting) == 0 ? NAMING_DONE : NAMING_OUTDATED;
+}
+
 /* Sets the names of the record's last rule. Repeated until it succeeds. */
 static void
 set_names(struct database *database, struct moment now)
@@ -233,9 +258,8 @@ set_names(struct database *database, struct moment now)
 			handle_event(database, RULE_CHANGE_CUT, now);
 		return;
 	}
-	if (!rule_text_instead_of(database->observer.seen.sync_settings.names,
-		record_last_rule(record), &database->peers, request.names,
-		&syncrep->why)) {
+	if (compare_names(database, request.names, &syncrep->why) ==
+	    NAMING_UNKNOWN) {
 		log_warning("%s: %s", database->name, syncrep->why.text);
 		return;
 	}
@@ -416,19 +440,6 @@ is_deadlocked(struct database *database, struct moment now)
 	return true;
 }
 
-/* Returns true if the setting differs from the record's last rule; false if the
- * name of a standby is unknown. */
-static bool
-is_setting_outdated(struct database *database, const struct record *record)
-{
-	const char *setting = database->observer.seen.sync_settings.names;
-	char names[DB_WORKER_NAMES_MAX];
-
-	return rule_text_instead_of(setting, record_last_rule(record),
-		   &database->peers, names, &database->syncrep.why) &&
-	       strcmp(names, setting) != 0;
-}
-
 static void
 clear_spent(struct record *record)
 {
@@ -450,7 +461,8 @@ advance_idle(struct database *database, struct moment now)
 		syncrep->wanted = *record_last_rule(record);
 		handle_event(database, RULE_CHANGE_WANTED, now);
 	} else if (record->nrules > 1 ||
-		   is_setting_outdated(database, record)) {
+		   compare_names(database, NULL, &syncrep->why) ==
+		       NAMING_OUTDATED) {
 		handle_event(database, RULE_CHANGE_FOUND, now);
 	} else {
 		promotion_run_on_writable(database, now);
@@ -476,7 +488,8 @@ try_alternatives(struct database *database, struct moment now)
 {
 	if (strstr(database->observer.seen.sync_settings.names,
 		RULE_TEXT_PLACEHOLDER) != NULL &&
-	    is_setting_outdated(database, view_record(&database->view)))
+	    compare_names(database, NULL, &database->syncrep.why) ==
+		NAMING_OUTDATED)
 		handle_event(database, RULE_CHANGE_CUT, now);
 	else if (wants_new_rule(database, now))
 		handle_event(database, RULE_CHANGE_WANTED, now);
@@ -489,13 +502,10 @@ try_alternatives(struct database *database, struct moment now)
 static void
 advance_naming(struct database *database, struct moment now)
 {
-	char names[DB_WORKER_NAMES_MAX];
 	struct why why;
 
 	if (!is_naming(database) &&
-	    !rule_text_instead_of(database->observer.seen.sync_settings.names,
-		record_last_rule(view_record(&database->view)),
-		&database->peers, names, &why)) {
+	    compare_names(database, NULL, &why) == NAMING_UNKNOWN) {
 		try_alternatives(database, now);
 		if (database->syncrep.step != RULE_CHANGE_NAMING)
 			return;
@@ -568,16 +578,12 @@ advance_waiting(struct database *database, struct moment now)
 }
 
 static void
-repeat_names(struct database *database, const struct rule *rule,
-    uint32_t stale_node, struct moment now)
+repeat_names(struct database *database, uint32_t stale_node, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_NAME };
-	const char *setting = database->observer.seen.sync_settings.names;
 	struct why why;
 
-	if (!rule_text_instead_of(
-		setting, rule, &database->peers, request.names, &why) ||
-	    strcmp(request.names, setting) != 0)
+	if (compare_names(database, request.names, &why) != NAMING_DONE)
 		return;
 	log_warning(
 	    "%s: the walsender for %s has missed a change of synchronous_standby_names: the settings are reloaded",
@@ -612,7 +618,7 @@ reload_stale_senders(struct database *database, struct moment now)
 	if (!moment_is_recent(syncrep->stale_since, AGAIN_MS, now) &&
 	    !moment_is_recent(syncrep->sent_at, pause_ms, now) &&
 	    may_try(database, now))
-		repeat_names(database, rule, node, now);
+		repeat_names(database, node, now);
 }
 
 static void
