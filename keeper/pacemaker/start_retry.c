@@ -23,6 +23,17 @@ decide_start_retry(const struct start_retry_facts *facts)
 	       facts->waited_ms < START_RETRY_GIVE_UP_MS;
 }
 
+bool
+decide_start_delays_failover(const struct start_delay_facts *facts)
+{
+	if (facts->is_switching_away)
+		return true;
+	if (facts->has_primary)
+		return facts->is_primary_replaced;
+	return facts->has_other_candidate &&
+	       (facts->do_clients_wait || !facts->is_leading);
+}
+
 #define TOOLS_MS 20000
 
 void
@@ -95,20 +106,22 @@ start_retry_delays_failover(const struct database *database, struct moment now)
 {
 	const struct record *record = view_last_record(&database->view);
 	const struct report *primary = peers_primary(&database->peers, now);
+	uint32_t target = database->switchover.node;
 	struct score_facts scores;
 
-	if (database->switchover.node != 0 &&
-	    database->switchover.node != database->self &&
-	    (primary == NULL || primary->node != database->switchover.node))
-		return true;
-	if (primary != NULL)
-		return primary->node != record->primary.node &&
-		       primary->term < record->term;
-	if (region_state_leads(database) && !do_clients_wait(database, now))
-		return false;
 	score_facts_gather(database, now, &scores);
-	return decide_score_has_other_candidate(&scores) ||
-	       may_another_accept_loss(database, now);
+	return decide_start_delays_failover(&(struct start_delay_facts){
+	    .is_switching_away = target != 0 && target != database->self &&
+				 (primary == NULL || primary->node != target),
+	    .has_primary = primary != NULL,
+	    .is_primary_replaced = primary != NULL &&
+				   primary->node != record->primary.node &&
+				   primary->term < record->term,
+	    .do_clients_wait = do_clients_wait(database, now),
+	    .is_leading = region_state_leads(database),
+	    .has_other_candidate = decide_score_has_other_candidate(&scores) ||
+				   may_another_accept_loss(database, now),
+	});
 }
 
 static bool

@@ -46,6 +46,26 @@ struct start_retry_facts {
 
 bool decide_start_retry(const struct start_retry_facts *facts);
 
+/*
+ * Does this node's start action delay a failover? Pacemaker promotes and
+ * demotes only after all starts have ended.
+ */
+
+struct start_delay_facts {
+	/* A switchover to another node has not made it the primary yet. */
+	bool is_switching_away;
+	bool has_primary;
+	/* The record has a newer one, so this primary must be demoted. */
+	bool is_primary_replaced;
+	/* In a leading region: clients wait, and a promotion could end that. */
+	bool do_clients_wait;
+	bool is_leading; /* this region, or there are no regions */
+	/* Another node could be promoted, with or without an allowed loss. */
+	bool has_other_candidate;
+};
+
+bool decide_start_delays_failover(const struct start_delay_facts *facts);
+
 struct start_retry {
 	struct moment registered_at; /* the agent's last registration */
 	/* 0: the last start did not fail, or its failure was cleared. */
@@ -62,9 +82,8 @@ struct start_retry {
 void start_retry_on_registration(struct database *database,
     const struct request *request, struct moment now);
 
-/* Returns true if another node was requested or could be promoted now, or a
- * replaced primary must be demoted. Pacemaker does that only after this node's
- * start action has ended. */
+/* Gathers the facts for decide_start_delays_failover(), and returns its
+ * verdict. */
 bool start_retry_delays_failover(
     const struct database *database, struct moment now);
 

@@ -48,6 +48,38 @@ after_two_minutes_the_failure_stays_visible(void)
 	CHECK(retries(1000, 4000, 119999) && !retries(1000, 4000, 120000));
 }
 
-CHECK_CASES(a_failover_and_a_reload_are_not_disturbed,
+static void
+a_start_delays_only_a_failover_that_can_happen_without_it(void)
+{
+	struct start_delay_facts facts = { .is_leading = true,
+		.has_other_candidate = true };
+
+	CHECK(!decide_start_delays_failover(&facts));
+	facts.do_clients_wait = true;
+	CHECK(decide_start_delays_failover(&facts));
+	facts.do_clients_wait = facts.is_leading = false;
+	CHECK(decide_start_delays_failover(&facts));
+	facts.has_other_candidate = false;
+	CHECK(!decide_start_delays_failover(&facts));
+}
+
+static void
+beside_a_primary_a_start_delays_only_its_replacement(void)
+{
+	struct start_delay_facts facts = { .has_primary = true,
+		.do_clients_wait = true,
+		.has_other_candidate = true };
+
+	CHECK(!decide_start_delays_failover(&facts));
+	facts.is_switching_away = true;
+	CHECK(decide_start_delays_failover(&facts));
+	facts.is_switching_away = false;
+	facts.is_primary_replaced = true;
+	CHECK(decide_start_delays_failover(&facts));
+}
+
+CHECK_CASES(a_start_delays_only_a_failover_that_can_happen_without_it,
+    beside_a_primary_a_start_delays_only_its_replacement,
+    a_failover_and_a_reload_are_not_disturbed,
     a_start_is_repeated_after_a_pause_while_clients_wait,
     a_slow_start_is_not_repeated, after_two_minutes_the_failure_stays_visible)
