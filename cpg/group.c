@@ -124,7 +124,8 @@ group_open(const char *name, const struct group_listener *listener,
 	struct group *group = calloc(1, sizeof(*group));
 
 	if (group == NULL) {
-		why_set(why, "out of memory");
+		why_set(why,
+		    "there is not enough memory to join corosync's process group");
 		return NULL;
 	}
 	group->listener = listener;

@@ -78,7 +78,8 @@ membership_open(
 	struct membership *membership = calloc(1, sizeof(*membership));
 
 	if (membership == NULL) {
-		why_set(why, "out of memory");
+		why_set(why,
+		    "there is not enough memory to follow corosync's quorum");
 		return NULL;
 	}
 	membership->on_verdict = on_verdict;

@@ -79,7 +79,8 @@ votes_open(uint32_t nodeid, struct why *why)
 	struct votes *votes = calloc(1, sizeof(*votes));
 
 	if (votes == NULL) {
-		why_set(why, "out of memory");
+		why_set(
+		    why, "there is not enough memory to read corosync's votes");
 		return NULL;
 	}
 	votes->nodeid = nodeid;

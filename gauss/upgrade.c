@@ -134,7 +134,7 @@ upgrade_state_describe(struct upgrade_state state, struct why *ret_why)
 		progress = "is being undone";
 	if (state.phase == UPGRADE_INVALID)
 		why_set(ret_why,
-		    "the parameter upgrade is invalid, so no server can start");
+		    "the resource's parameter \"upgrade\" has a value that gaussha upgrade did not write, so no server can start: restore the value that Pacemaker's log shows");
 	else
 		why_set(ret_why, "the upgrade of openGauss from %u to %u %s",
 		    state.from, state.to, progress);
@@ -247,7 +247,7 @@ upgrade_store_switch(const struct instance *instance,
 
 	if (state.phase == UPGRADE_INVALID)
 		return why_fail(why,
-		    "the parameter upgrade is invalid, so it is unknown which programs to start: restore its value");
+		    "the resource's parameter \"upgrade\" is invalid, so it is unknown which programs to start: restore its value");
 	if (!owner_euid_switch(instance, &saved_ids))
 		return why_fail(why, "cannot become the database's owner: %s",
 		    strerror(errno));

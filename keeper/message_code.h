@@ -57,7 +57,9 @@ enum message_code_kind {
 	MESSAGE_CODE_ELECTORS = 48,
 };
 
-/* REFUSE and OVER: the candidate's request and the state of its record. */
+/* Identifies one attempt of a candidate to be promoted. MESSAGE_CODE_REFUSE has
+ * it when the attempt begins, and MESSAGE_CODE_OVER when the candidate gives
+ * up. */
 struct message_call {
 	uint64_t serial;
 	uint64_t view, term;

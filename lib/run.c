@@ -501,9 +501,12 @@ describe_exit(
 		    run->signal, strsignal(run->signal), colon, line);
 	else if (!reaped)
 		why_set(why, "%s ended, but its status was lost", program);
+	else if (line[0] == '\0')
+		why_set(why, "%s ended with status %d, and printed no reason",
+		    program, run->exit_status);
 	else
-		why_set(why, "%s ended with status %d%s%s", program,
-		    run->exit_status, colon, line);
+		why_set(why, "%s ended with status %d: %s", program,
+		    run->exit_status, line);
 }
 
 /* Reaps the child and evaluates its result. */

@@ -413,7 +413,8 @@ run_action(const struct agent *agent, const struct agent_action *action,
 	void *params = calloc(1, agent->params_size + 1);
 
 	if (params == NULL) {
-		why_set(&why, "out of memory");
+		why_set(&why,
+		    "there is not enough memory to read the resource's parameters");
 		status = OCF_ERR_GENERIC;
 	} else if (!read_params(agent, call, params, &unfit, &why)) {
 		status = judge_unreadable(agent, call, params, &why);

@@ -111,7 +111,8 @@ device_open(device_ring *on_ring, void *context, struct why *why)
 	struct device *device = calloc(1, sizeof(*device));
 
 	if (device == NULL) {
-		why_set(why, "out of memory");
+		why_set(why,
+		    "there is not enough memory to register the quorum device");
 		return NULL;
 	}
 	device->on_ring = on_ring;

@@ -239,9 +239,13 @@ is_rebuild_permitted(const struct agent_facts *facts)
 	       decide_repair_obstacle(facts) == OBSTACLE_NONE;
 }
 
-/* Otherwise the start fails, so that no promotion waits for this node. None
- * waits for a region's cascade, whose keeper learns of the primary only some
- * time after the start has begun. */
+/*
+ * Returns true if the data is damaged, and a copy from another node may replace
+ * it. Without a primary there is no source, so the start fails instead of
+ * waiting: Pacemaker promotes no node while a start runs. A cascade in a
+ * following region may wait, because it delays no promotion, and its keeper
+ * learns the source only some time after the start has begun.
+ */
 static bool
 is_damage_repairable(const struct agent_facts *facts)
 {

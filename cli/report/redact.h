@@ -37,10 +37,13 @@ struct redact_known {
 	char names[REDACT_NAMES_MAX][CONF_NAME_MAX]; /* of custom settings */
 };
 
-/* Ignores a secret of fewer than four bytes, which would match everywhere. */
+/* To learn a text means to add it to the known secrets, which are then removed
+ * from every text. A secret of fewer than four bytes is ignored, because it
+ * would match everywhere. */
 void redact_learn(struct redact_known *known, const char *secret);
 
-/* Learns a setting of openGauss, if its value can have a secret. */
+/* Adds the parts of a setting's value to the known secrets, if this setting of
+ * openGauss can contain one. */
 void redact_learn_setting(
     struct redact_known *known, const char *name, const char *value);
 

@@ -53,7 +53,8 @@ cmap_config_open(struct why *why)
 	struct cmap_config *cmap = calloc(1, sizeof(*cmap));
 
 	if (cmap == NULL) {
-		why_set(why, "out of memory");
+		why_set(why,
+		    "there is not enough memory to read corosync's configuration");
 		return NULL;
 	}
 	if (!corosync_map_open(CMAP_MAP_DEFAULT, &cmap->cmap, why)) {

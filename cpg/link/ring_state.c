@@ -20,7 +20,8 @@ ring_state_open(struct why *why)
 	struct ring_state_source *source = calloc(1, sizeof(*source));
 
 	if (source == NULL) {
-		why_set(why, "out of memory");
+		why_set(why,
+		    "there is not enough memory to read the state of corosync's ring");
 		return NULL;
 	}
 	if (corosync_map_open(CMAP_MAP_DEFAULT, &source->config, why)) {

@@ -37,8 +37,8 @@ add_host(struct regions *regions, struct regions_side *side, const char *host,
 	else if (regions->sides[0].nhosts + regions->sides[1].nhosts ==
 		 REGIONS_HOSTS_MAX)
 		why_set(why,
-		    "regions: openGauss allows %d nodes in both regions together",
-		    REGIONS_HOSTS_MAX);
+		    "regions: %s is one address too many: openGauss allows %d nodes in both regions together",
+		    host, REGIONS_HOSTS_MAX);
 	else
 		return snprintf(side->hosts[side->nhosts++], REGIONS_HOST_MAX,
 			   "%s", host) > 0;

@@ -200,10 +200,12 @@ not_refusing(
 	return !asking->refusing && !asking->is_primary;
 }
 
-/* This replaces the rule of the other region, which has proven that no commit
- * was acknowledged after the offer. */
+/* In a switch of regions, the other region has stopped its primary and offered
+ * the end of its WAL. The candidate must have reached that position, or it may
+ * lack acknowledged commits. This region's record has no rule about them. */
 static bool
-lacks_offer(const struct promotion_facts *facts, const struct candidate *asking)
+is_behind_offer(
+    const struct promotion_facts *facts, const struct candidate *asking)
 {
 	return facts->gate == REGION_GATE_OFFERED && !facts->is_forced &&
 	       !decide_region_has(&asking->position, &facts->offer);
@@ -260,7 +262,7 @@ static const struct {
 	{ no_reload, PROMOTION_NO_RELOAD },
 	{ remote, PROMOTION_REMOTE },
 	{ not_refusing, PROMOTION_NOT_REFUSING },
-	{ lacks_offer, PROMOTION_LACKS_OFFER },
+	{ is_behind_offer, PROMOTION_LACKS_OFFER },
 	{ first_needs_all, PROMOTION_FIRST_NEEDS_ALL },
 	{ first_is_behind, PROMOTION_FIRST_IS_BEHIND },
 };

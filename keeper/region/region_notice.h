@@ -106,7 +106,8 @@ bool region_signature_key(
 bool region_signature_add(char text[WHY_MAX], const uint8_t key[SHA256_BYTES],
     const char *host, unsigned port);
 
-/* key may be NULL. host and port: where the text was read. */
+/* Verifies the signature at the end of a notice that was read from the server
+ * at host and port. If key is NULL, every signature is wrong. */
 enum region_signature region_signature_check(
     const char *text, const uint8_t *key, const char *host, unsigned port);
 

@@ -58,7 +58,8 @@ const char *decide_region_trust_admits(const struct region_filter_facts *facts);
  */
 
 #define REGION_KEY_FILE "/etc/corosync/gaussha-region.key"
-/* The mark is DATABASE.signed in the keeper's directory. */
+/* The mark is the file DATABASE.signed in the keeper's directory. While it
+ * exists, unsigned notices are rejected. */
 #define REGION_KEY_MARK "signed"
 
 enum region_key_state {
@@ -71,8 +72,9 @@ enum region_key_state {
 struct region_key {
 	enum region_key_state state;
 	uint8_t bytes[SHA256_BYTES];
-	bool is_marked;
-	/* Why the key is not good, or why the mark is not stored; or "". */
+	bool is_marked; /* the file DATABASE.signed exists */
+	/* Why the key file is unusable, or why DATABASE.signed could not be
+	 * written; or "". */
 	struct why flaw;
 	struct moment read_at;
 };

@@ -90,7 +90,7 @@ a_failure_is_told_with_the_last_words(void)
 	CHECK_EQ(child.exit_status, 3);
 	CHECK_STR(why.text, "sh ended with status 3: no such role");
 	CHECK(!run_script("exit 4", LATE));
-	CHECK_STR(why.text, "sh ended with status 4");
+	CHECK_STR(why.text, "sh ended with status 4, and printed no reason");
 }
 
 static void
@@ -491,7 +491,7 @@ of_several_the_first_that_failed_is_told(void)
 	for (int i = 0; i < 3; i++)
 		runs[i].deadline = moment_after(moment_now(), LATE);
 	CHECK(!run_all(runs, 3, &why));
-	CHECK_STR(why.text, "false ended with status 1");
+	CHECK_STR(why.text, "false ended with status 1, and printed no reason");
 	CHECK_EQ(runs[0].exit_status, 0);
 	CHECK(run_all(runs, 1, &why));
 	CHECK(run_all(runs, 0, &why));

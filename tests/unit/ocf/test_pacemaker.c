@@ -297,7 +297,8 @@ a_failure_is_reported_of_this_node(void)
 	CHECK_STR(said(), "crm_resource --fail --resource=db --node=n2\n");
 	pretend("crm_resource", "exit 105");
 	CHECK(!pacemaker_report_failure("db", later(), &why));
-	CHECK_STR(why.text, "crm_resource ended with status 105");
+	CHECK_STR(why.text,
+	    "crm_resource ended with status 105, and printed no reason");
 }
 
 static void
