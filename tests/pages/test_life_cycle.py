@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A pair from its installation to the removal of GaussHA, by the pages' commands."""
+import json
 import unittest
 
 import pytest
@@ -8,17 +9,20 @@ from tests.harness import database
 from tests.harness.story import run_steps
 from tests.lab.cluster import Lab, address
 from tests.pages.reader import COMMAND_S, LOOK_S, PREPARE, SEEN_S, Reader
+from tests.pages.substitutions import PASSWORD
 
 ACCEPTANCE, ADDRESSES = "acceptance.md", "change-addresses.md"
 RESTORE = "gaussha restore --to"
 
 
 class Pair(unittest.TestCase):
+    HOSTS = 2
+
     def setUp(self):
         self.lab = Lab()
         self.addCleanup(self.lab.down)
         self.reader = Reader(self.lab)
-        self.reader.bare(2)
+        self.reader.bare(self.HOSTS, used=2)
         self.survivor = None    # the node that the present fault spares
 
     def output(self, node, command, user="root"):
@@ -138,8 +142,6 @@ class Acceptance(Pair):
 
 @pytest.mark.real
 class Backups(Pair):
-    """The stand-in has no gs_probackup."""
-
     def test_a_pair_is_backed_up_and_restored(self):
         run_steps(self)
 
@@ -162,3 +164,50 @@ class Backups(Pair):
         self.reader.values[RESTORE] = f"echo n1 | {RESTORE}"
         self.reader.follow_page("restore.md", "Restore to a time")
         self.assertEqual(self.sql("n1", "select count(*) from app.orders"), "100")
+
+
+@pytest.mark.real
+class BackupsOfAGrownPair(Pair):
+    HOSTS = 3
+
+    def test_an_added_node_takes_part_in_the_backups(self):
+        run_steps(self)
+
+    def listed(self):
+        return json.loads(self.output("n3", "gaussha backup list --json"))
+
+    def step_back_up(self):
+        self.reader.follow_page("backups.md")
+
+    def step_add_a_node(self):
+        self.output("n3", f"systemctl preset gausshad && echo {PASSWORD} | gaussha prepare")
+        self.output("n1", f"echo {PASSWORD} | gaussha add n3={address('n3')} --apply --yes "
+                    "--password-file /dev/stdin")
+        self.assertEqual(self.output("n3", "gaussha backup due"), "")
+
+    def step_lose_the_primary(self):
+        old = self.reader.primary()
+        self.lab.power_off(old)
+        self.survivor, = {"n1", "n2"} - {old}
+
+        def serves():
+            status = self.output("n3", "gaussha status || true")
+            return status.count(" Normal ") == 2 and " primary " in status.lower()
+        self.lab.wait_until(serves, COMMAND_S, "the two others serve", LOOK_S)
+
+    def step_the_next_backup_is_made_once(self):
+        """The lab has no timers, so this runs their command."""
+        minute = self.output("n3", "date +%H:%M")
+        self.output("n3", f"gaussha backup setup /run/lab --at {minute} --yes")
+        made = []
+
+        def is_made():
+            made.extend(node for node in (self.survivor, "n3")
+                        if "is valid" in self.output(node, "gaussha backup due"))
+            return made
+        self.lab.wait_until(is_made, COMMAND_S, "a node has made the backup", LOOK_S)
+        self.assertEqual(len(is_made()), 1)
+        listed = self.listed()
+        self.assertEqual([one["status"] for one in listed["backups"]], ["OK", "OK"])
+        self.assertEqual([span["limit"] for span in listed["restorable"]], ["archive"])
+        self.assertNotIn("backup_", self.output("n3", "gaussha status --json"))
