@@ -50,6 +50,7 @@
 #include "keeper/replication/upstream.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
+#include "keeper/results/result_watch.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
 
@@ -161,6 +162,7 @@ struct database {
 	struct probe_record probe_record;
 	struct start_retry start_retry;
 	struct cause_watch cause_watch;
+	struct result_watch result_watch;
 	struct metadatabase_export metadatabase_export;
 	struct leased_database leased_database;
 	struct checkpoint_run checkpoint_run;

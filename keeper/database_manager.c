@@ -588,6 +588,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	track_primary,
 	note_active_view,
 	cause_watch_tick,
+	result_watch_tick,
 	tick_history,
 	metadatabase_export_tick,
 	database_report,

@@ -454,6 +454,7 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		store_denial(&database->observer, answer);
 		database->observer.observed_at = database->observer.began_at;
 		database->observer.login_hangs = answer->probe_waited;
+		database->observer.login = answer->login;
 		database->observer.old_session = answer->since;
 		if (answer->outcome == DB_WORKER_DONE)
 			store_observation(database, answer, now);

@@ -56,7 +56,8 @@ struct observer {
 	int64_t old_session; /* its pid, if seen.is_statement_old; 0: unknown */
 	struct why denial;   /* why the server admits no session, or "" */
 	bool login_hangs;    /* gauss/sessions/login_watch.h */
-	unsigned nseen;      /* number of observations */
+	struct login_result login;
+	unsigned nseen; /* number of observations */
 	struct moment asked_at, renewed_at, surveyed_at;
 	/* Begin of the observation in progress, and of the last that was
 	 * answered. */

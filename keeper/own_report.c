@@ -215,6 +215,7 @@ add_more(const struct database *database, struct report *report)
 	port_watch_report(database, &report->service);
 	commit_watch_report(database, &report->service);
 	report_holdup(database, &report->holdup);
+	result_watch_report(database, &report->symptoms);
 	report->is_inconsistent =
 	    database->consistency.doubt != CONSISTENCY_SOUND;
 	if (report->answered)
@@ -282,6 +283,7 @@ copy_without_positions(const struct report *report, struct report *still)
 	still->lsn = still->replayed = still->acknowledged = (struct lsn){ 0 };
 	still->lsn_age_ms = 0;
 	still->service.waited_s = 0;
+	still->symptoms.commit_ms = 0;
 	still->counter = 0;
 	still->replayed_all = false;
 	still->nsenders = 0;

@@ -14,7 +14,10 @@
 #include "gauss/db_state.h"
 #include "gauss/defect.h"
 #include "gauss/fallback.h"
+#include "gauss/files/log_excerpt.h"
 #include "gauss/lsn.h"
+#include "gauss/monitor_note.h"
+#include "gauss/sessions/login_watch.h"
 #include "gauss/survey.h"
 #include "keeper/firewall/access_proof.h"
 #include "keeper/promotion/gateway_reach.h"
@@ -123,6 +126,15 @@ struct report_drain {
 	uint32_t ntransactions, wanted_term;
 };
 
+/* What shows or explains a missing result. It is zero while all is well. */
+struct symptoms {
+	struct login_result login;
+	uint32_t commit_ms; /* commit_pace.slow_ms */
+	struct monitor_note note;
+	unsigned log_subject; /* enum log_subject */
+	char log_line[LOG_EXCERPT_MAX];
+};
+
 struct report {
 	uint32_t node;
 	uint64_t counter; /* counts the reports of this keeper process */
@@ -203,6 +215,7 @@ struct report {
 	struct fallback fallback;
 	struct lsn replayed; /* of a standby; 0: not known */
 	unsigned ending;     /* enum ending_kind */
+	struct symptoms symptoms;
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -204,6 +204,14 @@ static const struct field last_fields[] = {
 	{ NULL, TEXT(fallback.last), .is_optional = true },
 	{ NULL, POSITION(replayed), .is_optional = true },
 	{ NULL, NUMBER(ending, 1), .is_optional = true },
+	{ NULL, NUMBER(symptoms.login.state, 1), .is_optional = true },
+	{ NULL, TEXT(symptoms.login.refusal), .is_optional = true },
+	{ NULL, NUMBER(symptoms.commit_ms, 4), .is_optional = true },
+	{ NULL, TEXT(symptoms.note.obstacle), .is_optional = true },
+	{ NULL, NUMBER(symptoms.note.copied_kb, 4), .is_optional = true },
+	{ NULL, NUMBER(symptoms.note.tries, 1), .is_optional = true },
+	{ NULL, NUMBER(symptoms.log_subject, 1), .is_optional = true },
+	{ NULL, TEXT(symptoms.log_line), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

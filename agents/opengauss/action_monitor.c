@@ -18,6 +18,7 @@
 #include "agents/opengauss/trial_start.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/files/lone_run.h"
+#include "gauss/monitor_note.h"
 #include "gauss/upgrade.h"
 #include "keeper/api/params.h"
 #include "lib/child.h"
@@ -221,6 +222,16 @@ watch_trial(const struct agent_observer *observer,
 		trial_start_count_failure(observer, false);
 }
 
+static void
+leave_note(const struct agent_observer *observer,
+    const struct agent_facts *facts, const struct why *reason)
+{
+	struct monitor_note note;
+
+	decide_monitor_note(facts, reason, &note);
+	monitor_note_store(observer->resource, &note);
+}
+
 static enum ocf_status
 monitor(
     struct agent_observer *observer, const struct call *call, struct why *why)
@@ -260,8 +271,10 @@ monitor(
 	}
 	health = decide_monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
-	if (!call->probe)
+	if (!call->probe) {
 		watch_trial(observer, &facts, health.status);
+		leave_note(observer, &facts, why);
+	}
 	restart_if_due(observer, call, &facts, &health, why);
 	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND) {
 		queued_changes_start(observer->resource, call->deadline);

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/decide_monitor.h"
 
+#include <stdio.h>
+
 #include "agents/opengauss/facts.h"
+#include "gauss/monitor_note.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
 
@@ -281,6 +284,24 @@ decide_monitor(const struct agent_facts *facts, bool probe, unsigned tries,
 	}
 	return judge_surroundings(
 	    facts, judge_running(facts, tries, ret_why), ret_why);
+}
+
+void
+decide_monitor_note(const struct agent_facts *facts, const struct why *reason,
+    struct monitor_note *ret_note)
+{
+	unsigned builds = facts->memory.builds;
+	bool is_in_service =
+	    facts->answers && facts->memory.repair < REPAIR_WAITING;
+
+	*ret_note =
+	    (struct monitor_note){ .tries = builds < UINT8_MAX ? builds
+							       : UINT8_MAX };
+	if (facts->build == BUILD_RUNNING)
+		ret_note->copied_kb = facts->copy.kb;
+	if (!is_in_service)
+		snprintf(ret_note->obstacle, sizeof(ret_note->obstacle), "%.*s",
+		    (int)sizeof(ret_note->obstacle) - 1, reason->text);
 }
 
 /* Maximum of a reason's hash, which saved_state.h must be able to store. The

@@ -16,6 +16,7 @@
 #include "ocf/status.h"
 
 struct agent_facts;
+struct monitor_note;
 struct why;
 
 struct health {
@@ -63,5 +64,9 @@ unsigned decide_monitor_refresh_reason(
  * server has failed. *ret_why is "" if the instance is healthy. */
 struct health decide_monitor(const struct agent_facts *facts, bool probe,
     unsigned tries, struct why *ret_why);
+
+/* Makes the note for the keeper from the reason of decide_monitor(). */
+void decide_monitor_note(const struct agent_facts *facts,
+    const struct why *reason, struct monitor_note *ret_note);
 
 #endif

@@ -43,10 +43,26 @@ list_nodes(const struct check_keeper *keeper, node_test *passes,
 	return ret_list->text[0] != '\0';
 }
 
+/* The keeper's fault about a standby says that it is down, and why. */
+static bool
+is_explained(const struct check_keeper *keeper, const struct status_node *node)
+{
+	for (const struct status_database *database = keeper->databases;
+	     database != NULL; database = database->next)
+		for (const struct status_finding *one = database->findings;
+		     one != NULL; one = one->next)
+			if (status_lookup_node(database, one->node) == node &&
+			    finding_kind_named(one->id) ==
+				finding_kind(FINDING_STANDBY_NO_STREAM))
+				return true;
+	return false;
+}
+
 static bool
 is_down(const struct check_keeper *keeper, const struct status_node *node)
 {
 	return !node->running && !node->building &&
+	       !is_explained(keeper, node) &&
 	       !items_have(keeper->in_standby, node->name);
 }
 

@@ -53,20 +53,52 @@ are_catalogs_free(struct session *session, struct moment deadline)
 	       has_none;
 }
 
-bool
-login_watch_hangs(
+/* The server admits the login of the watch even then. Its own threads have no
+ * port. The view pg_stat_activity is not used, because it locks catalogs. */
+static bool
+are_connections_used_up(struct session *session, struct moment deadline)
+{
+	bool has_none = false;
+
+	return session_ask_once(session, deadline,
+		   "select greatest(0,"
+		   " current_setting('max_connections')::int - count(*))"
+		   " from pg_stat_get_activity(null) where client_port is not null"
+		   " and application_name <> 'cm_agent'"
+		   " and application_name not like 'WalSender%'",
+		   1, parse_count_row, &has_none, NULL) &&
+	       has_none;
+}
+
+void
+login_watch_poll(
     struct login_watch *watch, struct session *session, struct moment deadline)
 {
+	struct login_result *result = &watch->result;
 	struct moment now = moment_now();
+	bool is_refused;
 
 	if (watch->login == NULL)
-		return false;
-	if (session_login_is_pending(watch->login))
-		return moment_between_ms(watch->begun, now) >= LOGIN_LATE_MS &&
-		       are_catalogs_free(session, deadline);
+		return;
+	if (session_login_is_pending(watch->login)) {
+		if (moment_between_ms(watch->begun, now) >= LOGIN_LATE_MS)
+			*result = (struct login_result){
+				.state = are_catalogs_free(session, deadline)
+					     ? LOGIN_HANGS
+					     : LOGIN_LOCKED
+			};
+		return;
+	}
+	*result = (struct login_result){ LOGIN_WORKS, "" };
+	is_refused = session_login_is_refused(
+	    watch->login, result->refusal, sizeof(result->refusal));
 	watch->next = decide_next_login(watch->begun, now);
-	login_watch_end(watch);
-	return false;
+	session_close(watch->login);
+	watch->login = NULL;
+	if (is_refused)
+		result->state = LOGIN_REFUSED;
+	else if (are_connections_used_up(session, deadline))
+		result->state = LOGIN_FULL;
 }
 
 void
@@ -74,4 +106,5 @@ login_watch_end(struct login_watch *watch)
 {
 	session_close(watch->login);
 	watch->login = NULL;
+	watch->result = (struct login_result){ LOGIN_WORKS, "" };
 }

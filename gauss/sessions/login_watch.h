@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * login_watch.h - detects a server that serves its old sessions, but lets new
- * clients wait for ever.
+ * login_watch.h - detects a server that serves its old sessions, but admits no
+ * new clients.
  *
  * One login at a time gets as long as it needs, so a slow server is told from a
  * hung one, and abandoned sessions do not pile up. A refusal is a reply too.
@@ -22,10 +22,26 @@ struct session;
 /* After a late reply, even a slow monitor must see that the server lives. */
 #define LOGIN_BUSY_PAUSE_MS 60000
 
+/* The numbers are sent to other nodes. */
+enum login_state {
+	LOGIN_WORKS,
+	LOGIN_HANGS,
+	LOGIN_LOCKED, /* it is late, and a catalog is locked */
+	LOGIN_REFUSED,
+	LOGIN_FULL, /* only administrators are still admitted */
+};
+
+struct login_result {
+	unsigned state;    /* enum login_state */
+	char refusal[160]; /* the server's message for LOGIN_REFUSED */
+};
+
 /* Starts as zeros. */
 struct login_watch {
 	struct session *login; /* NULL: none is in progress */
 	struct moment begun, next;
+	struct login_result
+	    result; /* of the last login that was late or ended */
 };
 
 /* Returns the earliest time for the next login. */
@@ -35,9 +51,8 @@ struct moment decide_next_login(struct moment begun, struct moment answered);
 void login_watch_begin(
     struct login_watch *watch, const struct instance *instance);
 
-/* Returns true if the login is late, and no lock on a catalog explains that.
- * Never waits for the login. session is an old one. */
-bool login_watch_hangs(
+/* Updates watch->result. Never waits for the login. session is an old one. */
+void login_watch_poll(
     struct login_watch *watch, struct session *session, struct moment deadline);
 
 void login_watch_end(struct login_watch *watch);

@@ -335,6 +335,19 @@ session_login_is_pending(struct session *session)
 	return false;
 }
 
+bool
+session_login_is_refused(
+    const struct session *session, char *ret_reason, size_t size)
+{
+	const char *message = libpq()->errorMessage(session->conn);
+
+	if (session->login != PGRES_POLLING_FAILED ||
+	    server_text_want_password(message))
+		return false;
+	server_text_sentence(message, ret_reason, size);
+	return true;
+}
+
 /* The first dbname is a connection string, which overrides the parameters
  * before it. */
 static struct session *

@@ -42,6 +42,11 @@ struct session *session_begin_login(
  * admitted or refused it. */
 bool session_login_is_pending(struct session *session);
 
+/* Returns true, and the reason, if that login has failed. A demand for a
+ * password is no failure, because clients have one. */
+bool session_login_is_refused(
+    const struct session *session, char *ret_reason, size_t size);
+
 /* Returns false if libpq would take the text for a host name, or for a list. */
 bool session_is_socket_directory(const char *text);
 

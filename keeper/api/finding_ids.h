@@ -11,9 +11,18 @@
 
 /* clang-format off */
 #define FINDING_IDS(ROW) \
-	/* The keeper's findings about data and service. */ \
+	/* The keeper's findings about missing results. */ \
 	ROW(NO_PRIMARY, "no_primary", FAULT, IN_OWN_KEY) \
 	ROW(FAILOVER_UNSAFE, "failover_unsafe", WARNING, IN_OWN_KEY) \
+	ROW(STANDBY_NO_STREAM, "standby_no_stream", FAULT, IN_REMARKS) \
+	ROW(NODE_OFFLINE, "node_offline", WARNING, IN_OWN_KEY | IN_CHECK_RULES) \
+	ROW(DATABASE_DOWN, "database_down", WARNING, IN_OWN_KEY | IN_CHECK_RULES) \
+	ROW(STANDBY_REBUILDS, "standby_rebuilds", WARNING, IN_OWN_KEY) \
+	ROW(REPAIR_STUCK, "repair_stuck", FAULT, IN_REMARKS) \
+	ROW(LOGINS_FAIL, "logins_fail", FAULT, IN_REMARKS) \
+	ROW(COMMITS_SLOW, "commits_slow", WARNING, IN_REMARKS) \
+	ROW(ARCHIVE_LATE, "archive_late", FAULT, IN_BARE_REMARKS) \
+	/* The keeper's findings about data and service. */ \
 	ROW(SINGLE_COPY, "single_copy", NOTE, IN_REMARKS) \
 	ROW(COMMITS_LOST, "commits_lost", FAULT, IN_REMARKS | IN_CONTENT) \
 	ROW(COMMITS_LOST_ALLOWED, "commits_lost_allowed", WARNING, IN_REMARKS | IN_CONTENT) \
@@ -29,7 +38,6 @@
 	ROW(DATA_DISK_FILLS, "data_disk_fills", WARNING, IN_BARE_REMARKS) \
 	ROW(DRAINING, "draining", NOTE, IN_BARE_REMARKS) \
 	ROW(READ_ONLY, "read_only", WARNING, IN_BARE_REMARKS) \
-	ROW(ARCHIVE_LATE, "archive_late", FAULT, IN_BARE_REMARKS) \
 	ROW(BACKUP_FAILED, "backup_failed", WARNING, IN_REMARKS) \
 	ROW(BACKUP_OVERDUE, "backup_overdue", FAULT, IN_REMARKS) \
 	ROW(BACKUP_NEEDED, "backup_needed", WARNING, IN_REMARKS) \
@@ -76,8 +84,6 @@
 	ROW(REGION_SHARED_NAME, "region_shared_name", WARNING, IN_REGION) \
 	/* Checks of the keepers. */ \
 	ROW(KEEPER_SILENT, "keeper_silent", FAULT, IN_CHECK_RULES) \
-	ROW(NODE_OFFLINE, "node_offline", WARNING, IN_CHECK_RULES) \
-	ROW(DATABASE_DOWN, "database_down", WARNING, IN_CHECK_RULES) \
 	ROW(SHARED_NAME, "shared_name", FAULT, IN_CHECK_RULES) \
 	ROW(MIXED_RELEASES, "mixed_releases", NOTE, IN_CHECK_RULES) \
 	ROW(RESTRICTION_PENDING, "restriction_pending", WARNING, IN_CHECK_RULES) \

@@ -224,6 +224,8 @@ check_commits(struct database *database, struct moment now)
 
 	decide_commit_wait(
 	    &watch->wait, &observer->seen, observer->observed_at);
+	decide_commit_pace(
+	    &watch->pace, &before, &watch->wait, observer->observed_at);
 	if (before.cause == WAIT_NONE && watch->wait.cause != WAIT_NONE)
 		log_warning("%s: writes wait; gaussha status shows why",
 		    database->name);
@@ -347,8 +349,28 @@ decide_commit_wait(struct commit_wait *wait,
 		return;
 	}
 	wait->waited_ms = moment_between_ms(wait->since, at);
+	if (cause == WAIT_FLUSH)
+		wait->unflushed_ms = wait->waited_ms;
 	if (wait->cause != WAIT_NONE ||
 	    wait->waited_ms >=
 		(cause == WAIT_REPLAY ? COMMIT_WAIT_REPLAY_MS : COMMIT_WAIT_MS))
 		wait->cause = cause;
+}
+
+/* An idle server keeps its mark, which says nothing about commits. */
+void
+decide_commit_pace(struct commit_pace *pace, const struct commit_wait *before,
+    const struct commit_wait *after, struct moment at)
+{
+	bool has_ended = before->since.ms != after->since.ms;
+
+	if (has_ended && before->unflushed_ms >= COMMIT_SLOW_MS)
+		*pace = (struct commit_pace){
+			.slow_ms = (uint32_t)before->unflushed_ms, .slow_at = at
+		};
+	else if (has_ended && lsn_cmp(before->mark, after->mark) != 0)
+		pace->nfast++;
+	if (pace->nfast >= COMMIT_FAST_COUNT ||
+	    !moment_is_recent(pace->slow_at, COMMIT_CALM_MS, at))
+		*pace = (struct commit_pace){ 0 };
 }

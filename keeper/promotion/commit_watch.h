@@ -34,12 +34,40 @@ struct commit_wait {
 	bool is_confirmed; /* the standbys have the mark */
 	enum wait_cause cause;
 	int64_t waited_ms;
+	int64_t unflushed_ms; /* the part of it until enough standbys had the
+				 mark */
 	unsigned nneeded, nstreaming; /* of the group that commits wait for */
 };
 
 /* Updates *wait from an observation of a primary, made at that time. */
 void decide_commit_wait(struct commit_wait *wait,
     const struct db_worker_observation *seen, struct moment at);
+
+/*
+ * Whether commits return, but far too slowly.
+ *
+ * No sound disk or link needs the time between two observations to flush a
+ * commit. A few slow ones among fast ones do not count.
+ */
+
+#define COMMIT_SLOW_MS 400
+/* So many fast commits in a row end the verdict, and so does this much time
+ * without a slow one. */
+#define COMMIT_FAST_COUNT 3
+#define COMMIT_CALM_MS    15000
+
+/* Starts as zeros. */
+struct commit_pace {
+	/* The last slow commit took at least so long; 0: commits are fast. */
+	uint32_t slow_ms;
+	struct moment slow_at;
+	unsigned nfast;
+};
+
+/* Call it with the argument and the result of each decide_commit_wait(). */
+void decide_commit_pace(struct commit_pace *pace,
+    const struct commit_wait *before, const struct commit_wait *after,
+    struct moment at);
 
 /*
  * Should a primary whose commits wait give up its role?
@@ -96,6 +124,7 @@ bool decide_handover(struct handover *handover,
 struct commit_watch {
 	unsigned nseen; /* the last observation that was judged */
 	struct commit_wait wait;
+	struct commit_pace pace;
 	struct handover handover;
 	/* The node has the score of a sick one. That lasts beyond the demotion,
 	 * until it streams: otherwise its unacknowledged WAL would make it the

@@ -138,6 +138,9 @@ check_answer(struct db_worker_answer *answer, size_t size)
 	UNTRUSTED_END_TEXT(answer->why.text);
 	UNTRUSTED_END_TEXT(answer->notice);
 	UNTRUSTED_END_TEXT(answer->fullest);
+	UNTRUSTED_END_TEXT(answer->login.refusal);
+	if (answer->login.state > LOGIN_FULL)
+		answer->login.state = LOGIN_WORKS;
 	untrusted_read_flag(&answer->limits.has_no_slots);
 	untrusted_read_flag(&answer->probe_waited);
 	untrusted_read_flag(&answer->has_resumed);

@@ -95,7 +95,7 @@ size_of_answer(const struct db_worker_request *request,
 	    request->operation == DB_WORKER_REGION_POST ||
 	    answer->suspects.n > 0 || answer->ended.n > 0 ||
 	    answer->unread.n > 0 || answer->fullest[0] != '\0' ||
-	    answer->limits.locks != 0)
+	    answer->limits.locks != 0 || answer->login.state != LOGIN_WORKS)
 		return sizeof(struct db_worker_answer);
 	return request->survey || request->operation == DB_WORKER_DRAIN
 		   ? DB_WORKER_ANSWER_SURVEYED

@@ -11,6 +11,7 @@
 #include <sys/types.h>
 
 #include "gauss/files/sync_settings.h"
+#include "gauss/sessions/login_watch.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
@@ -162,6 +163,7 @@ struct db_worker_answer {
 	char fullest[DISK_USAGE_MOUNT_MAX]; /* with the survey */
 	struct survey_limits limits;        /* likewise; since 0.7.0 */
 	struct unread_clients unread;       /* since 0.7.0 */
+	struct login_result login; /* OBSERVE of a primary; since 0.7.0 */
 };
 
 /* Sizes in releases before 0.3.0 and before 0.5.0. */

@@ -106,8 +106,9 @@ observe_logins(struct operation_context *context,
 		return;
 	if (request->survey)
 		login_watch_begin(&context->logins, context->instance);
-	answer->probe_waited = login_watch_hangs(
-	    &context->logins, context->session, request->deadline);
+	login_watch_poll(&context->logins, context->session, request->deadline);
+	answer->login = context->logins.result;
+	answer->probe_waited = answer->login.state == LOGIN_HANGS;
 }
 
 /* Reads the role from the state file, since the server refuses connections. */

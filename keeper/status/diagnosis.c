@@ -20,12 +20,10 @@
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
+#include "keeper/results/result_findings.h"
 #include "keeper/status/backup_findings.h"
 #include "keeper/status/loss_status.h"
 #include "keeper/status/service_findings.h"
-
-/* A busy archive_command can be late for a while. */
-#define ARCHIVE_LATE_S 300
 
 static const char *
 own_name(const struct database *database)
@@ -61,7 +59,8 @@ diagnosis_forecast(const struct database *database,
 	       verdict.forecast == FORECAST_WITH_DEVICE;
 }
 
-/* A region that follows the other one has no primary. */
+/* A promotion that is possible must also happen. A region that follows the
+ * other one has no primary. */
 static void
 find_unsafe_failover(const struct database *database, struct moment now,
     struct findings *findings)
@@ -71,7 +70,9 @@ find_unsafe_failover(const struct database *database, struct moment now,
 	struct why why;
 
 	promotion_facts_of_forecast(database, now, &facts);
-	if (diagnosis_forecast(database, &facts, now, &why) ||
+	if ((diagnosis_forecast(database, &facts, now, &why) &&
+		!decide_is_overdue(
+		    &database->result_watch.results.primary, RESULT_MS)) ||
 	    (region_state_is_on(database) &&
 		region_state_facts(database, now).own.stance != REGION_LEADS))
 		return;
@@ -204,7 +205,8 @@ find_fallbacks(const struct database *database, struct moment now,
 }
 
 static void
-find_on_host(const struct report *report, struct findings *findings)
+find_on_host(const struct database *database, const struct report *report,
+    struct findings *findings)
 {
 	const char *name = report->name;
 	struct why why;
@@ -221,10 +223,10 @@ find_on_host(const struct report *report, struct findings *findings)
 			"no gateway answers %s: it gets no vote of the quorum device if half of the nodes are lost",
 			name),
 		    "journalctl -u gaussha-quorumd   # on %s", name);
-	if (report->defect.kind == DEFECT_NONE)
+	if (report->defect.kind == DEFECT_NONE ||
+	    result_findings_have_defect(database, report))
 		return;
 	decide_defect_why(&report->defect, name, &why);
-	/* A node that is down is a warning, whatever the cause. */
 	findings_set_remedy(
 	    pass_on(findings,
 		report->running ? FINDING_DEFECT : FINDING_DEFECT_WHILE_DOWN,
@@ -271,22 +273,6 @@ raise_disk(const struct report *report, struct findings *findings)
 	    "df -h   # on %s; then free space, or enlarge the disk", name);
 }
 
-/* A primary that cannot archive keeps all its WAL until the disk is full. */
-static void
-find_late_archive(const struct report *report, struct findings *findings)
-{
-	const struct wal_archive *archive = &report->survey.archive;
-
-	if (archive->late_s >= ARCHIVE_LATE_S)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_ARCHIVE_LATE,
-			report->name,
-			"%s does not archive its WAL: %u files wait, the first for %u min",
-			report->name, archive->nwaiting, archive->late_s / 60),
-		    "gaussha set archive_command=COMMAND --apply   # or repair its target; the server's log on %s has the error",
-		    report->name);
-}
-
 static void
 find_on_server(const struct database *database, const struct report *report,
     struct findings *findings)
@@ -307,7 +293,6 @@ find_on_server(const struct database *database, const struct report *report,
 			name),
 		    "gaussha set default_transaction_read_only=off --apply   # if a disk of %s is full, free space instead",
 		    name);
-	find_late_archive(report, findings);
 	if (report->holdup.reader[0] != '\0')
 		findings_raise_on(findings, FINDING_REPLAY_BLOCKED, name,
 		    "replay on %s is blocked by %s: a failover or switchover that needs %s ends it",
@@ -327,7 +312,7 @@ find_on_nodes(const struct database *database, struct moment now,
 	const struct observer *observer = &database->observer;
 
 	PEERS_EACH_REPORTING (report, &database->peers, now) {
-		find_on_host(report, findings);
+		find_on_host(database, report, findings);
 		if (report->running)
 			find_on_server(database, report, findings);
 	}
@@ -492,6 +477,7 @@ static void (*const finders[])(const struct database *database,
 	find_maintenance,
 	find_content,
 	service_findings_add,
+	result_findings_add,
 	find_fallbacks,
 	find_strangers,
 	find_on_nodes,

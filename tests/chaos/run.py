@@ -6,12 +6,14 @@ import random
 import shutil
 import time
 
-from tests.chaos import (check_address, check_effort, checker, ending, foreign_steps, history,
-                         missing, rebuilds, report, schedule, sole_copy, survival)
+from tests.chaos import (check_address, check_effort, check_findings, checker, ending,
+                         foreign_steps, history, missing, rebuilds, report, schedule, sole_copy,
+                         survival)
 from tests.chaos.arena import CHECKOUT, TOTAL, Arena, now_us
 from tests.chaos.faults import Links, Misjudged
 from tests.chaos.lookout import Lookout
 from tests.chaos.nemesis import Nemesis
+from tests.chaos.reader import Reader
 from tests.chaos.region_arena import RegionArena
 from tests.chaos.verdict import Finding
 from tests.harness.button import Button
@@ -97,9 +99,9 @@ class Chaos:
             nemesis = Nemesis(self.arena.lab, self.plan, random.Random(self.seed),
                               lambda: last_seen(self.arena.journal))
             with (Lookout(self.arena.lab, self.arena.addresses) as lookout,
-                  Button(self.arena.lab, nemesis.holds)):
+                  Button(self.arena.lab, nemesis.holds), Reader(self.arena) as reader):
                 try:
-                    self.play(nemesis)
+                    self.play(nemesis, reader)
                 except FAILURES as error:
                     self.trouble = str(error)
             # What follows is no outage: nobody writes any more.
@@ -109,6 +111,8 @@ class Chaos:
                 [one for one in lookout.sightings if not are_two_clusters(nemesis.done, one.at)],
                 lookout.marks)
             self.findings += needless_fencing(nemesis.done, lookout.marks)
+            self.findings += check_findings.check(
+                reader.readings, [(one.begun, one.healed) for one in nemesis.done])
             logs = self.arena.lab.logs()
             clock = time.gmtime().tm_year, time.time_ns() // 1000 - now_us()
             self.findings += checker.check(ops, TOTAL, samples(ops), rebuilds.spans(logs, *clock),
@@ -123,7 +127,7 @@ class Chaos:
             self.keep(result)
         return result
 
-    def play(self, nemesis):
+    def play(self, nemesis, reader):
         arena = self.arena
         arena.begin_clients()
         self.begun = now_us()
@@ -133,6 +137,8 @@ class Chaos:
         self.told(f"  seed {self.seed}: {len(nemesis.done)} faults healed, "
                   f"waiting until all is well")
         found = ending.check(arena, now_us, self.patience)
+        if not found:
+            reader.end_when_calm()
         if (not found and self.duration >= schedule.LONG_RUN_S and arena.count > 2
                 and arena.ends_with_survival):
             self.told(f"  seed {self.seed}: all is well; now all but one are lost")

@@ -953,6 +953,39 @@ write_ending_report(unsigned char *buf)
 	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
 }
 
+static const struct symptoms sample_symptoms = {
+	.login = { LOGIN_REFUSED, "too many clients" },
+	.commit_ms = 1500,
+	.note = { "it waits for a dump", 4096, 2 },
+	.log_subject = LOG_SUBJECT_STREAM,
+	.log_line = "FATAL: no route",
+};
+
+static size_t
+write_note(unsigned char *buf)
+{
+	return monitor_note_put(buf, &sample_symptoms.note);
+}
+
+static size_t
+repeat_note(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct monitor_note note;
+
+	monitor_note_get(bytes, n, &note);
+	return monitor_note_put(buf, &note);
+}
+
+static size_t
+write_symptoms_report(unsigned char *buf)
+{
+	const struct report report = {
+		.name = "n2", .has_more = true, .symptoms = sample_symptoms
+	};
+
+	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+}
+
 static size_t
 put_param(const char *zones, unsigned char *buf)
 {
@@ -1062,6 +1095,8 @@ static const struct sample samples[] = {
 	    repeat_watermark },
 	{ "db.ending", write_ending, repeat_ending },
 	{ "ending-report.packet", write_ending_report, repeat_report },
+	{ "db.monitor-note", write_note, repeat_note },
+	{ "symptoms-report.packet", write_symptoms_report, repeat_report },
 	{ "backup-config.property", write_backup_config, repeat_backup_config },
 	{ "backup-result.property", write_backup_result, repeat_backup_result },
 };

@@ -220,6 +220,7 @@ step_monitor(struct node *node)
 {
 	struct resource *resource = &node->resource;
 	struct agent_facts facts;
+	struct monitor_note note;
 	struct health health;
 
 	if (!node->has_address)
@@ -234,6 +235,8 @@ step_monitor(struct node *node)
 		repair_catch_up(node, &facts);
 	health =
 	    decide_monitor(&facts, false, DEGRADED_TRIES, &resource->reason);
+	decide_monitor_note(&facts, &resource->reason, &note);
+	host_leave_note(node, &note);
 	if (resource->reason.text[0] != '\0')
 		world_trace(node, "monitor: %s", resource->reason.text);
 	if (decide_monitor_must_change_role(&facts) ||

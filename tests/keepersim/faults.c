@@ -587,6 +587,53 @@ static const struct fault harmless_faults[] = {
 	FAULT(pacemaker_crash_attrd),
 };
 
+/* Faults that last for longer than a result may be missing. */
+
+#define LONG_MS 42000
+
+static void
+cut_power_for_long(struct node *node)
+{
+	node_power_off(node, LONG_MS);
+}
+
+static void
+delay_stream_for_long(struct node *node)
+{
+	node->server.lags_until = world.now + LONG_MS;
+}
+
+static void
+fail_to_connect(struct node *node)
+{
+	node->server.source = NULL;
+	node->server.connects_at = world.now + LONG_MS;
+}
+
+static void
+recover_for_long(struct node *node)
+{
+	node->server.recovery_ms = LONG_MS;
+	server_kill(node);
+}
+
+static void
+fail_copies(struct node *node)
+{
+	node->copy.fails_until = world.now + LONG_MS;
+	damage_data(node);
+}
+
+static const struct fault long_faults[] = {
+	FAULT(cut_power_for_long),
+	FAULT(delay_stream_for_long),
+	FAULT(fail_to_connect),
+	FAULT(recover_for_long),
+	FAULT(fail_copies),
+	FAULT(isolate),
+	FAULT(split),
+};
+
 /* Histories. */
 
 /* Half of the faults hit the primary, or the node that is about to be it. */
@@ -838,6 +885,13 @@ faults_run_history(uint64_t seed)
 	else
 		faults_run(FAULTS_MS);
 	faults_heal();
-	(void)faults_await_whole();
+	if (faults_await_whole() && faults_kind(seed) != HISTORY_HARMLESS &&
+	    world_one_in(5)) {
+		cause_on(any_node(), long_faults, COUNT(long_faults));
+		world_pass(LONG_MS);
+		faults_heal();
+		(void)faults_await_whole();
+	}
+	world_pass(JUDGE_CALM_MS + 500);
 	return world.violation;
 }

@@ -89,6 +89,16 @@ host_erase_disk(struct node *node)
 	remove_files(node->disk);
 }
 
+void
+host_leave_note(struct node *node, const struct monitor_note *note)
+{
+	unsigned char bytes[MONITOR_NOTE_BYTES_MAX];
+	char name[STORE_NAME_MAX];
+
+	snprintf(name, sizeof(name), MONITOR_NOTE_FILE, DATABASE);
+	put_file(node->run, name, bytes, monitor_note_put(bytes, note));
+}
+
 int
 sim_own_file_replace(
     const char *directory, const char *name, const void *bytes, size_t size)

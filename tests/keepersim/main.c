@@ -150,6 +150,15 @@ static const struct {
 	    "S8", story_source_lost_before_copy },
 	{ "a start ends early for a failover", OMIT_SHORT_START, "S6",
 	    story_slow_start_in_failover },
+
+	{ "a standby without WAL is a finding", OMIT_OVERDUE, "F1",
+	    story_standby_without_wal },
+	{ "a promotion that does not come is a finding", OMIT_OVERDUE, "F1",
+	    story_no_promotion },
+	{ "an unsafe failover is a finding", OMIT_UNSAFE_FAILOVER, "F1",
+	    story_pair_without_standby },
+	{ "a finding ends when its result returns", OMIT_RESULT_RETURNS, "F2",
+	    story_standby_without_wal },
 };
 
 static int

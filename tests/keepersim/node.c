@@ -133,6 +133,7 @@ end_keeper(struct node *node)
 	links_end(node);
 	node->server.refused_pid = 0;
 	node->server.notice[0] = '\0';
+	node->missing = (struct missing){ 0 };
 	node->keeper_runs = false;
 	node->hangs_until = 0;
 	node->crashes_in = 0;

@@ -4,6 +4,7 @@
 
 #include "agents/opengauss/decide_monitor.h"
 #include "fencing/decide_address.h"
+#include "keeper/promotion/decide_forecast.h"
 #include "keeper/region/region_upstream.h"
 #include "tests/keepersim/world.h"
 
@@ -421,4 +422,22 @@ SEAM(struct health, decide_monitor,
 		ret_why->text[0] = '\0';
 	}
 	return health;
+}
+
+SEAM(bool, decide_is_overdue, (const struct absence *absence, int64_t limit_ms))
+{
+	if (seams_omission == OMIT_RESULT_RETURNS)
+		return absence->ms >= limit_ms;
+	return seams_omission != OMIT_OVERDUE &&
+	       __real_decide_is_overdue(absence, limit_ms);
+}
+
+SEAM(struct forecast_verdict, decide_forecast,
+    (const struct forecast_facts *facts))
+{
+	struct forecast_verdict verdict = __real_decide_forecast(facts);
+
+	if (seams_omission == OMIT_UNSAFE_FAILOVER)
+		verdict.forecast = FORECAST_TAKES_OVER;
+	return verdict;
 }

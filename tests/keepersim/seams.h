@@ -68,6 +68,9 @@ enum omission {
 	OMIT_REPAIR_REPORT,
 	OMIT_REPAIR_START,
 	OMIT_SHORT_START,
+	OMIT_OVERDUE,
+	OMIT_RESULT_RETURNS,
+	OMIT_UNSAFE_FAILOVER,
 };
 
 extern enum omission seams_omission;

@@ -90,4 +90,9 @@ void story_failing_copies(void);
 void story_source_lost_before_copy(void);
 void story_slow_start_in_failover(void);
 
+/* stories_findings.c */
+void story_standby_without_wal(void);
+void story_pair_without_standby(void);
+void story_no_promotion(void);
+
 #endif

@@ -32,6 +32,15 @@ await_copy(unsigned tries)
 	    SOON_MS);
 }
 
+/* A server that dies after its start has ended is also recovered by Pacemaker,
+ * which may end the first copy. */
+static void
+damage_at_start(void)
+{
+	faults_damage(standby);
+	standby->server.panic_ms = 0;
+}
+
 static void
 expect_repair(int64_t ms)
 {
@@ -105,7 +114,7 @@ story_slow_copy(void)
 	if (!begin_with(3))
 		return;
 	standby->copy.slow_until = NEVER;
-	faults_damage(standby);
+	damage_at_start();
 	await_copy(1);
 	world_pass(15000);
 	if (standby->copy.tries != 1 || !copy_runs(standby))
@@ -138,7 +147,7 @@ story_failing_copies(void)
 	if (!begin_with(3))
 		return;
 	standby->copy.fails_until = NEVER;
-	faults_damage(standby);
+	damage_at_start();
 	STORY_UNTIL(standby->copy.tries == 1, SOON_MS);
 	for (unsigned tries = 2; tries <= 4; tries++) {
 		int64_t since = world.now;

@@ -261,6 +261,7 @@ step_models(void)
 		}
 	pacemaker_step();
 	judge_step();
+	judge_findings();
 }
 
 /* Runs the keepers and their workers up to the next step of the models. */

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "agents/opengauss/facts.h"
+#include "keeper/api/findings.h"
 #include "keeper/keeper.h"
 #include "qdevice/quorumd.h"
 
@@ -334,6 +335,11 @@ struct node {
 	int64_t unheard_at; /* when it last could hear no member */
 	int64_t supported_at, responds_since, excused_until;
 	int64_t delay_ms; /* by which its actions have delayed this failover */
+	/* For how long this keeper could have known that a result is missing.
+	 */
+	struct missing {
+		int64_t commits_ms, successor_ms, stream_ms[SIM_SERVERS_MAX];
+	} missing;
 
 	struct keeper keeper;
 };
@@ -379,7 +385,7 @@ struct world {
 
 	/* The judge's. */
 	const char *violation;
-	int64_t violated_at;
+	int64_t violated_at, disturbed_at;
 	unsigned ncommits;
 	struct commit last_commit;
 	struct commit given_up; /* the last one before a takeover */
@@ -493,6 +499,7 @@ void node_advance(struct node *node);
 
 extern const struct keeper_io host_io;
 void host_boot(struct node *node);
+void host_leave_note(struct node *node, const struct monitor_note *note);
 void host_erase_disk(struct node *node);
 void host_write(struct node *node, const void *job);
 /* Returns whether it has succeeded.  An orphan has outlived its keeper. */
@@ -607,6 +614,17 @@ void judge_step(void);
 struct node *judge_primary(void);
 /* All is as it is without faults. */
 bool judge_is_whole(void);
+
+/* judge_findings.c: F1 and F2. */
+
+/* After so much time, a whole cluster has no finding. */
+#define JUDGE_CALM_MS 5000
+
+void judge_findings(void);
+/* Returns that keeper's first finding with this id until the next call, or
+ * NULL.
+ */
+const struct finding *judge_finding(struct node *keeper, enum finding_id id);
 
 /* loss.c: the commits that a promotion may lose. */
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
-#include "agents/opengauss/server_log.h"
+#include "gauss/files/server_log.h"
 #include "tests/unit/check.h"
 
 static struct agent_facts

@@ -107,8 +107,40 @@ replay_counts_only_with_remote_apply(void)
 	CHECK_EQ(after(1), WAIT_REPLAY);
 }
 
-CHECK_CASES(idle_time_does_not_count,
-    standbys_under_load_are_always_a_little_behind,
+static struct commit_pace pace;
+
+/* The standbys confirm a commit after so many further observations. */
+static uint32_t
+pace_after_commit(unsigned nlate)
+{
+	seen.state.lsn.bytes++;
+	for (unsigned i = 0; i <= nlate + 1; i++) {
+		struct commit_wait before = state;
+
+		if (i > nlate)
+			seen.senders[0].flushed = seen.state.lsn;
+		now = moment_after(now, 500);
+		decide_commit_wait(&state, &seen, now);
+		decide_commit_pace(&pace, &before, &state, now);
+	}
+	return pace.slow_ms;
+}
+
+static void
+commits_count_as_slow_until_several_are_fast(void)
+{
+	begin("ANY 1 (n2,n3)");
+	CHECK_EQ(pace_after_commit(0), 0);
+	CHECK_EQ(pace_after_commit(2), 1000);
+	CHECK_EQ(pace_after_commit(0), 1000);
+	CHECK_EQ(pace_after_commit(1), 500);
+	for (int i = 0; i < COMMIT_FAST_COUNT; i++)
+		(void)pace_after_commit(0);
+	CHECK_EQ(pace.slow_ms, 0);
+}
+
+CHECK_CASES(commits_count_as_slow_until_several_are_fast,
+    idle_time_does_not_count, standbys_under_load_are_always_a_little_behind,
     a_stream_that_returns_without_wal_does_not_end_the_wait,
     the_names_decide_who_counts, a_primary_that_commits_alone_does_not_wait,
     replay_counts_only_with_remote_apply)

@@ -6,8 +6,8 @@
  * log. Later messages, such as a failed recovery or a full disk, are only
  * there.
  */
-#ifndef OPENGAUSS_SERVER_LOG_H
-#define OPENGAUSS_SERVER_LOG_H
+#ifndef GAUSS_FILES_SERVER_LOG_H
+#define GAUSS_FILES_SERVER_LOG_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -23,6 +23,11 @@ struct instance;
  */
 bool server_log_last_error(const struct instance *instance,
     const struct timespec *since, char *ret_message, size_t size);
+
+/* Reads the end of the newest file, in which a cut line is blanked. Returns
+ * false if no file was written after `since`. */
+bool server_log_read_tail(const struct instance *instance, time_t since,
+    char *ret_text, size_t size, time_t *ret_written);
 
 /* The parser of server_log_last_error(), exported for the tests. */
 bool server_log_find_error(char *text, char *ret_message, size_t size);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/server_log.h"
+#include "gauss/files/server_log.h"
 
 #include <string.h>
 

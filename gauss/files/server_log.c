@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/opengauss/server_log.h"
+#include "gauss/files/server_log.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -22,7 +22,10 @@
 
 struct tail {
 	char directory[LOG_PATH_MAX], name[NAME_MAX + 1];
-	char text[TAIL_MAX];
+	char *text;
+	size_t size;
+	bool is_cut; /* the file is longer */
+	time_t written;
 };
 
 /* Messages to a single client, which do not mean that the server exits. */
@@ -221,19 +224,21 @@ open_newest(
 }
 
 static bool
-read_tail(int fd, char text[TAIL_MAX])
+read_tail(int fd, struct tail *tail)
 {
+	off_t most = (off_t)tail->size - 1;
 	struct stat st;
-	off_t begin;
 	ssize_t n;
 
 	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode))
 		return false;
-	begin = st.st_size < TAIL_MAX ? 0 : st.st_size - TAIL_MAX + 1;
-	n = pread(fd, text, TAIL_MAX - 1, begin);
+	tail->is_cut = st.st_size > most;
+	tail->written = st.st_mtime;
+	n = pread(
+	    fd, tail->text, (size_t)most, tail->is_cut ? st.st_size - most : 0);
 	if (n < 0)
 		return false;
-	text[n] = '\0';
+	tail->text[n] = '\0';
 	return true;
 }
 
@@ -253,7 +258,7 @@ read_newest(const struct instance *instance, const struct timespec *since,
 	if (directory != NULL)
 		fd = open_newest(directory, since, ret_tail->name);
 	if (fd >= 0) {
-		is_read = read_tail(fd, ret_tail->text);
+		is_read = read_tail(fd, ret_tail);
 		close(fd);
 	}
 	if (directory != NULL)
@@ -263,20 +268,43 @@ read_newest(const struct instance *instance, const struct timespec *since,
 	return is_read;
 }
 
-bool
-server_log_last_error(const struct instance *instance,
-    const struct timespec *since, char *ret_message, size_t size)
+static bool
+read_as_owner(const struct instance *instance, const struct timespec *since,
+    struct tail *tail)
 {
-	static struct tail tail;
-	char message[WHY_MAX];
 	struct owner_euid credentials;
 	bool is_read;
 
 	if (!owner_euid_switch(instance, &credentials))
 		return false;
-	is_read = read_newest(instance, since, &tail);
+	is_read = read_newest(instance, since, tail);
 	owner_euid_restore(&credentials);
-	if (!is_read ||
+	return is_read;
+}
+
+bool
+server_log_read_tail(const struct instance *instance, time_t since,
+    char *ret_text, size_t size, time_t *ret_written)
+{
+	struct tail tail = { .text = ret_text, .size = size };
+
+	if (!read_as_owner(instance, &(struct timespec){ since, 0 }, &tail))
+		return false;
+	if (tail.is_cut)
+		memset(ret_text, ' ', strcspn(ret_text, "\n"));
+	*ret_written = tail.written;
+	return true;
+}
+
+bool
+server_log_last_error(const struct instance *instance,
+    const struct timespec *since, char *ret_message, size_t size)
+{
+	static char text[TAIL_MAX];
+	static struct tail tail = { .text = text, .size = sizeof(text) };
+	char message[WHY_MAX];
+
+	if (!read_as_owner(instance, since, &tail) ||
 	    !server_log_find_error(tail.text, message, sizeof(message)))
 		return false;
 	snprintf(ret_message, size, "%.260s (see %s/%s)", message,

@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A missing result is a finding on every node, also if no rule knows its cause."""
+import contextlib
+import json
+import subprocess
+import time
+
+import pytest
+
+from tests.harness import database
+from tests.harness.healing import Healing
+from tests.harness.stage import LabError
+from tests.lab.cluster import address
+
+pytestmark = pytest.mark.release
+
+DATADIR, OWNER = database.DATADIR, database.OWNER
+STATED_S = 30
+RESULTS = {"standby_no_stream", "standby_rebuilds", "repair_stuck", "node_offline",
+           "database_down", "logins_fail", "commits_slow", "archive_late"}
+
+
+class Results(Healing):
+    def setUp(self):
+        super().setUp()
+        self.stage.wait(self.stage.all_standbys_count, 90, "all standbys count")
+        self.standby, self.other = self.standbys(self.primary)
+        self.await_none()
+
+    def results(self, node):
+        return {(one["id"], one["node"]): one["sentence"]
+                for one in self.stage.keeper(node).get("findings", ()) if one["id"] in RESULTS}
+
+    def await_none(self):
+        self.stage.wait(lambda: not any(map(self.results, self.stage.names)), 90,
+                        "no result is missing")
+
+    def expect_fault(self, finding, about, cause):
+        """Asks a node that can know the cause only from a report."""
+        def sentence():
+            return self.results(self.other).get((finding, about), "")
+        try:
+            self.stage.wait(lambda: cause in sentence(), STATED_S + 45, f"{finding}: {cause}")
+        except LabError:
+            print(self.lab.exec_(self.other, "gaussha", "status").stdout)
+            raise
+        print(f"\n{sentence()}", flush=True)
+        done = self.lab.exec_(self.other, "gaussha", "check", "--local", timeout=120)
+        self.assertIn(cause, " ".join(done.stdout.split()))
+        self.assertEqual(done.returncode, 1, done.stdout)
+
+    def root(self, node, *command):
+        return self.lab.exec_(node, *command, check=True).stdout.strip()
+
+    def reload(self, *options):
+        database.finish("gs_guc reload", {self.primary: database.own(
+            self.lab, self.primary, "gs_guc", "reload", "-D", DATADIR, *options)})
+
+    @contextlib.contextmanager
+    def sessions(self, count, conninfo):
+        """Idle sessions on the primary, as many of them as it admits."""
+        holder = self.lab.popen(
+            self.primary, "bash", "-c", f"""exec 3<&0
+                for i in $(seq {count}); do psql -X '{conninfo}' <&3 & sleep 0.05; done; wait""",
+            user=OWNER, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
+        try:
+            yield
+        finally:
+            holder.communicate(timeout=60)
+
+
+class UnknownCauses(Results):
+    """GaussHA has no rule for any of these causes."""
+
+    @contextlib.contextmanager
+    def without_route(self):
+        """The keeper's probes are root's, and still pass."""
+        uid = self.root(self.standby, "id", "-u", OWNER)
+        rule = ("to", address(self.primary), "uidrange", f"{uid}-{uid}", "prohibit")
+        self.root(self.standby, "ip", "rule", "add", *rule)
+        try:
+            self.stage.wait(lambda: self.standby not in database.streaming(self.lab, self.primary),
+                            60, "the stream has ended")
+            yield
+        finally:
+            self.root(self.standby, "ip", "rule", "del", *rule)
+
+    def test_a_routing_rule_for_the_databases_user(self):
+        begun = time.monotonic()
+        with self.without_route():
+            self.stage.wait(lambda: self.results(self.other), 2 * STATED_S, "there is a finding")
+            self.assertGreater(time.monotonic() - begun, STATED_S - 5)
+            self.expect_fault("standby_no_stream", self.standby, "its log has: ")
+        self.await_none()
+
+    def test_a_filter_that_admits_the_connection_but_not_its_data(self):
+        table = "table inet unknown"
+        self.root(self.standby, "nft", f"{table} {{ chain output {{ type filter hook output priority 0; "
+                  f"oif != lo meta skuid {OWNER} tcp flags psh reject with tcp reset; }}; }}")
+        try:
+            self.expect_fault("standby_no_stream", self.standby, "its log has: ")
+        finally:
+            self.root(self.standby, "nft", f"delete {table}")
+        self.await_none()
+
+    def test_a_receiver_that_hangs(self):
+        if not database.is_double(self.lab):
+            self.skipTest("openGauss's receiver is a thread, which no signal stops alone")
+        receiver = self.root(self.standby, "pgrep", "-f", "walreceiver")
+        self.root(self.standby, "kill", "-STOP", receiver)
+        try:
+            database.sql(self.lab, self.primary, "create table later (n int)", "drop table later")
+            self.expect_fault("standby_no_stream", self.standby, "has not streamed")
+        finally:
+            self.lab.exec_(self.standby, "kill", "-CONT", receiver)
+        self.await_none()
+
+
+class Primary(Results):
+    def test_an_archive_that_fails_is_named_with_its_error(self):
+        self.reload("-c", "archive_command='/usr/libexec/gaussha/gaussha-archive %p /mnt/archiv/%f'",
+                    "-c", "archive_mode=on")
+        try:
+            database.sql(self.lab, self.primary, "create table archived (n int)",
+                         "select pg_switch_xlog()", "drop table archived")
+            self.expect_fault("archive_late", self.primary, "No such file or directory")
+        finally:
+            self.reload("-c", "archive_command='/bin/true'", "-c", "archive_mode=off")
+        self.await_none()
+
+    def test_all_connections_are_in_use(self):
+        count = int(database.sql(self.lab, self.primary, "show max_connections"))
+        with self.sessions(count, f"host={database.SOCKETS} port={database.PORT} dbname=postgres"):
+            self.expect_fault("logins_fail", self.primary, "able to log in")
+        self.await_none()
+        self.assertEqual(self.stage.need_primary(), self.primary)
+
+
+class Causes(Healing):
+    def expect_cause(self, cause):
+        def last():
+            said = self.lab.exec_("n1", "gaussha", "history", "--json", check=True).stdout
+            return json.loads(said)["databases"][0]["promotions"][-1]["cause"]
+        self.stage.wait_whole(120)
+        with contextlib.suppress(LabError):
+            self.stage.wait(lambda: last() == cause, 10, cause)
+        self.assertEqual(last(), cause)
+        self.stage.wait(self.stage.all_standbys_count, 90, "all standbys count")
+
+    def test_a_power_cut(self):
+        self.stage.power_on(self.stage.power_off().old)
+        self.expect_cause(f"{self.primary} was not in the cluster; it lost power or was reset")
+
+    def test_a_cut_network(self):
+        self.stage.power_on(self.stage.isolate().old)
+        self.expect_cause(f"{self.primary} was not in the cluster; its network was cut")
+
+    def test_a_hung_database(self):
+        self.stage.kill_primary("STOP")
+        self.expect_cause(f"the database of {self.primary} hung")
+
+    def test_a_power_cut_of_all_nodes(self):
+        for node in sorted(self.stage.names, key=lambda node: node != self.primary):
+            self.lab.power_off(node)
+        for node in sorted(self.stage.names, key=lambda node: node != self.primary):
+            self.lab.power_on(node)
+        self.expect_cause("all nodes lost power or were reset")

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/log_excerpt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "gauss/monitor_note.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+int
+LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	struct monitor_note note;
+
+	monitor_note_get(data, size, &note);
+	if (strnlen(note.obstacle, sizeof(note.obstacle)) ==
+	    sizeof(note.obstacle))
+		abort();
+	for (enum log_subject subject = LOG_SUBJECT_STREAM;
+	     subject <= LOG_SUBJECT_ARCHIVE; subject++) {
+		char *text = strndup((const char *)data, size);
+		const char *message = log_excerpt_select(text, subject, 60);
+		char line[LOG_EXCERPT_MAX];
+
+		log_excerpt_mask(
+		    message != NULL ? message : text, line, sizeof(line));
+		if (strpbrk(line, "\n\r\t\033") != NULL)
+			abort();
+		free(text);
+	}
+	return 0;
+}
