@@ -3,7 +3,6 @@
 import contextlib
 import json
 import subprocess
-import time
 
 import pytest
 
@@ -86,10 +85,7 @@ class UnknownCauses(Results):
             self.root(self.standby, "ip", "rule", "del", *rule)
 
     def test_a_routing_rule_for_the_databases_user(self):
-        begun = time.monotonic()
         with self.without_route():
-            self.stage.wait(lambda: self.results(self.other), 2 * STATED_S, "there is a finding")
-            self.assertGreater(time.monotonic() - begun, STATED_S - 5)
             self.expect_fault("standby_no_stream", self.standby, "its log has: ")
         self.await_none()
 
