@@ -135,7 +135,7 @@ class Findings(Checked):
 
     def step_a_failing_archive_is_a_fault(self):
         self.reload_primary("archive_mode=on",
-                            "archive_command='/usr/libexec/gaussha/gaussha-archive %p /mnt/archiv/%f'")
+                            "archive_command='/usr/libexec/gaussha/gaussha-archive %p /var/tmp/archiv/%f'")
         wal = "wal" if database.is_double(self.lab) else "xlog"
         database.sql(self.lab, self.primary, "create table switched (i int)", f"select pg_switch_{wal}()")
         # The age of this file is the archive's delay.
@@ -146,3 +146,10 @@ class Findings(Checked):
         done = self.check("--local")
         self.assertRegex(done.stdout, f"(?m)^fault +db +{self.primary} does not archive its WAL")
         self.assertEqual(done.returncode, 1)
+
+    def step_the_fault_ends_when_the_archive_advances(self):
+        self.lab.exec_(self.primary, "install", "-d", "-o", "omm", "/var/tmp/archiv", check=True)
+        # The server pauses for a minute between its attempts.
+        self.stage.wait(lambda: "archive_late" not in self.gaussha(self.other, "metrics").stdout, 180,
+                        "the archive's fault has ended")
+        self.assertTrue(self.lab.exec_(self.primary, "ls", "/var/tmp/archiv", check=True).stdout)
