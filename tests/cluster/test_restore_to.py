@@ -85,11 +85,11 @@ class RestoreTo(Kept):
         self.assertIn("The trial has succeeded", self.gaussha(node, "restore", "--trial"))
         self.assertEqual(self.beside(node), [])
         label = self.own(node, f"ls {SHARED}/backup/backups/orders/*/database/backup_label")
-        self.own(node, f"cp -a {SHARED} {SHARED}/../damaged; "
-                 f"echo >>{label.replace(SHARED, SHARED + '/../damaged')}")
+        self.own(node, f"mkdir {SHARED}/damaged; cp -a {SHARED}/backup {SHARED}/archive {SHARED}/damaged; "
+                 f"echo >>{label.replace(SHARED, SHARED + '/damaged')}")
         self.assertIn("is corrupt", self.gaussha(
-            node, "restore", "--trial", "--backups", f"{SHARED}/../damaged", status=1))
-        self.own(node, f"rm -r {SHARED}/../damaged")
+            node, "restore", "--trial", "--backups", f"{SHARED}/damaged", status=1))
+        self.own(node, f"rm -r {SHARED}/damaged")
         self.assertEqual(self.beside(node), [])
 
     def step_times_that_cannot_be_restored_change_nothing(self):
