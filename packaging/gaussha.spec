@@ -200,6 +200,17 @@ fi
 - switchover, restart and upgrade name the unlogged tables that they empty,
   and pause PgBouncer with --pooler.
 - The new holder of a virtual IP resets the connections to the former one.
+- gaussha backup sets up, lists and watches backups. gaussha restore --to takes
+  the database back to a time, and --trial proves a backup.
+- status, check, the metrics and the alerts show one list of findings with ids.
+  A missing result, such as a late archive, is a fault whatever its cause.
+  gaussha accept silences a warning.
+- Only one command at a time changes the cluster.
+- gaussha restart restarts only the nodes that need it; --all restarts all.
+- gaussha set shows a setting and restores its default, and gaussha hba lists
+  the rules.
+- Questions and findings are in Chinese on a terminal with such a locale. The
+  help is in English in a pipe.
 
 * Sun Dec 27 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.6.0-1
 - gaussha import reads node.conf as editors save it, as 0.4.8 did.
