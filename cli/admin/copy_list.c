@@ -64,7 +64,7 @@ copy_list_resources(struct cib *cib, struct why *why)
 static int64_t
 measure_kb(const struct instance *copy, struct moment deadline)
 {
-	const char *const argv[] = { "du", "-skx", "--", copy->datadir, NULL };
+	const char *const argv[] = { "du", "-sk", "--", copy->datadir, NULL };
 	static struct run tool;
 	const char *sum;
 
