@@ -171,13 +171,16 @@ struct old_report {
 	bool busy;
 };
 
+static const struct json_row old_report_rows[] = {
+	JSON_VALUE_ROW(old_report, busy),
+};
+static const struct json_table old_report_table =
+    JSON_TABLE(old_report, old_report_rows);
+
 /* Release 0.6.0 shows its lock only in the report for an upgrade. */
 static bool
 is_old_node_busy(struct remote_node *node)
 {
-	static const struct json_row rows[] = { JSON_VALUE_ROW(
-	    old_report, busy) };
-	static const struct json_table table = JSON_TABLE(old_report, rows);
 	struct old_report report = { .busy = false };
 	struct keeper_status status;
 	static char request[128];
@@ -190,8 +193,8 @@ is_old_node_busy(struct remote_node *node)
 	keeper_status_free(&status);
 	remote_start(node, REMOTE_COMMAND_UPGRADE_REPORT, request);
 	if (remote_finish(node) && node->exit_status == 0)
-		json_table_free(
-		    json_table_parse(node->output, &table, &report, &why));
+		json_table_free(json_table_parse(
+		    node->output, &old_report_table, &report, &why));
 	return report.busy;
 }
 

@@ -57,7 +57,7 @@ add_list(struct json *json, const struct json_row *row, const void *link)
 
 	json_open(json, row->key, '[');
 	for (memcpy(&element, link, sizeof(element)); element != NULL;
-	     memcpy(&element, element, sizeof(element)))
+	     memcpy(&element, element, sizeof(const void *)))
 		is_exact &= is_plain
 				? add_rows(json, row->table, element)
 				: add_object(json, NULL, row->table, element);
@@ -159,14 +159,20 @@ struct envelope_members {
 	max_align_t body[];
 };
 
+static const struct json_row frame_rows[] = {
+	JSON_VALUE_ROW(envelope_members, command),
+	JSON_VALUE_ROW(envelope_members, result),
+	JSON_VALUE_ROW(envelope_members, reason),
+};
+
 static bool
 parse_envelope(const char *text, const char *body_key,
     const struct json_table *body, struct envelope *envelope, struct why *why)
 {
 	const struct json_row rows[] = {
-		JSON_VALUE_ROW(envelope_members, command),
-		JSON_VALUE_ROW(envelope_members, result),
-		JSON_VALUE_ROW(envelope_members, reason),
+		frame_rows[0],
+		frame_rows[1],
+		frame_rows[2],
 		{ body_key, JSON_ROW_OBJECT,
 		    offsetof(struct envelope_members, body), body },
 	};

@@ -178,7 +178,7 @@ die_with(pid_t parent, int death_signal)
 static void __attribute__((noreturn)) spawn_exec(const struct run *run,
     int out_fd, int failure_fd, int death_signal, pid_t parent)
 {
-	struct foreign_file stranger;
+	struct foreign_file stranger = { 0 };
 
 	process_reset_signals();
 	failure_fd = arrange_descriptors(run, out_fd, failure_fd);

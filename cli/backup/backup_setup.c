@@ -94,8 +94,10 @@ note_file(void *context, const char *const columns[])
 {
 	struct proof *proof = context;
 
-	return columns[0] != NULL &&
-	       TEXT_COPY(proof->file, columns[0]) == WAL_ARCHIVE_NAME_MAX - 1;
+	if (columns[0] == NULL)
+		return false;
+	TEXT_COPY(proof->file, columns[0]);
+	return strlen(columns[0]) == WAL_ARCHIVE_NAME_MAX - 1;
 }
 
 static struct driver_step

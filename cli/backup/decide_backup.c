@@ -195,5 +195,7 @@ decide_backup_oldest_wal(
 			backup->start_lsn.bytes == 0))
 			*ret_unknown = backup;
 	}
-	return *ret_unknown != NULL ? (struct lsn){ 0 } : oldest;
+	if (*ret_unknown != NULL)
+		oldest.bytes = 0;
+	return oldest;
 }

@@ -52,8 +52,10 @@ find_instance(const struct restore *restore, const char *catalog,
 	if (glob(path, 0, NULL, &found) == 0 && found.gl_pathc == 1)
 		instance = strrchr(dirname(found.gl_pathv[0]), '/') + 1;
 	owner_euid_restore(&saved);
-	ok = TEXT_COPY(place->instance, instance) < BACKUP_NAME_MAX &&
-	     TEXT_COPY(place->catalog, catalog) < BACKUP_PATH_MAX &&
+	ok = snprintf(place->instance, BACKUP_NAME_MAX, "%s", instance) <
+		 BACKUP_NAME_MAX &&
+	     snprintf(place->catalog, BACKUP_PATH_MAX, "%s", catalog) <
+		 BACKUP_PATH_MAX &&
 	     snprintf(place->backups, BACKUP_PATH_MAX, "%s/backups/%s", catalog,
 		 instance) < BACKUP_PATH_MAX;
 	globfree(&found);
@@ -77,7 +79,8 @@ find_named_place(const struct restore *restore, const char *directory,
 	if (!owner_file_exists(&restore->present, archive) &&
 	    !find_own_archive(restore, archive))
 		snprintf(archive, sizeof(archive), "%s/../archive", directory);
-	return TEXT_COPY(place->archive, archive) < BACKUP_PATH_MAX ||
+	return snprintf(place->archive, BACKUP_PATH_MAX, "%s", archive) <
+		   BACKUP_PATH_MAX ||
 	       why_fail(why, "the path %.300s is too long", archive);
 }
 

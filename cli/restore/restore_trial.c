@@ -86,7 +86,7 @@ restore_trial(const struct restore_order *order, struct why *why)
 	if (is_reached)
 		printf(
 		    "The trial has succeeded in %lld s: the backup %s and the archive restore %s to %s.\n",
-		    (long long)(time(NULL) - order->now_s + 1),
+		    (long long)time(NULL) - order->now_s + 1,
 		    restore.source.backup.id, restore.resource.name,
 		    restore_time_text(order->time, text));
 	return is_reached;

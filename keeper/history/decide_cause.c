@@ -200,5 +200,6 @@ decide_cause_addition(const struct history *history, const char *node,
 	snprintf(absent, sizeof(absent), ABSENT, node);
 	return strstr(ret_entry->cause, absent) != NULL &&
 	       !has_addition(ret_entry->cause) &&
-	       TEXT_APPEND(ret_entry->cause, "%s", additions[ending.kind]);
+	       text_append(ret_entry->cause, sizeof(ret_entry->cause), "%s",
+		   additions[ending.kind]);
 }
