@@ -138,7 +138,7 @@ def status(build, samples):
         subprocess.run(
             ["cc", "-std=gnu11", "-D_GNU_SOURCE", f"-I{build.checkout}",
              f"{build.checkout}/tests/compat/words.c", "-o", f"{top}/words",
-             "-Wl,--start-group", *archives, "-Wl,--end-group", "-lxml2", "-lpq", "-lqb",
+             "-Wl,--start-group", *archives, "-Wl,--end-group", "-lxml2", "-ljson-c", "-lpq", "-lqb",
              "-lcpg", "-lquorum", "-lvotequorum", "-lcmap", "-lcfg", "-lcorosync_common",
              "-lcrypto"],
             check=True)

@@ -197,7 +197,7 @@ class Readers(Case):
                            check=True)
             sources = sources_of(root, flags)
         subprocess.run(["cc", *flags, "-ffunction-sections", "-fdata-sections", "-Wl,--gc-sections",
-                        *sources, "-o", program, "-lqb", "-lxml2", "-ldl"], cwd=root, check=True)
+                        *sources, "-o", program, "-lqb", "-lxml2", "-ljson-c", "-ldl"], cwd=root, check=True)
         return program
 
     def test_every_file_keeps_its_meaning(self):

@@ -54,7 +54,7 @@ ALLOWED = {
         "SupplementaryGroups", "TasksMax", "UMask", "User"),
     "they only control systemd's own behavior": (
         "KillMode", "LogLevelMax", "NotifyAccess", "OOMPolicy", "RemainAfterExit", "Restart",
-        "RestartSec", "RuntimeMaxSec", "TimeoutStartSec", "TimeoutStopSec",
+        "RestartSec", "RuntimeMaxSec", "SyslogIdentifier", "SyslogLevel", "TimeoutStartSec", "TimeoutStopSec",
         "TriggerLimitIntervalSec", "Type", "WatchdogSec"),
 }
 
