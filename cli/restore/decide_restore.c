@@ -366,7 +366,8 @@ follow_step(const struct restore_facts *facts,
 		return step;
 	}
 	if (progress->rebuilds == REBUILDS_DONE) {
-		why_set(why, "%s is restored. Make a new base backup now.",
+		why_set(why,
+		    "%s is restored. Make a new base backup now, unless gaussha backup makes them.",
 		    facts->name);
 		return (struct driver_step){ .verdict = DRIVER_DONE };
 	}

@@ -107,7 +107,7 @@ backup_findings_add(const struct database *database, struct moment now,
 				report->name,
 				"%s cannot use the storage for backups and WAL: %s",
 				report->name, flaw),
-			    "gaussha backup setup %s   # or mount the storage on %s",
+			    "gaussha backup setup %s   # only if the storage is mounted on %s; otherwise mount it",
 			    config.directory, report->name);
 	}
 }
