@@ -50,11 +50,21 @@ begin(struct node *self, const char *name, unsigned subjects)
 	command.listed = self->cluster;
 }
 
+/* The cluster is not whole while a command changes its nodes: a pair's device
+ * has no vote yet, for example, and the keepers rightly report that. */
+static void
+pass_in_command(int64_t ms)
+{
+	if (world.disturbed_at != NEVER)
+		world.disturbed_at = world.now + ms;
+	world_pass(ms);
+}
+
 /* Returns false at the deadline, and if the command has ended with its host. */
 static bool
 poll_until(int64_t deadline)
 {
-	world_pass(POLL_MS);
+	pass_in_command(POLL_MS);
 	return world.now < deadline && world.violation == NULL &&
 	       command.self->is_on;
 }
@@ -215,7 +225,7 @@ destroy_node(struct node *node)
 	world.stopped |= node->bit;
 	node_restart_keeper(node, 0);
 	node_power_off(node, NEVER);
-	world_pass(world_between(1000, 4000));
+	pass_in_command(world_between(1000, 4000));
 	return true;
 }
 
@@ -290,7 +300,7 @@ run_step(const struct plan_step *step)
 
 	for (unsigned i = 0; i < step->nargs; i++)
 		TEXT_APPEND(line, "%s ", step->args[i]);
-	world_pass(world_between(200, 1500));
+	pass_in_command(world_between(200, 1500));
 	world_trace(command.self, "%s", line);
 	if (!node_runs(command.self))
 		return false;

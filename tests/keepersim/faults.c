@@ -887,6 +887,7 @@ faults_run_history(uint64_t seed)
 	faults_heal();
 	if (faults_await_whole() && faults_kind(seed) != HISTORY_HARMLESS &&
 	    world_one_in(5)) {
+		world_pass(JUDGE_CALM_MS + 500);
 		cause_on(any_node(), long_faults, COUNT(long_faults));
 		world_pass(LONG_MS);
 		faults_heal();
