@@ -363,6 +363,11 @@ view_on_message(struct view *view, const struct message *message,
 	unsigned from = index_of(view, message->sender);
 
 	ret_effects->n = 0;
+	/* An excluded keeper misses this greeting. Its next attempt must be
+	 * higher, otherwise the sender would not greet again. */
+	if (view->phase == VIEW_OUT && message->kind == MESSAGE_GREETING &&
+	    message->attempt > view->attempt)
+		view->attempt = message->attempt;
 	if (from == view->group.nnodes || view->phase == VIEW_OUT ||
 	    !decide_view_same_ring(&message->ring, &view->group.ring))
 		return;

@@ -326,7 +326,35 @@ the_device_counts_only_with_every_keeper_of_its_ring(void)
 	CHECK(!decide_view_quorate(&group, greetings, &verdict));
 }
 
+static void
+regroup(unsigned node, const struct partition_group *group)
+{
+	struct view_effects effects;
+
+	view_on_group(&nodes[node], group, &effects);
+	carry_out(node, &effects);
+}
+
+/* Both keepers see two changes, so their attempts have the same number. */
+static void
+a_greeting_that_an_excluded_keeper_missed_is_repeated(void)
+{
+	const struct partition_group none = { .nnodes = 0 };
+	struct partition_group group;
+
+	begin();
+	group = form(2, 3);
+	regroup(1, &none);
+	regroup(0, &group);
+	regroup(0, &group);
+	deliver_all(&group);
+	regroup(1, &group);
+	deliver_all(&group);
+	CHECK(view_is_active(&nodes[0]) && view_is_active(&nodes[1]));
+}
+
 CHECK_CASES(the_first_view_needs_everybody,
+    a_greeting_that_an_excluded_keeper_missed_is_repeated,
     an_update_is_done_when_every_disk_has_it,
     nothing_is_decided_upon_while_an_update_is_under_way,
     of_two_updates_the_first_in_order_wins,
