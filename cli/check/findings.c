@@ -99,7 +99,8 @@ print_with_nodes(const struct findings_display *display,
 		output_line_format(display->out, "         %s %s",
 		    language_translate(display->out, "reported by:"),
 		    check_result_names(result, reporters));
-	if (finding->id[0] != '\0')
+	/* Scripts keep the released lines, and find the id in the JSON. */
+	if (display->is_terminal && finding->id[0] != '\0')
 		output_line_format(
 		    display->out, "         id: %s", finding->id);
 }

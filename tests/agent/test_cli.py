@@ -315,7 +315,7 @@ class Check(unittest.TestCase):
             def run(*words):
                 return gaussha(*words, env=dict(os.environ, PATH=f"{top}:{os.environ['PATH']}"))
 
-            self.assertIn("id: load_threshold\n", run("check").stdout)
+            self.assertIn("limits parallel actions", run("check").stdout)
             for wrong, said in ("no_fencing_device", "is a fault"), ("klock", "no finding has the id"):
                 done = run("accept", "clock", wrong)
                 self.assertEqual(done.returncode, 1)
@@ -324,12 +324,12 @@ class Check(unittest.TestCase):
             self.assertRegex(run("accept", "load_threshold", "clock", "clock").stdout,
                              r":\n  load_threshold +20\d\d-.*by \w+.*\n  clock .*\n$")
             said = run("check").stdout
-            self.assertNotIn("id: load_threshold", said)
+            self.assertNotIn("limits parallel actions", said)
             self.assertRegex(said, "(?m)^ok +accepted .*load_threshold")
             self.assertEqual(run("accept", "--undo").returncode, 2)
             self.assertNotIn("load_threshold", run("accept", "--undo", "load_threshold").stdout)
             self.assertEqual(run("accept", "--undo", "load_threshold").returncode, 0)
-            self.assertIn("id: load_threshold\n", run("check").stdout)
+            self.assertIn("limits parallel actions", run("check").stdout)
 
     @pytest.mark.rotating
     def test_a_program_that_starts_slowly_is_not_missing(self):
