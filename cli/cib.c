@@ -505,14 +505,20 @@ cib_query(const char *section, struct moment deadline,
 	return ok;
 }
 
-const struct cib_database *
-cib_query_database(const char *name, struct cib *cib, struct why *why)
+bool
+cib_query_resources(struct cib *cib, struct why *why)
 {
 	struct cib_answer answer;
 
-	if (!cib_query("resources", moment_after(moment_now(), TOOL_MS),
-		&answer, why) ||
-	    !cib_add(answer.text, answer.size, cib, why))
+	return cib_query("resources", moment_after(moment_now(), TOOL_MS),
+		   &answer, why) &&
+	       cib_add(answer.text, answer.size, cib, why);
+}
+
+const struct cib_database *
+cib_query_database(const char *name, struct cib *cib, struct why *why)
+{
+	if (!cib_query_resources(cib, why))
 		return NULL;
 	return cib_find_database(cib, name, why);
 }

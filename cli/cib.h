@@ -148,7 +148,11 @@ struct cib_answer {
 bool cib_query(const char *section, struct moment deadline,
     struct cib_answer *ret_answer, struct why *why);
 
-/* Adds Pacemaker's resources to *cib, and returns the one of this name. Returns
+/* Adds Pacemaker's resources to *cib. Returns false and sets *why on failure.
+ */
+bool cib_query_resources(struct cib *cib, struct why *why);
+
+/* Calls cib_query_resources(), and returns the database of this name. Returns
  * NULL and sets *why on failure. */
 const struct cib_database *cib_query_database(
     const char *name, struct cib *cib, struct why *why);

@@ -41,8 +41,8 @@
 #define STOP_S  "15"
 #define STOP_MS 75000
 
-/* Root has no GAUSSHOME, and takes that of the resource after whose data
- * directory the copy is named. */
+/* Root's environment has no GAUSSHOME. A copy's name begins with its resource's
+ * data directory, so use that resource's GAUSSHOME. */
 static const char *
 find_gausshome(const char *path)
 {
@@ -51,7 +51,7 @@ find_gausshome(const char *path)
 	const char *gausshome = getenv("GAUSSHOME");
 	size_t longest = 0;
 
-	if (geteuid() != 0 || !copy_list_resources(&cib, NULL))
+	if (geteuid() != 0 || !cib_query_resources(&cib, NULL))
 		return gausshome;
 	for (unsigned i = 0; i < cib.ndatabases; i++) {
 		const struct cib_database *resource = &cib.databases[i];

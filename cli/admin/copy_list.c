@@ -47,19 +47,6 @@ static const struct json_row reply_rows[] = {
 	JSON_LIST_ROW(copy_reply, copies, listed_copy),
 };
 
-bool
-copy_list_resources(struct cib *cib, struct why *why)
-{
-	struct cib_answer answer;
-
-	if (cib_query("resources", moment_after(moment_now(), TOOL_MS), &answer,
-		why) &&
-	    cib_add(answer.text, answer.size, cib, why))
-		return true;
-	why_prefix(why, "Pacemaker's configuration cannot be read");
-	return false;
-}
-
 /* du fails if a file vanishes meanwhile, but still prints the sum, last. */
 static int64_t
 measure_kb(const struct instance *copy, struct moment deadline)
@@ -140,8 +127,10 @@ serve_list(const void *arguments, struct json *data, struct why *why)
 	static struct cib cib;
 
 	(void)arguments;
-	if (!copy_list_resources(&cib, why))
+	if (!cib_query_resources(&cib, why)) {
+		why_prefix(why, "Pacemaker's configuration cannot be read");
 		return false;
+	}
 	json_open(data, "copies", '[');
 	for (unsigned i = 0; i < cib.ndatabases; i++)
 		if (last_run_read_owner(

@@ -8,15 +8,11 @@
 
 #include <stdbool.h>
 
-struct cib;
 struct why;
 
 /* Returns false and sets *why if a node could not be asked. The copies of the
  * others are printed anyway. */
 bool copy_list_print(struct why *why);
-
-/* Adds Pacemaker's resources to *cib. */
-bool copy_list_resources(struct cib *cib, struct why *why);
 
 /* Lists the copies of one node. */
 extern const struct envelope_command copy_list_command;

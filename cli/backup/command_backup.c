@@ -109,18 +109,16 @@ turn_off(const struct arguments *arguments)
 	return 0;
 }
 
-/* A node whose Pacemaker does not run has nothing to do. */
+/* Returns 0 if Pacemaker is stopped on this node, so that the timer does not
+ * fail. */
 static int
 make_due(const struct arguments *arguments)
 {
-	struct cib_answer answer;
 	static struct cib cib;
 	struct why why;
 	int status = 0;
 
-	if (!cib_query("resources", moment_after(moment_now(), TOOL_MS),
-		&answer, &why) ||
-	    !cib_add(answer.text, answer.size, &cib, &why))
+	if (!cib_query_resources(&cib, &why))
 		return strcmp(why.text, CIB_QUERY_STOPPED) == 0
 			   ? 0
 			   : output_failure(&why);
