@@ -35,7 +35,7 @@ struct envelope_command {
 };
 
 /* Converts to and from the format of 0.6.0, in which each command was a
- * subcommand of gaussha with an input and an output of its own. */
+ * subcommand of gaussha with separate formats for its input and output. */
 struct envelope_legacy {
 	const char *subcommand;
 	enum remote_command number;

@@ -74,7 +74,7 @@ bool remote_receive(struct remote_node *node);
 bool remote_ask(struct remote_node *node,
     const struct envelope_command *command, const void *arguments);
 
-/* The layer below, for a command that has a number of its own. */
+/* For the commands of enum remote_command, which have no envelope. */
 
 /* Starts the command with this text as its standard input.  A node that is off
  * or too old fails at once.  On this node the command runs only in

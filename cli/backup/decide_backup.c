@@ -134,7 +134,8 @@ is_obsolete(const struct backup_facts *facts, const struct backup *backup,
 	if (backup->status == BACKUP_UNREADABLE ||
 	    backup->pinned_s > facts->now_s)
 		return false;
-	/* Any other unfinished backup may be one that the site is making. */
+	/* A recent unfinished backup is deleted only if our last attempt began
+	 * it, because the site's own job may still be writing it. */
 	return backup->status == BACKUP_FAILED || backup->start_s < since_s ||
 	       (backup->status == BACKUP_UNFINISHED && after_s >= 0 &&
 		   after_s <= LAUNCH_S);

@@ -38,8 +38,8 @@ struct backup_facts {
 	struct upgrade_state upgrade;
 };
 
-/* Returns the newest good backup, or NULL.  One that a wrong clock has put into
- * the future does not count. */
+/* Returns the newest good backup, or NULL.  Ignores a backup whose start is in
+ * the future, because a clock was wrong. */
 const struct backup *decide_backup_newest(const struct backup_facts *facts);
 
 /* Returns the result, updated from the catalog.  It assumes that no backup
@@ -62,8 +62,8 @@ bool decide_backup_deletes(
     const struct backup_facts *facts, const struct backup *backup);
 
 /* Returns the first position of the WAL that the catalog's backups need, or 0
- * if all WAL is kept.  Sets *ret_unknown to a backup whose needs are unknown,
- * or to NULL. */
+ * if all WAL is kept.  Sets *ret_unknown to a backup whose start position is
+ * unknown, or to NULL. */
 struct lsn decide_backup_oldest_wal(
     const struct backup_facts *facts, const struct backup **ret_unknown);
 

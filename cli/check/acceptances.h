@@ -17,7 +17,7 @@ struct acceptances {
 	unsigned n;
 	struct acceptance {
 		char id[FINDING_ID_MAX]; /* may be of a later release */
-		char origin[128];        /* when and by whom */
+		char origin[128];        /* the time and the user */
 	} list[ACCEPTANCES_MAX];
 };
 

@@ -469,8 +469,8 @@ find_local_access(const struct cib *cib, const char *database)
 	return "";
 }
 
-/* Reports a node whose packet filter does not enforce local_access.  A keeper
- * that reports nothing has no rules, as in releases before 0.5.0. */
+/* Reports a node whose packet filter does not enforce local_access.  A status
+ * without a filter means that there are no rules, as before 0.5.0. */
 static void
 check_filter(const struct cib *cib, const char *database,
     const struct status_node *node, struct findings *findings)

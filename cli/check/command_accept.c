@@ -64,7 +64,8 @@ act(void *state, const struct driver_step *step, struct why *why)
 	    arguments->undo ? NULL : origin, why);
 }
 
-/* Each id is a property of its own, so two callers need no lock. */
+/* Each id is a separate cluster property, so concurrent commands need no lock.
+ */
 static const struct driver_command command = {
 	.name = "accept",
 	.needs_root = "accept uses Pacemaker's configuration: run it as root",

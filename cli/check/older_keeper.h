@@ -2,8 +2,8 @@
 /*
  * older_keeper.h - makes findings of a status that has no list of them.  Pure.
  *
- * A keeper before 0.7.0 sends such a status, and so does one whose findings do
- * not fit into its answer.  A new kind of finding needs nothing here.
+ * The list is missing before release 0.7.0, and when it does not fit into the
+ * keeper's reply.  A new kind of finding needs no change here.
  */
 #ifndef CLI_CHECK_OLDER_KEEPER_H
 #define CLI_CHECK_OLDER_KEEPER_H

@@ -16,13 +16,14 @@ struct why;
  * Accepts "2026-01-31 12:00:00.5+08", also with slashes, a T, or without the
  * seconds; "12:00" for today; "yesterday 12:00"; "10 minutes ago"; and "now".
  * A time without a zone is local. Returns false and sets *why for any other
- * text, and for one that could mean two moments. The result may be in the
+ * text, and for an ambiguous time. The result may be in the
  * future.
  */
 bool restore_time_parse(const char *text, struct timespec now,
     struct timespec *ret_time, struct why *why);
 
-/* Returns true for a text whose meaning changes from second to second. */
+/* Returns true for a time that is relative to the present, such as "10 minutes
+ * ago". */
 bool restore_time_is_relative(const char *text);
 
 /* These return ret_text: "2026-01-31 12:00:00.5+08" in the local zone, or in
