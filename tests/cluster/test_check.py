@@ -150,6 +150,6 @@ class Findings(Checked):
     def step_the_fault_ends_when_the_archive_advances(self):
         self.lab.exec_(self.primary, "install", "-d", "-o", "omm", "/var/tmp/archiv", check=True)
         # The server pauses for a minute between its attempts.
-        self.stage.wait(lambda: "archive_late" not in self.gaussha(self.other, "metrics").stdout, 180,
+        self.stage.wait(lambda: 'id="archive_late"' not in self.gaussha(self.other, "metrics").stdout, 180,
                         "the archive's fault has ended")
         self.assertTrue(self.lab.exec_(self.primary, "ls", "/var/tmp/archiv", check=True).stdout)
