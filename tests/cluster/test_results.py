@@ -8,13 +8,14 @@ import pytest
 
 from tests.harness import database
 from tests.harness.healing import Healing
+from tests.harness.slow_disks import SLOW_FLUSHES, SlowDisks
 from tests.harness.stage import LabError
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.release
 
 DATADIR, OWNER = database.DATADIR, database.OWNER
-STATED_S = 30
+STATED_S, STATED_FOR_COMMITS_S = 30, 60
 RESULTS = {"standby_no_stream", "standby_rebuilds", "repair_stuck", "node_offline",
            "database_down", "logins_fail", "commits_slow", "archive_late"}
 
@@ -34,18 +35,22 @@ class Results(Healing):
         self.stage.wait(lambda: not any(map(self.results, self.stage.names)), 90,
                         "no result is missing")
 
-    def expect_fault(self, finding, about, cause):
-        """Asks a node that can know the cause only from a report."""
+    def expect_finding(self, finding, about, cause, stated_s=STATED_S):
+        """Asks a node that can know the cause only from a report.  Returns its check."""
         def sentence():
             return self.results(self.other).get((finding, about), "")
         try:
-            self.stage.wait(lambda: cause in sentence(), STATED_S + 45, f"{finding}: {cause}")
+            self.stage.wait(lambda: cause in sentence(), stated_s + 45, f"{finding}: {cause}")
         except LabError:
             print(self.lab.exec_(self.other, "gaussha", "status").stdout)
             raise
         print(f"\n{sentence()}", flush=True)
         done = self.lab.exec_(self.other, "gaussha", "check", "--local", timeout=120)
         self.assertIn(cause, " ".join(done.stdout.split()))
+        return done
+
+    def expect_fault(self, finding, about, cause):
+        done = self.expect_finding(finding, about, cause)
         self.assertEqual(done.returncode, 1, done.stdout)
 
     def root(self, node, *command):
@@ -113,6 +118,19 @@ class UnknownCauses(Results):
 
 
 class Primary(Results):
+    STAGE = SlowDisks
+
+    def test_standbys_that_flush_slowly(self):
+        for node in (self.standby, self.other):
+            self.root(node, "touch", SLOW_FLUSHES)
+        try:
+            self.expect_finding("commits_slow", self.primary, "have been slow", STATED_FOR_COMMITS_S)
+        finally:
+            for node in (self.standby, self.other):
+                self.root(node, "rm", SLOW_FLUSHES)
+        self.await_none()
+        self.assertEqual(self.stage.need_primary(), self.primary)
+
     def test_an_archive_that_fails_is_named_with_its_error(self):
         self.reload("-c", "archive_command='/usr/libexec/gaussha/gaussha-archive %p /mnt/archiv/%f'",
                     "-c", "archive_mode=on")
