@@ -112,9 +112,10 @@ static const char check_parts[] =
  * is renamed when it is complete.
  *
  * $1 is "new", or "old" to copy back what the site has added or changed since.
+ * $2 is the store.
  */
 static const char copy_site_files[] =
-    "to=" UPGRADE_STORE "/$1 list=" UPGRADE_STORE "/copied since=\n"
+    "to=$2/$1 list=$2/copied since=\n"
     "[ $1 = new ] || since=\"-cnewer $list\"\n"
     "for top in bin etc share lib/libsimsearch lib/postgresql/java"
     " lib/postgresql/pg_plugin lib/postgresql/proc_srclib; do\n"
@@ -141,8 +142,9 @@ struct script_input {
 };
 
 static const struct script_input no_input;
-static const struct script_input into_new = { .arguments = { "new" } };
-static const struct script_input into_old = { .arguments = { "old" } };
+static const struct script_input into_new = { { "new", UPGRADE_STORE }, 0 };
+static const struct script_input into_old = { { "old", UPGRADE_STORE }, 0 };
+static const struct script_input into_partial = { { "new", PARTIAL }, 0 };
 
 static bool
 is_path_of_root(const char *path)
@@ -305,16 +307,17 @@ upgrade_programs_stage(const struct instance *instance,
 	    "%.200s has no upgrade scripts (" ARCHIVE_SCRIPTS
 	    "): use the archive of all components, openGauss-All, or that of openGauss Lite",
 	    arguments->archive);
+	/* A node that gets the archive late has missed the copy at the
+	 * beginning. Its store is in use as soon as it is published. */
 	ok = archive.has_scripts &&
 	     fill_store(instance, &archive, state, report, why) &&
+	     (state.phase == UPGRADE_NONE ||
+		 run_script(instance, copy_site_files, &into_partial, why)) &&
 	     run_script(instance, publish_store, &no_input, why);
 	close(archive.fd);
 	if (!ok)
 		(void)run_script(instance, REMOVE_PARTIAL, &no_input, NULL);
-	/* A node that gets the archive late has missed the copy at the
-	 * beginning. */
-	return ok && (state.phase == UPGRADE_NONE ||
-			 run_script(instance, copy_site_files, &into_new, why));
+	return ok;
 }
 
 /* Without a verdict the upgrade goes on, because a standby restarts first. */

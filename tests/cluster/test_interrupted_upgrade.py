@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha upgrade is interrupted once on each of its ways.  tests/unit/mocked/test_walk_upgrade.c
-interrupts it at every step, but cannot simulate the shell scripts of --archive."""
+interrupts it at every step, and test_walk_unpack.c beside it does so for --archive."""
 import unittest
 
 import pytest
