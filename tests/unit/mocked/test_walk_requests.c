@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* gaussha switchover, promote --force, quorum confirm and accept, interrupted
+ * at every step beside a simulated keeper and Pacemaker. */
+#include "cli/admin/unlogged_tables.h"
+#include "cli/arguments.h"
+#include "cli/check/check_cluster.h"
+#include "cli/check/check_facts.h"
+#include "cli/cib.h"
+#include "cli/follow.h"
+#include "cli/inquiry.h"
+#include "cli/subcommand.h"
+#include "keeper/api/client.h"
+#include "tests/unit/mocked/walk_run.h"
+
+static const char *const ids[] = { "clock", "single_copy" };
+
+static struct host {
+	unsigned primary; /* 1 for n1; 0: none */
+	unsigned npromotions;
+	bool is_draining, is_confirmed, is_active;
+	bool is_accepted[2];
+} cluster, *host;
+
+static struct arguments arguments = { .operand = "",
+	.to = "n2",
+	.force = "n2",
+	.off = "n1",
+	.gateway = "",
+	.relay = "",
+	.timeout_s = 5 };
+static int (*command)(const struct arguments *arguments);
+
+bool
+inquiry_status(
+    const char *database, struct keeper_status *ret_status, struct why *why)
+{
+	char text[1024];
+
+	(void)database;
+	snprintf(text, sizeof(text),
+	    "{\"databases\":[{\"name\":\"db\",\"view\":{\"active\":%s},\"record\":{\"term\":%u},\"nodes\":[",
+	    host->is_active ? "true" : "false", host->npromotions);
+	for (unsigned i = 1; i <= 2; i++)
+		(void)TEXT_APPEND(text,
+		    "{\"name\":\"n%u\",\"presence\":\"heard\",\"running\":true,\"answered\":true,\"can_drain\":true,\"draining\":0,\"role\":\"%s\"}%s",
+		    i, i == host->primary ? "Primary" : "Standby",
+		    i == 1 ? "," : "]}]}");
+	return keeper_status_parse(text, ret_status, why);
+}
+
+bool
+inquiry_send(const struct request *request, struct why *why)
+{
+	if (request->kind == REQUEST_DRAIN)
+		return set(&host->is_draining, request->deadline_ms > 0);
+	if (!walk_point(why))
+		return false;
+	CHECK_EQ(request->kind,
+	    host->primary == 0 ? REQUEST_FORCE : REQUEST_SWITCHOVER);
+	CHECK_EQ(host->is_draining, arguments.wait_s > 0);
+	CHECK_STR(request->node, "n2");
+	host->primary = 2;
+	host->npromotions++;
+	host->is_draining = false;
+	why_set(why, "the request is accepted");
+	return true;
+}
+
+bool
+follow_handover(struct handover *handover, enum handover_step target,
+    const char *database, unsigned timeout_s, struct why *why)
+{
+	(void)handover, (void)target, (void)database, (void)timeout_s;
+	return walk_point(why);
+}
+
+void
+check_observe_cluster(struct check_cluster *ret_cluster)
+{
+	ret_cluster->is_there = false;
+}
+
+bool
+unlogged_tables_warn(const char *resource, const char *primary)
+{
+	(void)resource, (void)primary;
+	return false;
+}
+
+enum client_outcome
+client_ask(const struct request *request, struct moment deadline,
+    struct answer *ret_answer, char *text, size_t size, struct why *why)
+{
+	(void)deadline, (void)text, (void)size, (void)why;
+	CHECK(IS_EQ(request->kind, REQUEST_OFF) && IS_STR(request->node, "n1"));
+	*ret_answer = (struct answer){ .kind = ANSWER_DONE };
+	host->is_confirmed |= request->flag;
+	return CLIENT_ANSWERED;
+}
+
+bool
+cib_query(const char *section, struct moment deadline,
+    struct cib_answer *ret_answer, struct why *why)
+{
+	static char text[512];
+
+	(void)section, (void)deadline, (void)why;
+	strcpy(text, "<crm_config><cluster_property_set>");
+	for (unsigned i = 0; i < 2; i++)
+		if (host->is_accepted[i])
+			(void)TEXT_APPEND(text,
+			    "<nvpair name=\"gaussha-accepted-%s\" value=\"root\"/>",
+			    ids[i]);
+	(void)TEXT_APPEND(text, "</cluster_property_set></crm_config>");
+	*ret_answer = (struct cib_answer){ text, strlen(text), false };
+	return true;
+}
+
+static bool
+simulate(struct why *why)
+{
+	char words[96];
+
+	(void)why;
+	for (unsigned i = 0; i < 2; i++) {
+		snprintf(words, sizeof(words),
+		    "crm_attribute --type crm_config --name gaussha-accepted-%s ",
+		    ids[i]);
+		if (has(words))
+			return set(&host->is_accepted[i], has("--update"));
+	}
+	return false;
+}
+
+static int
+type(void *shared)
+{
+	host = shared;
+	return command(&arguments);
+}
+
+static void
+tick(void *shared)
+{
+	struct host *on = shared;
+
+	on->is_active = on->is_confirmed;
+}
+
+static bool
+is_done(const char *said)
+{
+	return strstr(said, "n2 is already the primary") != NULL;
+}
+
+static struct walk walk = { &cluster, sizeof(cluster), type, .tick = tick,
+	.is_done = is_done };
+
+static void
+walk_promotion(void)
+{
+	CHECK_GE(walk_all(&walk), 4);
+	CHECK(IS_EQ(cluster.primary, 2) && IS_EQ(cluster.npromotions, 1));
+	CHECK(!cluster.is_draining);
+}
+
+static void
+a_switchover_happens_once(void)
+{
+	command = command_switchover;
+	cluster.primary = 1;
+	walk_promotion();
+}
+
+static void
+a_switchover_that_waits_leaves_the_writes_on(void)
+{
+	arguments.wait_s = 5;
+	a_switchover_happens_once();
+}
+
+static void
+a_forced_promotion_happens_once(void)
+{
+	command = command_promote;
+	walk.input = "n2\n";
+	walk_promotion();
+}
+
+static void
+a_node_is_confirmed_as_off(void)
+{
+	command = command_quorum;
+	arguments.operand = "confirm";
+	walk.input = "n1\n";
+	CHECK_GE(walk_all(&walk), 2);
+	CHECK(cluster.is_active);
+	CHECK_HAS(walk_said, "This node continues without n1.");
+}
+
+static void
+findings_are_accepted_and_shown_again(void)
+{
+	command = command_accept;
+	arguments.noperands = 2;
+	memcpy(arguments.operands, ids, sizeof(ids));
+	CHECK_GE(walk_all(&walk), 4);
+	CHECK(cluster.is_accepted[0] && cluster.is_accepted[1]);
+	arguments.undo = true;
+	CHECK_GE(walk_all(&walk), 4);
+	CHECK(!cluster.is_accepted[0] && !cluster.is_accepted[1]);
+}
+
+CHECK_CASES(a_switchover_happens_once,
+    a_switchover_that_waits_leaves_the_writes_on,
+    a_forced_promotion_happens_once, a_node_is_confirmed_as_off,
+    findings_are_accepted_and_shown_again)
