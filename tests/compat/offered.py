@@ -157,7 +157,7 @@ def status(build, samples):
         if metric:
             labels = ",".join(re.findall(r'([a-z]+)="', metric[2] or ""))
             yield f"metric {metric[1]} {labels}".rstrip()
-        elif line.startswith("attribute "):
+        elif line.startswith(("attribute ", "property ")):
             yield line
 
 

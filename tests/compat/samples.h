@@ -1099,6 +1099,8 @@ static const struct sample samples[] = {
 	{ "symptoms-report.packet", write_symptoms_report, repeat_report },
 	{ "backup-config.property", write_backup_config, repeat_backup_config },
 	{ "backup-result.property", write_backup_result, repeat_backup_result },
+	{ "default.change", write_default_change, repeat_default_change },
+	{ "lock.envelope", write_lock_envelope, repeat_lock_envelope },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

@@ -14,6 +14,7 @@
 #include "cli/admin/pooler.h"
 #include "cli/admin/pooler_code.h"
 #include "cli/admin/tolerate_node.h"
+#include "cli/cluster_lock.h"
 #include "cli/envelope.h"
 #include "cli/settings/change.h"
 #include "gauss/files/conf_change.h"
@@ -466,6 +467,50 @@ repeat_backup_result(const unsigned char *bytes, size_t n, unsigned char *buf)
 	backup_result_parse(sample_text(bytes, n), &result);
 	backup_result_format(&result, (char *)buf);
 	return strlen((char *)buf);
+}
+
+/* Since 0.7.0: a queued setting that goes back to its default. */
+static size_t
+write_default_change(unsigned char *buf)
+{
+	return (size_t)sprintf(
+	    (char *)buf, "set 0000004d 00000001 work_mem=64MB;");
+}
+
+static size_t
+repeat_default_change(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	static struct change change;
+	struct why why;
+
+	if (!change_parse(sample_text(bytes, n), &change, &why) ||
+	    !change.items[0].is_default)
+		return 0;
+	change.items[0].position = 0;
+	return put_change(&change, buf);
+}
+
+/* Since 0.7.0: the reply of a node on which a command holds the lock. */
+static size_t
+write_lock_envelope(unsigned char *buf)
+{
+	return (size_t)sprintf((char *)buf,
+	    "{\"data\":{\"state\":2,\"pid\":4711,\"since_s\":1700000000,\"command\":\"adopt --undo\"},\"result\":\"done\",\"reason\":\"\"}");
+}
+
+static size_t
+repeat_lock_envelope(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct json json = envelope_begin_reply((char *)buf, STORE_BYTES_MAX);
+	static struct envelope reply;
+	struct why why;
+
+	if (!envelope_parse_reply(
+		sample_text(bytes, n), cluster_lock_command.data, &reply, &why))
+		return 0;
+	envelope_add_members(&json, cluster_lock_command.data, reply.body);
+	envelope_end_reply(&json, reply.result, reply.reason);
+	return json.n;
 }
 
 #endif

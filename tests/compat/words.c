@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * words - what programs may look for in a keeper's status: its JSON, a line
- * each for the status and the history, the metrics made of it, and the names of
- * a database's node attributes.
+ * each for the status and the history, the metrics made of it, the names of a
+ * database's node attributes, and those of the cluster properties.
  * usage: words DIRECTORY; samples of a release are in it
  */
 #include <stdio.h>
@@ -11,6 +11,8 @@
 
 #include "cli/keeper_status.h"
 #include "cli/status/metrics_text.h"
+#include "keeper/api/backup_state.h"
+#include "keeper/api/findings.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/pacemaker/node_attributes.h"
@@ -38,6 +40,33 @@ furnish(struct database *database, struct moment now)
 	database->switchover.node = 2;
 	peers_regroup(&database->peers, nodes, 1);
 	(void)peers_post(&database->peers, &report, now);
+}
+
+static void
+schedule_backups(struct keeper *keeper)
+{
+	static const char properties[] =
+	    "gaussha-backup-config-db\0directory=/mnt instance=db keep=1 at=2:00";
+
+	keeper->snapshot_reader.last.has[SNAPSHOT_CIB] = true;
+	memcpy(keeper->snapshot_reader.last.cib.properties, properties,
+	    sizeof(properties));
+}
+
+/* An acceptance is stored under its finding's id, so this lists the ids too. */
+static void
+show_properties(void)
+{
+#define ID(symbol, id, severity, places) id,
+	static const char *const ids[] = { FINDING_IDS(ID) };
+	char name[BACKUP_TEXT_MAX];
+
+	for (size_t i = 0; i < sizeof(ids) / sizeof(ids[0]); i++)
+		printf("property " FINDING_ACCEPTED_PREFIX "%s\n", ids[i]);
+	for (int i = 0; i <= BACKUP_PROPERTY_STORAGE; i++)
+		printf("property %s\n",
+		    backup_property_name(
+			(enum backup_property)i, "db", "n1", name));
 }
 
 static bool
@@ -68,6 +97,7 @@ main(int argc, char **argv)
 	if (databases_at(&keeper, 0) == NULL)
 		return EXIT_FAILURE;
 	furnish(databases_at(&keeper, 0), moment_now());
+	schedule_backups(&keeper);
 	(void)status_json_print_history(&keeper, "", text, sizeof(text));
 	puts(text);
 	(void)status_json_print(&keeper, "", moment_now(), text, sizeof(text));
@@ -76,5 +106,6 @@ main(int argc, char **argv)
 		node_attributes_name("db", (enum attribute_kind)i, name);
 		printf("attribute %s\n", name);
 	}
+	show_properties();
 	return show_metrics(text) ? EXIT_SUCCESS : EXIT_FAILURE;
 }

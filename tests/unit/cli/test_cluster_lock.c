@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -157,7 +158,30 @@ release_0_6_0_has_the_same_lock(void)
 	end(holder);
 }
 
-CHECK_CASES_WITH(check_need_root, NULL,
+/* A command may still run when its package is upgraded. */
+static bool
+take_as_0_7_0(void)
+{
+	struct flock held = { .l_type = F_WRLCK, .l_len = 2 };
+	int fd = open(OWN_DIRECTORY_RUN "/nodes.lock",
+	    O_WRONLY | O_CREAT | O_TRUNC, 0600);
+
+	return dprintf(fd, "4711 1700000000 upgrade --archive\n") > 0 &&
+	       fcntl(fd, F_SETLK, &held) == 0;
+}
+
+static void
+a_holder_of_release_0_7_0_is_named(void)
+{
+	pid_t holder = start(take_as_0_7_0);
+
+	CHECK(!take_for_undo());
+	CHECK_HAS(
+	    why.text, "(upgrade --archive, process 4711, since 2023-11-1");
+	end(holder);
+}
+
+CHECK_CASES_WITH(check_need_root, NULL, a_holder_of_release_0_7_0_is_named,
     the_second_command_is_told_of_the_first_until_that_is_killed,
     a_command_and_its_children_share_the_lock,
     a_child_that_outlives_the_command_does_not_keep_the_lock,

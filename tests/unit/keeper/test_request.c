@@ -56,6 +56,26 @@ no_value_reaches_beyond_the_extension(void)
 	    !request_read_extension(&request, TAG_NAME, large, sizeof(large)));
 }
 
+/* Programs of two releases exchange these bytes during a package's upgrade. */
+static void
+a_value_follows_its_tag_and_its_size_without_padding(void)
+{
+	const struct __attribute__((packed)) {
+		uint16_t tag, size;
+		char name[3];
+		uint16_t next_tag, next_size;
+		uint32_t limit;
+	} sent = { TAG_NAME, 3, { 'n', '1', '0' }, TAG_LIMIT, 4, 77 };
+	const uint32_t limit = 77;
+
+	CHECK(request_extend(&request, TAG_NAME, "n10", 3));
+	CHECK(request_extend(&request, TAG_LIMIT, &limit, sizeof(limit)));
+	CHECK_EQ(request_used_size(&request),
+	    offsetof(struct request, extension) + sizeof(sent));
+	CHECK(IS_MEM(request.extension, &sent, sizeof(sent)));
+}
+
 CHECK_CASES(a_request_without_tags_is_that_of_earlier_releases,
+    a_value_follows_its_tag_and_its_size_without_padding,
     a_value_is_found_behind_an_unknown_one,
     no_value_reaches_beyond_the_extension)
