@@ -28,16 +28,20 @@ judge_results(struct database *database, struct moment now)
 	decide_results(&database->result_watch.results, &facts, now);
 }
 
-/* No monitor renews the note of a database that is stopped. */
+/* The note only explains why this node does not stream. No monitor renews the
+ * note of a database that is stopped. */
 static void
 read_note(struct database *database)
 {
 	const struct keeper *keeper = database->keeper;
+	const struct standby_results *own =
+	    decide_results_of(&database->result_watch.results, database->self);
 	char name[NAME_MAX], bytes[MONITOR_NOTE_BYTES_MAX];
 	ssize_t n = 0;
 
 	snprintf(name, sizeof(name), MONITOR_NOTE_FILE, database->name);
-	if (database->is_registered)
+	if (database->is_registered && own != NULL &&
+	    (own->stream.is_now || own->stream.ms > 0))
 		n = keeper->io->small_file_read_head(
 		    keeper->run_directory, name, bytes, sizeof(bytes));
 	monitor_note_get(
