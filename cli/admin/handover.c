@@ -227,6 +227,10 @@ handover_awaited(const struct handover *handover,
 		    next);
 	else if (handover->step > HANDOVER_GRANTED)
 		why_set(ret_why, "waiting for the standbys to follow %s", next);
+	/* The outlook has the objections that force overrides. */
+	else if (handover->is_forced)
+		why_set(ret_why, "waiting for the keepers to promote %s",
+		    handover->to);
 	else
 		why_set(ret_why, "waiting for a promotion: %s",
 		    database->outlook.sentence);

@@ -28,6 +28,7 @@ enum handover_step {
 
 struct handover {
 	enum handover_step step;
+	bool is_forced;     /* by REQUEST_FORCE */
 	bool was_attempted; /* the keepers have reported the attempt */
 	int64_t term;       /* the record's term before the request */
 	char from[HANDOVER_NAME_MAX]; /* the previous primary, or "" */

@@ -42,6 +42,7 @@ switch_primary(const struct selection *selection, enum request_kind kind,
 {
 	struct handover handover = handover_begin(selection->database, node);
 
+	handover.is_forced = kind == REQUEST_FORCE;
 	if (!request_primary(selection, kind, node, what, why))
 		return false;
 	/* After a forced promotion the new primary has no standbys yet, so do

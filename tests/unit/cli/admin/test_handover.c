@@ -194,6 +194,8 @@ each_step_names_what_it_waits_for(void)
 		       "\"answered\":false,\"data\":\"n1"),
 		"for n1 to shut down"));
 	CHECK(awaits(stopped(), "for a promotion: n2 would"));
+	handover.is_forced = true;
+	CHECK(awaits(stopped(), "for the keepers to promote n2"));
 	CHECK(awaits(granted(stopped(), "2", "n2"), "for n2 to replay"));
 	CHECK(awaits(settled(), "for the standbys to follow n2"));
 }
