@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
+#include <libgen.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdint.h>
@@ -38,6 +39,17 @@
 #define BLOCK_BYTES 512 /* of st_blocks, on any file system */
 #define BYTES_MB    (UINT64_C(1024) * 1024)
 
+/* Compares the directory, because an overlay's files have other devices. */
+static bool
+is_on_device(const char *file, dev_t device)
+{
+	char directory[PATH_MAX];
+	struct stat st;
+
+	TEXT_COPY(directory, file);
+	return stat(dirname(directory), &st) == 0 && st.st_dev == device;
+}
+
 static uint64_t
 sum_file_sizes(const char *pattern, dev_t device)
 {
@@ -48,7 +60,8 @@ sum_file_sizes(const char *pattern, dev_t device)
 	if (glob(pattern, GLOB_NOSORT, NULL, &found) == 0)
 		for (size_t i = 0; i < found.gl_pathc; i++)
 			if (lstat(found.gl_pathv[i], &st) == 0 &&
-			    S_ISREG(st.st_mode) && st.st_dev == device)
+			    S_ISREG(st.st_mode) &&
+			    is_on_device(found.gl_pathv[i], device))
 				bytes += (uint64_t)st.st_blocks * BLOCK_BYTES;
 	globfree(&found);
 	return bytes;
