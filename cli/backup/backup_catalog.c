@@ -24,21 +24,37 @@
 #define VALUE_MAX   64
 #define LOCK        ".gaussha-lock"
 
+bool
+backup_place_set_instance(struct backup_place *place, const char *instance)
+{
+	char catalog[BACKUP_PATH_MAX];
+
+	TEXT_COPY(catalog, place->catalog);
+	TEXT_COPY(place->instance, instance);
+	return snprintf(place->backups, BACKUP_PATH_MAX, "%s/backups/%s",
+		   catalog, instance) < BACKUP_PATH_MAX &&
+	       strlen(instance) < BACKUP_NAME_MAX;
+}
+
 void
 backup_place_of(
     const char *directory, const char *instance, struct backup_place *ret_place)
 {
-	TEXT_COPY(ret_place->instance, instance);
 	snprintf(ret_place->catalog, BACKUP_PATH_MAX, "%s/backup", directory);
-	snprintf(ret_place->backups, BACKUP_PATH_MAX, "%s/backup/backups/%s",
-	    directory, instance);
 	snprintf(ret_place->archive, BACKUP_PATH_MAX, "%s/archive", directory);
+	(void)backup_place_set_instance(ret_place, instance);
 }
 
 bool
-backup_property_query(
-    const char *name, char ret_value[BACKUP_TEXT_MAX], struct why *why)
+backup_properties_query(const char *database, const char *node,
+    struct backup_properties *ret_properties, struct why *why)
 {
+	char *const values[] = {
+		[BACKUP_PROPERTY_CONFIG] = ret_properties->config,
+		[BACKUP_PROPERTY_RESULT] = ret_properties->result,
+		[BACKUP_PROPERTY_STORAGE] = ret_properties->storage,
+	};
+	char name[BACKUP_TEXT_MAX];
 	struct cib_answer answer;
 	xmlDoc *document = NULL;
 
@@ -49,9 +65,12 @@ backup_property_query(
 		why_prefix(why, "Pacemaker's configuration cannot be read");
 		return false;
 	}
-	if (!xml_find_pair(xmlDocGetRootElement(document),
-		"cluster_property_set", name, ret_value, BACKUP_TEXT_MAX))
-		ret_value[0] = '\0';
+	for (unsigned i = 0; i < sizeof(values) / sizeof(values[0]); i++)
+		if (!xml_find_pair(xmlDocGetRootElement(document),
+			"cluster_property_set",
+			backup_property_name(i, database, node, name),
+			values[i], BACKUP_TEXT_MAX))
+			values[i][0] = '\0';
 	xmlFreeDoc(document);
 	return true;
 }
@@ -60,22 +79,22 @@ int
 backup_config_query(
     const char *database, struct backup_config *ret_config, struct why *why)
 {
-	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+	struct backup_properties properties;
+	char name[BACKUP_TEXT_MAX];
 
-	if (!backup_property_query(backup_property_name(BACKUP_PROPERTY_CONFIG,
-				       database, "", name),
-		value, why))
+	if (!backup_properties_query(database, "", &properties, why))
 		return -1;
-	if (backup_config_parse(value, ret_config))
+	if (backup_config_parse(properties.config, ret_config))
 		return 1;
-	if (value[0] == '\0')
+	if (properties.config[0] == '\0')
 		why_set(why,
 		    "backups of %s are not set up: run gaussha backup setup DIRECTORY --keep 7",
 		    database);
 	else
 		why_set(why,
 		    "the cluster property %s is invalid: repeat gaussha backup setup",
-		    name);
+		    backup_property_name(
+			BACKUP_PROPERTY_CONFIG, database, "", name));
 	return 0;
 }
 

@@ -35,9 +35,20 @@ struct backup_place {
 void backup_place_of(const char *directory, const char *instance,
     struct backup_place *ret_place);
 
-/* Reads a cluster property; "" if it is not set. */
-bool backup_property_query(
-    const char *name, char ret_value[BACKUP_TEXT_MAX], struct why *why);
+/* For a catalog that is set already.  Returns false if a name does not fit.
+ * Pure. */
+bool backup_place_set_instance(
+    struct backup_place *place, const char *instance);
+
+/* The values of enum backup_property; "" if one is not set. */
+struct backup_properties {
+	char config[BACKUP_TEXT_MAX];
+	char result[BACKUP_TEXT_MAX];
+	char storage[BACKUP_TEXT_MAX]; /* of one node */
+};
+
+bool backup_properties_query(const char *database, const char *node,
+    struct backup_properties *ret_properties, struct why *why);
 
 /* Reads what gaussha backup setup has stored.  Returns 1, 0 if there is
  * nothing, or -1 on failure.  Sets *why unless it returns 1. */

@@ -55,6 +55,24 @@ observe_role(struct backup_run *run, struct why *why)
 	return true;
 }
 
+/* All but the identifier. */
+static bool
+observe_data(struct backup_run *run, const struct cib_database *resource,
+    struct why *why)
+{
+	if (!cib_database_has_run(resource) || run->facts.node[0] == '\0')
+		return why_fail(why,
+		    "this node has no data of %s: use another node",
+		    run->database);
+	if (!cib_open_instance(resource, &run->storage.owner, why))
+		return false;
+	run->facts.now_s = time(NULL);
+	run->facts.restored_s = resource->restored_s;
+	run->facts.upgrade = resource->upgrade;
+	run->facts.release = upgrade_store_number(&run->storage.owner, ".");
+	return true;
+}
+
 bool
 backup_run_observe_node(struct backup_run *run, struct why *why)
 {
@@ -65,19 +83,8 @@ backup_run_observe_node(struct backup_run *run, struct why *why)
 	if (!observe_role(run, why))
 		return false;
 	resource = cib_query_database(run->database, &cib, why);
-	if (resource == NULL)
-		return false;
-	if (!cib_database_has_run(resource) || run->facts.node[0] == '\0')
-		return why_fail(why,
-		    "this node has no data of %s: use another node",
-		    run->database);
-	if (!backup_storage_open(resource, &run->storage, why))
-		return false;
-	run->facts.now_s = time(NULL);
-	run->facts.restored_s = resource->restored_s;
-	run->facts.upgrade = resource->upgrade;
-	run->facts.release = upgrade_store_number(&run->storage.owner, ".");
-	return true;
+	return resource != NULL && observe_data(run, resource, why) &&
+	       backup_storage_identify(&run->storage, why);
 }
 
 static int64_t
@@ -98,17 +105,14 @@ last_time_of_day(time_t now, unsigned minute)
 	return then;
 }
 
-static bool
-observe_config(struct backup_run *run, struct why *why)
+static void
+apply_config(struct backup_run *run)
 {
 	const struct backup_config *config = &run->facts.config;
 
-	if (backup_config_query(run->database, &run->facts.config, why) <= 0)
-		return false;
 	backup_place_of(
 	    config->directory, config->instance, &run->storage.place);
 	run->facts.scheduled_s = last_time_of_day(time(NULL), config->minute);
-	return true;
 }
 
 static bool
@@ -131,36 +135,33 @@ observe_catalog(struct backup_run *run, struct why *why)
 static bool
 observe_result(struct backup_run *run, struct why *why)
 {
-	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+	struct backup_properties properties;
 
-	if (!backup_property_query(backup_property_name(BACKUP_PROPERTY_RESULT,
-				       run->database, "", name),
-		value, why))
+	if (!backup_properties_query(run->database, "", &properties, why))
 		return false;
-	backup_result_parse(value, &run->facts.result);
+	backup_result_parse(properties.result, &run->facts.result);
 	return true;
 }
 
 bool
 backup_run_observe(struct backup_run *run, struct why *why)
 {
-	return backup_run_observe_node(run, why) && observe_config(run, why) &&
-	       observe_catalog(run, why) && observe_result(run, why);
+	if (!backup_run_observe_node(run, why) ||
+	    backup_config_query(run->database, &run->facts.config, why) <= 0)
+		return false;
+	apply_config(run);
+	return observe_catalog(run, why) && observe_result(run, why);
 }
 
-/* Each change makes Pacemaker compute a transition, so an equal value is not
- * written. */
 bool
 backup_run_store(const char *name, const char *value, struct why *why)
 {
 	const char *const argv[] = { "crm_attribute", "--type", "crm_config",
 		"--name", name, value[0] != '\0' ? "--update" : "--delete",
 		value[0] != '\0' ? value : NULL, NULL };
-	char present[BACKUP_TEXT_MAX];
 	static struct run tool;
 
-	return backup_property_query(name, present, why) &&
-	       (strcmp(present, value) == 0 || tool_run(argv, &tool, why));
+	return tool_run(argv, &tool, why);
 }
 
 static bool
@@ -361,14 +362,16 @@ backup_run_now(struct backup_run *run, struct why *why)
 }
 
 static bool
-report_storage(const struct backup_run *run, const char *flaw, struct why *why)
+report_storage(const struct backup_run *run, const char *reported,
+    const char *flaw, struct why *why)
 {
 	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX] = "";
 
 	backup_text_append(value, flaw);
-	return backup_run_store(backup_property_name(BACKUP_PROPERTY_STORAGE,
+	return strcmp(value, reported) == 0 ||
+	       backup_run_store(backup_property_name(BACKUP_PROPERTY_STORAGE,
 				    run->database, run->facts.node, name),
-	    value, why);
+		   value, why);
 }
 
 static void
@@ -382,38 +385,64 @@ check_archiving(const struct backup_storage *storage, struct why *ret_flaw)
 		    storage->place.archive);
 }
 
+/* Returns true if the result needs an update, or work is due. */
 static bool
-has_news(const struct backup_facts *facts)
+has_work(const struct backup_facts *facts)
 {
 	struct backup_result result = decide_backup_result(facts);
 
 	return result.good_s != facts->result.good_s ||
 	       result.event != facts->result.event ||
-	       result.ended_s != facts->result.ended_s;
+	       result.ended_s != facts->result.ended_s ||
+	       decide_backup_work(facts) != BACKUP_WORK_NONE;
+}
+
+/* The usual minute.  It runs no program: like gaussha-archive, it trusts the
+ * identifier in archive_command. */
+static bool
+is_idle(struct backup_run *run)
+{
+	struct backup_archiving archiving;
+	struct why flaw;
+
+	if (!backup_storage_read_archiving(&run->storage, &archiving, &flaw) ||
+	    !archiving.is_here || archiving.identifier == 0)
+		return false;
+	run->storage.identifier = archiving.identifier;
+	if (!decide_backup_reads_catalog(&run->facts))
+		return backup_storage_check(&run->storage, &flaw);
+	return observe_catalog(run, &flaw) && !has_work(&run->facts);
 }
 
 /* A node without Pacemaker, data or a schedule has nothing to do.  If that
  * holds for all nodes, the keepers report the missing backup. */
 bool
-backup_run_due(struct backup_run *run, struct why *why)
+backup_run_due(struct backup_run *run, const struct cib_database *resource,
+    struct why *why)
 {
+	struct backup_facts *facts = &run->facts;
+	struct backup_properties stored;
 	struct why flaw = { "" };
 	bool is_usable;
 
-	if (!observe_config(run, why) || run->facts.config.is_off ||
-	    !backup_run_observe_node(run, why))
+	TEXT_COPY(run->database, resource->name);
+	if (!observe_role(run, why) ||
+	    !backup_properties_query(
+		run->database, facts->node, &stored, why) ||
+	    !backup_config_parse(stored.config, &facts->config) ||
+	    facts->config.is_off || !observe_data(run, resource, why))
+		return true;
+	apply_config(run);
+	backup_result_parse(stored.result, &facts->result);
+	if ((stored.storage[0] == '\0' && is_idle(run)) ||
+	    !backup_storage_identify(&run->storage, why))
 		return true;
 	is_usable = observe_catalog(run, &flaw);
 	if (is_usable)
 		check_archiving(&run->storage, &flaw);
-	if (!report_storage(run, flaw.text, why))
+	if (!report_storage(run, stored.storage, flaw.text, why))
 		return false;
 	if (!is_usable)
 		return why_fail(why, "%s", flaw.text);
-	if (!observe_result(run, why))
-		return false;
-	if (!has_news(&run->facts) &&
-	    decide_backup_work(&run->facts) == BACKUP_WORK_NONE)
-		return true;
-	return work(run, false, why) >= 0;
+	return !has_work(facts) || work(run, false, why) >= 0;
 }

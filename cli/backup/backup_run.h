@@ -40,6 +40,7 @@ bool backup_run_store(const char *name, const char *value, struct why *why);
 int backup_run_now(struct backup_run *run, struct why *why);
 
 /* For the timer: reports this node's storage, and does the work that is due. */
-bool backup_run_due(struct backup_run *run, struct why *why);
+bool backup_run_due(struct backup_run *run, const struct cib_database *resource,
+    struct why *why);
 
 #endif

@@ -383,7 +383,6 @@ static enum backup_setup_action
 decide_action(const struct backup_setup *setup, unsigned last)
 {
 	const struct backup_config *config = &setup->run.facts.config;
-	const struct backup *newest = decide_backup_newest(&setup->run.facts);
 
 	if (setup->mark != BACKUP_MARK_OURS || !has_catalog(setup))
 		return BACKUP_SETUP_PREPARE;
@@ -399,7 +398,7 @@ decide_action(const struct backup_setup *setup, unsigned last)
 	if (last < BACKUP_SETUP_TIMERS)
 		return BACKUP_SETUP_TIMERS;
 	if (!setup->run.follows_region &&
-	    (newest == NULL || newest->start_s < config->since_s))
+	    decide_backup_is_missing(&setup->run.facts))
 		return BACKUP_SETUP_BACKUP;
 	return 0;
 }
@@ -558,16 +557,12 @@ static struct driver_step
 make_first_backup(void *context, struct why *why)
 {
 	struct backup_run *run = context;
-	const struct backup *newest;
 	int result = -1;
 
-	if (backup_run_observe(run, why)) {
-		newest = decide_backup_newest(&run->facts);
-		result = newest != NULL &&
-				 newest->start_s >= run->facts.config.since_s
-			     ? 1
-			     : backup_run_now(run, why);
-	}
+	if (backup_run_observe(run, why))
+		result = decide_backup_is_missing(&run->facts)
+			     ? backup_run_now(run, why)
+			     : 1;
 	if (result == 0)
 		return (struct driver_step){ .verdict = DRIVER_WAIT,
 			.timeout_ms = BACKUP_RUN_MS };

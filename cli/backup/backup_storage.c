@@ -4,7 +4,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,11 +27,13 @@
 /* Followed by the system identifier.  gaussha-archive knows it too. */
 #define MARK ".gaussha-database-"
 /* Followed by a backup's id.  gs_probackup ignores hidden directories. */
-#define DISCARDED  ".gaussha-deleted-"
-#define PATH_SIZE  (BACKUP_PATH_MAX + NAME_MAX + 2)
-#define PROGRAM_MS 60000
-#define CHECK_MS   30000
-#define WAL_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
+#define DISCARDED ".gaussha-deleted-"
+/* Followed by the system identifier. */
+#define COMMAND_BEGIN "/usr/bin/env GAUSSHA_DATABASE="
+#define PATH_SIZE     (BACKUP_PATH_MAX + NAME_MAX + 2)
+#define PROGRAM_MS    60000
+#define CHECK_MS      30000
+#define WAL_DIGITS    (WAL_ARCHIVE_NAME_MAX - 1)
 
 static bool
 become(
@@ -50,17 +51,23 @@ begins_with(const char *text, const char *prefix)
 }
 
 bool
-backup_storage_open(const struct cib_database *resource,
-    struct backup_storage *ret_storage, struct why *why)
+backup_storage_identify(struct backup_storage *storage, struct why *why)
 {
 	struct control control;
 
-	if (!cib_open_instance(resource, &ret_storage->owner, why) ||
-	    !shutdown_control_read(&ret_storage->owner,
+	if (!shutdown_control_read(&storage->owner,
 		moment_after(moment_now(), PROGRAM_MS), &control, why))
 		return false;
-	ret_storage->identifier = control.system_identifier;
+	storage->identifier = control.system_identifier;
 	return true;
+}
+
+bool
+backup_storage_open(const struct cib_database *resource,
+    struct backup_storage *ret_storage, struct why *why)
+{
+	return cib_open_instance(resource, &ret_storage->owner, why) &&
+	       backup_storage_identify(ret_storage, why);
 }
 
 /* openGauss runs it without a shell.  An older gaussha-archive would refuse an
@@ -72,8 +79,7 @@ backup_storage_archive_command(
 	const char *helper = DB_WORKER_PROGRAM; /* the script is beside it */
 
 	snprintf(ret_command, BACKUP_COMMAND_MAX,
-	    "/usr/bin/env GAUSSHA_DATABASE=%" PRIu64
-	    " %.*s/gaussha-archive %%p %s/%%f",
+	    COMMAND_BEGIN "%" PRIu64 " %.*s/gaussha-archive %%p %s/%%f",
 	    storage->identifier, (int)(strrchr(helper, '/') - helper), helper,
 	    storage->place.archive);
 }
@@ -102,10 +108,11 @@ backup_storage_read_archiving(const struct backup_storage *storage,
 		return true;
 	snprintf(archiving->present, BACKUP_COMMAND_MAX, "%.500s",
 	    archiving->has_dest ? settings[DEST].value : command);
-	if (archiving->has_dest)
-		TEXT_COPY(directory, settings[DEST].value);
-	else
-		(void)wal_archived_directory(command, directory);
+	(void)wal_archived_destination(
+	    settings[DEST].value, command, directory);
+	if (begins_with(archiving->present, COMMAND_BEGIN))
+		archiving->identifier = strtoull(
+		    archiving->present + strlen(COMMAND_BEGIN), NULL, 10);
 	backup_storage_archive_command(storage, wanted);
 	archiving->is_here = strcmp(directory, storage->place.archive) == 0;
 	archiving->is_as_set_up = strcmp(archiving->present, wanted) == 0;
@@ -282,19 +289,38 @@ backup_storage_check(const struct backup_storage *storage, struct why *why)
 	return flaw.text[0] == '\0' || why_fail(why, "%s", flaw.text);
 }
 
-static int
-remove_entry(const char *path, const struct stat *st, int kind, struct FTW *at)
+static bool remove_tree(const char *path);
+
+static bool
+remove_content(const char *directory)
 {
-	(void)st, (void)kind, (void)at;
-	return remove(path) == 0 || errno == ENOENT ? 0 : -1;
+	struct dirent **entries = NULL;
+	int n = scandir(directory, &entries, NULL, NULL);
+	char path[PATH_MAX];
+	bool ok = n >= 0;
+
+	for (int i = 0; i < n; i++) {
+		const char *name = entries[i]->d_name;
+
+		if (ok && strcmp(name, ".") != 0 && strcmp(name, "..") != 0)
+			ok = snprintf(path, sizeof(path), "%s/%s", directory,
+				 name) < PATH_MAX &&
+			     remove_tree(path);
+		free(entries[i]);
+	}
+	free(entries);
+	return ok;
 }
 
-/* Follows no links, and stays on the file system. */
+/* Follows no links, and enters no mount point, which fails with EBUSY.  st_dev
+ * cannot tell, because an overlay's files and directories differ in it. */
 static bool
 remove_tree(const char *path)
 {
-	return nftw(path, remove_entry, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) ==
-	       0;
+	if (remove(path) == 0 || errno == ENOENT)
+		return true;
+	return (errno == ENOTEMPTY || errno == EEXIST) &&
+	       remove_content(path) && remove(path) == 0;
 }
 
 bool
@@ -352,7 +378,7 @@ backup_trial_end(const struct instance *owner, const char *trial)
 
 	if (!become(owner, &saved, NULL))
 		return;
-	is_removed = remove_tree(trial);
+	is_removed = remove_content(trial) && rmdir(trial) == 0;
 	owner_euid_restore(&saved);
 	/* Root has created it. */
 	if (!is_removed)

@@ -30,6 +30,9 @@ struct backup_storage {
 bool backup_storage_open(const struct cib_database *resource,
     struct backup_storage *ret_storage, struct why *why);
 
+/* Reads the identifier with pg_controldata.  Needs only the owner. */
+bool backup_storage_identify(struct backup_storage *storage, struct why *why);
+
 #define BACKUP_COMMAND_MAX 512
 
 /* Writes the value of archive_command.  Pure. */
@@ -42,6 +45,7 @@ struct backup_archiving {
 	bool is_here;      /* into the archive, by any command */
 	bool has_dest;     /* archive_dest is set, and overrides the command */
 	char present[BACKUP_COMMAND_MAX]; /* either setting; "" if it is off */
+	uint64_t identifier; /* in the command; 0 if it names none */
 };
 
 bool backup_storage_read_archiving(const struct backup_storage *storage,

@@ -123,10 +123,11 @@ make_due(const struct arguments *arguments)
 			   ? 0
 			   : output_failure(&why);
 	for (unsigned i = 0; i < cib.ndatabases; i++) {
-		TEXT_COPY(setup.run.database, cib.databases[i].name);
+		const struct cib_database *resource = &cib.databases[i];
+
 		if ((arguments->database[0] == '\0' ||
-			strcmp(arguments->database, setup.run.database) == 0) &&
-		    !backup_run_due(&setup.run, &why))
+			strcmp(arguments->database, resource->name) == 0) &&
+		    !backup_run_due(&setup.run, resource, &why))
 			status = output_failure(&why);
 	}
 	return status;

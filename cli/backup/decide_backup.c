@@ -79,14 +79,42 @@ past(const struct backup_facts *facts, int64_t time_s)
 	return time_s <= facts->now_s + SKEW_S ? time_s : 0;
 }
 
+static int64_t
+due_since_s(const struct backup_facts *facts)
+{
+	return MAX(facts->scheduled_s, MAX(past(facts, facts->config.since_s),
+					   past(facts, facts->restored_s)));
+}
+
+/* The chosen node notices an upgrade, and backups that the site has made or
+ * deleted. */
+bool
+decide_backup_reads_catalog(const struct backup_facts *facts)
+{
+	const struct backup_result *result = &facts->result;
+
+	return facts->role == BACKUP_ROLE_CHOSEN ||
+	       past(facts, result->good_s) < due_since_s(facts) ||
+	       result->event != BACKUP_EVENT_NONE ||
+	       result->failure[0] != '\0' ||
+	       (result->begun_s != 0 && result->ended_s == 0);
+}
+
+bool
+decide_backup_is_missing(const struct backup_facts *facts)
+{
+	const struct backup *newest = decide_backup_newest(facts);
+
+	return newest == NULL || newest->start_s < facts->config.since_s ||
+	       event_since(facts, newest) != BACKUP_EVENT_NONE;
+}
+
 enum backup_work
 decide_backup_work(const struct backup_facts *facts)
 {
 	struct backup_result result = decide_backup_result(facts);
 	bool has_failed = result.failure[0] != '\0';
-	int64_t due_s =
-	    MAX(facts->scheduled_s, MAX(past(facts, facts->config.since_s),
-					past(facts, facts->restored_s)));
+	int64_t due_s = due_since_s(facts);
 
 	/* The other phases restart the servers, or change their catalog. */
 	if (facts->config.is_off || facts->role == BACKUP_ROLE_NONE ||

@@ -46,6 +46,14 @@ const struct backup *decide_backup_newest(const struct backup_facts *facts);
  * runs, so an attempt without an end was interrupted. */
 struct backup_result decide_backup_result(const struct backup_facts *facts);
 
+/* Returns false if Pacemaker's result shows that this node has nothing to do.
+ * Needs no catalog. */
+bool decide_backup_reads_catalog(const struct backup_facts *facts);
+
+/* Returns true if there is no good backup since the setup, the last restore or
+ * the last upgrade. */
+bool decide_backup_is_missing(const struct backup_facts *facts);
+
 enum backup_work {
 	BACKUP_WORK_NONE,
 	BACKUP_WORK_DELETE, /* the backup is good, but the deletion has failed

@@ -30,11 +30,9 @@ observe_archive(const struct instance *instance, const char *command,
 {
 	char directory[PATH_MAX];
 
-	if (destination[0] == '\0' &&
-	    !wal_archived_directory(command, directory))
+	if (!wal_archived_destination(destination, command, directory))
 		return;
-	(void)owner_call(instance, find_gap,
-	    destination[0] != '\0' ? destination : directory,
+	(void)owner_call(instance, find_gap, directory,
 	    moment_after(moment_now(), ARCHIVE_MS), ret_gap, sizeof(*ret_gap));
 	ret_gap->first[sizeof(ret_gap->first) - 1] = '\0';
 	ret_gap->next[sizeof(ret_gap->next) - 1] = '\0';

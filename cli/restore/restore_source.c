@@ -29,37 +29,50 @@ find_own_archive(const struct restore *restore, char ret_path[PATH_MAX])
 		sizeof(text)) < 0)
 		return false;
 	conf_file_parse(text, settings, 2);
-	strcpy(ret_path, settings[0].value);
-	return ret_path[0] == '/' ||
-	       wal_archived_directory(settings[1].value, ret_path);
+	return wal_archived_destination(
+	    settings[0].value, settings[1].value, ret_path);
 }
 
-/* Finds gs_probackup's instance: that of the resource's name, or the only one.
- * Returns false if the directory is no catalog, or has several others. */
+/* Finds the instance in place->catalog: that of the resource's name, or the
+ * only one.  Returns false if that is no catalog, or has several others. */
 static bool
-find_instance(const struct restore *restore, const char *catalog,
-    struct backup_place *place)
+find_instance(const struct restore *restore, struct backup_place *place)
 {
 	const char *instance = restore->resource.name;
-	char path[2 * PATH_MAX];
+	char pattern[PATH_MAX];
 	struct owner_euid saved;
 	glob_t found = { 0 };
 	bool ok;
 
-	snprintf(path, sizeof(path), "%s/backups/*/pg_probackup.conf", catalog);
-	if (!owner_euid_switch(&restore->present, &saved))
+	if (!backup_place_set_instance(place, "*") ||
+	    !owner_euid_switch(&restore->present, &saved))
 		return false;
-	if (glob(path, 0, NULL, &found) == 0 && found.gl_pathc == 1)
+	snprintf(
+	    pattern, sizeof(pattern), "%s/pg_probackup.conf", place->backups);
+	if (glob(pattern, 0, NULL, &found) == 0 && found.gl_pathc == 1)
 		instance = strrchr(dirname(found.gl_pathv[0]), '/') + 1;
 	owner_euid_restore(&saved);
-	ok = snprintf(place->instance, BACKUP_NAME_MAX, "%s", instance) <
-		 BACKUP_NAME_MAX &&
-	     snprintf(place->catalog, BACKUP_PATH_MAX, "%s", catalog) <
-		 BACKUP_PATH_MAX &&
-	     snprintf(place->backups, BACKUP_PATH_MAX, "%s/backups/%s", catalog,
-		 instance) < BACKUP_PATH_MAX;
+	ok = backup_place_set_instance(place, instance);
 	globfree(&found);
 	return ok && owner_file_exists(&restore->present, place->backups);
+}
+
+static bool
+set_archive(struct backup_place *place, const char *archive, struct why *why)
+{
+	return snprintf(place->archive, BACKUP_PATH_MAX, "%s", archive) <
+		   BACKUP_PATH_MAX ||
+	       why_fail(why, "the path %.300s is too long", archive);
+}
+
+/* The layout of gaussha backup setup, in the directory's parent. */
+static void
+place_beside(const char *directory, struct backup_place *ret_place)
+{
+	char copy[PATH_MAX];
+
+	TEXT_COPY(copy, directory);
+	backup_place_of(dirname(copy), "", ret_place);
 }
 
 /* The directory is that of gaussha backup setup, or a catalog. */
@@ -67,21 +80,22 @@ static bool
 find_named_place(const struct restore *restore, const char *directory,
     struct backup_place *place, struct why *why)
 {
-	char catalog[PATH_MAX + 16], archive[PATH_MAX + 16];
+	struct backup_place beside;
+	char archive[PATH_MAX];
 
-	snprintf(catalog, sizeof(catalog), "%s/backup", directory);
-	snprintf(archive, sizeof(archive), "%s/archive", directory);
-	if (!find_instance(restore, catalog, place) &&
-	    !find_instance(restore, directory, place))
-		return why_fail(why,
-		    "%.200s has no catalog of gs_probackup with the instance %s: is the storage mounted?",
-		    directory, restore->resource.name);
-	if (!owner_file_exists(&restore->present, archive) &&
-	    !find_own_archive(restore, archive))
-		snprintf(archive, sizeof(archive), "%s/../archive", directory);
-	return snprintf(place->archive, BACKUP_PATH_MAX, "%s", archive) <
-		   BACKUP_PATH_MAX ||
-	       why_fail(why, "the path %.300s is too long", archive);
+	backup_place_of(directory, "", place);
+	if (!find_instance(restore, place)) {
+		TEXT_COPY(place->catalog, directory);
+		if (!find_instance(restore, place))
+			return why_fail(why,
+			    "%.200s has no catalog of gs_probackup with the instance %s: is the storage mounted?",
+			    directory, restore->resource.name);
+	}
+	if (owner_file_exists(&restore->present, place->archive))
+		return true;
+	place_beside(directory, &beside);
+	return set_archive(place,
+	    find_own_archive(restore, archive) ? archive : beside.archive, why);
 }
 
 /* Without gaussha backup, the catalog is often beside the archive. */
@@ -101,15 +115,10 @@ find_place(
 		backup_place_of(config.directory, config.instance, place);
 	if (found != 0)
 		return found > 0;
-	if (find_own_archive(restore, archive) &&
-	    strlen(archive) < BACKUP_PATH_MAX) {
-		char catalog[PATH_MAX + 16];
-
-		strcpy(place->archive, archive);
-		snprintf(
-		    catalog, sizeof(catalog), "%s/backup", dirname(archive));
-		if (find_instance(restore, catalog, place))
-			return true;
+	if (find_own_archive(restore, archive)) {
+		place_beside(archive, place);
+		if (find_instance(restore, place))
+			return set_archive(place, archive, why);
 	}
 	return why_fail(why,
 	    "gaussha backup is not set up for %s: name the directory of your backups with --backups",

@@ -246,6 +246,16 @@ wal_archived_directory(const char *command, char ret_directory[PATH_MAX])
 	return true;
 }
 
+bool
+wal_archived_destination(
+    const char *dest, const char *command, char ret_directory[PATH_MAX])
+{
+	if (dest[0] == '\0')
+		return wal_archived_directory(command, ret_directory);
+	return dest[0] == '/' &&
+	       snprintf(ret_directory, PATH_MAX, "%s", dest) < PATH_MAX;
+}
+
 /* A site may compress the files in its archive. */
 static bool
 parse_archived_name(const char *name, struct lsn *ret_begin)

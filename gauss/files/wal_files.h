@@ -93,6 +93,10 @@ struct archived_gap {
  * "DIRECTORY/%f". Returns false if there is no such absolute path. Pure. */
 bool wal_archived_directory(const char *command, char ret_directory[PATH_MAX]);
 
+/* The same for a server's settings: archive_dest overrides archive_command. */
+bool wal_archived_destination(
+    const char *dest, const char *command, char ret_directory[PATH_MAX]);
+
 /* Lists the directory with the owner's rights. Returns false if that fails; the
  * list is then empty. Call wal_archived_done() in either case. */
 bool wal_archived_read(const struct instance *instance, const char *directory,

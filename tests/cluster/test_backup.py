@@ -188,6 +188,30 @@ class Backups(Kept):
         self.await_findings()
         self.stage.power_on(self.chosen)
 
+    def restore(self):
+        database.sql(self.lab, self.primary, "create table lost (i int)")
+        before = database.sql(self.lab, self.primary, "select clock_timestamp()")
+        database.sql(self.lab, self.primary, "drop table lost")
+        self.assertNotIn("by hand", self.shell(
+            self.primary, f"gaussha restore --to '{before}' --yes --timeout {BACKUP_S}"))
+        database.sql(self.lab, self.primary, "drop table lost")
+        self.stage.wait_whole(BACKUP_S)
+        self.shell(self.primary, TIMER)
+        self.assertIn("since the restore", self.await_findings("backup_needed"))
+
+    def step_a_restore_is_followed_by_a_backup(self):
+        self.stage.wait_whole(BACKUP_S)
+        self.restore()
+        self.assertEqual(self.tick(), [self.chosen])
+        self.await_findings()
+        self.assertEqual(self.tick(), [])
+
+    def step_a_repeated_setup_makes_the_backup_after_a_restore(self):
+        self.restore()
+        self.assertIn(f"is made on {self.primary}",
+                      self.shell(self.primary, f"gaussha backup setup {STORAGE} --yes"))
+        self.await_findings()
+
     def step_backups_and_archive_continue_after_a_failover(self):
         self.lab.power_off(old := self.primary)
         self.primary = self.stage.wait_server(lambda new: new != old, "another node serves")

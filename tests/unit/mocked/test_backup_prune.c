@@ -3,6 +3,8 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <sched.h>
+#include <sys/mount.h>
 #include <sys/wait.h>
 
 #include "cli/backup/backup_storage.h"
@@ -188,7 +190,49 @@ nothing_is_deleted_during_a_restore(void)
 	shell("test -e archive/" WAL "1 -a -d backup/backups/db/TQ0002");
 }
 
+static bool
+has_own_mounts(void)
+{
+	return geteuid() == 0 && unshare(CLONE_NEWNS) == 0 &&
+	       mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
+}
+
+/* Its layers are on two file systems, so its files and directories differ in
+ * st_dev. */
+static void
+backups_are_deleted_on_an_overlay(void)
+{
+	struct why why;
+
+	if (!has_own_mounts())
+		check_skip("needs to mount a file system");
+	shell(
+	    "mkdir top; mount -t tmpfs none top; mkdir top/upper top/work\n"
+	    "chown --reference=data top/upper\n"
+	    "mount -t overlay -o lowerdir=backup,upperdir=top/upper,workdir=top/work,xino=off none backup\n"
+	    "cd backup/backups/db; cp -a TQ0002 copy; rm -r TQ0002 TQ0007; mv copy TQ0002");
+	CHECK(prune(&why));
+	shell(
+	    "left=$(echo $(LC_ALL=C ls -A backup/backups/db)); umount backup top\n"
+	    "test \"$left\" = '.gaussha-lock TQ0004 TQ0006 pg_probackup.conf'");
+}
+
+static void
+a_mount_inside_a_backup_is_not_entered(void)
+{
+	struct why why;
+
+	if (!has_own_mounts())
+		check_skip("needs to mount a file system");
+	shell("mount --bind archive backup/backups/db/TQ0002/database");
+	CHECK(!prune(&why));
+	CHECK_HAS(why.text, "busy");
+	shell(
+	    "umount backup/backups/db/.gaussha-deleted-TQ0002/database; test -e archive/notes");
+}
+
 CHECK_CASES_WITH(set_up, tear_down,
     a_power_cut_at_any_point_loses_no_backup_and_is_made_up,
     wal_stays_if_its_backup_cannot_be_deleted,
-    wal_stays_while_a_backup_is_unreadable, nothing_is_deleted_during_a_restore)
+    wal_stays_while_a_backup_is_unreadable, nothing_is_deleted_during_a_restore,
+    backups_are_deleted_on_an_overlay, a_mount_inside_a_backup_is_not_entered)

@@ -14,7 +14,7 @@ static struct host {
 	bool archives[2], is_proven, has_timers;
 	struct backup_config config;
 	struct backup backup;
-	int64_t archived_since_s;
+	int64_t archived_since_s, restored_s;
 	char silent[8];
 } cluster = { .now_s = 1000, .config.is_off = true }, *host;
 
@@ -30,6 +30,7 @@ observe(void *state, struct why *why)
 	setup->run.facts = (struct backup_facts){ .config = host->config,
 		.catalog = { host->catalog, 1, &host->backup },
 		.role = BACKUP_ROLE_PRIMARY,
+		.restored_s = host->restored_s,
 		.now_s = host->now_s };
 	return true;
 }
@@ -143,6 +144,15 @@ an_archive_that_was_turned_off_gets_a_new_backup(void)
 }
 
 static void
+a_restored_database_gets_a_new_backup(void)
+{
+	CHECK_EQ(walk_once(&walk), 0);
+	cluster.restored_s = ++cluster.now_s;
+	CHECK_EQ(walk_once(&walk), 0);
+	CHECK_GT(cluster.backup.start_s, cluster.restored_s);
+}
+
+static void
 refuses(const char *reason)
 {
 	CHECK_EQ(walk_once(&walk), 1);
@@ -169,4 +179,5 @@ a_directory_that_is_not_known_to_be_free_is_refused(void)
 
 CHECK_CASES(an_interrupted_setup_is_finished_by_repeating_it,
     an_archive_that_was_turned_off_gets_a_new_backup,
+    a_restored_database_gets_a_new_backup,
     a_directory_that_is_not_known_to_be_free_is_refused)

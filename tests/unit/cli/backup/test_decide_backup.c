@@ -86,6 +86,35 @@ the_chosen_node_makes_a_backup_and_the_others_make_it_up(void)
 	CHECK_EQ(work_at(9000, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
 }
 
+static bool
+reads_catalog_with(struct backup_result result)
+{
+	facts.result = result;
+	return decide_backup_reads_catalog(&facts);
+}
+
+static void
+only_the_chosen_node_reads_the_catalog_while_all_is_well(void)
+{
+	const struct backup_result good = { .good_s = TODAY };
+
+	CHECK(reads_catalog_with(good));
+	facts.role = BACKUP_ROLE_STANDBY;
+	CHECK(!reads_catalog_with(good));
+	CHECK(
+	    reads_catalog_with((struct backup_result){ .good_s = TODAY - 1 }));
+	CHECK(reads_catalog_with(
+	    (struct backup_result){ .good_s = TODAY + DAY }));
+	CHECK(reads_catalog_with(
+	    (struct backup_result){ .good_s = TODAY, .begun_s = TODAY }));
+	CHECK(reads_catalog_with(
+	    (struct backup_result){ .good_s = TODAY, .failure = "full" }));
+	CHECK(reads_catalog_with((struct backup_result){
+	    .good_s = TODAY, .event = BACKUP_EVENT_UPGRADE }));
+	facts.restored_s = TODAY + 1;
+	CHECK(reads_catalog_with(good));
+}
+
 static void
 a_failed_backup_is_repeated_by_another_node_first(void)
 {
@@ -257,6 +286,7 @@ a_restore_ends_a_span_and_its_abandoned_wal_extends_none(void)
 }
 
 CHECK_CASES(the_chosen_node_makes_a_backup_and_the_others_make_it_up,
+    only_the_chosen_node_reads_the_catalog_while_all_is_well,
     a_failed_backup_is_repeated_by_another_node_first,
     an_interrupted_deletion_is_reported_and_needs_no_new_backup,
     a_restore_or_an_upgrade_needs_a_backup_and_stops_deletions,
