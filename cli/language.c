@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/output.h"
 #include "cli/translation.h"
 
 #define CHARSET_MAX 32
@@ -209,6 +210,21 @@ language_print(FILE *out, const char *format, ...)
 	vsnprintf(english, sizeof(english), format, ap);
 	va_end(ap);
 	fputs(language_translate(out, english), out);
+}
+
+void
+language_line(FILE *out, const char *format, ...)
+{
+	static char english[4 * TEXT_MAX];
+	size_t indent;
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(english, sizeof(english), format, ap);
+	va_end(ap);
+	indent = strspn(english, " ");
+	fprintf(out, "%*s", (int)indent, "");
+	output_line(out, language_translate(out, english + indent));
 }
 
 /* The catalog's characters outside of ASCII are all two columns wide. */

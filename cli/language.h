@@ -21,6 +21,10 @@ const char *language_translate_whole(FILE *out, const char *english);
 void language_print(FILE *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* The same for one line, as output_line() prints it.  The indentation stays. */
+void language_line(FILE *out, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
 /* Returns the number of columns of the text of language_translate(). */
 int language_width(FILE *out, const char *english);
 

@@ -5,7 +5,7 @@
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
 #include "cli/driver.h"
-#include "cli/output.h"
+#include "cli/language.h"
 #include "cli/selection.h"
 #include "cli/subcommand.h"
 #include "lib/why.h"
@@ -41,13 +41,14 @@ describe(void *context, const struct driver_attempt *attempt,
 	case DATA_LOSS_NOT_PROMOTABLE:
 		return false;
 	case DATA_LOSS_NONE:
-		output_line(stdout, why->text);
+		language_line(stdout, "%s", why->text);
 		break;
 	case DATA_LOSS_POSSIBLE:
 		loss = "acknowledged commits may be lost";
-		printf("Acknowledged commits may be lost if %s is promoted:\n",
+		language_line(stdout,
+		    "Acknowledged commits may be lost if %s is promoted:",
 		    node);
-		output_line(stdout, why->text);
+		language_line(stdout, "%s", why->text);
 		data_loss_print(selection->database, node, stdout);
 		break;
 	}

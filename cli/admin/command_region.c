@@ -14,6 +14,7 @@
 #include "cli/follow.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
@@ -416,8 +417,8 @@ describe_takeover(void *context, const struct driver_attempt *attempt,
 
 	(void)attempt, (void)step;
 	describe_loss(region_of(&job->selection), time(NULL), why);
-	output_line(stdout, why->text);
-	output_line_format(stdout,
+	language_line(stdout, "%s", why->text);
+	language_line(stdout,
 	    "If %s still runs, both regions accept writes until they reach each other.",
 	    other);
 	summary_add(summary, "Action", "this region takes over from %s", other);
@@ -476,7 +477,7 @@ describe_follow(void *context, const struct driver_attempt *attempt,
 	struct summary *summary = &question->summary;
 
 	(void)attempt, (void)step, (void)why;
-	output_line_format(stdout,
+	language_line(stdout,
 	    "%s stops accepting writes and gets the data of %s. A node with rows that only this region has keeps its data directory as a copy, until you delete it.",
 	    name, other);
 	summary_add(summary, "Action", "%s follows %s", name, other);

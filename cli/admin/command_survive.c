@@ -14,7 +14,7 @@
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
-#include "cli/output.h"
+#include "cli/language.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/setup/cluster_steps.h"
@@ -338,20 +338,22 @@ print_plan(const struct survive_plan *plan, const struct selection *selection,
 
 	while (self != NULL && !status_lookup_is_online(self))
 		self = self->next;
-	printf("Lost: %s. The cluster continues with %s alone.\n",
+	language_line(stdout, "Lost: %s. The cluster continues with %s alone.",
 	    plan->lost.text, plan->left.text);
 	if (may_lose)
-		printf("It may lack the last commits that %s acknowledged:\n",
+		language_line(stdout,
+		    "It may lack the last commits that %s acknowledged:",
 		    owners.text);
 	else
-		printf("It should have all commits that were acknowledged:\n");
+		language_line(stdout,
+		    "It should have all commits that were acknowledged:");
 	data_loss_print(selection->database,
 	    self == NULL ? "" : status_lookup_name(self, buf), stdout);
 	if (plan->is_alone)
-		printf(
-		    "Until it has a standby, commits are only on its own disk (sync_least=0).\n");
-	printf(
-	    "A lost node that comes back stays out of the cluster until you add it again.\n");
+		language_line(stdout,
+		    "Until it has a standby, commits are only on its own disk (sync_least=0).");
+	language_line(stdout,
+	    "A lost node that comes back stays out of the cluster until you add it again.");
 	(void)fflush(stdout);
 	snprintf(question->text, sizeof(question->text),
 	    "Are these nodes off permanently: %.400s? Type yes:",

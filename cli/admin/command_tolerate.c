@@ -17,6 +17,7 @@
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/subcommand.h"
@@ -171,11 +172,11 @@ static void
 print_present(const struct change *change)
 {
 	if (change->old_s != 0)
-		printf(
-		    "The cluster tolerates stalls of %u s.\n", change->old_s);
+		language_line(stdout, "The cluster tolerates stalls of %u s.",
+		    change->old_s);
 	else
-		printf(
-		    "No tolerance is set: Corosync's token is %ld ms, and its consensus %ld ms.\n",
+		language_line(stdout,
+		    "No tolerance is set: Corosync's token is %ld ms, and its consensus %ld ms.",
 		    change->corosync.token_ms, change->corosync.consensus_ms);
 }
 
@@ -184,11 +185,11 @@ print_omissions(const struct change *change)
 {
 	for (unsigned i = 0; i < change->nodes.n; i++)
 		if (change->nodes.list[i].remote->state != REMOTE_DONE)
-			printf(
-			    "%s does not answer, so its timers were not examined.\n",
+			language_line(stdout,
+			    "%s does not answer, so its timers were not examined.",
 			    change->nodes.list[i].remote->name);
 	if (change->timeouts.elsewhere[0] != '\0')
-		output_line_format(stdout,
+		language_line(stdout,
 		    "This node lacks the files of %s: for its replication timeouts, repeat the command on a node that has them.",
 		    change->timeouts.elsewhere);
 }
@@ -198,21 +199,23 @@ print_plan(const struct change *change)
 {
 	struct tolerance_timers timers = tolerance_timers(change->new_s);
 
-	printf(
-	    "For a tolerance of %u s, these timeouts change:\n", change->new_s);
+	language_line(stdout,
+	    "For a tolerance of %u s, these timeouts change:", change->new_s);
 	for (unsigned i = 0; i < change->timeouts.n; i++) {
 		const struct timeout *timeout = &change->timeouts.list[i];
 
 		if (goal_of(change, i) != 0)
-			output_line_format(stdout, "  %s: %s from %g s to %u s",
+			language_line(stdout, "  %s: %s from %g s to %u s",
 			    timeout->resource, timeout->name,
 			    (double)timeout->ms / 1000, goal_of(change, i));
 	}
-	if (change->changes_corosync)
-		printf(
-		    "  corosync.conf: token to %u ms, consensus to %u ms\n"
-		    "  the links, the quorum device, the lease and the watchdog follow these two\n",
+	if (change->changes_corosync) {
+		language_line(stdout,
+		    "  corosync.conf: token to %u ms, consensus to %u ms",
 		    timers.token_ms, timers.consensus_ms);
+		language_line(stdout,
+		    "  the links, the quorum device, the lease and the watchdog follow these two");
+	}
 	(void)fflush(stdout);
 }
 

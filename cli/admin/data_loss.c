@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "cli/output.h"
+#include "cli/language.h"
 #include "cli/status_lookup.h"
 #include "gauss/lsn.h"
 #include "lib/why.h"
@@ -101,7 +101,7 @@ print_rule(const struct status_database *database,
 	if (group == NULL) {
 		why_set(&line, "commits may be only on ");
 		print_member(database, owner, &line);
-		output_line(out, line.text);
+		language_line(out, "%s", line.text);
 	}
 	for (; group != NULL; group = group->next) {
 		char buf[32];
@@ -113,7 +113,7 @@ print_rule(const struct status_database *database,
 			print_member(database, member, &line);
 			append(&line, member->next == NULL ? "" : ", ");
 		}
-		output_line(out, line.text);
+		language_line(out, "%s", line.text);
 	}
 }
 
@@ -199,7 +199,7 @@ print_longer(
 		    theirs.bytes - ours.bytes, status_lookup_name(node, buf));
 	else
 		return;
-	output_line(out, line.text);
+	language_line(out, "%s", line.text);
 }
 
 void

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "cli/cib.h"
-#include "cli/output.h"
+#include "cli/language.h"
 #include "cli/remote.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
@@ -181,13 +181,13 @@ unlogged_tables_warn(const char *resource, const char *primary)
 
 	(void)fflush(stdout);
 	if (!search_node(resource, primary, &tables, &why))
-		output_line_format(stderr,
+		language_line(stderr,
 		    "note: a switchover empties unlogged tables, and %s could not be searched for them: %s",
 		    primary, why.text);
 	if (tables[0] == '\0')
 		return false;
-	fputs(
-	    "warning: the switchover empties these unlogged tables: ", stderr);
-	output_line(stderr, tables);
+	language_line(stderr,
+	    "warning: the switchover empties these unlogged tables: %s",
+	    tables);
 	return true;
 }

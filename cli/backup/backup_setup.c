@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "cli/cib.h"
-#include "cli/output.h"
+#include "cli/language.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
 #include "cli/tool.h"
@@ -479,10 +479,12 @@ try_directory(const struct backup_setup *setup, struct why *why)
 	    !try_everywhere(setup, place->catalog, why))
 		return false;
 	if (setup->silent[0] != '\0')
-		printf("%s is offline, so the directory was not tried there.\n",
+		language_line(stdout,
+		    "%s is offline, so the directory was not tried there.",
 		    setup->silent);
 	else
-		printf("All nodes share %s, and %s can write there.\n",
+		language_line(stdout,
+		    "All nodes share %s, and %s can write there.",
 		    setup->wanted.directory, setup->run.storage.owner.owner);
 	return true;
 }
@@ -498,9 +500,9 @@ describe(void *state, const struct driver_attempt *attempt,
 	if (step->action != BACKUP_SETUP_STORE && !try_directory(setup, why))
 		return false;
 	if (setup->with_cron[0] != '\0')
-		printf(
+		language_line(stdout,
 		    "%s still has " FORMER_CRON
-		    ": delete it on every node, or two backups are made each day.\n",
+		    ": delete it on every node, or two backups are made each day.",
 		    setup->with_cron);
 	summarize(setup, &question->summary);
 	question->unapplied = "Nothing was changed.";

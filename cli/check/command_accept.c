@@ -10,6 +10,7 @@
 #include "cli/check/acceptances.h"
 #include "cli/driver.h"
 #include "cli/inquiry.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/subcommand.h"
 
@@ -79,9 +80,9 @@ static void
 print_acceptances(const struct acceptances *present)
 {
 	if (present->n == 0)
-		output_line(stdout, "No finding is accepted.");
+		language_line(stdout, "No finding is accepted.");
 	else
-		output_line(stdout,
+		language_line(stdout,
 		    "These findings are accepted on all nodes; gaussha accept --undo ID shows one again:");
 	for (unsigned i = 0; i < present->n; i++)
 		output_line_format(stdout, "  %-24s %s", present->list[i].id,

@@ -101,8 +101,7 @@ print_with_nodes(const struct findings_display *display,
 		    check_result_names(result, reporters));
 	/* Scripts keep the released lines, and find the id in the JSON. */
 	if (display->is_terminal && finding->id[0] != '\0')
-		output_line_format(
-		    display->out, "         id: %s", finding->id);
+		language_line(display->out, "         id: %s", finding->id);
 }
 
 static void

@@ -10,6 +10,7 @@
 #include "cli/arguments.h"
 #include "cli/driver.h"
 #include "cli/follow.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/restore/restore_follow.h"
@@ -266,11 +267,14 @@ decide(
 static void
 print_plan(const struct restore *restore)
 {
-	printf(
-	    "%s will be stopped on all nodes, and %s becomes the primary with that data.\n"
-	    "All later commits are lost, also those that clients make until the stop.\n"
-	    "The other nodes keep their data in a copy, and are rebuilt from %s.\n",
-	    restore->resource.name, restore->node, restore->node);
+	language_line(stdout,
+	    "%s will be stopped on all nodes, and %s becomes the primary with that data.",
+	    restore->resource.name, restore->node);
+	language_line(stdout,
+	    "All later commits are lost, also those that clients make until the stop.");
+	language_line(stdout,
+	    "The other nodes keep their data in a copy, and are rebuilt from %s.",
+	    restore->node);
 	(void)fflush(stdout);
 }
 
@@ -334,13 +338,13 @@ describe_result(const struct restore_state *state,
 		    "the cluster is unchanged: %.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
 		    missed);
 	if (missed[0] != '\0')
-		output_line_format(
+		language_line(
 		    stdout, "THE TARGET WAS NOT REACHED: %s.", missed);
 	if (state->was_asked && !state->result.facts.has_conf)
 		return true;
 	shell_words_path(restore->restored.datadir, quoted);
 	if (attempt->asks && !restore->facts.is_in_place)
-		output_line_format(stdout,
+		language_line(stdout,
 		    "To check the rows before you answer, run gaussha copy open %s",
 		    quoted);
 	print_plan(restore);
@@ -361,17 +365,17 @@ describe(void *context, const struct driver_attempt *attempt,
 	if (step->action == RESTORE_ACCEPT)
 		return describe_result(state, attempt, question, why);
 	if (order->has_time && attempt->nacts == 0)
-		printf("Restoring %s to %s, which is %s ago\n",
+		language_line(stdout, "Restoring %s to %s, which is %s ago",
 		    restore->resource.name,
 		    restore_time_text(order->time, time),
 		    restore_time_age(order->now_s - order->time.tv_sec, age));
 	if (step->action == RESTORE_START)
-		output_line_format(stdout,
+		language_line(stdout,
 		    "%s has replaced the data already: finishing that restore",
 		    restore->restored.datadir);
 	if (!step->asks)
 		return true;
-	output_line_format(stdout,
+	language_line(stdout,
 	    "%s is no backup: its own data will be recovered.",
 	    restore->restored.datadir);
 	print_plan(restore);
@@ -414,7 +418,8 @@ parse_time(const struct arguments *arguments, struct restore_order *order,
 		return why_fail(why,
 		    "a repeated command would mean another time: with --yes, give --to \"%s\"",
 		    text);
-	printf("To repeat or continue this restore, give --to \"%s\"\n", text);
+	language_line(stdout,
+	    "To repeat or continue this restore, give --to \"%s\"", text);
 	return true;
 }
 

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/output.h"
+#include "cli/language.h"
 #include "cli/restore/restore_observe.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/wal_files.h"
@@ -300,7 +300,11 @@ restore_result_print(const struct restore_result *result)
 		    "the end of its own WAL, since it has no recovery.conf";
 	else if (!result->facts.has_target)
 		target = "the end of the archive, since recovery.conf has none";
-	output_line_format(stdout, "The target: %s", target);
-	output_line_format(stdout, "The last commit that was replayed: %s",
-	    last[0] == '\0' ? "none" : last);
+	language_line(stdout, "The target: %s", target);
+	if (last[0] == '\0')
+		language_line(
+		    stdout, "The last commit that was replayed: none");
+	else
+		language_line(
+		    stdout, "The last commit that was replayed: %s", last);
 }

@@ -7,6 +7,7 @@
 #include "cli/follow.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/settings/change_queue.h"
@@ -256,20 +257,19 @@ print_present(const struct settings_node *node, const struct change_item *item)
 	char text[CONF_VALUE_MAX];
 
 	if (node->timing == TIMING_LATER)
-		output_line_format(stdout,
+		language_line(stdout,
 		    "  %s is off or being built, and gets the change when its database starts",
 		    node->name);
 	else if (node->timing == TIMING_NEVER)
-		output_line_format(stdout, "  %s has no database", node->name);
+		language_line(stdout, "  %s has no database", node->name);
 	else if (previous != NULL)
-		output_line_format(
-		    stdout, "  %s has '%s'", node->name, previous);
+		language_line(stdout, "  %s has '%s'", node->name, previous);
 	else if (shown != NULL) {
 		settings_reply_with_unit(shown->fallback, shown->unit, text);
-		output_line_format(
+		language_line(
 		    stdout, "  %s has the default, '%s'", node->name, text);
 	} else
-		output_line_format(stdout, "  %s does not have it", node->name);
+		language_line(stdout, "  %s does not have it", node->name);
 }
 
 static void
@@ -283,22 +283,22 @@ print_item(const struct rollout *rollout, const struct change_item *item)
 		settings_reply_with_unit(
 		    shown == NULL ? item->value : shown->fallback,
 		    shown == NULL ? "" : shown->unit, text);
-		output_line_format(stdout,
+		language_line(stdout,
 		    "Remove %s from postgresql.conf, so that it has its default, '%s':",
 		    item->name, text);
 	} else if (rollout->change.kind == CHANGE_SET)
-		output_line_format(stdout,
+		language_line(stdout,
 		    "Set %s to '%s' in postgresql.conf:", item->name,
 		    item->value);
 	else if (rollout->change.kind == CHANGE_REMOVE)
-		output_line_format(
+		language_line(
 		    stdout, "Remove '%s' from pg_hba.conf:", item->value);
+	else if (merge_replies(&rollout->nodes).previous_rule[0] != '\0')
+		language_line(stdout,
+		    "Add '%s' to pg_hba.conf, in place of the rule for the same connections:",
+		    item->value);
 	else
-		output_line_format(stdout,
-		    "Add '%s' to pg_hba.conf%s:", item->value,
-		    merge_replies(&rollout->nodes).previous_rule[0] != '\0'
-			? ", in place of the rule for the same connections"
-			: "");
+		language_line(stdout, "Add '%s' to pg_hba.conf:", item->value);
 	for (unsigned i = 0; i < rollout->nodes.n; i++)
 		print_present(&rollout->nodes.all[i], item);
 }
@@ -313,15 +313,15 @@ print_plan(const struct rollout *rollout)
 	for (unsigned i = 0; i < change->n; i++)
 		print_item(rollout, &change->items[i]);
 	if (any.rivals[0] != '\0')
-		output_line_format(stdout,
+		language_line(stdout,
 		    "Warning: the new rule does not apply to connections that match an earlier one: %s",
 		    any.rivals);
 	if (change->kind == CHANGE_ADD && strncmp(rule, "host", 4) == 0 &&
 	    hba_edit_uses_method(rule, "trust"))
-		puts(
+		language_line(stdout,
 		    "Warning: trust admits anyone at these addresses who poses as a tool of openGauss, and refuses ordinary remote clients. Use sha256 for them.");
 	if (any.has_regions)
-		puts(
+		language_line(stdout,
 		    "This changes one region. Run the same command in the other one.");
 }
 

@@ -14,6 +14,7 @@
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/decide_adopt.h"
@@ -303,7 +304,7 @@ describe_release(void *state, const struct driver_attempt *attempt,
 		puts(
 		    "# Note: max_size_for_xlog_prune keeps the limit that GaussHA has set, so that WAL for a lost standby cannot fill the disk. openGauss's default is 2147483647.");
 	if (it->uses_archiver)
-		puts(
+		language_line(stdout,
 		    "Warning: archive_command runs gaussha-archive, which is removed with the package. Before that, copy it elsewhere and change archive_command on every node; otherwise WAL fills the primary's disk. gaussha set can do this only before the release.");
 	plan_ask(question);
 	summary_add(
@@ -514,10 +515,11 @@ describe_takeover(void *state, const struct driver_attempt *attempt,
 
 	(void)step;
 	print_nodes(&it->facts);
-	if (it->findings.n > 0)
-		fputs(nfaults > 0 ? "\nThis must be solved first:\n"
-				  : "\nNote:\n",
-		    stdout);
+	if (it->findings.n > 0) {
+		putchar('\n');
+		language_line(stdout,
+		    nfaults > 0 ? "This must be solved first:" : "Note:");
+	}
 	findings_print(&it->findings, stdout);
 	if (!plan_check(&it->plan, why) ||
 	    (it->existing == NULL &&

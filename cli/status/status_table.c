@@ -466,7 +466,7 @@ print_remarks(const struct status_database *database, FILE *out)
 	for (; remark != NULL; remark = remark->next)
 		output_line(out, language_translate(out, remark->text));
 	if (export->trouble[0] != '\0')
-		output_line_format(out,
+		language_line(out,
 		    "the metadatabase gets no events, %ld waiting: %s",
 		    (long)export->backlog, export->trouble);
 }

@@ -8,6 +8,7 @@
 #include "cli/arguments.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
 #include "cli/progress.h"
@@ -311,6 +312,18 @@ summarize(const struct upgrade_cluster *cluster, struct upgrade_state next,
 		: "gaussha upgrade --apply upgrades again");
 }
 
+static void
+warn_of_unknown_step(struct upgrade_state next)
+{
+	struct why why;
+
+	if (decide_upgrade_is_known(next, &why))
+		return;
+	language_line(stdout, "WARNING: %s", why.text);
+	language_line(stdout,
+	    "Check in openGauss's release notes that the new release was published later than the old one, and which settings it needs, such as enable_subscription for logical replication. Rehearse the step on a copy; see upgrade-opengauss.md.");
+}
+
 static bool
 verify_step(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 {
@@ -322,9 +335,8 @@ verify_step(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 	if (next.phase == UPGRADE_UNDOING && cluster->facts.primary != NULL)
 		(void)unlogged_tables_warn(
 		    cluster->resource.name, cluster->facts.primary->name);
-	if (cluster->facts.state.phase == UPGRADE_NONE &&
-	    !decide_upgrade_is_known(next, why))
-		output_line_format(stdout, "WARNING: %s", why->text);
+	if (cluster->facts.state.phase == UPGRADE_NONE)
+		warn_of_unknown_step(next);
 	return run_task(cluster, "Checking programs and settings", NULL,
 		   UPGRADE_TASK_VERIFY, next, why) &&
 	       (next.phase != UPGRADE_PREPARING ||
@@ -342,8 +354,9 @@ print_plan(struct upgrade_job *job, const struct driver_step *step,
 	upgrade_cluster_print(&job->cluster, stdout);
 	if (state.phase != UPGRADE_NONE && state.phase != UPGRADE_INVALID) {
 		upgrade_state_describe(state, why);
-		printf("%s: %s: run %s\n", job->cluster.resource.name,
-		    why->text, upgrade_state_command(state));
+		language_line(stdout, "%s: %s: run %s",
+		    job->cluster.resource.name, why->text,
+		    upgrade_state_command(state));
 		question->unapplied = NULL;
 		return true;
 	}

@@ -58,7 +58,7 @@ decide_upgrade_is_known(struct upgrade_state step, struct why *why)
 	    !leads_to_earlier_release(step.from, step.to))
 		return true;
 	return why_fail(why,
-	    "GaussHA does not know what the step from %u to %u needs besides the catalog scripts. Check in openGauss's release notes that the new release was published later than the old one, and which settings it needs, such as enable_subscription for logical replication. Rehearse the step on a copy; see upgrade-opengauss.md.",
+	    "GaussHA does not know what the step from %u to %u needs besides the catalog scripts.",
 	    step.from, step.to);
 }
 

@@ -49,9 +49,9 @@ def test_a_summary_is_aligned_and_the_answer_is_not_translated(keeper):
     keeper.change(n1={"presence": "away"})
     with Terminal(*CHINESE, "promote", "--force", "n2") as terminal:
         summary = terminal.expect(r"\n\n((?:  \S+: +\S.*\n){5})\n是否将 db 的节点 n2 升主？")[1]
+        assert not re.search("[a-z]{3} [a-z]{2}", terminal.text), terminal.text
         terminal.type("是\n")
         terminal.expect("gaussha: 未确认：未执行任何操作")
-    assert not re.search("[a-z]{3} [a-z]{2}", summary), summary
     assert len({width(label) for label in re.findall(r"(?m)^  \S+: +", summary)}) == 1
 
 
