@@ -196,6 +196,11 @@ class Backups(Kept):
             self.primary, f"gaussha restore --to '{before}' --yes --timeout {BACKUP_S}"))
         database.sql(self.lab, self.primary, "drop table lost")
         self.stage.wait_whole(BACKUP_S)
+        # Until the keepers know of a standby that streams, the primary is the chosen node.
+        self.stage.wait(lambda: all(
+            ("here" in self.lab.exec_(node, "gaussha", "run", "--on", "any", "--", "echo", "here")
+             .stdout.splitlines()) == (node == self.chosen) for node in self.stage.names),
+            BACKUP_S, f"{self.chosen} is chosen")
         self.shell(self.primary, TIMER)
         self.assertIn("since the restore", self.await_findings("backup_needed"))
 
