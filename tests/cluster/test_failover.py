@@ -12,6 +12,7 @@ import pytest
 from tests.harness import database, speed
 from tests.harness.kept import Bed
 from tests.harness.stage import Fault, LabError, Stage, now_ms
+from tests.harness.walk import CTRL_C, Walk
 
 pytestmark = pytest.mark.rotating
 
@@ -106,8 +107,10 @@ class FiveNodes(Bed):
         self.lab.wait_until(lambda: self.synchronous in self.attribute(chosen, "promotion"),
                             60, f"{chosen} says that it waits for {self.synchronous}")
         begun = now_ms()
-        done = self.lab.exec_(chosen, "gaussha", "promote", "--force", chosen, "--yes")
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        # The keepers go on without the command, which is interrupted and typed again.
+        Walk(self.lab, chosen, CTRL_C, at="line .* is to be the primary",
+             ways_back=dict.fromkeys(("is already the primary", "promotion is under way"))).run(
+                 "gaussha", "promote", "--force", chosen, "--yes")
         self.stage.settled("force", begun, self.primary, lambda new: new == chosen)
         self.assertIn("gaussha promote --force, by root", self.lab.exec_(chosen, "gaussha", "history").stdout)
         for node in (self.primary, self.synchronous):

@@ -13,6 +13,7 @@ from tests.harness import database
 from tests.harness.pairs import device
 from tests.harness.stage import FAILURES, Stage
 from tests.harness.story import run_steps
+from tests.harness.walk import FAILURE, Walk
 from tests.lab.cluster import VIP, address
 
 pytestmark = pytest.mark.rotating
@@ -107,9 +108,12 @@ class Bed:
         self.assertIn("not confirmed: nothing was done", done.stderr)
         self.assertNotIn("ocf:gaussha", self.lab.exec_("n1", "pcs", "resource").stdout)
 
-    def step_a_yes_makes_a_cluster_that_serves(self):
+    def apply(self):
         done = self.stage.import_("--apply", stdin="yes\n")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def step_a_yes_makes_a_cluster_that_serves(self):
+        self.apply()
         self.stage.wait_first_primary()
         self.stage.wait_whole()
         self.stage.begin_writing(self.HOSTS)
@@ -149,6 +153,11 @@ class ALitePair(Bed, unittest.TestCase):
 @pytest.mark.release
 class OneRoom(Bed, unittest.TestCase):
     FILE, NODES = "one-room", 3
+
+    def apply(self):
+        """It fails once halfway.  tests/unit/mocked/test_walk_create.c has the other steps."""
+        Walk(self.lab, "n1", FAILURE, at="child .*pcs constraint").run(
+            "gaussha", "import", "--apply", "--yes", "/root/node.conf")
 
     def assert_as_the_file_says(self, params):
         self.assertEqual(params["metadatabase"],

@@ -3,6 +3,7 @@
 
 A command whose unit test interrupts it at every step needs one interruption here, to show
 that it observes a real half-finished state."""
+import json
 import unittest
 
 import pytest
@@ -19,6 +20,7 @@ pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
 
 DATADIR = database.DATADIR
 ADOPT = ("gaussha", "adopt", "--vip", f"{VIP}/24", "--apply", "--yes")
+STORAGE = "/run/lab/storage"
 ARCHIVE, RESTORED = "/var/lib/opengauss/archive", f"{DATADIR}.restored"
 
 
@@ -136,6 +138,30 @@ class Once(InterruptedCase, unittest.TestCase):
         self.wait(lambda: self.stage.served() == "n1", "n1 serves")
         self.assertEqual(self.sql("n1", "insert into kept values ('more')",
                                   "select count(*) from kept"), "2")
+
+
+class Routine(InterruptedCase, unittest.TestCase):
+    def test_backup_setup(self):
+        self.need_cluster()
+        node = self.stage.need_primary()
+        self.on(node, f"mkdir {STORAGE}")
+        said = self.walk(node, "gaussha", "backup", "setup", STORAGE, "--keep", "2", "--yes",
+                         way=FAILURE, at="child .*gaussha set ")
+        self.assertIn("Backups of db are set up", said)
+        backups = json.loads(self.on(node, "gaussha backup list --json"))["backups"]
+        self.assertEqual([one["status"] for one in backups], ["OK"])
+        self.assert_whole()
+
+    def test_switchover(self):
+        self.need_cluster()
+        self.assert_whole()
+        node = next(one for one in self.stage.names if one != self.stage.need_primary())
+        # The keepers go on without the command.
+        self.walk(node, "gaussha", "switchover", "--to", node, way=CTRL_C,
+                  at="line .* is to be the primary", ways_back=dict.fromkeys(
+                      ("is already the primary", "there is no primary", "promotion is under way")))
+        self.wait(lambda: self.stage.served() == node, f"{node} serves")
+        self.assert_whole()
 
 
 class Region(RegionCase):

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The quorum device in a pair: the faults that matter most, its own death, and
 its set-up.  All faults, many times each: tests/cluster/quorum_table."""
+import signal
 import time
 import unittest
 
@@ -12,6 +13,13 @@ from tests.lab import pcsd
 from tests.lab.cluster import Lab
 
 pytestmark = pytest.mark.rotating
+
+# The command prints nothing before its end, so tests/harness/walk.py cannot interrupt it.
+KILL_ENABLE = """
+gaussha quorum enable --gateway 10.99.0.1 &
+timeout 20 sh -c 'until grep -q 10.99.0.1 /etc/corosync/corosync.conf; do :; done'
+kill -KILL $!; wait $!
+"""
 
 
 class Device(unittest.TestCase):
@@ -225,6 +233,8 @@ class SetUp(unittest.TestCase):
             lab.down()
             lab.up(2)
             self.assertIn("2Node", lab.exec_("n1", "corosync-quorumtool", "-s").stdout)
+            killed = lab.exec_("n1", "sh", "-c", KILL_ENABLE)
+            self.assertEqual(killed.returncode, 128 + signal.SIGKILL, killed.stdout)
             for node in ("n1", "n2"):
                 done = lab.exec_(node, "gaussha", "quorum", "enable", "--gateway",
                                  "10.99.0.1")

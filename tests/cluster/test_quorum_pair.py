@@ -11,6 +11,7 @@ from tests.harness import keepers, pairs, speed
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage, ProvenPair
 from tests.harness.stage import now_ms
+from tests.harness.walk import CTRL_C, Walk
 
 pytestmark = pytest.mark.rotating
 
@@ -43,9 +44,10 @@ class Vouched(unittest.TestCase):
             stage.lab.power_off(old)
             time.sleep(pairs.SETTLE_S)
             self.assertFalse(stage.status().quorate)
-            said = stage.lab.exec_(new, "gaussha", "quorum", "confirm", "--off", old,
-                                   "--yes")
-            self.assertEqual(said.returncode, 0, said.stderr)
+            # The interrupted command may have sent the confirmation already.
+            Walk(stage.lab, new, CTRL_C, ways_back={"cannot be confirmed as off": None},
+                 at="line .* was last heard at").run(
+                     "gaussha", "quorum", "confirm", "--off", old, "--yes")
             confirmed = now_ms()
             fault = stage.settled("vouched", begun, old, lambda now: now == new)
             print(f"served {(now_ms() - confirmed) / 1000} s after the word", flush=True)

@@ -93,7 +93,8 @@ client_ask(const struct request *request, struct moment deadline,
 {
 	(void)deadline, (void)text, (void)size, (void)why;
 	CHECK(IS_EQ(request->kind, REQUEST_OFF) && IS_STR(request->node, "n1"));
-	*ret_answer = (struct answer){ .kind = ANSWER_DONE };
+	*ret_answer = (struct answer){ .kind = host->is_active ? ANSWER_REFUSED
+							       : ANSWER_DONE };
 	host->is_confirmed |= request->flag;
 	return CLIENT_ANSWERED;
 }
@@ -150,7 +151,8 @@ tick(void *shared)
 static bool
 is_done(const char *said)
 {
-	return strstr(said, "n2 is already the primary") != NULL;
+	return strstr(said, "n2 is already the primary") != NULL ||
+	       strstr(said, "n1 cannot be confirmed as off") != NULL;
 }
 
 static struct walk walk = { &cluster, sizeof(cluster), type, .tick = tick,
