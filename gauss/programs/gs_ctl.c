@@ -123,11 +123,11 @@ is_sentence(const struct line *line)
 }
 
 /* A server that fails before it has opened its log adds such lines after the
- * cause, with its log_line_prefix. */
+ * cause.  Its log_line_prefix may end with anything. */
 static bool
 is_server_remark(const struct line *line)
 {
-	static const char *const labels[] = { "] LOG:  ", "] DETAIL:  " };
+	static const char *const labels[] = { "LOG:  ", "DETAIL:  " };
 
 	for (size_t i = 0; i < COUNT(labels); i++)
 		if (memmem(line->text, line->length, labels[i],

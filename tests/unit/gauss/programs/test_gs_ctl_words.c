@@ -120,6 +120,10 @@ the_remarks_of_a_dying_server_do_not_hide_the_cause(void)
 	    "dn 00000  0 [BACKEND] LOG:  FiniNuma allocIndex: 0.\n",
 	    message, sizeof(message));
 	CHECK_HAS(message, "insufficient file descriptors");
+	gs_ctl_summarize("652 53200 FATAL:  could not map shared memory\n"
+			 "652 00000 LOG:  database system is shut down\n",
+	    message, sizeof(message));
+	CHECK_HAS(message, "could not map shared memory");
 }
 
 CHECK_CASES(the_remarks_of_a_dying_server_do_not_hide_the_cause,
