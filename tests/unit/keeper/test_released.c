@@ -155,9 +155,10 @@ more_text(const char *name)
 	if (ends_with(name, ".last-run") || ends_with(name, ".order") ||
 	    ends_with(name, ".state"))
 		return "more 9\n";
-	if (ends_with(name, ".conf"))
-		return "more = 9\n";
-	if (ends_with(name, "probe.packet"))
+	if (ends_with(name, ".conf") || ends_with(name, ".params"))
+		return "\nmore = 9\n";
+	if (ends_with(name, "probe.packet") || ends_with(name, ".untried") ||
+	    ends_with(name, ".ending") || ends_with(name, ".monitor-note"))
 		return "padding";
 	/* The wording of these is fixed. */
 	return ends_with(name, ".cause") || ends_with(name, ".change") ||
@@ -167,24 +168,35 @@ more_text(const char *name)
 }
 
 static size_t
+insert_text(size_t n, size_t at, const char *more)
+{
+	memmove(bytes + at + strlen(more), bytes + at, n - at);
+	memcpy(bytes + at, more, strlen(more));
+	return n + strlen(more);
+}
+
+static size_t
 grow(const char *name, size_t n)
 {
 	const char *more = more_text(name);
 
-	if (more == NULL)
-		return grow_packet(name, n);
-	memcpy(bytes + n, more, strlen(more));
-	return n + strlen(more);
+	if (ends_with(name, ".envelope"))
+		return insert_text(n, n - 1, ",\"more\":9");
+	/* It may end with a sentence. */
+	if (ends_with(name, ".property"))
+		return insert_text(n, 0, "more=9 ");
+	return more == NULL ? grow_packet(name, n) : insert_text(n, n, more);
 }
 
+/* check_samples() shows that these are also the bytes of the releases. */
 static void
-check_additions(void)
+what_a_later_release_adds_is_skipped(void)
 {
 	static unsigned char plain[SAMPLE_MAX];
 
-	for (size_t i = 0, count = count_samples(); i < count; i++) {
+	for (size_t i = 0; i < SAMPLES_COUNT; i++) {
 		const struct sample *sample = &samples[i];
-		size_t n = read_file(release, sample->name);
+		size_t n = sample->write(bytes);
 		bool is_same;
 
 		memcpy(plain, bytes, n);
@@ -195,12 +207,6 @@ check_additions(void)
 			printf("%s: more is not skipped\n", sample->name);
 		CHECK(is_same);
 	}
-}
-
-static void
-what_a_later_release_adds_is_skipped(void)
-{
-	with_every_release(check_additions);
 }
 
 static void
