@@ -79,7 +79,7 @@ int
 backup_config_query(
     const char *database, struct backup_config *ret_config, struct why *why)
 {
-	struct backup_properties properties;
+	struct backup_properties properties = { 0 };
 	char name[BACKUP_TEXT_MAX];
 
 	if (!backup_properties_query(database, "", &properties, why))

@@ -135,7 +135,7 @@ observe_catalog(struct backup_run *run, struct why *why)
 static bool
 observe_result(struct backup_run *run, struct why *why)
 {
-	struct backup_properties properties;
+	struct backup_properties properties = { 0 };
 
 	if (!backup_properties_query(run->database, "", &properties, why))
 		return false;
@@ -421,7 +421,7 @@ backup_run_due(struct backup_run *run, const struct cib_database *resource,
     struct why *why)
 {
 	struct backup_facts *facts = &run->facts;
-	struct backup_properties stored;
+	struct backup_properties stored = { 0 };
 	struct why flaw = { "" };
 	bool is_usable;
 

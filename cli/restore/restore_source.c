@@ -80,7 +80,7 @@ static bool
 find_named_place(const struct restore *restore, const char *directory,
     struct backup_place *place, struct why *why)
 {
-	struct backup_place beside;
+	struct backup_place beside = { 0 };
 	char archive[PATH_MAX];
 
 	backup_place_of(directory, "", place);
