@@ -9,9 +9,8 @@ import os
 import select
 import subprocess
 import time
-import zlib
 
-from tests.harness import database
+from tests.harness import database, saved
 from tests.harness.created import CLIENT_CHANGES, Created
 from tests.harness.database import CLIENT_DATABASE, CLIENT_USER, DATADIR, OWNER
 from tests.lab.cluster import LabError
@@ -94,7 +93,7 @@ def install(lab, node, schemas=tuple(SCALES)):
     """Gives the node a stopped instance with the tables.  Filling takes minutes, so it is kept."""
     statements = ";".join(TABLES.format(schema=schema, scale=SCALES[schema], user=CLIENT_USER)
                           for schema in schemas)
-    kept = database.pristine(lab).replace(".tar", f"-{zlib.crc32(statements.encode()):x}.tar")
+    kept = saved.path("tables", database.pristine(lab), statements)
     if os.path.exists(kept):
         database.restore(lab, node, kept)
     else:

@@ -5,6 +5,7 @@ import subprocess
 import time
 
 from tests.harness import database
+from tests.harness.proven import create_with_proof
 from tests.harness.stage import CHECKOUT, LabError, Stage, VIP
 from tests.lab.cluster import address
 from tests.lab.nodefiles import GATEWAY_DEVICE
@@ -60,11 +61,11 @@ class Arena(Stage):
         self.lab.up(self.count, token=1000, fence=not self.proven, wait=False,
                     root=self.root, disk_mb=DISK_MB, **pair, **proof)
 
-    def create_resources(self, told=lambda argv: None):
+    def create_resources(self):
         if self.proven:
-            self.lab.exec_("n1", "pcs", "stonith", "create", "fence", "fence_gaussha",
-                           check=True)
-        super().create_resources(told)
+            create_with_proof(self)
+        else:
+            super().create_resources()
 
     def taught(self, name):
         commands = super().taught(name)

@@ -6,9 +6,9 @@ import unittest
 
 import pytest
 
-from tests.harness import pairs, speed
-from tests.harness import database
+from tests.harness import database, pairs, speed
 from tests.harness.mixed import CURRENT, FORMER, Mixed
+from tests.harness.proven import create_with_proof
 from tests.harness.stage import FAILOVER_S, now_ms
 
 pytestmark = pytest.mark.rotating
@@ -196,9 +196,8 @@ class ByProof(Mixed):
     """fence_gaussha is the only device: the keepers of both releases prove it."""
     fence, more = False, {"properties": {"stonith-enabled": "true"}}
 
-    def create_resources(self, told=lambda argv: None):
-        self.lab.exec_("n1", "pcs", "stonith", "create", "fence", "fence_gaussha", check=True)
-        super().create_resources(told)
+    def create_resources(self):
+        create_with_proof(self)
 
 
 class Fencing(Case):

@@ -8,7 +8,8 @@ usage: tests/harness/database.py [NODE...]     (default: all nodes of the lab)
 One instance is initialised and copied to the other nodes before it was ever
 started, so that nine nodes cost little more than three; a user and a database
 for clients are made, and everything is stopped again: from then on the cluster
-starts it.
+starts it.  The result is saved, and later labs with the same nodes and settings
+only unpack it.
 
 The installer's cluster_static_config is made for the double.  An openGauss brings
 its own, or STATIC_CONFIG names a directory with one for each node,
@@ -18,16 +19,15 @@ import contextlib
 import glob
 import importlib.util
 import os
+import pathlib
 import re
 import shlex
 import subprocess
 import sys
-import tempfile
 import time
 
+from tests.harness import saved
 from tests.lab.cluster import INSTALLATION, Lab, LabError, address
-
-HERE = os.path.dirname(os.path.realpath(__file__))
 
 OWNER, PORT = "omm", 15400
 DATADIR = "/var/lib/opengauss/db"
@@ -40,7 +40,6 @@ PASSWORD = "Gauss@1234"
 ENVIRONMENT = (f"GAUSSHOME={INSTALLATION}", f"LD_LIBRARY_PATH={INSTALLATION}/lib",
                f"PATH={INSTALLATION}/bin:/usr/bin:/bin")
 AT_ONCE, INITDB_S = 3, 600
-BUILT = f"{os.path.dirname(os.path.dirname(HERE))}/build"
 # Else by hand, as a second one on the same nodes is.
 BY_INSTALLER = True
 SETTINGS = {
@@ -253,7 +252,7 @@ def pristine(lab):
     home = lab.settings()["gausshome"]
     newest = max(os.stat(path).st_mtime_ns
                  for path in glob.glob(f"{home}/bin/*") + glob.glob(f"{home}/share/double/*"))
-    return f"{BUILT}/instance-{newest}.tar"
+    return saved.path("instance", home, newest)
 
 
 def create(lab, node):
@@ -269,9 +268,8 @@ def create(lab, node):
 
 
 def keep(lab, node, archive):
-    with tempfile.NamedTemporaryFile(dir=BUILT, delete=False) as file:
+    with saved.writing(archive) as file:
         finish("keeping the instance", {node: lab.popen(node, *pack(), user=OWNER, stdout=file)})
-    os.rename(file.name, archive)
 
 
 def restore(lab, node, archive):
@@ -316,7 +314,7 @@ def stop(lab, nodes):
                    "-m", "fast")
 
 
-def make(lab, nodes):
+def make_anew(lab, nodes):
     """All of it; nodes[0] is the primary meanwhile."""
     primary, standbys = nodes[0], nodes[1:]
     initialise(lab, nodes)
@@ -328,6 +326,25 @@ def make(lab, nodes):
                    "every standby streams", 0.1)
     make_client_database(lab, primary)
     stop(lab, nodes)
+
+
+def make(lab, nodes):
+    """As make_anew(), but from its saved result if there is one."""
+    inputs = (pristine(lab), DATADIR, [settings(nodes, node) for node in nodes], access(nodes),
+              pathlib.Path(__file__).read_bytes())
+    first = saved.path("database", inputs)
+    archives = {node: first.with_suffix(f".{node}") for node in nodes}
+    # The instances of two workers that have made them at the same time must not be mixed.
+    with saved.locked(first):
+        if not all(archive.exists() for archive in archives.values()):
+            make_anew(lab, nodes)
+            for node, archive in archives.items():
+                keep(lab, node, archive)
+            return
+    for node, archive in archives.items():
+        if BY_INSTALLER:
+            furnish(lab, nodes, node)
+        restore(lab, node, archive)
 
 
 def main():

@@ -1,6 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster whose only fence device is fence_gaussha."""
+from tests.harness import saved
 from tests.harness.stage import Stage
+
+
+def create_with_proof(stage):
+    """The stage's resources, and fence_gaussha."""
+    saved.configure(stage.lab, "n1", [["pcs", "stonith", "create", "fence", "fence_gaussha"],
+                                      *stage.taught("resources")])
 
 
 class Proven(Stage):
@@ -11,10 +18,8 @@ class Proven(Stage):
         self.lab.up(self.count, token=1000, fence=False, watchdog=self.watchdog, wait=False,
                     properties={"stonith-enabled": "true"})
 
-    def create_resources(self, told=lambda argv: None):
-        self.lab.exec_("n1", "pcs", "stonith", "create", "fence", "fence_gaussha",
-                       check=True)
-        super().create_resources(told)
+    def create_resources(self):
+        create_with_proof(self)
 
     def is_fencing(self, node):
         """Whether Pacemaker on this node knows of a pending fencing."""

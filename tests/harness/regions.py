@@ -6,7 +6,7 @@ import subprocess
 import time
 from unittest import mock
 
-from tests.harness import database
+from tests.harness import database, pairs, saved
 from tests.harness.stage import Fault, LabError, Stage, VIP, now_ms
 from tests.lab.cluster import address
 
@@ -34,17 +34,16 @@ class Regions(Stage):
         database.make(self.lab, self.nodes["north"])
         # From another gs_initdb, so that the system identifiers differ.
         with mock.patch.object(database, "pristine",
-                               return_value=database.pristine(self.lab) + ".south"):
+                               return_value=database.pristine(self.lab).with_suffix(".south")):
             database.make(self.lab, self.nodes["south"])
         for region, nodes in self.nodes.items():
             self.wait(lambda nodes=nodes: len(self.lab.online(nodes[0])) == len(nodes), 60,
                       f"{region} is online")
             # A pair goes on with one node.
             more = ["sync_least=0"] if len(nodes) == 2 else []
-            for argv in self.taught("resources"):
-                self.lab.exec_(nodes[0], *(
-                    word for given in argv for word in [given.replace(VIP, VIPS[region])]
-                    + (more if given.startswith("gausshome=") else [])), check=True)
+            saved.configure(self.lab, nodes[0], [
+                [word.replace(VIP, VIPS[region]) for word in argv]
+                for argv in pairs.with_parameters(self.taught("resources"), *more)])
         for region in self.nodes:
             self.wait(lambda region=region: self.is_protected(region), 90,
                       f"{region} has a primary and could fail over")

@@ -20,7 +20,7 @@ import subprocess
 import time
 
 from tests import CHECKOUT
-from tests.harness import crm, database, readme
+from tests.harness import crm, database, readme, saved
 from tests.harness.journal import Follower
 from tests.lab.cluster import Lab, LabError, VIP
 
@@ -113,11 +113,9 @@ class Stage:
             [given, "lease=soft"] if given.startswith("gausshome=") else [given])]
             for argv in commands]
 
-    def create_resources(self, told=lambda argv: None):
-        """The commands of the README."""
-        for argv in self.taught("resources"):
-            told(argv)
-            self.lab.exec_(self.names[0], *argv, check=True)
+    def create_resources(self):
+        """What the commands of the README make."""
+        saved.configure(self.lab, self.names[0], self.taught("resources"))
 
     def wait_first_primary(self):
         return self.wait_server(
