@@ -68,7 +68,7 @@ QUOTED = "Resource Device Alert Hook ByHand Disabled Custom Included Ldap".split
 class Standbys(Lossless):
 
     def gaussha(self, *words, timeout=120):
-        return self.lab.exec_(next(filter(self.lab.is_on, self.stage.names)), "gaussha", *words, timeout=timeout)
+        return self.lab.exec_(self.left()[0], "gaussha", *words, timeout=timeout)
 
     def said(self, *words):
         done = self.gaussha(*words)

@@ -21,6 +21,9 @@ class Kept(unittest.TestCase):
         cls.keepers = keepers.Keepers(cls.lab)
         cls.stage.begin_writing()
 
+    def left(self):
+        return [node for node in self.stage.names if self.lab.is_on(node)]
+
     def assert_nothing_lost(self, fault):
         judged = self.stage.judge(fault)
         self.assertEqual(judged["violations"], [])
@@ -48,9 +51,6 @@ class Bed(Kept):
             return None
         group = rules[0]["groups"][0]
         return group["k"], sorted(one["name"] for one in group["of"])
-
-    def left(self):
-        return [node for node in self.stage.names if self.lab.is_on(node)]
 
     def standbys(self, primary):
         return [node for node in self.stage.names if node != primary]

@@ -3,7 +3,6 @@
 with the packages' own scripts."""
 import concurrent.futures
 import glob
-import json
 
 from tests.harness import database
 from tests.harness.stage import CHECKOUT, Fault, Stage, now_ms, without
@@ -104,10 +103,9 @@ class Mixed(Stage):
     def told_versions(self, node):
         """{node: version}, as the keeper of one node has heard it; None unless all
         of them have one active view."""
-        done = self.lab.exec_(node, "gaussha", "status", "--json")
-        if done.returncode != 0:
+        database = self.keeper(node)
+        if not database:
             return None
-        database, = json.loads(done.stdout)["databases"]
         view = database["view"]
         if not view["active"] or len(view["group"]) != self.count:
             return None

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps of gaussha upgrade while a client writes, for the stand-in and for real releases."""
-import json
 
 from tests.harness import database, releases
 from tests.harness.stage import Fault, now_ms
@@ -77,8 +76,7 @@ class Upgrading:
         self.assertEqual(found["violations"], [])
 
     def term(self):
-        said = self.lab.exec_("n1", "gaussha", "status", "--json", check=True).stdout
-        return json.loads(said)["databases"][0]["record"]["term"]
+        return self.stage.keeper("n1")["record"]["term"]
 
     def switch_once(self, option):
         term = self.term()

@@ -3,10 +3,10 @@
 netfilter's whose number is the delay, and lab-delay holds them back."""
 import os
 
+from tests import CHECKOUT
 from tests.lab.switch import in_namespace, port
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-PROGRAM = f"{os.path.dirname(os.path.dirname(HERE))}/build/lab/lab-delay"
+PROGRAM = f"{CHECKOUT}/build/lab/lab-delay"
 MS_MAX = 10000
 
 
