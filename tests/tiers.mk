@@ -10,9 +10,9 @@ TOGETHER = $(PYTEST) -n $(WORKERS)
 
 # $(call in_two_passes,options): the cases that can share the host, then those
 # that need it alone.  Cases that have passed according to JOURNAL are left out.
-in_two_passes = $(TOGETHER) $(1) --resume -m 'not real and not alone'; together=$$?; \
+in_two_passes = $(TOGETHER) $(1) --resume -m 'not real and not vm and not alone'; together=$$?; \
     [ $$together -le 1 ] || exit $$together; \
-    $(PYTEST) $(1) --resume -m 'not real and alone'; alone=$$?; \
+    $(PYTEST) $(1) --resume -m 'not real and not vm and alone'; alone=$$?; \
     /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$together$$alone = 00 ]
 
 check: deps-check
@@ -34,22 +34,24 @@ fuzz: deps-fuzz
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
 	$(Q)FOR=$(FOR) $(PYTEST) tests/fuzz
 
-# The rotating cases; with SHARE=n a sixth of them.  ONLY also selects among the
-# other cases of the lab's suites.
-MORE = $(if $(ONLY),--ignore=tests/vm --ignore=tests/chaos/test_broken.py --tier=smoke --tier=release) --tier=rotating
+# The rotating cases.  ONLY also selects among the other cases of the lab's suites.
+# BUDGET=seconds [HISTORY=file] chooses as CI does: tests/harness/ci_choice.py.
+MORE = --tier=rotating $(if $(ONLY),--tier=smoke --tier=release) \
+    $(if $(BUDGET),--tier=release --budget=$(BUDGET) $(if $(HISTORY),--history="$(HISTORY)"))
 more: JOURNAL ?= $(BUILD)/more.tsv
 more: more-programs
 	$(Q)rm -f $(BUILD)/more.tsv
-	$(Q)$(call in_two_passes,$(if $(SHARE),--tier=rotating --share=$(SHARE),$(MORE)))
+	$(Q)$(call in_two_passes,$(MORE))
 more-programs: deps-check
 	$(Q)$(MAKE) $(IN_PARALLEL) check-programs
-	$(Q)$(MAKE) $(IN_PARALLEL) released
+	$(Q)$(MAKE) $(IN_PARALLEL) released $(BROKEN) $(BUILD)/broken/SILENCE
 
-# Continues where it has stopped, as long as the sources are the same.
+# All but make real and make vm.  Continues where it has stopped, as long as the
+# sources are the same.
 check-all: JOURNAL ?= $(BUILD)/check-all/$(SOURCES_SUM).tsv
 SOURCES_SUM = $(shell git ls-files -zco --exclude-standard | xargs -0 cat 2>/dev/null | cksum | tr ' ' -)
-check-all: more-programs vm-programs
-	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers $(BROKEN) $(BUILD)/broken/SILENCE
+check-all: more-programs
+	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
 	$(Q)$(call in_two_passes,)
 
 # make real GAUSSHOME=DIR: the lab's tests on a real openGauss.

@@ -1,20 +1,24 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Which cases pytest runs, and in which order."""
-import zlib
+import collections
+import pathlib
 
 import pytest
 
-from tests.harness import results
+from tests.harness import ci_choice, results
 
 TIERS = ("quick", "smoke", "analyser", "rotating", "release", "real")
-SHARES = 6
+# For a group that tests/durations.tsv lacks.
+UNKNOWN_S = 60
 
 
 def pytest_addoption(parser):
     parser.addoption("--tier", action="append", choices=TIERS,
                      help="run only this tier; may be repeated")
-    parser.addoption("--share", type=int, metavar="N",
-                     help="run a sixth of the tier 'rotating'; six consecutive numbers run all")
+    parser.addoption("--budget", type=int, metavar="SECONDS",
+                     help="run only the cases that CI would choose for so many seconds of one worker")
+    parser.addoption("--history", type=pathlib.Path, metavar="FILE",
+                     help="the results of CI's earlier runs, for --budget")
     parser.addoption("--only", default="", metavar="WORDS",
                      help="run only the cases that have one of these words in their name")
     parser.addoption("--resume", action="store_true",
@@ -31,36 +35,35 @@ def tier_of(item):
     return next((mark.name for mark in item.iter_markers() if mark.name in TIERS), None)
 
 
-def balanced_shares(durations):
-    """{rotating group: its share}, so that the shares take about the same time."""
-    shares, sums = {}, [0] * SHARES
-    for tier, group in sorted(durations, key=durations.get, reverse=True):
-        if tier == "rotating":
-            shares[group] = sums.index(min(sums))
-            sums[shares[group]] += durations[tier, group]
-    return shares
-
-
-def is_selected(item, option, shares):
-    tier, group, words = tier_of(item), results.group_of(item.nodeid), option.only.split()
+def is_selected(item, option):
+    tier, words = tier_of(item), option.only.split()
     if tier is None:
         return True     # It fails in pytest_runtest_setup().
     if option.tier and tier not in option.tier:
         return False
-    if words and not any(word in item.nodeid for word in words):
-        return False
-    if tier != "rotating" or option.share is None:
-        return True
-    return shares.get(group, zlib.crc32(group.encode())) % SHARES == option.share % SHARES
+    return not words or any(word in item.nodeid for word in words)
 
 
+def within_budget(config, items, durations):
+    """A case is taken to need an equal part of its group's time."""
+    keys = [(tier_of(item), results.group_of(item.nodeid)) for item in items]
+    sizes = collections.Counter(keys)
+    cases = [ci_choice.Case(item.nodeid, durations.get(key, UNKNOWN_S) / sizes[key])
+             for item, key in zip(items, keys) if not item.get_closest_marker("vm")]
+    chosen = ci_choice.choose_for(config.rootpath, cases, config.option.history, config.option.budget)
+    return [item for item in items if item.nodeid in chosen or tier_of(item) is None]
+
+
+# Before -m takes effect, so that the two passes of make more share one budget.
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
     durations = results.durations()
-    shares = balanced_shares(durations)
+    items[:] = [item for item in items if is_selected(item, config.option)]
+    if config.option.budget is not None:
+        items[:] = within_budget(config, items, durations)
     earlier = results.read(config.option.journal) if config.option.resume else {}
     passed = {case for case, result in earlier.items() if result.outcome == "passed"}
-    items[:] = [item for item in items
-                if item.nodeid not in passed and is_selected(item, config.option, shares)]
+    items[:] = [item for item in items if item.nodeid not in passed]
     for item in items:
         item.user_properties.append(("tier", tier_of(item)))
     if hasattr(config, "workerinput"):

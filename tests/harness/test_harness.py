@@ -10,7 +10,7 @@ import types
 
 import pytest
 
-from tests.harness import results, selection
+from tests.harness import ci_choice, results, selection
 from tests.harness.stage import CHECKOUT
 from tests.polling import poll
 
@@ -126,19 +126,20 @@ def test_a_failure_does_not_spread_and_steps_keep_their_order(run):
         """)[1] == "1 passed, 1 failed"
 
 
-def test_consecutive_shares_run_each_rotating_case_once(run, tmp_path):
+def test_runs_within_a_budget_take_turns_and_both_passes_share_it(run, tmp_path):
     source = "def test_quick(): pass\n" + "".join(
-        f"@pytest.mark.rotating\nclass Test{n}:\n  def test_a(self): pass\n" for n in range(9))
-    for share in range(7, 7 + selection.SHARES):
-        run(source, "--tier=rotating", f"--share={share}", "--journal=journal")
-    assert sorted(row[3] for row in results.rows(tmp_path / "journal")) == [
-        f"test_sample.py::Test{n}::test_a" for n in range(9)]
-
-
-def test_shares_are_balanced_by_duration(monkeypatch):
-    monkeypatch.setattr(selection, "SHARES", 3)
-    durations = {("rotating", name): seconds for name, seconds in zip("abcde", (9, 6, 5, 4, 3))}
-    assert selection.balanced_shares({**durations, ("quick", "f"): 99}) == dict(a=0, b=1, c=2, d=2, e=1)
+        f"@pytest.mark.release\n{'@pytest.mark.alone' * (n % 2)}\nclass Test{n}:\n  def test_a(self): pass\n"
+        for n in range(6))
+    ran = []
+    for turn in (1, 2):
+        journal = tmp_path / f"journal{turn}"
+        for marker in ("not alone", "alone"):
+            run(source, "--tier=release", f"--budget={3 * selection.UNKNOWN_S}", "--history=history",
+                f"--journal={journal}", "--resume", "-m", marker)
+        ci_choice.note_run(tmp_path / "history", results.read(journal), "", turn)
+        ran += results.read(journal)
+        assert len(ran) == 3 * turn
+    assert sorted(ran) == [f"test_sample.py::Test{n}::test_a" for n in range(6)]
 
 
 def test_a_wait_returns_the_first_true_value_and_looks_once_after_its_deadline(monkeypatch):
