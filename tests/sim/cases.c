@@ -232,7 +232,6 @@ static const struct cases_row rows[] = {
 	  { .writes = 1, .grants = 1, .cuts = 1 } },
 	{ "asking whether the grant is the newest", WORLD_3, SIM_NO_NEWEST, 400000,
 	  { .writes = 1, .grants = 1 } },
-	/* What the random walk found that nobody could explain at first. */
 	{ "the exception of S1: acknowledged by a rule that asks nobody, and that disk is lost",
 	  WORLD_2, SIM_NO_EXCEPTION, 400000,
 	  { .writes = 1, .grants = 1, .changes = 1, .cuts = 2, .crashes = 1, .wipes = 1 } },
