@@ -9,7 +9,7 @@ from tests.harness import speed
 pytestmark = pytest.mark.rotating
 
 SHORT_S = 45
-# The default of make chaos, and the seeds with long silences: doc/developers/figures.md.
+# The default of make chaos, and seeds that have led to long silences.
 FULL_SEEDS = (1, 301, 302, 305, 306, 307)
 
 
