@@ -85,6 +85,8 @@ remark(const struct backup_facts *facts, const struct backup *backup)
 {
 	if (backup->status == BACKUP_GOOD && !is_usable(facts, backup))
 		return ", of another release of openGauss";
+	if (backup->status == BACKUP_UNFINISHED)
+		return ", or interrupted";
 	if (backup->pinned_s > facts->now_s)
 		return ", pinned";
 	return backup->parent[0] != '\0' ? ", incremental" : "";
