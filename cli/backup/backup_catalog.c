@@ -185,8 +185,12 @@ backup_control_parse(
 	TEXT_COPY(backup->status_text, find_value(text, "status", value));
 	backup->status = status_of(backup->status_text);
 	backup->end_s = parse_time(find_value(text, "end-time", value));
+	/* gs_probackup's time overlooks the commits of plain inserts and
+	 * updates, so recovery could stop before the backup is consistent. */
 	backup->recovery_s =
 	    parse_time(find_value(text, "recovery-time", value));
+	if (backup->recovery_s != 0 && backup->recovery_s < backup->end_s)
+		backup->recovery_s = backup->end_s;
 	backup->pinned_s = parse_time(find_value(text, "expire-time", value));
 	backup->start_lsn = lsn_of(find_value(text, "start-lsn", value));
 	backup->stop_lsn = lsn_of(find_value(text, "stop-lsn", value));

@@ -137,6 +137,18 @@ class Backups(Kept):
             rf"^gaussha_last_backup_timestamp_seconds\S* {started}$",
             self.lab.exec_(self.primary, "gaussha", "metrics").stdout, re.M), 90, "the metric")
 
+    def step_the_first_listed_time_of_a_busy_standbys_backup_is_restored(self):
+        self.stage.begin_writing()
+        self.shell(self.chosen, "gaussha backup now")
+        self.ids = self.good()
+        first = self.listed()["backups"][-1]["restores_from"] + 1
+        self.stage.wait(lambda: time.time() > first + 1, 5, "commits follow that time")
+        self.stage.end_writing()
+        self.await_archived(self.switch_wal())
+        said = self.shell(self.chosen, f"gaussha restore --trial --to \"$(date -d @{first} '+%F %T')\"")
+        self.assertIn(f"Unpacking the backup {self.ids[-1]}", said)
+        self.assertIn("The trial has succeeded", said)
+
     def step_nothing_is_written_into_an_empty_mount_point(self):
         self.hide_storage(self.primary)
         name = self.switch_wal()

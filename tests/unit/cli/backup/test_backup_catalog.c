@@ -34,10 +34,19 @@ a_real_backup_is_read(void)
 	backup_control_parse("TQVGSY", control, &backup);
 	CHECK_EQ(backup.status, BACKUP_GOOD);
 	CHECK_EQ(backup.start_s, 1798657234);
-	CHECK_EQ(backup.recovery_s, 1798657236);
 	CHECK_EQ(backup.start_lsn.bytes, 0x6000028);
 	CHECK_EQ(backup.bytes, 661317704 + 16777216);
 	CHECK_EQ(backup.release, 92862);
+}
+
+/* On a standby, recovery-time was 12 s before the start. */
+static void
+a_backup_restores_no_time_before_its_end(void)
+{
+	struct backup backup;
+
+	backup_control_parse("TQVGSY", control, &backup);
+	CHECK_EQ(backup.recovery_s, 1798657239);
 }
 
 static void
@@ -50,4 +59,5 @@ a_file_that_is_cut_off_is_unreadable(void)
 	CHECK_EQ(backup.status, BACKUP_UNREADABLE);
 }
 
-CHECK_CASES(a_real_backup_is_read, a_file_that_is_cut_off_is_unreadable)
+CHECK_CASES(a_real_backup_is_read, a_backup_restores_no_time_before_its_end,
+    a_file_that_is_cut_off_is_unreadable)
