@@ -217,6 +217,7 @@ read_backup(const char *directory, const char *id, struct backup *ret_backup)
 	snprintf(path, sizeof(path), "%s/%.8s", directory, id);
 	n = small_file_read(path, "backup.control", text, sizeof(text));
 	backup_control_parse(id, n < 0 ? "" : text, ret_backup);
+	ret_backup->is_blank = n == 0;
 	if (n == -ENOENT && small_file_read_head(path, "backup_content.control",
 				text, 2) == -ENOENT)
 		ret_backup->status = BACKUP_UNFINISHED;

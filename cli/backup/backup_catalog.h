@@ -69,6 +69,9 @@ struct backup {
 	char parent[BACKUP_ID_MAX]; /* "" for a full backup */
 	enum backup_status status;
 	char status_text[16]; /* gs_probackup's word */
+	/* Unreadable because its backup.control is empty.  gs_probackup leaves
+	 * that on a full disk. */
+	bool is_blank;
 	int64_t start_s, end_s;
 	int64_t recovery_s; /* the earliest time that it can restore */
 	int64_t pinned_s;   /* gs_probackup's expire-time */

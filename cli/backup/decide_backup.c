@@ -157,16 +157,19 @@ static bool
 is_obsolete(const struct backup_facts *facts, const struct backup *backup,
     int64_t since_s)
 {
-	int64_t after_s = backup->start_s - facts->result.begun_s;
+	const struct backup_result *last = &facts->result;
+	int64_t after_s = backup->start_s - last->begun_s;
+	bool is_of_last_attempt = after_s >= 0 && after_s <= LAUNCH_S;
 
-	if (backup->status == BACKUP_UNREADABLE ||
-	    backup->pinned_s > facts->now_s)
+	if (backup->status == BACKUP_UNREADABLE)
+		return backup->is_blank && is_of_last_attempt &&
+		       (last->ended_s == 0 || last->failure[0] != '\0');
+	if (backup->pinned_s > facts->now_s)
 		return false;
 	/* A recent unfinished backup is deleted only if our last attempt began
 	 * it, because the site's own job may still be writing it. */
 	return backup->status == BACKUP_FAILED || backup->start_s < since_s ||
-	       (backup->status == BACKUP_UNFINISHED && after_s >= 0 &&
-		   after_s <= LAUNCH_S);
+	       (backup->status == BACKUP_UNFINISHED && is_of_last_attempt);
 }
 
 /* A parent is older than its child, and so comes before it. */

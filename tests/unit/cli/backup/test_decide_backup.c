@@ -228,6 +228,22 @@ all_wal_stays_while_a_backups_needs_are_unknown(void)
 	CHECK_STR(deleted(), "");
 }
 
+static void
+a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it(void)
+{
+	add(2, BACKUP_GOOD, 1);
+	add(1, BACKUP_UNREADABLE, 0)->is_blank = true;
+	add(0, BACKUP_UNREADABLE, 0);
+	facts.result.begun_s = TODAY - 1;
+	CHECK_STR(deleted(), "");
+	backups[2].is_blank = true;
+	CHECK_STR(deleted(), "C");
+	facts.result.ended_s = TODAY + 10;
+	CHECK_STR(deleted(), "");
+	TEXT_COPY(facts.result.failure, "the disk is full");
+	CHECK_STR(deleted(), "C");
+}
+
 /* File 0 is the note of a restore. */
 static void
 archived(unsigned file, int64_t hours_ago)
@@ -285,7 +301,8 @@ a_restore_ends_a_span_and_its_abandoned_wal_extends_none(void)
 	CHECK_STR(spans(), "72-30:r 24-20:a ");
 }
 
-CHECK_CASES(the_chosen_node_makes_a_backup_and_the_others_make_it_up,
+CHECK_CASES(a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it,
+    the_chosen_node_makes_a_backup_and_the_others_make_it_up,
     only_the_chosen_node_reads_the_catalog_while_all_is_well,
     a_failed_backup_is_repeated_by_another_node_first,
     an_interrupted_deletion_is_reported_and_needs_no_new_backup,
