@@ -54,15 +54,27 @@ check-all: more-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
 	$(Q)$(call in_two_passes,)
 
-# make real GAUSSHOME=DIR: the lab's tests on a real openGauss.
-real:
+# make real GAUSSHOME=DIR: the cases of doc/developers/beliefs.md on a real openGauss.
+# It continues where it has stopped, as long as the release and the sources are the
+# same.  make real-all runs all suites of the lab there, and ONLY selects among these.
+real: $(if $(ONLY),real-all,real-beliefs)
+real-installation:
 	@test -x "$(GAUSSHOME)/bin/gaussdb" && test ! -d "$(GAUSSHOME)/lib/double" || \
 	    { echo "real: GAUSSHOME must name a real openGauss, with bin/gaussdb; '$(GAUSSHOME)' does not" >&2; exit 2; }
+REAL_RELEASE = $(shell LD_LIBRARY_PATH="$(GAUSSHOME)/lib" "$(GAUSSHOME)/bin/gaussdb" -V | \
+    grep -om1 '[0-9]\+\.[0-9.]\+' | head -1)-$(firstword $(shell cksum <"$(GAUSSHOME)/bin/gaussdb"))
+real-beliefs: JOURNAL ?= $(BUILD)/real/$(REAL_RELEASE)-$(SOURCES_SUM).tsv
+real-beliefs: real-installation
+	$(Q)$(MAKE) --no-print-directory lab-programs
+	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(TOGETHER) --resume -m belief; status=$$?; \
+	    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$status = 0 ]
+real-all: real-installation
 	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
 	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
 	    $(if $(UPGRADE_ARCHIVE),,--ignore=tests/cluster/test_real_upgrade.py) \
 	    --ignore=tests/cluster/test_upgrade_opengauss.py --ignore=tests/cluster/test_interrupted_upgrade.py \
 	    tests/demo tests/pages tests/cluster tests/chaos
+.PHONY: real-installation real-beliefs real-all
 
 lab-programs: deps-lab
 	$(Q)$(MAKE) $(IN_PARALLEL) lab

@@ -100,6 +100,7 @@ class Busy(Kept):
                 hog.communicate()
         self.assert_still_there("no core free")
 
+    @pytest.mark.belief
     def test_a_disk_that_answers_after_two_seconds(self):
         self.lab.exec_(self.primary, "touch", SLOW_FLUSHES, check=True)
         try:

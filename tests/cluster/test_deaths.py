@@ -36,6 +36,7 @@ class Deaths(Healing):
         print(f"[{name}: a successor after {(now_ms() - begun) / 1000:.1f} s] ", flush=True)
         return fault
 
+    @pytest.mark.belief
     def test_the_successor_does_not_wait_for_the_dump(self):
         crashed, slow = self.stage.postmaster(self.primary), f"{database.DATADIR}/.double/slow_dump"
         self.shell(f"touch {slow}")
@@ -50,6 +51,7 @@ class Deaths(Healing):
         self.assertFalse(self.logged(self.primary, "not promoted: the database is not running"))
         self.assertFalse(self.logged(self.primary, "the standby has ended"))
 
+    @pytest.mark.belief
     def test_a_full_audit_disk_is_named_and_the_primary_hands_over(self):
         begun = now_ms()
         self.shell(f"cat /dev/zero >{AUDITS}/other")

@@ -85,6 +85,7 @@ class Faults(Kept):
 
     @pytest.mark.speed
     @pytest.mark.smoke
+    @pytest.mark.belief
     def test_the_death_of_the_primary_s_process_costs_a_moment_and_no_row(self):
         fault = self.stage.kill_primary()
         self.stage.wait_whole()
@@ -93,6 +94,7 @@ class Faults(Kept):
         speed.limit(judged["silence_s"], 5, "clients' wait")
 
     @pytest.mark.speed
+    @pytest.mark.belief
     def test_a_primary_that_was_shut_down_by_hand_has_a_successor_though_its_process_remains(self):
         old, begun = self.stage.need_primary(), now_ms()
         pid = self.stage.postmaster(old)
@@ -164,6 +166,7 @@ class Faults(Kept):
 
     @pytest.mark.speed
     @pytest.mark.smoke
+    @pytest.mark.belief
     def test_a_switchover_goes_where_it_was_sent_and_loses_no_row(self):
         fault = self.stage.switchover()
         self.stage.wait_whole()
@@ -339,6 +342,7 @@ class Faults(Kept):
     def pcs(self, *words):
         self.stage.lab.exec_("n1", "pcs", *words, check=True)
 
+    @pytest.mark.belief
     def test_a_primary_that_pauses_for_some_seconds_stays_the_primary(self):
         stage = self.stage
         primary = stage.need_primary()

@@ -124,6 +124,7 @@ class LateReplay(Bed):
         self.await_announced(begun_ms, announced)
 
     @pytest.mark.speed
+    @pytest.mark.belief
     def test_the_late_standby_is_promoted_if_it_alone_has_the_last_wal(self):
         begun_ms, announced = self.cut_power_with_one_late(behind=self.other)
         self.wait("the ready standby yields", lambda: "has later WAL" in self.attribute(self.other, "promotion"))

@@ -105,6 +105,7 @@ class Readers(Kept):
         print(f"\n{judged['silence_s']:.1f} s: {self.cause()}", flush=True)
         self.wait("nothing is blocked", lambda: "is blocked" not in self.said("status"))
 
+    @pytest.mark.belief
     def test_a_report_is_ended_after_a_power_cut_and_no_other_reader(self):
         pooled = self.read(self.busy, "pooled", "select 1;")
         report = self.read(self.busy, "report", SNAPSHOT, SLEEP)

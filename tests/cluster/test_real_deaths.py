@@ -55,16 +55,19 @@ class RealPair(Healing):
         self.assertEqual(self.stage.served(), self.primary)
         self.assertFalse(self.logged(self.primary, "takes connections, but does not answer"))
 
+    @pytest.mark.belief
     def test_clients_that_reach_max_connections_cause_no_failover(self):
         with self.crowd() as refusal:
             self.assertRegex(refusal, "(?i)too many|reserved")
             self.assert_primary_stays()
 
+    @pytest.mark.belief
     def test_a_full_thread_pool_causes_no_failover(self):
         with self.crowd("select 1") as refusal:     # an open transaction keeps its worker
             self.assertIn("timeout expired", refusal)
             self.assert_primary_stays()
 
+    @pytest.mark.belief
     def test_commits_that_wait_cause_no_failover(self):
         standby, = self.standbys(self.primary)
         self.lab.exec_("n1", "pcs", "resource", "update", "db", "sync_least=1", "--wait", check=True)
@@ -74,6 +77,7 @@ class RealPair(Healing):
         self.stage.wait(lambda: "writes wait" in self.outlook(self.primary), 60, "commits wait")
         self.assert_primary_stays()
 
+    @pytest.mark.belief
     def test_the_standby_takes_over_after_a_panic(self):
         control, begun = f"{database.DATADIR}/global/pg_control", now_ms()
         self.lab.exec_(

@@ -53,6 +53,7 @@ class Repair(Healing):
         self.assert_healed(fault)
 
     @pytest.mark.speed
+    @pytest.mark.belief
     def test_a_copy_without_progress_begins_again(self):
         with self.hanging_copy():
             begun = now_ms()

@@ -120,6 +120,7 @@ class UnknownCauses(Results):
 class Primary(Results):
     STAGE = SlowDisks
 
+    @pytest.mark.belief
     def test_standbys_that_flush_slowly(self):
         for node in (self.standby, self.other):
             self.root(node, "touch", SLOW_FLUSHES)

@@ -231,6 +231,7 @@ class Proof(Unproven):
 
 @pytest.mark.release
 class StartedByHand(Unproven):
+    @pytest.mark.belief
     def test_commits_of_a_server_that_was_started_by_hand_are_kept(self):
         for node in (self.standby, self.primary):
             self.take_out(node)
