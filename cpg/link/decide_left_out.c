@@ -111,10 +111,8 @@ link_service_seconds(const struct service_time *time, struct moment now)
 
 unsigned
 link_service_seconds_against(const struct service_time *time,
-    const struct left_out_facts *facts, struct moment now)
+    const struct left_out_facts *facts, unsigned seconds)
 {
-	unsigned seconds = link_service_seconds(time, now);
-
 	if ((time->primary == facts->other || facts->has_our_primary) &&
 	    facts->has_it && !facts->has_us && seconds > facts->other_served_s)
 		return facts->other_served_s;

@@ -107,12 +107,12 @@ unsigned link_service_seconds(
     const struct service_time *time, struct moment now);
 
 /*
- * Returns the time that counts against the other node of these facts. If that
- * node has removed this one and kept the last primary here, this node knows of
- * no commit that the other lacks. The time is then at most the other's, so
- * that this node stops and the primary continues.
+ * Returns how many of this node's seconds count against the other node of these
+ * facts. If that node has removed this one and kept the last primary here, this
+ * node knows of no commit that the other lacks. The time is then at most the
+ * other's, so that this node stops and the primary continues.
  */
 unsigned link_service_seconds_against(const struct service_time *time,
-    const struct left_out_facts *facts, struct moment now);
+    const struct left_out_facts *facts, unsigned seconds);
 
 #endif

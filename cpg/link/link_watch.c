@@ -25,8 +25,16 @@ is_listed(const struct origin *from)
 	       from->sender != SENDER_REMOVED;
 }
 
+static unsigned
+count_served(const struct link_watch *watch, struct moment now)
+{
+	return watch->left_out_by == 0
+		   ? link_service_seconds(&watch->service, now)
+		   : 0;
+}
+
 /*
- * The first functions gather the input of decide_left_out() from a message of a
+ * The next functions gather the input of decide_left_out() from a message of a
  * node that has another list of nodes.
  */
 
@@ -85,9 +93,8 @@ left_out_facts_gather(const struct link_watch *watch,
 			ret_facts->has_our_primary =
 			    heartbeat->has_primary || heartbeat->epoch == 0;
 	}
-	if (watch->left_out_by == 0)
-		ret_facts->served_s = link_service_seconds_against(
-		    &watch->service, ret_facts, now);
+	ret_facts->served_s = link_service_seconds_against(
+	    &watch->service, ret_facts, count_served(watch, now));
 }
 
 #define ASK_MS           2000  /* between queries if all links work */
@@ -208,14 +215,6 @@ read_corosync(struct link_watch *watch, struct moment now)
 }
 
 /* Sending. */
-
-static unsigned
-count_served(const struct link_watch *watch, struct moment now)
-{
-	return watch->left_out_by == 0
-		   ? link_service_seconds(&watch->service, now)
-		   : 0;
-}
 
 /* Fills in this node's message. Its list omits the node without, if not 0. */
 static void

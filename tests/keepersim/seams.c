@@ -151,11 +151,11 @@ SEAM(void, region_upstream_fill_answer,
 
 SEAM(unsigned, link_service_seconds_against,
     (const struct service_time *time, const struct left_out_facts *facts,
-	struct moment now))
+	unsigned seconds))
 {
 	return seams_omission == OMIT_REMOVING_PRIMARY
-		   ? link_service_seconds(time, now)
-		   : __real_link_service_seconds_against(time, facts, now);
+		   ? seconds
+		   : __real_link_service_seconds_against(time, facts, seconds);
 }
 
 SEAM(bool, decide_region_confirms, (const struct region_facts *facts))

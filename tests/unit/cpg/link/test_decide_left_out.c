@@ -198,14 +198,20 @@ static const struct left_out_facts removed = { .is_fresh = true,
 	.other = 1,
 	.other_served_s = 1 };
 
+static unsigned
+seconds_against(const struct left_out_facts *facts, struct moment now)
+{
+	return link_service_seconds_against(
+	    &service, facts, link_service_seconds(&service, now));
+}
+
 static void
 a_node_does_not_displace_its_last_primary_that_has_removed_it(void)
 {
 	struct left_out_facts facts = removed;
 
 	begin(2);
-	facts.served_s =
-	    link_service_seconds_against(&service, &facts, after(51));
+	facts.served_s = seconds_against(&facts, after(51));
 	CHECK(decide_left_out(&facts) && !decide_left_out_at_once(&facts));
 	facts = turned(facts);
 	CHECK(!decide_left_out(&facts));
@@ -216,11 +222,9 @@ the_time_counts_against_a_primary_that_was_replaced_or_not_the_only_one(void)
 {
 	begin(3);
 	link_service_note_primary(&service, 3, after(51));
-	CHECK_EQ(
-	    link_service_seconds_against(&service, &removed, after(52)), 52);
+	CHECK_EQ(seconds_against(&removed, after(52)), 52);
 	link_service_note_primary(&service, 0, after(52));
-	CHECK_EQ(
-	    link_service_seconds_against(&service, &removed, after(53)), 53);
+	CHECK_EQ(seconds_against(&removed, after(53)), 53);
 }
 
 static void
@@ -232,9 +236,7 @@ the_time_counts_against_a_primary_that_was_itself_removed(void)
 	facts.has_it = false;
 	for (unsigned has_us = 0; has_us < 2; has_us++) {
 		facts.has_us = has_us;
-		CHECK_EQ(
-		    link_service_seconds_against(&service, &facts, after(51)),
-		    51);
+		CHECK_EQ(seconds_against(&facts, after(51)), 51);
 	}
 }
 
@@ -260,17 +262,16 @@ a_removal_holds_against_service_that_began_later(void)
 static void
 a_removed_node_displaces_no_standby_of_its_primary(void)
 {
-	const struct moment now = { 1000000 };
-	const struct service_time time = {
-		.since = { 400000 }, .last = now, .primary = 1
-	};
+	const struct service_time time = { .primary = 1 };
 	struct left_out_facts facts = {
 		.has_it = true, .other = 2, .other_served_s = 3
 	};
 
-	CHECK_EQ(link_service_seconds_against(&time, &facts, now), 600);
+	CHECK_EQ(link_service_seconds_against(&time, &facts, 600), 600);
+	CHECK_EQ(link_service_seconds_against(&time, &facts, 0), 0);
 	facts.has_our_primary = true;
-	CHECK_EQ(link_service_seconds_against(&time, &facts, now), 3);
+	CHECK_EQ(link_service_seconds_against(&time, &facts, 600), 3);
+	CHECK_EQ(link_service_seconds_against(&time, &facts, 0), 0);
 }
 
 static void
