@@ -15,25 +15,35 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-static const struct {
+struct gap {
 	enum sync_settings_gap gap;
 	const char *text;
-} texts[] = {
-	{ SYNC_SETTINGS_MOST_AVAILABLE, "most_available_sync is on" },
-	{ SYNC_SETTINGS_COMMIT_LEVEL, "synchronous_commit is below on" },
-	{ SYNC_SETTINGS_NO_STREAM, "enable_stream_replication is off" },
-	{ SYNC_SETTINGS_NO_SENDERS, "max_wal_senders is 0" },
-	{ SYNC_SETTINGS_NORMAL_MODE, "it runs as Normal, without replication" },
+	const char *setting; /* NULL if only a restart helps */
+	const char *value;   /* value that closes the gap */
 };
+
+static const struct gap gaps_known[] = {
+	{ SYNC_SETTINGS_MOST_AVAILABLE, "most_available_sync is on",
+	    "most_available_sync", "off" },
+	{ SYNC_SETTINGS_COMMIT_LEVEL, "synchronous_commit is below on",
+	    "synchronous_commit", "on" },
+	{ SYNC_SETTINGS_NO_STREAM, "enable_stream_replication is off",
+	    "enable_stream_replication", "on" },
+	{ SYNC_SETTINGS_NO_SENDERS, "max_wal_senders is 0", NULL, NULL },
+	{ SYNC_SETTINGS_NORMAL_MODE, "it runs as Normal, without replication",
+	    NULL, NULL },
+};
+
+#define NGAPS (sizeof(gaps_known) / sizeof(gaps_known[0]))
 
 const char *
 sync_settings_text(unsigned gaps, char *buf, size_t size)
 {
 	buf[0] = '\0';
-	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
-		if ((gaps & (unsigned)texts[i].gap) != 0)
+	for (size_t i = 0; i < NGAPS; i++)
+		if ((gaps & (unsigned)gaps_known[i].gap) != 0)
 			text_append(buf, size, "%s%s",
-			    buf[0] != '\0' ? " and " : "", texts[i].text);
+			    buf[0] != '\0' ? " and " : "", gaps_known[i].text);
 	return buf;
 }
 
@@ -44,22 +54,6 @@ enum column {
 	COLUMN_STREAM,
 	COLUMN_SENDERS,
 };
-
-struct gap {
-	enum sync_settings_gap gap;
-	const char *setting; /* NULL if only a restart helps */
-	const char *value;   /* value that closes the gap */
-};
-
-static const struct gap gaps_known[] = {
-	{ SYNC_SETTINGS_MOST_AVAILABLE, "most_available_sync", "off" },
-	{ SYNC_SETTINGS_COMMIT_LEVEL, "synchronous_commit", "on" },
-	{ SYNC_SETTINGS_NO_STREAM, "enable_stream_replication", "on" },
-	{ SYNC_SETTINGS_NO_SENDERS, NULL, NULL },
-	{ SYNC_SETTINGS_NORMAL_MODE, NULL, NULL },
-};
-
-#define NGAPS (sizeof(gaps_known) / sizeof(gaps_known[0]))
 
 /* Returns true if a commit waits until a standby has it on disk. With
  * "remote_receive" and "remote_write", a standby acknowledges a commit that is
@@ -176,17 +170,14 @@ static bool
 change_settings(const struct instance *instance, struct moment deadline,
     unsigned gaps, struct why *why)
 {
-	char text[128];
-
 	for (size_t i = 0; i < NGAPS; i++) {
 		const struct gap *gap = &gaps_known[i];
 
 		if ((gaps & (unsigned)gap->gap) == 0)
 			continue;
 		if (gap->setting == NULL)
-			return why_fail(why, "%s, which only a restart changes",
-			    sync_settings_text(
-				(unsigned)gap->gap, text, sizeof(text)));
+			return why_fail(
+			    why, "%s, which only a restart changes", gap->text);
 		if (!conf_change(
 			instance, gap->setting, gap->value, deadline, why))
 			return false;

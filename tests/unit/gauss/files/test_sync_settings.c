@@ -97,6 +97,20 @@ gaps_are_told_in_one_sentence(void)
 	CHECK_EQ(strlen(sync_settings_text(~0U, little, sizeof(little))), 15);
 }
 
+static void
+a_gap_that_needs_a_restart_is_named(void)
+{
+	struct why why;
+
+	CHECK(!sync_settings_close(
+	    NULL, NULL, MOMENT_UNSET, SYNC_SETTINGS_NO_SENDERS, &why));
+	CHECK_STR(
+	    why.text, "max_wal_senders is 0, which only a restart changes");
+	CHECK(!sync_settings_close(
+	    NULL, NULL, MOMENT_UNSET, SYNC_SETTINGS_NORMAL_MODE, &why));
+	CHECK_HAS(why.text, "as Normal, without replication, which only");
+}
+
 static struct sync_rule
 rule(const char *text)
 {
@@ -215,8 +229,9 @@ CHECK_CASES(a_server_that_waits_for_its_standbys_has_no_gap,
     what_a_standby_has_in_memory_only_is_not_enough,
     a_word_that_is_not_known_is_a_gap, an_answer_without_a_value_is_none,
     names_that_do_not_fit_are_no_answer, gaps_are_told_in_one_sentence,
-    no_names_are_no_rule, a_plain_list_wants_one_of_them,
-    a_number_before_the_list_is_how_many, several_groups_are_all_kept,
-    names_are_the_same_in_any_case, what_promises_nothing_sure_is_refused,
+    a_gap_that_needs_a_restart_is_named, no_names_are_no_rule,
+    a_plain_list_wants_one_of_them, a_number_before_the_list_is_how_many,
+    several_groups_are_all_kept, names_are_the_same_in_any_case,
+    what_promises_nothing_sure_is_refused,
     what_the_server_would_refuse_is_refused,
     what_does_not_fit_is_refused_not_cut)
