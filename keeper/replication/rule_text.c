@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/replication/rule_text.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "keeper/peers.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* openGauss compares names case-insensitively. */
@@ -67,51 +66,36 @@ is_plain(const char *name)
 	       strcmp(name, "any") != 0 && strcmp(name, "first") != 0;
 }
 
-struct text {
-	char *at;
-	size_t left;
-	bool ok;
+struct names {
+	/* One byte more than is valid, so that an overflow shows in the length.
+	 */
+	char text[DB_WORKER_NAMES_MAX + 1];
 	bool has_placeholders;
 };
 
-static void __attribute__((format(printf, 2, 3)))
-append(struct text *text, const char *format, ...)
-{
-	va_list ap;
-	int n;
-
-	va_start(ap, format);
-	n = vsnprintf(text->at, text->left, format, ap);
-	va_end(ap);
-	if (n < 0 || (size_t)n >= text->left) {
-		text->ok = false;
-		return;
-	}
-	text->at += n;
-	text->left -= (size_t)n;
-}
-
 static bool
-append_group(struct text *text, const struct rule_group *group,
+append_group(struct names *names, const struct rule_group *group,
     const struct peers *peers, struct why *why)
 {
-	append(text, "ANY %u (", group->k);
+	TEXT_APPEND(names->text, "ANY %u (", group->k);
 	for (unsigned i = 0; i < group->nmembers; i++) {
 		uint32_t node = group->members[i].node;
 		const char *name, *quote;
 
-		if (text->has_placeholders && !is_known(peers, node)) {
-			append(text, "%s" RULE_TEXT_PLACEHOLDER "%u",
-			    i > 0 ? "," : "", node);
+		if (names->has_placeholders && !is_known(peers, node)) {
+			TEXT_APPEND(names->text,
+			    "%s" RULE_TEXT_PLACEHOLDER "%u", i > 0 ? "," : "",
+			    node);
 			continue;
 		}
 		name = find_name(peers, node, why);
 		if (name == NULL)
 			return false;
 		quote = is_plain(name) ? "" : "\"";
-		append(text, "%s%s%s%s", i > 0 ? "," : "", quote, name, quote);
+		TEXT_APPEND(names->text, "%s%s%s%s", i > 0 ? "," : "", quote,
+		    name, quote);
 	}
-	append(text, ")");
+	TEXT_APPEND(names->text, ")");
 	return true;
 }
 
@@ -119,20 +103,20 @@ static bool
 format(const struct rule *rule, const struct peers *peers,
     bool has_placeholders, char ret_names[DB_WORKER_NAMES_MAX], struct why *why)
 {
-	struct text text = { ret_names, DB_WORKER_NAMES_MAX, true,
-		has_placeholders };
+	struct names names = { .has_placeholders = has_placeholders };
 
 	ret_names[0] = '\0';
 	for (unsigned i = 0; i < rule->ngroups; i++) {
 		if (i > 0)
-			append(&text, ",");
-		if (!append_group(&text, &rule->groups[i], peers, why))
+			TEXT_APPEND(names.text, ",");
+		if (!append_group(&names, &rule->groups[i], peers, why))
 			return false;
 	}
-	if (!text.ok)
-		why_set(why,
+	if (strlen(names.text) >= DB_WORKER_NAMES_MAX)
+		return why_fail(why,
 		    "the names of the standbys are too long for synchronous_standby_names");
-	return text.ok;
+	strcpy(ret_names, names.text);
+	return true;
 }
 
 bool

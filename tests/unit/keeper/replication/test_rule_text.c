@@ -137,7 +137,36 @@ names_that_are_too_long_are_refused(void)
 	CHECK_HAS(why.text, "too long");
 }
 
-CHECK_CASES(a_rule_is_written_as_the_server_reads_it,
+/* The text has 984 bytes and the last name. */
+static void
+the_longest_valid_text_is_complete(void)
+{
+	static const uint32_t nodes[] = { 1, 2, 3, 4, 5, 6, 7, 8, 9 };
+	struct rule rule = rule_of(1, 1, 7);
+	char name[REPORT_NAME_MAX] = "";
+
+	peers_init(&peers);
+	peers_regroup(&peers, nodes, 9);
+	memset(name, 'a', sizeof(name) - 1);
+	for (unsigned i = 0; i < 8; i++) {
+		name[0] = (char)('a' + i);
+		post(i + 1, name);
+	}
+	rule.ngroups = 3;
+	rule.groups[1] = rule.groups[0];
+	rule.groups[2] = rule_of(1, 8, 9).groups[0];
+	name[41] = '\0';
+	post(9, name);
+	CHECK(!rule_text(&rule, &peers, names, NULL));
+	name[40] = '\0';
+	post(9, name);
+	CHECK(rule_text(&rule, &peers, names, NULL));
+	CHECK_EQ(strlen(names), sizeof(names) - 1);
+	CHECK_EQ(names[sizeof(names) - 2], ')');
+}
+
+CHECK_CASES(the_longest_valid_text_is_complete,
+    a_rule_is_written_as_the_server_reads_it,
     a_name_that_is_no_plain_word_is_quoted,
     a_name_that_is_unknown_or_shared_makes_no_text,
     only_a_server_that_acknowledges_nothing_gets_a_placeholder,
