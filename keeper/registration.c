@@ -94,6 +94,9 @@ registration_surroundings(const struct database *database, struct moment now,
 		build.source = report_data(primary);
 	ret_around->may_build = decide_build(
 	    &build, peers_names(&database->peers), &ret_around->build_veto);
+	if (build.record == NULL)
+		why_set(&ret_around->build_veto, "%s",
+		    view_why_no_record(&database->view));
 	if (ret_around->may_build && primary != NULL &&
 	    peer_entries_awaits(database, primary->node, now)) {
 		ret_around->may_build = false;

@@ -71,6 +71,40 @@ a_minority_decides_nothing_and_learns_what_it_has_missed(void)
 	run(cut_off_standby);
 }
 
+static const char *
+build_veto(struct node *node)
+{
+	struct request request = { .kind = REQUEST_REGION,
+		.action = REQUEST_REGION_ROLE };
+	static struct answer answer;
+
+	(void)faults_command(node, &request, &answer);
+	CHECK(!answer.around.may_build);
+	return answer.around.build_veto.text;
+}
+
+static void
+ask_for_build_without_record(void)
+{
+	struct node *node = cast.standbys[0];
+	struct view *view = &node->keeper.databases.all[0].view;
+
+	view->updating = true;
+	CHECK_HAS(build_veto(node), "storing a change");
+	view->updating = false;
+	node->side = 1;
+	CHECK(AWAIT(!view_is_active(view)));
+	CHECK_HAS(build_veto(node), "no majority");
+	node->side = 0;
+	CHECK(AWAIT(script_have_view(node->cluster)));
+}
+
+static void
+a_rebuild_that_waits_for_the_record_has_the_true_reason(void)
+{
+	run(ask_for_build_without_record);
+}
+
 static void
 hang_keeper(void)
 {
@@ -126,7 +160,8 @@ a_view_forms_while_a_failed_disk_is_due_for_a_retry(void)
 	script_run(&config, retry_disk_during_greetings);
 }
 
-CHECK_CASES(a_view_forms_while_a_failed_disk_is_due_for_a_retry,
+CHECK_CASES(a_rebuild_that_waits_for_the_record_has_the_true_reason,
+    a_view_forms_while_a_failed_disk_is_due_for_a_retry,
     a_killed_keeper_returns_with_its_record,
     a_minority_decides_nothing_and_learns_what_it_has_missed,
     a_silent_keeper_is_left_out_until_it_responds)
