@@ -331,6 +331,7 @@ static const struct json_row database_rows[] = {
 	JSON_HAS_ROW(status_database, service),
 	JSON_HAS_ROW(status_database, region),
 	JSON_HAS_ROW(status_database, findings),
+	JSON_HAS_ROW(status_database, retains_peer),
 };
 static const struct json_table status_database_table =
     JSON_TABLE(status_database, database_rows);

@@ -274,7 +274,7 @@ struct status_database {
 		bool wish; /* a switchover is in progress */
 		bool lost_monitor, loss_limit, last_loss, metadatabase, backup;
 		bool wal, service, region;
-		bool findings; /* since 0.7.0 */
+		bool findings, retains_peer; /* since 0.7.0 */
 	} has;
 };
 

@@ -541,10 +541,8 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 static bool
 may_be_removed(const struct examined_database *at)
 {
-	if (!at->facts->keeper.answers)
-		return at->facts->corosync.nnodes == 1;
 	return decide_check_keeper_retains_peer(
-	    &at->facts->keeper, at->of->name);
+	    &at->facts->keeper, at->of->name, at->facts->corosync.nnodes);
 }
 
 static void

@@ -126,12 +126,16 @@ decide_check_keeper_lacks_vote(
 
 bool
 decide_check_keeper_retains_peer(
-    const struct check_keeper *keeper, const char *name)
+    const struct check_keeper *keeper, const char *name, unsigned nnodes)
 {
+	if (!keeper->answers)
+		return nnodes == 1;
 	for (const struct status_database *database = keeper->databases;
 	     database != NULL; database = database->next)
 		if (strcmp(database->name, name) == 0)
-			return database->retains_peer;
+			return database->has.retains_peer
+				   ? database->retains_peer
+				   : nnodes == 1;
 	return false;
 }
 

@@ -35,9 +35,10 @@ bool decide_check_keeper_lacks_vote(
     const struct check_keeper *keeper, unsigned nnodes);
 
 /* Returns true if the only node of a cluster keeps a removed node in
- * replconninfo, because the server needs one entry there. */
+ * replconninfo, because the server needs one entry there.  If the keeper does
+ * not answer, or is older than 0.7.0, this is assumed of every single node. */
 bool decide_check_keeper_retains_peer(
-    const struct check_keeper *keeper, const char *name);
+    const struct check_keeper *keeper, const char *name, unsigned nnodes);
 
 void decide_check_keeper(
     const struct check_facts *facts, struct findings *findings);
