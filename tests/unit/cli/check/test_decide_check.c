@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "keeper/api/params.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 
@@ -777,6 +778,33 @@ two_databases_must_not_share_a_name(void)
 }
 
 static void
+the_remedy_for_an_invalid_parameter_has_its_name(void)
+{
+	struct cib_database *database = &facts.cluster.cib.databases[0];
+
+	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++) {
+		const char *texts[OPENGAUSS_NPARAMS] = { 0 };
+		char remedy[128];
+
+		all_is_well();
+		for (unsigned j = 0; j < OPENGAUSS_NPARAMS; j++)
+			if (strcmp(opengauss_params[j].name, "datadir") == 0)
+				texts[j] = "/data";
+		texts[i] = "?";
+		database->invalid =
+		    params_find_invalid(texts, &database->error);
+		snprintf(remedy, sizeof(remedy),
+		    "pcs resource update db %s=VALUE",
+		    opengauss_params[i].name);
+		CHECK(database->invalid != 0 ||
+		      strcmp(opengauss_params[i].name, "sync_acks") != 0);
+		if (database->invalid != 0)
+			CHECK(finds(SEVERITY_FAULT, "db",
+			    "its last valid value", remedy));
+	}
+}
+
+static void
 votes_and_addresses_that_do_not_fit_are_faults(void)
 {
 	all_is_well();
@@ -1208,7 +1236,8 @@ timeouts_that_cannot_be_read_are_a_warning(void)
 	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 1);
 }
 
-CHECK_CASES(timeouts_that_cannot_be_read_are_a_warning,
+CHECK_CASES(the_remedy_for_an_invalid_parameter_has_its_name,
+    timeouts_that_cannot_be_read_are_a_warning,
     a_grown_pair_must_not_keep_its_settings,
     a_pair_that_cannot_grow_gets_one_remedy,
     a_pcsd_that_every_host_reaches_is_named, open_ways_to_the_data_are_reported,
