@@ -190,19 +190,42 @@ split_lines(char *text)
 	return last_s;
 }
 
+/* openGauss logs the stderr of the archive_command without its last newline
+ * (gs_popen_security), so the next message continues that line.  Returns the
+ * start of such a message, or NULL. */
+static const char *
+find_joined_message(const char *line)
+{
+	for (const char *at = line; *at != '\0'; at++)
+		if (strspn(at, "0123456789") == 4 && time_of(at) != 0)
+			return at > line ? at : NULL;
+	return NULL;
+}
+
 const char *
 log_excerpt_select(char *text, enum log_subject subject, int64_t within_s)
 {
 	const char *end = text + strlen(text), *rest = text, *best = NULL;
-	int64_t oldest_s = split_lines(text) - within_s;
+	int64_t last_s = split_lines(text), oldest_s = last_s - within_s;
 	const char *line, *output = NULL;
 	unsigned best_rank = 1;
 
 	while ((line = next_line(&rest, end)) != NULL) {
-		struct log_line parsed = parse_line(line);
+		/* With another log_line_prefix, any time is within a line. */
+		const char *joined =
+		    last_s != 0 && subject == LOG_SUBJECT_ARCHIVE
+			? find_joined_message(line)
+			: NULL;
+		struct log_line parsed =
+		    parse_line(joined != NULL ? joined : line);
 		unsigned rank = rank_of(&parsed, subject);
 		const char *message = parsed.message;
 
+		if (joined != NULL) {
+			text[joined - text] = '\0';
+			output =
+			    parse_line(line).level == LEVEL_RAW ? line : NULL;
+		}
 		/* The command's own error says more than its exit code. */
 		if (rank > 0 && subject == LOG_SUBJECT_ARCHIVE &&
 		    output != NULL) {

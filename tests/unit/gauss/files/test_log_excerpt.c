@@ -74,6 +74,21 @@ the_archive_commands_own_error_is_preferred(void)
 	    AT("10:00:01") "DETAIL:  The failed archive command was: upload -p hunter2\n"
 	    AT("10:00:03") "WARNING:  xlog file \"0001\" could not be archived: too many failures\n"),
 	    "mktemp: failed to create file via template '/mnt/archiv/.0001.XXXX': No such file or directory");
+	/* The server drops the output's last newline. */
+	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
+	    "gaussha-archive: /mnt/a is not this database's archive: is the storage mounted?"
+	    AT("10:00:01") "LOG:  archive command failed with exit code 1\n"
+	    AT("10:00:01") "DETAIL:  The failed archive command was: upload -p hunter2\n"
+	    AT("10:00:01") "WARNING:  xlog file \"0001\" could not be archived: too many failures\n"),
+	    "gaussha-archive: /mnt/a is not this database's archive: is the storage mounted?");
+	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
+	    "upload: error 503"
+	    AT("10:00:01") "LOG:  archive command failed with exit code 1\n"
+	    AT("10:00:01") "DETAIL:  The failed archive command was: upload\n"),
+	    "upload: error 503");
+	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
+	    "user Li " AT("10:00:01") "LOG:  archive command failed with exit code 1\n"),
+	    "LOG: archive command failed with exit code 1");
 	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
 	    "sent 16 MB\n"
 	    AT("10:00:01") "LOG:  archived transaction log file \"0001\"\n"), "");
