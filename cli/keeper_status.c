@@ -229,6 +229,7 @@ static const struct json_table status_last_loss_table =
 
 static const struct json_row backup_rows[] = {
 	JSON_VALUE_ROW(status_backup, when),
+	JSON_VALUE_ROW(status_backup, scheduled),
 };
 static const struct json_table status_backup_table =
     JSON_TABLE(status_backup, backup_rows);

@@ -199,6 +199,7 @@ struct status_last_loss {
 
 struct status_backup {
 	int64_t when; /* the start of the newest good one, or 0 */
+	bool scheduled;
 };
 
 struct status_metadatabase {

@@ -367,7 +367,9 @@ follow_step(const struct restore_facts *facts,
 	}
 	if (progress->rebuilds == REBUILDS_DONE) {
 		why_set(why,
-		    "%s is restored. Make a new base backup now, unless gaussha backup makes them.",
+		    facts->has_scheduled_backups
+			? "%s is restored. A new backup follows by itself: see gaussha backup list."
+			: "%s is restored. Make a new base backup now.",
 		    facts->name);
 		return (struct driver_step){ .verdict = DRIVER_DONE };
 	}

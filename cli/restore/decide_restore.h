@@ -27,6 +27,7 @@ struct restore_facts {
 	const char *datadir;
 	bool has_majority, is_paused, is_mixed, is_lite;
 	bool is_cascade; /* this node follows a standby */
+	bool has_scheduled_backups;
 	bool exists;
 	bool is_in_place; /* the directory is datadir */
 	bool is_kept_copy;

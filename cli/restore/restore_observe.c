@@ -37,6 +37,7 @@ read_status(const struct status_database *database, struct restore *restore)
 	facts->is_paused = record->held;
 	facts->follows_region = status_lookup_follows_region(database);
 	facts->is_mixed = status_lookup_is_mixed(database);
+	facts->has_scheduled_backups = database->backup.scheduled;
 	facts->is_cascade = self != NULL && self->cascaded;
 	facts->is_started_here =
 	    self != NULL && self->has_database && self->running;

@@ -26,6 +26,7 @@ struct directory {
 };
 
 static struct host {
+	bool has_scheduled_backups;
 	struct directory data, beside, kept;
 	bool is_enabled, has_primary;
 	unsigned restored_s, percent, nunpacked;
@@ -67,6 +68,7 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 		.datadir = DATADIR,
 		.obstacle = "",
 		.has_majority = true,
+		.has_scheduled_backups = host->has_scheduled_backups,
 		.exists = own->exists,
 		.is_empty = !own->exists,
 		.is_in_place = is_in_place,
@@ -355,6 +357,21 @@ a_time_is_restored_once(void)
 }
 
 static void
+a_new_backup_is_asked_for_without_a_schedule(void)
+{
+	CHECK_EQ(walk_once(&walk), 0);
+	CHECK_HAS(walk_said, "db is restored. Make a new base backup now.");
+}
+
+static void
+a_scheduled_backup_is_announced(void)
+{
+	cluster.has_scheduled_backups = true;
+	CHECK_EQ(walk_once(&walk), 0);
+	CHECK_HAS(walk_said, "db is restored. A new backup follows by itself");
+}
+
+static void
 a_directory_of_the_administrator_is_restored(void)
 {
 	typed.end = NULL;
@@ -425,6 +442,8 @@ a_script_must_give_a_time_that_can_be_repeated(void)
 }
 
 CHECK_CASES_WITH(set_up, tear_down, a_time_is_restored_once,
+    a_new_backup_is_asked_for_without_a_schedule,
+    a_scheduled_backup_is_announced,
     a_directory_of_the_administrator_is_restored,
     a_time_is_restored_into_the_emptied_data_directory,
     another_time_does_not_reuse_a_directory, a_missed_target_is_tried_anew,
