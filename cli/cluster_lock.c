@@ -14,7 +14,7 @@
 
 #include "cli/corosync_settings.h"
 #include "cli/inquiry.h"
-#include "cli/output.h"
+#include "cli/language.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
 #include "lib/own_files.h"
@@ -325,7 +325,7 @@ cluster_lock_take(
 		return why_fail(why,
 		    "%.400s: wait until it ends, or interrupt it and repeat it later",
 		    rival.text);
-	output_line_format(stderr,
+	language_line(stderr,
 	    "gaussha: warning: this emergency command continues, although %s",
 	    rival.text);
 	(void)setenv(VARIABLE, EMERGENCY, 1);

@@ -22,6 +22,8 @@
 #define TEXT_MAX    4096
 #define CATALOG     "gaussha.mo"
 
+#define WIDE_SEMICOLON "\xef\xbc\x9b"
+
 /* Returns the locale of a category such as "LC_CTYPE", as in locale(7).  It is
  * read from the environment, because servers often lack the locale that ssh
  * passes on.  gettext(3) would then translate nothing.  The process stays in
@@ -225,6 +227,18 @@ language_line(FILE *out, const char *format, ...)
 	indent = strspn(english, " ");
 	fprintf(out, "%*s", (int)indent, "");
 	output_line(out, language_translate(out, english + indent));
+}
+
+void
+language_pair(FILE *out, const char *first, const char *second)
+{
+	const char *one = language_translate(out, first);
+	const char *other = language_translate(out, second);
+	char wide[TEXT_MAX];
+	bool is_chinese =
+	    (one != first || other != second) && convert(WIDE_SEMICOLON, wide);
+
+	output_line_format(out, "%s%s%s", one, is_chinese ? wide : "; ", other);
 }
 
 /* The catalog's characters outside of ASCII are all two columns wide. */

@@ -25,6 +25,9 @@ void language_print(FILE *out, const char *format, ...)
 void language_line(FILE *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* Prints two texts on a line, with the semicolon of their language. */
+void language_pair(FILE *out, const char *first, const char *second);
+
 /* Returns the number of columns of the text of language_translate(). */
 int language_width(FILE *out, const char *english);
 

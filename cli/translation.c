@@ -72,6 +72,7 @@ struct conversion {
 	unsigned position; /* 2 for "%2$s", otherwise 0 */
 	char kind;         /* 's', 'd' and so on */
 	bool is_dropped;   /* "%.0s", for an English plural */
+	bool is_quoted;    /* "%-s", for another program's text */
 };
 
 static struct conversion
@@ -89,6 +90,7 @@ conversion_at(const char *format)
 		at += ndigits + 1;
 	}
 	found.is_dropped = strncmp(at, ".0s", 3) == 0;
+	found.is_quoted = strncmp(at, "-s", 2) == 0;
 	at += strspn(at, "-+#.0123456789");
 	at += strspn(at, "hlzj");
 	if (*at != '\0' && strchr("cdfgiosuxX", *at) != NULL) {
@@ -105,11 +107,16 @@ literal_length(const char *format)
 	return format[0] == '%' && format[1] == '%' ? 2 : 1;
 }
 
-/* Returns a bit for each argument that the translation prints. */
-static unsigned
-printed_arguments(const char *translated)
+/* What a translation does with the arguments, with a bit for each. */
+struct uses {
+	unsigned printed, quoted;
+};
+
+static struct uses
+uses_of(const char *translated)
 {
-	unsigned printed = 0, n = 0;
+	struct uses uses = { 0 };
+	unsigned n = 0;
 
 	while (*translated != '\0') {
 		struct conversion conversion = conversion_at(translated);
@@ -121,11 +128,13 @@ printed_arguments(const char *translated)
 			continue;
 		}
 		if (i < ARGUMENTS_MAX && !conversion.is_dropped)
-			printed |= 1u << i;
+			uses.printed |= 1u << i;
+		if (i < ARGUMENTS_MAX && conversion.is_quoted)
+			uses.quoted |= 1u << i;
 		translated += conversion.length;
 		n++;
 	}
-	return printed;
+	return uses;
 }
 
 /*
@@ -138,6 +147,13 @@ printed_arguments(const char *translated)
 /* A format with fewer letters, such as "%s or %s", could match a foreign
  * sentence by chance.  So its arguments must contain no English sentence. */
 #define TELLING_LETTERS 12
+/* A format with fewer letters, such as "%s of %s", is a phrase.  It also fits
+ * "out of memory", so it takes plain words only where a name is expected. */
+#define SENTENCE_LETTERS 4
+/* The cost of a name that contains the end of a clause.  It exceeds the cost of
+ * the formats that join clauses, such as "%s: %s". */
+#define CROSSING_COST 8
+#define LONG_FORMAT   24
 /* "ies" and "them" are forms of a plural.  A longer text is never dropped. */
 #define DROPPED_MAX 4
 
@@ -149,26 +165,35 @@ struct reading {
 	const struct translation_entry *entry; /* NULL: the span is copied */
 	uint16_t cost; /* 2 for a copied letter, and 1 for a format */
 	bool has_english, is_known;
+	bool is_guess; /* a phrase of plain words */
 };
 
 struct search {
 	const struct translation_catalog *catalog;
 	const char *text;
 	size_t length;
-	struct reading *readings; /* one for each span */
+	struct reading
+	    *readings; /* two for each span: as a clause, and as a name */
 	unsigned nsteps;
+};
+
+struct argument {
+	struct span span;
+	bool is_name; /* the format has a word beside it; otherwise a clause */
 };
 
 /* The attempt to match one entry against a span. */
 struct match {
 	const struct translation_entry *entry;
 	struct span whole;
-	unsigned printed;
-	struct span arguments[ARGUMENTS_MAX], best_arguments[ARGUMENTS_MAX];
+	bool is_name; /* the span is such an argument */
+	struct uses uses;
+	struct argument arguments[ARGUMENTS_MAX], best_arguments[ARGUMENTS_MAX];
 	struct reading best;
 };
 
-static struct reading read_span(struct search *search, struct span span);
+static struct reading read_argument(
+    struct search *search, struct argument argument);
 
 static bool
 is_letter(char c)
@@ -195,27 +220,71 @@ read_as_copy(const char *text, struct span span)
 	return reading;
 }
 
+/* A path, a number or a name such as "n1" is no plain word. */
+static bool
+is_plain_word(const char *text, struct span span)
+{
+	bool has_letter = false;
+
+	for (size_t i = span.begin; i < span.end; i++) {
+		if (!is_letter(text[i]) && strchr(" -,.:;?", text[i]) == NULL)
+			return false;
+		has_letter |= is_letter(text[i]);
+	}
+	return has_letter;
+}
+
+static bool
+crosses_clauses(const char *text, struct span span)
+{
+	for (size_t i = span.begin + 1u; i + 1 < span.end; i++)
+		if ((text[i] == ':' || text[i] == ';') && text[i + 1] == ' ')
+			return true;
+	return false;
+}
+
 /* Rates a match whose arguments are all known. */
 static void
 rate(struct search *search, struct match *match, unsigned narguments,
     unsigned nletters)
 {
-	struct reading reading = { match->entry, 1, false, true };
+	struct reading reading = { match->entry, 1, .is_known = true };
+	bool is_phrase = narguments > 1 && nletters > 0 &&
+			 nletters < SENTENCE_LETTERS &&
+			 strchr(match->entry->english, '\'') == NULL;
+	bool has_own_clause = false;
 
 	for (unsigned i = 0; i < narguments; i++) {
-		struct span span = match->arguments[i];
+		struct argument argument = match->arguments[i];
+		struct span span = argument.span;
 		struct reading part;
 
 		if (span.end - span.begin ==
-		    match->whole.end - match->whole.begin)
+			match->whole.end - match->whole.begin ||
+		    reading.cost >= match->best.cost)
 			return;
-		if ((match->printed & 1u << i) == 0)
+		if ((match->uses.printed & ~match->uses.quoted & 1u << i) == 0)
 			continue;
-		part = read_span(search, span);
+		if (argument.is_name && crosses_clauses(search->text, span)) {
+			if (is_phrase)
+				return;
+			reading.cost += CROSSING_COST;
+		}
+		part = read_argument(search, argument);
 		reading.cost += part.cost;
 		reading.has_english |= part.has_english;
+		has_own_clause |= !argument.is_name && part.entry != NULL;
+		reading.is_guess |=
+		    is_phrase &&
+		    (part.entry != NULL ? part.is_guess
+					: is_plain_word(search->text, span));
 	}
-	if (reading.has_english && nletters > 0 && nletters < TELLING_LETTERS)
+	reading.is_guess &= !has_own_clause;
+	if (reading.is_guess && !match->is_name)
+		return;
+	/* The comments of a plan are never foreign. */
+	if (reading.has_english && nletters > 0 && nletters < TELLING_LETTERS &&
+	    match->entry->english[0] != '#')
 		return;
 	if (reading.cost < match->best.cost) {
 		match->best = reading;
@@ -248,6 +317,22 @@ can_split(const struct search *search, struct span argument, size_t end)
 	       strchr(" ,;:.()", at[0]) != NULL || at[-1] == ' ';
 }
 
+/* Returns true if a word of the format precedes or follows the conversion at
+ * this position, or the run of conversions to which it belongs. */
+static bool
+is_beside_word(const char *format, const char *at)
+{
+	const char *before = at, *after = at;
+
+	while (before - format >= 2 && before[-2] == '%')
+		before -= 2;
+	while (conversion_at(after).length > 0)
+		after += conversion_at(after).length;
+	return (before - format >= 2 && before[-1] == ' ' &&
+		   is_letter(before[-2])) ||
+	       (after[0] == ' ' && is_letter(after[1]));
+}
+
 /* Matches the rest of a format against the text from position at. */
 static void
 match_rest(struct search *search, struct match *match, const char *format,
@@ -266,18 +351,20 @@ match_rest(struct search *search, struct match *match, const char *format,
 		rate(search, match, n, nletters);
 	if (*format == '\0' || n == ARGUMENTS_MAX)
 		return;
+	match->arguments[n].is_name =
+	    is_beside_word(match->entry->english, format);
 	format += next.length;
 	for (size_t i = at; ++search->nsteps < STEPS_MAX; i++) {
-		match->arguments[n] =
+		match->arguments[n].span =
 		    (struct span){ (uint16_t)at, (uint16_t)i };
 		if (*format == '\0' ? i == end
 		    : *format == '%'
-			? can_split(search, match->arguments[n], end) ||
+			? can_split(search, match->arguments[n].span, end) ||
 			      next.kind != 's' || format[1] == '%'
 			: *format == search->text[i])
 			match_rest(search, match, format, i, n + 1, nletters);
 		if (i == end ||
-		    !can_print(next.kind, (match->printed & 1u << n) != 0,
+		    !can_print(next.kind, (match->uses.printed & 1u << n) != 0,
 			search->text[i], i - at))
 			return;
 	}
@@ -311,36 +398,52 @@ match_entry(struct search *search, const struct translation_entry *entry,
     struct match *match)
 {
 	match->entry = entry;
-	match->printed = printed_arguments(entry->translated);
+	match->uses = uses_of(entry->translated);
 	match_rest(search, match, entry->english, match->whole.begin, 0, 0);
 }
 
-static struct reading
-read_span(struct search *search, struct span span)
+/* The long formats are tried first, because a good reading ends the attempts
+ * with short ones early.  Those fit a long sentence in very many ways. */
+static void
+match_entries(struct search *search, bool are_long, struct match *match)
 {
-	struct reading *known =
-	    &search->readings[span.begin * (search->length + 1) + span.end];
+	const struct span span = match->whole;
+
+	for (size_t i = 0; i < search->catalog->n; i++) {
+		const struct translation_entry *entry =
+		    &search->catalog->entries[i];
+
+		if ((strnlen(entry->english, LONG_FORMAT) == LONG_FORMAT) ==
+			are_long &&
+		    may_match(entry->english, search->text + span.begin,
+			(size_t)(span.end - span.begin)))
+			match_entry(search, entry, match);
+	}
+}
+
+static struct reading
+read_argument(struct search *search, struct argument argument)
+{
+	const struct span span = argument.span;
+	size_t place = span.begin * (search->length + 1) + span.end;
+	struct reading *known = &search->readings[2 * place + argument.is_name];
 	const struct translation_catalog *catalog = search->catalog;
-	struct match match = { .whole = span };
+	struct match match = { .whole = span, .is_name = argument.is_name };
 
 	if (known->is_known)
 		return *known;
 	match.best = read_as_copy(search->text, span);
 	if (match.best.cost > 0 && search->nsteps < STEPS_MAX) {
 		search->nsteps += (unsigned)catalog->n / 8;
-		for (size_t i = 0; i < catalog->n; i++)
-			if (may_match(catalog->entries[i].english,
-				search->text + span.begin,
-				(size_t)(span.end - span.begin)))
-				match_entry(
-				    search, &catalog->entries[i], &match);
+		match_entries(search, true, &match);
+		match_entries(search, false, &match);
 	}
 	*known = match.best;
 	return *known;
 }
 
-static bool write_span(
-    struct search *search, struct span span, char *text, size_t size);
+static bool write_argument(struct search *search, struct argument argument,
+    bool is_quoted, char *text, size_t size);
 
 static bool
 write_match(
@@ -360,8 +463,8 @@ write_match(
 		}
 		if (i >= ARGUMENTS_MAX ||
 		    (!next.is_dropped &&
-			!write_span(
-			    search, match->best_arguments[i], text, size)))
+			!write_argument(search, match->best_arguments[i],
+			    next.is_quoted, text, size)))
 			return false;
 		format += next.length;
 		n++;
@@ -370,10 +473,15 @@ write_match(
 }
 
 static bool
-write_span(struct search *search, struct span span, char *text, size_t size)
+write_argument(struct search *search, struct argument argument, bool is_quoted,
+    char *text, size_t size)
 {
-	const struct translation_entry *entry = read_span(search, span).entry;
-	struct match match = { .whole = span, .best.cost = UINT16_MAX };
+	const struct translation_entry *entry =
+	    is_quoted ? NULL : read_argument(search, argument).entry;
+	struct span span = argument.span;
+	struct match match = { .whole = span,
+		.is_name = argument.is_name,
+		.best.cost = UINT16_MAX };
 
 	if (entry == NULL)
 		return text_append(text, size, "%.*s", span.end - span.begin,
@@ -388,7 +496,7 @@ translation_make(const struct translation_catalog *catalog, const char *english,
     char *ret_text, size_t size)
 {
 	struct search search = { catalog, english, strlen(english), NULL, 0 };
-	struct span whole = { 0, (uint16_t)search.length };
+	struct argument whole = { { 0, (uint16_t)search.length }, false };
 	enum translation_extent extent = TRANSLATION_NONE;
 	struct reading reading;
 
@@ -404,12 +512,13 @@ translation_make(const struct translation_catalog *catalog, const char *english,
 		}
 	if (search.length <= SENTENCE_MAX)
 		search.readings =
-		    calloc((search.length + 1) * (search.length + 1),
+		    calloc(2 * (search.length + 1) * (search.length + 1),
 			sizeof(struct reading));
 	if (search.readings == NULL)
 		return TRANSLATION_NONE;
-	reading = read_span(&search, whole);
-	if (reading.entry != NULL && write_span(&search, whole, ret_text, size))
+	reading = read_argument(&search, whole);
+	if (reading.entry != NULL &&
+	    write_argument(&search, whole, false, ret_text, size))
 		extent = reading.has_english ? TRANSLATION_PARTLY
 					     : TRANSLATION_WHOLE;
 	free(search.readings);

@@ -17,6 +17,7 @@
 #include "cli/driver.h"
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/subcommand.h"
 #include "cli/tool.h"
@@ -560,11 +561,11 @@ static void
 warn_of_pair(void)
 {
 	if (proc_daemon_runs("corosync", NULL))
-		printf(
-		    "Without it, two nodes stop if one of them fails. Set two_node: 1 in the section quorum only if you have power fencing.\n");
+		language_line(stdout,
+		    "Without it, two nodes stop if one of them fails. Set two_node: 1 in the section quorum only if you have power fencing.");
 	else
-		printf(
-		    "If you start this cluster again, both nodes stop when one of them fails.\n");
+		language_line(stdout,
+		    "If you start this cluster again, both nodes stop when one of them fails.");
 }
 
 static int

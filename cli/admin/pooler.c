@@ -11,6 +11,7 @@
 
 #include "cli/admin/pooler_code.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
@@ -417,7 +418,7 @@ await_guard(struct remote_node *node)
 	if (remote_receive(node))
 		return true;
 	if (node->state != REMOTE_OFFLINE)
-		output_line_format(stdout,
+		language_line(stdout,
 		    "warning: %s could not resume the pooler if this command failed: %s",
 		    node->name, node->why.text);
 	return false;

@@ -184,18 +184,22 @@ print_output(const char *output)
 		output_line_format(stderr, "%.*s", (int)line.length, line.at);
 }
 
-/* The first error is the cause; the later ones follow from it. */
+/* The first error is the cause; the later ones follow from it.  A full disk
+ * needs no details. */
 static void
 explain(const struct backup_run *run, const char *output, struct why *why)
 {
 	const char *error = strstr(output, "ERROR: ");
 
 	if (strstr(output, "No space left on device") != NULL ||
-	    strstr(output, "Disk quota exceeded") != NULL)
+	    strstr(output, "Disk quota exceeded") != NULL) {
 		why_set(
 		    why, "the disk of %s is full", run->storage.place.catalog);
-	else if (error != NULL)
-		why_set(why, "gs_probackup: %.*s",
+		return;
+	}
+	print_output(output);
+	if (error != NULL)
+		why_set(why, "gs_probackup has failed: %.*s",
 		    (int)strcspn(error + 7, "\r\n"), error + 7);
 }
 
@@ -227,7 +231,6 @@ run_probackup(const struct backup_run *backup, struct why *why)
 	progress_end();
 	if (ok)
 		return true;
-	print_output(output);
 	explain(backup, output, why);
 	return false;
 }

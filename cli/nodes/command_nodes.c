@@ -8,6 +8,7 @@
 #include "cli/corosync_settings.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/nodes/nodes_observe.h"
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
@@ -318,9 +319,9 @@ authorise_node(struct change *it, struct why *why)
 void
 nodes_change_warn_of_keys(void)
 {
-	puts(
+	language_print(stdout,
 	    "# The removed server's disk has credentials that are equal to root on all nodes.\n"
-	    "# Wipe it, or revoke them as in /usr/share/doc/gaussha/replace-node.md.");
+	    "# Wipe it, or revoke them as in /usr/share/doc/gaussha/replace-node.md.\n");
 }
 
 static void

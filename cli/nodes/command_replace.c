@@ -12,6 +12,7 @@
 #include "cli/inquiry.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/nodes/command_nodes.h"
 #include "cli/output.h"
 #include "cli/selection.h"
@@ -514,7 +515,7 @@ describe(void *state, const struct driver_attempt *attempt,
 	(void)attempt, (void)step, (void)why;
 	print_removal(&it->plan, &it->options);
 	if (it->facts.offline[0] != '\0')
-		printf(
+		language_print(stdout,
 		    "# Note: nodes that are off keep the old list of nodes, so replace them too: %s.\n",
 		    it->facts.offline);
 	question->unapplied = NULL;

@@ -592,8 +592,10 @@ static void
 note_third_node(const struct nodes_facts *facts, struct plan *script)
 {
 	plan_note(script,
-	    "while %s %s, for 20 s or more, the database stops if another node fails",
-	    facts->node.name, facts->is_online ? "leaves" : "starts");
+	    facts->is_online
+		? "while %s leaves, for 20 s or more, the database stops if another node fails"
+		: "while %s starts, for 20 s or more, the database stops if another node fails",
+	    facts->node.name);
 }
 
 static void

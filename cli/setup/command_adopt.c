@@ -294,14 +294,13 @@ describe_release(void *state, const struct driver_attempt *attempt,
 	(void)attempt, (void)step, (void)why;
 	if (it->database == NULL)
 		return true;
-	fputs(
+	language_print(stdout,
 	    "# The packet filter ends: the trust lines of pg_hba.conf then admit every local user\n"
 	    "# of a node, and only your firewall protects the replication port.\n"
-	    "# The database keeps running with its previous replication settings. The cluster\n# will no longer start or promote it:\n",
-	    stdout);
+	    "# The database keeps running with its previous replication settings. The cluster\n# will no longer start or promote it:\n");
 	plan_print_steps(&it->plan, 0, it->plan.nsteps, stdout);
 	if (it->has_wal_limit)
-		puts(
+		language_line(stdout,
 		    "# Note: max_size_for_xlog_prune keeps the limit that GaussHA has set, so that WAL for a lost standby cannot fill the disk. openGauss's default is 2147483647.");
 	if (it->uses_archiver)
 		language_line(stdout,
@@ -392,9 +391,8 @@ print_plan(const struct plan *plan)
 		    stdout);
 		plan_print_steps(plan, 0, plan->nfirst, stdout);
 	}
-	fputs(
-	    "\n# The database keeps serving; writes wait for a moment during the takeover:\n",
-	    stdout);
+	language_print(stdout,
+	    "\n# The database keeps serving; writes wait for a moment during the takeover:\n");
 	plan_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
 	plan_print_access(plan, stdout);
 	(void)fflush(stdout);

@@ -9,6 +9,7 @@
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/create_observe.h"
@@ -26,17 +27,15 @@ static void
 warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)
 {
 	if (is_soft)
-		fputs(
-		    "# A node that the cluster fences is rebooted, with all other programs on it.\n",
-		    out);
+		language_print(out,
+		    "# A node that the cluster fences is rebooted, with all other programs on it.\n");
 	else
-		fputs(
+		language_print(out,
 		    "# A node that the cluster fences, or whose keeper hangs while it is the primary, is\n"
 		    "# rebooted, with all other programs on it. So a node without a watchdog is never\n"
-		    "# promoted: \"gaussha prepare\" sets one up on each node.\n",
-		    out);
+		    "# promoted: \"gaussha prepare\" sets one up on each node.\n");
 	if (plan->rules.owner != NULL)
-		fprintf(out,
+		language_print(out,
 		    "# pg_hba.conf will trust the nodes, so local_access=owner is set: on the nodes,\n"
 		    "# only root and %s can connect by TCP, and other users' sessions end.\n"
 		    "# For applications on the nodes, which can then log in as %s too, run later:\n"

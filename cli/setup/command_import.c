@@ -11,6 +11,7 @@
 #include "cli/check/check_watchdog.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/import_plan.h"
 #include "cli/setup/local_access.h"
@@ -267,7 +268,7 @@ describe(void *state, const struct driver_attempt *attempt,
 		const struct cib_database *existing =
 		    cib_find_database(&it->cluster.cib, plan->database, why);
 
-		puts(
+		language_line(stdout,
 		    "# Note: the cluster has the database already, which keeps its parameters: only what is missing is done.");
 		if (existing != NULL && existing->local_access[0] != '\0')
 			plan->local_access = existing->local_access;

@@ -9,6 +9,7 @@
 #include "cli/check/fitness.h"
 #include "cli/driver.h"
 #include "cli/files.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/archive.h"
@@ -63,7 +64,7 @@ open_archive(const struct arguments *arguments, const char *owner,
 	if (!account_find_named(owner, &account))
 		account.uid = 0;
 	if (file_find_writer(arguments->archive, account.uid, &how))
-		output_line_format(stderr,
+		language_line(stderr,
 		    "gaussha: warning: another user can change the archive, and so become %s: %s",
 		    owner, how.text);
 	return true;

@@ -72,9 +72,8 @@ local_access_choose(const struct arguments *arguments, bool will_run,
 	} else {
 		/* A comment, because a script may pipe stderr into a shell. */
 		(void)fflush(stdout);
-		fputs(
-		    "# Warning: without --local-access, every local user of a node can log in as the database's superuser.\n",
-		    stderr);
+		language_print(stderr,
+		    "# Warning: without --local-access, every local user of a node can log in as the database's superuser.\n");
 	}
 	return plan_check(plan, why);
 }
@@ -93,18 +92,16 @@ void
 local_access_print(const struct plan *plan, const char *database, FILE *out)
 {
 	if (plan->local_access != NULL) {
-		fputs(
-		    "# local_access limits the nodes' users other than root and the database's owner:\n",
-		    out);
+		language_print(out,
+		    "# local_access limits the nodes' users other than root and the database's owner:\n");
 		print_choices(plan->local_access, out);
 		return;
 	}
-	fputs(
+	language_print(out,
 	    "# Every local user of a node can log in as the database's superuser, because\n"
-	    "# pg_hba.conf trusts the nodes. Limit these users with --local-access VALUE:\n",
-	    out);
+	    "# pg_hba.conf trusts the nodes. Limit these users with --local-access VALUE:\n");
 	print_choices(NULL, out);
-	fprintf(out,
+	language_print(out,
 	    "# The default is all. To change it later:\n"
 	    "#     pcs resource update %s local_access=owner\n",
 	    database);

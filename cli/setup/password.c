@@ -12,7 +12,6 @@
 #include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/language.h"
-#include "cli/output.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan.h"
 #include "lib/why.h"
@@ -116,11 +115,11 @@ warn_of_file(const char *file)
 	if (stat(file, &st) != 0 || !S_ISREG(st.st_mode))
 		return;
 	if (file_find_writer(file, 0, &how))
-		output_line_format(stderr,
+		language_line(stderr,
 		    "gaussha: warning: another user can change the password file, and so become root on all nodes: %s",
 		    how.text);
 	else if ((st.st_mode & (S_IRGRP | S_IROTH)) != 0)
-		output_line_format(stderr,
+		language_line(stderr,
 		    "gaussha: warning: the mode of %s lets other users read a password that is equal to root on all nodes: change it with chmod 600",
 		    file);
 }
@@ -191,12 +190,12 @@ password_read(const char *file, enum password_use use,
 	if (done && file[0] != '\0')
 		warn_of_file(file);
 	if (done && may_be_cut(ret_password))
-		fprintf(stderr,
-		    "gaussha: warning: only the first %d bytes of the password count\n",
+		language_line(stderr,
+		    "gaussha: warning: only the first %d bytes of the password count",
 		    PASSWORD_MAX - 1);
 	if (done && use == PASSWORD_NEW && is_short(ret_password))
-		fprintf(stderr,
-		    "gaussha: warning: the password of hacluster is equal to root on all nodes, but has fewer than %d characters\n",
+		language_line(stderr,
+		    "gaussha: warning: the password of hacluster is equal to root on all nodes, but has fewer than %d characters",
 		    PASSWORD_LEAST);
 	return done;
 }

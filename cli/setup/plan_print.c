@@ -5,6 +5,7 @@
 
 #include "cli/check/check_watchdog.h"
 #include "cli/inquiry.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/setup/local_access.h"
 #include "cli/setup/plan.h"
@@ -98,7 +99,7 @@ void
 plan_print_notes(const struct plan *plan, FILE *out)
 {
 	for (unsigned i = 0; i < plan->nnotes; i++)
-		output_line_format(out, "# Note: %s.", plan->notes[i].text);
+		language_line(out, "# Note: %s.", plan->notes[i].text);
 }
 
 void
@@ -106,7 +107,7 @@ plan_print_access(const struct plan *plan, FILE *out)
 {
 	const char *name = plan->database[0] != '\0' ? plan->database : "db";
 
-	fprintf(out,
+	language_print(out,
 	    "# Only the nodes can open new connections to the replication port, because openGauss\n"
 	    "# does not always ask for a password there. To admit subscribers or backup hosts:\n"
 	    "#     pcs resource update %s replication_access=\"nodes ADDRESS...\"\n"
@@ -118,22 +119,22 @@ plan_print_access(const struct plan *plan, FILE *out)
 static void
 print_cause(const struct host_watchdog_verdict *verdict, FILE *out)
 {
-	output_line_format(out, "# On this node %s.", verdict->rejections.text);
-	fprintf(out, "# To get a watchdog:\n#     %s\n", verdict->remedy);
+	language_line(out, "# On this node %s.", verdict->rejections.text);
+	language_print(
+	    out, "# To get a watchdog:\n#     %s\n", verdict->remedy);
 }
 
 void
 plan_warn_soft_lease(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out)
 {
-	fputs(
+	language_print(out,
 	    "# WARNING: with lease=soft no node uses a watchdog, so nothing reboots a primary whose\n"
 	    "# keeper hangs. Clients may then read old data, two nodes may have the virtual IP, and\n"
-	    "# with sync_least=0, as in a pair, acknowledged commits may be lost.\n",
-	    out);
+	    "# with sync_least=0, as in a pair, acknowledged commits may be lost.\n");
 	if (verdict->kind == HOST_WATCHDOG_NONE)
 		print_cause(verdict, out);
-	fprintf(out,
+	language_print(out,
 	    "# When \"gaussha prepare\" finds a watchdog on every node, and the database exists:\n"
 	    "#     pcs resource update %s lease=watchdog\n",
 	    database);
@@ -147,9 +148,10 @@ plan_warn_no_watchdog(const struct host_watchdog_verdict *verdict,
 	if (verdict->kind == HOST_WATCHDOG_SOFTDOG ||
 	    verdict->kind == HOST_WATCHDOG_HARDWARE)
 		return;
-	fputs("# WARNING: a node without a watchdog is not promoted.\n", out);
+	language_print(
+	    out, "# WARNING: a node without a watchdog is not promoted.\n");
 	print_cause(verdict, out);
-	fprintf(out,
+	language_print(out,
 	    "# Or do without, at the risk of lost commits if a primary's keeper hangs:\n"
 	    "#     pcs resource update %s lease=soft\n",
 	    database);
@@ -164,7 +166,7 @@ plan_warn_node_watchdogs(const struct status_database *database, FILE *out)
 	for (const struct status_node *node = database->nodes; node != NULL;
 	     node = node->next)
 		if (strcmp(node->guard, "no watchdog") == 0)
-			output_line_format(out,
+			language_line(out,
 			    "# WARNING: %s has no watchdog that works, and is not promoted: \"gaussha check\" there has the remedy.",
 			    status_lookup_name(node, buf));
 	(void)fflush(out);

@@ -446,9 +446,7 @@ print_finding(const struct status_finding *finding, FILE *out)
 		return;
 	if (finding->remedy[0] != '\0' &&
 	    (kind == NULL || (kind->places & IN_REMARKS) != 0))
-		output_line_format(out, "%s; %s",
-		    language_translate(out, finding->sentence),
-		    language_translate(out, finding->remedy));
+		language_pair(out, finding->sentence, finding->remedy);
 	else
 		output_line(out, language_translate(out, finding->sentence));
 }

@@ -292,7 +292,7 @@ find_late_archive(const struct absence *progress, const struct report *primary,
 	add_log_line(primary, LOG_SUBJECT_ARCHIVE, &sentence);
 	findings_set_remedy(findings_raise_on(findings, FINDING_ARCHIVE_LATE,
 				primary->name, "%s", sentence.text),
-	    "gaussha set archive_command=COMMAND --apply   # or repair its target; the server's log on %s has the error",
+	    "repair the archive's target on %s, or else correct archive_command with gaussha set; the server retries within about a minute",
 	    primary->name);
 }
 

@@ -107,8 +107,8 @@ backup_findings_add(const struct database *database, struct moment now,
 				report->name,
 				"%s cannot use the storage for backups and WAL: %s",
 				report->name, flaw),
-			    "gaussha backup setup %s   # only if the storage is mounted on %s; otherwise mount it",
-			    config.directory, report->name);
+			    "mount the storage on %s; if it is mounted there, run gaussha backup setup %s",
+			    report->name, config.directory);
 	}
 }
 

@@ -16,6 +16,9 @@ static struct translation_entry entries[] = {
 	{ "%u fault%s, %u warning%s", "%u 个故障%.0s，%u 个警告%.0s" },
 	{ "the disk is %u%% full", "磁盘已用 %u%%" },
 	{ "nobody may be promoted", "没有节点可以升主" },
+	{ "%s%s of %s", "%3$s 的 %1$s%2$s" },
+	{ "%s is %s", "%s 为 %s" },
+	{ "%s; its log has: %s", "%s；其日志显示：%-s" },
 	{ "Nodes", "节点" },
 	{ "Type %s:", "请输入 %s：" },
 };
@@ -74,6 +77,30 @@ foreign_sentences_and_names_are_copied(void)
 }
 
 static void
+a_phrase_takes_plain_words_only_in_place_of_a_name(void)
+{
+	CHECK_STR(translated("nobody may be promoted: the disk of /a is full"),
+	    "没有节点可以升主：the disk of /a is full");
+	CHECK_STR(translated("out of memory"), "(English)");
+	CHECK_STR(translated("ann or bob does not stream from n1"),
+	    "n1 没有向 ann 或 bob 复制");
+}
+
+static void
+a_name_ends_with_its_clause(void)
+{
+	CHECK_STR(translated("n2 does not stream from n1: ETIMEDOUT"),
+	    "n1 没有向 n2 复制：ETIMEDOUT");
+}
+
+static void
+a_quotation_is_not_changed(void)
+{
+	CHECK_STR(translated("n1; its log has: LOG: nobody may be promoted"),
+	    "n1；其日志显示：LOG: nobody may be promoted");
+}
+
+static void
 a_result_is_never_cut(void)
 {
 	char english[1200];
@@ -109,5 +136,7 @@ a_damaged_file_is_refused(void)
 CHECK_CASES(arguments_move_into_the_translation,
     nested_and_appended_sentences_are_translated,
     only_the_ending_of_a_plural_is_dropped,
-    foreign_sentences_and_names_are_copied, a_result_is_never_cut,
-    a_damaged_file_is_refused)
+    foreign_sentences_and_names_are_copied,
+    a_phrase_takes_plain_words_only_in_place_of_a_name,
+    a_name_ends_with_its_clause, a_quotation_is_not_changed,
+    a_result_is_never_cut, a_damaged_file_is_refused)
