@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster with the README's resources, and many clients at once."""
+import contextlib
 import signal
 import subprocess
 import time
 
 from tests.harness import database
 from tests.harness.proven import create_with_proof
-from tests.harness.stage import CHECKOUT, LabError, Stage, VIP
+from tests.harness.stage import CHECKOUT, LabError, Stage, VIP, server_of
 from tests.lab.cluster import address
 from tests.lab.nodefiles import GATEWAY_DEVICE
 
@@ -19,8 +20,9 @@ DISK_MB = 4096
 # what, how many, through what, pause in ms
 THROUGH_ANY = (("rows", 2, "vip", 20), ("rows", 1, "hosts", 30), ("registers", 3, "vip", 25),
                ("registers", 1, "hosts", 40), ("scan", 1, "vip", 400), ("scan", 1, "hosts", 600))
+BULK_PAUSE_MS = 200
 ON_EACH = (("scan", 700), ("watch", 200))
-FINAL_S = 30
+FINAL_S, MEMBERS_S = 30, 150
 
 
 def now_us():
@@ -34,6 +36,7 @@ class Arena(Stage):
 
     addresses = (VIP,)
     ends_with_survival = True
+    has_pool = True
     needed = 0      # nodes that are a majority; 0: more than half
 
     def __init__(self, name, nodes, root=None, synchronous=2, proven=False):
@@ -76,6 +79,19 @@ class Arena(Stage):
                     argv.insert(5, "sync_least=0")
         return commands
 
+    def wait_members(self, absent):
+        """Until all other nodes are online, and stream from the primary."""
+        names = set(self.names) - set(absent)
+
+        def is_so():
+            with contextlib.suppress(LabError):
+                status = self.status(sorted(names))
+                primary = server_of(status)
+                return (primary is not None and set(status.online) == names
+                        and database.streaming(self.lab, primary) >= names - {primary})
+            return False
+        self.wait(is_so, MEMBERS_S, "all members are online and stream")
+
     # Clients.
 
     def conninfo(self, via, vip=VIP):
@@ -94,6 +110,10 @@ class Arena(Stage):
         for name in self.names:
             for what, pause in ON_EACH:
                 self.begin_client(what, name, pause)
+
+    def begin_load(self):
+        for vip in self.addresses:
+            self.begin_client("bulk", "vip", BULK_PAUSE_MS, vip)
 
     def begin_client(self, what, via, pause, vip=VIP):
         self.sessions += 1

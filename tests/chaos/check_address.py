@@ -4,13 +4,14 @@
 One exception is stated (S4): a machine of which no process runs cannot give up what
 it has.  It holds only where the one that had the address was stopped already when
 the other took it, and until its processes have run for THAWED_US since then: a
-keeper that runs again ends what it may not have any more.
+keeper that runs again ends what it may not have any more.  It ends after STOPPED_US in
+any case, because no fault stops a node for so long.
 """
 import dataclasses
 
 from tests.chaos.verdict import Finding
 
-THAWED_US = 2 * 10 ** 6
+THAWED_US, STOPPED_US = 2 * 10 ** 6, 60 * 10 ** 6
 
 
 @dataclasses.dataclass(frozen=True)
@@ -45,7 +46,7 @@ def unable(seen, marks):
     taken = {node: last_change(marks, node, "vip", seen.at) for node in (seen.one, seen.other)}
     first, later = sorted(taken, key=taken.get)
     moment = taken[later]
-    if not last_so(marks, first, "stopped", moment):
+    if not last_so(marks, first, "stopped", moment) or seen.at - moment > STOPPED_US:
         return ""
     return first if ran(marks, first, moment, seen.at) < THAWED_US else ""
 

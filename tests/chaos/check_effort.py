@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Was there anything to judge?  A history without answers has no errors.  Pure."""
+from tests.chaos.history import WRITES
 from tests.chaos.verdict import Finding
 
 KINDS = ("append", "transfer", "write", "cas", "read", "scan")
@@ -23,3 +24,13 @@ def check(ops, names, at=0):
     missing = [f"{kind} via {via}" for kind, via in wanted if (kind, via) not in done]
     return [Finding("not judged", "never answered, so that nothing is known of it: "
                     + ", ".join(missing), at)] if missing else []
+
+
+def check_load(ops, at=0):
+    """The steady load was acknowledged in at least half of the seconds in which rows were."""
+    def seconds(kinds):
+        return {op.ended // 10 ** 6 for op in ops if (op.outcome, op.via) == ("ok", "vip") and op.kind in kinds}
+    served = seconds(WRITES)
+    loaded = seconds(("bulk",)) & served
+    return [] if 2 * len(loaded) >= len(served) else [Finding(
+        "not judged", f"the steady load ran in only {len(loaded)} of {len(served)} seconds of service", at)]

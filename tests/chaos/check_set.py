@@ -99,24 +99,19 @@ class Writes:
                         yield op
 
 
-def counts(op, rebuilt):
-    """In the end everybody must show everything."""
-    return op.kind == "scan" and op.outcome == "ok" and (
-        "final" in op.args or op.role == "primary" or not rebuilds.is_within(op, rebuilt))
-
-
-def check(ops, total, rebuilt, displaced):
-    """Findings of all scans; total is what all accounts together hold."""
+def check(ops, total, apart=(), incomplete=None):
+    """Findings of all scans; total is what all accounts together hold.  A standby is not compared
+    with the others during the spans of `apart`, and may miss rows during `incomplete`."""
     writes = Writes(ops)
-    scans = sorted((parse_scan(op) for op in ops if counts(op, rebuilt)),
+    scans = sorted((parse_scan(op) for op in ops if (op.kind, op.outcome) == ("scan", "ok")),
                    key=lambda scan: scan.op.ended)
     found = []
     for scan in scans:
         found += doubled(scan) + risen(scan, writes) + strangers(scan, writes)
-        found += unbalanced(scan, total) + lost(scan, writes)
-    members = [scan for scan in scans
-               if "final" in scan.op.args or not rebuilds.is_within(scan.op, displaced)]
-    return once(found + vanished(scans, writes) + forked(members, ops))
+        if not rebuilds.is_within(scan.op, incomplete or {}):
+            found += unbalanced(scan, total) + lost(scan, writes)
+    compared = [scan for scan in scans if not any(rebuilds.is_within(scan.op, spans) for spans in apart)]
+    return once(found + vanished(scans, writes) + forked(compared, ops))
 
 
 def once(found):

@@ -7,14 +7,18 @@ are off are switched on by nemesis.py.  Neither waits for the cluster.  `fences`
 """
 import contextlib
 import math
+import os
+import re
 import subprocess
 import time
 
 from tests.harness import database
+from tests.harness.new_hosts import COROSYNC_CONF
 from tests.harness.stage import LabError
 from tests.lab.switch import NETS
 
-EXEC_S = 5
+EXEC_S, CHANGE_S = 5, 120
+KEPT_FILES = "/root/cluster-files.tar"
 # A process's name is cut after 15 letters.
 PACEMAKERS = ("pacemakerd", "pacemaker-controld", "pacemaker-based", "pacemaker-attrd",
               "pacemaker-execd", "pacemaker-fenced", "pacemaker-schedulerd")
@@ -103,6 +107,37 @@ class PostmasterStop(Fault):
                 self.lab.exec_(self.node, "kill", "-CONT", self.pid, timeout=EXEC_S)
 
 
+class Slowed(Fault):
+    """The double is slow while a file exists; a real openGauss has no such file.  It is a link
+    into /run, so that a boot ends the fault, and a frozen node can be healed."""
+    fences, dwell = False, (4.0, 14.0)
+    file, content = "", ""
+
+    def strike(self):
+        if database.is_double(self.lab):
+            self.lab.exec_(self.node, "sh", "-ec", f"echo {self.content} >/run/{self.file}; "
+                           f"chmod 644 /run/{self.file}; "
+                           f"ln -sf /run/{self.file} {database.DATADIR}/.double/", timeout=EXEC_S, check=True)
+
+    def heal(self):
+        with contextlib.suppress(OSError):
+            os.unlink(f"/proc/{self.lab.pid(self.node)}/root/run/{self.file}")
+
+
+class Crash(Slowed):
+    """The dead server remains until its dump is written."""
+    word, file = "crash with a dump", "slow_dump"
+
+    def strike(self):
+        super().strike()
+        self.postmaster("SEGV")
+
+
+class SlowReplay(Slowed):
+    """The content is the milliseconds for each page.  The steady load writes faster."""
+    word, file, content = "slow replay", "replay_ms", "200"
+
+
 class KeeperKill(Process):
     word, name, fences, lasts = "keeper killed", "gausshad", False, False
 
@@ -189,6 +224,7 @@ class Abandoned(Fault):
 
 class Freeze(Fault):
     word, silent = "frozen", False
+    longest_s = 45          # below check_address.STOPPED_US
 
     def strike(self):
         if self.lab.is_on(self.node):
@@ -248,6 +284,7 @@ class Misjudged(Isolate):
     """Somebody says there that the others are lost: not drawn.  Two clusters serve
     until they hear each other."""
     word = "said to be the last"
+    has_survived = False    # gaussha survive has succeeded there
 
 
 class PairCut(Links):
@@ -447,6 +484,42 @@ class HalfBuilt(Fault):
         self.postmaster("KILL")
 
 
+class NodeChange(Fault):
+    """The steps of pcs cluster node remove or add, without pcsd, which needs minutes on a busy
+    host.  They need all members, and the plan pauses meanwhile."""
+    fences, lasts = False, False
+
+    def run(self, node, *command, **options):
+        return self.lab.exec_(node, *command, timeout=CHANGE_S, check=True, **options).stdout
+
+    def set_nodelist(self, text):
+        for node in self.others():
+            self.run(node, "sh", "-c", f"cat >{COROSYNC_CONF}", stdin=text)
+        self.run(self.others()[0], "corosync-cfgtool", "-R")
+
+
+class NodeRemoval(NodeChange):
+    word = "node removed"
+
+    def strike(self):
+        self.run(self.node, "tar", "-cf", KEPT_FILES, "/etc/corosync", "/etc/pacemaker")
+        text = self.run(self.node, "cat", COROSYNC_CONF)
+        self.run(self.node, "systemctl", "stop", "pacemaker", "corosync")
+        self.run(self.node, "pcs", "cluster", "destroy")
+        self.set_nodelist(re.sub(rf" *node {{[^}}]*name: {self.node}\n[^}}]*}}\n", "", text))
+        self.run(self.others()[0], "crm_node", "--force", "--remove", self.node)
+
+
+class NodeAddition(NodeChange):
+    """The node has its old data.  The next faults meet it while it joins."""
+    word = "node added"
+
+    def strike(self):
+        self.run(self.node, "tar", "-C", "/", "-xf", KEPT_FILES)
+        self.set_nodelist(self.run(self.node, "cat", COROSYNC_CONF))
+        self.run(self.node, "systemctl", "enable", "--now", "corosync", "pacemaker")
+
+
 class LyingFence(Links):
     """Cut off from the other nodes, not from its clients, and only said to be
     fenced: not drawn, since then even a good cluster has two addresses."""
@@ -473,9 +546,9 @@ WEIGHTS = {
     CorosyncStop: 3, PacemakerKill: 8, PowerOff: 10, Blackout: 2, Freeze: 5, Pause: 5,
     Isolate: 8, PairCut: 6, Halves: 5, OneWay: 6, ReplicationCut: 5, Service: 4, Interconnect: 3,
     Gateway: 2, GatewayForAll: 2, Loss: 4, Delay: 4, FencingDenied: 3, Switchover: 5,
-    ReadOnlyDisk: 4, FullDisk: 4,
+    ReadOnlyDisk: 4, FullDisk: 4, Crash: 6, SlowReplay: 6,
 }
 # Only in a run that is long enough for them; they go on beside the others.
 LASTING = {LastingOneWay: 5, Thinned: 4}
 BY_NAME = {kind.__name__: kind for kind in (*WEIGHTS, *LASTING, HalfBuilt, LyingFence, Abandoned,
-                                       Misjudged)}
+                                       Misjudged, NodeRemoval, NodeAddition)}

@@ -13,7 +13,9 @@ US is CLOCK_MONOTONIC in microseconds.  An invocation without an outcome is
 unknown: its client was ended while it waited.  Sequence numbers count within a
 session, in the order in which they were sent.
 """
+import contextlib
 import dataclasses
+import threading
 
 WRITES = ("append", "transfer")
 SHARED = ("vip", "hosts")
@@ -29,7 +31,7 @@ class Op:
     """One operation of one client."""
     session: int
     seq: int
-    kind: str               # append, transfer, write, read, cas, scan
+    kind: str               # append, transfer, write, read, cas, scan, watch, bulk
     args: tuple = ()
     invoked: int = 0
     ended: float = NEVER
@@ -97,3 +99,28 @@ def take(words, ops, vias):
 def read(path):
     with open(path, encoding="utf-8", errors="replace") as file:
         return parse(file)
+
+
+class Pulse:
+    """Follows a journal while it grows.  Several threads may use it."""
+
+    def __init__(self, path):
+        self.path, self.offset, self.lock = path, 0, threading.Lock()
+        self.ops, self.vias, self.seconds = {}, {}, set()
+
+    def served(self):
+        """The sorted seconds in which a row was acknowledged through the address."""
+        with self.lock, contextlib.suppress(FileNotFoundError), open(self.path, "rb") as file:
+            file.seek(self.offset)
+            for line in file:
+                if not line.endswith(b"\n"):
+                    break
+                self.offset += len(line)
+                words = line.decode(errors="replace").split()
+                take(words, self.ops, self.vias)
+                if words[0] in ("ok", "fail", "unknown"):
+                    op = self.ops.pop((int(words[1]), int(words[2])))
+                    if op.via == "vip" and op.is_acknowledged_write():
+                        self.seconds.add(op.ended // 10 ** 6)
+            return sorted(self.seconds)
+        return []

@@ -4,10 +4,12 @@ have power, and of which no process runs.  Reads the host's /proc and cgroups
 only, so that it disturbs nobody."""
 import contextlib
 import itertools
+import os
 import threading
 
 from tests.chaos.arena import VIP, now_us
 from tests.chaos.check_address import Sighting
+from tests.harness.database import DATADIR
 
 LOOK_S = 0.1
 STILL_S = 0.5
@@ -68,10 +70,47 @@ class Lookout:
             return self.lab.is_frozen(node)
         return False
 
-    def note(self, node, what, is_so):
+    def note(self, node, what, is_so, marks=None):
         if self.state.get((node, what)) != is_so:
             self.state[node, what] = is_so
-            self.marks.append((now_us(), node, what, is_so))
+            (self.marks if marks is None else marks).append((now_us(), node, what, is_so))
+
+
+class DataLookout(Lookout):
+    """Also looks at each node's data directory.  data_marks are like marks, for "build" (gs_ctl
+    build runs), "unfinished" (the data is half built) and "launch" (a new server has appeared)."""
+
+    def __init__(self, *args):
+        super().__init__(*args)
+        self.data_marks, self.servers = [], {}
+
+    def all_marks(self):
+        return sorted(self.marks + self.data_marks, key=lambda mark: mark[0])
+
+    def look(self):
+        super().look()
+        for node in self.lab.nodes():
+            pid = self.lab.pid(node)
+            root = f"/proc/{pid}/root"
+            # The process is read first: if it has ended, the data is as it left it.
+            builder = read(f"{root}{DATADIR}/gs_build.pid").strip()
+            command = read(f"{root}/proc/{builder}/cmdline").split("\0") if builder.isdigit() else []
+            with contextlib.suppress(OSError):
+                self.note(node, "unfinished", "build_completed.start" in os.listdir(root + DATADIR),
+                          self.data_marks)
+            self.note(node, "build", "build" in command, self.data_marks)
+            # The pid, the directory and the time of the start.
+            server = read(f"{root}{DATADIR}/postmaster.pid").split("\n")[:3]
+            if len(server) == 3 and server != self.servers.get(node):
+                self.servers[node] = server
+                self.data_marks.append((now_us(), node, "launch", True))
+
+
+def read(path):
+    """Returns "" if the file is missing, as when its node is off."""
+    with contextlib.suppress(OSError), open(path, encoding="utf-8", errors="replace") as file:
+        return file.read()
+    return ""
 
 
 def holds_address(pid, addresses):

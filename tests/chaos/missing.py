@@ -1,15 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Which condition was missing while clients had no answer.  Pure.
 
-The nodes' logs tell what the cluster waited for.  Whether a majority was up and
-connected is told by the faults instead, because the cluster may be wrong about that.
+The nodes' logs tell what the cluster waited for.  This only explains a silence, and excuses none.
 """
 import dataclasses
-import itertools
 import re
 
 from tests.chaos import logtime
-from tests.chaos.history import NEVER
 
 MAJORITY, FENCING, SERVER, WITNESS = "a majority", "a fencing", "a server that starts", "a witness"
 LEASE, PROMOTION, ORDER = "the lease", "a promotion", "Pacemaker's order to promote"
@@ -97,39 +94,3 @@ def conditions(changes, names, begin, end):
             since = at
         nodes[name] = dataclasses.replace(nodes[name], **fields)
     return dict(sorted(spent.items(), key=lambda one: -one[1]))
-
-
-def is_at_work(done, at, marks):
-    return done.lasts and done.begun <= at < (done.healed or NEVER) and not (
-        done.fault.ends_with_boot and any(
-            done.begun < when <= at and mark == [done.fault.node, "power", True]
-            for when, *mark in marks))
-
-
-def has_majority(at, faults, marks, names, needed, copies=()):
-    """Were the needed nodes on, unharmed and connected, and did they have the data?"""
-    power = {node: so for when, node, what, so in marks if what == "power" and when <= at}
-    working = [one.fault for one in faults if is_at_work(one, at, marks)]
-    groups = itertools.combinations([name for name in names if power.get(name, True)], needed)
-    return any(not any(fault.harms(group) for fault in working)
-               and not any(copy.is_lacked_by(group, at) for copy in copies) for group in groups)
-
-
-def longest_with_majority_s(faults, marks, names, begin, end, needed=0, steps=(), copies=()):
-    """The longest part of a silence in which a majority was up and connected: more than
-    half of the nodes, unless needed says how many.  The clock stands still during these
-    foreign steps, unless a majority could do without the nodes that they hold up.
-    Nodes that lack one of these sole copies are no majority."""
-    needed = needed or len(names) // 2 + 1
-    moments = [at for one in faults for at in (one.begun, one.healed)] + [one[0] for one in marks]
-    moments += [at for span in (*steps, *copies) for at in (span.begun, span.ended)]
-    cuts = sorted({begin, end, *(at for at in moments if begin < at < end)})
-    longest = length = 0
-    for since, until in zip(cuts, cuts[1:]):
-        free = {name for name in names if not any(step.holds_up(name, since) for step in steps)}
-        if not has_majority(since, faults, marks, names, needed, copies):
-            length = 0
-        elif has_majority(since, faults, marks, free, needed, copies):
-            length += until - since
-        longest = max(longest, length)
-    return longest / 1e6

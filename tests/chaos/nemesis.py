@@ -6,13 +6,16 @@ import re
 import time
 
 from tests.chaos.arena import now_us
-from tests.chaos.faults import Network
+from tests.chaos.faults import Network, NodeChange, NodeRemoval
 from tests.chaos.history import NEVER
 from tests.chaos.schedule import AIM_S, BY_NAME
 from tests.harness import database
 from tests.harness.stage import LabError
 
-LOOK_S = 0.002
+LOOK_S, WAKE_S = 0.002, 1
+# A fault without an end is healed after so long a silence: it may keep a sole copy away, which
+# is excused only up to its cap.  It is longer than check_findings.MISSING_US.
+SILENCE_S = 48
 
 
 @dataclasses.dataclass
@@ -59,9 +62,12 @@ class Sayings:
 
 class Nemesis:
     """seen: tells who serves, and what names it has, from what clients saw: the
-    cluster is not asked."""
+    cluster is not asked.  silent_s(): the length of the present silence.  wait_members(absent):
+    returns when all other nodes serve."""
 
-    def __init__(self, lab, plan, dice, seen):
+    def __init__(self, lab, plan, dice, seen, silent_s=lambda: 0, wait_members=None):
+        self.silent_s, self.wait_members = silent_s, wait_members
+        self.removed, self.woken = [], 0
         self.lab, self.plan, self.dice, self.seen = lab, list(plan), dice, seen
         self.done = []
 
@@ -72,6 +78,10 @@ class Nemesis:
         try:
             for strike in self.plan:
                 self.heal_until(begun + strike.at)
+                if issubclass(BY_NAME[strike.kind], NodeChange):
+                    self.change_nodes(strike)
+                    begun = time.monotonic() - strike.at
+                    continue
                 if strike.aim:
                     there = self.await_line(lines, strike.aim)
                     if there is None:
@@ -84,6 +94,21 @@ class Nemesis:
                 done.fault.until for done in self.done if done.fault.until != NEVER]))
         finally:
             lines.close()
+
+    def change_nodes(self, strike):
+        """LabError if the command fails."""
+        self.heal_all()
+        self.wait_members(self.removed)
+        node = self.target(strike.role, None)
+        is_removal = BY_NAME[strike.kind] is NodeRemoval
+        if is_removal:
+            self.removed.append(node)
+        done = self.strike_node(strike, node)
+        self.heal(done)
+        if done.trouble:
+            raise LabError(done.trouble)
+        if not is_removal:
+            self.removed.remove(node)
 
     def await_line(self, lines, words):
         end = time.monotonic() + AIM_S
@@ -101,8 +126,10 @@ class Nemesis:
         return re.findall(r"\bn\d+\b", database.by_node(self.seen()[1]))
 
     def target(self, role, there):
-        nodes = [node for node in self.lab.nodes()
-                 if self.lab.is_on(node) and not self.lab.is_frozen(node)]
+        if role == "removed":
+            return self.removed[0]
+        nodes = [node for node in self.lab.nodes() if node not in self.removed
+                 and self.lab.is_on(node) and not self.lab.is_frozen(node)]
         primary = self.primary()
         if role == "there" and there in nodes:
             return there
@@ -120,8 +147,10 @@ class Nemesis:
 
     def strike(self, strike, there):
         node = self.target(strike.role, there)
-        if node is None:
-            return
+        if node is not None:
+            self.strike_node(strike, node)
+
+    def strike_node(self, strike, node):
         kind = BY_NAME[strike.kind]
         fault = kind(self.lab, node, self.dice, self.primary())
         done = Done(kind.word, node, now_us(), aim=strike.aim, fault=fault,
@@ -140,6 +169,7 @@ class Nemesis:
         done.detail = fault.detail
         if node == fault.primary:
             done.detail += " (primary)"
+        return done
 
     def heal_until(self, moment):
         """Heals what is due, up to that moment."""
@@ -152,9 +182,18 @@ class Nemesis:
             self.heal(done)
         self.rest(moment)
 
-    @staticmethod
-    def rest(moment):
-        time.sleep(max(0, moment - time.monotonic()))
+    def rest(self, moment):
+        while (left := moment - time.monotonic()) > 0:
+            time.sleep(min(left, WAKE_S))
+            if time.monotonic() - self.woken >= WAKE_S:
+                self.woken = time.monotonic()
+                self.relent()
+
+    def relent(self):
+        if self.silent_s() > SILENCE_S:
+            for done in self.done:
+                if not done.healed and done.fault.until == NEVER:
+                    self.heal(done)
 
     def heal(self, done):
         try:

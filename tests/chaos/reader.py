@@ -15,10 +15,10 @@ STREAMS = ("select application_name from pg_stat_replication where lower(state) 
 
 
 class Reader:
-    """Reads from its entry until end()."""
+    """Reads from its entry until end().  removed: the nodes that are no members at present."""
 
-    def __init__(self, arena):
-        self.arena, self.readings = arena, []
+    def __init__(self, arena, removed):
+        self.arena, self.removed, self.readings = arena, removed, []
         self.asked = arena.names[0]
         self.ended = threading.Event()
         self.thread = threading.Thread(target=self.run)
@@ -45,8 +45,11 @@ class Reader:
         while not self.ended.wait(READ_S):
             self.read()
 
+    def members(self):
+        return [node for node in self.arena.names if node not in self.removed]
+
     def nodes(self):
-        return sorted((node for node in self.arena.names if self.arena.lab.is_on(node)),
+        return sorted((node for node in self.members() if self.arena.lab.is_on(node)),
                       key=lambda node: node != self.asked)
 
     def find_primary(self):
@@ -69,7 +72,7 @@ class Reader:
                 said = json.loads(status)["databases"][0]
                 # A primary serves only its own region's standbys directly.
                 names = ({one.get("name", node) for one in said["nodes"]} if "region" in said
-                         else set(self.arena.names))
+                         else set(self.members()))
                 self.asked = node
                 self.readings.append(Reading(
                     now_us(), (node, self.arena.lab.pid(node), process), primary is not None,

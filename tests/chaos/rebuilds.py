@@ -1,36 +1,60 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""When a standby was not to be read, as its keeper's log says.  Pure.
+"""When a standby's scans are exempt from some checks.  Pure.
 
-openGauss lets clients in on one that was rebuilt or cut off before it has caught up;
-GaussHA sends none there, and these clients ask each node by its own address.
+Spans are {node: [(first, last)]} in microseconds of the clients' clock.  The marks are those
+of DataLookout.all_marks()."""
+from tests.chaos import excuses
+from tests.chaos.faults import Misjudged
+from tests.chaos.history import NEVER
 
-The loser of a mistaken gaussha survive has another history, maybe under the same term.  Until
-its rebuild it is not compared with the other standbys."""
-from tests.chaos import logtime
-
-READABLE = "clients may read here"
-# The line with which a span begins, and those with which it ends.
-UNREADABLE = "no clients are sent here to read", (READABLE, "the keeper (version")
-DISPLACED = "the database is killed: the cluster serves without this node", (READABLE,)
+# README.md has the reasons for these caps.
+CATCH_UP_US, DISPLACED_US = 20 * 10 ** 6, 30 * 10 ** 6
 
 
-def spans(lines, year, epoch_us, kind=UNREADABLE):
-    """{node: [(first, last)]} in us of the clock that was 0 at epoch_us of the wall's."""
-    found, begun = {}, {}
-    beginning, ends = kind
-    for at, node, words in logtime.timed(lines, year, epoch_us):
+def announced(lines):
+    """Yields (node, first, last) while a keeper sends no clients to its standby."""
+    begun = {}
+    for at, node, words in lines:
         if not words.startswith("gausshad["):
             continue
-        if beginning in words:
+        if "no clients are sent here to read" in words:
             begun.setdefault(node, at)
-        elif node in begun and any(end in words for end in ends):
-            found.setdefault(node, []).append((begun.pop(node), at))
-    for node, at in begun.items():
-        found.setdefault(node, []).append((at, float("inf")))
+        elif node in begun and ("clients may read here" in words or "the keeper (version" in words):
+            yield node, begun.pop(node), at
+    yield from ((node, at, NEVER) for node, at in begun.items())
+
+
+def unreadable(lines, marks, faults):
+    """openGauss admits clients to a standby that was rebuilt or cut off before it has caught up.
+    The keeper's announcement counts only during and shortly after a build on that node, or a
+    fault that hit the node or its primary."""
+    found = {}
+    for node, first, last in announced(lines):
+        causes = [(one.begun, one.ended) for one in excuses.builds(marks) if one.node == node]
+        causes += [(one.begun, (one.healed or NEVER) if one.lasts else one.begun) for one in faults
+                   if one.fault.holds(node) or one.fault.harms((node, one.fault.primary))]
+        found.setdefault(node, []).extend(
+            (max(first, begun), min(last, ended + CATCH_UP_US))
+            for begun, ended in causes if begun <= last and first <= ended + CATCH_UP_US)
     return found
 
 
-def is_within(op, found):
-    """Did its node answer it during one of these spans?"""
-    return any(op.invoked <= last and op.ended >= first
-               for first, last in found.get(op.node, ()))
+def displaced(ops, marks, faults):
+    """The loser of a mistaken gaussha survive has another history, maybe under the same term.
+    Its span lasts from its first reply as a standby until its build begins."""
+    found = {}
+    for one in faults:
+        if isinstance(one.fault, Misjudged) and one.fault.has_survived:
+            node = one.fault.node
+            first = min((op.ended for op in ops if (op.node, op.role) == (node, "standby")
+                         and op.invoked > (one.healed or NEVER)), default=NEVER)
+            built = [at for at, *mark in marks if at > one.begun and mark == [node, "build", True]]
+            last = min([first + DISPLACED_US, *built])
+            found.setdefault(node, []).extend([(first, last)] if first < last else [])
+    return found
+
+
+def is_within(op, spans):
+    """Whether a standby replied during one of its spans.  The final scan is never exempt."""
+    return op.role == "standby" and "final" not in op.args and any(
+        op.invoked <= last and op.ended >= first for first, last in spans.get(op.node, ()))

@@ -11,6 +11,7 @@ from tests.harness.stage import LabError, REJOIN_S
 class RegionArena(Regions, Arena):
     addresses = tuple(VIPS.values())
     ends_with_survival = False
+    has_pool = False    # no node takes a lost region's address, so nothing resets its connections
 
     def __init__(self, name, nodes, synchronous=2):
         super().__init__(name, nodes)

@@ -3,7 +3,7 @@
 import dataclasses
 import html
 
-from tests.chaos import foreign_steps, missing, outage, sole_copy
+from tests.chaos import missing, outage, tally
 from tests.chaos.verdict import shortest
 
 WIDTH, LEFT, ROW, GRAPH = 1180, 110, 16, 90
@@ -14,8 +14,6 @@ STYLE = ("body{font:14px sans-serif;max-width:1300px;margin:1em auto}"
          "pre{background:#f6f6f6;padding:.7em;overflow:auto}"
          ".bad{color:#a00}text{font:11px sans-serif}")
 AROUND_US, AROUND_MOST = 3000000, 15
-# A majority that is up and connected serves within this time, plus foreign_steps.py.
-RECOVERY_S = 15
 
 
 @dataclasses.dataclass
@@ -36,8 +34,7 @@ class Run:
     stood_still: float = 0.0    # seconds in which the host itself did not run us
     changes: list = ()  # of the nodes' states, by their logs: missing.py
     needed: int = 0     # nodes that are a majority; 0: more than half
-    steps: list = ()    # of Pacemaker and openGauss, by the logs: foreign_steps.py
-    copies: list = ()   # while only one node had all commits: sole_copy.py
+    excuses: list = ()  # excuses.find()
 
     def violations(self):
         return [one for one in self.findings if not one.warning]
@@ -53,23 +50,15 @@ class Run:
         return outage.long_ones(self.faults,
                                 outage.silences(self.ops, self.begun, self.ended))
 
-    def sole_copies(self):
-        return [*self.copies, *sole_copy.of_emptied(self.faults, self.steps, self.changes)]
+    def tallies(self):
+        return [tally.of_silence(self, begin, end)
+                for begin, end in outage.silences(self.ops, self.begun, self.ended)]
 
-    def with_majority_s(self, begin, end):
-        return missing.longest_with_majority_s(
-            self.faults, self.marks, self.nodes, begin, end, self.needed)
+    def excesses(self):
+        return tally.excesses(self.tallies())
 
-    def needless_s(self, begin, end):
-        """The same, without the steps of Pacemaker and openGauss that clients waited for,
-        and without the absence of the only node that had all commits."""
-        return missing.longest_with_majority_s(
-            self.faults, self.marks, self.nodes, begin, end, self.needed,
-            foreign_steps.awaited(self.steps, begin, end), self.sole_copies())
-
-    def needless_silences(self):
-        return [(begin, end) for begin, end, _ in self.long_silences()
-                if self.needless_s(begin, end) > RECOVERY_S]
+    def slowest_recovery_s(self):
+        return max((one.counted_s for one in self.tallies()), default=0)
 
     def overlapping(self, fault):
         return any(other is not fault and other.begun <= (fault.healed or self.ended)
@@ -106,6 +95,14 @@ def around(run, finding):
     return near[:AROUND_MOST]
 
 
+def tally_lines(one):
+    lines = [f"      a majority was up and connected for {one.raw_s:.1f} s in one piece"]
+    lines += [f"      excused for {seconds:.1f} s: {kind} {node}" for (kind, node), seconds in one.by_excuse.items()]
+    if one.by_excuse:
+        lines.append(f"      without the waits for these: {one.counted_s:.1f} s")
+    return lines
+
+
 def text(run):
     lines = [run.line(), ""]
     if run.stood_still:
@@ -135,18 +132,13 @@ def text(run):
         lines.append(f"  {run.seconds(begin):7.1f} to {run.seconds(end):7.1f} s  "
                      + (", ".join(f"{one.word} {one.detail}" for one in faults) or "nothing"))
         spent = missing.conditions(run.changes, run.nodes, begin, end)
-        lines += ["      missing: " + "; ".join(
-            f"{name} {seconds:.1f} s" for name, seconds in spent.items() if seconds >= 0.05),
-            f"      a majority was up and connected for {run.with_majority_s(begin, end):.1f} s "
-            "in one piece"]
-        steps = foreign_steps.awaited(run.steps, begin, end)
-        lines += [f"      {run.seconds(step.begun):.1f} to {run.seconds(step.ended):.1f} s: "
-                  f"{step.name} {step.node}" for step in steps]
-        copies = [copy for copy in run.sole_copies() if copy.begun < end and begin < copy.ended]
-        lines += [f"      from {run.seconds(copy.begun):.1f} s only {copy.node} had all commits, "
-                  f"because {copy.emptied or 'its standbys'} had to be rebuilt" for copy in copies]
-        if steps or copies:
-            lines.append(f"      without the waits for these: {run.needless_s(begin, end):.1f} s")
+        lines.append("      missing: " + "; ".join(
+            f"{name} {seconds:.1f} s" for name, seconds in spent.items() if seconds >= 0.05))
+        lines += tally_lines(tally.of_silence(run, begin, end))
+    tallies = run.tallies()
+    lines += ["", f"With a majority up: the longest outage {max((one.raw_s for one in tallies), default=0):.1f} s, "
+              f"the slowest recovery {run.slowest_recovery_s():.1f} s, "
+              f"excused {sum(one.excused_s for one in tallies):.1f} s in all", *run.excesses()]
     lines += ["", *outage.print_table(outage.classes(run.outages(), run.overlapping))]
     return "\n".join(lines) + "\n"
 

@@ -6,16 +6,17 @@ import random
 import shutil
 import time
 
-from tests.chaos import (check_address, check_effort, check_findings, checker, ending,
-                         foreign_steps, history, missing, rebuilds, report, schedule, sole_copy,
-                         survival)
+from tests.chaos import (check_address, check_effort, check_findings, check_pool, checker, ending,
+                         excuses, history, logtime, missing, rebuilds, report, schedule, survival)
 from tests.chaos.arena import CHECKOUT, TOTAL, Arena, now_us
 from tests.chaos.faults import Links, Misjudged
-from tests.chaos.lookout import Lookout
+from tests.chaos.lookout import DataLookout
 from tests.chaos.nemesis import Nemesis
+from tests.chaos.pool import Pool
 from tests.chaos.reader import Reader
 from tests.chaos.region_arena import RegionArena
 from tests.chaos.verdict import Finding
+from tests.harness import database
 from tests.harness.button import Button
 from tests.harness.stage import FAILURES, LabError
 
@@ -77,15 +78,17 @@ def are_two_clusters(faults, at):
 
 
 class Chaos:
-    """A run to be; what it leaves behind is below directory."""
+    """A run to be; what it leaves behind is below directory.  loaded: with the steady load and
+    the pool."""
 
     def __init__(self, seed, duration, nodes, directory=None, plan=None, told=print,
-                 title="", patience=ending.WHOLE_S, regions=False, **arena):
+                 title="", patience=ending.WHOLE_S, regions=False, loaded=True, **arena):
         self.seed, self.duration, self.title, self.told = seed, duration, title, told
         self.directory = directory or f"{CHECKOUT}/build/chaos/seed-{seed}"
-        self.plan = schedule.make(seed, duration, regions) if plan is None else plan
+        self.plan = schedule.make(seed, duration, regions, nodes) if plan is None else plan
         self.arena = (RegionArena if regions else Arena)(None, nodes, **arena)
-        self.patience = patience
+        self.patience, self.loaded, self.pool = patience, loaded, None
+        self.pulse = history.Pulse(self.arena.journal)
         self.findings, self.trouble = [], ""
         self.begun = self.struck = self.ended = 0
 
@@ -97,39 +100,58 @@ class Chaos:
             at_the_end.callback(self.keep_logs)
             self.arena.set_up()
             nemesis = Nemesis(self.arena.lab, self.plan, random.Random(self.seed),
-                              lambda: last_seen(self.arena.journal))
-            with (Lookout(self.arena.lab, self.arena.addresses) as lookout,
-                  Button(self.arena.lab, nemesis.holds), Reader(self.arena) as reader):
+                              lambda: last_seen(self.arena.journal), self.silent_s,
+                              self.arena.wait_members)
+            with (DataLookout(self.arena.lab, self.arena.addresses) as lookout,
+                  Button(self.arena.lab, nemesis.holds), Reader(self.arena, nemesis.removed) as reader,
+                  contextlib.ExitStack() as clients):
                 try:
+                    self.begin_clients(clients)
                     self.play(nemesis, reader)
                 except FAILURES as error:
                     self.trouble = str(error)
-            # What follows is no outage: nobody writes any more.
-            ended = self.ended or now_us()
-            ops = history.read(self.arena.journal)
-            self.findings += check_address.check(
-                [one for one in lookout.sightings if not are_two_clusters(nemesis.done, one.at)],
-                lookout.marks)
-            self.findings += needless_fencing(nemesis.done, lookout.marks)
-            self.findings += check_findings.check(
-                reader.readings, [(one.begun, one.healed) for one in nemesis.done])
-            logs = self.arena.lab.logs()
-            clock = time.gmtime().tm_year, time.time_ns() // 1000 - now_us()
-            self.findings += checker.check(ops, TOTAL, samples(ops), rebuilds.spans(logs, *clock),
-                                           rebuilds.spans(logs, *clock, rebuilds.DISPLACED))
-            self.findings += check_effort.check(ops, self.arena.names, ended)
-            result = report.Run(
-                self.seed, self.arena.names, self.begun or ended, ended, self.struck, ops,
-                nemesis.done, lookout.marks, samples(ops), self.findings, self.trouble,
-                self.title, lookout.stood_still(),
-                missing.changes_of(logs, lookout.marks, *clock), self.arena.needed,
-                foreign_steps.find(logs, *clock), sole_copy.find(logs, *clock))
-            self.keep(result)
+                # What follows is no outage: nobody writes any more.
+                self.ended = self.ended or now_us()
+            result = self.judge(nemesis.done, lookout, reader)
+            self.keep(result, lookout.all_marks())
         return result
+
+    def silent_s(self):
+        return now_us() / 1e6 - max([self.begun / 1e6, *self.pulse.served()[-1:]])
+
+    def judge(self, faults, lookout, reader):
+        ops, logs, marks = history.read(self.arena.journal), self.arena.lab.logs(), lookout.all_marks()
+        clock = time.gmtime().tm_year, time.time_ns() // 1000 - now_us()
+        lines = list(logtime.timed(logs, *clock))
+        self.findings += check_address.check(
+            [one for one in lookout.sightings if not are_two_clusters(faults, one.at)], lookout.marks)
+        self.findings += needless_fencing(faults, lookout.marks)
+        self.findings += check_findings.check(reader.readings, [(one.begun, one.healed) for one in faults])
+        unreadable = rebuilds.unreadable(lines, marks, faults)
+        self.findings += checker.check(
+            ops, TOTAL, samples(ops), (unreadable, rebuilds.displaced(ops, marks, faults)),
+            None if database.is_double(self.arena.lab) else unreadable)
+        self.findings += check_effort.check(ops, self.arena.names, self.ended)
+        if self.loaded:
+            self.findings += check_effort.check_load(ops, self.ended)
+        if self.pool:
+            self.findings += check_pool.check(self.pool.hangs, lookout.marks, faults)
+        return report.Run(
+            self.seed, self.arena.names, self.begun or self.ended, self.ended, self.struck, ops,
+            faults, lookout.marks, samples(ops), self.findings, self.trouble, self.title,
+            lookout.stood_still(), missing.changes_of(logs, lookout.marks, *clock),
+            self.arena.needed, excuses.find(lines, marks, ops, faults))
+
+    def begin_clients(self, stack):
+        self.arena.begin_clients()
+        if self.loaded:
+            self.arena.begin_load()
+        if self.loaded and self.arena.has_pool:
+            self.pool = stack.enter_context(Pool(self.arena, self.pulse))
+            self.pool.wait_steady()
 
     def play(self, nemesis, reader):
         arena = self.arena
-        arena.begin_clients()
         self.begun = now_us()
         nemesis.run()
         nemesis.heal_all()
@@ -144,6 +166,9 @@ class Chaos:
             self.told(f"  seed {self.seed}: all is well; now all but one are lost")
             survival.play(arena, nemesis)
             found = ending.check(arena, now_us, self.patience)
+        if self.pool and not found:
+            self.pool.wait_commits()
+            found = self.pool.lost()
         self.findings += found
         self.ended = now_us()
         arena.end_clients()
@@ -151,13 +176,17 @@ class Chaos:
             arena.scan_everywhere()
             self.findings += ending.expired(arena, now_us)
 
-    def keep(self, result):
+    def keep(self, result, marks):
         for name, content in (("report.txt", report.text(result)),
                               ("report.html", report.page(result)),
+                              ("marks.txt", "".join(f"{result.seconds(at):.3f} {node} {what} {so}\n"
+                                                    for at, node, what, so in marks)),
                               ("plan.txt", "".join(f"{one}\n" for one in self.plan))):
             with open(f"{self.directory}/{name}", "w", encoding="utf-8") as file:
                 file.write(content)
         shutil.copy(self.arena.journal, f"{self.directory}/history.txt")
+        if self.pool:
+            shutil.copy(f"{self.arena.lab.state}/pool.txt", self.directory)
 
     def keep_logs(self):
         """Also after a failed set-up or an interruption."""

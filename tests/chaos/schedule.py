@@ -34,7 +34,7 @@ AIMS = (
     (("HalfBuilt",), "standby", ("is rebuilt from the primary",)),
 )
 SECOND = ("PostmasterKill", "KeeperKill", "KeeperStop", "PowerOff", "Isolate", "Pause",
-          "CorosyncKill", "PairCut", "OneWay", "PacemakerKill")
+          "CorosyncKill", "PairCut", "OneWay", "PacemakerKill", "Crash")
 # With two regions, half of the aimed faults meet a switch.
 REGION_AIMS = AIMS + len(AIMS) * (
     (("RegionSwitch",), "primary", (
@@ -45,6 +45,8 @@ NEVER_HEALED = 0.08
 AIMED, PAIRED, OVERLAPPING = 0.3, 0.25, 0.2
 BEGIN_S, AIM_S = 4.0, 15.0
 LONG_RUN_S = 240.0
+# Three nodes remain after a removal, so the cluster needs no quorum device.
+CHANGE_NODES = 4
 
 
 @dataclasses.dataclass(frozen=True)
@@ -61,7 +63,7 @@ class Strike:
         return f"{self.at:6.1f} s {self.kind} at {self.role}{aimed}, until {self.until:.1f} s"
 
 
-def make(seed, duration, regions=False):
+def make(seed, duration, regions=False, nodes=3):
     """The strikes of one run, in order."""
     dice = random.Random(seed)
     plan, at = [], BEGIN_S
@@ -76,7 +78,16 @@ def make(seed, duration, regions=False):
         end = max(ends, default=at + 8)
         at = (at + dice.uniform(1, 5) if dice.random() < OVERLAPPING
               else end + dice.uniform(2, 14))
+    if nodes >= CHANGE_NODES and not regions and duration >= LONG_RUN_S:
+        plan += change_of_nodes(dice, plan)
     return sorted(plan, key=lambda one: one.at)
+
+
+def change_of_nodes(dice, plan):
+    """A standby is removed, and added again.  Each comes just before another strike."""
+    removed, added = sorted(dice.sample(sorted({one.at - 0.5 for one in plan if not one.aim}), 2))
+    return [Strike(removed, "NodeRemoval", "standby", removed + 0.1),
+            Strike(added, "NodeAddition", "removed", added + 0.1)]
 
 
 def clipped(strike, duration):

@@ -43,6 +43,7 @@ def lie(arena, nemesis):
         return
     arena.wait(lambda: say_so(arena, alone), SAID_S,
                f"gaussha survive has {alone} go on alone")
+    nemesis.done[-1].fault.has_survived = True
     # In a view of its own its record is newer than theirs.
     with contextlib.suppress(LabError):
         arena.lab.exec_(alone, "systemctl", "restart", "gausshad")

@@ -53,7 +53,7 @@ def broken_root(name):
 
 def trial(name, is_broken):
     nodes, plan = TRIALS[name]
-    return Chaos(900 + list(TRIALS).index(name), 30, nodes, plan=plan, synchronous=1,
+    return Chaos(900 + list(TRIALS).index(name), 30, nodes, plan=plan, synchronous=1, loaded=False,
                  title=f", {name if is_broken else 'whole'}", patience=30 if is_broken else 150,
                  directory=f"{CHECKOUT}/build/chaos/broken-{name}-{is_broken}",
                  root=broken_root(name) if is_broken else None, **ARENA.get(name, {})).run()
@@ -78,6 +78,6 @@ def test_the_whole_product_withstands_the_same_faults(name):
 
 def test_a_lying_fence_causes_no_lost_row_and_no_second_writer():
     nodes, plan = LYING
-    result = Chaos(910, 40, nodes, plan=plan, title=", a fence that lies", synchronous=1,
+    result = Chaos(910, 40, nodes, plan=plan, title=", a fence that lies", synchronous=1, loaded=False,
                    directory=f"{CHECKOUT}/build/chaos/lying").run()
     assert (violated(result) - WITHOUT_A_FENCE, result.trouble) == (set(), "")

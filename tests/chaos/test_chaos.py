@@ -1,42 +1,55 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Some fixed seeds of the chaos test."""
+"""Some fixed runs of the chaos test."""
 import pytest
 
-from tests.chaos import report
-from tests.chaos.run import RUN_S, by_seed
+from tests.chaos import excuses, report, tally
+from tests.chaos.run import Chaos, by_seed
+from tests.chaos.schedule import Strike
 from tests.harness import speed
 
 pytestmark = pytest.mark.rotating
 
 SHORT_S = 45
-# The default of make chaos, and seeds that have led to long silences.
-FULL_SEEDS = (1, 301, 302, 305, 306, 307)
+# The pool meets a power cut, and three nodes a crash.  While the fourth joins, a standby replays
+# slowly and the primary loses power.
+CHANGES = (Strike(1, "PowerOff", "primary", 8), Strike(10, "NodeRemoval", "standby", 11),
+           Strike(15, "Crash", "primary", 25), Strike(28, "NodeAddition", "removed", 29),
+           Strike(30, "SlowReplay", "sync", 44), Strike(38, "PowerOff", "primary", 46))
 
 
-def play(seed, duration, nodes=0):
-    chaos = by_seed(seed, duration, nodes)
+def play(chaos):
     result = chaos.run()
     print(f"{report.text(result)}kept in {chaos.directory}")
-    assert (result.violations(), result.trouble) == ([], "")
+    assert (result.violations(), result.trouble, result.excesses()) == ([], "", [])
     assert result.counts()["acknowledged writes"] > 100
     return result
 
 
+def play_short(seed, *words):
+    """The seed's plan must have these faults."""
+    result = play(by_seed(seed, SHORT_S))
+    assert set(words) <= {one.word for one in result.faults if not one.trouble}
+    speed.limit(result.slowest_recovery_s(), tally.RECOVERY_S, "the slowest recovery")
+    return result
+
+
+@pytest.mark.speed
 def test_nothing_that_must_not_be_is_found_of_a_pair_with_fence_gaussha():
-    result = play(348, SHORT_S)
+    result = play_short(3972, "power off", "crash with a dump")
     assert (len(result.nodes), result.title) == (2, ", fence_gaussha")
 
 
+@pytest.mark.speed
 def test_nothing_that_must_not_be_is_found_of_three_nodes_with_power_fencing():
-    result = play(265, SHORT_S)
+    result = play_short(265, "power off", "data half built", "slow replay")
     assert (len(result.nodes), result.title) == (3, "")
+    # The host has seen the evidence that these excuses need.
+    assert {excuses.START, excuses.BUILD} <= {one.kind for one in result.excuses}
 
 
 @pytest.mark.release
-@pytest.mark.speed
-@pytest.mark.parametrize("seed", FULL_SEEDS)
-def test_a_full_run_has_no_violation_and_no_needless_silence(seed):
-    result = play(seed, RUN_S, nodes=3)
-    for begin, end, _ in result.long_silences():
-        speed.limit(result.needless_s(begin, end), report.RECOVERY_S,
-                    f"needless part of the silence at {result.seconds(begin):.1f} s")
+@pytest.mark.alone
+def test_four_nodes_recover_in_time_while_one_leaves_and_joins():
+    result = play(Chaos(920, SHORT_S, 4, plan=CHANGES, title=", a node leaves and joins"))
+    assert [one.trouble for one in result.faults] == [""] * len(CHANGES)
+    assert result.slowest_recovery_s() <= tally.RECOVERY_S

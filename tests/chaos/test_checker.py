@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The checker of the chaos test, with histories made by hand, good and bad."""
-import datetime
 import random
+import types
 import unittest
 
 import pytest
 
-from tests.chaos import (check_address, check_effort, check_register, checker, history, rebuilds,
-                         verdict)
+from tests.chaos import (check_address, check_effort, check_register, checker, faults, history,
+                         nemesis, rebuilds, verdict)
 
 pytestmark = pytest.mark.quick
 
@@ -90,32 +90,19 @@ class Rows(unittest.TestCase):
         self.assertEqual(kinds(self.scan("1:1-1/1,1:3-3/1", "standby", via="n2")),
                          ["not a prefix"])
 
-    def test_a_rebuilt_standby_is_not_read_until_it_is_consistent(self):
-        log = ("Jan  1 00:00:00.001 n2 gausshad[9]: info: db: the data is rebuilt: no "
-               "clients are sent here to read",
-               "Jan  1 00:00:00.002 n2 pacemakerd[7]: notice: whatever",
-               "Jan  1 00:00:00.{0:03} n2 gausshad[9]: info: db: the rebuilt data is "
-               "consistent: clients may read here")
-        zero = round(datetime.datetime(2026, 1, 1).timestamp() * 1e6)
-        for until, role, args, expected in (
-                (9, "standby", "", []), (2, "standby", "", ["unbalanced"]),
-                (9, "primary", "", ["unbalanced"]), (9, "standby", "final", ["unbalanced"])):
-            text = self.scan("1:1-1/1,2:1-1/1", role, 3000, "n2", args).replace(
-                f" {TOTAL}", " 0")
-            found = rebuilds.spans([line.format(until) for line in log], 2026, zero)
-            with self.subTest(until=until, role=role, args=args):
-                self.assertEqual([one.kind for one in checker.check(
-                    told(text), TOTAL, rebuilt=found)], expected)
+    def exempt(self, text, **spans):
+        return sorted(one.kind for one in checker.check(told(text), TOTAL, **spans))
 
-    def test_a_primary_stays_displaced_after_a_restart_of_its_keeper(self):
-        restart = "info: the keeper (version 0.6.0) runs"
-        log = [f"Jan  1 00:00:00.00{at} n2 gausshad[9]: {words}" for at, words in enumerate((
-            "error: db: the database is killed: the cluster serves without this node", restart,
-            "info: db: the rebuilt data is consistent: clients may read here",
-            "info: db: it is cut off and behind the primary: no clients are sent here to read", restart))]
-        zero = round(datetime.datetime(2026, 1, 1).timestamp() * 1e6)
-        self.assertEqual(rebuilds.spans(log, 2026, zero), {"n2": [(3000, 4000)]})
-        self.assertEqual(rebuilds.spans(log, 2026, zero, rebuilds.DISPLACED), {"n2": [(0, 2000)]})
+    def test_an_unreadable_standby_may_miss_rows_and_nothing_else(self):
+        for until, role, args, runs, expected in (
+                (9000, "standby", "", "1:1-1/1,1:3-3/1", []),
+                (2000, "standby", "", "1:1-1/1,1:3-3/1", ["not a prefix", "unbalanced"]),
+                (9000, "standby", "", "1:1-2/3,2:1-2/2", ["risen", "stranger", "twice"]),
+                (9000, "primary", "", "1:1-1/1,2:1-1/1", ["unbalanced"]),
+                (9000, "standby", "final", "1:1-1/1,2:1-1/1", ["unbalanced"])):
+            text = self.scan(runs, role, 3000, "n2", args).replace(f" {TOTAL}", " 0")
+            with self.subTest(until=until, role=role, args=args):
+                self.assertEqual(self.exempt(text, incomplete={"n2": [(1000, until)]}), expected)
 
     def two_standbys(self, one, other, at=2000):
         return self.scan(one, "standby", via="n2") + f"""
@@ -129,11 +116,10 @@ class Rows(unittest.TestCase):
     def test_two_standbys_of_one_term_that_each_have_a_row_of_their_own_are_told(self):
         self.assertEqual(kinds(self.two_standbys("1:1-1/1", "2:1-1/1")), ["forked"])
 
-    def test_a_displaced_primary_is_excused_only_from_that_comparison(self):
-        text, displaced = self.two_standbys("1:1-1/1", "2:1-1/1"), {"n3": [(0, float("inf"))]}
-        self.assertEqual(checker.check(told(text), TOTAL, displaced=displaced), [])
-        found = checker.check(told(text.replace(f"2:1-1/1 {TOTAL}", "2:1-1/1 0")), TOTAL, displaced=displaced)
-        self.assertEqual([one.kind for one in found], ["unbalanced"])
+    def test_a_standby_that_is_apart_is_exempt_only_from_that_comparison(self):
+        text, apart = self.two_standbys("1:1-1/1", "2:1-1/1"), [{"n3": [(0, history.NEVER)]}]
+        self.assertEqual(self.exempt(text, apart=apart), [])
+        self.assertEqual(self.exempt(text.replace(f"2:1-1/1 {TOTAL}", "2:1-1/1 0"), apart=apart), ["unbalanced"])
 
     def test_standbys_of_which_one_may_have_gone_on_to_a_later_term_are_not_compared(self):
         text = self.two_standbys("1:1-1/1", "2:1-1/1") + """
@@ -367,6 +353,55 @@ class Effort(unittest.TestCase):
         self.assertIn("swap via vip, scan via a standby", found.sentence)
 
 
+class Exemptions(unittest.TestCase):
+    """Of n2, in seconds; n1 is the primary."""
+    SECOND = 10 ** 6
+    BUILD = ((10, "build", True), (11, "unfinished", True), (19, "unfinished", False), (20, "build", False))
+
+    def struck(self, kind, node):
+        fault = kind(types.SimpleNamespace(pid=lambda node: 1), node, None, "n1")
+        return nemesis.Done("", "", 5 * self.SECOND, 8 * self.SECOND, fault=fault, lasts=kind.lasts)
+
+    def marks(self, marks):
+        return [(at * self.SECOND, "n2", *rest) for at, *rest in marks]
+
+    def seconds(self, spans):
+        return [(first / self.SECOND, last / self.SECOND) for first, last in spans.get("n2", ())]
+
+    def unreadable(self, marks=(), struck=(), until=500):
+        lines = [(6 * self.SECOND, "n2", "gausshad[9]: info: db: the data is rebuilt: no clients are sent here to read"),
+                 (until * self.SECOND, "n2", "gausshad[9]: info: db: it has caught up: clients may read here")]
+        return self.seconds(rebuilds.unreadable(lines, self.marks(marks), struck))
+
+    def test_the_keeper_s_word_alone_makes_no_standby_unreadable(self):
+        self.assertEqual(self.unreadable(), [])
+        self.assertEqual(self.unreadable(struck=[self.struck(faults.PowerOff, "n3")]), [])
+
+    def test_a_standby_is_unreadable_until_20_s_after_the_cause_at_most(self):
+        self.assertEqual(self.unreadable(self.BUILD), [(10, 40)])
+        self.assertEqual(self.unreadable(self.BUILD, until=23), [(10, 23)])
+        self.assertEqual(self.unreadable(struck=[self.struck(faults.PowerOff, "n1")]), [(6, 28)])
+        self.assertEqual(self.unreadable(struck=[self.struck(faults.PostmasterKill, "n2")]), [(6, 25)])
+
+    def test_only_the_node_that_survived_wrongly_is_displaced_until_its_build_or_for_30_s(self):
+        ops = [history.Op(1, 1, "watch", invoked=at * self.SECOND - 1, ended=at * self.SECOND, node="n2",
+                          role="standby") for at in (3, 9, 50)]
+        struck = self.struck(faults.Misjudged, "n2")
+        self.assertEqual(rebuilds.displaced(ops, [], [struck]), {})
+        struck.fault.has_survived = True
+        self.assertEqual(self.seconds(rebuilds.displaced(ops, [], [struck])), [(9, 39)])
+        self.assertEqual(self.seconds(rebuilds.displaced(ops, self.marks(self.BUILD), [struck])), [(9, 10)])
+
+
+class Load(unittest.TestCase):
+    def test_a_load_that_ran_in_less_than_half_of_the_service_is_told(self):
+        def ops(kind, count):
+            return [history.Op(1, at, kind, ended=at * 10 ** 6, outcome="ok") for at in range(count)]
+        self.assertEqual(check_effort.check_load(ops("append", 10) + ops("bulk", 5)), [])
+        self.assertEqual([one.kind for one in check_effort.check_load(ops("append", 10) + ops("bulk", 4))],
+                         ["not judged"])
+
+
 class Address(unittest.TestCase):
     """n1 has it from 0 s, n2 from 10 s; seconds."""
 
@@ -388,6 +423,10 @@ class Address(unittest.TestCase):
     def test_who_is_stopped_all_the_while_cannot_give_it_up(self):
         for pair in (("n1", "n2"), ("n2", "n1")):
             self.assertEqual(self.judged([(3, True)], 10.1, 60, pair=pair), ["address twice?"])
+
+    def test_a_stopped_node_is_excused_for_a_minute_and_no_fault_stops_one_for_so_long(self):
+        self.assertEqual(self.judged([(3, True)], 70.1), ["address twice"])
+        self.assertLess(faults.Freeze.longest_s * 1e6, check_address.STOPPED_US)
 
     def test_who_runs_again_may_have_it_for_two_seconds(self):
         stops = [(3, True), (20, False)]

@@ -10,7 +10,7 @@ from unittest import mock
 
 import pytest
 
-from tests.chaos import faults, history, missing, nemesis, outage, report, run, schedule
+from tests.chaos import faults, history, missing, nemesis, outage, report, run, schedule, tally
 from tests.chaos.verdict import Finding
 from tests.harness.stage import CHECKOUT
 from tests.lab.links import Links
@@ -69,19 +69,20 @@ class Missing(unittest.TestCase):
         self.assertEqual(missing.conditions(changes, self.NODES, 13 * SECOND, 20 * SECOND),
                          {missing.SERVER: 4, missing.FENCING: 3})
 
+    def raw_s(self, struck, marks):
+        return tally.of_silence(report.Run(1, self.NODES, 0, 0, 0, [], struck, marks, [], []), 0, 60 * SECOND).raw_s
+
     def with_majority_s(self, marks, *cuts):
         """Of a minute, in which these links are cut from second 10 to 20."""
         links = faults.Links(types.SimpleNamespace(pid=lambda node: 1), "n1", None)
         links.made = [{"a": a, "b": b} for a, b in cuts]
-        return missing.longest_with_majority_s(
-            [fault("cut", 10, 20, fault=links)], marks, self.NODES, 0, 60 * SECOND)
+        return self.raw_s([fault("cut", 10, 20, fault=links)], marks)
 
     def test_a_boot_ends_a_full_disk(self):
         def longest(kind, marks):
             fault = kind(types.SimpleNamespace(pid=lambda node: 1), "n1", None)
-            return missing.longest_with_majority_s(
-                [nemesis.Done("", "", 0, fault=fault, lasts=kind.lasts)],
-                [(0, "n3", "power", False), *marks], self.NODES, 0, 60 * SECOND)
+            return self.raw_s([nemesis.Done("", "", 0, fault=fault, lasts=kind.lasts)],
+                              [(0, "n3", "power", False), *marks])
         boot = [(10 * SECOND, "n1", "power", False), (20 * SECOND, "n1", "power", True)]
         self.assertEqual(longest(faults.FullDisk, []), 0)
         self.assertEqual(longest(faults.FullDisk, boot), 40)
@@ -110,8 +111,14 @@ class Plans(unittest.TestCase):
             self.assertTrue(all(one.at < 60 and one.until > one.at for one in plan))
 
     def test_every_fault_is_drawn_some_time(self):
-        drawn = {one.kind for seed in range(200) for one in schedule.make(seed, 300)}
+        drawn = {one.kind for seed in range(200) for one in schedule.make(seed, 300, nodes=4)}
         self.assertEqual(drawn, set(faults.BY_NAME) - {"LyingFence", "Abandoned", "Misjudged"})
+
+    def test_a_node_is_removed_only_of_four_or_more_and_is_added_again(self):
+        for seed in range(200):
+            for nodes, expected in ((3, []), (4, ["NodeRemoval", "NodeAddition"])):
+                plan = schedule.make(seed, 300, nodes=nodes)
+                self.assertEqual([one.kind for one in plan if one.kind.startswith("Node")], expected)
 
     def test_a_short_run_has_no_lasting_fault(self):
         drawn = {one.kind for seed in range(200) for one in schedule.make(seed, 90)}
@@ -173,6 +180,15 @@ class Outages(unittest.TestCase):
         ops[0].via = "hosts"
         self.assertEqual(outage.silences(ops, 0, 3 * SECOND), [(0, 3 * SECOND)])
 
+    def test_the_pulse_reads_whole_lines_and_counts_only_rows_through_the_address(self):
+        with tempfile.NamedTemporaryFile("w", buffering=1) as journal:
+            pulse = history.Pulse(journal.name)
+            journal.write("session 1 vip\nsession 2 hosts\ninvoke 2 1 1 append\nok 2 1 1000000 n1 primary 2 0/1 -\n"
+                          "invoke 1 1 1 append\nok 1 1 3000000 n1 prim")
+            self.assertEqual(pulse.served(), [])
+            journal.write("ary 2 0/2 -\n")
+            self.assertEqual(pulse.served(), [3])
+
     def test_the_table_has_count_median_and_worst(self):
         self.assertEqual(outage.table([("a", 1, False), ("a", 3, True), ("a", 2, False)]),
                          [("a", 3, 2, 3, 1)])
@@ -210,6 +226,14 @@ class Power(unittest.TestCase):
         self.assertEqual(self.kept_off(faults.Blackout), ["n1", "n2"])
         for kind in (faults.PostmasterStop, faults.Freeze, faults.Isolate, faults.KeeperStop):
             self.assertEqual(self.kept_off(kind), [])
+
+    def test_a_fault_without_an_end_is_healed_after_a_long_silence(self):
+        lab = mock.Mock(nodes=lambda: ["n1"], is_frozen=lambda node: False)
+        for silent_s, until, is_held in ((48, history.NEVER, True), (49, history.NEVER, False), (49, 99, True)):
+            struck = nemesis.Nemesis(lab, [], None, lambda: ("n1", ""), mock.Mock(return_value=silent_s))
+            struck.strike(schedule.Strike(0, "PowerOff", "primary", until), None)
+            struck.relent()
+            self.assertEqual(struck.holds("n1"), is_held)
 
     def test_a_boot_undoes_what_was_done_to_a_process(self):
         boots = [7]
@@ -272,7 +296,7 @@ class Pages(unittest.TestCase):
     def page(self):
         return report.Run(
             7, ["n1", "n2"], SECOND, 9 * SECOND, 8 * SECOND, acks(1, 2, 2.1, 5, 6),
-            [fault("power <off>", 2.2, 4)],
+            [fault("power <off>", 2.2, 4, fault=faults.PowerOff(mock.Mock(), "n1", None))],
             [(SECOND, "n1", "vip", True), (3 * SECOND, "n1", "vip", False),
              (3 * SECOND, "n2", "vip", True)],
             [(SECOND, "n1", "primary"), (3 * SECOND, "n1", "none")],

@@ -43,6 +43,7 @@ static const char *const tables[] = {
 	" amount int)",
 	"create table chaos_account (id int, balance int)",
 	"create table chaos_register (key int, value text)",
+	"create table chaos_bulk (filler text)",
 	"insert into chaos_account select i, " TEXT(
 	    LOAD_BALANCE) " from generate_series(1, " TEXT(LOAD_ACCOUNTS) ") i",
 	"insert into chaos_register select i, '0'"
@@ -60,7 +61,7 @@ bool
 load_kind_parse(const char *word, enum load_kind *ret_kind)
 {
 	static const char *const words[] = { "rows", "registers", "scan",
-		"watch" };
+		"watch", "bulk" };
 
 	for (unsigned i = 0; i < sizeof(words) / sizeof(words[0]); i++)
 		if (strcmp(word, words[i]) == 0) {
@@ -174,6 +175,17 @@ watch(struct load_op *op)
 			  ", current_setting('synchronous_standby_names')");
 }
 
+/* Writes about 45 kB of WAL, and waits for no other session's locks. */
+static void
+bulk(struct load_op *op)
+{
+	SAY_WORDS(op, "bulk");
+	SAY_STATEMENT(op,
+	    "with added as (insert into chaos_bulk select repeat('x', 400)"
+	    " from generate_series(1, 100) returning 1)"
+	    " select " IDENTITY ", (select count(*) from added)");
+}
+
 void
 load_next(struct load *load, struct load_op *ret_op)
 {
@@ -193,6 +205,9 @@ load_next(struct load *load, struct load_op *ret_op)
 		break;
 	case LOAD_WATCH:
 		watch(ret_op);
+		break;
+	case LOAD_BULK:
+		bulk(ret_op);
 		break;
 	}
 }

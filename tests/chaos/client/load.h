@@ -25,6 +25,7 @@ enum load_kind {
 	LOAD_REGISTERS, /* reads, writes and swaps */
 	LOAD_SCAN,      /* a read of all rows and accounts */
 	LOAD_WATCH,     /* what the node says of itself */
+	LOAD_BULK,      /* a steady load of WAL */
 };
 
 struct load {

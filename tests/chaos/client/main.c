@@ -4,8 +4,8 @@
  * deadlines of its own, and writes down what it sent and what it was told.
  *
  * usage: chaos-client prepare CONNINFO
- *        chaos-client rows|registers|scan|watch CONNINFO SESSION VIA JOURNAL
- *            PAUSE_MS LIMIT_MS
+ *        chaos-client rows|registers|scan|watch|bulk CONNINFO SESSION VIA
+ *            JOURNAL PAUSE_MS LIMIT_MS
  *        chaos-client final CONNINFO SESSION VIA JOURNAL 0 LIMIT_MS
  *
  * final: one scan, repeated until it is answered or the limit is over.
