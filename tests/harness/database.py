@@ -236,7 +236,8 @@ def furnish(lab, nodes, node):
     """What the installer leaves on a node beside the data: directories, the
     owner's environment, the file that lists the instances."""
     lab.exec_(node, "install", "-d", "-o", OWNER, "-g", OWNER, "-m", "700", SOCKETS, LOGS,
-              f"{LOGS}/pg_log", f"{LOGS}/pg_audit", check=True)
+              *(f"{LOGS}/{kind}/{name}" for kind in ("pg_log", "pg_audit")
+                for name in ("", instance(node))), check=True)
     lab.exec_(node, "sh", "-c", f"cat >>~{OWNER}/.bashrc", check=True, stdin=(
         f"export GAUSSLOG={LOGS} PGHOST={SOCKETS} GS_CLUSTER_NAME=lab\n"))
     listed = static_config(lab, nodes, node)
