@@ -87,6 +87,7 @@ demo: lab-programs
 DURATION ?= 300
 SEED     ?= 1
 chaos: lab-programs
+	$(Q)packaging/deps drivers
 	$(Q)tests/chaos/chaos $(DURATION) $(SEED) $(NODES)
 chaos-broken: lab-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) $(BROKEN) $(BUILD)/broken/SILENCE
