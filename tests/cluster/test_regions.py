@@ -382,9 +382,13 @@ class DifficultTakeover(TwoRegions):
         self.stage.cut()
         self.take_over(heir)
         self.lab.heal()
-        self.stage.wait(lambda: self.stage.region(lost).get("stance") == "replaced" and
-                        self.head(lost) and "Primary" not in self.stage.roles(lost).values(),
-                        60, f"{lost} has a leader")
+
+        def has_leader():
+            """The region has none while its old primary restarts."""
+            roles, region = self.stage.roles(lost), self.stage.region(lost)
+            return (region.get("stance") == "replaced" and region["head"] in roles
+                    and "Primary" not in roles.values())
+        self.stage.wait(has_leader, 60, f"{lost} has a leader")
         leader = self.head(lost)
         self.lab.exec_(leader, "chmod", "500", parent, check=True)
         self.assertIn(f"{leader}: no copy can be kept",
