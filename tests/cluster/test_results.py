@@ -140,7 +140,7 @@ class Primary(Results):
                          "select pg_switch_xlog()", "drop table archived")
             self.expect_fault("archive_late", self.primary, "No such file or directory")
         finally:
-            self.reload("-c", "archive_command='/bin/true'", "-c", "archive_mode=off")
+            self.reload("-c", "archive_command='/bin/true %p %f'", "-c", "archive_mode=off")
         self.await_none()
 
     def test_all_connections_are_in_use(self):
