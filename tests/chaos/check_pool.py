@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A pool whose connections have no timeouts must not hang.  Pure.
 
-The nodes reset only connections that they have shared.  doc/faults/address.md excepts one that
-was made just before a fault, or during one."""
+The address's new holder can reset only the connections that the old holder has reported to it.
+So one that was opened just before a fault, or during one, may hang: doc/faults/address.md."""
 import bisect
 import dataclasses
 

@@ -33,7 +33,7 @@ class Excuse:
     node: str
     begun: int
     ended: int = NEVER
-    standby: str = ""   # the half-built one, or one that boots during a build
+    standby: str = ""   # HALF_BUILT: the damaged standby.  BUILD: another node, which is booting.
 
     def blocks(self, majority, at):
         """Whether these nodes cannot serve at that moment."""

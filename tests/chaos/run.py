@@ -110,7 +110,7 @@ class Chaos:
                     self.play(nemesis, reader)
                 except FAILURES as error:
                     self.trouble = str(error)
-                # What follows is no outage: nobody writes any more.
+                # The clients have stopped, so later time does not count as an outage.
                 self.ended = self.ended or now_us()
             result = self.judge(nemesis.done, lookout, reader)
             self.keep(result, lookout.all_marks())
