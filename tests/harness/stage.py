@@ -20,7 +20,7 @@ import subprocess
 import time
 
 from tests import CHECKOUT
-from tests.harness import crm, database, readme, saved
+from tests.harness import crm, database, pairs, readme, saved
 from tests.harness.journal import Follower
 from tests.lab.cluster import Lab, LabError, VIP
 
@@ -107,11 +107,7 @@ class Stage:
         """The README's commands of one block; that the nodes have no watchdog is
         said to the database."""
         commands = readme.commands(self.readme, name)
-        if self.watchdog:
-            return commands
-        return [[word for given in argv for word in (
-            [given, "lease=soft"] if given.startswith("gausshome=") else [given])]
-            for argv in commands]
+        return commands if self.watchdog else pairs.with_parameters(commands, "lease=soft")
 
     def create_resources(self):
         """What the commands of the README make."""
