@@ -9,6 +9,7 @@ any case, because no fault stops a node for so long.
 """
 import dataclasses
 
+from tests.chaos.marks import changes, last_change, last_so
 from tests.chaos.verdict import Finding
 
 THAWED_US, STOPPED_US = 2 * 10 ** 6, 60 * 10 ** 6
@@ -49,20 +50,6 @@ def unable(seen, marks):
     if not last_so(marks, first, "stopped", moment) or seen.at - moment > STOPPED_US:
         return ""
     return first if ran(marks, first, moment, seen.at) < THAWED_US else ""
-
-
-def changes(marks, node, what, until):
-    return [(at, so) for at, name, kind, so in sorted(marks)
-            if (name, kind) == (node, what) and at <= until]
-
-
-def last_change(marks, node, what, until):
-    return max((at for at, _ in changes(marks, node, what, until)), default=0)
-
-
-def last_so(marks, node, what, until):
-    known = changes(marks, node, what, until)
-    return bool(known) and known[-1][1]
 
 
 def ran(marks, node, begin, end):

@@ -9,6 +9,7 @@ import re
 
 from tests.chaos.faults import HalfBuilt
 from tests.chaos.history import NEVER
+from tests.chaos.marks import has_power
 
 START = "the server starts on"
 BUILD = "gs_ctl build runs on"
@@ -122,8 +123,7 @@ def sole_copies(replies, marks):
             if op.term >= first.term and op.node != first.node and op.ended > first.ended:
                 followed.setdefault(op.node, op.ended)
         shared = min(followed.values(), default=NEVER)
-        power = {node: so for at, node, what, so in marks if what == "power" and at <= first.ended}
-        if any((what, so) == ("build", True) and node != first.node and power.get(node, True)
+        if any((what, so) == ("build", True) and node != first.node and has_power(marks, node, first.ended)
                and first.ended - SEEN_US <= at < shared for at, node, what, so in marks):
             yield Excuse(SOLE_COPY, first.node, first.ended, shared + RECORDED_US)
 

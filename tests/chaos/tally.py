@@ -11,6 +11,7 @@ import itertools
 from tests.chaos import excuses
 from tests.chaos.faults import NodeAddition, NodeRemoval
 from tests.chaos.history import NEVER
+from tests.chaos.marks import has_power
 
 # README.md has the reasons for these limits.
 RECOVERY_S, RAW_S, EXCUSED_S = 15, 120, 120
@@ -47,9 +48,8 @@ def majorities(at, faults, marks, names, needed):
     """The groups of so many members, or else of more than half, that are on, unharmed and
     connected."""
     names = members(at, faults, names)
-    power = {node: so for when, node, what, so in marks if what == "power" and when <= at}
     working = [one.fault for one in faults if is_at_work(one, at, marks)]
-    groups = itertools.combinations([name for name in names if power.get(name, True)],
+    groups = itertools.combinations([name for name in names if has_power(marks, name, at)],
                                     needed or len(names) // 2 + 1)
     return [group for group in groups if not any(fault.harms(group) for fault in working)]
 
