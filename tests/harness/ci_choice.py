@@ -23,6 +23,8 @@ SUBJECTS = pathlib.Path(CHECKOUT, "tests/subjects.tsv")
 SHARE_OF_CHANGES = 2 / 3
 # One worker runs a whole group.
 SHARE_OF_A_GROUP = 1 / 2
+# CI chooses among the cases of these tiers, and runs the others every time.
+TIERS = ("rotating", "release")
 DAY_S = 86400
 FAILED, NEVER = -1, 0
 
@@ -80,11 +82,13 @@ def read_history(file):
 
 
 def note_run(file, ran, commit, now):
+    """Any failure keeps the old commit, but only the cases that CI chooses among are stored."""
     history = read_history(file)
     failed = {case for case, result in ran.items() if result.outcome == "failed"}
-    history.passed.update({case: FAILED if case in failed else now for case in ran})
+    passed = {case: when for case, when in history.passed.items() if case not in ran and "::" in case}
+    passed.update({case: FAILED if case in failed else now for case in ran if ran[case].tier in TIERS})
     rows = [(history.commit if failed else commit, "commit"),
-            *((when, case) for case, when in sorted(history.passed.items()))]
+            *((when, case) for case, when in sorted(passed.items()))]
     file.parent.mkdir(parents=True, exist_ok=True)
     new = file.with_suffix(".new")
     new.write_text("".join(f"{value}\t{name}\n" for value, name in rows), encoding="utf-8")

@@ -54,10 +54,19 @@ def test_a_file_selects_the_suites_of_its_nearest_folder():
 
 
 def test_only_a_green_run_moves_the_commit_from_which_changes_count(tmp_path):
-    file, good, bad = tmp_path / "cache/history", Result("passed", 1, ""), Result("failed", 1, "")
-    ci_choice.note_run(file, {"a": good, "b": good}, "first", 5)
-    ci_choice.note_run(file, {"b": bad, "c": good}, "second", 6)
-    assert ci_choice.read_history(file) == ({"a": 5, "b": FAILED, "c": 6}, "first")
+    file, good, bad = tmp_path / "cache/history", Result("passed", 1, "rotating"), Result("failed", 1, "release")
+    a, b, c = map(name, "abc")
+    ci_choice.note_run(file, {a: good, b: good}, "first", 5)
+    ci_choice.note_run(file, {b: bad, c: good}, "second", 6)
+    assert ci_choice.read_history(file) == ({a: 5, b: FAILED, c: 6}, "first")
+
+
+def test_the_history_drops_what_ci_does_not_choose_but_heeds_its_failure(tmp_path):
+    file, (a, b) = tmp_path / "history", map(name, "ab")
+    file.write_text(f"first\tcommit\n-1\tmake lint\n5\t{a}\n5\t{b}\n")
+    assert ci_choice.read_history(file).passed == {"make lint": FAILED, a: 5, b: 5}
+    ci_choice.note_run(file, {b: Result("passed", 1, "smoke"), "make check": Result("failed", 0, "")}, "second", 6)
+    assert ci_choice.read_history(file) == ({a: 5}, "first")
 
 
 def test_changes_count_from_the_green_commit_or_else_for_a_day(tmp_path):
