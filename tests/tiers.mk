@@ -8,6 +8,13 @@ WORKERS ?= $(if $(filter check,$@),3,2)
 PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOURNAL),--journal=$(JOURNAL))
 TOGETHER = $(PYTEST) -n $(WORKERS)
 
+# Names a journal, so that a long run continues only on the same sources.
+SOURCES_SUM = $(shell git ls-files -zco --exclude-standard | xargs -0 cat 2>/dev/null | cksum | tr ' ' -)
+
+# $(call resumed,pytest's command): leaves out the cases that have passed according to JOURNAL.
+resumed = $(1) --resume; status=$$?; \
+    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$status = 0 ]
+
 # $(call in_two_passes,options): the cases that can share the host, then those
 # that need it alone.  Cases that have passed according to JOURNAL are left out.
 in_two_passes = $(TOGETHER) $(1) --resume -m 'not real and not vm and not alone'; together=$$?; \
@@ -49,7 +56,6 @@ more-programs: deps-check
 # All but make real and make vm.  Continues where it has stopped, as long as the
 # sources are the same.
 check-all: JOURNAL ?= $(BUILD)/check-all/$(SOURCES_SUM).tsv
-SOURCES_SUM = $(shell git ls-files -zco --exclude-standard | xargs -0 cat 2>/dev/null | cksum | tr ' ' -)
 check-all: more-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
 	$(Q)$(call in_two_passes,)
@@ -66,8 +72,7 @@ REAL_RELEASE = $(shell LD_LIBRARY_PATH="$(GAUSSHOME)/lib" "$(GAUSSHOME)/bin/gaus
 real-beliefs: JOURNAL ?= $(BUILD)/real/$(REAL_RELEASE)-$(SOURCES_SUM).tsv
 real-beliefs: real-installation
 	$(Q)$(MAKE) --no-print-directory lab-programs
-	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(TOGETHER) --resume -m belief; status=$$?; \
-	    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$status = 0 ]
+	$(Q)$(call resumed,GAUSSHOME="$(abspath $(GAUSSHOME))" $(TOGETHER) -m belief)
 real-all: real-installation
 	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
 	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
@@ -100,9 +105,10 @@ bench: lab-programs
 	$(if $(BESIDE),$(Q)tests/compat/build optimized)
 	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
 	$(if $(ONLY)$(RUNS),,$(Q)$(MAKE) --no-print-directory bench-limits)
+bench-limits: JOURNAL ?= $(BUILD)/bench-limits/$(SOURCES_SUM).tsv
 bench-limits: more-programs
 	$(if $(ONLY),,$(Q)SPEED=1 $(MAKE) --no-print-directory test)
-	$(Q)$(PYTEST) --speed -m 'speed and not real and not vm'
+	$(Q)$(call resumed,$(PYTEST) --speed -m 'speed and not real and not vm')
 
 # make bench-beside [RUNS=n]: the last release and this tree, in turns.
 bench-beside: lab-programs
@@ -125,8 +131,9 @@ platforms: deps-platforms
 	$(Q)tests/platforms/platforms $(ONLY)
 
 # Virtual machines with their own kernel; tests/vm/README.md.
+vm: JOURNAL ?= $(BUILD)/vm/$(SOURCES_SUM).tsv
 vm: vm-programs
-	$(Q)$(PYTEST) tests/vm
+	$(Q)$(call resumed,$(PYTEST) tests/vm)
 vm-programs: deps-vm
 	$(Q)$(MAKE) --no-print-directory deb
 	$(Q)$(MAKE) $(IN_PARALLEL) double $(BUILD)/writer $(BUILD)/vm/starve $(BUILD)/vm/slow_clock.so
