@@ -91,12 +91,16 @@ def owned(names):
         if line.partition(":")[0] in names))))
 
 
+def hide(path):
+    """In a layer of an overlay, this device hides the file below it."""
+    os.makedirs(os.path.dirname(path), exist_ok=True)
+    os.mknod(path, stat.S_IFCHR, 0)
+
+
 def only_with(purpose, layer):
     """The beginning of a command that sees in /usr only what that purpose installs."""
     for path in owned(installed()) - owned(needs(purpose)):
-        os.makedirs(os.path.dirname(f"{layer}/{path}"), exist_ok=True)
-        # In an overlay this device hides the file below it.
-        os.mknod(f"{layer}/{path}", stat.S_IFCHR, 0)
+        hide(f"{layer}/{path}")
     return ["unshare", "--mount", "--propagation", "private", "sh", "-ec",
             'mount -t overlay overlay -o "ro,lowerdir=$0:/usr" /usr; exec "$@"', layer]
 
@@ -210,6 +214,8 @@ class Root:
         self.packages = packages
         for part in ("upper", "work", "root", "run", "tmp"):
             os.makedirs(f"{top}/{part}")
+        # Without this file dpkg does not index all manual pages after each package.
+        hide(f"{top}/upper/var/lib/man-db/auto-update")
 
     def run(self, *command):
         """/mnt is where the packages are."""
