@@ -132,7 +132,7 @@ class Restart(Case):
 
 
 class Sick(Case):
-    """Disks, memory, hung processes, and a rebuild that is stuck."""
+    """Disks, memory, failed starts and hung processes."""
 
     def test_a_primary_whose_disk_is_read_only_hands_over_and_comes_back_when_it_is_not(self):
         begun = now_ms()
@@ -207,16 +207,6 @@ class Sick(Case):
         self.assert_healed(fault)
 
     @pytest.mark.release
-    def test_after_two_minutes_a_failed_start_is_left_to_pacemaker_and_the_log_says_so(self):
-        begun = now_ms()
-        with self.failed_starts_everywhere():
-            self.await_logged(self.primary, "this node's failed start is left to Pacemaker", 150)
-            self.assertGreater(now_ms() - begun, 120000)
-            self.await_said(self.primary, "the database did not start")
-        self.doCleanups()
-        self.assert_healed(self.stage.settled("failed starts", begun, self.primary))
-
-    @pytest.mark.release
     def test_a_standby_whose_disk_is_read_only_is_rebuilt_when_it_is_not(self):
         """Not three times in vain before, after which somebody had to look."""
         standby, begun = self.standbys(self.primary)[0], now_ms()
@@ -263,69 +253,6 @@ class Sick(Case):
                                    lambda new: new == self.primary)
         self.assert_healed(fault)
         self.assert_nobody_was_fenced()
-
-    @pytest.mark.release
-    def test_a_rebuild_that_old_rules_forbid_comes_about_when_nothing_else_is_left(self):
-        old, begun = self.primary, now_ms()
-        # No standby has its last commits, and whoever is promoted has no standby.
-        self.lab.cut(old, net="service")
-        standbys = self.standbys(old)
-        self.lab.cut(*standbys, net="service")
-        try:
-            with self.assertRaises(LabError):
-                database.sql(self.lab, old, "create table untold (a int)", timeout=3)
-            self.kill(old)
-            self.stage.wait(lambda: "Primary" in map(self.role, standbys), 60,
-                            "a standby is the primary")
-            new = next(node for node in standbys if self.role(node) == "Primary")
-            third = next(node for node in standbys if node != new)
-            self.lab.power_off(third)
-        finally:
-            self.lab.heal()
-        self.await_logged(new, f"{old} must be rebuilt before commits return", 60)
-        fault = self.stage.settled("stuck", begun, old, lambda node: node == new)
-        self.assertFalse(self.lab.is_on(third))
-        self.assert_nothing_lost(fault)
-        self.lab.power_on(third)
-        self.assert_healed(fault)
-
-    @pytest.mark.release
-    def test_a_standby_that_does_not_connect_to_a_new_primary_is_restarted(self):
-        stalled, heir = self.standbys(self.primary)
-        pid = self.stage.postmaster(stalled)
-        self.lab.cut(stalled, heir, net="service")
-        try:
-            fault = self.stage.switchover(heir)
-            self.await_logged(stalled, "has not connected to the new primary", 60)
-            self.stage.wait(lambda: self.role(stalled) == "Standby"
-                            and self.stage.postmaster(stalled) != pid, 30, "it is restarted")
-        finally:
-            self.lab.heal()
-        self.assert_healed(fault)
-        self.assert_nobody_was_fenced()
-
-    @pytest.mark.release
-    def test_after_a_boot_a_promotion_does_not_wait_for_the_name_of_a_node_that_is_off(self):
-        old, (broken, heir), begun = self.primary, self.standbys(self.primary), now_ms()
-        self.lab.split([broken], [old, heir], net="service")
-        try:
-            self.stage.wait(lambda: re.fullmatch(
-                rf"term \d+ of {old}, ANY 1 \({heir}\)",
-                database.by_node(self.lab.attribute(old, "db-record"))), 60, f"{broken} is dropped")
-            self.lab.exec_(broken, "touch", HALF_BUILT, user=database.OWNER, check=True)
-            for node in (old, heir, broken):
-                self.lab.power_off(node)
-            for node in (heir, broken):
-                self.lab.power_on(node, services=False)
-            self.lab.start_services([heir, broken])
-            self.stage.wait(lambda: self.stage.served() == heir, 60, f"{heir} is promoted")
-            self.assertIn("gaussha_unknown_", database.sql(
-                self.lab, heir, "show synchronous_standby_names"))
-            self.lab.power_on(old)
-            fault = self.stage.settled("boot", begun, old, lambda node: node == heir)
-        finally:
-            self.lab.heal()
-        self.assert_healed(fault, 180)
 
 
 @pytest.mark.release

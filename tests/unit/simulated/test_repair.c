@@ -93,6 +93,30 @@ a_copy_begins_again_from_the_new_primary(void)
 }
 
 static void
+kill_copies(void)
+{
+	struct node *standby = cast.standbys[0];
+	const struct copy *copy = &standby->copy;
+
+	for (unsigned tenths = 0; tenths < 10; tenths++) {
+		CHECK(AWAIT(standby->resource.memory.builds == 0));
+		CHECK(faults_order_rebuild(standby));
+		CHECK(AWAIT(copy_runs(standby) &&
+			    copy->kb >= copy->total_kb * tenths / 10));
+		copy_kill(standby);
+		CHECK(AWAIT(judge_is_whole()));
+	}
+	CHECK(script_primary_lives());
+	CHECK_EQ(script_rebooted(), 0);
+}
+
+static void
+a_standby_recovers_from_a_copy_that_is_killed_at_any_point(void)
+{
+	run_on_three_nodes(kill_copies);
+}
+
+static void
 damage_primary(void)
 {
 	faults_damage(cast.primary);
@@ -335,5 +359,6 @@ CHECK_CASES(a_standby_delays_no_takeover_that_it_cannot_judge,
     damage_that_shows_late_in_the_recovery_is_repaired,
     a_standby_delays_no_failover_that_does_not_need_it,
     a_copy_begins_again_from_the_new_primary,
+    a_standby_recovers_from_a_copy_that_is_killed_at_any_point,
     a_damaged_primary_is_kept_and_rebuilt, an_order_ends_every_wait_of_a_repair,
     a_copy_from_a_lost_standby_begins_again)
