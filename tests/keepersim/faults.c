@@ -675,6 +675,7 @@ faults_heal(void)
 	EACH_NODE (node) {
 		node->side = 0;
 		node->crashes_in = 0;
+		node->closes_port = node->loses_long = false;
 		node->server.slow_until = node->copy.slow_until = 0;
 		node->copy.hangs = false;
 	}

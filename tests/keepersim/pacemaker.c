@@ -193,13 +193,16 @@ sim_pacemaker_worker_receive(struct pacemaker_worker *worker UNUSED,
 	return node_receive(FD_PACEMAKER, ret_answer, sizeof(*ret_answer));
 }
 
-/* The daemons started at the boot, and the controller never crashes. */
+/* The daemons started at the boot. */
 pid_t
 sim_proc_find_daemon(
     const char *command, const char *user UNUSED, double *ret_started_s)
 {
 	if (ret_started_s != NULL)
 		*ret_started_s = 0;
+	if (here->resource.lacks_controller &&
+	    strcmp(command, "pacemaker-controld") == 0)
+		return 0;
 	return strcmp(command, "pacemaker-attrd") == 0
 		   ? here->resource.attrd_pid
 		   : CONTROLLER_PID;

@@ -143,6 +143,20 @@ server_kill(struct node *node)
 	server->notice[0] = '\0';
 }
 
+static bool
+reaches_port(const struct node *standby, const struct node *source)
+{
+	return node_reaches(standby, source) && !source->closes_port;
+}
+
+/* A stream that is open may still bring nothing. */
+static bool
+gets_wal(const struct node *standby, const struct node *source)
+{
+	return standby->server.lags_until <= world.now &&
+	       !standby->loses_long && !source->loses_long;
+}
+
 static void
 receive_wal(struct server *server, const struct wal *from)
 {
@@ -164,8 +178,7 @@ server_shut_down(struct node *node)
 	EACH_NODE (standby)
 		if (standby->server.source == node &&
 		    standby->server.source_pid == node->server.pid &&
-		    node_reaches(standby, node) &&
-		    standby->server.lags_until <= world.now)
+		    reaches_port(standby, node) && gets_wal(standby, node))
 			receive_wal(&standby->server, &node->server.wal);
 	server_kill(node);
 }
@@ -266,7 +279,7 @@ try_source(struct node *node, struct node *source)
 	struct server *server = &node->server;
 	const struct wal *wal = &server->wal;
 
-	if (!may_serve(source, node) || !node_reaches(node, source) ||
+	if (!may_serve(source, node) || !reaches_port(node, source) ||
 	    (server->following == FOLLOWING_ONE && server->followed != source))
 		return;
 	if (source->server.wal.system != wal->system) {
@@ -303,7 +316,7 @@ step_stream(struct node *node)
 	struct server *server = &node->server;
 	const struct node *source = server->source;
 
-	if (!node_reaches(node, source)) {
+	if (!reaches_port(node, source)) {
 		if (world.now - server->received_at >= SILENT_MS)
 			server->source = NULL;
 		return;
@@ -315,7 +328,7 @@ step_stream(struct node *node)
 		return;
 	}
 	server->confirmed = server->wal.end;
-	if (server->lags_until <= world.now && !world_one_in(4))
+	if (gets_wal(node, source) && !world_one_in(4))
 		receive_wal(server, &source->server.wal);
 }
 

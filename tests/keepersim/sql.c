@@ -375,15 +375,16 @@ sim_proc_stat_read(pid_t pid, struct proc_stat *ret_stat)
 
 void
 sim_port_probe_start(struct port_probe *probe, const char *from UNUSED,
-    const char *to, unsigned port UNUSED, bool is_long UNUSED,
-    struct moment now UNUSED)
+    const char *to, unsigned port, bool is_long, struct moment now UNUSED)
 {
 	const struct node *other = node_named(to);
 
-	*probe = (struct port_probe){ .result = node_reaches(here, other) &&
-							other->server.pid != 0
-						    ? PORT_OPEN
-						    : PORT_CLOSED };
+	*probe = (struct port_probe){ .result = PORT_OPEN };
+	if (!node_reaches(here, other) || other->server.pid == 0 ||
+	    (other->closes_port && port != CLIENT_PORT))
+		probe->result = PORT_CLOSED;
+	else if (is_long && (here->loses_long || other->loses_long))
+		probe->result = PORT_LOSES_LONG;
 }
 
 bool

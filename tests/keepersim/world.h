@@ -175,6 +175,7 @@ struct resource {
 	struct node *target;  /* of the fencing that this node carries out */
 	int64_t fences_until;
 	pid_t attrd_pid;
+	bool lacks_controller;  /* only the keeper sees it */
 	bool has_failing_tools; /* crm_mon and cibadmin */
 
 	enum action action;
@@ -262,6 +263,8 @@ struct node {
 	int64_t stalled_until; /* nothing runs, except the watchdog */
 	unsigned side;         /* nodes reach those on the same side */
 	bool keeps_gateway;    /* otherwise only side 0 has it */
+	/* A filter at its replication port, in scripted histories. */
+	bool closes_port, loses_long;
 	bool has_address;
 	struct file disk[FILES_MAX], run[FILES_MAX];
 	int64_t disk_hangs_until, disk_fails_until;

@@ -109,6 +109,61 @@ a_proof_does_not_hold_for_a_target_that_has_come_back(void)
 	run(fence_again_after_return);
 }
 
-CHECK_CASES(a_proof_does_not_hold_for_a_target_that_has_come_back,
+static void
+fence_without_controller(void)
+{
+	struct node *node = cast.standbys[0], *target = cast.primary;
+	struct answer answer;
+
+	world.healthy = target;
+	target->resource.lacks_controller = true;
+	CHECK(AWAIT(
+	    (answer = request_fencing(node, target)).kind != ANSWER_WAITING));
+	CHECK_EQ(answer.kind, ANSWER_REFUSED);
+	CHECK_HAS(answer.why.text, "is healthy, only its Pacemaker controller");
+	CHECK(STAYS(script_primary_lives(), 6000));
+	CHECK_EQ(script_rebooted(), 0);
+
+	world.healthy = NULL;
+	CHECK(AWAIT(
+	    (answer = request_fencing(node, target)).kind != ANSWER_WAITING));
+	CHECK_EQ(answer.kind, ANSWER_DONE);
+	CHECK(AWAIT(script_standby_serves()));
+}
+
+static void
+a_primary_without_its_controller_is_spared_until_pacemaker_insists(void)
+{
+	run(fence_without_controller);
+}
+
+static void
+fence_without_controller_and_database(void)
+{
+	struct node *node = cast.standbys[0], *target = cast.primary;
+	int64_t since = world.now;
+	struct answer answer;
+
+	target->resource.lacks_controller = true;
+	/* Without a controller, Pacemaker recovers nothing on that node. */
+	target->resource.joins_at = NEVER;
+	server_kill(target);
+	world_pass(100);
+	CHECK(AWAIT(
+	    (answer = request_fencing(node, target)).kind != ANSWER_WAITING));
+	CHECK_EQ(answer.kind, ANSWER_DONE);
+	CHECK_LT(world.now - since, 1000);
+	CHECK(AWAIT(script_standby_serves()));
+}
+
+static void
+a_dead_primary_does_not_wait_for_its_controller(void)
+{
+	run(fence_without_controller_and_database);
+}
+
+CHECK_CASES(a_dead_primary_does_not_wait_for_its_controller,
+    a_primary_without_its_controller_is_spared_until_pacemaker_insists,
+    a_proof_does_not_hold_for_a_target_that_has_come_back,
     a_node_in_the_minority_is_refused_at_once,
     a_standby_without_a_lease_is_fenced_at_once)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The keeper stops the watchdog when its node has no primary any more. */
+/* The keeper stops the watchdog when it has nothing to guard. */
 #include "lib/text.h"
 #include "tests/unit/simulated/script.h"
 
@@ -66,5 +66,34 @@ an_isolated_primary_is_killed_and_its_node_is_not_reset(void)
 	run(cut_off_primary);
 }
 
-CHECK_CASES(after_a_clean_demotion_a_keeper_may_hang,
+static void
+stop_keeper_in_pause(void)
+{
+	struct node *primary = cast.primary;
+	int64_t wait_ms = corosync_lease_times(primary).wait_ms;
+
+	world.healthy = primary;
+	CHECK(primary->watchdog.is_running);
+	CHECK(script_set_pause(primary, true));
+	CHECK(AWAIT(!primary->watchdog.is_running));
+	/* S4 and S5 do not apply during a pause. */
+	primary->excused_until = NEVER;
+	node_restart_keeper(primary, 2 * wait_ms);
+	CHECK(STAYS(script_primary_lives(), 2 * wait_ms));
+	CHECK(AWAIT(script_have_view(primary->cluster)));
+	CHECK(script_set_pause(cast.standbys[0], false));
+	CHECK(AWAIT(primary->watchdog.is_running));
+	primary->excused_until = 0;
+	CHECK(STAYS(script_primary_lives(), wait_ms));
+	CHECK_EQ(script_rebooted(), 0);
+}
+
+static void
+a_pause_stops_the_watchdog_so_that_the_keeper_may_end(void)
+{
+	run(stop_keeper_in_pause);
+}
+
+CHECK_CASES(a_pause_stops_the_watchdog_so_that_the_keeper_may_end,
+    after_a_clean_demotion_a_keeper_may_hang,
     an_isolated_primary_is_killed_and_its_node_is_not_reset)
