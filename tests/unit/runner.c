@@ -154,12 +154,15 @@ static void
 report(enum outcome outcome, const char *name, FILE *output)
 {
 	static const char *const words[] = { "PASSED", "FAILED", "SKIPPED" };
+	/* A simulator's trace has thousands of lines before the failure. */
+	bool shows_all = getenv("TRACE") != NULL;
 	char *line = NULL;
 	size_t size = 0;
 
 	printf("%s %s\n", words[outcome], name);
 	rewind(output);
-	for (int i = 0; i < LINES_SHOWN && getline(&line, &size, output) > 0;
+	for (int i = 0; (shows_all || i < LINES_SHOWN) &&
+			getline(&line, &size, output) > 0;
 	     i++)
 		printf("    %.*s\n", (int)strcspn(line, "\n"), line);
 	free(line);
