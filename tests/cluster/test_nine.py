@@ -129,22 +129,6 @@ class SeveralAtOnce(OneAndEight):
         self.assert_nothing_lost(fault)
         self.assertEqual(self.stage.postmaster(primary), server)
 
-    def test_of_nine_five_at_once_are_too_many_and_one_that_returns_changes_that(self):
-        begun, old = now_ms(), "n1"
-        for node in (*ZONES["az1"], "n9"):
-            self.lab.power_off(node)
-        left = self.left()
-        self.lab.wait_until(lambda: not any(self.keepers.view(node) for node in left), 30,
-                            "no keeper of the four has a view")
-        # What crm_mon shows without quorum is how it was before.
-        with self.assertRaises(LabError):
-            self.stage.wait_answer(now_ms(), 10)
-        self.assertIn("the keepers have no majority, 4 of 9 are online",
-                      self.outlook(left[0]))
-        self.lab.power_on("n2")
-        fault = self.stage.settled("a fifth returns", begun, old, lambda new: new != old)
-        self.assert_nothing_lost(fault)
-
 
 @pytest.mark.release
 class DownToTwo(OneAndEight):
@@ -168,19 +152,6 @@ class DownToTwo(OneAndEight):
         self.wait_copies(fault.new)
         print(f"{fault.name}: {old} -> {fault.new}, {judged['silence_s']:.2f} s without an "
               f"answer, synchronous are {self.synchronous(fault.new)}", flush=True)
-
-    def test_the_primary_is_lost_until_two_are_left_and_all_return(self):
-        """In its city: the two of the other one are off first."""
-        for node in ZONES["az3"]:
-            self.lab.power_off(node)
-        while len(self.left()) > 2:
-            self.lose_the_primary()
-        begun, primary = now_ms(), self.stage.need_primary()
-        self.all_return()
-        fault = self.stage.settled("all return", begun, primary)
-        self.assertEqual(fault.new, primary)
-        self.assert_nothing_lost(fault)
-        self.assertEqual(self.stage.wait_no_complaint(), [])
 
     def test_the_primarys_database_is_lost_until_two_are_left_and_all_return(self):
         """Five machines stay; those whose databases never take over are off."""

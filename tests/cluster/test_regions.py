@@ -17,8 +17,6 @@ from tests.lab.cluster import address
 
 pytestmark = pytest.mark.rotating
 
-HERE = os.path.dirname(os.path.realpath(__file__))
-
 ROUNDS = int(os.environ.get("ROUNDS", "1"))
 KEPT = re.compile(r"(n\d): its former data is kept in (\S+) until you delete it")
 
@@ -268,17 +266,6 @@ class Switch(TwoRegions):
         self.switch()
         self.switch()
 
-    def test_a_switch_to_a_region_that_lacks_commits_is_given_up(self):
-        primary, begun = self.head(self.first), now_ms()
-        command = self.lab.popen(primary, "gaussha", "region", "switch")
-        # The primary still has its address, and writes its checkpoint.
-        self.lab.wait_until(lambda: self.lab.attribute(primary, "master-db") == "-INFINITY", 30,
-                            "the primary has given way", 0.005)
-        self.stage.cut()
-        self.assertIn("the switch was given up", " ".join(command.communicate()[1].split()))
-        self.assert_nothing_lost("no switch", begun)
-        self.assertEqual(self.stage.writers(), [self.head(self.first)])
-
 
 @pytest.mark.release
 class Leader(TwoRegions):
@@ -299,14 +286,6 @@ class Leader(TwoRegions):
         for node in self.stage.names:
             self.assertEqual(database.sql(
                 self.lab, node, f"select count(*) from mark where a = {unacknowledged}"), "0")
-
-    def test_a_leader_whose_monitor_pacemaker_has_lost_is_monitored_again(self):
-        leader = self.head(self.second)
-        with open(f"{HERE}/drop_monitor.py", encoding="utf-8") as file:
-            self.lab.exec_(leader, "python3", "-c", file.read(), "db", "4000", check=True)
-        self.stage.wait(lambda: any("Pacemaker monitors the database again" in line
-                                    for line in self.lab.logs([leader])), 120,
-                        f"{leader} is monitored again")
 
     def test_nodes_of_the_following_region_are_restarted_and_rebuilt(self):
         self.lab.exec_(self.head(self.second), "gaussha", "restart", "--all", timeout=180,
@@ -363,19 +342,6 @@ class Takeover(TwoRegions):
 
 @pytest.mark.release
 class DifficultTakeover(TwoRegions):
-    def test_a_region_whose_leader_is_half_built_takes_over_with_another_node(self):
-        lost, heir, leader = self.first, self.second, self.head(self.second)
-        mark = self.assert_row_arrives()
-        self.stage.off(lost)
-        self.lab.exec_(leader, "touch", f"{database.DATADIR}/build_completed.start",
-                       user=database.OWNER, check=True)
-        self.lab.exec_(leader, "kill", "-KILL", self.stage.postmaster(leader), check=True)
-        self.stage.wait(lambda: self.head(heir) not in ("", leader), 30, "another leader")
-        self.stage.command(heir, "takeover")
-        self.assertEqual(self.last_mark(self.head(heir)), mark)
-        self.stage.boot(lost)
-        self.come_back(lost)
-
     @pytest.mark.speed
     def test_data_that_cannot_be_kept_is_overwritten_only_on_request(self):
         lost, heir, parent = self.first, self.second, os.path.dirname(database.DATADIR)
@@ -397,101 +363,6 @@ class DifficultTakeover(TwoRegions):
         self.lab.exec_(leader, "gaussha", "rebuild", leader, timeout=180, check=True)
         self.lab.exec_(leader, "chmod", "700", parent, check=True)
         self.settle(heir)
-
-
-@pytest.mark.release
-class ThreeAndThree(TwoRegions):
-    """One node is off, which would leave a pair without a majority."""
-    NODES = 6
-
-    def assert_has_copy(self, node):
-        self.lab.exec_(node, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control", check=True)
-
-    def assert_waits_also_while_its_keeper_is_blind(self, node):
-        """The keeper's workers are stopped until the agent has noticed that."""
-        incarnation = f"{database.DATADIR}/gaussha.incarnation"
-        before = self.lab.exec_(node, "cat", incarnation, check=True).stdout
-
-        def is_noticed():
-            self.lab.exec_(node, "pkill", "-STOP", "-x", "gausshad-sql")
-            return any("the keeper has not examined its data" in line for line in self.lab.logs([node]))
-        self.stage.wait(lambda: f"gaussha rebuild {node}" in " ".join(
-            self.lab.exec_(node, "gaussha", "status").stdout.split()), 120, "status names the command")
-        self.lab.wait_until(is_noticed, 60, "the agent waits for its keeper")
-        self.lab.exec_(node, "pkill", "-CONT", "-x", "gausshad-sql")
-        self.assertEqual(self.lab.exec_(node, "cat", incarnation).stdout, before)
-
-    @pytest.mark.speed
-    def test_a_node_that_is_off_until_its_region_leads_again_keeps_a_copy(self):
-        lost, heir, old = self.first, self.second, self.head(self.first)
-        self.assert_row_arrives()
-        self.stage.cut()
-        database.sql(self.lab, old, f"insert into mark values ({now_ms()})")
-        self.lab.exec_(old, "chmod", "500", os.path.dirname(database.DATADIR), check=True)
-        self.stage.off(lost)
-        self.take_over(heir)
-        self.lab.heal()
-        others = [node for node in self.stage.nodes[lost] if node != old]
-        for node in others:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(others)
-        self.come_back(lost)
-        self.stage.command(heir, "switch")
-        self.lab.power_on(old)
-        self.assert_waits_also_while_its_keeper_is_blind(old)
-        self.lab.exec_(old, "chmod", "700", os.path.dirname(database.DATADIR), check=True)
-        self.settle(lost)
-        self.lab.exec_(old, "sh", "-ec", f"test -s {database.DATADIR}.before-*/global/pg_control; "
-                       f"rm -r {database.DATADIR}.before-*", check=True)
-
-    def test_commits_that_a_forced_promotion_gave_up_are_kept_in_the_other_region_and_after_a_switch(self):
-        first, old, leader = self.first, self.head(self.first), self.head(self.second)
-        witness, heir = (node for node in self.stage.nodes[first] if node != old)
-
-        def pcs_node(*words):
-            self.lab.exec_(heir, "pcs", "node", *words, timeout=120, check=True)
-        self.stage.drop_writer()
-        pcs_node("standby", heir, "--wait=90")
-        self.assert_row_arrives()
-        pcs_node("standby", witness, "--wait=90")
-        self.lab.power_off(old)
-        self.stage.wait(lambda: old not in (status := self.stage.status([heir])).online + status.unclean,
-                        60, f"{old} is fenced")
-        self.lab.exec_(witness, "rm", "-r", database.DATADIR, check=True)
-        pcs_node("unstandby", heir, witness)
-        self.stage.wait(lambda: self.lab.exec_(heir, "gaussha", "promote", "--force", heir, "--yes",
-                                               timeout=120).returncode == 0, 180, f"{heir} is promoted")
-        self.stage.wait(lambda: self.stage.is_following(self.second) and self.stage.writers(first),
-                        240, f"{self.second} follows {heir}")
-        self.assert_has_copy(leader)
-        self.stage.command(first, "switch")
-        self.lab.power_on(old)
-        self.settle(self.second)
-        self.assert_has_copy(old)
-
-    def take_out_with_own_row(self, primary):
-        """Returns a standby that is off, and whose keeper has stored a watermark."""
-        node = next(one for one in self.stage.nodes[self.second] if one != primary)
-        seen = set()
-
-        def is_stored():
-            database.sql(self.lab, primary, "select txid_current()")
-            seen.add(self.lab.exec_(node, "md5sum", "/var/lib/gaussha/db.watermark", check=True).stdout)
-            return len(seen) > 3
-        self.delete_copies()
-        self.stage.wait(is_stored, 60, "the watermark follows the commits")
-        self.lab.power_off(node)
-        database.sql(self.lab, self.head(self.first), "create table filler as select generate_series(1, 1000000)")
-        return node
-
-    def test_a_node_that_is_off_while_separated_clusters_are_joined_keeps_a_copy(self):
-        away = self.take_out_with_own_row(self.separate_and_introduce())
-        self.stage.command(self.second, "follow")
-        self.stage.command(self.first, "switch")
-        self.lab.power_on(away)
-        self.settle(self.second)
-        self.assert_row_arrives()
-        self.assert_has_copy(away)
 
 
 @pytest.mark.release
@@ -534,36 +405,3 @@ class PowerCut(TwoRegions):
         self.assert_nothing_lost("boot alone", begun)
         self.stage.boot(self.second)
         self.settle(self.first)
-
-    def boot_and_take_over(self, region):
-        self.stage.boot(region)
-        self.stage.wait(lambda: len(self.stage.roles(region)) > 1, 60,
-                        f"the servers of {region} answer")
-        self.stage.command(region, "takeover")
-        self.stage.wait(lambda: self.stage.is_protected(region), 60, f"{region} could fail over")
-
-    def test_after_two_takeovers_the_region_that_serves_goes_on_and_the_other_keeps_a_copy(self):
-        earlier, later = self.first, self.second
-        self.assert_row_arrives()
-        for region in VIPS:
-            self.stage.off(region)
-        self.boot_and_take_over(earlier)
-        turn = self.stage.region(earlier)["turn"]
-        self.stage.off(earlier)
-        self.boot_and_take_over(later)
-        self.assertLess(self.stage.region(later)["turn"], turn)
-        primary, mark = self.head(later), str(now_ms())
-        process = self.stage.postmaster(primary)
-        database.sql(self.lab, primary, f"insert into mark values ({mark})")
-        self.stage.boot(earlier)
-
-        def has_given_way():
-            self.assertEqual(self.stage.writers(earlier), [])
-            return self.stage.region(earlier).get("stance") == "replaced"
-        self.stage.wait(has_given_way, 60, f"{earlier} knows that it was replaced")
-        self.assert_refused(earlier, ["region", "takeover", "--yes"], "region follow here")
-        self.assert_refused(later, ["region", "follow", "--yes"], "only this region leads")
-        self.assertEqual(sorted(self.come_back(earlier)), self.stage.nodes[earlier])
-        self.assertEqual(self.stage.writers(), [primary])
-        self.assertEqual(self.stage.postmaster(primary), process)
-        self.assertEqual(self.last_mark(self.head(earlier)), mark)

@@ -78,16 +78,6 @@ class ThreeZones(Bed):
         self.assertIn(fault.new, ("n3", "n4"))
         self.assert_nothing_lost(fault)
 
-    @pytest.mark.release
-    def test_a_zone_that_is_lost_as_a_whole_is_followed_by_the_other_of_its_city(self):
-        begun = now_ms()
-        for node in ("n1", "n2"):
-            self.lab.power_off(node)
-        fault = self.stage.settled("zone lost", begun, "n1",
-                                   lambda new: new not in ("n1", "n2"))
-        self.assertIn(fault.new, ("n3", "n4"))
-        self.assert_nothing_lost(fault)
-
     def test_a_zone_that_is_cut_off_as_a_whole_acknowledges_nothing_and_is_followed(self):
         begun = now_ms()
         try:
@@ -98,18 +88,6 @@ class ThreeZones(Bed):
             self.lab.heal()
         self.assertIn(fault.new, ("n3", "n4"))
         self.assert_nothing_lost(fault)
-
-    def test_another_city_takes_over_only_when_somebody_asks_for_it_by_name(self):
-        self.switch_over("n5")
-        self.stage.wait_whole()
-        # Home is there now: those of the first city are remote.
-        self.lab.wait_until(
-            lambda: "another city" in self.attribute("n1", "promotion"), 20,
-            "n1 says that it is in another city")
-        self.to("n1")
-        self.lab.wait_until(
-            lambda: "another city" in self.attribute("n5", "promotion"), 20,
-            "n5 says that it is in another city")
 
     def test_the_address_of_a_zone_is_there_while_the_primary_is_in_the_zone(self):
         self.wait_place("vip-az1", ["n1"])

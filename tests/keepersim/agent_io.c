@@ -3,6 +3,7 @@
  * does to them. */
 #include <string.h>
 
+#include "keeper/api/zones_text.h"
 #include "lib/node_set.h"
 #include "tests/keepersim/agent.h"
 
@@ -35,6 +36,13 @@ fill_registration(const struct node *node, struct request_registration *of)
 	of->max_lag_bytes = config->max_lag_bytes;
 	of->double_primary_s = 10;
 	of->sync_least = is_member ? config->sync_least : node->sync_least;
+	if (config->zones != NULL) {
+		strcpy(of->zone, config->node_zones[node - world.nodes]);
+		(void)zones_find(config->zones, of->zone, &of->zone_number,
+		    &of->city_number);
+		zones_add_sync_targets(config->zones, config->sync_zones, of);
+		return;
+	}
 	of->nsync_targets = 1;
 	of->sync_targets[0] =
 	    (struct request_sync_target){ .wanted = is_member

@@ -357,6 +357,14 @@ is_at_rest(const struct node *node)
 	       !fence_is_target(&node->keeper);
 }
 
+/* A standby in another city has no score. */
+static bool
+is_remote(const struct node *node, const struct node *primary)
+{
+	return node->keeper.databases.all[0].registration.city_number !=
+	       primary->keeper.databases.all[0].registration.city_number;
+}
+
 static bool
 follows(const struct node *node, const struct node *primary)
 {
@@ -364,7 +372,7 @@ follows(const struct node *node, const struct node *primary)
 
 	if (node->cluster == primary->cluster)
 		return source == primary &&
-		       (node->resource.score >= 0 ||
+		       (node->resource.score >= 0 || is_remote(node, primary) ||
 			   world.config.sync_standbys == 0);
 	if (!world.knows_regions)
 		return source != NULL ||

@@ -358,6 +358,9 @@ struct sim_config {
 	unsigned sync_standbys, sync_least;
 	unsigned promote_s; /* the time that the agent allows */
 	unsigned revive_s;  /* on_primary_failure=restart */
+	/* The parameters, and each node's attribute; NULL without zones. */
+	const char *zones, *sync_zones;
+	const char *const *node_zones;
 };
 
 struct commit {

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Two regions of three nodes.  The primary's region is the first. */
+#include <stdlib.h>
+
 #include "tests/unit/simulated/script.h"
 
 static void
@@ -10,6 +12,14 @@ run(void (*script)(void))
 	config.nnodes = SIM_NODES_MAX;
 	config.has_regions = true;
 	script_run(&config, script);
+}
+
+/* For a long history. */
+static void
+run_one_seed(void (*script)(void))
+{
+	setenv("SEED", "1", 0);
+	run(script);
 }
 
 static unsigned
@@ -46,6 +56,13 @@ refusal(struct node *node, enum request_region action)
 {
 	return script_refusal(
 	    node, (struct request){ .kind = REQUEST_REGION, .action = action });
+}
+
+static void
+cut_link(void)
+{
+	EACH_IN (node, second_region())
+		node->side = 1;
 }
 
 static void
@@ -95,8 +112,7 @@ take_over_from_running_region(void)
 {
 	unsigned first = cast.primary->cluster;
 
-	EACH_IN (node, second_region())
-		node->side = 1;
+	cut_link();
 	CHECK(
 	    AWAIT(refusal(second_node(), REQUEST_REGION_TAKEOVER)[0] == '\0'));
 	world.taking_over = second_region();
@@ -155,8 +171,7 @@ damage_cascade_without_notices(void)
 	if (cascade->server.role == ROLE_STANDBY)
 		cascade++;
 	nkept = cascade->server.nkept;
-	EACH_IN (node, second_region())
-		node->side = 1;
+	cut_link();
 	world_pass(5000);
 	faults_damage(cascade);
 	cascade->server.panic_ms = 0;
@@ -206,7 +221,365 @@ no_node_is_rebuilt_from_a_leader_that_is_still_a_cascade(void)
 	run(let_leader_stream_from_standby);
 }
 
-CHECK_CASES(no_node_is_rebuilt_from_a_leader_that_is_still_a_cascade,
+static void
+cut_power(unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		node_power_off(node, NEVER);
+}
+
+static void
+boot(unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		node_boot_in(node, 0);
+}
+
+static struct region
+state_of(unsigned nodes)
+{
+	return region_state_own(database_of(world_first_in(nodes)));
+}
+
+static struct node *
+leader_of(unsigned region)
+{
+	return &world.nodes[state_of(region).leader - 1];
+}
+
+static bool
+serves_in(unsigned nodes)
+{
+	EACH_IN (node, nodes & primaries())
+		if (node->has_address &&
+		    world.last_commit.term == node->server.term &&
+		    world.now - world.last_commit.at <= 100)
+			return true;
+	return false;
+}
+
+/* True if these nodes stream and have WAL of the primary's term. */
+static bool
+stream_from(const struct node *primary, unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		if (node->server.source == NULL ||
+		    node->server.term != primary->server.term)
+			return false;
+	return true;
+}
+
+static void
+order(unsigned nodes, enum request_region action)
+{
+	CHECK(AWAIT(refusal(world_first_in(nodes), action)[0] == '\0'));
+}
+
+static void
+take_over(unsigned region)
+{
+	order(region, REQUEST_REGION_TAKEOVER);
+	world.taking_over = region;
+	CHECK(AWAIT(world.taking_over == 0 && serves_in(region)));
+	world_pass(2000);
+}
+
+/* These are the nodes of one region that are on. */
+static void
+follow(unsigned nodes)
+{
+	order(nodes, REQUEST_REGION_FOLLOW);
+	CHECK(AWAIT(state_of(nodes).stance == REGION_FOLLOWS &&
+		    stream_from(judge_primary(), nodes)));
+}
+
+static void
+switch_to(unsigned nodes)
+{
+	order(judge_primary()->bit, REQUEST_REGION_SWITCH);
+	CHECK(AWAIT(serves_in(nodes)));
+	world_pass(2000);
+}
+
+static void
+cut_link_during_switch(void)
+{
+	order(cast.primary->bit, REQUEST_REGION_SWITCH);
+	CHECK(AWAIT(cast.primary->resource.score == SCORE_NEVER));
+	world_watch_log("the switch is given up");
+	cut_link();
+	CHECK(STAYS((primaries() & second_region()) == 0, 15000));
+	CHECK_GT(world_logged(), 0);
+	CHECK(AWAIT(serves_in(cast.primary->cluster)));
+	CHECK_EQ(primaries(), judge_primary()->bit);
+}
+
+static void
+a_switch_to_a_region_that_lacks_commits_is_given_up(void)
+{
+	run_one_seed(cut_link_during_switch);
+}
+
+static void
+lose_monitor_of_leader(void)
+{
+	struct node *leader = leader_of(second_region());
+
+	world_pass(5000);
+	CHECK(AWAIT(leader->resource.action == ACTION_NONE));
+	leader->resource.monitor_at = NEVER;
+	world_watch_log("refreshing the resource");
+	world_pass(LOST_MONITOR_LEAST_MS);
+	CHECK(AWAIT(world_first_logger() == leader));
+	world_watch_log("Pacemaker monitors the database again");
+	leader->resource.monitor_at = world.now;
+	CHECK(AWAIT(world_first_logger() == leader));
+}
+
+static void
+a_leader_whose_monitor_pacemaker_has_lost_is_refreshed(void)
+{
+	run_one_seed(lose_monitor_of_leader);
+}
+
+static void
+lose_leading_region(void)
+{
+	struct node *old = judge_primary();
+	unsigned lost = old->cluster, heirs = world.members & ~lost;
+	unsigned nkept = old->server.nkept;
+	const struct finding *waits;
+	struct commit arrived = world.last_commit;
+
+	world_pass(1000);
+	cut_link();
+	world_pass(1000);
+	cut_power(lost);
+	take_over(heirs);
+	CHECK(server_has(judge_primary(), arrived.run, arrived.end));
+	boot(lost);
+	CHECK(STAYS((primaries() & lost) == 0, 10000));
+	waits = judge_finding(old, FINDING_NO_PRIMARY);
+	CHECK(
+	    waits != NULL && HAS_STR(waits->what.text, "may have taken over"));
+	faults_heal();
+	CHECK(AWAIT(state_of(lost).stance == REGION_HELD));
+	follow(lost);
+	CHECK_EQ(old->server.nkept, nkept + 1);
+	CHECK(AWAIT(judge_is_whole()));
+}
+
+static void
+lose_regions_in_turn(void)
+{
+	lose_leading_region();
+	lose_leading_region();
+}
+
+static void
+each_region_replaces_the_other_which_waits_and_keeps_a_copy(void)
+{
+	run_one_seed(lose_regions_in_turn);
+}
+
+static void
+lose_region_and_data_of_leader(void)
+{
+	unsigned lost = cast.primary->cluster, heirs = second_region();
+	struct node *leader = leader_of(heirs);
+	struct commit arrived = world.last_commit;
+
+	world_pass(1000);
+	cut_power(lost);
+	server_kill(leader);
+	server_erase(leader);
+	CHECK(AWAIT(leader_of(heirs) != leader));
+	take_over(heirs);
+	CHECK(server_has(judge_primary(), arrived.run, arrived.end));
+	boot(lost);
+	CHECK(AWAIT(state_of(lost).stance == REGION_HELD));
+	follow(lost);
+}
+
+static void
+a_region_whose_leader_is_half_built_takes_over_with_another_node(void)
+{
+	run_one_seed(lose_region_and_data_of_leader);
+}
+
+static void
+take_over_twice(void)
+{
+	unsigned earlier = cast.primary->cluster, later = second_region();
+	uint64_t turn;
+
+	cut_power(world.members);
+	boot(earlier);
+	world_pass(5000);
+	take_over(earlier);
+	turn = state_of(earlier).turn;
+	cut_power(earlier);
+	boot(later);
+	world_pass(5000);
+	take_over(later);
+	CHECK_GT(turn, state_of(later).turn);
+	world.healthy = judge_primary();
+	boot(earlier);
+	CHECK(AWAIT((primaries() & earlier) != 0 ||
+		    state_of(earlier).stance == REGION_HELD));
+	CHECK_EQ(primaries(), world.healthy->bit);
+	CHECK(AWAIT(database_of(world.healthy)->region.other.region.stance ==
+		    REGION_HELD));
+	CHECK_HAS(refusal(cast.primary, REQUEST_REGION_TAKEOVER),
+	    "region follow here");
+	CHECK_HAS(refusal(world.healthy, REQUEST_REGION_FOLLOW),
+	    "only this region leads");
+	EACH_IN (node, earlier)
+		node->server.nkept = 0;
+	follow(earlier);
+	EACH_IN (node, earlier)
+		CHECK_EQ(node->server.nkept, 1);
+	CHECK(script_serves(world.healthy));
+}
+
+static void
+after_two_takeovers_the_serving_region_stays_and_the_other_keeps_a_copy(void)
+{
+	run_one_seed(take_over_twice);
+}
+
+/* The keeper gets no reply from its database worker. */
+static bool
+stays_blind(struct node *node)
+{
+	struct letter *job = node->channels[FD_SQL].jobs.first;
+
+	if (job != NULL)
+		job->at = world.now + 1000;
+	return !copy_runs(node);
+}
+
+static void
+boot_old_primary_after_switch_back(void)
+{
+	struct node *old = cast.primary;
+	unsigned others = old->cluster & ~old->bit;
+	unsigned data_id = old->server.data_id;
+	const struct finding *held;
+
+	cut_link();
+	world_pass(1000);
+	cut_power(old->cluster);
+	take_over(second_region());
+	faults_heal();
+	boot(others);
+	CHECK(AWAIT(state_of(others).stance == REGION_HELD));
+	follow(others);
+	switch_to(others);
+
+	old->server.no_space_until = NEVER;
+	boot(old->bit);
+	CHECK(STAYS(!copy_runs(old), 20000));
+	held = judge_finding(old, FINDING_REBUILD_HELD);
+	CHECK(held != NULL && HAS_STR(held->remedy, "gaussha rebuild") &&
+	      HAS_STR(held->remedy, old->name));
+	CHECK(STAYS(stays_blind(old), 20000));
+	CHECK_EQ(old->server.data_id, data_id);
+	old->server.no_space_until = 0;
+	CHECK(AWAIT(judge_is_whole()));
+	CHECK_EQ(old->server.nkept, 1);
+}
+
+static void
+a_node_that_is_off_until_its_region_leads_again_keeps_a_copy(void)
+{
+	run_one_seed(boot_old_primary_after_switch_back);
+}
+
+/* Only the old primary and the other region have the commits. */
+static void
+force_promotion_and_switch(void)
+{
+	struct node *old = cast.primary, *heir = cast.standbys[0],
+		    *witness = cast.standbys[1],
+		    *leader = leader_of(second_region());
+	unsigned nkept = leader->server.nkept;
+
+	heir->server.lags_until = NEVER;
+	world_pass(3000);
+	cut_power(old->bit | witness->bit);
+	server_erase(witness);
+	boot(witness->bit);
+	CHECK(AWAIT(script_have_view(heir->bit | witness->bit)));
+	world_pass(10000);
+	heir->server.lags_until = 0;
+	CHECK(loss_force(heir));
+	CHECK(AWAIT(script_serves(heir) && stream_from(heir, second_region())));
+	CHECK_NE(world.given_up.run, 0);
+	CHECK_EQ(leader->server.nkept, nkept + 1);
+	switch_to(second_region());
+	boot(old->bit);
+	CHECK(AWAIT(judge_is_whole()));
+	CHECK_EQ(old->server.nkept, 1);
+}
+
+static void
+commits_that_a_forced_promotion_gave_up_are_kept_in_both_regions(void)
+{
+	run_one_seed(force_promotion_and_switch);
+}
+
+/* The judge follows one primary, so it disowns the other one. */
+static void
+separate_and_join(void)
+{
+	unsigned second = second_region();
+	struct node *heir = leader_of(second),
+		    *away = world_first_in(second & ~heir->bit);
+	unsigned nkept = away->server.nkept;
+
+	world.knows_regions = false;
+	world_pass(10000);
+	world.disowned = cast.primary->cluster;
+	CHECK(loss_force(heir));
+	CHECK(AWAIT(script_serves(heir)));
+	world.knows_regions = true;
+	world_pass(10000);
+	cut_power(away->bit);
+	/* Positions alone no longer show that its WAL is foreign. */
+	CHECK(
+	    AWAIT(cast.primary->server.wal.end > away->server.wal.end + 10000));
+	CHECK(script_primary_lives() && script_serves(heir));
+
+	world.given_up = world.last_commit;
+	world.last_commit = (struct commit){ 0 };
+	world.disowned = second;
+	order(heir->bit, REQUEST_REGION_FOLLOW);
+	CHECK(AWAIT(!server_is_primary(heir)));
+	world.disowned = 0;
+	CHECK(AWAIT(state_of(heir->bit).stance == REGION_FOLLOWS &&
+		    stream_from(cast.primary, second & ~away->bit)));
+	switch_to(second);
+	boot(away->bit);
+	CHECK(AWAIT(judge_is_whole()));
+	CHECK_EQ(away->server.nkept, nkept + 1);
+}
+
+static void
+a_node_that_is_off_while_separated_clusters_are_joined_keeps_a_copy(void)
+{
+	run_one_seed(separate_and_join);
+}
+
+CHECK_CASES(a_switch_to_a_region_that_lacks_commits_is_given_up,
+    a_leader_whose_monitor_pacemaker_has_lost_is_refreshed,
+    each_region_replaces_the_other_which_waits_and_keeps_a_copy,
+    a_region_whose_leader_is_half_built_takes_over_with_another_node,
+    after_two_takeovers_the_serving_region_stays_and_the_other_keeps_a_copy,
+    a_node_that_is_off_until_its_region_leads_again_keeps_a_copy,
+    commits_that_a_forced_promotion_gave_up_are_kept_in_both_regions,
+    a_node_that_is_off_while_separated_clusters_are_joined_keeps_a_copy,
+    no_node_is_rebuilt_from_a_leader_that_is_still_a_cascade,
     a_damaged_cascade_waits_until_the_primary_is_known,
     a_cascade_is_not_rebuilt_from_a_leader_with_less_wal,
     a_switch_to_a_paused_region_is_refused,
