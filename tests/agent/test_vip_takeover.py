@@ -15,7 +15,9 @@ from tests.agent.vip_bed import IP4, IP6, OK, QUICK, Capture, Host, eventually, 
 from tests.harness import speed
 from tests.harness.crowd import PORT, Crowd, Server
 
-pytestmark = [pytest.mark.rotating, pytest.mark.speed]
+# The lab runs the agent that is built without sanitizers.
+pytestmark = [pytest.mark.rotating, pytest.mark.speed,
+              pytest.mark.parametrize("a", ["build-san"], indirect=True)]
 both_families = pytest.mark.parametrize("address", [IP4, IP6])
 
 # As firewalld's rules with an open port.
