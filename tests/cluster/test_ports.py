@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A packet filter closes the database's ports while Corosync keeps working.  The primary
-hands over if that helps, and status, check and the metrics name the port."""
+hands over if that helps, and status, check and the metrics name the port.
+tests/unit/simulated/test_ports.c has the cases in which it must stay."""
 import re
 import sys
 
@@ -14,8 +15,6 @@ pytestmark = pytest.mark.rotating
 
 REPLICATION = f"{PORT + 1}-{PORT + 5}"
 DROP = f"tcp dport {REPLICATION} drop"
-# A primary that is going to hand over has done so when writes have waited this long.
-STAYS_S = 35
 
 
 class Filtered(Bed):
@@ -38,6 +37,10 @@ class Filtered(Bed):
     def remove_filters(self):
         for node in self.stage.names:
             self.lab.exec_(node, "nft", "delete", "table", "inet", "site")
+
+    def write_long_record(self):
+        sql(self.lab, self.primary, "set synchronous_commit = local; "
+            f"create table long_{now_ms()} as select generate_series(1, 2000) n")
 
     def gaussha(self, *words):
         return self.lab.exec_(self.standby, "gaussha", *words, timeout=60).stdout
@@ -67,24 +70,45 @@ class Filtered(Bed):
         self.assertEqual(self.stage.served(), self.primary)
         self.assertEqual(self.stage.postmaster(self.primary), self.postmaster)
 
-    def assert_stays(self):
-        self.lab.wait_until(lambda: self.metric("writes_waiting_seconds") >= STAYS_S, 3 * STAYS_S,
-                            "writes wait for long", 1)
-        self.assert_same_primary()
-
 
 @pytest.mark.release
 class Pair(Filtered):
+    """Its primary never hands over, so one filter can follow another."""
     NODES = 2
 
-    def test_a_pair_waits_or_commits_alone(self):
-        self.add_filter(self.primary, "input", DROP)
-        self.assert_stays()
-        self.stage.update_database("sync_least=0")
+    def assert_named(self, cause):
+        self.assert_fault(f"writes wait: .*{cause}")
+        self.assertRegex(self.head(), f"writes wait: .*{cause}")
+        self.assertGreater(self.metric("writes_waiting_seconds"), 0)
+
+    def assert_writes_continue(self):
         self.stage.wait_answer(now_ms(), 60)
         self.stage.wait(lambda: self.metric("writes_waiting_seconds") == 0, 30, "no write waits")
-        self.assert_fault(f"{self.standby} cannot reach the replication port {PORT + 1}")
         self.assert_same_primary()
+
+    def test_long_packets_are_lost(self):
+        for hook in ("input", "output"):
+            for end in ("sport", "dport"):
+                self.add_filter(self.primary, hook, f"tcp {end} {REPLICATION} meta length gt 600 drop")
+        self.write_long_record()
+        self.assert_named("long packets from")
+        self.remove_filters()
+        self.assert_writes_continue()
+
+    def test_rejected_on_the_way_in(self):
+        self.add_filter(self.primary, "input", f"tcp dport {REPLICATION} reject with tcp reset")
+        self.assert_named("cannot reach the replication port")
+        self.remove_filters()
+        self.assert_writes_continue()
+
+    def test_dropped_on_the_way_out_until_the_primary_may_commit_alone(self):
+        self.add_filter(self.primary, "output", f"tcp sport {REPLICATION} drop")
+        self.add_filter(self.primary, "output", DROP)
+        self.assert_named("cannot reach the replication port")
+        self.stage.update_database("sync_least=0")
+        self.addCleanup(self.stage.update_database, "sync_least=")
+        self.assert_writes_continue()
+        self.assert_fault(f"{self.standby} cannot reach the replication port {PORT + 1}")
 
 
 class Three(Filtered):
@@ -99,64 +123,10 @@ class Three(Filtered):
                         "the former primary would be promoted last")
 
     @pytest.mark.release
-    def test_rejected_on_the_way_in(self):
-        self.add_filter(self.primary, "input", f"tcp dport {REPLICATION} reject with tcp reset")
-        self.assert_hands_over("cannot reach the replication port")
-
-    @pytest.mark.release
-    def test_dropped_on_the_way_out(self):
-        self.add_filter(self.primary, "output", f"tcp sport {REPLICATION} drop")
-        self.add_filter(self.primary, "output", DROP)
-        self.assert_hands_over("cannot reach the replication port")
-
-    def lose_long_packets(self, node):
-        for hook in ("input", "output"):
-            for end in ("sport", "dport"):
-                self.add_filter(node, hook, f"tcp {end} {REPLICATION} meta length gt 600 drop")
-
-    def write_long_record(self):
-        sql(self.lab, self.primary, "set synchronous_commit = local; "
-            f"create table long_{now_ms()} as select generate_series(1, 2000) n")
-
-    @pytest.mark.release
-    def test_long_packets_are_lost(self):
-        self.lose_long_packets(self.primary)
-        self.write_long_record()
-        self.assert_hands_over("long packets from")
-
-    @pytest.mark.release
     def test_wal_is_lost_but_probes_pass(self):
         self.add_filter(self.primary, "output", f"tcp sport {REPLICATION} meta length gt 600 drop")
         self.write_long_record()
         self.assert_hands_over(f"replication port {PORT + 1}")
-
-    @pytest.mark.release
-    def test_all_nodes_are_filtered(self):
-        self.add_filter(self.primary, "input", DROP)
-        self.add_filter(self.standby, "input", DROP)
-        self.lose_long_packets(self.standbys(self.primary)[1])
-        self.assert_stays()
-        self.assert_fault(f"writes wait: n., n. cannot reach the replication port {PORT + 1}")
-        self.remove_filters()
-        self.stage.wait_answer(now_ms(), 60)
-        self.assert_same_primary()
-
-    @pytest.mark.release
-    def test_a_pause_delays_the_handover(self):
-        self.gaussha("pause")
-        self.addCleanup(self.gaussha, "resume")
-        self.add_filter(self.primary, "input", DROP)
-        self.assert_stays()
-        self.gaussha("resume")
-        self.assert_hands_over("cannot reach the replication port")
-
-    @pytest.mark.release
-    def test_stopped_standbys_are_named(self):
-        standbys = self.standbys(self.primary)
-        self.lab.exec_(self.primary, "pcs", "node", "standby", *standbys, check=True)
-        self.addCleanup(self.lab.exec_, self.primary, "pcs", "node", "unstandby", *standbys)
-        self.assert_fault(f"writes wait: too few standbys stream.*; {self.standby} does not run")
-        self.assert_same_primary()
 
     def test_closed_client_ports_move_nothing(self):
         self.add_filter(self.primary, "input", f"tcp dport {PORT} reject with tcp reset")
