@@ -36,14 +36,6 @@ class QuickStarts(unittest.TestCase):
         reader.follow_page("install.md", "3. Check it", "4. Use it")
         reader.follow_page("maintenance.md", "Switch off the gateway")
 
-    def test_three_nodes_are_set_up_by_hand_switched_over_and_maintained(self):
-        reader = self.new_reader(3)
-        reader.install_by_hand()
-        reader.follow_page("install.md", "3. Check it")
-        reader.follow_sections("switchover.md")
-        reader.follow_sections("maintenance.md")
-        reader.see_whole(3)
-
     def test_three_nodes_are_made_by_gaussha_create_as_its_page_says(self):
         reader = self.new_reader(3)
         reader.follow_page("install.md")
@@ -60,11 +52,12 @@ class QuickStarts(unittest.TestCase):
         self.assertEqual(reader.type_("n1", "root", started).stdout, pid)
         self.assertEqual(reader.type_("n1", "root", f"kill -0 {int(pid)}").returncode, 0)
 
-    def test_a_setting_is_changed_and_a_node_upgraded_replaced_removed_and_added(self):
+    def test_three_nodes_are_set_up_by_hand_and_go_through_the_daily_work(self):
         reader = self.new_reader(4, used=3)
         reader.install_by_hand()
-        reader.follow_sections("settings.md")
-        reader.follow_sections("upgrade.md")
+        reader.follow_page("install.md", "3. Check it")
+        for name in ("switchover.md", "maintenance.md", "settings.md", "upgrade.md"):
+            reader.follow_sections(name)
         reader.see_whole(3)
         reader.lose("n3")
         reader.follow_page("replace-node.md", "Replace a lost node")
