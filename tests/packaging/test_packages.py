@@ -74,11 +74,8 @@ class Building:
 
 
 class WhatIsInThem:
-    def test_both_have_the_listed_files_with_these_modes_and_owners(self):
-        deb, rpm = self.packages.deb_files(), self.packages.rpm_files()
-        for path in ("/usr/share/doc/gaussha/copyright", "/usr/share/doc/gaussha/changelog",
-                     "/usr/share/lintian/overrides/gaussha"):
-            del deb[path]
+    def test_the_rpm_has_the_listed_files_with_these_modes_and_owners(self):
+        rpm = self.packages.rpm_files()
         license_text = f"/usr/share/licenses/gaussha-{self.packages.version}"
         for path in (f"{license_text}/COPYING", license_text, "/usr/share/doc/gaussha",
                      "/usr/share/doc/gaussha/faults", "/usr/share/doc/gaussha/monitoring",
@@ -86,7 +83,6 @@ class WhatIsInThem:
                      f"{UNIT}corosync.service.d", f"{UNIT}pacemaker.service.d",
                      f"{UNIT}nftables.service.d", "/run/gaussha"):
             del rpm[path]
-        self.assertEqual(deb, packages.listed())
         self.assertEqual(rpm, packages.listed())
 
     def test_no_file_has_capabilities_of_its_own(self):
@@ -223,6 +219,13 @@ class ManualPages:
 class Debian:
     def install(self, root, path):
         return root.do("dpkg", "-i", root.inside(path))
+
+    def test_the_deb_has_the_listed_files_with_these_modes_and_owners(self):
+        deb = self.packages.deb_files()
+        for path in ("/usr/share/doc/gaussha/copyright", "/usr/share/doc/gaussha/changelog",
+                     "/usr/share/lintian/overrides/gaussha"):
+            del deb[path]
+        self.assertEqual(deb, packages.listed())
 
     def test_it_is_installed_upgraded_downgraded_removed_and_purged(self):
         root = self.root()
