@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster with the README's resources, and many clients at once."""
-import contextlib
 import signal
 import subprocess
 import time
 
 from tests.harness import database
 from tests.harness.proven import create_with_proof
-from tests.harness.stage import CHECKOUT, LabError, Stage, VIP, server_of
+from tests.harness.stage import CHECKOUT, LabError, Stage, VIP
 from tests.lab.cluster import address
 from tests.lab.nodefiles import GATEWAY_DEVICE
 
@@ -22,7 +21,7 @@ THROUGH_ANY = (("rows", 2, "vip", 20), ("rows", 1, "hosts", 30), ("registers", 3
                ("registers", 1, "hosts", 40), ("scan", 1, "vip", 400), ("scan", 1, "hosts", 600))
 BULK_PAUSE_MS = 200
 ON_EACH = (("scan", 700), ("watch", 200))
-FINAL_S, MEMBERS_S = 30, 150
+FINAL_S = 30
 
 
 def now_us():
@@ -78,19 +77,6 @@ class Arena(Stage):
                 if self.count == 2:
                     argv.insert(5, "sync_least=0")
         return commands
-
-    def wait_members(self, absent):
-        """Until all other nodes are online, and stream from the primary."""
-        names = set(self.names) - set(absent)
-
-        def is_so():
-            with contextlib.suppress(LabError):
-                status = self.status(sorted(names))
-                primary = server_of(status)
-                return (primary is not None and set(status.online) == names
-                        and database.streaming(self.lab, primary) >= names - {primary})
-            return False
-        self.wait(is_so, MEMBERS_S, "all members are online and stream")
 
     # Clients.
 

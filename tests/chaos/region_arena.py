@@ -5,7 +5,7 @@ import dataclasses
 from tests.chaos.arena import DISK_MB, Arena
 from tests.harness import database
 from tests.harness.regions import VIPS, Regions
-from tests.harness.stage import LabError, REJOIN_S
+from tests.harness.stage import LabError
 
 
 class RegionArena(Regions, Arena):
@@ -35,7 +35,10 @@ class RegionArena(Regions, Arena):
             name: getattr(own, name) + getattr(other, name)
             for name in ("online", "unclean", "troubled", "failures")})
 
-    def is_whole(self):
+    def is_whole(self, *absent):
+        assert not absent, "the nodes of regions do not change"
+        if not all(map(self.has_running_server, self.names)):
+            return False
         try:
             leading = self.leading()
             return (len(self.status().online) == self.count and self.served() is not None
@@ -44,6 +47,3 @@ class RegionArena(Regions, Arena):
                         self.region(self.other(leading))["head"]})
         except LabError:
             return False
-
-    def wait_whole(self, timeout=REJOIN_S):
-        return self.wait(self.is_whole, timeout, "a region leads, and the other one follows")

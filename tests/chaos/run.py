@@ -101,7 +101,7 @@ class Chaos:
             self.arena.set_up()
             nemesis = Nemesis(self.arena.lab, self.plan, random.Random(self.seed),
                               lambda: last_seen(self.arena.journal), self.silent_s,
-                              self.arena.wait_members)
+                              lambda absent: self.arena.wait_whole(ending.WHOLE_S, absent))
             with (DataLookout(self.arena.lab, self.arena.addresses) as lookout,
                   Button(self.arena.lab, nemesis.holds), Reader(self.arena, nemesis.removed) as reader,
                   contextlib.ExitStack() as clients):

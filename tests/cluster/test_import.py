@@ -11,7 +11,7 @@ import pytest
 
 from tests.harness import database
 from tests.harness.pairs import device
-from tests.harness.stage import FAILURES, Stage
+from tests.harness.stage import Stage
 from tests.harness.story import run_steps
 from tests.harness.walk import FAILURE, Walk
 from tests.lab.cluster import VIP, address
@@ -23,30 +23,12 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 
 class Imported(Stage):
     """Its addresses are called as import calls them, one a zone."""
+    vips = ("vip1", "vip2")
 
     def __init__(self, nodes, file):
         super().__init__(nodes=nodes)
         with open(f"{HERE}/mogha/{file}.conf", encoding="utf-8") as text:
             self.conf = text.read()
-
-    def served(self):
-        try:
-            status = self.status()
-        except FAILURES:
-            return None
-        primaries = status.nodes_of("db", "Promoted")
-        vips = [node for vip in ("vip1", "vip2") for node in status.nodes_of(vip, "Started")]
-        return primaries[0] if len(primaries) == 1 and vips == primaries else None
-
-    def is_whole(self):
-        try:
-            status, primary = self.status(), self.served()
-            standbys = {name for name in self.names if name != primary}
-            return (primary is not None and len(status.online) == self.count
-                    and set(status.nodes_of("db", "Unpromoted")) == standbys
-                    and database.streaming(self.lab, primary) >= standbys - self.cascades)
-        except FAILURES:
-            return False
 
     def import_(self, *words, stdin=None):
         return self.lab.exec_(self.names[0], "gaussha", "import", *words, "/root/node.conf",

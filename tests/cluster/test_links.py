@@ -53,10 +53,7 @@ class Links(Kept):
 
     def wait_whole(self):
         """A fencing may land after the link is mended."""
-        def is_whole():
-            self.boot()
-            return self.stage.is_whole()
-        self.stage.wait(is_whole, 90, "all nodes are back, and every standby streams")
+        self.stage.power_on(*self.stage.names)
 
     def hold(self, one, other):
         """The link is broken from the one to the other."""

@@ -68,9 +68,9 @@ class Created(Stage):
         self.wait(self.all_have_scores, 60, "every node has a score")
         self.lab.exec_("n1", "crm_resource", "--wait", timeout=60, check=True)
 
-    def power_on(self, node):
+    def switch_on(self, node):
         self.booted_at = time.monotonic()
-        return super().power_on(node)
+        super().switch_on(node)
 
     def tolerate(self, seconds):
         self.lab.exec_("n1", "gaussha", "tolerate", seconds, "--apply", "--yes", timeout=CREATE_S,

@@ -21,6 +21,13 @@ def build():
         os.replace(new, f"{BUILT}/{tool}")
 
 
+def status(lab, node, name=None):
+    """What a node's keeper reports of this database, or of its first one; None if nothing."""
+    said = lab.exec_(node, "gaussha", "status", "--json")
+    databases = json.loads(said.stdout)["databases"] if said.returncode == 0 else []
+    return next((one for one in databases if name in (None, one["name"])), None)
+
+
 class Keepers:
     """Of a lab that is up."""
 
@@ -52,17 +59,14 @@ class Keepers:
 
     def status(self, node):
         """The database as that node's keeper has it; None when it has none."""
-        word, _, _, text = self.ask(node, "status")
-        if word != "done":
-            return None
-        return json.loads(text)["databases"][0]
+        return status(self.lab, node, self.database)
 
     def view(self, node):
         """The members of the active view there; () without one."""
-        status = self.status(node)
-        if status is None or not status["view"]["active"]:
+        found = self.status(node)
+        if found is None or not found["view"]["active"]:
             return ()
-        return tuple(status["record"]["members"])
+        return tuple(found["record"]["members"])
 
     def have_view(self, nodes):
         """True when all of these nodes, and only they, are in one view."""

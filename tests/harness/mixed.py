@@ -93,12 +93,11 @@ class Mixed(Stage):
         done = self.lab.exec_(node, "dpkg", *words, timeout=120, check=True)
         return done.stdout + done.stderr
 
-    def power_on(self, node):
+    def switch_on(self, node):
         """With the release that it had: what was installed was in memory."""
         self.lab.power_on(node, services=False)
         self.open(node)
         self.lab.start_services([node])
-        self.wait_whole()
 
     def told_versions(self, node):
         """{node: version}, as the keeper of one node has heard it; None unless all

@@ -4,7 +4,7 @@ import contextlib
 
 from tests.harness import database
 from tests.harness.kept import Kept
-from tests.harness.stage import REJOIN_S, Fault, Stage, now_ms
+from tests.harness.stage import Fault, Stage, now_ms
 from tests.lab.cluster import PowerCut
 
 WAIT_S = 60
@@ -37,12 +37,7 @@ class Narrow(Kept):
 
     def wait_whole(self):
         """Boots the nodes that were fenced."""
-        def is_whole():
-            for node in self.stage.names:
-                with contextlib.suppress(PowerCut):
-                    self.lab.power_on(node)
-            return self.stage.is_whole()
-        self.stage.wait(is_whole, REJOIN_S, "all nodes are back, and every standby streams")
+        self.stage.power_on(*self.stage.names)
 
     def heal(self):
         self.lab.heal()

@@ -11,18 +11,20 @@ A fault is a method: it does its deed, waits until the cluster has answered it
 and clients are served again, and returns a Fault.  All waits are for something
 one can ask for, and end with a sentence.
 """
+import contextlib
 import dataclasses
 import itertools
 import json
 import os
+import pathlib
 import shutil
 import subprocess
 import time
 
 from tests import CHECKOUT
-from tests.harness import crm, database, pairs, readme, saved
+from tests.harness import crm, database, keepers, pairs, readme, saved
 from tests.harness.journal import Follower
-from tests.lab.cluster import Lab, LabError, VIP
+from tests.lab.cluster import Lab, LabError, PowerCut, VIP
 
 
 WRITER = f"{CHECKOUT}/build/writer"
@@ -32,6 +34,7 @@ QUICK_RETRIES = ("--tcp-limit-ms", "30")
 FAILURES = (LabError, crm.CrmError, readme.ReadmeError, subprocess.TimeoutExpired)
 FAILOVER_S, REJOIN_S, SETTLE_S = 60, 90, 30
 LOOK_S = 0.25
+WHOLE = "all nodes are online and every standby streams from the one primary"
 
 
 def now_ms():
@@ -49,14 +52,6 @@ class Fault:
     new: str
 
 
-def server_of(status):
-    """The only primary, if it has the address beside it, or None."""
-    primaries = status.nodes_of("db", "Promoted")
-    if len(primaries) == 1 and status.nodes_of("vip", "Started") == primaries:
-        return primaries[0]
-    return None
-
-
 def without(commands, parameter):
     """The README's commands without a parameter that earlier releases do not have."""
     return [[word for word in argv if not word.startswith(f"{parameter}=")]
@@ -68,6 +63,7 @@ class Stage:
 
     watchdog = False    # its nodes have one; else leases are soft
     host = VIP          # where the benchmark's clients connect
+    vips = ("vip",)     # the resources of the primary's addresses
 
     def __init__(self, name=None, nodes=3):
         self.lab = Lab(name)
@@ -160,32 +156,53 @@ class Stage:
 
     def keeper(self, node):
         """What this node's keeper reports of the database; empty if it reports nothing."""
-        said = self.lab.exec_(node, "gaussha", "status", "--json")
-        return (json.loads(said.stdout)["databases"] or [{}])[0] if said.returncode == 0 else {}
+        return keepers.status(self.lab, node) or {}
+
+    def server_of(self, status):
+        """The only primary, if it has the address beside it, or None."""
+        primaries = status.nodes_of("db", "Promoted")
+        holders = [node for vip in self.vips for node in status.nodes_of(vip, "Started")]
+        return primaries[0] if len(primaries) == 1 and holders == primaries else None
 
     def served(self):
         """The primary, if it is the only one and has the address beside it."""
         try:
-            return server_of(self.status())
+            return self.server_of(self.status())
         except LabError:
             return None
 
-    def is_whole(self):
-        """Every node is online and all but the primary stream from it."""
+    def has_running_server(self, node):
+        """As the host sees it.  After a boot, another process may have the number in postmaster.pid."""
+        root = pathlib.Path(f"/proc/{self.lab.pid(node)}/root")
+        data = pathlib.Path(f"{root}{database.DATADIR}")
         try:
-            status = self.status()
-            primary = server_of(status)
-            standbys = [name for name in self.names if name != primary]
-            return (primary is not None and len(status.online) == self.count
+            process = root / "proc" / str(int((data / "postmaster.pid").read_bytes().split(b"\n")[0]))
+            state = (process / "stat").read_bytes().rpartition(b") ")[2][:1]
+            return state != b"T" and data.samefile(process / "cwd") and not self.lab.is_frozen(node)
+        except (OSError, ValueError):
+            return False
+
+    def is_whole(self, *absent):
+        """All nodes but the absent ones are online, and all but the primary stream from it.
+
+        Pacemaker and the primary still report a lost node for some seconds, so the host must
+        see each server run.  A link that was just cut is not seen."""
+        names = [name for name in self.names if name not in absent]
+        if not all(map(self.has_running_server, names)):
+            return False
+        try:
+            status = self.status(names)
+            primary = self.server_of(status)
+            standbys = [name for name in names if name != primary]
+            return (primary is not None and len(status.online) == self.count - len(absent)
                     and status.nodes_of("db", "Unpromoted") == standbys
                     and database.streaming(self.lab, primary) >=
                     set(standbys) - self.cascades)
         except LabError:
             return False
 
-    def wait_whole(self, timeout=REJOIN_S):
-        return self.wait(self.is_whole, timeout, "all nodes are online and every "
-                         "standby streams from the one primary")
+    def wait_whole(self, timeout=REJOIN_S, absent=()):
+        return self.wait(lambda: self.is_whole(*absent), timeout, WHOLE)
 
     def all_standbys_count(self):
         """The only rule in the record names them all.  Asks the primary's keeper, because
@@ -408,11 +425,36 @@ class Stage:
         self.lab.heal()
         return self.settled("apart", begun_ms, old)
 
-    def power_on(self, node):
-        """The node is switched on; returns when it is a streaming standby."""
-        begun = time.monotonic()
+    def switch_on(self, node):
+        """Boots a node that is off."""
         self.lab.power_on(node)
-        self.wait_whole()
+
+    def may_be_fenced(self, nodes):
+        """False if a quorate cluster has finished with the loss of all these nodes."""
+        try:
+            status = self.status()
+        except LabError:
+            return True
+        return not status.quorate or bool(status.unclean) or not set(nodes).isdisjoint(status.online)
+
+    def power_on(self, *nodes, timeout=REJOIN_S):
+        """Switches on those of the nodes that are off; returns the seconds until the cluster is whole.
+
+        A fencing that is still pending switches a node off again, which is then booted again.
+        If none can be pending, each node boots once, so that a needless fencing fails the test."""
+        may_be_fenced, begun = self.may_be_fenced(nodes), time.monotonic()
+
+        def boot():
+            for node in itertools.filterfalse(self.lab.is_on, nodes):
+                with contextlib.suppress(PowerCut):
+                    self.switch_on(node)
+
+        def is_back():
+            if may_be_fenced:
+                boot()
+            return self.is_whole()
+        boot()
+        self.wait(is_back, timeout, WHOLE)
         return time.monotonic() - begun
 
     def switchover(self, target=None):

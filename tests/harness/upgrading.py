@@ -118,15 +118,7 @@ class Upgrading:
         self.assertNotIn("old number", self.findings())
 
     def boot_node(self, node):
-        """A fencing that was still pending may switch it off again.  The node itself is asked
-        first, because the others may not have missed it yet."""
-        def is_back():
-            self.lab.power_on(node)
-            try:
-                return database.sql(self.lab, node, "select 1") == "1" and self.stage.is_whole()
-            except LabError:
-                return False
-        self.stage.wait(is_back, LONG_S, f"{node} streams again")
+        self.stage.power_on(node, timeout=LONG_S)
 
     def apply_with_power_cut(self, line, is_due=lambda: True):
         """Cuts the primary's power after this line of output.  The command runs on the node
