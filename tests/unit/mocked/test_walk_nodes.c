@@ -14,7 +14,7 @@
 #include "tests/unit/keeper_says.h"
 #include "tests/unit/mocked/walk_run.h"
 
-#define LAST_NODE 4
+#define LAST_NODE 9
 
 /* A corosync.conf.  Arrays of nodes begin at 1. */
 struct conf {
@@ -91,8 +91,13 @@ simulate_node(unsigned i, struct why *why)
 static bool
 simulate(struct why *why)
 {
-	if (has(" n3 ") || has(" n4 "))
-		return simulate_node(has(" n3 ") ? 3 : 4, why);
+	for (unsigned i = 3; i <= LAST_NODE; i++) {
+		char word[16];
+
+		snprintf(word, sizeof(word), " n%u ", i);
+		if (has(word))
+			return simulate_node(i, why);
+	}
 	if (has("gaussha quorum enable")) {
 		host->here.has_device = true;
 		host->here.votes =
@@ -378,7 +383,8 @@ static bool
 destroy_there(void *shared, const char *said)
 {
 	struct host *mended = shared;
-	unsigned i = command == command_replace ? 4 : 3;
+	unsigned i = number_of(
+	    command == command_replace ? arguments.second : arguments.operand);
 
 	return HAS_STR(said, "type pcs cluster destroy there") &&
 	       set(&mended->nodes[i].has_conf, false);
@@ -455,6 +461,42 @@ a_lost_node_is_removed(void)
 	walk_removal();
 }
 
+/* All nodes have the list and the votes for this size. */
+static void
+check_whole(unsigned nnodes)
+{
+	check_size(nnodes);
+	CHECK(IS_MEM(&cluster.others, &cluster.here, sizeof(cluster.here)));
+	CHECK(cluster.runs_device && IS_EQ(cluster.here.votes, 1 - nnodes % 2));
+	for (unsigned i = 1; i <= LAST_NODE; i++) {
+		CHECK_EQ(cluster.here.lists[i], i <= nnodes);
+		CHECK_EQ(cluster.nodes[i].is_known, i <= nnodes);
+		CHECK_EQ(cluster.nodes[i].is_online, i <= nnodes);
+		CHECK(i > nnodes || cluster.nodes[i].is_enabled);
+	}
+}
+
+static void
+a_pair_grows_to_nine_and_shrinks(void)
+{
+	char operand[32];
+
+	begin(2, true);
+	arguments.operand = operand;
+	command = command_add;
+	for (unsigned n = 3; n <= LAST_NODE; n++) {
+		snprintf(operand, sizeof(operand), "n%u=10.0.0.%u", n, n);
+		CHECK_EQ(walk_once(&walk), 0);
+		check_whole(n);
+	}
+	command = command_remove;
+	for (unsigned n = LAST_NODE; n >= 3; n--) {
+		snprintf(operand, sizeof(operand), "n%u", n);
+		CHECK_EQ(walk_once(&walk), 0);
+		check_whole(n - 1);
+	}
+}
+
 static void
 a_lost_node_is_replaced(void)
 {
@@ -473,4 +515,4 @@ a_lost_node_is_replaced(void)
 
 CHECK_CASES(a_pair_gets_a_third_node, three_nodes_become_a_pair,
     three_nodes_without_a_device_become_a_pair, a_lost_node_is_removed,
-    a_lost_node_is_replaced)
+    a_pair_grows_to_nine_and_shrinks, a_lost_node_is_replaced)
