@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The cluster that the README installs: by gaussha create, with watchdogs and no power switch."""
+import pathlib
 import time
 from unittest import mock
 
 from tests import CHECKOUT
-from tests.harness import database, new_hosts
+from tests.harness import database, new_hosts, saved
 from tests.harness.new_hosts import SECRET_FILE
 from tests.harness.stage import Stage
-from tests.lab.cluster import VIP
+from tests.lab.cluster import VIP, LabError
 
 CREATE_S = 900
 CLIENT_CHANGES = (("-c", "password_encryption_type=1"),
@@ -48,6 +49,9 @@ class Created(Stage):
 
     def set_up(self):
         new_hosts.start(self.lab, self.count, self.root)
+        self.create()
+
+    def create(self):
         self.before_create()
         for node in self.names:
             self.gaussha(node, "prepare")
@@ -75,3 +79,49 @@ class Created(Stage):
     def tolerate(self, seconds):
         self.lab.exec_("n1", "gaussha", "tolerate", seconds, "--apply", "--yes", timeout=CREATE_S,
                        check=True)
+
+
+class Saved(Created):
+    """The same cluster after a full stop and a boot.  It is created once for each build and
+    number of nodes.  The spares are further hosts, which are not prepared."""
+
+    def __init__(self, nodes=3, spares=0):
+        super().__init__(nodes=nodes)
+        self.spares = spares
+
+    def set_up(self):
+        new_hosts.start(self.lab, self.count + self.spares)
+        name = f"created-{self.count}"
+        archive = saved.path(name, self.inputs())
+        with saved.locked(saved.FOLDER / name):
+            if not archive.exists():
+                for outdated in saved.FOLDER.glob(f"{name}-*"):
+                    outdated.unlink()
+                self.create()
+                self.stop()
+                new_hosts.save_disks(self.lab, self.names, archive)
+            new_hosts.restore_disks(self.lab, self.names, archive)
+        for node in self.names:
+            self.lab.power_on(node, services=False)
+            # Corosync starts in real time, and several at once stall the host for seconds.
+            self.lab.start_services([node], "corosync")
+        self.lab.start_services(self.names)
+        self.wait_whole()
+        self.wait_ready()
+
+    def inputs(self):
+        here = pathlib.Path(__file__)
+        files = [here, pathlib.Path(new_hosts.__file__), pathlib.Path(database.__file__),
+                 *sorted(here.parents[1].glob("lab/*.py")),
+                 *sorted(pathlib.Path(self.lab.state, "layers").rglob("*"))]
+        return ([file.read_bytes() for file in files if file.is_file() and not file.is_symlink()],
+                database.pristine(self.lab), self.lab.settings()["system"],
+                self.lab.exec_("n1", "sh", "-ec", saved.MAKERS, check=True).stdout)
+
+    def stop(self):
+        self.wait_ready()
+        # By default, Pacemaker waits 20 s at a boot before it elects a DC.
+        self.lab.exec_("n1", "crm_attribute", "--name=dc-deadtime", "--update=2s", check=True)
+        self.lab.exec_("n1", "pcs", "cluster", "stop", "--all", timeout=CREATE_S, check=True)
+        if crashes := self.lab.crashes():
+            raise LabError("; ".join(crashes))

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster made by gaussha create, for the cases that interrupt a command (walk.py)."""
 from tests.harness import database, new_hosts
+from tests.harness.created import Saved
 from tests.harness.new_hosts import SECRET_FILE
 from tests.harness.stage import Stage
 from tests.harness.walk import Walk
@@ -32,6 +33,13 @@ class InterruptedCase:
         new_hosts.start(cls.lab, count)
         for node in prepared:
             cls.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
+
+    def boot_saved(self, nodes, spares):
+        cls = type(self)
+        cls.stage, cls.has_cluster, cls.lost = Saved(nodes, spares), False, []
+        cls.lab = cls.stage.lab
+        cls.stage.set_up()
+        self.share_cluster()
 
     @classmethod
     def on(cls, node, line, **options):
