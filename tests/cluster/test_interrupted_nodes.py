@@ -1,40 +1,33 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha add, remove and replace: while a client writes, with bad input, and
-interrupted once (walk.py).  Each case begins and ends with the pair n1, n2."""
+interrupted once (walk.py).  Each case begins and ends with the pair n1, n2.
+tests/unit/mocked/test_walk_nodes.c has the other steps, and up to nine nodes."""
 import contextlib
 import re
+import time
 import unittest
 
 import pytest
 
-from tests.harness import created, database, new_hosts
-from tests.harness.interrupted import CREATE, LONG_S, PREPARE, InterruptedCase
+from tests.harness import database
+from tests.harness.interrupted import LONG_S, PREPARE, InterruptedCase
 from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.stage import Fault, now_ms
-from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT
+from tests.harness.walk import CTRL_C, FAILURE
 from tests.lab.cluster import INSTALLATION, VIP, address
 
 pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
 
 APPLY = ("--apply", "--yes")
 PASSWORD = ("--password-file", SECRET_FILE)
-OF_A_PAIR = {"sync_standbys=1", "sync_least=0"}
+OF_A_PAIR = {"sync_standbys": "1", "sync_least": "0"}
 
 
 class Nodes(InterruptedCase, unittest.TestCase):
-    HOSTS = 9
-
     def setUp(self):
         super().setUp()
-        if self.has_cluster:
-            return
-        self.start_hosts(prepared=("n1", "n2"), count=self.HOSTS)
-        self.expect("n1", "n2")
-        self.lab.exec_("n1", *(word for word in CREATE if word != "n3"), timeout=2 * LONG_S,
-                       check=True)
-        new_hosts.rest_idle_token(self.lab, self.stage.names)
-        self.share_cluster()
-        created.admit_client(self.stage)
+        if not self.has_cluster:
+            self.boot_saved(nodes=2, spares=2)
 
     def expect(self, *nodes):
         self.stage.names, self.stage.count = list(nodes), len(nodes)
@@ -42,9 +35,12 @@ class Nodes(InterruptedCase, unittest.TestCase):
     def gaussha(self, *words, node="n1", status=0, answer=None):
         done = self.lab.exec_(node, "gaussha", *words, timeout=2 * LONG_S, stdin=answer)
         said = done.stdout + done.stderr
-        print(f"$ gaussha {' '.join(words)}\n{said}", flush=True)
+        print(f"{time.strftime('%T')} gaussha {' '.join(words)}\n{said}", flush=True)
         self.assertEqual(done.returncode, status, said)
         return said
+
+    def interrupt(self, node, way, at, *words):
+        print(self.walk(node, "gaussha", *words, *APPLY, way=way, at=at), flush=True)
 
     def prepare(self, node):
         self.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
@@ -72,6 +68,10 @@ class Nodes(InterruptedCase, unittest.TestCase):
         self.assertIn(sentence, self.gaussha(*words, *APPLY, node=node, status=1))
         self.assertEqual(self.on(node, f"cat {COROSYNC_CONF}"), before)
 
+    def sync_parameters(self):
+        return dict(re.findall(r'name="(sync_\w+)" value="(\d)"',
+                               self.on("n1", "cibadmin --query --scope resources")))
+
     def assert_cluster(self, *nodes):
         """It has these nodes, with the votes and the settings for their number."""
         self.expect(*nodes)
@@ -84,8 +84,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.assertRegex(text, rf"Total votes: +{len(nodes) + votes}\n"
                              rf"Quorum: +{len(nodes) // 2 + 1} ")
             self.on(node, "systemctl is-enabled corosync-qdevice; systemctl is-enabled pacemaker")
-        self.assertEqual(set(re.findall(r"sync_\w+=\d", self.on("n1", "pcs resource config db"))),
-                         OF_A_PAIR if len(nodes) == 2 else set())
+        self.assertEqual(self.sync_parameters(), OF_A_PAIR if len(nodes) == 2 else {})
         self.assert_whole()
 
     @contextlib.contextmanager
@@ -131,44 +130,30 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}")
             self.assertIn("n4 has 2 MB free", self.gaussha("add", "n4", status=1))
 
-    def test_a_pair_grows_to_three_and_shrinks(self):
-        self.prepare("n3")
+    def test_a_pair_grows_to_four_loses_a_node_and_becomes_a_pair_without_a_device(self):
+        """The commands that are interrupted are typed on the pair's standby."""
+        primary = self.stage.need_primary()
+        standby = "n1" if primary == "n2" else "n2"
+        for node in ("n3", "n4"):
+            self.prepare(node)
         with self.writing():
-            self.gaussha("add", "n3", *PASSWORD, "--apply", answer="yes\n")
+            self.interrupt(standby, CTRL_C, "line .*has copied the database", "add", "n3", *PASSWORD)
             self.assertRegex(self.gaussha("status"), "n3 .* Quorum ")
             self.assert_cluster("n1", "n2", "n3")
-            self.assert_refused("is the primary", "remove", self.stage.need_primary(), node="n3")
+            self.assert_refused("is the primary", "remove", primary, node="n3")
             self.assert_refused("is this node", "remove", "n3", node="n3")
-            self.gaussha("remove", "n3", "--apply", answer="yes\n")
-            self.assert_cluster("n1", "n2")
-
-    def test_a_fourth_node_is_lost_and_three_without_a_device_become_a_pair(self):
-        with self.writing():
-            for node in ("n3", "n4"):
-                self.prepare(node)
-                self.gaussha("add", node, *PASSWORD, *APPLY)
+            self.gaussha("add", "n4", *PASSWORD, "--apply", answer="yes\n")
             self.assert_cluster("n1", "n2", "n3", "n4")
             self.switch_off("n4")
             self.wait(lambda: "OFFLINE: [ n4 ]" in self.on("n1", "crm_mon -1"), "n4 is fenced")
             self.assert_refused("must be online", "remove", "n3")
-            self.gaussha("remove", "n4", *APPLY)
+            self.gaussha("remove", "n4", "--apply", answer="yes\n")
             self.assert_cluster("n1", "n2", "n3")
-            self.reinstall("n4")
             for node in self.stage.names:
                 self.gaussha("quorum", "disable", node=node)
-            self.gaussha("remove", "n3", *APPLY)
+            self.interrupt(standby, CTRL_C, "line crm_node --force", "remove", "n3")
             self.assert_cluster("n1", "n2")
-
-    def test_a_pair_grows_to_nine_and_shrinks(self):
-        nodes = [f"n{number}" for number in range(1, self.HOSTS + 1)]
-        with self.writing():
-            for count, node in enumerate(nodes[2:], 3):
-                self.prepare(node)
-                self.gaussha("add", node, *PASSWORD, *APPLY)
-                self.assert_cluster(*nodes[:count])
-            while len(nodes) > 2:
-                self.gaussha("remove", nodes.pop(), *APPLY)
-                self.assert_cluster(*nodes)
+        self.reinstall("n4")
 
     def lose_primary(self):
         """Returns the pair's lost node and the other one."""
@@ -178,22 +163,16 @@ class Nodes(InterruptedCase, unittest.TestCase):
         self.wait_lost(lost, here)
         return lost, here
 
-    def test_the_primary_of_a_pair_is_replaced(self):
+    def test_the_primary_of_a_pair_whose_writes_wait_for_a_standby_is_replaced(self):
         self.assert_refused("is online", "replace", "n2", "n2", "--addr", address("n2"))
+        self.stage.update_database("sync_least=1")
         lost, here = self.lose_primary()
         replace = ("replace", lost, lost, "--addr", address(lost), *PASSWORD)
         self.assert_refused("is off or not prepared", *replace, node=here)
         self.reinstall(lost)
-        self.gaussha(*replace, *APPLY, node=here)
-        self.assert_cluster("n1", "n2")
-
-    def test_a_pair_whose_writes_wait_for_a_standby_gets_a_new_one(self):
-        self.on("n1", "pcs resource update db sync_least=1 --wait")
-        lost, here = self.lose_primary()
-        self.reinstall(lost)
-        self.gaussha("replace", lost, lost, "--addr", address(lost), *PASSWORD, *APPLY, node=here)
-        self.assertIn("sync_least=1", self.on(here, "pcs resource config db"))
-        self.on(here, "pcs resource update db sync_least=0 --wait")
+        self.interrupt(here, FAILURE, "child .*pcs host auth", *replace)
+        self.assertEqual(self.sync_parameters()["sync_least"], "1")
+        self.stage.update_database("sync_least=0")
         self.assert_cluster("n1", "n2")
 
     def test_a_script_for_an_earlier_release_adds_the_replacement_itself(self):
@@ -203,33 +182,4 @@ class Nodes(InterruptedCase, unittest.TestCase):
         self.on(here, f"pcs host auth {lost} addr={address(lost)} -u hacluster <{SECRET_FILE}; "
                 f"pcs cluster node add {lost} addr={address(lost)} --start --enable")
         self.assert_whole()
-        self.assert_cluster("n1", "n2")
-
-    def walk_with(self, way, at, *words):
-        """The command is typed on the pair's standby."""
-        def wait_cluster():
-            self.wait(lambda: self.stage.served() and not self.stage.status().unclean and re.search(
-                f"(?s)primary n.*{here} +online +\\w+ +Normal",
-                self.lab.exec_(here, "gaussha", "status").stdout), "a primary serves")
-        primary = self.stage.need_primary()
-        here, server = "n1" if primary == "n2" else "n2", self.stage.postmaster(primary)
-        self.expect("n1", "n2")
-        print(self.walk(here, "gaussha", *words, *APPLY, ready=wait_cluster, way=way, at=at))
-        # Without the standby, the primary may be one of three listed nodes.
-        if way != POWER_CUT:
-            self.assertEqual((self.stage.need_primary(), self.stage.postmaster(primary)),
-                             (primary, server))
-
-    def test_interrupted(self):
-        """tests/unit/mocked/test_walk_nodes.c has the other steps."""
-        self.prepare("n3")
-        self.walk_with(CTRL_C, "line .*has copied the database", "add", "n3", *PASSWORD)
-        self.assert_cluster("n1", "n2", "n3")
-        self.prepare("n4")
-        self.on("n3", "pcs cluster stop --force")   # pcs waits long for a node that is off
-        self.walk_with(FAILURE, "child .*pcs host auth",
-                       "replace", "n3", "n4", "--addr", address("n4"), *PASSWORD)
-        self.assert_cluster("n1", "n2", "n4")
-        self.on("n3", "pcs cluster destroy")
-        self.walk_with(POWER_CUT, "line crm_node --force", "remove", "n4")
         self.assert_cluster("n1", "n2")
