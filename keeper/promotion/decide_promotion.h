@@ -53,7 +53,9 @@ struct promotion_facts {
 	struct loss_facts loss;
 	enum region_gate gate;
 	struct position offer; /* for REGION_GATE_OFFERED */
-	unsigned sync_least;   /* only for decide_takeover.h */
+	/* Only for decide_takeover.h. */
+	unsigned sync_least;
+	bool is_loss_recent; /* a primary has reported in the last seconds */
 	/* Only for the explanation. */
 	unsigned nlaggards;
 	struct promotion_laggard laggards[PARTITION_NODES_MAX];

@@ -115,9 +115,20 @@ decide_takeover_postponed_by(const struct promotion_facts *world)
 	return wait.ms > LEAD_MS ? wait.node : 0;
 }
 
+/* A standby is late only until shortly after its replay, and a loss is recent
+ * only for seconds. So the candidate does not wait for ever if Pacemaker
+ * rejects that node. */
+static bool
+is_worth_waiting_for(
+    const struct promotion_facts *world, const struct candidate *standby)
+{
+	return standby->replay_ms == 0
+		   ? world->is_loss_recent
+		   : standby->replay_ms != REPLAY_UNKNOWN_MS;
+}
+
 /* The old primary has all WAL that a standby has, whatever it reports during
- * its recovery. A standby is late only until shortly after its replay, so the
- * candidate does not wait for ever if Pacemaker rejects that node. */
+ * its recovery. */
 uint32_t
 decide_takeover_yields_to(const struct promotion_facts *world)
 {
@@ -138,8 +149,7 @@ decide_takeover_yields_to(const struct promotion_facts *world)
 		if (decide_promotion_compare(
 			&other->position, &own->position) <= 0)
 			nfollowers++;
-		else if (other->replay_ms > 0 &&
-			 other->replay_ms != REPLAY_UNKNOWN_MS &&
+		else if (is_worth_waiting_for(world, other) &&
 			 could_replace(world, other, own))
 			node = other->data.node;
 	}

@@ -42,10 +42,13 @@ struct takeover decide_takeover(const struct promotion_facts *world);
 uint32_t decide_takeover_postponed_by(const struct promotion_facts *world);
 
 /*
- * Returns a late standby that should succeed the lost primary instead, or 0.
- * It has later WAL, so it could follow the candidate only after its replay and
- * a rebuild, and commits would wait for both. The candidate can follow it at
+ * Returns a standby that should succeed the lost primary instead, or 0. It has
+ * later WAL, so it could follow the candidate only after its replay and a
+ * rebuild, and commits would wait for both. The candidate can follow it at
  * once.
+ *
+ * The scores alone do not ensure this, because Pacemaker may choose by those
+ * from before the loss.
  */
 uint32_t decide_takeover_yields_to(const struct promotion_facts *world);
 

@@ -324,6 +324,9 @@ promotion_facts_is_last(
 		   PREFERENCE_PROMOTED_LAST) != 0;
 }
 
+/* By this time after the loss of a primary, Pacemaker has the new scores. */
+#define RECENT_LOSS_MS 10000
+
 void
 promotion_facts_simulate(const struct database *database, uint32_t node,
     struct moment now, struct promotion_facts *ret_world)
@@ -342,6 +345,8 @@ promotion_facts_simulate(const struct database *database, uint32_t node,
 	region_grant_facts(database, now, ret_world);
 	if (!lite_is_on(database))
 		ret_world->sync_least = database->registration.sync_least;
+	ret_world->is_loss_recent =
+	    moment_is_recent(database->had_primary_at, RECENT_LOSS_MS, now);
 	ret_world->ndatabases = database->registration.ndatabases;
 	PEERS_EACH_REPORTING (report, peers, now) {
 		if (!report->has_database || report_is_primary(report) ||

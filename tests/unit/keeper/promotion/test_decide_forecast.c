@@ -185,6 +185,10 @@ a_candidate_yields_only_if_commits_then_return_sooner(void)
 		CHECK_EQ(decide_takeover_yields_to(&facts.world), 0);
 		*obstacles[i] = !*obstacles[i];
 	}
+	n2->replay_ms = 0;
+	CHECK_EQ(decide_takeover_yields_to(&facts.world), 0);
+	facts.world.is_loss_recent = true;
+	CHECK_EQ(decide_takeover_yields_to(&facts.world), 2);
 	facts.world.sync_least = 0;
 	CHECK_EQ(decide_takeover_yields_to(&facts.world), 0);
 }
