@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What crashes of Pacemaker is started again, and costs a healthy database nothing:
 fence_gaussha is the only device, and a client writes."""
-import os
 import time
 
 import pytest
@@ -10,6 +9,7 @@ from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.proven import Proven
 from tests.harness.stage import LabError, now_ms
+from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
 
@@ -25,14 +25,20 @@ SCORE = "//transient_attributes//nvpair[@name='master-db']"
 AGAIN_S = 10
 # A node that was spared is fenced if Pacemaker requests it again within this time.
 INSIST_S = 60
-ROUNDS = int(os.environ.get("ROUNDS", "2"))
+# A controller that starts within 10 s of pacemakerd does not count as restarted.
+OLD_ENOUGH_S = 12
 
 
 class Daemons(Kept):
     STAGE = Proven
-    next_controller_crash = 0   # the earliest time at which it is spared again
 
-    def setUp(self):
+    @pytest.mark.speed
+    def test_each_daemon_crashes_and_the_primary_stays(self):
+        """The other daemons crash while INSIST_S passes between the controller's two crashes."""
+        self.spared_again_at = {}
+        run_steps(self, before=self.await_scores)
+
+    def await_scores(self):
         self.stage.wait_whole()
         self.keepers.wait_for_view(*self.stage.names)
         self.primary = self.stage.need_primary()
@@ -58,7 +64,9 @@ class Daemons(Kept):
     def crash(self, node, name):
         """Kills it; returns when another one is there and the score is told again."""
         if name in (CONTROLLER, CIB_MANAGER):
-            time.sleep(max(0, Daemons.next_controller_crash - time.monotonic()))
+            self.stage.wait(lambda: self.lab.exec_(node, "pgrep", "--older", OLD_ENOUGH_S, "-x",
+                                                   "pacemakerd").stdout, 60, "Pacemaker is old enough")
+            time.sleep(max(0, self.spared_again_at.get(node, 0) - time.monotonic()))
         pid = self.lab.exec_(node, "pgrep", "-x", name, check=True).stdout.strip()
         begun = now_ms()
         self.lab.exec_(node, "kill", "-KILL", pid, check=True)
@@ -72,11 +80,9 @@ class Daemons(Kept):
         time.sleep(5)   # what Pacemaker thought of it has been carried out
         if name in (CONTROLLER, CIB_MANAGER):
             self.stage.wait(lambda: not self.stage.is_fencing(self.standby), 90, "no fencing is pending")
-            Daemons.next_controller_crash = time.monotonic() + INSIST_S
+            self.spared_again_at[self.primary] = time.monotonic() + INSIST_S
         fault = self.stage.settled(name, begun, self.primary, lambda new: new == self.primary)
-        judged = self.stage.judge(fault)
-        self.assertEqual(judged["violations"], [])
-        self.assertEqual(judged["lost"], 0)
+        judged = self.assert_nothing_lost(fault)
         self.assertEqual({node: self.stage.postmaster(node) for node in self.stage.names},
                          self.pids)
         print(f"({name}: {judged['silence_s']:.1f} s) ", end="", flush=True)
@@ -86,48 +92,40 @@ class Daemons(Kept):
                                f"Pacemaker knows the score of {node} again")
         speed.limit(took, AGAIN_S, "the time without a score")
 
-    @pytest.mark.speed
-    def test_a_crashed_attribute_manager_costs_a_primary_nothing(self):
-        for _ in range(ROUNDS):
-            begun = self.crash(self.primary, ATTRIBUTES)
-            self.wait_told_again(self.primary)
-            self.spared("attributes", begun)
-
-    @pytest.mark.speed
-    @pytest.mark.release
-    def test_a_standby_whose_attribute_manager_crashed_has_its_score_again(self):
-        for _ in range(ROUNDS):
-            begun = self.crash(self.standby, ATTRIBUTES)
-            self.wait_told_again(self.standby)
-            self.spared("standby", begun)
-
-    @pytest.mark.speed
-    def test_a_crashed_controller_costs_a_primary_nothing(self):
-        for _ in range(ROUNDS):
-            begun = self.crash(self.primary, CONTROLLER)
-            # The others forget it as soon as they see that it is gone.
+    def survives(self, node, name):
+        begun = self.crash(node, name)
+        if name != ATTRIBUTES:
+            # The others forget the score as soon as they see that the daemon is gone.
             time.sleep(2)
-            self.wait_told_again(self.primary)
-            self.spared(CONTROLLER, begun)
+        self.wait_told_again(node)
+        self.spared(name, begun)
 
-    @pytest.mark.speed
-    @pytest.mark.release
-    def test_any_other_daemon_that_crashes_costs_a_primary_nothing(self):
+    def step_the_controller(self):
+        self.survives(self.primary, CONTROLLER)
+
+    def step_the_attribute_managers_and_their_successors(self):
+        for node in (self.primary, self.standby) * 2:
+            self.survives(node, ATTRIBUTES)
+
+    def step_the_fencer_and_the_scheduler(self):
         for name in OTHERS:
-            begun = self.crash(self.primary, name)
-            time.sleep(2)
-            self.wait_told_again(self.primary)
-            self.spared(name, begun)
+            self.survives(self.primary, name)
 
-    @pytest.mark.speed
-    @pytest.mark.release
-    def test_a_crashed_cib_manager_costs_a_primary_nothing_where_it_is_started_again(self):
+    def step_the_next_controller(self):
+        self.survives(self.primary, CONTROLLER)
+
+    def step_the_lasting_score_goes_where_the_role_goes(self):
+        begun = now_ms()
+        self.lab.exec_(self.primary, "gaussha", "switchover", "--to", self.standby,
+                       timeout=120, check=True)
+        self.stage.settled("moved", begun, self.primary, lambda new: new == self.standby)
+        self.lab.wait_until(lambda: self.lasting() == {self.standby}, 30,
+                            "the new primary alone has it")
+
+    def step_the_cib_manager_where_it_is_started_again(self):
         begun = now_ms()
         try:
-            begun = self.crash(self.primary, CIB_MANAGER)
-            time.sleep(2)
-            self.wait_told_again(self.primary)
-            self.spared(CIB_MANAGER, begun)
+            self.survives(self.primary, CIB_MANAGER)
         except (LabError, AssertionError):
             if not any(NOT_STARTED in line for line in self.lab.logs([self.primary])):
                 raise
@@ -137,11 +135,3 @@ class Daemons(Kept):
             self.assertEqual(self.stage.judge(fault)["lost"], 0)
             self.lab.power_on(self.primary)
             print("(not started again) ", end="", flush=True)
-
-    def test_the_lasting_score_goes_where_the_role_goes(self):
-        begun = now_ms()
-        self.lab.exec_(self.primary, "gaussha", "switchover", "--to", self.standby,
-                       timeout=120, check=True)
-        self.stage.settled("moved", begun, self.primary, lambda new: new == self.standby)
-        self.lab.wait_until(lambda: self.lasting() == {self.standby}, 30,
-                            "the new primary alone has it")
