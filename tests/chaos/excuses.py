@@ -34,7 +34,7 @@ class Excuse:
     node: str
     begun: int
     ended: int = NEVER
-    standby: str = ""   # HALF_BUILT: the damaged standby.  BUILD: another node, which is booting.
+    standby: str = ""   # of HALF_BUILT: the damaged standby
 
     def blocks(self, majority, at):
         """Whether these nodes cannot serve at that moment."""
@@ -43,7 +43,7 @@ class Excuse:
         if self.kind in ABSENCES:
             return self.node not in majority and self.standby in ("", *majority)
         # Pacemaker begins no transition for any node while it waits for a timeout.
-        return self.kind in (LOST_RESULT, LOST_FENCING) or (self.standby or self.node) in majority
+        return self.kind in (LOST_RESULT, LOST_FENCING) or self.node in majority
 
 
 def builds(marks):
@@ -60,16 +60,6 @@ def builds(marks):
             since = begun.pop(node)
             if node in completed:
                 yield Excuse(BUILD, node, since, at)
-
-
-def builds_beside_boots(marks):
-    """A node that has power again, and no server yet, cannot replace the standby that is built."""
-    for at, node, *change in marks:
-        if change == ["power", True]:
-            launched = min((when for when, *mark in marks if when >= at and mark == [node, "launch", True]),
-                           default=NEVER)
-            yield from (Excuse(BUILD, one.node, max(one.begun, at), min(one.ended, launched), node)
-                        for one in builds(marks) if one.node != node and one.begun < launched and at < one.ended)
 
 
 def starts(lines, marks):
@@ -144,8 +134,7 @@ def find(lines, marks, ops, faults):
     """All excuses in order.  lines: logtime.timed(); marks: DataLookout.all_marks()."""
     lines = [line for line in lines if line[2].startswith("pacemaker-")]
     replies = sorted((op for op in ops if op.outcome == "ok" and op.node), key=lambda op: op.ended)
-    return sorted([*starts(lines, marks), *builds(marks), *builds_beside_boots(marks),
-                   *lost_results(lines), *lost_fencings(lines),
+    return sorted([*starts(lines, marks), *builds(marks), *lost_results(lines), *lost_fencings(lines),
                    *sole_copies(replies, marks), *half_built(faults, replies, marks)],
                   key=lambda one: one.begun)
 
@@ -154,7 +143,7 @@ def of_silence(excuses, begin, end):
     """Those that may have caused a silence.  A step that outlasts it has not, but of several
     builds at once clients wait only for the first."""
     found = [one for one in excuses if begin < one.ended <= end or one.kind in ABSENCES]
-    built = max((one.ended for one in found if one.kind == BUILD and not one.standby), default=None)
+    built = max((one.ended for one in found if one.kind == BUILD), default=None)
     if built is not None:
         found += [dataclasses.replace(one, ended=built) for one in excuses
                   if one.kind == BUILD and one.begun < built and one.ended > end]

@@ -109,12 +109,10 @@ def test_a_build_is_excused_only_while_no_other_standby_could_acknowledge():
     assert counted_s(both, 39, 54) == 7
 
 
-def test_a_node_that_boots_cannot_replace_the_standby_that_is_built():
-    def with_boot_s(launched):
-        run = silent_run([], 39, 55, [*build("n1", 42, 52), *off("n2", 0, 44), (launched, "n2", "launch", True)])
-        run.excuses = excuses.find([], run.marks, [], [])
-        return run.slowest_recovery_s()
-    assert [with_boot_s(launched) for launched in (45, 50, 90)] == [13, 8, 6]
+def test_a_build_is_excused_only_until_another_standby_has_power():
+    run = silent_run([], 39, 55, [*build("n1", 42, 52), *off("n2", 0, 44), (50, "n2", "launch", True)])
+    run.excuses = excuses.find([], run.marks, [], [])
+    assert run.slowest_recovery_s() == 14
 
 
 def test_a_start_is_excused_only_if_the_majority_needs_that_node():
