@@ -21,15 +21,15 @@ def is_at_rest(arena):
         return False
 
 
-def check(arena, now, patience=WHOLE_S):
+def check(arena, now):
     """Findings; empty when the cluster has healed by itself."""
     found = []
     try:
         # Until Pacemaker has dealt with the last fault, the cluster may look whole.
-        arena.wait(lambda: is_at_rest(arena), patience, "Pacemaker has nothing left to do")
-        arena.wait_whole(patience)
+        arena.wait(lambda: is_at_rest(arena), WHOLE_S, "Pacemaker has nothing left to do")
+        arena.wait_whole(WHOLE_S)
     except LabError as error:
-        return [Finding("not healed", f"{patience} s after the last heal it is not so that "
+        return [Finding("not healed", f"{WHOLE_S} s after the last heal it is not so that "
                         f"{str(error).partition('that ')[2]}: {state(arena)}", now())]
     found += [Finding("left behind", sentence, now())
               for sentence in arena.wait_no_complaint()]

@@ -82,12 +82,12 @@ class Chaos:
     the pool."""
 
     def __init__(self, seed, duration, nodes, directory=None, plan=None, told=print,
-                 title="", patience=ending.WHOLE_S, regions=False, loaded=True, **arena):
+                 title="", regions=False, loaded=True, **arena):
         self.seed, self.duration, self.title, self.told = seed, duration, title, told
         self.directory = directory or f"{CHECKOUT}/build/chaos/seed-{seed}"
         self.plan = schedule.make(seed, duration, regions, nodes) if plan is None else plan
         self.arena = (RegionArena if regions else Arena)(None, nodes, **arena)
-        self.patience, self.loaded, self.pool = patience, loaded, None
+        self.loaded, self.pool, self.lookout = loaded, None, None
         self.pulse = history.Pulse(self.arena.journal)
         self.findings, self.trouble = [], ""
         self.begun = self.struck = self.ended = 0
@@ -102,18 +102,20 @@ class Chaos:
             nemesis = Nemesis(self.arena.lab, self.plan, random.Random(self.seed),
                               lambda: last_seen(self.arena.journal), self.silent_s,
                               lambda absent: self.arena.wait_whole(ending.WHOLE_S, absent))
-            with (DataLookout(self.arena.lab, self.arena.addresses) as lookout,
+            with (DataLookout(self.arena.lab, self.arena.addresses) as self.lookout,
                   Button(self.arena.lab, nemesis.holds), Reader(self.arena, nemesis.removed) as reader,
                   contextlib.ExitStack() as clients):
                 try:
                     self.begin_clients(clients)
-                    self.play(nemesis, reader)
+                    self.begun = now_us()
+                    self.cause_faults(nemesis)
+                    self.recover(nemesis, reader)
                 except FAILURES as error:
                     self.trouble = str(error)
                 # The clients have stopped, so later time does not count as an outage.
                 self.ended = self.ended or now_us()
-            result = self.judge(nemesis.done, lookout, reader)
-            self.keep(result, lookout.all_marks())
+            result = self.judge(nemesis.done, self.lookout, reader)
+            self.keep(result, self.lookout.all_marks())
         return result
 
     def silent_s(self):
@@ -150,22 +152,23 @@ class Chaos:
             self.pool = stack.enter_context(Pool(self.arena, self.pulse))
             self.pool.wait_steady()
 
-    def play(self, nemesis, reader):
-        arena = self.arena
-        self.begun = now_us()
+    def cause_faults(self, nemesis):
         nemesis.run()
+
+    def recover(self, nemesis, reader):
+        arena = self.arena
         nemesis.heal_all()
         self.struck = now_us()
         self.told(f"  seed {self.seed}: {len(nemesis.done)} faults healed, "
                   f"waiting until all is well")
-        found = ending.check(arena, now_us, self.patience)
+        found = ending.check(arena, now_us)
         if not found:
             reader.end_when_calm()
         if (not found and self.duration >= schedule.LONG_RUN_S and arena.count > 2
                 and arena.ends_with_survival):
             self.told(f"  seed {self.seed}: all is well; now all but one are lost")
             survival.play(arena, nemesis)
-            found = ending.check(arena, now_us, self.patience)
+            found = ending.check(arena, now_us)
         if self.pool and not found:
             self.pool.wait_commits()
             found = self.pool.lost()
