@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two regions, with a client that writes.
 
-REGION_NODES=6 makes them three and three; ROUNDS=10 repeats switches and losses."""
+REGION_NODES=6 makes them three and three; ROUNDS=10 repeats switches and losses.  What
+depends only on the keepers is tested in tests/unit/simulated/test_regions.c."""
 import base64
 import json
 import os
@@ -127,6 +128,8 @@ class TwoRegions(RegionCase):
 
 
 class Attached(TwoRegions):
+    """The same region leads throughout."""
+
     def test_the_follower_kept_its_own_data_and_shows_both_regions(self):
         self.assertEqual(sorted(dict(KEPT.findall(self.attached))), self.stage.nodes["south"])
         self.assert_row_arrives()
@@ -242,33 +245,7 @@ class Attached(TwoRegions):
         self.assert_refused(self.first, ["region", "follow", "--yes"], "only this region leads")
         self.assertEqual(self.stage.writers(), [self.head(self.first)])
 
-
-@pytest.mark.release
-class Switch(TwoRegions):
-    def switch(self):
-        begun = now_ms()
-        self.assertIn(f"{self.second} leads", self.stage.command(self.first, "switch"))
-        waited = self.assert_nothing_lost("switch", begun)
-        self.settle(self.second)
-        return waited
-
-    @pytest.mark.smoke
-    @pytest.mark.speed
-    def test_a_switch_to_and_fro_loses_nothing(self):
-        for _ in range(2 * ROUNDS):
-            # A real server may be built without optimization, and is slow to shut down.
-            self.limit(self.switch(), 5 if database.is_double(self.lab) else 10, "clients' wait")
-        self.assert_row_arrives()
-
-    def test_a_switch_over_a_slow_link_loses_nothing(self):
-        for node in self.stage.nodes["south"]:
-            self.lab.delay(node, 25, net="service")
-        self.switch()
-        self.switch()
-
-
-@pytest.mark.release
-class Leader(TwoRegions):
+    @pytest.mark.release
     def test_a_leader_that_is_ahead_of_a_new_primary_follows_it_by_itself(self):
         self.assert_row_arrives()
         old, leader, begun = self.head(self.first), self.head(self.second), now_ms()
@@ -287,6 +264,7 @@ class Leader(TwoRegions):
             self.assertEqual(database.sql(
                 self.lab, node, f"select count(*) from mark where a = {unacknowledged}"), "0")
 
+    @pytest.mark.release
     def test_nodes_of_the_following_region_are_restarted_and_rebuilt(self):
         self.lab.exec_(self.head(self.second), "gaussha", "restart", "--all", timeout=180,
                        check=True)
@@ -296,6 +274,7 @@ class Leader(TwoRegions):
         self.settle(self.first)
         self.assert_row_arrives()
 
+    @pytest.mark.release
     def test_another_node_replaces_a_leader_that_dies(self):
         old = self.head(self.second)
         if len(self.stage.nodes[self.second]) == 2:
@@ -318,10 +297,33 @@ class Leader(TwoRegions):
             "where not active"), 90, "the slot of the former leader keeps no WAL")
 
 
-class Takeover(TwoRegions):
+class Switch(TwoRegions):
+    """Switches, takeovers and separations.  Either region may lead when a case begins."""
+
+    def switch(self):
+        begun = now_ms()
+        self.assertIn(f"{self.second} leads", self.stage.command(self.first, "switch"))
+        waited = self.assert_nothing_lost("switch", begun)
+        self.settle(self.second)
+        return waited
+
+    @pytest.mark.smoke
+    @pytest.mark.speed
+    def test_a_switch_to_and_fro_loses_nothing(self):
+        for _ in range(2 * ROUNDS):
+            # A real server may be built without optimization, and is slow to shut down.
+            self.limit(self.switch(), 5 if database.is_double(self.lab) else 10, "clients' wait")
+        self.assert_row_arrives()
+
+    @pytest.mark.release
+    def test_a_switch_over_a_slow_link_loses_nothing(self):
+        for node in self.stage.nodes["south"]:
+            self.lab.delay(node, 25, net="service")
+        self.switch()
+
     @pytest.mark.speed
     def test_a_lost_region_is_replaced_does_not_write_after_its_boot_and_keeps_a_copy(self):
-        for _ in range(2 * ROUNDS):
+        for _ in range(ROUNDS):
             lost, heir, old = self.first, self.second, self.head(self.first)
             mark = self.assert_row_arrives()
             self.stage.cut()
@@ -339,10 +341,8 @@ class Takeover(TwoRegions):
             self.lab.heal()
             self.assertIn(old, self.come_back(lost))
 
-
-@pytest.mark.release
-class DifficultTakeover(TwoRegions):
     @pytest.mark.speed
+    @pytest.mark.release
     def test_data_that_cannot_be_kept_is_overwritten_only_on_request(self):
         lost, heir, parent = self.first, self.second, os.path.dirname(database.DATADIR)
         self.stage.cut()
@@ -364,9 +364,7 @@ class DifficultTakeover(TwoRegions):
         self.lab.exec_(leader, "chmod", "700", parent, check=True)
         self.settle(heir)
 
-
-@pytest.mark.release
-class Separation(TwoRegions):
+    @pytest.mark.release
     def test_with_the_link_cut_a_failover_does_not_wait_and_nothing_else_is_promoted(self):
         self.stage.cut()
         self.stage.wait(lambda: not self.stage.region(self.first)["other_answers"], 20,
@@ -382,16 +380,15 @@ class Separation(TwoRegions):
         self.settle(self.first)
         self.assert_row_arrives()
 
+    @pytest.mark.release
     def test_separated_both_clusters_write_until_one_follows_again(self):
         self.separate_and_introduce()
         self.stage.command(self.second, "follow")
         self.settle(self.first)
         self.assert_row_arrives()
 
-
-@pytest.mark.release
-class PowerCut(TwoRegions):
     @pytest.mark.speed
+    @pytest.mark.release
     def test_booted_alone_the_leading_region_waits_for_a_takeover(self):
         begun = now_ms()
         for region in VIPS:
