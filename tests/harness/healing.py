@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster that is to heal by itself: deeds that hurt a node, and what to wait
-for.  test_heal.py has the short ones, tests/heal those that take minutes."""
+for.  test_heal.py has the short ones, tests/heal the long ones."""
 from tests.harness import database
 from tests.harness.kept import Bed
 from tests.harness.stage import now_ms

@@ -1,25 +1,26 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Healing that takes minutes; tests/heal/README.md."""
+"""Long recoveries; tests/heal/README.md."""
 import contextlib
-import itertools
 import os
 import subprocess
-import time
 
 import pytest
 
 from tests.harness import database
 from tests.harness.button import Button
 from tests.harness.healing import HALF_BUILT, Healing
+from tests.harness.log_tail import LogTail
 from tests.harness.stage import LabError, VIP, now_ms
+from tests.lab.cluster import address
 
-# A case has up to twelve recoveries.
-pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
+pytestmark = pytest.mark.release
 
-BASE_MB = int(os.environ.get("HEAL_MB", "1024"))
-POINTS = int(os.environ.get("HEAL_POINTS", "10"))
+BASE_MB = int(os.environ.get("HEAL_MB", "0"))
 # A node that was built by parts is built three times at most without a stream.
 HEAL_S = 300
+BUILDER = f'pid=$(cat {database.DATADIR}/gs_build.pid) && [ "$pid" != 0 ]'
+# gs_ctl pauses for some seconds after this line, when it has received all files.
+HAS_ALL_FILES = "tail -qn 1 /run/gaussha/gs_ctl-build-*.log | grep -q 'waiting for background process'"
 
 
 class Rebuild(Healing):
@@ -28,145 +29,91 @@ class Rebuild(Healing):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        primary = cls.stage.need_primary()
-        database.sql(cls.lab, primary, "create table base as select i, repeat(md5(i::text), 32) "
-                     f"as filler from generate_series(1, {BASE_MB * 1024}) i", timeout=600)
+        database.load(cls.lab, cls.stage.need_primary(), BASE_MB)
         cls.stage.wait_whole(600)
 
-    def begin_build(self, node):
-        """As a build that was killed leaves a directory; returns when it is
-        built again."""
+    def setUp(self):
+        super().setUp()
+        self.node = self.standbys(self.primary)[0]
         # Tries are counted until a monitor has seen it stream.
         self.stage.wait(lambda: "builds 0" in self.lab.exec_(
-            node, "cat", "/run/gaussha/db.state").stdout, 30, f"{node} has forgotten its tries")
-        self.lab.exec_(node, "touch", HALF_BUILT, user=database.OWNER, check=True)
-        self.kill(node)
-        self.stage.wait(lambda: self.builder(node) != "", 60, f"{node} is being built")
+            self.node, "cat", "/run/gaussha/db.state").stdout, 30, f"{self.node} has forgotten its tries")
+        self.begun = now_ms()
 
-    def builder(self, node):
+    @contextlib.contextmanager
+    def slow_copy(self):
+        """The node's directory is half built, and its copy is too slow to end meanwhile."""
+        self.lab.exec_(self.node, "touch", HALF_BUILT, user=database.OWNER, check=True)
+        self.kill(self.node)
+        too_fast = f"ip daddr {address(self.node)} limit rate over 500 kbytes/second"
+        with database.replication_dropped(self.lab, self.primary, too_fast) as is_slowed:
+            self.stage.wait(lambda: self.builder() and is_slowed(), 60, f"{self.node} is being built")
+            yield
+
+    def builder(self):
         """The process id of the gs_ctl that builds there, or ""."""
-        done = self.lab.exec_(node, "sh", "-c", f'pid=$(cat {database.DATADIR}/gs_build.pid) && '
-                              '[ "$pid" != 0 ] && kill -0 "$pid" && echo "$pid"')
-        return done.stdout.strip()
+        return self.lab.exec_(self.node, "sh", "-c", f'{BUILDER} && kill -0 "$pid" && echo "$pid"').stdout.strip()
 
-    def rebooting(self):
-        """A node that is switched on before its fencing is switched off again."""
-        return Button(self.lab, lambda node: False)
+    def kill_builder(self, when="true"):
+        """The shell's condition `when` is awaited on the node, to act without delay."""
+        self.lab.exec_(self.node, "sh", "-c", f'until {when}; do sleep 0.1; done; {BUILDER} && kill -KILL "$pid"',
+                       check=True, timeout=HEAL_S)
 
-    def healed(self, name, begun, old):
-        fault = self.stage.settled(name, begun, old)
-        began = time.monotonic()
-        self.assert_healed(fault, HEAL_S)
-        print(f"{name}: {(now_ms() - begun) / 1000:.0f} s, the last "
-              f"{time.monotonic() - began:.0f} s of them after clients were served", flush=True)
+    def healed(self, name):
+        self.assert_healed(self.stage.settled(name, self.begun, self.primary), HEAL_S)
+        print(f"{name}: {(now_ms() - self.begun) / 1000:.0f} s", flush=True)
 
-    def test_a_standby_is_rebuilt_while_the_cluster_works_and_shows_how_far_it_is(self):
-        node, begun = self.standbys(self.primary)[0], now_ms()
-        self.begin_build(node)
-        self.stage.wait(lambda: self.attribute(node, "state").startswith("building"), 60,
-                        f"{node} is shown as building")
-        self.healed("rebuild", begun, self.primary)
+    def test_a_rebuild_is_shown_and_continues_when_the_keeper_dies(self):
+        with self.slow_copy():
+            self.stage.wait(lambda: self.attribute(self.node, "state").startswith("building"), 60,
+                            f"{self.node} is shown as building")
+            pid = self.builder()
+            self.keepers.signal(self.node, "KILL")
+            self.keepers.wait_for_view(*self.stage.names)
+            self.assertEqual(self.builder(), pid)
+        self.healed("keeper killed during a build")
         self.assert_nobody_was_fenced()
 
-    def test_a_build_that_is_killed_anywhere_is_begun_again(self):
-        node = self.standbys(self.primary)[0]
-        for point in range(POINTS):
-            with self.subTest(point=point):
-                begun = now_ms()
-                self.begin_build(node)
-                self.stage.wait(lambda at=begun + 700 * point: now_ms() >= at, 30, "its time")
-                pid = self.builder(node)
-                if pid:
-                    self.lab.exec_(node, "kill", "-KILL", pid)
-                self.healed(f"build killed at point {point}", begun, self.primary)
+    def test_a_build_that_is_killed_during_or_after_its_copy_is_begun_again(self):
+        with self.slow_copy():
+            self.kill_builder()
+        self.kill_builder(when=HAS_ALL_FILES)
+        self.healed("build killed twice")
         self.assert_nobody_was_fenced()
 
     def test_a_node_that_loses_its_power_while_it_is_built_is_built_when_it_is_back(self):
-        node, begun = self.standbys(self.primary)[0], now_ms()
-        self.begin_build(node)
-        self.lab.power_off(node)
-        with self.rebooting():
-            self.healed("power cut of the node that is built", begun, self.primary)
-
-    def test_the_keeper_dies_while_a_node_is_built(self):
-        node, begun = self.standbys(self.primary)[0], now_ms()
-        self.begin_build(node)
-        pid = self.builder(node)
-        self.keepers.signal(node, "KILL")
-        self.assertIn(self.builder(node), (pid, ""))
-        self.healed("keeper killed during a build", begun, self.primary)
-        self.assert_nobody_was_fenced()
-
-    def test_the_primary_is_lost_while_another_node_is_built(self):
-        node, begun = self.standbys(self.primary)[0], now_ms()
-        self.begin_build(node)
-        self.lab.power_off(self.primary)
-        # The third node alone may lack what the one that is built was counted on for.
-        with self.rebooting():
-            self.healed("primary lost during a build", begun, self.primary)
+        with self.slow_copy():
+            self.lab.power_off(self.node)
+        # A node that is switched on before its fencing is switched off again.
+        with Button(self.lab, lambda node: False):
+            self.healed("power cut of the node that is built")
 
 
-class Matrix(Healing):
-    """Each fault on each node: one standby is synchronous, one is not."""
+class OneSynchronous(Healing):
+    """One standby is synchronous, and one is not."""
 
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
         cls.stage.update_database("sync_standbys=1")
 
-    def parts(self):
-        """A node for each part, when the rule names one standby alone."""
+    def synchronous_standby(self):
         def names_one():
             rule = self.rule(self.primary)
             return rule is not None and len(rule[1]) == 1
         self.stage.wait(names_one, 30, "one standby is synchronous")
-        synchronous = self.rule(self.primary)[1][0]
-        return {"primary": self.primary, "synchronous standby": synchronous,
-                "asynchronous standby": next(node for node in self.standbys(self.primary)
-                                             if node != synchronous)}
+        return self.rule(self.primary)[1][0]
 
-    def on_each_part(self, name, hurt, mend=lambda node: None):
-        """Hurts and mends one after the other; each is healed in time."""
-        for part in ("primary", "synchronous standby", "asynchronous standby"):
-            with self.subTest(part=part):
-                self.setUp()
-                node, begun = self.parts()[part], now_ms()
-                try:
-                    hurt(node)
-                finally:
-                    mend(node)
-                fault = self.stage.settled(f"{name} of the {part}", begun, self.primary)
-                judged = self.assert_healed(fault, 180)
-                print(f"{name}, {part}: clients were without an answer for "
-                      f"{judged['silence_s']} s, healed after "
-                      f"{(now_ms() - begun) / 1000:.0f} s", flush=True)
-                self.assert_nobody_was_fenced()
-
-    def test_a_killed_database_comes_back_on_every_node(self):
-        self.on_each_part("kill", self.kill)
-
-    def test_a_hung_database_comes_back_on_every_node(self):
-        def hang(node):
-            old = self.stage.postmaster(node)
-            self.lab.exec_(node, "kill", "-STOP", old, check=True)
-            self.stage.wait(lambda: not self.lab.exec_(
-                node, "kill", "-0", old).returncode == 0, 90, f"{node} ended what hung")
-        self.on_each_part("hang", hang)
-
-    def test_a_read_only_disk_is_survived_on_every_node(self):
-        def protect(node):
-            seen = len(self.read_only(node))
-            self.write_protect(node)
-            self.stage.wait(lambda: len(self.read_only(node)) > seen, 40,
+    def test_a_read_only_disk_of_the_synchronous_standby_is_named_and_survived(self):
+        node, begun, log = self.synchronous_standby(), now_ms(), LogTail(self.lab)
+        self.write_protect(node)
+        try:
+            self.stage.wait(lambda: log.of(node, f"the file system on {database.DATADIR} is read-only"), 40,
                             f"{node} names its disk")
-            if node == self.primary:
-                self.stage.wait(lambda: self.stage.served() not in (None, node), 60,
-                                f"another node than {node} serves")
-        self.on_each_part("read-only disk", protect, self.write_again)
-
-    def read_only(self, node):
-        words = f"the file system on {database.DATADIR} is read-only"
-        return [line for line in self.lab.logs([node]) if words in line]
+        finally:
+            self.write_again(node)
+        self.assert_healed(self.stage.settled("read-only disk", begun, self.primary), 180)
+        self.assert_nobody_was_fenced()
 
     def loaded_rows(self):
         """Asks as the client, because the table is in its schema."""
@@ -221,58 +168,50 @@ class Pair(Healing):
 
 
 class Orders(Healing):
-    """Nodes that are lost and come back, one after the other."""
+    """Nodes that are lost and come back, one after the other.  tests/unit/simulated/test_healing.c
+    has all orders."""
 
     def setUp(self):
         self.lost = set()
         # A node that boots before its fencing is switched off again, also after it has joined.
         self.enterContext(Button(self.lab, lambda node: node in self.lost))
+        super().setUp()
 
     def switch_on(self, *nodes):
+        """One after the other, each when the one before is in the cluster."""
         for node in nodes:
             self.lost.discard(node)
             with contextlib.suppress(LabError):     # It may be fenced while it starts.
                 self.lab.power_on(node)
-        for node in nodes:
             self.stage.wait(lambda name=node: name in self.lab.online(name), 90, f"{node} is online")
 
-    def lose(self, nodes):
-        """Begins with a whole cluster, whatever the order before has left.  Returns the time."""
-        self.switch_on(*self.stage.names)
-        super().setUp()
+    def lose(self, *nodes):
+        """Returns the time."""
         begun = now_ms()
         for node in nodes:
             self.lost.add(node)
             self.lab.power_off(node)
         return begun
 
-    def come_back(self, name, nodes, begun):
-        """One after the other, each when the one before is in the cluster."""
-        for node in nodes:
-            self.switch_on(node)
-        fault = self.stage.settled(name, begun, self.primary)
-        self.assert_healed(fault, HEAL_S)
+    def healed(self, name, begun):
+        self.assert_healed(self.stage.settled(name, begun, self.primary), HEAL_S)
         print(f"{name}: {(now_ms() - begun) / 1000:.0f} s", flush=True)
 
-    def test_two_nodes_are_lost_and_come_back_in_every_order(self):
-        for lost in itertools.permutations(self.stage.names, 2):
-            for back in (lost, lost[::-1]):
-                with self.subTest(lost=lost, back=back):
-                    begun = self.lose(lost)
-                    self.come_back(f"{' '.join(lost)} lost, back {' '.join(back)}", back, begun)
+    def test_the_primary_and_a_standby_are_lost_and_the_standby_returns_first(self):
+        standby = self.standbys(self.primary)[0]
+        begun = self.lose(self.primary, standby)
+        self.switch_on(standby, self.primary)
+        self.healed("two nodes lost", begun)
 
-    def test_the_whole_cluster_comes_back_in_every_order(self):
-        for order in itertools.permutations(self.stage.names):
-            with self.subTest(order=order):
-                begun = self.lose(self.stage.names)
-                self.come_back(f"blackout, back {' '.join(order)}", order, begun)
+    def test_after_a_blackout_the_primary_returns_first(self):
+        begun = self.lose(*self.stage.names)
+        self.switch_on(self.primary, *self.standbys(self.primary))
+        self.healed("blackout, the primary first", begun)
 
-    def test_the_whole_cluster_comes_back_whichever_pair_is_first(self):
-        for pair in itertools.combinations(self.stage.names, 2):
-            with self.subTest(pair=pair):
-                begun = self.lose(self.stage.names)
-                last = next(node for node in self.stage.names if node not in pair)
-                self.switch_on(*pair)
-                # All nodes were synchronous: two are enough for every commit.
-                self.stage.settled(f"blackout, {' '.join(pair)} first", begun, self.primary)
-                self.come_back(f"blackout, {' '.join(pair)} first", [last], begun)
+    def test_after_a_blackout_the_standbys_serve_without_the_primary(self):
+        self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count")
+        begun = self.lose(*self.stage.names)
+        self.switch_on(*self.standbys(self.primary))
+        self.stage.settled("blackout", begun, self.primary)
+        self.switch_on(self.primary)
+        self.healed("blackout, the standbys first", begun)
