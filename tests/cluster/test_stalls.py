@@ -77,7 +77,12 @@ class Three(Faults):
     STAGE = Tolerant
     FAILOVER_S = TOLERANCE_S + 4
 
-    def stall(self, node, seconds, times):
+    @pytest.fixture(autouse=True)
+    def choose_stalls(self, pytestconfig):
+        """The longest wait depends on the phase of Corosync's token, so its limit needs more samples."""
+        self.stalls = 10 if pytestconfig.getoption("speed") else 3
+
+    def stall(self, node, seconds, times=3):
         """In turn as a hung machine, a paused one, and a network that drops everything."""
         for i in range(times):
             if i % 3 == 2:
@@ -112,23 +117,17 @@ class Three(Faults):
     @pytest.mark.speed
     def test_stalls_below_the_tolerance_move_nothing(self):
         for node in self.primary, self.standbys[0]:
-            self.stall(node, 0.9 * TOLERANCE_S, 10)
+            self.stall(node, 0.9 * TOLERANCE_S, self.stalls)
         speed.limit(self.assert_unmoved("stalls"), 2 * TOLERANCE_S, "clients' wait")
 
     def test_a_raised_tolerance_covers_longer_stalls_and_can_be_lowered(self):
         self.tolerate(RAISED_S)
         try:
             for node in self.primary, self.standbys[0]:
-                self.stall(node, 0.9 * RAISED_S, 3)
+                self.stall(node, 0.9 * RAISED_S)
         finally:
             self.tolerate(TOLERANCE_S)
         self.assert_unmoved("longer stalls")
-
-    def test_a_keeper_that_restarts_moves_nothing(self):
-        self.keepers.signal(self.primary, "KILL")
-        self.assert_lives_for(TOLERANCE_S + 3)
-        self.lab.exec_(self.primary, "systemctl", "restart", "gausshad", check=True)
-        self.assert_unmoved("keeper restarted")
 
     @pytest.mark.speed
     def test_a_primary_without_power_is_replaced(self):
@@ -139,16 +138,6 @@ class Three(Faults):
         self.lab.cut(self.primary)
         self.assert_replaced("primary isolated")
         self.lab.power_off(self.primary)
-
-    def test_a_primary_whose_keeper_hangs_is_reset_and_replaced(self):
-        self.keepers.signal(self.primary, "STOP")
-        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
-        self.judge("keeper hangs", lambda new: new != self.primary)
-
-    def test_a_primary_whose_host_hangs_is_reset_and_replaced(self):
-        self.lab.freeze(self.primary)
-        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
-        self.judge("host hangs", lambda new: new != self.primary)
 
     def test_a_primary_whose_corosync_hangs_is_replaced(self):
         self.lab.exec_(self.primary, "pkill", "-STOP", "-x", "corosync", check=True)
@@ -162,15 +151,32 @@ class Three(Faults):
         self.lab.power_off(self.standbys[0])
         speed.limit(self.assert_survives("standby off"), self.FAILOVER_S, "clients' wait")
 
+
+class Pair(Three):
+    """tests/unit/simulated/test_tolerance.c has the further cases for three nodes."""
+    NODES = 2
+    FAILOVER_S = TOLERANCE_S + 5
+
+    def test_a_keeper_that_restarts_moves_nothing(self):
+        self.keepers.signal(self.primary, "KILL")
+        self.assert_lives_for(TOLERANCE_S + 3)
+        self.lab.exec_(self.primary, "systemctl", "restart", "gausshad", check=True)
+        self.assert_unmoved("keeper restarted")
+
+    def test_a_primary_whose_keeper_hangs_is_reset_and_replaced(self):
+        self.keepers.signal(self.primary, "STOP")
+        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
+        self.judge("keeper hangs", lambda new: new != self.primary)
+
+    def test_a_primary_whose_host_hangs_is_reset_and_replaced(self):
+        self.lab.freeze(self.primary)
+        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
+        self.judge("host hangs", lambda new: new != self.primary)
+
     def test_the_primary_survives_an_isolated_standby(self):
         self.lab.cut(self.standbys[0])
         self.assert_survives("standby isolated")
         self.lab.power_off(self.standbys[0])
-
-
-class Pair(Three):
-    NODES = 2
-    FAILOVER_S = TOLERANCE_S + 5
 
 
 class ThreeBesideAnOldRelease(Faults):
