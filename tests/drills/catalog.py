@@ -12,7 +12,7 @@ import typing
 
 from tests.chaos import faults
 from tests.harness import database
-from tests.harness.stage import LabError
+from tests.harness.stage import REJOIN_S, LabError, now_ms
 
 GRACE_S = 3
 # The loss of a node that is also Pacemaker's coordinator, with a power switch.
@@ -22,8 +22,8 @@ LENGTHS_S = (1, 3, 10, 30)
 # As the kernel cuts their names.
 PACEMAKER = ("pacemakerd", "pacemaker-contr", "pacemaker-based", "pacemaker-attrd",
              "pacemaker-execd", "pacemaker-fence", "pacemaker-sched")
-GAUSSHA = ("gausshad", "gausshad-sql", "gausshad-cpg", "gausshad-links", "gausshad-filter",
-           "gausshad-store", "gausshad-attrd")
+WORKERS = ("gausshad-sql", "gausshad-cpg", "gausshad-links", "gausshad-filter", "gausshad-store",
+           "gausshad-attrd")
 # Pacemaker may fence a node that has lost one of these, if it has a power switch.
 FATAL = ("corosync", "pacemaker-contr", "pacemaker-based")
 # Without a majority Pacemaker stops every server.  When the links return, these steps of
@@ -43,13 +43,13 @@ class Drill:
     foreign_steps: tuple = ()   # (name, seconds at most)
     kills_pacemaker: bool = False
 
-    def as_logged(self, node, lines):
+    def as_logged(self, node, lines_with):
         """Pacemaker's controller may exit when it loses another daemon of Pacemaker.  If the
-        coordinator has fenced the primary's node for that, the drill is a failover."""
+        coordinator has fenced the primary's node for that, the drill is a failover.
+        lines_with(words) searches the logs of this drill."""
         signs = ("Could not recover from internal error",
                  f"Cluster node {node} will be fenced: peer process is no longer available")
-        if (self.kills_pacemaker and self.on == "primary"
-                and all(any(sign in line for line in lines) for sign in signs)):
+        if self.kills_pacemaker and self.on == "primary" and all(map(lines_with, signs)):
             return dataclasses.replace(self, effect="failover")
         return self
 
@@ -89,6 +89,24 @@ def killed(name):
         stage.lab.exec_(node, "pkill", "-KILL", "-o", "-x", name, check=True)
         return 0
     return deed
+
+
+def workers_killed(stage, node):
+    """One after the other, each when the previous one is replaced and clients are served."""
+    def oldest(name):
+        return stage.lab.exec_(node, "pgrep", "-o", "-x", name).stdout.strip()
+
+    def is_in_view():
+        return stage.keeper(node).get("view", {}).get("active")
+
+    for name in WORKERS:
+        stage.wait(lambda name=name: oldest(name), REJOIN_S, f"{name} runs")
+        pid = oldest(name)
+        stage.lab.exec_(node, "kill", "-KILL", pid, check=True)
+        stage.wait(lambda name=name, pid=pid: oldest(name) not in ("", pid) and is_in_view(), REJOIN_S,
+                   f"{name} is replaced")
+        stage.wait_answer(now_ms(), REJOIN_S)
+    return 0
 
 
 def struck(kind, length_s=0):
@@ -164,9 +182,10 @@ def commands():
 def kills():
     for on, effect in (("primary", "failover"), ("standby", "none")):
         yield Drill("postmaster killed", on, struck(faults.PostmasterKill), effect)
-        for name in ("corosync", *PACEMAKER, *GAUSSHA):
+        for name in ("corosync", *PACEMAKER, "gausshad"):
             yield Drill(f"{name} killed", on, killed(name), effect if name in FATAL else "none",
                         kills_pacemaker=name in PACEMAKER)
+        yield Drill("each worker of gausshad killed", on, workers_killed, "none")
 
 
 def hosts():

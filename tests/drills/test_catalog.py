@@ -14,7 +14,7 @@ LINES = (pathlib.Path(__file__).parent / "captures/executor.log").read_text("utf
 
 def effect(name, on="primary", node="n3", lines=LINES):
     drill, = (drill for drill in DRILLS if (drill.name, drill.on) == (name, on))
-    return drill.as_logged(node, lines).effect
+    return drill.as_logged(node, lambda words: [line for line in lines if words in line]).effect
 
 
 def test_a_fencing_for_a_controller_that_has_exited_is_a_failover():

@@ -62,7 +62,7 @@ def play(stage, drill):
     stage.end_writing()
     assert judged["violations"] == []
     assert lookout.sightings == [], "two nodes had the address"
-    drill = drill.as_logged(node, log.anywhere())
+    drill = drill.as_logged(node, log.anywhere)
     if drill.effect == "none":
         assert fault.new == fault.old, "the primary has moved"
     limit_wait(stage, drill, judged, length_s)
