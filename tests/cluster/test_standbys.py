@@ -76,7 +76,7 @@ class Standbys(Lossless):
         return done.stdout
 
     def status(self):
-        return json.loads(self.said("status", "--json"))["databases"][0]
+        return self.stage.keeper(self.left()[0])
 
     def node(self, name):
         return next(node for node in self.status()["nodes"] if node.get("name") == name)

@@ -253,8 +253,8 @@ class StartedByHand(Unproven):
             self.lab.exec_(node, "pcs", "resource", "ban", "db-clone", other, "--promoted", check=True)
         self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
         # Pacemaker's promote action does not end before a standby has the WAL.
-        self.stage.wait(lambda: any(line.split()[:3] == [node, "online", "Primary"] for line in self.lab.exec_(
-            node, "gaussha", "status").stdout.splitlines()), 90, f"{node} is promoted")
+        self.stage.wait(lambda: any((one.get("name"), one.get("role")) == (node, "Primary")
+                                    for one in self.stage.keeper(node).get("nodes", ())), 90, f"{node} is promoted")
         self.lab.exec_(node, "crm_resource", "--resource", "db", "--force-check")
         self.lab.power_off(node)
         self.lab.heal()

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The base of cases about WAL and replication slots.  DATA_MB: so much data is loaded first."""
-import json
 import os
 
 from tests.harness import database
@@ -40,8 +39,7 @@ class WalBed(Lossless):
         self.lab.wait_until(holds, timeout, what, 0.5)
 
     def node(self, name):
-        nodes = json.loads(self.said("status", "--json"))["databases"][0]["nodes"]
-        return next(node for node in nodes if node["name"] == name)
+        return next(node for node in self.stage.keeper(self.primary)["nodes"] if node["name"] == name)
 
     def write_wal(self, mb):
         """A switch ends a file, whatever is in it."""
