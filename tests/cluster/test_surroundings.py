@@ -16,11 +16,32 @@ pytestmark = pytest.mark.rotating
 WATCHED_S = 25
 LIBPQ = "$(readlink -f $(ldconfig -p | awk '/libpq.so.5 /{print $NF; exit}'))"
 
+# Each fault is a script that causes it, and one that repairs it.
+FULL_SHM = ("! dd if=/dev/zero of=/dev/shm/fill bs=1M 2>/dev/null", "rm -f /dev/shm/fill")
+# By default the node's /run may take half of the host's memory.
+FULL_RUN = ("mount -o remount,size=64m /run; ! dd if=/dev/zero of=/run/fill bs=1M 2>/dev/null",
+            "rm -f /run/fill")
+FULL_TMP = ("mount -t tmpfs -o size=1m tmpfs /mnt; ! cat /dev/zero >/mnt/fill 2>/dev/null; "
+            "mount --bind /mnt /tmp", "umount -l /tmp /mnt")
+READ_ONLY_LOGS = ("mount --bind /var/log /var/log; mount -o remount,bind,ro /var/log",
+                  "umount -l /var/log")
+SILENT_NAME_SERVER = ("cp /etc/resolv.conf /etc/resolv.before; "
+                      "echo nameserver 10.99.0.77 >/etc/resolv.conf",
+                      "cat /etc/resolv.before >/etc/resolv.conf")
+
+
+def hidden(path):
+    return f"mount --bind /dev/null {path}", f"umount -l {path}"
+
+
+def moved(path):
+    return f"mv {path} {path}.away", f"mv {path}.away {path}"
+
 
 @pytest.mark.speed
 class Surroundings(Kept):
 
-    def break_and_watch(self, spoil, mend, must_end=lambda: False):
+    def break_and_watch(self, *faults, must_end=lambda: False):
         """The same process serves all the time, its clients wait for nothing, and the
         node is whole again afterwards."""
         stage = self.stage
@@ -32,71 +53,37 @@ class Surroundings(Kept):
             return self.lab.exec_(primary, "sh", "-ec", script, timeout=60)
 
         try:
-            done = on_primary(spoil)
-            self.assertEqual(done.returncode, 0, done.stderr)
+            for spoil, _ in faults:
+                done = on_primary(spoil)
+                self.assertEqual(done.returncode, 0, done.stderr)
             end = time.monotonic() + WATCHED_S
             while time.monotonic() < end and not must_end():
                 self.assertEqual(stage.postmaster(primary), process)
                 stage.wait_answer(now_ms(), 60)
                 time.sleep(1)   # the pace of looking, no condition
         finally:
-            on_primary(mend)
+            for _, mend in faults:
+                on_primary(mend)
         stage.wait_whole()
         self.assertEqual(stage.need_primary(), primary)
-        judged = stage.judge(Fault(spoil, begun_ms, now_ms(), primary, primary))
+        judged = stage.judge(Fault(self.id(), begun_ms, now_ms(), primary, primary))
         self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
         speed.limit(judged["silence_s"], 5, "clients' wait")
-
-    def hide(self, program):
-        """A program that cannot be run any more."""
-        self.break_and_watch(f"mount --bind /dev/null {program}", f"umount -l {program}")
 
     def test_a_full_dev_shm(self):
         """Pacemaker probes its daemons every 6 s, and kills one after five failed probes.
         That can get the node fenced, so the space is freed after the fourth."""
         log = LogTail(self.lab)
-        self.break_and_watch("! dd if=/dev/zero of=/dev/shm/fill bs=1M 2>/dev/null",
-                             "rm -f /dev/shm/fill",
-                             lambda: log.anywhere("is unresponsive to ipc after 4 tries"))
-
-    def test_a_full_run(self):
-        # By default the node's /run may take half of the host's memory.
-        self.break_and_watch("mount -o remount,size=64m /run; "
-                             "! dd if=/dev/zero of=/run/fill bs=1M 2>/dev/null", "rm -f /run/fill")
-
-    @pytest.mark.release
-    def test_a_full_tmp(self):
         self.break_and_watch(
-            "mount -t tmpfs -o size=1m tmpfs /mnt; ! cat /dev/zero >/mnt/fill 2>/dev/null; "
-            "mount --bind /mnt /tmp", "umount -l /tmp /mnt")
+            FULL_SHM, must_end=lambda: log.anywhere("is unresponsive to ipc after 4 tries"))
 
-    @pytest.mark.release
-    def test_a_read_only_var_log(self):
-        self.break_and_watch("mount --bind /var/log /var/log; mount -o remount,bind,ro /var/log",
-                             "umount -l /var/log")
+    def test_run_and_tmp_are_full_and_nothing_can_be_logged(self):
+        self.break_and_watch(FULL_RUN, FULL_TMP, READ_ONLY_LOGS, moved("/dev/log"))
 
-    @pytest.mark.release
-    def test_a_missing_syslog(self):
-        self.break_and_watch("mv /dev/log /dev/log.away", "mv /dev/log.away /dev/log")
-
-    @pytest.mark.release
-    def test_a_missing_attrd_updater(self):
-        self.hide("$(command -v attrd_updater)")
-
-    @pytest.mark.release
-    def test_a_missing_nft(self):
-        self.hide("$(command -v nft)")
+    def test_programs_and_the_name_server_are_missing(self):
+        self.break_and_watch(hidden("$(command -v attrd_updater)"), hidden("$(command -v nft)"),
+                             moved("/opt/openGauss/bin/gs_ctl"), SILENT_NAME_SERVER)
 
     def test_a_missing_libpq(self):
-        self.hide(LIBPQ)
-
-    @pytest.mark.release
-    def test_a_missing_gs_ctl(self):
-        program = "/opt/openGauss/bin/gs_ctl"
-        self.break_and_watch(f"mv {program} {program}.away", f"mv {program}.away {program}")
-
-    @pytest.mark.release
-    def test_a_name_server_that_does_not_answer(self):
-        self.break_and_watch("cp /etc/resolv.conf /etc/resolv.before; "
-                             "echo nameserver 10.99.0.77 >/etc/resolv.conf",
-                             "cat /etc/resolv.before >/etc/resolv.conf")
+        """Alone, because the agent then skips most of its checks."""
+        self.break_and_watch(hidden(LIBPQ))
