@@ -10,7 +10,7 @@ from tests.chaos import check_address
 from tests.chaos.lookout import Lookout
 from tests.harness import speed
 from tests.harness.button import Button
-from tests.harness.leased import Leased
+from tests.harness.leased import WATCHDOG_S, Leased
 from tests.harness.proven import Guarded
 from tests.harness.stage import VIP, now_ms
 
@@ -184,7 +184,10 @@ class Fencing(Leased):
         # Else it may boot, and say itself that it does no harm.
         self.kept_off.add(self.primary)
         deed()
-        self.assert_reset_in_time(since)
+        took = self.assert_reset_in_time(since)
+        self.assertEqual(self.log.anywhere("gausshad", "to promoting the database"), [])
+        # By its own timeout, which begins with the last time it was fed.
+        self.assertGreater(took, WATCHDOG_S - 1)
         self.assertRegex("\n".join(self.lab.watchdog_said(self.primary)[earlier:]), "(?m)^reset")
         self.judge(self.stage.settled(name, begun, self.primary,
                                       lambda new: new != self.primary))
@@ -192,6 +195,8 @@ class Fencing(Leased):
         self.assertTrue(self.was_fenced(self.primary, begun))
         self.kept_off.clear()
         self.stage.power_on(self.primary)
+        for node in self.standbys:
+            self.assertEqual(self.lab.pid(node), self.boots[node], f"{node} was reset")
 
     @pytest.mark.speed
     @pytest.mark.smoke
@@ -250,6 +255,7 @@ class Fencing(Leased):
             f"{silent} is a member of corosync")
         self.fenced_at_once(silent)
         self.spared("never leased", begun)
+        self.assertTrue(self.lives())
 
     def members(self, node):
         """Corosync's there, by their numbers."""
@@ -278,25 +284,14 @@ class Fencing(Leased):
             self.assertIn(newest["by"], (self.primary, self.standbys[1]))
 
     @pytest.mark.speed
-    @pytest.mark.release
-    def test_a_hung_database_does_not_keep_its_node_from_being_fenced(self):
-        hung, begun = self.standbys[0], now_ms()
-        pid = self.stage.postmaster(hung)
-        self.lab.exec_(hung, "kill", "-STOP", pid, check=True)
-        code, words, took = self.fence(self.primary, hung)
-        self.assertEqual(code, 0, words)
-        speed.limit(took, 5, "the fencing")
-        self.lab.wait_until(lambda: self.lab.pid(hung) != self.boots[hung], 60,
-                            f"{hung} boots again")
-        self.stage.wait_whole()
-        self.spared("hung", begun)
-
     def test_a_primary_whose_database_hangs_is_fenced_and_another_takes_over(self):
         begun = now_ms()
         self.lab.exec_(self.primary, "kill", "-STOP", self.stage.postmaster(self.primary),
                        check=True)
+        asked = time.monotonic()
         self.lab.exec_(self.standbys[0], "stonith_admin", f"--reboot={self.primary}",
                        timeout=60, check=True)
+        speed.limit(time.monotonic() - asked, 5, "the fencing")
         self.judge(self.stage.settled("hung primary", begun, self.primary,
                                       lambda new: new != self.primary))
         self.assertNotEqual(self.lab.pid(self.primary), self.boots[self.primary])
@@ -313,35 +308,6 @@ class Fencing(Leased):
                             f"{failing} was fenced, and boots again")
         self.stage.wait_whole()
         self.spared("stop failed", begun)
-
-    @pytest.mark.release
-    def test_a_node_of_which_only_the_controller_died_is_not_ended(self):
-        """Only a node with a lease is spared, and not in Pacemaker's first ten seconds."""
-        healthy, begun = self.primary, now_ms()
-        self.stage.wait(lambda: self.lab.exec_(healthy, "pgrep", "--older", "12", "-x",
-                                               "pacemakerd").stdout, 60, "Pacemaker is old enough")
-        pid = self.stage.postmaster(healthy)
-        controller = self.controller(healthy)
-        self.lab.exec_(healthy, "kill", "-KILL", controller, check=True)
-        self.lab.wait_until(lambda: self.controller(healthy) not in ("", controller), 60,
-                            "pacemakerd has started another one")
-        self.stage.wait_whole()
-        self.stage.wait(lambda: not self.stage.is_fencing(self.standbys[0]), 90, "no fencing is pending")
-        self.assertEqual(self.lab.pid(healthy), self.boots[healthy], "it was fenced")
-        self.assertEqual(self.stage.postmaster(healthy), pid)
-        self.spared("controller", begun)
-
-    @pytest.mark.release
-    def test_a_dead_primary_does_not_wait_for_its_controller(self):
-        old, begun = self.primary, now_ms()
-        pid = self.stage.postmaster(old)
-        # So that the controller is not started again.
-        self.lab.exec_(old, "pkill", "-STOP", "-x", "pacemakerd", check=True)
-        self.lab.exec_(old, "kill", "-KILL", self.controller(old), pid, check=True)
-        fault = self.stage.settled("controller", begun, old, lambda new: new != old)
-        self.assertEqual(self.log.anywhere(f"{old} is healthy, only"), [])
-        self.stage.wait_whole()
-        self.judge(fault)
 
     def test_a_node_may_be_isolated_instead_of_being_rebooted(self):
         target, begun = self.standbys[0], now_ms()
@@ -431,6 +397,7 @@ class Fencing(Leased):
             self.kept_off.clear()
             self.stage.power_on(self.primary)
         self.stage.wait_whole(180)
+        self.assert_cause("it lost power or was reset")
 
     def test_pcs_describes_the_device_with_every_parameter(self):
         done = self.lab.exec_("n1", "pcs", "stonith", "describe", "fence_gaussha", check=True)

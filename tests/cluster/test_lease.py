@@ -55,6 +55,7 @@ class Leases(Leased):
         self.lab.heal()
         self.stage.wait_whole()
         self.assert_nothing_lost(fault)
+        self.assert_cause("its network was cut")
 
     def assert_dies_of_a_hung_corosync(self, meanwhile=lambda: None, renewed_s=0):
         begun = now_ms()
@@ -103,17 +104,6 @@ class Leases(Leased):
         self.wait_killed_by_keeper()
         fault = self.stage.settled("frozen", begun, self.primary)
         self.stage.wait_whole()
-        self.assert_nothing_lost(fault)
-
-    def test_a_dead_standby_and_its_return_cost_the_primary_nothing(self):
-        begun = now_ms()
-        self.lab.power_off(self.standbys[0])
-        self.assert_lives_for(WAIT_S + 2)
-        self.lab.power_on(self.standbys[0])
-        self.stage.wait_whole()
-        fault = self.stage.settled("standby", begun, self.primary,
-                                   lambda new: new == self.primary)
-        self.assertTrue(self.lives())
         self.assert_nothing_lost(fault)
 
     @pytest.mark.speed

@@ -1,22 +1,19 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The watchdog resets the node of a primary whose keeper hangs, before any other
-acts; what ends by itself, or only comes back, it does not touch.  Nothing else
-fences here, and Pacemaker lets a lost primary run on."""
+"""The watchdog resets the node of a primary whose keeper is gone, before any other node
+acts, but not if the keeper comes back.  Nothing else fences here, and Pacemaker lets a lost
+primary run on.  test_fence.py has the keeper and the machine that hang."""
 import os
 import subprocess
 import time
 
 import pytest
 
-from tests.harness import speed
-from tests.harness.leased import WAIT_S, Leased
+from tests.harness.leased import WAIT_S, WATCHDOG_S, Leased
 from tests.harness.stage import Stage, now_ms
 from tests.lab.cluster import BUILT
 
 pytestmark = pytest.mark.rotating
 
-# The longest whole number of seconds that fits into a lease with late echoes.
-WATCHDOG_S = 3
 # Another program that has the device, as sbd would: it feeds it, and stops it.
 ENOUGH = "/run/enough"
 INTRUDER = (f"exec 3>/dev/watchdog; while [ ! -e {ENOUGH} ]; do echo >&3; sleep 0.2; done; "
@@ -100,26 +97,6 @@ class Watchdogs(Leased):
     # What it guards against.
 
     @pytest.mark.speed
-    def test_the_node_of_a_keeper_that_hangs_is_reset_before_others_act(self):
-        begun, since = now_ms(), time.monotonic()
-        self.keepers.signal(self.primary, "STOP")
-        took = self.assert_reset_in_time(since)
-        self.assertEqual(self.log.anywhere("gausshad", "to promoting the database"), [])
-        # By its own timeout, which begins with the last time it was fed.
-        self.assertGreater(took, WATCHDOG_S - 1)
-        self.judge("hangs", begun, lambda new: new != self.primary)
-        self.assert_reset(self.primary)
-
-    @pytest.mark.speed
-    @pytest.mark.release
-    def test_a_machine_that_hangs_is_reset_before_others_have_the_address(self):
-        begun, since = now_ms(), time.monotonic()
-        self.lab.freeze(self.primary)
-        self.assert_reset_in_time(since)
-        self.judge("frozen", begun, lambda new: new != self.primary)
-        self.assert_reset(self.primary)
-
-    @pytest.mark.speed
     def test_a_keeper_that_does_not_come_back_costs_its_node(self):
         begun, since = now_ms(), time.monotonic()
         self.lab.exec_(self.primary, "systemctl", "kill", "gausshad", check=True)
@@ -174,33 +151,6 @@ class Watchdogs(Leased):
         self.assert_lives_for(WAIT_S + 2)
         self.assertTrue(self.log.of(self.primary, "was opened again"))
         self.assertTrue(self.is_running(self.primary))
-        self.assert_reset()
-
-    @pytest.mark.speed
-    @pytest.mark.release
-    def test_a_machine_that_was_paused_ends_its_database_when_it_goes_on(self):
-        begun = now_ms()
-        self.lab.freeze(self.primary, silent=True)
-        time.sleep(WAIT_S + 2)
-        self.lab.thaw(self.primary)
-        # Killed by its keeper, or with its node.
-        speed.limit(self.wait_dead(), 3, "the primary's life after the thaw")
-        self.judge("paused", begun)
-
-    def test_while_promotions_are_paused_it_is_stopped(self):
-        self.lab.exec_(self.primary, "gaussha", "pause", check=True)
-        try:
-            self.lab.wait_until(lambda: not self.is_running(self.primary), 30,
-                                f"the watchdog of {self.primary} is stopped")
-            self.keepers.stop(self.primary)
-            self.assert_lives_for(WATCHDOG_S + 2)
-            self.keepers.start(self.primary)
-            self.keepers.wait_for_view(*self.stage.names)
-        finally:
-            self.lab.exec_(self.standbys[0], "gaussha", "resume", check=True)
-        self.lab.wait_until(lambda: self.is_running(self.primary), 30,
-                            f"the watchdog of {self.primary} runs again")
-        self.assert_lives_for(WAIT_S)
         self.assert_reset()
 
     # What is shown.

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the tests of leases, watchdogs and fence_gaussha share."""
+import contextlib
+import json
 import time
 
 from tests.chaos.lookout import holds_address
@@ -10,6 +12,8 @@ from tests.harness.stage import FAILOVER_S, VIP, LabError
 
 # A lease lasts token (1.0), twice consensus (1.2) and 1 s.  The other nodes wait 1 s longer.
 LEASE_S, WAIT_S = 4.4, 5.4
+# The longest whole number of seconds that fits into a lease with late echoes.
+WATCHDOG_S = 3
 
 
 class Leased(Kept):
@@ -44,6 +48,16 @@ class Leased(Kept):
         """Returns the seconds that it took."""
         return self.lab.wait_until(lambda: not self.lives(), FAILOVER_S,
                                    f"the database of {self.primary} is dead")
+
+    def assert_cause(self, ending):
+        """The history has what the former primary has reported after its return."""
+        def last():
+            said = self.lab.exec_(self.standbys[0], "gaussha", "history", "--json", check=True).stdout
+            return json.loads(said)["databases"][0]["promotions"][-1]["cause"]
+        cause = f"{self.primary} was not in the cluster; {ending}"
+        with contextlib.suppress(LabError):
+            self.stage.wait(lambda: last() == cause, 30, cause)
+        self.assertEqual(last(), cause)
 
     def wait_before_takeover(self, holds, what):
         """Fails if a standby has the address before holds() is true."""
