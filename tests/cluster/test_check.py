@@ -9,10 +9,12 @@ from tests.harness import database
 from tests.harness.kept import Bed
 from tests.harness.story import run_steps
 
+pytestmark = pytest.mark.rotating
+
 LONG_S = 300
 
 
-class Checked(Bed):
+class WholeCluster(Bed):
     def gaussha(self, node, *words):
         return self.lab.exec_(node, "gaussha", *words, timeout=LONG_S)
 
@@ -21,9 +23,6 @@ class Checked(Bed):
         print(done.stdout, flush=True)
         return done
 
-
-@pytest.mark.rotating
-class WholeCluster(Checked):
     def test_the_cluster_is_checked_from_one_node(self):
         self.primary = self.stage.need_primary()
         self.standby, self.other = self.standbys(self.primary)
@@ -60,6 +59,28 @@ class WholeCluster(Checked):
         self.assertNotRegex(done.stdout, "track_activities is off|reported by")
         self.assertEqual(done.returncode, 0)
         self.set_on_standby("track_activities=on")
+
+    def await_metric(self, labels, value):
+        line = f'gaussha_finding{{database="db",{labels}}} {value}\n'
+        self.stage.wait(lambda: line in self.gaussha(self.other, "metrics").stdout, 90, line)
+
+    def step_accepted_warnings_are_quiet_on_all_nodes(self):
+        labels = f'node="{self.primary}",id="data_disk_fills",severity="warning"'
+        self.stage.update_database("disk_warning=1")
+        self.await_metric(labels, 1)
+        done = self.check("--strict", "--json")
+        self.assertEqual(done.returncode, 1)
+        ids = {one["id"] for one in json.loads(done.stdout)["findings"] if one["severity"] != "ok"}
+        self.assertIn("data_disk_fills", ids)
+        self.lab.exec_(self.standby, "gaussha", "accept", *ids, check=True, timeout=LONG_S)
+        self.await_metric(labels, 0)
+        self.assertNotIn("% full", self.gaussha(self.other, "status").stdout)
+        done = self.check("--strict")
+        self.assertNotRegex(done.stdout, "(?m)^(note|warning)")
+        self.assertEqual(done.returncode, 0)
+        self.lab.exec_(self.other, "gaussha", "accept", "--undo", *ids, check=True, timeout=LONG_S)
+        self.await_metric(labels, 1)
+        self.stage.update_database("disk_warning=")
 
     def as_owner(self, command):
         return self.lab.exec_(self.primary, "su", "-", database.OWNER, "-c", f"gaussha {command}")
@@ -98,58 +119,3 @@ class WholeCluster(Checked):
                     and f"{self.other} was not checked: it is off" in done.stdout)
         self.stage.wait(passes, 120, f"gaussha check names {self.other} and exits with 0")
         self.assertEqual(self.check("--strict").returncode, 1)
-
-
-@pytest.mark.release
-class Findings(Checked):
-    def test_warnings_are_accepted_and_a_failing_archive_is_a_fault(self):
-        self.primary = self.stage.need_primary()
-        self.standby, self.other = self.standbys(self.primary)
-        run_steps(self)
-
-    def await_metric(self, labels, value):
-        line = f'gaussha_finding{{database="db",{labels}}} {value}\n'
-        self.stage.wait(lambda: line in self.gaussha(self.other, "metrics").stdout, 90, line)
-
-    def reload_primary(self, *settings):
-        database.everywhere(self.lab, [self.primary], "gs_guc reload", "gs_guc", "reload", "-D", database.DATADIR,
-                            *(word for one in settings for word in ("-c", one)))
-
-    def step_accepted_warnings_are_quiet_on_all_nodes(self):
-        labels = f'node="{self.primary}",id="data_disk_fills",severity="warning"'
-        self.stage.update_database("disk_warning=1")
-        self.await_metric(labels, 1)
-        done = self.check("--strict", "--json")
-        self.assertEqual(done.returncode, 1)
-        ids = {one["id"] for one in json.loads(done.stdout)["findings"] if one["severity"] != "ok"}
-        self.assertIn("data_disk_fills", ids)
-        self.lab.exec_(self.standby, "gaussha", "accept", *ids, check=True, timeout=LONG_S)
-        self.await_metric(labels, 0)
-        self.assertNotIn("% full", self.gaussha(self.other, "status").stdout)
-        done = self.check("--strict")
-        self.assertNotRegex(done.stdout, "(?m)^(note|warning)")
-        self.assertEqual(done.returncode, 0)
-        self.lab.exec_(self.other, "gaussha", "accept", "--undo", *ids, check=True, timeout=LONG_S)
-        self.await_metric(labels, 1)
-        self.stage.update_database("disk_warning=")
-
-    def step_a_failing_archive_is_a_fault(self):
-        self.reload_primary("archive_mode=on",
-                            "archive_command='/usr/libexec/gaussha/gaussha-archive %p /var/tmp/archiv/%f'")
-        wal = "wal" if database.is_double(self.lab) else "xlog"
-        database.sql(self.lab, self.primary, "create table switched (i int)", f"select pg_switch_{wal}()")
-        # The age of this file is the archive's delay.
-        backdate = f"touch -d '-6 minutes' $(ls {database.DATADIR}/pg_xlog/archive_status/*.ready)"
-        self.stage.wait(lambda: self.lab.exec_(self.primary, "sh", "-c", backdate).returncode == 0, 60,
-                        "a file waits for the archive")
-        self.await_metric(f'node="{self.primary}",id="archive_late",severity="fault"', 1)
-        done = self.check("--local")
-        self.assertRegex(done.stdout, f"(?m)^fault +db +{self.primary} does not archive its WAL")
-        self.assertEqual(done.returncode, 1)
-
-    def step_the_fault_ends_when_the_archive_advances(self):
-        self.lab.exec_(self.primary, "install", "-d", "-o", "omm", "/var/tmp/archiv", check=True)
-        # The server pauses for a minute between its attempts.
-        self.stage.wait(lambda: 'id="archive_late"' not in self.gaussha(self.other, "metrics").stdout, 180,
-                        "the archive's fault has ended")
-        self.assertTrue(self.lab.exec_(self.primary, "ls", "/var/tmp/archiv", check=True).stdout)

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A missing result is a finding on every node, also if no rule knows its cause."""
 import contextlib
-import json
 import subprocess
 
 import pytest
@@ -15,12 +14,15 @@ from tests.lab.cluster import address
 pytestmark = pytest.mark.release
 
 DATADIR, OWNER = database.DATADIR, database.OWNER
+ARCHIVE = "/var/tmp/archiv"
 STATED_S, STATED_FOR_COMMITS_S = 30, 60
 RESULTS = {"standby_no_stream", "standby_rebuilds", "repair_stuck", "node_offline",
            "database_down", "logins_fail", "commits_slow", "archive_late"}
 
 
 class Results(Healing):
+    STAGE = SlowDisks
+
     def setUp(self):
         super().setUp()
         self.stage.wait(self.stage.all_standbys_count, 90, "all standbys count")
@@ -52,6 +54,7 @@ class Results(Healing):
     def expect_fault(self, finding, about, cause):
         done = self.expect_finding(finding, about, cause)
         self.assertEqual(done.returncode, 1, done.stdout)
+        return done.stdout
 
     def root(self, node, *command):
         return self.lab.exec_(node, *command, check=True).stdout.strip()
@@ -72,9 +75,7 @@ class Results(Healing):
         finally:
             holder.communicate(timeout=60)
 
-
-class UnknownCauses(Results):
-    """GaussHA has no rule for any of these causes."""
+    # Causes for which GaussHA has no rule.
 
     @contextlib.contextmanager
     def without_route(self):
@@ -116,9 +117,7 @@ class UnknownCauses(Results):
             self.lab.exec_(self.standby, "kill", "-CONT", receiver)
         self.await_none()
 
-
-class Primary(Results):
-    STAGE = SlowDisks
+    # The primary's results.
 
     @pytest.mark.belief
     def test_standbys_that_flush_slowly(self):
@@ -132,16 +131,31 @@ class Primary(Results):
         self.await_none()
         self.assertEqual(self.stage.need_primary(), self.primary)
 
-    def test_an_archive_that_fails_is_named_with_its_error(self):
-        self.reload("-c", "archive_command='/usr/libexec/gaussha/gaussha-archive %p /mnt/archiv/%f'",
+    def switch_wal(self):
+        database.sql(self.lab, self.primary, "create table archived (n int)",
+                     "select pg_switch_xlog()", "drop table archived")
+
+    def test_an_archive_that_fails_is_named_with_its_error_until_it_advances(self):
+        def metrics():
+            return self.root(self.other, "gaussha", "metrics")
+        self.reload("-c", f"archive_command='/usr/libexec/gaussha/gaussha-archive %p {ARCHIVE}/%f'",
                     "-c", "archive_mode=on")
-        try:
-            database.sql(self.lab, self.primary, "create table archived (n int)",
-                         "select pg_switch_xlog()", "drop table archived")
-            self.expect_fault("archive_late", self.primary, "No such file or directory")
-        finally:
-            self.reload("-c", "archive_command='/bin/true %p %f'", "-c", "archive_mode=off")
+        self.addCleanup(self.reload, "-c", "archive_command='/bin/true %p %f'", "-c", "archive_mode=off")
+        self.switch_wal()
+        # The age of this file is the archive's delay.
+        backdate = f"touch -d '-6 minutes' $(ls {DATADIR}/pg_xlog/archive_status/*.ready)"
+        self.stage.wait(lambda: self.lab.exec_(self.primary, "sh", "-c", backdate).returncode == 0, 60,
+                        "a file waits for the archive")
+        self.assertRegex(self.expect_fault("archive_late", self.primary, "No such file or directory"),
+                         f"(?m)^fault +db +{self.primary} does not archive its WAL")
+        self.assertIn(f'gaussha_finding{{database="db",node="{self.primary}",id="archive_late",'
+                      'severity="fault"} 1', metrics())
+        self.root(self.primary, "install", "-d", "-o", OWNER, ARCHIVE)
+        # Without a new file, the server pauses for a minute between its attempts.
+        self.switch_wal()
         self.await_none()
+        self.assertNotIn('id="archive_late"', metrics())
+        self.assertTrue(self.root(self.primary, "ls", ARCHIVE))
 
     def test_all_connections_are_in_use(self):
         count = int(database.sql(self.lab, self.primary, "show max_connections"))
@@ -149,34 +163,3 @@ class Primary(Results):
             self.expect_fault("logins_fail", self.primary, "able to log in")
         self.await_none()
         self.assertEqual(self.stage.need_primary(), self.primary)
-
-
-class Causes(Healing):
-    def expect_cause(self, cause):
-        def last():
-            said = self.lab.exec_("n1", "gaussha", "history", "--json", check=True).stdout
-            return json.loads(said)["databases"][0]["promotions"][-1]["cause"]
-        self.stage.wait_whole(120)
-        with contextlib.suppress(LabError):
-            self.stage.wait(lambda: last() == cause, 10, cause)
-        self.assertEqual(last(), cause)
-        self.stage.wait(self.stage.all_standbys_count, 90, "all standbys count")
-
-    def test_a_power_cut(self):
-        self.stage.power_on(self.stage.power_off().old)
-        self.expect_cause(f"{self.primary} was not in the cluster; it lost power or was reset")
-
-    def test_a_cut_network(self):
-        self.stage.power_on(self.stage.isolate().old)
-        self.expect_cause(f"{self.primary} was not in the cluster; its network was cut")
-
-    def test_a_hung_database(self):
-        self.stage.kill_primary("STOP")
-        self.expect_cause(f"the database of {self.primary} hung")
-
-    def test_a_power_cut_of_all_nodes(self):
-        for node in sorted(self.stage.names, key=lambda node: node != self.primary):
-            self.lab.power_off(node)
-        for node in sorted(self.stage.names, key=lambda node: node != self.primary):
-            self.lab.power_on(node)
-        self.expect_cause("all nodes lost power or were reset")
