@@ -43,9 +43,15 @@ class Deaths(Healing):
         begun = now_ms()
         self.kill(self.primary, "SEGV")
         fault = self.await_successor("crash", begun)
-        self.assertIn(") t ", self.shell(f"cat /proc/{crashed}/stat; rm -f {slow}"))
-        self.stage.wait(lambda: self.shell(f"ls {database.DATADIR}/core-gaussdb-{crashed}-*"), 180,
-                        "the dump is complete")
+        status = self.shell(f"cat /proc/{crashed}/status; rm -f {slow}")
+        if "CoreDumping:\t1" in status:
+            self.assertFalse(database.is_double(self.lab), "the stand-in has a dumper")
+            self.stage.wait(lambda: not self.shell(f"cat /proc/{crashed}/status"), 180,
+                            "the kernel's dump is complete")
+        else:
+            self.assertIn("t (tracing stop)", status)
+            self.stage.wait(lambda: self.shell(f"ls {database.DATADIR}/core-gaussdb-{crashed}-*"), 180,
+                            "the dump is complete")
         speed.limit(self.assert_healed(fault)["silence_s"], 2, "clients' wait")
         self.assert_nobody_was_fenced()
         self.assertFalse(self.logged(self.primary, "not promoted: the database is not running"))
