@@ -9,7 +9,7 @@ import unittest
 import pytest
 
 from tests.harness import database, new_hosts
-from tests.harness.created import CREATE_S, Created, admit_client
+from tests.harness.created import CREATE_S, Created, Saved, admit_client
 from tests.harness.stage import LabError, now_ms
 from tests.lab.cluster import VIP, address
 
@@ -24,8 +24,15 @@ WAIT_S = 180
 
 class WayBack(unittest.TestCase):
     def begin(self, hosts, members):
-        self.prepare(hosts)
-        return self.create(members)
+        """Returns the primary and its standbys.  The other hosts are prepared."""
+        self.stage = stage = self.enterContext(Saved(members, hosts - members))
+        self.lab = stage.lab
+        stage.set_up()
+        database.finish("gaussha prepare", {
+            node: self.lab.popen(node, "gaussha", "prepare", *PASSWORD)
+            for node in self.lab.nodes()[members:]}, CREATE_S)
+        primary = stage.need_primary()
+        return primary, *(node for node in stage.names if node != primary)
 
     def prepare(self, hosts):
         stack = contextlib.ExitStack()
@@ -125,7 +132,8 @@ class WayBack(unittest.TestCase):
         self.assertFalse(self.is_primary(removed))
 
     def test_lost_nodes_return_after_new_ones_have_got_their_ids(self):
-        left, *lost = self.begin(hosts=5, members=3)
+        self.prepare(hosts=5)
+        left, *lost = self.create(members=3)
         self.survive(left)
         with self.undisturbed():
             self.add("n4")
