@@ -8,6 +8,7 @@
 #include "cpg/decide_device_votes.h"
 #include "cpg/link/config.h"
 #include "fencing/tolerance.h"
+#include "lib/byte_order_mark.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -249,7 +250,7 @@ check_syntax(const char *text, struct why *why)
 	struct line line;
 	unsigned number = 0, nsections;
 
-	if (strncmp(text, "\xef\xbb\xbf", 3) == 0)
+	if (byte_order_mark_begins(text))
 		return why_fail(why,
 		    "corosync.conf begins with a byte-order mark, which "
 		    "corosync takes for a part of the first word: save it as "

@@ -11,6 +11,7 @@
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
+#include "lib/byte_order_mark.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -49,8 +50,8 @@ logind_parse(const char *text, enum known *removes)
 {
 	bool is_ours = false;
 
-	if (strncmp(text, "\xef\xbb\xbf", 3) == 0)
-		text += 3;
+	if (byte_order_mark_begins(text))
+		text += BYTE_ORDER_MARK_BYTES;
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n");
 		char line[256];

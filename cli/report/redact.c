@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "cli/report/time_span.h"
+#include "lib/byte_order_mark.h"
 #include "lib/text.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
@@ -17,8 +18,6 @@
 /* Part of the name of a queued change: cli/settings/change_queue.h. */
 #define CHANGE        "-change-"
 #define CHANGE_DIGITS 8
-
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 static const char *const keywords[] = {
 	/* connection strings, fence agents, pg_hba.conf, webhooks */

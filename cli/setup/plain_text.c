@@ -4,6 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "lib/byte_order_mark.h"
 #include "lib/why.h"
 
 struct writer {
@@ -96,8 +97,9 @@ decode_text(const char *bytes, size_t n, struct writer *writer)
 {
 	const unsigned char *at = (const unsigned char *)bytes;
 
-	if (n >= 3 && memcmp(bytes, "\xef\xbb\xbf", 3) == 0)
-		copy_bytes(bytes + 3, n - 3, writer);
+	if (n >= BYTE_ORDER_MARK_BYTES && byte_order_mark_begins(bytes))
+		copy_bytes(bytes + BYTE_ORDER_MARK_BYTES,
+		    n - BYTE_ORDER_MARK_BYTES, writer);
 	else if (n >= 2 && memcmp(bytes, "\xff\xfe", 2) == 0)
 		return decode_utf16(at + 2, n - 2, false, writer);
 	else if (n >= 2 && memcmp(bytes, "\xfe\xff", 2) == 0)
@@ -162,10 +164,9 @@ plain_text_char(const char *at, char *ret_ascii)
 		char ascii;
 	} rows[] = {
 		{ "\t", ' ' },
-		{ "\xc2\xa0", ' ' },     /* no-break space */
-		{ "\xe3\x80\x80", ' ' }, /* ideographic space */
-		/* byte-order mark of an appended file */
-		{ "\xef\xbb\xbf", ' ' },
+		{ "\xc2\xa0", ' ' },      /* no-break space */
+		{ "\xe3\x80\x80", ' ' },  /* ideographic space */
+		{ BYTE_ORDER_MARK, ' ' }, /* of an appended file */
 		{ "\xef\xbc\x9d", '=' },
 		{ "\xef\xbc\x9a", ':' },
 		{ "\xef\xbc\x8c", ',' },

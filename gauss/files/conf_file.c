@@ -15,6 +15,7 @@
 
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/byte_order_mark.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -360,7 +361,7 @@ wrong_with(const struct instance *instance, const char *line)
 	const char *end;
 	enum conf_line kind = conf_line_parse(line, name, value, &end);
 
-	if (strncmp(line, "\xef\xbb\xbf", 3) == 0)
+	if (byte_order_mark_begins(line))
 		return "it begins with a byte-order mark" NO_START;
 	if (kind == CONF_LINE_REFUSED)
 		return "it is no setting" NO_START;

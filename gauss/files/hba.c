@@ -10,11 +10,11 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "lib/byte_order_mark.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define WORD_MAX        256
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+#define WORD_MAX 256
 
 struct token {
 	char text[WORD_MAX];
@@ -472,7 +472,7 @@ hba_find_strangers(const char *text, const char *user, const char *hosts,
 bool
 hba_is_accepted(const char *text, struct why *why)
 {
-	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0)
+	if (byte_order_mark_begins(text))
 		return why_fail(why,
 		    "line 1 of pg_hba.conf: a byte-order mark, and openGauss ignores the whole file: save it as UTF-8 without one");
 	for (unsigned number = 1; *text != '\0'; number++) {
@@ -507,7 +507,7 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 {
 	bool has_rules = false;
 
-	if (strncmp(text, BYTE_ORDER_MARK, 3) == 0)
+	if (byte_order_mark_begins(text))
 		return why_fail(
 		    why, "line 1: it begins with a byte-order mark");
 	for (unsigned number = 1; *text != '\0'; number++) {

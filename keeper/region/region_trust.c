@@ -18,6 +18,7 @@
 #include "keeper/region/region_notice.h"
 #include "keeper/region/region_state.h"
 #include "lib/background_task.h"
+#include "lib/byte_order_mark.h"
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/wire.h"
@@ -60,7 +61,6 @@ decide_region_trust_admits(const struct region_filter_facts *facts)
 /* FIPS mode refuses a key of less than 112 bits. */
 #define SECRET_LEAST 16
 #define SECRET_MAX   4096
-#define BOM          "\xef\xbb\xbf"
 #define MARK_TEXT    "Notices of the other region must be signed.\n"
 
 /* Returns the length, or -1. */
@@ -89,9 +89,9 @@ read_secret(
 static const char *
 trim_secret(const char *secret, size_t *n)
 {
-	if (*n >= strlen(BOM) && memcmp(secret, BOM, strlen(BOM)) == 0) {
-		secret += strlen(BOM);
-		*n -= strlen(BOM);
+	if (*n >= BYTE_ORDER_MARK_BYTES && byte_order_mark_begins(secret)) {
+		secret += BYTE_ORDER_MARK_BYTES;
+		*n -= BYTE_ORDER_MARK_BYTES;
 	}
 	while (*n > 0 && isspace((unsigned char)secret[*n - 1]))
 		--*n;
