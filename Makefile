@@ -102,7 +102,7 @@ $(BUILD)/%.o: %.c VERSION
 
 ## Programs.
 
-LINK = $(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
+LINK = $(Q)$(CC) $(ALL_LDFLAGS) $(filter %.o %.a,$^) -o $@
 
 # An agent's meta-data and manual page are made from its own table when it is
 # built: a monitor does not pay for libxml2.

@@ -29,7 +29,8 @@ $(foreach folder,$(UNIT_FOLDERS),$(eval \
     $(BUILD)/$(folder)cases: $(folder) $(call objects,$(wildcard $(folder)*.c))))
 $(UNIT_MOCKED:%.c=$(BUILD)/%): %: %.o
 # These replace single functions, not whole files.
-$(BUILD)/tests/unit/mocked/test_walk_%: private ALL_LDFLAGS += -Wl,--allow-multiple-definition
+$(filter %/test_failed_address %/test_reloads $(BUILD)/tests/unit/mocked/test_walk_%,$(UNIT)): \
+    private ALL_LDFLAGS += -Wl,--allow-multiple-definition
 $(BUILD)/tests/unit/simulated/cases: $(KEEPERSIM)
 $(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/keepersim/system.flags
 $(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))
@@ -55,17 +56,19 @@ $(BUILD)/writer: $(BUILD)/tests/writer/main.o $(call archives,tests/writer)
 $(BUILD)/chaos-client: $(BUILD)/tests/chaos/client/main.o $(call archives,$(CLIENTS))
 	$(LINK) -lpq
 BROKEN := $(addprefix $(BUILD)/broken/,GRANT BARRIER NAMES)
-$(BROKEN): $(BUILD)/broken/%: tests/chaos/broken.c tests/chaos/broken.flags $(BUILD)/keeper/main.o $(SHARED)
+$(BROKEN:=.o): $(BUILD)/broken/%.o: tests/chaos/broken.c
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DLEFT_OUT=$* @tests/chaos/broken.flags $(filter %.c %.o %.a,$^) -o $@ $(DAEMON_LIBS)
-$(BUILD)/broken/SILENCE: tests/chaos/broken_vote.c $(BUILD)/qdevice/main.o $(SHARED)
+	$(Q)$(CC) $(ALL_CFLAGS) -DLEFT_OUT=$* -c $< -o $@
+$(BROKEN): %: %.o tests/chaos/broken.flags $(BUILD)/keeper/main.o $(SHARED)
+	$(LINK) @tests/chaos/broken.flags $(DAEMON_LIBS)
+$(BUILD)/broken/SILENCE: $(BUILD)/tests/chaos/broken_vote.o $(BUILD)/qdevice/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=decide_tie_living $(filter-out %.h,$^) -o $@ $(DAEMON_LIBS)
+	$(LINK) -Wl,--wrap=decide_tie_living $(DAEMON_LIBS)
 
 # A keeper of a later release, for a cluster of today's.
-$(BUILD)/later/gausshad: tests/compat/later.c $(BUILD)/keeper/main.o $(SHARED)
+$(BUILD)/later/gausshad: $(BUILD)/tests/compat/later.o $(BUILD)/keeper/main.o $(SHARED)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $(filter-out %.h,$^) -o $@ $(DAEMON_LIBS)
+	$(LINK) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $(DAEMON_LIBS)
 
 # The simulator of small worlds links the keeper's own decisions and record,
 # compiled with small bounds; the seams leave one rule out at a time.
@@ -77,21 +80,19 @@ SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c keeper/promotion/de
 $(BUILD)/small/%.o: %.c tests/sim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/sim/bounds.flags -c $< -o $@
-$(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o)
-	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/sim/seams.flags $^ -o $@
+$(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o) tests/sim/seams.flags
+	$(LINK) -fno-lto @tests/sim/seams.flags
 
-# What the same parts cost with 32 nodes: build/scale, a table.
-SCALE := tests/bench/scale.c cpg/partition.c fencing/lease_time.c fencing/tolerance.c gauss/db_state.c \
-    gauss/lsn.c gauss/sessions/state_query.c gauss/sessions/server_text.c \
-    keeper/message_code.c keeper/pacemaker/decide_score.c keeper/peers.c keeper/promotion/decide_loss.c \
-    keeper/promotion/decide_promotion.c keeper/promotion/gateway_reach.c keeper/record/decide_view.c \
-    keeper/record/electors.c keeper/record/history.c keeper/record/record.c keeper/record/record_code.c \
-    keeper/record/rule.c keeper/record/view.c keeper/region/decide_region.c \
-    keeper/replication/decide_refusal.c keeper/replication/wal_progress.c keeper/report.c \
-    keeper/report_code.c lib/json.c lib/moment.c lib/text.c lib/why.c lib/wire.c
-$(BUILD)/scale: $(SCALE) $(call archives,gauss lib)
+# What the same parts cost with 32 nodes: build/scale, a table.  The linker takes
+# what it needs from these files; the other folders do not depend on the bounds.
+SCALE := cpg/partition.c keeper/message_code.c keeper/pacemaker/decide_score.c keeper/peers.c \
+    $(wildcard keeper/report*.c keeper/record/*.c keeper/promotion/decide_*.c) keeper/promotion/gateway_reach.c \
+    keeper/region/decide_region.c keeper/replication/decide_refusal.c keeper/replication/wal_progress.c
+$(BUILD)/large/%.o: %.c
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 $(SCALE) $(call archives,gauss lib) -o $@
+	$(Q)$(CC) $(ALL_CFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 -c $< -o $@
+$(BUILD)/scale: $(patsubst %.c,$(BUILD)/large/%.o,tests/bench/scale.c $(SCALE)) $(call archives,fencing gauss lib)
+	$(LINK)
 
 # make scale-plot: measured anew, and drawn.
 scale-plot: $(BUILD)/scale
@@ -110,7 +111,7 @@ $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@
 $(BUILD)/electorsim: $(ELECTORSIM:%.c=$(BUILD)/electors/%.o) tests/electorsim/seams.flags
-	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/electorsim/seams.flags $(filter %.o,$^) -o $@
+	$(LINK) -fno-lto @tests/electorsim/seams.flags
 
 # Two regions, their link, and people who type commands in both.
 REGIONSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/regionsim/*.c))
@@ -132,7 +133,7 @@ $(BUILD)/votes/%.o: %.c tests/votesim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/votesim/bounds.flags -c $< -o $@
 $(BUILD)/votesim: $(VOTESIM:%.c=$(BUILD)/votes/%.o) tests/votesim/seams.flags
-	$(Q)$(CC) $(ALL_LDFLAGS) -fno-lto @tests/votesim/seams.flags $(filter %.o,$^) -o $@
+	$(LINK) -fno-lto @tests/votesim/seams.flags
 
 # build/old-kernel PROGRAM...: as on a kernel of before 5.1, such as RHEL 8's.
 $(BUILD)/old-kernel: tests/old_kernel.c tests/old_kernel.h
@@ -186,7 +187,7 @@ build-fuzz/%.o: %.c
 build-fuzz/all.a: $(FUZZED)
 	$(Q)rm -f $@ && ar rcs $@ $^
 build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
-	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $(filter-out %.h,$^) -o $@ \
+	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $< build-fuzz/all.a -o $@ \
 	    -lxml2 -ljson-c $(DAEMON_LIBS)
 fuzzers: $(FUZZ)
 
