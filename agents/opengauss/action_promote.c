@@ -101,7 +101,7 @@ resume_writes(const struct instance *instance)
 
 	if (!conf_write_stop_end(instance, moment_after(moment_now(), CONF_MS),
 		&is_ending, &why) ||
-	    (is_ending && !conf_change_reload(instance, &why)))
+	    (is_ending && !conf_change_reload_twice(instance, &why)))
 		log_warning(
 		    "The database may be read-only at first: %s", why.text);
 }

@@ -143,7 +143,7 @@ trial_start_update(const struct agent_observer *observer, pid_t pid)
 	server = untried_identify_server(pid, &age_ms);
 	if (decide_untried_is_undone(&list) && write_values(observer, REDO)) {
 		decide_untried_redone(&list, server, time(NULL));
-		(void)conf_change_reload(&observer->instance, NULL);
+		(void)conf_change_reload_twice(&observer->instance, NULL);
 	}
 	if (age_ms >= PASSED_MS)
 		decide_untried_settle(&list, server);

@@ -397,6 +397,13 @@ conf_change_reload_again(const struct instance *instance, struct why *why)
 }
 
 bool
+conf_change_reload_twice(const struct instance *instance, struct why *why)
+{
+	return conf_change_reload(instance, why) &&
+	       conf_change_reload_again(instance, why);
+}
+
+bool
 conf_change_is_link(const struct instance *instance)
 {
 	char path[PATH_MAX + sizeof(CONF)];

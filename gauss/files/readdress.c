@@ -248,7 +248,7 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
 	    is_cascade ? MARK : "", plain + n);
 	return strcmp(value, peers.settings[i].value) == 0 ||
 	       (conf_change(instance, peers.names[i], value, deadline, why) &&
-		   conf_change_reload(instance, why));
+		   conf_change_reload_twice(instance, why));
 }
 
 static ssize_t
@@ -298,5 +298,5 @@ readdress(const struct instance *instance, const char *from, const char *to,
 {
 	return change_peers(instance, from, to, deadline, why) &&
 	       change_rules(instance, from, to, why) &&
-	       conf_change_reload(instance, why);
+	       conf_change_reload_twice(instance, why);
 }
