@@ -603,6 +603,10 @@ reload_stale_senders(struct database *database, struct moment now)
 	uint32_t node;
 	int64_t pause_ms;
 
+	if (!moment_is_set(syncrep->stale_since) &&
+	    syncrep->nexamined == database->observer.nseen)
+		return;
+	syncrep->nexamined = database->observer.nseen;
 	syncrep_facts_of_force(database, now, &facts);
 	node = decide_sync_names_stale_sender(rule, &facts);
 	if (node == 0 || syncrep->step == RULE_CHANGE_NAMING ||

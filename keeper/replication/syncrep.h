@@ -111,6 +111,7 @@ struct syncrep {
 	struct moment stray_since;
 	/* Since when a walsender has old settings; unset if none has. */
 	struct moment stale_since;
+	unsigned nexamined; /* observer.nseen at the last search for one */
 	struct lsn barrier;
 	struct lite lite;
 	struct moment sent_at, closed_gap_at;
