@@ -80,6 +80,7 @@ registration_surroundings(const struct database *database, struct moment now,
 	const struct report *primary = peers_primary(&database->peers, now);
 	struct build_facts build = {
 		.record = view_record(&database->view),
+		.why_no_record = view_why_no_record(&database->view),
 		.data = database_data(database),
 		.refusal = upstream_verdict(database),
 	};
@@ -94,9 +95,6 @@ registration_surroundings(const struct database *database, struct moment now,
 		build.source = report_data(primary);
 	ret_around->may_build = decide_build(
 	    &build, peers_names(&database->peers), &ret_around->build_veto);
-	if (build.record == NULL)
-		why_set(&ret_around->build_veto, "%s",
-		    view_why_no_record(&database->view));
 	if (ret_around->may_build && primary != NULL &&
 	    peer_entries_awaits(database, primary->node, now)) {
 		ret_around->may_build = false;

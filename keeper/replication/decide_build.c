@@ -66,7 +66,7 @@ decide_build(const struct build_facts *facts,
 	const struct rule *rule;
 
 	if (facts->record == NULL)
-		return why_fail(ret_why, "the keepers have no majority");
+		return why_fail(ret_why, "%s", facts->why_no_record);
 	if (facts->source.node == 0)
 		return why_fail(ret_why, "there is no primary to copy from");
 	if (facts->refusal == REFUSAL_STAYS)

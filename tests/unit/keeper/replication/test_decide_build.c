@@ -151,7 +151,8 @@ nothing_is_built_without_a_view_or_a_primary(void)
 	CHECK(refused(&facts, "no primary"));
 	facts = facts_of_n3();
 	facts.record = NULL;
-	CHECK(refused(&facts, "no majority"));
+	facts.why_no_record = "the keepers are storing a change";
+	CHECK(refused(&facts, "storing a change"));
 }
 
 CHECK_CASES(from_the_owner_of_the_only_rule_nothing_is_lost,
