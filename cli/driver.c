@@ -293,17 +293,23 @@ reach_goal(struct drive *drive, struct why *why)
 	}
 }
 
+bool
+driver_require_root(const char *error, struct why *why)
+{
+	return driver_io.is_root() || why_fail(why, "%s", error);
+}
+
 /* Only root can use the lock. */
 static bool
 may_begin(const struct drive *drive, struct why *why)
 {
 	const struct driver_command *command = drive->command;
-	bool has_root = driver_io.is_root();
 
-	if (!has_root && command->needs_root != NULL)
-		return why_fail(why, "%s", command->needs_root);
+	if (command->needs_root != NULL &&
+	    !driver_require_root(command->needs_root, why))
+		return false;
 	advise(drive, &drive->attempt.last);
-	return !has_root || !drive->attempt.applies ||
+	return !driver_io.is_root() || !drive->attempt.applies ||
 	       driver_io.lock(command->name, command->lock, why);
 }
 

@@ -117,6 +117,10 @@ int driver_run(const struct driver_command *command, void *state,
 bool driver_reach(const struct driver_command *command, void *state,
     const struct arguments *arguments, bool applies, struct why *why);
 
+/* The check of needs_root, for a command that takes neither the lock nor steps.
+ * Fails with this error unless the user is root. */
+bool driver_require_root(const char *error, struct why *why);
+
 /* Returns DRIVER_DONE, DRIVER_REFUSE, or DRIVER_WAIT with a timeout_ms. */
 typedef struct driver_step driver_poll(void *context, struct why *why);
 

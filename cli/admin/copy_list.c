@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/cib.h"
+#include "cli/driver.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
@@ -205,9 +205,9 @@ copy_list_print(struct why *why)
 	struct remote_node *all[SETTINGS_NODES_MAX + 1] = { &nodes.self };
 	unsigned n = 1, nsilent = 0;
 
-	if (geteuid() != 0)
-		return why_fail(
-		    why, "copy list asks all nodes: run it as root");
+	if (!driver_require_root(
+		"copy list asks all nodes: run it as root", why))
+		return false;
 	(void)settings_read(&corosync);
 	remote_list(&corosync, &nodes);
 	for (unsigned i = 0; i < nodes.n; i++)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cli/arguments.h"
 #include "cli/backup/backup_list.h"
 #include "cli/backup/backup_setup.h"
 #include "cli/cib.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/selection.h"
@@ -175,6 +175,7 @@ int
 command_backup(const struct arguments *arguments)
 {
 	const struct verb *verb = NULL;
+	char needs_root[32];
 	struct why why;
 	int status;
 
@@ -183,8 +184,9 @@ command_backup(const struct arguments *arguments)
 			verb = &verbs[i];
 	if (!check_usage(verb, arguments, &why))
 		return usage_error(&why);
-	why_set(&why, "backup %s needs root", verb->name);
-	if (verb->run != set_up && geteuid() != 0)
+	snprintf(
+	    needs_root, sizeof(needs_root), "backup %s needs root", verb->name);
+	if (verb->run != set_up && !driver_require_root(needs_root, &why))
 		return output_failure(&why);
 	TEXT_COPY(setup.run.database, arguments->database);
 	status = verb->run(arguments);

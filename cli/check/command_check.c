@@ -10,6 +10,7 @@
 #include "cli/check/check_timeouts.h"
 #include "cli/check/disks.h"
 #include "cli/check/findings.h"
+#include "cli/driver.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
@@ -142,11 +143,10 @@ command_check(const struct arguments *arguments)
 	unsigned nfailed;
 	struct why why;
 
-	if (geteuid() != 0) {
-		why_set(&why,
-		    "check reads the database's files and queries the keeper: run it as root");
+	if (!driver_require_root(
+		"check reads the database's files and queries the keeper: run it as root",
+		&why))
 		return output_failure(&why);
-	}
 	display.out = stdout;
 	display.is_terminal = !arguments->json && isatty(STDOUT_FILENO) == 1;
 	display.has_color = output_wants_color(arguments->color,

@@ -13,6 +13,7 @@
 
 #include "cli/arguments.h"
 #include "cli/corosync_settings.h"
+#include "cli/driver.h"
 #include "cli/files.h"
 #include "cli/output.h"
 #include "cli/progress.h"
@@ -264,10 +265,9 @@ command_report(const struct arguments *arguments)
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
-	if (geteuid() != 0) {
-		why_set(&why, "only root can read the logs for a report");
+	if (!driver_require_root(
+		"only root can read the logs for a report", &why))
 		return output_failure(&why);
-	}
 	(void)umask(077);
 	report_part_catch_signals();
 	if (!report_file_open(arguments->output, &file, &why))

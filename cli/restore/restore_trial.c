@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
+#include "cli/driver.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
@@ -68,10 +68,9 @@ restore_trial(const struct restore_order *order, struct why *why)
 	struct why flaw;
 	bool is_reached;
 
-	if (geteuid() != 0)
-		return why_fail(
-		    why, "a trial restore starts a server: run it as root");
-	if (!await_turn(why) || !prepare(order, &restore, why))
+	if (!driver_require_root(
+		"a trial restore starts a server: run it as root", why) ||
+	    !await_turn(why) || !prepare(order, &restore, why))
 		return false;
 	interrupt_advise(
 	    "the trial's directory and its server may be left; type the same command again, which deletes them");
