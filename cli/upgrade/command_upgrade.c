@@ -400,6 +400,7 @@ finish_upgrade(
 {
 	const struct upgrade_state state = cluster->facts.state;
 	const struct upgrade_report report = cluster->facts.primary->report;
+	const bool is_scheduled = cluster->facts.has_scheduled_backups;
 
 	if (!enter_state(cluster, next, why))
 		return false;
@@ -410,8 +411,11 @@ finish_upgrade(
 		    report.release, cluster->resource.gausshome);
 	else
 		output_line_format(stdout,
-		    "The upgrade is final, and all nodes run openGauss %s. Reconnect all clients before you build an index or use new features. Run gaussha check, and make a new base backup.",
-		    report.release);
+		    "The upgrade is final, and all nodes run openGauss %s. Reconnect all clients before you build an index or use new features. %s",
+		    report.release,
+		    is_scheduled
+			? "Run gaussha check. A new backup follows by itself: see gaussha backup list."
+			: "Run gaussha check, and make a new base backup.");
 	return true;
 }
 

@@ -36,6 +36,7 @@ struct upgrade_node {
 struct upgrade_facts {
 	struct upgrade_state state;
 	bool is_lite, has_regions, shares_programs, is_in_maintenance;
+	bool has_scheduled_backups;
 	const char *busy_node; /* runs another such command, or NULL */
 	struct why unrest;     /* a restart or switchover in progress, or "" */
 	struct why no_successor; /* why no standby could take over, or "" */

@@ -23,7 +23,7 @@ static struct host {
 	} nodes[NNODES];
 	unsigned primary;
 	enum catalog catalogs[2]; /* of two databases */
-	bool ignores_parameter;
+	bool ignores_parameter, has_scheduled_backups;
 } cluster, *host;
 
 static struct arguments arguments;
@@ -54,6 +54,7 @@ upgrade_cluster_observe(
 	(void)database, (void)why;
 	strcpy(seen->resource.name, "db");
 	*facts = (struct upgrade_facts){ .state = host->state,
+		.has_scheduled_backups = host->has_scheduled_backups,
 		.nnodes = NNODES,
 		.primary = &facts->nodes[host->primary] };
 	for (unsigned i = 0; i < NNODES; i++) {
@@ -293,7 +294,19 @@ an_upgrade_is_committed(void)
 	choose(GOAL_COMMIT);
 	CHECK_GT(walk_all(&walk), 10);
 	CHECK_HAS(walk_said, "The upgrade is final");
+	CHECK_HAS(walk_said, "make a new base backup");
 	check_result(UPGRADE_NONE, NEW, NEW);
+}
+
+static void
+no_backup_is_advised_if_one_is_scheduled(void)
+{
+	cluster.has_scheduled_backups = true;
+	CHECK_EQ(walk_once(&walk), 0);
+	choose(GOAL_COMMIT);
+	CHECK_EQ(walk_once(&walk), 0);
+	CHECK_HAS(walk_said, "A new backup follows by itself");
+	CHECK_LACKS(walk_said, "make a new base backup");
 }
 
 static void
@@ -350,6 +363,7 @@ a_phase_that_is_not_stored_ends_the_command(void)
 }
 
 CHECK_CASES_WITH(set_up, NULL, an_upgrade_is_applied, an_upgrade_is_committed,
-    an_upgrade_is_undone, an_interrupted_upgrade_can_be_undone,
+    no_backup_is_advised_if_one_is_scheduled, an_upgrade_is_undone,
+    an_interrupted_upgrade_can_be_undone,
     a_plan_or_a_declined_question_changes_nothing,
     a_phase_that_is_not_stored_ends_the_command)
