@@ -3,6 +3,7 @@
 
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -55,24 +56,44 @@ check_observe_cluster(struct check_cluster *ret_cluster)
 }
 
 #define ATTRIBUTE_MS 3000
+/* Pacemaker clears the count of failures when it repeats a start, usually after
+ * a minute.  The agent's mark covers that start. */
+#define MARK_RECENT_S 120
 
-/* Returns true if the address runs nowhere and its agent has recorded a
- * failure.  One condition is not enough: an address that belongs to one zone is
- * also stopped, without a failure, while the primary is in another zone. */
+/* Returns true if a node's attribute is a number of at least this size, or
+ * Pacemaker's INFINITY. */
+static bool
+has_at_least(const char *attribute, long long least)
+{
+	static struct node_attribute found[NODES_MAX];
+	unsigned nfound = 0;
+
+	if (!pacemaker_get_everywhere(attribute, found, &nfound,
+		moment_after(moment_now(), ATTRIBUTE_MS)))
+		return false;
+	for (unsigned i = 0; i < nfound; i++)
+		if (strcmp(found[i].value, "INFINITY") == 0 ||
+		    strtoll(found[i].value, NULL, 10) >= least)
+			return true;
+	return false;
+}
+
+/* Returns true if the address runs nowhere because its start has failed.  It
+ * also runs nowhere if it is disabled, or while the primary is in another zone.
+ * An old mark proves nothing, because a successful start does not remove it. */
 static bool
 has_failed(const char *vip)
 {
 	const char *const argv[] = { "crm_resource", "--resource", vip,
 		"--locate", NULL };
-	static struct node_attribute values[NODES_MAX];
 	static struct run tool;
-	char attribute[ATTRIBUTE_MAX];
-	unsigned nvalues;
+	char mark[ATTRIBUTE_MAX], count[ATTRIBUTE_MAX];
 	struct why why;
 
-	pacemaker_failed_attribute(vip, attribute);
-	return pacemaker_get_everywhere(attribute, values, &nvalues,
-		   moment_after(moment_now(), ATTRIBUTE_MS)) &&
+	pacemaker_failed_attribute(vip, mark);
+	snprintf(count, sizeof(count), "fail-count-%.200s#start_0", vip);
+	return (has_at_least(count, 1) ||
+		   has_at_least(mark, time(NULL) - MARK_RECENT_S)) &&
 	       tool_run(argv, &tool, &why) &&
 	       strstr(tool.output, "NOT running") != NULL;
 }
