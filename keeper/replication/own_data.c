@@ -638,6 +638,24 @@ cannot_follow(const struct database *database, uint64_t primary_term)
 		   state->term > primary_term);
 }
 
+/*
+ * The agent does not rename damaged data with lost commits, because the loss
+ * would never be published. Once it is published that wait has no purpose.
+ * Without a server the data may even be a new copy, which the watermark does
+ * not describe yet.
+ */
+static enum content
+content_without_server(const struct content_facts *facts, enum content held)
+{
+	struct content_verdict verdict = decide_content(facts);
+
+	return verdict.content == CONTENT_ACKNOWLEDGED &&
+		       held != CONTENT_ACKNOWLEDGED &&
+		       lsn_cmp(verdict.lost.to, facts->watermark->lost.to) == 0
+		   ? CONTENT_UNPROVEN
+		   : verdict.content;
+}
+
 void
 own_data_fill_answer(const struct database *database, struct moment now,
     struct answer_surroundings *around)
@@ -649,8 +667,10 @@ own_data_fill_answer(const struct database *database, struct moment now,
 	around->is_astray =
 	    database->own_data.was_promoted_by_hand || is_astray(database, now);
 	around->content = CONTENT_UNSEEN;
-	if (database->observer.pid == 0 ||
-	    cannot_follow(database, facts.primary_term))
+	if (database->observer.pid == 0)
+		around->content = (uint8_t)content_without_server(
+		    &facts, database->own_data.held);
+	else if (cannot_follow(database, facts.primary_term))
 		around->content = (uint8_t)decide_content(&facts).content;
 }
 

@@ -351,7 +351,64 @@ a_standby_delays_no_takeover_that_it_cannot_judge(void)
 	script_run(&config, take_over_with_loss_during_slow_start);
 }
 
-CHECK_CASES(a_standby_delays_no_takeover_that_it_cannot_judge,
+/* Afterwards the old primary is off, and only it has its last commits. */
+static void
+take_over_with_loss(void)
+{
+	world_pass(3000);
+	EACH_IN (node, world.members & ~cast.primary->bit)
+		node->server.lags_until = world.now + 4000;
+	world_pass(3000);
+	node_power_off(cast.primary, NEVER);
+	CHECK(AWAIT(script_standby_serves()));
+	CHECK_NE(world.given_up.run, 0);
+}
+
+/* The keeper never observes the new copy, so its watermark still describes the
+ * data that was kept. */
+static void
+damage_copy_that_replaced_lost_commits(void)
+{
+	struct node *old = cast.primary;
+
+	take_over_with_loss();
+	node_boot_in(old, 0);
+	CHECK(await_writing_copy(old));
+	old->copy.slow_until = world.now + 2000;
+	CHECK(AWAIT(old->server.pid != 0));
+	CHECK_EQ(old->server.nkept, 1);
+	faults_damage(old);
+	node_power_off(old, 10000);
+	CHECK(AWAIT(old->server.source != NULL && server_answers(old)));
+	CHECK_EQ(old->server.nkept, 2);
+}
+
+static void
+damage_lost_commits(void)
+{
+	struct node *old = cast.primary;
+
+	take_over_with_loss();
+	faults_damage(old);
+	node_boot_in(old, 0);
+	CHECK(AWAIT(old->resource.memory.held == CONTENT_ACKNOWLEDGED));
+	CHECK(STAYS(old->server.nkept == 0 && !copy_runs(old), 20000));
+	CHECK(faults_order_rebuild(old));
+}
+
+static void
+damaged_data_waits_for_an_order_only_if_its_loss_is_unreported(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.sync_standbys = config.sync_least = 0;
+	config.max_lag_bytes = SIM_LAG_BYTES;
+	script_run(&config, damage_copy_that_replaced_lost_commits);
+	script_run(&config, damage_lost_commits);
+}
+
+CHECK_CASES(damaged_data_waits_for_an_order_only_if_its_loss_is_unreported,
+    a_standby_delays_no_takeover_that_it_cannot_judge,
     a_lost_score_is_set_again_although_the_server_never_answers,
     a_standby_delays_no_switchover,
     a_standby_delays_no_failover_from_an_overruled_primary,
