@@ -15,6 +15,8 @@
 #define MISSING_MS (30000 + 5000)
 /* A keeper may see the end of a trouble before the models show its effect. */
 #define UNREPORTED_MS 3000
+/* Longer than any query that does not hang. */
+#define QUERY_MS 1000
 
 static struct findings findings;
 
@@ -108,6 +110,17 @@ has_successor(const struct node *primary)
 	return false;
 }
 
+/* A query that was sent to a mute server hangs until its deadline, even if the
+ * server has recovered. */
+static bool
+answers_keeper(const struct node *node)
+{
+	const struct letter *query = node->channels[FD_SQL].jobs.first;
+
+	return server_answers(node) &&
+	       (query == NULL || query->at - world.now <= QUERY_MS);
+}
+
 /* Only a keeper that hears the primary can tell which standbys lack its WAL. */
 static void
 check_missing(struct node *keeper, const struct node *primary)
@@ -115,7 +128,7 @@ check_missing(struct node *keeper, const struct node *primary)
 	struct missing *missing = &keeper->missing;
 	bool is_informed = can_diagnose(keeper) && primary != NULL &&
 			   node_keeper_responds(primary) &&
-			   server_answers(primary) &&
+			   answers_keeper(primary) &&
 			   (keeper->ring_nodes & primary->bit) != 0 &&
 			   keeper->disk_fails_until <= world.now;
 
@@ -140,13 +153,16 @@ check_missing(struct node *keeper, const struct node *primary)
 			    "F1: a standby does not stream, without a finding");
 }
 
+/* The device's vote counts nothing in a pair that gaussha replace has left of
+ * three nodes. */
 static bool
 can_fail_over(void)
 {
 	const struct node *primary = judge_primary();
+	unsigned device = primary->has_vote ? primary->conf.device_votes : 0;
 
 	return world.config.sync_standbys > 0 &&
-	       node_set_count(primary->cluster) + primary->has_vote > 2;
+	       node_set_count(primary->cluster) + device > 2;
 }
 
 /* These stay until an administrator acts, or follow from the parameters. */
