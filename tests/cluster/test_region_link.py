@@ -185,9 +185,6 @@ class Secured(Link):
         self.reconfigure(node, "uuid", "ssl=on", "sync_config_strategy=none_node")
         self.await_no_finding()
 
-
-@pytest.mark.release
-class Findings(Link):
     def rename(self, node, name):
         """As the remedy says."""
         self.set(node, f"application_name='{name}'", "set")
@@ -195,6 +192,7 @@ class Findings(Link):
                        timeout=300, check=True)
         self.settle(self.first)
 
+    @pytest.mark.release
     def test_an_application_name_of_the_other_region_is_found(self):
         node = next(one for one in self.stage.nodes[self.second] if one != self.leader)
         name = database.instance(self.primary)
@@ -205,6 +203,7 @@ class Findings(Link):
         self.doCleanups()
         self.await_no_finding()
 
+    @pytest.mark.release
     def test_a_missing_line_is_restored_or_found(self):
         host, node = address(self.leader), self.primary
         self.edit_hba(node, f"\\,{host}/32,d")
@@ -220,6 +219,7 @@ class Findings(Link):
         self.doCleanups()
         self.await_no_finding()
 
+    @pytest.mark.release
     def test_wal_for_an_absent_region_is_found_with_its_size(self):
         self.stage.cut()
         self.await_finding(self.primary, "the other region does not answer")
