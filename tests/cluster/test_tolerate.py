@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The tolerance of a pair changes while a client writes: undisturbed, and interrupted at every
-step (walk.py).  Each case begins and ends with 2 s."""
+"""The tolerance of a pair changes while a client writes: undisturbed, and interrupted.
+Each case begins and ends with 2 s.  tests/unit/mocked/test_walk_tolerate.c interrupts every
+step."""
 import contextlib
 import json
 import re
@@ -13,9 +14,9 @@ from tests.harness import created
 from tests.harness.interrupted import CREATE, LONG_S, InterruptedCase
 from tests.harness.new_hosts import COROSYNC_CONF
 from tests.harness.stage import Fault, now_ms
-from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT
+from tests.harness.walk import CTRL_C, POWER_CUT
 
-pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
+pytestmark = pytest.mark.release
 
 APPLY = ("--apply", "--yes")
 NODES = ("n1", "n2")
@@ -75,7 +76,17 @@ class Tolerate(InterruptedCase, unittest.TestCase):
             self.assertEqual((judged["failed"], judged["unknown"]), (0, 0))
             self.assertEqual([self.stage.postmaster(node) for node in NODES], servers)
 
-    def test_a_change_in_both_directions(self):
+    def stall_primary(self):
+        """For longer than the default timeouts of Pacemaker and openGauss."""
+        primary, standby = self.stage.need_primary(), self.standby()
+        self.lab.freeze(primary)
+        time.sleep(22)
+        self.lab.thaw(primary)
+        self.stage.wait(lambda: json.loads(self.on(standby, "gaussha status --json"))[
+            "longest_stall_ms"] > 20000, 30, "the other node has measured the stall")
+        self.assertRegex(self.gaussha("check"), r"gaussha tolerate [45]\d --apply")
+
+    def test_a_change_in_both_directions_and_a_stall_between(self):
         before = self.configuration("n1")
         self.assertIn("wal_sender_timeout from 6 s to 34 s", self.gaussha("tolerate", "30"))
         self.gaussha("tolerate", "30", "--apply", answer="no\n", status=1)
@@ -86,21 +97,9 @@ class Tolerate(InterruptedCase, unittest.TestCase):
             self.gaussha("quorum", "enable", "--gateway", "10.99.0.1")
             self.assert_tolerates(30)
             self.assertNotRegex(self.gaussha("check"), "too short|other timers")
+            self.stall_primary()
             self.gaussha("tolerate", "2", *APPLY, node="n2")
             self.assert_tolerates(2)
-
-    def test_a_stall_is_survived_and_measured(self):
-        """It is longer than the default timeouts of Pacemaker and openGauss."""
-        primary, standby = self.stage.need_primary(), self.standby()
-        self.gaussha("tolerate", "30", *APPLY)
-        with self.writing():
-            self.lab.freeze(primary)
-            time.sleep(22)
-            self.lab.thaw(primary)
-            self.stage.wait(lambda: json.loads(self.on(standby, "gaussha status --json"))[
-                "longest_stall_ms"] > 20000, 30, "the other node has measured the stall")
-            self.assertRegex(self.gaussha("check"), r"gaussha tolerate [45]\d --apply")
-        self.gaussha("tolerate", "2", *APPLY)
 
     def test_offline_node_prevents_a_change(self):
         primary, standby = self.stage.need_primary(), self.standby()
@@ -111,21 +110,14 @@ class Tolerate(InterruptedCase, unittest.TestCase):
         self.on(standby, "pcs cluster start")
         self.assert_whole()
 
-    def walk_to(self, way, *values):
+    def interrupt_change(self, way, seconds, at):
         self.WAY = way
         with self.writing():
-            for seconds in values:
-                self.walk(self.standby(), "gaussha", "tolerate", str(seconds), *APPLY,
-                          ready=lambda: self.stage.wait_whole(LONG_S))
-                self.assert_whole()
-                self.assert_tolerates(seconds)
+            self.walk(self.standby(), "gaussha", "tolerate", str(seconds), *APPLY, at=at,
+                      ready=lambda: self.stage.wait_whole(LONG_S))
+            self.assert_whole()
+            self.assert_tolerates(seconds)
 
-    def test_ctrl_c(self):
-        self.walk_to(CTRL_C, 30, 2)
-
-    def test_failure(self):
-        self.walk_to(FAILURE, 6, 2)
-
-    def test_power_cut(self):
-        self.walk_to(POWER_CUT, 5)
-        self.gaussha("tolerate", "2", *APPLY)
+    def test_an_interrupted_change_is_finished(self):
+        self.interrupt_change(POWER_CUT, 5, "line # Write the timers")
+        self.interrupt_change(CTRL_C, 2, "child .*gaussha set")
