@@ -219,16 +219,9 @@ class Keepers(Bed):
                 if one["target"] == target]
 
     @pytest.mark.release
-    def test_a_keeper_killed_at_any_step_of_a_promotion_costs_time_and_no_commit(self):
-        for step in ("waiting for refusals", "recording the grant", "promoting the database",
-                     "verifying the grant", "setting the names", "waiting until the names",
-                     "waiting for the barrier", "recording the new rule"):
-            with self.subTest(step=step):
-                self.kill_candidate_at(step)
-
-    def kill_candidate_at(self, step):
-        """Whoever is being promoted loses its keeper when that says so."""
-        self.stage.wait_whole()
+    def test_a_keeper_killed_during_a_promotion_costs_time_and_no_commit(self):
+        """tests/unit/simulated/test_promotion.c kills it at every step."""
+        step = "promoting the database"
         killed, ended = [], threading.Event()
         # The old primary may be the new one.
         watchers = [threading.Thread(target=self.await_step, args=(node, step, killed, ended))
