@@ -78,6 +78,9 @@ class Arena(Stage):
                     argv.insert(5, "sync_least=0")
         return commands
 
+    def one_node_per_cluster(self):
+        return self.names[:1]
+
     # Clients.
 
     def conninfo(self, via, vip=VIP):

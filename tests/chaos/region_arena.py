@@ -25,6 +25,9 @@ class RegionArena(Regions, Arena):
         self.command("south", "follow")
         self.wait_pair("north")
 
+    def one_node_per_cluster(self):
+        return [nodes[0] for nodes in self.nodes.values()]
+
     def status(self, names=None):
         """Of the region that leads, with the troubles of both."""
         if names:
