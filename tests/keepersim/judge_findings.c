@@ -121,6 +121,15 @@ answers_keeper(const struct node *node)
 	       (query == NULL || query->at - world.now <= QUERY_MS);
 }
 
+/* Until an agent has registered with a restarted keeper, a node without a
+ * server may be one that only votes. */
+static bool
+expects_database(const struct node *keeper, const struct node *standby)
+{
+	return keeper->keeper.databases.all[0].registration.ndatabases != 0 ||
+	       standby->server.pid != 0;
+}
+
 /* Only a keeper that hears the primary can tell which standbys lack its WAL. */
 static void
 check_missing(struct node *keeper, const struct node *primary)
@@ -147,6 +156,7 @@ check_missing(struct node *keeper, const struct node *primary)
 			&missing->stream_ms[standby - world.nodes],
 			is_informed && standby != primary &&
 			    (keeper->cluster & standby->bit) != 0 &&
+			    expects_database(keeper, standby) &&
 			    is_hindered(standby),
 			names_standby, standby))
 			judge_violation(
