@@ -141,6 +141,11 @@ class Once(InterruptedCase, unittest.TestCase):
 
 
 class Routine(InterruptedCase, unittest.TestCase):
+    def setUp(self):
+        super().setUp()
+        if not self.has_cluster:
+            self.boot_saved(nodes=3, spares=0)
+
     def test_backup_setup(self):
         self.need_cluster()
         node = self.stage.need_primary()
