@@ -16,7 +16,7 @@ from tests.lab.cluster import VIP, address
 pytestmark = [pytest.mark.release, pytest.mark.timeout(1800)]
 
 APPLY = ("--apply", "--yes")
-TOLERATE = ("--tolerate", "10")     # five nodes share the host's processors
+TOLERATE = ("--tolerate", "10")     # two clusters are created at the same time
 PASSWORD = ("--password-file", new_hosts.SECRET_FILE)
 TAKEN_OUT = "taken out of the cluster"
 WAIT_S = 180
@@ -132,8 +132,7 @@ class WayBack(unittest.TestCase):
         self.assertFalse(self.is_primary(removed))
 
     def test_lost_nodes_return_after_new_ones_have_got_their_ids(self):
-        self.prepare(hosts=5)
-        left, *lost = self.create(members=3)
+        left, *lost = self.begin(hosts=5, members=3)
         self.survive(left)
         with self.undisturbed():
             self.add("n4")
