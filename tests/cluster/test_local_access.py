@@ -128,17 +128,6 @@ class SwitchedOn(Case):
 
 
 class LocalAccess(Case):
-    def test_owner_closes_the_virtual_address_to_other_users_of_the_nodes(self):
-        self.choose("vip")
-        self.stage.wait(lambda: self.is_owner(VIP, *STRANGER), 20,
-                        "a user of another node reaches the virtual address")
-        self.choose("owner")
-        self.lab.wait_until(
-            lambda: not self.is_owner(VIP, *STRANGER) and "Connection refused" in self.said, 20,
-            "a user of another node does not reach the virtual address")
-        self.assertTrue(self.is_owner(address(self.primary)), self.said)
-        self.assertTrue(self.gets_in("client", database.conninfo(VIP)), self.said)
-
     def reaches(self, node, host, source):
         """Another user, whose socket is bound to this source."""
         done = self.lab.exec_(node, *STRANGER, "/usr/bin/python3", "-c", BOUND, source, host,
@@ -146,22 +135,29 @@ class LocalAccess(Case):
         self.assertIn(done.stdout, ("reached\n", "refused\n"), done.stderr)
         return done.stdout == "reached\n"
 
-    def test_the_nodes_own_address_is_no_source_for_other_users(self):
+    def test_other_users_reach_the_virtual_address_only_with_vip_whatever_their_source(self):
         self.choose("vip")
+        self.stage.wait(lambda: self.is_owner(VIP, *STRANGER), 20,
+                        "a user of another node reaches the virtual address")
         self.lab.wait_until(lambda: self.reaches(self.primary, VIP, address(self.primary)), 20,
                             "a user of the primary's node reaches the virtual address")
         for node in (self.primary, self.standby):
             self.assertFalse(self.reaches(node, "127.0.0.1", address(node)), node)
         self.choose("owner")
+        self.lab.wait_until(
+            lambda: not self.is_owner(VIP, *STRANGER) and "Connection refused" in self.said, 20,
+            "a user of another node does not reach the virtual address")
         self.lab.wait_until(lambda: not self.reaches(self.primary, VIP, address(self.primary)),
                             20, "a user of the primary's node does not reach the virtual address")
         self.assertFalse(self.reaches(self.primary, VIP, "127.0.0.1"))
         for node in (self.primary, self.standby):
             self.assertFalse(self.reaches(node, "127.0.0.1", address(node)), node)
             self.assertFalse(self.reaches(node, "127.0.0.1", "127.0.0.1"), node)
-        self.assertTrue(self.gets_in(self.primary, database.conninfo(VIP)), self.said)
+        self.assertTrue(self.is_owner(address(self.primary)), self.said)
+        for host in (self.primary, "client"):
+            self.assertTrue(self.gets_in(host, database.conninfo(VIP)), self.said)
 
-    def test_the_ports_of_replication_are_for_the_nodes_alone(self):
+    def test_the_ports_of_replication_are_for_the_nodes_alone_until_the_filter_goes(self):
         above = OWNER.replace(f"port={database.PORT}", f"port={database.PORT + 1}")
         conninfo = f"host={address(self.primary)} {above}"
         self.choose("owner")
@@ -171,6 +167,8 @@ class LocalAccess(Case):
         self.choose("all")
         self.gets_in("client", conninfo)
         self.assertNotIn("Connection refused", self.said)
+        self.assertEqual(self.rules(self.standby), "")
+        self.assertTrue(self.is_owner(address(self.primary), *STRANGER), self.said)
 
     def admits(self, value):
         """Sets replication_access, and returns a test of the client's connection."""
@@ -219,7 +217,7 @@ class LocalAccess(Case):
         speed.limit(waited_s, 5, "time without rules")
 
     @pytest.mark.speed
-    def test_the_rules_of_a_stopped_database_outlive_a_boot(self):
+    def test_the_rules_of_a_stopped_database_guard_its_port_and_outlive_a_boot(self):
         self.choose("owner")
         self.lab.wait_until(lambda: "@refused" in self.rules(self.standby), 20,
                             "the rules have what the running server reports")
@@ -229,6 +227,8 @@ class LocalAccess(Case):
         try:
             self.assertIn("skuid", before)
             self.assertEqual(self.rules(self.standby), before)
+            self.assertFalse(self.answers(*STRANGER))
+            self.assertTrue(self.answers("setpriv", "--reuid=omm", "--regid=omm", "--clear-groups"))
             self.keepers.stop(self.standby)
             self.flush(self.standby)
             self.keepers.start(self.standby)
@@ -251,18 +251,6 @@ class LocalAccess(Case):
                 f"exec 3<>/dev/tcp/{address(self.standby)}/{database.PORT}").returncode == 0
         finally:
             server.communicate()  # it ends with its input
-
-    def test_nobody_else_takes_the_place_of_a_stopped_database(self):
-        self.choose("owner")
-        self.lab.exec_(self.standby, "pcs", "resource", "ban", "db-clone", self.standby,
-                       "--wait=60", check=True)
-        try:
-            self.assertFalse(self.answers(*STRANGER))
-            self.assertTrue(self.answers("setpriv", "--reuid=omm", "--regid=omm",
-                                         "--clear-groups"))
-        finally:
-            self.lab.exec_(self.standby, "pcs", "resource", "clear", "db-clone", check=True)
-        self.stage.wait_whole()
 
     def test_the_owner_closes_no_other_machine(self):
         """He writes the client's address into postgresql.conf."""
@@ -342,12 +330,6 @@ class LocalAccess(Case):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertTrue(self.lab.exec_(self.standby, "gaussha", "status").stdout)
         self.stage.wait_whole()
-
-    def test_the_filter_goes_with_the_parameter(self):
-        self.choose("owner")
-        self.choose("all")
-        self.assertEqual(self.rules(self.standby), "")
-        self.assertTrue(self.is_owner(address(self.primary), *STRANGER), self.said)
 
 
 class Starts(Case):
