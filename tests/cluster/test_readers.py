@@ -133,19 +133,34 @@ class Readers(Kept):
         self.survives(self.stage.switchover(self.busy), *(f"{node} ended session" for node in holders))
 
     @pytest.mark.release
-    def test_a_cursor_pins_a_buffer(self):
-        """Its snapshot is too young to conflict."""
-        self.write("alter table sales set (autovacuum_enabled = off)",
+    def test_a_cursor_pins_a_buffer_and_another_has_files_in_a_dropped_tablespace(self):
+        """The first one's snapshot is too young to conflict."""
+        place = "/var/lib/opengauss/scratch"
+        for node in self.stage.names:
+            self.lab.exec_(node, "mkdir", "-m", "700", place, user=database.OWNER, check=True)
+        self.write(f"create tablespace scratch location '{place}'",
+                   "alter table sales set (autovacuum_enabled = off)",
                    "delete from sales where id between 2 and 9")
         self.write("checkpoint")
         cursor = self.read(self.busy, "cursor", "begin; declare c cursor for select * from sales;",
                            "fetch 1 from c;")
+        sorter = self.read(self.other, "sorter", "set temp_tablespaces = scratch; set work_mem = 64;",
+                           "begin; declare c cursor for select * from generate_series(1, 100000);",
+                           "fetch 1 from c;", "select 2;")
+        self.sql(self.primary, "drop tablespace scratch")
+        self.await_blocked(self.other, sorter)
         self.await_blocked(self.busy, cursor, vacuum=True)
-        self.survives(self.lose_primary(), f"{self.busy} ended session {cursor}")
+        self.survives(self.lose_primary(), f"{self.busy} ended session {cursor}",
+                      f"{self.other} ended session {sorter}")
 
-    def test_a_client_does_not_read_its_result(self):
+    def test_clients_of_a_truncated_table_and_of_a_dropped_database_do_not_read(self):
+        self.write("create database shop")
+        self.write(SALES, database="shop")
+        homeless = self.read(self.other, "homeless", FLOOD, db="shop")
         deaf = self.read(self.busy, "deaf", FLOOD)
-        self.sql(self.primary, "truncate sales")
+        self.sql(self.primary, "drop database shop", "truncate sales")
+        if os.environ.get("GAUSSHOME"):     # the stand-in ends such a session by itself
+            self.await_blocked(self.other, homeless)
         self.await_blocked(self.busy, deaf)
         self.survives(self.lose_primary(), f"{self.busy} ended session {deaf}")
 
@@ -197,30 +212,6 @@ class Readers(Kept):
         self.sql(self.primary, *["truncate sales"] * 20)
         self.await_blocked(self.busy)
         self.survives(self.lose_primary(), "(omm, eager) +")
-
-    @pytest.mark.release
-    def test_temporary_files_are_in_a_dropped_tablespace(self):
-        place = "/var/lib/opengauss/scratch"
-        for node in self.stage.names:
-            self.lab.exec_(node, "mkdir", "-m", "700", place, user=database.OWNER, check=True)
-        self.write(f"create tablespace scratch location '{place}'")
-        sorter = self.read(self.busy, "sorter", "set temp_tablespaces = scratch; set work_mem = 64;",
-                           "begin; declare c cursor for select * from generate_series(1, 100000);",
-                           "fetch 1 from c;", "select 2;")
-        self.sql(self.primary, "drop tablespace scratch")
-        self.await_blocked(self.busy, sorter)
-        self.survives(self.lose_primary(), f"{self.busy} ended session {sorter}")
-
-    @pytest.mark.release
-    def test_a_client_of_a_dropped_database_does_not_read(self):
-        """The stand-in ends such a session by itself."""
-        self.write("create database shop")
-        self.write(SALES, database="shop")
-        deaf = self.read(self.busy, "deaf", FLOOD, db="shop")
-        self.sql(self.primary, "drop database shop")
-        if os.environ.get("GAUSSHOME"):
-            self.await_blocked(self.busy, deaf)
-        self.survives(self.lose_primary())
 
     def test_status_names_the_awaited_standby_and_its_readers_stay(self):
         """Its server cannot record a refusal, which is no fault of a reader."""
