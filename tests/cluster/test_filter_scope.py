@@ -8,7 +8,7 @@ import subprocess
 
 import pytest
 
-from tests.harness import database, keepers
+from tests.harness import database, keepers, saved
 from tests.harness.stage import Stage, now_ms
 from tests.harness.story import run_steps
 from tests.lab.cluster import address
@@ -43,16 +43,9 @@ class FilterScope(unittest.TestCase):
         database.make(lab, PAIR)
         stage.wait_online()
         cls.keepers = keepers.Keepers(lab)
-        lab.exec_("n1", "pcs", "cluster", "cib", "/run/pair.xml", check=True)
-        for argv in stage.taught("resources") + [
-                "pcs resource meta db-clone clone-max=2".split(),
-                f"pcs constraint location add away db-clone {THIRD} -INFINITY "
-                "resource-discovery=never".split()]:
-            if argv[0] == "pcs":
-                lab.exec_("n1", "pcs", "-f", "/run/pair.xml", *argv[1:], check=True)
-            else:
-                lab.exec_("n1", "env", "CIB_file=/run/pair.xml", *argv, check=True)
-        lab.exec_("n1", "pcs", "cluster", "cib-push", "/run/pair.xml", "--config", check=True)
+        saved.configure(lab, "n1", [
+            *stage.taught("resources"), "pcs resource meta db-clone clone-max=2".split(),
+            f"pcs constraint location add away db-clone {THIRD} -INFINITY resource-discovery=never".split()])
         primary = stage.wait_first_primary()
         stage.wait(lambda: database.streaming(lab, primary), 90, "the standby streams")
 

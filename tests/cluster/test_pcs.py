@@ -40,8 +40,7 @@ class PcsKnowsTheAgents(unittest.TestCase):
         self.assertNotEqual(done.returncode, 0, said)
         for word in words:
             self.assertIn(word, said)
-        left = self.n1("pcs", "resource", "config").stdout
-        self.assertEqual(left.strip(), "")
+        self.assertNotIn('provider="gaussha"', self.n1("cibadmin", "--query", check=True).stdout)
 
     def test_pcs_describes_each_agent_with_every_parameter(self):
         for agent in AGENTS:
