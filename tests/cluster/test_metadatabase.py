@@ -75,11 +75,11 @@ class Metadatabase(Bed):
                           self.gaussha(node, "metrics"))
         return int(found[1]) if found else None
 
-    def wait_all_know(self):
-        """Every node knows that nothing is left to tell."""
+    def wait_all_know(self, nodes=None):
+        """These nodes, by default all, have nothing left to export."""
         self.lab.wait_until(
             lambda: all(self.metric(node, "backlog") == 0 and self.metric(node, "reached") == 1
-                        for node in self.stage.names), ALL_KNOW_S,
+                        for node in nodes or self.stage.names), ALL_KNOW_S,
             "every node knows that all is told", 1)
 
     def warned(self, node):
@@ -87,12 +87,12 @@ class Metadatabase(Bed):
             self.gaussha(node, "check", "--local", "--json"))["findings"]
             if one["severity"] == "warning" and "metadatabase" in one["sentence"]]
 
-    def serves_during_export(self, node):
+    def serves_during_export(self, node, backlog):
         def exporter():
             return self.lab.exec_(node, "pgrep", "-x", "gausshad-export").stdout
         before = exporter()
         self.stage.wait_answer(now_ms(), TOLD_S)
-        return before and self.metric(node, "backlog") == 1 and exporter() == before
+        return before and self.metric(node, "backlog") == backlog and exporter() == before
 
     def is_gone(self, node):
         status = self.stage.status()
@@ -113,21 +113,24 @@ class Metadatabase(Bed):
         self.wait_told()
         self.assertEqual(self.rows()[-1][2:4], (fault.old, fault.new))
         self.stage.wait_whole()
-        self.wait_all_know()
 
     def step_while_it_hangs_no_client_waits_for_it(self):
         self.postgres.signal("STOP")
         try:
+            # A standby exports an event only after a minute, so it may still have some.
+            before = {node: self.metric(node, "backlog") for node in self.stage.names}
             fault = self.stage.kill_primary()
+            waiting = before[fault.new] + 1
             judged = self.assert_nothing_lost(fault)
             # Whoever waited would have waited until its deadline.
             speed.limit(judged["silence_s"], DEADLINE_S, "clients' wait")
             self.assertNotEqual(fault.new, fault.old)
-            self.stage.wait(lambda: self.serves_during_export(fault.new), ALL_KNOW_S,
+            self.stage.wait(lambda: self.serves_during_export(fault.new, waiting), ALL_KNOW_S,
                             "the keeper and the database reply while an export hangs")
             self.lab.wait_until(lambda: self.metric(fault.new, "reached") == 0, 60,
                                 "it is told that it does not answer", 1)
-            self.assertIn("the metadatabase gets no events from this node, 1 waiting: it does not answer",
+            self.assertIn(f"the metadatabase gets no events from this node, {waiting} waiting: "
+                          "it does not answer",
                           self.gaussha(fault.new, "status").replace("\n", " "))
         finally:
             self.postgres.signal("CONT")
@@ -135,13 +138,13 @@ class Metadatabase(Bed):
         self.stage.wait_whole()
 
     def step_what_happens_while_it_is_away_waits_on_the_disk(self):
-        self.wait_all_know()
+        primary = self.stage.need_primary()
+        self.wait_all_know([primary])
         before = self.rows()
         self.postgres.stop()
-        for _ in range(3):
-            self.assert_nothing_lost(self.stage.switchover())
+        for node in (*self.standbys(primary), primary):
+            self.assert_nothing_lost(self.stage.switchover(node))
             self.stage.wait_whole()
-        primary = self.stage.need_primary()
         self.lab.wait_until(lambda: self.metric(primary, "reached") == 0, 90,
                             "the primary's node does not reach it", 1)
         self.assertEqual(self.metric(primary, "backlog"), 3)
@@ -163,10 +166,6 @@ class Metadatabase(Bed):
         for node in self.stage.names:
             self.lab.power_on(node)
         self.stage.wait_whole()
-        self.wait_all_know()
-        self.assertEqual(self.rows(), self.history("n1"))
-        self.assertNotIn("metadatabase", self.gaussha("n1", "status"))
-        self.assertEqual(self.warned("n1"), [])
 
     def step_a_fencing_is_told_with_its_proof(self):
         primary = self.stage.need_primary()
@@ -181,7 +180,12 @@ class Metadatabase(Bed):
         self.stage.wait(lambda: self.is_gone(fenced), 30, f"{fenced} is fenced for Pacemaker too")
         self.lab.power_on(fenced)
         self.stage.wait_whole()
+
+    def step_at_last_no_node_has_a_backlog_or_a_warning(self):
         self.wait_all_know()
+        self.assertEqual(self.rows(), self.history("n1"))
+        self.assertNotIn("metadatabase", self.gaussha("n1", "status"))
+        self.assertEqual(self.warned("n1"), [])
 
     def step_another_string_tells_all_again_and_makes_no_row_twice(self):
         before = self.rows()
