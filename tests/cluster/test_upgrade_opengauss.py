@@ -22,32 +22,11 @@ ODD_NAME = "it's a=b \\ 库"
 
 
 class Pair(Upgrading, unittest.TestCase):
-    def test_the_page_upgrades_a_pair_from_an_archive_of_lite(self):
+    def test_impossible_steps_are_refused_and_the_page_upgrades_a_new_pair(self):
         self.begin(self.enterContext(Created(nodes=2)))
-        releases.deliver(self.lab, releases.make(f"{self.lab.state}/later", layout=releases.LITE))
-        reader = Reader(self.lab)
-        reader.names, reader.substitutions = self.stage.names, Substitutions()
-        reader.follow_page(PAGE, "1. Unpack the new release", "2. Upgrade")
-        self.assert_servers(OLD, 2, True)
-        reader.follow_page(PAGE, "3. Commit")
-        self.assert_servers(NEW, 0, True)
-        self.assert_no_loss()
-
-
-class OldNumber(Upgrading, unittest.TestCase):
-    def test_a_restart_by_hand_keeps_the_new_formats(self):
-        self.begin(self.enterContext(Stage(nodes=2)))
-        self.unpack(releases.make(f"{self.lab.state}/later"))
-        self.assertIn(f"WARNING: GaussHA does not know what the step from {OLD} to {NEW} needs",
-                      self.upgrade("--apply"))
-        self.commit_and_restart_by_hand(OLD, NEW)
-        self.assert_no_loss()
-
-
-class Refusals(Upgrading, unittest.TestCase):
-    def test_a_step_that_cannot_work_does_not_begin(self):
-        self.begin(self.enterContext(Stage(nodes=2)))
         self.path = f"{self.lab.state}/archive"
+        self.reader = Reader(self.lab)
+        self.reader.names, self.reader.substitutions = self.stage.names, Substitutions()
         run_steps(self)
 
     def step_the_archive_must_be_later_and_have_a_working_gsql(self):
@@ -81,6 +60,22 @@ class Refusals(Upgrading, unittest.TestCase):
         self.execute("alter database shop allow_connections true")
         self.assert_servers(OLD, 0, False)
         self.assertIn("Add --apply to upgrade", self.upgrade())
+
+    def step_the_page_upgrades_from_an_archive_of_lite(self):
+        releases.deliver(self.lab, releases.make(self.path, layout=releases.LITE))
+        self.reader.follow_page(PAGE, "1. Unpack the new release")
+        self.assertIn(f"WARNING: GaussHA does not know what the step from {OLD} to {NEW} needs",
+                      self.run_on("n1", "gaussha", "upgrade", "--apply", status=1))
+        self.reader.follow_page(PAGE, "2. Upgrade")
+        self.assert_servers(OLD, 2, True)
+
+    def commit(self):
+        self.reader.follow_page(PAGE, "3. Commit")
+        self.assert_servers(NEW, 0, True)
+
+    def step_a_restart_by_hand_after_the_commit_keeps_the_new_formats(self):
+        self.commit_and_restart_by_hand(OLD, NEW)
+        self.assert_no_loss()
 
 
 class ThreeNodes(Upgrading, unittest.TestCase):

@@ -96,6 +96,9 @@ class Upgrading:
         self.stage.wait_whole(LONG_S)
         return int(database.sql(self.lab, primary, "select working_version_num()"))
 
+    def commit(self):
+        self.upgrade("--commit")
+
     def commit_and_restart_by_hand(self, old, new):
         """The commit removes the old number.  If it is there all the same, as after a commit by
         0.6.0, the monitor removes it, and check reports a server that has started with it."""
@@ -105,7 +108,7 @@ class Upgrading:
         as_gs_om = f"printf '%s\\n' 5.0.3 {old / 1000:.3f} 0123abcd >{OM_VERSION}"
         for node in self.stage.names:
             self.own(node, f"grep {old} {OPTS}; {as_gs_om}")
-        self.upgrade("--commit")
+        self.commit()
         self.assertEqual(list(filter(has_old_number, self.stage.names)), [])
         self.assertEqual(self.restart_by_hand(primary), new)
 
