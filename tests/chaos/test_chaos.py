@@ -56,6 +56,6 @@ def test_four_nodes_recover_in_time_while_one_leaves_and_joins():
 
 
 @pytest.mark.release
-@pytest.mark.speed
+@pytest.mark.alone
 def test_three_nodes_recover_in_time_during_a_full_run():
-    speed.limit(play(by_seed(301, RUN_S, nodes=3)).slowest_recovery_s(), tally.RECOVERY_S, "the slowest recovery")
+    assert play(by_seed(301, RUN_S, nodes=3)).slowest_recovery_s() <= tally.RECOVERY_S
