@@ -382,6 +382,21 @@ decide_change_rule(const struct change *change,
 	       hba_edit_admits_locally(after, owner);
 }
 
+bool
+decide_change_is_in_effect(const struct change *change, const char *conf)
+{
+	for (unsigned i = 0; i < change->n; i++) {
+		const struct change_item *item = &change->items[i];
+		struct conf_setting setting = { .name = item->name };
+
+		conf_file_parse(conf, &setting, 1);
+		if (setting.found ? strcmp(setting.value, item->value) != 0
+				  : !item->is_default)
+			return false;
+	}
+	return true;
+}
+
 /* Any other command may make its directory, as the server does for
  * archive_dest, or reach one on another host. */
 bool

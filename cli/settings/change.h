@@ -85,6 +85,11 @@ bool decide_change_rule(const struct change *change,
     const struct change_facts *facts, const char *before, const char *after,
     struct why *why);
 
+/* Returns true if this text of postgresql.conf has the effect of every setting.
+ * A default may be spelled out: 0.6.0 writes it instead of removing the line,
+ * and openGauss copies the primary's file to the standbys. */
+bool decide_change_is_in_effect(const struct change *change, const char *conf);
+
 /* Finds the directory into which the server will archive by this setting.
  * Returns false unless it is certain. */
 bool decide_change_archive(

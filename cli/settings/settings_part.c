@@ -789,7 +789,9 @@ run_change(struct part *part, struct json *data, struct why *why)
 		       local_change_try_archive(local, change, why);
 	why_set(why, "its %s was edited at the same time, and lacks the change",
 	    change_file(change));
-	return strcmp(local->before, local->after) == 0;
+	return strcmp(local->before, local->after) == 0 ||
+	       (change->kind == CHANGE_SET &&
+		   decide_change_is_in_effect(change, local->before));
 }
 
 static struct part part_of_process;

@@ -316,7 +316,23 @@ only_a_certain_archive_is_tried(void)
 	CHECK_STR(archive_of("log_line_prefix=cp %p /mnt/a/%f"), "");
 }
 
+static void
+a_default_that_the_primary_spells_out_is_in_effect(void)
+{
+	change = (struct change){ .kind = CHANGE_SET };
+	CHECK(change_add_default(&change, "archive_timeout", &why));
+	strcpy(change.items[0].value, "0");
+	CHECK(decide_change_is_in_effect(&change, "port = 1\n"));
+	CHECK(decide_change_is_in_effect(&change, "archive_timeout = '0'\n"));
+	CHECK(!decide_change_is_in_effect(
+	    &change, "archive_timeout = 0\narchive_timeout = 7min\n"));
+	CHECK(change_add(&change, "work_mem=8MB", &why));
+	CHECK(decide_change_is_in_effect(&change, "work_mem='8MB'\n"));
+	CHECK(!decide_change_is_in_effect(&change, "archive_timeout = 0\n"));
+}
+
 CHECK_CASES(a_default_is_not_the_word_default,
+    a_default_that_the_primary_spells_out_is_in_effect,
     a_default_removes_every_line_of_the_setting,
     only_a_certain_archive_is_tried,
     a_rejected_value_gets_the_units_of_its_setting,
