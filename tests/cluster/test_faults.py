@@ -103,7 +103,9 @@ class Faults(Kept):
             stop = database.own(self.stage.lab, old, "gs_ctl", "stop", "-D", database.DATADIR,
                                 "-m", "fast")
             fault = self.stage.settled("gs_ctl stop", begun, old, lambda new: new != old)
-            database.finish("gs_ctl stop", {old: stop})
+            # It gives up after 60 s.  Before, it fails only if the next server has a pid file already.
+            said = "".join(stop.communicate(timeout=30))
+            self.assertTrue(stop.returncode == 0 or "server does not shut down" in said, said)
         finally:
             self.stage.lab.exec_(old, "rm", "/run/linger")
         self.stage.wait_whole()
