@@ -103,9 +103,11 @@ class Faults(Kept):
             stop = database.own(self.stage.lab, old, "gs_ctl", "stop", "-D", database.DATADIR,
                                 "-m", "fast")
             fault = self.stage.settled("gs_ctl stop", begun, old, lambda new: new != old)
-            # It gives up after 60 s.  Before, it fails only if the next server has a pid file already.
+            # A real gs_ctl reports a failure if the agent has already started the next server.
+            # It prints the same words when it gives up, but only after 60 s.
             said = "".join(stop.communicate(timeout=30))
-            self.assertTrue(stop.returncode == 0 or "server does not shut down" in said, said)
+            if database.is_double(self.stage.lab) or "server does not shut down" not in said:
+                self.assertEqual(stop.returncode, 0, said)
         finally:
             self.stage.lab.exec_(old, "rm", "/run/linger")
         self.stage.wait_whole()
