@@ -87,8 +87,8 @@ bool conf_change_reload(const struct instance *instance, struct why *why);
  * finished, so this waits for CONF_CHANGE_RELOADED_MS. */
 bool conf_change_reload_again(const struct instance *instance, struct why *why);
 
-/* Both of the above, for a caller that cannot check the result. The second
- * reload also replaces a first one that the server has skipped. */
+/* Calls both functions above, for a caller that cannot check the result. The
+ * settings then take effect even if the server has skipped the first reload. */
 bool conf_change_reload_twice(const struct instance *instance, struct why *why);
 
 /* Returns true if postgresql.conf is a symbolic link, which ALTER SYSTEM would

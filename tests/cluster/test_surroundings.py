@@ -16,7 +16,7 @@ pytestmark = pytest.mark.rotating
 WATCHED_S = 25
 LIBPQ = "$(readlink -f $(ldconfig -p | awk '/libpq.so.5 /{print $NF; exit}'))"
 
-# Each fault is a script that causes it, and one that repairs it.
+# Each fault is a pair of shell scripts: the first causes it, and the second repairs it.
 FULL_SHM = ("! dd if=/dev/zero of=/dev/shm/fill bs=1M 2>/dev/null", "rm -f /dev/shm/fill")
 # By default the node's /run may take half of the host's memory.
 FULL_RUN = ("mount -o remount,size=64m /run; ! dd if=/dev/zero of=/run/fill bs=1M 2>/dev/null",

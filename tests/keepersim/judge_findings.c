@@ -121,8 +121,8 @@ answers_keeper(const struct node *node)
 	       (query == NULL || query->at - world.now <= QUERY_MS);
 }
 
-/* Until an agent has registered with a restarted keeper, a node without a
- * server may be one that only votes. */
+/* A restarted keeper learns the number of databases from an agent. Until then
+ * it cannot tell a stopped standby from a node that never runs a database. */
 static bool
 expects_database(const struct node *keeper, const struct node *standby)
 {

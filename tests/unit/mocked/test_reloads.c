@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Changes of settings whose author cannot check the reload, on a server that
- * skips the first one. */
+/* Changed settings must take effect even if the server skips the first reload.
+ * The functions that are tested here cannot check whether it has reloaded. */
 #include <fcntl.h>
 #include <signal.h>
 
