@@ -151,3 +151,10 @@ script_refusal(struct node *node, struct request request)
 	(void)faults_command(node, &request, &answer);
 	return answer.kind == ANSWER_REFUSED ? answer.why.text : "";
 }
+
+void
+script_cut_power(unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		node_power_off(node, NEVER);
+}

@@ -69,4 +69,7 @@ bool script_set_pause(struct node *node, bool is_paused);
 /* Returns the reason, or "" if the request is not refused. */
 const char *script_refusal(struct node *node, struct request request);
 
+/* The nodes stay off until the script boots them. */
+void script_cut_power(unsigned nodes);
+
 #endif

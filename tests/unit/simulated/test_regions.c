@@ -222,13 +222,6 @@ no_node_is_rebuilt_from_a_leader_that_is_still_a_cascade(void)
 }
 
 static void
-cut_power(unsigned nodes)
-{
-	EACH_IN (node, nodes)
-		node_power_off(node, NEVER);
-}
-
-static void
 boot(unsigned nodes)
 {
 	EACH_IN (node, nodes)
@@ -354,7 +347,7 @@ lose_leading_region(void)
 	world_pass(1000);
 	cut_link();
 	world_pass(1000);
-	cut_power(lost);
+	script_cut_power(lost);
 	take_over(heirs);
 	CHECK(server_has(judge_primary(), arrived.run, arrived.end));
 	boot(lost);
@@ -390,7 +383,7 @@ lose_region_and_data_of_leader(void)
 	struct commit arrived = world.last_commit;
 
 	world_pass(1000);
-	cut_power(lost);
+	script_cut_power(lost);
 	server_kill(leader);
 	server_erase(leader);
 	CHECK(AWAIT(leader_of(heirs) != leader));
@@ -413,12 +406,12 @@ take_over_twice(void)
 	unsigned earlier = cast.primary->cluster, later = second_region();
 	uint64_t turn;
 
-	cut_power(world.members);
+	script_cut_power(world.members);
 	boot(earlier);
 	world_pass(5000);
 	take_over(earlier);
 	turn = state_of(earlier).turn;
-	cut_power(earlier);
+	script_cut_power(earlier);
 	boot(later);
 	world_pass(5000);
 	take_over(later);
@@ -469,7 +462,7 @@ boot_old_primary_after_switch_back(void)
 
 	cut_link();
 	world_pass(1000);
-	cut_power(old->cluster);
+	script_cut_power(old->cluster);
 	take_over(second_region());
 	faults_heal();
 	boot(others);
@@ -507,7 +500,7 @@ force_promotion_and_switch(void)
 
 	heir->server.lags_until = NEVER;
 	world_pass(3000);
-	cut_power(old->bit | witness->bit);
+	script_cut_power(old->bit | witness->bit);
 	server_erase(witness);
 	boot(witness->bit);
 	CHECK(AWAIT(script_have_view(heir->bit | witness->bit)));
@@ -545,7 +538,7 @@ separate_and_join(void)
 	CHECK(AWAIT(script_serves(heir)));
 	world.knows_regions = true;
 	world_pass(10000);
-	cut_power(away->bit);
+	script_cut_power(away->bit);
 	/* Positions alone no longer show that its WAL is foreign. */
 	CHECK(
 	    AWAIT(cast.primary->server.wal.end > away->server.wal.end + 10000));

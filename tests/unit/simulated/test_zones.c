@@ -32,13 +32,6 @@ nodes_on(void)
 }
 
 static void
-cut_power(unsigned nodes)
-{
-	EACH_IN (node, nodes)
-		node_power_off(node, NEVER);
-}
-
-static void
 boot_all(void)
 {
 	EACH_IN (node, ~nodes_on())
@@ -138,7 +131,7 @@ run(unsigned nnodes, void (*script)(void))
 static void
 lose_zone(void)
 {
-	cut_power(zone("az1"));
+	script_cut_power(zone("az1"));
 	check_successor(world.nodes, zone("az2"));
 	boot_all();
 }
@@ -190,13 +183,13 @@ has_spare(void)
 static void
 lose_primaries(void)
 {
-	cut_power(zone("az3"));
+	script_cut_power(zone("az3"));
 	while (node_set_count(nodes_on()) > 2 && check_failures == 0) {
 		struct node *old = judge_primary();
 		unsigned near = zone("az1") & nodes_on() & ~old->bit;
 
 		CHECK(AWAIT(has_spare()));
-		cut_power(old->bit);
+		script_cut_power(old->bit);
 		check_successor(old, near != 0 ? near : zone("az2"));
 		CHECK(AWAIT(has_copies()));
 	}
@@ -225,7 +218,7 @@ lose_majority(void)
 {
 	const struct finding *finding;
 
-	cut_power(zone("az1") | world.nodes[8].bit);
+	script_cut_power(zone("az1") | world.nodes[8].bit);
 	CHECK(AWAIT(has_no_view()));
 	CHECK(STAYS(has_no_view() && judge_primary() == NULL, 20000));
 	finding = judge_finding(world_first_in(nodes_on()), FINDING_NO_PRIMARY);
