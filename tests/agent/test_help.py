@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha help is in Chinese on a terminal with a Chinese locale, and is translated completely."""
-import contextlib
 import os
 import pty
 import re
@@ -13,6 +12,7 @@ import unittest
 import pytest
 
 from tests import CHECKOUT
+from tests.harness.one_host import read_terminal
 
 pytestmark = pytest.mark.quick
 
@@ -26,12 +26,11 @@ def gaussha(*words, **environment):
     screen, line = pty.openpty()
     tty.setraw(line)
     with subprocess.Popen([CLI, *words], env=environment, stdin=subprocess.DEVNULL,
-                          stdout=line, stderr=line):
+                          stdout=line, stderr=line) as process:
         os.close(line)
-        text = b""
-        with open(screen, "rb", buffering=0) as file, contextlib.suppress(OSError):
-            while part := file.read(65536):
-                text += part
+        text = b"".join(iter(lambda: read_terminal(screen), b""))
+    os.close(screen)
+    assert process.returncode >= 0, f"gaussha {words} died of a signal"
     return text
 
 

@@ -18,6 +18,7 @@ import pytest
 from tests import CHECKOUT
 from tests.agent import test_choose_access
 from tests.agent.own_keeper import KEEPER
+from tests.harness.one_host import read_terminal
 
 pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("host")]
 
@@ -56,11 +57,9 @@ class Terminal:
         """Returns False once the command has closed the terminal."""
         left_s = self.until - time.monotonic()
         assert left_s > 0 and select.select([self.fd], [], [], left_s)[0], self.text
-        try:
-            self.text += self.decoder.decode(os.read(self.fd, 65536))
-        except OSError:
-            return False
-        return True
+        part = read_terminal(self.fd)
+        self.text += self.decoder.decode(part)
+        return bool(part)
 
     def expect(self, pattern):
         while not (found := re.search(pattern, self.text)):

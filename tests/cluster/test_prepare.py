@@ -65,11 +65,12 @@ child, terminal = pty.fork()
 if child == 0:
     os.execvp("gaussha", ["gaussha", "prepare"])
 answers, said = sys.argv[1:], b""
-with contextlib.suppress(OSError):
-    while part := os.read(terminal, 4096):
-        said += part
-        if said.endswith((b"every node: ", b"again: ")):
-            os.write(terminal, answers.pop(0).encode() + b"\\n")
+for _ in range(2):      # for the reason that one_host.read_terminal() gives
+    with contextlib.suppress(OSError):
+        while part := os.read(terminal, 4096):
+            said += part
+            if said.endswith((b"every node: ", b"again: ")):
+                os.write(terminal, answers.pop(0).encode() + b"\\n")
 print(said.decode())
 sys.exit(len(answers))"""
 

@@ -37,6 +37,15 @@ def read(path):
         return ""
 
 
+def read_terminal(fd):
+    """Returns b"" once all programs have closed the terminal and all their text has been read.
+    Linux looks for text before it looks for writers, so a first EIO can overtake the last line."""
+    for _ in range(2):
+        with contextlib.suppress(OSError):
+            return os.read(fd, 65536)
+    return b""
+
+
 def processes_with(link, target):
     """Returns the other processes whose /proc/PID/link leads to target."""
     found = []
