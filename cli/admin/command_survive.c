@@ -415,7 +415,8 @@ forget_lost(const struct survive_plan *plan, struct why *why)
 }
 
 /* Forces a promotion only once the databases of all remaining nodes answer,
- * since a better candidate could still start. */
+ * since a better candidate could still start.  A node with a grant is being
+ * promoted already, and the keepers would refuse. */
 const struct status_node *
 survive_find_forced(
     const struct status_database *database, const struct survive_plan *plan)
@@ -428,8 +429,13 @@ survive_find_forced(
 	for (unsigned i = 0; i < plan->nnodes; i++)
 		nleft += plan->nodes[i].is_here;
 	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next)
-		nrunning += status_lookup_is_online(node) && node->answered;
+	     node = node->next) {
+		if (!status_lookup_is_online(node))
+			continue;
+		if (node->has_grant)
+			return NULL;
+		nrunning += node->answered;
+	}
 	if (status_lookup_primary(database) != NULL || best == NULL ||
 	    nrunning < nleft || !database->view.active ||
 	    data_loss_judge(database, status_lookup_name(best, buf), &why) !=

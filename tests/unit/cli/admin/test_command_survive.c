@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "tests/unit/check.h"
+#include "tests/unit/keeper_says.h"
 
 static struct settings settings;
 static struct survive_plan plan;
@@ -110,6 +111,36 @@ an_interrupted_command_is_continued(void)
 	facts = (struct survive_facts){ &settings, &settings, "db", "" };
 }
 
-CHECK_CASES(an_interrupted_command_is_continued,
-    who_is_left_becomes_the_cluster, one_alone_need_not_wait_for_a_standby,
+/* n1 and n2 are left, and n3 had a grant when it was lost. */
+static const char *
+forced_node(bool n2_has_grant)
+{
+	const struct status_node *forced;
+	char text[1024] = "";
+
+	(void)TEXT_APPEND(text,
+	    "{\"databases\":[{\"name\":\"db\",\"view\":{\"active\":true},\"nodes\":[");
+	for (unsigned i = 1; i <= 2; i++)
+		(void)TEXT_APPEND(text,
+		    "{\"id\":%u,\"name\":\"n%u\",\"presence\":\"heard\",\"running\":true,\"answered\":true,\"lsn\":\"0/1\",\"role\":\"Standby\",\"objection\":\"n5 may have more\",\"has_grant\":%s},",
+		    i, i, i == 2 && n2_has_grant ? "true" : "false");
+	(void)TEXT_APPEND(text,
+	    "{\"id\":3,\"name\":\"n3\",\"presence\":\"offline\",\"has_grant\":true}]}]}");
+	forced = survive_find_forced(keeper_read(text)->databases, &plan);
+	return forced == NULL ? "" : forced->name;
+}
+
+static void
+nothing_is_forced_during_a_promotion(void)
+{
+	read("++---");
+	CHECK(survive_plan_make(&facts, &plan, &why));
+	CHECK_STR(forced_node(false), "n1");
+	CHECK_STR(forced_node(true), "");
+	(void)keeper_read(NULL);
+}
+
+CHECK_CASES(nothing_is_forced_during_a_promotion,
+    an_interrupted_command_is_continued, who_is_left_becomes_the_cluster,
+    one_alone_need_not_wait_for_a_standby,
     where_nobody_is_lost_or_nobody_known_nothing_is_planned)
