@@ -223,7 +223,7 @@ check_commits(struct database *database, struct moment now)
 	struct commit_wait before = watch->wait;
 
 	decide_commit_wait(
-	    &watch->wait, &observer->seen, observer->observed_at);
+	    &watch->wait, &observer->seen, observer->observed_at, now);
 	decide_commit_pace(
 	    &watch->pace, &before, &watch->wait, observer->observed_at);
 	if (before.cause == WAIT_NONE && watch->wait.cause != WAIT_NONE)
@@ -336,7 +336,8 @@ find_wait_cause(
 
 void
 decide_commit_wait(struct commit_wait *wait,
-    const struct db_worker_observation *seen, struct moment at)
+    const struct db_worker_observation *seen, struct moment asked_at,
+    struct moment answered_at)
 {
 	enum wait_cause cause = WAIT_NONE;
 
@@ -344,11 +345,11 @@ decide_commit_wait(struct commit_wait *wait,
 		cause = find_wait_cause(wait, seen);
 	if (cause == WAIT_NONE) {
 		*wait = (struct commit_wait){ .mark = seen->state.lsn,
-			.since = at };
+			.since = answered_at };
 		wait->is_confirmed = find_wait_cause(wait, seen) == WAIT_NONE;
 		return;
 	}
-	wait->waited_ms = moment_between_ms(wait->since, at);
+	wait->waited_ms = moment_left_ms(asked_at, wait->since);
 	if (cause == WAIT_FLUSH)
 		wait->unflushed_ms = wait->waited_ms;
 	if (wait->cause != WAIT_NONE ||

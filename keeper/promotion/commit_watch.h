@@ -29,7 +29,7 @@ struct db_worker_observation;
 
 /* Starts as zeros. */
 struct commit_wait {
-	struct lsn mark; /* the end of the WAL at `since` */
+	struct lsn mark; /* the WAL had reached it by `since` */
 	struct moment since;
 	bool is_confirmed; /* the standbys have the mark */
 	enum wait_cause cause;
@@ -39,9 +39,11 @@ struct commit_wait {
 	unsigned nneeded, nstreaming; /* of the group that commits wait for */
 };
 
-/* Updates *wait from an observation of a primary, made at that time. */
+/* Updates *wait from an observation of a primary, made between the two moments.
+ * The time that a slow query has taken does not count as a commit's wait. */
 void decide_commit_wait(struct commit_wait *wait,
-    const struct db_worker_observation *seen, struct moment at);
+    const struct db_worker_observation *seen, struct moment asked_at,
+    struct moment answered_at);
 
 /*
  * Whether commits return, but far too slowly.

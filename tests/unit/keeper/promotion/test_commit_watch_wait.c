@@ -28,9 +28,9 @@ begin(const char *names)
 static enum wait_cause
 after(int64_t ms)
 {
-	decide_commit_wait(&state, &seen, now);
+	decide_commit_wait(&state, &seen, now, now);
 	now = moment_after(now, ms);
-	decide_commit_wait(&state, &seen, now);
+	decide_commit_wait(&state, &seen, now, now);
 	return state.cause;
 }
 
@@ -45,6 +45,19 @@ idle_time_does_not_count(void)
 	      IS_EQ(state.waited_ms, COMMIT_WAIT_MS));
 	seen.senders[1].flushed = seen.state.lsn;
 	CHECK_EQ(after(0), WAIT_NONE);
+}
+
+static void
+a_slow_query_is_no_wait_of_commits(void)
+{
+	struct moment asked_at = now;
+
+	begin("ANY 1 (n2,n3)");
+	seen.state.lsn.bytes++;
+	now = moment_after(now, 6000);
+	decide_commit_wait(&state, &seen, asked_at, now);
+	CHECK(IS_EQ(after(100), WAIT_NONE) && IS_EQ(state.waited_ms, 100));
+	CHECK_EQ(after(COMMIT_WAIT_MS - 100), WAIT_FLUSH);
 }
 
 static void
@@ -120,7 +133,7 @@ pace_after_commit(unsigned nlate)
 		if (i > nlate)
 			seen.senders[0].flushed = seen.state.lsn;
 		now = moment_after(now, 500);
-		decide_commit_wait(&state, &seen, now);
+		decide_commit_wait(&state, &seen, now, now);
 		decide_commit_pace(&pace, &before, &state, now);
 	}
 	return pace.slow_ms;
@@ -139,8 +152,9 @@ commits_count_as_slow_until_several_are_fast(void)
 	CHECK_EQ(pace.slow_ms, 0);
 }
 
-CHECK_CASES(commits_count_as_slow_until_several_are_fast,
-    idle_time_does_not_count, standbys_under_load_are_always_a_little_behind,
+CHECK_CASES(a_slow_query_is_no_wait_of_commits,
+    commits_count_as_slow_until_several_are_fast, idle_time_does_not_count,
+    standbys_under_load_are_always_a_little_behind,
     a_stream_that_returns_without_wal_does_not_end_the_wait,
     the_names_decide_who_counts, a_primary_that_commits_alone_does_not_wait,
     replay_counts_only_with_remote_apply)
