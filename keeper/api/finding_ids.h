@@ -73,6 +73,7 @@
 	ROW(REGION_FAR_TURN, "region_far_turn", FAULT, IN_REGION) \
 	ROW(REGIONS_BOTH_LEAD, "regions_both_lead", WARNING, IN_REGION) \
 	ROW(REGIONS_NONE_LEADS, "regions_none_leads", WARNING, IN_REGION) \
+	ROW(REGION_NO_PRIMARY, "region_no_primary", WARNING, IN_REGION) \
 	ROW(REGION_REPLACED, "region_replaced", WARNING, IN_REGION) \
 	ROW(REGION_LAGS, "region_lags", WARNING, IN_REGION) \
 	ROW(REGION_KEY, "region_key", FAULT, IN_REGION) \

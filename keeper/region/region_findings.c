@@ -220,6 +220,13 @@ find_stances(const struct database *database, const struct region_facts *facts,
 		    findings_raise_on(findings, FINDING_REGION_REPLACED, "",
 			"the other region was replaced by a takeover, and gets no commits"),
 		    "gaussha region follow   # in that region");
+	else if (!leads && facts->is_stalled &&
+		 facts->other.stance == REGION_LEADS &&
+		 !moment_is_recent(state->served_at, REGION_AWAY_MS, now))
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_REGION_NO_PRIMARY, "",
+			"the other region leads, but has no primary"),
+		    "gaussha status   # in that region");
 	else if (region_lag_ms(&state->lag, now) >= LAG_WARNING_MS)
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_REGION_LAGS, "",

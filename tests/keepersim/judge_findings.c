@@ -130,7 +130,8 @@ expects_database(const struct node *keeper, const struct node *standby)
 	       standby->server.pid != 0;
 }
 
-/* Only a keeper that hears the primary can tell which standbys lack its WAL. */
+/* Only a keeper that hears the primary can tell which standbys lack its WAL. A
+ * notice tells the other region of a primary, but not of its commits. */
 static void
 check_missing(struct node *keeper, const struct node *primary)
 {
@@ -143,6 +144,8 @@ check_missing(struct node *keeper, const struct node *primary)
 
 	if (is_unreported(keeper, &missing->commits_ms,
 		can_diagnose(keeper) &&
+		    (primary == NULL || !world.config.has_regions ||
+			keeper->cluster == primary->cluster) &&
 		    world.now - world.last_commit.at > LOOK_MS,
 		warns_at_all, keeper))
 		judge_violation("F1: no commit returns, without a finding");

@@ -336,6 +336,28 @@ a_leader_whose_monitor_pacemaker_has_lost_is_refreshed(void)
 }
 
 static void
+keep_leading_region_without_primary(void)
+{
+	struct node *watcher = second_node(), *standby = cast.standbys[0];
+
+	CHECK(script_set_pause(standby, true));
+	script_cut_power(cast.primary->bit);
+	CHECK(STAYS(judge_finding(watcher, FINDING_REGION_NO_PRIMARY) == NULL,
+	    REGION_AWAY_MS - 1000));
+	CHECK(AWAIT(judge_finding(watcher, FINDING_REGION_NO_PRIMARY) != NULL));
+	CHECK(script_set_pause(standby, false));
+	CHECK(AWAIT(primaries() != 0 &&
+		    judge_finding(watcher, FINDING_REGION_NO_PRIMARY) == NULL));
+	boot(cast.primary->bit);
+}
+
+static void
+the_region_that_follows_reports_that_the_other_has_no_primary(void)
+{
+	run_one_seed(keep_leading_region_without_primary);
+}
+
+static void
 lose_leading_region(void)
 {
 	struct node *old = judge_primary();
@@ -564,7 +586,8 @@ a_node_that_is_off_while_separated_clusters_are_joined_keeps_a_copy(void)
 	run_one_seed(separate_and_join);
 }
 
-CHECK_CASES(a_switch_to_a_region_that_lacks_commits_is_given_up,
+CHECK_CASES(the_region_that_follows_reports_that_the_other_has_no_primary,
+    a_switch_to_a_region_that_lacks_commits_is_given_up,
     a_leader_whose_monitor_pacemaker_has_lost_is_refreshed,
     each_region_replaces_the_other_which_waits_and_keeps_a_copy,
     a_region_whose_leader_is_half_built_takes_over_with_another_node,
