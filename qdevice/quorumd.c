@@ -47,24 +47,26 @@ static void
 log_vote(const struct quorumd *quorumd, const struct vote_facts *facts,
     const struct vote_verdict *verdict)
 {
-	char here[256], missing[256];
+	uint32_t absent = decide_tie_missing(facts);
+	const char *without = absent != 0 ? ", without " : "";
+	char here[256], missing[256] = "";
 	const char *reason = verdict->reason == VOTE_NOT_SENSIBLE
 				 ? facts->error
 				 : decide_vote_text(verdict->reason);
 
 	name_nodes(&quorumd->facts.config, facts->ring, here, sizeof(here));
-	name_nodes(&quorumd->facts.config, decide_tie_missing(facts), missing,
-	    sizeof(missing));
+	if (absent != 0)
+		name_nodes(
+		    &quorumd->facts.config, absent, missing, sizeof(missing));
 	if (verdict->cast)
-		log_info("the quorum device votes for %s, without %s: %s%s",
-		    here, missing, reason,
+		log_info("the quorum device votes for %s%s%s: %s%s", here,
+		    without, missing, reason,
 		    verdict->may_act ? ""
 				     : "; it goes on when the missing nodes "
 				       "can have no lease any more");
 	else
-		log_warning(
-		    "the quorum device does not vote for %s, without %s: %s%s",
-		    here, missing, reason,
+		log_warning("the quorum device does not vote for %s%s%s: %s%s",
+		    here, without, missing, reason,
 		    verdict->gave_up ? "; this node has given up" : "");
 }
 
