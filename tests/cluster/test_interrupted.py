@@ -25,6 +25,8 @@ ARCHIVE, RESTORED = "/var/lib/opengauss/archive", f"{DATADIR}.restored"
 
 
 class Once(InterruptedCase, unittest.TestCase):
+    SPARES = 1
+
     def test_a_host_is_prepared(self):
         self.start_hosts(prepared=())
         archive = "/root/openGauss-Server.tar.gz"
@@ -141,11 +143,6 @@ class Once(InterruptedCase, unittest.TestCase):
 
 
 class Routine(InterruptedCase, unittest.TestCase):
-    def setUp(self):
-        super().setUp()
-        if not self.has_cluster:
-            self.boot_saved(nodes=3, spares=0)
-
     def test_backup_setup(self):
         self.need_cluster()
         node = self.stage.need_primary()

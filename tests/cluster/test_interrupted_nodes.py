@@ -24,10 +24,11 @@ OF_A_PAIR = {"sync_standbys": "1", "sync_least": "0"}
 
 
 class Nodes(InterruptedCase, unittest.TestCase):
+    NODES, SPARES = 2, 2
+
     def setUp(self):
         super().setUp()
-        if not self.has_cluster:
-            self.boot_saved(nodes=2, spares=2)
+        self.need_cluster()
 
     def expect(self, *nodes):
         self.stage.names, self.stage.count = list(nodes), len(nodes)

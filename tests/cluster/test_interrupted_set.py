@@ -13,11 +13,6 @@ pytestmark = [pytest.mark.release, pytest.mark.timeout(1200)]
 
 
 class Settings(InterruptedCase, unittest.TestCase):
-    def setUp(self):
-        super().setUp()
-        if not self.has_cluster:
-            self.boot_saved(nodes=3, spares=0)
-
     def change(self, way, *words):
         self.need_cluster()
         node = next(one for one in self.stage.names if one != self.stage.need_primary())

@@ -283,8 +283,10 @@ class FormerValues(Commands):
 
 
 class LaterNodes(InterruptedCase, unittest.TestCase):
+    SPARES = 1
+
     def test_a_rebuilt_node_and_a_new_one_have_the_changes(self):
-        self.boot_saved(3, 1)
+        self.need_cluster()
         rule = "host all app 10.8.0.0/16 sha256"
         self.on("n1", "gaussha set archive_command='true 6' --apply --yes; "
                 f"gaussha hba add {rule} --apply --yes")

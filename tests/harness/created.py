@@ -103,8 +103,6 @@ class Saved(Created):
             new_hosts.restore_disks(self.lab, self.names, archive)
         for node in self.names:
             self.lab.power_on(node, services=False)
-            # Corosync starts in real time, and several at once stall the host for seconds.
-            self.lab.start_services([node], "corosync")
         self.lab.start_services(self.names)
         self.wait_whole()
         self.wait_ready()

@@ -14,9 +14,10 @@ CREATE = ("gaussha", "create", "n1", "n2", "n3", "--vip", f"{VIP}/24",
 
 
 class InterruptedCase:
-    """The cases share a cluster where they can, because gaussha create is slow.  n4 is the
-    spare machine.  Mix it into a TestCase, and give each walk a way, or set WAY."""
+    """The cases share a cluster where they can.  Mix it into a TestCase, and give each walk a
+    way, or set WAY."""
     WAY = None
+    NODES, SPARES = 3, 0
 
     @classmethod
     def setUpClass(cls):
@@ -33,13 +34,6 @@ class InterruptedCase:
         new_hosts.start(cls.lab, count)
         for node in prepared:
             cls.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
-
-    def boot_saved(self, nodes, spares):
-        cls = type(self)
-        cls.stage, cls.has_cluster, cls.lost = Saved(nodes, spares), False, []
-        cls.lab = cls.stage.lab
-        cls.stage.set_up()
-        self.share_cluster()
 
     @classmethod
     def on(cls, node, line, **options):
@@ -87,8 +81,10 @@ class InterruptedCase:
 
     def need_cluster(self):
         if not self.has_cluster:
-            self.start_hosts()
-            self.lab.exec_("n1", *CREATE, timeout=2 * LONG_S, check=True)
+            cls = type(self)
+            cls.stage, cls.lost = Saved(self.NODES, self.SPARES), []
+            cls.lab = cls.stage.lab
+            cls.stage.set_up()
             self.share_cluster()
         self.stage.wait_whole(LONG_S)
 
