@@ -385,6 +385,8 @@ decide_promotion_awaits(const struct promotion_facts *facts,
 {
 	if (verdict->veto == PROMOTION_NOT_REFUSING)
 		return node == facts->node;
+	if (verdict->veto == PROMOTION_FIRST_NEEDS_ALL)
+		return decide_promotion_candidate(facts, node) == NULL;
 	return verdict->veto == PROMOTION_TOO_FEW &&
 	       rule_names(verdict->rule, node);
 }

@@ -112,7 +112,7 @@ bool decide_promotion_is_untaken(
 int decide_promotion_compare(
     const struct position *a, const struct position *b);
 
-/* True if the promotion fails for want of refusals, and this node's counts. */
+/* True if the promotion fails for want of answers, and this node's counts. */
 bool decide_promotion_awaits(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, uint32_t node);
 

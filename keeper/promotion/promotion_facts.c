@@ -250,7 +250,8 @@ promotion_facts_may_improve(const struct database *database,
 		const struct report *report =
 		    peers_find(&database->peers, group->nodes[i], now);
 
-		if (report != NULL && report->running && !report->refusing &&
+		if (report != NULL && report->running &&
+		    !(report->refusing && report_has_position(report)) &&
 		    !report->building && !report_is_primary(report) &&
 		    is_awaited(facts, verdict, report) &&
 		    may_refuse_soon(database, report->node, now))

@@ -227,11 +227,15 @@ static void
 the_first_promotion_needs_all_reports(void)
 {
 	struct promotion_facts facts = after_a_crash();
+	struct promotion_verdict verdict;
 
 	memset(&record, 0, sizeof(record));
 	CHECK(objects(&facts, PROMOTION_FIRST_NEEDS_ALL,
 	    "n2 may not be promoted: 2 of 3 databases answer, and the first "
 	    "promotion needs all"));
+	verdict = decide_promotion(&facts);
+	CHECK(decide_promotion_awaits(&facts, &verdict, 1));
+	CHECK(!decide_promotion_awaits(&facts, &verdict, 3));
 	facts.ndatabases = 2;
 	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 	facts.candidates[1].position.lsn.bytes++;
