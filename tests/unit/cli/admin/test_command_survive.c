@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lib/text.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 
