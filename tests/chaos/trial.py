@@ -42,9 +42,7 @@ class Trial(Chaos):
         self.arena.end_clients()
 
     def rule(self):
-        """The standbys of the only rule in the primary's record, or None."""
-        rules = self.arena.keeper(self.primary).get("record", {}).get("rules", ())
-        return {one["name"] for group in rules[0]["groups"] for one in group["of"]} if len(rules) == 1 else None
+        return self.arena.named_standbys(self.primary)
 
     def is_ready(self):
         self.primary = self.nemesis.primary()

@@ -14,7 +14,6 @@ import pytest
 from tests.harness import database, rights, speed
 from tests.harness.kept import Kept
 from tests.harness.stage import Fault, now_ms
-from tests.lab.cluster import PowerCut
 
 pytestmark = pytest.mark.rotating
 
@@ -42,9 +41,7 @@ class Links(Kept):
 
     def boot(self):
         """Whoever is fenced is a machine that starts again, also into a broken network."""
-        for node in self.stage.names:
-            with contextlib.suppress(PowerCut):
-                self.lab.power_on(node)
+        self.lab.revive(*self.stage.names)
 
     def let_it_boot(self, until):
         while time.monotonic() < until:

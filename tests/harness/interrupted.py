@@ -52,8 +52,7 @@ class InterruptedCase:
     def boot(self, node):
         """Switches on what is off, also by fencing, and waits until the node has joined."""
         def has_joined():
-            for one in {node, *self.stage.names} - set(self.lost):
-                self.lab.power_on(one)
+            self.lab.revive(*{node, *self.stage.names} - set(self.lost))
             return (not self.succeeds(node, "systemctl", "is-enabled", "pacemaker")
                     or node in self.lab.online(node))
         self.wait(has_joined, f"{node} has booted")

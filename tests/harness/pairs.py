@@ -15,7 +15,7 @@ import time
 import typing
 
 from tests.harness import keepers
-from tests.lab.cluster import LabError, PowerCut
+from tests.lab.cluster import LabError
 from tests.lab.nodefiles import GATEWAY_DEVICE
 
 TOKEN_MS, SYNC_MS = 1000, 2000
@@ -157,10 +157,7 @@ class Pair:
     def wait_whole(self, timeout=60):
         """A fault of a view that no device has seen yet is survived by nobody."""
         def is_whole():
-            # Who comes back may be fenced once more: it was asked for before.
-            for node in self.names:
-                if not self.lab.is_on(node):
-                    self.boot(node)
+            self.lab.revive(*self.names)
             return all(map(self.knows_view, self.names))
         self.lab.wait_until(is_whole, timeout, "every quorum device has seen the view")
         self.wait_acting(self.names, timeout)
@@ -183,25 +180,13 @@ class Pair:
                     seen = line
         return status is not None and f" view {status['record']['view']} of " in seen
 
-    def boot(self, node):
-        """One that is back before it was fenced may be fenced on its way."""
-        with contextlib.suppress(PowerCut):
-            self.lab.power_on(node)
-
-    def is_back(self, node):
-        """Who was fenced is switched on again, as fencing by reboot does: the
-        lab's only switches off."""
-        if not self.lab.is_on(node):
-            self.boot(node)
-        return node in self.lab.online()
-
     def come_back(self, *nodes):
         """Boots them; who is online for Pacemaker has answered for its former life.
         A survivor without quorum fences the other when that brings the quorum."""
-        for node in nodes:
-            self.boot(node)
-        self.lab.wait_until(lambda: all([self.is_back(node) for node in nodes]), 60,
-                            f"online: {' '.join(nodes)}")
+        def are_back():
+            self.lab.revive(*nodes)
+            return set(nodes) <= set(self.lab.online())
+        self.lab.wait_until(are_back, 60, f"online: {' '.join(nodes)}")
 
     def mend(self):
         """Everything as at the beginning."""
@@ -330,14 +315,14 @@ def lone_survivor_rebooted(pair):
     pair.lab.power_off("n2")
     pair.wait_acting(("n1",))
     pair.lab.power_off("n1")
-    pair.boot("n1")
+    pair.lab.revive("n1")
 
 
 def survivor_shut_down_and_the_other_booted_alone(pair):
     pair.lab.power_off("n2")
     pair.wait_acting(("n1",))
     pair.lab.power_off("n1")
-    pair.boot("n2")
+    pair.lab.revive("n2")
 
 
 BOTH, FIRST, SECOND, NOBODY = ("n1", "n2"), ("n1",), ("n2",), ()

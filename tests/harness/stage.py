@@ -204,16 +204,17 @@ class Stage:
     def wait_whole(self, timeout=REJOIN_S, absent=()):
         return self.wait(lambda: self.is_whole(*absent), timeout, WHOLE)
 
+    def named_standbys(self, primary):
+        """The standbys of the only rule in the record, or None.  Asks the primary's keeper,
+        because the attribute db-record lags."""
+        rules = self.keeper(primary).get("record", {}).get("rules", ())
+        if len(rules) != 1:
+            return None
+        return {one["name"] for group in rules[0]["groups"] for one in group["of"]}
+
     def all_standbys_count(self):
-        """The only rule in the record names them all.  Asks the primary's keeper, because
-        the attribute db-record lags."""
         primary = self.served()
-        status = primary and self.keeper(primary)
-        if not status:
-            return False
-        return [set(self.names) - {primary}] == [
-            {one["name"] for group in rule["groups"] for one in group["of"]}
-            for rule in status["record"]["rules"]]
+        return bool(primary) and self.named_standbys(primary) == set(self.names) - {primary}
 
     def none_ran_alone(self):
         """No data has the note of a run by hand, which would forbid its promotion after a

@@ -181,8 +181,7 @@ class Orders(Healing):
         """One after the other, each when the one before is in the cluster."""
         for node in nodes:
             self.lost.discard(node)
-            with contextlib.suppress(LabError):     # It may be fenced while it starts.
-                self.lab.power_on(node)
+            self.lab.revive(node)
             self.stage.wait(lambda name=node: name in self.lab.online(name), 90, f"{node} is online")
 
     def lose(self, *nodes):

@@ -340,6 +340,13 @@ class Lab(Links):
         if services:
             self.start_services([node])
 
+    def revive(self, *nodes):
+        """Boots those that are off.  A fencing that was pending may switch one off again, so
+        call this within a wait."""
+        for node in nodes:
+            with contextlib.suppress(PowerCut):
+                self.power_on(node)
+
     def power_off(self, node):
         """Cuts a node's power: it is silent at once, then all of it is gone."""
         self.check_node(node)

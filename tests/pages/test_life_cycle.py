@@ -53,9 +53,7 @@ class Acceptance(Pair):
     def recover(self):
         """A node of the lab stays off after a reset, so this switches it on."""
         def is_whole():
-            for node in self.reader.names:
-                if not self.lab.is_on(node):
-                    self.lab.power_on(node)
+            self.lab.revive(*self.reader.names)
             status = self.output(self.survivor, "gaussha status || true")
             return status.count(" Normal ") == 2 and "nothing would be lost" in status
         self.lab.wait_until(is_whole, COMMAND_S, "both nodes are back", LOOK_S)
