@@ -7,10 +7,11 @@ import pytest
 
 from tests.harness.programs import succeeds
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.computes]
 
 OPTIONS = {"sim": "--seed 1 --seconds 2", "votesim": "--seed 1 --seconds 2",
            "electorsim": "--seed 1 --seconds 5", "regionsim": "", "leasesim": ""}
+LATER_SEEDS = ["701 1000", *(f"{first + 1} {first + 1000}" for first in range(1000, 10000, 1000))]
 
 
 def passes(name, options):
@@ -31,6 +32,7 @@ class TestWholeKeepers:
 
 
 class TestMoreWholeKeepers:
-    @pytest.mark.parametrize("options", ["351 700", pytest.param("701 10000", marks=pytest.mark.release)])
+    @pytest.mark.parametrize("options", [
+        "351 700", *(pytest.param(seeds, marks=pytest.mark.release) for seeds in LATER_SEEDS)])
     def test_histories(self, options):
         passes("keepersim", options)

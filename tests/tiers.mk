@@ -16,11 +16,15 @@ resumed = $(1) --resume; status=$$?; \
     /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$status = 0 ]
 
 # $(call in_two_passes,options): the cases that can share the host, then those
-# that need it alone.  Cases that have passed according to JOURNAL are left out.
-in_two_passes = $(TOGETHER) $(1) --resume -m 'not real and not vm and not alone'; together=$$?; \
-    [ $$together -le 1 ] || exit $$together; \
+# that need it alone.  The long computations get the CPU time that the labs of the
+# first pass leave.  Cases that have passed according to JOURNAL are left out.
+in_two_passes = nice -n 19 $(PYTEST) $(1) --resume -m computes & beside=$$!; \
+    trap 'kill $$beside' INT TERM; \
+    $(TOGETHER) $(1) --resume -m 'not (real or vm or alone or computes)'; together=$$?; \
+    [ $$together -le 1 ] || { kill $$beside; exit $$together; }; \
+    wait $$beside; computed=$$?; trap - INT TERM; \
     $(PYTEST) $(1) --resume -m 'not real and not vm and alone'; alone=$$?; \
-    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$together$$alone = 00 ]
+    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$together$$computed$$alone = 000 ]
 
 check: deps-check
 	@echo "check: building, which takes some minutes the first time"

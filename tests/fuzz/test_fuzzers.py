@@ -9,7 +9,7 @@ import pytest
 
 from tests.harness.programs import CHECKOUT, succeeds
 
-pytestmark = [pytest.mark.analyser, pytest.mark.timeout(0)]
+pytestmark = [pytest.mark.analyser, pytest.mark.computes, pytest.mark.timeout(0)]
 
 BUILT = f"{CHECKOUT}/build-fuzz"
 FUZZERS = sorted(source.stem for source in pathlib.Path(__file__).parent.glob("fuzz_*.c"))

@@ -6,7 +6,7 @@ import pytest
 
 from tests.harness.programs import CHECKOUT, succeeds
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.computes]
 
 RULES = {
     "folders include only what they may": "structure.py includes",

@@ -11,7 +11,7 @@ import subprocess
 from tests import CHECKOUT
 
 HERE = os.path.dirname(os.path.realpath(__file__))
-BUILD_S = 1800
+BUILD_S = 3600
 AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 # The programs, data and headers of a package are directly below one of these.
 OWNED = re.compile(r"(?m)^(?:/usr)?/((?:bin|sbin|share|lib|libexec|include)/[^/\n]+)$")

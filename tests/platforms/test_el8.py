@@ -6,6 +6,7 @@ from tests.harness.programs import succeeds
 
 
 @pytest.mark.rotating
+@pytest.mark.computes
 def test_all_programs_compile_and_link():
     output = succeeds("tests/platforms/el8")
     if "is skipped" in output:
