@@ -73,10 +73,16 @@ list_standbys(struct results *results, const struct result_facts *facts)
 }
 
 /* A stream may stay open although it brings nothing. */
-static bool
-gets_wal(
-    const struct peer *standby, const struct peer *primary, struct moment now)
+bool
+decide_has_wal(const struct peers *peers, uint32_t node, struct moment now)
 {
+	const struct report *source = peers_primary(peers, now);
+	const struct peer *standby = peers_get(peers, node);
+	const struct peer *primary =
+	    source == NULL ? NULL : peers_get(peers, source->node);
+
+	if (primary != NULL && primary == standby)
+		return true;
 	if (standby == NULL ||
 	    peers_presence(standby, now) != PEERS_REPORTING ||
 	    !standby->report.running || !standby->report.receiving)
@@ -105,13 +111,10 @@ has_repair_advanced(
 
 static void
 judge_standby(struct standby_results *standby, const struct peers *peers,
-    const struct report *primary, int64_t step_ms, struct moment now)
+    int64_t step_ms, struct moment now)
 {
 	const struct report *report = peers_find(peers, standby->node, now);
-	bool is_well =
-	    (primary != NULL && primary == report) ||
-	    gets_wal(peers_get(peers, standby->node),
-		primary == NULL ? NULL : peers_get(peers, primary->node), now);
+	bool is_well = decide_has_wal(peers, standby->node, now);
 
 	note_absence(&standby->stream, !is_well, step_ms);
 	note_absence(&standby->repair,
@@ -164,8 +167,7 @@ decide_results(struct results *results, const struct result_facts *facts,
 		struct standby_results *standby = &results->standbys[i];
 
 		if (has_source)
-			judge_standby(
-			    standby, facts->peers, primary, step_ms, now);
+			judge_standby(standby, facts->peers, step_ms, now);
 		else
 			standby->stream.is_now = standby->repair.is_now = false;
 	}

@@ -64,6 +64,10 @@ struct result_facts {
 	bool follows_region; /* so it needs no primary */
 };
 
+/* True if, by the latest reports, the node is the primary or gets its WAL. */
+bool decide_has_wal(
+    const struct peers *peers, uint32_t node, struct moment now);
+
 /* Call it about once a second. */
 void decide_results(struct results *results, const struct result_facts *facts,
     struct moment now);

@@ -203,7 +203,9 @@ find_on_standbys(const struct database *database, struct moment now,
 		const struct report *report =
 		    peers_find(&database->peers, standby->node, now);
 
-		if (!decide_is_overdue(&standby->stream, RESULT_MS))
+		/* The verdict may be a second older than the reports. */
+		if (!decide_is_overdue(&standby->stream, RESULT_MS) ||
+		    decide_has_wal(&database->peers, standby->node, now))
 			continue;
 		if (report == NULL)
 			find_absent_standby(database, standby, findings);

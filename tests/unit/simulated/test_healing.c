@@ -265,7 +265,36 @@ after_a_boot_a_promotion_does_not_wait_for_the_name_of_a_lost_node(void)
 	run_on_three_nodes(boot_without_the_old_primary);
 }
 
-CHECK_CASES(two_lost_nodes_return_in_every_order,
+static bool
+is_stream_missed(const char *cause)
+{
+	const struct finding *finding =
+	    judge_finding(cast.primary, FINDING_STANDBY_NO_STREAM);
+
+	return finding != NULL && strstr(finding->what.text, cause) != NULL;
+}
+
+static void
+interrupt_stream(void)
+{
+	struct server *standby = &cast.standbys[0]->server;
+
+	standby->source = NULL;
+	standby->connects_at = NEVER;
+	CHECK(AWAIT(is_stream_missed("has no stream")));
+	standby->connects_at = world.now;
+	CHECK(STAYS(!is_stream_missed("brings no WAL"), 5000));
+	CHECK(!is_stream_missed(""));
+}
+
+static void
+a_stream_that_has_just_returned_is_not_blamed(void)
+{
+	run_on_three_nodes(interrupt_stream);
+}
+
+CHECK_CASES(a_stream_that_has_just_returned_is_not_blamed,
+    two_lost_nodes_return_in_every_order,
     after_a_blackout_the_nodes_return_in_every_order,
     after_a_blackout_any_two_nodes_serve,
     a_dead_or_hung_server_returns_whether_or_not_it_is_synchronous,
