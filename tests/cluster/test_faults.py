@@ -279,6 +279,8 @@ class Faults(Kept):
         # a score of one that does not run.
         stage.wait(lambda: stage.lab.attribute(standby, "master-db") in ("", "-INFINITY"),
                    60, f"{standby} has no score")
+        # Only a node that has never had a valid value refuses to start.
+        stage.lab.exec_(standby, "rm", "/var/lib/gaussha/db.params", check=True)
         self.pcs("node", "unstandby", standby)
         stage.wait(refused, 60, f"{standby} refuses to start")
         self.assertIn("degraded_tries", refused()[0].why)

@@ -20,7 +20,8 @@ COPY_S = 300
 def recipe(copy):
     """The page's commands that open a copy, connect to it, and close it."""
     with open(f"{CHECKOUT}/doc/kept-copies.md", encoding="utf-8") as file:
-        return file.read().split("```")[1].replace("COPY", copy).strip().splitlines()
+        block, = (block for block in file.read().split("```")[1::2] if "copy open" in block)
+    return block.replace("COPY", copy).strip().splitlines()
 
 
 class HistoryKept(Kept):
