@@ -258,7 +258,9 @@ class Create(unittest.TestCase):
         self.lab.exec_("n1", "pcs", "cluster", "stop", "--all", timeout=CREATE_S, check=True)
         again = self.create("n1", "n2", "--vip", f"{VIP}/24", "--apply", "--yes")
         self.assertEqual(again.returncode, 0, again.stderr)
-        self.assertEqual([line for line in again.stdout.splitlines()[:-1] if line[0] != "#"], [
+        typed, serves, _ = again.stdout.partition("The database serves")
+        self.assertTrue(serves, again.stdout)
+        self.assertEqual([line for line in typed.splitlines() if line[0] != "#"], [
             "pcs cluster enable --all", "pcs cluster start --all --wait=60",
             "pcs resource enable vip"])
 
