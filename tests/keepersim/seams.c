@@ -432,6 +432,13 @@ SEAM(bool, decide_is_overdue, (const struct absence *absence, int64_t limit_ms))
 	       __real_decide_is_overdue(absence, limit_ms);
 }
 
+SEAM(bool, decide_has_wal,
+    (const struct peers *peers, uint32_t node, struct moment now))
+{
+	return seams_omission != OMIT_RESULT_RETURNS &&
+	       __real_decide_has_wal(peers, node, now);
+}
+
 SEAM(struct forecast_verdict, decide_forecast,
     (const struct forecast_facts *facts))
 {
