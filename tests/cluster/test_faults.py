@@ -104,9 +104,10 @@ class Faults(Kept):
                                 "-m", "fast")
             fault = self.stage.settled("gs_ctl stop", begun, old, lambda new: new != old)
             # A real gs_ctl reports a failure if the agent has already started the next server.
-            # It prints the same words when it gives up, but only after 60 s.
-            said = "".join(stop.communicate(timeout=30))
-            if database.is_double(self.stage.lab) or "server does not shut down" not in said:
+            # If it sees that server's pid file at every look, it first waits for 60 s.
+            is_double = database.is_double(self.stage.lab)
+            said = "".join(stop.communicate(timeout=30 if is_double else 90))
+            if is_double or "server does not shut down" not in said:
                 self.assertEqual(stop.returncode, 0, said)
         finally:
             self.stage.lab.exec_(old, "rm", "/run/linger")
