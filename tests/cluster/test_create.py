@@ -258,9 +258,10 @@ class Create(unittest.TestCase):
         self.lab.exec_("n1", "pcs", "cluster", "stop", "--all", timeout=CREATE_S, check=True)
         again = self.create("n1", "n2", "--vip", f"{VIP}/24", "--apply", "--yes")
         self.assertEqual(again.returncode, 0, again.stderr)
-        typed, serves, _ = again.stdout.partition("The database serves")
-        self.assertTrue(serves, again.stdout)
-        self.assertEqual([line for line in typed.splitlines() if line[0] != "#"], [
+        *typed, serves, url = again.stdout.splitlines()
+        self.assertIn("The database serves", serves)
+        self.assertIn("JDBC URL: ", url)
+        self.assertEqual([line for line in typed if line[0] != "#"], [
             "pcs cluster enable --all", "pcs cluster start --all --wait=60",
             "pcs resource enable vip"])
 
