@@ -130,8 +130,9 @@ expects_database(const struct node *keeper, const struct node *standby)
 	       standby->server.pid != 0;
 }
 
-/* Only a keeper that hears the primary can tell which standbys lack its WAL. A
- * notice tells the other region of a primary, but not of its commits. */
+/* Only a keeper that gets the primary's reports knows which standbys lack its
+ * WAL. Keepers in the other region learn that a primary exists, but not whether
+ * its commits return. */
 static void
 check_missing(struct node *keeper, const struct node *primary)
 {
