@@ -35,8 +35,9 @@ static const char options[] =
 struct session {
 	PGconn *conn;
 	PostgresPollingStatusType login; /* after session_begin_login() */
-	bool broken;  /* a reply is outstanding, or the connection is down */
-	bool is_owed; /* a reply is outstanding */
+	bool broken;    /* a reply is outstanding, or the connection is down */
+	bool is_owed;   /* a reply is outstanding */
+	bool is_owners; /* to a server of the cluster, as its initial user */
 	char sqlstate[6]; /* SQLSTATE of the last statement's error, or "" */
 	struct session_memory memory;
 };
@@ -294,6 +295,7 @@ session_open_target(const struct instance *instance,
 		    server_text_want_password(libpq()->errorMessage(conn));
 	} else {
 		session->conn = conn;
+		session->is_owners = true;
 		return session;
 	}
 	libpq()->finish(conn);
@@ -458,6 +460,37 @@ exchange(PGconn *conn, const char *sql, struct moment deadline)
 	return NULL;
 }
 
+/*
+ * A query that prunes a page writes WAL, and openGauss then lets it wait for
+ * the standbys like a commit. Any query can prune a page of a catalog. The
+ * level is lowered after the query, because some queries read it.
+ */
+#define WITHOUT_STANDBYS "; set local synchronous_commit = local"
+
+static bool
+is_query(const char *sql)
+{
+	char verb[16];
+
+	snprintf(verb, sizeof(verb), "%.*s", (int)strcspn(sql, " "), sql);
+	return text_has_word("select show prepare execute", verb);
+}
+
+static PGresult *
+exchange_without_standbys(
+    struct session *session, const char *sql, struct moment deadline)
+{
+	PGresult *result;
+	char *whole;
+
+	if (!session->is_owners || !session_is_idle(session) ||
+	    !is_query(sql) || asprintf(&whole, "%s" WITHOUT_STANDBYS, sql) < 0)
+		return exchange(session->conn, sql, deadline);
+	result = exchange(session->conn, whole, deadline);
+	free(whole);
+	return result;
+}
+
 static bool
 has_succeeded(const PGresult *result)
 {
@@ -484,7 +517,7 @@ run_query(struct session *session, const char *sql, struct moment deadline,
 
 	session->sqlstate[0] = '\0';
 	if (!session->broken)
-		result = exchange(session->conn, sql, deadline);
+		result = exchange_without_standbys(session, sql, deadline);
 	if (result == NULL) {
 		bool is_late = moment_left_ms(deadline, moment_now()) == 0;
 

@@ -8,7 +8,8 @@
  * may use this. A session is not refused because of too many clients or a busy
  * thread pool (see session_open.c), and the server cancels its statements after
  * 5 s. Every call returns by its deadline; after a timeout all later calls on
- * the session fail immediately.
+ * the session fail immediately. A query never waits for a standby, unless it is
+ * part of a transaction or is sent by session_send().
  */
 #ifndef GAUSS_SESSIONS_SESSION_H
 #define GAUSS_SESSIONS_SESSION_H

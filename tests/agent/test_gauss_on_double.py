@@ -132,6 +132,17 @@ class OnTheDouble(unittest.TestCase):
             1, "senders")["sync_state"] == "Quorum")
         self.ask(1, "alter", "synchronous_standby_names", "")
 
+    def test_queries_that_prune_a_page_do_not_wait_for_a_standby(self):
+        self.ask(1, "alter", "synchronous_standby_names", "ANY 1 (nobody)")
+        wait_for("the reload", lambda: self.ask(1, "senders")["sync_state"] == "Async" and self.ask(
+            1, "setting", "synchronous_standby_names")["value"] == "ANY 1 (nobody)")
+        with open(f"{self.bed.datadir(1)}/.double/reads_prune", "w", encoding="ascii"):
+            pass
+        self.assertEqual("Primary", self.ask(1, "state")["role"])
+        self.assertEqual("Primary", self.ask(2, "peer")["role"])
+        self.assertEqual("n2", self.ask(1, "senders")["name"])
+        self.assertEqual("on", self.ask(1, "setting", "synchronous_commit")["value"])
+
     def test_booleans_may_be_numbers(self):
         """As a database made with dbcompatibility=B prints them."""
         printed = "set allow_system_table_mods = on; " \

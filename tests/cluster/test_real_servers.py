@@ -25,6 +25,7 @@ STAYS_S = 4
 # Longer than wal_sender_timeout, after which the primary drops a silent standby.
 DROPPED_S = 8
 PROHIBIT = "select disable_conn('prohibit_connection', '', 0)"
+LOCALLY = "; set local synchronous_commit = local"
 WAITERS = ("select tid from pg_thread_wait_status "
            "where wait_status = 'wait wal sync' or wait_event = 'WalSyncRepWaitLock'")
 
@@ -61,8 +62,27 @@ class Servers(unittest.TestCase):
     @classmethod
     def promote(cls, node):
         cls.term += 1
-        cls.own([node], "gs_ctl", "failover", "-T", cls.term)
+        cls.fail_over(node, "-T", cls.term)
         cls.primary = node
+
+    @classmethod
+    def fail_over(cls, node, *words):
+        """gs_ctl asks for the new role.  If that query prunes a page, it waits under the closed names."""
+        child = database.own(cls.lab, node, "gs_ctl", "failover", "-D", DATADIR, *words)
+
+        def has_ended():
+            with contextlib.suppress(LabError):
+                cls.sql(node, "select pg_terminate_backend(pid) from pg_stat_activity "
+                        f"where application_name = 'gs_ctl' and pid in ({WAITERS})")
+            return child.poll() is not None
+        poll(has_ended, BUILT_S, 0.5)
+        database.finish("gs_ctl failover", {node: child}, 1)
+
+    @classmethod
+    def sql(cls, node, *statements):
+        """Like GaussHA's queries, these do not wait for standbys."""
+        sent = [each + LOCALLY if each.startswith(("select", "show")) else each for each in statements]
+        return database.sql(cls.lab, node, *sent, timeout=WAIT_S)
 
     def setUp(self):
         self.first, self.second = self.standbys = [node for node in NODES if node != self.primary]
@@ -75,9 +95,6 @@ class Servers(unittest.TestCase):
 
     def wait(self, what, holds):
         self.lab.wait_until(holds, WAIT_S, what, 0.1)
-
-    def sql(self, node, *statements):
-        return database.sql(self.lab, node, *statements, timeout=WAIT_S)
 
     def rows(self, node):
         return int(self.sql(node, "select count(*) from t"))
@@ -236,6 +253,21 @@ class SerialRedo(Replay, Servers):
         self.sql(self.primary, f"select pg_terminate_backend(tid) from ({WAITERS}) as waiters")
         self.assert_not_acknowledged(client)
 
+    def test_a_query_that_prunes_a_page_waits_unless_its_commit_is_local(self):
+        self.sql(self.primary, "drop table if exists u, v", *(
+            f"create table {name} with (autovacuum_enabled = off) as select generate_series(1, 2000) as n"
+            for name in "uv"), "update u set n = -n", "update v set n = -n")
+        self.set_names(CLOSED)
+        # After a restart no snapshot needs the old rows.
+        self.kill(self.primary)
+        self.start(self.primary)
+        self.promote(self.primary)
+        self.assertEqual(self.sql(self.primary, "select count(*) from u"), "2000")
+        with self.assertRaisesRegex(LabError, "still ran"):
+            database.sql(self.lab, self.primary, "select count(*) from v", timeout=STAYS_S)
+        self.assertEqual(self.sql(self.primary, f"select pg_terminate_backend(tid) from ({WAITERS}) as waiters "
+                                  "where tid in (select pid from pg_stat_activity where query like '%from v')"), "t")
+
     def test_a_commit_needs_the_named_standbys_however_long_they_are_away(self):
         for names in (any_of(2, *self.standbys), f"{any_of(1, self.first)},{any_of(1, self.second)}"):
             self.wait("both standbys stream", lambda: self.streaming() == set(self.standbys))
@@ -281,7 +313,7 @@ class SerialRedo(Replay, Servers):
         self.own([second], "gs_ctl", "restart", "-M", "standby")
         self.sql(old, "alter system set wal_keep_segments = 17")
         self.wait("the settings arrive", lambda: self.sql(second, "show wal_keep_segments") == "17")
-        self.own([second], "gs_ctl", "failover")
+        self.fail_over(second)
         with mock.patch.object(self, "primary", second):
             client = self.waiting_commit()
         self.kill(second)
@@ -345,7 +377,7 @@ class SerialRedo(Replay, Servers):
                 self.lab.exec_(each, "sh", "-c", f"echo 0123456789abcdef {each} >{path}",
                                user=database.OWNER, check=True)
             self.set_names(any_of(1, node), node)
-            self.own([node], "gs_ctl", "failover")
+            self.fail_over(node)
             self.write_locally(node, 7)
             self.write_locally(self.primary, 1000)
             self.own([node], "gs_ctl", "restart", "-M", "standby")

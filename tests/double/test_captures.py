@@ -534,6 +534,19 @@ def test_a_full_audit_disk_and_a_dump(s):
     os.kill(pid, signal.SIGKILL)
 
 
+def test_a_query_that_prunes_a_page_waits_for_the_standbys(s):
+    """These captures are from openGauss 5.0.3."""
+    port = s.port("dn1")
+    s.bed.make(s.names["dn1"], port, [s.port("dn2")])
+    s.ctl("start -D /data/dn1 -M primary -l /var/log/omm/dn1.log")
+    s.bed.sql(port, "set synchronous_commit = local; create table u as select generate_series(1, 2000) as n")
+    s.bed.sql(port, "alter system set synchronous_standby_names = 'ANY 1 (nobody)'")
+    wait_for("the reload", lambda: "nobody" in s.bed.sql(port, "show synchronous_standby_names"))
+    s.bed.ok(f"touch {s.directory('dn1')}/.double/reads_prune")
+    s.replay("prune-01-local-query")
+    s.replay("prune-02-query")
+
+
 def test_a_standby_with_empty_wal_crashes_at_its_start(s):
     """These captures are from openGauss 5.0.3."""
     pair(s)

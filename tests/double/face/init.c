@@ -9,6 +9,7 @@
 #include "board.h"
 #include "crash.h"
 #include "pool.h"
+#include "prune.h"
 #include "receiver.h"
 #include "recovery.h"
 #include "settings.h"
@@ -38,6 +39,7 @@ _PG_init(void)
 	receiver_init();
 	admit_init();
 	pool_init();
+	prune_init();
 	alter_system_init();
 	worker_init();
 	switchover_init();
