@@ -67,9 +67,10 @@ fence_code_get(
  * pacemakerd restarts within a second.
  */
 
-#define PACEMAKERD "pacemakerd"
-#define CONTROLLER "pacemaker-controld"
-#define LATELY_S   30
+#define PACEMAKERD  "pacemakerd"
+#define CONTROLLER  "pacemaker-controld"
+#define CIB_MANAGER "pacemaker-based"
+#define LATELY_S    30
 /* Only a controller that started this long after pacemakerd was restarted. On a
  * node that has just joined, both have just started. */
 #define LONG_AFTER_S 10
@@ -220,13 +221,34 @@ fence_self(struct keeper *keeper, enum fence_action action, struct moment now)
 	fence_tick(keeper, now);
 }
 
+/*
+ * pacemakerd may fail to restart the CIB manager, without which no controller
+ * returns. Pacemaker then repeats a refused request too late to be insistent,
+ * because it waits for this node's fencer.
+ */
+#define ORDERS_WITHOUT_CIB_MANAGER 5
+
+static bool
+controller_can_return(struct keeper *keeper)
+{
+	struct fence *fence = &keeper->fence;
+
+	if (keeper->io->proc_find_daemon(CIB_MANAGER, PACEMAKER_USER, NULL) !=
+	    0)
+		fence->orders_without_cib_manager = 0;
+	else
+		fence->orders_without_cib_manager++;
+	return fence->orders_without_cib_manager < ORDERS_WITHOUT_CIB_MANAGER;
+}
+
 static void
 on_order(struct keeper *keeper, const struct fence_message *message,
     struct moment now)
 {
 	if (!keeper->fence.is_target && !message->is_insistent &&
 	    node_health_is_good(keeper, now) &&
-	    node_health_controller_crashed(keeper)) {
+	    node_health_controller_crashed(keeper) &&
+	    controller_can_return(keeper)) {
 		answer_with(keeper, FENCE_SAYS_WELL, now);
 		return;
 	}

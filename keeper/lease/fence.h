@@ -67,6 +67,7 @@ struct fence {
 	bool is_target, is_harmless;
 	enum fence_action action;
 	struct moment answered, sent_at;
+	unsigned orders_without_cib_manager; /* consecutive ones */
 };
 
 void fence_init(struct keeper *keeper);

@@ -200,6 +200,9 @@ sim_proc_find_daemon(
 {
 	if (ret_started_s != NULL)
 		*ret_started_s = 0;
+	if (here->resource.lacks_cib_manager &&
+	    strcmp(command, "pacemaker-based") == 0)
+		return 0;
 	if (here->resource.lacks_controller &&
 	    strcmp(command, "pacemaker-controld") == 0)
 		return 0;

@@ -176,6 +176,7 @@ struct resource {
 	int64_t fences_until;
 	pid_t attrd_pid;
 	bool lacks_controller;  /* only the keeper sees it */
+	bool lacks_cib_manager; /* the same */
 	bool has_failing_tools; /* crm_mon and cibadmin */
 
 	enum action action;

@@ -138,6 +138,33 @@ a_primary_without_its_controller_is_spared_until_pacemaker_insists(void)
 }
 
 static void
+fence_without_cib_manager(void)
+{
+	struct node *node = cast.standbys[0], *target = cast.primary;
+	int64_t until = world.now + 1500;
+	struct answer answer;
+
+	world.healthy = target;
+	target->resource.lacks_controller = true;
+	target->resource.lacks_cib_manager = true;
+	CHECK(AWAIT(request_fencing(node, target).kind != ANSWER_WAITING ||
+		    world.now >= until));
+	CHECK(script_primary_lives());
+
+	world.healthy = NULL;
+	CHECK(AWAIT(
+	    (answer = request_fencing(node, target)).kind != ANSWER_WAITING));
+	CHECK_EQ(answer.kind, ANSWER_DONE);
+	CHECK(AWAIT(script_standby_serves()));
+}
+
+static void
+a_primary_is_not_spared_if_its_cib_manager_does_not_return(void)
+{
+	run(fence_without_cib_manager);
+}
+
+static void
 fence_without_controller_and_database(void)
 {
 	struct node *node = cast.standbys[0], *target = cast.primary;
@@ -163,6 +190,7 @@ a_dead_primary_does_not_wait_for_its_controller(void)
 }
 
 CHECK_CASES(a_dead_primary_does_not_wait_for_its_controller,
+    a_primary_is_not_spared_if_its_cib_manager_does_not_return,
     a_primary_without_its_controller_is_spared_until_pacemaker_insists,
     a_proof_does_not_hold_for_a_target_that_has_come_back,
     a_node_in_the_minority_is_refused_at_once,
