@@ -222,13 +222,14 @@ serves(const struct database *database)
 	       view_is_active(&database->view) && region_state_leads(database);
 }
 
+/* A checkpoint needs a new login, so it cannot begin while logins hang. */
 static bool
 is_checkpoint_useful(const struct database *database, struct moment now)
 {
 	const struct observer *observer = &database->observer;
 	const struct checkpoint_run *run = &database->checkpoint_run;
 
-	return serves(database) &&
+	return serves(database) && !observer->login_hangs &&
 	       moment_between_ms(observer->observed_at, now) < FRESH_MS &&
 	       database->registration.sick[0] == '\0' &&
 	       (!moment_is_set(run->ended_at) ||

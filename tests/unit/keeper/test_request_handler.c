@@ -177,6 +177,10 @@ only_a_sound_primary_is_worth_a_checkpoint_before_it_is_stopped(void)
 	CHECK(view_is_active(&database->view));
 	ask(REQUEST_CHECKPOINT, "another");
 	CHECK_EQ(answer.kind, ANSWER_DONE);
+	observer->login_hangs = true;
+	ask(REQUEST_CHECKPOINT, "db");
+	CHECK_EQ(answer.kind, ANSWER_DONE);
+	observer->login_hangs = false;
 	CHECK_EQ(database->checkpoint_run.begun_at.ms, 0);
 	/* No loop runs here, so it ends at once. An update of the record does
 	 * not matter, for the first request or for a repeated one. */
