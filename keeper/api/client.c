@@ -313,7 +313,8 @@ void
 client_await_checkpoint(const char *database, struct moment deadline)
 {
 	while (is_checkpoint_running(database, deadline)) {
-		if (moment_left_ms(deadline, moment_now()) == 0) {
+		/* A request at the deadline would get no answer. */
+		if (moment_left_ms(deadline, moment_now()) <= 2L * AGAIN_MS) {
 			log_warning("The stop will take long: the checkpoint "
 				    "before it has not ended in time");
 			return;

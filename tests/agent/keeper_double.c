@@ -14,6 +14,7 @@
  *   forbid_build        nobody may be rebuilt
  *   order_rebuild       gaussha rebuild was run, until an agent claims that
  *   failover_waits      another node could be promoted
+ *   checkpoint          the checkpoint before a stop does not end
  *   blind               the keeper does not see the servers
  *   slow                each reply takes SLOW_MS
  * While the file "status" exists, it is the answer to gaussha status, and all
@@ -395,6 +396,10 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 		if (!is_told("failover_waits", NULL))
 			answer->kind = ANSWER_REFUSED;
 		break;
+	case REQUEST_CHECKPOINT:
+		if (is_told("checkpoint", NULL))
+			answer->kind = ANSWER_WAITING;
+		break;
 	case REQUEST_TASK_CLAIM:
 		forget_told("order_rebuild");
 		break;
@@ -422,7 +427,6 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 	case REQUEST_PARTS:
 	case REQUEST_REMOTE:
 	case REQUEST_REGION:
-	case REQUEST_CHECKPOINT:
 		answer->kind = ANSWER_REFUSED;
 		break;
 	}

@@ -125,6 +125,14 @@ def test_without_a_keeper_a_primary_goes_on_and_still_ends(bed):
 
 
 @pytest.mark.rotating
+def test_a_checkpoint_that_does_not_end_is_logged_and_leaves_time_for_the_demotion(bed):
+    n1, _ = cluster(bed, 2)
+    bed.keeper.say("checkpoint", "")
+    expect(n1.agent("demote"), OK)
+    assert "the checkpoint before it has not ended in time" in read(n1.log)
+
+
+@pytest.mark.rotating
 @pytest.mark.speed
 def test_a_keeper_that_hangs_holds_up_nothing(bed):
     n1, n2 = cluster(bed, 2)
