@@ -264,17 +264,23 @@ class StartedByHand(Unproven):
         self.assert_kept(node, "never-sent")
 
     def test_a_standby_with_more_wal_by_hand_is_not_promoted_over_commits_that_it_lacks(self):
-        old, node = self.primary, self.standby
+        old = self.primary
+        node, other = self.standbys(old)
         self.stage.end_writing()
         self.take_out(node)
+        self.stage.wait(lambda: self.stage.named_standbys(old) == {other}, 60, f"only {other} counts")
         database.sql(self.lab, old, "create table lacked as select 'acknowledged'::text as what")
         self.lab.exec_(node, "pcs", "resource", "disable", "db", "--wait=90", timeout=120, check=True)
         self.take_out(old)
+        # Otherwise it is promoted, and status names the cause only for a moment.
+        self.take_out(other)
         self.write_by_hand(node, "more-wal", "create table filler as select generate_series(1, 1000000)")
         self.put_back(node)
         self.lab.exec_(node, "pcs", "resource", "enable", "db", check=True)
         self.stage.wait(lambda: "was started by hand" in self.said(node, "status"), 60, "status names the cause")
-        self.assertNotEqual(self.stage.served(), node)
+        self.assertIsNone(self.stage.served())
+        self.put_back(other)
+        self.assertEqual(self.stage.wait_server(lambda _: True, "a standby is promoted"), other)
         self.put_back(old)
         self.assert_kept(node, "more-wal")
         self.assertEqual(database.sql(self.lab, self.stage.need_primary(), "select what from lacked"), "acknowledged")
