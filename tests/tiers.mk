@@ -16,15 +16,19 @@ resumed = $(1) --resume; status=$$?; \
     /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$status = 0 ]
 
 # $(call in_two_passes,options): the cases that can share the host, then those
-# that need it alone.  The long computations get the CPU time that the labs of the
-# first pass leave.  Cases that have passed according to JOURNAL are left out.
-in_two_passes = nice -n 19 $(PYTEST) $(1) --resume -m computes & beside=$$!; \
-    trap 'kill $$beside' INT TERM; \
-    $(TOGETHER) $(1) --resume -m 'not (real or vm or alone or computes)'; together=$$?; \
-    [ $$together -le 1 ] || { kill $$beside; exit $$together; }; \
-    wait $$beside; computed=$$?; trap - INT TERM; \
+# that need it alone.  In the first pass, the cases without a lab run beside two labs,
+# and the long computations get the CPU time that is left.  Cases that have passed
+# according to JOURNAL are left out.
+SHARING = not (real or vm or alone or computes)
+in_two_passes = tests/harness/idle $(PYTEST) $(1) --resume -m computes & computing=$$!; \
+    $(PYTEST) $(1) --resume -m '$(SHARING) and one_host' & beside=$$!; \
+    trap 'kill $$computing $$beside' INT TERM; \
+    $(TOGETHER) $(1) --resume -m '$(SHARING) and not one_host'; together=$$?; \
+    [ $$together -le 1 ] || { kill $$computing $$beside; exit $$together; }; \
+    wait $$beside; on_one_host=$$?; wait $$computing; computed=$$?; trap - INT TERM; \
     $(PYTEST) $(1) --resume -m 'not real and not vm and alone'; alone=$$?; \
-    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$together$$computed$$alone = 000 ]
+    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && \
+    [ $$together$$on_one_host$$computed$$alone = 0000 ]
 
 check: deps-check
 	@echo "check: building, which takes some minutes the first time"
@@ -81,7 +85,7 @@ real-all: real-installation
 	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
 	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
 	    $(if $(UPGRADE_ARCHIVE),,--ignore=tests/cluster/test_real_upgrade.py) \
-	    --ignore=tests/cluster/test_upgrade_opengauss.py --ignore=tests/cluster/test_interrupted_upgrade.py \
+	    --ignore=tests/cluster/test_upgrade_opengauss.py \
 	    tests/demo tests/pages tests/cluster tests/chaos
 .PHONY: real-installation real-beliefs real-all
 

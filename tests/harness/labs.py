@@ -4,7 +4,6 @@ import contextlib
 import glob
 import itertools
 import os
-import re
 import shutil
 import signal
 import tempfile
@@ -12,7 +11,7 @@ import unittest
 
 import pytest
 
-from tests.harness import database
+from tests.harness import database, results
 from tests.lab import cluster, logs
 
 FAILED = pytest.StashKey[bool]()
@@ -64,8 +63,7 @@ def pytest_runtest_protocol(item):
 
 def save_logs(item, report):
     """Returns the folder that has the failure and each lab's logs, also merged as all.log."""
-    name = re.sub(r"\W+", ".", item.nodeid.removeprefix("tests/").replace(".py", ""))[:200]
-    folder = item.config.rootpath / "build" / "logs" / name
+    folder = results.logs_of(item.nodeid, item.config.rootpath / "build/logs")
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     targets = (folder / f"lab-{number}" for number in itertools.count(1))

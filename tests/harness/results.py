@@ -2,14 +2,17 @@
 """The results of test runs in a file, the journal, which has one line for each case.
 
 usage: python3 -m tests.harness.results sum|durations JOURNAL
-  sum        prints the failed cases and the closing line
+  sum        prints the failed cases, their causes and the closing line
   durations  writes the measured seconds to tests/durations.tsv
 """
 import collections
 import pathlib
+import re
 import sys
 
 DURATIONS = pathlib.Path(__file__).parents[1] / "durations.tsv"
+LOGS = pathlib.Path(__file__).parents[2] / "build/logs"
+CAUSE_LINES, CAUSE_WIDTH = 12, 300
 Result = collections.namedtuple("Result", "outcome seconds tier")
 
 
@@ -33,6 +36,17 @@ def append(journal, case, result):
     journal.parent.mkdir(parents=True, exist_ok=True)
     with journal.open("a", encoding="utf-8") as file:
         file.write(f"{result.outcome}\t{result.seconds:.1f}\t{result.tier}\t{case}\n")
+
+
+def logs_of(case, folder=LOGS):
+    return folder / re.sub(r"\W+", ".", case.removeprefix("tests/").replace(".py", ""))[:200]
+
+
+def cause_of(case, folder=LOGS):
+    """The places and the error in pytest's report, for a reader who has only the end of the output."""
+    report = logs_of(case, folder) / "failure.txt"
+    text = report.read_text(encoding="utf-8") if report.exists() else ""
+    return [f"    {line[:CAUSE_WIDTH]}" for line in re.findall(r"(?m)^(?:E  |tests/\S+:\d+: in ).*", text)[:CAUSE_LINES]]
 
 
 def closing_line(results):
@@ -65,8 +79,10 @@ def main():
     if sys.argv[1] == "durations":
         write_durations(results)
         return
-    failed = [f"FAILED {case}" for case, result in results.items() if result.outcome == "failed"]
-    print(*failed, closing_line(results.values()), sep="\n")
+    failed = [case for case, result in results.items() if result.outcome == "failed"]
+    for case in failed:
+        print(f"FAILED {case}", *cause_of(case), sep="\n")
+    print(closing_line(results.values()))
     sys.exit(bool(failed))
 
 

@@ -10,6 +10,7 @@ from tests.harness import ci_choice, results
 TIERS = ("quick", "smoke", "analyser", "rotating", "release", "real")
 # For a group that tests/durations.tsv lacks.
 UNKNOWN_S = 60
+FOLDERS_WITHOUT_LAB = ("tests/agent/", "tests/double/")
 
 
 def pytest_addoption(parser):
@@ -66,6 +67,8 @@ def pytest_collection_modifyitems(config, items):
     items[:] = [item for item in items if item.nodeid not in passed]
     for item in items:
         item.user_properties.append(("tier", tier_of(item)))
+        if tier_of(item) == "quick" or item.nodeid.startswith(FOLDERS_WITHOUT_LAB):
+            item.add_marker("one_host")
     if hasattr(config, "workerinput"):
         # The longest groups begin first, so that the workers end at about the same time.
         seconds = {results.group_of(item.nodeid):

@@ -73,6 +73,13 @@ def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path)
     assert list((tmp_path / "state").iterdir()) == []
 
 
+def test_the_cause_of_a_failure_can_be_read_after_the_run(run, tmp_path):
+    run("def test_a(): assert 1 == 2", "--journal=journal")
+    case, = results.read(tmp_path / "journal")
+    assert "    E   assert 1 == 2" in results.cause_of(case, tmp_path / "build/logs")
+    assert results.cause_of("make more", tmp_path / "build/logs") == []
+
+
 @pytest.mark.parametrize("source", [
     "import a_missing_module", "del pytestmark\ndef test_a(): pass",
     "def test_a(): speed.limit(1, 2, 'wait')", "@pytest.mark.timeout(0.1)\ndef test_a(): signal.pause()"],
@@ -153,3 +160,15 @@ def test_a_wait_returns_the_first_true_value_and_looks_once_after_its_deadline(m
 def test_the_durations_name_only_files_that_exist():
     assert [group for _, group in results.durations()
             if not pathlib.Path(CHECKOUT, group.partition("::")[0]).exists()] == []
+
+
+def test_an_idle_command_has_a_session_of_low_priority_and_ends_with_its_caller():
+    idle = f"{CHECKOUT}/tests/harness/idle"
+    assert subprocess.run([idle, "sh", "-c", "exit 3"], check=False).returncode == 3
+    with subprocess.Popen([idle, "sh", "-c", "echo $$; exec sleep 600"], stdout=subprocess.PIPE) as caller:
+        pid = int(caller.stdout.readline())
+        group = pathlib.Path(f"/proc/{pid}/autogroup")
+        seen = os.getsid(pid), os.getpriority(os.PRIO_PROCESS, pid), not group.exists() or "nice 19" in group.read_text()
+        caller.terminate()
+    assert seen == (pid, 19, True)
+    assert not os.path.exists(f"/proc/{pid}")

@@ -45,7 +45,6 @@ def test_the_layout_is_that_of_clang_format():
 
 
 @pytest.mark.analyser
-@pytest.mark.timeout(3000)
 class TestAnalysers:
     def test_cppcheck_finds_nothing(self):
         succeeds("cppcheck", "--quiet", "--error-exitcode=1", "--inline-suppr", "-I.", "-j2",

@@ -154,7 +154,7 @@ class Packages(Deb):
         output("chown", "-R", "nobody:", clean)
         self.minimal = {kind: only_with(kind, f"{top}/hidden-{kind}") for kind in ("rpm", "deb")}
         makes = [subprocess.Popen(
-            [*self.minimal[kind], *AS_NOBODY, "make", "--no-print-directory", kind],
+            ["nice", "-n", "19", *self.minimal[kind], *AS_NOBODY, "make", "--no-print-directory", kind],
             cwd=clean, text=True,
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             # The unit tests of these sources are in the other package's %check.

@@ -363,7 +363,7 @@ class Dnf:
             self.assertEqual(host.installed(), {name: version})
 
 
-@pytest.mark.computes
+@pytest.mark.one_host
 @pytest.mark.timeout(2 * packages.BUILD_S)
 class CleanBuild(Building, WhatIsInThem, ManualPages, Debian, Rpm, Dnf, Case):
     """One class, so that one worker builds the packages, once."""

@@ -9,7 +9,7 @@ import pytest
 
 from tests import CHECKOUT
 
-pytestmark = [pytest.mark.quick, pytest.mark.computes]
+pytestmark = pytest.mark.quick
 
 HERE = pathlib.Path(__file__).resolve().parent
 TEXTS = {str(path.relative_to(HERE)): path.read_text(encoding="utf-8")
