@@ -6,7 +6,7 @@ import unittest
 import pytest
 
 from tests.harness import database, speed
-from tests.harness.stage import Fault, Stage, now_ms
+from tests.harness.stage import CALM_MS, Fault, Stage, now_ms
 from tests.harness.story import run_steps
 from tests.lab.cluster import VIP, LabError, address
 
@@ -40,6 +40,7 @@ class Adopt(unittest.TestCase):
         cls.stage.wait_online()
         cls.stage.start_database()
         cls.lab.wait_until(cls.both_stream, 30, "both standbys stream")
+        cls.stage.pause_ms = CALM_MS
         cls.stage.begin_writing(address("n1"))
         cls.pids = cls.postmasters()
         cls.before = cls.settings()

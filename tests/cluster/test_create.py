@@ -11,7 +11,7 @@ import pytest
 
 from tests.harness import database, new_hosts, speed
 from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
-from tests.harness.stage import Fault, Stage, now_ms
+from tests.harness.stage import CALM_MS, Fault, Stage, now_ms
 from tests.lab import firewalld
 from tests.lab.cluster import VIP, address
 from tests.lab.nodefiles import INTERCONNECT_NET
@@ -34,14 +34,14 @@ NO_REAL_TIME = ("mkdir /opt/crowded && cd /opt/crowded && printf '#!/bin/sh\\nex
 
 
 class Create(unittest.TestCase):
-    def bare(self, count, firewall=False):
+    def bare(self, count, firewall=False, tuned=True):
         """New hosts with the packages, on which gaussha prepare was typed."""
         self.stage = Stage(nodes=count)
         self.lab = self.stage.lab
         self.addCleanup(self.lab.down)
         self.addCleanup(self.stage.drop_writer)
         new_hosts.use_default_sockets(self)
-        new_hosts.start(self.lab, count)
+        new_hosts.start(self.lab, count, tuned=tuned)
         for node in self.lab.nodes():
             if count > REAL_TIME_NODES:
                 self.on(node, NO_REAL_TIME)
@@ -49,8 +49,7 @@ class Create(unittest.TestCase):
                 self.addCleanup(firewalld.start(self.lab, node).kill)
         self.on("n1", f"printf '{EXAMPLE}' >{COROSYNC_CONF}")
         self.begun = time.monotonic()
-        for node in self.lab.nodes():
-            said = self.on(node, f"gaussha prepare --password-file {SECRET_FILE}")
+        for said in new_hosts.prepare(self.lab, self.lab.nodes()):
             self.assertIn("systemctl enable --now pcsd", said)
 
     def on(self, node, command):
@@ -127,6 +126,7 @@ class Create(unittest.TestCase):
         self.own("gs_guc", "reload", "-h",
                  f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5")
         database.make_client_database(self.lab, "n1")
+        self.stage.pause_ms = CALM_MS
         self.stage.begin_writing()
         return now_ms()
 
@@ -190,7 +190,7 @@ class Create(unittest.TestCase):
 
     def install(self, count):
         """The commands of the install page and no others. Prints how long they take."""
-        self.bare(count)
+        self.bare(count, tuned=False)
         with concurrent.futures.ThreadPoolExecutor() as pool:
             making = pool.submit(self.make, *self.lab.nodes())
             written_s = self.write_first(making)

@@ -6,7 +6,7 @@ import pytest
 
 from tests.harness import database, speed
 from tests.harness.healing import Healing, now_ms
-from tests.harness.stage import Stage
+from tests.harness.stage import BUSY_MS, Stage
 
 pytestmark = [pytest.mark.release, pytest.mark.speed]
 
@@ -22,6 +22,7 @@ class SmallAuditDisk(Stage):
 
 
 class Deaths(Healing):
+    PAUSE_MS = BUSY_MS
     STAGE = SmallAuditDisk
 
     def setUp(self):
@@ -83,5 +84,6 @@ class Deaths(Healing):
         fault = self.await_successor("logins", begun)
         speed.limit((now_ms() - begun) / 1000, 45, "the failover")
         self.await_logged(self.primary, "has not answered its monitors: it is killed")
+        self.assertFalse(self.logged(self.primary, "checkpoint before the stop"), "a checkpoint was awaited")
         self.stage.wait_whole()
         self.assert_nothing_lost(fault)

@@ -18,7 +18,8 @@ class Drivers(unittest.TestCase):
         self.stage.set_up()
         self.addCleanup(self.stage.drop_writer)
         # The faults need the writer, but the applications need the CPU.
-        self.stage.begin_writing(options=("--pause-ms", "200", "--limit-ms", "5000"))
+        self.stage.pause_ms = 200
+        self.stage.begin_writing(options=("--limit-ms", "5000"))
         applications.create_table(self.stage)
         self.running = self.start_applications()
         run_steps(self, self.settle)

@@ -4,7 +4,7 @@ anything about it; then all return."""
 import pytest
 
 from tests.harness.kept import Bed
-from tests.harness.stage import LabError, now_ms
+from tests.harness.stage import BUSY_MS, LabError, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -12,6 +12,7 @@ COUNTED_S = 60      # a deadline; a lost node stops counting after five seconds
 
 
 class OneAfterTheOther(Bed):
+    PAUSE_MS = BUSY_MS
     NODES = 5
 
     def setUp(self):

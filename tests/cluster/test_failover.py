@@ -11,7 +11,7 @@ import pytest
 
 from tests.harness import database, speed
 from tests.harness.kept import Bed
-from tests.harness.stage import Fault, LabError, Stage, now_ms
+from tests.harness.stage import BUSY_MS, Fault, LabError, Stage, now_ms
 from tests.harness.walk import CTRL_C, Walk
 
 pytestmark = pytest.mark.rotating
@@ -19,6 +19,7 @@ pytestmark = pytest.mark.rotating
 
 class FiveNodes(Bed):
     """One synchronous standby of four: most may not take over."""
+    PAUSE_MS = BUSY_MS
     NODES = 5
 
     @classmethod
@@ -124,6 +125,7 @@ class FiveNodes(Bed):
 
 class Keepers(Bed):
     """What a keeper's own death and silence does."""
+    PAUSE_MS = BUSY_MS
 
     def setUp(self):
         self.stage.wait_whole()

@@ -14,7 +14,7 @@ from tests.harness import database, speed
 from tests.harness.keepers import BUILT
 from tests.harness.kept import Kept
 from tests.harness.log_tail import LogTail
-from tests.harness.stage import CHECKOUT, Fault, Stage, now_ms
+from tests.harness.stage import BUSY_MS, CHECKOUT, Fault, Stage, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -49,6 +49,7 @@ class Laden(Stage):
 
 
 class Faults(Kept):
+    PAUSE_MS = BUSY_MS
     STAGE = Laden
 
     @classmethod

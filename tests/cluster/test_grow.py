@@ -8,7 +8,7 @@ import pytest
 from tests.harness import pairs, speed
 from tests.harness.log_tail import LogTail
 from tests.harness.pair_stage import PairStage
-from tests.harness.stage import Fault, now_ms
+from tests.harness.stage import CALM_MS, Fault, now_ms
 from tests.lab import pcsd
 
 pytestmark = pytest.mark.rotating
@@ -29,6 +29,7 @@ class Grow(unittest.TestCase):
     def replace(self, stage, take_out):
         """take_out has the one that is left serve without the lost one."""
         with stage:
+            stage.pause_ms = CALM_MS
             left, lost = stage.begin(self)
             pcsd.start(stage.lab, stage.names)
             stage.lab.power_off(lost)

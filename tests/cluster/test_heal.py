@@ -11,7 +11,7 @@ import pytest
 from tests.harness import database
 from tests.harness.healing import HALF_BUILT, Healing, now_ms
 from tests.harness.log_tail import LogTail
-from tests.harness.stage import LabError
+from tests.harness.stage import BUSY_MS, LabError
 
 pytestmark = pytest.mark.rotating
 
@@ -31,6 +31,7 @@ class Case(Healing):
 
 class Restart(Case):
     """on_primary_failure=restart."""
+    PAUSE_MS = BUSY_MS
 
     @classmethod
     def setUpClass(cls):

@@ -11,7 +11,7 @@ import pytest
 
 from tests.harness import database
 from tests.harness.pairs import device
-from tests.harness.stage import Stage
+from tests.harness.stage import CALM_MS, Stage
 from tests.harness.story import run_steps
 from tests.harness.walk import FAILURE, Walk
 from tests.lab.cluster import VIP, address
@@ -98,6 +98,7 @@ class Bed:
         self.apply()
         self.stage.wait_first_primary()
         self.stage.wait_whole()
+        self.stage.pause_ms = CALM_MS
         self.stage.begin_writing(self.HOSTS)
         self.assert_as_the_file_says(self.params())
 

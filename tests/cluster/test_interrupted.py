@@ -8,8 +8,8 @@ import unittest
 
 import pytest
 
-from tests.harness import database
-from tests.harness.interrupted import CREATE, LONG_S, PREPARE, InterruptedCase
+from tests.harness import database, new_hosts
+from tests.harness.interrupted import CREATE, LONG_S, InterruptedCase
 from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.region_case import RegionCase
 from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT, Walk
@@ -34,7 +34,7 @@ class Once(InterruptedCase, unittest.TestCase):
         before = self.on("n4", files)
         self.on("n4", f"cd {INSTALLATION}; tar -czf {archive} *; rm -r *")
         self.addCleanup(firewalld.start(self.lab, "n4").kill)
-        said = self.walk("n4", *PREPARE, "--archive", archive, way=CTRL_C, at="line .* tar ")
+        said = self.walk("n4", *new_hosts.PREPARE, "--archive", archive, way=CTRL_C, at="line .* tar ")
         self.assertIn("This server is ready", said)
         self.assertEqual(self.on("n4", files), before)
         self.on("n4", "cmp /etc/firewalld/running /etc/firewalld/permanent; "
@@ -106,7 +106,7 @@ class Once(InterruptedCase, unittest.TestCase):
         for node in ("n1", "n2"):
             self.assertNotRegex(self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
                                         "crm_node --list; cibadmin --query -o nodes"), r"\bn3\b")
-        self.lab.exec_("n4", *PREPARE, timeout=LONG_S, check=True)
+        new_hosts.prepare(self.lab, ["n4"])
         self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}; "
                 f"pcs cluster node add n4 addr={address('n4')} --start --enable")
         self.stage.names[2] = "n4"

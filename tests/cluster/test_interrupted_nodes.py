@@ -9,10 +9,10 @@ import unittest
 
 import pytest
 
-from tests.harness import database
-from tests.harness.interrupted import LONG_S, PREPARE, InterruptedCase
+from tests.harness import database, new_hosts
+from tests.harness.interrupted import LONG_S, InterruptedCase
 from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
-from tests.harness.stage import Fault, now_ms
+from tests.harness.stage import CALM_MS, Fault, now_ms
 from tests.harness.walk import CTRL_C, FAILURE
 from tests.lab.cluster import INSTALLATION, VIP, address
 
@@ -20,6 +20,7 @@ pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
 
 APPLY = ("--apply", "--yes")
 PASSWORD = ("--password-file", SECRET_FILE)
+RULE = "host all app 10.8.0.0/16 sha256"
 OF_A_PAIR = {"sync_standbys": "1", "sync_least": "0"}
 
 
@@ -44,7 +45,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
         print(self.walk(node, "gaussha", *words, *APPLY, way=way, at=at), flush=True)
 
     def prepare(self, node):
-        self.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
+        new_hosts.prepare(self.lab, [node])
 
     def switch_off(self, node):
         self.on(node, "pcs cluster disable")
@@ -94,6 +95,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
         primary = self.stage.need_primary()
         server, begun = self.stage.postmaster(primary), now_ms()
         self.addCleanup(self.stage.drop_writer)
+        self.stage.pause_ms = CALM_MS
         self.stage.begin_writing()
         yield
         self.stage.wait_answer(now_ms(), LONG_S)
@@ -131,16 +133,28 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}")
             self.assertIn("n4 has 2 MB free", self.gaussha("add", "n4", status=1))
 
+    def assert_have_earlier_changes(self, *nodes):
+        """openGauss does not copy archive_command to its standbys."""
+        for node in nodes:
+            self.assertIn("'true 6'", self.on(node, f"grep ^archive_command {database.DATADIR}/postgresql.conf"))
+            self.assertIn(RULE, self.on(node, f"cat {database.DATADIR}/pg_hba.conf"))
+        self.assertNotIn("--apply", self.gaussha("switchover", "--dry-run"))
+
     def test_a_pair_grows_to_four_loses_a_node_and_becomes_a_pair_without_a_device(self):
         """The commands that are interrupted are typed on the pair's standby."""
         primary = self.stage.need_primary()
         standby = "n1" if primary == "n2" else "n2"
         for node in ("n3", "n4"):
             self.prepare(node)
+        self.gaussha("set", "archive_command=true 6", *APPLY)
+        self.gaussha("hba", "add", RULE, *APPLY)
+        self.gaussha("rebuild", standby, "--timeout", str(LONG_S))
+        self.stage.wait_whole(LONG_S)
         with self.writing():
             self.interrupt(standby, CTRL_C, "line .*has copied the database", "add", "n3", *PASSWORD)
             self.assertRegex(self.gaussha("status"), "n3 .* Quorum ")
             self.assert_cluster("n1", "n2", "n3")
+            self.assert_have_earlier_changes(standby, "n3")
             self.assert_refused("is the primary", "remove", primary, node="n3")
             self.assert_refused("is this node", "remove", "n3", node="n3")
             self.gaussha("add", "n4", *PASSWORD, "--apply", answer="yes\n")

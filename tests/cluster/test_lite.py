@@ -7,7 +7,7 @@ import pytest
 
 from tests.harness import database, keepers
 from tests.harness.deployments import taught
-from tests.harness.stage import Stage, now_ms
+from tests.harness.stage import CALM_MS, Stage, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -34,6 +34,7 @@ class TwoOfThree(unittest.TestCase):
         cls.keepers = keepers.Keepers(cls.lab)
         cls.stage.wait_first_primary()
         cls.lab.wait_until(cls.all_stream, 60, "both standbys stream", 0.3)
+        cls.stage.pause_ms = CALM_MS
         cls.stage.begin_writing()
 
     @classmethod

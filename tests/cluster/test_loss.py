@@ -8,7 +8,7 @@ import pytest
 from tests.harness import database, pairs
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage
-from tests.harness.stage import FAILOVER_S, now_ms
+from tests.harness.stage import BUSY_MS, FAILOVER_S, now_ms
 from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
@@ -40,6 +40,7 @@ class Limited(PairStage):
 
 
 class Loss(Kept):
+    PAUSE_MS = BUSY_MS
     NODES, STAGE = 2, Limited
 
     def test_the_standby_takes_over_only_within_the_limit(self):

@@ -9,7 +9,7 @@ import pytest
 from tests.harness import database
 from tests.harness.deployments import follow
 from tests.harness.kept import Bed
-from tests.harness.stage import LabError, now_ms
+from tests.harness.stage import BUSY_MS, LabError, now_ms
 
 pytestmark = [pytest.mark.rotating, pytest.mark.alone]
 
@@ -25,6 +25,7 @@ def zone_of(node):
 
 
 class OneAndEight(Bed):
+    PAUSE_MS = BUSY_MS
     NODES = 9
     spoiled = set()             # their databases cannot be started
 
@@ -115,8 +116,6 @@ class OneAndEight(Bed):
                                 min(2, len(others)))
         self.lab.wait_until(self.is_fed, 60, f"{CASCADE} follows a standby", 0.5)
 
-
-class SeveralAtOnce(OneAndEight):
     def test_three_of_nine_go_dark_one_after_the_other_and_the_primary_stays(self):
         """Each falls while corosync still forms the ring without the one before it,
         which takes longer than a lease lasts."""
@@ -129,9 +128,6 @@ class SeveralAtOnce(OneAndEight):
         self.assert_nothing_lost(fault)
         self.assertEqual(self.stage.postmaster(primary), server)
 
-
-@pytest.mark.release
-class DownToTwo(OneAndEight):
     def wait_spare(self):
         """Who stays away is counted no more, so that one may be lost again."""
         node = self.stage.need_primary()
@@ -153,6 +149,7 @@ class DownToTwo(OneAndEight):
         print(f"{fault.name}: {old} -> {fault.new}, {judged['silence_s']:.2f} s without an "
               f"answer, synchronous are {self.synchronous(fault.new)}", flush=True)
 
+    @pytest.mark.release
     def test_the_primarys_database_is_lost_until_two_are_left_and_all_return(self):
         """Five machines stay; those whose databases never take over are off."""
         for node in ZONES["az3"]:

@@ -6,7 +6,7 @@ import pytest
 from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage
-from tests.harness.stage import now_ms
+from tests.harness.stage import BUSY_MS, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -15,6 +15,7 @@ SILENCE_S = 15      # a lease is waited for where nobody fences, and takes 7.4
 
 @pytest.mark.speed
 class Pair(Kept):
+    PAUSE_MS = BUSY_MS
     NODES, STAGE = 2, PairStage
 
     def setUp(self):

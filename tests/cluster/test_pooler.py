@@ -15,7 +15,7 @@ from tests.harness.upgrading import Upgrading
 
 pytestmark = pytest.mark.release
 
-SWITCHOVERS, WAIT_LIMIT_S = 20, 2
+WAIT_LIMIT_S = 2
 # The guards' last resort comes after 60 s, and must not be what passes a test.
 RESUME_S = 45
 
@@ -57,10 +57,15 @@ class Pooled(unittest.TestCase):
 class UnderLoad(Pooled):
     DRIVERS, WORKERS, TRANSACTION_S = ("JDBC", "psycopg2", "libpq"), 3, 0.05
 
+    @pytest.fixture(autouse=True)
+    def choose_switchovers(self, pytestconfig):
+        """The limit on the longest wait needs more samples."""
+        self.switchovers = 20 if pytestconfig.getoption("speed") else 6
+
     @pytest.mark.speed
-    def test_twenty_switchovers_cause_no_error(self):
+    def test_switchovers_cause_no_error(self):
         waits = []
-        for _ in range(SWITCHOVERS):
+        for _ in range(self.switchovers):
             self.settle()
             begun_ms = now_ms()
             self.gaussha("switchover", *self.options)

@@ -10,6 +10,7 @@ import unittest
 
 import pytest
 
+from tests.harness.one_host import read_terminal
 from tests.lab.cluster import CHECKOUT, INSTALLATION, Lab
 
 pytestmark = pytest.mark.rotating
@@ -59,20 +60,6 @@ case "$*" in
 softdog) mkdir -p /sys/class/watchdog/watchdog1; ln -s full /dev/watchdog1
     echo Software Watchdog >/sys/class/watchdog/watchdog1/identity;;
 esac"""
-# Runs gaussha prepare at a terminal, and answers each question with the next argument.
-TYPIST = """import contextlib, os, pty, sys
-child, terminal = pty.fork()
-if child == 0:
-    os.execvp("gaussha", ["gaussha", "prepare"])
-answers, said = sys.argv[1:], b""
-for _ in range(2):      # for the reason that one_host.read_terminal() gives
-    with contextlib.suppress(OSError):
-        while part := os.read(terminal, 4096):
-            said += part
-            if said.endswith((b"every node: ", b"again: ")):
-                os.write(terminal, answers.pop(0).encode() + b"\\n")
-print(said.decode())
-sys.exit(len(answers))"""
 
 
 def pack(directory):
@@ -217,11 +204,22 @@ class Prepare(unittest.TestCase):
             "n5", "PATH=/root/bin:$PATH GAUSSHOME=/opt/package gaussha prepare"))
 
     def type_at_terminal(self, node, *answers):
-        """Returns all that gaussha prepare has printed."""
-        done = self.lab.exec_(node, "env", "PATH=/root/bin:/usr/sbin:/usr/bin", "python3", "-c",
-                              TYPIST, *answers, check=True, timeout=300)
-        print(done.stdout, flush=True)
-        return done.stdout
+        """Answers each question of gaussha prepare, and returns all that it has printed."""
+        terminal, its = os.openpty()
+        self.addCleanup(os.close, terminal)
+        left, said = list(answers), b""
+        with self.lab.popen(node, "setsid", "--ctty", "--wait", "env", "PATH=/root/bin:/usr/sbin:/usr/bin",
+                            "timeout", "--foreground", 300, "gaussha", "prepare",
+                            stdin=its, stdout=its, stderr=its) as child:
+            os.close(its)
+            while part := read_terminal(terminal):
+                said += part
+                if said.endswith((b"every node: ", b"again: ")):
+                    os.write(terminal, f"{left.pop(0)}\n".encode())
+        print(said.decode(), flush=True)
+        self.assertNotEqual(child.returncode, 124, "it has timed out")
+        self.assertEqual(left, [])
+        return said.decode()
 
     def assert_password(self, node, password):
         self.assertNotIn("chpasswd", self.on(

@@ -9,7 +9,6 @@ import pytest
 
 from tests.harness import pairs, rights, speed
 from tests.harness.log_tail import LogTail
-from tests.lab import pcsd
 from tests.lab.cluster import Lab
 
 pytestmark = pytest.mark.rotating
@@ -253,20 +252,3 @@ class SetUp(unittest.TestCase):
                 lab.exec_(node, "gaussha", "quorum", "disable", check=True)
             self.assertNotIn("Qdevice", lab.exec_(
                 "n1", "corosync-quorumtool", "-s").stdout.partition("Flags")[2])
-
-    @pytest.mark.release
-    def test_pcs_adds_a_node_to_a_cluster_with_the_device(self):
-        """Where nothing was typed, and pcs starts a service for the device."""
-        with Lab() as lab:
-            lab.down()
-            lab.up(3)
-            pcsd.start(lab, lab.nodes())
-            lab.exec_("n1", "pcs", "cluster", "node", "remove", "n3", check=True)
-            for node in ("n1", "n2"):
-                lab.exec_(node, "gaussha", "quorum", "enable", "--gateway", "10.99.0.1",
-                          check=True)
-            done = pcsd.add(lab, "n1", "n3")
-            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-            lab.wait_until(lambda: len(lab.online()) == 3, 60, "three nodes are online")
-            lab.wait_until(lambda: "A,V" in lab.exec_(
-                "n3", "corosync-quorumtool", "-s").stdout, 20, "its device votes")

@@ -10,7 +10,7 @@ import pytest
 from tests.harness import keepers, pairs, speed
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage, ProvenPair
-from tests.harness.stage import now_ms
+from tests.harness.stage import BUSY_MS, now_ms
 from tests.harness.walk import CTRL_C, Walk
 
 pytestmark = pytest.mark.rotating
@@ -108,6 +108,7 @@ class GuardedPair(ProvenPair):
 
 
 class Guarded(Kept):
+    PAUSE_MS = BUSY_MS
     NODES, STAGE = 2, GuardedPair
 
     def setUp(self):
@@ -145,26 +146,6 @@ class Guarded(Kept):
         self.stage.wait_answer(now_ms(), 60)
         self.assertEqual(self.stage.postmaster(self.primary), postmaster)
         self.shell(self.standby, "systemctl start gausshad gaussha-quorumd pacemaker")
-
-
-@pytest.mark.release
-class Survivor(Kept):
-    NODES, STAGE = 2, GuardedPair
-
-    def test_a_rebooted_node_serves_alone_after_gaussha_survive(self):
-        """Its Pacemaker has never seen the other node, and cannot fence it."""
-        self.stage.wait_synchronous()
-        lost = self.stage.need_primary()
-        left, = set(self.stage.names) - {lost}
-        self.lab.power_off(lost)
-        self.lab.power_off(left)
-        self.lab.power_on(left)
-        self.stage.wait(lambda: "UNCLEAN" in (said := self.lab.exec_(left, "crm_mon", "-1").stdout)
-                        and f"Online: [ {left} ]" in said, 60, "the other node is unclean")
-        done = self.lab.exec_(left, "gaussha", "survive", "--yes", timeout=150)
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.stage.wait_answer(now_ms(), 30)
-        self.assertNotIn("UNCLEAN", self.lab.exec_(left, "crm_mon", "-1").stdout)
 
 
 @pytest.mark.release

@@ -13,7 +13,7 @@ import pytest
 from tests.harness import database, speed
 from tests.harness.region_case import RegionCase
 from tests.harness.regions import KEY, VIPS
-from tests.harness.stage import now_ms
+from tests.harness.stage import CALM_MS, now_ms
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.rotating
@@ -129,6 +129,11 @@ class TwoRegions(RegionCase):
 
 class Attached(TwoRegions):
     """The same region leads throughout."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.stage.pause_ms = CALM_MS
 
     def test_the_follower_kept_its_own_data_and_shows_both_regions(self):
         self.assertEqual(sorted(dict(KEPT.findall(self.attached))), self.stage.nodes["south"])

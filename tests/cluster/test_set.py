@@ -2,14 +2,11 @@
 """gaussha set and gaussha hba while a client writes.  archive_command stands for the settings
 that openGauss does not copy to its standbys."""
 import re
-import unittest
 
 import pytest
 
 from tests.harness import database
-from tests.harness.interrupted import LONG_S, PREPARE, InterruptedCase
 from tests.harness.kept import Bed
-from tests.harness.new_hosts import SECRET_FILE
 from tests.harness.story import run_steps
 from tests.lab.cluster import address
 
@@ -280,21 +277,3 @@ class FormerValues(Commands):
         self.change("set", f"{self.name}={self.good}")
         self.wait_notices(0)
         self.assertIn(self.name, self.said("history"))
-
-
-class LaterNodes(InterruptedCase, unittest.TestCase):
-    SPARES = 1
-
-    def test_a_rebuilt_node_and_a_new_one_have_the_changes(self):
-        self.need_cluster()
-        rule = "host all app 10.8.0.0/16 sha256"
-        self.on("n1", "gaussha set archive_command='true 6' --apply --yes; "
-                f"gaussha hba add {rule} --apply --yes")
-        standby = next(node for node in self.stage.names if node != self.stage.need_primary())
-        self.on("n1", f"gaussha rebuild {standby} --timeout {LONG_S}")
-        self.lab.exec_("n4", *PREPARE, timeout=LONG_S, check=True)
-        self.on("n1", f"gaussha add n4 --password-file {SECRET_FILE} --apply --yes")
-        for node in (standby, "n4"):
-            self.assertIn("'true 6'", self.on(node, f"grep ^archive_command {CONF}"))
-            self.assertIn(rule, self.on(node, f"cat {HBA}"))
-        self.assertNotIn("--apply", self.on("n1", "gaussha switchover --dry-run"))

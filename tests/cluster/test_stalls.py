@@ -103,31 +103,11 @@ class Three(Faults):
             self.assertEqual(self.log.anywhere(words), [])
         return silence_s
 
-    def tolerate(self, seconds):
-        """Node by node, which is harder than one reload for all."""
-        script = ";".join(f"s/ {key}: .*/ {key}: {value}/" for key, value in TIMERS[seconds].items())
-        for node in self.stage.names:
-            self.lab.exec_(node, "sed", "-i", script, "/etc/corosync/corosync.conf", check=True)
-            self.lab.exec_(node, "corosync-cfgtool", "-R", check=True)
-            self.stage.wait(lambda node=node: json.loads(self.lab.exec_(
-                node, "gaussha", "status", "--json").stdout)["tolerance_s"] == seconds,
-                30, f"{node} tolerates {seconds} s")
-        self.assert_lives_for(3)
-
     @pytest.mark.speed
     def test_stalls_below_the_tolerance_move_nothing(self):
         for node in self.primary, self.standbys[0]:
             self.stall(node, 0.9 * TOLERANCE_S, self.stalls)
         speed.limit(self.assert_unmoved("stalls"), 2 * TOLERANCE_S, "clients' wait")
-
-    def test_a_raised_tolerance_covers_longer_stalls_and_can_be_lowered(self):
-        self.tolerate(RAISED_S)
-        try:
-            for node in self.primary, self.standbys[0]:
-                self.stall(node, 0.9 * RAISED_S)
-        finally:
-            self.tolerate(TOLERANCE_S)
-        self.assert_unmoved("longer stalls")
 
     @pytest.mark.speed
     def test_a_primary_without_power_is_replaced(self):
@@ -156,6 +136,26 @@ class Pair(Three):
     """tests/unit/simulated/test_tolerance.c has the further cases for three nodes."""
     NODES = 2
     FAILOVER_S = TOLERANCE_S + 5
+
+    def tolerate(self, seconds):
+        """Node by node, which is harder than one reload for all."""
+        script = ";".join(f"s/ {key}: .*/ {key}: {value}/" for key, value in TIMERS[seconds].items())
+        for node in self.stage.names:
+            self.lab.exec_(node, "sed", "-i", script, "/etc/corosync/corosync.conf", check=True)
+            self.lab.exec_(node, "corosync-cfgtool", "-R", check=True)
+            self.stage.wait(lambda node=node: json.loads(self.lab.exec_(
+                node, "gaussha", "status", "--json").stdout)["tolerance_s"] == seconds,
+                30, f"{node} tolerates {seconds} s")
+        self.assert_lives_for(3)
+
+    def test_a_raised_tolerance_covers_longer_stalls_and_can_be_lowered(self):
+        self.tolerate(RAISED_S)
+        try:
+            for node in self.primary, self.standbys[0]:
+                self.stall(node, 0.9 * RAISED_S)
+        finally:
+            self.tolerate(TOLERANCE_S)
+        self.assert_unmoved("longer stalls")
 
     def test_a_keeper_that_restarts_moves_nothing(self):
         self.keepers.signal(self.primary, "KILL")

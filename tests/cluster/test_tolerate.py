@@ -13,7 +13,7 @@ import pytest
 from tests.harness import created
 from tests.harness.interrupted import CREATE, LONG_S, InterruptedCase
 from tests.harness.new_hosts import COROSYNC_CONF
-from tests.harness.stage import Fault, now_ms
+from tests.harness.stage import CALM_MS, Fault, now_ms
 from tests.harness.walk import CTRL_C, POWER_CUT
 
 pytestmark = pytest.mark.release
@@ -64,6 +64,7 @@ class Tolerate(InterruptedCase, unittest.TestCase):
         primary = self.stage.need_primary()
         servers, begun = [self.stage.postmaster(node) for node in NODES], now_ms()
         self.addCleanup(self.stage.drop_writer)
+        self.stage.pause_ms = CALM_MS
         self.stage.begin_writing(options=() if self.WAY == POWER_CUT else ("--limit-ms", "60000"))
         yield
         self.stage.wait_answer(now_ms(), LONG_S)

@@ -1,15 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""gaussha upgrade between two releases of the stand-in, while a client writes."""
+"""gaussha upgrade between two releases of the stand-in, while a client writes.  It is interrupted
+once on each of its ways.  tests/unit/mocked/test_walk_upgrade.c interrupts it at every step, and
+test_walk_unpack.c beside it does so for --archive."""
 import unittest
 
 import pytest
 
 from tests.harness import database, releases
-from tests.harness.created import Created
+from tests.harness.created import Saved
 from tests.harness.releases import ARCHIVE, NEW, NEW_TABLE, NEW_TYPE, OLD
-from tests.harness.stage import Stage
+from tests.harness.stage import Stage, now_ms
 from tests.harness.story import run_steps
-from tests.harness.upgrading import STORE, Upgrading
+from tests.harness.upgrading import LONG_S, STORE, UPGRADE, Upgrading
+from tests.harness.walk import CTRL_C, Walk
 from tests.lab.cluster import INSTALLATION
 from tests.pages.reader import Reader
 from tests.pages.substitutions import Substitutions
@@ -23,7 +26,7 @@ ODD_NAME = "it's a=b \\ 库"
 
 class Pair(Upgrading, unittest.TestCase):
     def test_impossible_steps_are_refused_and_the_page_upgrades_a_new_pair(self):
-        self.begin(self.enterContext(Created(nodes=2)))
+        self.begin(self.enterContext(Saved(nodes=2)))
         self.path = f"{self.lab.state}/archive"
         self.reader = Reader(self.lab)
         self.reader.names, self.reader.substitutions = self.stage.names, Substitutions()
@@ -86,6 +89,9 @@ class ThreeNodes(Upgrading, unittest.TestCase):
     def archive(self, **options):
         return releases.make(f"{self.lab.state}/archive", **options)
 
+    def interrupt(self, node, at, *options):
+        return Walk(self.lab, node, CTRL_C, at=at).run(*UPGRADE, *options)
+
     def step_bad_archives_leave_nothing(self):
         before = self.own("n1", f"ls -A {INSTALLATION}")
         for reason, options in (("has no upgrade scripts", {"layout": releases.SERVER}),
@@ -106,7 +112,8 @@ class ThreeNodes(Upgrading, unittest.TestCase):
         self.later = self.archive()
         self.unpack(self.later, ["n1", "n2"])
         self.assert_refused("n3 lacks the new release", "--apply")
-        self.unpack(self.later, ["n3"])
+        releases.deliver(self.lab, self.later, ["n3"])
+        self.interrupt("n3", None, "--archive", ARCHIVE)
         self.assert_refused("no upgrade has begun", "--commit")
         self.assertIn("from openGauss 6.0.2 to 6.0.3", self.upgrade())
         self.assertIn("not confirmed", self.run_on("n1", "gaussha", "upgrade", "--apply", status=1))
@@ -150,11 +157,15 @@ class ThreeNodes(Upgrading, unittest.TestCase):
     def step_the_undo_restores_programs_and_catalog(self):
         self.own("n2", f"echo renewed >{KEY}")
         self.assert_unlogged_table_is_named("--undo")
-        self.switch_once("--undo")
+        term = self.term()
+        self.interrupt("n1", "line Rolling back the catalog", "--undo")
+        self.assertEqual(self.term(), term + 1)
+        self.stage.wait_answer(now_ms(), LONG_S)
         self.assertEqual(self.own("n2", f"cat {KEY}"), "renewed\n")
         self.assert_servers(OLD, 0, False)
 
-    def step_a_power_cut_with_mixed_programs_is_survived(self):
+    def step_power_cuts_in_the_scripts_and_with_mixed_programs_are_survived(self):
+        self.apply_with_power_cut("Preparing the catalog")
         self.apply_with_power_cut(" is restarted")
         self.assert_refused("the upgrade is not complete", "--commit")
         self.upgrade("--apply", node="n3")
@@ -163,7 +174,8 @@ class ThreeNodes(Upgrading, unittest.TestCase):
     def step_a_node_that_misses_the_commit_follows(self):
         primary = self.stage.standby_off().new
         off, = (node for node in self.stage.names if not self.lab.is_on(node))
-        self.assertIn(f"{off} follows at its next start", self.upgrade("--commit", node=primary))
+        self.assertIn(f"{off} follows at its next start",
+                      self.interrupt(primary, "line Leaving the upgrade mode", "--commit"))
         self.boot_node(off)
         self.assert_servers(NEW, 0, True)
         self.assert_refused("cannot be undone", "--undo")

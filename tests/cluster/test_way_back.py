@@ -20,17 +20,16 @@ TOLERATE = ("--tolerate", "10")     # two clusters are created at the same time
 PASSWORD = ("--password-file", new_hosts.SECRET_FILE)
 TAKEN_OUT = "taken out of the cluster"
 WAIT_S = 180
+PAUSE_MS = 200
 
 
 class WayBack(unittest.TestCase):
     def begin(self, hosts, members):
         """Returns the primary and its standbys.  The other hosts are prepared."""
         self.stage = stage = self.enterContext(Saved(members, hosts - members))
-        self.lab = stage.lab
+        self.lab, stage.pause_ms = stage.lab, PAUSE_MS
         stage.set_up()
-        database.finish("gaussha prepare", {
-            node: self.lab.popen(node, "gaussha", "prepare", *PASSWORD)
-            for node in self.lab.nodes()[members:]}, CREATE_S)
+        new_hosts.prepare(self.lab, self.lab.nodes()[members:])
         primary = stage.need_primary()
         return primary, *(node for node in stage.names if node != primary)
 
@@ -38,18 +37,15 @@ class WayBack(unittest.TestCase):
         stack = contextlib.ExitStack()
         self.addCleanup(stack.close)
         self.stage = stage = stack.enter_context(Created(nodes=hosts))
-        self.lab = stage.lab
+        self.lab, stage.pause_ms = stage.lab, PAUSE_MS
         new_hosts.start(self.lab, hosts)
-        database.finish("gaussha prepare", {
-            node: self.lab.popen(node, "gaussha", "prepare", *PASSWORD)
-            for node in stage.names}, CREATE_S)
+        new_hosts.prepare(self.lab, stage.names)
 
     def create(self, members):
         """Returns the primary and its standbys."""
         stage = self.stage
         self.expect(*stage.names[:members])
         stage.gaussha("n1", "create", *stage.names, "--vip", f"{VIP}/24", *TOLERATE, *APPLY)
-        new_hosts.rest_idle_token(self.lab, stage.names)
         admit_client(stage)
         stage.wait_whole()
         primary = stage.need_primary()
@@ -77,6 +73,7 @@ class WayBack(unittest.TestCase):
     def survive(self, *left):
         """All nodes lose power, and only these return."""
         self.stage.wait(self.stage.all_standbys_count, WAIT_S, "all standbys count")
+        self.stage.begin_writing()
         for node in self.stage.names:
             self.lab.power_off(node)
         for node in left:
@@ -85,7 +82,13 @@ class WayBack(unittest.TestCase):
         self.wait_status(left[0], "run gaussha survive")
         self.stage.wait(lambda: "Current DC: n" in self.lab.exec_(left[0], "crm_mon", "-1").stdout,
                         WAIT_S, "Pacemaker runs")
-        self.on(left[0], "gaussha", "survive", "--yes")
+        # It has never seen the other nodes, and cannot fence them.
+        self.assertIn("UNCLEAN", self.on(left[0], "crm_mon", "-1"))
+        self.lab.exec_(left[0], "gaussha", "survive", "--yes", timeout=150, check=True)
+        self.stage.wait_answer(now_ms(), 30)
+        self.stage.drop_writer()
+        self.stage.wait_server(lambda node: node in left, "a survivor serves")
+        self.assertNotIn("UNCLEAN", self.on(left[0], "crm_mon", "-1"))
 
     def assert_no_advice_to_trust(self, left, lost):
         self.stage.wait(lambda: address(lost) not in self.on(left, "cat", f"{database.DATADIR}/pg_hba.conf"),
@@ -98,7 +101,7 @@ class WayBack(unittest.TestCase):
         primary = self.stage.wait_server(lambda _: True, "a primary serves")
         server = self.stage.postmaster(primary)
         if self.stage.writer is None:
-            self.stage.begin_writing(options=("--pause-ms", 200))
+            self.stage.begin_writing()
         yield
         self.stage.wait_answer(now_ms(), WAIT_S)
         self.assertEqual((self.stage.need_primary(), self.stage.postmaster(primary)),
@@ -152,7 +155,7 @@ class WayBack(unittest.TestCase):
             self.lab.power_on(node)
         self.expect(*lost)
         self.stage.wait(self.stage.served, WAIT_S, "the lost nodes serve")
-        self.stage.begin_writing(options=("--pause-ms", 200))
+        self.stage.begin_writing()
         self.stage.wait_answer(now_ms() + 15000, WAIT_S)    # beyond the margins of decide_left_out()
         self.stage.drop_writer()
         self.lab.power_on(left)
@@ -162,7 +165,7 @@ class WayBack(unittest.TestCase):
         self.lab.power_off(lost[1])
         with self.undisturbed():
             self.on(lost[0], "pcs", "cluster", "destroy")
-            self.stage.gaussha(lost[0], "prepare")
+            new_hosts.prepare(self.lab, lost[:1])
             self.on(lost[0], "test", "-s", "/var/lib/gaussha/db.record.former")
             self.add(lost[0])
         self.assert_failover()
@@ -184,7 +187,7 @@ class WayBack(unittest.TestCase):
         digest = "cd {} && cat global/pg_control pg_hba.conf base/*/* | md5sum".format
         foreign = self.on("n3", "sh", "-c", digest(database.DATADIR))
         self.on("n4", "rm", "-rf", database.DATADIR)
-        self.stage.gaussha("n4", "prepare")
+        new_hosts.prepare(self.lab, ["n4"])
         with self.undisturbed():
             for node in "n3", "n4":
                 self.add(node)
@@ -231,8 +234,8 @@ class WayBack(unittest.TestCase):
         self.assertIn(f"runs on {one}: wait until it ends", said)
 
     def test_the_survivor_of_a_pair_takes_the_other_node_back(self):
-        """That node keeps its id, and is not prepared again."""
-        left, lost = self.begin(hosts=2, members=2)
+        """The survivor was the standby.  The other node keeps its id, and is not prepared again."""
+        lost, left = self.begin(hosts=2, members=2)
         self.survive(left)
         self.assert_no_advice_to_trust(left, lost)
         with self.undisturbed():

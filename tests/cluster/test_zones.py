@@ -6,7 +6,7 @@ import pytest
 from tests.harness import database
 from tests.harness.deployments import follow
 from tests.harness.kept import Bed
-from tests.harness.stage import now_ms
+from tests.harness.stage import BUSY_MS, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -14,6 +14,7 @@ ZONES = {"n1": "az1", "n2": "az1", "n3": "az2", "n4": "az2", "n5": "az3"}
 
 
 class ThreeZones(Bed):
+    PAUSE_MS = BUSY_MS
     NODES = 5
 
     @classmethod

@@ -10,10 +10,12 @@ from tests.harness import database, pairs, speed
 from tests.harness.mixed import CURRENT, FORMER, Mixed
 from tests.harness.proven import create_with_proof
 from tests.harness.stage import FAILOVER_S, now_ms
+from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
 
 ROSTER = "/var/lib/gaussha/roster"
+RULE = "host all app 10.5.0.0/16 sha256"
 REJECTED = "is void|earlier membership|taken out of the cluster|unreadable message"
 
 
@@ -139,15 +141,46 @@ class Commands(Case):
         done = self.lab.exec_(node, "gaussha", *words, timeout=300, check=check)
         return done.stdout + done.stderr
 
-    def test_each_release_carries_out_the_commands_of_the_other(self):
+    def stdout(self, node, *words):
+        return self.lab.exec_(node, "gaussha", *words, timeout=300, check=True).stdout
+
+    def apply(self, node, *words):
+        return self.stdout(node, *words, "--apply", "--yes")
+
+    def wait_value(self, name, value):
         stage = self.stage
+        stage.wait(lambda: {database.sql(self.lab, node, f"show {name}") for node in stage.names} == {value},
+                   FAILOVER_S, f"all have {name}={value}")
+
+    def test_commands_work_beside_two_nodes_of_the_other_release(self):
         self.change("n2", CURRENT)
-        stage.wait_whole()
+        run_steps(self, self.stage.wait_whole)
+
+    def step_both_releases_change_what_the_new_one_shows(self):
+        self.assertIn("n2 has the default", self.apply("n1", "set", "archive_timeout=7min"))
+        self.apply("n1", "set", "archive_command=true %41")
+        shown = self.stdout("n2", "set", "archive_command")
+        self.assertIn("n2 runs with", shown)
+        self.assertIn("n3 has 'true %41' in postgresql.conf; its GaussHA 0.6.0", shown)
+        self.assertIn("n3 has '7min'", self.apply("n2", "set", "--default", "archive_timeout"))
+        self.wait_value("archive_timeout", "0")
+
+        self.apply("n2", "hba", "add", RULE)
+        self.assertRegex(self.stdout("n2", "hba", "list"), f"(?s)\n  {RULE}\n.*clients are equal")
+        self.assertIn(f"n2 has '{RULE}'", self.apply("n1", "hba", "remove", RULE))
+        for node in "n1", "n2":
+            self.assertNotIn("--apply", self.stdout(node, "switchover", "--dry-run"))
+
+        plan = self.stdout("n2", "restart", "--dry-run")
+        self.assertIn("n2 needs no restart", plan)
+        self.assertIn("n3 may need a restart", plan)
+
+    def step_each_release_carries_out_the_commands_of_the_other(self):
+        stage = self.stage
         for node, value in ("n1", "13MB"), ("n2", "14MB"):
             self.assertRegex(self.gaussha(node, "check", check=False), r"checked: n\d, n\d, n\d\n")
-            self.gaussha(node, "set", f"work_mem={value}", "--apply", "--yes")
-            stage.wait(lambda: {database.sql(self.lab, one, "show work_mem") for one in stage.names} == {value},
-                       FAILOVER_S, f"all have {value}")
+            self.apply(node, "set", f"work_mem={value}")
+            self.wait_value("work_mem", value)
         stage.wait(stage.all_standbys_count, FAILOVER_S, "both standbys are waited for")
         stage.wait(stage.all_have_scores, FAILOVER_S, "both standbys may be promoted")
         if stage.need_primary() == "n2":
@@ -157,12 +190,9 @@ class Commands(Case):
         self.assertIn("could not be searched for them: its GaussHA 0.6.0 does not have this command",
                       self.gaussha("n2", "switchover", "--to", "n2"))
 
-    def test_commands_with_an_envelope_fall_back_to_the_formats_before_it(self):
-        self.change("n2", CURRENT)
-        self.stage.wait_whole()
+    def step_commands_with_an_envelope_fall_back_to_the_formats_before_it(self):
         for node, seconds in ("n1", "9"), ("n2", "12"):
-            self.assertIn(f"now tolerates stalls of {seconds} s",
-                          self.gaussha(node, "tolerate", seconds, "--apply", "--yes"))
+            self.assertIn(f"now tolerates stalls of {seconds} s", self.apply(node, "tolerate", seconds))
             said = self.gaussha(node, "upgrade", check=False)
             self.assertEqual(re.findall(r"openGauss on (n\d): \d", said), self.stage.names, said)
 

@@ -9,7 +9,7 @@ import pytest
 from tests.harness import database
 from tests.harness.mixed import CURRENT, OPEN_USR, Mixed
 from tests.harness.regions import KEY, MARK, Regions
-from tests.harness.stage import CHECKOUT, LabError, now_ms
+from tests.harness.stage import CALM_MS, CHECKOUT, LabError, now_ms
 from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
@@ -37,6 +37,7 @@ class Upgrade(unittest.TestCase):
         cls.lab = cls.stage.lab
         cls.addClassCleanup(cls.lab.down)
         cls.addClassCleanup(cls.stage.drop_writer)
+        cls.stage.pause_ms = CALM_MS
         cls.stage.set_up()
         cls.stage.introduce(signed=False)
         cls.stage.command("south", "follow")

@@ -53,10 +53,8 @@ class Created(Stage):
 
     def create(self):
         self.before_create()
-        for node in self.names:
-            self.gaussha(node, "prepare")
+        new_hosts.prepare(self.lab, self.names)
         self.gaussha("n1", "create", *self.names, "--vip", f"{VIP}/24", "--apply", "--yes")
-        new_hosts.rest_idle_token(self.lab, self.names)
         self.after_create()
         self.wait_whole()
 
@@ -118,8 +116,6 @@ class Saved(Created):
 
     def stop(self):
         self.wait_ready()
-        # By default, Pacemaker waits 20 s at a boot before it elects a DC.
-        self.lab.exec_("n1", "crm_attribute", "--name=dc-deadtime", "--update=2s", check=True)
         self.lab.exec_("n1", "pcs", "cluster", "stop", "--all", timeout=CREATE_S, check=True)
         if crashes := self.lab.crashes():
             raise LabError("; ".join(crashes))

@@ -8,7 +8,6 @@ from tests.harness.walk import Walk
 from tests.lab.cluster import VIP, Lab, LabError
 
 LONG_S = 300
-PREPARE = ("gaussha", "prepare", "--password-file", SECRET_FILE)
 CREATE = ("gaussha", "create", "n1", "n2", "n3", "--vip", f"{VIP}/24",
           "--password-file", SECRET_FILE, "--apply", "--yes")
 
@@ -32,8 +31,7 @@ class InterruptedCase:
         cls.stage, cls.has_cluster, cls.lost = Stage(), False, []
         cls.lab = cls.stage.lab
         new_hosts.start(cls.lab, count)
-        for node in prepared:
-            cls.lab.exec_(node, *PREPARE, timeout=LONG_S, check=True)
+        new_hosts.prepare(cls.lab, prepared)
 
     @classmethod
     def on(cls, node, line, **options):

@@ -3,12 +3,13 @@
 import unittest
 
 from tests.harness import keepers
-from tests.harness.stage import Stage
+from tests.harness.stage import CALM_MS, Stage
 
 
 class Kept(unittest.TestCase):
     """The README's resources, keepers that can be asked, and a client that writes."""
     NODES, STAGE = 3, Stage
+    PAUSE_MS = CALM_MS
 
     @classmethod
     def setUpClass(cls):
@@ -16,6 +17,7 @@ class Kept(unittest.TestCase):
         cls.stage = cls.STAGE(nodes=cls.NODES)
         cls.addClassCleanup(cls.stage.lab.down)
         cls.addClassCleanup(cls.stage.drop_writer)
+        cls.stage.pause_ms = cls.PAUSE_MS
         cls.stage.set_up()
         cls.lab = cls.stage.lab
         cls.keepers = keepers.Keepers(cls.lab)

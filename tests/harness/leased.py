@@ -8,7 +8,7 @@ from tests.chaos.lookout import holds_address
 from tests.harness import speed
 from tests.harness.kept import Kept
 from tests.harness.log_tail import LogTail
-from tests.harness.stage import FAILOVER_S, VIP, LabError
+from tests.harness.stage import BUSY_MS, FAILOVER_S, VIP, LabError
 
 # A lease lasts token (1.0), twice consensus (1.2) and 1 s.  The other nodes wait 1 s longer.
 LEASE_S, WAIT_S = 4.4, 5.4
@@ -18,6 +18,7 @@ WATCHDOG_S = 3
 
 class Leased(Kept):
     """Each case begins with a whole cluster, and follows the server that is then the primary."""
+    PAUSE_MS = BUSY_MS
 
     def setUp(self):
         self.stage.wait_whole()

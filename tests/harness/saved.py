@@ -18,7 +18,7 @@ FOLDER = pathlib.Path(CHECKOUT, "build/saved")
 # pcs adds the agents' default operations to a resource.
 MAKERS = ("for agent in /usr/lib/ocf/resource.d/gaussha/*; do $agent meta-data; done; "
           "ls -lL --full-time /usr/sbin/pcs")
-EMPTY_CIB = nodefiles.CIB.format(properties="", resources="")
+EMPTY_CIB = nodefiles.cib_of({})
 
 
 def path(name, *inputs):

@@ -11,7 +11,6 @@ A fault is a method: it does its deed, waits until the cluster has answered it
 and clients are served again, and returns a Fault.  All waits are for something
 one can ask for, and end with a sentence.
 """
-import contextlib
 import dataclasses
 import itertools
 import json
@@ -24,7 +23,7 @@ import time
 from tests import CHECKOUT
 from tests.harness import crm, database, keepers, pairs, readme, saved
 from tests.harness.journal import Follower
-from tests.lab.cluster import Lab, LabError, PowerCut, VIP
+from tests.lab.cluster import Lab, LabError, VIP
 
 
 WRITER = f"{CHECKOUT}/build/writer"
@@ -34,6 +33,9 @@ QUICK_RETRIES = ("--tcp-limit-ms", "30")
 FAILURES = (LabError, crm.CrmError, readme.ReadmeError, subprocess.TimeoutExpired)
 FAILOVER_S, REJOIN_S, SETTLE_S = 60, 90, 30
 LOOK_S = 0.25
+# The writer's pause after a commit.  The short one costs a fifth of a core, and makes it likely that a
+# fault meets a commit in flight.  The long one is for the suites about commands and findings.
+BUSY_MS, CALM_MS = 5, 25
 WHOLE = "all nodes are online and every standby streams from the one primary"
 
 
@@ -70,6 +72,7 @@ class Stage:
         self.count = nodes
         self.names = [f"n{i}" for i in range(1, nodes + 1)]
         self.cascades = set()   # they follow a standby
+        self.pause_ms = BUSY_MS
         self.writer = None
         self.followed = None
         self.journals = 0
@@ -276,7 +279,7 @@ class Stage:
         path = f"{self.lab.state}/journal.{self.journals}"
         self.lab.exec_("client", WRITER, "prepare", "--conninfo", conninfo, check=True)
         self.writer = self.lab.popen("client", WRITER, "run", "--conninfo", conninfo,
-                                     "--journal", path, *options)
+                                     "--journal", path, "--pause-ms", self.pause_ms, *options)
         self.followed = Follower(path)
         self.wait_answer(now_ms(), 20)
 
@@ -445,16 +448,11 @@ class Stage:
         If none can be pending, each node boots once, so that a needless fencing fails the test."""
         may_be_fenced, begun = self.may_be_fenced(nodes), time.monotonic()
 
-        def boot():
-            for node in itertools.filterfalse(self.lab.is_on, nodes):
-                with contextlib.suppress(PowerCut):
-                    self.switch_on(node)
-
         def is_back():
             if may_be_fenced:
-                boot()
+                self.lab.revive(*nodes, boot=self.switch_on)
             return self.is_whole()
-        boot()
+        self.lab.revive(*nodes, boot=self.switch_on)
         self.wait(is_back, timeout, WHOLE)
         return time.monotonic() - begun
 

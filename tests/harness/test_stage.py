@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """When a stage calls its cluster whole, and how often it boots a node.  The nodes are mocks."""
+import functools
 import os
 import signal
 import subprocess
@@ -8,7 +9,8 @@ from unittest import mock
 import pytest
 
 from tests.harness import crm, database
-from tests.harness.stage import LabError, PowerCut, Stage
+from tests.harness.stage import Stage
+from tests.lab.cluster import Lab, LabError, PowerCut
 from tests.polling import poll
 
 pytestmark = pytest.mark.quick
@@ -74,6 +76,7 @@ def fence_first_boot(stage, status):
             raise LabError(what)
     stage.status.return_value = status
     stage.lab.wait_until = wait_until
+    stage.lab.revive = functools.partial(Lab.revive, stage.lab)
     stage.lab.power_on.side_effect = [PowerCut("n3"), None]
     stage.lab.is_on = lambda _: stage.lab.power_on.call_count == 2
     stage.is_whole = lambda: stage.lab.is_on("n3")

@@ -2,7 +2,7 @@
 """The steps of gaussha upgrade while a client writes, for the stand-in and for real releases."""
 
 from tests.harness import database, releases
-from tests.harness.stage import Fault, now_ms
+from tests.harness.stage import CALM_MS, Fault, now_ms
 from tests.lab.cluster import INSTALLATION, LabError
 
 LONG_S, UPGRADE_S = 300, 1800
@@ -19,6 +19,7 @@ class Upgrading:
         self.stage, self.lab = stage, stage.lab
         stage.set_up()
         self.addCleanup(stage.drop_writer)
+        stage.pause_ms = CALM_MS
         stage.begin_writing()
         self.begun_ms = now_ms()
 

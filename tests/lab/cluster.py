@@ -13,6 +13,7 @@ says what a node is made of.
 """
 import contextlib
 import fcntl
+import itertools
 import json
 import os
 import re
@@ -340,12 +341,12 @@ class Lab(Links):
         if services:
             self.start_services([node])
 
-    def revive(self, *nodes):
-        """Boots those that are off.  A fencing that was pending may switch one off again, so
-        call this within a wait."""
-        for node in nodes:
+    def revive(self, *nodes, boot=None):
+        """Boots those that are off, by default with power_on().  A fencing that was pending may
+        switch one off again, so call this within a wait."""
+        for node in itertools.filterfalse(self.is_on, nodes):
             with contextlib.suppress(PowerCut):
-                self.power_on(node)
+                (boot or self.power_on)(node)
 
     def power_off(self, node):
         """Cuts a node's power: it is silent at once, then all of it is gone."""

@@ -34,6 +34,11 @@ epoch="1" num_updates="0" admin_epoch="0">
  <status/>
 </cib>
 """
+# How often Corosync passes an idle token around before it holds it.  With the default of 30,
+# each node takes 12 % of a core, and with this value 4 %.
+IDLE_ROTATIONS = 3
+# How long the first election waits for other nodes.
+EARLY_ELECTION = {"dc-deadtime": "2s"}
 # Of corosync.conf: the gateway as the quorum device, for Lab.up(quorum=).
 GATEWAY_DEVICE = """wait_for_all: 0
 device {{
@@ -117,9 +122,7 @@ def corosync_conf(settings, node="n1"):
         "version": 2, "cluster_name": "lab", "transport": "knet",
         "token": settings["token"], "token_coefficient": 0,
         "crypto_cipher": "aes256", "crypto_hash": "sha256",
-        # Rotations before an idle token rests; with 30, as is the default, two
-        # cores are busy with little else: 12 % each node, and 4 % with this.
-        "seqno_unchanged_const": 3,
+        "seqno_unchanged_const": IDLE_ROTATIONS,
         # As the install pages have it, so that a network that loses frames does not
         # have the ring formed again and again.
         "link_mode": "active", "token_retransmits_before_loss_const": 10,
@@ -154,8 +157,8 @@ def indent(lines):
 
 def cib(settings, node="n1"):
     """A first CIB.  With crm_feature_set 3.16.2 pacemaker 2.1.5 could not
-    update it; dc-deadtime is how long the first election waits for others."""
-    properties = {"dc-deadtime": "2s", "stonith-enabled": "false"}
+    update it."""
+    properties = {**EARLY_ELECTION, "stonith-enabled": "false"}
     resources = ""
     if settings["fence"]:
         names = " ".join(f"n{i}" for i in members(settings, node))
@@ -164,9 +167,11 @@ def cib(settings, node="n1"):
             "pcmk_host_check": "static-list", "pcmk_host_list": names,
             "pcmk_reboot_action": "off"}))
     properties.update(settings["properties"])
-    return CIB.format(
-        properties=nvpairs("cib-bootstrap-options", properties),
-        resources=resources)
+    return cib_of(properties, resources)
+
+
+def cib_of(properties, resources=""):
+    return CIB.format(properties=nvpairs("cib-bootstrap-options", properties), resources=resources)
 
 
 def nvpairs(prefix, values):

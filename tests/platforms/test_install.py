@@ -18,7 +18,7 @@ from tests.packaging.machine import Machine
 pytestmark = pytest.mark.release
 
 
-ADDRESSES = {"n1": "10.99.0.11", "n2": "10.99.0.12", "n3": "10.99.0.13"}
+ADDRESSES = {"n1": "10.99.0.11", "n2": "10.99.0.12"}
 GATEWAY = "10.99.0.1"
 VIP = "10.99.0.100"
 SECRET, ARCHIVE = "/mnt/secret", "/mnt/openGauss.tar.bz2"
@@ -109,9 +109,6 @@ class Install(unittest.TestCase):
             self.assertEqual(connect(other, ADDRESSES[name], PCSD_PORT), "")
             self.assertIn("No route to host", connect(self.gateway, ADDRESSES[name], PCSD_PORT))
             machine.do("nft", "list", "table", "inet", "gaussha_access")
-
-    def test_the_commands_of_the_page_make_a_cluster_without_faults(self):
-        self.install("n1", "n2", "n3")
 
     def sql(self, name, statement):
         return self.nodes[name].run(
