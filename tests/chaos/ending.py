@@ -13,11 +13,13 @@ EXPIRED_S, FAILURE_TIMEOUT_S = 100, 15
 
 
 def is_at_rest(arena):
-    """Every node reaches its coordinator, and that is idle."""
+    """Every node reaches its coordinator, and that is idle.  After a partition, crm_mon may name
+    a former coordinator."""
+    def crmadmin(node, *words):
+        return arena.lab.exec_(node, "crmadmin", *words, timeout=5, check=True).stdout.strip()
     try:
-        return all("S_IDLE" in arena.lab.exec_(
-            node, "crmadmin", "--status", arena.status([node]).coordinator, timeout=5).stdout
-            for node in arena.names)
+        return all("S_IDLE" in crmadmin(node, "--status", crmadmin(node, "--dc_lookup").rpartition(" ")[2])
+                   for node in arena.names)
     except LabError:
         return False
 
