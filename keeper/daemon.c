@@ -99,6 +99,7 @@ static const struct module {
 	{ expect_votes, NULL },
 	{ pacemaker_watch_tick, NULL },
 	{ removed_nodes_tick, NULL },
+	{ pending_node_tick, pending_node_on_group },
 	{ fencing_poll_tick, fencing_poll_on_group },
 	{ fencing_history_tick, fencing_history_on_group },
 	{ NULL, regroup_qdevice },

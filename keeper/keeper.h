@@ -28,6 +28,7 @@
 #include "keeper/links.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "keeper/pacemaker/pacemaker_messages.h"
+#include "keeper/pacemaker/pending_node.h"
 #include "keeper/pacemaker/removed_nodes.h"
 #include "keeper/pacemaker/snapshot.h"
 #include "keeper/qdevice_state.h"
@@ -81,6 +82,7 @@ struct keeper {
 	struct cib_watch cib_watch;
 	struct snapshot_reader snapshot_reader;
 	struct removed_nodes removed_nodes;
+	struct pending_node pending_node;
 
 	/* The packet filter. */
 	struct access_filter access_filter;

@@ -21,6 +21,9 @@ struct why;
 #define NODES_MAX     32
 #define ATTRIBUTE_MAX 256
 
+/* Exit status of a tool if nothing matches (CRM_EX_NOSUCH). */
+#define PACEMAKER_NO_SUCH 105
+
 struct nodes {
 	unsigned n;
 	char name[NODES_MAX][NODE_NAME_MAX];

@@ -32,8 +32,6 @@ decide_removed_node_search(
 }
 
 #define TOOLS_MS 20000
-/* Exit status of cibadmin if nothing matches (CRM_EX_NOSUCH). */
-#define STATUS_NO_SUCH 105
 
 /* The next functions run in a child process, with the nodes that corosync.conf
  * had when it started. */
@@ -51,7 +49,7 @@ is_in_cib(const char *name, struct moment deadline)
 
 	snprintf(path, sizeof(path),
 	    "/cib/configuration/nodes/node[@uname='%s']", name);
-	return run(&query, NULL) || query.exit_status != STATUS_NO_SUCH;
+	return run(&query, NULL) || query.exit_status != PACEMAKER_NO_SUCH;
 }
 
 /* Returns true if corosync.conf has the node. A node without a name there is

@@ -203,6 +203,8 @@ snapshot_parse_cib(
 	is_cib &= list_nodes(document,
 	    "/cib/status/node_state[" SNAPSHOT_PROBE_RECORDS "]", "uname",
 	    &ret_cib->probe_records);
+	is_cib &= list_nodes(document, "/cib/status/" SNAPSHOT_FALSELY_PENDING,
+	    "id", &ret_cib->falsely_pending);
 	return xpath_close(document) && is_cib;
 }
 

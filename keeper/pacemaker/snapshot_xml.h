@@ -60,7 +60,8 @@ struct snapshot_cib {
 	bool lacks_databases; /* not all of them fit */
 	unsigned ndatabases;
 	struct snapshot_database databases[SNAPSHOT_DATABASES_MAX];
-	struct nodes probe_records; /* the nodes that have one */
+	struct nodes probe_records;   /* the nodes that have one */
+	struct nodes falsely_pending; /* their ids */
 	/* The cluster properties "gaussha-*": name and value in turn, each with
 	 * a NUL. An empty name ends the list. */
 	char properties[SNAPSHOT_PROPERTIES_MAX];
@@ -75,6 +76,14 @@ struct snapshot_cib {
 	"/lrm_rsc_op[@id=concat(../@id,'_last_failure_0') and "                \
 	"@operation='monitor' and @interval='0' and "                          \
 	"(@rc-code='0' or @rc-code='8' or @rc-code='190' or @rc-code='191')]"
+
+/* From the status, finds the nodes that pending_node.h describes. A node that
+ * shuts down does not match. Since Pacemaker 2.1.7, crmd is a time, or 0 for
+ * offline. */
+#define SNAPSHOT_FALSELY_PENDING                                               \
+	"node_state[@id>0 and @join='member' and @expected='down' and "        \
+	"(@crmd='online' or @crmd>0) and "                                     \
+	"not(transient_attributes/*/nvpair[@name='shutdown' and @value!='0'])]"
 
 /* document is the output of cibadmin --query, and is closed. Returns false if
  * it is no complete CIB. */

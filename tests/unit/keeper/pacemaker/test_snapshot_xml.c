@@ -218,6 +218,36 @@ a_property_is_set_absent_or_unknown(void)
 	CHECK_STR(snapshot_find_property(&cib, "gaussha-b"), "2");
 }
 
+static bool
+is_falsely_pending(
+    const char *crmd, const char *join, const char *expected, const char *pairs)
+{
+	char text[1024];
+
+	snprintf(text, sizeof(text),
+	    "<node_state id='12' uname='n1' crmd='%s' join='%s' expected='%s'>"
+	    "<transient_attributes><instance_attributes>%s"
+	    "</instance_attributes></transient_attributes></node_state>",
+	    crmd, join, expected, pairs);
+	read_cib(JOINED, "", "", text);
+	return cib.falsely_pending.n == 1;
+}
+
+static void
+only_a_joined_node_that_does_not_shut_down_is_falsely_pending(void)
+{
+	CHECK(is_falsely_pending("online", "member", "down", ""));
+	CHECK_STR(cib.falsely_pending.name[0], "12");
+	CHECK(is_falsely_pending(
+	    "1798751761", "member", "down", PAIR("shutdown", "0")));
+	CHECK(!is_falsely_pending(
+	    "online", "member", "down", PAIR("shutdown", "1798751761")));
+	CHECK(!is_falsely_pending("online", "member", "member", ""));
+	CHECK(!is_falsely_pending("online", "down", "down", ""));
+	CHECK(!is_falsely_pending("offline", "member", "down", ""));
+	CHECK(!is_falsely_pending("0", "member", "down", ""));
+}
+
 #define LAST "<lrm_rsc_op id='db_last_0' operation='monitor'/>"
 #define FAILURE(operation, interval, code)                                     \
 	"<lrm_rsc_op id='db_last_failure_0' operation='" operation             \
@@ -334,4 +364,5 @@ CHECK_CASES(rules_end_with_the_resource_or_its_restriction,
     a_database_that_is_unmanaged_everywhere_is_in_maintenance,
     the_maintenance_of_a_node_counts_where_the_primary_is,
     only_a_node_that_has_joined_the_dc_is_online,
+    only_a_joined_node_that_does_not_shut_down_is_falsely_pending,
     a_status_without_a_dc_says_nothing)
