@@ -33,6 +33,7 @@
 #include "gauss/files/hazards.h"
 #include "gauss/files/hazards_observe.h"
 #include "gauss/files/hba.h"
+#include "gauss/files/no_data.h"
 #include "gauss/files/replconninfo.h"
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
@@ -56,11 +57,13 @@ bool
 create_directory_has_data(const char *datadir)
 {
 	return probe_file(datadir, "PG_VERSION") == 0 &&
-	       probe_file(datadir, CREATE_FINISHED) != 0;
+	       probe_file(datadir, CREATE_FINISHED) != 0 &&
+	       !no_data_is_placeholder(datadir);
 }
 
 static void
-find_stray(const char *datadir, char ret_name[NAME_MAX + 1])
+find_stray(
+    const char *datadir, const char *expected, char ret_name[NAME_MAX + 1])
 {
 	DIR *directory = opendir(datadir);
 	const struct dirent *entry;
@@ -70,7 +73,8 @@ find_stray(const char *datadir, char ret_name[NAME_MAX + 1])
 	while ((entry = readdir(directory)) != NULL)
 		if (strcmp(entry->d_name, ".") != 0 &&
 		    strcmp(entry->d_name, "..") != 0 &&
-		    strcmp(entry->d_name, CREATE_UNFINISHED) != 0)
+		    strcmp(entry->d_name, CREATE_UNFINISHED) != 0 &&
+		    !text_has_word(expected, entry->d_name))
 			snprintf(ret_name, NAME_MAX + 1, "%s", entry->d_name);
 	closedir(directory);
 }
@@ -99,7 +103,10 @@ create_observe_directory(const char *datadir, const char *owner,
 	ret_directory->is_finished = probe_file(datadir, CREATE_FINISHED) == 0;
 	if (ret_directory->is_finished)
 		return;
-	find_stray(datadir, ret_directory->stray);
+	ret_directory->is_placeholder = no_data_is_placeholder(datadir);
+	find_stray(datadir,
+	    ret_directory->is_placeholder ? CREATE_PLACEHOLDER_FILES : "",
+	    ret_directory->stray);
 	ret_directory->has_leftover =
 	    probe_file(datadir, CREATE_UNFINISHED) == 0;
 	if (!ret_directory->has_leftover)

@@ -143,12 +143,32 @@ describe_owner_step(
 	plan_step_last(plan)->is_shell = true;
 }
 
+/* The agent may make a placeholder until its resource is removed, so the step
+ * examines the directory itself. */
+static void
+plan_remove_placeholder(
+    const struct create_facts *facts, const char *quoted, struct plan *plan)
+{
+	if (!facts->directory.is_placeholder &&
+	    !decide_directory_starts_anew(facts))
+		return;
+	plan_step_begin_empty(plan);
+	plan_step_arg(plan,
+	    "if cd %s 2>/dev/null && test -s build_completed.start && test ! -e base && "
+	    "test ! -e global; then rm -f " CREATE_PLACEHOLDER_FILES "; fi",
+	    quoted);
+	describe_owner_step(facts,
+	    "Remove the settings that the cluster has put in the place of the lost database",
+	    plan);
+}
+
 static void
 plan_initdb(
     const struct create_facts *facts, const char *quoted, struct plan *plan)
 {
 	char unfinished[PATH_MAX + sizeof(CREATE_UNFINISHED) + 1];
 
+	plan_remove_placeholder(facts, quoted, plan);
 	if (facts->directory.has_leftover) {
 		plan_step_begin_empty(plan);
 		plan_step_arg(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);

@@ -600,6 +600,18 @@ has_inner_database(const char *directory)
 	return has;
 }
 
+static bool
+has_tables(const char *directory)
+{
+	return has_file(directory, "base") || has_file(directory, "global");
+}
+
+bool
+no_data_is_placeholder(const char *directory)
+{
+	return has_file(directory, MARKER) && !has_tables(directory);
+}
+
 bool
 no_data_has_guest(const struct instance *instance)
 {
@@ -609,10 +621,8 @@ no_data_has_guest(const struct instance *instance)
 
 	if (!owner_euid_switch(instance, &saved_ids))
 		return true;
-	has =
-	    has_inner_database(directory) ||
-	    (has_file(directory, MARKER) &&
-		(has_file(directory, "base") || has_file(directory, "global")));
+	has = has_inner_database(directory) ||
+	      (has_file(directory, MARKER) && has_tables(directory));
 	owner_euid_restore(&saved_ids);
 	return has;
 }

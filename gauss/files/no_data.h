@@ -130,6 +130,10 @@ bool no_data_finish_directory(const struct instance *instance,
 bool no_data_keep_parts(const char *resource, const struct instance *owner,
     const struct last_run *last, struct why *why);
 
+/* Returns true for a directory of no_data_make_directory() in which no build
+ * has begun. */
+bool no_data_is_placeholder(const char *directory);
+
 /* Returns true if an administrator has put a database into the data directory:
  * as a subdirectory, or among the files of a new directory. */
 bool no_data_has_guest(const struct instance *instance);

@@ -286,6 +286,8 @@ class Create(unittest.TestCase):
         self.lab.wait_until(lambda: VIP in self.on("n1", "ip address"), CREATE_S, "it serves", 0.5)
         self.on("n1", f"pcs resource disable db --wait && rm -r {database.DATADIR} && "
                 "pcs resource enable db")
+        self.stage.wait(lambda: self.lab.exec_("n1", "test", "-e", f"{database.DATADIR}/PG_VERSION").returncode == 0,
+                        CREATE_S, "the agent has prepared the directory for a build")
         self.make("n1", "n2", "n3")
         self.assertEqual(self.sql("n3", "select pg_is_in_recovery()"), "t")
         self.assertIn(VIP, self.on("n1", "ip address"))

@@ -789,7 +789,8 @@ the_database_is_made_again_only_if_no_node_has_it(void)
 	facts.peers[2].content = CONTENT_NONE;
 	CHECK_EQ(count_faults(), 0);
 	make_plan();
-	CHECK_EQ(find("gaussha adopt --undo --yes db") + 1, find("{ od"));
+	CHECK_EQ(find("gaussha adopt --undo --yes db") + 1, find("if cd"));
+	CHECK_EQ(find("if cd") + 1, find("{ od"));
 	CHECK(IS_GT(find("pcs resource create db"), 0) &&
 	      IS_GT(find("pcs constraint colocation"), 0));
 	/* It has served with standbys. */
@@ -797,7 +798,13 @@ the_database_is_made_again_only_if_no_node_has_it(void)
 	CHECK(IS_EQ(count_faults(), 1) && is_said("no node has its data"));
 }
 
-static char top[] = "/tmp/gaussha-create-XXXXXX";
+static char top[32];
+
+static bool
+make_top(void)
+{
+	return mkdtemp(strcpy(top, "/tmp/gaussha-create-XXXXXX")) != NULL;
+}
 
 static bool
 shell(const char *line)
@@ -835,7 +842,7 @@ an_unfinished_directory_is_never_taken_for_a_database(void)
 {
 	const char *datadir = facts.adopt.instance.datadir;
 
-	CHECK(mkdtemp(top) != NULL && shell(INITDB));
+	CHECK(make_top() && shell(INITDB));
 	look_and_plan();
 	CHECK(!create_directory_has_data(datadir) && IS_EQ(count_faults(), 0));
 	CHECK(IS_EQ(plan.nsteps, 4) && !shell(plan.steps[2].args[0]));
@@ -865,6 +872,33 @@ an_unfinished_directory_is_never_taken_for_a_database(void)
 	look_and_plan();
 	CHECK(IS_EQ(count_faults(), 1) && is_said("/disk is not mounted"));
 	CHECK(shell("rm -r db disk fstab") && IS_EQ(rmdir(top), 0));
+}
+
+#define PLACEHOLDER                                                            \
+	"mkdir db && cd db && touch PG_VERSION postgresql.conf && echo made >build_completed.start"
+
+static void
+only_the_placeholder_of_a_lost_database_is_removed(void)
+{
+	const char *datadir = facts.adopt.instance.datadir;
+	const char *removal = plan.steps[0].args[0];
+
+	CHECK(make_top() && shell(PLACEHOLDER));
+	look_and_plan();
+	CHECK(!create_directory_has_data(datadir) && IS_EQ(count_faults(), 0));
+	CHECK(shell(removal) && shell("rmdir db") && shell(removal));
+	/* An administrator has restored a backup, or a build has begun. */
+	CHECK(shell(PLACEHOLDER " && mkdir -p base/1") && shell(removal));
+	CHECK(create_directory_has_data(datadir));
+	CHECK(shell("rm -r db/base && : >db/build_completed.start") &&
+	      shell(removal));
+	CHECK(create_directory_has_data(datadir));
+
+	CHECK(shell("rm -r db && " PLACEHOLDER " && touch notes"));
+	look_and_plan();
+	CHECK(
+	    IS_EQ(count_faults(), 1) && is_said("other files, such as notes"));
+	CHECK(shell("rm -r db") && IS_EQ(rmdir(top), 0));
 }
 
 static void
@@ -988,7 +1022,8 @@ the_url_has_the_virtual_ip_or_all_nodes(void)
 	    "//10.0.0.1:15500,[fd00::2]:15500/postgres?targetServerType=master&");
 }
 
-CHECK_CASES(the_url_has_the_virtual_ip_or_all_nodes,
+CHECK_CASES(only_the_placeholder_of_a_lost_database_is_removed,
+    the_url_has_the_virtual_ip_or_all_nodes,
     a_trouble_stays_with_its_node_when_the_own_becomes_first,
     clients_get_a_rule_or_the_administrator_a_warning,
     no_database_is_made_beside_that_of_another_node,
