@@ -149,8 +149,13 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	if (peer == NULL || !peer->is_member)
 		return false;
 	if (!peer->has_report || peer->report.term != report->term ||
-	    lsn_cmp(peer->report.lsn, report->lsn) != 0)
+	    lsn_cmp(peer->report.lsn, report->lsn) != 0) {
 		peer->moved = now;
+		peer->stream_opened = MOMENT_UNSET;
+	}
+	if (report->receiving && !peer->report.receiving &&
+	    !moment_is_set(peer->stream_opened))
+		peer->stream_opened = now;
 	peer->report = *report;
 	peer->received_at = now;
 	peer->tolerance_s = peers->tolerance_s;

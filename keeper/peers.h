@@ -35,6 +35,8 @@ struct peer {
 	unsigned tolerance_s; /* at that time */
 	/* When it first reported its present WAL position. */
 	struct moment moved;
+	/* When it first opened a stream at that position; 0: it has not. */
+	struct moment stream_opened;
 	struct report report;
 	struct replay_progress replay; /* of a standby */
 	struct wal_rate rate;

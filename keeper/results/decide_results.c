@@ -9,6 +9,8 @@
 #define STEP_MAX_MS 2000
 /* Two reports are needed to see that WAL has arrived. */
 #define WAL_LATE_MS 3000
+/* The first WAL of a new stream is in one of the next two reports. */
+#define FIRST_WAL_MS 1200
 /* From this try on, a copy advances only beyond the end of the earlier ones. */
 #define REPEATED_TRIES 3
 
@@ -88,6 +90,7 @@ decide_has_wal(const struct peers *peers, uint32_t node, struct moment now)
 	    !standby->report.running || !standby->report.receiving)
 		return false;
 	return primary == NULL ||
+	       moment_is_recent(standby->stream_opened, FIRST_WAL_MS, now) ||
 	       lsn_cmp(standby->report.lsn, primary->report.lsn) >= 0 ||
 	       moment_between_ms(standby->moved, primary->moved) < WAL_LATE_MS;
 }

@@ -64,7 +64,8 @@ struct result_facts {
 	bool follows_region; /* so it needs no primary */
 };
 
-/* True if, by the latest reports, the node is the primary or gets its WAL. */
+/* True if, by the latest reports, the node is the primary, gets its WAL, or has
+ * only just opened its stream. */
 bool decide_has_wal(
     const struct peers *peers, uint32_t node, struct moment now);
 

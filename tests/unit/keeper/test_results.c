@@ -118,6 +118,22 @@ an_open_stream_must_bring_the_primarys_wal(void)
 }
 
 static void
+only_the_first_new_stream_gets_time_for_its_wal(void)
+{
+	standby.receiving = false;
+	CHECK_STR(after_s(10), "");
+	primary.lsn.bytes = 100;
+	CHECK_HAS(after_s(31), "has no stream");
+	standby.receiving = true;
+	CHECK_STR(after_s(1), "");
+	CHECK_HAS(after_s(2), "brings no WAL");
+	standby.receiving = false;
+	CHECK_HAS(after_s(1), "has no stream");
+	standby.receiving = true;
+	CHECK_HAS(after_s(1), "brings no WAL");
+}
+
+static void
 time_without_a_primary_is_not_held_against_a_standby(void)
 {
 	primary.running = standby.receiving = false;
@@ -228,6 +244,7 @@ CHECK_CASES_WITH(set_up, tear_down,
     a_standby_without_a_stream_is_a_fault_after_30_s_whatever_the_cause,
     short_streams_between_crashes_do_not_reset_the_clock,
     an_open_stream_must_bring_the_primarys_wal,
+    only_the_first_new_stream_gets_time_for_its_wal,
     time_without_a_primary_is_not_held_against_a_standby,
     a_node_that_only_votes_is_no_standby, the_wait_for_a_dump_is_named,
     a_failed_start_is_the_cause_and_no_finding_of_its_own,
