@@ -358,7 +358,7 @@ take_over_with_loss(void)
 	world_pass(3000);
 	EACH_IN (node, world.members & ~cast.primary->bit)
 		node->server.lags_until = world.now + 4000;
-	world_pass(3000);
+	world_pass(2000); /* within SIM_LAG_BYTES */
 	node_power_off(cast.primary, NEVER);
 	CHECK(AWAIT(script_standby_serves()));
 	CHECK_NE(world.given_up.run, 0);
