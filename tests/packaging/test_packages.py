@@ -363,10 +363,10 @@ class Dnf:
             self.assertEqual(host.installed(), {name: version})
 
 
-@pytest.mark.one_host
 @pytest.mark.timeout(2 * packages.BUILD_S)
 class CleanBuild(Building, WhatIsInThem, ManualPages, Debian, Rpm, Dnf, Case):
-    """One class, so that one worker builds the packages, once."""
+    """One class, so that one worker builds the packages, once.  It takes a lab's place, because the
+    unit tests of the build would miss their deadlines beside two labs."""
 
     @classmethod
     def make_packages(cls):
