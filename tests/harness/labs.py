@@ -88,6 +88,15 @@ def pytest_runtest_makereport(item):
 
 
 @pytest.fixture(autouse=True)
+def cleanups_after_an_interruption(request):
+    """unittest skips them, which would leave the case's machines running."""
+    case = request.instance
+    yield
+    if isinstance(case, unittest.TestCase):
+        case.doCleanups()
+
+
+@pytest.fixture(autouse=True)
 def new_lab_after_a_failure(request):
     """A failed case may have damaged the lab of its class, so the class is set up again."""
     group = request.node.parent

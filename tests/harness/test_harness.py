@@ -73,6 +73,17 @@ def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path)
     assert list((tmp_path / "state").iterdir()) == []
 
 
+def test_an_interrupted_case_runs_its_cleanups(run, tmp_path):
+    status, _, _ = run("""
+        class Case(unittest.TestCase):
+            def test_a(self):
+                self.addCleanup(os.mkdir, "cleaned")
+                signal.raise_signal(signal.SIGTERM)
+        """)
+    assert status == pytest.ExitCode.INTERRUPTED
+    assert (tmp_path / "cleaned").exists()
+
+
 def test_the_cause_of_a_failure_can_be_read_after_the_run(run, tmp_path):
     run("def test_a(): assert 1 == 2", "--journal=journal")
     case, = results.read(tmp_path / "journal")
