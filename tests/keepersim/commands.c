@@ -334,6 +334,20 @@ await_keepers(enum nodes_action action)
 	return state.is_reached || refuse(state.missing.text);
 }
 
+/* The change is unfinished meanwhile, as in pass_in_command(). */
+static void
+interrupt_by_faults(void)
+{
+	bool is_judged = world.disturbed_at != NEVER;
+
+	world.disturbs_commands = false;
+	world.disturbed_at = NEVER;
+	faults_run(world_between(1, 4000));
+	faults_heal();
+	if (is_judged)
+		world.disturbed_at = world.now;
+}
+
 static bool
 run_plan(unsigned nsteps)
 {
@@ -343,9 +357,7 @@ run_plan(unsigned nsteps)
 		enum nodes_action action = plan.actions[i];
 
 		if (world.disturbs_commands && world_one_in(3)) {
-			world.disturbs_commands = false;
-			faults_run(world_between(1, 4000));
-			faults_heal();
+			interrupt_by_faults();
 			return refuse("it is interrupted");
 		}
 
