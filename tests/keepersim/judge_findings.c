@@ -143,6 +143,12 @@ check_missing(struct node *keeper, const struct node *primary)
 			   (keeper->ring_nodes & primary->bit) != 0 &&
 			   keeper->disk_fails_until <= world.now;
 
+	/* A keeper cannot know at once that a new primary's commits wait. */
+	if (primary != NULL && primary->server.term != missing->term) {
+		missing->term = primary->server.term;
+		if (missing->commits_ms > MISSING_MS)
+			missing->commits_ms = MISSING_MS;
+	}
 	if (is_unreported(keeper, &missing->commits_ms,
 		can_diagnose(keeper) &&
 		    (primary == NULL || !world.config.has_regions ||

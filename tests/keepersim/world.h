@@ -342,6 +342,7 @@ struct node {
 	/* For how long this keeper could have known that a result is missing.
 	 */
 	struct missing {
+		uint64_t term; /* of the last primary */
 		int64_t commits_ms, successor_ms, stream_ms[SIM_SERVERS_MAX];
 	} missing;
 
