@@ -14,6 +14,7 @@
 #include "cli/setup/await_database.h"
 #include "cli/setup/create_observe.h"
 #include "cli/setup/decide_create.h"
+#include "cli/setup/decide_directory.h"
 #include "cli/setup/decide_resources.h"
 #include "cli/setup/password.h"
 #include "cli/setup/pcsd.h"

@@ -11,25 +11,6 @@
 #include "cli/setup/decide_resources.h"
 #include "cli/setup/plan.h"
 
-/*
- * The decide_directory functions decide whether gaussha create may make a
- * database in this directory, and by which steps.  Pure.
- */
-
-void decide_directory(
-    const struct create_facts *facts, struct findings *findings);
-
-/* The part of decide_directory() that checks the other nodes. */
-void decide_directory_peers(
-    const struct create_facts *facts, struct findings *findings);
-
-/* Returns true if no node has a database, but the cluster has the resource of
- * an unfinished gaussha create, or the record of a deleted resource. */
-bool decide_directory_starts_anew(const struct create_facts *facts);
-
-/* Adds the steps that create a database, or finish one. */
-void decide_directory_plan(const struct create_facts *facts, struct plan *plan);
-
 struct create_options {
 	struct resource_options resources;
 	const char *gateway; /* "": the gateway of the default route */

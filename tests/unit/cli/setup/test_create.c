@@ -8,6 +8,7 @@
 #include "cli/setup/command_create.h"
 #include "cli/setup/create_observe.h"
 #include "cli/setup/decide_create.h"
+#include "cli/setup/decide_directory.h"
 #include "cli/setup/node_list.h"
 #include "cli/setup/pcsd.h"
 #include "cli/setup/plan.h"

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/setup/decide_directory.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/setup/cluster_steps.h"
+#include "cli/setup/decide_resources.h"
+#include "lib/shell_words.h"
+
+static const char database[] = "database";
+
+static bool
+may_overwrite(enum content content)
+{
+	const struct overwrite_facts facts = { .content = content };
+
+	return decide_overwrite(&facts) == OVERWRITE_ALLOWED;
+}
+
+static bool
+is_empty_everywhere(const struct create_facts *facts)
+{
+	for (unsigned i = 1; i < facts->nnodes; i++)
+		if (!may_overwrite(facts->peers[i].content))
+			return false;
+	return facts->data == CREATE_DATA_NONE;
+}
+
+bool
+decide_directory_starts_anew(const struct create_facts *facts)
+{
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
+
+	return is_empty_everywhere(facts) &&
+	       (existing != NULL ? strcmp(existing->clone_max, "1") == 0
+				 : facts->has_record);
+}
+
+static void
+check_peer(
+    const struct create_facts *facts, unsigned i, struct findings *findings)
+{
+	const struct create_peer *peer = &facts->peers[i];
+	const char *node = facts->nodes[i].name;
+	char directory[SHELL_WORDS_PATH_MAX];
+
+	shell_words_path(facts->adopt.instance.datadir, directory);
+	if (peer->silence.text[0] != '\0')
+		findings_add(findings, SEVERITY_WARNING, database,
+		    "%s could not be examined on %s: %s", directory, node,
+		    peer->silence.text);
+	else if (peer->content != CONTENT_UNPROVEN)
+		return;
+	else if (facts->data == CREATE_DATA_NONE)
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"%s has a database in %s, and this node has none: to keep it, type gaussha create on the node that was its primary last; otherwise move it away",
+			node, directory),
+		    "mv -T %s %s.old   # on %s, only if that database is not needed",
+		    directory, directory, node);
+	else if (facts->adopt.is_alone)
+		findings_add(findings, SEVERITY_WARNING, database,
+		    "%s has a database in %s too, and will become a standby of this node: if it has later commits, type gaussha create there instead",
+		    node, directory);
+}
+
+void
+decide_directory_peers(
+    const struct create_facts *facts, struct findings *findings)
+{
+	if (decide_resources_find(&facts->adopt) != NULL)
+		return;
+	for (unsigned i = 1; i < facts->nnodes; i++)
+		check_peer(facts, i, findings);
+}
+
+static void
+check_local_directory(
+    const struct create_facts *facts, struct findings *findings)
+{
+	const struct create_directory *local = &facts->directory;
+	char directory[SHELL_WORDS_PATH_MAX], mount[SHELL_WORDS_PATH_MAX];
+
+	shell_words_path(facts->adopt.instance.datadir, directory);
+	shell_words_path(local->unmounted, mount);
+	if (local->unmounted[0] != '\0')
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"%s is not mounted, and may have a database: mount it, or take it out of /etc/fstab",
+			mount),
+		    "mount %s", mount);
+	else if (local->stray[0] != '\0')
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "%s has no database, but other files, such as %s: move them away, or name another directory with --datadir",
+		    directory, local->stray);
+	else if (local->runs_initdb)
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "gs_initdb still runs: repeat this command when it has ended");
+	else if (local->has_leftover && !may_overwrite(local->leftover))
+		findings_add(findings, SEVERITY_FAULT, database,
+		    "a server may have run in %s/" CREATE_UNFINISHED
+		    ": move that directory away",
+		    directory);
+}
+
+void
+decide_directory(const struct create_facts *facts, struct findings *findings)
+{
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
+
+	decide_directory_peers(facts, findings);
+	if (facts->data != CREATE_DATA_NONE)
+		return;
+	if (existing == NULL || decide_directory_starts_anew(facts))
+		check_local_directory(facts, findings);
+	else if (is_empty_everywhere(facts))
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"the cluster manages %s, but no node has its data: mount the disks, or restore a backup",
+			existing->name),
+		    "gaussha adopt --undo %s   # only to give the data up; then repeat this command",
+		    existing->name);
+}
+
+static void
+describe_owner_step(
+    const struct create_facts *facts, const char *why, struct plan *plan)
+{
+	plan_step_last(plan)->why = why;
+	plan_step_last(plan)->user = facts->owner;
+	plan_step_last(plan)->is_shell = true;
+}
+
+/* The agent may make a placeholder until its resource is removed, so the step
+ * examines the directory itself. */
+static void
+plan_remove_placeholder(
+    const struct create_facts *facts, const char *quoted, struct plan *plan)
+{
+	if (!facts->directory.is_placeholder &&
+	    !decide_directory_starts_anew(facts))
+		return;
+	plan_step_begin_empty(plan);
+	plan_step_arg(plan,
+	    "if cd %s 2>/dev/null && test -s build_completed.start && test ! -e base && "
+	    "test ! -e global; then rm -f " CREATE_PLACEHOLDER_FILES "; fi",
+	    quoted);
+	describe_owner_step(facts,
+	    "Remove the settings that the cluster has put in the place of the lost database",
+	    plan);
+}
+
+static void
+plan_initdb(
+    const struct create_facts *facts, const char *quoted, struct plan *plan)
+{
+	char unfinished[PATH_MAX + sizeof(CREATE_UNFINISHED) + 1];
+
+	plan_remove_placeholder(facts, quoted, plan);
+	if (facts->directory.has_leftover) {
+		plan_step_begin_empty(plan);
+		plan_step_arg(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
+		describe_owner_step(facts,
+		    "Remove what an interrupted gs_initdb has left", plan);
+	}
+	snprintf(unfinished, sizeof(unfinished), "%s/" CREATE_UNFINISHED,
+	    facts->adopt.instance.datadir);
+	plan_step_initdb(plan, unfinished, facts->owner);
+	describe_owner_step(facts, "A new database, on this node", plan);
+	/* An administrator who types the plan may continue after a failed
+	 * gs_initdb, so this step checks its result. */
+	plan_step_begin_empty(plan);
+	plan_step_arg(plan,
+	    "cd %s && test \"$(ls -A)\" = " CREATE_UNFINISHED
+	    " && grep -q '" PLAN_STEP_MADE "' " CREATE_UNFINISHED
+	    "/postgresql.conf && sync -f . && mv " CREATE_UNFINISHED
+	    " " CREATE_FINISHED,
+	    quoted);
+	describe_owner_step(facts, NULL, plan);
+}
+
+void
+decide_directory_plan(const struct create_facts *facts, struct plan *plan)
+{
+	char quoted[PLAN_ARG_MAX / 2];
+
+	plan_step_quote(
+	    plan, facts->adopt.instance.datadir, quoted, sizeof(quoted));
+	if (!facts->directory.is_finished)
+		plan_initdb(facts, quoted, plan);
+	plan_step_begin_empty(plan);
+	plan_step_arg(plan,
+	    "cd %s && chmod 700 . && find " CREATE_FINISHED
+	    " -mindepth 1 -maxdepth 1 -exec mv -t . {} + && rmdir " CREATE_FINISHED
+	    " && sync -f .",
+	    quoted);
+	describe_owner_step(facts, "Its files move into place", plan);
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_directory.h - may gaussha create make a database in this directory,
+ * and by which steps.  Pure.
+ */
+#ifndef CLI_SETUP_DECIDE_DIRECTORY_H
+#define CLI_SETUP_DECIDE_DIRECTORY_H
+
+#include "cli/check/findings.h"
+#include "cli/setup/create_observe.h"
+#include "cli/setup/plan.h"
+
+void decide_directory(
+    const struct create_facts *facts, struct findings *findings);
+
+/* The part of decide_directory() that checks the other nodes. */
+void decide_directory_peers(
+    const struct create_facts *facts, struct findings *findings);
+
+/* Returns true if no node has a database, but the cluster has the resource of
+ * an unfinished gaussha create, or the record of a deleted resource. */
+bool decide_directory_starts_anew(const struct create_facts *facts);
+
+/* Adds the steps that create a database, or finish one. */
+void decide_directory_plan(const struct create_facts *facts, struct plan *plan);
+
+#endif
