@@ -20,13 +20,14 @@ resumed = $(1) --resume; status=$$?; \
 # and the long computations get the CPU time that is left, which may be none.  After the
 # labs, all workers finish them.  Cases that have passed according to JOURNAL are left out.
 SHARING = not (real or vm or alone or computes)
-in_two_passes = tests/harness/idle $(PYTEST) $(1) --resume --timeout=0 -m computes & computing=$$!; \
+in_two_passes = earlier=$$(cat $(JOURNAL) 2>/dev/null | wc -l); \
+    tests/harness/idle $(PYTEST) $(1) --resume --timeout=0 -m computes & computing=$$!; \
     $(PYTEST) $(1) --resume -m '$(SHARING) and one_host' & beside=$$!; \
     trap 'kill $$computing $$beside' INT TERM; \
     $(TOGETHER) $(1) --resume -m '$(SHARING) and not one_host'; together=$$?; \
     [ $$together -le 1 ] || { kill $$computing $$beside; exit $$together; }; \
     wait $$beside; on_one_host=$$?; kill $$computing 2>/dev/null; wait $$computing; trap - INT TERM; \
-    $(TOGETHER) $(1) --resume -m computes; computed=$$?; \
+    $(TOGETHER) $(1) --resume --no-retry-after=$$earlier -m computes; computed=$$?; \
     $(PYTEST) $(1) --resume -m 'not real and not vm and alone'; alone=$$?; \
     /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && \
     [ $$together$$on_one_host$$computed$$alone = 0000 ]

@@ -27,9 +27,9 @@ def rows(path):
     return [line.split("\t") for line in text.split("\n")[:-1]]
 
 
-def read(journal):
+def read(journal, after_line=0):
     """{case: its last Result}"""
-    return {row[3]: Result(row[0], float(row[1]), row[2]) for row in rows(journal) if len(row) == 4}
+    return {row[3]: Result(row[0], float(row[1]), row[2]) for row in rows(journal)[after_line:] if len(row) == 4}
 
 
 def append(journal, case, result):

@@ -24,6 +24,8 @@ def pytest_addoption(parser):
                      help="run only the cases that have one of these words in their name")
     parser.addoption("--resume", action="store_true",
                      help="leave out the cases that have passed according to --journal")
+    parser.addoption("--no-retry-after", type=int, metavar="LINE",
+                     help="with --resume, also leave out the cases that have any result after this line of --journal")
 
 
 def pytest_configure(config):
@@ -55,6 +57,13 @@ def within_budget(config, items, durations):
     return [item for item in items if item.nodeid in chosen or tier_of(item) is None]
 
 
+def finished_cases(option):
+    passed = {case for case, result in results.read(option.journal).items() if result.outcome == "passed"}
+    if option.no_retry_after is None:
+        return passed
+    return passed.union(results.read(option.journal, option.no_retry_after))
+
+
 # Before -m takes effect, so that the two passes of make more share one budget.
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
@@ -62,9 +71,9 @@ def pytest_collection_modifyitems(config, items):
     items[:] = [item for item in items if is_selected(item, config.option)]
     if config.option.budget is not None:
         items[:] = within_budget(config, items, durations)
-    earlier = results.read(config.option.journal) if config.option.resume else {}
-    passed = {case for case, result in earlier.items() if result.outcome == "passed"}
-    items[:] = [item for item in items if item.nodeid not in passed]
+    if config.option.resume:
+        finished = finished_cases(config.option)
+        items[:] = [item for item in items if item.nodeid not in finished]
     for item in items:
         item.user_properties.append(("tier", tier_of(item)))
         if tier_of(item) == "quick" or item.nodeid.startswith(FOLDERS_WITHOUT_LAB):

@@ -130,6 +130,14 @@ def test_an_interrupted_run_cleans_up_and_is_continued(run, tmp_path):
     assert results.closing_line(results.read(tmp_path / "journal").values()) == "3 passed, 0 failed"
 
 
+def test_only_the_failures_of_earlier_runs_are_repeated(run, tmp_path):
+    for name in ("earlier", "now"):
+        results.append(tmp_path / "journal", f"test_sample.py::test_{name}", results.Result("failed", 0, "quick"))
+    run("def test_earlier(): pass\ndef test_now(): pass\ndef test_new(): pass",
+        "--journal=journal", "--resume", "--no-retry-after=1")
+    assert [result.outcome for result in results.read(tmp_path / "journal").values()] == ["passed", "failed", "passed"]
+
+
 def test_a_failure_does_not_spread_and_steps_keep_their_order(run):
     assert run("""
         class Shared(unittest.TestCase):
