@@ -105,7 +105,7 @@ create_observe_directory(const char *datadir, const char *owner,
 		return;
 	ret_directory->is_placeholder = no_data_is_placeholder(datadir);
 	find_stray(datadir,
-	    ret_directory->is_placeholder ? CREATE_PLACEHOLDER_FILES : "",
+	    ret_directory->is_placeholder ? NO_DATA_PLACEHOLDER_FILES : "",
 	    ret_directory->stray);
 	ret_directory->has_leftover =
 	    probe_file(datadir, CREATE_UNFINISHED) == 0;

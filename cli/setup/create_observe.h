@@ -30,18 +30,11 @@ enum create_data {
 #define CREATE_UNFINISHED "gaussha.new"
 #define CREATE_FINISHED   "gaussha.made"
 
-/* The agent replaces a lost data directory by these files, and waits for a
- * build. The last one marks the directory, so it must be removed last. */
-#define CREATE_PLACEHOLDER_FILES                                               \
-	"PG_VERSION postgresql.conf postgresql.conf.bak postgresql.conf.lock " \
-	"pg_hba.conf pg_hba.conf.old pg_ctl.lock gaussha.alone gaussha.async " \
-	"gaussha.incarnation gaussha.restored build_completed.start"
-
 /* This node's data directory, if it has no database. */
 struct create_directory {
 	char unmounted[PATH_MAX]; /* a mount point of fstab above it, or "" */
 	char stray[NAME_MAX + 1]; /* a file that is in the way, or "" */
-	bool is_placeholder;      /* see CREATE_PLACEHOLDER_FILES */
+	bool is_placeholder;      /* see NO_DATA_PLACEHOLDER_FILES */
 	bool is_finished;         /* CREATE_FINISHED exists */
 	bool has_leftover;        /* CREATE_UNFINISHED exists */
 	enum content leftover;

@@ -6,6 +6,7 @@
 
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/decide_resources.h"
+#include "gauss/files/no_data.h"
 #include "lib/shell_words.h"
 
 static const char database[] = "database";
@@ -146,7 +147,7 @@ plan_remove_placeholder(
 	plan_step_begin_empty(plan);
 	plan_step_arg(plan,
 	    "if cd %s 2>/dev/null && test -s build_completed.start && test ! -e base && "
-	    "test ! -e global; then rm -f " CREATE_PLACEHOLDER_FILES "; fi",
+	    "test ! -e global; then rm -f " NO_DATA_PLACEHOLDER_FILES "; fi",
 	    quoted);
 	describe_owner_step(facts,
 	    "Remove the settings that the cluster has put in the place of the lost database",

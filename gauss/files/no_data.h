@@ -130,6 +130,13 @@ bool no_data_finish_directory(const struct instance *instance,
 bool no_data_keep_parts(const char *resource, const struct instance *owner,
     const struct last_run *last, struct why *why);
 
+/* The files of a placeholder. The last one marks the directory, so it must be
+ * removed last. A link pg_xlog is not listed, because it may lead to WAL. */
+#define NO_DATA_PLACEHOLDER_FILES                                              \
+	"PG_VERSION postgresql.conf postgresql.conf.bak postgresql.conf.lock " \
+	"pg_hba.conf pg_hba.conf.old pg_ctl.lock gaussha.alone gaussha.async " \
+	"gaussha.incarnation gaussha.restored build_completed.start"
+
 /* Returns true for a directory of no_data_make_directory() in which no build
  * has begun. */
 bool no_data_is_placeholder(const char *directory);
