@@ -463,9 +463,7 @@ class Faults(Kept):
         begun = now_ms()
         for node in stage.names:
             stage.lab.power_off(node)
-        for node in stage.names:
-            stage.lab.power_on(node, services=False)
-        stage.lab.start_services(stage.names)
+        stage.lab.power_on_together(stage.names)
         fault = stage.settled("blackout", begun, primary)
         stage.wait_whole()
         self.fenced = self.boots()

@@ -178,9 +178,7 @@ class HistoryKept(Kept):
         self.sql("create table flushed (i int)")
         for node in (*self.standbys, old):
             self.lab.power_off(node)
-        for node in self.standbys:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(self.standbys)
+        self.lab.power_on_together(self.standbys)
         self.stage.wait(self.stage.served, COPY_S, "a standby is promoted")
         self.primary = self.stage.need_primary()
         self.lab.power_on(old)

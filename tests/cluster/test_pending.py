@@ -53,9 +53,7 @@ class Pending(Bed):
         self.carry_out(*stop, "--update=true")
         for node in self.stage.names:
             self.lab.power_off(node)
-        for node in self.stage.names:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(self.stage.names)
+        self.lab.power_on_together(self.stage.names)
         self.stage.wait_online()
         self.lab.exec_(self.primary, "crm_resource", "--wait", check=True)
         self.expect_down(*self.stage.names)

@@ -243,9 +243,7 @@ class FormerValues(Commands):
         self.assertIn("Queued for", self.change("set", self.setting(7)))
         for node in self.left():
             self.lab.power_off(node)
-        for node in self.stage.names:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(self.stage.names)
+        self.lab.power_on_together(self.stage.names)
         self.stage.wait_whole(2 * WAIT_S)
         self.wait_notices(3)
         self.wait_value("work_mem", "15MB")

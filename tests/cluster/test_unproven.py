@@ -317,9 +317,7 @@ class Unmanaged(Unproven):
         self.stage.wait(lambda: self.lab.exec_(old, "md5sum", "/var/lib/gaussha/db.watermark").stdout != before,
                         30, "the keeper has noticed it")
         self.lab.power_off(old)
-        for node in others:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(others)
+        self.lab.power_on_together(others)
         self.stage.wait(lambda: self.lab.exec_(others[0], "pcs", "property", "set", "maintenance-mode=false")
                         .returncode == 0, 60, "the maintenance ends")
         self.stage.wait(self.stage.served, 120, "a standby is promoted")

@@ -138,11 +138,14 @@ class Commands(Case):
     STAGE, CHANGING = WithCommands, ("n2",)
 
     def gaussha(self, node, *words, check=True):
-        done = self.lab.exec_(node, "gaussha", *words, timeout=300, check=check)
+        return self.lab.exec_(node, "gaussha", *words, timeout=300, check=check)
+
+    def output(self, node, *words, check=True):
+        done = self.gaussha(node, *words, check=check)
         return done.stdout + done.stderr
 
     def stdout(self, node, *words):
-        return self.lab.exec_(node, "gaussha", *words, timeout=300, check=True).stdout
+        return self.gaussha(node, *words).stdout
 
     def apply(self, node, *words):
         return self.stdout(node, *words, "--apply", "--yes")
@@ -178,7 +181,7 @@ class Commands(Case):
     def step_each_release_carries_out_the_commands_of_the_other(self):
         stage = self.stage
         for node, value in ("n1", "13MB"), ("n2", "14MB"):
-            self.assertRegex(self.gaussha(node, "check", check=False), r"checked: n\d, n\d, n\d\n")
+            self.assertRegex(self.output(node, "check", check=False), r"checked: n\d, n\d, n\d\n")
             self.apply(node, "set", f"work_mem={value}")
             self.wait_value("work_mem", value)
         stage.wait(stage.all_standbys_count, FAILOVER_S, "both standbys are waited for")
@@ -188,12 +191,12 @@ class Commands(Case):
             stage.wait_whole()
             stage.wait(stage.all_have_scores, FAILOVER_S, "n2 may be promoted")
         self.assertIn("could not be searched for them: its GaussHA 0.6.0 does not have this command",
-                      self.gaussha("n2", "switchover", "--to", "n2"))
+                      self.output("n2", "switchover", "--to", "n2"))
 
     def step_commands_with_an_envelope_fall_back_to_the_formats_before_it(self):
         for node, seconds in ("n1", "9"), ("n2", "12"):
             self.assertIn(f"now tolerates stalls of {seconds} s", self.apply(node, "tolerate", seconds))
-            said = self.gaussha(node, "upgrade", check=False)
+            said = self.output(node, "upgrade", check=False)
             self.assertEqual(re.findall(r"openGauss on (n\d): \d", said), self.stage.names, said)
 
 

@@ -99,9 +99,7 @@ class Saved(Created):
                 self.stop()
                 new_hosts.save_disks(self.lab, self.names, archive)
             new_hosts.restore_disks(self.lab, self.names, archive)
-        for node in self.names:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(self.names)
+        self.lab.power_on_together(self.names)
         self.wait_whole()
         self.wait_ready()
 

@@ -193,9 +193,7 @@ class Regions(Stage):
     def boot(self, *regions):
         nodes = [node for region in regions for node in self.nodes[region]
                  if not self.lab.is_on(node)]
-        for node in nodes:
-            self.lab.power_on(node, services=False)
-        self.lab.start_services(nodes)
+        self.lab.power_on_together(nodes)
 
     def never(self, happens, seconds, what):
         until = time.monotonic() + seconds

@@ -341,6 +341,12 @@ class Lab(Links):
         if services:
             self.start_services([node])
 
+    def power_on_together(self, nodes):
+        """Their services start at the same time, as after a blackout."""
+        for node in nodes:
+            self.power_on(node, services=False)
+        self.start_services(nodes)
+
     def revive(self, *nodes, boot=None):
         """Boots those that are off, by default with power_on().  A fencing that was pending may
         switch one off again, so call this within a wait."""
