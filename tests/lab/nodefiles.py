@@ -39,6 +39,9 @@ epoch="1" num_updates="0" admin_epoch="0">
 IDLE_ROTATIONS = 3
 # How long the first election waits for other nodes.
 EARLY_ELECTION = {"dc-deadtime": "2s"}
+# As gaussha create sets it.  Each node sees the load of the whole host, and Pacemaker would
+# run one action at a time.
+NO_THROTTLE = {"load-threshold": "0%"}
 # Of corosync.conf: the gateway as the quorum device, for Lab.up(quorum=).
 GATEWAY_DEVICE = """wait_for_all: 0
 device {{
@@ -158,7 +161,7 @@ def indent(lines):
 def cib(settings, node="n1"):
     """A first CIB.  With crm_feature_set 3.16.2 pacemaker 2.1.5 could not
     update it."""
-    properties = {**EARLY_ELECTION, "stonith-enabled": "false"}
+    properties = {**EARLY_ELECTION, **NO_THROTTLE, "stonith-enabled": "false"}
     resources = ""
     if settings["fence"]:
         names = " ".join(f"n{i}" for i in members(settings, node))
