@@ -15,10 +15,11 @@ START = "the server starts on"
 BUILD = "gs_ctl build runs on"
 LOST_RESULT = "Pacemaker waits for a lost result from"
 LOST_FENCING = "Pacemaker waits for a lost request to fence"
+LOST_SYNC = "Pacemaker waits for the CIB of a lost node on"
 SOLE_COPY = "no standby has the WAL of"
 HALF_BUILT = "a half-built standby needs its source"
 # The seconds for which each kind is excused in one silence; README.md has the reasons.
-CAPS_S = {START: 5, BUILD: 20, LOST_RESULT: 80, LOST_FENCING: 72, SOLE_COPY: 60, HALF_BUILT: 60}
+CAPS_S = {START: 5, BUILD: 20, LOST_RESULT: 80, LOST_FENCING: 72, LOST_SYNC: 30, SOLE_COPY: 60, HALF_BUILT: 60}
 # With these, the wait is for a node that a fault keeps away.
 ABSENCES = (SOLE_COPY, HALF_BUILT)
 # The keepers record the new rule after the standby has caught up.
@@ -99,6 +100,19 @@ def lost_fencings(lines):
                 yield Excuse(LOST_FENCING, lost[1], since, at)
 
 
+def lost_syncs(lines):
+    """The coordinator asked a node that had already left for its CIB.  It begins no transition
+    until that request times out."""
+    absent = set()
+    for at, node, words in lines:
+        if peer := re.search(r"Node (n\d+) is (now|no longer) a peer", words):
+            (absent.discard if peer[2] == "now" else absent.add)((node, peer[1]))
+        elif (asked := re.search(r"sync'ing CIB from (n\d+)", words)) and (node, asked[1]) in absent:
+            ends = [when for when, where, later in lines if when > at and where == node
+                    and re.search("Processing graph|DC role released|Starting Pacemaker controller", later)]
+            yield Excuse(LOST_SYNC, node, at, min([at + CAPS_S[LOST_SYNC] * 10 ** 6, *ends]))
+
+
 def sole_copies(replies, marks):
     """From a promotion until another node has WAL of the new term, if a node that ran at the
     promotion was rebuilt before it had any.  gs_ctl build discards the standby's data, so if
@@ -135,7 +149,7 @@ def find(lines, marks, ops, faults):
     lines = [line for line in lines if line[2].startswith("pacemaker-")]
     replies = sorted((op for op in ops if op.outcome == "ok" and op.node), key=lambda op: op.ended)
     return sorted([*starts(lines, marks), *builds(marks), *lost_results(lines), *lost_fencings(lines),
-                   *sole_copies(replies, marks), *half_built(faults, replies, marks)],
+                   *lost_syncs(lines), *sole_copies(replies, marks), *half_built(faults, replies, marks)],
                   key=lambda one: one.begun)
 
 

@@ -4,6 +4,7 @@
 restart.log: n3 and n2 start their servers.
 lost-result.log: n1's controller was stopped; the timeout and cluster-delay were 3 s each.
 lost-fencing.log: n1 lost its power while it fenced n3; stonith-timeout was 10 s.
+lost-sync.log: n1 left and n2 joined at the same time; n3 was the coordinator.
 """
 import datetime
 import pathlib
@@ -13,7 +14,7 @@ import types
 import pytest
 
 from tests.chaos import excuses, faults, history, logtime, nemesis, report, tally
-from tests.chaos.excuses import BUILD, HALF_BUILT, LOST_FENCING, LOST_RESULT, SOLE_COPY, START, Excuse
+from tests.chaos.excuses import BUILD, HALF_BUILT, LOST_FENCING, LOST_RESULT, LOST_SYNC, SOLE_COPY, START, Excuse
 from tests.chaos.history import NEVER
 
 pytestmark = pytest.mark.quick
@@ -66,6 +67,14 @@ def test_pacemaker_s_timeouts_are_found_with_their_times():
     assert found(captured("lost-fencing")) == [(LOST_FENCING, "n3", 80.988, 92.996)]
 
 
+@pytest.mark.parametrize("later, length_s", [
+    ("Finalizing join-2", 30), ("Processing graph 4", 10.404), ("DC role released", 10.404),
+    ("Starting Pacemaker controller", 10.404)])
+def test_a_lost_request_for_the_cib_is_excused_only_while_its_coordinator_waits(later, length_s):
+    (kind, node, begun, ended), = found(captured("lost-sync", "Finalizing join-2", later))
+    assert (kind, node, round(begun % 60, 3), round(ended - begun, 3)) == (LOST_SYNC, "n3", 43.333, length_s)
+
+
 @pytest.mark.parametrize("capture, old, new", [
     pytest.param("lost-result", "action timeout plus cluster-delay",
                  "ignoring because transition not in progress", id="result not awaited"),
@@ -74,6 +83,7 @@ def test_pacemaker_s_timeouts_are_found_with_their_times():
     pytest.param("lost-fencing", "Fencing did not complete within a total timeout",
                  "Fence agent did not complete", id="hung fence agent"),
     pytest.param("lost-fencing", "id=e4b69ef3 state", "id=0 state", id="another request"),
+    pytest.param("lost-sync", "Node n1 is no longer a peer", "", id="CIB of a member"),
 ])
 def test_a_similar_wait_is_not_excused(capture, old, new):
     assert found(captured(capture, old, new)) == []
@@ -132,7 +142,7 @@ def test_the_waits_before_and_after_a_step_add_up():
 
 @pytest.mark.parametrize("kind, node, cap_s", [
     (START, "n1", 5), (BUILD, "n1", 20), (LOST_RESULT, "n1", 80), (LOST_FENCING, "n1", 72),
-    (SOLE_COPY, "n3", 60), (HALF_BUILT, "n3", 60)])
+    (LOST_SYNC, "n1", 30), (SOLE_COPY, "n3", 60), (HALF_BUILT, "n3", 60)])
 def test_a_long_or_repeated_wait_is_excused_only_up_to_its_cap(kind, node, cap_s):
     assert counted_s([(kind, node, 90, 102)], 100, 300, off("n3")) == 198
     assert counted_s([(kind, node, 100, 290)], 100, 300, off("n3")) == 200 - cap_s
