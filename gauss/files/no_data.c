@@ -202,20 +202,20 @@ moved_server_find(const struct last_run *last, char ret_directory[PATH_MAX])
 	return found;
 }
 
-/* Files that openGauss or GaussHA creates in a data directory. */
+/* Files that the server or GaussHA creates in a data directory. */
 static const char *const own_names[] = { "asp_data", "base",
 	"build_completed.done", "build_completed.start",
-	"build_completed.start.new", "gaussdb.state", "gaussdb.state.temp",
-	"gaussha.alone", "gaussha.async", "gaussha.incarnation", "global",
-	"gs_build.pid", "gs_gazelle.conf", "gs_profile", "pg_clog",
-	"pg_copydir", "pg_csnlog", "pg_ctl.lock", "pg_errorinfo", "pg_hba.conf",
-	"pg_hba.conf.new", "pg_hba.conf.old", "pg_ident.conf", "pg_llog",
-	"pg_location", "pg_log", "pg_logical", "pg_multixact", "pg_notify",
-	"pg_replslot", "pg_serial", "pg_snapshots", "pg_stat", "pg_stat_tmp",
-	"pg_subtrans", "pg_tblspc", "pg_twophase", "pg_wal", "pg_xlog",
-	"postgresql.conf", "postgresql.conf.bak", "postgresql.conf.lock",
-	"postgresql.conf.new", "postmaster.opts", "postmaster.pid",
-	"rewind_lable", "sql_monitor", "term_file", "undo" };
+	"build_completed.start.new", "current_logfiles", "current_logfiles.tmp",
+	"gaussdb.state", "gaussdb.state.temp", "gaussha.alone", "gaussha.async",
+	"gaussha.incarnation", "global", "gs_build.pid", "gs_gazelle.conf",
+	"gs_profile", "pg_clog", "pg_copydir", "pg_csnlog", "pg_ctl.lock",
+	"pg_errorinfo", "pg_hba.conf", "pg_hba.conf.new", "pg_hba.conf.old",
+	"pg_ident.conf", "pg_llog", "pg_location", "pg_log", "pg_logical",
+	"pg_multixact", "pg_notify", "pg_replslot", "pg_serial", "pg_snapshots",
+	"pg_stat", "pg_stat_tmp", "pg_subtrans", "pg_tblspc", "pg_twophase",
+	"pg_wal", "pg_xlog", "postgresql.conf", "postgresql.conf.bak",
+	"postgresql.conf.lock", "postgresql.conf.new", "postmaster.opts",
+	"postmaster.pid", "rewind_lable", "sql_monitor", "term_file", "undo" };
 
 /* Matches "core", "core.4711" and "core-...": the server dumps core when its
  * directory is deleted while it runs. */

@@ -230,7 +230,8 @@ def test_a_standby_whose_directory_was_deleted_is_built_anew(bed):
     # What a server may leave that died of it.
     os.makedirs(n2.datadir, mode=0o700, exist_ok=True)
     owned(n2.datadir)
-    n2.write("core.4711", "")
+    for name in ("core.4711", "current_logfiles", "current_logfiles.tmp"):
+        n2.write(name, "")
     expect(n2.agent("start"), OK)
     n2.await_built()
     assert n2.sql("select count(*) from t") == "10" and names(n2) == CLOSED
