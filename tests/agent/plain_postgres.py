@@ -34,11 +34,12 @@ def run_here(*words):
 
 
 class Postgres:
-    """By scram-sha-256 for those of a network; trusts its own socket."""
+    """By scram-sha-256 for those of a network; trusts its own socket.  It ends with the suite."""
 
-    def __init__(self, address="127.0.0.1", network="127.0.0.1/32", run=run_here):
+    def __init__(self, suite, address="127.0.0.1", network="127.0.0.1/32", run=run_here):
         self.run = run
         self.directory = tempfile.mkdtemp(prefix="meta-", dir="/dev/shm")
+        suite.addClassCleanup(shutil.rmtree, self.directory)
         os.chown(self.directory, OWNER.pw_uid, OWNER.pw_gid)
         os.chmod(self.directory, 0o755)
         self.data = f"{self.directory}/data"
@@ -50,6 +51,7 @@ class Postgres:
                        f"unix_socket_directories='{self.directory}'\n")
         with open(f"{self.data}/pg_hba.conf", "w", encoding="utf-8") as file:
             file.write(f"local all all trust\nhost all all {network} scram-sha-256\n")
+        suite.addClassCleanup(self.end)
 
     def control(self, *words):
         self.run(*AS_OWNER, f"{BIN}/pg_ctl", "-D", self.data, "-w", "-s", "-l",
@@ -66,12 +68,11 @@ class Postgres:
         with open(f"{self.data}/postmaster.pid", encoding="ascii") as file:
             self.run("kill", f"-{name}", file.readline().strip())
 
-    def remove(self):
+    def end(self):
         try:
             self.control("stop", "-m", "immediate")
         except (subprocess.CalledProcessError, RuntimeError):
             pass
-        shutil.rmtree(self.directory)
 
     def sql(self, text):
         return self.run(*AS_OWNER, f"{BIN}/psql", "-XAtq", "-v", "ON_ERROR_STOP=1",

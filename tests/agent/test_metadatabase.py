@@ -28,8 +28,7 @@ SECRET = "not to be seen"
 class Courier(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.postgres = Postgres()
-        cls.addClassCleanup(cls.postgres.remove)
+        cls.postgres = Postgres(cls)
         cls.postgres.start()
         cls.directory = cls.postgres.directory
         cls.driver = f"{cls.directory}/export_driver"

@@ -29,8 +29,7 @@ class Metadatabase(Bed):
     def setUpClass(cls):
         super().setUpClass()
         cls.postgres = plain_postgres.Postgres(
-            address("client"), database.SERVICE_NET, run=cls.on_the_client)
-        cls.addClassCleanup(cls.postgres.remove)
+            cls, address("client"), database.SERVICE_NET, run=cls.on_the_client)
         cls.postgres.start()
         cls.postgres.sql(f"CREATE ROLE gaussha LOGIN PASSWORD '{SECRET}';"
                          + plain_postgres.documented_table())

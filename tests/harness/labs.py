@@ -96,6 +96,14 @@ def cleanups_after_an_interruption(request):
         case.doCleanups()
 
 
+@pytest.fixture(autouse=True, scope="class")
+def class_cleanups_after_an_interruption(request):
+    """pytest skips them if setUpClass() is interrupted."""
+    yield
+    if issubclass(request.cls or object, unittest.TestCase):
+        request.cls.doClassCleanups()
+
+
 @pytest.fixture(autouse=True)
 def new_lab_after_a_failure(request):
     """A failed case may have damaged the lab of its class, so the class is set up again."""

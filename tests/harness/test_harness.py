@@ -73,13 +73,21 @@ def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path)
     assert list((tmp_path / "state").iterdir()) == []
 
 
-def test_an_interrupted_case_runs_its_cleanups(run, tmp_path):
-    status, _, _ = run("""
-        class Case(unittest.TestCase):
-            def test_a(self):
-                self.addCleanup(os.mkdir, "cleaned")
-                signal.raise_signal(signal.SIGTERM)
-        """)
+@pytest.mark.parametrize("source", ["""
+    class Case(unittest.TestCase):
+        def test_a(self):
+            self.addCleanup(os.mkdir, "cleaned")
+            signal.raise_signal(signal.SIGTERM)
+    """, """
+    class Case(unittest.TestCase):
+        @classmethod
+        def setUpClass(cls):
+            cls.addClassCleanup(os.mkdir, "cleaned")
+            signal.raise_signal(signal.SIGTERM)
+        def test_a(self): pass
+    """], ids=["case", "set_up"])
+def test_an_interrupted_case_runs_its_cleanups(run, tmp_path, source):
+    status, _, _ = run(source)
     assert status == pytest.ExitCode.INTERRUPTED
     assert (tmp_path / "cleaned").exists()
 
