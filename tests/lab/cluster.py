@@ -159,9 +159,7 @@ class Lab(Links):
         root = find_root(root)
         begin(self)
         self.furnish(settings, root)
-        for node in self.nodes():
-            self.switch_on(node)
-        self.start_services(self.nodes())
+        self.power_on_together(self.nodes())
         if cluster and wait and not first_region:
             self.wait_online(nodes)
 

@@ -7,9 +7,8 @@ COMMAND_S = 600     # On a busy host, pcs needs minutes to add a node.
 
 
 def start(lab, nodes):
-    lab.start_services(nodes, "pcsd")
     for node in nodes:
-        lab.exec_(node, "systemctl", "enable", "pcsd", check=True)
+        lab.exec_(node, "systemctl", "enable", "--now", "pcsd", check=True)
         lab.exec_(node, "chpasswd", stdin=f"hacluster:{SECRET}\n", check=True)
     hosts = [word for node in nodes for word in (node, f"addr={address(node)}")]
     lab.exec_("n1", "pcs", "host", "auth", *hosts, "-u", "hacluster", "-p", SECRET, check=True,
