@@ -21,7 +21,7 @@ resumed = $(1) --resume; status=$$?; \
 # labs, all workers finish them.  Cases that have passed according to JOURNAL are left out.
 SHARING = not (real or vm or alone or computes)
 in_two_passes = earlier=$$(cat $(JOURNAL) 2>/dev/null | wc -l); \
-    tests/harness/idle $(PYTEST) $(1) --resume --timeout=0 -m computes & computing=$$!; \
+    tests/harness/idle $(PYTEST) $(1) --resume --timeout=0 -m computes >$(BUILD)/computes.log & computing=$$!; \
     $(PYTEST) $(1) --resume -m '$(SHARING) and one_host' & beside=$$!; \
     trap 'kill $$computing $$beside' INT TERM; \
     $(TOGETHER) $(1) --resume -m '$(SHARING) and not one_host'; together=$$?; \
