@@ -128,8 +128,9 @@ class Adopt(unittest.TestCase):
 
     def step_a_database_that_serves_is_taken_over_and_goes_on(self):
         begun_ms = now_ms()
-        done = self.adopt("n1", "--vip", f"{VIP}/24", "--apply", stdin="yes\n")
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        with self.stage.expect_throttle_switched_off():
+            done = self.adopt("n1", "--vip", f"{VIP}/24", "--apply", stdin="yes\n")
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assert_serves_on(begun_ms)
         self.stage.wait_whole()
         self.assertEqual(self.stage.served(), "n1")
@@ -151,8 +152,13 @@ class Adopt(unittest.TestCase):
         last = "\n".join(self.lab.logs()).rsplit("Initiating reload-agent", 1)[1]
         return "Transient attribute change" in last.split("(Complete=")[0]
 
+    def has_permanent_score(self):
+        """pcs would overwrite one that arrives while it runs: the same section."""
+        return "master-db" in self.lab.exec_("n1", "cibadmin", "--query", "--scope", "nodes").stdout
+
     def step_a_parameter_is_changed_without_a_restart(self):
         """Although Pacemaker's probes found the database running."""
+        self.stage.wait(self.has_permanent_score, 60, "the primary has its permanent score")
         for value in (0, 1, 0):
             begun_ms, start = now_ms(), self.address_start()
             self.stage.update_database(f"sync_least={value}")

@@ -95,7 +95,8 @@ class Bed:
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def step_a_yes_makes_a_cluster_that_serves(self):
-        self.apply()
+        with self.stage.expect_throttle_switched_off():
+            self.apply()
         self.stage.wait_first_primary()
         self.stage.wait_whole()
         self.stage.pause_ms = CALM_MS

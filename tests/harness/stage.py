@@ -11,6 +11,7 @@ A fault is a method: it does its deed, waits until the cluster has answered it
 and clients are served again, and returns a Fault.  All waits are for something
 one can ask for, and end with a sentence.
 """
+import contextlib
 import dataclasses
 import itertools
 import json
@@ -111,6 +112,14 @@ class Stage:
     def create_resources(self):
         """What the commands of the README make."""
         saved.configure(self.lab, self.names[0], self.taught("resources"))
+
+    @contextlib.contextmanager
+    def expect_throttle_switched_off(self):
+        """Deletes the lab's load-threshold.  The enclosed command must set it again."""
+        words = (self.names[0], "crm_attribute", "--name=load-threshold", "--quiet")
+        self.lab.exec_(*words, "--delete", check=True)
+        yield
+        assert self.lab.exec_(*words, "--query").stdout == "0%\n", "load-threshold is not 0%"
 
     def wait_first_primary(self):
         return self.wait_server(
