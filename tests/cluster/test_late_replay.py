@@ -11,7 +11,7 @@ from tests.harness.stage import now_ms
 
 pytestmark = pytest.mark.release
 
-PAGES, PROMOTE_S = 2000, 15
+PAGES, PROMOTE_S, REVISIONS = 2000, 15, 5
 
 
 class LateReplay(Bed):
@@ -71,12 +71,22 @@ class LateReplay(Bed):
             self.lab.exec_(self.primary, "gaussha", "restart", "--node", node, check=True, timeout=200)
         self.wait("both standbys count", self.stage.all_standbys_count)
 
+    def steady_estimate(self):
+        """The first estimates rest on 2 s of replay, and can be twice the later ones."""
+        seen = []
+
+        def is_revised():
+            seen.append(int(re.search(r"(?m)^gaussha_takeover_seconds\S* (\d+)$", self.said("metrics"))[1]))
+            return len(set(seen)) > REVISIONS
+        self.wait("the estimate is revised", is_revised)
+        return seen[-1]
+
     def cut_power(self, words, behind):
         """Waits until the last line of the status has these words.  The node `behind` misses the last
         WAL.  Returns the time of the cut, and the announced seconds."""
         self.wait(f"status says '{words}'", lambda: re.search(
             rf"{words} \d+ MB, so the takeover would take about \d\d+ s\n\Z", self.said("status")))
-        announced = int(re.search(r"(?m)^gaussha_takeover_seconds\S* (\d+)$", self.said("metrics"))[1])
+        announced = self.steady_estimate()
         self.servers = {node: self.stage.postmaster(node) for node in (self.slow, self.other)}
         self.failed_before = self.failed_promotions()
         with self.wal_withheld(behind):
