@@ -89,8 +89,7 @@ class Lock(Commands, unittest.TestCase):
         self.lab.power_off(lost)
         with self.asking(primary, *UNDO):
             pass
-        self.lab.power_on(lost)
-        self.stage.wait_whole(WAIT_S)
+        self.stage.power_on(lost, timeout=WAIT_S)
 
 
 @pytest.mark.release

@@ -162,9 +162,7 @@ class Metadatabase(Bed):
         self.postgres.start()
         self.stage.wait(lambda: self.rows() == self.history(self.stage.need_primary()), TOLD_S,
                         "the metadatabase has the history")
-        for node in self.stage.names:
-            self.lab.power_on(node)
-        self.stage.wait_whole()
+        self.stage.power_on(*(node for node in self.stage.names if not self.lab.is_on(node)))
 
     def step_a_fencing_is_told_with_its_proof(self):
         primary = self.stage.need_primary()
