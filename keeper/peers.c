@@ -73,6 +73,7 @@ void
 peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n)
 {
 	for (unsigned i = 0; i < peers->npeers; i++) {
+		peers->peer[i].has_run &= peers->peer[i].is_member;
 		peers->peer[i].is_member = false;
 		peers->peer[i].is_current = false;
 	}
@@ -161,6 +162,7 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	peer->tolerance_s = peers->tolerance_s;
 	peer->has_report = true;
 	peer->is_current = true;
+	peer->has_run |= report->running;
 	wal_rate_note(&peer->rate, report->lsn, now);
 	note_own_replay(peer, now);
 	note_older_standbys(peers, report, now);

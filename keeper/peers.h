@@ -31,6 +31,7 @@ struct peer {
 	bool is_member;
 	bool has_report; /* ever */
 	bool is_current; /* received since the group changed */
+	bool has_run;    /* it has reported a running server since it joined */
 	struct moment received_at;
 	unsigned tolerance_s; /* at that time */
 	/* When it first reported its present WAL position. */

@@ -162,6 +162,10 @@ has_ended(const struct database *database, uint32_t node, struct moment now)
 	if (report == NULL || !report->has_database || report->reviving != 0 ||
 	    report->building)
 		return false;
+	/* A new keeper reports no server until it has found it. */
+	if (!peers_get(&database->peers, node)->has_run &&
+	    database->observer.seen.state.receiving)
+		return false;
 	return !report->running ||
 	       (moment_is_set(database->upstream.lost_at) &&
 		   !report->has_grant && !report_is_primary(report));

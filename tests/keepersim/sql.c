@@ -247,6 +247,9 @@ duration_ms(const struct db_worker_request *request, struct moment now)
 
 	if (hangs)
 		return moment_left_ms(request->deadline, now);
+	if (request->operation == DB_WORKER_FIND &&
+	    here->finds_server_at > world.now)
+		return here->finds_server_at - world.now;
 	if (request->operation == DB_WORKER_REFUSE)
 		return server->backlog > 0
 			   ? moment_left_ms(request->deadline, now)

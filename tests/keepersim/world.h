@@ -281,6 +281,8 @@ struct node {
 	/* The keeper's process. */
 	bool keeper_runs;
 	int64_t keeper_starts_at, hangs_until;
+	int64_t
+	    finds_server_at; /* a search for the postmaster lasts until then */
 	/* It crashes before this many further effects; 0: it does not. */
 	unsigned crashes_in;
 	enum crash crash;

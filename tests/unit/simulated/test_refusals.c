@@ -133,7 +133,27 @@ a_refusal_ends_when_its_standby_is_stopped(void)
 	script_run(&config, stop_standby_during_refusal);
 }
 
-CHECK_CASES(a_refusal_ends_when_its_standby_is_stopped,
+/* The new keeper joins a view before it has found the server. */
+static void
+restart_keeper_of_primary(void)
+{
+	node_restart_keeper(cast.primary, 200);
+	cast.primary->finds_server_at = world.now + 1200;
+	CHECK(STAYS(count_refusing() == 0, 5000));
+	CHECK(script_primary_lives());
+	kill_without_candidate();
+}
+
+static void
+a_new_keeper_of_the_primary_cuts_no_stream(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, restart_keeper_of_primary);
+}
+
+CHECK_CASES(a_new_keeper_of_the_primary_cuts_no_stream,
+    a_refusal_ends_when_its_standby_is_stopped,
     refusals_begin_at_the_end_of_the_primary_and_outlast_its_demotion,
     refusals_end_if_no_candidate_requests_them,
     standbys_do_not_refuse_early_for_a_restart_in_place,
