@@ -219,6 +219,9 @@ readers_disconnect(struct session *session, struct moment deadline,
 /* Time for an ended session to exit, and then for replay to notice it. */
 #define EXIT_MS   2000
 #define NOTICE_MS 400
+/* Replay sleeps for up to a second unless a look wakes it. A busy or
+ * reconnecting worker may not look at all within NOTICE_MS. */
+#define NOTICE_LOOKS 4
 /* So many readers are ended one at a time. */
 #define SINGLE_ROUNDS 4
 /* After this pause, a request belongs to another promotion. */
@@ -317,10 +320,13 @@ decide_stall_remedy(struct replay_stall *stall, const struct readers *suspects,
 		    moment_between_ms(stall->ended_at, now) < EXIT_MS)
 			return STALL_DISCONNECT;
 		stall->left_at = now;
+		stall->nlooks = 0;
 	}
+	stall->nlooks++;
 	if (suspects->n == 0 ||
 	    (stall->nrounds > 0 &&
-		moment_between_ms(stall->left_at, now) < NOTICE_MS))
+		(stall->nlooks <= NOTICE_LOOKS ||
+		    moment_between_ms(stall->left_at, now) < NOTICE_MS)))
 		return STALL_WAIT;
 	/* Replay does not queue for a lock. If readers overlap or reconnect, it
 	 * needs a moment without any of them. */

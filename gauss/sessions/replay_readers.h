@@ -88,7 +88,8 @@ struct replay_stall {
 	struct reader victim;   /* the last single one */
 	struct moment ended_at; /* of the victim */
 	struct moment
-	    left_at; /* when the victim was first seen gone; 0: not yet */
+	    left_at;     /* when the victim was first seen gone; 0: not yet */
+	unsigned nlooks; /* at the blocked replay since then */
 };
 
 enum stall_remedy {

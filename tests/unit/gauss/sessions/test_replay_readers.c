@@ -131,14 +131,29 @@ readers_are_ended_singly_and_then_together(void)
 		CHECK_EQ(remedy_after(500, began), STALL_END_VICTIM);
 		CHECK_EQ(stall.victim.began_us, began);
 		CHECK_EQ(remedy_after(1000, began), STALL_DISCONNECT);
-		CHECK_EQ(remedy_after(30, began + 1), STALL_WAIT);
+		for (int look = 0; look < 10; look++)
+			CHECK_EQ(remedy_after(30, began + 1), STALL_WAIT);
 	}
 	CHECK_EQ(remedy_after(500, 5), STALL_END_ALL);
 	CHECK_EQ(remedy_after(30, 6), STALL_END_ALL);
 	CHECK_EQ(remedy_after(60000, 7), STALL_END_VICTIM);
 }
 
-CHECK_CASES(replay_that_advances_or_is_complete_costs_no_query,
+/* The worker lost its session for a second, as on openGauss 5.0.3. */
+static void
+replay_is_woken_before_a_further_reader_is_ended(void)
+{
+	begin();
+	CHECK_EQ(remedy_after(500, 1), STALL_END_VICTIM);
+	CHECK_EQ(remedy_after(150, 2), STALL_WAIT);
+	CHECK_EQ(remedy_after(1100, 2), STALL_WAIT);
+	CHECK_EQ(remedy_after(150, 2), STALL_WAIT);
+	CHECK_EQ(remedy_after(150, 2), STALL_WAIT);
+	CHECK_EQ(remedy_after(150, 2), STALL_END_VICTIM);
+}
+
+CHECK_CASES(replay_is_woken_before_a_further_reader_is_ended,
+    replay_that_advances_or_is_complete_costs_no_query,
     a_known_conflict_gets_no_second_grace, slow_replay_is_no_fault_of_readers,
     an_incomplete_last_record_ends_no_reader,
     sleep_before_complete_records_is_a_buffer_pin,
