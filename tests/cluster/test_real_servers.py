@@ -253,6 +253,14 @@ class SerialRedo(Replay, Servers):
         self.sql(self.primary, f"select pg_terminate_backend(tid) from ({WAITERS}) as waiters")
         self.assert_not_acknowledged(client)
 
+    def query_waits(self, query):
+        try:
+            database.sql(self.lab, self.primary, query, timeout=STAYS_S)
+        except LabError as error:
+            self.assertIn("still ran", str(error))
+            return True
+        return False
+
     def test_a_query_that_prunes_a_page_waits_unless_its_commit_is_local(self):
         self.sql(self.primary, "drop table if exists u, v", *(
             f"create table {name} with (autovacuum_enabled = off) as select generate_series(1, 2000) as n"
@@ -262,9 +270,9 @@ class SerialRedo(Replay, Servers):
         self.kill(self.primary)
         self.start(self.primary)
         self.promote(self.primary)
+        # The server learns that only some time after the promotion.
+        self.wait("a query waits", lambda: self.query_waits("select count(*) from v"))
         self.assertEqual(self.sql(self.primary, "select count(*) from u"), "2000")
-        with self.assertRaisesRegex(LabError, "still ran"):
-            database.sql(self.lab, self.primary, "select count(*) from v", timeout=STAYS_S)
         self.assertEqual(self.sql(self.primary, f"select pg_terminate_backend(tid) from ({WAITERS}) as waiters "
                                   "where tid in (select pid from pg_stat_activity where query like '%from v')"), "t")
 
