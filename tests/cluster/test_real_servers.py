@@ -253,7 +253,9 @@ class SerialRedo(Replay, Servers):
         self.sql(self.primary, f"select pg_terminate_backend(tid) from ({WAITERS}) as waiters")
         self.assert_not_acknowledged(client)
 
-    def query_waits(self, query):
+    def waits_after_a_write(self, query):
+        """The server computes which rows are dead at the end of a write, about once a second."""
+        self.write_locally(self.primary)
         try:
             database.sql(self.lab, self.primary, query, timeout=STAYS_S)
         except LabError as error:
@@ -270,8 +272,7 @@ class SerialRedo(Replay, Servers):
         self.kill(self.primary)
         self.start(self.primary)
         self.promote(self.primary)
-        # The server learns that only some time after the promotion.
-        self.wait("a query waits", lambda: self.query_waits("select count(*) from v"))
+        self.wait("a query waits", lambda: self.waits_after_a_write("select count(*) from v"))
         self.assertEqual(self.sql(self.primary, "select count(*) from u"), "2000")
         self.assertEqual(self.sql(self.primary, f"select pg_terminate_backend(tid) from ({WAITERS}) as waiters "
                                   "where tid in (select pid from pg_stat_activity where query like '%from v')"), "t")
