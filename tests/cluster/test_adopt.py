@@ -153,7 +153,7 @@ class Adopt(unittest.TestCase):
         return "Transient attribute change" in last.split("(Complete=")[0]
 
     def has_permanent_score(self):
-        """pcs would overwrite one that arrives while it runs: the same section."""
+        """pcs would overwrite one that arrives while it runs: doc/developers/processes.md."""
         return "master-db" in self.lab.exec_("n1", "cibadmin", "--query", "--scope", "nodes").stdout
 
     def step_a_parameter_is_changed_without_a_restart(self):
