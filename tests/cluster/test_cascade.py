@@ -21,9 +21,7 @@ class OneCascade(Bed):
         cls.make_cascaded(CASCADE, lambda: follow(cls.lab, "cascades"))
 
     def setUp(self):
-        for node in self.stage.names:
-            self.lab.power_on(node)
-        self.stage.wait_whole()
+        self.stage.power_on(*self.stage.names)
         self.wait_cascaded()
         self.primary = self.stage.need_primary()
 

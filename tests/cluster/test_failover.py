@@ -95,8 +95,7 @@ class FiveNodes(Bed):
         fault = self.stage.settled("both", begun, self.primary,
                                    lambda new: new != self.primary)
         self.assert_nothing_lost(fault)
-        self.lab.power_on(self.primary)
-        self.stage.wait_whole()
+        self.stage.power_on(self.primary)
         self.assertEqual(self.stage.wait_no_complaint(), [])
 
     @pytest.mark.release
@@ -114,9 +113,7 @@ class FiveNodes(Bed):
                  "gaussha", "promote", "--force", chosen, "--yes")
         self.stage.settled("force", begun, self.primary, lambda new: new == chosen)
         self.assertIn("gaussha promote --force, by root", self.lab.exec_(chosen, "gaussha", "history").stdout)
-        for node in (self.primary, self.synchronous):
-            self.lab.power_on(node)
-        self.stage.wait_whole()
+        self.stage.power_on(self.primary, self.synchronous)
         self.assertEqual(self.stage.wait_no_complaint(), [])
         # A forced promotion may lose commits, which must not count against another case.
         self.stage.end_writing()
@@ -206,8 +203,7 @@ class Keepers(Bed):
                                    lambda new: new != self.primary)
         self.assert_nothing_lost(fault)
         self.stage.wait(lambda: not self.lab.is_on(self.primary), 60, "it was fenced")
-        self.lab.power_on(self.primary)
-        self.stage.wait_whole()
+        self.stage.power_on(self.primary)
         self.assertEqual(self.stage.wait_no_complaint(), [])
         # By another device than fence_gaussha: what Pacemaker knows of it.
         for node in self.stage.names:

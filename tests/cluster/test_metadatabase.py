@@ -175,8 +175,7 @@ class Metadatabase(Bed):
             "the metadatabase has the fencing", 0.5)
         # Pacemaker misses the node as well, and would fence it when it is back.
         self.stage.wait(lambda: self.is_gone(fenced), 30, f"{fenced} is fenced for Pacemaker too")
-        self.lab.power_on(fenced)
-        self.stage.wait_whole()
+        self.stage.power_on(fenced)
 
     def step_at_last_no_node_has_a_backlog_or_a_warning(self):
         self.wait_all_know()

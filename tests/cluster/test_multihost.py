@@ -23,9 +23,7 @@ class EveryNodeByName(Bed):
         cls.stage.begin_writing(cls.hosts)
 
     def setUp(self):
-        for node in self.stage.names:
-            self.lab.power_on(node)
-        self.stage.wait_whole()
+        self.stage.power_on(*self.stage.names)
 
     def assert_followed(self, fault):
         judged = self.stage.judge(fault, self.hosts)

@@ -53,9 +53,7 @@ class AfterFailover(WalBed):
             done = fault()
             self.primary = done.new
             yield done
-            if not self.lab.is_on(done.old):
-                self.lab.power_on(done.old)
-            self.stage.wait_whole(BUILT_S)
+            self.stage.power_on(done.old, timeout=BUILT_S)
             self.wait("a standby can take over",
                       lambda: "nothing would be lost" in self.said("status"))
 

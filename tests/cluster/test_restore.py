@@ -192,8 +192,7 @@ class Restore(Kept):
         self.assertEqual(len(self.own(self.source, f"ls {ARCHIVE}/{self.first_file}*").split()), 2)
 
     def step_the_node_that_was_off_is_rebuilt_and_the_rows_stay_after_a_failover(self):
-        self.lab.power_on(self.absent)
-        self.stage.wait_whole(COPY_S)
+        self.stage.power_on(self.absent, timeout=COPY_S)
         self.assertEqual(self.kept(self.absent), self.kept(self.old))
         self.stage.begin_writing()
         fault = self.stage.kill_primary()

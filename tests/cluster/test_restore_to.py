@@ -77,8 +77,7 @@ class RestoreTo(Kept):
         self.stage.wait_synchronous()
         self.stage.power_off()
         self.stage.end_writing()
-        self.lab.power_on(old)
-        self.stage.wait_whole(LONG_S)
+        self.stage.power_on(old, timeout=LONG_S)
 
     def step_a_trial_proves_the_backup_and_leaves_nothing(self):
         node = self.standby()

@@ -69,8 +69,7 @@ class Wal(WalBed):
         self.write_wal(limit + 256)
         self.wait("its slot is dropped", lambda: database.instance(absent) not in self.slots())
         self.wait_pruned(limit * 3 // 2 + 256)
-        self.lab.power_on(absent)
-        self.stage.wait_whole(BUILT_S)
+        self.stage.power_on(absent, timeout=BUILT_S)
         self.wait("it was rebuilt",
                   lambda: self.node(absent).get("data", data) not in (data, NO_DATA))
         self.assertEqual(self.stage.served(), self.primary)

@@ -90,8 +90,7 @@ class Watchdogs(Leased):
 
     def judge(self, name, begun, wanted=lambda new: True):
         fault = self.stage.settled(name, begun, self.primary, wanted)
-        self.lab.power_on(self.primary)
-        self.stage.wait_whole()
+        self.stage.power_on(self.primary)
         self.assert_nothing_lost(fault)
 
     # What it guards against.

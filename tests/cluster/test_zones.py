@@ -29,9 +29,7 @@ class ThreeZones(Bed):
         return known == ZONES
 
     def setUp(self):
-        for node in self.stage.names:
-            self.lab.power_on(node)
-        self.stage.wait_whole()
+        self.stage.power_on(*self.stage.names)
         self.to("n1")
         self.wait_groups("n1")
 
