@@ -139,10 +139,7 @@ judge_primary(
 
 	note_absence(
 	    &results->logins, of->symptoms.login.state != LOGIN_WORKS, step_ms);
-	/* A commit that does not return at all is a finding of its own. */
-	note_absence(&results->commits,
-	    of->symptoms.commit_ms != 0 && of->service.cause == WAIT_NONE,
-	    step_ms);
+	note_absence(&results->commits, of->symptoms.commit_ms != 0, step_ms);
 	note_absence(&results->archive, archive->nwaiting > 0, step_ms);
 	if (primary == NULL || lsn_cmp(archive->from, results->archived) == 0)
 		return;

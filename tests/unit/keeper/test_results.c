@@ -223,8 +223,28 @@ slow_commits_are_a_warning_after_a_minute(void)
 	primary.symptoms.commit_ms = 1500;
 	CHECK_STR(after_s(60), "");
 	CHECK_HAS(after_s(1), "at least 1.5 s");
-	primary.service.cause = WAIT_FLUSH;
+	primary.symptoms.commit_ms = 0;
 	CHECK_STR(after_s(1), "");
+}
+
+static void
+a_longer_wait_neither_delays_nor_ends_that_warning(void)
+{
+	primary.symptoms.commit_ms = 4000;
+	for (unsigned s = 0; s < 80; s++) {
+		primary.service.cause = s % 4 == 3 ? WAIT_FLUSH : WAIT_NONE;
+		if (s < 60)
+			CHECK_STR(after_s(1), "");
+		else
+			CHECK_HAS(after_s(1), "commits_slow");
+	}
+}
+
+static void
+a_commit_that_never_returns_is_not_called_slow(void)
+{
+	primary.service.cause = WAIT_FLUSH;
+	CHECK_STR(after_s(100), "");
 }
 
 static void
@@ -251,4 +271,6 @@ CHECK_CASES_WITH(set_up, tear_down,
     a_copy_must_advance_and_a_repeated_one_must_get_further,
     failing_logins_are_a_fault_after_30_s,
     slow_commits_are_a_warning_after_a_minute,
+    a_longer_wait_neither_delays_nor_ends_that_warning,
+    a_commit_that_never_returns_is_not_called_slow,
     a_failing_archive_is_named_sooner_than_a_slow_one)
