@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Fencing by proof: fence_gaussha is the only device, and nothing can switch a node
 off but itself and its watchdog."""
+import contextlib
 import json
 import time
 
@@ -21,6 +22,16 @@ DATABASE_AGENT = "/usr/lib/ocf/resource.d/gaussha/opengauss"
 VIP_AGENT = "/usr/lib/ocf/resource.d/gaussha/vip"
 # What the agent prints while it waits for the end of a lease.
 AWAITS_LEASE = "may have a lease for another"
+WITHHELD = "/run/withheld"
+# Runs the fence agent, and reports a successful fencing only when WITHHELD has been removed.
+WITHHOLDER = f"""#!/bin/sh -e
+request=$(cat)
+echo "$request" | /root/fence_gaussha "$@"
+case $request in *action=reboot*)
+    touch {WITHHELD}
+    while [ -e {WITHHELD} ]; do sleep 0.1; done
+esac
+"""
 
 
 class Fencing(Leased):
@@ -145,31 +156,29 @@ class Fencing(Leased):
         self.assert_replaced("corosync", lambda: self.lab.exec_(
             self.primary, "pkill", "-KILL", "-x", "corosync", check=True))
 
-    def runs_fencer(self, node):
-        """For longer than Pacemaker's monitor of the device, which is the same program."""
-        return self.lab.exec_(node, "pgrep", "--older", "1", "-x",
-                              "fence_gaussha").returncode == 0
+    @contextlib.contextmanager
+    def fence_result_withheld(self, node):
+        self.lab.exec_(node, "sh", "-ec", f"cp {AGENT} /root; cat >/root/withholder; chmod +x /root/withholder; "
+                       f"mount --bind /root/withholder {AGENT}", stdin=WITHHOLDER, check=True)
+        try:
+            yield
+        finally:
+            self.lab.exec_(node, "sh", "-ec", f"umount -l {AGENT}; rm -f {WITHHELD}", check=True)
+
+    def withholds_result(self, node):
+        return self.lab.exec_(node, "test", "-e", WITHHELD).returncode == 0
 
     @pytest.mark.release
     def test_a_node_that_is_back_before_its_fencing_is_told_starts_the_cluster_again(self):
         """Pacemaker stops itself and corosync there, and would stay down."""
         controller = self.controller(self.primary)
-        self.lab.cut(self.primary)
-        fencers = []
-        self.lab.wait_until(lambda: fencers.extend(filter(self.runs_fencer, self.standbys))
-                            or fencers, 60, "somebody fences it")
-
-        def signal_fencer(name):
-            self.lab.exec_(fencers[0], "pkill", f"-{name}", "-x", "pacemaker-fence", check=True)
-        signal_fencer("STOP")
-        try:
-            self.lab.wait_until(lambda: self.log.of(
-                fencers[0], "a fencing has succeeded", self.primary), 60, "it is proven")
+        one, other = self.standbys
+        with self.fence_result_withheld(one), self.fence_result_withheld(other):
+            self.lab.cut(self.primary)
+            self.lab.wait_until(lambda: any(map(self.withholds_result, self.standbys)), 60, "it is proven")
             self.lab.heal()
-            self.lab.wait_until(lambda: len(self.members(fencers[0])) == len(self.stage.names),
+            self.lab.wait_until(lambda: len(self.members(one)) == len(self.stage.names),
                                 20, f"{self.primary} is back")
-        finally:
-            signal_fencer("CONT")
         self.lab.wait_until(lambda: self.controller(self.primary) not in ("", controller), 60,
                             "its Pacemaker has stopped, and another runs")
         self.stage.wait_whole()
