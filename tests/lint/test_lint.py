@@ -28,6 +28,8 @@ RULES = {
     "pyflakes, mypy and shellcheck find nothing": "scripts.sh",
 }
 PRODUCT = ("*.c", ":!tests")
+# An interrupted run repeats only one part.
+TIDY_PARTS = 10
 
 
 def sources(*patterns):
@@ -51,5 +53,6 @@ class TestAnalysers:
                  "--enable=warning,performance,portability", "--std=c11",
                  "--suppress=missingIncludeSystem", *sources(*PRODUCT))
 
-    def test_clang_tidy_finds_nothing(self):
-        succeeds("tests/lint/tidy.sh", *sources(*PRODUCT))
+    @pytest.mark.parametrize("part", range(TIDY_PARTS))
+    def test_clang_tidy_finds_nothing(self, part):
+        succeeds("tests/lint/tidy.sh", *sources(*PRODUCT)[part::TIDY_PARTS])

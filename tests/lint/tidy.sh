@@ -19,7 +19,7 @@ checks=$checks,-clang-analyzer-security.insecureAPI.strcpy
 
 flags=$(pkg-config --cflags libqb libpq libxml-2.0)
 printf '%s\n' "$@" |
-xargs -P 2 -n 12 sh -c '
+xargs -P 2 -n 1 sh -c '
 	checks=$1 flags=$2
 	shift 2
 	clang-tidy --quiet --warnings-as-errors="*" --checks="$checks" "$@" -- \
