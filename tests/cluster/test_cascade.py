@@ -21,7 +21,7 @@ class OneCascade(Bed):
         cls.make_cascaded(CASCADE, lambda: follow(cls.lab, "cascades"))
 
     def setUp(self):
-        self.stage.power_on(*self.stage.names)
+        self.stage.power_on()
         self.wait_cascaded()
         self.primary = self.stage.need_primary()
 

@@ -16,7 +16,7 @@ class OneAfterTheOther(Bed):
     NODES = 5
 
     def setUp(self):
-        self.stage.power_on(*self.stage.names)
+        self.stage.power_on()
         self.wait_all_count()
 
     def wait_all_count(self):
@@ -59,7 +59,7 @@ class OneAfterTheOther(Bed):
         left = self.left()
         self.assertEqual(len(left), 2)
         begun, primary = now_ms(), self.stage.need_primary()
-        self.stage.power_on(*(node for node in self.stage.names if node not in left))
+        self.stage.power_on()
         fault = self.stage.settled("all return", begun, primary)
         self.assertEqual(fault.new, primary)
         self.assert_nothing_lost(fault)

@@ -162,7 +162,7 @@ class Metadatabase(Bed):
         self.postgres.start()
         self.stage.wait(lambda: self.rows() == self.history(self.stage.need_primary()), TOLD_S,
                         "the metadatabase has the history")
-        self.stage.power_on(*(node for node in self.stage.names if not self.lab.is_on(node)))
+        self.stage.power_on()
 
     def step_a_fencing_is_told_with_its_proof(self):
         primary = self.stage.need_primary()
@@ -173,7 +173,6 @@ class Metadatabase(Bed):
         self.lab.wait_until(
             lambda: f"{fenced}|{primary}|fence_gaussha|t" in self.postgres.sql(found), TOLD_S,
             "the metadatabase has the fencing", 0.5)
-        # Pacemaker misses the node as well, and would fence it when it is back.
         self.stage.wait(lambda: self.is_gone(fenced), 30, f"{fenced} is fenced for Pacemaker too")
         self.stage.power_on(fenced)
 

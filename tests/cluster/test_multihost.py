@@ -23,7 +23,7 @@ class EveryNodeByName(Bed):
         cls.stage.begin_writing(cls.hosts)
 
     def setUp(self):
-        self.stage.power_on(*self.stage.names)
+        self.stage.power_on()
 
     def assert_followed(self, fault):
         judged = self.stage.judge(fault, self.hosts)

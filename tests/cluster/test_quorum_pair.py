@@ -179,8 +179,7 @@ class Boot(unittest.TestCase):
             healed = now_ms()
             fault = stage.settled("boot", begun, old)
             print(f"served {(now_ms() - healed) / 1000} s after the links", flush=True)
-            for node in stage.names:    # One may have been fenced.
-                stage.power_on(node)
+            stage.power_on(*stage.names)    # Either may be fenced.
             stage.wait_synchronous()
             judged = stage.judge(fault)
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))

@@ -53,7 +53,7 @@ class AfterFailover(WalBed):
             done = fault()
             self.primary = done.new
             yield done
-            self.stage.power_on(done.old, timeout=BUILT_S)
+            self.stage.power_on(timeout=BUILT_S)
             self.wait("a standby can take over",
                       lambda: "nothing would be lost" in self.said("status"))
 

@@ -29,7 +29,7 @@ class ThreeZones(Bed):
         return known == ZONES
 
     def setUp(self):
-        self.stage.power_on(*self.stage.names)
+        self.stage.power_on()
         self.to("n1")
         self.wait_groups("n1")
 

@@ -451,10 +451,11 @@ class Stage:
         return not status.quorate or bool(status.unclean) or not set(nodes).isdisjoint(status.online)
 
     def power_on(self, *nodes, timeout=REJOIN_S):
-        """Switches on those of the nodes that are off; returns the seconds until the cluster is whole.
+        """Boots the lost nodes, by default all that are off; returns the seconds until the cluster is whole.
 
         A fencing that is still pending switches a node off again, which is then booted again.
         If none can be pending, each node boots once, so that a needless fencing fails the test."""
+        nodes = nodes or [node for node in self.names if not self.lab.is_on(node)]
         may_be_fenced, begun = self.may_be_fenced(nodes), time.monotonic()
 
         def is_back():

@@ -78,7 +78,7 @@ def fence_first_boot(stage, status):
     stage.lab.wait_until = wait_until
     stage.lab.revive = functools.partial(Lab.revive, stage.lab)
     stage.lab.power_on.side_effect = [PowerCut("n3"), None]
-    stage.lab.is_on = lambda _: stage.lab.power_on.call_count == 2
+    stage.lab.is_on = lambda node: node != "n3" or stage.lab.power_on.call_count == 2
     stage.is_whole = lambda: stage.lab.is_on("n3")
 
 
@@ -90,7 +90,9 @@ def test_a_node_boots_again_after_a_fencing_that_was_pending(stage, status):
     assert stage.lab.power_on.call_count == 2
 
 
-def test_a_second_fencing_for_one_loss_is_a_failure(stage):
+@pytest.mark.parametrize("named", (("n3",), ()))
+def test_a_second_fencing_for_one_loss_is_a_failure(stage, named):
     fence_first_boot(stage, status_of("n1", "n2"))
     with pytest.raises(LabError):
-        stage.power_on("n3")
+        stage.power_on(*named)
+    stage.lab.power_on.assert_called_once_with("n3")
