@@ -94,7 +94,10 @@ class Three(Faults):
                 self.lab.set_paused(node, False)
             else:
                 self.lab.thaw(node)
+            ended_ms = now_ms()
             self.assert_lives_for(1.5)
+            # If TCP's next attempt fell into the next stall, both would count as one wait.
+            self.stage.wait_answer(ended_ms, 30)
             self.keepers.wait_for_view(*self.stage.names)
 
     def assert_unmoved(self, name):
