@@ -10,7 +10,7 @@ import pytest
 from tests.harness import keepers, pairs, speed
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage, ProvenPair
-from tests.harness.stage import BUSY_MS, now_ms
+from tests.harness.stage import BUSY_MS, SETTLE_S, now_ms
 from tests.harness.walk import CTRL_C, Walk
 
 pytestmark = pytest.mark.rotating
@@ -179,7 +179,8 @@ class Boot(unittest.TestCase):
             healed = now_ms()
             fault = stage.settled("boot", begun, old)
             print(f"served {(now_ms() - healed) / 1000} s after the links", flush=True)
-            stage.power_on(*stage.names)    # Either may be fenced.
+            stage.wait(lambda: not stage.may_be_fenced(()), SETTLE_S, "no fencing is pending")
+            stage.power_on()
             stage.wait_synchronous()
             judged = stage.judge(fault)
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
