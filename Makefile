@@ -7,7 +7,7 @@ MAKEFLAGS += --no-builtin-rules
 
 # What a packager sets.
 CC         ?= cc
-CFLAGS     ?= $(if $(SAN),-O0 -g1,-O2 -g)
+CFLAGS     ?= $(if $(SAN),-Og -g1,-O2 -g)
 PREFIX     ?= /usr
 BINDIR     ?= $(PREFIX)/bin
 SBINDIR    ?= $(PREFIX)/sbin
