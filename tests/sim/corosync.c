@@ -35,6 +35,7 @@ struct post {
 
 static struct post *posts;
 static uint32_t *places;
+static uint32_t place_of[POSTS_MAX];
 static uint32_t nposts;
 
 _Static_assert(sizeof(struct post) % 8 == 0, "a post is whole words");
@@ -61,9 +62,9 @@ sim_forget_posts(void)
 	}
 	if (posts == NULL || places == NULL)
 		abort();
-	if (nposts > 0)
-		memset(places, 0, POSTS_HASH * sizeof(*places));
-	nposts = 0;
+	/* Clearing the whole table would take longer than a random walk. */
+	while (nposts > 0)
+		places[place_of[--nposts]] = 0;
 }
 
 static uint32_t
@@ -77,6 +78,7 @@ number_of(const struct post *post)
 	if (nposts == POSTS_MAX)
 		abort();
 	posts[nposts] = *post;
+	place_of[nposts] = place;
 	places[place] = ++nposts;
 	return nposts;
 }
