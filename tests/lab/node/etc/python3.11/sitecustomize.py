@@ -2,9 +2,10 @@
 """Halves the CPU time of each start of pcs, pcs_internal and pcsd in a node.
 
 They define hundreds of data classes, and use a few.  So a method is compiled at its first
-call, and garbage is collected less often.  Only Python 3.11 reads this file, so the
-private name that it replaces cannot change.
+call.  Garbage is collected less often, and not at the exit.  Only Python 3.11 reads this
+file, so the private name that it replaces cannot change.
 """
+import atexit
 import gc
 import sys
 
@@ -27,4 +28,5 @@ def defer_methods():
 
 if sys.argv[0].rpartition("/")[2] in ("pcs", "pcs_internal", "pcsd"):
     gc.set_threshold(200000)
+    atexit.register(gc.freeze)
     defer_methods()
