@@ -96,10 +96,10 @@ def included(opening):
             yield source, header
 
 
-def read_objects(*command):
-    """Yields (source, the command's output for its object)."""
+def read_objects(option):
+    """Yields (source, objdump's output for its object)."""
     for source in sources("*.c"):
-        yield source, subprocess.check_output([*command, f"build/{source[:-1]}o"], text=True)
+        yield source, subprocess.check_output(["objdump", option, f"build/{source[:-1]}o"], text=True)
 
 
 def check_includes():
@@ -166,7 +166,7 @@ def read_references():
     of each (source, symbol), with None for the source of an exported symbol, and
     the symbols to which each section refers."""
     sections, references = {}, collections.defaultdict(set)
-    for source, dump in read_objects("objdump", "-tr"):
+    for source, dump in read_objects("-tr"):
         for scope, section, symbol in re.findall(r"^\w+ ([lg]).{6} (\.\S+)\t.* (\S+)$", dump, re.MULTILINE):
             sections[source, symbol] = source, section
             if scope == "g":
@@ -223,10 +223,10 @@ def check_boundary():
 
 def check_names():
     """An exported function begins with decide_, or with a word of its file's or folder's name."""
-    for source, symbols in read_objects("nm", "-g", "--defined-only"):
+    for source, symbols in read_objects("-t"):
         path = pathlib.Path(source)
         subjects = {word.rstrip("s") for word in f"decide_{path.parent.name}_{path.stem}".split("_")}
-        for name in re.findall(r" T (\w+)", symbols):
+        for name in re.findall(r"^\w+ g.{5}F .* (\w+)$", symbols, re.MULTILINE):
             if name.partition("_")[0].rstrip("s") not in subjects:
                 yield f"{source}: {name}() is not named after its subject"
 
