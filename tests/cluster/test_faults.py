@@ -146,17 +146,12 @@ class Faults(Kept):
         said = self.stage.lab.exec_(node, "gaussha", "history", "--json", check=True).stdout
         return json.loads(said)["databases"][0]["promotions"]
 
-    def is_known_to_be_off(self, node):
-        """Missed, and fenced since: that it was fenced before tells nothing."""
-        status = self.stage.status()
-        return node not in status.online and node not in status.unclean
-
     @pytest.mark.speed
     @pytest.mark.release
     def test_a_second_fencing_of_a_node_is_seen_and_its_address_is_not_waited_for(self):
         node = next(name for name in self.stage.names if name != self.stage.need_primary())
         self.stage.lab.power_off(node)
-        self.stage.wait(lambda: self.is_known_to_be_off(node), 60, f"{node} is fenced")
+        self.stage.wait_fenced(node)
         self.stage.power_on(node)
         self.stage.switchover(node)
         self.stage.wait_whole()

@@ -93,10 +93,6 @@ class Metadatabase(Bed):
         self.stage.wait_answer(now_ms(), TOLD_S)
         return before and self.metric(node, "backlog") == backlog and exporter() == before
 
-    def is_gone(self, node):
-        status = self.stage.status()
-        return node not in status.online and not status.unclean
-
     @pytest.mark.speed
     def test_every_event_is_exported_once_whatever_happens(self):
         run_steps(self)
@@ -173,7 +169,7 @@ class Metadatabase(Bed):
         self.lab.wait_until(
             lambda: f"{fenced}|{primary}|fence_gaussha|t" in self.postgres.sql(found), TOLD_S,
             "the metadatabase has the fencing", 0.5)
-        self.stage.wait(lambda: self.is_gone(fenced), 30, f"{fenced} is fenced for Pacemaker too")
+        self.stage.wait_fenced(fenced, timeout=30)
         self.stage.power_on(fenced)
 
     def step_at_last_no_node_has_a_backlog_or_a_warning(self):

@@ -66,7 +66,7 @@ class Removal(Bed):
             self.lab.power_off(node)
         self.lab.wait_until(lambda: self.view_of("n1") == (2, 5, (1, 2, 3)), 30,
                             "of those that are left two are needed")
-        self.stage.wait(lambda: not self.stage.status().unclean, 30, "they were fenced")
+        self.stage.wait_fenced(*REMOVED, timeout=30)
         # Two at once can take corosync longer than a lease lasts: then it is another.
         primary = self.stage.wait_server(lambda node: node in STAYING, "one of the three serves")
         begun, server = now_ms(), self.stage.postmaster(primary)

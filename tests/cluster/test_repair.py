@@ -66,8 +66,7 @@ class Repair(Healing):
     def test_a_standby_with_empty_wal_is_rebuilt_and_its_data_is_kept(self):
         before, begun = self.kept_copies(), now_ms()
         self.lab.power_off(self.node)
-        self.stage.wait(lambda: self.node not in (seen := self.stage.status()).online + seen.unclean,
-                        60, f"{self.node} is fenced")
+        self.stage.wait_fenced(self.node)
         self.lab.power_on(self.node, services=False)
         self.lab.exec_(self.node, "sh", "-c", f"truncate -s 0 {DATADIR}/pg_xlog/0000*", check=True)
         self.lab.start_services([self.node])

@@ -161,8 +161,7 @@ class Restore(Kept):
 
     def step_the_rows_are_back_though_the_command_is_interrupted_and_a_node_is_off(self):
         self.lab.power_off(self.absent)
-        self.stage.wait(lambda: self.absent not in self.stage.status().unclean and
-                        self.absent not in self.stage.status().online, 60, "it is fenced")
+        self.stage.wait_fenced(self.absent)
         self.interrupt(lambda: self.has(self.source, f"{RESTORED}/postmaster.pid"),
                        "the recovery begins")
         self.assert_recovers_without_tcp()

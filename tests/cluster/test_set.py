@@ -172,8 +172,7 @@ class Set(Commands):
     def test_a_node_that_is_off_gets_the_changes_before_it_starts(self):
         rule = "host all late 10.7.0.0/16 sha256"
         self.lab.power_off(self.other)
-        self.stage.wait(lambda: self.other not in self.lab.online(self.here)
-                        and not self.stage.status().unclean, WAIT_S, "the node is missed")
+        self.stage.wait_fenced(self.other, timeout=WAIT_S)
         self.assertIn(f"Queued for {self.other}", self.change("set", "archive_command=true 2"))
         self.assertIn("A restart is needed for max_files_per_process:",
                       self.change("set", "archive_command=true 3", "max_files_per_process=987"))
@@ -238,8 +237,7 @@ class FormerValues(Commands):
 
     def step_all_nodes_start_after_a_power_cut(self):
         self.lab.power_off(self.other)
-        self.stage.wait(lambda: self.other not in self.lab.online(self.here)
-                        and not self.stage.status().unclean, WAIT_S, "the node is missed")
+        self.stage.wait_fenced(self.other, timeout=WAIT_S)
         self.assertIn("Queued for", self.change("set", self.setting(7)))
         for node in self.left():
             self.lab.power_off(node)

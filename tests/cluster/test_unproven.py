@@ -197,8 +197,7 @@ class Proof(Unproven):
         disks = f"{self.lab.state}/{restored}"
         self.lab.power_off(restored)
         subprocess.run(["cp", "-a", disks, f"{disks}.snapshot"], check=True)
-        self.stage.wait(lambda: restored not in self.stage.status().online + self.stage.status().unclean,
-                        60, f"{restored} is fenced")
+        self.stage.wait_fenced(restored)
         self.stage.power_on(restored)
         self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count again")
         self.lab.power_off(away)
@@ -352,7 +351,7 @@ class Unmanaged(Unproven):
         self.as_owner(node, "gs_ctl", "failover", "-D", DATADIR)
         self.stage.wait(lambda: self.lab.exec_(node, "test", "-e", f"{DATADIR}/gaussha.alone").returncode == 0,
                         60, "the promotion is noted")
-        self.stage.wait(lambda: old not in self.stage.status().unclean, 60, f"{old} is fenced")
+        self.stage.wait_fenced(old)
         self.stage.wait(lambda: self.stage.status().nodes_of("db", "Promoted") == [node], 60,
                         "Pacemaker has accepted the role")
         self.lab.power_on(old)

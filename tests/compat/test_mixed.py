@@ -253,8 +253,7 @@ class Fencing(Case):
             self.lab.wait_until(lambda node=target: not self.lab.is_on(node), 20,
                                 f"{target} is off")
             # Pacemaker knows nothing of this fencing, and would switch an early boot off again.
-            stage.wait(lambda node=target: node not in (status := stage.status()).online
-                       and not status.unclean, 60, f"Pacemaker has fenced {target} too")
+            stage.wait_fenced(target)
             stage.power_on(target)
 
 

@@ -53,6 +53,7 @@ class Fault:
     answered_ms: int
     old: str
     new: str
+    victims: tuple = ()     # the nodes that it may have switched off, if not just the old primary
 
 
 def without(commands, parameter):
@@ -397,7 +398,8 @@ class Stage:
         begun_ms = now_ms()
         self.lab.power_off(standby)
         self.wait(lambda: standby not in self.status().online, FAILOVER_S, f"{standby} is missed")
-        return self.settled("standby-off", begun_ms, old, lambda new: new == old)
+        fault = self.settled("standby-off", begun_ms, old, lambda new: new == old)
+        return dataclasses.replace(fault, victims=(standby,))
 
     def stall(self, role, length_s):
         """No process runs on a node with this role for so long.  The primary must stay."""
@@ -436,7 +438,7 @@ class Stage:
         self.cut_all_nodes()
         time.sleep(length_s)
         self.lab.heal()
-        return self.settled("apart", begun_ms, old)
+        return dataclasses.replace(self.settled("apart", begun_ms, old), victims=tuple(self.names))
 
     def switch_on(self, node):
         """Boots a node that is off."""
@@ -449,6 +451,10 @@ class Stage:
         except LabError:
             return True
         return not status.quorate or bool(status.unclean) or not set(nodes).isdisjoint(status.online)
+
+    def wait_fenced(self, *nodes, timeout=FAILOVER_S):
+        """Waits until Pacemaker has missed and fenced these nodes."""
+        self.wait(lambda: not self.may_be_fenced(nodes), timeout, f"Pacemaker has fenced {', '.join(nodes)}")
 
     def power_on(self, *nodes, timeout=REJOIN_S):
         """Boots the lost nodes, by default all that are off; returns the seconds until the cluster is whole.

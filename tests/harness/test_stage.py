@@ -96,3 +96,11 @@ def test_a_second_fencing_for_one_loss_is_a_failure(stage, named):
     with pytest.raises(LabError):
         stage.power_on(*named)
     stage.lab.power_on.assert_called_once_with("n3")
+
+
+def test_a_node_counts_as_fenced_only_after_a_quorate_cluster_has_missed_it(stage):
+    stage.lab.wait_until = lambda holds, *_: poll(holds, 20, 0)
+    stage.status.side_effect = [status_of(*NAMES), status_of("n1", quorate=False), LabError("no answer"),
+                                status_of("n1", "n2", unclean=("n3",)), status_of("n1", "n2")]
+    stage.wait_fenced("n3")
+    assert stage.status.call_count == 5
