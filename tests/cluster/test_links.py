@@ -121,8 +121,8 @@ class Links(Kept):
                         60, "commits wait for no standby")
         begun_ms = now_ms()
         self.lab.power_off("n1")
-        self.stage.wait(lambda: self.lab.online("n2") == ["n2", "n3"] and not self.stage.status().unclean,
-                        60, "n1 is fenced")
+        self.stage.wait_fenced("n1")
+        self.assertEqual(self.lab.online("n2"), ["n2", "n3"])
         self.lab.cut("n3", "n1", one_way=True)
         try:
             self.stage.wait(lambda: self.boot() or self.stage.served(), 90, "a primary serves again")
@@ -133,8 +133,7 @@ class Links(Kept):
         self.assert_nothing_lost(Fault("link", begun_ms, now_ms(), "n1", self.stage.need_primary()))
 
     def set_sync_standbys(self, number):
-        self.lab.exec_("n1", "pcs", "resource", "update", "db", f"sync_standbys={number}",
-                       f"sync_acks={number}", f"sync_least={number}", check=True, timeout=60)
+        self.stage.update_database(f"sync_standbys={number}", f"sync_acks={number}", f"sync_least={number}")
 
     def at_work(self, node, is_on):
         """An administrator is at work there: Pacemaker runs nothing on it."""

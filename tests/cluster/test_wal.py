@@ -20,7 +20,7 @@ class Wal(WalBed):
     def set_least_limit(self):
         """Returns the limit that wal_limit=1 gives."""
         before = self.limit_mb()
-        self.lab.exec_(self.primary, "pcs", "resource", "update", "db", "wal_limit=1", check=True)
+        self.stage.update_database("wal_limit=1")
         self.wait("the limit is lower", lambda: self.limit_mb() < max(before // 2, 257))
         least = self.limit_mb()
         self.addCleanup(self.reset_limit, least)

@@ -156,7 +156,7 @@ class Watchdogs(Leased):
 
     @pytest.mark.release
     def test_soft_leases_are_shown_and_stop_the_watchdog(self):
-        self.lab.exec_("n1", "pcs", "resource", "update", "db", "lease=soft", check=True)
+        self.stage.update_database("lease=soft")
         try:
             self.wait_shown(self.primary, "held (soft)")
             self.assertFalse(self.is_running(self.primary))
@@ -166,6 +166,7 @@ class Watchdogs(Leased):
         finally:
             self.lab.exec_("n1", "pcs", "resource", "update", "db", "lease=watchdog",
                            check=True)
+        self.lab.exec_("n1", "crm_resource", "--wait", check=True, timeout=60)
         self.stage.wait_whole()
         self.assert_reset()
 
