@@ -75,6 +75,8 @@ check-all: more-programs
 # same.  make real-all runs all suites of the lab there, and ONLY selects among these.
 real: $(if $(ONLY),real-all,real-beliefs)
 real-installation:
+	@test -n "$(GAUSSHOME)" || \
+	    { echo "real: name an installation of openGauss, as in: make real GAUSSHOME=/opt/openGauss" >&2; exit 2; }
 	@test -x "$(GAUSSHOME)/bin/gaussdb" && test ! -d "$(GAUSSHOME)/lib/double" || \
 	    { echo "real: GAUSSHOME must name a real openGauss, with bin/gaussdb; '$(GAUSSHOME)' does not" >&2; exit 2; }
 REAL_RELEASE = $(shell LD_LIBRARY_PATH="$(GAUSSHOME)/lib" "$(GAUSSHOME)/bin/gaussdb" -V | \
@@ -92,6 +94,7 @@ real-all: real-installation
 .PHONY: real-installation real-beliefs real-all
 
 lab-programs: deps-lab
+	@echo "lab: building, which takes some minutes the first time"
 	$(Q)$(MAKE) $(IN_PARALLEL) lab
 
 demo: lab-programs

@@ -35,7 +35,10 @@ class Progress:
         self.pytest_xdist_node_collection_finished([item.nodeid for item in session.items])
 
     def pytest_xdist_node_collection_finished(self, ids):
-        self.waiting = self.waiting or collections.Counter(map(results.group_of, ids))
+        if ids and not self.waiting:
+            self.waiting.update(map(results.group_of, ids))
+            if self.option.numprocesses:
+                self.print("Each group of cases gets a line when it ends. The longest groups begin first.")
 
     def pytest_collectreport(self, report):
         if report.failed:
