@@ -84,8 +84,7 @@ heartbeats_record(struct heartbeats *heartbeats, unsigned index,
 			node->direct = 0;
 			node->run = 0;
 		}
-		if (heartbeats->forgives_stalls &&
-		    follows_stall(node, heartbeat, now))
+		if (follows_stall(node, heartbeat, now))
 			node->first = heartbeat->number;
 		node->heartbeat = *heartbeat;
 		node->at = now;

@@ -67,7 +67,6 @@ struct heartbeat_node {
 };
 
 struct heartbeats {
-	bool forgives_stalls; /* the cluster has a tolerance */
 	unsigned nnodes, self;
 	struct heartbeat_node nodes[CONFIG_NODES_MAX];
 };

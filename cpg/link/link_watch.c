@@ -164,7 +164,6 @@ open_socket(struct link_watch *watch, struct moment now)
 			   LINK_WATCH_PORT, &watch->trouble);
 	heartbeats_begin(
 	    &watch->heartbeats, config->nnodes, self, new_epoch(), now);
-	watch->heartbeats.forgives_stalls = config->tolerance_s != 0;
 	memset(&watch->probes, 0, sizeof(watch->probes));
 	memset(watch->heard, 0, sizeof(watch->heard));
 	watch->begun = now;

@@ -201,7 +201,6 @@ static void
 a_stall_is_no_broken_link_if_a_forwarded_message_ends_it(void)
 {
 	begin();
-	nodes[2].forgives_stalls = true;
 	pass(10);
 	is_lost[0][1] = is_lost[0][2] = true;
 	pass(10);
@@ -217,7 +216,6 @@ static void
 an_overflow_of_the_socket_during_a_stall_is_no_broken_link(void)
 {
 	begin();
-	nodes[2].forgives_stalls = true;
 	pass(10);
 	nodes[0].nodes[0].heartbeat.number += 100;
 	is_lost[0][2] = true;
@@ -227,7 +225,22 @@ an_overflow_of_the_socket_during_a_stall_is_no_broken_link(void)
 	CHECK_EQ(said(2, 2)->deaf, BIT(0));
 }
 
-CHECK_CASES(a_stall_is_no_broken_link_if_a_forwarded_message_ends_it,
+/* The first message after the isolation forwards the third node's number. */
+static void
+a_node_that_was_isolated_blames_no_link(void)
+{
+	begin();
+	pass(10);
+	is_lost[0][2] = is_lost[1][2] = is_lost[2][0] = is_lost[2][1] = true;
+	pass(15);
+	memset(is_lost, 0, sizeof(is_lost));
+	speak(1);
+	heartbeats_judge(&nodes[2], NEEDED, linked);
+	CHECK_EQ(said(2, 2)->deaf, 0);
+}
+
+CHECK_CASES(a_node_that_was_isolated_blames_no_link,
+    a_stall_is_no_broken_link_if_a_forwarded_message_ends_it,
     who_is_heard_for_a_while_is_heard, one_way_is_found_and_told_to_all,
     who_is_dead_is_not_unheard, where_corosync_gets_through_nobody_is_deaf,
     a_new_life_is_heard_from_its_beginning,
