@@ -26,7 +26,7 @@ class Pending(Bed):
 
     def carry_out(self, *command):
         self.lab.exec_(self.primary, *command, check=True)
-        self.lab.exec_(self.primary, "crm_resource", "--wait", check=True)
+        self.stage.wait_pacemaker_idle(self.primary)
 
     def test_the_servers_of_the_majority_keep_running(self):
         late, standby = self.standbys(self.primary)
@@ -55,7 +55,7 @@ class Pending(Bed):
             self.lab.power_off(node)
         self.lab.power_on_together(self.stage.names)
         self.stage.wait_online()
-        self.lab.exec_(self.primary, "crm_resource", "--wait", check=True)
+        self.stage.wait_pacemaker_idle(self.primary)
         self.expect_down(*self.stage.names)
         self.carry_out(*stop, "--delete")
         self.stage.wait_whole()

@@ -166,7 +166,7 @@ class Watchdogs(Leased):
         finally:
             self.lab.exec_("n1", "pcs", "resource", "update", "db", "lease=watchdog",
                            check=True)
-        self.lab.exec_("n1", "crm_resource", "--wait", check=True, timeout=60)
+        self.stage.wait_pacemaker_idle("n1")
         self.stage.wait_whole()
         self.assert_reset()
 

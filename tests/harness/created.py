@@ -68,7 +68,7 @@ class Created(Stage):
         """Until the cluster has recovered from the previous fault."""
         self.wait(self.all_standbys_count, 60, "all standbys count")
         self.wait(self.all_have_scores, 60, "every node has a score")
-        self.lab.exec_("n1", "crm_resource", "--wait", timeout=60, check=True)
+        self.wait_pacemaker_idle("n1")
 
     def switch_on(self, node):
         self.booted_at = time.monotonic()

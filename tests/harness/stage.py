@@ -138,7 +138,7 @@ class Stage:
         """Returns when Pacemaker has carried out the change, and a primary serves."""
         node = self.need_primary()
         self.lab.exec_(node, "pcs", "resource", "update", "db", *parameters, check=True)
-        self.lab.exec_(node, "crm_resource", "--wait", check=True, timeout=60)
+        self.wait_pacemaker_idle(node)
         self.wait_server(lambda _: True, "a primary serves with the new parameters")
 
     # Looking.
@@ -451,6 +451,10 @@ class Stage:
         except LabError:
             return True
         return not status.quorate or bool(status.unclean) or not set(nodes).isdisjoint(status.online)
+
+    def wait_pacemaker_idle(self, asked):
+        """Waits until Pacemaker has no action left to carry out."""
+        self.lab.exec_(asked, "crm_resource", "--wait", check=True)
 
     def wait_fenced(self, *nodes, timeout=FAILOVER_S):
         """Waits until Pacemaker has missed and fenced these nodes."""
