@@ -14,7 +14,7 @@ class Three(narrow.Narrow):
         text = f"packets of more than 1400 bytes are lost from and to {node}"
         self.lab.narrow(1400, node)
         self.send_long_message(self.primary)
-        self.wait_fenced(node)
+        self.wait_switched_off(node)
         self.wait_named(self.primary, text)
         before = self.has_logged(node, text)
         self.lab.power_on(node)

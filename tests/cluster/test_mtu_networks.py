@@ -25,7 +25,7 @@ class Pair(narrow.Narrow):
     def test_the_primary_of_a_pair_serves_alone(self):
         self.lab.narrow(1400, self.standbys[0])
         self.send_long_message(self.primary)
-        self.wait_fenced(self.standbys[0])
+        self.wait_switched_off(self.standbys[0])
         self.wait_named(self.primary, "1400 bytes are lost from and to n1")
         self.assert_primary_stayed()
         self.heal()
@@ -50,7 +50,7 @@ class Five(narrow.Narrow):
         node = self.standbys[1]
         self.lab.narrow(1500, "all", node, one_way=True)
         self.send_long_message(self.primary)
-        self.wait_fenced(node)
+        self.wait_switched_off(node)
         self.wait_named(self.primary, f"1500 bytes are lost to {node}")
         self.assert_primary_stayed()
         self.assertEqual(len(self.stage.status().online), 4)
@@ -68,7 +68,7 @@ class Defaults(narrow.Narrow):
         node = self.standbys[0]
         self.lab.narrow(1400, node, net="service")
         self.send_long_message(self.primary)
-        self.wait_fenced(node)
+        self.wait_switched_off(node)
         self.wait_named(self.primary, f"1400 bytes are lost from and to {node}")
         self.assert_primary_stayed()
 
@@ -82,7 +82,7 @@ class SmallerMtu(narrow.Narrow):
         node = self.standbys[0]
         self.lab.narrow(1400, node)
         self.send_long_message(self.primary)
-        self.wait_fenced(node)
+        self.wait_switched_off(node)
         self.lab.power_on(node, services=False)
         set_interfaces(self.lab, node, "mtu", 1400)
         # Otherwise the lab's switch sees several TCP segments as one long packet.

@@ -66,7 +66,7 @@ class Narrow(Kept):
             self.lab.exec_(node, "timeout", "1", "attrd_updater", "--private", "--name", "long",
                            "--update", str(now_ms()) * 1500)
 
-    def wait_fenced(self, node):
+    def wait_switched_off(self, node):
         self.stage.wait(lambda: not self.lab.is_on(node), WAIT_S, f"{node} is fenced")
 
     def assert_served(self, primary):
