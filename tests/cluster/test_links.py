@@ -122,7 +122,7 @@ class Links(Kept):
         begun_ms = now_ms()
         self.lab.power_off("n1")
         self.stage.wait_fenced("n1")
-        self.assertEqual(self.lab.online("n2"), ["n2", "n3"])
+        self.stage.wait(lambda: self.lab.online("n2") == ["n2", "n3"], 60, "only n2 and n3 are online")
         self.lab.cut("n3", "n1", one_way=True)
         try:
             self.stage.wait(lambda: self.boot() or self.stage.served(), 90, "a primary serves again")
