@@ -77,8 +77,20 @@ class RealPair(Healing):
         self.stage.wait(lambda: "writes wait" in self.outlook(self.primary), 60, "commits wait")
         self.assert_primary_stays()
 
+    def log_to(self, destination):
+        database.everywhere(self.lab, self.stage.names, "gs_guc", "gs_guc", "reload", "-D", database.DATADIR,
+                            "-c", f"log_destination='{destination}'")
+
+    def checkpointer_uses_syslog(self):
+        database.sql(self.lab, self.primary, "checkpoint")
+        return self.logged(self.primary, "will update control file")
+
     @pytest.mark.belief
     def test_the_standby_takes_over_after_a_panic(self):
+        # The thread that writes the log file may die before it has read the PANIC.
+        self.log_to("stderr,syslog")
+        self.addCleanup(self.log_to, "stderr")
+        self.stage.wait(self.checkpointer_uses_syslog, 60, "the checkpointer logs to syslog")
         control, begun = f"{database.DATADIR}/global/pg_control", now_ms()
         self.lab.exec_(
             self.primary, "sh", "-c", f"chmod 400 {control}; psql -h {database.SOCKETS} -p {database.PORT} "
@@ -88,5 +100,4 @@ class RealPair(Healing):
         self.assert_nobody_was_fenced()
         self.assertTrue(self.logged(self.primary, f"process {self.server} remains until its dump"))
         self.assertFalse(self.logged(self.primary, "the standby has ended"))
-        self.assertIn("control file", self.lab.exec_(
-            self.primary, "grep", "-rh", "--include=*.log", "PANIC", database.LOGS, database.DATADIR).stdout)
+        self.assertTrue(self.logged(self.primary, "PANIC:  could not open control file"))
