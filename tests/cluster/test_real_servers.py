@@ -44,8 +44,9 @@ class Servers(unittest.TestCase):
         cls.lab.down()
         cls.lab.up(len(NODES), cluster=False, keeper=False)
         database.initialise(cls.lab, NODES)
+        # With the global cache a login can crash the promotion of 6.0.2, and nothing here restarts a server.
         database.everywhere(cls.lab, NODES, "gs_guc", "gs_guc", "set", "-D", DATADIR,
-                            "-c", f"synchronous_standby_names='{CLOSED}'")
+                            "-c", "enable_global_syscache=off", "-c", f"synchronous_standby_names='{CLOSED}'")
         cls.start(*NODES)
         cls.term = 1
         cls.promote("n1")
