@@ -243,6 +243,25 @@ done
     assert not os.path.exists(node.datadir + "/failover")
 
 
+def test_a_server_that_dies_in_its_promotion_returns_as_a_standby(bed):
+    node, _ = bed.make_nodes(2)
+    expect(node.agent("start"), OK)
+    node.await_up()
+    startup, = (pid for pid in node.processes() if "startup" in read(f"/proc/{pid}/cmdline"))
+    os.kill(startup, signal.SIGSTOP)
+    promote = node.begin("promote", timeout=40)
+    wait_for("the promotion", lambda: node.sql("select db_state from pg_stat_get_stream_replications()") == "Promoting")
+    node.kill()
+    _, errors = promote.communicate(timeout=50)
+    assert promote.returncode == ERROR and "the database ended while it was promoted" in errors, errors
+    assert bed.keeper.asked(node)[-1] == "grant-over"
+    expect(node.agent("stop"), OK)
+    expect(node.agent("start"), OK)
+    node.await_up()
+    assert node.role() == "Standby" and names(node) == CLOSED
+    expect(node.agent("promote"), OK)
+
+
 def test_a_forgotten_order_to_fail_over_promotes_nobody(bed):
     node, _ = bed.make_nodes(2)
     for name in ("failover", "switchover", "primary", "term_file"):
