@@ -25,6 +25,7 @@ from tests import CHECKOUT
 from tests.harness import crm, database, keepers, pairs, readme, saved
 from tests.harness.journal import Follower
 from tests.lab.cluster import Lab, LabError, VIP
+from tests.polling import poll
 
 
 WRITER = f"{CHECKOUT}/build/writer"
@@ -33,7 +34,7 @@ QUICK_RETRIES = ("--tcp-limit-ms", "30")
 # What a step can end with when the cluster does not do what it should.
 FAILURES = (LabError, crm.CrmError, readme.ReadmeError, subprocess.TimeoutExpired)
 FAILOVER_S, REJOIN_S, SETTLE_S = 60, 90, 30
-LOOK_S = 0.25
+LOOK_S, RELOAD_S = 0.25, 3
 # The writer's pause after a commit.  The short one costs a fifth of a core, and makes it likely that a
 # fault meets a commit in flight.  The long one is for the suites about commands and findings.
 BUSY_MS, CALM_MS = 5, 25
@@ -171,16 +172,26 @@ class Stage:
         """What this node's keeper reports of the database; empty if it reports nothing."""
         return keepers.status(self.lab, node) or {}
 
+    def holders_of(self, status):
+        return [node for vip in self.vips for node in status.nodes_of(vip, "Started")]
+
     def server_of(self, status):
         """The only primary, if it has the address beside it, or None."""
         primaries = status.nodes_of("db", "Promoted")
-        holders = [node for vip in self.vips for node in status.nodes_of(vip, "Started")]
-        return primaries[0] if len(primaries) == 1 and holders == primaries else None
+        return primaries[0] if len(primaries) == 1 and self.holders_of(status) == primaries else None
 
     def served(self):
-        """The primary, if it is the only one and has the address beside it."""
+        """The primary, if it is the only one and has the address beside it.
+
+        After a change of a parameter, Pacemaker shows the primary as a standby until its next
+        monitor.  So a status with the address on a standby is read again."""
+        def plausible():
+            status = self.status()
+            standbys = status.nodes_of("db", "Unpromoted")
+            return None if any(node in standbys for node in self.holders_of(status)) else status
         try:
-            return self.server_of(self.status())
+            status = poll(plausible, RELOAD_S, LOOK_S)
+            return self.server_of(status) if status else None
         except LabError:
             return None
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""When a stage calls its cluster whole, and how often it boots a node.  The nodes are mocks."""
+"""When a stage calls its cluster whole or served, and how often it boots a node, on mock nodes."""
 import functools
 import os
 import signal
@@ -67,6 +67,20 @@ def test_an_absent_node_must_have_left_the_cluster(stage):
     assert not stage.is_whole("n3")
     stage.status.return_value = status_of("n1", "n2")
     assert stage.is_whole("n3")
+
+
+RELOADED = crm.Status(NAMES, places=(("db", "Unpromoted", "n1"), ("vip", "Started", "n1")))
+
+
+def test_a_primary_serves_during_a_reload_unless_its_address_stops(stage):
+    stage.status.side_effect = [RELOADED, status_of(*NAMES), RELOADED, crm.Status(NAMES)]
+    assert [stage.served(), stage.served()] == ["n1", None]
+
+
+def test_a_standby_that_keeps_the_address_does_not_serve(stage, monkeypatch):
+    monkeypatch.setattr("tests.harness.stage.RELOAD_S", 0)
+    stage.status.return_value = RELOADED
+    assert stage.served() is None
 
 
 def fence_first_boot(stage, status):
