@@ -44,7 +44,8 @@ class Install(unittest.TestCase):
             file.write("a secret\n")
         self.nodes = {}
         self.gateway = self.boot("gateway")
-        self.gateway.do("ip", "link", "add", "eth0", "type", "bridge")
+        # Otherwise the bridge uses the MAC address of a port, and loses it with that node.
+        self.gateway.do("ip", "link", "add", "eth0", "address", "02:00:00:00:00:01", "type", "bridge")
         self.gateway.write("/proc/sys/net/ipv4/ip_forward", "1")
         self.configure(self.gateway, GATEWAY)
         self.has_firewalld = self.gateway.run("test", "-x", "/usr/sbin/firewalld").returncode == 0
