@@ -10,6 +10,7 @@ import unittest
 import pytest
 
 from tests.harness import database, new_hosts, speed
+from tests.harness.created import CLIENT_CHANGES
 from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.stage import CALM_MS, Fault, Stage, now_ms
 from tests.lab import firewalld
@@ -122,9 +123,8 @@ class Create(unittest.TestCase):
         self.wait_address(making)
         for node in self.lab.nodes():
             self.assertIn("skuid", self.on(node, "nft list ruleset"), node)
-        self.own("gs_guc", "reload", "-c", "password_encryption_type=1")
-        self.own("gs_guc", "reload", "-h",
-                 f"host all {database.CLIENT_USER} {database.SERVICE_NET} md5")
+        for change in CLIENT_CHANGES:
+            database.reload(self.lab, ["n1"], *change)
         database.make_client_database(self.lab, "n1")
         self.stage.pause_ms = CALM_MS
         self.stage.begin_writing()

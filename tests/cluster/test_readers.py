@@ -41,8 +41,7 @@ class Readers(Kept):
         return database.sql(self.lab, node, *statements, **options)
 
     def set(self, setting, nodes):
-        database.everywhere(self.lab, nodes, "gs_guc", "gs_guc", "reload", "-D", database.DATADIR,
-                            "-c", setting)
+        database.reload(self.lab, nodes, "-c", setting)
 
     def write(self, *statements, **options):
         """Returns when both standbys have replayed them."""

@@ -78,8 +78,7 @@ class RealPair(Healing):
         self.assert_primary_stays()
 
     def log_to(self, destination):
-        database.everywhere(self.lab, self.stage.names, "gs_guc", "gs_guc", "reload", "-D", database.DATADIR,
-                            "-c", f"log_destination='{destination}'")
+        database.reload(self.lab, self.stage.names, "-c", f"log_destination='{destination}'")
 
     def checkpointer_uses_syslog(self):
         database.sql(self.lab, self.primary, "checkpoint")

@@ -60,8 +60,7 @@ class Results(Healing):
         return self.lab.exec_(node, *command, check=True).stdout.strip()
 
     def reload(self, *options):
-        database.finish("gs_guc reload", {self.primary: database.own(
-            self.lab, self.primary, "gs_guc", "reload", "-D", DATADIR, *options)})
+        database.reload(self.lab, [self.primary], *options)
 
     @contextlib.contextmanager
     def sessions(self, count, conninfo):

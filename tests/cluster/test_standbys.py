@@ -92,8 +92,7 @@ class Standbys(Lossless):
         return self.lab.wait_until(holds, timeout, what, 0.25)
 
     def reload(self, node, setting):
-        database.finish("gs_guc reload", {node: database.own(
-            self.lab, node, "gs_guc", "reload", "-D", database.DATADIR, "-c", setting)})
+        database.reload(self.lab, [node], "-c", setting)
 
     def psql(self, *words):
         return "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", *words, database.conninfo(VIP)

@@ -311,7 +311,7 @@ class Unmanaged(Unproven):
             self.lab.power_off(node)
         self.stage.wait(lambda: not self.keepers.status(old)["view"]["active"], 30, "the majority is lost")
         before = self.lab.exec_(old, "md5sum", "/var/lib/gaussha/db.watermark", check=True).stdout
-        self.as_owner(old, "gs_guc", "reload", "-D", DATADIR, "-c", "synchronous_standby_names=''")
+        database.reload(self.lab, [old], "-c", "synchronous_standby_names=''")
         database.sql(self.lab, old, "create table lonely as select 'without-majority'::text as what")
         self.stage.wait(lambda: self.lab.exec_(old, "md5sum", "/var/lib/gaussha/db.watermark").stdout != before,
                         30, "the keeper has noticed it")
@@ -332,7 +332,7 @@ class Unmanaged(Unproven):
         self.lab.exec_(old, "sh", "-ec", "pcs cluster stop --force; systemctl stop gausshad", check=True, timeout=120)
         self.addCleanup(self.lab.heal)
         self.lab.cut(old)
-        self.as_owner(old, "gs_guc", "reload", "-D", DATADIR, "-c", "synchronous_standby_names=''")
+        database.reload(self.lab, [old], "-c", "synchronous_standby_names=''")
         database.sql(self.lab, old, "create table unseen as select 'without-keeper'::text as what")
         self.lab.power_off(old)
         self.lab.heal()

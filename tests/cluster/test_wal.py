@@ -31,8 +31,7 @@ class Wal(WalBed):
         self.wait("the limit is higher", lambda: self.limit_mb() > least)
 
     def reload(self, setting):
-        database.everywhere(self.lab, self.stage.names, "gs_guc reload",
-                            "gs_guc", "reload", "-D", database.DATADIR, "-c", setting)
+        database.reload(self.lab, self.stage.names, "-c", setting)
 
     def wait_pruned(self, mb):
         """Files beyond the present one are not counted: they wait to be used again."""

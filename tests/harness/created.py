@@ -18,8 +18,7 @@ CLIENT_CHANGES = (("-c", "password_encryption_type=1"),
 def admit_client(stage):
     """Lets the stage's writer use a database that gaussha create has made."""
     for change in CLIENT_CHANGES:
-        database.everywhere(stage.lab, stage.names, "gs_guc", "gs_guc", "reload", "-D",
-                            database.DATADIR, *change)
+        database.reload(stage.lab, stage.names, *change)
     database.make_client_database(stage.lab, stage.need_primary())
 
 

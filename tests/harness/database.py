@@ -104,6 +104,11 @@ def everywhere(lab, nodes, what, *command):
     each(nodes, what, lambda node: own(lab, node, *command))
 
 
+def reload(lab, nodes, *options):
+    """Changes settings (-c) or rules of pg_hba.conf (-h) in the running servers."""
+    everywhere(lab, nodes, "gs_guc reload", "gs_guc", "reload", "-D", DATADIR, *options)
+
+
 def each(nodes, what, begin):
     """A process for each node, no more than AT_ONCE of them at the same time:
     nine at once on two cores would all be late."""
