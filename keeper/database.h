@@ -110,7 +110,7 @@ struct database {
 	struct keeper *keeper;
 	struct request_registration registration;
 	bool is_registered;
-	bool was_revoked;          /* since the keeper started: registry.h */
+	bool was_unregistered;     /* or revoked, since the keeper started */
 	struct moment attended_at; /* when an agent last registered it */
 	/* The database's application_name. It is kept after an agent has
 	 * unregistered the database, because a rule may still contain it. */

@@ -303,6 +303,7 @@ databases_unregister(struct database *database,
 {
 	observer_stop(database);
 	database->is_registered = false;
+	database->was_unregistered = true;
 	if (!access_filter_is_wanted(registration))
 		access_filter_remove(database->keeper, database->name);
 	database->keeper->io->registry_forget(database->name);
@@ -318,7 +319,7 @@ databases_unregister_if_revoked(struct database *database, struct moment now)
 {
 	if (!database->keeper->io->registry_is_revoked(database->name))
 		return;
-	database->was_revoked = true;
+	database->was_unregistered = true;
 	if (!database->is_registered) {
 		database->keeper->io->registry_forget(database->name);
 		return;

@@ -91,7 +91,7 @@ waits_for_databases(const struct keeper *keeper, struct moment now)
 	    moment_between_ms(watchdog->started, now) >= INHERIT_MS)
 		return false;
 	DATABASES_EACH (database, keeper)
-		if (database->is_registered || database->was_revoked)
+		if (database->is_registered || database->was_unregistered)
 			return false;
 	return true;
 }

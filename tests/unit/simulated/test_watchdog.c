@@ -94,6 +94,30 @@ a_pause_stops_the_watchdog_so_that_the_keeper_may_end(void)
 	run(stop_keeper_in_pause);
 }
 
-CHECK_CASES(a_pause_stops_the_watchdog_so_that_the_keeper_may_end,
+static void
+stop_database_after_restart(void)
+{
+	struct node *primary = cast.primary;
+	int64_t wait_ms = corosync_lease_times(primary).wait_ms;
+
+	node_restart_keeper(primary, STEP_MS);
+	CHECK(AWAIT(script_have_view(primary->cluster)));
+	CHECK(primary->watchdog.is_running);
+	primary->resource.is_leaving = true;
+	CHECK(AWAIT(!primary->resource.is_started));
+	node_restart_keeper(primary, 2 * wait_ms);
+	world_pass(2 * wait_ms);
+	primary->resource.is_leaving = false;
+	CHECK_EQ(script_rebooted(), 0);
+}
+
+static void
+a_restarted_keeper_may_end_when_its_database_has_stopped(void)
+{
+	run(stop_database_after_restart);
+}
+
+CHECK_CASES(a_restarted_keeper_may_end_when_its_database_has_stopped,
+    a_pause_stops_the_watchdog_so_that_the_keeper_may_end,
     after_a_clean_demotion_a_keeper_may_hang,
     an_isolated_primary_is_killed_and_its_node_is_not_reset)
