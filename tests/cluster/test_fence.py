@@ -3,6 +3,7 @@
 off but itself and its watchdog."""
 import contextlib
 import json
+import re
 import time
 
 import pytest
@@ -12,6 +13,7 @@ from tests.chaos.lookout import Lookout
 from tests.harness import speed
 from tests.harness.button import Button
 from tests.harness.leased import WATCHDOG_S, Leased
+from tests.harness.one_host import CHECKOUT, read
 from tests.harness.proven import Guarded
 from tests.harness.stage import VIP, now_ms
 
@@ -20,6 +22,7 @@ pytestmark = pytest.mark.rotating
 AGENT = "/usr/sbin/fence_gaussha"
 DATABASE_AGENT = "/usr/lib/ocf/resource.d/gaussha/opengauss"
 VIP_AGENT = "/usr/lib/ocf/resource.d/gaussha/vip"
+FENCER = "pacemaker-fence"  # as the kernel cuts its name
 # What the agent prints while it waits for the end of a lease.
 AWAITS_LEASE = "may have a lease for another"
 WITHHELD = "/run/withheld"
@@ -417,16 +420,35 @@ class Fencing(Leased):
         for name in set(names) - {"action", "help", "version"}:
             self.assertIn(f"  {name}", done.stdout)
 
+    def fence_with_a_late_answer(self, target, late):
+        """The late node names its devices only after the gate has succeeded."""
+        self.lab.exec_(late, "pkill", "-STOP", "-x", FENCER, check=True)
+        try:
+            fencing = self.lab.popen(self.primary, "pcs", "stonith", "fence", target)
+            self.addCleanup(fencing.kill)
+            self.lab.wait_until(lambda: self.log.of(self.primary, "using gate on behalf of", "complete"),
+                                60, "the gate has succeeded")
+            self.assertEqual(self.lab.pid(target), self.boots[target])
+        finally:
+            self.lab.exec_(late, "pkill", "-CONT", "-x", FENCER, check=True)
+        _, error = fencing.communicate(timeout=60)
+        self.assertEqual(fencing.returncode, 0, error)
+
     @pytest.mark.release
     def test_on_a_level_with_a_power_switch_the_gate_is_asked_first(self):
-        target, begun = self.standbys[0], now_ms()
+        """In the order that makes Pacemaker wait: doc/developers/fencing.md, The gate's timeout."""
+        (target, late), begun = self.standbys, now_ms()
         pcs, words = ("pcs", "stonith"), "it was fenced"
-        self.lab.exec_("n1", *pcs, "create", "gate", "fence_gaussha", "mode=gate", check=True)
-        self.lab.exec_("n1", *pcs, "create", "switch", "fence_lab",
-                       "pcmk_host_check=static-list", f"pcmk_host_list={target}", check=True)
-        self.lab.exec_("n1", *pcs, "level", "add", "1", target, "gate", "switch", check=True)
+        create_gate, = re.findall(r"(?m)^pcs stonith create gate .*", read(f"{CHECKOUT}/doc/fencing.md"))
+        self.lab.exec_("n1", "sh", "-ec", f"""
+            {create_gate} --disabled
+            pcs stonith create switch fence_lab pcmk_host_list={target} --disabled
+            pcs constraint location gate prefers {self.primary}
+            pcs constraint location switch prefers {late}
+            pcs stonith level add 1 {target} gate switch
+            pcs stonith enable gate switch --wait""", timeout=120, check=True)
         try:
-            self.lab.exec_(self.primary, *pcs, "fence", target, timeout=60, check=True)
+            self.fence_with_a_late_answer(target, late)
             self.assertNotEqual(self.lab.pid(target), self.boots[target])
             # By the switch, not by its keeper.
             self.assertEqual(self.log.of(target, "gausshad", words), [])
