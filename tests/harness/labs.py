@@ -44,6 +44,8 @@ def copy_logs(lab, target, copy_function=shutil.copy2):
             with contextlib.suppress(OSError):
                 shutil.copytree(f"{lab.state}/{node}{source}", f"{target}/{name}", symlinks=True,
                                 copy_function=copy_function)
+        with contextlib.suppress(OSError):
+            copy_function(lab.watchdog_log(node), f"{target}/{node}/watchdog.log")
 
 
 @pytest.hookimpl(hookwrapper=True)

@@ -13,6 +13,7 @@ import sys
 DURATIONS = pathlib.Path(__file__).parents[1] / "durations.tsv"
 LOGS = pathlib.Path(__file__).parents[2] / "build/logs"
 CAUSE_LINES, CAUSE_WIDTH = 12, 300
+ALARM = re.compile(r"\b(error|crit|reset): |was not scheduled")
 Result = collections.namedtuple("Result", "outcome seconds tier")
 
 
@@ -43,10 +44,14 @@ def logs_of(case, folder=LOGS):
 
 
 def cause_of(case, folder=LOGS):
-    """The places and the error in pytest's report, for a reader who has only the end of the output."""
+    """The places and the error in pytest's report, and the last alarms in the nodes' logs,
+    for a reader who has only the end of the output."""
     report = logs_of(case, folder) / "failure.txt"
     text = report.read_text(encoding="utf-8") if report.exists() else ""
-    return [f"    {line[:CAUSE_WIDTH]}" for line in re.findall(r"(?m)^(?:E  |tests/\S+:\d+: in ).*", text)[:CAUSE_LINES]]
+    errors = re.findall(r"(?m)^(?:E  |tests/\S+:\d+: in ).*", text)
+    alarms = [line for log in sorted(report.parent.glob("*/all.log"))
+              for line in log.read_text(encoding="utf-8").splitlines() if ALARM.search(line)]
+    return [f"    {line[:CAUSE_WIDTH]}" for line in errors[:CAUSE_LINES] + alarms[-CAUSE_LINES:]]
 
 
 def closing_line(results):

@@ -67,8 +67,11 @@ def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path)
             with Lab() as lab:
                 os.makedirs(f"{lab.state}/n1/var/log")
                 pathlib.Path(lab.state, "n1/var/log/messages").write_text(outcome)
+                pathlib.Path(lab.watchdog_log("n1")).write_text("reset: it was not fed")
             assert outcome == "good"
-        """)[1] == "1 passed, 1 failed"
+        """, "--journal=journal")[1] == "1 passed, 1 failed"
+    _, failed = results.read(tmp_path / "journal")
+    assert results.cause_of(failed, tmp_path / "build/logs")[-1] == "    reset: it was not fed   [n1]"
     assert [log.read_text() for log in tmp_path.rglob("messages")] == ["bad"]
     assert list((tmp_path / "state").iterdir()) == []
 

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The nodes' logs as one: corosync's, pacemaker's and the syslog."""
+"""The nodes' logs as one: corosync's, pacemaker's, the syslog and a saved log of the watchdog."""
 import re
 
 STAMP = re.compile(r"(\w{3}) +(\d+) (\d\d:\d\d:\d\d(?:\.\d+)?) ")
-LOGS = ("corosync/corosync.log", "pacemaker/pacemaker.log", "messages")
+LOGS = ("corosync/corosync.log", "pacemaker/pacemaker.log", "messages", "watchdog.log")
 MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split()
 
 
