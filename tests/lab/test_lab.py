@@ -183,6 +183,13 @@ def test_pcs_shows_the_daemons_active_stops_the_cluster_on_a_node_and_starts_it(
     lab.wait_online(2, 20)
 
 
+def test_on_a_shared_host_corosync_cannot_start_in_real_time(lab, monkeypatch):
+    monkeypatch.setenv("LAB_SHARED_HOST", "1")
+    lab.up(2)
+    assert any("Could not set SCHED_RR" in line for line in lab.logs(["n1"]))
+    assert lab.exec_("n1", "ps", "-C", "corosync", "-o", "class=").stdout.split() == ["TS"]
+
+
 def test_a_pcsd_that_hangs_is_killed_with_its_workers_when_it_is_stopped(lab, bare):
     lab.exec_("n1", "systemctl", "start", "pcsd", check=True, timeout=120)
     lab.exec_("n1", "pkill", "-STOP", "-x", "pcsd", check=True)
