@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What crashes of Pacemaker is started again, and costs a healthy database nothing:
 fence_gaussha is the only device, and a client writes."""
+import re
 import time
 
 import pytest
@@ -19,7 +20,7 @@ CIB_MANAGER = "pacemaker-based"
 OTHERS = ("pacemaker-fence", "pacemaker-sched")
 # pacemakerd asks corosync before it starts one, and takes an answer that a signal
 # interrupts for none: the attribute manager and the fencer end with the CIB manager.
-NOT_STARTED = "subdaemon until cluster returns"
+NOT_STARTED = r"Not respawning (\S+) subdaemon until cluster returns"
 SCORE = "//transient_attributes//nvpair[@name='master-db']"
 # A score that was forgotten is there again within that, on a host that has time.
 AGAIN_S = 10
@@ -127,11 +128,15 @@ class Daemons(Kept):
         try:
             self.survives(self.primary, CIB_MANAGER)
         except (LabError, AssertionError):
-            if not any(NOT_STARTED in line for line in self.lab.logs([self.primary])):
+            missing = set(re.findall(NOT_STARTED, "\n".join(self.lab.logs([self.primary]))))
+            if not missing:
                 raise
-            # A node without Pacemaker is fenced; nobody else switches it on.
-            fault = self.stage.settled(CIB_MANAGER, begun, self.primary,
-                                       lambda new: new != self.primary)
-            self.assertEqual(self.stage.judge(fault)["lost"], 0)
-            self.lab.power_on(self.primary)
-            print("(not started again) ", end="", flush=True)
+            if missing == {ATTRIBUTES}:
+                self.spared(ATTRIBUTES, begun)
+            else:
+                # A node without Pacemaker is fenced; nobody else switches it on.
+                fault = self.stage.settled(CIB_MANAGER, begun, self.primary,
+                                           lambda new: new != self.primary)
+                self.assertEqual(self.stage.judge(fault)["lost"], 0)
+                self.lab.power_on(self.primary)
+            print(f"(not started again: {sorted(missing)}) ", end="", flush=True)

@@ -144,10 +144,11 @@ class Join(Kept):
         self.assertIn("Unable to authenticate", self.lab.exec_(
             self.primary, "pcs", "pcsd", "status", self.away).stdout)
         on(self.primary, f"pcs host auth {hosts} -u hacluster -p another-secret")
+        on(self.primary, "pcs resource disable db --wait=600")
         on(self.primary, "pcs cluster stop --all && pcs cluster authkey corosync")
         for node in nodes:
             on(node, "systemctl stop gausshad gaussha-quorumd")
-        on(self.primary, "pcs cluster start --all")
+        on(self.primary, "pcs cluster start --all --wait=120 && pcs resource enable db")
         self.assertNotEqual(on(self.away, "sha256sum /etc/corosync/authkey"), key)
         self.lab.wait_until(lambda: "nothing would be lost" in self.lab.exec_(
             self.primary, "gaussha", "status").stdout, BUILT_S, "the cluster serves again")

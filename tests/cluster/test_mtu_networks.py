@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Lost long packets in a pair and with five nodes, with other MTUs, and with Corosync's
 default settings."""
+import re
 
 import pytest
 
@@ -10,8 +11,15 @@ from tests.lab.switch import NETS, port
 
 pytestmark = pytest.mark.rotating
 
-
-
+# Collects the senders of the keepers' probes that are jumbo frames.
+NOTE_PROBES = """table ip probes {
+    set senders { type ipv4_addr; flags dynamic; }
+    chain input {
+        type filter hook input priority 0
+        udp dport 5404 meta length > 8000 add @senders { ip saddr }
+    }
+}
+"""
 
 
 def set_interfaces(lab, node, *settings):
@@ -39,6 +47,15 @@ class Five(narrow.Narrow):
         return [int(line.split()[-1]) for line in self.lab.logs([node])
                 if "Global data MTU changed" in line][-1]
 
+    def wait_probed_with_jumbo_frames(self, node):
+        """Only the loss of a size that has passed before counts as a broken link."""
+        def senders():
+            return re.findall(r"\d+\.[\d.]+", self.lab.exec_(node, "nft", "list set ip probes senders",
+                                                            check=True).stdout)
+        self.lab.exec_(node, "nft", "-f", "-", stdin=NOTE_PROBES, check=True)
+        self.stage.wait(lambda: len(senders()) == len(NETS) * (self.NODES - 1), narrow.WAIT_S,
+                        f"every path to {node} has carried a jumbo frame")
+
     def test_a_node_that_loses_jumbo_frames_is_excluded(self):
         for node in self.stage.names:
             for net in NETS:
@@ -48,6 +65,7 @@ class Five(narrow.Narrow):
         self.stage.wait(lambda: self.corosync_mtu(self.primary) > 8000, 3 * narrow.WAIT_S,
                         "Corosync sends jumbo frames")
         node = self.standbys[1]
+        self.wait_probed_with_jumbo_frames(node)
         self.lab.narrow(1500, "all", node, one_way=True)
         self.send_long_message(self.primary)
         self.wait_switched_off(node)
