@@ -134,6 +134,8 @@ def test_a_monitor_starts_no_process(bed):
 def test_a_death_that_the_keeper_has_told_is_no_second_failure(bed):
     n1, n2, n3 = cluster(bed)
     n1.sql("create table t as select generate_series(1,1000) i")
+    # The commit needs only one standby, and this bed's keeper does not compare positions.
+    wait_for("n2 has the rows", lambda: n2.sql("select count(*) from t") == "1000")
     n1.kill()
     wait_for("the end of n1", lambda: not n1.processes())
     # A monitor in the window before the demotion adds no failure to it.

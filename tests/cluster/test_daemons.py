@@ -134,7 +134,8 @@ class Daemons(Kept):
             if missing == {ATTRIBUTES}:
                 self.spared(ATTRIBUTES, begun)
             else:
-                # A node without Pacemaker is fenced; nobody else switches it on.
+                # The node is fenced because its Pacemaker is down.  It stays off
+                # until the test boots it.
                 fault = self.stage.settled(CIB_MANAGER, begun, self.primary,
                                            lambda new: new != self.primary)
                 self.assertEqual(self.stage.judge(fault)["lost"], 0)
