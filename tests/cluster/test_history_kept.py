@@ -36,6 +36,10 @@ class HistoryKept(Kept):
                           f"gs_guc reload -D {DATADIR} -c archive_mode=on "
                           f"-c \"archive_command='{ARCHIVER} %p {ARCHIVE}/%f'\"",
                           user=database.OWNER, check=True)
+        # A node that loses its data directory gets the settings of its last monitor.
+        stored = ("grep", "-qF", ARCHIVER, "/var/lib/gaussha/db.postgresql.conf")
+        cls.stage.wait(lambda: all(cls.lab.exec_(node, *stored).returncode == 0
+                                   for node in cls.stage.names), 60, "the settings are stored")
 
     def setUp(self):
         self.stage.wait_whole(COPY_S)
