@@ -529,6 +529,6 @@ def test_the_next_farewell_replaces_one_that_hangs(a, b):
     os.kill(first, signal.SIGSTOP)
     a.add(IP4 + "/24")
     expect_status(a.agent("stop", ip=IP4), OK)
-    assert eventually(lambda: len(a.farewells()) == 1 and first not in a.farewells()), \
+    assert eventually(lambda: len(found := a.farewells()) == 1 and first not in found), \
         (first, a.farewells())
     check_refused(b, IP4)

@@ -288,8 +288,8 @@ class Attached(TwoRegions):
         else:
             self.lab.power_off(old)
         try:
-            self.stage.wait(lambda: self.stage.roles(self.second).get(self.head(self.second))
-                            == "Standby" and self.head(self.second) != old, 30,
+            self.stage.wait(lambda: (head := self.head(self.second)) != old
+                            and self.stage.roles(self.second).get(head) == "Standby", 30,
                             "another leader streams")
         finally:
             self.lab.power_on(old)

@@ -74,8 +74,8 @@ class Removal(Bed):
         for node in STAYING:
             self.lab.wait_until(lambda node=node: self.view_of(node) == (2, 3, (1, 2, 3)), 20,
                                 f"the keeper of {node} counts three nodes, and needs two")
-        self.lab.wait_until(lambda: "would take over" in self.outlook("n1")
-                            and "nobody" not in self.outlook("n1"), 20,
+        self.lab.wait_until(lambda: "would take over" in (outlook := self.outlook("n1"))
+                            and "nobody" not in outlook, 20,
                             "gaussha status says that a node may be lost")
         fault = self.stage.settled("removed", begun, primary, lambda new: new == primary)
         self.assert_undisturbed(fault, server)

@@ -189,8 +189,8 @@ class Proof(Unproven):
         while view()["number"] < wanted:
             before = view()["number"]
             self.lab.exec_(node, "systemctl", "restart", "gausshad", check=True)
-            self.stage.wait(lambda before=before: view()["active"] and view()["number"] > before,
-                            60, "a new view is active")
+            self.stage.wait(lambda before=before: (seen := view())["active"]
+                            and seen["number"] > before, 60, "a new view is active")
 
     def test_with_a_witness_set_back_to_a_snapshot_the_old_primary_is_kept_and_the_loss_is_named(self):
         old, (restored, away), begun = self.primary, self.standbys(self.primary), now_ms()

@@ -36,6 +36,11 @@ class Processes(Kept):
         parent = ["-P", keeper] if is_child else []
         return self.lab.exec_(node, "pgrep", "-x", *parent, name).stdout.split()
 
+    def is_replaced(self, node, name, before):
+        """Looks only once, because the killed process may vanish between two looks."""
+        found = self.pids(node, name)
+        return len(found) == 1 and found != before
+
     @pytest.mark.speed
     def test_one_that_is_killed_is_started_again_and_costs_no_failover(self):
         primary = self.stage.need_primary()
@@ -47,9 +52,8 @@ class Processes(Kept):
                 self.assertEqual(len(before), 1, name)
                 begun, since = now_ms(), time.monotonic()
                 self.lab.exec_(primary, "kill", "-KILL", before[0], check=True)
-                self.lab.wait_until(
-                    lambda: len(self.pids(primary, name)) == 1 and
-                    self.pids(primary, name) != before, 60, f"there is another {name}")
+                self.lab.wait_until(lambda: self.is_replaced(primary, name, before), 60,
+                                    f"there is another {name}")
                 again_s = time.monotonic() - since
                 speed.limit(again_s, AGAIN_S, f"the restart of {name}")
                 self.keepers.wait_for_view("n1", "n2")
