@@ -7,6 +7,7 @@
 #include <sys/prctl.h>
 
 #include "gauss/instance.h"
+#include "gauss/programs/proc_table.h"
 #include "lib/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"
@@ -66,6 +67,22 @@ be_a_thread(void *name)
 	return NULL;
 }
 
+/* The kernel may still list a thread after pthread_join() has returned. */
+static void
+end_thread(pthread_t thread)
+{
+	struct moment deadline = moment_after(moment_now(), LOOK_MS);
+	struct proc_stat stat = { 0 };
+
+	(void)pthread_barrier_wait(&named);
+	(void)pthread_join(thread, NULL);
+	(void)pthread_barrier_destroy(&named);
+	while (proc_stat_read(getpid(), &stat) && stat.nthreads > 1 &&
+	       moment_left_ms(deadline, moment_now()) > 0)
+		(void)poll(NULL, 0, 1);
+	CHECK_EQ(stat.nthreads, 1);
+}
+
 /* With this process as the server, which has one more thread. */
 static bool
 is_saved_with(char *thread)
@@ -79,9 +96,7 @@ is_saved_with(char *thread)
 	(void)pthread_barrier_wait(&named);
 	is_saved = shutdown_is_saved(
 	    &instance, getpid(), moment_after(moment_now(), LOOK_MS));
-	(void)pthread_barrier_wait(&named);
-	(void)pthread_join(other, NULL);
-	(void)pthread_barrier_destroy(&named);
+	end_thread(other);
 	return is_saved;
 }
 
@@ -184,9 +199,7 @@ waits_for(char *name)
 	in_round = false;
 	CHECK(shutdown_await_moment(
 	    getpid(), moment_after(moment_now(), LOOK_MS)));
-	(void)pthread_barrier_wait(&named);
-	(void)pthread_join(thread, NULL);
-	(void)pthread_barrier_destroy(&named);
+	end_thread(thread);
 	return IS_GT(nwaits, 4);
 }
 
