@@ -30,7 +30,7 @@ class OneCascade(Bed):
         primary = self.stage.served()
         for node in self.stage.names:
             if node not in (primary, CASCADE) and self.lab.is_on(node):
-                if CASCADE in database.streaming(self.lab, node):
+                if database.feeds(self.lab, node, CASCADE):
                     return node
         return None
 

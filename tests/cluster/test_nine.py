@@ -9,7 +9,7 @@ import pytest
 from tests.harness import database
 from tests.harness.deployments import follow
 from tests.harness.kept import Bed
-from tests.harness.stage import BUSY_MS, LabError, now_ms
+from tests.harness.stage import BUSY_MS, now_ms
 
 pytestmark = [pytest.mark.rotating, pytest.mark.alone]
 
@@ -94,19 +94,12 @@ class OneAndEight(Bed):
                 return False
         return set(found) <= set(WANTED)
 
-    def feeds(self, node):
-        """Whether the cascade streams from it.  A standby that has more than the new
-        primary is rebuilt, and answers nobody meanwhile."""
-        try:
-            return CASCADE in database.streaming(self.lab, node)
-        except LabError:
-            return False
-
     def is_fed(self):
         """The cascade streams from a standby."""
         primary = self.stage.served()
         return CASCADE not in self.fit() or any(
-            self.feeds(node) for node in self.fit() if node not in (primary, CASCADE))
+            database.feeds(self.lab, node, CASCADE)
+            for node in self.fit() if node not in (primary, CASCADE))
 
     def wait_copies(self, primary):
         self.lab.wait_until(lambda: self.copies_are_right(primary), 60,

@@ -182,6 +182,15 @@ def streaming(lab, primary):
                         "pg_stat_replication where lower(state) = 'streaming'"))
 
 
+def feeds(lab, standby, cascade):
+    """Whether the cascade streams from the standby.  After a change of the primary, a standby
+    may be restarted or rebuilt, and it answers nobody meanwhile."""
+    try:
+        return cascade in streaming(lab, standby)
+    except LabError:
+        return False
+
+
 @contextlib.contextmanager
 def replication_dropped(lab, node, condition=""):
     """What the node's server sends to standbys and builds is lost, if it meets this condition
