@@ -91,6 +91,25 @@ timeouts_are_read_with_their_units_and_defaults(void)
 	}
 }
 
+/* The gate of doc/fencing.md. On a lone node it awaits the other's lease. */
+static void
+a_gates_short_timeout_stays_only_at_the_least_tolerance(void)
+{
+	static const char xml[] =
+	    "<configuration><resources>"
+	    "<primitive id='gate' type='fence_gaussha'><instance_attributes>"
+	    "<nvpair name='mode' value='gate'/>"
+	    "<nvpair name='pcmk_off_timeout' value='5'/></instance_attributes>"
+	    "</primitive></resources></configuration>";
+	static struct timeouts timeouts;
+
+	CHECK(check_parse_timeouts(xml, strlen(xml), &timeouts, &why));
+	CHECK(decide_timeouts_find_short(&timeouts, 2) == NULL);
+	CHECK(decide_timeouts_find_short(&timeouts, 3) == &timeouts.list[1]);
+	CHECK_STR(timeouts.list[1].name, "pcmk_off_timeout");
+	CHECK_EQ(decide_timeouts_goal_s(&timeouts.list[1], 2, 10), 50);
+}
+
 static void
 only_a_timeout_that_was_raised_is_lowered(void)
 {
@@ -166,5 +185,6 @@ CHECK_CASES(four_six_or_eight_nodes_wait_for_twice_the_tolerance,
     only_whole_seconds_in_range_are_parsed,
     all_timers_are_written_and_the_rest_is_kept,
     timeouts_are_read_with_their_units_and_defaults,
+    a_gates_short_timeout_stays_only_at_the_least_tolerance,
     only_a_timeout_that_was_raised_is_lowered,
     a_node_that_is_off_or_old_prevents_a_change, a_node_must_keep_a_watchdog)
