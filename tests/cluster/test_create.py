@@ -26,12 +26,6 @@ GS_GUC = "/opt/openGauss/bin/gs_guc"
 SECOND_VIP, SALES_VIP = "10.99.0.101", "10.99.0.102"
 CREATE_S, SILENCE_S, CLOSED_S, STATUS_S = 600, 3, 90, 120
 PCSD_PORT = 2224
-# Corosync spins until its ring is formed. More nodes than these would starve each
-# other on the lab's few cores, so they start without real-time priority.
-REAL_TIME_NODES = 5
-NO_REAL_TIME = ("mkdir /opt/crowded && cd /opt/crowded && printf '#!/bin/sh\\nexec nice -n -10 "
-                "setpriv --bounding-set -sys_nice /usr/sbin/corosync -f\\n' >corosync && chmod +x "
-                "corosync && echo PATH=/opt/crowded:/usr/sbin:/usr/bin >>/etc/default/corosync")
 
 
 class Create(unittest.TestCase):
@@ -43,10 +37,8 @@ class Create(unittest.TestCase):
         self.addCleanup(self.stage.drop_writer)
         new_hosts.use_default_sockets(self)
         new_hosts.start(self.lab, count, tuned=tuned)
-        for node in self.lab.nodes():
-            if count > REAL_TIME_NODES:
-                self.on(node, NO_REAL_TIME)
-            if firewall:
+        if firewall:
+            for node in self.lab.nodes():
                 self.addCleanup(firewalld.start(self.lab, node).kill)
         self.on("n1", f"printf '{EXAMPLE}' >{COROSYNC_CONF}")
         self.begun = time.monotonic()
