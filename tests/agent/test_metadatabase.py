@@ -17,6 +17,7 @@ import pytest
 from tests import CHECKOUT
 from tests.agent.plain_postgres import OWNER, Postgres, documented_table, free_port
 from tests.harness import speed
+from tests.harness.one_host import own_host
 
 pytestmark = pytest.mark.quick
 
@@ -28,6 +29,7 @@ SECRET = "not to be seen"
 class Courier(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
+        cls.enterClassContext(own_host())
         cls.postgres = Postgres(cls)
         cls.postgres.start()
         cls.directory = cls.postgres.directory
