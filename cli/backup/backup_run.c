@@ -8,20 +8,17 @@
 #include <unistd.h>
 
 #include "cli/admin/command_run.h"
+#include "cli/backup/backup_make.h"
 #include "cli/cib.h"
 #include "cli/driver.h"
-#include "cli/output.h"
-#include "cli/progress.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/tool.h"
-#include "gauss/programs/owner_process.h"
 #include "lib/run.h"
 #include "lib/text.h"
 
 /* Another node's timer may hold the lock for a moment. */
-#define LOCK_MS    10000
-#define OUTPUT_MAX (1024 * 1024)
+#define LOCK_MS 10000
 
 static enum backup_role
 role_of(const struct selection *selection, const struct status_node *self)
@@ -175,66 +172,6 @@ store_result(struct backup_run *run, struct why *why)
 	    value, why);
 }
 
-static void
-print_output(const char *output)
-{
-	struct text_line line;
-
-	while (text_next_line(&output, &line))
-		output_line_format(stderr, "%.*s", (int)line.length, line.at);
-}
-
-/* The first error is the cause; the later ones follow from it.  A full disk
- * needs no details. */
-static void
-explain(const struct backup_run *run, const char *output, struct why *why)
-{
-	const char *error = strstr(output, "ERROR: ");
-
-	if (strstr(output, "No space left on device") != NULL ||
-	    strstr(output, "Disk quota exceeded") != NULL) {
-		why_set(
-		    why, "the disk of %s is full", run->storage.place.catalog);
-		return;
-	}
-	print_output(output);
-	if (error != NULL)
-		why_set(why, "gs_probackup has failed: %.*s",
-		    (int)strcspn(error + 7, "\r\n"), error + 7);
-}
-
-static bool
-run_probackup(const struct backup_run *backup, struct why *why)
-{
-	const struct backup_storage *storage = &backup->storage;
-	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[64];
-	const char *argv[] = { "gs_probackup", "backup", "-B",
-		storage->place.catalog, "--instance", storage->place.instance,
-		"-b", "FULL", "-D", storage->owner.datadir, "-h",
-		storage->owner.socket_dir, "-p", port, "-d", "postgres", "-w",
-		note, NULL };
-	static char output[OUTPUT_MAX];
-	static struct run tool;
-	bool ok;
-
-	snprintf(port, sizeof(port), "%u", storage->owner.port);
-	snprintf(note, sizeof(note), "--note=" BACKUP_NOTE_RELEASE "%u",
-	    backup->facts.release);
-	if (upgrade_state_is_open(backup->facts.upgrade))
-		TEXT_COPY(note, "--note=" BACKUP_NOTE_UPGRADE);
-	owner_run_prepare(&storage->owner, argv,
-	    moment_after(moment_now(), BACKUP_RUN_MS), program, &tool);
-	tool.buffer = output;
-	tool.buffer_size = sizeof(output);
-	progress_begin_logged("waiting for gs_probackup to make the backup");
-	ok = run(&tool, why);
-	progress_end();
-	if (ok)
-		return true;
-	explain(backup, output, why);
-	return false;
-}
-
 /* The exit status of gs_probackup does not prove that there is a backup. */
 static bool
 has_new_backup(const struct backup_run *run, struct why *why)
@@ -281,7 +218,7 @@ make_backup(struct backup_run *run, struct why *why)
 	TEXT_COPY(result->node, run->facts.node);
 	if (!store_result(run, why))
 		return false;
-	ok = run_probackup(run, why);
+	ok = backup_make(&run->storage, &run->facts, why);
 	if (!observe_catalog(run, why))
 		return conclude(run, false, why);
 	ok = ok && has_new_backup(run, why);
