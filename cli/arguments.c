@@ -137,6 +137,29 @@ parse_at(struct arguments *arguments, const char *value)
 	return backup_minute_parse(value, &minute);
 }
 
+static bool
+parse_proofs(struct arguments *arguments, const char *value)
+{
+	struct backup_options options;
+
+	arguments->proofs = value;
+	return backup_proofs_parse(value, &options);
+}
+
+static bool
+parse_full_every(struct arguments *arguments, const char *value)
+{
+	return parse_seconds(value, &arguments->full_days) &&
+	       arguments->full_days <= BACKUP_FULL_DAYS_MAX;
+}
+
+static bool
+parse_archive_within(struct arguments *arguments, const char *value)
+{
+	return parse_seconds(value, &arguments->archive_s) &&
+	       arguments->archive_s <= BACKUP_ARCHIVE_MAX_S;
+}
+
 #define FIELD(field) .offset = offsetof(struct arguments, field)
 
 static const struct row {
@@ -261,6 +284,16 @@ static const struct row {
 	[OPTION_AT] = { { "--at", "HH:MM",
 			    "Makes the daily backup then; the default is 02:00." },
 	    "a time of day such as 02:30", .parse = parse_at },
+	[OPTION_PROOFS] = { { "--proofs", "on|off|DIR",
+				"Restores each full backup as a proof, also in DIR." },
+	    "on, off or an absolute path of letters, digits and /_.,+@:-",
+	    .parse = parse_proofs },
+	[OPTION_FULL_EVERY] = { { "--full-every", "DAYS",
+				    "Makes increments in between; the default is 1." },
+	    "a number from 1 to 31", .parse = parse_full_every },
+	[OPTION_ARCHIVE_WITHIN] = { { "--archive-within", "SECONDS",
+					"Archives each commit this soon; the default is 300." },
+	    "a number from 1 to 3600", .parse = parse_archive_within },
 	[OPTION_RESTORE_TO] = { { "--to", "TIME",
 				    "Restores to a time such as \"2026-01-31 12:00+08\"." },
 	    "a time", FIELD(end) },

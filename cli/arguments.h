@@ -62,6 +62,9 @@ enum option {
 	OPTION_POOLER_WAIT,
 	OPTION_KEEP,
 	OPTION_AT,
+	OPTION_PROOFS,
+	OPTION_FULL_EVERY,
+	OPTION_ARCHIVE_WITHIN,
 	OPTIONS_COUNT,
 };
 
@@ -111,6 +114,8 @@ struct arguments {
 	const char *poolers[POOLERS_MAX]; /* connection strings */
 	unsigned keep;                    /* backups; 0 if not given */
 	const char *at;                   /* a time of day; NULL if not given */
+	const char *proofs; /* "on", "off" or a path; NULL if not given */
+	unsigned full_days, archive_s; /* 0 if not given */
 	bool local, strict, all, to_default;
 	const char
 	    *local_access; /* "owner", "vip" or "all"; NULL if not given */

@@ -206,9 +206,10 @@ static const struct subcommand subcommands[] = {
 	    "with --commit or --undo. Without an option it checks and prints its plan.",
 	    "gaussha upgrade --archive openGauss-All.tar.gz" },
 	{ "backup", "setup|list|now|off|due [DIRECTORY]",
-	    ACCEPTS(OPTION_KEEP) | ACCEPTS(OPTION_AT) | ACCEPTS(OPTION_YES) |
-		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_JSON) |
-		ACCEPTS(OPTION_DATABASE),
+	    ACCEPTS(OPTION_KEEP) | ACCEPTS(OPTION_AT) | ACCEPTS(OPTION_PROOFS) |
+		ACCEPTS(OPTION_FULL_EVERY) | ACCEPTS(OPTION_ARCHIVE_WITHIN) |
+		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DRY_RUN) |
+		ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_DATABASE),
 	    0, "set up daily backups, list them, or make one now",
 	    command_backup, PURPOSE_OPERATE,
 	    "With setup, tries a directory that all nodes share, archives the WAL there,\n"

@@ -53,6 +53,7 @@ backup_properties_query(const char *database, const char *node,
 		[BACKUP_PROPERTY_CONFIG] = ret_properties->config,
 		[BACKUP_PROPERTY_RESULT] = ret_properties->result,
 		[BACKUP_PROPERTY_STORAGE] = ret_properties->storage,
+		[BACKUP_PROPERTY_OPTIONS] = ret_properties->options,
 	};
 	char name[BACKUP_TEXT_MAX];
 	struct cib_answer answer;
@@ -75,6 +76,16 @@ backup_properties_query(const char *database, const char *node,
 	return true;
 }
 
+bool
+backup_properties_config(const struct backup_properties *properties,
+    struct backup_config *ret_config)
+{
+	bool is_valid = backup_config_parse(properties->config, ret_config);
+
+	backup_options_parse(properties->options, &ret_config->options);
+	return is_valid;
+}
+
 int
 backup_config_query(
     const char *database, struct backup_config *ret_config, struct why *why)
@@ -84,7 +95,7 @@ backup_config_query(
 
 	if (!backup_properties_query(database, "", &properties, why))
 		return -1;
-	if (backup_config_parse(properties.config, ret_config))
+	if (backup_properties_config(&properties, ret_config))
 		return 1;
 	if (properties.config[0] == '\0')
 		why_set(why,

@@ -45,10 +45,16 @@ struct backup_properties {
 	char config[BACKUP_TEXT_MAX];
 	char result[BACKUP_TEXT_MAX];
 	char storage[BACKUP_TEXT_MAX]; /* of one node */
+	char options[BACKUP_TEXT_MAX];
 };
 
 bool backup_properties_query(const char *database, const char *node,
     struct backup_properties *ret_properties, struct why *why);
+
+/* Returns false unless the configuration is valid.  Includes the options.
+ * Pure. */
+bool backup_properties_config(const struct backup_properties *properties,
+    struct backup_config *ret_config);
 
 /* Reads what gaussha backup setup has stored.  Returns 1, 0 if there is
  * nothing, or -1 on failure.  Sets *why unless it returns 1. */

@@ -369,7 +369,7 @@ backup_run_due(struct backup_run *run, const struct cib_database *resource,
 	if (!observe_role(run, why) ||
 	    !backup_properties_query(
 		run->database, facts->node, &stored, why) ||
-	    !backup_config_parse(stored.config, &facts->config) ||
+	    !backup_properties_config(&stored, &facts->config) ||
 	    facts->config.is_off || !observe_data(run, resource, why))
 		return true;
 	apply_config(run);

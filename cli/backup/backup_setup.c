@@ -298,6 +298,25 @@ observe_catalog(struct backup_setup *setup)
 	}
 }
 
+/* What the command line does not name stays as it is configured. */
+static void
+complete_wanted(struct backup_setup *setup, const struct backup_config *config)
+{
+	struct backup_options *options = &setup->wanted.options;
+
+	if (setup->wanted.keep == 0)
+		setup->wanted.keep = config->keep;
+	if (!setup->has_minute)
+		setup->wanted.minute = config->minute;
+	if (!setup->has_proofs)
+		(void)backup_proofs_parse(
+		    backup_proofs_text(&config->options), options);
+	if (options->full_days == 0)
+		options->full_days = config->options.full_days;
+	if (options->archive_s == 0)
+		options->archive_s = config->options.archive_s;
+}
+
 static bool
 observe(void *state, struct why *why)
 {
@@ -314,10 +333,7 @@ observe(void *state, struct why *why)
 	if (found == 0)
 		*config = (struct backup_config){ .minute = DEFAULT_MINUTE,
 			.is_off = true };
-	if (setup->wanted.keep == 0)
-		setup->wanted.keep = config->keep;
-	if (!setup->has_minute)
-		setup->wanted.minute = config->minute;
+	complete_wanted(setup, config);
 	observe_catalog(setup);
 	return backup_storage_read_mark(
 		   &setup->run.storage, &setup->mark, why) &&
@@ -393,7 +409,8 @@ decide_action(const struct backup_setup *setup, unsigned last)
 	if (config->is_off && last != BACKUP_SETUP_PROVE)
 		return BACKUP_SETUP_PROVE;
 	if (config->is_off || config->keep != setup->wanted.keep ||
-	    config->minute != setup->wanted.minute)
+	    config->minute != setup->wanted.minute ||
+	    !backup_options_equal(&config->options, &setup->wanted.options))
 		return BACKUP_SETUP_STORE;
 	if (last < BACKUP_SETUP_TIMERS)
 		return BACKUP_SETUP_TIMERS;
@@ -517,6 +534,11 @@ store(const struct backup_setup *setup, const struct backup_config *config,
 {
 	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
 
+	backup_options_format(&config->options, value);
+	if (!backup_run_store(backup_property_name(BACKUP_PROPERTY_OPTIONS,
+				  setup->run.database, "", name),
+		value, why))
+		return false;
 	backup_config_format(config, value);
 	return backup_run_store(backup_property_name(BACKUP_PROPERTY_CONFIG,
 				    setup->run.database, "", name),

@@ -29,7 +29,7 @@ enum backup_setup_action {
 struct backup_setup {
 	/* From the command line, and for the rest from the configuration. */
 	struct backup_config wanted;
-	bool has_minute;
+	bool has_minute, has_proofs;
 
 	/* run.facts has the configuration, or zeros, and the catalog in the
 	 * wanted directory. */

@@ -39,6 +39,11 @@ set_up(const struct arguments *arguments)
 	setup.has_minute =
 	    arguments->at != NULL &&
 	    backup_minute_parse(arguments->at, &setup.wanted.minute);
+	setup.has_proofs =
+	    arguments->proofs != NULL &&
+	    backup_proofs_parse(arguments->proofs, &setup.wanted.options);
+	setup.wanted.options.full_days = arguments->full_days;
+	setup.wanted.options.archive_s = arguments->archive_s;
 	return driver_run(
 	    &backup_setup_command, &setup, arguments, !arguments->dry_run);
 }
@@ -165,6 +170,11 @@ check_usage(
 			     arguments->dry_run))
 		return why_fail(
 		    why, "only backup setup takes --keep, --at and --dry-run");
+	if (!is_setup &&
+	    (arguments->proofs != NULL || arguments->full_days != 0 ||
+		arguments->archive_s != 0))
+		return why_fail(why,
+		    "only backup setup takes --proofs, --full-every and --archive-within");
 	if (arguments->json && verb->run != list)
 		return why_fail(why, "only backup list takes --json");
 	return strlen(arguments->database) < BACKUP_NAME_MAX ||

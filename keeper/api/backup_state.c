@@ -24,13 +24,18 @@ const char *
 backup_property_name(enum backup_property property, const char *database,
     const char *node, char ret_name[BACKUP_TEXT_MAX])
 {
+	static const char *const kinds[] = {
+		[BACKUP_PROPERTY_CONFIG] = "config",
+		[BACKUP_PROPERTY_RESULT] = "result",
+		[BACKUP_PROPERTY_OPTIONS] = "options",
+	};
+
 	if (property == BACKUP_PROPERTY_STORAGE)
 		snprintf(ret_name, BACKUP_TEXT_MAX,
 		    "gaussha-backup-storage-%.64s-%.128s", database, node);
 	else
 		snprintf(ret_name, BACKUP_TEXT_MAX, "gaussha-backup-%s-%.64s",
-		    property == BACKUP_PROPERTY_CONFIG ? "config" : "result",
-		    database);
+		    kinds[property], database);
 	return ret_name;
 }
 
@@ -92,6 +97,64 @@ backup_minute_parse(const char *text, unsigned *ret_minute)
 	minute = strtoul(text + n + 1, NULL, 10);
 	*ret_minute = (unsigned)(hour * 60 + minute);
 	return hour < 24 && minute < 60;
+}
+
+bool
+backup_proofs_parse(const char *text, struct backup_options *options)
+{
+	bool is_directory = backup_directory_is_valid(text, NULL);
+	char *directory = options->proof_directory;
+
+	if (!is_directory && strcmp(text, "on") != 0 &&
+	    strcmp(text, "off") != 0)
+		return false;
+	options->skips_proofs = strcmp(text, "off") == 0;
+	TEXT_COPY(options->proof_directory, is_directory ? text : "");
+	for (size_t n = strlen(directory); n > 1 && directory[n - 1] == '/';)
+		directory[--n] = '\0';
+	return true;
+}
+
+const char *
+backup_proofs_text(const struct backup_options *options)
+{
+	if (options->proof_directory[0] != '\0')
+		return options->proof_directory;
+	return options->skips_proofs ? "off" : "on";
+}
+
+void
+backup_options_parse(const char *text, struct backup_options *ret_options)
+{
+	int64_t days = read_number(text, "full-every");
+	int64_t archive_s = read_number(text, "archive-within");
+	char proofs[BACKUP_DIRECTORY_MAX];
+
+	*ret_options = (struct backup_options){
+		.full_days = days <= BACKUP_FULL_DAYS_MAX ? (unsigned)days : 0,
+		.archive_s =
+		    archive_s <= BACKUP_ARCHIVE_MAX_S ? (unsigned)archive_s : 0,
+	};
+	read_word(text, "proofs", proofs, sizeof(proofs));
+	(void)backup_proofs_parse(proofs, ret_options);
+}
+
+void
+backup_options_format(
+    const struct backup_options *options, char ret_text[BACKUP_TEXT_MAX])
+{
+	snprintf(ret_text, BACKUP_TEXT_MAX,
+	    "proofs=%s full-every=%u archive-within=%u",
+	    backup_proofs_text(options), options->full_days,
+	    options->archive_s);
+}
+
+bool
+backup_options_equal(
+    const struct backup_options *a, const struct backup_options *b)
+{
+	return strcmp(backup_proofs_text(a), backup_proofs_text(b)) == 0 &&
+	       a->full_days == b->full_days && a->archive_s == b->archive_s;
 }
 
 bool

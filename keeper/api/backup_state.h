@@ -3,7 +3,7 @@
  * backup_state.h - what Pacemaker's configuration says about a database's
  * backups.  Pure.  Since 0.7.0.
  *
- * gaussha backup writes three kinds of cluster properties, and the keeper
+ * gaussha backup writes cluster properties, and the keeper
  * judges them.  So all nodes know the state without reading the shared storage,
  * which may hang.  A value consists of words NAME=VALUE; unknown ones are
  * skipped, because later releases may add some.
@@ -21,17 +21,51 @@ struct why;
 #define BACKUP_DIRECTORY_MAX 128
 #define BACKUP_NAME_MAX      64
 #define BACKUP_KEEP_MAX      999
+#define BACKUP_FULL_DAYS_MAX 31
+/* For the age of unarchived commits. */
+#define BACKUP_ARCHIVE_DEFAULT_S 300
+#define BACKUP_ARCHIVE_MAX_S     3600
 
 enum backup_property {
 	BACKUP_PROPERTY_CONFIG, /* struct backup_config */
 	BACKUP_PROPERTY_RESULT, /* struct backup_result */
 	/* Why a node cannot use the directory; missing while it can. */
 	BACKUP_PROPERTY_STORAGE,
+	BACKUP_PROPERTY_OPTIONS, /* struct backup_options; since 0.8.0 */
 };
 
 /* Returns ret_name.  node is used only for BACKUP_PROPERTY_STORAGE. */
 const char *backup_property_name(enum backup_property property,
     const char *database, const char *node, char ret_name[BACKUP_TEXT_MAX]);
+
+/* "proofs=/scratch full-every=7 archive-within=60".  The options have their own
+ * property, because release 0.7.0 drops unknown words when it rewrites the
+ * configuration.  All zeros are the defaults. */
+struct backup_options {
+	bool skips_proofs;
+	/* Where a proof unpacks its backup; "" for beside the data directory.
+	 */
+	char proof_directory[BACKUP_DIRECTORY_MAX];
+	/* Days from one full backup to the next; 0 is the same as 1. */
+	unsigned full_days;
+	/* The limit for the age of unarchived commits; 0 if the user has chosen
+	 * none, so that BACKUP_ARCHIVE_DEFAULT_S applies. */
+	unsigned archive_s;
+};
+
+/* Parses "on", "off" or a directory into the first two members.  Returns false
+ * and changes nothing for any other text. */
+bool backup_proofs_parse(const char *text, struct backup_options *options);
+
+/* Returns the text that backup_proofs_parse() accepts. */
+const char *backup_proofs_text(const struct backup_options *options);
+
+/* A missing or invalid word leaves its default. */
+void backup_options_parse(const char *text, struct backup_options *ret_options);
+void backup_options_format(
+    const struct backup_options *options, char ret_text[BACKUP_TEXT_MAX]);
+bool backup_options_equal(
+    const struct backup_options *a, const struct backup_options *b);
 
 /* "directory=/mnt instance=db keep=7 at=02:00 since=1767225600"; without
  * "since" the schedule is off. */
@@ -43,6 +77,7 @@ struct backup_config {
 	unsigned minute;                /* of the day, in local time */
 	int64_t since_s;                /* when the schedule was turned on */
 	bool is_off;                    /* the schedule is turned off */
+	struct backup_options options;  /* from their own property */
 };
 
 /* The path becomes part of a shell command in postgresql.conf, so it must be
@@ -52,7 +87,8 @@ bool backup_directory_is_valid(const char *path, struct why *why);
 /* Parses "2:00" or "02:00" into the minute of the day. */
 bool backup_minute_parse(const char *text, unsigned *ret_minute);
 
-/* Returns false unless the text is a complete and valid configuration. */
+/* Returns false unless the text is a complete and valid configuration.  The
+ * options get their defaults. */
 bool backup_config_parse(const char *text, struct backup_config *ret_config);
 void backup_config_format(
     const struct backup_config *config, char ret_text[BACKUP_TEXT_MAX]);

@@ -78,10 +78,14 @@ static bool
 read_state(const struct database *database, struct backup_config *ret_config,
     struct backup_result *ret_result)
 {
+	if (!backup_config_parse(
+		value_of(database, BACKUP_PROPERTY_CONFIG, ""), ret_config))
+		return false;
+	backup_options_parse(value_of(database, BACKUP_PROPERTY_OPTIONS, ""),
+	    &ret_config->options);
 	backup_result_parse(
 	    value_of(database, BACKUP_PROPERTY_RESULT, ""), ret_result);
-	return backup_config_parse(
-	    value_of(database, BACKUP_PROPERTY_CONFIG, ""), ret_config);
+	return true;
 }
 
 void

@@ -430,8 +430,11 @@ repeat_phases(const unsigned char *bytes, size_t n, unsigned char *buf)
 static size_t
 write_backup_config(unsigned char *buf)
 {
-	static const struct backup_config config = { "/mnt/shop", "db", 7, 150,
-		1767225600, false };
+	static const struct backup_config config = { .directory = "/mnt/shop",
+		.instance = "db",
+		.keep = 7,
+		.minute = 150,
+		.since_s = 1767225600 };
 
 	backup_config_format(&config, (char *)buf);
 	return strlen((char *)buf);
