@@ -50,7 +50,7 @@ fi \
 %endif
 
 Name:           gaussha
-Version:        0.7.0
+Version:        0.8.0
 Release:        1%{?dist}
 Summary:        High availability for openGauss on Pacemaker and Corosync
 License:        GPL-2.0-or-later
@@ -186,6 +186,9 @@ fi
 %ghost %dir %attr(0755,root,root) /run/gaussha
 
 %changelog
+* Mon Jan 04 2027 GaussHA maintainers <maintainers@gaussha.example> - 0.8.0-1
+- Runs beside nodes of 0.7.0.
+
 * Tue Dec 29 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.7.0-1
 - An open kept copy and a restore listen on no TCP port. Close and reopen a
   copy that is open during this upgrade.
