@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/backup_tablespaces.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "gauss/files/small_file.h"
+#include "gauss/files/tablespaces.h"
+#include "gauss/instance.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define LOCATIONS "/pg_location/"
+#define MAP_MAX   (256 * 1024)
+
+struct external_list {
+	char node_name[TABLESPACE_NAME_MAX];
+	char text[BACKUP_EXTERNAL_MAX];
+};
+
+static bool
+add_external(
+    const struct tablespace *tablespace, void *context, struct why *why)
+{
+	struct external_list *list = context;
+	char path[PATH_MAX];
+
+	if (!tablespace->is_outer)
+		return true;
+	if (!tablespace_find_files(tablespace, list->node_name, path))
+		return why_fail(why,
+		    "the tablespace in %.300s has no files of this node: is its disk mounted?",
+		    tablespace->location);
+	if (strpbrk(path, ": \t'\\") != NULL)
+		return why_fail(why,
+		    "gs_probackup cannot back up the tablespace in %.300s, because of a colon, blank or quote in that path",
+		    path);
+	return TEXT_APPEND(list->text, "%s%s", list->text[0] == '\0' ? "" : ":",
+		   path) ||
+	       why_fail(why,
+		   "gs_probackup cannot back up so many tablespaces outside the data directory: their paths exceed %d bytes in all",
+		   BACKUP_EXTERNAL_MAX);
+}
+
+bool
+backup_tablespaces_option(const struct instance *instance,
+    char ret_option[BACKUP_EXTERNAL_OPTION_MAX], struct why *why)
+{
+	struct external_list list = { 0 };
+
+	if (!tablespaces_node_name(instance, list.node_name, why) ||
+	    !tablespaces_each(instance, add_external, &list, why))
+		return false;
+	snprintf(ret_option, BACKUP_EXTERNAL_OPTION_MAX, BACKUP_EXTERNAL "%s",
+	    list.text[0] == '\0' ? "none" : list.text);
+	return true;
+}
+
+/* Finds LOCATION/PG_9.2_DATE_NAME in the list, or LOCATION itself, which an
+ * administrator passes by openGauss's manual. */
+static void
+find_external(const char *externals, struct backup_tablespace *tablespace)
+{
+	const size_t nlocation = strlen(tablespace->location);
+	size_t n;
+
+	for (const char *at = externals; *at != '\0';
+	     at += n + (at[n] != '\0')) {
+		const char *rest;
+
+		n = strcspn(at, ":");
+		if (n < nlocation ||
+		    strncmp(at, tablespace->location, nlocation) != 0)
+			continue;
+		rest = at + nlocation;
+		if (rest + strspn(rest, "/") == at + n ||
+		    (strncmp(rest, "/PG_", 4) == 0 &&
+			rest + 1 + strcspn(rest + 1, "/:") == at + n))
+			snprintf(tablespace->external,
+			    sizeof(tablespace->external), "%.*s", (int)n, at);
+	}
+}
+
+bool
+backup_tablespace_parse(const struct text_line *line, const char *externals,
+    struct backup_tablespace *ret_tablespace)
+{
+	struct backup_tablespace *tablespace = ret_tablespace;
+	const size_t noid = strspn(line->at, "0123456789");
+	const char *inner;
+
+	memset(tablespace, 0, sizeof(*tablespace));
+	if (noid == 0 || noid >= sizeof(tablespace->oid) ||
+	    line->length < noid + 2 || line->length >= BACKUP_LOCATION_MAX ||
+	    strncmp(line->at + noid, " /", 2) != 0)
+		return false;
+	memcpy(tablespace->oid, line->at, noid);
+	memcpy(
+	    tablespace->location, line->at + noid + 1, line->length - noid - 1);
+	/* gs_probackup would read another path than the one that is mapped. */
+	if (strpbrk(tablespace->location, " \t\r\v\f=\\") != NULL ||
+	    strstr(tablespace->location, "/../") != NULL ||
+	    strcmp(strrchr(tablespace->location, '/'), "/..") == 0)
+		return false;
+	find_external(externals, tablespace);
+	inner = strstr(tablespace->location, LOCATIONS);
+	if (inner != NULL && tablespace->external[0] == '\0')
+		TEXT_COPY(tablespace->inner, inner + 1);
+	return true;
+}
+
+static bool
+read_file(const char *directory, const char *name, char text[MAP_MAX],
+    struct why *why)
+{
+	const ssize_t n = small_file_read(directory, name, text, MAP_MAX);
+
+	if (n == -ENOENT)
+		text[0] = '\0';
+	return n >= 0 || n == -ENOENT ||
+	       why_fail(why, "%.300s/%s cannot be read: %s", directory, name,
+		   strerror((int)-n));
+}
+
+static bool
+read_externals(const char *directory, char text[MAP_MAX],
+    char ret_externals[BACKUP_LOCATION_MAX], struct why *why)
+{
+	static const char name[] = "external-dirs = '";
+	const char *rest = text;
+	struct text_line line;
+
+	ret_externals[0] = '\0';
+	if (!read_file(directory, "backup.control", text, why))
+		return false;
+	while (text_next_line(&rest, &line))
+		if (strncmp(line.at, name, strlen(name)) == 0)
+			snprintf(ret_externals, BACKUP_LOCATION_MAX, "%.*s",
+			    (int)strcspn(line.at + strlen(name), "'\n"),
+			    line.at + strlen(name));
+	return true;
+}
+
+/* A location outside the data directory may be named pg_location too. */
+static void
+verify_inner(const char *directory, struct backup_tablespace *tablespace)
+{
+	char path[PATH_MAX + BACKUP_LOCATION_MAX];
+
+	snprintf(
+	    path, sizeof(path), "%s/database/%s", directory, tablespace->inner);
+	if (faccessat(AT_FDCWD, path, F_OK, AT_EACCESS) != 0 && errno == ENOENT)
+		tablespace->inner[0] = '\0';
+}
+
+bool
+backup_tablespaces_each(const char *directory,
+    bool (*visit)(const struct backup_tablespace *tablespace, void *context,
+	struct why *why),
+    void *context, struct why *why)
+{
+	static char text[MAP_MAX];
+	char externals[BACKUP_LOCATION_MAX];
+	struct backup_tablespace tablespace;
+	const char *rest = text;
+	struct text_line line;
+
+	if (!read_externals(directory, text, externals, why) ||
+	    !read_file(directory, "database/tablespace_map", text, why))
+		return false;
+	while (text_next_line(&rest, &line)) {
+		if (!backup_tablespace_parse(&line, externals, &tablespace))
+			return why_fail(why,
+			    "%.300s/database/tablespace_map has an invalid line",
+			    directory);
+		verify_inner(directory, &tablespace);
+		if (!visit(&tablespace, context, why))
+			return false;
+	}
+	return true;
+}
+
+static bool
+is_contained(const struct backup_tablespace *tablespace, void *ret_lacks,
+    struct why *why)
+{
+	if (tablespace->external[0] != '\0' || tablespace->inner[0] != '\0')
+		return true;
+	*(bool *)ret_lacks = true;
+	return why_fail(why, "it lacks the files of the tablespace in %.300s",
+	    tablespace->location);
+}
+
+bool
+backup_tablespaces_lacks_any(const char *directory, struct why *why)
+{
+	bool lacks = false;
+
+	(void)backup_tablespaces_each(directory, is_contained, &lacks, why);
+	return lacks;
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * backup_tablespaces.h - gets the tablespaces into a backup, and finds them in
+ * a stored one.
+ *
+ * gs_probackup skips a tablespace outside the data directory, because it looks
+ * for PG_9.2_DATE, while the server appends its node name. So each such
+ * directory is passed as an external directory. gs_probackup does not check
+ * the pages in these; only a proof finds a torn one.
+ */
+#ifndef CLI_BACKUP_BACKUP_TABLESPACES_H
+#define CLI_BACKUP_BACKUP_TABLESPACES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct instance;
+struct text_line;
+struct why;
+
+/* gs_probackup cannot read a longer line of its backup.control. */
+#define BACKUP_EXTERNAL_MAX 1000
+#define BACKUP_EXTERNAL     "--external-dirs="
+#define BACKUP_EXTERNAL_OPTION_MAX                                             \
+	(sizeof(BACKUP_EXTERNAL) + BACKUP_EXTERNAL_MAX)
+
+/* Writes the option for gs_probackup backup, also if there are no tablespaces.
+ * Returns false and sets *why if a tablespace cannot be backed up. */
+bool backup_tablespaces_option(const struct instance *instance,
+    char ret_option[BACKUP_EXTERNAL_OPTION_MAX], struct why *why);
+
+#define BACKUP_LOCATION_MAX 1024
+
+struct backup_tablespace {
+	char oid[16];
+	char location[BACKUP_LOCATION_MAX]; /* on the node of the backup */
+	/* The external directory that has its files, or "". */
+	char external[BACKUP_EXTERNAL_MAX];
+	/* Otherwise its place in the data directory, "pg_location/...", or "".
+	 */
+	char inner[BACKUP_LOCATION_MAX];
+};
+
+/* Parses a line of tablespace_map. externals is the value of external-dirs in
+ * backup.control. Returns false if the line is invalid. Pure. */
+bool backup_tablespace_parse(const struct text_line *line,
+    const char *externals, struct backup_tablespace *ret_tablespace);
+
+/*
+ * The functions below read a backup's directory in the catalog. Call them with
+ * the owner's rights.
+ */
+
+/* Calls visit for each tablespace, until it returns false. Returns false and
+ * sets *why if the backup's files are unreadable or invalid. */
+bool backup_tablespaces_each(const char *directory,
+    bool (*visit)(const struct backup_tablespace *tablespace, void *context,
+	struct why *why),
+    void *context, struct why *why);
+
+/* Returns true and sets *why if the backup lacks the files of a tablespace, as
+ * those of 0.7.0 do. An unreadable backup is not known to lack any. */
+bool backup_tablespaces_lacks_any(const char *directory, struct why *why);
+
+#endif

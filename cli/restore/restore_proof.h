@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * restore_proof.h - proves a backup by restoring it beside the running
+ * database, and deletes the result.
+ *
+ * The primary writes a random mark into its WAL and archives it. The backup
+ * must replay the archive up to that mark, and all of its tables and indexes
+ * must then be readable. A proof changes nothing of the cluster, so it takes no
+ * lock of the cluster. The caller is root.
+ */
+#ifndef CLI_RESTORE_RESTORE_PROOF_H
+#define CLI_RESTORE_RESTORE_PROOF_H
+
+#include <stdbool.h>
+
+struct backup;
+struct backup_place;
+struct instance;
+struct why;
+
+enum proof_outcome {
+	PROOF_PASSED,
+	PROOF_FAILED, /* the backup or the archive is bad */
+	/* The other outcomes say nothing about the backup. */
+	PROOF_NO_ROOM,
+	PROOF_NOT_TRIED, /* for example, there is no primary */
+};
+
+/* Proves the backup with this id, which may be an increment. parent is the
+ * directory in which it is unpacked, or "" for that of the data directory. Sets
+ * *why unless the proof has passed. */
+enum proof_outcome restore_proof_run(
+    const char *database, const char *id, const char *parent, struct why *why);
+
+/* Returns false and sets *why if the backup does not fit into that parent. */
+bool restore_proof_has_room(const struct instance *owner,
+    const struct backup_place *place, const struct backup *backup,
+    const char *parent, struct why *why);
+
+#endif
