@@ -20,7 +20,8 @@ struct json_storage {
 };
 
 static struct json_object *
-parse_with(struct json_tokener *tokener, const char *text, struct why *why)
+parse_with(
+    struct json_tokener *tokener, const char *text, int flags, struct why *why)
 {
 	size_t n = strlen(text);
 	struct json_object *root;
@@ -30,9 +31,9 @@ parse_with(struct json_tokener *tokener, const char *text, struct why *why)
 		why_set(why, "not JSON: the text is too long");
 		return NULL;
 	}
-	/* The strict mode rejects text after the value.  The parser gets the
-	 * NUL too, so that it expects no more input. */
-	json_tokener_set_flags(tokener, JSON_TOKENER_STRICT);
+	json_tokener_reset(tokener);
+	json_tokener_set_flags(tokener, flags);
+	/* The parser gets the NUL too, so that it expects no more input. */
 	root = json_tokener_parse_ex(tokener, text, (int)n + 1);
 	error = json_tokener_get_error(tokener);
 	if (root == NULL && error == json_tokener_success)
@@ -43,19 +44,42 @@ parse_with(struct json_tokener *tokener, const char *text, struct why *why)
 	return root;
 }
 
+/*
+ * Only the strict mode rejects comments and text after the value.  But in
+ * json-c 0.18 it also rejects every byte above 0x7f, so it checks a copy in
+ * which those bytes are replaced.
+ */
+static struct json_object *
+parse_strictly(
+    struct json_tokener *tokener, const char *text, char *copy, struct why *why)
+{
+	struct json_object *root;
+
+	for (char *at = copy; *at != '\0'; at++)
+		if ((unsigned char)*at > 0x7f)
+			*at = '?';
+	root = parse_with(tokener, copy, JSON_TOKENER_STRICT, why);
+	if (root == NULL || strcmp(copy, text) == 0)
+		return root;
+	json_object_put(root);
+	return parse_with(tokener, text, 0, why);
+}
+
 struct json_object *
 json_table_parse_tree(const char *text, struct why *why)
 {
 	struct json_tokener *tokener =
 	    json_tokener_new_ex(JSON_TABLE_DEPTH_MAX);
-	struct json_object *root;
+	struct json_object *root = NULL;
+	char *copy = strdup(text);
 
-	if (tokener == NULL) {
+	if (tokener == NULL || copy == NULL)
 		why_set(why, "there is not enough memory to parse JSON");
-		return NULL;
-	}
-	root = parse_with(tokener, text, why);
-	json_tokener_free(tokener);
+	else
+		root = parse_strictly(tokener, text, copy, why);
+	if (tokener != NULL)
+		json_tokener_free(tokener);
+	free(copy);
 	return root;
 }
 

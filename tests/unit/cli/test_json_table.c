@@ -98,7 +98,7 @@ a_text_that_is_cut_or_continued_is_refused(void)
 	static const char *const texts[] = { "", "{", "{\"text\":\"a",
 		"{\"number\":1", "{\"a\"}", "{\"a\":1,}", "[1,]", "[1 2]",
 		"[1}", "{} {}", "{}\nwarning", "{}}", "/* a */{}", "nul",
-		"\"\\x\"" };
+		"\"\\x\"", "[\"\xc3\xa9\",]", "{}\xc3\xa9", "[\xc3\xa9]" };
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
 		CHECK(!reads(texts[i]));
