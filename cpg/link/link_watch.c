@@ -22,7 +22,7 @@ static bool
 is_listed(const struct origin *from)
 {
 	return from->sender != SENDER_UNLISTED &&
-	       from->sender != SENDER_REMOVED;
+	       from->sender != SENDER_REMOVED && from->sender != SENDER_FOREIGN;
 }
 
 static unsigned
@@ -671,8 +671,11 @@ handle_message(struct link_watch *watch, const struct link_message *message,
 		is_peer = identify(watch, message, from, now);
 	}
 	if (!is_peer) {
-		/* To a removed server, the nodes may look like copies. */
-		if (from->sender != SENDER_COPY ||
+		/* A copy or another cluster's node displaces no node, and gets
+		 * no reply that could displace it.  But to a removed server
+		 * the nodes may look like either. */
+		if ((from->sender != SENDER_COPY &&
+			from->sender != SENDER_FOREIGN) ||
 		    message->identity.removed_s != 0)
 			on_other_nodelist(watch, message, from, now);
 		return;

@@ -28,9 +28,10 @@ decide_sender(const struct roster *roster, const struct sender_facts *facts,
 	if (facts->is_at_address && facts->has_same_list && !facts->has_rival &&
 	    (retired != NULL || is_foreign))
 		return SENDER_NEWCOMER;
+	if (retired == NULL && is_foreign)
+		return SENDER_FOREIGN;
 	if (retired == NULL && facts->is_at_address)
-		return is_foreign && facts->has_rival ? SENDER_UNLISTED
-						      : SENDER_NODE;
+		return SENDER_NODE;
 	/* This node's list may lack a new address, so it stops no such sender.
 	 */
 	if (retired == NULL && facts->is_listed &&
@@ -126,6 +127,11 @@ describe(const struct stranger *stranger, const struct config *config,
 		TEXT_APPEND(why->text,
 		    "the server at %s runs as %s with the records of another cluster or an earlier membership",
 		    host, name);
+		break;
+	case SENDER_FOREIGN:
+		TEXT_APPEND(why->text,
+		    "the server at %s belongs to another cluster, which has the same Corosync key and lists an address of this node",
+		    host);
 		break;
 	}
 }

@@ -29,6 +29,7 @@ enum sender_kind {
 	/* It has a node's place, but void records. It will set them aside when
 	 * it joins the group. */
 	SENDER_NEWCOMER,
+	SENDER_FOREIGN, /* a node of another cluster that has the same key */
 };
 
 /* For SENDER_REMOVED, ret_when_s gets the time of the removal. */

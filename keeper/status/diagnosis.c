@@ -386,7 +386,7 @@ find_strangers(const struct database *database, struct moment now,
 		    "%s", remedy.text);
 	findings_set_remedy(pass_on(findings, FINDING_FOREIGN_NODE, "",
 				keeper->links.status.strangers.text),
-	    "unless it is a node of the cluster that serves, run pcs cluster destroy there, or switch it off");
+	    "unless it is a node of a cluster that serves, run pcs cluster destroy there, or switch it off");
 }
 
 /* A keeper refreshes a standby's resource by itself.  For a primary that would

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The watch of the links with an nft that can fail. */
+/* The watch of the links without its privileged half. */
 #include "cpg/link/link_watch.h"
+
+#include <netinet/in.h>
+#include <poll.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include "tests/unit/check.h"
 
@@ -35,7 +40,7 @@ link_privileged_ask_corosync(struct link_privileged *privileged, bool is_anew,
 	*ret_report = watch.corosync;
 }
 
-/* These cases neither read the key nor record a removal. */
+/* These cases cannot read the key or record a removal. */
 
 bool
 link_privileged_read_key(struct link_privileged *privileged,
@@ -111,5 +116,52 @@ a_host_without_nft_does_not_warn_while_it_needs_no_rules(void)
 	CHECK_EQ(nft.nrequests, 1);
 }
 
-CHECK_CASES(rules_that_stay_are_reported_until_a_retry_removes_them,
+/* Node 2 of that cluster has served for an hour, and lists this node. */
+static void
+receive_from_cluster(uint32_t cluster)
+{
+	const struct link_message message = { .sender = 2,
+		.served_s = 3600,
+		.is_answer = true,
+		.nnodes = 2,
+		.nodes = { 1, 2 },
+		.heartbeats = { [1] = { .epoch = 5, .has_corosync = true } },
+		.identity = { .cluster = cluster, .installation = 80 } };
+	struct sockaddr_in at = { .sin_family = AF_INET,
+		.sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
+	int fd = socket(AF_INET, SOCK_DGRAM, 0);
+	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
+	size_t n = link_message_put(&message, watch.key, bytes);
+	socklen_t length = sizeof(at);
+
+	CHECK_EQ(bind(fd, (struct sockaddr *)&at, length), 0);
+	CHECK_EQ(getsockname(fd, (struct sockaddr *)&at, &length), 0);
+	CHECK_EQ(sendto(fd, bytes, n, 0, (struct sockaddr *)&at, length), n);
+	CHECK_EQ(poll(&(struct pollfd){ fd, POLLIN, 0 }, 1, 10000), 1);
+	watch.socket.n = 1;
+	watch.socket.links[0].fd = fd;
+	link_watch_receive(&watch, now);
+	close(fd);
+}
+
+static void
+only_a_server_of_the_same_cluster_stops_this_node(void)
+{
+	struct why why;
+
+	begin();
+	watch.order.roster.cluster = 7;
+	for (int second = 0; second < 8; second++) {
+		now = moment_after(now, 1000);
+		receive_from_cluster(8);
+	}
+	CHECK_EQ(watch.left_out_by, 0);
+	strangers_text(&watch.strangers, &watch.corosync.config, now, &why);
+	CHECK_HAS(why.text, "127.0.0.1 belongs to another cluster");
+	receive_from_cluster(7);
+	CHECK_EQ(watch.left_out_by, 2);
+}
+
+CHECK_CASES(only_a_server_of_the_same_cluster_stops_this_node,
+    rules_that_stay_are_reported_until_a_retry_removes_them,
     a_host_without_nft_does_not_warn_while_it_needs_no_rules)

@@ -32,7 +32,11 @@ a_sender_is_known_by_its_installation_and_address(void)
 		{ { 2, 0, 0, 1, 0, 1, 0 }, SENDER_REMOVED, 100 },
 		{ { 2, 7, 21, 1, 1, 1, 0 }, SENDER_NEWCOMER, 0 },
 		{ { 2, 8, 80, 1, 1, 1, 0 }, SENDER_NEWCOMER, 0 },
-		{ { 2, 8, 80, 1, 0, 1, 0 }, SENDER_UNLISTED, 0 },
+		{ { 2, 8, 80, 1, 0, 1, 0 }, SENDER_FOREIGN, 0 },
+		{ { 2, 8, 80, 1, 1, 0, 0 }, SENDER_FOREIGN, 0 },
+		{ { 2, 8, 80, 1, 1, 1, 1 }, SENDER_FOREIGN, 0 },
+		{ { 4, 8, 80, 0, 0, 0, 0 }, SENDER_FOREIGN, 0 },
+		{ { 2, 8, 21, 1, 0, 0, 0 }, SENDER_REMOVED, 200 },
 		{ { 4, 7, 40, 0, 0, 0, 0 }, SENDER_UNLISTED, 0 },
 	};
 
