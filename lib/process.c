@@ -7,6 +7,7 @@
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -57,6 +58,26 @@ process_close_from(int first)
 {
 	if (syscall(SYS_close_range, first, ~0U, 0) != 0)
 		close_each_from(first);
+}
+
+bool
+process_unmap_shared(void)
+{
+	FILE *maps = fopen("/proc/self/maps", "re");
+	char *line = NULL, rights[5];
+	size_t size = 0;
+	bool ok = true;
+	void *from, *to;
+
+	if (maps == NULL)
+		return false;
+	while (ok && getline(&line, &size, maps) > 0)
+		if (sscanf(line, "%p-%p %4s", &from, &to, rights) == 3 &&
+		    rights[1] == 'w' && rights[3] == 's')
+			ok = munmap(from, (uintptr_t)to - (uintptr_t)from) == 0;
+	free(line);
+	(void)fclose(maps);
+	return ok;
 }
 
 void

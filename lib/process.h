@@ -20,6 +20,10 @@ void process_reset_signals(void);
 /* Closes all descriptors from `first` on. */
 void process_close_from(int first);
 
+/* Unmaps all writable shared memory, such as that of a connection to Corosync.
+ * Returns false if some may be left. */
+bool process_unmap_shared(void);
+
 /*
  * These give up what a daemon of high priority has, for programs that another
  * user could replace.

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cli/admin/pooler_code.h"
+#include "cli/admin/pooler_console.h"
 #include "cli/interrupt.h"
 #include "cli/language.h"
 #include "cli/output.h"
@@ -19,7 +20,6 @@
 #include "cli/status_lookup.h"
 #include "cli/tool.h"
 #include "cpg/group.h"
-#include "gauss/sessions/libpq.h"
 #include "keeper/api/client.h"
 #include "lib/child.h"
 #include "lib/run.h"
@@ -47,7 +47,7 @@ struct pause {
 	struct pooler_order order;
 	/* For RESUME.  They are opened beforehand, because a login may need a
 	 * query, which the pause would hold. */
-	struct session *consoles[POOLERS_MAX];
+	struct pooler_console consoles[POOLERS_MAX];
 	unsigned paused; /* a bit for each pooler that is left to resume */
 
 	struct group *group;
@@ -75,26 +75,22 @@ has_passed(struct moment deadline)
  * PgBouncer's console.
  */
 
-/* Ignores PGPASSWORD and the like, because the guards do not have them. */
-static struct session *
-open_console(const char *conninfo, struct why *why)
-{
-	struct session *console;
-
-	libpq_forget_environment();
-	console = session_open_pooler(conninfo, from_now(REPLY_MS), why);
-	if (console == NULL)
-		why_prefix(
-		    why, "cannot connect to the pooler \"%s\"", conninfo);
-	return console;
-}
-
 /* All errors of the console have the same SQLSTATE. */
 static bool
-send_resume(struct session *console, const char *command, struct why *why)
+send_resume(
+    struct pooler_console *console, const char *command, struct why *why)
 {
-	return session_execute(console, from_now(REPLY_MS), command, why) ||
-	       strstr(why->text, "is not paused") != NULL;
+	pooler_console_send(console, command);
+	switch (pooler_console_await(console, from_now(REPLY_MS), why)) {
+	case CONSOLE_DONE:
+		return true;
+	case CONSOLE_REFUSED:
+		return strstr(why->text, "is not paused") != NULL;
+	case CONSOLE_PENDING:
+	case CONSOLE_LOST:
+		break;
+	}
+	return false;
 }
 
 /* The console's own database is never paused, so resuming it only tests the
@@ -102,7 +98,7 @@ send_resume(struct session *console, const char *command, struct why *why)
 static bool
 check_console(const char *conninfo, struct why *why)
 {
-	struct session *console;
+	struct pooler_console console;
 	bool ok;
 
 	if (strchr(conninfo, '\n') != NULL)
@@ -111,11 +107,10 @@ check_console(const char *conninfo, struct why *why)
 		why_prefix(why, "--pooler");
 		return false;
 	}
-	console = open_console(conninfo, why);
-	if (console == NULL)
+	if (!pooler_console_open(conninfo, &console, why))
 		return false;
-	ok = send_resume(console, "RESUME pgbouncer", why);
-	session_close(console);
+	ok = send_resume(&console, "RESUME pgbouncer", why);
+	pooler_console_close(&console);
 	if (!ok)
 		why_prefix(why,
 		    "\"%s\" must name a PgBouncer and one of its admin_users",
@@ -138,13 +133,17 @@ pooler_check(const struct arguments *arguments, struct why *why)
 static bool
 resume_one(struct pause *pause, unsigned i, struct why *why)
 {
-	struct session **console = &pause->consoles[i];
+	struct pooler_console *console = &pause->consoles[i];
 
-	if (*console != NULL && send_resume(*console, "RESUME", why))
+	if (send_resume(console, "RESUME", why))
 		return true;
-	session_close(*console);
-	*console = open_console(pause->order.poolers[i], why);
-	return *console != NULL && send_resume(*console, "RESUME", why);
+	pooler_console_close(console);
+	if (pooler_console_open(pause->order.poolers[i], console, why) &&
+	    send_resume(console, "RESUME", why))
+		return true;
+	/* A late reply must not count for the next attempt. */
+	pooler_console_close(console);
+	return false;
 }
 
 /*
@@ -252,11 +251,10 @@ join_pause(struct pause *pause, struct why *why)
 							    on_pause_message };
 	char name[WIRE_NAME_MAX + 16];
 
-	for (unsigned i = 0; i < pause->order.npoolers; i++) {
-		pause->consoles[i] = open_console(pause->order.poolers[i], why);
-		if (pause->consoles[i] == NULL)
+	for (unsigned i = 0; i < pause->order.npoolers; i++)
+		if (!pooler_console_open(
+			pause->order.poolers[i], &pause->consoles[i], why))
 			return false;
-	}
 	snprintf(name, sizeof(name), "gaussha-pooler-%s", pause->order.group);
 	pause->group = group_open(name, &listener, pause, why);
 	pause->naddresses = count_primary_addresses(pause->order.database);
@@ -304,7 +302,7 @@ static void
 leave_pause(struct pause *pause)
 {
 	for (unsigned i = 0; i < pause->order.npoolers; i++)
-		session_close(pause->consoles[i]);
+		pooler_console_close(&pause->consoles[i]);
 	group_close(pause->group);
 }
 
@@ -454,10 +452,10 @@ start_guards(const struct pooler_order *order, struct why *why)
 	       why_fail(why, "no node could resume the pooler after a failure");
 }
 
-/* Closes each session whose PAUSE has returned.  A pooler that refuses was
+/* Closes each console whose PAUSE has returned.  A pooler that refuses was
  * paused by another administrator, and must not be resumed. */
 static bool
-poll_pauses(struct pause *pause, struct session *sessions[],
+poll_pauses(struct pause *pause, struct pooler_console consoles[],
     const char **ret_busy, struct why *why)
 {
 	bool ok = true;
@@ -465,42 +463,44 @@ poll_pauses(struct pause *pause, struct session *sessions[],
 	*ret_busy = NULL;
 	for (unsigned i = 0; i < pause->order.npoolers; i++) {
 		const char *name = pause->order.poolers[i];
-		struct moment deadline = from_now(POLL_MS);
 
-		if (sessions[i] == NULL)
+		if (!pooler_console_is_open(&consoles[i]))
 			continue;
-		if (!session_has_answered(sessions[i], deadline)) {
+		switch (pooler_console_await(
+		    &consoles[i], from_now(POLL_MS), NULL)) {
+		case CONSOLE_PENDING:
 			*ret_busy = name;
-			if (!has_passed(deadline))
-				ok = why_fail(why,
-				    "the pooler \"%s\" has closed the connection",
-				    name);
 			continue;
-		}
-		if (session_sqlstate(sessions[i])[0] != '\0') {
+		case CONSOLE_LOST:
+			ok = why_fail(why,
+			    "the pooler \"%s\" has closed the connection",
+			    name);
+			break;
+		case CONSOLE_REFUSED:
 			pause->paused &= ~(1u << i);
 			ok = why_fail(why,
 			    "the pooler \"%s\" is paused already, or is named twice",
 			    name);
+			break;
+		case CONSOLE_DONE:
+			break;
 		}
-		session_close(sessions[i]);
-		sessions[i] = NULL;
+		pooler_console_close(&consoles[i]);
 	}
 	return ok;
 }
 
-/* PAUSE blocks its session until all transactions have ended. */
+/* PAUSE blocks its console until all transactions have ended. */
 static bool
-pause_all(struct pause *pause, struct session *sessions[], unsigned wait_s,
-    struct why *why)
+pause_all(struct pause *pause, struct pooler_console consoles[],
+    unsigned wait_s, struct why *why)
 {
 	const struct pooler_order *order = &pause->order;
 	struct moment deadline;
 	const char *busy;
 
 	for (unsigned i = 0; i < order->npoolers; i++)
-		if ((sessions[i] = open_console(order->poolers[i], why)) ==
-		    NULL)
+		if (!pooler_console_open(order->poolers[i], &consoles[i], why))
 			return false;
 	pause->paused = (1u << order->npoolers) - 1;
 	if (!announce_paused(pause, why)) {
@@ -508,11 +508,10 @@ pause_all(struct pause *pause, struct session *sessions[], unsigned wait_s,
 		return false;
 	}
 	deadline = from_now((int64_t)wait_s * 1000);
-	/* poll_pauses() reports a failure. */
 	for (unsigned i = 0; i < order->npoolers; i++)
-		(void)session_send(sessions[i], deadline, "PAUSE", NULL);
+		pooler_console_send(&consoles[i], "PAUSE");
 	do {
-		if (!poll_pauses(pause, sessions, &busy, why) ||
+		if (!poll_pauses(pause, consoles, &busy, why) ||
 		    !announce_paused(pause, why))
 			return false;
 		if ((pause->paused & pause->resumed) != 0)
@@ -541,7 +540,7 @@ bool
 pooler_pause(
     const struct arguments *arguments, const char *database, struct why *why)
 {
-	struct session *sessions[POOLERS_MAX] = { NULL };
+	struct pooler_console consoles[POOLERS_MAX] = { { 0 } };
 	struct pooler_order *order = &own_pause.order;
 	bool ok;
 
@@ -554,11 +553,11 @@ pooler_pause(
 	ok = join_pause(&own_pause, why) && start_guards(order, why);
 	interrupt_note("the nodes resume the pooler by themselves");
 	progress_begin("waiting for the pooler's transactions to end");
-	ok = ok && pause_all(&own_pause, sessions,
+	ok = ok && pause_all(&own_pause, consoles,
 		       arguments->wait_s > 0 ? arguments->wait_s : WAIT_S, why);
 	progress_end();
 	for (unsigned i = 0; i < order->npoolers; i++)
-		session_close(sessions[i]);
+		pooler_console_close(&consoles[i]);
 	if (ok) {
 		output_line(stdout, "the pooler is paused");
 		return true;

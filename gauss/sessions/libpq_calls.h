@@ -2,6 +2,7 @@
 /* The libpq functions in use, without the prefix PQ. Included several times,
  * with different definitions of CALL. */
 CALL(clear);
+CALL(conndefaults);
 CALL(connectionNeedsPassword);
 CALL(connectPoll);
 CALL(connectStartParams);

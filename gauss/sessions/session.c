@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
@@ -357,10 +358,16 @@ open_with_parameters(const char *const keys[], const char *const values[],
     struct moment deadline, struct why *why)
 {
 	struct session_target target = { .host = NULL };
-	struct session *session = calloc(1, sizeof(*session));
-	PGconn *conn = libpq()->connectStartParams(keys, values, 1);
+	struct session *session;
 	enum session_failure failure;
+	PGconn *conn;
 
+	if (geteuid() == 0) {
+		why_set(why, "root does not connect to another host's server");
+		return NULL;
+	}
+	session = calloc(1, sizeof(*session));
+	conn = libpq()->connectStartParams(keys, values, 1);
 	if (session == NULL || conn == NULL)
 		why_set(why, "no memory for a connection");
 	else if (finish_connect(NULL, conn, &target, deadline, &failure, why)) {

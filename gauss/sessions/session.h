@@ -156,7 +156,8 @@ bool session_quote(
  *
  * Uses the process's environment and its user's files, such as a passfile.
  * Returns NULL and sets *why on failure. Resolving a host name may exceed the
- * deadline, so call this only in a process that can be killed.
+ * deadline, so call this only in a process that can be killed. Fails as root,
+ * because a flaw in libpq would give root's rights to that server.
  */
 struct session *session_open_conninfo(
     const char *conninfo, struct moment deadline, struct why *why);

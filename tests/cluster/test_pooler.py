@@ -158,6 +158,21 @@ class Failures(Pooled):
             second.console("SET admin_users = 'other'")
             self.assertIn("one of its admin_users", self.gaussha(*both, status=1))
 
+    def step_roots_files_apply_but_root_does_not_connect(self):
+        service = "\n".join(["[pool]", *self.pooler.conninfo.split(), "passfile=/root/pool's", ""])
+        self.lab.exec_("n1", "sh", "-c", """cat >/root/.pg_service.conf; mv /root/.pgpass "/root/pool's" """,
+                       stdin=service, check=True)
+        self.gaussha("switchover", "--dry-run", "--pooler", "service=pool")
+        self.assertIn('"other" not found', self.gaussha("switchover", "--pooler", "service=other", status=1))
+        self.lab.exec_("n1", "mv", "/root/pool's", "/root/.pgpass", check=True)
+        with self.long_transaction(), self.pausing() as (_, send):
+            for node in self.stage.names:
+                sockets = self.lab.exec_(node, "ss", "-Htne", "state", "established", "dport", "6432").stdout
+                user = self.lab.exec_(node, "id", "-u", "gaussha").stdout.strip()
+                self.assertEqual({f" uid:{user} " in line for line in sockets.splitlines()}, {True}, sockets)
+            send("INT")
+            self.assert_resumed(has_switched=False)
+
     def step_a_long_transaction_prevents_the_switchover(self):
         self.lab.exec_("n2", "mv", "/root/.pgpass", "/root/away", check=True)
         with self.long_transaction():

@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/admin/pooler_console.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/sessions/libpq.h"
+#include "gauss/sessions/session.h"
+#include "lib/account.h"
+#include "lib/privilege.h"
+#include "lib/process.h"
+#include "lib/text.h"
+#include "lib/why.h"
+#include "lib/worker.h"
+
+#define LOGIN_MS 3000
+#define START_MS 2000 /* the child's time before the login */
+/* The parent has the deadlines of the commands, and kills the child. */
+#define COMMAND_MS (24 * 3600 * 1000)
+
+/* The first request is the connection string, and the others are commands. */
+struct console_request {
+	char text[CONNINFO_MAX];
+};
+
+struct console_answer {
+	unsigned reply; /* enum console_reply */
+	struct why why;
+};
+
+/*
+ * Root's files.  The child gets copies in memory, which libpq opens by /proc.
+ */
+
+static const struct login_file {
+	const char *keyword;
+	const char *usual; /* below root's home */
+	bool has_passwords;
+} login_files[] = {
+	{ "passfile", ".pgpass", true },
+	{ "sslcert", ".postgresql/postgresql.crt", false },
+	{ "sslkey", ".postgresql/postgresql.key", false },
+	{ "sslrootcert", ".postgresql/root.crt", false },
+	{ "sslcrl", ".postgresql/root.crl", false },
+};
+
+/* A line of a password file is HOST:PORT:DATABASE:USER:PASSWORD. */
+static bool
+is_for_console(const char *line)
+{
+	for (unsigned skipped = 0; skipped < 2 && *line != '\0'; line++) {
+		if (line[0] == '\\' && line[1] != '\0')
+			line++;
+		else if (line[0] == ':')
+			skipped++;
+	}
+	return strncmp(line, "*:", 2) == 0 ||
+	       strncmp(line, "pgbouncer:", 10) == 0;
+}
+
+static bool
+copy_lines(FILE *from, int to, bool has_passwords)
+{
+	char *line = NULL;
+	size_t size = 0;
+	bool ok = true;
+	ssize_t n;
+
+	while (ok && (n = getline(&line, &size, from)) > 0) {
+		if (!has_passwords || is_for_console(line))
+			ok = write(to, line, (size_t)n) == n;
+		explicit_bzero(line, size);
+	}
+	free(line);
+	return ok && !ferror(from);
+}
+
+/* Returns the copy's descriptor, or -1.  The copy keeps the rights of other
+ * users, because libpq refuses a secret that they can read. */
+static int
+copy_file(const char *path, bool has_passwords, const struct account *user)
+{
+	char buffer[BUFSIZ];
+	FILE *from = fopen(path, "re");
+	struct stat status;
+	int to;
+
+	if (from == NULL)
+		return -1;
+	setbuf(from, buffer);
+	to = memfd_create("login", MFD_CLOEXEC);
+	if (to >= 0 &&
+	    (fstat(fileno(from), &status) != 0 ||
+		!copy_lines(from, to, has_passwords) ||
+		fchown(to, user->uid, user->gid) != 0 ||
+		fchmod(to, S_IRUSR | (status.st_mode & S_IRWXO)) != 0)) {
+		close(to);
+		to = -1;
+	}
+	(void)fclose(from);
+	explicit_bzero(buffer, sizeof(buffer));
+	return to;
+}
+
+static void
+write_option(FILE *out, const char *keyword, const char *value)
+{
+	fprintf(out, "%s='", keyword);
+	for (; *value != '\0'; value++)
+		fprintf(out, "%s%c", strchr("'\\", *value) ? "\\" : "", *value);
+	fputs("' ", out);
+}
+
+/* Returns NULL if the option is not set. */
+static const char *
+value_of(const PQconninfoOption *options, const char *keyword)
+{
+	for (; options->keyword != NULL; options++)
+		if (strcmp(options->keyword, keyword) == 0)
+			return options->val;
+	return NULL;
+}
+
+/* A later option of a connection string overrides an earlier one. */
+static void
+write_copies(FILE *out, const PQconninfoOption *given,
+    const PQconninfoOption *defaults, const struct account *user)
+{
+	for (size_t i = 0; i < sizeof(login_files) / sizeof(login_files[0]);
+	     i++) {
+		const struct login_file *file = &login_files[i];
+		const char *named = value_of(given, file->keyword);
+		char usual[64];
+		int copy;
+
+		if (named == NULL)
+			named = value_of(defaults, file->keyword);
+		snprintf(usual, sizeof(usual), "/root/%s", file->usual);
+		copy = copy_file(
+		    named != NULL ? named : usual, file->has_passwords, user);
+		if (copy >= 0)
+			fprintf(
+			    out, "%s=/proc/self/fd/%d ", file->keyword, copy);
+	}
+}
+
+/* Returns libpq's defaults for root, with the values of the service, if that is
+ * not NULL. */
+static PQconninfoOption *
+read_defaults(const char *service)
+{
+	PQconninfoOption *defaults;
+
+	libpq_forget_environment();
+	if (service != NULL && setenv("PGSERVICE", service, 1) != 0)
+		return NULL;
+	defaults = libpq()->conndefaults();
+	libpq_forget_environment();
+	return defaults;
+}
+
+/* A service without a host stays in the string, so that libpq reports it if it
+ * is not defined. */
+static void
+write_options(FILE *out, const PQconninfoOption *options, bool has_service)
+{
+	for (; options->keyword != NULL; options++)
+		if (options->val != NULL && options->val[0] != '\0' &&
+		    (!has_service || strcmp(options->keyword, "service") != 0))
+			write_option(out, options->keyword, options->val);
+}
+
+/* Returns a connection string that means to this user what conninfo means to
+ * root, or NULL if memory is short.  The caller frees it. */
+static char *
+resolve_conninfo(const char *conninfo, const struct account *user)
+{
+	PQconninfoOption *given = libpq()->conninfoParse(conninfo, NULL);
+	PQconninfoOption *defaults =
+	    given == NULL ? NULL : read_defaults(value_of(given, "service"));
+	char *text = NULL;
+	size_t size;
+	FILE *out = defaults == NULL ? NULL : open_memstream(&text, &size);
+
+	if (out != NULL) {
+		bool has_service = value_of(defaults, "host") != NULL ||
+				   value_of(defaults, "hostaddr") != NULL;
+
+		write_options(out, defaults, has_service);
+		write_options(out, given, has_service);
+		write_copies(out, given, defaults, user);
+		(void)fclose(out);
+	}
+	libpq()->conninfoFree(defaults);
+	libpq()->conninfoFree(given);
+	return text;
+}
+
+/*
+ * The child.
+ */
+
+/* Leaves it neither root's terminal, nor root's connections to Corosync. */
+static bool
+leave_root(const struct account *account, struct why *why)
+{
+	const struct privilege_user user = { account->uid, account->gid };
+	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	pid_t parent = getppid();
+
+	if (null < 0 || dup2(null, 0) < 0 || dup2(null, 1) < 0 ||
+	    dup2(null, 2) < 0 || setsid() < 0 || !process_unmap_shared() ||
+	    setenv("HOME", "/nonexistent", 1) != 0)
+		return why_fail(
+		    why, "cannot start a process: %s", strerror(errno));
+	/* The change of the user ends the signal at the parent's death. */
+	return privilege_drop(&user, 0, why) &&
+	       prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent;
+}
+
+static struct session *
+log_in(const char *conninfo, struct why *why)
+{
+	struct session *session = NULL;
+	struct account account;
+	char *resolved;
+
+	if (!account_find_named(PRIVILEGE_USER, &account)) {
+		why_set(why,
+		    "the user %s does not exist: create it with systemd-sysusers",
+		    PRIVILEGE_USER);
+		return NULL;
+	}
+	resolved = resolve_conninfo(conninfo, &account);
+	if (resolved == NULL)
+		why_set(why, "no memory for a connection");
+	else if (leave_root(&account, why))
+		session = session_open_pooler(
+		    resolved, moment_after(moment_now(), LOGIN_MS), why);
+	free(resolved);
+	return session;
+}
+
+static bool
+receive_request(int fd, struct console_request *ret_request)
+{
+	return recv(fd, ret_request, sizeof(*ret_request), 0) ==
+	       (ssize_t)sizeof(*ret_request);
+}
+
+static enum console_reply
+execute(struct session *session, const char *command, struct why *why)
+{
+	if (session_execute(
+		session, moment_after(moment_now(), COMMAND_MS), command, why))
+		return CONSOLE_DONE;
+	return session_sqlstate(session)[0] != '\0' ? CONSOLE_REFUSED
+						    : CONSOLE_LOST;
+}
+
+static void
+serve_console(int fd)
+{
+	struct console_answer answer = { 0 };
+	struct console_request request;
+	struct session *session;
+
+	if (!receive_request(fd, &request))
+		return;
+	session = log_in(request.text, &answer.why);
+	answer.reply = session != NULL ? CONSOLE_DONE : CONSOLE_LOST;
+	while (worker_send(fd, &answer, sizeof(answer)) &&
+	       answer.reply != CONSOLE_LOST && receive_request(fd, &request))
+		answer.reply = execute(session, request.text, &answer.why);
+	session_close(session);
+}
+
+/*
+ * The parent.
+ */
+
+bool
+pooler_console_open(
+    const char *conninfo, struct pooler_console *ret_console, struct why *why)
+{
+	if (worker_start("gaussha-console", serve_console, &ret_console->fd,
+		&ret_console->pid, why)) {
+		pooler_console_send(ret_console, conninfo);
+		if (pooler_console_await(ret_console,
+			moment_after(moment_now(), START_MS + LOGIN_MS),
+			why) == CONSOLE_DONE)
+			return true;
+	}
+	pooler_console_close(ret_console);
+	why_prefix(why, "cannot connect to the pooler \"%s\"", conninfo);
+	return false;
+}
+
+bool
+pooler_console_is_open(const struct pooler_console *console)
+{
+	return console->pid > 0;
+}
+
+void
+pooler_console_send(struct pooler_console *console, const char *command)
+{
+	struct console_request request = { "" };
+
+	TEXT_COPY(request.text, command);
+	if (pooler_console_is_open(console) &&
+	    !worker_send(console->fd, &request, sizeof(request)))
+		pooler_console_close(console);
+}
+
+enum console_reply
+pooler_console_await(const struct pooler_console *console,
+    struct moment deadline, struct why *why)
+{
+	struct pollfd ready = {
+		.fd = pooler_console_is_open(console) ? console->fd : -1,
+		.events = POLLIN
+	};
+	struct console_answer answer;
+	enum worker_result result;
+
+	while ((result = worker_receive(ready.fd, &answer, sizeof(answer))) ==
+	       WORKER_NOTHING)
+		if (poll(&ready, 1,
+			(int)moment_left_ms(deadline, moment_now())) == 0) {
+			why_set(why, "it does not answer");
+			return CONSOLE_PENDING;
+		}
+	if (result == WORKER_GONE) {
+		why_set(why, "the database has cut the connection");
+		return CONSOLE_LOST;
+	}
+	UNTRUSTED_END_TEXT(answer.why.text);
+	if (answer.reply != CONSOLE_DONE)
+		why_set(why, "%s", answer.why.text);
+	return untrusted_enumerator(answer.reply, CONSOLE_LOST, CONSOLE_LOST);
+}
+
+void
+pooler_console_close(struct pooler_console *console)
+{
+	if (pooler_console_is_open(console))
+		worker_stop(&console->fd, &console->pid);
+	*console = (struct pooler_console){ 0 };
+}
