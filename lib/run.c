@@ -13,6 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -258,6 +259,7 @@ struct child {
 	int out_fd;     /* its stdout and stderr; -1 after end of file */
 	int failure_fd; /* reads why the program did not start */
 	int pidfd;      /* -1 on a kernel without pidfd */
+	size_t line;    /* where the unfinished line of the output begins */
 	bool leader_ended;
 	enum phase phase;
 	struct moment begun;
@@ -290,6 +292,7 @@ start_child(const struct run *run, struct child *child, struct why *why)
 	child->until = run->deadline;
 	child->phase = PHASE_RUNNING;
 	child->leader_ended = false;
+	child->line = 0;
 	if (pipe2(out, O_CLOEXEC) != 0 || pipe2(failure, O_CLOEXEC) != 0 ||
 	    (child->pid = fork()) < 0) {
 		why_set(why, "%s could not be started: %s", spawn_program(run),
@@ -336,23 +339,71 @@ output_size(const struct run *run)
 	return run->buffer != NULL ? run->buffer_size : sizeof(run->output);
 }
 
-/* Reads once per call, so that a child with endless output cannot delay its
- * timeout. */
 static void
+discard_older_half(struct run *run, struct child *child)
+{
+	char *output = output_buffer(run);
+	size_t half = (run->noutput + 1) / 2;
+
+	run->noutput -= half;
+	memmove(output, output + half, run->noutput);
+	child->line = child->line > half ? child->line - half : 0;
+}
+
+/* Calls on_line for the lines that end in the last n bytes of the output. */
+static void
+report_lines(struct run *run, struct child *child, size_t n)
+{
+	char *output = output_buffer(run);
+
+	for (size_t i = run->noutput - n; i < run->noutput; i++) {
+		char end = output[i];
+
+		if (end != '\n' && end != '\r')
+			continue;
+		output[i] = '\0';
+		run->on_line(run->context, output + child->line);
+		output[i] = end;
+		child->line = i + 1;
+	}
+}
+
+/* Reads once per call, so that a child with endless output cannot delay its
+ * timeout. Returns as read() does. */
+static ssize_t
 read_output(struct run *run, struct child *child)
 {
-	char dropped[4096];
-	size_t space = output_size(run) - 1 - run->noutput;
-	char *to = space > 0 ? output_buffer(run) + run->noutput : dropped;
+	char dropped[4096], *to;
+	size_t space;
 	ssize_t n;
 
 	if (child->out_fd < 0)
-		return;
+		return 0;
+	if (run->keeps_end && run->noutput == output_size(run) - 1)
+		discard_older_half(run, child);
+	space = output_size(run) - 1 - run->noutput;
+	to = space > 0 ? output_buffer(run) + run->noutput : dropped;
 	n = read(child->out_fd, to, space > 0 ? space : sizeof(dropped));
-	if (n > 0 && space > 0)
+	if (n > 0 && space > 0) {
 		run->noutput += (size_t)n;
+		if (run->on_line != NULL)
+			report_lines(run, child, (size_t)n);
+	}
 	if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
 		close_fd(&child->out_fd);
+	return n;
+}
+
+/* Reads what is in the pipe now. A background process may go on writing. */
+static void
+read_remaining_output(struct run *run, struct child *child)
+{
+	int left = 0;
+	ssize_t n;
+
+	(void)ioctl(child->out_fd, FIONREAD, &left);
+	while (left > 0 && (n = read_output(run, child)) > 0)
+		left -= (int)n;
 }
 
 /* Returns true if the child has exited. Does not reap it, so that its process
@@ -399,7 +450,7 @@ advance_child(struct run *run, struct child *child, struct moment now)
 	/* Check the process before reading, so that its last output is not
 	 * missed. */
 	ended = child->leader_ended = leader_has_ended(child);
-	read_output(run, child);
+	(void)read_output(run, child);
 	switch (child->phase) {
 	case PHASE_RUNNING:
 		if (ended) {
@@ -519,6 +570,8 @@ reap_child(struct run *run, struct child *child, struct why *why)
 	int status = 0;
 	bool reaped = waitpid(child->pid, &status, WNOHANG) == child->pid;
 
+	if (run->keeps_end && child->out_fd >= 0)
+		read_remaining_output(run, child);
 	close_fd(&child->out_fd);
 	close_fd(&child->failure_fd);
 	close_fd(&child->pidfd);

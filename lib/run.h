@@ -7,7 +7,7 @@
  * No shell is involved. The child leads a new process group, and a new session
  * without a terminal if it runs as another user. At the deadline the group
  * receives SIGTERM, half a second later SIGKILL. Output is stored up to a
- * limit; the rest is discarded. The child inherits no descriptors and no signal
+ * limit; see keeps_end. The child inherits no descriptors and no signal
  * settings. Its input is /dev/null or input_fd.
  */
 #ifndef LIB_RUN_H
@@ -68,6 +68,13 @@ struct run {
 	 * NUL-terminated; NULL to use `output`. */
 	char *buffer;
 	size_t buffer_size;
+	/* When the buffer is full, discard its older half instead of the new
+	 * output. */
+	bool keeps_end;
+	/* With keeps_end: is called for each line of the output as it arrives,
+	 * without its newline or carriage return. May be NULL. */
+	void (*on_line)(void *context, const char *line);
+	void *context;
 	/* Results. */
 	int exit_status; /* -1 unless the process exited by itself */
 	int signal;      /* the signal that killed it, or 0 */

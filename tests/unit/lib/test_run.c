@@ -212,6 +212,31 @@ what_is_longer_goes_where_there_is_room(void)
 }
 
 static void
+count_line(void *context, const char *line)
+{
+	int *n = context;
+
+	if (atoi(line) == *n + 1)
+		++*n;
+}
+
+static void
+the_end_of_a_long_output_is_kept_and_each_line_reported(void)
+{
+	int n = 0;
+
+	child.keeps_end = true;
+	child.on_line = count_line;
+	child.context = &n;
+	CHECK(!run_script("seq 50000; seq 50001 99999 | tr '\\n' '\\r'; "
+			  "echo; echo the cause; exit 3",
+	    LATE));
+	CHECK_EQ(n, 99999);
+	CHECK_STR(why.text, "sh ended with status 3: the cause");
+	CHECK_HAS(child.output, "99998\r99999\r");
+}
+
+static void
 endless_talk_does_not_hold_the_deadline(void)
 {
 	struct moment begun = moment_now();
@@ -626,6 +651,7 @@ CHECK_CASES(a_path_that_another_user_can_redirect_is_not_roots,
     a_grandchild_that_outlives_sigterm_is_killed_too,
     what_a_starter_leaves_behind_lives_on, output_is_kept_up_to_its_bound,
     what_is_longer_goes_where_there_is_room,
+    the_end_of_a_long_output_is_kept_and_each_line_reported,
     endless_talk_does_not_hold_the_deadline, without_time_nothing_is_started,
     the_child_reads_nothing_and_inherits_nothing,
     the_child_begins_with_signals_as_new,
