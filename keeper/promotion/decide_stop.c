@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/promotion/decide_stop.h"
+
+bool
+decide_stop_is_due(const struct trouble *trouble, unsigned tolerance_s)
+{
+	if (trouble->kind == TROUBLE_SWITCHOVER)
+		return true;
+	return trouble->kind != TROUBLE_NONE && trouble->is_overdue &&
+	       moment_between_ms(trouble->since, trouble->seen_at) >=
+		   (int64_t)tolerance_s * 1000;
+}
+
+bool
+decide_stop_kills(enum trouble_kind kind)
+{
+	return kind == TROUBLE_HANG || kind == TROUBLE_LOGINS;
+}
+
+/* No test shows that logins will not hang again under the primary's load, and
+ * the old sessions work meanwhile. Other troubles may hit two nodes in turn by
+ * chance, so the role may return once. */
+bool
+decide_stop_is_spent(enum trouble_kind kind, unsigned nhandovers)
+{
+	return nhandovers >= (kind == TROUBLE_LOGINS ? 1 : 2);
+}
+
+static bool
+is_recovering(const struct stop_facts *facts)
+{
+	int64_t ms = moment_between_ms(
+	    facts->successor.troubled_at, facts->trouble.seen_at);
+
+	return moment_is_set(facts->successor.troubled_at) &&
+	       (ms < STOP_RECOVERY_MS ||
+		   ms < (int64_t)facts->tolerance_s * 1000);
+}
+
+/* A handover that has begun continues while Pacemaker is slow. */
+static bool
+has_proof(const struct stop_facts *facts, struct moment now)
+{
+	struct moment shown_at = facts->successor.shown_at;
+
+	return moment_is_set(shown_at) &&
+	       moment_between_ms(facts->trouble.since, shown_at) >= 0 &&
+	       (facts->is_handing_over ||
+		   moment_is_recent(shown_at, STOP_FRESH_MS, now));
+}
+
+static enum stop_verdict
+judge_successor(const struct stop_facts *facts, struct moment now)
+{
+	const struct stop_successor *successor = &facts->successor;
+
+	if (successor->node == 0)
+		return STOP_NO_SUCCESSOR;
+	if (successor->has_trouble)
+		return STOP_NONE_BETTER;
+	if (successor->is_spent)
+		return STOP_WOULD_CIRCLE;
+	if (is_recovering(facts))
+		return STOP_SUCCESSOR_RECOVERS;
+	if (has_proof(facts, now))
+		return STOP_HANDS_OVER;
+	return moment_is_recent(facts->asked_at, STOP_PROOF_MS, now)
+		   ? STOP_AWAITS_PROOF
+		   : STOP_NONE_BETTER;
+}
+
+/* A restart repairs no disk and no network. */
+static bool
+may_restart_help(const struct stop_facts *facts, enum stop_verdict verdict)
+{
+	return decide_stop_kills(facts->trouble.kind) &&
+	       !facts->has_restarted && verdict != STOP_AWAITS_PROOF &&
+	       verdict != STOP_SUCCESSOR_RECOVERS;
+}
+
+enum stop_verdict
+decide_stop(const struct stop_facts *facts, struct moment now)
+{
+	const struct trouble *trouble = &facts->trouble;
+	enum stop_verdict verdict;
+
+	if (trouble->kind == TROUBLE_HANG && facts->still_commits)
+		return STOP_STILL_COMMITS;
+	if (!decide_stop_is_due(trouble, facts->tolerance_s))
+		return STOP_NOT_DUE;
+	if (facts->is_paused)
+		return STOP_PAUSED;
+	verdict = judge_successor(facts, now);
+	if (verdict != STOP_HANDS_OVER && may_restart_help(facts, verdict))
+		verdict = STOP_RESTARTS;
+	if ((verdict == STOP_HANDS_OVER || verdict == STOP_RESTARTS) &&
+	    !facts->is_handing_over &&
+	    !moment_is_recent(trouble->seen_at, STOP_FRESH_MS, now))
+		return STOP_AWAITS_PROOF;
+	return verdict;
+}
