@@ -22,6 +22,7 @@
 #include "gauss/programs/shutdown.h"
 #include "lib/run.h"
 #include "lib/text.h"
+#include "lib/tree.h"
 #include "lib/why.h"
 
 /* Followed by the system identifier.  gaussha-archive knows it too. */
@@ -289,40 +290,6 @@ backup_storage_check(const struct backup_storage *storage, struct why *why)
 	return flaw.text[0] == '\0' || why_fail(why, "%s", flaw.text);
 }
 
-static bool remove_tree(const char *path);
-
-static bool
-remove_content(const char *directory)
-{
-	struct dirent **entries = NULL;
-	int n = scandir(directory, &entries, NULL, NULL);
-	char path[PATH_MAX];
-	bool ok = n >= 0;
-
-	for (int i = 0; i < n; i++) {
-		const char *name = entries[i]->d_name;
-
-		if (ok && strcmp(name, ".") != 0 && strcmp(name, "..") != 0)
-			ok = snprintf(path, sizeof(path), "%s/%s", directory,
-				 name) < PATH_MAX &&
-			     remove_tree(path);
-		free(entries[i]);
-	}
-	free(entries);
-	return ok;
-}
-
-/* Follows no links, and enters no mount point, which fails with EBUSY.  st_dev
- * cannot tell, because an overlay's files and directories differ in it. */
-static bool
-remove_tree(const char *path)
-{
-	if (remove(path) == 0 || errno == ENOENT)
-		return true;
-	return (errno == ENOTEMPTY || errno == EEXIST) &&
-	       remove_content(path) && remove(path) == 0;
-}
-
 bool
 backup_trial_begin(const struct instance *owner, const char *directory,
     char ret_trial[BACKUP_TRIAL_MAX], struct why *why)
@@ -378,22 +345,38 @@ backup_trial_end(const struct instance *owner, const char *trial)
 
 	if (!become(owner, &saved, NULL))
 		return;
-	is_removed = remove_content(trial) && rmdir(trial) == 0;
+	is_removed = tree_empty(trial) == 0 && rmdir(trial) == 0;
 	owner_euid_restore(&saved);
 	/* Root has created it. */
 	if (!is_removed)
 		(void)rmdir(trial);
 }
 
-static bool
-sync_directory(const char *path)
-{
-	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	bool ok = fd >= 0 && (fsync(fd) == 0 || errno == EINVAL);
+/* An open directory of the storage. */
+struct directory {
+	const char *path;
+	int fd;
+};
 
-	if (fd >= 0)
-		close(fd);
-	return ok;
+/* Whoever can write in the storage could put a link to the live data there, so
+ * no link below the storage's own directory is followed. */
+static bool
+open_directory(const struct backup_place *place, const char *path,
+    struct directory *ret_directory, struct why *why)
+{
+	int n = (int)(strrchr(place->archive, '/') - place->archive) + 1;
+	char top[BACKUP_PATH_MAX];
+	int fd;
+
+	snprintf(top, sizeof(top), "%.*s", n, path);
+	fd = tree_open(top, path + n);
+	*ret_directory = (struct directory){ path, fd };
+	if (fd == -ENOTDIR)
+		return why_fail(why,
+		    "nothing is deleted in %s, because it is reached by a link: use a directory or a bind mount",
+		    path);
+	return fd >= 0 ||
+	       why_fail(why, "%s cannot be read: %s", path, strerror(-fd));
 }
 
 /*
@@ -404,29 +387,29 @@ sync_directory(const char *path)
  * The newest goes first, so that no backup remains without its parent.
  */
 static bool
-discard_backups(
-    const char *directory, struct backup_facts *facts, struct why *why)
+discard_backups(const struct directory *directory, struct backup_facts *facts,
+    struct why *why)
 {
 	struct backup_catalog *catalog = &facts->catalog;
-	char from[PATH_SIZE], to[PATH_SIZE];
+	char discarded[NAME_MAX + 1];
 
 	for (size_t i = catalog->n; i-- > 0;) {
 		struct backup *backup = &catalog->backups[i];
 
 		if (!decide_backup_deletes(facts, backup))
 			continue;
-		snprintf(from, sizeof(from), "%s/%s", directory, backup->id);
-		snprintf(to, sizeof(to), "%s/" DISCARDED "%s", directory,
-		    backup->id);
-		if (rename(from, to) != 0)
-			return why_fail(why, "%.300s cannot be deleted: %s",
-			    from, strerror(errno));
+		snprintf(
+		    discarded, sizeof(discarded), DISCARDED "%s", backup->id);
+		if (renameat(directory->fd, backup->id, directory->fd,
+			discarded) != 0)
+			return why_fail(why, "%.300s/%s cannot be deleted: %s",
+			    directory->path, backup->id, strerror(errno));
 		memmove(
 		    backup, backup + 1, (--catalog->n - i) * sizeof(*backup));
 	}
-	return sync_directory(directory) ||
-	       why_fail(
-		   why, "%s cannot be synced: %s", directory, strerror(errno));
+	return fsync(directory->fd) == 0 || errno == EINVAL ||
+	       why_fail(why, "%s cannot be synced: %s", directory->path,
+		   strerror(errno));
 }
 
 static bool
@@ -449,52 +432,72 @@ is_wal_before(const char *name, const char *limit)
 /* In the order of the names, so that an interruption leaves no gap in the
  * archive. */
 static bool
-remove_entries(const char *directory,
+remove_entries(const struct directory *directory,
     bool (*matches)(const char *name, const char *limit), const char *limit,
     struct why *why)
 {
 	struct dirent **entries = NULL;
-	int n = scandir(directory, &entries, NULL, alphasort);
-	bool ok = n >= 0 || why_fail(why, "%s cannot be read: %s", directory,
-				strerror(errno));
-	char path[PATH_SIZE];
+	int n = scandirat(directory->fd, ".", &entries, NULL, alphasort);
+	bool ok = n >= 0 || why_fail(why, "%s cannot be read: %s",
+				directory->path, strerror(errno));
 
 	for (int i = 0; i < n; i++) {
-		snprintf(
-		    path, sizeof(path), "%s/%s", directory, entries[i]->d_name);
-		if (ok && matches(entries[i]->d_name, limit) &&
-		    !remove_tree(path))
-			ok = why_fail(why, "%.300s cannot be deleted: %s", path,
-			    strerror(errno));
+		const char *name = entries[i]->d_name;
+		int error = ok && matches(name, limit)
+				? tree_remove_at(directory->fd, name)
+				: 0;
+
+		if (error != 0)
+			ok =
+			    why_fail(why, "%.200s/%.100s cannot be deleted: %s",
+				directory->path, name, strerror(-error));
 		free(entries[i]);
 	}
 	free(entries);
 	return ok;
 }
 
-/* The WAL goes only after the backups are off the disk's catalog.  Both follow
- * from what remains, so the next call completes an interrupted one. */
 static bool
-prune(const struct backup_place *place, struct backup_facts *facts,
+prune_backups(const struct backup_place *place, struct backup_facts *facts,
     struct why *why)
 {
-	char limit[WAL_ARCHIVE_NAME_MAX];
-	const struct backup *unknown;
-	struct lsn oldest;
+	struct directory backups;
+	bool ok;
 
-	if (!discard_backups(place->backups, facts, why) ||
-	    !remove_entries(place->backups, is_discarded, NULL, why))
+	if (!open_directory(place, place->backups, &backups, why))
 		return false;
-	oldest = decide_backup_oldest_wal(facts, &unknown);
+	ok = discard_backups(&backups, facts, why) &&
+	     remove_entries(&backups, is_discarded, NULL, why);
+	close(backups.fd);
+	return ok;
+}
+
+static bool
+prune_wal(const struct backup_place *place, const struct backup_facts *facts,
+    struct why *why)
+{
+	const struct backup *unknown;
+	struct lsn oldest = decide_backup_oldest_wal(facts, &unknown);
+	char limit[WAL_ARCHIVE_NAME_MAX];
+	struct directory archive;
+	bool ok;
+
 	if (unknown != NULL)
 		return why_fail(why,
 		    "all WAL is kept until you repair or delete the unreadable backup %s/%s",
 		    place->backups, unknown->id);
-	return oldest.bytes == 0 ||
-	       remove_entries(place->archive, is_wal_before,
-		   wal_archive_name(oldest, limit), why);
+	if (oldest.bytes == 0)
+		return true;
+	if (!open_directory(place, place->archive, &archive, why))
+		return false;
+	ok = remove_entries(
+	    &archive, is_wal_before, wal_archive_name(oldest, limit), why);
+	close(archive.fd);
+	return ok;
 }
 
+/* The WAL goes only after the backups are off the disk's catalog.  Both follow
+ * from what remains, so the next call completes an interrupted one. */
 bool
 backup_storage_prune(const struct backup_storage *storage,
     struct backup_facts *facts, struct why *why)
@@ -510,7 +513,8 @@ backup_storage_prune(const struct backup_storage *storage,
 			   storage->place.backups, strerror(-lock));
 	ok = become(&storage->owner, &saved, why);
 	if (ok) {
-		ok = prune(&storage->place, facts, why);
+		ok = prune_backups(&storage->place, facts, why) &&
+		     prune_wal(&storage->place, facts, why);
 		owner_euid_restore(&saved);
 	}
 	close(lock);

@@ -24,6 +24,7 @@
 #include "cli/tool.h"
 #include "lib/run.h"
 #include "lib/text.h"
+#include "lib/tree.h"
 #include "lib/why.h"
 
 /* The file that gaussha report writes, and the temporary directory in which its
@@ -89,11 +90,7 @@ open_directory(struct report_file *file, struct why *why)
 static void
 report_file_close(const struct report_file *file)
 {
-	static struct run tool;
-	const char *const argv[] = { "rm", "-rf", file->stage, NULL };
-	struct why why;
-
-	(void)tool_run(argv, &tool, &why);
+	(void)tree_remove(file->stage);
 	close(file->directory);
 }
 

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <sys/mount.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 
 #include "cli/backup/backup_storage.h"
@@ -21,6 +22,10 @@ static struct scratch scratch;
 static struct backup_storage storage;
 static int ncalls_left = -1;
 static bool is_synced = true, refuses_renames;
+/* A command that runs before a file named "base" is deleted. */
+static const char *intrusion;
+
+static void shell(const char *script);
 
 static void
 may_lose_power(void)
@@ -30,12 +35,14 @@ may_lose_power(void)
 }
 
 int
-rename(const char *from, const char *to)
+renameat(int from_fd, const char *from, int to_fd, const char *to)
 {
 	may_lose_power();
 	is_synced = false;
 	errno = ENOSPC;
-	return refuses_renames ? -1 : renameat(AT_FDCWD, from, AT_FDCWD, to);
+	return refuses_renames
+		   ? -1
+		   : (int)syscall(SYS_renameat2, from_fd, from, to_fd, to, 0);
 }
 
 int
@@ -48,13 +55,14 @@ fsync(int fd)
 
 /* A rename that is not on disk could be undone by a power cut. */
 int
-remove(const char *path)
+unlinkat(int fd, const char *name, int flags)
 {
 	may_lose_power();
 	if (!is_synced)
 		abort();
-	return unlink(path) == 0 || (errno == EISDIR && rmdir(path) == 0) ? 0
-									  : -1;
+	if (intrusion != NULL && strcmp(name, "base") == 0)
+		shell(intrusion);
+	return (int)syscall(SYS_unlinkat, fd, name, flags);
 }
 
 static void
@@ -190,6 +198,37 @@ nothing_is_deleted_during_a_restore(void)
 	shell("test -e archive/" WAL "1 -a -d backup/backups/db/TQ0002");
 }
 
+static void
+a_directory_that_becomes_a_link_leads_nowhere(void)
+{
+	struct why why;
+
+	shell(
+	    "cd backup/backups/db; mkdir .gaussha-deleted-X; touch .gaussha-deleted-X/base ../../../data/base\n"
+	    "cd ../../..; chown -R --reference=data .");
+	intrusion =
+	    "cd backup/backups/db; mv .gaussha-deleted-X moved; ln -s ../../../data .gaussha-deleted-X";
+	(void)prune(&why);
+	shell(
+	    "test -e data/base -a -d backup/backups/db/moved -a ! -e backup/backups/db/moved/base");
+}
+
+static void
+nothing_is_deleted_behind_a_link(void)
+{
+	struct why why;
+
+	shell("mv archive data/pg_xlog; ln -s data/pg_xlog archive");
+	CHECK(!prune(&why));
+	CHECK_HAS(why.text, "archive, because it is reached by a link");
+	shell("test -e data/pg_xlog/" WAL "1 && rm archive");
+	fill();
+	shell("mv backup/backups data; ln -s ../data/backups backup");
+	CHECK(!prune(&why));
+	CHECK_HAS(why.text, "db, because it is reached by a link");
+	shell("test -d data/backups/db/TQ0002");
+}
+
 static bool
 has_own_mounts(void)
 {
@@ -235,4 +274,6 @@ CHECK_CASES_WITH(set_up, tear_down,
     a_power_cut_at_any_point_loses_no_backup_and_is_made_up,
     wal_stays_if_its_backup_cannot_be_deleted,
     wal_stays_while_a_backup_is_unreadable, nothing_is_deleted_during_a_restore,
-    backups_are_deleted_on_an_overlay, a_mount_inside_a_backup_is_not_entered)
+    a_directory_that_becomes_a_link_leads_nowhere,
+    nothing_is_deleted_behind_a_link, backups_are_deleted_on_an_overlay,
+    a_mount_inside_a_backup_is_not_entered)

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "lib/tree.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+/* Each level holds a descriptor. */
+#define DEPTH_MAX 256
+/* NFS may skip entries of a directory that shrinks while it is read.  The limit
+ * ends a race with a process that keeps adding entries. */
+#define PASSES_MAX 64
+
+static int
+open_at(int directory, const char *name)
+{
+	int fd = openat(
+	    directory, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+
+	return fd >= 0 ? fd : -errno;
+}
+
+int
+tree_open(const char *top, const char *below)
+{
+	int fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
+	char name[NAME_MAX + 1];
+
+	if (fd < 0)
+		return -errno;
+	do {
+		int parent = fd, n = (int)strcspn(below, "/");
+
+		snprintf(name, sizeof(name), "%.*s", n, below);
+		fd = n > NAME_MAX ? -ENAMETOOLONG
+				  : open_at(parent, n > 0 ? name : ".");
+		close(parent);
+		below += n + (below[n] == '/');
+	} while (fd >= 0 && below[0] != '\0');
+	return fd;
+}
+
+static bool
+is_dots(const char *name)
+{
+	return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
+}
+
+static int remove_entry(int directory, const char *name, unsigned depth);
+
+static int
+remove_content(int directory, const char *name, unsigned depth)
+{
+	int fd = depth < DEPTH_MAX ? open_at(directory, name) : -ELOOP;
+	const struct dirent *entry;
+	bool has_found = true;
+	int error = 0;
+	DIR *entries;
+
+	if (fd < 0)
+		return fd;
+	entries = fdopendir(fd);
+	if (entries == NULL) {
+		error = -errno;
+		close(fd);
+		return error;
+	}
+	for (unsigned i = 0; i < PASSES_MAX && has_found && error == 0; i++) {
+		has_found = false;
+		rewinddir(entries);
+		while (error == 0 && (entry = readdir(entries)) != NULL) {
+			if (is_dots(entry->d_name))
+				continue;
+			has_found = true;
+			error = remove_entry(fd, entry->d_name, depth + 1);
+		}
+	}
+	closedir(entries);
+	return error;
+}
+
+static int
+unlink_at(int directory, const char *name, int flags)
+{
+	return unlinkat(directory, name, flags) == 0 || errno == ENOENT
+		   ? 0
+		   : -errno;
+}
+
+/* A mount point fails with EBUSY before it is entered.  st_dev could not tell,
+ * because an overlay's files and directories differ in it. */
+static int
+remove_entry(int directory, const char *name, unsigned depth)
+{
+	int error = unlink_at(directory, name, 0);
+
+	if (error == -EISDIR)
+		error = unlink_at(directory, name, AT_REMOVEDIR);
+	if (error != -ENOTEMPTY && error != -EEXIST)
+		return error;
+	error = remove_content(directory, name, depth);
+	return error != 0 ? error : unlink_at(directory, name, AT_REMOVEDIR);
+}
+
+int
+tree_remove_at(int directory, const char *name)
+{
+	return is_dots(name) ? -EINVAL : remove_entry(directory, name, 0);
+}
+
+int
+tree_remove(const char *path)
+{
+	return remove_entry(AT_FDCWD, path, 0);
+}
+
+int
+tree_empty(const char *path)
+{
+	return remove_content(AT_FDCWD, path, 0);
+}
