@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "cli/backup/backup_run.h"
+#include "cli/backup/backup_tablespaces.h"
+#include "cli/backup/probackup.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "gauss/programs/owner_process.h"
@@ -47,15 +49,20 @@ backup_make(const struct backup_storage *storage,
     const struct backup_facts *facts, struct why *why)
 {
 	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[64];
+	char threads[PROBACKUP_OPTION_MAX],
+	    externals[BACKUP_EXTERNAL_OPTION_MAX];
 	const char *argv[] = { "gs_probackup", "backup", "-B",
 		storage->place.catalog, "--instance", storage->place.instance,
 		"-b", "FULL", "-D", storage->owner.datadir, "-h",
 		storage->owner.socket_dir, "-p", port, "-d", "postgres", "-w",
+		"--compress", probackup_threads_option(threads), externals,
 		note, NULL };
 	static char output[OUTPUT_MAX];
 	static struct run tool;
 	bool ok;
 
+	if (!backup_tablespaces_option(&storage->owner, externals, why))
+		return false;
 	snprintf(port, sizeof(port), "%u", storage->owner.port);
 	snprintf(note, sizeof(note), "--note=" BACKUP_NOTE_RELEASE "%u",
 	    facts->release);

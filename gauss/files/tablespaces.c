@@ -65,15 +65,16 @@ tablespaces_each(const struct instance *instance,
 	return ok;
 }
 
-/* Returns NAME of PG_9.2_DATE_NAME, or NULL. */
-static const char *
-name_in(const char *entry)
+/* The entry is PG_9.2_DATE_NAME.  Without a name it is that of any node. */
+static bool
+is_of_node(const char *entry, const char *node_name)
 {
 	int n = 0;
 
-	return sscanf(entry, "PG_%*[0-9.]_%*[0-9]_%n", &n) == 0 && n > 0
-		   ? entry + n
-		   : NULL;
+	if (sscanf(entry, "PG_%*[0-9.]_%*[0-9]%n", &n) != 0 || n == 0)
+		return false;
+	return entry[n] == '\0' ||
+	       (entry[n] == '_' && strcmp(entry + n + 1, node_name) == 0);
 }
 
 bool
@@ -86,13 +87,10 @@ tablespace_find_files(const struct tablespace *tablespace,
 
 	if (location == NULL)
 		return false;
-	while (!is_found && (entry = readdir(location)) != NULL) {
-		const char *name = name_in(entry->d_name);
-
-		is_found = name != NULL && strcmp(name, node_name) == 0 &&
+	while (!is_found && (entry = readdir(location)) != NULL)
+		is_found = is_of_node(entry->d_name, node_name) &&
 			   snprintf(ret_path, PATH_MAX, "%s/%s",
 			       tablespace->location, entry->d_name) < PATH_MAX;
-	}
 	closedir(location);
 	return is_found;
 }
