@@ -4,25 +4,27 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "cli/backup/backup_tablespaces.h"
 #include "cli/cib.h"
 #include "cli/tool.h"
 #include "cli/xml.h"
 #include "gauss/files/small_file.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
 #define CONTROL_MAX 16384
 #define VALUE_MAX   64
-#define LOCK        ".gaussha-lock"
+#define PROOF       "gaussha-proof"
 
 bool
 backup_place_set_instance(struct backup_place *place, const char *instance)
@@ -148,7 +150,7 @@ parse_time(const char *text)
 }
 
 static int64_t
-find_bytes(const char *text, const char *name)
+find_number(const char *text, const char *name)
 {
 	char value[VALUE_MAX];
 	int64_t n = strtoll(find_value(text, name, value), NULL, 10);
@@ -186,10 +188,10 @@ backup_control_parse(
 
 	*backup = (struct backup){
 		.start_s = is_id(id) ? strtoll(id, NULL, 36) : 0,
-		.bytes = find_bytes(text, "data-bytes") +
-			 find_bytes(text, "wal-bytes"),
-		.restored_bytes = find_bytes(text, "pgdata-bytes") +
-				  find_bytes(text, "wal-bytes"),
+		.bytes = find_number(text, "data-bytes") +
+			 find_number(text, "wal-bytes"),
+		.restored_bytes = find_number(text, "pgdata-bytes") +
+				  find_number(text, "wal-bytes"),
 	};
 	TEXT_COPY(backup->id, id);
 	TEXT_COPY(backup->parent, find_value(text, "parent-backup-id", value));
@@ -216,6 +218,58 @@ backup_control_parse(
 		    value + strlen(BACKUP_NOTE_RELEASE), NULL, 10);
 }
 
+/* "gs_probackup merge" gives a directory the id of another backup, so the file
+ * names the backup that was proven. */
+void
+backup_proof_parse(
+    const char *id, const char *text, struct backup_proof *ret_proof)
+{
+	static const char name[] = "\nfailure = ";
+	const char *failure = strstr(text, name);
+	char value[VALUE_MAX], line[BACKUP_TEXT_MAX];
+
+	*ret_proof = (struct backup_proof){ 0 };
+	if (strcmp(find_value(text, "backup", value), id) != 0)
+		return;
+	if (strcmp(find_value(text, "result", value), "passed") == 0)
+		ret_proof->verdict = BACKUP_PROVEN;
+	else if (strcmp(value, "failed") == 0)
+		ret_proof->verdict = BACKUP_DISPROVEN;
+	else
+		return;
+	ret_proof->time_s = find_number(text, "time");
+	TEXT_COPY(ret_proof->node, find_value(text, "node", value));
+	if (failure == NULL)
+		return;
+	failure += strlen(name);
+	snprintf(
+	    line, sizeof(line), "%.*s", (int)strcspn(failure, "\n"), failure);
+	backup_text_append(ret_proof->failure, line);
+}
+
+bool
+backup_proof_write(const struct instance *owner,
+    const struct backup_place *place, const char *id,
+    const struct backup_proof *proof, struct why *why)
+{
+	char path[BACKUP_PATH_MAX + BACKUP_ID_MAX], text[2 * BACKUP_TEXT_MAX];
+	struct owner_euid saved;
+	int error = -EPERM;
+
+	snprintf(path, sizeof(path), "%s/%.8s", place->backups, id);
+	snprintf(text, sizeof(text),
+	    "backup = %.8s\nresult = %s\ntime = %" PRId64
+	    "\nnode = %s\nfailure = %s\n",
+	    id, proof->verdict == BACKUP_PROVEN ? "passed" : "failed",
+	    proof->time_s, proof->node, proof->failure);
+	if (owner_euid_switch(owner, &saved)) {
+		error = small_file_write(path, PROOF, text, strlen(text));
+		owner_euid_restore(&saved);
+	}
+	return error == 0 || why_fail(why, "%s/" PROOF " cannot be written: %s",
+				 path, strerror(-error));
+}
+
 /* gs_probackup writes the file list after backup.control, and deletes it
  * before.  So a directory without both has no data. */
 static void
@@ -232,6 +286,11 @@ read_backup(const char *directory, const char *id, struct backup *ret_backup)
 	if (n == -ENOENT && small_file_read_head(path, "backup_content.control",
 				text, 2) == -ENOENT)
 		ret_backup->status = BACKUP_UNFINISHED;
+	if (ret_backup->status != BACKUP_GOOD)
+		return;
+	ret_backup->lacks_tablespace = backup_tablespaces_lacks_any(path, NULL);
+	if (small_file_read(path, PROOF, text, sizeof(text)) > 0)
+		backup_proof_parse(id, text, &ret_backup->proof);
 }
 
 static int
@@ -324,16 +383,20 @@ int
 backup_catalog_lock(const struct instance *owner,
     const struct backup_place *place, enum backup_lock lock)
 {
+	static const off_t bytes[] = { [BACKUP_LOCK_MAKE] = 0,
+		[BACKUP_LOCK_DELETE] = 1,
+		[BACKUP_LOCK_READ] = 1,
+		[BACKUP_LOCK_PROVE] = 2 };
 	struct flock range = {
 		.l_type = lock == BACKUP_LOCK_READ ? F_RDLCK : F_WRLCK,
-		.l_start = lock != BACKUP_LOCK_MAKE,
+		.l_start = bytes[lock],
 		.l_len = 1,
 	};
-	char path[BACKUP_PATH_MAX + sizeof(LOCK)];
+	char path[BACKUP_PATH_MAX + sizeof(BACKUP_LOCK_FILE)];
 	struct owner_euid saved;
 	int fd, error = 0;
 
-	snprintf(path, sizeof(path), "%s/" LOCK, place->backups);
+	snprintf(path, sizeof(path), "%s/" BACKUP_LOCK_FILE, place->backups);
 	if (!owner_euid_switch(owner, &saved))
 		return -errno;
 	fd = open(path, O_RDWR | O_CREAT | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC,
@@ -354,51 +417,39 @@ backup_suits_release(const struct backup *backup, unsigned release)
 		   backup->release == release);
 }
 
-/* Returns the time of the last restore up to this time, or 0. */
-static int64_t
-restore_before(const struct archived_wal *archive, int64_t time_s)
+static enum backup_flaw
+own_flaw(const struct backup *backup)
 {
-	int64_t last = 0;
-
-	for (size_t i = 0; i < archive->n; i++) {
-		const struct archived_file *file = &archive->files[i];
-
-		if (file->begin.bytes == 0 && file->time <= time_s &&
-		    file->time > last)
-			last = file->time;
-	}
-	return last;
+	if (backup->lacks_tablespace)
+		return BACKUP_FLAW_TABLESPACE;
+	return backup->proof.verdict == BACKUP_DISPROVEN ? BACKUP_FLAW_PROOF
+							 : BACKUP_FLAW_NONE;
 }
 
-/* A backup contains its WAL up to stop_lsn.  Files that are older than the
- * restore before it belong to an abandoned history. */
-struct backup_reach
-backup_reach_of(const struct backup *backup, const struct archived_wal *archive)
+/* A parent is older than its child, and so comes before it. */
+enum backup_flaw
+backup_flaw_of(
+    const struct backup_catalog *catalog, const struct backup *backup)
 {
-	int64_t since_s = restore_before(archive, backup->start_s);
-	int64_t restore_s =
-	    wal_archived_restore_after(archive, backup->start_s);
-	struct lsn wanted = wal_archive_file_begin(backup->stop_lsn);
-	struct backup_reach reach = { .until_s = backup->recovery_s };
+	enum backup_flaw flaw = own_flaw(backup);
+	const char *parent = backup->parent;
 
-	for (size_t i = 0; i < archive->n; i++) {
-		const struct archived_file *file = &archive->files[i];
-
-		if (file->begin.bytes == 0 ||
-		    lsn_cmp(file->begin, wanted) < 0 || file->time < since_s)
+	while (parent[0] != '\0' && backup > catalog->backups) {
+		if (strcmp((--backup)->id, parent) != 0)
 			continue;
-		if (lsn_cmp(file->begin, wanted) > 0) {
-			reach.limit = BACKUP_LIMIT_GAP;
+		if (backup->status != BACKUP_GOOD)
 			break;
-		}
-		if (file->time > reach.until_s)
-			reach.until_s = file->time;
-		wanted.bytes += WAL_ARCHIVE_FILE_BYTES;
+		flaw = MAX(flaw, own_flaw(backup));
+		parent = backup->parent;
 	}
-	if (restore_s != 0 &&
-	    (reach.until_s >= restore_s || reach.limit != BACKUP_LIMIT_GAP))
-		reach.limit = BACKUP_LIMIT_RESTORE;
-	if (restore_s != 0 && reach.until_s > restore_s)
-		reach.until_s = restore_s;
-	return reach;
+	return parent[0] != '\0' ? BACKUP_FLAW_PARENT : flaw;
+}
+
+bool
+backup_is_usable(const struct backup_catalog *catalog,
+    const struct backup *backup, unsigned release)
+{
+	return backup->status == BACKUP_GOOD && backup->recovery_s != 0 &&
+	       backup_suits_release(backup, release) &&
+	       backup_flaw_of(catalog, backup) <= BACKUP_FLAW_PROOF;
 }

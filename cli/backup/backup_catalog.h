@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * backup_catalog.h - where a database's backups are, which ones exist, and
- * which times they can restore.
+ * which ones are proven.
  *
  * The catalog is gs_probackup's.  Its files are read directly, because
  * "gs_probackup show" does not tell an unreadable backup from an empty one.
@@ -16,7 +16,6 @@
 #include "gauss/lsn.h"
 #include "keeper/api/backup_state.h"
 
-struct archived_wal;
 struct instance;
 struct why;
 
@@ -69,6 +68,15 @@ enum backup_status {
 	BACKUP_DOUBTFUL,   /* any other status, such as DONE or CORRUPT */
 };
 
+/* The result of restoring a backup, from the file gaussha-proof in its
+ * directory.  Since 0.8.0. */
+struct backup_proof {
+	enum { BACKUP_UNPROVEN, BACKUP_PROVEN, BACKUP_DISPROVEN } verdict;
+	int64_t time_s;
+	char node[BACKUP_NAME_MAX];
+	char failure[BACKUP_TEXT_MAX];
+};
+
 /* Times are in seconds since 1970.  What is unknown is 0. */
 struct backup {
 	char id[BACKUP_ID_MAX];
@@ -87,6 +95,8 @@ struct backup {
 	/* From the note that gaussha backup adds. */
 	unsigned release;    /* the number in openGauss's version.cfg */
 	bool is_mid_upgrade; /* made while an upgrade was open */
+	bool lacks_tablespace;
+	struct backup_proof proof;
 };
 
 #define BACKUP_NOTE_RELEASE "gaussha release "
@@ -102,6 +112,15 @@ struct backup_catalog {
 void backup_control_parse(
     const char *id, const char *text, struct backup *ret_backup);
 
+/* Parses the file gaussha-proof of the directory id.  Pure. */
+void backup_proof_parse(
+    const char *id, const char *text, struct backup_proof *ret_proof);
+
+/* Records a proof, with the owner's rights. */
+bool backup_proof_write(const struct instance *owner,
+    const struct backup_place *place, const char *id,
+    const struct backup_proof *proof, struct why *why);
+
 /* Reads the catalog with the owner's rights.  Fails if the instance does not
  * exist, as when the storage is not mounted.  Call backup_catalog_done() in
  * either case. */
@@ -116,7 +135,10 @@ enum backup_lock {
 	BACKUP_LOCK_MAKE,   /* one backup is made at a time */
 	BACKUP_LOCK_DELETE, /* excludes BACKUP_LOCK_READ */
 	BACKUP_LOCK_READ,   /* for a restore: nothing is deleted meanwhile */
+	BACKUP_LOCK_PROVE,  /* one backup is proven at a time */
 };
+
+#define BACKUP_LOCK_FILE ".gaussha-lock"
 
 /* Does not wait.  Returns a descriptor that holds the lock until it is closed,
  * -EAGAIN if another process has the lock, or another -errno. */
@@ -129,19 +151,22 @@ int backup_catalog_lock(const struct instance *owner,
  * release: upgrade_store_number(instance, "."). */
 bool backup_suits_release(const struct backup *backup, unsigned release);
 
-enum backup_limit {
-	BACKUP_LIMIT_ARCHIVE, /* the archive ends there, so far */
-	BACKUP_LIMIT_GAP,     /* a WAL file is missing */
-	BACKUP_LIMIT_RESTORE, /* the database was restored then */
+/* From the least to the worst. */
+enum backup_flaw {
+	BACKUP_FLAW_NONE,
+	BACKUP_FLAW_PROOF,      /* its proof has failed */
+	BACKUP_FLAW_TABLESPACE, /* it lacks one, as those of 0.7.0 do */
+	BACKUP_FLAW_PARENT,     /* an increment's base is missing or not good */
 };
 
-/* A good backup restores the times from its recovery_s to until_s. */
-struct backup_reach {
-	int64_t until_s; /* when the last of its WAL files was archived */
-	enum backup_limit limit;
-};
+/* Returns the worst flaw of a backup of the catalog, and of those on which it
+ * is based. */
+enum backup_flaw backup_flaw_of(
+    const struct backup_catalog *catalog, const struct backup *backup);
 
-struct backup_reach backup_reach_of(
-    const struct backup *backup, const struct archived_wal *archive);
+/* Returns true if a restore can begin with this backup of the catalog, at least
+ * as the last resort. */
+bool backup_is_usable(const struct backup_catalog *catalog,
+    const struct backup *backup, unsigned release);
 
 #endif

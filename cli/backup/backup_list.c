@@ -4,55 +4,58 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
+#include "cli/backup/decide_span.h"
 #include "cli/output.h"
+#include "gauss/files/wal_files.h"
 #include "lib/json.h"
 
 #define TIME_MAX 40
 #define MB       (INT64_C(1024) * 1024)
-/* For the JSON of the configuration, or of a backup with its span. */
-#define JSON_PART_MAX 2048
+/* For the JSON of the configuration, of a backup or of a span. */
+#define JSON_PART_MAX 4096
 
-static const struct {
-	const char *word, *clause;
-} limits[] = {
-	[BACKUP_LIMIT_ARCHIVE] = { "archive", "the last archived WAL" },
-	[BACKUP_LIMIT_GAP] = { "gap", "then the archive has a gap" },
-	[BACKUP_LIMIT_RESTORE] = { "restore", "then it was restored" },
+static const char *const limits[] = {
+	[SPAN_LIMIT_PRESENT] = "archive",
+	[SPAN_LIMIT_GAP] = "gap",
+	[SPAN_LIMIT_RESTORE] = "restore",
+	[SPAN_LIMIT_BACKUP] = "backup",
+};
+
+struct listing {
+	const struct backup_facts *facts;
+	struct choice_facts choice;
+	time_t archived_s; /* when the last WAL file was archived */
 };
 
 static bool
-is_usable(const struct backup_facts *facts, const struct backup *backup)
+is_usable(const struct listing *listing, const struct backup *backup)
 {
-	return backup->status == BACKUP_GOOD && backup->recovery_s != 0 &&
-	       (upgrade_state_is_open(facts->upgrade) ||
-		   backup_suits_release(backup, facts->release));
+	return backup_is_usable(
+	    listing->choice.catalog, backup, listing->choice.release);
 }
 
-size_t
-backup_list_spans(const struct backup_facts *facts,
-    const struct archived_wal *archive, struct backup_span ret_spans[])
+/* The backup's own second is not over when it ends. */
+static int64_t
+first_time_s(const struct backup *backup)
 {
-	size_t n = 0;
+	return backup->recovery_s != 0 ? backup->recovery_s + 1 : 0;
+}
 
-	for (size_t i = 0; i < facts->catalog.n; i++) {
-		const struct backup *backup = &facts->catalog.backups[i];
-		struct backup_span *last = n > 0 ? &ret_spans[n - 1] : NULL;
-		struct backup_span span = { .from_s = backup->recovery_s };
-
-		if (!is_usable(facts, backup))
-			continue;
-		span.reach = backup_reach_of(backup, archive);
-		/* Without a limit, only the WAL file in use is missing. */
-		if (last == NULL ||
-		    (span.from_s > last->reach.until_s &&
-			last->reach.limit != BACKUP_LIMIT_ARCHIVE))
-			ret_spans[n++] = span;
-		else if (span.reach.until_s >= last->reach.until_s)
-			last->reach = span.reach;
-	}
-	return n;
+/* Moves *span, which is all zeros at first, to the next one.  Only a primary
+ * can add the last commits to the archive. */
+static bool
+next_span(const struct listing *listing, struct backup_span *span)
+{
+	if ((span->from_s != 0 && span->limit == SPAN_LIMIT_PRESENT) ||
+	    !decide_span_after(&listing->choice, span->until_s, span))
+		return false;
+	if (span->limit == SPAN_LIMIT_PRESENT && !listing->facts->has_primary)
+		span->until_s =
+		    MIN(span->until_s, MAX(span->from_s, listing->archived_s));
+	return true;
 }
 
 /* In the form that gaussha restore --to takes. */
@@ -81,15 +84,31 @@ status_text(const struct backup *backup)
 }
 
 static const char *
-remark(const struct backup_facts *facts, const struct backup *backup)
+remark(const struct listing *listing, const struct backup *backup)
 {
-	if (backup->status == BACKUP_GOOD && !is_usable(facts, backup))
-		return ", of another release of openGauss";
+	enum backup_flaw flaw = backup_flaw_of(listing->choice.catalog, backup);
+
 	if (backup->status == BACKUP_UNFINISHED)
 		return ", or interrupted";
-	if (backup->pinned_s > facts->now_s)
+	if (backup->status != BACKUP_GOOD)
+		return "";
+	if (flaw == BACKUP_FLAW_PARENT)
+		return ", but its base is lost";
+	if (flaw == BACKUP_FLAW_TABLESPACE)
+		return ", but lacks a tablespace";
+	if (!backup_suits_release(backup, listing->choice.release))
+		return ", of another release of openGauss";
+	if (backup->pinned_s > listing->facts->now_s)
 		return ", pinned";
 	return backup->parent[0] != '\0' ? ", incremental" : "";
+}
+
+static const char *
+proof_text(const struct backup_proof *proof, char buf[TIME_MAX])
+{
+	if (proof->verdict == BACKUP_PROVEN)
+		return time_text(proof->time_s, buf);
+	return proof->verdict == BACKUP_DISPROVEN ? "FAILED" : "no";
 }
 
 static void
@@ -110,37 +129,104 @@ print_schedule(
 }
 
 static void
-print_table(const struct backup_facts *facts, const struct backup_span spans[],
-    size_t nspans, FILE *out)
+print_table(const struct listing *listing, FILE *out)
 {
-	char a[TIME_MAX], b[TIME_MAX];
+	const struct backup_catalog *catalog = listing->choice.catalog;
+	char a[TIME_MAX], b[TIME_MAX], c[TIME_MAX];
 
-	if (facts->catalog.n > 0)
-		fprintf(out, "%-7s %-24s %-24s %10s  STATUS\n", "ID", "STARTED",
-		    "RESTORES FROM", "SIZE");
-	for (size_t i = 0; i < facts->catalog.n; i++) {
-		const struct backup *backup = &facts->catalog.backups[i];
+	if (catalog->n > 0)
+		fprintf(out, "%-7s %-24s %-24s %10s  %-24s STATUS\n", "ID",
+		    "STARTED", "RESTORES FROM", "SIZE", "PROVEN");
+	for (size_t i = 0; i < catalog->n; i++) {
+		const struct backup *backup = &catalog->backups[i];
 
 		output_line_format(out,
-		    "%-7s %-24s %-24s %7" PRId64 " MB  %s%s", backup->id,
+		    "%-7s %-24s %-24s %7" PRId64 " MB  %-24s %s%s", backup->id,
 		    time_text(backup->start_s, a),
-		    time_text(backup->recovery_s, b), backup->bytes / MB,
-		    status_text(backup), remark(facts, backup));
+		    time_text(first_time_s(backup), b), backup->bytes / MB,
+		    proof_text(&backup->proof, c), status_text(backup),
+		    remark(listing, backup));
 	}
-	if (facts->result.failure[0] != '\0')
-		output_line_format(out, "The last attempt has failed on %s: %s",
-		    facts->result.node, facts->result.failure);
-	for (size_t i = 0; i < nspans; i++)
-		fprintf(out, "Can be restored: %s to %s (%s)\n",
-		    time_text(spans[i].from_s, a),
-		    time_text(spans[i].reach.until_s, b),
-		    limits[spans[i].reach.limit].clause);
-	if (nspans == 0)
-		fputs("Nothing can be restored: run gaussha backup now\n", out);
 }
 
 static void
-add_backup(struct json *json, const struct backup_facts *facts,
+print_troubles(const struct backup_facts *facts, FILE *out)
+{
+	for (size_t i = 0; i < facts->catalog.n; i++) {
+		const struct backup *backup = &facts->catalog.backups[i];
+
+		if (backup->proof.verdict == BACKUP_DISPROVEN)
+			output_line_format(out,
+			    "The proof of %s has failed on %s: %s", backup->id,
+			    backup->proof.node, backup->proof.failure);
+	}
+	if (facts->config.options.skips_proofs)
+		output_line_format(out, "Proofs are turned off.");
+	if (facts->result.failure[0] != '\0')
+		output_line_format(out, "The last attempt has failed on %s: %s",
+		    facts->result.node, facts->result.failure);
+	if (upgrade_state_is_open(facts->upgrade))
+		output_line_format(out,
+		    "An upgrade of openGauss is open: undo it before a restore.");
+}
+
+static void
+print_span(
+    const struct listing *listing, const struct backup_span *span, FILE *out)
+{
+	char a[TIME_MAX], b[TIME_MAX], c[TIME_MAX];
+	const char *from = time_text(span->from_s, a);
+	const char *until = time_text(span->until_s, b);
+
+	if (span->is_doubtful)
+		output_line_format(out,
+		    "Can only be tried: %s to %s (the proof of its backup has failed)",
+		    from, until);
+	else if (span->limit == SPAN_LIMIT_GAP)
+		output_line_format(out,
+		    "Can be restored: %s to %s (then the archive has a gap)",
+		    from, until);
+	else if (span->limit == SPAN_LIMIT_RESTORE)
+		output_line_format(out,
+		    "Can be restored: %s to %s (then it was restored)", from,
+		    until);
+	else if (listing->facts->has_primary)
+		output_line_format(out,
+		    "Can be restored: %s to %s (now; the last WAL was archived at %s)",
+		    from, until, time_text(listing->archived_s, c));
+	else
+		output_line_format(out,
+		    "Can be restored: %s to %s (the last archived WAL; a later time needs the node with the most WAL)",
+		    from, until);
+}
+
+static void
+print_spans(const struct listing *listing, FILE *out)
+{
+	struct backup_span span = { 0 };
+
+	while (next_span(listing, &span))
+		print_span(listing, &span, out);
+	if (span.from_s == 0)
+		output_line_format(
+		    out, "Nothing can be restored: run gaussha backup now");
+}
+
+static void
+add_proof(struct json *json, const struct backup_proof *proof)
+{
+	if (proof->verdict == BACKUP_UNPROVEN)
+		return;
+	json_open(json, "proof", '{');
+	json_flag(json, "passed", proof->verdict == BACKUP_PROVEN);
+	json_number(json, "when", proof->time_s);
+	json_text(json, "node", proof->node);
+	json_text(json, "failure", proof->failure);
+	json_close(json, '}');
+}
+
+static void
+add_backup(struct json *json, const struct listing *listing,
     const struct backup *backup)
 {
 	char lsn[LSN_TEXT_MAX];
@@ -148,22 +234,25 @@ add_backup(struct json *json, const struct backup_facts *facts,
 	json_open(json, NULL, '{');
 	json_text(json, "id", backup->id);
 	json_text(json, "status", status_text(backup));
-	json_flag(json, "usable", is_usable(facts, backup));
+	json_flag(json, "usable", is_usable(listing, backup));
+	json_flag(json, "lacks_tablespace", backup->lacks_tablespace);
 	json_text(json, "parent", backup->parent);
 	json_number(json, "started", backup->start_s);
 	json_number(json, "ended", backup->end_s);
-	json_number(json, "restores_from", backup->recovery_s);
+	json_number(json, "restores_from", first_time_s(backup));
 	json_number(json, "bytes", backup->bytes);
 	json_text(json, "start_lsn", lsn_text(backup->start_lsn, lsn));
 	json_text(json, "stop_lsn", lsn_text(backup->stop_lsn, lsn));
+	add_proof(json, &backup->proof);
 	json_close(json, '}');
 }
 
 static void
-add_members(struct json *json, const struct backup_facts *facts,
-    const struct backup_span spans[], size_t nspans)
+add_members(struct json *json, const struct listing *listing)
 {
+	const struct backup_facts *facts = listing->facts;
 	const struct backup_config *config = &facts->config;
+	struct backup_span span = { 0 };
 	char at[32];
 
 	snprintf(at, sizeof(at), "%02u:%02u", config->minute / 60,
@@ -174,35 +263,41 @@ add_members(struct json *json, const struct backup_facts *facts,
 	json_text(json, "at", at);
 	json_flag(json, "scheduled", !config->is_off);
 	json_text(json, "failure", facts->result.failure);
+	json_text(json, "proofs", backup_proofs_text(&config->options));
+	json_number(json, "archived", listing->archived_s);
 	json_open(json, "backups", '[');
 	for (size_t i = 0; i < facts->catalog.n; i++)
-		add_backup(json, facts, &facts->catalog.backups[i]);
+		add_backup(json, listing, &facts->catalog.backups[i]);
 	json_close(json, ']');
 	json_open(json, "restorable", '[');
-	for (size_t i = 0; i < nspans; i++) {
+	while (next_span(listing, &span)) {
 		json_open(json, NULL, '{');
-		json_number(json, "from", spans[i].from_s);
-		json_number(json, "until", spans[i].reach.until_s);
-		json_text(json, "limit", limits[spans[i].reach.limit].word);
+		json_number(json, "from", span.from_s);
+		json_number(json, "until", span.until_s);
+		json_text(json, "limit", limits[span.limit]);
+		json_flag(json, "doubtful", span.is_doubtful);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
 }
 
 static bool
-print_json(const char *database, const struct backup_facts *facts,
-    const struct backup_span spans[], size_t nspans, FILE *out)
+print_json(const char *database, const struct listing *listing, FILE *out)
 {
-	size_t size = (facts->catalog.n + 1) * JSON_PART_MAX;
-	char *text = malloc(size);
+	struct backup_span span = { 0 };
+	size_t size = (listing->facts->catalog.n + 1) * JSON_PART_MAX;
 	struct json json;
+	char *text;
 
+	while (next_span(listing, &span))
+		size += JSON_PART_MAX;
+	text = malloc(size);
 	if (text == NULL)
 		return false;
 	json = json_begin(text, size);
 	json_open(&json, NULL, '{');
 	json_text(&json, "database", database);
-	add_members(&json, facts, spans, nspans);
+	add_members(&json, listing);
 	json_close(&json, '}');
 	if (json.ok)
 		fprintf(out, "%s\n", text);
@@ -214,20 +309,23 @@ bool
 backup_list_print(const char *database, const struct backup_facts *facts,
     const struct archived_wal *archive, bool as_json, FILE *out)
 {
-	struct backup_span *spans =
-	    calloc(facts->catalog.n + 1, sizeof(*spans));
-	bool ok = true;
-	size_t n;
+	const struct listing listing = {
+		.facts = facts,
+		.choice = { .catalog = &facts->catalog,
+		    .archive = archive,
+		    .release = upgrade_state_is_open(facts->upgrade)
+				   ? 0
+				   : facts->release,
+		    .last_restore_s = facts->restored_s,
+		    .now_s = facts->now_s },
+		.archived_s = decide_span_archived(archive),
+	};
 
-	if (spans == NULL)
-		return false;
-	n = backup_list_spans(facts, archive, spans);
-	if (as_json) {
-		ok = print_json(database, facts, spans, n, out);
-	} else {
-		print_schedule(database, facts, out);
-		print_table(facts, spans, n, out);
-	}
-	free(spans);
-	return ok;
+	if (as_json)
+		return print_json(database, &listing, out);
+	print_schedule(database, facts, out);
+	print_table(&listing, out);
+	print_troubles(facts, out);
+	print_spans(&listing, out);
+	return true;
 }

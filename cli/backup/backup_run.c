@@ -47,6 +47,8 @@ observe_role(struct backup_run *run, struct why *why)
 	TEXT_COPY(run->facts.node, self != NULL ? self->name : "");
 	run->facts.role =
 	    self != NULL ? role_of(&selection, self) : BACKUP_ROLE_NONE;
+	run->facts.has_primary =
+	    command_run_is_here(&selection, RUN_PRIMARY, NULL) >= 0;
 	run->follows_region = status_lookup_follows_region(selection.database);
 	selection_close(&selection);
 	return true;

@@ -31,6 +31,7 @@ struct backup_facts {
 	struct backup_catalog catalog;
 	char node[BACKUP_NAME_MAX];
 	enum backup_role role;
+	bool has_primary;
 	int64_t now_s;
 	int64_t scheduled_s; /* when it was last the configured time of day */
 	int64_t restored_s;  /* of the last restore, or 0 */

@@ -3,10 +3,8 @@
 
 #include <stddef.h>
 
-#include "cli/backup/backup_catalog.h"
 #include "cli/interrupt.h"
 #include "gauss/decide_overwrite.h"
-#include "gauss/files/wal_files.h"
 #include "lib/why.h"
 
 static const char *
@@ -96,93 +94,6 @@ decide_restore_asks_first(const struct restore_facts *facts, bool is_yes)
 	};
 
 	return decide_overwrite(&directory) != OVERWRITE_ALLOWED;
-}
-
-/* Finds the last restore up to this time; its time is 0 if there is none. */
-static struct archived_file
-last_restore(const struct choice_facts *facts, time_t time_s)
-{
-	struct archived_file last = { 0 };
-
-	if (facts->last_restore_s <= time_s)
-		last.time = facts->last_restore_s;
-	for (size_t i = 0; i < facts->archive->n; i++) {
-		const struct archived_file *note = &facts->archive->files[i];
-
-		if (note->begin.bytes == 0 && note->time <= time_s &&
-		    (note->time > last.time ||
-			(note->time == last.time && note->target != 0)))
-			last = *note;
-	}
-	return last;
-}
-
-/* Returns the newest backup that began since begin_s and ended before end_s.
- * Its time is rounded down, so a backup of the same second may be too late. */
-static const struct backup *
-newest_between(const struct choice_facts *facts, time_t begin_s, time_t end_s)
-{
-	for (size_t i = facts->catalog->n; i > 0; i--) {
-		const struct backup *backup = &facts->catalog->backups[i - 1];
-
-		if (backup->status == BACKUP_GOOD && backup->recovery_s != 0 &&
-		    backup_suits_release(backup, facts->release) &&
-		    backup->start_s >= begin_s && backup->recovery_s < end_s)
-			return backup;
-	}
-	return NULL;
-}
-
-/* Returns the first time that a backup begun since begin_s restores, or 0. */
-static time_t
-first_time(const struct choice_facts *facts, time_t begin_s)
-{
-	time_t first_s = INT64_MAX;
-	const struct backup *backup;
-
-	for (time_t end_s = first_s;
-	     (backup = newest_between(facts, begin_s, end_s)) != NULL;
-	     end_s = backup->recovery_s)
-		first_s = backup->recovery_s + 1;
-	return first_s == INT64_MAX ? 0 : first_s;
-}
-
-/*
- * openGauss has no timelines, and would replay the WAL of one history into a
- * backup of another. A backup from before a restore is part of the history
- * after it only if it ended before that restore's target. Even then the archive
- * lacks that history if the restore has gone back beyond a still earlier one.
- */
-struct backup_choice
-decide_restore_backup(const struct choice_facts *facts)
-{
-	struct backup_choice choice = { .from_s = first_time(facts, 0) };
-	struct archived_file restore = last_restore(facts, facts->time_s);
-
-	if (choice.from_s == 0)
-		choice.verdict = CHOICE_NO_BACKUP;
-	else if (facts->time_s > facts->now_s)
-		choice.verdict = CHOICE_FUTURE;
-	else if (facts->time_s < choice.from_s)
-		choice.verdict = CHOICE_TOO_EARLY;
-	if (choice.verdict != CHOICE_MADE)
-		return choice;
-	choice.restore_s = restore.time;
-	choice.next_s = first_time(facts, restore.time);
-	choice.backup = newest_between(facts, restore.time, facts->time_s);
-	while (choice.backup == NULL && restore.target != 0) {
-		const time_t target_s = restore.target;
-
-		if (target_s > restore.time)
-			break;
-		restore = last_restore(facts, restore.time - 1);
-		if (restore.time > target_s)
-			break;
-		choice.backup = newest_between(facts, restore.time, target_s);
-	}
-	if (choice.backup == NULL)
-		choice.verdict = CHOICE_AFTER_RESTORE;
-	return choice;
 }
 
 /* The replay lets the data grow, and the node's database needs room too. */

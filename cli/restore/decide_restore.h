@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * decide_restore.h - the decisions of gaussha restore: whether it may begin,
- * which backup it takes, what the restored directory needs, whether its
- * recovery has reached the target, whether a promotion is forced, and the next
- * step. Pure.
+ * what the restored directory needs, whether its recovery has reached the
+ * target, whether a promotion is forced, and the next step. decide_span.h
+ * chooses the backup. Pure.
  */
 #ifndef CLI_RESTORE_DECIDE_RESTORE_H
 #define CLI_RESTORE_DECIDE_RESTORE_H
@@ -15,10 +15,6 @@
 
 #include "cli/driver.h"
 #include "gauss/programs/shutdown.h"
-
-struct archived_wal;
-struct backup;
-struct backup_catalog;
 
 struct restore_facts {
 	bool follows_region;
@@ -63,35 +59,6 @@ enum restore_verdict decide_restore(
 /* Returns true if the recovery needs a confirmation of its own, because it
  * would change data that may exist nowhere else. */
 bool decide_restore_asks_first(const struct restore_facts *facts, bool is_yes);
-
-struct choice_facts {
-	const struct backup_catalog *catalog;
-	const struct archived_wal *archive;
-	unsigned release;      /* of openGauss */
-	time_t last_restore_s; /* the archive may not have its note; 0: none */
-	time_t time_s, now_s;
-};
-
-enum choice_verdict {
-	CHOICE_MADE,
-	CHOICE_NO_BACKUP,
-	CHOICE_FUTURE,
-	CHOICE_TOO_EARLY,
-	/* All earlier backups may have commits that a restore has removed. */
-	CHOICE_AFTER_RESTORE,
-};
-
-struct backup_choice {
-	enum choice_verdict verdict;
-	const struct backup *backup; /* NULL unless it is made */
-	time_t from_s;               /* the first time that can be restored */
-	/* For CHOICE_AFTER_RESTORE: that restore, and the next time that can be
-	 * restored, or 0. */
-	time_t restore_s, next_s;
-};
-
-/* Chooses the newest good backup from which the WAL leads to the time. */
-struct backup_choice decide_restore_backup(const struct choice_facts *facts);
 
 struct restore_disk {
 	uint64_t total_mb, free_mb;

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/backup/decide_span.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_time.h"
 #include "gauss/files/conf_file.h"
@@ -125,43 +126,55 @@ find_place(
 	    restore->resource.name);
 }
 
+/* Names the spans before and after the time. */
+static void
+name_spans(const struct choice_facts *facts, char *ret_text, size_t size)
+{
+	char from[RESTORE_TIME_TEXT_MAX], until[RESTORE_TIME_TEXT_MAX];
+	struct backup_span near[2] = { { 0 } }, span = { 0 };
+
+	while (near[1].from_s == 0 &&
+	       decide_span_after(facts, span.until_s, &span))
+		near[span.from_s > facts->time_s] = span;
+	ret_text[0] = '\0';
+	for (size_t i = 0; i < 2; i++)
+		if (near[i].from_s != 0)
+			(void)text_append(ret_text, size, "%s%s .. %s",
+			    ret_text[0] != '\0' ? ", " : "",
+			    restore_time_seconds(near[i].from_s, from),
+			    restore_time_seconds(near[i].until_s, until));
+}
+
 static bool
-explain(const struct restore *restore, const struct backup_place *place,
+explain(const struct restore *restore, const struct choice_facts *facts,
     const struct backup_choice *choice, struct why *why)
 {
-	char time[RESTORE_TIME_TEXT_MAX], first[RESTORE_TIME_TEXT_MAX],
-	    last[RESTORE_TIME_TEXT_MAX];
+	char time[RESTORE_TIME_TEXT_MAX], then[RESTORE_TIME_TEXT_MAX];
+	char spans[4 * RESTORE_TIME_TEXT_MAX + 16];
 
-	(void)restore_time_text(restore->order.time, time);
-	(void)restore_time_seconds(choice->from_s, first);
-	switch (choice->verdict) {
-	case CHOICE_MADE:
+	if (choice->verdict == CHOICE_MADE)
 		return true;
-	case CHOICE_NO_BACKUP:
+	(void)restore_time_text(restore->order.time, time);
+	name_spans(facts, spans, sizeof(spans));
+	if (spans[0] == '\0')
 		return why_fail(why,
-		    "%s has no good backup of this release of openGauss",
-		    place->catalog);
-	case CHOICE_FUTURE:
+		    "no backup leads to %s, or to any other time: see gaussha backup list",
+		    time);
+	if (choice->verdict == CHOICE_FUTURE)
 		return why_fail(why,
-		    "%s is in the future: the times from %s until now, %s, can be restored",
-		    time, first,
-		    restore_time_seconds(restore->order.now_s, last));
-	case CHOICE_TOO_EARLY:
+		    "%s is in the future; the nearest times that can be restored are %s",
+		    time, spans);
+	if (choice->verdict == CHOICE_TOO_EARLY)
 		return why_fail(why,
-		    "%s is before the oldest backup: the times from %s until now, %s, can be restored",
-		    time, first,
-		    restore_time_seconds(restore->order.now_s, last));
-	case CHOICE_AFTER_RESTORE:
-		break;
-	}
-	(void)restore_time_seconds(choice->restore_s, last);
-	if (choice->next_s == 0)
+		    "%s is before the oldest backup; the nearest times that can be restored are %s",
+		    time, spans);
+	if (choice->verdict == CHOICE_AFTER_GAP)
 		return why_fail(why,
-		    "no backup leads to %s, because none was made since the restore at %s: the times from %s until that restore can be restored",
-		    time, last, first);
+		    "no backup leads to %s, because the archive has a gap; the nearest times that can be restored are %s",
+		    time, spans);
 	return why_fail(why,
-	    "no backup leads to %s, because it is between the restore at %s and the next backup: the times from %s on can be restored",
-	    time, last, restore_time_seconds(choice->next_s, first));
+	    "no backup leads to %s, because none was made between the restore at %s and that time; the nearest times that can be restored are %s",
+	    time, restore_time_seconds(choice->restore_s, then), spans);
 }
 
 static bool
@@ -176,6 +189,7 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 		.time_s = restore->order.time.tv_sec,
 		.now_s = restore->order.now_s };
 	struct backup_choice choice;
+	bool ok;
 
 	if (!wal_archived_read(
 		&restore->present, source->place.archive, &archive))
@@ -186,10 +200,16 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 	source->is_present_history =
 	    facts.last_restore_s <= facts.time_s &&
 	    wal_archived_restore_after(&archive, facts.time_s) == 0;
+	ok =
+	    choice.verdict != CHOICE_NO_BACKUP
+		? explain(restore, &facts, &choice, why)
+		: why_fail(why,
+		      "%s has no good backup of this release of openGauss with all its tablespaces",
+		      source->place.catalog);
 	wal_archived_done(&archive);
 	if (choice.backup != NULL)
 		source->backup = *choice.backup;
-	return explain(restore, &source->place, &choice, why);
+	return ok;
 }
 
 bool

@@ -141,7 +141,7 @@ class Backups(Kept):
         self.stage.begin_writing()
         self.shell(self.chosen, "gaussha backup now")
         self.ids = self.good()
-        first = self.listed()["backups"][-1]["restores_from"] + 1
+        first = self.listed()["backups"][-1]["restores_from"]
         self.stage.wait(lambda: time.time() > first + 1, 5, "commits follow that time")
         self.stage.end_writing()
         self.await_archived(self.switch_wal())

@@ -95,7 +95,7 @@ class RestoreTo(Kept):
         for time, why in (("2001-01-01 12:00", "before the oldest backup"),
                           ("2099-01-01 12:00", "in the future")):
             self.assertRegex(self.gaussha("n1", "restore", "--to", time, status=1),
-                             f"{why}: the times from .* until now")
+                             f"{why}; the nearest times that can be restored are 20")
         self.assertEqual(self.beside("n1"), [])
 
     def step_a_time_that_is_too_late_is_declined(self):

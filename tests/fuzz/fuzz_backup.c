@@ -21,6 +21,9 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	backup_control_parse("TQVETF", text, &backup);
 	if (backup.status == BACKUP_GOOD && backup.start_lsn.bytes == 0)
 		abort();
+	backup_proof_parse("TQVETF", text, &backup.proof);
+	if (strchr(backup.proof.failure, '\n') != NULL)
+		abort();
 	if (backup_config_parse(text, &config) &&
 	    (config.keep == 0 || config.minute >= 24 * 60))
 		abort();

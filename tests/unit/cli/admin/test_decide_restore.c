@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "cli/backup/backup_catalog.h"
-#include "gauss/files/wal_files.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
@@ -147,67 +145,6 @@ a_recovered_directory_takes_no_other_target(void)
 	    RECOVERY_START);
 }
 
-#define GOOD(start)                                                            \
-	{                                                                      \
-		.status = BACKUP_GOOD, .start_s = (start),                     \
-		.recovery_s = (start) + 10                                     \
-	}
-
-static struct backup backups[] = { GOOD(100), GOOD(200), GOOD(300), GOOD(600) };
-static struct archived_file notes[4];
-static struct backup_choice choice;
-
-/* Returns the start of the chosen backup, or 0. */
-static int64_t
-choose(time_t time_s, time_t last_restore_s)
-{
-	const struct backup_catalog catalog = { .n = 4, .backups = backups };
-	const struct archived_wal archive = { 4, notes };
-
-	choice =
-	    decide_restore_backup(&(struct choice_facts){ .catalog = &catalog,
-		.archive = &archive,
-		.release = 5,
-		.last_restore_s = last_restore_s,
-		.time_s = time_s,
-		.now_s = 1000 });
-	return choice.backup != NULL ? choice.backup->start_s : 0;
-}
-
-static void
-the_newest_good_backup_before_the_time_is_chosen(void)
-{
-	CHECK_EQ(choose(1000, 0), 600);
-	CHECK_EQ(choose(311, 0), 300);
-	CHECK_EQ(choose(310, 0), 200);
-	CHECK(!choose(110, 0) && IS_EQ(choice.verdict, CHOICE_TOO_EARLY));
-	CHECK(!choose(1001, 0) && IS_EQ(choice.verdict, CHOICE_FUTURE));
-	CHECK_EQ(choice.from_s, 111);
-	backups[3].status = BACKUP_DOUBTFUL;
-	backups[2].release = 4;
-	CHECK_EQ(choose(1000, 0), 200);
-	backups[0].status = backups[1].status = BACKUP_FAILED;
-	CHECK(!choose(1000, 0) && IS_EQ(choice.verdict, CHOICE_NO_BACKUP));
-}
-
-static void
-a_backup_of_an_abandoned_history_is_never_chosen(void)
-{
-	CHECK(!choose(500, 400) && IS_EQ(choice.verdict, CHOICE_AFTER_RESTORE));
-	CHECK(IS_EQ(choice.restore_s, 400) && IS_EQ(choice.next_s, 611));
-	CHECK_EQ(choose(399, 400), 300);
-	CHECK_EQ(choose(700, 400), 600);
-	notes[0] = (struct archived_file){ .time = 400, .target = 250 };
-	notes[1] = (struct archived_file){ .time = 400 };
-	CHECK_EQ(choose(500, 400), 200);
-	notes[2] = (struct archived_file){ .time = 450, .target = 420 };
-	CHECK_EQ(choose(500, 450), 200);
-	/* The archive has the first restore's WAL after 250. */
-	notes[2].target = 350;
-	CHECK_EQ(choose(500, 450), 0);
-	CHECK_EQ(choose(440, 450), 200);
-}
-
 static void
 room_is_left_for_the_running_database(void)
 {
@@ -288,8 +225,6 @@ CHECK_CASES(a_cluster_that_could_not_finish_is_not_stopped,
     only_a_server_of_the_command_is_awaited,
     data_that_is_not_at_its_target_is_refused,
     a_recovered_directory_takes_no_other_target,
-    the_newest_good_backup_before_the_time_is_chosen,
-    a_backup_of_an_abandoned_history_is_never_chosen,
     room_is_left_for_the_running_database,
     a_backup_is_recovered_unasked_but_no_original_data,
     a_target_is_reached_only_in_its_own_history,

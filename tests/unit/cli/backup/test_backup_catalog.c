@@ -59,5 +59,23 @@ a_file_that_is_cut_off_is_unreadable(void)
 	CHECK_EQ(backup.status, BACKUP_UNREADABLE);
 }
 
-CHECK_CASES(a_real_backup_is_read, a_backup_restores_no_time_before_its_end,
+static void
+a_proof_counts_only_for_its_own_backup(void)
+{
+	static const char text[] =
+	    "backup = TQVGSY\nresult = failed\ntime = 7\nnode = n2\nfailure = 't' is\033 torn\n";
+	struct backup_proof proof;
+
+	backup_proof_parse("TQVGSY", text, &proof);
+	CHECK(IS_EQ(proof.verdict, BACKUP_DISPROVEN) && IS_EQ(proof.time_s, 7));
+	CHECK_STR(proof.failure, "'t' is? torn");
+	backup_proof_parse("TQVGSZ", text, &proof);
+	CHECK_EQ(proof.verdict, BACKUP_UNPROVEN);
+	backup_proof_parse(
+	    "TQVGSY", "backup = TQVGSY\nresult = passed", &proof);
+	CHECK_EQ(proof.verdict, BACKUP_UNPROVEN);
+}
+
+CHECK_CASES(a_proof_counts_only_for_its_own_backup, a_real_backup_is_read,
+    a_backup_restores_no_time_before_its_end,
     a_file_that_is_cut_off_is_unreadable)

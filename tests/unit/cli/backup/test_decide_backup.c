@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "cli/backup/backup_list.h"
 #include "gauss/files/wal_files.h"
 #include "lib/text.h"
 #include "tests/unit/check.h"
@@ -13,8 +12,6 @@
 #define WAL(n) ((struct lsn){ (n)*WAL_ARCHIVE_FILE_BYTES })
 
 static struct backup backups[16];
-static struct archived_file files[32];
-static struct archived_wal archive = { .files = files };
 static struct backup_facts facts = {
 	.config = { .keep = 2, .since_s = TODAY - 30 * DAY },
 	.catalog.backups = backups,
@@ -244,63 +241,6 @@ a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it(void)
 	CHECK_STR(deleted(), "C");
 }
 
-/* File 0 is the note of a restore. */
-static void
-archived(unsigned file, int64_t hours_ago)
-{
-	files[archive.n++] = (struct archived_file){ .begin = WAL(file),
-		.time = TODAY - hours_ago * 3600 };
-}
-
-/* Returns "FROM-UNTIL:LIMIT " for each span, in hours before today. */
-static const char *
-spans(void)
-{
-	struct backup_span found[16];
-	size_t n = backup_list_spans(&facts, &archive, found);
-	static char text[256];
-
-	text[0] = '\0';
-	for (size_t i = 0; i < n; i++)
-		(void)TEXT_APPEND(text, "%d-%d:%c ",
-		    (int)((TODAY + 10 - found[i].from_s) / 3600),
-		    (int)((TODAY + 10 - found[i].reach.until_s) / 3600),
-		    "agr"[found[i].reach.limit]);
-	return text;
-}
-
-static void
-a_gap_divides_the_times_that_can_be_restored(void)
-{
-	add(3, BACKUP_GOOD, 1);
-	add(1, BACKUP_GOOD, 4);
-	archived(1, 70);
-	archived(2, 60);
-	archived(3, 40);
-	archived(4, 20);
-	archived(5, 2);
-	CHECK_STR(spans(), "72-2:a ");
-	files[2] = files[1];
-	CHECK_STR(spans(), "72-60:g 24-2:a ");
-	backups[0].release = 1;
-	CHECK_STR(spans(), "24-2:a ");
-}
-
-static void
-a_restore_ends_a_span_and_its_abandoned_wal_extends_none(void)
-{
-	add(3, BACKUP_GOOD, 1);
-	archived(0, 30);
-	archived(1, 70);
-	archived(2, 25);
-	archived(3, 20);
-	archived(4, 35);
-	archived(7, 31);
-	CHECK_STR(spans(), "72-30:r ");
-	add(1, BACKUP_GOOD, 3);
-	CHECK_STR(spans(), "72-30:r 24-20:a ");
-}
-
 CHECK_CASES(a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it,
     the_chosen_node_makes_a_backup_and_the_others_make_it_up,
     only_the_chosen_node_reads_the_catalog_while_all_is_well,
@@ -311,6 +251,4 @@ CHECK_CASES(a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it,
     only_good_full_backups_count,
     a_pinned_backup_and_the_parents_of_a_kept_one_stay,
     a_backup_from_the_future_displaces_none,
-    all_wal_stays_while_a_backups_needs_are_unknown,
-    a_gap_divides_the_times_that_can_be_restored,
-    a_restore_ends_a_span_and_its_abandoned_wal_extends_none)
+    all_wal_stays_while_a_backups_needs_are_unknown)

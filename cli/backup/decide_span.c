@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/decide_span.h"
+
+#include <stdint.h>
+#include <sys/param.h>
+
+#include "cli/backup/backup_catalog.h"
+#include "gauss/files/wal_files.h"
+
+#define NEVER INT64_MAX
+
+/* Finds the last restore up to this time; its time is 0 if there is none.  The
+ * notes come first in the archive's list. */
+static struct archived_file
+last_restore(const struct choice_facts *facts, time_t time_s)
+{
+	struct archived_file last = { 0 };
+
+	if (facts->last_restore_s <= time_s)
+		last.time = facts->last_restore_s;
+	for (size_t i = 0; i < facts->archive->n; i++) {
+		const struct archived_file *note = &facts->archive->files[i];
+
+		if (note->begin.bytes != 0)
+			break;
+		if (note->time <= time_s &&
+		    (note->time > last.time ||
+			(note->time == last.time && note->target != 0)))
+			last = *note;
+	}
+	return last;
+}
+
+/*
+ * Returns the last time before the first gap in the WAL after a backup, or
+ * NEVER.  A backup contains its WAL up to stop_lsn.  Files from before the last
+ * restore may belong to an abandoned history, so they show no gap.
+ */
+static time_t
+gap_after(const struct choice_facts *facts, const struct backup *backup)
+{
+	const time_t begun_s = last_restore(facts, backup->start_s).time;
+	const time_t restore_s = last_restore(facts, facts->time_s).time;
+	struct lsn wanted = wal_archive_file_begin(backup->stop_lsn);
+	time_t until_s = backup->recovery_s;
+
+	for (size_t i = 0; i < facts->archive->n; i++) {
+		const struct archived_file *file = &facts->archive->files[i];
+
+		if (file->begin.bytes == 0 ||
+		    lsn_cmp(file->begin, wanted) < 0 || file->time < begun_s)
+			continue;
+		if (lsn_cmp(file->begin, wanted) == 0) {
+			until_s = MAX(until_s, file->time);
+			wanted.bytes += WAL_ARCHIVE_FILE_BYTES;
+		} else if (file->time >= restore_s) {
+			return until_s;
+		}
+	}
+	return NEVER;
+}
+
+/* Returns the newest backup that began since begin_s and ended before end_s.
+ * Its time is rounded down, so a backup of the same second may be too late. */
+static const struct backup *
+newest_between(const struct choice_facts *facts, enum backup_flaw worst,
+    time_t begin_s, time_t end_s)
+{
+	for (size_t i = facts->catalog->n; i > 0; i--) {
+		const struct backup *backup = &facts->catalog->backups[i - 1];
+
+		if (backup->start_s >= begin_s && backup->recovery_s < end_s &&
+		    backup_is_usable(facts->catalog, backup, facts->release) &&
+		    backup_flaw_of(facts->catalog, backup) <= worst)
+			return backup;
+	}
+	return NULL;
+}
+
+/*
+ * openGauss has no timelines, and would replay the WAL of one history into a
+ * backup of another. A backup from before a restore is part of the history
+ * after it only if it ended before that restore's target. Even then the archive
+ * lacks that history if the restore has gone back beyond a still earlier one.
+ */
+static const struct backup *
+newest_in_history(const struct choice_facts *facts, enum backup_flaw worst)
+{
+	struct archived_file restore = last_restore(facts, facts->time_s);
+	const struct backup *backup =
+	    newest_between(facts, worst, restore.time, facts->time_s);
+
+	while (backup == NULL && restore.target != 0) {
+		const time_t target_s = restore.target;
+
+		if (target_s > restore.time)
+			break;
+		restore = last_restore(facts, restore.time - 1);
+		if (restore.time > target_s)
+			break;
+		backup = newest_between(facts, worst, restore.time, target_s);
+	}
+	return backup;
+}
+
+/* An older backup needs all the WAL that a newer one needs, so it cannot get
+ * around a gap. */
+struct backup_choice
+decide_restore_backup(const struct choice_facts *facts)
+{
+	static const enum backup_flaw flaws[] = { BACKUP_FLAW_NONE,
+		BACKUP_FLAW_PROOF };
+	struct backup_choice choice = { .verdict = CHOICE_AFTER_RESTORE,
+		.restore_s = last_restore(facts, facts->time_s).time };
+
+	if (newest_between(facts, BACKUP_FLAW_PROOF, 0, NEVER) == NULL)
+		choice.verdict = CHOICE_NO_BACKUP;
+	else if (facts->time_s > facts->now_s)
+		choice.verdict = CHOICE_FUTURE;
+	else if (newest_between(facts, BACKUP_FLAW_PROOF, 0, facts->time_s) ==
+		 NULL)
+		choice.verdict = CHOICE_TOO_EARLY;
+	if (choice.verdict != CHOICE_AFTER_RESTORE)
+		return choice;
+	for (size_t i = 0; i < sizeof(flaws) / sizeof(flaws[0]); i++) {
+		const struct backup *backup =
+		    newest_in_history(facts, flaws[i]);
+
+		if (backup == NULL)
+			continue;
+		if (facts->time_s <= gap_after(facts, backup))
+			return (struct backup_choice){ CHOICE_MADE, backup,
+				choice.restore_s };
+		choice.verdict = CHOICE_AFTER_GAP;
+	}
+	return choice;
+}
+
+/* Returns the next time at which the choice can be another one. */
+static time_t
+next_change(const struct choice_facts *facts, const struct backup *chosen)
+{
+	const time_t restore_s =
+	    wal_archived_restore_after(facts->archive, facts->time_s);
+	time_t last_s = facts->now_s;
+
+	if (restore_s != 0)
+		last_s = MIN(last_s, restore_s - 1);
+	if (facts->last_restore_s > facts->time_s)
+		last_s = MIN(last_s, facts->last_restore_s - 1);
+	if (chosen != NULL)
+		last_s = MIN(last_s, gap_after(facts, chosen));
+	for (size_t i = 0; i < facts->catalog->n; i++)
+		if (facts->catalog->backups[i].recovery_s >= facts->time_s)
+			last_s =
+			    MIN(last_s, facts->catalog->backups[i].recovery_s);
+	return last_s + 1;
+}
+
+static bool
+is_doubtful(const struct choice_facts *facts, const struct backup *backup)
+{
+	return backup_flaw_of(facts->catalog, backup) != BACKUP_FLAW_NONE;
+}
+
+/* Returns true and sets the limit if the span ends before facts->time_s.  A
+ * restore always ends a span, because other rows follow it. */
+static bool
+ends_span(const struct choice_facts *facts, const struct backup_choice *choice,
+    struct backup_span *span)
+{
+	if (choice->verdict == CHOICE_FUTURE)
+		span->limit = SPAN_LIMIT_PRESENT;
+	else if (choice->restore_s == facts->time_s)
+		span->limit = SPAN_LIMIT_RESTORE;
+	else if (choice->backup == NULL ||
+		 (!span->is_doubtful && is_doubtful(facts, choice->backup)))
+		span->limit = SPAN_LIMIT_GAP;
+	else if (span->is_doubtful && !is_doubtful(facts, choice->backup))
+		span->limit = SPAN_LIMIT_BACKUP;
+	else
+		return false;
+	span->until_s = facts->time_s - 1;
+	return true;
+}
+
+bool
+decide_span_after(const struct choice_facts *facts, time_t after_s,
+    struct backup_span *ret_span)
+{
+	struct choice_facts at = *facts;
+	struct backup_choice choice;
+
+	for (at.time_s = after_s + 1;
+	     (choice = decide_restore_backup(&at)).backup == NULL;
+	     at.time_s = next_change(&at, NULL))
+		if (at.time_s > at.now_s)
+			return false;
+	*ret_span = (struct backup_span){ .from_s = at.time_s,
+		.is_doubtful = is_doubtful(facts, choice.backup) };
+	do {
+		at.time_s = next_change(&at, choice.backup);
+		choice = decide_restore_backup(&at);
+	} while (!ends_span(&at, &choice, ret_span));
+	return true;
+}
+
+time_t
+decide_span_archived(const struct archived_wal *archive)
+{
+	time_t last_s = 0;
+
+	for (size_t i = 0; i < archive->n; i++)
+		if (archive->files[i].begin.bytes != 0)
+			last_s = MAX(last_s, archive->files[i].time);
+	return last_s;
+}
