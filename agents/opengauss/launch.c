@@ -18,6 +18,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/trial_start.h"
 #include "agents/opengauss/zones.h"
+#include "gauss/files/backup_label.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/lone_run.h"
 #include "gauss/files/server_directories.h"
@@ -310,6 +311,18 @@ remove_foreign_sockets(const struct instance *instance)
 }
 
 static bool
+remove_left_label(const struct instance *instance, struct why *why)
+{
+	int removed = backup_label_remove_left(instance, why);
+
+	if (removed > 0)
+		log_warning("Removed " BACKUP_LABEL_FILE
+			    ", which an interrupted backup had left in %s",
+		    instance->datadir);
+	return removed >= 0;
+}
+
+static bool
 prepare_start(const struct agent_observer *observer, struct moment deadline,
     struct why *why)
 {
@@ -317,6 +330,7 @@ prepare_start(const struct agent_observer *observer, struct moment deadline,
 	remove_foreign_sockets(&observer->instance);
 	return instance_remove_signal_files(&observer->instance, why) &&
 	       remove_pid_file(&observer->instance, why) &&
+	       remove_left_label(&observer->instance, why) &&
 	       (params_are_lite(observer->params) ||
 		   close_names(observer, deadline, why));
 }

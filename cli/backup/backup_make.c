@@ -1,52 +1,119 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/backup/backup_make.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
+#include "cli/backup/backup_mot.h"
 #include "cli/backup/backup_run.h"
 #include "cli/backup/backup_tablespaces.h"
 #include "cli/backup/probackup.h"
+#include "cli/driver.h"
 #include "cli/output.h"
 #include "cli/progress.h"
+#include "gauss/files/backup_label.h"
+#include "gauss/files/small_file.h"
+#include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
+#include "gauss/sessions/session.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define OUTPUT_MAX (1024 * 1024)
+#define TABLESPACE_MAP "tablespace_map"
+#define QUERY_MS       10000
+/* The server needs a moment to end the session of a killed gs_probackup. */
+#define SESSION_END_MS 5000
 
+/* The server refuses a backup while one of these files exists.  It leaves the
+ * map if it cleans up itself, and an empty label if its disk was full. */
+static bool
+has_leftover(const struct instance *owner)
+{
+	struct backup_label_facts label;
+	struct stat st;
+
+	if (owner_file_stat(owner, BACKUP_LABEL_FILE, &st) != 0)
+		return owner_file_exists(owner, TABLESPACE_MAP);
+	backup_label_observe(owner, &label);
+	return st.st_size == 0 || decide_label_is_of_probackup(label.text);
+}
+
+static bool
+note_row(void *ret_has_row, const char *const columns[])
+{
+	(void)columns;
+	*(bool *)ret_has_row = true;
+	return true;
+}
+
+/* The label may belong to a gs_probackup that an administrator runs. */
+static struct driver_step
+await_no_probackup(void *session, struct why *why)
+{
+	bool is_connected = false;
+
+	if (!session_ask(session, moment_after(moment_now(), QUERY_MS),
+		"select 1 from pg_stat_activity where application_name = 'gs_probackup'",
+		1, note_row, &is_connected, why))
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	return (struct driver_step){
+		.verdict = is_connected ? DRIVER_WAIT : DRIVER_DONE,
+		.timeout_ms = SESSION_END_MS,
+	};
+}
+
+/*
+ * Ends the backup of a gs_probackup that was killed on the primary.  The result
+ * of pg_stop_backup() does not matter: it ends the backup first, and then waits
+ * for the archive.  If anything remains, the next gs_probackup reports it.
+ */
+static void
+end_abandoned_backup(const struct instance *owner)
+{
+	enum session_failure failure;
+	struct session *session;
+	struct why why;
+
+	if (!has_leftover(owner))
+		return;
+	session = session_open(
+	    owner, moment_after(moment_now(), QUERY_MS), &failure, &why);
+	if (session != NULL &&
+	    driver_await("waiting for another gs_probackup to disconnect",
+		await_no_probackup, session, &why) &&
+	    has_leftover(owner)) {
+		(void)session_execute(session,
+		    moment_after(moment_now(), QUERY_MS),
+		    "select pg_stop_backup()", &why);
+		if (has_leftover(owner) &&
+		    owner_file_remove(owner, BACKUP_LABEL_FILE) == 0)
+			(void)owner_file_remove(owner, TABLESPACE_MAP);
+	}
+	session_close(session);
+}
+
+/* Prints the end of the output, without the progress. */
 static void
 print_output(const char *output)
 {
-	struct text_line line;
+	struct probackup_position position;
+	char line[WHY_MAX];
 
-	while (text_next_line(&output, &line))
-		output_line_format(stderr, "%.*s", (int)line.length, line.at);
-}
-
-/* The first error is the cause; the later ones follow from it.  A full disk
- * needs no details. */
-static void
-explain(
-    const struct backup_storage *storage, const char *output, struct why *why)
-{
-	const char *error = strstr(output, "ERROR: ");
-
-	if (strstr(output, "No space left on device") != NULL ||
-	    strstr(output, "Disk quota exceeded") != NULL) {
-		why_set(why, "the disk of %s is full", storage->place.catalog);
-		return;
+	for (size_t n; *output != '\0'; output += n + (output[n] != '\0')) {
+		n = strcspn(output, "\r\n");
+		snprintf(line, sizeof(line), "%.*s", (int)n, output);
+		if (n > 0 && !probackup_position_parse(line, &position))
+			output_line_format(stderr, "%s", line);
 	}
-	print_output(output);
-	if (error != NULL)
-		why_set(why, "gs_probackup has failed: %.*s",
-		    (int)strcspn(error + 7, "\r\n"), error + 7);
 }
 
-bool
-backup_make(const struct backup_storage *storage,
-    const struct backup_facts *facts, struct why *why)
+static bool
+run_probackup(const struct backup_storage *storage,
+    const struct backup_facts *facts, struct probackup_report *report,
+    struct why *why)
 {
 	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[64];
 	char threads[PROBACKUP_OPTION_MAX],
@@ -55,9 +122,8 @@ backup_make(const struct backup_storage *storage,
 		storage->place.catalog, "--instance", storage->place.instance,
 		"-b", "FULL", "-D", storage->owner.datadir, "-h",
 		storage->owner.socket_dir, "-p", port, "-d", "postgres", "-w",
-		"--compress", probackup_threads_option(threads), externals,
-		note, NULL };
-	static char output[OUTPUT_MAX];
+		"--compress", "--progress", probackup_threads_option(threads),
+		externals, note, NULL };
 	static struct run tool;
 	bool ok;
 
@@ -70,13 +136,93 @@ backup_make(const struct backup_storage *storage,
 		TEXT_COPY(note, "--note=" BACKUP_NOTE_UPGRADE);
 	owner_run_prepare(&storage->owner, argv,
 	    moment_after(moment_now(), BACKUP_RUN_MS), program, &tool);
-	tool.buffer = output;
-	tool.buffer_size = sizeof(output);
+	tool.keeps_end = true;
+	tool.on_line = probackup_read_line;
+	tool.context = report;
 	progress_begin_logged("waiting for gs_probackup to make the backup");
 	ok = run(&tool, why);
 	progress_end();
 	if (ok)
 		return true;
-	explain(storage, output, why);
+	if (report->is_disk_full)
+		return why_fail(
+		    why, "the disk of %s is full", storage->place.catalog);
+	print_output(tool.output);
+	if (report->error[0] != '\0' && !tool.timed_out)
+		why_set(why, "gs_probackup has failed: %s", report->error);
+	return false;
+}
+
+/* No restore uses a backup of the status ERROR, and the next deletion removes
+ * it. */
+static void
+mark_as_failed(const char *directory)
+{
+	static const char good[] = "\nstatus = OK\n";
+	char text[8192], changed[sizeof(text) + 8];
+	const char *status;
+
+	if (small_file_read(directory, "backup.control", text, sizeof(text)) <
+	    0)
+		return;
+	status = strstr(text, good);
+	if (status == NULL)
+		return;
+	snprintf(changed, sizeof(changed), "%.*s\nstatus = ERROR\n%s",
+	    (int)(status - text), text, status + strlen(good));
+	(void)small_file_write(
+	    directory, "backup.control", changed, strlen(changed));
+}
+
+/* A tablespace may have been created after the options were chosen. */
+static bool
+has_all_tables(const char *directory, struct why *why)
+{
+	if (!backup_tablespaces_lacks_any(directory, why))
+		return backup_mot_is_whole(directory, why);
+	why_prefix(why, "the new backup is not usable");
+	return false;
+}
+
+static bool
+verify(const struct backup_storage *storage, const char *id, struct why *why)
+{
+	char directory[BACKUP_PATH_MAX + PROBACKUP_ID_MAX];
+	struct owner_euid saved;
+	bool ok;
+
+	snprintf(
+	    directory, sizeof(directory), "%s/%s", storage->place.backups, id);
+	if (!owner_euid_switch(&storage->owner, &saved))
+		return why_fail(why, "cannot act as the database's owner: %s",
+		    strerror(errno));
+	ok = has_all_tables(directory, why);
+	if (!ok)
+		mark_as_failed(directory);
+	owner_euid_restore(&saved);
+	return ok;
+}
+
+static bool
+suits_mot(const struct instance *owner, struct why *why)
+{
+	static char text[256 * 1024];
+
+	return owner_file_read(owner, "mot.conf", text, sizeof(text)) < 0 ||
+	       backup_mot_suits_conf(text, why);
+}
+
+bool
+backup_make(const struct backup_storage *storage,
+    const struct backup_facts *facts, struct why *why)
+{
+	struct probackup_report report = { 0 };
+
+	if (!suits_mot(&storage->owner, why))
+		return false;
+	end_abandoned_backup(&storage->owner);
+	if (run_probackup(storage, facts, &report, why))
+		return verify(storage, report.id, why);
+	end_abandoned_backup(&storage->owner);
 	return false;
 }

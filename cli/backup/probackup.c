@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cli/progress.h"
+#include "lib/text.h"
 
 #define THREADS_MIN 2
 #define THREADS_MAX 8
@@ -66,4 +67,21 @@ probackup_show_progress(void *context, const char *line)
 	snprintf(text, sizeof(text), "gs_probackup is %s file %u of %u",
 	    position.activity, position.file, position.nfiles);
 	progress_update(text, 0);
+}
+
+void
+probackup_read_line(void *context, const char *line)
+{
+	struct probackup_report *report = context;
+	const char *error = strstr(line, "ERROR: ");
+	const char *id = strstr(line, ", backup ID: ");
+
+	probackup_show_progress(NULL, line);
+	if (id != NULL && report->id[0] == '\0')
+		(void)sscanf(id, ", backup ID: %15[0-9A-Z]", report->id);
+	if (error != NULL && report->error[0] == '\0')
+		TEXT_COPY(report->error, error + strlen("ERROR: "));
+	if (strstr(line, "No space left on device") != NULL ||
+	    strstr(line, "Disk quota exceeded") != NULL)
+		report->is_disk_full = true;
 }

@@ -12,6 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "gauss/files/backup_label.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
@@ -528,6 +529,7 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 		    copy->datadir, quoted);
 	return kept_directory_relink(copy, why) &&
 	       instance_remove_signal_files(copy, why) &&
+	       backup_label_remove_left(copy, why) >= 0 &&
 	       /* Another server may have that pid by now. */
 	       check_result(copy, "postmaster.pid",
 		   owner_file_remove(copy, "postmaster.pid"), why) &&

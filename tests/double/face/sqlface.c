@@ -5,6 +5,8 @@
  */
 #include "postgres.h"
 
+#include <unistd.h>
+
 #include "access/htup_details.h"
 #include "access/xlog.h"
 #include "access/xlog_internal.h"
@@ -129,6 +131,18 @@ face_switch_xlog(PG_FUNCTION_ARGS)
 	RequestCheckpoint(
 	    CHECKPOINT_FORCE | CHECKPOINT_WAIT | CHECKPOINT_IMMEDIATE);
 	PG_RETURN_TEXT_P(cstring_to_text(lsn_text(end)));
+}
+
+/* The double's gs_probackup writes the label itself. */
+PG_FUNCTION_INFO_V1(face_stop_backup);
+Datum
+face_stop_backup(PG_FUNCTION_ARGS)
+{
+	refuse_in_recovery();
+	if (unlink(BACKUP_LABEL_FILE) != 0)
+		ereport(ERROR, (errmsg("a backup is not in progress")));
+	(void)unlink(TABLESPACE_MAP);
+	PG_RETURN_TEXT_P(cstring_to_text(lsn_text(GetXLogInsertRecPtr())));
 }
 
 /* received_lsn, write_lsn, flush_lsn, replay_lsn */

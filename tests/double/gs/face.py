@@ -315,7 +315,7 @@ def owner_name():
     return pwd.getpwuid(os.geteuid()).pw_name
 
 
-def open_local(datadir, timeout=5.0):
+def open_local(datadir, timeout=5.0, name="gs_ctl"):
     """A session of gs_ctl's own, on the HA port's socket."""
     pid_file = PidFile(datadir)
     settings = read_conf(datadir)
@@ -323,7 +323,7 @@ def open_local(datadir, timeout=5.0):
     directory = settings.get("unix_socket_directory") or "/tmp"
     if len(pid_file.lines) > 4 and pid_file.lines[3].isdigit():
         port, directory = pid_file.lines[3], pid_file.lines[4] or directory
-    return Session(directory, int(port), owner_name(), timeout)
+    return Session(directory, int(port), owner_name(), timeout, name)
 
 
 def local_role(datadir):

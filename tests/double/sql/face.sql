@@ -96,6 +96,9 @@ LANGUAGE c VOLATILE AS 'gaussface', 'face_flush_location';
 CREATE FUNCTION pg_catalog.pg_switch_xlog() RETURNS text
 LANGUAGE c VOLATILE AS 'gaussface', 'face_switch_xlog';
 
+CREATE FUNCTION pg_catalog.pg_stop_backup() RETURNS text
+LANGUAGE c VOLATILE AS 'gaussface', 'face_stop_backup';
+
 CREATE FUNCTION pg_catalog.gs_get_recv_locations(
 	OUT received_lsn text, OUT write_lsn text, OUT flush_lsn text,
 	OUT replay_lsn text)
