@@ -11,6 +11,10 @@
 
 /* A standby that keeps up may lag by so much between two reports. */
 #define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)
+/* Two reports of a node. */
+#define ADVANCED_MS 1000
+/* A working stream brings WAL sooner, also on a busy host. */
+#define CUT_OFF_MS 2000
 
 void
 peers_init(struct peers *peers)
@@ -142,6 +146,29 @@ note_older_standbys(
 	}
 }
 
+/* The positions of an idle primary and its standby may differ by a few bytes,
+ * so the primary must also have advanced since the standby did. */
+static bool
+lacks_wal(const struct peer *standby, const struct peer *primary)
+{
+	return primary != NULL && standby->report.receiving &&
+	       report_has_position(&standby->report) &&
+	       lsn_cmp(standby->report.lsn, primary->report.lsn) < 0 &&
+	       moment_between_ms(standby->moved, primary->moved) >= ADVANCED_MS;
+}
+
+static void
+note_lack(struct peers *peers, struct moment now)
+{
+	const struct report *report = peers_primary(peers, now);
+	const struct peer *primary =
+	    report == NULL ? NULL : find_peer(peers, report->node);
+
+	for (unsigned i = 0; i < peers->npeers; i++)
+		(void)moment_lasted_ms(&peers->peer[i].lacks_since,
+		    lacks_wal(&peers->peer[i], primary), now);
+}
+
 bool
 peers_post(struct peers *peers, const struct report *report, struct moment now)
 {
@@ -152,7 +179,7 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	if (!peer->has_report || peer->report.term != report->term ||
 	    lsn_cmp(peer->report.lsn, report->lsn) != 0) {
 		peer->moved = now;
-		peer->stream_opened = MOMENT_UNSET;
+		peer->stream_opened = peer->lacks_since = MOMENT_UNSET;
 	}
 	if (report->receiving && !peer->report.receiving &&
 	    !moment_is_set(peer->stream_opened))
@@ -166,6 +193,7 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	wal_rate_note(&peer->rate, report->lsn, now);
 	note_own_replay(peer, now);
 	note_older_standbys(peers, report, now);
+	note_lack(peers, now);
 	return true;
 }
 
@@ -295,6 +323,18 @@ peers_primary(const struct peers *peers, struct moment now)
 	return found;
 }
 
+/* Only the standby's own later report shows that nothing has arrived. */
+bool
+peers_is_cut_off(const struct peers *peers, uint32_t node, struct moment now)
+{
+	const struct peer *peer = peers_get(peers, node);
+
+	return peer != NULL && peers_primary(peers, now) != NULL &&
+	       moment_is_set(peer->lacks_since) &&
+	       moment_between_ms(peer->lacks_since, peer->received_at) >=
+		   CUT_OFF_MS;
+}
+
 bool
 peers_is_near(
     const struct peers *peers, const struct report *report, struct moment now)
@@ -302,6 +342,7 @@ peers_is_near(
 	const struct report *primary = peers_primary(peers, now);
 
 	return primary != NULL && report->receiving &&
+	       !peers_is_cut_off(peers, report->node, now) &&
 	       report->lsn.bytes + NEAR_BYTES >= primary->lsn.bytes;
 }
 

@@ -38,6 +38,8 @@ struct peer {
 	struct moment moved;
 	/* When it first opened a stream at that position; 0: it has not. */
 	struct moment stream_opened;
+	/* Since when the primary has had more WAL than that position. */
+	struct moment lacks_since;
 	struct report report;
 	struct replay_progress replay; /* of a standby */
 	struct wal_rate rate;
@@ -97,7 +99,12 @@ const char *peers_presence_text(enum peers_presence presence);
 const struct report *peers_primary(
     const struct peers *peers, struct moment now);
 
-/* Returns true if this standby streams and its WAL ends near the primary's. */
+/* Returns true if this standby has lacked WAL of the primary for some seconds,
+ * and has received none. A stream stays open for long after its link is cut. */
+bool peers_is_cut_off(
+    const struct peers *peers, uint32_t node, struct moment now);
+
+/* Returns true if this standby gets WAL and its own ends near the primary's. */
 bool peers_is_near(
     const struct peers *peers, const struct report *report, struct moment now);
 

@@ -2,11 +2,13 @@
 #include "keeper/pacemaker/decide_score.h"
 
 #include "gauss/survey.h"
+#include "keeper/promotion/decide_successor.h"
 #include "keeper/promotion/decide_takeover.h"
-#include "keeper/replication/wal_progress.h"
 
 /* A disk with less free space than this, four files of WAL, is almost full. */
 #define FULL_MB 64
+
+#define NEEDS_BUILD "its data is incomplete, or it cannot follow the primary"
 
 static struct score_verdict
 with_score(enum score score)
@@ -135,8 +137,7 @@ judge_by_own_state(
 	else if (facts->is_primary || facts->has_grant)
 		*ret_verdict = of_primary(facts);
 	else if (facts->needs_build)
-		*ret_verdict = no_score(
-		    "its data is incomplete, or it cannot follow the primary");
+		*ret_verdict = no_score(NEEDS_BUILD);
 	else if (!facts->is_standby)
 		*ret_verdict =
 		    no_score("it is not a standby that may be promoted");
@@ -145,122 +146,77 @@ judge_by_own_state(
 	return settled;
 }
 
-static const struct candidate *
-own(const struct score_facts *facts)
-{
-	return decide_promotion_candidate(&facts->world, facts->world.node);
-}
-
-static bool
-is_other_promotable(const struct score_facts *facts)
-{
-	for (unsigned i = 0; i < facts->world.ncandidates; i++)
-		if (is_promotable(facts, &facts->world.candidates[i]))
-			return true;
-	return false;
-}
+static const enum score scores[] = {
+	[STANDING_POSTPONED] = SCORE_POSTPONED,
+	[STANDING_SICK] = SCORE_SICK,
+	[STANDING_DEFECTIVE] = SCORE_FLAWED,
+	[STANDING_LAST] = SCORE_LAST,
+	[STANDING_REPLAYING] = SCORE_REPLAYING,
+	[STANDING_LAGGING] = SCORE_LAGGING,
+	[STANDING_NEXT] = SCORE_NEXT,
+	[STANDING_READY] = SCORE_READY,
+};
 
 static struct score_verdict
-ready_score(const struct score_facts *facts)
+of_rank(const struct promotion_facts *world, const struct successor *rank)
 {
-	struct score_verdict verdict = with_score(SCORE_READY);
+	struct score_verdict verdict = with_score(scores[rank->standing]);
 
-	verdict.distance = facts->distance;
+	if (rank->standing == STANDING_READY)
+		verdict.deduction =
+		    decide_promotion_candidate(world, rank->node)->distance;
 	return verdict;
 }
 
-/* Returns true if another node that could be promoted has later WAL. Only nodes
- * at the same distance are compared. Among equal nodes Pacemaker may choose
- * any. */
-static bool
-another_is_better(const struct score_facts *facts)
+/* Among equal scores Pacemaker would choose any node. So a node that would have
+ * the successor's score gets one point less. */
+static struct score_verdict
+of_ranked(const struct promotion_facts *world, const struct successor *own,
+    const struct successor *first)
 {
-	const struct candidate *self = own(facts);
+	struct score_verdict verdict = of_rank(world, own);
+	struct score_verdict best = of_rank(world, first);
 
-	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
-		const struct candidate *other = &facts->world.candidates[i];
-
-		if (facts->others_distance[i] == facts->distance &&
-		    is_promotable(facts, other) &&
-		    decide_promotion_compare(
-			&other->position, &self->position) > 0)
-			return true;
-	}
-	return false;
-}
-
-/* Returns true if another node that could be promoted would end its replay much
- * sooner. */
-static bool
-another_is_quicker(const struct score_facts *facts)
-{
-	const struct candidate *self = own(facts);
-
-	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
-		const struct candidate *other = &facts->world.candidates[i];
-
-		if (wal_replay_is_much_longer(
-			self->replay_ms, other->replay_ms) &&
-		    is_promotable(facts, other))
-			return true;
-	}
-	return false;
+	if (own != first && verdict.score == best.score &&
+	    verdict.deduction == best.deduction)
+		verdict.deduction++;
+	return verdict;
 }
 
 static struct score_verdict
-out_of_reach(const struct score_facts *facts, const char *other)
+out_of_reach(const struct reach *reach, const char *other)
 {
 	struct score_verdict verdict = { .score = SCORE_NONE };
 
 	why_set(&verdict.why, "it reaches %u of %u gateways, %s reaches more",
-	    facts->reach.nanswering, facts->reach.ngateways, other);
+	    reach->nanswering, reach->ngateways, other);
 	return verdict;
-}
-
-/*
- * A former primary leaves the role to another node, but not for ever. The other
- * node may be a former primary, too, and then each would wait for the other.
- */
-static struct score_verdict
-of_former_primary(const struct score_facts *facts)
-{
-	if (facts->is_failover_overdue)
-		return with_score(SCORE_LAST);
-	return no_score("it was the primary, and another node may take over");
 }
 
 static struct score_verdict
 of_candidate(
     const struct score_facts *facts, const char *(*name)(uint32_t node))
 {
-	uint32_t reaches_more;
+	const struct promotion_facts *world = &facts->world;
+	struct succession succession = decide_succession(world);
+	const struct successor *own =
+	    decide_succession_find(&succession, world->node);
 
 	if (facts->is_wanted)
 		return with_score(SCORE_WANTED);
 	if (facts->is_revived_elsewhere)
 		return no_score(
 		    "the primary died and is being restarted on its node");
-	reaches_more = find_better_connected(facts);
-	if (reaches_more != 0)
-		return out_of_reach(facts, name(reaches_more));
-	if (facts->is_sick)
-		return with_score(SCORE_SICK);
-	if (another_is_fitter(facts))
-		return with_score(decide_defect_harms_clients(facts->defect)
-				      ? SCORE_SICK
-				      : SCORE_FLAWED);
-	if (facts->is_last)
-		return with_score(SCORE_LAST);
-	if (facts->holds_back && !facts->is_reviving &&
-	    is_other_promotable(facts))
-		return of_former_primary(facts);
-	if (another_is_quicker(facts))
-		return with_score(SCORE_REPLAYING);
-	if (facts->has_primary && (facts->catches_up || !facts->in_rule))
-		return with_score(SCORE_LAGGING);
-	if (!facts->has_primary && another_is_better(facts))
-		return with_score(SCORE_NEXT);
-	return ready_score(facts);
+	if (own->standing == STANDING_FEWER_GATEWAYS)
+		return out_of_reach(
+		    &decide_promotion_candidate(world, own->node)->reach,
+		    name(own->better));
+	if (own->standing == STANDING_FORMER)
+		return no_score(
+		    "it was the primary, and another node may take over");
+	if (own->standing < STANDING_FORMER)
+		return no_score(NEEDS_BUILD);
+	return of_ranked(world, own, &succession.ranks[0]);
 }
 
 static bool
@@ -282,7 +238,7 @@ awaits_replay(const struct score_facts *facts,
 {
 	uint32_t node;
 
-	if (facts->has_primary || facts->is_wanted || facts->is_forced)
+	if (facts->world.has_primary || facts->is_wanted || facts->is_forced)
 		return false;
 	node = decide_takeover_postponed_by(&facts->world);
 	if (node != 0)
@@ -311,7 +267,7 @@ decide_score(
 	if (promotion.veto != PROMOTION_SAFE)
 		decide_promotion_why(
 		    &facts->world, &promotion, name, &verdict.why);
-	else if (facts->has_primary ||
+	else if (facts->world.has_primary ||
 		 !decide_takeover_why_yield(&facts->world, name, &verdict.why))
 		return of_candidate(facts, name);
 	return verdict;

@@ -23,6 +23,7 @@ enum score {
 	/* Never promoted. Pacemaker gets -INFINITY, because a location
 	 * constraint could promote a node without a score. */
 	SCORE_NONE = 0,
+	SCORE_POSTPONED = 5,  /* its grant would wait for a long replay */
 	SCORE_SICK = 10,      /* has a fault that a restart does not correct */
 	SCORE_FLAWED = 15,    /* would serve, but another node has no defect */
 	SCORE_LAST = 20,      /* only if no other node can be promoted */
@@ -61,19 +62,12 @@ struct score_facts {
 	bool is_standby; /* not a cascaded standby */
 	/* Its data is incomplete or cannot follow the primary. */
 	bool needs_build;
-	bool catches_up;
-	bool in_rule;     /* the present primary's rule names this node */
-	bool has_primary; /* a primary is online */
 	/* The primary was lost a moment ago, and not all standbys were observed
 	 * since. */
 	bool is_unsettled;
-	/* No primary has reported for longer than a failover takes. */
-	bool is_failover_overdue;
 	bool stands_down; /* is being stopped on purpose */
-	/* A stopped primary that has not followed another one yet. */
-	bool holds_back;
-	bool is_wanted; /* target of a requested switchover */
-	bool is_forced; /* even if commits are lost */
+	bool is_wanted;   /* target of a requested switchover */
+	bool is_forced;   /* even if commits are lost */
 	/* A failed primary that is being restarted on this node. others_yield:
 	 * the other nodes have removed their scores. */
 	bool is_reviving, others_yield;
@@ -82,7 +76,6 @@ struct score_facts {
 	bool is_superseded;
 	bool is_usurper; /* promoted by hand: incumbent.h */
 	bool is_barred;  /* by the other region: region_run.h */
-	bool is_last;    /* promoted only if no other node can be */
 	bool is_sick;
 	enum defect_kind defect;
 	bool yields_for_defect; /* decide_defect_hands_over() */
@@ -91,8 +84,6 @@ struct score_facts {
 	/* Nodes that must be rebuilt have no score. */
 	bool others_need_build[PARTITION_NODES_MAX];
 	struct reach reach, others_reach[PARTITION_NODES_MAX];
-	/* report_location_distance() from the present or last primary. */
-	unsigned distance, others_distance[PARTITION_NODES_MAX];
 	/* A primary that has reached fewer gateways than another node for a
 	 * long time. */
 	bool is_out_of_reach;
@@ -102,10 +93,8 @@ struct score_facts {
 struct score_verdict {
 	bool stays; /* no decision is possible now: the old score remains */
 	enum score score;
-	/*
-	 * Subtracted from the score, so that Pacemaker prefers the nearer node.
-	 */
-	unsigned distance;
+	/* Subtracted from the score, so that the successor has the highest. */
+	unsigned deduction;
 	/* For SCORE_NONE, the reason; otherwise "". */
 	struct why why;
 };

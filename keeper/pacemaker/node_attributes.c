@@ -81,7 +81,7 @@ format_score(const struct score_verdict *score, struct attribute_values *values)
 {
 	if (score->score != SCORE_NONE) {
 		set_number(values, ATTR_SCORE,
-		    (uint64_t)score->score - score->distance);
+		    (uint64_t)score->score - score->deduction);
 		return;
 	}
 	set_text(values, ATTR_SCORE, ATTRIBUTE_NEVER);

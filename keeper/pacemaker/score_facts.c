@@ -23,31 +23,9 @@
 #define UNSETTLED_MS 200
 /* Scores wait at most this long for standbys that still replay WAL. */
 #define REPLAY_MS 2000
-/* After this time without a primary, a former primary gets a score again. */
-#define OVERDUE_MS 10000
 /* Without an active view for this long, a standby loses its score. A view
  * normally forms within milliseconds. */
 #define VIEW_MISSING_MS 5000
-
-static bool
-is_in_rule(const struct database *database)
-{
-	const struct record *record = view_last_record(&database->view);
-	const struct rule *rule = record_last_rule(record);
-	struct member data = database_data(database);
-
-	for (unsigned g = 0; rule != NULL && g < rule->ngroups; g++) {
-		const struct member *member =
-		    rule_group_find(&rule->groups[g], data.node);
-
-		if (member != NULL && rule_same_data(member, &data))
-			return true;
-	}
-	/*
-	 * If the primary needs no synchronous standby, all standbys are equal.
-	 */
-	return rule != NULL && rule->ngroups == 0;
-}
 
 static void
 fill_own(const struct database *database, struct score_facts *facts)
@@ -68,12 +46,10 @@ fill_own(const struct database *database, struct score_facts *facts)
 	facts->needs_build = observer->is_building ||
 			     state->db_state == DB_STATE_BUILDING ||
 			     db_detail_needs_build(state->detail);
-	facts->catches_up = state->db_state == DB_STATE_CATCHUP;
 	facts->is_reviving = database->restart_in_place.is_under_way;
 	facts->others_yield = database->restart_in_place.others_yield;
 	facts->is_sick = database->registration.sick[0] != '\0';
 	facts->is_sick |= database->commit_watch.hands_over;
-	facts->is_last = promotion_facts_is_last(database, &database->own);
 	facts->reach = database->own.reach;
 	facts->is_superseded = double_primary_is_here(database);
 }
@@ -91,10 +67,6 @@ static void
 fill_others(const struct database *database, struct moment now,
     struct score_facts *facts)
 {
-	struct location home = promotion_primary_location(database);
-
-	facts->distance =
-	    report_location_distance(&home, &database->own.location);
 	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
 		const struct report *report = peers_find(&database->peers,
 		    facts->world.candidates[i].data.node, now);
@@ -114,8 +86,6 @@ fill_others(const struct database *database, struct moment now,
 			facts->world.candidates[i].max_lag_bytes =
 			    report->max_lag_bytes;
 		facts->others_reach[i] = report->reach;
-		facts->others_distance[i] =
-		    report_location_distance(&home, &report->location);
 	}
 	facts->is_revived_elsewhere =
 	    restart_in_place_elsewhere(database, now) != 0;
@@ -234,17 +204,11 @@ score_facts_gather(const struct database *database, struct moment now,
 	fill_own(database, ret_facts);
 	fill_defect(&database->own_defect, now, ret_facts);
 	fill_others(database, now, ret_facts);
-	ret_facts->in_rule = is_in_rule(database);
-	ret_facts->has_primary = peers_primary(&database->peers, now) != NULL;
 	ret_facts->is_unsettled =
-	    !ret_facts->has_primary && is_unsettled(database, now);
-	ret_facts->is_failover_overdue =
-	    !ret_facts->has_primary &&
-	    moment_between_ms(database->had_primary_at, now) >= OVERDUE_MS;
+	    !ret_facts->world.has_primary && is_unsettled(database, now);
 	ret_facts->is_usurper = incumbent_is_usurper(database, now);
 	ret_facts->is_barred = region_run_bars(database, now);
 	ret_facts->stands_down = database->observer.is_standing_down;
-	ret_facts->holds_back = database->observer.holds_back;
 	ret_facts->is_out_of_reach = gateway_reach_hands_over(database, now);
 	ret_facts->is_wanted = switchover_is_for_us(database, now);
 	ret_facts->is_forced = switchover_forces_us(database, now);

@@ -9,6 +9,7 @@
 
 #include "fencing/tolerance.h"
 #include "gauss/files/fingerprint.h"
+#include "keeper/promotion/decide_successor.h"
 #include "keeper/replication/wal_progress.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -19,84 +20,6 @@
 #define FENCING_MS   1500
 #define PROMOTION_MS 1000
 
-struct choice {
-	unsigned i; /* index into world.candidates */
-	struct promotion_verdict verdict;
-	struct takeover takeover;
-	bool yields;
-};
-
-static const struct candidate *
-candidate_of(const struct forecast_facts *facts, const struct choice *choice)
-{
-	return &facts->world.candidates[choice->i];
-}
-
-static bool
-is_promotable(const struct choice *choice)
-{
-	return choice->verdict.veto == PROMOTION_SAFE;
-}
-
-/* Returns true if the standby keeps up and is in the rule. decide_score()
- * prefers such standbys, too. */
-static bool
-is_ready(const struct forecast_facts *facts, const struct choice *choice)
-{
-	const struct rule *rule = record_last_rule(facts->world.record);
-
-	return !facts->nodes[choice->i].catches_up &&
-	       (rule == NULL || rule->ngroups == 0 ||
-		   rule_names(rule, candidate_of(facts, choice)->data.node));
-}
-
-static bool
-differ_much(int64_t one_ms, int64_t other_ms)
-{
-	return wal_replay_is_much_longer(one_ms, other_ms) ||
-	       wal_replay_is_much_longer(other_ms, one_ms);
-}
-
-/*
- * Order of preference: may be promoted, does not yield, a much earlier grant,
- * the least defect, not marked as last choice, a much shorter replay, ready,
- * nearest to the primary, most WAL. Ties go to the lower node id, because
- * candidates are sorted by it.
- */
-static bool
-is_better(const struct forecast_facts *facts, const struct choice *one,
-    const struct choice *other)
-{
-	unsigned one_is = facts->nodes[one->i].distance;
-	unsigned other_is = facts->nodes[other->i].distance;
-	unsigned ones_rank =
-	    decide_defect_rank(facts->nodes[one->i].defect.kind);
-	unsigned others_rank =
-	    decide_defect_rank(facts->nodes[other->i].defect.kind);
-	int64_t ones_ms = candidate_of(facts, one)->replay_ms;
-	int64_t others_ms = candidate_of(facts, other)->replay_ms;
-
-	if (is_promotable(one) != is_promotable(other))
-		return is_promotable(one);
-	if (one->yields != other->yields)
-		return other->yields;
-	if (differ_much(one->takeover.grant.ms, other->takeover.grant.ms))
-		return one->takeover.grant.ms < other->takeover.grant.ms;
-	if (ones_rank != others_rank)
-		return ones_rank < others_rank;
-	if (candidate_of(facts, one)->is_last !=
-	    candidate_of(facts, other)->is_last)
-		return candidate_of(facts, other)->is_last;
-	if (differ_much(ones_ms, others_ms))
-		return ones_ms < others_ms;
-	if (is_ready(facts, one) != is_ready(facts, other))
-		return is_ready(facts, one);
-	if (one_is != other_is)
-		return one_is < other_is;
-	return decide_promotion_compare(&candidate_of(facts, one)->position,
-		   &candidate_of(facts, other)->position) > 0;
-}
-
 /* A laggard whose replay advances will refuse when it has ended. */
 static struct promotion_facts
 world_of(const struct forecast_facts *facts, uint32_t node)
@@ -104,6 +27,7 @@ world_of(const struct forecast_facts *facts, uint32_t node)
 	struct promotion_facts world = facts->world;
 
 	world.node = node;
+	world.has_primary = facts->primary != 0;
 	for (unsigned i = 0; i < world.ncandidates; i++)
 		for (unsigned l = 0; l < world.nlaggards; l++)
 			if (world.laggards[l].node ==
@@ -149,25 +73,6 @@ heed_requests(
 	verdict->node = node;
 }
 
-static struct choice
-choose_successor(const struct forecast_facts *facts)
-{
-	struct choice best = { 0 };
-
-	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
-		struct promotion_facts world =
-		    world_of(facts, facts->world.candidates[i].data.node);
-		struct choice choice = { i, decide_promotion(&world),
-			decide_takeover(&world),
-			facts->primary == 0 &&
-			    decide_takeover_yields_to(&world) != 0 };
-
-		if (i == 0 || is_better(facts, &choice, &best))
-			best = choice;
-	}
-	return best;
-}
-
 /* Returns world.ncandidates if the node is no candidate. */
 static unsigned
 index_of(const struct forecast_facts *facts, uint32_t node)
@@ -205,12 +110,12 @@ is_device_enough(const struct forecast_facts *facts)
 /* Decides whether enough votes are left after the loss of the primary's node.
  * Without a primary no node has to fail first, so the present view decides. */
 static enum forecast
-judge_votes(const struct forecast_facts *facts, const struct choice *best)
+judge_votes(const struct forecast_facts *facts, unsigned best)
 {
 	if (facts->primary == 0 || facts->votes >= facts->quorum)
 		return FORECAST_TAKES_OVER;
 	if (is_device_enough(facts) && !facts->lacks_gateway &&
-	    !facts->nodes[best->i].lacks_device)
+	    !facts->nodes[best].lacks_device)
 		return FORECAST_WITH_DEVICE;
 	return FORECAST_DATABASE_ONLY;
 }
@@ -219,22 +124,24 @@ struct forecast_verdict
 decide_forecast(const struct forecast_facts *facts)
 {
 	struct forecast_verdict verdict = { .forecast = FORECAST_NO_VIEW };
-	struct choice best;
+	struct promotion_facts world = world_of(facts, 0);
+	unsigned best;
 
 	if (facts->world.record == NULL)
 		return verdict;
 	verdict.forecast = FORECAST_NOBODY;
 	if (facts->world.ncandidates == 0)
 		return verdict;
-	best = choose_successor(facts);
-	verdict.node = candidate_of(facts, &best)->data.node;
-	verdict.promotion = best.verdict;
-	if (is_promotable(&best)) {
-		verdict.takeover = best.takeover;
+	verdict.node = decide_succession(&world).ranks[0].node;
+	world.node = verdict.node;
+	best = index_of(facts, verdict.node);
+	verdict.promotion = decide_promotion(&world);
+	if (verdict.promotion.veto == PROMOTION_SAFE) {
+		verdict.takeover = decide_takeover(&world);
 		verdict.forecast =
-		    is_worse(facts, best.i) || facts->nodes[best.i].is_closed
+		    is_worse(facts, best) || facts->nodes[best].is_closed
 			? FORECAST_CANNOT_SERVE
-			: judge_votes(facts, &best);
+			: judge_votes(facts, best);
 		heed_requests(facts, &verdict);
 	}
 	return verdict;

@@ -33,12 +33,9 @@ struct forecast_facts {
 	struct promotion_facts world;
 	/* Further facts about world.candidates, in the same order. */
 	struct {
-		/* report_location_distance() from the primary. */
-		unsigned distance;
 		struct defect defect;
 		bool lacks_device; /* its quorum device does not run */
 		bool is_closed; /* its clients' port, unlike another node's */
-		bool catches_up;
 		bool is_replay_paused;
 		struct holdup holdup;
 		uint64_t backlog; /* bytes to replay; 0: none, or unknown */

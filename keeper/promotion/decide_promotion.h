@@ -53,8 +53,9 @@ struct promotion_facts {
 	struct loss_facts loss;
 	enum region_gate gate;
 	struct position offer; /* for REGION_GATE_OFFERED */
-	/* Only for decide_takeover.h. */
+	/* Only for decide_takeover.h and decide_successor.h. */
 	unsigned sync_least;
+	bool has_primary;    /* its loss is only simulated */
 	bool is_loss_recent; /* a primary has reported in the last seconds */
 	/* Only for the explanation. */
 	unsigned nlaggards;

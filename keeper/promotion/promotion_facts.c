@@ -282,6 +282,35 @@ position_of(const struct database *database, const struct report *report,
 	return position;
 }
 
+/* If the primary needs no synchronous standby, all standbys are equal. */
+static bool
+is_in_rule(const struct database *database, const struct report *report)
+{
+	const struct rule *rule =
+	    record_last_rule(view_last_record(&database->view));
+	struct member data = report_data(report);
+
+	for (unsigned g = 0; rule != NULL && g < rule->ngroups; g++) {
+		const struct member *member =
+		    rule_group_find(&rule->groups[g], data.node);
+
+		if (member != NULL && rule_same_data(member, &data))
+			return true;
+	}
+	return rule != NULL && rule->ngroups == 0;
+}
+
+/* The other nodes learn only of a death. */
+static bool
+holds_back(const struct database *database, const struct report *report)
+{
+	if (report->node == database->self)
+		return database->observer.holds_back &&
+		       !database->restart_in_place.is_under_way;
+	return report->died && report->reviving == 0 &&
+	       report->node == view_last_record(&database->view)->primary.node;
+}
+
 static struct candidate
 candidate_of(const struct database *database, const struct report *report,
     const struct location *home, struct moment now)
@@ -308,6 +337,15 @@ candidate_of(const struct database *database, const struct report *report,
 		.may_acknowledge = !report->cascaded &&
 				   (database_preferences(database, report) &
 				       PREFERENCE_NEVER_SYNC) == 0,
+		.needs_build =
+		    report->answered && db_detail_needs_build(report->detail),
+		.is_sick = report->sick || report->service.hands_over,
+		.lags = report->db_state == DB_STATE_CATCHUP ||
+			!is_in_rule(database, report) ||
+			!peers_is_near(&database->peers, report, now),
+		.holds_back = holds_back(database, report),
+		.distance = report_location_distance(home, &report->location),
+		.reach = report->reach,
 	};
 }
 
@@ -346,6 +384,7 @@ promotion_facts_simulate(const struct database *database, uint32_t node,
 	region_grant_facts(database, now, ret_world);
 	if (!lite_is_on(database))
 		ret_world->sync_least = database->registration.sync_least;
+	ret_world->has_primary = peers_primary(peers, now) != NULL;
 	ret_world->is_loss_recent =
 	    moment_is_recent(database->had_primary_at, RECENT_LOSS_MS, now);
 	ret_world->ndatabases = database->registration.ndatabases;
@@ -445,7 +484,8 @@ promotion_facts_of_switchover(const struct database *database, uint32_t node,
 	ret_facts->is_primary = report->running && report->role == ROLE_PRIMARY;
 	ret_facts->is_reporting = report->running && report->answered;
 	ret_facts->defect = report->defect;
-	ret_facts->follows = report->receiving;
+	ret_facts->follows =
+	    report->receiving && !peers_is_cut_off(&database->peers, node, now);
 	ret_facts->is_near = peers_is_near(&database->peers, report, now);
 }
 
@@ -491,7 +531,6 @@ promotion_facts_of_forecast(const struct database *database, struct moment now,
 {
 	const struct report *primary = peers_primary(&database->peers, now);
 	const struct promotion_facts *world = &ret_facts->world;
-	struct location home = promotion_primary_location(database);
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	promotion_facts_simulate(database, 0, now, &ret_facts->world);
@@ -505,16 +544,12 @@ promotion_facts_of_forecast(const struct database *database, struct moment now,
 		const struct peer *peer =
 		    peers_get(&database->peers, world->candidates[i].data.node);
 
-		ret_facts->nodes[i].distance =
-		    report_location_distance(&home, &peer->report.location);
 		ret_facts->nodes[i].defect = peer->report.defect;
 		ret_facts->nodes[i].lacks_device =
 		    database->view.verdict.is_gateway &&
 		    peer->report.reach.ngateways == 0;
 		ret_facts->nodes[i].is_closed = port_results_is_worse(
 		    &database->peers, peer->node, PORT_CLIENTS, now);
-		ret_facts->nodes[i].catches_up =
-		    peer->report.db_state == DB_STATE_CATCHUP;
 		ret_facts->nodes[i].is_replay_paused =
 		    peer->report.survey.is_replay_paused;
 		ret_facts->nodes[i].holdup = peer->report.holdup;

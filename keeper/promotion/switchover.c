@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/promotion/decide_successor.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "lib/log.h"
 #include "lib/text.h"
@@ -80,28 +81,32 @@ may_switch_to(const struct database *database, uint32_t node, bool is_named,
 }
 
 /*
- * Returns the first suitable node. is_last selects the nodes that are promoted
- * only as a last choice, otherwise the others. If there is none, why has the
- * reason for the last node checked.
+ * Returns the successor, or the next best node if a switchover to the successor
+ * would fail. ret_skipped then has that reason, and otherwise "". Returns 0 if
+ * no node is suitable.
  */
 static uint32_t
-choose_target(const struct database *database, bool is_last, struct moment now,
-    struct why *why)
+choose_target(
+    const struct database *database, struct moment now, struct why *ret_skipped)
 {
-	const struct peers *peers = &database->peers;
+	struct promotion_facts world;
+	struct succession succession;
+	struct why ignored;
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		uint32_t node = peers->peer[i].node;
-		const struct report *report = peers_find(peers, node, now);
-
-		if (report == NULL || report_is_primary(report) ||
-		    (promotion_facts_is_last(database, report) ||
-			peers->peer[i].replay.delay_ms > 0 ||
-			report->defect.kind != DEFECT_NONE) != is_last)
-			continue;
-		if (may_switch_to(database, node, false, false, now, why))
-			return node;
-	}
+	promotion_facts_simulate(database, 0, now, &world);
+	succession = decide_succession(&world);
+	why_set(ret_skipped, "%s", "");
+	for (unsigned i = 0; i < succession.n; i++)
+		if (may_switch_to(database, succession.ranks[i].node, false,
+			false, now, i == 0 ? ret_skipped : &ignored))
+			return succession.ranks[i].node;
+	if (succession.n > 0)
+		return 0;
+	why_set(ret_skipped, "no other node has a database of this name");
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (!report_is_primary(report))
+			(void)may_switch_to(database, report->node, false,
+			    false, now, ret_skipped);
 	return 0;
 }
 
@@ -124,15 +129,13 @@ switchover_request(struct database *database, const struct request *request,
     struct moment now, struct why *why)
 {
 	bool is_forced = request->kind == REQUEST_FORCE;
+	struct why skipped = { "" };
 	uint32_t node;
 
 	if (request->node[0] == '\0') {
-		why_set(why, "no other node has a database of this name");
-		node = choose_target(database, false, now, why);
+		node = choose_target(database, now, &skipped);
 		if (node == 0)
-			node = choose_target(database, true, now, why);
-		if (node == 0)
-			return false;
+			return why_fail(why, "%s", skipped.text);
 	} else {
 		const struct peer *peer =
 		    peers_named(&database->peers, request->node);
@@ -146,8 +149,12 @@ switchover_request(struct database *database, const struct request *request,
 			return false;
 	}
 	if (broadcast_switchover(database, node, is_forced, request->cause)) {
-		why_set(why, "%s is to be the primary",
-		    peers_name(&database->peers, node));
+		if (skipped.text[0] == '\0')
+			why_set(why, "%s is to be the primary",
+			    peers_name(&database->peers, node));
+		else
+			why_set(why, "%s is to be the primary, because %s",
+			    peers_name(&database->peers, node), skipped.text);
 		return true;
 	}
 	return why_fail(

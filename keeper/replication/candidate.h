@@ -11,6 +11,7 @@
 
 #include "gauss/defect.h"
 #include "gauss/lsn.h"
+#include "keeper/promotion/gateway_reach.h"
 #include "keeper/record/rule.h"
 
 /* End of a database's WAL. A higher term is later than any byte position of a
@@ -36,11 +37,20 @@ struct candidate {
 	enum defect_kind defect;
 	uint32_t max_lag_bytes;   /* decide_loss.h; 0: no loss is allowed */
 	struct position position; /* lsn 0: unknown */
-	/* Only for decide_takeover.h. */
+	/* Only for decide_takeover.h and decide_successor.h. */
 	int64_t replay_ms; /* the delay of a late replay, otherwise 0 */
 	bool replay_advances;
 	bool is_last;         /* promoted only if no other node can be */
 	bool may_acknowledge; /* the commits of the next primary */
+	bool needs_build;     /* its server cannot follow the primary */
+	bool is_sick;         /* it has a fault that no restart repairs */
+	/* It catches up, gets no WAL, or is not in the primary's rule. */
+	bool lags;
+	/* It was stopped or has died as the primary, and has not streamed
+	 * since. */
+	bool holds_back;
+	unsigned distance; /* report_location_distance() from the primary */
+	struct reach reach;
 };
 
 #endif

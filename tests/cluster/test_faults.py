@@ -70,7 +70,7 @@ class Faults(Kept):
         """One that was away streams before it may take over."""
         primary, lab = self.stage.served(), self.stage.lab
         return (primary is not None and self.stage.all_standbys_count()
-                and all(lab.attribute(node, "master-db") == "200"
+                and all(lab.attribute(node, "master-db") in ("199", "200")
                         for node in self.stage.names if node != primary))
 
     def boots(self):

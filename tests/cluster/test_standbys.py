@@ -138,7 +138,7 @@ class Candidates(Standbys):
                   lambda: self.lab.attribute(one, "master-db") == "20")
         self.stage.update_database("promoted_last=")
         self.wait("Pacemaker knows both again",
-                  lambda: self.lab.attribute(one, "master-db") == "200")
+                  lambda: self.lab.attribute(one, "master-db") in ("199", "200"))
 
     def test_the_next_primary_is_compared_with_this_one(self):
         target = self.standbys[0]

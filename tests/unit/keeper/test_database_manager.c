@@ -463,7 +463,7 @@ no_standby_is_ahead_of_a_primary_whose_stop_is_not_reported_yet(void)
 	keepers[2]->observer.seen.state.lsn.bytes = 5100;
 	tick_all(600);
 	score_facts_gather(keepers[1], now, &facts);
-	CHECK(facts.has_primary && IS_EQ(facts.world.ncandidates, 2));
+	CHECK(facts.world.has_primary && IS_EQ(facts.world.ncandidates, 2));
 	CHECK_EQ(standbys[0].position.lsn.bytes, 5000);
 	CHECK_EQ(standbys[1].position.lsn.bytes, 5000);
 	keepers[2]->observer.seen.state.lsn.bytes = 4900;

@@ -8,6 +8,8 @@
 
 /* A deadline for everything that must happen. */
 #define SOON_MS 60000
+/* By then the keepers and Pacemaker know what the models did. */
+#define REPORTED_MS 3000
 
 /* The nodes as they were when the script began. */
 extern struct script_cast {

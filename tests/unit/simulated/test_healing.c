@@ -165,8 +165,10 @@ kill_all_servers(void)
 static void
 fail_all_starts(void)
 {
-	int64_t begun = world.now;
+	int64_t begun;
 
+	CHECK(STAYS(script_serves(cast.primary), REPORTED_MS));
+	begun = world.now;
 	world_watch_log("clearing this node's failed start");
 	CHECK(STAYS(kill_all_servers(), 100000));
 	CHECK_GT(world_logged(), 3 * 10);

@@ -125,8 +125,10 @@ set_names_slowly(void)
 	struct letter *job;
 	int score;
 
+	cast.standbys[1]->server.lags_until = world.now + SOON_MS;
 	CHECK(AWAIT(cast.standbys[0]->resource.score == SCORE_READY &&
-		    cast.standbys[1]->resource.score == SCORE_READY));
+		    cast.standbys[1]->resource.score < SCORE_NEXT));
+	cast.standbys[1]->server.lags_until = world.now + 100;
 	world_watch_log("to setting the names");
 	server_kill(cast.primary);
 	CHECK(AWAIT(world_first_logger() != NULL));
@@ -312,7 +314,7 @@ lose_end_of_demote(void)
 
 	CHECK(faults_command(standby, &request, &answer));
 	CHECK(AWAIT(standby->resource.score == SCORE_NEVER));
-	CHECK(AWAIT(standby->resource.score == SCORE_READY));
+	CHECK(AWAIT(standby->resource.score > SCORE_NEXT));
 }
 
 static void

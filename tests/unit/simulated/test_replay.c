@@ -108,7 +108,7 @@ leave_and_return(void)
 	CHECK(AWAIT(is_in_rule(slow) && script_serves(cast.primary)));
 	CHECK(AWAIT(is_in_rule(cast.standbys[1]) && !is_in_rule(slow)));
 	slow->server.slow_until = 0;
-	CHECK(AWAIT(is_in_rule(slow) && slow->resource.score == SCORE_READY));
+	CHECK(AWAIT(is_in_rule(slow) && slow->resource.score > SCORE_NEXT));
 }
 
 static void

@@ -21,7 +21,7 @@ switch_over(void)
 	CHECK(cast.primary->watchdog.is_running);
 	CHECK(AWAIT(!heir->watchdog.is_running));
 	TEXT_COPY(request.node, heir->name);
-	CHECK_STR(script_refusal(cast.primary, request), "");
+	CHECK(AWAIT(script_refusal(cast.primary, request)[0] == '\0'));
 	CHECK(AWAIT(script_serves(heir)) && heir->watchdog.is_running);
 	CHECK(AWAIT(!cast.primary->watchdog.is_running));
 	cast.primary->hangs_until =

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "gauss/survey.h"
+#include "keeper/promotion/decide_forecast.h"
+#include "keeper/promotion/decide_successor.h"
 #include "tests/unit/check.h"
 
 static const char *
@@ -27,6 +29,8 @@ healthy(void)
 			.record = &record,
 			.node = 2,
 			.ndatabases = 3,
+			.has_primary = true,
+			.is_loss_recent = true,
 			.ncandidates = 2,
 			.candidates = {
 				{ .data = { 2, { 20 } }, .refusing = true,
@@ -40,8 +44,6 @@ healthy(void)
 		.answers = true,
 		.has_answered = true,
 		.is_standby = true,
-		.in_rule = true,
-		.has_primary = true,
 	};
 
 	rule.groups[0].k = 1;
@@ -58,7 +60,7 @@ orphaned(void)
 {
 	struct score_facts facts = healthy();
 
-	facts.has_primary = false;
+	facts.world.has_primary = false;
 	return facts;
 }
 
@@ -85,10 +87,7 @@ a_standby_that_follows_is_ready(void)
 	struct score_facts facts = healthy();
 
 	CHECK(is(&facts, SCORE_READY, ""));
-	facts.catches_up = true;
-	CHECK(is(&facts, SCORE_LAGGING, ""));
-	facts = healthy();
-	facts.in_rule = false;
+	facts.world.candidates[0].lags = true;
 	CHECK(is(&facts, SCORE_LAGGING, ""));
 }
 
@@ -98,7 +97,7 @@ published_score(const struct score_facts *facts)
 {
 	struct score_verdict verdict = decide_score(facts, name);
 
-	return verdict.stays ? 0 : (unsigned)verdict.score - verdict.distance;
+	return verdict.stays ? 0 : (unsigned)verdict.score - verdict.deduction;
 }
 
 static void
@@ -106,10 +105,10 @@ of_those_who_are_ready_the_nearer_is_wanted_with_and_without_a_primary(void)
 {
 	struct score_facts facts = healthy();
 
-	facts.distance = 12;
+	facts.world.candidates[0].distance = 12;
 	CHECK_EQ(published_score(&facts), SCORE_READY - 12);
 	facts = orphaned();
-	facts.distance = 12;
+	facts.world.candidates[0].distance = 12;
 	CHECK_EQ(published_score(&facts), SCORE_READY - 12);
 	CHECK_GT(published_score(&facts), SCORE_NEXT);
 }
@@ -123,8 +122,52 @@ who_is_nearer_comes_first_even_if_a_farther_one_is_ahead(void)
 	record.rules[0].groups[0].nmembers = 1;
 	facts.world.candidates[1].position.lsn.bytes = 200;
 	CHECK_EQ(published_score(&facts), SCORE_NEXT);
-	facts.others_distance[1] = 12;
+	facts.world.candidates[1].distance = 12;
 	CHECK_EQ(published_score(&facts), SCORE_READY);
+}
+
+static void
+spoil_at_random(struct candidate *one)
+{
+	one->position.lsn.bytes = 100 + (uint64_t)random() % 2;
+	one->distance = (unsigned)random() % 3;
+	one->lags = random() % 3 == 0;
+	one->is_last = random() % 4 == 0;
+	one->is_sick = random() % 4 == 0;
+	one->holds_back = random() % 8 == 0;
+	one->defect = random() % 4 == 0 ? DEFECT_TLS : DEFECT_NONE;
+	one->replay_ms = random() % 4 == 0 ? 60000 : 0;
+	one->replay_advances = random() % 2 == 0;
+}
+
+static void
+the_successor_alone_has_the_highest_score(void)
+{
+	unsigned nchoices = 0;
+
+	srandom(1);
+	for (int i = 0; i < 20000; i++) {
+		struct score_facts facts = healthy();
+		struct forecast_facts forecast = { .primary = (uint32_t)i % 2 };
+		unsigned of[4];
+		uint32_t next;
+
+		record.rules[0].groups[0].k = 1 + (unsigned)random() % 2;
+		facts.world.has_primary = forecast.primary != 0;
+		spoil_at_random(&facts.world.candidates[0]);
+		spoil_at_random(&facts.world.candidates[1]);
+		for (facts.world.node = 2; facts.world.node <= 3;
+		     facts.world.node++)
+			of[facts.world.node] = published_score(&facts);
+		if (of[2] == 0 || of[3] == 0)
+			continue;
+		nchoices++;
+		forecast.world = facts.world;
+		next = decide_successor(&facts.world);
+		CHECK_EQ(decide_forecast(&forecast).node, next);
+		CHECK_GT(of[next], of[5 - next]);
+	}
+	CHECK_GT(nchoices, 5000);
 }
 
 static void
@@ -133,7 +176,7 @@ a_preference_for_a_zone_never_outweighs_a_refusal(void)
 	struct score_facts facts = orphaned();
 
 	/* n3 is in the rule, is far, and has what n2 lacks. */
-	facts.others_distance[1] = 33;
+	facts.world.candidates[1].distance = 33;
 	facts.world.candidates[1].position.lsn.bytes = 200;
 	CHECK(is(
 	    &facts, SCORE_NONE, "n2 may not be promoted: n3 has newer data"));
@@ -279,13 +322,13 @@ who_was_brought_down_holds_back_while_another_may(void)
 {
 	struct score_facts facts = orphaned();
 
-	facts.holds_back = true;
+	facts.world.candidates[0].holds_back = true;
 	CHECK(is(&facts, SCORE_NONE,
 	    "it was the primary, and another node may take over"));
 	/* Who cannot follow a primary does not become one, and says so. */
-	facts.others_need_build[0] = facts.others_need_build[1] = true;
+	facts.world.candidates[1].needs_build = true;
 	CHECK(is(&facts, SCORE_READY, ""));
-	facts.others_need_build[0] = facts.others_need_build[1] = false;
+	facts.world.candidates[1].needs_build = false;
 	facts.world.candidates[1].building = true;
 	facts.world.candidates[1].refusing = false;
 	record.rules[0].groups[0].nmembers = 1;
@@ -298,7 +341,8 @@ a_former_primary_comes_last_when_no_other_node_has_taken_over(void)
 {
 	struct score_facts facts = orphaned();
 
-	facts.holds_back = facts.is_failover_overdue = true;
+	facts.world.candidates[0].holds_back = true;
+	facts.world.is_loss_recent = false;
 	CHECK(is(&facts, SCORE_LAST, ""));
 	facts.world.candidates[0].position.lsn.bytes = 99;
 	CHECK(is(
@@ -325,7 +369,7 @@ a_dead_primary_that_revives_keeps_its_score_until_the_others_yield(void)
 	struct score_facts facts = healthy();
 
 	facts.runs = facts.answers = facts.has_answered = false;
-	facts.has_primary = false;
+	facts.world.has_primary = false;
 	facts.is_reviving = true;
 	CHECK(stays(&facts));
 	facts.others_yield = true;
@@ -341,7 +385,7 @@ while_a_primary_revives_only_its_own_node_has_a_score(void)
 	CHECK(is(&facts, SCORE_NONE,
 	    "the primary died and is being restarted on its node"));
 	facts = orphaned();
-	facts.holds_back = facts.is_reviving = true;
+	facts.is_reviving = true;
 	CHECK(is(&facts, SCORE_READY, ""));
 }
 
@@ -408,24 +452,24 @@ a_standby_out_of_reach_leaves_it_to_one_that_reaches_more(void)
 {
 	struct score_facts facts = orphaned();
 
-	facts.reach = (struct reach){ 2, 1 };
-	facts.others_reach[1] = (struct reach){ 2, 2 };
+	facts.world.candidates[0].reach = (struct reach){ 2, 1 };
+	facts.world.candidates[1].reach = (struct reach){ 2, 2 };
 	CHECK(is(
 	    &facts, SCORE_NONE, "it reaches 1 of 2 gateways, n3 reaches more"));
-	facts.others_sick[1] = true;
+	facts.world.candidates[1].is_sick = true;
 	CHECK(is(&facts, SCORE_READY, ""));
-	facts.others_sick[1] = false;
+	facts.world.candidates[1].is_sick = false;
 	/* A gateway that answers nobody changes nothing. */
-	facts.others_reach[1].nanswering = 1;
+	facts.world.candidates[1].reach.nanswering = 1;
 	CHECK(is(&facts, SCORE_READY, ""));
 	/* One that nobody asks may be there or not. */
-	facts.others_reach[1] = (struct reach){ 0, 0 };
+	facts.world.candidates[1].reach = (struct reach){ 0, 0 };
 	CHECK(is(&facts, SCORE_READY, ""));
-	facts.others_reach[1] = (struct reach){ 2, 2 };
-	facts.reach = (struct reach){ 0, 0 };
+	facts.world.candidates[1].reach = (struct reach){ 2, 2 };
+	facts.world.candidates[0].reach = (struct reach){ 0, 0 };
 	CHECK(is(&facts, SCORE_READY, ""));
 	/* Nor one that would be refused. */
-	facts.reach = (struct reach){ 2, 1 };
+	facts.world.candidates[0].reach = (struct reach){ 2, 1 };
 	facts.world.candidates[1].position.lsn.bytes = 50;
 	CHECK(is(&facts, SCORE_READY, ""));
 }
@@ -435,7 +479,7 @@ a_sick_standby_comes_last(void)
 {
 	struct score_facts facts = orphaned();
 
-	facts.is_sick = true;
+	facts.world.candidates[0].is_sick = true;
 	CHECK(is(&facts, SCORE_SICK, ""));
 }
 
@@ -458,9 +502,9 @@ a_score_is_what_a_promotion_would_be_answered(void)
 			    rand() % 6 == 0 ? 77 : one->data.incarnation.id;
 		}
 		record.rules[0].groups[0].k = 1 + (unsigned)rand() % 2;
-		facts.has_primary = rand() % 2 == 0;
-		facts.holds_back = rand() % 2 == 0;
-		facts.is_failover_overdue = rand() % 2 == 0;
+		facts.world.has_primary = rand() % 2 == 0;
+		facts.world.candidates[0].holds_back = rand() % 2 == 0;
+		facts.world.is_loss_recent = rand() % 2 == 0;
 		verdict = decide_score(&facts, name);
 		if (verdict.score != SCORE_NONE)
 			CHECK_EQ(decide_promotion(&facts.world).veto,
@@ -541,10 +585,10 @@ a_node_promoted_last_has_the_lowest_healthy_score(void)
 {
 	struct score_facts facts = healthy();
 
-	facts.is_last = true;
+	facts.world.candidates[0].is_last = true;
 	CHECK(is(&facts, SCORE_LAST, ""));
 	facts = orphaned();
-	facts.is_last = true;
+	facts.world.candidates[0].is_last = true;
 	CHECK(is(&facts, SCORE_LAST, ""));
 	facts.is_wanted = true;
 	CHECK(is(&facts, SCORE_WANTED, ""));
@@ -581,10 +625,10 @@ a_defect_counts_only_beside_a_fitter_candidate(void)
 	struct score_facts facts = healthy();
 	struct candidate *own = &facts.world.candidates[0], *other = own + 1;
 
-	facts.is_last = true;
+	facts.world.candidates[0].is_last = true;
 	facts.defect = own->defect = DEFECT_START;
 	CHECK(is(&facts, SCORE_FLAWED, ""));
-	facts.is_last = false;
+	facts.world.candidates[0].is_last = false;
 	facts.defect = own->defect = DEFECT_TLS;
 	CHECK(is(&facts, SCORE_SICK, ""));
 	other->defect = DEFECT_START;
@@ -617,6 +661,7 @@ CHECK_CASES(a_defective_primary_yields_only_to_a_fitter_node,
     a_standby_that_follows_is_ready,
     of_those_who_are_ready_the_nearer_is_wanted_with_and_without_a_primary,
     who_is_nearer_comes_first_even_if_a_farther_one_is_ahead,
+    the_successor_alone_has_the_highest_score,
     a_preference_for_a_zone_never_outweighs_a_refusal,
     one_in_another_city_is_wanted_only_by_a_person,
     a_primary_keeps_its_score_whatever_the_view,

@@ -97,7 +97,7 @@ static void
 of_equals_who_is_in_the_primarys_zone_takes_over(void)
 {
 	all_is_well();
-	facts.nodes[0].distance = 12;
+	facts.world.candidates[0].distance = 12;
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 }
@@ -340,10 +340,11 @@ who_is_waited_for_and_keeps_up_is_preferred(void)
 	struct rule rule = { .owner = { 1, { 10 } }, .ngroups = 1 };
 
 	all_is_well();
-	facts.nodes[0].catches_up = true;
+	facts.world.candidates[0].lags = true;
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
-	facts.nodes[0].catches_up = false;
+	facts.world.candidates[0].lags = false;
+	facts.world.candidates[0].position.lsn.bytes = 99;
 	rule.groups[0].k = 1;
 	rule_group_add(&rule.groups[0], (struct member){ 3, { 30 } });
 	record_add_rule(&record, &rule);
@@ -437,11 +438,13 @@ no_takeover_is_promised_by_a_node_that_could_not_serve(void)
 {
 	all_is_well();
 	facts.nodes[0].defect = (struct defect){ DEFECT_TLS, "no key" };
+	facts.world.candidates[0].defect = DEFECT_TLS;
 	facts.world.candidates[1].is_last = true;
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n3 would take over, nothing would be lost"));
 	CHECK(objects(2, "n2 could not serve clients with TLS: no key"));
 	facts.nodes[1].defect = (struct defect){ DEFECT_DIRECTORY, "no /a" };
+	facts.world.candidates[1].defect = DEFECT_DIRECTORY;
 	CHECK(says(FORECAST_CANNOT_SERVE,
 	    "n2 is the best candidate, but n2 could not serve clients with TLS: no key"));
 	facts.primarys_defect = DEFECT_TLS;
