@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/pacemaker/node_attributes.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -476,6 +477,22 @@ has_changed(const struct attribute_values *a, const struct attribute_values *b)
 	return false;
 }
 
+static bool
+has_score(const struct attribute_values *values)
+{
+	return isdigit((unsigned char)values->value[ATTR_SCORE][0]);
+}
+
+/* No primary can hand over to a standby whose score Pacemaker lacks. So later
+ * changes do not postpone that score again. */
+static bool
+is_score_awaited(const struct node_attributes *attributes,
+    const struct attribute_values *values)
+{
+	return has_score(values) && has_score(&attributes->seen) &&
+	       !has_score(&attributes->published);
+}
+
 void
 node_attributes_tick(
     struct database *database, const struct report *own, struct moment now)
@@ -485,7 +502,8 @@ node_attributes_tick(
 
 	update_score(database, now);
 	fill_values(database, own, now, &values);
-	if (has_changed(&values, &attributes->seen))
+	if (has_changed(&values, &attributes->seen) &&
+	    !is_score_awaited(attributes, &values))
 		attributes->changed_at = now;
 	attributes->seen = values;
 	if (peers_primary(&database->peers, now) != NULL)

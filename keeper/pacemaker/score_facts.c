@@ -133,7 +133,8 @@ is_later(const struct report *a, const struct report *b)
 }
 
 /* The old primary was stopped on purpose: its node is online and reports no
- * failure. */
+ * failure. A keeper that has not known the database since its start has booted.
+ */
 static bool
 was_stopped(const struct database *database, struct moment now)
 {
@@ -141,7 +142,7 @@ was_stopped(const struct database *database, struct moment now)
 	const struct report *old =
 	    peers_find(&database->peers, record->primary.node, now);
 
-	return old != NULL && !old->died;
+	return old != NULL && !old->died && old->application_name[0] != '\0';
 }
 
 /*
@@ -174,19 +175,37 @@ seems_behind(const struct database *database, struct moment now)
 	return false;
 }
 
+/* True if this node's promotion needs the answer of a standby that is down. No
+ * later position changes that. */
+static bool
+lacks_witness(const struct database *database,
+    const struct promotion_facts *world, struct moment now)
+{
+	struct promotion_verdict verdict = decide_promotion(world);
+	const struct report *witness =
+	    peers_find(&database->peers, verdict.node, now);
+
+	return verdict.veto == PROMOTION_TOO_FEW &&
+	       (witness == NULL || !witness->answered) &&
+	       !was_stopped(database, now);
+}
+
 /* The target of a switchover receives all WAL of the stopping primary, but
  * other standbys may have it slightly earlier. */
 static bool
-is_unsettled(const struct database *database, struct moment now)
+is_unsettled(const struct database *database,
+    const struct promotion_facts *world, struct moment now)
 {
 	int64_t since_ms = moment_between_ms(database->had_primary_at, now);
 
-	return since_ms < UNSETTLED_MS ||
-	       (since_ms < REPLAY_MS &&
-		   (switchover_is_for_us(database, now) ||
-		       somebody_replays(database, now) ||
-		       somebody_promotes_itself(database, now) ||
-		       seems_behind(database, now)));
+	if (since_ms < UNSETTLED_MS || since_ms >= REPLAY_MS)
+		return since_ms < UNSETTLED_MS;
+	if (switchover_is_for_us(database, now) ||
+	    somebody_promotes_itself(database, now))
+		return true;
+	return (somebody_replays(database, now) ||
+		   seems_behind(database, now)) &&
+	       !lacks_witness(database, world, now);
 }
 
 void
@@ -205,7 +224,8 @@ score_facts_gather(const struct database *database, struct moment now,
 	fill_defect(&database->own_defect, now, ret_facts);
 	fill_others(database, now, ret_facts);
 	ret_facts->is_unsettled =
-	    !ret_facts->world.has_primary && is_unsettled(database, now);
+	    !ret_facts->world.has_primary &&
+	    is_unsettled(database, &ret_facts->world, now);
 	ret_facts->is_usurper = incumbent_is_usurper(database, now);
 	ret_facts->is_barred = region_run_bars(database, now);
 	ret_facts->stands_down = database->observer.is_standing_down;

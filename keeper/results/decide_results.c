@@ -153,13 +153,17 @@ decide_results(struct results *results, const struct result_facts *facts,
 {
 	const struct report *primary = peers_primary(facts->peers, now);
 	bool has_source = primary != NULL || facts->follows_region;
+	bool do_commits_wait =
+	    primary != NULL &&
+	    (facts->lacks_standbys || primary->service.cause != WAIT_NONE);
 	int64_t step_ms = moment_between_ms(results->judged_at, now);
 
 	if (step_ms > STEP_MAX_MS)
 		step_ms = STEP_MAX_MS;
 	results->judged_at = now;
 	list_standbys(results, facts);
-	note_absence(&results->primary, !has_source, step_ms);
+	note_absence(
+	    &results->primary, !has_source || do_commits_wait, step_ms);
 	judge_primary(results, primary, step_ms);
 	/* Without a source no standby can stream, and its clock stands still.
 	 */

@@ -49,6 +49,7 @@ struct standby_results {
 /* Starts as zeros. */
 struct results {
 	struct moment judged_at;
+	/* A primary also counts as missing while its commits wait. */
 	struct absence primary, logins, commits, archive;
 	struct lsn archived;
 	unsigned nstandbys; /* the primary is among them, and lacks nothing */
@@ -62,6 +63,7 @@ struct result_facts {
 	unsigned
 	    ndatabases; /* how many of them have the database; 0: unknown */
 	bool follows_region; /* so it needs no primary */
+	bool lacks_standbys; /* too few stream for a commit */
 };
 
 /* True if, by the latest reports, the node is the primary, gets its WAL, or has

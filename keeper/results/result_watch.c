@@ -21,7 +21,9 @@ judge_results(struct database *database, struct moment now)
 	struct result_facts facts = { .peers = &database->peers,
 		.nlisted = verdict->nvoters,
 		.ndatabases = database->registration.ndatabases,
-		.follows_region = !region_state_leads(database) };
+		.follows_region = !region_state_leads(database),
+		.lacks_standbys =
+		    moment_is_set(database->start_retry.clients_wait_since) };
 
 	for (unsigned i = 0; i < verdict->nvoters; i++)
 		facts.listed[i] = verdict->voters[i].node;

@@ -65,18 +65,21 @@ static void
 find_unsafe_failover(const struct database *database, struct moment now,
     struct findings *findings)
 {
+	bool has_primary = peers_primary(&database->peers, now) != NULL;
+	bool is_overdue =
+	    !has_primary &&
+	    decide_is_overdue(
+		&database->result_watch.results.primary, RESULT_MS);
 	static struct forecast_facts facts;
 	struct finding *finding;
 	struct why why;
 
 	promotion_facts_of_forecast(database, now, &facts);
-	if ((diagnosis_forecast(database, &facts, now, &why) &&
-		!decide_is_overdue(
-		    &database->result_watch.results.primary, RESULT_MS)) ||
+	if ((diagnosis_forecast(database, &facts, now, &why) && !is_overdue) ||
 	    (region_state_is_on(database) &&
 		region_state_facts(database, now).own.stance != REGION_LEADS))
 		return;
-	if (peers_primary(&database->peers, now) != NULL)
+	if (has_primary)
 		finding = findings_raise_on(findings, FINDING_FAILOVER_UNSAFE,
 		    "", "the next failure may stop the service: %s: %s",
 		    database->name, why.text);

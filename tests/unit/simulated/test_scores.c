@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Pacemaker's scores and the keepers' findings agree with what can happen. */
+#include "tests/unit/simulated/script.h"
+
+static bool
+is_given_a_score(const struct node *node)
+{
+	return node->keeper.databases.all[0].node_attributes.score.score !=
+	       SCORE_NONE;
+}
+
+/* The standby's other attributes change with each loss of its stream. */
+static void
+boot_standby_with_flapping_stream(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	node_power_off(standby, 5000);
+	CHECK(AWAIT(server_answers(standby) && is_given_a_score(standby)));
+	for (int i = 0; i < 2; i++) {
+		CHECK_EQ(is_given_a_score(standby), true);
+		world_pass(500);
+		standby->server.source = NULL;
+		standby->server.connects_at = world.now + 600;
+		world_pass(600);
+	}
+	CHECK_GE(standby->resource.score, 0);
+}
+
+static void
+changes_of_other_attributes_do_not_postpone_a_first_score(void)
+{
+	struct sim_config config = world_pair_config();
+
+	config.sync_least = 1;
+	script_run(&config, boot_standby_with_flapping_stream);
+}
+
+static void
+lose_primary_after_commits_have_waited(void)
+{
+	struct node *watcher = cast.standbys[0];
+
+	world.unscheduled = world.members;
+	EACH_IN (standby, world.members)
+		standby->server.lags_until = world.now + 25000;
+	world_pass(25000);
+	CHECK(judge_finding(watcher, FINDING_WRITES_WAIT) != NULL);
+	server_kill(cast.primary);
+	world_pass(11000);
+	CHECK(judge_finding(watcher, FINDING_NO_PRIMARY) != NULL);
+	world.unscheduled = 0;
+}
+
+static void
+a_promotion_is_overdue_sooner_if_commits_have_waited_before(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, lose_primary_after_commits_have_waited);
+}
+
+static int64_t primary_off_ms;
+
+/* The judge notices a score that the remaining standby keeps. */
+static void
+lose_primary_and_witness(void)
+{
+	unsigned named = cast.primary->server.groups[0].nodes;
+	struct node *behind = world_first_in(named);
+	struct node *witness = world_first_in(named & ~behind->bit);
+
+	world_pass(5000);
+	behind->server.lags_until = world.now + 1000;
+	world_pass(200);
+	node_power_off(cast.primary, primary_off_ms);
+	world_pass(1500);
+	witness->server.listen_delay_ms = 6000;
+	server_kill(witness);
+	CHECK(AWAIT(witness->resource.action == ACTION_START));
+	world_pass(1000);
+	CHECK_EQ(behind->resource.score, SCORE_NEVER);
+}
+
+static void
+a_standby_keeps_no_score_while_its_witness_is_down(void)
+{
+	struct sim_config config = world_usual_config();
+
+	config.nnodes = 5;
+	config.tolerance_s = 5;
+	for (primary_off_ms = 4000; primary_off_ms <= 20000;
+	     primary_off_ms *= 5)
+		script_run(&config, lose_primary_and_witness);
+}
+
+CHECK_CASES(changes_of_other_attributes_do_not_postpone_a_first_score,
+    a_promotion_is_overdue_sooner_if_commits_have_waited_before,
+    a_standby_keeps_no_score_while_its_witness_is_down)
