@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/sessions/notice.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -9,10 +10,10 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define PREFIX "select 'gaussha-region "
+#define PREFIX "select 'gaussha-%s "
 #define READ                                                                   \
 	"select query from pg_stat_activity where usename = session_user"      \
-	" and query like 'select ''gaussha-region %'"                          \
+	" and query like 'select ''gaussha-%s %%'"                             \
 	" and query_start > now() - interval '3 seconds'"                      \
 	" order by query_start desc limit 1"
 /* A part of the statement that posts, which must remain the last one. */
@@ -23,7 +24,18 @@
 	" and query_start > now() - interval '3 seconds'"                      \
 	" order by query_start desc limit 9"
 
+#define WORD_MAX 16
+
+static const struct {
+	const char *word;   /* in the statement that posts */
+	const char *reader; /* the application_name before a question */
+} kinds[] = {
+	[NOTICE_OF_HOST] = { "region", NOTICE_READER },
+	[NOTICE_OF_GUEST] = { "guest", NOTICE_READER "own-" },
+};
+
 struct found {
+	const char *prefix; /* of the wanted column */
 	char *text;
 	size_t size;
 };
@@ -32,24 +44,26 @@ static bool
 parse_question_row(void *context, const char *const columns[])
 {
 	const struct found *found = context;
-	size_t nprefix = strlen(NOTICE_READER);
+	size_t nprefix = strlen(found->prefix);
 	const char *name = columns[1];
 
-	if (name != NULL && strlen(name) > nprefix)
+	if (name != NULL && strncmp(name, found->prefix, nprefix) == 0 &&
+	    isdigit((unsigned char)name[nprefix]))
 		text_append(found->text, found->size, "%s ", name + nprefix);
 	return true;
 }
 
 bool
-notice_post(struct session *session, struct moment deadline, const char *text,
-    char *ret_questions, size_t size, struct why *why)
+notice_post(struct session *session, enum notice_kind kind,
+    struct moment deadline, const char *text, char *ret_questions, size_t size,
+    struct why *why)
 {
-	char sql[sizeof(PREFIX) + WHY_MAX + sizeof(QUESTIONS)];
-	struct found found = { ret_questions, size };
+	char sql[sizeof(PREFIX) + WORD_MAX + WHY_MAX + sizeof(QUESTIONS)];
+	struct found found = { kinds[kind].reader, ret_questions, size };
 
 	if (strpbrk(text, "'\\") != NULL || strlen(text) >= WHY_MAX)
 		return why_fail(why, "this is no notice: %.64s", text);
-	snprintf(sql, sizeof(sql), PREFIX "%s'%s", text,
+	snprintf(sql, sizeof(sql), PREFIX "%s'%s", kinds[kind].word, text,
 	    ret_questions == NULL ? "" : QUESTIONS);
 	if (ret_questions == NULL)
 		return session_execute(session, deadline, sql, why);
@@ -62,32 +76,37 @@ static bool
 parse_text_row(void *context, const char *const columns[])
 {
 	const struct found *found = context;
+	size_t nprefix = strlen(found->prefix);
 	const char *text;
 
 	if (columns[0] == NULL ||
-	    strncmp(columns[0], PREFIX, strlen(PREFIX)) != 0)
+	    strncmp(columns[0], found->prefix, nprefix) != 0)
 		return false;
-	text = columns[0] + strlen(PREFIX);
+	text = columns[0] + nprefix;
 	snprintf(
 	    found->text, found->size, "%.*s", (int)strcspn(text, "'"), text);
 	return true;
 }
 
 bool
-notice_read(struct session *session, struct moment deadline, uint64_t question,
-    char *ret_text, size_t size, struct why *why)
+notice_read(struct session *session, enum notice_kind kind,
+    struct moment deadline, uint64_t question, char *ret_text, size_t size,
+    struct why *why)
 {
-	struct found found = { ret_text, size };
-	char sql[sizeof(READ) + 80];
+	char prefix[sizeof(PREFIX) + WORD_MAX],
+	    sql[sizeof(READ) + WORD_MAX + 80];
+	struct found found = { prefix, ret_text, size };
 
 	ret_text[0] = '\0';
+	snprintf(prefix, sizeof(prefix), PREFIX, kinds[kind].word);
+	snprintf(sql, sizeof(sql), READ, kinds[kind].word);
 	/* One round trip: a slow link has little time for a reading. */
-	snprintf(sql, sizeof(sql),
-	    "%s; set application_name = '" NOTICE_READER "%" PRIu64 "'", READ,
-	    question);
+	if (question != 0)
+		TEXT_APPEND(sql, "; set application_name = '%s%" PRIu64 "'",
+		    kinds[kind].reader, question);
 	if (question != 0 ? !session_ask_once(session, deadline, sql, 1,
 				parse_text_row, &found, why)
-			  : !session_ask(session, deadline, READ, 1,
+			  : !session_ask(session, deadline, sql, 1,
 				parse_text_row, &found, why))
 		return false;
 	if (ret_text[0] != '\0')

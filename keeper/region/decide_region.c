@@ -283,3 +283,22 @@ decide_region_leader(
 			best = i;
 	return n == 0 ? 0 : nodes[best].node;
 }
+
+struct region_reserve
+decide_region_reserve(
+    const struct region_data nodes[], unsigned n, uint32_t leader)
+{
+	const struct region_reserve safe = { .is_last = false };
+	struct region_reserve reserve = safe;
+
+	for (unsigned i = 0; i < n; i++)
+		if (nodes[i].node == leader)
+			reserve.is_last =
+			    nodes[i].answers && nodes[i].must_be_built;
+		else if (nodes[i].answers)
+			return safe;
+		else if (nodes[i].must_be_built &&
+			 nodes[i].node > reserve.substitute)
+			reserve.substitute = nodes[i].node;
+	return reserve.is_last ? reserve : safe;
+}

@@ -118,4 +118,21 @@ struct region_node {
 uint32_t decide_region_leader(
     const struct region_node nodes[], unsigned n, uint32_t present);
 
+struct region_data {
+	uint32_t node;
+	bool answers; /* its server, so it has data */
+	bool must_be_built;
+};
+
+struct region_reserve {
+	bool is_last; /* no other node is known to have data */
+	/* A node without data that is to be the leader in its place, or 0. */
+	uint32_t substitute;
+};
+
+/* Would the leader's rebuild overwrite the last data of its region? nodes are
+ * those that are online. */
+struct region_reserve decide_region_reserve(
+    const struct region_data nodes[], unsigned n, uint32_t leader);
+
 #endif

@@ -28,6 +28,20 @@ other_side(const struct region_state *state)
 	return &state->regions.sides[1 - state->side];
 }
 
+/* Returns the address of the server on which the notice is read. */
+static const char *
+read_host(const struct region_state *state)
+{
+	return state->reads_guests ? state->own_host
+				   : other_side(state)->hosts[state->host];
+}
+
+static bool
+is_unconfirmed(const struct database *database)
+{
+	return region_state_leads(database) && !database->region.is_confirmed;
+}
+
 static bool
 is_ready(const struct database *database, struct moment now)
 {
@@ -56,8 +70,7 @@ make_notice(const struct database *database, struct moment now,
 		.region = region_state_own(database),
 		.is_leaving = region_state_is_leaving(database, now),
 		.is_taking_over = state->is_taking_over,
-		.is_unconfirmed =
-		    region_state_leads(database) && !state->is_confirmed,
+		.is_unconfirmed = is_unconfirmed(database),
 		.is_paused = view_last_record(&database->view)->paused,
 		.is_ready = is_ready(database, now),
 		.nnodes = state->regions.sides[state->side].nhosts,
@@ -108,8 +121,7 @@ update_position(struct database *database, const struct server_state *server)
 	bool other_leads = other->region.stance == REGION_LEADS;
 	struct position position = other->position;
 
-	if (strcmp(other_side(state)->hosts[state->host], other->head_host) ==
-		0 &&
+	if (strcmp(read_host(state), other->head_host) == 0 &&
 	    server->lsn.bytes != 0 &&
 	    other_leads == (server->role == ROLE_PRIMARY)) {
 		position.lsn = server->lsn;
@@ -167,7 +179,7 @@ accept_notice(struct database *database, const struct region_notice *notice,
 	}
 	why_set(&why,
 	    "%s of the region %s names the turn %llu, far ahead of this region's turn %llu: it is not recorded",
-	    other_side(state)->hosts[state->host], notice->name,
+	    read_host(state), notice->name,
 	    (unsigned long long)facts.other.turn,
 	    (unsigned long long)facts.own.turn);
 	raise_alarm(database, &state->far_turn, &why, now);
@@ -186,7 +198,7 @@ judge_notice(struct database *database, const struct db_worker_answer *answer,
 		[REGION_PROOF_STALE] = "is not proven to be recent",
 	};
 	struct region_state *state = &database->region;
-	const char *host = other_side(state)->hosts[state->host];
+	const char *host = read_host(state);
 	enum region_proof proof =
 	    region_trust_judge(database, answer->notice, notice, host, now);
 	int64_t stale_ms = moment_lasted_ms(
@@ -212,29 +224,56 @@ judge_notice(struct database *database, const struct db_worker_answer *answer,
 }
 
 static void
+try_next_host(struct database *database, struct moment now)
+{
+	struct region_state *state = &database->region;
+
+	state->stale_since = MOMENT_UNSET;
+	if (state->reads_guests) {
+		state->reads_guests = false;
+		return;
+	}
+	state->failed_at = now;
+	state->host = (state->host + 1) % other_side(state)->nhosts;
+	state->has_tried_all |= state->host == 0;
+	state->reads_guests = state->host == 0 && is_unconfirmed(database);
+}
+
+static bool
+is_guest(const struct database *database, struct moment now)
+{
+	struct region_facts facts = region_state_facts(database, now);
+
+	return !observer_sees(database) && facts.is_reporting &&
+	       facts.other_is_unconfirmed && !database->region.reads_guests;
+}
+
+static void
 on_read(struct database *database, const struct db_worker_answer *answer,
     struct moment now)
 {
 	struct region_state *state = &database->region;
 	const struct regions_side *side = other_side(state);
-	const char *host = side->hosts[state->host];
+	const char *host = read_host(state);
 	struct region_notice notice;
 
-	if (answer->outcome != DB_WORKER_DONE)
-		why_set(&state->trouble, "%s: %.400s", host, answer->why.text);
-	else if (!region_notice_get(answer->notice, &notice))
+	if (answer->outcome != DB_WORKER_DONE) {
+		if (!state->reads_guests)
+			why_set(&state->trouble, "%s: %.400s", host,
+			    answer->why.text);
+	} else if (!region_notice_get(answer->notice, &notice)) {
 		why_set(
 		    &state->trouble, "%s: its notice is not understood", host);
-	else if (strcmp(notice.name, side->name) != 0)
+	} else if (strcmp(notice.name, side->name) != 0) {
 		why_set(&state->trouble,
 		    "%s belongs to the region %s: the parameter regions differs there",
 		    host, notice.name);
-	else if (judge_notice(database, answer, &notice, now))
+	} else if (judge_notice(database, answer, &notice, now)) {
+		/* A guest's notice must be its session's last statement. */
+		state->must_post |= is_guest(database, now);
 		return;
-	state->failed_at = now;
-	state->stale_since = MOMENT_UNSET;
-	state->host = (state->host + 1) % side->nhosts;
-	state->has_tried_all |= state->host == 0;
+	}
+	try_next_host(database, now);
 }
 
 /* Without an active view the record may be outdated, and nothing is posted. */
@@ -244,14 +283,20 @@ post_notice(struct database *database, struct moment now)
 	struct region_state *state = &database->region;
 	struct db_worker_request request = { .operation = DB_WORKER_REGION_POST,
 		.deadline = moment_after(now, POST_MS),
+		.port = state->port,
 		.question = state->trust.key.state == REGION_KEY_GOOD };
+	const char *host = state->own_host;
 	struct region_notice notice;
 
-	state->has_new_reader = false;
-	if (view_record(&database->view) == NULL || !observer_sees(database))
+	state->must_post = false;
+	if (view_record(&database->view) == NULL)
+		return;
+	if (is_guest(database, now))
+		host = strcpy(request.host, read_host(state));
+	else if (!observer_sees(database))
 		return;
 	make_notice(database, now, &notice);
-	region_trust_put(database, &notice, now, request.names);
+	region_trust_put(database, &notice, host, now, request.names);
 	(void)database->keeper->io->db_worker_send(
 	    &state->worker, &request, now);
 }
@@ -266,7 +311,8 @@ on_post(struct region_state *state, const struct db_worker_answer *answer)
 		return;
 	region_notice_get_answers(
 	    answer->notice, other_side(state)->nhosts, answers);
-	state->has_new_reader = answers->n > nbefore;
+	/* A new reader's question waits for its answer. */
+	state->must_post = answers->n > nbefore;
 }
 
 static void
@@ -307,7 +353,7 @@ receive_answers(void *context)
 		else if (answer->operation == DB_WORKER_REGION_READ &&
 			 state->side >= 0)
 			on_read(database, answer, now);
-	if (state->has_new_reader && state->side >= 0 &&
+	if (state->must_post && state->side >= 0 &&
 	    !db_worker_is_busy_with(&state->worker, DB_WORKER_REGION_READ))
 		post_notice(database, now);
 }
@@ -323,7 +369,7 @@ region_link_stop(struct database *database)
 		database->keeper->io->db_worker_stop(&state->worker);
 	}
 	region_trust_forget(database);
-	state->has_worker = state->has_tried_all = false;
+	state->has_worker = state->has_tried_all = state->reads_guests = false;
 	state->side = -1;
 	state->host = state->other_capacity_mb = 0;
 	state->withheld[0] = '\0';
@@ -388,8 +434,11 @@ exchange_notices(struct database *database, struct moment now)
 		.port = state->port,
 		.question = region_trust_question(database, now) };
 
-	post_notice(database, now);
-	strcpy(request.host, other_side(state)->hosts[state->host]);
+	if (observer_sees(database))
+		post_notice(database, now);
+	state->reads_guests &= is_unconfirmed(database);
+	if (!state->reads_guests)
+		strcpy(request.host, read_host(state));
 	(void)database->keeper->io->db_worker_send(
 	    &state->worker, &request, now);
 	state->asked_at = now;

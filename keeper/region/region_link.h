@@ -5,6 +5,11 @@
  *
  * It posts this region's notice on this node's server, and reads the other
  * one's from one server there: from the head, if that answers.
+ *
+ * A region that waits for its confirmation must also hear a region in which no
+ * server runs. So a keeper without a server posts on the waiting region's
+ * server, as a guest, and the keeper there looks for guests after it has tried
+ * all other hosts.
  */
 #ifndef KEEPER_REGION_REGION_LINK_H
 #define KEEPER_REGION_REGION_LINK_H

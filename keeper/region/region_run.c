@@ -242,12 +242,18 @@ update_record(struct database *database, struct moment now)
 {
 	struct region_facts facts = region_state_facts(database, now);
 	struct region next = decide_region_next(&facts);
+	uint32_t substitute;
 
 	if (decide_region_other_serves(&facts) || next.stance == REGION_LEADS)
 		database->region.served_at = now;
 	if (next.stance == REGION_LEADS)
 		return;
 	next.leader = find_leader(database, &next, now);
+	substitute =
+	    region_state_reserve(database, next.leader, now).substitute;
+	if (substitute != 0 && next.stance != REGION_HELD &&
+	    decide_region_other_serves(&facts))
+		next.leader = substitute;
 	if (next.stance == REGION_RETURNS && has_returned(database, now))
 		next.stance = REGION_FOLLOWS;
 	if (database->grant == DATABASE_GRANT_NONE &&

@@ -193,6 +193,22 @@ region_state_primary_has_stopped(
 				: report->reviving == 0);
 }
 
+struct region_reserve
+region_state_reserve(
+    const struct database *database, uint32_t leader, struct moment now)
+{
+	struct region_data nodes[PARTITION_NODES_MAX];
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->has_database)
+			nodes[n++] = (struct region_data){ report->node,
+				report->running && report->answered &&
+				    !report->building,
+				report_must_be_built(report) };
+	return decide_region_reserve(nodes, n, leader);
+}
+
 enum role
 region_state_role(const struct database *database)
 {

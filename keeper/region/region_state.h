@@ -81,9 +81,10 @@ struct region_state {
 	struct db_worker worker;
 	unsigned host; /* which one of the other region is read */
 	struct moment asked_at, admitted_at, failed_at;
-	bool has_tried_all;              /* hosts, since the link was started */
-	bool has_new_reader;             /* its question waits for a post */
-	bool withholds;                  /* what the last admission did */
+	bool has_tried_all; /* hosts, since the link was started */
+	bool reads_guests;  /* on its own server, in place of that host */
+	bool must_post;     /* before the next reading is due */
+	bool withholds;     /* what the last admission did */
 	char withheld[REGIONS_HOST_MAX]; /* a host that it left out, or "" */
 	struct moment stale_since; /* of this host's notices; 0: they are not */
 	struct moment rival_at;    /* a refused notice named a primary */
@@ -157,6 +158,10 @@ const struct report *region_state_head(
  * keeper that is not reporting proves nothing. */
 bool region_state_primary_has_stopped(
     const struct database *database, struct moment now);
+
+/* Returns the verdict of decide_region_reserve() about that leader. */
+struct region_reserve region_state_reserve(
+    const struct database *database, uint32_t leader, struct moment now);
 
 /* Returns the role in which this node's standby must run. */
 enum role region_state_role(const struct database *database);

@@ -296,7 +296,7 @@ region_trust_forget(struct database *database)
 
 void
 region_trust_put(const struct database *database, struct region_notice *notice,
-    struct moment now, char ret_text[WHY_MAX])
+    const char *host, struct moment now, char ret_text[WHY_MAX])
 {
 	const struct region_state *state = &database->region;
 	const uint8_t *key = key_of(&state->trust);
@@ -308,8 +308,7 @@ region_trust_put(const struct database *database, struct region_notice *notice,
 		notice->answers = state->trust.answers;
 	region_notice_put(notice, ret_text);
 	if (key != NULL)
-		(void)region_signature_add(
-		    ret_text, key, state->own_host, state->port);
+		(void)region_signature_add(ret_text, key, host, state->port);
 }
 
 /* A question renames the reader's session, and release 0.5.0 takes such a

@@ -116,9 +116,11 @@ void region_trust_forget(struct database *database);
 bool region_trust_is_required(
     const struct database *database, struct moment now);
 
-/* Completes the notice and writes its text, signed if there is a key. */
+/* Completes the notice and writes its text for the server at host, signed if
+ * there is a key. */
 void region_trust_put(const struct database *database,
-    struct region_notice *notice, struct moment now, char ret_text[WHY_MAX]);
+    struct region_notice *notice, const char *host, struct moment now,
+    char ret_text[WHY_MAX]);
 
 /* Returns the question for the next reading, or 0 if none is needed. */
 uint64_t region_trust_question(struct database *database, struct moment now);

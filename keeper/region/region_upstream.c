@@ -113,6 +113,17 @@ is_ahead_of(const struct database *database, const struct report *leader)
 		       .term = leader->term, .lsn = leader->lsn }) > 0;
 }
 
+/* A rebuild may be interrupted, and a takeover needs data. Without a proof the
+ * data is renamed, and not overwritten. */
+static bool
+must_keep_last_data(
+    const struct database *database, enum content content, struct moment now)
+{
+	return decide_overwrite_is_proof(content) &&
+	       database->standby_task.kind != REQUEST_TASK_REBUILD &&
+	       region_state_reserve(database, database->self, now).is_last;
+}
+
 static const char *
 rebuild_veto(const struct database *database, enum refusal_verdict refusal,
     const struct region_facts *facts, enum content content, struct moment now)
@@ -131,7 +142,9 @@ rebuild_veto(const struct database *database, enum refusal_verdict refusal,
 	if (refusal == REFUSAL_STAYS)
 		return "another node's promotion needs its answer";
 	if (!builds_from_leader(database))
-		return NULL;
+		return must_keep_last_data(database, content, now)
+			   ? "no other node of this region is known to have data"
+			   : NULL;
 	/* A new leader may still be a cascade of the last one. */
 	if (leader == NULL || !leader->receiving ||
 	    leader->role != ROLE_STANDBY)

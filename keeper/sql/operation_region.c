@@ -14,7 +14,8 @@
 #include "gauss/sessions/session_internal.h"
 #include "lib/text.h"
 
-/* The session with a server of the other region. */
+/* The session in which notices are read: with a server of the other region, or
+ * with this node's own if the address is empty. */
 static struct session *remote;
 static struct peer_address remote_address;
 static uint64_t remote_question; /* which that session shows; 0: none */
@@ -114,22 +115,6 @@ operation_region_admit(struct operation_context *context,
 		   request->deadline, &answer->why);
 }
 
-/* Posts request->names on this node's server. Unless request->question is 0,
- * returns the questions of its readers in answer->notice. */
-bool
-operation_region_post(struct operation_context *context,
-    const struct db_worker_request *request, struct db_worker_answer *answer)
-{
-	enum session_failure failure;
-
-	session_open_unreserved();
-	return operation_connect(
-		   context, request->deadline, &failure, &answer->why) &&
-	       notice_post(context->session, request->deadline, request->names,
-		   request->question != 0 ? answer->notice : NULL,
-		   sizeof(answer->notice), &answer->why);
-}
-
 static bool
 connect_remote(const struct instance *instance,
     const struct db_worker_request *request, struct why *why)
@@ -144,22 +129,54 @@ connect_remote(const struct instance *instance,
 	TEXT_COPY(remote_address.host, request->host);
 	remote_address.port = request->port;
 	session_open_unreserved();
-	remote = session_open_peer(
-	    instance, &remote_address, request->deadline, &failure, why);
+	if (request->host[0] == '\0')
+		remote =
+		    session_open(instance, request->deadline, &failure, why);
+	else
+		remote = session_open_peer(instance, &remote_address,
+		    request->deadline, &failure, why);
 	return remote != NULL;
 }
 
-/* Returns the notice and the state of the server at request->host. */
+/* Posts request->names on this node's server, or as a guest on the one at
+ * request->host. Unless request->question is 0, returns the questions of its
+ * readers in answer->notice. */
+bool
+operation_region_post(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	char *questions = request->question != 0 ? answer->notice : NULL;
+	enum session_failure failure;
+
+	if (request->host[0] != '\0')
+		return connect_remote(
+			   context->instance, request, &answer->why) &&
+		       notice_post(remote, NOTICE_OF_GUEST, request->deadline,
+			   request->names, questions, sizeof(answer->notice),
+			   &answer->why);
+	session_open_unreserved();
+	return operation_connect(
+		   context, request->deadline, &failure, &answer->why) &&
+	       notice_post(context->session, NOTICE_OF_HOST, request->deadline,
+		   request->names, questions, sizeof(answer->notice),
+		   &answer->why);
+}
+
+/* Returns the notice and the state of the server at request->host. Without a
+ * host, returns the notice of a guest on this node's server. */
 bool
 operation_region_read(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
+	bool is_own = request->host[0] == '\0';
+
 	if (!connect_remote(context->instance, request, &answer->why) ||
-	    !notice_read(remote, request->deadline,
+	    !notice_read(remote, is_own ? NOTICE_OF_GUEST : NOTICE_OF_HOST,
+		request->deadline,
 		request->question == remote_question ? 0 : request->question,
 		answer->notice, sizeof(answer->notice), &answer->why))
 		return false;
 	remote_question = request->question;
-	return session_state(
-	    remote, request->deadline, &answer->seen.state, &answer->why);
+	return is_own || session_state(remote, request->deadline,
+			     &answer->seen.state, &answer->why);
 }

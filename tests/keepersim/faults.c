@@ -696,19 +696,6 @@ void_foreign_records(struct node *node)
 	node_restart_keeper(node, 0);
 }
 
-/* A region without data posts no notice.  This takeover must lose nothing. */
-static void
-take_over_from_empty_region(struct node *node)
-{
-	if (!world.knows_regions || world.now - world.last_commit.at < 60000 ||
-	    judge_primary() != NULL)
-		return;
-	EACH_IN (other, ~node->cluster)
-		if (!other->server.is_half_built)
-			return;
-	(void)faults_order_region(node, REQUEST_REGION_TAKEOVER);
-}
-
 /* A keeper that has crashed during its node's fencing leaves the node isolated,
  * and two regions without a primary wait for each other.  Both are as the
  * manual says. */
@@ -726,8 +713,6 @@ faults_help(void)
 		    node->keeper.fence.action == FENCE_ISOLATE)
 			node_power_off(node, 5000);
 	void_foreign_records(&world.nodes[world.nservers - 1]);
-	take_over_from_empty_region(north);
-	take_over_from_empty_region(south);
 	order_to_follow();
 	if (world.knows_regions && of_north.stance == REGION_LEADS &&
 	    of_south.stance == REGION_LEADS && of_north.turn != of_south.turn &&

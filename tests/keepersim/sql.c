@@ -132,18 +132,65 @@ set_names(struct node *node, const struct db_worker_request *request,
 }
 
 static bool
-read_notice(const struct node *node, const struct node *other,
+post_notice(struct node *node, const struct node *host, const char *text)
+{
+	struct server *server = &node->server;
+
+	if (!node_reaches(node, host) || !server_answers(host))
+		return false;
+	TEXT_COPY(server->notice, text);
+	server->posted_at = world.now;
+	server->posted_on = host->server.pid;
+	return true;
+}
+
+static bool
+has_posted(const struct node *poster, const struct node *host)
+{
+	const struct server *server = &poster->server;
+
+	return server_answers(host) && server->notice[0] != '\0' &&
+	       server->posted_on == host->server.pid &&
+	       world.now - server->posted_at < NOTICE_MS;
+}
+
+static bool
+read_notice(struct node *node, const struct node *other,
     struct db_worker_answer *answer)
 {
-	const struct server *server = &other->server;
-
-	if (!node_reaches(node, other) || !server_answers(other) ||
-	    server->notice[0] == '\0' ||
-	    world.now - server->posted_at >= NOTICE_MS)
+	/* A guest reads and posts in one session. */
+	if (node->server.posted_on != node->server.pid)
+		node->server.notice[0] = '\0';
+	if (!node_reaches(node, other) || !has_posted(other, other))
 		return false;
-	strcpy(answer->notice, server->notice);
+	strcpy(answer->notice, other->server.notice);
 	sql_read_state(other, &answer->seen.state);
 	return true;
+}
+
+static bool
+read_notice_of_guest(const struct node *node, struct db_worker_answer *answer)
+{
+	const struct server *last = NULL;
+
+	EACH_IN (guest, ~node->bit)
+		if (has_posted(guest, node) &&
+		    (last == NULL || guest->server.posted_at > last->posted_at))
+			last = &guest->server;
+	if (last != NULL)
+		strcpy(answer->notice, last->notice);
+	return last != NULL;
+}
+
+/* Returns the node on whose server the request is carried out. */
+static const struct node *
+find_host(const struct node *node, const struct db_worker_request *request)
+{
+	bool is_remote = request->host[0] != '\0' &&
+			 (request->operation == DB_WORKER_REGION_READ ||
+			     request->operation == DB_WORKER_REGION_POST);
+
+	return is_remote ? node_named(request->host) : node;
 }
 
 /* Operations that need a session on the node's server. */
@@ -171,10 +218,6 @@ operate_on_server(struct node *node, const struct db_worker_request *request,
 		server_promote(node, request->term);
 	} else if (request->operation == DB_WORKER_LIFT_CASCADE && is_standby) {
 		server->role = ROLE_STANDBY;
-	} else if (request->operation == DB_WORKER_REGION_POST) {
-		snprintf(server->notice, sizeof(server->notice), "%.511s",
-		    request->names);
-		server->posted_at = world.now;
 	} else {
 		return request->operation > DB_WORKER_RAISE_TERM;
 	}
@@ -185,6 +228,7 @@ static bool
 operate(struct node *node, const struct db_worker_request *request,
     struct db_worker_answer *answer)
 {
+	const struct node *host = find_host(node, request);
 	struct server *server = &node->server;
 
 	if (request->operation == DB_WORKER_FIND) {
@@ -204,8 +248,11 @@ operate(struct node *node, const struct db_worker_request *request,
 	} else if (request->operation == DB_WORKER_REGION_ADMIT) {
 		strcpy(answer->seen.ha_host, node->host);
 		answer->seen.ha_port = CLIENT_PORT + 1;
+	} else if (request->operation == DB_WORKER_REGION_POST) {
+		return post_notice(node, host, request->names);
 	} else if (request->operation == DB_WORKER_REGION_READ) {
-		return read_notice(node, node_named(request->host), answer);
+		return host == node ? read_notice_of_guest(node, answer)
+				    : read_notice(node, host, answer);
 	} else {
 		return server_answers(node) &&
 		       operate_on_server(node, request, answer);
@@ -239,11 +286,10 @@ static int64_t
 duration_ms(const struct db_worker_request *request, struct moment now)
 {
 	const struct server *server = &here->server;
-	const struct node *other = node_named(request->host);
-	bool hangs = request->operation == DB_WORKER_REGION_READ
-			 ? !node_reaches(here, other)
-			 : request->operation != DB_WORKER_FIND &&
-			       server->mute_until > world.now;
+	const struct node *host = find_host(here, request);
+	bool hangs = host != here ? !node_reaches(here, host)
+				  : request->operation != DB_WORKER_FIND &&
+					server->mute_until > world.now;
 
 	if (hangs)
 		return moment_left_ms(request->deadline, now);

@@ -122,6 +122,8 @@ struct server {
 	pid_t refused_pid;
 	char notice[WHY_MAX];
 	int64_t posted_at;
+	pid_t
+	    posted_on; /* this server's process, or the one whose guest it is */
 };
 
 /* gs_ctl build. */

@@ -423,6 +423,139 @@ a_region_whose_leader_is_half_built_takes_over_with_another_node(void)
 }
 
 static void
+erase(unsigned nodes)
+{
+	EACH_IN (node, nodes) {
+		server_kill(node);
+		server_erase(node);
+	}
+}
+
+static void
+boot_beside_empty_region(void)
+{
+	unsigned first = cast.primary->cluster;
+
+	script_cut_power(first);
+	erase(second_region());
+	world_pass(5000);
+	boot(first);
+	CHECK(!STAYS(!serves_in(first), 25000));
+}
+
+static void
+a_region_without_data_confirms_the_one_that_has_booted(void)
+{
+	run(boot_beside_empty_region);
+}
+
+static bool
+has_heard_later_turn(unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		if (database_of(node)->region.other.region.turn >
+		    state_of(nodes).turn)
+			return true;
+	return false;
+}
+
+static void
+boot_beside_empty_region_that_took_over(void)
+{
+	unsigned first = cast.primary->cluster, second = second_region();
+	struct server kept[SIM_NODES_MAX];
+
+	script_cut_power(first);
+	take_over(second);
+	script_cut_power(second);
+	EACH_IN (node, second)
+		kept[node - world.nodes] = node->server;
+	erase(second);
+	boot(world.members);
+	CHECK(STAYS(primaries() == 0, 30000));
+	CHECK(has_heard_later_turn(first));
+
+	script_cut_power(second);
+	EACH_IN (node, second)
+		node->server = kept[node - world.nodes];
+	boot(second);
+	world_pass(10000);
+	take_over(second);
+	CHECK(AWAIT(state_of(first).stance == REGION_HELD));
+	follow(first);
+}
+
+static void
+a_region_without_data_does_not_confirm_one_that_it_has_replaced(void)
+{
+	run_one_seed(boot_beside_empty_region_that_took_over);
+}
+
+static unsigned
+with_data(unsigned nodes)
+{
+	EACH_IN (node, nodes)
+		if (node->server.is_half_built)
+			nodes &= ~node->bit;
+	return nodes;
+}
+
+/* No node can stream any more, and each leader loses power during its copy. */
+static void
+interrupt_rebuilds_of_leaders(void)
+{
+	unsigned second = second_region();
+
+	EACH_IN (node, second) {
+		struct wal *wal = &node->server.wal;
+
+		node->server.source = NULL;
+		node->server.connects_at = world.now + 1000;
+		wal->runs[wal->nruns - 1].id = ++world.last_run;
+	}
+	for (int i = 0; i < 4; i++) {
+		struct node *leader = NULL;
+
+		CHECK(AWAIT((leader = leader_of(second))->is_on &&
+			    copy_runs(leader) && leader->copy.has_written));
+		CHECK_NE(with_data(second), 0);
+		script_cut_power(leader->bit);
+		node_boot_in(leader, 7000);
+	}
+}
+
+static void
+interrupted_rebuilds_of_leaders_leave_one_node_with_data(void)
+{
+	run(interrupt_rebuilds_of_leaders);
+}
+
+static void
+strand_leader_beside_stopped_databases(void)
+{
+	struct node *leader = leader_of(second_region());
+	struct wal *wal = &leader->server.wal;
+
+	EACH_IN (node, second_region() & ~leader->bit)
+		node->resource.is_leaving = true;
+	world_pass(3000);
+	leader->server.source = NULL;
+	wal->runs[wal->nruns - 1].id = ++world.last_run;
+	CHECK(STAYS(!copy_runs(leader), 10000));
+	CHECK_HAS(leader->resource.reason.text, "is known to have data");
+	CHECK(faults_order_rebuild(leader));
+	CHECK(AWAIT(leader->server.source != NULL));
+	EACH_NODE (node)
+		node->resource.is_leaving = false;
+}
+
+static void
+the_last_known_data_of_a_region_is_overwritten_only_on_an_order(void)
+{
+	run_one_seed(strand_leader_beside_stopped_databases);
+}
+
+static void
 take_over_twice(void)
 {
 	unsigned earlier = cast.primary->cluster, later = second_region();
@@ -591,6 +724,10 @@ CHECK_CASES(the_region_that_follows_reports_that_the_other_has_no_primary,
     a_leader_whose_monitor_pacemaker_has_lost_is_refreshed,
     each_region_replaces_the_other_which_waits_and_keeps_a_copy,
     a_region_whose_leader_is_half_built_takes_over_with_another_node,
+    a_region_without_data_confirms_the_one_that_has_booted,
+    a_region_without_data_does_not_confirm_one_that_it_has_replaced,
+    interrupted_rebuilds_of_leaders_leave_one_node_with_data,
+    the_last_known_data_of_a_region_is_overwritten_only_on_an_order,
     after_two_takeovers_the_serving_region_stays_and_the_other_keeps_a_copy,
     a_node_that_is_off_until_its_region_leads_again_keeps_a_copy,
     commits_that_a_forced_promotion_gave_up_are_kept_in_both_regions,

@@ -131,6 +131,23 @@ the_leader_has_the_most_wal_unless_it_is_the_last_choice(void)
 }
 
 static void
+an_empty_node_is_copied_before_the_last_data_is_overwritten(void)
+{
+	const struct region_data nodes[] = { { 1, true, true },
+		{ 5, false, false }, { 3, false, true }, { 2, false, true },
+		{ 4, true, false } };
+
+	CHECK(decide_region_reserve(nodes, 1, 1).is_last);
+	CHECK(decide_region_reserve(nodes, 2, 1).is_last);
+	CHECK_EQ(decide_region_reserve(nodes, 2, 1).substitute, 0);
+	CHECK_EQ(decide_region_reserve(nodes, 4, 1).substitute, 3);
+	CHECK(!decide_region_reserve(nodes, 5, 1).is_last);
+	CHECK_EQ(decide_region_reserve(nodes, 5, 1).substitute, 0);
+	CHECK(!decide_region_reserve(nodes + 1, 3, 3).is_last);
+	CHECK(!decide_region_reserve(nodes + 1, 4, 4).is_last);
+}
+
+static void
 every_takeover_and_no_switch_makes_a_node_keep_its_data(void)
 {
 	for (unsigned i = 0; i < 8; i++) {
@@ -288,6 +305,7 @@ CHECK_CASES(own_commits_of_the_other_regions_turn_are_from_a_separation,
     a_notice_is_read_as_it_was_written,
     the_lag_never_claims_a_commit_that_has_not_arrived,
     the_leader_has_the_most_wal_unless_it_is_the_last_choice,
+    an_empty_node_is_copied_before_the_last_data_is_overwritten,
     every_takeover_and_no_switch_makes_a_node_keep_its_data,
     wal_of_a_neighbouring_turn_is_kept_unless_the_switch_was_seen,
     after_two_takeovers_the_region_that_serves_goes_on,
