@@ -244,6 +244,41 @@ a_rebuild_that_old_rules_forbid_begins_when_no_other_standby_is_left(void)
 }
 
 static void
+set_device(bool has_device)
+{
+	EACH_NODE (node) {
+		struct conf conf = node->conf;
+
+		conf.has_device = has_device;
+		conf.device_votes = has_device;
+		corosync_reload(node, &conf, node->cluster);
+	}
+}
+
+static void
+lose_disk_without_device(void)
+{
+	struct node *lost = cast.standbys[0];
+
+	set_device(false);
+	world_pass(10000);
+	node_power_off(lost, 10000);
+	host_erase_disk(lost);
+	server_erase(lost);
+	CHECK(AWAIT(judge_primary() == NULL));
+	CHECK(STAYS(judge_primary() == NULL, 30000));
+	set_device(true);
+}
+
+static void
+a_pair_that_has_lost_a_disk_heals_once_it_gets_a_quorum_device(void)
+{
+	struct sim_config config = world_pair_config();
+
+	script_run(&config, lose_disk_without_device);
+}
+
+static void
 boot_without_the_old_primary(void)
 {
 	struct node *broken = cast.standbys[0], *heir = cast.standbys[1];
@@ -295,7 +330,8 @@ a_stream_that_has_just_returned_is_not_blamed(void)
 	run_on_three_nodes(interrupt_stream);
 }
 
-CHECK_CASES(a_stream_that_has_just_returned_is_not_blamed,
+CHECK_CASES(a_pair_that_has_lost_a_disk_heals_once_it_gets_a_quorum_device,
+    a_stream_that_has_just_returned_is_not_blamed,
     two_lost_nodes_return_in_every_order,
     after_a_blackout_the_nodes_return_in_every_order,
     after_a_blackout_any_two_nodes_serve,
