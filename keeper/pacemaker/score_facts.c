@@ -142,7 +142,8 @@ was_stopped(const struct database *database, struct moment now)
 	const struct report *old =
 	    peers_find(&database->peers, record->primary.node, now);
 
-	return old != NULL && !old->died && old->application_name[0] != '\0';
+	return old != NULL && !old->died &&
+	       (old->has_database || old->application_name[0] != '\0');
 }
 
 /*

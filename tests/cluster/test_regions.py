@@ -11,6 +11,7 @@ import re
 import pytest
 
 from tests.harness import database, speed
+from tests.harness.healing import HALF_BUILT
 from tests.harness.region_case import RegionCase
 from tests.harness.regions import KEY, VIPS
 from tests.harness.stage import CALM_MS, now_ms
@@ -390,6 +391,18 @@ class Switch(TwoRegions):
         self.separate_and_introduce()
         self.stage.command(self.second, "follow")
         self.settle(self.first)
+        self.assert_row_arrives()
+
+    @pytest.mark.release
+    def test_a_region_without_data_confirms_the_one_that_has_booted(self):
+        begun = now_ms()
+        self.stage.off(self.first)
+        for node in self.stage.nodes[self.second]:
+            self.lab.exec_(node, "touch", HALF_BUILT, user=database.OWNER, check=True)
+        self.stage.off(self.second)
+        self.stage.boot(*self.stage.nodes)
+        self.settle(self.first)
+        self.assert_nothing_lost("boot beside a region without data", begun)
         self.assert_row_arrives()
 
     @pytest.mark.speed

@@ -500,6 +500,16 @@ with_data(unsigned nodes)
 	return nodes;
 }
 
+static struct node *
+find_overwritten_leader(void)
+{
+	EACH_IN (node, second_region())
+		if (copy_runs(node) && node->copy.has_written &&
+		    node->copy.source == cast.primary)
+			return node;
+	return NULL;
+}
+
 /* No node can stream any more, and each leader loses power during its copy. */
 static void
 interrupt_rebuilds_of_leaders(void)
@@ -516,8 +526,9 @@ interrupt_rebuilds_of_leaders(void)
 	for (int i = 0; i < 4; i++) {
 		struct node *leader = NULL;
 
-		CHECK(AWAIT((leader = leader_of(second))->is_on &&
-			    copy_runs(leader) && leader->copy.has_written));
+		CHECK(AWAIT((leader = find_overwritten_leader()) != NULL));
+		if (leader == NULL)
+			return;
 		CHECK_NE(with_data(second), 0);
 		script_cut_power(leader->bit);
 		node_boot_in(leader, 7000);
