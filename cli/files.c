@@ -14,22 +14,37 @@
 #include "lib/own_files.h"
 #include "lib/why.h"
 
-bool
-file_await_lock(const char *name, struct why *why)
+/* Returns the descriptor, or -1 and errno. */
+static int
+take_lock(const char *name, int command, struct why *why)
 {
 	struct flock whole = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
 	char path[PATH_MAX];
-	int fd;
+	int fd, error;
 
 	(void)own_directory_make(OWN_DIRECTORY_RUN);
 	snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/%s", name);
 	fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
-	if (fd >= 0 && fcntl(fd, F_OFD_SETLKW, &whole) == 0)
-		return true;
-	why_set(why, "cannot lock %.300s: %s", path, strerror(errno));
+	if (fd >= 0 && fcntl(fd, command, &whole) == 0)
+		return fd;
+	error = errno;
+	why_set(why, "cannot lock %.300s: %s", path, strerror(error));
 	if (fd >= 0)
 		close(fd);
-	return false;
+	errno = error;
+	return -1;
+}
+
+bool
+file_await_lock(const char *name, struct why *why)
+{
+	return take_lock(name, F_OFD_SETLKW, why) >= 0;
+}
+
+int
+file_try_lock(const char *name, struct why *why)
+{
+	return take_lock(name, F_OFD_SETLK, why);
 }
 
 #define DIRECTORY (O_PATH | O_DIRECTORY | O_CLOEXEC)

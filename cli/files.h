@@ -16,6 +16,10 @@ struct why;
 /* Waits for the lock. */
 bool file_await_lock(const char *name, struct why *why);
 
+/* Does not wait.  Returns a descriptor that holds the lock until it is closed,
+ * or -1 and errno: EAGAIN if another process has the lock. */
+int file_try_lock(const char *name, struct why *why);
+
 /* Opens the directory of a file that root writes for another user.  That user
  * may own the directory or one above it, and could replace it with a link to a
  * directory of the system.  So a link is followed only in a directory where

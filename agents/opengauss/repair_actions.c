@@ -346,7 +346,8 @@ repair_isolate_copies(const struct instance *instance)
 	isolate_copies(instance);
 	if (!kept_copy_is_isolated(instance) || process_runs_server(instance))
 		return false;
-	if (!kept_copy_release(instance, &why)) {
+	if (!kept_copy_take_tablespaces(instance, &why) ||
+	    !kept_copy_release(instance, &why)) {
 		log_warning("%s", why.text);
 		return false;
 	}

@@ -21,10 +21,9 @@
 #include "gauss/files/last_run.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
-#include "lib/run.h"
+#include "gauss/programs/server_stop.h"
 #include "lib/shell_words.h"
 #include "lib/why.h"
 
@@ -38,8 +37,6 @@
 
 /* The first start replays the copy's WAL. */
 #define START_S 3600
-#define STOP_S  "15"
-#define STOP_MS 75000
 
 /* Root's environment has no GAUSSHOME. A copy's name begins with its resource's
  * data directory, so use that resource's GAUSSHOME. */
@@ -145,34 +142,18 @@ open_copy(const struct instance *copy, struct why *why)
 	return true;
 }
 
-static bool
-stop_server(const struct instance *copy, const char *mode, struct why *why)
-{
-	const char *argv[] = { "gs_ctl", "stop", "-D", copy->datadir, "-m",
-		mode, "-t", STOP_S, NULL };
-	char program[OWNER_RUN_PROGRAM_MAX];
-	static struct run tool;
-
-	if (!process_runs_server(copy))
-		return true;
-	owner_run_prepare(
-	    copy, argv, moment_after(moment_now(), STOP_MS), program, &tool);
-	progress_begin("waiting for the copy's server to stop");
-	(void)run(&tool, NULL);
-	progress_end();
-	why_set(why, "the server in %.300s does not stop", copy->datadir);
-	return !process_runs_server(copy);
-}
-
-/* An immediate stop loses nothing: the next start replays the WAL. */
+/* A stop that is not clean loses nothing: the next start replays the WAL. */
 static bool
 close_copy(const struct instance *copy, struct why *why)
 {
-	if (!stop_server(copy, "fast", why) &&
-	    !stop_server(copy, "immediate", why))
-		return false;
-	printf("The copy is closed.\n");
-	return true;
+	bool ok;
+
+	progress_begin("waiting for the copy's server to stop");
+	ok = server_stop_alone(copy, SERVER_STOP_CLEANLY, why);
+	progress_end();
+	if (ok)
+		printf("The copy is closed.\n");
+	return ok;
 }
 
 static bool

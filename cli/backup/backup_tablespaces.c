@@ -4,7 +4,9 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "gauss/files/small_file.h"
@@ -14,7 +16,11 @@
 #include "lib/why.h"
 
 #define LOCATIONS "/pg_location/"
-#define MAP_MAX   (256 * 1024)
+#define EXTERNALS "external-dirs = '"
+/* gs_probackup splits longer lines. */
+#define CONTROL_LINE_MAX 1022
+#define FILE_LINE_MAX    8192
+#define MAP_MAX          (256 * 1024)
 
 struct external_list {
 	char node_name[TABLESPACE_NAME_MAX];
@@ -30,7 +36,7 @@ add_external(
 
 	if (!tablespace->is_outer)
 		return true;
-	if (!tablespace_find_files(tablespace, list->node_name, path))
+	if (!tablespace_find_used_files(tablespace, list->node_name, path))
 		return why_fail(why,
 		    "the tablespace in %.300s has no files of this node: is its disk mounted?",
 		    tablespace->location);
@@ -57,6 +63,25 @@ backup_tablespaces_option(const struct instance *instance,
 	snprintf(ret_option, BACKUP_EXTERNAL_OPTION_MAX, BACKUP_EXTERNAL "%s",
 	    list.text[0] == '\0' ? "none" : list.text);
 	return true;
+}
+
+/* Returns true if one of the names in the path is "..". */
+static bool
+leads_upward(const char *path)
+{
+	for (const char *at = path; (at = strstr(at, "..")) != NULL; at++)
+		if ((at == path || at[-1] == '/') &&
+		    (at[2] == '\0' || at[2] == '/'))
+			return true;
+	return false;
+}
+
+/* gs_probackup would read another path than the one that is mapped. */
+static bool
+can_be_mapped(const char *path)
+{
+	return path[0] == '/' && strpbrk(path, " \t\r\v\f=\\") == NULL &&
+	       !leads_upward(path);
 }
 
 /* Finds LOCATION/PG_9.2_DATE_NAME in the list, or LOCATION itself, which an
@@ -100,16 +125,89 @@ backup_tablespace_parse(const struct text_line *line, const char *externals,
 	memcpy(tablespace->oid, line->at, noid);
 	memcpy(
 	    tablespace->location, line->at + noid + 1, line->length - noid - 1);
-	/* gs_probackup would read another path than the one that is mapped. */
-	if (strpbrk(tablespace->location, " \t\r\v\f=\\") != NULL ||
-	    strstr(tablespace->location, "/../") != NULL ||
-	    strcmp(strrchr(tablespace->location, '/'), "/..") == 0)
+	if (!can_be_mapped(tablespace->location))
 		return false;
 	find_external(externals, tablespace);
 	inner = strstr(tablespace->location, LOCATIONS);
 	if (inner != NULL && tablespace->external[0] == '\0')
 		TEXT_COPY(tablespace->inner, inner + 1);
 	return true;
+}
+
+/* The value ends with the line's last byte, which is a quote. */
+static bool
+parse_externals(const struct text_line *line, struct backup_contents *contents)
+{
+	const char *at = line->at + strlen(EXTERNALS);
+	const char *end = line->at + line->length - 1;
+
+	if (contents->n > 0 ||
+	    strncmp(line->at, EXTERNALS, strlen(EXTERNALS)) != 0 ||
+	    at + strcspn(at, "'\n") != end)
+		return false;
+	for (size_t n; at < end; at += n + 1) {
+		char *path;
+
+		n = strcspn(at, ":'");
+		if (contents->n == BACKUP_EXTERNALS_MAX ||
+		    n >= BACKUP_EXTERNAL_MAX)
+			return false;
+		contents->externals[contents->n].bytes = 0;
+		path = contents->externals[contents->n++].path;
+		snprintf(path, BACKUP_EXTERNAL_MAX, "%.*s", (int)n, at);
+		if (!can_be_mapped(path))
+			return false;
+	}
+	return true;
+}
+
+bool
+backup_contents_parse_control(
+    const char *text, struct backup_contents *ret_contents)
+{
+	struct text_line line;
+
+	ret_contents->n = 0;
+	while (text_next_line(&text, &line)) {
+		const char *name = line.at + strspn(line.at, " \t\r\v\f");
+
+		if (line.length > CONTROL_LINE_MAX ||
+		    (strncasecmp(name, "external", strlen("external")) == 0 &&
+			!parse_externals(&line, ret_contents)))
+			return false;
+	}
+	return true;
+}
+
+/* Finds "NAME":"NUMBER"; the result is 0 if the line has none. */
+static long long
+number_in(const char *line, const char *name)
+{
+	const char *at = strstr(line, name);
+
+	return at == NULL ? 0 : strtoll(at + strlen(name), NULL, 10);
+}
+
+bool
+backup_contents_add_file(const char *line, struct backup_contents *contents)
+{
+	static const char first[] = "{\"path\":\"";
+	const long long number = number_in(line, "\"external_dir_num\":\"");
+	const long long size = number_in(line, "\"size\":\"");
+	char path[BACKUP_LOCATION_MAX];
+	size_t n;
+
+	if (strncmp(line, first, strlen(first)) != 0)
+		return false;
+	line += strlen(first);
+	n = strcspn(line, "\"");
+	if (line[n] == '\0' || n >= sizeof(path) || number < 0 ||
+	    number > (long long)contents->n)
+		return false;
+	snprintf(path, sizeof(path), "%.*s", (int)n, line);
+	if (number > 0 && size > 0)
+		contents->externals[number - 1].bytes += (uint64_t)size;
+	return path[0] != '/' && !leads_upward(path);
 }
 
 static bool
@@ -120,6 +218,10 @@ read_file(const char *directory, const char *name, char text[MAP_MAX],
 
 	if (n == -ENOENT)
 		text[0] = '\0';
+	/* gs_probackup would read on behind it. */
+	if (n > 0 && strlen(text) != (size_t)n)
+		return why_fail(
+		    why, "%.300s/%s has an invalid line", directory, name);
 	return n >= 0 || n == -ENOENT ||
 	       why_fail(why, "%.300s/%s cannot be read: %s", directory, name,
 		   strerror((int)-n));
@@ -129,7 +231,7 @@ static bool
 read_externals(const char *directory, char text[MAP_MAX],
     char ret_externals[BACKUP_LOCATION_MAX], struct why *why)
 {
-	static const char name[] = "external-dirs = '";
+	static const char name[] = EXTERNALS;
 	const char *rest = text;
 	struct text_line line;
 
@@ -142,6 +244,49 @@ read_externals(const char *directory, char text[MAP_MAX],
 			    (int)strcspn(line.at + strlen(name), "'\n"),
 			    line.at + strlen(name));
 	return true;
+}
+
+static bool
+read_file_list(
+    const char *directory, struct backup_contents *contents, struct why *why)
+{
+	static const char name[] = "backup_content.control";
+	const int fd = small_file_open_regular(directory, name);
+	FILE *file = fd < 0 ? NULL : fdopen(fd, "r");
+	char line[FILE_LINE_MAX];
+	bool ok = true;
+
+	if (file == NULL) {
+		why_set(why, "%.300s/%s cannot be read: %s", directory, name,
+		    strerror(fd < 0 ? -fd : errno));
+		if (fd >= 0)
+			close(fd);
+		return false;
+	}
+	while (ok && fgets(line, sizeof(line), file) != NULL)
+		ok =
+		    backup_contents_add_file(line, contents) ||
+		    why_fail(why,
+			"%.200s/%s has a line that is invalid, or that names a file outside of the database",
+			directory, name);
+	if (ok && ferror(file))
+		ok = why_fail(why, "%.300s/%s cannot be read: %s", directory,
+		    name, strerror(errno));
+	(void)fclose(file);
+	return ok;
+}
+
+bool
+backup_contents_read(const char *directory,
+    struct backup_contents *ret_contents, struct why *why)
+{
+	static char text[MAP_MAX];
+
+	return read_file(directory, "backup.control", text, why) &&
+	       (backup_contents_parse_control(text, ret_contents) ||
+		   why_fail(why, "%.300s/%s has an invalid line", directory,
+		       "backup.control")) &&
+	       read_file_list(directory, ret_contents, why);
 }
 
 /* A location outside the data directory may be named pg_location too. */

@@ -13,6 +13,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct instance;
 struct text_line;
@@ -47,9 +48,39 @@ bool backup_tablespace_parse(const struct text_line *line,
     const char *externals, struct backup_tablespace *ret_tablespace);
 
 /*
+ * gs_probackup restore writes wherever the control files of a backup say, and
+ * anyone who can write the storage can change these. So they are parsed
+ * strictly: a line that gs_probackup might read in another way is invalid.
+ */
+
+#define BACKUP_EXTERNALS_MAX 128
+
+struct backup_contents {
+	size_t n;
+	struct backup_external {
+		char path[BACKUP_EXTERNAL_MAX];
+		uint64_t bytes;
+	} externals[BACKUP_EXTERNALS_MAX];
+};
+
+/* Finds the external directories in the text of backup.control. Pure, as is the
+ * next function. */
+bool backup_contents_parse_control(
+    const char *text, struct backup_contents *ret_contents);
+
+/* Counts the file in a line of backup_content.control. Returns false unless it
+ * stays within the data directory or a known external directory. */
+bool backup_contents_add_file(
+    const char *line, struct backup_contents *contents);
+
+/*
  * The functions below read a backup's directory in the catalog. Call them with
  * the owner's rights.
  */
+
+/* Returns false and sets *why if a control file is unreadable or invalid. */
+bool backup_contents_read(const char *directory,
+    struct backup_contents *ret_contents, struct why *why);
 
 /* Calls visit for each tablespace, until it returns false. Returns false and
  * sets *why if the backup's files are unreadable or invalid. */

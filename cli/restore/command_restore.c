@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "cli/arguments.h"
+#include "cli/backup/backup_owner.h"
 #include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/language.h"
@@ -15,10 +16,11 @@
 #include "cli/progress.h"
 #include "cli/restore/restore_follow.h"
 #include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_proof.h"
 #include "cli/restore/restore_recovery.h"
 #include "cli/restore/restore_result.h"
+#include "cli/restore/restore_tablespaces.h"
 #include "cli/restore/restore_time.h"
-#include "cli/restore/restore_trial.h"
 #include "cli/restore/restore_unpack.h"
 #include "cli/subcommand.h"
 #include "cli/tool.h"
@@ -136,7 +138,8 @@ write_mark(struct restore *restore, struct why *why)
 	return restore_mark_write(&restore->restored, &restore->mark, why);
 }
 
-/* Without this note, only later backups lead to the times after the restore. */
+/* Without this note, only later backups lead to the times after the restore.
+ * A drill with another cluster's backups leaves no note there. */
 static void
 note_target(const struct restore_state *state)
 {
@@ -145,7 +148,8 @@ note_target(const struct restore_state *state)
 
 	if (result->log.target_s != 0 &&
 	    state->progress.missed.text[0] == '\0' &&
-	    wal_archived_directory(result->target.command, archive))
+	    wal_archived_directory(result->target.command, archive) &&
+	    backup_owner_is_here(&state->restore.present, archive, NULL))
 		(void)wal_archived_note_target(&state->restore.present, archive,
 		    state->restore.mark.time_s, result->log.target_s);
 }
@@ -178,12 +182,11 @@ act(void *context, const struct driver_step *step, struct why *why)
 		return supersede_others(restore, why);
 	case RESTORE_MOVE:
 		return restore->facts.is_in_place ||
-		       kept_directory_move(
-			   &restore->restored, restore->present.datadir, why);
+		       (restore_tablespaces_make_way(restore, why) &&
+			   kept_directory_move(&restore->restored,
+			       restore->present.datadir, why));
 	case RESTORE_START:
-		/* The links of its tablespaces have the directory's former
-		 * name. */
-		return kept_directory_relink(&restore->present, why) &&
+		return restore_tablespaces_install(restore, why) &&
 		       start_everywhere(restore, why) &&
 		       restore_unpack_retire(&restore->present, why);
 	case RESTORE_PROMOTE:
@@ -461,7 +464,9 @@ command_restore(const struct arguments *arguments)
 		return STATUS_USAGE;
 	}
 	if (state.order.is_trial)
-		return restore_trial(&state.order, &why) ? 0
-							 : output_failure(&why);
+		return restore_proof_trial(
+			   &state.order, arguments->end == NULL, &why)
+			   ? 0
+			   : output_failure(&why);
 	return driver_run(&restore_command, &state, arguments, true);
 }

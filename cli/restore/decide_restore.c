@@ -150,7 +150,11 @@ decide_restore_recovery(const struct recovery_facts *facts, struct why *ret_why)
 bool
 decide_restore_reached(const struct reach_facts *facts, struct why *ret_why)
 {
-	if (facts->has_target && !facts->has_stopped)
+	if (facts->displaced[0] != '\0')
+		why_set(ret_why,
+		    "the replayed WAL may be another server's, because the archive's %s was displaced without a failover or restore",
+		    facts->displaced);
+	else if (facts->has_target && !facts->has_stopped)
 		why_set(ret_why, "the WAL ended before the recovery target");
 	else if (facts->next_restore_s != 0 &&
 		 facts->stop_s >= facts->next_restore_s)

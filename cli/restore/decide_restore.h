@@ -14,6 +14,7 @@
 #include <time.h>
 
 #include "cli/driver.h"
+#include "gauss/files/wal_displaced.h"
 #include "gauss/programs/shutdown.h"
 
 struct restore_facts {
@@ -97,6 +98,9 @@ struct reach_facts {
 	 * files beyond the end of the recovery. */
 	bool is_archive_empty;
 	size_t nbeyond;
+	/* A file that a replayed one has displaced without a failover or
+	 * restore, or "". */
+	char displaced[WAL_DISPLACED_NAME_MAX];
 };
 
 /* Returns false and sets *ret_why if the recovery has not come as far as

@@ -19,17 +19,43 @@
 #define SKEW_MS    10000
 #define WAIT_MAX_S 3600
 
+#define MARK_LETTERS "abcdefghijklmnopqrstuvwxyz0123456789_"
+
 struct last_wal_request {
 	const char *database;
 	int64_t after_s; /* since 1970 */
 	int64_t wait_s;
+	const char *mark; /* the name of a restore point, or "" */
+};
+
+struct last_wal_reply {
+	bool is_marked; /* 0.7.0 ignores the mark */
 };
 
 static const struct json_row request_rows[] = {
 	JSON_VALUE_ROW(last_wal_request, database),
 	JSON_VALUE_ROW(last_wal_request, after_s),
 	JSON_VALUE_ROW(last_wal_request, wait_s),
+	JSON_VALUE_ROW(last_wal_request, mark),
 };
+
+static const struct json_row reply_rows[] = {
+	JSON_VALUE_ROW(last_wal_reply, is_marked),
+};
+
+static const struct json_table reply_table =
+    JSON_TABLE(last_wal_reply, reply_rows);
+
+static bool
+write_mark(struct session *session, struct moment deadline, const char *mark,
+    struct why *why)
+{
+	char sql[RESTORE_POINT_MAX + 64];
+
+	snprintf(
+	    sql, sizeof(sql), "select pg_create_restore_point('%s')", mark);
+	return mark[0] == '\0' || session_execute(session, deadline, sql, why);
+}
 
 static bool
 note_position(void *context, const char *const columns[])
@@ -40,8 +66,8 @@ note_position(void *context, const char *const columns[])
 /* A transaction with an id writes a commit record, although it changes nothing.
  * *ret_last is a position in the file that has this record. */
 static bool
-close_file(const struct instance *instance, struct moment deadline,
-    struct lsn *ret_last, struct why *why)
+close_file(const struct instance *instance, const char *mark,
+    struct moment deadline, struct lsn *ret_last, struct why *why)
 {
 	enum session_failure failure;
 	struct session *session =
@@ -54,6 +80,7 @@ close_file(const struct instance *instance, struct moment deadline,
 	    session_execute(
 		session, deadline, "set synchronous_commit = local", why) &&
 	    session_execute(session, deadline, "select txid_current()", why) &&
+	    write_mark(session, deadline, mark, why) &&
 	    session_ask(session, deadline, "select pg_switch_xlog()", 1,
 		note_position, ret_last, why);
 
@@ -93,10 +120,11 @@ serve_last_wal(const void *arguments, struct json *data, struct why *why)
 	struct lsn last = { 0 };
 	struct moment deadline;
 
-	(void)data;
 	if (resource == NULL || !cib_open_instance(resource, &instance, why))
 		return false;
-	if (request->wait_s < 0 || request->wait_s > WAIT_MAX_S)
+	if (request->wait_s < 0 || request->wait_s > WAIT_MAX_S ||
+	    strlen(request->mark) >= RESTORE_POINT_MAX ||
+	    request->mark[strspn(request->mark, MARK_LETTERS)] != '\0')
 		return why_fail(why, "the request is invalid");
 	for (int ms = 0; time(NULL) <= request->after_s; ms += POLL_MS) {
 		if (ms >= SKEW_MS)
@@ -105,7 +133,9 @@ serve_last_wal(const void *arguments, struct json *data, struct why *why)
 		(void)poll(NULL, 0, POLL_MS);
 	}
 	deadline = moment_after(moment_now(), request->wait_s * 1000);
-	return close_file(&instance, deadline, &last, why) &&
+	envelope_add_members(data, &reply_table,
+	    &(struct last_wal_reply){ request->mark[0] != '\0' });
+	return close_file(&instance, request->mark, deadline, &last, why) &&
 	       await_archived(&instance, last, deadline, why);
 }
 
@@ -114,6 +144,7 @@ const struct envelope_command restore_last_wal_command = {
 	.timeout_s = WAIT_MAX_S + 60,
 	.arguments = &(const struct json_table)JSON_TABLE(
 	    last_wal_request, request_rows),
+	.data = &reply_table,
 	.serve = serve_last_wal,
 };
 
@@ -123,7 +154,9 @@ restore_last_wal_archive(const struct restore *restore, struct why *why)
 	static struct remote_nodes nodes;
 	static struct settings corosync;
 	const struct last_wal_request request = { restore->resource.name,
-		restore->order.time.tv_sec, restore->order.timeout_s };
+		restore->order.time.tv_sec, restore->order.timeout_s,
+		restore->order.point };
+	const struct last_wal_reply *reply;
 	struct remote_node *node;
 	bool ok;
 
@@ -136,7 +169,13 @@ restore_last_wal_archive(const struct restore *restore, struct why *why)
 	    "waiting for %s to archive its last WAL", node->name);
 	ok = remote_ask(node, &restore_last_wal_command, &request);
 	progress_end();
-	return ok || why_fail(why, "%s: %.400s", node->name, node->why.text);
+	if (!ok)
+		return why_fail(why, "%s: %.400s", node->name, node->why.text);
+	reply = node->data;
+	return request.mark[0] == '\0' || (reply != NULL && reply->is_marked) ||
+	       why_fail(why,
+		   "the primary %s has an older release of GaussHA, which cannot mark its WAL",
+		   node->name);
 }
 
 static bool

@@ -12,8 +12,9 @@ struct restore;
 struct why;
 
 /* Has the primary commit after the restore's time, so that the recovery can
- * tell that it has reached it, and archive the file with that commit. Returns
- * false and sets *why if there is no primary, or after the timeout. */
+ * tell that it has reached it, and archive the file with that commit and with
+ * the order's restore point. Returns false and sets *why if there is no
+ * primary, or after the timeout. */
 bool restore_last_wal_archive(const struct restore *restore, struct why *why);
 
 /* Copies the WAL files that the archive lacks from this node's data directory

@@ -171,6 +171,11 @@ find_path(struct restore *restore, char ret_path[PATH_MAX], struct why *why)
 		return why_fail(why,
 		    "there is no directory %.300s that the database's owner can access",
 		    order->directory);
+	if (order->is_trial && strncmp(parent, datadir, strlen(datadir)) == 0 &&
+	    strchr("/", parent[strlen(datadir)]) != NULL)
+		return why_fail(why,
+		    "%.300s is part of the data directory: choose another one",
+		    parent);
 	if (restore->facts.is_own &&
 	    snprintf(ret_path, PATH_MAX, "%s%s%s", parent, name,
 		order->is_trial ? RESTORE_TRIAL_SUFFIX : RESTORE_SUFFIX) >=
@@ -215,8 +220,9 @@ find_restored(struct restore *restore, struct why *why)
 	facts->is_backup =
 	    owner_file_exists(&restore->restored, "backup_label") ||
 	    owner_file_exists(&restore->restored, RESTORE_RESULT_LOG);
-	if (restore->obstacle.text[0] == '\0')
-		(void)kept_directory_can_move(
+	if (restore->obstacle.text[0] == '\0' &&
+	    kept_directory_can_move(&restore->restored, &restore->obstacle))
+		(void)kept_directory_is_whole(
 		    &restore->restored, &restore->obstacle);
 	return true;
 }

@@ -21,6 +21,8 @@
 #define RESTORE_SUFFIX       ".gaussha-restore"
 #define RESTORE_TRIAL_SUFFIX ".gaussha-trial"
 
+#define RESTORE_POINT_MAX 48
+
 /* What the administrator has typed. A text that is not given is "". */
 struct restore_order {
 	const char *database, *backups;
@@ -29,6 +31,11 @@ struct restore_order {
 	struct timespec time;
 	time_t now_s; /* when it was typed */
 	unsigned timeout_s;
+	/* For a proof: the backup, or NULL for the newest that leads to the
+	 * time. */
+	const char *backup_id;
+	/* A restore point that is the target in place of the time, or "". */
+	char point[RESTORE_POINT_MAX];
 };
 
 struct restore {

@@ -16,6 +16,7 @@
 struct backup;
 struct backup_place;
 struct instance;
+struct restore_order;
 struct why;
 
 enum proof_outcome {
@@ -36,5 +37,10 @@ enum proof_outcome restore_proof_run(
 bool restore_proof_has_room(const struct instance *owner,
     const struct backup_place *place, const struct backup *backup,
     const char *parent, struct why *why);
+
+/* gaussha restore --trial: the same for the backup that leads to the order's
+ * time. It needs the primary's mark only if that time is the present. */
+bool restore_proof_trial(
+    const struct restore_order *order, bool is_present, struct why *why);
 
 #endif

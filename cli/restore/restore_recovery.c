@@ -13,20 +13,21 @@
 #include "cli/progress.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_result.h"
+#include "cli/restore/restore_tablespaces.h"
 #include "cli/restore/restore_unpack.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/incarnation.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
 #include "gauss/files/replconninfo.h"
+#include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "gauss/programs/owner_process.h"
-#include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
+#include "gauss/programs/server_stop.h"
 #include "gauss/sessions/session.h"
-#include "lib/run.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define LOG     RESTORE_RESULT_LOG
@@ -41,36 +42,20 @@
 #define QUERY_MS   5000
 #define POLL_MS    250
 #define START_S    60
-#define STOP_S     "3600"
-#define STOP_MS    3660000
+/* For one WAL file of the archive, or for all that pg_xlog has. */
+#define STALL_H    6
+#define STARTS_MAX 3
 
 #define ADDED_MAX (4 * PATH_MAX)
 
 static char text[CONF_FILE_HBA_MAX + ADDED_MAX];
-
-static bool
-server_runs(const struct instance *instance)
-{
-	pid_t pid;
-
-	switch (process_find(instance, &pid)) {
-	case PROCESS_RUNNING:
-	case PROCESS_DYING:
-		return true;
-	case PROCESS_STRAY:
-		return process_runs_server(instance);
-	case PROCESS_ABSENT:
-		break;
-	}
-	return false;
-}
 
 enum recovery_step
 restore_recovery_examine(const struct instance *instance, struct why *why)
 {
 	struct recovery_facts facts = {
 		.directory = instance->datadir,
-		.is_running = server_runs(instance),
+		.is_running = server_stop_is_needed(instance),
 		.has_log = owner_file_exists(instance, LOG),
 		.has_sockets = owner_file_exists(instance, SOCKETS),
 		.has_conf = owner_file_exists(instance, "recovery.conf"),
@@ -158,6 +143,7 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 	    "job_queue_processes = 0\n"
 	    "enable_thread_pool = off\n"
 	    "ssl = off\n"
+	    "autovacuum = off\n"
 	    "shared_buffers = 256MB\n",
 	    instance->datadir, instance->datadir, instance->datadir, PORT);
 
@@ -169,25 +155,30 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 		    "replconninfo%u = ''\n", i);
 }
 
-/* Empties the cross_cluster_replconninfo that postgresql.conf has, because the
- * server would listen at their addresses. Old versions lack the name. */
+/* This node's settings, without those that a kept copy must not have either. A
+ * restore needs its archive_mode, so that the WAL is marked for archiving. */
 static bool
-isolate_from_clusters(const struct instance *instance, struct why *why)
+write_isolated(const struct restore *restore, struct why *why)
 {
-	ssize_t n = owner_file_read(
-	    instance, "postgresql.conf", text, CONF_FILE_HBA_MAX);
-	char added[PEERS_MAX * CONF_NAME_MAX] = "", name[CONF_NAME_MAX];
-	struct conf_setting setting = { .name = name };
+	static char own[CONF_FILE_MAX];
+	const struct instance *instance = &restore->restored;
+	struct conf_setting mode = { .name = "archive_mode" };
+	char added[ADDED_MAX], name[TABLESPACE_NAME_MAX];
+	ssize_t n = last_run_file(
+	    restore->resource.name, "postgresql.conf", own, sizeof(own));
 
-	for (unsigned i = 1; n >= 0 && i <= PEERS_MAX; i++) {
-		size_t length = strlen(added);
-
-		snprintf(name, sizeof(name), "cross_cluster_replconninfo%u", i);
-		conf_file_parse(text, &setting, 1);
-		if (setting.found)
-			snprintf(added + length, sizeof(added) - length,
-			    "%s = ''\n", name);
-	}
+	if (!check_result(instance, "postgresql.conf", n, why))
+		return false;
+	conf_file_parse(own, &mode, 1);
+	format_isolation(instance, added);
+	if (conf_value_is_on(mode.value) && !restore->order.is_trial)
+		(void)TEXT_APPEND(added, "archive_mode = on\n");
+	if (!restore->facts.is_in_place)
+		(void)TEXT_APPEND(added, TABLESPACE_NAME_SETTING " = '%s'\n",
+		    tablespaces_private_name(instance->datadir, name));
+	n = kept_settings_disable(own, text, CONF_FILE_HBA_MAX)
+		? (ssize_t)strlen(text)
+		: -EFBIG;
 	return write_text(instance, "postgresql.conf", n, added, why);
 }
 
@@ -213,17 +204,14 @@ restore_recovery_suits_path(const char *directory, struct why *why)
 }
 
 static bool
-isolate(const struct instance *instance, const char *resource, struct why *why)
+isolate(const struct restore *restore, struct why *why)
 {
-	char added[ADDED_MAX], sockets[PATH_MAX + 32];
+	const struct instance *instance = &restore->restored;
+	char sockets[PATH_MAX + 32];
 
-	if (!restore_recovery_suits_path(instance->datadir, why))
-		return false;
-	format_isolation(instance, added);
 	snprintf(sockets, sizeof(sockets), "%s/" SOCKETS, instance->datadir);
-	return kept_directory_relink(instance, why) &&
-	       write_own(instance, resource, "postgresql.conf", added, why) &&
-	       isolate_from_clusters(instance, why) &&
+	return restore_recovery_suits_path(instance->datadir, why) &&
+	       write_isolated(restore, why) &&
 	       write_text(
 		   instance, "pg_hba.conf", 0, "local all all trust\n", why) &&
 	       check_result(instance, SOCKETS,
@@ -270,27 +258,15 @@ prepare_recovery(const struct restore *restore, struct why *why)
 }
 
 static bool
-stop_server(const struct instance *instance, const char *mode, struct why *why)
+stop_server(const struct instance *instance, struct why *why)
 {
-	const char *argv[] = { "gs_ctl", "stop", "-D", instance->datadir, "-m",
-		mode, "-t", STOP_S, NULL };
-	char program[OWNER_RUN_PROGRAM_MAX];
-	static struct run tool;
+	bool ok;
 
-	owner_run_prepare(instance, argv, moment_after(moment_now(), STOP_MS),
-	    program, &tool);
-	return run(&tool, why);
-}
-
-/* Killing it would leave its shared memory behind. */
-bool
-restore_recovery_abort(const struct instance *instance, struct why *why)
-{
-	if (server_runs(instance))
-		(void)stop_server(instance, "immediate", why);
-	return !server_runs(instance) ||
-	       why_fail(why, "the server in %.300s does not stop",
-		   instance->datadir);
+	progress_begin_logged(
+	    "waiting for the recovered database to shut down");
+	ok = server_stop_alone(instance, SERVER_STOP_CLEANLY, why);
+	progress_end();
+	return ok;
 }
 
 /* gs_ctl fails if the recovery takes long, so await_end() finds the result. */
@@ -299,8 +275,7 @@ start_recovery(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
 
-	if (!isolate(instance, restore->resource.name, why) ||
-	    !prepare_recovery(restore, why))
+	if (!isolate(restore, why) || !prepare_recovery(restore, why))
 		return false;
 	return server_start_alone(instance, LOG, START_S, why) ||
 	       owner_file_exists(instance, LOG);
@@ -335,23 +310,49 @@ has_recovered(const struct instance *instance)
 	return has_ended;
 }
 
+/* Returns true if the server has taken another WAL file. */
+static bool
+show_position(const struct instance *instance, struct recovery_log *log)
+{
+	char before[WAL_ARCHIVE_NAME_MAX], position[96];
+
+	strcpy(before, log->last_wal);
+	restore_result_follow_log(instance, log);
+	if (strcmp(before, log->last_wal) == 0)
+		return false;
+	snprintf(position, sizeof(position),
+	    "waiting for the backup to replay the WAL file %s", log->last_wal);
+	progress_update(position, 0);
+	return true;
+}
+
+/* Leaves the server running only if it has recovered. */
 static bool
 await_end(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
-	struct recovery_log log;
+	struct moment advanced = moment_now();
+	struct recovery_log log = { 0 };
 
-	while (server_runs(instance)) {
+	while (server_stop_is_needed(instance)) {
 		if (has_recovered(instance))
-			return stop_server(instance, "fast", why);
-		if (restore->facts.is_own &&
-		    !restore_unpack_leaves_room(instance, why)) {
-			(void)restore_recovery_abort(instance, NULL);
+			return true;
+		if (show_position(instance, &log))
+			advanced = moment_now();
+		why_set(why,
+		    "the recovery was stopped, because it has not advanced for %d hours",
+		    STALL_H);
+		if (!moment_is_recent(
+			advanced, STALL_H * INT64_C(3600000), moment_now()) ||
+		    (restore->facts.is_own &&
+			!restore_unpack_leaves_room(instance, why))) {
+			(void)server_stop_alone(
+			    instance, SERVER_STOP_AT_ONCE, NULL);
 			return false;
 		}
 		(void)poll(NULL, 0, POLL_MS);
 	}
-	restore_result_read_log(instance, &log);
+	restore_result_follow_log(instance, &log);
 	if (restore->order.is_trial)
 		return why_fail(why, "the recovery has failed: %s",
 		    log.error[0] == '\0' ? "its server has ended" : log.error);
@@ -369,6 +370,33 @@ recover(const struct restore *restore, enum recovery_step step, struct why *why)
 	     await_end(restore, why);
 	progress_end();
 	return ok;
+}
+
+bool
+restore_recovery_open(const struct restore *restore, struct why *why)
+{
+	return restore_tablespaces_adopt(restore, why) &&
+	       recover(restore, RECOVERY_START, why);
+}
+
+/* A server whose shutdown has hung was ended by force. It had left recovery by
+ * then, so another start only replays its own WAL. */
+static bool
+recover_and_stop(
+    const struct restore *restore, enum recovery_step step, struct why *why)
+{
+	const struct instance *instance = &restore->restored;
+
+	for (unsigned n = 0; n < STARTS_MAX && step != RECOVERY_REFUSED; n++) {
+		if (!recover(restore, step, why) || !stop_server(instance, why))
+			return false;
+		why_set(why, "the server in %.300s has not shut down cleanly",
+		    instance->datadir);
+		step = restore_recovery_examine(instance, why);
+		if (step == RECOVERY_DONE)
+			return true;
+	}
+	return false;
 }
 
 static void
@@ -403,6 +431,8 @@ restore_recovery_run(const struct restore *restore, struct why *why)
 	enum recovery_step step = restore_recovery_examine(instance, why);
 
 	if (step == RECOVERY_REFUSED ||
+	    (!server_stop_is_needed(instance) &&
+		!restore_tablespaces_adopt(restore, why)) ||
 	    !save_original(instance, "pg_hba.conf", why) ||
 	    !save_original(instance, "postgresql.conf", why))
 		return false;
@@ -410,11 +440,7 @@ restore_recovery_run(const struct restore *restore, struct why *why)
 		printf("Recovering; the server's log is %s/" LOG "\n",
 		    instance->datadir);
 		(void)fflush(stdout);
-		if (!recover(restore, step, why))
-			return false;
-		why_set(why, "the server in %.300s has not shut down cleanly",
-		    instance->datadir);
-		if (restore_recovery_examine(instance, why) != RECOVERY_DONE)
+		if (!recover_and_stop(restore, step, why))
 			return false;
 	}
 	remove_sockets(instance);
@@ -431,7 +457,8 @@ restore_recovery_finish(const struct restore *restore, struct why *why)
 	shell_words_path(instance->datadir, quoted);
 	why_set(why, "a server runs in %.200s: run gaussha copy close %s",
 	    instance->datadir, quoted);
-	if (server_runs(instance) || !install_own_settings(restore, why))
+	if (server_stop_is_needed(instance) ||
+	    !install_own_settings(restore, why))
 		return false;
 	why_set(why, "the files for TLS cannot be copied from %.300s",
 	    restore->present.datadir);

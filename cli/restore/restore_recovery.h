@@ -21,8 +21,9 @@ struct why;
  */
 bool restore_recovery_suits_path(const char *directory, struct why *why);
 
-/* Stops the directory's server at once, if one runs. */
-bool restore_recovery_abort(const struct instance *instance, struct why *why);
+/* For a trial: recovers a backup that was just unpacked. If that succeeds, its
+ * server runs. */
+bool restore_recovery_open(const struct restore *restore, struct why *why);
 
 /* Examines the directory; changes nothing. Sets *why for RECOVERY_REFUSED. */
 enum recovery_step restore_recovery_examine(
@@ -30,9 +31,10 @@ enum recovery_step restore_recovery_examine(
 
 /*
  * Recovers the restored directory, or waits for the recovery that an
- * interrupted command has begun. Waits as long as the server runs. A directory
- * beside the data directory is then isolated like a kept copy, so that it can
- * be read before it is used. Returns false and sets *why on failure.
+ * interrupted command has begun. Waits as long as the replay advances. A
+ * directory beside the data directory is then isolated like a kept copy, so
+ * that it can be read before it is used. Returns false and sets *why on
+ * failure.
  */
 bool restore_recovery_run(const struct restore *restore, struct why *why);
 

@@ -162,6 +162,31 @@ parse_error(const char *line, struct recovery_log *log)
 		    (int)strcspn(error, "\n"), error);
 }
 
+static void
+parse_progress(const char *line, struct recovery_log *log)
+{
+	const char *file = text_after(line, "restored log file \"");
+	const char *warning = text_after(line, "WARNING: ");
+
+	if (file != NULL &&
+	    strspn(file, "0123456789ABCDEF") == WAL_ARCHIVE_NAME_MAX - 1) {
+		memcpy(log->last_wal, file, WAL_ARCHIVE_NAME_MAX - 1);
+		if (log->first_wal[0] == '\0' ||
+		    strcmp(log->last_wal, log->first_wal) < 0)
+			strcpy(log->first_wal, log->last_wal);
+	}
+	if (warning != NULL && log->damage[0] == '\0' &&
+	    strstr(warning, "verification failed") != NULL) {
+		warning += strspn(warning, " ");
+		snprintf(log->damage, sizeof(log->damage), "%.*s",
+		    (int)strcspn(warning, "\n"), warning);
+	}
+	log->has_begun |=
+	    strstr(line, "starting point-in-time recovery") != NULL;
+	log->was_stopped |= strstr(line, " shutdown request") != NULL &&
+			    strstr(line, "received ") != NULL;
+}
+
 void
 restore_result_parse_line(const char *line, struct recovery_log *log)
 {
@@ -172,6 +197,7 @@ restore_result_parse_line(const char *line, struct recovery_log *log)
 	    text_after(line, "last completed transaction was at log time ");
 
 	parse_error(line, log);
+	parse_progress(line, log);
 	if (target != NULL)
 		log->target_s = restore_target_parse_time(target);
 	log->has_stopped |= stop != NULL;
@@ -183,15 +209,14 @@ restore_result_parse_line(const char *line, struct recovery_log *log)
 }
 
 void
-restore_result_read_log(
-    const struct instance *instance, struct recovery_log *ret_log)
+restore_result_follow_log(
+    const struct instance *instance, struct recovery_log *log)
 {
 	struct owner_euid saved;
 	char line[4096];
 	FILE *file;
 	int fd;
 
-	memset(ret_log, 0, sizeof(*ret_log));
 	if (!owner_euid_switch(instance, &saved))
 		return;
 	fd = small_file_open_regular(instance->datadir, RESTORE_RESULT_LOG);
@@ -203,9 +228,22 @@ restore_result_read_log(
 		close(fd);
 		return;
 	}
-	while (fgets(line, sizeof(line), file) != NULL)
-		restore_result_parse_line(line, ret_log);
+	(void)fseeko(file, log->size, SEEK_SET);
+	/* A last line without its end is parsed again next time. */
+	while (fgets(line, sizeof(line), file) != NULL) {
+		restore_result_parse_line(line, log);
+		if (!feof(file))
+			log->size = ftello(file);
+	}
 	(void)fclose(file);
+}
+
+void
+restore_result_read_log(
+    const struct instance *instance, struct recovery_log *ret_log)
+{
+	memset(ret_log, 0, sizeof(*ret_log));
+	restore_result_follow_log(instance, ret_log);
 }
 
 /* Returns false if restore_command names no directory. A directory that cannot
@@ -262,6 +300,23 @@ observe_archive(const struct restore *restore, struct restore_result *result,
 	return true;
 }
 
+static void
+find_displaced(const struct restore *restore, struct restore_result *result)
+{
+	char directory[PATH_MAX];
+	struct archived_wal archive;
+	const struct wal_replayed replayed = { directory, &archive,
+		result->log.first_wal, result->log.last_wal,
+		result->facts.next_restore_s };
+
+	if (!wal_archived_directory(result->target.command, directory))
+		return;
+	(void)wal_archived_read(&restore->restored, directory, &archive);
+	(void)wal_displaced_find(
+	    &restore->restored, &replayed, result->facts.displaced);
+	wal_archived_done(&archive);
+}
+
 bool
 restore_result_observe(const struct restore *restore,
     struct restore_result *ret_result, struct why *why)
@@ -286,6 +341,7 @@ restore_result_observe(const struct restore *restore,
 	facts->stop_s = ret_result->log.stop_s;
 	facts->next_restore_s = restore_result_next_restore(
 	    restore, &ret_result->target, ret_result->log.target_s);
+	find_displaced(restore, ret_result);
 	return facts->has_target || observe_archive(restore, ret_result, why);
 }
 

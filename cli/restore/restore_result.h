@@ -8,10 +8,12 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/types.h>
 #include <time.h>
 
 #include "cli/restore/decide_restore.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/wal_files.h"
 
 struct instance;
 struct restore;
@@ -55,6 +57,12 @@ struct recovery_log {
 	time_t target_s, stop_s;
 	char last_commit[48]; /* the time of the last replayed one, or "" */
 	char error[256];      /* the last fatal one, or "" */
+	/* The first and the last file that it has taken from the archive. */
+	char first_wal[WAL_ARCHIVE_NAME_MAX], last_wal[WAL_ARCHIVE_NAME_MAX];
+	char damage[256]; /* the first that ANALYZE VERIFY has found, or "" */
+	/* It has begun to read its WAL; another process has told it to stop. */
+	bool has_begun, was_stopped;
+	off_t size; /* of the lines that were parsed */
 };
 
 struct restore_result {
@@ -68,6 +76,10 @@ void restore_result_parse_line(const char *line, struct recovery_log *log);
 /* A missing log is empty. */
 void restore_result_read_log(
     const struct instance *instance, struct recovery_log *ret_log);
+
+/* Adds the lines that were written since the last call. */
+void restore_result_follow_log(
+    const struct instance *instance, struct recovery_log *log);
 
 /* Returns the time of the first restore after this time, or 0. The archive that
  * the target names has these times, and the cluster knows the last one. */

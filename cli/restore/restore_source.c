@@ -212,6 +212,30 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 	return ok;
 }
 
+/* The mark of a proof is in the present history only. */
+static bool
+take_named(const struct restore *restore, const struct backup_catalog *catalog,
+    struct restore_source *source, struct why *why)
+{
+	const char *id = restore->order.backup_id;
+	const struct backup *backup = &source->backup;
+
+	for (size_t i = 0; i < catalog->n; i++)
+		if (strcmp(catalog->backups[i].id, id) == 0)
+			source->backup = catalog->backups[i];
+	source->is_present_history = true;
+	if (backup->id[0] == '\0')
+		return why_fail(
+		    why, "%s has no backup %s", source->place.catalog, id);
+	if (backup->start_s < (int64_t)restore->resource.restored_s)
+		return why_fail(
+		    why, "the backup %s is from before the last restore", id);
+	return backup_suits_release(
+		   backup, upgrade_store_number(&restore->present, ".")) ||
+	       why_fail(
+		   why, "the backup %s is of another release of openGauss", id);
+}
+
 bool
 restore_source_find(const struct restore *restore,
     struct restore_source *ret_source, struct why *why)
@@ -228,7 +252,9 @@ restore_source_find(const struct restore *restore,
 		    "the archive's path %s has a blank or a special character: unpack the backup yourself, and run gaussha restore DIRECTORY",
 		    place->archive);
 	ok = backup_catalog_read(&restore->present, place, &catalog, why) &&
-	     choose(restore, &catalog, ret_source, why);
+	     (restore->order.backup_id != NULL
+		     ? take_named(restore, &catalog, ret_source, why)
+		     : choose(restore, &catalog, ret_source, why));
 	backup_catalog_done(&catalog);
 	return ok;
 }

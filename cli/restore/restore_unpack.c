@@ -6,19 +6,26 @@
 #include <libgen.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 
+#include "cli/backup/probackup.h"
 #include "cli/output.h"
 #include "cli/progress.h"
+#include "cli/restore/decide_proof.h"
 #include "cli/restore/restore_last_wal.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_recovery.h"
 #include "cli/restore/restore_result.h"
+#include "cli/restore/restore_tablespaces.h"
 #include "cli/restore/restore_time.h"
 #include "gauss/files/kept_copy.h"
+#include "gauss/files/tablespaces.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
+#include "gauss/programs/server_stop.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
@@ -27,10 +34,6 @@
 #define RETIRED "gaussha.restored-to"
 #define LONG_MS (INT64_C(7) * 24 * 3600 * 1000)
 #define MB      (1024 * 1024)
-
-#define TABLESPACES_MAX 256
-/* gs_probackup has no longer paths. */
-#define MAPPING_MAX 2048
 
 static bool
 has_time(
@@ -86,133 +89,173 @@ restore_unpack_as_owner(
 	return run(&tool, why);
 }
 
-/* The directory may be missing. */
+/* The directory may be missing. ret_device may be NULL. */
 static bool
-measure_disk(const struct instance *directory, struct restore_disk *ret_disk,
-    struct why *why)
+measure_disk(const struct instance *owner, const char *directory,
+    struct restore_disk *ret_disk, dev_t *ret_device, struct why *why)
 {
 	char parent[PATH_MAX];
 	struct owner_euid saved;
-	struct statvfs st;
+	struct statvfs fs;
+	struct stat st;
 	int error = EPERM;
 
-	strcpy(parent, directory->datadir);
-	if (owner_euid_switch(directory, &saved)) {
-		error = statvfs(directory->datadir, &st) == 0 ||
-				statvfs(dirname(parent), &st) == 0
-			    ? 0
-			    : errno;
+	TEXT_COPY(parent, directory);
+	if (owner_euid_switch(owner, &saved)) {
+		const char *path =
+		    stat(directory, &st) == 0 ? directory : dirname(parent);
+
+		error =
+		    stat(path, &st) == 0 && statvfs(path, &fs) == 0 ? 0 : errno;
 		owner_euid_restore(&saved);
 	}
 	if (error != 0)
 		return why_fail(why,
-		    "the disk of %.300s cannot be measured: %s",
-		    directory->datadir, strerror(error));
-	ret_disk->total_mb = (uint64_t)st.f_blocks * st.f_frsize / MB;
-	ret_disk->free_mb = (uint64_t)st.f_bavail * st.f_frsize / MB;
+		    "the disk of %.300s cannot be measured: %s", directory,
+		    strerror(error));
+	ret_disk->total_mb = (uint64_t)fs.f_blocks * fs.f_frsize / MB;
+	ret_disk->free_mb = (uint64_t)fs.f_bavail * fs.f_frsize / MB;
+	if (ret_device != NULL)
+		*ret_device = st.st_dev;
 	return true;
+}
+
+static bool
+leaves_room(
+    const struct instance *owner, const char *directory, struct why *why)
+{
+	struct restore_disk disk;
+
+	return !measure_disk(owner, directory, &disk, NULL, NULL) ||
+	       disk.free_mb >= decide_restore_room(&disk, 0) / 2 ||
+	       why_fail(why,
+		   "the recovery was stopped, because only %" PRIu64
+		   " MB are left on the disk of %.300s: make room there",
+		   disk.free_mb, directory);
+}
+
+static bool
+tablespace_leaves_room(
+    const struct tablespace *tablespace, void *owner, struct why *why)
+{
+	return leaves_room(owner, tablespace->location, why);
 }
 
 bool
 restore_unpack_leaves_room(const struct instance *directory, struct why *why)
 {
-	struct restore_disk disk;
+	static struct instance owner;
 
-	return !measure_disk(directory, &disk, NULL) ||
-	       disk.free_mb >= decide_restore_room(&disk, 0) / 2 ||
-	       why_fail(why,
-		   "the recovery was stopped, because only %" PRIu64
-		   " MB are left on the disk of %.300s: make room there",
-		   disk.free_mb, directory->datadir);
+	owner = *directory;
+	return leaves_room(directory, directory->datadir, why) &&
+	       tablespaces_each(directory, tablespace_leaves_room, &owner, why);
 }
 
-static bool
-has_room(const struct restore *restore, struct why *why)
+bool
+restore_unpack_fits(const struct instance *owner, const char *directory,
+    uint64_t bytes, struct why *why)
 {
 	struct restore_disk disk;
 	uint64_t needed_mb;
 
-	if (!measure_disk(&restore->restored, &disk, why))
+	if (!measure_disk(owner, directory, &disk, NULL, why))
 		return false;
-	needed_mb = decide_restore_room(
-	    &disk, (uint64_t)restore->source.backup.restored_bytes / MB);
+	needed_mb = decide_restore_room(&disk, bytes / MB);
 	return disk.free_mb >= needed_mb ||
 	       why_fail(why,
 		   "the backup needs %" PRIu64 " MB in %.300s, but %" PRIu64
 		   " MB are free: make room there (see gaussha copy list), or use another node",
-		   needed_mb, restore->restored.datadir, disk.free_mb);
-}
-
-/*
- * gs_probackup puts each tablespace where it was, which is within the running
- * database. Appends the options that move them into the restore's directory.
- * tablespace_map has a line "OID PATH" for each.
- */
-static bool
-map_tablespaces(
-    const struct restore *restore, const char **argv, struct why *why)
-{
-	static char text[TABLESPACES_MAX * MAPPING_MAX / 2];
-	static char mappings[TABLESPACES_MAX][MAPPING_MAX];
-	const struct restore_source *source = &restore->source;
-	char path[PATH_MAX], *rest = text, *line;
-	unsigned n = 0;
-	ssize_t size;
-
-	snprintf(path, sizeof(path), "%s/%s/database/tablespace_map",
-	    source->place.backups, source->backup.id);
-	size = owner_file_read(&restore->present, path, text, sizeof(text));
-	if (size == -ENOENT || restore->facts.is_in_place)
-		return true;
-	if (size < 0)
-		return why_fail(why, "%.300s cannot be read: %s", path,
-		    strerror((int)-size));
-	while ((line = strsep(&rest, "\n")) != NULL && line[0] != '\0') {
-		const char *old = line + strspn(line, "0123456789 ");
-		const char *inner = strstr(old, "/pg_location/");
-
-		if (inner == NULL || n == TABLESPACES_MAX ||
-		    snprintf(mappings[n], MAPPING_MAX, "%s=%s%s", old,
-			restore->restored.datadir, inner) >= MAPPING_MAX)
-			return why_fail(why,
-			    "the backup has a tablespace in %.200s, so it can only be restored into %.150s itself, after pcs resource disable",
-			    old, restore->present.datadir);
-		*argv++ = "-T";
-		*argv++ = mappings[n++];
-	}
-	return true;
-}
-
-/* Its last line is rarely the cause. */
-static void
-find_error(const char *output, struct why *why)
-{
-	const char *error = strstr(output, "ERROR: ");
-
-	if (error != NULL)
-		why_set(why, "%.*s", (int)strcspn(error + 7, "\n"), error + 7);
+		   needed_mb, directory, disk.free_mb);
 }
 
 static bool
-run_probackup(
-    const struct restore *restore, const char *argv[], struct why *why)
+is_on_device(const struct restore *restore, const char *directory, dev_t device)
 {
-	static char output[1024 * 1024];
+	struct restore_disk disk;
+	dev_t found;
+
+	return measure_disk(
+		   &restore->present, directory, &disk, &found, NULL) &&
+	       found == device;
+}
+
+/* Returns the bytes of the tablespaces that are unpacked on this device, or of
+ * all that are unpacked elsewhere if it is NULL. */
+static uint64_t
+tablespace_bytes(const struct restore *restore,
+    const struct restore_layout *layout, const dev_t *device)
+{
+	const struct backup_contents *contents = &layout->contents;
+	uint64_t bytes = 0;
+
+	for (size_t i = 0; i < layout->n; i++)
+		for (size_t j = 0; j < contents->n; j++)
+			if (strcmp(layout->tablespaces[i].external,
+				contents->externals[j].path) == 0 &&
+			    (device == NULL ||
+				is_on_device(restore,
+				    layout->tablespaces[i].location, *device)))
+				bytes += contents->externals[j].bytes;
+	return bytes;
+}
+
+static bool
+fits_on_disk(const struct restore *restore, const struct restore_layout *layout,
+    const char *directory, struct why *why)
+{
+	const uint64_t all = (uint64_t)restore->source.backup.restored_bytes;
+	struct restore_disk disk;
+	uint64_t bytes;
+	dev_t device;
+
+	if (!measure_disk(&restore->present, directory, &disk, &device, why))
+		return false;
+	bytes = tablespace_bytes(restore, layout, &device);
+	if (is_on_device(restore, restore->restored.datadir, device))
+		bytes +=
+		    all - MIN(all, tablespace_bytes(restore, layout, NULL));
+	return restore_unpack_fits(&restore->present, directory, bytes, why);
+}
+
+static bool
+has_room(const struct restore *restore, const struct restore_layout *layout,
+    struct why *why)
+{
+	if (restore->order.is_trial)
+		return restore_unpack_fits(&restore->present,
+		    restore->restored.datadir,
+		    (uint64_t)restore->source.backup.restored_bytes, why);
+	for (size_t i = 0; i < layout->n; i++)
+		if (layout->tablespaces[i].inner[0] == '\0' &&
+		    !fits_on_disk(
+			restore, layout, layout->tablespaces[i].location, why))
+			return false;
+	return fits_on_disk(restore, layout, restore->restored.datadir, why);
+}
+
+static bool
+run_probackup(const struct restore *restore, const char *argv[],
+    bool *ret_is_damaged, struct why *why)
+{
+	struct probackup_report report = { 0 };
 	static struct run tool;
 	char program[OWNER_RUN_PROGRAM_MAX];
 	bool ok;
 
 	owner_run_prepare(&restore->present, argv,
 	    moment_after(moment_now(), LONG_MS), program, &tool);
-	tool.buffer = output;
-	tool.buffer_size = sizeof(output);
+	tool.context = &report;
+	tool.keeps_end = true;
+	tool.on_line = probackup_read_line;
 	progress_begin_logged(
 	    "waiting for the backup to be checked and unpacked");
 	ok = run(&tool, why);
 	progress_end();
 	if (ok)
 		return true;
-	find_error(output, why);
+	if (report.error[0] != '\0')
+		why_set(why, "%s", report.error);
+	*ret_is_damaged = decide_proof_blames_backup(report.error);
 	why_prefix(why, "gs_probackup cannot unpack the backup %s",
 	    restore->source.backup.id);
 	/* gs_probackup has noted that in the catalog. */
@@ -240,12 +283,14 @@ static bool
 write_target(const struct restore *restore, struct why *why)
 {
 	char time[RESTORE_TIME_TEXT_MAX], text[2 * BACKUP_PATH_MAX];
+	const char *point = restore->order.point;
 
 	(void)owner_file_remove(&restore->restored, RESTORE_RESULT_LOG);
 	snprintf(text, sizeof(text),
-	    "restore_command = 'cp %s/%%f %%p'\nrecovery_target_time = '%s'\n",
-	    restore->source.place.archive,
-	    restore_time_text(restore->order.time, time));
+	    "restore_command = 'cp %s/%%f %%p'\nrecovery_target_%s = '%s'\n",
+	    restore->source.place.archive, point[0] != '\0' ? "name" : "time",
+	    point[0] != '\0' ? point
+			     : restore_time_text(restore->order.time, time));
 	if (!write_file(restore, "recovery.conf", text, why))
 		return false;
 	snprintf(text, sizeof(text), "%s\n",
@@ -254,13 +299,15 @@ write_target(const struct restore *restore, struct why *why)
 }
 
 /* Has the last WAL archived. Returns true if this node's must stand in for it.
- * A trial must prove the backups' storage alone. */
+ * A trial must prove the backups' storage alone. A restore point is archived
+ * already. */
 static bool
 complete_archive(const struct restore *restore)
 {
 	struct why why;
 
 	if (!restore->source.is_present_history ||
+	    restore->order.point[0] != '\0' ||
 	    restore_last_wal_archive(restore, &why))
 		return false;
 	output_line_format(
@@ -270,36 +317,69 @@ complete_archive(const struct restore *restore)
 	return !restore->order.is_trial;
 }
 
-bool
-restore_unpack(const struct restore *restore, struct why *why)
+static bool
+unpack(const struct restore *restore, const struct restore_layout *layout,
+    bool *ret_is_damaged, struct why *why)
 {
+	enum { NFIXED = 12 };
 	const struct restore_source *source = &restore->source;
-	const char *argv[12 + 2 * TABLESPACES_MAX] = { "gs_probackup",
+	char time[RESTORE_TIME_TEXT_MAX], threads[PROBACKUP_OPTION_MAX];
+	const char *argv[NFIXED + RESTORE_OPTIONS_MAX + 1] = { "gs_probackup",
 		"restore", "-B", source->place.catalog, "--instance",
 		source->place.instance, "-i", source->backup.id, "-D",
-		restore->restored.datadir };
-	char time[RESTORE_TIME_TEXT_MAX];
+		restore->restored.datadir, "--progress",
+		probackup_threads_option(threads) };
 	bool uses_own_wal;
 
-	if (!restore_recovery_suits_path(restore->restored.datadir, why) ||
-	    !map_tablespaces(restore, argv + 10, why) ||
-	    !has_room(restore, why))
+	if (!restore_tablespaces_prepare(restore, layout, argv + NFIXED, why))
 		return false;
-	/* It is held until the command exits. Storage that is read-only has no
-	 * lock, and needs none. */
-	if (backup_catalog_lock(
-		&restore->present, &source->place, BACKUP_LOCK_READ) == -EAGAIN)
-		return why_fail(why,
-		    "old backups are being deleted: repeat the command when that has ended");
 	uses_own_wal = complete_archive(restore);
 	output_line_format(stdout, "Unpacking the backup %s of %s into %s",
 	    source->backup.id,
 	    restore_time_seconds(source->backup.recovery_s, time),
 	    restore->restored.datadir);
 	(void)fflush(stdout);
-	return run_probackup(restore, argv, why) &&
+	return run_probackup(restore, argv, ret_is_damaged, why) &&
+	       restore_tablespaces_place(restore, layout, why) &&
 	       (!uses_own_wal || restore_last_wal_copy(restore, why)) &&
 	       write_target(restore, why);
+}
+
+enum unpack_result
+restore_unpack_locked(const struct restore *restore, struct why *why)
+{
+	static struct restore_layout layout;
+	bool is_damaged = false;
+
+	if (!restore_recovery_suits_path(restore->restored.datadir, why))
+		return UNPACK_FAILED;
+	if (!restore_tablespaces_read(restore, &layout, why))
+		return UNPACK_BAD_BACKUP;
+	if (!has_room(restore, &layout, why))
+		return UNPACK_NO_ROOM;
+	if (unpack(restore, &layout, &is_damaged, why))
+		return UNPACK_DONE;
+	return is_damaged ? UNPACK_BAD_BACKUP : UNPACK_FAILED;
+}
+
+/* Storage that is read-only has no lock, and needs none. */
+bool
+restore_unpack_lock(const struct restore *restore, int *ret_fd, struct why *why)
+{
+	*ret_fd = backup_catalog_lock(
+	    &restore->present, &restore->source.place, BACKUP_LOCK_READ);
+	return *ret_fd != -EAGAIN ||
+	       why_fail(why,
+		   "old backups are being deleted: repeat the command when that has ended");
+}
+
+bool
+restore_unpack(const struct restore *restore, struct why *why)
+{
+	int fd; /* remains open until the command exits */
+
+	return restore_unpack_lock(restore, &fd, why) &&
+	       restore_unpack_locked(restore, why) == UNPACK_DONE;
 }
 
 bool
@@ -322,7 +402,8 @@ restore_unpack_discard(const struct restore *restore, struct why *why)
 		return why_fail(why, "%.300s cannot be deleted: %s",
 		    directory->datadir, strerror(-error));
 	progress_begin("deleting the unpacked backup");
-	ok = restore_recovery_abort(directory, why) &&
+	ok = server_stop_alone(directory, SERVER_STOP_AT_ONCE, why) &&
+	     tablespaces_remove_private(directory, why) &&
 	     restore_unpack_as_owner(restore, argv, why);
 	progress_end();
 	return ok;

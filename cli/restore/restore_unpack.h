@@ -12,6 +12,7 @@
 #define CLI_RESTORE_RESTORE_UNPACK_H
 
 #include <stdbool.h>
+#include <stdint.h>
 #include <time.h>
 
 struct instance;
@@ -33,12 +34,35 @@ bool restore_unpack_retire(const struct instance *present, struct why *why);
  * and writes recovery.conf. */
 bool restore_unpack(const struct restore *restore, struct why *why);
 
-/* Stops a recovery in the restore's directory, and deletes the directory. Fails
- * if the administrator has opened it with gaussha copy. */
+/* These are its two steps, for a caller that releases the lock. */
+
+/* Keeps the backups from being deleted until *ret_fd is closed. It is negative
+ * if there is no lock. */
+bool restore_unpack_lock(
+    const struct restore *restore, int *ret_fd, struct why *why);
+
+enum unpack_result {
+	UNPACK_DONE,
+	UNPACK_BAD_BACKUP,
+	UNPACK_NO_ROOM,
+	UNPACK_FAILED, /* for a reason that may lie with this node */
+};
+
+enum unpack_result restore_unpack_locked(
+    const struct restore *restore, struct why *why);
+
+/* Returns false and sets *why unless the directory, which may be missing, has
+ * room for a backup of this size. */
+bool restore_unpack_fits(const struct instance *owner, const char *directory,
+    uint64_t bytes, struct why *why);
+
+/* Stops a recovery in the restore's directory, and deletes the directory and
+ * its tablespaces. Fails if the administrator has opened it with gaussha copy.
+ */
 bool restore_unpack_discard(const struct restore *restore, struct why *why);
 
-/* Returns false and sets *why if the directory's disk is nearly full. The
- * node's database may be on it too. */
+/* Returns false and sets *why if the disk of the directory or of a tablespace
+ * is nearly full. The node's database may be on it too. */
 bool restore_unpack_leaves_room(
     const struct instance *directory, struct why *why);
 

@@ -14,6 +14,7 @@
 
 #include "gauss/files/backup_label.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
@@ -91,26 +92,42 @@ leads_outside(const char *directory, const char *name)
 	       (S_ISDIR(st.st_mode) && st.st_dev != own.st_dev);
 }
 
-static bool
-has_outer_tablespace(const char *directory)
-{
-	bool found = false;
-	const struct dirent *entry;
-	char path[PATH_MAX + 16];
-	DIR *links;
+struct tablespace_search {
+	const char *directory;
+	/* The node names under which its files may be elsewhere. */
+	char names[2][TABLESPACE_NAME_MAX];
+	unsigned nnames;
+};
 
-	snprintf(path, sizeof(path), "%s/pg_tblspc", directory);
-	links = opendir(path);
-	if (links == NULL)
-		return found;
-	while ((entry = readdir(links)) != NULL) {
-		if (entry->d_name[0] == '.')
-			continue;
-		snprintf(path, sizeof(path), "pg_tblspc/%s", entry->d_name);
-		found |= leads_outside(directory, path);
-	}
-	closedir(links);
-	return found;
+static bool
+can_follow(const struct tablespace *tablespace, void *context, struct why *why)
+{
+	const struct tablespace_search *search = context;
+	char path[PATH_MAX];
+
+	(void)why;
+	if (!leads_outside(search->directory,
+		tablespace->link + strlen(search->directory) + 1))
+		return true;
+	for (unsigned i = 0; tablespace->is_outer && i < search->nnames; i++)
+		if (tablespace_find_files(tablespace, search->names[i], path))
+			return faccessat(AT_FDCWD, tablespace->location, W_OK,
+				   AT_EACCESS) == 0;
+	return false;
+}
+
+/* Files under the directory's private name belong to it alone. Those under its
+ * pgxc_node_name do only if it is the node's database. */
+static bool
+has_outer_tablespace(const struct instance *instance, bool is_of_node)
+{
+	struct tablespace_search search = { instance->datadir, .nnames = 1 };
+
+	(void)tablespaces_private_name(instance->datadir, search.names[0]);
+	if (is_of_node &&
+	    tablespaces_node_name(instance, search.names[1], NULL))
+		search.nnames++;
+	return !tablespaces_each(instance, can_follow, &search, NULL);
 }
 
 static bool
@@ -136,34 +153,40 @@ may_rename(const char *directory)
 }
 
 static const char *
-find_outside_part(const char *directory)
+find_outside_part(const struct instance *instance, bool is_of_node)
 {
-	if (leads_outside(directory, "pg_xlog"))
+	if (leads_outside(instance->datadir, "pg_xlog"))
 		return "has its WAL in another directory";
-	if (has_outer_tablespace(directory))
+	if (has_outer_tablespace(instance, is_of_node))
 		return "has a tablespace in another directory";
 	return NULL;
 }
 
 static const char *
-find_obstacle(const char *directory)
+find_shared_part(const struct instance *instance)
 {
-	if (is_mount_point(directory))
+	return find_outside_part(instance, false);
+}
+
+static const char *
+find_obstacle(const struct instance *instance)
+{
+	if (is_mount_point(instance->datadir))
 		return "is a mount point";
-	if (!may_rename(directory))
+	if (!may_rename(instance->datadir))
 		return "is in a directory that its owner may not change";
-	return find_outside_part(directory);
+	return find_outside_part(instance, true);
 }
 
 static bool
 finds_nothing(const struct instance *instance,
-    const char *(*find)(const char *directory), struct why *why)
+    const char *(*find)(const struct instance *instance), struct why *why)
 {
 	const char *found = "cannot be read with its owner's rights";
 	struct owner_euid saved_ids;
 
 	if (owner_euid_switch(instance, &saved_ids)) {
-		found = find(instance->datadir);
+		found = find(instance);
 		owner_euid_restore(&saved_ids);
 	}
 	if (found != NULL)
@@ -180,20 +203,7 @@ kept_directory_can_move(const struct instance *instance, struct why *why)
 bool
 kept_directory_is_whole(const struct instance *instance, struct why *why)
 {
-	return finds_nothing(instance, find_outside_part, why);
-}
-
-bool
-kept_directory_has_outer_tablespace(const struct instance *instance)
-{
-	struct owner_euid saved_ids;
-	bool has_any;
-
-	if (!owner_euid_switch(instance, &saved_ids))
-		return true;
-	has_any = has_outer_tablespace(instance->datadir);
-	owner_euid_restore(&saved_ids);
-	return has_any;
+	return finds_nothing(instance, find_shared_part, why);
 }
 
 /* Returns the part of a link's target that follows the data directory, as it
@@ -321,6 +331,25 @@ move_directory(const struct instance *instance, const char *to)
 	return error;
 }
 
+/* If a power cut comes first, the files keep the node's name, and are renamed
+ * to NAME.before-TIME before other data takes their place. */
+static bool
+keep_tablespaces(
+    const struct instance *instance, const char *path, struct why *why)
+{
+	static struct instance copy;
+	char name[TABLESPACE_NAME_MAX], private_name[TABLESPACE_NAME_MAX];
+
+	copy = *instance;
+	TEXT_COPY(copy.datadir, path);
+	if (!kept_directory_relink(&copy, why))
+		return false;
+	return !has_outer_tablespace(&copy, false) ||
+	       (tablespaces_node_name(&copy, name, why) &&
+		   tablespaces_rename(&copy, name,
+		       tablespaces_private_name(path, private_name), why));
+}
+
 bool
 kept_directory_move(
     const struct instance *instance, const char *to, struct why *why)
@@ -328,9 +357,10 @@ kept_directory_move(
 	int error = move_directory(instance, to);
 
 	if (error != 0)
-		why_set(why, "%.200s cannot be renamed to %.200s: %s",
+		return why_fail(why, "%.200s cannot be renamed to %.200s: %s",
 		    instance->datadir, to, strerror(-error));
-	return error == 0;
+	return !kept_directory_is_copy(to) ||
+	       keep_tablespaces(instance, to, why);
 }
 
 #define DISABLED "#not in a kept copy# "
@@ -344,7 +374,8 @@ static const char *const disabled[] = { "*replconninfo*", "archive_*",
 	"synchronous_standby_names", "*_directory", "hba_file", "ident_file",
 	"external_pid_file", "*listen_addresses", "local_bind_address",
 	"*_port", "port", "enable_dolphin_proto", "enable_thread_pool",
-	"enable_huge_pages", "enable_alarm", "ssl" };
+	"enable_huge_pages", "enable_alarm", "ssl",
+	"recovery_min_apply_delay" };
 
 static const char *const added[] = { SERVER_NO_ADDRESSES,
 	"local_bind_address = '127.0.0.1'", "max_wal_senders = 0",
@@ -446,6 +477,18 @@ kept_settings_isolate(const char *text, const struct kept_settings *copy,
 	}
 	if (copy->has_workers)
 		put_text(&out, KEPT_SETTINGS_WORKERS " = 0" ADDED);
+	if (copy->node_name != NULL)
+		put_path(&out, TABLESPACE_NAME_SETTING, copy->node_name, "");
+	return out.n < size;
+}
+
+bool
+kept_settings_disable(const char *text, char *ret_text, size_t size)
+{
+	struct output out = { .text = ret_text, .size = size };
+
+	ret_text[0] = '\0';
+	put_lines(&out, text, true);
 	return out.n < size;
 }
 
@@ -508,16 +551,40 @@ kept_copy_has_workers(const struct instance *instance)
 	       strstr(names, "\n" KEPT_SETTINGS_WORKERS "|") != NULL;
 }
 
+/* Returns ret_name, the private node name of an isolated text, or NULL. */
+static const char *
+find_added_name(char ret_name[TABLESPACE_NAME_MAX])
+{
+	static const char prefix[] = "\n" TABLESPACE_NAME_SETTING " = '";
+
+	for (const char *at = text; (at = strstr(at, prefix)) != NULL;) {
+		size_t n;
+
+		at += strlen(prefix);
+		n = strcspn(at, "'\n");
+		if (strncmp(at + n, "'" ADDED, strlen("'" ADDED)) == 0) {
+			snprintf(
+			    ret_name, TABLESPACE_NAME_MAX, "%.*s", (int)n, at);
+			return ret_name;
+		}
+	}
+	return NULL;
+}
+
 /* The settings are written last: they prove that the rest was done. */
 bool
 kept_copy_isolate(const struct instance *copy, struct why *why)
 {
-	const struct kept_settings settings = { copy->datadir,
-		kept_copy_has_workers(copy) };
-	char quoted[SHELL_WORDS_PATH_MAX];
+	struct kept_settings settings = { copy->datadir,
+		kept_copy_has_workers(copy), NULL };
+	char quoted[SHELL_WORDS_PATH_MAX], name[TABLESPACE_NAME_MAX];
 
 	if (!read_conf(copy, why))
 		return false;
+	settings.node_name = tablespaces_have_name(copy,
+				 tablespaces_private_name(copy->datadir, name))
+				 ? name
+				 : find_added_name(name);
 	if (!kept_settings_isolate(text, &settings, changed, sizeof(changed)))
 		return check_result(copy, CONF, -EFBIG, why);
 	if (strcmp(text, changed) == 0)
@@ -585,6 +652,22 @@ bool
 kept_copy_is_isolated(const struct instance *instance)
 {
 	return read_conf(instance, NULL) && kept_settings_are_isolated(text);
+}
+
+bool
+kept_copy_take_tablespaces(const struct instance *instance, struct why *why)
+{
+	char private_name[TABLESPACE_NAME_MAX];
+	struct conf_setting name = { .name = TABLESPACE_NAME_SETTING };
+
+	if (!read_conf(instance, NULL) || find_added_name(private_name) == NULL)
+		return true;
+	if (!kept_settings_undo(text, changed, sizeof(changed)))
+		return check_result(instance, CONF, -EFBIG, why);
+	conf_file_parse(changed, &name, 1);
+	return kept_directory_relink(instance, why) &&
+	       tablespaces_make_way(instance, private_name, name.value, why) &&
+	       tablespaces_rename(instance, private_name, name.value, why);
 }
 
 bool

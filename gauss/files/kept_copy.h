@@ -39,22 +39,23 @@ size_t kept_directory_origin_length(const char *path);
 /* Returns true if both paths have the same parent directory. Pure. */
 bool kept_directory_is_beside(const char *a, const char *b);
 
-/* Returns false and sets *why if renaming the directory would not move all of
- * the database: it is a mount point, or its WAL or a tablespace is elsewhere.
- * Also if the owner may not rename it. */
+/* Returns false and sets *why if kept_directory_move() would not move all of
+ * the database: it is a mount point, its WAL is elsewhere, or the files of a
+ * tablespace cannot be renamed. Also if the owner may not rename it. */
 bool kept_directory_can_move(const struct instance *instance, struct why *why);
 
-/* Returns false and sets *why if its WAL or a tablespace is elsewhere. */
+/* Returns false and sets *why if it may share its WAL or a tablespace with the
+ * node's database. */
 bool kept_directory_is_whole(const struct instance *instance, struct why *why);
-
-bool kept_directory_has_outer_tablespace(const struct instance *instance);
 
 /* openGauss links a tablespace by an absolute path, even inside the data
  * directory. Corrects these links after the directory was renamed. */
 bool kept_directory_relink(const struct instance *instance, struct why *why);
 
 /* Renames the directory within its parent, with the owner's rights.
- * The change is on disk when this returns true. */
+ * If it becomes a kept copy and has a tablespace elsewhere, its tablespaces get
+ * the copy's private node name (tablespaces.h). The change is on disk when this
+ * returns true. */
 bool kept_directory_move(
     const struct instance *instance, const char *to, struct why *why);
 
@@ -81,13 +82,17 @@ bool kept_directory_move(
 
 struct kept_settings {
 	const char *directory;
-	bool has_workers; /* the server knows KEPT_SETTINGS_WORKERS */
+	bool has_workers;      /* the server knows KEPT_SETTINGS_WORKERS */
+	const char *node_name; /* NULL: pgxc_node_name remains */
 };
 
-/* The text may be isolated already, also for another directory. Both functions
+/* The text may be isolated already, also for another directory. The functions
  * return false if the result does not fit. */
 bool kept_settings_isolate(const char *text, const struct kept_settings *copy,
     char *ret_text, size_t size);
+
+/* Only turns the harmful settings into comments. */
+bool kept_settings_disable(const char *text, char *ret_text, size_t size);
 
 bool kept_settings_undo(const char *text, char *ret_text, size_t size);
 
@@ -99,6 +104,11 @@ bool kept_copy_isolate(const struct instance *copy, struct why *why);
 bool kept_copy_isolate_all(const struct instance *instance, struct why *why);
 
 bool kept_copy_is_isolated(const struct instance *instance);
+
+/* For an isolated copy that was moved into the place of the data directory:
+ * gives its tablespaces the node's name. The files that had it are kept. */
+bool kept_copy_take_tablespaces(
+    const struct instance *instance, struct why *why);
 
 /* Undoes the isolation of a copy that becomes a data directory again. No server
  * may run in it. */

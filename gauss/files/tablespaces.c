@@ -4,14 +4,18 @@
 #include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
+#include "gauss/files/kept_copy.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/text.h"
+#include "lib/tree.h"
 #include "lib/why.h"
 
 static bool
@@ -65,34 +69,68 @@ tablespaces_each(const struct instance *instance,
 	return ok;
 }
 
-/* The entry is PG_9.2_DATE_NAME.  Without a name it is that of any node. */
-static bool
-is_of_node(const char *entry, const char *node_name)
+/* Returns NAME of PG_9.2_DATE_NAME, "" if the entry ends after the date, or
+ * NULL.
+ */
+static const char *
+name_in(const char *entry)
 {
 	int n = 0;
 
 	if (sscanf(entry, "PG_%*[0-9.]_%*[0-9]%n", &n) != 0 || n == 0)
-		return false;
-	return entry[n] == '\0' ||
-	       (entry[n] == '_' && strcmp(entry + n + 1, node_name) == 0);
+		return NULL;
+	if (entry[n] == '\0')
+		return "";
+	return entry[n] == '_' ? entry + n + 1 : NULL;
+}
+
+/* Returns the number of directories of this node name, or of any name if it is
+ * NULL. ret_path is the last one. */
+static unsigned
+count_files(
+    const char *location, const char *node_name, char ret_path[PATH_MAX])
+{
+	DIR *entries = opendir(location);
+	const struct dirent *entry;
+	unsigned n = 0;
+
+	if (entries == NULL)
+		return 0;
+	while ((entry = readdir(entries)) != NULL) {
+		const char *name = name_in(entry->d_name);
+
+		n += name != NULL &&
+		     (node_name == NULL ? name[0] != '\0'
+					: strcmp(name, node_name) == 0) &&
+		     snprintf(ret_path, PATH_MAX, "%s/%s", location,
+			 entry->d_name) < PATH_MAX;
+	}
+	closedir(entries);
+	return n;
 }
 
 bool
 tablespace_find_files(const struct tablespace *tablespace,
     const char *node_name, char ret_path[PATH_MAX])
 {
-	DIR *location = opendir(tablespace->location);
-	const struct dirent *entry;
-	bool is_found = false;
+	return node_name[0] != '\0' &&
+	       count_files(tablespace->location, node_name, ret_path) > 0;
+}
 
-	if (location == NULL)
-		return false;
-	while (!is_found && (entry = readdir(location)) != NULL)
-		is_found = is_of_node(entry->d_name, node_name) &&
-			   snprintf(ret_path, PATH_MAX, "%s/%s",
-			       tablespace->location, entry->d_name) < PATH_MAX;
-	closedir(location);
-	return is_found;
+bool
+tablespace_find_used_files(const struct tablespace *tablespace,
+    const char *node_name, char ret_path[PATH_MAX])
+{
+	return tablespace_find_files(tablespace, node_name, ret_path) ||
+	       count_files(tablespace->location, "", ret_path) > 0;
+}
+
+bool
+tablespace_find_any_files(const struct tablespace *tablespace,
+    const char *preferred, char ret_path[PATH_MAX])
+{
+	return tablespace_find_files(tablespace, preferred, ret_path) ||
+	       count_files(tablespace->location, NULL, ret_path) == 1;
 }
 
 bool
@@ -105,4 +143,179 @@ tablespaces_node_name(const struct instance *instance,
 		return false;
 	snprintf(ret_name, TABLESPACE_NAME_MAX, "%.63s", name.value);
 	return true;
+}
+
+#define PRIVATE "gaussha_"
+
+/* The end of a long name is kept, because the suffixes differ. */
+const char *
+tablespaces_private_name(
+    const char *directory, char ret_name[TABLESPACE_NAME_MAX])
+{
+	const size_t most = TABLESPACE_NAME_MAX - sizeof(PRIVATE);
+	const char *slash = strrchr(directory, '/');
+	const char *last = slash != NULL ? slash + 1 : directory;
+
+	if (strlen(last) > most)
+		last += strlen(last) - most;
+	snprintf(
+	    ret_name, TABLESPACE_NAME_MAX, PRIVATE "%.*s", (int)most, last);
+	for (char *at = ret_name; *at != '\0'; at++)
+		if (!isalnum((unsigned char)*at) && *at != '.' && *at != '-')
+			*at = '_';
+	return ret_name;
+}
+
+static bool
+rename_durably(const char *from, const char *to, struct why *why)
+{
+	char parent[PATH_MAX];
+	bool ok;
+	int fd;
+
+	snprintf(
+	    parent, sizeof(parent), "%.*s/", (int)(strrchr(to, '/') - to), to);
+	fd = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	ok = (fd >= 0 && rename(from, to) == 0 && fsync(fd) == 0) ||
+	     why_fail(why, "%.200s cannot be renamed to %.200s: %s", from, to,
+		 strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	return ok;
+}
+
+bool
+tablespace_move_files(
+    const char *path, const char *location, const char *name, struct why *why)
+{
+	const char *entry = strrchr(path, '/') + 1;
+	char to[PATH_MAX + NAME_MAX + TABLESPACE_NAME_MAX];
+
+	snprintf(to, sizeof(to), "%s/%.*s%s", location,
+	    (int)(name_in(entry) - entry), entry, name);
+	return rename_durably(path, to, why);
+}
+
+bool
+tablespace_set_aside(const char *path, struct why *why)
+{
+	char kept[KEPT_DIRECTORY_MAX];
+
+	kept_directory_name(path, (unsigned)time(NULL), kept);
+	return rename_durably(path, kept, why);
+}
+
+struct names {
+	const char *from, *to;
+	bool is_found;
+};
+
+static bool
+note_name(const struct tablespace *tablespace, void *context, struct why *why)
+{
+	struct names *names = context;
+	char path[PATH_MAX];
+
+	(void)why;
+	names->is_found |= tablespace_find_files(tablespace, names->from, path);
+	return true;
+}
+
+bool
+tablespaces_have_name(const struct instance *instance, const char *name)
+{
+	struct names names = { .from = name };
+
+	(void)tablespaces_each(instance, note_name, &names, NULL);
+	return names.is_found;
+}
+
+static bool
+rename_one(const struct tablespace *tablespace, void *context, struct why *why)
+{
+	const struct names *names = context;
+	char path[PATH_MAX];
+
+	return tablespace_find_files(tablespace, names->to, path) ||
+	       !tablespace_find_files(tablespace, names->from, path) ||
+	       tablespace_move_files(
+		   path, tablespace->location, names->to, why);
+}
+
+bool
+tablespaces_rename(const struct instance *instance, const char *from,
+    const char *to, struct why *why)
+{
+	struct names names = { .from = from, .to = to };
+
+	return tablespaces_each(instance, rename_one, &names, why);
+}
+
+static bool
+adopt_one(const struct tablespace *tablespace, void *context, struct why *why)
+{
+	const struct names *names = context;
+	char path[PATH_MAX];
+
+	return tablespace->is_outer ||
+	       tablespace_find_files(tablespace, names->to, path) ||
+	       !tablespace_find_any_files(tablespace, names->from, path) ||
+	       tablespace_move_files(
+		   path, tablespace->location, names->to, why);
+}
+
+bool
+tablespaces_adopt_inner(
+    const struct instance *instance, const char *name, struct why *why)
+{
+	char own[TABLESPACE_NAME_MAX] = "";
+	struct names names = { .from = own, .to = name };
+
+	(void)tablespaces_node_name(instance, own, NULL);
+	return tablespaces_each(instance, adopt_one, &names, why);
+}
+
+static bool
+make_way(const struct tablespace *tablespace, void *context, struct why *why)
+{
+	const struct names *names = context;
+	char path[PATH_MAX];
+
+	return !tablespace_find_files(tablespace, names->from, path) ||
+	       !tablespace_find_files(tablespace, names->to, path) ||
+	       tablespace_set_aside(path, why);
+}
+
+bool
+tablespaces_make_way(const struct instance *instance, const char *private_name,
+    const char *name, struct why *why)
+{
+	struct names names = { .from = private_name, .to = name };
+
+	return tablespaces_each(instance, make_way, &names, why);
+}
+
+/* While a backup is unpacked, the link leads to LOCATION/PRIVATE_NAME. */
+static bool
+remove_one(const struct tablespace *tablespace, void *name, struct why *why)
+{
+	char path[PATH_MAX];
+	int error;
+
+	if (strcmp(strrchr(tablespace->location, '/') + 1, name) == 0)
+		strcpy(path, tablespace->location);
+	else if (!tablespace_find_files(tablespace, name, path))
+		return true;
+	error = tree_remove(path);
+	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s", path,
+				 strerror(-error));
+}
+
+bool
+tablespaces_remove_private(const struct instance *instance, struct why *why)
+{
+	char name[TABLESPACE_NAME_MAX];
+
+	(void)tablespaces_private_name(instance->datadir, name);
+	return tablespaces_each(instance, remove_one, name, why);
 }

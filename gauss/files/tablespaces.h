@@ -33,8 +33,59 @@ bool tablespaces_each(const struct instance *instance,
 bool tablespace_find_files(const struct tablespace *tablespace,
     const char *node_name, char ret_path[PATH_MAX]);
 
+/* Also finds a directory without a name, which a server of any name uses. */
+bool tablespace_find_used_files(const struct tablespace *tablespace,
+    const char *node_name, char ret_path[PATH_MAX]);
+
 /* Reads pgxc_node_name from postgresql.conf. */
 bool tablespaces_node_name(const struct instance *instance,
     char ret_name[TABLESPACE_NAME_MAX], struct why *why);
+
+/*
+ * A database beside the node's own, such as a kept copy or a backup that is
+ * recovered, has links to the same locations. It runs under a private node
+ * name, so it never uses the files of the node's database there. That holds
+ * even when it replays CREATE TABLESPACE, which empties the directory.
+ */
+
+/* Returns ret_name, which is derived from the directory's last name. Pure. */
+const char *tablespaces_private_name(
+    const char *directory, char ret_name[TABLESPACE_NAME_MAX]);
+
+/* Returns true if any tablespace has files under this name. */
+bool tablespaces_have_name(const struct instance *instance, const char *name);
+
+/* Moves the files of each tablespace to another node name. Skips a tablespace
+ * that has files under the new name already, so the call can be repeated. */
+bool tablespaces_rename(const struct instance *instance, const char *from,
+    const char *to, struct why *why);
+
+/* Moves the files of each tablespace inside the data directory to this node
+ * name, whichever name they have. */
+bool tablespaces_adopt_inner(
+    const struct instance *instance, const char *name, struct why *why);
+
+/* Where a tablespace has files under the private name, renames those under the
+ * other name to NAME.before-TIME. No database may use the latter. */
+bool tablespaces_make_way(const struct instance *instance,
+    const char *private_name, const char *name, struct why *why);
+
+/* Deletes the files that the directory has elsewhere under its private name. */
+bool tablespaces_remove_private(
+    const struct instance *instance, struct why *why);
+
+/* The steps of the functions above, for a caller with the owner's rights. */
+
+/* Renames the directory PG_9.2_DATE_NAME to one of this node name in the
+ * location. */
+bool tablespace_move_files(
+    const char *path, const char *location, const char *name, struct why *why);
+
+/* Renames the path to PATH.before-TIME. */
+bool tablespace_set_aside(const char *path, struct why *why);
+
+/* Finds the directory of the preferred node name, or else the only one. */
+bool tablespace_find_any_files(const struct tablespace *tablespace,
+    const char *preferred, char ret_path[PATH_MAX]);
 
 #endif

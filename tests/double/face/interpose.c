@@ -343,6 +343,30 @@ read(int fd, void *buf, size_t size)
 	return got;
 }
 
+/* PostgreSQL cannot parse ANALYZE VERIFY. It gets a plain ANALYZE, which reads
+ * only a sample of the table. */
+ssize_t
+recv(int fd, void *buf, size_t size, int flags)
+{
+	static const char verify[] = "analyze verify fast",
+			  cascade[] = " cascade";
+	static __typeof__(&recv) next;
+	ssize_t got;
+	char *at;
+
+	if (next == NULL)
+		next = NEXT(recv);
+	got = next(fd, buf, size, flags);
+	if (got <= 0 || MyBackendType != B_BACKEND ||
+	    (at = memmem(buf, (size_t)got, verify, strlen(verify))) == NULL)
+		return got;
+	memcpy(at, "analyze            ", strlen(verify));
+	at = memmem(buf, (size_t)got, cascade, sizeof(cascade));
+	if (at != NULL)
+		memset(at, ' ', strlen(cascade));
+	return got;
+}
+
 /* Gives the slot of a child back that did not live to do it itself. */
 static void
 release_slot(int slot)

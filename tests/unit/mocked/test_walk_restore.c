@@ -5,6 +5,7 @@
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_recovery.h"
 #include "cli/restore/restore_result.h"
+#include "cli/restore/restore_tablespaces.h"
 #include "cli/restore/restore_unpack.h"
 #include "cli/subcommand.h"
 #include "cli/tool.h"
@@ -213,10 +214,19 @@ kept_directory_move(
 }
 
 bool
-kept_directory_relink(const struct instance *instance, struct why *why)
+restore_tablespaces_make_way(const struct restore *restore, struct why *why)
 {
-	(void)instance, (void)why;
-	return true;
+	(void)restore;
+	CHECK(!host->data.exists);
+	return walk_point(why);
+}
+
+bool
+restore_tablespaces_install(const struct restore *restore, struct why *why)
+{
+	(void)restore;
+	CHECK(host->data.is_recovered);
+	return walk_point(why);
 }
 
 bool

@@ -48,9 +48,7 @@ a_database_with_parts_elsewhere_cannot_be_kept(void)
 	CHECK(kept_directory_can_move(&instance, &why));
 	make_link(&scratch, "pg_tblspc/16384", path);
 	CHECK(kept_directory_can_move(&instance, &why));
-	CHECK(!kept_directory_has_outer_tablespace(&instance));
 	make_link(&scratch, "pg_tblspc/16384", scratch.gausshome);
-	CHECK(kept_directory_has_outer_tablespace(&instance));
 	CHECK(!kept_directory_can_move(&instance, &why));
 	CHECK_HAS(why.text, "a tablespace");
 	make_link(&scratch, "pg_tblspc/16384", "/not/mounted");

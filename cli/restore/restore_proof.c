@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_proof.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "cli/driver.h"
+#include "cli/files.h"
+#include "cli/interrupt.h"
+#include "cli/output.h"
+#include "cli/restore/decide_proof.h"
+#include "cli/restore/restore_last_wal.h"
+#include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_recovery.h"
+#include "cli/restore/restore_result.h"
+#include "cli/restore/restore_time.h"
+#include "cli/restore/restore_unpack.h"
+#include "cli/restore/restore_verify.h"
+#include "gauss/owner.h"
+#include "gauss/programs/server_stop.h"
+#include "lib/text.h"
+
+#define TURN_MS    (INT64_C(48) * 3600 * 1000)
+#define ARCHIVE_S  600
+#define LOG_SUFFIX ".log"
+
+/* See ioprio_set(2). The idle class could starve the proof for ever. */
+#define IOPRIO_OF_THREAD 1
+#define IOPRIO_LOWEST    (2 << 13 | 7)
+#define NICEST           19
+#define OOM_SCORE        "/proc/self/oom_score_adj"
+
+struct priority {
+	int nice;
+	long io;
+	int oom_score;
+};
+
+static void
+set_priority(const struct priority *priority)
+{
+	FILE *file = fopen(OOM_SCORE, "we");
+
+	(void)setpriority(PRIO_PROCESS, 0, priority->nice);
+	(void)syscall(SYS_ioprio_set, IOPRIO_OF_THREAD, 0, priority->io);
+	if (file == NULL)
+		return;
+	fprintf(file, "%d", priority->oom_score);
+	(void)fclose(file);
+}
+
+/* The programs of the proof inherit this, so the node's database comes first,
+ * also when memory runs out. Returns the former priority. */
+static struct priority
+lower_priority(void)
+{
+	struct priority former = { .nice = getpriority(PRIO_PROCESS, 0),
+		.io = syscall(SYS_ioprio_get, IOPRIO_OF_THREAD, 0) };
+	FILE *file = fopen(OOM_SCORE, "re");
+
+	if (file != NULL) {
+		if (fscanf(file, "%5d", &former.oom_score) != 1)
+			former.oom_score = 0;
+		(void)fclose(file);
+	}
+	set_priority(&(struct priority){ NICEST, IOPRIO_LOWEST, 1000 });
+	return former;
+}
+
+struct proof {
+	struct restore_order order;
+	bool wants_mark;
+	struct restore restore;
+	struct restore unpacked; /* only this can be opened as an instance */
+	struct restore_result result;
+	int turn_fd, catalog_fd;
+};
+
+static struct driver_step
+try_turn(void *context, struct why *why)
+{
+	struct proof *proof = context;
+
+	proof->turn_fd = file_try_lock("restore-trial.lock", why);
+	if (proof->turn_fd >= 0)
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	if (errno != EAGAIN)
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	why_set(why, "another trial runs on this node");
+	return (struct driver_step){ .verdict = DRIVER_WAIT,
+		.timeout_ms = TURN_MS };
+}
+
+static bool
+prepare(struct proof *proof, struct why *why)
+{
+	struct restore *restore = &proof->restore;
+
+	return driver_await("waiting for another trial on this node to end",
+		   try_turn, proof, why) &&
+	       restore_observe(&proof->order, restore, why) &&
+	       (!restore->facts.exists ||
+		   restore_unpack_discard(restore, why)) &&
+	       restore_source_find(restore, &restore->source, why) &&
+	       restore_unpack_lock(restore, &proof->catalog_fd, why);
+}
+
+static bool
+set_mark(struct restore *restore, struct why *why)
+{
+	uint64_t random[2];
+
+	if (getrandom(random, sizeof(random), 0) != sizeof(random))
+		return why_fail(
+		    why, "there are no random numbers: %s", strerror(errno));
+	snprintf(restore->order.point, sizeof(restore->order.point),
+	    "gaussha_%016" PRIx64 "%016" PRIx64, random[0], random[1]);
+	if (restore_last_wal_archive(restore, why))
+		return true;
+	restore->order.point[0] = '\0';
+	return false;
+}
+
+static bool
+has_reached(struct proof *proof, struct why *why)
+{
+	const struct restore_result *result = &proof->result;
+
+	if (proof->restore.order.point[0] == '\0') {
+		restore_result_print(result);
+		(void)fflush(stdout);
+		return decide_restore_reached(&result->facts, why);
+	}
+	return result->facts.has_stopped ||
+	       why_fail(why,
+		   "the archive does not lead to the primary's present WAL: the replay ended at the file %s, so a file there is missing, damaged, or from another server",
+		   result->log.last_wal[0] != '\0' ? result->log.last_wal
+						   : "of the backup");
+}
+
+static bool
+recover_and_read(struct proof *proof, struct why *why)
+{
+	struct restore *unpacked = &proof->unpacked;
+	struct verify_counts counts;
+
+	if (!restore_recovery_open(unpacked, why) ||
+	    !restore_result_observe(unpacked, &proof->result, why) ||
+	    !has_reached(proof, why) ||
+	    !restore_verify(&unpacked->restored, &counts, why))
+		return false;
+	printf("%u tables and their indexes were read, in %u databases.\n",
+	    counts.ntables, counts.ndatabases);
+	return true;
+}
+
+static enum proof_outcome
+judge_failure(const struct proof *proof, const struct why *why)
+{
+	static struct restore now;
+	const struct instance *directory = &proof->unpacked.restored;
+	struct recovery_log log;
+
+	restore_result_read_log(directory, &log);
+	return decide_proof_outcome(&(struct proof_facts){
+	    .is_disk_full = !restore_unpack_leaves_room(directory, NULL) ||
+			    strstr(why->text, "are left on the disk") != NULL,
+	    .has_begun = log.has_begun,
+	    .was_stopped =
+		log.was_stopped ||
+		(log.error[0] == '\0' && !server_stop_is_needed(directory)),
+	    .lacks_memory = strstr(why->text, "out of memory") != NULL ||
+			    strstr(why->text, "memory is temporarily") != NULL,
+	    .has_new_term = !restore_observe(&proof->order, &now, NULL) ||
+			    now.term != proof->restore.term });
+}
+
+static enum proof_outcome
+examine(struct proof *proof, struct why *why)
+{
+	struct restore *restore = &proof->restore;
+
+	if (proof->wants_mark && !set_mark(restore, why)) {
+		if (proof->order.backup_id != NULL)
+			return PROOF_NOT_TRIED;
+		output_line_format(stdout,
+		    "The trial cannot tell whose WAL the archive has: %s",
+		    why->text);
+	}
+	switch (restore_unpack_locked(restore, why)) {
+	case UNPACK_DONE:
+		break;
+	case UNPACK_BAD_BACKUP:
+		return PROOF_FAILED;
+	case UNPACK_NO_ROOM:
+		return PROOF_NO_ROOM;
+	case UNPACK_FAILED:
+		return restore_unpack_leaves_room(&restore->restored, NULL)
+			   ? PROOF_NOT_TRIED
+			   : PROOF_NO_ROOM;
+	}
+	if (!restore_observe(&restore->order, &proof->unpacked, why))
+		return PROOF_NOT_TRIED;
+	return recover_and_read(proof, why) ? PROOF_PASSED
+					    : judge_failure(proof, why);
+}
+
+/* The log of a failure replaces that of the one before. */
+static void
+keep_log(const struct instance *directory, bool has_passed, struct why *why)
+{
+	char log[PATH_MAX + 32], kept[PATH_MAX + 32];
+	struct owner_euid saved;
+
+	snprintf(
+	    log, sizeof(log), "%s/" RESTORE_RESULT_LOG, directory->datadir);
+	snprintf(kept, sizeof(kept), "%s" LOG_SUFFIX, directory->datadir);
+	if (!owner_euid_switch(directory, &saved))
+		return;
+	if (has_passed)
+		(void)unlink(kept);
+	else if (rename(log, kept) == 0)
+		(void)TEXT_APPEND(why->text, "; see %s", kept);
+	owner_euid_restore(&saved);
+}
+
+static enum proof_outcome
+examine_and_discard(struct proof *proof, struct why *why)
+{
+	const struct priority former = lower_priority();
+	enum proof_outcome outcome = examine(proof, why);
+	struct why flaw;
+
+	keep_log(&proof->restore.restored, outcome == PROOF_PASSED, why);
+	if (!restore_unpack_discard(&proof->restore, &flaw))
+		output_line_format(
+		    stdout, "The trial's directory is left: %s", flaw.text);
+	set_priority(&former);
+	return outcome;
+}
+
+static enum proof_outcome
+prove(struct proof *proof, struct why *why)
+{
+	enum proof_outcome outcome = PROOF_NOT_TRIED;
+
+	proof->turn_fd = proof->catalog_fd = -1;
+	if (prepare(proof, why))
+		outcome = examine_and_discard(proof, why);
+	if (proof->catalog_fd >= 0)
+		close(proof->catalog_fd);
+	if (proof->turn_fd >= 0)
+		close(proof->turn_fd);
+	return outcome;
+}
+
+enum proof_outcome
+restore_proof_run(
+    const char *database, const char *id, const char *parent, struct why *why)
+{
+	static struct proof proof;
+	const time_t now_s = time(NULL);
+
+	proof.wants_mark = true;
+	proof.order = (struct restore_order){ .database = database,
+		.backups = "",
+		.directory = parent,
+		.is_trial = true,
+		.has_time = true,
+		.time = { .tv_sec = now_s },
+		.now_s = now_s,
+		.timeout_s = ARCHIVE_S,
+		.backup_id = id };
+	return prove(&proof, why);
+}
+
+/* A directory that an interrupted proof has left must not keep the next one
+ * from deleting it. */
+bool
+restore_proof_has_room(const struct instance *owner,
+    const struct backup_place *place, const struct backup *backup,
+    const char *parent, struct why *why)
+{
+	char path[2 * PATH_MAX];
+
+	(void)place;
+	snprintf(path, sizeof(path), "%s%s" RESTORE_TRIAL_SUFFIX, parent,
+	    parent[0] == '\0' ? owner->datadir : strrchr(owner->datadir, '/'));
+	return owner_file_exists(owner, path) ||
+	       restore_unpack_fits(
+		   owner, path, (uint64_t)backup->restored_bytes, why);
+}
+
+bool
+restore_proof_trial(
+    const struct restore_order *order, bool is_present, struct why *why)
+{
+	static struct proof proof;
+	char text[RESTORE_TIME_TEXT_MAX];
+
+	if (!driver_require_root(
+		"a trial restore starts a server: run it as root", why))
+		return false;
+	interrupt_advise(
+	    "the trial's directory and its server may be left; type the same command again, which deletes them");
+	proof.order = *order;
+	proof.wants_mark = is_present;
+	if (prove(&proof, why) != PROOF_PASSED) {
+		why_prefix(why, "the trial has failed");
+		return false;
+	}
+	printf(
+	    "The trial has succeeded in %lld s: the backup %s and the archive restore %s to %s.\n",
+	    (long long)time(NULL) - order->now_s + 1,
+	    proof.restore.source.backup.id, proof.restore.resource.name,
+	    restore_time_text(order->time, text));
+	return true;
+}

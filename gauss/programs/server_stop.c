@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/programs/server_stop.h"
+
+#include <poll.h>
+#include <signal.h>
+
+#include "gauss/instance.h"
+#include "gauss/programs/proc_table.h"
+#include "gauss/programs/process.h"
+#include "gauss/programs/shutdown.h"
+#include "gauss/sessions/session.h"
+#include "lib/why.h"
+
+#define POLL_MS       50
+#define LOGIN_MS      10000
+#define CHECKPOINT_MS 600000
+#define SETTLE_MS     5000
+/* After a checkpoint, a fast shutdown has little to write. */
+#define FAST_MS      30000
+#define IMMEDIATE_MS 10000
+#define KILL_MS      60000
+
+bool
+server_stop_is_needed(const struct instance *instance)
+{
+	pid_t pid;
+
+	switch (process_find(instance, &pid)) {
+	case PROCESS_RUNNING:
+	case PROCESS_DYING:
+		return true;
+	case PROCESS_STRAY:
+		return process_runs_server(instance);
+	case PROCESS_ABSENT:
+		break;
+	}
+	return false;
+}
+
+static bool
+await_exit(const struct instance *instance, int64_t ms)
+{
+	const struct moment deadline = moment_after(moment_now(), ms);
+
+	while (server_stop_is_needed(instance)) {
+		if (moment_left_ms(deadline, moment_now()) == 0)
+			return false;
+		(void)poll(NULL, 0, POLL_MS);
+	}
+	return true;
+}
+
+/* The postmaster accepts a connection only between its other tasks, so the
+ * login also shows that it has started the threads of a primary. */
+static void
+write_checkpoint(const struct instance *instance)
+{
+	static struct instance running;
+	enum session_failure failure;
+	struct session *session;
+	struct moment deadline = moment_after(moment_now(), LOGIN_MS);
+
+	running = *instance;
+	if (!instance_follow_server(&running))
+		return;
+	session = session_open(&running, deadline, &failure, NULL);
+	if (session != NULL && session_execute(session, deadline,
+				   "set statement_timeout = 0", NULL))
+		(void)session_execute(session,
+		    moment_after(moment_now(), CHECKPOINT_MS), "checkpoint",
+		    NULL);
+	session_close(session);
+}
+
+static bool
+is_runnable(pid_t thread, const void *context)
+{
+	struct proc_stat stat;
+
+	(void)context;
+	return proc_stat_read(thread, &stat) && stat.state == 'R';
+}
+
+/* A thread that sleeps has finished its start. */
+static void
+await_threads(pid_t postmaster)
+{
+	const struct moment deadline = moment_after(moment_now(), SETTLE_MS);
+
+	while (process_any_thread(postmaster, is_runnable, NULL) &&
+	       moment_left_ms(deadline, moment_now()) > 0)
+		(void)poll(NULL, 0, POLL_MS);
+	(void)shutdown_await_moment(
+	    postmaster, moment_after(moment_now(), SETTLE_MS));
+}
+
+static bool
+stop_fast(const struct instance *instance)
+{
+	pid_t postmaster;
+
+	if (process_find(instance, &postmaster) != PROCESS_RUNNING)
+		return false;
+	write_checkpoint(instance);
+	await_threads(postmaster);
+	return process_signal_server(instance, SIGINT) &&
+	       await_exit(instance, FAST_MS);
+}
+
+/* SIGKILL comes last, because it leaves the shared memory until the next start
+ * at that port. */
+bool
+server_stop_alone(
+    const struct instance *instance, enum server_stop how, struct why *why)
+{
+	if (!server_stop_is_needed(instance) ||
+	    (how == SERVER_STOP_CLEANLY && stop_fast(instance)))
+		return true;
+	if (process_signal_server(instance, SIGQUIT) &&
+	    await_exit(instance, IMMEDIATE_MS))
+		return true;
+	return process_kill_all(
+		   instance, moment_after(moment_now(), KILL_MS), why) &&
+	       (await_exit(instance, KILL_MS) ||
+		   why_fail(why, "the server in %.300s does not stop",
+		       instance->datadir));
+}
