@@ -36,8 +36,19 @@ adopt_running_copy(const struct agent_observer *observer)
 	struct saved_state_file file;
 
 	(void)saved_state_open(observer->resource, &file);
-	file.memory.rebuilding = true;
-	file.memory.repair = REPAIR_COPYING;
+	repair_note_interruption(REPAIR_BY_FOUND_COPY,
+	    (unsigned)(moment_now().ms / 1000), &file.memory);
+	saved_state_close(&file);
+}
+
+/* launch() has stored a new step and role. */
+static void
+recall_launch(const struct agent_observer *observer, struct agent_facts *facts)
+{
+	struct saved_state_file file;
+
+	if (saved_state_open(observer->resource, &file))
+		facts->memory = file.memory;
 	saved_state_close(&file);
 }
 
@@ -86,7 +97,7 @@ static enum ocf_status
 judge_failed_launch(struct agent_observer *observer, struct agent_facts *facts,
     struct moment deadline, const struct why *why)
 {
-	if (!decide_log_shows_damage(why->text))
+	if (observer->failure.cause != START_CAUSE_DAMAGE)
 		return OCF_ERR_GENERIC;
 	observe_process(observer, facts);
 	facts->origin.damage = *why;
@@ -150,8 +161,7 @@ start_instance(struct agent_observer *observer, struct moment deadline,
 	repair_finish_directory(observer);
 	if (!launch(observer, LAUNCH_UP, deadline, why))
 		return judge_failed_launch(observer, facts, deadline, why);
-	repair_note_reset(REPAIR_STARTING, facts->now_s, &facts->memory);
-	facts->memory.last_role = wanted;
+	recall_launch(observer, facts);
 	facts->origin.ran_alone = lone_run_is_noted(&observer->instance);
 	return OCF_SUCCESS;
 }

@@ -21,7 +21,6 @@ reset_saved_state(const char *resource, bool was_dead)
 	file.memory.slow = 0;
 	repair_note_stop(
 	    was_dead, (unsigned)(moment_now().ms / 1000), &file.memory);
-	file.memory.start_deferred = false;
 	file.memory.last_role = ROLE_UNKNOWN;
 	saved_state_close(&file);
 	return file.memory.launched_s != 0;

@@ -138,9 +138,18 @@ examination_allows_start(const struct agent_observer *observer,
 	return defect.kind == DEFECT_NONE;
 }
 
+static enum start_cause
+cause_of_defect(const struct defect *defect)
+{
+	if (defect->kind == DEFECT_DAMAGE)
+		return decide_log_cause(defect->cause);
+	return defect->kind == DEFECT_DIRECTORY ? START_CAUSE_FILES
+						: START_CAUSE_UNKNOWN;
+}
+
 bool
 examination_explain_failure(const struct agent_observer *observer,
-    struct moment deadline, struct why *why)
+    struct moment deadline, struct start_failure *ret_failure)
 {
 	struct requirements found;
 	struct defect defect;
@@ -151,27 +160,38 @@ examination_explain_failure(const struct agent_observer *observer,
 	    requirements_examine(
 		&observer->instance, share_of_time(deadline, FILES_MS), &found))
 		defect = found.start;
-	if (defect.kind != DEFECT_NONE)
-		why_set(why, "%s", defect.cause);
+	ret_failure->cause = cause_of_defect(&defect);
+	why_set(&ret_failure->message, "%s", defect.cause);
 	return defect.kind != DEFECT_NONE;
+}
+
+void
+examination_read_crash(const struct agent_observer *observer,
+    unsigned launched_s, struct start_failure *ret_failure)
+{
+	struct timespec launched = {
+		.tv_sec = time(NULL) - (moment_now().ms / 1000 - launched_s) - 1
+	};
+	struct why *message = &ret_failure->message;
+
+	*ret_failure = (struct start_failure){ START_CAUSE_UNKNOWN, { "" } };
+	if (server_log_last_error(&observer->instance, &launched, message->text,
+		sizeof(message->text)))
+		ret_failure->cause = decide_log_cause(message->text);
 }
 
 void
 examination_find_damage(
     const struct agent_observer *observer, struct agent_facts *facts)
 {
-	struct timespec launched = {
-		.tv_sec =
-		    time(NULL) - (facts->now_s - facts->memory.launched_s) - 1
-	};
-	struct why message = { "" };
+	struct start_failure failure;
 
-	if (decide_start_has_crashed(facts) &&
-	    facts->disk.trouble == DISK_SOUND &&
-	    server_log_last_error(&observer->instance, &launched, message.text,
-		sizeof(message.text)) &&
-	    decide_log_shows_damage(message.text))
-		facts->origin.damage = message;
+	if (!decide_start_has_crashed(facts) ||
+	    facts->disk.trouble != DISK_SOUND)
+		return;
+	examination_read_crash(observer, facts->memory.launched_s, &failure);
+	if (failure.cause == START_CAUSE_DAMAGE)
+		facts->origin.damage = failure.message;
 }
 
 void

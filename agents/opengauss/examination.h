@@ -12,6 +12,7 @@
 
 struct agent_facts;
 struct agent_observer;
+struct start_failure;
 struct why;
 
 /* For a monitor, after decide_sick(). Sets facts->flaw and facts->ailment if it
@@ -24,9 +25,14 @@ bool examination_allows_start(const struct agent_observer *observer,
     struct moment deadline, struct why *why);
 
 /* Searches the files for the reason why the server did not start. Returns false
- * and leaves *why unchanged if they have none. */
+ * if they have none. */
 bool examination_explain_failure(const struct agent_observer *observer,
-    struct moment deadline, struct why *why);
+    struct moment deadline, struct start_failure *ret_failure);
+
+/* Reads from the log why the server has died that was launched at this time, in
+ * seconds since boot. */
+void examination_read_crash(const struct agent_observer *observer,
+    unsigned launched_s, struct start_failure *ret_failure);
 
 /* Sets facts->origin.damage if the server has died at its start, and its
  * log blames the data. */

@@ -218,35 +218,51 @@ await_log(const struct instance *instance, const struct timespec *begun,
 	return true;
 }
 
+/* Returns true if the last message of gs_ctl is an error of the server itself,
+ * and then removes its prefix. A server that has not read its settings yet
+ * writes none. */
+static bool
+read_early_error(const struct instance *instance,
+    const struct gs_ctl_child *child, struct why *ret_message)
+{
+	char text[WHY_MAX], prefix[CONF_VALUE_MAX];
+
+	gs_ctl_last_message(child, ret_message);
+	TEXT_COPY(text, ret_message->text);
+	server_log_read_prefix(instance, prefix);
+	return server_log_find_error(text, prefix, ret_message->text,
+		   sizeof(ret_message->text)) ||
+	       server_log_find_error(
+		   text, "", ret_message->text, sizeof(ret_message->text));
+}
+
 /* Reports why the server did not start. Prefers a fault of its files, because
  * the server's last message seldom names it, and then the server's own log.
  * gs_ctl has only the messages from before that was open. */
 static void
-explain_failed_start(const struct agent_observer *observer,
+explain_failed_start(struct agent_observer *observer,
     const struct gs_ctl_child *child, const struct timespec *begun,
     struct moment deadline, struct why *why)
 {
 	const struct instance *instance = &observer->instance;
-	struct why message = { "" };
-	char text[WHY_MAX];
+	struct start_failure *failure = &observer->failure;
+	const char *message = failure->message.text;
 
-	if (examination_explain_failure(observer, deadline, why)) {
-		why_prefix(why, "the database did not start");
+	if (examination_explain_failure(observer, deadline, failure)) {
+		why_set(why, "the database did not start: %s", message);
 		return;
 	}
-	if (!await_log(instance, begun, &message))
-		gs_ctl_last_message(child, &message);
-	TEXT_COPY(text, message.text);
-	/* Remove the prefix of a log line, such as its time. */
-	(void)server_log_find_error(text, message.text, sizeof(message.text));
-	if (is_about_the_port(message.text, child))
+	if (await_log(instance, begun, &failure->message) ||
+	    read_early_error(instance, child, &failure->message))
+		failure->cause = decide_log_cause(message);
+	if (is_about_the_port(message, child)) {
+		failure->cause = START_CAUSE_PORT;
 		why_set(why,
 		    "the database did not start: port %u is taken by another "
 		    "process (%.300s)",
-		    instance->port, message.text);
-	else if (message.text[0] != '\0')
-		why_set(
-		    why, "the database did not start: %.400s", message.text);
+		    instance->port, message);
+	} else if (message[0] != '\0')
+		why_set(why, "the database did not start: %.400s", message);
 	else
 		why_set(why,
 		    "the database did not start, and gs_ctl said "
@@ -382,9 +398,8 @@ remember_start(const struct agent_observer *observer, enum role role)
 	(void)saved_state_open(observer->resource, &file);
 	saved_state_end_helper(&file);
 	file.memory.slow = 0;
-	repair_note_reset(
-	    REPAIR_STARTING, (unsigned)(moment_now().ms / 1000), &file.memory);
-	file.memory.start_deferred = false;
+	repair_note_interruption(
+	    REPAIR_BY_LAUNCH, (unsigned)(moment_now().ms / 1000), &file.memory);
 	file.memory.last_role = role;
 	file.memory.launched_before_s = file.memory.launched_s;
 	file.memory.launched_s = (unsigned)(moment_now().ms / 1000);
@@ -495,6 +510,8 @@ attempt_start(struct agent_observer *observer, enum launch_until until,
 	struct timespec begun;
 	bool up;
 
+	observer->failure =
+	    (struct start_failure){ START_CAUSE_UNKNOWN, { "" } };
 	if (!reopen_instance(observer, why) ||
 	    !examination_allows_start(observer, before, why) ||
 	    !follow_upgrade(&observer->instance, upgrade, before, why) ||
@@ -559,9 +576,8 @@ defer_start(const struct agent_observer *observer)
 	    "The database is started when the process of the dead one has exited");
 	(void)saved_state_open(observer->resource, &file);
 	file.memory.slow = 0;
-	repair_note_reset(
-	    REPAIR_STARTING, (unsigned)(moment_now().ms / 1000), &file.memory);
-	file.memory.start_deferred = true;
+	repair_note_interruption(REPAIR_BY_DEFERRED_LAUNCH,
+	    (unsigned)(moment_now().ms / 1000), &file.memory);
 	file.memory.last_role = ROLE_STANDBY;
 	saved_state_close(&file);
 }
@@ -591,6 +607,8 @@ launch(struct agent_observer *observer, enum launch_until until,
 	attempt = attempt_start(observer, until, deadline, why);
 	if (attempt != ATTEMPT_FAILED)
 		return attempt == ATTEMPT_DONE;
+	if (trial_start_has_other_cause(observer))
+		return false;
 	if (moment_left_ms(halfway, moment_now()) == 0 ||
 	    process_find(&observer->instance, &pid) != PROCESS_ABSENT) {
 		trial_start_count_failure(observer, true);

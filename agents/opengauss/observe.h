@@ -10,6 +10,7 @@
 #include <sys/types.h>
 
 #include "agents/opengauss/facts.h"
+#include "gauss/files/server_log.h"
 #include "gauss/instance.h"
 #include "lib/moment.h"
 #include "ocf/status.h"
@@ -38,6 +39,7 @@ struct agent_observer {
 	struct session *session; /* NULL until the database has replied */
 	/* The action fails without the keeper, so it waits for a slow one. */
 	bool needs_keeper;
+	struct start_failure failure; /* of the last launch() */
 };
 
 /* Returns an OCF error and sets *why if no server runs and the instance cannot

@@ -57,6 +57,18 @@ static const struct repair_transition repair_transitions[] = {
 	{ REPAIR_COPYING, REPAIR_ON_STALL, REPAIR_WAITING, REPAIR_DO_END_COPY },
 };
 
+/* These apply in every step. */
+static const struct {
+	enum repair_step next;
+	bool defers_start;
+} repair_interruptions[] = {
+	[REPAIR_BY_STOP] = { REPAIR_IDLE, false },
+	[REPAIR_BY_START] = { REPAIR_IDLE, false },
+	[REPAIR_BY_LAUNCH] = { REPAIR_STARTING, false },
+	[REPAIR_BY_DEFERRED_LAUNCH] = { REPAIR_STARTING, true },
+	[REPAIR_BY_FOUND_COPY] = { REPAIR_COPYING, false },
+};
+
 const struct repair_transition *
 decide_repair(const struct agent_facts *facts)
 {
@@ -72,14 +84,28 @@ decide_repair(const struct agent_facts *facts)
 	return NULL;
 }
 
-void
-repair_note_reset(enum repair_step step, unsigned now_s, struct memory *memory)
+/* No other function changes the step. A repair that ends or begins anew forgets
+ * its cause. */
+static void
+enter_step(enum repair_step step, unsigned now_s, struct memory *memory)
 {
 	memory->repair = step;
 	memory->repair_s = now_s;
+	if (step != REPAIR_IDLE && step != REPAIR_STARTING)
+		return;
 	memory->crashed_s = 0;
 	memory->rebuilding = memory->is_damaged = memory->is_ordered = false;
 	memory->repair_error[0] = '\0';
+}
+
+void
+repair_note_interruption(enum repair_interruption interruption, unsigned now_s,
+    struct memory *memory)
+{
+	enter_step(repair_interruptions[interruption].next, now_s, memory);
+	memory->start_deferred =
+	    repair_interruptions[interruption].defers_start;
+	memory->rebuilding = memory->repair == REPAIR_COPYING;
 }
 
 void
@@ -92,7 +118,7 @@ repair_note_stop(bool was_dead, unsigned now_s, struct memory *memory)
 	    was_dead && was_starting && memory->launched_s != 0 &&
 	    memory->repair != REPAIR_COPYING && memory->held == CONTENT_UNSEEN;
 
-	repair_note_reset(REPAIR_IDLE, now_s, memory);
+	repair_note_interruption(REPAIR_BY_STOP, now_s, memory);
 	memory->crashed_s = has_crashed ? now_s : 0;
 }
 
@@ -117,7 +143,7 @@ decide_start_rebuilds(const struct agent_facts *facts)
 void
 repair_note_start(const struct agent_facts *facts, struct memory *memory)
 {
-	repair_note_reset(REPAIR_IDLE, facts->now_s, memory);
+	repair_note_interruption(REPAIR_BY_START, facts->now_s, memory);
 	/* pcs resource cleanup ends a long pause. */
 	if (memory->builds >= REBUILDS_MAX)
 		memory->builds = 1;
@@ -167,9 +193,7 @@ void
 repair_note_transition(const struct repair_transition *row,
     const struct agent_facts *facts, struct memory *memory)
 {
-	if (row->next == REPAIR_IDLE || row->next == REPAIR_STARTING)
-		repair_note_reset(row->next, facts->now_s, memory);
-	else if (row->step == REPAIR_IDLE || row->step == REPAIR_STARTING)
+	if (row->step < REPAIR_WAITING && row->next == REPAIR_WAITING)
 		note_repair_need(facts, memory);
 	else if (row->next == REPAIR_REFUSED)
 		note_repair_refusal(row->event, facts, memory);
@@ -183,8 +207,7 @@ repair_note_transition(const struct repair_transition *row,
 		memory->built_data = facts->origin.data_id;
 	if (row->step == REPAIR_COPYING)
 		memory->built_s = facts->now_s;
-	memory->repair = row->next;
-	memory->repair_s = facts->now_s;
+	enter_step(row->next, facts->now_s, memory);
 }
 
 void
@@ -193,7 +216,8 @@ repair_note_facts(const struct agent_facts *facts, struct memory *memory)
 	/* The copy was begun by an earlier release, or before a start action.
 	 */
 	if (memory->rebuilding && memory->repair == REPAIR_IDLE)
-		memory->repair = REPAIR_COPYING;
+		repair_note_interruption(
+		    REPAIR_BY_FOUND_COPY, facts->now_s, memory);
 	/* The sum falls if a process of the copy is orphaned and exits. */
 	if (facts->copy.is_own &&
 	    (facts->copy.is_busy || facts->copy.kb < memory->copied_kb ||

@@ -72,10 +72,17 @@ void repair_note_transition(const struct repair_transition *row,
 /* Call this after each observation, before decide_repair(). */
 void repair_note_facts(const struct agent_facts *facts, struct memory *memory);
 
-/* Pacemaker's actions interrupt any step: a stop or start with REPAIR_IDLE, and
- * the launch of a server with REPAIR_STARTING. */
-void repair_note_reset(
-    enum repair_step step, unsigned now_s, struct memory *memory);
+/* What Pacemaker's actions do to the repair, in any step. */
+enum repair_interruption {
+	REPAIR_BY_STOP,
+	REPAIR_BY_START, /* that launches no server */
+	REPAIR_BY_LAUNCH,
+	REPAIR_BY_DEFERRED_LAUNCH, /* until a dead server has exited */
+	REPAIR_BY_FOUND_COPY,      /* a copy was begun before this action */
+};
+
+void repair_note_interruption(enum repair_interruption interruption,
+    unsigned now_s, struct memory *memory);
 
 /* Pacemaker answers a crash with a stop and a start, which must not hide
  * damage. was_dead: the stop found no live server. */

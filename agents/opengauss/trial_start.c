@@ -5,7 +5,9 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "agents/opengauss/examination.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/saved_state.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/untried.h"
 #include "gauss/owner.h"
@@ -96,6 +98,33 @@ trial_start_begin(const struct agent_observer *observer)
 	return list.nfailures < FAILURES_MAX;
 }
 
+bool
+trial_start_has_other_cause(const struct agent_observer *observer)
+{
+	int lock = open_list(observer);
+	bool is_cleared;
+
+	if (lock < 0)
+		return false;
+	is_cleared = decide_untried_is_cleared(&list, &observer->failure);
+	if (is_cleared)
+		list.notice.is_on_trial = false;
+	close_list(observer, lock);
+	return is_cleared;
+}
+
+static bool
+has_died_of_other_cause(const struct agent_observer *observer)
+{
+	struct saved_state_file file;
+	struct start_failure failure;
+
+	(void)saved_state_open(observer->resource, &file);
+	saved_state_close(&file);
+	examination_read_crash(observer, file.memory.launched_s, &failure);
+	return decide_untried_is_cleared(&list, &failure);
+}
+
 void
 trial_start_count_failure(const struct agent_observer *observer, bool is_final)
 {
@@ -103,8 +132,11 @@ trial_start_count_failure(const struct agent_observer *observer, bool is_final)
 
 	if (lock < 0)
 		return;
-	if (list.notice.is_on_trial)
+	if (list.notice.is_on_trial && !has_died_of_other_cause(observer))
 		list.nfailures += is_final ? FAILURES_MAX : 1;
+	else if (list.notice.lacking[0] != '\0' &&
+		 time(NULL) - list.notice.last_s < PASSED_MS / 1000)
+		decide_untried_acquit(&list);
 	list.notice.is_on_trial = false;
 	close_list(observer, lock);
 }

@@ -17,7 +17,12 @@ struct agent_observer;
  * and should be undone without another attempt. */
 bool trial_start_begin(const struct agent_observer *observer);
 
-/* The server has died or hangs. is_final: skip the second attempt. */
+/* Call this after a start has failed. Returns true if observer->failure shows
+ * that the changes are not the cause. */
+bool trial_start_has_other_cause(const struct agent_observer *observer);
+
+/* The server has died or hangs. This counts against the changes unless its log
+ * has another cause. is_final: skip the second attempt. */
 void trial_start_count_failure(
     const struct agent_observer *observer, bool is_final);
 

@@ -31,6 +31,8 @@ struct row {
 	/* or a rule that needs other facts. It sets *why for a hazard. */
 	enum hazard_grade (*judge)(const struct subject *at, struct why *why);
 	const char *safe;
+	/* True for a value that protects commits or access. */
+	bool (*protects)(const char *text);
 	/* Better than the default, whose drawback is the reason. */
 	const char *advised;
 	/* The least shared memory for each kB of a size, or for each unit of
@@ -89,6 +91,18 @@ is_weak_commit(const char *text)
 	return conf_value_is_off(text) ||
 	       text_has_word_any_case(
 		   "local remote_receive remote_write", text);
+}
+
+static bool
+is_strong_commit(const char *text)
+{
+	return !is_weak_commit(text);
+}
+
+static bool
+is_not_positive(const char *text)
+{
+	return !is_positive(text);
 }
 
 static bool
@@ -316,6 +330,8 @@ static const char delays_logins[] =
 	.reason = (text)
 #define KEEP_ON(grade, text)  "on", BAD(conf_value_is_off, grade, "on", text)
 #define KEEP_OFF(grade, text) "off", BAD(conf_value_is_on, grade, "off", text)
+#define SAFE_ON               .protects = conf_value_is_on
+#define SAFE_OFF              .protects = conf_value_is_off
 #define RESTART               .needs_restart = true
 
 /* The first row that matches a name applies. */
@@ -323,6 +339,7 @@ static const char delays_logins[] =
 static const struct row rows[] = {
 	/* These can cost an acknowledged commit. */
 	{ "synchronous_commit", "on", .may_differ = true,
+	    .protects = is_strong_commit,
 	    BAD(is_weak_commit, HAZARD_FAULT, "on",
 	    "commits are acknowledged before a standby has them on its disk; lower it only for a session, with SET") },
 	{ "synchronous_standby_names", .refusal = of_sync },
@@ -332,21 +349,25 @@ static const struct row rows[] = {
 	{ "enable_stream_replication", KEEP_ON(HAZARD_FAULT,
 	    "commits do not wait for any standby"), .refusal = of_sync },
 	{ "fsync", KEEP_ON(HAZARD_FAULT,
-	    "a power cut loses acknowledged commits and damages the data") },
+	    "a power cut loses acknowledged commits and damages the data"),
+	    SAFE_ON },
 	{ "data_sync_retry", KEEP_OFF(HAZARD_RISK,
 	    "the server continues after Linux has discarded a failed write"),
-	    RESTART },
+	    RESTART, SAFE_OFF },
 	{ "enable_double_write", "on", .judge = judge_torn_pages,
-	    .safe = "on", RESTART },
-	{ "full_page_writes", "on", .judge = judge_torn_pages, .safe = "on" },
+	    .safe = "on", RESTART, SAFE_ON },
+	{ "full_page_writes", "on", .judge = judge_torn_pages, .safe = "on",
+	    SAFE_ON },
 	{ "enable_incremental_checkpoint", .fallback = "on" },
 	{ "zero_damaged_pages", KEEP_OFF(HAZARD_FAULT,
-	    "the rows of a damaged page are discarded, although another node may have them") },
+	    "the rows of a damaged page are discarded, although another node may have them"),
+	    SAFE_OFF },
 	{ "ignore_checksum_failure", KEEP_OFF(HAZARD_RISK,
-	    "damaged pages are used, and the damage can reach the standbys") },
+	    "damaged pages are used, and the damage can reach the standbys"),
+	    SAFE_OFF },
 	{ "force_promote", "0", BAD(is_positive, HAZARD_RISK, "0",
 	    "a standby may be promoted before it has replayed all its WAL"),
-	    RESTART },
+	    RESTART, .protects = is_not_positive },
 	{ "upgrade_mode",
 	    .refusal = "is managed by GaussHA: use gaussha upgrade" },
 
@@ -394,7 +415,12 @@ static const struct row rows[] = {
 	    HAZARD_FAULT, "cluster_primary", other_replication), RESTART },
 	/* check_access.c grades this one, by the server's release. */
 	{ "enable_thread_pool", "off", BAD(conf_value_is_off, HAZARD_NONE, "on",
-	    "clients could copy the database without a password") },
+	    "clients could copy the database without a password"), SAFE_ON },
+
+	/* These protect access. */
+	{ "require_ssl", "off", SAFE_ON },
+	{ "ssl_crl_file", "", .protects = is_given },
+	{ "audit_enabled", "on", SAFE_ON },
 
 	/* These can prevent a start. */
 	{ "thread_pool_attr", .judge = judge_pool },
@@ -425,10 +451,10 @@ static const struct row rows[] = {
 	    "a standby uses only 30% of shared_buffers, which slows its replay and can delay a failover" },
 
 	/* requirements.c looks for the files and addresses that these name. */
-	{ "ssl", .fallback = "off" },
+	{ "ssl", "off", SAFE_ON },
 	{ "ssl_cert_file", .fallback = "server.crt" },
 	{ "ssl_key_file", .fallback = "server.key" },
-	{ "ssl_ca_file", .fallback = "" },
+	{ "ssl_ca_file", "", .protects = is_given },
 	{ "shared_preload_libraries", .fallback = "" },
 	{ "local_preload_libraries", .fallback = "" },
 	{ "dynamic_library_path", .fallback = "$libdir" },
@@ -672,6 +698,17 @@ decide_hazard_may_change(const struct hazard_facts *before,
 			    why, "with this change %s", hazard.what.text);
 	}
 	return true;
+}
+
+bool
+decide_hazard_gains_protection(
+    const char *name, const char *before, const char *value)
+{
+	unsigned i = index_of(name);
+
+	return i < NROWS && rows[i].protects != NULL &&
+	       rows[i].protects(value != NULL ? value : rows[i].fallback) &&
+	       !rows[i].protects(before != NULL ? before : rows[i].fallback);
 }
 
 bool

@@ -92,6 +92,11 @@ bool decide_hazard_may_set(
 bool decide_hazard_may_change(const struct hazard_facts *before,
     const struct hazard_facts *after, struct why *why);
 
+/* Returns true if a change turns on a protection of commits or of access. NULL
+ * stands for the default. */
+bool decide_hazard_gains_protection(
+    const char *name, const char *before, const char *value);
+
 /* Returns true if a setting, in lower case, may differ between the nodes. */
 bool hazards_may_differ(const char *name);
 

@@ -8,98 +8,17 @@
 #include <strings.h>
 #include <time.h>
 
+#include "gauss/files/log_line.h"
 #include "gauss/files/server_log.h"
 #include "lib/text.h"
 
-#define MESSAGE_MAX 2048
-#define MASK        "..."
+#define MESSAGE_MAX  2048
+#define COPY_COMMAND "BASE_BACKUP"
+#define MASK         "..."
 
 /*
  * The selection.
  */
-
-enum level {
-	LEVEL_RAW, /* the output of a program, such as the archive_command */
-	LEVEL_DETAIL,
-	LEVEL_STATEMENT, /* it shows that the message is about a statement */
-	LEVEL_LOG,
-	LEVEL_WARNING,
-	LEVEL_ERROR,
-	LEVEL_PANIC,
-};
-
-static const struct {
-	const char *label;
-	enum level level;
-} labels[] = {
-	{ "CONTEXT:  xlog redo", LEVEL_DETAIL },
-	{ "CONTEXT:  WAL redo", LEVEL_DETAIL },
-	{ "CONTEXT: ", LEVEL_STATEMENT },
-	{ "STATEMENT: ", LEVEL_STATEMENT },
-	{ "QUERY: ", LEVEL_STATEMENT },
-	{ "LOG:  statement: ", LEVEL_DETAIL },
-	{ "LOG:  duration: ", LEVEL_DETAIL },
-	{ "LOG:  execute ", LEVEL_DETAIL },
-	{ "DETAIL: ", LEVEL_DETAIL },
-	{ "HINT: ", LEVEL_DETAIL },
-	{ "LOCATION: ", LEVEL_DETAIL },
-	{ "BACKTRACELOG: ", LEVEL_DETAIL },
-	{ "CAUSE: ", LEVEL_DETAIL },
-	{ "ACTION: ", LEVEL_DETAIL },
-	{ "NOTICE: ", LEVEL_DETAIL },
-	{ "INFO: ", LEVEL_DETAIL },
-	{ "DEBUG", LEVEL_DETAIL },
-	{ "LOG: ", LEVEL_LOG },
-	{ "WARNING: ", LEVEL_WARNING },
-	{ "ERROR: ", LEVEL_ERROR },
-	{ "FATAL: ", LEVEL_ERROR },
-	{ "PANIC: ", LEVEL_PANIC },
-};
-
-struct log_line {
-	const char *message; /* from its label on */
-	enum level level;
-	int64_t time_s; /* 0: not known */
-};
-
-/* Only differences are used, so every month may have 31 days: at a month's end
- * a line seems older than it is. */
-static int64_t
-time_of(const char *line)
-{
-	unsigned year, month, day, hour, minute, second;
-
-	if (!isdigit((unsigned char)line[0]) ||
-	    sscanf(line, "%4u-%2u-%2u %2u:%2u:%2u", &year, &month, &day, &hour,
-		&minute, &second) != 6)
-		return 0;
-	return (((int64_t)year * 12 + month) * 31 + day) * 86400 +
-	       (int64_t)hour * 3600 + (int64_t)minute * 60 + second;
-}
-
-/* The first label counts, because a statement may contain others. */
-static struct log_line
-parse_line(const char *line)
-{
-	struct log_line parsed = { NULL, LEVEL_RAW, time_of(line) };
-
-	for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
-		const char *at = strstr(line, labels[i].label);
-
-		if (at == NULL ||
-		    (parsed.message != NULL && at >= parsed.message))
-			continue;
-		parsed.message = at;
-		parsed.level = labels[i].level;
-	}
-	/* A message whose label is translated could be a statement. */
-	if (parsed.message == NULL &&
-	    (parsed.time_s != 0 || strstr(line, ":  ") != NULL))
-		parsed.level = LEVEL_DETAIL;
-	if (parsed.message == NULL)
-		parsed.message = line;
-	return parsed;
-}
 
 static const char *const stream_words[] = { "wal", "xlog", "stream", "replicat",
 	"primary", "standby", "remote server", "redo", "recovery", "checkpoint",
@@ -108,6 +27,9 @@ static const char *const stream_words[] = { "wal", "xlog", "stream", "replicat",
 static const char *const login_words[] = { "too many", "memory", "thread",
 	"fork", "audit", "space", "could not open", "could not accept", NULL };
 static const char *const archive_words[] = { "archiv", NULL };
+static const char *const copy_words[] = { "backup", "wal_senders",
+	"replication", "could not open", "could not read", "could not stat",
+	"requested WAL", "memory", NULL };
 static const char *const failure_words[] = { "could not", "cannot", "can not",
 	"fail", "invalid", "incorrect", "timeout", "timed out", NULL };
 /* Consequences of a start or a stop. */
@@ -129,113 +51,90 @@ has_any_word(const char *message, const char *const *words)
 	return false;
 }
 
+static const char *const *
+words_of(enum log_subject subject)
+{
+	if (subject == LOG_SUBJECT_STREAM)
+		return stream_words;
+	if (subject == LOG_SUBJECT_COPY)
+		return copy_words;
+	return subject == LOG_SUBJECT_LOGIN ? login_words : archive_words;
+}
+
 /* Returns 0 for a line that explains nothing. */
 static unsigned
 rank_of(const struct log_line *line, enum log_subject subject)
 {
-	const char *const *words = subject == LOG_SUBJECT_STREAM ? stream_words
-				   : subject == LOG_SUBJECT_LOGIN
-				       ? login_words
-				       : archive_words;
-
-	if (line->level == LEVEL_PANIC && subject == LOG_SUBJECT_STREAM)
-		return LEVEL_PANIC;
-	if (line->level < LEVEL_LOG || !has_any_word(line->message, words) ||
+	if (line->level == LOG_LEVEL_PANIC && subject == LOG_SUBJECT_STREAM)
+		return LOG_LEVEL_PANIC;
+	if (line->level < (subject == LOG_SUBJECT_COPY ? LOG_LEVEL_ERROR
+						       : LOG_LEVEL_LOG) ||
+	    !has_any_word(line->message, words_of(subject)) ||
 	    has_any_word(line->message, noise_words))
 		return 0;
-	if ((line->level == LEVEL_LOG || subject == LOG_SUBJECT_ARCHIVE) &&
+	/* No client takes part in a standby's replay or in the archiving. */
+	if (line->is_of_session &&
+	    (subject == LOG_SUBJECT_STREAM || subject == LOG_SUBJECT_ARCHIVE))
+		return 0;
+	if ((line->level == LOG_LEVEL_LOG || subject == LOG_SUBJECT_ARCHIVE) &&
 	    !has_any_word(line->message, failure_words))
 		return 0;
-	return line->level;
+	return line->level == LOG_LEVEL_FATAL ? LOG_LEVEL_ERROR : line->level;
 }
 
-/* Returns the next line that is no continuation, or NULL. */
-static const char *
-next_line(const char **rest, const char *end)
-{
-	while (*rest < end) {
-		const char *line = *rest;
-
-		*rest += strlen(line) + 1;
-		if (line[0] != '\0' && !isspace((unsigned char)line[0]))
-			return line;
-	}
-	return NULL;
-}
-
+/* The command of a copy is no statement. */
 static bool
-is_about_statement(const char *rest, const char *end)
+is_about_statement(struct log_reader ahead)
 {
-	const char *line;
-	enum level level = LEVEL_DETAIL;
+	struct log_line line = { .level = LOG_LEVEL_DETAIL };
 
 	/* The server writes only a few details for one message. */
-	for (unsigned n = 0; n < 8 && level == LEVEL_DETAIL &&
-			     (line = next_line(&rest, end)) != NULL;
-	     n++)
-		level = parse_line(line).level;
-	return level == LEVEL_STATEMENT;
-}
-
-/* Returns the last time in the text. */
-static int64_t
-split_lines(char *text)
-{
-	int64_t last_s = 0;
-	const char *line;
-
-	while ((line = strsep(&text, "\n")) != NULL)
-		if (time_of(line) != 0)
-			last_s = time_of(line);
-	return last_s;
-}
-
-/* openGauss logs the stderr of the archive_command without its last newline
- * (gs_popen_security), so the next message continues that line.  Returns the
- * start of such a message, or NULL. */
-static const char *
-find_joined_message(const char *line)
-{
-	for (const char *at = line; *at != '\0'; at++)
-		if (strspn(at, "0123456789") == 4 && time_of(at) != 0)
-			return at > line ? at : NULL;
-	return NULL;
+	for (unsigned n = 0; n < 8 && line.level == LOG_LEVEL_DETAIL; n++)
+		if (!log_line_next(&ahead, &line))
+			return false;
+	return line.level == LOG_LEVEL_STATEMENT &&
+	       strncmp(line.message, COPY_COMMAND, strlen(COPY_COMMAND)) != 0;
 }
 
 const char *
-log_excerpt_select(char *text, enum log_subject subject, int64_t within_s)
+log_excerpt_select(
+    char *text, const char *prefix, enum log_subject subject, int64_t within_s)
 {
-	const char *end = text + strlen(text), *rest = text, *best = NULL;
-	int64_t last_s = split_lines(text), oldest_s = last_s - within_s;
-	const char *line, *output = NULL;
+	const char *best = NULL, *output = NULL;
+	struct log_reader reader;
+	struct log_line line;
 	unsigned best_rank = 1;
 
-	while ((line = next_line(&rest, end)) != NULL) {
-		/* With another log_line_prefix, any time is within a line. */
+	log_line_begin(&reader, text, prefix);
+	while (log_line_next(&reader, &line)) {
 		const char *joined =
-		    last_s != 0 && subject == LOG_SUBJECT_ARCHIVE
-			? find_joined_message(line)
+		    line.label == line.text && subject == LOG_SUBJECT_ARCHIVE
+			? log_line_find_joined(line.text)
 			: NULL;
-		struct log_line parsed =
-		    parse_line(joined != NULL ? joined : line);
-		unsigned rank = rank_of(&parsed, subject);
-		const char *message = parsed.message;
+		const char *message;
+		unsigned rank;
 
 		if (joined != NULL) {
+			output = line.text;
+			line = log_line_parse(&reader, joined);
 			text[joined - text] = '\0';
-			output =
-			    parse_line(line).level == LEVEL_RAW ? line : NULL;
+			if (log_line_parse(&reader, output).level !=
+			    LOG_LEVEL_RAW)
+				output = NULL;
 		}
+		rank = rank_of(&line, subject);
+		message = line.label;
 		/* The command's own error says more than its exit code. */
 		if (rank > 0 && subject == LOG_SUBJECT_ARCHIVE &&
 		    output != NULL) {
 			message = output;
-			rank = LEVEL_PANIC;
+			rank = LOG_LEVEL_PANIC;
 		}
-		output = parsed.level == LEVEL_RAW ? line : NULL;
+		output = line.level == LOG_LEVEL_RAW ? line.text : NULL;
 		if (rank < best_rank ||
-		    (parsed.time_s != 0 && parsed.time_s < oldest_s) ||
-		    is_about_statement(rest, end))
+		    (line.time_s != 0 &&
+			line.time_s < reader.last_s - within_s) ||
+		    is_about_statement(reader))
 			continue;
 		best = message;
 		best_rank = rank;
@@ -388,14 +287,15 @@ log_excerpt_read(const struct instance *instance, enum log_subject subject,
     int64_t within_s, char ret_line[LOG_EXCERPT_MAX])
 {
 	static char text[65536];
-	char converted[MESSAGE_MAX];
+	char converted[MESSAGE_MAX], prefix[CONF_VALUE_MAX];
 	const char *message = NULL;
 	time_t now = time(NULL), written;
 
 	ret_line[0] = '\0';
+	server_log_read_prefix(instance, prefix);
 	if (server_log_read_tail(
 		instance, now - within_s, text, sizeof(text), &written))
-		message = log_excerpt_select(text, subject,
+		message = log_excerpt_select(text, prefix, subject,
 		    within_s - (written < now ? now - written : 0));
 	if (message == NULL)
 		return;

@@ -24,6 +24,7 @@ enum log_subject {
 	LOG_SUBJECT_STREAM, /* a standby's start, replay and stream */
 	LOG_SUBJECT_LOGIN,
 	LOG_SUBJECT_ARCHIVE,
+	LOG_SUBJECT_COPY, /* that this server sends to a standby */
 };
 
 /* Searches the last within_s of the log. Sets "" if there is no such line. The
@@ -34,10 +35,10 @@ void log_excerpt_read(const struct instance *instance, enum log_subject subject,
 /*
  * Returns the message without the line's prefix, or NULL. within_s counts back
  * from the last time in the text, because the log may have another time zone.
- * Ends the text's lines with NUL. Pure.
+ * prefix is the value of log_line_prefix. Ends the text's lines with NUL. Pure.
  */
 const char *log_excerpt_select(
-    char *text, enum log_subject subject, int64_t within_s);
+    char *text, const char *prefix, enum log_subject subject, int64_t within_s);
 
 /* Copies a message without values that may be secret, and without control
  * characters. Pure. */

@@ -7,13 +7,14 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "gauss/files/conf_file.h"
+#include "gauss/files/log_line.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "gauss/sessions/server_text.h"
 #include "lib/why.h"
 
 /* Only this much of the end of a file is read. */
@@ -46,71 +47,38 @@ is_irrelevant(const char *message)
 	return false;
 }
 
-/* Returns the text after the severity, which the server may have translated. */
-static const char *
-fatal_message(const char *line)
-{
-	static const char *const severities[] = {
-		"FATAL:", "PANIC:", "\u81f4\u547d\u9519\u8bef"
-	};
-	const char *found = NULL;
-
-	for (size_t i = 0;
-	     i < sizeof(severities) / sizeof(severities[0]) && found == NULL;
-	     i++)
-		found = strstr(line, severities[i]);
-	if (found != NULL)
-		found = strchr(found, ':');
-	return found == NULL ? NULL : found + 1 + strspn(found + 1, " ");
-}
-
-/* Returns true if a SQLSTATE in the line's prefix or before its message shows
- * that it concerns a single connection. */
-static bool
-is_aside_by_code(const char *line, const char *message)
-{
-	for (const char *p = line; p <= message; p += strcspn(p, " ") + 1)
-		if (server_text_is_sqlstate(p) && strchr(" :", p[5]) != NULL &&
-		    (strncmp(p, "57P0", 4) == 0 || strncmp(p, "08", 2) == 0))
-			return true;
-	return false;
-}
-
-/* Returns a message such as 'could not open file "x": ...', or NULL. The server
+/* Returns true for a message such as 'could not open file "x": ...'. The server
  * often logs the cause like that, and only its consequence as FATAL. */
-static const char *
-find_file_error(const char *line)
+static bool
+is_file_error(const char *message)
 {
-	const char *message = strstr(line, ":  could not ");
-
-	return message != NULL && (strstr(message, " file \"") != NULL ||
-				      strstr(message, " directory \"") != NULL)
-		   ? message + strspn(message, ": ")
-		   : NULL;
+	return strncmp(message, "could not ", strlen("could not ")) == 0 &&
+	       (strstr(message, " file \"") != NULL ||
+		   strstr(message, " directory \"") != NULL);
 }
 
 bool
-server_log_find_error(char *text, char *ret_message, size_t size)
+server_log_find_error(
+    char *text, const char *prefix, char *ret_message, size_t size)
 {
 	const char *file_error = NULL;
+	struct log_reader reader;
+	struct log_line line;
 	bool found = false;
-	char *line;
 
-	while ((line = strsep(&text, "\n")) != NULL) {
-		const char *message = fatal_message(line);
-
-		if (message == NULL && find_file_error(line) != NULL)
-			file_error = find_file_error(line);
-		if (message == NULL || is_irrelevant(message) ||
-		    is_aside_by_code(line, message))
+	log_line_begin(&reader, text, prefix);
+	while (log_line_next(&reader, &line)) {
+		if (line.is_of_session || line.level < LOG_LEVEL_LOG)
 			continue;
-		if (server_text_is_sqlstate(message) && message[5] == ':')
-			message += 6 + strspn(message + 6, " ");
-		if (file_error != NULL && strchr(message, '"') == NULL)
-			snprintf(ret_message, size, "%s, after: %s", message,
-			    file_error);
+		if (line.level < LOG_LEVEL_FATAL && is_file_error(line.message))
+			file_error = line.message;
+		if (line.level < LOG_LEVEL_FATAL || is_irrelevant(line.message))
+			continue;
+		if (file_error != NULL && strchr(line.message, '"') == NULL)
+			snprintf(ret_message, size, "%s, after: %s",
+			    line.message, file_error);
 		else
-			snprintf(ret_message, size, "%s", message);
+			snprintf(ret_message, size, "%s", line.message);
 		found = true;
 	}
 	return found;
@@ -142,18 +110,36 @@ static const char *const signs_of_damage[] = {
 };
 
 /* These may be part of the same messages. */
-static const char *const signs_of_host[] = {
+static const char *const signs_of_storage[] = {
 	"no space left",
 	"quota exceeded",
 	"permission denied",
-	"not permitted",
 	"read-only file",
 	"input/output error",
+	"could not write",
+	"could not fsync",
+	NULL,
+};
+
+/* A setting may cause these. The kernel refuses too much shared memory or too
+ * many semaphores with "No space left on device". A client can put any text
+ * into a message about a parameter. */
+static const char *const signs_of_limits[] = {
+	"not permitted",
 	"allocate memory",
 	"out of memory",
 	"too many open files",
-	"could not write",
-	"could not fsync",
+	"shared memory",
+	"semaphore",
+	"parameter \"",
+	NULL,
+};
+
+static const char *const signs_of_absence[] = {
+	"does not exist",
+	"no such file",
+	"not a directory",
+	"already in use as a tablespace",
 	NULL,
 };
 
@@ -165,11 +151,40 @@ has_any_sign(const char *message, const char *const *signs)
 	return *signs != NULL;
 }
 
-bool
-decide_log_shows_damage(const char *message)
+static bool
+lacks_data(const char *message)
 {
-	return has_any_sign(message, signs_of_damage) &&
-	       !has_any_sign(message, signs_of_host);
+	return has_any_sign(message, signs_of_absence) &&
+	       (strstr(message, "directory \"") != NULL ||
+		   strstr(message, "\"base/") != NULL ||
+		   strstr(message, "pg_tblspc/") != NULL);
+}
+
+enum start_cause
+decide_log_cause(const char *message)
+{
+	if (has_any_sign(message, signs_of_limits))
+		return START_CAUSE_UNKNOWN;
+	if (has_any_sign(message, signs_of_storage))
+		return START_CAUSE_FILES;
+	if (has_any_sign(message, signs_of_damage))
+		return START_CAUSE_DAMAGE;
+	return lacks_data(message) ? START_CAUSE_FILES : START_CAUSE_UNKNOWN;
+}
+
+static void
+find_prefix(const struct conf_entry *entry, void *ret_prefix)
+{
+	if (strcasecmp(entry->name, "log_line_prefix") == 0)
+		snprintf(ret_prefix, CONF_VALUE_MAX, "%s", entry->value);
+}
+
+void
+server_log_read_prefix(
+    const struct instance *instance, char ret_prefix[CONF_VALUE_MAX])
+{
+	ret_prefix[0] = '\0';
+	conf_walk(instance, "postgresql.conf", find_prefix, ret_prefix);
 }
 
 static bool
@@ -302,10 +317,11 @@ server_log_last_error(const struct instance *instance,
 {
 	static char text[TAIL_MAX];
 	static struct tail tail = { .text = text, .size = sizeof(text) };
-	char message[WHY_MAX];
+	char message[WHY_MAX], prefix[CONF_VALUE_MAX];
 
+	server_log_read_prefix(instance, prefix);
 	if (!read_as_owner(instance, since, &tail) ||
-	    !server_log_find_error(tail.text, message, sizeof(message)))
+	    !server_log_find_error(tail.text, prefix, message, sizeof(message)))
 		return false;
 	snprintf(ret_message, size, "%.260s (see %s/%s)", message,
 	    tail.directory, tail.name);

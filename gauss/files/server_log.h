@@ -13,13 +13,30 @@
 #include <stddef.h>
 #include <time.h>
 
+#include "gauss/files/conf_file.h"
+#include "lib/why.h"
+
 struct instance;
+
+enum start_cause {
+	START_CAUSE_UNKNOWN, /* so it may be a setting */
+	START_CAUSE_DAMAGE,  /* a rebuild repairs it */
+	START_CAUSE_FILES, /* a disk is full or fails, or a directory is missing
+			    */
+	START_CAUSE_PORT,  /* another process has the server's port */
+};
+
+/* Why a server has failed at its start. */
+struct start_failure {
+	enum start_cause cause;
+	struct why message;
+};
 
 /*
  * Copies the last FATAL or PANIC message from the newest file in log_directory,
  * one line without its prefix, truncated to size. Adds the last error of a file
  * before it, and the log's path. Returns false if no file was
- * written after `since`, or if all messages concern single connections.
+ * written after `since`, or if all messages concern sessions of clients.
  */
 bool server_log_last_error(const struct instance *instance,
     const struct timespec *since, char *ret_message, size_t size);
@@ -29,11 +46,16 @@ bool server_log_last_error(const struct instance *instance,
 bool server_log_read_tail(const struct instance *instance, time_t since,
     char *ret_text, size_t size, time_t *ret_written);
 
-/* The parser of server_log_last_error(), exported for the tests. */
-bool server_log_find_error(char *text, char *ret_message, size_t size);
+/* Reads log_line_prefix from the settings. */
+void server_log_read_prefix(
+    const struct instance *instance, char ret_prefix[CONF_VALUE_MAX]);
 
-/* Returns true if the reason for a failed start lies in the data, so that a
- * rebuild repairs it. */
-bool decide_log_shows_damage(const char *message);
+/* Finds that message in a text whose lines have this log_line_prefix. */
+bool server_log_find_error(
+    char *text, const char *prefix, char *ret_message, size_t size);
+
+/* Classifies the server's message about a failed start, or the cause of a
+ * DEFECT_DAMAGE. */
+enum start_cause decide_log_cause(const char *message);
 
 #endif

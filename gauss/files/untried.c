@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/untried.h"
 
+#include <fnmatch.h>
 #include <limits.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "gauss/files/hazards.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/field.h"
@@ -96,12 +98,67 @@ decide_untried_begin(struct untried *list, const char *conf)
 	}
 }
 
+static bool
+gains_protection(const struct untried_change *change)
+{
+	return decide_hazard_gains_protection(change->name,
+	    change->had_line ? change->before : NULL,
+	    strcmp(change->value, UNTRIED_NO_LINE) != 0 ? change->value : NULL);
+}
+
+/* TLS that has just been turned on needs the files that were named with it. */
+static bool
+must_stay(const struct untried *list, const struct untried_change *change)
+{
+	bool is_tls_file = fnmatch("ssl_*_file", change->name, 0) == 0;
+
+	for (unsigned i = 0; i < list->n && is_tls_file; i++)
+		if (strcmp(list->changes[i].name, "ssl") == 0 &&
+		    gains_protection(&list->changes[i]))
+			return true;
+	return gains_protection(change);
+}
+
+/* A short value, such as "on", occurs in any message. */
+static bool
+is_named_in(const struct untried_change *change, const char *message)
+{
+	return strstr(message, change->name) != NULL ||
+	       (strlen(change->value) > strlen("off") &&
+		   strstr(message, change->value) != NULL);
+}
+
+bool
+decide_untried_is_cleared(
+    const struct untried *list, const struct start_failure *failure)
+{
+	for (unsigned i = 0; i < list->n; i++) {
+		const struct untried_change *change = &list->changes[i];
+
+		/* No other setting of gaussha set opens a port. */
+		if (failure->cause == START_CAUSE_PORT
+			? strcmp(change->name, "enable_dolphin_proto") == 0
+			: is_named_in(change, failure->message.text))
+			return false;
+	}
+	return failure->cause != START_CAUSE_UNKNOWN;
+}
+
+void
+decide_untried_acquit(struct untried *list)
+{
+	for (unsigned i = 0; i < list->n; i++)
+		list->changes[i].has_failed = false;
+	list->notice = (struct fallback){ .last_s = 0 };
+}
+
 bool
 decide_untried_undo(struct untried *list, const char *conf)
 {
 	for (unsigned i = 0; i < list->n; i++)
 		list->changes[i].is_undone |=
-		    decide_untried_is_in_file(&list->changes[i], conf);
+		    decide_untried_is_in_file(&list->changes[i], conf) &&
+		    !must_stay(list, &list->changes[i]);
 	list->notice.is_on_trial = false;
 	list->nfailures = 0;
 	return decide_untried_is_undone(list);

@@ -20,6 +20,7 @@
 
 #include "gauss/fallback.h"
 #include "gauss/files/conf_file.h"
+#include "gauss/files/server_log.h"
 
 #define UNTRIED_MAX 128
 #define UNTRIED_BYTES_MAX                                                      \
@@ -68,7 +69,16 @@ void decide_untried_begin(struct untried *list, const char *conf);
 /* Drops the changes with which this working server has started. */
 void decide_untried_settle(struct untried *list, uint64_t server);
 
-/* Marks the changes to undo. Returns false if there are none. */
+/* Returns true if a start has failed for a known cause that is no change of the
+ * list. */
+bool decide_untried_is_cleared(
+    const struct untried *list, const struct start_failure *failure);
+
+/* The server with the former values has failed too: withdraws the notice. */
+void decide_untried_acquit(struct untried *list);
+
+/* Marks the changes to undo, but none that turns on a protection. Returns false
+ * if there are none. */
 bool decide_untried_undo(struct untried *list, const char *conf);
 
 bool decide_untried_is_undone(const struct untried *list);

@@ -18,15 +18,18 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	    sizeof(note.obstacle))
 		abort();
 	for (enum log_subject subject = LOG_SUBJECT_STREAM;
-	     subject <= LOG_SUBJECT_ARCHIVE; subject++) {
+	     subject <= LOG_SUBJECT_COPY; subject++) {
 		char *text = strndup((const char *)data, size);
-		const char *message = log_excerpt_select(text, subject, 60);
+		char *prefix = strndup(text, strcspn(text, "\n") % 64);
+		const char *message = log_excerpt_select(text,
+		    size % 2 ? prefix : "%m %u %d %h %p %S ", subject, 60);
 		char line[LOG_EXCERPT_MAX];
 
 		log_excerpt_mask(
 		    message != NULL ? message : text, line, sizeof(line));
 		if (strpbrk(line, "\n\r\t\033") != NULL)
 			abort();
+		free(prefix);
 		free(text);
 	}
 	return 0;

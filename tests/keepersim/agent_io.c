@@ -181,7 +181,8 @@ agent_launch(struct node *node)
 
 	agent_halt(node);
 	role = agent_wanted_role(node);
-	repair_note_reset(REPAIR_STARTING, agent_uptime_s(node), memory);
+	repair_note_interruption(
+	    REPAIR_BY_LAUNCH, agent_uptime_s(node), memory);
 	memory->slow = 0;
 	memory->launched_s = agent_uptime_s(node);
 	memory->last_role = role == ROLE_UNKNOWN ? ROLE_STANDBY : role;

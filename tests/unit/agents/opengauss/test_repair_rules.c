@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
-#include "gauss/files/server_log.h"
 #include "tests/unit/check.h"
 
 static struct agent_facts
@@ -709,19 +708,6 @@ an_ordered_copy_is_repeated_under_every_policy(void)
 }
 
 static void
-only_a_cause_in_the_data_is_damage(void)
-{
-	CHECK(decide_log_shows_damage("Invalid xlog offset at 0/0"));
-	CHECK(decide_log_shows_damage(
-	    "could not read from control file: Success"));
-	CHECK(!decide_log_shows_damage(
-	    "/db/global/pg_control: Permission denied"));
-	CHECK(!decide_log_shows_damage("could not open xlog dir"));
-	CHECK(
-	    !decide_log_shows_damage("could not create shared memory segment"));
-}
-
-static void
 only_stopped_data_that_no_commit_needs_is_renamed_at_a_start(void)
 {
 	struct agent_facts facts = diverged();
@@ -784,7 +770,6 @@ CHECK_CASES(only_an_order_or_the_deadline_gives_up_a_dump,
     damaged_data_in_the_place_of_a_failed_copy_is_kept,
     an_order_works_in_every_step_but_never_on_a_primary,
     an_ordered_copy_is_repeated_under_every_policy,
-    only_a_cause_in_the_data_is_damage,
     another_database_is_never_overwritten_unasked,
     a_server_that_the_keeper_does_not_see_is_left_alone,
     a_broken_build_is_repeated_without_a_copy,

@@ -7,7 +7,7 @@
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 
-#define AT(time) "2027-01-05 " time ".123 [unknown] localhost 14 0 [BACKEND] "
+#define AT(time) "2027-01-05 " time ".123 [unknown] localhost 14  0 [BACKEND] "
 
 static const char *
 masked(const char *message)
@@ -18,6 +18,8 @@ masked(const char *message)
 	return line;
 }
 
+static const char *prefix = "%m %u %h %p ";
+
 static const char *
 selected(enum log_subject subject, const char *log)
 {
@@ -25,7 +27,7 @@ selected(enum log_subject subject, const char *log)
 	const char *message;
 
 	snprintf(text, sizeof(text), "%s", log);
-	message = log_excerpt_select(text, subject, 60);
+	message = log_excerpt_select(text, prefix, subject, 60);
 	return message == NULL ? "" : masked(message);
 }
 
@@ -86,12 +88,37 @@ the_archive_commands_own_error_is_preferred(void)
 	    AT("10:00:01") "LOG:  archive command failed with exit code 1\n"
 	    AT("10:00:01") "DETAIL:  The failed archive command was: upload\n"),
 	    "upload: error 503");
+	prefix = "user %u %m %d %h %p ";
 	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
 	    "user Li " AT("10:00:01") "LOG:  archive command failed with exit code 1\n"),
 	    "LOG: archive command failed with exit code 1");
+	prefix = "%m %u %h %p ";
 	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
 	    "sent 16 MB\n"
 	    AT("10:00:01") "LOG:  archived transaction log file \"0001\"\n"), "");
+}
+
+#define OF(user) "2027-01-05 10:00:09.123 " user " 10.0.0.9 15  0 [BACKEND] "
+
+static void
+a_client_does_not_choose_the_cause(void)
+{
+	CHECK_STR(selected(LOG_SUBJECT_STREAM,
+	    AT("10:00:01") "FATAL:  could not connect to the primary server\n"
+	    OF("PANIC:  any text") "FATAL:  Invalid username/password,login denied.\n"
+	    OF("li") "FATAL:  unrecognized wal option\n"),
+	    "FATAL: could not connect to the primary server");
+}
+
+static void
+the_error_of_a_copy_is_selected(void)
+{
+	CHECK_STR(selected(LOG_SUBJECT_COPY,
+	    OF("omm") "ERROR:  could not read file \"./base/1/2\": Input/output error\n"
+	    OF("omm") "STATEMENT:  BASE_BACKUP LABEL 'x'\n"
+	    OF("li") "ERROR:  could not open the wallet\n"
+	    OF("li") "STATEMENT:  select 1\n"),
+	    "ERROR: could not read file \"./base/1/2\": Input/output error");
 }
 /* clang-format on */
 
@@ -118,10 +145,11 @@ a_log_in_gbk_is_read_as_utf_8(void)
 {
 	struct scratch scratch = scratch_make();
 	struct instance instance = scratch_instance(&scratch);
-	char directory[PATH_MAX], text[PATH_MAX + 32], line[LOG_EXCERPT_MAX];
+	char directory[PATH_MAX], text[PATH_MAX + 64], line[LOG_EXCERPT_MAX];
 
 	snprintf(directory, sizeof(directory), "%s/log", scratch.root);
-	snprintf(text, sizeof(text), "log_directory = '%s'\n", directory);
+	snprintf(text, sizeof(text),
+	    "log_directory = '%s'\nlog_line_prefix = '%%p '\n", directory);
 	scratch_file(&scratch, "postgresql.conf", text);
 	scratch_directory(&scratch, directory, 0700);
 	snprintf(text, sizeof(text), "%s/1.log", directory);
@@ -132,7 +160,8 @@ a_log_in_gbk_is_read_as_utf_8(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_CASES(the_gravest_recent_line_about_the_stream_is_selected,
+CHECK_CASES(a_client_does_not_choose_the_cause, the_error_of_a_copy_is_selected,
+    the_gravest_recent_line_about_the_stream_is_selected,
     nothing_of_a_statement_is_selected,
     the_archive_commands_own_error_is_preferred, values_and_secrets_are_masked,
     a_log_in_gbk_is_read_as_utf_8)

@@ -172,7 +172,43 @@ a_removed_line_is_undone_while_it_is_missing(void)
 	CHECK_EQ(list.n, 0);
 }
 
-CHECK_CASES(a_removed_line_is_undone_while_it_is_missing,
+static void
+a_protection_is_never_undone(void)
+{
+	static const char conf[] =
+	    "ssl = on\nssl_key_file = k\nenable_thread_pool = on\n"
+	    "audit_enabled = off\n";
+
+	set("ssl", "off", "on");
+	set("ssl_key_file", NULL, "k");
+	set("enable_thread_pool", NULL, "on");
+	set("fsync", "off", UNTRIED_NO_LINE);
+	CHECK(!decide_untried_undo(&list, conf));
+	set("audit_enabled", NULL, "off");
+	CHECK(decide_untried_undo(&list, conf));
+	CHECK_STR(notice(conf, 0), "audit_enabled");
+}
+
+static void
+another_known_cause_clears_the_changes(void)
+{
+	struct start_failure failure = { START_CAUSE_FILES,
+		{ "directory \"/ts\" does not exist" } };
+
+	set("max_connections", "200", "300");
+	CHECK(decide_untried_is_cleared(&list, &failure));
+	set("nvm_file_path", NULL, "/nvm");
+	why_set(&failure.message, "could not open \"/nvm\": Permission denied");
+	CHECK(!decide_untried_is_cleared(&list, &failure));
+	failure = (struct start_failure){ START_CAUSE_UNKNOWN, { "" } };
+	CHECK(!decide_untried_is_cleared(&list, &failure));
+	failure.cause = START_CAUSE_PORT;
+	CHECK(decide_untried_is_cleared(&list, &failure));
+}
+
+CHECK_CASES(a_protection_is_never_undone,
+    another_known_cause_clears_the_changes,
+    a_removed_line_is_undone_while_it_is_missing,
     a_refused_change_is_kept_until_the_primary_has_copied_it,
     several_changes_keep_the_first_value, an_edit_by_hand_is_never_undone,
     only_a_server_that_started_with_a_change_settles_it,
