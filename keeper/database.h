@@ -41,6 +41,7 @@
 #include "keeper/record/view.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/archive_handover.h"
+#include "keeper/replication/archive_permit.h"
 #include "keeper/replication/hot_standby.h"
 #include "keeper/replication/own_data.h"
 #include "keeper/replication/port_watch.h"
@@ -145,6 +146,7 @@ struct database {
 	struct syncrep syncrep;
 	struct read_only read_only;
 	struct archive_handover archive_handover;
+	struct archive_permit archive_permit;
 	struct wal_limit wal_limit;
 	struct region_state region;
 	struct promotion_run promotion_run;

@@ -75,7 +75,7 @@
 	X(store_keep_as_former) \
 	/* Files for the next keeper and of the agents. */ \
 	X(own_file_replace) X(small_file_read) X(small_file_read_head) \
-	X(small_file_remove) \
+	X(small_file_write_like) X(small_file_remove) \
 	X(registry_init) X(registry_save) X(registry_load) X(registry_forget) \
 	X(registry_is_revoked) X(repairer_file_wake) \
 	X(fenced_marker_set) X(fenced_marker_forbids) X(fenced_marker_remove) \

@@ -21,4 +21,8 @@ struct why;
 bool backup_owner_is_here(
     const struct instance *instance, const char *archive, struct why *why);
 
+/* The same, but every archive without a claim is accepted. */
+bool backup_owner_is_not_other(
+    const struct instance *instance, const char *archive, struct why *why);
+
 #endif

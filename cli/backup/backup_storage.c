@@ -20,21 +20,18 @@
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/shutdown.h"
+#include "keeper/api/storage_claim.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/tree.h"
 #include "lib/why.h"
 
-/* Followed by the system identifier.  gaussha-archive knows it too. */
-#define MARK ".gaussha-database-"
 /* Followed by a backup's id.  gs_probackup ignores hidden directories. */
-#define DISCARDED ".gaussha-deleted-"
-/* Followed by the system identifier. */
-#define COMMAND_BEGIN "/usr/bin/env GAUSSHA_DATABASE="
-#define PATH_SIZE     (BACKUP_PATH_MAX + NAME_MAX + 2)
-#define PROGRAM_MS    60000
-#define CHECK_MS      30000
-#define WAL_DIGITS    (WAL_ARCHIVE_NAME_MAX - 1)
+#define DISCARDED  ".gaussha-deleted-"
+#define PATH_SIZE  (BACKUP_PATH_MAX + NAME_MAX + 2)
+#define PROGRAM_MS 60000
+#define CHECK_MS   30000
+#define WAL_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
 
 static bool
 become(
@@ -80,7 +77,7 @@ backup_storage_archive_command(
 	const char *helper = DB_WORKER_PROGRAM; /* the script is beside it */
 
 	snprintf(ret_command, BACKUP_COMMAND_MAX,
-	    COMMAND_BEGIN "%" PRIu64 " %.*s/gaussha-archive %%p %s/%%f",
+	    STORAGE_COMMAND_BEGIN "%" PRIu64 " %.*s/gaussha-archive %%p %s/%%f",
 	    storage->identifier, (int)(strrchr(helper, '/') - helper), helper,
 	    storage->place.archive);
 }
@@ -111,9 +108,10 @@ backup_storage_read_archiving(const struct backup_storage *storage,
 	    archiving->has_dest ? settings[DEST].value : command);
 	(void)wal_archived_destination(
 	    settings[DEST].value, command, directory);
-	if (begins_with(archiving->present, COMMAND_BEGIN))
-		archiving->identifier = strtoull(
-		    archiving->present + strlen(COMMAND_BEGIN), NULL, 10);
+	if (begins_with(archiving->present, STORAGE_COMMAND_BEGIN))
+		archiving->identifier =
+		    strtoull(archiving->present + strlen(STORAGE_COMMAND_BEGIN),
+			NULL, 10);
 	backup_storage_archive_command(storage, wanted);
 	archiving->is_here = strcmp(directory, storage->place.archive) == 0;
 	archiving->is_as_set_up = strcmp(archiving->present, wanted) == 0;
@@ -123,7 +121,7 @@ backup_storage_read_archiving(const struct backup_storage *storage,
 static const char *
 mark_name(const struct backup_storage *storage, char ret_name[64])
 {
-	snprintf(ret_name, 64, MARK "%" PRIu64, storage->identifier);
+	snprintf(ret_name, 64, STORAGE_MARK "%" PRIu64, storage->identifier);
 	return ret_name;
 }
 
@@ -153,7 +151,7 @@ backup_storage_read_mark(const struct backup_storage *storage,
 		enum backup_mark mark =
 		    is_wal(name) ? BACKUP_MARK_UNKNOWN_WAL : BACKUP_MARK_NONE;
 
-		if (begins_with(name, MARK))
+		if (begins_with(name, STORAGE_MARK))
 			mark = strcmp(name, mark_name(storage, ours)) == 0
 				   ? BACKUP_MARK_OURS
 				   : BACKUP_MARK_FOREIGN;

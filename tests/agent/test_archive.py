@@ -26,6 +26,10 @@ class Archive(unittest.TestCase):
         os.makedirs(f"{self.directory.name}/data/pg_xlog")
         os.mkdir(f"{self.directory.name}/archive dir")
         self.serve(os.getpid())
+        self.permit("data")
+        permits = mock.patch.dict(os.environ, GAUSSHA_PERMITS=self.directory.name)
+        permits.start()
+        self.addCleanup(permits.stop)
 
     def write(self, path, text):
         with open(f"{self.directory.name}/{path}", "w", encoding="ascii") as file:
@@ -33,6 +37,18 @@ class Archive(unittest.TestCase):
 
     def serve(self, pid):
         self.write("data/postmaster.pid", f"{pid}\n/data\n")
+
+    def permit(self, datadir, primary=1):
+        self.write("db.permit", f"holder=5/11\nprimary={primary}\nnode=n1\n"
+                   f"datadir={self.directory.name}/{datadir}\n")
+
+    def assert_refused(self, sentence):
+        before = self.archived()
+        self.write("data/gaussha.restored", "1769860800 7 n1:/data/db.restored\n")
+        done = self.archive("refused")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn(sentence, done.stdout)
+        self.assertEqual(self.archived(), before)
 
     def archive(self, text, directory="archive dir"):
         self.write(f"data/pg_xlog/{NAME}", text)
@@ -75,6 +91,31 @@ class Archive(unittest.TestCase):
             self.write("archive dir/.gaussha-database-42", "")
             self.assertEqual(self.archive("new").returncode, 0)
         self.assertEqual(self.archived()[NAME], "new")
+
+    def test_only_the_data_directory_of_the_primary_s_permit_archives(self):
+        self.write("archive dir/.gaussha-database-42", "")
+        os.symlink("data", f"{self.directory.name}/link")
+        os.mkdir(f"{self.directory.name}/original")
+        with mock.patch.dict(os.environ, GAUSSHA_DATABASE="42"):
+            self.permit("link")
+            self.assertEqual(self.archive("new").returncode, 0)
+            self.permit("original")
+            self.assert_refused("is not that cluster's primary")
+            self.permit("data", primary=0)
+            self.assert_refused("is not that cluster's primary")
+            os.remove(f"{self.directory.name}/db.permit")
+            self.assert_refused("is not that cluster's primary")
+
+    def test_only_the_holder_of_the_claim_archives_also_by_a_command_of_its_own(self):
+        self.write("archive dir/.gaussha-owner", "holder=5/11\nnode=n1\n")
+        self.assertEqual(self.archive("new").returncode, 0)
+        for holder in ("6/11", "5/110"):
+            self.write("archive dir/.gaussha-owner", f"holder={holder}\nnode=n2\n")
+            self.assert_refused("belongs to another primary, on n2")
+
+    def test_an_archive_that_was_not_set_up_needs_no_permit(self):
+        os.remove(f"{self.directory.name}/db.permit")
+        self.assertEqual(self.archive("new").returncode, 0)
 
     def test_a_kept_copy_archives_nothing(self):
         self.archive("true")

@@ -108,6 +108,14 @@ sim_own_file_replace(
 	return 0;
 }
 
+int
+sim_small_file_write_like(const char *directory, const char *name,
+    const void *bytes, size_t size, const struct stat *like UNUSED)
+{
+	put_file(files_in(directory), name, bytes, size);
+	return 0;
+}
+
 ssize_t
 sim_small_file_read_head(
     const char *directory, const char *name, char *buf, size_t size)
