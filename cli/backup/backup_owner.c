@@ -127,3 +127,19 @@ backup_owner_is_here(
 		   why_fail(
 		       why, "this cluster does not archive into %s", archive));
 }
+
+bool
+backup_owner_claim(
+    const struct instance *instance, const char *archive, struct why *why)
+{
+	struct storage_permit permit;
+	struct owner_euid saved;
+	bool ok;
+
+	if (!find_permit(instance, &permit) || !permit.is_primary ||
+	    !owner_euid_switch(instance, &saved))
+		return true;
+	ok = storage_claim_attend(archive, &permit, why);
+	owner_euid_restore(&saved);
+	return ok;
+}

@@ -25,4 +25,9 @@ bool backup_owner_is_here(
 bool backup_owner_is_not_other(
     const struct instance *instance, const char *archive, struct why *why);
 
+/* On the primary, claims the archive without waiting for the keeper to do so.
+ * Does nothing on another node. */
+bool backup_owner_claim(
+    const struct instance *instance, const char *archive, struct why *why);
+
 #endif

@@ -2,17 +2,19 @@
 #include "cli/backup/backup_setup.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "cli/backup/backup_owner.h"
+#include "cli/backup/backup_timer.h"
 #include "cli/cib.h"
 #include "cli/language.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
-#include "cli/tool.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
@@ -30,6 +32,9 @@
 #define SET_MS     600000
 #define QUERY_MS   15000
 
+#define WAL_FILE_MB 16
+#define DAY_S       86400
+
 /* The part that runs on each node. */
 
 struct part_arguments {
@@ -41,6 +46,9 @@ struct part_arguments {
 struct part_data {
 	bool has_data, archives, has_dest, has_cron;
 	int64_t zone_s; /* local time minus UTC */
+	/* Since 0.8.0. */
+	bool knows_timeout, bars_backups;
+	int64_t timeout_s;
 };
 
 static const struct json_row argument_rows[] = {
@@ -54,6 +62,9 @@ static const struct json_row data_rows[] = {
 	JSON_VALUE_ROW(part_data, has_dest),
 	JSON_VALUE_ROW(part_data, has_cron),
 	JSON_VALUE_ROW(part_data, zone_s),
+	JSON_VALUE_ROW(part_data, knows_timeout),
+	JSON_VALUE_ROW(part_data, bars_backups),
+	JSON_VALUE_ROW(part_data, timeout_s),
 };
 static const struct json_table argument_table =
     JSON_TABLE(part_arguments, argument_rows);
@@ -80,7 +91,12 @@ show(const struct backup_storage *storage, struct json *json, struct why *why)
 		.archives = archiving.is_as_set_up,
 		.has_dest = archiving.has_dest,
 		.has_cron = access(FORMER_CRON, F_OK) == 0,
-		.zone_s = zone_s() });
+		.zone_s = zone_s(),
+		.knows_timeout = true,
+		.bars_backups = session_is_barred(&storage->owner,
+		    "gs_probackup", moment_after(moment_now(), QUERY_MS),
+		    &(struct why){ "" }),
+		.timeout_s = archiving.timeout_s });
 	return true;
 }
 
@@ -151,16 +167,13 @@ prove(const struct backup_storage *storage, struct why *why)
 static bool
 serve(const void *context, struct json *data, struct why *why)
 {
-	const char *const start[] = { "systemctl", "start", BACKUP_TIMER,
-		NULL };
 	const struct part_arguments *arguments = context;
 	const struct cib_database *resource;
 	static struct backup_storage storage;
-	static struct run tool;
 	static struct cib cib;
 
 	if (strcmp(arguments->verb, "schedule") == 0)
-		return tool_run(start, &tool, why);
+		return backup_timer_start(why);
 	resource = cib_query_database(arguments->database, &cib, why);
 	if (resource == NULL || !cib_database_has_run(resource))
 		return resource != NULL;
@@ -172,7 +185,9 @@ serve(const void *context, struct json *data, struct why *why)
 		return false;
 	backup_place_of(arguments->path, resource->name, &storage.place);
 	if (strcmp(arguments->verb, "prove") == 0)
-		return prove(&storage, why);
+		return backup_owner_claim(
+			   &storage.owner, storage.place.archive, why) &&
+		       prove(&storage, why);
 	return strcmp(arguments->verb, "show") == 0
 		   ? show(&storage, data, why)
 		   : why_fail(why, "it does not know this step");
@@ -196,6 +211,19 @@ node_at(unsigned i)
 	return i < nodes.n ? &nodes.others[i] : &nodes.self;
 }
 
+static bool
+list_nodes(struct why *why)
+{
+	static struct settings corosync;
+
+	if (nodes.self.name[0] != '\0')
+		return true;
+	if (!settings_read(&corosync))
+		return why_fail(why, "corosync.conf cannot be read");
+	remote_list(&corosync, &nodes);
+	return true;
+}
+
 /* A node that is off is no failure. */
 static bool
 ask_all(const struct backup_setup *setup, const char *verb, const char *path,
@@ -203,14 +231,10 @@ ask_all(const struct backup_setup *setup, const char *verb, const char *path,
 {
 	const struct part_arguments arguments = { verb, setup->run.database,
 		path };
-	static struct settings corosync;
 	bool ok = true;
 
-	if (nodes.self.name[0] == '\0') {
-		if (!settings_read(&corosync))
-			return why_fail(why, "corosync.conf cannot be read");
-		remote_list(&corosync, &nodes);
-	}
+	if (!list_nodes(why))
+		return false;
 	for (unsigned i = 0; i <= nodes.n; i++)
 		remote_send(node_at(i), &backup_setup_part, &arguments);
 	for (unsigned i = 0; i <= nodes.n; i++) {
@@ -224,10 +248,24 @@ ask_all(const struct backup_setup *setup, const char *verb, const char *path,
 	return ok;
 }
 
+/* Without --archive-within, a shorter limit of the administrator stays. */
+static int64_t
+wanted_timeout_s(const struct backup_setup *setup)
+{
+	int64_t present_s = setup->archiving.timeout_s;
+
+	if (setup->wanted.options.archive_s != 0)
+		return setup->wanted.options.archive_s;
+	return present_s > 0 && present_s < BACKUP_ARCHIVE_DEFAULT_S
+		   ? present_s
+		   : BACKUP_ARCHIVE_DEFAULT_S;
+}
+
 static bool
 observe_nodes(struct backup_setup *setup, struct why *why)
 {
-	setup->all_archive = true;
+	setup->all_archive = setup->all_in_time = true;
+	setup->barred[0] = '\0';
 	setup->any_has_dest = false;
 	setup->silent[0] = setup->other_zone[0] = setup->with_cron[0] = '\0';
 	if (!ask_all(setup, "show", setup->wanted.directory, why))
@@ -243,6 +281,12 @@ observe_nodes(struct backup_setup *setup, struct why *why)
 			continue;
 		setup->all_archive &= data->archives;
 		setup->any_has_dest |= data->has_dest;
+		setup->all_in_time &=
+		    !data->knows_timeout ||
+		    data->timeout_s == wanted_timeout_s(setup);
+		if (data->bars_backups)
+			snprintf(setup->barred, BACKUP_NAME_MAX, "%.63s",
+			    node->name);
 		if (data->zone_s != zone_s())
 			snprintf(setup->other_zone, BACKUP_NAME_MAX, "%.63s",
 			    node->name);
@@ -335,6 +379,9 @@ observe(void *state, struct why *why)
 			.is_off = true };
 	complete_wanted(setup, config);
 	observe_catalog(setup);
+	if (backup_owner_is_not_other(&setup->run.storage.owner,
+		setup->run.storage.place.archive, &setup->foreign))
+		setup->foreign.text[0] = '\0';
 	return backup_storage_read_mark(
 		   &setup->run.storage, &setup->mark, why) &&
 	       backup_storage_read_archiving(
@@ -371,6 +418,12 @@ decide_is_possible(const struct backup_setup *setup, struct why *why)
 		return why_fail(why,
 		    "%s is used by another database: give each database a directory of its own",
 		    setup->wanted.directory);
+	if (setup->foreign.text[0] != '\0')
+		return why_fail(why, "%s", setup->foreign.text);
+	if (setup->barred[0] != '\0')
+		return why_fail(why,
+		    "pg_hba.conf on %s does not admit gs_probackup without a password: first run gaussha hba add \"local postgres %s trust\" --db %s --apply",
+		    setup->barred, run->storage.owner.owner, run->database);
 	if (setup->mark == BACKUP_MARK_UNKNOWN_WAL &&
 	    !setup->archiving.is_here && !has_catalog(setup))
 		return why_fail(why,
@@ -404,7 +457,7 @@ decide_action(const struct backup_setup *setup, unsigned last)
 		return BACKUP_SETUP_PREPARE;
 	if (!config->is_off && !(setup->all_archive && keeps_place(setup)))
 		return BACKUP_SETUP_SUSPEND;
-	if (!setup->all_archive)
+	if (!setup->all_archive || !setup->all_in_time)
 		return BACKUP_SETUP_ARCHIVE;
 	if (config->is_off && last != BACKUP_SETUP_PROVE)
 		return BACKUP_SETUP_PROVE;
@@ -462,6 +515,7 @@ static void
 summarize(const struct backup_setup *setup, struct summary *summary)
 {
 	const struct backup_config *wanted = &setup->wanted;
+	int64_t timeout_s = wanted_timeout_s(setup);
 	size_t n = setup->run.facts.catalog.n;
 
 	summary_add(summary, "Action", "back up %s into %s, daily at %02u:%02u",
@@ -475,6 +529,10 @@ summarize(const struct backup_setup *setup, struct summary *summary)
 		summary_add(summary, "Nodes",
 		    "all archive into %s; a standby makes the backups",
 		    setup->run.storage.place.archive);
+	summary_add(summary, "Archive",
+	    "has each commit within %" PRId64 " s; that costs up to %" PRId64
+	    " MB a day, also on a quiet database",
+	    timeout_s, (DAY_S + timeout_s - 1) / timeout_s * WAL_FILE_MB);
 	summary_add(summary, "Clients", "stay connected");
 	if (n > 0)
 		summary_add(summary, "Data",
@@ -512,10 +570,17 @@ describe(void *state, const struct driver_attempt *attempt,
     struct why *why)
 {
 	const struct backup_setup *setup = state;
+	const struct backup_storage *storage = &setup->run.storage;
+	struct why flaw;
 
 	/* A mere change of --keep must work on a full disk. */
 	if (step->action != BACKUP_SETUP_STORE && !try_directory(setup, why))
 		return false;
+	if (backup_storage_is_exposed(
+		&storage->owner, storage->place.archive, &flaw))
+		language_line(stdout,
+		    "Warning: %s. Whoever can change the storage can become the database's superuser.",
+		    flaw.text);
 	if (setup->with_cron[0] != '\0')
 		language_line(stdout,
 		    "%s still has " FORMER_CRON
@@ -549,14 +614,17 @@ static bool
 turn_archive_on(const struct backup_setup *setup, struct why *why)
 {
 	char command[BACKUP_COMMAND_MAX], setting[BACKUP_COMMAND_MAX + 32];
+	char timeout[48];
 	const char *const argv[] = { "gaussha", "set", "--apply", "--yes",
 		"--db", setup->run.database, setting, "archive_mode=on",
-		setup->any_has_dest ? "archive_dest=''" : NULL, NULL };
+		timeout, setup->any_has_dest ? "archive_dest=''" : NULL, NULL };
 	static struct run tool;
 	bool ok;
 
 	backup_storage_archive_command(&setup->run.storage, command);
 	snprintf(setting, sizeof(setting), "archive_command=%s", command);
+	snprintf(timeout, sizeof(timeout), "archive_timeout=%" PRId64,
+	    wanted_timeout_s(setup));
 	tool = (struct run){ .argv = argv,
 		.deadline = moment_after(moment_now(), SET_MS) };
 	progress_begin_logged("turning the archive on");
@@ -633,3 +701,48 @@ const struct driver_command backup_setup_command = {
 	.describe = describe,
 	.act = act,
 };
+
+static bool
+try_on(const char *name, const struct cib_database *resource,
+    const struct backup_config *config, struct why *why)
+{
+	static struct backup_storage storage;
+	char trial[BACKUP_TRIAL_MAX];
+	const struct part_arguments arguments = { "try", resource->name,
+		trial };
+	struct remote_node *node;
+	bool ok;
+
+	backup_place_of(config->directory, config->instance, &storage.place);
+	if (!list_nodes(why) || !backup_storage_open(resource, &storage, why) ||
+	    !backup_storage_check(&storage, why))
+		return false;
+	node = remote_find(&nodes, name);
+	if (node == NULL)
+		return why_fail(why, "corosync.conf does not list it");
+	if (!backup_trial_begin(
+		&storage.owner, storage.place.archive, trial, why))
+		return false;
+	ok = remote_ask(node, &backup_setup_part, &arguments) ||
+	     why_fail(why, "%s", node->why.text);
+	backup_trial_end(&storage.owner, trial);
+	return ok;
+}
+
+void
+backup_setup_warn_of_node(const char *name)
+{
+	struct backup_config config;
+	static struct cib cib;
+	struct why why;
+
+	if (!cib_query_resources(&cib, &why))
+		return;
+	for (unsigned i = 0; i < cib.ndatabases; i++)
+		if (backup_config_query(cib.databases[i].name, &config, &why) >
+			0 &&
+		    !try_on(name, &cib.databases[i], &config, &why))
+			language_line(stdout,
+			    "Warning: the trial of the backups' storage %s on %s has failed: %s. Without that storage it can make no backup, and as the primary it archives no WAL.",
+			    config.directory, name, why.text);
+}

@@ -86,15 +86,17 @@ bool
 backup_storage_read_archiving(const struct backup_storage *storage,
     struct backup_archiving *ret_archiving, struct why *why)
 {
-	enum { MODE, COMMAND, DEST, COUNT };
+	enum { MODE, COMMAND, DEST, TIMEOUT, COUNT };
 	struct conf_setting settings[COUNT] = {
 		[MODE] = { .name = "archive_mode" },
 		[COMMAND] = { .name = "archive_command" },
 		[DEST] = { .name = "archive_dest" },
+		[TIMEOUT] = { .name = "archive_timeout" },
 	};
 	const char *command = settings[COMMAND].value;
 	char wanted[BACKUP_COMMAND_MAX], directory[PATH_MAX] = "";
 	struct backup_archiving *archiving = ret_archiving;
+	double timeout_s;
 
 	if (!conf_file_read(
 		&storage->owner, "postgresql.conf", settings, COUNT, why))
@@ -102,6 +104,8 @@ backup_storage_read_archiving(const struct backup_storage *storage,
 	*archiving = (struct backup_archiving){
 		.has_dest = settings[DEST].value[0] != '\0',
 	};
+	if (conf_value_integer(settings[TIMEOUT].value, "s", &timeout_s))
+		archiving->timeout_s = (int64_t)timeout_s;
 	if (!conf_value_is_on(settings[MODE].value))
 		return true;
 	snprintf(archiving->present, BACKUP_COMMAND_MAX, "%.500s",
@@ -286,6 +290,79 @@ backup_storage_check(const struct backup_storage *storage, struct why *why)
 		    why, "%s does not respond", storage->place.archive);
 	flaw.text[WHY_MAX - 1] = '\0';
 	return flaw.text[0] == '\0' || why_fail(why, "%s", flaw.text);
+}
+
+/* The owner's own group may write. */
+static bool
+is_entry_exposed(const struct instance *owner, const char *path,
+    const struct stat *st, struct why *why)
+{
+	if (S_ISLNK(st->st_mode))
+		why_set(why, "%.300s is a link", path);
+	else if (st->st_uid != 0 && st->st_uid != owner->uid)
+		why_set(why, "%.300s belongs to the user id %u", path,
+		    (unsigned)st->st_uid);
+	else if ((st->st_mode & S_IWOTH) != 0)
+		why_set(why, "every user can write to %.300s", path);
+	else if ((st->st_mode & S_IWGRP) != 0 && st->st_gid != 0 &&
+		 st->st_gid != owner->gid)
+		why_set(why, "the group id %u can write to %.300s",
+		    (unsigned)st->st_gid, path);
+	else
+		return false;
+	return true;
+}
+
+/* Examines the path and so many levels below it. */
+static bool
+/* NOLINTNEXTLINE(misc-no-recursion) */
+is_tree_exposed(const struct instance *owner, const char *path, unsigned depth,
+    struct why *why)
+{
+	const struct dirent *entry;
+	char below[PATH_MAX];
+	bool is_exposed;
+	DIR *directory;
+	struct stat st;
+
+	if (lstat(path, &st) != 0)
+		return false;
+	is_exposed = is_entry_exposed(owner, path, &st, why);
+	if (depth == 0 || !S_ISDIR(st.st_mode) ||
+	    (directory = opendir(path)) == NULL)
+		return is_exposed;
+	while (!is_exposed && (entry = readdir(directory)) != NULL)
+		is_exposed = strcmp(entry->d_name, ".") != 0 &&
+			     strcmp(entry->d_name, "..") != 0 &&
+			     (size_t)snprintf(below, sizeof(below), "%s/%s",
+				 path, entry->d_name) < sizeof(below) &&
+			     is_tree_exposed(owner, below, depth - 1, why);
+	closedir(directory);
+	return is_exposed;
+}
+
+/* The path up to the storage's own directory is root's choice, and may have
+ * links.  The catalog is examined down to the control files of each backup. */
+bool
+backup_storage_is_exposed(
+    const struct instance *owner, const char *archive, struct why *why)
+{
+	int n = (int)(strrchr(archive, '/') - archive);
+	char top[PATH_MAX], catalog[PATH_MAX];
+	struct owner_euid saved;
+	bool is_exposed;
+	struct stat st;
+
+	snprintf(top, sizeof(top), "%.*s", n > 0 ? n : 1, archive);
+	snprintf(catalog, sizeof(catalog), "%.*s/backup", n, archive);
+	if (!become(owner, &saved, NULL))
+		return false;
+	is_exposed =
+	    (stat(top, &st) == 0 && is_entry_exposed(owner, top, &st, why)) ||
+	    is_tree_exposed(owner, catalog, 4, why) ||
+	    is_tree_exposed(owner, archive, 1, why);
+	owner_euid_restore(&saved);
+	return is_exposed;
 }
 
 bool

@@ -46,6 +46,7 @@ struct backup_archiving {
 	bool has_dest;     /* archive_dest is set, and overrides the command */
 	char present[BACKUP_COMMAND_MAX]; /* either setting; "" if it is off */
 	uint64_t identifier; /* in the command; 0 if it names none */
+	int64_t timeout_s;   /* archive_timeout; 0: no limit */
 };
 
 bool backup_storage_read_archiving(const struct backup_storage *storage,
@@ -68,6 +69,12 @@ bool backup_storage_prepare(
 /* Returns true if the storage responds, is this database's, and is writable. */
 bool backup_storage_check(
     const struct backup_storage *storage, struct why *why);
+
+/* Returns true, and the first flaw, if an account other than root and the owner
+ * could change the archive or the backups beside it, or if a link leads there.
+ * What cannot be read is no flaw.  Hangs if the storage does. */
+bool backup_storage_is_exposed(
+    const struct instance *owner, const char *archive, struct why *why);
 
 /*
  * A trial proves that the nodes share a directory.  One node creates a hidden

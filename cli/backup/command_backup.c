@@ -5,6 +5,7 @@
 #include "cli/arguments.h"
 #include "cli/backup/backup_list.h"
 #include "cli/backup/backup_setup.h"
+#include "cli/backup/backup_timer.h"
 #include "cli/cib.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
@@ -135,6 +136,11 @@ make_due(const struct arguments *arguments)
 		    !backup_run_due(&setup.run, resource, &why))
 			status = output_failure(&why);
 	}
+	/* A node with a role has joined the cluster. */
+	if (setup.run.facts.role != BACKUP_ROLE_NONE &&
+	    setup.run.facts.config.directory[0] == '\0' &&
+	    !backup_timer_stop_if_unused(&cib, &why))
+		status = output_failure(&why);
 	return status;
 }
 

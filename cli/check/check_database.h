@@ -35,6 +35,12 @@ struct check_database {
 	struct check_region region;
 	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
 	struct archived_gap archive_gap;
+	/* The storage of gaussha backup setup, or "", and its flaws, or "". */
+	char storage[128];
+	bool archives_without_limit;
+	struct check_storage_flaws {
+		struct why foreign, exposed;
+	} storage_flaws;
 	struct why unfit;
 	char owner[64];
 	unsigned uid;

@@ -4,9 +4,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cli/backup/backup_owner.h"
+#include "cli/backup/backup_storage.h"
 #include "cli/check/check_facts.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/programs/owner_process.h"
+#include "keeper/api/storage_claim.h"
+#include "lib/shell_words.h"
 
 #define ARCHIVE_MS   5000
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
@@ -38,15 +42,52 @@ observe_archive(const struct instance *instance, const char *command,
 	ret_gap->next[sizeof(ret_gap->next) - 1] = '\0';
 }
 
+static void
+find_flaws(const struct instance *instance, const void *archive,
+    struct moment deadline, void *ret_flaws)
+{
+	struct check_storage_flaws *flaws = ret_flaws;
+	struct why why;
+
+	(void)deadline;
+	if (!backup_owner_is_not_other(instance, archive, &why))
+		flaws->foreign = why;
+	if (backup_storage_is_exposed(instance, archive, &why))
+		flaws->exposed = why;
+}
+
+static void
+observe_storage(const struct instance *instance, const char *command,
+    const char *timeout, struct check_database *database)
+{
+	struct check_storage_flaws *flaws = &database->storage_flaws;
+	char archive[PATH_MAX];
+	double timeout_s;
+
+	if (strncmp(command, STORAGE_COMMAND_BEGIN,
+		strlen(STORAGE_COMMAND_BEGIN)) != 0 ||
+	    !wal_archived_directory(command, archive))
+		return;
+	snprintf(database->storage, sizeof(database->storage), "%.*s",
+	    (int)(strrchr(archive, '/') - archive), archive);
+	database->archives_without_limit =
+	    !conf_value_integer(timeout, "s", &timeout_s) || timeout_s < 1;
+	(void)owner_call(instance, find_flaws, archive,
+	    moment_after(moment_now(), ARCHIVE_MS), flaws, sizeof(*flaws));
+	flaws->foreign.text[WHY_MAX - 1] = '\0';
+	flaws->exposed.text[WHY_MAX - 1] = '\0';
+}
+
 void
 check_observe_wal(
     const struct instance *instance, struct check_database *database)
 {
-	enum { MODE, COMMAND, DEST, LEVEL, SLOT_LOG, TARGET };
+	enum { MODE, COMMAND, DEST, TIMEOUT, LEVEL, SLOT_LOG, TARGET };
 	struct conf_setting settings[] = {
 		[MODE] = { .name = "archive_mode" },
 		[COMMAND] = { .name = "archive_command" },
 		[DEST] = { .name = "archive_dest" },
+		[TIMEOUT] = { .name = "archive_timeout" },
 		[LEVEL] = { .name = "wal_level" },
 		[SLOT_LOG] = { .name = "enable_slot_log" },
 		[TARGET] = { .name = "recovery_time_target" },
@@ -64,6 +105,9 @@ check_observe_wal(
 	if (conf_value_is_on(settings[MODE].value))
 		observe_archive(instance, settings[COMMAND].value,
 		    settings[DEST].value, &database->archive_gap);
+	if (conf_value_is_on(settings[MODE].value))
+		observe_storage(instance, settings[COMMAND].value,
+		    settings[TIMEOUT].value, database);
 	database->loses_slots =
 	    strcasecmp(settings[LEVEL].value, "logical") == 0 &&
 	    !conf_value_is_on(settings[SLOT_LOG].value);
@@ -114,6 +158,37 @@ check_replay(
 		    "recovery_time_target=10");
 }
 
+static void
+check_storage(
+    const struct check_facts *facts, unsigned i, struct findings *findings)
+{
+	const struct check_database *database = &facts->databases[i];
+	const struct check_storage_flaws *flaws = &database->storage_flaws;
+	const char *name = facts->cluster.cib.databases[i].name;
+	char path[SHELL_WORDS_PATH_MAX];
+
+	shell_words_path(database->storage, path);
+	if (flaws->foreign.text[0] != '\0')
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_ARCHIVE_FOREIGN, name,
+			"this node cannot archive WAL: %s",
+			flaws->foreign.text),
+		    "gaussha set archive_mode=off --db %s --apply   # on a copy; or give it a directory of its own with gaussha backup setup",
+		    name);
+	else if (database->archives_without_limit)
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_ARCHIVE_UNLIMITED, name,
+			"archive_timeout is 0: the commits of a quiet database can stay out of the archive until the next backup"),
+		    "gaussha backup setup %s --db %s", path, name);
+	if (flaws->exposed.text[0] != '\0')
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_BACKUP_EXPOSED, name,
+			"%s: whoever can change the backups' storage can become the database's superuser",
+			flaws->exposed.text),
+		    "let only root and %s write in %s, and replace links by bind mounts",
+		    database->owner, path);
+}
+
 void
 decide_check_wal(const struct check_facts *facts, struct findings *findings)
 {
@@ -127,5 +202,6 @@ decide_check_wal(const struct check_facts *facts, struct findings *findings)
 				"wal_level is logical, but enable_slot_log is off: a logical replication slot that is made now does not survive a failover"),
 			    "enable_slot_log=on");
 		check_replay(facts, i, findings);
+		check_storage(facts, i, findings);
 	}
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/arguments.h"
+#include "cli/backup/backup_setup.h"
 #include "cli/corosync_settings.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
@@ -332,6 +333,8 @@ conclude(const struct change *it)
 	(void)small_file_remove(NODES_NOTE_DIRECTORY, NODES_NOTE);
 	if (!request->joins || request->is_replacement)
 		nodes_change_warn_of_keys();
+	if (request->joins)
+		backup_setup_warn_of_node(it->facts.node.name);
 	printf("%s %s. The cluster has %u nodes.\n", it->facts.node.name,
 	    request->joins ? "has joined and can take over" : "is removed",
 	    it->facts.nothers + request->joins);

@@ -78,6 +78,11 @@ struct session *session_open(const struct instance *instance,
 struct session *session_open_database(const struct instance *instance,
     const char *database, struct moment deadline, struct why *why);
 
+/* Returns true, and the reason, if pg_hba.conf does not admit a program of this
+ * name at the unix socket without a password. */
+bool session_is_barred(const struct instance *instance, const char *application,
+    struct moment deadline, struct why *why);
+
 /*
  * Connects by TCP to the replication port of another node. The pg_hba.conf
  * there must trust the owner's name from this node, which gs_rewind needs as

@@ -253,6 +253,29 @@ session_open_database(const struct instance *instance, const char *database,
 	return session;
 }
 
+bool
+session_is_barred(const struct instance *instance, const char *application,
+    struct moment deadline, struct why *why)
+{
+	const struct session_target target = { .key = "host",
+		.host = instance->socket_dir,
+		.port = instance->port,
+		.application = application,
+		.must_be_here = true };
+	struct session_refusal refusal;
+	struct session *session;
+
+	if (!session_is_socket_directory(target.host))
+		return false;
+	session =
+	    session_open_target(instance, &target, deadline, &refusal, why);
+	if (session == NULL)
+		return refusal.wants_password ||
+		       strstr(why->text, "pg_hba.conf") != NULL;
+	session_close(session);
+	return false;
+}
+
 struct session *
 session_open_peer(const struct instance *instance,
     const struct peer_address *peer, struct moment deadline,

@@ -6,10 +6,12 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <sys/stat.h>
 
 #include "cli/backup/backup_storage.h"
 #include "cli/restore/restore_unpack.h"
 #include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
@@ -57,6 +59,28 @@ an_archive_is_marked_with_its_database(void)
 	    command, "/usr/bin/env GAUSSHA_DATABASE=18446744073709551615 /");
 	CHECK(wal_archived_directory(command, directory) &&
 	      IS_STR(directory, scratch.datadir));
+}
+
+static void
+a_link_and_other_writers_expose_the_storage(void)
+{
+	char archive[PATH_MAX + 16], catalog[PATH_MAX + 16],
+	    link[PATH_MAX + 32];
+	struct owner_euid saved;
+
+	snprintf(archive, sizeof(archive), "%s/archive", scratch.datadir);
+	snprintf(catalog, sizeof(catalog), "%s/backup", scratch.datadir);
+	snprintf(link, sizeof(link), "%s/backups", catalog);
+	CHECK(owner_euid_switch(&storage.owner, &saved));
+	CHECK(mkdir(archive, 0700) == 0 && mkdir(catalog, 0700) == 0);
+	CHECK(!backup_storage_is_exposed(&storage.owner, archive, &why));
+	CHECK_EQ(chmod(archive, 01777), 0);
+	CHECK(backup_storage_is_exposed(&storage.owner, archive, &why));
+	CHECK_HAS(why.text, "every user can write to");
+	CHECK_EQ(symlink("..", link), 0);
+	CHECK(backup_storage_is_exposed(&storage.owner, archive, &why));
+	CHECK_HAS(why.text, "/backup/backups is a link");
+	owner_euid_restore(&saved);
 }
 
 static void
@@ -114,5 +138,6 @@ restored_data_has_its_target(void)
 }
 
 CHECK_CASES_WITH(set_up, tear_down, the_storage_has_its_layout,
+    a_link_and_other_writers_expose_the_storage,
     an_archive_is_marked_with_its_database, a_backup_has_a_note_of_its_release,
     the_locks_of_the_catalog_keep_their_bytes, restored_data_has_its_target)

@@ -11,11 +11,11 @@ static struct host {
 	int64_t now_s;
 	enum backup_mark mark;
 	uint64_t catalog;
-	bool archives[2], is_proven, has_timers;
+	bool archives[2], is_in_time, is_proven, has_timers;
 	struct backup_config config;
 	struct backup backup;
 	int64_t archived_since_s, restored_s;
-	char silent[8];
+	char silent[8], barred[8], foreign[32];
 } cluster = { .now_s = 1000, .config.is_off = true }, *host;
 
 static bool
@@ -26,6 +26,9 @@ observe(void *state, struct why *why)
 	(void)why;
 	setup->mark = host->mark;
 	setup->all_archive = host->archives[0] && host->archives[1];
+	setup->all_in_time = host->is_in_time;
+	strcpy(setup->barred, host->barred);
+	strcpy(setup->foreign.text, host->foreign);
 	strcpy(setup->silent, host->silent);
 	setup->run.facts = (struct backup_facts){ .config = host->config,
 		.catalog = { host->catalog, 1, &host->backup },
@@ -41,8 +44,9 @@ turn_archive_on(struct why *why)
 	host->archives[0] = true;
 	if (!walk_point(why))
 		return false;
-	host->archives[1] = true;
-	host->archived_since_s = host->now_s;
+	if (!host->archives[1])
+		host->archived_since_s = host->now_s;
+	host->archives[1] = host->is_in_time = true;
 	return true;
 }
 
@@ -102,7 +106,7 @@ is_set_up(const void *simulated, const void *expected)
 
 	(void)expected;
 	return end->archives[0] && end->archives[1] && end->is_proven &&
-	       end->has_timers && !end->config.is_off &&
+	       end->is_in_time && end->has_timers && !end->config.is_off &&
 	       end->config.keep == 7 &&
 	       strcmp(end->config.directory, "/mnt") == 0 &&
 	       end->backup.start_s > end->archived_since_s;
@@ -144,6 +148,19 @@ an_archive_that_was_turned_off_gets_a_new_backup(void)
 }
 
 static void
+a_former_setup_gets_its_limit_without_a_new_backup(void)
+{
+	int64_t start_s;
+
+	CHECK_EQ(walk_once(&walk), 0);
+	start_s = cluster.backup.start_s;
+	cluster.is_in_time = false;
+	CHECK_GT(walk_all(&walk), 0);
+	CHECK(is_set_up(&cluster, NULL));
+	CHECK_EQ(cluster.backup.start_s, start_s);
+}
+
+static void
 a_restored_database_gets_a_new_backup(void)
 {
 	CHECK_EQ(walk_once(&walk), 0);
@@ -177,7 +194,18 @@ a_directory_that_is_not_known_to_be_free_is_refused(void)
 	refuses("n2 is offline");
 }
 
-CHECK_CASES(an_interrupted_setup_is_finished_by_repeating_it,
+static void
+another_cluster_s_storage_and_a_barred_login_change_nothing(void)
+{
+	strcpy(cluster.barred, "n2");
+	refuses("pg_hba.conf on n2 does not admit gs_probackup");
+	strcpy(cluster.foreign, "it belongs to another cluster");
+	refuses("it belongs to another cluster");
+}
+
+CHECK_CASES(a_former_setup_gets_its_limit_without_a_new_backup,
+    another_cluster_s_storage_and_a_barred_login_change_nothing,
+    an_interrupted_setup_is_finished_by_repeating_it,
     an_archive_that_was_turned_off_gets_a_new_backup,
     a_restored_database_gets_a_new_backup,
     a_directory_that_is_not_known_to_be_free_is_refused)

@@ -734,6 +734,25 @@ an_archive_without_a_command_is_a_warning(void)
 }
 
 static void
+the_flaws_of_the_backups_storage_are_told(void)
+{
+	struct check_database *database = &facts.databases[0];
+
+	all_is_well();
+	strcpy(database->storage, "/mnt");
+	database->archives_without_limit = true;
+	CHECK(finds(SEVERITY_WARNING, "db", "archive_timeout is 0",
+	    "gaussha backup setup /mnt --db db"));
+	why_set(&database->storage_flaws.exposed, "/mnt/backup is a link");
+	CHECK(
+	    finds(SEVERITY_WARNING, "db", "/mnt/backup is a link", "in /mnt"));
+	why_set(&database->storage_flaws.foreign, "it is another cluster's");
+	CHECK(finds(
+	    SEVERITY_FAULT, "db", "another cluster's", "archive_mode=off"));
+	CHECK(!finds(SEVERITY_WARNING, "db", "archive_timeout is 0", ""));
+}
+
+static void
 a_gap_in_the_archive_is_a_warning(void)
 {
 	all_is_well();
@@ -1269,6 +1288,7 @@ CHECK_CASES(the_remedy_for_an_invalid_parameter_has_its_name,
     hot_standby_is_not_advised_where_it_could_stop_a_start,
     a_server_that_hides_its_sessions_is_a_fault,
     an_archive_without_a_command_is_a_warning,
+    the_flaws_of_the_backups_storage_are_told,
     a_gap_in_the_archive_is_a_warning, slots_and_slow_replay_get_advice,
     a_database_that_does_not_run_is_a_warning,
     two_databases_must_not_share_a_name,

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * backup_timer.h - starts and stops this node's timer for backups.
+ *
+ * Pacemaker's unit starts the timer on every node.  The systemd of RHEL 8 logs
+ * each of its runs, so it is stopped in a cluster without backups.
+ */
+#ifndef CLI_BACKUP_BACKUP_TIMER_H
+#define CLI_BACKUP_BACKUP_TIMER_H
+
+#include <stdbool.h>
+
+struct cib;
+struct why;
+
+#define BACKUP_TIMER "gaussha-backup.timer"
+
+bool backup_timer_start(struct why *why);
+
+/* Does nothing if a database has backups set up, or if that is not known.  Call
+ * it only on a node whose configuration is the cluster's present one. */
+bool backup_timer_stop_if_unused(const struct cib *cib, struct why *why);
+
+#endif
