@@ -515,7 +515,6 @@ static void
 summarize(const struct backup_setup *setup, struct summary *summary)
 {
 	const struct backup_config *wanted = &setup->wanted;
-	int64_t timeout_s = wanted_timeout_s(setup);
 	size_t n = setup->run.facts.catalog.n;
 
 	summary_add(summary, "Action", "back up %s into %s, daily at %02u:%02u",
@@ -529,10 +528,6 @@ summarize(const struct backup_setup *setup, struct summary *summary)
 		summary_add(summary, "Nodes",
 		    "all archive into %s; a standby makes the backups",
 		    setup->run.storage.place.archive);
-	summary_add(summary, "Archive",
-	    "has each commit within %" PRId64 " s; that costs up to %" PRId64
-	    " MB a day, also on a quiet database",
-	    timeout_s, (DAY_S + timeout_s - 1) / timeout_s * WAL_FILE_MB);
 	summary_add(summary, "Clients", "stay connected");
 	if (n > 0)
 		summary_add(summary, "Data",
@@ -571,6 +566,7 @@ describe(void *state, const struct driver_attempt *attempt,
 {
 	const struct backup_setup *setup = state;
 	const struct backup_storage *storage = &setup->run.storage;
+	int64_t timeout_s = wanted_timeout_s(setup);
 	struct why flaw;
 
 	/* A mere change of --keep must work on a full disk. */
@@ -586,6 +582,10 @@ describe(void *state, const struct driver_attempt *attempt,
 		    "%s still has " FORMER_CRON
 		    ": delete it on every node, or two backups are made each day.",
 		    setup->with_cron);
+	language_line(stdout,
+	    "Each commit is archived within %u s. Even on a quiet database that takes up to %u MB a day; --archive-within changes it.",
+	    (unsigned)timeout_s,
+	    (unsigned)((DAY_S + timeout_s - 1) / timeout_s * WAL_FILE_MB));
 	summarize(setup, &question->summary);
 	question->unapplied = "Nothing was changed.";
 	if (!attempt->applies)
