@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a restored backup or a kept copy has: recovery.conf, the log of its
- * recovery, and postgresql.conf. Also the time of --to. */
+ * recovery, and postgresql.conf. Also the time of --to, the control files of a
+ * backup, and a page of WAL. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/backup/backup_tablespaces.h"
 #include "cli/restore/restore_result.h"
 #include "cli/restore/restore_time.h"
 #include "gauss/files/kept_copy.h"
+#include "gauss/files/wal_displaced.h"
 #include "gauss/files/wal_files.h"
+#include "lib/text.h"
 
 #define TEXT_MAX 8192
 
@@ -46,6 +50,31 @@ parse_time(const char *text)
 		abort();
 }
 
+static void
+parse_backup(const char *text)
+{
+	static struct backup_contents contents;
+	struct backup_tablespace tablespace;
+	struct text_line line;
+
+	if (backup_contents_parse_control(text, &contents))
+		(void)backup_contents_add_file(text, &contents);
+	if (text_next_line(&text, &line) &&
+	    backup_tablespace_parse(&line, text, &tablespace) &&
+	    strstr(tablespace.inner, "/../") != NULL)
+		abort();
+}
+
+static void
+parse_page(const uint8_t *data, size_t size)
+{
+	unsigned char page[WAL_PAGE_BYTES + 2] = { 0x74, 0xD0 };
+	struct wal_version version = { 0 };
+
+	memcpy(page + 2, data, size);
+	(void)wal_version_add_page(&version, page);
+}
+
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -59,6 +88,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	text[size] = '\0';
 	isolate(text);
 	parse_time(text);
+	parse_backup(text);
+	parse_page(data, size);
 	restore_result_parse_line(text, &log);
 	(void)restore_target_parse_time(text);
 	if (wal_archived_directory(text, directory) && directory[0] != '/')

@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/kept_copy.h"
 
+#include <glob.h>
+
 #include "gauss/files/conf_file.h"
+#include "gauss/files/tablespaces.h"
 #include "gauss/owner.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
@@ -14,6 +18,7 @@
 	"archive_mode = on\n"                                                  \
 	"archive_dest = '/mnt/archive'\n"                                      \
 	"ssl_cert_file = 'own.crt'\n"                                          \
+	"recovery_min_apply_delay = 1h\n"                                      \
 	"pgxc_node_name = 'dn'\n"
 
 static struct scratch scratch;
@@ -90,7 +95,8 @@ a_copy_shares_nothing_with_the_node(void)
 	      has("archive_dest", ""));
 	CHECK(has("unix_socket_directory", copy.datadir));
 	CHECK(has("max_logical_replication_workers", "0"));
-	CHECK(has("pgxc_node_name", "dn"));
+	CHECK(
+	    has("pgxc_node_name", "dn") && has("recovery_min_apply_delay", ""));
 	CHECK(!owner_file_exists(&copy, "postmaster.pid") &&
 	      !owner_file_exists(&copy, "failover"));
 	scratch_drop(&scratch);
@@ -144,7 +150,80 @@ the_new_directory_gets_the_certificates(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_CASES(a_copy_shares_nothing_with_the_node,
+#define FILES "pg_tblspc/2/PG_9.2_201611171_"
+
+/* Gives the node's database files in a tablespace elsewhere. */
+static void
+fill_tablespace(const char *file)
+{
+	char path[PATH_MAX + 128];
+
+	snprintf(
+	    path, sizeof(path), "%s/ssd/PG_9.2_201611171_dn", scratch.root);
+	scratch_directory(&scratch, path, 0700);
+	(void)TEXT_APPEND(path, "/%s", file);
+	scratch_write(&scratch, path, "");
+}
+
+static void
+keep_with_tablespace(char ret_name[TABLESPACE_NAME_MAX])
+{
+	char path[KEPT_DIRECTORY_MAX];
+
+	scratch = scratch_make();
+	copy = live = scratch_instance(&scratch);
+	CHECK_EQ(chown(scratch.root, scratch.uid, scratch.gid), 0);
+	scratch_file(&scratch, "postgresql.conf", SETTINGS);
+	scratch_directory(&scratch, inside(&live, "pg_tblspc"), 0700);
+	snprintf(path, sizeof(path), "%s/ssd", scratch.root);
+	scratch_directory(&scratch, path, 0700);
+	CHECK_EQ(symlink(path, inside(&live, "pg_tblspc/2")), 0);
+	fill_tablespace("former");
+	CHECK(kept_directory_can_move(&live, &why));
+	CHECK(!kept_directory_is_whole(&live, &why));
+	kept_directory_name(live.datadir, 1, path);
+	CHECK(kept_directory_move(&live, path, &why));
+	snprintf(copy.datadir, PATH_MAX, "%.300s", path);
+	CHECK(kept_copy_isolate(&copy, &why));
+	(void)tablespaces_private_name(copy.datadir, ret_name);
+	fill_tablespace("later");
+}
+
+static void
+a_copy_takes_its_tablespace_along_and_is_deleted_alone(void)
+{
+	char name[TABLESPACE_NAME_MAX];
+
+	keep_with_tablespace(name);
+	CHECK(kept_directory_is_whole(&copy, &why) &&
+	      has("pgxc_node_name", name));
+	CHECK(tablespaces_have_name(&copy, name));
+	CHECK(tablespaces_remove_private(&copy, &why));
+	CHECK(!tablespaces_have_name(&copy, name));
+	CHECK(owner_file_exists(&copy, FILES "dn/later"));
+	scratch_drop(&scratch);
+}
+
+static void
+a_copy_that_is_moved_back_gets_its_own_tablespace(void)
+{
+	char name[TABLESPACE_NAME_MAX];
+	glob_t kept;
+
+	keep_with_tablespace(name);
+	CHECK_EQ(rename(copy.datadir, live.datadir), 0);
+	for (int i = 0; i < 2; i++)
+		CHECK(kept_copy_take_tablespaces(&live, &why));
+	CHECK(owner_file_exists(&live, FILES "dn/former"));
+	CHECK_EQ(
+	    glob(inside(&live, FILES "dn.before-*/later"), 0, NULL, &kept), 0);
+	globfree(&kept);
+	scratch_drop(&scratch);
+}
+
+CHECK_CASES(a_copy_takes_its_tablespace_along_and_is_deleted_alone,
+    a_copy_that_is_moved_back_gets_its_own_tablespace,
+    a_copy_shares_nothing_with_the_node,
     a_copy_that_is_moved_is_isolated_anew_or_released,
     a_tablespace_elsewhere_is_not_taken_for_an_own_directory,
     the_new_directory_gets_the_certificates)

@@ -1,0 +1,208 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A trial fails for a backup or an archive that would not restore the cluster's rows, and a
+restore brings back the tablespaces on other disks."""
+import pathlib
+import re
+
+import pytest
+
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.pair_stage import PairStage
+from tests.harness.story import run_steps
+
+LONG_S = 600
+DATADIR = database.DATADIR
+TRIAL, UNPACKED = f"{DATADIR}.gaussha-trial", f"{DATADIR}.gaussha-restore"
+SHARED, SPACES = "/run/lab/storage", "/var/lib/spaces"
+ARCHIVE, CATALOG = f"{SHARED}/archive", f"-B {SHARED}/backup --instance db"
+COPY, COPY_PORT = "/var/lib/opengauss/test-system", 27400
+
+
+class ProofCase(Kept):
+    """The backups are made by hand, so that they can have the flaws of 0.7.0's."""
+    NODES, STAGE = 2, PairStage
+
+    def sql(self, *statements, node=None):
+        return database.sql(self.lab, node or self.stage.need_primary(), *statements, timeout=LONG_S)
+
+    def own(self, node, command):
+        return self.lab.exec_(node, "env", *database.ENVIRONMENT, "sh", "-ec", command,
+                              user=database.OWNER, timeout=LONG_S, check=True).stdout.strip()
+
+    def standby(self):
+        (node,) = set(self.stage.names) - {self.stage.need_primary()}
+        return node
+
+    def gaussha(self, *words, node=None, status=0, **options):
+        node = node or self.standby()
+        done = self.lab.exec_(node, "gaussha", *words, timeout=2 * LONG_S, **options)
+        said = done.stdout + done.stderr
+        print(node, "# gaussha", *words, "\n" + said, flush=True)
+        self.assertEqual(done.returncode, status)
+        return said
+
+    def begin(self):
+        self.stage.end_writing()
+        self.lab.exec_("n1", "install", "-d", "-o", database.OWNER, SHARED, ARCHIVE, check=True)
+        for node in self.stage.names:
+            self.lab.exec_(node, "install", "-d", "-o", database.OWNER, "-m", "700", SPACES,
+                           f"{SPACES}/a", f"{SPACES}/b", check=True)
+        self.gaussha("set", f"archive_command=/usr/libexec/gaussha/gaussha-archive %p {ARCHIVE}/%f",
+                     "archive_mode=on", "--apply", "--yes")
+        self.own(self.stage.need_primary(),
+                 f"gs_probackup init -B {SHARED}/backup; gs_probackup add-instance {CATALOG} -D {DATADIR}")
+
+    def add_tablespace(self):
+        self.sql(f"create tablespace a location '{SPACES}/a'",
+                 "create table orders (i int) tablespace a",
+                 "create index orders_i on orders (i) tablespace a",
+                 "insert into orders select generate_series(1, 5000)", "checkpoint", "checkpoint")
+
+    def back_up(self, options=f"-E $(echo {SPACES}/a/PG_*)"):
+        """Returns the backup's directory."""
+        return self.own(self.stage.need_primary(),
+                        f"gs_probackup backup {CATALOG} -b FULL -h {database.SOCKETS} -p {database.PORT} "
+                        f"-d postgres {options} >&2; ls -d {SHARED}/backup/backups/db/*/ | tail -1")
+
+    def archive_row(self, value):
+        name = self.sql(f"insert into orders values ({value})", "select pg_xlogfile_name(pg_switch_xlog())")
+        self.lab.wait_until(lambda: self.own("n1", f"ls {ARCHIVE}").count(name), LONG_S, "it is archived")
+
+    def leftovers(self, node):
+        return self.own(node, f"ls -d {DATADIR}.* {SPACES}/*/*gaussha* 2>/dev/null || true").split()
+
+
+@pytest.mark.release
+class RestoreProof(ProofCase):
+    @pytest.mark.timeout(4 * LONG_S)
+    def test_only_a_sound_backup_and_archive_are_proven(self):
+        run_steps(self)
+
+    def step_a_shutdown_that_hangs_is_replaced(self):
+        self.begin()
+        self.back_up("")
+        script = pathlib.Path(__file__).with_name("hold_shutdown.py").read_text(encoding="ascii")
+        ended = self.sql("select date_trunc('second', now())")
+        self.lab.wait_until(lambda: self.sql("select date_trunc('second', now())") != ended, LONG_S,
+                            "the backup's last second is over")
+        time, node = self.sql("select clock_timestamp()"), self.standby()
+        said = self.lab.exec_(node, "python3", "-", UNPACKED, "gaussha", "restore", "--to", time,
+                              stdin=script, timeout=LONG_S, check=True).stdout
+        self.assertIn("The last commit that was replayed", said)
+        self.assertNotIn("NOT REACHED", said)
+        self.assertRegex(self.own(node, f"grep -o 'received .* shutdown' {UNPACKED}/gaussha-recovery.log"),
+                         r"(?s)fast.*immediate.*fast")
+        self.own(node, f"rm -r {UNPACKED}")
+
+    def step_a_backup_without_its_tablespace_is_refused(self):
+        self.add_tablespace()
+        self.back_up("")
+        self.assertIn(f"it lacks the files of the tablespace in {SPACES}/a",
+                      self.gaussha("restore", "--trial", status=1))
+
+    def step_a_backup_with_it_is_proven_and_leaves_nothing(self):
+        self.backup = self.back_up()
+        self.assertRegex(self.gaussha("restore", "--trial"), r"\d+ tables and their indexes were read")
+        self.assertEqual(self.leftovers(self.standby()), [])
+        self.assertEqual(self.sql("select count(*) from orders", node=self.standby()), "5000")
+
+    def step_a_file_list_that_leads_outside_is_refused(self):
+        files = f"{self.backup}backup_content.control"
+        self.own("n1", f"sed -i.sound 's,\"path\":\"PG_VERSION\",\"path\":\"../PG_VERSION\",' {files}")
+        self.assertIn("names a file outside of the database", self.gaussha("restore", "--trial", status=1))
+        self.own("n1", f"mv {files}.sound {files}")
+
+    def step_the_wal_of_a_copy_fails_the_trial(self):
+        node = self.standby()
+        for value in range(4):
+            self.archive_row(value)
+        self.write_on_a_copy(node)
+        said = self.gaussha("restore", "--trial", status=1)
+        self.assertIn("the archive does not lead to the primary's present WAL", said)
+        self.assertIn("restored log file", self.own(node, "cat " + re.search(r"; see (\S+)", said)[1]))
+        if not database.is_double(self.lab):
+            self.assertIn("was displaced without a failover or restore",
+                          self.gaussha("restore", "--to", self.time, "--yes", status=1))
+
+    def write_on_a_copy(self, node):
+        """Its files displace the cluster's, as gaussha-archive of 0.7.0 allowed."""
+        gsql = f"gsql -At -h {COPY} -p {COPY_PORT} -d postgres -c"
+        self.own(node, f"""
+            files=$(basename $(ls -d {SPACES}/a/PG_* | grep -v gaussha))
+            gs_probackup restore {CATALOG} -D {COPY} -T {SPACES}/a={COPY}.a \
+                --external-mapping={SPACES}/a/$files={COPY}.a/$files
+            sed -i '/^replconninfo/d' {COPY}/postgresql.conf
+            printf '%s\\n' "port = {COPY_PORT}" "unix_socket_directory = '{COPY}'" "archive_mode = off" \
+                "synchronous_standby_names = ''" "enable_thread_pool = off" >>{COPY}/postgresql.conf
+            gs_ctl start -D {COPY} -t {LONG_S} -l {COPY}.log""")
+        names = []
+        for _ in range(3):
+            self.time = self.own(node, f"{gsql} 'select clock_timestamp()'")
+            self.own(node, f"{gsql} 'insert into orders values (-1)'")
+            names.append(self.own(node, f"{gsql} 'select pg_xlogfile_name(pg_switch_xlog())'"))
+        for name in names:
+            self.own(node, f"mv {ARCHIVE}/{name} {ARCHIVE}/{name}.$(date +%Y%m%dT%H%M%S); "
+                     f"cp {COPY}/pg_xlog/{name} {ARCHIVE}")
+        self.own(node, f"gs_ctl stop -D {COPY} -m immediate")
+
+
+@pytest.mark.real
+class RealTablespaces(ProofCase):
+    """The stand-in has no node names in its tablespaces, and cannot verify an index."""
+
+    @pytest.mark.timeout(6 * LONG_S)
+    def test_tablespaces_on_other_disks_are_proven_and_restored(self):
+        run_steps(self)
+
+    def rows(self, node):
+        return self.sql("select (select count(*) from orders), count(*) from later", node=node)
+
+    def step_a_damaged_index_fails_the_trial(self):
+        self.begin()
+        self.add_tablespace()
+        primary = self.stage.need_primary()
+        index = f"{DATADIR}/" + self.sql("select pg_relation_filepath('orders_i')")
+        self.own(primary, f"cp {index} {SPACES}/sound; "
+                 f"printf damaged | dd of={index} bs=1 seek=20000 conv=notrunc")
+        self.back_up()
+        self.own(primary, f"dd if={SPACES}/sound of={index} conv=notrunc")
+        self.assertRegex(self.gaussha("restore", "--trial", status=1),
+                         "orders in the database postgres cannot be read: .*verification failed")
+
+    def step_replaying_create_tablespace_spares_the_live_files(self):
+        self.back_up()
+        self.sql(f"create tablespace b location '{SPACES}/b'",
+                 "create table later tablespace b as select generate_series(1, 7) i",
+                 "create tablespace c relative location 'c'", "create table inside tablespace c as select 1 i",
+                 "create materialized view sums as select sum(i) from orders", "create index on sums (sum)",
+                 "create table columns (i int) with (orientation = column)", "insert into columns values (1)",
+                 "create table parts (i int primary key) partition by hash (i) (partition p, partition q)",
+                 "checkpoint")
+        primary = self.stage.need_primary()
+        files = self.own(primary, f"find {SPACES}/b -printf '%i %p\\n'")
+        self.gaussha("restore", "--trial", node=primary)
+        self.assertEqual(self.own(primary, f"find {SPACES}/b -printf '%i %p\\n'"), files)
+        self.assertEqual(self.leftovers(primary), [])
+
+    def step_one_command_restores_them_on_all_nodes(self):
+        time, self.former = self.sql("select clock_timestamp()"), self.stage.need_primary()
+        self.sql("delete from orders where i > 10", "truncate later")
+        self.gaussha("restore", "--to", time, "--yes", "--timeout", LONG_S)
+        self.stage.wait_whole(LONG_S)
+        for node in self.stage.names:
+            self.assertEqual(self.rows(node), "5000|7")
+            self.assertEqual(self.sql("select i from inside", node=node), "1")
+
+    def step_a_kept_copy_has_its_own_tablespaces(self):
+        self.kept = self.own(self.former, f"ls -d {DATADIR}.before-*")
+        self.gaussha("copy", "open", self.kept, node=self.former)
+        self.assertEqual(self.own(self.former, f"gsql -At -h {self.kept} -p 25400 -d postgres "
+                                  "-c 'select count(*) from orders, inside'"), "10")
+        self.gaussha("copy", "close", self.kept, node=self.former)
+
+    def step_the_restore_is_undone_with_that_copy(self):
+        self.gaussha("restore", self.kept, "--yes", "--timeout", LONG_S, node=self.former)
+        self.stage.wait_whole(LONG_S)
+        for node in self.stage.names:
+            self.assertEqual(self.rows(node), "10|0")
