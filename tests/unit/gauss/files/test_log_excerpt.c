@@ -88,7 +88,7 @@ the_archive_commands_own_error_is_preferred(void)
 	    AT("10:00:01") "LOG:  archive command failed with exit code 1\n"
 	    AT("10:00:01") "DETAIL:  The failed archive command was: upload\n"),
 	    "upload: error 503");
-	prefix = "user %u %m %d %h %p ";
+	prefix = "user %n %m %u %h %p ";
 	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
 	    "user Li " AT("10:00:01") "LOG:  archive command failed with exit code 1\n"),
 	    "LOG: archive command failed with exit code 1");
