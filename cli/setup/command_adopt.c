@@ -304,7 +304,7 @@ describe_release(void *state, const struct driver_attempt *attempt,
 		    "# Note: max_size_for_xlog_prune keeps the limit that GaussHA has set, so that WAL for a lost standby cannot fill the disk. openGauss's default is 2147483647.");
 	if (it->uses_archiver)
 		language_line(stdout,
-		    "Warning: archive_command runs gaussha-archive, which is removed with the package. Before that, copy it elsewhere and change archive_command on every node; otherwise WAL fills the primary's disk. gaussha set can do this only before the release.");
+		    "Warning: archive_command runs gaussha-archive, which is removed with the package. Before that and before a reboot, copy it elsewhere, change archive_command on every node, and delete .gaussha-owner in the archive; otherwise WAL fills the primary's disk. gaussha set can do this only before the release.");
 	plan_ask(question);
 	summary_add(
 	    summary, "Action", "the cluster stops managing %s", it->name);
