@@ -7,8 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 #include <unistd.h>
 
+#include "cli/backup/backup_catalog.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
@@ -20,6 +22,7 @@
 /* gs_probackup splits longer lines. */
 #define CONTROL_LINE_MAX 1022
 #define FILE_LINE_MAX    8192
+#define CHAIN_MAX        1000
 #define MAP_MAX          (256 * 1024)
 
 struct external_list {
@@ -276,17 +279,66 @@ read_file_list(
 	return ok;
 }
 
+/* ret_parent is "" for a full backup. */
+static bool
+read_contents(const char *directory, struct backup_contents *ret_contents,
+    char ret_parent[BACKUP_ID_MAX], struct why *why)
+{
+	static char text[MAP_MAX];
+	struct backup backup;
+
+	if (!read_file(directory, "backup.control", text, why))
+		return false;
+	backup_control_parse("0", text, &backup);
+	strcpy(ret_parent, backup.parent);
+	return (backup_contents_parse_control(text, ret_contents) ||
+		   why_fail(why, "%.300s/%s has an invalid line", directory,
+		       "backup.control")) &&
+	       read_file_list(directory, ret_contents, why);
+}
+
+static void
+take_larger(
+    struct backup_contents *contents, const struct backup_contents *other)
+{
+	for (size_t i = 0; i < contents->n; i++)
+		for (size_t j = 0; j < other->n; j++)
+			if (strcmp(contents->externals[i].path,
+				other->externals[j].path) == 0)
+				contents->externals[i].bytes =
+				    MAX(contents->externals[i].bytes,
+					other->externals[j].bytes);
+}
+
+/* An increment lists no size for an unchanged file. gs_probackup reports a
+ * broken chain. */
 bool
 backup_contents_read(const char *directory,
     struct backup_contents *ret_contents, struct why *why)
 {
-	static char text[MAP_MAX];
+	static struct backup_contents earlier;
+	char parent[BACKUP_ID_MAX], path[PATH_MAX];
 
-	return read_file(directory, "backup.control", text, why) &&
-	       (backup_contents_parse_control(text, ret_contents) ||
-		   why_fail(why, "%.300s/%s has an invalid line", directory,
-		       "backup.control")) &&
-	       read_file_list(directory, ret_contents, why);
+	if (!read_contents(directory, ret_contents, parent, why))
+		return false;
+	for (unsigned n = 0;
+	     n < CHAIN_MAX && ret_contents->n > 0 && parent[0] != '\0'; n++) {
+		snprintf(path, sizeof(path), "%s/../%s", directory, parent);
+		if (!read_contents(path, &earlier, parent, NULL))
+			break;
+		take_larger(ret_contents, &earlier);
+	}
+	return true;
+}
+
+uint64_t
+backup_contents_external_bytes(const struct backup_contents *contents)
+{
+	uint64_t bytes = 0;
+
+	for (size_t i = 0; i < contents->n; i++)
+		bytes += contents->externals[i].bytes;
+	return bytes;
 }
 
 /* A location outside the data directory may be named pg_location too. */

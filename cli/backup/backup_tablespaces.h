@@ -73,6 +73,9 @@ bool backup_contents_parse_control(
 bool backup_contents_add_file(
     const char *line, struct backup_contents *contents);
 
+/* A backup's restored_bytes does not include these. Pure. */
+uint64_t backup_contents_external_bytes(const struct backup_contents *contents);
+
 /*
  * The functions below read a backup's directory in the catalog. Call them with
  * the owner's rights.

@@ -10,6 +10,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "cli/backup/backup_tablespaces.h"
 #include "cli/driver.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
@@ -166,6 +167,7 @@ judge_failure(const struct proof *proof, const struct why *why)
 	static struct restore now;
 	const struct instance *directory = &proof->unpacked.restored;
 	struct recovery_log log;
+	struct why flaw;
 
 	restore_result_read_log(directory, &log);
 	return decide_proof_outcome(&(struct proof_facts){
@@ -177,7 +179,7 @@ judge_failure(const struct proof *proof, const struct why *why)
 		(log.error[0] == '\0' && !server_stop_is_needed(directory)),
 	    .lacks_memory = strstr(why->text, "out of memory") != NULL ||
 			    strstr(why->text, "memory is temporarily") != NULL,
-	    .has_new_term = !restore_observe(&proof->order, &now, NULL) ||
+	    .has_new_term = !restore_observe(&proof->order, &now, &flaw) ||
 			    now.term != proof->restore.term });
 }
 
@@ -287,14 +289,21 @@ restore_proof_has_room(const struct instance *owner,
     const struct backup_place *place, const struct backup *backup,
     const char *parent, struct why *why)
 {
+	static struct backup_contents contents;
+	uint64_t bytes = (uint64_t)backup->restored_bytes;
 	char path[2 * PATH_MAX];
+	struct owner_euid saved;
 
-	(void)place;
+	snprintf(path, sizeof(path), "%s/%s", place->backups, backup->id);
+	if (owner_euid_switch(owner, &saved)) {
+		if (backup_contents_read(path, &contents, NULL))
+			bytes += backup_contents_external_bytes(&contents);
+		owner_euid_restore(&saved);
+	}
 	snprintf(path, sizeof(path), "%s%s" RESTORE_TRIAL_SUFFIX, parent,
 	    parent[0] == '\0' ? owner->datadir : strrchr(owner->datadir, '/'));
 	return owner_file_exists(owner, path) ||
-	       restore_unpack_fits(
-		   owner, path, (uint64_t)backup->restored_bytes, why);
+	       restore_unpack_fits(owner, path, bytes, why);
 }
 
 bool

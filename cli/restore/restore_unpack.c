@@ -6,7 +6,6 @@
 #include <libgen.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/param.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 
@@ -179,11 +178,10 @@ is_on_device(const struct restore *restore, const char *directory, dev_t device)
 	       found == device;
 }
 
-/* Returns the bytes of the tablespaces that are unpacked on this device, or of
- * all that are unpacked elsewhere if it is NULL. */
+/* Returns the bytes of the tablespaces that are unpacked on this device. */
 static uint64_t
 tablespace_bytes(const struct restore *restore,
-    const struct restore_layout *layout, const dev_t *device)
+    const struct restore_layout *layout, dev_t device)
 {
 	const struct backup_contents *contents = &layout->contents;
 	uint64_t bytes = 0;
@@ -192,9 +190,8 @@ tablespace_bytes(const struct restore *restore,
 		for (size_t j = 0; j < contents->n; j++)
 			if (strcmp(layout->tablespaces[i].external,
 				contents->externals[j].path) == 0 &&
-			    (device == NULL ||
-				is_on_device(restore,
-				    layout->tablespaces[i].location, *device)))
+			    is_on_device(restore,
+				layout->tablespaces[i].location, device))
 				bytes += contents->externals[j].bytes;
 	return bytes;
 }
@@ -203,17 +200,15 @@ static bool
 fits_on_disk(const struct restore *restore, const struct restore_layout *layout,
     const char *directory, struct why *why)
 {
-	const uint64_t all = (uint64_t)restore->source.backup.restored_bytes;
 	struct restore_disk disk;
 	uint64_t bytes;
 	dev_t device;
 
 	if (!measure_disk(&restore->present, directory, &disk, &device, why))
 		return false;
-	bytes = tablespace_bytes(restore, layout, &device);
+	bytes = tablespace_bytes(restore, layout, device);
 	if (is_on_device(restore, restore->restored.datadir, device))
-		bytes +=
-		    all - MIN(all, tablespace_bytes(restore, layout, NULL));
+		bytes += (uint64_t)restore->source.backup.restored_bytes;
 	return restore_unpack_fits(&restore->present, directory, bytes, why);
 }
 
@@ -224,7 +219,9 @@ has_room(const struct restore *restore, const struct restore_layout *layout,
 	if (restore->order.is_trial)
 		return restore_unpack_fits(&restore->present,
 		    restore->restored.datadir,
-		    (uint64_t)restore->source.backup.restored_bytes, why);
+		    (uint64_t)restore->source.backup.restored_bytes +
+			backup_contents_external_bytes(&layout->contents),
+		    why);
 	for (size_t i = 0; i < layout->n; i++)
 		if (layout->tablespaces[i].inner[0] == '\0' &&
 		    !fits_on_disk(

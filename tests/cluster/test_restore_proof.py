@@ -93,13 +93,12 @@ class RestoreProof(ProofCase):
         self.assertNotIn("NOT REACHED", said)
         self.assertRegex(self.own(node, f"grep -o 'received .* shutdown' {UNPACKED}/gaussha-recovery.log"),
                          r"(?s)fast.*immediate.*fast")
-        self.own(node, f"rm -r {UNPACKED}")
+        self.own(node, f"rm -r {UNPACKED} {SHARED}/backup/backups/db/*/")
 
     def step_a_backup_without_its_tablespace_is_refused(self):
         self.add_tablespace()
         self.back_up("")
-        self.assertIn(f"it lacks the files of the tablespace in {SPACES}/a",
-                      self.gaussha("restore", "--trial", status=1))
+        self.assertIn("with all its tablespaces", self.gaussha("restore", "--trial", status=1))
 
     def step_a_backup_with_it_is_proven_and_leaves_nothing(self):
         self.backup = self.back_up()
