@@ -56,6 +56,7 @@ backup_properties_query(const char *database, const char *node,
 		[BACKUP_PROPERTY_RESULT] = ret_properties->result,
 		[BACKUP_PROPERTY_STORAGE] = ret_properties->storage,
 		[BACKUP_PROPERTY_OPTIONS] = ret_properties->options,
+		[BACKUP_PROPERTY_PROVING] = ret_properties->proving,
 	};
 	char name[BACKUP_TEXT_MAX];
 	struct cib_answer answer;
@@ -190,7 +191,9 @@ backup_control_parse(
 		.start_s = is_id(id) ? strtoll(id, NULL, 36) : 0,
 		.bytes = find_number(text, "data-bytes") +
 			 find_number(text, "wal-bytes"),
-		.restored_bytes = find_number(text, "pgdata-bytes") +
+		/* Only the second includes the outer tablespaces. */
+		.restored_bytes = MAX(find_number(text, "pgdata-bytes"),
+				      find_number(text, "uncompressed-bytes")) +
 				  find_number(text, "wal-bytes"),
 	};
 	TEXT_COPY(backup->id, id);

@@ -45,6 +45,7 @@ struct backup_properties {
 	char result[BACKUP_TEXT_MAX];
 	char storage[BACKUP_TEXT_MAX]; /* of one node */
 	char options[BACKUP_TEXT_MAX];
+	char proving[BACKUP_TEXT_MAX];
 };
 
 bool backup_properties_query(const char *database, const char *node,

@@ -9,11 +9,15 @@
 
 #include "cli/admin/command_run.h"
 #include "cli/backup/backup_make.h"
+#include "cli/backup/backup_owner.h"
+#include "cli/backup/decide_proof.h"
 #include "cli/cib.h"
 #include "cli/driver.h"
+#include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
 #include "cli/tool.h"
+#include "gauss/files/conf_file.h"
 #include "lib/run.h"
 #include "lib/text.h"
 
@@ -33,6 +37,31 @@ role_of(const struct selection *selection, const struct status_node *self)
 	return node.is_primary ? BACKUP_ROLE_PRIMARY : BACKUP_ROLE_NONE;
 }
 
+static void
+read_nodes(const struct status_database *database, struct backup_run *run)
+{
+	struct backup_facts *facts = &run->facts;
+
+	facts->nnodes = 0;
+	run->online[0] = '\0';
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next) {
+		if (!status_lookup_is_online(node))
+			continue;
+		(void)TEXT_APPEND(run->online, "%s ", node->name);
+		if (node->has_database && facts->nnodes < PARTITION_NODES_MAX)
+			facts->nodes[facts->nnodes++] =
+			    command_run_node_of(node);
+	}
+}
+
+static bool
+is_primary(const struct backup_facts *facts)
+{
+	return decide_run(RUN_PRIMARY, facts->nodes, facts->nnodes) ==
+	       facts->node_id;
+}
+
 static bool
 observe_role(struct backup_run *run, struct why *why)
 {
@@ -49,9 +78,20 @@ observe_role(struct backup_run *run, struct why *why)
 	    self != NULL ? role_of(&selection, self) : BACKUP_ROLE_NONE;
 	run->facts.has_primary =
 	    command_run_is_here(&selection, RUN_PRIMARY, NULL) >= 0;
+	run->facts.node_id = selection.status.node;
+	read_nodes(selection.database, run);
 	run->follows_region = status_lookup_follows_region(selection.database);
 	selection_close(&selection);
 	return true;
+}
+
+static bool
+has_cold_standbys(const struct instance *instance)
+{
+	struct conf_setting setting = { .name = "hot_standby" };
+
+	return conf_file_read(instance, "postgresql.conf", &setting, 1, NULL) &&
+	       conf_value_is_off(setting.value);
 }
 
 /* All but the identifier. */
@@ -69,6 +109,10 @@ observe_data(struct backup_run *run, const struct cib_database *resource,
 	run->facts.restored_s = resource->restored_s;
 	run->facts.upgrade = resource->upgrade;
 	run->facts.release = upgrade_store_number(&run->storage.owner, ".");
+	run->is_cold = has_cold_standbys(&run->storage.owner);
+	if (run->is_cold)
+		run->facts.role = decide_backup_cold_role(
+		    run->facts.role, is_primary(&run->facts));
 	return true;
 }
 
@@ -139,6 +183,7 @@ observe_result(struct backup_run *run, struct why *why)
 	if (!backup_properties_query(run->database, "", &properties, why))
 		return false;
 	backup_result_parse(properties.result, &run->facts.result);
+	backup_proving_parse(properties.proving, &run->facts.proving);
 	return true;
 }
 
@@ -174,6 +219,24 @@ store_result(struct backup_run *run, struct why *why)
 	    value, why);
 }
 
+static bool
+store_proving(struct backup_run *run, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+
+	backup_proving_format(&run->facts.proving, value);
+	return backup_run_store(backup_property_name(BACKUP_PROPERTY_PROVING,
+				    run->database, "", name),
+	    value, why);
+}
+
+static bool
+is_owner(const struct backup_run *run, struct why *why)
+{
+	return backup_owner_is_here(
+	    &run->storage.owner, run->storage.place.archive, why);
+}
+
 /* The exit status of gs_probackup does not prove that there is a backup. */
 static bool
 has_new_backup(const struct backup_run *run, struct why *why)
@@ -182,7 +245,7 @@ has_new_backup(const struct backup_run *run, struct why *why)
 
 	if (newest == NULL || newest->start_s < run->facts.result.begun_s)
 		return why_fail(why,
-		    "gs_probackup has ended without a backup of the status OK");
+		    "gs_probackup has ended without a complete backup of the status OK");
 	printf("Backup %s of %s is made on %s, and is valid.\n", newest->id,
 	    run->database, run->facts.node);
 	return true;
@@ -197,6 +260,10 @@ conclude(struct backup_run *run, bool ok, struct why *why)
 	result->ended_s = time(NULL);
 	TEXT_COPY(result->node, run->facts.node);
 	result->failure[0] = '\0';
+	if (ok || run->facts.role == BACKUP_ROLE_PRIMARY)
+		result->failing_s = 0;
+	if (!ok && result->failing_s == 0)
+		result->failing_s = result->ended_s;
 	if (!ok)
 		backup_text_append(result->failure, why->text);
 	/* A catalog that could not be read says nothing of the backups. */
@@ -235,6 +302,7 @@ static bool
 work_locked(struct backup_run *run, bool is_forced, struct why *why)
 {
 	enum backup_work work;
+	bool ok;
 
 	if (!observe_catalog(run, why) || !observe_result(run, why))
 		return false;
@@ -242,14 +310,17 @@ work_locked(struct backup_run *run, bool is_forced, struct why *why)
 	run->facts.result = decide_backup_result(&run->facts);
 	if (work == BACKUP_WORK_MAKE)
 		return make_backup(run, why);
-	if (work == BACKUP_WORK_DELETE)
-		return conclude(run,
-		    backup_storage_prune(&run->storage, &run->facts, why), why);
-	return store_result(run, why);
+	if (work != BACKUP_WORK_DELETE)
+		return store_result(run, why);
+	ok = backup_storage_prune(&run->storage, &run->facts, why);
+	return ok && run->facts.result.failure[0] == '\0'
+		   ? store_result(run, why)
+		   : conclude(run, ok, why);
 }
 
 struct locking {
 	const struct backup_storage *storage;
+	enum backup_lock lock;
 	int64_t timeout_ms;
 	int fd;
 };
@@ -260,47 +331,249 @@ try_lock(void *context, struct why *why)
 	struct locking *locking = context;
 
 	(void)why;
-	locking->fd = backup_catalog_lock(&locking->storage->owner,
-	    &locking->storage->place, BACKUP_LOCK_MAKE);
+	locking->fd = backup_catalog_lock(
+	    &locking->storage->owner, &locking->storage->place, locking->lock);
 	return (struct driver_step){
 		.verdict = locking->fd == -EAGAIN ? DRIVER_WAIT : DRIVER_DONE,
 		.timeout_ms = locking->timeout_ms,
 	};
 }
 
+/* Returns the lock's descriptor, -EAGAIN if another process has it, or another
+ * -errno with *why. */
+static int
+take_lock(const struct backup_run *run, enum backup_lock lock, bool waits,
+    struct why *why)
+{
+	struct locking locking = { &run->storage, lock, waits ? LOCK_MS : 0,
+		-1 };
+
+	if (!is_owner(run, why))
+		return -EPERM;
+	if (!driver_await(
+		"waiting for another backup", try_lock, &locking, why))
+		return -EAGAIN;
+	if (locking.fd < 0)
+		why_set(why, "%s cannot be locked: %s",
+		    run->storage.place.backups, strerror(-locking.fd));
+	return locking.fd;
+}
+
+/*
+ * NFS 3 keeps the lock of a dead node until that node has booted again.  For a
+ * lock that is taken, and the last attempt that Pacemaker knows: returns true
+ * and sets *why if its node is offline and has never ended it.
+ */
+static bool
+is_lock_lost(const struct backup_run *run, const char *node, int64_t ended_s,
+    const char *failure, struct why *why)
+{
+	if (!run->facts.has_primary || node[0] == '\0' ||
+	    text_has_word(run->online, node) ||
+	    (ended_s != 0 && strstr(failure, BACKUP_LOCK_FILE) == NULL))
+		return false;
+	why_set(why,
+	    "%s is offline but still has its lock: boot it, or if it is dead, delete the file " BACKUP_LOCK_FILE
+	    " in %s",
+	    node, run->storage.place.backups);
+	return true;
+}
+
+/* Returns as backup_run_now() does.  The result is read again, because the
+ * holder may have begun a moment ago. */
+static int
+explain_busy(struct backup_run *run, struct why *why)
+{
+	struct backup_result *result = &run->facts.result;
+
+	if (!observe_result(run, why))
+		return -1;
+	if (!is_lock_lost(
+		run, result->node, result->ended_s, result->failure, why)) {
+		if (result->ended_s == 0 && result->node[0] != '\0')
+			why_set(why, "another backup of %s is running on %s",
+			    run->database, result->node);
+		else
+			why_set(why, "another backup of %s is running",
+			    run->database);
+		return 0;
+	}
+	if (result->ended_s == 0) {
+		*result = decide_backup_result(&run->facts);
+		result->failure[0] = '\0';
+		backup_text_append(result->failure, why->text);
+		(void)store_result(run, &(struct why){ "" });
+	}
+	return -1;
+}
+
 /* Returns as backup_run_now() does. */
 static int
 work(struct backup_run *run, bool is_forced, struct why *why)
 {
-	struct locking locking = { &run->storage, is_forced ? LOCK_MS : 0, -1 };
+	const int fd = take_lock(run, BACKUP_LOCK_MAKE, is_forced, why);
 	bool ok;
 
-	if (!driver_await(
-		"waiting for another backup", try_lock, &locking, why)) {
-		why_set(why, "another backup of %s is running", run->database);
-		return 0;
-	}
-	if (locking.fd < 0) {
-		why_set(why, "%s cannot be locked: %s",
-		    run->storage.place.backups, strerror(-locking.fd));
-		return -1;
-	}
+	if (fd < 0)
+		return fd == -EAGAIN ? explain_busy(run, why) : -1;
 	ok = work_locked(run, is_forced, why);
-	close(locking.fd);
+	close(fd);
 	return ok ? 1 : -1;
+}
+
+/* Notes a verdict beside its backup, and returns the outcome that counts.  A
+ * restore of the cluster replaces the WAL that a proof reads. */
+static enum proof_outcome
+note_verdict(struct backup_run *run, const char *id, enum proof_outcome outcome,
+    struct why *why)
+{
+	const int64_t restored_s = run->facts.restored_s;
+	struct backup_proof proof = { .time_s = time(NULL),
+		.verdict = outcome == PROOF_PASSED ? BACKUP_PROVEN
+						   : BACKUP_DISPROVEN };
+
+	if (outcome != PROOF_PASSED && outcome != PROOF_FAILED)
+		return outcome;
+	TEXT_COPY(proof.node, run->facts.node);
+	if (outcome == PROOF_FAILED)
+		backup_text_append(proof.failure, why->text);
+	/* The verdict has taken long, and is kept if Pacemaker does not answer.
+	 */
+	(void)backup_run_observe_node(run, &(struct why){ "" });
+	if (run->facts.restored_s != restored_s) {
+		why_set(why, "the database was restored meanwhile");
+		return PROOF_NOT_TRIED;
+	}
+	return is_owner(run, why) && backup_proof_write(&run->storage.owner,
+					 &run->storage.place, id, &proof, why)
+		   ? outcome
+		   : PROOF_NOT_TRIED;
+}
+
+static bool
+prove_backup(struct backup_run *run, struct why *why)
+{
+	struct backup_facts *facts = &run->facts;
+	enum proof_outcome outcome;
+	char id[BACKUP_ID_MAX];
+	struct why reason = { "" };
+
+	TEXT_COPY(id, decide_proof_backup(facts)->id);
+	facts->proving.begun_s = time(NULL);
+	facts->proving.ended_s = 0;
+	TEXT_COPY(facts->proving.node, facts->node);
+	if (!store_proving(run, why))
+		return false;
+	outcome = restore_proof_run(
+	    run->database, id, facts->config.options.proof_directory, &reason);
+	outcome = note_verdict(run, id, outcome, &reason);
+	if (!observe_catalog(run, why))
+		return false;
+	facts->proving = decide_proof_ended(facts, outcome, reason.text);
+	if (!store_proving(run, why))
+		return false;
+	if (outcome == PROOF_FAILED)
+		return why_fail(why, "the backup %s has failed its proof: %s",
+		    id, reason.text);
+	if (outcome != PROOF_PASSED)
+		return why_fail(why, "the backup %s cannot be proven on %s: %s",
+		    id, facts->node, reason.text);
+	output_line_format(stdout, "Backup %s of %s is proven on %s.", id,
+	    run->database, facts->node);
+	return true;
+}
+
+/* All facts are read again, because a backup may have taken hours. */
+static bool
+prove_locked(struct backup_run *run, bool is_forced, struct why *why)
+{
+	bool is_due;
+
+	if (!backup_run_observe(run, why))
+		return false;
+	is_due = is_forced ? decide_proof_backup(&run->facts) != NULL
+			   : decide_proof_is_due(&run->facts);
+	run->facts.proving = decide_proof_state(&run->facts);
+	return is_due ? prove_backup(run, why) : store_proving(run, why);
+}
+
+/* Returns false and sets *why unless another proof is running. */
+static bool
+explain_busy_proof(struct backup_run *run, struct why *why)
+{
+	struct backup_proving *proving = &run->facts.proving;
+
+	if (!observe_result(run, why))
+		return false;
+	if (!is_lock_lost(
+		run, proving->node, proving->ended_s, proving->failure, why))
+		return true;
+	if (proving->ended_s == 0) {
+		*proving =
+		    decide_proof_ended(&run->facts, PROOF_NOT_TRIED, why->text);
+		(void)store_proving(run, &(struct why){ "" });
+	}
+	return false;
+}
+
+static bool
+prove(struct backup_run *run, bool is_forced, struct why *why)
+{
+	const int fd = take_lock(run, BACKUP_LOCK_PROVE, is_forced, why);
+	bool ok;
+
+	if (fd < 0)
+		return fd == -EAGAIN && explain_busy_proof(run, why);
+	ok = prove_locked(run, is_forced, why);
+	close(fd);
+	return ok;
+}
+
+bool
+backup_run_has_role(const struct backup_run *run, struct why *why)
+{
+	if (run->facts.role != BACKUP_ROLE_NONE)
+		return true;
+	if (run->is_cold && !is_primary(&run->facts))
+		return why_fail(why,
+		    "%s has hot_standby=off, so it can make backups only as the primary: type the command on the primary",
+		    run->facts.node);
+	return why_fail(why,
+	    "%s is neither the primary nor a standby that streams from it: see gaussha status",
+	    run->facts.node);
+}
+
+/* Without a schedule, no timer proves the backup or deletes the older ones. */
+static bool
+prove_and_delete(struct backup_run *run, struct why *why)
+{
+	bool ok = prove(run, true, why);
+	const int fd =
+	    ok ? take_lock(run, BACKUP_LOCK_MAKE, true, why) : -EPERM;
+
+	if (fd < 0)
+		return fd == -EAGAIN;
+	ok = observe_catalog(run, why) && observe_result(run, why) &&
+	     backup_storage_prune(&run->storage, &run->facts, why);
+	close(fd);
+	return ok;
 }
 
 int
 backup_run_now(struct backup_run *run, struct why *why)
 {
-	if (!backup_run_observe(run, why))
+	int result;
+
+	if (!backup_run_observe(run, why) || !backup_run_has_role(run, why))
 		return -1;
-	if (run->facts.role != BACKUP_ROLE_NONE)
-		return work(run, true, why);
-	why_set(why,
-	    "%s is neither the primary nor a standby that streams from it: see gaussha status",
-	    run->facts.node);
-	return -1;
+	result = work(run, true, why);
+	if (result <= 0 || run->facts.config.options.skips_proofs)
+		return result;
+	if (run->facts.config.is_off)
+		return prove_and_delete(run, why) ? 1 : -1;
+	output_line_format(stdout,
+	    "Its proof follows by itself, and older backups stay until then: see gaussha backup list.");
+	return 1;
 }
 
 static bool
@@ -339,6 +612,18 @@ has_work(const struct backup_facts *facts)
 	       decide_backup_work(facts) != BACKUP_WORK_NONE;
 }
 
+/* The same for the proofs. */
+static bool
+has_proof_work(const struct backup_facts *facts)
+{
+	const struct backup_proving state = decide_proof_state(facts);
+	char stored[BACKUP_TEXT_MAX], wanted[BACKUP_TEXT_MAX];
+
+	backup_proving_format(&facts->proving, stored);
+	backup_proving_format(&state, wanted);
+	return strcmp(stored, wanted) != 0 || decide_proof_is_due(facts);
+}
+
 /* The usual minute.  It runs no program: like gaussha-archive, it trusts the
  * identifier in archive_command. */
 static bool
@@ -348,16 +633,48 @@ is_idle(struct backup_run *run)
 	struct why flaw;
 
 	if (!backup_storage_read_archiving(&run->storage, &archiving, &flaw) ||
-	    !archiving.is_here || archiving.identifier == 0)
+	    !archiving.is_here || archiving.identifier == 0 ||
+	    !is_owner(run, &flaw))
 		return false;
 	run->storage.identifier = archiving.identifier;
 	if (!decide_backup_reads_catalog(&run->facts))
 		return backup_storage_check(&run->storage, &flaw);
-	return observe_catalog(run, &flaw) && !has_work(&run->facts);
+	return observe_catalog(run, &flaw) && !has_work(&run->facts) &&
+	       !has_proof_work(&run->facts);
 }
 
-/* A node without Pacemaker, data or a schedule has nothing to do.  If that
- * holds for all nodes, the keepers report the missing backup. */
+/* A failed backup does not delay the proof of an earlier one.  A verdict leads
+ * to a deletion, or to a new backup. */
+static bool
+do_due_work(struct backup_run *run, struct why *why)
+{
+	const struct backup_facts *facts = &run->facts;
+	const bool ok = !has_work(facts) || work(run, false, why) >= 0;
+	struct why other;
+
+	if (facts->catalog.system_identifier == 0 || !has_proof_work(facts))
+		return ok;
+	if (ok)
+		return prove(run, false, why) &&
+		       (!has_work(facts) || work(run, false, why) >= 0);
+	if (!prove(run, false, &other))
+		(void)output_failure(&other);
+	return false;
+}
+
+/* The timer's unit does not fail for it, because the keepers report a backup
+ * that no node makes.  But the journal must have the reason. */
+static bool
+skip(const struct backup_run *run, const struct why *why)
+{
+	output_line_format(stderr,
+	    "gaussha: this node takes no part in the backups of %s now: %s",
+	    run->database, why->text);
+	return true;
+}
+
+/* A node without a schedule, or on which the database has never run, has
+ * nothing to do or to say. */
 bool
 backup_run_due(struct backup_run *run, const struct cib_database *resource,
     struct why *why)
@@ -365,26 +682,36 @@ backup_run_due(struct backup_run *run, const struct cib_database *resource,
 	struct backup_facts *facts = &run->facts;
 	struct backup_properties stored = { 0 };
 	struct why flaw = { "" };
-	bool is_usable;
+	bool has_role, is_usable;
 
 	TEXT_COPY(run->database, resource->name);
-	if (!observe_role(run, why) ||
-	    !backup_properties_query(
-		run->database, facts->node, &stored, why) ||
-	    !backup_properties_config(&stored, &facts->config) ||
-	    facts->config.is_off || !observe_data(run, resource, why))
+	has_role = observe_role(run, why);
+	if (!backup_properties_query(run->database, facts->node, &stored, why))
+		return skip(run, why);
+	if (stored.config[0] == '\0' || !cib_database_has_run(resource))
 		return true;
+	if (!backup_properties_config(&stored, &facts->config))
+		return backup_config_query(run->database, &facts->config, why) >
+			   0 ||
+		       skip(run, why);
+	if (facts->config.is_off)
+		return true;
+	if (!has_role || !observe_data(run, resource, why))
+		return skip(run, why);
 	apply_config(run);
 	backup_result_parse(stored.result, &facts->result);
-	if ((stored.storage[0] == '\0' && is_idle(run)) ||
-	    !backup_storage_identify(&run->storage, why))
+	backup_proving_parse(stored.proving, &facts->proving);
+	if (stored.storage[0] == '\0' && is_idle(run))
 		return true;
+	if (!backup_storage_identify(&run->storage, why))
+		return skip(run, why);
 	is_usable = observe_catalog(run, &flaw);
 	if (is_usable)
 		check_archiving(&run->storage, &flaw);
+	is_usable =
+	    is_usable && is_owner(run, flaw.text[0] == '\0' ? &flaw : NULL);
 	if (!report_storage(run, stored.storage, flaw.text, why))
 		return false;
-	if (!is_usable)
-		return why_fail(why, "%s", flaw.text);
-	return !has_work(facts) || work(run, false, why) >= 0;
+	return is_usable ? do_due_work(run, why)
+			 : why_fail(why, "%s", flaw.text);
 }

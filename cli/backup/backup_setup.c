@@ -440,11 +440,7 @@ decide_is_possible(const struct backup_setup *setup, struct why *why)
 		return why_fail(why,
 		    "%s has another time zone than this node: give all nodes the same one, with timedatectl set-timezone",
 		    setup->other_zone);
-	if (run->facts.role == BACKUP_ROLE_NONE && !run->follows_region)
-		return why_fail(why,
-		    "%s is neither the primary nor a standby that streams from it: see gaussha status",
-		    run->facts.node);
-	return true;
+	return run->follows_region || backup_run_has_role(run, why);
 }
 
 /* Returns 0 if nothing is left to do. */

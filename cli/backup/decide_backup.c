@@ -6,30 +6,54 @@
 
 #include "lib/text.h"
 
-/* How far the clocks of two nodes may differ. */
-#define SKEW_S 3600
+#define DAY_S INT64_C(86400)
 /* gs_probackup has chosen its id this long after an attempt has begun. */
 #define LAUNCH_S 60
+
+enum backup_role
+decide_backup_cold_role(enum backup_role role, bool is_primary)
+{
+	return role != BACKUP_ROLE_NONE && is_primary ? BACKUP_ROLE_CHOSEN
+						      : BACKUP_ROLE_NONE;
+}
 
 static bool
 counts(const struct backup_facts *facts, const struct backup *backup)
 {
 	return backup->status == BACKUP_GOOD &&
-	       backup->start_s <= facts->now_s + SKEW_S;
+	       backup->start_s <= facts->now_s + BACKUP_SKEW_S;
+}
+
+static bool
+counts_as_full(const struct backup_facts *facts, const struct backup *backup)
+{
+	return counts(facts, backup) && backup->parent[0] == '\0';
+}
+
+static const struct backup *
+newest_with(const struct backup_facts *facts, enum backup_flaw worst)
+{
+	for (size_t i = facts->catalog.n; i-- > 0;) {
+		const struct backup *backup = &facts->catalog.backups[i];
+
+		if (counts(facts, backup) &&
+		    backup_flaw_of(&facts->catalog, backup) <= worst)
+			return backup;
+	}
+	return NULL;
 }
 
 const struct backup *
 decide_backup_newest(const struct backup_facts *facts)
 {
-	for (size_t i = facts->catalog.n; i-- > 0;)
-		if (counts(facts, &facts->catalog.backups[i]))
-			return &facts->catalog.backups[i];
-	return NULL;
+	return newest_with(facts, BACKUP_FLAW_PROOF);
 }
 
 static enum backup_event
 event_since(const struct backup_facts *facts, const struct backup *newest)
 {
+	if (newest_with(facts, BACKUP_FLAW_TABLESPACE) != newest)
+		return BACKUP_EVENT_TABLESPACE;
 	if (newest == NULL)
 		return BACKUP_EVENT_NONE;
 	if (newest->start_s < facts->restored_s)
@@ -53,6 +77,8 @@ decide_backup_result(const struct backup_facts *facts)
 	if (result.begun_s == 0 || result.ended_s != 0)
 		return result;
 	result.ended_s = facts->now_s;
+	if (result.failing_s == 0)
+		result.failing_s = facts->now_s;
 	TEXT_COPY(
 	    result.failure, result.good_s >= result.begun_s
 				? "the deletion of old backups was interrupted"
@@ -60,23 +86,40 @@ decide_backup_result(const struct backup_facts *facts)
 	return result;
 }
 
-static int64_t
-waits_s(const struct backup_facts *facts, const struct backup_result *result)
-{
-	if (result->failure[0] != '\0' &&
-	    strcmp(result->node, facts->node) == 0)
-		return BACKUP_RETRY_S;
-	if (facts->role == BACKUP_ROLE_CHOSEN)
-		return 0;
-	return facts->role == BACKUP_ROLE_STANDBY ? BACKUP_STANDBY_WAITS_S
-						  : BACKUP_PRIMARY_WAITS_S;
-}
-
 /* A time that a wrong clock has put into the future must delay nothing. */
 static int64_t
 past(const struct backup_facts *facts, int64_t time_s)
 {
-	return time_s <= facts->now_s + SKEW_S ? time_s : 0;
+	return time_s <= facts->now_s + BACKUP_SKEW_S ? time_s : 0;
+}
+
+/* The primary counts from the first failure.  Otherwise two standbys that fail
+ * in turn would keep it waiting for ever. */
+bool
+decide_backup_turn(
+    const struct backup_facts *facts, const struct backup_turn *turn)
+{
+	const int64_t due_s = past(facts, turn->due_s);
+	const int64_t failed_s = past(facts, turn->failed_s);
+	const int64_t first_s = past(facts, turn->failing_s);
+
+	if (failed_s != 0 && strcmp(turn->node, facts->node) == 0 &&
+	    facts->now_s < failed_s + BACKUP_RETRY_S)
+		return false;
+	switch (turn->role) {
+	case BACKUP_ROLE_CHOSEN:
+		return true;
+	case BACKUP_ROLE_STANDBY:
+		return facts->now_s >=
+		       MAX(due_s, failed_s) + BACKUP_STANDBY_WAITS_S;
+	case BACKUP_ROLE_PRIMARY:
+		return facts->now_s >=
+		       MAX(due_s, first_s != 0 ? first_s : failed_s) +
+			   BACKUP_PRIMARY_WAITS_S;
+	case BACKUP_ROLE_NONE:
+		break;
+	}
+	return false;
 }
 
 static int64_t
@@ -94,6 +137,10 @@ decide_backup_reads_catalog(const struct backup_facts *facts)
 	const struct backup_result *result = &facts->result;
 
 	return facts->role == BACKUP_ROLE_CHOSEN ||
+	       (!facts->config.options.skips_proofs &&
+		   (facts->proving.good_s != result->good_s ||
+		       facts->proving.waits_s != 0 ||
+		       facts->proving.has_failed)) ||
 	       past(facts, result->good_s) < due_since_s(facts) ||
 	       result->event != BACKUP_EVENT_NONE ||
 	       result->failure[0] != '\0' ||
@@ -109,47 +156,147 @@ decide_backup_is_missing(const struct backup_facts *facts)
 	       event_since(facts, newest) != BACKUP_EVENT_NONE;
 }
 
+/* Returns when a failed proof has made a new backup due, or 0.  After a second
+ * failure in a row the cause is lasting, and more backups would only fill the
+ * storage. */
+static int64_t
+disproven_s(const struct backup_facts *facts)
+{
+	const struct backup *last = NULL, *before = NULL;
+
+	for (size_t i = 0; i < facts->catalog.n; i++) {
+		if (!counts_as_full(facts, &facts->catalog.backups[i]))
+			continue;
+		before = last;
+		last = &facts->catalog.backups[i];
+	}
+	if (last == NULL || last->proof.verdict != BACKUP_DISPROVEN ||
+	    (before != NULL && before->proof.verdict == BACKUP_DISPROVEN))
+		return 0;
+	return MAX(past(facts, last->proof.time_s), last->start_s + 1);
+}
+
+static bool
+deletes_good_backup(const struct backup_facts *facts)
+{
+	for (size_t i = 0; i < facts->catalog.n; i++)
+		if (facts->catalog.backups[i].status == BACKUP_GOOD &&
+		    decide_backup_deletes(facts, &facts->catalog.backups[i]))
+			return true;
+	return false;
+}
+
 enum backup_work
 decide_backup_work(const struct backup_facts *facts)
 {
-	struct backup_result result = decide_backup_result(facts);
-	bool has_failed = result.failure[0] != '\0';
-	int64_t due_s = due_since_s(facts);
+	const struct backup_result result = decide_backup_result(facts);
+	const bool has_failed = result.failure[0] != '\0';
+	const bool is_chosen = facts->role == BACKUP_ROLE_CHOSEN;
+	const struct backup_turn turn = { .role = facts->role,
+		.due_s = MAX(due_since_s(facts), disproven_s(facts)),
+		.failed_s = has_failed ? result.ended_s : 0,
+		.failing_s = has_failed ? result.failing_s : 0,
+		.node = result.node };
 
 	/* The other phases restart the servers, or change their catalog. */
-	if (facts->config.is_off || facts->role == BACKUP_ROLE_NONE ||
+	if (facts->config.is_off || facts->now_s < turn.due_s ||
 	    (upgrade_state_is_open(facts->upgrade) &&
-		facts->upgrade.phase != UPGRADE_APPLIED))
+		facts->upgrade.phase != UPGRADE_APPLIED) ||
+	    !decide_backup_turn(facts, &turn))
 		return BACKUP_WORK_NONE;
-	if (has_failed)
-		due_s = MAX(due_s, past(facts, result.begun_s));
-	if (facts->now_s <
-	    MAX(due_s, has_failed ? past(facts, result.ended_s) : 0) +
-		waits_s(facts, &result))
-		return BACKUP_WORK_NONE;
-	if (result.good_s < due_s || (result.event == BACKUP_EVENT_UPGRADE &&
-					 facts->role == BACKUP_ROLE_CHOSEN))
+	if (result.good_s < turn.due_s ||
+	    (has_failed && result.good_s < past(facts, result.begun_s)) ||
+	    (is_chosen && (result.event == BACKUP_EVENT_UPGRADE ||
+			      result.event == BACKUP_EVENT_TABLESPACE)))
 		return BACKUP_WORK_MAKE;
-	return has_failed ? BACKUP_WORK_DELETE : BACKUP_WORK_NONE;
+	return has_failed || (is_chosen && deletes_good_backup(facts))
+		   ? BACKUP_WORK_DELETE
+		   : BACKUP_WORK_NONE;
+}
+
+/* Returns the time of the last restore, or the start of the first backup after
+ * the last upgrade, whichever is later; or 0. */
+static int64_t
+last_break_s(const struct backup_facts *facts)
+{
+	int64_t break_s = past(facts, facts->restored_s);
+	bool was_other = false;
+
+	for (size_t i = 0; i < facts->catalog.n; i++) {
+		const struct backup *backup = &facts->catalog.backups[i];
+		const bool is_other =
+		    !backup_suits_release(backup, facts->release);
+
+		if (!counts(facts, backup))
+			continue;
+		if (was_other && !is_other)
+			break_s = MAX(break_s, backup->start_s);
+		was_other = is_other;
+	}
+	return break_s;
+}
+
+/* Returns the start of the oldest full backup that --keep asks for, or 0 if
+ * there are too few.  The one that a restore or an upgrade has caused is an
+ * extra one. */
+static int64_t
+counted_since_s(const struct backup_facts *facts, int64_t break_s)
+{
+	const struct backup *extra = NULL;
+	unsigned n = 0;
+
+	for (size_t i = facts->catalog.n; i-- > 0 && break_s != 0;)
+		if (counts_as_full(facts, &facts->catalog.backups[i]) &&
+		    facts->catalog.backups[i].start_s >= break_s)
+			extra = &facts->catalog.backups[i];
+	for (size_t i = facts->catalog.n; i-- > 0;) {
+		const struct backup *backup = &facts->catalog.backups[i];
+
+		if (counts_as_full(facts, backup) && backup != extra &&
+		    backup->proof.verdict != BACKUP_DISPROVEN &&
+		    ++n == facts->config.keep)
+			return backup->start_s;
+	}
+	return 0;
+}
+
+/* A backup from before a restore or an upgrade stays until the schedule alone
+ * would have replaced it, and for at least a day, because a second try needs
+ * it. */
+static bool
+outlasts_break(const struct backup_facts *facts, const struct backup *backup,
+    int64_t break_s)
+{
+	const int64_t life_s = DAY_S * facts->config.keep *
+			       MAX(facts->config.options.full_days, 1);
+
+	return backup->start_s < break_s &&
+	       (facts->now_s < break_s + DAY_S ||
+		   facts->now_s < backup->start_s + life_s);
 }
 
 /* Returns the start of the oldest full backup that is kept, or 0 if all are. */
 static int64_t
 kept_since_s(const struct backup_facts *facts)
 {
-	unsigned n = 0;
+	const int64_t break_s = last_break_s(facts);
+	int64_t since_s = counted_since_s(facts, break_s), proven_s = 0;
 
 	if (event_since(facts, decide_backup_newest(facts)) !=
 	    BACKUP_EVENT_NONE)
 		return 0;
-	for (size_t i = facts->catalog.n; i-- > 0;) {
+	for (size_t i = 0; i < facts->catalog.n; i++) {
 		const struct backup *backup = &facts->catalog.backups[i];
 
-		if (counts(facts, backup) && backup->parent[0] == '\0' &&
-		    ++n == facts->config.keep)
-			return backup->start_s;
+		if (!counts_as_full(facts, backup))
+			continue;
+		if (outlasts_break(facts, backup, break_s))
+			since_s = MIN(since_s, backup->start_s);
+		if (backup->proof.verdict == BACKUP_PROVEN)
+			proven_s = backup->start_s;
 	}
-	return 0;
+	return facts->config.options.skips_proofs ? since_s
+						  : MIN(since_s, proven_s);
 }
 
 /* Without regard to the backups that are based on it. */

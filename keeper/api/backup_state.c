@@ -18,6 +18,7 @@ static const char *const events[] = {
 	[BACKUP_EVENT_NONE] = "nothing",
 	[BACKUP_EVENT_RESTORE] = "restore",
 	[BACKUP_EVENT_UPGRADE] = "upgrade",
+	[BACKUP_EVENT_TABLESPACE] = "tablespace",
 };
 
 const char *
@@ -28,6 +29,7 @@ backup_property_name(enum backup_property property, const char *database,
 		[BACKUP_PROPERTY_CONFIG] = "config",
 		[BACKUP_PROPERTY_RESULT] = "result",
 		[BACKUP_PROPERTY_OPTIONS] = "options",
+		[BACKUP_PROPERTY_PROVING] = "proving",
 	};
 
 	if (property == BACKUP_PROPERTY_STORAGE)
@@ -193,10 +195,36 @@ backup_config_format(
 		    config->since_s);
 }
 
+static void
+read_failure(const char *text, char ret_failure[BACKUP_TEXT_MAX])
+{
+	const char *failure = strstr(text, FAILURE);
+
+	if (failure != NULL)
+		backup_text_append(ret_failure, failure + strlen(FAILURE));
+}
+
+static void
+append_failure(char text[BACKUP_TEXT_MAX], const char *failure)
+{
+	if (failure[0] == '\0')
+		return;
+	backup_text_append(text, FAILURE);
+	backup_text_append(text, failure);
+}
+
+/* A zero is left out, so that the failure has more room. */
+static void
+append_number(char text[BACKUP_TEXT_MAX], const char *name, int64_t number)
+{
+	if (number != 0)
+		(void)text_append(text, BACKUP_TEXT_MAX, "%s%s=%" PRId64,
+		    text[0] != '\0' ? " " : "", name, number);
+}
+
 void
 backup_result_parse(const char *text, struct backup_result *ret_result)
 {
-	const char *failure = strstr(text, FAILURE);
 	char event[16];
 
 	*ret_result = (struct backup_result){
@@ -204,15 +232,14 @@ backup_result_parse(const char *text, struct backup_result *ret_result)
 		.took_s = read_number(text, "took"),
 		.begun_s = read_number(text, "begun"),
 		.ended_s = read_number(text, "ended"),
+		.failing_s = read_number(text, "failing"),
 	};
 	read_word(text, "node", ret_result->node, sizeof(ret_result->node));
 	read_word(text, "then", event, sizeof(event));
 	for (size_t i = 0; i < sizeof(events) / sizeof(events[0]); i++)
 		if (strcmp(event, events[i]) == 0)
 			ret_result->event = (enum backup_event)i;
-	if (failure != NULL)
-		backup_text_append(
-		    ret_result->failure, failure + strlen(FAILURE));
+	read_failure(text, ret_result->failure);
 }
 
 void
@@ -225,10 +252,52 @@ backup_result_format(
 	    " ended=%" PRId64 " node=%s",
 	    result->good_s, result->took_s, events[result->event],
 	    result->begun_s, result->ended_s, result->node);
-	if (result->failure[0] == '\0')
-		return;
-	backup_text_append(ret_text, FAILURE);
-	backup_text_append(ret_text, result->failure);
+	append_number(ret_text, "failing", result->failing_s);
+	append_failure(ret_text, result->failure);
+}
+
+void
+backup_proving_parse(const char *text, struct backup_proving *ret_proving)
+{
+	struct backup_proving *proving = ret_proving;
+
+	*proving = (struct backup_proving){
+		.proven_s = read_number(text, "proven"),
+		.waits_s = read_number(text, "waits"),
+		.has_failed = read_number(text, "failed") != 0,
+		.lacks_room = read_number(text, "full") != 0,
+		.begun_s = read_number(text, "begun"),
+		.ended_s = read_number(text, "ended"),
+		.failing_s = read_number(text, "failing"),
+		.good_s = read_number(text, "good"),
+		.place = read_number(text, "place"),
+	};
+	read_word(text, "node", proving->node, sizeof(proving->node));
+	read_word(text, "cramped", proving->cramped, sizeof(proving->cramped));
+	read_failure(text, proving->failure);
+}
+
+void
+backup_proving_format(
+    const struct backup_proving *proving, char ret_text[BACKUP_TEXT_MAX])
+{
+	ret_text[0] = '\0';
+	append_number(ret_text, "good", proving->good_s);
+	append_number(ret_text, "place", proving->place);
+	append_number(ret_text, "proven", proving->proven_s);
+	append_number(ret_text, "waits", proving->waits_s);
+	append_number(ret_text, "failed", proving->has_failed);
+	append_number(ret_text, "full", proving->lacks_room);
+	append_number(ret_text, "begun", proving->begun_s);
+	append_number(ret_text, "ended", proving->ended_s);
+	append_number(ret_text, "failing", proving->failing_s);
+	if (proving->node[0] != '\0')
+		(void)text_append(
+		    ret_text, BACKUP_TEXT_MAX, " node=%s", proving->node);
+	if (proving->cramped[0] != '\0')
+		(void)text_append(
+		    ret_text, BACKUP_TEXT_MAX, " cramped=%s", proving->cramped);
+	append_failure(ret_text, proving->failure);
 }
 
 void

@@ -32,6 +32,7 @@ enum backup_property {
 	/* Why a node cannot use the directory; missing while it can. */
 	BACKUP_PROPERTY_STORAGE,
 	BACKUP_PROPERTY_OPTIONS, /* struct backup_options; since 0.8.0 */
+	BACKUP_PROPERTY_PROVING, /* struct backup_proving; since 0.8.0 */
 };
 
 /* Returns ret_name.  node is used only for BACKUP_PROPERTY_STORAGE. */
@@ -98,6 +99,7 @@ enum backup_event {
 	BACKUP_EVENT_NONE,
 	BACKUP_EVENT_RESTORE,
 	BACKUP_EVENT_UPGRADE,
+	BACKUP_EVENT_TABLESPACE, /* a later backup lacks one; since 0.8.0 */
 };
 
 /* Times are in seconds since 1970, and 0 for never. */
@@ -107,6 +109,9 @@ struct backup_result {
 	enum backup_event event;
 	/* The last attempt.  It has no end while it runs. */
 	int64_t begun_s, ended_s;
+	/* The first failure since a success or an attempt of the primary; since
+	 * 0.8.0. */
+	int64_t failing_s;
 	char node[BACKUP_NAME_MAX];
 	char failure[BACKUP_TEXT_MAX]; /* "" if it has succeeded */
 };
@@ -117,6 +122,31 @@ void backup_result_parse(const char *text, struct backup_result *ret_result);
 /* The failure is shortened to fit. */
 void backup_result_format(
     const struct backup_result *result, char ret_text[BACKUP_TEXT_MAX]);
+
+/* The state of the proofs.  It has its own property, because a proof runs
+ * beside the backups, also beside those of release 0.7.0. */
+struct backup_proving {
+	int64_t proven_s; /* the start of the newest proven backup */
+	int64_t
+	    waits_s; /* since when a backup awaits its proof; 0: none does */
+	bool has_failed; /* the last verdict was against its backup */
+	bool lacks_room; /* on all nodes */
+	/* The attempts without a verdict, as in struct backup_result. */
+	int64_t begun_s, ended_s, failing_s;
+	char node[BACKUP_NAME_MAX];
+	char cramped[48]; /* the ids of the nodes without room: "(1)(3)" */
+	/* The newest good backup and the hash of the proofs' directory, to
+	 * which those attempts refer. */
+	int64_t good_s, place;
+	/* The cause of has_failed, or else of the last attempt's end. */
+	char failure[BACKUP_TEXT_MAX];
+};
+
+void backup_proving_parse(const char *text, struct backup_proving *ret_proving);
+
+/* The failure is shortened to fit. */
+void backup_proving_format(
+    const struct backup_proving *proving, char ret_text[BACKUP_TEXT_MAX]);
 
 /* Copies a sentence for a property's value, with "?" for each byte that is not
  * printable ASCII. */

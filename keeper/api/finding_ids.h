@@ -41,6 +41,8 @@
 	ROW(BACKUP_FAILED, "backup_failed", WARNING, IN_REMARKS) \
 	ROW(BACKUP_OVERDUE, "backup_overdue", FAULT, IN_REMARKS) \
 	ROW(BACKUP_NEEDED, "backup_needed", WARNING, IN_REMARKS) \
+	ROW(BACKUP_PROOF_FAILED, "backup_proof_failed", FAULT, IN_REMARKS) \
+	ROW(BACKUP_UNPROVEN, "backup_unproven", WARNING, IN_REMARKS) \
 	ROW(BACKUP_STORAGE, "backup_storage", FAULT, IN_REMARKS) \
 	ROW(REPLAY_BLOCKED, "replay_blocked", NOTE, IN_BARE_REMARKS) \
 	ROW(RESTART_PENDING, "restart_pending", NOTE, IN_BARE_REMARKS) \

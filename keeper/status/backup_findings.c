@@ -60,6 +60,46 @@ decide_backup_findings(const struct backup_config *config,
 		    findings_raise_on(findings, FINDING_BACKUP_NEEDED, "",
 			"there is no backup since the upgrade of openGauss"),
 		    "gaussha backup now");
+	if (result->event == BACKUP_EVENT_TABLESPACE)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_NEEDED, "",
+			"the newest backup lacks a tablespace, and cannot be restored"),
+		    "gaussha backup now");
+}
+
+void
+decide_proof_findings(const struct backup_config *config,
+    const struct backup_proving *proving, int64_t now_s,
+    struct findings *findings)
+{
+	if (config->options.skips_proofs)
+		return;
+	if (proving->has_failed)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_PROOF_FAILED, "",
+			"a backup has failed its proof, so no older one is deleted: %s",
+			proving->failure),
+		    "gaussha backup now   # after removing the cause; see gaussha backup list");
+	else if (proving->lacks_room)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
+			"no node has room to prove a backup, so none is deleted: %s",
+			proving->failure),
+		    "gaussha backup setup %s --proofs DIRECTORY   # or --proofs off",
+		    config->directory);
+	else if (proving->failing_s != 0)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
+			"the newest backup is not proven yet, and the proof will be repeated: %s",
+			proving->failure),
+		    "journalctl -u gaussha-backup   # on %s", proving->node);
+	else if (proving->waits_s != 0 && now_s - proving->waits_s > OVERDUE_S)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
+			"no backup has been proven for %" PRId64
+			" hours, so none is deleted",
+			(now_s - proving->waits_s) / HOUR_S),
+		    "journalctl -u gaussha-backup   # on every node");
 }
 
 static const char *
@@ -76,7 +116,7 @@ value_of(const struct database *database, enum backup_property property,
 /* Returns false if backups are not set up. */
 static bool
 read_state(const struct database *database, struct backup_config *ret_config,
-    struct backup_result *ret_result)
+    struct backup_result *ret_result, struct backup_proving *ret_proving)
 {
 	if (!backup_config_parse(
 		value_of(database, BACKUP_PROPERTY_CONFIG, ""), ret_config))
@@ -85,6 +125,8 @@ read_state(const struct database *database, struct backup_config *ret_config,
 	    &ret_config->options);
 	backup_result_parse(
 	    value_of(database, BACKUP_PROPERTY_RESULT, ""), ret_result);
+	backup_proving_parse(
+	    value_of(database, BACKUP_PROPERTY_PROVING, ""), ret_proving);
 	return true;
 }
 
@@ -94,13 +136,17 @@ backup_findings_add(const struct database *database, struct moment now,
 {
 	struct backup_config config;
 	struct backup_result result;
+	struct backup_proving proving;
 
-	if (!read_state(database, &config, &result) || config.is_off)
+	if (!read_state(database, &config, &result, &proving) || config.is_off)
 		return;
 	/* A region that follows makes no backups. */
-	if (!region_state_is_on(database) || region_state_leads(database))
-		decide_backup_findings(&config, &result,
-		    keeper_clock_s(database->keeper), findings);
+	if (!region_state_is_on(database) || region_state_leads(database)) {
+		int64_t now_s = keeper_clock_s(database->keeper);
+
+		decide_backup_findings(&config, &result, now_s, findings);
+		decide_proof_findings(&config, &proving, now_s, findings);
+	}
 	PEERS_EACH_REPORTING (report, &database->peers, now) {
 		const char *flaw =
 		    value_of(database, BACKUP_PROPERTY_STORAGE, report->name);
@@ -121,11 +167,13 @@ backup_findings_print(struct json *json, const struct database *database)
 {
 	struct backup_config config;
 	struct backup_result result;
+	struct backup_proving proving;
 
-	if (!read_state(database, &config, &result))
+	if (!read_state(database, &config, &result, &proving))
 		return;
 	json_open(json, "backup", '{');
 	json_flag(json, "scheduled", !config.is_off);
 	json_number(json, "when", result.good_s);
+	json_number(json, "proven", proving.proven_s);
 	json_close(json, '}');
 }

@@ -17,6 +17,11 @@ void decide_backup_findings(const struct backup_config *config,
     const struct backup_result *result, int64_t now_s,
     struct findings *findings);
 
+/* For a schedule that is on. */
+void decide_proof_findings(const struct backup_config *config,
+    const struct backup_proving *proving, int64_t now_s,
+    struct findings *findings);
+
 void backup_findings_add(const struct database *database, struct moment now,
     struct findings *findings);
 

@@ -12,6 +12,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = calloc(1, size + 1), again[BACKUP_TEXT_MAX];
 	struct backup_result result, second;
+	struct backup_proving proving, reread;
 	struct backup_config config;
 	struct backup backup;
 
@@ -31,6 +32,12 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	backup_result_format(&result, again);
 	backup_result_parse(again, &second);
 	if (second.good_s != result.good_s || second.event != result.event)
+		abort();
+	backup_proving_parse(text, &proving);
+	backup_proving_format(&proving, again);
+	backup_proving_parse(again, &reread);
+	if (reread.proven_s != proving.proven_s ||
+	    reread.has_failed != proving.has_failed)
 		abort();
 	free(text);
 	return 0;

@@ -14,11 +14,14 @@ judged(const char *property, int64_t hour)
 	const struct backup_config config = { .since_s = HOUR };
 	static struct findings findings;
 	struct backup_result result;
+	struct backup_proving proving;
 	static char text[2048];
 
 	backup_result_parse(property, &result);
 	findings.n = 0;
 	decide_backup_findings(&config, &result, hour * HOUR, &findings);
+	backup_proving_parse(property, &proving);
+	decide_proof_findings(&config, &proving, hour * HOUR, &findings);
 	text[0] = '\0';
 	for (unsigned i = 0; i < findings.n; i++)
 		(void)TEXT_APPEND(text, "%s: %s. ", findings.list[i].id,
@@ -55,8 +58,22 @@ a_restore_or_an_upgrade_needs_a_backup(void)
 	CHECK_STR(judged("good=5 then=restore", 1),
 	    "backup_needed: there is no backup since the restore. ");
 	CHECK_HAS(judged("good=5 then=upgrade", 1), "since the upgrade");
+	CHECK_HAS(judged("then=tablespace", 1), "lacks a tablespace");
 }
 
-CHECK_CASES(a_backup_is_overdue_later_if_it_takes_long,
+static void
+a_backup_that_is_not_proven_is_reported(void)
+{
+	CHECK_STR(judged("good=36000 waits=3600 begun=3600 node=n2", 27), "");
+	CHECK_HAS(judged("good=36000 waits=3600", 28), "proven for 27 hours");
+	CHECK_HAS(judged("failed=1 failure=torn", 1),
+	    "backup_proof_failed: a backup has failed its proof, so no older one is deleted: torn");
+	CHECK_HAS(judged("full=1 failure=9 MB", 1),
+	    "backup_unproven: no node has room");
+	CHECK_HAS(judged("failing=5 failure=cut", 1), "will be repeated: cut");
+}
+
+CHECK_CASES(a_backup_that_is_not_proven_is_reported,
+    a_backup_is_overdue_later_if_it_takes_long,
     a_failure_is_reported_until_an_attempt_succeeds,
     a_restore_or_an_upgrade_needs_a_backup)

@@ -110,7 +110,9 @@ tear_down(void)
 static bool
 prune(struct why *why)
 {
-	struct backup_facts facts = { .config.keep = 2, .now_s = INT32_MAX };
+	struct backup_facts facts = { .config = { .keep = 2,
+					  .options.skips_proofs = true },
+		.now_s = INT32_MAX };
 	bool ok = backup_catalog_read(
 		      &storage.owner, &storage.place, &facts.catalog, why) &&
 		  backup_storage_prune(&storage, &facts, why);

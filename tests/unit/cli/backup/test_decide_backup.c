@@ -13,7 +13,9 @@
 
 static struct backup backups[16];
 static struct backup_facts facts = {
-	.config = { .keep = 2, .since_s = TODAY - 30 * DAY },
+	.config = { .keep = 2,
+	    .since_s = TODAY - 30 * DAY,
+	    .options.skips_proofs = true },
 	.catalog.backups = backups,
 	.node = "n2",
 	.role = BACKUP_ROLE_CHOSEN,
@@ -241,7 +243,140 @@ a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it(void)
 	CHECK_STR(deleted(), "C");
 }
 
-CHECK_CASES(a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it,
+static void
+a_backup_is_deleted_only_when_a_newer_one_is_proven(void)
+{
+	facts.config.options.skips_proofs = false;
+	add(3, BACKUP_GOOD, 1)->proof.verdict = BACKUP_PROVEN;
+	add(2, BACKUP_GOOD, 2);
+	add(1, BACKUP_GOOD, 3);
+	add(0, BACKUP_GOOD, 4);
+	CHECK_STR(deleted(), "");
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_NONE);
+	backups[1].proof.verdict = BACKUP_PROVEN;
+	CHECK_STR(deleted(), "A");
+	backups[3].proof.verdict = BACKUP_PROVEN;
+	CHECK_STR(deleted(), "AB");
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_DELETE);
+	backups[2].proof.verdict = BACKUP_DISPROVEN;
+	CHECK_STR(deleted(), "A");
+}
+
+static void
+a_failed_proof_causes_one_new_backup(void)
+{
+	const struct backup_proof failed = { .verdict = BACKUP_DISPROVEN,
+		.time_s = TODAY + 50 };
+
+	add(1, BACKUP_GOOD, 1);
+	add(0, BACKUP_GOOD, 2)->proof = failed;
+	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(60, BACKUP_ROLE_STANDBY), BACKUP_WORK_NONE);
+	backups[0].proof = failed;
+	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+}
+
+/* Adds a backup that has begun at this time, and deletes as a node would. */
+static void
+make_at(int64_t time_s)
+{
+	add(0, BACKUP_GOOD, 1)->start_s = time_s;
+	backups[facts.catalog.n - 1].release = facts.release;
+	facts.now_s = time_s + 600;
+	for (size_t i = facts.catalog.n; i-- > 0;)
+		if (decide_backup_deletes(&facts, &backups[i]))
+			memmove(&backups[i], &backups[i + 1],
+			    (--facts.catalog.n - i) * sizeof(backups[0]));
+}
+
+static void
+restores_and_upgrades_shorten_no_span(void)
+{
+	for (unsigned round = 0; round < 6; round++) {
+		const int keep = 1 + (int)round / 2;
+
+		facts.config.keep = (unsigned)keep;
+		facts.catalog.n = 0;
+		facts.restored_s = 0;
+		for (int day = -5; day <= 0; day++)
+			make_at(TODAY + day * DAY);
+		for (int64_t hour = 21; hour <= 23; hour++) {
+			if (round % 2 == 0)
+				facts.restored_s = TODAY + hour * 3600;
+			else
+				facts.release++;
+			make_at(TODAY + hour * 3600 + 60);
+		}
+		/* The daily backup comes within a day of the last try. */
+		make_at(TODAY + DAY);
+		CHECK_EQ(backups[0].start_s, TODAY - (keep - 1) * DAY);
+		for (int day = 2; day <= 5; day++) {
+			make_at(TODAY + day * DAY);
+			CHECK_GE(
+			    TODAY + (day - keep + 1) * DAY, backups[0].start_s);
+		}
+		CHECK_EQ(facts.catalog.n, (size_t)keep);
+	}
+}
+
+static void
+a_chain_is_deleted_as_a_whole(void)
+{
+	facts.config.keep = 1;
+	add(9, BACKUP_GOOD, 1);
+	strcpy(add(8, BACKUP_GOOD, 2)->parent, "A");
+	strcpy(add(7, BACKUP_GOOD, 3)->parent, "B");
+	CHECK_STR(deleted(), "");
+	add(0, BACKUP_GOOD, 4);
+	CHECK_STR(deleted(), "ABC");
+	facts.restored_s = TODAY - 60;
+	CHECK_STR(deleted(), "");
+}
+
+static void
+a_backup_without_a_tablespace_causes_a_new_one(void)
+{
+	add(1, BACKUP_GOOD, 1)->lacks_tablespace = true;
+	add(0, BACKUP_GOOD, 2)->lacks_tablespace = true;
+	CHECK(decide_backup_is_missing(&facts));
+	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_TABLESPACE);
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_MAKE);
+	CHECK_STR(deleted(), "");
+	add(0, BACKUP_GOOD, 3)->start_s += 30;
+	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_NONE);
+	CHECK_STR(deleted(), "A");
+}
+
+static void
+the_primary_steps_in_while_the_standbys_fail_in_turn(void)
+{
+	facts.result = (struct backup_result){ .begun_s = TODAY + 1900,
+		.ended_s = TODAY + 1910,
+		.failing_s = TODAY + 10,
+		.node = "n3",
+		.failure = "refused" };
+	CHECK_EQ(work_at(2409, BACKUP_ROLE_PRIMARY), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(2410, BACKUP_ROLE_PRIMARY), BACKUP_WORK_MAKE);
+}
+
+static void
+without_hot_standby_only_the_primary_makes_backups(void)
+{
+	CHECK_EQ(decide_backup_cold_role(BACKUP_ROLE_CHOSEN, false),
+	    BACKUP_ROLE_NONE);
+	CHECK_EQ(decide_backup_cold_role(BACKUP_ROLE_PRIMARY, true),
+	    BACKUP_ROLE_CHOSEN);
+	CHECK_EQ(
+	    decide_backup_cold_role(BACKUP_ROLE_NONE, true), BACKUP_ROLE_NONE);
+}
+
+CHECK_CASES(a_backup_is_deleted_only_when_a_newer_one_is_proven,
+    a_failed_proof_causes_one_new_backup, restores_and_upgrades_shorten_no_span,
+    a_chain_is_deleted_as_a_whole,
+    a_backup_without_a_tablespace_causes_a_new_one,
+    the_primary_steps_in_while_the_standbys_fail_in_turn,
+    without_hot_standby_only_the_primary_makes_backups,
+    a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it,
     the_chosen_node_makes_a_backup_and_the_others_make_it_up,
     only_the_chosen_node_reads_the_catalog_while_all_is_well,
     a_failed_backup_is_repeated_by_another_node_first,

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/backup/decide_proof.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "lib/fnv1a.h"
+#include "lib/text.h"
+
+#define ID_MAX 24
+
+/* A backup from before a restore or an upgrade cannot replay the present WAL.
+ */
+const struct backup *
+decide_proof_backup(const struct backup_facts *facts)
+{
+	const struct backup *backup = decide_backup_newest(facts);
+
+	if (backup == NULL || facts->config.options.skips_proofs ||
+	    decide_backup_result(facts).event != BACKUP_EVENT_NONE)
+		return NULL;
+	while (backup->parent[0] != '\0' || backup->status != BACKUP_GOOD)
+		backup--;
+	return backup->proof.verdict == BACKUP_UNPROVEN ? backup : NULL;
+}
+
+static void
+read_verdicts(
+    const struct backup_catalog *catalog, struct backup_proving *state)
+{
+	const struct backup_proof *last = NULL;
+
+	state->proven_s = 0;
+	for (size_t i = 0; i < catalog->n; i++) {
+		const struct backup *backup = &catalog->backups[i];
+
+		if (backup->proof.verdict != BACKUP_UNPROVEN)
+			last = &backup->proof;
+		if (backup->proof.verdict == BACKUP_PROVEN)
+			state->proven_s = backup->start_s;
+	}
+	state->has_failed = last != NULL && last->verdict == BACKUP_DISPROVEN;
+	if (state->has_failed)
+		TEXT_COPY(state->failure, last->failure);
+}
+
+static void
+note_miss(struct backup_proving *state, int64_t now_s, const char *reason)
+{
+	state->ended_s = now_s;
+	if (state->failing_s == 0)
+		state->failing_s = now_s;
+	state->lacks_room = false;
+	state->failure[0] = '\0';
+	backup_text_append(state->failure, reason);
+}
+
+/* Another backup or another directory is tried at once, and so is a node that
+ * has lacked room an hour ago. */
+struct backup_proving
+decide_proof_state(const struct backup_facts *facts)
+{
+	const char *directory = facts->config.options.proof_directory;
+	const int64_t place =
+	    fnv1a_add(FNV1A_BEGIN, directory, strlen(directory));
+	const int64_t good_s = decide_backup_result(facts).good_s;
+	const bool waits = decide_proof_backup(facts) != NULL;
+	struct backup_proving state = facts->proving;
+
+	if (facts->config.options.skips_proofs)
+		return (struct backup_proving){ 0 };
+	if (!waits || state.place != place)
+		state = (struct backup_proving){ .place = place };
+	if (state.good_s != good_s)
+		state.begun_s = state.ended_s = state.failing_s = 0;
+	state.good_s = good_s;
+	if (waits && (state.waits_s == 0 ||
+			 state.waits_s > facts->now_s + BACKUP_SKEW_S))
+		state.waits_s = facts->now_s;
+	if (state.begun_s != 0 && state.ended_s == 0)
+		note_miss(&state, facts->now_s, "it was interrupted");
+	if (facts->now_s >= state.ended_s + BACKUP_RETRY_S)
+		state.cramped[0] = '\0';
+	read_verdicts(&facts->catalog, &state);
+	return state;
+}
+
+static const char *
+id_text(int64_t id, char ret_text[ID_MAX])
+{
+	snprintf(ret_text, ID_MAX, "(%" PRId64 ")", id);
+	return ret_text;
+}
+
+/* Lists the nodes that are not known to lack room, and returns their number. */
+static size_t
+find_candidates(const struct backup_facts *facts,
+    const struct backup_proving *state, struct run_node ret_nodes[])
+{
+	char id[ID_MAX];
+	size_t n = 0;
+
+	for (size_t i = 0; i < facts->nnodes; i++)
+		if (strstr(state->cramped, id_text(facts->nodes[i].id, id)) ==
+		    NULL)
+			ret_nodes[n++] = facts->nodes[i];
+	return n;
+}
+
+/* The primary also leaves the proof to a standby that is being rebuilt. */
+static enum backup_role
+role_of(const struct backup_facts *facts, const struct backup_proving *state)
+{
+	struct run_node nodes[PARTITION_NODES_MAX];
+	const size_t n = find_candidates(facts, state, nodes);
+
+	for (size_t i = 0; i < n && facts->has_primary; i++) {
+		if (nodes[i].id != facts->node_id)
+			continue;
+		if (nodes[i].is_primary)
+			return n == 1 ? BACKUP_ROLE_CHOSEN
+				      : BACKUP_ROLE_PRIMARY;
+		if (nodes[i].is_standby)
+			return decide_run(RUN_STANDBY, nodes, n) == nodes[i].id
+				   ? BACKUP_ROLE_CHOSEN
+				   : BACKUP_ROLE_STANDBY;
+	}
+	return BACKUP_ROLE_NONE;
+}
+
+bool
+decide_proof_is_due(const struct backup_facts *facts)
+{
+	const struct backup *backup = decide_proof_backup(facts);
+	const struct backup_proving state = decide_proof_state(facts);
+
+	return backup != NULL && !upgrade_state_is_open(facts->upgrade) &&
+	       decide_backup_turn(facts,
+		   &(struct backup_turn){ .role = role_of(facts, &state),
+		       .due_s = MAX(state.waits_s, backup->end_s),
+		       .failed_s = state.failing_s != 0 ? state.ended_s : 0,
+		       .failing_s = state.failing_s,
+		       .node = state.node });
+}
+
+/* Returns false if the list of such nodes is full. */
+static bool
+note_no_room(const struct backup_facts *facts, struct backup_proving *state,
+    const char *reason)
+{
+	struct run_node nodes[PARTITION_NODES_MAX];
+	char id[ID_MAX];
+
+	if (!TEXT_APPEND(state->cramped, "%s", id_text(facts->node_id, id)))
+		return false;
+	state->ended_s = facts->now_s;
+	state->lacks_room |= decide_run(RUN_ANY, nodes,
+				 find_candidates(facts, state, nodes)) < 0;
+	state->failure[0] = '\0';
+	backup_text_append(state->failure, reason);
+	return true;
+}
+
+struct backup_proving
+decide_proof_ended(const struct backup_facts *facts, enum proof_outcome outcome,
+    const char *reason)
+{
+	struct backup_facts after = *facts;
+	struct backup_proving *state = &after.proving;
+
+	if (role_of(facts, state) == BACKUP_ROLE_PRIMARY)
+		state->failing_s = 0;
+	if (outcome == PROOF_PASSED || outcome == PROOF_FAILED)
+		*state = (struct backup_proving){ 0 };
+	else if (outcome != PROOF_NO_ROOM ||
+		 !note_no_room(facts, state, reason))
+		note_miss(state, facts->now_s, reason);
+	return decide_proof_state(&after);
+}
