@@ -1,80 +1,33 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""gaussha backup on three nodes.  The lab has no timers, so the test runs the command of
-gaussha-backup.service, and moves the times in Pacemaker's properties instead of waiting."""
-import json
+"""gaussha backup on three nodes, with faults of the storage and of nodes."""
 import re
 import time
 
 import pytest
 
 from tests.harness import database
-from tests.harness.kept import Kept
+from tests.harness.backups import BACKUP_S, CONFIG, RESULT, STORAGE, TIMER, Backing
 from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.release
 
-STORAGE = "/run/lab/storage"
 CATALOG, ARCHIVE = f"{STORAGE}/backup", f"{STORAGE}/archive"
 BACKUPS = f"{CATALOG}/backups/db"
-CONFIG, RESULT = "gaussha-backup-config-db", "gaussha-backup-result-db"
-BACKUP_S = 400
-TIMER = "$(sed -n 's/^ExecStart=//p' /usr/lib/systemd/system/gaussha-backup.service)"
 
 
-class Backups(Kept):
+class Backups(Backing):
     def setUp(self):
         self.stage.end_writing()
         self.primary = self.stage.need_primary()
         self.chosen, self.other = [node for node in self.stage.names if node != self.primary]
         self.ids = []
 
-    def shell(self, node, command, check=True):
-        done = self.lab.exec_(node, "sh", "-ec", command, timeout=BACKUP_S)
-        print(f"{node}# {command}\n{done.stdout}{done.stderr}", flush=True)
-        self.assertEqual(done.returncode == 0, check)
-        return done.stdout + done.stderr
-
-    def own(self, node, command):
-        return self.lab.exec_(node, "env", *database.ENVIRONMENT, "sh", "-ec", command,
-                              user=database.OWNER, timeout=BACKUP_S, check=True).stdout
-
-    def listed(self):
-        return json.loads(self.shell(self.other, "gaussha backup list --json"))
-
-    def good(self):
-        return [one["id"] for one in self.listed()["backups"] if one["status"] == "OK"]
-
-    def tick(self):
-        """All timers elapse at once."""
-        children = [self.lab.popen(node, "sh", "-c", TIMER)
-                    for node in self.stage.names if self.lab.is_on(node)]
-        said = "".join("".join(child.communicate(timeout=BACKUP_S)) for child in children)
-        print(said, flush=True)
-        return re.findall(r"^Backup \w+ of db is made on (\w+)", said, re.M)
-
-    def set_word(self, name, word, value):
-        where = f"crm_attribute --type crm_config --name {name}"
-        old = self.shell(self.other, f"{where} --query --quiet").strip()
-        new = re.sub(rf"\b{word}=\d+", f"{word}={int(value)}", old)
-        self.lab.exec_(self.other, *where.split(), "--update", new, check=True)
-
-    def make_due(self):
-        newest = max(one["started"] for one in self.listed()["backups"])
-        self.stage.wait(lambda: time.time() > newest + 1, 5, "a second has passed")
-        self.set_word(CONFIG, "since", newest + 1)
-
-    def await_findings(self, *wanted):
-        found = {}
-
-        def agrees():
-            said = self.lab.exec_(self.other, "gaussha", "status", "--json", check=True).stdout
-            found.clear()
-            found.update({one["id"]: one["sentence"]
-                          for one in json.loads(said)["databases"][0]["findings"]
-                          if one["id"].startswith("backup_")})
-            return set(found) == set(wanted)
-        self.stage.wait(agrees, 90, f"the findings are {wanted}")
-        return " ".join(found.values())
+    def await_rotation(self):
+        """The new backup is proven, and has then displaced the oldest."""
+        self.await_proof(self.ids)
+        self.stage.wait(lambda: self.tick() == [] and self.good()[:-1] == self.ids[1:],
+                        BACKUP_S, "the oldest backup is deleted")
+        self.ids = self.good()
 
     def switch_wal(self):
         return database.sql(self.lab, self.primary, "create table switched (i int)",
@@ -119,7 +72,7 @@ class Backups(Kept):
         self.assertEqual(len(self.listed()["restorable"]), 1)
         self.assertIn("Can be restored: ", self.shell(self.chosen, "gaussha backup list"))
         self.shell(self.chosen, f"gaussha backup setup {STORAGE} --yes")
-        self.assertEqual(self.tick(), [])
+        self.assertEqual(self.await_proof([])["proof"]["node"], self.chosen)
         self.assertEqual(self.good(), self.ids)
         self.await_findings()
 
@@ -127,8 +80,7 @@ class Backups(Kept):
         first = min(self.own(self.other, f"ls {ARCHIVE}").split())
         self.make_due()
         self.assertEqual(self.tick(), [self.chosen])
-        self.assertEqual(self.good()[:-1], self.ids[1:])
-        self.ids = self.good()
+        self.await_rotation()
         self.await_archived(self.switch_wal())
         self.assertNotIn(first, self.own(self.other, f"ls {ARCHIVE}").split())
         self.assertEqual([span["limit"] for span in self.listed()["restorable"]], ["archive"])
@@ -140,7 +92,8 @@ class Backups(Kept):
     def step_the_first_listed_time_of_a_busy_standbys_backup_is_restored(self):
         self.stage.begin_writing()
         self.shell(self.chosen, "gaussha backup now")
-        self.ids = self.good()
+        self.assertEqual(self.good()[:-1], self.ids)
+        self.await_rotation()
         first = self.listed()["backups"][-1]["restores_from"]
         self.stage.wait(lambda: time.time() > first + 1, 5, "commits follow that time")
         self.stage.end_writing()
@@ -178,7 +131,38 @@ class Backups(Kept):
         self.own(self.chosen, f"gs_probackup validate -B {CATALOG} --instance db -i {self.ids[0]}")
         self.assertEqual(self.tick(), [])
         self.shell(self.chosen, f"umount {CATALOG} /run/small; gaussha backup now")
-        self.assertEqual(self.good()[:-1], self.ids[1:])
+        self.await_rotation()
+        self.await_findings()
+
+    def step_a_backup_that_fails_its_proof_displaces_none_and_is_replaced(self):
+        self.shell(self.chosen, "gaussha backup now")
+        bad = self.good()[-1]
+        self.own(self.chosen, f"echo >>{BACKUPS}/{bad}/database/backup_label")
+        self.shell(self.chosen, TIMER, check=False)
+        self.await_findings("backup_proof_failed")
+        self.assertIn(f"The proof of {bad} has failed on {self.chosen}",
+                      self.shell(self.other, "gaussha backup list"))
+        self.assertEqual(self.good()[:2], self.ids)
+        self.await_proof([*self.ids, bad])
+        self.stage.wait(lambda: self.tick() == [] and self.ids[0] not in self.good(),
+                        BACKUP_S, "the oldest backup is deleted")
+        self.assertIn(self.ids[1], self.good())
+        self.await_findings()
+
+    def step_without_room_nothing_is_deleted_until_a_directory_is_named(self):
+        for node in self.stage.names:
+            self.shell(node, "mkdir /run/cramped; mount -t tmpfs -o size=1m none /run/cramped")
+        self.shell(self.chosen, f"gaussha backup setup {STORAGE} --proofs /run/cramped --yes")
+        before = self.good()
+        self.shell(self.chosen, "gaussha backup now")
+        for node in (self.chosen, self.other, self.primary):
+            self.shell(node, TIMER, check=False)
+        self.assertIn("no node has room", self.await_findings("backup_unproven"))
+        self.assertEqual(self.good()[:-1], before)
+        self.shell(self.chosen, f"gaussha backup setup {STORAGE} --proofs on --yes")
+        self.await_proof(before)
+        self.stage.wait(lambda: self.tick() == [] and len(self.listed()["backups"]) == 2,
+                        BACKUP_S, "the older backups are deleted")
         self.ids = self.good()
         self.await_findings()
 
@@ -196,6 +180,7 @@ class Backups(Kept):
         self.shell(self.primary, TIMER)
         self.assertIn("interrupted", self.await_findings("backup_failed"))
         self.assertEqual(self.tick(), [self.other])
+        self.await_rotation()
         self.assertEqual([one["status"] for one in self.listed()["backups"]], ["OK", "OK"])
         self.await_findings()
         self.stage.power_on(self.chosen)
@@ -208,11 +193,7 @@ class Backups(Kept):
             self.primary, f"gaussha restore --to '{before}' --yes --timeout {BACKUP_S}"))
         database.sql(self.lab, self.primary, "drop table lost")
         self.stage.wait_whole(BACKUP_S)
-        # Until the keepers know of a standby that streams, the primary is the chosen node.
-        self.stage.wait(lambda: all(
-            ("here" in self.lab.exec_(node, "gaussha", "run", "--on", "any", "--", "echo", "here")
-             .stdout.splitlines()) == (node == self.chosen) for node in self.stage.names),
-            BACKUP_S, f"{self.chosen} is chosen")
+        self.await_chosen(self.chosen)
         self.shell(self.primary, TIMER)
         self.assertIn("since the restore", self.await_findings("backup_needed"))
 
@@ -237,7 +218,8 @@ class Backups(Kept):
         self.make_due()
         self.stage.wait(lambda: len(self.tick()) == 1, BACKUP_S, "a node has made the backup")
         self.await_archived(self.switch_wal())
-        self.assertEqual([span["limit"] for span in self.listed()["restorable"]], ["archive"])
+        self.assertEqual([span["limit"] for span in self.listed()["restorable"]],
+                         ["restore", "restore", "archive"])
 
     def step_a_schedule_that_does_not_run_is_reported_until_it_is_off(self):
         self.set_word(RESULT, "good", time.time() - 2 * 86400)
