@@ -98,6 +98,7 @@ struct backup {
 	bool is_mid_upgrade; /* made while an upgrade was open */
 	bool lacks_tablespace;
 	struct backup_proof proof;
+	bool is_discarded; /* by the deletion that is running */
 };
 
 #define BACKUP_NOTE_RELEASE "gaussha release "

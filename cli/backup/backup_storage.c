@@ -459,7 +459,8 @@ open_directory(const struct backup_place *place, const char *path,
  * first writes a file, which fails on a full disk, and it refuses for good if a
  * power cut has left an empty backup.pid.
  *
- * The newest goes first, so that no backup remains without its parent.
+ * The newest goes first, so that no backup remains without its parent.  The
+ * catalog keeps its entries meanwhile, because each decision depends on all.
  */
 static bool
 discard_backups(const struct directory *directory, struct backup_facts *facts,
@@ -479,12 +480,22 @@ discard_backups(const struct directory *directory, struct backup_facts *facts,
 			discarded) != 0)
 			return why_fail(why, "%.300s/%s cannot be deleted: %s",
 			    directory->path, backup->id, strerror(errno));
-		memmove(
-		    backup, backup + 1, (--catalog->n - i) * sizeof(*backup));
+		backup->is_discarded = true;
 	}
 	return fsync(directory->fd) == 0 || errno == EINVAL ||
 	       why_fail(why, "%s cannot be synced: %s", directory->path,
 		   strerror(errno));
+}
+
+static void
+forget_discarded(struct backup_catalog *catalog)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < catalog->n; i++)
+		if (!catalog->backups[i].is_discarded)
+			catalog->backups[n++] = catalog->backups[i];
+	catalog->n = n;
 }
 
 static bool
@@ -543,6 +554,7 @@ prune_backups(const struct backup_place *place, struct backup_facts *facts,
 		return false;
 	ok = discard_backups(&backups, facts, why) &&
 	     remove_entries(&backups, is_discarded, NULL, why);
+	forget_discarded(&facts->catalog);
 	close(backups.fd);
 	return ok;
 }

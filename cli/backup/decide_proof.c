@@ -129,6 +129,18 @@ role_of(const struct backup_facts *facts, const struct backup_proving *state)
 	return BACKUP_ROLE_NONE;
 }
 
+/* Each round among nodes that lack room begins with the standbys again. */
+static int64_t
+due_since_s(const struct backup *backup, const struct backup_proving *state)
+{
+	const int64_t due_s = MAX(state->waits_s, backup->end_s);
+
+	if (state->failing_s != 0)
+		return due_s;
+	return MAX(due_s,
+	    state->ended_s + (state->cramped[0] == '\0' ? BACKUP_RETRY_S : 0));
+}
+
 bool
 decide_proof_is_due(const struct backup_facts *facts)
 {
@@ -138,7 +150,7 @@ decide_proof_is_due(const struct backup_facts *facts)
 	return backup != NULL && !upgrade_state_is_open(facts->upgrade) &&
 	       decide_backup_turn(facts,
 		   &(struct backup_turn){ .role = role_of(facts, &state),
-		       .due_s = MAX(state.waits_s, backup->end_s),
+		       .due_s = due_since_s(backup, &state),
 		       .failed_s = state.failing_s != 0 ? state.ended_s : 0,
 		       .failing_s = state.failing_s,
 		       .node = state.node });

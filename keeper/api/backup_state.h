@@ -109,11 +109,11 @@ struct backup_result {
 	enum backup_event event;
 	/* The last attempt.  It has no end while it runs. */
 	int64_t begun_s, ended_s;
+	char node[BACKUP_NAME_MAX];
+	char failure[BACKUP_TEXT_MAX]; /* "" if it has succeeded */
 	/* The first failure since a success or an attempt of the primary; since
 	 * 0.8.0. */
 	int64_t failing_s;
-	char node[BACKUP_NAME_MAX];
-	char failure[BACKUP_TEXT_MAX]; /* "" if it has succeeded */
 };
 
 /* Members that the text lacks are zero. */

@@ -280,13 +280,15 @@ a_failed_proof_causes_one_new_backup(void)
 static void
 make_at(int64_t time_s)
 {
+	size_t ndeleted;
+
 	add(0, BACKUP_GOOD, 1)->start_s = time_s;
 	backups[facts.catalog.n - 1].release = facts.release;
 	facts.now_s = time_s + 600;
-	for (size_t i = facts.catalog.n; i-- > 0;)
-		if (decide_backup_deletes(&facts, &backups[i]))
-			memmove(&backups[i], &backups[i + 1],
-			    (--facts.catalog.n - i) * sizeof(backups[0]));
+	ndeleted = strlen(deleted());
+	facts.catalog.n -= ndeleted;
+	memmove(
+	    backups, backups + ndeleted, facts.catalog.n * sizeof(backups[0]));
 }
 
 static void
