@@ -10,7 +10,7 @@
 #include "cli/admin/command_run.h"
 #include "cli/backup/backup_make.h"
 #include "cli/backup/backup_owner.h"
-#include "cli/backup/decide_proof.h"
+#include "cli/backup/decide_proving.h"
 #include "cli/cib.h"
 #include "cli/driver.h"
 #include "cli/output.h"
@@ -458,7 +458,7 @@ prove_backup(struct backup_run *run, struct why *why)
 	char id[BACKUP_ID_MAX];
 	struct why reason = { "" };
 
-	TEXT_COPY(id, decide_proof_backup(facts)->id);
+	TEXT_COPY(id, decide_proving_backup(facts)->id);
 	facts->proving.begun_s = time(NULL);
 	facts->proving.ended_s = 0;
 	TEXT_COPY(facts->proving.node, facts->node);
@@ -469,7 +469,7 @@ prove_backup(struct backup_run *run, struct why *why)
 	outcome = note_verdict(run, id, outcome, &reason);
 	if (!observe_catalog(run, why))
 		return false;
-	facts->proving = decide_proof_ended(facts, outcome, reason.text);
+	facts->proving = decide_proving_ended(facts, outcome, reason.text);
 	if (!store_proving(run, why))
 		return false;
 	if (outcome == PROOF_FAILED)
@@ -491,9 +491,9 @@ prove_locked(struct backup_run *run, bool is_forced, struct why *why)
 
 	if (!backup_run_observe(run, why))
 		return false;
-	is_due = is_forced ? decide_proof_backup(&run->facts) != NULL
-			   : decide_proof_is_due(&run->facts);
-	run->facts.proving = decide_proof_state(&run->facts);
+	is_due = is_forced ? decide_proving_backup(&run->facts) != NULL
+			   : decide_proving_is_due(&run->facts);
+	run->facts.proving = decide_proving_state(&run->facts);
 	return is_due ? prove_backup(run, why) : store_proving(run, why);
 }
 
@@ -509,8 +509,8 @@ explain_busy_proof(struct backup_run *run, struct why *why)
 		run, proving->node, proving->ended_s, proving->failure, why))
 		return true;
 	if (proving->ended_s == 0) {
-		*proving =
-		    decide_proof_ended(&run->facts, PROOF_NOT_TRIED, why->text);
+		*proving = decide_proving_ended(
+		    &run->facts, PROOF_NOT_TRIED, why->text);
 		(void)store_proving(run, &(struct why){ "" });
 	}
 	return false;
@@ -616,12 +616,12 @@ has_work(const struct backup_facts *facts)
 static bool
 has_proof_work(const struct backup_facts *facts)
 {
-	const struct backup_proving state = decide_proof_state(facts);
+	const struct backup_proving state = decide_proving_state(facts);
 	char stored[BACKUP_TEXT_MAX], wanted[BACKUP_TEXT_MAX];
 
 	backup_proving_format(&facts->proving, stored);
 	backup_proving_format(&state, wanted);
-	return strcmp(stored, wanted) != 0 || decide_proof_is_due(facts);
+	return strcmp(stored, wanted) != 0 || decide_proving_is_due(facts);
 }
 
 /* The usual minute.  It runs no program: like gaussha-archive, it trusts the

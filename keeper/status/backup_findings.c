@@ -68,7 +68,7 @@ decide_backup_findings(const struct backup_config *config,
 }
 
 void
-decide_proof_findings(const struct backup_config *config,
+decide_proving_findings(const struct backup_config *config,
     const struct backup_proving *proving, int64_t now_s,
     struct findings *findings)
 {
@@ -145,7 +145,7 @@ backup_findings_add(const struct database *database, struct moment now,
 		int64_t now_s = keeper_clock_s(database->keeper);
 
 		decide_backup_findings(&config, &result, now_s, findings);
-		decide_proof_findings(&config, &proving, now_s, findings);
+		decide_proving_findings(&config, &proving, now_s, findings);
 	}
 	PEERS_EACH_REPORTING (report, &database->peers, now) {
 		const char *flaw =

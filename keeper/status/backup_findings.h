@@ -18,7 +18,7 @@ void decide_backup_findings(const struct backup_config *config,
     struct findings *findings);
 
 /* For a schedule that is on. */
-void decide_proof_findings(const struct backup_config *config,
+void decide_proving_findings(const struct backup_config *config,
     const struct backup_proving *proving, int64_t now_s,
     struct findings *findings);
 

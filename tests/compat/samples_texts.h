@@ -454,9 +454,13 @@ repeat_backup_config(const unsigned char *bytes, size_t n, unsigned char *buf)
 static size_t
 write_backup_result(unsigned char *buf)
 {
-	static const struct backup_result result = { 1767232800, 95,
-		BACKUP_EVENT_RESTORE, 1767319200, 1767319260, "n2",
-		"gs_probackup: good=1 is no word here" };
+	static const struct backup_result result = { .good_s = 1767232800,
+		.took_s = 95,
+		.event = BACKUP_EVENT_RESTORE,
+		.begun_s = 1767319200,
+		.ended_s = 1767319260,
+		.node = "n2",
+		.failure = "gs_probackup: good=1 is no word here" };
 
 	backup_result_format(&result, (char *)buf);
 	return strlen((char *)buf);

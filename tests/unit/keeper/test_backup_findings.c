@@ -21,7 +21,7 @@ judged(const char *property, int64_t hour)
 	findings.n = 0;
 	decide_backup_findings(&config, &result, hour * HOUR, &findings);
 	backup_proving_parse(property, &proving);
-	decide_proof_findings(&config, &proving, hour * HOUR, &findings);
+	decide_proving_findings(&config, &proving, hour * HOUR, &findings);
 	text[0] = '\0';
 	for (unsigned i = 0; i < findings.n; i++)
 		(void)TEXT_APPEND(text, "%s: %s. ", findings.list[i].id,

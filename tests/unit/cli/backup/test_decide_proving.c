@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/backup/decide_proof.h"
+#include "cli/backup/decide_proving.h"
 
 #include "lib/text.h"
 #include "tests/unit/check.h"
@@ -42,8 +42,8 @@ tick(int64_t id)
 
 	facts.node_id = id;
 	snprintf(facts.node, sizeof(facts.node), "n%d", (int)id);
-	is_due = decide_proof_is_due(&facts);
-	store(decide_proof_state(&facts));
+	is_due = decide_proving_is_due(&facts);
+	store(decide_proving_state(&facts));
 	if (!is_due)
 		return false;
 	facts.proving.begun_s = facts.now_s;
@@ -55,7 +55,7 @@ tick(int64_t id)
 		newest->proof =
 		    (struct backup_proof){ .verdict = BACKUP_DISPROVEN,
 			    .failure = "torn" };
-	store(decide_proof_ended(&facts, outcomes[id], "why"));
+	store(decide_proving_ended(&facts, outcomes[id], "why"));
 	return true;
 }
 
@@ -149,10 +149,10 @@ a_proof_without_a_verdict_goes_round_all_nodes(void)
 static void
 an_interrupted_proof_is_repeated_by_another_node(void)
 {
-	store(decide_proof_state(&facts));
+	store(decide_proving_state(&facts));
 	facts.proving.begun_s = BEGIN;
 	TEXT_COPY(facts.proving.node, "n2");
-	CHECK_STR(decide_proof_state(&facts).failure, "it was interrupted");
+	CHECK_STR(decide_proving_state(&facts).failure, "it was interrupted");
 	CHECK_STR(run_minutes(100), "3@30 ");
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/backup/decide_proof.h"
+#include "cli/backup/decide_proving.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -13,7 +13,7 @@
 /* A backup from before a restore or an upgrade cannot replay the present WAL.
  */
 const struct backup *
-decide_proof_backup(const struct backup_facts *facts)
+decide_proving_backup(const struct backup_facts *facts)
 {
 	const struct backup *backup = decide_backup_newest(facts);
 
@@ -59,13 +59,13 @@ note_miss(struct backup_proving *state, int64_t now_s, const char *reason)
 /* Another backup or another directory is tried at once, and so is a node that
  * has lacked room an hour ago. */
 struct backup_proving
-decide_proof_state(const struct backup_facts *facts)
+decide_proving_state(const struct backup_facts *facts)
 {
 	const char *directory = facts->config.options.proof_directory;
 	const int64_t place =
 	    fnv1a_add(FNV1A_BEGIN, directory, strlen(directory));
 	const int64_t good_s = decide_backup_result(facts).good_s;
-	const bool waits = decide_proof_backup(facts) != NULL;
+	const bool waits = decide_proving_backup(facts) != NULL;
 	struct backup_proving state = facts->proving;
 
 	if (facts->config.options.skips_proofs)
@@ -142,10 +142,10 @@ due_since_s(const struct backup *backup, const struct backup_proving *state)
 }
 
 bool
-decide_proof_is_due(const struct backup_facts *facts)
+decide_proving_is_due(const struct backup_facts *facts)
 {
-	const struct backup *backup = decide_proof_backup(facts);
-	const struct backup_proving state = decide_proof_state(facts);
+	const struct backup *backup = decide_proving_backup(facts);
+	const struct backup_proving state = decide_proving_state(facts);
 
 	return backup != NULL && !upgrade_state_is_open(facts->upgrade) &&
 	       decide_backup_turn(facts,
@@ -175,8 +175,8 @@ note_no_room(const struct backup_facts *facts, struct backup_proving *state,
 }
 
 struct backup_proving
-decide_proof_ended(const struct backup_facts *facts, enum proof_outcome outcome,
-    const char *reason)
+decide_proving_ended(const struct backup_facts *facts,
+    enum proof_outcome outcome, const char *reason)
 {
 	struct backup_facts after = *facts;
 	struct backup_proving *state = &after.proving;
@@ -188,5 +188,5 @@ decide_proof_ended(const struct backup_facts *facts, enum proof_outcome outcome,
 	else if (outcome != PROOF_NO_ROOM ||
 		 !note_no_room(facts, state, reason))
 		note_miss(state, facts->now_s, reason);
-	return decide_proof_state(&after);
+	return decide_proving_state(&after);
 }
