@@ -191,9 +191,7 @@ backup_control_parse(
 		.start_s = is_id(id) ? strtoll(id, NULL, 36) : 0,
 		.bytes = find_number(text, "data-bytes") +
 			 find_number(text, "wal-bytes"),
-		/* Only the second includes the outer tablespaces. */
-		.restored_bytes = MAX(find_number(text, "pgdata-bytes"),
-				      find_number(text, "uncompressed-bytes")) +
+		.restored_bytes = find_number(text, "pgdata-bytes") +
 				  find_number(text, "wal-bytes"),
 	};
 	TEXT_COPY(backup->id, id);
