@@ -318,7 +318,9 @@ inspect_tablespace(
 			continue;
 		if (strcmp(found, name) == 0)
 			return;
-		TEXT_COPY(other, found);
+		if (strncmp(found, TABLESPACE_PRIVATE,
+			strlen(TABLESPACE_PRIVATE)) != 0)
+			TEXT_COPY(other, found);
 	}
 	if (other[0] != '\0')
 		memcpy(ret_other, other, sizeof(other));

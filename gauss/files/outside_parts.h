@@ -50,6 +50,8 @@ bool outside_links_return(const struct instance *instance, struct why *why);
 
 #define TABLESPACE_NAME_SETTING "pgxc_node_name"
 #define TABLESPACE_NAME_MAX     64
+/* Begins the name of a database beside the node's own; see tablespaces.h. */
+#define TABLESPACE_PRIVATE "gaussha_"
 
 struct tablespace_name {
 	bool has_tablespaces;

@@ -145,21 +145,19 @@ tablespaces_node_name(const struct instance *instance,
 	return true;
 }
 
-#define PRIVATE "gaussha_"
-
 /* The end of a long name is kept, because the suffixes differ. */
 const char *
 tablespaces_private_name(
     const char *directory, char ret_name[TABLESPACE_NAME_MAX])
 {
-	const size_t most = TABLESPACE_NAME_MAX - sizeof(PRIVATE);
+	const size_t most = TABLESPACE_NAME_MAX - sizeof(TABLESPACE_PRIVATE);
 	const char *slash = strrchr(directory, '/');
 	const char *last = slash != NULL ? slash + 1 : directory;
 
 	if (strlen(last) > most)
 		last += strlen(last) - most;
-	snprintf(
-	    ret_name, TABLESPACE_NAME_MAX, PRIVATE "%.*s", (int)most, last);
+	snprintf(ret_name, TABLESPACE_NAME_MAX, TABLESPACE_PRIVATE "%.*s",
+	    (int)most, last);
 	for (char *at = ret_name; *at != '\0'; at++)
 		if (!isalnum((unsigned char)*at) && *at != '.' && *at != '-')
 			*at = '_';
