@@ -75,6 +75,7 @@ region_grant_offer(const struct database *database,
 /* A switch is given up this long after the primary has stopped. */
 #define STOPPED_MS 8000
 #define READY_MS   10000 /* then a switch does not wait for cascades */
+#define VETOED_MS  25000 /* then it does not wait for the other region */
 #define AGAIN_MS   200
 #define HURRY_MS   20000
 #define RENEW_MS   30000 /* the deadline of that grant, and its interval */
@@ -308,6 +309,18 @@ find_prover(const struct database *database, struct moment now)
 	return 0;
 }
 
+/* The other keepers must give up too, or their nodes would have no scores. */
+static void
+give_up_switch(struct database *database, const char *reason)
+{
+	struct switchover_message message = { .node = REGION_NODE,
+		.for_ms = 0 };
+
+	log_warning("%s: the switch is given up: %s", database->name, reason);
+	database->region.leaving_until = MOMENT_UNSET;
+	(void)database_send_switchover(database, &message);
+}
+
 static void
 advance_switch(
     struct database *database, const struct record *record, struct moment now)
@@ -317,29 +330,28 @@ advance_switch(
 	bool has_stopped = region_state_primary_has_stopped(database, now);
 	struct region_facts facts = region_state_facts(database, now);
 	struct region_state *state = &database->region;
+	int64_t lasted_ms =
+	    SWITCH_MS - moment_left_ms(state->leaving_until, now);
+	const char *veto = decide_region_switch(&facts);
 
 	state->hurry_until = moment_after(now, HURRY_MS);
 	state->has_given_way |=
-	    decide_region_switch(&facts) == NULL &&
-	    (state->other.is_ready || moment_left_ms(state->leaving_until,
-					  now) < SWITCH_MS - READY_MS) &&
+	    veto == NULL && (state->other.is_ready || lasted_ms > READY_MS) &&
 	    have_standbys_given_way(database, now);
 	if (!moment_is_set(state->stopped_at) &&
 	    (has_stopped || !facts.has_primary))
 		state->stopped_at = now;
 	/* It may still acknowledge commits, until a failover has fenced it. */
 	if (old == NULL || !old->is_member) {
-		log_warning(
-		    "%s: the switch is given up: the primary's keeper is gone",
-		    database->name);
-		state->leaving_until = MOMENT_UNSET;
+		give_up_switch(database, "the primary's keeper is gone");
 	} else if (moment_is_set(state->stopped_at)
 		       ? moment_between_ms(state->stopped_at, now) >= STOPPED_MS
 		       : facts.has_primary && !facts.is_reporting) {
-		log_warning(
-		    "%s: the switch is given up: the other region does not answer, or lacks commits",
-		    database->name);
-		state->leaving_until = MOMENT_UNSET;
+		give_up_switch(database,
+		    "the other region does not answer, or lacks commits");
+	} else if (veto != NULL && !moment_is_set(state->stopped_at) &&
+		   lasted_ms >= VETOED_MS) {
+		give_up_switch(database, veto);
 	} else if (has_stopped && !facts.has_primary &&
 		   moment_between_ms(state->tried_at, now) >= AGAIN_MS &&
 		   find_prover(database, now) == database->self) {
@@ -432,7 +444,12 @@ region_run_on_switch(
 {
 	struct region_state *state = &database->region;
 
-	if (region_state_is_leaving(database, now))
+	if (for_ms == 0 && region_state_is_leaving(database, now)) {
+		log_info("%s: another keeper has given up the switch",
+		    database->name);
+		state->leaving_until = MOMENT_UNSET;
+	}
+	if (for_ms == 0 || region_state_is_leaving(database, now))
 		return;
 	state->leaving_until = moment_after(now, for_ms);
 	state->stopped_at = MOMENT_UNSET;

@@ -41,7 +41,8 @@ void region_run_tick(struct database *database, struct moment now);
 bool region_run_request(struct database *database,
     const struct request *request, struct moment now, struct why *why);
 
-/* All keepers receive the request for a planned switch. */
+/* All keepers receive the request for a planned switch. for_ms 0 withdraws it,
+ * which releases before 0.8.0 ignore. */
 void region_run_on_switch(
     struct database *database, int64_t for_ms, struct moment now);
 

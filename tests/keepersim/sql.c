@@ -138,7 +138,7 @@ post_notice(struct node *node, const struct node *host, const char *text)
 
 	if (!node_reaches(node, host) || !server_answers(host))
 		return false;
-	TEXT_COPY(server->notice, text);
+	snprintf(server->notice, sizeof(server->notice), "%.511s", text);
 	server->posted_at = world.now;
 	server->posted_on = host->server.pid;
 	return true;

@@ -313,6 +313,53 @@ a_switch_to_a_region_that_lacks_commits_is_given_up(void)
 	run_one_seed(cut_link_during_switch);
 }
 
+static bool
+have_standbys_scores(void)
+{
+	return cast.standbys[0]->resource.score >= 0 &&
+	       cast.standbys[1]->resource.score >= 0;
+}
+
+/* Its keeper then reads no notices, but the other keepers do. */
+static void
+mute_primary_during_switch(void)
+{
+	world_pass(3000);
+	cast.primary->server.mute_until = world.now + 6000;
+	world_pass(4500);
+	world_watch_log("the switch is given up");
+	order(cast.standbys[0]->bit, REQUEST_REGION_SWITCH);
+	CHECK(AWAIT(world_first_logger() == cast.primary));
+	world_pass(6000);
+	CHECK(script_primary_lives() && have_standbys_scores());
+}
+
+static void
+a_switch_that_one_keeper_gives_up_ends_on_all_nodes(void)
+{
+	run_one_seed(mute_primary_during_switch);
+}
+
+static void
+end_stream_of_leader_during_switch(void)
+{
+	struct node *leader = leader_of(second_region());
+
+	world_pass(3000);
+	order(cast.primary->bit, REQUEST_REGION_SWITCH);
+	leader->server.source = NULL;
+	leader->server.connects_at = NEVER;
+	world_pass(30000);
+	CHECK(script_primary_lives() && have_standbys_scores());
+	leader->server.connects_at = 0;
+}
+
+static void
+a_switch_does_not_wait_for_long_for_a_leader_without_a_stream(void)
+{
+	run_one_seed(end_stream_of_leader_during_switch);
+}
+
 static void
 lose_monitor_of_leader(void)
 {
@@ -732,6 +779,8 @@ a_node_that_is_off_while_separated_clusters_are_joined_keeps_a_copy(void)
 
 CHECK_CASES(the_region_that_follows_reports_that_the_other_has_no_primary,
     a_switch_to_a_region_that_lacks_commits_is_given_up,
+    a_switch_that_one_keeper_gives_up_ends_on_all_nodes,
+    a_switch_does_not_wait_for_long_for_a_leader_without_a_stream,
     a_leader_whose_monitor_pacemaker_has_lost_is_refreshed,
     each_region_replaces_the_other_which_waits_and_keeps_a_copy,
     a_region_whose_leader_is_half_built_takes_over_with_another_node,
