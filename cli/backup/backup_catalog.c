@@ -217,6 +217,8 @@ backup_control_parse(
 	    0)
 		backup->release = (unsigned)strtoul(
 		    value + strlen(BACKUP_NOTE_RELEASE), NULL, 10);
+	(void)sscanf(value, BACKUP_NOTE_RELEASE "%*u" BACKUP_NOTE_ORIGIN "%39s",
+	    backup->origin);
 }
 
 /* "gs_probackup merge" gives a directory the id of another backup, so the file

@@ -19,8 +19,9 @@
 struct instance;
 struct why;
 
-#define BACKUP_PATH_MAX 256
-#define BACKUP_ID_MAX   16
+#define BACKUP_PATH_MAX   256
+#define BACKUP_ID_MAX     16
+#define BACKUP_ORIGIN_MAX 40
 
 /* Reading the catalog, and its locks, need only catalog and backups. */
 struct backup_place {
@@ -96,6 +97,7 @@ struct backup {
 	/* From the note that gaussha backup adds. */
 	unsigned release;    /* the number in openGauss's version.cfg */
 	bool is_mid_upgrade; /* made while an upgrade was open */
+	char origin[BACKUP_ORIGIN_MAX]; /* see backup_increment_origin() */
 	bool lacks_tablespace;
 	struct backup_proof proof;
 	bool is_discarded; /* by the deletion that is running */
@@ -103,6 +105,8 @@ struct backup {
 
 #define BACKUP_NOTE_RELEASE "gaussha release "
 #define BACKUP_NOTE_UPGRADE "gaussha upgrade"
+/* Follows the release; since 0.8.0. */
+#define BACKUP_NOTE_ORIGIN " origin "
 
 struct backup_catalog {
 	uint64_t system_identifier;

@@ -6,9 +6,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "cli/backup/backup_increment.h"
 #include "cli/backup/backup_mot.h"
 #include "cli/backup/backup_run.h"
 #include "cli/backup/backup_tablespaces.h"
+#include "cli/backup/decide_increment.h"
 #include "cli/backup/probackup.h"
 #include "cli/driver.h"
 #include "cli/output.h"
@@ -26,6 +28,15 @@
 #define QUERY_MS       10000
 /* The server needs a moment to end the session of a killed gs_probackup. */
 #define SESSION_END_MS 5000
+
+/* One run of gs_probackup. */
+struct attempt {
+	const struct backup_storage *storage;
+	const struct backup_facts *facts;
+	const struct backup *base; /* NULL for a full backup */
+	char origin[BACKUP_ORIGIN_MAX];
+	struct probackup_report report;
+};
 
 /* The server refuses a backup while one of these files exists.  It leaves the
  * map if it cleans up itself, and an empty label if its disk was full. */
@@ -111,19 +122,20 @@ print_output(const char *output)
 }
 
 static bool
-run_probackup(const struct backup_storage *storage,
-    const struct backup_facts *facts, struct probackup_report *report,
-    struct why *why)
+run_probackup(struct attempt *attempt, struct why *why)
 {
-	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[64];
+	const struct backup_storage *storage = attempt->storage;
+	const struct backup_facts *facts = attempt->facts;
+	struct probackup_report *report = &attempt->report;
+	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[128];
 	char threads[PROBACKUP_OPTION_MAX],
 	    externals[BACKUP_EXTERNAL_OPTION_MAX];
 	const char *argv[] = { "gs_probackup", "backup", "-B",
 		storage->place.catalog, "--instance", storage->place.instance,
-		"-b", "FULL", "-D", storage->owner.datadir, "-h",
-		storage->owner.socket_dir, "-p", port, "-d", "postgres", "-w",
-		"--compress", "--progress", probackup_threads_option(threads),
-		externals, note, NULL };
+		"-b", attempt->base != NULL ? "PTRACK" : "FULL", "-D",
+		storage->owner.datadir, "-h", storage->owner.socket_dir, "-p",
+		port, "-d", "postgres", "-w", "--compress", "--progress",
+		probackup_threads_option(threads), externals, note, NULL };
 	static struct run tool;
 	bool ok;
 
@@ -132,6 +144,9 @@ run_probackup(const struct backup_storage *storage,
 	snprintf(port, sizeof(port), "%u", storage->owner.port);
 	snprintf(note, sizeof(note), "--note=" BACKUP_NOTE_RELEASE "%u",
 	    facts->release);
+	if (attempt->origin[0] != '\0')
+		(void)TEXT_APPEND(
+		    note, BACKUP_NOTE_ORIGIN "%s", attempt->origin);
 	if (upgrade_state_is_open(facts->upgrade))
 		TEXT_COPY(note, "--note=" BACKUP_NOTE_UPGRADE);
 	owner_run_prepare(&storage->owner, argv,
@@ -185,18 +200,34 @@ has_all_tables(const char *directory, struct why *why)
 }
 
 static bool
-verify(const struct backup_storage *storage, const char *id, struct why *why)
+is_on_its_base(const struct attempt *attempt, struct why *why)
 {
+	char origin[BACKUP_ORIGIN_MAX];
+
+	if (attempt->base == NULL)
+		return true;
+	backup_increment_origin(
+	    &attempt->storage->owner, attempt->facts->node, origin);
+	return (strcmp(origin, attempt->origin) == 0 &&
+		   strcmp(attempt->report.parent, attempt->base->id) == 0) ||
+	       why_fail(why,
+		   "a promotion or another backup has come between the increment and its base");
+}
+
+static bool
+verify(const struct attempt *attempt, struct why *why)
+{
+	const struct backup_storage *storage = attempt->storage;
 	char directory[BACKUP_PATH_MAX + PROBACKUP_ID_MAX];
 	struct owner_euid saved;
-	bool ok;
+	bool ok = is_on_its_base(attempt, why);
 
-	snprintf(
-	    directory, sizeof(directory), "%s/%s", storage->place.backups, id);
+	snprintf(directory, sizeof(directory), "%s/%s", storage->place.backups,
+	    attempt->report.id);
 	if (!owner_euid_switch(&storage->owner, &saved))
 		return why_fail(why, "cannot act as the database's owner: %s",
 		    strerror(errno));
-	ok = has_all_tables(directory, why);
+	ok = ok && has_all_tables(directory, why);
 	if (!ok)
 		mark_as_failed(directory);
 	owner_euid_restore(&saved);
@@ -212,17 +243,40 @@ suits_mot(const struct instance *owner, struct why *why)
 	       backup_mot_suits_conf(text, why);
 }
 
+static bool
+try_backup(struct attempt *attempt, struct why *why)
+{
+	const struct instance *owner = &attempt->storage->owner;
+
+	end_abandoned_backup(owner);
+	if (run_probackup(attempt, why))
+		return verify(attempt, why);
+	end_abandoned_backup(owner);
+	return false;
+}
+
 bool
 backup_make(const struct backup_storage *storage,
     const struct backup_facts *facts, struct why *why)
 {
-	struct probackup_report report = { 0 };
+	struct attempt attempt = { .storage = storage, .facts = facts };
 
 	if (!suits_mot(&storage->owner, why))
 		return false;
-	end_abandoned_backup(&storage->owner);
-	if (run_probackup(storage, facts, &report, why))
-		return verify(storage, report.id, why);
-	end_abandoned_backup(&storage->owner);
-	return false;
+	if (facts->config.options.full_days <= 1)
+		return try_backup(&attempt, why);
+	backup_increment_origin(&storage->owner, facts->node, attempt.origin);
+	attempt.base = decide_increment_base(facts, attempt.origin, why);
+	if (attempt.base != NULL) {
+		if (try_backup(&attempt, why))
+			return true;
+		if (attempt.report.is_disk_full)
+			return false;
+		/* A backup's id is the second of its start. */
+		driver_io.sleep(1000);
+	}
+	output_line_format(stdout, "Making a full backup: %s", why->text);
+	attempt = (struct attempt){ .storage = storage, .facts = facts };
+	backup_increment_origin(&storage->owner, facts->node, attempt.origin);
+	return try_backup(&attempt, why);
 }

@@ -11,8 +11,9 @@ struct backup_facts;
 struct backup_storage;
 struct why;
 
-/* The caller has BACKUP_LOCK_MAKE.  Success does not prove that there is a new
- * backup: only the catalog shows that. */
+/* Makes an increment if decide_increment_base() allows it, and otherwise, or if
+ * that fails, a full backup. The caller has BACKUP_LOCK_MAKE.  Success does not
+ * prove that there is a new backup: only the catalog shows that. */
 bool backup_make(const struct backup_storage *storage,
     const struct backup_facts *facts, struct why *why);
 

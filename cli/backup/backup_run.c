@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cli/admin/command_run.h"
+#include "cli/backup/backup_increment.h"
 #include "cli/backup/backup_make.h"
 #include "cli/backup/backup_owner.h"
 #include "cli/backup/decide_proving.h"
@@ -701,6 +702,8 @@ backup_run_due(struct backup_run *run, const struct cib_database *resource,
 	apply_config(run);
 	backup_result_parse(stored.result, &facts->result);
 	backup_proving_parse(stored.proving, &facts->proving);
+	if (facts->config.options.full_days > 1)
+		backup_increment_trim(&run->storage.owner, facts->now_s);
 	if (stored.storage[0] == '\0' && is_idle(run))
 		return true;
 	if (!backup_storage_identify(&run->storage, why))

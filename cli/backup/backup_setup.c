@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cli/backup/backup_increment.h"
 #include "cli/backup/backup_owner.h"
 #include "cli/backup/backup_timer.h"
 #include "cli/cib.h"
@@ -677,7 +678,9 @@ act(void *state, const struct driver_step *step, struct why *why)
 	case BACKUP_SETUP_STORE:
 		setup->wanted.since_s =
 		    config.is_off ? time(NULL) : config.since_s;
-		return store(setup, &setup->wanted, why);
+		return backup_increment_configure(
+			   setup->run.database, &config, &setup->wanted, why) &&
+		       store(setup, &setup->wanted, why);
 	case BACKUP_SETUP_TIMERS:
 		return ask_all(setup, "schedule", "", why);
 	case BACKUP_SETUP_BACKUP:

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/arguments.h"
+#include "cli/backup/backup_increment.h"
 #include "cli/backup/backup_list.h"
 #include "cli/backup/backup_setup.h"
 #include "cli/backup/backup_timer.h"
@@ -84,6 +85,7 @@ store_off(struct backup_config *ret_config, struct why *why)
 {
 	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
 	struct selection selection;
+	struct backup_config former;
 
 	if (!cluster_lock_take("backup off", LOCK_CLUSTER, why) ||
 	    !selection_open(setup.run.database, &selection, why))
@@ -91,11 +93,14 @@ store_off(struct backup_config *ret_config, struct why *why)
 	selection_close(&selection);
 	if (backup_config_query(selection.name, ret_config, why) <= 0)
 		return false;
+	former = *ret_config;
 	ret_config->is_off = true;
 	backup_config_format(ret_config, value);
 	return backup_run_store(backup_property_name(BACKUP_PROPERTY_CONFIG,
 				    selection.name, "", name),
-	    value, why);
+		   value, why) &&
+	       backup_increment_configure(
+		   selection.name, &former, ret_config, why);
 }
 
 static int

@@ -75,10 +75,14 @@ probackup_read_line(void *context, const char *line)
 	struct probackup_report *report = context;
 	const char *error = strstr(line, "ERROR: ");
 	const char *id = strstr(line, ", backup ID: ");
+	const char *parent = strstr(line, "Parent backup: ");
 
 	probackup_show_progress(NULL, line);
 	if (id != NULL && report->id[0] == '\0')
 		(void)sscanf(id, ", backup ID: %15[0-9A-Z]", report->id);
+	if (parent != NULL)
+		(void)sscanf(
+		    parent, "Parent backup: %15[0-9A-Z]", report->parent);
 	if (error != NULL && report->error[0] == '\0')
 		TEXT_COPY(report->error, error + strlen("ERROR: "));
 	if (strstr(line, "No space left on device") != NULL ||

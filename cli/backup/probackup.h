@@ -31,7 +31,8 @@ void probackup_show_progress(void *context, const char *line);
 
 /* What the lines of a run have reported.  Starts as all zeros. */
 struct probackup_report {
-	char id[PROBACKUP_ID_MAX]; /* of the backup that it makes */
+	char id[PROBACKUP_ID_MAX];     /* of the backup that it makes */
+	char parent[PROBACKUP_ID_MAX]; /* the base of an increment */
 	/* The first error is the cause; the later ones follow from it. */
 	char error[400];
 	bool is_disk_full;

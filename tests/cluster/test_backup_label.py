@@ -9,7 +9,7 @@ from tests.harness import database
 from tests.harness.kept import Kept
 from tests.harness.story import run_steps
 
-pytestmark = [pytest.mark.release, pytest.mark.belief]
+pytestmark = pytest.mark.release
 
 STORAGE = "/run/lab/storage"
 HOLD = f"{STORAGE}/backup/.double-holds"

@@ -90,6 +90,7 @@ static const struct bool_setting bools[] = {
 	{ "enable_stream_replication", true, PGC_SIGHUP,
 	    &settings_stream_replication },
 	{ "xc_maintenance_mode", false, PGC_USERSET, NULL },
+	{ "enable_cbm_tracking", false, PGC_SIGHUP, NULL },
 	{ "enable_dcf", false, PGC_POSTMASTER, NULL },
 	{ "enable_huge_pages", false, PGC_POSTMASTER, NULL },
 	{ "enable_slot_log", false, PGC_USERSET, NULL },

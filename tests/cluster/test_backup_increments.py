@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""gaussha backup setup --full-every.  The test moves the schedule instead of waiting a day."""
+import json
+import re
+import time
+
+import pytest
+
+from tests.harness import database
+from tests.harness.kept import Kept
+from tests.harness.story import run_steps
+
+pytestmark = pytest.mark.release
+
+STORAGE = "/run/lab/storage"
+CONFIG = "crm_attribute --type crm_config --name gaussha-backup-config-db"
+ROWS = "select count(*), sum(i::numeric * v) from stock"
+LONG_S = 400
+
+
+class Increments(Kept):
+    NODES = 2
+
+    def standby(self):
+        primary = self.stage.need_primary()
+        return next(node for node in self.stage.names if node != primary)
+
+    def shell(self, command, user=None):
+        """Runs it on the standby."""
+        done = self.lab.exec_(self.standby(), "sh", "-ec", command, user=user, timeout=LONG_S)
+        print(f"# {command}\n{done.stdout}{done.stderr}", flush=True)
+        self.assertEqual(done.returncode, 0)
+        return done.stdout
+
+    def sql(self, *statements):
+        return database.sql(self.lab, self.stage.need_primary(), *statements, timeout=LONG_S)
+
+    def next_day(self):
+        """Changes other pages than before, and makes the daily backup.  Returns the command's
+        output, and whether that is an increment."""
+        self.day += 1
+        self.sql(f"update stock set v = v + {self.day} where i / 500 = {3 * self.day}",
+                 f"delete from stock where i / 500 = {3 * self.day + 1}", "checkpoint")
+        config = re.sub(r"since=\d+", f"since={int(time.time())}", self.shell(f"{CONFIG} -G -q").strip())
+        self.shell(f"{CONFIG} -v '{config}'")
+        said = self.shell("gaussha backup now")
+        self.newest = json.loads(self.shell("gaussha backup list --json"))["backups"][-1]["id"]
+        return said, "PTRACK" in self.shell(f"cat {STORAGE}/backup/backups/db/{self.newest}/backup.control")
+
+    def assert_full(self, reason):
+        said, is_increment = self.next_day()
+        self.assertFalse(is_increment)
+        self.assertIn(reason, said)
+
+    @pytest.mark.timeout(4 * LONG_S)
+    def test_a_chain_begins_anew_and_restores_exactly(self):
+        self.day = 0
+        run_steps(self)
+
+    def step_the_setup_lets_the_servers_record_their_changes(self):
+        self.sql("create table stock (i int, v int) with (fillfactor = 50)",
+                 "insert into stock select generate_series(1, 20000), 1")
+        self.shell(f"mkdir {STORAGE}; gaussha backup setup {STORAGE} --keep 7 --full-every 7 "
+                   "--proofs off --yes")
+        self.assertTrue(self.next_day()[1])
+
+    def step_a_rebuild_ends_the_chain(self):
+        self.shell(f"gaussha rebuild {self.standby()} --yes")
+        self.stage.wait_whole(LONG_S)
+        self.assert_full("a promotion or a rebuild")
+
+    def step_a_promotion_ends_the_chain(self):
+        self.stage.kill_primary()
+        self.stage.wait_whole(LONG_S)
+        self.assert_full("a promotion or a rebuild")
+
+    def step_an_increment_is_restored_with_exactly_its_rows(self):
+        self.assertTrue(self.next_day()[1])
+        rows, then = self.sql(ROWS), self.sql("select clock_timestamp()")
+        self.sql("delete from stock")
+        self.stage.end_writing()
+        self.assertIn(f"Unpacking the backup {self.newest}", self.shell(
+            f"gaussha restore --to '{then}' --yes --timeout {LONG_S}"))
+        self.assertEqual(self.sql(ROWS), rows)
+
+    def step_without_the_schedule_no_changes_are_recorded(self):
+        self.stage.wait_whole(LONG_S)
+        self.shell("gaussha backup off")
+        self.assertEqual(self.sql("show enable_cbm_tracking"), "off")
