@@ -65,7 +65,7 @@ class Increments(Kept):
         self.assertTrue(self.next_day()[1])
 
     def step_a_rebuild_ends_the_chain(self):
-        self.shell(f"gaussha rebuild {self.standby()} --yes")
+        self.shell(f"gaussha rebuild {self.standby()} --timeout {LONG_S}")
         self.stage.wait_whole(LONG_S)
         self.assert_full("a promotion or a rebuild")
 

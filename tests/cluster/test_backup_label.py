@@ -42,7 +42,8 @@ class Label(Kept):
     def test_an_interrupted_backup_stops_neither_the_next_nor_a_start(self):
         self.node = self.stage.need_primary()
         self.lab.exec_(self.node, "mkdir", STORAGE, check=True)
-        self.lab.exec_(self.node, "gaussha", "backup", "setup", STORAGE, "--proofs", "off", "--yes",
+        self.lab.exec_(self.node, "gaussha", "backup", "setup", STORAGE, "--keep", "2",
+                       "--proofs", "off", "--yes",
                        timeout=BACKUP_S, check=True)
         self.node = self.stage.need_primary()
         run_steps(self)
