@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha backup on three nodes, with faults of the storage and of nodes."""
+import contextlib
 import re
 import time
 
@@ -36,6 +37,20 @@ class Backups(Backing):
     def await_archived(self, name):
         self.stage.wait(lambda: name in self.own(self.other, f"ls {ARCHIVE}"), 120,
                         f"{name} is archived")
+
+    @contextlib.contextmanager
+    def lock_kept(self):
+        """As an NFS 3 server keeps the lock of a dead client."""
+        holder = self.lab.popen(
+            self.other, "python3", "-uc", "import fcntl, os, signal, sys; "
+            "fcntl.lockf(os.open(sys.argv[1], os.O_RDWR), fcntl.LOCK_EX, 1); "
+            "print(os.getpid()); signal.pause()", f"{BACKUPS}/.gaussha-lock")
+        pid = int(holder.stdout.readline())
+        try:
+            yield
+        finally:
+            self.shell(self.other, f"kill {pid}")
+            holder.communicate()
 
     def hide_storage(self, node):
         """An empty mount point, in which somebody has made the directories."""
@@ -177,8 +192,11 @@ class Backups(Backing):
         self.own(self.other, f"rm {CATALOG}/.double-holds")
         self.assertEqual(self.good(), self.ids)
         self.stage.wait(lambda: self.chosen not in self.stage.status().online, 60, "it is missed")
-        self.shell(self.primary, TIMER)
-        self.assertIn("interrupted", self.await_findings("backup_failed"))
+        self.await_chosen(self.other)
+        with self.lock_kept():
+            self.assertIn(f"{self.chosen} is offline but still has its lock",
+                          self.shell(self.primary, TIMER, check=False))
+            self.assertIn("delete the file .gaussha-lock", self.await_findings("backup_failed"))
         self.assertEqual(self.tick(), [self.other])
         self.await_rotation()
         self.assertEqual([one["status"] for one in self.listed()["backups"]], ["OK", "OK"])
@@ -220,6 +238,21 @@ class Backups(Backing):
         self.await_archived(self.switch_wal())
         self.assertEqual([span["limit"] for span in self.listed()["restorable"]],
                          ["restore", "restore", "archive"])
+
+    def step_without_hot_standby_the_primary_makes_the_backup(self):
+        for node in self.left():
+            self.own(node, f"echo hot_standby = off >>{database.DATADIR}/postgresql.conf")
+        self.assertIn("type the command on the primary",
+                      self.shell(self.other, "gaussha backup now", check=False))
+        self.make_due()
+        self.assertEqual(self.tick(), [self.primary])
+
+    def step_a_node_that_cannot_read_its_data_says_why(self):
+        program = self.own(self.other, "command -v pg_controldata").strip()
+        self.shell(self.other, f"mount --bind /bin/false {program}; crm_attribute --type crm_config "
+                   f"--name gaussha-backup-storage-db-{self.other} --update doubtful")
+        self.assertRegex(self.shell(self.other, TIMER), "takes no part in the backups.*pg_controldata")
+        self.shell(self.other, f"umount {program}; {TIMER}")
 
     def step_a_schedule_that_does_not_run_is_reported_until_it_is_off(self):
         self.set_word(RESULT, "good", time.time() - 2 * 86400)
