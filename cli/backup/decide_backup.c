@@ -238,11 +238,13 @@ last_break_s(const struct backup_facts *facts)
 
 /* Returns the start of the oldest full backup that --keep asks for, or 0 if
  * there are too few.  The one that a restore or an upgrade has caused is an
- * extra one. */
+ * extra one.  The count begins at the newest proven backup, so that a backup
+ * displaces none before its proof. */
 static int64_t
 counted_since_s(const struct backup_facts *facts, int64_t break_s)
 {
 	const struct backup *extra = NULL;
+	bool has_begun = facts->config.options.skips_proofs;
 	unsigned n = 0;
 
 	for (size_t i = facts->catalog.n; i-- > 0 && break_s != 0;)
@@ -252,7 +254,10 @@ counted_since_s(const struct backup_facts *facts, int64_t break_s)
 	for (size_t i = facts->catalog.n; i-- > 0;) {
 		const struct backup *backup = &facts->catalog.backups[i];
 
-		if (counts_as_full(facts, backup) && backup != extra &&
+		if (!counts_as_full(facts, backup))
+			continue;
+		has_begun |= backup->proof.verdict == BACKUP_PROVEN;
+		if (has_begun && backup != extra &&
 		    backup->proof.verdict != BACKUP_DISPROVEN &&
 		    ++n == facts->config.keep)
 			return backup->start_s;
@@ -280,7 +285,7 @@ static int64_t
 kept_since_s(const struct backup_facts *facts)
 {
 	const int64_t break_s = last_break_s(facts);
-	int64_t since_s = counted_since_s(facts, break_s), proven_s = 0;
+	int64_t since_s = counted_since_s(facts, break_s);
 
 	if (event_since(facts, decide_backup_newest(facts)) !=
 	    BACKUP_EVENT_NONE)
@@ -288,15 +293,11 @@ kept_since_s(const struct backup_facts *facts)
 	for (size_t i = 0; i < facts->catalog.n; i++) {
 		const struct backup *backup = &facts->catalog.backups[i];
 
-		if (!counts_as_full(facts, backup))
-			continue;
-		if (outlasts_break(facts, backup, break_s))
+		if (counts_as_full(facts, backup) &&
+		    outlasts_break(facts, backup, break_s))
 			since_s = MIN(since_s, backup->start_s);
-		if (backup->proof.verdict == BACKUP_PROVEN)
-			proven_s = backup->start_s;
 	}
-	return facts->config.options.skips_proofs ? since_s
-						  : MIN(since_s, proven_s);
+	return since_s;
 }
 
 /* Without regard to the backups that are based on it. */

@@ -253,7 +253,7 @@ a_backup_is_deleted_only_when_a_newer_one_is_proven(void)
 	add(0, BACKUP_GOOD, 4);
 	CHECK_STR(deleted(), "");
 	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_NONE);
-	backups[1].proof.verdict = BACKUP_PROVEN;
+	backups[2].proof.verdict = BACKUP_PROVEN;
 	CHECK_STR(deleted(), "A");
 	backups[3].proof.verdict = BACKUP_PROVEN;
 	CHECK_STR(deleted(), "AB");
