@@ -116,7 +116,8 @@ observe(const struct database *database, struct moment now,
 	const struct keeper *keeper = database->keeper;
 
 	if (permit->boot == 0)
-		permit->boot = (uint64_t)keeper->io->host_clock_us() | 1;
+		permit->boot =
+		    (uint64_t)keeper->io->host_clock_us() + database->self;
 	permit->term = view_last_record(&database->view)->term;
 	permit->is_primary = is_primary(database);
 	snprintf(permit->node, sizeof(permit->node), "%.63s",
