@@ -282,6 +282,11 @@ make_backup(struct backup_run *run, struct why *why)
 	struct why other;
 	bool ok;
 
+	if (backup_storage_is_exposed(
+		&run->storage.owner, run->storage.place.archive, &other))
+		output_line_format(stderr,
+		    "Warning: %s. Whoever can change the storage can become the database's superuser.",
+		    other.text);
 	(void)backup_storage_prune(&run->storage, &run->facts, &other);
 	result->begun_s = time(NULL);
 	result->ended_s = 0;
