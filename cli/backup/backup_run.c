@@ -14,6 +14,7 @@
 #include "cli/backup/decide_proving.h"
 #include "cli/cib.h"
 #include "cli/driver.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/status_lookup.h"
@@ -284,7 +285,7 @@ make_backup(struct backup_run *run, struct why *why)
 
 	if (backup_storage_is_exposed(
 		&run->storage.owner, run->storage.place.archive, &other))
-		output_line_format(stderr,
+		language_line(stderr,
 		    "Warning: %s. Whoever can change the storage can become the database's superuser.",
 		    other.text);
 	(void)backup_storage_prune(&run->storage, &run->facts, &other);
