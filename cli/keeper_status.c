@@ -32,6 +32,8 @@ static const struct json_table status_finding_table =
     JSON_TABLE(status_finding, finding_rows);
 
 static const struct json_row warning_rows[] = {
+	JSON_VALUE_ROW(status_warning, id),
+	JSON_VALUE_ROW(status_warning, node),
 	JSON_VALUE_ROW(status_warning, sentence),
 	JSON_VALUE_ROW(status_warning, remedy),
 	JSON_VALUE_ROW(status_warning, fault),
@@ -300,6 +302,12 @@ static const struct json_row region_rows[] = {
 static const struct json_table status_region_table =
     JSON_TABLE(status_region, region_rows);
 
+static const struct json_row passed_over_rows[] = {
+	JSON_VALUE_ROW(status_passed_over, sentence),
+};
+static const struct json_table status_passed_over_table =
+    JSON_TABLE(status_passed_over, passed_over_rows);
+
 static const struct json_row database_rows[] = {
 	JSON_VALUE_ROW(status_database, name),
 	JSON_VALUE_ROW(status_database, registered),
@@ -308,6 +316,7 @@ static const struct json_row database_rows[] = {
 	JSON_OBJECT_ROW(status_database, view, status_view),
 	JSON_OBJECT_ROW(status_database, record, status_record),
 	JSON_OBJECT_ROW(status_database, promotion, status_promotion),
+	JSON_OBJECT_ROW(status_database, passed_over, status_passed_over),
 	JSON_OBJECT_ROW(status_database, outlook, status_outlook),
 	JSON_OBJECT_ROW(status_database, watchdog, status_watchdog),
 	JSON_OBJECT_ROW(status_database, lost_monitor, status_lost_monitor),
@@ -357,6 +366,7 @@ static const struct json_row history_promotion_rows[] = {
 	JSON_VALUE_ROW(history_promotion, to),
 	JSON_VALUE_ROW(history_promotion, lsn),
 	JSON_VALUE_ROW(history_promotion, cause),
+	JSON_OBJECT_ROW(history_promotion, passed_over, status_passed_over),
 };
 static const struct json_table history_promotion_table =
     JSON_TABLE(history_promotion, history_promotion_rows);

@@ -41,6 +41,7 @@ struct status_finding {
 
 struct status_warning {
 	const struct status_warning *next;
+	const char *id, *node;
 	const char *sentence, *remedy;
 	bool fault;
 };
@@ -248,6 +249,11 @@ struct status_region {
 	} has;
 };
 
+/* The node that was announced, if another one was promoted. */
+struct status_passed_over {
+	const char *sentence;
+};
+
 struct status_database {
 	const struct status_database *next;
 	const char *name;
@@ -257,6 +263,7 @@ struct status_database {
 	struct status_view view;
 	struct status_record record;
 	struct status_promotion promotion;
+	struct status_passed_over passed_over;
 	struct status_outlook outlook;
 	struct status_watchdog watchdog;
 	struct status_lost_monitor lost_monitor;
@@ -293,6 +300,7 @@ struct history_promotion {
 	const struct history_promotion *next;
 	int64_t when, term, duration_ms;
 	const char *from, *to, *lsn, *cause;
+	struct status_passed_over passed_over;
 };
 
 struct history_fallback {

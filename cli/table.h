@@ -16,7 +16,7 @@
 
 #define TABLE_COLUMNS_MAX 16
 #define TABLE_ROWS_MAX    64
-#define TABLE_CELL_MAX    160
+#define TABLE_CELL_MAX    256
 
 struct table_cell {
 	char text[TABLE_CELL_MAX];

@@ -2,6 +2,7 @@
 #include "keeper/database.h"
 
 #include "keeper/keeper.h"
+#include "keeper/record/history_code.h"
 #include "keeper/replication/settings_exchange.h"
 #include "lib/text.h"
 
@@ -31,9 +32,12 @@ database_send_promotion(
     struct database *database, const struct promotion_entry *entry)
 {
 	unsigned char buf[1024];
-	size_t n =
-	    message_code_put_promotion(buf, sizeof(buf), database->name, entry);
+	struct promotion_entry sent = *entry;
+	size_t n;
 
+	if (!peers_accept_more(&database->peers))
+		sent.details = history_code_imply(sent.cause);
+	n = message_code_put_promotion(buf, sizeof(buf), database->name, &sent);
 	if (n > 0)
 		(void)connection_send(database->keeper, buf, n);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/message_code.h"
 
+#include "keeper/record/history_code.h"
 #include "keeper/record/record_code.h"
 #include "keeper/report_code.h"
 #include "lib/field.h"
@@ -175,7 +176,9 @@ message_code_put_promotion(unsigned char *buf, size_t size,
 	struct wire_out out =
 	    wire_begin(buf, size, MESSAGE_CODE_HISTORY, database);
 
-	history_put(&out, entry);
+	history_code_put(&out, entry);
+	if (history_code_needs_details(entry))
+		history_code_put_details(&out, entry);
 	return wire_end(&out);
 }
 
@@ -186,7 +189,8 @@ message_code_get_promotion(
 	struct wire_in in = packet->in;
 	struct promotion_entry entry;
 
-	history_get(&in, &entry);
+	history_code_get(&in, &entry);
+	history_code_get_details(&in, &entry);
 	if (packet->kind != MESSAGE_CODE_HISTORY || !wire_is_read(&in))
 		return false;
 	*ret_entry = entry;

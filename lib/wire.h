@@ -13,7 +13,7 @@
  *
  * A later release may append data to a kind, and older ones skip it, except
  * release 0.1.0, which drops such a packet. So new data is omitted while a
- * keeper of that release is a member, and always in files that it would read
+ * keeper of that release is a member, and in files that it would need
  * after a downgrade. Data that older releases must not ignore needs a new kind
  * or version.
  */

@@ -201,6 +201,12 @@ handover_update(struct handover *handover,
 		return false;
 	handover->step = step;
 	describe_step(handover, name, record->term, ret_why);
+	if (step >= HANDOVER_NAMED && !handover->is_explained &&
+	    database->passed_over.sentence[0] != '\0') {
+		handover->is_explained = true;
+		why_set(ret_why, "%s; %s", ret_why->text,
+		    database->passed_over.sentence);
+	}
 	return true;
 }
 

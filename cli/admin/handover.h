@@ -30,6 +30,7 @@ struct handover {
 	enum handover_step step;
 	bool is_forced;     /* by REQUEST_FORCE */
 	bool was_attempted; /* the keepers have reported the attempt */
+	bool is_explained;  /* why another node was promoted than announced */
 	int64_t term;       /* the record's term before the request */
 	char from[HANDOVER_NAME_MAX]; /* the previous primary, or "" */
 	char to[HANDOVER_NAME_MAX];   /* the requested node, "" for any other */

@@ -7,9 +7,9 @@
 #include <time.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/check/older_keeper.h"
 #include "cli/inquiry.h"
 #include "cli/items.h"
+#include "cli/keeper_findings.h"
 #include "cli/status_lookup.h"
 #include "gauss/defect.h"
 #include "lib/text.h"
@@ -203,20 +203,19 @@ is_redundant(const struct check_facts *facts,
 	       database != facts->keeper.databases;
 }
 
-static void
-add_listed(const struct status_finding *listed, struct findings *findings)
+static bool
+is_about_failed_start(
+    const struct status_database *database, const struct finding *finding)
 {
-	for (; listed != NULL; listed = listed->next) {
-		struct finding *finding = findings_add(findings,
-		    findings_parse_severity(listed->severity), "", "%s",
-		    listed->sentence);
+	const struct status_node *node =
+	    status_lookup_node(database, finding->node);
 
-		if (finding == NULL)
-			return;
-		TEXT_COPY(finding->id, listed->id);
-		TEXT_COPY(finding->node, listed->node);
-		TEXT_COPY(finding->remedy, listed->remedy);
-	}
+	return node != NULL && node->has.defect &&
+	       strcmp(node->defect.kind, decide_defect_text(DEFECT_FAILED)) ==
+		   0 &&
+	       (finding_is(finding, FINDING_DEFECT) ||
+		   finding_is(finding, FINDING_DEFECT_WHILE_DOWN) ||
+		   finding_is(finding, FINDING_STANDBY_NO_STREAM));
 }
 
 static void
@@ -225,10 +224,7 @@ show_findings(const struct check_facts *facts,
 {
 	unsigned nkept = findings->n;
 
-	if (database->has.findings)
-		add_listed(database->findings, findings);
-	else
-		older_keeper_add_findings(database, findings);
+	keeper_findings_add(database, findings);
 	for (unsigned i = nkept; i < findings->n; i++) {
 		struct finding finding = findings->list[i];
 		const char *subject = is_forecast(&finding)
@@ -241,7 +237,7 @@ show_findings(const struct check_facts *facts,
 		    subject == NULL ? database->name : subject);
 		/* Without a majority, a new node's start would fail again. */
 		if (is_forecast(&finding) ||
-		    strstr(finding.remedy, "pcs resource cleanup") != NULL)
+		    is_about_failed_start(database, &finding))
 			decide_check_corosync_prefer_votes(facts, &finding);
 		findings->list[nkept++] = finding;
 	}

@@ -10,6 +10,7 @@
 #include "cli/setup/plan.h"
 #include "cpg/decide_device_votes.h"
 #include "gauss/files/hazards.h"
+#include "keeper/api/findings.h"
 #include "keeper/api/params.h"
 
 #define NOT_FENCED                                                             \
@@ -281,7 +282,7 @@ check_commits(const struct nodes_facts *facts,
 		    resource->name);
 	else if (database->primary[0] == '\0' || database->is_promoting)
 		why_set(why, NO_PRIMARY, resource->name, name);
-	else if (database->own_commits.text[0] != '\0')
+	else if (database->has_own_commits)
 		why_set(why,
 		    "%s may have the only copy of some commits: %.300s", name,
 		    database->own_commits.text);
@@ -701,4 +702,14 @@ decide_nodes_plan_remove(
 		plan_settings_of_pair(facts, &facts->databases[i], ret_plan);
 	add_action(
 	    ret_plan, NODES_AWAIT_LEFT, "Wait until a standby can take over");
+}
+
+bool
+decide_nodes_is_about_own_commits(
+    const struct finding *finding, const char *node)
+{
+	return strcmp(finding->node, node) == 0 &&
+	       (finding_is(finding, FINDING_COMMITS_LOST) ||
+		   finding_is(finding, FINDING_COMMITS_LOST_ALLOWED) ||
+		   finding_is(finding, FINDING_REBUILD_HELD));
 }

@@ -45,7 +45,8 @@ struct nodes_database {
 
 	/* About the node that joins or leaves. */
 	bool may_be_synchronous, runs, is_ready;
-	struct why own_commits; /* it may have some that the primary lacks */
+	bool has_own_commits;   /* it may have some that the primary lacks */
+	struct why own_commits; /* what to do about them */
 	bool has_programs, has_data;
 	uint32_t its_release, free_mb;
 };
@@ -131,5 +132,12 @@ void decide_nodes_plan_remove(
 /* Returns true if the new node's database is to end up synchronous. */
 bool decide_nodes_plan_is_synchronous(
     const struct nodes_facts *facts, const struct nodes_database *database);
+
+struct finding;
+
+/* Returns true if the finding says that this node may have commits which the
+ * primary lacks. */
+bool decide_nodes_is_about_own_commits(
+    const struct finding *finding, const char *node);
 
 #endif

@@ -11,6 +11,7 @@
 #include "cli/cib.h"
 #include "cli/corosync_settings.h"
 #include "cli/items.h"
+#include "cli/keeper_findings.h"
 #include "cli/pacemaker_state.h"
 #include "cli/remote.h"
 #include "cli/selection.h"
@@ -23,6 +24,7 @@
 #include "cli/tool.h"
 #include "cli/xml.h"
 #include "gauss/files/small_file.h"
+#include "keeper/api/findings.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
@@ -215,16 +217,22 @@ count_others(const struct status_database *status, struct nodes_facts *facts,
 		database->nstandbys--;
 }
 
-/* The keepers' warnings name their node only in the remedy's text. */
 static void
 find_own_commits(const struct status_database *status, const char *node,
-    struct why *ret_remedy)
+    struct nodes_database *database)
 {
-	const struct status_warning *warning = status->content.warnings;
+	static struct findings findings;
 
-	for (; warning != NULL; warning = warning->next)
-		if (items_have(warning->remedy, node))
-			why_set(ret_remedy, "%s", warning->remedy);
+	findings.n = 0;
+	keeper_findings_add(status, &findings);
+	for (unsigned i = 0; i < findings.n; i++) {
+		const struct finding *finding = &findings.list[i];
+
+		if (!decide_nodes_is_about_own_commits(finding, node))
+			continue;
+		database->has_own_commits = true;
+		why_set(&database->own_commits, "%s", finding->remedy);
+	}
 }
 
 static void
@@ -246,7 +254,7 @@ read_keeper_facts(const struct status_database *status,
 		database->is_promoting |=
 		    strcmp(rule->owner.name, database->primary) != 0;
 	facts->cast_votes = (unsigned)view->device_votes;
-	find_own_commits(status, name, &database->own_commits);
+	find_own_commits(status, name, database);
 	database->runs =
 	    node != NULL && status_lookup_is_online(node) && node->running;
 }

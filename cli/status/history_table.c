@@ -60,6 +60,7 @@ static void
 put_promotion(struct table *table, const struct history_promotion *promotion)
 {
 	const char *from = promotion->from;
+	const char *passed = promotion->passed_over.sentence;
 	int64_t duration_ms = promotion->duration_ms;
 
 	table_row(table);
@@ -70,7 +71,8 @@ put_promotion(struct table *table, const struct history_promotion *promotion)
 	table_set(table, COLUMN_LSN, "%s", promotion->lsn);
 	table_set(table, COLUMN_TOOK, "%" PRId64 ".%03" PRId64 " s",
 	    duration_ms / 1000, duration_ms % 1000);
-	table_set(table, COLUMN_CAUSE, "%s", promotion->cause);
+	table_set(table, COLUMN_CAUSE, "%s%s%s", promotion->cause,
+	    passed[0] == '\0' ? "" : "; ", passed);
 }
 
 static void

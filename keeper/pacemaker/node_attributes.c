@@ -14,6 +14,8 @@
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/pacemaker/pacemaker_worker.h"
 #include "keeper/pacemaker/score_facts.h"
+#include "keeper/promotion/decide_successor.h"
+#include "keeper/promotion/promotion_status.h"
 #include "keeper/promotion/restart_in_place.h"
 #include "keeper/promotion/switchover.h"
 #include "keeper/replication/rule_text.h"
@@ -412,6 +414,8 @@ update_score(struct database *database, struct moment now)
 
 	score_facts_gather(database, now, &facts);
 	verdict = decide_score(&facts, peers_names(&database->peers));
+	promotion_cause_note_successor(
+	    database, decide_successor(&facts.world), now);
 	permanent = decide_score_permanent(&facts, &verdict);
 	if (permanent != SCORE_PERMANENT_AS_IT_IS)
 		attributes->permanent = permanent;

@@ -61,4 +61,12 @@ enum loss_verdict decide_loss(const struct loss_facts *facts,
 void decide_loss_add_why(
     enum loss_verdict verdict, const struct loss *loss, struct why *why);
 
+/* Writes the cause for the history, with the time rounded up to a tenth of a
+ * second. Releases before 0.8.0 parse it, so its wording must not change.
+ * ret_cause has HISTORY_CAUSE_MAX bytes. */
+void loss_cause_write(const struct loss *loss, char *ret_cause);
+
+/* Returns false for any other cause. */
+bool loss_cause_read(const char *cause, struct loss *ret_loss);
+
 #endif

@@ -4,6 +4,7 @@
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/decide_takeover.h"
 #include "keeper/replication/wal_progress.h"
+#include "lib/why.h"
 
 /* A candidate with the verdicts that do not depend on its rank. */
 struct rival {
@@ -221,4 +222,52 @@ decide_succession_find(const struct succession *succession, uint32_t node)
 		if (succession->ranks[i].node == node)
 			return &succession->ranks[i];
 	return NULL;
+}
+
+enum passing_reason
+decide_successor_passing(
+    const struct promotion_facts *world, uint32_t announced)
+{
+	struct succession succession = decide_succession(world);
+	const struct successor *rank =
+	    decide_succession_find(&succession, announced);
+	const struct candidate *own =
+	    decide_promotion_candidate(world, world->node);
+
+	if (rank == NULL)
+		return PASSED_ABSENT;
+	if (own != NULL &&
+	    decide_promotion_compare(
+		&decide_promotion_candidate(world, announced)->position,
+		&own->position) < 0)
+		return PASSED_BEHIND;
+	if (rank->standing == STANDING_POSTPONED ||
+	    rank->standing == STANDING_REPLAYING)
+		return PASSED_REPLAYING;
+	return rank->standing >= STANDING_LAGGING ? PASSED_BY_PACEMAKER
+						  : PASSED_UNFIT;
+}
+
+void
+decide_successor_passing_why(
+    unsigned reason, const char *announced, struct why *ret_why)
+{
+	if (reason == PASSED_ABSENT)
+		why_set(
+		    ret_why, "%s was announced, but did not answer", announced);
+	else if (reason == PASSED_BEHIND)
+		why_set(ret_why, "%s was announced, but lacked the last WAL",
+		    announced);
+	else if (reason == PASSED_REPLAYING)
+		why_set(ret_why,
+		    "%s was announced, but had too much WAL to replay",
+		    announced);
+	else if (reason == PASSED_BY_PACEMAKER)
+		why_set(ret_why,
+		    "%s was announced, but Pacemaker did not promote it",
+		    announced);
+	else
+		why_set(ret_why,
+		    "%s was announced, but had a fault or a veto by then",
+		    announced);
 }

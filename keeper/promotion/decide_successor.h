@@ -15,6 +15,7 @@
 #include "cpg/partition.h"
 
 struct promotion_facts;
+struct why;
 
 /* From the worst to the best. */
 enum standing {
@@ -57,5 +58,21 @@ uint32_t decide_successor(const struct promotion_facts *world);
 /* Returns NULL if the node is no candidate. */
 const struct successor *decide_succession_find(
     const struct succession *succession, uint32_t node);
+
+/* Why was the announced successor not promoted? The history stores these. */
+enum passing_reason {
+	PASSED_BY_PACEMAKER, /* it was no worse */
+	PASSED_ABSENT,
+	PASSED_BEHIND,
+	PASSED_REPLAYING,
+	PASSED_UNFIT,
+};
+
+/* world->node is promoted instead of that node. */
+enum passing_reason decide_successor_passing(
+    const struct promotion_facts *world, uint32_t announced);
+
+void decide_successor_passing_why(
+    unsigned reason, const char *announced, struct why *ret_why);
 
 #endif

@@ -18,20 +18,6 @@ struct record;
 struct report;
 
 /*
- * The loss of a takeover is stored as the cause in its history entry.
- *
- * The cause is the only part of an entry that keepers of earlier releases and
- * the metadatabase store and pass on. So its wording must not change.
- */
-
-/* The time is rounded up to a tenth of a second. */
-void loss_cause_write(
-    const struct loss *loss, char ret_cause[HISTORY_CAUSE_MAX]);
-
-/* Returns false for any other cause. */
-bool loss_cause_read(const char *cause, struct loss *ret_loss);
-
-/*
  * The watch remembers the primary's last report, for decide_loss().
  *
  * Pure; the clock is an argument. Nothing is stored on disk, because a keeper

@@ -115,9 +115,8 @@ judge_promotion(struct database *database, struct moment now)
 	/* The order may have arrived after the agent's request. */
 	if (facts.is_forced)
 		promotion_cause_find(database, "", now, run->cause);
-	run->loses = verdict.limit == LOSS_ALLOWED;
-	run->ran_alone = database->own_data.ran_alone;
-	run->loss = verdict.loss;
+	run->is_forced |= facts.is_forced;
+	promotion_cause_detail(database, &verdict, now, &run->details);
 	handle_event(database,
 	    verdict.veto == PROMOTION_SAFE ? PROMOTION_MAY : PROMOTION_VETOED,
 	    now);
@@ -344,6 +343,7 @@ promotion_run_ask(struct database *database, const char *cause,
 	if (run->step != PROMOTION_IDLE && run->step != PROMOTION_WITHDRAWING)
 		return;
 	promotion_cause_find(database, cause, now, run->cause);
+	run->is_forced = switchover_forces_us(database, now);
 	run->is_writable = run->is_handover = false;
 	run->asked_at = now;
 	run->lost_at = promotion_cause_since(database, now);

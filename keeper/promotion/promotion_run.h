@@ -98,10 +98,10 @@ struct promotion_run {
 	uint64_t known_term;
 	bool is_given_up; /* the agent has stopped promoting */
 	bool is_writable;
-	struct moment writable_at; /* valid if is_writable */
-	bool ran_alone;            /* at the grant; see own_data.h */
-	bool loses; /* max_lag_bytes allowed the grant, with this loss */
-	struct loss loss;
+	struct moment writable_at;        /* valid if is_writable */
+	bool is_forced;                   /* at the request or at the grant */
+	struct promotion_details details; /* for the history */
+	uint32_t announced; /* the successor while there was a primary */
 	/* When the grant has entered the history; 0: it has not. */
 	int64_t entered_s;
 	struct give_way give_way;

@@ -7,12 +7,12 @@
 #include "keeper/database.h"
 #include "keeper/keeper.h"
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/loss_limit.h"
+#include "keeper/promotion/decide_successor.h"
+#include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_run.h"
 #include "keeper/promotion/switchover.h"
 #include "keeper/record/region.h"
 #include "keeper/replication/decide_sync_names.h"
-#include "keeper/replication/own_data.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "lib/text.h"
 
@@ -195,11 +195,67 @@ promotion_cause_since(const struct database *database, struct moment now)
 	return database->had_primary_at;
 }
 
+/* A switchover may have expired before another node is promoted. */
+void
+promotion_cause_note_successor(
+    struct database *database, uint32_t successor, struct moment now)
+{
+	uint32_t wanted = database->switchover.node;
+	const struct report *primary = peers_primary(&database->peers, now);
+
+	if (wanted != 0)
+		database->promotion_run.announced = wanted;
+	else if (primary != NULL)
+		database->promotion_run.announced =
+		    primary->node == database->self ? 0 : successor;
+}
+
+static struct passed_over
+find_passed_over(const struct database *database, struct moment now)
+{
+	uint32_t node = database->promotion_run.announced;
+	struct passed_over passed = { 0 };
+	struct promotion_facts world;
+
+	if (node == 0 || node == database->self ||
+	    database->promotion_run.is_forced ||
+	    database->restart_in_place.is_under_way)
+		return passed;
+	promotion_facts_simulate(database, database->self, now, &world);
+	TEXT_COPY(passed.node, peers_name(&database->peers, node));
+	passed.reason = decide_successor_passing(&world, node);
+	return passed;
+}
+
+void
+promotion_cause_detail(const struct database *database,
+    const struct promotion_verdict *verdict, struct moment now,
+    struct promotion_details *ret_details)
+{
+	const struct promotion_run *run = &database->promotion_run;
+
+	*ret_details = (struct promotion_details){
+		.passed_over = find_passed_over(database, now),
+	};
+	if (verdict->limit == LOSS_ALLOWED) {
+		ret_details->risks = HISTORY_WITHIN_LAG;
+		ret_details->loss = verdict->loss;
+		/* The cause states tenths of a second. */
+		ret_details->loss.unreported_ms =
+		    (verdict->loss.unreported_ms + 99) / 100 * 100;
+	} else if (run->is_forced) {
+		ret_details->risks = HISTORY_WAS_FORCED;
+	} else if (database->own_data.ran_alone && run->from[0] != '\0') {
+		ret_details->risks = HISTORY_RAN_ALONE;
+	}
+}
+
 void
 promotion_cause_entry(const struct database *database, struct moment now,
     struct promotion_entry *ret_entry)
 {
 	const struct promotion_run *run = &database->promotion_run;
+	unsigned risks = run->details.risks;
 
 	*ret_entry = (struct promotion_entry){
 		.term = run->term,
@@ -212,10 +268,10 @@ promotion_cause_entry(const struct database *database, struct moment now,
 	TEXT_COPY(ret_entry->from, run->from);
 	TEXT_COPY(ret_entry->to, database->registration.node);
 	TEXT_COPY(ret_entry->cause, run->cause);
-	if (run->loses)
-		loss_cause_write(&run->loss, ret_entry->cause);
-	else if (run->ran_alone && run->from[0] != '\0' &&
-		 !decide_content_may_have_lost(ret_entry))
+	ret_entry->details = run->details;
+	if (risks & HISTORY_WITHIN_LAG)
+		loss_cause_write(&run->details.loss, ret_entry->cause);
+	else if (risks & HISTORY_RAN_ALONE)
 		snprintf(ret_entry->cause, sizeof(ret_entry->cause),
 		    HISTORY_BY_HAND "; %.100s", run->cause);
 }

@@ -15,6 +15,7 @@
 
 struct answer;
 struct database;
+struct promotion_verdict;
 
 /* Fills in kind, term and why of the answer. */
 void promotion_status(const struct database *database, struct answer *answer);
@@ -62,5 +63,14 @@ void promotion_cause_entry(const struct database *database, struct moment now,
  * promotion is not forced. */
 bool promotion_cause_is_restart(
     const struct database *database, const char *from, struct moment now);
+
+/* Remembers which node the status or a switchover names as the next primary. */
+void promotion_cause_note_successor(
+    struct database *database, uint32_t successor, struct moment now);
+
+/* Finds the details of this node's grant. */
+void promotion_cause_detail(const struct database *database,
+    const struct promotion_verdict *verdict, struct moment now,
+    struct promotion_details *ret_details);
 
 #endif

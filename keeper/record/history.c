@@ -8,7 +8,6 @@
 #include "gauss/sessions/replay_readers.h"
 #include "keeper/record/decide_view.h"
 #include "lib/text.h"
-#include "lib/wire.h"
 
 /* The number of entries with a lower term. */
 static unsigned
@@ -52,8 +51,8 @@ history_add(struct history *history, const struct promotion_entry *entry)
 static bool
 names_loss(const struct promotion_entry *entry)
 {
-	return strncmp(entry->cause, HISTORY_LOST, strlen(HISTORY_LOST)) == 0 ||
-	       strncmp(entry->cause, HISTORY_LAG, strlen(HISTORY_LAG)) == 0;
+	return (entry->details.risks &
+		   (HISTORY_HAS_LOST | HISTORY_WITHIN_LAG)) != 0;
 }
 
 bool
@@ -68,6 +67,7 @@ history_name_loss(
 	    lsn_text(to, position), entry->cause);
 	snprintf(entry->cause, sizeof(entry->cause), "%.*s",
 	    HISTORY_CAUSE_MAX - 1, cause);
+	entry->details.risks |= HISTORY_HAS_LOST;
 	return true;
 }
 
@@ -132,6 +132,9 @@ history_amend(struct history *history, const struct promotion_entry *entry)
 	if (!says_more(entry, known))
 		return is_longer;
 	memcpy(known->cause, entry->cause, sizeof(known->cause));
+	known->details.risks |= entry->details.risks;
+	if (known->details.loss.unreported_ms == 0)
+		known->details.loss = entry->details.loss;
 	return true;
 }
 
@@ -167,31 +170,6 @@ history_count_unexported(const struct history *history)
 	for (unsigned i = 0; i < history->n; i++)
 		n += !history->entries[i].is_exported;
 	return n;
-}
-
-void
-history_put(struct wire_out *out, const struct promotion_entry *entry)
-{
-	wire_put(out, entry->term, 8);
-	wire_put(out, (uint64_t)entry->when_s, 8);
-	wire_put_text(out, entry->from);
-	wire_put_text(out, entry->to);
-	wire_put_text(out, entry->cause);
-	wire_put(out, entry->lsn.bytes, 8);
-	wire_put(out, entry->duration_ms, 4);
-}
-
-void
-history_get(struct wire_in *in, struct promotion_entry *ret_entry)
-{
-	memset(ret_entry, 0, sizeof(*ret_entry));
-	ret_entry->term = wire_get(in, 8);
-	ret_entry->when_s = (int64_t)wire_get(in, 8);
-	wire_get_text(in, ret_entry->from, sizeof(ret_entry->from));
-	wire_get_text(in, ret_entry->to, sizeof(ret_entry->to));
-	wire_get_text(in, ret_entry->cause, sizeof(ret_entry->cause));
-	ret_entry->lsn.bytes = wire_get(in, 8);
-	ret_entry->duration_ms = (unsigned)wire_get(in, 4);
 }
 
 bool

@@ -15,12 +15,17 @@
 
 #include "gauss/lsn.h"
 #include "gauss/sessions/session.h"
+#include "keeper/promotion/decide_loss.h"
 
 struct partition_group;
 
 #define HISTORY_MAX       32
 #define HISTORY_NAME_MAX  64
 #define HISTORY_CAUSE_MAX 128
+
+/*
+ * Releases before 0.8.0 recognize a possible loss by these words.
+ */
 
 /* The beginning of the cause of a promotion that has turned out to lack
  * commits. The original cause follows after a semicolon. */
@@ -31,8 +36,27 @@ struct partition_group;
 #define HISTORY_BY_HAND "it was started by hand"
 
 struct reader;
-struct wire_in;
-struct wire_out;
+
+/* Why a promotion may have lost commits. These bits are stored and sent. */
+enum history_risk {
+	HISTORY_WAS_FORCED = 1 << 0,
+	HISTORY_WITHIN_LAG = 1 << 1, /* max_lag_bytes has allowed a loss */
+	HISTORY_RAN_ALONE = 1 << 2,  /* the server had been started by hand */
+	HISTORY_HAS_LOST = 1 << 3,   /* a node has shown the missing commits */
+};
+
+/* The node that the status or a switchover had announced, if another one was
+ * promoted. */
+struct passed_over {
+	char node[HISTORY_NAME_MAX]; /* "": none */
+	unsigned reason;             /* enum passing_reason */
+};
+
+struct promotion_details {
+	unsigned risks;   /* enum history_risk; 0: it has lost nothing */
+	struct loss loss; /* for HISTORY_WITHIN_LAG */
+	struct passed_over passed_over;
+};
 
 struct promotion_entry {
 	uint64_t term;
@@ -40,7 +64,9 @@ struct promotion_entry {
 	/* The previous primary; "" for the first one. */
 	char from[HISTORY_NAME_MAX];
 	char to[HISTORY_NAME_MAX];
-	char cause[HISTORY_CAUSE_MAX];
+	char cause[HISTORY_CAUSE_MAX]; /* for people; decisions use the details
+					*/
+	struct promotion_details details;
 	struct lsn lsn;       /* end of the new primary's WAL at its grant */
 	unsigned duration_ms; /* time without a primary that accepts commits */
 	/* This node knows that the metadatabase has this entry. */
@@ -85,12 +111,6 @@ bool history_export_to(struct history *history, const char *conninfo);
 bool history_mark(struct history *history, uint64_t term, int64_t when_s);
 
 unsigned history_count_unexported(const struct history *history);
-
-/*
- * Encode and decode an entry, without the fields that concern only this node.
- */
-void history_put(struct wire_out *out, const struct promotion_entry *entry);
-void history_get(struct wire_in *in, struct promotion_entry *ret_entry);
 
 /*
  * Returns true if this node sends its history to the others when the group

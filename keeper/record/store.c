@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cpg/roster.h"
+#include "keeper/record/history_code.h"
 #include "keeper/record/record_code.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
@@ -85,10 +86,15 @@ store_put_history(unsigned char *buf, size_t size, const char *database,
     const struct history *history)
 {
 	struct wire_out out = wire_begin(buf, size, KIND_HISTORY, database);
+	bool has_details = false;
 
 	wire_put(&out, history->n, 2);
-	for (unsigned i = 0; i < history->n; i++)
-		history_put(&out, &history->entries[i]);
+	for (unsigned i = 0; i < history->n; i++) {
+		history_code_put(&out, &history->entries[i]);
+		has_details |= history_code_needs_details(&history->entries[i]);
+	}
+	for (unsigned i = 0; has_details && i < history->n; i++)
+		history_code_put_details(&out, &history->entries[i]);
 	return wire_end(&out);
 }
 
@@ -105,10 +111,12 @@ store_get_history(const void *bytes, size_t nbytes, const char *database,
 	memset(ret_history, 0, sizeof(*ret_history));
 	n = wire_get_upto(&packet.in, 2, HISTORY_MAX);
 	for (unsigned i = 0; i < n; i++) {
-		history_get(&packet.in, &entry);
+		history_code_get(&packet.in, &entry);
 		if (packet.in.ok)
 			history_add(ret_history, &entry);
 	}
+	for (unsigned i = 0; ret_history->n == n && i < n; i++)
+		history_code_get_details(&packet.in, &ret_history->entries[i]);
 	return wire_is_read(&packet.in);
 }
 

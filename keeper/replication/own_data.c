@@ -71,36 +71,10 @@ decide_watermark_cluster(struct watermark *mark, uint32_t cluster)
 	return true;
 }
 
-static bool
-starts_with(const char *text, const char *prefix)
-{
-	return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
-/* The history has only the cause, also from earlier releases. A command that is
- * not known to be lossless counts as a forced promotion. */
-static bool
-allowed_a_loss(const struct promotion_entry *entry)
-{
-	const char *cause = entry->cause;
-
-	if (starts_with(cause, HISTORY_LOST) && strstr(cause, "; ") != NULL)
-		cause = strstr(cause, "; ") + 2;
-	if (starts_with(cause, "gaussha "))
-		return !starts_with(cause, "gaussha switchover") &&
-		       !starts_with(cause, "gaussha restart") &&
-		       !starts_with(cause, "gaussha upgrade") &&
-		       !starts_with(cause, "gaussha region switch");
-	return starts_with(cause, "somebody forced it") ||
-	       starts_with(cause, HISTORY_LAG);
-}
-
 bool
 decide_content_may_have_lost(const struct promotion_entry *entry)
 {
-	return allowed_a_loss(entry) ||
-	       starts_with(entry->cause, HISTORY_LOST) ||
-	       starts_with(entry->cause, HISTORY_BY_HAND);
+	return entry->details.risks != 0;
 }
 
 /* The first promotion knows nothing about earlier primaries. */
@@ -242,7 +216,9 @@ judge_promotions(const struct content_facts *facts, uint64_t term)
 		if (entry->lsn.bytes != 0 &&
 		    acknowledged_lsn(facts).bytes > entry->lsn.bytes)
 			return loss_verdict(facts, entry->lsn, entry->term,
-			    allowed_a_loss(entry));
+			    (entry->details.risks &
+				(HISTORY_WAS_FORCED | HISTORY_WITHIN_LAG)) !=
+				0);
 		if (content == CONTENT_CONTAINED)
 			content = doubt_about(facts, entry, term);
 		has_more |= facts->end.bytes == 0 ||

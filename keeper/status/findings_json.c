@@ -65,6 +65,8 @@ findings_json_print_warnings(struct json *json, const struct findings *findings,
 		json_text(json, "sentence", finding->what.text);
 		json_text(json, "remedy", finding->remedy);
 		json_flag(json, "fault", finding->severity == SEVERITY_FAULT);
+		json_text(json, "id", finding->id);
+		json_text(json, "node", finding->node);
 		json_close(json, '}');
 	}
 	json_close(json, ']');

@@ -78,12 +78,18 @@ print_limit(struct json *json, const struct database *database,
 	json_close(json, '}');
 }
 
+static bool
+is_within_lag(const struct promotion_entry *entry)
+{
+	return (entry->details.risks & HISTORY_WITHIN_LAG) != 0;
+}
+
 /* Returns the newest takeover with a loss, or NULL. */
 static const struct promotion_entry *
-find_last(const struct history *history, struct loss *ret_loss)
+find_last(const struct history *history)
 {
 	for (unsigned i = history->n; i-- > 0;)
-		if (loss_cause_read(history->entries[i].cause, ret_loss))
+		if (is_within_lag(&history->entries[i]))
 			return &history->entries[i];
 	return NULL;
 }
@@ -92,9 +98,7 @@ void
 loss_status_print(struct json *json, const struct database *database,
     const struct forecast_facts *facts, struct moment now)
 {
-	struct loss loss;
-	const struct promotion_entry *last =
-	    find_last(&database->history, &loss);
+	const struct promotion_entry *last = find_last(&database->history);
 
 	if (loss_limit_bytes(database, now) != 0)
 		print_limit(json, database, facts, now);
@@ -103,7 +107,7 @@ loss_status_print(struct json *json, const struct database *database,
 	json_open(json, "last_loss", '{');
 	json_number(json, "term", (int64_t)last->term);
 	json_number(json, "when", last->when_s);
-	print_loss(json, &loss);
+	print_loss(json, &last->details.loss);
 	json_close(json, '}');
 }
 
@@ -113,9 +117,7 @@ loss_status_add_findings(const struct database *database, struct moment now,
 {
 	const struct report *primary = peers_primary(&database->peers, now);
 	uint32_t bytes = loss_limit_bytes(database, now);
-	struct loss loss;
-	const struct promotion_entry *last =
-	    find_last(&database->history, &loss);
+	const struct promotion_entry *last = find_last(&database->history);
 
 	if (bytes != 0 && primary != NULL && primary->watchdog == WATCHDOG_SOFT)
 		findings_raise_on(findings, FINDING_MAX_LAG_USELESS, "",
@@ -134,11 +136,9 @@ loss_status_add_findings(const struct database *database, struct moment now,
 void
 loss_status_print_entry(struct json *json, const struct promotion_entry *entry)
 {
-	struct loss loss;
-
-	if (!loss_cause_read(entry->cause, &loss))
+	if (!is_within_lag(entry))
 		return;
 	json_open(json, "loss", '{');
-	print_loss(json, &loss);
+	print_loss(json, &entry->details.loss);
 	json_close(json, '}');
 }

@@ -12,6 +12,7 @@
 #include "keeper/keeper.h"
 #include "keeper/links.h"
 #include "keeper/promotion/decide_forecast.h"
+#include "keeper/promotion/decide_successor.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/qdevice_state.h"
 #include "keeper/record/fencings.h"
@@ -289,6 +290,35 @@ print_forecast(struct json *json, const struct database *database,
 }
 
 static void
+print_passed_over(struct json *json, const struct passed_over *passed)
+{
+	struct why why;
+
+	if (passed->node[0] == '\0')
+		return;
+	decide_successor_passing_why(passed->reason, passed->node, &why);
+	json_open(json, "passed_over", '{');
+	json_text(json, "node", passed->node);
+	json_text(json, "sentence", why.text);
+	json_close(json, '}');
+}
+
+/* The new primary's keeper knows the details before the history has them. */
+static void
+print_last_promotion(struct json *json, const struct database *database)
+{
+	const struct history *history = &database->history;
+	uint64_t term = view_last_record(&database->view)->term;
+
+	if (history->n > 0 && history->entries[history->n - 1].term == term)
+		print_passed_over(json,
+		    &history->entries[history->n - 1].details.passed_over);
+	else if (term != 0 && database->promotion_run.term == term)
+		print_passed_over(
+		    json, &database->promotion_run.details.passed_over);
+}
+
+static void
 print_switchover(
     struct json *json, const struct database *database, struct moment now)
 {
@@ -423,6 +453,7 @@ print_database(struct json *json, const struct database *database,
 	print_record(json, database);
 	print_machines(json, database);
 	print_switchover(json, database, now);
+	print_last_promotion(json, database);
 	print_forecast(json, database, &forecast, now);
 	if (has_findings)
 		findings_json_print(json, &findings);
@@ -511,6 +542,7 @@ print_promotion(struct json *json, const struct promotion_entry *entry)
 	report_code_print_position(json, "lsn", entry->lsn);
 	json_number(json, "duration_ms", entry->duration_ms);
 	loss_status_print_entry(json, entry);
+	print_passed_over(json, &entry->details.passed_over);
 	json_close(json, '}');
 }
 

@@ -45,12 +45,12 @@ loss_on_grant(struct node *node)
 
 	node->is_forced = node->forced_until > world.now;
 	node->granted_term = run->term;
-	node->has_stated_loss = run->loses;
-	node->stated_loss = run->loss;
-	if (run->loses &&
+	node->has_stated_loss = (run->details.risks & HISTORY_WITHIN_LAG) != 0;
+	node->stated_loss = run->details.loss;
+	if (node->has_stated_loss &&
 	    (world.config.max_lag_bytes == 0 ||
-		run->loss.bytes > world.config.max_lag_bytes ||
-		run->loss.unreported_ms >
+		run->details.loss.bytes > world.config.max_lag_bytes ||
+		run->details.loss.unreported_ms >
 		    REPORT_OLD_MS + 2 * corosync_lease_times(node).wait_ms))
 		judge_violation(
 		    "S3: a grant states more loss than max_lag_bytes allows");

@@ -80,8 +80,12 @@ add_features(struct database *database)
 	database->monitor_watch.is_lost = true;
 	strcpy(database->registration.metadatabase, "host=192.0.2.9");
 	database->registration.max_lag_bytes = 1;
-	loss_cause_write(
-	    &(struct loss){ .bytes = 1 }, database->history.entries[0].cause);
+	for (unsigned i = 0; i < database->history.n; i++)
+		database->history.entries[i].details =
+		    (struct promotion_details){ .risks = HISTORY_WITHIN_LAG,
+			    .passed_over.node = "n2" };
+	database->history.entries[database->history.n - 1].term =
+	    view_last_record(&database->view)->term;
 	strcpy(database->registration.regions, "a=192.0.2.2 b=192.0.2.3");
 	region->received_at = region->lag.complete_at = now;
 	region->lag.seen_at = now;

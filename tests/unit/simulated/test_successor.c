@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The status, a switchover and the scores name the same successor. */
 #include "keeper/keeper.h"
+#include "keeper/promotion/decide_successor.h"
 #include "lib/text.h"
 #include "tests/unit/simulated/script.h"
 
@@ -19,6 +20,14 @@ is_successor(const struct node *node, const struct node *other)
 	       other->resource.score < SCORE_READY;
 }
 
+static const struct passed_over *
+last_passed_over(const struct node *node)
+{
+	const struct history *history = &node->keeper.databases.all[0].history;
+
+	return &history->entries[history->n - 1].details.passed_over;
+}
+
 static void
 switch_to_any(void)
 {
@@ -35,6 +44,8 @@ switch_among_equals(void)
 		    cast.standbys[1]->resource.score > SCORE_NEXT));
 	switch_to_any();
 	CHECK(AWAIT(script_serves(cast.standbys[0])));
+	CHECK(STAYS(
+	    last_passed_over(cast.primary)->node[0] == '\0', REPORTED_MS));
 }
 
 static void
@@ -67,5 +78,30 @@ an_open_stream_without_wal_makes_no_successor(void)
 	run(switch_beside_a_silent_stream);
 }
 
-CHECK_CASES(one_of_two_equal_standbys_has_the_highest_score,
+static void
+crash_before_the_successor_has_the_last_wal(void)
+{
+	struct node *announced = cast.standbys[0], *other = cast.standbys[1];
+
+	CHECK(STAYS(script_serves(cast.primary), REPORTED_MS));
+	CHECK(AWAIT(is_successor(announced, other)));
+	announced->server.lags_until = NEVER;
+	world_pass(400);
+	server_kill(cast.primary);
+	CHECK(AWAIT(judge_primary() == other));
+	announced->server.lags_until = 0;
+	CHECK(AWAIT(script_serves(other)));
+	CHECK(AWAIT(last_passed_over(announced)->node[0] != '\0'));
+	CHECK_STR(last_passed_over(announced)->node, announced->name);
+	CHECK_EQ(last_passed_over(announced)->reason, PASSED_BEHIND);
+}
+
+static void
+the_history_says_why_another_node_was_promoted(void)
+{
+	run(crash_before_the_successor_has_the_last_wal);
+}
+
+CHECK_CASES(the_history_says_why_another_node_was_promoted,
+    one_of_two_equal_standbys_has_the_highest_score,
     an_open_stream_without_wal_makes_no_successor)

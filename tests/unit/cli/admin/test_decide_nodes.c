@@ -332,6 +332,12 @@ the_keepers_know_of_commits_that_only_the_node_may_have(void)
 	read_status("\"view\":",
 	    "\"content\":{\"warnings\":[{\"remedy\":\"save the rows on n3, then\"}]},\"view\":");
 	CHECK_HAS(removal(), "only copy of some commits: save the rows");
+	read_status("\"view\":",
+	    "\"findings\":[{\"id\":\"rebuild_held\",\"node\":\"n3\"}],\"view\":");
+	CHECK_HAS(removal(), "only copy of some commits");
+	read_status("\"view\":",
+	    "\"findings\":[{\"id\":\"commits_lost\",\"node\":\"n2\",\"remedy\":\"ask n3\"}],\"view\":");
+	CHECK_LACKS(removal(), "only copy");
 }
 
 static void

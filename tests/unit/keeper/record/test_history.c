@@ -4,8 +4,11 @@
 #include <string.h>
 
 #include "gauss/sessions/replay_readers.h"
+#include "keeper/message_code.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/record/decide_view.h"
+#include "keeper/record/store.h"
+#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static const struct reader reader = {
@@ -47,6 +50,60 @@ a_long_cause_stays_whole(void)
 	CHECK(loss_cause_read(entry.cause, &read) && IS_EQ(read.bytes, 1000));
 }
 
+static struct promotion_entry
+sent(const struct promotion_entry *entry, size_t *ret_size)
+{
+	unsigned char buf[1024];
+	struct promotion_entry got = { 0 };
+	struct wire_packet packet;
+
+	*ret_size = message_code_put_promotion(buf, sizeof(buf), "db", entry);
+	CHECK_EQ(wire_open(buf, *ret_size, &packet), WIRE_GOOD);
+	CHECK(message_code_get_promotion(&packet, &got));
+	return got;
+}
+
+static void
+a_risk_does_not_depend_on_the_wording(void)
+{
+	struct promotion_entry entry = { .cause = "gaussha promote, by root",
+		.details.risks = HISTORY_WAS_FORCED };
+	size_t plain, longer;
+
+	CHECK_EQ(sent(&entry, &plain).details.risks, HISTORY_WAS_FORCED);
+	entry.cause[0] = 'G';
+	CHECK_EQ(sent(&entry, &longer).details.risks, HISTORY_WAS_FORCED);
+	CHECK_GT(longer, plain);
+	entry.cause[0] = 'g';
+	entry.details.risks = 0;
+	CHECK_EQ(sent(&entry, &longer).details.risks, 0);
+}
+
+static void
+the_details_are_stored_only_if_the_causes_do_not_imply_them(void)
+{
+	static struct history history, read;
+	static unsigned char buf[STORE_BYTES_MAX];
+	struct promotion_entry entry = { .cause = "n1 died" };
+	size_t plain, n;
+
+	memset(entry.from, 'a', sizeof(entry.from) - 1);
+	memset(entry.to, 'b', sizeof(entry.to) - 1);
+	memset(entry.cause, 'c', sizeof(entry.cause) - 1);
+	for (entry.term = 1; entry.term <= HISTORY_MAX; entry.term++)
+		CHECK(history_add(&history, &entry));
+	plain = store_put_history(buf, sizeof(buf), "db", &history);
+	for (unsigned i = 1; i < HISTORY_MAX; i++)
+		strcpy(history.entries[i].details.passed_over.node, entry.to);
+	history.entries[2].details.risks = HISTORY_RAN_ALONE;
+	n = store_put_history(buf, sizeof(buf), "db", &history);
+	CHECK_GT(n, plain);
+	CHECK(store_get_history(buf, n, "db", &read));
+	CHECK_STR(read.entries[0].details.passed_over.node, "");
+	CHECK_STR(read.entries[1].details.passed_over.node, entry.to);
+	CHECK_EQ(read.entries[2].details.risks, HISTORY_RAN_ALONE);
+}
+
 static const struct partition_group none = { .nnodes = 0 };
 static const struct partition_group one = { .nnodes = 1, .nodes = { 1 } };
 static const struct partition_group two = { .nnodes = 2, .nodes = { 2, 3 } };
@@ -86,6 +143,8 @@ a_lone_node_sends_no_history(void)
 }
 
 CHECK_CASES(two_standbys_amend_one_entry, a_long_cause_stays_whole,
+    a_risk_does_not_depend_on_the_wording,
+    the_details_are_stored_only_if_the_causes_do_not_imply_them,
     the_first_remaining_node_sends_the_history,
     a_joining_node_gets_the_history_even_with_the_lowest_id,
     joining_nodes_and_nodes_that_start_together_send_the_history,

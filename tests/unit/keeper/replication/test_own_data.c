@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "keeper/record/history_code.h"
 #include "keeper/record/store.h"
 #include "tests/unit/check.h"
 
@@ -22,6 +23,7 @@ promote(uint64_t term, const char *from, const char *to, uint64_t lsn,
 	snprintf(entry.from, sizeof(entry.from), "%s", from);
 	snprintf(entry.to, sizeof(entry.to), "%s", to);
 	snprintf(entry.cause, sizeof(entry.cause), "%s", cause);
+	entry.details = history_code_imply(cause);
 	CHECK(history_add(&history, &entry));
 }
 

@@ -1,21 +1,28 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/check/older_keeper.h"
+#include "cli/keeper_findings.h"
 
 #include <string.h>
 
+#include "cli/items.h"
 #include "cli/status_lookup.h"
 #include "keeper/api/findings.h"
+#include "lib/text.h"
 
-/* These get no id, because the status does not say which kind they are. */
+/* Before 0.8.0 a warning has no id and no node. */
 static void
 add_warnings(const struct status_warning *warning, struct findings *findings)
 {
-	for (; warning != NULL; warning = warning->next)
-		findings_set_remedy(
-		    findings_add(findings,
-			warning->fault ? SEVERITY_FAULT : SEVERITY_WARNING, "",
-			"%s", warning->sentence),
-		    "%s", warning->remedy);
+	for (; warning != NULL; warning = warning->next) {
+		struct finding *finding = findings_add(findings,
+		    warning->fault ? SEVERITY_FAULT : SEVERITY_WARNING, "",
+		    "%s", warning->sentence);
+
+		if (finding == NULL)
+			return;
+		TEXT_COPY(finding->id, warning->id);
+		TEXT_COPY(finding->node, warning->node);
+		TEXT_COPY(finding->remedy, warning->remedy);
+	}
 }
 
 static void
@@ -64,16 +71,41 @@ add_late_archive(const struct status_text *remark, struct findings *findings)
 			    "%s", remark->text);
 }
 
-void
-older_keeper_add_findings(
-    const struct status_database *database, struct findings *findings)
+/* Before 0.8.0 such a warning names its node only in the remedy. */
+static void
+add_content(const struct status_database *database, struct findings *findings)
+{
+	unsigned first = findings->n;
+
+	add_warnings(database->content.warnings, findings);
+	for (unsigned i = first; i < findings->n; i++) {
+		struct finding *finding = &findings->list[i];
+		enum finding_id id = finding->severity == SEVERITY_FAULT
+					 ? FINDING_COMMITS_LOST
+					 : FINDING_COMMITS_LOST_ALLOWED;
+
+		if (finding->id[0] != '\0')
+			continue;
+		if (strstr(finding->what.text, " is not rebuilt: ") != NULL)
+			id = FINDING_REBUILD_HELD;
+		TEXT_COPY(finding->id, finding_kind(id)->id);
+		for (const struct status_node *node = database->nodes;
+		     node != NULL; node = node->next)
+			if (node->name[0] != '\0' &&
+			    items_have(finding->remedy, node->name))
+				TEXT_COPY(finding->node, node->name);
+	}
+}
+
+static void
+add_converted(const struct status_database *database, struct findings *findings)
 {
 	const struct status_lost_monitor *lost = &database->lost_monitor;
 	const struct status_view *view = &database->view;
 
 	add_forecast(database, findings);
 	add_defects(database->nodes, findings);
-	add_warnings(database->content.warnings, findings);
+	add_content(database, findings);
 	add_warnings(database->service.warnings, findings);
 	add_warnings(database->wal.warnings, findings);
 	add_warnings(database->region.warnings, findings);
@@ -98,4 +130,30 @@ older_keeper_add_findings(
 		    "the metadatabase gets no events from this node, %ld waiting: %s",
 		    (long)database->metadatabase.backlog,
 		    database->metadatabase.trouble);
+}
+
+static void
+add_listed(const struct status_finding *listed, struct findings *findings)
+{
+	for (; listed != NULL; listed = listed->next) {
+		struct finding *finding = findings_add(findings,
+		    findings_parse_severity(listed->severity), "", "%s",
+		    listed->sentence);
+
+		if (finding == NULL)
+			return;
+		TEXT_COPY(finding->id, listed->id);
+		TEXT_COPY(finding->node, listed->node);
+		TEXT_COPY(finding->remedy, listed->remedy);
+	}
+}
+
+void
+keeper_findings_add(
+    const struct status_database *database, struct findings *findings)
+{
+	if (database->has.findings)
+		add_listed(database->findings, findings);
+	else
+		add_converted(database, findings);
 }
