@@ -499,14 +499,21 @@ promotion_run_on_writable(struct database *database, struct moment now)
 {
 	struct promotion_run *run = &database->promotion_run;
 	struct promotion_entry entry;
+	bool waits;
 
 	if (run->is_writable || !promotion_status_is_named(database))
 		return;
+	waits = promotion_run_needs_repair(database, now);
 	run->is_writable = true;
 	run->writable_at = now;
 	run->give_way = (struct give_way){ 0 };
-	why_set(&run->why, "commits return, by term %llu",
-	    (unsigned long long)run->term);
+	if (waits)
+		why_set(&run->why,
+		    "clients may read, by term %llu; their commits wait for the repair of a standby",
+		    (unsigned long long)run->term);
+	else
+		why_set(&run->why, "commits return, by term %llu",
+		    (unsigned long long)run->term);
 	log_info("%s: %s", database->name, run->why.text);
 	promotion_cause_entry(database, now, &entry);
 	database_send_promotion(database, &entry);
@@ -537,8 +544,8 @@ promotion_run_gives_way(
 	return node != 0;
 }
 
-static bool
-barrier_needs_repair(const struct database *database, struct moment now)
+bool
+promotion_run_needs_repair(const struct database *database, struct moment now)
 {
 	const struct syncrep *syncrep = &database->syncrep;
 	struct barrier_repair_facts facts = { 0 };
@@ -653,7 +660,8 @@ pursue_step(struct database *database, struct moment now)
 	switch (database->promotion_run.step) {
 	case PROMOTION_IDLE:
 		start_promotion(database, now);
-		if (barrier_needs_repair(database, now))
+		if (promotion_run_needs_repair(database, now) &&
+		    syncrep_rests_on_primary(database))
 			promotion_run_on_writable(database, now);
 		break;
 	case PROMOTION_REFUSING:

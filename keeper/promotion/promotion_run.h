@@ -61,7 +61,9 @@ uint32_t decide_give_way(struct give_way *state,
  * Should that promotion end without the barrier?
  *
  * The repair of a standby needs a primary that runs for longer than a promote
- * action, and after a failure it also needs Pacemaker.
+ * action, and after a failure it also needs Pacemaker. Clients then see commits
+ * that no standby has, so the record first gets an empty rule: no other node
+ * can be promoted until a standby has them.
  */
 
 /* By then the rule has the other standbys that stream. */
@@ -114,6 +116,10 @@ struct promotion_run {
  * running primary. */
 void promotion_run_ask(struct database *database, const char *cause,
     int64_t deadline_ms, struct moment now);
+
+/* Applies decide_barrier_needs_repair() to this node's promotion. */
+bool promotion_run_needs_repair(
+    const struct database *database, struct moment now);
 
 /* Requests a new grant for the recorded primary. Returns false unless that runs
  * here with the record's term, and no promotion is under way. */

@@ -426,12 +426,31 @@ wants_new_rule(struct database *database, struct moment now)
 	       rule_is_sound(&syncrep->wanted);
 }
 
+bool
+syncrep_rests_on_primary(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+	struct member data = database_data(database);
+
+	if (record == NULL ||
+	    database->syncrep.step == RULE_CHANGE_RECORDING_BOTH)
+		return false;
+	for (unsigned i = 0; i < record->nrules; i++)
+		if (record->rules[i].ngroups == 0 &&
+		    rule_same_data(&record->rules[i].owner, &data))
+			return true;
+	return false;
+}
+
 static bool
 is_deadlocked(struct database *database, struct moment now)
 {
 	struct rebuild_deadlock_facts facts;
 	struct why why;
 
+	if (promotion_run_needs_repair(database, now) &&
+	    !syncrep_rests_on_primary(database))
+		return true;
 	syncrep_facts_of_deadlock(database, now, &facts);
 	if (!decide_rebuild_deadlock(
 		&facts, peers_names(&database->peers), &why))

@@ -151,4 +151,8 @@ void syncrep_delay(
  * not needed. */
 int64_t syncrep_since(const struct database *database);
 
+/* Returns true if all members have stored that this node's primary may have
+ * commits that no other node has. */
+bool syncrep_rests_on_primary(const struct database *database);
+
 #endif

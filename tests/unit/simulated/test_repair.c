@@ -254,6 +254,23 @@ restart_primary_during_long_copy(void)
 	CHECK(STAYS(server_is_primary(cast.primary), 15000));
 }
 
+/* An application that repeats an INSERT takes a duplicate key for success. */
+static void
+lose_primary_after_clients_saw_its_last_commit(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	CHECK(STAYS(script_serves(cast.primary), REPORTED_MS));
+	CHECK(STAYS((server_kill(standby), true), 2000));
+	server_kill(cast.primary);
+	CHECK(AWAIT((server_kill(standby), !cast.primary->has_address)));
+	CHECK(AWAIT((server_kill(standby), cast.primary->has_address)));
+	node_power_off(cast.primary, NEVER);
+	CHECK(STAYS(!server_is_primary(standby), 150000));
+	CHECK(standby->server.pid != 0);
+	node_boot_in(cast.primary, 0);
+}
+
 static void
 a_restarted_primary_lets_its_only_standby_be_repaired(void)
 {
@@ -263,6 +280,7 @@ a_restarted_primary_lets_its_only_standby_be_repaired(void)
 	config.promote_s = 10;
 	script_run(&config, restart_primary_beside_damaged_standby);
 	script_run(&config, restart_primary_during_long_copy);
+	script_run(&config, lose_primary_after_clients_saw_its_last_commit);
 }
 
 /* Pacemaker demotes the second primary, and the first one is overruled. */
