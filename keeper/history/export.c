@@ -79,7 +79,7 @@ struct literals {
 
 static bool
 make_literals(struct session *session, const struct export_request *request,
-    const struct promotion_entry *entry, struct literals *of)
+    const struct export_promotion *entry, struct literals *of)
 {
 	return quote_cluster(session, request, of->cluster) &&
 	       quote(session, request->database, of->database) &&
@@ -94,7 +94,7 @@ make_literals(struct session *session, const struct export_request *request,
  * CONFLICT nor ON DUPLICATE KEY, because each of the two databases supports
  * only one of them. */
 static bool
-print_insert(const struct literals *of, const struct promotion_entry *entry,
+print_insert(const struct literals *of, const struct export_promotion *entry,
     char ret_sql[SQL_MAX])
 {
 	char lsn[LSN_TEXT_MAX];
@@ -129,7 +129,7 @@ insert_row(struct session *session, const char *sql, struct moment deadline,
  * are the same on every node. */
 static bool
 insert_promotion(struct session *session, const struct export_request *request,
-    const struct promotion_entry *entry, struct moment deadline,
+    const struct export_promotion *entry, struct moment deadline,
     struct why *why)
 {
 	static struct literals literals;
@@ -205,7 +205,7 @@ write_events(struct session *session, const struct export_request *request,
 	if (!check_tables(session, deadline, why))
 		return false;
 	for (unsigned i = 0; i < request->n && i < HISTORY_MAX; i++) {
-		const struct promotion_entry *entry = &request->entries[i];
+		const struct export_promotion *entry = &request->entries[i];
 		struct export_request_answer answer = {
 			.kind = EXPORT_REQUEST_WRITTEN,
 			.term = entry->term,

@@ -25,6 +25,16 @@
 #define EXPORT_REQUEST_CLUSTER_MAX 128
 #define EXPORT_REQUEST_NODE_MAX    64
 
+/* A promotion_entry in the layout that the workers of all releases read. */
+struct export_promotion {
+	uint64_t term;
+	int64_t when_s;
+	char from[HISTORY_NAME_MAX], to[HISTORY_NAME_MAX];
+	char cause[HISTORY_CAUSE_MAX];
+	struct lsn lsn;
+	unsigned duration_ms;
+};
+
 struct export_request {
 	struct worker_exec_instance instance; /* the worker runs as its owner */
 	pid_t parent;
@@ -34,7 +44,7 @@ struct export_request {
 	char node[EXPORT_REQUEST_NODE_MAX];
 	/* Without any events the worker only checks that it could write. */
 	unsigned n;
-	struct promotion_entry entries[HISTORY_MAX];
+	struct export_promotion entries[HISTORY_MAX];
 	struct fencings fencings;
 };
 

@@ -24,7 +24,7 @@ end_texts(struct export_request *request)
 	request->database[sizeof(request->database) - 1] = '\0';
 	request->node[sizeof(request->node) - 1] = '\0';
 	for (unsigned i = 0; i < HISTORY_MAX; i++) {
-		struct promotion_entry *entry = &request->entries[i];
+		struct export_promotion *entry = &request->entries[i];
 
 		entry->from[sizeof(entry->from) - 1] = '\0';
 		entry->to[sizeof(entry->to) - 1] = '\0';

@@ -220,6 +220,20 @@ metadatabase_export_ready(void *context)
 		continue;
 }
 
+static struct export_promotion
+promotion_of(const struct promotion_entry *entry)
+{
+	struct export_promotion promotion = { .term = entry->term,
+		.when_s = entry->when_s,
+		.lsn = entry->lsn,
+		.duration_ms = entry->duration_ms };
+
+	TEXT_COPY(promotion.from, entry->from);
+	TEXT_COPY(promotion.to, entry->to);
+	TEXT_COPY(promotion.cause, entry->cause);
+	return promotion;
+}
+
 /* Adds all events that may not have been exported. */
 static void
 add_events(struct database *database, struct export_request *request)
@@ -230,7 +244,8 @@ add_events(struct database *database, struct export_request *request)
 
 	for (unsigned i = 0; i < history->n; i++)
 		if (!history->entries[i].is_exported)
-			request->entries[request->n++] = history->entries[i];
+			request->entries[request->n++] =
+			    promotion_of(&history->entries[i]);
 	if (export->nfencings_exported != fencing_history_nknown(keeper))
 		request->fencings = *fencing_history_fencings(keeper);
 	export->nfencings_sent = fencing_history_nknown(keeper);

@@ -50,7 +50,7 @@ read_events(void)
 
 	while (request.n < HISTORY_MAX &&
 	       fgets(line, sizeof(line), stdin) != NULL) {
-		struct promotion_entry *entry = &request.entries[request.n];
+		struct export_promotion *entry = &request.entries[request.n];
 		int at = 0;
 
 		line[strcspn(line, "\n")] = '\0';

@@ -1189,6 +1189,9 @@ a_grown_pair_must_not_keep_its_settings(void)
 
 #define N3_IS_DOWN                                                             \
 	"'nodes':[" RUNS(1, OWNER) "," RUNS(2, OWNER) "," ONLINE(3, OWNER) "]"
+#define N3_HAS_FAILED                                                          \
+	"'nodes':[" RUNS(1, OWNER) "," RUNS(2, OWNER) "," ONLINE(              \
+	    3, OWNER ",'defect':{'kind':'failed_start'}") "]"
 
 static void
 a_pair_that_cannot_grow_gets_one_remedy(void)
@@ -1208,8 +1211,8 @@ a_pair_that_cannot_grow_gets_one_remedy(void)
 	keeper_has(N3_IS_DOWN);
 	CHECK(finds(SEVERITY_WARNING, "keeper", "db on n3", enable));
 	CHECK(finds(SEVERITY_WARNING, "db", "replconninfo1..8", enable));
-	keeper_has(N3_IS_DOWN
-	    ",'findings':[{'id':'defect_while_down','severity':'warning','node':'n3','sentence':'n3 failed to start','remedy':'run pcs resource cleanup'}]");
+	keeper_has(N3_HAS_FAILED
+	    ",'findings':[{'id':'defect_while_down','severity':'warning','node':'n3','sentence':'n3 failed to start','remedy':'in any words'}]");
 	CHECK(finds(SEVERITY_WARNING, "db", "n3 failed to start", enable));
 	facts.databases[0].is_fit = false;
 	CHECK(finds(SEVERITY_FAULT, "db", "", enable));
