@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Has a release write a catalog and an archive, and keeps what GaussHA reads of them.
 usage, as root after tests/compat/build: GAUSSHOME=DIR python3 -m tests.compat.storage VERSION
