@@ -128,6 +128,26 @@ class Three(Filtered):
         self.write_long_record()
         self.assert_hands_over(f"replication port {PORT + 1}")
 
+    def test_a_switchover_passes_over_a_standby_whose_stream_is_cut(self):
+        """openGauss keeps such a stream open for long, and the standby lacks little WAL."""
+        def successor():
+            return re.search(r"(?m)^(n\d) would take over|\Z", self.gaussha("status"))[1]
+
+        cut, other = self.standbys(self.primary)
+        self.stage.wait(lambda: successor() == cut, 60, f"{cut} would take over")
+        self.add_filter(cut, "output", DROP)
+        self.stage.wait(lambda: successor() == other, 60, f"{other} would take over")
+        refused = self.lab.exec_(other, "gaussha", "switchover", "--to", cut, timeout=60)
+        self.assertEqual(refused.returncode, 1, refused.stdout)
+        self.assertIn(cut, refused.stderr)
+        self.assert_same_primary()
+        begun_ms = now_ms()
+        said = self.lab.exec_(other, "gaussha", "switchover", timeout=180)
+        self.assertIn(f"{other} is to be the primary\n", said.stdout)
+        self.assertIn(f"{other} acknowledges commits", said.stdout)
+        self.remove_filters()
+        self.assert_nothing_lost(self.stage.settled("switchover", begun_ms, self.primary))
+
     def test_closed_client_ports_move_nothing(self):
         self.add_filter(self.primary, "input", f"tcp dport {PORT} reject with tcp reset")
         self.add_filter(self.standby, "input", f"tcp dport {PORT} drop")
