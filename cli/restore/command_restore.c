@@ -145,11 +145,16 @@ note_target(const struct restore_state *state)
 {
 	const struct restore_result *result = &state->result;
 	char archive[PATH_MAX];
+	struct why why;
 
-	if (result->log.target_s != 0 &&
-	    state->progress.missed.text[0] == '\0' &&
-	    wal_archived_directory(result->target.command, archive) &&
-	    backup_owner_is_here(&state->restore.present, archive, NULL))
+	if (result->log.target_s == 0 ||
+	    state->progress.missed.text[0] != '\0' ||
+	    !wal_archived_directory(result->target.command, archive))
+		return;
+	if (!backup_owner_is_here(&state->restore.present, archive, &why))
+		output_line_format(stdout,
+		    "This restore is not noted in the archive: %s", why.text);
+	else
 		(void)wal_archived_note_target(&state->restore.present, archive,
 		    state->restore.mark.time_s, result->log.target_s);
 }
