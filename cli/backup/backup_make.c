@@ -25,6 +25,7 @@
 #include "lib/why.h"
 
 #define TABLESPACE_MAP "tablespace_map"
+#define NOTE_MAX       128
 #define QUERY_MS       10000
 /* The server needs a moment to end the session of a killed gs_probackup. */
 #define SESSION_END_MS 5000
@@ -121,13 +122,25 @@ print_output(const char *output)
 	}
 }
 
+static void
+format_note(const struct attempt *attempt, char ret_option[NOTE_MAX])
+{
+	if (upgrade_state_is_open(attempt->facts->upgrade))
+		snprintf(ret_option, NOTE_MAX, "--note=" BACKUP_NOTE_UPGRADE);
+	else
+		snprintf(ret_option, NOTE_MAX,
+		    "--note=" BACKUP_NOTE_RELEASE "%u%s%s",
+		    attempt->facts->release,
+		    attempt->origin[0] != '\0' ? BACKUP_NOTE_ORIGIN : "",
+		    attempt->origin);
+}
+
 static bool
 run_probackup(struct attempt *attempt, struct why *why)
 {
 	const struct backup_storage *storage = attempt->storage;
-	const struct backup_facts *facts = attempt->facts;
 	struct probackup_report *report = &attempt->report;
-	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[128];
+	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[NOTE_MAX];
 	char threads[PROBACKUP_OPTION_MAX],
 	    externals[BACKUP_EXTERNAL_OPTION_MAX];
 	const char *argv[] = { "gs_probackup", "backup", "-B",
@@ -142,13 +155,7 @@ run_probackup(struct attempt *attempt, struct why *why)
 	if (!backup_tablespaces_option(&storage->owner, externals, why))
 		return false;
 	snprintf(port, sizeof(port), "%u", storage->owner.port);
-	snprintf(note, sizeof(note), "--note=" BACKUP_NOTE_RELEASE "%u",
-	    facts->release);
-	if (attempt->origin[0] != '\0')
-		(void)TEXT_APPEND(
-		    note, BACKUP_NOTE_ORIGIN "%s", attempt->origin);
-	if (upgrade_state_is_open(facts->upgrade))
-		TEXT_COPY(note, "--note=" BACKUP_NOTE_UPGRADE);
+	format_note(attempt, note);
 	owner_run_prepare(&storage->owner, argv,
 	    moment_after(moment_now(), BACKUP_RUN_MS), program, &tool);
 	tool.keeps_end = true;
