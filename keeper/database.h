@@ -36,6 +36,7 @@
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/promotion/promotion_run.h"
 #include "keeper/promotion/restart_in_place.h"
+#include "keeper/promotion/stop_watch.h"
 #include "keeper/promotion/switchover.h"
 #include "keeper/record/history.h"
 #include "keeper/record/view.h"
@@ -158,6 +159,7 @@ struct database {
 	struct loss_watch loss_watch;
 	struct port_watch port_watch;
 	struct commit_watch commit_watch;
+	struct stop_watch stop_watch;
 	struct node_attributes node_attributes;
 	struct agent_reload agent_reload;
 	struct monitor_watch monitor_watch;

@@ -498,6 +498,7 @@ database_manager_on_observation(struct database *database, struct moment now)
 	syncrep_tick(database, now);
 	upstream_tick(database, now);
 	commit_watch_tick(database, now);
+	stop_watch_tick(database, now);
 	database_report(database, now);
 }
 
@@ -586,6 +587,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	tick_electors,
 	gateway_reach_tick,
 	port_watch_tick,
+	stop_watch_tick,
 	track_primary,
 	note_active_view,
 	cause_watch_tick,

@@ -455,6 +455,7 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		database->observer.observed_at = database->observer.began_at;
 		database->observer.login_hangs = answer->probe_waited;
 		database->observer.login = answer->login;
+		database->observer.logged_in_at = answer->logged_in_at;
 		database->observer.old_session = answer->since;
 		if (answer->outcome == DB_WORKER_DONE)
 			store_observation(database, answer, now);
@@ -608,6 +609,7 @@ request_observation(struct database *database, struct moment now)
 	int64_t interval = is_busy ? OBSERVE_BUSY_MS : OBSERVER_INTERVAL_MS;
 	struct db_worker_request request = { .operation = DB_WORKER_OBSERVE,
 		.since = syncrep_since(database),
+		.prove = stop_watch_tests_logins(database, now),
 		.survey = !is_busy && moment_between_ms(observer->surveyed_at,
 					  now) >= SURVEY_MS };
 

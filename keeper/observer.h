@@ -57,7 +57,8 @@ struct observer {
 	struct why denial;   /* why the server admits no session, or "" */
 	bool login_hangs;    /* gauss/sessions/login_watch.h */
 	struct login_result login;
-	unsigned nseen; /* number of observations */
+	struct moment logged_in_at; /* see db_worker_answer */
+	unsigned nseen;             /* number of observations */
 	struct moment asked_at, renewed_at, surveyed_at;
 	/* Begin of the observation in progress, and of the last that was
 	 * answered. */

@@ -214,6 +214,7 @@ add_more(const struct database *database, struct report *report)
 	own_data_report(database, report);
 	port_watch_report(database, &report->service);
 	commit_watch_report(database, &report->service);
+	stop_watch_report(database, keeper_now(database->keeper), report);
 	report_holdup(database, &report->holdup);
 	result_watch_report(database, &report->symptoms);
 	report->is_inconsistent =
@@ -284,6 +285,7 @@ copy_without_positions(const struct report *report, struct report *still)
 	still->lsn_age_ms = 0;
 	still->service.waited_s = 0;
 	still->symptoms.commit_ms = 0;
+	still->trouble.disk_age_ms = still->trouble.login_age_ms = 0;
 	still->counter = 0;
 	still->replayed_all = false;
 	still->nsenders = 0;

@@ -336,6 +336,15 @@ peers_is_cut_off(const struct peers *peers, uint32_t node, struct moment now)
 }
 
 bool
+peers_have_locked_primary(const struct peers *peers, struct moment now)
+{
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report_is_locked_primary(report))
+			return true;
+	return false;
+}
+
+bool
 peers_is_near(
     const struct peers *peers, const struct report *report, struct moment now)
 {

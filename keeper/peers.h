@@ -99,6 +99,9 @@ const char *peers_presence_text(enum peers_presence presence);
 const struct report *peers_primary(
     const struct peers *peers, struct moment now);
 
+/* Returns true if a primary commits although its keeper cannot query it. */
+bool peers_have_locked_primary(const struct peers *peers, struct moment now);
+
 /* Returns true if this standby has lacked WAL of the primary for some seconds,
  * and has received none. A stream stays open for long after its link is cut. */
 bool peers_is_cut_off(

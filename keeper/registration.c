@@ -283,6 +283,8 @@ registration_accept(struct database *database, const struct request *request,
 	database->own_data.ran_alone |=
 	    (request->action & CONTENT_RAN_ALONE) != 0;
 	own_data_tick(database, now);
+	answer->keeps_primary =
+	    stop_watch_on_registration(database, request, now);
 	registration_surroundings(database, now, &answer->around);
 	if (request->flag)
 		node_attributes_renew(database);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/report.h"
 
+#include "keeper/promotion/decide_stop.h"
+
 #include "keeper/api/request.h"
 
 bool
@@ -9,6 +11,13 @@ report_is_primary(const struct report *report)
 	return report->running &&
 	       (report->role == ROLE_PRIMARY || report->role == ROLE_NORMAL ||
 		   report->role == ROLE_PENDING);
+}
+
+bool
+report_is_locked_primary(const struct report *report)
+{
+	return report->running && !report->answered &&
+	       report->trouble.verdict == STOP_STILL_COMMITS;
 }
 
 bool

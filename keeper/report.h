@@ -135,6 +135,18 @@ struct symptoms {
 	char log_line[LOG_EXCERPT_MAX];
 };
 
+/* The node's trouble, and the tests that it has passed: stop_watch.h. A later
+ * release may send higher numbers. */
+struct report_trouble {
+	unsigned kind;      /* enum trouble_kind */
+	bool is_primary;    /* it has that trouble as the primary */
+	unsigned verdict;   /* enum stop_verdict */
+	bool is_spent;      /* for the primary's trouble */
+	unsigned monitor_s; /* between its tests of the disks; 0: unknown */
+	/* Since the beginning of the last test; 0: it has not been passed. */
+	uint32_t disk_age_ms, login_age_ms;
+};
+
 struct report {
 	uint32_t node;
 	uint64_t counter; /* counts the reports of this keeper process */
@@ -216,10 +228,14 @@ struct report {
 	struct lsn replayed; /* of a standby; 0: not known */
 	unsigned ending;     /* enum ending_kind */
 	struct symptoms symptoms;
+	struct report_trouble trouble; /* since 0.8.0 */
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */
 bool report_is_primary(const struct report *report);
+
+/* Returns true if it is a primary that commits, but does not answer. */
+bool report_is_locked_primary(const struct report *report);
 
 /* Returns true if its data is useless until it is rebuilt. */
 bool report_must_be_built(const struct report *report);

@@ -212,6 +212,14 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(symptoms.note.tries, 1), .is_optional = true },
 	{ NULL, NUMBER(symptoms.log_subject, 1), .is_optional = true },
 	{ NULL, TEXT(symptoms.log_line), .is_optional = true },
+	/* since 0.8.0 */
+	{ NULL, NUMBER(trouble.kind, 1), .is_optional = true },
+	{ NULL, FLAG(trouble.is_primary), .is_optional = true },
+	{ NULL, NUMBER(trouble.verdict, 1), .is_optional = true },
+	{ NULL, FLAG(trouble.is_spent), .is_optional = true },
+	{ NULL, NUMBER(trouble.monitor_s, 2), .is_optional = true },
+	{ NULL, NUMBER(trouble.disk_age_ms, 4), .is_optional = true },
+	{ NULL, NUMBER(trouble.login_age_ms, 4), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

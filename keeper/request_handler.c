@@ -329,11 +329,7 @@ reply_with_server(const struct exchange *exchange)
 		return;
 	}
 	observer = &database->observer;
-	/* The monitor then logs in by itself. A login that prunes a catalog
-	 * page waits for the standbys like a commit, which is no fault of the
-	 * server. */
-	if (observer->login_hangs &&
-	    database->commit_watch.wait.cause == WAIT_NONE) {
+	if (stop_watch_doubts_logins(database)) {
 		refuse(answer, "a new session gets no reply");
 		return;
 	}

@@ -149,6 +149,8 @@ examine_node(struct agent_observer *observer, const struct call *call,
 	facts->is_sick = decide_sick(
 	    facts, observer->params->degraded_tries, &facts->ailment);
 	examination_run(observer, call->deadline, facts);
+	decide_monitor_result(facts, observer->params->degraded_tries,
+	    keeper_monitor_interval_s(), &facts->monitor);
 }
 
 /* Detects a server that an administrator has started. */

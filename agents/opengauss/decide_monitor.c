@@ -2,6 +2,7 @@
 #include "agents/opengauss/decide_monitor.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "agents/opengauss/facts.h"
 #include "gauss/monitor_note.h"
@@ -89,21 +90,24 @@ silence_text(const struct agent_facts *facts)
 	return "does not answer";
 }
 
+/* The keeper decides whether a primary is stopped. A restart of a standby
+ * repairs no disk, and its stop would hang. */
 static struct health
 judge_silence(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
 	unsigned times = facts->memory.slow + 1;
+	bool counts = was_primary(facts) || facts->disk.trouble != DISK_HANGS;
 
 	why_set(why, "the database %s (%u of %u times in a row)%s%s",
-	    silence_text(facts), times, tries,
+	    silence_text(facts), times < tries ? times : tries, tries,
 	    facts->refusal[0] != '\0' ? ": " : "", facts->refusal);
-	if (times >= tries)
+	if (counts && times >= tries && !facts->keeps_primary)
 		return (struct health){ was_primary(facts) ? OCF_FAILED_PROMOTED
 							   : OCF_ERR_GENERIC,
 			true };
-	return (struct health){
-		was_primary(facts) ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED, true
-	};
+	return (struct health){ was_primary(facts) ? OCF_DEGRADED_PROMOTED
+						   : OCF_DEGRADED,
+		counts };
 }
 
 /* The server runs and rejects the agent's connection with a reason. That is not
@@ -117,22 +121,22 @@ judge_denial(const struct agent_facts *facts, struct why *why)
 	    was_primary(facts) ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED);
 }
 
+/* A server that starts, or refuses the session, has replied. */
+static bool
+is_silent(const struct agent_facts *facts)
+{
+	return facts->presence == PROCESS_RUNNING && !facts->answers &&
+	       (facts->stuck || (facts->failure != SESSION_STARTING &&
+				    facts->failure != SESSION_DENIED));
+}
+
 static struct health
 without_answer(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
-	if (facts->stuck)
+	if (is_silent(facts))
 		return judge_silence(facts, tries, why);
-	switch (facts->failure) {
-	case SESSION_STARTING:
-		return health_of(OCF_SUCCESS);
-	case SESSION_DENIED:
-		return judge_denial(facts, why);
-	case SESSION_REFUSED:
-	case SESSION_STOPPING:
-	case SESSION_NO_ANSWER:
-		break;
-	}
-	return judge_silence(facts, tries, why);
+	return facts->failure == SESSION_DENIED ? judge_denial(facts, why)
+						: health_of(OCF_SUCCESS);
 }
 
 static struct health
@@ -284,6 +288,29 @@ decide_monitor(const struct agent_facts *facts, bool probe, unsigned tries,
 	}
 	return judge_surroundings(
 	    facts, judge_running(facts, tries, ret_why), ret_why);
+}
+
+void
+decide_monitor_result(const struct agent_facts *facts, unsigned tries,
+    uint16_t interval_s, struct request_monitor *ret_result)
+{
+	const struct disk_facts *disk = &facts->disk;
+
+	memset(ret_result, 0, sizeof(*ret_result));
+	ret_result->probed_at = disk->probed_at;
+	ret_result->interval_s = interval_s;
+	ret_result->is_primary = was_primary(facts);
+	ret_result->is_stuck = facts->stuck;
+	if (disk->trouble == DISK_HANGS)
+		ret_result->disk = REQUEST_DISK_STALLS;
+	else if (disk->trouble != DISK_SOUND)
+		ret_result->disk = REQUEST_DISK_FAILS;
+	else if (moment_is_set(disk->probed_at))
+		ret_result->disk = REQUEST_DISK_WORKS;
+	if (is_silent(facts))
+		ret_result->silence = facts->memory.slow + 1 >= tries
+					  ? REQUEST_SILENT_FOR_LONG
+					  : REQUEST_SILENT;
 }
 
 void

@@ -5,18 +5,21 @@
  *
  * Only conditions that a restart repairs are failures: the server is gone, has
  * a role that the cluster did not assign, or did not reply to several monitors
- * in a row. An instance that is slow, has a full disk, needs a rebuild or has
- * no keeper is degraded. An instance that is starting counts as running.
+ * in a row. A silent primary fails only if its keeper does not object. An
+ * instance that is slow, has a full disk, needs a rebuild or has no keeper is
+ * degraded. An instance that is starting counts as running.
  */
 #ifndef OPENGAUSS_DECIDE_MONITOR_H
 #define OPENGAUSS_DECIDE_MONITOR_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "ocf/status.h"
 
 struct agent_facts;
 struct monitor_note;
+struct request_monitor;
 struct why;
 
 struct health {
@@ -64,6 +67,11 @@ unsigned decide_monitor_refresh_reason(
  * server has failed. *ret_why is "" if the instance is healthy. */
 struct health decide_monitor(const struct agent_facts *facts, bool probe,
     unsigned tries, struct why *ret_why);
+
+/* Describes the disks and the server's silence for the keeper, which decides
+ * whether a primary is stopped for them. */
+void decide_monitor_result(const struct agent_facts *facts, unsigned tries,
+    uint16_t interval_s, struct request_monitor *ret_result);
 
 /* Makes the note for the keeper from the reason of decide_monitor(). */
 void decide_monitor_note(const struct agent_facts *facts,

@@ -82,6 +82,7 @@ enum disk_trouble {
 
 /* The first fault of a file system that has data, audit files or logs. */
 struct disk_facts {
+	struct moment probed_at; /* unset: the disks were not tested */
 	enum disk_trouble trouble;
 	int error;
 	unsigned free_mb;
@@ -159,12 +160,16 @@ struct agent_facts {
 	 * no use as it runs. */
 	bool flaw_allows_build;
 
+	/* For the keeper; zero unless a recurring monitor has filled it in. */
+	struct request_monitor monitor;
+
 	/* The reply of this node's keeper, in actions that register the
 	 * instance. */
 	bool is_registered; /* the keeper has registered the instance */
 	struct why
 	    keeper_problem; /* a problem that the keeper reports, or "" */
 	struct answer_surroundings around; /* valid if kept */
+	bool keeps_primary; /* although it is silent: decide_stop.h */
 	/* Identifies the region's leader if that is the source of a copy;
 	 * otherwise 0. */
 	unsigned leader_id;

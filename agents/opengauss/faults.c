@@ -401,6 +401,7 @@ faults_probe_disk(const struct agent_observer *observer, struct moment deadline,
 		recall_mount(observer, ret_disk);
 		return;
 	}
+	ret_disk->probed_at = now;
 	run_probe(observer, until, ret_disk);
 	if (ret_disk->is_new &&
 	    pwrite(lock, ret_disk->mount, sizeof(ret_disk->mount), 0) < 0)

@@ -361,12 +361,16 @@ keeper_register(const struct agent_observer *observer,
 			 (facts->origin.ran_alone ? CONTENT_RAN_ALONE : 0);
 	request.is_reload = occasion == KEEPER_RELOAD;
 	request.monitor_s = keeper_monitor_interval_s();
+	if (facts->monitor.interval_s != 0)
+		(void)request_extend(&request, REQUEST_TAG_MONITOR,
+		    &facts->monitor, sizeof(facts->monitor));
 	outcome = ask_keeper(observer, &request,
 	    share_of_time(deadline, most_ms), &answer, &facts->keeper_problem);
 	facts->is_registered =
 	    is_done(outcome, &answer, &facts->keeper_problem);
 	if (facts->is_registered) {
 		facts->around = answer.around;
+		facts->keeps_primary = answer.keeps_primary != 0;
 		facts->keeper_problem = answer.why;
 		if (answer.why.text[0] == '\0')
 			check_params(observer->params, &facts->keeper_problem);

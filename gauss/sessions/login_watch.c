@@ -6,6 +6,8 @@
 #include "gauss/instance.h"
 #include "gauss/sessions/session_internal.h"
 
+#define URGENT_PAUSE_MS 900
+
 struct moment
 decide_next_login(struct moment begun, struct moment answered)
 {
@@ -17,7 +19,8 @@ decide_next_login(struct moment begun, struct moment answered)
 /* The next port bypasses the thread pool, and this name takes none of the ten
  * reserved sessions: session_open.c. */
 void
-login_watch_begin(struct login_watch *watch, const struct instance *instance)
+login_watch_begin(
+    struct login_watch *watch, const struct instance *instance, bool is_urgent)
 {
 	const struct session_target target = { .key = "host",
 		.host = instance->socket_dir,
@@ -26,8 +29,9 @@ login_watch_begin(struct login_watch *watch, const struct instance *instance)
 	struct moment now = moment_now();
 
 	if (watch->login != NULL || !session_is_socket_directory(target.host) ||
-	    (moment_is_set(watch->next) &&
-		moment_left_ms(watch->next, now) > 0))
+	    (is_urgent ? moment_is_recent(watch->begun, URGENT_PAUSE_MS, now)
+		       : moment_is_set(watch->next) &&
+			     moment_left_ms(watch->next, now) > 0))
 		return;
 	watch->begun = now;
 	watch->login = session_begin_login(instance, &target);
@@ -92,6 +96,7 @@ login_watch_poll(
 	*result = (struct login_result){ LOGIN_WORKS, "" };
 	is_refused = session_login_is_refused(
 	    watch->login, result->refusal, sizeof(result->refusal));
+	watch->answered = watch->begun;
 	watch->next = decide_next_login(watch->begun, now);
 	session_close(watch->login);
 	watch->login = NULL;

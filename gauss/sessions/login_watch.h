@@ -40,6 +40,7 @@ struct login_result {
 struct login_watch {
 	struct session *login; /* NULL: none is in progress */
 	struct moment begun, next;
+	struct moment answered; /* when the last login with a reply began */
 	struct login_result
 	    result; /* of the last login that was late or ended */
 };
@@ -47,9 +48,9 @@ struct login_watch {
 /* Returns the earliest time for the next login. */
 struct moment decide_next_login(struct moment begun, struct moment answered);
 
-/* Begins a login if one is due. */
+/* Begins a login if one is due. An urgent one is due after a second. */
 void login_watch_begin(
-    struct login_watch *watch, const struct instance *instance);
+    struct login_watch *watch, const struct instance *instance, bool is_urgent);
 
 /* Updates watch->result. Never waits for the login. session is an old one. */
 void login_watch_poll(

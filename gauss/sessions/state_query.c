@@ -123,14 +123,17 @@ enum sender_column {
 	SENDER_COLUMN_REPLAYED,
 };
 
-/* Does not use pg_stat_get_wal_senders(), because that lacks application_name,
- * which identifies a standby in synchronous_standby_names. */
+/* pg_stat_get_wal_senders() lacks application_name, which identifies a standby
+ * in synchronous_standby_names. The view pg_stat_replication has it, but waits
+ * for a VACUUM FULL of pg_class or pg_authid. These functions take no lock. */
 const char *
 state_query_senders_sql(void)
 {
-	return "select application_name, client_addr, state, sync_state,"
-	       " sender_sent_location, receiver_flush_location,"
-	       " receiver_replay_location from pg_stat_replication";
+	return "select a.application_name, a.client_addr, w.state, w.sync_state,"
+	       " w.sender_sent_location, w.receiver_flush_location,"
+	       " w.receiver_replay_location from pg_stat_get_wal_senders() w"
+	       " join pg_stat_get_activity_with_conninfo(null) a"
+	       " on a.pid = w.pid";
 }
 
 static void

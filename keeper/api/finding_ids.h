@@ -20,6 +20,7 @@
 	ROW(STANDBY_REBUILDS, "standby_rebuilds", WARNING, IN_OWN_KEY) \
 	ROW(REPAIR_STUCK, "repair_stuck", FAULT, IN_REMARKS) \
 	ROW(LOGINS_FAIL, "logins_fail", FAULT, IN_REMARKS) \
+	ROW(PRIMARY_STAYS, "primary_stays", FAULT, IN_REMARKS) \
 	ROW(COMMITS_SLOW, "commits_slow", WARNING, IN_REMARKS) \
 	ROW(ARCHIVE_LATE, "archive_late", FAULT, IN_BARE_REMARKS) \
 	/* The keeper's findings about data and service. */ \

@@ -21,6 +21,7 @@
 #include "gauss/files/replication_access.h"
 #include "gauss/sessions/session.h"
 #include "keeper/api/qdevice.h"
+#include "lib/moment.h"
 #include "lib/why.h"
 
 /* The keeper dispatches them by the table of struct request_handler. */
@@ -315,6 +316,30 @@ struct request {
 /* Each tag has one meaning and one type in all releases, so only append. */
 enum request_tag {
 	REQUEST_TAG_END,
+	REQUEST_TAG_MONITOR, /* REGISTER: struct request_monitor */
+};
+
+enum request_disk {
+	REQUEST_DISK_UNKNOWN,
+	REQUEST_DISK_WORKS,
+	REQUEST_DISK_STALLS,
+	REQUEST_DISK_FAILS, /* or is full */
+};
+
+enum request_silence {
+	REQUEST_ANSWERS,
+	REQUEST_SILENT,
+	REQUEST_SILENT_FOR_LONG, /* for degraded_tries monitors */
+};
+
+/* What a monitor has found. Since 0.8.0. */
+struct request_monitor {
+	struct moment probed_at; /* the beginning of its test of the disks */
+	uint16_t interval_s;
+	uint8_t disk;       /* enum request_disk */
+	uint8_t silence;    /* enum request_silence */
+	uint8_t is_primary; /* when the server last answered */
+	uint8_t is_stuck;   /* its process is stopped, or stuck in the kernel */
 };
 
 /* Appends a value.  Returns false if it does not fit. */
@@ -373,6 +398,9 @@ struct answer {
 	struct qdevice_occasion occasion;
 	int64_t heard_ms, alone_ms;
 	uint32_t ntext; /* length of the text behind it: STATUS, HISTORY */
+	/* REGISTER: the monitor of a silent primary must not fail. A keeper
+	 * before 0.8.0 sends 0. */
+	uint32_t keeps_primary;
 };
 
 /*

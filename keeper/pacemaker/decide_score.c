@@ -26,13 +26,15 @@ no_score(const char *sentence)
 }
 
 /*
- * If the server is slow to answer, the score does not change, and the monitor
- * decides. Otherwise a single failed query or a restart of the keeper would
- * demote the primary.
+ * If the server is slow to answer, the score does not change until
+ * decide_stop() says so. Otherwise a single failed query or a restart of the
+ * keeper would demote the primary.
  */
 static struct score_verdict
 of_silent(const struct score_facts *facts)
 {
+	if (facts->hands_over && !facts->has_grant)
+		return with_score(SCORE_SICK);
 	if (!facts->has_answered)
 		return (struct score_verdict){ .stays = true };
 	return facts->was_primary ? with_score(SCORE_PRIMARY)
@@ -46,8 +48,7 @@ is_promotable(const struct score_facts *facts, const struct candidate *other)
 	struct promotion_facts theirs = facts->world;
 
 	theirs.node = other->data.node;
-	return other->data.node != facts->world.node &&
-	       !facts->others_need_build[other - facts->world.candidates] &&
+	return other->data.node != facts->world.node && !other->needs_build &&
 	       decide_promotion(&theirs).veto == PROMOTION_SAFE;
 }
 
@@ -61,40 +62,7 @@ decide_score_has_other_candidate(const struct score_facts *facts)
 	return false;
 }
 
-/* Returns true if another node could be promoted and has a lesser defect. Among
- * nodes with equal defects the usual preferences decide. */
-static bool
-another_is_fitter(const struct score_facts *facts)
-{
-	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
-		const struct candidate *other = &facts->world.candidates[i];
-
-		if (decide_defect_rank(other->defect) <
-			decide_defect_rank(facts->defect) &&
-		    !facts->others_sick[i] && is_promotable(facts, other))
-			return true;
-	}
-	return false;
-}
-
-/* Returns a healthy node that could be promoted and reaches more gateways, or
- * 0. */
-static uint32_t
-find_better_connected(const struct score_facts *facts)
-{
-	for (unsigned i = 0; i < facts->world.ncandidates; i++)
-		if (!facts->others_sick[i] &&
-		    !decide_defect_is_worse(
-			facts->world.candidates[i].defect, facts->defect) &&
-		    decide_gateway_reach_is_less(
-			&facts->reach, &facts->others_reach[i]) &&
-		    is_promotable(facts, &facts->world.candidates[i]))
-			return facts->world.candidates[i].data.node;
-	return 0;
-}
-
-/* If there are two primaries, only the one in the record keeps its score. A
- * primary with a fault gives up its role, but only to a healthy node. */
+/* If there are two primaries, only the one in the record keeps its score. */
 static struct score_verdict
 of_primary(const struct score_facts *facts)
 {
@@ -102,14 +70,7 @@ of_primary(const struct score_facts *facts)
 		return no_score("another node is the primary now");
 	if (facts->is_usurper && !facts->has_grant)
 		return no_score("it was promoted without the keepers' grant");
-	if (facts->is_sick && !facts->has_grant &&
-	    decide_score_has_other_candidate(facts))
-		return with_score(SCORE_SICK);
-	if (facts->yields_for_defect && !facts->has_grant &&
-	    another_is_fitter(facts))
-		return with_score(SCORE_SICK);
-	if (facts->is_out_of_reach && !facts->has_grant &&
-	    find_better_connected(facts) != 0)
+	if (facts->hands_over && !facts->has_grant)
 		return with_score(SCORE_SICK);
 	return with_score(SCORE_PRIMARY);
 }

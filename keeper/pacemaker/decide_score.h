@@ -76,17 +76,9 @@ struct score_facts {
 	bool is_superseded;
 	bool is_usurper; /* promoted by hand: incumbent.h */
 	bool is_barred;  /* by the other region: region_run.h */
-	bool is_sick;
-	enum defect_kind defect;
-	bool yields_for_defect; /* decide_defect_hands_over() */
+	bool hands_over; /* a primary, by decide_stop() */
 	/* In the order of world.candidates. */
 	bool others_sick[PARTITION_NODES_MAX];
-	/* Nodes that must be rebuilt have no score. */
-	bool others_need_build[PARTITION_NODES_MAX];
-	struct reach reach, others_reach[PARTITION_NODES_MAX];
-	/* A primary that has reached fewer gateways than another node for a
-	 * long time. */
-	bool is_out_of_reach;
 	bool is_view_missing; /* there was no active view for a long time */
 };
 

@@ -48,19 +48,8 @@ fill_own(const struct database *database, struct score_facts *facts)
 			     db_detail_needs_build(state->detail);
 	facts->is_reviving = database->restart_in_place.is_under_way;
 	facts->others_yield = database->restart_in_place.others_yield;
-	facts->is_sick = database->registration.sick[0] != '\0';
-	facts->is_sick |= database->commit_watch.hands_over;
-	facts->reach = database->own.reach;
+	facts->hands_over = stop_watch_lowers_score(database);
 	facts->is_superseded = double_primary_is_here(database);
-}
-
-static void
-fill_defect(
-    const struct own_defect *own, struct moment now, struct score_facts *facts)
-{
-	facts->defect = own->defect.kind;
-	facts->yields_for_defect = decide_defect_hands_over(own->defect.kind,
-	    moment_between_ms(own->since, now), own->had_it_as_standby);
 }
 
 static void
@@ -76,16 +65,13 @@ fill_others(const struct database *database, struct moment now,
 		facts->others_sick[i] =
 		    report->sick ||
 		    (report->defect.kind == DEFECT_DIRECTORY &&
-			facts->defect != DEFECT_DIRECTORY) ||
+			database->own_defect.defect.kind != DEFECT_DIRECTORY) ||
 		    decide_score_is_as_full(
 			&database->observer.survey, &report->survey);
-		facts->others_need_build[i] =
-		    report->answered && db_detail_needs_build(report->detail);
 		/* While a primary runs, no score depends on the parameter. */
 		if (peers_primary(&database->peers, now) == NULL)
 			facts->world.candidates[i].max_lag_bytes =
 			    report->max_lag_bytes;
-		facts->others_reach[i] = report->reach;
 	}
 	facts->is_revived_elsewhere =
 	    restart_in_place_elsewhere(database, now) != 0;
@@ -199,6 +185,8 @@ is_unsettled(const struct database *database,
 {
 	int64_t since_ms = moment_between_ms(database->had_primary_at, now);
 
+	if (peers_have_locked_primary(&database->peers, now))
+		return true;
 	if (since_ms < UNSETTLED_MS || since_ms >= REPLAY_MS)
 		return since_ms < UNSETTLED_MS;
 	if (switchover_is_for_us(database, now) ||
@@ -222,7 +210,6 @@ score_facts_gather(const struct database *database, struct moment now,
 	ret_facts->world.unguarded = unguarded.text;
 	loss_limit_facts(database, now, &ret_facts->world.loss);
 	fill_own(database, ret_facts);
-	fill_defect(&database->own_defect, now, ret_facts);
 	fill_others(database, now, ret_facts);
 	ret_facts->is_unsettled =
 	    !ret_facts->world.has_primary &&
@@ -230,7 +217,6 @@ score_facts_gather(const struct database *database, struct moment now,
 	ret_facts->is_usurper = incumbent_is_usurper(database, now);
 	ret_facts->is_barred = region_run_bars(database, now);
 	ret_facts->stands_down = database->observer.is_standing_down;
-	ret_facts->is_out_of_reach = gateway_reach_hands_over(database, now);
 	ret_facts->is_wanted = switchover_is_for_us(database, now);
 	ret_facts->is_forced = switchover_forces_us(database, now);
 	ret_facts->is_view_missing =

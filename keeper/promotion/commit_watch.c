@@ -197,21 +197,21 @@ check_handover(struct database *database, struct moment now)
 {
 	static struct handover_facts facts;
 	struct commit_watch *watch = &database->commit_watch;
-	bool was_decided = watch->hands_over;
+	bool was_overdue = watch->is_overdue;
 
 	if ((watch->wait.cause != WAIT_TOO_FEW &&
 		watch->wait.cause != WAIT_FLUSH) ||
 	    watch->wait.waited_ms <
 		(int64_t)database->peers.tolerance_s * 1000) {
 		watch->handover = (struct handover){ 0 };
-		watch->hands_over = false;
+		watch->is_overdue = false;
 		return;
 	}
 	gather_handover_facts(database, now, &facts);
-	watch->hands_over = decide_handover(&watch->handover, &facts, now);
-	if (watch->hands_over && !was_decided)
+	watch->is_overdue = decide_handover(&watch->handover, &facts, now);
+	if (watch->is_overdue && !was_overdue)
 		log_warning(
-		    "%s: the standbys reach each other, but get no WAL from this primary: it hands over",
+		    "%s: the standbys reach each other, but get no WAL from this primary",
 		    database->name);
 }
 

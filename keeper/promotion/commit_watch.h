@@ -76,7 +76,7 @@ void decide_commit_pace(struct commit_pace *pace,
  *
  * Only if that helps: too few healthy standbys get its WAL, one of them may be
  * promoted, and enough others reach that one's replication port. The verdict
- * only lowers a score. The successor needs an ordinary grant.
+ * is a trouble for decide_stop(), which has the last word.
  */
 
 /* How long the conditions must hold without a break: if probes of the primary's
@@ -128,9 +128,10 @@ struct commit_watch {
 	struct commit_wait wait;
 	struct commit_pace pace;
 	struct handover handover;
-	/* The node has the score of a sick one. That lasts beyond the demotion,
-	 * until it streams: otherwise its unacknowledged WAL would make it the
-	 * best candidate. */
+	bool is_overdue; /* the result of decide_handover() */
+	/* stop_watch.c has given the node the score of a sick one for that. It
+	 * lasts beyond the demotion, until the node streams: otherwise its
+	 * unacknowledged WAL would make it the best candidate. */
 	bool hands_over;
 	/* It was demoted for a handover, and replication has not worked since.
 	 */

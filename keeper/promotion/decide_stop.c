@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/promotion/decide_stop.h"
 
+#include <stddef.h>
+
+#define NEXT_TEST_MS 1000
+/* A trouble that is tolerated for longer is reported. */
+#define NOTICED_MS 15000
+
 bool
 decide_stop_is_due(const struct trouble *trouble, unsigned tolerance_s)
 {
@@ -26,27 +32,38 @@ decide_stop_is_spent(enum trouble_kind kind, unsigned nhandovers)
 	return nhandovers >= (kind == TROUBLE_LOGINS ? 1 : 2);
 }
 
+bool
+decide_stop_stays(unsigned verdict)
+{
+	return verdict >= STOP_STILL_COMMITS;
+}
+
 static bool
 is_recovering(const struct stop_facts *facts)
 {
-	int64_t ms = moment_between_ms(
-	    facts->successor.troubled_at, facts->trouble.seen_at);
+	const struct stop_successor *successor = &facts->successor;
+	int64_t ms =
+	    moment_between_ms(successor->troubled_at, facts->trouble.seen_at);
 
-	return moment_is_set(facts->successor.troubled_at) &&
+	return moment_is_set(successor->troubled_at) &&
 	       (ms < STOP_RECOVERY_MS ||
 		   ms < (int64_t)facts->tolerance_s * 1000);
 }
 
-/* A handover that has begun continues while Pacemaker is slow. */
+/* A test that is made only rarely counts until the next one is near. A handover
+ * that has begun continues while Pacemaker is slow. */
 static bool
 has_proof(const struct stop_facts *facts, struct moment now)
 {
-	struct moment shown_at = facts->successor.shown_at;
+	const struct stop_successor *successor = &facts->successor;
+	struct moment shown_at = successor->shown_at;
 
 	return moment_is_set(shown_at) &&
 	       moment_between_ms(facts->trouble.since, shown_at) >= 0 &&
 	       (facts->is_handing_over ||
-		   moment_is_recent(shown_at, STOP_FRESH_MS, now));
+		   moment_is_recent(shown_at, STOP_FRESH_MS, now) ||
+		   moment_is_recent(shown_at,
+		       successor->test_interval_ms - NEXT_TEST_MS, now));
 }
 
 static enum stop_verdict
@@ -64,7 +81,8 @@ judge_successor(const struct stop_facts *facts, struct moment now)
 		return STOP_SUCCESSOR_RECOVERS;
 	if (has_proof(facts, now))
 		return STOP_HANDS_OVER;
-	return moment_is_recent(facts->asked_at, STOP_PROOF_MS, now)
+	return moment_is_recent(facts->due_at,
+		   STOP_PROOF_MS + successor->test_interval_ms, now)
 		   ? STOP_AWAITS_PROOF
 		   : STOP_NONE_BETTER;
 }
@@ -87,7 +105,10 @@ decide_stop(const struct stop_facts *facts, struct moment now)
 	if (trouble->kind == TROUBLE_HANG && facts->still_commits)
 		return STOP_STILL_COMMITS;
 	if (!decide_stop_is_due(trouble, facts->tolerance_s))
-		return STOP_NOT_DUE;
+		return trouble->is_overdue &&
+			       moment_is_due(trouble->since, NOTICED_MS, now)
+			   ? STOP_TOLERATED
+			   : STOP_NOT_DUE;
 	if (facts->is_paused)
 		return STOP_PAUSED;
 	verdict = judge_successor(facts, now);
@@ -98,4 +119,48 @@ decide_stop(const struct stop_facts *facts, struct moment now)
 	    !moment_is_recent(trouble->seen_at, STOP_FRESH_MS, now))
 		return STOP_AWAITS_PROOF;
 	return verdict;
+}
+
+const char *
+decide_stop_trouble_text(unsigned kind)
+{
+	static const char *const texts[TROUBLE_KINDS] = {
+		[TROUBLE_STALL] = "a write to its disk does not finish",
+		[TROUBLE_HANG] = "its server does not answer",
+		[TROUBLE_HOST] = "its disk is full, or its host has a fault",
+		[TROUBLE_LOGINS] = "new sessions get no reply",
+		[TROUBLE_COMMITS] = "its WAL does not reach the standbys",
+		[TROUBLE_DEFECT] = "it has a defect that harms clients",
+		[TROUBLE_GATEWAY] = "it reaches fewer gateways than a standby",
+	};
+
+	return kind < TROUBLE_KINDS && texts[kind] != NULL
+		   ? texts[kind]
+		   : "this release does not know the cause";
+}
+
+const char *
+decide_stop_verdict_text(unsigned verdict)
+{
+	static const char *const texts[STOP_VERDICTS] = {
+		[STOP_HANDS_OVER] = "it hands over",
+		[STOP_RESTARTS] =
+		    "it is restarted once, because no other node is better",
+		[STOP_STILL_COMMITS] =
+		    "it stays, because it still commits, so probably a catalog is locked",
+		[STOP_TOLERATED] = "it stays until the tolerance has passed",
+		[STOP_PAUSED] = "it stays, because promotions are paused",
+		[STOP_NO_SUCCESSOR] =
+		    "it stays, because no other node could be promoted",
+		[STOP_NONE_BETTER] =
+		    "it stays, because no standby has shown that it is better",
+		[STOP_WOULD_CIRCLE] =
+		    "it stays, because the standbys had the same trouble as primaries",
+		[STOP_SUCCESSOR_RECOVERS] =
+		    "it stays for now, because the standbys have only just recovered",
+	};
+
+	return verdict < STOP_VERDICTS && texts[verdict] != NULL
+		   ? texts[verdict]
+		   : "it stays";
 }

@@ -46,6 +46,7 @@ struct stop_successor {
 	bool is_spent;
 	/* The start of the last test that it has passed. */
 	struct moment shown_at;
+	int64_t test_interval_ms; /* 0: it is tested all the time */
 	/* When it last had a trouble; unset if not since the primary's began.
 	 */
 	struct moment troubled_at;
@@ -55,8 +56,8 @@ struct stop_facts {
 	struct trouble trouble;
 	struct stop_successor successor;
 	unsigned tolerance_s;
-	struct moment asked_at; /* when the standbys were first tested */
-	bool still_commits;     /* they get new WAL although it is silent */
+	struct moment due_at; /* since when decide_stop_is_due() holds */
+	bool still_commits;   /* they get new WAL although it is silent */
 	bool is_paused;
 	bool has_restarted;   /* for this trouble */
 	bool is_handing_over; /* the last verdict was STOP_HANDS_OVER */
@@ -73,8 +74,9 @@ enum stop_verdict {
 	STOP_PAUSED,
 	STOP_NO_SUCCESSOR,
 	STOP_NONE_BETTER,
-	STOP_SUCCESSOR_RECOVERS,
 	STOP_WOULD_CIRCLE,
+	STOP_SUCCESSOR_RECOVERS,
+	STOP_TOLERATED,
 	STOP_VERDICTS,
 };
 
@@ -98,5 +100,13 @@ bool decide_stop_kills(enum trouble_kind kind);
 /* Returns true if a node that has given up the primary role so often for this
  * trouble must not get it back for the same one. */
 bool decide_stop_is_spent(enum trouble_kind kind, unsigned nhandovers);
+
+/* Returns true if the trouble is due, and the primary is not stopped for it. */
+bool decide_stop_stays(unsigned verdict);
+
+/* Parts of a sentence about the primary. Both accept the numbers of a later
+ * release. */
+const char *decide_stop_trouble_text(unsigned kind);
+const char *decide_stop_verdict_text(unsigned verdict);
 
 #endif

@@ -58,7 +58,7 @@ gateway_reach_tick(struct database *database, struct moment now)
 }
 
 bool
-gateway_reach_hands_over(const struct database *database, struct moment now)
+gateway_reach_is_overdue(const struct database *database, struct moment now)
 {
 	unsigned after_s = database->registration.gateway_s;
 	struct moment since = database->out_of_reach_since;

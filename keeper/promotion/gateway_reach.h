@@ -39,7 +39,7 @@ void gateway_reach_tick(struct database *database, struct moment now);
 /*
  * True if the primary has reached fewer gateways for at least gateway_timeout.
  */
-bool gateway_reach_hands_over(
+bool gateway_reach_is_overdue(
     const struct database *database, struct moment now);
 
 #endif

@@ -356,7 +356,7 @@ promotion_facts_is_last(
 	return report->survey.delay_ms > 0 || report->survey.is_replay_paused ||
 	       port_results_is_worse(&database->peers, report->node,
 		   PORT_REPLICATION, keeper_now(database->keeper)) ||
-	       report->holdup.reader[0] != '\0' ||
+	       report->holdup.reader[0] != '\0' || report->trouble.is_spent ||
 	       port_results_is_worse(&database->peers, report->node,
 		   PORT_CLIENTS, keeper_now(database->keeper)) ||
 	       (database_preferences(database, report) &

@@ -9,23 +9,43 @@
  * update Pacemaker's attributes on all nodes; clients wait meanwhile. */
 #define YIELD_MS 2000
 
+/* How long the others wait for a server that hung. */
+#define HUNG_S 60
+
+static void
+begin_restart(
+    struct restart_in_place *restart, unsigned within_s, struct moment now)
+{
+	*restart = (struct restart_in_place){
+		.is_under_way = true,
+		.number = restart->number % 255 + 1,
+		.until = moment_after(now, (int64_t)within_s * 1000),
+		.begun_at = now,
+	};
+}
+
 void
 restart_in_place_on_death(struct database *database, struct moment now)
 {
-	struct restart_in_place *restart = &database->restart_in_place;
 	const struct request_registration *of = &database->registration;
 
 	if (of->revive_s == 0 || of->sick[0] != '\0')
 		return;
-	*restart = (struct restart_in_place){
-		.is_under_way = true,
-		.number = restart->number % 255 + 1,
-		.until = moment_after(now, (int64_t)of->revive_s * 1000),
-		.begun_at = now,
-	};
+	begin_restart(&database->restart_in_place, of->revive_s, now);
 	log_info(
 	    "%s: the primary died and is restarted on its node within %u s, the other nodes wait for that",
 	    database->name, of->revive_s);
+}
+
+void
+restart_in_place_on_hang(struct database *database, struct moment now)
+{
+	struct restart_in_place *restart = &database->restart_in_place;
+
+	if (restart->hung_pid == database->observer.pid)
+		return;
+	begin_restart(restart, HUNG_S, now);
+	restart->hung_pid = database->observer.pid;
 }
 
 static void
@@ -59,11 +79,14 @@ restart_in_place_tick(struct database *database, struct moment now)
 	if (!restart->is_under_way)
 		return;
 	if (observer_sees_primary(database) &&
+	    database->observer.pid != restart->hung_pid &&
 	    database->promotion_run.is_writable)
 		end_restart(database, "it is the primary again");
-	else if (of->sick[0] != '\0')
+	else if (of->sick[0] != '\0' &&
+		 (restart->hung_pid == 0 ||
+		     database->own_defect.defect.kind == DEFECT_FAILED))
 		end_restart(database, of->sick);
-	else if (!database->is_registered)
+	else if (!database->is_registered && restart->hung_pid == 0)
 		end_restart(database, "it was stopped");
 	else if (moment_left_ms(restart->until, now) == 0)
 		end_restart(database, "it took too long, another takes over");

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * restart_in_place.h - restarts a failed primary on its own node, if
- * on_primary_failure=restart.
+ * on_primary_failure=restart, or if it hangs and no other node is better.
  *
  * Pacemaker promotes any node that has a promotion score, so the standbys must
  * lose their scores first. The primary's keeper announces the restart, the
@@ -16,6 +16,7 @@
 #define KEEPER_PROMOTION_RESTART_IN_PLACE_H
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 #include "lib/moment.h"
 
@@ -26,6 +27,9 @@ struct restart_in_place {
 	/* Number of this restart, 1 to 255. It distinguishes late confirmations
 	 * of an earlier restart. */
 	unsigned number;
+	/* The server hangs: Pacemaker stops the resource for the restart, and
+	 * the node may be sick like all others. 0: the server has died. */
+	pid_t hung_pid;
 	bool others_yield; /* all have confirmed, or the wait timed out */
 	struct moment until;
 	struct moment begun_at;
@@ -33,6 +37,9 @@ struct restart_in_place {
 
 /* The primary's server has exited without a request. */
 void restart_in_place_on_death(struct database *database, struct moment now);
+
+/* The primary's monitor is about to fail for STOP_RESTARTS. */
+void restart_in_place_on_hang(struct database *database, struct moment now);
 
 /* Checks whether the restart has ended, and whether the other nodes have
  * confirmed. */

@@ -77,7 +77,13 @@ may_switch_to(const struct database *database, uint32_t node, bool is_named,
 
 	promotion_facts_of_switchover(database, node, is_forced, now, &facts);
 	facts.world.is_wanted = is_named;
-	return decide_switchover(&facts, peers_names(&database->peers), why);
+	if (!decide_switchover(&facts, peers_names(&database->peers), why))
+		return false;
+	return is_forced || stop_watch_allows_switchover(database, node, now) ||
+	       why_fail(why, "%s cannot take over: %s",
+		   peers_name(&database->peers, node),
+		   decide_stop_trouble_text(
+		       peers_get(&database->peers, node)->report.trouble.kind));
 }
 
 /*

@@ -93,9 +93,10 @@ size_of_answer(const struct db_worker_request *request,
 {
 	if (request->operation == DB_WORKER_REGION_READ ||
 	    request->operation == DB_WORKER_REGION_POST ||
-	    answer->suspects.n > 0 || answer->ended.n > 0 ||
-	    answer->unread.n > 0 || answer->fullest[0] != '\0' ||
-	    answer->limits.locks != 0 || answer->login.state != LOGIN_WORKS)
+	    moment_is_set(answer->logged_in_at) || answer->suspects.n > 0 ||
+	    answer->ended.n > 0 || answer->unread.n > 0 ||
+	    answer->fullest[0] != '\0' || answer->limits.locks != 0 ||
+	    answer->login.state != LOGIN_WORKS)
 		return sizeof(struct db_worker_answer);
 	return request->survey || request->operation == DB_WORKER_DRAIN
 		   ? DB_WORKER_ANSWER_SURVEYED

@@ -80,7 +80,7 @@ struct db_worker_request {
 	int64_t since;
 	char names[DB_WORKER_NAMES_MAX]; /* NAME */
 	/* NAME. REFUSE and FOLLOW: resume a paused replay, and
-	 * end the readers that block replay. */
+	 * end the readers that block replay. OBSERVE: a standby logs in. */
 	bool prove;
 	bool from_nothing;             /* NAME, implies prove */
 	char host[DB_WORKER_HOST_MAX]; /* FOLLOW: replconninfo's remotehost */
@@ -163,7 +163,10 @@ struct db_worker_answer {
 	char fullest[DISK_USAGE_MOUNT_MAX]; /* with the survey */
 	struct survey_limits limits;        /* likewise; since 0.7.0 */
 	struct unread_clients unread;       /* since 0.7.0 */
-	struct login_result login; /* OBSERVE of a primary; since 0.7.0 */
+	struct login_result login;          /* OBSERVE; since 0.7.0 */
+	/* OBSERVE with prove: the beginning of the last login that got a reply.
+	 * Since 0.8.0. */
+	struct moment logged_in_at;
 };
 
 /* Sizes in releases before 0.3.0 and before 0.5.0. */

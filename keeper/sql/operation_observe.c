@@ -96,19 +96,23 @@ observe_server(struct operation_context *context,
 	return observe_senders(context, request, answer);
 }
 
-/* A login begins only with a survey, which is never made during an operation.
- * Replay may delay a standby's logins for long. */
+/* A primary's login begins only with a survey, which is never made during an
+ * operation. Replay may delay a standby's logins for long, so a standby is
+ * tested only on request. */
 static void
 observe_logins(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
-	if (answer->seen.state.role != ROLE_PRIMARY)
-		return;
-	if (request->survey)
-		login_watch_begin(&context->logins, context->instance);
-	login_watch_poll(&context->logins, context->session, request->deadline);
-	answer->login = context->logins.result;
-	answer->probe_waited = answer->login.state == LOGIN_HANGS;
+	struct login_watch *logins = &context->logins;
+	bool is_primary = answer->seen.state.role == ROLE_PRIMARY;
+
+	if (is_primary ? request->survey : request->prove)
+		login_watch_begin(logins, context->instance, !is_primary);
+	login_watch_poll(logins, context->session, request->deadline);
+	answer->login = logins->result;
+	answer->probe_waited = is_primary && answer->login.state == LOGIN_HANGS;
+	if (request->prove)
+		answer->logged_in_at = logins->answered;
 }
 
 /* Reads the role from the state file, since the server refuses connections. */

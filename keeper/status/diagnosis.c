@@ -74,6 +74,8 @@ find_unsafe_failover(const struct database *database, struct moment now,
 	struct finding *finding;
 	struct why why;
 
+	if (peers_have_locked_primary(&database->peers, now))
+		return;
 	promotion_facts_of_forecast(database, now, &facts);
 	if ((diagnosis_forecast(database, &facts, now, &why) && !is_overdue) ||
 	    (region_state_is_on(database) &&

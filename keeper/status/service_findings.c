@@ -213,10 +213,39 @@ find_wait(
 	why_prefix(&finding->what, "writes wait");
 }
 
+static const char *
+remedy_for_staying(const struct report_trouble *trouble)
+{
+	if (trouble->verdict == STOP_STILL_COMMITS)
+		return "end the session that holds the lock, or the statement that waits for it";
+	if (trouble->kind == TROUBLE_STALL)
+		return "check the storage of all nodes; writes continue when it does";
+	return "correct that on the primary or on a standby; crm_mon -1 shows details";
+}
+
+static void
+find_staying_primary(
+    const struct peers *peers, struct moment now, struct findings *findings)
+{
+	PEERS_EACH_REPORTING (report, peers, now) {
+		const struct report_trouble *trouble = &report->trouble;
+
+		if (!decide_stop_stays(trouble->verdict))
+			continue;
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_PRIMARY_STAYS,
+			report->name, "the primary %s has a trouble: %s; %s",
+			report->name, decide_stop_trouble_text(trouble->kind),
+			decide_stop_verdict_text(trouble->verdict)),
+		    "%s", remedy_for_staying(trouble));
+	}
+}
+
 void
 service_findings_add(const struct database *database, struct moment now,
     struct findings *findings)
 {
 	find_wait(&database->peers, now, findings);
+	find_staying_primary(&database->peers, now, findings);
 	find_ports(&database->peers, now, findings);
 }

@@ -100,6 +100,14 @@ print_node(struct json *json, const struct database *database,
 	struct report report = peer->report;
 	char incarnation[20];
 
+	/* Its clients are served, so load balancers must keep it. */
+	if (report_is_locked_primary(&report)) {
+		report.answered = true;
+		report.role = ROLE_PRIMARY;
+		report.db_state = DB_STATE_NORMAL;
+		report.detail = DETAIL_NORMAL;
+		report.term = view_last_record(&database->view)->term;
+	}
 	/* The present state of this node is newer than its last report. */
 	if (peer->node == database->self)
 		report.leased = node_lease_is_held(database->keeper, now);

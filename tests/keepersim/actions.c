@@ -5,6 +5,7 @@
  * modelled here.
  */
 #include "agents/opengauss/decide_monitor.h"
+#include "agents/opengauss/faults.h"
 #include "tests/keepersim/agent.h"
 
 /* As in agents/. */
@@ -13,7 +14,7 @@
 #define FAILOVER_POLL_MS 200
 #define LISTENS_MS       2000
 #define ANSWER_MS        2000
-#define DEGRADED_TRIES   5
+#define PROBE_MS         2000
 #define MONITOR_S        4
 #define ADDRESS_MS       20000
 
@@ -204,11 +205,31 @@ awaits_server(const struct node *node)
 		   (failure == SESSION_REFUSED ? LISTENS_MS : ANSWER_MS);
 }
 
+/* A monitor logs in by itself unless the keeper has seen the server. */
+static bool
+login_hangs(struct node *node)
+{
+	return troubles_block_logins(node) &&
+	       !agent_obtain(node, REQUEST_SERVER);
+}
+
+/* A write that began in an earlier monitor is not awaited again. */
+static bool
+awaits_probes(struct node *node)
+{
+	int64_t ms = world.now - node->resource.begun_at;
+
+	return (ms < PROBE_MS && troubles_stall(node) &&
+		   node->resource.memory.hangs == 0) ||
+	       (ms < ANSWER_MS && login_hangs(node));
+}
+
 static void
 learn_from_monitor(const struct agent_facts *facts, struct health health,
     struct memory *memory)
 {
 	memory->slow = health.slow ? memory->slow + 1 : 0;
+	memory->hangs = decide_sick_times(facts, memory->hangs);
 	memory->misplaced =
 	    decide_monitor_has_wrong_role(facts) ? memory->misplaced + 1 : 0;
 	if (facts->answers)
@@ -225,9 +246,16 @@ step_monitor(struct node *node)
 
 	if (!node->has_address)
 		resource->has_address = false;
-	if (awaits_server(node))
+	if (awaits_server(node) || awaits_probes(node))
 		return AGAIN;
 	agent_observe(node, &facts);
+	if (facts.answers && login_hangs(node)) {
+		facts.answers = false;
+		facts.failure = SESSION_NO_ANSWER;
+	}
+	troubles_probe_disk(node, &facts);
+	decide_monitor_result(
+	    &facts, DEGRADED_TRIES, resource->monitor_s, &facts.monitor);
 	facts.wanted = agent_wanted_role(node);
 	agent_register(node, &facts);
 	if (facts.presence == PROCESS_RUNNING || facts.memory.rebuilding ||
@@ -301,6 +329,8 @@ actions_begin(struct node *node, enum action action)
 
 	if (action != ACTION_MONITOR)
 		world_trace(node, "%s begins", actions[action].name);
+	if (action == ACTION_DEMOTE)
+		troubles_on_demotion(node);
 	resource->action = action;
 	resource->step = 0;
 	resource->step_at = resource->replied_at = world.now + STEP_MS;

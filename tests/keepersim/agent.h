@@ -8,6 +8,8 @@
 
 #include "tests/keepersim/world.h"
 
+#define DEGRADED_TRIES 5
+
 /* agent_io.c: the agent's facts, its requests and its launches. */
 
 unsigned agent_uptime_s(struct node *node);

@@ -101,12 +101,17 @@ agent_register(struct node *node, struct agent_facts *facts)
 	fill_registration(node, &request.registration);
 	request.registration.wants_build = decide_repair_is_wanted(facts);
 	if (facts->is_sick)
-		strcpy(request.registration.sick, "its start has failed");
+		strcpy(
+		    request.registration.sick, "its start or its disk fails");
+	if (facts->monitor.interval_s != 0)
+		(void)request_extend(&request, REQUEST_TAG_MONITOR,
+		    &facts->monitor, sizeof(facts->monitor));
 	facts->is_registered =
 	    node_request(node, &request, &resource->answer) &&
 	    resource->answer.kind == ANSWER_DONE;
 	if (facts->is_registered) {
 		facts->around = resource->answer.around;
+		facts->keeps_primary = resource->answer.keeps_primary != 0;
 		memory->score_withdrawn = false;
 	} else if ((facts->answers ? facts->server.role : memory->last_role) !=
 		   ROLE_PRIMARY) {

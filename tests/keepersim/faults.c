@@ -880,5 +880,11 @@ faults_run_history(uint64_t seed)
 		(void)faults_await_whole();
 	}
 	world_pass(JUDGE_CALM_MS + 500);
+	if (world.violation == NULL && faults_kind(seed) == HISTORY_FAULTS &&
+	    world_one_in(4)) {
+		troubles_cause();
+		(void)faults_await_whole();
+		world_pass(JUDGE_CALM_MS + 500);
+	}
 	return world.violation;
 }

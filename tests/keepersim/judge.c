@@ -388,7 +388,7 @@ judge_is_whole(void)
 {
 	const struct node *primary = judge_primary();
 
-	if (primary == NULL || !primary->has_address ||
+	if (primary == NULL || !primary->has_address || !troubles_are_over() ||
 	    (primary->server.ngroups == 0 && world.config.sync_standbys > 0 &&
 		primary->cluster != primary->bit) ||
 	    primary->resource.score != SCORE_PRIMARY ||

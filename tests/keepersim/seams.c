@@ -448,3 +448,13 @@ SEAM(struct forecast_verdict, decide_forecast,
 		verdict.forecast = FORECAST_TAKES_OVER;
 	return verdict;
 }
+
+/* Any standby counts as better. */
+SEAM(enum stop_verdict, decide_stop,
+    (const struct stop_facts *facts, struct moment now))
+{
+	if (seams_omission == OMIT_SUCCESSORS_PROOF &&
+	    facts->successor.node != 0)
+		return STOP_HANDS_OVER;
+	return __real_decide_stop(facts, now);
+}

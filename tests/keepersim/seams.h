@@ -71,6 +71,7 @@ enum omission {
 	OMIT_OVERDUE,
 	OMIT_RESULT_RETURNS,
 	OMIT_UNSAFE_FAILOVER,
+	OMIT_SUCCESSORS_PROOF,
 };
 
 extern enum omission seams_omission;

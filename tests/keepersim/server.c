@@ -63,13 +63,19 @@ server_create(struct node *node)
 }
 
 bool
+server_is_mute(const struct node *node)
+{
+	return node->server.mute_until > world.now ||
+	       (node->troubles.stall_mutes && troubles_stall(node));
+}
+
+bool
 server_answers(const struct node *node)
 {
 	const struct server *server = &node->server;
 
 	return server->pid != 0 && !server->is_damaged &&
-	       server->answers_at <= world.now &&
-	       server->mute_until <= world.now;
+	       server->answers_at <= world.now && !server_is_mute(node);
 }
 
 bool
@@ -140,6 +146,7 @@ server_kill(struct node *node)
 	server->pid = 0;
 	server->source = NULL;
 	server->promoted_at = server->mute_until = 0;
+	server->is_frozen = false;
 	server->notice[0] = '\0';
 }
 
@@ -154,7 +161,8 @@ static bool
 gets_wal(const struct node *standby, const struct node *source)
 {
 	return standby->server.lags_until <= world.now &&
-	       !standby->loses_long && !source->loses_long;
+	       !troubles_stall(standby) && !standby->loses_long &&
+	       !source->loses_long;
 }
 
 static void
@@ -208,6 +216,7 @@ end_promotion(struct node *node)
 	server->role = ROLE_PRIMARY;
 	server->term = server->next_term;
 	judge_promotion(node);
+	troubles_on_promotion(node);
 	wal->runs[wal->nruns++] =
 	    (struct wal_run){ ++world.last_run, server->term, wal->end };
 	server->acknowledged = wal->end += RECORD_BYTES;
@@ -367,7 +376,7 @@ server_step(struct node *node)
 		server->has_panicked = true;
 		server_kill(node);
 	}
-	if (server->pid == 0)
+	if (server->pid == 0 || server->is_frozen || troubles_stall(node))
 		return;
 	if (server->backlog > 0)
 		step_replay(server);

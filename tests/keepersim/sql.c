@@ -242,6 +242,8 @@ operate(struct node *node, const struct db_worker_request *request,
 		observe(node, &answer->seen);
 		if (request->survey && answer->seen.run != 0)
 			make_survey(node, &answer->survey);
+		if (answer->seen.run != 0)
+			troubles_observe_logins(node, request, answer);
 	} else if (request->operation == DB_WORKER_RENEW) {
 		answer->incarnation = server->incarnation =
 		    (uint64_t)world_between(1, INT32_MAX);
@@ -289,7 +291,7 @@ duration_ms(const struct db_worker_request *request, struct moment now)
 	const struct node *host = find_host(here, request);
 	bool hangs = host != here ? !node_reaches(here, host)
 				  : request->operation != DB_WORKER_FIND &&
-					server->mute_until > world.now;
+					server_is_mute(here);
 
 	if (hangs)
 		return moment_left_ms(request->deadline, now);

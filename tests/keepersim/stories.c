@@ -164,6 +164,26 @@ story_lost_attributes(void)
 	world_pass(2000);
 }
 
+void
+story_stalled_disks(void)
+{
+	if (!story_begin(world_usual_config()))
+		return;
+	primary->troubles.stall = (struct span){ world.now, world.now + 30000 };
+	standby->troubles.stall = second->troubles.stall =
+	    (struct span){ world.now + 3000, world.now + 30000 };
+}
+
+void
+story_hanging_logins(void)
+{
+	if (!story_begin(world_usual_config()))
+		return;
+	EACH_NODE (node)
+		node->troubles.logins =
+		    (struct span){ world.now, world.now + 70000 };
+}
+
 /* Leases and fencing. */
 
 void

@@ -38,6 +38,8 @@ void story_mute_witness(void);
 void story_lagging_substitute(void);
 void story_endless_promotion(void);
 void story_lost_attributes(void);
+void story_stalled_disks(void);
+void story_hanging_logins(void);
 void story_dead_keeper(void);
 void story_isolated_soft_primary(void);
 void story_fenced_primary(void);

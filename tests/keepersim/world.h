@@ -113,6 +113,7 @@ struct server {
 	int64_t received_at, connects_at;
 	int64_t lags_until; /* it receives nothing, though its stream is up */
 	int64_t mute_until; /* it answers no query */
+	bool is_frozen;     /* it writes no WAL either */
 	/* Until slow_until, it replays only so many bytes at each step. */
 	uint64_t replay_step;
 	int64_t slow_until;
@@ -250,6 +251,17 @@ struct conf {
 	unsigned device_votes;
 };
 
+struct span {
+	int64_t from, until;
+};
+
+struct troubles {
+	struct span stall; /* of the data's disk */
+	bool stall_mutes;  /* the server answers no query meanwhile */
+	struct span logins;
+	int64_t login_at; /* when the keeper's pending login began */
+};
+
 enum crash { CRASH_KEEPER, CRASH_POWER };
 
 /* A server.  One that was removed may have the id, name and address of another.
@@ -324,6 +336,7 @@ struct node {
 	struct device_process device;
 
 	struct server server;
+	struct troubles troubles;
 	struct copy copy;
 	struct resource resource;
 
@@ -404,6 +417,7 @@ struct world {
 	unsigned taking_over;   /* the region in which one was ordered */
 	unsigned disowned;    /* a region that still commits after a takeover */
 	struct node *healthy; /* a primary that must not be stopped */
+	unsigned no_better; /* they shared the last demoted primary's trouble */
 	unsigned npromotions;
 	struct {
 		const struct node *node;
@@ -558,6 +572,7 @@ void device_advance(struct node *node);
 
 /* server.c: openGauss, and its clients. */
 
+bool server_is_mute(const struct node *node);
 void server_create(struct node *node);
 void server_erase(struct node *node);
 void server_launch(struct node *node, enum role role);
@@ -588,6 +603,19 @@ void sql_read_state(const struct node *node, struct server_state *ret_state);
 enum session_failure sql_failure(const struct node *node);
 void sql_work(
     struct node *node, enum port port, const struct db_worker_request *request);
+
+/* troubles.c: stalled disks, hanging logins, and S9. */
+
+void troubles_cause(void);
+bool troubles_are_over(void);
+bool troubles_stall(const struct node *node);
+bool troubles_block_logins(const struct node *node);
+/* As a monitor does, at its end. */
+void troubles_probe_disk(struct node *node, struct agent_facts *facts);
+void troubles_observe_logins(struct node *node,
+    const struct db_worker_request *request, struct db_worker_answer *answer);
+void troubles_on_demotion(const struct node *node);
+void troubles_on_promotion(const struct node *node);
 
 /* actions.c, repairer.c and pacemaker.c. */
 

@@ -240,6 +240,11 @@ GRANT SELECT ON pg_catalog.pg_stat_activity TO PUBLIC;
 CREATE FUNCTION pg_catalog.pg_stat_get_activity_with_conninfo(int8)
 RETURNS SETOF pg_catalog.pg_stat_activity LANGUAGE sql STABLE AS $$
 SELECT * FROM pg_catalog.pg_stat_activity WHERE $1 IS NULL OR pid = $1
+UNION ALL
+SELECT NULL, NULL, pid, pid, usesysid, usename, application_name, client_addr,
+	client_hostname, client_port, backend_start, NULL, NULL, NULL, false,
+	NULL, NULL, 'default_pool', 0, '', NULL, 0, NULL
+FROM pg_catalog.pg_stat_replication WHERE $1 IS NULL OR pid = $1
 $$;
 
 -- What the threads wait for; only the waits for standbys, for a client that

@@ -189,6 +189,7 @@ hang_database(void)
 {
 	settle();
 	cast.primary->server.mute_until = NEVER;
+	cast.primary->server.is_frozen = true;
 	expect_cause("the database of %s hung", cast.primary->name);
 }
 

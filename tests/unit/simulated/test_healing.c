@@ -115,6 +115,7 @@ static void
 hang_server(struct node *node)
 {
 	node->server.mute_until = NEVER;
+	node->server.is_frozen = node == cast.primary;
 	if (node != cast.primary)
 		node->server.lags_until = NEVER;
 }

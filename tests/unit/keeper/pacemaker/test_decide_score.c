@@ -405,45 +405,19 @@ a_primary_that_the_record_does_not_mean_loses_its_score(void)
 	CHECK(is(&facts, SCORE_PRIMARY, ""));
 }
 
-/* n1 is the primary, n2 and n3 would be granted a promotion. */
 static void
-a_sick_primary_hands_over_only_to_one_that_is_sound(void)
+a_primary_keeps_its_score_until_it_hands_over(void)
 {
 	struct score_facts facts = healthy();
 
 	facts.world.node = 1;
-	facts.is_primary = facts.is_sick = true;
+	facts.is_primary = facts.was_primary = true;
+	CHECK(is(&facts, SCORE_PRIMARY, ""));
+	facts.hands_over = true;
 	CHECK(is(&facts, SCORE_SICK, ""));
-	facts.others_sick[0] = true;
+	facts.answers = false;
 	CHECK(is(&facts, SCORE_SICK, ""));
-	facts.others_sick[1] = true;
-	CHECK(is(&facts, SCORE_PRIMARY, ""));
-	facts = healthy();
-	facts.world.node = 1;
-	facts.is_primary = facts.is_sick = true;
-	facts.world.candidates[0].position.lsn.bytes = 0;
-	facts.world.candidates[1].position.lsn.bytes = 0;
-	CHECK(is(&facts, SCORE_PRIMARY, ""));
-}
-
-/* n1 is the primary; n2 and n3 reach the one gateway. */
-static void
-a_primary_out_of_reach_hands_over_only_to_one_that_reaches_more(void)
-{
-	struct score_facts facts = healthy();
-
-	facts.world.node = 1;
-	facts.is_primary = true;
-	facts.reach = (struct reach){ 1, 0 };
-	facts.others_reach[0] = facts.others_reach[1] = (struct reach){ 1, 1 };
-	CHECK(is(&facts, SCORE_PRIMARY, ""));
-	facts.is_out_of_reach = true;
-	CHECK(is(&facts, SCORE_SICK, ""));
-	facts.others_sick[0] = true;
-	facts.others_reach[1].nanswering = 0;
-	CHECK(is(&facts, SCORE_PRIMARY, ""));
-	facts.others_sick[0] = false;
-	facts.has_grant = true;
+	facts.answers = facts.has_grant = true;
 	CHECK(is(&facts, SCORE_PRIMARY, ""));
 }
 
@@ -536,7 +510,7 @@ a_primary_alone_has_the_lasting_score(void)
 	facts.is_superseded = true;
 	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	facts.is_superseded = false;
-	facts.is_sick = true;
+	facts.hands_over = true;
 	CHECK_EQ(permanent_score(&facts), SCORE_PERMANENT_NOT);
 	CHECK(IS_GT(SCORE_PERMANENT, SCORE_READY) &&
 	      IS_LT(SCORE_PERMANENT, SCORE_PRIMARY));
@@ -626,38 +600,21 @@ a_defect_counts_only_beside_a_fitter_candidate(void)
 	struct candidate *own = &facts.world.candidates[0], *other = own + 1;
 
 	facts.world.candidates[0].is_last = true;
-	facts.defect = own->defect = DEFECT_START;
+	own->defect = DEFECT_START;
 	CHECK(is(&facts, SCORE_FLAWED, ""));
 	facts.world.candidates[0].is_last = false;
-	facts.defect = own->defect = DEFECT_TLS;
+	own->defect = DEFECT_TLS;
 	CHECK(is(&facts, SCORE_SICK, ""));
 	other->defect = DEFECT_START;
 	CHECK(is(&facts, SCORE_SICK, ""));
 	other->defect = DEFECT_TLS;
 	CHECK(is(&facts, SCORE_READY, ""));
-	facts.defect = own->defect = DEFECT_SETTINGS;
+	own->defect = DEFECT_SETTINGS;
 	CHECK(is(&facts, SCORE_NONE,
 	    "n2 may not be promoted: its postgresql.conf has an error"));
 }
 
-static void
-a_defective_primary_yields_only_to_a_fitter_node(void)
-{
-	struct score_facts facts = healthy();
-
-	facts.world.node = 1;
-	facts.is_primary = true;
-	facts.defect = DEFECT_DIRECTORY;
-	CHECK(is(&facts, SCORE_PRIMARY, ""));
-	facts.yields_for_defect = true;
-	facts.world.candidates[0].defect = DEFECT_DIRECTORY;
-	CHECK(is(&facts, SCORE_SICK, ""));
-	facts.world.candidates[1].defect = DEFECT_TLS;
-	CHECK(is(&facts, SCORE_PRIMARY, ""));
-}
-
-CHECK_CASES(a_defective_primary_yields_only_to_a_fitter_node,
-    a_defect_counts_only_beside_a_fitter_candidate,
+CHECK_CASES(a_defect_counts_only_beside_a_fitter_candidate,
     a_standby_that_follows_is_ready,
     of_those_who_are_ready_the_nearer_is_wanted_with_and_without_a_primary,
     who_is_nearer_comes_first_even_if_a_farther_one_is_ahead,
@@ -680,8 +637,7 @@ CHECK_CASES(a_defective_primary_yields_only_to_a_fitter_node,
     a_dead_primary_that_revives_keeps_its_score_until_the_others_yield,
     while_a_primary_revives_only_its_own_node_has_a_score,
     a_primary_that_the_record_does_not_mean_loses_its_score,
-    a_sick_primary_hands_over_only_to_one_that_is_sound,
-    a_primary_out_of_reach_hands_over_only_to_one_that_reaches_more,
+    a_primary_keeps_its_score_until_it_hands_over,
     a_standby_out_of_reach_leaves_it_to_one_that_reaches_more,
     a_sick_standby_comes_last, a_score_is_what_a_promotion_would_be_answered,
     a_primary_alone_has_the_lasting_score,
