@@ -24,6 +24,17 @@ assign_roles(void)
 			cast.standbys[n++] = node;
 }
 
+/* A command at the beginning of a script would otherwise be refused. */
+static bool
+are_streams_reported(void)
+{
+	EACH_NODE (node)
+		if (node->server.source != NULL &&
+		    !node->keeper.databases.all[0].own.receiving)
+			return false;
+	return true;
+}
+
 void
 script_run(const struct sim_config *config, void (*script)(void))
 {
@@ -35,6 +46,10 @@ script_run(const struct sim_config *config, void (*script)(void))
 		printf("seed %lu\n", seed);
 		fflush(stdout);
 		if (faults_set_up(config, seed)) {
+			if (!are_streams_reported()) {
+				CHECK(AWAIT(are_streams_reported()));
+				world_pass(STEP_MS);
+			}
 			assign_roles();
 			begun_at = world.now;
 			/* Scripts pause promotions and leave changes
