@@ -141,6 +141,6 @@ troubles_on_promotion(const struct node *node)
 {
 	if ((world.no_better & node->bit) != 0)
 		judge_violation(
-		    "S9: a primary is stopped for a successor with the same trouble");
+		    "S10: a primary is stopped for a successor with the same trouble");
 	world.no_better = 0;
 }

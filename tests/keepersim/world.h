@@ -604,7 +604,7 @@ enum session_failure sql_failure(const struct node *node);
 void sql_work(
     struct node *node, enum port port, const struct db_worker_request *request);
 
-/* troubles.c: stalled disks, hanging logins, and S9. */
+/* troubles.c: stalled disks, hanging logins, and S10. */
 
 void troubles_cause(void);
 bool troubles_are_over(void);
