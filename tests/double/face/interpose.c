@@ -101,6 +101,9 @@ unlink(const char *path)
 		}
 		return 0;
 	}
+	/* PostgreSQL removes it at each start, and openGauss does not. */
+	if (strcmp(path, "recovery.done") == 0)
+		return 0;
 	return NEXT(unlink)(path);
 }
 
