@@ -86,6 +86,8 @@ static const struct json_row node_rows[] = {
 	JSON_VALUE_ROW(status_node, could_serve),
 	JSON_OBJECT_ROW(status_node, defect, status_defect),
 	JSON_VALUE_ROW(status_node, started_without),
+	JSON_VALUE_ROW(status_node, rebuild_error),
+	JSON_VALUE_ROW(status_node, rebuild_errors),
 	JSON_VALUE_ROW(status_node, application_name),
 	JSON_VALUE_ROW(status_node, address),
 	JSON_VALUE_ROW(status_node, peers),

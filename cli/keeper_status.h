@@ -94,7 +94,9 @@ struct status_node {
 	bool receiving, cascaded, replayed_all;
 	bool refusing; /* it has detached from the old primary */
 	bool building, wants_build;
-	int64_t percent; /* of a rebuild; -1 if unknown */
+	int64_t percent;           /* of a rebuild; -1 if unknown */
+	const char *rebuild_error; /* of the last rebuild, or "" */
+	int64_t rebuild_errors;    /* changes with each one */
 	int64_t wal_kept_mb;
 
 	/* Promotions and restarts. */

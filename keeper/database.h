@@ -52,6 +52,7 @@
 #include "keeper/replication/upstream.h"
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
+#include "keeper/results/file_watch.h"
 #include "keeper/results/result_watch.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
@@ -167,6 +168,8 @@ struct database {
 	struct start_retry start_retry;
 	struct cause_watch cause_watch;
 	struct result_watch result_watch;
+	struct file_watch file_watch;
+	struct rebuild_error rebuild_error; /* standby_task.h */
 	struct metadatabase_export metadatabase_export;
 	struct leased_database leased_database;
 	struct checkpoint_run checkpoint_run;

@@ -592,6 +592,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	note_active_view,
 	cause_watch_tick,
 	result_watch_tick,
+	file_watch_tick,
 	tick_history,
 	metadatabase_export_tick,
 	database_report,

@@ -217,6 +217,8 @@ add_more(const struct database *database, struct report *report)
 	stop_watch_report(database, keeper_now(database->keeper), report);
 	report_holdup(database, &report->holdup);
 	result_watch_report(database, &report->symptoms);
+	file_watch_report(database, report);
+	report->rebuild_error = database->rebuild_error;
 	report->is_inconsistent =
 	    database->consistency.doubt != CONSISTENCY_SOUND;
 	if (report->answered)

@@ -14,6 +14,7 @@
 #include "gauss/db_state.h"
 #include "gauss/defect.h"
 #include "gauss/fallback.h"
+#include "gauss/files/data_files.h"
 #include "gauss/files/log_excerpt.h"
 #include "gauss/lsn.h"
 #include "gauss/monitor_note.h"
@@ -147,6 +148,12 @@ struct report_trouble {
 	uint32_t disk_age_ms, login_age_ms;
 };
 
+/* Why the node's last rebuild has failed or was not permitted. */
+struct rebuild_error {
+	unsigned number; /* changes with each error */
+	char text[320];  /* "": none since the last order */
+};
+
 struct report {
 	uint32_t node;
 	uint64_t counter; /* counts the reports of this keeper process */
@@ -229,6 +236,10 @@ struct report {
 	unsigned ending;     /* enum ending_kind */
 	struct symptoms symptoms;
 	struct report_trouble trouble; /* since 0.8.0 */
+	bool examines_files; /* since 0.8.0: file_watch.h */
+	struct examined_files files;
+	uint32_t wanted_source; /* the node from which it is about to copy */
+	struct rebuild_error rebuild_error;
 };
 
 /* Also true for a server in a mode that acknowledges commits like a primary. */

@@ -220,6 +220,20 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(trouble.monitor_s, 2), .is_optional = true },
 	{ NULL, NUMBER(trouble.disk_age_ms, 4), .is_optional = true },
 	{ NULL, NUMBER(trouble.login_age_ms, 4), .is_optional = true },
+	{ NULL, FLAG(examines_files), .is_optional = true },
+	{ NULL, NUMBER(files.number, 1), .is_optional = true },
+	{ NULL, NUMBER(files.data.mb, 4), .is_optional = true },
+	{ NULL, FLAG(files.data.has_tablespaces), .is_optional = true },
+	{ NULL, TEXT(files.data.unreadable.name), .is_optional = true },
+	{ NULL, NUMBER(files.data.unreadable.error, 1), .is_optional = true },
+	{ NULL, TEXT(files.data.lost.name), .is_optional = true },
+	{ NULL, NUMBER(files.data.lost.error, 1), .is_optional = true },
+	{ NULL, FLAG(files.data.is_loss_confirmed), .is_optional = true },
+	{ NULL, TEXT(files.copy_error), .is_optional = true },
+	{ NULL, NUMBER(wanted_source, 4), .is_optional = true },
+	{ "rebuild_errors", NUMBER(rebuild_error.number, 1),
+	    .is_optional = true },
+	{ "rebuild_error", TEXT(rebuild_error.text), .is_optional = true },
 };
 
 /* Releases before 0.5.0 send so many settings; later ones send more if they are

@@ -281,6 +281,27 @@ claim_task(const struct exchange *exchange)
 }
 
 static void
+reply_with_source(const struct exchange *exchange)
+{
+	struct answer *answer = exchange->answer;
+	struct copy_source source;
+
+	answer->kind = file_watch_describe_source(exchange->database,
+	    exchange->request->flag, exchange->now, &source);
+	if (answer->kind != ANSWER_DONE)
+		return;
+	memcpy(exchange->text, &source, sizeof(source));
+	answer->ntext = sizeof(source);
+}
+
+static void
+note_rebuild_error(const struct exchange *exchange)
+{
+	standby_task_note_error(
+	    exchange->database, exchange->request, exchange->now);
+}
+
+static void
 reply_about_failover(const struct exchange *exchange)
 {
 	if (!start_retry_delays_failover(exchange->database, exchange->now))
@@ -560,6 +581,9 @@ static const struct request_handler {
 	[REQUEST_RELEASE] = { release_database, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_TASK] = { order_task, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_TASK_CLAIM] = { claim_task, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_SOURCE] = { reply_with_source, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_REBUILD_ERROR] = { note_rebuild_error, OF_DATABASE,
+	    ROOT_ONLY },
 	[REQUEST_NEW_PEER] = { readdress_peer, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_SERVER] = { reply_with_server, OF_NODE, ROOT_ONLY },
 	[REQUEST_CHECKPOINT] = { begin_checkpoints, OF_NODE, ROOT_ONLY },

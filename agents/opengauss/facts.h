@@ -12,6 +12,7 @@
 #include <limits.h>
 #include <stdbool.h>
 
+#include "agents/opengauss/decide_copy.h"
 #include "agents/opengauss/origin.h"
 #include "agents/opengauss/repair_rules.h"
 #include "gauss/db_state.h"
@@ -35,6 +36,7 @@ struct memory {
 	bool is_damaged;    /* the repair began with data_origin.damage */
 	bool is_ordered;    /* a rebuild that was ordered has begun */
 	char repair_error[WHY_MAX]; /* why the last check refused, or "" */
+	char copy_error[320];       /* why the last copy has failed, or "" */
 	/* the instance is down because this agent rebuilds it */
 	bool rebuilding;
 	/* The repairer starts the server when the dead one has exited. */
@@ -102,13 +104,15 @@ struct repair_inspection {
 	bool is_done;
 	bool is_empty;  /* no build has copied data into the directory yet */
 	bool has_guest; /* see no_data_has_guest() */
-	/* For an empty directory: free space on its disk, and size of the
-	 * primary's data. 0 if unknown. */
-	unsigned free_mb, needed_mb;
+	/* The results hold for this primary_term and this task of the keeper.
+	 */
+	uint64_t term;
+	uint8_t task;
+	struct copy_facts copy;
 	char tablespaces[PATH_MAX]; /* the primary's, separated by tabs */
 	bool is_immovable;          /* REPAIR_DO_KEEP has failed */
 	bool has_failed;  /* REPAIR_DO_COPY has failed, or the node is fenced */
-	struct why error; /* of either */
+	struct why error; /* of either, or of the copy that was ended */
 };
 
 struct agent_facts {

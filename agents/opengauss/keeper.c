@@ -445,6 +445,47 @@ keeper_claim_task(const struct agent_observer *observer, struct moment deadline,
 	return true;
 }
 
+enum answer_kind
+keeper_describe_source(const struct agent_observer *observer, bool is_last,
+    struct copy_source *ret_source)
+{
+	struct request request = { .kind = REQUEST_SOURCE, .flag = is_last };
+	struct answer answer;
+	struct why why;
+	struct {
+		struct copy_source source;
+		char later_members[1024];
+	} text;
+
+	memset(ret_source, 0, sizeof(*ret_source));
+	TEXT_COPY(request.database, observer->resource);
+	if (client_ask(&request, moment_after(moment_now(), KEEPER_MS), &answer,
+		(char *)&text, sizeof(text), &why) != CLIENT_ANSWERED)
+		return ANSWER_WAITING;
+	if (answer.kind == ANSWER_REFUSED)
+		return ANSWER_REFUSED;
+	if (answer.kind != ANSWER_DONE || answer.ntext < sizeof(text.source))
+		return ANSWER_WAITING;
+	*ret_source = text.source;
+	return ANSWER_DONE;
+}
+
+void
+keeper_report_rebuild_error(const struct agent_observer *observer,
+    const struct why *error, bool ends_order)
+{
+	struct request request = { .kind = REQUEST_REBUILD_ERROR,
+		.flag = ends_order };
+	struct answer answer;
+	struct why why;
+
+	TEXT_COPY(request.database, observer->resource);
+	(void)request_extend(
+	    &request, REQUEST_TAG_ERROR, error->text, strlen(error->text));
+	(void)client_ask(&request, moment_after(moment_now(), KEEPER_MS),
+	    &answer, NULL, 0, &why);
+}
+
 void
 keeper_unregister(const struct agent_observer *observer, struct moment deadline)
 {

@@ -107,4 +107,13 @@ enum role keeper_region_role(
 bool keeper_region_source(const struct agent_observer *observer,
     struct moment deadline, struct why *ret_source);
 
+/* Sends REQUEST_SOURCE. Returns ANSWER_WAITING if the keeper does not reply.
+ * *ret_source is zero unless the result is ANSWER_DONE. */
+enum answer_kind keeper_describe_source(const struct agent_observer *observer,
+    bool is_last, struct copy_source *ret_source);
+
+/* Sends REQUEST_REBUILD_ERROR. */
+void keeper_report_rebuild_error(const struct agent_observer *observer,
+    const struct why *error, bool ends_order);
+
 #endif

@@ -6,12 +6,10 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <time.h>
 
+#include "agents/opengauss/copy_facts.h"
 #include "agents/opengauss/examination.h"
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/faults.h"
@@ -25,7 +23,6 @@
 #include "fencing/fenced_marker.h"
 #include "gauss/files/conf_change.h"
 #include "gauss/files/conf_file.h"
-#include "gauss/files/file_system.h"
 #include "gauss/files/incarnation.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
@@ -33,7 +30,6 @@
 #include "gauss/files/no_data.h"
 #include "gauss/files/outside_parts.h"
 #include "gauss/files/replconninfo.h"
-#include "gauss/files/volumes.h"
 #include "gauss/owner.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/owner_process.h"
@@ -45,171 +41,8 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-#define PEER_MS     1000
-#define DEVICES_MAX 64
-#define BYTES_MB    (UINT64_C(1024) * 1024)
-
-/* What a copy of the primary needs. */
-struct needs {
-	unsigned is_primary, mb;
-	char tablespaces[PATH_MAX];
-};
-
-static bool
-parse_size(void *context, const char *const columns[])
-{
-	unsigned *mb = context;
-
-	if (columns[0] == NULL)
-		return false;
-	*mb = (unsigned)strtoul(columns[0], NULL, 10);
-	return true;
-}
-
-static bool
-parse_location(void *last, const char *const columns[])
-{
-	if (columns[0] != NULL)
-		outside_parts_add_tablespace(last, columns[0]);
-	return true;
-}
-
-/* Leaves the result 0 if the peer is not a primary or does not reply. The size
- * is asked last, because it may take too long. */
-static void
-query_needs(const struct instance *instance, const void *peer,
-    struct moment deadline, void *ret_needs)
-{
-	static struct last_run last;
-	struct needs *needs = ret_needs;
-	enum session_failure failure;
-	struct server_state state;
-	struct session *session =
-	    session_open_peer(instance, peer, deadline, &failure, NULL);
-
-	strcpy(last.directory, instance->datadir);
-	if (session != NULL && session_state(session, deadline, &state, NULL) &&
-	    state.role == ROLE_PRIMARY &&
-	    session_ask(session, deadline,
-		"select pg_tablespace_location(oid) from pg_tablespace", 1,
-		parse_location, &last, NULL)) {
-		needs->is_primary = true;
-		strcpy(needs->tablespaces, last.tablespaces);
-		(void)session_ask(session, deadline,
-		    "select (sum(pg_database_size(oid)) / 1048576)::bigint + 1 "
-		    "from pg_database",
-		    1, parse_size, &needs->mb, NULL);
-	}
-	session_close(session);
-}
-
-static unsigned
-free_mb(const struct statvfs *fs)
-{
-	return (unsigned)((uint64_t)fs->f_bavail * fs->f_frsize / BYTES_MB);
-}
-
-/* Returns the free space of the tablespaces' file systems, other than the data
- * directory's. The primary's size includes its tablespaces. */
-static unsigned
-free_elsewhere_mb(const struct instance *instance, const char *tablespaces)
-{
-	char list[PATH_MAX], *rest = strcpy(list, tablespaces);
-	dev_t counted[DEVICES_MAX];
-	unsigned n = 0, mb = 0;
-	struct statvfs fs;
-	struct stat st;
-
-	for (const char *path = instance->datadir;
-	     path != NULL && n < DEVICES_MAX; path = strsep(&rest, "\t")) {
-		bool is_new = stat(path, &st) == 0 && statvfs(path, &fs) == 0;
-
-		for (unsigned i = 0; i < n && is_new; i++)
-			is_new = counted[i] != st.st_dev;
-		if (is_new && n > 0)
-			mb += free_mb(&fs);
-		if (is_new)
-			counted[n++] = st.st_dev;
-	}
-	return mb;
-}
-
-void
-repair_measure_space(const struct agent_observer *observer,
-    struct moment deadline, struct agent_facts *facts)
-{
-	const struct instance *instance = &observer->instance;
-	struct peer_address peers[PEERS_MAX];
-	unsigned npeers = 0;
-	static struct needs needs;
-	struct statvfs fs;
-
-	if (statvfs(instance->datadir, &fs) != 0 ||
-	    !replconninfo_read(instance, peers, &npeers, NULL))
-		return;
-	memset(&needs, 0, sizeof(needs));
-	for (unsigned i = 0; i < npeers && !needs.is_primary; i++)
-		(void)owner_call(instance, query_needs, &peers[i],
-		    moment_earlier(
-			deadline, moment_after(moment_now(), PEER_MS)),
-		    &needs, sizeof(needs));
-	facts->inspection.needed_mb = needs.mb;
-	snprintf(facts->inspection.tablespaces,
-	    sizeof(facts->inspection.tablespaces), "%.*s", PATH_MAX - 1,
-	    needs.tablespaces);
-	facts->inspection.free_mb =
-	    free_mb(&fs) +
-	    free_elsewhere_mb(instance, facts->inspection.tablespaces);
-}
-
-struct search {
-	const char *datadir;
-	struct why *why;
-	bool is_unmounted;
-};
-
-static void
-check_mount(const char *path, struct search *search)
-{
-	char mount[PATH_MAX];
-
-	if (!volumes_find_unmounted(
-		search->datadir, UNMOUNTED_FSTAB, path, mount))
-		return;
-	search->is_unmounted = true;
-	why_set(search->why, "the build waits until %s is mounted, for %s",
-	    mount, path);
-}
-
-static void
-check_volume(const struct volume *volume, void *search)
-{
-	check_mount(volume->path, search);
-}
-
-/* Returns false and sets *why if a build would copy WAL or a tablespace to a
- * place whose disk is not mounted. */
-static bool
-are_volumes_mounted(const struct agent_observer *observer,
-    const struct agent_facts *facts, struct why *why)
-{
-	struct search search = { observer->instance.datadir, why, false };
-	char list[PATH_MAX],
-	    *rest = strcpy(list, facts->inspection.tablespaces);
-	struct owner_euid credentials;
-	const char *path;
-
-	if (!owner_euid_switch(&observer->instance, &credentials))
-		return true;
-	volumes_each(search.datadir, check_volume, &search);
-	while ((path = strsep(&rest, "\t")) != NULL)
-		check_mount(path, &search);
-	owner_euid_restore(&credentials);
-	return !search.is_unmounted;
-}
-
-/* Renames what this node has in those tablespaces, because the build would
- * delete it. Returns false and sets *why if that is impossible. */
+/* Renames what this node has in the source's tablespaces, because the build
+ * would delete it. Returns false and sets *why if that is impossible. */
 static bool
 clear_tablespaces(const struct agent_observer *observer,
     const struct agent_facts *facts, struct why *why)
@@ -222,16 +55,12 @@ clear_tablespaces(const struct agent_observer *observer,
 }
 
 static bool
-has_space_for_copy(const struct agent_observer *observer,
-    struct moment deadline, struct why *why)
+has_space_for_copy(const struct copy_facts *copy, struct why *why)
 {
-	struct agent_facts facts = { 0 };
-
-	repair_measure_space(observer, deadline, &facts);
-	if (decide_repair_fits_beside(&facts))
+	if (decide_copy_fits_beside(copy))
 		return true;
 	return why_fail(why, "%u MB are free, the primary has %u MB",
-	    facts.inspection.free_mb, facts.inspection.needed_mb);
+	    copy->free_mb, copy->needed_mb);
 }
 
 /* Sets the node attribute from which "gaussha restore" reports. */
@@ -250,14 +79,14 @@ publish_kept_copy(const struct agent_observer *observer, const char *prefix,
 
 /* Returns true if the data directory can be renamed and a new one made. */
 static bool
-can_keep(const struct agent_observer *observer, struct moment deadline,
+can_keep(const struct agent_observer *observer, const struct agent_facts *facts,
     struct last_run *ret_last, struct why *why)
 {
 	why_set(why, "no copy of this node's settings is stored");
 	return last_run_read(
 		   observer->resource, observer->params->datadir, ret_last) &&
 	       kept_directory_can_move(&observer->instance, why) &&
-	       has_space_for_copy(observer, deadline, why);
+	       has_space_for_copy(&facts->inspection.copy, why);
 }
 
 static void
@@ -290,7 +119,7 @@ renew_directory(const struct agent_observer *observer, const char *path,
  * is impossible. */
 static bool
 keep_superseded_data(const struct agent_observer *observer,
-    struct moment deadline, struct why *why)
+    const struct agent_facts *facts, struct moment deadline, struct why *why)
 {
 	static struct last_run last;
 	const struct instance *instance = &observer->instance;
@@ -305,7 +134,7 @@ keep_superseded_data(const struct agent_observer *observer,
 		kept_directory_name(
 		    instance->datadir, (unsigned)time(NULL), path);
 	}
-	if (can_keep(observer, deadline, &last, why) &&
+	if (can_keep(observer, facts, &last, why) &&
 	    kept_directory_move(instance, path, why))
 		return renew_directory(observer, path, &last, deadline, why);
 	publish_kept_copy(observer, KEPT_DIRECTORY_NOT, path, deadline);
@@ -322,7 +151,7 @@ stop_and_keep_data(struct agent_observer *observer,
 	const struct instance *instance = &observer->instance;
 	char path[KEPT_DIRECTORY_MAX];
 
-	if (!can_keep(observer, deadline, &last, why)) {
+	if (!can_keep(observer, facts, &last, why)) {
 		publish_kept_copy(
 		    observer, KEPT_DIRECTORY_NOT, why->text, deadline);
 		why_prefix(why, "no copy can be kept");
@@ -334,8 +163,11 @@ stop_and_keep_data(struct agent_observer *observer,
 		return false;
 	/* The settings may have changed since the last monitor. */
 	renew_prepare(observer, facts);
-	return kept_directory_move(instance, path, why) &&
-	       renew_directory(observer, path, &last, deadline, why);
+	if (!kept_directory_move(instance, path, why))
+		return false;
+	if (facts->memory.is_damaged && !kept_copy_mark_damaged(instance, path))
+		log_warning("%s cannot be marked as damaged", path);
+	return renew_directory(observer, path, &last, deadline, why);
 }
 
 bool
@@ -596,9 +428,8 @@ begin_data_copy(struct agent_observer *observer,
 	const char *mode;
 
 	/* After a failed build the tablespaces have only its remains. */
-	if (!are_volumes_mounted(observer, facts, why) ||
-	    (facts->inspection.is_empty && tries == 0 &&
-		!clear_tablespaces(observer, facts, why)))
+	if (facts->inspection.is_empty && tries == 0 &&
+	    !clear_tablespaces(observer, facts, why))
 		return false;
 	if (!choose_build_mode(observer, facts, deadline, &mode, &source) ||
 	    !adopt_source_name(observer, facts, source.text, deadline, &mode))
@@ -621,10 +452,10 @@ begin_data_copy(struct agent_observer *observer,
 
 /* A server that runs now was started by hand, and is judged anew. */
 static void
-end_data_copy(struct agent_observer *observer, const struct agent_facts *facts,
+end_data_copy(struct agent_observer *observer, struct agent_facts *facts,
     struct moment deadline)
 {
-	struct why why;
+	struct why why, *error = &facts->inspection.error;
 
 	gs_ctl_last_build_message(&observer->instance, &why);
 	if (why.text[0] != '\0')
@@ -632,6 +463,15 @@ end_data_copy(struct agent_observer *observer, const struct agent_facts *facts,
 	if ((facts->copy.is_own || facts->presence != PROCESS_RUNNING) &&
 	    !halt(observer, HALT_ENDED, deadline, &why))
 		log_warning("%s", why.text);
+	if (facts->build == BUILD_RUNNING) {
+		why_set(
+		    error, "it made no progress, or the primary has changed");
+		return;
+	}
+	copy_facts_explain_failure(observer, error);
+	why_set(&why, "the copy has failed: %s", error->text);
+	log_warning("%s", why.text);
+	keeper_report_rebuild_error(observer, &why, false);
 }
 
 void
@@ -655,7 +495,7 @@ make_kept_copy(struct agent_observer *observer, const struct agent_facts *facts,
 		log_warning("The data is not overwritten: it %s",
 		    decide_overwrite_text(decide_origin_content(facts)));
 	return facts->origin.superseded
-		   ? keep_superseded_data(observer, deadline, why)
+		   ? keep_superseded_data(observer, facts, deadline, why)
 		   : stop_and_keep_data(observer, facts, deadline, why);
 }
 
@@ -669,8 +509,26 @@ has_guest_data(const struct instance *instance, struct moment deadline)
 		   incarnation_has_returned(instance, node));
 }
 
+/* gaussha rebuild prints the reason. An order is not kept for the time after an
+ * administrator's repair, when it would come as a surprise. */
 static void
-inspect_for_copy(struct agent_observer *observer, struct agent_facts *facts)
+answer_order(
+    const struct agent_observer *observer, const struct agent_facts *facts)
+{
+	enum copy_verdict verdict = decide_repair_copy(facts);
+	struct why why;
+
+	if (verdict == COPY_PERMITTED ||
+	    !(decide_repair_is_ordered(facts) || facts->memory.is_ordered))
+		return;
+	decide_copy_why(&facts->inspection.copy, verdict, &why);
+	keeper_report_rebuild_error(
+	    observer, &why, decide_copy_needs_administrator(verdict));
+}
+
+static void
+inspect_for_copy(struct agent_observer *observer, struct agent_facts *facts,
+    struct moment step_deadline)
 {
 	struct moment deadline = moment_after(moment_now(), BRIEF_MS);
 	struct repair_inspection *inspection = &facts->inspection;
@@ -680,9 +538,11 @@ inspect_for_copy(struct agent_observer *observer, struct agent_facts *facts)
 		examination_run(observer, deadline, facts);
 	inspection->has_guest = has_guest_data(&observer->instance, deadline);
 	inspection->is_empty = !owner_file_exists(&observer->instance, "base");
-	if (inspection->is_empty)
-		repair_measure_space(observer, deadline, facts);
+	copy_facts_observe(observer, step_deadline, facts);
+	inspection->term = facts->around.primary_term;
+	inspection->task = facts->around.task;
 	inspection->is_done = true;
+	answer_order(observer, facts);
 }
 
 /* A failure leaves the server down, which the next observation shows. */
@@ -736,7 +596,7 @@ repair_act(enum repair_action action, struct agent_observer *observer,
 	case REPAIR_DO_INSPECT:
 		if (facts->presence == PROCESS_DYING)
 			give_up_dump(observer, deadline);
-		inspect_for_copy(observer, facts);
+		inspect_for_copy(observer, facts, deadline);
 		inspection->has_failed =
 		    fenced_marker_forbids(&inspection->error);
 		break;

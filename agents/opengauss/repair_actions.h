@@ -15,11 +15,6 @@ struct instance;
 struct agent_observer;
 struct why;
 
-/* Queries the primary for the size of its data and its tablespaces; 0 and none
- * if it does not reply in time. */
-void repair_measure_space(const struct agent_observer *observer,
-    struct moment deadline, struct agent_facts *facts);
-
 /* Call this before a start. Isolates the copies beside the data directory.
  * Returns true if that directory was a copy itself, and its settings have
  * changed. */

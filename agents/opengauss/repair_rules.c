@@ -7,10 +7,6 @@
 #include "keeper/api/params.h"
 #include "lib/why.h"
 
-/* Space for the WAL of a new copy, which the primary's size does not include.
- */
-#define WAL_SPACE_MB 512
-
 static bool
 is_up_and_unusable(const struct agent_facts *facts)
 {
@@ -156,6 +152,28 @@ ask_overwrite_gate(const struct agent_facts *facts)
 	});
 }
 
+enum copy_verdict
+decide_repair_copy(const struct agent_facts *facts)
+{
+	return decide_copy(&facts->inspection.copy,
+	    (struct copy_intent){
+		.has_data = decide_origin_content(facts) != CONTENT_NONE,
+		.keeps_damaged_data =
+		    facts->memory.is_damaged &&
+		    ask_overwrite_gate(facts) == OVERWRITE_KEEP,
+		.is_ordered = decide_repair_is_ordered(facts),
+	    });
+}
+
+/* A new primary or a new order may mean another source. */
+static bool
+is_inspected(const struct agent_facts *facts)
+{
+	return facts->inspection.is_done &&
+	       facts->inspection.term == facts->around.primary_term &&
+	       facts->inspection.task == facts->around.task;
+}
+
 static bool
 has_step_lasted(const struct agent_facts *facts, unsigned seconds)
 {
@@ -178,8 +196,9 @@ obstacle_in_data(const struct agent_facts *facts)
 	    !decide_repair_is_ordered(facts) &&
 	    !has_step_lasted(facts, REBUILD_DUMP_S))
 		return OBSTACLE_DUMP;
-	return facts->inspection.needed_mb > facts->inspection.free_mb
-		   ? OBSTACLE_SPACE
+	return facts->inspection.is_done &&
+		       decide_repair_copy(facts) != COPY_PERMITTED
+		   ? OBSTACLE_COPY
 		   : OBSTACLE_NONE;
 }
 
@@ -305,14 +324,13 @@ decide_repair_event(enum repair_event event, const struct agent_facts *facts)
 	case REPAIR_ON_PERMIT:
 		return is_rebuild_permitted(facts);
 	case REPAIR_ON_NO_PERMIT:
-		return !is_rebuild_permitted(facts) ||
-		       !facts->inspection.is_done;
+		return !is_rebuild_permitted(facts) || !is_inspected(facts);
 	case REPAIR_ON_HOLD:
 		return is_rebuild_needed(facts) &&
 		       decide_repair_obstacle(facts) >= OBSTACLE_POLICY_KEEPS;
 	case REPAIR_ON_FAILED_CHECK:
 		return facts->inspection.has_failed ||
-		       decide_repair_obstacle(facts) == OBSTACLE_SPACE;
+		       decide_repair_obstacle(facts) == OBSTACLE_COPY;
 	case REPAIR_ON_GATE_KEEP:
 		return ask_overwrite_gate(facts) == OVERWRITE_KEEP;
 	case REPAIR_ON_GATE_OPEN:
@@ -362,15 +380,6 @@ decide_repair_may_precede_start(const struct agent_facts *facts)
 	       obstacle_in_cluster(facts) == OBSTACLE_NONE;
 }
 
-bool
-decide_repair_fits_beside(const struct agent_facts *facts)
-{
-	uint64_t needed_mb = facts->inspection.needed_mb;
-
-	return facts->inspection.free_mb >=
-	       needed_mb + needed_mb / 4 + WAL_SPACE_MB;
-}
-
 static const char *const obstacle_texts[] = {
 	[OBSTACLE_NONE] =
 	    "the standby must be rebuilt, but the copy cannot begin",
@@ -378,8 +387,7 @@ static const char *const obstacle_texts[] = {
 	    "the standby must be rebuilt by hand, with gs_ctl build as the owner of its data, since rebuild=never or mode=lite",
 	[OBSTACLE_DISK] =
 	    "the standby must be rebuilt and waits until its disk can be written",
-	[OBSTACLE_PAUSE] =
-	    "rebuilding the standby failed several times: look at its log",
+	[OBSTACLE_PAUSE] = "rebuilding the standby failed several times",
 	[OBSTACLE_FLAW] =
 	    "the standby must be rebuilt, but its next start would fail",
 	[OBSTACLE_NO_KEEPER] =
@@ -422,10 +430,12 @@ describe_obstacle(const struct agent_facts *facts,
 		why_set(ret_why, "%s: its data %s%s", text,
 		    facts->memory.is_damaged ? "is damaged, and " : "",
 		    decide_overwrite_text(decide_origin_content(facts)));
-	else if (obstacle == OBSTACLE_SPACE)
-		why_set(ret_why,
-		    "the standby must be rebuilt, but its disk is too small: %u MB are free, the primary has %u MB",
-		    facts->inspection.free_mb, facts->inspection.needed_mb);
+	else if (obstacle == OBSTACLE_COPY)
+		decide_copy_why(&facts->inspection.copy,
+		    decide_repair_copy(facts), ret_why);
+	else if (obstacle == OBSTACLE_PAUSE &&
+		 facts->memory.copy_error[0] != '\0')
+		why_set(ret_why, "%s: %s", text, facts->memory.copy_error);
 	else
 		why_set(ret_why, "%s", text);
 }

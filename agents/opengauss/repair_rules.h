@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "agents/opengauss/decide_copy.h"
 #include "agents/opengauss/repair_table.h"
 
 struct agent_facts;
@@ -57,7 +58,7 @@ enum repair_obstacle {
 	OBSTACLE_COUNTED_ON, /* the keeper's decide_build() forbids it */
 	OBSTACLE_UNEXAMINED,
 	OBSTACLE_DUMP,
-	OBSTACLE_SPACE,
+	OBSTACLE_COPY, /* decide_copy() does not permit it */
 	/* Only gaussha rebuild removes these two. */
 	OBSTACLE_POLICY_KEEPS,
 	OBSTACLE_NEEDS_ORDER,
@@ -89,9 +90,8 @@ bool decide_repair_may_precede_start(const struct agent_facts *facts);
 /* Returns true if an incremental build would not repair the data. */
 bool decide_repair_copies_all(const struct agent_facts *facts);
 
-/* Returns true if a new copy fits on the disk beside the present data, with a
- * margin. If the primary's size is unknown, only the margin must fit. */
-bool decide_repair_fits_beside(const struct agent_facts *facts);
+/* Returns the verdict of decide_copy() on facts->inspection. */
+enum copy_verdict decide_repair_copy(const struct agent_facts *facts);
 
 /* Returns the number of builds that have failed. Those from an earlier source
  * do not count: its loss may have been the cause. */

@@ -95,7 +95,7 @@ enter_step(enum repair_step step, unsigned now_s, struct memory *memory)
 		return;
 	memory->crashed_s = 0;
 	memory->rebuilding = memory->is_damaged = memory->is_ordered = false;
-	memory->repair_error[0] = '\0';
+	memory->repair_error[0] = memory->copy_error[0] = '\0';
 }
 
 void
@@ -205,6 +205,10 @@ repair_note_transition(const struct repair_transition *row,
 	}
 	if (row->action == REPAIR_DO_COPY || row->event == REPAIR_ON_COPY_DONE)
 		memory->built_data = facts->origin.data_id;
+	if (row->action == REPAIR_DO_END_COPY)
+		snprintf(memory->copy_error, sizeof(memory->copy_error), "%.*s",
+		    (int)sizeof(memory->copy_error) - 1,
+		    facts->inspection.error.text);
 	if (row->step == REPAIR_COPYING)
 		memory->built_s = facts->now_s;
 	enter_step(row->next, facts->now_s, memory);

@@ -17,7 +17,7 @@ enum repair_step {
 	REPAIR_IDLE,
 	REPAIR_STARTING, /* from any start until the server streams */
 	REPAIR_WAITING,  /* until decide_repair_obstacle() finds none */
-	REPAIR_CHECKING, /* at the gate, decide_overwrite() */
+	REPAIR_CHECKING, /* decide_copy() and decide_overwrite() */
 	REPAIR_REFUSED,  /* a pause before the next check */
 	REPAIR_COPYING,
 };

@@ -57,6 +57,8 @@ parse_repair_line(const char *key, const char *value, struct memory *memory)
 
 	if (strcmp(key, "repair_error") == 0)
 		TEXT_COPY(memory->repair_error, value);
+	if (strcmp(key, "copy_error") == 0)
+		TEXT_COPY(memory->copy_error, value);
 	if (!parse_count(value, &number))
 		return;
 	if (strcmp(key, "repair") == 0 && number <= REPAIR_COPYING)
@@ -153,6 +155,9 @@ format_repair(const struct memory *memory, char *buf, size_t size)
 	    memory->copied_kb, memory->built_leader, memory->is_damaged,
 	    memory->is_ordered, (int)strcspn(memory->repair_error, "\n"),
 	    memory->repair_error);
+	if (memory->copy_error[0] != '\0')
+		text_append(buf, size, "copy_error %.*s\n",
+		    (int)strcspn(memory->copy_error, "\n"), memory->copy_error);
 }
 
 int

@@ -38,6 +38,7 @@ task_progress_begin(
 	const struct status_node *node = status_lookup_node(database, name);
 	struct task_progress progress = { .is_rebuild = is_rebuild,
 		.began_us = node == NULL ? 0 : node->began_us,
+		.errors_before = node == NULL ? 0 : node->rebuild_errors,
 		.nsynchronous = count_synchronous(database) };
 
 	TEXT_COPY(progress.node, name);
@@ -95,6 +96,28 @@ has_build_advanced(struct task_progress *progress,
 		return false;
 	progress->percent = percent;
 	why_set(why, "%s is rebuilt, %d %% done", progress->node, percent);
+	return true;
+}
+
+static bool
+has_rebuild_error(
+    const struct task_progress *progress, const struct status_node *node)
+{
+	return progress->is_rebuild && node != NULL &&
+	       node->rebuild_errors != progress->errors_before &&
+	       node->rebuild_error[0] != '\0';
+}
+
+/* The agent repeats a copy that has failed, so the command goes on waiting. */
+static bool
+has_new_error(struct task_progress *progress, const struct status_node *node,
+    struct why *why)
+{
+	if (!has_rebuild_error(progress, node) ||
+	    strcmp(progress->error, node->rebuild_error) == 0)
+		return false;
+	TEXT_COPY(progress->error, node->rebuild_error);
+	why_set(why, "%s: %s", progress->node, progress->error);
 	return true;
 }
 
@@ -172,6 +195,19 @@ is_rebuild_in_vain(
 	return true;
 }
 
+/* The agent has dropped the order before it has touched the data. */
+static bool
+is_order_dropped(const struct task_progress *progress,
+    const struct status_node *node, struct why *why)
+{
+	if (progress->step != TASK_ASKED ||
+	    !has_rebuild_error(progress, node) ||
+	    strcmp(node->task, "rebuild") == 0)
+		return false;
+	why_set(why, "%s: %s", progress->node, node->rebuild_error);
+	return true;
+}
+
 static bool
 poll_task(struct task_progress *progress, const char *database,
     struct moment begun, bool *ret_is_refused, struct why *why)
@@ -183,9 +219,15 @@ poll_task(struct task_progress *progress, const char *database,
 	if (!selection_open(database, &selection, why))
 		return false;
 	node = status_lookup_node(selection.database, progress->node);
+	if (is_order_dropped(progress, node, why)) {
+		*ret_is_refused = true;
+		selection_close(&selection);
+		return true;
+	}
 	/* On a terminal the bar replaces the lines with percentages. */
-	if (task_progress_update(progress, selection.database, why) &&
-	    (progress->step != before || !progress_is_live())) {
+	if ((task_progress_update(progress, selection.database, why) &&
+		(progress->step != before || !progress_is_live())) ||
+	    has_new_error(progress, node, why)) {
 		follow_print_progress(begun, why);
 	} else {
 		task_progress_awaited(progress, why);
@@ -222,7 +264,11 @@ follow_task_progress(struct task_progress *progress, const char *database,
 		return true;
 	if (!is_answered || is_refused)
 		return false;
-	if (progress->step == TASK_ASKED)
+	if (progress->error[0] != '\0')
+		why_set(why,
+		    "%s is not back after %u s; the last error was: %s",
+		    progress->node, timeout_s, progress->error);
+	else if (progress->step == TASK_ASKED)
 		why_set(why,
 		    "%s has not begun after %u s: does Pacemaker monitor its database? See crm_mon",
 		    progress->node, timeout_s);

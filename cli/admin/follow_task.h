@@ -33,6 +33,8 @@ struct task_progress {
 	char data[24];         /* identity of the previous data */
 	unsigned nsynchronous; /* number of standbys before the task */
 	int percent;           /* progress of a rebuild, as last printed */
+	int64_t errors_before; /* rebuild_errors before the request */
+	char error[320];       /* of the rebuild, as last printed */
 };
 
 /* Saves the state before the request is sent. */

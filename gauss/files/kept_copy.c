@@ -508,7 +508,8 @@ kept_settings_are_isolated(const char *text)
 	return strstr(text, ADDED) != NULL;
 }
 
-#define CONF "postgresql.conf"
+#define CONF    "postgresql.conf"
+#define DAMAGED "gaussha.damaged"
 /* The socket is in the copy, which only its owner can enter. */
 #define HBA_RULES "local all all trust\n"
 
@@ -649,6 +650,41 @@ kept_copy_isolate_all(const struct instance *instance, struct why *why)
 }
 
 bool
+kept_copy_mark_damaged(const struct instance *instance, const char *copy)
+{
+	static struct instance kept;
+
+	kept = *instance;
+	return TEXT_COPY(kept.datadir, copy) < (int)sizeof(kept.datadir) &&
+	       owner_file_write(&kept, DAMAGED, "", 0) == 0;
+}
+
+void
+kept_copy_find_damaged(
+    const struct instance *instance, char *ret_name, size_t size)
+{
+	const char *own = instance->datadir;
+	const int nparent = (int)parent_length(own);
+	DIR *parent = open_parent(instance, nparent);
+	const struct dirent *entry;
+	char path[KEPT_DIRECTORY_MAX];
+
+	ret_name[0] = '\0';
+	if (parent == NULL)
+		return;
+	while ((entry = readdir(parent)) != NULL) {
+		snprintf(path, sizeof(path), "%.*s%s/" DAMAGED, nparent, own,
+		    entry->d_name);
+		if (strncmp(path, own, strlen(own)) == 0 &&
+		    fnmatch(COPY_SUFFIX "/" DAMAGED, path + strlen(own), 0) ==
+			0 &&
+		    owner_file_exists(instance, path))
+			snprintf(ret_name, size, "%s", entry->d_name);
+	}
+	closedir(parent);
+}
+
+bool
 kept_copy_is_isolated(const struct instance *instance)
 {
 	return read_conf(instance, NULL) && kept_settings_are_isolated(text);
@@ -679,6 +715,7 @@ kept_copy_release(const struct instance *instance, struct why *why)
 		return true;
 	if (!kept_settings_undo(text, changed, sizeof(changed)))
 		return check_result(instance, CONF, -EFBIG, why);
+	(void)owner_file_remove(instance, DAMAGED);
 	return write_conf(instance, why) &&
 	       check_result(instance, KEPT_SETTINGS_HBA,
 		   owner_file_remove(instance, KEPT_SETTINGS_HBA), why);

@@ -103,6 +103,14 @@ bool kept_copy_isolate(const struct instance *copy, struct why *why);
  * for any of them. */
 bool kept_copy_isolate_all(const struct instance *instance, struct why *why);
 
+/* Notes in a copy that its data is damaged. */
+bool kept_copy_mark_damaged(const struct instance *instance, const char *copy);
+
+/* Finds the name of a copy with that note beside the data directory, or sets
+ * "". */
+void kept_copy_find_damaged(
+    const struct instance *instance, char *ret_name, size_t size);
+
 bool kept_copy_is_isolated(const struct instance *instance);
 
 /* For an isolated copy that was moved into the place of the data directory:

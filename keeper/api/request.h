@@ -17,6 +17,8 @@
 #include <stdint.h>
 
 #include "fencing/lease_pair.h"
+#include "gauss/defect.h"
+#include "gauss/files/data_files.h"
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
 #include "gauss/sessions/session.h"
@@ -141,6 +143,14 @@ enum request_kind {
 	REQUEST_REMOTE,
 	/* From a start action. DONE: start_retry_delays_failover(). */
 	REQUEST_FAILOVER_WAITS,
+	/* Asks for the node from which this one would be copied, or with
+	 * request->flag was copied last. DONE: struct copy_source follows.
+	 * WAITING: there is none. REFUSED: it is in the other region. */
+	REQUEST_SOURCE,
+	/* The agent's rebuild has failed or is not permitted:
+	 * REQUEST_TAG_ERROR. With request->flag an administrator's order is
+	 * dropped. */
+	REQUEST_REBUILD_ERROR,
 };
 
 enum answer_kind {
@@ -317,6 +327,7 @@ struct request {
 enum request_tag {
 	REQUEST_TAG_END,
 	REQUEST_TAG_MONITOR, /* REGISTER: struct request_monitor */
+	REQUEST_TAG_ERROR,   /* REBUILD_ERROR: a sentence without its NUL */
 };
 
 enum request_disk {
@@ -414,6 +425,16 @@ struct answer {
 struct seen_server {
 	int32_t pid; /* of the postmaster */
 	struct server_state state;
+};
+
+/* The text of the answer to REQUEST_SOURCE. A later release may only add
+ * members at the end. */
+struct copy_source {
+	char name[REQUEST_NAME_MAX];
+	char host[REQUEST_NAME_MAX]; /* as in replconninfo; "": unknown */
+	bool examines_files;         /* false before 0.8.0 */
+	struct defect defect;
+	struct examined_files files;
 };
 
 #endif

@@ -217,6 +217,7 @@ standby_task_on_message(struct database *database,
 	if (message->node != database->self ||
 	    message->task > REQUEST_TASK_REBUILD)
 		return;
+	database->rebuild_error.text[0] = '\0';
 	database->standby_task = (struct standby_task){
 		.kind = (enum request_task)message->task,
 		.source = message->source,
@@ -280,6 +281,31 @@ standby_task_claim(struct database *database, struct why *ret_source)
 		why_set(ret_source, "remotehost=%s remoteport=%u",
 		    source->report.ha_host, source->report.ha_port);
 	database->standby_task = (struct standby_task){ REQUEST_TASK_NONE };
+	database->rebuild_error.text[0] = '\0';
+}
+
+static void
+count_error(struct rebuild_error *error)
+{
+	error->number = (error->number + 1) & UINT8_MAX;
+}
+
+void
+standby_task_note_error(
+    struct database *database, const struct request *request, struct moment now)
+{
+	struct rebuild_error *error = &database->rebuild_error;
+
+	(void)request_read_extension(
+	    request, REQUEST_TAG_ERROR, error->text, sizeof(error->text) - 1);
+	count_error(error);
+	if (request->flag &&
+	    database->standby_task.kind == REQUEST_TASK_REBUILD) {
+		log_warning("%s: the request to rebuild is dropped: %s",
+		    database->name, error->text);
+		database->standby_task.kind = REQUEST_TASK_NONE;
+	}
+	database_report(database, now);
 }
 
 void
@@ -302,6 +328,7 @@ standby_task_tick(struct database *database, struct moment now)
 	log_warning(
 	    "%s: the standby was not %s in time: the request is dropped",
 	    database->name, task_participle(task->kind));
+	count_error(&database->rebuild_error);
 	task->kind = REQUEST_TASK_NONE;
 }
 

@@ -81,6 +81,11 @@ void standby_task_fill_answer(
  * source of a rebuild as an option for gs_ctl, or "" for the primary. */
 void standby_task_claim(struct database *database, struct why *ret_source);
 
+/* Answers REQUEST_REBUILD_ERROR. The error enters this node's report, where
+ * gaussha rebuild finds it. */
+void standby_task_note_error(struct database *database,
+    const struct request *request, struct moment now);
+
 /* Drops an expired request, and wakes the agent's repairer if it has work. */
 void standby_task_tick(struct database *database, struct moment now);
 

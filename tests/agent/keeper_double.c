@@ -426,6 +426,8 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 	case REQUEST_DRAIN:
 	case REQUEST_PARTS:
 	case REQUEST_REMOTE:
+	case REQUEST_SOURCE: /* as a keeper of 0.7.0 */
+	case REQUEST_REBUILD_ERROR:
 	case REQUEST_REGION:
 		answer->kind = ANSWER_REFUSED;
 		break;

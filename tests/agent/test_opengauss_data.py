@@ -103,6 +103,23 @@ def test_damaged_data_is_kept_and_rebuilt_without_a_monitor(bed):
 
 
 @pytest.mark.rotating
+def test_damage_that_returns_waits_for_an_order(bed):
+    n2 = stopped_standby(bed)
+    os.remove(n2.datadir + "/global/pg_control")
+    expect(n2.agent("start"), OK)
+    n2.await_streaming()
+    expect(n2.monitor(), OK)
+    expect(n2.agent("stop"), OK)
+    os.remove(n2.datadir + "/global/pg_control")
+    expect(n2.agent("start"), OK)
+    wait_for("the rebuild waits", lambda: "damaged again" in n2.monitor().reason, 30)
+    assert len(glob.glob(n2.datadir + ".before-*")) == 1
+    bed.keeper.say("order_rebuild", "")
+    n2.await_built()
+    assert len(glob.glob(n2.datadir + ".before-*")) == 2
+
+
+@pytest.mark.rotating
 def test_a_start_that_fails_for_another_cause_is_rebuilt_only_on_request(bed):
     n2 = stopped_standby(bed)
     os.chmod(n2.datadir + "/global/pg_control", 0)

@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The opengauss agent starts a server after changes of gaussha set."""
 import pathlib
+import shutil
 import struct
 
 import pytest
 
-from tests.agent.opengauss_bed import ERROR, NOT_RUNNING, OK, edit, expect, fake_home
+from tests.agent.opengauss_bed import ERROR, NOT_RUNNING, OK, cluster, edit, expect, fake_home
+from tests.double.bed import OWNER
 from tests.harness.one_host import read, wait_for
 
 pytestmark = pytest.mark.rotating
@@ -59,6 +61,29 @@ def test_a_start_that_fails_for_another_cause_loses_no_change(bed):
     assert has_line(node, *HARMLESS)
     edit(node, f"{FATAL[0]} = ''")
     assert start(node) and notice(node) == ""
+
+
+def test_a_missing_tablespace_is_not_blamed_on_the_changes(bed):
+    primary, node = cluster(bed, 2)
+    place = pathlib.Path(node.datadir + "-space")
+
+    def make_place():
+        place.mkdir(0o700)
+        shutil.chown(place, OWNER)
+
+    primary.sql("alter database postgres set synchronous_commit = local")
+    expect(node.agent("stop"), OK)
+    change(node, HARMLESS)
+    make_place()
+    assert primary.sql(f"create tablespace space location '{place}'") == ""
+    shutil.rmtree(place)
+    for _ in range(2):
+        node.agent("start", timeout=90)
+        wait_for("the replay fails", lambda: not node.processes()
+                 and node.monitor().code == NOT_RUNNING)
+    make_place()
+    assert start(node) and notice(node) == ""
+    assert "from before gaussha set" not in read(node.log)
 
 
 def test_an_agent_that_dies_in_the_second_attempt_loses_no_change(bed):

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A standby's repair ends although its data is damaged, its copy hangs, or its source dies."""
+"""A standby's repair ends although its data is damaged, its copy hangs, or its source dies.
+
+No data is given up for a source that is unreadable or damaged.
+"""
 import contextlib
 
 import pytest
@@ -7,6 +10,7 @@ import pytest
 from tests.harness import database, speed
 from tests.harness.database import DATADIR
 from tests.harness.healing import HALF_BUILT, Healing, now_ms
+from tests.harness.stage import LabError
 from tests.lab.cluster import address
 
 pytestmark = pytest.mark.release
@@ -74,3 +78,47 @@ class Repair(Healing):
         kept, = self.kept_copies() - before
         self.lab.exec_(self.node, "test", "-s", f"{kept}/global/pg_control", check=True)
         self.assertTrue(self.count_logged("Invalid xlog offset"))
+
+    def gaussha(self, *words):
+        done = self.lab.exec_(self.other, "gaussha", *words, timeout=180)
+        return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+    def await_finding(self, name, is_there=True):
+        self.stage.wait(lambda: (f'"{name}"' in self.gaussha("status", "--json")[1]) == is_there, 120,
+                        f"{name} {'appears' if is_there else 'ends'}")
+
+    def assert_rebuild_is_refused(self, words):
+        server = self.stage.postmaster(self.node)
+        status, said = self.gaussha("rebuild", self.node)
+        self.assertIn(words, said)
+        self.assertEqual((status, self.stage.postmaster(self.node)), (1, server), said)
+
+    def test_an_unreadable_file_on_the_source_stops_a_rebuild_before_it_begins(self):
+        name = "postgresql.conf.old"
+        self.lab.exec_(self.primary, "install", "-m", "600", "/dev/null", f"{DATADIR}/{name}", check=True)
+        try:
+            self.assert_rebuild_is_refused(f"{name} in the data directory of {self.primary}: Permission denied")
+            self.await_finding("file_unreadable")
+        finally:
+            self.lab.exec_(self.primary, "rm", f"{DATADIR}/{name}", check=True)
+        status, said = self.gaussha("rebuild", self.node)
+        self.assertEqual(status, 0, said)
+        self.await_finding("file_unreadable", False)
+
+    @pytest.mark.belief
+    def test_a_file_that_the_primary_has_lost_does_not_spread(self):
+        path = database.sql(self.lab, self.primary, "create table orders as select generate_series(1, 2000) as id",
+                            "vacuum freeze orders", "checkpoint", "select pg_relation_filepath('orders')")
+        # The server must not have the file open any more.
+        self.lab.exec_(self.other, "gaussha", "switchover", "--to", self.other, timeout=180, check=True)
+        self.stage.wait_whole()
+        self.lab.exec_(self.other, "gaussha", "switchover", "--to", self.primary, timeout=180, check=True)
+        self.stage.wait_whole()
+        self.lab.exec_(self.primary, "rm", f"{DATADIR}/{path}", check=True)
+        with self.assertRaisesRegex(LabError, "could not open file"):
+            database.sql(self.lab, self.primary, "select count(*) from orders")
+        self.assert_rebuild_is_refused(f"{self.primary} has lost its file {path}")
+        self.assertEqual(database.sql(self.lab, self.node, "select count(*) from orders"), "2000")
+        self.assertIn(f"cannot read its file {path}", self.gaussha("check")[1])
+        database.sql(self.lab, self.primary, "drop table orders", "checkpoint")
+        self.await_finding("file_lost", False)

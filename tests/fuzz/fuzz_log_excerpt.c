@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "gauss/monitor_note.h"
+#include "gauss/sessions/lost_files.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -23,11 +24,15 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		char *prefix = strndup(text, strcspn(text, "\n") % 64);
 		const char *message = log_excerpt_select(text,
 		    size % 2 ? prefix : "%m %u %d %h %p %S ", subject, 60);
+		struct relation_file file;
 		char line[LOG_EXCERPT_MAX];
 
 		log_excerpt_mask(
 		    message != NULL ? message : text, line, sizeof(line));
 		if (strpbrk(line, "\n\r\t\033") != NULL)
+			abort();
+		if (lost_files_parse(text, &file) &&
+		    (file.name[0] == '/' || strstr(file.name, "..") != NULL))
 			abort();
 		free(prefix);
 		free(text);

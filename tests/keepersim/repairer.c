@@ -70,6 +70,13 @@ act(struct node *node, enum repair_action action, struct agent_facts *facts)
 		break;
 	case REPAIR_DO_INSPECT:
 		inspection->is_done = true;
+		inspection->term = facts->around.primary_term;
+		inspection->task = facts->around.task;
+		/* The model has no files: every source is sound, and fits. */
+		inspection->copy =
+		    (struct copy_facts){ .source.files.data.mb = 1,
+			    .needed_mb = 1,
+			    .free_mb = 1000 };
 		inspection->is_empty = node->server.is_half_built;
 		inspection->has_failed = host_is_fenced(node);
 		break;

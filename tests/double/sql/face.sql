@@ -270,3 +270,9 @@ FROM pg_stat_get_activity(NULL) s
 LEFT JOIN pg_database d ON s.datid = d.oid;
 
 GRANT SELECT ON pg_catalog.pg_thread_wait_status TO PUBLIC;
+
+-- PostgreSQL's partitions are in pg_class.
+
+CREATE VIEW pg_catalog.pg_partition AS
+SELECT 0::oid AS parentid, 0::oid AS relfilenode, 0::float8 AS relpages
+WHERE false;

@@ -9,9 +9,9 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 
+#include "agents/opengauss/copy_facts.h"
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
-#include "agents/opengauss/repair_actions.h"
 #include "cli/check/check_region.h"
 #include "gauss/sessions/session_internal.h"
 #include "tests/unit/check.h"
@@ -117,9 +117,9 @@ the_size_of_the_primary_is_queried_by_a_child(void)
 	static struct agent_facts facts;
 
 	begin();
-	repair_measure_space(&observer, soon(), &facts);
+	copy_facts_query_source(&observer, soon(), &facts);
 	CHECK_EQ(end(), BY_CHILD);
-	CHECK_EQ(facts.inspection.needed_mb, 0);
+	CHECK_EQ(facts.inspection.copy.needed_mb, 0);
 }
 
 static void

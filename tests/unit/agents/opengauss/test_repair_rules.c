@@ -23,6 +23,9 @@ diverged(void)
 		    .may_build = true,
 		    .sees_server = true,
 		    .content = CONTENT_UNACKNOWLEDGED },
+		.inspection.copy = { .source.files.data.mb = 100,
+		    .needed_mb = 100,
+		    .free_mb = 1000 },
 	};
 }
 
@@ -37,6 +40,8 @@ run_table(struct agent_facts *facts)
 			return REPAIR_DO_NOTHING;
 		repair_note_transition(row, facts, &facts->memory);
 		facts->inspection.is_done = row->action == REPAIR_DO_INSPECT;
+		facts->inspection.term = facts->around.primary_term;
+		facts->inspection.task = facts->around.task;
 		if (row->action > REPAIR_DO_INSPECT)
 			return row->action;
 	}
@@ -182,15 +187,14 @@ static void
 without_room_for_the_primarys_data_nothing_begins(void)
 {
 	struct agent_facts facts = diverged();
-	struct why why;
 
-	facts.inspection.free_mb = 900;
-	facts.inspection.needed_mb = 1000;
-	CHECK_EQ(obstacle_under(&facts, REBUILD_ALWAYS), OBSTACLE_SPACE);
-	decide_repair_why(&facts, &why);
-	CHECK_HAS(why.text, "900 MB are free, the primary has 1000 MB");
-	facts.inspection.free_mb = 1000;
-	CHECK_EQ(action_under(&facts, REBUILD_ALWAYS), REPAIR_DO_COPY);
+	facts.inspection.copy.needed_mb = 1100;
+	CHECK_EQ(advance(&facts), REPAIR_DO_NOTHING);
+	CHECK_HAS(facts.memory.repair_error,
+	    "1000 MB are free, the primary has 1100 MB");
+	facts.inspection.copy.own_mb = 200;
+	facts.now_s += REBUILD_RECHECK_S;
+	CHECK_EQ(advance(&facts), REPAIR_DO_COPY);
 }
 
 static struct agent_facts
@@ -373,18 +377,21 @@ superseded_data_is_never_started_and_is_rebuilt_under_every_policy(void)
 }
 
 static void
-data_is_kept_only_if_a_new_copy_fits_with_a_margin(void)
+no_data_is_renamed_or_overwritten_for_a_copy_that_is_not_permitted(void)
 {
-	struct agent_facts facts = { .inspection = { .free_mb = 14000,
-					 .needed_mb = 10000 } };
+	for (unsigned i = 0; i < 4; i++) {
+		struct agent_facts facts = diverged();
 
-	CHECK(decide_repair_fits_beside(&facts));
-	facts.inspection.free_mb = 11000;
-	CHECK(!decide_repair_fits_beside(&facts));
-	facts.inspection.needed_mb = 0;
-	CHECK(decide_repair_fits_beside(&facts));
-	facts.inspection.free_mb = 100;
-	CHECK(!decide_repair_fits_beside(&facts));
+		facts.origin.superseded = i & 1;
+		facts.around.task =
+		    i & 2 ? REQUEST_TASK_REBUILD : REQUEST_TASK_NONE;
+		CHECK_NE(
+		    action_under(&facts, REBUILD_ALWAYS), REPAIR_DO_NOTHING);
+		strcpy(facts.inspection.copy.source.files.data.lost.name,
+		    "base/1/2");
+		CHECK_EQ(advance(&facts), REPAIR_DO_NOTHING);
+		CHECK_HAS(facts.memory.repair_error, "base/1/2");
+	}
 }
 
 /* Whatever the terms are, and whatever the keeper believes. */
@@ -640,6 +647,46 @@ damaged_data_is_kept_once_and_copied_in_full(void)
 }
 
 static void
+a_second_damage_waits_for_an_order(void)
+{
+	struct agent_facts facts = damaged();
+
+	strcpy(facts.inspection.copy.damaged_copy, "db.before-1");
+	CHECK_EQ(seconds_until(&facts, REPAIR_DO_KEEP), 1000);
+	CHECK_HAS(facts.memory.repair_error, "db.before-1");
+	facts.around.task = REQUEST_TASK_REBUILD;
+	CHECK_LT(seconds_until(&facts, REPAIR_DO_KEEP), 2);
+}
+
+static void
+the_error_of_a_failed_copy_is_reported(void)
+{
+	struct agent_facts facts = copying();
+	struct why why;
+
+	facts.memory.builds = REBUILDS_MAX;
+	set_build(&facts, BUILD_FAILED);
+	why_set(&facts.inspection.error, "the log of n1 has: ERROR: x");
+	CHECK_EQ(advance(&facts), REPAIR_DO_END_COPY);
+	why_set(&facts.inspection.error, "%s", "");
+	decide_repair_why(&facts, &why);
+	CHECK_HAS(why.text, "several times: the log of n1 has: ERROR: x");
+}
+
+static void
+a_new_primary_is_inspected_anew(void)
+{
+	struct agent_facts facts = diverged();
+
+	facts.memory.repair = REPAIR_CHECKING;
+	facts.inspection.is_done = true;
+	facts.inspection.term = facts.around.primary_term;
+	CHECK_EQ(decide_repair(&facts)->action, REPAIR_DO_COPY);
+	facts.around.primary_term++;
+	CHECK_EQ(decide_repair(&facts)->event, REPAIR_ON_NO_PERMIT);
+}
+
+static void
 damaged_data_stays_without_a_primary_a_copy_or_all_commits(void)
 {
 	struct agent_facts facts = damaged();
@@ -795,4 +842,6 @@ CHECK_CASES(only_an_order_or_the_deadline_gives_up_a_dump,
     it_is_wanted_where_only_the_record_may_stand_against_it,
     a_person_may_have_a_sound_standby_rebuilt,
     superseded_data_is_never_started_and_is_rebuilt_under_every_policy,
-    data_is_kept_only_if_a_new_copy_fits_with_a_margin)
+    no_data_is_renamed_or_overwritten_for_a_copy_that_is_not_permitted,
+    a_second_damage_waits_for_an_order, the_error_of_a_failed_copy_is_reported,
+    a_new_primary_is_inspected_anew)

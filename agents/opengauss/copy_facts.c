@@ -1,0 +1,345 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agents/opengauss/copy_facts.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "agents/opengauss/facts.h"
+#include "agents/opengauss/keeper.h"
+#include "agents/opengauss/observe.h"
+#include "gauss/files/file_system.h"
+#include "gauss/files/kept_copy.h"
+#include "gauss/files/last_run.h"
+#include "gauss/files/outside_parts.h"
+#include "gauss/files/replconninfo.h"
+#include "gauss/files/volumes.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
+#include "lib/text.h"
+
+/* How long the source may take to examine its files: before a copy, and after
+ * one has failed. */
+#define EXAMINED_MS  10000
+#define EXPLAINED_MS 2000
+#define POLL_MS      40
+/* A server adds up the sizes of all its files. */
+#define SIZE_MS     40000
+#define DEVICES_MAX 64
+#define BYTES_MB    (UINT64_C(1024) * 1024)
+
+/* A node that is off must not use up the time; a slow one gets more later. */
+static const int64_t login_ms[] = { 1000, 5000 };
+
+/*
+ * The source's files.
+ */
+
+/* Returns false if no keeper can have the source examined. Leaves
+ * ret_source->files zero unless a new result has arrived in time. */
+static bool
+await_examination(const struct agent_observer *observer, bool is_last,
+    struct moment until, struct copy_source *ret_source)
+{
+	enum answer_kind answer =
+	    keeper_describe_source(observer, is_last, ret_source);
+	const struct copy_source first = *ret_source;
+
+	if (answer == ANSWER_REFUSED ||
+	    (answer == ANSWER_DONE && !first.examines_files))
+		return false;
+	while (answer == ANSWER_DONE &&
+	       strcmp(ret_source->name, first.name) == 0) {
+		if (ret_source->files.number != first.files.number)
+			return true;
+		if (moment_left_ms(until, moment_now()) == 0)
+			break;
+		(void)poll(NULL, 0, POLL_MS);
+		answer = keeper_describe_source(observer, is_last, ret_source);
+	}
+	memset(&ret_source->files, 0, sizeof(ret_source->files));
+	return true;
+}
+
+void
+copy_facts_explain_failure(
+    const struct agent_observer *observer, struct why *ret_why)
+{
+	struct copy_source source;
+
+	(void)await_examination(
+	    observer, true, moment_after(moment_now(), EXPLAINED_MS), &source);
+	if (source.files.copy_error[0] != '\0')
+		why_set(ret_why, "the log of %s has: %s", source.name,
+		    source.files.copy_error);
+	else
+		gs_ctl_last_build_message(&observer->instance, ret_why);
+	if (ret_why->text[0] == '\0')
+		why_set(ret_why, "gs_ctl build has ended without a message");
+}
+
+/*
+ * The source's server.
+ */
+
+struct size_question {
+	struct peer_address peer;
+	bool needs_primary, needs_size;
+	int64_t login_ms;
+};
+
+struct size_answer {
+	unsigned is_source, mb;
+	char tablespaces[PATH_MAX];
+	struct why error;
+};
+
+static bool
+parse_size(void *context, const char *const columns[])
+{
+	unsigned *mb = context;
+
+	if (columns[0] == NULL)
+		return false;
+	*mb = (unsigned)strtoul(columns[0], NULL, 10);
+	return true;
+}
+
+static bool
+parse_location(void *last, const char *const columns[])
+{
+	if (columns[0] != NULL)
+		outside_parts_add_tablespace(last, columns[0]);
+	return true;
+}
+
+static void
+query_size_in_child(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_answer)
+{
+	static struct last_run last;
+	const struct size_question *question = argument;
+	struct size_answer *answer = ret_answer;
+	struct moment brief = moment_after(moment_now(), question->login_ms);
+	enum session_failure failure;
+	struct server_state state;
+	struct session *session = session_open_peer(
+	    instance, &question->peer, brief, &failure, &answer->error);
+
+	strcpy(last.directory, instance->datadir);
+	brief = moment_after(moment_now(), question->login_ms);
+	if (session != NULL &&
+	    session_state(session, brief, &state, &answer->error) &&
+	    (state.role == ROLE_PRIMARY || !question->needs_primary) &&
+	    session_ask(session, brief,
+		"select pg_tablespace_location(oid) from pg_tablespace", 1,
+		parse_location, &last, &answer->error)) {
+		answer->is_source = true;
+		strcpy(answer->tablespaces, last.tablespaces);
+	}
+	if (answer->is_source && question->needs_size)
+		(void)session_ask(session, deadline,
+		    "select (sum(pg_database_size(oid)) / 1048576)::bigint + 1 "
+		    "from pg_database",
+		    1, parse_size, &answer->mb, &answer->error);
+	session_close(session);
+}
+
+/* Returns true if the list has this host, and then removes all others. */
+static bool
+keep_only_host(const char *host, struct peer_address *peers, unsigned *npeers)
+{
+	for (unsigned i = 0; i < *npeers; i++)
+		if (strcmp(peers[i].host, host) == 0) {
+			peers[0] = peers[i];
+			*npeers = 1;
+			return true;
+		}
+	return false;
+}
+
+void
+copy_facts_query_source(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts)
+{
+	static struct size_answer answer;
+	struct copy_facts *copy = &facts->inspection.copy;
+	struct size_question question = { .needs_size = copy->needed_mb == 0 };
+	struct peer_address peers[PEERS_MAX];
+	unsigned n;
+
+	if (!replconninfo_read(
+		&observer->instance, peers, &n, &copy->size_error))
+		n = 0;
+	question.needs_primary =
+	    !keep_only_host(copy->source.host, peers, &n) &&
+	    !facts->around.builds_from_leader;
+	why_set(&copy->size_error, "no primary in replconninfo replies");
+	memset(&answer, 0, sizeof(answer));
+	for (unsigned i = 0; i < 2 * n && !answer.is_source; i++) {
+		question.peer = peers[i % n];
+		question.login_ms = login_ms[i / n];
+		(void)owner_call(&observer->instance, query_size_in_child,
+		    &question, deadline, &answer, sizeof(answer));
+		if (answer.error.text[0] != '\0')
+			why_set(&copy->size_error, "%.200s", answer.error.text);
+	}
+	snprintf(facts->inspection.tablespaces,
+	    sizeof(facts->inspection.tablespaces), "%.*s", PATH_MAX - 1,
+	    answer.tablespaces);
+	/* The tablespaces of an empty node are unknown without that reply. */
+	if (question.needs_size ||
+	    (!answer.is_source && facts->inspection.is_empty))
+		copy->needed_mb = answer.mb;
+}
+
+/*
+ * This node's disks.
+ */
+
+static unsigned
+free_mb(const struct statvfs *fs)
+{
+	return (unsigned)((uint64_t)fs->f_bavail * fs->f_frsize / BYTES_MB);
+}
+
+/* Returns the free space of the tablespaces' file systems, other than the data
+ * directory's. The primary's size includes its tablespaces. */
+static unsigned
+free_elsewhere_mb(const struct instance *instance, const char *tablespaces)
+{
+	char list[PATH_MAX], *rest = strcpy(list, tablespaces);
+	dev_t counted[DEVICES_MAX];
+	unsigned n = 0, mb = 0;
+	struct statvfs fs;
+	struct stat st;
+
+	for (const char *path = instance->datadir;
+	     path != NULL && n < DEVICES_MAX; path = strsep(&rest, "\t")) {
+		bool is_new = stat(path, &st) == 0 && statvfs(path, &fs) == 0;
+
+		for (unsigned i = 0; i < n && is_new; i++)
+			is_new = counted[i] != st.st_dev;
+		if (is_new && n > 0)
+			mb += free_mb(&fs);
+		if (is_new)
+			counted[n++] = st.st_dev;
+	}
+	return mb;
+}
+
+static void
+walk_own_files(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_files)
+{
+	(void)argument;
+	(void)deadline;
+	data_files_walk(instance, ret_files);
+}
+
+static void
+measure_room(const struct instance *instance, struct moment deadline,
+    struct repair_inspection *inspection)
+{
+	struct copy_facts *copy = &inspection->copy;
+	struct data_files own;
+	struct statvfs fs;
+
+	if (statvfs(instance->datadir, &fs) == 0)
+		copy->free_mb = free_mb(&fs) + free_elsewhere_mb(instance,
+						   inspection->tablespaces);
+	if (!inspection->is_empty && !decide_copy_fits_free_room(copy) &&
+	    owner_call(
+		instance, walk_own_files, NULL, deadline, &own, sizeof(own)))
+		copy->own_mb = own.mb + own.wal_mb;
+}
+
+struct place_search {
+	const char *datadir;
+	struct why *why;
+};
+
+static void
+check_mount(const char *path, const struct place_search *search)
+{
+	char mount[PATH_MAX];
+
+	if (volumes_find_unmounted(
+		search->datadir, UNMOUNTED_FSTAB, path, mount))
+		why_set(search->why,
+		    "the build waits until %s is mounted, for %s", mount, path);
+}
+
+static void
+check_volume(const struct volume *volume, void *search)
+{
+	check_mount(volume->path, search);
+}
+
+/* gs_ctl creates a missing directory, also with its parents. */
+static void
+check_tablespace(const char *location, const struct place_search *search)
+{
+	char path[PATH_MAX], *slash;
+	int result;
+
+	TEXT_COPY(path, location);
+	while ((result = faccessat(AT_FDCWD, path[0] != '\0' ? path : "/",
+		    W_OK | X_OK, AT_EACCESS)) != 0 &&
+	       errno == ENOENT && (slash = strrchr(path, '/')) != NULL)
+		*slash = '\0';
+	if (result != 0)
+		why_set(search->why,
+		    "the build waits until the tablespace's directory %s exists and belongs to the database's user",
+		    location);
+	check_mount(location, search);
+}
+
+static void
+find_missing_place(
+    const struct instance *instance, struct repair_inspection *inspection)
+{
+	struct place_search search = { instance->datadir,
+		&inspection->copy.missing_place };
+	char list[PATH_MAX], *rest = strcpy(list, inspection->tablespaces);
+	struct owner_euid credentials;
+	const char *path;
+
+	if (!owner_euid_switch(instance, &credentials))
+		return;
+	volumes_each(search.datadir, check_volume, &search);
+	while ((path = strsep(&rest, "\t")) != NULL)
+		if (path[0] != '\0')
+			check_tablespace(path, &search);
+	owner_euid_restore(&credentials);
+}
+
+void
+copy_facts_observe(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts)
+{
+	struct repair_inspection *inspection = &facts->inspection;
+	struct copy_facts *copy = &inspection->copy;
+	const struct data_files *files = &copy->source.files.data;
+
+	memset(copy, 0, sizeof(*copy));
+	inspection->tablespaces[0] = '\0';
+	copy->cannot_examine_source = !await_examination(observer, false,
+	    moment_after(moment_now(), EXAMINED_MS), &copy->source);
+	copy->needed_mb = files->mb;
+	if (copy->cannot_examine_source || files->has_tablespaces)
+		copy_facts_query_source(observer,
+		    moment_earlier(
+			deadline, moment_after(moment_now(), SIZE_MS)),
+		    facts);
+	measure_room(&observer->instance, deadline, inspection);
+	find_missing_place(&observer->instance, inspection);
+	kept_copy_find_damaged(&observer->instance, copy->damaged_copy,
+	    sizeof(copy->damaged_copy));
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * copy_facts.h - collects the facts for decide_copy.h.
+ */
+#ifndef AGENTS_OPENGAUSS_COPY_FACTS_H
+#define AGENTS_OPENGAUSS_COPY_FACTS_H
+
+#include "lib/moment.h"
+
+struct agent_facts;
+struct agent_observer;
+struct why;
+
+/* Fills in copy and tablespaces of facts->inspection, whose is_empty must be
+ * set. Waits until the source has examined its files. */
+void copy_facts_observe(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts);
+
+/* Asks the source's server for its size and its tablespaces. This is a part of
+ * copy_facts_observe(). */
+void copy_facts_query_source(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts);
+
+/* Sets *ret_why to the source's error if it has logged one, and otherwise to
+ * the last message of gs_ctl. */
+void copy_facts_explain_failure(
+    const struct agent_observer *observer, struct why *ret_why);
+
+#endif

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_copy.h - can a copy from another node succeed, and make this node
+ * better?
+ *
+ * Every rebuild passes this decision before its data is renamed or overwritten:
+ * the automatic one, that of gaussha rebuild, that of a new node, and those
+ * after a restore or a change of regions. Facts that are all zero mean no.
+ * decide_overwrite() decides separately whether the old data must be kept.
+ */
+#ifndef AGENTS_OPENGAUSS_DECIDE_COPY_H
+#define AGENTS_OPENGAUSS_DECIDE_COPY_H
+
+#include <stdbool.h>
+
+#include "keeper/api/request.h"
+#include "lib/why.h"
+
+/* copy_facts_observe() collects them. */
+struct copy_facts {
+	/* source.files is zero unless it has been examined just now. */
+	struct copy_source source;
+	/* It has GaussHA 0.7.0 or earlier, or is in the other region. Its
+	 * server's reply to the query for its size must then suffice. */
+	bool cannot_examine_source;
+	unsigned needed_mb;    /* without WAL; 0: unknown */
+	struct why size_error; /* why it is unknown, or "" */
+	unsigned free_mb;
+	unsigned own_mb; /* of the present data; 0 if free_mb suffices */
+	/* Why the WAL or a tablespace has no place on this node, or "". */
+	struct why missing_place;
+	/* The name of a kept copy with damaged data, or "". */
+	char damaged_copy[256];
+};
+
+/* What the rebuild would do with the present data. */
+struct copy_intent {
+	bool has_data; /* the directory is neither empty nor half built */
+	bool keeps_damaged_data;
+	bool is_ordered;
+};
+
+enum copy_verdict {
+	COPY_PERMITTED,
+	/* These may pass by themselves. */
+	COPY_SOURCE_UNEXAMINED,
+	COPY_SOURCE_IN_DOUBT,
+	COPY_SIZE_UNKNOWN,
+	/* These need an administrator. */
+	COPY_SOURCE_INCOMPLETE,
+	COPY_SOURCE_UNREADABLE,
+	COPY_SOURCE_DAMAGED,
+	COPY_NO_PLACE,
+	COPY_NO_ROOM,
+	COPY_SECOND_DAMAGE,
+};
+
+enum copy_verdict decide_copy(
+    const struct copy_facts *facts, struct copy_intent intent);
+
+bool decide_copy_needs_administrator(enum copy_verdict verdict);
+
+/* Returns true if the copy fits without the room of the present data. */
+bool decide_copy_fits_free_room(const struct copy_facts *facts);
+
+/* Returns true if it fits beside the present data, with a margin for growth. */
+bool decide_copy_fits_beside(const struct copy_facts *facts);
+
+/* Sets *ret_why to the obstacle and its way out. */
+void decide_copy_why(const struct copy_facts *facts, enum copy_verdict verdict,
+    struct why *ret_why);
+
+#endif

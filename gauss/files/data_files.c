@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/files/data_files.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/conf_file.h"
+#include "gauss/files/volumes.h"
+#include "gauss/instance.h"
+#include "lib/text.h"
+
+#define BYTES_MB  (UINT64_C(1024) * 1024)
+#define DEPTH_MAX 32
+
+/* gs_ctl build does not read these (basebackup.cpp). The tablespaces in
+ * pg_location are reached through their links. */
+static const char *const not_copied[] = { "pgsql_tmp*", "*/pgsql_tmp*",
+	"pg_location", "pg_errorinfo", "pg_rewind_bak*", "pg_rewind_filemap*",
+	"full_upgrade_bak", "postgresql.conf.bak", "postgresql.conf.bak.old",
+	"postgresql.conf.guc.bak", "client.crt", "client.key", "server.crt",
+	"server.key", "server.key.cipher", "server.key.rand", "pg_xlog/[!0]*" };
+
+enum { LOG, CERTIFICATE, KEY, AUTHORITIES, REVOCATIONS, NSETTINGS };
+
+struct walk {
+	/* Their values name further files that are not copied. */
+	struct conf_setting settings[NSETTINGS];
+	char name[PATH_MAX]; /* of the present entry, in the data directory */
+	dev_t device;        /* of the data directory */
+	uint64_t bytes, wal_bytes;
+	struct data_files *files;
+};
+
+/* Of a tablespace's location, a server uses only its own directory. */
+static bool
+is_copied(const struct walk *walk)
+{
+	for (size_t i = 0; i < sizeof(not_copied) / sizeof(not_copied[0]); i++)
+		if (fnmatch(not_copied[i], walk->name, 0) == 0)
+			return false;
+	for (size_t i = 0; i < NSETTINGS; i++)
+		if (strcmp(walk->settings[i].value, walk->name) == 0)
+			return false;
+	return fnmatch("pg_tblspc/*/*", walk->name, FNM_PATHNAME) != 0 ||
+	       (strstr(walk->name, "/PG_") != NULL &&
+		   strstr(walk->name, ".before-") == NULL);
+}
+
+/* The server may delete a file at any time. */
+static void
+note_error(struct walk *walk, int error)
+{
+	struct bad_file *file = &walk->files->unreadable;
+
+	if (error == ENOENT || file->name[0] != '\0')
+		return;
+	snprintf(file->name, sizeof(file->name), "%.*s", BAD_FILE_NAME_MAX - 1,
+	    walk->name[0] != '\0' ? walk->name : ".");
+	file->error = (unsigned)error;
+}
+
+static void
+visit_file(
+    struct walk *walk, int parent, const char *name, const struct stat *st)
+{
+	if (strncmp(walk->name, "pg_xlog/", strlen("pg_xlog/")) != 0)
+		walk->bytes += (uint64_t)st->st_size;
+	else if (st->st_dev == walk->device)
+		walk->wal_bytes += (uint64_t)st->st_size;
+	if ((st->st_uid != geteuid() || (st->st_mode & S_IRUSR) == 0) &&
+	    faccessat(parent, name, R_OK, AT_EACCESS) != 0)
+		note_error(walk, errno);
+}
+
+/* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it. */
+static void
+walk_directory(struct walk *walk, int parent, const char *name, unsigned depth)
+{
+	int fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	DIR *directory = fd < 0 ? NULL : fdopendir(fd);
+	size_t n = strlen(walk->name);
+	const struct dirent *entry;
+	struct stat st;
+
+	if (directory == NULL) {
+		note_error(walk, errno);
+		if (fd >= 0)
+			close(fd);
+		return;
+	}
+	for (errno = 0; (entry = readdir(directory)) != NULL; errno = 0) {
+		walk->name[n] = '\0';
+		TEXT_APPEND(
+		    walk->name, "%s%s", n > 0 ? "/" : "", entry->d_name);
+		if (strcmp(entry->d_name, ".") == 0 ||
+		    strcmp(entry->d_name, "..") == 0 || !is_copied(walk))
+			continue;
+		if (fstatat(fd, entry->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0)
+			note_error(walk, errno);
+		else if (S_ISREG(st.st_mode))
+			visit_file(walk, fd, entry->d_name, &st);
+		else if (S_ISDIR(st.st_mode) && depth < DEPTH_MAX)
+			walk_directory(walk, fd, entry->d_name, depth + 1);
+	}
+	walk->name[n] = '\0';
+	if (errno != 0)
+		note_error(walk, errno);
+	closedir(directory);
+}
+/* NOLINTEND(misc-no-recursion) */
+
+static void
+walk_volume(const struct volume *volume, void *context)
+{
+	struct walk *walk = context;
+
+	TEXT_COPY(walk->name, volume->name);
+	walk->files->has_tablespaces |= volume->is_tablespace;
+	if (volume->is_link && is_copied(walk))
+		walk_directory(walk, AT_FDCWD, volume->path, 0);
+}
+
+void
+data_files_walk(const struct instance *instance, struct data_files *files)
+{
+	struct walk walk = { .settings = { [LOG] = { .name = "log_directory" },
+				 [CERTIFICATE] = { .name = "ssl_cert_file" },
+				 [KEY] = { .name = "ssl_key_file" },
+				 [AUTHORITIES] = { .name = "ssl_ca_file" },
+				 [REVOCATIONS] = { .name = "ssl_crl_file" } },
+		.files = files };
+	struct stat st;
+
+	if (stat(instance->datadir, &st) != 0)
+		return;
+	walk.device = st.st_dev;
+	if (!conf_file_read(
+		instance, "postgresql.conf", walk.settings, NSETTINGS, NULL) ||
+	    !walk.settings[LOG].found)
+		TEXT_COPY(walk.settings[LOG].value, "pg_log");
+	walk_directory(&walk, AT_FDCWD, instance->datadir, 0);
+	volumes_each(instance->datadir, walk_volume, &walk);
+	files->mb = (uint32_t)(walk.bytes / BYTES_MB) + 1;
+	files->wal_mb = (uint32_t)(walk.wal_bytes / BYTES_MB);
+}
+
+static void
+sanitize_flag(bool *flag)
+{
+	unsigned char byte;
+
+	memcpy(&byte, flag, 1);
+	*flag = byte != 0;
+}
+
+static void
+sanitize_file(struct bad_file *file)
+{
+	file->name[BAD_FILE_NAME_MAX - 1] = '\0';
+	file->error &= UINT8_MAX;
+}
+
+void
+data_files_sanitize(struct data_files *files)
+{
+	sanitize_flag(&files->has_tablespaces);
+	sanitize_flag(&files->is_loss_confirmed);
+	sanitize_file(&files->unreadable);
+	sanitize_file(&files->lost);
+}

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * data_files.h - examines the files that a copy of a data directory would read.
+ *
+ * Call these functions in a child process that has become the owner, because
+ * any of the disks may hang.
+ */
+#ifndef GAUSS_FILES_DATA_FILES_H
+#define GAUSS_FILES_DATA_FILES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/files/log_excerpt.h"
+
+struct instance;
+
+#define BAD_FILE_NAME_MAX 160
+
+struct bad_file {
+	/* Relative to the data directory; "": there is no such file. */
+	char name[BAD_FILE_NAME_MAX];
+	unsigned error; /* errno */
+};
+
+struct data_files {
+	uint32_t mb;     /* without the WAL; 0: they were not examined */
+	uint32_t wal_mb; /* on the data directory's file system */
+	bool has_tablespaces;
+	/* The owner cannot read it, so a full copy and a backup fail. */
+	struct bad_file unreadable;
+	/* The server has failed to open or read it: lost_files.h. */
+	struct bad_file lost;
+	bool is_loss_confirmed; /* the catalog has a relation with that file */
+};
+
+/* A keeper's last examination of its node. */
+struct examined_files {
+	unsigned number; /* changes with each examination */
+	struct data_files data;
+	/* The server's error about a copy that it has just sent, or "". */
+	char copy_error[LOG_EXCERPT_MAX];
+};
+
+/* Sets the sizes, has_tablespaces and unreadable. Reads no file's content. */
+void data_files_walk(const struct instance *instance, struct data_files *files);
+
+/* Makes a result safe to use that comes from an untrusted process. Pure. */
+void data_files_sanitize(struct data_files *files);
+
+#endif
