@@ -359,6 +359,8 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 	/* What an agent did not get is no act of it. */
 	if (request->kind != REQUEST_SERVER &&
 	    request->kind != REQUEST_FAILOVER_WAITS &&
+	    request->kind != REQUEST_SOURCE &&
+	    request->kind != REQUEST_REBUILD_ERROR &&
 	    request->kind != REQUEST_CHECKPOINT)
 		note(request);
 	complain_of_datagrams();

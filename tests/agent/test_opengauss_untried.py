@@ -69,7 +69,7 @@ def test_a_missing_tablespace_is_not_blamed_on_the_changes(bed):
 
     def make_place():
         place.mkdir(0o700)
-        shutil.chown(place, OWNER)
+        shutil.chown(place, OWNER.pw_uid)
 
     primary.sql("alter database postgres set synchronous_commit = local")
     expect(node.agent("stop"), OK)
