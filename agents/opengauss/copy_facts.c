@@ -30,9 +30,10 @@
 #define EXPLAINED_MS 2000
 #define POLL_MS      40
 /* A server adds up the sizes of all its files. */
-#define SIZE_MS     40000
-#define DEVICES_MAX 64
-#define BYTES_MB    (UINT64_C(1024) * 1024)
+#define SIZE_MS         40000
+#define SQLSTATE_DENIED "42501"
+#define DEVICES_MAX     64
+#define BYTES_MB        (UINT64_C(1024) * 1024)
 
 /* A node that is off must not use up the time; a slow one gets more later. */
 static const int64_t login_ms[] = { 1000, 5000 };
@@ -97,6 +98,7 @@ struct size_question {
 struct size_answer {
 	unsigned is_source, mb;
 	char tablespaces[PATH_MAX];
+	char unreadable[BAD_FILE_NAME_MAX];
 	struct why error;
 };
 
@@ -117,6 +119,30 @@ parse_location(void *last, const char *const columns[])
 	if (columns[0] != NULL)
 		outside_parts_add_tablespace(last, columns[0]);
 	return true;
+}
+
+/* Has the server open the files at the top of its data directory, where root
+ * may have left one. Deeper files come and go too fast for one statement. */
+static void
+query_unreadable(struct session *session, struct moment deadline,
+    char ret_name[BAD_FILE_NAME_MAX])
+{
+	static const char marker[] = "could not open file \"";
+	const char *name;
+	struct why error;
+
+	if (session_execute(session, deadline,
+		"select count(pg_read_binary_file(name, 0, 0))"
+		" from pg_ls_dir('.') as name where not (pg_stat_file(name)).isdir",
+		&error) ||
+	    strcmp(session_sqlstate(session), SQLSTATE_DENIED) != 0 ||
+	    (name = strstr(error.text, marker)) == NULL)
+		return;
+	name += strlen(marker);
+	snprintf(ret_name, BAD_FILE_NAME_MAX, "%.*s", (int)strcspn(name, "\""),
+	    name);
+	if (data_files_is_never_copied(ret_name))
+		ret_name[0] = '\0';
 }
 
 static void
@@ -143,11 +169,13 @@ query_size_in_child(const struct instance *instance, const void *argument,
 		answer->is_source = true;
 		strcpy(answer->tablespaces, last.tablespaces);
 	}
-	if (answer->is_source && question->needs_size)
+	if (answer->is_source && question->needs_size) {
+		query_unreadable(session, deadline, answer->unreadable);
 		(void)session_ask(session, deadline,
 		    "select (sum(pg_database_size(oid)) / 1048576)::bigint + 1 "
 		    "from pg_database",
 		    1, parse_size, &answer->mb, &answer->error);
+	}
 	session_close(session);
 }
 
@@ -171,6 +199,7 @@ copy_facts_query_source(const struct agent_observer *observer,
 	static struct size_answer answer;
 	struct copy_facts *copy = &facts->inspection.copy;
 	struct size_question question = { .needs_size = copy->needed_mb == 0 };
+	struct bad_file *unreadable = &copy->source.files.data.unreadable;
 	struct peer_address peers[PEERS_MAX];
 	unsigned n;
 
@@ -193,6 +222,11 @@ copy_facts_query_source(const struct agent_observer *observer,
 	snprintf(facts->inspection.tablespaces,
 	    sizeof(facts->inspection.tablespaces), "%.*s", PATH_MAX - 1,
 	    answer.tablespaces);
+	if (answer.unreadable[0] != '\0') {
+		snprintf(unreadable->name, sizeof(unreadable->name), "%.*s",
+		    BAD_FILE_NAME_MAX - 1, answer.unreadable);
+		unreadable->error = EACCES;
+	}
 	/* The tablespaces of an empty node are unknown without that reply. */
 	if (question.needs_size ||
 	    (!answer.is_source && facts->inspection.is_empty))

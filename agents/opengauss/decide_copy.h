@@ -21,7 +21,7 @@ struct copy_facts {
 	/* source.files is zero unless it has been examined just now. */
 	struct copy_source source;
 	/* It has GaussHA 0.7.0 or earlier, or is in the other region. Its
-	 * server's reply to the query for its size must then suffice. */
+	 * server's reply to copy_facts_query_source() must then suffice. */
 	bool cannot_examine_source;
 	unsigned needed_mb;    /* without WAL; 0: unknown */
 	struct why size_error; /* why it is unknown, or "" */

@@ -36,13 +36,21 @@ struct walk {
 	struct data_files *files;
 };
 
+bool
+data_files_is_never_copied(const char *name)
+{
+	for (size_t i = 0; i < sizeof(not_copied) / sizeof(not_copied[0]); i++)
+		if (fnmatch(not_copied[i], name, 0) == 0)
+			return true;
+	return false;
+}
+
 /* Of a tablespace's location, a server uses only its own directory. */
 static bool
 is_copied(const struct walk *walk)
 {
-	for (size_t i = 0; i < sizeof(not_copied) / sizeof(not_copied[0]); i++)
-		if (fnmatch(not_copied[i], walk->name, 0) == 0)
-			return false;
+	if (data_files_is_never_copied(walk->name))
+		return false;
 	for (size_t i = 0; i < NSETTINGS; i++)
 		if (strcmp(walk->settings[i].value, walk->name) == 0)
 			return false;

@@ -45,6 +45,9 @@ struct examined_files {
 /* Sets the sizes, has_tablespaces and unreadable. Reads no file's content. */
 void data_files_walk(const struct instance *instance, struct data_files *files);
 
+/* name is relative to the data directory. Pure. */
+bool data_files_is_never_copied(const char *name);
+
 /* Makes a result safe to use that comes from an untrusted process. Pure. */
 void data_files_sanitize(struct data_files *files);
 

@@ -103,6 +103,19 @@ def test_damaged_data_is_kept_and_rebuilt_without_a_monitor(bed):
 
 
 @pytest.mark.rotating
+def test_a_source_that_no_keeper_examines_is_asked_for_unreadable_files(bed):
+    n1, n2 = cluster(bed, 2)
+    expect(n2.agent("stop"), OK)
+    n2.write("build_completed.start", "")
+    n1.write("postgresql.conf.old", "")
+    os.chmod(n1.datadir + "/postgresql.conf.old", 0)
+    expect(n2.agent("start"), OK)
+    wait_for("the rebuild waits", lambda: "cannot read postgresql.conf.old" in n2.monitor().reason, 30)
+    os.remove(n1.datadir + "/postgresql.conf.old")
+    n2.await_built()
+
+
+@pytest.mark.rotating
 def test_damage_that_returns_waits_for_an_order(bed):
     n2 = stopped_standby(bed)
     os.remove(n2.datadir + "/global/pg_control")

@@ -42,7 +42,7 @@ nothing_is_permitted_without_facts(void)
 }
 
 static void
-a_source_of_an_earlier_release_must_only_report_its_size(void)
+a_source_of_an_earlier_release_must_report_its_size(void)
 {
 	struct copy_facts facts = { .cannot_examine_source = true,
 		.free_mb = 14000 };
@@ -97,6 +97,6 @@ the_room_includes_the_data_that_is_replaced(void)
 }
 
 CHECK_CASES(nothing_is_permitted_without_facts,
-    a_source_of_an_earlier_release_must_only_report_its_size,
+    a_source_of_an_earlier_release_must_report_its_size,
     an_unreadable_file_stops_every_copy, a_lost_file_does_not_replace_data,
     the_room_includes_the_data_that_is_replaced)
