@@ -122,3 +122,17 @@ class Repair(Healing):
         self.assertIn(f"cannot read its file {path}", self.gaussha("check")[1])
         database.sql(self.lab, self.primary, "drop table orders", "checkpoint")
         self.await_finding("file_lost", False)
+
+    @pytest.mark.belief
+    def test_a_failed_copy_reports_the_error_of_its_source(self):
+        # The examination of the source does not go this deep.
+        deep = f"{DATADIR}/deep" + "/d" * 34
+        self.lab.exec_(self.primary, "sh", "-ec", f"mkdir -p {deep}; install -m 0 /dev/null {deep}/f",
+                       user=database.OWNER, check=True)
+        try:
+            self.gaussha("rebuild", self.node, "--timeout", "1")
+            self.stage.wait(lambda: f"the log of {self.primary} has: ERROR: could not open file"
+                            in self.gaussha("status", "--json")[1], 120, "the source's error is reported")
+        finally:
+            self.lab.exec_(self.primary, "rm", "-r", f"{DATADIR}/deep", check=True)
+        self.stage.wait_whole(200)
