@@ -7,26 +7,24 @@ import time
 import pytest
 
 from tests.harness import database
+from tests.harness.backups import CONFIG, STORAGE, TIMER
 from tests.harness.kept import Kept
 from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.release
 
-STORAGE = "/run/lab/storage"
-CONFIG = "crm_attribute --type crm_config --name gaussha-backup-config-db"
+PROPERTY = f"crm_attribute --type crm_config --name {CONFIG}"
 ROWS = "select count(*), sum(i::numeric * v) from stock"
 LONG_S = 400
 
 
 class Increments(Kept):
-    NODES = 2
-
     def standby(self):
         primary = self.stage.need_primary()
         return next(node for node in self.stage.names if node != primary)
 
     def shell(self, command, user=None):
-        """Runs it on the standby."""
+        """Runs it on the first standby."""
         done = self.lab.exec_(self.standby(), "sh", "-ec", command, user=user, timeout=LONG_S)
         print(f"# {command}\n{done.stdout}{done.stderr}", flush=True)
         self.assertEqual(done.returncode, 0)
@@ -41,8 +39,8 @@ class Increments(Kept):
         self.day += 1
         self.sql(f"update stock set v = v + {self.day} where i / 500 = {3 * self.day}",
                  f"delete from stock where i / 500 = {3 * self.day + 1}", "checkpoint")
-        config = re.sub(r"since=\d+", f"since={int(time.time())}", self.shell(f"{CONFIG} -G -q").strip())
-        self.shell(f"{CONFIG} -v '{config}'")
+        config = re.sub(r"since=\d+", f"since={int(time.time())}", self.shell(f"{PROPERTY} -G -q").strip())
+        self.shell(f"{PROPERTY} -v '{config}'")
         said = self.shell("gaussha backup now")
         self.newest = json.loads(self.shell("gaussha backup list --json"))["backups"][-1]["id"]
         return said, "PTRACK" in self.shell(f"cat {STORAGE}/backup/backups/db/{self.newest}/backup.control")
@@ -63,6 +61,15 @@ class Increments(Kept):
         self.shell(f"mkdir {STORAGE}; gaussha backup setup {STORAGE} --keep 7 --full-every 7 "
                    "--proofs off --yes")
         self.assertTrue(self.next_day()[1])
+
+    def step_the_timer_deletes_old_records_of_changes(self):
+        if database.is_double(self.lab):
+            return
+        directory, old = f"{database.DATADIR}/pg_cbm", f"pg_xlog_0_{16:016X}_{32:016X}.cbm"
+        before = self.shell(f"ls {directory}")
+        self.shell(f"touch -d '4 days ago' {directory}/{old}", database.OWNER)
+        self.shell(TIMER)
+        self.assertEqual(self.shell(f"ls {directory}"), before)
 
     def step_a_rebuild_ends_the_chain(self):
         self.shell(f"gaussha rebuild {self.standby()} --timeout {LONG_S}")
