@@ -288,17 +288,18 @@ struct region_reserve
 decide_region_reserve(
     const struct region_data nodes[], unsigned n, uint32_t leader)
 {
-	const struct region_reserve safe = { .is_last = false };
-	struct region_reserve reserve = safe;
+	struct region_reserve reserve = { .is_last = true };
+	bool is_at_risk = false;
 
 	for (unsigned i = 0; i < n; i++)
 		if (nodes[i].node == leader)
-			reserve.is_last =
-			    nodes[i].answers && nodes[i].must_be_built;
+			is_at_risk = nodes[i].answers && nodes[i].must_be_built;
 		else if (nodes[i].answers)
-			return safe;
+			reserve.is_last = false;
 		else if (nodes[i].must_be_built &&
 			 nodes[i].node > reserve.substitute)
 			reserve.substitute = nodes[i].node;
-	return reserve.is_last ? reserve : safe;
+	if (!reserve.is_last || !is_at_risk)
+		reserve.substitute = 0;
+	return reserve;
 }

@@ -114,12 +114,14 @@ is_ahead_of(const struct database *database, const struct report *leader)
 }
 
 /* A rebuild may be interrupted, and a takeover needs data. Without a proof the
- * data is renamed, and not overwritten. */
+ * data is renamed, and not overwritten. So is data whose server does not start.
+ * This node's own report may be older than the proof. */
 static bool
 must_keep_last_data(
     const struct database *database, enum content content, struct moment now)
 {
 	return decide_overwrite_is_proof(content) &&
+	       database->observer.pid != 0 &&
 	       database->standby_task.kind != REQUEST_TASK_REBUILD &&
 	       region_state_reserve(database, database->self, now).is_last;
 }

@@ -143,8 +143,8 @@ an_empty_node_is_copied_before_the_last_data_is_overwritten(void)
 	CHECK_EQ(decide_region_reserve(nodes, 4, 1).substitute, 3);
 	CHECK(!decide_region_reserve(nodes, 5, 1).is_last);
 	CHECK_EQ(decide_region_reserve(nodes, 5, 1).substitute, 0);
-	CHECK(!decide_region_reserve(nodes + 1, 3, 3).is_last);
-	CHECK(!decide_region_reserve(nodes + 1, 4, 4).is_last);
+	CHECK_EQ(decide_region_reserve(nodes + 1, 3, 3).substitute, 0);
+	CHECK_EQ(decide_region_reserve(nodes + 1, 4, 4).substitute, 0);
 }
 
 static void
