@@ -132,7 +132,7 @@ query_unreadable(struct session *session, struct moment deadline,
 	struct why error;
 
 	if (session_execute(session, deadline,
-		"select count(pg_read_binary_file(name, 0, 0))"
+		"select count(pg_read_file(name, 0, 0))"
 		" from pg_ls_dir('.') as name where not (pg_stat_file(name)).isdir",
 		&error) ||
 	    strcmp(session_sqlstate(session), SQLSTATE_DENIED) != 0 ||

@@ -4,6 +4,7 @@
 No data is given up for a source that is unreadable or damaged.
 """
 import contextlib
+import re
 
 import pytest
 
@@ -131,8 +132,9 @@ class Repair(Healing):
                        user=database.OWNER, check=True)
         try:
             self.gaussha("rebuild", self.node, "--timeout", "1")
-            self.stage.wait(lambda: f"the log of {self.primary} has: ERROR: could not open file"
-                            in self.gaussha("status", "--json")[1], 120, "the source's error is reported")
+            self.stage.wait(lambda: re.search(rf"the log of {self.primary} has: \w+: could not open file",
+                                              self.gaussha("status", "--json")[1]),
+                            120, "the source's error is reported")
         finally:
             self.lab.exec_(self.primary, "rm", "-r", f"{DATADIR}/deep", check=True)
         self.stage.wait_whole(200)
