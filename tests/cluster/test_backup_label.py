@@ -21,8 +21,8 @@ class Label(Kept):
     NODES = 2
 
     def shell(self, command, user=None):
-        return self.lab.exec_(self.node, "env", *database.ENVIRONMENT[::2], "sh", "-ec", command,
-                              user=user, timeout=BACKUP_S, check=True).stdout
+        return self.lab.exec_(self.node, "sh", "-ec", command, user=user, timeout=BACKUP_S,
+                              check=True).stdout
 
     def exists(self, path):
         return self.lab.exec_(self.node, "test", "-e", path).returncode == 0
@@ -77,7 +77,8 @@ class Label(Kept):
         def is_past_the_label():
             database.sql(self.lab, self.node, "select pg_switch_xlog()", "checkpoint", timeout=BACKUP_S)
             redo = re.search(r"REDO location: +(\w+)/(\w+)", self.shell(
-                f"{database.ENVIRONMENT[1]} pg_controldata {database.DATADIR}", database.OWNER))
+                f"env {' '.join(database.ENVIRONMENT)} pg_controldata {database.DATADIR}",
+                database.OWNER))
             return f"{redo[1]:0>8}{int(redo[2], 16) >> 24:08X}" > first[8:] \
                 and self.exists(f"{STORAGE}/archive/{first}")
         self.stage.wait(is_past_the_label, BACKUP_S, "a recovery no longer needs the label's WAL")
