@@ -220,13 +220,13 @@ finds_omission(size_t i)
 	uint64_t seed = only == NULL ? 1 : strtoull(only, NULL, 10);
 
 	for (int n = only == NULL ? SEEDS_MAX : 1; n > 0; n--, seed++) {
-		char invariant[3] = "";
+		char invariant[4] = "";
 
 		violation =
 		    story_tell(omissions[i].story, omissions[i].omission, seed);
 		if (violation == NULL)
 			continue;
-		memcpy(invariant, violation, 2);
+		(void)sscanf(violation, "%3[^:]", invariant);
 		if (strstr(omissions[i].invariants, invariant) == NULL)
 			continue;
 		if (!is_sound(i, seed))

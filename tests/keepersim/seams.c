@@ -458,3 +458,14 @@ SEAM(enum stop_verdict, decide_stop,
 		return STOP_HANDS_OVER;
 	return __real_decide_stop(facts, now);
 }
+
+/* A standby is sick only after degraded_tries monitors. */
+SEAM(void, stop_watch_report,
+    (const struct database *database, struct moment now, struct report *report))
+{
+	bool is_sick = report->sick;
+
+	__real_stop_watch_report(database, now, report);
+	if (seams_omission == OMIT_SUCCESSORS_PROOF)
+		report->sick = is_sick;
+}

@@ -171,7 +171,7 @@ story_stalled_disks(void)
 		return;
 	primary->troubles.stall = (struct span){ world.now, world.now + 30000 };
 	standby->troubles.stall = second->troubles.stall =
-	    (struct span){ world.now + 3000, world.now + 30000 };
+	    (struct span){ world.now + 6000, world.now + 30000 };
 }
 
 void

@@ -29,9 +29,14 @@ static bool
 are_streams_reported(void)
 {
 	EACH_NODE (node)
-		if (node->server.source != NULL &&
-		    !node->keeper.databases.all[0].own.receiving)
-			return false;
+		EACH_IN (standby, node->cluster) {
+			const struct peer *peer = peers_get(
+			    &node->keeper.databases.all[0].peers, standby->id);
+
+			if (standby->server.source != NULL &&
+			    (peer == NULL || !peer->report.receiving))
+				return false;
+		}
 	return true;
 }
 
@@ -46,10 +51,7 @@ script_run(const struct sim_config *config, void (*script)(void))
 		printf("seed %lu\n", seed);
 		fflush(stdout);
 		if (faults_set_up(config, seed)) {
-			if (!are_streams_reported()) {
-				CHECK(AWAIT(are_streams_reported()));
-				world_pass(STEP_MS);
-			}
+			CHECK(AWAIT(are_streams_reported()));
 			assign_roles();
 			begun_at = world.now;
 			/* Scripts pause promotions and leave changes
