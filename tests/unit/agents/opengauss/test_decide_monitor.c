@@ -379,8 +379,32 @@ a_deferred_start_never_fails_by_waiting(void)
 	CHECK(status(&facts) == OCF_DEGRADED);
 }
 
-CHECK_CASES(only_a_verdict_shortens_a_shutdown,
-    a_deferred_start_never_fails_by_waiting,
+static void
+a_silent_server_stays_if_a_restart_would_not_help(void)
+{
+	struct agent_facts facts = { .presence = PROCESS_RUNNING,
+		.failure = SESSION_NO_ANSWER,
+		.memory = { .slow = 4, .last_role = ROLE_PRIMARY } };
+	struct request_monitor result;
+	struct why why;
+
+	decide_monitor_result(&facts, 5, 3, &result);
+	CHECK_EQ(result.silence, REQUEST_SILENT_FOR_LONG);
+	CHECK_EQ(result.disk, REQUEST_DISK_UNKNOWN);
+	/* A keeper of 0.7.0 does not object. */
+	CHECK_EQ(
+	    decide_monitor(&facts, false, 5, &why).status, OCF_FAILED_PROMOTED);
+	facts.keeps_primary = true;
+	CHECK_EQ(decide_monitor(&facts, false, 5, &why).status,
+	    OCF_DEGRADED_PROMOTED);
+	facts.keeps_primary = false;
+	facts.memory.last_role = ROLE_STANDBY;
+	facts.disk.trouble = DISK_HANGS;
+	CHECK_EQ(decide_monitor(&facts, false, 5, &why).status, OCF_DEGRADED);
+}
+
+CHECK_CASES(a_silent_server_stays_if_a_restart_would_not_help,
+    only_a_verdict_shortens_a_shutdown, a_deferred_start_never_fails_by_waiting,
     what_could_not_be_started_again_runs_and_says_so,
     a_death_that_was_told_is_not_told_again,
     what_the_keeper_complains_of_degrades_what_runs_well,
