@@ -10,15 +10,10 @@
 #ifndef KEEPER_PROMOTION_DECIDE_LOSS_H
 #define KEEPER_PROMOTION_DECIDE_LOSS_H
 
+#include "keeper/record/loss_cause.h"
 #include "keeper/replication/candidate.h"
 
 struct why;
-
-/* The commits that a takeover loses at most. */
-struct loss {
-	uint64_t bytes; /* of WAL before the primary's last reported position */
-	int64_t unreported_ms; /* time in which it may have committed more */
-};
 
 /* The last report of a primary. */
 struct loss_report {
@@ -60,13 +55,5 @@ enum loss_verdict decide_loss(const struct loss_facts *facts,
  * takeover, or the loss if it does. Appends nothing for LOSS_OFF. */
 void decide_loss_add_why(
     enum loss_verdict verdict, const struct loss *loss, struct why *why);
-
-/* Writes the cause for the history, with the time rounded up to a tenth of a
- * second. Releases before 0.8.0 parse it, so its wording must not change.
- * ret_cause has HISTORY_CAUSE_MAX bytes. */
-void loss_cause_write(const struct loss *loss, char *ret_cause);
-
-/* Returns false for any other cause. */
-bool loss_cause_read(const char *cause, struct loss *ret_loss);
 
 #endif

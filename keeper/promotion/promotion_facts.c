@@ -300,6 +300,20 @@ is_in_rule(const struct database *database, const struct report *report)
 	return rule != NULL && rule->ngroups == 0;
 }
 
+/* If no standby gets WAL, the primary is probably lost. A lower score would
+ * then only have to be raised again during the failover. */
+static bool
+is_left_behind(
+    const struct peers *peers, const struct report *report, struct moment now)
+{
+	if (peers_is_near(peers, report, now))
+		return false;
+	PEERS_EACH_REPORTING (other, peers, now)
+		if (peers_is_near(peers, other, now))
+			return true;
+	return false;
+}
+
 /* The other nodes learn only of a death. */
 static bool
 holds_back(const struct database *database, const struct report *report)
@@ -342,7 +356,7 @@ candidate_of(const struct database *database, const struct report *report,
 		.is_sick = report->sick || report->service.hands_over,
 		.lags = report->db_state == DB_STATE_CATCHUP ||
 			!is_in_rule(database, report) ||
-			!peers_is_near(&database->peers, report, now),
+			is_left_behind(&database->peers, report, now),
 		.holds_back = holds_back(database, report),
 		.distance = report_location_distance(home, &report->location),
 		.reach = report->reach,

@@ -15,7 +15,7 @@
 
 #include "gauss/lsn.h"
 #include "gauss/sessions/session.h"
-#include "keeper/promotion/decide_loss.h"
+#include "keeper/record/loss_cause.h"
 
 struct partition_group;
 

@@ -188,7 +188,9 @@ lose_primaries(void)
 		struct node *old = judge_primary();
 		unsigned near = zone("az1") & nodes_on() & ~old->bit;
 
-		CHECK(AWAIT(has_spare()));
+		/* By an older rule, a farther node may have the last commit. */
+		CHECK(AWAIT(has_spare() && script_record(old) != NULL &&
+			    script_record(old)->nrules == 1));
 		script_cut_power(old->bit);
 		check_successor(old, near != 0 ? near : zone("az2"));
 		CHECK(AWAIT(has_copies()));
