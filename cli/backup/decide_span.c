@@ -60,6 +60,42 @@ gap_after(const struct choice_facts *facts, const struct backup *backup)
 	return NEVER;
 }
 
+/* Returns the time of the first restore after facts->time_s, or NEVER. */
+static time_t
+next_restore(const struct choice_facts *facts)
+{
+	time_t next_s =
+	    wal_archived_restore_after(facts->archive, facts->time_s);
+
+	if (next_s == 0)
+		next_s = NEVER;
+	return facts->last_restore_s > facts->time_s
+		   ? MIN(next_s, facts->last_restore_s)
+		   : next_s;
+}
+
+/* Returns how far the archive has the history of facts->time_s, or NEVER if it
+ * goes on or that is unknown.  The stop for a restore archives nothing, so the
+ * last commits before it are only in the nodes' kept copies. */
+static time_t
+history_end(const struct choice_facts *facts)
+{
+	const time_t restore_s = next_restore(facts);
+	time_t end_s = 0, target_s = 0;
+
+	for (size_t i = 0; i < facts->archive->n && restore_s != NEVER; i++) {
+		const struct archived_file *file = &facts->archive->files[i];
+
+		if (file->begin.bytes != 0 && file->time <= restore_s)
+			end_s = MAX(end_s, file->time);
+		if (file->begin.bytes == 0 && file->time == restore_s) {
+			end_s = MAX(end_s, file->displaced);
+			target_s = MAX(target_s, file->target);
+		}
+	}
+	return end_s != 0 ? MAX(end_s, target_s) : NEVER;
+}
+
 /* Returns the newest backup that began since begin_s and ended before end_s.
  * Its time is rounded down, so a backup of the same second may be too late. */
 static const struct backup *
@@ -120,6 +156,8 @@ decide_restore_backup(const struct choice_facts *facts)
 	else if (newest_between(facts, BACKUP_FLAW_PROOF, 0, facts->time_s) ==
 		 NULL)
 		choice.verdict = CHOICE_TOO_EARLY;
+	else if (facts->time_s > history_end(facts))
+		choice.verdict = CHOICE_UNARCHIVED;
 	if (choice.verdict != CHOICE_AFTER_RESTORE)
 		return choice;
 	for (size_t i = 0; i < sizeof(flaws) / sizeof(flaws[0]); i++) {
@@ -140,16 +178,11 @@ decide_restore_backup(const struct choice_facts *facts)
 static time_t
 next_change(const struct choice_facts *facts, const struct backup *chosen)
 {
-	const time_t restore_s =
-	    wal_archived_restore_after(facts->archive, facts->time_s);
-	time_t last_s = facts->now_s;
+	time_t last_s = MIN(facts->now_s, next_restore(facts) - 1);
 
-	if (restore_s != 0)
-		last_s = MIN(last_s, restore_s - 1);
-	if (facts->last_restore_s > facts->time_s)
-		last_s = MIN(last_s, facts->last_restore_s - 1);
 	if (chosen != NULL)
-		last_s = MIN(last_s, gap_after(facts, chosen));
+		last_s = MIN(
+		    last_s, MIN(gap_after(facts, chosen), history_end(facts)));
 	for (size_t i = 0; i < facts->catalog->n; i++)
 		if (facts->catalog->backups[i].recovery_s >= facts->time_s)
 			last_s =
@@ -171,7 +204,8 @@ ends_span(const struct choice_facts *facts, const struct backup_choice *choice,
 {
 	if (choice->verdict == CHOICE_FUTURE)
 		span->limit = SPAN_LIMIT_PRESENT;
-	else if (choice->restore_s == facts->time_s)
+	else if (choice->restore_s == facts->time_s ||
+		 choice->verdict == CHOICE_UNARCHIVED)
 		span->limit = SPAN_LIMIT_RESTORE;
 	else if (choice->backup == NULL ||
 		 (!span->is_doubtful && is_doubtful(facts, choice->backup)))

@@ -29,7 +29,9 @@ enum choice_verdict {
 	CHOICE_TOO_EARLY,
 	/* All earlier backups may have commits that a restore has removed. */
 	CHOICE_AFTER_RESTORE,
-	CHOICE_AFTER_GAP, /* the archive lacks a file on the way */
+	CHOICE_AFTER_GAP,  /* the archive lacks a file on the way */
+	CHOICE_UNARCHIVED, /* a restore has ended that history before it was
+			      archived */
 };
 
 struct backup_choice {

@@ -168,6 +168,10 @@ explain(const struct restore *restore, const struct choice_facts *facts,
 		return why_fail(why,
 		    "%s is before the oldest backup; the nearest times that can be restored are %s",
 		    time, spans);
+	if (choice->verdict == CHOICE_UNARCHIVED)
+		return why_fail(why,
+		    "%s was not archived before the restore that followed it, so only the kept copies have it; the nearest times that can be restored are %s",
+		    time, spans);
 	if (choice->verdict == CHOICE_AFTER_GAP)
 		return why_fail(why,
 		    "no backup leads to %s, because the archive has a gap; the nearest times that can be restored are %s",

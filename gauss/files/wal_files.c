@@ -309,6 +309,39 @@ add_archived(struct archived_wal *archive, const struct archived_file *file)
 	return true;
 }
 
+static int
+compare_archived(const void *a, const void *b)
+{
+	const struct archived_file *one = a, *other = b;
+
+	return lsn_cmp(one->begin, other->begin);
+}
+
+/* The list is sorted, so the notes come first. */
+static void
+note_displaced(DIR *directory, struct archived_wal *archive)
+{
+	const struct dirent *entry;
+	struct stat st;
+
+	if (archive->files[0].begin.bytes != 0)
+		return;
+	rewinddir(directory);
+	while ((entry = readdir(directory)) != NULL) {
+		if (strspn(entry->d_name, "0123456789ABCDEF") != NAME_DIGITS ||
+		    entry->d_name[NAME_DIGITS] != '.' ||
+		    fstatat(dirfd(directory), entry->d_name, &st, 0) != 0)
+			continue;
+		for (struct archived_file *note = archive->files;
+		     note < archive->files + archive->n &&
+		     note->begin.bytes == 0;
+		     note++)
+			if (st.st_mtime <= note->time &&
+			    st.st_mtime > note->displaced)
+				note->displaced = st.st_mtime;
+	}
+}
+
 static bool
 list_archive(const char *path, struct archived_wal *archive)
 {
@@ -328,17 +361,14 @@ list_archive(const char *path, struct archived_wal *archive)
 		if (describe_archived(dirfd(directory), entry->d_name, &file))
 			ok = add_archived(archive, &file);
 	}
+	if (ok && archive->n > 0) {
+		qsort(
+		    archive->files, archive->n, sizeof(file), compare_archived);
+		note_displaced(directory, archive);
+	}
 	if (directory != NULL)
 		closedir(directory);
 	return ok;
-}
-
-static int
-compare_archived(const void *a, const void *b)
-{
-	const struct archived_file *one = a, *other = b;
-
-	return lsn_cmp(one->begin, other->begin);
 }
 
 bool
@@ -355,9 +385,6 @@ wal_archived_read(const struct instance *instance, const char *directory,
 	owner_euid_restore(&saved_ids);
 	if (!ok)
 		wal_archived_done(ret_archive);
-	else if (ret_archive->n > 0)
-		qsort(ret_archive->files, ret_archive->n,
-		    sizeof(ret_archive->files[0]), compare_archived);
 	return ok;
 }
 

@@ -76,6 +76,9 @@ struct archived_file {
 	struct lsn begin; /* 0 for the note of a restore */
 	time_t time;      /* when it was archived, or of that restore */
 	time_t target;    /* to which that restore went back; 0: unknown */
+	/* When the last file before that restore was archived, among those that
+	 * are now kept as NAME.TIME; 0: there is none. */
+	time_t displaced;
 };
 
 struct archived_wal {

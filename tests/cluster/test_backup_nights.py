@@ -4,6 +4,7 @@ restore.  A random time of each listed span is then restored with exactly its ro
 import collections
 import math
 import random
+import re
 import threading
 import time
 
@@ -18,6 +19,7 @@ pytestmark = pytest.mark.release
 SPACE = "/var/lib/space"
 UNPACKED = f"{database.DATADIR}.gaussha-restore"
 PAUSE_S = 1
+ARCHIVING_S = 15
 
 # A row has committed between these two times, unless it is in doubt.
 Row = collections.namedtuple("Row", "number sent ended is_in_doubt")
@@ -66,6 +68,13 @@ class Nights(Backing):
         said = self.shell(node, f"echo no | gaussha restore --to '{text_of(moment)}' "
                           f"--timeout {BACKUP_S}", check=False)
         self.assertIn("not confirmed", said)
+        if "NOT REACHED" in said:
+            # A file is closed a moment before it is archived, which ends the span.
+            last = re.search(r"last commit that was replayed: (.*)", said)[1]
+            reached = float(self.shell(node, f"date -d '{last}' +%s.%N"))
+            self.assertLess(moment, self.restored)
+            self.assertLess(moment - reached, ARCHIVING_S)
+            moment = reached
         self.shell(node, f"gaussha copy open {UNPACKED}")
         query = f"gsql -At -h {UNPACKED} -p 25400 -d postgres -c"
         found = {int(one) for one in self.own(node, f"{query} 'select i from ledger'").split()}
@@ -126,9 +135,9 @@ class Nights(Backing):
 
     def step_the_backup_after_a_restore_displaces_none(self):
         before, self.target = self.listed(), self.next_second()
-        self.primary = self.standbys()[0]
-        self.shell(self.primary, f"gaussha restore --to '{text_of(self.target)}' --yes "
-                   f"--timeout {BACKUP_S}")
+        node = self.standbys()[0]
+        self.shell(node, f"gaussha restore --to '{text_of(self.target)}' --yes --timeout {BACKUP_S}")
+        self.primary = node
         self.stage.wait_whole(BACKUP_S)
         self.await_chosen(self.standbys()[0])
         self.night()
@@ -137,7 +146,7 @@ class Nights(Backing):
         spans = self.listed()["restorable"]
         self.assertEqual([span["limit"] for span in spans], ["restore", "archive"])
         self.assertEqual(spans[0]["from"], before["restorable"][0]["from"])
-        self.restored = spans[0]["until"] + 1
+        self.restored = spans[1]["from"]
 
     def step_a_second_try_finds_the_table_at_the_first_listed_time(self):
         self.assertEqual(self.listed()["restorable"][0]["from"], self.before_mistake)

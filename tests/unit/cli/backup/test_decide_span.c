@@ -147,9 +147,22 @@ abandoned_wal_shows_no_gap(void)
 	archived(2, 450);
 	archived(3, 500);
 	archived(7, 390);
-	CHECK_STR(spans(), "111-399:r 400-1000:p ");
+	CHECK_STR(spans(), "111-390:r 400-1000:p ");
 	add(600, 4);
-	CHECK_STR(spans(), "111-399:r 400-1000:p ");
+	CHECK_STR(spans(), "111-390:r 400-1000:p ");
+}
+
+static void
+a_span_before_a_restore_ends_with_its_last_archived_wal(void)
+{
+	add(100, 1);
+	restored(400, 200);
+	archived(1, 150);
+	archived(2, 450);
+	CHECK_STR(spans(), "111-200:r 400-1000:p ");
+	files[0].displaced = 380;
+	CHECK_STR(spans(), "111-380:r 400-1000:p ");
+	CHECK(!*choose(381) && IS_EQ(choice.verdict, CHOICE_UNARCHIVED));
 }
 
 static void
@@ -222,7 +235,8 @@ the_spans_are_exactly_the_times_that_are_accepted(void)
 	}
 }
 
-CHECK_CASES(the_newest_good_backup_before_the_time_is_chosen,
+CHECK_CASES(a_span_before_a_restore_ends_with_its_last_archived_wal,
+    the_newest_good_backup_before_the_time_is_chosen,
     a_backup_of_an_abandoned_history_is_never_chosen,
     a_gap_divides_the_times_that_can_be_restored, abandoned_wal_shows_no_gap,
     a_backup_without_a_tablespace_or_its_base_offers_no_span,

@@ -154,12 +154,13 @@ its_restore_explains_the_displaced_files(void)
 	CHECK(wal_displaced_find(&storage.owner, &without_notes, name));
 }
 
-/* That release listed the second in which a backup ended, which is too early.
- */
+/* That release listed the second in which a backup ended, which is too early,
+ * and the time between the last archived file and the restore. */
 static void
 each_listed_time_has_a_backup_with_all_its_tables(void)
 {
 	struct choice_facts facts = { &catalog, &archive, .now_s = INT32_MAX };
+	const time_t archived_s = 1799054730, restored_s = 1799054738;
 	size_t n = 0;
 
 	for (const struct listed_span *span = listed.restorable; span != NULL;
@@ -169,8 +170,12 @@ each_listed_time_has_a_backup_with_all_its_tables(void)
 			struct backup_choice choice =
 			    decide_restore_backup(&facts);
 
-			CHECK(IS_EQ(choice.verdict, CHOICE_MADE) &&
-			      !choice.backup->lacks_tablespace);
+			if (facts.time_s > archived_s &&
+			    facts.time_s < restored_s)
+				CHECK_EQ(choice.verdict, CHOICE_UNARCHIVED);
+			else
+				CHECK(IS_EQ(choice.verdict, CHOICE_MADE) &&
+				      !choice.backup->lacks_tablespace);
 		}
 	CHECK_GT(n, 0);
 }
