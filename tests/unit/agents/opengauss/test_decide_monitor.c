@@ -386,7 +386,6 @@ a_silent_server_stays_if_a_restart_would_not_help(void)
 		.failure = SESSION_NO_ANSWER,
 		.memory = { .slow = 4, .last_role = ROLE_PRIMARY } };
 	struct request_monitor result;
-	struct why why;
 
 	decide_monitor_result(&facts, 5, 3, &result);
 	CHECK_EQ(result.silence, REQUEST_SILENT_FOR_LONG);
