@@ -230,10 +230,10 @@ read_early_error(const struct instance *instance,
 	gs_ctl_last_message(child, ret_message);
 	TEXT_COPY(text, ret_message->text);
 	server_log_read_prefix(instance, prefix);
-	return server_log_find_error(text, prefix, ret_message->text,
+	return server_log_find_error(text, prefix, 0, ret_message->text,
 		   sizeof(ret_message->text)) ||
 	       server_log_find_error(
-		   text, "", ret_message->text, sizeof(ret_message->text));
+		   text, "", 0, ret_message->text, sizeof(ret_message->text));
 }
 
 /* Reports why the server did not start. Prefers a fault of its files, because

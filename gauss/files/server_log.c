@@ -17,8 +17,14 @@
 #include "gauss/owner.h"
 #include "lib/why.h"
 
-/* Only this much of the end of a file is read. */
-#define TAIL_MAX     16384
+/* Only this much of the end of a file is read. A server that has crashed may
+ * log every refused connection until its dump is complete. */
+#define TAIL_MAX (4 * 1024 * 1024)
+/* A line without a time may be of an earlier start, unless it is this near to
+ * the end. */
+#define UNDATED_MAX 16384
+/* The times in the log are rounded down. */
+#define MARGIN_S     2
 #define LOG_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 2)
 
 struct tail {
@@ -57,9 +63,17 @@ is_file_error(const char *message)
 		   strstr(message, " directory \"") != NULL);
 }
 
+static bool
+is_recent(const struct log_reader *reader, const struct log_line *line,
+    int64_t within_s)
+{
+	return line->time_s != 0 ? line->time_s >= reader->last_s - within_s
+				 : reader->end - line->text <= UNDATED_MAX;
+}
+
 bool
-server_log_find_error(
-    char *text, const char *prefix, char *ret_message, size_t size)
+server_log_find_error(char *text, const char *prefix, int64_t within_s,
+    char *ret_message, size_t size)
 {
 	const char *file_error = NULL;
 	struct log_reader reader;
@@ -68,7 +82,8 @@ server_log_find_error(
 
 	log_line_begin(&reader, text, prefix);
 	while (log_line_next(&reader, &line)) {
-		if (line.is_of_session || line.level < LOG_LEVEL_LOG)
+		if (line.is_of_session || line.level < LOG_LEVEL_LOG ||
+		    !is_recent(&reader, &line, within_s))
 			continue;
 		if (line.level < LOG_LEVEL_FATAL && is_file_error(line.message))
 			file_error = line.message;
@@ -316,12 +331,14 @@ server_log_last_error(const struct instance *instance,
     const struct timespec *since, char *ret_message, size_t size)
 {
 	static char text[TAIL_MAX];
-	static struct tail tail = { .text = text, .size = sizeof(text) };
+	struct tail tail = { .text = text, .size = sizeof(text) };
 	char message[WHY_MAX], prefix[CONF_VALUE_MAX];
 
 	server_log_read_prefix(instance, prefix);
 	if (!read_as_owner(instance, since, &tail) ||
-	    !server_log_find_error(tail.text, prefix, message, sizeof(message)))
+	    !server_log_find_error(tail.text, prefix,
+		tail.written - since->tv_sec + MARGIN_S, message,
+		sizeof(message)))
 		return false;
 	snprintf(ret_message, size, "%.260s (see %s/%s)", message,
 	    tail.directory, tail.name);

@@ -11,6 +11,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <time.h>
 
 #include "gauss/files/conf_file.h"
@@ -50,9 +51,10 @@ bool server_log_read_tail(const struct instance *instance, time_t since,
 void server_log_read_prefix(
     const struct instance *instance, char ret_prefix[CONF_VALUE_MAX]);
 
-/* Finds that message in a text whose lines have this log_line_prefix. */
-bool server_log_find_error(
-    char *text, const char *prefix, char *ret_message, size_t size);
+/* Finds that message in a text whose lines have this log_line_prefix.
+ * within_s counts back from the last time in the text. */
+bool server_log_find_error(char *text, const char *prefix, int64_t within_s,
+    char *ret_message, size_t size);
 
 /* Classifies the server's message about a failed start, or the cause of a
  * DEFECT_DAMAGE. */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lib/text.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 
@@ -14,7 +15,7 @@ finds(const char *log, const char *words)
 	char text[2048], found[128] = "";
 
 	snprintf(text, sizeof(text), "%s", log);
-	if (!server_log_find_error(text, prefix, found, sizeof(found)))
+	if (!server_log_find_error(text, prefix, 60, found, sizeof(found)))
 		return IS_EQ(words[0], '\0');
 	return IS_STR(found, words);
 }
@@ -67,7 +68,7 @@ long_words_are_cut(void)
 	prefix = "%p ";
 	memset(log + strlen(log), 'x', 500);
 	strcpy(text, log);
-	CHECK(server_log_find_error(text, prefix, found, sizeof(found)));
+	CHECK(server_log_find_error(text, prefix, 60, found, sizeof(found)));
 	CHECK_EQ(strlen(found), sizeof(found) - 1);
 }
 
@@ -168,8 +169,36 @@ the_cause_of_a_failed_start_is_classified(void)
 		CHECK_EQ(decide_log_cause(cases[i].message), cases[i].cause);
 }
 
-CHECK_CASES(a_client_cannot_forge_the_error,
-    the_cause_of_a_failed_start_is_classified,
+/* openGauss 5.0.3 writes 60 kB of these between a crash and its dump's end. */
+static void
+a_crash_is_found_behind_many_refusals_but_not_an_old_one(void)
+{
+	struct scratch scratch = scratch_make();
+	struct instance instance = scratch_instance(&scratch);
+	const struct timespec since = { .tv_sec = time(NULL) - 10 };
+	static char log[200000] = TIME OWN "PANIC:  Invalid xlog offset\n";
+	char path[PATH_MAX], found[256] = "";
+
+	while (TEXT_APPEND(
+		   log, TIME OWN "WARNING:  could not fork new process\n") &&
+	       strlen(log) < sizeof(log) / 2)
+		continue;
+	scratch_file(&scratch, "postgresql.conf",
+	    "log_line_prefix = '%m %u %d %h %p %S '\n");
+	snprintf(path, sizeof(path), "%s/pg_log", scratch.datadir);
+	scratch_directory(&scratch, path, 0700);
+	scratch_file(&scratch, "pg_log/1.log", log);
+	CHECK(server_log_last_error(&instance, &since, found, sizeof(found)));
+	CHECK_HAS(found, "Invalid xlog offset");
+	TEXT_APPEND(
+	    log, "2027-01-05 18:00:00.000 " OWN "LOG:  another start\n");
+	scratch_file(&scratch, "pg_log/1.log", log);
+	CHECK(!server_log_last_error(&instance, &since, found, sizeof(found)));
+	scratch_drop(&scratch);
+}
+
+CHECK_CASES(a_crash_is_found_behind_many_refusals_but_not_an_old_one,
+    a_client_cannot_forge_the_error, the_cause_of_a_failed_start_is_classified,
     the_file_behind_a_fatal_message_is_named,
     a_log_that_the_owner_may_not_read_is_not_read_for_him,
     the_last_thing_that_ended_the_server_is_found,
