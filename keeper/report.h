@@ -236,7 +236,7 @@ struct report {
 	unsigned ending;     /* enum ending_kind */
 	struct symptoms symptoms;
 	struct report_trouble trouble; /* since 0.8.0 */
-	bool examines_files; /* since 0.8.0: file_watch.h */
+	bool examines_files;           /* since 0.8.0: file_watch.h */
 	struct examined_files files;
 	uint32_t wanted_source; /* the node from which it is about to copy */
 	struct rebuild_error rebuild_error;
