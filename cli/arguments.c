@@ -317,6 +317,20 @@ arguments_option_text(enum option option)
 	return &rows[option].text;
 }
 
+/* Every command that changes something accepts the three options for consent.
+ * Its help lists only those that it needs. */
+static uint64_t
+accepted_by(const struct subcommand *subcommand)
+{
+	bool only_reads = subcommand->purpose == PURPOSE_INSPECT &&
+			  (subcommand->accepts & ACCEPTS(OPTION_UNACCEPT)) == 0;
+
+	if (only_reads || (subcommand->accepts & ACCEPTS(OPTION_ON)) != 0)
+		return subcommand->accepts;
+	return subcommand->accepts | ACCEPTS(OPTION_APPLY) |
+	       ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DRY_RUN);
+}
+
 /* argument: "--to" or "--to=n2".  Returns NULL for an unknown option. */
 static const struct row *
 find_option(const struct subcommand *subcommand, const char *argument)
@@ -324,7 +338,7 @@ find_option(const struct subcommand *subcommand, const char *argument)
 	size_t n = strcspn(argument, "=");
 
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++)
-		if ((subcommand->accepts & ACCEPTS(i)) != 0 &&
+		if ((accepted_by(subcommand) & ACCEPTS(i)) != 0 &&
 		    strlen(rows[i].text.name) == n &&
 		    strncmp(rows[i].text.name, argument, n) == 0)
 			return &rows[i];
@@ -445,6 +459,9 @@ is_complete(const struct subcommand *subcommand, uint64_t given,
 			    rows[i].text.value == NULL ? "" : " ",
 			    rows[i].text.value == NULL ? ""
 						       : rows[i].text.value);
+	if (arguments->apply && arguments->dry_run)
+		return why_fail(
+		    why, "--apply and --dry-run exclude each other");
 	if ((given & ACCEPTS(OPTION_POOLER_WAIT)) != 0 &&
 	    arguments->npoolers == 0)
 		return why_fail(why, "%s takes --wait only with --pooler",
@@ -512,4 +529,44 @@ arguments_parse(const struct subcommand *subcommand, int argc,
 		return false;
 	*ret_arguments = arguments;
 	return true;
+}
+
+/* Returns the ASCII character that a Chinese keyboard types as these three
+ * bytes of UTF-8, or 0. */
+static char
+narrow_form(const unsigned char *at)
+{
+	unsigned code;
+
+	if ((at[0] & 0xf0) != 0xe0 || at[1] == 0 || at[2] == 0)
+		return 0;
+	code = (at[0] & 0x0fu) << 12 | (at[1] & 0x3fu) << 6 | (at[2] & 0x3fu);
+	if (code >= 0xff01 && code <= 0xff5e)
+		return (char)(code - 0xff01 + '!');
+	if (code == 0x2018 || code == 0x2019)
+		return '\'';
+	if (code == 0x201c || code == 0x201d)
+		return '"';
+	if (code == 0x2013 || code == 0x2014)
+		return '-';
+	if (code >= 0x3000 && code <= 0x3002)
+		return " ,."[code - 0x3000];
+	return 0;
+}
+
+bool
+arguments_find_full_width(int argc, char *const argv[], struct why *ret_why)
+{
+	for (int i = 0; i < argc; i++)
+		for (const char *at = argv[i]; *at != '\0'; at++) {
+			char narrow = narrow_form((const unsigned char *)at);
+
+			if (narrow == 0)
+				continue;
+			why_set(ret_why,
+			    "argument %d has the full-width character [%.3s]: switch the input method off, and type [%c]",
+			    i + 1, at, narrow);
+			return true;
+		}
+	return false;
 }

@@ -134,4 +134,8 @@ struct option_text {
 
 const struct option_text *arguments_option_text(enum option option);
 
+/* Returns true and names the first full-width character, if there is one. */
+bool arguments_find_full_width(
+    int argc, char *const argv[], struct why *ret_why);
+
 #endif

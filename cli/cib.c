@@ -267,6 +267,17 @@ note_invalid(
 	database->invalid = params_find_invalid(texts, &database->error);
 }
 
+static bool
+is_disabled(const xmlNode *resource)
+{
+	char role[16];
+
+	return resource != NULL &&
+	       xml_find_pair(resource, "meta_attributes", "target-role", role,
+		   sizeof(role)) &&
+	       strcasecmp(role, "Stopped") == 0;
+}
+
 static void
 add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
 {
@@ -288,6 +299,8 @@ add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
 	note_replication(primitive, set, database);
 	note_invalid(primitive, set, database);
 	note_operations(primitive, database);
+	database->is_disabled =
+	    is_disabled(primitive) || is_disabled(parents.clone);
 	if (parents.clone == NULL)
 		return;
 	xml_copy(parents.clone, "id", database->clone, sizeof(database->clone));
@@ -303,7 +316,6 @@ static void
 add_vip(const xmlNode *primitive, struct parents parents, struct cib *cib)
 {
 	struct cib_vip *vip = &cib->vips[cib->nvips];
-	char role[16];
 
 	if (!reserve_entry(&cib->nvips, CIB_THINGS_MAX, cib))
 		return;
@@ -313,9 +325,7 @@ add_vip(const xmlNode *primitive, struct parents parents, struct cib *cib)
 	    vip->whole, sizeof(vip->whole));
 	(void)xml_find_pair(
 	    primitive, "instance_attributes", "ip", vip->ip, sizeof(vip->ip));
-	vip->is_disabled = xml_find_pair(primitive, "meta_attributes",
-			       "target-role", role, sizeof(role)) &&
-			   strcmp(role, "Stopped") == 0;
+	vip->is_disabled = is_disabled(primitive);
 }
 
 static void

@@ -39,6 +39,7 @@ struct cib_database {
 	char name[CIB_NAME_MAX];
 	char clone[CIB_NAME_MAX]; /* "" if not cloned */
 	bool is_promotable;
+	bool is_disabled;  /* it or its clone has target-role=Stopped */
 	char clone_max[8]; /* "" if it is not written */
 	bool monitors_promoted, monitors_unpromoted;
 	bool demotes_on_failure; /* op promote has on-fail=demote */

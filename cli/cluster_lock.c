@@ -125,6 +125,12 @@ is_emergency(void)
 	return value != NULL && strcmp(value, EMERGENCY) == 0;
 }
 
+bool
+cluster_lock_is_inherited(void)
+{
+	return getenv(VARIABLE) != NULL;
+}
+
 static bool
 is_parent(const struct lock_holder *holder)
 {

@@ -40,6 +40,10 @@ void cluster_lock_release(void);
  * on this node. */
 bool cluster_lock_is_taken(void);
 
+/* Returns true if another command has started this process.  Call it before
+ * cluster_lock_take(). */
+bool cluster_lock_is_inherited(void);
+
 /* Replies to cluster_lock_take() of another node. */
 extern const struct envelope_command cluster_lock_command;
 

@@ -13,6 +13,7 @@
 #include "cli/progress.h"
 
 #define POLL_MS 500
+#define DRY_RUN "Nothing was changed, because of --dry-run."
 /* How often in a row an act may have no effect. */
 #define REPEATS_MAX 3
 
@@ -36,7 +37,7 @@ call_act(const struct driver_command *command, void *state,
 }
 
 struct driver_io driver_io = { is_root, cluster_lock_take, moment_now, sleep_ms,
-	call_act };
+	call_act, unfinished_note };
 
 static bool
 is_same(const struct driver_step *a, const struct driver_step *b)
@@ -102,6 +103,8 @@ struct drive {
 	bool has_acted;    /* an act has begun */
 	bool is_described; /* any step */
 	bool is_confirmed; /* the next act */
+	bool is_dry;       /* only --dry-run keeps it from applying */
+	bool is_halfway;   /* it has failed, and must be repeated */
 	unsigned nrepeats;
 	struct moment waited_since; /* the last wait, or the command */
 };
@@ -218,6 +221,12 @@ ask(struct drive *drive, const struct driver_step *step, struct why *why)
 	    !command->describe(
 		drive->state, &drive->attempt, step, &question, why))
 		return CONSENT_NONE;
+	if (drive->is_dry) {
+		if (question.summary.nlines > 0)
+			summary_print(&question.summary, stdout);
+		output_line(stdout, DRY_RUN);
+		return CONSENT_PLAN_ONLY;
+	}
 	if (!drive->attempt.applies) {
 		if (question.unapplied != NULL)
 			output_line(stdout, question.unapplied);
@@ -229,6 +238,23 @@ ask(struct drive *drive, const struct driver_step *step, struct why *why)
 		return question.keeps_facts ? CONSENT_GIVEN : CONSENT_STALE;
 	*why = question.declined;
 	return CONSENT_NONE;
+}
+
+/* The outer command's mark holds for a command that it runs. */
+static void
+note(const struct drive *drive, enum unfinished_event event)
+{
+	if (!drive->is_nested && drive->attempt.applies && driver_io.is_root())
+		driver_io.note(event);
+}
+
+static enum unfinished_event
+event_of_act(const struct driver_command *command)
+{
+	if (command->goes_on)
+		return UNFINISHED_REQUESTS;
+	return command->lock == LOCK_NODE ? UNFINISHED_ACTS_HERE
+					  : UNFINISHED_ACTS;
 }
 
 static bool
@@ -244,6 +270,7 @@ act(struct drive *drive, const struct driver_step *step, struct why *why)
 	drive->has_acted = has_changed = true;
 	drive->is_confirmed = false;
 	advise(drive, step);
+	note(drive, event_of_act(drive->command));
 	(void)fflush(stdout);
 	is_done = driver_io.act(drive->command, drive->state, step, why);
 	(void)fflush(stdout);
@@ -254,12 +281,14 @@ act(struct drive *drive, const struct driver_step *step, struct why *why)
 }
 
 static bool
-fail(const struct drive *drive, const struct driver_step *step, struct why *why)
+fail(struct drive *drive, const struct driver_step *step, struct why *why)
 {
 	const char *prefix = step->unfinished;
 
 	if (prefix == NULL && drive->has_acted)
 		prefix = drive->command->unfinished;
+	drive->is_halfway =
+	    prefix != NULL && prefix[0] != '\0' && !step->is_harmless;
 	if (prefix != NULL && prefix[0] != '\0' && why->text[0] != '\0')
 		why_prefix(why, "%s", prefix);
 	return false;
@@ -299,6 +328,16 @@ driver_require_root(const char *error, struct why *why)
 	return driver_io.is_root() || why_fail(why, "%s", error);
 }
 
+bool
+driver_only_describes(const struct arguments *arguments, const char *plan)
+{
+	if (arguments->dry_run) {
+		output_line(stdout, plan);
+		output_line(stdout, DRY_RUN);
+	}
+	return arguments->dry_run;
+}
+
 /* Only root can use the lock. */
 static bool
 may_begin(const struct drive *drive, struct why *why)
@@ -321,8 +360,9 @@ driver_reach(const struct driver_command *command, void *state,
 	struct drive drive = { .command = command,
 		.state = state,
 		.arguments = arguments,
-		.attempt = { .applies = applies,
-		    .asks = applies && !arguments->yes },
+		.attempt = { .applies = applies && !arguments->dry_run,
+		    .asks = applies && !arguments->dry_run && !arguments->yes },
+		.is_dry = applies && arguments->dry_run,
 		.is_nested = depth > 0,
 		.waited_since = driver_io.now() };
 	bool is_done;
@@ -330,6 +370,9 @@ driver_reach(const struct driver_command *command, void *state,
 	depth++;
 	is_done = may_begin(&drive, why) && reach_goal(&drive, why);
 	depth--;
+	if (!drive.is_halfway)
+		note(
+		    &drive, is_done ? UNFINISHED_IS_DONE : UNFINISHED_GIVES_UP);
 	(void)fflush(stdout);
 	return is_done;
 }

@@ -7,8 +7,8 @@
  * shows the plan and asks.  It shows the progress, polls during a wait, and
  * gives the advice for Ctrl-C and for a failure.
  *
- * Nothing is remembered between two attempts.  A command resumes because it
- * observes what is left to do; tests/unit/walk.h tests this.
+ * A command resumes because it observes what is left to do; tests/unit/walk.h
+ * tests this.  The driver only leaves a mark for people: unfinished.h.
  */
 #ifndef CLI_DRIVER_H
 #define CLI_DRIVER_H
@@ -18,6 +18,7 @@
 
 #include "cli/cluster_lock.h"
 #include "cli/summary.h"
+#include "cli/unfinished.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 
@@ -40,6 +41,7 @@ struct driver_step {
 	/* If not NULL, these replace the command's texts for this step, also
 	 * before the first act.  An empty prefix is omitted. */
 	const char *advice, *unfinished;
+	bool is_harmless; /* a failure leaves nothing that must be finished */
 
 	/* For DRIVER_ACT. */
 	bool asks;        /* describe() comes first, also after other acts */
@@ -89,6 +91,7 @@ struct driver_command {
 	/* From the first act on: the advice at Ctrl-C, NULL for
 	 * INTERRUPT_RESUME; and the prefix of an error, NULL for none. */
 	const char *advice, *unfinished;
+	bool goes_on;     /* after an interruption the cluster finishes it */
 	unsigned poll_ms; /* during a wait; 0 for 500 */
 
 	/* Reads the facts into the state, and changes nothing else.  May be
@@ -107,8 +110,8 @@ struct driver_command {
 };
 
 /* Returns the exit status, after printing any error.  Unless applies is set,
- * the command ends after describe().  Of the arguments, only --yes and
- * --timeout are read. */
+ * the command ends after describe().  Of the arguments, only --yes, --dry-run
+ * and --timeout are read. */
 int driver_run(const struct driver_command *command, void *state,
     const struct arguments *arguments, bool applies);
 
@@ -120,6 +123,10 @@ bool driver_reach(const struct driver_command *command, void *state,
 /* The check of needs_root, for a command that takes neither the lock nor steps.
  * Fails with this error unless the user is root. */
 bool driver_require_root(const char *error, struct why *why);
+
+/* For a command that does without the driver.  With --dry-run it prints what
+ * the command would do, and returns true. */
+bool driver_only_describes(const struct arguments *arguments, const char *plan);
 
 /* Returns DRIVER_DONE, DRIVER_REFUSE, or DRIVER_WAIT with a timeout_ms. */
 typedef struct driver_step driver_poll(void *context, struct why *why);
@@ -138,6 +145,7 @@ struct driver_io {
 	void (*sleep)(unsigned ms);
 	bool (*act)(const struct driver_command *command, void *state,
 	    const struct driver_step *step, struct why *why);
+	void (*note)(enum unfinished_event event);
 };
 
 extern struct driver_io driver_io;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cli/arguments.h"
+#include "cli/cluster_lock.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
 #include "cli/language.h"
@@ -16,6 +17,7 @@
 #include "cli/progress.h"
 #include "cli/remote_server.h"
 #include "cli/subcommand.h"
+#include "cli/unfinished.h"
 #include "lib/clean_environment.h"
 #include "lib/why.h"
 
@@ -141,6 +143,16 @@ static const struct subcommand subcommands[] = {
 	    "Restarts openGauss on the nodes whose settings wait for a restart: first the\n"
 	    "standbys, one by one, then the primary by a switchover. It does not ask.",
 	    "gaussha restart --node n3" },
+	{ "stop", "[DATABASE]", ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_TIMEOUT),
+	    0, "stop openGauss on all nodes", command_stop, PURPOSE_OPERATE,
+	    "Stops the database on all nodes, and waits for that. It stays stopped, also\n"
+	    "after a reboot, until gaussha start. Run it as root on any node. It asks first.",
+	    "gaussha stop" },
+	{ "start", "[DATABASE]", ACCEPTS(OPTION_TIMEOUT), 0,
+	    "start openGauss on all nodes", command_start, PURPOSE_OPERATE,
+	    "Starts a stopped database on all nodes, and waits until it accepts commits.\n"
+	    "Run it as root on any node.",
+	    "gaussha start" },
 	{ "set", "NAME[=VALUE]...",
 	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
 		ACCEPTS(OPTION_DEFAULT) | ACCEPTS(OPTION_DATABASE),
@@ -286,12 +298,12 @@ static const struct subcommand subcommands[] = {
 	    "before it replaces the data of all nodes, which lose all later commits. Run it\n"
 	    "as root on any node. Without --to it uses the data that is in DIRECTORY.",
 	    "gaussha restore --to '2026-01-31 12:00:00+08'" },
-	{ "copy", "list|open|close [DIRECTORY]", 0, 0,
+	{ "copy", "list|open|close|delete [DIRECTORY]", ACCEPTS(OPTION_YES), 0,
 	    "list the kept copies, or open one to read its rows", command_copy,
 	    PURPOSE_EMERGENCY,
 	    "Lists the data directories that a restore or a rebuild has kept, or starts or\n"
-	    "stops a private server in one, so that you can read its rows. Run it as root;\n"
-	    "open and close also work for the database's owner.",
+	    "stops a private server in one, so that you can read its rows, or deletes one\n"
+	    "on this node. Run it as root; open and close also work for the database's owner.",
 	    "gaussha copy open /var/lib/opengauss/db.before-TIME" },
 };
 
@@ -312,6 +324,20 @@ is_help_option(const char *argument)
 	return strcmp(argument, "--help") == 0 || strcmp(argument, "-h") == 0;
 }
 
+/* Returns the command for a word of gs_om or gs_ctl, or the word itself. */
+static const char *
+command_for_habit(const char *word)
+{
+	static const char *const habits[][2] = { { "query", "status" },
+		{ "failover", "switchover" }, { "build", "rebuild" },
+		{ "reload", "set" } };
+
+	for (size_t i = 0; i < sizeof(habits) / sizeof(habits[0]); i++)
+		if (strcmp(word, habits[i][0]) == 0)
+			return habits[i][1];
+	return word;
+}
+
 static int
 refuse_subcommand(const char *argument)
 {
@@ -319,7 +345,8 @@ refuse_subcommand(const char *argument)
 
 	why_set(&why, "there is no command \"%s\"", argument);
 	(void)output_failure(&why);
-	if (!help_suggest(stderr, argument, subcommands, NSUBCOMMANDS))
+	if (!help_suggest(
+		stderr, command_for_habit(argument), subcommands, NSUBCOMMANDS))
 		language_print(
 		    stderr, "To list the commands, run: gaussha help\n");
 	return STATUS_USAGE;
@@ -395,7 +422,11 @@ main(int argc, char **argv)
 	clean_environment_restart(argv);
 	progress_init();
 	interrupt_catch();
+	if (!cluster_lock_is_inherited())
+		unfinished_init(argc, argv);
 	status = run_command(argc, argv);
+	if (status != 0 && arguments_find_full_width(argc - 1, argv + 1, &why))
+		(void)output_failure(&why);
 	if (fflush(stdout) == 0 && ferror(stdout) == 0)
 		return status;
 	why_set(&why, "the answer could not be written: %s", strerror(errno));

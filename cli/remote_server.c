@@ -14,6 +14,7 @@
 #include "cli/envelope.h"
 #include "cli/restore/restore_last_wal.h"
 #include "cli/settings/settings_part.h"
+#include "cli/unfinished.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "keeper/api/part_code.h"
 
@@ -27,6 +28,7 @@ static const struct envelope_command *const commands[] = {
 	&settings_part_change,
 	&settings_part_list,
 	&tolerate_node_command,
+	&unfinished_command,
 	&unlogged_tables_command,
 	&upgrade_report_command,
 	&upgrade_task_command,

@@ -36,7 +36,7 @@ struct subcommand {
 	const char *example;
 };
 
-/* Each is in the file of its name. */
+/* Each is in a file that has its name. */
 int command_status(const struct arguments *arguments);
 int command_history(const struct arguments *arguments);
 int command_switchover(const struct arguments *arguments);
@@ -50,6 +50,8 @@ int command_region(const struct arguments *arguments);
 int command_set(const struct arguments *arguments);
 int command_hba(const struct arguments *arguments);
 int command_restart(const struct arguments *arguments);
+int command_stop(const struct arguments *arguments);
+int command_start(const struct arguments *arguments);
 int command_rebuild(const struct arguments *arguments);
 int command_add(const struct arguments *arguments);
 int command_remove(const struct arguments *arguments);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * gaussha copy - starts and stops a server in a kept copy, so that its rows can
- * be read. That needs no cluster, and no rights but the owner's.
+ * be read. That needs no cluster, and no rights but the owner's. It also
+ * deletes a copy.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -13,18 +14,22 @@
 #include "cli/admin/copy_list.h"
 #include "cli/arguments.h"
 #include "cli/cib.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/progress.h"
+#include "cli/restore/restore_observe.h"
 #include "cli/subcommand.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/last_run.h"
+#include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
 #include "gauss/programs/server_stop.h"
 #include "lib/shell_words.h"
+#include "lib/tree.h"
 #include "lib/why.h"
 
 #define LOG "gaussha-copy.log"
@@ -156,6 +161,113 @@ close_copy(const struct instance *copy, struct why *why)
 	return ok;
 }
 
+/* A data directory may be a link to a directory of any name. */
+static bool
+is_data_directory(const char *path)
+{
+	static struct cib cib;
+	char real[PATH_MAX];
+
+	if (!cib_query_resources(&cib, NULL))
+		return false;
+	for (unsigned i = 0; i < cib.ndatabases; i++)
+		if (realpath(cib.databases[i].datadir, real) != NULL &&
+		    strcmp(real, path) == 0)
+			return true;
+	return false;
+}
+
+struct deletion {
+	const char *typed;
+	char path[PATH_MAX];
+	struct instance copy;
+	bool is_whole; /* false after an interrupted deletion */
+};
+
+static bool
+is_unpacked_backup(const char *path)
+{
+	const char *suffix = strrchr(path, '.');
+
+	return suffix != NULL && strcmp(suffix, RESTORE_SUFFIX) == 0;
+}
+
+static bool
+observe_deletion(void *context, struct why *why)
+{
+	struct deletion *deletion = context;
+	char link[PATH_MAX + 16];
+
+	if (realpath(deletion->typed, deletion->path) == NULL)
+		return why_fail(why,
+		    "%.300s: %s on this node; gaussha copy list shows the node of each copy",
+		    deletion->typed, strerror(errno));
+	if (!kept_directory_is_copy(deletion->path) &&
+	    !is_unpacked_backup(deletion->path))
+		return why_fail(why,
+		    "%.300s is not a kept copy, which is named DATADIR.before-TIME",
+		    deletion->path);
+	if (is_data_directory(deletion->path))
+		return why_fail(why,
+		    "%.300s is the data directory of a database",
+		    deletion->path);
+	if (unfinished_has("restore"))
+		return why_fail(why,
+		    "an interrupted restore may need this copy: gaussha status says how to finish it");
+	deletion->is_whole = find_copy(deletion->path, &deletion->copy, why);
+	snprintf(link, sizeof(link), "%s/postmaster.pid", deletion->path);
+	if (deletion->is_whole ? process_runs_server(&deletion->copy)
+			       : access(link, F_OK) == 0)
+		return why_fail(why,
+		    "a server may run in this copy: run gaussha copy close first");
+	return true;
+}
+
+static bool
+describe_deletion(void *context, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	const struct deletion *deletion = context;
+
+	(void)attempt, (void)step, (void)why;
+	summary_add(
+	    &question->summary, "Action", "delete %.400s", deletion->path);
+	summary_add(&question->summary, "Nodes", "only this one");
+	summary_add(&question->summary, "Clients", "notice nothing");
+	summary_add(&question->summary, "Data",
+	    "rows that only this copy has are lost");
+	summary_add(&question->summary, "Undo", "none");
+	return true;
+}
+
+static bool
+delete_copy(void *context, const struct driver_step *step, struct why *why)
+{
+	const struct deletion *deletion = context;
+	int error;
+
+	(void)step;
+	if (deletion->is_whole &&
+	    !tablespaces_remove_private(&deletion->copy, why))
+		return false;
+	error = tree_remove(deletion->path);
+	if (error != 0)
+		return why_fail(why, "cannot delete %.300s: %s", deletion->path,
+		    strerror(-error));
+	output_line(stdout, "The copy is deleted.");
+	return true;
+}
+
+static const struct driver_command delete_command = {
+	.name = "copy delete",
+	.needs_root = "copy delete needs root",
+	.lock = LOCK_NODE,
+	.observe = observe_deletion,
+	.describe = describe_deletion,
+	.act = delete_copy,
+};
+
 static bool
 check_operands(const struct arguments *arguments, struct why *why)
 {
@@ -164,9 +276,11 @@ check_operands(const struct arguments *arguments, struct why *why)
 	if (strcmp(verb, "list") == 0)
 		return arguments->second[0] == '\0' ||
 		       why_fail(why, "copy list takes no directory");
-	if (strcmp(verb, "open") != 0 && strcmp(verb, "close") != 0)
-		return why_fail(
-		    why, "copy takes list, open or close, not \"%.64s\"", verb);
+	if (strcmp(verb, "open") != 0 && strcmp(verb, "close") != 0 &&
+	    strcmp(verb, "delete") != 0)
+		return why_fail(why,
+		    "copy takes list, open, close or delete, not \"%.64s\"",
+		    verb);
 	return arguments->second[0] != '\0' ||
 	       why_fail(why,
 		   "copy %s needs DIRECTORY, which gaussha copy list shows",
@@ -176,6 +290,7 @@ check_operands(const struct arguments *arguments, struct why *why)
 int
 command_copy(const struct arguments *arguments)
 {
+	static struct deletion deletion;
 	static struct instance copy;
 	const bool opens = strcmp(arguments->operand, "open") == 0;
 	struct why why;
@@ -186,6 +301,13 @@ command_copy(const struct arguments *arguments)
 	}
 	if (strcmp(arguments->operand, "list") == 0)
 		return copy_list_print(&why) ? 0 : output_failure(&why);
+	deletion.typed = arguments->second;
+	if (strcmp(arguments->operand, "delete") == 0)
+		return driver_run(&delete_command, &deletion, arguments, true);
+	if (driver_only_describes(
+		arguments, opens ? "This would start a server in the copy."
+				 : "This would stop the copy's server."))
+		return 0;
 	interrupt_advise(
 	    "the copy's server may be running; type the same command again, or stop it with gaussha copy close");
 	if (!find_copy(arguments->second, &copy, &why) ||

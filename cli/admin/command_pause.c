@@ -9,6 +9,7 @@
 #include "cli/arguments.h"
 #include "cli/check/check_cluster.h"
 #include "cli/check/check_facts.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
@@ -86,11 +87,17 @@ pause_set(const char *database, bool paused)
 int
 command_pause(const struct arguments *arguments)
 {
+	if (driver_only_describes(arguments,
+		"This would forbid all promotions until gaussha resume."))
+		return 0;
 	return pause_set(arguments->operand, true);
 }
 
 int
 command_resume(const struct arguments *arguments)
 {
+	if (driver_only_describes(
+		arguments, "This would allow promotions again."))
+		return 0;
 	return pause_set(arguments->operand, false);
 }

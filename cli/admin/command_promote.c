@@ -83,6 +83,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 
 static const struct driver_command promote = { .name = "promote --force",
 	.lock = LOCK_EMERGENCY,
+	.goes_on = true,
 	.advice = "a promotion that has begun continues: see gaussha status",
 	.observe = observe,
 	.describe = describe,

@@ -310,6 +310,7 @@ quorum_confirm(const struct arguments *arguments)
 {
 	static const struct driver_command command = { .name = "quorum confirm",
 		.lock = LOCK_EMERGENCY,
+		.goes_on = true,
 		.advice =
 		    "the confirmation may be in effect: see gaussha status",
 		.poll_ms = PAUSE_MS,
@@ -541,7 +542,7 @@ enable_device(const struct arguments *arguments)
 	char typed[600];
 	unsigned nnodes;
 
-	if (status != 0)
+	if (status != 0 || arguments->dry_run)
 		return status;
 	nnodes = corosync_conf_count_nodes(after);
 	printf("The gateway %s is this node's quorum device.\n",
@@ -575,7 +576,7 @@ disable_device(const struct arguments *arguments)
 		.acts = disabling };
 	int status = driver_run(&device_command, &change, arguments, true);
 
-	if (status != 0)
+	if (status != 0 || arguments->dry_run)
 		return status;
 	printf("This node no longer has a quorum device.\n");
 	if (corosync_conf_count_nodes(after) == 2)

@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "cli/arguments.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
@@ -22,6 +23,9 @@ command_rearm(const struct arguments *arguments)
 	struct why why;
 	bool ok;
 
+	if (driver_only_describes(
+		arguments, "This would allow the next failover."))
+		return 0;
 	if (!selection_open(arguments->operand, &selection, &why))
 		return output_failure(&why);
 	interrupt_advise(

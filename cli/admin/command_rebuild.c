@@ -5,6 +5,7 @@
 
 #include "cli/admin/follow_task.h"
 #include "cli/arguments.h"
+#include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/output.h"
 #include "cli/selection.h"
@@ -76,6 +77,9 @@ command_rebuild(const struct arguments *arguments)
 {
 	struct why why;
 
+	if (driver_only_describes(arguments,
+		"This would replace the data of that node with a new copy."))
+		return 0;
 	interrupt_advise(
 	    "a rebuild that has begun continues: gaussha status shows its progress");
 	switch (accept_new_disk(arguments, &why)) {

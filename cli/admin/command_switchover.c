@@ -329,6 +329,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 
 static const struct driver_command command = { .name = "switchover",
 	.advice = SWITCH_OVER_CONTINUES,
+	.goes_on = true,
 	.observe = observe,
 	.describe = describe,
 	.act = act };

@@ -152,12 +152,14 @@ make_due(const struct arguments *arguments)
 static const struct verb {
 	const char *name;
 	int (*run)(const struct arguments *arguments);
+	const char *plan; /* for --dry-run, unless the verb reads that itself */
 } verbs[] = {
-	{ "setup", set_up },
-	{ "list", list },
-	{ "now", make_now },
-	{ "off", turn_off },
-	{ "due", make_due },
+	{ "setup", set_up, NULL },
+	{ "list", list, NULL },
+	{ "now", make_now, "This would make a backup on this node." },
+	{ "off", turn_off, "This would end the scheduled backups." },
+	{ "due", make_due,
+	    "This would make or prove a backup if that is due." },
 };
 
 static bool
@@ -177,10 +179,8 @@ check_usage(
 		return why_fail(why,
 		    "unexpected argument of backup %s: \"%.200s\"", verb->name,
 		    arguments->second);
-	if (!is_setup && (arguments->keep != 0 || arguments->at != NULL ||
-			     arguments->dry_run))
-		return why_fail(
-		    why, "only backup setup takes --keep, --at and --dry-run");
+	if (!is_setup && (arguments->keep != 0 || arguments->at != NULL))
+		return why_fail(why, "only backup setup takes --keep and --at");
 	if (!is_setup &&
 	    (arguments->proofs != NULL || arguments->full_days != 0 ||
 		arguments->archive_s != 0))
@@ -209,6 +209,8 @@ command_backup(const struct arguments *arguments)
 	    needs_root, sizeof(needs_root), "backup %s needs root", verb->name);
 	if (verb->run != set_up && !driver_require_root(needs_root, &why))
 		return output_failure(&why);
+	if (verb->plan != NULL && driver_only_describes(arguments, verb->plan))
+		return 0;
 	TEXT_COPY(setup.run.database, arguments->database);
 	status = verb->run(arguments);
 	backup_catalog_done(&setup.run.facts.catalog);

@@ -19,6 +19,16 @@ struct accept {
 	struct acceptances present;
 };
 
+/* Only the present commands are accepted, so that the next one shows. */
+static bool
+forgets_commands(const struct arguments *arguments)
+{
+	return !arguments->undo && !arguments->dry_run &&
+	       arguments->noperands == 1 &&
+	       finding_kind_named(arguments->operand) ==
+		   finding_kind(FINDING_COMMAND_INTERRUPTED);
+}
+
 static bool
 observe(void *state, struct why *why)
 {
@@ -102,6 +112,11 @@ command_accept(const struct arguments *arguments)
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
+	if (forgets_commands(arguments))
+		return driver_require_root(command.needs_root, &why) &&
+			       unfinished_forget(&why)
+			   ? 0
+			   : output_failure(&why);
 	accept.arguments = arguments;
 	status = driver_run(&command, &accept, arguments, true);
 	if (status == 0)

@@ -15,6 +15,7 @@
 #include "cli/progress.h"
 #include "cli/remote.h"
 #include "cli/subcommand.h"
+#include "cli/unfinished.h"
 #include "cli/upgrade/upgrade_check.h"
 
 void
@@ -101,6 +102,7 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 		facts->timeouts_error = why;
 	decide_check(facts, findings);
 	disks_check(findings);
+	unfinished_check(findings);
 	upgrade_check(&facts->cluster.cib, findings);
 	findings_print_passed(display, findings);
 }

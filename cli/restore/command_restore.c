@@ -468,6 +468,10 @@ command_restore(const struct arguments *arguments)
 		(void)output_failure(&why);
 		return STATUS_USAGE;
 	}
+	if (state.order.is_trial &&
+	    driver_only_describes(arguments,
+		"This would restore a backup beside the database, and delete the result."))
+		return 0;
 	if (state.order.is_trial)
 		return restore_proof_trial(
 			   &state.order, arguments->end == NULL, &why)

@@ -212,6 +212,7 @@ act(enum restore_action action, const struct restore_progress *progress)
 	if (action <= RESTORE_ACCEPT) {
 		step.advice = UNCHANGED "; " INTERRUPT_REPEAT;
 		step.unfinished = UNCHANGED;
+		step.is_harmless = true;
 	} else if (action <= RESTORE_KEEP)
 		step.unfinished = progress->way_back.text;
 	else if (action <= RESTORE_MOVE)

@@ -32,6 +32,7 @@
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
 #include "cli/table.h"
+#include "cli/unfinished.h"
 #include "cli/upgrade/upgrade_cluster.h"
 #include "lib/why.h"
 
@@ -234,6 +235,29 @@ print_upgrades(const struct keeper_status *status, FILE *out)
 		upgrade_cluster_print_status(cib, database->name, out);
 }
 
+static void
+print_stopped(FILE *out)
+{
+	const struct cib *cib = read_cib();
+
+	for (unsigned i = 0; cib != NULL && i < cib->ndatabases; i++)
+		if (cib->databases[i].is_disabled && !unfinished_has("restore"))
+			output_line_format(out,
+			    "%s was stopped on purpose: gaussha start %s starts it",
+			    cib->databases[i].name, cib->databases[i].name);
+}
+
+/* An interrupted command may be the reason why no keeper answers. */
+static int
+fail_with_unfinished(const struct arguments *arguments, const struct why *why)
+{
+	int status = output_failure(why);
+
+	if (!arguments->json)
+		unfinished_print(stderr);
+	return status;
+}
+
 int
 command_status(const struct arguments *arguments)
 {
@@ -243,11 +267,13 @@ command_status(const struct arguments *arguments)
 	if (arguments->watch)
 		return watch(arguments);
 	if (!show(arguments, &shown, NULL, &why))
-		return output_failure(&why);
+		return fail_with_unfinished(arguments, &why);
 	if (!arguments->json) {
 		(void)fflush(stdout);
 		print_leftovers(&shown, stdout);
 		print_upgrades(&shown, stdout);
+		print_stopped(stdout);
+		unfinished_print(stdout);
 	}
 	keeper_status_free(&shown);
 	return 0;
@@ -268,8 +294,9 @@ command_history(const struct arguments *arguments)
 		return 0;
 	}
 	if (!inquiry_history(arguments->operand, &history, &why))
-		return output_failure(&why);
+		return fail_with_unfinished(arguments, &why);
 	history_table_print(&history, stdout);
+	unfinished_print(stdout);
 	keeper_history_free(&history);
 	return 0;
 }

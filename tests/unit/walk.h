@@ -5,7 +5,8 @@
  * walk_all() types the command once without a disturbance.  Then, for each
  * point before and after an act, and for Ctrl-C, a failure and a power cut, it
  * starts from the same host, interrupts the command there, and types it again.
- * The host must end as it did without the disturbance.  At last it interrupts
+ * The interruption must leave a mark (cli/unfinished.h), and the host must end
+ * without it, and as it did without the disturbance.  At last it interrupts
  * one attempt after another, each a point later.
  *
  * Each attempt is a process of its own, so only the host outlives it.  The
@@ -70,6 +71,7 @@ static struct {
 		unsigned npoints;
 		int nfailures;
 		bool has_struck;
+		bool has_mark;  /* for status, check and history */
 		bool is_acting; /* a failure there may be repaired by the act */
 	} * shared;
 } walk_state;
@@ -104,6 +106,12 @@ walk_io_act(const struct driver_command *command, void *state,
 	if (!walk_state.shared->has_struck)
 		walk_state.shared->is_acting = false;
 	return is_done && walk_point(why);
+}
+
+static inline void
+walk_io_note(enum unfinished_event event)
+{
+	walk_state.shared->has_mark = event < UNFINISHED_GIVES_UP;
 }
 
 static inline bool
@@ -156,7 +164,7 @@ walk_child(const struct walk *walk, int out)
 	    dup2(out, STDERR_FILENO) < 0)
 		abort();
 	driver_io = (struct driver_io){ walk_io_is_root, walk_io_lock,
-		walk_io_now, walk_io_sleep, walk_io_act };
+		walk_io_now, walk_io_sleep, walk_io_act, walk_io_note };
 	(void)signal(SIGINT, SIG_DFL);
 	interrupt_catch();
 	check_failures = 0;
@@ -224,8 +232,10 @@ walk_strike(const struct walk *walk, enum walk_way way, unsigned point)
 		if (status != 1 || walk->is_done == NULL ||
 		    !walk->is_done(walk_said))
 			CHECK_EQ(status, 0);
+		CHECK(status != 0 || !walk_state.shared->has_mark);
 		return false;
 	}
+	CHECK(way == WALK_FAILURE || walk_state.shared->has_mark);
 	if (way == WALK_CTRL_C) {
 		CHECK_EQ(status, 128 + SIGINT);
 		CHECK_HAS(walk_said, "gaussha: interrupted: ");

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* command_start_stop.h - the next step of gaussha stop and gaussha start. */
+#ifndef CLI_ADMIN_COMMAND_START_STOP_H
+#define CLI_ADMIN_COMMAND_START_STOP_H
+
+#include "cli/cib.h"
+#include "cli/driver.h"
+
+struct start_stop_facts {
+	bool stops; /* the command is gaussha stop */
+	char name[CIB_NAME_MAX];
+	bool is_disabled, is_in_maintenance;
+	bool is_restore_open; /* a restore was interrupted */
+	char running[400];    /* the nodes on which its server runs */
+	struct why waiting;   /* what a start still lacks, or "" */
+};
+
+struct driver_step decide_start_stop(
+    const struct start_stop_facts *facts, struct why *why);
+
+#endif
