@@ -289,9 +289,9 @@ read_backup(const char *directory, const char *id, struct backup *ret_backup)
 	if (n == -ENOENT && small_file_read_head(path, "backup_content.control",
 				text, 2) == -ENOENT)
 		ret_backup->status = BACKUP_UNFINISHED;
-	if (ret_backup->status != BACKUP_GOOD)
-		return;
-	ret_backup->lacks_tablespace = backup_tablespaces_lacks_any(path, NULL);
+	ret_backup->lacks_tablespace = ret_backup->status == BACKUP_GOOD &&
+				       backup_tablespaces_lacks_any(path, NULL);
+	/* gs_probackup changes the status to CORRUPT if a proof finds that. */
 	if (small_file_read(path, PROOF, text, sizeof(text)) > 0)
 		backup_proof_parse(id, text, &ret_backup->proof);
 }

@@ -156,6 +156,27 @@ decide_backup_is_missing(const struct backup_facts *facts)
 	       event_since(facts, newest) != BACKUP_EVENT_NONE;
 }
 
+/* Also true for a backup that its proof has left with the status CORRUPT. */
+static bool
+was_made(const struct backup_facts *facts, const struct backup *backup)
+{
+	return counts_as_full(facts, backup) ||
+	       (backup->proof.verdict == BACKUP_DISPROVEN &&
+		   past(facts, backup->start_s) != 0);
+}
+
+/* Returns the start of the newest backup that has failed its proof, or 0. */
+static int64_t
+last_disproven_s(const struct backup_facts *facts)
+{
+	for (size_t i = facts->catalog.n; i-- > 0;)
+		if (facts->catalog.backups[i].proof.verdict ==
+			BACKUP_DISPROVEN &&
+		    was_made(facts, &facts->catalog.backups[i]))
+			return facts->catalog.backups[i].start_s;
+	return 0;
+}
+
 /* Returns when a failed proof has made a new backup due, or 0.  After a second
  * failure in a row the cause is lasting, and more backups would only fill the
  * storage. */
@@ -165,7 +186,7 @@ disproven_s(const struct backup_facts *facts)
 	const struct backup *last = NULL, *before = NULL;
 
 	for (size_t i = 0; i < facts->catalog.n; i++) {
-		if (!counts_as_full(facts, &facts->catalog.backups[i]))
+		if (!was_made(facts, &facts->catalog.backups[i]))
 			continue;
 		before = last;
 		last = &facts->catalog.backups[i];
@@ -204,7 +225,7 @@ decide_backup_work(const struct backup_facts *facts)
 		facts->upgrade.phase != UPGRADE_APPLIED) ||
 	    !decide_backup_turn(facts, &turn))
 		return BACKUP_WORK_NONE;
-	if (result.good_s < turn.due_s ||
+	if (MAX(result.good_s, last_disproven_s(facts)) < turn.due_s ||
 	    (has_failed && result.good_s < past(facts, result.begun_s)) ||
 	    (is_chosen && (result.event == BACKUP_EVENT_UPGRADE ||
 			      result.event == BACKUP_EVENT_TABLESPACE)))

@@ -37,7 +37,8 @@ read_verdicts(
 
 		if (backup->proof.verdict != BACKUP_UNPROVEN)
 			last = &backup->proof;
-		if (backup->proof.verdict == BACKUP_PROVEN)
+		if (backup->proof.verdict == BACKUP_PROVEN &&
+		    backup->status == BACKUP_GOOD)
 			state->proven_s = backup->start_s;
 	}
 	state->has_failed = last != NULL && last->verdict == BACKUP_DISPROVEN;

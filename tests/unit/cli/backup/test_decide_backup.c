@@ -272,6 +272,8 @@ a_failed_proof_causes_one_new_backup(void)
 	add(0, BACKUP_GOOD, 2)->proof = failed;
 	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
 	CHECK_EQ(work_at(60, BACKUP_ROLE_STANDBY), BACKUP_WORK_NONE);
+	backups[1].status = BACKUP_DOUBTFUL;
+	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
 	backups[0].proof = failed;
 	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
 }
