@@ -142,12 +142,20 @@ $(BUILD)/gausshad-courier: $(BUILD)/keeper/history/main.o $(SHARED)
 $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha) $(SHARED)
 	$(LINK) -ldl -lqb
 
-$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli) $(SHARED) | $(BUILD)/gaussha.mo
+$(BUILD)/finding_rows.c: packaging/finding_rows doc/faults/findings.md doc/faults/findings.zh.md
+	@mkdir -p $(@D)
+	$(Q)$< $(DOCDIR) >$@.new && mv $@.new $@
+$(BUILD)/finding_rows.o: $(BUILD)/finding_rows.c
+	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
+$(call archives,cli): $(BUILD)/finding_rows.o
+
+CATALOG := $(BUILD)/catalogs/zh_CN/LC_MESSAGES/gaussha.mo
+$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli) $(SHARED) | $(CATALOG)
 	$(LINK) -lxml2 -ljson-c -ldl -lqb -lcpg -lcorosync_common
 
 ## Translations: po/README.md.
 
-$(BUILD)/gaussha.mo: po/zh_CN.po
+$(CATALOG): po/zh_CN.po
 	@mkdir -p $(@D)
 	$(Q)msgfmt --check -o $@ $<
 update-po:
@@ -177,7 +185,7 @@ install: all
 	$(call put,755,$(addprefix $(BUILD)/,$(DAEMONS) $(FENCES)),$(SBINDIR))
 	$(call put,755,$(HELPERS:%=$(BUILD)/%) $(SCRIPTS),$(LIBEXECDIR)/gaussha)
 	$(call put,755,$(COMMANDS:%=$(BUILD)/%),$(BINDIR))
-	$(call put,644,$(BUILD)/gaussha.mo,$(LOCALEDIR)/zh_CN/LC_MESSAGES)
+	$(call put,644,$(CATALOG),$(LOCALEDIR)/zh_CN/LC_MESSAGES)
 	$(call put,644,$(COMMANDS:%=packaging/completion/%),$(COMPDIR))
 	$(call put,644,$(call page,1,$(COMMANDS)),$(MANDIR)/man1)
 	$(call put,644,$(AGENTS:%=$(BUILD)/man/ocf_gaussha_%.7) $(call page,7,gaussha),$(MANDIR)/man7)

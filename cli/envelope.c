@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/envelope.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -124,6 +125,16 @@ envelope_format_request(const struct envelope_command *command,
 	return json.ok && is_exact;
 }
 
+void
+envelope_add_language(char *text, size_t size, const char *language)
+{
+	size_t end = strlen(text) - 1;
+
+	if (snprintf(text + end, size - end, ",\"language\":\"%s\"}",
+		language) >= (int)(size - end))
+		memcpy(text + end, "}", sizeof("}"));
+}
+
 struct json
 envelope_begin_reply(char *text, size_t size)
 {
@@ -155,7 +166,7 @@ envelope_end_reply(
 }
 
 struct envelope_members {
-	const char *command, *result, *reason;
+	const char *command, *language, *result, *reason;
 	max_align_t body[];
 };
 
@@ -163,6 +174,7 @@ static const struct json_row frame_rows[] = {
 	JSON_VALUE_ROW(envelope_members, command),
 	JSON_VALUE_ROW(envelope_members, result),
 	JSON_VALUE_ROW(envelope_members, reason),
+	JSON_VALUE_ROW(envelope_members, language),
 };
 
 static bool
@@ -173,6 +185,7 @@ parse_envelope(const char *text, const char *body_key,
 		frame_rows[0],
 		frame_rows[1],
 		frame_rows[2],
+		frame_rows[3],
 		{ body_key, JSON_ROW_OBJECT,
 		    offsetof(struct envelope_members, body), body },
 	};
@@ -190,6 +203,7 @@ parse_envelope(const char *text, const char *body_key,
 	if (envelope->storage == NULL)
 		return false;
 	envelope->command = members->command;
+	envelope->language = members->language;
 	envelope->reason = members->reason;
 	envelope->body = members->body;
 	/* A result of a later release counts as a failure. */

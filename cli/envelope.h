@@ -59,6 +59,7 @@ enum envelope_result {
 /* A parsed request or reply.  Starts as all zeros. */
 struct envelope {
 	const char *command;         /* of a request */
+	const char *language;        /* of a request, or "" */
 	enum envelope_result result; /* of a reply */
 	const char *reason;          /* of a reply */
 	const void *body;            /* the arguments, or the data */
@@ -74,6 +75,10 @@ void envelope_add_members(
 /* Returns false if the request does not fit, or a text is not UTF-8. */
 bool envelope_format_request(const struct envelope_command *command,
     const void *arguments, char *text, size_t size);
+
+/* Asks in a formatted request for the translations of the reply's texts, unless
+ * that does not fit.  They come in a line before the reply: cli/language.h. */
+void envelope_add_language(char *text, size_t size, const char *language);
 
 /* Add the members of the data between these two calls.  If they do not fit,
  * the reply is a failure without them. */

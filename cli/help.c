@@ -78,6 +78,8 @@ help_all(FILE *out, const struct subcommand *subcommands, size_t n)
 	}
 	put_line(out,
 	    "\"gaussha help COMMAND\" shows its options; gaussha(1) describes everything.");
+	put_line(
+	    out, "\"gaussha help ID\" explains a finding of status or check.");
 }
 
 static bool

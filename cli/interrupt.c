@@ -7,8 +7,11 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "cli/language.h"
 #include "cli/progress.h"
 #include "lib/process.h"
+#include "lib/text.h"
+#include "lib/why.h"
 
 /* su itself waits two seconds after SIGTERM. */
 #define GRACE_MS 3000
@@ -20,6 +23,27 @@ static const char *_Atomic present_note;
 static const struct termios *_Atomic terminal_mode;
 static atomic_flag is_ending = ATOMIC_FLAG_INIT;
 static pid_t command;
+
+/* A signal handler cannot translate, so each text is translated when it is set.
+ * The handler may be reading the previous one meanwhile. */
+struct shown_text {
+	char copies[2][4 * WHY_MAX];
+	unsigned n;
+};
+
+static const char *beginning;
+
+static const char *
+translate(struct shown_text *shown, const char *english)
+{
+	const char *text =
+	    english == NULL ? NULL : language_translate(stderr, english);
+
+	if (text == english)
+		return english;
+	TEXT_COPY(shown->copies[++shown->n % 2], text);
+	return shown->copies[shown->n % 2];
+}
 
 static void
 write_stderr(const char *text)
@@ -41,7 +65,8 @@ end_command(void)
 	process_end_descendants(command, GRACE_MS);
 	if (advice == NULL)
 		return;
-	write_stderr("\ngaussha: interrupted: ");
+	write_stderr("\n");
+	write_stderr(beginning);
 	write_stderr(advice);
 	if (note != NULL) {
 		write_stderr("; ");
@@ -80,13 +105,20 @@ interrupt_catch(void)
 void
 interrupt_advise(const char *advice)
 {
-	present_advice = advice;
+	static struct shown_text shown, shown_beginning;
+
+	if (beginning == NULL)
+		beginning =
+		    translate(&shown_beginning, "gaussha: interrupted: ");
+	present_advice = translate(&shown, advice);
 }
 
 void
 interrupt_note(const char *note)
 {
-	present_note = note;
+	static struct shown_text shown;
+
+	present_note = translate(&shown, note);
 }
 
 void

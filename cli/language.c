@@ -1,33 +1,37 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/language.h"
 
-#include <fcntl.h>
 #include <iconv.h>
 #include <langinfo.h>
+#include <libintl.h>
 #include <limits.h>
 #include <locale.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/catalog_format.h"
+#include "cli/formatted_texts.h"
 #include "cli/output.h"
-#include "cli/translation.h"
+#include "lib/phrase.h"
+#include "lib/text.h"
 
 #define CHARSET_MAX 32
-#define TEXT_MAX    4096
-#define CATALOG     "gaussha.mo"
+#define LINE_SIZE   16384
+#define DOMAIN      "gaussha"
+#define SAMPLE      "\xe4\xb8\xad" /* a Chinese character */
 
-#define WIDE_SEMICOLON "\xef\xbc\x9b"
+/* NULL unless texts are translated. */
+static locale_t messages;
+static iconv_t converter;
+static bool is_utf8 = true;
 
 /* Returns the locale of a category such as "LC_CTYPE", as in locale(7).  It is
  * read from the environment, because servers often lack the locale that ssh
- * passes on.  gettext(3) would then translate nothing.  The process stays in
- * the C locale, so that parsing is unaffected. */
+ * passes on.  The process stays in the C locale, so that parsing is
+ * unaffected. */
 static const char *
 locale_of(const char *category)
 {
@@ -103,113 +107,196 @@ find_charset(char charset[CHARSET_MAX])
 
 /* Returns false if the user's character set lacks a character. */
 static bool
-convert(const char *utf8, char ret_text[TEXT_MAX])
+convert(const char *utf8, char ret_text[CATALOG_TEXT_MAX])
 {
-	char charset[CHARSET_MAX], *from = (char *)utf8, *to = ret_text;
-	size_t left = strlen(utf8), nfree = TEXT_MAX - 1;
-	iconv_t converter;
-	bool is_converted;
+	char *from = (char *)utf8, *to = ret_text;
+	size_t left = strlen(utf8), nfree = CATALOG_TEXT_MAX - 1;
+	bool is_converted = iconv(converter, &from, &left, &to, &nfree) == 0;
 
-	find_charset(charset);
-	converter = iconv_open(charset, "UTF-8");
-	if ((intptr_t)converter == -1)
-		return false;
-	is_converted = iconv(converter, &from, &left, &to, &nfree) == 0;
-	iconv_close(converter);
 	*to = '\0';
 	return is_converted;
 }
 
+/* gettext() obeys LANGUAGE in every locale but C, so any installed one will do.
+ * Since glibc 2.39 it treats a name that begins with "C." like C.  The leading
+ * slash names the same locale by its path below the locales' directory. */
+static locale_t
+open_any_locale(void)
+{
+	const char *const names[] = { "/C.utf8", "/C.UTF-8", "en_US.UTF-8",
+		"zh_CN.UTF-8", locale_of("LC_MESSAGES") };
+	locale_t locale = NULL;
+
+	for (size_t i = 0; locale == NULL && i < sizeof(names) / sizeof(*names);
+	     i++)
+		locale = newlocale(LC_MESSAGES_MASK, names[i], NULL);
+	return locale;
+}
+
 /* A program that is not installed has its catalog beside it. */
-static int
-open_catalog(void)
+static void
+bind_catalog(const char *charset)
 {
-	char program[PATH_MAX], path[PATH_MAX + sizeof(CATALOG)];
-	int fd = -1;
+	char program[PATH_MAX], path[PATH_MAX + sizeof("/catalogs")] = "";
 
-	if (realpath("/proc/self/exe", program) != NULL) {
-		snprintf(path, sizeof(path), "%.*s/" CATALOG,
+	if (realpath("/proc/self/exe", program) != NULL)
+		snprintf(path, sizeof(path), "%.*s/catalogs",
 		    (int)(strrchr(program, '/') - program), program);
-		fd = open(path, O_RDONLY | O_CLOEXEC);
-	}
-	return fd >= 0 ? fd
-		       : open(LOCALE_DIRECTORY "/zh_CN/LC_MESSAGES/" CATALOG,
-			     O_RDONLY | O_CLOEXEC);
-}
-
-/* Returns an empty catalog if the file is missing or damaged. */
-static const struct translation_catalog *
-load_catalog(void)
-{
-	static struct translation_catalog catalog;
-	static bool is_loaded;
-	void *bytes = MAP_FAILED;
-	struct stat st;
-	int fd;
-
-	if (is_loaded)
-		return &catalog;
-	is_loaded = true;
-	fd = open_catalog();
-	if (fd < 0)
-		return &catalog;
-	if (fstat(fd, &st) == 0)
-		bytes = mmap(
-		    NULL, (size_t)st.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
-	close(fd);
-	if (bytes != MAP_FAILED)
-		(void)translation_parse(bytes, (size_t)st.st_size, &catalog);
-	return &catalog;
-}
-
-/* progress.c replaces the standard streams by some without a descriptor. */
-static bool
-is_terminal(FILE *out)
-{
-	return (out == stdout && isatty(STDOUT_FILENO)) ||
-	       (out == stderr && isatty(STDERR_FILENO));
-}
-
-static bool
-translate(FILE *out, const char *english, enum translation_extent least,
-    char ret_utf8[TEXT_MAX], char ret_converted[TEXT_MAX])
-{
-	return wants_chinese() && is_terminal(out) &&
-	       translation_make(load_catalog(), english, ret_utf8, TEXT_MAX) >=
-		   least &&
-	       convert(ret_utf8, ret_converted);
+	(void)setenv("LANGUAGE", LANGUAGE_CHINESE, 1);
+	(void)bindtextdomain(
+	    DOMAIN, access(path, X_OK) == 0 ? path : LOCALE_DIRECTORY);
+	(void)bind_textdomain_codeset(DOMAIN, charset);
 }
 
 static const char *
-text_for(FILE *out, const char *english, enum translation_extent least)
+find_entry(const char *english)
 {
-	static char texts[LANGUAGE_RESULTS][TEXT_MAX];
-	static unsigned n;
-	char utf8[TEXT_MAX], *text = texts[n++ % LANGUAGE_RESULTS];
+	locale_t before = uselocale(messages);
+	const char *found = dgettext(DOMAIN, english);
 
-	return translate(out, english, least, utf8, text) ? text : english;
+	(void)uselocale(before);
+	return found == english ? NULL : found;
+}
+
+/* Returns the number of bytes of the character, and adds its columns.  Chinese
+ * characters are two columns wide in UTF-8, GBK and GB18030. */
+static size_t
+measure_character(const char *at, size_t *ncolumns)
+{
+	const unsigned char *bytes = (const unsigned char *)at;
+	size_t n = 1;
+
+	if (bytes[0] >= 0x80 && !is_utf8)
+		n = strnlen(at, bytes[1] >= '0' && bytes[1] <= '9' ? 4 : 2);
+	while (bytes[0] >= 0x80 && is_utf8 && (bytes[n] & 0xc0) == 0x80)
+		n++;
+	*ncolumns += n > (is_utf8 ? 2 : 1) ? 2 : 1;
+	return n;
+}
+
+static size_t
+width_of(const char *text)
+{
+	size_t ncolumns = 0;
+
+	while (*text != '\0')
+		text += measure_character(text, &ncolumns);
+	return ncolumns;
+}
+
+size_t
+language_fit(const char *text, size_t ncolumns)
+{
+	size_t n = 0, nused = 0;
+
+	while (text[n] != '\0') {
+		size_t next = n + measure_character(text + n, &nused);
+
+		if (nused > ncolumns)
+			break;
+		n = next;
+	}
+	return n;
+}
+
+static const struct catalog catalog = { find_entry, formatted_texts_find,
+	width_of };
+
+static void
+translate_phrase(const char *text, size_t nkept, const char *format, va_list ap)
+{
+	char kept[CATALOG_TEXT_MAX], whole[CATALOG_TEXT_MAX];
+	char added[CATALOG_TEXT_MAX];
+	bool has_kept, has_added;
+
+	if (nkept >= sizeof(kept))
+		return;
+	memcpy(kept, text, nkept);
+	kept[nkept] = '\0';
+	has_kept =
+	    strchr(kept, ' ') != NULL && catalog_text(&catalog, whole, kept);
+	has_added = catalog_format(&catalog, added, format, ap);
+	if (!has_kept)
+		TEXT_COPY(whole, kept);
+	if ((has_kept || has_added) &&
+	    snprintf(kept, sizeof(kept), "%s%s", whole,
+		has_added ? added : text + nkept) < CATALOG_TEXT_MAX)
+		formatted_texts_add(formatted_texts_key(text), kept);
+}
+
+static void
+begin_to_translate(const char *charset)
+{
+	char sample[CATALOG_TEXT_MAX];
+
+	converter = iconv_open(charset, "UTF-8");
+	if ((intptr_t)converter == -1 || !convert(SAMPLE, sample) ||
+	    !formatted_texts_open())
+		return;
+	messages = open_any_locale();
+	if (messages == NULL)
+		return;
+	is_utf8 = strcmp(sample, SAMPLE) == 0;
+	bind_catalog(charset);
+	phrase_observe(translate_phrase);
+}
+
+void
+language_init(void)
+{
+	char charset[CHARSET_MAX];
+
+	if (!wants_chinese() ||
+	    (!isatty(STDOUT_FILENO) && !isatty(STDERR_FILENO)))
+		return;
+	find_charset(charset);
+	begin_to_translate(charset);
+}
+
+/* progress.c replaces the standard streams by some without a descriptor. */
+bool
+language_is_chinese(FILE *out)
+{
+	return messages != NULL &&
+	       ((out == stdout && isatty(STDOUT_FILENO)) ||
+		   (out == stderr && isatty(STDERR_FILENO)));
 }
 
 const char *
 language_translate(FILE *out, const char *english)
 {
-	return text_for(out, english, TRANSLATION_PARTLY);
+	static char texts[LANGUAGE_RESULTS][CATALOG_TEXT_MAX];
+	static unsigned n;
+	char text[CATALOG_TEXT_MAX];
+
+	if (!language_is_chinese(out) || !catalog_text(&catalog, text, english))
+		return english;
+	return strcpy(texts[n++ % LANGUAGE_RESULTS], text);
 }
 
-const char *
-language_translate_whole(FILE *out, const char *english)
+static void
+keep(int64_t key, const char *chinese)
 {
-	return text_for(out, english, TRANSLATION_WHOLE);
+	char text[CATALOG_TEXT_MAX];
+
+	if (messages != NULL && convert(chinese, text))
+		formatted_texts_add(key, text);
+}
+
+void
+language_learn(const char *english, const char *chinese)
+{
+	keep(formatted_texts_key(english), chinese);
 }
 
 void
 language_print(FILE *out, const char *format, ...)
 {
-	char english[TEXT_MAX];
+	static char english[LINE_SIZE];
 	va_list ap;
 
 	va_start(ap, format);
-	vsnprintf(english, sizeof(english), format, ap);
+	phrase_vset(english, sizeof(english), format, ap);
 	va_end(ap);
 	fputs(language_translate(out, english), out);
 }
@@ -217,40 +304,44 @@ language_print(FILE *out, const char *format, ...)
 void
 language_line(FILE *out, const char *format, ...)
 {
-	static char english[4 * TEXT_MAX];
-	size_t indent;
+	static char english[LINE_SIZE];
 	va_list ap;
 
 	va_start(ap, format);
-	vsnprintf(english, sizeof(english), format, ap);
+	phrase_vset(english, sizeof(english), format, ap);
 	va_end(ap);
-	indent = strspn(english, " ");
-	fprintf(out, "%*s", (int)indent, "");
-	output_line(out, language_translate(out, english + indent));
+	output_line(out, english);
 }
 
-void
-language_pair(FILE *out, const char *first, const char *second)
-{
-	const char *one = language_translate(out, first);
-	const char *other = language_translate(out, second);
-	char wide[TEXT_MAX];
-	bool is_chinese =
-	    (one != first || other != second) && convert(WIDE_SEMICOLON, wide);
-
-	output_line_format(out, "%s%s%s", one, is_chinese ? wide : "; ", other);
-}
-
-/* The catalog's characters outside of ASCII are all two columns wide. */
 int
 language_width(FILE *out, const char *english)
 {
-	char utf8[TEXT_MAX], converted[TEXT_MAX];
-	int width = 0;
+	return (int)width_of(language_translate(out, english));
+}
 
-	if (!translate(out, english, TRANSLATION_PARTLY, utf8, converted))
-		return (int)strlen(english);
-	for (const unsigned char *at = (unsigned char *)utf8; *at != 0; at++)
-		width += *at < 0x80 ? 1 : *at >= 0xc0 ? 2 : 0;
-	return width;
+const char *
+language_wanted(void)
+{
+	return messages == NULL ? NULL : LANGUAGE_CHINESE;
+}
+
+void
+language_receive(const char *output)
+{
+	if (messages != NULL)
+		formatted_texts_parse(output, keep);
+}
+
+void
+language_begin_reply(const char *wanted)
+{
+	if (messages == NULL && strcmp(wanted, LANGUAGE_CHINESE) == 0)
+		begin_to_translate("UTF-8");
+}
+
+void
+language_end_reply(FILE *out)
+{
+	if (messages != NULL)
+		formatted_texts_print(out);
 }

@@ -10,6 +10,7 @@
 
 #include "cli/arguments.h"
 #include "cli/cluster_lock.h"
+#include "cli/finding_pages.h"
 #include "cli/help.h"
 #include "cli/interrupt.h"
 #include "cli/language.h"
@@ -352,12 +353,15 @@ refuse_subcommand(const char *argument)
 	return STATUS_USAGE;
 }
 
-/* Prints the help of one subcommand, or of all. */
+/* Prints the help of one subcommand or of all, or explains a finding. */
 static int
 help(int argc, char **argv)
 {
 	const struct subcommand *subcommand = argc > 0 ? find(argv[0]) : NULL;
 
+	if (argc > 0 && subcommand == NULL &&
+	    finding_pages_print(argv[0], stdout))
+		return 0;
 	if (argc > 0 && subcommand == NULL && strcmp(argv[0], "help") != 0 &&
 	    !is_help_option(argv[0]))
 		return refuse_subcommand(argv[0]);
@@ -420,6 +424,7 @@ main(int argc, char **argv)
 	int status;
 
 	clean_environment_restart(argv);
+	language_init();
 	progress_init();
 	interrupt_catch();
 	if (!cluster_lock_is_inherited())

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/language.h"
+#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -56,7 +57,7 @@ void
 output_text(FILE *out, const char *text, enum color color, bool is_changed)
 {
 	output_begin_color(out, color, is_changed);
-	put(out, text);
+	put(out, language_translate(out, text));
 	output_end_color(out, color, is_changed);
 }
 
@@ -73,7 +74,7 @@ output_line_format(FILE *out, const char *format, ...)
 	va_list ap;
 
 	va_start(ap, format);
-	vsnprintf(line, sizeof(line), format, ap);
+	phrase_vset(line, sizeof(line), format, ap);
 	va_end(ap);
 	output_line(out, line);
 }
@@ -92,6 +93,6 @@ output_failure(const struct why *why)
 	/* Both streams may lead to one file. */
 	(void)fflush(stdout);
 	fputs("gaussha: ", stderr);
-	output_line(stderr, language_translate_whole(stderr, why->text));
+	output_line(stderr, why->text);
 	return 1;
 }

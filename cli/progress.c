@@ -13,7 +13,9 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "cli/language.h"
 #include "lib/moment.h"
+#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -90,8 +92,7 @@ format_wait(const struct wait *wait, char ret_text[TEXT_MAX])
 	    wait->text);
 }
 
-/* A line that wraps could not be erased.  No character of UTF-8 is wider than
- * its number of bytes. */
+/* A line that wraps could not be erased. */
 static void
 cut_to_terminal(char *line)
 {
@@ -100,12 +101,10 @@ cut_to_terminal(char *line)
 
 	if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 4)
 		width = size.ws_col - 1U;
-	if (strlen(line) <= width)
+	if (line[language_fit(line, width)] == '\0')
 		return;
-	width -= strlen("...");
-	while (width > 0 && ((unsigned char)line[width] & 0xc0) == 0x80)
-		width--;
-	memcpy(line + width, "...", sizeof("..."));
+	memcpy(line + language_fit(line, width - strlen("...")), "...",
+	    sizeof("..."));
 }
 
 /* Draws neither over a question nor, as a background job, over the shell. */
@@ -234,7 +233,7 @@ progress_init(void)
 static void
 set_text(struct wait *wait, const char *text)
 {
-	TEXT_COPY(wait->text, text);
+	TEXT_COPY(wait->text, language_translate(stderr, text));
 	for (char *at = wait->text; *at != '\0'; at++)
 		memset(at, '?', text_control_length(at));
 }
@@ -245,7 +244,7 @@ begin(bool is_logged, const char *format, va_list ap)
 	struct wait wait = { .is_logged = is_logged, .begun = moment_now() };
 	char text[WHY_MAX];
 
-	vsnprintf(text, sizeof(text), format, ap);
+	phrase_vset(text, sizeof(text), format, ap);
 	set_text(&wait, text);
 	wait.next_log = moment_after(wait.begun, LOGGED_MS);
 	if (is_watched || is_logged)

@@ -10,6 +10,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "cli/language.h"
 #include "cpg/group.h"
 #include "keeper/api/client.h"
 #include "lib/text.h"
@@ -221,6 +222,8 @@ remote_send(struct remote_node *node, const struct envelope_command *command,
 	bool fits =
 	    envelope_format_request(command, arguments, text, sizeof(text));
 
+	if (fits && language_wanted() != NULL)
+		envelope_add_language(text, sizeof(text), language_wanted());
 	free(node->request);
 	free(node->legacy_request);
 	node->request = strdup(text);
@@ -249,6 +252,7 @@ read_reply(struct remote_node *node, const char *output)
 		node->state = REMOTE_FAILED;
 		return false;
 	}
+	language_receive(output);
 	why_set(&node->why, "%s", reply->reason);
 	if (reply->result == ENVELOPE_UNKNOWN)
 		node->state = REMOTE_TOO_OLD;

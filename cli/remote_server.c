@@ -10,8 +10,10 @@
 #include "cli/admin/tolerate_node.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/backup/backup_setup.h"
+#include "cli/check/check_result.h"
 #include "cli/cluster_lock.h"
 #include "cli/envelope.h"
+#include "cli/language.h"
 #include "cli/restore/restore_last_wal.h"
 #include "cli/settings/settings_part.h"
 #include "cli/unfinished.h"
@@ -21,6 +23,7 @@
 /* All that another node may have run here, as root. */
 static const struct envelope_command *const commands[] = {
 	&backup_setup_part,
+	&check_command,
 	&cluster_lock_command,
 	&copy_list_command,
 	&pooler_guard_command,
@@ -46,6 +49,7 @@ serve_request(const char *text, struct envelope *request, struct json *data,
 		why_prefix(why, "the request is invalid");
 		return ENVELOPE_FAILED;
 	}
+	language_begin_reply(request->language);
 	for (size_t i = 0; i < NCOMMANDS; i++)
 		if (strcmp(commands[i]->name, request->command) == 0)
 			return envelope_parse_request(text,
@@ -54,7 +58,7 @@ serve_request(const char *text, struct envelope *request, struct json *data,
 					   request->body, data, why)
 				   ? ENVELOPE_DONE
 				   : ENVELOPE_FAILED;
-	why_set(why, "its GaussHA " GAUSSHA_VERSION " " REMOTE_COMMAND_UNKNOWN);
+	why_set(why, "its GaussHA %s " REMOTE_COMMAND_UNKNOWN, GAUSSHA_VERSION);
 	return ENVELOPE_UNKNOWN;
 }
 
@@ -70,6 +74,7 @@ serve_envelope(const char *text)
 
 	envelope_end_reply(&reply, result, why.text);
 	envelope_close(&request);
+	language_end_reply(stdout);
 	/* The command may have left a line unfinished. */
 	printf("\n%s\n", reply_text);
 	return result == ENVELOPE_DONE;

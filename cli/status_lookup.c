@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gauss/lsn.h"
+#include "lib/phrase.h"
 #include "lib/why.h"
 
 static const struct status_database *
@@ -69,7 +70,7 @@ name_or_id(const char *name, int64_t id, char buf[32])
 {
 	if (name[0] != '\0')
 		return name;
-	snprintf(buf, 32, "node %" PRId64, id);
+	phrase_set(buf, 32, "node %" PRId64, id);
 	return buf;
 }
 

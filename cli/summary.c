@@ -8,6 +8,7 @@
 
 #include "cli/language.h"
 #include "cli/output.h"
+#include "lib/phrase.h"
 
 void
 summary_add(struct summary *summary, const char *label, const char *format, ...)
@@ -18,7 +19,8 @@ summary_add(struct summary *summary, const char *label, const char *format, ...)
 		return;
 	summary->lines[summary->nlines].label = label;
 	va_start(ap, format);
-	vsnprintf(summary->lines[summary->nlines++].text, WHY_MAX, format, ap);
+	phrase_vset(
+	    summary->lines[summary->nlines++].text, WHY_MAX, format, ap);
 	va_end(ap);
 }
 
@@ -33,13 +35,13 @@ summary_print(const struct summary *summary, FILE *out)
 	fputc('\n', out);
 	for (unsigned i = 0; i < summary->nlines; i++) {
 		const char *label = summary->lines[i].label;
-		const char *text = summary->lines[i].text;
+		const char *text =
+		    language_translate(out, summary->lines[i].text);
 
 		fprintf(out, "  %s:%*s", language_translate(out, label),
 		    width - language_width(out, label) + 1, "");
 		/* A list of items.h begins with a blank. */
-		output_line(
-		    out, language_translate(out, text + strspn(text, " ")));
+		output_line(out, text + strspn(text, " "));
 	}
 	fputc('\n', out);
 }

@@ -4,6 +4,8 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "cli/language.h"
+#include "lib/phrase.h"
 #include "lib/text.h"
 
 void
@@ -30,7 +32,7 @@ table_set(struct table *table, size_t column, const char *format, ...)
 	if (table->nrows == 0 || column >= table->ncolumns)
 		return;
 	va_start(ap, format);
-	(void)vsnprintf(table->cells[table->nrows - 1][column].text,
+	(void)phrase_vset(table->cells[table->nrows - 1][column].text,
 	    TABLE_CELL_MAX, format, ap);
 	va_end(ap);
 }
@@ -67,31 +69,26 @@ table_mark_changes(
 	}
 }
 
-/* Counts the characters, not the bytes, of UTF-8 text. */
 static size_t
-width_of(const char *text)
+width_of(const char *text, FILE *out)
 {
-	size_t width = 0;
-
-	for (; *text != '\0'; text++)
-		width += ((unsigned char)*text & 0xc0) != 0x80;
-	return width;
+	return (size_t)language_width(out, text);
 }
 
 /* Returns 0 for an empty column. */
 static size_t
-column_width(const struct table *table, size_t column)
+column_width(const struct table *table, size_t column, FILE *out)
 {
 	size_t widest = 0;
 
 	for (size_t row = 0; row < table->nrows; row++) {
-		size_t width = width_of(table->cells[row][column].text);
+		size_t width = width_of(table->cells[row][column].text, out);
 
 		widest = width > widest ? width : widest;
 	}
-	if (widest == 0 || width_of(table->heads[column]) < widest)
+	if (widest == 0 || width_of(table->heads[column], out) < widest)
 		return widest;
-	return width_of(table->heads[column]);
+	return width_of(table->heads[column], out);
 }
 
 /* Writes padding only when more text follows, so that no line ends with
@@ -116,7 +113,7 @@ print_row(const struct table_cell cells[], const struct table_layout *layout,
 			fprintf(out, "%*s", (int)padding, "");
 			output_text(
 			    out, cell->text, cell->color, cell->is_changed);
-			printed += padding + width_of(cell->text);
+			printed += padding + width_of(cell->text, out);
 		}
 		start += layout->widths[column] + 2;
 	}
@@ -131,7 +128,7 @@ table_print_steady(
 
 	for (size_t i = 0; i < table->ncolumns; i++) {
 		if (layout->widths[i] == 0)
-			layout->widths[i] = column_width(table, i);
+			layout->widths[i] = column_width(table, i, out);
 		if (layout->widths[i] < layout->reserved[i])
 			layout->widths[i] = layout->reserved[i];
 		TEXT_COPY(heads[i].text, table->heads[i]);

@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lib/phrase.h"
+
 /* Marks a truncated sentence by "..." at its end. */
 static void
 mark_cut(char text[WHY_MAX], int wanted)
@@ -24,6 +26,9 @@ why_set(struct why *why, const char *format, ...)
 	va_start(ap, format);
 	mark_cut(text, vsnprintf(text, sizeof(text), format, ap));
 	va_end(ap);
+	va_start(ap, format);
+	phrase_announce(text, 0, format, ap);
+	va_end(ap);
 	memcpy(why->text, text, strlen(text) + 1);
 }
 
@@ -36,7 +41,7 @@ why_prefix(struct why *why, const char *format, ...)
 	if (why == NULL)
 		return;
 	va_start(ap, format);
-	mark_cut(prefix, vsnprintf(prefix, sizeof(prefix), format, ap));
+	mark_cut(prefix, phrase_vset(prefix, sizeof(prefix), format, ap));
 	va_end(ap);
 	if (why->text[0] == '\0')
 		why_set(why, "%s", prefix);

@@ -76,7 +76,7 @@ SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c keeper/promotion/de
     keeper/promotion/decide_promotion.c keeper/promotion/promotion.c keeper/record/decide_view.c \
     keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c \
     keeper/region/decide_region.c keeper/replication/decide_build.c keeper/replication/decide_refusal.c \
-    keeper/replication/decide_sync_names.c keeper/replication/rule_change.c lib/why.c
+    keeper/replication/decide_sync_names.c keeper/replication/rule_change.c lib/phrase.c lib/why.c
 $(BUILD)/small/%.o: %.c tests/sim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/sim/bounds.flags -c $< -o $@
@@ -106,7 +106,7 @@ dashboard-plot: deps-lab
 
 # Five keepers that change of whom a majority is counted.
 ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c keeper/record/decide_view.c \
-    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c lib/why.c
+    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c lib/phrase.c lib/why.c
 $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@

@@ -16,6 +16,7 @@
 #include "cli/cib.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/restore/restore_observe.h"
@@ -116,7 +117,8 @@ start_server(const struct instance *copy, struct why *why)
 {
 	bool ok;
 
-	printf("Starting a server; its log is %s/" LOG "\n", copy->datadir);
+	language_print(stdout, "Starting a server; its log is %s/" LOG "\n",
+	    copy->datadir);
 	(void)fflush(stdout);
 	/* After a reboot, another server may have that pid. */
 	(void)owner_file_remove(copy, "postmaster.pid");
@@ -137,11 +139,11 @@ open_copy(const struct instance *copy, struct why *why)
 		return false;
 	shell_words_path(copy->datadir, quoted);
 	if (geteuid() == 0)
-		printf(
+		language_print(stdout,
 		    "The copy is open for reading. As %s: gsql -h %s -p %d -d postgres\n",
 		    copy->owner, quoted, KEPT_SETTINGS_PORT);
 	else
-		printf(
+		language_print(stdout,
 		    "The copy is open for reading: gsql -h %s -p %d -d postgres\n",
 		    quoted, KEPT_SETTINGS_PORT);
 	return true;
@@ -157,7 +159,7 @@ close_copy(const struct instance *copy, struct why *why)
 	ok = server_stop_alone(copy, SERVER_STOP_CLEANLY, why);
 	progress_end();
 	if (ok)
-		printf("The copy is closed.\n");
+		language_print(stdout, "The copy is closed.\n");
 	return ok;
 }
 

@@ -12,6 +12,7 @@
 #include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
@@ -78,8 +79,8 @@ pause_set(const char *database, bool paused)
 	ok = (paused || can_stay(&selection, &why)) &&
 	     request_pause(&selection, paused, &why);
 	if (ok)
-		printf("promotions of %s are %s\n", selection.name,
-		    paused ? "paused" : "allowed");
+		language_print(stdout, "promotions of %s are %s\n",
+		    selection.name, paused ? "paused" : "allowed");
 	selection_close(&selection);
 	return ok ? 0 : output_failure(&why);
 }

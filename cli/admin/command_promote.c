@@ -8,6 +8,7 @@
 #include "cli/language.h"
 #include "cli/selection.h"
 #include "cli/subcommand.h"
+#include "lib/phrase.h"
 #include "lib/why.h"
 
 struct forcing {
@@ -53,7 +54,7 @@ describe(void *context, const struct driver_attempt *attempt,
 		break;
 	}
 	(void)fflush(stdout);
-	snprintf(question->text, sizeof(question->text),
+	phrase_set(question->text, sizeof(question->text),
 	    "Promote %s of %s? Type the name of the node:", node,
 	    selection->name);
 	question->word = node;

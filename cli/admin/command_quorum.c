@@ -25,6 +25,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "keeper/api/client.h"
+#include "lib/phrase.h"
 #include "lib/privilege.h"
 #include "lib/run.h"
 #include "lib/why.h"
@@ -194,7 +195,7 @@ print_conditions(const char *node, const struct answer *answer)
 
 	put_age(answer->heard_ms, last_seen, sizeof(last_seen));
 	put_age(answer->alone_ms, alone, sizeof(alone));
-	snprintf(line, sizeof(line),
+	phrase_set(line, sizeof(line),
 	    "%s was last heard at %s. Check the machine itself, not only the network. It must have been without power since before %s. If it ran longer, it may have served clients alone, and only it has their last commits: start it instead. If it still runs, both nodes may serve clients.",
 	    node, last_seen, alone);
 	output_line(stdout, line);
@@ -220,7 +221,7 @@ describe_confirmation(void *context, const struct driver_attempt *attempt,
 	(void)attempt, (void)step, (void)why;
 	print_conditions(node, &confirmation->answer);
 	put_age(confirmation->answer.alone_ms, alone, sizeof(alone));
-	snprintf(question->text, sizeof(question->text),
+	phrase_set(question->text, sizeof(question->text),
 	    "%s has been off since before %s? Type the name of the node:", node,
 	    alone);
 	question->word = node;
@@ -411,8 +412,9 @@ wait_until_retired(struct why *why)
 static void
 print_next_steps(const char *what)
 {
-	printf("On every other node:\n\n    gaussha quorum %s\n\n", what);
-	printf("The previous corosync.conf is saved as %s.\n",
+	language_print(
+	    stdout, "On every other node:\n\n    gaussha quorum %s\n\n", what);
+	language_print(stdout, "The previous corosync.conf is saved as %s.\n",
 	    COROSYNC_FILE_BACKUP);
 }
 
@@ -545,13 +547,13 @@ enable_device(const struct arguments *arguments)
 	if (status != 0 || arguments->dry_run)
 		return status;
 	nnodes = corosync_conf_count_nodes(after);
-	printf("The gateway %s is this node's quorum device.\n",
+	language_print(stdout, "The gateway %s is this node's quorum device.\n",
 	    arguments->gateway);
 	if (nnodes % 2 == 1)
-		printf(
+		language_print(stdout,
 		    "With %u nodes it has no vote, since a majority needs none. A primary that does not reach the gateway hands over to a standby that does.\n",
 		    nnodes);
-	snprintf(typed, sizeof(typed), "enable --gateway \"%s\" --relay %s",
+	phrase_set(typed, sizeof(typed), "enable --gateway \"%s\" --relay %s",
 	    arguments->gateway, relay);
 	print_next_steps(typed);
 	return 0;
@@ -578,7 +580,7 @@ disable_device(const struct arguments *arguments)
 
 	if (status != 0 || arguments->dry_run)
 		return status;
-	printf("This node no longer has a quorum device.\n");
+	language_print(stdout, "This node no longer has a quorum device.\n");
 	if (corosync_conf_count_nodes(after) == 2)
 		warn_of_pair();
 	print_next_steps("disable");
@@ -614,15 +616,17 @@ print_device_status(const struct arguments *arguments)
 		return output_failure(&why);
 	if (!corosync_conf_get(before, "quorum.device.gateway.address", address,
 		sizeof(address))) {
-		printf("corosync.conf has no quorum device with a gateway.\n");
+		language_print(stdout,
+		    "corosync.conf has no quorum device with a gateway.\n");
 		return 1;
 	}
-	printf("The gateway %s is the quorum device; %s\n", address,
+	language_print(stdout, "The gateway %s is the quorum device; %s\n",
+	    address,
 	    proc_daemon_runs(SERVICE, PRIVILEGE_USER) ? SERVICE " runs."
 						      : SERVICE
 		" does not run.");
 	if (!proc_daemon_runs("corosync", NULL)) {
-		printf("Corosync does not run.\n");
+		language_print(stdout, "Corosync does not run.\n");
 		return 1;
 	}
 	/* corosync-quorumtool exits with 1 without quorum, but still prints the
@@ -640,7 +644,7 @@ usage_error(const char *format, ...)
 	va_list args;
 
 	va_start(args, format);
-	vsnprintf(why.text, sizeof(why.text), format, args);
+	phrase_vset(why.text, sizeof(why.text), format, args);
 	va_end(args);
 	(void)output_failure(&why);
 	return STATUS_USAGE;

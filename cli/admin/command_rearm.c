@@ -5,6 +5,7 @@
 #include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/selection.h"
@@ -35,7 +36,7 @@ command_rearm(const struct arguments *arguments)
 	     follow_rearm(&request, STORED_S, &why);
 	progress_end();
 	if (ok)
-		printf(
+		language_print(stdout,
 		    "%s is armed: its standby takes over once, if its primary is lost\n",
 		    selection.name);
 	selection_close(&selection);

@@ -22,6 +22,7 @@
 #include "cli/subcommand.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
+#include "lib/phrase.h"
 #include "lib/run.h"
 #include "ocf/pacemaker.h"
 
@@ -280,7 +281,7 @@ ask_for_name(
     struct driver_question *question, const char *text, const char *name)
 {
 	(void)fflush(stdout);
-	snprintf(question->text, sizeof(question->text),
+	phrase_set(question->text, sizeof(question->text),
 	    "%s Type its name, %s:", text, name);
 	question->word = name;
 	question->keeps_facts = true;

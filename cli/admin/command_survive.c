@@ -28,6 +28,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/lsn.h"
 #include "keeper/api/params.h"
+#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
@@ -355,7 +356,7 @@ print_plan(const struct survive_plan *plan, const struct selection *selection,
 	language_line(stdout,
 	    "A lost node that comes back stays out of the cluster until you add it again.");
 	(void)fflush(stdout);
-	snprintf(question->text, sizeof(question->text),
+	phrase_set(question->text, sizeof(question->text),
 	    "Are these nodes off permanently: %.400s? Type yes:",
 	    plan->lost.text);
 	summary_add(
@@ -460,7 +461,8 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 	    !corosync_conf_remove_nodes(before, lost, nlost, after, why) ||
 	    !corosync_file_replace(after, why))
 		return false;
-	printf("# corosync.conf lists only %s; the previous version is %s\n",
+	language_print(stdout,
+	    "# corosync.conf lists only %s; the previous version is %s\n",
 	    plan->left.text, COROSYNC_FILE_BACKUP);
 	return true;
 }
@@ -640,7 +642,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 	case ACT_FORGET:
 		return forget_lost(plan, why);
 	case ACT_ANNOUNCE:
-		printf("The database starts ...\n");
+		language_print(stdout, "The database starts ...\n");
 		return true;
 	case ACT_FORCE:
 		return force_promotion(survival, why);
@@ -651,7 +653,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 		return false;
 	survive_note_remove();
 	if (survival->loses_failover)
-		printf(
+		language_print(stdout,
 		    "gaussha add restores the failover of %s with a second node, and undoes sync_least=0 with a third\n",
 		    survival->selection.name);
 	return true;

@@ -19,6 +19,7 @@
 #include "cli/settings/differences.h"
 #include "cli/status_lookup.h"
 #include "cli/subcommand.h"
+#include "lib/phrase.h"
 #include "lib/why.h"
 
 /* Keepers send no details while one of 0.1.0 is a member, so the oldest keeper
@@ -219,7 +220,7 @@ dry_run(const struct selection *selection, const char *to, struct why *why)
 
 	if (next == NULL)
 		return false;
-	snprintf(line, sizeof(line),
+	phrase_set(line, sizeof(line),
 	    "%s would take over from %s, and %s would be lost", next->name,
 	    primary->name,
 	    unlogged_tables_warn(selection->name, primary->name)
@@ -231,10 +232,10 @@ dry_run(const struct selection *selection, const char *to, struct why *why)
 	if (differences[0] == '\0' && differences_concern(next->name))
 		differences = "other settings";
 	if (differences[0] == '\0')
-		snprintf(line, sizeof(line), "%s does not differ from %s",
+		phrase_set(line, sizeof(line), "%s does not differ from %s",
 		    next->name, primary->name);
 	else
-		snprintf(line, sizeof(line), "%s differs from %s: %s",
+		phrase_set(line, sizeof(line), "%s differs from %s: %s",
 		    next->name, primary->name, differences);
 	output_line(stdout, line);
 	fputs(remedies, stdout);

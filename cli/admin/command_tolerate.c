@@ -409,7 +409,8 @@ act(void *context, const struct driver_step *step, struct why *why)
 		return set_timeout(change, step->target, why);
 	if (step->action == ACT_RELOAD)
 		return run_shown(reload, why);
-	puts("# Write the timers to corosync.conf on every node");
+	output_line(
+	    stdout, "# Write the timers to corosync.conf on every node");
 	(void)fflush(stdout);
 	progress_begin_logged("waiting for all nodes to use the new timers");
 	run_parts(change, "write");
@@ -434,7 +435,7 @@ show_tolerance(const struct change *change)
 	print_present(change);
 	check_observe_keeper(&keeper);
 	if (keeper.stall_ms > 0)
-		printf(
+		language_print(stdout,
 		    "The longest stall that this node has seen lasted %.1f s, at %s.\n",
 		    (double)keeper.stall_ms / 1000, keeper.stall_time);
 }

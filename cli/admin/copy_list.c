@@ -9,6 +9,7 @@
 
 #include "cli/cib.h"
 #include "cli/driver.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
@@ -188,7 +189,8 @@ print_copies(struct remote_node *const all[], unsigned nnodes)
 			 reply != NULL ? reply->copies : NULL;
 		     copy != NULL; copy = copy->next) {
 			if (ncopies++ == 0)
-				printf("%-*s  %7s  %-15s  %-7s  %s\n", width,
+				language_print(stdout,
+				    "%-*s  %7s  %-15s  %-7s  %s\n", width,
 				    "node", "size", "content", "server",
 				    "path");
 			print_copy(all[i]->name, width, copy);
@@ -224,7 +226,7 @@ copy_list_print(struct why *why)
 		}
 	progress_end();
 	if (print_copies(all, n) == 0 && nsilent == 0)
-		printf("No node has a kept copy.\n");
+		language_print(stdout, "No node has a kept copy.\n");
 	(void)fflush(stdout);
 	return nsilent == 0 || why_fail(why, "the list may be incomplete");
 }

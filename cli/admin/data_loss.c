@@ -8,6 +8,7 @@
 #include "cli/language.h"
 #include "cli/status_lookup.h"
 #include "gauss/lsn.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 enum data_loss
@@ -66,26 +67,15 @@ why_unavailable(
 }
 
 static void
-append(struct why *line, const char *text)
-{
-	size_t n = strlen(line->text);
-
-	snprintf(line->text + n, sizeof(line->text) - n, "%s", text);
-}
-
-static void
 print_member(const struct status_database *database,
     const struct status_member *member, struct why *line)
 {
 	const char *reason = why_unavailable(database, member);
 	char buf[32];
 
-	append(line, status_lookup_member_name(member, buf));
-	if (reason != NULL) {
-		append(line, " (");
-		append(line, reason);
-		append(line, ")");
-	}
+	TEXT_APPEND(line->text, "%s", status_lookup_member_name(member, buf));
+	if (reason != NULL)
+		TEXT_APPEND(line->text, " (%s)", reason);
 }
 
 /* Prints "commits of n1 are on 1 of n2, n3 (offline)": each commit was stored
@@ -111,7 +101,8 @@ print_rule(const struct status_database *database,
 		for (const struct status_member *member = group->of;
 		     member != NULL; member = member->next) {
 			print_member(database, member, &line);
-			append(&line, member->next == NULL ? "" : ", ");
+			TEXT_APPEND(
+			    line.text, "%s", member->next == NULL ? "" : ", ");
 		}
 		language_line(out, "%s", line.text);
 	}
@@ -166,8 +157,9 @@ data_loss_owners(const struct status_database *database, struct why *ret_names)
 			continue;
 		last = owner->id;
 		if (ret_names->text[0] != '\0')
-			append(ret_names, " and ");
-		append(ret_names, status_lookup_member_name(owner, buf));
+			TEXT_APPEND(ret_names->text, "%s", " and ");
+		TEXT_APPEND(ret_names->text, "%s",
+		    status_lookup_member_name(owner, buf));
 	}
 	return ret_names->text[0] != '\0';
 }

@@ -135,8 +135,9 @@ print_table(const struct listing *listing, FILE *out)
 	char a[TIME_MAX], b[TIME_MAX], c[TIME_MAX];
 
 	if (catalog->n > 0)
-		fprintf(out, "%-7s %-24s %-24s %10s  %-24s STATUS\n", "ID",
-		    "STARTED", "RESTORES FROM", "SIZE", "PROVEN");
+		output_line_format(out, "%-7s %-24s %-24s %10s  %-24s %1s",
+		    "ID", "STARTED", "RESTORES FROM", "SIZE", "PROVEN",
+		    "STATUS");
 	for (size_t i = 0; i < catalog->n; i++) {
 		const struct backup *backup = &catalog->backups[i];
 

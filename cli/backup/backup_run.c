@@ -248,8 +248,8 @@ has_new_backup(const struct backup_run *run, struct why *why)
 	if (newest == NULL || newest->start_s < run->facts.result.begun_s)
 		return why_fail(why,
 		    "gs_probackup has ended without a complete backup of the status OK");
-	printf("Backup %s of %s is made on %s, and is valid.\n", newest->id,
-	    run->database, run->facts.node);
+	language_print(stdout, "Backup %s of %s is made on %s, and is valid.\n",
+	    newest->id, run->database, run->facts.node);
 	return true;
 }
 

@@ -10,11 +10,13 @@
 #include "cli/cib.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/selection.h"
 #include "cli/subcommand.h"
 #include "cli/tool.h"
 #include "gauss/files/wal_files.h"
+#include "lib/phrase.h"
 #include "lib/text.h"
 
 static struct backup_setup setup;
@@ -112,7 +114,7 @@ turn_off(const struct arguments *arguments)
 	(void)arguments;
 	if (!store_off(&config, &why))
 		return output_failure(&why);
-	printf(
+	language_print(stdout,
 	    "The schedule is off; gaussha backup setup %s turns it on again.\n"
 	    "WAL is still archived, and is no longer deleted. To end that too:\n"
 	    "gaussha set archive_mode=off --apply\n",
@@ -205,7 +207,7 @@ command_backup(const struct arguments *arguments)
 			verb = &verbs[i];
 	if (!check_usage(verb, arguments, &why))
 		return usage_error(&why);
-	snprintf(
+	phrase_set(
 	    needs_root, sizeof(needs_root), "backup %s needs root", verb->name);
 	if (verb->run != set_up && !driver_require_root(needs_root, &why))
 		return output_failure(&why);

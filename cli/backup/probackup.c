@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cli/progress.h"
+#include "lib/phrase.h"
 #include "lib/text.h"
 
 #define THREADS_MIN 2
@@ -64,7 +65,7 @@ probackup_show_progress(void *context, const char *line)
 	(void)context;
 	if (!probackup_position_parse(line, &position))
 		return;
-	snprintf(text, sizeof(text), "gs_probackup is %s file %u of %u",
+	phrase_set(text, sizeof(text), "gs_probackup is %s file %u of %u",
 	    position.activity, position.file, position.nfiles);
 	progress_update(text, 0);
 }

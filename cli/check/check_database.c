@@ -19,6 +19,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/sessions/session.h"
+#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
@@ -523,7 +524,7 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 		"-h", rule, NULL };
 
 	if (peer->obstacle != 0) {
-		snprintf(rule, sizeof(rule),
+		phrase_set(rule, sizeof(rule),
 		    "moved line %u of pg_hba.conf below the rules for the nodes",
 		    peer->obstacle);
 		suggest_edit(at, finding, rule);

@@ -24,6 +24,11 @@ struct check_result {
 	struct findings findings;
 };
 
+/* Prints what REMOTE_COMMAND_CHECK does, but can add translations.  Since
+ * 0.8.0.
+ */
+extern const struct envelope_command check_command;
+
 /* Starts with the findings of this node, which keep their order. */
 void check_result_init(
     struct check_result *result, const char *node, const struct findings *own);

@@ -11,6 +11,7 @@
 #include "cli/check/disks.h"
 #include "cli/check/findings.h"
 #include "cli/driver.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/remote.h"
@@ -63,7 +64,10 @@ start_other_nodes(const struct check_corosync *corosync, bool is_local,
 			continue;
 		}
 		progress_begin("waiting for the keeper of %s", node->name);
-		remote_start(node, REMOTE_COMMAND_CHECK, "");
+		if (language_is_chinese(stdout))
+			remote_send(node, &check_command, NULL);
+		else
+			remote_start(node, REMOTE_COMMAND_CHECK, "");
 		progress_end();
 	}
 }
@@ -107,6 +111,16 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 	findings_print_passed(display, findings);
 }
 
+/* A node of an older release is asked again, and answers in English. */
+static void
+finish_other_node(struct remote_node *node)
+{
+	if (node->sent != NULL && !remote_receive(node) &&
+	    node->state == REMOTE_TOO_OLD)
+		remote_start(node, REMOTE_COMMAND_CHECK, "");
+	(void)remote_finish(node);
+}
+
 /* The other nodes work while this one is checked. */
 static void
 check_nodes(bool is_local, struct findings_display *display,
@@ -127,7 +141,7 @@ check_nodes(bool is_local, struct findings_display *display,
 	for (unsigned i = 0; i < nodes.n; i++) {
 		progress_begin(
 		    "waiting for the check of %s", nodes.others[i].name);
-		(void)remote_finish(&nodes.others[i]);
+		finish_other_node(&nodes.others[i]);
 		progress_end();
 		check_result_add(ret_result, &nodes.others[i]);
 	}
@@ -136,6 +150,25 @@ check_nodes(bool is_local, struct findings_display *display,
 	if (facts.cluster.is_there && acceptances_query(&accepted, &why))
 		acceptances_apply(&accepted, &ret_result->findings);
 }
+
+static bool
+serve_check(const void *arguments, struct json *data, struct why *why)
+{
+	static struct findings_display display;
+	static struct check_result result;
+
+	(void)arguments, (void)data, (void)why;
+	display.out = stdout;
+	check_nodes(true, &display, &result);
+	puts(check_result_json(&result));
+	return true;
+}
+
+const struct envelope_command check_command = {
+	.name = "check",
+	.timeout_s = 120,
+	.serve = serve_check,
+};
 
 int
 command_check(const struct arguments *arguments)

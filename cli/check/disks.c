@@ -8,6 +8,7 @@
 #include "cli/check/findings.h"
 #include "cli/output.h"
 #include "lib/own_files.h"
+#include "lib/phrase.h"
 
 #define NEARLY_FULL_PERCENT 95
 
@@ -101,7 +102,7 @@ disks_print(FILE *out)
 	findings.n = 0;
 	disks_check(&findings);
 	for (unsigned i = 0; i < findings.n; i++) {
-		snprintf(line, sizeof(line), "%s. Run %s",
+		phrase_set(line, sizeof(line), "%s. Run %s",
 		    findings.list[i].what.text, findings.list[i].remedy);
 		output_line(out, line);
 	}

@@ -3,11 +3,14 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "cli/check/check_result.h"
+#include "cli/finding_pages.h"
 #include "cli/items.h"
 #include "cli/language.h"
 #include "cli/output.h"
+#include "lib/phrase.h"
 #include "lib/shell_words.h"
 
 void
@@ -37,17 +40,24 @@ print_finding(const struct finding *finding, bool has_color, FILE *out)
 {
 	enum color color = has_color ? colors[finding->severity] : COLOR_NONE;
 	const char *severity = findings_severity(finding->severity);
+	const struct finding_row *substitute = finding_pages_substitute(
+	    finding->id, finding->node, finding->what.text, out);
 
 	output_begin_color(out, color, false);
 	fprintf(out, "%s%*s", language_translate(out, severity),
 	    8 - language_width(out, severity), "");
 	output_end_color(out, color, false);
-	output_line_format(out, " %-10s %s", finding->subject,
-	    language_translate(out, finding->what.text));
-	if (finding->remedy[0] != '\0')
-		output_line_format(out, "         %s %s",
-		    language_translate(out, "type:"),
-		    language_translate(out, finding->remedy));
+	fputc(' ', out);
+	output_text(out, finding->subject, COLOR_NONE, false);
+	fprintf(out, "%*s ", MAX(10 - language_width(out, finding->subject), 0),
+	    "");
+	finding_pages_print_line(finding->id,
+	    substitute != NULL ? substitute->meaning : finding->what.text, out);
+	if (substitute != NULL)
+		finding_pages_print_rest(
+		    substitute, finding->what.text, finding->remedy, 9, out);
+	else if (finding->remedy[0] != '\0')
+		output_line_format(out, "         type: %s", finding->remedy);
 }
 
 void
@@ -96,12 +106,8 @@ print_with_nodes(const struct findings_display *display,
 	print_finding(finding, display->has_color, display->out);
 	if (reporters != 0 && result->nnodes > 1 &&
 	    (display->is_terminal || reporters != result->checked))
-		output_line_format(display->out, "         %s %s",
-		    language_translate(display->out, "reported by:"),
+		output_line_format(display->out, "         reported by: %s",
 		    check_result_names(result, reporters));
-	/* Scripts keep the released lines, and find the id in the JSON. */
-	if (display->is_terminal && finding->id[0] != '\0')
-		language_line(display->out, "         id: %s", finding->id);
 }
 
 static void
@@ -151,11 +157,10 @@ print_totals(
 					   : COLOR_GOOD;
 	char line[64];
 
-	snprintf(line, sizeof(line), "%u fault%s, %u warning%s", nfaults,
+	phrase_set(line, sizeof(line), "%u fault%s, %u warning%s", nfaults,
 	    nfaults == 1 ? "" : "s", nwarnings, nwarnings == 1 ? "" : "s");
-	output_line_in_color(display->out,
-	    language_translate(display->out, line),
-	    display->has_color ? color : COLOR_NONE, false);
+	output_line_in_color(
+	    display->out, line, display->has_color ? color : COLOR_NONE, false);
 }
 
 void

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
@@ -250,7 +251,7 @@ decide_fitness_start(
 		snprintf(program, sizeof(program), "%s/bin/%s",
 		    trial->gausshome, trial->program);
 	else
-		snprintf(program, sizeof(program),
+		phrase_set(program, sizeof(program),
 		    "%s in the owner's login shell", trial->program);
 	if (trial->is_absent)
 		findings_add(findings, SEVERITY_FAULT, "database",

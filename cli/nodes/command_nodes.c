@@ -58,7 +58,8 @@ drop_token(const char *node, struct why *why)
 	struct pcsd_host host;
 	char output[1024];
 
-	printf("# Another server has the address of %s\npcs host deauth %s\n",
+	language_print(stdout,
+	    "# Another server has the address of %s\npcs host deauth %s\n",
 	    node, node);
 	(void)fflush(stdout);
 	progress_begin_logged("waiting for pcs host deauth");
@@ -335,7 +336,8 @@ conclude(const struct change *it)
 		nodes_change_warn_of_keys();
 	if (request->joins)
 		backup_setup_warn_of_node(it->facts.node.name);
-	printf("%s %s. The cluster has %u nodes.\n", it->facts.node.name,
+	language_print(stdout, "%s %s. The cluster has %u nodes.\n",
+	    it->facts.node.name,
 	    request->joins ? "has joined and can take over" : "is removed",
 	    it->facts.nothers + request->joins);
 }
@@ -391,10 +393,11 @@ nodes_change(const struct arguments *arguments,
 		return NODES_DONE;
 	if (!change.has_begun)
 		return NODES_REFUSED;
-	puts(
+	output_line(stdout,
 	    "# Solve the problem below, and type the same command again to continue.");
 	if (request->joins && change.facts.nothers > 1)
-		printf("# To go back instead: gaussha remove %s --apply\n",
+		language_print(stdout,
+		    "# To go back instead: gaussha remove %s --apply\n",
 		    change.facts.node.name);
 	(void)fflush(stdout);
 	return NODES_FAILED;

@@ -281,12 +281,12 @@ static void
 print_removal(
     const struct replace_plan *plan, const struct replace_options *options)
 {
-	printf(
+	language_print(stdout,
 	    "%s (%s) replaces %s (%s).\n\n# On a remaining node, as root, or with --apply:\n",
 	    options->new, plan->to, options->old,
 	    options->is_removed ? "no longer in corosync.conf" : plan->from);
 	print_steps(options->is_removed ? &plan->rest : &plan->removal);
-	printf(
+	language_print(stdout,
 	    "# and replconninfo and pg_hba.conf name %s on all remaining nodes%s.\n",
 	    plan->to, plan->is_filtered ? " once it has joined" : "");
 }
@@ -295,11 +295,11 @@ static void
 print_rest(
     const struct replace_plan *plan, const struct replace_options *options)
 {
-	printf(
+	language_print(stdout,
 	    "\n# On %s, with GaussHA installed, as root.  Without openGauss: --archive FILE\ngaussha prepare\n\n# Then here, as root:\n",
 	    options->new);
 	print_steps(&plan->last);
-	printf(
+	language_print(stdout,
 	    "# %s copies the database from the primary.\n"
 	    "# Instead of the two pcs commands, this one checks %s first and waits for it:\n"
 	    "#     gaussha replace %s %s --addr \"%s\" --apply --password-file FILE\n\n",
@@ -568,7 +568,7 @@ finish_replacement(const struct removal *it, struct why *why)
 {
 	enum nodes_result result;
 
-	printf("\n# %s is removed.\n", it->options.old);
+	language_print(stdout, "\n# %s is removed.\n", it->options.old);
 	(void)fflush(stdout);
 	result = add_node(it->arguments, it->password, why);
 	if (result != NODES_REFUSED)
@@ -576,7 +576,7 @@ finish_replacement(const struct removal *it, struct why *why)
 	why_prefix(why, "%s is not added yet", it->options.new);
 	if (it->arguments->password_file[0] != '\0')
 		return false;
-	printf("# %s.\n", why->text);
+	language_print(stdout, "# %s.\n", why->text);
 	print_rest(&it->plan, &it->options);
 	return true;
 }
@@ -600,7 +600,7 @@ add_or_advise(const struct removal *it, struct why *why)
 		return finish_replacement(it, why);
 	print_rest(&it->plan, &it->options);
 	if (adds_node(arguments))
-		printf(
+		language_print(stdout,
 		    "# With --apply, this command also adds %s if it is prepared.\n",
 		    it->options.new);
 	return true;

@@ -15,6 +15,7 @@
 #include "cli/corosync_settings.h"
 #include "cli/driver.h"
 #include "cli/files.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/report/report_node.h"
@@ -22,6 +23,7 @@
 #include "cli/report/report_peers.h"
 #include "cli/subcommand.h"
 #include "cli/tool.h"
+#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/tree.h"
@@ -184,7 +186,7 @@ summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 	char from[TIME_SPAN_TEXT_MAX], to[TIME_SPAN_TEXT_MAX], line[1024];
 	bool is_complete = true;
 
-	fprintf(out, "Logs from %s to %s\nNodes: %s",
+	language_print(out, "Logs from %s to %s\nNodes: %s",
 	    time_span_text(span.from, from), time_span_text(span.to, to),
 	    peers->self.name);
 	for (unsigned i = 0; i < peers->n; i++)
@@ -196,16 +198,16 @@ summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 
 		if (peer->why.text[0] == '\0')
 			continue;
-		snprintf(line, sizeof(line), "Missing: %s: %s", peer->name,
+		phrase_set(line, sizeof(line), "Missing: %s: %s", peer->name,
 		    peer->why.text);
 		output_line(out, line);
 		is_complete = false;
 	}
 	if (!is_complete)
-		fputs(
-		    "On each missing node, run: gaussha report --local\n", out);
-	fputs("NODE/notes.txt lists what could not be collected on a node.\n",
-	    out);
+		language_print(
+		    out, "On each missing node, run: gaussha report --local\n");
+	language_print(out,
+	    "NODE/notes.txt lists what could not be collected on a node.\n");
 }
 
 static bool
@@ -276,7 +278,7 @@ command_report(const struct arguments *arguments)
 	if (!ok)
 		return output_failure(&why);
 	summarize(stdout, &peers, span);
-	printf(
+	language_print(stdout,
 	    "Known kinds of passwords and keys are removed. Others can remain, and logs can\n"
 	    "contain SQL and its data: read the report before you share it.\n"
 	    "The report is %s\n",

@@ -27,6 +27,7 @@
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
+#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 
@@ -69,7 +70,8 @@ stop_everywhere(const struct restore *restore, struct why *why)
 		clone_of(restore), STOP_WAIT, NULL };
 	bool ok;
 
-	printf("Stopping %s on all nodes\n", restore->resource.name);
+	language_print(
+	    stdout, "Stopping %s on all nodes\n", restore->resource.name);
 	progress_begin_logged(
 	    "waiting for all nodes to write their data and stop");
 	ok = run_step(argv, why);
@@ -294,7 +296,7 @@ fill_question(
 	const char *last_commit = state->result.log.last_commit;
 	struct summary *summary = &question->summary;
 
-	snprintf(question->text, sizeof(question->text),
+	phrase_set(question->text, sizeof(question->text),
 	    "Restore %s on all nodes? Type the name of this node, %s:",
 	    restore->resource.name, restore->node);
 	question->word = restore->node;

@@ -6,6 +6,7 @@
 
 #include "cli/admin/switch_over.h"
 #include "cli/driver.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/pacemaker_state.h"
 #include "cli/restore/restore_observe.h"
@@ -168,7 +169,7 @@ print_kept(const struct restore *restore, const struct status_node *node)
 	case COPY_UNKNOWN:
 		kept_directory_name(
 		    restore->present.datadir, restore->mark.time_s, path);
-		printf(
+		language_print(stdout,
 		    "%s: %sif there is room, its former data is kept in %s\n",
 		    name, runs ? "" : "is rebuilt later; ", path);
 		break;
@@ -177,7 +178,7 @@ print_kept(const struct restore *restore, const struct status_node *node)
 		    stdout, "%s: its former data is in %s", name, value);
 		break;
 	case COPY_IMPOSSIBLE:
-		printf(
+		language_print(stdout,
 		    "%s: its former data could not be kept; its log says why\n",
 		    name);
 		break;

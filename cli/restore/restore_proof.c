@@ -14,6 +14,7 @@
 #include "cli/driver.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/restore/decide_proof.h"
 #include "cli/restore/restore_last_wal.h"
@@ -156,7 +157,8 @@ recover_and_read(struct proof *proof, struct why *why)
 	    !has_reached(proof, why) ||
 	    !restore_verify(&unpacked->restored, &counts, why))
 		return false;
-	printf("%u tables and their indexes were read, in %u databases.\n",
+	language_print(stdout,
+	    "%u tables and their indexes were read, in %u databases.\n",
 	    counts.ntables, counts.ndatabases);
 	return true;
 }
@@ -324,7 +326,7 @@ restore_proof_trial(
 		why_prefix(why, "the trial has failed");
 		return false;
 	}
-	printf(
+	language_print(stdout,
 	    "The trial has succeeded in %lld s: the backup %s and the archive restore %s to %s.\n",
 	    (long long)time(NULL) - order->now_s + 1,
 	    proof.restore.source.backup.id, proof.restore.resource.name,

@@ -10,6 +10,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "cli/language.h"
 #include "cli/progress.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_result.h"
@@ -26,6 +27,7 @@
 #include "gauss/programs/server_start.h"
 #include "gauss/programs/server_stop.h"
 #include "gauss/sessions/session.h"
+#include "lib/phrase.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -320,7 +322,7 @@ show_position(const struct instance *instance, struct recovery_log *log)
 	restore_result_follow_log(instance, log);
 	if (strcmp(before, log->last_wal) == 0)
 		return false;
-	snprintf(position, sizeof(position),
+	phrase_set(position, sizeof(position),
 	    "waiting for the backup to replay the WAL file %s", log->last_wal);
 	progress_update(position, 0);
 	return true;
@@ -437,7 +439,8 @@ restore_recovery_run(const struct restore *restore, struct why *why)
 	    !save_original(instance, "postgresql.conf", why))
 		return false;
 	if (step != RECOVERY_DONE) {
-		printf("Recovering; the server's log is %s/" LOG "\n",
+		language_print(stdout,
+		    "Recovering; the server's log is %s/" LOG "\n",
 		    instance->datadir);
 		(void)fflush(stdout);
 		if (!recover_and_stop(restore, step, why))

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -360,14 +361,14 @@ restore_time_age(time_t seconds, char ret_text[RESTORE_TIME_TEXT_MAX])
 	const long s = seconds > 0 ? (long)seconds : 0;
 
 	if (s < 120)
-		snprintf(ret_text, size, "%ld s", s);
+		phrase_set(ret_text, size, "%ld s", s);
 	else if (s < HOUR_S)
-		snprintf(ret_text, size, "%ld min", s / 60);
+		phrase_set(ret_text, size, "%ld min", s / 60);
 	else if (s < 2 * DAY_S)
-		snprintf(ret_text, size, "%ld h %ld min", s / HOUR_S,
+		phrase_set(ret_text, size, "%ld h %ld min", s / HOUR_S,
 		    s % HOUR_S / 60);
 	else
-		snprintf(ret_text, size, "%ld d %ld h", s / DAY_S,
+		phrase_set(ret_text, size, "%ld d %ld h", s / DAY_S,
 		    s % DAY_S / HOUR_S);
 	return ret_text;
 }

@@ -10,6 +10,7 @@
 #include <sys/statvfs.h>
 
 #include "cli/backup/probackup.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/restore/decide_proof.h"
@@ -310,7 +311,7 @@ complete_archive(const struct restore *restore)
 	output_line_format(
 	    stdout, "The archive may lack the last WAL: %s", why.text);
 	if (!restore->order.is_trial)
-		printf("The WAL of this node is used too.\n");
+		language_print(stdout, "The WAL of this node is used too.\n");
 	return !restore->order.is_trial;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/restore/restore_result.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
+#include "lib/phrase.h"
 #include "lib/why.h"
 
 #define LOGIN_MS 300000
@@ -88,7 +89,7 @@ visit_relation(void *context, const char *const columns[])
 		return false;
 	state->last_oid = strtoul(columns[0], NULL, 10);
 	state->counts->ntables += strchr("rm", columns[2][0]) != NULL;
-	snprintf(position, sizeof(position),
+	phrase_set(position, sizeof(position),
 	    "reading table %u, in the database %.64s", state->counts->ntables,
 	    state->database);
 	progress_update(position, 0);

@@ -11,6 +11,7 @@
 #include "gauss/files/conf_file.h"
 #include "gauss/files/hba.h"
 #include "gauss/files/wal_files.h"
+#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -137,7 +138,7 @@ parse_rule(
 
 	(void)hba_edit_next(&text, ret_rule);
 	method = hba_method(ret_rule, &error);
-	snprintf(whole, sizeof(whole), "%s reject", ret_rule);
+	phrase_set(whole, sizeof(whole), "%s reject", ret_rule);
 	if (kind == CHANGE_REMOVE && hba_covers(whole, whole))
 		return true;
 	if (method != NULL && kind == CHANGE_ADD)
@@ -418,7 +419,7 @@ decide_change_explain_unit(
 {
 	char quoted[CONF_NAME_MAX + 16];
 
-	snprintf(quoted, sizeof(quoted), "parameter \"%s\"", name);
+	phrase_set(quoted, sizeof(quoted), "parameter \"%s\"", name);
 	if (unit[0] == '\0' || strstr(cause, quoted) == NULL)
 		return;
 	if (strstr(cause, "outside the valid range") != NULL)

@@ -7,6 +7,7 @@
 
 #include "cli/cib.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/remote.h"
 #include "cli/settings/change.h"
@@ -15,6 +16,7 @@
 #include "cli/status_lookup.h"
 #include "gauss/files/hazards.h"
 #include "lib/fnv1a.h"
+#include "lib/phrase.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 
@@ -63,7 +65,7 @@ print_difference(struct comparison *comparison, const char *sentence,
 		return;
 	}
 	(void)shell_words_quote(operand, quoted, sizeof(quoted));
-	snprintf(line, sizeof(line),
+	phrase_set(line, sizeof(line),
 	    "%.1500s: run gaussha %.16s %s%s%.64s --apply", sentence, command,
 	    quoted, comparison->database[0] == '\0' ? "" : " --db ",
 	    comparison->database);
@@ -246,7 +248,7 @@ compare(const struct node_files nodes[], unsigned n, bool has_settings,
 	for (unsigned i = 0; has_settings && i < n; i++)
 		compare_settings(&comparison, i);
 	if (comparison.nlines > LINES_MAX)
-		fprintf(out,
+		language_print(out,
 		    "further differences, shown when these are gone: %u\n",
 		    comparison.nlines - LINES_MAX);
 	return comparison.differing;

@@ -383,7 +383,8 @@ queue_change(struct rollout *rollout, struct why *why)
 	struct change *change = &rollout->change;
 	struct change_batch batch = change_queue_begin(nodes->database);
 
-	puts("# Queue the change for all nodes, in Pacemaker's configuration");
+	output_line(stdout,
+	    "# Queue the change for all nodes, in Pacemaker's configuration");
 	(void)fflush(stdout);
 	for (unsigned i = 0; i < nodes->n; i++) {
 		const struct settings_node *node = &nodes->all[i];

@@ -154,12 +154,10 @@ static void
 list_datadirs(const struct adopt_server *servers, unsigned n, struct why *why)
 {
 	char text[WHY_MAX] = "";
-	size_t used = 0;
 
-	for (unsigned i = 0; i < n && used < sizeof(text); i++)
-		used += (size_t)snprintf(text + used, sizeof(text) - used,
-		    "%s%s of %s", i == 0 ? "" : ", ", servers[i].datadir,
-		    servers[i].owner);
+	for (unsigned i = 0; i < n; i++)
+		TEXT_APPEND(text, "%s%s of %s", i == 0 ? "" : ", ",
+		    servers[i].datadir, servers[i].owner);
 	why_set(why, "%.400s", text);
 }
 

@@ -6,6 +6,7 @@
 
 #include "cli/setup/plan.h"
 #include "fencing/tolerance.h"
+#include "lib/phrase.h"
 
 #define HARDWARE_TOLERANCE_S 2
 #define VIRTUAL_TOLERANCE_S  5
@@ -92,7 +93,7 @@ cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
 	add_links(nodes[0].naddresses, tolerance_s, plan);
 	cluster_steps_totem(tolerance_s, plan);
 	plan->tolerance_s = tolerance_s;
-	snprintf(plan->cluster_comment, sizeof(plan->cluster_comment),
+	phrase_set(plan->cluster_comment, sizeof(plan->cluster_comment),
 	    "The cluster tolerates stalls of %u s, %s", tolerance_s, origin);
 	plan_step_last(plan)->why = plan->cluster_comment;
 }

@@ -28,6 +28,7 @@
 #include "cli/table.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
+#include "lib/phrase.h"
 
 /* The first release with the agent's parameter "release". */
 #define RELEASE_SINCE "0.2.0"
@@ -322,11 +323,10 @@ describe_release(void *state, const struct driver_attempt *attempt,
 static void
 print_undo_result(bool was_interrupted)
 {
-	fputs(
+	language_print(stdout,
 	    was_interrupted
 		? "The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n"
-		: "The database keeps running, and the cluster no longer manages it.\n",
-	    stdout);
+		: "The database keeps running, and the cluster no longer manages it.\n");
 }
 
 static bool
@@ -355,7 +355,7 @@ print_nodes(const struct adopt_facts *facts)
 	static struct table table;
 	static char line[2 * PATH_MAX + 256];
 
-	snprintf(line, sizeof(line),
+	phrase_set(line, sizeof(line),
 	    "openGauss in %s, port %u, owner %s, programs in %s",
 	    facts->instance.datadir, facts->instance.port,
 	    facts->instance.owner, facts->instance.gausshome);
@@ -386,9 +386,8 @@ static void
 print_plan(const struct plan *plan)
 {
 	if (plan->nfirst > 0) {
-		fputs(
-		    "\n# First, run these by hand, with GaussHA installed on every node; then gaussha adopt again:\n",
-		    stdout);
+		language_print(stdout,
+		    "\n# First, run these by hand, with GaussHA installed on every node; then gaussha adopt again:\n");
 		plan_print_steps(plan, 0, plan->nfirst, stdout);
 	}
 	language_print(stdout,
@@ -553,9 +552,8 @@ act_takeover(void *state, const struct driver_step *step, struct why *why)
 		return false;
 	}
 	plan_warn_cluster_watchdogs(plan->database, stdout);
-	fputs(
-	    "The cluster manages the database: \"gaussha status\" shows it, \"gaussha adopt --undo\" ends this.\n",
-	    stdout);
+	language_print(stdout,
+	    "The cluster manages the database: \"gaussha status\" shows it, \"gaussha adopt --undo\" ends this.\n");
 	return true;
 }
 

@@ -10,6 +10,7 @@
 #include "cli/interrupt.h"
 #include "cli/items.h"
 #include "cli/language.h"
+#include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/create_observe.h"
@@ -61,18 +62,18 @@ create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
     bool applies, FILE *out)
 {
 	if (plan->nsteps == 0) {
-		fputs("Nothing is left to be done: \"gaussha check\" says "
-		      "whether all is well.\n",
-		    out);
+		language_print(out,
+		    "Nothing is left to be done: \"gaussha check\" says "
+		    "whether all is well.\n");
 		return;
 	}
 	plan_print_steps(plan, 0, plan->nsteps, out);
 	/* After the steps, so that they are on the screen with the question. */
 	print_warnings(plan, facts, out);
 	if (!applies)
-		fputs("# Nothing was changed. To run these commands, repeat "
-		      "this one with --apply.\n",
-		    out);
+		language_print(out,
+		    "# Nothing was changed. To run these commands, repeat "
+		    "this one with --apply.\n");
 	(void)fflush(out);
 }
 
@@ -93,7 +94,7 @@ create_print_url(const struct create_facts *facts, FILE *out)
 	unsigned port = facts->adopt.instance.port;
 	char vip[NODE_CONF_NAME_MAX];
 
-	fputs("JDBC URL: jdbc:postgresql://", out);
+	language_print(out, "JDBC URL: jdbc:postgresql://");
 	if (items_next(&vips, vip)) {
 		print_url_host(vip, port, out);
 		fputs("/postgres\n", out);
@@ -236,8 +237,8 @@ conclude(const struct creation *it, struct why *why)
 		    "the database serves, but a standby could not take over yet; \"gaussha status\" shows when it can");
 		return false;
 	}
-	puts("The database serves, and a standby can take over. "
-	     "\"gaussha check\" says whether all is well.");
+	output_line(stdout, "The database serves, and a standby can take over. "
+			    "\"gaussha check\" says whether all is well.");
 	create_print_url(&it->facts, stdout);
 	return true;
 }
@@ -258,8 +259,9 @@ act(void *state, const struct driver_step *step, struct why *why)
 		? plan_apply_step(&it->plan, step->target - 1, why)
 		: examine_peers(it->arguments->database, &it->facts, why))
 		return true;
-	puts("# Solve what follows, and type the same command again: "
-	     "it continues at this step.");
+	output_line(stdout,
+	    "# Solve what follows, and type the same command again: "
+	    "it continues at this step.");
 	return false;
 }
 

@@ -25,6 +25,7 @@
 #include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/phrase.h"
 #include "lib/why.h"
 
 #define FILE_MAX 65536
@@ -238,7 +239,7 @@ ask_to_run(const struct import *it, struct driver_question *question)
 	plan_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
 	plan_print_access(plan, stdout);
 	warn_of_watchdog();
-	snprintf(question->text, sizeof(question->text),
+	phrase_set(question->text, sizeof(question->text),
 	    "Run these %u commands in this cluster? Type yes:",
 	    plan->nsteps - plan->nfirst);
 	summary_add(summary, "Action",

@@ -180,9 +180,10 @@ conclude(struct preparation *it, struct why *why)
 		return false;
 	if (facts->has_password && !facts->has_cluster &&
 	    it->password[0] == '\0' && isatty(STDOUT_FILENO))
-		puts(
+		output_line(stdout,
 		    "hacluster keeps its password, which must be the same on all nodes: \"passwd hacluster\" changes it.");
-	puts(decide_prepare_next(facts, &it->options));
+	language_print(
+	    stdout, "%s\n", decide_prepare_next(facts, &it->options));
 	return true;
 }
 

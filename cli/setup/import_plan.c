@@ -9,6 +9,7 @@
 #include "cli/cib.h"
 #include "cli/corosync_settings.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/decide_resources.h"
@@ -744,24 +745,22 @@ import_print_rest(const struct plan *plan, FILE *out)
 {
 	plan_print_access(plan, out);
 	if (plan->gateways[0] != '\0') {
-		fputs(
+		language_print(out,
 		    "# The gateway as quorum device, on every node whose corosync.conf does not have it\n# yet:\n"
-		    "#     gaussha quorum enable --gateway ",
-		    out);
+		    "#     gaussha quorum enable --gateway ");
 		plan_print_arg(
 		    plan->gateways + strspn(plan->gateways, " "), out);
 		fputc('\n', out);
 	}
 	if (plan->keeps_other_timers)
-		fprintf(out,
+		language_print(out,
 		    "# The cluster keeps its timers. To wait as long as MogHA did, once the database serves:\n"
 		    "#     gaussha tolerate %u --apply\n",
 		    plan->tolerance_s);
 	if (plan->has_metadatabase)
-		fputs(
+		language_print(out,
 		    "# The metadatabase needs the tables gaussha_history and gaussha_fencings,\n# doc/metadatabase.md, and its password in .pgpass of the data directory's owner,\n"
-		    "# on every node.\n",
-		    out);
+		    "# on every node.\n");
 }
 
 /* Prints each setting and what replaces it, without passwords. */
@@ -782,9 +781,8 @@ print_settings(const struct node_conf *conf, FILE *out)
 static void
 print_quorum(const char *text, FILE *out)
 {
-	fputs(
-	    "# In /etc/corosync/corosync.conf of every node, replace the section quorum with:\n",
-	    out);
+	language_print(out,
+	    "# In /etc/corosync/corosync.conf of every node, replace the section quorum with:\n");
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n");
 
@@ -796,20 +794,19 @@ print_quorum(const char *text, FILE *out)
 void
 import_print(const struct plan *plan, const struct node_conf *conf, FILE *out)
 {
-	fputs("# What replaces each setting:\n", out);
+	language_print(out, "# What replaces each setting:\n");
 	print_settings(conf, out);
 	fputc('\n', out);
 	plan_print_notes(plan, out);
-	fputs("# By hand, if there is no cluster yet:\n", out);
+	language_print(out, "# By hand, if there is no cluster yet:\n");
 	plan_print_steps(plan, 0, plan->nfirst, out);
 	if (plan->quorum[0] != '\0')
 		print_quorum(plan->quorum, out);
-	fputs(
+	language_print(out,
 	    "pcs cluster start --all\n"
 	    "pcs stonith create fence fence_gaussha\n\n"
-	    "# Then, with MogHA stopped and disabled on every node; gaussha import --apply does this:\n",
-	    out);
+	    "# Then, with MogHA stopped and disabled on every node; gaussha import --apply does this:\n");
 	plan_print_steps(plan, plan->nfirst, plan->nsteps, out);
 	import_print_rest(plan, out);
-	fputs("\n# Finally, on one node:\ngaussha check\n", out);
+	language_print(out, "\n# Finally, on one node:\ngaussha check\n");
 }

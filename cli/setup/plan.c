@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "keeper/api/params.h"
+#include "lib/phrase.h"
 #include "lib/shell_words.h"
 
 #define PASSWORD "{ od -An -N12 -tx1 /dev/urandom | tr -d ' \\n'; echo Aa@1; }"
@@ -67,7 +68,7 @@ plan_note(struct plan *plan, const char *format, ...)
 		return;
 	}
 	va_start(ap, format);
-	vsnprintf(plan->notes[plan->nnotes++].text, WHY_MAX, format, ap);
+	phrase_vset(plan->notes[plan->nnotes++].text, WHY_MAX, format, ap);
 	va_end(ap);
 }
 

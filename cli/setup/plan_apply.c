@@ -7,12 +7,14 @@
 
 #include "cli/inquiry.h"
 #include "cli/items.h"
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_print.h"
 #include "gauss/programs/server_start.h"
+#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -77,16 +79,14 @@ next_error(const char **output, char ret_error[NAMES_MAX])
 __attribute__((format(printf, 3, 4))) static void
 append_cause(char *causes, size_t size, const char *format, ...)
 {
-	size_t used = strlen(causes);
+	char cause[WHY_MAX];
 	va_list args;
 
-	if (used > 0)
-		used += (size_t)snprintf(causes + used, size - used, "; ");
-	if (used >= size)
-		return;
 	va_start(args, format);
-	vsnprintf(causes + used, size - used, format, args);
+	phrase_vset(cause, sizeof(cause), format, args);
 	va_end(args);
+	(void)text_append(
+	    causes, size, "%s%s", causes[0] == '\0' ? "" : "; ", cause);
 }
 
 /* Returns true if the error is known[k], and adds its node to the names. */
@@ -259,7 +259,7 @@ announce_step(const struct plan *plan, unsigned i)
 	if (!plan->is_printed)
 		plan_print_steps(plan, i, i + 1, stdout);
 	else if (plan->steps[i].why != NULL)
-		printf("# %s\n", plan->steps[i].why);
+		language_print(stdout, "# %s\n", plan->steps[i].why);
 	(void)fflush(stdout);
 }
 

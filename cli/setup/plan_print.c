@@ -72,26 +72,26 @@ plan_print_steps(const struct plan *plan, unsigned from, unsigned to, FILE *out)
 	struct why why;
 
 	if (!plan_check(plan, &why)) {
-		fprintf(out, "# Not printed: %s.\n", why.text);
+		language_print(out, "# Not printed: %s.\n", why.text);
 		return;
 	}
 	for (unsigned i = from; i < to; i++) {
 		const struct plan_step *step = &plan->steps[i];
 
 		if (step->why != NULL)
-			fprintf(out, "# %s\n", step->why);
+			language_print(out, "# %s\n", step->why);
 		if (step->user != NULL)
 			print_as(step, out);
 		else
 			print_command(step, out);
 		if (step->await == PLAN_AWAIT_PRIMARY)
-			fputs("# wait until \"gaussha status\" shows the "
-			      "primary\n",
-			    out);
+			language_print(out,
+			    "# wait until \"gaussha status\" shows the "
+			    "primary\n");
 		if (step->await == PLAN_AWAIT_STANDBYS)
-			fputs("# wait until \"gaussha status\" shows every "
-			      "standby as Normal\n",
-			    out);
+			language_print(out,
+			    "# wait until \"gaussha status\" shows every "
+			    "standby as Normal\n");
 	}
 }
 

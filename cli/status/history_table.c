@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "cli/language.h"
 #include "cli/output.h"
 #include "cli/table.h"
 
@@ -83,7 +84,7 @@ print_database(const struct history_database *database, FILE *out)
 
 	fprintf(out, "%s:", database->name);
 	if (promotion == NULL) {
-		fputs(" no promotion yet\n", out);
+		language_print(out, " no promotion yet\n");
 		return;
 	}
 	fputc('\n', out);
@@ -102,7 +103,8 @@ print_fallbacks(const struct history_fallback *fallback, FILE *out)
 
 	if (fallback == NULL)
 		return;
-	fputs("\nlast starts with the values from before gaussha set:\n", out);
+	language_print(
+	    out, "\nlast starts with the values from before gaussha set:\n");
 	table_begin(&table, titles, COUNT);
 	for (; fallback != NULL; fallback = fallback->next) {
 		table_row(&table);
@@ -132,7 +134,7 @@ print_fencings(const struct history_fencing *fencing, FILE *out)
 
 	if (fencing == NULL)
 		return;
-	fputs("\nfencings:\n", out);
+	language_print(out, "\nfencings:\n");
 	table_begin(&table, fencing_headings, FENCINGS_COUNT);
 	for (; fencing != NULL; fencing = fencing->next)
 		put_fencing(&table, fencing);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/cib.h"
+#include "cli/finding_pages.h"
 #include "cli/items.h"
 #include "cli/language.h"
 #include "cli/output.h"
@@ -12,7 +13,11 @@
 #include "cli/table.h"
 #include "gauss/lsn.h"
 #include "keeper/api/findings.h"
+#include "lib/phrase.h"
+#include "lib/text.h"
 #include "lib/why.h"
+
+#define DEVICE_CONDITION " if the quorum device votes for it"
 
 enum column {
 	COLUMN_NODE,
@@ -332,28 +337,26 @@ write_heading(const struct status_database *database, char *line, size_t size)
 	const struct status_node *primary = status_lookup_primary(database);
 	const char *wait = database->service.sentence;
 	char buf[32];
-	size_t n;
 
 	if (is_unmanaged(database)) {
-		snprintf(line, size, "%s: not managed by the cluster",
+		phrase_set(line, size, "%s: not managed by the cluster",
 		    database->name);
 		return;
 	}
-	n = (size_t)snprintf(line, size, "%s: %s%s, term %" PRId64,
-	    database->name,
+	phrase_set(line, size, "%s: %s%s, term %" PRId64, database->name,
 	    primary != NULL                          ? "primary "
 	    : status_lookup_follows_region(database) ? "read-only region"
 						     : "no primary",
 	    primary == NULL ? "" : status_lookup_name(primary, buf),
 	    record->term);
-	if (record->held && n < size)
-		n += (size_t)snprintf(
-		    line + n, size - n, ", promotions are paused");
-	if (record->spent && n < size)
-		n += (size_t)snprintf(line + n, size - n,
+	if (record->held)
+		text_append(line, size, ", promotions are paused");
+	if (record->spent)
+		text_append(line, size,
 		    ", has failed over and waits for gaussha rearm");
-	if (wait[0] != '\0' && n < size)
-		snprintf(line + n, size - n, ", %s", wait);
+	if (wait[0] != '\0')
+		text_append(line, size, ", %s",
+		    language_is_chinese(stdout) ? "commits wait" : wait);
 }
 
 /* The keeper uses this condition only while the device works, so it is no cause
@@ -362,7 +365,7 @@ static void
 write_forecast(const struct status_database *database, bool is_terminal,
     struct why *ret_forecast)
 {
-	static const char condition[] = " if the quorum device votes for it";
+	static const char condition[] = DEVICE_CONDITION;
 	const char *sentence = database->outlook.sentence;
 	const char *found = strstr(sentence, condition);
 
@@ -427,11 +430,27 @@ print_address(
 		output_line_format(out, "port %" PRId64, port);
 }
 
-/* Returns true if the heading or the forecast says the same. */
-static bool
-has_own_line(const struct finding_kind *kind)
+/* Returns the id for the heading or the forecast, or "".  Scripts compare these
+ * two lines, so only a terminal gets it. */
+static const char *
+id_on_terminal(const struct status_database *database, enum finding_id id,
+    const struct status_options *options)
 {
-	return kind == finding_kind(FINDING_WRITES_WAIT) ||
+	const struct status_finding *finding = database->findings;
+
+	while (
+	    finding != NULL && strcmp(finding->id, finding_kind(id)->id) != 0)
+		finding = finding->next;
+	return finding != NULL && options->is_terminal ? finding->id : "";
+}
+
+/* Returns true if the heading or the forecast says the same.  A Chinese heading
+ * does not say why commits wait. */
+static bool
+has_own_line(const struct finding_kind *kind, FILE *out)
+{
+	return (kind == finding_kind(FINDING_WRITES_WAIT) &&
+		   !language_is_chinese(out)) ||
 	       kind == finding_kind(FINDING_NO_PRIMARY) ||
 	       kind == finding_kind(FINDING_FAILOVER_UNSAFE);
 }
@@ -441,14 +460,21 @@ static void
 print_finding(const struct status_finding *finding, FILE *out)
 {
 	const struct finding_kind *kind = finding_kind_named(finding->id);
+	const struct finding_row *substitute = finding_pages_substitute(
+	    finding->id, finding->node, finding->sentence, out);
+	bool has_remedy = finding->remedy[0] != '\0' &&
+			  (kind == NULL || (kind->places & IN_REMARKS) != 0);
+	char line[WHY_MAX + REMEDY_MAX + 2];
 
-	if (finding->accepted || has_own_line(kind))
+	if (finding->accepted || has_own_line(kind, out))
 		return;
-	if (finding->remedy[0] != '\0' &&
-	    (kind == NULL || (kind->places & IN_REMARKS) != 0))
-		language_pair(out, finding->sentence, finding->remedy);
-	else
-		output_line(out, language_translate(out, finding->sentence));
+	snprintf(line, sizeof(line), "%s%s%s", finding->sentence,
+	    has_remedy ? "; " : "", has_remedy ? finding->remedy : "");
+	finding_pages_print_line(
+	    finding->id, substitute != NULL ? substitute->meaning : line, out);
+	if (substitute != NULL)
+		finding_pages_print_rest(
+		    substitute, finding->sentence, finding->remedy, 4, out);
 }
 
 /* For a status without a list of findings. */
@@ -460,9 +486,9 @@ print_remarks(const struct status_database *database, FILE *out)
 	const struct status_text *remark = database->remarks;
 
 	for (; warning != NULL; warning = warning->next)
-		output_line(out, language_translate(out, warning->sentence));
+		output_line(out, warning->sentence);
 	for (; remark != NULL; remark = remark->next)
-		output_line(out, language_translate(out, remark->text));
+		output_line(out, remark->text);
 	if (export->trouble[0] != '\0')
 		language_line(out,
 		    "the metadatabase gets no events, %ld waiting: %s",
@@ -522,7 +548,7 @@ describe_region_lag(const struct status_region *region, char *text, size_t size)
 	if (!region->has.lag_ms)
 		snprintf(text, size, ", lag unknown");
 	else
-		snprintf(text, size,
+		phrase_set(text, size,
 		    ", lag %" PRId64 " s and %s%" PRId64 " bytes",
 		    region->lag_ms / 1000,
 		    region->other_answers || region->leads ? "" : "at least ",
@@ -581,6 +607,65 @@ print_regions(const struct status_region *region, FILE *out)
 	output_line(out, lines[1].text);
 }
 
+/* Says as much of the forecast as its fields do. */
+static void
+describe_forecast(const struct status_database *database, struct why *ret_text)
+{
+	const struct status_outlook *outlook = &database->outlook;
+
+	if (status_lookup_follows_region(database))
+		why_set(ret_text, "this region follows the other one");
+	else if (status_lookup_primary(database) == NULL)
+		why_set(ret_text, "there is no primary");
+	else if (database->loss_limit.would_lose)
+		why_set(ret_text, "%s would take over, and commits may be lost",
+		    outlook->node);
+	else if (!outlook->safe || outlook->node[0] == '\0')
+		why_set(ret_text, "the next failure may stop the service");
+	else if (strstr(outlook->sentence, DEVICE_CONDITION) != NULL)
+		why_set(ret_text,
+		    "%s would take over with the quorum device's vote, nothing would be lost",
+		    outlook->node);
+	else
+		why_set(ret_text, "%s would take over, nothing would be lost",
+		    outlook->node);
+}
+
+/* The keeper's sentence is English.  A Chinese terminal quotes it if it says
+ * more than the fields. */
+static void
+print_forecast(const struct status_database *database, bool is_changed,
+    const struct status_options *options, FILE *out)
+{
+	const char *id = id_on_terminal(database, FINDING_NO_PRIMARY, options);
+	struct why forecast, known;
+
+	write_forecast(database, options->is_terminal, &forecast);
+	if (language_is_chinese(out) && database->outlook.has.safe) {
+		describe_forecast(database, &known);
+		if (strcmp(known.text, forecast.text) != 0)
+			why_set(&forecast, "%s; in its own words: \"%s\"",
+			    known.text, forecast.text);
+	}
+	output_text(out, forecast.text,
+	    options->in_color ? forecast_color(database) : COLOR_NONE,
+	    is_changed);
+	finding_pages_print_line(
+	    id[0] != '\0'
+		? id
+		: id_on_terminal(database, FINDING_FAILOVER_UNSAFE, options),
+	    "", out);
+}
+
+static void
+print_lines(const char *text, FILE *out)
+{
+	struct text_line line;
+
+	while (text_next_line(&text, &line))
+		output_line_format(out, "%.*s", (int)line.length, line.at);
+}
+
 /* before: the same database in the previous status, or NULL. */
 static void
 print_database(const struct keeper_status *status,
@@ -592,14 +677,15 @@ print_database(const struct keeper_status *status,
 	int64_t tolerance_s = status->tolerance_s;
 	static struct table table;
 	char heading[512], heading_before[512];
-	struct why forecast;
 
 	write_heading(database, heading, sizeof(heading));
 	if (before != NULL)
 		write_heading(before, heading_before, sizeof(heading_before));
-	output_line_in_color(out, heading,
+	output_text(out, heading,
 	    in_color ? heading_color(database) : COLOR_NONE,
 	    before != NULL && strcmp(heading, heading_before) != 0);
+	finding_pages_print_line(
+	    id_on_terminal(database, FINDING_WRITES_WAIT, options), "", out);
 	if (options->is_terminal)
 		print_address(database, options->cib, out);
 	put_nodes(&table, database, options);
@@ -624,13 +710,12 @@ print_database(const struct keeper_status *status,
 	print_crm_mon_hint(database, options->in_standby, out);
 	print_findings(database, out);
 	if (options->find_differences != NULL)
-		fputs(options->find_differences(status, database), out);
+		print_lines(options->find_differences(status, database), out);
 	print_survive_hint(database, out);
-	write_forecast(database, options->is_terminal, &forecast);
-	output_line_in_color(out, language_translate(out, forecast.text),
-	    in_color ? forecast_color(database) : COLOR_NONE,
+	print_forecast(database,
 	    before != NULL && strcmp(database->outlook.sentence,
-				  before->outlook.sentence) != 0);
+				  before->outlook.sentence) != 0,
+	    options, out);
 }
 
 void

@@ -234,7 +234,7 @@ run_task(struct upgrade_cluster *cluster, const char *title,
 	const char *where = node != NULL ? node->name : "all nodes";
 	bool ok;
 
-	printf("%s on %s\n", title, where);
+	language_print(stdout, "%s on %s\n", title, where);
 	(void)fflush(stdout);
 	progress_begin_logged("waiting for this step on %s", where);
 	ok = upgrade_cluster_run(cluster, node, task, state, why);
@@ -428,7 +428,7 @@ advance(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 		return false;
 	/* A repair ends as a commit does, also if it is abandoned. */
 	if (job->request.goal == GOAL_UNDO && next.phase == UPGRADE_COMMITTED) {
-		printf(
+		language_print(stdout,
 		    "THE REPAIR IS ABANDONED. Some databases may keep the old catalog, even if gaussha check finds nothing.\n"
 		    "To finish it later, unpack the archive again and run gaussha upgrade --from %u --apply.\n",
 		    next.from);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "lib/phrase.h"
 #include "lib/text.h"
 
 #define KIND(symbol, id, severity, places) { id, SEVERITY_##severity, places },
@@ -39,7 +40,7 @@ append(struct findings *findings, const struct finding_kind *kind,
 	finding->severity = kind->severity;
 	TEXT_COPY(finding->subject, subject);
 	TEXT_COPY(finding->node, node);
-	vsnprintf(finding->what.text, sizeof(finding->what.text), format, ap);
+	phrase_vset(finding->what.text, sizeof(finding->what.text), format, ap);
 	return finding;
 }
 
@@ -91,7 +92,7 @@ findings_set_remedy(struct finding *finding, const char *format, ...)
 	if (finding == NULL)
 		return;
 	va_start(ap, format);
-	vsnprintf(finding->remedy, sizeof(finding->remedy), format, ap);
+	phrase_vset(finding->remedy, sizeof(finding->remedy), format, ap);
 	va_end(ap);
 }
 

@@ -111,8 +111,8 @@ remote_command_run(
 	int fd;
 
 	if (timeout_ms == 0) {
-		why_set(why,
-		    "its GaussHA " GAUSSHA_VERSION " " REMOTE_COMMAND_UNKNOWN);
+		why_set(why, "its GaussHA %s " REMOTE_COMMAND_UNKNOWN,
+		    GAUSSHA_VERSION);
 		return -1;
 	}
 	tool.argv = command >= REMOTE_COMMAND_ENVELOPE ? envelope

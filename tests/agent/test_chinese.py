@@ -1,10 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A terminal with a Chinese locale gets Chinese, and a script never does.  test_help.py tests
 the help and the choice of the language."""
-import gettext
-import itertools
 import json
-import os
 import re
 import subprocess
 
@@ -19,7 +16,6 @@ directory, keeper = test_terminal.directory, test_terminal.keeper
 slow_import = test_terminal.slow_import
 
 CHINESE = ("env", "LANG=zh_CN.UTF-8", CLI)
-CONVERSION = re.compile(r"%(?:(\d+)\$)?(\.0)?-?([a-zA-Z%])")
 
 
 def screen_of(*words):
@@ -27,23 +23,71 @@ def screen_of(*words):
         return terminal.finish()[1]
 
 
-def set_findings(keeper, findings):
+def change_status(keeper, **members):
     path = keeper.directory / "status"
     status = json.loads(path.read_text())
-    status["databases"][0]["findings"] = [
-        {"id": "of_a_later_release", "severity": "warning", "node": "", "sentence": sentence,
-         "remedy": remedy} for sentence, remedy in findings]
+    status["databases"][0].update(members)
     path.write_text(json.dumps(status))
 
 
-def test_the_last_line_and_the_findings_are_chinese_only_on_a_terminal(keeper):
-    set_findings(keeper, [("the disk of n2 is 97 % full", "df -h   # on every node")])
-    assert screen_of("status").splitlines()[-2:] == [
-        "n2 的磁盘已用 97 %；df -h   # 在每个节点上执行", "n2 将接管（借助仲裁设备的一票），不会丢失数据"]
+def finding(name, sentence, remedy=""):
+    return {"id": name, "severity": "warning", "node": "n2", "sentence": sentence, "remedy": remedy}
+
+
+def test_a_finding_of_the_keeper_is_chinese_by_its_id_only_on_a_terminal(keeper):
+    change_status(keeper, findings=[finding("data_disk_fills", "the disk is 97 % full", "df -h")])
+    sentence, quoted, remedy, last = screen_of("status").splitlines()[-4:]
+    assert sentence == "n2：数据库的磁盘使用率达到 disk_warning [data_disk_fills]"
+    assert quoted == "    原文：“the disk is 97 % full; df -h”"
+    assert remedy.startswith("    处理：") and "释放空间" in remedy
+    assert last == "n2 将接管（借助仲裁设备的一票），不会丢失数据"
     assert screen_of("status", "--json").isascii() and screen_of("metrics").isascii()
     piped = subprocess.run([*CHINESE, "status"], env=ENVIRONMENT, capture_output=True, text=True,
                            timeout=60, check=True).stdout
     assert piped.isascii() and OUTLOOK in piped
+    assert "\nthe disk is 97 % full [data_disk_fills]\n" in piped
+
+
+def test_a_finding_of_a_later_release_stays_as_it_is(keeper):
+    change_status(keeper, findings=[finding("new_kind", "n2 is not fenced yet", "crm_mon -1")])
+    assert screen_of("status").splitlines()[-2] == "n2 is not fenced yet; crm_mon -1 [new_kind]"
+
+
+def test_a_forecast_that_says_more_than_its_fields_is_quoted(keeper):
+    sentence = "nobody could take over: n2 is being rebuilt"
+    change_status(keeper, outlook={"safe": False, "node": "n2", "sentence": sentence},
+                  findings=[finding("failover_unsafe", sentence)])
+    assert screen_of("status").splitlines()[-1] == \
+        f"下一次故障可能导致服务中断；原文：“{sentence}” [failover_unsafe]"
+
+
+def test_the_status_has_chinese_heads_above_their_columns(keeper):
+    lines = screen_of("status").splitlines()
+    assert re.match(r"db：主机 n1，任期 \d+$", lines[0])
+    heads, row = (next(line for line in lines if line.startswith(word)) for word in ("节点", "n1"))
+    assert "在线" in row
+    assert width(heads.partition("角色")[0]) == width(row.partition("Primary")[0])
+
+
+def test_a_name_that_is_a_word_of_the_catalog_is_not_translated(keeper):
+    assert screen_of("warning").startswith('gaussha: 没有 "warning" 命令')
+
+
+def test_an_error_is_chinese_with_its_causes(tmp_path):
+    assert screen_of("import", f"{tmp_path}/node.conf").endswith("：文件或目录不存在\n")
+
+
+def test_another_node_sends_translations_only_if_it_is_asked_to():
+    def lines(**language):
+        request = json.dumps({"command": "check", "arguments": {}, **language})
+        done = subprocess.run([CLI, "envelope"], input=request, env=ENVIRONMENT, timeout=120,
+                              capture_output=True, encoding="utf-8", check=True)
+        return [line for line in done.stdout.splitlines() if line]
+
+    result, translations, reply = lines(language="zh_CN")
+    assert result.isascii() and json.loads(reply)["result"] == "done"
+    assert json.loads(translations)["translations"] and not translations.isascii()
+    assert len(lines()) == len(lines(language="fr_FR")) == 2
 
 
 def test_a_summary_is_aligned_and_the_answer_is_not_translated(keeper):
@@ -58,7 +102,8 @@ def test_a_summary_is_aligned_and_the_answer_is_not_translated(keeper):
 
 def test_check_has_chinese_findings_and_totals():
     screen = screen_of("check", "--local")
-    assert re.search(r"(?m)^故障 +keeper +本节点上未运行守护进程（gausshad）\n +处理： systemctl ", screen)
+    assert re.search(r"(?m)^故障 +守护进程 +本节点上未运行守护进程（gausshad） \[keeper_silent\]\n"
+                     r" +处理：systemctl ", screen)
     assert re.search(r"\n\d+ 个故障，\d+ 个警告\n$", screen)
 
 
@@ -71,95 +116,3 @@ def test_the_warnings_of_a_plan_are_chinese_only_on_a_terminal(slow_import):
     assert "# 只有各节点能与复制端口建立新连接" in screen and "# 注意：" in screen
     assert not re.search("# (Note|Warning|WARNING)", screen), screen
     assert piped.isascii() and "# Only the nodes can open" in piped and "# Note: " in piped
-
-
-def filled(text, arguments):
-    """Like printf, for arguments that are texts."""
-    following = itertools.count(1)
-
-    def argument(found):
-        if found[3] == "%":
-            return "%"
-        value = arguments[int(found[1] or next(following)) - 1]
-        return "" if found[2] else value
-
-    return CONVERSION.sub(argument, text)
-
-
-def sample(english, chinese, name, clause):
-    """Returns a sentence of this format, and its translation.  A text after a colon at the end
-    is the clause, a pair of English and Chinese.  Other texts are names with their number."""
-    kinds = [found for found in CONVERSION.finditer(english) if found[3] != "%"]
-    shown = [found for found in CONVERSION.finditer(chinese) if found[3] != "%"]
-    dropped = {int(found[1] or i + 1) for i, found in enumerate(shown) if found[2]}
-    arguments = ["s" if i in dropped else str(i) if found[3] != "s"
-                 else "" if english[found.end():].startswith("%s") else name.format(i)
-                 for i, found in enumerate(kinds, 1)]
-    if clause is None or not english.endswith(": %s"):
-        return filled(english, arguments), filled(chinese, arguments)
-    return (filled(english, [*arguments[:-1], clause[0]]),
-            filled(chinese, [*arguments[:-1], clause["%-s" not in chinese]]))
-
-
-def formats(least_letters):
-    with open(os.path.join(os.path.dirname(CLI), "gaussha.mo"), "rb") as file:
-        catalog = gettext.GNUTranslations(file)._catalog
-    return [(english, chinese) for english, chinese in catalog.items() if "%" in english and
-            len(re.findall("[A-Za-z]", CONVERSION.sub("", english))) >= least_letters]
-
-
-def expect_translations(keeper, samples):
-    """The status prints a question mark for a newline."""
-    assert len(samples) > 50
-    wrong = []
-    for first in range(0, len(samples), 100):
-        part = samples[first:first + 100]
-        set_findings(keeper, [(english, "") for english, _ in part])
-        lines = screen_of("status").splitlines()[-len(part) - 1:-1]
-        wrong += [(english, line) for (english, chinese), line in zip(part, lines)
-                  if "".join(line.split()) != "".join(chinese.replace("\n", "?").split())]
-    assert not wrong, "\n".join(map(" -> ".join, wrong))
-
-
-FULL = "the disk of /run/lab/storage/backup is full", "/run/lab/storage/backup 所在的磁盘已满"
-FOREIGN = ["out of memory", "the size of /data/base is wrong: end of file", "/data is read-only"]
-
-
-@pytest.mark.parametrize("name", ["n{}", "/var/lib/opengauss/data{}"])
-def test_every_format_of_the_catalog_is_recognised(keeper, name):
-    expect_translations(keeper, [sample(*entry, name, FULL) for entry in formats(1)])
-
-
-def test_a_name_may_be_a_plain_word(keeper):
-    expect_translations(keeper, [sample(*entry, "alpha", None) for entry in formats(4)])
-
-
-@pytest.mark.parametrize("cause", FOREIGN)
-def test_a_foreign_cause_is_not_changed(keeper, cause):
-    expect_translations(keeper, [sample(*entry, "n{}", (cause, cause)) for entry in formats(12)
-                                 if entry[0].endswith(": %s")])
-
-
-def test_every_sentence_is_recognised_as_the_cause_of_another(keeper):
-    causes = [sample(*entry, "/data/n{}", None) for entry in formats(12) if entry[0][:3] != "%s,"
-              and re.match(r"(%[sud] )?[a-z]", entry[0])]
-    expect_translations(keeper, [(f"the last backup has failed on n1: {english}",
-                                  f"最近一次备份在 n1 上失败：{chinese}") for english, chinese in causes])
-
-
-@pytest.mark.parametrize("line", [
-    "LOG: archive command failed with exit code 1",
-    "gaussha-archive: /mnt/archive is not this database's archive: is the storage mounted?"])
-def test_a_line_of_the_servers_log_is_not_changed(keeper, line):
-    set_findings(keeper, [("n1 does not archive its WAL: 3 files wait, the first for 40 s; "
-                           f"its log has: {line}", "")])
-    sentence, _, quoted = screen_of("status").splitlines()[-2].partition("；其日志显示：")
-    assert quoted == line and "archive" not in sentence
-
-
-@pytest.mark.parametrize("sentence", [*FOREIGN, "No such file or directory",
-                                      "mount -o remount,rw /data",
-                                      "FATAL: role omm is not permitted in this mode"])
-def test_a_foreign_sentence_is_not_changed(keeper, sentence):
-    set_findings(keeper, [(sentence, "")])
-    assert screen_of("status").splitlines()[-2] == sentence

@@ -62,6 +62,16 @@ class Texts(unittest.TestCase):
         self.assertEqual(gaussha("stauts", LANG="zh").decode(),
                          'gaussha: 没有 "stauts" 命令\n您是否要执行：gaussha status\n')
 
+    def test_every_finding_is_explained_in_both_languages(self):
+        with open(f"{CHECKOUT}/keeper/api/finding_ids.h", encoding="utf-8") as file:
+            kinds = re.findall(r'ROW\(\w+, "(\w+)", (\w+)', file.read())
+        self.assertGreater(len(kinds), 200)
+        for name, severity in kinds:
+            self.assertRegex(gaussha("help", name).decode("ascii"),
+                             rf"^{name} \({severity.lower()}\)\n\n\S[^`\[]+\n$")
+            chinese = gaussha("help", name, LANG="zh_CN.GBK").decode("gbk")
+            self.assertEqual([line for line in chinese.splitlines() if line and line.isascii()], [])
+
     def test_descriptions_fit_a_terminal_with_two_columns_for_a_chinese_character(self):
         self.assertEqual(width("主机：n1"), 8)
         self.assertEqual([line for line in all_help("zh_CN.UTF-8")
@@ -101,7 +111,7 @@ class Guidance(unittest.TestCase):
                                  [f"Did you mean: gaussha {meant}"], words)
 
     def test_another_word_gets_the_way_to_the_help(self):
-        for word in ("", "xyz", "stop", "frobnicate", "状态", "s" * 5000):
+        for word in ("", "xyz", "frobnicate", "状态", "s" * 5000):
             self.assertEqual(gaussha(word).splitlines()[1:],
                              [b"To list the commands, run: gaussha help"], word)
 

@@ -1,31 +1,50 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The input is read as a catalog's file, and as a format, its translation and a
- * sentence, one on each line. */
-#include "cli/translation.h"
+/* The input is read as another node's translations, and as a catalog's entry.
+ */
+#include "cli/catalog_format.h"
 
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/formatted_texts.h"
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static char *input;
+
+static const char *
+find_entry(const char *english)
+{
+	(void)english;
+	return input;
+}
+
+static const struct catalog catalog = { find_entry, formatted_texts_find,
+	strlen };
+
+__attribute__((format(printf, 1, 2))) static void
+translate(const char *format, ...)
+{
+	char text[CATALOG_TEXT_MAX];
+	va_list ap;
+
+	va_start(ap, format);
+	(void)catalog_format(&catalog, text, format, ap);
+	va_end(ap);
+	(void)catalog_text(&catalog, text, input);
+}
 
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	struct translation_entry entries[] = { { "%s: %s", "%s: %s" },
-		{ "%u a%s", "%u b%.0s" }, { "", "" } };
-	struct translation_catalog catalog;
-	char *text = strndup((const char *)data, size), *rest = text, out[256];
+	static bool is_open;
 
-	if (translation_parse((const char *)data, size, &catalog)) {
-		(void)translation_make(&catalog, "1 a: b", out, sizeof(out));
-		free(catalog.entries);
+	is_open = is_open || formatted_texts_open();
+	input = strndup((const char *)data, size);
+	if (is_open && input != NULL) {
+		formatted_texts_parse(input, formatted_texts_add);
+		translate("df %s   # %-9s has %u", input, input, 1u);
 	}
-	entries[2].english = strsep(&rest, "\n");
-	entries[2].translated = strsep(&rest, "\n");
-	catalog = (struct translation_catalog){ 3, entries };
-	if (rest != NULL)
-		(void)translation_make(&catalog, rest, out, sizeof(out));
-	free(text);
+	free(input);
 	return 0;
 }

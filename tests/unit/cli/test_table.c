@@ -58,13 +58,13 @@ no_line_ends_with_a_blank(void)
 }
 
 static void
-a_character_of_many_bytes_is_one_wide(void)
+a_chinese_character_is_two_columns_wide(void)
 {
 	table_begin(&table, heads, 3);
 	table_row(&table);
 	table_set(&table, 0, "\xe5\x8c\x97\xe4\xba\xac");
 	table_set(&table, 1, "b");
-	CHECK(prints("A   LONG\n\xe5\x8c\x97\xe4\xba\xac  b\n"));
+	CHECK(prints("A     LONG\n\xe5\x8c\x97\xe4\xba\xac  b\n"));
 }
 
 static void
@@ -93,5 +93,5 @@ more_than_fits_is_cut(void)
 }
 
 CHECK_CASES(columns_are_as_wide_as_what_is_in_them, an_empty_column_is_left_out,
-    no_line_ends_with_a_blank, a_character_of_many_bytes_is_one_wide,
+    no_line_ends_with_a_blank, a_chinese_character_is_two_columns_wide,
     nothing_steers_the_terminal, more_than_fits_is_cut)

@@ -72,14 +72,14 @@ an_accepted_warning_is_neither_shown_nor_counted(void)
 	findings_print_result(&display, &result);
 	fclose(display.out);
 	CHECK_STR(shown, "ok       accepted   clock\n"
-			 "fault    pacemaker  no fencing\n"
+			 "fault    pacemaker  no fencing [fencing_off]\n"
 			 "warning  db         of an older keeper\n"
 			 "1 fault, 1 warning\n");
 	display.out = fmemopen(shown, sizeof(shown), "w");
 	display.is_terminal = true;
 	findings_print_result(&display, &result);
 	fclose(display.out);
-	CHECK_HAS(shown, "no fencing\n         id: fencing_off\n");
+	CHECK_HAS(shown, "no fencing [fencing_off]\n");
 	CHECK_HAS(check_result_json(&result), "{\"faults\":1,\"warnings\":1,");
 	CHECK_HAS(check_result_json(&result), "\"accepted\":true");
 }

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * phrase.h - formats a text that a person may read.
+ *
+ * The buffer always gets English, so it may be stored, logged and compared.  A
+ * program that shows another language sets an observer, which also sees the
+ * format and its arguments: cli/language.h.
+ */
+#ifndef LIB_PHRASE_H
+#define LIB_PHRASE_H
+
+#include <stdarg.h>
+#include <stddef.h>
+
+/* The first nkept bytes of the text were there before; the rest was made from
+ * the format, and may have been cut. */
+typedef void phrase_observer(
+    const char *text, size_t nkept, const char *format, va_list ap);
+
+void phrase_observe(phrase_observer *observer);
+
+/* As snprintf() and vsnprintf(). */
+int phrase_set(char *text, size_t size, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+int phrase_vset(char *text, size_t size, const char *format, va_list ap)
+    __attribute__((format(printf, 3, 0)));
+
+/* Calls the observer, for a function that formats by itself.  Keeps errno. */
+void phrase_announce(
+    const char *text, size_t nkept, const char *format, va_list ap);
+
+#endif
