@@ -479,7 +479,7 @@ check_whole(unsigned nnodes)
 static void
 a_pair_grows_to_nine_and_shrinks(void)
 {
-	char operand[32];
+	static char operand[32];
 
 	begin(2, true);
 	arguments.operand = operand;
