@@ -129,16 +129,20 @@ set_mark(struct restore *restore, struct why *why)
 	return false;
 }
 
+/* openGauss may replay another server's files and then continue with the
+ * cluster's, so the mark alone does not rule them out. */
 static bool
 has_reached(struct proof *proof, struct why *why)
 {
 	const struct restore_result *result = &proof->result;
+	const bool has_mark = proof->restore.order.point[0] != '\0';
 
-	if (proof->restore.order.point[0] == '\0') {
+	if (!has_mark) {
 		restore_result_print(result);
 		(void)fflush(stdout);
-		return decide_restore_reached(&result->facts, why);
 	}
+	if (!has_mark || result->facts.displaced[0] != '\0')
+		return decide_restore_reached(&result->facts, why);
 	return result->facts.has_stopped ||
 	       why_fail(why,
 		   "the archive does not lead to the primary's present WAL: the replay ended at the file %s, so a file there is missing, damaged, or from another server",

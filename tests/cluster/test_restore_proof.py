@@ -65,8 +65,8 @@ class ProofCase(Kept):
                         f"gs_probackup backup {CATALOG} -b FULL -h {database.SOCKETS} -p {database.PORT} "
                         f"-d postgres {options} >&2; ls -d {SHARED}/backup/backups/db/*/ | tail -1")
 
-    def archive_row(self, value):
-        name = self.sql(f"insert into orders values ({value})", "select pg_xlogfile_name(pg_switch_xlog())")
+    def archive_commit(self):
+        name = self.sql("select txid_current()", "select pg_xlogfile_name(pg_switch_xlog())").split()[-1]
         self.lab.wait_until(lambda: self.own("n1", f"ls {ARCHIVE}").count(name), LONG_S, "it is archived")
 
     def leftovers(self, node):
@@ -114,11 +114,11 @@ class RestoreProof(ProofCase):
 
     def step_the_wal_of_a_copy_fails_the_trial(self):
         node = self.standby()
-        for value in range(4):
-            self.archive_row(value)
+        for _ in range(4):
+            self.archive_commit()
         self.write_on_a_copy(node)
         said = self.gaussha("restore", "--trial", status=1)
-        self.assertIn("the archive does not lead to the primary's present WAL", said)
+        self.assertRegex(said, "another server|the recovery has failed: PANIC")
         self.assertIn("restored log file", self.own(node, "cat " + re.search(r"; see (\S+)", said)[1]))
         if not database.is_double(self.lab):
             self.assertIn("was displaced without a failover or restore",
