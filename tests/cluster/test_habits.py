@@ -4,6 +4,7 @@ import pytest
 
 from tests.harness.database import DATADIR, sql
 from tests.harness.kept import Bed
+from tests.lab.cluster import GATEWAY
 
 pytestmark = pytest.mark.rotating
 
@@ -69,7 +70,7 @@ class Habits(Bed):
     def test_a_dry_run_changes_nothing(self):
         before = self.stage.postmaster(self.primary), self.stage.postmaster(self.standby)
         for words in (["pause"], ["rebuild", self.standby], ["stop", "--yes"],
-                      ["quorum", "disable"], ["accept", "single_link"], ["tolerate", "30"], ["backup", "now"]):
+                      ["quorum", "enable", "--gateway", GATEWAY], ["accept", "single_link"], ["tolerate", "30"], ["backup", "now"]):
             self.assertIn("Nothing was changed", self.gaussha(self.primary, *words, "--dry-run"), words)
         self.assertEqual((self.stage.postmaster(self.primary), self.stage.postmaster(self.standby)), before)
         self.assertIn("would take over", self.gaussha(self.primary, "status"))
