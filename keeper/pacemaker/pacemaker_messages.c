@@ -282,6 +282,7 @@ on_daemon_exit(void *context)
 
 	stop_watching(keeper, one);
 	one->pid = 0;
+	one->has_exited = true;
 	one->searched_at = keeper_now(keeper);
 	log_info(
 	    "Pacemaker's %s was restarted and forgot the attributes of this node: they are set again",
@@ -291,13 +292,17 @@ on_daemon_exit(void *context)
 
 /* If the process cannot be watched, a restart shows as a new process id. */
 static void
-find_daemon(const struct keeper *keeper, struct pacemaker_daemon *one)
+find_daemon(struct keeper *keeper, struct pacemaker_daemon *one)
 {
 	const struct keeper_io *io = keeper->io;
 	pid_t pid = io->proc_find_daemon(one->name, PACEMAKER_USER, NULL);
 
 	if (pid != 0 && one->pid != 0 && pid != one->pid)
 		on_daemon_exit(one);
+	/* Another process may have got the attributes, and ended unseen. */
+	else if (pid != 0 && one->has_exited)
+		repeat_attributes(keeper, one->is_controller);
+	one->has_exited &= pid == 0;
 	one->pid = pid;
 	one->fd = pid == 0 ? -1 : io->process_watch(pid);
 	if (one->fd >= 0 && !io->loop_watch(one->fd, on_daemon_exit, one)) {

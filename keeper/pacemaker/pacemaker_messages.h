@@ -85,6 +85,7 @@ struct pacemaker_daemon {
 	pid_t pid; /* of the last process seen */
 	int fd; /* becomes readable when the process exits; -1: not found yet */
 	struct moment searched_at;
+	bool has_exited; /* and no successor is known yet */
 };
 
 void pacemaker_watch_init(struct keeper *keeper);

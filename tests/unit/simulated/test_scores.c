@@ -60,6 +60,27 @@ a_promotion_is_overdue_sooner_if_commits_have_waited_before(void)
 	script_run(&config, lose_primary_after_commits_have_waited);
 }
 
+static void
+crash_attribute_manager_twice(void)
+{
+	struct node *standby = cast.standbys[0];
+
+	world_pass(5000);
+	pacemaker_crash_attrd(standby);
+	world_pass(400);
+	pacemaker_crash_attrd(standby);
+	world_pass(2000);
+	CHECK_GE(standby->resource.score, 0);
+}
+
+static void
+a_score_returns_after_two_quick_crashes_of_the_attribute_manager(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, crash_attribute_manager_twice);
+}
+
 static int64_t primary_off_ms;
 
 /* The judge notices a score that the remaining standby keeps. */
@@ -94,6 +115,7 @@ a_standby_keeps_no_score_while_its_witness_is_down(void)
 		script_run(&config, lose_primary_and_witness);
 }
 
-CHECK_CASES(changes_of_other_attributes_do_not_postpone_a_first_score,
+CHECK_CASES(a_score_returns_after_two_quick_crashes_of_the_attribute_manager,
+    changes_of_other_attributes_do_not_postpone_a_first_score,
     a_promotion_is_overdue_sooner_if_commits_have_waited_before,
     a_standby_keeps_no_score_while_its_witness_is_down)
