@@ -75,7 +75,7 @@ region_grant_offer(const struct database *database,
 /* A switch is given up this long after the primary has stopped. */
 #define STOPPED_MS 8000
 #define READY_MS   10000 /* then a switch does not wait for cascades */
-#define VETOED_MS  25000 /* then it does not wait for the other region */
+#define WAITING_MS 25000 /* by then the primary has removed its score */
 #define AGAIN_MS   200
 #define HURRY_MS   20000
 #define RENEW_MS   30000 /* the deadline of that grant, and its interval */
@@ -349,9 +349,11 @@ advance_switch(
 		       : facts.has_primary && !facts.is_reporting) {
 		give_up_switch(database,
 		    "the other region does not answer, or lacks commits");
-	} else if (veto != NULL && !moment_is_set(state->stopped_at) &&
-		   lasted_ms >= VETOED_MS) {
-		give_up_switch(database, veto);
+	} else if (!moment_is_set(state->stopped_at) &&
+		   lasted_ms >= WAITING_MS &&
+		   (old->report.region & REPORT_REGION_GIVES_WAY) == 0) {
+		give_up_switch(database,
+		    veto != NULL ? veto : "the primary does not give way");
 	} else if (has_stopped && !facts.has_primary &&
 		   moment_between_ms(state->tried_at, now) >= AGAIN_MS &&
 		   find_prover(database, now) == database->self) {

@@ -360,6 +360,28 @@ a_switch_does_not_wait_for_long_for_a_leader_without_a_stream(void)
 	run_one_seed(end_stream_of_leader_during_switch);
 }
 
+/* No group delivers meanwhile, so the others do not see the keeper leave. */
+static void
+restart_keeper_of_primary_during_switch(void)
+{
+	world_pass(3000);
+	order(cast.primary->bit, REQUEST_REGION_SWITCH);
+	world_pass(100);
+	cast.standbys[0]->side = 1;
+	world_pass(300);
+	node_kill_keeper(cast.primary, 0);
+	world_pass(1200);
+	faults_heal();
+	world_pass(30000);
+	CHECK(script_primary_lives() && have_standbys_scores());
+}
+
+static void
+a_switch_that_the_primary_has_forgotten_ends_soon(void)
+{
+	run_one_seed(restart_keeper_of_primary_during_switch);
+}
+
 static void
 lose_monitor_of_leader(void)
 {
@@ -781,6 +803,7 @@ CHECK_CASES(the_region_that_follows_reports_that_the_other_has_no_primary,
     a_switch_to_a_region_that_lacks_commits_is_given_up,
     a_switch_that_one_keeper_gives_up_ends_on_all_nodes,
     a_switch_does_not_wait_for_long_for_a_leader_without_a_stream,
+    a_switch_that_the_primary_has_forgotten_ends_soon,
     a_leader_whose_monitor_pacemaker_has_lost_is_refreshed,
     each_region_replaces_the_other_which_waits_and_keeps_a_copy,
     a_region_whose_leader_is_half_built_takes_over_with_another_node,
