@@ -43,6 +43,9 @@ class Storage(Kept):
     def standby(self):
         return next(node for node in self.left() if node != self.primary)
 
+    def leases_count(self, node):
+        return self.keepers.status(node)["record"]["leases_count"]
+
     @pytest.mark.timeout(1500)
     def test_only_the_cluster_archives_and_it_always_does(self):
         self.stage.end_writing()
@@ -97,14 +100,14 @@ class Storage(Kept):
 
     def step_the_archive_needs_no_keeper_during_maintenance(self):
         self.shell(self.primary, "pcs property set maintenance-mode=true")
-        self.stage.wait(lambda: all(self.keepers.status(node)["record"]["paused"] for node in self.left()),
-                        60, "the keepers have paused")
+        self.stage.wait(lambda: not any(map(self.leases_count, self.left())), 60,
+                        "the keepers have paused")
         self.shell(self.primary, "systemctl stop gausshad")
         self.assert_archives()
         self.shell(self.primary, "systemctl start gausshad; pcs property set maintenance-mode=false")
         self.stage.wait_whole(LONG_S)
-        self.stage.wait(lambda: not self.keepers.status(self.primary)["record"]["paused"], 60,
-                        "the pause has ended")
+        self.stage.wait(lambda: self.stage.keeper(self.primary)
+                        and all(map(self.leases_count, self.left())), 60, "the pause has ended")
 
     def step_the_next_primary_archives_in_time(self):
         self.stage.wait(self.stage.all_standbys_count, LONG_S, "all standbys count")
