@@ -117,7 +117,7 @@ class Storage(Kept):
         self.assertIn(f"node={self.primary}\n", self.own(f"cat {CLAIM}"))
 
     def step_a_survivor_archives_after_all_nodes_were_off(self):
-        survivor = self.standby()
+        survivor = self.primary
         for node in self.left():
             self.lab.power_off(node)
         self.lab.power_on(survivor)
