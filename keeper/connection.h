@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * connection.h - the keeper's connection to corosync: the process group, the
- * quorum and the votes. Reconnects whenever corosync returns.
+ * connection.h - sends messages to the keepers' process group, and tells what
+ * corosync has reported. connection_events.h receives.
  *
- * Events are passed to daemon.h in corosync's order. A message is either sent,
+ * A message is either sent,
  * or this keeper leaves the group: while corosync is busy, messages wait in a
  * queue of fixed size, and the keeper leaves when that is full. So no member
  * ever waits for a message that was lost.
@@ -26,7 +26,10 @@ struct keeper;
 
 #define CONNECTION_QUEUE_BYTES (256 * 1024)
 
-/* The state of connection.c. */
+/* The pause between two attempts to join the group. */
+#define CONNECTION_RETRY_MS 500
+
+/* The state of connection.c and connection_events.c. */
 struct connection {
 	uint32_t nodeid;
 	struct corosync_worker worker;
@@ -37,6 +40,7 @@ struct connection {
 	bool is_broken;  /* close the connection when no callback is running */
 	bool is_leaving; /* connection_leave() was called, for leave_ms */
 	int64_t leave_ms;
+	void (*close_to_leave)(void *keeper); /* the callback of that timer */
 	struct absence_log absence;
 	struct loop_timer retry, again, check_silence;
 
@@ -52,16 +56,8 @@ struct connection {
 	size_t nqueue;
 };
 
-/* Joins the group now, or as soon as corosync runs. */
-void connection_start(struct keeper *keeper);
-void connection_stop(struct keeper *keeper);
-
 /* Returns the tolerance that corosync had last, or 0 if it has none. */
 unsigned connection_tolerance_s(const struct keeper *keeper);
-
-/* Must be called when the result of qdevice_state_may_act() has changed.
- * Reports the new verdict before it returns. */
-void connection_update_verdict(struct keeper *keeper);
 
 /* Sets the number of votes that corosync expects (votes.h). */
 void connection_expect(struct keeper *keeper, unsigned nvotes);
@@ -95,14 +91,8 @@ const char *connection_name_of(const struct keeper *keeper, uint32_t node);
 void connection_leave(
     struct keeper *keeper, const char *reason, int64_t for_ms);
 
-/*
- * Excludes a member that sends messages of another version, or none, until it
- * leaves the group or is included again. This keeper counts as outside the
- * group if it is excluded itself. All members must call this for the same
- * message, so that they continue without the node at the same place in the
- * order of messages.
- */
-void connection_exclude(struct keeper *keeper, uint32_t node, bool excluded);
+/* Leaves the group for a moment, so that no member waits for this keeper. */
+void connection_leave_briefly(struct keeper *keeper, const char *reason);
 
 /* Returns false if this keeper is not in the group. */
 bool connection_send(struct keeper *keeper, const void *bytes, size_t nbytes);

@@ -3,14 +3,20 @@
 
 #include <string.h>
 
+#include "keeper/connection_events.h"
+#include "keeper/database_list.h"
+#include "keeper/databases.h"
 #include "keeper/keeper.h"
+#include "keeper/link_events.h"
 #include "keeper/messages.h"
+#include "keeper/observer_events.h"
+#include "keeper/promotion/activity.h"
+#include "keeper/record/databases_view.h"
 #include "lib/log.h"
 
 #define TICK_MS      250 /* while no operation is in progress */
 #define TICK_BUSY_MS 20
 #define LOCK_MS      10000 /* time for the previous keeper's last write */
-#define LEAVE_MS     500
 
 /* Rows of the table below whose modules need other arguments. */
 
@@ -60,7 +66,7 @@ static void
 tick_links(struct keeper *keeper, struct moment now)
 {
 	(void)now;
-	links_tick(keeper);
+	link_events_tick(keeper);
 }
 
 static void
@@ -123,7 +129,7 @@ static void handle_tick(void *context);
 static void
 plan_tick(struct keeper *keeper, int64_t before_ms)
 {
-	int64_t ms = databases_are_busy(keeper) || fence_is_target(keeper)
+	int64_t ms = activity_any_is_busy(keeper) || fence_is_target(keeper)
 			 ? TICK_BUSY_MS
 			 : TICK_MS;
 
@@ -196,21 +202,15 @@ daemon_on_tally(struct keeper *keeper, const struct lease_times *times,
 bool
 daemon_may_join(const struct keeper *keeper)
 {
-	return keeper->daemon.store_worker.fd >= 0 &&
-	       !keeper->identity.is_void && !links_are_left_out(keeper);
-}
-
-void
-daemon_leave_group(struct keeper *keeper, const char *reason)
-{
-	connection_leave(keeper, reason, LEAVE_MS);
+	return keeper->store_worker.fd >= 0 && !keeper->identity.is_void &&
+	       !links_are_left_out(keeper);
 }
 
 void
 daemon_on_left_out(struct keeper *keeper)
 {
 	if (links_are_left_out(keeper))
-		daemon_leave_group(
+		connection_leave_briefly(
 		    keeper, "the cluster goes on without this node");
 	else
 		identity_renew(keeper, "the cluster went on without this node");
@@ -261,14 +261,6 @@ daemon_confirm_off(struct keeper *keeper, const struct request *request,
 
 /* Writes of files. */
 
-bool
-daemon_write(struct keeper *keeper, uint32_t tag, const char *file,
-    const void *bytes, size_t nbytes)
-{
-	return keeper->io->store_worker_write(
-	    &keeper->daemon.store_worker, tag, file, bytes, nbytes);
-}
-
 /* Logs a failed write, but only once for repeated attempts. */
 static void
 log_write(struct daemon *daemon, const struct store_worker_answer *answer)
@@ -292,7 +284,7 @@ store_worker_ready(void *context)
 	enum worker_result received;
 
 	while ((received = io->store_worker_receive(
-		    &daemon->store_worker, &answer)) == WORKER_MESSAGE) {
+		    &keeper->store_worker, &answer)) == WORKER_MESSAGE) {
 		log_write(daemon, &answer);
 		if (answer.tag == FENCING_HISTORY_TAG)
 			fencing_history_on_written(keeper, answer.ok);
@@ -312,7 +304,7 @@ store_worker_ready(void *context)
 	log_error("the process that writes the records has ended; so does the "
 		  "keeper");
 	daemon->has_failed = true;
-	io->loop_unwatch(daemon->store_worker.fd);
+	io->loop_unwatch(keeper->store_worker.fd);
 	io->loop_end();
 }
 
@@ -343,7 +335,7 @@ bool
 daemon_start(struct keeper *keeper, struct why *why)
 {
 	const struct keeper_io *io = keeper->io;
-	struct store_worker *store_worker = &keeper->daemon.store_worker;
+	struct store_worker *store_worker = &keeper->store_worker;
 
 	if (!io->store_worker_start(store_worker, keeper->state_directory,
 		moment_after(keeper_now(keeper), LOCK_MS), why))
@@ -367,7 +359,7 @@ daemon_start(struct keeper *keeper, struct why *why)
 	fence_init(keeper);
 	pacemaker_watch_init(keeper);
 	maintenance_init(keeper, keeper_now(keeper));
-	links_start(keeper);
+	link_events_start(keeper);
 	node_lease_init(keeper, keeper_now(keeper));
 	connection_start(keeper);
 	handle_tick(keeper);
@@ -391,7 +383,7 @@ daemon_stop(struct keeper *keeper)
 	connection_stop(keeper);
 	databases_done(keeper);
 	pacemaker_messages_stop(keeper);
-	io->loop_unwatch(daemon->store_worker.fd);
-	io->store_worker_stop(&daemon->store_worker);
+	io->loop_unwatch(keeper->store_worker.fd);
+	io->store_worker_stop(&keeper->store_worker);
 	return !daemon->has_failed;
 }

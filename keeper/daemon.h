@@ -12,7 +12,6 @@
 #include <stdint.h>
 
 #include "cpg/partition.h"
-#include "keeper/record/store_worker.h"
 #include "lib/loop.h"
 #include "lib/why.h"
 
@@ -22,12 +21,8 @@ struct lease_times;
 struct qdevice;
 struct request;
 
-/* The pause before a failed write of a history is repeated. */
-#define DAEMON_WRITE_AGAIN_MS 5000
-
 /* The state of daemon.c. */
 struct daemon {
-	struct store_worker store_worker;
 	struct why write_failure; /* the last one that was logged */
 	struct loop_timer tick;
 	int64_t tick_ms; /* the present interval of tick */
@@ -41,14 +36,6 @@ bool daemon_start(struct keeper *keeper, struct why *why);
 /* Returns false if the daemon had to end because of an error, so that a new
  * process must be started. */
 bool daemon_stop(struct keeper *keeper);
-
-/* Starts to write a file of the state directory. Returns false if that is
- * impossible. The tag selects the module that gets the result. */
-bool daemon_write(struct keeper *keeper, uint32_t tag, const char *file,
-    const void *bytes, size_t nbytes);
-
-/* Leaves the group for a moment, so that no member waits for this keeper. */
-void daemon_leave_group(struct keeper *keeper, const char *reason);
 
 /* Returns false if this keeper could not reply, because all members would wait
  * for it. */

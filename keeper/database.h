@@ -19,10 +19,10 @@
 #include "keeper/firewall/close_order.h"
 #include "keeper/history/cause_watch.h"
 #include "keeper/history/metadatabase_export.h"
+#include "keeper/history_run.h"
 #include "keeper/lease/leased_database.h"
 #include "keeper/message_code.h"
 #include "keeper/observer.h"
-#include "keeper/own_report.h"
 #include "keeper/pacemaker/agent_reload.h"
 #include "keeper/pacemaker/monitor_watch.h"
 #include "keeper/pacemaker/node_attributes.h"
@@ -31,7 +31,6 @@
 #include "keeper/promotion/commit_watch.h"
 #include "keeper/promotion/double_primary.h"
 #include "keeper/promotion/drain_run.h"
-#include "keeper/promotion/gateway_reach.h"
 #include "keeper/promotion/incumbent.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/promotion/promotion_run.h"
@@ -53,24 +52,14 @@
 #include "keeper/replication/wal_limit.h"
 #include "keeper/report.h"
 #include "keeper/results/file_watch.h"
+#include "keeper/results/own_defect.h"
 #include "keeper/results/result_watch.h"
+#include "keeper/view_run.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
 
 struct database;
 struct keeper;
-struct primary_settings;
-struct record;
-struct why;
-
-/* The requester of an update of the record, which gets its result. */
-enum database_requester {
-	DATABASE_NOBODY,
-	DATABASE_PROMOTION,
-	DATABASE_SYNCREP,
-	DATABASE_PEOPLE,
-	DATABASE_ELECTORS,
-};
 
 /* The low bits of a tag identify the file of the database. */
 #define DATABASE_TAGS          8u
@@ -85,25 +74,6 @@ enum database_grant {
 	DATABASE_GRANT_NONE,
 	DATABASE_GRANT_ASKED, /* waits for the other nodes */
 	DATABASE_GRANT_HELD,  /* granted, being recorded, or being withdrawn */
-};
-
-#define DATABASE_MANAGER_QUEUED_MAX 16
-
-/* The state of database_manager.c. */
-struct database_manager {
-	enum database_requester requester;
-	/* Effects of the view that were not passed to the parts yet. */
-	enum view_effect queued[DATABASE_MANAGER_QUEUED_MAX];
-	unsigned nqueued;
-	bool is_dispatching;
-	struct attendance attendance;
-	struct moment writing_since;
-	unsigned nabandoned; /* writes of the record that took too long */
-	struct moment reported_at;
-	struct moment history_retry_at; /* after a failed write */
-	bool is_history_new;            /* newer than the file */
-	bool is_history_written;        /* a write is pending */
-	bool is_orphaned;               /* a primary was lost recently */
 };
 
 struct database {
@@ -122,7 +92,11 @@ struct database {
 	struct view view;
 	const char *not_exclusive;
 	struct peers peers;
-	struct report own;               /* as sent last */
+	struct report own; /* as sent last */
+	struct moment reported_at;
+	/* Gives the content of the next report: database_report.h. */
+	void (*make_report)(
+	    const struct database *database, struct report *ret_report);
 	struct access_state access;      /* of this node: access_filter.h */
 	enum access_proof others_access; /* of all other nodes */
 	struct close_order order;        /* the last one for this node */
@@ -132,13 +106,16 @@ struct database {
 	struct observer observer;
 	enum database_grant grant;
 	bool has_primary;
+	bool is_orphaned;             /* a primary was lost recently */
 	struct moment had_primary_at; /* when a primary last reported */
 	struct moment active_at;      /* when a view was last active */
 	/* When this primary began to reach fewer gateways than a standby; 0: it
 	 * does not. */
 	struct moment out_of_reach_since;
 
-	struct database_manager manager;
+	struct view_run view_run;
+	struct attendance attendance; /* electors_update.h */
+	struct history_run history_run;
 	struct upstream upstream;
 	struct blocking_readers blocking_readers;
 	struct standby_task standby_task;
@@ -174,37 +151,5 @@ struct database {
 	struct leased_database leased_database;
 	struct checkpoint_run checkpoint_run;
 };
-
-/* Each sends a message to the group; false if that is impossible. */
-bool database_send_call(struct database *database, enum message_code_kind kind,
-    const struct message_call *call);
-void database_send_promotion(
-    struct database *database, const struct promotion_entry *entry);
-bool database_send_switchover(
-    struct database *database, const struct switchover_message *switchover);
-bool database_send_task(
-    struct database *database, const struct task_message *task);
-bool database_send_peer(
-    struct database *database, const struct new_peer_message *peer);
-bool database_send_settings(
-    struct database *database, const struct primary_settings *settings);
-bool database_send_order(
-    struct database *database, const struct close_order *order);
-
-/* Sends the node a close_order with this node's parameters, of which
- * local_access must not be all. */
-void database_order_rules(struct database *database, uint32_t node);
-
-/* Returns true if this node's database may trust the other node's address.
- * Otherwise orders that node to set the rules of local_access. */
-bool database_may_trust(struct database *database, uint32_t node);
-
-/* Returns the reporting node's preferences, set by the administrator: enum
- * preference. */
-unsigned database_preferences(
-    const struct database *database, const struct report *report);
-
-/* Returns this node's data; its incarnation is 0 while unknown. */
-struct member database_data(const struct database *database);
 
 #endif

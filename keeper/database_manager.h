@@ -13,61 +13,46 @@
 struct keeper;
 
 /* found is the stored record, or NULL if there is none. */
-void database_manager_init(struct database *database, const char *name,
+void database_events_init(struct database *database, const char *name,
     uint32_t tag, struct keeper *keeper, const struct stored_state *found,
     const struct history *history);
-void database_manager_done(struct database *database);
+void database_events_done(struct database *database);
 
-void database_manager_on_group(struct database *database, uint32_t self,
+void database_events_on_group(struct database *database, uint32_t self,
     const struct partition_group *group, struct moment now);
-void database_manager_on_verdict(struct database *database,
+void database_events_on_verdict(struct database *database,
     const struct partition_verdict *verdict, const char *not_exclusive,
     struct moment now);
-void database_manager_on_written(
+void database_events_on_written(
     struct database *database, uint32_t tag, bool ok, struct moment now);
 
 /* Messages of the group: messages.c. */
-void database_manager_on_message(struct database *database,
-    const struct message *message, struct moment now);
-void database_manager_on_report(
+void database_events_on_report(
     struct database *database, const struct report *report, struct moment now);
-void database_manager_on_call(struct database *database, uint32_t sender,
+void database_events_on_call(struct database *database, uint32_t sender,
     unsigned kind, const struct message_call *call, struct moment now);
-void database_manager_on_promotion(struct database *database,
+void database_events_on_promotion(struct database *database,
     const struct promotion_entry *entry, struct moment now);
-void database_manager_on_switchover(struct database *database,
+void database_events_on_switchover(struct database *database,
     const struct switchover_message *switchover, struct moment now);
-void database_manager_on_order(struct database *database,
+void database_events_on_order(struct database *database,
     const struct close_order *order, struct moment now);
 
 /* The postmaster has ended. */
-void database_manager_on_death(struct database *database, struct moment now);
+void database_events_on_death(struct database *database, struct moment now);
 /* The database worker has finished an operation that a part awaits. */
-void database_manager_on_act(struct database *database,
+void database_events_on_act(struct database *database,
     const struct db_worker_answer *answer, struct moment now);
 /* All pending answers of the database worker have been passed on. */
-void database_manager_on_observation(
+void database_events_on_observation(
     struct database *database, struct moment now);
 
-/* Requests an update of the record; the requester gets the result. */
-void database_request(struct database *database,
-    enum database_requester requester, const struct record *next);
-
-/* Sends this node's report to the group if it has changed. */
-void database_report(struct database *database, struct moment now);
-
 /* Carries out everything that depends on time. Must be called often while
- * database_manager_is_busy(), and otherwise twice a second. */
-void database_manager_tick(struct database *database, struct moment now);
-bool database_manager_is_busy(const struct database *database);
-
-bool database_manager_has_stored_history(const struct database *database);
-
-/* This node's database is being promoted. */
-bool database_manager_is_promoting(const struct database *database);
+ * activity_is_busy(), and otherwise twice a second. */
+void database_events_tick(struct database *database, struct moment now);
 
 /* Updates the promotion score and the node attributes, and sends them to
  * Pacemaker when they are due. */
-void database_manager_publish(struct database *database, struct moment now);
+void database_events_publish(struct database *database, struct moment now);
 
 #endif

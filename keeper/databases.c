@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/databases.h"
 
-#include <string.h>
-
 #include "keeper/api/registry.h"
 #include "keeper/connection.h"
+#include "keeper/database_list.h"
 #include "keeper/database_manager.h"
-#include "keeper/electors_update.h"
+#include "keeper/database_report.h"
 #include "keeper/firewall/access_filter.h"
 #include "keeper/keeper.h"
+#include "keeper/observer_events.h"
 #include "keeper/record/store.h"
 #include "lib/log.h"
 #include "lib/why.h"
@@ -27,7 +27,7 @@ add_database(struct keeper *keeper, const char *name,
 		return NULL;
 	}
 	database = &databases->all[databases->n];
-	database_manager_init(database, name, DATABASE_TAGS * databases->n,
+	database_events_init(database, name, DATABASE_TAGS * databases->n,
 	    keeper, found, history);
 	databases->n++;
 	return database;
@@ -90,7 +90,7 @@ void
 databases_done(struct keeper *keeper)
 {
 	DATABASES_EACH (database, keeper)
-		database_manager_done(database);
+		database_events_done(database);
 }
 
 void
@@ -102,7 +102,7 @@ databases_on_group(struct keeper *keeper, uint32_t self,
 	databases->self = self;
 	databases->group = *group;
 	DATABASES_EACH (database, keeper)
-		database_manager_on_group(database, self, group, now);
+		database_events_on_group(database, self, group, now);
 }
 
 void
@@ -115,110 +115,8 @@ databases_on_verdict(struct keeper *keeper,
 	databases->verdict = *verdict;
 	databases->not_exclusive = not_exclusive;
 	DATABASES_EACH (database, keeper)
-		database_manager_on_verdict(
+		database_events_on_verdict(
 		    database, verdict, not_exclusive, now);
-}
-
-static bool
-has_same_members(const struct record *a, const struct record *b)
-{
-	return a->nmembers == b->nmembers &&
-	       memcmp(a->members, b->members,
-		   a->nmembers * sizeof(a->members[0])) == 0;
-}
-
-/* Returns the first database by name. Databases that never had a view are
- * ignored. */
-static const struct database *
-find_first(const struct keeper *keeper)
-{
-	const struct databases *databases = &keeper->databases;
-	const struct database *first = NULL;
-
-	for (unsigned i = 0; i < databases->n; i++) {
-		const struct database *one = &databases->all[i];
-
-		if (view_last_record(&one->view)->view != 0 &&
-		    (first == NULL || strcmp(one->name, first->name) < 0))
-			first = one;
-	}
-	return first;
-}
-
-void
-databases_view(const struct keeper *keeper, struct view_summary *ret_view)
-{
-	const struct database *first = find_first(keeper);
-
-	*ret_view = (struct view_summary){ .record = NULL };
-	if (first == NULL)
-		return;
-	ret_view->record = view_last_record(&first->view);
-	ret_view->is_active = true;
-	ret_view->is_common = true;
-	DATABASES_EACH (database, keeper) {
-		const struct view *view = &database->view;
-
-		if (view_last_record(view)->view == 0)
-			continue;
-		ret_view->is_active &= view_is_active(view);
-		ret_view->is_common &=
-		    has_same_members(view_last_record(view), ret_view->record);
-	}
-}
-
-const struct electors *
-databases_electors(const struct keeper *keeper)
-{
-	const struct electors *most = NULL;
-
-	DATABASES_EACH (database, keeper) {
-		const struct view *view = &database->view;
-		const struct electors *electors = view_electors(view);
-
-		if (view_last_record(view)->view == 0)
-			continue;
-		if (electors_are_open(electors))
-			return NULL;
-		if (most == NULL || electors->n > most->n)
-			most = electors;
-	}
-	return most;
-}
-
-bool
-databases_weigh(const struct keeper *keeper, struct partition_verdict *verdict)
-{
-	const struct electors *electors = databases_electors(keeper);
-
-	return electors != NULL && electors_weigh(electors, verdict);
-}
-
-unsigned
-databases_expected(const struct keeper *keeper)
-{
-	const struct databases *databases = &keeper->databases;
-	const struct electors *electors = databases_electors(keeper);
-
-	if (electors == NULL || databases->verdict.has_device)
-		return 0;
-	DATABASES_EACH (database, keeper) {
-		const struct view *view = &database->view;
-
-		if (view_last_record(view)->view != 0 &&
-		    !view_has_majority(view))
-			return 0;
-	}
-	return decide_electors_expected(electors, &databases->verdict);
-}
-
-struct database *
-databases_find(struct keeper *keeper, const char *name)
-{
-	DATABASES_EACH (database, keeper)
-		if (strcmp(database->name, name) == 0)
-			return database;
-	return NULL;
 }
 
 struct database *
@@ -234,20 +132,12 @@ databases_add(struct keeper *keeper, const char *name, struct moment now)
 		return NULL;
 	own_data_load(database, NULL, false);
 	log_info("%s: a record is kept of this database", name);
-	database_manager_on_verdict(
+	database_events_on_verdict(
 	    database, &databases->verdict, databases->not_exclusive, now);
 	if (databases->group.nnodes > 0)
-		database_manager_on_group(
+		database_events_on_group(
 		    database, databases->self, &databases->group, now);
 	return database;
-}
-
-struct database *
-databases_at(struct keeper *keeper, unsigned i)
-{
-	struct databases *databases = &keeper->databases;
-
-	return i < databases->n ? &databases->all[i] : NULL;
 }
 
 void
@@ -258,7 +148,7 @@ databases_on_written(
 	uint32_t i = tag / DATABASE_TAGS;
 
 	if (i < databases->n)
-		database_manager_on_written(&databases->all[i], tag, ok, now);
+		database_events_on_written(&databases->all[i], tag, ok, now);
 }
 
 void
@@ -266,35 +156,8 @@ databases_tick(struct keeper *keeper, struct moment now)
 {
 	DATABASES_EACH (database, keeper) {
 		database->peers.tolerance_s = connection_tolerance_s(keeper);
-		database_manager_tick(database, now);
+		database_events_tick(database, now);
 	}
-}
-
-bool
-databases_are_busy(const struct keeper *keeper)
-{
-	DATABASES_EACH (database, keeper)
-		if (database_manager_is_busy(database))
-			return true;
-	return false;
-}
-
-bool
-databases_are_registered(const struct keeper *keeper)
-{
-	DATABASES_EACH (database, keeper)
-		if (database->is_registered)
-			return true;
-	return false;
-}
-
-bool
-databases_are_promoting(const struct keeper *keeper)
-{
-	DATABASES_EACH (database, keeper)
-		if (database_manager_is_promoting(database))
-			return true;
-	return false;
 }
 
 void
@@ -311,7 +174,7 @@ databases_unregister(struct database *database,
 	promotion_run_on_down(database, now);
 	syncrep_on_cut(database, now);
 	database_report(database, now);
-	database_manager_publish(database, now);
+	database_events_publish(database, now);
 }
 
 void

@@ -16,36 +16,12 @@
 #include "lib/moment.h"
 
 struct database;
-struct electors;
 struct keeper;
 struct request_registration;
-struct view_summary;
-
-#define DATABASES_MAX 8
 
 /* Reads the stored files, and logs damaged ones. */
 void databases_init(struct keeper *keeper);
 void databases_done(struct keeper *keeper);
-
-/* Returns the state that all databases have in common, based on the first one
- * by name. */
-void databases_view(const struct keeper *keeper, struct view_summary *ret_view);
-
-/*
- * Returns the nodes of which a majority is needed. The databases' records are
- * updated one after the other, so the largest set counts. NULL if any record
- * uses corosync's own votes.
- */
-const struct electors *databases_electors(const struct keeper *keeper);
-
-/* Replaces the votes in verdict by those of the electors. Returns false without
- * a change if any record uses corosync's own votes. */
-bool databases_weigh(
-    const struct keeper *keeper, struct partition_verdict *verdict);
-
-/* Returns the number of votes that corosync should expect, or 0: see
- * decide_electors_expected(). */
-unsigned databases_expected(const struct keeper *keeper);
 
 void databases_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now);
@@ -56,25 +32,11 @@ void databases_on_written(
     struct keeper *keeper, uint32_t tag, bool ok, struct moment now);
 void databases_tick(struct keeper *keeper, struct moment now);
 
-bool databases_are_busy(const struct keeper *keeper);
-
-/* True if an agent has registered a database on this node. */
-bool databases_are_registered(const struct keeper *keeper);
-
-/* True if a database is being promoted on this node. */
-bool databases_are_promoting(const struct keeper *keeper);
-
-/* Returns NULL if there is no database with this name. */
-struct database *databases_find(struct keeper *keeper, const char *name);
-
 /*
  * Creates the database if it does not exist. Returns NULL if there is no room.
  */
 struct database *databases_add(
     struct keeper *keeper, const char *name, struct moment now);
-
-/* Returns NULL if i is too high. */
-struct database *databases_at(struct keeper *keeper, unsigned i);
 
 /*
  * A database is unregistered when an agent has stopped or released it.

@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#include "keeper/database_manager.h"
+#include "keeper/database.h"
+#include "keeper/record/record_update.h"
 #include "lib/log.h"
 #include "lib/node_set.h"
 #include "lib/text.h"
@@ -125,9 +126,9 @@ becomes_whole(const struct electors_facts *facts,
 }
 
 void
-electors_tick(struct database *database, struct attendance *attendance,
-    bool may_change, struct moment now)
+electors_tick(struct database *database, bool may_change, struct moment now)
 {
+	struct attendance *attendance = &database->attendance;
 	const struct record *record = view_record(&database->view);
 	static struct record next;
 	struct electors_facts facts;
@@ -158,7 +159,7 @@ electors_tick(struct database *database, struct attendance *attendance,
 			next.electors.nodes[next.electors.n++] =
 			    attendance->nodes[i].node;
 	log_electors(database, &next.electors);
-	database_request(database, DATABASE_ELECTORS, &next);
+	(void)record_update_request(database, DATABASE_ELECTORS, &next);
 }
 
 /*

@@ -70,7 +70,7 @@ struct attendance {
 };
 
 /* may_change: no other operation needs the record. */
-void electors_tick(struct database *database, struct attendance *attendance,
-    bool may_change, struct moment now);
+void electors_tick(
+    struct database *database, bool may_change, struct moment now);
 
 #endif

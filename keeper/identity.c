@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "gauss/files/last_run.h"
+#include "keeper/disk_queue.h"
 #include "keeper/keeper.h"
 #include "keeper/region/region_trust.h"
 #include "lib/log.h"
@@ -170,7 +171,7 @@ identity_renew(struct keeper *keeper, const char *reason)
 	if (identity->is_void)
 		return;
 	identity->is_void = true;
-	daemon_leave_group(keeper, reason);
+	connection_leave_briefly(keeper, reason);
 	error = keeper->io->own_file_replace(
 	    keeper->state_directory, OWN_FILE_VOID, reason, strlen(reason));
 	if (error == 0) {
@@ -194,7 +195,7 @@ save_roster(struct keeper *keeper, struct moment now)
 	    moment_left_ms(identity->write_at, now) > 0)
 		return;
 	n = store_put_roster(buf, sizeof(buf), &identity->roster);
-	identity->is_writing = n > 0 && daemon_write(keeper, IDENTITY_TAG,
+	identity->is_writing = n > 0 && disk_queue_write(keeper, IDENTITY_TAG,
 					    STORE_ROSTER_FILE, buf, n);
 	identity->is_unsaved = !identity->is_writing;
 }
@@ -209,7 +210,7 @@ identity_on_written(struct keeper *keeper, bool ok)
 		return;
 	identity->is_unsaved = true;
 	identity->write_at =
-	    moment_after(keeper_now(keeper), DAEMON_WRITE_AGAIN_MS);
+	    moment_after(keeper_now(keeper), DISK_QUEUE_AGAIN_MS);
 }
 
 /* Changes of the nodes. */

@@ -13,7 +13,7 @@
 #include "keeper/connection.h"
 #include "keeper/daemon.h"
 #include "keeper/database.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/firewall/access_filter.h"
 #include "keeper/firewall/firewalld_nodes.h"
 #include "keeper/history/fencing_history.h"
@@ -58,6 +58,7 @@ struct keeper {
 	const char *run_directory;   /* it is emptied at boot */
 
 	struct daemon daemon;
+	struct store_worker store_worker; /* disk_queue.h */
 
 	/* The other nodes. */
 	struct connection connection;

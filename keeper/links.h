@@ -16,11 +16,13 @@
 #include "fencing/lease.h"
 #include "lib/privilege.h"
 
+struct electors;
 struct keeper;
 
 /* The state of links.c. */
 struct links {
 	struct link_worker worker;
+	void (*on_readable)(void *keeper);
 	struct link_order order; /* as last sent to the process */
 	struct link_update status;
 	struct privilege_user user;
@@ -29,17 +31,19 @@ struct links {
 	struct moment awaited_at; /* when a view last lacked that node */
 };
 
-void links_start(struct keeper *keeper);
+/* The event loop calls on_readable when the process has news. */
+void links_start(struct keeper *keeper, void (*on_readable)(void *keeper));
 void links_stop(struct keeper *keeper);
 
 /* Sends this message about leases directly to each other node, repeatedly,
  * until the next call. */
-void links_send_lease(
-    struct keeper *keeper, const struct lease_direct_message *heartbeat);
+void links_send_lease(struct keeper *keeper,
+    const struct lease_direct_message *heartbeat,
+    const struct electors *electors);
 
 /* Passes changes of this node's state to the process, and starts a new process
- * if it has ended. */
-void links_tick(struct keeper *keeper);
+ * if it has ended. electors may be NULL. */
+void links_send_order(struct keeper *keeper, const struct electors *electors);
 
 /* Returns a sentence about broken links, or "" if there are none. */
 const char *links_trouble(const struct keeper *keeper);

@@ -3,8 +3,13 @@
 
 #include "cpg/corosync_service.h"
 #include "keeper/api/part_code.h"
+#include "keeper/connection_events.h"
+#include "keeper/database_list.h"
 #include "keeper/database_manager.h"
+#include "keeper/databases.h"
 #include "keeper/keeper.h"
+#include "keeper/record/databases_view.h"
+#include "keeper/view_run.h"
 #include "lib/log.h"
 
 /* Keepers that are silent. */
@@ -93,7 +98,7 @@ on_view(struct database *database, uint32_t sender,
 
 	if (!message_code_get_message(packet, sender, &message))
 		return false;
-	database_manager_on_message(database, &message, now);
+	view_run_on_message(database, &message, now);
 	return true;
 }
 
@@ -105,7 +110,7 @@ on_report(struct database *database, uint32_t sender,
 
 	if (!message_code_get_report(packet, sender, &report))
 		return false;
-	database_manager_on_report(database, &report, now);
+	database_events_on_report(database, &report, now);
 	return true;
 }
 
@@ -117,7 +122,7 @@ on_call(struct database *database, uint32_t sender,
 
 	if (!message_code_get_call(packet, &call))
 		return false;
-	database_manager_on_call(database, sender, packet->kind, &call, now);
+	database_events_on_call(database, sender, packet->kind, &call, now);
 	return true;
 }
 
@@ -130,7 +135,7 @@ on_promotion(struct database *database, uint32_t sender,
 	(void)sender;
 	if (!message_code_get_promotion(packet, &entry))
 		return false;
-	database_manager_on_promotion(database, &entry, now);
+	database_events_on_promotion(database, &entry, now);
 	return true;
 }
 
@@ -143,7 +148,7 @@ on_switchover(struct database *database, uint32_t sender,
 	(void)sender;
 	if (!message_code_get_switchover(packet, &switchover))
 		return false;
-	database_manager_on_switchover(database, &switchover, now);
+	database_events_on_switchover(database, &switchover, now);
 	return true;
 }
 
@@ -194,7 +199,7 @@ on_close_order(struct database *database, uint32_t sender,
 	(void)sender;
 	if (!close_order_get(packet, &order))
 		return false;
-	database_manager_on_order(database, &order, now);
+	database_events_on_order(database, &order, now);
 	return true;
 }
 

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * observer.h - watches the database of this node: its postmaster by a
- * descriptor that reports its death at once, everything else through the
- * database worker.
- *
- * Collects facts and passes answers on; decides nothing.
+ * observer.h - what the keeper has last seen of this node's database, and the
+ * way to send requests to the database worker. observer_events.h receives the
+ * answers.
  */
 #ifndef KEEPER_OBSERVER_H
 #define KEEPER_OBSERVER_H
@@ -21,8 +19,6 @@
 
 struct database;
 struct observer;
-struct request_registration;
-struct why;
 
 /*
  * Surveys (gauss/survey.h) can be requested from all keepers at once, for
@@ -36,6 +32,9 @@ void observer_survey_now(struct database *database);
 /* Requests surveys on all nodes, with this keeper's next report. Has no effect
  * within a second after the last request. */
 void observer_request_surveys(struct database *database, struct moment now);
+
+/* Must be called when a survey begins. */
+void observer_note_survey_start(struct observer *observer, struct moment now);
 
 #define OBSERVER_INTERVAL_MS 500
 
@@ -91,14 +90,6 @@ struct observer {
 	struct dead_server dead; /* of the last proof */
 };
 
-void observer_init(struct database *database);
-
-/* Starts watching; starts again if the instance has changed. */
-bool observer_start(struct database *database,
-    const struct request_registration *registration, struct moment now,
-    struct why *why);
-void observer_stop(struct database *database);
-
 /* An agent stops the instance on purpose, whether or not its postmaster was
  * found yet. */
 void observer_stand_down(struct database *database, struct moment now);
@@ -109,11 +100,6 @@ void observer_stay(struct database *database);
 
 /* Observes the server at the next opportunity, regardless of the interval. */
 void observer_poll_soon(struct database *database);
-
-/*
- * Searches for a postmaster, processes answers, and sends the next observation.
- */
-void observer_tick(struct database *database, struct moment now);
 
 /* Sends a request with that deadline in milliseconds; 0: not sent. */
 uint32_t observer_ask(struct database *database,

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/own_report.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/defect.h"
 #include "keeper/connection.h"
 #include "keeper/database.h"
 #include "keeper/keeper.h"
@@ -19,100 +17,12 @@
 #include "keeper/promotion/restart_in_place.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/archive_handover.h"
-#include "keeper/replication/decide_limits.h"
 #include "keeper/replication/hot_standby.h"
 #include "keeper/replication/own_data.h"
 #include "keeper/replication/port_watch.h"
 #include "keeper/replication/standby_task.h"
 #include "keeper/replication/upstream.h"
-#include "keeper/report_code.h"
-#include "lib/log.h"
 #include "lib/text.h"
-#include "lib/wire.h"
-
-/* A start may fail before the agent can register the database. */
-#define READ_MS 2000
-/* The quorum device reports within this time after either daemon has
- * started. */
-#define DEVICE_MS 4000
-
-static bool
-lacks_device(struct database *database, struct moment now)
-{
-	bool is_silent =
-	    database->view.verdict.is_gateway &&
-	    qdevice_state_reach(&database->keeper->qdevice_state, now)
-		    .ngateways == 0;
-
-	return moment_lasted_ms(&database->own_defect.silent_since, is_silent,
-		   now) >= DEVICE_MS;
-}
-
-static void
-log_defect(const struct database *database, const struct defect *defect)
-{
-	struct why why;
-
-	if (defect->kind == DEFECT_NONE) {
-		log_info("%s: this node has no known defect any more",
-		    database->name);
-		return;
-	}
-	decide_defect_why(defect, "this node", &why);
-	log_warning("%s: %s", database->name, why.text);
-}
-
-static void
-read_fallback(const struct database *database, struct fallback *ret_fallback)
-{
-	const struct keeper *keeper = database->keeper;
-	unsigned char bytes[FALLBACK_BYTES_MAX];
-	char name[NAME_MAX];
-	ssize_t n;
-
-	snprintf(name, sizeof(name), FALLBACK_FILE, database->name);
-	n = keeper->io->small_file_read_head(
-	    keeper->run_directory, name, (char *)bytes, sizeof(bytes));
-	fallback_get(&(struct wire_in){ bytes, n < 0 ? 0 : (size_t)n, 0, true },
-	    ret_fallback);
-}
-
-void
-own_defect_read(struct database *database, struct moment now)
-{
-	struct own_defect *own = &database->own_defect;
-	struct defect_file file;
-
-	database->keeper->io->defect_file_read(
-	    database->keeper->run_directory, database->name, &file);
-	/* No monitor examines a database that is stopped. */
-	if (!database->is_registered && file.worst.kind != DEFECT_FAILED)
-		file.worst = (struct defect){ DEFECT_NONE, "" };
-	if (lacks_device(database, now))
-		decide_defect_add(&file.worst, DEFECT_DEVICE,
-		    "its quorum device (gaussha-quorumd) does not run");
-	decide_limits(&database->own, &database->peers, &file.worst);
-	if (file.worst.kind != own->defect.kind) {
-		log_defect(database, &file.worst);
-		own->since = now;
-		own->had_it_as_standby = false;
-	}
-	own->defect = file.worst;
-	read_fallback(database, &own->fallback);
-	own->read_at = now;
-	own->read_for = database->observer.pid;
-}
-
-void
-own_defect_tick(struct database *database, struct moment now)
-{
-	struct own_defect *own = &database->own_defect;
-
-	if (moment_between_ms(own->read_at, now) >= READ_MS ||
-	    own->read_for != database->observer.pid)
-		own_defect_read(database, now);
-	own->had_it_as_standby |= database->own.role == ROLE_STANDBY;
-}
 
 static void
 report_senders(const struct db_worker_observation *seen, struct report *report)
@@ -276,53 +186,4 @@ own_report_make(const struct database *database, struct report *report)
 		report->term = database->incumbent.term;
 	add_more(database, report);
 	loss_limit_report(database, keeper_now(keeper), report);
-}
-
-/* Positions change all the time, and are sent with the next regular report. */
-static void
-copy_without_positions(const struct report *report, struct report *still)
-{
-	memcpy(still, report, sizeof(*still));
-	still->lsn = still->replayed = still->acknowledged = (struct lsn){ 0 };
-	still->lsn_age_ms = 0;
-	still->service.waited_s = 0;
-	still->symptoms.commit_ms = 0;
-	still->trouble.disk_age_ms = still->trouble.login_age_ms = 0;
-	still->counter = 0;
-	still->replayed_all = false;
-	still->nsenders = 0;
-	memset(still->senders, 0, sizeof(still->senders));
-	still->survey.replay_ms = 0;
-	still->survey.archive = (struct wal_archive){ 0 };
-	still->survey.wal = (struct wal_usage){ 0 };
-	still->survey.slots.oldest = (struct slot){ 0 };
-	still->survey.fingerprint.free_mb = 0;
-}
-
-static size_t
-encode(unsigned char *buf, size_t size, const struct report *report)
-{
-	struct wire_out out = { .bytes = buf, .size = size, .ok = true };
-
-	report_code_put(&out, report);
-	return out.ok ? out.n : 0;
-}
-
-/* Most reports have the same bytes as the last one. The others are encoded,
- * because they may differ only in bytes that are not sent. */
-bool
-own_report_has_changed(const struct report *before, const struct report *now)
-{
-	static unsigned char old[MESSAGE_CODE_MAX], new[MESSAGE_CODE_MAX];
-	static struct report still_before, still_now;
-	size_t n;
-
-	copy_without_positions(before, &still_before);
-	copy_without_positions(now, &still_now);
-	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
-	if (memcmp(&still_before, &still_now, sizeof(still_now)) == 0)
-		return false;
-	n = encode(old, sizeof(old), &still_before);
-	return encode(new, sizeof(new), &still_now) != n ||
-	       memcmp(old, new, n) != 0;
 }

@@ -15,7 +15,7 @@
 #include "fencing/lease_pair.h"
 #include "keeper/api/qdevice.h"
 #include "keeper/api/request.h"
-#include "keeper/promotion/gateway_reach.h"
+#include "keeper/reach.h"
 #include "keeper/record/decide_view.h"
 #include "keeper/record/view.h"
 #include "lib/moment.h"

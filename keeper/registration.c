@@ -6,11 +6,14 @@
 #include "keeper/api/registry.h"
 #include "keeper/api/request.h"
 #include "keeper/database.h"
-#include "keeper/database_manager.h"
+#include "keeper/database_list.h"
+#include "keeper/database_report.h"
 #include "keeper/keeper.h"
 #include "keeper/observer.h"
+#include "keeper/observer_events.h"
 #include "keeper/pacemaker/node_attributes.h"
 #include "keeper/promotion/double_primary.h"
+#include "keeper/region/region_rebuild.h"
 #include "keeper/region/region_upstream.h"
 #include "keeper/replication/decide_build.h"
 #include "keeper/replication/lite.h"
@@ -20,6 +23,7 @@
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "keeper/replication/upstream.h"
+#include "keeper/results/own_defect.h"
 #include "keeper/status/diagnosis.h"
 #include "lib/log.h"
 #include "lib/text.h"
@@ -103,7 +107,7 @@ registration_surroundings(const struct database *database, struct moment now,
 	}
 	ret_around->is_foreign = is_foreign(database, primary);
 	own_data_fill_answer(database, now, ret_around);
-	region_upstream_fill_answer(database, build.refusal, now, ret_around);
+	region_rebuild_fill_answer(database, build.refusal, now, ret_around);
 	standby_task_fill_answer(database, ret_around);
 }
 

@@ -10,7 +10,7 @@
 #include "keeper/api/part_transfer.h"
 #include "keeper/api/remote_command.h"
 #include "keeper/connection.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
 #include "lib/log.h"
 #include "lib/loop.h"

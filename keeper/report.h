@@ -21,7 +21,7 @@
 #include "gauss/sessions/login_watch.h"
 #include "gauss/survey.h"
 #include "keeper/firewall/access_proof.h"
-#include "keeper/promotion/gateway_reach.h"
+#include "keeper/reach.h"
 #include "keeper/record/rule.h"
 #include "keeper/record/watermark.h"
 

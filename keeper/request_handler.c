@@ -8,7 +8,9 @@
 #include "keeper/api/request.h"
 #include "keeper/daemon.h"
 #include "keeper/database.h"
+#include "keeper/database_list.h"
 #include "keeper/database_manager.h"
+#include "keeper/database_report.h"
 #include "keeper/databases.h"
 #include "keeper/keeper.h"
 #include "keeper/lease/address_conflict.h"
@@ -20,12 +22,16 @@
 #include "keeper/promotion/drain_run.h"
 #include "keeper/promotion/promotion_status.h"
 #include "keeper/promotion/switchover.h"
+#include "keeper/promotion/switchover_request.h"
 #include "keeper/record/pause.h"
+#include "keeper/record/record_update.h"
+#include "keeper/region/region_rebuild.h"
 #include "keeper/region/region_run.h"
 #include "keeper/region/region_state.h"
 #include "keeper/region/region_upstream.h"
 #include "keeper/registration.h"
 #include "keeper/remote_runner.h"
+#include "keeper/replication/first_commit.h"
 #include "keeper/replication/lite.h"
 #include "keeper/replication/peer_entries.h"
 #include "keeper/replication/settings_exchange.h"
@@ -102,7 +108,7 @@ reply_with_promotion(const struct exchange *exchange)
 	promotion_run_tick(database, now);
 	promotion_status(database, answer);
 	if (answer->kind == ANSWER_WAITING &&
-	    promotion_run_gives_way(database, now, &answer->why))
+	    first_commit_gives_way(database, now, &answer->why))
 		answer->kind = ANSWER_REFUSED;
 	if (answer->kind != ANSWER_WRITABLE ||
 	    !node_attributes_is_outbid(database) ||
@@ -142,7 +148,7 @@ reply_about_region(const struct exchange *exchange)
 
 	if (request->action == REQUEST_REGION_ROLE) {
 		registration_surroundings(database, now, &answer->around);
-		region_upstream_source(database, now, &answer->why);
+		region_rebuild_source(database, now, &answer->why);
 	} else if (!region_run_request(database, request, now, &answer->why)) {
 		answer->kind = ANSWER_REFUSED;
 	}
@@ -166,7 +172,7 @@ set_pause(const struct exchange *exchange)
 	pause_order(&next, PAUSE_BY_PERSON, exchange->request->flag);
 	if (record_equal(&next, record))
 		return;
-	database_request(database, DATABASE_PEOPLE, &next);
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
 }
 
 /* Returns the name of a node where an agent still manages the database, or
@@ -215,7 +221,7 @@ release_database(const struct exchange *exchange)
 	next.paused = false;
 	next.marks = 0;
 	next.spent = false;
-	database_request(database, DATABASE_PEOPLE, &next);
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
 }
 
 static void
@@ -228,7 +234,7 @@ stand_down(const struct exchange *exchange)
 		observer_stay(database);
 	else
 		observer_stand_down(database, now);
-	database_manager_publish(database, now);
+	database_events_publish(database, now);
 }
 
 static void
@@ -403,7 +409,7 @@ close_ports(const struct exchange *exchange)
 
 	snprintf(order.owner, sizeof(order.owner), "%.*s",
 	    (int)sizeof(order.owner) - 1, request->owner);
-	if (database == NULL || !database_send_order(database, &order)) {
+	if (database == NULL || !close_order_send(database, &order)) {
 		refuse(
 		    answer, "the keeper cannot send the rules of local_access");
 		return;

@@ -74,7 +74,8 @@ $(BUILD)/later/gausshad: $(BUILD)/tests/compat/later.o $(BUILD)/keeper/main.o $(
 # compiled with small bounds; the seams leave one rule out at a time.
 SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c keeper/promotion/decide_loss.c \
     keeper/promotion/decide_promotion.c keeper/promotion/promotion.c keeper/record/decide_view.c \
-    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c \
+    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/rule_shape.c \
+    keeper/record/view.c \
     keeper/region/decide_region.c keeper/replication/decide_build.c keeper/replication/decide_refusal.c \
     keeper/replication/decide_sync_names.c keeper/replication/rule_change.c lib/phrase.c lib/why.c
 $(BUILD)/small/%.o: %.c tests/sim/bounds.flags
@@ -86,8 +87,11 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o) tests/sim/seams.flags
 # What the same parts cost with 32 nodes: build/scale, a table.  The linker takes
 # what it needs from these files; the other folders do not depend on the bounds.
 SCALE := cpg/partition.c keeper/message_code.c keeper/pacemaker/decide_score.c keeper/peers.c \
-    $(wildcard keeper/report*.c keeper/record/*.c keeper/promotion/decide_*.c) keeper/promotion/gateway_reach.c \
-    keeper/region/decide_region.c keeper/replication/decide_refusal.c keeper/replication/wal_progress.c
+    keeper/report.c keeper/report_code.c keeper/reach.c keeper/replication/wal_progress.c \
+    keeper/record/decide_view.c keeper/record/electors.c keeper/record/record.c keeper/record/rule.c \
+    keeper/record/view.c keeper/record/rule_shape.c keeper/record/record_code.c keeper/record/store.c \
+    keeper/record/history.c keeper/record/history_code.c keeper/record/loss_cause.c keeper/record/fencings.c \
+    $(wildcard keeper/promotion/decide_*.c) keeper/region/decide_region.c keeper/replication/decide_refusal.c
 $(BUILD)/large/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 -c $< -o $@
@@ -106,7 +110,8 @@ dashboard-plot: deps-lab
 
 # Five keepers that change of whom a majority is counted.
 ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c keeper/record/decide_view.c \
-    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/view.c lib/phrase.c lib/why.c
+    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/rule_shape.c \
+    keeper/record/view.c lib/phrase.c lib/why.c
 $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@

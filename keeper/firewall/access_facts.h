@@ -15,7 +15,7 @@
 #include "gauss/files/replication_access.h"
 #include "gauss/survey.h"
 #include "keeper/api/request.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/report.h"
 #include "lib/account.h"
 #include "lib/wire.h"

@@ -9,7 +9,8 @@
 #include "gauss/programs/server_sockets.h"
 #include "keeper/connection.h"
 #include "keeper/database.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
+#include "keeper/disk_queue.h"
 #include "keeper/firewall/access_facts.h"
 #include "keeper/firewall/access_persistence.h"
 #include "keeper/firewall/access_rules.h"
@@ -387,7 +388,8 @@ store_facts(struct keeper *keeper)
 
 	if (n == 0 ||
 	    (n == filter->nstored && memcmp(buf, filter->stored, n) == 0) ||
-	    !daemon_write(keeper, ACCESS_FILTER_TAG, ACCESS_FACTS_FILE, buf, n))
+	    !disk_queue_write(
+		keeper, ACCESS_FILTER_TAG, ACCESS_FACTS_FILE, buf, n))
 		return;
 	memcpy(filter->stored, buf, n);
 	filter->nstored = n;

@@ -7,6 +7,7 @@
 #include "keeper/keeper.h"
 #include "keeper/message_code.h"
 #include "keeper/peers.h"
+#include "lib/text.h"
 #include "lib/wire.h"
 
 size_t
@@ -70,6 +71,49 @@ close_order_is_met(const struct peer *peer, enum local_access access)
 					!close_order_is_understood(report)));
 }
 
+bool
+close_order_send(struct database *database, const struct close_order *order)
+{
+	unsigned char buf[CLOSE_ORDER_BYTES_MAX];
+	size_t n = close_order_put(buf, sizeof(buf), database->name, order);
+
+	return n > 0 && connection_send(database->keeper, buf, n);
+}
+
+/* Sends the node an order with this node's parameters, of which local_access
+ * must not be all. */
+static void
+order_rules(struct database *database, uint32_t node)
+{
+	const struct instance *instance = &database->observer.worker.instance;
+	const struct request_registration *of = &database->registration;
+	struct close_order order = { .node = node,
+		.access = (enum local_access)of->local_access,
+		.port = instance->port,
+		.has_parameters = true };
+
+	if (!database->observer.has_worker)
+		return;
+	TEXT_COPY(order.owner, instance->owner);
+	TEXT_COPY(order.replication_access, of->replication_access);
+	TEXT_COPY(order.regions, of->regions);
+	(void)close_order_send(database, &order);
+}
+
+bool
+close_order_may_trust(struct database *database, uint32_t node)
+{
+	const struct peer *peer = peers_get(&database->peers, node);
+	enum local_access access =
+	    (enum local_access)database->registration.local_access;
+
+	if (access == LOCAL_ACCESS_ALL ||
+	    (peer != NULL && close_order_is_met(peer, access)))
+		return true;
+	order_rules(database, node);
+	return false;
+}
+
 /* One node sends, because the parameters of two may differ for a moment. */
 static bool
 is_sender(const struct database *database, struct moment now)
@@ -104,7 +148,7 @@ send_orders(struct database *database, struct moment now)
 		    (!close_order_is_met(
 			 peers_get(&database->peers, report->node), access) ||
 			(is_understood && report->access.regions != 0)))
-			database_order_rules(database, report->node);
+			order_rules(database, report->node);
 }
 
 void

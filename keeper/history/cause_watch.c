@@ -4,8 +4,11 @@
 #include <stdio.h>
 
 #include "fencing/tolerance.h"
-#include "keeper/database_manager.h"
+#include "keeper/database_list.h"
+#include "keeper/database_send.h"
+#include "keeper/disk_queue.h"
 #include "keeper/keeper.h"
+#include "keeper/promotion/activity.h"
 #include "keeper/record/store.h"
 #include "lib/wire.h"
 
@@ -84,14 +87,14 @@ store_ending(struct database *database, struct moment now)
 	if ((watch->ending.kind == watch->stored.kind &&
 		watch->ending.term == watch->stored.term) ||
 	    watch->is_writing || moment_left_ms(watch->write_at, now) > 0 ||
-	    (database_manager_is_busy(database) && database->is_registered &&
+	    (activity_is_busy(database) && database->is_registered &&
 		view_is_active(&database->view) &&
 		!fence_is_target(database->keeper)))
 		return;
 	snprintf(name, sizeof(name), ENDING_FILE, database->name);
-	watch->is_writing =
-	    daemon_write(database->keeper, database->tag | DATABASE_TAG_ENDING,
-		name, buf, cause_watch_put(buf, watch->ending));
+	watch->is_writing = disk_queue_write(database->keeper,
+	    database->tag | DATABASE_TAG_ENDING, name, buf,
+	    cause_watch_put(buf, watch->ending));
 	if (watch->is_writing)
 		watch->stored = watch->ending;
 }
@@ -105,7 +108,7 @@ cause_watch_on_written(struct database *database, bool ok, struct moment now)
 	if (ok)
 		return;
 	watch->stored.kind = ENDING_UNKNOWN;
-	watch->write_at = moment_after(now, DAEMON_WRITE_AGAIN_MS);
+	watch->write_at = moment_after(now, DISK_QUEUE_AGAIN_MS);
 }
 
 /* A server that refuses a session, or shuts down, does not hang. */
@@ -237,60 +240,4 @@ cause_watch_tick(struct database *database, struct moment now)
 	store_ending(database, now);
 	observe_departure(database, now);
 	add_to_history(database, now);
-}
-
-static enum ending_kind
-reported_ending(const struct report *report)
-{
-	return report->ending < ENDING_KINDS ? (enum ending_kind)report->ending
-					     : ENDING_UNKNOWN;
-}
-
-/* A node that only votes has never served. */
-static enum ending_kind
-ending_of_others(const struct peers *peers, uint32_t primary, struct moment now)
-{
-	enum ending_kind common = ENDING_UNKNOWN;
-	bool is_first = true;
-
-	PEERS_EACH_REPORTING (report, peers, now) {
-		enum ending_kind kind = reported_ending(report);
-
-		if (report->node == primary ||
-		    (kind == ENDING_UNKNOWN && !report->has_database))
-			continue;
-		common = is_first || kind == common ? kind : ENDING_UNKNOWN;
-		is_first = false;
-	}
-	return common;
-}
-
-bool
-cause_watch_find(const struct database *database, uint32_t primary,
-    struct moment now, char ret_cause[HISTORY_CAUSE_MAX])
-{
-	const struct cause_watch *watch = &database->cause_watch;
-	const struct peer *peer = peers_get(&database->peers, primary);
-	const char *listed = connection_name_of(database->keeper, primary);
-	struct cause_facts facts = {
-		.name = (peer == NULL || !peer->has_report) && listed[0] != '\0'
-			    ? listed
-			    : peers_name(&database->peers, primary),
-		.is_member = peer != NULL && peer->is_member,
-		.departure = watch->primary == primary ? watch->departure
-						       : DEPARTURE_NONE,
-		.has_seen_primary = moment_is_set(database->had_primary_at),
-		.others = ending_of_others(&database->peers, primary, now),
-	};
-
-	if (facts.is_member) {
-		const struct report *report = &peer->report;
-
-		facts.ending = reported_ending(report);
-		facts.hands_over = report->service.hands_over;
-		facts.died = report->died;
-		if (decide_defect_harms_clients(report->defect.kind))
-			facts.defect = report->defect.cause;
-	}
-	return decide_cause(&facts, ret_cause);
 }

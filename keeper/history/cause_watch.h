@@ -33,10 +33,6 @@ void cause_watch_tick(struct database *database, struct moment now);
 void cause_watch_on_written(
     struct database *database, bool ok, struct moment now);
 
-/* Returns false if the keepers do not know why this primary has ended. */
-bool cause_watch_find(const struct database *database, uint32_t primary,
-    struct moment now, char ret_cause[HISTORY_CAUSE_MAX]);
-
 /* The content of the file. Invalid input reads as ENDING_UNKNOWN. */
 #define CAUSE_WATCH_BYTES_MAX 32
 size_t cause_watch_put(unsigned char *buf, struct ending ending);

@@ -7,7 +7,9 @@
 
 #include "keeper/api/qdevice.h"
 #include "keeper/connection.h"
+#include "keeper/disk_queue.h"
 #include "keeper/keeper.h"
+#include "keeper/promotion/activity.h"
 #include "keeper/record/fencings.h"
 #include "keeper/record/history.h"
 #include "keeper/record/store.h"
@@ -40,7 +42,7 @@ write_file(struct keeper *keeper)
 	if (!history->is_new || history->is_written)
 		return;
 	n = store_put_fencings(buf, sizeof(buf), &history->fencings);
-	if (n == 0 || !daemon_write(keeper, FENCING_HISTORY_TAG,
+	if (n == 0 || !disk_queue_write(keeper, FENCING_HISTORY_TAG,
 			  STORE_FENCINGS_FILE, buf, n))
 		return;
 	history->is_written = true;
@@ -151,7 +153,7 @@ fencing_history_on_written(struct keeper *keeper, bool ok)
 	}
 	history->is_new = true;
 	history->retry_at =
-	    moment_after(keeper_now(keeper), DAEMON_WRITE_AGAIN_MS);
+	    moment_after(keeper_now(keeper), DISK_QUEUE_AGAIN_MS);
 }
 
 void
@@ -287,7 +289,7 @@ void
 fencing_poll_tick(struct keeper *keeper, struct moment now)
 {
 	struct fencing_poll *poll_state = &keeper->fencing_poll;
-	bool is_promoting = databases_are_promoting(keeper);
+	bool is_promoting = activity_any_is_promoting(keeper);
 	struct fencing_poll_facts facts = { .is_first = poll_state->is_first,
 		.is_awaited =
 		    qdevice_state_is_holding(&keeper->qdevice_state, now),

@@ -9,6 +9,7 @@
 
 #include "keeper/connection.h"
 #include "keeper/database.h"
+#include "keeper/disk_queue.h"
 #include "keeper/history/export_request.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/keeper.h"
@@ -78,7 +79,7 @@ write_exported(struct database *database)
 	store_exported_file(database->name, file);
 	n = store_put_exported(
 	    buf, sizeof(buf), database->name, &database->history);
-	if (n == 0 || !daemon_write(database->keeper,
+	if (n == 0 || !disk_queue_write(database->keeper,
 			  database->tag | DATABASE_TAG_EXPORTED, file, buf, n))
 		return;
 	export->is_exported_written = true;
@@ -109,19 +110,19 @@ check_target(struct database *database)
 	database->metadatabase_export.nfencings_exported = 0;
 }
 
-/* When the history is full, the oldest entry is dropped, even if it was not
- * exported. */
 void
-metadatabase_export_on_event(struct database *database,
-    const struct promotion_entry *forgotten, struct moment now)
+metadatabase_export_warn_of_dropped(struct database *database)
 {
-	database->metadatabase_export.event_at = now;
-	if (forgotten != NULL && !forgotten->is_exported &&
+	struct metadatabase_export *export = &database->metadatabase_export;
+	uint64_t term = database->history_run.dropped_term;
+
+	if (term != export->dropped_term &&
 	    metadatabase_export_is_wanted(database))
 		log_warning(
 		    "%s: the promotion of term %llu is dropped from the history and may be missing in the metadatabase: %s",
-		    database->name, (unsigned long long)forgotten->term,
-		    database->metadatabase_export.trouble.text);
+		    database->name, (unsigned long long)term,
+		    export->trouble.text);
+	export->dropped_term = term;
 }
 
 static void
@@ -292,14 +293,15 @@ start_export(struct database *database, bool is_probe, struct moment now)
 
 /* Time since the newest event of either kind that was not exported. */
 static int64_t
-since_event_ms(const struct keeper *keeper,
-    const struct metadatabase_export *export, struct moment now)
+since_event_ms(const struct database *database, struct moment now)
 {
-	int64_t promotion_ms = moment_between_ms(export->event_at, now);
+	int64_t promotion_ms =
+	    moment_between_ms(database->history_run.added_at, now);
 	int64_t fencing_ms =
-	    moment_between_ms(fencing_history_event_at(keeper), now);
+	    moment_between_ms(fencing_history_event_at(database->keeper), now);
 
-	return export->nfencings_exported == fencing_history_nknown(keeper) ||
+	return database->metadatabase_export.nfencings_exported ==
+			   fencing_history_nknown(database->keeper) ||
 		       promotion_ms < fencing_ms
 		   ? promotion_ms
 		   : fencing_ms;
@@ -317,7 +319,7 @@ choose_action(const struct database *database, struct moment now)
 		.nunexported = history_count_unexported(&database->history) +
 			       fencing_history_nknown(database->keeper) -
 			       export->nfencings_exported,
-		.since_event_ms = since_event_ms(database->keeper, export, now),
+		.since_event_ms = since_event_ms(database, now),
 		.was_tried = export->was_tried,
 		.has_failed = export->trouble.text[0] != '\0',
 		.since_end_ms = moment_between_ms(export->ended_at, now),

@@ -63,8 +63,8 @@ struct metadatabase_export {
 	struct moment deadline; /* of the running request */
 	bool was_tried;         /* since the keeper started */
 	struct moment ended_at;
-	struct why trouble;     /* of the last request; "" if it succeeded */
-	struct moment event_at; /* of the newest event that was not exported */
+	struct why trouble;    /* of the last request; "" if it succeeded */
+	uint64_t dropped_term; /* that of history_run, when it was last read */
 	/*
 	 * As counted by fencing_history_nknown(). This is not stored: after a
 	 * restart, the keeper exports all fencings again, and the metadatabase
@@ -78,9 +78,8 @@ struct metadatabase_export {
 void metadatabase_export_init(struct database *database);
 void metadatabase_export_stop(struct database *database);
 
-/* The history has a new entry. forgotten is the one it replaced, or NULL. */
-void metadatabase_export_on_event(struct database *database,
-    const struct promotion_entry *forgotten, struct moment now);
+/* Logs once that the full history has dropped an entry before its export. */
+void metadatabase_export_warn_of_dropped(struct database *database);
 
 /* The write of the marks has finished. */
 void metadatabase_export_on_written(struct database *database, bool ok);

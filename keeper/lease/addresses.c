@@ -9,6 +9,7 @@
 
 #include "fencing/decide_address.h"
 #include "gauss/files/small_file.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
 #include "keeper/record/pause.h"
 #include "lib/background_task.h"

@@ -11,7 +11,7 @@
 #include "fencing/fenced_marker.h"
 #include "gauss/programs/proc_table.h"
 #include "keeper/connection.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/keeper.h"
 #include "keeper/lease/addresses.h"
@@ -209,7 +209,7 @@ fence_self(struct keeper *keeper, enum fence_action action, struct moment now)
 	for (unsigned i = 0;
 	     !fence->is_target && (database = databases_at(keeper, i)) != NULL;
 	     i++)
-		database->leased_database.killer.is_done = false;
+		leased_database_forget_kill(database);
 	fence->action = action;
 	if (!keeper->io->fenced_marker_set("another node had it fenced", &why))
 		log_error(

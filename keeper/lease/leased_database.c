@@ -119,3 +119,9 @@ leased_database_end(struct database *database)
 		    &database->leased_database.killer, kill_instance,
 		    &database->observer.worker.instance, on_killed, database);
 }
+
+void
+leased_database_forget_kill(struct database *database)
+{
+	database->leased_database.killer.is_done = false;
+}

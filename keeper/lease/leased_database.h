@@ -44,4 +44,7 @@ void leased_database_end(struct database *database);
 /* True until the last process that leased_database_kill() ends is gone. */
 bool leased_database_is_being_killed(const struct database *database);
 
+/* Discards the proof that an earlier kill has ended all processes. */
+void leased_database_forget_kill(struct database *database);
+
 #endif

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "keeper/database_manager.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
 #include "keeper/pacemaker/snapshot.h"
+#include "keeper/record/record_update.h"
 #include "lib/log.h"
 
 /* If the record differs from Pacemaker's mode for longer, the administrator is
@@ -211,7 +211,7 @@ update_pause(struct database *database, enum maintenance_verdict verdict)
 		pause_order(
 		    &next, PAUSE_BY_MAINTENANCE, verdict == MAINTENANCE_ORDERS);
 	}
-	database_request(database, DATABASE_PEOPLE, &next);
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
 }
 
 void

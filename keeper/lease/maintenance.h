@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/pacemaker/snapshot_xml.h"
 #include "keeper/record/pause.h"
 #include "lib/moment.h"

@@ -7,10 +7,10 @@
 #include "fencing/lease.h"
 #include "gauss/files/small_file.h"
 #include "keeper/api/registry.h"
-#include "keeper/databases.h"
 #include "keeper/keeper.h"
 #include "keeper/lease/addresses.h"
 #include "keeper/lease/node_watchdog.h"
+#include "keeper/record/databases_view.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/own_files.h"
@@ -187,7 +187,7 @@ count_votes(struct keeper *keeper)
 static bool
 is_needed(const struct keeper *keeper, struct moment now)
 {
-	if (fence_is_target(keeper))
+	if (keeper->fence.is_target)
 		return false;
 	if (moment_between_ms(keeper->node_lease.lease.started, now) <
 	    UNKNOWING_MS)
@@ -203,7 +203,7 @@ is_needed(const struct keeper *keeper, struct moment now)
 static bool
 may_return(const struct keeper *keeper)
 {
-	if (fence_is_target(keeper))
+	if (keeper->fence.is_target)
 		return false;
 	DATABASES_EACH (database, keeper)
 		if (leased_database_is_being_killed(database))
@@ -365,7 +365,7 @@ request_directly(struct keeper *keeper, struct moment now)
 	if (question.number == state->heartbeat.question.number)
 		return;
 	state->heartbeat.question = question;
-	links_send_lease(keeper, &state->heartbeat);
+	links_send_lease(keeper, &state->heartbeat, databases_electors(keeper));
 }
 
 /* Logs once that this node has its lease only because of direct messages. */
@@ -402,7 +402,7 @@ set_reply(
 		state->heartbeat.nreplies++;
 	state->heartbeat.replies[i] =
 	    (struct lease_reply){ node, question->epoch, question->number };
-	links_send_lease(keeper, &state->heartbeat);
+	links_send_lease(keeper, &state->heartbeat, databases_electors(keeper));
 }
 
 static void
@@ -414,7 +414,7 @@ forget_replies(struct keeper *keeper)
 		return;
 	state->heartbeat.nreplies = 0;
 	memset(state->heartbeat.replies, 0, sizeof(state->heartbeat.replies));
-	links_send_lease(keeper, &state->heartbeat);
+	links_send_lease(keeper, &state->heartbeat, databases_electors(keeper));
 }
 
 void

@@ -5,9 +5,6 @@
 #include "keeper/promotion/decide_successor.h"
 #include "keeper/promotion/decide_takeover.h"
 
-/* A disk with less free space than this, four files of WAL, is almost full. */
-#define FULL_MB 64
-
 #define NEEDS_BUILD "its data is incomplete, or it cannot follow the primary"
 
 static struct score_verdict
@@ -178,18 +175,6 @@ of_candidate(
 	if (own->standing < STANDING_FORMER)
 		return no_score(NEEDS_BUILD);
 	return of_ranked(world, own, &succession.ranks[0]);
-}
-
-static bool
-is_almost_full(const struct survey *survey)
-{
-	return survey->is_made && survey->fingerprint.free_mb < FULL_MB;
-}
-
-bool
-decide_score_is_as_full(const struct survey *own, const struct survey *other)
-{
-	return is_almost_full(own) && is_almost_full(other);
 }
 
 /* The replay of a requested node was checked with the request. */

@@ -14,7 +14,7 @@
 #define KEEPER_PACEMAKER_DECIDE_SCORE_H
 
 #include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/gateway_reach.h"
+#include "keeper/reach.h"
 #include "lib/why.h"
 
 struct survey;
@@ -96,11 +96,6 @@ struct score_verdict decide_score(
 
 /* Returns true if a healthy other node could be promoted. */
 bool decide_score_has_other_candidate(const struct score_facts *facts);
-
-/* Returns true if the disks of both nodes are almost full: a handover would not
- * help. */
-bool decide_score_is_as_full(
-    const struct survey *own, const struct survey *other);
 
 /*
  * Should this node have the permanent score?

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "keeper/database.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
 #include "keeper/pacemaker/cib_watch.h"
 #include "keeper/pacemaker/decide_score.h"
@@ -20,6 +21,7 @@
 #include "keeper/promotion/switchover.h"
 #include "keeper/replication/rule_text.h"
 #include "keeper/report.h"
+#include "keeper/results/own_defect.h"
 #include "lib/log.h"
 #include "lib/text.h"
 

@@ -9,7 +9,7 @@
 
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
 #include "keeper/pacemaker/node_attributes.h"
 #include "keeper/pacemaker/pacemaker_worker.h"

@@ -8,7 +8,6 @@
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/promotion/commit_watch.h"
 #include "keeper/promotion/double_primary.h"
-#include "keeper/promotion/gateway_reach.h"
 #include "keeper/promotion/incumbent.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/promotion/promotion_facts.h"
@@ -16,6 +15,7 @@
 #include "keeper/promotion/promotion_status.h"
 #include "keeper/promotion/restart_in_place.h"
 #include "keeper/promotion/switchover.h"
+#include "keeper/reach.h"
 #include "keeper/region/region_run.h"
 
 /* After the loss of a primary, scores do not change for this long. By then each
@@ -66,7 +66,7 @@ fill_others(const struct database *database, struct moment now,
 		    report->sick ||
 		    (report->defect.kind == DEFECT_DIRECTORY &&
 			database->own_defect.defect.kind != DEFECT_DIRECTORY) ||
-		    decide_score_is_as_full(
+		    decide_stop_is_as_full(
 			&database->observer.survey, &report->survey);
 		/* While a primary runs, no score depends on the parameter. */
 		if (peers_primary(&database->peers, now) == NULL)

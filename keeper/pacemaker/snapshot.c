@@ -3,9 +3,9 @@
 
 #include <stddef.h>
 
-#include "keeper/databases.h"
 #include "keeper/keeper.h"
 #include "keeper/pacemaker/cib_watch.h"
+#include "keeper/promotion/activity.h"
 #include "ocf/xpath.h"
 
 #define TOOL_MS      5000
@@ -152,7 +152,7 @@ is_due(const struct keeper *keeper, enum snapshot_part part, struct moment now)
 	const struct snapshot_read *last = last_read(keeper, part);
 
 	if (!reader->parts[part].is_wanted ||
-	    (part == SNAPSHOT_CIB && databases_are_promoting(keeper)))
+	    (part == SNAPSHOT_CIB && activity_any_is_promoting(keeper)))
 		return false;
 	if (last->has_failed && last->changes == cib_watch_count(keeper))
 		return moment_is_due(last->begun_at, FAILED_MS, now);

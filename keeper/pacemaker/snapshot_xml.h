@@ -15,7 +15,7 @@
 #include "gauss/files/regions.h"
 #include "gauss/files/replication_access.h"
 #include "keeper/api/request.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "lib/wire.h"
 #include "ocf/pacemaker.h"
 

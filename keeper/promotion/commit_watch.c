@@ -7,6 +7,8 @@
 #include "gauss/files/sync_settings.h"
 #include "gauss/sessions/state_query.h"
 #include "keeper/database.h"
+#include "keeper/database_list.h"
+#include "keeper/port_results.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/replication/port_watch.h"
 #include "keeper/sql/db_worker_request.h"

@@ -164,3 +164,18 @@ decide_stop_verdict_text(unsigned verdict)
 		   ? texts[verdict]
 		   : "it stays";
 }
+
+/* A disk with less free space than this, four files of WAL, is almost full. */
+#define FULL_MB 64
+
+static bool
+is_almost_full(const struct survey *survey)
+{
+	return survey->is_made && survey->fingerprint.free_mb < FULL_MB;
+}
+
+bool
+decide_stop_is_as_full(const struct survey *own, const struct survey *other)
+{
+	return is_almost_full(own) && is_almost_full(other);
+}

@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "gauss/survey.h"
 #include "lib/moment.h"
 
 /* A cause comes before its possible effects. The numbers are sent to other
@@ -108,5 +109,10 @@ bool decide_stop_stays(unsigned verdict);
  * release. */
 const char *decide_stop_trouble_text(unsigned kind);
 const char *decide_stop_verdict_text(unsigned verdict);
+
+/* Returns true if the disks of both nodes are almost full: a handover would not
+ * help. */
+bool decide_stop_is_as_full(
+    const struct survey *own, const struct survey *other);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/decide_takeover.h"
+#include "keeper/reach.h"
 #include "keeper/replication/wal_progress.h"
 #include "lib/why.h"
 

@@ -6,6 +6,7 @@
 
 #include "gauss/programs/process.h"
 #include "keeper/database.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
 #include "keeper/promotion/promotion_status.h"
 #include "lib/log.h"

@@ -3,8 +3,9 @@
 
 #include "gauss/sessions/drain.h"
 #include "keeper/database.h"
-#include "keeper/database_manager.h"
+#include "keeper/database_report.h"
 #include "keeper/keeper.h"
+#include "keeper/promotion/activity.h"
 #include "keeper/promotion/commit_watch.h"
 #include "keeper/promotion/switchover.h"
 #include "keeper/region/region_state.h"
@@ -91,7 +92,7 @@ may_ask(const struct database *database, struct moment now)
 	       !database->observer.is_standing_down &&
 	       database->grant == DATABASE_GRANT_NONE &&
 	       (observer_sees_primary(database) ||
-		   !database_manager_is_busy(database)) &&
+		   !activity_is_busy(database)) &&
 	       moment_left_ms(database->drain_run.next_at, now) == 0 &&
 	       !db_worker_is_busy_with(worker, DB_WORKER_DRAIN) &&
 	       !db_worker_is_busy_with(worker, DB_WORKER_END_DRAIN);

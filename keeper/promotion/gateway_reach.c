@@ -4,22 +4,8 @@
 #include "fencing/tolerance.h"
 #include "keeper/database.h"
 #include "keeper/keeper.h"
+#include "keeper/reach.h"
 #include "lib/log.h"
-
-bool
-decide_gateway_reach_is_less(
-    const struct reach *reach, const struct reach *other)
-{
-	return reach->ngateways != 0 && other->ngateways != 0 &&
-	       reach->nanswering < other->nanswering;
-}
-
-bool
-decide_gateway_reach_is_too_low(const struct reach *reach)
-{
-	return reach->ngateways != 0 &&
-	       2 * reach->nanswering <= reach->ngateways;
-}
 
 /* Returns a running standby that reaches more gateways, or NULL. */
 static const struct report *

@@ -83,4 +83,8 @@ uint32_t loss_limit_bytes(const struct database *database, struct moment now);
 /* Returns loss_watch_most_ms() for the present lease. */
 int64_t loss_limit_most_ms(const struct database *database);
 
+/* Notes the report of any node. */
+void loss_limit_on_report(
+    struct database *database, const struct report *report, struct moment now);
+
 #endif

@@ -4,17 +4,17 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
-#include "keeper/promotion/decide_forecast.h"
+#include "keeper/port_results.h"
 #include "keeper/promotion/decide_promotion.h"
+#include "keeper/promotion/decide_takeover.h"
 #include "keeper/promotion/loss_limit.h"
 #include "keeper/promotion/promotion_run.h"
+#include "keeper/promotion/region_grant.h"
 #include "keeper/promotion/switchover.h"
-#include "keeper/record/decide_view.h"
-#include "keeper/region/region_run.h"
 #include "keeper/replication/decide_refusal.h"
 #include "keeper/replication/lite.h"
-#include "keeper/replication/port_watch.h"
 
 struct location
 promotion_primary_location(const struct database *database)
@@ -116,9 +116,7 @@ add_candidate(const struct database *database, const struct report *report,
 	};
 }
 
-/* Adds the standbys that have failed to cut their stream from the old primary.
- * The texts point into their reports. */
-static void
+void
 promotion_facts_add_laggards(const struct database *database, struct moment now,
     struct promotion_facts *facts)
 {
@@ -423,154 +421,4 @@ promotion_facts_must_yield(
 	promotion_facts_simulate(database, database->self, now, &world);
 	return decide_takeover_why_yield(
 	    &world, peers_names(&database->peers), ret_why);
-}
-
-static bool
-may_help_promotion(const struct database *database, const struct report *report,
-    struct moment now)
-{
-	const struct rule *rule =
-	    record_last_rule(view_record(&database->view));
-	struct promotion_facts world;
-	enum promotion_veto veto;
-
-	/* A booted standby reports no database until Pacemaker starts it. */
-	if (!report->has_database)
-		return rule != NULL && rule_names(rule, report->node);
-	if (report_must_be_built(report))
-		return false;
-	if (!report_has_position(report))
-		return true;
-	promotion_facts_simulate(database, report->node, now, &world);
-	veto = decide_promotion(&world).veto;
-	/* A halt, such as a pause, would also block the absent node. */
-	return veto == PROMOTION_SAFE || decide_promotion_halt(veto)[0] != '\0';
-}
-
-uint32_t
-promotion_facts_awaited_node(const struct database *database, struct moment now)
-{
-	const struct record *record = view_record(&database->view);
-
-	if (record == NULL || database->has_primary ||
-	    record->primary.node == REGION_NODE ||
-	    decide_view_has(&database->view.group, record->primary.node) ||
-	    !peers_all_reporting(&database->peers, now))
-		return 0;
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		if (may_help_promotion(database, report, now))
-			return 0;
-	return record->primary.node;
-}
-
-static bool
-is_under_way(const struct database *database, struct moment now)
-{
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->has_grant)
-			return true;
-	return moment_left_ms(database->switchover.until, now) > 0 &&
-	       database->switchover.node != 0;
-}
-
-void
-promotion_facts_of_switchover(const struct database *database, uint32_t node,
-    bool is_forced, struct moment now, struct switchover_facts *ret_facts)
-{
-	const struct peer *peer = peers_get(&database->peers, node);
-	const struct report *report = peers_find(&database->peers, node, now);
-	const struct report *primary = peers_primary(&database->peers, now);
-
-	memset(ret_facts, 0, sizeof(*ret_facts));
-	promotion_facts_simulate(database, node, now, &ret_facts->world);
-	ret_facts->world.is_forced = is_forced;
-	ret_facts->is_forced = is_forced;
-	ret_facts->is_known = peer != NULL && peer->has_report;
-	ret_facts->has_primary = primary != NULL;
-	if (primary != NULL)
-		ret_facts->primarys_defect = primary->defect.kind;
-	ret_facts->is_under_way = is_under_way(database, now);
-	if (peer == NULL || report == NULL)
-		return;
-	ret_facts->replay_ms = peer->replay.delay_ms;
-	ret_facts->is_primary = report->running && report->role == ROLE_PRIMARY;
-	ret_facts->is_reporting = report->running && report->answered;
-	ret_facts->defect = report->defect;
-	ret_facts->follows =
-	    report->receiving && !peers_is_cut_off(&database->peers, node, now);
-	ret_facts->is_near = peers_is_near(&database->peers, report, now);
-}
-
-/* Counts the votes that would remain if the primary's node failed now. The
- * quorum device's are included only if every node in Corosync's ring runs a
- * keeper. */
-static void
-count_votes(const struct view *view, struct forecast_facts *facts)
-{
-	struct partition_verdict weighed = view->verdict;
-	const struct partition_verdict *verdict = &weighed;
-
-	(void)electors_weigh(view_electors(view), &weighed);
-	facts->nkeepers = verdict->nvoters;
-	facts->nkeepers_here = view->group.nnodes;
-	facts->quorum = verdict->quorum;
-	facts->device_votes = verdict->device_votes;
-	for (unsigned i = 0; i < verdict->nvoters; i++) {
-		const struct voter *voter = &verdict->voters[i];
-
-		if (voter->node == facts->primary)
-			continue;
-		if (decide_view_has(&view->group, voter->node))
-			facts->votes += voter->votes;
-		else if (voter->in_ring)
-			facts->device_votes = 0;
-	}
-}
-
-static bool
-lacks_gateway(const struct peers *peers, uint32_t primary, struct moment now)
-{
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->node != primary &&
-		    !decide_gateway_reach_is_too_low(&report->reach))
-			return false;
-	return true;
-}
-
-void
-promotion_facts_of_forecast(const struct database *database, struct moment now,
-    struct forecast_facts *ret_facts)
-{
-	const struct report *primary = peers_primary(&database->peers, now);
-	const struct promotion_facts *world = &ret_facts->world;
-
-	memset(ret_facts, 0, sizeof(*ret_facts));
-	promotion_facts_simulate(database, 0, now, &ret_facts->world);
-	if (primary != NULL) {
-		ret_facts->primary = primary->node;
-		ret_facts->primarys_defect = primary->defect.kind;
-	} else {
-		promotion_facts_add_laggards(database, now, &ret_facts->world);
-	}
-	for (unsigned i = 0; i < world->ncandidates; i++) {
-		const struct peer *peer =
-		    peers_get(&database->peers, world->candidates[i].data.node);
-
-		ret_facts->nodes[i].defect = peer->report.defect;
-		ret_facts->nodes[i].lacks_device =
-		    database->view.verdict.is_gateway &&
-		    peer->report.reach.ngateways == 0;
-		ret_facts->nodes[i].is_closed = port_results_is_worse(
-		    &database->peers, peer->node, PORT_CLIENTS, now);
-		ret_facts->nodes[i].is_replay_paused =
-		    peer->report.survey.is_replay_paused;
-		ret_facts->nodes[i].holdup = peer->report.holdup;
-		ret_facts->nodes[i].backlog = wal_replay_backlog(&peer->replay);
-	}
-	ret_facts->tolerance_s = database->peers.tolerance_s;
-	count_votes(&database->view, ret_facts);
-	ret_facts->lacks_gateway =
-	    lacks_gateway(&database->peers, ret_facts->primary, now);
 }

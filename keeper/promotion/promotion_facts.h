@@ -14,11 +14,9 @@
 #include "lib/moment.h"
 
 struct database;
-struct forecast_facts;
 struct promotion_facts;
 struct promotion_verdict;
 struct report;
-struct switchover_facts;
 
 /* Returns the location of the recorded primary according to its last report; if
  * unknown, the first zone and its city. */
@@ -50,6 +48,11 @@ bool promotion_facts_may_improve(const struct database *database,
     const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, struct moment now);
 
+/* Adds the standbys that have failed to cut their stream from the old primary.
+ * The texts point into their reports. */
+void promotion_facts_add_laggards(const struct database *database,
+    struct moment now, struct promotion_facts *facts);
+
 /* The highest term that any candidate knows. */
 uint64_t promotion_facts_term(const struct promotion_facts *facts);
 
@@ -65,23 +68,11 @@ uint64_t promotion_facts_term(const struct promotion_facts *facts);
 void promotion_facts_simulate(const struct database *database, uint32_t node,
     struct moment now, struct promotion_facts *ret_world);
 
-/* Returns the recorded primary's node if it is not in the view, and no member
- * could be promoted without it.  Returns 0 otherwise, and while a database that
- * is still starting may change that. */
-uint32_t promotion_facts_awaited_node(
-    const struct database *database, struct moment now);
-
 /* True if the node is promoted only when no other can be: by configuration,
  * because its replay is delayed, paused or blocked, or because a port is
  * closed. */
 bool promotion_facts_is_last(
     const struct database *database, const struct report *report);
-
-void promotion_facts_of_switchover(const struct database *database,
-    uint32_t node, bool is_forced, struct moment now,
-    struct switchover_facts *ret_facts);
-void promotion_facts_of_forecast(const struct database *database,
-    struct moment now, struct forecast_facts *ret_facts);
 
 /* Applies decide_takeover_yields_to() to this node's own request. */
 bool promotion_facts_must_yield(

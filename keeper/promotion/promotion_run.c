@@ -1,54 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/promotion/promotion_run.h"
 
-#include "keeper/database_manager.h"
+#include "keeper/database_report.h"
+#include "keeper/database_send.h"
+#include "keeper/history_entry.h"
+#include "keeper/history_run.h"
 #include "keeper/keeper.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_status.h"
-#include "keeper/region/region_run.h"
+#include "keeper/promotion/region_grant.h"
+#include "keeper/record/record_update.h"
 #include "keeper/replication/decide_sync_names.h"
+#include "keeper/replication/first_commit.h"
 #include "keeper/replication/lite.h"
-#include "keeper/replication/own_data.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
 #include "lib/log.h"
 #include "lib/text.h"
-
-static bool
-was_tried(const struct give_way *state, uint32_t node)
-{
-	for (unsigned i = 0; i < state->ntried; i++)
-		if (state->tried[i] == node)
-			return true;
-	return state->ntried == PARTITION_NODES_MAX;
-}
-
-uint32_t
-decide_give_way(struct give_way *state, const struct give_way_facts *facts,
-    struct moment now)
-{
-	uint32_t node = 0;
-
-	for (unsigned i = 0; i < facts->nidle; i++)
-		if (!was_tried(state, facts->idle[i]))
-			node = facts->idle[i];
-	if (state->term != facts->term)
-		state->since = MOMENT_UNSET;
-	state->term = facts->term;
-	if (moment_lasted_ms(&state->since, node != 0 && !facts->is_rebuilt,
-		now) < GIVE_WAY_MS)
-		return 0;
-	state->tried[state->ntried++] = node;
-	return node;
-}
-
-bool
-decide_barrier_needs_repair(const struct barrier_repair_facts *facts)
-{
-	return facts->short_ms >= BARRIER_REPAIR_MS &&
-	       facts->has_broken_standby && facts->nusable < facts->nneeded;
-}
 
 #define ANSWERS_MS   1000 /* how long a candidate waits for all members */
 #define RAISE_MS     5000
@@ -152,6 +121,14 @@ request_refusals(struct database *database, struct moment now)
 }
 
 static void
+request_update(
+    struct database *database, const struct record *next, struct moment now)
+{
+	if (!record_update_request(database, DATABASE_PROMOTION, next))
+		promotion_run_on_effect(database, VIEW_UPDATE_REFUSED, now);
+}
+
+static void
 record_offer(struct database *database, const struct promotion_facts *facts,
     struct moment now)
 {
@@ -159,7 +136,7 @@ record_offer(struct database *database, const struct promotion_facts *facts,
 
 	next = *facts->record;
 	if (region_grant_offer(database, facts, now, &next))
-		database_request(database, DATABASE_PROMOTION, &next);
+		request_update(database, &next, now);
 	else
 		handle_event(database, PROMOTION_REFUSED, now);
 }
@@ -195,7 +172,7 @@ propose_grant(struct database *database, struct moment now)
 			 lite_spends(database, facts.record, facts.is_wanted));
 	run->known_term = next.term;
 	why_set(&run->why, "waiting until every member has the grant");
-	database_request(database, DATABASE_PROMOTION, &next);
+	request_update(database, &next, now);
 }
 
 /*
@@ -208,12 +185,12 @@ enter_possible_loss(struct database *database, struct moment now)
 {
 	struct promotion_entry entry;
 
-	promotion_cause_entry(database, now, &entry);
-	if (!decide_content_may_have_lost(&entry))
+	history_entry_make(database, now, &entry);
+	if (!history_may_have_lost(&entry))
 		return;
 	database->promotion_run.entered_s = entry.when_s;
 	database_send_promotion(database, &entry);
-	database_manager_on_promotion(database, &entry, now);
+	history_run_add(database, &entry, now);
 }
 
 /* The lease was requested with the grant, so it is usually held by now. */
@@ -222,8 +199,7 @@ pursue_leasing(struct database *database, struct moment now)
 {
 	struct promotion_run *run = &database->promotion_run;
 
-	if (run->entered_s != 0 &&
-	    !database_manager_has_stored_history(database)) {
+	if (run->entered_s != 0 && !history_run_is_stored(database)) {
 		why_set(&run->why, "waiting until the history is on the disk");
 		return;
 	}
@@ -494,80 +470,6 @@ promotion_run_on_down(struct database *database, struct moment now)
 	promotion_run_tick(database, now);
 }
 
-void
-promotion_run_on_writable(struct database *database, struct moment now)
-{
-	struct promotion_run *run = &database->promotion_run;
-	struct promotion_entry entry;
-	bool waits;
-
-	if (run->is_writable || !promotion_status_is_named(database))
-		return;
-	waits = promotion_run_needs_repair(database, now);
-	run->is_writable = true;
-	run->writable_at = now;
-	run->give_way = (struct give_way){ 0 };
-	if (waits)
-		why_set(&run->why,
-		    "clients may read, by term %llu; their commits wait for the repair of a standby",
-		    (unsigned long long)run->term);
-	else
-		why_set(&run->why, "commits return, by term %llu",
-		    (unsigned long long)run->term);
-	log_info("%s: %s", database->name, run->why.text);
-	promotion_cause_entry(database, now, &entry);
-	database_send_promotion(database, &entry);
-}
-
-bool
-promotion_run_gives_way(
-    struct database *database, struct moment now, struct why *ret_why)
-{
-	struct promotion_run *run = &database->promotion_run;
-	const struct peers *peers = &database->peers;
-	struct give_way_facts facts = { .term = run->term };
-	uint32_t node;
-
-	if (run->is_asked || !promotion_status_is_named(database) ||
-	    !database->syncrep.waits_for_barrier)
-		return false;
-	PEERS_EACH_REPORTING (report, peers, now) {
-		facts.is_rebuilt |= report->building;
-		if (!report->running)
-			facts.idle[facts.nidle++] = report->node;
-	}
-	node = decide_give_way(&run->give_way, &facts, now);
-	if (node != 0)
-		why_set(ret_why,
-		    "no standby has all of its log, and Pacemaker must start the one on %s first",
-		    peers_name(peers, node));
-	return node != 0;
-}
-
-bool
-promotion_run_needs_repair(const struct database *database, struct moment now)
-{
-	const struct syncrep *syncrep = &database->syncrep;
-	struct barrier_repair_facts facts = { 0 };
-	const struct rule_group *group;
-
-	if (database->promotion_run.is_writable || !syncrep->waits_for_barrier)
-		return false;
-	group = syncrep_facts_shortage(database, NULL);
-	if (group == NULL)
-		return false;
-	facts.short_ms = moment_between_ms(syncrep->short_since, now);
-	facts.nneeded = group->k;
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		if (report_must_be_built(report) ||
-		    report->defect.kind == DEFECT_FAILED ||
-		    (report->died && !report->running))
-			facts.has_broken_standby = true;
-		else if (rule_group_find(group, report->node) != NULL)
-			facts.nusable += report->running;
-	return decide_barrier_needs_repair(&facts);
-}
-
 static void
 start_promotion(struct database *database, struct moment now)
 {
@@ -660,9 +562,9 @@ pursue_step(struct database *database, struct moment now)
 	switch (database->promotion_run.step) {
 	case PROMOTION_IDLE:
 		start_promotion(database, now);
-		if (promotion_run_needs_repair(database, now) &&
+		if (first_commit_needs_repair(database, now) &&
 		    syncrep_rests_on_primary(database))
-			promotion_run_on_writable(database, now);
+			first_commit_on_writable(database, now);
 		break;
 	case PROMOTION_REFUSING:
 		pursue_refusing(database, now);

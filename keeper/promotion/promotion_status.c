@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/database_list.h"
+#include "keeper/history_entry.h"
 #include "keeper/keeper.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/decide_successor.h"
@@ -20,16 +22,6 @@
 #define USUAL_MS 1000
 /* Pacemaker usually repeats a refused request by then. */
 #define REFUSED_MS 5000
-
-bool
-promotion_status_is_named(const struct database *database)
-{
-	return database->promotion_run.step == PROMOTION_IDLE &&
-	       database->promotion_run.term != 0 &&
-	       syncrep_facts_verdict(database) == SYNC_NAMES_RULE &&
-	       view_last_record(&database->view)->term ==
-		   database->promotion_run.term;
-}
 
 /*
  * True if synchronous_standby_names may still be set for this grant. While the
@@ -165,7 +157,7 @@ promotion_cause_find(const struct database *database, const char *asked,
 	else if (node == REGION_NODE)
 		snprintf(ret_cause, HISTORY_CAUSE_MAX,
 		    "gaussha region switch, in the other region");
-	else if (!cause_watch_find(database, node, now, ret_cause))
+	else if (!history_entry_find_cause(database, node, now, ret_cause))
 		snprintf(ret_cause, HISTORY_CAUSE_MAX, "%.127s", asked);
 }
 
@@ -248,30 +240,4 @@ promotion_cause_detail(const struct database *database,
 	} else if (database->own_data.ran_alone && run->from[0] != '\0') {
 		ret_details->risks = HISTORY_RAN_ALONE;
 	}
-}
-
-void
-promotion_cause_entry(const struct database *database, struct moment now,
-    struct promotion_entry *ret_entry)
-{
-	const struct promotion_run *run = &database->promotion_run;
-	unsigned risks = run->details.risks;
-
-	*ret_entry = (struct promotion_entry){
-		.term = run->term,
-		.when_s = run->entered_s != 0
-			      ? run->entered_s
-			      : keeper_clock_s(database->keeper),
-		.lsn = run->lsn,
-		.duration_ms = (unsigned)moment_between_ms(run->lost_at, now),
-	};
-	TEXT_COPY(ret_entry->from, run->from);
-	TEXT_COPY(ret_entry->to, database->registration.node);
-	TEXT_COPY(ret_entry->cause, run->cause);
-	ret_entry->details = run->details;
-	if (risks & HISTORY_WITHIN_LAG)
-		loss_cause_write(&run->details.loss, ret_entry->cause);
-	else if (risks & HISTORY_RAN_ALONE)
-		snprintf(ret_entry->cause, sizeof(ret_entry->cause),
-		    HISTORY_BY_HAND "; %.100s", run->cause);
 }

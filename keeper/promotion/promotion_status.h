@@ -28,10 +28,6 @@ const char *promotion_status_holdup(
 /* True if the node has a grant that may still produce a primary. */
 bool promotion_status_has_grant(const struct database *database);
 
-/* True if the grant is confirmed and synchronous_standby_names matches the
- * record. */
-bool promotion_status_is_named(const struct database *database);
-
 /* True if the watchdog is running or the server is already primary. Otherwise
  * promotion_run->why has the reason. */
 bool promotion_status_is_guarded(struct database *database);
@@ -54,10 +50,6 @@ void promotion_cause_find(const struct database *database, const char *asked,
  * known. */
 struct moment promotion_cause_since(
     const struct database *database, struct moment now);
-
-/* Makes the history entry of this node's promotion, which has ended now. */
-void promotion_cause_entry(const struct database *database, struct moment now,
-    struct promotion_entry *ret_entry);
 
 /* Returns true if the previous primary, from, was on this node, and the
  * promotion is not forced. */

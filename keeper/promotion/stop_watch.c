@@ -4,9 +4,10 @@
 #include <string.h>
 
 #include "keeper/database.h"
-#include "keeper/pacemaker/decide_score.h"
 #include "keeper/promotion/decide_successor.h"
+#include "keeper/promotion/gateway_reach.h"
 #include "keeper/promotion/promotion_facts.h"
+#include "keeper/reach.h"
 #include "lib/log.h"
 
 /* The observation in a report has begun at most so long before it. */
@@ -241,8 +242,7 @@ has_trouble(const struct database *database, enum trouble_kind kind,
 	if (kind == TROUBLE_HANG || kind == TROUBLE_COMMITS)
 		return false;
 	if ((defect == DEFECT_DIRECTORY && own != DEFECT_DIRECTORY) ||
-	    decide_score_is_as_full(
-		&database->observer.survey, &report->survey))
+	    decide_stop_is_as_full(&database->observer.survey, &report->survey))
 		return true;
 	if (kind == TROUBLE_DEFECT)
 		return decide_defect_rank(defect) >= decide_defect_rank(own);

@@ -71,4 +71,15 @@ bool decide_view_all_answered(uint32_t answered, unsigned n, unsigned self);
 bool decide_view_follows(
     const struct stored_state *stored, const struct record *update);
 
+/*
+ * Returns true if this node sends its history to the others when the group
+ * changes.
+ *
+ * A node that joins has missed recent entries, and may have the lowest node id.
+ * So in each part of the merged group, one node sends: the lowest among the
+ * nodes that were already together.
+ */
+bool decide_history_sender(uint32_t self, const struct partition_group *before,
+    const struct partition_group *now);
+
 #endif

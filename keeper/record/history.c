@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "gauss/sessions/replay_readers.h"
-#include "keeper/record/decide_view.h"
 #include "lib/text.h"
 
 /* The number of entries with a lower term. */
@@ -173,14 +172,7 @@ history_count_unexported(const struct history *history)
 }
 
 bool
-decide_history_sender(uint32_t self, const struct partition_group *before,
-    const struct partition_group *now)
+history_may_have_lost(const struct promotion_entry *entry)
 {
-	if (now->nnodes < 2)
-		return false;
-	for (unsigned i = 0; i < now->nnodes; i++)
-		if (now->nodes[i] < self &&
-		    decide_view_has(before, now->nodes[i]))
-			return false;
-	return true;
+	return entry->details.risks != 0;
 }

@@ -17,8 +17,6 @@
 #include "gauss/sessions/session.h"
 #include "keeper/record/loss_cause.h"
 
-struct partition_group;
-
 #define HISTORY_MAX       32
 #define HISTORY_NAME_MAX  64
 #define HISTORY_CAUSE_MAX 128
@@ -112,15 +110,7 @@ bool history_mark(struct history *history, uint64_t term, int64_t when_s);
 
 unsigned history_count_unexported(const struct history *history);
 
-/*
- * Returns true if this node sends its history to the others when the group
- * changes.
- *
- * A node that joins has missed recent entries, and may have the lowest node id.
- * So in each part of the merged group, one node sends: the lowest among the
- * nodes that were already together.
- */
-bool decide_history_sender(uint32_t self, const struct partition_group *before,
-    const struct partition_group *now);
+/* True if the promotion may have lost acknowledged commits. */
+bool history_may_have_lost(const struct promotion_entry *entry);
 
 #endif

@@ -4,6 +4,8 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "keeper/record/rule_shape.h"
+
 int
 record_cmp(const struct record *a, const struct record *b)
 {

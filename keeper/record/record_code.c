@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "keeper/record/record.h"
+#include "keeper/record/rule_shape.h"
 #include "lib/wire.h"
 
 /* Flags in a byte that releases from 0.1.0 on read. */

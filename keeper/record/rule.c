@@ -37,35 +37,6 @@ rule_equal(const struct rule *a, const struct rule *b)
 	return true;
 }
 
-static bool
-group_is_sound(const struct rule_group *group)
-{
-	if (group->k == 0 || group->k > group->nmembers ||
-	    group->nmembers > RULE_MEMBERS_MAX)
-		return false;
-	for (unsigned i = 0; i < group->nmembers; i++) {
-		const struct member *member = &group->members[i];
-
-		if (member->node == 0 || member->incarnation.id == 0)
-			return false;
-		if (i > 0 && member->node <= group->members[i - 1].node)
-			return false;
-	}
-	return true;
-}
-
-bool
-rule_is_sound(const struct rule *rule)
-{
-	if (rule->owner.node == 0 || rule->owner.incarnation.id == 0 ||
-	    rule->ngroups > RULE_GROUPS_MAX)
-		return false;
-	for (unsigned i = 0; i < rule->ngroups; i++)
-		if (!group_is_sound(&rule->groups[i]))
-			return false;
-	return !rule_names(rule, rule->owner.node);
-}
-
 bool
 rule_group_add(struct rule_group *group, struct member member)
 {

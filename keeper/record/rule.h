@@ -61,10 +61,6 @@ bool rule_same_data(const struct member *a, const struct member *b);
 
 bool rule_equal(const struct rule *a, const struct rule *b);
 
-/* True if each group has 0 < k <= members, members are in ascending order, all
- * incarnations are known and the owner is in no group. */
-bool rule_is_sound(const struct rule *rule);
-
 /* Inserts a member in order. Returns false if it exists or there is no room. */
 bool rule_group_add(struct rule_group *group, struct member member);
 

@@ -3,66 +3,16 @@
 
 #include <string.h>
 
-#include "keeper/database_manager.h"
+#include "keeper/database.h"
+#include "keeper/database_send.h"
 #include "keeper/promotion/decide_promotion.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/promotion/promotion_run.h"
 #include "keeper/promotion/switchover.h"
+#include "keeper/promotion/switchover_request.h"
+#include "keeper/record/record_update.h"
 #include "keeper/region/region_state.h"
 #include "lib/log.h"
-
-void
-region_grant_facts(const struct database *database, struct moment now,
-    struct promotion_facts *facts)
-{
-	struct region_facts region = region_state_facts(database, now);
-
-	facts->gate = decide_region_gate(&region);
-	facts->offer = (struct position){ region.other.offer_term,
-		region.other.offer_lsn };
-}
-
-void
-region_grant_begin(const struct database *database, bool is_forced,
-    uint64_t term_seen, struct moment now, struct record *next)
-{
-	struct region_facts region = region_state_facts(database, now);
-	struct member heir = database_data(database);
-	uint64_t turn = region.other.turn;
-
-	if (decide_region_renews(&region))
-		region_lead(
-		    next, decide_region_forced_turn(&region, term_seen), &heir);
-	if (region.own.stance == REGION_LEADS)
-		return;
-	/* A cluster that was separated must not replace the other one if they
-	 * are joined again. */
-	if (!region_state_is_on(database))
-		turn = region.own.turn;
-	else if (is_forced)
-		turn = decide_region_forced_turn(&region, term_seen);
-	region_lead(next, turn, &heir);
-}
-
-bool
-region_grant_offer(const struct database *database,
-    const struct promotion_facts *facts, struct moment now, struct record *next)
-{
-	struct region_facts region = region_state_facts(database, now);
-	struct region offer = { REGION_LEADS };
-
-	for (unsigned i = 0; i < facts->ncandidates; i++)
-		if (facts->candidates[i].data.node == database->self &&
-		    !facts->candidates[i].is_primary)
-			offer = decide_region_offer(
-			    &region, &facts->candidates[i].position);
-	if (offer.stance == REGION_LEADS ||
-	    !region_state_primary_has_stopped(database, now))
-		return false;
-	offer.leader = database->self;
-	region_follow(next, &offer);
-	return true;
-}
 
 #define LEADER_MS 2000 /* then a leader that does not work is replaced */
 /* The same while its node is online: a server starts some seconds after its
@@ -89,7 +39,7 @@ record_region(struct database *database, const struct region *region)
 
 	next = *view_record(&database->view);
 	region_follow(&next, region);
-	database_request(database, DATABASE_PEOPLE, &next);
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
 }
 
 static bool
@@ -148,7 +98,7 @@ note_change(
 		memset(&state->lag, 0, sizeof(state->lag));
 	/* An earlier request for a promotion must not become a takeover. */
 	if (own.stance != REGION_LEADS && own.stance != state->last.stance) {
-		database->switchover.node = 0;
+		switchover_drop(database);
 		state->leaving_until = MOMENT_UNSET;
 	}
 	state->last = own;
@@ -555,7 +505,7 @@ take_over(struct database *database, const struct request *request,
 	if (facts.own.stance == REGION_LEADS) {
 		next = *view_record(&database->view);
 		region_lead(&next, decide_region_forced_turn(&facts, 0), NULL);
-		database_request(database, DATABASE_PEOPLE, &next);
+		(void)record_update_request(database, DATABASE_PEOPLE, &next);
 		return true;
 	}
 	forced = *request;

@@ -13,27 +13,10 @@
 #define KEEPER_REGION_REGION_RUN_H
 
 #include "keeper/api/request.h"
-#include "keeper/promotion/decide_promotion.h"
 #include "lib/moment.h"
+#include "lib/why.h"
 
 struct database;
-
-/*
- * The regions add to a promotion's facts, and to its record.
- */
-
-void region_grant_facts(const struct database *database, struct moment now,
-    struct promotion_facts *facts);
-
-/* Begins this region's turn in the record, if the grant is its first one. */
-void region_grant_begin(const struct database *database, bool is_forced,
-    uint64_t term_seen, struct moment now, struct record *next);
-
-/* Changes the record so that it offers the next turn to the other region, with
- * the WAL of this node. Returns false if that region lacks any of it. */
-bool region_grant_offer(const struct database *database,
-    const struct promotion_facts *facts, struct moment now,
-    struct record *next);
 
 void region_run_tick(struct database *database, struct moment now);
 

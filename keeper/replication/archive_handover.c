@@ -2,6 +2,7 @@
 #include "keeper/replication/archive_handover.h"
 
 #include "keeper/database.h"
+#include "keeper/database_list.h"
 #include "lib/log.h"
 
 #define MARK_MS  5000

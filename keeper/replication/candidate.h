@@ -11,7 +11,7 @@
 
 #include "gauss/defect.h"
 #include "gauss/lsn.h"
-#include "keeper/promotion/gateway_reach.h"
+#include "keeper/reach.h"
 #include "keeper/record/rule.h"
 
 /* End of a database's WAL. A higher term is later than any byte position of a

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "keeper/database.h"
+#include "keeper/database_send.h"
 #include "keeper/keeper.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/upstream.h"

@@ -8,8 +8,10 @@
 #include <strings.h>
 
 #include "gauss/files/sync_settings.h"
-#include "keeper/database_manager.h"
+#include "keeper/database_list.h"
 #include "keeper/keeper.h"
+#include "keeper/record/record_update.h"
+#include "keeper/record/rule_shape.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/syncrep.h"
 #include "keeper/replication/syncrep_facts.h"
@@ -514,7 +516,7 @@ add_rule(
 	log_info("%s: the record follows synchronous_standby_names '%s'%s%s",
 	    database->name, database->observer.seen.sync_settings.names,
 	    why->text[0] != '\0' ? ": " : "", why->text);
-	database_request(database, DATABASE_SYNCREP, &next);
+	syncrep_request_update(database, &next);
 }
 
 static void
@@ -536,7 +538,7 @@ drop_old_rules(struct database *database, struct moment now)
 		return;
 	next = *record;
 	record_keep_last_rule(&next);
-	database_request(database, DATABASE_SYNCREP, &next);
+	syncrep_request_update(database, &next);
 }
 
 /* An empty rule has no barrier, so older rules stay. */
@@ -626,7 +628,7 @@ lite_rearm(struct database *database, struct moment now, struct why *ret_why)
 		return true;
 	next = *facts.record;
 	next.spent = false;
-	database_request(database, DATABASE_PEOPLE, &next);
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
 	return true;
 }
 

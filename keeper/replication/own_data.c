@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/database_list.h"
+#include "keeper/database_send.h"
+#include "keeper/disk_queue.h"
 #include "keeper/keeper.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_state.h"
@@ -71,12 +74,6 @@ decide_watermark_cluster(struct watermark *mark, uint32_t cluster)
 	return true;
 }
 
-bool
-decide_content_may_have_lost(const struct promotion_entry *entry)
-{
-	return entry->details.risks != 0;
-}
-
 /* The first promotion knows nothing about earlier primaries. */
 static bool
 is_first_promotion(const struct promotion_entry *entry)
@@ -94,8 +91,7 @@ decide_content_last_loss(const struct history *history)
 	for (unsigned i = 0; i < history->n; i++) {
 		const struct promotion_entry *entry = &history->entries[i];
 
-		if (decide_content_may_have_lost(entry) ||
-		    is_first_promotion(entry))
+		if (history_may_have_lost(entry) || is_first_promotion(entry))
 			loss = (struct content_loss){ entry->term,
 				(uint32_t)entry->when_s };
 	}
@@ -178,7 +174,7 @@ may_have_revived_commits(const struct content_facts *facts, uint64_t term)
 		    acknowledged_lsn(facts).bytes > entry->lsn.bytes)
 			return false;
 		is_after_loss |=
-		    entry->term < term && decide_content_may_have_lost(entry);
+		    entry->term < term && history_may_have_lost(entry);
 	}
 	return is_after_loss;
 }
@@ -187,7 +183,7 @@ static enum content
 doubt_about(const struct content_facts *facts,
     const struct promotion_entry *entry, uint64_t term)
 {
-	if (decide_content_may_have_lost(entry) ||
+	if (history_may_have_lost(entry) ||
 	    may_have_revived_commits(facts, term))
 		return CONTENT_AFTER_LOSS;
 	if (is_first_promotion(entry))
@@ -724,7 +720,7 @@ write_watermark(struct database *database, struct moment now)
 	n = store_put_watermark(
 	    buf, sizeof(buf), database->name, &own->watermark);
 	own->is_writing =
-	    n != 0 && daemon_write(database->keeper,
+	    n != 0 && disk_queue_write(database->keeper,
 			  database->tag | DATABASE_TAG_WATERMARK, file, buf, n);
 	own->is_new = !own->is_writing;
 }

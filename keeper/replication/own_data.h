@@ -78,8 +78,6 @@ struct content_verdict decide_content(const struct content_facts *facts);
 struct content_verdict decide_content_of_follower(
     const struct content_facts *facts);
 
-bool decide_content_may_have_lost(const struct promotion_entry *entry);
-
 /* Names the last promotion that is not proven lossless; all 0 if there is none.
  * The id differs from that of a cluster that was set up anew. */
 struct content_loss {

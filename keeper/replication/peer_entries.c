@@ -9,9 +9,11 @@
 #include "gauss/files/readdress.h"
 #include "keeper/connection.h"
 #include "keeper/database.h"
-#include "keeper/database_manager.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
+#include "keeper/database_send.h"
+#include "keeper/disk_queue.h"
 #include "keeper/keeper.h"
+#include "keeper/promotion/activity.h"
 #include "keeper/record/store.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/peer_host.h"
@@ -156,7 +158,7 @@ is_ready(const struct database *database)
 	       database->has_primary && view_is_active(&database->view) &&
 	       observer_sees(database) && database->observer.survey.is_made &&
 	       strlen(database->observer.survey.peers) < PEERS_FULL &&
-	       !database_manager_is_busy(database);
+	       !activity_is_busy(database);
 }
 
 /* Sends the worker a request of readdress.h. Returns its id, or 0. */
@@ -255,7 +257,7 @@ add_missing(
 		if (!is_fresh)
 			return true;
 		if (!find_host(database, peer->node, now, host) ||
-		    !database_may_trust(database, peer->node) ||
+		    !close_order_may_trust(database, peer->node) ||
 		    request_readdress(database, last, "", host, now) == 0)
 			continue;
 		log_info(
@@ -381,7 +383,7 @@ store_hosts(struct keeper *keeper)
 		if (is_pending(keeper, &state->removed[i]))
 			TEXT_APPEND(text, "%s ", state->removed[i].host);
 	if (strcmp(text, state->stored) != 0 &&
-	    daemon_write(
+	    disk_queue_write(
 		keeper, PEER_ENTRIES_TAG, HOSTS_FILE, text, strlen(text)))
 		strcpy(state->stored, text);
 }

@@ -13,7 +13,7 @@
 #include <stdbool.h>
 
 #include "cpg/link/config.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/record/store.h"
 #include "keeper/replication/peer_host.h"
 #include "lib/background_task.h"

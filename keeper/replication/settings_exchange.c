@@ -73,6 +73,17 @@ settings_code_get(
 	return wire_is_read(&in) && get_piece(&in, &ret_settings->piece);
 }
 
+static bool
+send_settings(
+    struct database *database, const struct primary_settings *settings)
+{
+	static unsigned char buf[MESSAGE_CODE_MAX];
+	size_t n =
+	    settings_code_put(buf, sizeof(buf), database->name, settings);
+
+	return n > 0 && connection_send(database->keeper, buf, n);
+}
+
 /* Settings are ignored if they were requested or received longer ago, because
  * they may have changed. */
 #define FRESH_MS 5000
@@ -101,8 +112,7 @@ on_settings_read(void *context)
 	if (!exchange->reader.is_done || !observer_sees_primary(database))
 		return;
 	is_sendable = piece->kind == PIECE_NONE || exchange->accepts_pieces;
-	if ((is_sendable &&
-		!database_send_settings(database, exchange->page)) ||
+	if ((is_sendable && !send_settings(database, exchange->page)) ||
 	    exchange->is_logged)
 		return;
 	exchange->is_logged = true;
@@ -203,7 +213,7 @@ settings_exchange_ask(
 	exchange->asked_offset = offset;
 	question.piece.kind = PIECE_WANTED;
 	question.piece.offset = offset;
-	(void)database_send_settings(database, &question);
+	(void)send_settings(database, &question);
 	return NULL;
 }
 
@@ -215,7 +225,7 @@ settings_exchange_on_message(struct database *database, uint32_t sender,
 	struct settings_exchange *exchange = &keeper->settings_exchange;
 
 	if (settings->owner[0] == '\0') {
-		if (!database_may_trust(database, sender))
+		if (!close_order_may_trust(database, sender))
 			return;
 		note_requester(database, sender, now);
 		send_own_settings(database, &settings->piece);

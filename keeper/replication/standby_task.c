@@ -3,7 +3,8 @@
 
 #include <stddef.h>
 
-#include "keeper/database_manager.h"
+#include "keeper/database_report.h"
+#include "keeper/database_send.h"
 #include "keeper/keeper.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/lite.h"

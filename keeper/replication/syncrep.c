@@ -5,10 +5,14 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "keeper/database_manager.h"
+#include "keeper/database_list.h"
+#include "keeper/keeper.h"
+#include "keeper/record/record_update.h"
+#include "keeper/record/rule_shape.h"
 #include "keeper/replication/decide_build.h"
 #include "keeper/replication/decide_sync_names.h"
 #include "keeper/replication/decide_sync_set.h"
+#include "keeper/replication/first_commit.h"
 #include "keeper/replication/lite.h"
 #include "keeper/replication/rule_text.h"
 #include "keeper/replication/syncrep_facts.h"
@@ -162,6 +166,14 @@ may_try(struct database *database, struct moment now)
 	return true;
 }
 
+void
+syncrep_request_update(struct database *database, const struct record *next)
+{
+	if (!record_update_request(database, DATABASE_SYNCREP, next))
+		handle_event(database, RULE_CHANGE_REFUSED,
+		    keeper_now(database->keeper));
+}
+
 /* If the server may have acknowledged commits alone, the record gets an empty
  * rule before the setting is corrected. */
 static void
@@ -184,7 +196,7 @@ record_both(struct database *database, struct moment now)
 		handle_event(database, RULE_CHANGE_REFUSED, now);
 		return;
 	}
-	database_request(database, DATABASE_SYNCREP, &next);
+	syncrep_request_update(database, &next);
 }
 
 /* Requests an update that applies this change to the record. */
@@ -201,7 +213,7 @@ record_changed(struct database *database, void (*change)(struct record *record),
 	}
 	next = *record;
 	change(&next);
-	database_request(database, DATABASE_SYNCREP, &next);
+	syncrep_request_update(database, &next);
 }
 
 /* A wrong setting must be in the record as an empty rule before it is
@@ -377,7 +389,7 @@ syncrep_on_answer(struct database *database,
 		syncrep->is_unproven = false;
 		syncrep->sent_at = MOMENT_UNSET;
 		if (!syncrep->waits_for_barrier)
-			promotion_run_on_writable(database, now);
+			first_commit_on_writable(database, now);
 		set_names(database, now);
 	}
 	if (answer->mark.bytes == 0)
@@ -389,7 +401,7 @@ syncrep_on_answer(struct database *database,
 	syncrep->probe_waited = answer->probe_waited;
 	handle_event(database, RULE_CHANGE_NAMED, now);
 	if (!syncrep->waits_for_barrier)
-		promotion_run_on_writable(database, now);
+		first_commit_on_writable(database, now);
 }
 
 void
@@ -408,7 +420,7 @@ syncrep_on_primary(
 	if (database->registration.full)
 		handle_event(database, RULE_CHANGE_FOUND, now);
 	else
-		promotion_run_on_writable(database, now);
+		first_commit_on_writable(database, now);
 }
 
 static bool
@@ -448,7 +460,7 @@ is_deadlocked(struct database *database, struct moment now)
 	struct rebuild_deadlock_facts facts;
 	struct why why;
 
-	if (promotion_run_needs_repair(database, now) &&
+	if (first_commit_needs_repair(database, now) &&
 	    !syncrep_rests_on_primary(database))
 		return true;
 	syncrep_facts_of_deadlock(database, now, &facts);
@@ -484,7 +496,7 @@ advance_idle(struct database *database, struct moment now)
 		       NAMING_OUTDATED) {
 		handle_event(database, RULE_CHANGE_FOUND, now);
 	} else {
-		promotion_run_on_writable(database, now);
+		first_commit_on_writable(database, now);
 		if (!wants_new_rule(database, now))
 			return;
 		log_info("%s: %s", database->name, syncrep->why.text);

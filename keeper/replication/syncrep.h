@@ -155,4 +155,9 @@ int64_t syncrep_since(const struct database *database);
  * commits that no other node has. */
 bool syncrep_rests_on_primary(const struct database *database);
 
+/* Requests an update of the record, whose result goes to the change of the
+ * rule. */
+void syncrep_request_update(
+    struct database *database, const struct record *next);
+
 #endif

@@ -7,6 +7,7 @@
 #include "fencing/tolerance.h"
 #include "gauss/sessions/state_query.h"
 #include "keeper/database.h"
+#include "keeper/database_list.h"
 #include "keeper/record/region.h"
 #include "keeper/region/region_state.h"
 #include "keeper/replication/decide_sync_names.h"

@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#include "keeper/database_manager.h"
+#include "keeper/database.h"
+#include "keeper/database_report.h"
 #include "keeper/region/region_state.h"
 #include "keeper/region/region_upstream.h"
 #include "keeper/replication/lite.h"
@@ -113,6 +114,12 @@ upstream_on_answer(struct database *database,
 	}
 	database->upstream.nattempted = 0;
 	mark_processed(database, n, now);
+}
+
+void
+upstream_forget_attempt(struct database *database)
+{
+	database->upstream.nattempted = 0;
 }
 
 /* A request counts if its candidate has not given up and the record's view and

@@ -64,4 +64,7 @@ enum refusal_verdict upstream_verdict(const struct database *database);
 /* Starts requested refusals, and ends refusals that are no longer needed. */
 void upstream_tick(struct database *database, struct moment now);
 
+/* The database worker was stopped, so a pending refusal is never answered. */
+void upstream_forget_attempt(struct database *database);
+
 #endif

@@ -7,7 +7,7 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/sessions/lost_files.h"
 #include "keeper/api/findings.h"
-#include "keeper/database_manager.h"
+#include "keeper/database_report.h"
 #include "keeper/keeper.h"
 #include "keeper/region/region_state.h"
 #include "lib/text.h"

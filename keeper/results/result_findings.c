@@ -7,6 +7,7 @@
 #include "gauss/decide_overwrite.h"
 #include "keeper/api/findings.h"
 #include "keeper/keeper.h"
+#include "keeper/port_results.h"
 
 struct duration {
 	char text[24];

@@ -13,6 +13,7 @@
 #include "keeper/pacemaker/snapshot.h"
 #include "keeper/peers.h"
 #include "keeper/promotion/decide_forecast.h"
+#include "keeper/promotion/forecast_facts.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/region/region_findings.h"
 #include "keeper/region/region_json.h"
@@ -76,7 +77,7 @@ find_unsafe_failover(const struct database *database, struct moment now,
 
 	if (peers_have_locked_primary(&database->peers, now))
 		return;
-	promotion_facts_of_forecast(database, now, &facts);
+	forecast_facts_gather(database, now, &facts);
 	if ((diagnosis_forecast(database, &facts, now, &why) && !is_overdue) ||
 	    (region_state_is_on(database) &&
 		region_state_facts(database, now).own.stance != REGION_LEADS))
@@ -342,7 +343,7 @@ find_unlike(const struct database *database, struct moment now,
 	const struct report *next;
 	struct why differences;
 
-	promotion_facts_of_forecast(database, now, &facts);
+	forecast_facts_gather(database, now, &facts);
 	next = peers_find(&database->peers, decide_forecast(&facts).node, now);
 	if (next != NULL && primary != NULL && next != primary &&
 	    !decide_fingerprint(&next->survey.fingerprint,

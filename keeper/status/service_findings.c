@@ -4,6 +4,7 @@
 #include "keeper/api/findings.h"
 #include "keeper/database.h"
 #include "keeper/peers.h"
+#include "keeper/port_results.h"
 #include "keeper/replication/port_watch.h"
 #include "keeper/report.h"
 

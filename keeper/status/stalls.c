@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "keeper/disk_queue.h"
 #include "keeper/keeper.h"
 #include "keeper/record/store.h"
 #include "lib/log.h"
@@ -52,7 +53,8 @@ record_stall(
 	log_info("%s stalled for %" PRId64 " ms, the longest time so far",
 	    subject, ms);
 	snprintf(text, sizeof(text), "%" PRId64 " %" PRId64 "\n", ms, now_s);
-	(void)daemon_write(keeper, STALLS_TAG, STALL_FILE, text, strlen(text));
+	(void)disk_queue_write(
+	    keeper, STALLS_TAG, STALL_FILE, text, strlen(text));
 }
 
 static void

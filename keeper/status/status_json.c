@@ -7,12 +7,14 @@
 
 #include "keeper/connection.h"
 #include "keeper/database.h"
-#include "keeper/databases.h"
+#include "keeper/database_list.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/keeper.h"
 #include "keeper/links.h"
+#include "keeper/port_results.h"
 #include "keeper/promotion/decide_forecast.h"
 #include "keeper/promotion/decide_successor.h"
+#include "keeper/promotion/forecast_facts.h"
 #include "keeper/promotion/promotion_facts.h"
 #include "keeper/qdevice_state.h"
 #include "keeper/record/fencings.h"
@@ -451,7 +453,7 @@ print_database(struct json *json, const struct database *database,
 	static struct forecast_facts forecast;
 	static struct findings findings;
 
-	promotion_facts_of_forecast(database, now, &forecast);
+	forecast_facts_gather(database, now, &forecast);
 	diagnosis_make(database, now, &findings);
 	json_open(json, NULL, '{');
 	json_text(json, "name", database->name);

@@ -7,7 +7,6 @@
  */
 #include <stdio.h>
 
-#include "keeper/own_report.h"
 #include "keeper/report.h"
 #include "lib/wire.h"
 

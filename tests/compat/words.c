@@ -13,6 +13,7 @@
 #include "cli/status/metrics_text.h"
 #include "keeper/api/backup_state.h"
 #include "keeper/api/findings.h"
+#include "keeper/database_list.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/pacemaker/node_attributes.h"

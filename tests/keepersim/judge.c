@@ -8,7 +8,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "keeper/database_manager.h"
+#include "keeper/database.h"
+#include "keeper/promotion/activity.h"
 #include "lib/node_set.h"
 #include "tests/keepersim/world.h"
 
@@ -351,7 +352,7 @@ is_at_rest(const struct node *node)
 	record = view_record(&database->view);
 	return record != NULL &&
 	       record->nmembers == node_set_count(node->cluster) &&
-	       record->nrules == 1 && !database_manager_is_busy(database) &&
+	       record->nrules == 1 && !activity_is_busy(database) &&
 	       database->standby_task.kind != REQUEST_TASK_REBUILD &&
 	       database->switchover.node == 0 &&
 	       !fence_is_target(&node->keeper);

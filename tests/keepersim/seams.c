@@ -4,7 +4,9 @@
 
 #include "agents/opengauss/decide_monitor.h"
 #include "fencing/decide_address.h"
+#include "keeper/disk_queue.h"
 #include "keeper/promotion/decide_forecast.h"
+#include "keeper/region/region_rebuild.h"
 #include "keeper/region/region_upstream.h"
 #include "tests/keepersim/world.h"
 
@@ -44,11 +46,11 @@ SEAM(enum refusal_verdict, decide_refusal, (const struct refusal_facts *facts))
 }
 
 /* The write is confirmed, but never reaches the disk. */
-SEAM(bool, daemon_write,
+SEAM(bool, disk_queue_write,
     (struct keeper * keeper, uint32_t tag, const char *file, const void *bytes,
 	size_t nbytes))
 {
-	return __real_daemon_write(keeper, tag,
+	return __real_disk_queue_write(keeper, tag,
 	    seams_omission == OMIT_STORING ? "elsewhere" : file, bytes, nbytes);
 }
 
@@ -139,11 +141,11 @@ SEAM(struct region, decide_region_offer,
 	    facts, seams_omission == OMIT_REGION_WAL ? &facts->head : end);
 }
 
-SEAM(void, region_upstream_fill_answer,
+SEAM(void, region_rebuild_fill_answer,
     (const struct database *database, enum refusal_verdict refusal,
 	struct moment now, struct answer_surroundings *around))
 {
-	__real_region_upstream_fill_answer(database, refusal, now, around);
+	__real_region_rebuild_fill_answer(database, refusal, now, around);
 	if (seams_omission == OMIT_REGION_COPY &&
 	    around->content != CONTENT_UNSEEN)
 		around->content = CONTENT_CONTAINED;

@@ -19,7 +19,6 @@ MAY_INCLUDE = {
     "cpg/": BASE,
     "keeper/api/": f"{BASE} cpg/",
     "qdevice/": f"{BASE} cpg/ keeper/api/",
-    "keeper/record/": "lib/ gauss/ cpg/",
     "keeper/": f"{BASE} cpg/",
     "agents/opengauss/": f"{BASE} keeper/api/",
     "agents/vip/": f"{BASE} keeper/api/",

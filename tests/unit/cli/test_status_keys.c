@@ -12,6 +12,7 @@
 #include "cli/keeper_status.h"
 #include "fencing/lease.h"
 #include "keeper/database.h"
+#include "keeper/database_list.h"
 #include "keeper/databases.h"
 #include "keeper/history/fencing_history.h"
 #include "keeper/status/status_json.h"

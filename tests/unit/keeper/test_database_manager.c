@@ -9,6 +9,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "keeper/database_report.h"
+#include "keeper/database_send.h"
 #include "keeper/messages.h"
 #include "keeper/pacemaker/decide_score.h"
 #include "keeper/pacemaker/node_attributes.h"
@@ -97,7 +99,7 @@ end_writes(void)
 	for (acting = 0; acting < KEEPERS; acting++)
 		if (writes[acting].is_waiting) {
 			writes[acting].is_waiting = false;
-			database_manager_on_written(
+			database_events_on_written(
 			    keepers[acting], writes[acting].tag, true, now);
 		}
 }
@@ -145,9 +147,9 @@ regroup(unsigned members, uint64_t seq)
 	verdict.quorate = group.nnodes >= 2;
 	for (acting = 0; acting < KEEPERS; acting++)
 		if (members >> acting & 1) {
-			database_manager_on_group(
+			database_events_on_group(
 			    keepers[acting], acting + 1, &group, now);
-			database_manager_on_verdict(
+			database_events_on_verdict(
 			    keepers[acting], &verdict, NULL, now);
 		}
 	settle(members);
@@ -164,7 +166,7 @@ begin(void)
 		lone_keeper_init(&nodes[i], NO_DIRECTORY);
 		lone_keeper_lease(&nodes[i]);
 		keepers[i] = &nodes[i].databases.all[nodes[i].databases.n++];
-		database_manager_init(
+		database_events_init(
 		    keepers[i], "db", 0, &nodes[i], NULL, NULL);
 	}
 	lone_io.corosync_worker_send = send_packet;
@@ -222,7 +224,7 @@ tick_all(int64_t after_ms)
 {
 	now = moment_after(now, after_ms);
 	for (acting = 0; acting < KEEPERS; acting++)
-		database_manager_tick(keepers[acting], now);
+		database_events_tick(keepers[acting], now);
 	settle(7);
 }
 
@@ -661,11 +663,11 @@ who_has_lost_its_primary_refuses_it_before_anybody_asks(void)
 	worker = watch_worker(0);
 	verdict.voters[2].in_ring = true;
 	acting = 0;
-	database_manager_on_verdict(keepers[0], &verdict, NULL, now);
+	database_events_on_verdict(keepers[0], &verdict, NULL, now);
 	upstream_tick(keepers[0], now);
 	CHECK(!is_asked_to_refuse(worker));
 	verdict.voters[2].in_ring = false;
-	database_manager_on_verdict(keepers[0], &verdict, NULL, now);
+	database_events_on_verdict(keepers[0], &verdict, NULL, now);
 	upstream_tick(keepers[0], now);
 	CHECK(!is_asked_to_refuse(worker));
 	keepers[0]->observer.observed_at = now;
@@ -692,7 +694,7 @@ a_survivor_without_a_stream_refuses_before_it_has_a_view(void)
 	verdict.has_device = true;
 	for (int receives = 1; receives >= 0; receives--) {
 		keepers[0]->observer.seen.state.receiving = receives;
-		database_manager_on_verdict(keepers[0], &verdict, NULL, now);
+		database_events_on_verdict(keepers[0], &verdict, NULL, now);
 		keepers[0]->observer.observed_at = now;
 		upstream_tick(keepers[0], now);
 		CHECK(!view_is_active(&keepers[0]->view));
@@ -743,7 +745,7 @@ a_keeper_that_comes_anew_does_not_deny_the_grant_of_the_one_before(void)
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
 	disk = keepers[2]->view.stored;
 	regroup(3, 2);
-	database_manager_init(keepers[2], "db", 0, &nodes[2], &disk, NULL);
+	database_events_init(keepers[2], "db", 0, &nodes[2], &disk, NULL);
 	regroup(7, 3);
 	see_standby(2, 1002);
 	settle(7);
@@ -764,7 +766,7 @@ the_third_is_primary_and_its_keeper_comes_anew(void)
 	the_latest_of_all_who_refuse_is_granted_the_first_term();
 	disk = keepers[2]->view.stored;
 	regroup(3, 2);
-	database_manager_init(keepers[2], "db", 0, &nodes[2], &disk, NULL);
+	database_events_init(keepers[2], "db", 0, &nodes[2], &disk, NULL);
 	regroup(7, 3);
 	see_standby(2, 1002);
 	keepers[2]->observer.seen.state.role = ROLE_PRIMARY;
@@ -1070,16 +1072,16 @@ a_disk_that_hangs_counts_as_one_that_fails(void)
 	begin();
 	acting = 0;
 	keepers[0]->view.is_writing = true;
-	keepers[0]->manager.writing_since = now;
-	database_manager_tick(keepers[0], moment_after(now, 2000));
+	keepers[0]->view_run.writing_since = now;
+	database_events_tick(keepers[0], moment_after(now, 2000));
 	CHECK(!nodes[0].connection.is_leaving);
-	database_manager_tick(keepers[0], moment_after(now, 4000));
+	database_events_tick(keepers[0], moment_after(now, 4000));
 	CHECK(nodes[0].connection.is_leaving && keepers[0]->view.disk_fails);
 	/* The answer to the write that was given up says nothing. */
-	database_manager_on_written(
+	database_events_on_written(
 	    keepers[0], keepers[0]->tag | DATABASE_TAG_STATE, true, now);
 	CHECK(keepers[0]->view.disk_fails);
-	database_manager_tick(keepers[0], moment_after(now, 10000));
+	database_events_tick(keepers[0], moment_after(now, 10000));
 	CHECK(writes[0].is_waiting);
 	end_writes();
 	CHECK(!keepers[0]->view.disk_fails);
@@ -1097,7 +1099,7 @@ nobody_is_sent_where_there_is_no_metadatabase(void)
 	database_send_promotion(keepers[1], &entry);
 	settle(7);
 	acting = 0;
-	database_manager_tick(keepers[0], moment_after(now, 120000));
+	database_events_tick(keepers[0], moment_after(now, 120000));
 	CHECK(IS_EQ(keepers[0]->metadatabase_export.fd, -1) &&
 	      !keepers[0]->metadatabase_export.was_tried);
 	CHECK_EQ(metadatabase_export_backlog(keepers[0]), 0);

@@ -2,6 +2,7 @@
 #include "keeper/databases.h"
 
 #include "keeper/database_manager.h"
+#include "keeper/disk_queue.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 
@@ -26,11 +27,11 @@ a_failed_write_of_the_history_is_repeated_after_a_pause(void)
 
 	lone_keeper_init(&keeper, NO_DIRECTORY);
 	lone_io.store_worker_write = count_write;
-	database_manager_on_promotion(
+	database_events_on_promotion(
 	    databases_add(&keeper, "db", now), &entry, now);
 	for (unsigned n = 1; n <= 2; n++) {
 		databases_on_written(&keeper, DATABASE_TAG_HISTORY, false, now);
-		now = moment_after(now, DAEMON_WRITE_AGAIN_MS - 1);
+		now = moment_after(now, DISK_QUEUE_AGAIN_MS - 1);
 		databases_tick(&keeper, now);
 		CHECK_EQ(nhistory_writes, n);
 		now = moment_after(now, 1);
@@ -38,7 +39,7 @@ a_failed_write_of_the_history_is_repeated_after_a_pause(void)
 		CHECK_EQ(nhistory_writes, n + 1);
 	}
 	databases_on_written(&keeper, DATABASE_TAG_HISTORY, true, now);
-	databases_tick(&keeper, moment_after(now, DAEMON_WRITE_AGAIN_MS));
+	databases_tick(&keeper, moment_after(now, DISK_QUEUE_AGAIN_MS));
 	CHECK_EQ(nhistory_writes, 3);
 }
 

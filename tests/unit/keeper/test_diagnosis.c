@@ -7,6 +7,7 @@
 #include "keeper/databases.h"
 #include "keeper/keeper.h"
 #include "keeper/message_code.h"
+#include "keeper/port_results.h"
 #include "keeper/replication/port_watch.h"
 #include "keeper/status/status_json.h"
 #include "lib/wire.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/history/fencing_history.h"
 
+#include "keeper/disk_queue.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 
@@ -40,15 +41,15 @@ a_failed_write_is_repeated_after_a_pause_until_it_succeeds(void)
 	fencing_history_add(&keeper, "n2", "n1", "fence_gaussha", "it is off");
 	for (unsigned n = 1; n <= 2; n++) {
 		/* No second write begins while one is pending. */
-		tick_after(DAEMON_WRITE_AGAIN_MS);
+		tick_after(DISK_QUEUE_AGAIN_MS);
 		fencing_history_on_written(&keeper, false);
-		tick_after(DAEMON_WRITE_AGAIN_MS - 1);
+		tick_after(DISK_QUEUE_AGAIN_MS - 1);
 		CHECK_EQ(nwrites, n);
 		tick_after(1);
 		CHECK_EQ(nwrites, n + 1);
 	}
 	fencing_history_on_written(&keeper, true);
-	tick_after(DAEMON_WRITE_AGAIN_MS);
+	tick_after(DISK_QUEUE_AGAIN_MS);
 	CHECK_EQ(nwrites, 3);
 }
 

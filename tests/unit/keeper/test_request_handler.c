@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "keeper/api/request.h"
+#include "keeper/database_list.h"
 #include "keeper/databases.h"
 #include "keeper/promotion/drain_run.h"
 #include "keeper/server.h"

@@ -18,6 +18,7 @@
 
 #include "gauss/programs/proc_table.h"
 #include "keeper/database_manager.h"
+#include "keeper/observer_events.h"
 #include "lib/loop.h"
 #include "lib/why.h"
 #include "tests/old_kernel.h"
@@ -106,7 +107,7 @@ observe(const struct scratch *scratch)
 	strcpy(registration.node, "n1");
 	lone_keeper_init(&keeper, NO_DIRECTORY);
 	lone_keeper_lease(&keeper);
-	database_manager_init(database, "db", 0, &keeper, NULL, NULL);
+	database_events_init(database, "db", 0, &keeper, NULL, NULL);
 	CHECK(observer_start(database, &registration, moment_now(), &why));
 	if (why.text[0] != '\0')
 		printf("%s\n", why.text);
@@ -374,7 +375,7 @@ a_disk_that_hangs_does_not_block_the_keeper(void)
 	alarm(20);
 	lone_keeper_init(&keeper, NO_DIRECTORY);
 	lone_keeper_lease(&keeper);
-	database_manager_init(database, "db", 0, &keeper, NULL, NULL);
+	database_events_init(database, "db", 0, &keeper, NULL, NULL);
 	registration->port = 15400;
 	strcpy(registration->datadir, scratch.datadir);
 	strcpy(registration->gausshome, scratch.gausshome);

@@ -239,7 +239,7 @@ force_during_promotion(void)
 	CHECK(AWAIT(world_first_logger() != NULL) &&
 	      loss_force(world_first_logger()));
 	CHECK(AWAIT(history->n == 2));
-	CHECK(decide_content_may_have_lost(&history->entries[1]));
+	CHECK(history_may_have_lost(&history->entries[1]));
 }
 
 /* Before a restart in place no standby refuses early, so the grant takes time.

@@ -142,7 +142,7 @@ retry_disk_during_greetings(void)
 	    database->view.is_volatile && script_have_view(world.members)));
 	world_pass(3000);
 	here = failing;
-	world_pass(4400 - moment_between_ms(database->manager.writing_since,
+	world_pass(4400 - moment_between_ms(database->view_run.writing_since,
 			      sim_moment_now()));
 	cast.primary->hangs_until = world.now + 1100;
 	node_restart_keeper(other, 0);

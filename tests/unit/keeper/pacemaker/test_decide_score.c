@@ -6,6 +6,7 @@
 
 #include "gauss/survey.h"
 #include "keeper/promotion/decide_forecast.h"
+#include "keeper/promotion/decide_stop.h"
 #include "keeper/promotion/decide_successor.h"
 #include "tests/unit/check.h"
 
@@ -586,11 +587,11 @@ a_node_whose_disk_is_as_full_is_no_successor(void)
 	struct survey full = { .is_made = true, .fingerprint.free_mb = 10 };
 	struct survey other = { .is_made = true, .fingerprint.free_mb = 20 };
 
-	CHECK(decide_score_is_as_full(&full, &other));
+	CHECK(decide_stop_is_as_full(&full, &other));
 	other.fingerprint.free_mb = 500;
-	CHECK(!decide_score_is_as_full(&full, &other));
-	CHECK(!decide_score_is_as_full(&other, &full));
-	CHECK(!decide_score_is_as_full(&full, &(struct survey){ 0 }));
+	CHECK(!decide_stop_is_as_full(&full, &other));
+	CHECK(!decide_stop_is_as_full(&other, &full));
+	CHECK(!decide_stop_is_as_full(&full, &(struct survey){ 0 }));
 }
 
 static void

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "keeper/promotion/switchover_request.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "keeper/record/rule_shape.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "keeper/record/rule_shape.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 
