@@ -164,8 +164,12 @@ format_options(const struct restore *restore,
 			tablespace->location, target, options[n], why))
 			return false;
 	}
-	if (!needs_externals)
+	if (!needs_externals) {
 		argv[n] = "--skip-external-dirs";
+		/* gs_probackup maps no tablespace without this option, whose
+		 * value it ignores here. */
+		argv[n + 1] = "--external-mapping=/" UNUSED "=/" UNUSED;
+	}
 	for (size_t i = 0; needs_externals && i < layout->contents.n;
 	     i++, n++) {
 		const char *external = layout->contents.externals[i].path;

@@ -36,7 +36,7 @@ def test_an_outer_tablespace_is_in_a_backup_only_as_an_external_directory(bed):
 
     assert "tablespace destination is not empty" in bed.shell(restore)[0]
     restore += f" -T {space}={space}2"
-    assert "External directory is not empty" in bed.shell(restore)[0]
+    assert "must specify --external-mapping option together" in bed.shell(restore)[0]
     bed.ok(f"{restore} --external-mapping={space}/{external}={space}2/{external}; "
            f"gs_ctl stop -D {data}; rm -r {space}; "
            f"gs_ctl start -D {bed.path('b')} -M primary -l {data}.out")
