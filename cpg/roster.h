@@ -5,6 +5,11 @@
  * Corosync's node ids are reused, so they do not identify a server. An
  * installation does: it is a random number that lasts as long as the node's
  * records. An installation that was retired never counts again. Pure.
+ *
+ * The cluster has a random number too, because its key and addresses may
+ * change. One roster applies to all records of a keeper, so the records keep
+ * the format of earlier releases. Only the keepers maintain it, so it also
+ * covers changes that are made with pcs.
  */
 #ifndef CPG_ROSTER_H
 #define CPG_ROSTER_H
@@ -71,7 +76,8 @@ struct roster_view {
  * nodes that were removed or replaced. */
 bool roster_update(struct roster *roster, const struct roster_view *view);
 
-/* True if the roster and its records were made by a node with another id. */
+/* True if the roster and its records were made by a node with another id. Such
+ * a clone would otherwise count in a view with another node's promises. */
 bool decide_roster_is_copy(const struct roster *roster, uint32_t self);
 
 /* The first message of a keeper in each group. */
@@ -91,6 +97,9 @@ enum roster_meeting {
  * May two keepers use each other's records? If not, the side that has a primary
  * keeps its records; then the side that has added the other; then the side that
  * has retired the other. Both keepers reach the same result.
+ *
+ * Without this check, a foreign record with a higher view would replace the
+ * cluster's.
  */
 enum roster_meeting decide_roster_meeting(
     const struct introduction *own, const struct introduction *other);

@@ -4,6 +4,11 @@
 #include <stddef.h>
 #include <string.h>
 
+/*
+ * These options of Corosync let less than a majority continue, so two
+ * partitions could both have the quorum. That includes last_man_standing,
+ * because it stores nothing on disk.
+ */
 static enum tally_option
 find_option(const struct tally_facts *facts)
 {

@@ -134,7 +134,13 @@ decide_watchdog_why(const struct watchdog_facts *facts,
  * the keeper must fit into that. */
 #define QUIRK_LEAST_S 3
 
-/* What a driver does not report, from the sources of Linux 6.12. */
+/*
+ * What a driver does not report, from the sources of Linux 6.12. Pretimeouts
+ * come before the timeout, and the drivers of other two-stage timers (i6300esb,
+ * sp805_wdt, sbsa_gwdt, dw_wdt) allow for the stages themselves. sbsa_gwdt with
+ * action=1 and softdog with soft_panic=1 panic at the timeout, which stops the
+ * database as well.
+ */
 static const struct driver {
 	const char *identity;
 	unsigned stages;  /* the timer runs down so often before the reset */

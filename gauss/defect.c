@@ -89,6 +89,11 @@ decide_defect_prevents_start(enum defect_kind kind)
 	return kinds[kind].prevents_start;
 }
 
+/*
+ * The rank only compares nodes, so equal defects leave the preferences of zones
+ * intact. A standby of a high rank may still be the only one with the last
+ * commit. It is promoted then, and hands over when a better node has caught up.
+ */
 unsigned
 decide_defect_rank(enum defect_kind kind)
 {

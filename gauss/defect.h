@@ -12,7 +12,7 @@ struct why;
 
 /*
  * The functions below decide what follows from each kind of defect.
- * doc/developers/failures.md has the reasons.
+ * doc/faults/could-not-serve.md describes the kinds.
  */
 
 #define DEFECT_CAUSE_MAX 320

@@ -62,6 +62,10 @@ bool decide_register(const struct register_facts *facts);
 /*
  * May an administrator confirm that a missing node is off? That is allowed only
  * if it can help and nothing contradicts it.
+ *
+ * It is refused if the node shows a sign of life or is not awaited, if
+ * something other than the vote is missing, or if the local keeper started
+ * after the last view.
  */
 
 /* verdict is the result of decide_vote() for the same facts. */

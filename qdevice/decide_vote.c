@@ -21,7 +21,8 @@ own(struct weighing *weighing)
 }
 
 /* Ends this node's continuity (decide_vote.h) in this view and all older ones.
- * Only a later view restores it, because other nodes may have been informed. */
+ * Only a later view restores it, because other nodes may have been informed. So
+ * a yield that arrives late or is replayed does no harm. */
 static void
 give_up(struct vote_state *state, uint64_t view)
 {
@@ -36,6 +37,9 @@ give_up(struct vote_state *state, uint64_t view)
 /*
  * Records the last view in which this process saw all members together. After
  * that, continuity can only end: a ring without a new view does not restore it.
+ *
+ * Otherwise a node that was frozen, and then briefly meets the other, would
+ * have an old view and a new lease.
  */
 static void
 note_view(struct vote_state *state, const struct vote_facts *facts)
@@ -386,6 +390,9 @@ is_meeting(const struct weighing *weighing, enum vote_reason reason)
  * its keeper may already be in an active view with all others. That view must
  * not be given up: no node waits for it, and this node would have no continuity
  * for as long as the view lasts.
+ *
+ * Any other view is given up until there is a ring, so that no node waits for a
+ * Corosync that never starts.
  */
 static uint64_t
 last_view(const struct weighing *weighing, enum vote_reason reason)

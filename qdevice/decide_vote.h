@@ -22,7 +22,14 @@
  *      member that it is off, and was off before it can have acted alone.
  *      Silence and the wait are still required.
  *
- * doc/developers/quorum.md explains which loss each condition prevents.
+ * Without 1, a node that was isolated or frozen would act on a stale record.
+ * Without 2, an isolated node would act beside the other. Without 3, two nodes
+ * that both reach the gateway would act. The evidence must last because the two
+ * halves get theirs at different times.
+ *
+ * Corosync counts the vote as soon as it is cast, but the keepers form a view
+ * with it only when may_act is set. Otherwise a lone keeper would store a view
+ * of itself while the evidence can still break.
  *
  * Pure: the time is in the facts, and everything that must be remembered is in
  * the state.

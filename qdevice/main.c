@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * gaussha-quorumd - corosync's quorum device, which uses a gateway as
- * arbitrator. doc/developers/quorum.md has the rules and their reasons.
+ * arbitrator. decide_vote.h has the rules and their reasons.
  */
 #include <linux/capability.h>
 #include <stdio.h>

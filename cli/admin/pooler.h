@@ -6,6 +6,11 @@
  * on every node, and sends them messages while it waits for the pause.  When
  * the messages stop, for whatever reason, the guards resume the poolers as soon
  * as a primary serves.
+ *
+ * Silence covers a killed or stopped command, and a lost node. The command is
+ * also silent during the switchover, so a guard may be the first to resume. A
+ * guard whose command ends before the pause does nothing, and exits after 15
+ * minutes.
  */
 #ifndef CLI_ADMIN_POOLER_H
 #define CLI_ADMIN_POOLER_H

@@ -7,8 +7,14 @@
 /* Earlier releases need steps beyond the catalog scripts. */
 #define RELEASE_5_0_0 92848
 
-/* The releases whose needs are known, in the order of their numbers.
- * doc/developers/operations.md says what to read before adding one. */
+/*
+ * The releases whose needs are known, in the order of their numbers. The
+ * command warns of any other.
+ *
+ * Before you add one, read what its gs_upgradectl does besides the scripts, in
+ * UpgradeImpl.py of openGauss-OM. Even patch releases add such steps. Carry
+ * each one out, or refuse the clusters that need it, as verify_no_mot() does.
+ */
 static const struct release {
 	unsigned number;
 	unsigned month; /* of its tag; the date of a build says nothing */

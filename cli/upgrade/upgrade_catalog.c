@@ -68,7 +68,8 @@ contains(struct script script, const char *part)
 }
 
 /* Patch releases of 5.0 got some changes of 6.0 under numbers of their own. The
- * rollback of 6.0 would remove these collations and casts from them. */
+ * rollback of 6.0 would remove these collations and casts from them. The list
+ * is that of 5.0.3; later releases may have more. */
 static bool
 is_new_since_old_release(struct script script)
 {

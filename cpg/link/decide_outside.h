@@ -9,6 +9,11 @@
  *
  * This turns a half-broken network into a clean partition. Safety does not
  * depend on it: any two nodes may be cut off from each other at any time.
+ *
+ * A former primary is awaited if it is absent and no member of the view could
+ * be promoted without it, for example because it alone has all commits. An
+ * excluded node that is absent stays excluded for ten minutes, because it will
+ * boot into the same network.
  */
 #ifndef CPG_LINK_DECIDE_OUTSIDE_H
 #define CPG_LINK_DECIDE_OUTSIDE_H

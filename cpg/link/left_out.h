@@ -4,6 +4,9 @@
  * stays valid after a reboot, and while the node that reported the removal is
  * off, until the cluster takes this node back or the node joins another
  * cluster.
+ *
+ * Meanwhile the node stays out of the process group and drops Corosync's
+ * packets, so that it neither promotes nor fences.
  */
 #ifndef LINK_LEFT_OUT_H
 #define LINK_LEFT_OUT_H

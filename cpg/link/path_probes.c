@@ -363,7 +363,8 @@ probes_tick(struct link_watch *watch, struct moment now)
 
 		if ((alive & BIT(i)) == 0)
 			continue;
-		/* All paths are measured before a node is excluded. */
+		/* All paths are measured before a node is excluded, because the
+		 * first verdict may blame the wrong end. */
 		is_due |= (sizes->suspected & alive) != 0;
 		is_stalled |= sizes->is_stalled;
 	}

@@ -2,6 +2,11 @@
 /*
  * path_probes.h - finds network paths that pass short packets and silently lose
  * long ones. Only the functions that take a link_watch do I/O.
+ *
+ * Such a path stalls the ring and the replication, although Corosync's token
+ * and knet's pings arrive. Corosync gives up after 2500 rotations of the token,
+ * which is sooner than knet finds the new MTU. A limit that an interface or a
+ * route has, or that a router reports, is no fault.
  */
 #ifndef CPG_LINK_PATH_PROBES_H
 #define CPG_LINK_PATH_PROBES_H

@@ -32,7 +32,15 @@ enum sender_kind {
 	SENDER_FOREIGN, /* a node of another cluster that has the same key */
 };
 
-/* For SENDER_REMOVED, ret_when_s gets the time of the removal. */
+/*
+ * A heartbeat counts only from an address of its node, and not from a retired
+ * installation or another cluster. Otherwise a removed server would pass for
+ * the node that has got its id. An unknown installation at a node's address is
+ * accepted, and an unknown address alone stops no node, so that a lost roster
+ * or a new link costs no primary.
+ *
+ * For SENDER_REMOVED, ret_when_s gets the time of the removal.
+ */
 enum sender_kind decide_sender(const struct roster *roster,
     const struct sender_facts *facts, int64_t *ret_when_s);
 

@@ -6,6 +6,9 @@
  *
  * The server finds these faults only late in a start, or when a client
  * connects, so conf_trial.h cannot ask it.
+ *
+ * It loads pg_hba.conf after it has locked the data directory, a tablespace
+ * when a query needs it, and its certificate for each connection.
  */
 #ifndef GAUSS_FILES_REQUIREMENTS_H
 #define GAUSS_FILES_REQUIREMENTS_H

@@ -6,6 +6,9 @@
  * to root and can hold no file. It checks each setting, then their combination,
  * and ends when it examines the directory. So it changes nothing, also beside a
  * running server.
+ *
+ * The trial is expensive, so a monitor repeats it only when a setting or the
+ * programs have changed.
  */
 #ifndef GAUSS_PROGRAMS_CONF_TRIAL_H
 #define GAUSS_PROGRAMS_CONF_TRIAL_H

@@ -148,7 +148,7 @@ class Adopt(unittest.TestCase):
                               check=True).stdout
 
     def was_reload_aborted(self):
-        """By an attribute that was on its way: doc/developers/failures.md, "Not covered"."""
+        """By an attribute that was on its way: doc/developers/limits.md, "Not covered"."""
         last = "\n".join(self.lab.logs()).rsplit("Initiating reload-agent", 1)[1]
         return "Transient attribute change" in last.split("(Complete=")[0]
 
