@@ -8,7 +8,6 @@
  * cleaning.  A node that cannot be asked counts as free, so the lock needs
  * neither a quorum nor a cluster.
  *
- * If two commands are both still asking, both step back for a random time.
  * A command's child processes share its lock.
  */
 #ifndef CLI_CLUSTER_LOCK_H
