@@ -195,8 +195,9 @@ summarise(const struct create_facts *facts, struct summary *summary)
 	    facts->client_networks[0] != '\0' ? facts->client_networks
 					      : "no virtual IP is added");
 	summary_add(summary, "Port", "%u", instance->port);
-	summary_add(summary, "Directory", "%s (%s database)", instance->datadir,
-	    facts->data == CREATE_DATA_NONE ? "a new" : "the existing");
+	summary_add(summary, "Directory", "%s (%s)", instance->datadir,
+	    facts->data == CREATE_DATA_NONE ? "a new database"
+					    : "the existing database");
 	summary_add(summary, "Lost node", "is rebooted with all its programs%s",
 	    decide_resources_is_soft(&facts->adopt)
 		? ", unless it hangs (lease=soft)"

@@ -6,7 +6,8 @@ usage: tests/lint/languages.py, from the top of the checkout
 
 The two have the same commands and the same levels of headings.  Each section has
 tables of the same size, and the same quotes, links and words in back-ticks.  Comments
-behind " # " in a block may differ.  A link leads to a page of the same language if
+behind " # " in a block may differ, and a Chinese message may replace an English one:
+messages.py checks those.  A link leads to a page of the same language if
 there is one, and to a heading that this page has.
 """
 import os
@@ -24,6 +25,7 @@ CELL_BORDER = re.compile(r"(?<!\\)\|")
 LINK_WITH_ANCHOR = re.compile(r"\]\(([^)#\s]*)(?:#([^)\s]*))?\)")
 EXPLICIT_ANCHOR = re.compile(r'<a (?:id|name)="([^"]+)"')
 ZH = ".zh.md"
+CHINESE = re.compile(r"[\u4e00-\u9fff]+")
 
 
 @dataclass
@@ -91,7 +93,11 @@ def section_differences(our, their):
     if our.level != their.level:
         yield f"a heading of level {our.level}, and of level {their.level} in the English page"
     yield from table_differences(our.tables, their.tables)
-    lacks, alone = first_missing(their.words, our.words), first_missing(our.words, their.words)
+    kept = [word for word in our.words if ".md" in word or not CHINESE.search(word)]
+    nspans = sum(word not in kept and not word.startswith("> ") for word in our.words)
+    lacks, alone = first_missing(their.words, kept), first_missing(kept, their.words)
+    if 0 < len(their.words) - len(kept) <= nspans and not alone:
+        lacks = None
     if lacks or alone:
         yield "this section " + " and ".join(
             [f"lacks '{lacks}'"] * bool(lacks) + [f"alone has '{alone}'"] * bool(alone))
@@ -101,7 +107,7 @@ def differences(name, chinese, english):
     """How a Chinese page differs from the English one."""
     ours, theirs = blocks(chinese), blocks(english)
     for our, their in zip(ours, theirs):
-        if our != their:
+        if our != their and not CHINESE.search(our):
             yield f"{name}: the block has '{our}' where the English page has '{their}'"
             return
     if len(ours) != len(theirs):

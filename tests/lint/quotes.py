@@ -7,7 +7,7 @@ usage: tests/lint/quotes.py, from the top of the checkout
 
 A quote is a line of a page below doc/ that begins with "> "; "..." in it stands
 for what the program fills in.  It must be found in one string of a source, with
-each of printf's conversions as "...".  A link is [text](target), or a path in
+each of printf's conversions as "..."; messages.py checks Chinese ones.  A link is [text](target), or a path in
 back-ticks with doc/ in front.
 """
 import os
@@ -56,7 +56,7 @@ def outside_fences(text):
 
 def quotes(text):
     return [(number, line[2:].strip()) for number, line in outside_fences(text)
-            if line.startswith("> ")]
+            if line.startswith("> ") and line.isascii()]
 
 
 def links(text):

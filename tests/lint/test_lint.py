@@ -23,6 +23,7 @@ RULES = {
     "the page on a failover matches the code": "diagrams.py",
     "pages quote and link to what there is": "quotes.py",
     "every user page has a matching Chinese page": "languages.py",
+    "the Chinese pages quote the catalog": "messages.py",
     "every text for people has a translation": "translations.sh",
     "every source carries its licence": "texts.sh",
     "pyflakes, mypy and shellcheck find nothing": "scripts.sh",

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""tests/lint/languages.py finds each way in which a Chinese page can differ."""
+"""tests/lint/languages.py finds each way in which a Chinese page can differ, and messages.py each
+outdated quotation."""
 import os
 import subprocess
 import sys
@@ -9,7 +10,7 @@ import unittest
 import pytest
 
 from tests.lab.cluster import CHECKOUT
-from tests.lint import languages
+from tests.lint import languages, messages
 
 pytestmark = pytest.mark.quick
 
@@ -105,3 +106,28 @@ class Differences(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertEqual([line.partition(" has no page in the other language")[0]
                           for line in done.stdout.splitlines()], lonely)
+
+
+class Messages(unittest.TestCase):
+    CATALOG = messages.catalog('msgid "%s is not back yet"\nmsgstr "%s 尚未恢复"\n')
+
+    def wrong(self, text):
+        return list(messages.wrong_quotations("a.zh.md", text, self.CATALOG))
+
+    def test_the_words_of_the_catalog_pass(self):
+        self.assertEqual(self.wrong("见 `n1 尚未恢复`。\n```text\nn2 尚未恢复   # 注释\n```\n"
+                                    "> ... is not back yet\n\n> ... 尚未恢复\n"), [])
+
+    def test_other_chinese_words_are_found(self):
+        self.assertEqual(self.wrong("见 `n1 未恢复`。"),
+                         ['a.zh.md:1: the catalog does not have "未恢复"'])
+
+    def test_an_english_message_is_found(self):
+        for text in ("见 `n1 is not back yet`。", "```text\nn1 is not back...\n```",
+                     "> ... is not back yet"):
+            self.assertIn("a Chinese terminal translates", "".join(self.wrong(text)), text)
+
+    def test_a_page_must_name_the_findings_that_refer_to_it(self):
+        pages = {"f/all.md": "| `a` | [b](b.md) |\n| `c` | [b](b.md) |\n", "f/b.md": "`a`"}
+        self.assertEqual(list(messages.missing_ids("f/all.md", pages)),
+                         ["f/b.md does not name the finding `c`"])
