@@ -86,7 +86,7 @@ all: $(addprefix $(BUILD)/,$(AGENTS) $(DAEMONS) $(HELPERS) $(FENCES) $(COMMANDS)
 BASE    := qdevice keeper cpg fencing gauss ocf lib
 FOLDERS := cli $(addprefix agents/,$(AGENTS) $(FENCES)) $(BASE)
 archives = $(foreach folder,$(1),$(BUILD)/$(subst /,-,$(folder)).a)
-sources  = $(sort $(filter-out %/main.c,$(wildcard $(1:=/*.c) $(1:=/*/*.c))))
+sources  = $(sort $(filter-out %/main.c,$(wildcard $(1:=/*.c) $(1:=/*/*.c) $(1:=/*/*/*.c))))
 objects  = $(patsubst %.c,$(BUILD)/%.o,$(1))
 # An archive depends on its folders, so that a deleted source leaves it.
 define archive
@@ -126,7 +126,7 @@ $(foreach a,$(AGENTS),$(eval $(call agent,$(a))))
 
 # What a daemon links.
 DAEMON_LIBS := -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
-$(BUILD)/gausshad: $(BUILD)/keeper/main.o $(SHARED)
+$(BUILD)/gausshad: $(BUILD)/keeper/dispatch/main.o $(SHARED)
 	$(LINK) $(DAEMON_LIBS)
 $(BUILD)/gaussha-quorumd: $(BUILD)/qdevice/main.o $(SHARED)
 	$(LINK) $(DAEMON_LIBS)
@@ -134,9 +134,9 @@ $(BUILD)/gaussha-quorumd: $(BUILD)/qdevice/main.o $(SHARED)
 # The keeper leaves SQL to these two, so that libpq stays out of it.  They load
 # libpq at its first call; naming it here makes the packages depend on it.
 HELPER_LIBS := -ldl -Wl,--no-as-needed -lpq -lqb
-$(BUILD)/gausshad-hand: $(BUILD)/keeper/sql/main.o $(SHARED)
+$(BUILD)/gausshad-hand: $(BUILD)/keeper/services/sql/main.o $(SHARED)
 	$(LINK) $(HELPER_LIBS)
-$(BUILD)/gausshad-courier: $(BUILD)/keeper/history/main.o $(SHARED)
+$(BUILD)/gausshad-courier: $(BUILD)/keeper/features/history/main.o $(SHARED)
 	$(LINK) $(HELPER_LIBS)
 
 $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha) $(SHARED)

@@ -6,7 +6,7 @@
 
 /*
  * One table for each structure of the header, with one row for each member.
- * keeper/status/status_json.c prints the keys.
+ * keeper/features/status/status_json.c prints the keys.
  */
 
 static const struct json_row text_rows[] = {

@@ -7,7 +7,7 @@
  * nodes are configured, but not in the ring.
  *
  * A view is a group of keepers that decide together, with a number that grows
- * from one view to the next (keeper/record/view.h).
+ * from one view to the next (keeper/core/record/view.h).
  */
 #ifndef QDEVICE_VOTE_H
 #define QDEVICE_VOTE_H

@@ -59,25 +59,26 @@ BROKEN := $(addprefix $(BUILD)/broken/,GRANT BARRIER NAMES)
 $(BROKEN:=.o): $(BUILD)/broken/%.o: tests/chaos/broken.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -DLEFT_OUT=$* -c $< -o $@
-$(BROKEN): %: %.o tests/chaos/broken.flags $(BUILD)/keeper/main.o $(SHARED)
+$(BROKEN): %: %.o tests/chaos/broken.flags $(BUILD)/keeper/dispatch/main.o $(SHARED)
 	$(LINK) @tests/chaos/broken.flags $(DAEMON_LIBS)
 $(BUILD)/broken/SILENCE: $(BUILD)/tests/chaos/broken_vote.o $(BUILD)/qdevice/main.o $(SHARED)
 	@mkdir -p $(@D)
 	$(LINK) -Wl,--wrap=decide_tie_living $(DAEMON_LIBS)
 
 # A keeper of a later release, for a cluster of today's.
-$(BUILD)/later/gausshad: $(BUILD)/tests/compat/later.o $(BUILD)/keeper/main.o $(SHARED)
+$(BUILD)/later/gausshad: $(BUILD)/tests/compat/later.o $(BUILD)/keeper/dispatch/main.o $(SHARED)
 	@mkdir -p $(@D)
 	$(LINK) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $(DAEMON_LIBS)
 
 # The simulator of small worlds links the keeper's own decisions and record,
 # compiled with small bounds; the seams leave one rule out at a time.
-SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c keeper/promotion/decide_loss.c \
-    keeper/promotion/decide_promotion.c keeper/promotion/promotion.c keeper/record/decide_view.c \
-    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/rule_shape.c \
-    keeper/record/view.c \
-    keeper/region/decide_region.c keeper/replication/decide_build.c keeper/replication/decide_refusal.c \
-    keeper/replication/decide_sync_names.c keeper/replication/rule_change.c lib/phrase.c lib/why.c
+SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c keeper/core/promotion/decide_loss.c \
+    keeper/core/promotion/decide_promotion.c keeper/core/promotion/promotion.c \
+    keeper/core/record/decide_view.c keeper/core/record/electors.c keeper/core/record/record.c \
+    keeper/core/record/rule.c keeper/services/store/rule_shape.c keeper/core/record/view.c \
+    keeper/core/region/decide_region.c keeper/core/sync/decide_build.c \
+    keeper/core/promotion/decide_refusal.c keeper/core/sync/decide_sync_names.c \
+    keeper/core/sync/rule_change.c lib/phrase.c lib/why.c
 $(BUILD)/small/%.o: %.c tests/sim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/sim/bounds.flags -c $< -o $@
@@ -86,12 +87,15 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o) tests/sim/seams.flags
 
 # What the same parts cost with 32 nodes: build/scale, a table.  The linker takes
 # what it needs from these files; the other folders do not depend on the bounds.
-SCALE := cpg/partition.c keeper/message_code.c keeper/pacemaker/decide_score.c keeper/peers.c \
-    keeper/report.c keeper/report_code.c keeper/reach.c keeper/replication/wal_progress.c \
-    keeper/record/decide_view.c keeper/record/electors.c keeper/record/record.c keeper/record/rule.c \
-    keeper/record/view.c keeper/record/rule_shape.c keeper/record/record_code.c keeper/record/store.c \
-    keeper/record/history.c keeper/record/history_code.c keeper/record/loss_cause.c keeper/record/fencings.c \
-    $(wildcard keeper/promotion/decide_*.c) keeper/region/decide_region.c keeper/replication/decide_refusal.c
+SCALE := cpg/partition.c keeper/services/group/message_code.c keeper/features/pacemaker/decide_score.c \
+    keeper/services/group/peers.c keeper/services/group/report.c keeper/services/group/report_code.c \
+    keeper/services/group/reach.c keeper/services/group/wal_progress.c keeper/core/record/decide_view.c \
+    keeper/core/record/electors.c keeper/core/record/record.c keeper/core/record/rule.c \
+    keeper/core/record/view.c keeper/services/store/rule_shape.c keeper/services/store/record_code.c \
+    keeper/services/store/store.c keeper/services/store/history.c keeper/services/store/history_code.c \
+    keeper/services/store/loss_cause.c keeper/services/store/fencings.c \
+    $(wildcard keeper/core/promotion/decide_*.c) keeper/features/handover/decide_forecast.c \
+    keeper/core/region/decide_region.c
 $(BUILD)/large/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -DPARTITION_NODES_MAX=32 -DRULE_MEMBERS_MAX=31 -c $< -o $@
@@ -109,9 +113,9 @@ dashboard-plot: deps-lab
 	$(Q)tests/bench/plot_dashboard doc/monitoring/dashboard.json <$(BUILD)/failover.tsv >doc/monitoring/dashboard.svg
 
 # Five keepers that change of whom a majority is counted.
-ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c keeper/record/decide_view.c \
-    keeper/record/electors.c keeper/record/record.c keeper/record/rule.c keeper/record/rule_shape.c \
-    keeper/record/view.c lib/phrase.c lib/why.c
+ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c keeper/core/record/decide_view.c \
+    keeper/core/record/electors.c keeper/core/record/record.c keeper/core/record/rule.c \
+    keeper/services/store/rule_shape.c keeper/core/record/view.c lib/phrase.c lib/why.c
 $(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@

@@ -35,7 +35,7 @@ is_being_built(const struct agent_facts *facts)
 
 /* A rebuild that runs counts as healthy, because gaussha status shows it.
  * Pacemaker would clear a degraded result at the next change of parameters, and
- * might then restart the address (keeper/pacemaker/agent_reload.h). */
+ * might then restart the address (keeper/features/cib/agent_reload.h). */
 static struct health
 judge_rebuild(const struct agent_facts *facts, struct why *why)
 {

@@ -38,7 +38,7 @@ bool decide_monitor_has_wrong_role(const struct agent_facts *facts);
  * must be restarted now. This is not reported as a failure: Pacemaker clears a
  * failure at the next change of parameters, and then recomputes the cluster at
  * the very moment when it takes the primary for a standby
- * (keeper/pacemaker/agent_reload.h). The restart waits for the second
+ * (keeper/features/cib/agent_reload.h). The restart waits for the second
  * monitor that finds the standby in the wrong role: the first is part of the
  * transition that changed the parameters, and a failover would have to wait for
  * it.

@@ -2,9 +2,9 @@
 /*
  * findings.h - a list of what is wrong, or can be improved.  Pure.
  *
- * The keeper makes one list for each database, in keeper/status/diagnosis.c.
- * The status, the metrics and gaussha check are views of it, and gaussha check
- * adds what it finds on the hosts.
+ * The keeper makes one list for each database, in
+ * keeper/features/status/diagnosis.c. The status, the metrics and gaussha check
+ * are views of it, and gaussha check adds what it finds on the hosts.
  */
 #ifndef KEEPER_API_FINDINGS_H
 #define KEEPER_API_FINDINGS_H

@@ -5,7 +5,7 @@
  *
  * Only a number is sent.  The arguments of gaussha are fixed; anything else
  * that it needs comes from standard input, which it must validate.
- * cli/remote.h is the client, keeper/remote_runner.h the server.
+ * cli/remote.h is the client, keeper/features/nodes/remote_runner.h the server.
  */
 #ifndef KEEPER_API_REMOTE_COMMAND_H
 #define KEEPER_API_REMOTE_COMMAND_H

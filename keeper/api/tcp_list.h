@@ -3,8 +3,8 @@
  * tcp_list.h - the TCP connections to a virtual IP. Since 0.7.0.
  *
  * The keepers copy the list from the address's holder to a file on each node
- * (keeper/tcp/). The vip agent reads that file when it takes the address. All
- * functions are pure, except for those of the file.
+ * (keeper/features/tcp/). The vip agent reads that file when it takes the
+ * address. All functions are pure, except for those of the file.
  */
 #ifndef KEEPER_API_TCP_LIST_H
 #define KEEPER_API_TCP_LIST_H

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "keeper/sql/db_worker.h"
+#include "keeper/services/sql/db_worker.h"
 #include "tests/unit/db_worker_here.h"
 
 static const struct {

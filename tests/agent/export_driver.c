@@ -15,8 +15,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "keeper/history/export_request.h"
-#include "keeper/sql/worker_exec.h"
+#include "keeper/features/history/export_request.h"
+#include "keeper/services/sql/worker_exec.h"
 
 static struct export_request request;
 

@@ -35,7 +35,7 @@
 #include "gauss/instance.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
-#include "keeper/server.h"
+#include "keeper/dispatch/server.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/moment.h"

@@ -13,10 +13,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "keeper/message_code.h"
-#include "keeper/pacemaker/decide_score.h"
-#include "keeper/peers.h"
-#include "keeper/record/view.h"
+#include "keeper/core/record/view.h"
+#include "keeper/features/pacemaker/decide_score.h"
+#include "keeper/services/group/message_code.h"
+#include "keeper/services/group/peers.h"
 #include "lib/wire.h"
 
 #define NDATABASES 50

@@ -8,11 +8,11 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "keeper/promotion/decide_promotion.h"
-#include "keeper/record/rule.h"
-#include "keeper/replication/decide_refusal.h"
-#include "keeper/replication/decide_sync_names.h"
-#include "keeper/replication/rule_text.h"
+#include "keeper/core/promotion/decide_promotion.h"
+#include "keeper/core/promotion/decide_refusal.h"
+#include "keeper/core/record/rule.h"
+#include "keeper/core/sync/decide_sync_names.h"
+#include "keeper/core/sync/rule_text.h"
 
 #define GRANT   1 /* whoever asks is promoted, refusing or not */
 #define BARRIER 2 /* a rule is left for another without waiting */

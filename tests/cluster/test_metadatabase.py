@@ -19,7 +19,7 @@ SECRET = "not to be seen"
 # One that could not be told is tried again after 15 s; others than the primary
 # look after a minute.
 TOLD_S, ALL_KNOW_S = 40, 120
-DEADLINE_S = 15  # of who tells it, keeper/history/export_request.h
+DEADLINE_S = 15  # of who tells it, keeper/features/history/export_request.h
 
 
 class Metadatabase(Bed):

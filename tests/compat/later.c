@@ -7,7 +7,7 @@
  */
 #include <stdio.h>
 
-#include "keeper/report.h"
+#include "keeper/services/group/report.h"
 #include "lib/wire.h"
 
 #define LATER "99.0.0"

@@ -14,11 +14,11 @@
 #include "gauss/files/primary_settings.h"
 #include "keeper/api/part_code.h"
 #include "keeper/api/remote_command.h"
-#include "keeper/firewall/access_facts.h"
-#include "keeper/firewall/close_order.h"
-#include "keeper/identity.h"
-#include "keeper/record/store.h"
-#include "keeper/replication/settings_exchange.h"
+#include "keeper/features/access/access_facts.h"
+#include "keeper/features/access/close_order.h"
+#include "keeper/features/access/settings_exchange.h"
+#include "keeper/features/nodes/identity.h"
+#include "keeper/services/store/store.h"
 #include "qdevice/peer_message.h"
 
 static size_t

@@ -22,9 +22,9 @@
 #include "gauss/files/restore_files.h"
 #include "gauss/upgrade.h"
 #include "keeper/api/backup_state.h"
-#include "keeper/promotion/loss_limit.h"
-#include "keeper/record/store.h"
-#include "keeper/region/region_notice.h"
+#include "keeper/core/promotion/loss_limit.h"
+#include "keeper/services/group/region_notice.h"
+#include "keeper/services/store/store.h"
 #include "lib/why.h"
 
 /* Returns a NUL-terminated copy, which the next call overwrites. */

@@ -10,7 +10,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "keeper/api/registry.h"
-#include "keeper/lease/addresses.h"
+#include "keeper/core/lease/addresses.h"
 #include "tests/compat/samples.h"
 #include "tests/unit/lone_keeper.h"
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/record/view.h"
+#include "keeper/core/record/view.h"
 
 #define NODES   5
 #define STEPS   400

@@ -2,7 +2,7 @@
 /*
  * world.h - five keepers, played corosync, and disks.
  *
- * The keepers' views are the product's own (keeper/record/).  Corosync
+ * The keepers' views are the product's own (keeper/core/record/).  Corosync
  * takes every partition for quorate, so all rests on the electors.
  */
 #ifndef ELECTORSIM_WORLD_H

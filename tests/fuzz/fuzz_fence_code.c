@@ -2,9 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/lease/address_conflict.h"
-#include "keeper/lease/fence.h"
-#include "keeper/record/fencings.h"
+#include "keeper/features/fencing/address_conflict.h"
+#include "keeper/features/fencing/fence.h"
+#include "keeper/services/store/fencings.h"
 #include "lib/wire.h"
 #include "tests/fuzz/again.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "fencing/lease.h"
-#include "keeper/lease/node_lease.h"
+#include "keeper/core/lease/node_lease.h"
 #include "lib/wire.h"
 #include "tests/fuzz/again.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/loss_limit.h"
+#include "keeper/core/promotion/loss_limit.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/message_code.h"
+#include "keeper/services/group/message_code.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/firewall/close_order.h"
+#include "keeper/features/access/close_order.h"
 #include "lib/wire.h"
 #include "tests/fuzz/again.h"
 

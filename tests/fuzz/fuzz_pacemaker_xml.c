@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/pacemaker/snapshot_xml.h"
+#include "keeper/features/cib/snapshot_xml.h"
 #include "ocf/fence_events.h"
 #include "ocf/xpath.h"
 

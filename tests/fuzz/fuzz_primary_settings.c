@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/message_code.h"
-#include "keeper/replication/settings_exchange.h"
+#include "keeper/features/access/settings_exchange.h"
+#include "keeper/services/group/message_code.h"
 #include "lib/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/region/region_notice.h"
+#include "keeper/services/group/region_notice.h"
 
 #include <stdint.h>
 #include <stdio.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/store.h"
+#include "keeper/services/store/store.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/history/cause_watch.h"
+#include "keeper/features/history/cause_watch.h"
 #include "tests/fuzz/again.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

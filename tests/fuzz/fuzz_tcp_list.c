@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "keeper/api/part_code.h"
-#include "keeper/tcp/tcp_transfer.h"
+#include "keeper/features/tcp/tcp_transfer.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

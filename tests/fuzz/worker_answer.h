@@ -16,8 +16,8 @@
 
 #include "cpg/corosync_worker.h"
 #include "cpg/link/link_worker.h"
-#include "keeper/message_code.h"
-#include "keeper/sql/db_worker.h"
+#include "keeper/services/group/message_code.h"
+#include "keeper/services/sql/db_worker.h"
 #include "lib/wire.h"
 
 #define WORKER_ANSWER_ID 1

@@ -8,8 +8,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "keeper/core/promotion/activity.h"
 #include "keeper/database.h"
-#include "keeper/promotion/activity.h"
 #include "lib/node_set.h"
 #include "tests/keepersim/world.h"
 

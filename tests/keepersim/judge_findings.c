@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "keeper/api/findings.h"
-#include "keeper/status/diagnosis.h"
+#include "keeper/features/status/diagnosis.h"
 #include "lib/node_set.h"
 #include "tests/keepersim/world.h"
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/request_handler.h"
+#include "keeper/dispatch/request_handler.h"
 #include "tests/keepersim/world.h"
 
 #define UPTIME_MS  20000 /* when the services start */

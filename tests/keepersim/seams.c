@@ -4,10 +4,10 @@
 
 #include "agents/opengauss/decide_monitor.h"
 #include "fencing/decide_address.h"
-#include "keeper/disk_queue.h"
-#include "keeper/promotion/decide_forecast.h"
-#include "keeper/region/region_rebuild.h"
-#include "keeper/region/region_upstream.h"
+#include "keeper/core/region/region_upstream.h"
+#include "keeper/features/handover/decide_forecast.h"
+#include "keeper/features/region/region_rebuild.h"
+#include "keeper/services/store/disk_queue.h"
 #include "tests/keepersim/world.h"
 
 enum omission seams_omission;

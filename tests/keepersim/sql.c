@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sql.c - how a keeper sees its server: the operations of its database workers
- * (keeper/sql/db_worker_request.h), the server's process, and probes of ports.
+ * (keeper/services/sql/db_worker_request.h), the server's process, and probes
+ * of ports.
  */
 #include <string.h>
 

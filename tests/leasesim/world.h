@@ -11,7 +11,7 @@
 #define LEASESIM_WORLD_H
 
 #include "fencing/lease.h"
-#include "keeper/qdevice_state.h"
+#include "keeper/services/group/qdevice_state.h"
 #include "qdevice/facts.h"
 
 #define NODES_MAX 5

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "keeper/promotion/decide_promotion.h"
+#include "keeper/core/promotion/decide_promotion.h"
 
 #define STEPS    400
 #define ROWS_MAX 62

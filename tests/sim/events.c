@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "keeper/replication/decide_sync_names.h"
+#include "keeper/core/sync/decide_sync_names.h"
 #include "tests/sim/grant.h"
 #include "tests/sim/happen.h"
 #include "tests/sim/world.h"

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "keeper/promotion/decide_promotion.h"
+#include "keeper/core/promotion/decide_promotion.h"
 #include "tests/sim/seams.h"
 #include "tests/sim/world.h"
 

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "keeper/replication/decide_refusal.h"
+#include "keeper/core/promotion/decide_refusal.h"
 
 struct rule;
 struct world;

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "keeper/replication/decide_build.h"
-#include "keeper/replication/decide_sync_names.h"
+#include "keeper/core/sync/decide_build.h"
+#include "keeper/core/sync/decide_sync_names.h"
 #include "lib/why.h"
 #include "tests/sim/events.h"
 #include "tests/sim/grant.h"

@@ -11,7 +11,7 @@
  */
 #include <stddef.h>
 
-#include "keeper/replication/decide_sync_names.h"
+#include "keeper/core/sync/decide_sync_names.h"
 #include "tests/sim/happen.h"
 #include "tests/sim/seams.h"
 #include "tests/sim/world.h"

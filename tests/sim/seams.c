@@ -3,13 +3,13 @@
 
 #include <stddef.h>
 
-#include "keeper/promotion/decide_promotion.h"
-#include "keeper/promotion/promotion.h"
-#include "keeper/record/decide_view.h"
-#include "keeper/replication/decide_build.h"
-#include "keeper/replication/decide_refusal.h"
-#include "keeper/replication/decide_sync_names.h"
-#include "keeper/replication/rule_change.h"
+#include "keeper/core/promotion/decide_promotion.h"
+#include "keeper/core/promotion/decide_refusal.h"
+#include "keeper/core/promotion/promotion.h"
+#include "keeper/core/record/decide_view.h"
+#include "keeper/core/sync/decide_build.h"
+#include "keeper/core/sync/decide_sync_names.h"
+#include "keeper/core/sync/rule_change.h"
 
 enum seam seam_left_out;
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/replication/decide_sync_names.h"
+#include "keeper/core/sync/decide_sync_names.h"
 #include "tests/sim/events.h"
 
 /* The only event of its kind that A can do now; the world must offer it. */

@@ -12,9 +12,9 @@
 #ifndef SIM_WORLD_H
 #define SIM_WORLD_H
 
-#include "keeper/promotion/promotion.h"
-#include "keeper/record/view.h"
-#include "keeper/replication/rule_change.h"
+#include "keeper/core/promotion/promotion.h"
+#include "keeper/core/record/view.h"
+#include "keeper/core/sync/rule_change.h"
 
 #define SIM_NODES   3
 #define SIM_LOG     4  /* commits a database's log can hold */

@@ -9,8 +9,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "keeper/sql/db_worker_exec.h"
-#include "keeper/sql/db_worker_main.h"
+#include "keeper/services/sql/db_worker_exec.h"
+#include "keeper/services/sql/db_worker_main.h"
 
 void
 db_worker_exec(int socket_fd)

@@ -11,7 +11,7 @@
 #include "cli/check/check_facts.h"
 #include "cli/status/metrics_text.h"
 #include "cli/status/status_table.h"
-#include "keeper/status/findings_json.h"
+#include "keeper/features/status/findings_json.h"
 #include "lib/json.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/status/backup_findings.h"
+#include "keeper/features/status/backup_findings.h"
 
 #include "keeper/api/findings.h"
 #include "lib/text.h"

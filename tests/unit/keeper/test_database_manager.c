@@ -3,23 +3,23 @@
  * Three keepers in one process: what one sends, all hear, in one order; what
  * one writes is on its disk at once.
  */
-#include "keeper/database_manager.h"
+#include "keeper/dispatch/database_events.h"
 
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "keeper/database_report.h"
-#include "keeper/database_send.h"
-#include "keeper/messages.h"
-#include "keeper/pacemaker/decide_score.h"
-#include "keeper/pacemaker/node_attributes.h"
-#include "keeper/pacemaker/pacemaker_worker.h"
-#include "keeper/pacemaker/score_facts.h"
-#include "keeper/promotion/promotion_status.h"
-#include "keeper/registration.h"
-#include "keeper/replication/decide_sync_set.h"
-#include "keeper/replication/syncrep_facts.h"
+#include "keeper/core/promotion/promotion_status.h"
+#include "keeper/core/sync/decide_sync_set.h"
+#include "keeper/core/sync/syncrep_facts.h"
+#include "keeper/dispatch/messages.h"
+#include "keeper/dispatch/registration.h"
+#include "keeper/features/pacemaker/decide_score.h"
+#include "keeper/features/pacemaker/node_attributes.h"
+#include "keeper/features/pacemaker/pacemaker_worker.h"
+#include "keeper/features/pacemaker/score_facts.h"
+#include "keeper/services/database/database_report.h"
+#include "keeper/services/database/database_send.h"
 #include "lib/why.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"

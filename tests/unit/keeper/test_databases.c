@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/databases.h"
+#include "keeper/dispatch/all_databases.h"
 
-#include "keeper/database_manager.h"
-#include "keeper/disk_queue.h"
+#include "keeper/dispatch/database_events.h"
+#include "keeper/services/store/disk_queue.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

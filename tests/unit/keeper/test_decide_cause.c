@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* tests/unit/simulated/test_causes.c has the causes of whole failovers. */
-#include "keeper/history/decide_cause.h"
+#include "keeper/services/database/decide_cause.h"
 
 #include <string.h>
 
-#include "keeper/history/cause_watch.h"
+#include "keeper/features/history/cause_watch.h"
 #include "tests/unit/check.h"
 
 static const struct ending serving = { ENDING_NONE, 4 };

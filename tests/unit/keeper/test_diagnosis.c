@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/status/diagnosis.h"
+#include "keeper/features/status/diagnosis.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/databases.h"
+#include "keeper/dispatch/all_databases.h"
+#include "keeper/features/replication/port_watch.h"
+#include "keeper/features/status/status_json.h"
 #include "keeper/keeper.h"
-#include "keeper/message_code.h"
-#include "keeper/port_results.h"
-#include "keeper/replication/port_watch.h"
-#include "keeper/status/status_json.h"
+#include "keeper/services/group/message_code.h"
+#include "keeper/services/group/port_results.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/electors_update.h"
+#include "keeper/core/record/electors_update.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/history/fencing_history.h"
+#include "keeper/features/fencing/fencing_history.h"
 
-#include "keeper/disk_queue.h"
+#include "keeper/services/store/disk_queue.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/identity.h"
+#include "keeper/features/nodes/identity.h"
 
 #include "keeper/api/remote_command.h"
 #include "tests/unit/check.h"

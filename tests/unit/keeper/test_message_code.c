@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/message_code.h"
+#include "keeper/services/group/message_code.h"
 
 #include <string.h>
 
 #include "gauss/files/primary_settings.h"
 #include "keeper/api/request.h"
-#include "keeper/replication/settings_exchange.h"
+#include "keeper/features/access/settings_exchange.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

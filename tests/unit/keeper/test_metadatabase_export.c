@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/history/metadatabase_export.h"
+#include "keeper/features/history/metadatabase_export.h"
 
 #include <string.h>
 

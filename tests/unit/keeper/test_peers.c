@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/peers.h"
+#include "keeper/services/group/peers.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/qdevice_state.h"
+#include "keeper/services/group/qdevice_state.h"
 
 #include "tests/unit/check.h"
 

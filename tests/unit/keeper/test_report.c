@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/report.h"
+#include "keeper/services/group/report.h"
 
 #include "tests/unit/check.h"
 

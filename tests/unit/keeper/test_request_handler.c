@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/request_handler.h"
+#include "keeper/dispatch/request_handler.h"
 
 #include <string.h>
 
 #include "keeper/api/request.h"
-#include "keeper/database_list.h"
-#include "keeper/databases.h"
-#include "keeper/promotion/drain_run.h"
-#include "keeper/server.h"
+#include "keeper/dispatch/all_databases.h"
+#include "keeper/dispatch/server.h"
+#include "keeper/features/handover/drain_run.h"
+#include "keeper/services/database/database_list.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

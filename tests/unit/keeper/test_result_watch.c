@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/results/result_watch.h"
+#include "keeper/features/symptoms/result_watch.h"
 
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"

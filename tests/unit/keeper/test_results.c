@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* From the nodes' reports, through decide_results(), to the findings. */
-#include "keeper/results/decide_results.h"
+#include "keeper/features/symptoms/decide_results.h"
 
 #include <string.h>
 
 #include "keeper/api/findings.h"
-#include "keeper/databases.h"
-#include "keeper/results/result_findings.h"
+#include "keeper/dispatch/all_databases.h"
+#include "keeper/features/symptoms/result_findings.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

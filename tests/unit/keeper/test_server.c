@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Stands in for libqb: what it does with a connection is in the fakes. */
-#include "keeper/server.h"
+#include "keeper/dispatch/server.h"
 
 #include <poll.h>
 #include <stdbool.h>

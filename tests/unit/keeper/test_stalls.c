@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/status/stalls.h"
+#include "keeper/features/status/stalls.h"
 
 #include <stdlib.h>
 #include <unistd.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The clients are processes of other users, so only root can run this. */
-#include "keeper/status/status_server.h"
+#include "keeper/features/status/status_server.h"
 
 #include <errno.h>
 #include <grp.h>

@@ -5,7 +5,7 @@
 #include <sys/socket.h>
 
 #include "keeper/api/part_code.h"
-#include "keeper/tcp/tcp_transfer.h"
+#include "keeper/features/tcp/tcp_transfer.h"
 #include "lib/sock_diag.h"
 #include "tests/unit/check.h"
 

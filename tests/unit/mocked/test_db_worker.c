@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A database worker that has a data directory, but no server. */
-#include "keeper/sql/db_worker.h"
+#include "keeper/services/sql/db_worker.h"
 
 #include <poll.h>
 #include <signal.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A keeper's look at a database that runs, and at its end. */
-#include "keeper/observer.h"
+#include "keeper/services/database/observer.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -17,8 +17,8 @@
 #include <sys/wait.h>
 
 #include "gauss/programs/proc_table.h"
-#include "keeper/database_manager.h"
-#include "keeper/observer_events.h"
+#include "keeper/dispatch/database_events.h"
+#include "keeper/dispatch/observer_events.h"
 #include "lib/loop.h"
 #include "lib/why.h"
 #include "tests/old_kernel.h"

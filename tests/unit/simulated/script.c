@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "keeper/record/pause.h"
+#include "keeper/core/record/pause.h"
 #include "lib/node_set.h"
 
 #define NSEEDS 3

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Lost nodes and failed servers return without a command. */
-#include "keeper/replication/rule_text.h"
+#include "keeper/core/sync/rule_text.h"
 #include "tests/unit/simulated/script.h"
 
 /* Indexes for node_in_role(). */

@@ -2,7 +2,7 @@
 /* The record's pause follows the keepers' snapshots of Pacemaker. */
 #include <string.h>
 
-#include "keeper/record/pause.h"
+#include "keeper/core/record/pause.h"
 #include "tests/unit/simulated/script.h"
 
 #define ALL ((1u << 3) - 1)

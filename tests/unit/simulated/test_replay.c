@@ -2,7 +2,7 @@
 /* Standbys that have the WAL on their disks, but replay it late. */
 #include <stdlib.h>
 
-#include "keeper/pacemaker/decide_score.h"
+#include "keeper/features/pacemaker/decide_score.h"
 #include "tests/unit/simulated/script.h"
 
 /* After this time at an eighth of the primary's speed, the backlog takes longer

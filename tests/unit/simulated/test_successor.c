@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The status, a switchover and the scores name the same successor. */
+#include "keeper/core/promotion/decide_successor.h"
 #include "keeper/keeper.h"
-#include "keeper/promotion/decide_successor.h"
 #include "lib/text.h"
 #include "tests/unit/simulated/script.h"
 

@@ -9,8 +9,8 @@
 
 #include "cli/status/metrics_text.h"
 #include "cli/status/status_table.h"
-#include "keeper/databases.h"
-#include "keeper/status/status_json.h"
+#include "keeper/dispatch/all_databases.h"
+#include "keeper/features/status/status_json.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 #include "tests/unit/lone_keeper.h"

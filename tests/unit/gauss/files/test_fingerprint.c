@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/promotion/decide_forecast.h"
+#include "keeper/features/handover/decide_forecast.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

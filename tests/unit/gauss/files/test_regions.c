@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "gauss/files/replconninfo.h"
-#include "keeper/firewall/access_facts.h"
-#include "keeper/replication/peer_host.h"
+#include "keeper/features/access/access_facts.h"
+#include "keeper/features/access/peer_host.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_facts.h"
+#include "keeper/features/access/access_facts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "cpg/link/config.h"
-#include "keeper/record/region.h"
-#include "keeper/record/store.h"
+#include "keeper/core/record/region.h"
+#include "keeper/services/store/store.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_facts.h"
+#include "keeper/features/access/access_facts.h"
 
 #include <string.h>
 #include <sys/socket.h>
 
-#include "keeper/peers.h"
+#include "keeper/services/group/peers.h"
 #include "tests/unit/check.h"
 
 #define REGIONS "a=10.0.0.1,10.0.0.2 b=10.9.0.1,10.9.0.2"

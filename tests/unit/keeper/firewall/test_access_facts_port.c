@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_facts.h"
+#include "keeper/features/access/access_facts.h"
 
 #include "tests/unit/check.h"
 

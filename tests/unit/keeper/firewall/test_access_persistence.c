@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_persistence.h"
+#include "keeper/features/access/access_persistence.h"
 
 #include <linux/netfilter.h>
 #include <linux/netfilter/nf_tables.h>
@@ -10,8 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "keeper/firewall/access_facts.h"
-#include "keeper/record/store.h"
+#include "keeper/features/access/access_facts.h"
+#include "keeper/services/store/store.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

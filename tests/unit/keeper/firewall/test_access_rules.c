@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/access_rules.h"
+#include "keeper/features/access/access_rules.h"
 
 #include <string.h>
 #include <sys/socket.h>
 
-#include "keeper/firewall/access_facts.h"
+#include "keeper/features/access/access_facts.h"
 #include "tests/unit/check.h"
 
 static struct access_facts facts;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/firewall/close_order.h"
+#include "keeper/features/access/close_order.h"
 
 #include <string.h>
 
-#include "keeper/peers.h"
+#include "keeper/services/group/peers.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/address_conflict.h"
+#include "keeper/features/fencing/address_conflict.h"
 
 #include <stdio.h>
 #include <string.h>

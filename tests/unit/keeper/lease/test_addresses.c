@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* 127.0.0.1 is on this host, and the addresses for documentation are not. */
-#include "keeper/lease/addresses.h"
+#include "keeper/core/lease/addresses.h"
 
 #include <stdbool.h>
 #include <stdio.h>
@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "keeper/record/pause.h"
+#include "keeper/core/record/pause.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/addresses.h"
+#include "keeper/core/lease/addresses.h"
 
 #include <stdio.h>
 

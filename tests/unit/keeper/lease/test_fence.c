@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/fence.h"
+#include "keeper/features/fencing/fence.h"
 
 #include <string.h>
 
-#include "keeper/lease/node_lease.h"
+#include "keeper/core/lease/node_lease.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/maintenance.h"
+#include "keeper/features/cib/maintenance.h"
 
 #include <string.h>
 

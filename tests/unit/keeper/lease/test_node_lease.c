@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/lease/node_lease.h"
+#include "keeper/core/lease/node_lease.h"
 
 #include <string.h>
 
 #include "fencing/lease.h"
-#include "keeper/lease/node_watchdog.h"
+#include "keeper/core/lease/node_watchdog.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/agent_reload.h"
+#include "keeper/features/cib/agent_reload.h"
 
 #include "tests/unit/check.h"
 

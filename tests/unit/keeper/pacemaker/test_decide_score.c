@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/decide_score.h"
+#include "keeper/features/pacemaker/decide_score.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "gauss/survey.h"
-#include "keeper/promotion/decide_forecast.h"
-#include "keeper/promotion/decide_stop.h"
-#include "keeper/promotion/decide_successor.h"
+#include "keeper/core/promotion/decide_successor.h"
+#include "keeper/features/handover/decide_forecast.h"
+#include "keeper/features/handover/decide_stop.h"
 #include "tests/unit/check.h"
 
 static const char *

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/monitor_watch.h"
+#include "keeper/features/cib/monitor_watch.h"
 
 #include "tests/unit/check.h"
 

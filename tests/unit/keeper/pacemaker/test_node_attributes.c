@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/node_attributes.h"
+#include "keeper/features/pacemaker/node_attributes.h"
 
 #include <string.h>
 
-#include "keeper/pacemaker/decide_score.h"
-#include "keeper/report.h"
+#include "keeper/features/pacemaker/decide_score.h"
+#include "keeper/services/group/report.h"
 #include "tests/unit/check.h"
 
 static const struct attribute_update_facts calm = {

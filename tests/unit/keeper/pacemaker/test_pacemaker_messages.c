@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/pacemaker_messages.h"
+#include "keeper/features/pacemaker/pacemaker_messages.h"
 
 #include <string.h>
 

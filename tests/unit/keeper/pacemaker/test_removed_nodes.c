@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <string.h>
 
-#include "keeper/pacemaker/removed_nodes.h"
+#include "keeper/features/cib/removed_nodes.h"
 #include "ocf/pacemaker.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/snapshot_xml.h"
+#include "keeper/features/cib/snapshot_xml.h"
 
 #include <stdio.h>
 #include <string.h>

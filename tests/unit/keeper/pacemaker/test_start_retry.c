@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/pacemaker/start_retry.h"
+#include "keeper/features/pacemaker/start_retry.h"
 
 #include "tests/unit/check.h"
 

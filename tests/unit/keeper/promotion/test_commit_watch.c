@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/commit_watch.h"
+#include "keeper/features/handover/commit_watch.h"
 
 #include "tests/unit/check.h"
 

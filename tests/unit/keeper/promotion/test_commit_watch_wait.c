@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/commit_watch.h"
+#include "keeper/features/handover/commit_watch.h"
 
 #include <string.h>
 
-#include "keeper/sql/db_worker_request.h"
+#include "keeper/services/sql/db_worker_request.h"
 #include "tests/unit/check.h"
 
 static struct db_worker_observation seen;

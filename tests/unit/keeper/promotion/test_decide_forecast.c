@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/decide_forecast.h"
+#include "keeper/features/handover/decide_forecast.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/replication/wal_progress.h"
+#include "keeper/services/group/wal_progress.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/decide_promotion.h"
+#include "keeper/core/promotion/decide_promotion.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/replication/decide_refusal.h"
+#include "keeper/core/promotion/decide_refusal.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

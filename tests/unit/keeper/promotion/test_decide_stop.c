@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/decide_stop.h"
+#include "keeper/features/handover/decide_stop.h"
 #include "tests/unit/check.h"
 
 static const struct moment now = { 1000000 };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/drain_run.h"
+#include "keeper/features/handover/drain_run.h"
 
 #include "tests/unit/check.h"
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/loss_limit.h"
+#include "keeper/core/promotion/loss_limit.h"
 
 #include <string.h>
 
-#include "keeper/message_code.h"
-#include "keeper/promotion/decide_promotion.h"
-#include "keeper/report.h"
+#include "keeper/core/promotion/decide_promotion.h"
+#include "keeper/services/group/message_code.h"
+#include "keeper/services/group/report.h"
 #include "lib/why.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"

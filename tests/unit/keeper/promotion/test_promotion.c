@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The tables of promotion.c and rule_change.c, walked. */
-#include "keeper/promotion/promotion.h"
+#include "keeper/core/promotion/promotion.h"
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 
-#include "keeper/replication/rule_change.h"
+#include "keeper/core/sync/rule_change.h"
 #include "tests/unit/check.h"
 
 static enum promotion_effect

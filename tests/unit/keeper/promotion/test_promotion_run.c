@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/promotion_run.h"
+#include "keeper/core/promotion/promotion_run.h"
 
-#include "keeper/replication/first_commit.h"
+#include "keeper/core/sync/first_commit.h"
 #include "tests/unit/check.h"
 
 static struct give_way state;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/promotion/switchover.h"
+#include "keeper/core/promotion/switchover.h"
 
 #include <string.h>
 
 #include "keeper/database.h"
-#include "keeper/promotion/switchover_request.h"
+#include "keeper/features/handover/switchover_request.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

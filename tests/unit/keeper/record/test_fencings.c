@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/fencings.h"
+#include "keeper/services/store/fencings.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/record/store.h"
+#include "keeper/services/store/store.h"
 #include "tests/unit/check.h"
 
 static struct fencings list;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/history.h"
+#include "keeper/services/store/history.h"
 
 #include <string.h>
 
 #include "gauss/sessions/replay_readers.h"
-#include "keeper/message_code.h"
-#include "keeper/promotion/loss_limit.h"
-#include "keeper/record/decide_view.h"
-#include "keeper/record/store.h"
+#include "keeper/core/promotion/loss_limit.h"
+#include "keeper/core/record/decide_view.h"
+#include "keeper/services/group/message_code.h"
+#include "keeper/services/store/store.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

@@ -4,11 +4,11 @@
  * primary, updates are cut short anywhere, and views change.  A majority
  * without the primary's node may promote only if the primary's leases count.
  */
-#include "keeper/record/pause.h"
+#include "keeper/core/record/pause.h"
 
 #include <string.h>
 
-#include "keeper/record/record.h"
+#include "keeper/core/record/record.h"
 #include "tests/unit/check.h"
 
 #define N      3

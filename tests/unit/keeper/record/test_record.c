@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/record.h"
+#include "keeper/core/record/record.h"
 
 #include <string.h>
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/region.h"
+#include "keeper/core/record/region.h"
 
 #include <string.h>
 
-#include "keeper/promotion/decide_promotion.h"
-#include "keeper/record/record_code.h"
-#include "keeper/region/region_notice.h"
-#include "keeper/region/region_state.h"
+#include "keeper/core/promotion/decide_promotion.h"
+#include "keeper/core/region/region_state.h"
+#include "keeper/services/group/region_notice.h"
+#include "keeper/services/store/record_code.h"
 #include "lib/wire.h"
 #include "tests/unit/check.h"
 

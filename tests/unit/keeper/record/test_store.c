@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/store.h"
+#include "keeper/services/store/store.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "keeper/record/store_worker.h"
+#include "keeper/services/store/store_worker.h"
 #include "tests/unit/check.h"
 
 static char directory[64];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/record/view.h"
+#include "keeper/core/record/view.h"
 
 #include <string.h>
 

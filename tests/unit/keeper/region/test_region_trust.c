@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/region/region_notice.h"
+#include "keeper/services/group/region_notice.h"
 
 #include <string.h>
 
-#include "keeper/region/region_trust.h"
+#include "keeper/features/region/region_trust.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/archive_handover.h"
+#include "keeper/features/replication/archive_handover.h"
 
 #include "gauss/files/wal_files.h"
 #include "tests/unit/check.h"

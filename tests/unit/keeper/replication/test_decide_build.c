@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_build.h"
+#include "keeper/core/sync/decide_build.h"
 
 #include <string.h>
 

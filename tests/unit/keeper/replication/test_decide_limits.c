@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_limits.h"
+#include "keeper/features/symptoms/decide_limits.h"
 
-#include "keeper/peers.h"
+#include "keeper/services/group/peers.h"
 #include "tests/unit/check.h"
 
 static struct peers peers;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_sync_names.h"
+#include "keeper/core/sync/decide_sync_names.h"
 
 #include <string.h>
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/decide_sync_set.h"
+#include "keeper/core/sync/decide_sync_set.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/record/rule_shape.h"
+#include "keeper/services/store/rule_shape.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

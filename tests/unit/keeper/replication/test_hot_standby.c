@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/hot_standby.h"
+#include "keeper/features/replication/hot_standby.h"
 
 #include "tests/unit/check.h"
 

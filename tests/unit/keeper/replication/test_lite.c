@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/lite.h"
+#include "keeper/core/sync/lite.h"
 
 #include <string.h>
 

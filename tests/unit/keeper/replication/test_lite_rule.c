@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/lite.h"
+#include "keeper/core/sync/lite.h"
 
 #include <string.h>
 
-#include "keeper/record/rule_shape.h"
+#include "keeper/services/store/rule_shape.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/own_data.h"
+#include "keeper/features/replication/own_data.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/record/history_code.h"
-#include "keeper/record/store.h"
+#include "keeper/services/store/history_code.h"
+#include "keeper/services/store/store.h"
 #include "tests/unit/check.h"
 
 #define DATA 77

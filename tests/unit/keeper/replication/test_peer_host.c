@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/peer_host.h"
+#include "keeper/features/access/peer_host.h"
 
 #include <string.h>
 #include <sys/socket.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/read_only.h"
+#include "keeper/features/replication/read_only.h"
 
 #include "tests/unit/check.h"
 

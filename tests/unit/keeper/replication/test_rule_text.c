@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/rule_text.h"
+#include "keeper/core/sync/rule_text.h"
 
 #include <string.h>
 
-#include "keeper/peers.h"
+#include "keeper/services/group/peers.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

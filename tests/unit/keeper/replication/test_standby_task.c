@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/standby_task.h"
+#include "keeper/features/replication/standby_task.h"
 
 #include <string.h>
 

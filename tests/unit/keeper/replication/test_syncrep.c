@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/syncrep.h"
+#include "keeper/core/sync/syncrep.h"
 
 #include <string.h>
 
-#include "keeper/replication/decide_build.h"
+#include "keeper/core/sync/decide_build.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

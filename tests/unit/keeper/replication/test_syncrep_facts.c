@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A primary with a tolerance of 30 s, whose standby has flushed more than its
  * last report says. */
-#include "keeper/replication/syncrep_facts.h"
+#include "keeper/core/sync/syncrep_facts.h"
 
+#include "keeper/core/sync/syncrep.h"
 #include "keeper/database.h"
-#include "keeper/replication/syncrep.h"
 #include "tests/unit/check.h"
 
 static struct database database;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/wal_limit.h"
+#include "keeper/features/replication/wal_limit.h"
 
 #include <string.h>
 
 #include "cpg/partition.h"
-#include "keeper/peers.h"
+#include "keeper/services/group/peers.h"
 #include "tests/unit/check.h"
 
 #define MB (UINT64_C(1) << 20)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/replication/wal_progress.h"
+#include "keeper/services/group/wal_progress.h"
 
 #include "tests/unit/check.h"
 

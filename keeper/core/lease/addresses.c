@@ -1,0 +1,429 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/lease/addresses.h"
+
+#include <arpa/inet.h>
+#include <ifaddrs.h>
+#include <netinet/in.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "fencing/decide_address.h"
+#include "gauss/files/small_file.h"
+#include "keeper/core/record/pause.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "lib/background_task.h"
+#include "lib/fnv1a.h"
+#include "lib/log.h"
+#include "lib/own_files.h"
+#include "lib/run.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define FILE_NAME "addresses"
+/* Lines of an address and its database. Earlier releases read only the other
+ * file. */
+#define DATABASES_NAME "address-databases"
+#define DATABASES_BYTES                                                        \
+	(ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1)
+#define DROP_MS    5000
+#define PROMISE_MS 20000 /* how long an agent may take to add it */
+#define CHECK_MS   1000
+
+static void
+save_addresses(const struct keeper *keeper)
+{
+	const struct held_address *held = keeper->addresses.held;
+	char text[ADDRESSES_MAX * ADDRESS_MAX + 1] = "";
+
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (held[i].address[0] != '\0')
+			TEXT_APPEND(text, "%s\n", held[i].address);
+	if (keeper->io->own_file_replace(
+		keeper->run_directory, FILE_NAME, text, strlen(text)) != 0)
+		log_warning(
+		    "cannot store the addresses of this node: a restarted keeper will not know them");
+}
+
+static void
+save_databases(const struct keeper *keeper)
+{
+	const struct held_address *held = keeper->addresses.held;
+	char text[DATABASES_BYTES] = "";
+
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (held[i].database[0] != '\0')
+			TEXT_APPEND(
+			    text, "%s %s\n", held[i].address, held[i].database);
+	if (keeper->io->own_file_replace(
+		keeper->run_directory, DATABASES_NAME, text, strlen(text)) != 0)
+		log_warning(
+		    "cannot store the databases of this node's addresses");
+}
+
+static struct held_address *
+find_held(struct keeper *keeper, const char *address)
+{
+	struct addresses *addresses = &keeper->addresses;
+
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (strcmp(addresses->held[i].address, address) == 0)
+			return &addresses->held[i];
+	return NULL;
+}
+
+static void
+load_databases(struct keeper *keeper)
+{
+	char text[DATABASES_BYTES], *rest;
+	char address[ADDRESS_MAX], database[ADDRESS_DATABASE_MAX];
+
+	if (keeper->io->small_file_read(
+		keeper->run_directory, DATABASES_NAME, text, sizeof(text)) < 0)
+		return;
+	for (const char *line = strtok_r(text, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		struct held_address *held =
+		    sscanf(line, "%63s %63s", address, database) == 2
+			? find_held(keeper, address)
+			: NULL;
+
+		if (held != NULL)
+			strcpy(held->database, database);
+	}
+}
+
+void
+addresses_init(struct keeper *keeper)
+{
+	const struct keeper_io *io = keeper->io;
+	struct addresses *addresses = &keeper->addresses;
+	char text[ADDRESSES_MAX * ADDRESS_MAX], *line, *rest;
+	unsigned n = 0;
+
+	if (addresses->former != NULL)
+		io->freeifaddrs(addresses->former);
+	memset(addresses, 0, sizeof(*addresses));
+	if (io->getifaddrs(&addresses->former) != 0)
+		addresses->former = NULL;
+	if (io->small_file_read(
+		keeper->run_directory, FILE_NAME, text, sizeof(text)) < 0)
+		return;
+	for (line = strtok_r(text, "\n", &rest);
+	     line != NULL && n < ADDRESSES_MAX;
+	     line = strtok_r(NULL, "\n", &rest))
+		if (strlen(line) < ADDRESS_MAX)
+			snprintf(addresses->held[n++].address, ADDRESS_MAX,
+			    "%.63s", line);
+	load_databases(keeper);
+}
+
+bool
+addresses_hold(struct keeper *keeper, const char *address, struct moment now)
+{
+	struct held_address *held = find_held(keeper, address);
+
+	if (address[0] == '\0')
+		return false;
+	if (held == NULL)
+		held = find_held(keeper, "");
+	if (held == NULL)
+		return false;
+	held->since = now;
+	if (held->address[0] != '\0')
+		return true;
+	snprintf(held->address, sizeof(held->address), "%.63s", address);
+	save_addresses(keeper);
+	return true;
+}
+
+void
+addresses_assign(
+    struct keeper *keeper, const char *address, const char *database)
+{
+	struct held_address *held =
+	    address[0] == '\0' ? NULL : find_held(keeper, address);
+
+	if (held == NULL || strcmp(held->database, database) == 0)
+		return;
+	snprintf(held->database, sizeof(held->database), "%.63s", database);
+	save_databases(keeper);
+}
+
+void
+addresses_leave(struct keeper *keeper, const char *address)
+{
+	struct held_address *held =
+	    address[0] == '\0' ? NULL : find_held(keeper, address);
+
+	if (held == NULL)
+		return;
+	addresses_assign(keeper, address, "");
+	memset(held, 0, sizeof(*held));
+	save_addresses(keeper);
+}
+
+static bool
+is_same(const struct sockaddr *on, const char *address)
+{
+	char text[INET6_ADDRSTRLEN] = "";
+	const void *bytes;
+
+	if (on == NULL)
+		return false;
+	if (on->sa_family == AF_INET)
+		bytes =
+		    &((const struct sockaddr_in *)(const void *)on)->sin_addr;
+	else if (on->sa_family == AF_INET6)
+		bytes =
+		    &((const struct sockaddr_in6 *)(const void *)on)->sin6_addr;
+	else
+		return false;
+	return inet_ntop(on->sa_family, bytes, text, sizeof(text)) != NULL &&
+	       strcmp(text, address) == 0;
+}
+
+bool
+addresses_contain(const struct ifaddrs *all, const char *address)
+{
+	for (; all != NULL; all = all->ifa_next)
+		if (is_same(all->ifa_addr, address))
+			return true;
+	return false;
+}
+
+void
+addresses_tick(struct keeper *keeper, struct moment now)
+{
+	struct addresses *addresses = &keeper->addresses;
+	struct ifaddrs *all;
+
+	if (!addresses_any(keeper) ||
+	    moment_between_ms(addresses->checked_at, now) < CHECK_MS ||
+	    keeper->io->getifaddrs(&all) != 0)
+		return;
+	addresses->checked_at = now;
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
+		struct held_address *held = &addresses->held[i];
+
+		if (held->address[0] == '\0' ||
+		    moment_between_ms(held->since, now) < PROMISE_MS ||
+		    addresses_contain(all, held->address))
+			continue;
+		log_info("%s is no longer on this node", held->address);
+		addresses_leave(keeper, held->address);
+	}
+	keeper->io->freeifaddrs(all);
+}
+
+bool
+addresses_strays(struct keeper *keeper, const char *address)
+{
+	struct ifaddrs *all;
+	bool is_here;
+
+	if (address[0] == '\0' || find_held(keeper, address) != NULL ||
+	    keeper->io->getifaddrs(&all) != 0)
+		return false;
+	/* If an administrator configures a host's own address by mistake, it
+	 * must not be removed. */
+	is_here = addresses_contain(all, address) &&
+		  !addresses_contain(keeper->addresses.former, address);
+	keeper->io->freeifaddrs(all);
+	return is_here;
+}
+
+bool
+addresses_any(const struct keeper *keeper)
+{
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (keeper->addresses.held[i].address[0] != '\0')
+			return true;
+	return false;
+}
+
+/* If two addresses have the same hash, nodes only wait unnecessarily. */
+uint32_t
+addresses_hash(const char *address)
+{
+	return fnv1a(address);
+}
+
+unsigned
+addresses_hashes(
+    const struct keeper *keeper, uint32_t ret_hashes[ADDRESSES_MAX])
+{
+	const struct addresses *addresses = &keeper->addresses;
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (addresses->held[i].address[0] != '\0')
+			ret_hashes[n++] =
+			    addresses_hash(addresses->held[i].address);
+	return n;
+}
+
+static bool
+drop_one(const char *address)
+{
+	static struct run vip;
+	static const char *const argv[] = { VIP_PROGRAM, "stop", NULL };
+	char ip[ADDRESS_MAX + 16];
+	/* database=none: remove the address at once, without waiting for a
+	 * primary. */
+	const char *env[] = { ip, "OCF_RESKEY_database=none",
+		"PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+		"OCF_RESOURCE_INSTANCE=vip", "OCF_ROOT=/usr/lib/ocf",
+		"OCF_RESKEY_CRM_meta_timeout=4000", NULL };
+	struct why why = { "" };
+
+	snprintf(ip, sizeof(ip), "OCF_RESKEY_ip=%s", address);
+	memset(&vip, 0, sizeof(vip));
+	vip.argv = argv;
+	vip.env = env;
+	vip.deadline = moment_after(moment_now(), DROP_MS);
+	if (run(&vip, &why))
+		return true;
+	log_error("%s cannot be removed from this node: %s", address, why.text);
+	return false;
+}
+
+static bool
+drop_all(const void *subject)
+{
+	const struct held_address *held = subject;
+	bool all = true;
+
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (held[i].is_being_dropped)
+			all &= drop_one(held[i].address);
+	return all;
+}
+
+static void
+on_dropped(void *context)
+{
+	struct keeper *keeper = context;
+	struct addresses *addresses = &keeper->addresses;
+
+	if (!addresses->dropper.is_done)
+		return;
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (addresses->held[i].is_being_dropped)
+			addresses_leave(keeper, addresses->held[i].address);
+}
+
+/* Returns true if a pause lets an address of this database stay without a
+ * lease. */
+static bool
+may_stay(struct keeper *keeper, const char *name)
+{
+	struct address_database all[DATABASES_MAX];
+	const struct database *database;
+	unsigned n = 0;
+
+	for (;
+	     n < DATABASES_MAX && (database = databases_at(keeper, n)) != NULL;
+	     n++) {
+		const struct record *record = view_last_record(&database->view);
+
+		all[n] = (struct address_database){ .name = database->name,
+			.is_paused = pause_frees_leases(record),
+			.is_primary_here =
+			    record->primary.node == database->self ||
+			    leased_database_needs_lease(database) };
+	}
+	return decide_address_stays(name, all, n);
+}
+
+void
+addresses_drop(struct keeper *keeper, const char *reason, bool keeps_paused)
+{
+	struct addresses *addresses = &keeper->addresses;
+	bool any = false;
+
+	if (background_task_is_under_way(&addresses->dropper))
+		return;
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
+		struct held_address *held = &addresses->held[i];
+
+		held->is_being_dropped =
+		    held->address[0] != '\0' &&
+		    (!keeps_paused || !may_stay(keeper, held->database));
+		any |= held->is_being_dropped;
+	}
+	if (!any)
+		return;
+	log_error("the clients' addresses are removed: %s", reason);
+	keeper->io->background_task_begin(
+	    &addresses->dropper, drop_all, addresses->held, on_dropped, keeper);
+}
+
+bool
+addresses_are_dropped(const struct keeper *keeper)
+{
+	return background_task_is_under_way(&keeper->addresses.dropper);
+}
+
+static bool
+expel_one(const void *subject)
+{
+	return drop_one(subject);
+}
+
+void
+addresses_expel(struct keeper *keeper, const char *address)
+{
+	struct addresses *addresses = &keeper->addresses;
+
+	if (background_task_is_under_way(&addresses->expeller))
+		return;
+	log_error(
+	    "%s is on this node but is assigned to another: it is removed",
+	    address);
+	keeper->io->background_task_begin(
+	    &addresses->expeller, expel_one, address, NULL, NULL);
+}
+
+#define TRACE_MS 10000
+
+/* Returns the entry for this address, or the oldest one. */
+static struct address_trace *
+trace_slot(struct keeper *keeper, uint32_t hash)
+{
+	struct addresses *addresses = &keeper->addresses;
+	struct address_trace *oldest = &addresses->traces[0];
+
+	for (unsigned i = 0; i < ADDRESS_TRACES_MAX; i++) {
+		if (moment_is_set(addresses->traces[i].seen) &&
+		    addresses->traces[i].hash == hash)
+			return &addresses->traces[i];
+		if (addresses->traces[i].seen.ms < oldest->seen.ms)
+			oldest = &addresses->traces[i];
+	}
+	return oldest;
+}
+
+void
+addresses_note_recent(struct keeper *keeper, const uint32_t *hashes,
+    unsigned nhashes, struct moment now)
+{
+	for (unsigned i = 0; i < nhashes; i++)
+		*trace_slot(keeper, hashes[i]) =
+		    (struct address_trace){ hashes[i], now };
+}
+
+bool
+addresses_is_recent(
+    const struct keeper *keeper, const char *address, struct moment now)
+{
+	const struct addresses *addresses = &keeper->addresses;
+	uint32_t hash = addresses_hash(address);
+
+	for (unsigned i = 0; i < ADDRESS_TRACES_MAX; i++)
+		if (moment_is_set(addresses->traces[i].seen) &&
+		    addresses->traces[i].hash == hash)
+			return moment_between_ms(
+				   addresses->traces[i].seen, now) < TRACE_MS;
+	return false;
+}

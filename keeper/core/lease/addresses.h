@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * addresses.h - the client addresses that this node holds under its lease.
+ *
+ * The vip agent asks the keeper before it adds an address, and reports its
+ * removal. The list is stored in a file for the next keeper process.
+ */
+#ifndef KEEPER_CORE_LEASE_ADDRESSES_H
+#define KEEPER_CORE_LEASE_ADDRESSES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+#define ADDRESSES_MAX 8
+#define ADDRESS_MAX   64 /* as text, with the terminating NUL */
+
+struct ifaddrs;
+struct keeper;
+
+#define ADDRESS_DATABASE_MAX 64
+#define ADDRESS_TRACES_MAX   32
+
+/* An address that an agent has put on this node, or is about to. */
+struct held_address {
+	char address[ADDRESS_MAX]; /* "": unused entry */
+	char database[ADDRESS_DATABASE_MAX];
+	bool is_being_dropped;
+	struct moment since;
+};
+
+/* An address that a lease request has listed recently. */
+struct address_trace {
+	uint32_t hash;
+	struct moment seen; /* 0: unused entry */
+};
+
+/* The state of addresses.c. */
+struct addresses {
+	struct held_address held[ADDRESSES_MAX];
+	struct moment checked_at;
+	struct background_task dropper, expeller;
+	/* The host's addresses when the keeper started. */
+	struct ifaddrs *former;
+	struct address_trace traces[ADDRESS_TRACES_MAX];
+};
+
+/* Reads the previous keeper's list. */
+void addresses_init(struct keeper *keeper);
+
+/* Returns false if the list is full. */
+bool addresses_hold(
+    struct keeper *keeper, const char *address, struct moment now);
+/* Notes the database of a held address; "": the agent has named none. */
+void addresses_assign(
+    struct keeper *keeper, const char *address, const char *database);
+void addresses_leave(struct keeper *keeper, const char *address);
+
+/* Removes addresses that are no longer on any interface, unless an agent may
+ * still be adding them. */
+void addresses_tick(struct keeper *keeper, struct moment now);
+
+bool addresses_any(const struct keeper *keeper);
+
+/* True if a list of getifaddrs() has the address. */
+bool addresses_contain(const struct ifaddrs *all, const char *address);
+
+/*
+ * True if the address is on an interface although no agent has requested it
+ * from this keeper. Addresses that the host had when the keeper started do not
+ * count.
+ */
+bool addresses_strays(struct keeper *keeper, const char *address);
+
+/* Removes an address for which addresses_strays() is true, in a child process.
+ * Does nothing while such a child is running. */
+void addresses_expel(struct keeper *keeper, const char *address);
+
+/* Returns a hash of each address, for the lease requests to other nodes. */
+unsigned addresses_hashes(
+    const struct keeper *keeper, uint32_t ret_hashes[ADDRESSES_MAX]);
+uint32_t addresses_hash(const char *address);
+
+/* Removes addresses in a child process, like the stop action of the vip agent.
+ * Does nothing while one is running. With keeps_paused, an address stays
+ * if a pause lets its database run without a lease. */
+void addresses_drop(
+    struct keeper *keeper, const char *reason, bool keeps_paused);
+
+/* True while addresses are being removed. No address may be added meanwhile. */
+bool addresses_are_dropped(const struct keeper *keeper);
+
+/*
+ * The keeper remembers which addresses the cluster's nodes had a moment ago.
+ *
+ * If a node had an address until recently, no foreign machine is using it, and
+ * a conflict check is unnecessary.
+ */
+
+/* Records the hashes (addresses_hash()) of a node's present addresses. */
+void addresses_note_recent(struct keeper *keeper, const uint32_t *hashes,
+    unsigned nhashes, struct moment now);
+
+bool addresses_is_recent(
+    const struct keeper *keeper, const char *address, struct moment now);
+
+#endif

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * node_lease.h - requests and keeps this node's lease, and stops its databases
+ * when the lease ends.
+ *
+ * A node has one lease for all its databases. It requests the lease while a
+ * database is primary or is about to be. Shortly before the lease ends, the
+ * keeper kills these databases without depending on any other process, because
+ * other nodes wait for the end of the lease before they promote.
+ */
+#ifndef KEEPER_CORE_LEASE_NODE_LEASE_H
+#define KEEPER_CORE_LEASE_NODE_LEASE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cpg/partition.h"
+#include "fencing/lease.h"
+#include "fencing/lease_pair.h"
+#include "lib/loop.h"
+
+struct keeper;
+struct lease_beat;
+struct wire_packet;
+
+/*
+ * A node sends one lease request for all its databases.
+ */
+
+/* The next packet kind after those of silent_keeper.h. */
+#define LEASE_CODE_KIND 34
+#define LEASE_CODE_MAX  1024
+
+/* Returns 0 if it does not fit. */
+size_t lease_code_put(
+    unsigned char *buf, size_t size, const struct lease_beat *beat);
+
+/* Returns false if the packet is of another kind or invalid. */
+bool lease_code_get(
+    const struct wire_packet *packet, struct lease_beat *ret_beat);
+
+/* The state of node_lease.c. */
+struct node_lease {
+	struct lease lease;
+	struct lease_times times; /* as configured */
+	int64_t stored_ms;        /* the T_wait in HANDOVER_FILE */
+	struct lease_direct_message
+	    heartbeat; /* messages sent directly to each node */
+	/* The lease depends on direct messages, which was logged. */
+	bool is_direct;
+	struct partition_group group;
+	struct partition_verdict verdict;
+	unsigned device_votes; /* as cast at present */
+	struct ring device_ring;
+	struct loop_timer beat;
+	struct loop_timer edge; /* for an event between two lease requests */
+	bool was_held;          /* as last logged */
+	/* Wall clock time of each node's last lease request. */
+	struct {
+		uint32_t node;
+		int64_t at_s;
+	} asked[PARTITION_NODES_MAX];
+};
+
+/* Reads what the previous keeper has left. */
+void node_lease_init(struct keeper *keeper, struct moment now);
+void node_lease_done(struct keeper *keeper);
+
+/* Sets how long a lease lasts, which depends on corosync's configuration. */
+void node_lease_set_times(
+    struct keeper *keeper, const struct lease_times *times);
+
+void node_lease_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now);
+/* Sets the votes that the quorum device casts in that ring. */
+void node_lease_on_device(
+    struct keeper *keeper, unsigned votes, struct ring ring);
+void node_lease_on_evidence(struct keeper *keeper,
+    const struct lease_evidence *evidence, struct moment now);
+void node_lease_on_verdict(
+    struct keeper *keeper, const struct partition_verdict *verdict);
+
+/* Returns false for other kinds of packets. */
+bool node_lease_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now);
+
+/* Handles a message that has arrived directly, not through corosync. */
+void node_lease_on_direct(struct keeper *keeper, uint32_t node,
+    const struct lease_direct_message *heartbeat);
+
+/* Sends urgent requests, and kills databases without a lease. Must be called
+ * after each change. */
+void node_lease_tick(struct keeper *keeper, struct moment now);
+
+/* Stops everything that needs the lease, even if the lease is still valid. */
+void node_lease_end(struct keeper *keeper, const char *cause);
+
+bool node_lease_is_held(const struct keeper *keeper, struct moment now);
+
+/* True if the node's last lease request arrived before the second clock_s of
+ * the wall clock. False if clock_s is 0. */
+bool node_lease_echoed_before(
+    const struct keeper *keeper, uint32_t node, int64_t clock_s);
+
+const struct lease *node_lease_lease(const struct keeper *keeper);
+
+#endif

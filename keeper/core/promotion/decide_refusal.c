@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/promotion/decide_refusal.h"
+
+#include <stddef.h>
+
+#include "keeper/core/promotion/candidate.h"
+
+bool
+decide_refusal_is_witness(const struct candidate *candidate)
+{
+	return candidate->refusing && !candidate->building &&
+	       candidate->position.lsn.bytes != 0;
+}
+
+/* A grant in the same view has a higher term. A grant from an earlier view is
+ * either part of the present record, or lost for good. */
+bool
+decide_refusal_is_held(
+    const struct record *record, uint64_t view, uint64_t term)
+{
+	return record->view == view && record->term == term;
+}
+
+bool
+decide_refusal_is_needed(const struct record *record, uint32_t node)
+{
+	for (unsigned i = 0; i < record->nrules; i++)
+		if (rule_names(&record->rules[i], node) ||
+		    record->rules[i].owner.node == node)
+			return true;
+	return record->nrules == 0;
+}
+
+/* True if a candidate depends on this refusal. Its grant may not have arrived
+ * yet. */
+static bool
+is_counted_on(const struct refusal_facts *facts)
+{
+	return !facts->is_over &&
+	       decide_refusal_is_held(
+		   facts->record, facts->asked_in_view, facts->asked_at_term);
+}
+
+/*
+ * A standby that does not know the record's term would still accept the
+ * previous primary. Until it has received the new term, it may follow the
+ * recorded primary only.
+ */
+enum refusal_verdict
+decide_refusal(const struct refusal_facts *facts)
+{
+	if (facts->record == NULL || is_counted_on(facts))
+		return REFUSAL_STAYS;
+	if (facts->own_term < facts->record->term)
+		return REFUSAL_FOLLOWS;
+	return REFUSAL_ENDS;
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_refusal.h - how long must a standby refuse to stream from the old
+ * primary?
+ *
+ * A refusal means that openGauss's disable_conn() has cut the stream, which
+ * lasts across restarts of the server. From then on this standby acknowledges
+ * no commit of the old primary. If the refusal ends too early, the old primary
+ * could acknowledge commits that the new one lacks.
+ */
+#ifndef KEEPER_CORE_PROMOTION_DECIDE_REFUSAL_H
+#define KEEPER_CORE_PROMOTION_DECIDE_REFUSAL_H
+
+#include "keeper/core/record/record.h"
+
+struct candidate;
+
+/* True if the database's position can prove that a rule is satisfied. */
+bool decide_refusal_is_witness(const struct candidate *candidate);
+
+/*
+ * True if standbys still refuse the old primary after a request in that view
+ * and at that term. If the record has another term, they follow the primary
+ * that it names.
+ */
+bool decide_refusal_is_held(
+    const struct record *record, uint64_t view, uint64_t term);
+
+/*
+ * True if a promotion depends on this node's refusal. If no rule names the
+ * node, the promotion does not wait for it, and its paused replay is not
+ * resumed.
+ */
+bool decide_refusal_is_needed(const struct record *record, uint32_t node);
+
+struct refusal_facts {
+	const struct record *record; /* view_record(): may be NULL */
+	uint64_t own_term;           /* highest term known to the database */
+	/* View and term of the last request to refuse. view 0: none since the
+	 * keeper started. */
+	uint64_t asked_in_view, asked_at_term;
+	bool is_over; /* the candidate has given up */
+};
+
+enum refusal_verdict {
+	REFUSAL_STAYS,   /* keep the stream cut */
+	REFUSAL_FOLLOWS, /* follow the recorded primary only */
+	REFUSAL_ENDS,    /* the standby chooses its primary by itself */
+};
+
+enum refusal_verdict decide_refusal(const struct refusal_facts *facts);
+
+#endif

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_successor.h - which standby should replace the primary?
+ *
+ * Pacemaker's scores, the last line of gaussha status and gaussha switchover
+ * all use this ranking, so they name the same node. It only orders the
+ * candidates: decide_promotion() decides whether a promotion is safe.
+ */
+#ifndef KEEPER_CORE_PROMOTION_DECIDE_SUCCESSOR_H
+#define KEEPER_CORE_PROMOTION_DECIDE_SUCCESSOR_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cpg/partition.h"
+
+struct promotion_facts;
+struct why;
+
+/* From the worst to the best. */
+enum standing {
+	/* These get no score. */
+	STANDING_VETOED,         /* decide_promotion() refuses it */
+	STANDING_NEEDS_BUILD,    /* it must be rebuilt */
+	STANDING_YIELDS,         /* decide_takeover_yields_to() */
+	STANDING_FEWER_GATEWAYS, /* another node reaches more gateways */
+	STANDING_FORMER,         /* it has just lost the primary role */
+	/* These are promoted if no better node can be. */
+	STANDING_POSTPONED, /* another node would get its grant much sooner */
+	STANDING_SICK,      /* it would not serve clients well */
+	STANDING_DEFECTIVE, /* another node has a lesser defect */
+	STANDING_LAST,      /* candidate.is_last */
+	STANDING_REPLAYING, /* another node would end its replay much sooner */
+	STANDING_LAGGING,   /* candidate.lags */
+	STANDING_NEXT,      /* another node in its zone has later WAL */
+	STANDING_READY,
+};
+
+struct successor {
+	uint32_t node;
+	enum standing standing;
+	uint32_t better; /* for STANDING_FEWER_GATEWAYS, that other node */
+};
+
+/* All candidates, beginning with the best one. Equal standings are ordered by
+ * the distance from the primary, then by their WAL, and then by node id. */
+struct succession {
+	unsigned n;
+	struct successor ranks[PARTITION_NODES_MAX];
+};
+
+/* world is a simulated promotion. world->node matters only for is_wanted. */
+struct succession decide_succession(const struct promotion_facts *world);
+
+/* Returns the best node that may be promoted, or 0. */
+uint32_t decide_successor(const struct promotion_facts *world);
+
+/* Returns NULL if the node is no candidate. */
+const struct successor *decide_succession_find(
+    const struct succession *succession, uint32_t node);
+
+/* Why was the announced successor not promoted? The history stores these. */
+enum passing_reason {
+	PASSED_BY_PACEMAKER, /* it was no worse */
+	PASSED_ABSENT,
+	PASSED_BEHIND,
+	PASSED_REPLAYING,
+	PASSED_UNFIT,
+};
+
+/* world->node is promoted instead of that node. */
+enum passing_reason decide_successor_passing(
+    const struct promotion_facts *world, uint32_t announced);
+
+void decide_successor_passing_why(
+    unsigned reason, const char *announced, struct why *ret_why);
+
+#endif

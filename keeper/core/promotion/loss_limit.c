@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/promotion/loss_limit.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "fencing/lease.h"
+#include "fencing/lease_time.h"
+#include "keeper/database.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/peers.h"
+
+static void
+forget_primary(struct loss_watch *watch)
+{
+	*watch = (struct loss_watch){ .delivery = watch->delivery };
+}
+
+/* The reports that have waited during a stall arrive within this time. */
+#define BACKLOG_MS 500
+
+/*
+ * Returns the time at which a report counts as sent. Every keeper reports twice
+ * a second, so a longer gap means that Corosync or this keeper has stalled. The
+ * reports that follow it may have been sent when the gap began.
+ */
+static struct moment
+note_delivery(struct loss_delivery *delivery, struct moment now)
+{
+	if (moment_is_due(delivery->last_at, LEASE_TIME_MARGIN_MS, now)) {
+		if (!moment_is_recent(
+			delivery->resumed_at, BACKLOG_MS, delivery->last_at))
+			delivery->stalled_at = delivery->last_at;
+		delivery->resumed_at = now;
+	}
+	delivery->last_at = now;
+	return moment_is_recent(delivery->resumed_at, BACKLOG_MS, now)
+		   ? delivery->stalled_at
+		   : now;
+}
+
+/* Only a primary with max_lag_bytes reports the age of its position. */
+static bool
+is_of_primary(const struct report *report)
+{
+	return report_has_position(report) && report->role == ROLE_PRIMARY &&
+	       report->lsn_age_ms != 0;
+}
+
+static void
+note_primary(struct loss_watch *watch, const struct report *report,
+    struct moment sent_at)
+{
+	struct member data = report_data(report);
+
+	if (!rule_same_data(&watch->last.owner, &data) ||
+	    watch->last.position.term != report->term)
+		forget_primary(watch);
+	watch->last.owner = data;
+	watch->last.position = (struct position){ report->term, report->lsn };
+	watch->read_at = moment_after(sent_at, -(int64_t)report->lsn_age_ms);
+}
+
+static void
+note_follower(struct loss_report *last, const struct report *report)
+{
+	unsigned i = 0;
+
+	if (!report_has_position(report) || !report->receiving ||
+	    report->term != last->position.term)
+		return;
+	while (i < last->nfollowers && last->followers[i].node != report->node)
+		i++;
+	if (i == RULE_MEMBERS_MAX)
+		return;
+	if (i == last->nfollowers)
+		last->nfollowers++;
+	last->followers[i] = report_data(report);
+}
+
+/*
+ * A primary that is reported to have stopped is forgotten: its node still has
+ * all commits, so neither a planned stop nor a crash of the server loses any.
+ * If the server only does not answer, the last position stays and grows old.
+ */
+void
+loss_watch_on_report(
+    struct loss_watch *watch, const struct report *report, struct moment now)
+{
+	bool is_owner = report->node == watch->last.owner.node;
+	struct moment sent_at = note_delivery(&watch->delivery, now);
+
+	if (is_of_primary(report) &&
+	    (is_owner || report->term > watch->last.position.term))
+		note_primary(watch, report, sent_at);
+	else if (is_owner && (!report->running || report->answered))
+		forget_primary(watch);
+	if (report->node != watch->last.owner.node) {
+		note_follower(&watch->last, report);
+		return;
+	}
+	watch->last.is_guarded =
+	    report->leased && report->watchdog == WATCHDOG_ARMED;
+	watch->view = 0;
+}
+
+void
+loss_watch_on_view(struct loss_watch *watch, const struct record *record,
+    enum loss_view view, struct moment now)
+{
+	/* During a pause a primary runs without lease and watchdog. */
+	if (record->paused) {
+		forget_primary(watch);
+	} else if (view == LOSS_VIEW_NONE ||
+		   record_has_member(record, watch->last.owner.node)) {
+		watch->view = 0;
+	} else if (watch->view != record->view) {
+		watch->view = record->view;
+		watch->excluded_at = now;
+	}
+	watch->was_lent =
+	    watch->view != 0 && (watch->was_lent || view == LOSS_VIEW_LENT);
+}
+
+/* The age of a current report, one T_wait to detect the loss and form a view,
+ * and one for the lease. */
+int64_t
+loss_watch_most_ms(int64_t wait_ms)
+{
+	return REPORT_OLD_MS + 2 * wait_ms;
+}
+
+/*
+ * The primary may have committed at any time before this view, and a lent vote
+ * may have renewed its lease without any member's knowledge. Both waits include
+ * a margin of a second, which also covers the delivery of the report.
+ */
+void
+loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
+    struct moment lease_over, struct moment now, struct loss_facts *ret_facts)
+{
+	struct moment end = moment_after(watch->excluded_at,
+	    watch->was_lent ? wait_ms : LEASE_TIME_MARGIN_MS);
+
+	if (moment_between_ms(end, lease_over) > 0)
+		end = lease_over;
+	*ret_facts = (struct loss_facts){
+		.last = watch->last,
+		.is_ended = watch->view != 0 && moment_left_ms(end, now) == 0,
+		.unreported_ms = moment_between_ms(watch->read_at, end),
+		.most_ms = loss_watch_most_ms(wait_ms),
+	};
+}
+
+void
+loss_limit_report(
+    const struct database *database, struct moment now, struct report *report)
+{
+	int64_t age_ms = moment_between_ms(database->observer.observed_at, now);
+
+	report->max_lag_bytes = database->registration.max_lag_bytes;
+	if (report->max_lag_bytes != 0 && report->role == ROLE_PRIMARY)
+		report->lsn_age_ms =
+		    age_ms < UINT32_MAX ? (uint32_t)age_ms + 1 : UINT32_MAX;
+}
+
+static enum loss_view
+state_of(const struct view *view)
+{
+	if (!view_is_active(view))
+		return LOSS_VIEW_NONE;
+	return view->verdict.device_votes != 0 && !view->verdict.is_gateway
+		   ? LOSS_VIEW_LENT
+		   : LOSS_VIEW_ACTIVE;
+}
+
+void
+loss_limit_tick(struct database *database, struct moment now)
+{
+	loss_watch_on_view(&database->loss_watch,
+	    view_last_record(&database->view), state_of(&database->view), now);
+}
+
+void
+loss_limit_facts(const struct database *database, struct moment now,
+    struct loss_facts *ret_facts)
+{
+	const struct partition_group *group = &database->view.group;
+	struct loss_watch watch = database->loss_watch;
+	const struct lease *lease;
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	if (watch.last.owner.node == 0)
+		return;
+	/* The view may have changed since the last tick. */
+	loss_watch_on_view(&watch, view_last_record(&database->view),
+	    state_of(&database->view), now);
+	lease = node_lease_lease(database->keeper);
+	loss_watch_facts(&watch, lease->times.wait_ms,
+	    lease_over(lease, watch.last.owner.node), now, ret_facts);
+	if (!lease_all_reported(lease, group->nodes, group->nnodes))
+		ret_facts->is_ended = false;
+}
+
+uint32_t
+loss_limit_bytes(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+	uint32_t bytes = database->registration.max_lag_bytes;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->max_lag_bytes > bytes)
+			bytes = report->max_lag_bytes;
+	return bytes;
+}
+
+int64_t
+loss_limit_most_ms(const struct database *database)
+{
+	return loss_watch_most_ms(
+	    node_lease_lease(database->keeper)->times.wait_ms);
+}
+
+void
+loss_limit_on_report(
+    struct database *database, const struct report *report, struct moment now)
+{
+	loss_watch_on_report(&database->loss_watch, report, now);
+}

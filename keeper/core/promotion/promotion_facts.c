@@ -1,0 +1,424 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/promotion/promotion_facts.h"
+
+#include <string.h>
+
+#include "keeper/core/promotion/decide_promotion.h"
+#include "keeper/core/promotion/decide_refusal.h"
+#include "keeper/core/promotion/decide_takeover.h"
+#include "keeper/core/promotion/loss_limit.h"
+#include "keeper/core/promotion/promotion_run.h"
+#include "keeper/core/promotion/region_grant.h"
+#include "keeper/core/promotion/switchover.h"
+#include "keeper/core/sync/lite.h"
+#include "keeper/database.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/group/port_results.h"
+
+struct location
+promotion_primary_location(const struct database *database)
+{
+	uint32_t node = view_last_record(&database->view)->primary.node;
+	const struct peer *peer = peers_get(&database->peers, node);
+
+	if (peer == NULL || !peer->has_report ||
+	    peer->report.location.zone == 0)
+		return (struct location){ 1, 1 };
+	return peer->report.location;
+}
+
+/* True if this member has processed our request to refuse the old primary, and
+ * has reported since. */
+static bool
+has_answered(const struct database *database, const struct report *report)
+{
+	const struct promotion_run *run = &database->promotion_run;
+
+	return report != NULL && report->heeded.view == run->view &&
+	       report->heeded.ncalls >= run->number;
+}
+
+/*
+ * A standby confirms that it has left the old primary only after it has
+ * replayed all received WAL. A promotion does not wait for a standby with
+ * late, delayed, paused or blocked replay, unless it may hold the only copy of
+ * a commit.
+ */
+static bool
+is_not_needed(const struct database *database, uint32_t node)
+{
+	const struct peer *peer = peers_get(&database->peers, node);
+
+	return node != database->self && peer != NULL &&
+	       (peer->replay.delay_ms != 0 ||
+		   peer->report.survey.delay_ms != 0 ||
+		   peer->report.survey.is_replay_paused ||
+		   peer->report.holdup.reader[0] != '\0') &&
+	       !decide_refusal_is_needed(
+		   view_last_record(&database->view), node);
+}
+
+static bool
+have_answered(const struct database *database, uint32_t but, struct moment now)
+{
+	const struct partition_group *group = &database->view.group;
+
+	for (unsigned i = 0; i < group->nnodes; i++)
+		if (group->nodes[i] != but &&
+		    !has_answered(database,
+			peers_find(&database->peers, group->nodes[i], now)) &&
+		    !is_not_needed(database, group->nodes[i]))
+			return false;
+	return true;
+}
+
+bool
+promotion_facts_all_answered(const struct database *database, struct moment now)
+{
+	return have_answered(database, 0, now);
+}
+
+/* For this node's own primary, uses the last observation, because its report
+ * may still be on the way. */
+static struct lsn
+end_of_log(const struct database *database, const struct report *report)
+{
+	if (report->node == database->self && observer_sees_primary(database))
+		return database->observer.seen.state.lsn;
+	return report_has_position(report) ? report->lsn : (struct lsn){ 0 };
+}
+
+/* Without a known WAL position, a peer cannot be a candidate or a witness. */
+static void
+add_candidate(const struct database *database, const struct report *report,
+    const struct location *home, struct promotion_facts *facts)
+{
+	bool is_own = report->node == database->self;
+
+	if (!is_own && !report_has_position(report))
+		return;
+	facts->candidates[facts->ncandidates++] = (struct candidate){
+		.data = report_data(report),
+		.is_primary = report_is_primary(report),
+		.has_grant = !is_own && report->has_grant,
+		.refusing = report->refusing,
+		.building = report->building,
+		.cascaded = report->cascaded,
+		.excluded = (database_preferences(database, report) &
+				PREFERENCE_NEVER_PROMOTED) != 0,
+		.unguarded = report->watchdog == WATCHDOG_MISSING,
+		.ran_alone = report->ran_alone,
+		.defect = report->defect.kind,
+		.remote = report_location_is_remote(home, &report->location),
+		.max_lag_bytes = report->max_lag_bytes,
+		.position = { report->term, end_of_log(database, report) },
+	};
+}
+
+void
+promotion_facts_add_laggards(const struct database *database, struct moment now,
+    struct promotion_facts *facts)
+{
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (!report->refusing && report->holdup.refusal[0] != '\0' &&
+		    facts->nlaggards < PARTITION_NODES_MAX)
+			facts->laggards[facts->nlaggards++] =
+			    (struct promotion_laggard){ report->node,
+				    report->holdup.refusal,
+				    report->holdup.reader };
+}
+
+void
+promotion_facts_gather(const struct database *database, struct moment now,
+    struct promotion_facts *facts)
+{
+	const struct partition_group *group = &database->view.group;
+	struct location home = promotion_primary_location(database);
+
+	memset(facts, 0, sizeof(*facts));
+	facts->record = view_record(&database->view);
+	facts->node = database->self;
+	facts->ndatabases = database->registration.ndatabases;
+	facts->is_outdated =
+	    facts->record != NULL &&
+	    !decide_refusal_is_held(facts->record, database->promotion_run.view,
+		database->promotion_run.call_term);
+	facts->is_forced = switchover_forces_us(database, now);
+	facts->is_wanted = switchover_is_for_us(database, now);
+	facts->is_lite = lite_holds(database);
+	region_grant_facts(database, now, facts);
+	promotion_facts_add_laggards(database, now, facts);
+	/* A planned switch must lose nothing. */
+	if (database->promotion_run.is_handover)
+		facts->is_forced = false;
+	else
+		loss_limit_facts(database, now, &facts->loss);
+	for (unsigned i = 0; i < group->nnodes; i++) {
+		const struct report *report =
+		    peers_find(&database->peers, group->nodes[i], now);
+
+		if (has_answered(database, report))
+			add_candidate(database, report, &home, facts);
+	}
+}
+
+bool
+promotion_facts_are_enough(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	static struct promotion_facts facts;
+
+	if (record->primary.node == database->self ||
+	    !have_answered(database, record->primary.node, now))
+		return false;
+	promotion_facts_gather(database, now, &facts);
+	return decide_promotion(&facts).veto == PROMOTION_SAFE;
+}
+
+/*
+ * The primary keeps writing while standbys are read, so its position may be
+ * older than theirs. Only the second observation from here is certain to have
+ * started after their reports.
+ */
+bool
+promotion_facts_are_fresh(struct database *database)
+{
+	struct promotion_run *run = &database->promotion_run;
+
+	if (!observer_sees_primary(database))
+		return true;
+	if (run->nseen_wanted == 0)
+		run->nseen_wanted = database->observer.nseen + 2;
+	return database->observer.nseen >= run->nseen_wanted;
+}
+
+uint64_t
+promotion_facts_term(const struct promotion_facts *facts)
+{
+	uint64_t highest = 0;
+
+	for (unsigned i = 0; i < facts->ncandidates; i++)
+		if (facts->candidates[i].position.term > highest)
+			highest = facts->candidates[i].position.term;
+	return highest;
+}
+
+/* How long to wait for further refusals. */
+#define IMPROVES_MS 10000
+
+/* The wait is longer if the node's replay will end in the first half of the
+ * time. A later grant could expire while the server is promoted. The server
+ * would then be restarted, and repeat its replay. */
+static bool
+may_refuse_soon(
+    const struct database *database, uint32_t node, struct moment now)
+{
+	const struct promotion_run *run = &database->promotion_run;
+	const struct replay_progress *replay =
+	    &peers_get(&database->peers, node)->replay;
+	int64_t waited_ms = moment_between_ms(run->called_at, now);
+
+	return waited_ms < IMPROVES_MS ||
+	       (replay->delay_ms > 0 &&
+		   waited_ms + replay->delay_ms <
+		       moment_between_ms(run->called_at, run->deadline) / 2);
+}
+
+/* A candidate that still replays answers its own request only when its first
+ * attempt to refuse has timed out. */
+static bool
+is_awaited(const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict, const struct report *report)
+{
+	if (verdict->veto == PROMOTION_NOT_REPORTING)
+		return report->node == facts->node &&
+		       report->replayed.bytes != 0;
+	return decide_promotion_awaits(facts, verdict, report->node);
+}
+
+bool
+promotion_facts_may_improve(const struct database *database,
+    const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict, struct moment now)
+{
+	const struct partition_group *group = &database->view.group;
+
+	for (unsigned i = 0; i < group->nnodes; i++) {
+		const struct report *report =
+		    peers_find(&database->peers, group->nodes[i], now);
+
+		if (report != NULL && report->running &&
+		    !(report->refusing && report_has_position(report)) &&
+		    !report->building && !report_is_primary(report) &&
+		    is_awaited(facts, verdict, report) &&
+		    may_refuse_soon(database, report->node, now))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * A standby that follows closely gets the primary's position. Otherwise the
+ * small differences between such standbys would change the result all the time.
+ *
+ * A standby that reports more WAL than the primary in the same term also gets
+ * the primary's position. It cannot really be ahead: the primary's last report
+ * is just older than the standby's.
+ */
+static struct position
+position_of(const struct database *database, const struct report *report,
+    struct moment now)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+	struct position position = { report->term, report->lsn };
+
+	if (primary != NULL && (peers_is_near(&database->peers, report, now) ||
+				   (report->term == primary->term &&
+				       lsn_cmp(report->lsn, primary->lsn) > 0)))
+		position = (struct position){ primary->term, primary->lsn };
+	return position;
+}
+
+/* If the primary needs no synchronous standby, all standbys are equal. */
+static bool
+is_in_rule(const struct database *database, const struct report *report)
+{
+	const struct rule *rule =
+	    record_last_rule(view_last_record(&database->view));
+	struct member data = report_data(report);
+
+	for (unsigned g = 0; rule != NULL && g < rule->ngroups; g++) {
+		const struct member *member =
+		    rule_group_find(&rule->groups[g], data.node);
+
+		if (member != NULL && rule_same_data(member, &data))
+			return true;
+	}
+	return rule != NULL && rule->ngroups == 0;
+}
+
+/* If no standby gets WAL, the primary is probably lost. A lower score would
+ * then only have to be raised again during the failover. */
+static bool
+is_left_behind(
+    const struct peers *peers, const struct report *report, struct moment now)
+{
+	if (peers_is_near(peers, report, now))
+		return false;
+	PEERS_EACH_REPORTING (other, peers, now)
+		if (peers_is_near(peers, other, now))
+			return true;
+	return false;
+}
+
+/* The other nodes learn only of a death. */
+static bool
+holds_back(const struct database *database, const struct report *report)
+{
+	if (report->node == database->self)
+		return database->observer.holds_back &&
+		       !database->restart_in_place.is_under_way;
+	return report->died && report->reviving == 0 &&
+	       report->node == view_last_record(&database->view)->primary.node;
+}
+
+static struct candidate
+candidate_of(const struct database *database, const struct report *report,
+    const struct location *home, struct moment now)
+{
+	const struct peer *peer = peers_get(&database->peers, report->node);
+
+	return (struct candidate){
+		.data = report_data(report),
+		.refusing = true,
+		.building = report->building,
+		.cascaded = report->cascaded,
+		.excluded = (database_preferences(database, report) &
+				PREFERENCE_NEVER_PROMOTED) != 0,
+		.unguarded = report->watchdog == WATCHDOG_MISSING,
+		.ran_alone = report->ran_alone,
+		.defect = report->defect.kind,
+		.remote = report_location_is_remote(home, &report->location),
+		.position = report_has_position(report)
+				? position_of(database, report, now)
+				: (struct position){ 0 },
+		.replay_ms = peer->replay.delay_ms,
+		.replay_advances = peer->replay.advances,
+		.is_last = promotion_facts_is_last(database, report),
+		.may_acknowledge = !report->cascaded &&
+				   (database_preferences(database, report) &
+				       PREFERENCE_NEVER_SYNC) == 0,
+		.needs_build =
+		    report->answered && db_detail_needs_build(report->detail),
+		.is_sick = report->sick || report->service.hands_over,
+		.lags = report->db_state == DB_STATE_CATCHUP ||
+			!is_in_rule(database, report) ||
+			is_left_behind(&database->peers, report, now),
+		.holds_back = holds_back(database, report),
+		.distance = report_location_distance(home, &report->location),
+		.reach = report->reach,
+	};
+}
+
+bool
+promotion_facts_is_last(
+    const struct database *database, const struct report *report)
+{
+	return report->survey.delay_ms > 0 || report->survey.is_replay_paused ||
+	       port_results_is_worse(&database->peers, report->node,
+		   PORT_REPLICATION, keeper_now(database->keeper)) ||
+	       report->holdup.reader[0] != '\0' || report->trouble.is_spent ||
+	       port_results_is_worse(&database->peers, report->node,
+		   PORT_CLIENTS, keeper_now(database->keeper)) ||
+	       (database_preferences(database, report) &
+		   PREFERENCE_PROMOTED_LAST) != 0;
+}
+
+/* By this time after the loss of a primary, Pacemaker has the new scores. */
+#define RECENT_LOSS_MS 10000
+
+void
+promotion_facts_simulate(const struct database *database, uint32_t node,
+    struct moment now, struct promotion_facts *ret_world)
+{
+	const struct peers *peers = &database->peers;
+	struct location home = promotion_primary_location(database);
+
+	memset(ret_world, 0, sizeof(*ret_world));
+	ret_world->record = view_record(&database->view);
+	if (ret_world->record == NULL && view_is_active(&database->view))
+		ret_world->record = view_last_record(&database->view);
+	ret_world->node = node;
+	ret_world->is_wanted =
+	    node == database->self && switchover_is_for_us(database, now);
+	ret_world->is_lite = lite_holds(database);
+	region_grant_facts(database, now, ret_world);
+	if (!lite_is_on(database))
+		ret_world->sync_least = database->registration.sync_least;
+	ret_world->has_primary = peers_primary(peers, now) != NULL;
+	ret_world->is_loss_recent =
+	    moment_is_recent(database->had_primary_at, RECENT_LOSS_MS, now);
+	ret_world->ndatabases = database->registration.ndatabases;
+	PEERS_EACH_REPORTING (report, peers, now) {
+		if (!report->has_database || report_is_primary(report) ||
+		    (report->node != node && !report_has_position(report)))
+			continue;
+		ret_world->candidates[ret_world->ncandidates++] =
+		    candidate_of(database, report, &home, now);
+	}
+}
+
+bool
+promotion_facts_must_yield(
+    const struct database *database, struct moment now, struct why *ret_why)
+{
+	struct promotion_facts world;
+
+	if (peers_primary(&database->peers, now) != NULL ||
+	    database->promotion_run.is_handover)
+		return false;
+	promotion_facts_simulate(database, database->self, now, &world);
+	return decide_takeover_why_yield(
+	    &world, peers_names(&database->peers), ret_why);
+}

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * promotion_facts.h - builds the input of decide_promotion() from the peers'
+ * reports. A real promotion uses only those sent since the candidate requested
+ * refusals.
+ */
+#ifndef KEEPER_CORE_PROMOTION_PROMOTION_FACTS_H
+#define KEEPER_CORE_PROMOTION_PROMOTION_FACTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "keeper/services/group/report.h"
+#include "lib/moment.h"
+
+struct database;
+struct promotion_facts;
+struct promotion_verdict;
+struct report;
+
+/* Returns the location of the recorded primary according to its last report; if
+ * unknown, the first zone and its city. */
+struct location promotion_primary_location(const struct database *database);
+
+/* True if all nodes except the old primary's have answered and the promotion is
+ * already safe. A dead node then causes no delay. */
+bool promotion_facts_are_enough(
+    const struct database *database, struct moment now);
+
+/* True if every member of the view has processed the request and reported
+ * since. */
+bool promotion_facts_all_answered(
+    const struct database *database, struct moment now);
+
+/* True if this node's own primary was observed after the others reported.
+ * Always true for a standby. */
+bool promotion_facts_are_fresh(struct database *database);
+
+/* Fills in the facts for decide_promotion(). Only members that have processed
+ * the request to refuse the old primary, and have reported since, become
+ * candidates. */
+void promotion_facts_gather(const struct database *database, struct moment now,
+    struct promotion_facts *ret_facts);
+
+/* True if the promotion only lacks a running standby that has not cut its
+ * stream yet. The standby keeps trying, so waiting helps. */
+bool promotion_facts_may_improve(const struct database *database,
+    const struct promotion_facts *facts,
+    const struct promotion_verdict *verdict, struct moment now);
+
+/* Adds the standbys that have failed to cut their stream from the old primary.
+ * The texts point into their reports. */
+void promotion_facts_add_laggards(const struct database *database,
+    struct moment now, struct promotion_facts *facts);
+
+/* The highest term that any candidate knows. */
+uint64_t promotion_facts_term(const struct promotion_facts *facts);
+
+/*
+ * The next functions simulate a promotion.
+ *
+ * They fill in the input of decide_promotion() from the peers' reports as if
+ * the primary were gone and all standbys had cut their streams. Promotion
+ * scores and `gaussha status` use them.
+ */
+
+/* Simulates the promotion of that node after the loss of the primary. */
+void promotion_facts_simulate(const struct database *database, uint32_t node,
+    struct moment now, struct promotion_facts *ret_world);
+
+/* True if the node is promoted only when no other can be: by configuration,
+ * because its replay is delayed, paused or blocked, or because a port is
+ * closed. */
+bool promotion_facts_is_last(
+    const struct database *database, const struct report *report);
+
+/* Applies decide_takeover_yields_to() to this node's own request. */
+bool promotion_facts_must_yield(
+    const struct database *database, struct moment now, struct why *ret_why);
+
+#endif

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/promotion/switchover.h"
+
+#include <stddef.h>
+#include <string.h>
+
+#include "keeper/database.h"
+#include "lib/log.h"
+
+#define FOR_MAX_MS 600000
+/* Minimum time left while the old primary is stopping. */
+#define STOPS_MS 5000
+
+void
+switchover_on_message(struct database *database,
+    const struct switchover_message *message, struct moment now)
+{
+	uint32_t for_ms =
+	    message->for_ms < FOR_MAX_MS ? message->for_ms : FOR_MAX_MS;
+
+	database->switchover = (struct switchover){
+		.node = message->node,
+		.from = view_last_record(&database->view)->primary.node,
+		.is_forced = message->is_forced,
+		.until = moment_after(now, for_ms),
+		.latest = moment_after(now, for_ms > SWITCHOVER_FORCED_MS
+						? for_ms
+						: SWITCHOVER_FORCED_MS),
+	};
+	strcpy(database->switchover.cause, message->cause);
+	log_info("%s: %s was asked for as the new primary%s", database->name,
+	    peers_name(&database->peers, message->node),
+	    message->is_forced ? ", even if commits are lost" : "");
+}
+
+bool
+switchover_is_for_us(const struct database *database, struct moment now)
+{
+	const struct switchover *switchover = &database->switchover;
+
+	return switchover->node != 0 && switchover->node == database->self &&
+	       moment_left_ms(switchover->until, now) > 0;
+}
+
+bool
+switchover_forces_us(const struct database *database, struct moment now)
+{
+	return database->switchover.is_forced &&
+	       switchover_is_for_us(database, now);
+}
+
+/* Extends the deadline while the old primary is being stopped, because a
+ * shutdown writes all dirty buffers. */
+static void
+wait_for_stop(struct switchover *switchover, struct moment now)
+{
+	struct moment soon = moment_after(now, STOPS_MS);
+
+	if (moment_left_ms(switchover->until, soon) == 0 &&
+	    moment_left_ms(switchover->latest, soon) > 0)
+		switchover->until = soon;
+}
+
+/* True if a third node got the grant. Stopping it would make clients wait
+ * again. */
+static bool
+is_overtaken(const struct database *database)
+{
+	uint32_t primary = view_last_record(&database->view)->primary.node;
+	const struct switchover *switchover = &database->switchover;
+
+	return !switchover->is_forced && switchover->from != 0 &&
+	       primary != 0 && primary != switchover->from &&
+	       primary != switchover->node;
+}
+
+void
+switchover_tick(struct database *database, struct moment now)
+{
+	struct switchover *switchover = &database->switchover;
+	const struct report *primary = peers_primary(&database->peers, now);
+
+	if (switchover->node == 0)
+		return;
+	if (primary == NULL)
+		wait_for_stop(switchover, now);
+	if (primary != NULL && primary->node == switchover->node &&
+	    !primary->has_grant) {
+		log_info("%s: %s is the primary, as requested", database->name,
+		    primary->name);
+		switchover->node = 0;
+	} else if (moment_left_ms(switchover->until, now) == 0 ||
+		   is_overtaken(database)) {
+		log_warning(
+		    "%s: %s did not become the primary in time: the request is dropped",
+		    database->name,
+		    peers_name(&database->peers, switchover->node));
+		switchover->node = 0;
+	}
+}
+
+void
+switchover_drop(struct database *database)
+{
+	database->switchover.node = 0;
+}

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * switchover.h - an administrator's request for another primary.
+ *
+ * All keepers know the request, and it expires by itself. It moves the primary
+ * by a temporary promotion score, so no constraint can be left behind in
+ * Pacemaker.
+ */
+#ifndef KEEPER_CORE_PROMOTION_SWITCHOVER_H
+#define KEEPER_CORE_PROMOTION_SWITCHOVER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "keeper/services/store/history.h"
+#include "lib/moment.h"
+
+struct database;
+struct switchover_message;
+
+/* A planned switchover waits for a fast shutdown, a forced one also for a
+ * majority and a rebuild. */
+#define SWITCHOVER_PLANNED_MS 30000
+#define SWITCHOVER_FORCED_MS  120000
+
+struct switchover {
+	uint32_t node; /* requested primary; 0: none */
+	uint32_t from; /* the recorded primary at that time */
+	bool is_forced;
+	struct moment until;
+	struct moment latest;          /* limit for extensions of until */
+	char cause[HISTORY_CAUSE_MAX]; /* the requester; "" if unknown */
+};
+
+void switchover_on_message(struct database *database,
+    const struct switchover_message *message, struct moment now);
+
+/* True if a request for this node is active. */
+bool switchover_is_for_us(const struct database *database, struct moment now);
+bool switchover_forces_us(const struct database *database, struct moment now);
+
+/* Ends the request when it is fulfilled or has expired. */
+void switchover_tick(struct database *database, struct moment now);
+
+/* Ends the request on this node at once. */
+void switchover_drop(struct database *database);
+
+#endif

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/record/databases_view.h"
+
+#include <string.h>
+
+#include "keeper/core/record/electors_update.h"
+#include "keeper/keeper.h"
+
+static bool
+has_same_members(const struct record *a, const struct record *b)
+{
+	return a->nmembers == b->nmembers &&
+	       memcmp(a->members, b->members,
+		   a->nmembers * sizeof(a->members[0])) == 0;
+}
+
+/* Returns the first database by name. Databases that never had a view are
+ * ignored. */
+static const struct database *
+find_first(const struct keeper *keeper)
+{
+	const struct databases *databases = &keeper->databases;
+	const struct database *first = NULL;
+
+	for (unsigned i = 0; i < databases->n; i++) {
+		const struct database *one = &databases->all[i];
+
+		if (view_last_record(&one->view)->view != 0 &&
+		    (first == NULL || strcmp(one->name, first->name) < 0))
+			first = one;
+	}
+	return first;
+}
+
+void
+databases_view(const struct keeper *keeper, struct view_summary *ret_view)
+{
+	const struct database *first = find_first(keeper);
+
+	*ret_view = (struct view_summary){ .record = NULL };
+	if (first == NULL)
+		return;
+	ret_view->record = view_last_record(&first->view);
+	ret_view->is_active = true;
+	ret_view->is_common = true;
+	DATABASES_EACH (database, keeper) {
+		const struct view *view = &database->view;
+
+		if (view_last_record(view)->view == 0)
+			continue;
+		ret_view->is_active &= view_is_active(view);
+		ret_view->is_common &=
+		    has_same_members(view_last_record(view), ret_view->record);
+	}
+}
+
+const struct electors *
+databases_electors(const struct keeper *keeper)
+{
+	const struct electors *most = NULL;
+
+	DATABASES_EACH (database, keeper) {
+		const struct view *view = &database->view;
+		const struct electors *electors = view_electors(view);
+
+		if (view_last_record(view)->view == 0)
+			continue;
+		if (electors_are_open(electors))
+			return NULL;
+		if (most == NULL || electors->n > most->n)
+			most = electors;
+	}
+	return most;
+}
+
+bool
+databases_weigh(const struct keeper *keeper, struct partition_verdict *verdict)
+{
+	const struct electors *electors = databases_electors(keeper);
+
+	return electors != NULL && electors_weigh(electors, verdict);
+}
+
+unsigned
+databases_expected(const struct keeper *keeper)
+{
+	const struct databases *databases = &keeper->databases;
+	const struct electors *electors = databases_electors(keeper);
+
+	if (electors == NULL || databases->verdict.has_device)
+		return 0;
+	DATABASES_EACH (database, keeper) {
+		const struct view *view = &database->view;
+
+		if (view_last_record(view)->view != 0 &&
+		    !view_has_majority(view))
+			return 0;
+	}
+	return decide_electors_expected(electors, &databases->verdict);
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * databases_view.h - what the views of all databases have in common: the
+ * members, and the electors whose majority the node's lease needs.
+ */
+#ifndef KEEPER_CORE_RECORD_DATABASES_VIEW_H
+#define KEEPER_CORE_RECORD_DATABASES_VIEW_H
+
+#include <stdbool.h>
+
+struct electors;
+struct keeper;
+struct partition_verdict;
+struct view_summary;
+
+/* Returns the state that all databases have in common, based on the first one
+ * by name. */
+void databases_view(const struct keeper *keeper, struct view_summary *ret_view);
+
+/*
+ * Returns the nodes of which a majority is needed. The databases' records are
+ * updated one after the other, so the largest set counts. NULL if any record
+ * uses corosync's own votes.
+ */
+const struct electors *databases_electors(const struct keeper *keeper);
+
+/* Replaces the votes in verdict by those of the electors. Returns false without
+ * a change if any record uses corosync's own votes. */
+bool databases_weigh(
+    const struct keeper *keeper, struct partition_verdict *verdict);
+
+/* Returns the number of votes that corosync should expect, or 0: see
+ * decide_electors_expected(). */
+unsigned databases_expected(const struct keeper *keeper);
+
+#endif

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/record/decide_view.h"
+
+bool
+decide_view_same_ring(const struct ring *a, const struct ring *b)
+{
+	return a->node == b->node && a->seq == b->seq;
+}
+
+bool
+decide_view_has(const struct partition_group *group, uint32_t node)
+{
+	for (unsigned i = 0; i < group->nnodes; i++)
+		if (group->nodes[i] == node)
+			return true;
+	return false;
+}
+
+bool
+decide_view_greeting(const struct partition_group *group,
+    const struct greeting greetings[], uint32_t node,
+    struct greeting *ret_greeting)
+{
+	for (unsigned i = 0; i < group->nnodes; i++)
+		if (group->nodes[i] == node) {
+			*ret_greeting = greetings[i];
+			return true;
+		}
+	return false;
+}
+
+/* True for a new cluster: all configured nodes are online, and no record
+ * contains anything that could be lost. */
+static bool
+all_are_blank(const struct partition_group *group,
+    const struct greeting greetings[], const struct partition_verdict *verdict)
+{
+	for (unsigned i = 0; i < verdict->nvoters; i++) {
+		struct greeting greeting;
+
+		if (!decide_view_greeting(
+			group, greetings, verdict->voters[i].node, &greeting) ||
+		    !greeting.blank)
+			return false;
+	}
+	return verdict->nvoters > 0;
+}
+
+/* Returns the electors of the newest record. A record with electors is newer
+ * than any record without them. */
+const struct electors *
+decide_view_electors(
+    const struct partition_group *group, const struct greeting greetings[])
+{
+	const struct greeting *newest = &greetings[0];
+
+	for (unsigned i = 1; i < group->nnodes; i++) {
+		const struct greeting *other = &greetings[i];
+
+		if (other->electors.n > 0 &&
+		    (newest->electors.n == 0 || other->view > newest->view ||
+			(other->view == newest->view &&
+			    other->seq > newest->seq)))
+			newest = other;
+	}
+	return &newest->electors;
+}
+
+bool
+decide_view_has_witnesses(const struct partition_group *group,
+    const struct greeting greetings[], const struct partition_verdict *verdict)
+{
+	unsigned votes = 0;
+
+	for (unsigned i = 0; i < verdict->nvoters; i++) {
+		struct greeting greeting;
+
+		if (decide_view_greeting(
+			group, greetings, verdict->voters[i].node, &greeting) &&
+		    greeting.counts)
+			votes += verdict->voters[i].votes;
+	}
+	return verdict->quorate && votes >= verdict->quorum;
+}
+
+bool
+decide_view_quorate(const struct partition_group *group,
+    const struct greeting greetings[], const struct partition_verdict *verdict)
+{
+	unsigned votes = 0;
+	bool whole = true;
+
+	if (!verdict->quorate)
+		return false;
+	for (unsigned i = 0; i < verdict->nvoters; i++) {
+		const struct voter *voter = &verdict->voters[i];
+		struct greeting greeting;
+
+		if (!decide_view_greeting(
+			group, greetings, voter->node, &greeting))
+			whole &= !voter->in_ring;
+		else if (greeting.counts)
+			votes += voter->votes;
+	}
+	if (whole)
+		votes += verdict->device_votes;
+	return votes >= verdict->quorum ||
+	       all_are_blank(group, greetings, verdict);
+}
+
+bool
+decide_view_greets_again(
+    const struct stored_state *stored, const struct greeting *sent)
+{
+	return stored->counts && !sent->counts;
+}
+
+uint64_t
+decide_view_number(const struct greeting greetings[], unsigned n)
+{
+	uint64_t highest = 0;
+
+	for (unsigned i = 0; i < n; i++)
+		if (greetings[i].promise > highest)
+			highest = greetings[i].promise;
+	return highest + 1;
+}
+
+bool
+decide_view_must_promise(const struct stored_state *stored, uint64_t number)
+{
+	return stored->promise < number;
+}
+
+bool
+decide_view_all_answered(uint32_t answered, unsigned n, unsigned self)
+{
+	uint32_t all = (uint32_t)((UINT64_C(1) << n) - 1);
+
+	return self < n && (answered & all) == all;
+}
+
+bool
+decide_view_follows(
+    const struct stored_state *stored, const struct record *update)
+{
+	return stored->promise == update->view &&
+	       stored->record.view == update->view &&
+	       stored->record.seq + 1 == update->seq;
+}
+
+bool
+decide_history_sender(uint32_t self, const struct partition_group *before,
+    const struct partition_group *now)
+{
+	if (now->nnodes < 2)
+		return false;
+	for (unsigned i = 0; i < now->nnodes; i++)
+		if (now->nodes[i] < self &&
+		    decide_view_has(before, now->nodes[i]))
+			return false;
+	return true;
+}

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_view.h - the decisions that keepers make to form a view.
+ *
+ * view.c calls them in order. Each one is needed to keep the record safe: the
+ * simulator in tests/sim finds a loss if one is left out.
+ */
+#ifndef KEEPER_CORE_RECORD_DECIDE_VIEW_H
+#define KEEPER_CORE_RECORD_DECIDE_VIEW_H
+
+#include "cpg/partition.h"
+#include "keeper/core/record/record.h"
+
+/* What a keeper reports about its stored data when a group forms. */
+struct greeting {
+	uint64_t promise;
+	bool counts;
+	bool blank; /* its record is empty: record_is_blank() */
+	/* The fields below describe its record. */
+	uint64_t view, seq;
+	struct electors electors;
+};
+
+bool decide_view_same_ring(const struct ring *a, const struct ring *b);
+bool decide_view_has(const struct partition_group *group, uint32_t node);
+
+/* greetings has the order of group->nodes. Returns false if the node is not a
+ * member. */
+bool decide_view_greeting(const struct partition_group *group,
+    const struct greeting greetings[], uint32_t node,
+    struct greeting *ret_greeting);
+
+/* Returns the electors of the newest record. */
+const struct electors *decide_view_electors(
+    const struct partition_group *group, const struct greeting greetings[]);
+
+/*
+ * May these keepers form a view? greetings has the order of group->nodes.
+ *
+ * Votes are counted for keepers that answered, not for nodes that run corosync,
+ * because a node without a keeper cannot know the latest updates.
+ *
+ * The quorum device votes for a ring of corosync. Its vote counts only if all
+ * nodes of the ring have a keeper in the group. Otherwise two keepers of the
+ * same ring that run at different times could both use it.
+ */
+bool decide_view_quorate(const struct partition_group *group,
+    const struct greeting greetings[], const struct partition_verdict *verdict);
+
+/* The same without the quorum device's vote and without the exception for new
+ * clusters. Decisions of such a view are stored by a majority. */
+bool decide_view_has_witnesses(const struct partition_group *group,
+    const struct greeting greetings[], const struct partition_verdict *verdict);
+
+/* True if this node has become a witness since its greeting. Unless it greets
+ * again, it does not count before the next view, which may never come. */
+bool decide_view_greets_again(
+    const struct stored_state *stored, const struct greeting *sent);
+
+/* The number of the next view, which is above all promised numbers. */
+uint64_t decide_view_number(const struct greeting greetings[], unsigned n);
+
+/* Must the promise be stored before this node takes part in the view? */
+bool decide_view_must_promise(
+    const struct stored_state *stored, uint64_t number);
+
+/* Bit i of answered is set if member i of n has answered. */
+bool decide_view_all_answered(uint32_t answered, unsigned n, unsigned self);
+
+/* True if this update directly follows the stored record. */
+bool decide_view_follows(
+    const struct stored_state *stored, const struct record *update);
+
+/*
+ * Returns true if this node sends its history to the others when the group
+ * changes.
+ *
+ * A node that joins has missed recent entries, and may have the lowest node id.
+ * So in each part of the merged group, one node sends: the lowest among the
+ * nodes that were already together.
+ */
+bool decide_history_sender(uint32_t self, const struct partition_group *before,
+    const struct partition_group *now);
+
+#endif

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * electors.h - electors: the nodes of which a view needs a majority.
+ *
+ * Initially these are all nodes in corosync.conf, with their votes. When nodes
+ * have been lost for a while, the record names the remaining ones, so that
+ * another node may fail. The set changes by one node at a time, in an active
+ * view. So any old majority and any new majority have a node in common, and
+ * that node knows about the change (tests/sim/README.md).
+ */
+#ifndef KEEPER_CORE_RECORD_ELECTORS_H
+#define KEEPER_CORE_RECORD_ELECTORS_H
+
+#include "cpg/partition.h"
+
+struct electors {
+	unsigned n; /* 0: all nodes in corosync.conf, with their votes */
+	/* All nodes are electors again and a quorum device votes: same as n =
+	 * 0. */
+	bool is_whole;
+	uint32_t nodes[PARTITION_NODES_MAX]; /* ascending */
+};
+
+bool electors_have(const struct electors *electors, uint32_t node);
+bool electors_equal(const struct electors *a, const struct electors *b);
+
+/* Counts the electors that are still in corosync.conf. */
+unsigned electors_listed(
+    const struct electors *electors, const struct partition_verdict *verdict);
+
+/* True if corosync's own votes are used. */
+bool electors_are_open(const struct electors *electors);
+
+/*
+ * Replaces the votes in verdict: each elector has one, the other nodes have
+ * none. Electors that were removed from corosync.conf do not count. Returns
+ * false without a change if there are none left or corosync's own votes are
+ * used.
+ */
+bool electors_weigh(
+    const struct electors *electors, struct partition_verdict *verdict);
+
+#endif

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * electors_update.h - updates the electors in the record when nodes are lost
+ * for long or return.
+ */
+#ifndef KEEPER_CORE_RECORD_ELECTORS_UPDATE_H
+#define KEEPER_CORE_RECORD_ELECTORS_UPDATE_H
+
+#include "cpg/partition.h"
+#include "keeper/core/record/electors.h"
+#include "lib/moment.h"
+
+struct database;
+
+/*
+ * The choice of the electors, the nodes of which a view needs a majority.
+ *
+ * Nodes that are lost for a long time are removed, one at a time, so that
+ * further nodes may fail until two are left.
+ *
+ * Pure. A set of nodes is a bit mask: bit i is the i-th node listed in
+ * corosync.conf.
+ */
+
+struct electors_facts {
+	uint32_t listed;
+	uint32_t electors;
+	/* Nodes of this view with a proven record: stored_state.counts. */
+	uint32_t here;
+	uint32_t stays; /* online for a while */
+	uint32_t lost;  /* offline for a while */
+};
+
+/*
+ * Returns the next set of electors, with at most one node added or removed.
+ *
+ * The number of electors should be odd, because an even number tolerates no
+ * more failures than one less. To make it odd, a lost node is kept, or else an
+ * online node is left out.
+ */
+uint32_t decide_electors(const struct electors_facts *facts);
+
+/*
+ * True if the record must name the present electors although they do not
+ * change.
+ *
+ * A node that is new in corosync.conf becomes an elector only after it has been
+ * online for a while. Otherwise a node that runs alone would lose its majority
+ * until the new node has joined.
+ */
+bool decide_electors_must_name(
+    const struct electors *electors, const struct partition_verdict *verdict);
+
+/*
+ * Returns the number of votes that corosync should expect, so that it needs no
+ * more than a majority of the electors. 0: no change. Only valid in a partition
+ * that has this majority.
+ */
+unsigned decide_electors_expected(
+    const struct electors *electors, const struct partition_verdict *verdict);
+
+/* For each configured node, whether it is in the view and since when. */
+struct attendance {
+	unsigned n;
+	struct {
+		uint32_t node;
+		bool is_here;
+		struct moment since;
+	} nodes[PARTITION_NODES_MAX];
+};
+
+/* may_change: no other operation needs the record. */
+void electors_tick(
+    struct database *database, bool may_change, struct moment now);
+
+#endif

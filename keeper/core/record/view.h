@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * view.h - the protocol that keeps the record the same on all nodes.
+ *
+ * A group of keepers forms a view in three rounds, and all members must answer
+ * each of them:
+ * - greeting: send the highest view number that this node has promised
+ * - promise: promise to join no lower view, and send the stored record
+ * - install: store the newest of these records
+ * When a node has received all answers to the last round, its view is active.
+ * Only an active view may decide. An update of the record is one more round. If
+ * the group changes, the protocol starts again. An update that was interrupted
+ * is adopted if any member has stored it, and is lost otherwise.
+ *
+ * Pure: functions take events and return effects. The caller carries out the
+ * effects in order and reports their results, with at most one write pending.
+ * Corosync must deliver messages and group changes of a ring in the same order
+ * to all members, including the sender.
+ */
+#ifndef KEEPER_CORE_RECORD_VIEW_H
+#define KEEPER_CORE_RECORD_VIEW_H
+
+#include "keeper/core/record/decide_view.h"
+
+enum message_kind {
+	MESSAGE_GREETING = 1,
+	MESSAGE_PROMISE,
+	MESSAGE_INSTALLED,
+	MESSAGE_UPDATE,
+	MESSAGE_STORED,
+};
+
+struct message {
+	enum message_kind kind;
+	uint32_t sender;
+	struct ring ring;
+	uint64_t attempt;         /* number of the try to form this view */
+	struct greeting greeting; /* GREETING */
+	uint64_t view;            /* PROMISE, INSTALLED, STORED */
+	uint64_t seq;             /* STORED */
+	struct record record;     /* PROMISE, UPDATE */
+};
+
+enum view_effect {
+	VIEW_WRITE,          /* write view->writing to the disk and sync it */
+	VIEW_SEND,           /* send message to the group */
+	VIEW_BEGINS,         /* the view is active */
+	VIEW_ENDS,           /* the view is no longer active */
+	VIEW_CHANGED,        /* all members have stored an update */
+	VIEW_UPDATE_DONE,    /* the update was requested by this node */
+	VIEW_UPDATE_REFUSED, /* another update came first */
+	VIEW_UPDATE_UNKNOWN, /* interrupted; the next view shows the result */
+	VIEW_LEAVE,          /* the disk failed: leave the group */
+};
+
+#define VIEW_EFFECTS_MAX 6
+
+struct view_effects {
+	unsigned n;
+	enum view_effect effects[VIEW_EFFECTS_MAX];
+	struct message message; /* for VIEW_SEND, at most one for each event */
+};
+
+enum view_phase {
+	VIEW_OUT,
+	VIEW_GREETING,
+	VIEW_PROMISING,
+	VIEW_INSTALLING,
+	VIEW_ACTIVE,
+};
+
+struct view {
+	uint32_t self;
+	struct stored_state stored;  /* as stored, unless the disk fails */
+	struct stored_state writing; /* the pending write, if is_writing */
+	bool is_writing;
+	bool disk_fails;  /* the last write failed */
+	bool is_volatile; /* the disk had failed when this group formed */
+	struct partition_group group;
+	struct partition_verdict verdict;
+	enum view_phase phase;
+	bool was_active;   /* the last effect was VIEW_BEGINS, not VIEW_ENDS */
+	bool has_sent;     /* this node's message of this round was sent */
+	uint64_t attempt;  /* increases with each change of the group */
+	uint64_t number;   /* of the view, from VIEW_PROMISING on */
+	uint32_t greeted;  /* bit i: group.nodes[i] has greeted */
+	uint32_t answered; /* the same for the present round */
+	struct greeting greetings[PARTITION_NODES_MAX];
+	struct record next; /* to be installed, or the pending update */
+	bool updating;      /* an update was delivered and is not complete */
+	bool is_own;        /* this node has requested the update */
+	bool requested;     /* this node's request was sent */
+};
+
+/* from_disk is NULL for a new node without a file. */
+void view_init(
+    struct view *view, uint32_t self, const struct stored_state *from_disk);
+
+/* The process group or its ring has changed. Nodes are in ascending order. */
+void view_on_group(struct view *view, const struct partition_group *group,
+    struct view_effects *ret_effects);
+
+void view_on_verdict(struct view *view, const struct partition_verdict *verdict,
+    struct view_effects *ret_effects);
+
+void view_on_message(struct view *view, const struct message *message,
+    struct view_effects *ret_effects);
+
+/*
+ * The write requested by VIEW_WRITE has finished. If it failed, the node leaves
+ * the group and joins again as a volatile member: it keeps the record in memory
+ * and is no witness. It can join only if the witnesses have a majority without
+ * it, so it has no influence on decisions.
+ */
+void view_on_written(
+    struct view *view, bool ok, struct view_effects *ret_effects);
+void view_retry_disk(struct view *view, struct view_effects *ret_effects);
+
+/* Repeats this node's greeting in an active view if it has become a witness.
+ * Keepers of all releases then replace the first one. */
+void view_announce_witness(struct view *view, struct view_effects *ret_effects);
+
+/* Requests an update of the record. next is a changed copy of view_record().
+ * The request is refused if that is NULL now, another request is pending, or
+ * the record has changed. The result is one of the three UPDATE effects. */
+void view_request(struct view *view, const struct record *next,
+    struct view_effects *ret_effects);
+
+bool view_is_active(const struct view *view);
+
+/* The electors of the present group, as far as this node knows. */
+const struct electors *view_electors(const struct view *view);
+
+/* True if the view can become active as soon as corosync has quorum. */
+bool view_has_majority(const struct view *view);
+
+/* The record for decisions. NULL without an active view, and while an update is
+ * pending, because its result is unknown. */
+const struct record *view_record(const struct view *view);
+
+/* The reason for users why view_record() is NULL. */
+const char *view_why_no_record(const struct view *view);
+
+/* The stored record, also without an active view; it may be outdated. */
+const struct record *view_last_record(const struct view *view);
+
+/* The combined state of all databases' views. */
+struct view_summary {
+	const struct record *record; /* NULL: no database yet */
+	bool is_active;
+	bool is_common; /* all databases have the same members */
+};
+
+#endif

@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/region/region_state.h"
+
+#include <string.h>
+
+#include "keeper/database.h"
+
+static bool
+has_arrived(const struct region_lag *lag, const struct position *position)
+{
+	return lag->arrived.term >= position->term &&
+	       lsn_cmp(lag->arrived.lsn, position->lsn) >= 0;
+}
+
+static void
+drop_arrived(struct region_lag *lag)
+{
+	unsigned n = lag->n;
+
+	while (n > 0 && !has_arrived(lag, &lag->samples[n - 1].position))
+		n--;
+	if (n == 0)
+		return;
+	lag->complete_at = lag->samples[n - 1].at;
+	lag->n -= n;
+	memmove(
+	    lag->samples, lag->samples + n, lag->n * sizeof(lag->samples[0]));
+}
+
+void
+region_lag_on_primary(
+    struct region_lag *lag, const struct position *position, struct moment at)
+{
+	if (position->lsn.bytes == 0 || at.ms <= lag->seen_at.ms)
+		return;
+	/* Keep every second sample: a long lag is less precise. */
+	if (lag->n == REGION_LAG_SAMPLES) {
+		lag->n /= 2;
+		for (unsigned i = 1; i < lag->n; i++)
+			lag->samples[i] = lag->samples[(size_t)i * 2];
+	}
+	lag->seen = lag->samples[lag->n].position = *position;
+	lag->seen_at = lag->samples[lag->n++].at = at;
+	drop_arrived(lag);
+}
+
+void
+region_lag_on_leader(struct region_lag *lag, const struct position *position)
+{
+	if (position->lsn.bytes == 0)
+		return;
+	/* A new leader has less WAL than the last one. */
+	if (lsn_cmp(position->lsn, lag->arrived.lsn) < 0)
+		lag->complete_at = MOMENT_UNSET;
+	lag->arrived = *position;
+	drop_arrived(lag);
+}
+
+int64_t
+region_lag_bytes(const struct region_lag *lag)
+{
+	if (!moment_is_set(lag->seen_at) || lag->arrived.lsn.bytes == 0)
+		return -1;
+	return lsn_cmp(lag->seen.lsn, lag->arrived.lsn) > 0
+		   ? (int64_t)(lag->seen.lsn.bytes - lag->arrived.lsn.bytes)
+		   : 0;
+}
+
+int64_t
+region_lag_ms(const struct region_lag *lag, struct moment now)
+{
+	if (moment_is_set(lag->complete_at))
+		return moment_between_ms(lag->complete_at, now);
+	return -1;
+}
+
+/* A notice is read twice a second, and a node that is off delays that. */
+#define REPORTING_MS 4000
+
+bool
+region_state_is_on(const struct database *database)
+{
+	return database->registration.regions[0] != '\0';
+}
+
+struct region
+region_state_own(const struct database *database)
+{
+	return region_of(view_last_record(&database->view));
+}
+
+bool
+region_state_leads(const struct database *database)
+{
+	return region_state_own(database).stance == REGION_LEADS;
+}
+
+bool
+region_state_has_primary_or_follows(
+    const struct database *database, struct moment now)
+{
+	return peers_primary(&database->peers, now) != NULL ||
+	       !region_state_leads(database);
+}
+
+bool
+region_state_is_leaving(const struct database *database, struct moment now)
+{
+	return moment_left_ms(database->region.leaving_until, now) > 0 &&
+	       region_state_leads(database);
+}
+
+bool
+region_state_is_busy(const struct database *database)
+{
+	return moment_is_set(database->region.hurry_until);
+}
+
+struct region_facts
+region_state_facts(const struct database *database, struct moment now)
+{
+	const struct region_state *state = &database->region;
+	const struct region_notice *other = &state->other;
+	bool has_primary = peers_primary(&database->peers, now) != NULL;
+
+	return (struct region_facts){
+		.side = state->side == 1,
+		.own = region_state_own(database),
+		.is_confirmed =
+		    state->is_confirmed || !region_state_is_on(database),
+		.has_primary = has_primary,
+		.is_stalled =
+		    !has_primary &&
+		    moment_between_ms(state->primary_at, now) >= REGION_AWAY_MS,
+		.is_reporting =
+		    moment_is_recent(state->received_at, REPORTING_MS, now),
+		.is_since_return = moment_between_ms(state->back_at,
+				       state->read_at) >= REGION_NOTICE_MS,
+		.other = other->region,
+		.other_is_taking_over = other->is_taking_over,
+		.other_is_paused = other->is_paused,
+		.other_is_unconfirmed = other->is_unconfirmed,
+		.other_lacks_standby =
+		    other->nnodes > 2 && other->nstreaming < 2,
+		.has_head = other->head[0] != '\0' &&
+			    (other->region.stance == REGION_LEADS ||
+				other->head_streams),
+		.head = other->position,
+	};
+}
+
+bool
+region_state_has_inherited(const struct database *database, uint64_t term)
+{
+	return decide_region_has_inherited(term,
+	    region_state_own(database).turn, database->region.offered_turn);
+}
+
+bool
+region_state_has_rival(const struct database *database, struct moment now)
+{
+	struct region_facts facts = region_state_facts(database, now);
+	struct moment rival_at = database->region.rival_at;
+
+	return decide_region_other_serves(&facts) ||
+	       moment_is_recent(rival_at, REPORTING_MS, now);
+}
+
+const struct report *
+region_state_head(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	struct region own = region_of(record);
+	const struct report *report = peers_find(&database->peers,
+	    own.stance == REGION_LEADS ? record->primary.node : own.leader,
+	    now);
+
+	if (report == NULL || !report->running || !report->answered ||
+	    (own.stance == REGION_LEADS && report->role != ROLE_PRIMARY))
+		return NULL;
+	return report;
+}
+
+bool
+region_state_primary_has_stopped(
+    const struct database *database, struct moment now)
+{
+	const struct report *report = peers_find(&database->peers,
+	    view_last_record(&database->view)->primary.node, now);
+
+	return report != NULL && report->has_database &&
+	       (report->running ? report->role == ROLE_STANDBY
+				: report->reviving == 0);
+}
+
+struct region_reserve
+region_state_reserve(
+    const struct database *database, uint32_t leader, struct moment now)
+{
+	struct region_data nodes[PARTITION_NODES_MAX];
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->has_database)
+			nodes[n++] = (struct region_data){ report->node,
+				report->running && report->answered &&
+				    !report->building,
+				report_must_be_built(report) };
+	return decide_region_reserve(nodes, n, leader);
+}
+
+enum role
+region_state_role(const struct database *database)
+{
+	struct region own = region_state_own(database);
+
+	if (database->registration.cascaded)
+		return ROLE_CASCADE_STANDBY;
+	if (own.stance == REGION_LEADS || own.leader == database->self)
+		return ROLE_STANDBY;
+	/* A cascade needs up to 5 s to become a standby that streams. In a
+	 * planned switch it does so while the other region still serves. */
+	if (own.stance == REGION_FOLLOWS && own.offer_lsn.bytes == 0 &&
+	    region_state_is_busy(database))
+		return ROLE_STANDBY;
+	return own.leader == 0 ? ROLE_UNKNOWN : ROLE_CASCADE_STANDBY;
+}
+
+unsigned
+region_state_count_streaming(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		n += report->running && report->answered && report->receiving &&
+		     !db_detail_needs_build(report->detail);
+	return n;
+}
+
+const struct report *
+region_state_namesake(const struct database *database, struct moment now)
+{
+	const struct region_notice *other = &database->region.other;
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (region_notice_names(other, report->application_name))
+			return report;
+	return NULL;
+}

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * first_commit.h - the end of a promotion: the new primary waits until it may
+ * acknowledge its first commit.
+ */
+#ifndef KEEPER_CORE_SYNC_FIRST_COMMIT_H
+#define KEEPER_CORE_SYNC_FIRST_COMMIT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cpg/partition.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+struct database;
+
+/*
+ * Should a promotion that waits for a standby fail early?
+ *
+ * The promote action of a restarted primary waits until a standby has its WAL.
+ * Meanwhile Pacemaker starts nothing, not even that standby on a node that has
+ * just booted. After a failed action it starts the standby and promotes again.
+ *
+ * A node may have no database on purpose, so the promotion fails at most once
+ * for each node.
+ */
+
+/* By then Pacemaker on a booted node has joined the cluster. */
+#define GIVE_WAY_MS 8000
+
+struct give_way_facts {
+	uint64_t term; /* of the promotion */
+	/* A standby is being rebuilt, and needs this primary for that. */
+	bool is_rebuilt;
+	unsigned nidle;
+	uint32_t idle[PARTITION_NODES_MAX]; /* online, but no server runs */
+};
+
+/* Clear it when commits return. */
+struct give_way {
+	uint64_t term;
+	struct moment since; /* 0: there is no reason */
+	unsigned ntried;
+	uint32_t tried[PARTITION_NODES_MAX];
+};
+
+/* Call it regularly during the wait. Returns the node for which the promotion
+ * fails now, or 0. */
+uint32_t decide_give_way(struct give_way *state,
+    const struct give_way_facts *facts, struct moment now);
+
+/*
+ * Should that promotion end without the barrier?
+ *
+ * The repair of a standby needs a primary that runs for longer than a promote
+ * action, and after a failure it also needs Pacemaker. Clients then see commits
+ * that no standby has, so the record first gets an empty rule: no other node
+ * can be promoted until a standby has them.
+ */
+
+/* By then the rule has the other standbys that stream. */
+#define BARRIER_REPAIR_MS 3000
+
+struct barrier_repair_facts {
+	int64_t short_ms; /* how long too few standbys have streamed */
+	/* A node must be rebuilt, or its server has failed. */
+	bool has_broken_standby;
+	unsigned nusable; /* other members of the rule whose server runs */
+	unsigned nneeded;
+};
+
+bool decide_barrier_needs_repair(const struct barrier_repair_facts *facts);
+
+/*
+ * synchronous_standby_names is set for this grant, so commits are acknowledged.
+ */
+void first_commit_on_writable(struct database *database, struct moment now);
+
+/* Applies decide_barrier_needs_repair() to this node's promotion. */
+bool first_commit_needs_repair(
+    const struct database *database, struct moment now);
+
+/* Returns true, with the reason, if the waiting agent should give up so that
+ * Pacemaker can start a standby. */
+bool first_commit_gives_way(
+    struct database *database, struct moment now, struct why *ret_why);
+
+#endif

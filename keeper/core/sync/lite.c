@@ -1,0 +1,649 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/sync/lite.h"
+
+#include <arpa/inet.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "gauss/files/sync_settings.h"
+#include "keeper/core/record/record_update.h"
+#include "keeper/core/sync/decide_sync_names.h"
+#include "keeper/core/sync/syncrep.h"
+#include "keeper/core/sync/syncrep_facts.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/store/rule_shape.h"
+#include "lib/log.h"
+#include "lib/shell_words.h"
+#include "lib/why.h"
+
+/* Node ids for names that match no known database, and for a second server with
+ * a known name. */
+#define UNKNOWN  (RULE_STRANGERS + 0)
+#define IMPOSTOR (RULE_STRANGERS + SYNC_GROUPS_MAX * SYNC_MEMBERS_MAX)
+
+static const struct lite_standby *
+find_named_standby(
+    const struct lite_facts *facts, const char *name, unsigned *ret_n)
+{
+	const struct lite_standby *found = NULL;
+
+	*ret_n = 0;
+	for (unsigned i = 0; i < facts->nstandbys; i++) {
+		const struct lite_standby *standby = &facts->standbys[i];
+
+		if (strcasecmp(standby->name, name) != 0 ||
+		    standby->data.incarnation.id == 0)
+			continue;
+		if (found == NULL)
+			found = standby;
+		++*ret_n;
+	}
+	return found;
+}
+
+/* Returns true if this connection is from another address than the standby's. A
+ * standby streams from the address in its own settings. */
+static bool
+is_elsewhere(const struct lite_sender *sender, const struct lite_standby *of)
+{
+	return sender->address[0] != '\0' && of->address[0] != '\0' &&
+	       strcmp(sender->address, of->address) != 0;
+}
+
+/* Returns a connection that uses this name but is not the known standby, or
+ * NULL. */
+static const struct lite_sender *
+find_impostor(const struct lite_facts *facts, const char *name,
+    const struct lite_standby *standby)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < facts->nsenders; i++) {
+		const struct lite_sender *sender = &facts->senders[i];
+
+		if (strcasecmp(sender->name, name) != 0)
+			continue;
+		if (standby == NULL || is_elsewhere(sender, standby) || n++ > 0)
+			return sender;
+	}
+	return NULL;
+}
+
+static void
+explain_impostor(
+    const char *name, const struct lite_sender *sender, struct why *why)
+{
+	why_set(why,
+	    "another standby, at %s, uses the application_name %s as well: change one of them",
+	    sender->address[0] == '\0' ? "an unknown address" : sender->address,
+	    name);
+}
+
+/* Adds all databases that may acknowledge under this name. The primary may list
+ * its own name, but never acknowledges for itself. */
+static bool
+add_members_named(const struct lite_facts *facts, const char *name,
+    unsigned number, struct rule_group *to, struct why *why)
+{
+	unsigned n;
+	const struct lite_standby *standby =
+	    find_named_standby(facts, name, &n);
+	const struct lite_sender *impostor =
+	    find_impostor(facts, name, standby);
+	bool is_own = strcasecmp(name, facts->own_name) == 0;
+
+	if (standby != NULL && !is_own && !rule_group_add(to, standby->data))
+		return false;
+	if (is_own ? impostor == NULL
+		   : standby != NULL && n == 1 && impostor == NULL)
+		return true;
+	if (impostor != NULL && (is_own || standby != NULL))
+		explain_impostor(name, impostor, why);
+	return rule_group_add(
+	    to, (struct member){
+		    (standby == NULL ? UNKNOWN : IMPOSTOR) + number, { 1 } });
+}
+
+static bool
+translate_group(const struct lite_facts *facts, const struct sync_group *from,
+    unsigned number, struct rule_group *to, struct why *why)
+{
+	to->k = from->k;
+	for (unsigned i = 0; i < from->nmembers; i++)
+		if (!add_members_named(facts, from->members[i],
+			number * SYNC_MEMBERS_MAX + i, to, why))
+			return false;
+	if (to->k > to->nmembers)
+		to->k = to->nmembers;
+	return true;
+}
+
+static bool
+translate_groups(const struct lite_facts *facts, const struct sync_rule *names,
+    struct rule *rule, struct why *why)
+{
+	rule->ngroups =
+	    names->ngroups < RULE_GROUPS_MAX ? names->ngroups : RULE_GROUPS_MAX;
+	for (unsigned i = 0; i < rule->ngroups; i++)
+		if (!translate_group(
+			facts, &names->groups[i], i, &rule->groups[i], why))
+			return false;
+	return rule->ngroups > 0 && rule_is_sound(rule);
+}
+
+struct rule
+decide_lite_rule(const struct lite_facts *facts, struct why *ret_why)
+{
+	struct rule rule, alone = { .owner = facts->primary };
+	struct sync_rule names;
+
+	why_set(ret_why, "%s", "");
+	rule = alone;
+	if (facts->has_gap) {
+		why_set(ret_why,
+		    "its settings allow it to acknowledge commits without a standby");
+		return alone;
+	}
+	if (!sync_names_parse(facts->names, &names, ret_why))
+		return alone;
+	if (translate_groups(facts, &names, &rule, ret_why))
+		return rule;
+	why_set(ret_why,
+	    "synchronous_standby_names '%.200s' names no standby that has to have a commit",
+	    facts->names);
+	return alone;
+}
+
+/* Returns a standby that is online if there is one, otherwise any known one. */
+static const struct rearm_standby *
+find_rearm_standby(const struct rearm_facts *facts)
+{
+	for (unsigned i = 0; i < facts->nstandbys; i++)
+		if (facts->standbys[i].is_reporting)
+			return &facts->standbys[i];
+	return facts->nstandbys == 0 ? NULL : &facts->standbys[0];
+}
+
+static bool
+check_streaming(const struct rearm_facts *facts,
+    const struct rearm_standby *standby, struct why *why)
+{
+	const char *node = standby->node, *primary = facts->primary;
+
+	if (!standby->is_reporting)
+		why_set(why,
+		    "%s is offline: power it on and start its cluster, pcs cluster start %s",
+		    node, node);
+	else if (standby->building)
+		why_set(
+		    why, "%s is being rebuilt: retry when that is done", node);
+	else if (!standby->runs)
+		why_set(why,
+		    "the database of %s does not run: pcs status says why",
+		    node);
+	else if (db_detail_needs_build(standby->detail))
+		why_set(why,
+		    "the data of %s cannot follow %s (%s): what only %s has is given up by gs_ctl build -D DIRECTORY, on %s as the owner of its data",
+		    node, primary, db_detail_text(standby->detail), node, node);
+	else if (!standby->receives)
+		why_set(why,
+		    "the database of %s does not stream from %s (%s): look at its replconninfo and at pg_hba.conf of %s",
+		    node, primary, db_detail_text(standby->detail), primary);
+	else
+		return true;
+	return false;
+}
+
+/* Adds the command that corrects the setting. */
+static void
+append_names_remedy(const struct rearm_facts *facts,
+    const struct rearm_standby *standby, struct why *why)
+{
+	char directory[SHELL_WORDS_PATH_MAX], setting[SHELL_WORDS_PATH_MAX],
+	    quoted[SHELL_WORDS_PATH_MAX];
+	struct why what = *why;
+
+	shell_words_path(facts->datadir, directory);
+	snprintf(setting, sizeof(setting),
+	    "synchronous_standby_names='ANY 1 (%s)'", standby->name);
+	(void)shell_words_quote(setting, quoted, sizeof(quoted));
+	why_set(why,
+	    "%.250s: on %s as the owner of its data, gs_guc reload -D %s -c %s",
+	    what.text, facts->primary, directory, quoted);
+}
+
+/* True if this standby alone is enough to prove a group of the rule. */
+static bool
+answers_for(const struct rule *rule, const struct rearm_standby *standby)
+{
+	for (unsigned i = 0; i < rule->ngroups; i++) {
+		const struct member *member =
+		    rule_group_find(&rule->groups[i], standby->data.node);
+
+		if (member != NULL && rule_same_data(member, &standby->data) &&
+		    rule_group_overlap(&rule->groups[i]) == 1)
+			return true;
+	}
+	return false;
+}
+
+static bool
+names_are_good(const struct rearm_facts *facts,
+    const struct rearm_standby *standby, struct why *why)
+{
+	if (facts->meaning->ngroups > 0 && answers_for(facts->meaning, standby))
+		return true;
+	if (facts->weakness[0] != '\0')
+		why_set(why, "%s", facts->weakness);
+	else
+		why_set(why,
+		    "synchronous_standby_names of %s is '%.120s', which does not require commits to be on %s: no node could take over",
+		    facts->primary, facts->names, standby->node);
+	if (facts->meaning->ngroups == 0 || facts->weakness[0] == '\0')
+		append_names_remedy(facts, standby, why);
+	return false;
+}
+
+static bool
+has_empty_rule(const struct record *record)
+{
+	for (unsigned i = 0; i + 1 < record->nrules; i++)
+		if (record->rules[i].ngroups == 0)
+			return true;
+	return false;
+}
+
+bool
+decide_rearm_settled(const struct rearm_facts *facts, struct why *ret_why)
+{
+	if (facts->record->nrules < 2)
+		return true;
+	if (facts->unsettled_s > 0)
+		why_set(ret_why,
+		    "synchronous_standby_names of %s has changed recently, and some sessions may still use the old value: retry in %u s",
+		    facts->primary, facts->unsettled_s);
+	else if (facts->is_statement_old && has_empty_rule(facts->record))
+		why_set(ret_why,
+		    "a statement on %s began before synchronous_standby_names changed and may commit without a standby: wait for it or cancel it (see pg_stat_activity)",
+		    facts->primary);
+	else
+		return true;
+	return false;
+}
+
+bool
+decide_rearm(const struct rearm_facts *facts, struct why *ret_why)
+{
+	const struct rearm_standby *standby = find_rearm_standby(facts);
+	const struct rule *last = record_last_rule(facts->record);
+
+	why_set(ret_why, "%s", "");
+	if (standby == NULL)
+		return why_fail(ret_why,
+		    "no other database than that of %s is known: power on the other node and start its cluster, pcs cluster start",
+		    facts->primary);
+	if (!check_streaming(facts, standby, ret_why) ||
+	    !names_are_good(facts, standby, ret_why))
+		return false;
+	if (last == NULL || !rule_equal(last, facts->meaning))
+		return why_fail(ret_why,
+		    "the record does not have the synchronous_standby_names of %s yet: retry",
+		    facts->primary);
+	if (!decide_rearm_settled(facts, ret_why))
+		return false;
+	if (facts->record->nrules == 1)
+		return true;
+	return why_fail(ret_why, "%s has not received all WAL of %s yet: retry",
+	    standby->node, facts->primary);
+}
+
+#define AGAIN_MS 500
+/* After this time all walsenders and sessions use a setting that was changed
+ * outside of the keeper. They read it when they wake up, at least every 5 s. */
+#define SETTLED_MS 15000
+
+#define STANDBY_ADDRESS_MAX INET6_ADDRSTRLEN
+
+bool
+lite_is_on(const struct database *database)
+{
+	return database->is_registered && !database->registration.full;
+}
+
+bool
+lite_holds(const struct database *database)
+{
+	return !database->is_registered || !database->registration.full;
+}
+
+bool
+lite_spends(const struct database *database, const struct record *record,
+    bool is_wanted)
+{
+	return lite_is_on(database) && !is_wanted &&
+	       record->primary.node != 0 &&
+	       record->primary.node != database->self;
+}
+
+/* Normalizes an address. Returns "" if it is not numeric. */
+static const char *
+numeric_address(const char *address, char buf[STANDBY_ADDRESS_MAX])
+{
+	unsigned char bytes[sizeof(struct in6_addr)];
+	int family = strchr(address, ':') == NULL ? AF_INET : AF_INET6;
+
+	if (inet_pton(family, address, bytes) != 1 ||
+	    inet_ntop(family, bytes, buf, STANDBY_ADDRESS_MAX) == NULL)
+		return "";
+	return buf;
+}
+
+static void
+add_standbys(const struct database *database, struct lite_facts *facts)
+{
+	static char addresses[RULE_MEMBERS_MAX][STANDBY_ADDRESS_MAX];
+	const struct peers *peers = &database->peers;
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+
+		if (peer->node == database->self || !peer->has_report ||
+		    facts->nstandbys == RULE_MEMBERS_MAX)
+			continue;
+		facts->standbys[facts->nstandbys] = (struct lite_standby){
+			peer->report.application_name,
+			report_data(&peer->report),
+			numeric_address(
+			    peer->report.ha_host, addresses[facts->nstandbys]),
+		};
+		facts->nstandbys++;
+	}
+}
+
+static void
+add_senders(const struct database *database, struct lite_facts *facts)
+{
+	static char addresses[LITE_SENDERS_MAX][STANDBY_ADDRESS_MAX];
+	const struct db_worker_observation *seen = &database->observer.seen;
+
+	for (unsigned i = 0; i < seen->nsenders && i < LITE_SENDERS_MAX; i++)
+		facts->senders[facts->nsenders++] = (struct lite_sender){
+			seen->senders[i].name,
+			numeric_address(seen->senders[i].address, addresses[i]),
+		};
+}
+
+struct rule
+lite_rule(const struct database *database, struct why *ret_why)
+{
+	struct lite_facts facts = {
+		.primary = database_data(database),
+		.names = database->observer.seen.sync_settings.names,
+		.has_gap = database->observer.seen.sync_settings.gaps != 0,
+		.own_name = database->application_name,
+	};
+
+	add_standbys(database, &facts);
+	add_senders(database, &facts);
+	return decide_lite_rule(&facts, ret_why);
+}
+
+static bool
+may_try(struct database *database, struct moment now)
+{
+	if (moment_between_ms(database->syncrep.sent_at, now) < AGAIN_MS)
+		return false;
+	database->syncrep.sent_at = now;
+	return true;
+}
+
+void
+lite_unsettle(struct database *database)
+{
+	database->syncrep.lite = (struct lite){ 0 };
+}
+
+/* Measures for how long the present setting has been unchanged, starting with
+ * its first observation. */
+static void
+watch_names(struct database *database, bool is_asked, struct moment now)
+{
+	struct lite *lite = &database->syncrep.lite;
+	const struct sync_settings *settings =
+	    &database->observer.seen.sync_settings;
+
+	if (!moment_is_set(lite->since) ||
+	    lite->sync_settings.gaps != settings->gaps ||
+	    strcmp(lite->sync_settings.names, settings->names) != 0) {
+		lite_unsettle(database);
+		lite->sync_settings = *settings;
+		lite->since = now;
+	}
+	if (!is_asked)
+		lite->settled_at = 0;
+	else if (lite->settled_at == 0 &&
+		 moment_between_ms(lite->since, now) >= SETTLED_MS) {
+		lite->settled_at = database->keeper->io->host_clock_us();
+		lite->nobservations = database->observer.nseen;
+	}
+}
+
+/*
+ * Seconds until all sessions certainly use the present
+ * synchronous_standby_names, rounded up. 0: it is, and the server was observed
+ * since.
+ */
+static unsigned
+unsettled_s(const struct database *database, struct moment now)
+{
+	const struct lite *lite = &database->syncrep.lite;
+	int64_t left =
+	    !moment_is_set(lite->since)
+		? SETTLED_MS
+		: moment_left_ms(moment_after(lite->since, SETTLED_MS), now);
+
+	if (left > 0)
+		return (unsigned)((left + 999) / 1000);
+	/* Only the second observation counts, because the first may have been
+	 * in progress already. */
+	return lite->settled_at == 0 ||
+	       database->observer.nseen - lite->nobservations < 2;
+}
+
+static void
+add_rearm_standbys(const struct database *database, struct moment now,
+    struct rearm_facts *facts)
+{
+	const struct peers *peers = &database->peers;
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+		const struct report *report = &peer->report;
+
+		if (peer->node == database->self || !peer->has_report ||
+		    !report->has_database ||
+		    facts->nstandbys == RULE_MEMBERS_MAX)
+			continue;
+		facts->standbys[facts->nstandbys++] = (struct rearm_standby){
+			.node = peers_name(peers, peer->node),
+			.name = report->application_name,
+			.data = report_data(report),
+			.is_reporting =
+			    peers_presence(peer, now) == PEERS_REPORTING,
+			.runs = report->running,
+			.building = report->building,
+			.receives = report->receiving,
+			.detail = report->detail,
+		};
+	}
+}
+
+static void
+gather_rearm_facts(const struct database *database, const struct rule *meaning,
+    const struct why *weakness, struct moment now, struct rearm_facts *facts)
+{
+	memset(facts, 0, sizeof(*facts));
+	facts->record = view_record(&database->view);
+	facts->primary = database->registration.node;
+	facts->datadir = database->registration.datadir;
+	facts->names = database->observer.seen.sync_settings.names;
+	facts->meaning = meaning;
+	facts->weakness = weakness->text;
+	facts->unsettled_s = unsettled_s(database, now);
+	facts->is_statement_old = database->observer.seen.is_statement_old;
+	add_rearm_standbys(database, now, facts);
+}
+
+/* Adds the rule for the present synchronous_standby_names to the record. */
+
+static void
+add_rule(
+    struct database *database, const struct rule *rule, const struct why *why)
+{
+	static struct record next;
+
+	next = *view_record(&database->view);
+	if (!record_add_rule(&next, rule)) {
+		log_warning(
+		    "%s: synchronous_standby_names changed too often: only this node may be promoted until the setting has been stable for a while",
+		    database->name);
+		record_rest_on_owner_alone(&next);
+		(void)record_add_rule(&next, rule);
+	}
+	log_info("%s: the record follows synchronous_standby_names '%s'%s%s",
+	    database->name, database->observer.seen.sync_settings.names,
+	    why->text[0] != '\0' ? ": " : "", why->text);
+	syncrep_request_update(database, &next);
+}
+
+static void
+drop_old_rules(struct database *database, struct moment now)
+{
+	static struct record next;
+	struct syncrep *syncrep = &database->syncrep;
+	const struct record *record = view_record(&database->view);
+	struct force_facts facts;
+
+	if (syncrep->barrier.bytes == 0) {
+		syncrep->barrier = database->observer.seen.state.lsn;
+		return;
+	}
+	syncrep_facts_of_force(database, now, &facts);
+	if (!decide_sync_names_barrier(record_last_rule(record),
+		syncrep->barrier, facts.senders, facts.nsenders) ||
+	    !may_try(database, now))
+		return;
+	next = *record;
+	record_keep_last_rule(&next);
+	syncrep_request_update(database, &next);
+}
+
+/* An empty rule has no barrier, so older rules stay. */
+static bool
+may_drop(const struct database *database, const struct rule *rule,
+    const struct why *weakness, struct moment now)
+{
+	static struct rearm_facts facts;
+	const struct record *record = view_record(&database->view);
+	struct why why;
+
+	if (record->nrules < 2 || record_last_rule(record)->ngroups == 0)
+		return false;
+	gather_rearm_facts(database, rule, weakness, now, &facts);
+	return decide_rearm_settled(&facts, &why);
+}
+
+void
+lite_tick(struct database *database, struct moment now)
+{
+	const struct record *record = view_record(&database->view);
+	struct rule rule;
+	struct why why;
+
+	if (record == NULL ||
+	    syncrep_facts_verdict(database) != SYNC_NAMES_RULE ||
+	    database->grant == DATABASE_GRANT_HELD) {
+		lite_unsettle(database);
+		return;
+	}
+	watch_names(database, record->nrules > 1, now);
+	rule = lite_rule(database, &why);
+	if (rule_equal(record_last_rule(record), &rule)) {
+		if (may_drop(database, &rule, &why, now))
+			drop_old_rules(database, now);
+		else
+			database->syncrep.barrier = (struct lsn){ 0 };
+		return;
+	}
+	database->syncrep.barrier = (struct lsn){ 0 };
+	if (may_try(database, now))
+		add_rule(database, &rule, &why);
+}
+
+/* `gaussha rearm` must run on the primary's node, because only its keeper sees
+ * all facts. */
+static bool
+may_rearm_here(
+    const struct database *database, struct moment now, struct why *why)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+
+	if (database->is_registered && !lite_is_on(database))
+		why_set(why, "mode=full is always armed");
+	else if (view_record(&database->view) == NULL)
+		why_set(why, "%s", view_why_no_record(&database->view));
+	else if (primary == NULL)
+		why_set(why, "no primary runs: pcs status says why");
+	else if (primary->node != database->self)
+		why_set(why, "run gaussha rearm on %s, where the primary is",
+		    primary->name);
+	else if (syncrep_facts_verdict(database) != SYNC_NAMES_RULE ||
+		 database->grant == DATABASE_GRANT_HELD)
+		why_set(why,
+		    "the keepers have not confirmed the primary of %s yet: retry",
+		    primary->name);
+	else
+		return true;
+	return false;
+}
+
+bool
+lite_rearm(struct database *database, struct moment now, struct why *ret_why)
+{
+	static struct rearm_facts facts; /* points to the next two */
+	static struct rule meaning;
+	static struct why weakness;
+	static struct record next;
+
+	if (!may_rearm_here(database, now, ret_why))
+		return false;
+	meaning = lite_rule(database, &weakness);
+	gather_rearm_facts(database, &meaning, &weakness, now, &facts);
+	if (!decide_rearm(&facts, ret_why))
+		return false;
+	if (!facts.record->spent)
+		return true;
+	next = *facts.record;
+	next.spent = false;
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
+	return true;
+}
+
+void
+lite_complaint(const struct database *database, struct why *ret_why)
+{
+	struct rule rule;
+
+	if (!lite_is_on(database) || !observer_sees_standby(database))
+		return;
+	rule = lite_rule(database, ret_why);
+	if (rule.ngroups > 0) {
+		why_set(ret_why, "%s", "");
+		return;
+	}
+	why_prefix(ret_why,
+	    "if this standby becomes the primary, no node can take over from it");
+}

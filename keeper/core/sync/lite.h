@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * lite.h - implements mode=lite.
+ *
+ * The administrator controls the database's settings, and the record follows
+ * them. After one automatic failover, further ones wait for `gaussha rearm`.
+ */
+#ifndef KEEPER_CORE_SYNC_LITE_H
+#define KEEPER_CORE_SYNC_LITE_H
+
+#include <stdbool.h>
+
+#include "gauss/db_state.h"
+#include "keeper/core/record/record.h"
+#include "keeper/core/record/rule.h"
+#include "lib/moment.h"
+
+struct database;
+struct record;
+struct rule;
+struct why;
+
+/*
+ * decide_lite_rule() translates the administrator's synchronous_standby_names
+ * into a rule of the record.
+ *
+ * In lite mode the keeper does not change synchronous_standby_names, so the
+ * record follows the setting. If the setting does not guarantee that any
+ * standby has a commit, the rule is empty, and no standby can be promoted by
+ * it.
+ *
+ * The server accepts acknowledgements from any standby with a listed name. If
+ * another server may be using the name of a known standby, the rule gets an
+ * additional member that never answers.
+ */
+
+#define LITE_SENDERS_MAX 16
+
+/* A database known to the keepers. */
+struct lite_standby {
+	const char *name;
+	struct member data; /* incarnation 0: unknown */
+	/* Numeric address that it streams from; "": unknown. */
+	const char *address;
+};
+
+/* A standby connection as the server shows it. */
+struct lite_sender {
+	const char *name, *address; /* "": unknown */
+};
+
+struct lite_facts {
+	struct member primary;
+	const char *names; /* synchronous_standby_names */
+	bool has_gap; /* another setting allows commits without a standby */
+	unsigned nstandbys; /* without the primary */
+	struct lite_standby standbys[RULE_MEMBERS_MAX];
+	unsigned nsenders;
+	struct lite_sender senders[LITE_SENDERS_MAX];
+	const char *own_name;
+};
+
+/*
+ * Always returns a valid rule. A name that no keeper knows becomes a member
+ * that never answers. ret_why explains an empty rule or a duplicate name;
+ * otherwise it is "".
+ */
+struct rule decide_lite_rule(
+    const struct lite_facts *facts, struct why *ret_why);
+
+/*
+ * Is the cluster ready for another failover?
+ *
+ * Runs on the primary's node. If not, the reason includes what the
+ * administrator must do.
+ */
+
+/* A known database other than the primary's. */
+struct rearm_standby {
+	const char *node, *name; /* name: its application_name */
+	struct member data;
+	bool is_reporting, runs, building, receives;
+	enum detail detail;
+};
+
+struct rearm_facts {
+	const struct record *record; /* of the active view */
+	const char *primary;         /* name of its node */
+	const char *datadir, *names; /* synchronous_standby_names */
+	const struct rule *meaning;  /* the rule that the names stand for */
+	const char *weakness; /* why that rule is weak; "" if it is not */
+	/* Seconds until all sessions certainly use the present setting. */
+	unsigned unsettled_s;
+	/* A running statement is older than the setting and may commit without
+	 * a standby. */
+	bool is_statement_old;
+	unsigned nstandbys;
+	struct rearm_standby standbys[RULE_MEMBERS_MAX];
+};
+
+/* May older rules be removed after the last rule's barrier? If not, ret_why has
+ * the reason. */
+bool decide_rearm_settled(const struct rearm_facts *facts, struct why *ret_why);
+
+/* True if nothing is missing. */
+bool decide_rearm(const struct rearm_facts *facts, struct why *ret_why);
+
+bool lite_is_on(const struct database *database);
+
+/* True if further failovers need `gaussha rearm`. Also true before an agent has
+ * registered the database, because the mode is unknown then. */
+bool lite_holds(const struct database *database);
+
+/* True if a grant to this node would use up the one automatic failover. */
+bool lite_spends(const struct database *database, const struct record *record,
+    bool is_wanted);
+
+/* Returns the rule that this node's server follows, or would follow as a
+ * primary. ret_why is "", or the reason for an empty rule. */
+struct rule lite_rule(const struct database *database, struct why *ret_why);
+
+/* On the recorded primary: updates the record if synchronous_standby_names has
+ * changed. */
+void lite_tick(struct database *database, struct moment now);
+
+/* Restarts the time that synchronous_standby_names must be stable. */
+void lite_unsettle(struct database *database);
+
+/*
+ * Sets ret_why if the settings of this standby would prevent a later failover.
+ */
+void lite_complaint(const struct database *database, struct why *ret_why);
+
+/* Allows the next failover. Returns false with the reason if something is
+ * missing. The caller repeats the request until the record allows it. */
+bool lite_rearm(
+    struct database *database, struct moment now, struct why *ret_why);
+
+#endif

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * rule_change.h - the steps by which the primary changes its rule, that is, its
+ * synchronous standbys.
+ *
+ * The record always covers what the server may do: it gets the new rule before
+ * synchronous_standby_names changes, and keeps the old rules until no commit
+ * depends on them. So an interrupted change can be continued from the record
+ * alone.
+ */
+#ifndef KEEPER_CORE_SYNC_RULE_CHANGE_H
+#define KEEPER_CORE_SYNC_RULE_CHANGE_H
+
+enum rule_change_step {
+	RULE_CHANGE_IDLE,
+	RULE_CHANGE_RECORDING_BOTH,
+	RULE_CHANGE_NAMING,
+	RULE_CHANGE_ENFORCING,
+	RULE_CHANGE_WAITING, /* for the barrier */
+	RULE_CHANGE_RECORDING_NEW,
+};
+
+enum rule_change_event {
+	RULE_CHANGE_WANTED, /* another rule should be in force */
+	/* The record has several rules, or the server's setting does not match
+	 * the last one. */
+	RULE_CHANGE_FOUND,
+	RULE_CHANGE_RECORDED, /* every member has stored the update */
+	RULE_CHANGE_REFUSED,  /* the record has changed */
+	RULE_CHANGE_NAMED,    /* ALTER SYSTEM and reload returned */
+	RULE_CHANGE_IN_FORCE, /* decide_sync_names_in_force() */
+	RULE_CHANGE_UNPROVEN, /* decide_sync_names_must_probe_again() */
+	RULE_CHANGE_PASSED,   /* decide_sync_names_barrier() */
+	/* decide_rebuild_deadlock(): old rules forbid a rebuild that the
+	 * barrier needs. */
+	RULE_CHANGE_DEADLOCKED,
+	/* The view ended, there is a newer grant, or the server restarted. */
+	RULE_CHANGE_CUT,
+};
+
+/* What the keeper does after a step. The result arrives as an event. */
+enum rule_change_effect {
+	RULE_CHANGE_NOTHING,
+	RULE_CHANGE_RECORD_BOTH, /* add the new rule to the record */
+	/* Set synchronous_standby_names to the last rule. */
+	RULE_CHANGE_SET_NAMES,
+	RULE_CHANGE_WATCH_FORCE,
+	/* Read the end of the WAL, then wait until standbys have it. */
+	RULE_CHANGE_READ_BARRIER,
+	RULE_CHANGE_RECORD_NEW,        /* remove all rules but the last */
+	RULE_CHANGE_RECORD_OWNER_ONLY, /* call record_rest_on_owner() */
+};
+
+struct rule_change_row {
+	enum rule_change_step from;
+	enum rule_change_event on;
+	enum rule_change_step to;
+	enum rule_change_effect effect;
+	const char *why; /* logged */
+};
+
+/* Returns NULL if the event has no effect in that step. */
+const struct rule_change_row *rule_change_find(
+    enum rule_change_step from, enum rule_change_event on);
+
+const char *rule_change_step_text(enum rule_change_step step);
+const char *rule_change_event_text(enum rule_change_event event);
+
+#endif

@@ -1,0 +1,746 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/sync/syncrep.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <string.h>
+
+#include "keeper/core/record/record_update.h"
+#include "keeper/core/sync/decide_build.h"
+#include "keeper/core/sync/decide_sync_names.h"
+#include "keeper/core/sync/decide_sync_set.h"
+#include "keeper/core/sync/first_commit.h"
+#include "keeper/core/sync/lite.h"
+#include "keeper/core/sync/rule_text.h"
+#include "keeper/core/sync/syncrep_facts.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/store/rule_shape.h"
+#include "lib/log.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+/*
+ * By this time a standby that only lost its stream is back. A node that is
+ * booting is not, but commits would wait a minute for it, and a rebuild is
+ * needed anyway.
+ */
+#define SHORT_MS 10000
+/*
+ * If no other standby can return soon, a longer wait only extends the outage.
+ */
+#define ALONE_MS 2000
+
+static bool
+is_rebuild_blocked(const struct rebuild_deadlock_facts *facts,
+    const struct member *data, const char *(*name)(uint32_t node))
+{
+	struct build_facts build = {
+		.record = facts->record,
+		.data = *data,
+		.source = record_last_rule(facts->record)->owner,
+		.refusal = REFUSAL_ENDS,
+	};
+	struct why why;
+
+	return !decide_build(&build, name, &why);
+}
+
+bool
+decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
+    const char *(*name)(uint32_t node), struct why *ret_why)
+{
+	const struct rule *last = record_last_rule(facts->record);
+
+	if (last == NULL ||
+	    facts->short_ms < (facts->is_other_left ? SHORT_MS : ALONE_MS))
+		return false;
+	for (unsigned i = 0; i < facts->nwanting; i++) {
+		if (!is_rebuild_blocked(facts, &facts->wanting[i], name))
+			continue;
+		why_set(ret_why,
+		    "%s must be rebuilt before commits return: until then %s alone has all data",
+		    name(facts->wanting[i].node), name(last->owner.node));
+		return true;
+	}
+	return false;
+}
+
+/*
+ * The keeper corrects settings that let the primary acknowledge commits without
+ * a standby, in spite of synchronous_standby_names: see
+ * gauss/files/sync_settings.h.
+ */
+
+#define REPAIR_MS 5000
+/* Some settings need a restart of the server, so frequent attempts would not
+ * help. */
+#define REPAIR_AGAIN_MS 10000
+
+static bool
+sync_settings_repair_is_open(const struct database *database)
+{
+	return database->observer.seen.sync_settings.gaps != 0;
+}
+
+/* Starts the correction, at most every 10 s. The next observation shows the
+ * result. */
+static void
+sync_settings_repair_close(struct database *database, struct moment now)
+{
+	struct db_worker_request request = { .operation = DB_WORKER_REPAIR };
+	struct syncrep *syncrep = &database->syncrep;
+	char text[256];
+
+	if (moment_is_recent(syncrep->closed_gap_at, REPAIR_AGAIN_MS, now))
+		return;
+	syncrep->closed_gap_at = now;
+	log_error(
+	    "%s: openGauss may acknowledge commits that no standby has (%s): the setting is changed back",
+	    database->name,
+	    sync_settings_text(database->observer.seen.sync_settings.gaps, text,
+		sizeof(text)));
+	(void)observer_ask(database, &request, REPAIR_MS, now);
+}
+
+bool
+syncrep_first_rule(struct database *database, struct moment now,
+    struct rule *ret_rule, struct why *why)
+{
+	struct sync_facts facts;
+	struct why what = { "" };
+
+	if (lite_is_on(database)) {
+		*ret_rule = lite_rule(database, &what);
+		return true;
+	}
+	syncrep_facts_of_candidate(database, now, &facts);
+	memset(ret_rule, 0, sizeof(*ret_rule));
+	if (!decide_sync_set(
+		&facts, peers_names(&database->peers), ret_rule, &what) &&
+	    facts.present != NULL)
+		*ret_rule = *facts.present;
+	if (rule_is_sound(ret_rule))
+		return true;
+	return why_fail(why, "no rule can be made for it: %s", what.text);
+}
+
+#define NAME_MS  5000
+#define AGAIN_MS 500 /* between attempts */
+/* Clients wait while the test commit runs, so it is not repeated often. */
+#define PROBE_AGAIN_MS 10000
+/* An old statement that delays a change for this long is reported. */
+#define DELAY_MS 5000
+
+#define RELOAD_AGAIN_MS 60000
+
+static void handle_event(
+    struct database *database, enum rule_change_event event, struct moment now);
+
+static bool
+is_naming(const struct database *database)
+{
+	return db_worker_is_busy_with(
+		   &database->observer.worker, DB_WORKER_NAME) ||
+	       db_worker_is_busy_with(
+		   &database->observer.worker, DB_WORKER_REPAIR);
+}
+
+int64_t
+syncrep_since(const struct database *database)
+{
+	if (lite_is_on(database))
+		return database->syncrep.lite.settled_at;
+	return database->syncrep.step == RULE_CHANGE_ENFORCING
+		   ? database->syncrep.since
+		   : 0;
+}
+
+static bool
+may_try(struct database *database, struct moment now)
+{
+	if (is_naming(database) ||
+	    moment_between_ms(database->syncrep.sent_at, now) < AGAIN_MS)
+		return false;
+	database->syncrep.sent_at = now;
+	return true;
+}
+
+void
+syncrep_request_update(struct database *database, const struct record *next)
+{
+	if (!record_update_request(database, DATABASE_SYNCREP, next))
+		handle_event(database, RULE_CHANGE_REFUSED,
+		    keeper_now(database->keeper));
+}
+
+/* If the server may have acknowledged commits alone, the record gets an empty
+ * rule before the setting is corrected. */
+static void
+record_both(struct database *database, struct moment now)
+{
+	static struct record next;
+	struct syncrep *syncrep = &database->syncrep;
+	const struct record *record = view_record(&database->view);
+	struct rule alone = { .owner = database_data(database) };
+
+	if (record == NULL) {
+		handle_event(database, RULE_CHANGE_CUT, now);
+		return;
+	}
+	next = *record;
+	if ((syncrep->has_gap && !record_add_rule(&next, &alone)) ||
+	    !record_add_rule(&next, &syncrep->wanted)) {
+		why_set(&syncrep->why,
+		    "too many unfinished changes of synchronous standbys");
+		handle_event(database, RULE_CHANGE_REFUSED, now);
+		return;
+	}
+	syncrep_request_update(database, &next);
+}
+
+/* Requests an update that applies this change to the record. */
+static void
+record_changed(struct database *database, void (*change)(struct record *record),
+    struct moment now)
+{
+	static struct record next;
+	const struct record *record = view_record(&database->view);
+
+	if (record == NULL) {
+		handle_event(database, RULE_CHANGE_CUT, now);
+		return;
+	}
+	next = *record;
+	change(&next);
+	syncrep_request_update(database, &next);
+}
+
+/* A wrong setting must be in the record as an empty rule before it is
+ * corrected. */
+static bool
+is_gap_recorded(const struct record *record)
+{
+	return record_last_rule(record)->ngroups == 0 ||
+	       decide_sync_names_had_empty_rule(record);
+}
+
+/* How the server's synchronous_standby_names relates to the record's last rule.
+ */
+enum naming {
+	NAMING_UNKNOWN, /* the name of a standby is unknown */
+	NAMING_OUTDATED,
+	NAMING_DONE,
+};
+
+/* Writes the value that the rule needs, unless it is unknown: then it sets
+ * *why. ret_names may be NULL. */
+static enum naming
+compare_names(const struct database *database, char *ret_names, struct why *why)
+{
+	const char *setting = database->observer.seen.sync_settings.names;
+	char names[DB_WORKER_NAMES_MAX];
+
+	if (!rule_text_instead_of(setting,
+		record_last_rule(view_record(&database->view)),
+		&database->peers, names, why))
+		return NAMING_UNKNOWN;
+	if (ret_names != NULL)
+		strcpy(ret_names, names);
+	return strcmp(names, setting) == 0 ? NAMING_DONE : NAMING_OUTDATED;
+}
+
+/* Sets the names of the record's last rule. Repeated until it succeeds. */
+static void
+set_names(struct database *database, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+	const struct record *record = view_record(&database->view);
+	struct db_worker_request request = { .operation = DB_WORKER_NAME,
+		.prove = true };
+	int64_t factor = 1;
+
+	if (record == NULL || !observer_sees_primary(database) ||
+	    !may_try(database, now))
+		return;
+	if (sync_settings_repair_is_open(database)) {
+		if (is_gap_recorded(record))
+			sync_settings_repair_close(database, now);
+		else
+			handle_event(database, RULE_CHANGE_CUT, now);
+		return;
+	}
+	if (compare_names(database, request.names, &syncrep->why) ==
+	    NAMING_UNKNOWN) {
+		log_warning("%s: %s", database->name, syncrep->why.text);
+		return;
+	}
+	syncrep->is_named = false;
+	request.from_nothing = decide_sync_names_had_empty_rule(record);
+	/* On a new primary, clients wait for the setting but not for the proof
+	 * that it is in force. */
+	request.prove = request.from_nothing || !syncrep->is_unproven;
+	if (request.from_nothing)
+		factor =
+		    decide_sync_names_probe_factor(syncrep->nprobes_failed);
+	request.probe_ms = factor * DB_WORKER_PROBE_MS;
+	syncrep->is_probing =
+	    observer_ask(database, &request, factor * NAME_MS, now) != 0 &&
+	    request.from_nothing;
+}
+
+static void
+apply_effect(struct database *database, const struct rule_change_row *row,
+    struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+
+	switch (row->effect) {
+	case RULE_CHANGE_NOTHING:
+		syncrep->has_gap = false;
+		break;
+	case RULE_CHANGE_RECORD_BOTH:
+		record_both(database, now);
+		break;
+	case RULE_CHANGE_SET_NAMES:
+		syncrep->sent_at = MOMENT_UNSET;
+		set_names(database, now);
+		break;
+	case RULE_CHANGE_WATCH_FORCE:
+		break;
+	case RULE_CHANGE_READ_BARRIER:
+		syncrep->barrier = (struct lsn){ 0 };
+		break;
+	case RULE_CHANGE_RECORD_NEW:
+		record_changed(database, record_keep_last_rule, now);
+		break;
+	case RULE_CHANGE_RECORD_OWNER_ONLY:
+		record_changed(database, record_rest_on_owner, now);
+		break;
+	}
+}
+
+static void
+handle_event(
+    struct database *database, enum rule_change_event event, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+	const struct rule_change_row *row =
+	    rule_change_find(syncrep->step, event);
+
+	if (row == NULL)
+		return;
+	log_info("%s: rule: %s, so from %s to %s: %s", database->name,
+	    rule_change_event_text(event), rule_change_step_text(row->from),
+	    rule_change_step_text(row->to), row->why);
+	syncrep->step = row->to;
+	apply_effect(database, row, now);
+}
+
+void
+syncrep_on_effect(
+    struct database *database, enum view_effect effect, struct moment now)
+{
+	switch (effect) {
+	case VIEW_ENDS:
+	case VIEW_UPDATE_UNKNOWN:
+		handle_event(database, RULE_CHANGE_CUT, now);
+		break;
+	case VIEW_UPDATE_DONE:
+		handle_event(database, RULE_CHANGE_RECORDED, now);
+		break;
+	case VIEW_UPDATE_REFUSED:
+		handle_event(database, RULE_CHANGE_REFUSED, now);
+		break;
+	case VIEW_BEGINS:
+	case VIEW_CHANGED:
+		syncrep_tick(database, now);
+		break;
+	case VIEW_WRITE:
+	case VIEW_SEND:
+	case VIEW_LEAVE:
+		break;
+	}
+}
+
+static void
+count_probe(struct syncrep *syncrep, const struct db_worker_answer *answer,
+    struct moment now)
+{
+	syncrep->answered_at = now;
+	if (!syncrep->is_probing)
+		return;
+	syncrep->is_probing = false;
+	if (answer->outcome != DB_WORKER_DONE || !answer->probe_waited)
+		syncrep->nprobes_failed++;
+}
+
+void
+syncrep_on_answer(struct database *database,
+    const struct db_worker_answer *answer, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+
+	count_probe(syncrep, answer, now);
+	if (answer->outcome != DB_WORKER_DONE ||
+	    syncrep->step != RULE_CHANGE_NAMING)
+		return;
+	if (answer->mark.bytes == 0 && syncrep->is_unproven) {
+		syncrep->is_unproven = false;
+		syncrep->sent_at = MOMENT_UNSET;
+		if (!syncrep->waits_for_barrier)
+			first_commit_on_writable(database, now);
+		set_names(database, now);
+	}
+	if (answer->mark.bytes == 0)
+		return;
+	syncrep->is_named = true;
+	syncrep->nnamed = database->observer.nseen;
+	syncrep->mark = answer->mark;
+	syncrep->since = answer->since;
+	syncrep->probe_waited = answer->probe_waited;
+	handle_event(database, RULE_CHANGE_NAMED, now);
+	if (!syncrep->waits_for_barrier)
+		first_commit_on_writable(database, now);
+}
+
+void
+syncrep_on_cut(struct database *database, struct moment now)
+{
+	handle_event(database, RULE_CHANGE_CUT, now);
+}
+
+void
+syncrep_on_primary(
+    struct database *database, bool is_in_place, struct moment now)
+{
+	syncrep_facts_expect(database, now);
+	database->syncrep.is_unproven = true;
+	database->syncrep.waits_for_barrier = is_in_place;
+	if (database->registration.full)
+		handle_event(database, RULE_CHANGE_FOUND, now);
+	else
+		first_commit_on_writable(database, now);
+}
+
+static bool
+wants_new_rule(struct database *database, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+	const struct record *record = view_record(&database->view);
+	struct sync_facts facts;
+
+	if (record == NULL || !database->registration.full)
+		return false;
+	syncrep_facts_of_primary(database, now, &facts);
+	return decide_sync_set(&facts, peers_names(&database->peers),
+		   &syncrep->wanted, &syncrep->why) &&
+	       rule_is_sound(&syncrep->wanted);
+}
+
+bool
+syncrep_rests_on_primary(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+	struct member data = database_data(database);
+
+	if (record == NULL ||
+	    database->syncrep.step == RULE_CHANGE_RECORDING_BOTH)
+		return false;
+	for (unsigned i = 0; i < record->nrules; i++)
+		if (record->rules[i].ngroups == 0 &&
+		    rule_same_data(&record->rules[i].owner, &data))
+			return true;
+	return false;
+}
+
+static bool
+is_deadlocked(struct database *database, struct moment now)
+{
+	struct rebuild_deadlock_facts facts;
+	struct why why;
+
+	if (first_commit_needs_repair(database, now) &&
+	    !syncrep_rests_on_primary(database))
+		return true;
+	syncrep_facts_of_deadlock(database, now, &facts);
+	if (!decide_rebuild_deadlock(
+		&facts, peers_names(&database->peers), &why))
+		return false;
+	log_warning("%s: %s", database->name, why.text);
+	return true;
+}
+
+static void
+clear_spent(struct record *record)
+{
+	record->spent = false;
+}
+
+static void
+advance_idle(struct database *database, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+	const struct record *record = view_record(&database->view);
+
+	if (record->spent && may_try(database, now)) {
+		/* Left over from mode=lite. */
+		record_changed(database, clear_spent, now);
+	} else if (sync_settings_repair_is_open(database) &&
+		   !decide_sync_names_had_empty_rule(record)) {
+		syncrep->has_gap = true;
+		syncrep->wanted = *record_last_rule(record);
+		handle_event(database, RULE_CHANGE_WANTED, now);
+	} else if (record->nrules > 1 ||
+		   compare_names(database, NULL, &syncrep->why) ==
+		       NAMING_OUTDATED) {
+		handle_event(database, RULE_CHANGE_FOUND, now);
+	} else {
+		first_commit_on_writable(database, now);
+		if (!wants_new_rule(database, now))
+			return;
+		log_info("%s: %s", database->name, syncrep->why.text);
+		handle_event(database, RULE_CHANGE_WANTED, now);
+	}
+}
+
+/* Returns true if the server was observed after the change of the setting. */
+static bool
+was_observed_since_change(const struct database *database)
+{
+	return database->syncrep.is_named &&
+	       database->observer.nseen != database->syncrep.nnamed;
+}
+
+/* Looks for another rule, because the standbys that the change waits for may
+ * never return. */
+static void
+try_alternatives(struct database *database, struct moment now)
+{
+	if (strstr(database->observer.seen.sync_settings.names,
+		RULE_TEXT_PLACEHOLDER) != NULL &&
+	    compare_names(database, NULL, &database->syncrep.why) ==
+		NAMING_OUTDATED)
+		handle_event(database, RULE_CHANGE_CUT, now);
+	else if (wants_new_rule(database, now))
+		handle_event(database, RULE_CHANGE_WANTED, now);
+	else if (is_deadlocked(database, now))
+		handle_event(database, RULE_CHANGE_DEADLOCKED, now);
+}
+
+/* The name of a standby is unknown until its keeper has reported it, which may
+ * never happen. */
+static void
+advance_naming(struct database *database, struct moment now)
+{
+	struct why why;
+
+	if (!is_naming(database) &&
+	    compare_names(database, NULL, &why) == NAMING_UNKNOWN) {
+		try_alternatives(database, now);
+		if (database->syncrep.step != RULE_CHANGE_NAMING)
+			return;
+		database->syncrep.why = why;
+	}
+	set_names(database, now);
+}
+
+static bool
+may_probe_again(const struct database *database, struct moment now)
+{
+	return moment_between_ms(database->syncrep.answered_at, now) >=
+	       PROBE_AGAIN_MS;
+}
+
+void
+syncrep_delay(
+    const struct database *database, struct moment now, struct why *ret_why)
+{
+	const struct record *record = view_record(&database->view);
+	struct force_facts facts;
+
+	why_set(ret_why, "%s", "");
+	if (record == NULL || database->syncrep.step != RULE_CHANGE_ENFORCING ||
+	    !was_observed_since_change(database) ||
+	    moment_between_ms(database->syncrep.sent_at, now) < DELAY_MS)
+		return;
+	syncrep_facts_of_force(database, now, &facts);
+	decide_sync_names_delay(record, &facts, ret_why);
+}
+
+static void
+advance_enforcing(struct database *database, struct moment now)
+{
+	const struct record *record = view_record(&database->view);
+	struct force_facts facts;
+
+	if (!was_observed_since_change(database))
+		return;
+	syncrep_facts_of_force(database, now, &facts);
+	if (decide_sync_names_in_force(record, &facts)) {
+		database->syncrep.nnamed = database->observer.nseen;
+		database->syncrep.nprobes_failed = 0;
+		handle_event(database, RULE_CHANGE_IN_FORCE, now);
+	} else if (decide_sync_names_must_probe_again(record, &facts) &&
+		   may_probe_again(database, now)) {
+		handle_event(database, RULE_CHANGE_UNPROVEN, now);
+	} else {
+		try_alternatives(database, now);
+	}
+}
+
+static void
+advance_waiting(struct database *database, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+	const struct record *record = view_record(&database->view);
+	struct force_facts facts;
+
+	if (!was_observed_since_change(database))
+		return;
+	if (syncrep->barrier.bytes == 0)
+		syncrep->barrier = database->observer.seen.state.lsn;
+	syncrep_facts_of_force(database, now, &facts);
+	if (decide_sync_names_barrier(record_last_rule(record),
+		syncrep->barrier, facts.senders, facts.nsenders))
+		handle_event(database, RULE_CHANGE_PASSED, now);
+	else
+		try_alternatives(database, now);
+}
+
+static void
+repeat_names(struct database *database, uint32_t stale_node, struct moment now)
+{
+	struct db_worker_request request = { .operation = DB_WORKER_NAME };
+	struct why why;
+
+	if (compare_names(database, request.names, &why) != NAMING_DONE)
+		return;
+	log_warning(
+	    "%s: the walsender for %s has missed a change of synchronous_standby_names: the settings are reloaded",
+	    database->name, peers_name(&database->peers, stale_node));
+	(void)observer_ask(database, &request, NAME_MS, now);
+}
+
+/* Sets the names again for a walsender that has missed their reload. Each pause
+ * doubles, up to RELOAD_AGAIN_MS, in case that does not help. */
+static void
+reload_stale_senders(struct database *database, struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+	const struct rule *rule =
+	    record_last_rule(view_record(&database->view));
+	struct force_facts facts;
+	uint32_t node;
+	int64_t pause_ms;
+
+	if (!moment_is_set(syncrep->stale_since) &&
+	    syncrep->nexamined == database->observer.nseen)
+		return;
+	syncrep->nexamined = database->observer.nseen;
+	syncrep_facts_of_force(database, now, &facts);
+	node = decide_sync_names_stale_sender(rule, &facts);
+	if (node == 0 || syncrep->step == RULE_CHANGE_NAMING ||
+	    syncrep->step == RULE_CHANGE_RECORDING_BOTH) {
+		syncrep->stale_since = MOMENT_UNSET;
+		return;
+	}
+	if (!moment_is_set(syncrep->stale_since))
+		syncrep->stale_since = now;
+	pause_ms = moment_between_ms(syncrep->stale_since, now) / 2;
+	if (pause_ms > RELOAD_AGAIN_MS)
+		pause_ms = RELOAD_AGAIN_MS;
+	if (!moment_is_recent(syncrep->stale_since, AGAIN_MS, now) &&
+	    !moment_is_recent(syncrep->sent_at, pause_ms, now) &&
+	    may_try(database, now))
+		repeat_names(database, node, now);
+}
+
+static void
+advance_change(struct database *database, struct moment now)
+{
+	reload_stale_senders(database, now);
+	switch (database->syncrep.step) {
+	case RULE_CHANGE_IDLE:
+		advance_idle(database, now);
+		break;
+	case RULE_CHANGE_RECORDING_BOTH:
+	case RULE_CHANGE_RECORDING_NEW:
+		break;
+	case RULE_CHANGE_NAMING:
+		advance_naming(database, now);
+		break;
+	case RULE_CHANGE_ENFORCING:
+		advance_enforcing(database, now);
+		break;
+	case RULE_CHANGE_WAITING:
+		advance_waiting(database, now);
+		break;
+	}
+}
+
+/* A primary that the record does not name must not acknowledge commits. */
+static void
+keep_closed(struct database *database, struct moment now)
+{
+	struct db_worker_request request = { .operation = DB_WORKER_NAME,
+		.names = DB_WORKER_NAMES_CLOSED };
+	bool is_closed = strcmp(database->observer.seen.sync_settings.names,
+			     DB_WORKER_NAMES_CLOSED) == 0;
+
+	handle_event(database, RULE_CHANGE_CUT, now);
+	if ((is_closed && !sync_settings_repair_is_open(database)) ||
+	    !may_try(database, now))
+		return;
+	if (!is_closed) {
+		log_info(
+		    "%s: the keepers did not allow this primary: it acknowledges no commits",
+		    database->name);
+		(void)observer_ask(database, &request, NAME_MS, now);
+	}
+	if (sync_settings_repair_is_open(database))
+		sync_settings_repair_close(database, now);
+}
+
+void
+syncrep_begin(struct database *database, struct moment now)
+{
+	database->syncrep.short_since = now;
+	database->syncrep.stray_since = now;
+}
+
+void
+syncrep_tick(struct database *database, struct moment now)
+{
+	bool is_primary = observer_sees_primary(database);
+	enum sync_names_verdict verdict;
+
+	if (is_primary && lite_is_on(database))
+		lite_tick(database, now);
+	else
+		lite_unsettle(database);
+	if ((!is_primary && !observer_sees_standby(database)) ||
+	    !database->registration.full)
+		return;
+	syncrep_facts_watch(database, now);
+	verdict = syncrep_facts_verdict(database);
+	/* The times start anew after a restart of the keeper, because it has no
+	 * reports about the standbys yet. */
+	if (!is_primary || !moment_is_set(database->syncrep.short_since) ||
+	    syncrep_facts_shortage(database, NULL) == NULL)
+		database->syncrep.short_since = now;
+	if (!is_primary || !moment_is_set(database->syncrep.stray_since) ||
+	    verdict != SYNC_NAMES_CLOSED)
+		database->syncrep.stray_since = now;
+	switch (verdict) {
+	case SYNC_NAMES_STAY:
+		break;
+	case SYNC_NAMES_CLOSED:
+		keep_closed(database, now);
+		break;
+	case SYNC_NAMES_RULE:
+		if (database->grant == DATABASE_GRANT_NONE)
+			advance_change(database, now);
+		break;
+	}
+}

@@ -1,0 +1,563 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/sync/syncrep_facts.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "fencing/tolerance.h"
+#include "gauss/sessions/state_query.h"
+#include "keeper/core/record/region.h"
+#include "keeper/core/region/region_state.h"
+#include "keeper/core/sync/decide_sync_names.h"
+#include "keeper/core/sync/decide_sync_set.h"
+#include "keeper/core/sync/syncrep.h"
+#include "keeper/database.h"
+#include "keeper/services/database/database_list.h"
+#include "lib/text.h"
+
+/* Observing a busy server takes seconds, and so does the end of a dead
+ * connection. A standby must not be excluded for that. */
+#define CONTRARY_MS 10000
+
+/* True if the standby's keeper reports that it does not stream or lacks WAL up
+ * to flushed. Position 0 is never missing.
+ * A server that does not answer queries may still stream. */
+static bool
+duplicate_name_is_contradicted(const struct report *report, struct lsn flushed)
+{
+	if (!report->has_database)
+		return false;
+	if (!report->running)
+		return true;
+	return report->answered &&
+	       (!report->receiving || lsn_cmp(report->lsn, flushed) < 0);
+}
+
+/* Returns the connection that uses this standby's name, or NULL. */
+static const struct sender *
+find_stream(const struct database *database, const struct peer *peer)
+{
+	const struct db_worker_observation *seen = &database->observer.seen;
+
+	for (unsigned i = 0; i < seen->nsenders; i++)
+		if (strcasecmp(seen->senders[i].name,
+			peer->report.application_name) == 0 &&
+		    state_query_is_streaming(&seen->senders[i]) &&
+		    peers_sender(&database->peers, &seen->senders[i]) == peer)
+			return &seen->senders[i];
+	return NULL;
+}
+
+static unsigned
+contradiction_index(
+    const struct duplicate_names *duplicate_names, uint32_t node)
+{
+	unsigned i = 0;
+
+	while (i < PARTITION_NODES_MAX &&
+	       duplicate_names->contrary[i].node != node)
+		i++;
+	return i;
+}
+
+static void
+clear_contradiction(struct duplicate_names *duplicate_names, uint32_t node)
+{
+	unsigned i = contradiction_index(duplicate_names, node);
+
+	if (i < PARTITION_NODES_MAX)
+		duplicate_names->contrary[i].node = 0;
+}
+
+/* The flushed position that the standby must confirm. It stays the same from
+ * the first contradiction on. */
+static struct lsn
+position_to_confirm(const struct duplicate_names *duplicate_names,
+    uint32_t node, const struct sender *sender)
+{
+	unsigned i = contradiction_index(duplicate_names, node);
+
+	return i < PARTITION_NODES_MAX ? duplicate_names->contrary[i].flushed
+				       : sender->flushed;
+}
+
+static void
+note_contradiction(struct duplicate_names *duplicate_names, uint32_t node,
+    const struct sender *sender, struct moment now)
+{
+	unsigned i = contradiction_index(duplicate_names, 0);
+
+	if (i == PARTITION_NODES_MAX ||
+	    contradiction_index(duplicate_names, node) < PARTITION_NODES_MAX)
+		return;
+	duplicate_names->contrary[i].node = node;
+	duplicate_names->contrary[i].since = now;
+	duplicate_names->contrary[i].flushed = sender->flushed;
+	TEXT_COPY(duplicate_names->contrary[i].address, sender->address);
+}
+
+/* While any node stalls, Corosync delivers no reports. With a tolerance the
+ * last one stays current, but it says nothing about WAL that was flushed since.
+ */
+static bool
+contradicts_primary(const struct database *database, const struct peer *peer,
+    const struct sender *sender, struct moment now)
+{
+	return peer->node != database->self &&
+	       peers_presence(peer, now) == PEERS_REPORTING &&
+	       moment_between_ms(peer->received_at, now) < REPORT_OLD_MS &&
+	       duplicate_name_is_contradicted(&peer->report,
+		   position_to_confirm(
+		       &database->syncrep.duplicate_names, peer->node, sender));
+}
+
+/* A tolerated stall of this node does not count, because the first reports that
+ * it reads afterwards are old. */
+static void
+skip_stall(struct duplicate_names *duplicate_names, unsigned tolerance_s,
+    struct moment now)
+{
+	int64_t gap_ms = moment_between_ms(duplicate_names->watched, now);
+
+	duplicate_names->watched = now;
+	if (gap_ms < REPORT_OLD_MS ||
+	    gap_ms >= tolerance_silence_ms(tolerance_s, REPORT_OLD_MS))
+		return;
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
+		duplicate_names->contrary[i].since =
+		    moment_after(duplicate_names->contrary[i].since, gap_ms);
+}
+
+void
+syncrep_watch_duplicates(struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+	struct duplicate_names *duplicate_names =
+	    &database->syncrep.duplicate_names;
+
+	skip_stall(duplicate_names, peers->tolerance_s, now);
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+		const struct sender *sender = find_stream(database, peer);
+
+		if (sender != NULL &&
+		    contradicts_primary(database, peer, sender, now))
+			note_contradiction(
+			    duplicate_names, peer->node, sender, now);
+		else
+			clear_contradiction(duplicate_names, peer->node);
+	}
+}
+
+const char *
+syncrep_duplicate_address(
+    const struct database *database, uint32_t node, struct moment now)
+{
+	const struct duplicate_names *duplicate_names =
+	    &database->syncrep.duplicate_names;
+	unsigned i = contradiction_index(duplicate_names, node);
+
+	if (i == PARTITION_NODES_MAX ||
+	    moment_between_ms(duplicate_names->contrary[i].since, now) <
+		CONTRARY_MS)
+		return NULL;
+	return duplicate_names->contrary[i].address;
+}
+
+/* A standby stays synchronous during a short interruption. */
+#define STREAM_GRACE_MS 2000
+/* A standby with a larger lag does not become synchronous yet. */
+#define SYNC_LAG_BYTES (UINT64_C(16) * 1024 * 1024)
+
+static void
+note_streaming(struct syncrep *syncrep, uint32_t node, struct moment now)
+{
+	unsigned free_slot = PARTITION_NODES_MAX;
+
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++) {
+		if (syncrep->streamed[i].node == node) {
+			syncrep->streamed[i].at = now;
+			return;
+		}
+		if (syncrep->streamed[i].node == 0)
+			free_slot = i;
+	}
+	if (free_slot == PARTITION_NODES_MAX)
+		return;
+	syncrep->streamed[free_slot].node = node;
+	syncrep->streamed[free_slot].at = now;
+}
+
+void
+syncrep_facts_watch(struct database *database, struct moment now)
+{
+	const struct db_worker_observation *seen = &database->observer.seen;
+
+	syncrep_watch_duplicates(database, now);
+	for (unsigned i = 0; i < seen->nsenders; i++) {
+		const struct peer *peer =
+		    peers_sender(&database->peers, &seen->senders[i]);
+
+		if (peer != NULL &&
+		    state_query_is_streaming(&seen->senders[i]) &&
+		    syncrep_duplicate_address(database, peer->node, now) ==
+			NULL)
+			note_streaming(&database->syncrep, peer->node, now);
+	}
+}
+
+void
+syncrep_facts_expect(struct database *database, struct moment now)
+{
+	const struct rule *rule =
+	    record_last_rule(view_last_record(&database->view));
+
+	for (unsigned g = 0; rule != NULL && g < rule->ngroups; g++)
+		for (unsigned i = 0; i < rule->groups[g].nmembers; i++)
+			note_streaming(&database->syncrep,
+			    rule->groups[g].members[i].node, now);
+}
+
+static bool
+streamed_lately(const struct syncrep *syncrep, uint32_t node, struct moment now)
+{
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
+		if (syncrep->streamed[i].node == node)
+			return moment_between_ms(syncrep->streamed[i].at, now) <
+			       STREAM_GRACE_MS;
+	return false;
+}
+
+static bool
+is_near(const struct database *database, const struct report *report)
+{
+	const struct db_worker_observation *seen = &database->observer.seen;
+
+	for (unsigned i = 0; i < seen->nsenders; i++)
+		if (strcasecmp(
+			seen->senders[i].name, report->application_name) == 0)
+			return state_query_is_streaming(&seen->senders[i]) &&
+			       seen->senders[i].flushed.bytes +
+				       SYNC_LAG_BYTES >=
+				   seen->state.lsn.bytes;
+	return false;
+}
+
+static struct sync_standby
+standby_of(
+    const struct database *database, const struct peer *peer, struct moment now)
+{
+	const struct report *report = &peer->report;
+	bool is_reporting = peers_presence(peer, now) == PEERS_REPORTING;
+
+	return (struct sync_standby){
+		.data = report_data(report),
+		.zone = report->location.zone,
+		.in_view = is_reporting,
+		.excluded =
+		    (report->cascaded &&
+			(report->region & REPORT_REGION_CASCADE) == 0) ||
+		    (report->preferences & PREFERENCE_NEVER_SYNC) != 0,
+		.delayed = report->survey.delay_ms > 0,
+		.replay_ms = peer->replay.delay_ms,
+		.defective = decide_defect_is_worse(
+		    report->defect.kind, database->own.defect.kind),
+		.building = report_must_be_built(report),
+	};
+}
+
+static void
+init_sync_facts(const struct database *database, struct sync_facts *facts)
+{
+	const struct request_registration *of = &database->registration;
+	const struct record *record = view_last_record(&database->view);
+	const struct partition_verdict *verdict = &database->view.verdict;
+	bool is_first;
+
+	memset(facts, 0, sizeof(*facts));
+	facts->primary = database_data(database);
+	facts->may_drop = database->view.group.nnodes > 1 ||
+			  verdict->device_votes == 0 || verdict->is_gateway;
+	if (record->nrules > 0 &&
+	    rule_same_data(&record_last_rule(record)->owner, &facts->primary))
+		facts->present = record_last_rule(record);
+	/* The only instance begins without standbys.  This rule stays until
+	 * sync_least of them stream. */
+	is_first = facts->present == NULL && of->ndatabases == 1;
+	for (unsigned i = 0; i < of->nsync_targets && i < RULE_GROUPS_MAX; i++)
+		facts->targets[facts->ntargets++] = (struct sync_target){
+			.zone = of->sync_targets[i].zone,
+			.wanted = of->sync_targets[i].wanted,
+			.acks = of->sync_targets[i].acks,
+			.least = is_first ? 0 : of->sync_targets[i].least,
+		};
+	facts->least = is_first ? 0 : of->sync_least;
+}
+
+/* Adds members of the rule that have not reported since this keeper started. */
+static void
+add_unreported(const struct peers *peers, struct sync_facts *facts)
+{
+	const struct rule *present = facts->present;
+
+	for (unsigned g = 0; present != NULL && g < present->ngroups; g++)
+		for (unsigned i = 0; i < present->groups[g].nmembers; i++) {
+			const struct member *member =
+			    &present->groups[g].members[i];
+			const struct peer *peer =
+			    peers_get(peers, member->node);
+
+			if ((peer == NULL || !peer->has_report) &&
+			    facts->nstandbys < RULE_MEMBERS_MAX)
+				facts->standbys[facts->nstandbys++].data =
+				    *member;
+		}
+}
+
+static bool
+is_standby(const struct database *database, const struct peer *peer,
+    const struct sync_facts *facts)
+{
+	return peer->node != database->self && peer->has_report &&
+	       peer->report.has_database && facts->nstandbys < RULE_MEMBERS_MAX;
+}
+
+void
+syncrep_facts_of_primary(const struct database *database, struct moment now,
+    struct sync_facts *ret_facts)
+{
+	const struct peers *peers = &database->peers;
+
+	init_sync_facts(database, ret_facts);
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+		struct sync_standby standby = standby_of(database, peer, now);
+
+		if (!is_standby(database, peer, ret_facts))
+			continue;
+		standby.streaming =
+		    streamed_lately(&database->syncrep, peer->node, now);
+		standby.is_near = is_near(database, &peer->report) &&
+				  !duplicate_name_is_contradicted(
+				      &peer->report, (struct lsn){ 0 }) &&
+				  syncrep_duplicate_address(
+				      database, peer->node, now) == NULL;
+		ret_facts->standbys[ret_facts->nstandbys++] = standby;
+	}
+	add_unreported(peers, ret_facts);
+}
+
+static bool
+is_listed(const struct sync_facts *facts, uint32_t node)
+{
+	for (unsigned i = 0; i < facts->nstandbys; i++)
+		if (facts->standbys[i].data.node == node)
+			return true;
+	return facts->primary.node == node;
+}
+
+static void
+add_offline(const struct member *member, struct sync_facts *facts)
+{
+	if (member->node < REGION_NODE && !is_listed(facts, member->node) &&
+	    facts->nstandbys < RULE_MEMBERS_MAX)
+		facts->standbys[facts->nstandbys++].data = *member;
+}
+
+/*
+ * Adds nodes that are offline and databases that are stopped, from the record.
+ */
+static void
+add_recorded(const struct record *record, struct sync_facts *facts)
+{
+	for (unsigned r = 0; r < record->nrules; r++) {
+		const struct rule *rule = &record->rules[r];
+
+		add_offline(&rule->owner, facts);
+		for (unsigned g = 0; g < rule->ngroups; g++)
+			for (unsigned i = 0; i < rule->groups[g].nmembers; i++)
+				add_offline(&rule->groups[g].members[i], facts);
+	}
+}
+
+/* A database that has just stopped does not report its incarnation, but the
+ * record has it. */
+static void
+complete_data(const struct record *record, struct member *data)
+{
+	for (unsigned r = record->nrules; r-- > 0;) {
+		const struct rule *rule = &record->rules[r];
+		const struct member *member = NULL;
+
+		if (data->incarnation.id != 0)
+			return;
+		if (rule->owner.node == data->node)
+			member = &rule->owner;
+		for (unsigned g = 0; g < rule->ngroups && member == NULL; g++)
+			member = rule_group_find(&rule->groups[g], data->node);
+		if (member != NULL)
+			*data = *member;
+	}
+}
+
+/* A standby with more WAL than the new primary cannot follow it. */
+static bool
+is_ahead(const struct database *database, const struct report *report)
+{
+	const struct server_state *own = &database->observer.seen.state;
+
+	return report->term > own->term ||
+	       (report->term == own->term &&
+		   lsn_cmp(report->lsn, own->lsn) > 0);
+}
+
+/*
+ * A standby that refuses the old primary is expected to follow this candidate,
+ * and so is a cascade of a region's leader.
+ */
+void
+syncrep_facts_of_candidate(const struct database *database, struct moment now,
+    struct sync_facts *ret_facts)
+{
+	const struct peers *peers = &database->peers;
+	const struct record *record = view_last_record(&database->view);
+
+	init_sync_facts(database, ret_facts);
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+		struct sync_standby standby = standby_of(database, peer, now);
+
+		if (!is_standby(database, peer, ret_facts))
+			continue;
+		complete_data(record, &standby.data);
+		standby.streaming =
+		    peer->report.refusing ||
+		    ((peer->report.region & REPORT_REGION_CASCADE) != 0 &&
+			peer->report.receiving);
+		standby.building |= is_ahead(database, &peer->report);
+		standby.is_near = standby.streaming;
+		ret_facts->standbys[ret_facts->nstandbys++] = standby;
+	}
+	add_unreported(peers, ret_facts);
+	add_recorded(record, ret_facts);
+}
+
+#define SOON_MS 10000
+
+/* A standby with delayed or late replay reconnects only after it has replayed
+ * all its WAL. */
+static bool
+may_stream_soon(const struct peer *peer)
+{
+	return !report_must_be_built(&peer->report) &&
+	       peer->report.survey.delay_ms == 0 &&
+	       peer->replay.delay_ms < SOON_MS;
+}
+
+void
+syncrep_facts_of_deadlock(const struct database *database, struct moment now,
+    struct rebuild_deadlock_facts *ret_facts)
+{
+	const struct peers *peers = &database->peers;
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	ret_facts->record = view_record(&database->view);
+	ret_facts->short_ms =
+	    moment_between_ms(database->syncrep.short_since, now);
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+
+		if (peer->node == database->self || !peer->has_report ||
+		    peers_presence(peer, now) != PEERS_REPORTING ||
+		    !peer->report.has_database)
+			continue;
+		ret_facts->is_other_left |= may_stream_soon(peer);
+		if (peer->report.wants_build &&
+		    (peer->report.task == REQUEST_TASK_NONE ||
+			report_is_stranded(&peer->report)) &&
+		    ret_facts->nwanting < RULE_MEMBERS_MAX)
+			ret_facts->wanting[ret_facts->nwanting++] =
+			    report_data(&peer->report);
+	}
+}
+
+/* The data of a standby is known only while its keeper reports, so it is left
+ * out otherwise. */
+void
+syncrep_facts_of_force(const struct database *database, struct moment now,
+    struct force_facts *ret_facts)
+{
+	const struct db_worker_observation *seen = &database->observer.seen;
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	ret_facts->reload = database->syncrep.mark;
+	ret_facts->is_statement_old = seen->is_statement_old;
+	ret_facts->old_session = database->observer.old_session;
+	ret_facts->probe_waited = database->syncrep.probe_waited;
+	for (unsigned i = 0; i < seen->nsenders; i++) {
+		const struct sender *sender = &seen->senders[i];
+		const struct peer *peer =
+		    peers_sender(&database->peers, sender);
+		struct sender_fact fact = { .flushed = sender->flushed,
+			.replayed = sender->replayed,
+			.is_streaming = state_query_is_streaming(sender),
+			.is_listed = state_query_is_listed(sender) };
+
+		if (peer == NULL || ret_facts->nsenders == RULE_MEMBERS_MAX)
+			continue;
+		fact.node = peer->node;
+		if (peers_presence(peer, now) == PEERS_REPORTING &&
+		    syncrep_duplicate_address(database, peer->node, now) ==
+			NULL)
+			fact.incarnation = peer->report.incarnation;
+		ret_facts->senders[ret_facts->nsenders++] = fact;
+	}
+}
+
+static unsigned
+count_streaming(const struct database *database, const struct rule_group *group)
+{
+	const struct db_worker_observation *seen = &database->observer.seen;
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < seen->nsenders; i++) {
+		const struct peer *peer =
+		    peers_sender(&database->peers, &seen->senders[i]);
+
+		n += peer != NULL &&
+		     state_query_is_streaming(&seen->senders[i]) &&
+		     rule_group_find(group, peer->node) != NULL;
+	}
+	return n;
+}
+
+const struct rule_group *
+syncrep_facts_shortage(const struct database *database, unsigned *ret_streaming)
+{
+	const struct rule *rule =
+	    record_last_rule(view_last_record(&database->view));
+
+	for (unsigned g = 0; rule != NULL && g < rule->ngroups; g++) {
+		unsigned n = count_streaming(database, &rule->groups[g]);
+
+		if (n >= rule->groups[g].k)
+			continue;
+		if (ret_streaming != NULL)
+			*ret_streaming = n;
+		return &rule->groups[g];
+	}
+	return NULL;
+}
+
+enum sync_names_verdict
+syncrep_facts_verdict(const struct database *database)
+{
+	struct sync_names_facts facts = {
+		.record = view_record(&database->view),
+		.data = database_data(database),
+		.is_primary = observer_sees_primary(database),
+		.own_term = database->observer.seen.state.term,
+	};
+
+	return decide_sync_names(&facts);
+}

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * syncrep_facts.h - builds the facts for decide_sync_names.h, decide_sync_set.h
+ * and decide_rebuild_deadlock() from the peers' reports and the local server.
+ */
+#ifndef KEEPER_CORE_SYNC_SYNCREP_FACTS_H
+#define KEEPER_CORE_SYNC_SYNCREP_FACTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/lsn.h"
+#include "keeper/core/record/record.h"
+#include "keeper/core/sync/decide_sync_names.h"
+#include "lib/moment.h"
+
+struct database;
+struct force_facts;
+struct rebuild_deadlock_facts;
+struct rule_group;
+struct sync_facts;
+
+/*
+ * The keeper detects a foreign server that streams with the name of one of our
+ * standbys.
+ *
+ * openGauss identifies standbys by application_name only. The source address
+ * proves nothing, because openGauss binds to local_bind_address and not to the
+ * localhost of replconninfo. So the primary's view is compared with the report
+ * of the standby's own keeper.
+ *
+ * A standby is added to the rule only if its keeper confirms that it streams. A
+ * member of the rule is treated as foreign if its keeper has contradicted the
+ * primary for CONTRARY_MS: the standby does not stream, or lacks WAL that the
+ * primary saw flushed. Commits acknowledged by a foreign server are not on any
+ * of our standbys.
+ */
+
+struct duplicate_names {
+	struct moment watched; /* the last comparison */
+	struct {
+		uint32_t node; /* 0: free */
+		struct moment since;
+		struct lsn flushed; /* as the primary saw it at that time */
+		char address[64];
+	} contrary[PARTITION_NODES_MAX];
+};
+
+/* Compares both sides for each streaming standby. Call it after each
+ * observation. */
+void syncrep_watch_duplicates(struct database *database, struct moment now);
+
+/*
+ * Returns the address of the foreign server that uses this standby's name, or
+ * NULL if there is none. The string is valid until the next
+ * syncrep_watch_duplicates().
+ */
+const char *syncrep_duplicate_address(
+    const struct database *database, uint32_t node, struct moment now);
+
+/* Updates which standbys stream, and which connections belong to a foreign
+ * server. */
+void syncrep_facts_watch(struct database *database, struct moment now);
+
+/* Treats the members of a new primary's rule as streaming, to give them time to
+ * connect. */
+void syncrep_facts_expect(struct database *database, struct moment now);
+
+/* Both fill in the facts for decide_sync_set(): for a running primary, and for
+ * a node that is being promoted. */
+void syncrep_facts_of_primary(const struct database *database,
+    struct moment now, struct sync_facts *ret_facts);
+void syncrep_facts_of_candidate(const struct database *database,
+    struct moment now, struct sync_facts *ret_facts);
+
+void syncrep_facts_of_force(const struct database *database, struct moment now,
+    struct force_facts *ret_facts);
+
+void syncrep_facts_of_deadlock(const struct database *database,
+    struct moment now, struct rebuild_deadlock_facts *ret_facts);
+
+/* Returns the first group of the recorded rule that has too few streaming
+ * standbys, so that commits wait. NULL: none. */
+const struct rule_group *syncrep_facts_shortage(
+    const struct database *database, unsigned *ret_streaming);
+
+/* Calls decide_sync_names() with the present facts. */
+enum sync_names_verdict syncrep_facts_verdict(const struct database *database);
+
+#endif

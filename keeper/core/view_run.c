@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/core/view_run.h"
+
+#include "fencing/tolerance.h"
+#include "keeper/core/promotion/promotion_run.h"
+#include "keeper/core/sync/syncrep.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_send.h"
+#include "keeper/services/store/disk_queue.h"
+#include "keeper/services/store/store.h"
+#include "lib/log.h"
+
+static void apply_effects(struct database *database,
+    const struct view_effects *effects, struct moment now);
+
+static void
+write_stored_state(struct database *database, struct moment now)
+{
+	static unsigned char buf[STORE_BYTES_MAX];
+	struct view_effects effects;
+	char file[STORE_NAME_MAX];
+	size_t n = store_put_state(
+	    buf, sizeof(buf), database->name, &database->view.writing);
+
+	store_record_file(database->name, file);
+	database->view_run.writing_since = now;
+	if (n > 0 && database->view_run.nabandoned == 0 &&
+	    disk_queue_write(database->keeper,
+		database->tag | DATABASE_TAG_STATE, file, buf, n))
+		return;
+	if (database->view_run.nabandoned == 0)
+		log_error("%s: the record cannot be given to the disk",
+		    database->name);
+	view_on_written(&database->view, false, &effects);
+	apply_effects(database, &effects, now);
+}
+
+/* Reports the result of an update only to the part that requested it, and all
+ * other effects to both: promotion_run.h and syncrep.h. */
+static void
+dispatch_effect(
+    struct database *database, enum view_effect effect, struct moment now)
+{
+	bool is_update = effect == VIEW_UPDATE_DONE ||
+			 effect == VIEW_UPDATE_REFUSED ||
+			 effect == VIEW_UPDATE_UNKNOWN;
+	enum database_requester requester = database->view_run.requester;
+
+	if (is_update)
+		database->view_run.requester = DATABASE_NOBODY;
+	if (!is_update || requester == DATABASE_PROMOTION)
+		promotion_run_on_effect(database, effect, now);
+	if (!is_update || requester == DATABASE_SYNCREP)
+		syncrep_on_effect(database, effect, now);
+}
+
+static void
+log_effect(const struct database *database, enum view_effect effect)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	if (effect == VIEW_BEGINS)
+		log_info("%s: view %llu of %u keepers is active",
+		    database->name, (unsigned long long)record->view,
+		    record->nmembers);
+	else if (effect == VIEW_ENDS)
+		log_info(
+		    "%s: view %llu has ended: nothing is decided until the next",
+		    database->name, (unsigned long long)record->view);
+}
+
+/* The parts may request another update, which has its own effects. So they are
+ * notified after all present effects were carried out, one after the other. */
+static void
+queue_effect(struct database *database, enum view_effect effect)
+{
+	if (database->view_run.nqueued < VIEW_RUN_QUEUED_MAX)
+		database->view_run.queued[database->view_run.nqueued++] =
+		    effect;
+	else
+		log_error("%s: too many effects at once", database->name);
+}
+
+static void
+notify_parts(struct database *database, struct moment now)
+{
+	if (database->view_run.is_dispatching)
+		return;
+	database->view_run.is_dispatching = true;
+	for (unsigned i = 0; i < database->view_run.nqueued; i++) {
+		log_effect(database, database->view_run.queued[i]);
+		dispatch_effect(database, database->view_run.queued[i], now);
+	}
+	database->view_run.nqueued = 0;
+	database->view_run.is_dispatching = false;
+}
+
+/* Carries out the effects of the view: writes, messages, and leaving the group.
+ * Passes the results to the parts of the database. */
+static void
+apply_effects(struct database *database, const struct view_effects *effects,
+    struct moment now)
+{
+	for (unsigned i = 0; i < effects->n; i++)
+		switch (effects->effects[i]) {
+		case VIEW_WRITE:
+			write_stored_state(database, now);
+			break;
+		case VIEW_SEND:
+			database_send_view_message(database, &effects->message);
+			break;
+		case VIEW_LEAVE:
+			connection_leave_briefly(database->keeper,
+			    database->view.disk_fails
+				? "the record cannot be written here"
+				: "the record can be written here again");
+			break;
+		case VIEW_BEGINS:
+		case VIEW_ENDS:
+		case VIEW_CHANGED:
+		case VIEW_UPDATE_DONE:
+		case VIEW_UPDATE_REFUSED:
+		case VIEW_UPDATE_UNKNOWN:
+			queue_effect(database, effects->effects[i]);
+			break;
+		}
+	notify_parts(database, now);
+}
+
+#define WRITE_LATE_MS 3000 /* a write that takes longer counts as failed */
+#define DISK_AGAIN_MS 5000 /* between attempts after a failed write */
+
+static int64_t
+write_late_ms(const struct database *database)
+{
+	return tolerance_silence_ms(database->peers.tolerance_s, WRITE_LATE_MS);
+}
+
+/*
+ * The other nodes wait for this node's answer, so a disk that hangs counts as
+ * failed. Results arrive in the order of the writes, which allows counting the
+ * abandoned ones.
+ */
+static void
+abandon_write(struct database *database, struct moment now)
+{
+	struct view_effects effects;
+
+	log_error("%s: the disk has not taken the record for %.1f s",
+	    database->name, (double)write_late_ms(database) / 1000);
+	database->view_run.nabandoned++;
+	view_on_written(&database->view, false, &effects);
+	apply_effects(database, &effects, now);
+}
+
+void
+view_run_check_disk(struct database *database, struct moment now)
+{
+	int64_t ms = moment_between_ms(database->view_run.writing_since, now);
+	struct view_effects effects;
+
+	if (database->view.is_writing && ms >= write_late_ms(database))
+		abandon_write(database, now);
+	if (!database->view.disk_fails || ms < DISK_AGAIN_MS)
+		return;
+	view_retry_disk(&database->view, &effects);
+	apply_effects(database, &effects, now);
+}
+
+void
+view_run_on_verdict(struct database *database,
+    const struct partition_verdict *verdict, struct moment now)
+{
+	struct view_effects effects;
+
+	view_on_verdict(&database->view, verdict, &effects);
+	apply_effects(database, &effects, now);
+}
+
+void
+view_run_on_message(
+    struct database *database, const struct message *message, struct moment now)
+{
+	struct view_effects effects;
+
+	view_on_message(&database->view, message, &effects);
+	apply_effects(database, &effects, now);
+}
+
+void
+view_run_on_group(struct database *database,
+    const struct partition_group *group, struct moment now)
+{
+	struct view_effects effects;
+
+	database->view.self = database->self;
+	view_on_group(&database->view, group, &effects);
+	apply_effects(database, &effects, now);
+}
+
+void
+view_run_on_written(struct database *database, bool ok, struct moment now)
+{
+	struct view_effects effects;
+
+	if (database->view_run.nabandoned > 0) {
+		database->view_run.nabandoned--;
+		return;
+	}
+	view_on_written(&database->view, ok, &effects);
+	apply_effects(database, &effects, now);
+}
+
+void
+view_run_announce_witness(struct database *database, struct moment now)
+{
+	struct view_effects effects;
+
+	view_announce_witness(&database->view, &effects);
+	apply_effects(database, &effects, now);
+}
+
+void
+view_run_init(struct database *database, const struct stored_state *found)
+{
+	view_init(&database->view, 0, found);
+}

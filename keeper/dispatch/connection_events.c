@@ -1,0 +1,366 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/dispatch/connection_events.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cpg/corosync_service.h"
+#include "cpg/corosync_worker.h"
+#include "keeper/dispatch/daemon.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/connection.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/moment.h"
+
+/* After this silence corosync counts as dead. Must be less than any T_wait
+ * (lease_time.h), otherwise a keeper that receives nothing could consider the
+ * other nodes dead. */
+#define SILENT_MS 2000
+/* The same before this keeper has joined the group. It may be longer, because
+ * nothing depends on this keeper yet. */
+#define JOIN_MS  30000
+#define CHECK_MS 250
+
+static void open_all(void *context);
+
+static void
+close_all(struct keeper *keeper, int64_t retry_ms)
+{
+	const struct keeper_io *io = keeper->io;
+	struct connection *connection = &keeper->connection;
+	bool was_in = connection->members.nnodes > 0;
+
+	if (connection->worker.fd >= 0)
+		io->loop_unwatch(connection->worker.fd);
+	io->corosync_worker_stop(&connection->worker);
+	connection->is_there = false;
+	connection->is_broken = false;
+	connection->is_leaving = false;
+	connection->is_regrouped = false;
+	connection->nqueue = 0;
+	io->loop_unset(&connection->again);
+	io->loop_unset(&connection->check_silence);
+	memset(&connection->members, 0, sizeof(connection->members));
+	memset(connection->is_excluded, 0, sizeof(connection->is_excluded));
+	memset(&connection->verdict, 0, sizeof(connection->verdict));
+	if (was_in) {
+		daemon_on_verdict(keeper, &connection->verdict, NULL);
+		daemon_on_group(keeper, &connection->members);
+	}
+	if (retry_ms >= 0)
+		io->loop_set(&connection->retry, retry_ms, open_all, keeper);
+}
+
+static bool
+was_excluded(const struct keeper *keeper, uint32_t node)
+{
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0; i < connection->members.nnodes; i++)
+		if (connection->members.nodes[i] == node)
+			return connection->is_excluded[i];
+	return false;
+}
+
+/* Reports the members that are not excluded. */
+static void
+report_group(struct keeper *keeper)
+{
+	struct connection *connection = &keeper->connection;
+	struct partition_group group = { .ring = connection->members.ring };
+
+	if (!connection->is_regrouped)
+		return;
+	connection->is_regrouped = false;
+	for (unsigned i = 0; i < connection->members.nnodes; i++)
+		if (!connection->is_excluded[i])
+			group.nodes[group.nnodes++] =
+			    connection->members.nodes[i];
+	if (was_excluded(keeper, connection->nodeid))
+		memset(&group, 0, sizeof(group));
+	daemon_on_group(keeper, &group);
+}
+
+void
+connection_exclude(struct keeper *keeper, uint32_t node, bool excluded)
+{
+	struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0; i < connection->members.nnodes; i++)
+		if (connection->members.nodes[i] == node &&
+		    connection->is_excluded[i] != excluded) {
+			connection->is_excluded[i] = excluded;
+			connection->is_regrouped = true;
+		}
+	report_group(keeper);
+}
+
+static int
+by_number(const void *a, const void *b)
+{
+	uint32_t left = *(const uint32_t *)a, right = *(const uint32_t *)b;
+
+	return (left > right) - (left < right);
+}
+
+/* Sorts the nodes and removes duplicates. A second process on a node is not a
+ * working keeper, because its store worker does not get the lock. */
+static unsigned
+sort_unique(uint32_t *nodes, unsigned n)
+{
+	unsigned nunique = 0;
+
+	qsort(nodes, n, sizeof(nodes[0]), by_number);
+	for (unsigned i = 0; i < n; i++)
+		if (nunique == 0 || nodes[nunique - 1] != nodes[i])
+			nodes[nunique++] = nodes[i];
+	return nunique;
+}
+
+static void
+on_members(struct keeper *keeper, const uint32_t *nodeids, unsigned n)
+{
+	struct connection *connection = &keeper->connection;
+	uint32_t nodes[RING_MEMBERS_MAX];
+	bool is_excluded[PARTITION_NODES_MAX] = { false };
+
+	memcpy(nodes, nodeids, n * sizeof(nodes[0]));
+	n = sort_unique(nodes, n);
+	if (n > PARTITION_NODES_MAX) {
+		log_error("%u keepers are in the group, and there may be %u", n,
+		    PARTITION_NODES_MAX);
+		connection->is_broken = true;
+		return;
+	}
+	for (unsigned i = 0; i < n; i++)
+		is_excluded[i] = was_excluded(keeper, nodes[i]);
+	memset(connection->members.nodes, 0, sizeof(connection->members.nodes));
+	memcpy(connection->members.nodes, nodes, n * sizeof(nodes[0]));
+	memcpy(connection->is_excluded, is_excluded, sizeof(is_excluded));
+	connection->members.nnodes = n;
+	connection->is_regrouped = true;
+}
+
+static void
+on_ring(struct keeper *keeper, struct ring ring)
+{
+	struct connection *connection = &keeper->connection;
+
+	connection->members.ring = ring;
+	connection->is_regrouped = connection->members.nnodes > 0;
+}
+
+/* Passes a message on, after a pending change of the group.
+ * Corosync reports such a change in two parts, and both precede the first
+ * message in the new group. */
+static void
+on_message(
+    struct keeper *keeper, uint32_t sender, const void *bytes, size_t nbytes)
+{
+	report_group(keeper);
+	if (!keeper->connection.is_broken)
+		daemon_on_message(keeper, sender, bytes, nbytes);
+}
+
+static void
+report_verdict(struct keeper *keeper)
+{
+	struct connection *connection = &keeper->connection;
+	struct partition_verdict verdict;
+
+	if (connection->last_verdict.ring.seq == 0)
+		return;
+	daemon_on_tally(keeper, &connection->tally.times,
+	    connection->tally.device_votes, connection->last_verdict.ring);
+	/* The device may vote before the partition may act on the vote
+	 * (keeper/api/qdevice.h). */
+	tally_judge(&connection->tally, &connection->last_verdict,
+	    !connection->tally.is_gateway ||
+		qdevice_state_may_act(
+		    &keeper->qdevice_state, connection->last_verdict.ring),
+	    &verdict);
+	if (partition_verdict_equal(&verdict, &connection->verdict))
+		return;
+	connection->verdict = verdict;
+	daemon_on_verdict(keeper, &verdict,
+	    tally_option_text(connection->tally.not_exclusive));
+}
+
+static void
+mark_broken(struct keeper *keeper, const char *why)
+{
+	corosync_log_absence(
+	    &keeper->connection.absence, why, keeper_now(keeper));
+	keeper->connection.is_broken = true;
+}
+
+static void
+on_joined(struct keeper *keeper, uint32_t node)
+{
+	struct connection *connection = &keeper->connection;
+
+	connection->nodeid = node;
+	connection->is_there = true;
+	memset(&connection->absence, 0, sizeof(connection->absence));
+	log_info("corosync runs; this is node %u", connection->nodeid);
+}
+
+static void
+handle_event(struct keeper *keeper, const struct corosync_worker_event *event,
+    const void *bytes, size_t nbytes)
+{
+	struct connection *connection = &keeper->connection;
+
+	switch (event->kind) {
+	case COROSYNC_WORKER_ABSENT:
+		mark_broken(keeper, event->why.text);
+		break;
+	case COROSYNC_WORKER_JOINED:
+		on_joined(keeper, event->node);
+		break;
+	case COROSYNC_WORKER_MEMBERS:
+		on_members(keeper, event->members, event->nmembers);
+		break;
+	case COROSYNC_WORKER_RING:
+		on_ring(keeper, event->ring);
+		break;
+	case COROSYNC_WORKER_MESSAGE:
+		on_message(keeper, event->node, bytes, nbytes);
+		break;
+	case COROSYNC_WORKER_SETTLED:
+		report_group(keeper);
+		break;
+	case COROSYNC_WORKER_NODES:
+		memcpy(&connection->nodes, bytes, sizeof(connection->nodes));
+		break;
+	case COROSYNC_WORKER_VERDICT:
+		connection->last_verdict = event->verdict;
+		connection->tally = event->tally;
+		report_verdict(keeper);
+		break;
+	case COROSYNC_WORKER_TALLY:
+		connection->tally = event->tally;
+		report_verdict(keeper);
+		break;
+	}
+}
+
+/* Handles the pending events until none is left or the connection is broken. A
+ * broken connection is closed here, because no callback is running any more. */
+static void
+worker_ready(void *context)
+{
+	struct keeper *keeper = context;
+	struct connection *connection = &keeper->connection;
+	static struct corosync_worker_event event;
+	enum worker_result result = WORKER_NOTHING;
+	const void *bytes;
+	size_t nbytes;
+
+	while (!connection->is_broken) {
+		result = keeper->io->corosync_worker_receive(
+		    &connection->worker, &event, &bytes, &nbytes);
+		if (result != WORKER_MESSAGE)
+			break;
+		connection->received_at = keeper_now(keeper);
+		handle_event(keeper, &event, bytes, nbytes);
+	}
+	if (result == WORKER_GONE)
+		mark_broken(
+		    keeper, "the process that talks to corosync has ended");
+	if (connection->is_broken)
+		close_all(keeper, connection->is_leaving ? connection->leave_ms
+							 : CONNECTION_RETRY_MS);
+}
+
+/* Closes the connection if corosync has been silent for too long. Handles
+ * pending events first, because corosync was not silent if this process itself
+ * was paused. */
+static void
+check_silence(void *context)
+{
+	struct keeper *keeper = context;
+	struct connection *connection = &keeper->connection;
+	int64_t silent_ms, limit_ms;
+
+	worker_ready(context);
+	if (connection->worker.fd < 0)
+		return;
+	silent_ms =
+	    moment_between_ms(connection->received_at, keeper_now(keeper));
+	limit_ms =
+	    tolerance_silence_ms(connection_tolerance_s(keeper), SILENT_MS);
+	if (silent_ms >= (connection->is_there ? limit_ms : JOIN_MS)) {
+		mark_broken(keeper, "corosync does not answer");
+		close_all(keeper, CONNECTION_RETRY_MS);
+		return;
+	}
+	if (silent_ms >= limit_ms)
+		corosync_log_absence(&connection->absence,
+		    "corosync does not answer", keeper_now(keeper));
+	keeper->io->loop_set(
+	    &connection->check_silence, CHECK_MS, check_silence, keeper);
+}
+
+static void
+open_all(void *context)
+{
+	struct keeper *keeper = context;
+	const struct keeper_io *io = keeper->io;
+	struct connection *connection = &keeper->connection;
+	struct why why = { "corosync's messages cannot be watched" };
+
+	if (!daemon_may_join(keeper)) {
+		io->loop_set(
+		    &connection->retry, CONNECTION_RETRY_MS, open_all, keeper);
+		return;
+	}
+	memset(&connection->last_verdict, 0, sizeof(connection->last_verdict));
+	if (!io->corosync_worker_start(
+		&connection->worker, CONNECTION_GROUP, &why) ||
+	    !io->loop_watch(connection->worker.fd, worker_ready, keeper)) {
+		mark_broken(keeper, why.text);
+		close_all(keeper, CONNECTION_RETRY_MS);
+		return;
+	}
+	connection->received_at = keeper_now(keeper);
+	io->loop_set(
+	    &connection->check_silence, CHECK_MS, check_silence, keeper);
+}
+
+static void
+leave_now(void *context)
+{
+	struct keeper *keeper = context;
+
+	close_all(keeper, keeper->connection.leave_ms);
+}
+
+void
+connection_start(struct keeper *keeper)
+{
+	keeper->connection.worker.fd = -1;
+	keeper->connection.close_to_leave = leave_now;
+	open_all(keeper);
+}
+
+void
+connection_stop(struct keeper *keeper)
+{
+	keeper->io->loop_unset(&keeper->connection.retry);
+	close_all(keeper, -1);
+}
+
+void
+connection_update_verdict(struct keeper *keeper)
+{
+	struct connection *connection = &keeper->connection;
+
+	if (!connection->is_there || connection->is_broken)
+		return;
+	report_verdict(keeper);
+	/* Read the votes again, because the device may have voted since they
+	 * were read last. */
+	keeper->io->corosync_worker_ask(&connection->worker);
+}

@@ -1,0 +1,389 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/dispatch/daemon.h"
+
+#include <string.h>
+
+#include "keeper/core/promotion/activity.h"
+#include "keeper/core/record/databases_view.h"
+#include "keeper/dispatch/all_databases.h"
+#include "keeper/dispatch/connection_events.h"
+#include "keeper/dispatch/link_events.h"
+#include "keeper/dispatch/messages.h"
+#include "keeper/dispatch/observer_events.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "lib/log.h"
+
+#define TICK_MS      250 /* while no operation is in progress */
+#define TICK_BUSY_MS 20
+#define LOCK_MS      10000 /* time for the previous keeper's last write */
+
+/* Rows of the table below whose modules need other arguments. */
+
+static void
+tick_stalls(struct keeper *keeper, struct moment now)
+{
+	stalls_on_tick(keeper, keeper->daemon.tick_ms,
+	    databases_at(keeper, 0) != NULL, now, keeper_clock_s(keeper));
+}
+
+static void
+regroup_stalls(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
+{
+	(void)self;
+	stalls_on_group(keeper, group->nnodes, now);
+}
+
+/* The quorum device's state also covers members that are excluded. */
+static void
+regroup_qdevice(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
+{
+	(void)self, (void)group;
+	qdevice_state_on_group(
+	    &keeper->qdevice_state, connection_members(keeper), now);
+}
+
+/* Only the first member sets the expected votes, because corosync passes them
+ * on to all nodes. */
+static void
+expect_votes(struct keeper *keeper, struct moment now)
+{
+	const struct partition_group *group = connection_members(keeper);
+	unsigned nvotes = databases_expected(keeper);
+
+	(void)now;
+	if (nvotes == 0 || group->nodes[0] != connection_nodeid(keeper))
+		return;
+	log_info("corosync is told to expect %u votes: of so many nodes a "
+		 "majority is counted",
+	    nvotes);
+	connection_expect(keeper, nvotes);
+}
+
+static void
+tick_links(struct keeper *keeper, struct moment now)
+{
+	(void)now;
+	link_events_tick(keeper);
+}
+
+static void
+tick_pacemaker_messages(struct keeper *keeper, struct moment now)
+{
+	(void)now;
+	pacemaker_messages_send(keeper);
+}
+
+static void
+notify_systemd(struct keeper *keeper, struct moment now)
+{
+	keeper->io->notify_tolerate(
+	    (int64_t)connection_tolerance_s(keeper) * 1000);
+	keeper->io->notify_alive(now);
+}
+
+/*
+ * The modules of a node. The order is behaviour. A tick runs from the top, so
+ * that the lease follows what the databases need now. A change of the group
+ * runs from the bottom, so that fencing and lease know the group before a
+ * database acts on it, and the introduction is the first message.
+ */
+static const struct module {
+	void (*tick)(struct keeper *keeper, struct moment now);
+	void (*on_group)(struct keeper *keeper, uint32_t self,
+	    const struct partition_group *group, struct moment now);
+} modules[] = {
+	{ tick_stalls, regroup_stalls },
+	{ databases_unregister_revoked, NULL },
+	{ databases_tick, databases_on_group },
+	{ node_lease_tick, node_lease_on_group },
+	{ fence_tick, fence_on_group },
+	{ maintenance_tick, NULL },
+	{ messages_check_silence, messages_on_group },
+	{ expect_votes, NULL },
+	{ pacemaker_watch_tick, NULL },
+	{ removed_nodes_tick, NULL },
+	{ pending_node_tick, pending_node_on_group },
+	{ fencing_poll_tick, fencing_poll_on_group },
+	{ fencing_history_tick, fencing_history_on_group },
+	{ NULL, regroup_qdevice },
+	{ identity_tick, identity_on_group },
+	{ tick_links, NULL },
+	{ access_filter_tick, NULL },
+	{ firewalld_nodes_tick, NULL },
+	{ peer_entries_tick, NULL },
+	{ snapshot_tick, NULL },
+	{ tcp_sharing_tick, NULL },
+	{ tick_pacemaker_messages, NULL },
+	{ notify_systemd, NULL },
+};
+
+#define NMODULES (sizeof(modules) / sizeof(modules[0]))
+
+static void handle_tick(void *context);
+
+/* Sets the timer, unless before_ms is short enough. An event may have started
+ * an operation for which the next regular tick would be too late. */
+static void
+plan_tick(struct keeper *keeper, int64_t before_ms)
+{
+	int64_t ms = activity_any_is_busy(keeper) || fence_is_target(keeper)
+			 ? TICK_BUSY_MS
+			 : TICK_MS;
+
+	if (ms >= before_ms)
+		return;
+	keeper->daemon.tick_ms = ms;
+	keeper->io->loop_set(&keeper->daemon.tick, ms, handle_tick, keeper);
+}
+
+static void
+handle_tick(void *context)
+{
+	struct keeper *keeper = context;
+	struct moment now = keeper_now(keeper);
+
+	for (size_t i = 0; i < NMODULES; i++)
+		if (modules[i].tick != NULL)
+			modules[i].tick(keeper, now);
+	plan_tick(keeper, INT64_MAX);
+}
+
+/* Events of the connection to corosync. */
+
+void
+daemon_on_group(struct keeper *keeper, const struct partition_group *group)
+{
+	struct moment now = keeper_now(keeper);
+
+	for (size_t i = NMODULES; i-- > 0;)
+		if (modules[i].on_group != NULL)
+			modules[i].on_group(
+			    keeper, connection_nodeid(keeper), group, now);
+}
+
+void
+daemon_on_verdict(struct keeper *keeper,
+    const struct partition_verdict *verdict, const char *not_exclusive)
+{
+	if (not_exclusive != NULL)
+		log_error("corosync.conf has %s, which lets a minority act: "
+			  "the keepers ask for a majority all the same",
+		    not_exclusive);
+	node_lease_on_verdict(keeper, verdict);
+	fence_on_verdict(keeper, verdict);
+	databases_on_verdict(
+	    keeper, verdict, not_exclusive, keeper_now(keeper));
+}
+
+void
+daemon_on_message(
+    struct keeper *keeper, uint32_t sender, const void *bytes, size_t nbytes)
+{
+	struct moment now = keeper_now(keeper);
+
+	stalls_on_message(keeper, now);
+	messages_receive(keeper, sender, bytes, nbytes, now);
+	plan_tick(keeper, keeper->daemon.tick_ms);
+}
+
+void
+daemon_on_tally(struct keeper *keeper, const struct lease_times *times,
+    unsigned cast_votes, struct ring ring)
+{
+	node_lease_set_times(keeper, times);
+	qdevice_state_on_lease(
+	    &keeper->qdevice_state, node_lease_lease(keeper));
+	node_lease_on_device(keeper, cast_votes, ring);
+}
+
+bool
+daemon_may_join(const struct keeper *keeper)
+{
+	return keeper->store_worker.fd >= 0 && !keeper->identity.is_void &&
+	       !links_are_left_out(keeper);
+}
+
+void
+daemon_on_left_out(struct keeper *keeper)
+{
+	if (links_are_left_out(keeper))
+		connection_leave_briefly(
+		    keeper, "the cluster goes on without this node");
+	else
+		identity_renew(keeper, "the cluster went on without this node");
+	if (links_are_outserved(keeper))
+		node_lease_end(keeper, "the cluster serves without this node");
+}
+
+/* Requests about the quorum device. */
+
+void
+daemon_on_vote(struct keeper *keeper, const struct request *request,
+    struct qdevice *ret_status)
+{
+	struct qdevice_state *device = &keeper->qdevice_state;
+	struct moment now = keeper_now(keeper);
+	struct view_summary view;
+
+	if (qdevice_state_on_vote(device, &request->vote, now))
+		connection_update_verdict(keeper);
+	node_lease_on_evidence(keeper, &request->evidence, now);
+	qdevice_state_on_lease(device, node_lease_lease(keeper));
+	qdevice_state_note_foreign(device, request->foreign_host, now);
+	databases_view(keeper, &view);
+	qdevice_state_fill_status(
+	    device, connection_nodeid(keeper), &view, now, ret_status);
+	qdevice_state_apply_limits(device, node_lease_lease(keeper),
+	    &request->evidence, now, ret_status);
+	fencing_history_mark_fenced(keeper, ret_status);
+	qdevice_state_add_confirmed(device, ret_status);
+	identity_fill_status(keeper, ret_status);
+}
+
+void
+daemon_confirm_off(struct keeper *keeper, const struct request *request,
+    struct answer *ret_answer)
+{
+	if (!qdevice_state_confirm_off(request,
+		connection_node_of(keeper, request->node),
+		&keeper->qdevice_state, keeper_now(keeper), ret_answer))
+		return;
+	log_warning("an administrator says that %s is off, and was off before "
+		    "it could go on alone (%s)",
+	    request->node, request->cause);
+	fencing_history_add(keeper, request->node,
+	    connection_name_of(keeper, connection_nodeid(keeper)),
+	    "administrator", request->cause);
+}
+
+/* Writes of files. */
+
+/* Logs a failed write, but only once for repeated attempts. */
+static void
+log_write(struct daemon *daemon, const struct store_worker_answer *answer)
+{
+	if (answer->ok) {
+		daemon->write_failure.text[0] = '\0';
+		return;
+	}
+	if (strcmp(answer->why.text, daemon->write_failure.text) != 0)
+		log_error("%s", answer->why.text);
+	daemon->write_failure = answer->why;
+}
+
+static void
+store_worker_ready(void *context)
+{
+	struct keeper *keeper = context;
+	const struct keeper_io *io = keeper->io;
+	struct daemon *daemon = &keeper->daemon;
+	struct store_worker_answer answer;
+	enum worker_result received;
+
+	while ((received = io->store_worker_receive(
+		    &keeper->store_worker, &answer)) == WORKER_MESSAGE) {
+		log_write(daemon, &answer);
+		if (answer.tag == FENCING_HISTORY_TAG)
+			fencing_history_on_written(keeper, answer.ok);
+		else if (answer.tag == ACCESS_FILTER_TAG)
+			access_filter_on_written(keeper, answer.ok);
+		else if (answer.tag == IDENTITY_TAG)
+			identity_on_written(keeper, answer.ok);
+		else if (answer.tag != PEER_ENTRIES_TAG &&
+			 answer.tag != STALLS_TAG)
+			databases_on_written(
+			    keeper, answer.tag, answer.ok, keeper_now(keeper));
+	}
+	if (received == WORKER_NOTHING)
+		return;
+	/* A pending write may or may not be on the disk. Exit, so that the next
+	 * keeper reads the files again. */
+	log_error("the process that writes the records has ended; so does the "
+		  "keeper");
+	daemon->has_failed = true;
+	io->loop_unwatch(keeper->store_worker.fd);
+	io->loop_end();
+}
+
+/* Start and stop have orders of their own, which the table cannot give. */
+
+/* Observes the databases that agents had registered with the previous keeper,
+ * because their next monitor may come after this node's lease has ended. */
+static void
+resume_databases(struct keeper *keeper, struct moment now)
+{
+	struct why why;
+
+	DATABASES_EACH (database, keeper) {
+		if (!keeper->io->registry_load(
+			database->name, &database->registration))
+			continue;
+		log_info("%s: the database in %s was registered with the "
+			 "former keeper",
+		    database->name, database->registration.datadir);
+		database->is_registered = true;
+		if (!observer_start(
+			database, &database->registration, now, &why))
+			log_warning("%s: %s", database->name, why.text);
+	}
+}
+
+bool
+daemon_start(struct keeper *keeper, struct why *why)
+{
+	const struct keeper_io *io = keeper->io;
+	struct store_worker *store_worker = &keeper->store_worker;
+
+	if (!io->store_worker_start(store_worker, keeper->state_directory,
+		moment_after(keeper_now(keeper), LOCK_MS), why))
+		return false;
+	if (!io->loop_watch(store_worker->fd, store_worker_ready, keeper))
+		return why_fail(why,
+		    "the process that writes the records cannot be watched");
+	identity_start(keeper);
+	access_filter_start(keeper, keeper_now(keeper));
+	stalls_start(keeper);
+	peer_entries_start(keeper);
+	if (!pacemaker_messages_start(keeper, why))
+		return false;
+	databases_init(keeper);
+	fencing_history_init(keeper);
+	qdevice_state_init(&keeper->qdevice_state, keeper_now(keeper));
+	io->registry_init(keeper->run_directory);
+	addresses_init(keeper);
+	resume_databases(keeper, keeper_now(keeper));
+	node_watchdog_init(keeper, keeper_now(keeper));
+	fence_init(keeper);
+	pacemaker_watch_init(keeper);
+	maintenance_init(keeper, keeper_now(keeper));
+	link_events_start(keeper);
+	node_lease_init(keeper, keeper_now(keeper));
+	connection_start(keeper);
+	handle_tick(keeper);
+	return true;
+}
+
+bool
+daemon_stop(struct keeper *keeper)
+{
+	const struct keeper_io *io = keeper->io;
+	struct daemon *daemon = &keeper->daemon;
+
+	io->loop_unset(&daemon->tick);
+	pacemaker_watch_done(keeper);
+	cib_watch_stop(keeper);
+	node_watchdog_done(keeper, keeper_now(keeper));
+	node_lease_done(keeper);
+	links_stop(keeper);
+	remote_runner_stop(keeper);
+	tcp_sharing_stop(keeper);
+	connection_stop(keeper);
+	databases_done(keeper);
+	pacemaker_messages_stop(keeper);
+	io->loop_unwatch(keeper->store_worker.fd);
+	io->store_worker_stop(&keeper->store_worker);
+	return !daemon->has_failed;
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * host.h - the functions of the keeper's boundary (io.h) that no library has.
+ */
+#ifndef KEEPER_DISPATCH_HOST_H
+#define KEEPER_DISPATCH_HOST_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "ocf/status.h"
+
+struct instance;
+struct request_registration;
+struct why;
+
+/* Returns the wall clock in microseconds since 1970. */
+int64_t host_clock_us(void);
+
+/* An instance is opened in a child process, because the disk of its data
+ * directory may hang. */
+struct instance_opening {
+	pid_t late; /* a child that has not returned in time; 0: none */
+};
+
+/*
+ * As instance_open_registered(), but returns after a second at the latest, with
+ * OCF_ERR_GENERIC if the disk does not respond. As long as it does not, further
+ * calls fail immediately.
+ *
+ * The event loop waits meanwhile, because the agent that registers the database
+ * needs the result. A second is less than the lowest tolerance.
+ */
+enum ocf_status host_open_instance(struct instance_opening *opening,
+    const struct request_registration *registration, uid_t uid,
+    struct instance *ret_instance, struct why *ret_flaw);
+
+/* Returns true once after a call has failed because of the disk, when the disk
+ * responds again. */
+bool host_may_open_again(struct instance_opening *opening);
+
+#endif

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * link_events.h - receives the news of the process that watches the links
+ * (links.h), and keeps its order up to date.
+ */
+#ifndef KEEPER_DISPATCH_LINK_EVENTS_H
+#define KEEPER_DISPATCH_LINK_EVENTS_H
+
+struct keeper;
+
+void link_events_start(struct keeper *keeper);
+void link_events_tick(struct keeper *keeper);
+
+#endif

@@ -1,0 +1,542 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/dispatch/observer_events.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "gauss/files/last_run.h"
+#include "gauss/instance.h"
+#include "gauss/programs/death.h"
+#include "gauss/programs/proc_table.h"
+#include "gauss/programs/process.h"
+#include "keeper/api/request.h"
+#include "keeper/core/promotion/activity.h"
+#include "keeper/dispatch/database_events.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/observer.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/moment.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define OBSERVE_MS      1500 /* deadline of one observation */
+#define OBSERVE_BUSY_MS 20   /* interval while an operation is in progress */
+#define RENEW_AGAIN_MS  5000
+#define SURVEY_MS       5000
+#define TICK_MS         10 /* precision of proc_stat.began */
+
+void
+observer_init(struct database *database)
+{
+	memset(&database->observer, 0, sizeof(database->observer));
+	database->observer.pid_fd = -1;
+	database->observer.percent = -1;
+}
+
+static void
+stop_watching(const struct keeper *keeper, struct observer *observer)
+{
+	if (observer->pid_fd < 0)
+		return;
+	keeper->io->loop_unwatch(observer->pid_fd);
+	keeper->io->close(observer->pid_fd);
+	observer->pid_fd = -1;
+}
+
+static bool watch_postmaster(struct database *database, pid_t pid);
+static void ask_for_postmaster(struct database *database, struct moment now);
+
+/* On an old kernel a helper process watches the postmaster. Returns true if
+ * only the helper has ended. */
+static bool
+resume_watching(struct database *database)
+{
+	struct observer *observer = &database->observer;
+
+	if (!database->keeper->io->process_is_of(
+		&observer->worker.instance, observer->pid))
+		return false;
+	stop_watching(database->keeper, observer);
+	return watch_postmaster(database, observer->pid);
+}
+
+/* Reports the death at once, and discards all observations of this postmaster.
+ */
+static void
+handle_exit(struct database *database, bool is_proven, struct moment now)
+{
+	struct observer *observer = &database->observer;
+
+	if (observer->is_standing_down)
+		log_info("%s: the database's postmaster (process %d) has "
+			 "ended, as it was told to",
+		    database->name, (int)observer->pid);
+	else
+		log_warning(
+		    "%s: the database's postmaster (process %d) has ended",
+		    database->name, (int)observer->pid);
+	stop_watching(database->keeper, observer);
+	observer->pid = 0;
+	observer->is_seen = false;
+	observer->survey.pending[0] = '\0'; /* the next start applies it */
+	observer->limits = (struct survey_limits){ 0 };
+	observer->has_died |=
+	    observer->was_primary && !observer->is_standing_down;
+	observer->holds_back |= observer->was_primary;
+	/* A failover need not wait for a search: no server can start beside a
+	 * dead one. */
+	observer->is_found = is_proven && observer->has_died;
+	/* A server that is only restarted runs again by the next tick. */
+	if (observer->has_died)
+		ask_for_postmaster(database, now);
+	database_events_on_death(database, now);
+}
+
+static void
+postmaster_ended(void *context)
+{
+	struct database *database = context;
+
+	if (!resume_watching(database))
+		handle_exit(database, false, keeper_now(database->keeper));
+}
+
+/* Runs in a child, because the server may have thousands of threads. */
+static bool
+prove_death(const void *subject)
+{
+	const struct observer *observer = subject;
+
+	return death_is_proven(death_prove(&observer->worker.instance,
+	    observer->suspected, moment_after(moment_now(), OBSERVE_MS)));
+}
+
+static void
+prover_ended(void *context)
+{
+	struct database *database = context;
+	struct observer *observer = &database->observer;
+	struct moment now = keeper_now(database->keeper);
+
+	if (!observer->prover.is_done || observer->pid == 0 ||
+	    observer->pid != observer->suspected)
+		return;
+	log_info(
+	    "%s: the database is dead; its process remains for a dump, or to release its memory",
+	    database->name);
+	observer->dead = (struct dead_server){ observer->pid, now };
+	handle_exit(database, true, now);
+}
+
+/* The descriptor reports only the exit, which may be minutes after a crash. */
+static void
+check_for_death(struct database *database)
+{
+	const struct keeper_io *io = database->keeper->io;
+	struct observer *observer = &database->observer;
+	struct proc_stat stat = { .flags = 0 };
+
+	if (observer->pid == 0 ||
+	    background_task_is_under_way(&observer->prover) ||
+	    !io->proc_stat_read(observer->pid, &stat) ||
+	    !death_is_possible(&stat))
+		return;
+	observer->suspected = observer->pid;
+	observer->prover.may_be_left = true;
+	io->background_task_begin(
+	    &observer->prover, prove_death, observer, prover_ended, database);
+}
+
+/* A postmaster that does not answer may have shut down: its process can remain
+ * for many seconds. Do not check while an observation may hang, because the
+ * request would wait behind it. */
+static bool
+must_be_found(const struct database *database)
+{
+	const struct observer *observer = &database->observer;
+
+	return observer->pid_fd < 0 ||
+	       (observer->is_seen && observer->seen.run == 0 &&
+		   !db_worker_is_busy_with(
+		       &observer->worker, DB_WORKER_OBSERVE));
+}
+
+static void
+ask_for_postmaster(struct database *database, struct moment now)
+{
+	struct observer *observer = &database->observer;
+	struct db_worker_request request = { .operation = DB_WORKER_FIND,
+		.since = observer->pid };
+
+	if (!must_be_found(database) ||
+	    db_worker_is_busy_with(&observer->worker, DB_WORKER_FIND))
+		return;
+	request.deadline = moment_after(now, OBSERVE_MS);
+	(void)database->keeper->io->db_worker_send(
+	    &observer->worker, &request, now);
+}
+
+/* The process id may have been reused, so check it again when the descriptor is
+ * open. */
+static bool
+watch_postmaster(struct database *database, pid_t pid)
+{
+	struct keeper *keeper = database->keeper;
+	const struct keeper_io *io = keeper->io;
+	struct observer *observer = &database->observer;
+
+	observer->pid_fd = io->process_watch(pid);
+	if (observer->pid_fd < 0)
+		return false;
+	if (io->process_is_of(&observer->worker.instance, pid) &&
+	    io->loop_watch(observer->pid_fd, postmaster_ended, database))
+		return true;
+	io->close(observer->pid_fd);
+	observer->pid_fd = -1;
+	return false;
+}
+
+/* Returns false if the process is gone. */
+static bool
+began_after(const struct keeper *keeper, pid_t pid, struct moment moment)
+{
+	struct proc_stat stat;
+
+	return keeper->io->proc_stat_read(pid, &stat) &&
+	       moment_between_ms(moment, stat.began) + TICK_MS > 0;
+}
+
+/* A proof is final. A search may have begun before it, and the threads seem to
+ * run for a moment when the dumper releases them. */
+static bool
+is_dead(const struct database *database, pid_t pid)
+{
+	const struct dead_server *dead = &database->observer.dead;
+
+	return pid != 0 && pid == dead->pid &&
+	       !began_after(database->keeper, pid, dead->proven_at);
+}
+
+static void
+handle_found(struct database *database, const struct db_worker_answer *answer,
+    struct moment now)
+{
+	struct observer *observer = &database->observer;
+	pid_t pid = is_dead(database, answer->pid) ? 0 : answer->pid;
+
+	if (observer->pid_fd >= 0 && pid == observer->pid)
+		return;
+	if (observer->pid_fd >= 0) {
+		log_info("%s: the database has shut down, only its process "
+			 "remains",
+		    database->name);
+		handle_exit(database, false, now);
+	}
+	observer->is_building = answer->is_building;
+	observer->percent = answer->percent;
+	/* A postmaster that cannot be watched is not known to be down. */
+	observer->is_found = pid == 0 || observer->pid_fd >= 0;
+	if (observer->is_found || !watch_postmaster(database, pid))
+		return;
+	observer->is_found = true;
+	observer->pid = pid;
+	observer->is_seen = false;
+	observer->has_answered = observer->was_primary = false;
+	/* Pacemaker stops a database right after it was demoted, and the agent
+	 * may have announced that before the new postmaster was found here: its
+	 * end must not count as a death. */
+	if (began_after(database->keeper, pid, observer->stood_down_at))
+		observer->is_standing_down = false;
+	observer->is_building = false;
+	observer->surveyed_at = MOMENT_UNSET;
+	log_info(
+	    "%s: the database runs as process %d", database->name, (int)pid);
+	observer_poll_soon(database);
+	observer_tick(database, now);
+}
+
+/* Gives new data an incarnation, so that rules can refer to it. */
+static void
+assign_incarnation(struct database *database, struct moment now)
+{
+	struct observer *observer = &database->observer;
+	struct db_worker_request request = { .operation = DB_WORKER_RENEW };
+
+	if (!observer->is_seen || observer->seen.run == 0 ||
+	    observer->seen.incarnation != 0 ||
+	    observer->seen.state.db_state == DB_STATE_BUILDING ||
+	    moment_between_ms(observer->renewed_at, now) < RENEW_AGAIN_MS)
+		return;
+	observer->renewed_at = now;
+	(void)observer_ask(database, &request, OBSERVE_MS, now);
+}
+
+static void
+remember_role(struct database *database)
+{
+	struct observer *observer = &database->observer;
+
+	/* A primary that refuses the keeper's session is still one. */
+	if (observer->seen.run == 0 && !observer->has_answered &&
+	    observer->seen.failure == SESSION_DENIED &&
+	    observer->seen.state.role == ROLE_PRIMARY)
+		observer->was_primary = true;
+	if (observer->seen.run == 0)
+		return;
+	observer->has_answered = true;
+	observer->was_primary = observer->seen.state.role == ROLE_PRIMARY;
+	/* An observation may arrive after the death. */
+	if (observer->pid == 0)
+		return;
+	if (observer->was_primary)
+		node_attributes_on_primary(database);
+	if (observer->was_primary || observer->seen.state.receiving)
+		observer->holds_back = observer->has_died = false;
+}
+
+static void
+store_observation(struct database *database,
+    const struct db_worker_answer *answer, struct moment now)
+{
+	const struct db_worker_observation *seen = &answer->seen;
+	struct observer *observer = &database->observer;
+	bool restarted = observer->is_seen && observer->seen.run != 0 &&
+			 seen->run != 0 && observer->seen.run != seen->run;
+
+	if (restarted)
+		syncrep_on_cut(database, now);
+	observer->seen = *seen;
+	observer->replayed = answer->replayed;
+	observer->is_seen = true;
+	observer->nseen++;
+	remember_role(database);
+	assign_incarnation(database, now);
+}
+
+static void
+store_survey(struct observer *observer, const struct db_worker_answer *answer)
+{
+	uint8_t number = (uint8_t)(observer->survey.number + 1);
+
+	observer->survey = answer->survey;
+	observer->survey.number = number;
+	strcpy(observer->fullest, answer->fullest);
+	observer->limits = answer->limits;
+	observer->surveyed_run = answer->seen.run;
+	if (answer->survey.port != 0)
+		observer->worker.instance.port = answer->survey.port;
+}
+
+static void
+store_denial(struct observer *observer, const struct db_worker_answer *answer)
+{
+	observer->denial.text[0] = '\0';
+	if (answer->outcome == DB_WORKER_DONE && answer->seen.run == 0 &&
+	    answer->seen.failure == SESSION_DENIED)
+		observer->denial = answer->why;
+}
+
+static void
+handle_answer(struct database *database, const struct db_worker_answer *answer,
+    struct moment now)
+{
+	if (answer->outcome != DB_WORKER_UNANSWERED)
+		database->observer.suspects = answer->suspects;
+	switch (answer->operation) {
+	case DB_WORKER_FIND:
+		if (answer->outcome == DB_WORKER_DONE)
+			handle_found(database, answer, now);
+		break;
+	case DB_WORKER_OBSERVE:
+		if (answer->survey.is_made && database->observer.pid != 0)
+			store_survey(&database->observer, answer);
+		else if (!database->observer.has_answered)
+			/* A rebuild may wait for the first survey. */
+			database->observer.surveyed_at = MOMENT_UNSET;
+		store_denial(&database->observer, answer);
+		database->observer.observed_at = database->observer.began_at;
+		database->observer.login_hangs = answer->probe_waited;
+		database->observer.login = answer->login;
+		database->observer.logged_in_at = answer->logged_in_at;
+		database->observer.old_session = answer->since;
+		if (answer->outcome == DB_WORKER_DONE)
+			store_observation(database, answer, now);
+		else
+			database->observer.is_seen = false;
+		break;
+	case DB_WORKER_REFUSE:
+		if (answer->outcome == DB_WORKER_DONE)
+			store_observation(database, answer, now);
+		database_events_on_act(database, answer, now);
+		break;
+	case DB_WORKER_NAME:
+	case DB_WORKER_ARCHIVE:
+	case DB_WORKER_DRAIN:
+	case DB_WORKER_END_DRAIN:
+		database_events_on_act(database, answer, now);
+		break;
+	case DB_WORKER_RENEW:
+		if (answer->outcome == DB_WORKER_DONE)
+			database->observer.seen.incarnation =
+			    answer->incarnation;
+		break;
+	case DB_WORKER_FOLLOW:
+		observer_forget_refusal(database);
+		database_events_on_act(database, answer, now);
+		break;
+	case DB_WORKER_RELEASE:
+		observer_forget_refusal(database);
+		break;
+	case DB_WORKER_READDRESS:
+		if (answer->outcome == DB_WORKER_DONE)
+			database->observer.readdressed = answer->id;
+		break;
+	case DB_WORKER_REPAIR:
+	case DB_WORKER_RAISE_TERM:
+	case DB_WORKER_STOP_WRITES:
+	case DB_WORKER_RESUME_WRITES:
+	case DB_WORKER_LIMIT_WAL:
+	case DB_WORKER_DROP_SLOT:
+	case DB_WORKER_LIFT_CASCADE:
+	case DB_WORKER_REGION_ADMIT:
+	case DB_WORKER_REGION_POST:
+	case DB_WORKER_REGION_READ:
+		break;
+	}
+	if (answer->outcome != DB_WORKER_DONE &&
+	    answer->operation != DB_WORKER_OBSERVE &&
+	    answer->operation != DB_WORKER_FIND)
+		log_warning("%s: %s", database->name, answer->why.text);
+}
+
+/* Passes on all answers, then has everything that depends on them updated. */
+static void
+db_worker_ready(void *context)
+{
+	struct database *database = context;
+	struct moment now = keeper_now(database->keeper);
+	const struct db_worker_answer *answer;
+	bool any = false;
+
+	while ((answer = database->keeper->io->db_worker_receive(
+		    &database->observer.worker, now)) != NULL) {
+		handle_answer(database, answer, now);
+		any = true;
+	}
+	if (any)
+		database_events_on_observation(database, now);
+}
+
+bool
+observer_start(struct database *database,
+    const struct request_registration *registration, struct moment now,
+    struct why *why)
+{
+	struct keeper *keeper = database->keeper;
+	const struct keeper_io *io = keeper->io;
+	struct observer *observer = &database->observer;
+	struct instance instance;
+
+	if (io->host_open_instance(&observer->opening, registration,
+		io->last_run_owner(database->name, registration->datadir),
+		&instance, why) != OCF_SUCCESS)
+		return false;
+	/* postgresql.conf cannot be read: keep the former name. */
+	if (instance.application_name[0] == '\0')
+		strcpy(instance.application_name, database->application_name);
+	TEXT_COPY(database->application_name, instance.application_name);
+	if (observer->has_worker &&
+	    db_worker_reuse(&observer->worker, &instance, registration->node))
+		return true;
+	observer_stop(database);
+	if (!io->db_worker_start(
+		&observer->worker, &instance, registration->node, now, why))
+		return false;
+	observer->has_worker = true;
+	if (!io->loop_watch(
+		db_worker_fd(&observer->worker), db_worker_ready, database)) {
+		io->db_worker_stop(&observer->worker);
+		observer->has_worker = false;
+		return why_fail(why, "too much is watched already");
+	}
+	ask_for_postmaster(database, now);
+	return true;
+}
+
+void
+observer_stop(struct database *database)
+{
+	struct keeper *keeper = database->keeper;
+	struct observer *observer = &database->observer;
+	struct instance_opening opening = observer->opening;
+	struct background_task prover = observer->prover;
+	struct dead_server dead = observer->dead;
+	bool has_died = observer->has_died;
+
+	stop_watching(keeper, observer);
+	if (observer->has_worker) {
+		keeper->io->loop_unwatch(db_worker_fd(&observer->worker));
+		keeper->io->db_worker_stop(&observer->worker);
+	}
+	upstream_forget_attempt(database);
+	observer_init(database);
+	observer->opening = opening;
+	observer->prover = prover;
+	observer->dead = dead;
+	observer->has_died = observer->holds_back = has_died;
+}
+
+/* Starts watching as soon as a disk that did not respond does so. */
+static void
+start_late(struct database *database, struct moment now)
+{
+	struct why why;
+
+	if (database->keeper->io->host_may_open_again(
+		&database->observer.opening) &&
+	    database->is_registered &&
+	    !observer_start(database, &database->registration, now, &why))
+		log_warning("%s: %s", database->name, why.text);
+}
+
+/* Sends no second observation while one is in progress. */
+static void
+request_observation(struct database *database, struct moment now)
+{
+	struct observer *observer = &database->observer;
+	/* A server that is shutting down logs each session that it refuses. */
+	bool is_busy =
+	    activity_is_busy(database) && !observer->is_standing_down;
+	int64_t interval = is_busy ? OBSERVE_BUSY_MS : OBSERVER_INTERVAL_MS;
+	struct db_worker_request request = { .operation = DB_WORKER_OBSERVE,
+		.since = syncrep_since(database),
+		.prove = stop_watch_tests_logins(database, now),
+		.survey = !is_busy && moment_between_ms(observer->surveyed_at,
+					  now) >= SURVEY_MS };
+
+	if (observer->pid == 0 ||
+	    db_worker_is_busy_with(&observer->worker, DB_WORKER_OBSERVE) ||
+	    moment_between_ms(observer->asked_at, now) < interval)
+		return;
+	observer->asked_at = now;
+	observer->began_at = now;
+	if (request.survey)
+		observer_note_survey_start(observer, now);
+	(void)observer_ask(database, &request, OBSERVE_MS, now);
+}
+
+void
+observer_tick(struct database *database, struct moment now)
+{
+	struct observer *observer = &database->observer;
+
+	start_late(database, now);
+	if (!observer->has_worker)
+		return;
+	check_for_death(database);
+	ask_for_postmaster(database, now);
+	if (moment_left_ms(db_worker_due(&observer->worker, now), now) == 0)
+		db_worker_ready(database);
+	request_observation(database, now);
+}

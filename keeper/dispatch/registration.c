@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/dispatch/registration.h"
+
+#include <string.h>
+
+#include "keeper/api/registry.h"
+#include "keeper/api/request.h"
+#include "keeper/core/promotion/upstream.h"
+#include "keeper/core/region/region_upstream.h"
+#include "keeper/core/sync/decide_build.h"
+#include "keeper/core/sync/lite.h"
+#include "keeper/core/sync/syncrep.h"
+#include "keeper/core/sync/syncrep_facts.h"
+#include "keeper/database.h"
+#include "keeper/dispatch/observer_events.h"
+#include "keeper/features/access/peer_entries.h"
+#include "keeper/features/handover/double_primary.h"
+#include "keeper/features/pacemaker/node_attributes.h"
+#include "keeper/features/region/region_rebuild.h"
+#include "keeper/features/replication/own_data.h"
+#include "keeper/features/replication/standby_task.h"
+#include "keeper/features/status/diagnosis.h"
+#include "keeper/features/symptoms/own_defect.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/database/database_report.h"
+#include "keeper/services/database/observer.h"
+#include "lib/log.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define SHORT_MS 3000
+/* By then an announced stop has begun. */
+#define STOP_MS 10000
+
+/* Counts the primaries, and finds the one with the highest term. If two have
+ * that term, the name stays empty, because it is not known which is the right
+ * one. */
+static void
+find_primaries(const struct database *database, struct moment now,
+    struct answer_surroundings *around)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now) {
+		if (!report->running || report->role != ROLE_PRIMARY)
+			continue;
+		around->nprimaries++;
+		if (report->term == around->primary_term) {
+			around->primary[0] = '\0';
+		} else if (report->term > around->primary_term) {
+			around->primary_term = report->term;
+			TEXT_COPY(around->primary, report->name);
+		}
+	}
+}
+
+/*
+ * Returns true if this standby's WAL has a term that this cluster never
+ * granted. That happens if `gaussha survive` was run on both sides of a broken
+ * network, so that each side had a primary, and the nodes were joined again
+ * later.
+ */
+static bool
+is_foreign(const struct database *database, const struct report *primary)
+{
+	const struct record *record = view_record(&database->view);
+	const struct observer *observer = &database->observer;
+	struct member data;
+
+	if (record == NULL || primary == NULL || !observer_sees(database) ||
+	    observer->seen.state.role != ROLE_STANDBY)
+		return false;
+	data = report_data(primary);
+	return record_is_primary(record, &data) &&
+	       observer->seen.state.term > record->term &&
+	       observer->seen.state.term > primary->term;
+}
+
+void
+registration_surroundings(const struct database *database, struct moment now,
+    struct answer_surroundings *ret_around)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+	struct build_facts build = {
+		.record = view_record(&database->view),
+		.why_no_record = view_why_no_record(&database->view),
+		.data = database_data(database),
+		.refusal = upstream_verdict(database),
+	};
+
+	memset(ret_around, 0, sizeof(*ret_around));
+	find_primaries(database, now, ret_around);
+	ret_around->death_is_reported =
+	    node_attributes_is_death_reported(database, now);
+	ret_around->fork_lsn =
+	    double_primary_fork(database, database->observer.seen.state.term);
+	if (primary != NULL)
+		build.source = report_data(primary);
+	ret_around->may_build = decide_build(
+	    &build, peers_names(&database->peers), &ret_around->build_veto);
+	if (ret_around->may_build && primary != NULL &&
+	    peer_entries_awaits(database, primary->node, now)) {
+		ret_around->may_build = false;
+		why_set(&ret_around->build_veto,
+		    "it and the primary do not have each other in replconninfo yet");
+	}
+	ret_around->is_foreign = is_foreign(database, primary);
+	own_data_fill_answer(database, now, ret_around);
+	region_rebuild_fill_answer(database, build.refusal, now, ret_around);
+	standby_task_fill_answer(database, ret_around);
+}
+
+/* Returns true if commits have waited for standbys for SHORT_MS. Standbys need
+ * a moment to find a new primary. */
+static bool
+waits_for_long(const struct database *database, struct moment now)
+{
+	return moment_between_ms(database->syncrep.short_since, now) >=
+	       SHORT_MS;
+}
+
+/* Returns true if this primary has had no valid grant for SHORT_MS. A primary
+ * that ran before GaussHA managed it gets a grant sooner. */
+static bool
+is_stray(const struct database *database, struct moment now)
+{
+	struct member data = database_data(database);
+
+	return !record_is_primary(view_last_record(&database->view), &data) &&
+	       moment_between_ms(database->syncrep.stray_since, now) >=
+		   SHORT_MS;
+}
+
+static bool
+complain_of_stranger(
+    const struct database *database, struct moment now, struct why *ret_why)
+{
+	const struct peers *peers = &database->peers;
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+		const char *address =
+		    syncrep_duplicate_address(database, peer->node, now);
+
+		if (address == NULL)
+			continue;
+		why_set(ret_why,
+		    "a server at %s streams as \"%s\", and is not the "
+		    "standby of %s that has this name: it is not counted",
+		    address[0] == '\0' ? "an unknown address" : address,
+		    peer->report.application_name, peer->report.name);
+		return true;
+	}
+	return false;
+}
+
+static void
+find_complaint(
+    const struct database *database, struct moment now, struct why *ret_why)
+{
+	const struct rule_group *group;
+	unsigned streaming;
+
+	if (node_watchdog_state(database, ret_why) == WATCHDOG_MISSING &&
+	    observer_sees_primary(database)) {
+		why_prefix(
+		    ret_why, "nothing resets this node if its keeper hangs");
+		return;
+	}
+	why_set(ret_why, "%s", "");
+	lite_complaint(database, ret_why);
+	if (!database->registration.full || !observer_sees_primary(database))
+		return;
+	if (is_stray(database, now))
+		why_set(ret_why, "it runs as a primary that the keepers did "
+				 "not allow, and acknowledges nothing");
+	else if (moment_is_set(database->out_of_reach_since))
+		why_set(ret_why,
+		    "it reaches %u of %u gateways, a standby "
+		    "reaches more",
+		    database->own.reach.nanswering,
+		    database->own.reach.ngateways);
+	if (ret_why->text[0] != '\0' ||
+	    complain_of_stranger(database, now, ret_why) ||
+	    !waits_for_long(database, now))
+		return;
+	group = syncrep_facts_shortage(database, &streaming);
+	if (group != NULL)
+		why_set(ret_why,
+		    "commits wait: %u of %u synchronous standbys must "
+		    "acknowledge them, and %u stream",
+		    group->k, group->nmembers, streaming);
+}
+
+void
+registration_complaint(
+    const struct database *database, struct moment now, struct why *ret_why)
+{
+	find_complaint(database, now, ret_why);
+	if (ret_why->text[0] == '\0')
+		diagnosis_of_disk(database, ret_why);
+}
+
+/* Returns true if the database is new or has changed. Each monitor registers it
+ * again, and that is not logged. */
+static bool
+is_new_registration(const struct database *database,
+    const struct request_registration *registration)
+{
+	return !database->is_registered ||
+	       strcmp(database->registration.datadir, registration->datadir) !=
+		   0 ||
+	       strcmp(database->registration.gausshome,
+		   registration->gausshome) != 0 ||
+	       database->registration.port != registration->port ||
+	       strcmp(database->registration.node, registration->node) != 0;
+}
+
+/* The agent may have been killed after it announced a stop, or its cancellation
+ * may have been lost. The standby would then never get a score again. */
+static void
+expire_announced_stop(struct database *database, struct moment now)
+{
+	const struct observer *observer = &database->observer;
+
+	if (observer_sees_standby(database) && !observer->is_building &&
+	    !moment_is_recent(observer->stood_down_at, STOP_MS, now))
+		observer_stay(database);
+}
+
+void
+registration_accept(struct database *database, const struct request *request,
+    struct answer *answer, struct moment now)
+{
+	bool is_same = !is_new_registration(database, &request->registration);
+	bool is_elsewhere = strcmp(database->registration.metadatabase,
+				request->registration.metadatabase) != 0;
+	bool is_guarded_anew = strcmp(database->registration.watchdog,
+				   request->registration.watchdog) != 0;
+	bool is_opened_anew =
+	    database->registration.local_access !=
+		request->registration.local_access ||
+	    strcmp(database->registration.regions,
+		request->registration.regions) != 0 ||
+	    strcmp(database->registration.replication_access,
+		request->registration.replication_access) != 0;
+	struct why why = { "" };
+
+	if (!is_same)
+		log_info("%s: an agent has registered the database in %s",
+		    database->name, request->registration.datadir);
+	if (!database->is_registered) {
+		node_attributes_begin(database);
+		syncrep_begin(database, now);
+	}
+	start_retry_on_registration(database, request, now);
+	database->registration = request->registration;
+	database->is_registered = true;
+	database->ordered_at = MOMENT_UNSET;
+	database->attended_at = now;
+	own_defect_read(database, now);
+	agent_reload_on_registration(
+	    &database->agent_reload, request->is_reload, now);
+	if (request->monitor_s > 0) {
+		monitor_watch_on_monitor(database, request->monitor_s, now);
+		promotion_run_on_monitor(database);
+		expire_announced_stop(database, now);
+	} else {
+		reload_probe_record_on_action(database, now);
+	}
+	if (!is_same || request->flag || is_elsewhere || is_guarded_anew ||
+	    is_opened_anew)
+		database->keeper->io->registry_save(
+		    database->name, &database->registration);
+	/* Read the data directory only after a start or a change, because its
+	 * disk may hang. */
+	if ((!is_same || request->flag || !database->observer.has_worker) &&
+	    !observer_start(database, &request->registration, now, &why)) {
+		answer->kind = ANSWER_REFUSED;
+		answer->why = why;
+	} else {
+		registration_complaint(database, now, &answer->why);
+	}
+	/* Publish a loss before the agent stops the server for its rebuild. */
+	database->own_data.held = (enum content)(request->action & UINT8_MAX);
+	database->own_data.ran_alone |=
+	    (request->action & CONTENT_RAN_ALONE) != 0;
+	own_data_tick(database, now);
+	answer->keeps_primary =
+	    stop_watch_on_registration(database, request, now);
+	registration_surroundings(database, now, &answer->around);
+	if (request->flag)
+		node_attributes_renew(database);
+	database_report(database, now);
+}

@@ -1,0 +1,383 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/dispatch/server.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/uio.h>
+
+#include <qb/qbdefs.h>
+#include <qb/qbipcs.h>
+#include <qb/qbloop.h>
+
+#include "keeper/api/keeper_socket.h"
+#include "lib/account.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/repeat_log.h"
+#include "lib/socket_holder.h"
+#include "lib/why.h"
+#include "lib/worker.h"
+
+/* A descriptor that libqb has watched, and libqb's callback for it. */
+struct watched {
+	void *data;
+	qb_ipcs_dispatch_fn_t ready; /* NULL: not in use */
+	int fd;
+	unsigned number; /* in order of arrival */
+};
+
+static struct watched listener;
+static struct watched newcomers[NEWCOMERS_MAX];
+static unsigned last_number;
+static bool is_accepting;
+static int socket_now = -1;
+
+int
+server_newcomer_socket(void)
+{
+	return socket_now;
+}
+
+static int32_t
+accept_one(int32_t fd, int32_t events, void *data)
+{
+	int32_t result;
+
+	is_accepting = true;
+	result = listener.ready(fd, events, data);
+	is_accepting = false;
+	return result;
+}
+
+/* The client has sent its first bytes, or has hung up. libqb then calls
+ * dispatch_del(), which frees the entry. */
+static int32_t
+on_first_bytes(int32_t fd, int32_t events, void *data)
+{
+	struct watched *newcomer = data;
+	int32_t result;
+
+	if (newcomer->ready == NULL || newcomer->fd != fd)
+		return 0;
+	socket_now = fd;
+	result = newcomer->ready(fd, events, newcomer->data);
+	socket_now = -1;
+	return result;
+}
+
+static struct watched *
+find_slot(void)
+{
+	struct watched *oldest = &newcomers[0];
+
+	for (int i = 0; i < NEWCOMERS_MAX; i++) {
+		if (newcomers[i].ready == NULL)
+			return &newcomers[i];
+		if ((int)(newcomers[i].number - oldest->number) < 0)
+			oldest = &newcomers[i];
+	}
+	/* All slots are taken: close the oldest connection, by telling libqb
+	 * that its client has hung up. */
+	(void)oldest->ready(oldest->fd, POLLHUP, oldest->data);
+	return oldest;
+}
+
+static int32_t
+dispatch_add(enum qb_loop_priority priority, int32_t fd, int32_t events,
+    void *data, qb_ipcs_dispatch_fn_t ready)
+{
+	struct watched watched = { data, ready, fd, ++last_number };
+	struct watched *slot;
+	int32_t error;
+
+	if (listener.ready == NULL) {
+		listener = watched;
+		return loop_ipc_handlers()->dispatch_add(
+		    priority, fd, events, data, accept_one);
+	}
+	if (!is_accepting)
+		return loop_ipc_handlers()->dispatch_add(
+		    priority, fd, events, data, ready);
+	slot = find_slot();
+	error = loop_ipc_handlers()->dispatch_add(
+	    priority, fd, events, slot, on_first_bytes);
+	if (error == 0)
+		*slot = watched;
+	return error;
+}
+
+static int32_t
+dispatch_del(int32_t fd)
+{
+	if (listener.ready != NULL && listener.fd == fd)
+		listener.ready = NULL;
+	for (int i = 0; i < NEWCOMERS_MAX; i++)
+		if (newcomers[i].fd == fd)
+			newcomers[i].ready = NULL;
+	return loop_ipc_handlers()->dispatch_del(fd);
+}
+
+struct qb_ipcs_poll_handlers *
+server_poll_handlers(void)
+{
+	static struct qb_ipcs_poll_handlers handlers;
+
+	handlers = *loop_ipc_handlers();
+	handlers.dispatch_add = dispatch_add;
+	handlers.dispatch_del = dispatch_del;
+	return &handlers;
+}
+
+#define MEMBERS "haclient"
+
+struct frame {
+	struct qb_ipc_request_header header;
+	struct request request;
+};
+
+struct reply {
+	struct qb_ipc_response_header header;
+	struct answer answer;
+	char text[ANSWER_TEXT_MAX];
+};
+
+static qb_ipcs_service_t *service;
+static server_answer *answers;
+static gid_t members; /* 0: there is no such group */
+static struct reply reply;
+
+static struct repeat_log refused_connections;
+
+/* Returns true if the client had this supplementary group when it connected. */
+static bool
+has_group(int socket_fd, gid_t wanted)
+{
+	static gid_t groups[NGROUPS_MAX];
+	socklen_t size = sizeof(groups);
+
+	if (getsockopt(socket_fd, SOL_SOCKET, SO_PEERGROUPS, groups, &size) !=
+	    0)
+		return false;
+	for (size_t i = 0; i < size / sizeof(groups[0]); i++)
+		if (groups[i] == wanted)
+			return true;
+	return false;
+}
+
+/*
+ * libqb gives the client write access to files that this process opens by path
+ * and maps, so a client could change any file of the system, or crash the
+ * keeper. Members of haclient can act as root anyway.
+ */
+static bool
+may_connect(uid_t uid, gid_t gid)
+{
+	return uid == 0 ||
+	       (members != 0 &&
+		   (gid == members ||
+		       has_group(server_newcomer_socket(), members)));
+}
+
+/* Uses the kernel's credentials, not the client's claims. */
+static int32_t
+accept_client(qb_ipcs_connection_t *connection, uid_t uid, gid_t gid)
+{
+	uid_t *client;
+
+	if (!may_connect(uid, gid)) {
+		repeat_log_add(&refused_connections,
+		    "user %u is neither root nor in haclient: connection refused",
+		    (unsigned)uid);
+		return -EACCES;
+	}
+	client = malloc(sizeof(*client));
+	if (client == NULL)
+		return -ENOMEM;
+	*client = uid;
+	/* Only root may read the buffers of its connections. */
+	qb_ipcs_connection_auth_set(connection, uid, gid, 0600);
+	qb_ipcs_context_set(connection, client);
+	return 0;
+}
+
+static uid_t
+client_of(qb_ipcs_connection_t *connection)
+{
+	const uid_t *client = qb_ipcs_context_get(connection);
+
+	return *client;
+}
+
+static void
+refuse(struct answer *answer, const char *sentence)
+{
+	answer->kind = ANSWER_REFUSED;
+	why_set(&answer->why, "%s", sentence);
+}
+
+/* Returns false if the request is from another version. Terminates all texts,
+ * so that later code need not check them. */
+static bool
+validate_frame(struct frame *frame, size_t size)
+{
+	struct request *request = &frame->request;
+	struct request_registration *of = &request->registration;
+
+	if (size < offsetof(struct frame, request.extension) ||
+	    request->version != REQUEST_VERSION ||
+	    of->nsync_targets > REQUEST_SYNC_TARGETS_MAX ||
+	    request->vote.nnodes > QDEVICE_NODES_MAX)
+		return false;
+	UNTRUSTED_END_TEXT(request->database);
+	UNTRUSTED_END_TEXT(request->cause);
+	UNTRUSTED_END_TEXT(request->node);
+	UNTRUSTED_END_TEXT(request->address);
+	UNTRUSTED_END_TEXT(of->node);
+	UNTRUSTED_END_TEXT(of->datadir);
+	UNTRUSTED_END_TEXT(of->regions);
+	UNTRUSTED_END_TEXT(of->gausshome);
+	UNTRUSTED_END_TEXT(of->replication_access);
+	UNTRUSTED_END_TEXT(of->watchdog);
+	UNTRUSTED_END_TEXT(of->zone);
+	UNTRUSTED_END_TEXT(of->sick);
+	UNTRUSTED_END_TEXT(of->metadatabase);
+	return true;
+}
+
+/* The data is in memory that the client can still write to. */
+static int32_t
+process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
+{
+	static struct frame frame;
+	struct iovec piece = { .iov_base = &reply };
+	ssize_t n;
+
+	memset(&frame, 0, sizeof(frame));
+	memcpy(&frame, data, size < sizeof(frame) ? size : sizeof(frame));
+	memset(&reply.header, 0, sizeof(reply.header));
+	memset(&reply.answer, 0, sizeof(reply.answer));
+	reply.answer.version = REQUEST_VERSION;
+	if (!validate_frame(&frame, size))
+		refuse(&reply.answer, "the keeper is of another version");
+
+	else
+		answers(client_of(connection), &frame.request, &reply.answer,
+		    reply.text);
+	if (reply.answer.ntext > ANSWER_TEXT_MAX)
+		reply.answer.ntext = 0;
+	piece.iov_len = offsetof(struct reply, text) + reply.answer.ntext;
+	reply.header.id = frame.header.id;
+	reply.header.size = (int32_t)piece.iov_len;
+	n = qb_ipcs_response_sendv(connection, &piece, 1);
+	return n < 0 ? (int32_t)n : 0;
+}
+
+static int32_t
+on_closed(qb_ipcs_connection_t *connection)
+{
+	(void)connection;
+	return 0;
+}
+
+static void
+do_nothing(qb_ipcs_connection_t *connection)
+{
+	(void)connection;
+}
+
+static void
+free_client(qb_ipcs_connection_t *connection)
+{
+	free(qb_ipcs_context_get(connection));
+}
+
+/* Returns 0 or -errno. */
+static int
+listen_as(const char *name)
+{
+	static struct qb_ipcs_service_handlers handlers = {
+		.connection_accept = accept_client,
+		.connection_created = do_nothing,
+		.msg_process = process_request,
+		.connection_closed = on_closed,
+		.connection_destroyed = free_client,
+	};
+	int32_t error;
+
+	service = qb_ipcs_create(name, 0, QB_IPC_SHM, &handlers);
+	if (service == NULL)
+		return errno != 0 ? -errno : -ENOMEM;
+	qb_ipcs_enforce_buffer_size(service, sizeof(reply));
+	qb_ipcs_request_rate_limit(service, QB_IPCS_RATE_SLOW);
+	qb_ipcs_poll_handlers_set(service, server_poll_handlers());
+	error = qb_ipcs_run(service);
+	if (error != 0)
+		service = NULL;
+	return error;
+}
+
+static void
+log_holder(const struct socket_holder *holder)
+{
+	if (holder->pid != 0)
+		log_error("process %d of user %u has taken the name of the "
+			  "keeper's socket: end that process, then restart "
+			  "gausshad",
+		    (int)holder->pid, (unsigned)holder->uid);
+	else
+		log_error(
+		    "a process that accepts no connections has taken "
+		    "the name of the keeper's socket: find it with \"ss -xap\", "
+		    "end it, then restart gausshad");
+}
+
+/* Listens on a second name if an untrusted process has taken the usual one.
+ * Programs of releases up to 0.4.8 know only the usual name. */
+static int
+listen_beside(void)
+{
+	struct socket_holder holder;
+	char name[KEEPER_SOCKET_NAME_MAX];
+	int error;
+
+	if (socket_holder_find(KEEPER_SOCKET_USUAL, &holder) == 0 &&
+	    socket_holder_is_trusted(&holder))
+		return -EADDRINUSE;
+	log_holder(&holder);
+	error = keeper_socket_choose_second(name);
+	if (error == 0)
+		error = listen_as(name);
+	return error != 0 ? error : keeper_socket_write_second(name);
+}
+
+bool
+server_start(server_answer *answer_to, struct why *why)
+{
+	int error;
+
+	answers = answer_to;
+	if (!account_find_group(MEMBERS, &members))
+		members = 0;
+	error = listen_as(KEEPER_SOCKET_USUAL);
+	if (error == 0)
+		keeper_socket_remove_second();
+	else if (error == -EADDRINUSE)
+		error = listen_beside();
+	if (error != 0)
+		why_set(why, "no IPC service: %s", strerror(-error));
+	return error == 0;
+}
+
+void
+server_stop(void)
+{
+	repeat_log_stop(&refused_connections);
+	if (service != NULL)
+		qb_ipcs_destroy(service);
+	service = NULL;
+}

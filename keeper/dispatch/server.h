@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * server.h - answers requests of agents and tools on this node. The only file
+ * that uses the server side of libqb's IPC.
+ *
+ * Root and members of haclient may connect; request_handler.c says what the
+ * latter may request. Members of gaussha-status use status_server.h.
+ */
+#ifndef KEEPER_DISPATCH_SERVER_H
+#define KEEPER_DISPATCH_SERVER_H
+
+#include <sys/types.h>
+
+#include "keeper/api/request.h"
+
+struct qb_ipcs_poll_handlers;
+struct why;
+
+/*
+ * Newcomers are connections to the keeper's socket whose client has sent
+ * nothing yet. Any local user can open them, and each takes a descriptor: when
+ * there are too many, the oldest is closed.
+ */
+
+#define NEWCOMERS_MAX 64
+
+/* Returns the functions by which libqb has the descriptors of its IPC server
+ * watched. Only for a single server. */
+struct qb_ipcs_poll_handlers *server_poll_handlers(void);
+
+/* Returns the client's socket while libqb's callback that accepts the client is
+ * running, otherwise -1. */
+int server_newcomer_socket(void);
+
+/* answer_to() fills *ret_answer, and text, which has room for ANSWER_TEXT_MAX
+ * bytes. Called from the main loop, so it must not block. uid is the client's.
+ */
+typedef void server_answer(uid_t uid, const struct request *request,
+    struct answer *ret_answer, char text[ANSWER_TEXT_MAX]);
+
+bool server_start(server_answer *answer_to, struct why *why);
+void server_stop(void);
+
+#endif

@@ -1,0 +1,509 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/access/access_facts.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "gauss/files/regions.h"
+#include "keeper/core/record/region.h"
+#include "keeper/features/access/close_order.h"
+#include "keeper/features/access/peer_host.h"
+#include "keeper/services/group/peers.h"
+#include "keeper/services/store/store.h"
+#include "lib/log.h"
+#include "lib/why.h"
+
+#define KIND     80 /* used in this file only */
+#define PORT_MAX 65535
+
+static void
+put_address(struct wire_out *out, const struct address *address)
+{
+	wire_put(out, address->family == AF_INET6, 1);
+	for (unsigned i = 0; i < sizeof(address->bytes); i++)
+		wire_put(out, address->bytes[i], 1);
+}
+
+static void
+get_address(struct wire_in *in, struct address *address)
+{
+	address->family = wire_get_upto(in, 1, 1) != 0 ? AF_INET6 : AF_INET;
+	for (unsigned i = 0; i < sizeof(address->bytes); i++)
+		address->bytes[i] = (uint8_t)wire_get(in, 1);
+}
+
+static void
+put_needs(struct wire_out *out, const struct access_needs *needs)
+{
+	wire_put(out, needs->own.family != 0, 1);
+	if (needs->own.family != 0)
+		put_address(out, &needs->own);
+	wire_put(out, needs->npeers, 1);
+	for (unsigned i = 0; i < needs->npeers; i++)
+		put_address(out, &needs->peers[i]);
+}
+
+static void
+get_needs(struct wire_in *in, struct access_needs *needs)
+{
+	if (wire_get_upto(in, 1, 1) != 0)
+		get_address(in, &needs->own);
+	needs->npeers = wire_get_upto(in, 1, ACCESS_NEEDS_MAX);
+	for (unsigned i = 0; i < needs->npeers; i++)
+		get_address(in, &needs->peers[i]);
+}
+
+/* Since 0.6.0. Omitted if it is empty. */
+static void
+put_more(struct wire_out *out, const struct access_database *database)
+{
+	const struct access_regions *regions = &database->regions;
+	const struct access_nodes *nodes = &database->nodes;
+	size_t at;
+
+	if (database->owner_name[0] == '\0' && !database->awaits_resource &&
+	    regions->mark == 0 && regions->n == 0 && nodes->n == 0)
+		return;
+	at = wire_begin_block(out);
+	wire_put_text(out, database->owner_name);
+	wire_put(out, database->awaits_resource, 1);
+	wire_put(out, regions->mark, 4);
+	wire_put(out, regions->n, 1);
+	for (unsigned i = 0; i < regions->n; i++)
+		put_address(out, &regions->addresses[i]);
+	wire_put(out, nodes->refuses_others, 1);
+	wire_put(out, nodes->n, 1);
+	for (unsigned i = 0; i < nodes->n; i++) {
+		wire_put(out, nodes->nodes[i].id, 4);
+		wire_put(out, nodes->nodes[i].is_refused, 1);
+		wire_put(out, nodes->nodes[i].proof, 1);
+	}
+	wire_end_block(out, at);
+}
+
+static bool
+get_more(struct wire_in *from, struct access_database *database)
+{
+	struct access_regions *regions = &database->regions;
+	struct access_nodes *nodes = &database->nodes;
+	struct wire_in in;
+
+	if (!wire_get_block(from, &in))
+		return true;
+	wire_get_text(&in, database->owner_name, sizeof(database->owner_name));
+	database->awaits_resource = wire_get_upto(&in, 1, 1) != 0;
+	regions->mark = (uint32_t)wire_get(&in, 4);
+	regions->n = wire_get_upto(&in, 1, ACCESS_REGIONS_MAX);
+	for (unsigned i = 0; i < regions->n; i++)
+		get_address(&in, &regions->addresses[i]);
+	nodes->refuses_others = wire_get_upto(&in, 1, 1) != 0;
+	nodes->n = wire_get_upto(&in, 1, CONFIG_NODES_MAX);
+	for (unsigned i = 0; i < nodes->n; i++) {
+		nodes->nodes[i].id = (uint32_t)wire_get(&in, 4);
+		nodes->nodes[i].is_refused = wire_get_upto(&in, 1, 1) != 0;
+		nodes->nodes[i].proof =
+		    (enum access_proof)wire_get_upto(&in, 1, ACCESS_PROOF_FULL);
+	}
+	return wire_is_read(&in);
+}
+
+/* Each database is a block, so that later releases can append to it. */
+static void
+put_database(struct wire_out *out, const struct access_database *database)
+{
+	size_t at = wire_begin_block(out);
+
+	wire_put_text(out, database->name);
+	wire_put(out, database->access, 1);
+	wire_put(out, database->owner, 4);
+	wire_put(out, database->port, 4);
+	wire_put(out, database->claim, 1);
+	wire_put_text(out, database->gap);
+	put_needs(out, &database->needs);
+	wire_put_text(out, database->replication_access);
+	wire_put(out, database->local_port, 4);
+	put_more(out, database);
+	wire_end_block(out, at);
+}
+
+static bool
+get_database(struct wire_in *from, struct access_database *database)
+{
+	struct wire_in in;
+
+	if (!wire_get_block(from, &in))
+		return false;
+	wire_get_text(&in, database->name, sizeof(database->name));
+	database->access =
+	    (enum local_access)wire_get_upto(&in, 1, LOCAL_ACCESS_OWNER);
+	database->owner = (uid_t)wire_get(&in, 4);
+	database->port = wire_get_upto(&in, 4, PORT_MAX);
+	database->claim =
+	    (enum access_claim)wire_get_upto(&in, 1, ACCESS_CLAIM_OWN);
+	wire_get_text(&in, database->gap, sizeof(database->gap));
+	get_needs(&in, &database->needs);
+	wire_get_text(&in, database->replication_access,
+	    sizeof(database->replication_access));
+	database->local_port = wire_get_upto(&in, 4, PORT_MAX);
+	return wire_is_read(&in) && wire_is_name(database->name) &&
+	       get_more(&in, database);
+}
+
+static void
+put_node(struct wire_out *out, const struct config_node *node)
+{
+	wire_put(out, node->id, 4);
+	wire_put_text(out, node->name);
+	wire_put(out, node->naddresses, 1);
+	for (unsigned i = 0; i < node->naddresses; i++)
+		put_address(out, &node->addresses[i]);
+}
+
+static void
+get_node(struct wire_in *in, struct config_node *node)
+{
+	node->id = (uint32_t)wire_get(in, 4);
+	wire_get_text(in, node->name, sizeof(node->name));
+	node->naddresses = wire_get_upto(in, 1, CONFIG_ADDRESSES_MAX);
+	for (unsigned i = 0; i < node->naddresses; i++)
+		get_address(in, &node->addresses[i]);
+}
+
+static void
+add_addresses(struct access_regions *regions, const struct config_node *node)
+{
+	for (unsigned i = 0;
+	     i < node->naddresses && regions->n < ACCESS_REGIONS_MAX; i++)
+		regions->addresses[regions->n++] = node->addresses[i];
+}
+
+/* Release 0.5.0 stored the other region as a last node, and admitted it at all
+ * of this node's Corosync addresses. */
+static void
+move_regions(struct access_facts *facts)
+{
+	struct config *cluster = &facts->cluster;
+	unsigned self = config_index(cluster, cluster->self);
+
+	while (cluster->nnodes > 0 && cluster->nnodes <= CONFIG_NODES_MAX &&
+	       cluster->nodes[cluster->nnodes - 1].id == REGION_NODE) {
+		const struct config_node *other =
+		    &cluster->nodes[--cluster->nnodes];
+
+		for (unsigned i = 0; i < facts->n; i++) {
+			struct access_regions *regions =
+			    &facts->databases[i].regions;
+
+			if (regions->n == 0 && self < CONFIG_NODES_MAX)
+				add_addresses(regions, &cluster->nodes[self]);
+			add_addresses(regions, other);
+		}
+	}
+}
+
+bool
+access_facts_need_rules(const struct access_facts *facts)
+{
+	return facts->n > 0;
+}
+
+size_t
+access_facts_put(
+    unsigned char *buf, size_t size, const struct access_facts *facts)
+{
+	const struct config *cluster = &facts->cluster;
+	struct wire_out out = wire_begin(buf, size, KIND, WIRE_NO_DATABASE);
+
+	wire_put(&out, facts->n, 1);
+	for (unsigned i = 0; i < facts->n; i++)
+		put_database(&out, &facts->databases[i]);
+	wire_put(&out, cluster->self, 4);
+	wire_put(&out, cluster->nnodes, 1);
+	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+		put_node(&out, &cluster->nodes[i]);
+	return wire_end(&out);
+}
+
+bool
+access_facts_get(
+    const void *bytes, size_t nbytes, struct access_facts *ret_facts)
+{
+	struct config *cluster = &ret_facts->cluster;
+	struct wire_packet packet;
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	if (wire_open(bytes, nbytes, &packet) != WIRE_GOOD ||
+	    packet.kind != KIND)
+		return false;
+	ret_facts->n = wire_get_upto(&packet.in, 1, DATABASES_MAX);
+	for (unsigned i = 0; i < ret_facts->n; i++)
+		if (!get_database(&packet.in, &ret_facts->databases[i]))
+			return false;
+	cluster->self = (uint32_t)wire_get(&packet.in, 4);
+	cluster->nnodes = (unsigned)wire_get(&packet.in, 1);
+	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+		get_node(&packet.in, &cluster->nodes[i]);
+	move_regions(ret_facts);
+	return wire_is_read(&packet.in);
+}
+
+void
+access_facts_load(const char *directory, struct access_facts *ret_facts)
+{
+	static unsigned char buf[STORE_BYTES_MAX];
+	enum store_found found;
+	struct why why;
+	size_t n = 0;
+
+	found = store_read(directory, ACCESS_FACTS_FILE, buf, &n, &why);
+	if (found == STORE_FOUND && !access_facts_get(buf, n, ret_facts))
+		found = store_set_aside(directory, ACCESS_FACTS_FILE, &why);
+	if (found == STORE_BROKEN)
+		log_warning("%s", why.text);
+	if (found != STORE_FOUND)
+		memset(ret_facts, 0, sizeof(*ret_facts));
+}
+
+#define PORT_LEAST 1024
+#define PORT_MOST  65534 /* the next one is the replication port */
+
+/* Returns true if another user's database has claimed one of the two ports. */
+static bool
+has_rival(const struct access_facts *facts, const struct access_database *own)
+{
+	for (unsigned i = 0; i < facts->n; i++) {
+		const struct access_database *other = &facts->databases[i];
+
+		if (other->claim != ACCESS_CLAIM_NONE &&
+		    other->owner != own->owner &&
+		    other->port + 1 >= own->port &&
+		    other->port <= own->port + 1)
+			return true;
+	}
+	return false;
+}
+
+void
+access_port_judge(struct access_facts *facts, unsigned index, bool is_shared)
+{
+	struct access_database *database = &facts->databases[index];
+
+	if (database->claim != ACCESS_CLAIM_OWN &&
+	    database->port >= PORT_LEAST && database->port <= PORT_MOST &&
+	    !has_rival(facts, database))
+		database->claim =
+		    is_shared ? ACCESS_CLAIM_SHARED : ACCESS_CLAIM_OWN;
+}
+
+void
+access_region_parse(const char *text, struct access_regions *regions)
+{
+	struct regions parsed = { 0 };
+	struct why why;
+
+	if (text[0] != '\0' && !regions_parse(text, &parsed, &why))
+		return;
+	memset(regions, 0, sizeof(*regions));
+	regions->mark = access_proof_mark(text);
+	for (unsigned side = 0; side < 2; side++)
+		for (unsigned i = 0; i < parsed.sides[side].nhosts; i++)
+			if (link_address_parse(parsed.sides[side].hosts[i],
+				&regions->addresses[regions->n]))
+				regions->n++;
+}
+
+static bool
+has_member(const struct regions_side *side, const struct config *cluster)
+{
+	for (unsigned i = 0; i < side->nhosts; i++)
+		if (peer_host_is_member(cluster, side->hosts[i]))
+			return true;
+	return false;
+}
+
+void
+access_region_add(const char *regions, struct config *cluster)
+{
+	struct config_node node = { .id = REGION_NODE };
+	const struct regions_side *other;
+	struct regions parsed;
+	struct why why;
+
+	if (cluster->nnodes >= CONFIG_NODES_MAX ||
+	    !regions_parse(regions, &parsed, &why) ||
+	    has_member(&parsed.sides[0], cluster) ==
+		has_member(&parsed.sides[1], cluster))
+		return;
+	other = &parsed.sides[has_member(&parsed.sides[0], cluster)];
+	for (unsigned i = 0; i < other->nhosts; i++)
+		node.naddresses += peer_host_strangers(cluster, other->hosts[i],
+		    node.addresses + node.naddresses,
+		    CONFIG_ADDRESSES_MAX - node.naddresses);
+	cluster->nodes[cluster->nnodes++] = node;
+}
+
+void
+access_gap_find(const struct access_routes *routes,
+    const struct config *cluster, char *ret_gap, size_t size)
+{
+	char host[PEER_HOST_MAX];
+
+	ret_gap[0] = '\0';
+	if (routes->local_port != 0)
+		snprintf(ret_gap, size,
+		    "replconninfo has localport=%u: make it the database's port plus 1, on all nodes",
+		    routes->local_port);
+	else if (peer_host_find_stranger(cluster, routes->hosts, host))
+		snprintf(ret_gap, size,
+		    "replconninfo has the host %s, which Corosync has for no node (pcs cluster link add gives Corosync another network)",
+		    host);
+	else if (routes->has_more_channels)
+		snprintf(ret_gap, size,
+		    "replconninfo has several addresses for a node: leave one for each");
+	else if (routes->other_port != 0)
+		snprintf(ret_gap, size,
+		    "the database of a node has the replication port %u: all nodes need the same ports",
+		    routes->other_port);
+}
+
+void
+access_gap_needs(const struct access_routes *routes,
+    const struct config *cluster, struct access_needs *ret_needs)
+{
+	size_t n = strcspn(routes->hosts, " ");
+	const char *peers = routes->hosts + n;
+	char own[PEER_HOST_MAX];
+
+	memset(ret_needs, 0, sizeof(*ret_needs));
+	snprintf(own, sizeof(own), "%.*s", (int)n, routes->hosts);
+	(void)peer_host_strangers(cluster, own, &ret_needs->own, 1);
+	if (!peer_host_lists_all(cluster, peers))
+		ret_needs->npeers = peer_host_strangers(
+		    cluster, peers, ret_needs->peers, ACCESS_NEEDS_MAX);
+}
+
+static const struct access_node *
+find_node(const struct access_nodes *nodes, uint32_t id)
+{
+	for (unsigned i = 0; i < nodes->n; i++)
+		if (nodes->nodes[i].id == id)
+			return &nodes->nodes[i];
+	return NULL;
+}
+
+bool
+access_nodes_refuse(const struct access_nodes *nodes, uint32_t id)
+{
+	const struct access_node *node = find_node(nodes, id);
+
+	return node != NULL ? node->is_refused : nodes->refuses_others;
+}
+
+/* A host that Corosync does not know may be any node. */
+static bool
+may_be_listed(
+    const struct access_neighbours *neighbours, const struct config_node *node)
+{
+	struct config cluster = *neighbours->cluster;
+	char host[PEER_HOST_MAX];
+
+	access_region_add(neighbours->regions, &cluster);
+	if (peer_host_find_stranger(&cluster, neighbours->hosts, host))
+		return true;
+	cluster.nnodes = 1;
+	cluster.nodes[0] = *node;
+	return peer_host_lists_all(&cluster, neighbours->hosts);
+}
+
+/* report: NULL if the node's keeper is silent. */
+static bool
+is_refused(const struct access_neighbours *neighbours,
+    const struct access_database *database, const struct config_node *node,
+    const struct report *report)
+{
+	if (report != NULL) {
+		if (report->has_database ||
+		    !close_order_is_understood(report) ||
+		    report->access.rules >= 1 + database->access)
+			return false;
+		if (report->access.trouble[0] != '\0' && neighbours->is_full)
+			return true;
+	}
+	return neighbours->hosts == NULL
+		   ? access_nodes_refuse(&database->nodes, node->id)
+		   : !may_be_listed(neighbours, node);
+}
+
+/* A keeper that has just started reports nothing about the rules that its node
+ * still has. */
+static enum access_proof
+find_proof(const struct access_database *database, uint32_t id,
+    const struct report *report)
+{
+	const struct access_node *former = find_node(&database->nodes, id);
+	enum access_proof proof =
+	    report == NULL
+		? ACCESS_PROOF_UNKNOWN
+		: access_proof_of_report(report, database->regions.mark);
+
+	if (proof == ACCESS_PROOF_UNKNOWN && former != NULL &&
+	    (report == NULL || report->access.rules == 0))
+		return former->proof;
+	return proof;
+}
+
+void
+access_nodes_judge(const struct access_neighbours *neighbours,
+    struct access_database *database)
+{
+	const struct config *cluster = neighbours->cluster;
+	struct access_nodes next;
+
+	if (cluster->nnodes == 0)
+		return;
+	memset(&next, 0, sizeof(next));
+	next.refuses_others =
+	    database->nodes.refuses_others || neighbours->hosts != NULL;
+	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++) {
+		const struct config_node *node = &cluster->nodes[i];
+		const struct peer *peer =
+		    peers_get(neighbours->peers, node->id);
+		const struct report *report =
+		    peer != NULL && peer->is_member && peer->has_report
+			? &peer->report
+			: NULL;
+		struct access_node *verdict = &next.nodes[next.n];
+
+		if (node->id == cluster->self)
+			continue;
+		verdict->id = node->id;
+		verdict->is_refused =
+		    database->access != LOCAL_ACCESS_ALL &&
+		    is_refused(neighbours, database, node, report);
+		verdict->proof = find_proof(database, node->id, report);
+		next.n++;
+	}
+	memcpy(&database->nodes, &next, sizeof(next));
+}
+
+enum access_proof
+access_nodes_proof(const struct access_nodes *nodes)
+{
+	enum access_proof proof =
+	    nodes->n > 0 ? ACCESS_PROOF_FULL : ACCESS_PROOF_UNKNOWN;
+
+	for (unsigned i = 0; i < nodes->n; i++)
+		if (nodes->nodes[i].proof != ACCESS_PROOF_FULL &&
+		    proof != ACCESS_PROOF_WEAK)
+			proof = nodes->nodes[i].proof;
+	return proof;
+}
+
+void
+access_nodes_forget_proofs(struct access_nodes *nodes)
+{
+	for (unsigned i = 0; i < nodes->n; i++)
+		if (nodes->nodes[i].proof == ACCESS_PROOF_FULL)
+			nodes->nodes[i].proof = ACCESS_PROOF_UNKNOWN;
+}

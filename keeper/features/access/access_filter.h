@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * access_filter.h - keeps the rules of access_rules.h in this node's packet
+ * filter, for each database of the cluster that needs them.
+ *
+ * A database that does not run here has rules too, because it may run on other
+ * nodes. The facts behind them are stored, so that the rules are there again
+ * after a boot. They are removed when an agent requests that, or when
+ * Pacemaker's configuration does not need them.
+ */
+#ifndef KEEPER_FEATURES_ACCESS_ACCESS_FILTER_H
+#define KEEPER_FEATURES_ACCESS_ACCESS_FILTER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "keeper/features/access/access_facts.h"
+#include "keeper/services/store/store.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct keeper;
+struct request_registration;
+
+/* Identifies the results of writes of the file. Above the tags of all
+ * databases. */
+#define ACCESS_FILTER_TAG 1001
+
+/* What is known of a database from its server on this node. */
+struct access_server {
+	bool has_answered; /* it runs and has answered */
+	bool has_routes;
+	struct access_routes routes;
+	char regions[REGIONS_TEXT_MAX];
+};
+
+/* Unused bytes are 0 or copied from the last plan, so memcmp() compares. */
+struct access_plan {
+	struct access_facts facts;
+	struct access_server servers[DATABASES_MAX]; /* of each database */
+};
+
+/* How a database has last run on this node. */
+struct access_last_run {
+	unsigned port;
+	uid_t owner;
+	/* When an agent or an order last supplied its parameters. An older
+	 * snapshot of the CIB may have former ones. */
+	struct moment described_at;
+};
+
+/* The result of the child process, in shared memory. */
+struct access_outcome {
+	struct why why;
+	struct access_facts facts;
+};
+
+/* The state of access_filter.c. */
+struct access_filter {
+	struct background_task writer;
+	struct access_plan plan;     /* the last one written, or attempted */
+	bool is_over[DATABASES_MAX]; /* of each database in the plan */
+	/* The packet filter has no rules of ours. Not known at the start,
+	 * because an earlier keeper may have left some. */
+	bool is_clean;
+	bool is_lost;    /* another program has deleted rules */
+	bool is_missing; /* and no attempt has succeeded since */
+	bool has_failed;
+	struct moment tried_at;
+	uint32_t nodes; /* connection_nodelist_hash() */
+	struct moment nodes_changed_at;
+	/* Of the databases that have run here, as in databases_at(). The filter
+	 * may be turned on while they are stopped. */
+	struct access_last_run last_runs[DATABASES_MAX];
+	struct moment ordered_at; /* of close_order_tick() */
+	struct access_outcome *outcome;
+	size_t nstored;
+	unsigned char stored[STORE_BYTES_MAX]; /* the file's content */
+};
+
+/* Reads the stored facts, and begins to set the rules. */
+void access_filter_start(struct keeper *keeper, struct moment now);
+
+/*
+ * Must be called often; does not block. Writes the rules again at least once a
+ * minute, in case an address has changed, and as soon as another program
+ * removes them, a node is added or the database has another port. Sets each
+ * database's access to what is in force.
+ */
+void access_filter_tick(struct keeper *keeper, struct moment now);
+
+/* Returns true if local_access or replication_access needs rules. */
+bool access_filter_is_wanted(const struct request_registration *registration);
+
+/* An agent has stopped the database, which needs no rules any more. */
+void access_filter_remove(struct keeper *keeper, const char *database);
+
+void access_filter_on_written(struct keeper *keeper, bool ok);
+
+#endif

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * access_rules.h - the packet filter rules that keep other local users of the
+ * nodes out of the database, and other machines out of its replication port.
+ * Pure.
+ *
+ * pg_hba.conf must let the database's owner connect from the other nodes by
+ * `trust`, which checks the address but not the user. Only the node that opens
+ * the connection knows the user, so its packet filter checks the user.
+ *
+ * The owner is less privileged than root. So the rules close no other machines
+ * than the nodes of Corosync and of regions, and another user's service at the
+ * database's port stays reachable from other machines.
+ */
+#ifndef KEEPER_FEATURES_ACCESS_ACCESS_RULES_H
+#define KEEPER_FEATURES_ACCESS_ACCESS_RULES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "gauss/programs/server_start.h"
+
+struct access_facts;
+
+#define ACCESS_RULES_TABLE SERVER_FILTER_TABLE
+#define ACCESS_RULES_HELD  "gaussha_held"
+/* Enough for the largest cluster, and the longest argument of a program. */
+#define ACCESS_RULES_TEXT_MAX 131072
+
+/* Writes the input for nft, which replaces all earlier rules. Returns false if
+ * it does not fit. */
+bool access_rules_write(
+    const struct access_facts *facts, char ret_text[ACCESS_RULES_TEXT_MAX]);
+
+/* The same for the table of access_hold_set(). */
+bool access_rules_write_held(
+    const struct access_facts *facts, char ret_text[ACCESS_RULES_TEXT_MAX]);
+
+#endif

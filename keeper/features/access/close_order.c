@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/access/close_order.h"
+
+#include <string.h>
+
+#include "keeper/database.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/message_code.h"
+#include "keeper/services/group/peers.h"
+#include "lib/text.h"
+#include "lib/wire.h"
+
+size_t
+close_order_put(unsigned char *buf, size_t size, const char *database,
+    const struct close_order *order)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, MESSAGE_CODE_CLOSE, database);
+
+	wire_put(&out, order->node, 4);
+	wire_put(&out, order->access, 1);
+	wire_put(&out, order->port, 2);
+	wire_put_text(&out, order->owner);
+	if (order->has_parameters) {
+		size_t block = wire_begin_block(&out);
+
+		wire_put_text(&out, order->replication_access);
+		wire_put_text(&out, order->regions);
+		wire_end_block(&out, block);
+	}
+	return wire_end(&out);
+}
+
+bool
+close_order_get(const struct wire_packet *packet, struct close_order *ret_order)
+{
+	struct wire_in in = packet->in, block;
+
+	if (packet->kind != MESSAGE_CODE_CLOSE)
+		return false;
+	memset(ret_order, 0, sizeof(*ret_order));
+	ret_order->node = (uint32_t)wire_get(&in, 4);
+	ret_order->access =
+	    (enum local_access)wire_get_upto(&in, 1, LOCAL_ACCESS_OWNER);
+	ret_order->port = (unsigned)wire_get(&in, 2);
+	wire_get_text(&in, ret_order->owner, sizeof(ret_order->owner));
+	if (!wire_is_read(&in) || ret_order->access == LOCAL_ACCESS_ALL)
+		return false;
+	ret_order->has_parameters = wire_get_block(&in, &block);
+	if (!ret_order->has_parameters)
+		return true;
+	wire_get_text(&block, ret_order->replication_access,
+	    sizeof(ret_order->replication_access));
+	wire_get_text(&block, ret_order->regions, sizeof(ret_order->regions));
+	return wire_is_read(&block);
+}
+
+bool
+close_order_is_understood(const struct report *report)
+{
+	return strverscmp(report->version, "0.5") >= 0;
+}
+
+bool
+close_order_is_met(const struct peer *peer, enum local_access access)
+{
+	const struct report *report = &peer->report;
+
+	return access == LOCAL_ACCESS_ALL ||
+	       (peer->is_current && (report->access.rules >= 1 + access ||
+					!close_order_is_understood(report)));
+}
+
+bool
+close_order_send(struct database *database, const struct close_order *order)
+{
+	unsigned char buf[CLOSE_ORDER_BYTES_MAX];
+	size_t n = close_order_put(buf, sizeof(buf), database->name, order);
+
+	return n > 0 && connection_send(database->keeper, buf, n);
+}
+
+/* Sends the node an order with this node's parameters, of which local_access
+ * must not be all. */
+static void
+order_rules(struct database *database, uint32_t node)
+{
+	const struct instance *instance = &database->observer.worker.instance;
+	const struct request_registration *of = &database->registration;
+	struct close_order order = { .node = node,
+		.access = (enum local_access)of->local_access,
+		.port = instance->port,
+		.has_parameters = true };
+
+	if (!database->observer.has_worker)
+		return;
+	TEXT_COPY(order.owner, instance->owner);
+	TEXT_COPY(order.replication_access, of->replication_access);
+	TEXT_COPY(order.regions, of->regions);
+	(void)close_order_send(database, &order);
+}
+
+bool
+close_order_may_trust(struct database *database, uint32_t node)
+{
+	const struct peer *peer = peers_get(&database->peers, node);
+	enum local_access access =
+	    (enum local_access)database->registration.local_access;
+
+	if (access == LOCAL_ACCESS_ALL ||
+	    (peer != NULL && close_order_is_met(peer, access)))
+		return true;
+	order_rules(database, node);
+	return false;
+}
+
+/* One node sends, because the parameters of two may differ for a moment. */
+static bool
+is_sender(const struct database *database, struct moment now)
+{
+	if (!database->is_registered ||
+	    database->registration.local_access == LOCAL_ACCESS_ALL)
+		return false;
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->node < database->self && report->has_database &&
+		    report->access.regions != 0)
+			return false;
+	return true;
+}
+
+/*
+ * A node that has the rules gets no further order if it is of release 0.5.0,
+ * which might then keep them after the resource is deleted. None does beside an
+ * earlier release, which logs each order as unreadable.
+ */
+static void
+send_orders(struct database *database, struct moment now)
+{
+	enum local_access access =
+	    (enum local_access)database->registration.local_access;
+	bool is_understood = true;
+
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		is_understood &= close_order_is_understood(report);
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (!report->has_database && report->has_more &&
+		    report->node != database->self &&
+		    (!close_order_is_met(
+			 peers_get(&database->peers, report->node), access) ||
+			(is_understood && report->access.regions != 0)))
+			order_rules(database, report->node);
+}
+
+void
+close_order_tick(struct keeper *keeper, struct moment now)
+{
+	if (moment_between_ms(keeper->access_filter.ordered_at, now) <
+	    CLOSE_ORDER_AGAIN_MS)
+		return;
+	keeper->access_filter.ordered_at = now;
+	DATABASES_EACH (database, keeper)
+		if (is_sender(database, now))
+			send_orders(database, now);
+}

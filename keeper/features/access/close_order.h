@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * close_order.h - the packet that makes a node set the rules of local_access
+ * while it does not run the database. A database trusts a node's address only
+ * after that node has reported its rules.
+ */
+#ifndef KEEPER_FEATURES_ACCESS_CLOSE_ORDER_H
+#define KEEPER_FEATURES_ACCESS_CLOSE_ORDER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "gauss/files/regions.h"
+#include "gauss/files/replication_access.h"
+#include "keeper/api/request.h"
+#include "lib/account.h"
+#include "lib/moment.h"
+
+struct database;
+struct keeper;
+struct peer;
+struct report;
+struct wire_packet;
+
+#define CLOSE_ORDER_BYTES_MAX 1024
+
+struct close_order {
+	/* The recipient; 0: all nodes, before gaussha create has made the
+	 * resource. */
+	uint32_t node;
+	enum local_access access;
+	unsigned port;
+	char owner[ACCOUNT_NAME_MAX]; /* a name: the nodes' uids may differ */
+	/* Since 0.6.0, from a node that runs the database. */
+	bool has_parameters;
+	char replication_access[REPLICATION_ACCESS_MAX];
+	char regions[REGIONS_TEXT_MAX];
+};
+
+/* Returns the packet's size, or 0 if it does not fit. */
+size_t close_order_put(unsigned char *buf, size_t size, const char *database,
+    const struct close_order *order);
+
+/* Returns false if the packet is of another kind or invalid. */
+bool close_order_get(
+    const struct wire_packet *packet, struct close_order *ret_order);
+
+/* Returns false for releases before 0.5.0: they have no rules, and get no
+ * order. */
+bool close_order_is_understood(const struct report *report);
+
+/* Returns false if the node lacks the rules for this value of local_access, and
+ * could have them. */
+bool close_order_is_met(const struct peer *peer, enum local_access access);
+
+/*
+ * The keeper sends a close_order to every node that does not run the database,
+ * and repeats it. Only the nodes that run it know its port and owner.
+ */
+
+#define CLOSE_ORDER_AGAIN_MS 1000
+
+/* Must be called often. */
+void close_order_tick(struct keeper *keeper, struct moment now);
+
+/* Sends the order to the group; false if that is impossible. */
+bool close_order_send(
+    struct database *database, const struct close_order *order);
+
+/* Returns true if this node's database may trust the other node's address.
+ * Otherwise orders that node to set the rules of local_access. */
+bool close_order_may_trust(struct database *database, uint32_t node);
+
+#endif

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/access/firewalld_nodes.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cpg/link/cmap_config.h"
+#include "gauss/files/small_file.h"
+#include "keeper/features/access/peer_host.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/connection.h"
+#include "lib/background_task.h"
+#include "lib/firewalld_sets.h"
+#include "lib/log.h"
+#include "lib/process.h"
+#include "lib/run.h"
+#include "lib/why.h"
+
+#define AGAIN_MS                                                               \
+	60000 /* a new link does not change connection_nodelist_hash() */
+#define SOON_MS    1000
+#define RELOAD_MS  3000 /* for Corosync to reload its configuration */
+#define COMMAND_MS 30000
+
+#define PCSD_DIRECTORY  "/var/lib/pcsd"
+#define KNOWN_HOSTS_MAX 65536
+
+#define ENTRIES_MAX (CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX)
+
+static const struct set {
+	int family;
+	const char *option, *file, *query;
+} sets[FIREWALLD_NODES_SETS] = {
+	{ AF_INET, "--ipset=" FIREWALLD_SET_IPV4,
+	    FIREWALLD_SET_FILE(FIREWALLD_SET_IPV4),
+	    "--query-rich-rule=" FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV4) },
+	{ AF_INET6, "--ipset=" FIREWALLD_SET_IPV6,
+	    FIREWALLD_SET_FILE(FIREWALLD_SET_IPV6),
+	    "--query-rich-rule=" FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV6) },
+};
+
+/* The functions up to update_firewalld() run in a child process. So does the
+ * test whether the sets exist, because the disk of /etc may hang. */
+
+static bool
+zone_command(const struct keeper *keeper, bool is_permanent, const char *option)
+{
+	const char *const argv[] = { "firewall-cmd", option,
+		is_permanent ? "--permanent" : NULL, NULL };
+	static struct run tool;
+
+	tool = (struct run){ .argv = argv,
+		.deadline = moment_after(moment_now(), COMMAND_MS) };
+	return run(&tool, &keeper->firewalld_nodes.outcome->left_open);
+}
+
+/* Returns the output as one line, or NULL. */
+static const char *
+ipset_command(const struct keeper *keeper, const struct set *set,
+    bool is_permanent, const char *option)
+{
+	const char *const argv[] = { "firewall-cmd", set->option, option,
+		is_permanent ? "--permanent" : NULL, NULL };
+	static struct run tool;
+
+	tool = (struct run){ .argv = argv,
+		.deadline = moment_after(moment_now(), COMMAND_MS) };
+	if (!run(&tool, &keeper->firewalld_nodes.outcome->why))
+		return NULL;
+	for (char *at = tool.output; (at = strchr(at, '\n')) != NULL;)
+		*at = ' ';
+	return tool.output;
+}
+
+/* verb is "add" or "remove". Skips an address that entries has. */
+static bool
+change_entry(const struct keeper *keeper, const struct set *set,
+    bool is_permanent, const char *verb, const struct address *address,
+    const char *entries)
+{
+	char host[INET6_ADDRSTRLEN], option[INET6_ADDRSTRLEN + 32];
+
+	if (address->family != set->family ||
+	    inet_ntop(set->family, address->bytes, host, sizeof(host)) ==
+		NULL ||
+	    peer_host_is_listed(entries, host))
+		return true;
+	snprintf(option, sizeof(option), "--%s-entry=%s", verb, host);
+	return ipset_command(keeper, set, is_permanent, option) != NULL;
+}
+
+/* Removes nothing while a node's name cannot be resolved, because its address
+ * would count as a stranger's. */
+static bool
+fill_set(const struct keeper *keeper, const struct set *set, bool is_permanent,
+    const struct config *cluster)
+{
+	static char entries[RUN_OUTPUT_MAX];
+	const char *output =
+	    ipset_command(keeper, set, is_permanent, "--get-entries");
+	struct address former[ENTRIES_MAX];
+	unsigned nformer;
+
+	if (output == NULL)
+		return false;
+	strcpy(entries, output);
+	nformer = peer_host_strangers(cluster, entries, former, ENTRIES_MAX);
+	for (unsigned i = 0; i < cluster->nnodes; i++) {
+		const struct config_node *node = &cluster->nodes[i];
+
+		if (node->naddresses == 0)
+			nformer = 0;
+		for (unsigned j = 0; j < node->naddresses; j++)
+			if (!change_entry(keeper, set, is_permanent, "add",
+				&node->addresses[j], entries))
+				return false;
+	}
+	for (unsigned i = 0; i < nformer; i++)
+		if (!change_entry(
+			keeper, set, is_permanent, "remove", &former[i], ""))
+			return false;
+	return true;
+}
+
+static bool
+read_cluster(const struct keeper *keeper, struct config *ret_cluster)
+{
+	return cmap_config_read_once(
+		   ret_cluster, &keeper->firewalld_nodes.outcome->why) &&
+	       ret_cluster->nnodes > 0 &&
+	       ret_cluster->nnodes <= CONFIG_NODES_MAX;
+}
+
+/* Changes the permanent configuration first, so that a reload of firewalld in
+ * between loses nothing. */
+static bool
+fill_sets(const struct keeper *keeper)
+{
+	static struct config cluster;
+	bool is_read = false;
+
+	for (unsigned i = 0; i < FIREWALLD_NODES_SETS; i++) {
+		struct config_node *filled =
+		    keeper->firewalld_nodes.outcome->filled[i];
+
+		if (access(sets[i].file, F_OK) != 0) {
+			memset(filled, 0, sizeof(cluster.nodes));
+			continue;
+		}
+		if (!is_read && !read_cluster(keeper, &cluster))
+			return false;
+		is_read = true;
+		if (memcmp(filled, cluster.nodes, sizeof(cluster.nodes)) == 0)
+			continue;
+		memset(filled, 0, sizeof(cluster.nodes));
+		if (!fill_set(keeper, &sets[i], true, &cluster) ||
+		    !fill_set(keeper, &sets[i], false, &cluster))
+			return false;
+		memcpy(filled, cluster.nodes, sizeof(cluster.nodes));
+	}
+	return true;
+}
+
+/* pcs may use another network than Corosync, which the sets would lock out. */
+static bool
+sets_admit_pcs(const struct keeper *keeper)
+{
+	static char text[KNOWN_HOSTS_MAX];
+	static struct config cluster;
+
+	if (read_cluster(keeper, &cluster) &&
+	    small_file_read(PCSD_DIRECTORY, "known-hosts", text, sizeof(text)) >
+		0 &&
+	    peer_host_quotes_all(&cluster, text))
+		return true;
+	return why_fail(&keeper->firewalld_nodes.outcome->left_open,
+	    "pcs does not know every node by one of Corosync's addresses: run pcs host auth with NODE addr=ADDRESS");
+}
+
+/* The order stays until both of firewalld's configurations are closed, so a
+ * failure is retried. */
+static bool
+close_service(const struct keeper *keeper)
+{
+	static const char remove[] = "--remove-service=" FIREWALLD_SERVICE;
+
+	if (!sets_admit_pcs(keeper))
+		return false;
+	for (unsigned i = 0; i < FIREWALLD_NODES_SETS; i++)
+		if (!zone_command(keeper, false, sets[i].query)) {
+			why_prefix(&keeper->firewalld_nodes.outcome->left_open,
+			    "firewalld does not confirm the nodes' rules, which gaussha prepare adds");
+			return false;
+		}
+	if (!zone_command(keeper, true, remove) ||
+	    !zone_command(keeper, false, remove))
+		return false;
+	(void)unlink(FIREWALLD_ORDER_FILE);
+	return true;
+}
+
+static bool
+update_firewalld(const void *subject)
+{
+	const struct keeper *keeper = subject;
+	const struct firewalld_nodes *state = &keeper->firewalld_nodes;
+
+	/* At the keeper's priority, firewall-cmd would delay Pacemaker's start
+	 * on a node with one processor. */
+	process_end_priority();
+	state->outcome->has_closed = false;
+	state->outcome->left_open.text[0] = '\0';
+	if (!fill_sets(keeper))
+		return false;
+	if (access(FIREWALLD_ORDER_FILE, F_OK) == 0)
+		state->outcome->has_closed = close_service(keeper);
+	return true;
+}
+
+static void
+on_updated(void *context)
+{
+	struct keeper *keeper = context;
+	struct firewalld_nodes *state = &keeper->firewalld_nodes;
+
+	if (!state->writer.is_done && !state->has_failed)
+		log_warning(
+		    "firewalld may keep nodes from the replication ports, because its set " FIREWALLD_SET_IPV4
+		    " cannot be filled: %s",
+		    state->outcome->why.text);
+	state->has_failed = !state->writer.is_done;
+	if (state->outcome->has_closed)
+		log_info(
+		    "firewalld now admits only the nodes to pcsd and Corosync");
+	else if (state->outcome->left_open.text[0] != '\0' &&
+		 !state->was_left_open)
+		log_warning("pcsd stays open to every host: %s",
+		    state->outcome->left_open.text);
+	state->was_left_open = state->outcome->left_open.text[0] != '\0';
+}
+
+void
+firewalld_nodes_tick(struct keeper *keeper, struct moment now)
+{
+	struct firewalld_nodes *state = &keeper->firewalld_nodes;
+	uint32_t nodes = connection_nodelist_hash(keeper);
+	bool is_new;
+
+	if (nodes == 0 || background_task_is_under_way(&state->writer))
+		return;
+	if (nodes != state->nodes) {
+		state->nodes = nodes;
+		state->changed_at = now;
+	}
+	is_new =
+	    moment_between_ms(state->changed_at, state->tried_at) < RELOAD_MS;
+	if (moment_between_ms(state->tried_at, now) <
+	    (is_new ? SOON_MS : AGAIN_MS))
+		return;
+	state->outcome = keeper->io->background_task_share(
+	    state->outcome, sizeof(*state->outcome));
+	if (state->outcome == NULL)
+		return;
+	state->tried_at = now;
+	state->writer.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &state->writer, update_firewalld, keeper, on_updated, keeper);
+}

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * peer_entries.h - adds the nodes that join the cluster to replconninfo and
+ * pg_hba.conf of this node's databases, and removes those that leave it.
+ *
+ * Their addresses are those in Corosync's configuration. Other entries are left
+ * alone, and so is a database in lite mode. A node is added only after it has
+ * reported the rules of local_access.
+ */
+#ifndef KEEPER_FEATURES_ACCESS_PEER_ENTRIES_H
+#define KEEPER_FEATURES_ACCESS_PEER_ENTRIES_H
+
+#include <stdbool.h>
+
+#include "cpg/link/config.h"
+#include "keeper/features/access/peer_host.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/store/store.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct database;
+struct keeper;
+struct new_peer_message;
+struct request;
+struct why;
+
+/* Identifies the results of writes of the file. A failed write is not repeated
+ * before the next change. */
+#define PEER_ENTRIES_TAG (ACCESS_FILTER_TAG + 1)
+
+#define REMOVED_HOSTS_MAX (2 * CONFIG_NODES_MAX)
+
+/* What has become of the entries for a removed address. */
+enum entry_state {
+	ENTRY_UNKNOWN,
+	ENTRY_RETAINED, /* it is the last one, and goes when there is another */
+	ENTRY_REMOVED,
+};
+
+/* The removal of an address from the files of one database. */
+struct entry_removal {
+	enum entry_state state;
+	uint32_t request; /* to the worker, not yet confirmed; 0: none */
+	enum entry_state outcome; /* the state if that request succeeds */
+	struct moment at;         /* of that request */
+};
+
+/* An address of a node that has left the cluster. Its entries are removed once,
+ * because it may return as a standby outside of the cluster. */
+struct removed_host {
+	char host[PEER_HOST_MAX];
+	struct entry_removal entries[DATABASES_MAX];
+};
+
+/* The last change of a database. */
+struct entry_change {
+	struct moment at;
+	char names[2 * PEER_HOST_MAX]; /* as in the worker's request */
+};
+
+/* The state of peer_entries.c. */
+struct peer_entries {
+	struct background_task reader;
+	struct config *page; /* shared with the reader */
+	struct config cluster;
+	struct moment read_at; /* 0: never */
+	uint32_t nodes;        /* connection_nodelist_hash() */
+	struct moment changed_at;
+	bool is_current; /* cluster has these nodes */
+	struct removed_host removed[REMOVED_HOSTS_MAX];
+	unsigned nremoved;
+	struct entry_change last[DATABASES_MAX];
+	char stored[STORE_BYTES_MAX + 1]; /* the file's content */
+};
+
+/* Reads the addresses that the last keeper knew, so that a node is also removed
+ * if it left the cluster while no keeper ran here. */
+void peer_entries_start(struct keeper *keeper);
+
+/* Must be called often. */
+void peer_entries_tick(struct keeper *keeper, struct moment now);
+
+/* True if replconninfo has only the entry of a removed node, which pg_hba.conf
+ * no longer trusts. */
+bool peer_entries_are_retained(const struct database *database);
+
+/* True while this node and the primary are about to add each other to
+ * replconninfo. A rebuild would fail until then. */
+bool peer_entries_awaits(
+    const struct database *database, uint32_t primary, struct moment now);
+
+/*
+ * After a node was replaced, the keepers change its address in each database's
+ * configuration.
+ */
+
+/* Sends the old address, request->node, and the new one, request->address, to
+ * all keepers. Returns false with the reason if it fails. */
+bool peer_readdress_request(
+    struct database *database, const struct request *request, struct why *why);
+
+void peer_readdress_on_message(struct database *database,
+    const struct new_peer_message *message, struct moment now);
+
+#endif

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * peer_host.h - finds the addresses of nodes that replconninfo lacks. Pure.
+ */
+#ifndef KEEPER_FEATURES_ACCESS_PEER_HOST_H
+#define KEEPER_FEATURES_ACCESS_PEER_HOST_H
+
+#include <stdbool.h>
+
+#include "cpg/link/config.h"
+
+#define PEER_HOST_MAX 64
+
+/* Returns the number of hosts in the list, which are separated by blanks. */
+unsigned peer_host_count(const char *list);
+
+/* Returns true if the list has the host. */
+bool peer_host_is_listed(const char *list, const char *host);
+
+/*
+ * Finds the address by which this node's database reaches the other node: the
+ * one on that link of Corosync on which this node has own_host, the localhost
+ * of its replconninfo. Returns false if there is none, or if one of the node's
+ * addresses or its name is in peers, the hosts of replconninfo.
+ */
+bool peer_host_find(const struct config *cluster, uint32_t node,
+    const char *own_host, const char *peers, char ret_host[PEER_HOST_MAX]);
+
+/* Returns true if a node of the cluster has this address or name. */
+bool peer_host_is_member(const struct config *cluster, const char *host);
+
+/* Returns true if the list has a host that is no member, and copies the first
+ * one. */
+bool peer_host_find_stranger(const struct config *cluster, const char *list,
+    char ret_host[PEER_HOST_MAX]);
+
+/* Returns true if the list has an address or the name of every other node. */
+bool peer_host_lists_all(const struct config *cluster, const char *list);
+
+/* Returns true if the text has an IP address of every node between double
+ * quotes, as pcsd's file known-hosts may. */
+bool peer_host_quotes_all(const struct config *cluster, const char *text);
+
+/* Copies the list's addresses that no node has, at most max. Skips names.
+ * Returns their number. */
+unsigned peer_host_strangers(const struct config *cluster, const char *list,
+    struct address *ret_addresses, unsigned max);
+
+#endif

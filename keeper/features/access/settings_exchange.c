@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/access/settings_exchange.h"
+
+#include "gauss/files/primary_settings.h"
+#include "keeper/database.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/message_code.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
+#include "lib/wire.h"
+
+static void
+put_piece(struct wire_out *out, const struct settings_piece *piece)
+{
+	size_t block = wire_begin_block(out);
+
+	wire_put(out, piece->kind, 1);
+	wire_put(out, piece->offset, 4);
+	wire_put(out, piece->nconf, 4);
+	wire_put(out, piece->nhba, 4);
+	wire_put(out, piece->mark, 4);
+	wire_put_text(out, piece->text);
+	wire_end_block(out, block);
+}
+
+static bool
+get_piece(struct wire_in *in, struct settings_piece *ret_piece)
+{
+	struct wire_in block;
+
+	*ret_piece = (struct settings_piece){ .kind = PIECE_NONE };
+	if (!wire_get_block(in, &block))
+		return true;
+	ret_piece->kind =
+	    (enum piece_kind)wire_get_upto(&block, 1, PIECE_REFUSED);
+	ret_piece->offset = (uint32_t)wire_get(&block, 4);
+	ret_piece->nconf = (uint32_t)wire_get(&block, 4);
+	ret_piece->nhba = (uint32_t)wire_get(&block, 4);
+	ret_piece->mark = (uint32_t)wire_get(&block, 4);
+	wire_get_text(&block, ret_piece->text, sizeof(ret_piece->text));
+	return wire_is_read(&block);
+}
+
+size_t
+settings_code_put(unsigned char *buf, size_t size, const char *database,
+    const struct primary_settings *settings)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, MESSAGE_CODE_SETTINGS, database);
+
+	wire_put_text(&out, settings->owner);
+	wire_put_text(&out, settings->version);
+	wire_put_text(&out, settings->conf);
+	wire_put_text(&out, settings->hba);
+	if (settings->piece.kind != PIECE_NONE)
+		put_piece(&out, &settings->piece);
+	return wire_end(&out);
+}
+
+bool
+settings_code_get(
+    const struct wire_packet *packet, struct primary_settings *ret_settings)
+{
+	struct wire_in in = packet->in;
+
+	if (packet->kind != MESSAGE_CODE_SETTINGS)
+		return false;
+	wire_get_text(&in, ret_settings->owner, sizeof(ret_settings->owner));
+	wire_get_text(
+	    &in, ret_settings->version, sizeof(ret_settings->version));
+	wire_get_text(&in, ret_settings->conf, sizeof(ret_settings->conf));
+	wire_get_text(&in, ret_settings->hba, sizeof(ret_settings->hba));
+	return wire_is_read(&in) && get_piece(&in, &ret_settings->piece);
+}
+
+static bool
+send_settings(
+    struct database *database, const struct primary_settings *settings)
+{
+	static unsigned char buf[MESSAGE_CODE_MAX];
+	size_t n =
+	    settings_code_put(buf, sizeof(buf), database->name, settings);
+
+	return n > 0 && connection_send(database->keeper, buf, n);
+}
+
+/* Settings are ignored if they were requested or received longer ago, because
+ * they may have changed. */
+#define FRESH_MS 5000
+
+static bool
+read_settings(const void *subject)
+{
+	const struct database *database = subject;
+	const struct settings_exchange *exchange =
+	    &database->keeper->settings_exchange;
+
+	return primary_settings_read(database->name,
+	    database->registration.datadir, database->registration.gausshome,
+	    exchange->offset, exchange->page);
+}
+
+static void
+on_settings_read(void *context)
+{
+	struct database *database = context;
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+	const struct settings_piece *piece = &exchange->page->piece;
+	bool is_sendable;
+
+	if (!exchange->reader.is_done || !observer_sees_primary(database))
+		return;
+	is_sendable = piece->kind == PIECE_NONE || exchange->accepts_pieces;
+	if ((is_sendable && !send_settings(database, exchange->page)) ||
+	    exchange->is_logged)
+		return;
+	exchange->is_logged = true;
+	if (piece->kind == PIECE_REFUSED)
+		log_warning("%s: a node without data gets no settings: %.100s",
+		    database->name, piece->text);
+	else if (!is_sendable)
+		log_warning(
+		    "%s: a node without data gets no settings: they are too large for its release of GaussHA, so upgrade it",
+		    database->name);
+	else
+		log_info("%s: a node without data was sent the settings",
+		    database->name);
+}
+
+static void
+send_own_settings(
+    struct database *database, const struct settings_piece *wanted)
+{
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+
+	exchange->page = keeper->io->background_task_share(
+	    exchange->page, sizeof(*exchange->page));
+	if (exchange->page == NULL ||
+	    background_task_is_under_way(&exchange->reader) ||
+	    !observer_sees_primary(database))
+		return;
+	exchange->accepts_pieces = wanted->kind == PIECE_WANTED;
+	exchange->offset = wanted->offset;
+	exchange->reader.may_be_left = true;
+	keeper->io->background_task_begin(&exchange->reader, read_settings,
+	    database, on_settings_read, database);
+}
+
+static void
+note_requester(
+    const struct database *database, uint32_t node, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+	struct settings_requester *slot = &exchange->requesters[0];
+
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++) {
+		struct settings_requester *one = &exchange->requesters[i];
+
+		if (one->node == node && one->database == database) {
+			slot = one;
+			break;
+		}
+		if (moment_between_ms(one->at, slot->at) > 0)
+			slot = one;
+	}
+	exchange->is_logged &= slot->node == node &&
+			       slot->database == database &&
+			       moment_between_ms(slot->at, now) < FRESH_MS;
+	*slot = (struct settings_requester){ node, database, now };
+}
+
+bool
+settings_exchange_is_asked(
+    const struct database *database, uint32_t node, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
+		if (exchange->requesters[i].node == node &&
+		    exchange->requesters[i].database == database)
+			return moment_between_ms(
+				   exchange->requesters[i].at, now) < FRESH_MS;
+	return false;
+}
+
+/* All nodes receive the pieces that any node has requested. */
+static bool
+is_for_offset(const struct primary_settings *answer, uint32_t offset)
+{
+	return answer->piece.kind != PIECE_TEXT ||
+	       answer->piece.offset == offset;
+}
+
+const struct primary_settings *
+settings_exchange_ask(
+    struct database *database, uint32_t offset, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+	static struct primary_settings question;
+
+	if (exchange->received_for == database &&
+	    is_for_offset(&exchange->received, offset) &&
+	    moment_between_ms(exchange->received_at, now) < FRESH_MS) {
+		exchange->received_for = NULL;
+		return &exchange->received;
+	}
+	exchange->asked_at = now;
+	exchange->asked_offset = offset;
+	question.piece.kind = PIECE_WANTED;
+	question.piece.offset = offset;
+	(void)send_settings(database, &question);
+	return NULL;
+}
+
+void
+settings_exchange_on_message(struct database *database, uint32_t sender,
+    const struct primary_settings *settings, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct settings_exchange *exchange = &keeper->settings_exchange;
+
+	if (settings->owner[0] == '\0') {
+		if (!close_order_may_trust(database, sender))
+			return;
+		note_requester(database, sender, now);
+		send_own_settings(database, &settings->piece);
+		return;
+	}
+	if (!moment_is_set(exchange->asked_at) ||
+	    !is_for_offset(settings, exchange->asked_offset) ||
+	    moment_between_ms(exchange->asked_at, now) >= FRESH_MS)
+		return;
+	exchange->received = *settings;
+	exchange->received_for = database;
+	exchange->received_at = now;
+}

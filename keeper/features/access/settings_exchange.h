@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * settings_exchange.h - sends the settings of the primary to a node on which
+ * the database has never run.
+ */
+#ifndef KEEPER_FEATURES_ACCESS_SETTINGS_EXCHANGE_H
+#define KEEPER_FEATURES_ACCESS_SETTINGS_EXCHANGE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "cpg/partition.h"
+#include "gauss/files/primary_settings.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct database;
+struct primary_settings;
+struct wire_packet;
+
+/*
+ * Requests and settings are sent in the same kind of packet.
+ */
+
+/* Returns the packet's size, or 0 if it does not fit. Settings with an empty
+ * owner are a request for the primary's. */
+size_t settings_code_put(unsigned char *buf, size_t size, const char *database,
+    const struct primary_settings *settings);
+
+/* Returns false if the packet is of another kind or invalid. */
+bool settings_code_get(
+    const struct wire_packet *packet, struct primary_settings *ret_settings);
+
+/* Has room for one database. Requests are repeated, so the others are answered
+ * later. */
+struct settings_requester {
+	uint32_t node; /* 0: slot not in use */
+	const struct database *database;
+	struct moment at;
+};
+
+/* The state of settings_exchange.c. */
+struct settings_exchange {
+	struct settings_requester requesters[PARTITION_NODES_MAX];
+	bool is_logged; /* that these requesters were answered */
+	struct background_task reader;
+	struct primary_settings *page; /* shared with the reader */
+	uint32_t offset;               /* of the request that it answers */
+	bool accepts_pieces;           /* that request's sender */
+	struct primary_settings received;
+	const struct database *received_for;
+	struct moment asked_at, received_at;
+	uint32_t asked_offset;
+};
+
+/* Returns the answer for this offset (primary_settings.h) once when the
+ * primary's keeper has sent it, otherwise NULL. Each other call requests it
+ * again. */
+const struct primary_settings *settings_exchange_ask(
+    struct database *database, uint32_t offset, struct moment now);
+
+/* Handles both messages: a request, which only the primary's node answers, and
+ * the answer. A request is ignored until its sender has the rules of
+ * local_access. */
+void settings_exchange_on_message(struct database *database, uint32_t sender,
+    const struct primary_settings *settings, struct moment now);
+
+/* Returns true if the node has requested the settings within the last
+ * seconds. */
+bool settings_exchange_is_asked(
+    const struct database *database, uint32_t node, struct moment now);
+
+#endif

@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/cib/maintenance.h"
+
+#include <string.h>
+
+#include "keeper/core/record/record_update.h"
+#include "keeper/features/cib/snapshot.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "lib/log.h"
+
+/* If the record differs from Pacemaker's mode for longer, the administrator is
+ * informed. */
+#define FOLLOWS_MS 1000
+
+bool
+decide_maintenance_differs(const struct maintenance_facts *facts)
+{
+	if (facts->seen == MAINTENANCE_ON)
+		return !facts->is_ordered &&
+		       facts->primary != MAINTENANCE_PRIMARY_NONE;
+	return facts->seen == MAINTENANCE_OFF && facts->is_ordered;
+}
+
+static bool
+may_end(const struct maintenance_facts *facts)
+{
+	switch (facts->primary) {
+	case MAINTENANCE_PRIMARY_NONE:
+	case MAINTENANCE_PRIMARY_SAFE:
+		return true;
+	case MAINTENANCE_PRIMARY_UNSURE:
+	case MAINTENANCE_PRIMARY_JOINING:
+	case MAINTENANCE_PRIMARY_BESIDE:
+		break;
+	case MAINTENANCE_PRIMARY_AWAY:
+		return facts->away_ms >= MAINTENANCE_GONE_MS;
+	}
+	return false;
+}
+
+enum maintenance_verdict
+decide_maintenance(const struct maintenance_facts *facts)
+{
+	if (!facts->is_active)
+		return MAINTENANCE_NOTHING;
+	if (decide_maintenance_differs(facts) &&
+	    facts->differs_ms >= (int64_t)facts->nbefore * MAINTENANCE_TURN_MS)
+		return facts->seen == MAINTENANCE_ON ? MAINTENANCE_ORDERS
+						     : MAINTENANCE_WITHDRAWS;
+	if (facts->next == PAUSE_STAYS ||
+	    (facts->next == PAUSE_ENDS && !may_end(facts)))
+		return MAINTENANCE_NOTHING;
+	return MAINTENANCE_ADVANCES;
+}
+
+void
+decide_maintenance_why(
+    const struct maintenance_facts *facts, struct why *ret_why)
+{
+	why_set(ret_why, "%s", "");
+	if (facts->seen == MAINTENANCE_ON && facts->differs_ms >= FOLLOWS_MS &&
+	    decide_maintenance_differs(facts))
+		why_set(ret_why,
+		    "Pacemaker is in maintenance, but the keepers have not agreed on a pause: if the cluster is stopped on %.64s, its database is stopped",
+		    facts->node);
+	else if (facts->is_ordered && facts->next == PAUSE_STAYS)
+		why_set(ret_why,
+		    "Pacemaker is in maintenance: the database runs on if the cluster is stopped");
+	else if (facts->next == PAUSE_ENDS &&
+		 facts->primary == MAINTENANCE_PRIMARY_BESIDE)
+		why_set(ret_why,
+		    "promotions stay paused, because %.64s serves without the cluster: type pcs cluster start %.64s",
+		    facts->node, facts->node);
+}
+
+#define AGAIN_MS   10000
+#define JOINING_MS 1000
+
+static const char *
+name_of_primary(const struct database *database)
+{
+	uint32_t node = view_last_record(&database->view)->primary.node;
+
+	return node == 0 ? "" : peers_name(&database->peers, node);
+}
+
+/*
+ * The last read suffices to order a pause, so that a series of changes does not
+ * delay it. To withdraw one, the snapshot must be current and newer than the
+ * pause: another keeper may have seen the change first.
+ */
+static enum maintenance
+find_mode(unsigned i, const struct database *database)
+{
+	const struct keeper *keeper = database->keeper;
+	const struct snapshot_status *status = snapshot_latest_status(keeper);
+	enum maintenance mode = snapshot_maintenance(
+	    status, database->name, name_of_primary(database));
+
+	if (mode == MAINTENANCE_OFF &&
+	    snapshot_current_status(
+		keeper, keeper->maintenance.unpaused_at[i]) == NULL)
+		return MAINTENANCE_UNKNOWN;
+	return mode;
+}
+
+/* Pacemaker is read regularly during a pause, and while it does not know a
+ * running database. */
+static void
+want_mode(unsigned i, const struct database *database, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct moment *unpaused_at = &keeper->maintenance.unpaused_at[i];
+	struct moment since = moment_after(now, -AGAIN_MS);
+
+	if (pause_is_ordered(
+		view_last_record(&database->view), PAUSE_BY_MAINTENANCE)) {
+		snapshot_want(
+		    keeper, SNAPSHOT_STATUS, moment_later(*unpaused_at, since));
+		return;
+	}
+	*unpaused_at = now;
+	if (database->is_registered &&
+	    snapshot_maintenance(snapshot_latest_status(keeper), database->name,
+		"") == MAINTENANCE_UNKNOWN)
+		snapshot_want(keeper, SNAPSHOT_STATUS, since);
+}
+
+static bool
+is_joining(unsigned i, const struct database *database, struct moment now)
+{
+	const struct keeper *keeper = database->keeper;
+	struct moment outside_at = keeper->maintenance.outside_at[i];
+
+	return moment_is_recent(outside_at, MAINTENANCE_JOIN_MS, now) &&
+	       !snapshot_is_online(snapshot_current_status(keeper, outside_at),
+		   name_of_primary(database));
+}
+
+static enum maintenance_primary
+find_primary(unsigned i, const struct database *database, struct moment now)
+{
+	uint32_t node = view_last_record(&database->view)->primary.node;
+	const struct report *report = peers_find(&database->peers, node, now);
+
+	if (node == 0)
+		return MAINTENANCE_PRIMARY_NONE;
+	if (report != NULL &&
+	    (!report->running ||
+		(report->answered && !report_is_primary(report))))
+		return MAINTENANCE_PRIMARY_SAFE;
+	if (report != NULL && report->leased)
+		return is_joining(i, database, now)
+			   ? MAINTENANCE_PRIMARY_JOINING
+			   : MAINTENANCE_PRIMARY_SAFE;
+	if (report != NULL || decide_view_has(&database->view.group, node))
+		return MAINTENANCE_PRIMARY_UNSURE;
+	return links_serves_beside(database->keeper, node)
+		   ? MAINTENANCE_PRIMARY_BESIDE
+		   : MAINTENANCE_PRIMARY_AWAY;
+}
+
+static unsigned
+count_before(const struct database *database)
+{
+	const struct partition_group *group = &database->view.group;
+	unsigned n = 0;
+
+	while (n < group->nnodes && group->nodes[n] != database->self)
+		n++;
+	return n;
+}
+
+static struct maintenance_facts
+gather_facts(unsigned i, const struct database *database, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct maintenance_watch *maintenance = &keeper->maintenance;
+	const struct record *record = view_last_record(&database->view);
+
+	return (struct maintenance_facts){
+		.seen = find_mode(i, database),
+		.is_active = view_record(&database->view) != NULL,
+		.is_ordered = pause_is_ordered(record, PAUSE_BY_MAINTENANCE),
+		.next = pause_next(record),
+		.primary = find_primary(i, database, now),
+		.node = name_of_primary(database),
+		.away_ms = moment_between_ms(maintenance->alive_at[i], now),
+		.differs_ms = moment_between_ms(maintenance->agreed[i], now),
+		.nbefore = count_before(database),
+	};
+}
+
+static void
+update_pause(struct database *database, enum maintenance_verdict verdict)
+{
+	static struct record next;
+
+	if (verdict == MAINTENANCE_NOTHING)
+		return;
+	next = *view_record(&database->view);
+	if (verdict == MAINTENANCE_ADVANCES) {
+		pause_advance(&next);
+	} else {
+		log_info(
+		    verdict == MAINTENANCE_ORDERS
+			? "%s: Pacemaker is in maintenance: promotions are paused"
+			: "%s: Pacemaker has ended its maintenance",
+		    database->name);
+		pause_order(
+		    &next, PAUSE_BY_MAINTENANCE, verdict == MAINTENANCE_ORDERS);
+	}
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
+}
+
+void
+maintenance_tick(struct keeper *keeper, struct moment now)
+{
+	struct database *database;
+
+	for (unsigned i = 0; (database = databases_at(keeper, i)) != NULL;
+	     i++) {
+		struct maintenance_facts facts;
+
+		want_mode(i, database, now);
+		facts = gather_facts(i, database, now);
+		if (!decide_maintenance_differs(&facts))
+			keeper->maintenance.agreed[i] = now;
+		if (facts.primary != MAINTENANCE_PRIMARY_AWAY)
+			keeper->maintenance.alive_at[i] = now;
+		if (!facts.is_active ||
+		    facts.primary == MAINTENANCE_PRIMARY_AWAY ||
+		    facts.primary == MAINTENANCE_PRIMARY_BESIDE)
+			keeper->maintenance.outside_at[i] = now;
+		if (facts.primary == MAINTENANCE_PRIMARY_JOINING &&
+		    facts.next == PAUSE_ENDS)
+			snapshot_want(keeper, SNAPSHOT_STATUS,
+			    moment_after(now, -JOINING_MS));
+		facts = gather_facts(i, database, now);
+		update_pause(database, decide_maintenance(&facts));
+	}
+}
+
+void
+maintenance_why(
+    const struct database *database, struct moment now, struct why *ret_why)
+{
+	unsigned i = 0;
+	struct maintenance_facts facts;
+
+	while (databases_at(database->keeper, i) != database)
+		i++;
+	facts = gather_facts(i, database, now);
+	decide_maintenance_why(&facts, ret_why);
+}
+
+void
+maintenance_init(struct keeper *keeper, struct moment now)
+{
+	struct maintenance_watch *maintenance = &keeper->maintenance;
+
+	memset(maintenance, 0, sizeof(*maintenance));
+	for (unsigned i = 0; i < DATABASES_MAX; i++)
+		maintenance->agreed[i] = maintenance->alive_at[i] = now;
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * monitor_watch.h - detects when Pacemaker has stopped monitoring this node's
+ * database, and restarts the monitor of a standby.
+ */
+#ifndef KEEPER_FEATURES_CIB_MONITOR_WATCH_H
+#define KEEPER_FEATURES_CIB_MONITOR_WATCH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct database;
+struct why;
+
+/*
+ * Has Pacemaker stopped monitoring the database of this node?
+ *
+ * Pacemaker considers a recurring monitor active as long as the CIB has its
+ * last result. If the executor has dropped the operation, only the next start
+ * of the database or a refresh of the resource starts the monitor again. On a
+ * primary, a refresh would also restart the clients' address, so it is left to
+ * the administrator.
+ */
+
+/* A monitor is lost if there was none for two intervals and this time, which is
+ * longer than a monitor takes before it times out. */
+#define LOST_MONITOR_LEAST_MS 60000
+/* The same while the interval is unknown, because this keeper has seen no
+ * monitor yet. */
+#define LOST_MONITOR_UNKNOWN_MS 900000
+/* Pacemaker starts the monitors again a moment after maintenance has ended. */
+#define LOST_MONITOR_CONFIRMED_MS 10000
+
+struct lost_monitor_facts {
+	/* Since the last monitor, or since the first one was expected. */
+	int64_t since_ms;
+	/* Since Pacemaker was first seen to be in charge of the database
+	 * without a monitor; 0: not yet. */
+	int64_t managed_ms;
+	unsigned interval_s;         /* of the last monitor; 0: unknown */
+	bool is_standby, is_primary; /* the role of the database on this node */
+	bool has_primary;   /* if there is none, a failover may be running */
+	bool was_refreshed; /* since the last monitor */
+};
+
+enum lost_monitor {
+	LOST_MONITOR_NOT,
+	LOST_MONITOR_SUSPECTED, /* nothing is done yet */
+	LOST_MONITOR_REPORTED,  /* to the administrator */
+	LOST_MONITOR_REFRESHED,
+};
+
+enum lost_monitor decide_lost_monitor(const struct lost_monitor_facts *facts);
+
+struct monitor_watch {
+	unsigned interval_s; /* of the last monitor; 0: unknown */
+	/* The last monitor, or the time from which one is expected. */
+	struct moment since;
+	/* When Pacemaker was first seen to be in charge of the database since
+	 * then; 0: not yet. */
+	struct moment managed_since;
+	struct moment ticked_at;  /* when monitor_watch_tick() last ran */
+	struct moment queried_at; /* a snapshot was ordered */
+	bool is_querying;         /* it has not arrived yet */
+	bool was_refreshed;       /* since the last monitor */
+	bool is_lost; /* Pacemaker should run the monitor but does not */
+	struct background_task tool;
+};
+
+/* A recurring monitor has registered the database. */
+void monitor_watch_on_monitor(
+    struct database *database, unsigned interval_s, struct moment now);
+
+/* Must be called often. */
+void monitor_watch_tick(struct database *database, struct moment now);
+
+/* Sets ret_why to the problem, or to "" while the database is monitored. */
+void monitor_watch_why(
+    const struct database *database, struct moment now, struct why *ret_why);
+
+#endif

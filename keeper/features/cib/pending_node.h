@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * pending_node.h - corrects the CIB if it has nodes as "pending" although
+ * they have joined the DC.
+ *
+ * When two partitions merge, the last update of the DC that loses the election
+ * may arrive after those of the winner. It has expected="down" for the nodes
+ * that the loser has never seen. Pacemaker then runs no action on these nodes,
+ * and fails nothing over from them, until the membership changes again.
+ */
+#ifndef KEEPER_FEATURES_CIB_PENDING_NODE_H
+#define KEEPER_FEATURES_CIB_PENDING_NODE_H
+
+#include <stdint.h>
+
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct keeper;
+struct partition_group;
+
+/* The CIB is read a few times after a change of the membership, which was
+ * changed_ms ago. Returns how long after the change the latest of these reads
+ * was due, or 0 before the first. */
+int64_t decide_pending_node_read_ms(int64_t changed_ms);
+
+/* The state of pending_node.c. */
+struct pending_node {
+	struct background_task task;
+	/* The last change of the membership, or the end of the last task. */
+	struct moment changed_at;
+};
+
+void pending_node_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now);
+
+/* Must be called often. */
+void pending_node_tick(struct keeper *keeper, struct moment now);
+
+#endif

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/cib/snapshot.h"
+
+#include <stddef.h>
+
+#include "keeper/core/promotion/activity.h"
+#include "keeper/features/cib/cib_watch.h"
+#include "keeper/keeper.h"
+#include "ocf/xpath.h"
+
+#define TOOL_MS      5000
+#define SOON_MS      200    /* combines several changes in a row */
+#define FAILED_MS    10000  /* after a failure, unless a change follows */
+#define UNWATCHED_MS 10000  /* while changes cannot be watched */
+#define AGAIN_MS     300000 /* in case a change was missed */
+
+void
+snapshot_want(
+    struct keeper *keeper, enum snapshot_part part, struct moment since)
+{
+	struct snapshot_reader *reader = &keeper->snapshot_reader;
+
+	reader->parts[part].is_wanted = true;
+	reader->parts[part].wanted_since =
+	    moment_later(reader->parts[part].wanted_since, since);
+}
+
+static const struct snapshot_read *
+last_read(const struct keeper *keeper, enum snapshot_part part)
+{
+	return &keeper->snapshot_reader.parts[part].ended;
+}
+
+bool
+snapshot_is_pending(
+    const struct keeper *keeper, enum snapshot_part part, struct moment since)
+{
+	const struct snapshot_read *last = last_read(keeper, part);
+
+	return !moment_is_set(last->begun_at) ||
+	       moment_between_ms(since, last->begun_at) < 0 ||
+	       last->changes != cib_watch_count(keeper);
+}
+
+static bool
+is_current(
+    const struct keeper *keeper, enum snapshot_part part, struct moment since)
+{
+	return !snapshot_is_pending(keeper, part, since) &&
+	       !last_read(keeper, part)->has_failed;
+}
+
+const struct snapshot_cib *
+snapshot_current_cib(const struct keeper *keeper, struct moment since)
+{
+	return is_current(keeper, SNAPSHOT_CIB, since)
+		   ? snapshot_known_cib(keeper)
+		   : NULL;
+}
+
+const struct snapshot_status *
+snapshot_current_status(const struct keeper *keeper, struct moment since)
+{
+	return is_current(keeper, SNAPSHOT_STATUS, since)
+		   ? snapshot_latest_status(keeper)
+		   : NULL;
+}
+
+const struct snapshot_status *
+snapshot_latest_status(const struct keeper *keeper)
+{
+	const struct snapshot *last = &keeper->snapshot_reader.last;
+
+	return last->has[SNAPSHOT_STATUS] &&
+		       !last_read(keeper, SNAPSHOT_STATUS)->has_failed
+		   ? &last->status
+		   : NULL;
+}
+
+const struct snapshot_cib *
+snapshot_known_cib(const struct keeper *keeper)
+{
+	const struct snapshot *last = &keeper->snapshot_reader.last;
+
+	return last->has[SNAPSHOT_CIB] ? &last->cib : NULL;
+}
+
+const char *
+snapshot_property(const struct keeper *keeper, const char *name)
+{
+	return snapshot_find_property(snapshot_known_cib(keeper), name);
+}
+
+/* Runs in the child process. */
+static bool
+read_parts(const void *subject)
+{
+	static const char *const crm_mon[] = { "crm_mon", "--one-shot",
+		"--include=none,dc,nodes,resources", "--output-as=xml", NULL };
+	static const char *const cibadmin[] = { "cibadmin", "--query", NULL };
+	const struct snapshot_reader *reader = subject;
+	struct snapshot *page = reader->page;
+
+	page->has[SNAPSHOT_STATUS] =
+	    reader->parts[SNAPSHOT_STATUS].is_running &&
+	    snapshot_parse_status(
+		xpath_run(crm_mon, moment_after(moment_now(), TOOL_MS)),
+		&page->status);
+	page->has[SNAPSHOT_CIB] =
+	    reader->parts[SNAPSHOT_CIB].is_running &&
+	    snapshot_parse_cib(
+		xpath_run(cibadmin, moment_after(moment_now(), TOOL_MS)),
+		&page->cib);
+	return true;
+}
+
+/* Returns true if the child has read the part. */
+static bool
+end_read(struct snapshot_reader *reader, enum snapshot_part part)
+{
+	bool is_read = reader->task.is_done && reader->page->has[part];
+
+	if (!reader->parts[part].is_running)
+		return false;
+	reader->parts[part].ended = reader->running;
+	reader->parts[part].ended.has_failed = !is_read;
+	reader->last.has[part] |= is_read;
+	return is_read;
+}
+
+/* Maintenance does not wait for the next tick, because the administrator's next
+ * command may stop the cluster. */
+static void
+on_parts_read(void *context)
+{
+	struct keeper *keeper = context;
+	struct snapshot_reader *reader = &keeper->snapshot_reader;
+
+	if (end_read(reader, SNAPSHOT_CIB))
+		reader->last.cib = reader->page->cib;
+	if (end_read(reader, SNAPSHOT_STATUS)) {
+		reader->last.status = reader->page->status;
+		maintenance_tick(keeper, keeper_now(keeper));
+	}
+}
+
+/* No reader of the CIB is urgent, so it does not compete with a promotion. */
+static bool
+is_due(const struct keeper *keeper, enum snapshot_part part, struct moment now)
+{
+	const struct snapshot_reader *reader = &keeper->snapshot_reader;
+	const struct snapshot_read *last = last_read(keeper, part);
+
+	if (!reader->parts[part].is_wanted ||
+	    (part == SNAPSHOT_CIB && activity_any_is_promoting(keeper)))
+		return false;
+	if (last->has_failed && last->changes == cib_watch_count(keeper))
+		return moment_is_due(last->begun_at, FAILED_MS, now);
+	return snapshot_is_pending(
+	    keeper, part, reader->parts[part].wanted_since);
+}
+
+/* Joining the other nodes need not change the configuration, so the watch does
+ * not report it. */
+static void
+follow_changes(struct keeper *keeper, struct moment now)
+{
+	struct snapshot_reader *reader = &keeper->snapshot_reader;
+	const struct snapshot_cib *cib = snapshot_known_cib(keeper);
+	struct moment since;
+
+	if (!moment_is_recent(reader->watched_at, UNWATCHED_MS, now)) {
+		reader->watched_at = now;
+		cib_watch_start(keeper);
+	}
+	if (keeper->databases.n == 0)
+		return;
+	since = moment_after(
+	    now, keeper->cib_watch.is_open && cib != NULL && cib->has_joined
+		     ? -AGAIN_MS
+		     : -UNWATCHED_MS);
+	snapshot_want(keeper, SNAPSHOT_STATUS, since);
+	snapshot_want(keeper, SNAPSHOT_CIB, since);
+}
+
+void
+snapshot_tick(struct keeper *keeper, struct moment now)
+{
+	struct snapshot_reader *reader = &keeper->snapshot_reader;
+	bool is_any_due = false;
+
+	follow_changes(keeper, now);
+	if (background_task_is_under_way(&reader->task) ||
+	    moment_is_recent(reader->running.begun_at, SOON_MS, now))
+		return;
+	for (enum snapshot_part part = 0; part < SNAPSHOT_PARTS; part++) {
+		reader->parts[part].is_running = is_due(keeper, part, now);
+		is_any_due |= reader->parts[part].is_running;
+	}
+	if (!is_any_due)
+		return;
+	reader->page = keeper->io->background_task_share(
+	    reader->page, sizeof(*reader->page));
+	if (reader->page == NULL)
+		return;
+	reader->running = (struct snapshot_read){ .begun_at = now,
+		.changes = cib_watch_count(keeper) };
+	reader->task.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &reader->task, read_parts, reader, on_parts_read, keeper);
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * snapshot.h - the keeper's reader of Pacemaker's configuration and status.
+ *
+ * One child process reads them after each change of the configuration, and the
+ * modules look at its snapshot. Changes of the status are not announced, so a
+ * module that depends on one says how new the snapshot must be.
+ *
+ * Only a current snapshot proves that something is absent. A snapshot is
+ * current since a moment if its read began then or later and succeeded, and the
+ * configuration has not changed after that beginning.
+ */
+#ifndef KEEPER_FEATURES_CIB_SNAPSHOT_H
+#define KEEPER_FEATURES_CIB_SNAPSHOT_H
+
+#include <stdbool.h>
+
+#include "keeper/features/cib/snapshot_xml.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct keeper;
+
+/* Each part costs the run of a tool, so it is read only when it is due. */
+enum snapshot_part { SNAPSHOT_STATUS, SNAPSHOT_CIB, SNAPSHOT_PARTS };
+
+struct snapshot {
+	bool has[SNAPSHOT_PARTS];
+	struct snapshot_status status;
+	struct snapshot_cib cib;
+};
+
+/* One read of a part. */
+struct snapshot_read {
+	struct moment begun_at; /* 0: none */
+	unsigned changes;       /* cib_watch_count() at that time */
+	bool has_failed;
+};
+
+/* The state of snapshot.c. */
+struct snapshot_reader {
+	struct snapshot last;  /* each part as it was last read with success */
+	struct snapshot *page; /* the child's result */
+	struct background_task task;
+	struct snapshot_read running;
+	struct moment watched_at; /* the last attempt to start the watch */
+	struct {
+		bool is_wanted, is_running;
+		struct moment wanted_since;
+		struct snapshot_read ended;
+	} parts[SNAPSHOT_PARTS];
+};
+
+/* Orders a read, unless the part is current since this moment. From then on the
+ * part is also read after each change, and again after a failure. */
+void snapshot_want(
+    struct keeper *keeper, enum snapshot_part part, struct moment since);
+
+/* True until a read has ended, well or not, that began at this moment or later,
+ * and after the last change. */
+bool snapshot_is_pending(
+    const struct keeper *keeper, enum snapshot_part part, struct moment since);
+
+/* These return NULL unless the part is current since this moment. MOMENT_UNSET
+ * accepts any age. */
+const struct snapshot_cib *snapshot_current_cib(
+    const struct keeper *keeper, struct moment since);
+const struct snapshot_status *snapshot_current_status(
+    const struct keeper *keeper, struct moment since);
+
+/* Returns the result of the last read, even if a change has followed. NULL if
+ * that read has failed. */
+const struct snapshot_status *snapshot_latest_status(
+    const struct keeper *keeper);
+
+/* For display: returns the last CIB that was read, however old, or NULL. */
+const struct snapshot_cib *snapshot_known_cib(const struct keeper *keeper);
+
+/* For display: returns the last known value of a cluster property whose name
+ * begins with "gaussha-". "" if it is not set, NULL if that is unknown. */
+const char *snapshot_property(const struct keeper *keeper, const char *name);
+
+/* Must be called often, after the modules that want a part. Does not block. */
+void snapshot_tick(struct keeper *keeper, struct moment now);
+
+#endif

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * snapshot_xml.h - the facts that the keeper needs of Pacemaker's state, and
+ * how they are found in the output of cibadmin and crm_mon.
+ *
+ * The parsers load libxml2, so they run only in a child of the keeper. The
+ * lookups are pure.
+ */
+#ifndef KEEPER_FEATURES_CIB_SNAPSHOT_XML_H
+#define KEEPER_FEATURES_CIB_SNAPSHOT_XML_H
+
+#include <netinet/in.h>
+#include <stdbool.h>
+
+#include "gauss/files/regions.h"
+#include "gauss/files/replication_access.h"
+#include "keeper/api/request.h"
+#include "keeper/services/database/database_list.h"
+#include "lib/wire.h"
+#include "ocf/pacemaker.h"
+
+struct xpath_document;
+
+/* Pacemaker may have more databases than a keeper accepts. */
+#define SNAPSHOT_DATABASES_MAX  (2 * DATABASES_MAX)
+#define SNAPSHOT_IPS_MAX        8
+#define SNAPSHOT_PROPERTIES_MAX 16384
+
+/*
+ * The CIB.
+ */
+
+/* The parameters of a database's packet filter. */
+struct snapshot_access {
+	enum {
+		SNAPSHOT_ACCESS_UNKNOWN,
+		/* There is no such resource, or it restricts neither
+		 * local_access nor replication_access. */
+		SNAPSHOT_ACCESS_OPEN,
+		/* The members below are valid, and equal on all nodes. */
+		SNAPSHOT_ACCESS_FOUND,
+	} answer;
+	enum local_access access;
+	char replication_access[REPLICATION_ACCESS_MAX];
+	char regions[REGIONS_TEXT_MAX];
+};
+
+struct snapshot_database {
+	char name[WIRE_NAME_MAX];
+	struct snapshot_access access;
+	/* The enabled addresses that Pacemaker keeps with the primary. */
+	unsigned nips;
+	char ips[SNAPSHOT_IPS_MAX][INET6_ADDRSTRLEN];
+};
+
+struct snapshot_cib {
+	/* The node is in a partition with quorum and a DC. Otherwise the
+	 * configuration may be an old one. */
+	bool has_joined;
+	bool lacks_databases; /* not all of them fit */
+	unsigned ndatabases;
+	struct snapshot_database databases[SNAPSHOT_DATABASES_MAX];
+	struct nodes probe_records;   /* the nodes that have one */
+	struct nodes falsely_pending; /* their ids */
+	/* The cluster properties "gaussha-*": name and value in turn, each with
+	 * a NUL. An empty name ends the list. */
+	char properties[SNAPSHOT_PROPERTIES_MAX];
+	bool lacks_properties; /* not all of them fit */
+};
+
+/* From a node_state, finds the records of probes that agent_reload.h describes.
+ * Real failures do not match. */
+#define SNAPSHOT_PROBE_RECORDS                                                 \
+	"lrm/lrm_resources/lrm_resource[@provider='gaussha']"                  \
+	"[lrm_rsc_op[@id=concat(../@id,'_last_0')]]"                           \
+	"/lrm_rsc_op[@id=concat(../@id,'_last_failure_0') and "                \
+	"@operation='monitor' and @interval='0' and "                          \
+	"(@rc-code='0' or @rc-code='8' or @rc-code='190' or @rc-code='191')]"
+
+/* From the status, finds the nodes that pending_node.h describes. A node that
+ * shuts down does not match. Since Pacemaker 2.1.7, crmd is a time, or 0 for
+ * offline. */
+#define SNAPSHOT_FALSELY_PENDING                                               \
+	"node_state[@id>0 and @join='member' and @expected='down' and "        \
+	"(@crmd='online' or @crmd>0) and "                                     \
+	"not(transient_attributes/*/nvpair[@name='shutdown' and @value!='0'])]"
+
+/* document is the output of cibadmin --query, and is closed. Returns false if
+ * it is no complete CIB. */
+bool snapshot_parse_cib(
+    struct xpath_document *document, struct snapshot_cib *ret_cib);
+
+/* In these lookups cib may be NULL, which means that nothing is known. */
+
+/* Returns NULL if the database is not in the snapshot. */
+const struct snapshot_database *snapshot_database(
+    const struct snapshot_cib *cib, const char *database);
+
+const struct snapshot_access *snapshot_access(
+    const struct snapshot_cib *cib, const char *database);
+
+bool snapshot_has_probe_record(
+    const struct snapshot_cib *cib, const char *node);
+
+/* Returns "" if the property is not set, and NULL if that is unknown. */
+const char *snapshot_find_property(
+    const struct snapshot_cib *cib, const char *name);
+
+/*
+ * The status, which crm_mon computes from the CIB.
+ *
+ * An instance is not managed in maintenance mode, or if is-managed=false or
+ * maintenance=true is set at any level. Maintenance of a single node counts
+ * only if the primary runs there, because a standby may stop at any time. It is
+ * read from the node, because Pacemaker lists no instances on a node that has
+ * left.
+ */
+
+enum maintenance {
+	MAINTENANCE_UNKNOWN, /* no cluster, or no such resource */
+	MAINTENANCE_OFF,
+	MAINTENANCE_ON,
+};
+
+/* It is empty without a DC, because crm_mon then shows the configuration of a
+ * single node, which may be outdated. */
+struct snapshot_status {
+	unsigned ndatabases;
+	struct snapshot_resource {
+		char name[WIRE_NAME_MAX];
+		bool is_managed; /* on any node */
+	} databases[SNAPSHOT_DATABASES_MAX];
+	struct nodes online; /* their controllers have joined the DC */
+	struct nodes in_maintenance;
+};
+
+/* document is the output of crm_mon, and is closed. Returns false if it is
+ * incomplete. */
+bool snapshot_parse_status(
+    struct xpath_document *document, struct snapshot_status *ret_status);
+
+/* Here too, status may be NULL. primary is the node of the primary, or "". */
+enum maintenance snapshot_maintenance(const struct snapshot_status *status,
+    const char *database, const char *primary);
+
+bool snapshot_is_online(const struct snapshot_status *status, const char *node);
+
+#endif

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/fencing/address_conflict.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "keeper/api/request.h"
+#include "keeper/core/lease/addresses.h"
+#include "keeper/core/lease/node_lease.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/connection.h"
+#include "lib/text.h"
+#include "lib/wire.h"
+
+size_t
+address_conflict_code_put(unsigned char *buf, size_t size,
+    const struct address_conflict_message *message)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, ADDRESS_CONFLICT_CODE_KIND, WIRE_NO_DATABASE);
+
+	wire_put(&out, message->is_question, 1);
+	wire_put_text(&out, message->address);
+	return wire_end(&out);
+}
+
+bool
+address_conflict_code_get(const struct wire_packet *packet,
+    struct address_conflict_message *ret_message)
+{
+	struct wire_in in = packet->in;
+	struct address_conflict_message message = { .is_question = false };
+
+	if (packet->kind != ADDRESS_CONFLICT_CODE_KIND)
+		return false;
+	message.is_question = wire_get_upto(&in, 1, 1) != 0;
+	wire_get_text(&in, message.address, sizeof(message.address));
+	if (!wire_is_read(&in) || message.address[0] == '\0')
+		return false;
+	*ret_message = message;
+	return true;
+}
+
+#define ASK_MS 200 /* between two queries to the other nodes */
+/* How long a reply counts. Longer than a query takes, but shorter than the
+ * agent waits. */
+#define FRESH_MS 1000
+
+static struct address_claim *
+find_claim(struct keeper *keeper, const char *address)
+{
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		if (strcmp(keeper->address_conflict.claims[i].address,
+			address) == 0)
+			return &keeper->address_conflict.claims[i];
+	return NULL;
+}
+
+/* Returns the entry for this address. If it is new, it replaces the one with
+ * the oldest query. */
+static struct address_claim *
+claim_of(struct keeper *keeper, const char *address)
+{
+	struct address_conflict *conflict = &keeper->address_conflict;
+	struct address_claim *claim = find_claim(keeper, address);
+
+	if (claim != NULL)
+		return claim;
+	claim = &conflict->claims[0];
+	for (unsigned i = 1; i < ADDRESSES_MAX; i++)
+		if (conflict->claims[i].asked.ms < claim->asked.ms)
+			claim = &conflict->claims[i];
+	memset(claim, 0, sizeof(*claim));
+	snprintf(claim->address, sizeof(claim->address), "%.63s", address);
+	return claim;
+}
+
+static void
+send_message(struct keeper *keeper, bool is_question, const char *address)
+{
+	struct address_conflict_message message = { .is_question =
+							is_question };
+	unsigned char buf[256];
+	size_t n;
+
+	snprintf(message.address, sizeof(message.address), "%.63s", address);
+	n = address_conflict_code_put(buf, sizeof(buf), &message);
+	if (n > 0)
+		(void)connection_send(keeper, buf, n);
+}
+
+/* If this node has the address without an assignment, replies that, and removes
+ * the address. Ignores other senders than the node to which the address was
+ * assigned, as its lease requests show. */
+static void
+on_question(struct keeper *keeper, uint32_t sender, const char *address)
+{
+	if (!lease_has_hash(
+		node_lease_lease(keeper), sender, addresses_hash(address)) ||
+	    !addresses_strays(keeper, address))
+		return;
+	send_message(keeper, false, address);
+	addresses_expel(keeper, address);
+}
+
+bool
+address_conflict_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
+{
+	struct address_conflict_message message;
+	struct address_claim *claim;
+
+	if (!address_conflict_code_get(packet, &message))
+		return false;
+	if (sender == connection_nodeid(keeper))
+		return true;
+	if (message.is_question) {
+		on_question(keeper, sender, message.address);
+	} else if ((claim = find_claim(keeper, message.address)) != NULL) {
+		claim->node = sender;
+		claim->answered = now;
+	}
+	return true;
+}
+
+void
+address_conflict_ask(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
+{
+	struct address_claim *claim = claim_of(keeper, request->address);
+
+	if (moment_between_ms(claim->asked, now) >= ASK_MS) {
+		claim->asked = now;
+		send_message(keeper, true, claim->address);
+	}
+	if (claim->node == 0 ||
+	    moment_between_ms(claim->answered, now) >= FRESH_MS)
+		return;
+	answer->kind = ANSWER_WAITING;
+	TEXT_COPY(
+	    answer->around.primary, connection_name_of(keeper, claim->node));
+	why_set(&answer->why, "%s has the address and should not",
+	    answer->around.primary);
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * address_conflict.h - finds a client address on a node that should not have
+ * it.
+ *
+ * If a node is assigned an address but another machine answers for it, the node
+ * queries all members. A member that has the address on an interface without an
+ * assignment by its own keeper removes it, and replies until that is done. The
+ * reply proves which node to fence. If no member replies, the address is on a
+ * foreign machine or on a node without a working keeper, and there is no node
+ * to fence.
+ */
+#ifndef KEEPER_FEATURES_FENCING_ADDRESS_CONFLICT_H
+#define KEEPER_FEATURES_FENCING_ADDRESS_CONFLICT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "keeper/core/lease/addresses.h"
+#include "lib/moment.h"
+
+struct answer;
+struct keeper;
+struct request;
+struct wire_packet;
+
+struct address_conflict_message {
+	/* true: which node has the address? false: this node has it. */
+	bool is_question;
+	char address[ADDRESS_MAX];
+};
+
+/* The next packet kind after those of fencings.h. */
+#define ADDRESS_CONFLICT_CODE_KIND 37
+
+size_t address_conflict_code_put(unsigned char *buf, size_t size,
+    const struct address_conflict_message *message);
+
+/* Decodes a keeper's message about an address that two nodes have. Returns
+ * false if the packet has another kind of message or is invalid. */
+bool address_conflict_code_get(const struct wire_packet *packet,
+    struct address_conflict_message *ret_message);
+
+/* An address that an agent on this node wants, and the node that has it. */
+struct address_claim {
+	char address[ADDRESS_MAX];
+	struct moment asked, answered;
+	uint32_t node;
+};
+
+/* The state of address_conflict.c. */
+struct address_conflict {
+	struct address_claim claims[ADDRESSES_MAX];
+};
+
+/* Returns false for other kinds of packets. */
+bool address_conflict_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now);
+
+/* Handles REQUEST_ADDRESS_CONFLICT. The agent repeats it until the conflict is
+ * solved. */
+void address_conflict_ask(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer);
+
+#endif

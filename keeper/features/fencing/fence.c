@@ -1,0 +1,652 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/fencing/fence.h"
+
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/reboot.h>
+#include <unistd.h>
+
+#include "fencing/decide_address.h"
+#include "fencing/fenced_marker.h"
+#include "gauss/programs/proc_table.h"
+#include "keeper/core/lease/addresses.h"
+#include "keeper/core/lease/node_lease.h"
+#include "keeper/core/lease/node_watchdog.h"
+#include "keeper/features/fencing/fencing_history.h"
+#include "keeper/features/pacemaker/pacemaker_messages.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/group/connection.h"
+#include "lib/log.h"
+#include "lib/moment.h"
+#include "lib/text.h"
+#include "lib/wire.h"
+
+size_t
+fence_code_put(
+    unsigned char *buf, size_t size, const struct fence_message *message)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, FENCE_CODE_KIND, WIRE_NO_DATABASE);
+
+	wire_put(&out, message->is_order, 1);
+	wire_put(&out, message->target, 4);
+	wire_put(&out, message->is_insistent, 1);
+	wire_put(&out, message->action, 1);
+	wire_put(&out, message->reply, 1);
+	return wire_end(&out);
+}
+
+bool
+fence_code_get(
+    const struct wire_packet *packet, struct fence_message *ret_message)
+{
+	struct wire_in in = packet->in;
+	struct fence_message message = { 0 };
+
+	if (packet->kind != FENCE_CODE_KIND)
+		return false;
+	message.is_order = wire_get_upto(&in, 1, 1) != 0;
+	message.target = (uint32_t)wire_get(&in, 4);
+	message.is_insistent = wire_get_upto(&in, 1, 1) != 0;
+	message.action =
+	    (enum fence_action)wire_get_upto(&in, 1, FENCE_ISOLATE);
+	message.reply =
+	    (enum fence_response)wire_get_upto(&in, 1, FENCE_SAYS_HARMLESS);
+	if (!wire_is_read(&in))
+		return false;
+	*ret_message = message;
+	return true;
+}
+
+/*
+ * This node may be healthy although Pacemaker wants to fence it.
+ *
+ * Pacemaker fences a node even if only its controller has crashed, which
+ * pacemakerd restarts within a second.
+ */
+
+#define PACEMAKERD  "pacemakerd"
+#define CONTROLLER  "pacemaker-controld"
+#define CIB_MANAGER "pacemaker-based"
+#define LATELY_S    30
+/* Only a controller that started this long after pacemakerd was restarted. On a
+ * node that has just joined, both have just started. */
+#define LONG_AFTER_S 10
+
+static bool
+is_well(const struct database *database)
+{
+	const struct observer *observer = &database->observer;
+
+	/* Sparing the node of a dead primary would only delay the failover. */
+	if (observer->pid == 0)
+		return !observer->has_died;
+	return observer->is_seen && observer->seen.run != 0;
+}
+
+/*
+ * True if the lease is held and all running databases have answered recently.
+ */
+static bool
+node_health_is_good(const struct keeper *keeper, struct moment now)
+{
+	if (!node_lease_is_held(keeper, now))
+		return false;
+	DATABASES_EACH (database, keeper)
+		if (!is_well(database))
+			return false;
+	return true;
+}
+
+/* True if the controller is not running, or was restarted recently, long after
+ * Pacemaker started. */
+static bool
+node_health_controller_crashed(const struct keeper *keeper)
+{
+	double controller_s, pacemaker_s;
+
+	if (keeper->io->proc_find_daemon(PACEMAKERD, NULL, &pacemaker_s) == 0)
+		return false;
+	if (keeper->io->proc_find_daemon(
+		CONTROLLER, PACEMAKER_USER, &controller_s) == 0)
+		return true;
+	return (double)keeper_now(keeper).ms / 1000 - controller_s < LATELY_S &&
+	       controller_s - pacemaker_s > LONG_AFTER_S;
+}
+
+static bool
+node_health_pacemaker_runs(const struct keeper *keeper)
+{
+	return keeper->io->proc_find_daemon(PACEMAKERD, NULL, NULL) != 0;
+}
+
+#define FORGET_MS 5000  /* a later request starts a new fencing */
+#define INSIST_MS 60000 /* a repeat after a refusal is insistent */
+#define ORDER_MS  500   /* between repeated orders */
+#define ANSWER_MS 300   /* time to send the reply before the node reboots */
+
+void
+fence_init(struct keeper *keeper)
+{
+	struct fence *fence = &keeper->fence;
+
+	memset(fence, 0, sizeof(*fence));
+	/* A restarted keeper continues its predecessor's fencing. */
+	fence->is_target = keeper->io->fenced_marker_forbids(NULL);
+	fence->action = FENCE_ISOLATE;
+}
+
+static bool
+is_member(const struct keeper *keeper, uint32_t node)
+{
+	const struct fence *fence = &keeper->fence;
+
+	for (unsigned i = 0; i < fence->group.nnodes; i++)
+		if (fence->group.nodes[i] == node)
+			return true;
+	return false;
+}
+
+void
+fence_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
+{
+	struct fence *fence = &keeper->fence;
+
+	(void)now;
+	fence->self = self;
+	fence->group = *group;
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
+		fence->rounds[i].has_left |=
+		    !is_member(keeper, fence->rounds[i].node);
+}
+
+void
+fence_on_verdict(struct keeper *keeper, const struct partition_verdict *verdict)
+{
+	keeper->fence.verdict = *verdict;
+}
+
+bool
+fence_is_target(const struct keeper *keeper)
+{
+	return keeper->fence.is_target;
+}
+
+static void
+send_message(struct keeper *keeper, const struct fence_message *message)
+{
+	unsigned char buf[128];
+	size_t n = fence_code_put(buf, sizeof(buf), message);
+
+	if (n > 0)
+		(void)connection_send(keeper, buf, n);
+}
+
+/* Functions of the node that is fenced. */
+
+static void
+answer_with(struct keeper *keeper, enum fence_response reply, struct moment now)
+{
+	struct fence_message message = { .reply = reply };
+
+	keeper->fence.sent_at = now;
+	send_message(keeper, &message);
+}
+
+static void
+fence_self(struct keeper *keeper, enum fence_action action, struct moment now)
+{
+	struct fence *fence = &keeper->fence;
+	struct why why;
+	struct database *database;
+
+	if (!fence->is_target)
+		log_error("this node is fenced: everything here is stopped");
+	/* Discard proofs of earlier kills. */
+	for (unsigned i = 0;
+	     !fence->is_target && (database = databases_at(keeper, i)) != NULL;
+	     i++)
+		leased_database_forget_kill(database);
+	fence->action = action;
+	if (!keeper->io->fenced_marker_set("another node had it fenced", &why))
+		log_error(
+		    "this node cannot store that it was fenced, so it confirms nothing: %s",
+		    why.text);
+	else
+		fence->is_target = true;
+	answer_with(keeper, FENCE_SAYS_ENDING, now);
+	fence_tick(keeper, now);
+}
+
+/*
+ * pacemakerd may fail to restart the CIB manager, without which no controller
+ * returns. Pacemaker then repeats a refused request too late to be insistent,
+ * because it waits for this node's fencer.
+ */
+#define ORDERS_WITHOUT_CIB_MANAGER 5
+
+static bool
+controller_can_return(struct keeper *keeper)
+{
+	struct fence *fence = &keeper->fence;
+
+	if (keeper->io->proc_find_daemon(CIB_MANAGER, PACEMAKER_USER, NULL) !=
+	    0)
+		fence->orders_without_cib_manager = 0;
+	else
+		fence->orders_without_cib_manager++;
+	return fence->orders_without_cib_manager < ORDERS_WITHOUT_CIB_MANAGER;
+}
+
+static void
+on_order(struct keeper *keeper, const struct fence_message *message,
+    struct moment now)
+{
+	if (!keeper->fence.is_target && !message->is_insistent &&
+	    node_health_is_good(keeper, now) &&
+	    node_health_controller_crashed(keeper) &&
+	    controller_can_return(keeper)) {
+		answer_with(keeper, FENCE_SAYS_WELL, now);
+		return;
+	}
+	fence_self(keeper, message->action, now);
+}
+
+static bool
+everything_has_ended(struct keeper *keeper)
+{
+	bool all = true;
+
+	DATABASES_EACH (database, keeper) {
+		if (!leased_database_must_still_end(database))
+			continue;
+		all = false;
+		leased_database_end(database);
+	}
+	if (addresses_any(keeper))
+		addresses_drop(keeper, "this node is fenced", false);
+	return all && !addresses_any(keeper);
+}
+
+static void
+do_action(const struct keeper *keeper)
+{
+	switch (keeper->fence.action) {
+	case FENCE_REBOOT:
+		log_error("this node reboots: it was fenced");
+		(void)keeper->io->reboot(RB_AUTOBOOT);
+		break;
+	case FENCE_OFF:
+		log_error("this node switches itself off: it was fenced");
+		(void)keeper->io->reboot(RB_POWER_OFF);
+		break;
+	case FENCE_ISOLATE:
+		break;
+	}
+}
+
+/* Without Pacemaker nothing can start a database, so the marker is removed. */
+static void
+end_isolation(struct keeper *keeper)
+{
+	struct fence *fence = &keeper->fence;
+
+	if (fence->action != FENCE_ISOLATE ||
+	    node_health_pacemaker_runs(keeper))
+		return;
+	log_info("Pacemaker has stopped on this node: its isolation ends");
+	keeper->io->fenced_marker_remove();
+	fence->is_target = fence->is_harmless = false;
+}
+
+void
+fence_tick(struct keeper *keeper, struct moment now)
+{
+	struct fence *fence = &keeper->fence;
+
+	if (!fence->is_target)
+		return;
+	if (!fence->is_harmless) {
+		fence->is_harmless = everything_has_ended(keeper);
+		if (!fence->is_harmless)
+			return;
+		fence->answered = now;
+		answer_with(keeper, FENCE_SAYS_HARMLESS, now);
+		return;
+	}
+	if (moment_between_ms(fence->answered, now) >= ANSWER_MS)
+		do_action(keeper);
+	if (moment_between_ms(fence->sent_at, now) >= ORDER_MS) {
+		answer_with(keeper, FENCE_SAYS_HARMLESS, now);
+		end_isolation(keeper);
+	}
+}
+
+/* Functions of the node that requests the fencing. */
+
+static struct fence_round *
+find_round(struct keeper *keeper, uint32_t node)
+{
+	struct fence *fence = &keeper->fence;
+
+	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
+		if (fence->rounds[i].node == node)
+			return &fence->rounds[i];
+	return NULL;
+}
+
+static void
+on_reply(struct keeper *keeper, uint32_t sender, enum fence_response reply)
+{
+	struct fence_round *round = find_round(keeper, sender);
+
+	if (round != NULL)
+		round->reply = reply;
+}
+
+bool
+fence_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
+{
+	struct fence *fence = &keeper->fence;
+	struct fence_message message;
+
+	if (!fence_code_get(packet, &message))
+		return false;
+	if (!message.is_order)
+		on_reply(keeper, sender, message.reply);
+	else if (message.target == fence->self && sender != fence->self)
+		on_order(keeper, &message, now);
+	return true;
+}
+
+static bool
+views_are_active(struct keeper *keeper)
+{
+	struct fence *fence = &keeper->fence;
+
+	if (!fence->verdict.quorate ||
+	    !ring_equal(fence->verdict.ring, fence->group.ring))
+		return false;
+	DATABASES_EACH (database, keeper)
+		if (!view_is_active(&database->view))
+			return false;
+	return true;
+}
+
+/* A node that is cut off keeps its view until its own new ring, while the
+ * others may already renew the target's lease. Keepers without a database send
+ * nothing. */
+static bool
+is_group_current(struct keeper *keeper, struct moment now)
+{
+	return databases_at(keeper, 0) == NULL ||
+	       silent_keeper_hears_itself(
+		   &keeper->silent_keeper, keeper->fence.self, now);
+}
+
+/* Time until all leases that depend on this node's replies have expired. */
+static int64_t
+unarmed_ms(const struct keeper *keeper, struct moment now)
+{
+	const struct fence *fence = &keeper->fence;
+	int64_t longest = 0;
+
+	for (unsigned i = 0; i < fence->verdict.nvoters; i++) {
+		uint32_t node = fence->verdict.voters[i].node;
+		int64_t left = moment_left_ms(
+		    lease_over(node_lease_lease(keeper), node), now);
+
+		if (node != fence->self && left > longest)
+			longest = left;
+	}
+	return longest;
+}
+
+static void
+gather_facts(struct keeper *keeper, const struct fence_round *round,
+    const char *target, struct moment now, struct fence_facts *facts)
+{
+	struct fence *fence = &keeper->fence;
+
+	*facts = (struct fence_facts){
+		.target = target,
+		.is_configured = round->node != 0,
+		.is_self = round->node == fence->self,
+		.is_minority =
+		    fence->verdict.nvoters > 0 && !fence->verdict.quorate &&
+		    ring_equal(fence->verdict.ring, fence->group.ring),
+		.is_active =
+		    views_are_active(keeper) && is_group_current(keeper, now),
+		.all_reported = lease_all_reported(node_lease_lease(keeper),
+		    fence->group.nodes, fence->group.nnodes),
+		.is_alone =
+		    fence->group.nnodes == 1 && fence->verdict.nvoters > 1,
+		.unarmed_ms = unarmed_ms(keeper, now),
+		.is_member = is_member(keeper, round->node),
+		.response = round->reply,
+		.asked_ms = moment_between_ms(round->begun, now),
+		.left_ms = moment_left_ms(
+		    lease_over(node_lease_lease(keeper), round->node), now),
+	};
+}
+
+/* Requests within FORGET_MS belong to the same fencing. But a proof says
+ * nothing about a target that has come back since. */
+static struct fence_round *
+round_of(struct keeper *keeper, uint32_t node, struct moment now)
+{
+	struct fence_round *round = find_round(keeper, node);
+
+	if (round == NULL)
+		round = find_round(keeper, 0);
+	if (round == NULL)
+		round = &keeper->fence.rounds[0];
+	if (round->node != node ||
+	    moment_between_ms(round->asked, now) >= FORGET_MS ||
+	    (round->is_logged && round->has_left && is_member(keeper, node))) {
+		bool insists = round->node == node &&
+			       moment_is_recent(round->refused, INSIST_MS, now);
+
+		*round = (struct fence_round){
+			.node = node, .begun = now, .is_insistent = insists
+		};
+	}
+	round->asked = now;
+	return round;
+}
+
+static void
+send_order(struct keeper *keeper, struct fence_round *round, uint32_t action,
+    struct moment now)
+{
+	struct fence_message message = { .is_order = true,
+		.target = round->node,
+		.is_insistent = round->is_insistent,
+		.action = action <= FENCE_ISOLATE ? (enum fence_action)action
+						  : FENCE_REBOOT };
+
+	if (!is_member(keeper, round->node) ||
+	    round->reply == FENCE_SAYS_HARMLESS ||
+	    moment_between_ms(round->ordered, now) < ORDER_MS)
+		return;
+	round->ordered = now;
+	send_message(keeper, &message);
+}
+
+static void
+answer_verdict(struct fence_round *round, enum fence_verdict verdict,
+    struct moment now, struct answer *answer)
+{
+	answer->kind = ANSWER_WAITING;
+	if (decide_fence_is_refusal(verdict)) {
+		answer->kind = ANSWER_REFUSED;
+		round->refused = now;
+	} else if (decide_fence_is_proof(verdict)) {
+		answer->kind = ANSWER_DONE;
+	}
+}
+
+/* Logs the proof and adds it to the history. */
+static void
+record_proof(struct keeper *keeper, struct fence_round *round,
+    const char *target, const struct why *proof)
+{
+	if (!round->is_logged) {
+		log_warning("a fencing has succeeded: %s", proof->text);
+		fencing_history_add(keeper, target,
+		    connection_name_of(keeper, keeper->fence.self),
+		    "fence_gaussha", proof->text);
+	}
+	round->is_logged = true;
+}
+
+/* Returns the time of the node's last fencing, as the agent or the keeper
+ * knows. */
+static int64_t
+fenced_at_s(const struct keeper *keeper, const struct request *request,
+    const char *node)
+{
+	int64_t read_s = fencing_poll_newest_s(keeper, node);
+
+	return strcmp(request->node, node) == 0 && request->fenced_at_s > read_s
+		   ? request->fenced_at_s
+		   : read_s;
+}
+
+static const struct address_other *
+list_others(const struct keeper *keeper, const struct request *request,
+    struct moment now, unsigned *ret_n)
+{
+	static struct address_other others[PARTITION_NODES_MAX];
+	static char names[PARTITION_NODES_MAX][REQUEST_NAME_MAX];
+	uint32_t node, mark = addresses_hash(request->address);
+	unsigned n = 0;
+
+	for (unsigned i = 0;
+	     n < PARTITION_NODES_MAX &&
+	     connection_node_at(keeper, i, &node, names[n], sizeof(names[n]));
+	     i++) {
+		if (node == keeper->fence.self)
+			continue;
+		others[n] = (struct address_other){
+			.name = names[n],
+			.is_member = is_member(keeper, node),
+			.holds = lease_has_hash(
+			    node_lease_lease(keeper), node, mark),
+			.is_fenced = node_lease_echoed_before(keeper, node,
+			    fenced_at_s(keeper, request, names[n])),
+			.left_ms = moment_left_ms(
+			    lease_over(node_lease_lease(keeper), node), now),
+		};
+		n++;
+	}
+	*ret_n = n;
+	return others;
+}
+
+void
+fence_ask_address(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
+{
+	struct fence *fence = &keeper->fence;
+	const struct address_other *other;
+	struct address_facts facts = {
+		.is_fenced = fence->is_target,
+		.is_active = views_are_active(keeper),
+		.has_lease = node_lease_is_held(keeper, now) &&
+			     node_watchdog_may_serve(keeper, now),
+		.is_dropping = addresses_are_dropped(keeper),
+		.was_ours = addresses_is_recent(keeper, request->address, now),
+		.all_reported = lease_all_reported(node_lease_lease(keeper),
+		    fence->group.nodes, fence->group.nnodes),
+	};
+	enum address_verdict verdict;
+
+	/* Without a database there are no leases: Pacemaker decides. */
+	if (request->database[0] == '\0' && !databases_are_registered(keeper))
+		return;
+	/* The node needs a lease from now on. */
+	if (!addresses_hold(keeper, request->address, now)) {
+		answer->kind = ANSWER_REFUSED;
+		why_set(&answer->why, "the keeper has no room for an address");
+		return;
+	}
+	addresses_assign(keeper, request->address, request->database);
+	node_lease_tick(keeper, now);
+	facts.others = list_others(keeper, request, now, &facts.nothers);
+	verdict = decide_address(&facts, &other);
+	decide_address_why(verdict, other, &answer->why);
+	answer->around.is_vacated = decide_address_is_vacated(&facts);
+	if (verdict == ADDRESS_FENCED_HERE)
+		answer->kind = ANSWER_REFUSED;
+	else if (verdict != ADDRESS_FREE)
+		answer->kind = ANSWER_WAITING;
+	if (verdict == ADDRESS_AWAITS_LEASE)
+		TEXT_COPY(answer->around.primary, other->name);
+}
+
+static void
+check_may_fence(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
+{
+	struct fence_round nothing = { .node = connection_node_of(
+					   keeper, request->node) };
+	struct fence_facts facts;
+	enum fence_verdict verdict;
+
+	gather_facts(keeper, &nothing, request->node, now, &facts);
+	verdict = decide_fence_gate(&facts);
+	decide_fence_why(&facts, verdict, &answer->why);
+	answer_verdict(&nothing, verdict, now, answer);
+	if (answer->kind == ANSWER_DONE)
+		why_set(&answer->why, "this node may have %s fenced",
+		    request->node);
+}
+
+void
+fence_ask(struct keeper *keeper, const struct request *request,
+    struct moment now, struct answer *answer)
+{
+	uint32_t node = connection_node_of(keeper, request->node);
+	struct fence_facts facts;
+	enum fence_verdict verdict;
+	struct fence_round *round;
+
+	if (request->kind == REQUEST_FENCE_GATE || node == 0) {
+		check_may_fence(keeper, request, now, answer);
+		return;
+	}
+	round = round_of(keeper, node, now);
+	gather_facts(keeper, round, request->node, now, &facts);
+	if (decide_fence_gate(&facts) == FENCE_NO_LEASE)
+		send_order(keeper, round, request->action, now);
+	verdict = decide_fence(&facts);
+	decide_fence_why(&facts, verdict, &answer->why);
+	answer_verdict(round, verdict, now, answer);
+	if (answer->kind == ANSWER_DONE)
+		record_proof(keeper, round, request->node, &answer->why);
+}
+
+size_t
+fence_list(const struct keeper *keeper, char *text, size_t size)
+{
+	char name[REQUEST_NAME_MAX];
+	uint32_t node;
+	size_t n = 0;
+
+	text[0] = '\0';
+	for (unsigned i = 0;
+	     connection_node_at(keeper, i, &node, name, sizeof(name)); i++) {
+		int more = snprintf(text + n, size - n, "%s,%u,%s\n", name,
+		    node, is_member(keeper, node) ? "on" : "off");
+
+		if (more < 0 || (size_t)more >= size - n)
+			break;
+		n += (size_t)more;
+	}
+	return n;
+}

@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/fencing/fencing_history.h"
+
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "keeper/api/qdevice.h"
+#include "keeper/core/promotion/activity.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/connection.h"
+#include "keeper/services/store/disk_queue.h"
+#include "keeper/services/store/fencings.h"
+#include "keeper/services/store/history.h"
+#include "keeper/services/store/store.h"
+#include "lib/background_task.h"
+#include "lib/log.h"
+#include "lib/text.h"
+#include "lib/why.h"
+#include "ocf/fence_events.h"
+
+void
+fencing_history_init(struct keeper *keeper)
+{
+	struct fencing_history *history = &keeper->fencing_history;
+	struct why why;
+
+	memset(history, 0, sizeof(*history));
+	if (keeper->io->store_read_fencings(keeper->state_directory,
+		&history->fencings, &why) == STORE_BROKEN)
+		log_warning("%s", why.text);
+	history->nknown = history->fencings.n;
+}
+
+static void
+write_file(struct keeper *keeper)
+{
+	struct fencing_history *history = &keeper->fencing_history;
+	static unsigned char buf[STORE_BYTES_MAX];
+	size_t n;
+
+	if (!history->is_new || history->is_written)
+		return;
+	n = store_put_fencings(buf, sizeof(buf), &history->fencings);
+	if (n == 0 || !disk_queue_write(keeper, FENCING_HISTORY_TAG,
+			  STORE_FENCINGS_FILE, buf, n))
+		return;
+	history->is_written = true;
+	history->is_new = false;
+}
+
+static void
+send_fencing(struct keeper *keeper, const struct fencing *entry)
+{
+	unsigned char buf[1024];
+	size_t n = fencings_put_packet(buf, sizeof(buf), entry);
+
+	if (n > 0)
+		(void)connection_send(keeper, buf, n);
+}
+
+static bool
+add_fencing(struct keeper *keeper, const struct fencing *entry)
+{
+	struct fencing_history *history = &keeper->fencing_history;
+
+	if (!fencings_add(&history->fencings, entry))
+		return false;
+	history->nknown++;
+	history->event_at = keeper_now(keeper);
+	history->is_new = true;
+	write_file(keeper);
+	return true;
+}
+
+void
+fencing_history_add(struct keeper *keeper, const char *target, const char *by,
+    const char *device, const char *proof)
+{
+	struct fencing entry = { .when_s = keeper_clock_s(keeper) };
+
+	TEXT_COPY(entry.target, target);
+	TEXT_COPY(entry.by, by);
+	TEXT_COPY(entry.device, device);
+	TEXT_COPY(entry.proof, proof);
+	if (add_fencing(keeper, &entry))
+		send_fencing(keeper, &entry);
+}
+
+/*
+ * Adds a fencing by any device that Pacemaker has reported, unless it is known.
+ */
+static void
+fencing_history_add_event(
+    struct keeper *keeper, const struct fence_event *event)
+{
+	struct fencing entry = { .when_s = event->when_s };
+
+	if (fencings_know(&keeper->fencing_history.fencings, event->target,
+		event->when_s))
+		return;
+	TEXT_COPY(entry.target, event->target);
+	TEXT_COPY(entry.by, event->delegate);
+	TEXT_COPY(entry.device, FENCINGS_PACEMAKER);
+	snprintf(entry.proof, sizeof(entry.proof),
+	    "reported by Pacemaker, requested by %.56s on %.56s", event->client,
+	    event->origin);
+	/* Do not log an entry that is too old for the list, because Pacemaker
+	 * reports it each time. */
+	if (!add_fencing(keeper, &entry))
+		return;
+	log_info("%s was fenced: %s", entry.target, entry.proof);
+	send_fencing(keeper, &entry);
+}
+
+void
+fencing_history_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
+{
+	struct fencing_history *history = &keeper->fencing_history;
+	bool is_sender = decide_history_sender(self, &history->group, group);
+
+	(void)now;
+	history->group = *group;
+	if (!is_sender)
+		return;
+	for (unsigned i = 0; i < history->fencings.n; i++)
+		send_fencing(keeper, &history->fencings.entries[i]);
+}
+
+bool
+fencing_history_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
+{
+	struct fencing entry;
+
+	(void)sender, (void)now;
+	if (!fencings_get_packet(packet, &entry))
+		return false;
+	(void)add_fencing(keeper, &entry);
+	return true;
+}
+
+void
+fencing_history_on_written(struct keeper *keeper, bool ok)
+{
+	struct fencing_history *history = &keeper->fencing_history;
+
+	history->is_written = false;
+	if (ok) {
+		write_file(keeper);
+		return;
+	}
+	history->is_new = true;
+	history->retry_at =
+	    moment_after(keeper_now(keeper), DISK_QUEUE_AGAIN_MS);
+}
+
+void
+fencing_history_tick(struct keeper *keeper, struct moment now)
+{
+	if (moment_left_ms(keeper->fencing_history.retry_at, now) == 0)
+		write_file(keeper);
+}
+
+void
+fencing_history_mark_fenced(const struct keeper *keeper, struct qdevice *status)
+{
+	int64_t clock_ms = keeper->io->host_clock_us() / 1000;
+
+	for (unsigned i = 0; i < status->nechoes; i++)
+		if (fencings_lately(&keeper->fencing_history.fencings,
+			connection_name_of(keeper, status->echoes[i].node),
+			status->echoes[i].sent_ms, clock_ms))
+			status->fenced |= (uint16_t)(1u << i);
+}
+
+const struct fencings *
+fencing_history_fencings(const struct keeper *keeper)
+{
+	return &keeper->fencing_history.fencings;
+}
+
+unsigned
+fencing_history_nknown(const struct keeper *keeper)
+{
+	return keeper->fencing_history.nknown;
+}
+
+struct moment
+fencing_history_event_at(const struct keeper *keeper)
+{
+	return keeper->fencing_history.event_at;
+}
+
+/*
+ * A child process reads Pacemaker's fencing history.
+ */
+
+#define TOOL_MS 5000
+/* For this long after the loss of a member the history is read often, because a
+ * fencing normally ends within that time. */
+#define FRESH_MS     60000
+#define AWAITED_MS   500
+#define PROMOTING_MS 150
+/* The maximum number of reads at the shortest interval after a loss. Further
+ * ones would not help, because a node that left on purpose is never fenced. */
+#define PROMOTING_MAX 8
+#define SOON_MS       3000
+#define LATER_MS      60000
+
+bool
+fencing_poll_is_due(const struct fencing_poll_facts *facts)
+{
+	if (facts->lost_ms >= FRESH_MS)
+		return facts->is_first && facts->read_ms >= LATER_MS;
+	if (facts->is_promoting && !facts->is_known &&
+	    facts->npromoting < PROMOTING_MAX)
+		return facts->read_ms >= PROMOTING_MS;
+	return facts->is_first &&
+	       facts->read_ms >= (facts->is_awaited ? AWAITED_MS : SOON_MS);
+}
+
+void
+fencing_poll_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now)
+{
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	poll_state->is_first = group->nnodes > 0 && group->nodes[0] == self;
+	if (group->nnodes < poll_state->nmembers) {
+		poll_state->lost = now;
+		poll_state->npromoting = 0;
+		poll_state->lost_s = keeper_clock_s(keeper);
+	}
+	poll_state->nmembers = group->nnodes;
+}
+
+static bool
+read_history(const void *subject)
+{
+	const struct keeper *keeper = subject;
+
+	return fence_events_read("*", moment_after(moment_now(), TOOL_MS),
+	    keeper->fencing_poll.page);
+}
+
+static void
+on_history_read(void *context)
+{
+	struct keeper *keeper = context;
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	if (!poll_state->reader.is_done)
+		return;
+	poll_state->last = *poll_state->page;
+	for (unsigned i = 0; i < poll_state->last.n; i++)
+		fencing_history_add_event(keeper, &poll_state->last.events[i]);
+}
+
+int64_t
+fencing_poll_newest_s(const struct keeper *keeper, const char *node)
+{
+	return fence_events_newest_s(&keeper->fencing_poll.last, node);
+}
+
+static bool
+knows_fencing(const struct keeper *keeper)
+{
+	const struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	for (unsigned i = 0; i < poll_state->last.n; i++)
+		if (poll_state->last.events[i].when_s >= poll_state->lost_s)
+			return true;
+	return false;
+}
+
+static bool
+has_page(struct keeper *keeper)
+{
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+
+	poll_state->page = keeper->io->background_task_share(
+	    poll_state->page, sizeof(*poll_state->page));
+	return poll_state->page != NULL;
+}
+
+void
+fencing_poll_tick(struct keeper *keeper, struct moment now)
+{
+	struct fencing_poll *poll_state = &keeper->fencing_poll;
+	bool is_promoting = activity_any_is_promoting(keeper);
+	struct fencing_poll_facts facts = { .is_first = poll_state->is_first,
+		.is_awaited =
+		    qdevice_state_is_holding(&keeper->qdevice_state, now),
+		.is_promoting = is_promoting,
+		.is_known = knows_fencing(keeper),
+		.npromoting = poll_state->npromoting,
+		.lost_ms = !moment_is_set(poll_state->lost)
+			       ? FRESH_MS
+			       : moment_between_ms(poll_state->lost, now),
+		.read_ms = moment_between_ms(poll_state->read, now) };
+
+	if (!fencing_poll_is_due(&facts) ||
+	    background_task_is_under_way(&poll_state->reader) ||
+	    !has_page(keeper))
+		return;
+	poll_state->read = now;
+	poll_state->npromoting += is_promoting;
+	poll_state->reader.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &poll_state->reader, read_history, keeper, on_history_read, keeper);
+}

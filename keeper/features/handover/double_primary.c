@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/handover/double_primary.h"
+
+#include <signal.h>
+#include <string.h>
+
+#include "gauss/programs/process.h"
+#include "keeper/core/promotion/promotion_status.h"
+#include "keeper/database.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "lib/log.h"
+
+/* The older primary is stopped only after this time, because a running primary
+ * gets a new grant when another node's grant fails. */
+#define DWELL_MS 1000
+/* Time for an immediate shutdown. After that the server gets SIGKILL. */
+#define QUIT_MS 5000
+
+uint64_t
+double_primary_fork(const struct database *database, uint64_t term)
+{
+	const struct history *history = &database->history;
+
+	for (unsigned i = 0; i < history->n; i++)
+		if (history->entries[i].term > term)
+			return history->entries[i].lsn.bytes;
+	return 0;
+}
+
+static bool
+somebody_has_a_grant(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->has_grant)
+			return true;
+	return promotion_status_has_grant(database);
+}
+
+static bool
+is_overruled(const struct database *database, struct moment now)
+{
+	const struct record *record = view_record(&database->view);
+	struct member data = database_data(database);
+
+	return record != NULL && record->primary.node != 0 &&
+	       observer_sees_primary(database) &&
+	       record->term > database->observer.seen.state.term &&
+	       !record_is_primary(record, &data) &&
+	       !somebody_has_a_grant(database, now);
+}
+
+/* Log which commits are given up, while their WAL still exists. */
+static void
+log_two_primaries(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+	const struct server_state *state = &database->observer.seen.state;
+	struct lsn fork = { double_primary_fork(database, state->term) };
+	char from[LSN_TEXT_MAX], to[LSN_TEXT_MAX];
+
+	log_error(
+	    "%s: there are two primaries, this node of term %llu and %s of term %llu: this one is stopped",
+	    database->name, (unsigned long long)state->term,
+	    peers_name(&database->peers, record->primary.node),
+	    (unsigned long long)record->term);
+	if (fork.bytes != 0 && fork.bytes < state->lsn.bytes)
+		log_error("%s: its log from %s to %s is on no other node",
+		    database->name, lsn_text(fork, from),
+		    lsn_text(state->lsn, to));
+}
+
+static void
+send_signal(struct database *database, int number)
+{
+	log_error(
+	    "%s: Pacemaker has not stopped the older of two primaries: process %d gets signal %d",
+	    database->name, (int)database->observer.pid, number);
+	if (!database->keeper->io->process_signal(
+		database->observer.pid_fd, database->observer.pid, number))
+		log_error("%s: it could not be sent", database->name);
+}
+
+static void
+stop_older_primary(struct database *database, struct moment now)
+{
+	struct double_primary *double_primary = &database->double_primary;
+	int64_t ms = moment_between_ms(double_primary->since, now);
+	int64_t patience =
+	    (int64_t)database->registration.double_primary_s * 1000;
+
+	if (ms >= DWELL_MS && !double_primary->is_logged) {
+		double_primary->is_logged = true;
+		log_two_primaries(database);
+	}
+	if (patience == 0 || ms < patience + DWELL_MS)
+		return;
+	if (!double_primary->is_quit) {
+		double_primary->is_quit = true;
+		send_signal(database, SIGQUIT);
+	} else if (!double_primary->is_killed &&
+		   ms >= patience + DWELL_MS + QUIT_MS) {
+		double_primary->is_killed = true;
+		send_signal(database, SIGKILL);
+	}
+}
+
+void
+double_primary_tick(struct database *database, struct moment now)
+{
+	struct double_primary *double_primary = &database->double_primary;
+
+	if (!is_overruled(database, now)) {
+		memset(double_primary, 0, sizeof(*double_primary));
+		return;
+	}
+	if (!double_primary->is_seen)
+		*double_primary =
+		    (struct double_primary){ .is_seen = true, .since = now };
+	stop_older_primary(database, now);
+}
+
+bool
+double_primary_is_here(const struct database *database)
+{
+	return database->double_primary.is_logged;
+}

@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/handover/drain_run.h"
+
+#include "gauss/sessions/drain.h"
+#include "keeper/core/promotion/activity.h"
+#include "keeper/core/promotion/switchover.h"
+#include "keeper/core/region/region_state.h"
+#include "keeper/database.h"
+#include "keeper/features/handover/commit_watch.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_report.h"
+#include "lib/log.h"
+#include "lib/why.h"
+
+/*
+ * Writes stay stopped only for a reason that expires by itself: a request that
+ * the command repeats, or the switchover that follows it. Otherwise new
+ * transactions would begin just before the primary stops.
+ */
+enum drain_verdict
+decide_drain(const struct drain_facts *facts)
+{
+	bool has_begun = facts->drained_term != 0;
+
+	if (facts->is_primary &&
+	    (facts->is_wanted || (has_begun && facts->is_switching &&
+				     facts->drained_term == facts->term)))
+		return DRAIN_WRITES_STOP;
+	return has_begun || facts->may_be_marked ? DRAIN_WRITES_RESUME
+						 : DRAIN_NOTHING;
+}
+
+#define WANTED_MAX_MS  10000
+#define SET_MS         3000
+#define COUNT_AGAIN_MS 200
+#define RETRY_MS       2000
+
+void
+drain_run_request(
+    struct database *database, const struct request *request, struct moment now)
+{
+	struct drain_run *run = &database->drain_run;
+
+	run->wanted_term = request->action;
+	run->wanted_until = moment_after(
+	    now, request->deadline_ms < WANTED_MAX_MS ? request->deadline_ms
+						      : WANTED_MAX_MS);
+	database_report(database, now);
+}
+
+static bool
+is_wanted(const struct peers *peers, uint64_t term, struct moment now)
+{
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->drain.wanted_term != 0 &&
+		    report->drain.wanted_term == (uint32_t)term)
+			return true;
+	return false;
+}
+
+/* A primary looks for a mark once in each term without waiting for a survey,
+ * because a busy keeper makes none. */
+static void
+gather_drain_facts(const struct database *database, struct moment now,
+    struct drain_facts *ret_facts)
+{
+	const struct drain_run *run = &database->drain_run;
+	const struct observer *observer = &database->observer;
+	const struct record *record = view_last_record(&database->view);
+	bool is_primary = observer->pid != 0 && observer->was_primary;
+
+	*ret_facts = (struct drain_facts){
+		.is_primary =
+		    is_primary && record->primary.node == database->self,
+		.term = record->term,
+		.is_wanted = is_wanted(&database->peers, record->term, now),
+		.drained_term = run->term,
+		.is_switching = database->switchover.node != 0,
+		.may_be_marked =
+		    run->must_end || observer->survey.has_write_stop ||
+		    (is_primary && run->checked_term != record->term),
+	};
+}
+
+/* The worker handles one request at a time, and a promotion must not wait. */
+static bool
+may_ask(const struct database *database, struct moment now)
+{
+	const struct db_worker *worker = &database->observer.worker;
+
+	return observer_sees(database) &&
+	       !database->observer.is_standing_down &&
+	       database->grant == DATABASE_GRANT_NONE &&
+	       (observer_sees_primary(database) ||
+		   !activity_is_busy(database)) &&
+	       moment_left_ms(database->drain_run.next_at, now) == 0 &&
+	       !db_worker_is_busy_with(worker, DB_WORKER_DRAIN) &&
+	       !db_worker_is_busy_with(worker, DB_WORKER_END_DRAIN);
+}
+
+void
+drain_run_tick(struct database *database, struct moment now)
+{
+	struct drain_run *run = &database->drain_run;
+	struct db_worker_request request = { .operation = DB_WORKER_END_DRAIN };
+	struct drain_facts facts;
+
+	gather_drain_facts(database, now, &facts);
+	switch (decide_drain(&facts)) {
+	case DRAIN_NOTHING:
+		return;
+	case DRAIN_WRITES_STOP:
+		if (run->term != facts.term) {
+			log_info(
+			    "%s: new transactions become read-only, for a switchover",
+			    database->name);
+			run->since = 0;
+		}
+		run->term = facts.term;
+		run->must_end = true;
+		request.operation = DB_WORKER_DRAIN;
+		request.since = run->since;
+		break;
+	case DRAIN_WRITES_RESUME:
+		if (run->term != 0 && facts.is_primary)
+			log_info("%s: the switchover no longer stops writes",
+			    database->name);
+		run->term = 0;
+		run->since = 0;
+		break;
+	}
+	if (may_ask(database, now))
+		(void)observer_ask(database, &request, SET_MS, now);
+}
+
+void
+drain_run_on_answer(struct database *database,
+    const struct db_worker_answer *answer, struct moment now)
+{
+	struct drain_run *run = &database->drain_run;
+	struct observer *observer = &database->observer;
+
+	if (answer->outcome != DB_WORKER_DONE) {
+		run->next_at = moment_after(now, RETRY_MS);
+	} else if (answer->operation == DB_WORKER_DRAIN) {
+		run->next_at = moment_after(now, COUNT_AGAIN_MS);
+		run->since = run->term != 0 ? answer->since : 0;
+		run->ntransactions = (uint32_t)answer->ntransactions;
+	} else {
+		/* The last survey may show the read-only state that has ended.
+		 */
+		if (observer->survey.has_write_stop) {
+			observer->survey.has_write_stop = false;
+			observer->survey.is_read_only = false;
+			observer->surveyed_at = MOMENT_UNSET;
+		}
+		run->must_end = run->term != 0;
+		run->checked_term = view_last_record(&database->view)->term;
+	}
+}
+
+void
+drain_run_report(const struct database *database, struct moment now,
+    struct report_drain *ret_drain)
+{
+	const struct drain_run *run = &database->drain_run;
+
+	*ret_drain = (struct report_drain){
+		.is_supported = true,
+		.is_on = run->since != 0,
+		.ntransactions = run->since != 0 ? run->ntransactions : 0,
+		.wanted_term = moment_left_ms(run->wanted_until, now) > 0
+				   ? run->wanted_term
+				   : 0,
+	};
+}
+
+/*
+ * The checkpoint before a primary is stopped.
+ */
+
+#define LONGEST_MS 600000
+/* No new checkpoint is written within this time, because little is left to
+ * write. */
+#define JUST_NOW_MS 15000
+/* If the server has not answered for this long, a checkpoint would not help. */
+#define FRESH_MS 2000
+
+static bool
+write_checkpoint(const void *subject)
+{
+	struct why why = { "" };
+
+	if (drain_checkpoint(
+		subject, moment_after(moment_now(), LONGEST_MS), &why))
+		return true;
+	log_warning("no checkpoint before the stop: %s", why.text);
+	return false;
+}
+
+static void
+on_checkpoint_end(void *context)
+{
+	struct database *database = context;
+	struct checkpoint_run *run = &database->checkpoint_run;
+
+	run->ended_at = keeper_now(database->keeper);
+	if (run->writer.is_done)
+		log_info("%s: a checkpoint before the stop took %lld ms",
+		    database->name,
+		    (long long)moment_between_ms(run->begun_at, run->ended_at));
+}
+
+/* Without a majority, or if the other region leads, no commits are
+ * acknowledged, so the stop need not wait. Nor while commits wait for standbys:
+ * openGauss does not finish a checkpoint then. */
+static bool
+serves(const struct database *database)
+{
+	return database->observer.has_worker &&
+	       observer_sees_primary(database) &&
+	       database->commit_watch.wait.cause == WAIT_NONE &&
+	       view_is_active(&database->view) && region_state_leads(database);
+}
+
+/* A checkpoint needs a new login, so it cannot begin while logins hang. */
+static bool
+is_checkpoint_useful(const struct database *database, struct moment now)
+{
+	const struct observer *observer = &database->observer;
+	const struct checkpoint_run *run = &database->checkpoint_run;
+
+	return serves(database) && !observer->login_hangs &&
+	       moment_between_ms(observer->observed_at, now) < FRESH_MS &&
+	       database->registration.sick[0] == '\0' &&
+	       (!moment_is_set(run->ended_at) ||
+		   run->term != view_last_record(&database->view)->term ||
+		   moment_between_ms(run->ended_at, now) >= JUST_NOW_MS);
+}
+
+bool
+drain_run_is_checkpointing(struct database *database, struct moment now)
+{
+	struct checkpoint_run *run = &database->checkpoint_run;
+
+	if (!background_task_is_under_way(&run->writer) &&
+	    is_checkpoint_useful(database, now)) {
+		run->begun_at = now;
+		run->term = view_last_record(&database->view)->term;
+		/* If it does not finish, the shutdown writes the rest. */
+		run->writer.may_be_left = true;
+		database->keeper->io->background_task_begin(&run->writer,
+		    write_checkpoint, &database->observer.worker.instance,
+		    on_checkpoint_end, database);
+	}
+	return background_task_is_under_way(&run->writer) && serves(database);
+}

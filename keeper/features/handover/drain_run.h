@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * drain_run.h - prepares a primary for a planned stop: ends new writes, counts
+ * the transactions that still run, and writes a checkpoint.
+ *
+ * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
+ * reports until it expires. Nothing but the mark in postgresql.conf is stored
+ * (gauss/files/conf_change.h); every keeper removes a mark that has no reason.
+ */
+#ifndef KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H
+#define KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct database;
+struct db_worker_answer;
+struct report_drain;
+struct request;
+
+/* Should this node stop new writes for a switchover, or undo that? */
+
+struct drain_facts {
+	bool is_primary; /* the record names this node, and it was last seen as
+			    a primary */
+	uint64_t term;   /* of the record */
+	bool is_wanted;  /* a node requests a drain for this term */
+	uint64_t drained_term; /* in which the present drain began; 0: none */
+	bool is_switching;     /* a switchover is under way */
+	bool may_be_marked; /* postgresql.conf may have a write stop's mark */
+};
+
+enum drain_verdict {
+	DRAIN_NOTHING,
+	DRAIN_WRITES_STOP,
+	DRAIN_WRITES_RESUME,
+};
+
+enum drain_verdict decide_drain(const struct drain_facts *facts);
+
+struct drain_run {
+	uint32_t wanted_term; /* requested on this node */
+	struct moment wanted_until;
+
+	uint64_t term; /* in which this primary drains; 0: it does not */
+	int64_t since; /* server's clock when writes stopped; 0: not yet */
+	uint32_t ntransactions;
+	bool must_end;         /* a mark may be left from the last drain */
+	uint64_t checked_term; /* in which this keeper last removed any mark */
+	struct moment next_at; /* of a request to the worker */
+};
+
+void drain_run_request(struct database *database, const struct request *request,
+    struct moment now);
+
+void drain_run_tick(struct database *database, struct moment now);
+
+/* Handles the answers to DB_WORKER_DRAIN and DB_WORKER_END_DRAIN. */
+void drain_run_on_answer(struct database *database,
+    const struct db_worker_answer *answer, struct moment now);
+
+void drain_run_report(const struct database *database, struct moment now,
+    struct report_drain *ret_drain);
+
+/*
+ * The checkpoint before a primary is stopped.
+ *
+ * A shutdown writes all dirty buffers, which can take a minute on a busy server
+ * while clients wait. A checkpoint does most of that while the primary still
+ * serves.
+ */
+
+struct checkpoint_run {
+	struct background_task writer;
+	struct moment begun_at, ended_at; /* 0: never */
+	uint64_t term;                    /* of the primary that wrote it */
+};
+
+/* Starts a checkpoint if the primary is serving and there was none recently.
+ * Returns false when the caller need not wait (any longer). */
+bool drain_run_is_checkpointing(struct database *database, struct moment now);
+
+#endif

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/handover/incumbent.h"
+
+#include <string.h>
+
+#include "gauss/sessions/state_query.h"
+#include "keeper/core/promotion/promotion_run.h"
+#include "keeper/database.h"
+
+#define GRANT_MS 10000
+/* Retry soon, because commits wait for the grant. */
+#define AGAIN_MS 500
+/* The history, which may show that the primary had a grant, arrives sooner. */
+#define USURPS_MS 5000
+
+/* True if all configured databases have reported their positions and no other
+ * one is a primary. */
+static bool
+is_the_only_one(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+	unsigned nreporting = 0;
+
+	PEERS_EACH_REPORTING (report, peers, now) {
+		if (!report_has_position(report))
+			continue;
+		nreporting++;
+		if (report->node != database->self && report_is_primary(report))
+			return false;
+	}
+	return nreporting >= database->registration.ndatabases;
+}
+
+static void
+learn_term(struct database *database)
+{
+	const struct db_worker_observation *seen = &database->observer.seen;
+
+	for (unsigned i = 0; i < seen->nsenders; i++) {
+		const struct peer *peer =
+		    peers_sender(&database->peers, &seen->senders[i]);
+
+		if (peer != NULL &&
+		    state_query_is_streaming(&seen->senders[i]) &&
+		    peer->report.term > database->incumbent.term)
+			database->incumbent.term = peer->report.term;
+	}
+}
+
+/* Without the term, a standby that knows it would seem to have later WAL. */
+static bool
+knows_its_term(const struct database *database)
+{
+	return database->observer.seen.state.term != 0 ||
+	       database->incumbent.term != 0 ||
+	       database->registration.ndatabases <= 1;
+}
+
+static bool
+is_unrecorded(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+
+	return record != NULL && record->primary.node == 0 &&
+	       record->nrules == 0 && !record->paused;
+}
+
+/* A node that has returned has brought a record from before this primary's
+ * grant: the majority that made the grant had a node from a snapshot. */
+static bool
+is_forgotten(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+	const struct history *history = &database->history;
+	uint64_t term = database->observer.seen.state.term;
+
+	if (record == NULL || record->paused || record->term >= term)
+		return false;
+	for (unsigned i = 0; i < history->n; i++)
+		if (history->entries[i].term == term)
+			return strcmp(history->entries[i].to,
+				   database->registration.node) == 0;
+	return false;
+}
+
+static bool
+usurps(const struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+
+	return record != NULL && !record->paused && record->primary.node != 0 &&
+	       record->primary.node != database->self &&
+	       observer_sees_primary(database) && !is_forgotten(database);
+}
+
+bool
+incumbent_is_usurper(const struct database *database, struct moment now)
+{
+	return moment_is_due(database->incumbent.usurps_since, USURPS_MS, now);
+}
+
+void
+incumbent_tick(struct database *database, struct moment now)
+{
+	const struct promotion_run *run = &database->promotion_run;
+
+	(void)moment_lasted_ms(
+	    &database->incumbent.usurps_since, usurps(database), now);
+	if (!database->is_registered ||
+	    (!is_unrecorded(database) && !is_forgotten(database)) ||
+	    !observer_sees_primary(database)) {
+		database->incumbent.term = 0;
+		return;
+	}
+	learn_term(database);
+	if (database->observer.is_standing_down || run->is_asked ||
+	    run->step != PROMOTION_IDLE ||
+	    moment_is_recent(run->asked_at, AGAIN_MS, now) ||
+	    !knows_its_term(database) || !is_the_only_one(database, now))
+		return;
+	promotion_run_ask(
+	    database, "it was the primary already", GRANT_MS, now);
+}

@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/handover/switchover_request.h"
+
+#include <string.h>
+
+#include "keeper/core/promotion/decide_successor.h"
+#include "keeper/core/promotion/promotion_facts.h"
+#include "keeper/core/promotion/switchover.h"
+#include "keeper/database.h"
+#include "keeper/services/database/database_send.h"
+#include "lib/text.h"
+
+/* True if the request could expire during the node's replay. */
+static bool
+replays_too_long(const struct switchover_facts *facts)
+{
+	int64_t for_ms =
+	    facts->is_forced ? SWITCHOVER_FORCED_MS : SWITCHOVER_PLANNED_MS;
+
+	return facts->replay_ms != REPLAY_UNKNOWN_MS &&
+	       facts->replay_ms > for_ms / 2;
+}
+
+static const char *
+find_veto(const struct switchover_facts *facts)
+{
+	if (!facts->is_known)
+		return "has no database of this name, or was never online";
+	if (facts->is_primary)
+		return "is already the primary";
+	if (facts->is_under_way)
+		return "has to wait: another promotion is under way";
+	if (!facts->is_reporting)
+		return "does not answer: its keeper and its database must both run";
+	if (replays_too_long(facts))
+		return "has too much WAL to replay: try again when it has caught up";
+	if (facts->is_forced)
+		return NULL;
+	if (!facts->has_primary)
+		return "cannot take over: there is no primary (Pacemaker promotes a node as soon as that is safe)";
+	if (!facts->follows)
+		return "does not stream from the primary";
+	if (!facts->is_near)
+		return "is too far behind the primary";
+	return NULL;
+}
+
+bool
+decide_switchover(const struct switchover_facts *facts,
+    const char *(*name)(uint32_t node), struct why *ret_why)
+{
+	const char *sentence = find_veto(facts);
+	struct promotion_verdict verdict;
+
+	if (sentence != NULL)
+		return why_fail(
+		    ret_why, "%s %s", name(facts->world.node), sentence);
+	if (!facts->is_forced && decide_defect_is_worse(facts->defect.kind,
+				     facts->primarys_defect)) {
+		decide_defect_why(
+		    &facts->defect, name(facts->world.node), ret_why);
+		return false;
+	}
+	verdict = decide_promotion(&facts->world);
+	if (verdict.veto == PROMOTION_SAFE)
+		return true;
+	decide_promotion_why(&facts->world, &verdict, name, ret_why);
+	return false;
+}
+
+static bool
+is_under_way(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->has_grant)
+			return true;
+	return moment_left_ms(database->switchover.until, now) > 0 &&
+	       database->switchover.node != 0;
+}
+
+static void
+gather_facts(const struct database *database, uint32_t node, bool is_forced,
+    struct moment now, struct switchover_facts *ret_facts)
+{
+	const struct peer *peer = peers_get(&database->peers, node);
+	const struct report *report = peers_find(&database->peers, node, now);
+	const struct report *primary = peers_primary(&database->peers, now);
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	promotion_facts_simulate(database, node, now, &ret_facts->world);
+	ret_facts->world.is_forced = is_forced;
+	ret_facts->is_forced = is_forced;
+	ret_facts->is_known = peer != NULL && peer->has_report;
+	ret_facts->has_primary = primary != NULL;
+	if (primary != NULL)
+		ret_facts->primarys_defect = primary->defect.kind;
+	ret_facts->is_under_way = is_under_way(database, now);
+	if (peer == NULL || report == NULL)
+		return;
+	ret_facts->replay_ms = peer->replay.delay_ms;
+	ret_facts->is_primary = report->running && report->role == ROLE_PRIMARY;
+	ret_facts->is_reporting = report->running && report->answered;
+	ret_facts->defect = report->defect;
+	ret_facts->follows =
+	    report->receiving && !peers_is_cut_off(&database->peers, node, now);
+	ret_facts->is_near = peers_is_near(&database->peers, report, now);
+}
+
+static bool
+may_switch_to(const struct database *database, uint32_t node, bool is_named,
+    bool is_forced, struct moment now, struct why *why)
+{
+	struct switchover_facts facts;
+
+	gather_facts(database, node, is_forced, now, &facts);
+	facts.world.is_wanted = is_named;
+	if (!decide_switchover(&facts, peers_names(&database->peers), why))
+		return false;
+	return is_forced || stop_watch_allows_switchover(database, node, now) ||
+	       why_fail(why, "%s cannot take over: %s",
+		   peers_name(&database->peers, node),
+		   decide_stop_trouble_text(
+		       peers_get(&database->peers, node)->report.trouble.kind));
+}
+
+/*
+ * Returns the successor, or the next best node if a switchover to the successor
+ * would fail. ret_skipped then has that reason, and otherwise "". Returns 0 if
+ * no node is suitable.
+ */
+static uint32_t
+choose_target(
+    const struct database *database, struct moment now, struct why *ret_skipped)
+{
+	struct promotion_facts world;
+	struct succession succession;
+	struct why ignored;
+
+	promotion_facts_simulate(database, 0, now, &world);
+	succession = decide_succession(&world);
+	why_set(ret_skipped, "%s", "");
+	for (unsigned i = 0; i < succession.n; i++)
+		if (may_switch_to(database, succession.ranks[i].node, false,
+			false, now, i == 0 ? ret_skipped : &ignored))
+			return succession.ranks[i].node;
+	if (succession.n > 0)
+		return 0;
+	why_set(ret_skipped, "no other node has a database of this name");
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (!report_is_primary(report))
+			(void)may_switch_to(database, report->node, false,
+			    false, now, ret_skipped);
+	return 0;
+}
+
+static bool
+broadcast_switchover(
+    struct database *database, uint32_t node, bool is_forced, const char *cause)
+{
+	struct switchover_message message = { .node = node,
+		.is_forced = is_forced,
+		.for_ms =
+		    is_forced ? SWITCHOVER_FORCED_MS : SWITCHOVER_PLANNED_MS };
+
+	if (peers_accept_more(&database->peers))
+		TEXT_COPY(message.cause, cause);
+	return database_send_switchover(database, &message);
+}
+
+bool
+switchover_request(struct database *database, const struct request *request,
+    struct moment now, struct why *why)
+{
+	bool is_forced = request->kind == REQUEST_FORCE;
+	struct why skipped = { "" };
+	uint32_t node;
+
+	if (request->node[0] == '\0') {
+		node = choose_target(database, now, &skipped);
+		if (node == 0)
+			return why_fail(why, "%s", skipped.text);
+	} else {
+		const struct peer *peer =
+		    peers_named(&database->peers, request->node);
+
+		if (peer == NULL)
+			return why_fail(why,
+			    "no keeper has reported a database on %s",
+			    request->node);
+		node = peer->node;
+		if (!may_switch_to(database, node, true, is_forced, now, why))
+			return false;
+	}
+	if (broadcast_switchover(database, node, is_forced, request->cause)) {
+		if (skipped.text[0] == '\0')
+			why_set(why, "%s is to be the primary",
+			    peers_name(&database->peers, node));
+		else
+			why_set(why, "%s is to be the primary, because %s",
+			    peers_name(&database->peers, node), skipped.text);
+		return true;
+	}
+	return why_fail(
+	    why, "cannot notify the other keepers: corosync is not running");
+}

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/history/cause_watch.h"
+
+#include <stdio.h>
+
+#include "fencing/tolerance.h"
+#include "keeper/core/promotion/activity.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/database/database_send.h"
+#include "keeper/services/store/disk_queue.h"
+#include "keeper/services/store/store.h"
+#include "lib/wire.h"
+
+#define ENDING_FILE "%s.ending"
+/* In the run directory: a keeper has read the ending since the boot. */
+#define READ_FILE "%s.ending-read"
+
+#define STALL_MS 2000 /* or the tolerance */
+/* After a stall, the keeper needs this time to learn what it has missed. */
+#define AFTER_STALL_MS 3000
+#define HUNG_MS        2500
+#define VIEWLESS_MS    1000
+/* Corosync reports the loss of a keeper shortly before that of its node. */
+#define KEEPERLESS_MS 750
+/* Two reports of this node, because one may be left over from a broken ring. */
+#define SILENT_MS       1000
+#define SILENT_AGAIN_MS 400
+#define ADD_AGAIN_MS    1000
+
+size_t
+cause_watch_put(unsigned char *buf, struct ending ending)
+{
+	struct wire_out out = {
+		.bytes = buf, .size = CAUSE_WATCH_BYTES_MAX, .ok = true
+	};
+
+	wire_put(&out, ending.kind, 1);
+	wire_put(&out, ending.term, 8);
+	return out.n;
+}
+
+struct ending
+cause_watch_get(const void *bytes, size_t nbytes)
+{
+	struct wire_in in = { bytes, nbytes, 0, true };
+	struct ending ending;
+
+	ending.kind = (enum ending_kind)wire_get_upto(&in, 1, ENDING_KINDS - 1);
+	ending.term = wire_get(&in, 8);
+	return in.ok ? ending : (struct ending){ ENDING_UNKNOWN, 0 };
+}
+
+static void
+load_ending(struct database *database)
+{
+	static unsigned char buf[STORE_BYTES_MAX];
+	const struct keeper *keeper = database->keeper;
+	struct cause_watch *watch = &database->cause_watch;
+	char name[STORE_NAME_MAX], mark[2];
+	struct why why;
+	bool has_booted;
+	size_t n = 0;
+
+	snprintf(name, sizeof(name), ENDING_FILE, database->name);
+	if (keeper->io->store_read(
+		keeper->state_directory, name, buf, &n, &why) == STORE_FOUND)
+		watch->stored = cause_watch_get(buf, n);
+	snprintf(name, sizeof(name), READ_FILE, database->name);
+	has_booted = keeper->io->small_file_read_head(
+			 keeper->run_directory, name, mark, sizeof(mark)) < 0;
+	if (has_booted)
+		(void)keeper->io->own_file_replace(
+		    keeper->run_directory, name, "", 0);
+	watch->ending = decide_ending_at_start(watch->stored, has_booted);
+}
+
+/* A write would delay those of the record, so it waits for the end of a
+ * failover, unless this node may be switched off before. */
+static void
+store_ending(struct database *database, struct moment now)
+{
+	struct cause_watch *watch = &database->cause_watch;
+	unsigned char buf[CAUSE_WATCH_BYTES_MAX];
+	char name[STORE_NAME_MAX];
+
+	if ((watch->ending.kind == watch->stored.kind &&
+		watch->ending.term == watch->stored.term) ||
+	    watch->is_writing || moment_left_ms(watch->write_at, now) > 0 ||
+	    (activity_is_busy(database) && database->is_registered &&
+		view_is_active(&database->view) &&
+		!fence_is_target(database->keeper)))
+		return;
+	snprintf(name, sizeof(name), ENDING_FILE, database->name);
+	watch->is_writing = disk_queue_write(database->keeper,
+	    database->tag | DATABASE_TAG_ENDING, name, buf,
+	    cause_watch_put(buf, watch->ending));
+	if (watch->is_writing)
+		watch->stored = watch->ending;
+}
+
+void
+cause_watch_on_written(struct database *database, bool ok, struct moment now)
+{
+	struct cause_watch *watch = &database->cause_watch;
+
+	watch->is_writing = false;
+	if (ok)
+		return;
+	watch->stored.kind = ENDING_UNKNOWN;
+	watch->write_at = moment_after(now, DISK_QUEUE_AGAIN_MS);
+}
+
+/* A server that refuses a session, or shuts down, does not hang. */
+static bool
+server_hangs(struct database *database, struct moment now)
+{
+	const struct observer *observer = &database->observer;
+	struct cause_watch *watch = &database->cause_watch;
+
+	if (observer->pid == 0 || observer->is_standing_down ||
+	    (observer->is_seen &&
+		(observer->seen.run != 0 ||
+		    observer->seen.failure != SESSION_NO_ANSWER)))
+		watch->answered_at = observer->observed_at;
+	if (observer->pid == 0 || observer->is_standing_down)
+		return false;
+	return moment_is_due(watch->answered_at, HUNG_MS, now) ||
+	       (observer->login_hangs &&
+		   database->commit_watch.wait.cause == WAIT_NONE);
+}
+
+static void
+observe_own_node(struct database *database, struct moment now)
+{
+	const struct keeper *keeper = database->keeper;
+	const struct observer *observer = &database->observer;
+	const struct record *record = view_record(&database->view);
+	struct cause_watch *watch = &database->cause_watch;
+	struct member data = database_data(database);
+	struct ending_facts facts = {
+		.streams = observer_sees_standby(database) &&
+			   observer->seen.state.receiving,
+		.is_fenced = fence_is_target(keeper),
+		.lacks_corosync =
+		    !keeper->connection.is_there &&
+		    keeper->connection.absence.last.text[0] != '\0',
+		.has_died = observer->has_died,
+		.is_stopped =
+		    observer->is_standing_down || !database->is_registered,
+	};
+
+	if (moment_is_due(watch->ticked_at,
+		tolerance_silence_ms(database->peers.tolerance_s, STALL_MS),
+		now))
+		watch->stalled_at = now;
+	facts.has_stalled =
+	    moment_is_recent(watch->stalled_at, AFTER_STALL_MS, now);
+	facts.lacks_quorum =
+	    links_are_left_out(keeper) || (database->view.verdict.nvoters > 0 &&
+					      !database->view.verdict.quorate);
+	facts.lacks_view =
+	    moment_lasted_ms(&watch->viewless_since,
+		!view_is_active(&database->view), now) >= VIEWLESS_MS;
+	facts.hangs = server_hangs(database, now);
+	if (record != NULL && observer_sees_primary(database) &&
+	    record_is_primary(record, &data))
+		facts.serves_term = record->term;
+	watch->ending = decide_ending(watch->ending, &facts);
+	if (watch->ending.term != 0)
+		watch->last_as_primary = watch->ending;
+}
+
+/* The watchdog may reset the node before its keeper is excluded. But Corosync
+ * delivers this node's reports only while it runs on all members. */
+static bool
+is_keeper_silent(struct database *database, const struct peer *primary)
+{
+	const struct peer *own = peers_get(&database->peers, database->self);
+
+	return own != NULL &&
+	       moment_lasted_ms(&database->cause_watch.silent_since,
+		   primary->is_member && report_is_primary(&primary->report) &&
+		       moment_is_due(
+			   primary->received_at, SILENT_MS, own->received_at),
+		   own->received_at) >= SILENT_AGAIN_MS;
+}
+
+static void
+observe_departure(struct database *database, struct moment now)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+	struct cause_watch *watch = &database->cause_watch;
+	const struct peer *peer;
+	bool is_gone, is_in_ring;
+
+	if (primary != NULL && primary->leased) {
+		watch->primary = primary->node;
+		watch->departure = DEPARTURE_NONE;
+	}
+	peer = peers_get(&database->peers, watch->primary);
+	if (peer == NULL || watch->departure != DEPARTURE_NONE)
+		return;
+	is_gone = !peer->is_member && database->view.group.nnodes > 0;
+	is_in_ring = connection_is_in_ring(database->keeper, watch->primary);
+	if (moment_lasted_ms(&watch->keeperless_since, is_gone && is_in_ring,
+		now) >= KEEPERLESS_MS)
+		watch->departure = DEPARTURE_KEEPER;
+	else if (is_keeper_silent(database, peer))
+		watch->departure = DEPARTURE_SILENT;
+	else if (is_gone && !is_in_ring)
+		watch->departure = DEPARTURE_NODE;
+}
+
+/* Repeats the message until the history has it: another node may be adding to
+ * the same entry. */
+static void
+add_to_history(struct database *database, struct moment now)
+{
+	struct cause_watch *watch = &database->cause_watch;
+	struct promotion_entry entry;
+
+	if (moment_is_recent(watch->added_at, ADD_AGAIN_MS, now))
+		return;
+	watch->added_at = now;
+	if (decide_cause_addition(&database->history, database->own.name,
+		watch->last_as_primary, &entry))
+		database_send_promotion(database, &entry);
+}
+
+void
+cause_watch_tick(struct database *database, struct moment now)
+{
+	struct cause_watch *watch = &database->cause_watch;
+
+	if (!moment_is_set(watch->ticked_at))
+		load_ending(database);
+	observe_own_node(database, now);
+	watch->ticked_at = now;
+	store_ending(database, now);
+	observe_departure(database, now);
+	add_to_history(database, now);
+}

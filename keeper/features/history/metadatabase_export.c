@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/history/metadatabase_export.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "keeper/database.h"
+#include "keeper/features/fencing/fencing_history.h"
+#include "keeper/features/history/export_request.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/connection.h"
+#include "keeper/services/sql/worker_exec.h"
+#include "keeper/services/store/disk_queue.h"
+#include "keeper/services/store/store.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/text.h"
+#include "lib/worker.h"
+
+enum export_verdict
+decide_export(const struct export_facts *facts)
+{
+	int64_t patience_ms =
+	    facts->is_primary ? EXPORT_PRIMARY_MS : EXPORT_OTHER_MS;
+
+	if (!facts->is_wanted)
+		return EXPORT_NOT_WANTED;
+	if (facts->is_under_way)
+		return EXPORT_LATER;
+	if (facts->has_failed && facts->since_end_ms < EXPORT_AGAIN_MS)
+		return EXPORT_LATER;
+	if (facts->nunexported > 0 && facts->since_event_ms >= patience_ms)
+		return EXPORT_WRITE;
+	if (!facts->was_tried || facts->has_failed ||
+	    facts->since_end_ms >= EXPORT_PROBE_MS)
+		return EXPORT_PROBE;
+	return EXPORT_LATER;
+}
+
+/* The child is killed this long after its own time limit. */
+#define GRACE_MS 5000
+
+void
+metadatabase_export_init(struct database *database)
+{
+	memset(&database->metadatabase_export, 0,
+	    sizeof(database->metadatabase_export));
+	database->metadatabase_export.fd = -1;
+}
+
+bool
+metadatabase_export_is_wanted(const struct database *database)
+{
+	return database->is_registered && database->observer.has_worker &&
+	       database->registration.metadatabase[0] != '\0';
+}
+
+unsigned
+metadatabase_export_backlog(const struct database *database)
+{
+	return metadatabase_export_is_wanted(database)
+		   ? history_count_unexported(&database->history)
+		   : 0;
+}
+
+static void
+write_exported(struct database *database)
+{
+	static unsigned char buf[STORE_BYTES_MAX];
+	struct metadatabase_export *export = &database->metadatabase_export;
+	char file[STORE_NAME_MAX];
+	size_t n;
+
+	if (!export->is_exported_new || export->is_exported_written)
+		return;
+	store_exported_file(database->name, file);
+	n = store_put_exported(
+	    buf, sizeof(buf), database->name, &database->history);
+	if (n == 0 || !disk_queue_write(database->keeper,
+			  database->tag | DATABASE_TAG_EXPORTED, file, buf, n))
+		return;
+	export->is_exported_written = true;
+	export->is_exported_new = false;
+}
+
+void
+metadatabase_export_on_written(struct database *database, bool ok)
+{
+	database->metadatabase_export.is_exported_written = false;
+	if (ok)
+		write_exported(database);
+	else
+		database->metadatabase_export.is_exported_new = true;
+}
+
+/* If another metadatabase is configured, it needs all events. */
+static void
+check_target(struct database *database)
+{
+	if (!metadatabase_export_is_wanted(database) ||
+	    !history_export_to(
+		&database->history, database->registration.metadatabase))
+		return;
+	database->metadatabase_export.was_tried = false;
+	database->metadatabase_export.trouble.text[0] = '\0';
+	database->metadatabase_export.is_exported_new = true;
+	database->metadatabase_export.nfencings_exported = 0;
+}
+
+void
+metadatabase_export_warn_of_dropped(struct database *database)
+{
+	struct metadatabase_export *export = &database->metadatabase_export;
+	uint64_t term = database->history_run.dropped_term;
+
+	if (term != export->dropped_term &&
+	    metadatabase_export_is_wanted(database))
+		log_warning(
+		    "%s: the promotion of term %llu is dropped from the history and may be missing in the metadatabase: %s",
+		    database->name, (unsigned long long)term,
+		    export->trouble.text);
+	export->dropped_term = term;
+}
+
+static void
+become_exporter(int socket_fd)
+{
+	worker_exec_become(EXPORT_PROGRAM, "gausshad-export", socket_fd);
+}
+
+static void
+drop_child(struct database *database)
+{
+	struct keeper *keeper = database->keeper;
+	const struct keeper_io *io = keeper->io;
+	struct metadatabase_export *export = &database->metadatabase_export;
+
+	if (export->fd >= 0) {
+		io->loop_unwatch(export->fd);
+		io->close(export->fd);
+	}
+	export->fd = -1;
+	io->worker_exec_kill(&export->child);
+}
+
+/* Logs a problem once when it occurs and once when it is solved. */
+static void
+finish_export(struct database *database, const char *trouble, struct moment now)
+{
+	struct metadatabase_export *export = &database->metadatabase_export;
+	const char *before = export->trouble.text;
+
+	if (trouble[0] != '\0' && strcmp(before, trouble) != 0)
+		log_warning("%s: the metadatabase gets no events: %s",
+		    database->name, trouble);
+	else if (trouble[0] == '\0' && before[0] != '\0')
+		log_info(
+		    "%s: the metadatabase gets events again", database->name);
+	why_set(&export->trouble, "%s", trouble);
+	export->was_tried = true;
+	export->ended_at = now;
+	drop_child(database);
+}
+
+static void
+handle_answer(struct database *database,
+    const struct export_request_answer *answer, struct moment now)
+{
+	struct metadatabase_export *export = &database->metadatabase_export;
+
+	switch (answer->kind) {
+	case EXPORT_REQUEST_WRITTEN:
+		export->is_exported_new |= history_mark(
+		    &database->history, answer->term, answer->when_s);
+		return;
+	case EXPORT_REQUEST_DONE:
+		export->nfencings_exported = export->nfencings_sent;
+		finish_export(database, "", now);
+		break;
+	case EXPORT_REQUEST_FAILED:
+		finish_export(database, answer->why.text, now);
+		break;
+	}
+	write_exported(database);
+}
+
+/* Returns false when no more data is available from this request. */
+static bool
+receive_answer(struct database *database, struct moment now)
+{
+	static struct export_request_answer answer;
+	struct metadatabase_export *export = &database->metadatabase_export;
+	ssize_t n = database->keeper->io->recv(
+	    export->fd, &answer, sizeof(answer), MSG_DONTWAIT);
+
+	if (n < 0 && (errno == EAGAIN || errno == EINTR))
+		return false;
+	if (n != (ssize_t)sizeof(answer) ||
+	    answer.kind > EXPORT_REQUEST_FAILED) {
+		finish_export(database,
+		    "the export process exited without an answer", now);
+		write_exported(database);
+		return false;
+	}
+	UNTRUSTED_END_TEXT(answer.why.text);
+	handle_answer(database, &answer, now);
+	return export->fd >= 0;
+}
+
+static void
+metadatabase_export_ready(void *context)
+{
+	struct database *database = context;
+	struct moment now = keeper_now(database->keeper);
+
+	while (database->metadatabase_export.fd >= 0 &&
+	       receive_answer(database, now))
+		continue;
+}
+
+static struct export_promotion
+promotion_of(const struct promotion_entry *entry)
+{
+	struct export_promotion promotion = { .term = entry->term,
+		.when_s = entry->when_s,
+		.lsn = entry->lsn,
+		.duration_ms = entry->duration_ms };
+
+	TEXT_COPY(promotion.from, entry->from);
+	TEXT_COPY(promotion.to, entry->to);
+	TEXT_COPY(promotion.cause, entry->cause);
+	return promotion;
+}
+
+/* Adds all events that may not have been exported. */
+static void
+add_events(struct database *database, struct export_request *request)
+{
+	struct keeper *keeper = database->keeper;
+	const struct history *history = &database->history;
+	struct metadatabase_export *export = &database->metadatabase_export;
+
+	for (unsigned i = 0; i < history->n; i++)
+		if (!history->entries[i].is_exported)
+			request->entries[request->n++] =
+			    promotion_of(&history->entries[i]);
+	if (export->nfencings_exported != fencing_history_nknown(keeper))
+		request->fencings = *fencing_history_fencings(keeper);
+	export->nfencings_sent = fencing_history_nknown(keeper);
+}
+
+static const struct export_request *
+request_of(struct database *database, const char *cluster, bool is_probe)
+{
+	static struct export_request request;
+
+	memset(&request, 0, sizeof(request));
+	memcpy(&request.instance, &database->observer.worker.instance,
+	    sizeof(request.instance));
+	request.parent = database->keeper->io->getpid();
+	TEXT_COPY(request.conninfo, database->registration.metadatabase);
+	TEXT_COPY(request.cluster, cluster);
+	TEXT_COPY(request.database, database->name);
+	TEXT_COPY(request.node, database->registration.node);
+	database->metadatabase_export.nfencings_sent =
+	    database->metadatabase_export.nfencings_exported;
+	if (!is_probe)
+		add_events(database, &request);
+	return &request;
+}
+
+static void
+start_export(struct database *database, bool is_probe, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	struct metadatabase_export *export = &database->metadatabase_export;
+	char cluster[EXPORT_REQUEST_CLUSTER_MAX];
+
+	/* The cluster's name is part of an event's key, so it must be known. */
+	if (!connection_cluster(keeper, cluster, sizeof(cluster)))
+		return;
+	export->deadline = moment_after(now, EXPORT_REQUEST_MS + GRACE_MS);
+	export->fd = keeper->io->worker_exec_start(&export->child,
+	    become_exporter, request_of(database, cluster, is_probe),
+	    sizeof(struct export_request));
+	if (export->fd < 0 || !keeper->io->loop_watch(export->fd,
+				  metadatabase_export_ready, database))
+		finish_export(database, "cannot start the export process", now);
+}
+
+/* Time since the newest event of either kind that was not exported. */
+static int64_t
+since_event_ms(const struct database *database, struct moment now)
+{
+	int64_t promotion_ms =
+	    moment_between_ms(database->history_run.added_at, now);
+	int64_t fencing_ms =
+	    moment_between_ms(fencing_history_event_at(database->keeper), now);
+
+	return database->metadatabase_export.nfencings_exported ==
+			   fencing_history_nknown(database->keeper) ||
+		       promotion_ms < fencing_ms
+		   ? promotion_ms
+		   : fencing_ms;
+}
+
+static enum export_verdict
+choose_action(const struct database *database, struct moment now)
+{
+	const struct metadatabase_export *export =
+	    &database->metadatabase_export;
+	struct export_facts facts = {
+		.is_wanted = metadatabase_export_is_wanted(database),
+		.is_under_way = export->fd >= 0 || export->child.dying != 0,
+		.is_primary = observer_sees_primary(database),
+		.nunexported = history_count_unexported(&database->history) +
+			       fencing_history_nknown(database->keeper) -
+			       export->nfencings_exported,
+		.since_event_ms = since_event_ms(database, now),
+		.was_tried = export->was_tried,
+		.has_failed = export->trouble.text[0] != '\0',
+		.since_end_ms = moment_between_ms(export->ended_at, now),
+	};
+
+	return decide_export(&facts);
+}
+
+void
+metadatabase_export_tick(struct database *database, struct moment now)
+{
+	struct metadatabase_export *export = &database->metadatabase_export;
+
+	(void)database->keeper->io->worker_exec_is_reaped(&export->child);
+	if (export->fd >= 0 && moment_left_ms(export->deadline, now) == 0)
+		finish_export(
+		    database, "the export process does not respond", now);
+	check_target(database);
+	write_exported(database);
+	switch (choose_action(database, now)) {
+	case EXPORT_NOT_WANTED:
+	case EXPORT_LATER:
+		break;
+	case EXPORT_PROBE:
+		start_export(database, true, now);
+		break;
+	case EXPORT_WRITE:
+		start_export(database, false, now);
+		break;
+	}
+}
+
+/*
+ * A process that hangs in the kernel survives SIGKILL, and init will reap it.
+ */
+void
+metadatabase_export_stop(struct database *database)
+{
+	drop_child(database);
+	(void)database->keeper->io->worker_exec_is_reaped(
+	    &database->metadatabase_export.child);
+}

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * metadatabase_export.h - exports the events of the history to the
+ * metadatabase, if the resource configures one: doc/metadatabase.md.
+ *
+ * Each request runs in a new process, which is killed if it hangs, for example
+ * in a name lookup. The keeper itself never waits. Events that were not
+ * exported stay in the stored history; exported ones are marked in a separate
+ * file.
+ */
+#ifndef KEEPER_FEATURES_HISTORY_METADATABASE_EXPORT_H
+#define KEEPER_FEATURES_HISTORY_METADATABASE_EXPORT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "keeper/services/sql/worker_exec.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+struct database;
+struct promotion_entry;
+
+/*
+ * decide_export() says whether it is time to export events.
+ *
+ * Each node has all events. The primary's node exports them at once, the others
+ * a minute later if that has failed. So events are not lost if the primary's
+ * node cannot reach the metadatabase.
+ */
+
+/* Delay after the event, because clients have priority. */
+#define EXPORT_PRIMARY_MS 1000
+/* The delay on the other nodes, which export only what the primary has not. */
+#define EXPORT_OTHER_MS 60000
+#define EXPORT_AGAIN_MS 15000 /* after a failure */
+#define EXPORT_PROBE_MS 60000 /* between connection checks without events */
+
+struct export_facts {
+	/* A metadatabase and a database worker are configured. */
+	bool is_wanted;
+	bool is_under_way; /* one export at a time for each database */
+	bool is_primary;
+	unsigned nunexported;   /* events that were not exported yet */
+	int64_t since_event_ms; /* since the newest event */
+	bool was_tried, has_failed;
+	int64_t since_end_ms; /* since the last attempt ended */
+};
+
+enum export_verdict {
+	EXPORT_NOT_WANTED,
+	EXPORT_LATER,
+	EXPORT_PROBE, /* check the connection */
+	EXPORT_WRITE, /* export the events */
+};
+
+enum export_verdict decide_export(const struct export_facts *facts);
+
+struct metadatabase_export {
+	int fd; /* -1: no request is running */
+	struct worker_exec child;
+	struct moment deadline; /* of the running request */
+	bool was_tried;         /* since the keeper started */
+	struct moment ended_at;
+	struct why trouble;    /* of the last request; "" if it succeeded */
+	uint64_t dropped_term; /* that of history_run, when it was last read */
+	/*
+	 * As counted by fencing_history_nknown(). This is not stored: after a
+	 * restart, the keeper exports all fencings again, and the metadatabase
+	 * ignores known ones.
+	 */
+	unsigned nfencings_sent, nfencings_exported;
+	bool is_exported_new;     /* exported entries are not in the file yet */
+	bool is_exported_written; /* a write is pending */
+};
+
+void metadatabase_export_init(struct database *database);
+void metadatabase_export_stop(struct database *database);
+
+/* Logs once that the full history has dropped an entry before its export. */
+void metadatabase_export_warn_of_dropped(struct database *database);
+
+/* The write of the marks has finished. */
+void metadatabase_export_on_written(struct database *database, bool ok);
+
+void metadatabase_export_tick(struct database *database, struct moment now);
+
+/* True if a metadatabase is configured. */
+bool metadatabase_export_is_wanted(const struct database *database);
+
+/* Returns the number of promotions that were not exported yet. */
+unsigned metadatabase_export_backlog(const struct database *database);
+
+#endif

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * identity.h - keeps this node's roster (cpg/roster.h), and keeps records that
+ * do not belong to this cluster out of its views.
+ *
+ * A keeper introduces itself before it greets, so every member has judged it
+ * before any record is exchanged. A keeper whose records are void leaves a mark
+ * and ends. The next one sets them aside, and joins as a new installation.
+ */
+#ifndef KEEPER_FEATURES_NODES_IDENTITY_H
+#define KEEPER_FEATURES_NODES_IDENTITY_H
+
+#include <stddef.h>
+
+#include "cpg/roster.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+struct keeper;
+struct qdevice;
+struct wire_packet;
+
+#define IDENTITY_TAG 1004 /* of its writes */
+
+/* The state of identity.c. */
+struct identity {
+	struct roster roster;
+	struct introduction sent; /* in the present group */
+	unsigned nmembers;
+	struct identity_member {
+		struct roster roster;
+		enum roster_meeting meeting;
+	} members[PARTITION_NODES_MAX];
+	/* The nodes of corosync.conf; none while Corosync is not connected. */
+	struct partition_group listed;
+	struct moment served_at; /* the last active view with a primary */
+	bool is_unsaved, is_writing;
+	struct moment write_at;
+	bool is_void;       /* this keeper must not join the group */
+	struct why failure; /* why void records could not be set aside */
+};
+
+/* Must be called before any record is read. */
+void identity_start(struct keeper *keeper);
+
+void identity_tick(struct keeper *keeper, struct moment now);
+void identity_on_group(struct keeper *keeper, uint32_t self,
+    const struct partition_group *group, struct moment now);
+void identity_on_written(struct keeper *keeper, bool ok);
+
+/* Returns false if the packet is no introduction. */
+bool identity_on_packet(
+    struct keeper *keeper, uint32_t sender, const struct wire_packet *packet);
+
+/* True if the member's messages about databases and history must be dropped. */
+bool identity_ignores(const struct keeper *keeper, uint32_t node);
+
+/* Declares this node's records void, and ends the keeper. */
+void identity_renew(struct keeper *keeper, const char *reason);
+
+/* Adds the installations to an answer for the quorum device. */
+void identity_fill_status(const struct keeper *keeper, struct qdevice *status);
+
+/* Returns true if records keep a view from forming, and describes that. */
+bool identity_trouble(const struct keeper *keeper, struct why *ret_sentence,
+    struct why *ret_remedy);
+
+size_t identity_put_introduction(
+    unsigned char *buf, size_t size, const struct introduction *introduction);
+bool identity_get_introduction(
+    const struct wire_packet *packet, struct introduction *ret_introduction);
+
+#endif

@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/nodes/remote_runner.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "keeper/api/part_transfer.h"
+#include "keeper/api/remote_command.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/group/connection.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/process.h"
+#include "lib/run.h"
+#include "lib/wire.h"
+#include "lib/worker.h"
+
+/* The client may fetch the results of slower nodes first. */
+#define SERVE_MS 3600000
+
+static struct remote_call next_call; /* of the child that is started next */
+
+static bool
+has_keeper(const struct keeper *keeper, uint32_t node)
+{
+	const struct partition_group *group = connection_members(keeper);
+
+	for (unsigned i = 0; i < group->nnodes; i++)
+		if (group->nodes[i] == node)
+			return true;
+	return false;
+}
+
+/* Returns the release of the node's keeper if it has no remote commands. */
+static const char *
+find_old_release(const struct keeper *keeper, uint32_t node)
+{
+	DATABASES_EACH (database, keeper) {
+		const struct report *report =
+		    peers_find(&database->peers, node, keeper_now(keeper));
+
+		if (report != NULL && strverscmp(report->version, "0.6") < 0)
+			return report->version;
+	}
+	return NULL;
+}
+
+static enum remote_state
+send_call(
+    struct keeper *keeper, const struct remote_call *call, struct why *why)
+{
+	const char *release = find_old_release(keeper, call->node);
+	unsigned char buf[128];
+
+	if (has_keeper(keeper, connection_nodeid(keeper)) &&
+	    !has_keeper(keeper, call->node)) {
+		if (connection_is_in_ring(keeper, call->node)) {
+			why_set(why, "its keeper (gausshad) does not run");
+			return REMOTE_NO_KEEPER;
+		}
+		why_set(
+		    why, "it is off, unreachable, or its cluster is stopped");
+		return REMOTE_OFFLINE;
+	}
+	if (release != NULL) {
+		why_set(why,
+		    "it runs GaussHA %s, and this needs 0.6.0 or later",
+		    release);
+		return REMOTE_TOO_OLD;
+	}
+	if (connection_send(
+		keeper, buf, remote_command_put(buf, sizeof(buf), call)))
+		return REMOTE_RUNNING;
+	why_set(why, "the keeper of this node is not connected to corosync");
+	return REMOTE_NOT_SENT;
+}
+
+void
+remote_runner_request(struct keeper *keeper, const struct request *request,
+    struct answer *answer, char *text)
+{
+	struct remote_call call = { .id = request->action };
+	char *rest;
+
+	call.node = (uint32_t)strtoul(request->remote_call, &rest, 10);
+	call.command = (uint32_t)strtoul(rest, NULL, 10);
+	text[0] = (char)send_call(keeper, &call, &answer->why);
+	answer->ntext = 1;
+}
+
+static void
+serve_call(int keeper_fd)
+{
+	struct part_message input = { 0 };
+	struct part_transfer transfer = { 0 };
+	struct moment deadline = moment_after(moment_now(), SERVE_MS);
+	struct why why = { "" };
+
+	(void)keeper_fd;
+	process_end_priority();
+	transfer.input = &input;
+	if (part_transfer_open(&transfer, next_call.id, next_call.node, &why) &&
+	    part_transfer_await_peer(&transfer,
+		moment_after(moment_now(), REMOTE_COMMAND_JOIN_MS)) &&
+	    part_transfer_await_input(&transfer, deadline)) {
+		int fd = remote_command_run(
+		    next_call.command, input.bytes, input.nbytes, &why);
+
+		part_transfer_serve(
+		    &transfer, fd, &why, moment_after(moment_now(), SERVE_MS));
+	}
+	part_transfer_close(&transfer);
+}
+
+static void
+stop_child(void *context)
+{
+	struct remote_child *child = context;
+	struct keeper *keeper = child->keeper;
+
+	if (!child->is_running)
+		return;
+	keeper->io->loop_unwatch(child->fd);
+	keeper->io->worker_stop(&child->fd, &child->pid);
+	child->is_running = false;
+}
+
+static bool
+run_child(struct keeper *keeper, const char *name, void (*serve)(int fd),
+    struct remote_child *child, struct why *why)
+{
+	const struct keeper_io *io = keeper->io;
+
+	child->keeper = keeper;
+	if (!io->worker_start(name, serve, &child->fd, &child->pid, why))
+		return false;
+	child->is_running = io->loop_watch(child->fd, stop_child, child);
+	if (child->is_running)
+		return true;
+	io->worker_stop(&child->fd, &child->pid);
+	return why_fail(why, "too many are running");
+}
+
+static bool
+start_child(struct keeper *keeper, struct why *why)
+{
+	struct remote_child *child = keeper->remote_runner.children;
+
+	while (child->is_running)
+		if (++child ==
+		    keeper->remote_runner.children + REMOTE_CHILDREN_MAX)
+			return why_fail(why, "too many are running");
+	return run_child(keeper, "gausshad-remote", serve_call, child, why);
+}
+
+bool
+remote_runner_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
+{
+	struct why why;
+
+	(void)now;
+	if (!remote_command_get(packet, &next_call))
+		return false;
+	if (next_call.node == connection_nodeid(keeper) &&
+	    !start_child(keeper, &why))
+		log_warning("cannot run a command for gaussha on %s: %s",
+		    connection_name_of(keeper, sender), why.text);
+	return true;
+}
+
+void
+remote_runner_stop(struct keeper *keeper)
+{
+	for (unsigned i = 0; i < REMOTE_CHILDREN_MAX; i++)
+		stop_child(&keeper->remote_runner.children[i]);
+	stop_child(&keeper->remote_runner.collector);
+}
+
+/*
+ * Another child process collects this node's part of a gaussha report.
+ */
+
+#define PART_PATH "/run/gaussha/report.tar.gz"
+#define JOIN_MS   5000
+/* For tar, after the collection. */
+#define PACK_MS 60000
+
+/* For the child that is started next. */
+static struct part_message part_order;
+static uint32_t part_node;
+
+/* The packet has a database's name, because a keeper before 0.5.0 would create
+ * a record for WIRE_NO_DATABASE. */
+void
+remote_part_request(
+    struct keeper *keeper, const struct request *request, struct answer *answer)
+{
+	static struct part_message message = { .kind = PART_CODE_COLLECT };
+	const struct database *database = databases_at(keeper, 0);
+	unsigned char buf[256];
+	char *rest;
+
+	message.id = request->action;
+	message.from_s = (uint32_t)strtoul(request->time_span, &rest, 10);
+	message.to_s = (uint32_t)strtoul(rest, NULL, 10);
+	if (database == NULL)
+		why_set(&answer->why,
+		    "the keeper of this node knows no database yet");
+	else if (!connection_send(keeper, buf,
+		     part_code_put(buf, sizeof(buf), database->name, &message)))
+		why_set(&answer->why,
+		    "the keeper of this node is not connected to corosync");
+	else
+		return;
+	answer->kind = ANSWER_REFUSED;
+}
+
+/* Returns the descriptor of the file, or -1. */
+static int
+collect_part(struct why *why)
+{
+	static struct run tool;
+	char from[32], to[32];
+	const char *const argv[] = { "gaussha", "report", "--local", from, to,
+		"--output", PART_PATH, NULL };
+	int fd;
+
+	snprintf(from, sizeof(from), "--from=@%u", part_order.from_s);
+	snprintf(to, sizeof(to), "--to=@%u", part_order.to_s);
+	tool.argv = argv;
+	tool.deadline =
+	    moment_after(moment_now(), PART_TRANSFER_COLLECT_MS + PACK_MS);
+	if (!run(&tool, why))
+		return -1;
+	fd = open(PART_PATH, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		why_set(why, "cannot open " PART_PATH);
+	(void)unlink(PART_PATH);
+	return fd;
+}
+
+static void
+serve_part(int keeper_fd)
+{
+	static struct part_transfer transfer;
+	struct moment begun = moment_now();
+	struct why why = { "" };
+
+	(void)keeper_fd;
+	process_end_priority();
+	if (part_transfer_open(&transfer, part_order.id, part_node, &why) &&
+	    part_transfer_await_peer(&transfer, moment_after(begun, JOIN_MS)))
+		part_transfer_serve(&transfer, collect_part(&why), &why,
+		    moment_after(begun, PART_TRANSFER_ALL_MS));
+	part_transfer_close(&transfer);
+	_exit(0);
+}
+
+bool
+remote_part_on_packet(struct keeper *keeper, uint32_t sender,
+    const struct wire_packet *packet, struct moment now)
+{
+	struct why why;
+
+	(void)now;
+	if (packet->kind != PART_CODE_COLLECT ||
+	    !part_code_get(packet, &part_order))
+		return false;
+	if (sender == connection_nodeid(keeper))
+		return true;
+	log_info("collecting logs for gaussha report on %s",
+	    connection_name_of(keeper, sender));
+	stop_child(&keeper->remote_runner.collector);
+	part_node = connection_nodeid(keeper);
+	if (!run_child(keeper, "gausshad-report", serve_part,
+		&keeper->remote_runner.collector, &why))
+		log_warning("%s", why.text);
+	return true;
+}

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_score.h - which promotion score does this node have in Pacemaker?
+ *
+ * The score depends on whether a promotion would be allowed if the present
+ * primary were gone. If not, the node has no score, so that Pacemaker does not
+ * try in vain. A primary that failed or was demoted gets none while another
+ * node can take over, because it would disturb the failover.
+ *
+ * No standby has a higher score than a primary, so that Pacemaker does not move
+ * the role. The only exception is a node that an administrator has requested.
+ */
+#ifndef KEEPER_FEATURES_PACEMAKER_DECIDE_SCORE_H
+#define KEEPER_FEATURES_PACEMAKER_DECIDE_SCORE_H
+
+#include "keeper/core/promotion/decide_promotion.h"
+#include "keeper/services/group/reach.h"
+#include "lib/why.h"
+
+struct survey;
+
+enum score {
+	/* Never promoted. Pacemaker gets -INFINITY, because a location
+	 * constraint could promote a node without a score. */
+	SCORE_NONE = 0,
+	SCORE_POSTPONED = 5,  /* its grant would wait for a long replay */
+	SCORE_SICK = 10,      /* has a fault that a restart does not correct */
+	SCORE_FLAWED = 15,    /* would serve, but another node has no defect */
+	SCORE_LAST = 20,      /* only if no other node can be promoted */
+	SCORE_REPLAYING = 40, /* another node would be ready much sooner */
+	SCORE_LAGGING = 50,   /* catching up, or not in the rule */
+	SCORE_NEXT = 100, /* could be promoted, but another node is better */
+	/*
+	 * Follows the primary closely, or has lost it and has the latest WAL.
+	 * Both cases have the same score, because each change starts
+	 * Pacemaker's scheduler and would delay the failover.
+	 */
+	SCORE_READY = 200,
+	/*
+	 * The permanent score of a primary, which is used when Pacemaker has
+	 * lost the transient scores. It is higher than a standby's. It is lower
+	 * than a primary's, so that a node that returns with an old one does
+	 * not replace its successor.
+	 */
+	SCORE_PERMANENT = 800,
+	SCORE_PRIMARY = 1000,
+	SCORE_WANTED = 2000, /* requested by an administrator */
+};
+
+struct score_facts {
+	/* A simulated promotion of this node: without the present primary, and
+	 * with all standbys disconnected from it. */
+	struct promotion_facts world;
+	/* The observer has checked whether the server runs. */
+	bool is_checked;
+	bool runs;
+	bool answers;
+	bool has_answered; /* since this keeper observes it */
+	bool was_primary;  /* when it last answered */
+	bool is_primary;
+	bool has_grant;  /* is being promoted */
+	bool is_standby; /* not a cascaded standby */
+	/* Its data is incomplete or cannot follow the primary. */
+	bool needs_build;
+	/* The primary was lost a moment ago, and not all standbys were observed
+	 * since. */
+	bool is_unsettled;
+	bool stands_down; /* is being stopped on purpose */
+	bool is_wanted;   /* target of a requested switchover */
+	bool is_forced;   /* even if commits are lost */
+	/* A failed primary that is being restarted on this node. others_yield:
+	 * the other nodes have removed their scores. */
+	bool is_reviving, others_yield;
+	bool is_revived_elsewhere;
+	/* The record names another, newer primary. */
+	bool is_superseded;
+	bool is_usurper; /* promoted by hand: incumbent.h */
+	bool is_barred;  /* by the other region: region_run.h */
+	bool hands_over; /* a primary, by decide_stop() */
+	/* In the order of world.candidates. */
+	bool others_sick[PARTITION_NODES_MAX];
+	bool is_view_missing; /* there was no active view for a long time */
+};
+
+struct score_verdict {
+	bool stays; /* no decision is possible now: the old score remains */
+	enum score score;
+	/* Subtracted from the score, so that the successor has the highest. */
+	unsigned deduction;
+	/* For SCORE_NONE, the reason; otherwise "". */
+	struct why why;
+};
+
+struct score_verdict decide_score(
+    const struct score_facts *facts, const char *(*name)(uint32_t node));
+
+/* Returns true if a healthy other node could be promoted. */
+bool decide_score_has_other_candidate(const struct score_facts *facts);
+
+/*
+ * Should this node have the permanent score?
+ *
+ * If Pacemaker's attribute manager or controller crashes on a node, Pacemaker
+ * loses all transient attributes of that node. Without the permanent score it
+ * would demote a healthy primary.
+ */
+enum score_permanent {
+	SCORE_PERMANENT_AS_IT_IS, /* no decision is possible now */
+	SCORE_PERMANENT_NOT,
+	SCORE_PERMANENT_HERE,
+};
+
+enum score_permanent decide_score_permanent(
+    const struct score_facts *facts, const struct score_verdict *verdict);
+
+#endif

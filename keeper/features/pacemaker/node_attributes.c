@@ -1,0 +1,783 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/pacemaker/node_attributes.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "keeper/core/promotion/decide_successor.h"
+#include "keeper/core/promotion/promotion_status.h"
+#include "keeper/core/promotion/switchover.h"
+#include "keeper/core/sync/rule_text.h"
+#include "keeper/database.h"
+#include "keeper/features/cib/cib_watch.h"
+#include "keeper/features/handover/restart_in_place.h"
+#include "keeper/features/pacemaker/decide_score.h"
+#include "keeper/features/pacemaker/pacemaker_worker.h"
+#include "keeper/features/pacemaker/score_facts.h"
+#include "keeper/features/symptoms/own_defect.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/group/report.h"
+#include "lib/log.h"
+#include "lib/text.h"
+
+static void
+set_text(struct attribute_values *values, enum attribute_kind which,
+    const char *value)
+{
+	snprintf(values->value[which], ATTRIBUTE_MAX, "%.*s", ATTRIBUTE_MAX - 1,
+	    value);
+}
+
+static void
+set_number(
+    struct attribute_values *values, enum attribute_kind which, uint64_t number)
+{
+	snprintf(values->value[which], ATTRIBUTE_MAX, "%" PRIu64, number);
+}
+
+static void
+format_build(const struct report *own, struct attribute_values *values)
+{
+	char text[32] = "building";
+
+	if (own->percent >= 0)
+		snprintf(text, sizeof(text), "building %d%%", own->percent);
+	set_text(values, ATTR_STATE, text);
+}
+
+/*
+ * For example "Standby Need repair (Disconnected)". A standby without a primary
+ * alternates between connecting and disconnected. Both are shown as the same
+ * state, because each change of an attribute starts Pacemaker's scheduler.
+ */
+static void
+format_role(const struct report *own, struct attribute_values *values)
+{
+	char text[ATTRIBUTE_MAX];
+	enum detail detail = own->detail == DETAIL_CONNECTING
+				 ? DETAIL_DISCONNECTED
+				 : own->detail;
+	bool bare = detail == DETAIL_NORMAL || detail == DETAIL_UNKNOWN;
+
+	snprintf(text, sizeof(text), "%s %s%s%s%s", db_role_text(own->role),
+	    db_state_text(own->db_state), bare ? "" : " (",
+	    bare ? "" : db_detail_text(detail), bare ? "" : ")");
+	set_text(values, ATTR_STATE, text);
+}
+
+static void
+format_state(const struct report *own, struct attribute_values *values)
+{
+	if (own->building)
+		format_build(own, values);
+	else if (own->running && own->answered)
+		format_role(own, values);
+	else if (own->running)
+		set_text(values, ATTR_STATE, "does not answer");
+}
+
+static void
+format_score(const struct score_verdict *score, struct attribute_values *values)
+{
+	if (score->score != SCORE_NONE) {
+		set_number(values, ATTR_SCORE,
+		    (uint64_t)score->score - score->deduction);
+		return;
+	}
+	set_text(values, ATTR_SCORE, ATTRIBUTE_NEVER);
+	set_text(values, ATTR_PROMOTION, score->why.text);
+}
+
+/* For example "n2=Quorum n3=Async". */
+static void
+format_sync(const struct report *own, struct attribute_values *values)
+{
+	char *text = values->value[ATTR_SYNC];
+
+	for (unsigned i = 0; i < own->nsenders; i++)
+		text_append(text, ATTRIBUTE_MAX, "%s%s=%s", i > 0 ? " " : "",
+		    own->senders[i].name, own->senders[i].sync_state);
+}
+
+/* The primary reports whether this standby is synchronous. */
+static void
+format_is_sync(
+    const struct attribute_source *source, struct attribute_values *values)
+{
+	const struct report *primary = source->primary;
+
+	/* Constraints for a read-only address use this attribute, so it must
+	 * not be set while reads may be incomplete. */
+	if (source->own->is_inconsistent)
+		return;
+	for (unsigned i = 0; primary != NULL && i < primary->nsenders; i++) {
+		const struct report_sender *sender = &primary->senders[i];
+
+		if (strcasecmp(sender->name, source->own->application_name) ==
+			0 &&
+		    (strcasecmp(sender->sync_state, "Sync") == 0 ||
+			strcasecmp(sender->sync_state, "Quorum") == 0))
+			set_text(values, ATTR_SYNC, ATTRIBUTE_IS_SYNC);
+	}
+}
+
+static void
+format_positions(
+    const struct attribute_source *source, struct attribute_values *values)
+{
+	const struct report *own = source->own, *primary = source->primary;
+	char text[LSN_TEXT_MAX];
+
+	if (own->lsn.bytes == 0)
+		return;
+	set_text(values, ATTR_LSN, lsn_text(own->lsn, text));
+	if (primary == NULL || primary->node == own->node ||
+	    primary->lsn.bytes == 0)
+		return;
+	set_number(values, ATTR_LAG,
+	    primary->lsn.bytes > own->lsn.bytes
+		? primary->lsn.bytes - own->lsn.bytes
+		: 0);
+}
+
+/* For example "held (soft)". */
+static void
+format_lease(const struct report *own, struct attribute_values *values)
+{
+	char text[ATTRIBUTE_MAX];
+
+	snprintf(text, sizeof(text), "held (%s)",
+	    report_watchdog_text(own->watchdog));
+	set_text(values, ATTR_LEASE, text);
+}
+
+void
+node_attributes_fill(
+    const struct attribute_source *source, struct attribute_values *ret_values)
+{
+	const struct report *own = source->own;
+
+	memset(ret_values, 0, sizeof(*ret_values));
+	if (!source->is_registered)
+		return;
+	format_score(source->score, ret_values);
+	if (source->has_permanent)
+		set_number(ret_values, ATTR_PERMANENT, SCORE_PERMANENT);
+	format_state(own, ret_values);
+	if (own->leased)
+		format_lease(own, ret_values);
+	if (!own->running || !own->answered)
+		return;
+	if (own->term != 0)
+		set_number(ret_values, ATTR_TERM, own->term);
+	if (own->role == ROLE_PRIMARY) {
+		set_text(ret_values, ATTR_RECORD, source->record);
+		format_sync(own, ret_values);
+	} else {
+		format_is_sync(source, ret_values);
+	}
+	format_positions(source, ret_values);
+}
+
+void
+node_attributes_name(const char *database, enum attribute_kind which,
+    char ret_name[ATTRIBUTE_MAX])
+{
+	static const char *const suffixes[] = {
+		[ATTR_STATE] = "state",
+		[ATTR_PROMOTION] = "promotion",
+		[ATTR_TERM] = "term",
+		[ATTR_RECORD] = "record",
+		[ATTR_LEASE] = "lease",
+		[ATTR_SYNC] = "sync",
+		[ATTR_LSN] = "lsn",
+		[ATTR_LAG] = "lag",
+	};
+
+	if (which == ATTR_SCORE || which == ATTR_PERMANENT)
+		pacemaker_score_attribute(database, ret_name);
+	else
+		snprintf(ret_name, ATTRIBUTE_MAX, "%s-%s", database,
+		    suffixes[which]);
+}
+
+/* True for attributes that change with each commit. */
+static bool
+attribute_values_is_position(enum attribute_kind which)
+{
+	return which == ATTR_LSN || which == ATTR_LAG;
+}
+
+static bool
+was_lost_lately(const struct attribute_update_facts *facts)
+{
+	return facts->had_primary &&
+	       facts->since_primary_ms < ATTRIBUTE_FAILOVER_MS;
+}
+
+/* The primary was lost recently, and Pacemaker's failover is running. */
+static bool
+is_failover(const struct attribute_update_facts *facts)
+{
+	return !facts->has_primary && was_lost_lately(facts);
+}
+
+bool
+decide_attribute_update(const struct attribute_update_facts *facts)
+{
+	return facts->since_change_ms >= ATTRIBUTE_SETTLED_MS &&
+	       !is_failover(facts) && !facts->is_relearning &&
+	       !facts->awaits_demote &&
+	       !(facts->has_primary && facts->reload_may_follow);
+}
+
+/* Returns true if another node is being promoted after the loss of the primary.
+ * A grant that does not produce a primary soon is ignored. */
+static bool
+is_chosen(const struct attribute_update_facts *facts)
+{
+	return facts->another_has_grant && was_lost_lately(facts);
+}
+
+bool
+decide_attribute_update_is_outbid(enum score score, int published)
+{
+	return score == SCORE_PRIMARY && published < SCORE_READY;
+}
+
+/* Pacemaker has chosen this node, and the score that it has keeps that choice.
+ */
+static bool
+confirms_choice(
+    const struct attribute_update_facts *facts, enum score score, int published)
+{
+	return score == SCORE_PRIMARY && published >= SCORE_READY &&
+	       facts->had_grant &&
+	       facts->since_grant_ms < ATTRIBUTE_FAILOVER_MS &&
+	       !facts->has_promoted_itself && !facts->awaits_demote;
+}
+
+bool
+decide_attribute_update_score(
+    const struct attribute_update_facts *facts, enum score score, int published)
+{
+	if (facts->is_relearning && score != SCORE_NONE)
+		return false;
+	if (confirms_choice(facts, score, published))
+		return facts->since_grant_ms >= ATTRIBUTE_ADDRESS_MS;
+	if (score == SCORE_WANTED || published >= SCORE_PRIMARY ||
+	    decide_attribute_update_is_outbid(score, published))
+		return true;
+	return (!facts->has_primary || facts->has_promoted_itself) &&
+	       !is_chosen(facts);
+}
+
+#define POSITIONS_MS 15000
+/* Interval for sending all attributes again, because a restarted Pacemaker may
+ * have lost them. A query would cost as much. */
+#define ALL_MS        60000
+#define FAIL_AGAIN_MS 2000
+/* Time until a restarted daemon of Pacemaker accepts connections. */
+#define FORGOTTEN_AGAIN_MS 250
+/* Time until Pacemaker's controller has joined the cluster again. */
+#define JOINING_AGAIN_MS 500
+/* How long Pacemaker needs to handle a reported failure. Longer than a
+ * failover, but shorter than a second attempt. */
+#define REPORTED_MS 5000
+#define DIED_MS     30000
+/* If a server was stopped for a rebuild, its failure is reported after this
+ * time without any agent. Agents normally run a monitor every few seconds, but
+ * Pacemaker may never start one again that it cancelled for a promotion. */
+#define UNATTENDED_MS 100000
+
+/* The attributes set by an earlier keeper are unknown. */
+void
+node_attributes_init(struct database *database)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+
+	memset(attributes, 0, sizeof(*attributes));
+	for (unsigned i = 0; i < ATTR_COUNT; i++)
+		snprintf(attributes->published.value[i], ATTRIBUTE_MAX, "?");
+}
+
+void
+node_attributes_begin(struct database *database)
+{
+	database->node_attributes.is_judged = false;
+	database->node_attributes.permanent = SCORE_PERMANENT_AS_IT_IS;
+}
+
+void
+node_attributes_on_death(struct database *database, struct moment now)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+	const struct observer *observer = &database->observer;
+
+	if (observer->is_standing_down)
+		return;
+	attributes->died_at = now;
+	if (observer->was_primary) {
+		restart_in_place_on_death(database, now);
+		return;
+	}
+	log_error("%s: the standby has ended", database->name);
+	/* The agent handles the failure of a server on trial. After a report,
+	 * Pacemaker would stop the one that it starts with the former values.
+	 */
+	own_defect_read(database, now);
+	attributes->is_failure_due = !database->own_defect.fallback.is_on_trial;
+}
+
+void
+node_attributes_on_primary(struct database *database)
+{
+	database->node_attributes.died_at = MOMENT_UNSET;
+}
+
+void
+node_attributes_forget_failure(struct database *database)
+{
+	database->node_attributes.is_failure_due = false;
+}
+
+void
+node_attributes_renew(struct database *database)
+{
+	database->node_attributes.is_all_due = true;
+}
+
+void
+node_attributes_forgotten(struct database *database, bool is_controller)
+{
+	database->node_attributes.is_all_due = true;
+	database->node_attributes.is_forgotten = true;
+	database->node_attributes.after_join |= is_controller;
+}
+
+/* Pacemaker has the score -INFINITY, and no other score is being sent. */
+static bool
+has_published_never(const struct node_attributes *attributes)
+{
+	const char *published = attributes->published.value[ATTR_SCORE];
+	const char *sent = attributes->sent.value[ATTR_SCORE];
+
+	return strcmp(published, ATTRIBUTE_NEVER) == 0 &&
+	       (!attributes->is_on_its_way ||
+		   !attributes->is_sent[ATTR_SCORE] ||
+		   strcmp(sent, ATTRIBUTE_NEVER) == 0);
+}
+
+bool
+node_attributes_has_no_score(const struct database *database)
+{
+	return has_published_never(&database->node_attributes);
+}
+
+unsigned
+node_attributes_yields(const struct database *database, struct moment now)
+{
+	return has_published_never(&database->node_attributes)
+		   ? restart_in_place_elsewhere(database, now)
+		   : 0;
+}
+
+bool
+node_attributes_is_death_reported(
+    const struct database *database, struct moment now)
+{
+	const struct node_attributes *attributes = &database->node_attributes;
+
+	return database->observer.pid == 0 &&
+	       moment_is_recent(attributes->died_at, REPORTED_MS, now);
+}
+
+bool
+node_attributes_has_died(const struct database *database, struct moment now)
+{
+	const struct node_attributes *attributes = &database->node_attributes;
+
+	return moment_is_recent(attributes->died_at, DIED_MS, now);
+}
+
+/* Keeps the old score if no decision is possible. */
+static void
+update_score(struct database *database, struct moment now)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+	static struct score_facts facts;
+	struct score_verdict verdict;
+	enum score_permanent permanent;
+
+	score_facts_gather(database, now, &facts);
+	verdict = decide_score(&facts, peers_names(&database->peers));
+	promotion_cause_note_successor(
+	    database, decide_successor(&facts.world), now);
+	permanent = decide_score_permanent(&facts, &verdict);
+	if (permanent != SCORE_PERMANENT_AS_IT_IS)
+		attributes->permanent = permanent;
+	if (verdict.stays)
+		return;
+	/* Pacemaker then promotes another node than the requested one. */
+	if (facts.is_wanted && verdict.score == SCORE_NONE &&
+	    attributes->score.score != SCORE_NONE)
+		log_warning(
+		    "%s: the switchover was to end here, but this node may not be promoted now: %s",
+		    database->name, verdict.why.text);
+	attributes->score = verdict;
+	attributes->is_judged = true;
+}
+
+/* For example "term 3 of n1, ANY 1 (n2,n3), and 2 older rules". */
+static const char *
+describe_record(const struct database *database)
+{
+	const struct record *record = view_last_record(&database->view);
+	struct member data = database_data(database);
+	static char text[ATTRIBUTE_MAX], names[DB_WORKER_NAMES_MAX];
+	size_t n;
+
+	text[0] = '\0';
+	if (record->nrules == 0 || !record_is_primary(record, &data) ||
+	    !rule_text(record_last_rule(record), &database->peers, names, NULL))
+		return text;
+	n = (size_t)snprintf(text, sizeof(text), "term %llu of %s, %.160s",
+	    (unsigned long long)record->term, database->registration.node,
+	    names);
+	if (record->nrules > 1 && n < sizeof(text))
+		snprintf(text + n, sizeof(text) - n, ", and %u older rules",
+		    record->nrules - 1);
+	return text;
+}
+
+static void
+fill_values(struct database *database, const struct report *own,
+    struct moment now, struct attribute_values *values)
+{
+	struct attribute_source source = {
+		.own = own,
+		.primary = peers_primary(&database->peers, now),
+		.score = &database->node_attributes.score,
+		.has_permanent =
+		    database->node_attributes.permanent == SCORE_PERMANENT_HERE,
+		.is_registered = database->is_registered,
+		.record = describe_record(database),
+	};
+
+	node_attributes_fill(&source, values);
+}
+
+/* Compares all attributes except positions. */
+static bool
+has_changed(const struct attribute_values *a, const struct attribute_values *b)
+{
+	for (unsigned i = 0; i < ATTR_COUNT; i++)
+		if (!attribute_values_is_position((enum attribute_kind)i) &&
+		    strcmp(a->value[i], b->value[i]) != 0)
+			return true;
+	return false;
+}
+
+static bool
+has_score(const struct attribute_values *values)
+{
+	return isdigit((unsigned char)values->value[ATTR_SCORE][0]);
+}
+
+/* No primary can hand over to a standby whose score Pacemaker lacks. So later
+ * changes do not postpone that score again. */
+static bool
+is_score_awaited(const struct node_attributes *attributes,
+    const struct attribute_values *values)
+{
+	return has_score(values) && has_score(&attributes->seen) &&
+	       !has_score(&attributes->published);
+}
+
+void
+node_attributes_tick(
+    struct database *database, const struct report *own, struct moment now)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+	struct attribute_values values;
+
+	update_score(database, now);
+	fill_values(database, own, now, &values);
+	if (has_changed(&values, &attributes->seen) &&
+	    !is_score_awaited(attributes, &values))
+		attributes->changed_at = now;
+	attributes->seen = values;
+	if (peers_primary(&database->peers, now) != NULL)
+		attributes->primary_at = now;
+	/* The promote action also waits for the first names. */
+	if (database->grant != DATABASE_GRANT_NONE ||
+	    (database->syncrep.step == RULE_CHANGE_NAMING &&
+		database->syncrep.is_unproven))
+		attributes->grant_at = now;
+	if (moment_between_ms(attributes->all_at, now) >= ALL_MS)
+		attributes->is_all_due = true;
+}
+
+static bool
+another_has_grant(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		uint32_t node = peers->peer[i].node;
+		const struct report *report = peers_find(peers, node, now);
+
+		if (node != database->self && report != NULL &&
+		    report->has_grant)
+			return true;
+	}
+	return false;
+}
+
+static bool
+has_promoted_itself(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->node != database->self && report_is_primary(report))
+			return false;
+	return observer_sees_primary(database) &&
+	       record->primary.node != database->self;
+}
+
+static struct attribute_update_facts
+attribute_update_facts(const struct database *database, struct moment now)
+{
+	const struct node_attributes *attributes = &database->node_attributes;
+	const struct report *primary = peers_primary(&database->peers, now);
+
+	return (struct attribute_update_facts){
+		.since_change_ms =
+		    moment_between_ms(attributes->changed_at, now),
+		.has_primary = primary != NULL,
+		.had_primary = moment_is_set(attributes->primary_at),
+		.since_primary_ms =
+		    moment_between_ms(attributes->primary_at, now),
+		/* A change now could make Pacemaker treat the primary as a
+		 * standby. */
+		.is_relearning = primary != NULL && primary->relearning,
+		.reload_may_follow =
+		    cib_watch_reload_may_follow(database->keeper, now),
+		.awaits_demote = primary != NULL &&
+				 database->switchover.node != 0 &&
+				 database->switchover.node != primary->node,
+		.another_has_grant = another_has_grant(database, now),
+		.had_grant = moment_is_set(attributes->grant_at),
+		.since_grant_ms = moment_between_ms(attributes->grant_at, now),
+		.has_promoted_itself = has_promoted_itself(database, now),
+	};
+}
+
+static bool
+is_urgent(const struct database *database, struct moment now)
+{
+	const struct node_attributes *attributes = &database->node_attributes;
+	const char *seen = attributes->seen.value[ATTR_SCORE];
+	const char *published = attributes->published.value[ATTR_SCORE];
+	struct attribute_update_facts facts;
+
+	if (!attributes->is_judged || strcmp(seen, published) == 0)
+		return false;
+	/* A start may follow the stop. Without a score, Pacemaker would use a
+	 * failed primary's permanent one, and promote that node again. */
+	if (seen[0] == '\0' && strcmp(published, ATTRIBUTE_NEVER) == 0)
+		return false;
+	facts = attribute_update_facts(database, now);
+	return decide_attribute_update_score(
+	    &facts, attributes->score.score, atoi(published));
+}
+
+bool
+node_attributes_is_outbid(const struct database *database)
+{
+	const struct node_attributes *attributes = &database->node_attributes;
+
+	return attributes->is_judged &&
+	       decide_attribute_update_is_outbid(attributes->score.score,
+		   atoi(attributes->published.value[ATTR_SCORE]));
+}
+
+/* This node still has an old permanent score, and Pacemaker uses it because it
+ * has no other score of this node. */
+static bool
+misleads(const struct node_attributes *attributes)
+{
+	return attributes->permanent == SCORE_PERMANENT_NOT &&
+	       attributes->published.value[ATTR_PERMANENT][0] != '\0' &&
+	       strcmp(attributes->published.value[ATTR_SCORE], "?") == 0;
+}
+
+static bool
+is_due(const struct node_attributes *attributes, enum attribute_kind which,
+    bool is_settled, struct moment now)
+{
+	bool differs = strcmp(attributes->seen.value[which],
+			   attributes->published.value[which]) != 0;
+
+	if (which == ATTR_SCORE && !attributes->is_judged)
+		return false;
+	/* The score of an unregistered database is deleted only once. gaussha
+	 * adopt may have set it since, and Pacemaker would demote the primary
+	 * without it. */
+	if (which == ATTR_SCORE && !differs &&
+	    attributes->seen.value[which][0] == '\0')
+		return false;
+	if (which == ATTR_PERMANENT &&
+	    attributes->permanent == SCORE_PERMANENT_AS_IT_IS)
+		return false;
+	if (attributes->is_all_due && is_settled)
+		return true;
+	if (!differs || !is_settled)
+		return false;
+	return !attribute_values_is_position(which) ||
+	       moment_between_ms(attributes->positions_at, now) >= POSITIONS_MS;
+}
+
+static void
+add_attribute(struct database *database, enum attribute_kind which,
+    struct pacemaker_worker_message *message)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+	struct pacemaker_worker_attribute *attribute =
+	    &message->attributes[message->nattributes++];
+
+	node_attributes_name(database->name, which, attribute->name);
+	TEXT_COPY(attribute->value, attributes->seen.value[which]);
+	attribute->lasts = which == ATTR_PERMANENT;
+	attributes->is_sent[which] = true;
+}
+
+static void
+fill_message(struct database *database, struct moment now,
+    struct pacemaker_worker_message *message)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+	struct attribute_update_facts facts =
+	    attribute_update_facts(database, now);
+	bool is_settled =
+	    attributes->is_forgotten || decide_attribute_update(&facts);
+
+	memset(attributes->is_sent, 0, sizeof(attributes->is_sent));
+	attributes->is_forgotten_sent = false;
+	if (is_urgent(database, now)) {
+		add_attribute(database, ATTR_SCORE, message);
+		return;
+	}
+	if (misleads(attributes)) {
+		add_attribute(database, ATTR_PERMANENT, message);
+		return;
+	}
+	for (unsigned i = 0; i < ATTR_COUNT; i++)
+		if (is_due(attributes, (enum attribute_kind)i, is_settled, now))
+			add_attribute(
+			    database, (enum attribute_kind)i, message);
+	/* The next score must be sent, even if it equals the forgotten one. */
+	if (attributes->is_forgotten && !attributes->is_judged)
+		strcpy(attributes->published.value[ATTR_SCORE], "?");
+	if (attributes->is_sent[ATTR_LSN])
+		attributes->positions_at = now;
+	if (attributes->is_all_due && is_settled) {
+		attributes->is_all_due = false;
+		attributes->all_at = now;
+		attributes->is_forgotten_sent = attributes->is_forgotten;
+		attributes->is_forgotten = false;
+	}
+}
+
+static int64_t
+pause_after_failure(const struct node_attributes *attributes)
+{
+	if (!attributes->is_forgotten)
+		return FAIL_AGAIN_MS;
+	return attributes->after_join ? JOINING_AGAIN_MS : FORGOTTEN_AGAIN_MS;
+}
+
+/* The server was stopped for a rebuild, and an agent has run since. */
+static bool
+is_attended(const struct database *database)
+{
+	return database->observer.is_building &&
+	       moment_between_ms(database->node_attributes.died_at,
+		   database->attended_at) > 0;
+}
+
+/* The server was stopped for a rebuild, and an agent may still notice it. */
+static bool
+may_be_attended(const struct database *database, struct moment now)
+{
+	return database->observer.is_building &&
+	       moment_between_ms(database->node_attributes.died_at, now) <
+		   UNATTENDED_MS;
+}
+
+bool
+node_attributes_next(struct database *database, struct moment now,
+    struct pacemaker_worker_message *ret_message)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+	int64_t pause_ms = pause_after_failure(attributes);
+
+	if (attributes->is_on_its_way ||
+	    database->registration.node[0] == '\0' ||
+	    moment_between_ms(attributes->failed_at, now) < pause_ms)
+		return false;
+	memset(ret_message, 0, sizeof(*ret_message));
+	TEXT_COPY(ret_message->node, database->registration.node);
+	TEXT_COPY(ret_message->resource, database->name);
+	fill_message(database, now, ret_message);
+	attributes->is_failure_sent = false;
+	/* No failure is reported if the server has been restarted or is being
+	 * rebuilt. */
+	attributes->is_failure_due &=
+	    database->observer.pid == 0 && !is_attended(database);
+	if (ret_message->nattributes == 0) {
+		if (!attributes->is_failure_due ||
+		    !database->observer.is_found ||
+		    may_be_attended(database, now))
+			return false;
+		ret_message->is_failure = true;
+		attributes->is_failure_sent = true;
+	}
+	ret_message->after_join =
+	    attributes->is_forgotten_sent && attributes->after_join;
+	attributes->sent = attributes->seen;
+	attributes->is_on_its_way = true;
+	return true;
+}
+
+void
+node_attributes_on_answer(struct database *database,
+    const struct pacemaker_worker_answer *answer, struct moment now)
+{
+	struct node_attributes *attributes = &database->node_attributes;
+
+	attributes->is_on_its_way = false;
+	if (!answer->ok) {
+		log_debug("%s: cannot update Pacemaker's attributes: %s",
+		    database->name, answer->why.text);
+		attributes->failed_at = now;
+		attributes->is_all_due = true;
+		attributes->is_forgotten |= attributes->is_forgotten_sent;
+		return;
+	}
+	if (attributes->is_failure_sent)
+		attributes->is_failure_due = false;
+	if (attributes->is_forgotten_sent && !attributes->is_forgotten)
+		attributes->after_join = false;
+	for (unsigned i = 0; i < ATTR_COUNT; i++)
+		if (attributes->is_sent[i])
+			memcpy(attributes->published.value[i],
+			    attributes->sent.value[i], ATTRIBUTE_MAX);
+}

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * node_attributes.h - keeps Pacemaker informed about this node's database:
+ * promotion score, failures, and the attributes shown by crm_mon -A.
+ *
+ * Each changed attribute starts Pacemaker's scheduler, which may delay a
+ * failover. So failures, and scores while there is no primary, are sent at
+ * once. All other attributes are sent when they have been stable for a while.
+ */
+#ifndef KEEPER_FEATURES_PACEMAKER_NODE_ATTRIBUTES_H
+#define KEEPER_FEATURES_PACEMAKER_NODE_ATTRIBUTES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "keeper/features/pacemaker/decide_score.h"
+#include "lib/moment.h"
+#include "ocf/pacemaker.h"
+
+struct database;
+struct pacemaker_worker_answer;
+struct pacemaker_worker_message;
+struct report;
+struct score_verdict;
+
+/* Pacemaker never promotes a node with this score. */
+#define ATTRIBUTE_NEVER "-INFINITY"
+
+/* Value on a synchronous standby. */
+#define ATTRIBUTE_IS_SYNC "yes"
+
+/* Except for the scores, their names are "<database>-state" and so on. */
+enum attribute_kind {
+	ATTR_SCORE,
+	/*
+	 * A primary's permanent score, with the same name. It remains when
+	 * Pacemaker loses the transient attributes. Setting it removes it from
+	 * the other nodes.
+	 */
+	ATTR_PERMANENT,
+	ATTR_STATE,
+	ATTR_PROMOTION, /* why this node cannot be promoted */
+	ATTR_TERM,
+	ATTR_RECORD, /* on the recorded primary: a copy for display only */
+	ATTR_LEASE,  /* only on the node that has the lease */
+	/* On a primary: its standbys and which of them are synchronous. On a
+	 * synchronous standby: "yes", for use in constraints. */
+	ATTR_SYNC,
+	ATTR_LSN,
+	ATTR_LAG, /* on a standby, in bytes */
+	ATTR_COUNT,
+};
+
+/* "" means that the attribute does not exist. */
+struct attribute_values {
+	char value[ATTR_COUNT][ATTRIBUTE_MAX];
+};
+
+/* The input for the attributes. primary is NULL if none is online. */
+struct attribute_source {
+	const struct report *own;
+	const struct report *primary;
+	const struct score_verdict *score;
+	bool has_permanent; /* has the permanent score */
+	bool is_registered;
+	/* Description of the record, on the recorded primary. */
+	const char *record;
+};
+
+/* Pure. Also sets the positions (LSN, lag), which change all the time. */
+void node_attributes_fill(
+    const struct attribute_source *source, struct attribute_values *ret_values);
+
+/* Returns the attribute's name: "master-db", "db-state", ... */
+void node_attributes_name(const char *database, enum attribute_kind which,
+    char ret_name[ATTRIBUTE_MAX]);
+
+/*
+ * May attributes that are only displayed be updated now?
+ *
+ * Each changed attribute starts Pacemaker's scheduler, and Pacemaker starts no
+ * action until it has finished. With eight standbys that reported lag, state
+ * and position after the loss of a primary, fencing was delayed by seven
+ * seconds.
+ */
+
+/* A value is sent when it has been stable for this long. */
+#define ATTRIBUTE_SETTLED_MS 1500
+/* Longer than a complete failover in a cluster of nine nodes. */
+#define ATTRIBUTE_FAILOVER_MS 10000
+/* Pacemaker starts a new primary's address within this time after the end of
+ * its grant. */
+#define ATTRIBUTE_ADDRESS_MS 750
+
+struct attribute_update_facts {
+	int64_t since_change_ms;
+	bool has_primary;         /* a primary is online */
+	bool had_primary;         /* there was one since the keeper started */
+	int64_t since_primary_ms; /* since it was last online */
+	/* Pacemaker does not know the primary's role: agent_reload.h. */
+	bool is_relearning;
+	/* The configuration has just changed, so a reload-agent may follow. */
+	bool reload_may_follow;
+	/* A switchover has begun, and the old primary still runs. After a
+	 * reload-agent, only its monitor tells Pacemaker that it is the
+	 * primary. That monitor is cancelled first, so a transition that is
+	 * aborted then would skip the demote. */
+	bool awaits_demote;
+	/* Another keeper reports that its node is being promoted. */
+	bool another_has_grant;
+	bool had_grant;         /* this node, since the keeper started */
+	int64_t since_grant_ms; /* since it last had one */
+	/* This node's server is the only primary, but the record names another
+	 * node, as after gs_ctl switchover. */
+	bool has_promoted_itself;
+};
+
+bool decide_attribute_update(const struct attribute_update_facts *facts);
+
+/*
+ * May a changed score be sent at once? published is the score that Pacemaker
+ * has.
+ *
+ * True if Pacemaker needs it to choose a node: the primary loses its score,
+ * there is no primary, or an administrator has requested or made a switchover.
+ * The score of a node that Pacemaker promotes waits for its address. Any change
+ * before that aborts the transition, which costs transition-delay and a new
+ * calculation: 0.1 s, and half a second for the updates of seven standbys.
+ */
+bool decide_attribute_update_score(const struct attribute_update_facts *facts,
+    enum score score, int published);
+
+/*
+ * True if a standby may have a higher score than the one Pacemaker has for this
+ * primary. Pacemaker would then demote the primary right after its promotion.
+ */
+bool decide_attribute_update_is_outbid(enum score score, int published);
+
+struct node_attributes {
+	/* Present values; positions may be older. */
+	struct attribute_values seen;
+	/* The values that Pacemaker has, as far as known. */
+	struct attribute_values published;
+	struct attribute_values sent; /* the message being sent */
+	bool is_sent[ATTR_COUNT];
+	bool is_on_its_way;
+	/* A standby failed and Pacemaker must restart it. */
+	bool is_failure_due;
+	bool is_failure_sent; /* being sent */
+	bool is_all_due;      /* send all attributes, even unchanged ones */
+	/* Pacemaker has lost all attributes: send them at once. */
+	bool is_forgotten;
+	bool is_forgotten_sent;
+	bool after_join; /* wait until the controller has joined again */
+	struct score_verdict score;
+	bool is_judged; /* score is valid */
+	enum score_permanent
+	    permanent; /* should this node have the permanent score? */
+	struct moment changed_at, positions_at, all_at, failed_at, died_at;
+	struct moment primary_at; /* when a primary was last online; 0: never */
+	struct moment grant_at; /* when this node last had a grant; 0: never */
+};
+
+void node_attributes_init(struct database *database);
+
+/* The server has stopped. */
+void node_attributes_on_death(struct database *database, struct moment now);
+
+/* The database is primary again, so an earlier failure no longer matters. */
+void node_attributes_on_primary(struct database *database);
+
+/* The database was stopped, so an earlier failure does not matter for its next
+ * start. */
+void node_attributes_forget_failure(struct database *database);
+
+/* An agent has registered the database for the first time or again, so earlier
+ * scores are invalid. */
+void node_attributes_begin(struct database *database);
+
+/* Pacemaker was restarted and may have lost all attributes. */
+void node_attributes_renew(struct database *database);
+
+/* Pacemaker has lost all attributes just now. is_controller: its controller has
+ * exited. The other nodes delete the attributes before it joins again. */
+void node_attributes_forgotten(struct database *database, bool is_controller);
+
+/* Computes the attributes. node_attributes_next() sends them. */
+void node_attributes_tick(
+    struct database *database, const struct report *own, struct moment now);
+
+/*
+ * Returns the next message for Pacemaker, or false if there is none at present.
+ */
+bool node_attributes_next(struct database *database, struct moment now,
+    struct pacemaker_worker_message *ret_message);
+
+/* Handles the result of the last message. */
+void node_attributes_on_answer(struct database *database,
+    const struct pacemaker_worker_answer *answer, struct moment now);
+
+/* True if Pacemaker does not have this primary's new score yet and could prefer
+ * a standby. */
+bool node_attributes_is_outbid(const struct database *database);
+
+/* True if the server has failed within the last 30 s. */
+bool node_attributes_has_died(
+    const struct database *database, struct moment now);
+
+/* Returns the number of the restart in place on another node for which this
+ * node has removed its promotion score; 0: none. */
+unsigned node_attributes_yields(
+    const struct database *database, struct moment now);
+
+/* True if a failure was reported a moment ago and Pacemaker is handling it. */
+bool node_attributes_is_death_reported(
+    const struct database *database, struct moment now);
+
+/* True if Pacemaker knows that this node must not be promoted. */
+bool node_attributes_has_no_score(const struct database *database);
+
+#endif

@@ -1,0 +1,326 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/pacemaker/pacemaker_messages.h"
+
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/types.h>
+#include <unistd.h>
+
+#include "gauss/programs/proc_table.h"
+#include "gauss/programs/process.h"
+#include "keeper/features/pacemaker/node_attributes.h"
+#include "keeper/features/pacemaker/pacemaker_worker.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/group/qdevice_state.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/text.h"
+
+/* A changed value is sent after this delay. The loss of a node changes it, too,
+ * and then the scores are more urgent. */
+#define SETTLE_MS 1000
+#define RETRY_MS  5000
+/* Unchanged values are sent again, in case Pacemaker has lost them. */
+#define AGAIN_MS 30000
+
+static const char *
+relay_text(uint8_t relay)
+{
+	static const char *const texts[] = {
+		[QDEVICE_RELAY_OFF] = "off",
+		[QDEVICE_RELAY_NOT_TRIED] = "not tried",
+		[QDEVICE_RELAY_WORKS] = "works",
+		[QDEVICE_RELAY_ONE_WAY] = "works one way",
+		[QDEVICE_RELAY_NONE] = "does not relay",
+	};
+
+	return relay < sizeof(texts) / sizeof(texts[0]) ? texts[relay] : NULL;
+}
+
+static bool
+is_same(const struct gateway_values *a, const struct gateway_values *b)
+{
+	return a->nanswering == b->nanswering && a->relay == b->relay;
+}
+
+static void
+add_attribute(struct pacemaker_worker_message *message, const char *name,
+    const char *value)
+{
+	struct pacemaker_worker_attribute *attribute =
+	    &message->attributes[message->nattributes++];
+
+	TEXT_COPY(attribute->name, name);
+	TEXT_COPY(attribute->value, value);
+}
+
+static bool
+is_gateway_due(const struct pacemaker_gateway *gateway, struct moment now)
+{
+	if (moment_between_ms(gateway->changed, now) < SETTLE_MS ||
+	    moment_between_ms(gateway->failed, now) < RETRY_MS)
+		return false;
+	return !gateway->is_published ||
+	       !is_same(&gateway->seen, &gateway->published) ||
+	       moment_between_ms(gateway->sent_at, now) >= AGAIN_MS;
+}
+
+bool
+pacemaker_gateway_next(struct pacemaker_gateway *gateway,
+    const struct qdevice_vote *vote, struct moment now,
+    struct pacemaker_worker_message *ret_message)
+{
+	const struct gateway_values values = { vote->nanswering, vote->relay };
+	const char *relay = relay_text(values.relay);
+	char number[16];
+
+	/* Older quorum devices do not report the relay: they set both
+	 * attributes themselves. */
+	if (relay == NULL)
+		return false;
+	if (!is_same(&values, &gateway->seen))
+		gateway->changed = now;
+	gateway->seen = values;
+	if (!is_gateway_due(gateway, now))
+		return false;
+	memset(ret_message, 0, sizeof(*ret_message));
+	snprintf(number, sizeof(number), "%u", (unsigned)values.nanswering);
+	add_attribute(ret_message, "gaussha-gateway", number);
+	add_attribute(ret_message, "gaussha-relay", relay);
+	gateway->sent = values;
+	gateway->sent_at = now;
+	return true;
+}
+
+void
+pacemaker_gateway_on_answer(struct pacemaker_gateway *gateway,
+    const struct pacemaker_worker_answer *answer, struct moment now)
+{
+	gateway->is_published = answer->ok;
+	gateway->published = gateway->sent;
+	if (!answer->ok)
+		gateway->failed = now;
+}
+
+static void
+on_worker_answer(
+    struct keeper *keeper, const struct pacemaker_worker_answer *answer)
+{
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+	struct database *database = messages->pending;
+
+	if (messages->is_device_pending)
+		pacemaker_gateway_on_answer(
+		    &messages->gateway, answer, keeper_now(keeper));
+	messages->is_device_pending = false;
+	messages->pending = NULL;
+	if (database != NULL)
+		node_attributes_on_answer(database, answer, keeper_now(keeper));
+}
+
+static void worker_ready(void *context);
+
+/* Starts a new process. The last message may not have arrived, so it counts as
+ * failed and is sent again. */
+static void
+renew_worker(struct keeper *keeper)
+{
+	const struct keeper_io *io = keeper->io;
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+	struct pacemaker_worker_answer answer = { .ok = false };
+	struct why why;
+
+	io->loop_unwatch(messages->worker.fd);
+	io->pacemaker_worker_stop(&messages->worker);
+	why_set(&answer.why, "the process that talks to Pacemaker has ended");
+	if (!io->pacemaker_worker_start(&messages->worker, &why) ||
+	    !io->loop_watch(messages->worker.fd, worker_ready, keeper))
+		log_error("Pacemaker cannot be told anything: %s", why.text);
+	on_worker_answer(keeper, &answer);
+}
+
+static void
+worker_ready(void *context)
+{
+	struct keeper *keeper = context;
+	struct pacemaker_worker_answer answer;
+	enum worker_result received;
+
+	while ((received = keeper->io->pacemaker_worker_receive(
+		    &keeper->pacemaker_messages.worker, &answer)) ==
+	       WORKER_MESSAGE)
+		on_worker_answer(keeper, &answer);
+	if (received == WORKER_GONE)
+		renew_worker(keeper);
+	pacemaker_messages_send(keeper);
+}
+
+bool
+pacemaker_messages_start(struct keeper *keeper, struct why *why)
+{
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+
+	if (!keeper->io->pacemaker_worker_start(&messages->worker, why))
+		return false;
+	why_set(why, "the process that talks to Pacemaker cannot be watched");
+	return keeper->io->loop_watch(
+	    messages->worker.fd, worker_ready, keeper);
+}
+
+void
+pacemaker_messages_stop(struct keeper *keeper)
+{
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+
+	keeper->io->loop_unwatch(messages->worker.fd);
+	keeper->io->pacemaker_worker_stop(&messages->worker);
+}
+
+/* Sends the next message of a database. The databases take turns. */
+static void
+send_of_databases(struct keeper *keeper, struct moment now)
+{
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+	static struct pacemaker_worker_message message;
+	struct database *database;
+
+	for (unsigned i = 0; messages->pending == NULL && i < DATABASES_MAX;
+	     i++) {
+		database =
+		    databases_at(keeper, (messages->turn + i) % DATABASES_MAX);
+		if (database == NULL ||
+		    !node_attributes_next(database, now, &message))
+			continue;
+		messages->turn = (messages->turn + i + 1) % DATABASES_MAX;
+		messages->pending = database;
+		if (!keeper->io->pacemaker_worker_send(
+			&messages->worker, &message))
+			renew_worker(keeper);
+	}
+}
+
+static void
+send_of_device(struct keeper *keeper, struct moment now)
+{
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+	static struct pacemaker_worker_message message;
+
+	if (!qdevice_state_has_recent_vote(&keeper->qdevice_state, now) ||
+	    !pacemaker_gateway_next(
+		&messages->gateway, &keeper->qdevice_state.vote, now, &message))
+		return;
+	messages->is_device_pending = true;
+	if (!keeper->io->pacemaker_worker_send(&messages->worker, &message))
+		renew_worker(keeper);
+}
+
+void
+pacemaker_messages_send(struct keeper *keeper)
+{
+	struct pacemaker_messages *messages = &keeper->pacemaker_messages;
+	struct moment now = keeper_now(keeper);
+
+	if (!messages->is_device_pending)
+		send_of_databases(keeper, now);
+	if (!messages->is_device_pending && messages->pending == NULL)
+		send_of_device(keeper, now);
+}
+
+/* Sends all attributes again, because a daemon of Pacemaker was restarted and
+ * has lost them. is_controller: it was the controller, not the attribute
+ * manager. */
+static void
+repeat_attributes(struct keeper *keeper, bool is_controller)
+{
+	DATABASES_EACH (database, keeper)
+		node_attributes_forgotten(database, is_controller);
+	pacemaker_messages_send(keeper);
+}
+
+#define SEARCH_MS 1000
+
+void
+pacemaker_watch_init(struct keeper *keeper)
+{
+	keeper->pacemaker_daemons[0] =
+	    (struct pacemaker_daemon){ .keeper = keeper,
+		    .name = "pacemaker-attrd",
+		    .what = "attribute manager",
+		    .fd = -1 };
+	keeper->pacemaker_daemons[1] =
+	    (struct pacemaker_daemon){ .keeper = keeper,
+		    .name = "pacemaker-controld",
+		    .what = "controller",
+		    .is_controller = true,
+		    .fd = -1 };
+}
+
+static void
+stop_watching(const struct keeper *keeper, struct pacemaker_daemon *one)
+{
+	if (one->fd < 0)
+		return;
+	keeper->io->loop_unwatch(one->fd);
+	keeper->io->close(one->fd);
+	one->fd = -1;
+}
+
+void
+pacemaker_watch_done(struct keeper *keeper)
+{
+	for (size_t i = 0; i < PACEMAKER_DAEMONS; i++)
+		stop_watching(keeper, &keeper->pacemaker_daemons[i]);
+}
+
+static void
+on_daemon_exit(void *context)
+{
+	struct pacemaker_daemon *one = context;
+	struct keeper *keeper = one->keeper;
+
+	stop_watching(keeper, one);
+	one->pid = 0;
+	one->has_exited = true;
+	one->searched_at = keeper_now(keeper);
+	log_info(
+	    "Pacemaker's %s was restarted and forgot the attributes of this node: they are set again",
+	    one->what);
+	repeat_attributes(keeper, one->is_controller);
+}
+
+/* If the process cannot be watched, a restart shows as a new process id. */
+static void
+find_daemon(struct keeper *keeper, struct pacemaker_daemon *one)
+{
+	const struct keeper_io *io = keeper->io;
+	pid_t pid = io->proc_find_daemon(one->name, PACEMAKER_USER, NULL);
+
+	if (pid != 0 && one->pid != 0 && pid != one->pid)
+		on_daemon_exit(one);
+	/* Another process may have got the attributes, and ended unseen. */
+	else if (pid != 0 && one->has_exited)
+		repeat_attributes(keeper, one->is_controller);
+	one->has_exited &= pid == 0;
+	one->pid = pid;
+	one->fd = pid == 0 ? -1 : io->process_watch(pid);
+	if (one->fd >= 0 && !io->loop_watch(one->fd, on_daemon_exit, one)) {
+		io->close(one->fd);
+		one->fd = -1;
+	}
+}
+
+void
+pacemaker_watch_tick(struct keeper *keeper, struct moment now)
+{
+	for (size_t i = 0; i < PACEMAKER_DAEMONS; i++) {
+		struct pacemaker_daemon *one = &keeper->pacemaker_daemons[i];
+
+		if (one->fd >= 0 ||
+		    moment_between_ms(one->searched_at, now) < SEARCH_MS)
+			continue;
+		one->searched_at = now;
+		find_daemon(keeper, one);
+	}
+}

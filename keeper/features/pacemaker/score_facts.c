@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/pacemaker/score_facts.h"
+
+#include <string.h>
+
+#include "keeper/core/lease/node_watchdog.h"
+#include "keeper/core/promotion/loss_limit.h"
+#include "keeper/core/promotion/promotion_facts.h"
+#include "keeper/core/promotion/promotion_run.h"
+#include "keeper/core/promotion/promotion_status.h"
+#include "keeper/core/promotion/switchover.h"
+#include "keeper/database.h"
+#include "keeper/features/handover/commit_watch.h"
+#include "keeper/features/handover/double_primary.h"
+#include "keeper/features/handover/incumbent.h"
+#include "keeper/features/handover/restart_in_place.h"
+#include "keeper/features/pacemaker/decide_score.h"
+#include "keeper/features/region/region_run.h"
+#include "keeper/services/group/reach.h"
+
+/* After the loss of a primary, scores do not change for this long. By then each
+ * keeper has observed its database again. */
+#define UNSETTLED_MS 200
+/* Scores wait at most this long for standbys that still replay WAL. */
+#define REPLAY_MS 2000
+/* Without an active view for this long, a standby loses its score. A view
+ * normally forms within milliseconds. */
+#define VIEW_MISSING_MS 5000
+
+static void
+fill_own(const struct database *database, struct score_facts *facts)
+{
+	const struct observer *observer = &database->observer;
+	const struct server_state *state = &observer->seen.state;
+
+	facts->is_checked = observer->is_found;
+	facts->runs = observer->pid != 0;
+	facts->answers = observer->is_seen && observer->seen.run != 0;
+	facts->has_answered = observer->has_answered;
+	facts->was_primary = observer->was_primary;
+	facts->is_primary = observer_sees_primary(database);
+	facts->has_grant =
+	    promotion_status_has_grant(database) &&
+	    database->promotion_run.step != PROMOTION_WITHDRAWING;
+	facts->is_standby = state->role == ROLE_STANDBY;
+	facts->needs_build = observer->is_building ||
+			     state->db_state == DB_STATE_BUILDING ||
+			     db_detail_needs_build(state->detail);
+	facts->is_reviving = database->restart_in_place.is_under_way;
+	facts->others_yield = database->restart_in_place.others_yield;
+	facts->hands_over = stop_watch_lowers_score(database);
+	facts->is_superseded = double_primary_is_here(database);
+}
+
+static void
+fill_others(const struct database *database, struct moment now,
+    struct score_facts *facts)
+{
+	for (unsigned i = 0; i < facts->world.ncandidates; i++) {
+		const struct report *report = peers_find(&database->peers,
+		    facts->world.candidates[i].data.node, now);
+
+		if (report == NULL)
+			continue;
+		facts->others_sick[i] =
+		    report->sick ||
+		    (report->defect.kind == DEFECT_DIRECTORY &&
+			database->own_defect.defect.kind != DEFECT_DIRECTORY) ||
+		    decide_stop_is_as_full(
+			&database->observer.survey, &report->survey);
+		/* While a primary runs, no score depends on the parameter. */
+		if (peers_primary(&database->peers, now) == NULL)
+			facts->world.candidates[i].max_lag_bytes =
+			    report->max_lag_bytes;
+	}
+	facts->is_revived_elsewhere =
+	    restart_in_place_elsewhere(database, now) != 0;
+}
+
+/*
+ * A standby that still replays received WAL will soon report a later position,
+ * unless its replay is late.
+ */
+static bool
+somebody_replays(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report_has_position(report) && !report_is_primary(report) &&
+		    !report->replayed_all &&
+		    peers_get(peers, report->node)->replay.delay_ms < REPLAY_MS)
+			return true;
+	return false;
+}
+
+/* After gs_ctl switchover, a standby promotes itself. If Pacemaker chose
+ * another one meanwhile, that standby would have to be rebuilt. */
+static bool
+somebody_promotes_itself(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->running && !report->has_grant &&
+		    (report->db_state == DB_STATE_WAIT_PROMOTING ||
+			report->db_state == DB_STATE_PROMOTING))
+			return true;
+	return false;
+}
+
+static bool
+is_later(const struct report *a, const struct report *b)
+{
+	struct position of_a = { a->term, a->lsn }, of_b = { b->term, b->lsn };
+
+	return report_has_position(a) &&
+	       decide_promotion_compare(&of_a, &of_b) > 0;
+}
+
+/* The old primary was stopped on purpose: its node is online and reports no
+ * failure. A keeper that has not known the database since its start has booted.
+ */
+static bool
+was_stopped(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	const struct report *old =
+	    peers_find(&database->peers, record->primary.node, now);
+
+	return old != NULL && !old->died &&
+	       (old->has_database || old->application_name[0] != '\0');
+}
+
+/*
+ * During a planned stop, the primary sends the last WAL to its standbys one
+ * after the other. After a failure, another standby may seem to have more WAL
+ * only because it was observed later.
+ */
+static bool
+seems_behind(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+	const struct observer *observer = &database->observer;
+	const struct report *own = peers_find(peers, database->self, now);
+	bool is_given = was_stopped(database, now);
+
+	if (own == NULL || !observer_sees(database))
+		return false;
+	if (lsn_cmp(own->lsn, observer->seen.state.lsn) != 0)
+		return true; /* the last observation was not reported yet */
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+
+		if (peer->node != database->self &&
+		    peers_presence(peer, now) == PEERS_REPORTING &&
+		    is_later(&peer->report, own) &&
+		    (is_given || moment_between_ms(
+				     observer->observed_at, peer->moved) >= 0))
+			return true;
+	}
+	return false;
+}
+
+/* True if this node's promotion needs the answer of a standby that is down. No
+ * later position changes that. */
+static bool
+lacks_witness(const struct database *database,
+    const struct promotion_facts *world, struct moment now)
+{
+	struct promotion_verdict verdict = decide_promotion(world);
+	const struct report *witness =
+	    peers_find(&database->peers, verdict.node, now);
+
+	return verdict.veto == PROMOTION_TOO_FEW &&
+	       (witness == NULL || !witness->answered) &&
+	       !was_stopped(database, now);
+}
+
+/* The target of a switchover receives all WAL of the stopping primary, but
+ * other standbys may have it slightly earlier. */
+static bool
+is_unsettled(const struct database *database,
+    const struct promotion_facts *world, struct moment now)
+{
+	int64_t since_ms = moment_between_ms(database->had_primary_at, now);
+
+	if (peers_have_locked_primary(&database->peers, now))
+		return true;
+	if (since_ms < UNSETTLED_MS || since_ms >= REPLAY_MS)
+		return since_ms < UNSETTLED_MS;
+	if (switchover_is_for_us(database, now) ||
+	    somebody_promotes_itself(database, now))
+		return true;
+	return (somebody_replays(database, now) ||
+		   seems_behind(database, now)) &&
+	       !lacks_witness(database, world, now);
+}
+
+void
+score_facts_gather(const struct database *database, struct moment now,
+    struct score_facts *ret_facts)
+{
+	static struct why unguarded;
+
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	promotion_facts_simulate(
+	    database, database->self, now, &ret_facts->world);
+	(void)node_watchdog_state(database, &unguarded);
+	ret_facts->world.unguarded = unguarded.text;
+	loss_limit_facts(database, now, &ret_facts->world.loss);
+	fill_own(database, ret_facts);
+	fill_others(database, now, ret_facts);
+	ret_facts->is_unsettled =
+	    !ret_facts->world.has_primary &&
+	    is_unsettled(database, &ret_facts->world, now);
+	ret_facts->is_usurper = incumbent_is_usurper(database, now);
+	ret_facts->is_barred = region_run_bars(database, now);
+	ret_facts->stands_down = database->observer.is_standing_down;
+	ret_facts->is_wanted = switchover_is_for_us(database, now);
+	ret_facts->is_forced = switchover_forces_us(database, now);
+	ret_facts->is_view_missing =
+	    !view_is_active(&database->view) &&
+	    moment_between_ms(database->active_at, now) >= VIEW_MISSING_MS;
+}

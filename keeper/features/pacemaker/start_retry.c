@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/pacemaker/start_retry.h"
+
+#include "keeper/core/region/region_state.h"
+#include "keeper/database.h"
+#include "keeper/features/cib/cib_watch.h"
+#include "keeper/features/pacemaker/decide_score.h"
+#include "keeper/features/pacemaker/score_facts.h"
+#include "keeper/keeper.h"
+#include "lib/log.h"
+#include "lib/why.h"
+#include "ocf/pacemaker.h"
+
+bool
+decide_start_retry(const struct start_retry_facts *facts)
+{
+	if (facts->has_primary ? facts->may_be_reloaded
+			       : facts->has_other_candidate)
+		return false;
+	return facts->took_ms < START_RETRY_SLOW_MS &&
+	       facts->failed_ms >= START_RETRY_PAUSE_MS &&
+	       facts->waited_ms >= START_RETRY_PAUSE_MS &&
+	       facts->waited_ms < START_RETRY_GIVE_UP_MS;
+}
+
+bool
+decide_start_delays_failover(const struct start_delay_facts *facts)
+{
+	if (facts->is_switching_away)
+		return true;
+	if (facts->has_primary)
+		return facts->is_primary_replaced;
+	return facts->has_other_candidate &&
+	       (facts->do_clients_wait || !facts->is_leading);
+}
+
+#define TOOLS_MS 20000
+
+void
+start_retry_on_registration(
+    struct database *database, const struct request *request, struct moment now)
+{
+	struct start_retry *retry = &database->start_retry;
+
+	/* Only a monitor or a new start ends the failure. Pacemaker may run a
+	 * demote between a failed start and the stop. */
+	if (request->monitor_s > 0 || !database->is_registered)
+		retry->failed_at = MOMENT_UNSET;
+	if (request->monitor_s == 0 && request->registration.sick[0] != '\0') {
+		retry->failed_at = now;
+		retry->took_ms = moment_between_ms(retry->registered_at, now);
+	}
+	retry->registered_at = now;
+}
+
+static bool
+has_too_few(const struct peers *peers, const struct rule_group *group,
+    struct moment now)
+{
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		n += report->answered && report->receiving &&
+		     rule_group_find(group, report->node) != NULL;
+	return n < group->k;
+}
+
+/* True if there is no primary, or it has too few synchronous standbys. False if
+ * no start could end the wait, as without a majority, and before the first
+ * promotion, when there are no clients yet. */
+static bool
+do_clients_wait(const struct database *database, struct moment now)
+{
+	const struct record *record = view_record(&database->view);
+	const struct rule *rule;
+
+	if (record == NULL || record->paused || !region_state_leads(database))
+		return false;
+	rule = record_last_rule(record);
+	if (rule == NULL)
+		return false;
+	for (unsigned i = 0; i < rule->ngroups; i++)
+		if (has_too_few(&database->peers, &rule->groups[i], now))
+			return true;
+	return peers_primary(&database->peers, now) == NULL;
+}
+
+/* Only a keeper that has the primary's last report can judge such a takeover.
+ */
+static bool
+may_another_accept_loss(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	if (peers_find(&database->peers, record->primary.node, now) != NULL)
+		return false;
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->node != database->self &&
+		    report->max_lag_bytes != 0 && report_has_position(report))
+			return region_state_leads(database);
+	return false;
+}
+
+bool
+start_retry_delays_failover(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	const struct report *primary = peers_primary(&database->peers, now);
+	uint32_t target = database->switchover.node;
+	struct score_facts scores;
+
+	score_facts_gather(database, now, &scores);
+	return decide_start_delays_failover(&(struct start_delay_facts){
+	    .is_switching_away = target != 0 && target != database->self &&
+				 (primary == NULL || primary->node != target),
+	    .has_primary = primary != NULL,
+	    .is_primary_replaced = primary != NULL &&
+				   primary->node != record->primary.node &&
+				   primary->term < record->term,
+	    .do_clients_wait = do_clients_wait(database, now),
+	    .is_leading = region_state_leads(database),
+	    .has_other_candidate = decide_score_has_other_candidate(&scores) ||
+				   may_another_accept_loss(database, now),
+	});
+}
+
+static bool
+is_due(const struct database *database, int64_t waited_ms, struct moment now)
+{
+	const struct start_retry *retry = &database->start_retry;
+	const struct report *primary = peers_primary(&database->peers, now);
+	static struct score_facts scores;
+
+	score_facts_gather(database, now, &scores);
+	return decide_start_retry(&(struct start_retry_facts){
+	    .took_ms = retry->took_ms,
+	    .failed_ms = moment_between_ms(retry->failed_at, now),
+	    .waited_ms = waited_ms,
+	    .has_primary = primary != NULL,
+	    .has_other_candidate = decide_score_has_other_candidate(&scores),
+	    .may_be_reloaded =
+		cib_watch_reload_may_follow(database->keeper, now) ||
+		(primary != NULL && primary->relearning),
+	});
+}
+
+/* Runs in a child process, because Pacemaker's tools may be slow. */
+static bool
+clear_failure(const void *subject)
+{
+	const struct database *database = subject;
+	struct why why;
+
+	if (pacemaker_clear_failed_start(database->name,
+		database->registration.node,
+		moment_after(moment_now(), TOOLS_MS), &why))
+		return true;
+	log_warning(
+	    "%s: crm_resource --cleanup failed: %s", database->name, why.text);
+	return false;
+}
+
+static void
+log_giving_up(struct database *database, int64_t waited_ms)
+{
+	struct start_retry *retry = &database->start_retry;
+	bool gives_up = moment_is_set(retry->failed_at) &&
+			waited_ms >= START_RETRY_GIVE_UP_MS;
+
+	if (gives_up && !retry->has_given_up)
+		log_warning(
+		    "%s: clients have waited for %d s or more: this node's failed start is left to Pacemaker's failure-timeout; crm_mon -1 says why it failed",
+		    database->name, START_RETRY_GIVE_UP_MS / 1000);
+	retry->has_given_up = gives_up;
+}
+
+void
+start_retry_tick(struct database *database, struct moment now)
+{
+	struct start_retry *retry = &database->start_retry;
+	int64_t waited_ms = moment_lasted_ms(
+	    &retry->clients_wait_since, do_clients_wait(database, now), now);
+
+	log_giving_up(database, waited_ms);
+	retry->is_ordered &=
+	    database->standby_task.kind == REQUEST_TASK_REBUILD;
+	/* Pacemaker stops the database after a failed start, which ends the
+	 * registration. */
+	if (database->is_registered ||
+	    background_task_is_under_way(&retry->task))
+		return;
+	if (retry->is_ordered)
+		log_info(
+		    "%s: clearing this node's failed start, so that the rebuild can begin",
+		    database->name);
+	else if (moment_is_set(retry->failed_at) &&
+		 is_due(database, waited_ms, now))
+		log_info(
+		    "%s: clients wait: clearing this node's failed start, so that Pacemaker may repeat it",
+		    database->name);
+	else
+		return;
+	retry->is_ordered = false;
+	retry->failed_at = MOMENT_UNSET;
+	retry->task.may_be_left = true;
+	database->keeper->io->background_task_begin(
+	    &retry->task, clear_failure, database, NULL, NULL);
+}

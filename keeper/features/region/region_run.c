@@ -1,0 +1,533 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/region/region_run.h"
+
+#include <string.h>
+
+#include "keeper/core/promotion/decide_promotion.h"
+#include "keeper/core/promotion/promotion_facts.h"
+#include "keeper/core/promotion/promotion_run.h"
+#include "keeper/core/promotion/switchover.h"
+#include "keeper/core/record/record_update.h"
+#include "keeper/core/region/region_state.h"
+#include "keeper/database.h"
+#include "keeper/features/handover/switchover_request.h"
+#include "keeper/services/database/database_send.h"
+#include "lib/log.h"
+
+#define LEADER_MS 2000 /* then a leader that does not work is replaced */
+/* The same while its node is online: a server starts some seconds after its
+ * build. */
+#define STARTING_MS 15000
+/* When the other region has not served for this long, the leader must be the
+ * best node for a takeover. */
+#define UNSERVED_MS 5000
+#define SWITCH_MS   60000
+/* A switch is given up this long after the primary has stopped. */
+#define STOPPED_MS 8000
+#define READY_MS   10000 /* then a switch does not wait for cascades */
+#define WAITING_MS 25000 /* by then the primary has removed its score */
+#define AGAIN_MS   200
+#define HURRY_MS   20000
+#define RENEW_MS   30000 /* the deadline of that grant, and its interval */
+/* Clients would wait while more than this is sent. */
+#define SWITCH_LAG_BYTES (INT64_C(64) * 1024 * 1024)
+
+static void
+record_region(struct database *database, const struct region *region)
+{
+	static struct record next;
+
+	next = *view_record(&database->view);
+	region_follow(&next, region);
+	(void)record_update_request(database, DATABASE_PEOPLE, &next);
+}
+
+static bool
+is_confirmed_by_member(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->node != database->self &&
+		    (report->region & REPORT_REGION_CONFIRMED) != 0)
+			return true;
+	return false;
+}
+
+/*
+ * Sets is_confirmed: this region is known to lead. It is if it has a primary,
+ * if the other region says so, or if this keeper saw its turn begin. A turn
+ * that is first seen after a change of view proves nothing: it may be over.
+ */
+static void
+confirm_lead(struct database *database, const struct record *record,
+    const struct region_facts *facts, struct moment now)
+{
+	struct region_state *state = &database->region;
+	bool has_begun =
+	    state->view == record->view && facts->own.turn > state->last.turn;
+
+	state->is_confirmed = facts->own.stance == REGION_LEADS &&
+			      !decide_region_doubts(facts) &&
+			      (state->is_confirmed || has_begun ||
+				  decide_region_confirms(facts) ||
+				  region_state_head(database, now) != NULL ||
+				  is_confirmed_by_member(database, now));
+}
+
+static void
+note_change(
+    struct database *database, const struct record *record, struct moment now)
+{
+	struct region_state *state = &database->region;
+	struct region own = region_of(record);
+
+	if (region_state_is_on(database) &&
+	    (own.stance != state->last.stance || own.turn != state->last.turn))
+		log_warning("%s: this region %s%s, in turn %llu",
+		    database->name, own.stance == REGION_HELD ? "was " : "",
+		    region_stance_text(own.stance),
+		    (unsigned long long)own.turn);
+	if (own.leader != 0 && own.leader != state->last.leader) {
+		log_info("%s: %s is the leader of this region", database->name,
+		    peers_name(&database->peers, own.leader));
+		state->led_at = now;
+	}
+	if ((own.stance == REGION_LEADS) !=
+	    (state->last.stance == REGION_LEADS))
+		memset(&state->lag, 0, sizeof(state->lag));
+	/* An earlier request for a promotion must not become a takeover. */
+	if (own.stance != REGION_LEADS && own.stance != state->last.stance) {
+		switchover_drop(database);
+		state->leaving_until = MOMENT_UNSET;
+	}
+	state->last = own;
+	state->view = record->view;
+}
+
+static uint32_t
+choose_leader(
+    const struct database *database, uint32_t leader, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+	struct region_node nodes[PARTITION_NODES_MAX];
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (report, peers, now) {
+		if (!report->running || !report->answered ||
+		    (report->cascaded &&
+			(report->region & REPORT_REGION_CASCADE) == 0))
+			continue;
+		nodes[n++] = (struct region_node){ report->node,
+			report_must_be_built(report),
+			promotion_facts_is_last(database, report) ||
+			    decide_defect_harms_clients(report->defect.kind) ||
+			    (report->preferences & PREFERENCE_NEVER_PROMOTED) !=
+				0,
+			{ report->term, report->lsn } };
+	}
+	return decide_region_leader(nodes, n, leader);
+}
+
+/* While the other region serves, a leader that is being rebuilt stays, because
+ * the others are copied from it. */
+static bool
+leader_stays(const struct database *database, const struct region *own,
+    struct moment now)
+{
+	const struct report *report =
+	    peers_find(&database->peers, own->leader, now);
+	const struct region_state *state = &database->region;
+
+	if (report == NULL || !report->has_database)
+		return own->leader != 0 &&
+		       moment_between_ms(state->led_at, now) < LEADER_MS;
+	if (moment_between_ms(state->led_at, now) >= STARTING_MS)
+		return false;
+	if (moment_between_ms(state->served_at, now) < UNSERVED_MS ||
+	    database->switchover.node != 0 || region_state_is_busy(database))
+		return true;
+	/* Positions can be compared only while they stand still. */
+	return !report->building && (report->receiving || !report->answered);
+}
+
+static uint32_t
+find_leader(
+    struct database *database, const struct region *own, struct moment now)
+{
+	const struct report *report =
+	    peers_find(&database->peers, own->leader, now);
+	uint32_t next;
+
+	if (report != NULL &&
+	    (report->building || (report->running && report->answered)))
+		database->region.led_at = now;
+	if (leader_stays(database, own, now))
+		return own->leader;
+	next = choose_leader(database, own->leader, now);
+	return next != 0 ? next : own->leader;
+}
+
+/* True if all nodes that are online stream, and have WAL of the other region's
+ * turn. The others keep a copy when they come, by their term. */
+static bool
+has_returned(const struct database *database, struct moment now)
+{
+	uint64_t term = database->region.other.position.term;
+	unsigned nreporting = 0;
+
+	if (region_state_head(database, now) == NULL || term == 0)
+		return false;
+	PEERS_EACH_REPORTING (report, &database->peers, now) {
+		if (report->has_database && report->term != term)
+			return false;
+		nreporting += report->has_database;
+	}
+	return region_state_count_streaming(database, now) >= nreporting &&
+	       peers_all_reporting(&database->peers, now);
+}
+
+/* Every keeper may propose the change; the record takes only the first. */
+static void
+update_record(struct database *database, struct moment now)
+{
+	struct region_facts facts = region_state_facts(database, now);
+	struct region next = decide_region_next(&facts);
+	uint32_t substitute;
+
+	if (decide_region_other_serves(&facts) || next.stance == REGION_LEADS)
+		database->region.served_at = now;
+	if (next.stance == REGION_LEADS)
+		return;
+	next.leader = find_leader(database, &next, now);
+	substitute =
+	    region_state_reserve(database, next.leader, now).substitute;
+	if (substitute != 0 && next.stance != REGION_HELD &&
+	    decide_region_other_serves(&facts))
+		next.leader = substitute;
+	if (next.stance == REGION_RETURNS && has_returned(database, now))
+		next.stance = REGION_FOLLOWS;
+	if (database->grant == DATABASE_GRANT_NONE &&
+	    (next.stance != facts.own.stance || next.turn != facts.own.turn ||
+		next.leader != facts.own.leader ||
+		next.offer_lsn.bytes != facts.own.offer_lsn.bytes))
+		record_region(database, &next);
+}
+
+/* The primary gets the new turn with a grant, as it gets any term. */
+static void
+renew_turn(struct database *database, const struct region_facts *facts,
+    struct moment now)
+{
+	struct region_state *state = &database->region;
+
+	if (!decide_region_renews(facts) || !observer_sees_primary(database) ||
+	    view_last_record(&database->view)->paused ||
+	    moment_is_recent(state->renewed_at, RENEW_MS, now) ||
+	    !promotion_run_renew(database,
+		"the other region had taken over too, and the primary continues in a later turn",
+		RENEW_MS, now))
+		return;
+	state->renewed_at = now;
+}
+
+/* Otherwise Pacemaker would promote a standby when the primary gives way. */
+static bool
+have_standbys_given_way(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->has_database && report->node != database->self &&
+		    (report->region & REPORT_REGION_GIVES_WAY) == 0)
+			return false;
+	return true;
+}
+
+/* Returns the first node that could be promoted without a loss, or 0. */
+static uint32_t
+find_prover(const struct database *database, struct moment now)
+{
+	static struct promotion_facts world;
+
+	promotion_facts_simulate(database, 0, now, &world);
+	for (unsigned i = 0; i < world.ncandidates; i++) {
+		world.node = world.candidates[i].data.node;
+		if (decide_promotion(&world).veto == PROMOTION_SAFE)
+			return world.node;
+	}
+	return 0;
+}
+
+/* The other keepers must give up too, or their nodes would have no scores. */
+static void
+give_up_switch(struct database *database, const char *reason)
+{
+	struct switchover_message message = { .node = REGION_NODE,
+		.for_ms = 0 };
+
+	log_warning("%s: the switch is given up: %s", database->name, reason);
+	database->region.leaving_until = MOMENT_UNSET;
+	(void)database_send_switchover(database, &message);
+}
+
+static void
+advance_switch(
+    struct database *database, const struct record *record, struct moment now)
+{
+	const struct peer *old =
+	    peers_get(&database->peers, record->primary.node);
+	bool has_stopped = region_state_primary_has_stopped(database, now);
+	struct region_facts facts = region_state_facts(database, now);
+	struct region_state *state = &database->region;
+	int64_t lasted_ms =
+	    SWITCH_MS - moment_left_ms(state->leaving_until, now);
+	const char *veto = decide_region_switch(&facts);
+
+	state->hurry_until = moment_after(now, HURRY_MS);
+	state->has_given_way |=
+	    veto == NULL && (state->other.is_ready || lasted_ms > READY_MS) &&
+	    have_standbys_given_way(database, now);
+	if (!moment_is_set(state->stopped_at) &&
+	    (has_stopped || !facts.has_primary))
+		state->stopped_at = now;
+	/* It may still acknowledge commits, until a failover has fenced it. */
+	if (old == NULL || !old->is_member) {
+		give_up_switch(database, "the primary's keeper is gone");
+	} else if (moment_is_set(state->stopped_at)
+		       ? moment_between_ms(state->stopped_at, now) >= STOPPED_MS
+		       : facts.has_primary && !facts.is_reporting) {
+		give_up_switch(database,
+		    "the other region does not answer, or lacks commits");
+	} else if (!moment_is_set(state->stopped_at) &&
+		   lasted_ms >= WAITING_MS &&
+		   (old->report.region & REPORT_REGION_GIVES_WAY) == 0) {
+		give_up_switch(database,
+		    veto != NULL ? veto : "the primary does not give way");
+	} else if (has_stopped && !facts.has_primary &&
+		   moment_between_ms(state->tried_at, now) >= AGAIN_MS &&
+		   find_prover(database, now) == database->self) {
+		state->tried_at = now;
+		promotion_run_hand_over(
+		    database, moment_after(state->stopped_at, STOPPED_MS), now);
+	}
+}
+
+static void
+end_fast_polling(struct database *database, const struct region_facts *facts,
+    struct moment now)
+{
+	struct region_state *state = &database->region;
+	bool other_serves = facts->other.stance == REGION_LEADS &&
+			    facts->has_head && !state->other.is_leaving;
+
+	if (moment_left_ms(state->hurry_until, now) == 0 ||
+	    (!region_state_is_leaving(database, now) &&
+		(facts->has_primary || other_serves)))
+		state->hurry_until = MOMENT_UNSET;
+}
+
+static void
+measure_lag(struct database *database, struct moment now)
+{
+	const struct report *head = region_state_head(database, now);
+	struct position position;
+
+	if (head == NULL)
+		return;
+	position = (struct position){ head->term, head->lsn };
+	if (region_state_leads(database))
+		region_lag_on_primary(&database->region.lag, &position,
+		    peers_get(&database->peers, head->node)->received_at);
+	else if (region_state_own(database).stance == REGION_FOLLOWS)
+		region_lag_on_leader(&database->region.lag, &position);
+}
+
+static bool
+has_server(const struct database *database, struct moment now)
+{
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->running)
+			return true;
+	return false;
+}
+
+void
+region_run_tick(struct database *database, struct moment now)
+{
+	const struct record *record = view_record(&database->view);
+	struct region_facts facts = region_state_facts(database, now);
+	struct region_state *state = &database->region;
+
+	if (!moment_is_recent(state->active_at, REGION_AWAY_MS, now)) {
+		state->is_confirmed = facts.is_since_return = false;
+		state->back_at = state->primary_at = now;
+	}
+	if (facts.has_primary || facts.own.turn != state->last.turn) {
+		state->primary_at = now;
+		facts.is_stalled = false;
+	}
+	if (decide_region_offered_turn(&facts) != 0)
+		state->offered_turn = decide_region_offered_turn(&facts);
+	state->is_taking_over = facts.own.stance != REGION_LEADS &&
+				database->switchover.node != 0 &&
+				database->switchover.is_forced;
+	end_fast_polling(database, &facts, now);
+	if (record == NULL)
+		return;
+	if (has_server(database, now)) {
+		state->active_at = now;
+		confirm_lead(database, record, &facts, now);
+	}
+	note_change(database, record, now);
+	if (!region_state_is_on(database) || !database->is_registered)
+		return;
+	measure_lag(database, now);
+	if (region_state_is_leaving(database, now))
+		advance_switch(database, record, now);
+	if (view_record(&database->view) != NULL)
+		update_record(database, now);
+	renew_turn(database, &facts, now);
+}
+
+void
+region_run_on_switch(
+    struct database *database, int64_t for_ms, struct moment now)
+{
+	struct region_state *state = &database->region;
+
+	if (for_ms == 0 && region_state_is_leaving(database, now)) {
+		log_info("%s: another keeper has given up the switch",
+		    database->name);
+		state->leaving_until = MOMENT_UNSET;
+	}
+	if (for_ms == 0 || region_state_is_leaving(database, now))
+		return;
+	state->leaving_until = moment_after(now, for_ms);
+	state->stopped_at = MOMENT_UNSET;
+	state->has_given_way = false;
+	log_info("%s: the other region was asked for as the one that leads",
+	    database->name);
+}
+
+bool
+region_run_bars(const struct database *database, struct moment now)
+{
+	const struct promotion_run *run = &database->promotion_run;
+
+	if (run->is_handover && run->step != PROMOTION_IDLE)
+		return true;
+	if (!region_state_leads(database))
+		return database->observer.was_primary;
+	return region_state_is_leaving(database, now) &&
+	       database->grant == DATABASE_GRANT_NONE &&
+	       (!database->observer.was_primary ||
+		   database->region.has_given_way);
+}
+
+/* The administrator's commands. */
+
+static const char *
+common_veto(const struct database *database, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	if (!region_state_is_on(database))
+		return "the resource has no parameter regions";
+	if (view_record(&database->view) == NULL)
+		return view_why_no_record(&database->view);
+	if (view_record(&database->view)->paused)
+		return "promotions are paused";
+	if (database->region.side < 0)
+		return "this node does not know its region: see gaussha status";
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->has_database && report->region == 0)
+			return "a node does not have the parameter regions yet, or has a release before 0.5.0";
+	return NULL;
+}
+
+static const char *
+begin_switch(struct database *database, struct moment now)
+{
+	struct switchover_message message = { .node = REGION_NODE,
+		.for_ms = SWITCH_MS };
+	struct region_facts facts = region_state_facts(database, now);
+	const char *veto = decide_region_switch(&facts);
+
+	if (veto != NULL)
+		return veto;
+	if (database->switchover.node != 0)
+		return "a switchover is under way";
+	if (region_lag_bytes(&database->region.lag) > SWITCH_LAG_BYTES)
+		return "the other region is too far behind";
+	return database_send_switchover(database, &message)
+		   ? NULL
+		   : "cannot notify the other keepers: corosync is not running";
+}
+
+static const char *
+begin_following(struct database *database, bool only_asks, struct moment now)
+{
+	struct region_facts facts = region_state_facts(database, now);
+	struct region next = { .stance = REGION_RETURNS,
+		.turn = facts.other.turn,
+		.leader = facts.own.leader };
+	const char *veto = decide_region_follow(&facts);
+
+	if (veto != NULL)
+		return veto;
+	if (region_state_namesake(database, now) != NULL)
+		return "a node has the same application_name as one in the other region: see gaussha check";
+	if (!only_asks && facts.own.stance != REGION_RETURNS)
+		record_region(database, &next);
+	return NULL;
+}
+
+/* A region that leads only needs a new turn; its own rules choose the node. */
+static bool
+take_over(struct database *database, const struct request *request,
+    struct moment now, struct why *why)
+{
+	const struct report *leader = region_state_head(database, now);
+	struct region_facts facts = region_state_facts(database, now);
+	const char *veto = decide_region_takeover(&facts);
+	static struct request forced;
+	static struct record next;
+
+	if (veto == NULL && facts.own.stance != REGION_LEADS &&
+	    (leader == NULL || leader->role != ROLE_STANDBY ||
+		report_must_be_built(leader)))
+		veto =
+		    "this region has no leader that runs as a standby with usable data";
+	why_set(why, "%s", veto == NULL ? "" : veto);
+	if (veto != NULL || request->flag)
+		return veto == NULL;
+	if (facts.own.stance == REGION_LEADS) {
+		next = *view_record(&database->view);
+		region_lead(&next, decide_region_forced_turn(&facts, 0), NULL);
+		(void)record_update_request(database, DATABASE_PEOPLE, &next);
+		return true;
+	}
+	forced = *request;
+	forced.kind = REQUEST_FORCE;
+	strcpy(forced.node, leader->name);
+	return switchover_request(database, &forced, now, why);
+}
+
+bool
+region_run_request(struct database *database, const struct request *request,
+    struct moment now, struct why *why)
+{
+	const char *veto = common_veto(database, now);
+
+	if (veto == NULL && request->action == REQUEST_REGION_TAKEOVER)
+		return take_over(database, request, now, why);
+	if (veto == NULL && request->action == REQUEST_REGION_SWITCH)
+		veto = begin_switch(database, now);
+	else if (veto == NULL && request->action == REQUEST_REGION_FOLLOW)
+		veto = begin_following(database, request->flag, now);
+	else if (veto == NULL)
+		veto = "the keeper does not know this request";
+	why_set(why, "%s", veto == NULL ? "" : veto);
+	return veto == NULL;
+}

@@ -1,0 +1,382 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/region/region_trust.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/small_file.h"
+#include "keeper/core/region/region_state.h"
+#include "keeper/database.h"
+#include "keeper/keeper.h"
+#include "keeper/services/group/region_notice.h"
+#include "lib/background_task.h"
+#include "lib/byte_order_mark.h"
+#include "lib/log.h"
+#include "lib/text.h"
+#include "lib/wire.h"
+
+bool
+decide_region_trust_marks(const struct region_signing_facts *facts)
+{
+	return facts->verifies &&
+	       (facts->peer_is_marked ||
+		   (facts->all_verify && facts->others_verify));
+}
+
+bool
+decide_region_trust_requires(const struct region_signing_facts *facts)
+{
+	return facts->is_marked || facts->peer_is_marked ||
+	       decide_region_trust_marks(facts);
+}
+
+/* A notice can be read only by a node that its server trusts. So a region that
+ * reads none must go first, or two regions that filter would wait for each
+ * other. A region that does not filter never waits. */
+const char *
+decide_region_trust_admits(const struct region_filter_facts *facts)
+{
+	if (!facts->is_wanted)
+		return NULL;
+	if (facts->own != ACCESS_PROOF_FULL)
+		return "this node's packet filter does not cover the regions";
+	if (!facts->is_reported)
+		return facts->has_asked ? NULL : "its notice was not read yet";
+	if (facts->other == ACCESS_PROOF_WEAK)
+		return "its packet filter is weaker";
+	return facts->other == ACCESS_PROOF_FULL
+		   ? NULL
+		   : "not all its nodes have reported their packet filter";
+}
+
+#define RELOAD_MS 5000
+/* FIPS mode refuses a key of less than 112 bits. */
+#define SECRET_LEAST 16
+#define SECRET_MAX   4096
+#define MARK_TEXT    "Notices of the other region must be signed.\n"
+
+/* Returns the length, or -1. */
+static ssize_t
+read_secret(
+    int fd, const char *path, char ret_secret[SECRET_MAX + 1], struct why *why)
+{
+	struct stat about;
+	ssize_t n = -1;
+
+	if (fd < 0 || fstat(fd, &about) != 0)
+		why_set(why, "%s cannot be read: %s", path, strerror(errno));
+	else if (!S_ISREG(about.st_mode))
+		why_set(why, "%s is not a regular file", path);
+	else if (about.st_uid != geteuid())
+		why_set(why, "%s does not belong to root", path);
+	else if ((about.st_mode & (S_IRWXG | S_IRWXO)) != 0)
+		why_set(why, "%s is open to other users than root (mode %04o)",
+		    path, (unsigned)about.st_mode & 07777);
+	else if ((n = read(fd, ret_secret, SECRET_MAX + 1)) < 0)
+		why_set(why, "reading %s fails: %s", path, strerror(errno));
+	return n;
+}
+
+/* A key may be text. What an editor adds at its ends does not count. */
+static const char *
+trim_secret(const char *secret, size_t *n)
+{
+	if (*n >= BYTE_ORDER_MARK_BYTES && byte_order_mark_begins(secret)) {
+		secret += BYTE_ORDER_MARK_BYTES;
+		*n -= BYTE_ORDER_MARK_BYTES;
+	}
+	while (*n > 0 && isspace((unsigned char)secret[*n - 1]))
+		--*n;
+	return secret;
+}
+
+static enum region_key_state
+read_key(const char *path, uint8_t ret_bytes[SHA256_BYTES], struct why *why)
+{
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	enum region_key_state state = REGION_KEY_UNFIT;
+	char content[SECRET_MAX + 1];
+	const char *secret;
+	ssize_t length;
+	size_t n;
+
+	if (fd < 0 && errno == ENOENT) {
+		why_set(why, "%s is missing", path);
+		return REGION_KEY_MISSING;
+	}
+	length = read_secret(fd, path, content, why);
+	if (fd >= 0)
+		close(fd);
+	if (length < 0)
+		return state;
+	n = (size_t)length;
+	secret = trim_secret(content, &n);
+	if (n < SECRET_LEAST || length > SECRET_MAX)
+		why_set(why, "%s must have %d to %d bytes", path, SECRET_LEAST,
+		    SECRET_MAX);
+	else if (!region_signature_key(secret, n, ret_bytes))
+		why_set(why, "OpenSSL makes no HMAC-SHA256 with %s", path);
+	else
+		state = REGION_KEY_GOOD;
+	explicit_bzero(content, sizeof(content));
+	return state;
+}
+
+void
+region_key_load(const char *path, const char *directory, const char *database,
+    bool sets_mark, struct region_key *ret_key)
+{
+	char name[WIRE_NAME_MAX + sizeof("." REGION_KEY_MARK)];
+	char mark[PATH_MAX + sizeof(name)];
+	struct stat about;
+	int error;
+
+	memset(ret_key, 0, sizeof(*ret_key));
+	ret_key->state = read_key(path, ret_key->bytes, &ret_key->flaw);
+	snprintf(name, sizeof(name), "%s." REGION_KEY_MARK, database);
+	snprintf(mark, sizeof(mark), "%s/%s", directory, name);
+	/* A disk that fails must not end the requirement. */
+	ret_key->is_marked = lstat(mark, &about) == 0 || errno != ENOENT;
+	if (ret_key->is_marked || !sets_mark ||
+	    ret_key->state != REGION_KEY_GOOD)
+		return;
+	ret_key->is_marked = true;
+	error =
+	    -small_file_write(directory, name, MARK_TEXT, strlen(MARK_TEXT));
+	if (error != 0)
+		why_set(&ret_key->flaw, "%s cannot be written: %s", mark,
+		    strerror(error));
+}
+
+static bool
+load_key_task(const void *subject)
+{
+	const struct keeper *keeper = subject;
+	const struct region_key_loader *loader = &keeper->region_key_loader;
+
+	region_key_load(REGION_KEY_FILE, keeper->state_directory,
+	    loader->database, loader->sets_mark, loader->result);
+	return true;
+}
+
+static void
+on_key_loaded(void *context)
+{
+	struct keeper *keeper = context;
+	struct region_key_loader *loader = &keeper->region_key_loader;
+	const char *database = loader->database;
+	struct region_key *key = loader->target;
+
+	if (key != NULL && loader->task.is_done) {
+		if (loader->result->is_marked && !key->is_marked)
+			log_info(
+			    "%s: notices of the other region must be signed",
+			    database);
+		if (loader->result->flaw.text[0] != '\0' &&
+		    strcmp(loader->result->flaw.text, key->flaw.text) != 0)
+			log_warning(
+			    "%s: %s", database, loader->result->flaw.text);
+		loader->result->read_at = key->read_at;
+		*key = *loader->result;
+	}
+	loader->target = NULL;
+	/* Later children inherit this memory. */
+	explicit_bzero(loader->result, sizeof(*loader->result));
+}
+
+/* Must be called often; does not block. Updates *key later, unless
+ * region_key_forget() is called before. With sets_mark, stores the mark. */
+static void
+region_key_tick(struct keeper *keeper, struct region_key *key,
+    const char *database, bool sets_mark, struct moment now)
+{
+	struct region_key_loader *loader = &keeper->region_key_loader;
+
+	if (background_task_is_under_way(&loader->task) ||
+	    moment_is_recent(key->read_at, RELOAD_MS, now))
+		return;
+	loader->result = keeper->io->background_task_share(
+	    loader->result, sizeof(*loader->result));
+	if (loader->result == NULL)
+		return;
+	TEXT_COPY(loader->database, database);
+	key->read_at = now;
+	loader->target = key;
+	/* A mark that could not be stored is tried again. */
+	loader->sets_mark =
+	    sets_mark || (key->is_marked && key->state == REGION_KEY_GOOD &&
+			     key->flaw.text[0] != '\0');
+	loader->task.may_be_left = true;
+	keeper->io->background_task_begin(
+	    &loader->task, load_key_task, keeper, on_key_loaded, keeper);
+}
+
+static void
+region_key_forget(struct keeper *keeper, struct region_key *key)
+{
+	if (keeper->region_key_loader.target == key)
+		keeper->region_key_loader.target = NULL;
+	explicit_bzero(key, sizeof(*key));
+}
+
+static const uint8_t *
+key_of(const struct region_trust *trust)
+{
+	return trust->key.state == REGION_KEY_GOOD ? trust->key.bytes : NULL;
+}
+
+/* Returns the number of this region's nodes whose key has proven a notice. */
+static unsigned
+region_trust_count_verifying(const struct database *database, struct moment now)
+{
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		n += (report->region & REPORT_REGION_VERIFIES) != 0;
+	return n;
+}
+
+static struct region_signing_facts
+signing_facts(const struct database *database, struct moment now)
+{
+	const struct region_state *state = &database->region;
+	struct region_signing_facts facts = {
+		.is_marked = state->trust.key.is_marked,
+		.verifies = state->trust.verifies,
+		.all_verify = state->side >= 0 &&
+			      region_trust_count_verifying(database, now) >=
+				  state->regions.sides[state->side].nhosts,
+		.others_verify = state->trust.others_verify,
+	};
+
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		facts.peer_is_marked |=
+		    report->node != database->self &&
+		    (report->region & REPORT_REGION_REQUIRES) != 0;
+	return facts;
+}
+
+bool
+region_trust_is_required(const struct database *database, struct moment now)
+{
+	struct region_signing_facts facts = signing_facts(database, now);
+
+	return decide_region_trust_requires(&facts);
+}
+
+bool
+region_trust_tick(struct database *database, struct moment now)
+{
+	struct region_trust *trust = &database->region.trust;
+	struct region_signing_facts facts;
+
+	trust->verifies &= key_of(trust) != NULL;
+	facts = signing_facts(database, now);
+	region_key_tick(database->keeper, &trust->key, database->name,
+	    decide_region_trust_marks(&facts), now);
+	return trust->key.state != REGION_KEY_UNKNOWN;
+}
+
+void
+region_trust_forget(struct database *database)
+{
+	struct region_trust *trust = &database->region.trust;
+
+	region_key_forget(database->keeper, &trust->key);
+	memset(trust, 0, sizeof(*trust));
+}
+
+void
+region_trust_put(const struct database *database, struct region_notice *notice,
+    const char *host, struct moment now, char ret_text[WHY_MAX])
+{
+	const struct region_state *state = &database->region;
+	const uint8_t *key = key_of(&state->trust);
+
+	notice->has_format_2 = true;
+	notice->filter = access_proof_of_cluster(database);
+	notice->all_verify = signing_facts(database, now).all_verify;
+	if (key != NULL)
+		notice->answers = state->trust.answers;
+	region_notice_put(notice, ret_text);
+	if (key != NULL)
+		(void)region_signature_add(ret_text, key, host, state->port);
+}
+
+/* A question renames the reader's session, and release 0.5.0 takes such a
+ * session for a client's. So only a region that signs is asked. */
+uint64_t
+region_trust_question(struct database *database, struct moment now)
+{
+	struct region_trust *trust = &database->region.trust;
+	uint64_t random;
+
+	if (key_of(trust) == NULL ||
+	    (trust->last == REGION_PROOF_UNSIGNED &&
+		!region_trust_is_required(database, now)))
+		return 0;
+	if (region_signature_needs_question(&trust->questions, now) &&
+	    database->keeper->io->getrandom(
+		&random, sizeof(random), GRND_NONBLOCK) == sizeof(random))
+		region_signature_ask(&trust->questions, random, now);
+	return trust->questions.numbers[0];
+}
+
+static enum region_proof
+find_proof(struct region_trust *trust, enum region_signature signature,
+    const struct region_notice *notice, struct moment now)
+{
+	if (signature == REGION_SIGNATURE_NONE)
+		return REGION_PROOF_UNSIGNED;
+	if (key_of(trust) == NULL)
+		return REGION_PROOF_UNCHECKED;
+	if (signature == REGION_SIGNATURE_WRONG)
+		return REGION_PROOF_OTHER_KEY;
+	return region_signature_accept_answer(&trust->questions, notice, now)
+		   ? REGION_PROOF_GOOD
+		   : REGION_PROOF_STALE;
+}
+
+enum region_proof
+region_trust_judge(struct database *database, const char *text,
+    const struct region_notice *notice, const char *host, struct moment now)
+{
+	struct region_trust *trust = &database->region.trust;
+	bool is_required = region_trust_is_required(database, now);
+
+	trust->last = find_proof(trust,
+	    region_signature_check(
+		text, key_of(trust), host, database->region.port),
+	    notice, now);
+	if (trust->last == REGION_PROOF_GOOD) {
+		trust->verifies = true;
+		trust->others_verify = notice->all_verify;
+	} else if (trust->last != REGION_PROOF_STALE && !is_required) {
+		trust->verifies = trust->others_verify = false;
+	}
+	return trust->last;
+}
+
+struct region_filter_facts
+region_trust_filters(const struct database *database)
+{
+	const struct region_state *state = &database->region;
+	bool has_notice = moment_is_set(state->received_at);
+
+	return (struct region_filter_facts){
+		.is_wanted =
+		    database->registration.local_access == LOCAL_ACCESS_OWNER,
+		.own = access_proof_of_node(database),
+		.has_asked = has_notice || state->has_tried_all,
+		.is_reported = has_notice && state->other.has_format_2,
+		.other = state->other.filter,
+	};
+}

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * archive_handover.h - has a new primary archive the WAL files that the former
+ * one had not archived yet: gauss/files/wal_files.h.
+ */
+#ifndef KEEPER_FEATURES_REPLICATION_ARCHIVE_HANDOVER_H
+#define KEEPER_FEATURES_REPLICATION_ARCHIVE_HANDOVER_H
+
+#include <stdbool.h>
+
+#include "gauss/lsn.h"
+#include "lib/moment.h"
+
+struct database;
+struct db_worker_answer;
+struct survey;
+
+struct archive_handover {
+	/* All WAL before this position is archived. 0 if that is not known: the
+	 * keepers have restarted, or the primary was in the other region. */
+	struct lsn from;
+	/* The incarnation of this node's data at that time. Restored data has
+	 * other WAL, to which the position does not apply. */
+	uint64_t data;
+	/* The server has been a standby since its files were last marked. */
+	bool is_due;
+	struct moment ask_at;
+};
+
+struct archive_facts {
+	uint64_t data; /* the incarnation; 0: unknown */
+	bool is_primary, is_standby;
+	struct lsn end; /* of a standby's WAL */
+	/* How far this node and the primary on another node have archived; 0
+	 * for a server that does not archive. */
+	struct lsn own, primary;
+	bool is_primary_reporting;
+};
+
+/* Pure, as is archive_handover_position(). */
+void archive_handover_learn(
+    struct archive_handover *handover, const struct archive_facts *facts);
+
+/* Returns where a new primary must begin, or WAL_ARCHIVE_UNKNOWN. */
+struct lsn archive_handover_position(const struct archive_handover *handover);
+
+void archive_handover_tick(struct database *database, struct moment now);
+
+/* The answer to DB_WORKER_ARCHIVE. */
+void archive_handover_on_answer(
+    struct database *database, const struct db_worker_answer *answer);
+
+/* Until the files are marked, the survey of a new primary does not count those
+ * that still wait. */
+void archive_handover_correct(
+    const struct database *database, struct survey *survey);
+
+#endif

@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/replication/archive_permit.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "gauss/files/conf_file.h"
+#include "gauss/files/wal_files.h"
+#include "gauss/owner.h"
+#include "keeper/keeper.h"
+#include "lib/log.h"
+#include "lib/text.h"
+
+/* For all but the term and the role, which are written at once. */
+#define COMPARE_MS 1000
+
+static const char *
+file_name(const struct database *database, char ret_name[STORE_NAME_MAX])
+{
+	snprintf(ret_name, STORE_NAME_MAX, "%.63s" STORAGE_PERMIT_SUFFIX,
+	    database->name);
+	return ret_name;
+}
+
+static void
+load(struct database *database)
+{
+	const struct keeper *keeper = database->keeper;
+	struct archive_permit *state = &database->archive_permit;
+	char name[STORE_NAME_MAX], text[STORAGE_PERMIT_TEXT_MAX];
+
+	if (keeper->io->small_file_read(keeper->run_directory,
+		file_name(database, name), text, sizeof(text)) > 0)
+		(void)storage_permit_parse(text, &state->permit);
+	state->is_loaded = true;
+	state->is_news = true;
+}
+
+/* During a pause, an administrator may have promoted another node by hand. */
+static bool
+is_primary(const struct database *database)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	return record->primary.node == database->self ||
+	       (record->paused && region_state_leads(database) &&
+		   observer_sees_primary(database));
+}
+
+static void
+list_promotions(const struct history *history, struct storage_permit *permit)
+{
+	permit->promotions[0] = '\0';
+	for (unsigned i = history->n; i-- > 0;)
+		(void)TEXT_APPEND(permit->promotions,
+		    "%" PRIu64 "@%" PRId64 "%s", history->entries[i].term,
+		    history->entries[i].when_s, i > 0 ? " " : "");
+}
+
+static void
+take_roster(const struct roster *roster, struct storage_permit *permit)
+{
+	/* What a server has seen in its former cluster proves nothing here. */
+	if (permit->installation != roster->installation &&
+	    permit->cluster != roster->cluster)
+		permit->met_term = permit->met_s = 0;
+	permit->cluster = roster->cluster;
+	permit->installation = roster->installation;
+	permit->retired[0] = '\0';
+	for (unsigned i = 0; i < roster->nretired; i++)
+		(void)TEXT_APPEND(permit->retired, "%s%" PRIu32,
+		    i > 0 ? " " : "", roster->retired[i].installation);
+}
+
+static void
+take_regions(const struct database *database, struct storage_permit *permit)
+{
+	const struct region_state *state = &database->region;
+	const struct regions_side *other =
+	    &state->regions.sides[state->side == 0];
+
+	/* A keeper that has just started does not know its side yet. */
+	if (region_state_is_on(database) && state->side < 0)
+		return;
+	permit->host[0] = permit->partners[0] = '\0';
+	if (!region_state_is_on(database))
+		return;
+	snprintf(permit->host, sizeof(permit->host), "%.63s", state->own_host);
+	for (unsigned i = 0; i < other->nhosts; i++)
+		(void)TEXT_APPEND(permit->partners, "%s%s", i > 0 ? " " : "",
+		    other->hosts[i]);
+}
+
+/* Returns the term of a primary that serves now, or 0. */
+static uint64_t
+serving_term(const struct database *database, struct moment now)
+{
+	const struct record *record = view_last_record(&database->view);
+	const struct report *primary = peers_primary(&database->peers, now);
+	struct region_facts facts;
+
+	if (primary != NULL &&
+	    (primary->node == record->primary.node || record->paused))
+		return record->term;
+	if (!region_state_is_on(database))
+		return 0;
+	facts = region_state_facts(database, now);
+	return decide_region_other_serves(&facts) ? facts.head.term : 0;
+}
+
+static void
+observe(const struct database *database, struct moment now,
+    struct storage_permit *permit)
+{
+	const struct keeper *keeper = database->keeper;
+
+	if (permit->boot == 0)
+		permit->boot =
+		    (uint64_t)keeper->io->host_clock_us() + database->self;
+	permit->term = view_last_record(&database->view)->term;
+	permit->is_primary = is_primary(database);
+	snprintf(permit->node, sizeof(permit->node), "%.63s",
+	    connection_name_of(keeper, database->self));
+	if (database->is_registered)
+		snprintf(permit->datadir, sizeof(permit->datadir), "%.1023s",
+		    database->registration.datadir);
+	take_roster(&keeper->identity.roster, permit);
+	list_promotions(&database->history, permit);
+	take_regions(database, permit);
+	if (permit->met_term == 0 &&
+	    (permit->met_term = serving_term(database, now)) != 0)
+		permit->met_s = (uint64_t)keeper_clock_s(keeper);
+}
+
+static void
+publish(struct database *database, struct moment now)
+{
+	/* gaussha-archive runs as the database's owner. */
+	const struct stat like = { .st_mode = S_IFREG | 0644 };
+	const struct keeper *keeper = database->keeper;
+	struct archive_permit *state = &database->archive_permit;
+	struct storage_permit permit = state->permit;
+	char text[STORAGE_PERMIT_TEXT_MAX], present[STORAGE_PERMIT_TEXT_MAX];
+	char name[STORE_NAME_MAX];
+	ssize_t n = keeper->io->small_file_read(keeper->run_directory,
+	    file_name(database, name), present, sizeof(present));
+	int error;
+
+	state->write_at = moment_after(now, COMPARE_MS);
+	observe(database, now, &permit);
+	storage_permit_format(&permit, text);
+	state->is_news |= permit.term != state->permit.term ||
+			  permit.is_primary != state->permit.is_primary;
+	state->permit = permit;
+	if (n > 0 && strcmp(text, present) == 0)
+		return;
+	error = keeper->io->small_file_write_like(
+	    keeper->run_directory, name, text, strlen(text), &like);
+	if (error == 0)
+		return;
+	log_warning("%s/%s cannot be written: %s", keeper->run_directory, name,
+	    strerror(-error));
+	state->write_at = moment_after(now, STORAGE_TOUCH_MS);
+}
+
+/* A new claim is made only in an archive that gaussha backup setup has marked,
+ * and so never in an empty mount point. */
+static bool
+is_claimable(
+    const struct instance *owner, const char *command, const char *archive)
+{
+	size_t n = strlen(STORAGE_COMMAND_BEGIN);
+	char path[PATH_MAX + 64];
+
+	snprintf(path, sizeof(path), "%s/" STORAGE_CLAIM_FILE, archive);
+	if (strncmp(command, STORAGE_COMMAND_BEGIN, n) == 0)
+		snprintf(path, sizeof(path), "%s/" STORAGE_MARK "%.*s", archive,
+		    (int)strspn(command + n, "0123456789"), command + n);
+	return owner_file_exists(owner, path);
+}
+
+/* Runs in the child. */
+static bool
+attend_claim(const void *subject)
+{
+	enum { MODE, COMMAND, COUNT };
+	struct conf_setting settings[COUNT] = {
+		[MODE] = { .name = "archive_mode" },
+		[COMMAND] = { .name = "archive_command" },
+	};
+	const char *command = settings[COMMAND].value;
+	const struct archive_permit *state = subject;
+	struct archive_outcome *outcome = state->outcome;
+	static struct instance owner;
+	char archive[PATH_MAX];
+	struct owner_euid saved;
+	struct why why = { "" };
+
+	if (!owner_find(state->permit.datadir, &owner) ||
+	    !conf_file_read(&owner, "postgresql.conf", settings, COUNT, &why))
+		return false;
+	outcome->has_archive = conf_value_is_on(settings[MODE].value) &&
+			       wal_archived_directory(command, archive);
+	if (outcome->has_archive && is_claimable(&owner, command, archive) &&
+	    owner_euid_switch(&owner, &saved)) {
+		if (!storage_claim_attend(archive, &state->permit, &why))
+			why_prefix(
+			    &why, "no WAL is archived into %.200s", archive);
+		else
+			why.text[0] = '\0';
+		owner_euid_restore(&saved);
+	}
+	outcome->refusal = why;
+	return true;
+}
+
+static void
+on_attended(void *context)
+{
+	struct database *database = context;
+	struct archive_permit *state = &database->archive_permit;
+	const struct why *refusal = &state->outcome->refusal;
+
+	if (refusal->text[0] != '\0' &&
+	    strcmp(refusal->text, state->logged.text) != 0)
+		log_warning("%s: %s", database->name, refusal->text);
+	state->logged = *refusal;
+}
+
+/* The claim is touched also while the database is stopped, so that a clone does
+ * not inherit it then. */
+static bool
+wants_attending(const struct database *database, struct moment now)
+{
+	const struct archive_permit *state = &database->archive_permit;
+	bool has_archive =
+	    database->observer.survey.archive.from.bytes != 0 ||
+	    (state->outcome != NULL && state->outcome->has_archive);
+
+	if (!state->permit.is_primary || state->permit.datadir[0] == '\0' ||
+	    background_task_is_under_way(&state->task))
+		return false;
+	/* After a boot the record still names the last primary.  Its claim
+	 * would delay that of the next one. */
+	if (state->permit.met_term == 0 &&
+	    database->grant == DATABASE_GRANT_NONE)
+		return false;
+	if (state->is_news)
+		return true;
+	return has_archive && moment_left_ms(state->attend_at, now) <= 0 &&
+	       (observer_sees_primary(database) ||
+		   (view_is_active(&database->view) && !database->has_primary));
+}
+
+static void
+attend(struct database *database, struct moment now)
+{
+	const struct keeper_io *io = database->keeper->io;
+	struct archive_permit *state = &database->archive_permit;
+
+	state->is_news = false;
+	state->attend_at = moment_after(now, STORAGE_TOUCH_MS);
+	state->outcome =
+	    io->background_task_share(state->outcome, sizeof(*state->outcome));
+	state->task.may_be_left = true;
+	if (state->outcome != NULL)
+		io->background_task_begin(
+		    &state->task, attend_claim, state, on_attended, database);
+}
+
+void
+archive_permit_tick(struct database *database, struct moment now)
+{
+	struct archive_permit *state = &database->archive_permit;
+
+	if (!state->is_loaded)
+		load(database);
+	if (view_is_active(&database->view) &&
+	    (moment_left_ms(state->write_at, now) <= 0 ||
+		state->permit.term != view_last_record(&database->view)->term ||
+		state->permit.is_primary != is_primary(database)))
+		publish(database, now);
+	if (wants_attending(database, now))
+		attend(database, now);
+}

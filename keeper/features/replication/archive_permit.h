@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * archive_permit.h - writes this node's permit, and on the primary attends to
+ * the archive's claim: keeper/api/storage_claim.h.
+ */
+#ifndef KEEPER_FEATURES_REPLICATION_ARCHIVE_PERMIT_H
+#define KEEPER_FEATURES_REPLICATION_ARCHIVE_PERMIT_H
+
+#include "keeper/api/storage_claim.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+struct database;
+
+struct archive_permit {
+	bool is_loaded; /* the former keeper's permit has been read */
+	/* As it was last written.  It stays while no view is active. */
+	struct storage_permit permit;
+	struct moment write_at; /* the next comparison with the facts */
+
+	/* A child uses the storage, because that may hang. */
+	struct background_task task;
+	struct archive_outcome {
+		bool has_archive;
+		struct why refusal;
+	} * outcome;
+	bool is_news; /* the child has not seen this permit yet */
+	struct moment attend_at;
+	struct why logged;
+};
+
+void archive_permit_tick(struct database *database, struct moment now);
+
+#endif

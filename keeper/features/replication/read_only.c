@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/replication/read_only.h"
+
+#include "keeper/database.h"
+#include "lib/log.h"
+
+/* Space that must be free again before writes are allowed, so that the state
+ * does not change with each write. */
+#define HYSTERESIS_PERCENT 5
+
+/*
+ * If read_only_at is set, GaussHA controls the server's setting, even if this
+ * keeper did not change it: a promoted standby may have inherited it from a
+ * primary with a full disk.
+ */
+enum read_only_verdict
+decide_read_only(const struct read_only_facts *facts)
+{
+	if (facts->at_percent == 0)
+		return facts->is_read_only && facts->is_ours ? READ_ONLY_ENDS
+							     : READ_ONLY_STAYS;
+	if (!facts->is_read_only && facts->used_percent >= facts->at_percent)
+		return READ_ONLY_BEGINS;
+	if (facts->is_read_only &&
+	    facts->used_percent + HYSTERESIS_PERCENT <= facts->at_percent)
+		return READ_ONLY_ENDS;
+	return READ_ONLY_STAYS;
+}
+
+#define SET_MS 5000
+/* Interval between attempts, so that the next survey can show the change. */
+#define AGAIN_MS 15000
+
+void
+read_only_tick(struct database *database, struct moment now)
+{
+	const struct survey *survey = &database->observer.survey;
+	struct read_only *read_only = &database->read_only;
+	struct read_only_facts facts = {
+		.used_percent = survey->used_percent,
+		.at_percent = database->registration.read_only_at,
+		/* A switchover ends its own read-only state. */
+		.is_read_only = survey->is_read_only && !survey->has_write_stop,
+		.is_ours = read_only->is_ours,
+	};
+	enum read_only_verdict verdict = decide_read_only(&facts);
+	struct db_worker_request request = {
+		.operation = verdict == READ_ONLY_BEGINS
+				 ? DB_WORKER_STOP_WRITES
+				 : DB_WORKER_RESUME_WRITES,
+	};
+
+	if (!survey->is_made || verdict == READ_ONLY_STAYS ||
+	    !observer_sees_primary(database) ||
+	    moment_is_recent(read_only->asked_at, AGAIN_MS, now) ||
+	    observer_ask(database, &request, SET_MS, now) == 0)
+		return;
+	read_only->asked_at = now;
+	read_only->is_ours = verdict == READ_ONLY_BEGINS;
+	if (verdict == READ_ONLY_BEGINS)
+		log_error(
+		    "%s: the disk is %u %% full: the database becomes read-only, by read_only_at=%u",
+		    database->name, facts.used_percent, facts.at_percent);
+	else
+		log_info(
+		    "%s: the disk is %u %% full: the database takes writes again",
+		    database->name, facts.used_percent);
+}

@@ -1,0 +1,374 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/replication/standby_task.h"
+
+#include <stddef.h>
+
+#include "keeper/core/promotion/upstream.h"
+#include "keeper/core/region/region_state.h"
+#include "keeper/core/sync/lite.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_report.h"
+#include "keeper/services/database/database_send.h"
+#include "lib/log.h"
+#include "lib/why.h"
+
+static const char *
+node_veto(const struct standby_task_facts *facts)
+{
+	if (!facts->is_reporting)
+		return "is not online";
+	if (!facts->has_database &&
+	    !(facts->has_failed_start && facts->task == REQUEST_TASK_REBUILD))
+		return "has no database that runs: crm_mon -1 shows why, and pcs resource cleanup has it started again";
+	if (!facts->understands)
+		return "cannot do this while a node has an older GaussHA: upgrade that one first";
+	if (facts->is_primary)
+		return "is the primary: make another node the primary first, with gaussha switchover";
+	if (facts->is_busy)
+		return "is being rebuilt, promoted or restarted already";
+	return NULL;
+}
+
+static const char *
+source_veto(const struct standby_task_facts *facts)
+{
+	if (!facts->from.is_named)
+		return NULL;
+	if (facts->from.is_itself)
+		return "cannot be rebuilt from itself";
+	if (!facts->from.follows)
+		return "cannot be rebuilt from a node that does not stream from the primary";
+	return NULL;
+}
+
+bool
+decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
+{
+	const char *sentence = node_veto(facts);
+	const char *stranger = !facts->is_known ? facts->node
+			       : facts->from.is_named && !facts->from.is_known
+				   ? facts->source
+				   : NULL;
+
+	if (stranger != NULL)
+		return why_fail(
+		    ret_why, "the keepers know no node \"%s\"", stranger);
+	if (sentence == NULL && facts->task == REQUEST_TASK_REBUILD)
+		sentence = source_veto(facts);
+	if (sentence != NULL)
+		return why_fail(ret_why, "%s %s", facts->node, sentence);
+	if (decide_defect_prevents_start(facts->defect.kind) &&
+	    (facts->task != REQUEST_TASK_REBUILD ||
+		facts->defect.kind != DEFECT_DAMAGE)) {
+		struct why why;
+
+		decide_defect_why(&facts->defect, facts->node, &why);
+		return why_fail(ret_why, "%s; %s", why.text,
+		    decide_defect_remedy(facts->defect.kind));
+	}
+	if (facts->task != REQUEST_TASK_REBUILD)
+		return true;
+	if (!facts->has_primary)
+		return why_fail(ret_why,
+		    "there is no primary that %s could follow", facts->node);
+	if (facts->nmissing > 0)
+		return why_fail(ret_why,
+		    "commits wait for %s: %u more standby%s would have to stream before it can be rebuilt, or sync_least be lower",
+		    facts->node, facts->nmissing,
+		    facts->nmissing == 1 ? "" : "s");
+	return true;
+}
+
+/* The synchronous standbys may have to change before the task can begin. */
+#define FOR_MS     120000
+#define FOR_MAX_MS 600000
+/* The signal is repeated, because no repairer runs during a monitor. */
+#define WAKE_MS 250
+
+static const char *
+task_participle(uint32_t task)
+{
+	return task == REQUEST_TASK_RESTART ? "restarted" : "rebuilt";
+}
+
+static bool
+is_streaming_standby(const struct report *report)
+{
+	return report->running && report->answered && report->receiving &&
+	       report->role == ROLE_STANDBY && report->ha_host[0] != '\0';
+}
+
+/* Returns how many more standbys must stream so that commits can continue
+ * without this node. */
+static unsigned
+count_missing(const struct database *database, uint32_t node, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+	const struct rule *rule =
+	    record_last_rule(view_last_record(&database->view));
+	unsigned least = database->registration.sync_least, others = 0;
+
+	if (rule == NULL || !rule_names(rule, node))
+		return 0;
+	PEERS_EACH_REPORTING (report, peers, now)
+		others += report->node != node &&
+			  is_streaming_standby(report) && !report->cascaded &&
+			  (report->preferences & PREFERENCE_NEVER_SYNC) == 0;
+	return others >= least ? 0 : least - others;
+}
+
+static bool
+is_primary(const struct peer *peer)
+{
+	return peer != NULL && report_is_primary(&peer->report);
+}
+
+static void
+gather_task_facts(const struct database *database,
+    const struct request *request, const struct peer *peer,
+    const struct peer *source, struct moment now,
+    struct standby_task_facts *facts)
+{
+	const struct report *report;
+
+	*facts = (struct standby_task_facts){
+		.task = (enum request_task)request->action,
+		.node = request->node,
+		.source = request->address,
+		.is_known = peer != NULL,
+		.has_database = peer != NULL && peer->report.has_database,
+		.has_primary =
+		    region_state_has_primary_or_follows(database, now),
+		/* The primary is the default source anyway. */
+		.from.is_named =
+		    request->address[0] != '\0' && !is_primary(source),
+		.from.is_known = source != NULL,
+	};
+	if (peer == NULL)
+		return;
+	report = &peer->report;
+	facts->is_reporting = peers_presence(peer, now) == PEERS_REPORTING;
+	facts->has_failed_start = report->defect.kind == DEFECT_FAILED;
+	facts->understands = report->has_more;
+	facts->is_primary = report_is_primary(report);
+	/* Between two tries the directory is half built, and has no percentage.
+	 */
+	facts->is_busy =
+	    (report->building && (report->percent >= 0 ||
+				     facts->task != REQUEST_TASK_REBUILD)) ||
+	    report->has_grant || report->task != 0;
+	if (report->running)
+		facts->defect = report->defect;
+	facts->from.is_itself = source == peer;
+	facts->from.follows = source != NULL &&
+			      peers_presence(source, now) == PEERS_REPORTING &&
+			      is_streaming_standby(&source->report);
+	if (!report_is_stranded(report))
+		facts->nmissing = count_missing(database, peer->node, now);
+}
+
+bool
+standby_task_request(struct database *database, const struct request *request,
+    struct moment now, struct why *why)
+{
+	const struct peer *peer = peers_named(&database->peers, request->node);
+	const struct peer *source =
+	    peers_named(&database->peers, request->address);
+	struct standby_task_facts facts;
+	struct task_message message = { .task = request->action,
+		.for_ms = FOR_MS };
+
+	if (request->action != REQUEST_TASK_RESTART &&
+	    request->action != REQUEST_TASK_REBUILD)
+		return why_fail(why, "the keeper does not know this task");
+	gather_task_facts(database, request, peer, source, now, &facts);
+	if (!decide_standby_task(&facts, why))
+		return false;
+	message.node = peer->node;
+	message.source = facts.from.is_named ? source->node : 0;
+	/* Every keeper receives it in standby_task_on_message(). */
+	if (database_send_task(database, &message)) {
+		why_set(why, "%s is to be %s", request->node,
+		    task_participle(request->action));
+		return true;
+	}
+	return why_fail(
+	    why, "cannot notify the other keepers: corosync is not running");
+}
+
+static void
+wake_repairer(struct database *database, struct moment now)
+{
+	const struct keeper *keeper = database->keeper;
+
+	if (database->own.building || !report_must_be_built(&database->own) ||
+	    moment_is_recent(database->standby_task.woken_at, WAKE_MS, now))
+		return;
+	database->standby_task.woken_at = now;
+	keeper->io->repairer_file_wake(keeper->run_directory, database->name);
+}
+
+void
+standby_task_on_message(struct database *database,
+    const struct task_message *message, struct moment now)
+{
+	uint32_t for_ms =
+	    message->for_ms < FOR_MAX_MS ? message->for_ms : FOR_MAX_MS;
+
+	if (message->node != database->self ||
+	    message->task > REQUEST_TASK_REBUILD)
+		return;
+	database->rebuild_error.text[0] = '\0';
+	database->standby_task = (struct standby_task){
+		.kind = (enum request_task)message->task,
+		.source = message->source,
+		.until = moment_after(now, for_ms),
+	};
+	log_info("%s: the standby is to be %s, as an administrator requested",
+	    database->name, task_participle(message->task));
+	/* If no repairer runs, start_retry_tick() causes an action_start(). */
+	database->start_retry.is_ordered = true;
+	database_report(database, now);
+	wake_repairer(database, now);
+}
+
+/* The keeper's own request for a restart. An administrator's task comes first.
+ */
+static void
+standby_task_restart(struct database *database, struct moment now)
+{
+	if (database->standby_task.kind != REQUEST_TASK_NONE)
+		return;
+	database->standby_task = (struct standby_task){
+		.kind = REQUEST_TASK_RESTART,
+		.until = moment_after(now, FOR_MS),
+	};
+}
+
+static bool
+is_in_any_rule(const struct database *database)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	for (unsigned i = 0; i < record->nrules; i++)
+		if (rule_names(&record->rules[i], database->self))
+			return true;
+	return false;
+}
+
+/* A rebuild waits while commits need this standby: until the primary has chosen
+ * another one, and that one has the earlier commits too. */
+void
+standby_task_fill_answer(
+    const struct database *database, struct answer_surroundings *around)
+{
+	around->task = (uint8_t)database->standby_task.kind;
+	if (around->task != REQUEST_TASK_REBUILD || !is_in_any_rule(database) ||
+	    report_is_stranded(&database->own))
+		return;
+	around->may_build = false;
+	why_set(&around->build_veto,
+	    "commits still wait for it: another standby must be synchronous first");
+}
+
+void
+standby_task_claim(struct database *database, struct why *ret_source)
+{
+	const struct peer *source =
+	    peers_get(&database->peers, database->standby_task.source);
+
+	why_set(ret_source, "%s", "");
+	if (source != NULL && source->report.ha_host[0] != '\0')
+		why_set(ret_source, "remotehost=%s remoteport=%u",
+		    source->report.ha_host, source->report.ha_port);
+	database->standby_task = (struct standby_task){ REQUEST_TASK_NONE };
+	database->rebuild_error.text[0] = '\0';
+}
+
+static void
+count_error(struct rebuild_error *error)
+{
+	error->number = (error->number + 1) & UINT8_MAX;
+}
+
+void
+standby_task_note_error(
+    struct database *database, const struct request *request, struct moment now)
+{
+	struct rebuild_error *error = &database->rebuild_error;
+
+	(void)request_read_extension(
+	    request, REQUEST_TAG_ERROR, error->text, sizeof(error->text) - 1);
+	count_error(error);
+	if (request->flag &&
+	    database->standby_task.kind == REQUEST_TASK_REBUILD) {
+		log_warning("%s: the request to rebuild is dropped: %s",
+		    database->name, error->text);
+		database->standby_task.kind = REQUEST_TASK_NONE;
+	}
+	database_report(database, now);
+}
+
+void
+standby_task_tick(struct database *database, struct moment now)
+{
+	struct standby_task *task = &database->standby_task;
+
+	wake_repairer(database, now);
+	/* Otherwise the restart would follow the repair unexpectedly. */
+	if (task->kind == REQUEST_TASK_RESTART &&
+	    decide_defect_prevents_start(database->own.defect.kind)) {
+		log_warning(
+		    "%s: the standby is not restarted, because it would not start again",
+		    database->name);
+		task->kind = REQUEST_TASK_NONE;
+	}
+	if (task->kind == REQUEST_TASK_NONE ||
+	    moment_left_ms(task->until, now) > 0)
+		return;
+	log_warning(
+	    "%s: the standby was not %s in time: the request is dropped",
+	    database->name, task_participle(task->kind));
+	count_error(&database->rebuild_error);
+	task->kind = REQUEST_TASK_NONE;
+}
+
+bool
+decide_stalled(struct stalled *stalled, const struct stalled_facts *facts,
+    struct moment now)
+{
+	bool is_stalled = facts->is_idle &&
+			  facts->own_term < facts->primary_term &&
+			  stalled->restarted_term != facts->primary_term;
+
+	if (moment_lasted_ms(&stalled->since, is_stalled, now) < STALLED_MS)
+		return false;
+	*stalled = (struct stalled){ .restarted_term = facts->primary_term };
+	return true;
+}
+
+void
+standby_task_stall_tick(struct database *database, struct moment now)
+{
+	const struct server_state *state = &database->observer.seen.state;
+	const struct record *record = view_record(&database->view);
+	const struct report *primary = peers_primary(&database->peers, now);
+	struct stalled_facts facts = {
+		.is_idle = observer_sees_standby(database) &&
+			   state->role != ROLE_CASCADE_STANDBY &&
+			   !state->receiving && state->replayed_all &&
+			   !db_detail_needs_build(state->detail),
+		.own_term = state->term,
+	};
+
+	if (primary != NULL && record != NULL && !record->paused &&
+	    !lite_holds(database) &&
+	    upstream_verdict(database) == REFUSAL_FOLLOWS)
+		facts.primary_term = primary->term;
+	if (!decide_stalled(&database->stalled, &facts, now))
+		return;
+	log_warning(
+	    "%s: the standby has not connected to the new primary for %d s: it is restarted",
+	    database->name, STALLED_MS / 1000);
+	standby_task_restart(database, now);
+}

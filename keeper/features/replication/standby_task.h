@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * standby_task.h - requests to restart or rebuild this node's standby: an
+ * administrator's, and the keeper's own for a stalled standby.
+ *
+ * All keepers know an administrator's request. Each one expires by itself. The
+ * node's agent carries it out, because only the agent starts a server: a
+ * rebuild at once in repairer_run(), a restart at its next monitor.
+ */
+#ifndef KEEPER_FEATURES_REPLICATION_STANDBY_TASK_H
+#define KEEPER_FEATURES_REPLICATION_STANDBY_TASK_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/defect.h"
+#include "keeper/api/request.h"
+#include "lib/moment.h"
+
+struct answer_surroundings;
+struct database;
+struct request;
+struct task_message;
+struct why;
+
+/*
+ * May an administrator restart or rebuild this standby?
+ *
+ * Requests that would fail or stop writes are refused with the reason.
+ */
+
+/* Source of the rebuild, if the administrator has chosen one. */
+struct task_source {
+	bool is_named, is_known;
+	bool is_itself;
+	bool follows; /* a streaming standby with a known address */
+};
+
+struct standby_task_facts {
+	enum request_task task;
+	const char *node;      /* its name */
+	const char *source;    /* "" for the primary */
+	bool is_known;         /* the node is known */
+	bool has_database;     /* running or stopped */
+	bool has_failed_start; /* Pacemaker has therefore stopped it */
+	bool is_reporting;
+	bool understands; /* its keeper's release is new enough */
+	bool is_primary;
+	bool is_busy; /* being rebuilt or promoted, or has another task */
+	struct defect defect; /* of a server that runs */
+	bool has_primary;
+	struct task_source from;
+	/* Number of further standbys that must stream before commits can do
+	 * without this one. */
+	unsigned nmissing;
+};
+
+bool decide_standby_task(
+    const struct standby_task_facts *facts, struct why *ret_why);
+
+struct standby_task {
+	enum request_task kind;
+	uint32_t source; /* source of a rebuild; 0: the primary */
+	struct moment until;
+	struct moment woken_at; /* the last repairer_file_wake() */
+};
+
+/* Uses request->node, action and address. Returns false with the reason if the
+ * request is refused. */
+bool standby_task_request(struct database *database,
+    const struct request *request, struct moment now, struct why *why);
+
+void standby_task_on_message(struct database *database,
+    const struct task_message *message, struct moment now);
+
+/* Adds the task, and whether it may start, to the answer for the agent. */
+void standby_task_fill_answer(
+    const struct database *database, struct answer_surroundings *around);
+
+/* The agent starts the task, so the request is removed. ret_source is the
+ * source of a rebuild as an option for gs_ctl, or "" for the primary. */
+void standby_task_claim(struct database *database, struct why *ret_source);
+
+/* Answers REQUEST_REBUILD_ERROR. The error enters this node's report, where
+ * gaussha rebuild finds it. */
+void standby_task_note_error(struct database *database,
+    const struct request *request, struct moment now);
+
+/* Drops an expired request, and wakes the agent's repairer if it has work. */
+void standby_task_tick(struct database *database, struct moment now);
+
+/*
+ * Must a standby be restarted because it does not connect to a new primary?
+ *
+ * After a failover, openGauss may report "Disconnected" for long, without
+ * streaming and without asking for a rebuild. A broken network looks the same,
+ * so the standby is restarted only once for each term.
+ */
+
+#define STALLED_MS 30000
+
+struct stalled_facts {
+	/* The standby answers, has replayed all its WAL, receives none, and
+	 * needs no rebuild. */
+	bool is_idle;
+	uint64_t own_term;
+	uint64_t primary_term; /* 0: no primary that it should follow */
+};
+
+struct stalled {
+	struct moment since;     /* 0: it is not stalled */
+	uint64_t restarted_term; /* the primary's term at the last restart */
+};
+
+/* Call it regularly. Returns true if the standby must be restarted now. */
+bool decide_stalled(struct stalled *stalled, const struct stalled_facts *facts,
+    struct moment now);
+
+/*
+ * Requests a restart of this node's standby if it does not connect to a new
+ * primary.
+ * Must be called often.
+ */
+void standby_task_stall_tick(struct database *database, struct moment now);
+
+#endif

@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/status/backup_findings.h"
+
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "keeper/api/findings.h"
+#include "keeper/database.h"
+#include "keeper/features/cib/snapshot.h"
+#include "keeper/keeper.h"
+#include "lib/json.h"
+
+#define HOUR_S 3600
+/* A day, an hour for summer time, and an hour for another node to step in. */
+#define OVERDUE_S (26 * HOUR_S)
+
+static void
+find_failure(const struct backup_result *result, struct findings *findings)
+{
+	struct finding *finding;
+
+	if (result->ended_s == 0)
+		finding = findings_raise_on(findings, FINDING_BACKUP_FAILED, "",
+		    "a backup has failed, and %s is repeating it: %s",
+		    result->node, result->failure);
+	else if (result->good_s >= result->begun_s)
+		finding = findings_raise_on(findings, FINDING_BACKUP_FAILED, "",
+		    "%s has made the backup, but has not cleaned up: %s",
+		    result->node, result->failure);
+	else
+		finding = findings_raise_on(findings, FINDING_BACKUP_FAILED, "",
+		    "the last backup has failed on %s: %s", result->node,
+		    result->failure);
+	findings_set_remedy(finding,
+	    "gaussha backup now   # after removing the cause; see journalctl -u gaussha-backup");
+}
+
+void
+decide_backup_findings(const struct backup_config *config,
+    const struct backup_result *result, int64_t now_s,
+    struct findings *findings)
+{
+	int64_t age_s = now_s - MAX(result->good_s, config->since_s);
+
+	if (result->failure[0] != '\0')
+		find_failure(result, findings);
+	if (age_s > OVERDUE_S + 2 * result->took_s)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_OVERDUE, "",
+			"no backup has succeeded for %" PRId64 " hours",
+			age_s / HOUR_S),
+		    "gaussha backup now   # and on every node: systemctl status gaussha-backup.timer");
+	if (result->event == BACKUP_EVENT_RESTORE)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_NEEDED, "",
+			"there is no backup since the restore"),
+		    "gaussha backup now");
+	if (result->event == BACKUP_EVENT_UPGRADE)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_NEEDED, "",
+			"there is no backup since the upgrade of openGauss"),
+		    "gaussha backup now");
+	if (result->event == BACKUP_EVENT_TABLESPACE)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_NEEDED, "",
+			"the newest backup lacks a tablespace, and cannot be restored"),
+		    "gaussha backup now");
+}
+
+void
+decide_proving_findings(const struct backup_config *config,
+    const struct backup_proving *proving, int64_t now_s,
+    struct findings *findings)
+{
+	if (config->options.skips_proofs)
+		return;
+	if (proving->has_failed)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_PROOF_FAILED, "",
+			"a backup has failed its proof, so no older one is deleted: %s",
+			proving->failure),
+		    "gaussha backup now   # after removing the cause; see gaussha backup list");
+	else if (proving->lacks_room)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
+			"no node has room to prove a backup, so none is deleted: %s",
+			proving->failure),
+		    "gaussha backup setup %s --proofs DIRECTORY   # or --proofs off",
+		    config->directory);
+	else if (proving->failing_s != 0)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
+			"the newest backup is not proven yet, and the proof will be repeated: %s",
+			proving->failure),
+		    "journalctl -u gaussha-backup   # on %s", proving->node);
+	else if (proving->waits_s != 0 && now_s - proving->waits_s > OVERDUE_S)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
+			"no backup has been proven for %" PRId64
+			" hours, so none is deleted",
+			(now_s - proving->waits_s) / HOUR_S),
+		    "journalctl -u gaussha-backup   # on every node");
+}
+
+static const char *
+value_of(const struct database *database, enum backup_property property,
+    const char *node)
+{
+	char name[BACKUP_TEXT_MAX];
+	const char *value = snapshot_property(database->keeper,
+	    backup_property_name(property, database->name, node, name));
+
+	return value != NULL ? value : "";
+}
+
+/* Returns false if backups are not set up. */
+static bool
+read_state(const struct database *database, struct backup_config *ret_config,
+    struct backup_result *ret_result, struct backup_proving *ret_proving)
+{
+	if (!backup_config_parse(
+		value_of(database, BACKUP_PROPERTY_CONFIG, ""), ret_config))
+		return false;
+	backup_options_parse(value_of(database, BACKUP_PROPERTY_OPTIONS, ""),
+	    &ret_config->options);
+	backup_result_parse(
+	    value_of(database, BACKUP_PROPERTY_RESULT, ""), ret_result);
+	backup_proving_parse(
+	    value_of(database, BACKUP_PROPERTY_PROVING, ""), ret_proving);
+	return true;
+}
+
+void
+backup_findings_add(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	struct backup_config config;
+	struct backup_result result;
+	struct backup_proving proving;
+
+	if (!read_state(database, &config, &result, &proving) || config.is_off)
+		return;
+	/* A region that follows makes no backups. */
+	if (!region_state_is_on(database) || region_state_leads(database)) {
+		int64_t now_s = keeper_clock_s(database->keeper);
+
+		decide_backup_findings(&config, &result, now_s, findings);
+		decide_proving_findings(&config, &proving, now_s, findings);
+	}
+	PEERS_EACH_REPORTING (report, &database->peers, now) {
+		const char *flaw =
+		    value_of(database, BACKUP_PROPERTY_STORAGE, report->name);
+
+		if (flaw[0] != '\0')
+			findings_set_remedy(
+			    findings_raise_on(findings, FINDING_BACKUP_STORAGE,
+				report->name,
+				"%s cannot use the storage for backups and WAL: %s",
+				report->name, flaw),
+			    "mount the storage on %s; if it is mounted there, run gaussha backup setup %s",
+			    report->name, config.directory);
+	}
+}
+
+void
+backup_findings_print(struct json *json, const struct database *database)
+{
+	struct backup_config config;
+	struct backup_result result;
+	struct backup_proving proving;
+
+	if (!read_state(database, &config, &result, &proving))
+		return;
+	json_open(json, "backup", '{');
+	json_flag(json, "scheduled", !config.is_off);
+	json_number(json, "when", result.good_s);
+	json_number(json, "proven", proving.proven_s);
+	json_close(json, '}');
+}

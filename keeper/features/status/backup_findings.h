@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * backup_findings.h - judges what gaussha backup has stored in Pacemaker.
+ */
+#ifndef KEEPER_FEATURES_STATUS_BACKUP_FINDINGS_H
+#define KEEPER_FEATURES_STATUS_BACKUP_FINDINGS_H
+
+#include "keeper/api/backup_state.h"
+#include "lib/moment.h"
+
+struct database;
+struct findings;
+struct json;
+
+/* For a schedule that is on. */
+void decide_backup_findings(const struct backup_config *config,
+    const struct backup_result *result, int64_t now_s,
+    struct findings *findings);
+
+/* For a schedule that is on. */
+void decide_proving_findings(const struct backup_config *config,
+    const struct backup_proving *proving, int64_t now_s,
+    struct findings *findings);
+
+void backup_findings_add(const struct database *database, struct moment now,
+    struct findings *findings);
+
+/* Adds the member "backup" if backups are set up. */
+void backup_findings_print(struct json *json, const struct database *database);
+
+#endif

@@ -1,0 +1,519 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/status/diagnosis.h"
+
+#include <string.h>
+
+#include "gauss/decide_overwrite.h"
+#include "keeper/api/findings.h"
+#include "keeper/core/promotion/promotion_facts.h"
+#include "keeper/core/region/region_state.h"
+#include "keeper/core/sync/syncrep.h"
+#include "keeper/database.h"
+#include "keeper/features/cib/maintenance.h"
+#include "keeper/features/cib/monitor_watch.h"
+#include "keeper/features/cib/snapshot.h"
+#include "keeper/features/handover/decide_forecast.h"
+#include "keeper/features/handover/forecast_facts.h"
+#include "keeper/features/region/region_findings.h"
+#include "keeper/features/replication/wal_limit.h"
+#include "keeper/features/status/backup_findings.h"
+#include "keeper/features/status/loss_status.h"
+#include "keeper/features/status/region_json.h"
+#include "keeper/features/status/service_findings.h"
+#include "keeper/features/symptoms/result_findings.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/links.h"
+#include "keeper/services/group/peers.h"
+#include "keeper/services/group/report.h"
+
+static const char *
+own_name(const struct database *database)
+{
+	return peers_name(&database->peers, database->self);
+}
+
+/* Adds a sentence that another module has written, unless it is "". */
+static struct finding *
+pass_on(struct findings *findings, enum finding_id id, const char *node,
+    const char *sentence)
+{
+	if (sentence[0] == '\0')
+		return NULL;
+	return findings_raise_on(findings, id, node, "%s", sentence);
+}
+
+/*
+ * The next failure.
+ */
+
+bool
+diagnosis_forecast(const struct database *database,
+    const struct forecast_facts *facts, struct moment now, struct why *ret_why)
+{
+	struct forecast_verdict verdict = decide_forecast(facts);
+
+	decide_forecast_why(
+	    facts, &verdict, peers_names(&database->peers), ret_why);
+	loss_status_forecast(database, facts, now, ret_why);
+	region_json_forecast(database, now, ret_why);
+	return verdict.forecast == FORECAST_TAKES_OVER ||
+	       verdict.forecast == FORECAST_WITH_DEVICE;
+}
+
+/* A promotion that is possible must also happen. A region that follows the
+ * other one has no primary. */
+static void
+find_unsafe_failover(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	bool has_primary = peers_primary(&database->peers, now) != NULL;
+	bool is_overdue =
+	    !has_primary &&
+	    decide_is_overdue(
+		&database->result_watch.results.primary, RESULT_MS);
+	static struct forecast_facts facts;
+	struct finding *finding;
+	struct why why;
+
+	if (peers_have_locked_primary(&database->peers, now))
+		return;
+	forecast_facts_gather(database, now, &facts);
+	if ((diagnosis_forecast(database, &facts, now, &why) && !is_overdue) ||
+	    (region_state_is_on(database) &&
+		region_state_facts(database, now).own.stance != REGION_LEADS))
+		return;
+	if (has_primary)
+		finding = findings_raise_on(findings, FINDING_FAILOVER_UNSAFE,
+		    "", "the next failure may stop the service: %s: %s",
+		    database->name, why.text);
+	else
+		finding = findings_raise_on(findings, FINDING_NO_PRIMARY, "",
+		    "there is no primary: %s: %s", database->name, why.text);
+	findings_set_remedy(finding,
+	    "gaussha status; crm_mon -1 shows why a database does not run");
+}
+
+/* Under a rule without groups, commits wait for no standby. */
+static void
+find_single_copy(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+	const struct record *record = view_last_record(&database->view);
+
+	if (primary != NULL && primary->answered && primary->nsenders == 0 &&
+	    database->view.verdict.nvoters > 1 && record->nrules > 0 &&
+	    record->rules[record->nrules - 1].ngroups == 0)
+		findings_raise_on(findings, FINDING_SINGLE_COPY, primary->name,
+		    "no standby streams: new commits are only on the disk of %s",
+		    primary->name);
+}
+
+/*
+ * The nodes' data.
+ */
+
+static void
+raise_loss(const struct report *report, struct findings *findings)
+{
+	const struct lost_wal *lost = &report->lost;
+	enum finding_id id = lost->was_allowed ? FINDING_COMMITS_LOST_ALLOWED
+					       : FINDING_COMMITS_LOST;
+	char from[LSN_TEXT_MAX], to[LSN_TEXT_MAX];
+	struct finding *finding;
+
+	if (lost->from.bytes == 0)
+		finding = findings_raise_on(findings, id, report->name,
+		    "acknowledged commits are lost: the primary is missing the WAL that %s had up to %s",
+		    report->name, lsn_text(lost->to, to));
+	else
+		finding = findings_raise_on(findings, id, report->name,
+		    "acknowledged commits are lost: the primary is missing the WAL that %s had from %s up to %s",
+		    report->name, lsn_text(lost->from, from),
+		    lsn_text(lost->to, to));
+	if (report->held == CONTENT_UNSEEN)
+		findings_set_remedy(finding,
+		    "save the rows from the copy DATADIR.before-TIME on %s, then delete or move all such copies",
+		    report->name);
+	else
+		findings_set_remedy(finding,
+		    "save the rows from the data directory of %s",
+		    report->name);
+}
+
+static void
+find_content(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	struct why keeping = { "" };
+
+	PEERS_EACH_REPORTING (report, &database->peers, now) {
+		if (report->lost.to.bytes != 0)
+			raise_loss(report, findings);
+		else if (report->running && report->survey.has_kept_copy)
+			why_set(&keeping, "%s%s%s", keeping.text,
+			    keeping.text[0] == '\0' ? "" : ", ", report->name);
+		if (report->held != CONTENT_UNSEEN)
+			findings_set_remedy(
+			    findings_raise_on(findings, FINDING_REBUILD_HELD,
+				report->name, "%s is not rebuilt: its data %s",
+				report->name,
+				decide_overwrite_text(
+				    (enum content)report->held)),
+			    "copy its data with cp -aL if you need it, then run gaussha rebuild %s",
+			    report->name);
+	}
+	if (keeping.text[0] != '\0')
+		findings_raise_on(findings, FINDING_KEPT_COPY, "",
+		    "former data is kept on %s: gaussha copy list shows its paths and sizes",
+		    keeping.text);
+}
+
+static void
+find_wal(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+	struct wal_forecast forecast;
+	struct why loss, remedy;
+
+	if (primary == NULL)
+		return;
+	wal_forecast_make(&database->peers, &database->wal_limit.names,
+	    database->registration.wal_limit != 0, now, &forecast);
+	findings_set_remedy(pass_on(findings, FINDING_WAL_KEPT, primary->name,
+				forecast.warning.text),
+	    "%s", forecast.remedy.text);
+	wal_slot_loss_find(&database->peers, now, &loss, &remedy);
+	findings_set_remedy(
+	    pass_on(findings, FINDING_LOGICAL_SLOTS, "", loss.text), "%s",
+	    remedy.text);
+}
+
+/*
+ * The nodes' hosts and servers.
+ */
+
+static void
+find_fallbacks(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->fallback.lacking[0] != '\0')
+			findings_set_remedy(
+			    findings_raise_on(findings,
+				FINDING_SETTINGS_FALLBACK, report->name,
+				"%s did not start after gaussha set, and was started with the former values of %s",
+				report->name, report->fallback.lacking),
+			    "gaussha set %.*s=VALUE --apply   # or repair %s, whose log has the cause, and run gaussha restart",
+			    (int)strcspn(report->fallback.lacking, ", "),
+			    report->fallback.lacking, report->name);
+}
+
+static void
+find_on_host(const struct database *database, const struct report *report,
+    struct findings *findings)
+{
+	const char *name = report->name;
+	struct why why;
+
+	if (report->access.trouble[0] != '\0')
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_PACKET_FILTER, name,
+			"the packet filter has no full effect on %s: %s", name,
+			report->access.trouble),
+		    "nft list tables   # on %s", name);
+	if (report->reach.ngateways != 0 && report->reach.nanswering == 0)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_GATEWAY_SILENT, name,
+			"no gateway answers %s: it gets no vote of the quorum device if half of the nodes are lost",
+			name),
+		    "journalctl -u gaussha-quorumd   # on %s", name);
+	if (report->defect.kind == DEFECT_NONE ||
+	    result_findings_have_defect(database, report))
+		return;
+	decide_defect_why(&report->defect, name, &why);
+	findings_set_remedy(
+	    pass_on(findings,
+		report->running ? FINDING_DEFECT : FINDING_DEFECT_WHILE_DOWN,
+		name, why.text),
+	    "%s", decide_defect_remedy(report->defect.kind));
+}
+
+static bool
+is_filling(const struct database *database, const struct survey *survey)
+{
+	unsigned at = database->registration.disk_warning;
+
+	return survey->is_made && at != 0 && survey->used_percent >= at;
+}
+
+void
+diagnosis_of_disk(const struct database *database, struct why *ret_why)
+{
+	const struct survey *survey = &database->observer.survey;
+	const char *fullest = database->observer.fullest;
+
+	why_set(ret_why, "%s", "");
+	if (is_filling(database, survey))
+		why_set(ret_why, "the disk of the database is %u %% full%s%s",
+		    survey->used_percent, fullest[0] == '\0' ? "" : ": ",
+		    fullest);
+}
+
+static void
+raise_disk(const struct report *report, struct findings *findings)
+{
+	unsigned percent = report->survey.used_percent;
+	const char *name = report->name;
+	struct finding *finding;
+
+	if (report->fullest[0] == '\0')
+		finding = findings_raise_on(findings, FINDING_DATA_DISK_FILLS,
+		    name, "the disk of %s is %u %% full", name, percent);
+	else
+		finding = findings_raise_on(findings, FINDING_DATA_DISK_FILLS,
+		    name, "the disk of %s is %u %% full: %s", name, percent,
+		    report->fullest);
+	findings_set_remedy(finding,
+	    "df -h   # on %s; then free space, or enlarge the disk", name);
+}
+
+static void
+find_on_server(const struct database *database, const struct report *report,
+    struct findings *findings)
+{
+	const struct survey *survey = &report->survey;
+	const char *name = report->name;
+
+	if (is_filling(database, survey))
+		raise_disk(report, findings);
+	if (report->drain.is_on)
+		findings_raise_on(findings, FINDING_DRAINING, name,
+		    "%s takes no new writes: a switchover waits for running transactions (%u)",
+		    name, report->drain.ntransactions);
+	else if (survey->is_read_only && report_is_primary(report))
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_READ_ONLY, name,
+			"%s takes no writes: default_transaction_read_only is on",
+			name),
+		    "gaussha set default_transaction_read_only=off --apply   # if a disk of %s is full, free space instead",
+		    name);
+	if (report->holdup.reader[0] != '\0')
+		findings_raise_on(findings, FINDING_REPLAY_BLOCKED, name,
+		    "replay on %s is blocked by %s: a failover or switchover that needs %s ends it",
+		    name, report->holdup.reader, name);
+	if (survey->pending[0] != '\0')
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_RESTART_PENDING, name,
+			"settings of %s wait for a restart (gaussha restart): %s",
+			name, survey->pending),
+		    "gaussha restart");
+}
+
+static void
+find_on_nodes(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const struct observer *observer = &database->observer;
+
+	PEERS_EACH_REPORTING (report, &database->peers, now) {
+		find_on_host(database, report, findings);
+		if (report->running)
+			find_on_server(database, report, findings);
+	}
+	if (observer->pid != 0 && observer->denial.text[0] != '\0')
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_KEEPER_LOGIN,
+			own_name(database),
+			"the keeper of %s cannot log in: %s",
+			own_name(database), observer->denial.text),
+		    "journalctl -u gausshad   # on %s; the database's owner must be able to log in at the Unix socket",
+		    own_name(database));
+}
+
+/* Clients would notice a failover to a node that has other settings or less
+ * memory than the primary. */
+static void
+find_unlike(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	static struct forecast_facts facts;
+	const struct report *primary = peers_primary(&database->peers, now);
+	const struct report *next;
+	struct why differences;
+
+	forecast_facts_gather(database, now, &facts);
+	next = peers_find(&database->peers, decide_forecast(&facts).node, now);
+	if (next != NULL && primary != NULL && next != primary &&
+	    !decide_fingerprint(&next->survey.fingerprint,
+		&primary->survey.fingerprint, &differences))
+		findings_raise_on(findings, FINDING_UNLIKE_PRIMARY, next->name,
+		    "%s is not equal to %s: %s", next->name, primary->name,
+		    differences.text);
+}
+
+static void
+find_old_statement(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	struct why why;
+
+	syncrep_delay(database, now, &why);
+	(void)pass_on(
+	    findings, FINDING_OLD_STATEMENT, own_name(database), why.text);
+}
+
+/*
+ * The cluster.
+ */
+
+static void
+find_maintenance(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	struct why why;
+
+	maintenance_why(database, now, &why);
+	(void)pass_on(findings, FINDING_MAINTENANCE_PAUSE, "", why.text);
+}
+
+static void
+find_strangers(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const struct keeper *keeper = database->keeper;
+	struct why sentence, remedy;
+
+	(void)now;
+	if (identity_trouble(keeper, &sentence, &remedy))
+		findings_set_remedy(pass_on(findings, FINDING_FOREIGN_RECORDS,
+					own_name(database), sentence.text),
+		    "%s", remedy.text);
+	findings_set_remedy(pass_on(findings, FINDING_FOREIGN_NODE, "",
+				keeper->links.status.strangers.text),
+	    "unless it is a node of a cluster that serves, run pcs cluster destroy there, or switch it off");
+}
+
+/* A keeper refreshes a standby's resource by itself.  For a primary that would
+ * interrupt the virtual address, so the administrator chooses the time. */
+static void
+find_lost_monitor(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const char *node = database->registration.node;
+	struct why why;
+
+	monitor_watch_why(database, now, &why);
+	findings_set_remedy(
+	    pass_on(findings, FINDING_NOT_MONITORED, node, why.text),
+	    "crm_resource --refresh --resource %s --node %s   # interrupts a primary's address for about a second",
+	    database->name, node);
+}
+
+static void
+find_links(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const struct keeper *keeper = database->keeper;
+	const char *name = own_name(database);
+
+	(void)now;
+	if (links_are_left_out(keeper))
+		(void)pass_on(findings, FINDING_NODE_REMOVED, name,
+		    links_removal(keeper));
+	else
+		findings_set_remedy(pass_on(findings, FINDING_LINK_TROUBLE,
+					name, links_trouble(keeper)),
+		    "corosync-cfgtool -n   # on each node, shows its links");
+	findings_set_remedy(pass_on(findings, FINDING_LONG_PACKETS_LOST, "",
+				links_narrow(keeper)),
+	    "ip link set dev INTERFACE mtu BYTES   # on that node, and in its network settings; or raise the MTU of the switch port or tunnel");
+	(void)pass_on(findings, FINDING_CONNECTIONS_UNSHARED, name,
+	    keeper->tcp_sharing.warning.text);
+}
+
+/* A new node does not count before it has been in a view. So the other nodes of
+ * a grown pair depend on a vote that the device should no longer have. */
+static bool
+has_surplus_vote(const struct view *view)
+{
+	const struct partition_verdict *verdict = &view->verdict;
+
+	return !view_is_active(view) && verdict->has_device &&
+	       verdict->is_gateway && verdict->nvoters > 1 &&
+	       verdict->nvoters % 2 == 1 &&
+	       view->group.nnodes == verdict->nvoters;
+}
+
+static void
+find_votes(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	(void)now;
+	if (has_surplus_vote(&database->view))
+		findings_raise_on(findings, FINDING_SURPLUS_VOTE, "",
+		    "the quorum device still has the vote for an even number of nodes: run gaussha quorum enable --gateway ADDRESS on every node");
+	if (database->not_exclusive != NULL &&
+	    database->not_exclusive[0] != '\0')
+		findings_raise_on(findings, FINDING_QUORUM_NOT_EXCLUSIVE, "",
+		    "two parts of the cluster could be quorate at the same time: %s",
+		    database->not_exclusive);
+}
+
+static void
+find_export_error(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const char *trouble = database->metadatabase_export.trouble.text;
+
+	(void)now;
+	if (metadatabase_export_is_wanted(database) && trouble[0] != '\0')
+		findings_raise_on(findings, FINDING_METADATABASE,
+		    own_name(database),
+		    "the metadatabase gets no events from this node, %ld waiting: %s",
+		    (long)metadatabase_export_backlog(database), trouble);
+}
+
+/* In the order in which the status shows their findings. */
+static void (*const finders[])(const struct database *database,
+    struct moment now, struct findings *findings) = {
+	find_unsafe_failover,
+	region_findings_add,
+	find_maintenance,
+	find_content,
+	service_findings_add,
+	result_findings_add,
+	file_watch_add_findings,
+	find_fallbacks,
+	find_strangers,
+	find_on_nodes,
+	find_unlike,
+	find_wal,
+	backup_findings_add,
+	loss_status_add_findings,
+	find_old_statement,
+	find_lost_monitor,
+	find_links,
+	find_votes,
+	find_export_error,
+	find_single_copy,
+};
+
+static bool
+has_property(const void *keeper, const char *name)
+{
+	const char *value = snapshot_property(keeper, name);
+
+	return value != NULL && value[0] != '\0';
+}
+
+void
+diagnosis_make(const struct database *database, struct moment now,
+    struct findings *ret_findings)
+{
+	ret_findings->n = 0;
+	for (size_t i = 0; i < sizeof(finders) / sizeof(finders[0]); i++)
+		finders[i](database, now, ret_findings);
+	findings_mark_accepted(ret_findings, has_property, database->keeper);
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * findings_json.h - the findings in the status, and the keys of earlier
+ * releases, which are derived from them.
+ */
+#ifndef KEEPER_FEATURES_STATUS_FINDINGS_JSON_H
+#define KEEPER_FEATURES_STATUS_FINDINGS_JSON_H
+
+#include "keeper/api/findings.h"
+
+struct json;
+
+/* Adds the member "findings". */
+void findings_json_print(struct json *json, const struct findings *findings);
+
+/* Adds the member "remarks", a list of texts. */
+void findings_json_print_remarks(
+    struct json *json, const struct findings *findings);
+
+/* Adds the member "warnings", with the findings that have this place. */
+void findings_json_print_warnings(struct json *json,
+    const struct findings *findings, enum finding_place place);
+
+#endif

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * region_json.h - the two regions in the keeper's status.
+ */
+#ifndef KEEPER_FEATURES_STATUS_REGION_JSON_H
+#define KEEPER_FEATURES_STATUS_REGION_JSON_H
+
+#include <stdbool.h>
+
+#include "lib/moment.h"
+
+struct database;
+struct findings;
+struct json;
+struct why;
+
+/* Adds nothing without the parameter regions. */
+void region_json_print(struct json *json, const struct database *database,
+    const struct findings *findings, struct moment now);
+
+/* Replaces the failover forecast of a region that does not lead. */
+void region_json_forecast(
+    const struct database *database, struct moment now, struct why *why);
+
+#endif

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/status/stalls.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "keeper/keeper.h"
+#include "keeper/services/store/disk_queue.h"
+#include "keeper/services/store/store.h"
+#include "lib/log.h"
+#include "lib/why.h"
+
+#define STALL_FILE  "longest-stall"
+#define RETENTION_S (30 * 86400)
+/* Keepers report twice a second, so a shorter gap proves nothing. */
+#define SHORTEST_MS 1000
+/* After a longer time the machine was suspended, which no tolerance covers. */
+#define LONGEST_MS 120000
+/* Messages must flow for this long before and after a gap. */
+#define STEADY_MS 1000
+
+void
+stalls_start(struct keeper *keeper)
+{
+	struct stalls *stalls = &keeper->stalls;
+	static unsigned char text[STORE_BYTES_MAX + 1];
+	struct stall stored;
+	struct why why;
+	size_t n = 0;
+
+	memset(stalls, 0, sizeof(*stalls));
+	if (keeper->io->store_read(keeper->state_directory, STALL_FILE, text,
+		&n, &why) != STORE_FOUND)
+		return;
+	text[n] = '\0';
+	if (sscanf((char *)text, "%9" SCNd64 " %15" SCNd64, &stored.ms,
+		&stored.when_s) == 2 &&
+	    stored.ms >= SHORTEST_MS && stored.ms <= LONGEST_MS)
+		stalls->longest = stored;
+}
+
+static void
+record_stall(
+    struct keeper *keeper, const char *subject, int64_t ms, int64_t now_s)
+{
+	struct stalls *stalls = &keeper->stalls;
+	char text[48];
+
+	if (ms < SHORTEST_MS || ms > LONGEST_MS || ms <= stalls->longest.ms)
+		return;
+	stalls->longest = (struct stall){ ms, now_s };
+	log_info("%s stalled for %" PRId64 " ms, the longest time so far",
+	    subject, ms);
+	snprintf(text, sizeof(text), "%" PRId64 " %" PRId64 "\n", ms, now_s);
+	(void)disk_queue_write(
+	    keeper, STALLS_TAG, STALL_FILE, text, strlen(text));
+}
+
+static void
+discard_gap(struct keeper *keeper, struct moment now)
+{
+	struct stalls *stalls = &keeper->stalls;
+
+	stalls->regrouped = now;
+	stalls->gap_ms = 0;
+}
+
+/* After a stall that outlasts the token, the same members form a new ring. */
+void
+stalls_on_group(struct keeper *keeper, unsigned nmembers, struct moment now)
+{
+	struct stalls *stalls = &keeper->stalls;
+
+	if (nmembers != stalls->nmembers)
+		discard_gap(keeper, now);
+	stalls->nmembers = nmembers;
+}
+
+void
+stalls_on_message(struct keeper *keeper, struct moment now)
+{
+	struct stalls *stalls = &keeper->stalls;
+	int64_t ms = moment_between_ms(stalls->received, now);
+
+	if (ms >= SHORTEST_MS && moment_between_ms(stalls->regrouped,
+				     stalls->received) >= STEADY_MS) {
+		stalls->gap_ms = ms > stalls->gap_ms ? ms : stalls->gap_ms;
+		stalls->gap_end = now;
+	}
+	stalls->received = now;
+}
+
+void
+stalls_on_tick(struct keeper *keeper, int64_t interval_ms,
+    bool expects_messages, struct moment now, int64_t now_s)
+{
+	struct stalls *stalls = &keeper->stalls;
+
+	if (now_s - stalls->longest.when_s > RETENTION_S ||
+	    stalls->longest.when_s - now_s > RETENTION_S)
+		stalls->longest = (struct stall){ 0 };
+	if (moment_is_set(stalls->ticked))
+		record_stall(keeper, "this keeper",
+		    moment_between_ms(stalls->ticked, now) - interval_ms,
+		    now_s);
+	stalls->ticked = now;
+	if (!expects_messages)
+		discard_gap(keeper, now);
+	if (moment_between_ms(stalls->gap_end, stalls->received) >= STEADY_MS) {
+		record_stall(
+		    keeper, "a node or the network", stalls->gap_ms, now_s);
+		stalls->gap_ms = 0;
+	}
+}
+
+struct stall
+stalls_longest(const struct keeper *keeper)
+{
+	return keeper->stalls.longest;
+}

@@ -1,0 +1,618 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/status/status_json.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "keeper/core/promotion/decide_successor.h"
+#include "keeper/core/promotion/promotion_facts.h"
+#include "keeper/core/record/pause.h"
+#include "keeper/database.h"
+#include "keeper/features/fencing/fencing_history.h"
+#include "keeper/features/handover/decide_forecast.h"
+#include "keeper/features/handover/forecast_facts.h"
+#include "keeper/features/replication/port_watch.h"
+#include "keeper/features/replication/wal_limit.h"
+#include "keeper/features/status/backup_findings.h"
+#include "keeper/features/status/diagnosis.h"
+#include "keeper/features/status/findings_json.h"
+#include "keeper/features/status/loss_status.h"
+#include "keeper/features/status/region_json.h"
+#include "keeper/features/status/stalls.h"
+#include "keeper/keeper.h"
+#include "keeper/services/database/database_list.h"
+#include "keeper/services/database/links.h"
+#include "keeper/services/group/connection.h"
+#include "keeper/services/group/port_results.h"
+#include "keeper/services/group/qdevice_state.h"
+#include "keeper/services/group/report_code.h"
+#include "keeper/services/store/fencings.h"
+#include "lib/json.h"
+#include "lib/moment.h"
+
+static void
+print_unlike(struct json *json, const struct report *report,
+    const struct report *primary)
+{
+	struct why why = { "" };
+
+	if (primary != NULL && primary->node != report->node)
+		(void)decide_fingerprint(&report->survey.fingerprint,
+		    &primary->survey.fingerprint, &why);
+	json_text(json, "unlike_primary", why.text);
+	if (report->running && report->survey.conf_mark != 0)
+		json_number(json, "configuration_hash",
+		    (int64_t)report->survey.conf_mark << 32 |
+			report->survey.fingerprint.hba);
+}
+
+static void
+print_veto(struct json *json, const struct database *database,
+    const struct forecast_facts *forecast, uint32_t node)
+{
+	struct why why;
+
+	decide_forecast_veto(
+	    forecast, node, peers_names(&database->peers), &why);
+	json_text(json, "objection", why.text);
+}
+
+/* Adds how many gateways the node reaches, such as "1 of 2", or "" if no quorum
+ * device pings gateways. */
+static void
+print_reach(struct json *json, const struct reach *reach)
+{
+	char text[32] = "";
+
+	if (reach->ngateways != 0)
+		snprintf(text, sizeof(text), "%u of %u", reach->nanswering,
+		    reach->ngateways);
+	json_text(json, "gateway", text);
+}
+
+static void
+print_defect(struct json *json, const struct report *report)
+{
+	enum defect_kind kind = report->defect.kind;
+	struct why why;
+
+	json_flag(json, "could_serve",
+	    report->running && !report->sick &&
+		!decide_defect_harms_clients(kind));
+	if (kind == DEFECT_NONE)
+		return;
+	decide_defect_why(&report->defect, report->name, &why);
+	json_open(json, "defect", '{');
+	json_text(json, "kind", decide_defect_text(kind));
+	json_text(json, "cause", report->defect.cause);
+	json_text(json, "sentence", why.text);
+	json_text(json, "remedy", decide_defect_remedy(kind));
+	json_flag(json, "prevents_start", decide_defect_prevents_start(kind));
+	json_close(json, '}');
+}
+
+/* Adds a node's object: the last report of its keeper, and the reason why it
+ * could not be promoted. */
+static void
+print_node(struct json *json, const struct database *database,
+    const struct forecast_facts *forecast, const struct peer *peer,
+    struct moment now)
+{
+	struct report report = peer->report;
+	char incarnation[20];
+
+	/* Its clients are served, so load balancers must keep it. */
+	if (report_is_locked_primary(&report)) {
+		report.answered = true;
+		report.role = ROLE_PRIMARY;
+		report.db_state = DB_STATE_NORMAL;
+		report.detail = DETAIL_NORMAL;
+		report.term = view_last_record(&database->view)->term;
+	}
+	/* The present state of this node is newer than its last report. */
+	if (peer->node == database->self)
+		report.leased = node_lease_is_held(database->keeper, now);
+	snprintf(incarnation, sizeof(incarnation), "%016" PRIx64,
+	    report.incarnation.id);
+	json_open(json, NULL, '{');
+	json_number(json, "id", peer->node);
+	json_text(
+	    json, "presence", peers_presence_text(peers_presence(peer, now)));
+	if (peer->has_report) {
+		json_number(
+		    json, "age_ms", moment_between_ms(peer->received_at, now));
+		print_reach(json, &report.reach);
+		json_text(json, "data", incarnation);
+		report_code_print(json, &report);
+		print_defect(json, &report);
+		json_number(json, "wal_kept_mb",
+		    wal_forecast_retained_mb(&database->peers, peer, now));
+		print_unlike(
+		    json, &report, peers_primary(&database->peers, now));
+	}
+	print_veto(json, database, forecast, peer->node);
+	json_close(json, '}');
+}
+
+static void
+print_member(struct json *json, const char *name, const struct peers *peers,
+    const struct member *member)
+{
+	char incarnation[20];
+
+	snprintf(incarnation, sizeof(incarnation), "%016" PRIx64,
+	    member->incarnation.id);
+	json_open(json, name, '{');
+	json_number(json, "id", member->node);
+	json_text(json, "name", peers_name(peers, member->node));
+	json_text(json, "data", incarnation);
+	json_close(json, '}');
+}
+
+static void
+print_rule(
+    struct json *json, const struct peers *peers, const struct rule *rule)
+{
+	json_open(json, NULL, '{');
+	print_member(json, "owner", peers, &rule->owner);
+	json_open(json, "groups", '[');
+	for (unsigned g = 0; g < rule->ngroups; g++) {
+		const struct rule_group *group = &rule->groups[g];
+
+		json_open(json, NULL, '{');
+		json_number(json, "k", group->k);
+		json_open(json, "of", '[');
+		for (unsigned i = 0; i < group->nmembers; i++)
+			print_member(json, NULL, peers, &group->members[i]);
+		json_close(json, ']');
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+	json_close(json, '}');
+}
+
+static void
+print_numbers(
+    struct json *json, const char *name, const uint32_t numbers[], unsigned n)
+{
+	json_open(json, name, '[');
+	for (unsigned i = 0; i < n; i++)
+		json_number(json, NULL, numbers[i]);
+	json_close(json, ']');
+}
+
+static void
+print_record(struct json *json, const struct database *database)
+{
+	const struct record *record = view_last_record(&database->view);
+
+	json_open(json, "record", '{');
+	json_number(json, "view", (int64_t)record->view);
+	json_number(json, "seq", (int64_t)record->seq);
+	json_number(json, "term", (int64_t)record->term);
+	json_flag(json, "held", record->paused);
+	json_flag(
+	    json, "held_by_person", pause_is_ordered(record, PAUSE_BY_PERSON));
+	json_flag(json, "held_by_maintenance",
+	    pause_is_ordered(record, PAUSE_BY_MAINTENANCE));
+	/* Leases are still required while a pause begins or ends. */
+	json_flag(json, "leases_count", !pause_frees_leases(record));
+	json_flag(json, "spent", record->spent);
+	print_numbers(json, "members", record->members, record->nmembers);
+	if (record->primary.node != 0)
+		print_member(
+		    json, "primary", &database->peers, &record->primary);
+	json_open(json, "rules", '[');
+	for (unsigned i = 0; i < record->nrules; i++)
+		print_rule(json, &database->peers, &record->rules[i]);
+	json_close(json, ']');
+	json_close(json, '}');
+}
+
+static void
+print_view(struct json *json, const struct database *database)
+{
+	const struct view *view = &database->view;
+	const struct electors *electors = view_electors(view);
+	struct partition_verdict verdict = view->verdict;
+
+	(void)electors_weigh(electors, &verdict);
+	json_open(json, "view", '{');
+	json_flag(json, "active", view_is_active(view));
+	json_number(json, "number", (int64_t)view->number);
+	json_number(json, "promise", (int64_t)view->stored.promise);
+	json_flag(json, "witness", view->stored.counts && !view->disk_fails);
+	print_numbers(json, "group", view->group.nodes, view->group.nnodes);
+	json_flag(json, "quorate", view->verdict.quorate);
+	json_number(json, "quorum", verdict.quorum);
+	json_number(json, "keepers", view->verdict.nvoters);
+	json_number(json, "device_votes", verdict.device_votes);
+	if (electors->n > 0)
+		print_numbers(json, "electors", electors->nodes, electors->n);
+	json_text(json, "not_exclusive",
+	    database->not_exclusive == NULL ? "" : database->not_exclusive);
+	json_text(json, "taken_out", links_removal(database->keeper));
+	json_text(json, "lost_packets", links_narrow(database->keeper));
+	json_close(json, '}');
+}
+
+static void
+print_machines(struct json *json, const struct database *database)
+{
+	struct why why;
+
+	json_open(json, "promotion", '{');
+	json_text(
+	    json, "step", promotion_step_text(database->promotion_run.step));
+	json_text(json, "why", database->promotion_run.why.text);
+	json_number(json, "term", (int64_t)database->promotion_run.term);
+	json_flag(json, "writable", database->promotion_run.is_writable);
+	json_close(json, '}');
+	json_open(json, "watchdog", '{');
+	json_text(json, "guard",
+	    report_watchdog_text(node_watchdog_state(database, &why)));
+	json_text(json, "device", database->registration.watchdog);
+	json_text(json, "why", why.text);
+	json_close(json, '}');
+	json_open(json, "rule", '{');
+	json_text(json, "step", rule_change_step_text(database->syncrep.step));
+	json_text(json, "why", database->syncrep.why.text);
+	json_text(json, "names", database->observer.seen.sync_settings.names);
+	json_close(json, '}');
+}
+
+/* Added only while Pacemaker does not monitor the database. */
+static void
+print_monitor(
+    struct json *json, const struct database *database, struct moment now)
+{
+	struct why why;
+
+	monitor_watch_why(database, now, &why);
+	if (why.text[0] == '\0')
+		return;
+	json_open(json, "lost_monitor", '{');
+	json_text(json, "node", database->registration.node);
+	json_text(json, "why", why.text);
+	json_close(json, '}');
+}
+
+static void
+print_forecast(struct json *json, const struct database *database,
+    const struct forecast_facts *facts, struct moment now)
+{
+	struct forecast_verdict verdict = decide_forecast(facts);
+	const struct peer *next = peers_get(&database->peers, verdict.node);
+	struct why why;
+	bool is_safe = diagnosis_forecast(database, facts, now, &why);
+
+	json_open(json, "outlook", '{');
+	json_flag(json, "safe", is_safe);
+	json_text(json, "node",
+	    verdict.node == 0 ? ""
+			      : peers_name(&database->peers, verdict.node));
+	json_text(json, "sentence", why.text);
+	if (next != NULL && next->replay.delay_ms != REPLAY_UNKNOWN_MS)
+		json_number(json, "replay_ms", next->replay.delay_ms);
+	json_number(json, "takeover_ms", decide_forecast_ms(facts, &verdict));
+	json_close(json, '}');
+}
+
+static void
+print_passed_over(struct json *json, const struct passed_over *passed)
+{
+	struct why why;
+
+	if (passed->node[0] == '\0')
+		return;
+	decide_successor_passing_why(passed->reason, passed->node, &why);
+	json_open(json, "passed_over", '{');
+	json_text(json, "node", passed->node);
+	json_text(json, "sentence", why.text);
+	json_close(json, '}');
+}
+
+/* The new primary's keeper knows the details before the history has them. */
+static void
+print_last_promotion(struct json *json, const struct database *database)
+{
+	const struct history *history = &database->history;
+	uint64_t term = view_last_record(&database->view)->term;
+
+	if (history->n > 0 && history->entries[history->n - 1].term == term)
+		print_passed_over(json,
+		    &history->entries[history->n - 1].details.passed_over);
+	else if (term != 0 && database->promotion_run.term == term)
+		print_passed_over(
+		    json, &database->promotion_run.details.passed_over);
+}
+
+static void
+print_switchover(
+    struct json *json, const struct database *database, struct moment now)
+{
+	const struct switchover *switchover = &database->switchover;
+
+	if (switchover->node == 0)
+		return;
+	json_open(json, "wish", '{');
+	json_text(json, "node", peers_name(&database->peers, switchover->node));
+	json_flag(json, "forced", switchover->is_forced);
+	json_number(json, "left_ms", moment_left_ms(switchover->until, now));
+	json_close(json, '}');
+}
+
+static void
+print_virtual_ips(struct json *json, const struct database *database)
+{
+	const struct snapshot_cib *cib = snapshot_known_cib(database->keeper);
+	const struct snapshot_database *found =
+	    snapshot_database(cib, database->name);
+
+	if (cib == NULL)
+		return;
+	json_open(json, "virtual_ips", '[');
+	for (unsigned i = 0; found != NULL && i < found->nips; i++)
+		json_text(json, NULL, found->ips[i]);
+	json_close(json, ']');
+}
+
+/* Added only if a metadatabase is configured. */
+static void
+print_metadatabase(struct json *json, const struct database *database)
+{
+	const struct metadatabase_export *export =
+	    &database->metadatabase_export;
+
+	if (!metadatabase_export_is_wanted(database))
+		return;
+	json_open(json, "metadatabase", '{');
+	json_flag(json, "reached",
+	    export->was_tried && export->trouble.text[0] == '\0');
+	json_number(json, "backlog", metadatabase_export_backlog(database));
+	json_text(json, "trouble", export->trouble.text);
+	json_close(json, '}');
+}
+
+/* Returns false for a node that was removed from the cluster: it is not shown
+ * as missing. */
+static bool
+is_of_cluster(
+    const struct database *database, const struct peer *peer, struct moment now)
+{
+	return partition_is_configured(&database->view.verdict, peer->node) ||
+	       peers_presence(peer, now) != PEERS_AWAY;
+}
+
+static void
+print_nodes(struct json *json, const struct database *database,
+    const struct forecast_facts *forecast, struct moment now)
+{
+	json_open(json, "nodes", '[');
+	for (unsigned i = 0; i < database->peers.npeers; i++) {
+		const struct peer *peer = &database->peers.peer[i];
+
+		if (is_of_cluster(database, peer, now))
+			print_node(json, database, forecast, peer, now);
+	}
+	json_close(json, ']');
+}
+
+static void
+print_wal(struct json *json, const struct database *database,
+    const struct findings *findings, struct moment now)
+{
+	struct wal_forecast forecast;
+
+	wal_forecast_make(&database->peers, &database->wal_limit.names,
+	    database->registration.wal_limit != 0, now, &forecast);
+	json_open(json, "wal", '{');
+	json_number(json, "slot_mb", forecast.slot_mb);
+	if (forecast.full_in_s >= 0)
+		json_number(json, "full_in_s", forecast.full_in_s);
+	findings_json_print_warnings(json, findings, IN_WAL);
+	json_close(json, '}');
+}
+
+static unsigned
+count_unreachable(const struct peers *peers, struct moment now)
+{
+	unsigned n = 0;
+
+	PEERS_EACH_REPORTING (target, peers, now)
+		for (enum port_kind kind = 0; kind < PORT_KINDS; kind++)
+			n += port_results_is_unreachable(
+			    peers, target->node, kind, now);
+	return n;
+}
+
+static void
+print_service(struct json *json, const struct peers *peers,
+    const struct findings *findings, struct moment now)
+{
+	const struct finding *wait =
+	    findings_find(findings, FINDING_WRITES_WAIT);
+	const struct report *primary = peers_primary(peers, now);
+
+	json_open(json, "service", '{');
+	/* Keepers before 0.6.0 report neither their port nor a wait. */
+	if (primary != NULL && primary->service.client_port != 0)
+		json_number(
+		    json, "writes_waiting_s", primary->service.waited_s);
+	json_text(json, "sentence", wait == NULL ? "" : wait->what.text);
+	json_number(json, "ports_unreachable", count_unreachable(peers, now));
+	findings_json_print_warnings(json, findings, IN_SERVICE);
+	json_close(json, '}');
+}
+
+static void
+print_database(struct json *json, const struct database *database,
+    bool has_findings, struct moment now)
+{
+	static struct forecast_facts forecast;
+	static struct findings findings;
+
+	forecast_facts_gather(database, now, &forecast);
+	diagnosis_make(database, now, &findings);
+	json_open(json, NULL, '{');
+	json_text(json, "name", database->name);
+	json_flag(json, "registered", database->is_registered);
+	json_flag(json, "retains_peer", peer_entries_are_retained(database));
+	print_view(json, database);
+	print_record(json, database);
+	print_machines(json, database);
+	print_switchover(json, database, now);
+	print_last_promotion(json, database);
+	print_forecast(json, database, &forecast, now);
+	if (has_findings)
+		findings_json_print(json, &findings);
+	findings_json_print_remarks(json, &findings);
+	loss_status_print(json, database, &forecast, now);
+	print_monitor(json, database, now);
+	print_virtual_ips(json, database);
+	print_metadatabase(json, database);
+	backup_findings_print(json, database);
+	print_wal(json, database, &findings, now);
+	json_open(json, "content", '{');
+	findings_json_print_warnings(json, &findings, IN_CONTENT);
+	json_close(json, '}');
+	print_service(json, &database->peers, &findings, now);
+	region_json_print(json, database, &findings, now);
+	print_nodes(json, database, &forecast, now);
+	json_close(json, '}');
+}
+
+static bool
+is_selected(const char *wanted, const struct database *database)
+{
+	return wanted[0] == '\0' || strcmp(wanted, database->name) == 0;
+}
+
+static size_t
+finish_json(struct json *json)
+{
+	if (json->ok)
+		return json->n;
+	*json = json_begin(json->text, json->size);
+	json_open(json, NULL, '{');
+	json_text(json, "error", "too much for one answer");
+	json_close(json, '}');
+	return json->n;
+}
+
+static struct json
+print_status(struct keeper *keeper, const char *database, bool has_findings,
+    struct moment now, char *text, size_t size)
+{
+	struct json json = json_begin(text, size);
+	const struct database *first = databases_at(keeper, 0), *one;
+	struct why why;
+
+	json_open(&json, NULL, '{');
+	json_number(&json, "node", first == NULL ? 0 : first->self);
+	json_text(&json, "version", GAUSSHA_VERSION);
+	json_number(&json, "tolerance_s", connection_tolerance_s(keeper));
+	qdevice_state_why_foreign(keeper, now, &why);
+	json_text(&json, "foreign_answer", why.text);
+	json_number(&json, "longest_stall_ms", stalls_longest(keeper).ms);
+	json_number(&json, "longest_stall_when", stalls_longest(keeper).when_s);
+	json_open(&json, "databases", '[');
+	for (unsigned i = 0; (one = databases_at(keeper, i)) != NULL; i++)
+		if (is_selected(database, one))
+			print_database(&json, one, has_findings, now);
+	json_close(&json, ']');
+	json_close(&json, '}');
+	return json;
+}
+
+/* The size of an answer is fixed.  If the findings do not fit, the commands
+ * still get the keys of earlier releases. */
+size_t
+status_json_print(struct keeper *keeper, const char *database,
+    struct moment now, char *text, size_t size)
+{
+	struct json json =
+	    print_status(keeper, database, true, now, text, size);
+
+	if (!json.ok)
+		json = print_status(keeper, database, false, now, text, size);
+	return finish_json(&json);
+}
+
+static void
+print_promotion(struct json *json, const struct promotion_entry *entry)
+{
+	json_open(json, NULL, '{');
+	json_number(json, "term", (int64_t)entry->term);
+	json_number(json, "when", entry->when_s);
+	json_text(json, "from", entry->from);
+	json_text(json, "to", entry->to);
+	json_text(json, "cause", entry->cause);
+	report_code_print_position(json, "lsn", entry->lsn);
+	json_number(json, "duration_ms", entry->duration_ms);
+	loss_status_print_entry(json, entry);
+	print_passed_over(json, &entry->details.passed_over);
+	json_close(json, '}');
+}
+
+static void
+print_fencing(struct json *json, const struct fencing *entry)
+{
+	json_open(json, NULL, '{');
+	json_number(json, "when", entry->when_s);
+	json_text(json, "target", entry->target);
+	json_text(json, "by", entry->by);
+	json_text(json, "device", entry->device);
+	json_text(json, "proof", entry->proof);
+	json_close(json, '}');
+}
+
+static void
+print_fallbacks(struct json *json, const struct peers *peers)
+{
+	json_open(json, "fallbacks", '[');
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct report *report = &peers->peer[i].report;
+
+		if (!peers->peer[i].has_report || report->fallback.last_s == 0)
+			continue;
+		json_open(json, NULL, '{');
+		json_number(json, "when", report->fallback.last_s);
+		json_text(json, "node", report->name);
+		json_text(json, "settings", report->fallback.last);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+size_t
+status_json_print_history(
+    struct keeper *keeper, const char *database, char *text, size_t size)
+{
+	struct json json = json_begin(text, size);
+	const struct database *one;
+
+	json_open(&json, NULL, '{');
+	json_open(&json, "databases", '[');
+	for (unsigned i = 0; (one = databases_at(keeper, i)) != NULL; i++) {
+		if (!is_selected(database, one))
+			continue;
+		json_open(&json, NULL, '{');
+		json_text(&json, "name", one->name);
+		json_open(&json, "promotions", '[');
+		for (unsigned e = 0; e < one->history.n; e++)
+			print_promotion(&json, &one->history.entries[e]);
+		json_close(&json, ']');
+		print_fallbacks(&json, &one->peers);
+		json_close(&json, '}');
+	}
+	json_close(&json, ']');
+	json_open(&json, "fencings", '[');
+	for (unsigned i = 0; i < fencing_history_fencings(keeper)->n; i++)
+		print_fencing(
+		    &json, &fencing_history_fencings(keeper)->entries[i]);
+	json_close(&json, ']');
+	json_close(&json, '}');
+	return finish_json(&json);
+}

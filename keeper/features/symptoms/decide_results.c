@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/symptoms/decide_results.h"
+
+#include <string.h>
+
+#include "keeper/services/group/peers.h"
+
+/* A keeper that was paused knows nothing about that time. */
+#define STEP_MAX_MS 2000
+/* Two reports are needed to see that WAL has arrived. */
+#define WAL_LATE_MS 3000
+/* The first WAL of a new stream is in one of the next two reports. */
+#define FIRST_WAL_MS 1200
+/* From this try on, a copy advances only beyond the end of the earlier ones. */
+#define REPEATED_TRIES 3
+
+bool
+decide_is_overdue(const struct absence *absence, int64_t limit_ms)
+{
+	return absence->is_now && absence->ms >= limit_ms;
+}
+
+static void
+note_absence(struct absence *absence, bool is_missing, int64_t step_ms)
+{
+	if (is_missing && absence->is_now)
+		absence->ms += step_ms;
+	absence->is_now = is_missing;
+	absence->present_ms = is_missing ? 0 : absence->present_ms + step_ms;
+	if (absence->present_ms >= RESULT_STEADY_MS)
+		absence->ms = 0;
+}
+
+const struct standby_results *
+decide_results_of(const struct results *results, uint32_t node)
+{
+	for (unsigned i = 0; i < results->nstandbys; i++)
+		if (results->standbys[i].node == node)
+			return &results->standbys[i];
+	return NULL;
+}
+
+/* A keeper remembers the name after its database was stopped. */
+static bool
+is_known_database(const struct result_facts *facts, uint32_t node)
+{
+	const struct peer *peer = peers_get(facts->peers, node);
+
+	return peer != NULL && (peer->report.has_database ||
+				   peer->report.application_name[0] != '\0');
+}
+
+/* A node that has never shown a database may be one that only votes. */
+static void
+list_standbys(struct results *results, const struct result_facts *facts)
+{
+	struct standby_results listed[PARTITION_NODES_MAX];
+	unsigned n = 0;
+
+	if (facts->nlisted == 0)
+		return;
+	for (unsigned i = 0; i < facts->nlisted; i++) {
+		uint32_t node = facts->listed[i];
+		const struct standby_results *known =
+		    decide_results_of(results, node);
+
+		if (known != NULL)
+			listed[n++] = *known;
+		else if (facts->ndatabases >= facts->nlisted ||
+			 is_known_database(facts, node))
+			listed[n++] = (struct standby_results){ .node = node };
+	}
+	memcpy(results->standbys, listed, n * sizeof(listed[0]));
+	results->nstandbys = n;
+}
+
+/* A stream may stay open although it brings nothing. */
+bool
+decide_has_wal(const struct peers *peers, uint32_t node, struct moment now)
+{
+	const struct report *source = peers_primary(peers, now);
+	const struct peer *standby = peers_get(peers, node);
+	const struct peer *primary =
+	    source == NULL ? NULL : peers_get(peers, source->node);
+
+	if (primary != NULL && primary == standby)
+		return true;
+	if (standby == NULL ||
+	    peers_presence(standby, now) != PEERS_REPORTING ||
+	    !standby->report.running || !standby->report.receiving)
+		return false;
+	return primary == NULL ||
+	       moment_is_recent(standby->stream_opened, FIRST_WAL_MS, now) ||
+	       lsn_cmp(standby->report.lsn, primary->report.lsn) >= 0 ||
+	       moment_between_ms(standby->moved, primary->moved) < WAL_LATE_MS;
+}
+
+static bool
+has_repair_advanced(
+    struct standby_results *standby, const struct report *report)
+{
+	const struct monitor_note *note = &report->symptoms.note;
+	bool has_advanced = note->tries >= REPEATED_TRIES
+				? note->copied_kb > standby->most_kb
+				: note->copied_kb > standby->copied_kb ||
+				      report->percent > standby->percent;
+
+	standby->percent = report->percent;
+	standby->copied_kb = note->copied_kb;
+	if (note->copied_kb > standby->most_kb)
+		standby->most_kb = note->copied_kb;
+	return has_advanced;
+}
+
+static void
+judge_standby(struct standby_results *standby, const struct peers *peers,
+    int64_t step_ms, struct moment now)
+{
+	const struct report *report = peers_find(peers, standby->node, now);
+	bool is_well = decide_has_wal(peers, standby->node, now);
+
+	note_absence(&standby->stream, !is_well, step_ms);
+	note_absence(&standby->repair,
+	    !is_well && report != NULL && report_must_be_built(report),
+	    step_ms);
+	if (is_well)
+		standby->most_kb = 0;
+	else if (report != NULL && has_repair_advanced(standby, report))
+		standby->repair.ms = 0;
+}
+
+static void
+judge_primary(
+    struct results *results, const struct report *primary, int64_t step_ms)
+{
+	static const struct report none;
+	const struct report *of = primary != NULL ? primary : &none;
+	const struct wal_archive *archive = &of->survey.archive;
+
+	note_absence(
+	    &results->logins, of->symptoms.login.state != LOGIN_WORKS, step_ms);
+	note_absence(&results->commits, of->symptoms.commit_ms != 0, step_ms);
+	note_absence(&results->archive, archive->nwaiting > 0, step_ms);
+	if (primary == NULL || lsn_cmp(archive->from, results->archived) == 0)
+		return;
+	results->archived = archive->from;
+	results->archive.ms = 0;
+}
+
+void
+decide_results(struct results *results, const struct result_facts *facts,
+    struct moment now)
+{
+	const struct report *primary = peers_primary(facts->peers, now);
+	bool has_source = primary != NULL || facts->follows_region;
+	bool do_commits_wait =
+	    primary != NULL &&
+	    (facts->lacks_standbys || primary->service.cause != WAIT_NONE);
+	int64_t step_ms = moment_between_ms(results->judged_at, now);
+
+	if (step_ms > STEP_MAX_MS)
+		step_ms = STEP_MAX_MS;
+	results->judged_at = now;
+	list_standbys(results, facts);
+	note_absence(
+	    &results->primary, !has_source || do_commits_wait, step_ms);
+	judge_primary(results, primary, step_ms);
+	/* Without a source no standby can stream, and its clock stands still.
+	 */
+	for (unsigned i = 0; i < results->nstandbys; i++) {
+		struct standby_results *standby = &results->standbys[i];
+
+		if (has_source)
+			judge_standby(standby, facts->peers, step_ms, now);
+		else
+			standby->stream.is_now = standby->repair.is_now = false;
+	}
+}

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * decide_results.h - does the cluster deliver its results?
+ *
+ * A result is judged by its absence alone, whatever the cause. Causes are only
+ * looked for afterwards, in result_findings.h. Every keeper judges all nodes
+ * from their reports, and no action depends on the verdicts.
+ */
+#ifndef KEEPER_FEATURES_SYMPTOMS_DECIDE_RESULTS_H
+#define KEEPER_FEATURES_SYMPTOMS_DECIDE_RESULTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cpg/partition.h"
+#include "gauss/lsn.h"
+#include "lib/moment.h"
+
+struct peers;
+
+/* For how long a result may be missing. doc/faults/results.md states these. */
+#define RESULT_MS        30000
+#define RESULT_COMMIT_MS 60000
+#define RESULT_REPAIR_MS 300000
+/* A busy archive_command can be late for a while without failing. */
+#define RESULT_ARCHIVE_S 300
+/* A result that returns for a shorter time does not reset its clock. So a
+ * standby that crashes soon after each start is noticed. */
+#define RESULT_STEADY_MS 15000
+
+/* Starts as zeros. */
+struct absence {
+	bool is_now;
+	int64_t ms;         /* since the result was last steady */
+	int64_t present_ms; /* since it was last missing */
+};
+
+/* True if the result is missing now, and has been for that long. */
+bool decide_is_overdue(const struct absence *absence, int64_t limit_ms);
+
+struct standby_results {
+	uint32_t node;
+	struct absence stream, repair;
+	/* The progress of a repair: at the last look, and at most. */
+	int percent;
+	uint32_t copied_kb, most_kb;
+};
+
+/* Starts as zeros. */
+struct results {
+	struct moment judged_at;
+	/* A primary also counts as missing while its commits wait. */
+	struct absence primary, logins, commits, archive;
+	struct lsn archived;
+	unsigned nstandbys; /* the primary is among them, and lacks nothing */
+	struct standby_results standbys[PARTITION_NODES_MAX];
+};
+
+struct result_facts {
+	const struct peers *peers;
+	unsigned nlisted; /* the nodes of corosync.conf */
+	uint32_t listed[PARTITION_NODES_MAX];
+	unsigned
+	    ndatabases; /* how many of them have the database; 0: unknown */
+	bool follows_region; /* so it needs no primary */
+	bool lacks_standbys; /* too few stream for a commit */
+};
+
+/* True if, by the latest reports, the node is the primary, gets its WAL, or has
+ * only just opened its stream. */
+bool decide_has_wal(
+    const struct peers *peers, uint32_t node, struct moment now);
+
+/* Call it about once a second. */
+void decide_results(struct results *results, const struct result_facts *facts,
+    struct moment now);
+
+/* Returns NULL unless that node has the database. */
+const struct standby_results *decide_results_of(
+    const struct results *results, uint32_t node);
+
+#endif

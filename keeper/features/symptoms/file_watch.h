@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * file_watch.h - has this node's data files examined in a child process, and
+ * tells the agent what is known about the source of a copy.
+ *
+ * Each node examines its files every few seconds. While an agent asks for a
+ * source, its keeper reports that, and the source repeats the examination at
+ * once. The agent accepts only a result that has arrived after its first
+ * request.
+ */
+#ifndef KEEPER_FEATURES_SYMPTOMS_FILE_WATCH_H
+#define KEEPER_FEATURES_SYMPTOMS_FILE_WATCH_H
+
+#include "keeper/api/request.h"
+#include "keeper/services/group/report.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct database;
+struct findings;
+
+struct file_watch {
+	struct examined_files result;
+	struct background_task examiner;
+	struct examined_files *page; /* the child's result, in shared memory */
+	bool is_wanted;              /* the present examination is for a copy */
+	struct moment begun_at, ended_at;
+	int64_t took_ms;
+	/* The last request of this node's agent, and the node that it is about.
+	 */
+	struct moment asked_at;
+	uint32_t asked_for;
+};
+
+void file_watch_tick(struct database *database, struct moment now);
+
+void file_watch_report(const struct database *database, struct report *report);
+
+/* Answers REQUEST_SOURCE. is_last: of the last copy, not of the next one. */
+enum answer_kind file_watch_describe_source(struct database *database,
+    bool is_last, struct moment now, struct copy_source *ret_source);
+
+void file_watch_add_findings(const struct database *database, struct moment now,
+    struct findings *findings);
+
+#endif

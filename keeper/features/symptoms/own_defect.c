@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/symptoms/own_defect.h"
+
+#include <limits.h>
+#include <stdio.h>
+
+#include "keeper/features/symptoms/decide_limits.h"
+#include "keeper/keeper.h"
+#include "lib/log.h"
+#include "lib/wire.h"
+
+/* A start may fail before the agent can register the database. */
+#define READ_MS 2000
+/* The quorum device reports within this time after either daemon has
+ * started. */
+#define DEVICE_MS 4000
+
+static bool
+lacks_device(struct database *database, struct moment now)
+{
+	bool is_silent =
+	    database->view.verdict.is_gateway &&
+	    qdevice_state_reach(&database->keeper->qdevice_state, now)
+		    .ngateways == 0;
+
+	return moment_lasted_ms(&database->own_defect.silent_since, is_silent,
+		   now) >= DEVICE_MS;
+}
+
+static void
+log_defect(const struct database *database, const struct defect *defect)
+{
+	struct why why;
+
+	if (defect->kind == DEFECT_NONE) {
+		log_info("%s: this node has no known defect any more",
+		    database->name);
+		return;
+	}
+	decide_defect_why(defect, "this node", &why);
+	log_warning("%s: %s", database->name, why.text);
+}
+
+static void
+read_fallback(const struct database *database, struct fallback *ret_fallback)
+{
+	const struct keeper *keeper = database->keeper;
+	unsigned char bytes[FALLBACK_BYTES_MAX];
+	char name[NAME_MAX];
+	ssize_t n;
+
+	snprintf(name, sizeof(name), FALLBACK_FILE, database->name);
+	n = keeper->io->small_file_read_head(
+	    keeper->run_directory, name, (char *)bytes, sizeof(bytes));
+	fallback_get(&(struct wire_in){ bytes, n < 0 ? 0 : (size_t)n, 0, true },
+	    ret_fallback);
+}
+
+void
+own_defect_read(struct database *database, struct moment now)
+{
+	struct own_defect *own = &database->own_defect;
+	struct defect_file file;
+
+	database->keeper->io->defect_file_read(
+	    database->keeper->run_directory, database->name, &file);
+	/* No monitor examines a database that is stopped. */
+	if (!database->is_registered && file.worst.kind != DEFECT_FAILED)
+		file.worst = (struct defect){ DEFECT_NONE, "" };
+	if (lacks_device(database, now))
+		decide_defect_add(&file.worst, DEFECT_DEVICE,
+		    "its quorum device (gaussha-quorumd) does not run");
+	decide_limits(&database->own, &database->peers, &file.worst);
+	if (file.worst.kind != own->defect.kind) {
+		log_defect(database, &file.worst);
+		own->since = now;
+		own->had_it_as_standby = false;
+	}
+	own->defect = file.worst;
+	read_fallback(database, &own->fallback);
+	own->read_at = now;
+	own->read_for = database->observer.pid;
+}
+
+void
+own_defect_tick(struct database *database, struct moment now)
+{
+	struct own_defect *own = &database->own_defect;
+
+	if (moment_between_ms(own->read_at, now) >= READ_MS ||
+	    own->read_for != database->observer.pid)
+		own_defect_read(database, now);
+	own->had_it_as_standby |= database->own.role == ROLE_STANDBY;
+}

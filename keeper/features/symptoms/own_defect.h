@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * own_defect.h - knows why this node could not serve: the result of the agent's
+ * examination, or a quorum device that does not run.
+ */
+#ifndef KEEPER_FEATURES_SYMPTOMS_OWN_DEFECT_H
+#define KEEPER_FEATURES_SYMPTOMS_OWN_DEFECT_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "gauss/defect.h"
+#include "gauss/fallback.h"
+#include "lib/moment.h"
+
+struct database;
+
+struct own_defect {
+	struct defect defect;
+	struct moment since; /* when this kind was first seen */
+	bool had_it_as_standby;
+	struct moment silent_since; /* of the quorum device; 0: it is not */
+	struct fallback
+	    fallback; /* the agent's notice, which is read with it */
+	struct moment read_at;
+	pid_t read_for; /* the server at that time */
+};
+
+/* Call this at each registration. */
+void own_defect_read(struct database *database, struct moment now);
+
+/* Call this at each tick. */
+void own_defect_tick(struct database *database, struct moment now);
+
+#endif

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * result_watch.h - has decide_results() judge the reports, and collects this
+ * node's symptoms for its own report.
+ *
+ * While a result of this node is missing, a child process reads the server's
+ * log every ten seconds.
+ */
+#ifndef KEEPER_FEATURES_SYMPTOMS_RESULT_WATCH_H
+#define KEEPER_FEATURES_SYMPTOMS_RESULT_WATCH_H
+
+#include "keeper/features/symptoms/decide_results.h"
+#include "keeper/services/group/report.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+
+struct database;
+
+struct result_watch {
+	struct results results;
+	struct monitor_note note;
+
+	enum log_subject subject; /* of the line */
+	char line[LOG_EXCERPT_MAX];
+	struct background_task reader;
+	struct moment read_at;
+	/* The child's question, and its answer in shared memory. */
+	enum log_subject asked;
+	int64_t within_s;
+	char *page;
+};
+
+void result_watch_tick(struct database *database, struct moment now);
+
+void result_watch_report(
+    const struct database *database, struct symptoms *ret_symptoms);
+
+#endif

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/tcp/tcp_transfer.h"
+
+#include <string.h>
+
+#include "keeper/api/part_code.h"
+
+size_t
+tcp_transfer_put(struct tcp_transfer *transfer, unsigned char *buf, size_t size)
+{
+	struct part_message piece = { .kind = PART_CODE_PIECE,
+		.size = transfer->size,
+		.offset = transfer->ndone,
+		.nbytes = transfer->size - transfer->ndone };
+
+	if (piece.nbytes == 0)
+		return 0;
+	if (piece.nbytes > TCP_TRANSFER_PIECE)
+		piece.nbytes = TCP_TRANSFER_PIECE;
+	memcpy(piece.bytes, transfer->bytes + piece.offset, piece.nbytes);
+	transfer->ndone += piece.nbytes;
+	return part_code_put(buf, size, WIRE_NO_DATABASE, &piece);
+}
+
+bool
+tcp_transfer_get(
+    struct tcp_transfer *transfer, const void *bytes, size_t nbytes)
+{
+	struct wire_packet packet;
+	struct part_message piece;
+
+	if (wire_open(bytes, nbytes, &packet) != WIRE_GOOD ||
+	    !part_code_get(&packet, &piece) || piece.kind != PART_CODE_PIECE ||
+	    piece.size > sizeof(transfer->bytes))
+		return false;
+	if (piece.offset == 0) {
+		transfer->size = piece.size;
+		transfer->ndone = 0;
+	}
+	if (piece.size != transfer->size || piece.offset != transfer->ndone ||
+	    piece.nbytes > piece.size - piece.offset)
+		return false;
+	memcpy(transfer->bytes + piece.offset, piece.bytes, piece.nbytes);
+	transfer->ndone += piece.nbytes;
+	return transfer->ndone == transfer->size;
+}

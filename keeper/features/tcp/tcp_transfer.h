@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * tcp_transfer.h - cuts the packet of a list of connections into pieces
+ * (part_code.h), and joins them again. Pure.
+ */
+#ifndef KEEPER_FEATURES_TCP_TCP_TRANSFER_H
+#define KEEPER_FEATURES_TCP_TCP_TRANSFER_H
+
+#include "keeper/api/tcp_list.h"
+
+/* A keeper's message waits in Corosync behind at most one piece. */
+#define TCP_TRANSFER_PIECE 8000
+
+struct tcp_transfer {
+	uint32_t size;  /* of the packet; 0: none */
+	uint32_t ndone; /* bytes that were sent or received */
+	unsigned char bytes[TCP_LIST_BYTES_MAX];
+};
+
+/* Writes the next piece and returns its size, or 0 if none is left. */
+size_t tcp_transfer_put(
+    struct tcp_transfer *transfer, unsigned char *buf, size_t size);
+
+/* Returns true if this piece completes a packet. After a missing piece, skips
+ * the rest of its packet. */
+bool tcp_transfer_get(
+    struct tcp_transfer *transfer, const void *bytes, size_t nbytes);
+
+#endif

@@ -1,0 +1,361 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/features/tcp/tcp_worker.h"
+
+#include <dirent.h>
+#include <ifaddrs.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+
+#include "cpg/group.h"
+#include "cpg/partition.h"
+#include "keeper/api/part_code.h"
+#include "keeper/core/lease/addresses.h"
+#include "keeper/features/tcp/tcp_transfer.h"
+#include "lib/own_files.h"
+#include "lib/privilege.h"
+#include "lib/sock_diag.h"
+#include "lib/worker.h"
+
+#define GROUP "gaussha-tcp"
+/* All nodes must know a connection after 2 s; the rest is for the transfer. */
+#define SCAN_MS       1700
+#define SEND_AGAIN_MS 50 /* while Corosync changes its membership */
+/* An unchanged list is repeated, because a node may have lost its file. */
+#define REPEAT_MS 20000
+/* The warning about a list expires if its address has no holder any more. */
+#define WARNING_MS (REPEAT_MS + 3 * SCAN_MS)
+/* Addresses for reading need no lease, so ADDRESSES_MAX omits them. */
+#define HELD_MAX (4 * ADDRESSES_MAX)
+
+/* A virtual IP on this node. */
+struct held_ip {
+	bool is_present; /* the current scan has found the address */
+	bool is_unsent;
+	struct moment sent_at;
+	struct tcp_list list, scan;
+};
+
+/* On the heap, because the keeper locks its static memory. */
+struct tcp_worker {
+	struct group *group;
+	unsigned nheld;
+	struct held_ip *held[HELD_MAX];
+	struct tcp_list scratch;
+
+	struct tcp_transfer outgoing;
+	unsigned char piece[PART_CODE_MAX];
+	size_t npiece;     /* 0: Corosync has accepted it */
+	bool is_in_flight; /* Corosync has not delivered it yet */
+
+	unsigned nmembers;
+	uint32_t members[PARTITION_NODES_MAX];
+	struct tcp_transfer incoming[PARTITION_NODES_MAX];
+
+	struct why warning;
+	struct ip warned_about;
+	struct moment warned_at;
+};
+
+/* Writes a list's file, and updates the warning. */
+static void
+store_list(struct tcp_worker *worker, const struct tcp_list *list,
+    const struct tcp_transfer *packet)
+{
+	int error = tcp_list_save(&list->address, packet->bytes, packet->size);
+	char text[IP_TEXT_MAX];
+
+	ip_text(&list->address, text);
+	if (error != 0)
+		why_set(&worker->warning,
+		    "the connections to %s cannot be stored in %s, so a failover to this node would not reset them: %s",
+		    text, OWN_DIRECTORY_RUN, strerror(-error));
+	else if (list->nleft_out > 0)
+		why_set(&worker->warning,
+		    "%s has more than %u connections: a failover would not reset the others",
+		    text, TCP_LIST_MAX);
+	else if (ip_equal(&worker->warned_about, &list->address))
+		worker->warning.text[0] = '\0';
+	else
+		return;
+	worker->warned_about = list->address;
+	worker->warned_at = moment_now();
+}
+
+/* Scanning. */
+
+static struct held_ip *
+find_held(const struct tcp_worker *worker, const struct ip *address)
+{
+	for (unsigned i = 0; i < worker->nheld; i++)
+		if (ip_equal(&worker->held[i]->list.address, address))
+			return worker->held[i];
+	return NULL;
+}
+
+/* A new address begins with its former holder's list, which then lingers. */
+static void
+mark_present(struct tcp_worker *worker, const struct ip *address)
+{
+	struct held_ip *held = find_held(worker, address);
+
+	if (held == NULL) {
+		if (worker->nheld == HELD_MAX ||
+		    (held = calloc(1, sizeof(*held))) == NULL)
+			return;
+		tcp_list_load(address, &held->list);
+		worker->held[worker->nheld++] = held;
+	}
+	held->is_present = true;
+	tcp_list_init(&held->scan, address);
+}
+
+static void
+find_addresses(struct tcp_worker *worker)
+{
+	const size_t nprefix = strlen(TCP_LIST_LOCK_PREFIX);
+	DIR *directory = opendir(OWN_DIRECTORY_RUN);
+	const struct dirent *entry;
+	struct ifaddrs *all = NULL;
+	struct ip address;
+
+	if (directory == NULL)
+		return;
+	while ((entry = readdir(directory)) != NULL) {
+		const char *name = entry->d_name;
+
+		if (strncmp(name, TCP_LIST_LOCK_PREFIX, nprefix) == 0 &&
+		    ip_parse(name + nprefix, &address) &&
+		    (all != NULL || getifaddrs(&all) == 0) &&
+		    addresses_contain(all, name + nprefix))
+			mark_present(worker, &address);
+	}
+	if (all != NULL)
+		freeifaddrs(all);
+	closedir(directory);
+}
+
+/* The files of an address that has left stay as they are, for its next holder.
+ */
+static void
+update_addresses(struct tcp_worker *worker)
+{
+	for (unsigned i = 0; i < worker->nheld; i++)
+		worker->held[i]->is_present = false;
+	find_addresses(worker);
+	for (unsigned i = worker->nheld; i-- > 0;)
+		if (!worker->held[i]->is_present) {
+			free(worker->held[i]);
+			worker->held[i] = worker->held[--worker->nheld];
+		}
+}
+
+static void
+add_connection(const struct tcp_connection *connection, void *context)
+{
+	struct tcp_worker *worker = context;
+
+	for (unsigned i = 0; i < worker->nheld; i++)
+		tcp_list_add(&worker->held[i]->scan, connection);
+}
+
+static void
+update_list(struct held_ip *held, struct tcp_list *next, struct moment now)
+{
+	tcp_list_sort(&held->scan);
+	if (tcp_list_merge(&held->list, &held->scan, next) ||
+	    !moment_is_recent(held->sent_at, REPEAT_MS, now))
+		held->is_unsent = true;
+	memcpy(&held->list, next,
+	    offsetof(struct tcp_list, entries) +
+		next->n * sizeof(next->entries[0]));
+}
+
+static bool
+scan_connections(struct tcp_worker *worker, struct moment now, struct why *why)
+{
+	int error;
+
+	update_addresses(worker);
+	if (worker->nheld == 0)
+		return true;
+	error = sock_diag_list_connected(
+	    moment_after(now, SCAN_MS), add_connection, worker);
+	if (error != 0)
+		return why_fail(why,
+		    "the kernel's module tcp_diag does not list this node's connections, so a failover would not reset them: %s",
+		    strerror(-error));
+	for (unsigned i = 0; i < worker->nheld; i++)
+		update_list(worker->held[i], &worker->scratch, now);
+	return true;
+}
+
+/* Sending. */
+
+/* Begins with the list that has waited longest, if there is one. */
+static void
+begin_transfer(struct tcp_worker *worker)
+{
+	struct tcp_transfer *outgoing = &worker->outgoing;
+	struct held_ip *next = NULL;
+
+	for (unsigned i = 0; i < worker->nheld; i++) {
+		struct held_ip *held = worker->held[i];
+
+		if (held->is_unsent &&
+		    (next == NULL || held->sent_at.ms < next->sent_at.ms))
+			next = held;
+	}
+	if (next == NULL)
+		return;
+	next->is_unsent = false;
+	next->sent_at = moment_now();
+	outgoing->ndone = 0;
+	outgoing->size = (uint32_t)tcp_list_put(
+	    outgoing->bytes, sizeof(outgoing->bytes), &next->list);
+	store_list(worker, &next->list, outgoing);
+}
+
+/* Sends a piece only after the last one was delivered, so that Corosync never
+ * has a queue of them. Returns false if Corosync has ended. */
+static bool
+send_piece(struct tcp_worker *worker)
+{
+	struct tcp_transfer *outgoing = &worker->outgoing;
+	enum group_sent sent;
+
+	if (!worker->is_in_flight) {
+		if (outgoing->ndone == outgoing->size)
+			begin_transfer(worker);
+		worker->npiece = tcp_transfer_put(
+		    outgoing, worker->piece, sizeof(worker->piece));
+	}
+	if (worker->npiece == 0)
+		return true;
+	worker->is_in_flight = true;
+	sent = group_send(worker->group, worker->piece, worker->npiece);
+	if (sent == GROUP_SENT)
+		worker->npiece = 0;
+	return sent != GROUP_GONE;
+}
+
+/* Receiving. */
+
+/* All members drop their incomplete packets, and send their lists again. */
+static void
+on_members(void *context, const uint32_t *nodes, unsigned n)
+{
+	struct tcp_worker *worker = context;
+
+	worker->nmembers = n < PARTITION_NODES_MAX ? n : PARTITION_NODES_MAX;
+	for (unsigned i = 0; i < worker->nmembers; i++) {
+		worker->members[i] = nodes[i];
+		worker->incoming[i].size = 0;
+	}
+	for (unsigned i = 0; i < worker->nheld; i++)
+		worker->held[i]->is_unsent = true;
+}
+
+static void
+on_ring(void *context, struct ring ring)
+{
+	(void)context, (void)ring;
+}
+
+/* A former holder that was paused may send an outdated list. If this node has
+ * the address at its next scan, it replaces that list on all nodes. */
+static void
+on_list(struct tcp_worker *worker, const struct tcp_transfer *packet)
+{
+	struct tcp_list *list = &worker->scratch;
+	struct held_ip *held;
+
+	if (!tcp_list_get(packet->bytes, packet->size, list))
+		return;
+	store_list(worker, list, packet);
+	held = find_held(worker, &list->address);
+	if (held != NULL)
+		held->sent_at = MOMENT_UNSET;
+}
+
+static void
+on_piece(void *context, uint32_t sender, const void *bytes, size_t nbytes)
+{
+	struct tcp_worker *worker = context;
+
+	if (sender == group_nodeid(worker->group)) {
+		worker->is_in_flight = false;
+		return;
+	}
+	for (unsigned i = 0; i < worker->nmembers; i++)
+		if (worker->members[i] == sender &&
+		    tcp_transfer_get(&worker->incoming[i], bytes, nbytes))
+			on_list(worker, &worker->incoming[i]);
+}
+
+/* Returns false if Corosync or the keeper has ended. */
+static bool
+exchange_lists(struct tcp_worker *worker, int fd, struct moment until)
+{
+	int64_t left;
+
+	do {
+		struct pollfd at[2] = {
+			{ .fd = fd, .events = POLLIN },
+			{ .fd = group_fd(worker->group), .events = POLLIN },
+		};
+
+		if (!send_piece(worker))
+			return false;
+		left = moment_left_ms(until, moment_now());
+		if (worker->npiece > 0 && left > SEND_AGAIN_MS)
+			left = SEND_AGAIN_MS;
+		if (poll(at, 2, (int)left) > 0 &&
+		    (at[0].revents != 0 ||
+			!group_dispatch(worker->group, NULL)))
+			return false;
+	} while (left > 0);
+	return true;
+}
+
+static void
+serve_group(struct tcp_worker *worker, int fd)
+{
+	struct moment now;
+
+	do {
+		struct why warning = { "" };
+
+		now = moment_now();
+		if (scan_connections(worker, now, &warning) &&
+		    moment_is_recent(worker->warned_at, WARNING_MS, now))
+			warning = worker->warning;
+		(void)worker_send(fd, &warning, sizeof(warning));
+	} while (exchange_lists(worker, fd, moment_after(now, SCAN_MS)));
+}
+
+void
+tcp_worker_serve(int fd)
+{
+	static const struct group_listener listener = {
+		.members = on_members,
+		.ring = on_ring,
+		.message = on_piece,
+	};
+	static struct tcp_worker *worker;
+	struct why why;
+
+	/* The keeper's higher priority is for its lease. */
+	(void)setpriority(PRIO_PROCESS, 0, 0);
+	if (!privilege_drop(NULL, 0, &why)) {
+		(void)worker_send(fd, &why, sizeof(why));
+		return;
+	}
+	worker = calloc(1, sizeof(*worker));
+	if (worker == NULL)
+		return;
+	worker->group = group_open(GROUP, &listener, worker, &why);
+	if (worker->group != NULL)
+		serve_group(worker, fd);
+}

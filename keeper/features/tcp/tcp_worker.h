@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * tcp_worker.h - gausshad-tcp, the process that lists the connections to this
+ * node's virtual IPs, and stores the lists of all nodes (tcp_list.h).
+ *
+ * These workers have their own process group in Corosync. So no list passes
+ * through a keeper's event loop or queue, or reaches a keeper before 0.7.0.
+ */
+#ifndef KEEPER_FEATURES_TCP_TCP_WORKER_H
+#define KEEPER_FEATURES_TCP_TCP_WORKER_H
+
+/* After each scan, sends a struct why to fd: a warning, or "". Returns when
+ * Corosync or the keeper has ended. */
+void tcp_worker_serve(int fd);
+
+#endif

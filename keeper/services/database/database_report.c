@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/services/database/database_report.h"
+
+#include <string.h>
+
+#include "keeper/keeper.h"
+#include "keeper/services/group/report_code.h"
+#include "lib/wire.h"
+
+#define REPORT_MS 500 /* between reports without changes */
+
+/* Positions change all the time, and are sent with the next regular report. */
+static void
+copy_without_positions(const struct report *report, struct report *still)
+{
+	memcpy(still, report, sizeof(*still));
+	still->lsn = still->replayed = still->acknowledged = (struct lsn){ 0 };
+	still->lsn_age_ms = 0;
+	still->service.waited_s = 0;
+	still->symptoms.commit_ms = 0;
+	still->trouble.disk_age_ms = still->trouble.login_age_ms = 0;
+	still->counter = 0;
+	still->replayed_all = false;
+	still->nsenders = 0;
+	memset(still->senders, 0, sizeof(still->senders));
+	still->survey.replay_ms = 0;
+	still->survey.archive = (struct wal_archive){ 0 };
+	still->survey.wal = (struct wal_usage){ 0 };
+	still->survey.slots.oldest = (struct slot){ 0 };
+	still->survey.fingerprint.free_mb = 0;
+}
+
+static size_t
+encode(unsigned char *buf, size_t size, const struct report *report)
+{
+	struct wire_out out = { .bytes = buf, .size = size, .ok = true };
+
+	report_code_put(&out, report);
+	return out.ok ? out.n : 0;
+}
+
+/* Most reports have the same bytes as the last one. The others are encoded,
+ * because they may differ only in bytes that are not sent. */
+static bool
+has_changed(const struct report *before, const struct report *now)
+{
+	static unsigned char old[MESSAGE_CODE_MAX], new[MESSAGE_CODE_MAX];
+	static struct report still_before, still_now;
+	size_t n;
+
+	copy_without_positions(before, &still_before);
+	copy_without_positions(now, &still_now);
+	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
+	if (memcmp(&still_before, &still_now, sizeof(still_now)) == 0)
+		return false;
+	n = encode(old, sizeof(old), &still_before);
+	return encode(new, sizeof(new), &still_now) != n ||
+	       memcmp(old, new, n) != 0;
+}
+
+void
+database_report(struct database *database, struct moment now)
+{
+	static unsigned char buf[MESSAGE_CODE_MAX];
+	static struct report report;
+	size_t n;
+
+	if (database->view.group.nnodes == 0)
+		return;
+	database->make_report(database, &report);
+	if (!has_changed(&database->own, &report) &&
+	    moment_between_ms(database->reported_at, now) < REPORT_MS)
+		return;
+	report.counter++;
+	n = message_code_put_report(buf, sizeof(buf), database->name, &report);
+	if (n == 0 || !connection_send(database->keeper, buf, n))
+		return;
+	database->own = report;
+	database->reported_at = now;
+}
+
+void
+database_report_again(struct database *database, struct moment now)
+{
+	database->reported_at = moment_after(now, -REPORT_MS);
+	database_report(database, now);
+}

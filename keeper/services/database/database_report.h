@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * database_report.h - sends this node's report to the group.
+ *
+ * The core reports each step before it takes the next one, but a report
+ * describes all layers. So its content comes from database->make_report, which
+ * only reads.
+ */
+#ifndef KEEPER_SERVICES_DATABASE_DATABASE_REPORT_H
+#define KEEPER_SERVICES_DATABASE_DATABASE_REPORT_H
+
+#include "lib/moment.h"
+
+struct database;
+
+/* Sends the report if it has changed, or if the regular one is due. */
+void database_report(struct database *database, struct moment now);
+
+/* Sends the report even if it has not changed. */
+void database_report_again(struct database *database, struct moment now);
+
+#endif

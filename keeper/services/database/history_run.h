@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * history_run.h - keeps a database's list of promotions (history.h): adds
+ * entries, stores the list, and sends it to nodes that join.
+ */
+#ifndef KEEPER_SERVICES_DATABASE_HISTORY_RUN_H
+#define KEEPER_SERVICES_DATABASE_HISTORY_RUN_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "lib/moment.h"
+
+struct database;
+struct promotion_entry;
+
+struct history_run {
+	bool is_new;            /* the list is newer than the file */
+	bool is_writing;        /* a write is pending */
+	struct moment retry_at; /* after a failed write */
+	struct moment added_at; /* of the newest entry */
+	/* The last entry that the full list dropped before it was exported. */
+	uint64_t dropped_term;
+};
+
+/* Adds or amends the entry, and starts to store the list. */
+void history_run_add(struct database *database,
+    const struct promotion_entry *entry, struct moment now);
+
+/* True if the file has all entries. */
+bool history_run_is_stored(const struct database *database);
+
+/* Sends all entries to the group, for nodes that have just joined. */
+void history_run_send(struct database *database);
+
+void history_run_on_written(
+    struct database *database, bool ok, struct moment now);
+
+/* Repeats a failed write. */
+void history_run_tick(struct database *database, struct moment now);
+
+#endif

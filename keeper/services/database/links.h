@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * links.h - the keeper's side of the process that watches the links between the
+ * nodes (cpg/link/link_worker.h).
+ *
+ * That process reports broken links, and whether the cluster continues without
+ * this node. It also sends lease requests directly to the other nodes while
+ * corosync forms a ring.
+ */
+#ifndef KEEPER_SERVICES_DATABASE_LINKS_H
+#define KEEPER_SERVICES_DATABASE_LINKS_H
+
+#include <stdbool.h>
+
+#include "cpg/link/link_worker.h"
+#include "fencing/lease.h"
+#include "lib/privilege.h"
+
+struct electors;
+struct keeper;
+
+/* The state of links.c. */
+struct links {
+	struct link_worker worker;
+	void (*on_readable)(void *keeper);
+	struct link_order order; /* as last sent to the process */
+	struct link_update status;
+	struct privilege_user user;
+	struct lease_direct_message heartbeat;
+	uint32_t awaited;         /* for the order */
+	struct moment awaited_at; /* when a view last lacked that node */
+};
+
+/* The event loop calls on_readable when the process has news. */
+void links_start(struct keeper *keeper, void (*on_readable)(void *keeper));
+void links_stop(struct keeper *keeper);
+
+/* Sends this message about leases directly to each other node, repeatedly,
+ * until the next call. */
+void links_send_lease(struct keeper *keeper,
+    const struct lease_direct_message *heartbeat,
+    const struct electors *electors);
+
+/* Passes changes of this node's state to the process, and starts a new process
+ * if it has ended. electors may be NULL. */
+void links_send_order(struct keeper *keeper, const struct electors *electors);
+
+/* Returns a sentence about broken links, or "" if there are none. */
+const char *links_trouble(const struct keeper *keeper);
+/* Returns only the part about paths that lose long packets, or "". */
+const char *links_narrow(const struct keeper *keeper);
+
+/* Returns true if the node reports that it runs a primary without corosync. */
+bool links_serves_beside(const struct keeper *keeper, uint32_t node);
+
+bool links_are_left_out(const struct keeper *keeper);
+
+/* Returns that as a sentence, or "". */
+const char *links_removal(const struct keeper *keeper);
+
+/* Returns true if this node was left out, and must also stop its databases at
+ * once (decide_left_out.h). */
+bool links_are_outserved(const struct keeper *keeper);
+
+/* True if direct messages have ever passed to and from that node. */
+bool links_have_reached(const struct keeper *keeper, uint32_t node);
+
+#endif

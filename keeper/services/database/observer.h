@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * observer.h - what the keeper has last seen of this node's database, and the
+ * way to send requests to the database worker. observer_events.h receives the
+ * answers.
+ */
+#ifndef KEEPER_SERVICES_DATABASE_OBSERVER_H
+#define KEEPER_SERVICES_DATABASE_OBSERVER_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "keeper/api/request.h"
+#include "keeper/dispatch/host.h"
+#include "keeper/services/sql/db_worker.h"
+#include "lib/background_task.h"
+#include "lib/moment.h"
+#include "ocf/status.h"
+
+struct database;
+struct observer;
+
+/*
+ * Surveys (gauss/survey.h) can be requested from all keepers at once, for
+ * commands that need the present files and settings of all nodes.
+ */
+
+/* Makes two surveys on this node: the caller cannot know whether the first had
+ * begun before the request. */
+void observer_survey_now(struct database *database);
+
+/* Requests surveys on all nodes, with this keeper's next report. Has no effect
+ * within a second after the last request. */
+void observer_request_surveys(struct database *database, struct moment now);
+
+/* Must be called when a survey begins. */
+void observer_note_survey_start(struct observer *observer, struct moment now);
+
+#define OBSERVER_INTERVAL_MS 500
+
+struct dead_server {
+	pid_t pid;
+	struct moment proven_at;
+};
+
+struct observer {
+	struct instance_opening opening;
+	bool has_worker;
+	struct db_worker worker;
+	pid_t pid;    /* of the postmaster; 0: not running */
+	int pid_fd;   /* -1: none */
+	bool is_seen; /* seen was read since this postmaster started */
+	struct db_worker_observation seen;
+	struct lsn replayed; /* with seen; 0 unless it is a standby */
+	int64_t old_session; /* its pid, if seen.is_statement_old; 0: unknown */
+	struct why denial;   /* why the server admits no session, or "" */
+	bool login_hangs;    /* gauss/sessions/login_watch.h */
+	struct login_result login;
+	struct moment logged_in_at; /* see db_worker_answer */
+	unsigned nseen;             /* number of observations */
+	struct moment asked_at, renewed_at, surveyed_at;
+	/* Begin of the observation in progress, and of the last that was
+	 * answered. */
+	struct moment began_at, observed_at;
+	struct readers suspects; /* of blocking the standby's replay */
+	struct survey survey; /* the last one, also of an earlier postmaster */
+	char fullest[DISK_USAGE_MOUNT_MAX];
+	struct survey_limits limits; /* of the present postmaster */
+	int64_t surveyed_run;        /* seen.run of that survey */
+	unsigned nrequested;         /* surveys to make at once */
+	unsigned survey_request; /* number of the last request for surveys */
+	struct moment requested_at;
+	uint32_t readdressed; /* the last DB_WORKER_READDRESS that succeeded */
+
+	/* Since this postmaster started: it has answered, and was a primary at
+	 * the last answer. */
+	bool has_answered, was_primary;
+	/* holds_back: the server was stopped, or died as a primary, and has
+	 * neither streamed nor been a primary since. has_died: it died; a later
+	 * stop by Pacemaker does not change that. */
+	bool holds_back, has_died;
+	bool is_standing_down; /* an agent is stopping the server */
+	struct moment stood_down_at;
+	bool is_found;    /* it is known whether a postmaster runs */
+	bool is_building; /* its data is incomplete */
+	int percent;      /* of the build; -1: not known */
+	/* Proves the death of a postmaster that still exists. */
+	struct background_task prover;
+	pid_t suspected;
+	struct dead_server dead; /* of the last proof */
+};
+
+/* An agent stops the instance on purpose, whether or not its postmaster was
+ * found yet. */
+void observer_stand_down(struct database *database, struct moment now);
+
+/* Cancels observer_stand_down(): the agent does not stop the instance after
+ * all. */
+void observer_stay(struct database *database);
+
+/* Observes the server at the next opportunity, regardless of the interval. */
+void observer_poll_soon(struct database *database);
+
+/* Sends a request with that deadline in milliseconds; 0: not sent. */
+uint32_t observer_ask(struct database *database,
+    struct db_worker_request *request, int64_t deadline_ms, struct moment now);
+
+/* Discards the observation that the standby refuses its primary, because an
+ * event may have ended the refusal. */
+void observer_forget_refusal(struct database *database);
+
+/* Returns true if the server runs and has answered the last observation. */
+bool observer_sees(const struct database *database);
+/* The same for a standby, including a cascaded one. */
+bool observer_sees_standby(const struct database *database);
+bool observer_sees_primary(const struct database *database);
+
+#endif

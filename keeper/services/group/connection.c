@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/services/group/connection.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cpg/corosync_service.h"
+#include "cpg/corosync_worker.h"
+#include "keeper/keeper.h"
+#include "lib/fnv1a.h"
+#include "lib/log.h"
+#include "lib/loop.h"
+#include "lib/moment.h"
+#include "ocf/pacemaker.h"
+
+#define LEAVE_MS      500
+#define SEND_AGAIN_MS 5 /* while the corosync worker is busy */
+
+void
+connection_expect(struct keeper *keeper, unsigned nvotes)
+{
+	struct connection *connection = &keeper->connection;
+
+	if (connection->is_there && !connection->is_broken)
+		keeper->io->corosync_worker_expect(&connection->worker, nvotes);
+}
+
+const struct partition_group *
+connection_members(const struct keeper *keeper)
+{
+	return &keeper->connection.members;
+}
+
+bool
+connection_is_in_ring(const struct keeper *keeper, uint32_t node)
+{
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0; i < connection->verdict.nvoters; i++)
+		if (connection->verdict.voters[i].node == node)
+			return connection->verdict.voters[i].in_ring;
+	return false;
+}
+
+unsigned
+connection_tolerance_s(const struct keeper *keeper)
+{
+	return keeper->connection.tally.times.tolerance_s;
+}
+
+uint32_t
+connection_nodeid(const struct keeper *keeper)
+{
+	return keeper->connection.nodeid;
+}
+
+uint32_t
+connection_node_of(const struct keeper *keeper, const char *name)
+{
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0;
+	     connection->is_there && i < connection->nodes.nnodes; i++)
+		if (strcmp(connection->nodes.nodes[i].name, name) == 0)
+			return connection->nodes.nodes[i].node;
+	return 0;
+}
+
+bool
+connection_cluster(const struct keeper *keeper, char *ret_name, size_t size)
+{
+	const struct connection *connection = &keeper->connection;
+
+	if (!connection->is_there || !connection->nodes.has_cluster)
+		return false;
+	snprintf(ret_name, size, "%s", connection->nodes.cluster);
+	return true;
+}
+
+bool
+connection_node_at(const struct keeper *keeper, unsigned i, uint32_t *ret_node,
+    char *ret_name, size_t size)
+{
+	const struct connection *connection = &keeper->connection;
+
+	if (!connection->is_there || i >= connection->nodes.nnodes)
+		return false;
+	*ret_node = connection->nodes.nodes[i].node;
+	snprintf(ret_name, size, "%s", connection->nodes.nodes[i].name);
+	return true;
+}
+
+const char *
+connection_name_of(const struct keeper *keeper, uint32_t node)
+{
+	const struct connection *connection = &keeper->connection;
+
+	for (unsigned i = 0;
+	     connection->is_there && i < connection->nodes.nnodes; i++)
+		if (connection->nodes.nodes[i].node == node)
+			return connection->nodes.nodes[i].name;
+	return "";
+}
+
+/* Closes the connection from a timer, because this may be called from a
+ * callback of the connection. */
+void
+connection_leave(struct keeper *keeper, const char *reason, int64_t for_ms)
+{
+	struct connection *connection = &keeper->connection;
+
+	if (connection->is_leaving)
+		return;
+	log_error("%s: this keeper leaves the group for %.1f s", reason,
+	    (double)for_ms / 1000);
+	connection->is_leaving = connection->is_broken = true;
+	connection->leave_ms = for_ms;
+	keeper->io->loop_set(
+	    &connection->retry, 0, connection->close_to_leave, keeper);
+}
+
+void
+connection_leave_briefly(struct keeper *keeper, const char *reason)
+{
+	connection_leave(keeper, reason, LEAVE_MS);
+}
+
+static void
+drop_sent(struct keeper *keeper, size_t nbytes)
+{
+	struct connection *connection = &keeper->connection;
+
+	connection->nqueue -= nbytes;
+	memmove(
+	    connection->queue, connection->queue + nbytes, connection->nqueue);
+}
+
+static void
+send_queued(void *context)
+{
+	struct keeper *keeper = context;
+	struct connection *connection = &keeper->connection;
+	size_t length;
+
+	while (connection->nqueue > 0) {
+		memcpy(&length, connection->queue, sizeof(length));
+		switch (keeper->io->corosync_worker_send(&connection->worker,
+		    connection->queue + sizeof(length), length)) {
+		case GROUP_SENT:
+			drop_sent(keeper, sizeof(length) + length);
+			break;
+		case GROUP_LATER:
+			keeper->io->loop_set(&connection->again, SEND_AGAIN_MS,
+			    send_queued, keeper);
+			return;
+		case GROUP_GONE:
+			connection->nqueue = 0;
+			connection_leave(keeper,
+			    "corosync does not take messages",
+			    CONNECTION_RETRY_MS);
+			return;
+		}
+	}
+}
+
+static bool
+enqueue(struct keeper *keeper, const void *bytes, size_t nbytes)
+{
+	struct connection *connection = &keeper->connection;
+
+	if (CONNECTION_QUEUE_BYTES - connection->nqueue <
+	    sizeof(nbytes) + nbytes)
+		return false;
+	memcpy(connection->queue + connection->nqueue, &nbytes, sizeof(nbytes));
+	memcpy(connection->queue + connection->nqueue + sizeof(nbytes), bytes,
+	    nbytes);
+	connection->nqueue += sizeof(nbytes) + nbytes;
+	return true;
+}
+
+bool
+connection_send(struct keeper *keeper, const void *bytes, size_t nbytes)
+{
+	struct connection *connection = &keeper->connection;
+	bool is_first = connection->nqueue == 0;
+
+	if (!connection->is_there || connection->is_leaving ||
+	    connection->members.nnodes == 0)
+		return false;
+	if (!enqueue(keeper, bytes, nbytes)) {
+		connection_leave(keeper, "too many messages wait for corosync",
+		    CONNECTION_RETRY_MS);
+		return false;
+	}
+	if (is_first)
+		send_queued(keeper);
+	return true;
+}
+
+uint32_t
+connection_nodelist_hash(const struct keeper *keeper)
+{
+	uint32_t hash = FNV1A_BEGIN, node;
+	char name[NODE_NAME_MAX];
+	unsigned n = 0;
+
+	for (; connection_node_at(keeper, n, &node, name, sizeof(name)); n++) {
+		hash = fnv1a_add(hash, (const char *)&node, sizeof(node));
+		hash = fnv1a_add(hash, name, strlen(name) + 1);
+	}
+	return n == 0 ? 0 : hash;
+}

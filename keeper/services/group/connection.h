@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * connection.h - sends messages to the keepers' process group, and tells what
+ * corosync has reported. connection_events.h receives.
+ *
+ * A message is either sent,
+ * or this keeper leaves the group: while corosync is busy, messages wait in a
+ * queue of fixed size, and the keeper leaves when that is full. So no member
+ * ever waits for a message that was lost.
+ */
+#ifndef KEEPER_SERVICES_GROUP_CONNECTION_H
+#define KEEPER_SERVICES_GROUP_CONNECTION_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "cpg/corosync_service.h"
+#include "cpg/corosync_worker.h"
+#include "cpg/partition.h"
+#include "fencing/tolerance.h"
+#include "lib/loop.h"
+
+struct keeper;
+
+#define CONNECTION_GROUP "gaussha"
+
+#define CONNECTION_QUEUE_BYTES (256 * 1024)
+
+/* The pause between two attempts to join the group. */
+#define CONNECTION_RETRY_MS 500
+
+/* The state of connection.c and connection_events.c. */
+struct connection {
+	uint32_t nodeid;
+	struct corosync_worker worker;
+	bool is_there; /* this keeper is connected to corosync */
+	struct moment received_at;
+	struct corosync_worker_nodes nodes;
+	struct tally tally;
+	bool is_broken;  /* close the connection when no callback is running */
+	bool is_leaving; /* connection_leave() was called, for leave_ms */
+	int64_t leave_ms;
+	void (*close_to_leave)(void *keeper); /* the callback of that timer */
+	struct absence_log absence;
+	struct loop_timer retry, again, check_silence;
+
+	struct partition_group members;
+	bool is_excluded[PARTITION_NODES_MAX]; /* by index in members */
+	bool is_regrouped; /* the new group was not passed on yet */
+	struct partition_verdict verdict;
+	/* The quorum service's last verdict. It is reported together with the
+	 * latest votes, when the result has changed. */
+	struct verdict last_verdict;
+	/* Messages to be sent, each as its length and its bytes. */
+	unsigned char queue[CONNECTION_QUEUE_BYTES];
+	size_t nqueue;
+};
+
+/* Returns the tolerance that corosync had last, or 0 if it has none. */
+unsigned connection_tolerance_s(const struct keeper *keeper);
+
+/* Sets the number of votes that corosync expects (votes.h). */
+void connection_expect(struct keeper *keeper, unsigned nvotes);
+
+/* Returns all members of the group, including excluded ones. */
+const struct partition_group *connection_members(const struct keeper *keeper);
+
+/* Returns true if the node's corosync is in this ring, even without a keeper.
+ */
+bool connection_is_in_ring(const struct keeper *keeper, uint32_t node);
+
+/* Returns this node's id; 0 until corosync was reached for the first time. */
+uint32_t connection_nodeid(const struct keeper *keeper);
+
+/* Returns the id of the node with this name in corosync.conf; 0: none. */
+uint32_t connection_node_of(const struct keeper *keeper, const char *name);
+
+/* Gets the cluster's name in corosync.conf, "" if it has none. Returns false
+ * while corosync is not connected. */
+bool connection_cluster(
+    const struct keeper *keeper, char *ret_name, size_t size);
+
+/* Gets the i-th node in corosync.conf. Returns false if there are fewer. */
+bool connection_node_at(const struct keeper *keeper, unsigned i,
+    uint32_t *ret_node, char *ret_name, size_t size);
+
+/* Returns the node's name in corosync.conf; "" if the node is not listed. */
+const char *connection_name_of(const struct keeper *keeper, uint32_t node);
+
+/* Leaves the group, and joins again after for_ms. */
+void connection_leave(
+    struct keeper *keeper, const char *reason, int64_t for_ms);
+
+/* Leaves the group for a moment, so that no member waits for this keeper. */
+void connection_leave_briefly(struct keeper *keeper, const char *reason);
+
+/* Returns false if this keeper is not in the group. */
+bool connection_send(struct keeper *keeper, const void *bytes, size_t nbytes);
+
+/* Returns a hash of the nodes' ids and names, to detect changes; 0 while
+ * corosync is not connected. */
+uint32_t connection_nodelist_hash(const struct keeper *keeper);
+
+#endif

@@ -1,0 +1,378 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/services/group/peers.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "fencing/tolerance.h"
+#include "gauss/sessions/session.h"
+#include "keeper/core/record/region.h"
+
+/* A standby that keeps up may lag by so much between two reports. */
+#define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)
+/* Two reports of a node. */
+#define ADVANCED_MS 1000
+/* A working stream brings WAL sooner, also on a busy host. */
+#define CUT_OFF_MS 2000
+
+void
+peers_init(struct peers *peers)
+{
+	memset(peers, 0, sizeof(*peers));
+}
+
+static struct peer *
+find_peer(struct peers *peers, uint32_t node)
+{
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].node == node)
+			return &peers->peer[i];
+	return NULL;
+}
+
+/* Reuses the slot of a node that left if no other is free. */
+static bool
+free_slot(struct peers *peers)
+{
+	if (peers->npeers < PARTITION_NODES_MAX)
+		return true;
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (!peers->peer[i].is_member) {
+			peers->npeers--;
+			memmove(&peers->peer[i], &peers->peer[i + 1],
+			    (peers->npeers - i) * sizeof(peers->peer[0]));
+			return true;
+		}
+	return false;
+}
+
+static struct peer *
+add_peer(struct peers *peers, uint32_t node)
+{
+	unsigned at;
+
+	if (!free_slot(peers))
+		return NULL;
+	at = peers->npeers++;
+	for (; at > 0 && peers->peer[at - 1].node > node; at--)
+		peers->peer[at] = peers->peer[at - 1];
+	memset(&peers->peer[at], 0, sizeof(peers->peer[at]));
+	peers->peer[at].node = node;
+	return &peers->peer[at];
+}
+
+static void
+add_member(struct peers *peers, uint32_t node)
+{
+	struct peer *peer = find_peer(peers, node);
+
+	if (peer == NULL)
+		peer = add_peer(peers, node);
+	if (peer != NULL)
+		peer->is_member = true;
+}
+
+void
+peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n)
+{
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		peers->peer[i].has_run &= peers->peer[i].is_member;
+		peers->peer[i].is_member = false;
+		peers->peer[i].is_current = false;
+	}
+	/* First the remaining members, so that none of them loses its slot. */
+	for (unsigned i = 0; i < n; i++)
+		if (find_peer(peers, nodes[i]) != NULL)
+			add_member(peers, nodes[i]);
+	for (unsigned i = 0; i < n; i++)
+		add_member(peers, nodes[i]);
+}
+
+/* Returns the index of the node whose database has this name, or npeers. */
+static unsigned
+find_standby(const struct peers *peers, const char *application_name)
+{
+	unsigned i = 0;
+
+	while (i < peers->npeers &&
+	       (!peers->peer[i].has_report ||
+		   strcasecmp(peers->peer[i].report.application_name,
+		       application_name) != 0))
+		i++;
+	return i;
+}
+
+static void
+note_replay(
+    struct peer *peer, struct lsn replayed, struct lsn end, struct moment now)
+{
+	struct replay_sample sample = { replayed, end,
+		.is_held = peer->report.survey.is_replay_paused ||
+			   peer->report.holdup.reader[0] != '\0' };
+
+	wal_replay_note(&peer->replay, &sample, now);
+}
+
+/* A standby that has not streamed since its start reports the end of its WAL
+ * only after replay. */
+static void
+note_own_replay(struct peer *peer, struct moment now)
+{
+	const struct report *report = &peer->report;
+	bool has_end = report->receiving || report->replayed_all ||
+		       lsn_cmp(report->lsn, report->replayed) > 0;
+
+	if (report->replayed.bytes != 0)
+		note_replay(peer, report->replayed,
+		    has_end ? report->lsn : (struct lsn){ 0 }, now);
+	else if (!report->running || (report->answered && !report->receiving))
+		peer->replay = (struct replay_progress){ 0 };
+}
+
+/* Before 0.7.0, only its primary reports a standby's replay. */
+static void
+note_older_standbys(
+    struct peers *peers, const struct report *primary, struct moment now)
+{
+	for (unsigned i = 0; i < primary->nsenders; i++) {
+		const struct report_sender *standby = &primary->senders[i];
+		unsigned at = find_standby(peers, standby->name);
+
+		if (at < peers->npeers && peers->peer[at].report.receiving &&
+		    peers->peer[at].report.replayed.bytes == 0)
+			note_replay(&peers->peer[at], standby->replayed,
+			    standby->flushed, now);
+	}
+}
+
+/* The positions of an idle primary and its standby may differ by a few bytes,
+ * so the primary must also have advanced since the standby did. */
+static bool
+lacks_wal(const struct peer *standby, const struct peer *primary)
+{
+	return primary != NULL && standby->report.receiving &&
+	       report_has_position(&standby->report) &&
+	       lsn_cmp(standby->report.lsn, primary->report.lsn) < 0 &&
+	       moment_between_ms(standby->moved, primary->moved) >= ADVANCED_MS;
+}
+
+static void
+note_lack(struct peers *peers, struct moment now)
+{
+	const struct report *report = peers_primary(peers, now);
+	const struct peer *primary =
+	    report == NULL ? NULL : find_peer(peers, report->node);
+
+	for (unsigned i = 0; i < peers->npeers; i++)
+		(void)moment_lasted_ms(&peers->peer[i].lacks_since,
+		    lacks_wal(&peers->peer[i], primary), now);
+}
+
+bool
+peers_post(struct peers *peers, const struct report *report, struct moment now)
+{
+	struct peer *peer = find_peer(peers, report->node);
+
+	if (peer == NULL || !peer->is_member)
+		return false;
+	if (!peer->has_report || peer->report.term != report->term ||
+	    lsn_cmp(peer->report.lsn, report->lsn) != 0) {
+		peer->moved = now;
+		peer->stream_opened = peer->lacks_since = MOMENT_UNSET;
+	}
+	if (report->receiving && !peer->report.receiving &&
+	    !moment_is_set(peer->stream_opened))
+		peer->stream_opened = now;
+	peer->report = *report;
+	peer->received_at = now;
+	peer->tolerance_s = peers->tolerance_s;
+	peer->has_report = true;
+	peer->is_current = true;
+	peer->has_run |= report->running;
+	wal_rate_note(&peer->rate, report->lsn, now);
+	note_own_replay(peer, now);
+	note_older_standbys(peers, report, now);
+	note_lack(peers, now);
+	return true;
+}
+
+enum peers_presence
+peers_presence(const struct peer *peer, struct moment now)
+{
+	if (!peer->is_member)
+		return PEERS_AWAY;
+	if (!peer->is_current)
+		return PEERS_WAITING;
+	return moment_between_ms(peer->received_at, now) >=
+		       tolerance_silence_ms(peer->tolerance_s, REPORT_OLD_MS)
+		   ? PEERS_OLD
+		   : PEERS_REPORTING;
+}
+
+const struct peer *
+peers_get(const struct peers *peers, uint32_t node)
+{
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].node == node)
+			return &peers->peer[i];
+	return NULL;
+}
+
+const struct peer *
+peers_named(const struct peers *peers, const char *name)
+{
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].has_report &&
+		    strcmp(peers->peer[i].report.name, name) == 0)
+			return &peers->peer[i];
+	return NULL;
+}
+
+const struct report *
+peers_find(const struct peers *peers, uint32_t node, struct moment now)
+{
+	const struct peer *peer = peers_get(peers, node);
+
+	return peer != NULL && peers_presence(peer, now) == PEERS_REPORTING
+		   ? &peer->report
+		   : NULL;
+}
+
+const struct report *
+peers_after(const struct peers *peers, uint32_t node, struct moment now)
+{
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].node > node &&
+		    peers_presence(&peers->peer[i], now) == PEERS_REPORTING)
+			return &peers->peer[i].report;
+	return NULL;
+}
+
+bool
+peers_all_reporting(const struct peers *peers, struct moment now)
+{
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].is_member &&
+		    peers_presence(&peers->peer[i], now) != PEERS_REPORTING)
+			return false;
+	return true;
+}
+
+bool
+peers_accept_more(const struct peers *peers)
+{
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct peer *peer = &peers->peer[i];
+
+		if (peer->is_member &&
+		    (!peer->has_report ||
+			strcmp(peer->report.version, "0.1.0") == 0))
+			return false;
+	}
+	return true;
+}
+
+const char *
+peers_name(const struct peers *peers, uint32_t node)
+{
+	static char numbers[4][24];
+	static unsigned turn;
+	const struct peer *peer = peers_get(peers, node);
+
+	if (peer != NULL && peer->report.name[0] != '\0')
+		return peer->report.name;
+	if (node >= REGION_NODE)
+		return "the other region";
+	if (node >= RULE_STRANGERS)
+		return "a standby that the cluster does not manage";
+	turn = (turn + 1) % 4;
+	snprintf(numbers[turn], sizeof(numbers[turn]), "node %u", node);
+	return numbers[turn];
+}
+
+const char *
+peers_presence_text(enum peers_presence presence)
+{
+	switch (presence) {
+	case PEERS_REPORTING:
+		return "heard";
+	case PEERS_OLD:
+		return "silent";
+	case PEERS_WAITING:
+		return "not heard yet";
+	case PEERS_AWAY:
+		return "away";
+	}
+	return "unknown";
+}
+
+const struct report *
+peers_primary(const struct peers *peers, struct moment now)
+{
+	const struct report *found = NULL;
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		const struct report *report = &peers->peer[i].report;
+
+		if (report->role == ROLE_PRIMARY && report->running &&
+		    peers_presence(&peers->peer[i], now) == PEERS_REPORTING &&
+		    (found == NULL || report->term > found->term))
+			found = report;
+	}
+	return found;
+}
+
+/* Only the standby's own later report shows that nothing has arrived. */
+bool
+peers_is_cut_off(const struct peers *peers, uint32_t node, struct moment now)
+{
+	const struct peer *peer = peers_get(peers, node);
+
+	return peer != NULL && peers_primary(peers, now) != NULL &&
+	       moment_is_set(peer->lacks_since) &&
+	       moment_between_ms(peer->lacks_since, peer->received_at) >=
+		   CUT_OFF_MS;
+}
+
+bool
+peers_have_locked_primary(const struct peers *peers, struct moment now)
+{
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report_is_locked_primary(report))
+			return true;
+	return false;
+}
+
+bool
+peers_is_near(
+    const struct peers *peers, const struct report *report, struct moment now)
+{
+	const struct report *primary = peers_primary(peers, now);
+
+	return primary != NULL && report->receiving &&
+	       !peers_is_cut_off(peers, report->node, now) &&
+	       report->lsn.bytes + NEAR_BYTES >= primary->lsn.bytes;
+}
+
+const struct peer *
+peers_sender(const struct peers *peers, const struct sender *sender)
+{
+	unsigned at = find_standby(peers, sender->name);
+
+	return at < peers->npeers ? &peers->peer[at] : NULL;
+}
+
+static const struct peers *named;
+
+static const char *
+name_of(uint32_t node)
+{
+	return peers_name(named, node);
+}
+
+const char *(*peers_names(const struct peers *peers))(uint32_t node)
+{
+	named = peers;
+	return name_of;
+}

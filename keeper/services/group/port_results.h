@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * port_results.h - the results of the probes of port_watch.h, as reports carry
+ * them.
+ *
+ * A report has two bits for each member of the group, by ascending node. That
+ * is unambiguous, because only reports of the present group are current.
+ */
+#ifndef KEEPER_SERVICES_GROUP_PORT_RESULTS_H
+#define KEEPER_SERVICES_GROUP_PORT_RESULTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "keeper/services/group/peers.h"
+#include "keeper/services/group/report.h"
+#include "lib/moment.h"
+
+/* Returns the bits of service_state.ports for this state of the node's port. */
+uint32_t port_results_bits(
+    const struct peers *peers, uint32_t node, enum port_state state);
+
+/* Returns what the reporting node has found at the port of node `to`. */
+enum port_state port_results_get(const struct peers *peers,
+    const struct report *from, uint32_t to, enum port_kind kind);
+
+bool port_results_is_failure(enum port_state state);
+
+/* Returns true if no node reaches the port, and one has failed to. */
+bool port_results_is_unreachable(const struct peers *peers, uint32_t node,
+    enum port_kind kind, struct moment now);
+
+/* The same, but only if that port of another node is reached. */
+bool port_results_is_worse(const struct peers *peers, uint32_t node,
+    enum port_kind kind, struct moment now);
+
+#endif

@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * qdevice_state.h - the keeper's side of keeper/api/qdevice.h: collects what
+ * the quorum device needs to know about this node, and keeps the device's last
+ * vote.
+ *
+ * The device needs to know when nodes last acknowledged each other's leases.
+ * Any message of a keeper serves for that, if it errs on the safe side: another
+ * node was heard only while the view was active, and this node may have
+ * acknowledged its lease for as long as it was in the group.
+ */
+#ifndef KEEPER_SERVICES_GROUP_QDEVICE_STATE_H
+#define KEEPER_SERVICES_GROUP_QDEVICE_STATE_H
+
+#include "fencing/lease_pair.h"
+#include "keeper/api/qdevice.h"
+#include "keeper/api/request.h"
+#include "keeper/core/record/decide_view.h"
+#include "keeper/core/record/view.h"
+#include "keeper/services/group/reach.h"
+#include "lib/moment.h"
+
+struct keeper;
+struct why;
+
+/* The last contact with another node. */
+struct qdevice_state_node {
+	uint32_t node;
+	bool is_here;              /* in the group */
+	bool has_received;         /* in an active view */
+	struct moment received_at; /* last, if was_heard */
+	struct moment here;        /* when it was last in the group */
+};
+
+/* The nodes that an administrator has confirmed to be off. */
+struct qdevice_confirmed {
+	struct qdevice_occasion occasion;
+	unsigned n;
+	uint32_t nodes[QDEVICE_NODES_MAX];
+};
+
+struct qdevice_state {
+	struct moment begun;
+	struct ring ring;
+	int64_t lease_ms;
+	/* In a pair: this node's limit (fencing/lease_pair.h), and the time
+	 * from which it counts for the continuity. */
+	int64_t limit_ms;
+	struct moment covered;
+	/* The other node's last message, and its first after a gap. */
+	struct moment received, resumed;
+	uint32_t self;
+	/* How soon after its last message another node can act alone. */
+	int64_t alone_ms;
+	unsigned nnodes;
+	struct qdevice_state_node nodes[PARTITION_NODES_MAX];
+	uint64_t complete; /* the last view that this process saw active */
+	struct qdevice_vote vote;
+	struct moment voted_at; /* when the device last sent its vote */
+	struct qdevice_confirmed confirmed;
+	/* Another host answers ARP requests for this missing node; 0: none. */
+	uint32_t foreign_node;
+	char foreign_host[18];
+	struct moment foreign_noted_at;
+};
+
+void qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now);
+void qdevice_state_on_group(struct qdevice_state *qdevice_state,
+    const struct partition_group *group, struct moment now);
+
+/* Copies the times of the lease. */
+void qdevice_state_on_lease(
+    struct qdevice_state *qdevice_state, const struct lease *lease);
+
+/* Must be called for each message of a keeper, with the present view. */
+void qdevice_state_on_message(struct qdevice_state *qdevice_state,
+    uint32_t sender, const struct view_summary *view, struct moment now);
+
+/* Returns true if this vote is for another ring than the last one, or if the
+ * permission to act on it has changed. */
+bool qdevice_state_on_vote(struct qdevice_state *qdevice_state,
+    const struct qdevice_vote *vote, struct moment now);
+
+/* Returns true if the device has sent its vote within the last 3 s. */
+bool qdevice_state_has_recent_vote(
+    const struct qdevice_state *qdevice_state, struct moment now);
+
+/* Returns how many gateways answer the device, or zeros if the device is
+ * silent. */
+struct reach qdevice_state_reach(
+    const struct qdevice_state *qdevice_state, struct moment now);
+
+/* Returns true if this partition may act on the device's vote in that ring. */
+bool qdevice_state_may_act(
+    const struct qdevice_state *qdevice_state, struct ring ring);
+
+/* Returns true if the device is running but does not let this partition act
+ * yet. */
+bool qdevice_state_is_holding(
+    const struct qdevice_state *qdevice_state, struct moment now);
+
+void qdevice_state_fill_status(const struct qdevice_state *qdevice_state,
+    uint32_t self, const struct view_summary *view, struct moment now,
+    struct qdevice *ret_status);
+
+/* Corrects the result of qdevice_state_fill_status() for the limits of a pair,
+ * and for nodes with another tolerance. */
+void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
+    const struct lease *lease, const struct lease_evidence *evidence,
+    struct moment now, struct qdevice *status);
+
+/*
+ * An administrator can confirm that missing nodes are off, and were off before
+ * they could act alone.
+ *
+ * The keeper passes the confirmation to the quorum device, which decides. It is
+ * void in any other situation than the one in which it was given (struct
+ * qdevice_occasion).
+ */
+
+/* Handles REQUEST_OFF about that node. Returns true if the administrator has
+ * just confirmed that it is off, so that the history needs an entry. */
+bool qdevice_state_confirm_off(const struct request *request, uint32_t node,
+    struct qdevice_state *qdevice_state, struct moment now,
+    struct answer *ret_answer);
+
+/* Adds the confirmed nodes to the reply to the quorum device. */
+void qdevice_state_add_confirmed(
+    const struct qdevice_state *qdevice_state, struct qdevice *ret_status);
+
+/*
+ * The keeper stores the quorum device's report that another host answers ARP
+ * requests for a missing node.
+ */
+
+/* Stores the report: the node's id and the host's hardware address, or "" if
+ * there is no such host. */
+void qdevice_state_note_foreign(
+    struct qdevice_state *qdevice_state, const char *text, struct moment now);
+
+/* Sets ret_why to a sentence about that host, or to "" if there is none. */
+void qdevice_state_why_foreign(
+    const struct keeper *keeper, struct moment now, struct why *ret_why);
+
+#endif

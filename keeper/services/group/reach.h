@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * reach.h - which of two nodes reaches more gateways?
+ *
+ * The quorum device provides the numbers, also in clusters with an odd number
+ * of nodes: a node that clients cannot reach is a bad primary. Reaches are only
+ * compared, so a gateway that is down for all nodes changes nothing.
+ */
+#ifndef KEEPER_SERVICES_GROUP_REACH_H
+#define KEEPER_SERVICES_GROUP_REACH_H
+
+#include <stdbool.h>
+
+struct reach {
+	unsigned ngateways; /* configured; 0: nothing is known */
+	unsigned nanswering;
+};
+
+/* Returns true if the other node reaches more. False if one of the two numbers
+ * is unknown. */
+bool decide_gateway_reach_is_less(
+    const struct reach *reach, const struct reach *other);
+
+/* Returns true if the node is known to reach too few gateways for the quorum
+ * device's vote, which needs more than half of them. */
+bool decide_gateway_reach_is_too_low(const struct reach *reach);
+
+#endif

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * region_notice.h - what a keeper sends to the other region, its text for
+ * gauss/sessions/notice.h, and its signature. Pure.
+ *
+ * Format 2 is a notice of format 1 with further tokens, which release 0.5.0
+ * ignores. A signature may follow them.
+ */
+#ifndef KEEPER_SERVICES_GROUP_REGION_NOTICE_H
+#define KEEPER_SERVICES_GROUP_REGION_NOTICE_H
+
+#include "gauss/files/regions.h"
+#include "keeper/core/promotion/candidate.h"
+#include "keeper/core/record/region.h"
+#include "keeper/features/access/access_proof.h"
+#include "keeper/services/group/report.h"
+#include "lib/moment.h"
+#include "lib/sha256.h"
+#include "lib/why.h"
+
+/* Each region has at least two nodes. */
+#define REGION_ANSWERS_MAX (REGIONS_HOSTS_MAX - 2)
+
+/* The questions of a notice's readers. */
+struct region_answers {
+	unsigned n;
+	uint64_t numbers[REGION_ANSWERS_MAX];
+};
+
+struct region_notice {
+	char name[REGIONS_NAME_MAX];
+	struct region region; /* without its leader */
+	bool is_leaving;      /* a planned switch has begun */
+	bool is_taking_over; /* a takeover was typed, and is not recorded yet */
+	bool is_unconfirmed; /* it leads, but waits; never set by 0.5.0 */
+	bool is_paused;      /* it would not promote a node */
+	bool is_ready; /* for that: its cascades stream from the primary */
+	unsigned nnodes, nstreaming;
+	/* The primary, or the leader of a region that does not lead; "" if it
+	 * does not answer. */
+	char head[REPORT_NAME_MAX], head_host[REPORT_NAME_MAX];
+	bool head_streams;
+	struct position position; /* of the head */
+	/* region_notice_hash() of each node's application_name. */
+	unsigned nnames;
+	uint32_t names[REGIONS_HOSTS_MAX];
+
+	bool has_format_2;        /* otherwise the fields below are zero */
+	enum access_proof filter; /* of all its nodes */
+	bool all_verify;          /* each node's key has proven a notice */
+	struct region_answers answers;
+	/* wal_limit_least_capacity_mb(); 0: not known. */
+	uint32_t capacity_mb;
+	uint64_t loss_term; /* decide_content_last_loss() */
+	uint32_t loss_id;
+};
+
+void region_notice_put(
+    const struct region_notice *notice, char ret_text[WHY_MAX]);
+
+/* Ignores further tokens, which a later release may add. */
+bool region_notice_get(const char *text, struct region_notice *ret_notice);
+
+/* Reads up to max numbers that are separated by spaces. */
+void region_notice_get_answers(
+    const char *text, unsigned max, struct region_answers *ret_answers);
+
+/* Returns true if a node of the notice's region has this application_name. */
+bool region_notice_names(const struct region_notice *notice, const char *name);
+
+/* Ignores case, as openGauss does. */
+uint32_t region_notice_hash(const char *application_name);
+
+/*
+ * The signature proves that a notice comes from a keeper of the other region,
+ * and is recent.
+ *
+ * The last token of a signed notice is an HMAC-SHA256 of the tokens before it,
+ * and of the address and port of the server on which it is posted. So it is
+ * valid for no other node, region or database. It is recent if it repeats a
+ * random number, the question, that its reader has chosen within the last
+ * seconds. No two clocks are compared.
+ */
+
+#define REGION_QUESTIONS 12
+
+enum region_signature {
+	REGION_SIGNATURE_NONE,
+	REGION_SIGNATURE_WRONG, /* or the reader has no key */
+	REGION_SIGNATURE_VALID,
+};
+
+/* A reader's latest questions, the newest first. Must be zeroed at first. */
+struct region_questions {
+	uint64_t numbers[REGION_QUESTIONS];
+	struct moment chosen_at[REGION_QUESTIONS];
+	struct moment answered; /* when the last answered one was chosen */
+};
+
+/* Derives the key from the content of the key file. */
+bool region_signature_key(
+    const void *secret, size_t nsecret, uint8_t ret_key[SHA256_BYTES]);
+
+/* Appends the signature. Returns false and leaves the text as it is if that
+ * does not fit, or if OpenSSL fails. */
+bool region_signature_add(char text[WHY_MAX], const uint8_t key[SHA256_BYTES],
+    const char *host, unsigned port);
+
+/* Verifies the signature at the end of a notice that was read from the server
+ * at host and port. If key is NULL, every signature is wrong. */
+enum region_signature region_signature_check(
+    const char *text, const uint8_t *key, const char *host, unsigned port);
+
+bool region_signature_needs_question(
+    const struct region_questions *questions, struct moment now);
+void region_signature_ask(
+    struct region_questions *questions, uint64_t random, struct moment now);
+
+/* Returns true, and sets questions->answered, if a notice with a valid
+ * signature answers a recent question that is not older than the last answered
+ * one. */
+bool region_signature_accept_answer(struct region_questions *questions,
+    const struct region_notice *notice, struct moment now);
+
+#endif

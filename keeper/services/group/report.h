@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * report.h - a keeper's report on its node's database, sent to the others twice
+ * a second and after each change.
+ *
+ * A plain value. It contains observations, no decisions.
+ */
+#ifndef KEEPER_SERVICES_GROUP_REPORT_H
+#define KEEPER_SERVICES_GROUP_REPORT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/db_state.h"
+#include "gauss/defect.h"
+#include "gauss/fallback.h"
+#include "gauss/files/data_files.h"
+#include "gauss/files/log_excerpt.h"
+#include "gauss/lsn.h"
+#include "gauss/monitor_note.h"
+#include "gauss/sessions/login_watch.h"
+#include "gauss/survey.h"
+#include "keeper/core/record/rule.h"
+#include "keeper/features/access/access_proof.h"
+#include "keeper/services/group/reach.h"
+#include "keeper/services/store/watermark.h"
+
+/*
+ * The part of a report that explains what delays a promotion. Each text is ""
+ * while all is well.
+ */
+
+struct holdup {
+	/* The session that blocks the standby's replay. */
+	char reader[176];
+	/* Why the standby has failed to refuse its primary. */
+	char refusal[160];
+	/* The answer to the node's agent, which has no grant. */
+	char request[384];
+};
+
+/*
+ * The zone and the city of a node.
+ *
+ * Zones are ordered by preference. Nodes without a zone count as being in the
+ * same location.
+ */
+
+struct location {
+	unsigned zone; /* from 1; 0: none */
+	unsigned city; /* from 1; 0: none */
+};
+
+/* Deduction from the promotion score: it grows with the distance from home, is
+ * 0 in the same zone, and always below LOCATION_DISTANCE_MAX. */
+#define LOCATION_DISTANCE_MAX 64
+unsigned report_location_distance(
+    const struct location *home, const struct location *location);
+
+/* Returns true if both cities are known and differ. */
+bool report_location_is_remote(
+    const struct location *home, const struct location *location);
+
+/* Why a primary's commits wait. A later release may send higher values. */
+enum wait_cause {
+	WAIT_NONE,
+	WAIT_NOT_ALLOWED, /* the keeper has closed synchronous_standby_names */
+	WAIT_TOO_FEW,     /* too few synchronous standbys stream */
+	WAIT_FLUSH,       /* enough stream, but they do not confirm the WAL */
+	WAIT_REPLAY,      /* synchronous_commit=remote_apply */
+};
+
+enum port_kind { PORT_CLIENTS, PORT_REPLICATION, PORT_KINDS };
+
+enum port_state {
+	PORT_UNKNOWN,
+	PORT_OPEN,
+	PORT_CLOSED,
+	PORT_LOSES_LONG, /* it accepts connections, but long packets are lost */
+};
+
+/* What clients get: whether commits wait, and which ports of the other nodes
+ * accept connections. */
+struct service_state {
+	unsigned client_port; /* 0: the server does not answer */
+	/* This node's probes of the other nodes: port_watch.h. */
+	uint32_t ports[PORT_KINDS];
+	unsigned cause; /* enum wait_cause */
+	uint32_t waited_s;
+	unsigned nneeded, nstreaming; /* standbys, for WAIT_TOO_FEW */
+	/* It gives up the primary role, or has done so and has not streamed
+	 * since: commit_watch.h. */
+	bool hands_over;
+};
+
+#define REPORT_NAME_MAX    64
+#define REPORT_SENDERS_MAX 16
+
+/* What resets the node if its keeper hangs. */
+enum watchdog_state {
+	WATCHDOG_SOFT,                /* nothing: lease=soft */
+	WATCHDOG_RESTS,               /* the watchdog, when it is armed */
+	WATCHDOG_ARMED,               /* the watchdog */
+	WATCHDOG_MISSING,             /* nothing, though lease=watchdog */
+	WATCHDOG_UNKNOWN = UINT8_MAX, /* a value of a later release */
+};
+
+/* A standby in its primary's view. */
+struct report_sender {
+	char name[REPORT_NAME_MAX]; /* its application_name */
+	char state[16];             /* "Streaming", "Catchup", ... */
+	char sync_state[16];        /* "Sync", "Quorum", ... */
+	struct lsn flushed, replayed;
+};
+
+/* The requests to refuse the old primary that this node has processed,
+ * successfully or not, before the observation in its report: the first ncalls
+ * of that view. */
+struct report_heeded {
+	uint64_t view;
+	uint32_t ncalls;
+};
+
+/* drain_run.h */
+struct report_drain {
+	bool is_supported, is_on;
+	uint32_t ntransactions, wanted_term;
+};
+
+/* What shows or explains a missing result. It is zero while all is well. */
+struct symptoms {
+	struct login_result login;
+	uint32_t commit_ms; /* commit_pace.slow_ms */
+	struct monitor_note note;
+	unsigned log_subject; /* enum log_subject */
+	char log_line[LOG_EXCERPT_MAX];
+};
+
+/* The node's trouble, and the tests that it has passed: stop_watch.h. A later
+ * release may send higher numbers. */
+struct report_trouble {
+	unsigned kind;      /* enum trouble_kind */
+	bool is_primary;    /* it has that trouble as the primary */
+	unsigned verdict;   /* enum stop_verdict */
+	bool is_spent;      /* for the primary's trouble */
+	unsigned monitor_s; /* between its tests of the disks; 0: unknown */
+	/* Since the beginning of the last test; 0: it has not been passed. */
+	uint32_t disk_age_ms, login_age_ms;
+};
+
+/* Why the node's last rebuild has failed or was not permitted. */
+struct rebuild_error {
+	unsigned number; /* changes with each error */
+	char text[320];  /* "": none since the last order */
+};
+
+struct report {
+	uint32_t node;
+	uint64_t counter; /* counts the reports of this keeper process */
+	char name[REPORT_NAME_MAX]; /* the node's name in Pacemaker */
+	char application_name[REPORT_NAME_MAX];
+	char zone[REPORT_NAME_MAX];
+	struct location location;
+	char version[16];  /* the keeper's */
+	bool has_database; /* an agent has registered one */
+	bool running;      /* its postmaster runs */
+	bool died;         /* its server failed within the last 30 s */
+	/* Number of this failed primary's restart on its own node
+	 * (restart_in_place.h); 0: none. */
+	unsigned reviving;
+	/* Number of the restart in place on another node for which this one has
+	 * removed its promotion score; 0: none. */
+	unsigned yields;
+	bool sick;       /* it has a fault that no restart repairs */
+	bool relearning; /* Pacemaker does not know its role; agent_reload.h */
+	struct reach reach; /* the gateways that the node reaches */
+	bool leased; /* the node holds the lease, which only a primary or an
+			address needs */
+	enum watchdog_state watchdog;
+	/* The server answered the last observation. The fields below are from
+	 * that answer. */
+	bool answered;
+	struct incarnation incarnation;
+	enum role role;
+	enum db_state db_state;
+	enum detail detail;
+	uint64_t term;  /* the highest term in the database */
+	struct lsn lsn; /* 0: not known */
+	bool receiving, replayed_all;
+	char upstream[REPORT_NAME_MAX]; /* "" for none */
+	/* The address from which standbys stream if it is the primary; "" if
+	 * unknown. */
+	char ha_host[REPORT_NAME_MAX];
+	unsigned ha_port;
+	bool cascaded;
+	bool building;
+	bool wants_build; /* a rebuild is needed or ordered */
+	int percent;      /* of the build; -1: not known */
+	bool refusing; /* it refuses its primary, and lsn was read after that */
+	struct report_heeded heeded;
+	bool has_grant;    /* a grant that may still lead to a primary */
+	unsigned nsenders; /* of a primary */
+	struct report_sender senders[REPORT_SENDERS_MAX];
+
+	/* Since 0.3.0; sent if every keeper accepts it (peers_accept_more()).
+	 */
+	bool has_more;
+	unsigned preferences; /* enum preference */
+	unsigned task;        /* enum request_task that is about to begin */
+	int64_t began;        /* start of its server, in microseconds */
+	struct survey survey;
+	bool knows_electors; /* since 0.4.0: electors.h */
+	/* Committed rows may not be visible there yet: hot_standby.h;
+	 * since 0.4.2. */
+	bool is_inconsistent;
+	/* A request for surveys by all keepers: a changed value, other than 0,
+	 * starts them at once; since 0.5.0. */
+	unsigned survey_request;
+	struct access_state access; /* since 0.5.0 */
+	struct report_drain drain;  /* since 0.5.0 */
+	/* The parameter, and with it a primary's time since it read lsn; 0:
+	 * not set. Since 0.5.0. */
+	uint32_t max_lag_bytes, lsn_age_ms;
+	unsigned region;         /* since 0.5.0: enum report_region */
+	struct lsn acknowledged; /* this and the rest since 0.6.0: own_data.h */
+	unsigned held;           /* enum content */
+	struct lost_wal lost;
+	bool ran_alone;
+	struct service_state service;
+	struct holdup holdup;
+	struct defect defect;               /* why this node could not serve */
+	char fullest[DISK_USAGE_MOUNT_MAX]; /* of survey.used_percent */
+	struct survey_limits limits;        /* since 0.7.0 */
+	struct fallback fallback;
+	struct lsn replayed; /* of a standby; 0: not known */
+	unsigned ending;     /* enum ending_kind */
+	struct symptoms symptoms;
+	struct report_trouble trouble; /* since 0.8.0 */
+	bool examines_files;           /* since 0.8.0: file_watch.h */
+	struct examined_files files;
+	uint32_t wanted_source; /* the node from which it is about to copy */
+	struct rebuild_error rebuild_error;
+};
+
+/* Also true for a server in a mode that acknowledges commits like a primary. */
+bool report_is_primary(const struct report *report);
+
+/* Returns true if it is a primary that commits, but does not answer. */
+bool report_is_locked_primary(const struct report *report);
+
+/* Returns true if its data is useless until it is rebuilt. */
+bool report_must_be_built(const struct report *report);
+/* Returns true if it acknowledges no commit, whether or not a rebuild is
+ * requested. */
+bool report_is_stranded(const struct report *report);
+
+/* Returns true if the end of its WAL is known. */
+bool report_has_position(const struct report *report);
+
+/* Returns the state as a word for people and programs. */
+const char *report_watchdog_text(enum watchdog_state guard);
+
+/* Returns the value of local_access for access_state.rules, or "" if that is
+ * not known. */
+const char *report_access_text(unsigned rules);
+
+/* Returns the data that the report describes. */
+struct member report_data(const struct report *report);
+
+#endif

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* db_worker_main.h - the start of the database worker. */
+#ifndef KEEPER_SERVICES_SQL_DB_WORKER_MAIN_H
+#define KEEPER_SERVICES_SQL_DB_WORKER_MAIN_H
+
+#include "keeper/services/sql/db_worker_request.h"
+
+/* The first message to a database worker. */
+struct db_worker_exec {
+	struct worker_exec_instance instance;
+	char node[DB_WORKER_NODE_MAX];
+	pid_t parent;
+	unsigned nsilent; /* the instance's; not sent by a keeper of 0.1.0 */
+};
+
+#define DB_WORKER_EXEC_LEAST offsetof(struct db_worker_exec, nsilent)
+
+/* Changes to the owner of the data directory for good, closes all descriptors
+ * but socket_fd, and carries out the requests that arrive there until the
+ * socket is closed. Ends with its parent. */
+void db_worker_main(const struct db_worker_exec *startup, int socket_fd)
+    __attribute__((noreturn));
+
+#endif

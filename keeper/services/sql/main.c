@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* gausshad-hand - talks to one database for the keeper that started it
+ * (keeper/services/sql/db_worker.h). Not for use by hand. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/socket.h>
+
+#include "keeper/services/sql/db_worker_main.h"
+#include "keeper/services/sql/worker_exec.h"
+
+int
+main(int argc, char **argv)
+{
+	static struct db_worker_exec startup;
+	ssize_t n;
+
+	(void)argv;
+	do
+		n = argc == 1
+			? recv(WORKER_EXEC_FD, &startup, sizeof(startup), 0)
+			: -1;
+	while (n < 0 && argc == 1 && errno == EINTR);
+	if (n < (ssize_t)DB_WORKER_EXEC_LEAST) {
+		fprintf(stderr, "gausshad-hand: gausshad starts this\n");
+		return EXIT_FAILURE;
+	}
+	startup.node[sizeof(startup.node) - 1] = '\0';
+	db_worker_main(&startup, WORKER_EXEC_FD);
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * operation.h - the operations of a database worker, and their shared session.
+ *
+ * An operation returns true and fills the answer; on failure the answer has the
+ * reason. It returns by the request's deadline.
+ */
+#ifndef KEEPER_SERVICES_SQL_OPERATION_H
+#define KEEPER_SERVICES_SQL_OPERATION_H
+
+#include "gauss/sessions/login_watch.h"
+#include "gauss/sessions/replay_readers.h"
+#include "keeper/services/sql/db_worker_request.h"
+
+struct instance;
+
+struct operation_context {
+	struct instance *instance;
+	const char *node;
+	struct session *session; /* NULL: none is open */
+	int64_t run;             /* of the connected server */
+	int64_t refused_run; /* in which the standby was proven to refuse; 0:
+				none */
+	int64_t named_run;   /* in which names was set; 0: none */
+	char names[DB_WORKER_NAMES_MAX];
+	char ha_host[DB_WORKER_HOST_MAX];
+	unsigned ha_port;
+	struct login_watch logins;
+	struct replay_watch readers;
+	int64_t watched_run; /* the run to which readers belongs */
+};
+
+typedef bool operation(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer);
+
+operation operation_find, operation_observe, operation_refuse, operation_follow,
+    operation_release, operation_name, operation_repair, operation_renew,
+    operation_raise_term, operation_read_only_begin, operation_read_only_end,
+    operation_readdress, operation_archive, operation_limit_wal,
+    operation_drop_slot, operation_read_only_drain,
+    operation_read_only_end_drain, operation_lift_cascade,
+    operation_region_admit, operation_region_post, operation_region_read;
+
+/* Opens a session if there is none, or if the last one is broken. On failure
+ * sets *ret_failure and the reason. */
+bool operation_connect(struct operation_context *context,
+    struct moment deadline, enum session_failure *ret_failure, struct why *why);
+
+/* Reads the state of the server, with the term also on a primary. */
+bool operation_state(struct operation_context *context, struct moment deadline,
+    struct server_state *ret_state, struct why *why);
+
+/* Returns the watch for the connected server. */
+struct replay_watch *operation_readers(struct operation_context *context);
+
+void operation_disconnect(struct operation_context *context);
+
+/* Returns true for all kinds of standbys. */
+bool operation_is_standby(enum role role);
+
+#endif

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * fencings.h - the list of proven fencings: when, which node, by which node and
+ * device.
+ *
+ * Keeps the newest FENCINGS_MAX. There is one list for all databases, because
+ * fencings concern nodes. Lists of several keepers are merged by time, target
+ * and fencing node. Pure.
+ */
+#ifndef KEEPER_SERVICES_STORE_FENCINGS_H
+#define KEEPER_SERVICES_STORE_FENCINGS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define FENCINGS_MAX        32
+#define FENCINGS_NAME_MAX   64
+#define FENCINGS_DEVICE_MAX 32
+#define FENCINGS_PROOF_MAX  160
+
+/* Device name for fencings that Pacemaker reports. */
+#define FENCINGS_PACEMAKER "Pacemaker's"
+
+/* The next packet kind after those of fence.h. */
+#define FENCINGS_KIND 36
+
+struct wire_in;
+struct wire_out;
+struct wire_packet;
+
+struct fencing {
+	int64_t when_s; /* since 1970 */
+	char target[FENCINGS_NAME_MAX];
+	char by[FENCINGS_NAME_MAX]; /* the node with the proof */
+	char device[FENCINGS_DEVICE_MAX];
+	char proof[FENCINGS_PROOF_MAX];
+};
+
+struct fencings {
+	unsigned n;
+	struct fencing entries[FENCINGS_MAX];
+};
+
+/* Returns false for a duplicate, or if the list is full and all its entries are
+ * newer. Otherwise it may replace the oldest entry. */
+bool fencings_add(struct fencings *fencings, const struct fencing *entry);
+
+/*
+ * True if the list already has a fencing that Pacemaker reports. Pacemaker
+ * reports it at its end, so a proof for the same node shortly before is the
+ * same fencing. Entries that came from Pacemaker must have the same time.
+ */
+bool fencings_know(
+    const struct fencings *fencings, const char *target, int64_t when_s);
+
+/*
+ * True if Pacemaker has fenced the node within the last within_ms. now_ms is
+ * the time since 1970. Times of entries are full seconds, so the result may
+ * include up to 1 s more. The caller passes the time since the node left the
+ * group; a node fenced shortly before that had not returned.
+ */
+bool fencings_lately(const struct fencings *fencings, const char *target,
+    int64_t within_ms, int64_t now_ms);
+
+void fencings_put(struct wire_out *out, const struct fencing *entry);
+void fencings_get(struct wire_in *in, struct fencing *ret_entry);
+
+/* Encodes one entry as a packet that belongs to no database. */
+size_t fencings_put_packet(
+    unsigned char *buf, size_t size, const struct fencing *entry);
+
+/* Returns false if the packet is of another kind or invalid. */
+bool fencings_get_packet(
+    const struct wire_packet *packet, struct fencing *ret_entry);
+
+#endif

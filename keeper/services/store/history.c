@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "keeper/services/store/history.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "gauss/sessions/replay_readers.h"
+#include "lib/text.h"
+
+/* The number of entries with a lower term. */
+static unsigned
+index_of(const struct history *history, uint64_t term)
+{
+	unsigned at = 0;
+
+	while (at < history->n && history->entries[at].term < term)
+		at++;
+	return at;
+}
+
+static void
+drop_oldest(struct history *history)
+{
+	history->n--;
+	memmove(history->entries, history->entries + 1,
+	    history->n * sizeof(history->entries[0]));
+}
+
+bool
+history_add(struct history *history, const struct promotion_entry *entry)
+{
+	unsigned at = index_of(history, entry->term);
+
+	if (at < history->n && history->entries[at].term == entry->term)
+		return false;
+	if (history->n == HISTORY_MAX) {
+		if (at == 0)
+			return false;
+		drop_oldest(history);
+		at--;
+	}
+	memmove(history->entries + at + 1, history->entries + at,
+	    (history->n - at) * sizeof(history->entries[0]));
+	history->entries[at] = *entry;
+	history->n++;
+	return true;
+}
+
+static bool
+names_loss(const struct promotion_entry *entry)
+{
+	return (entry->details.risks &
+		   (HISTORY_HAS_LOST | HISTORY_WITHIN_LAG)) != 0;
+}
+
+bool
+history_name_loss(
+    struct promotion_entry *entry, const char *node, struct lsn to)
+{
+	char cause[2 * HISTORY_CAUSE_MAX], position[LSN_TEXT_MAX];
+
+	if (names_loss(entry))
+		return false;
+	snprintf(cause, sizeof(cause), HISTORY_LOST " (%.24s had %s); %s", node,
+	    lsn_text(to, position), entry->cause);
+	snprintf(entry->cause, sizeof(entry->cause), "%.*s",
+	    HISTORY_CAUSE_MAX - 1, cause);
+	entry->details.risks |= HISTORY_HAS_LOST;
+	return true;
+}
+
+static bool
+append(struct promotion_entry *entry, const char *head, const char *text,
+    const char *tail)
+{
+	size_t at = strlen(entry->cause), space = sizeof(entry->cause) - at;
+
+	if ((size_t)snprintf(
+		entry->cause + at, space, "%s%s%s", head, text, tail) < space)
+		return true;
+	entry->cause[at] = '\0';
+	return false;
+}
+
+bool
+history_name_readers(struct promotion_entry *entry, const char *node,
+    const struct reader *reader, uint32_t n)
+{
+	char head[HISTORY_CAUSE_MAX], brief[32], full[HISTORY_CAUSE_MAX];
+	char more[16] = "";
+
+	snprintf(
+	    head, sizeof(head), "; %.*s ended ", (int)strcspn(node, "."), node);
+	if (strstr(entry->cause, head) != NULL)
+		return false;
+	if (n > 1)
+		snprintf(more, sizeof(more), " +%" PRIu32, n - 1);
+	snprintf(brief, sizeof(brief), "session %" PRIu64, reader->id);
+	snprintf(full, sizeof(full), "%s (%.16s, %.16s)", brief, reader->user,
+	    reader->application);
+	return append(entry, head, full, more) ||
+	       append(entry, head, brief, more) ||
+	       append(entry, head, "sessions", "");
+}
+
+static bool
+says_more(
+    const struct promotion_entry *entry, const struct promotion_entry *known)
+{
+	size_t n = strlen(known->cause);
+
+	return (names_loss(entry) && !names_loss(known)) ||
+	       (strncmp(entry->cause, known->cause, n) == 0 &&
+		   entry->cause[n] == ';');
+}
+
+bool
+history_amend(struct history *history, const struct promotion_entry *entry)
+{
+	unsigned at = index_of(history, entry->term);
+	struct promotion_entry *known = &history->entries[at];
+	bool is_longer;
+
+	if (at == history->n || known->term != entry->term ||
+	    known->when_s != entry->when_s)
+		return false;
+	is_longer = entry->duration_ms > known->duration_ms;
+	if (is_longer)
+		known->duration_ms = entry->duration_ms;
+	if (!says_more(entry, known))
+		return is_longer;
+	memcpy(known->cause, entry->cause, sizeof(known->cause));
+	known->details.risks |= entry->details.risks;
+	if (known->details.loss.unreported_ms == 0)
+		known->details.loss = entry->details.loss;
+	return true;
+}
+
+bool
+history_export_to(struct history *history, const char *conninfo)
+{
+	if (strcmp(history->exported_to, conninfo) == 0)
+		return false;
+	TEXT_COPY(history->exported_to, conninfo);
+	for (unsigned i = 0; i < history->n; i++)
+		history->entries[i].is_exported = false;
+	return true;
+}
+
+bool
+history_mark(struct history *history, uint64_t term, int64_t when_s)
+{
+	unsigned at = index_of(history, term);
+	struct promotion_entry *entry = &history->entries[at];
+
+	if (at == history->n || entry->term != term ||
+	    entry->when_s != when_s || entry->is_exported)
+		return false;
+	entry->is_exported = true;
+	return true;
+}
+
+unsigned
+history_count_unexported(const struct history *history)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < history->n; i++)
+		n += !history->entries[i].is_exported;
+	return n;
+}
+
+bool
+history_may_have_lost(const struct promotion_entry *entry)
+{
+	return entry->details.risks != 0;
+}

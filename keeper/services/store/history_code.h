@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * history_code.h - encodes a history entry for other nodes and for the disk.
+ *
+ * Releases before 0.8.0 have only the cause, and say there that commits may
+ * have been lost. Their wording is converted into entry.details here, and
+ * nowhere else. The details are encoded only if the cause does not imply them,
+ * so most histories keep the format that release 0.1.0 can read.
+ */
+#ifndef KEEPER_SERVICES_STORE_HISTORY_CODE_H
+#define KEEPER_SERVICES_STORE_HISTORY_CODE_H
+
+#include <stdbool.h>
+
+#include "keeper/services/store/history.h"
+
+struct wire_in;
+struct wire_out;
+
+/* The part that all releases know. history_code_get() derives the details from
+ * the cause. */
+void history_code_put(
+    struct wire_out *out, const struct promotion_entry *entry);
+void history_code_get(struct wire_in *in, struct promotion_entry *ret_entry);
+
+/* Returns the details that this cause implies. */
+struct promotion_details history_code_imply(const char *cause);
+bool history_code_needs_details(const struct promotion_entry *entry);
+
+/* A block. If it is missing, the entry is left as it is. */
+void history_code_put_details(
+    struct wire_out *out, const struct promotion_entry *entry);
+void history_code_get_details(
+    struct wire_in *in, struct promotion_entry *entry);
+
+#endif
