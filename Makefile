@@ -40,8 +40,8 @@ SANITIZE := $(if $(SAN),-fsanitize=address$(comma)undefined -fno-sanitize-recove
 # install pkg-config first.
 LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0 json-c))$(LIBRARIES)
 DEFINES  := -D_GNU_SOURCE -DGAUSSHA_VERSION='"$(VERSION)"' \
-            -DDB_WORKER_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-hand"' \
-            -DEXPORT_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-courier"' \
+            -DDB_WORKER_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-sql"' \
+            -DEXPORT_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-export"' \
             -DLOCALE_DIRECTORY='"$(LOCALEDIR)"' \
             -DVIP_PROGRAM='"$(OCFDIR)/gaussha/vip"'
 # With a section for each function, a program contains only what it calls.
@@ -59,7 +59,7 @@ ALL_LDFLAGS = -pthread $(LDFLAGS) $(if $(SAN),$(SANITIZE),-pie -Wl$(comma)-z$(co
 #   a command    in BINDIR; doc/man/NAME.1, packaging/completion/NAME
 AGENTS   := opengauss vip
 DAEMONS  := gausshad gaussha-quorumd
-HELPERS  := gausshad-hand gausshad-courier
+HELPERS  := gausshad-sql gausshad-export
 FENCES   := fence_gaussha
 COMMANDS := gaussha
 # Scripts for other programs to run, in LIBEXECDIR.
@@ -134,9 +134,9 @@ $(BUILD)/gaussha-quorumd: $(BUILD)/qdevice/main.o $(SHARED)
 # The keeper leaves SQL to these two, so that libpq stays out of it.  They load
 # libpq at its first call; naming it here makes the packages depend on it.
 HELPER_LIBS := -ldl -Wl,--no-as-needed -lpq -lqb
-$(BUILD)/gausshad-hand: $(BUILD)/keeper/services/sql/main.o $(SHARED)
+$(BUILD)/gausshad-sql: $(BUILD)/keeper/services/sql/main.o $(SHARED)
 	$(LINK) $(HELPER_LIBS)
-$(BUILD)/gausshad-courier: $(BUILD)/keeper/features/history/main.o $(SHARED)
+$(BUILD)/gausshad-export: $(BUILD)/keeper/features/history/main.o $(SHARED)
 	$(LINK) $(HELPER_LIBS)
 
 $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha) $(SHARED)
@@ -184,6 +184,9 @@ install: all
 	$(call put,755,$(AGENTS:%=$(BUILD)/%),$(OCFDIR)/gaussha)
 	$(call put,755,$(addprefix $(BUILD)/,$(DAEMONS) $(FENCES)),$(SBINDIR))
 	$(call put,755,$(HELPERS:%=$(BUILD)/%) $(SCRIPTS),$(LIBEXECDIR)/gaussha)
+	@# A keeper of 0.7.0 or earlier that runs during an upgrade starts them by these names.
+	$(Q)install -p -m 755 $(BUILD)/gausshad-sql $(DESTDIR)$(LIBEXECDIR)/gaussha/gausshad-hand
+	$(Q)install -p -m 755 $(BUILD)/gausshad-export $(DESTDIR)$(LIBEXECDIR)/gaussha/gausshad-courier
 	$(call put,755,$(COMMANDS:%=$(BUILD)/%),$(BINDIR))
 	$(call put,644,$(CATALOG),$(LOCALEDIR)/zh_CN/LC_MESSAGES)
 	$(call put,644,$(COMMANDS:%=packaging/completion/%),$(COMPDIR))

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * db_worker_driver - a keeper's hand, moved by a test in another language.
- * usage: db_worker_driver DATADIR GAUSSHOME NODE
- * Reads "VERB MILLISECONDS [ARGUMENT...]" lines; the answer to each is a
- * number of key=value lines, ended by an empty one.  "pid" tells the child's.
+ * db_worker_driver - a keeper's SQL worker, driven by a test in another
+ * language. usage: db_worker_driver DATADIR GAUSSHOME NODE Reads "VERB
+ * MILLISECONDS [ARGUMENT...]" lines; the answer to each is a number of
+ * key=value lines, ended by an empty one.  "pid" tells the child's.
  */
 #include <inttypes.h>
 #include <poll.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * export_driver - the export worker, sent by a test in another language.
- * usage: export_driver COURIER OWNER CONNINFO CLUSTER DATABASE NODE
+ * usage: export_driver EXPORTER OWNER CONNINFO CLUSTER DATABASE NODE
  * Reads events as "TERM WHEN FROM TO CAUSE..." or "fencing WHEN TARGET BY
  * DEVICE PROOF..." lines, "-" for an empty word; prints what the export worker
  * says, a line each.
@@ -83,18 +83,18 @@ take_owner(const char *name)
 	return true;
 }
 
-static void __attribute__((noreturn)) become(const char *courier, int fd)
+static void __attribute__((noreturn)) become(const char *exporter, int fd)
 {
-	char *const argv[] = { "gausshad-courier", NULL };
+	char *const argv[] = { "gausshad-export", NULL };
 	char *const env[] = { "LC_ALL=C", NULL };
 
 	if (dup2(fd, WORKER_EXEC_FD) >= 0)
-		execve(courier, argv, env);
+		execve(exporter, argv, env);
 	_exit(1);
 }
 
 static bool
-send_it(const char *courier, const int ends[2])
+send_it(const char *exporter, const int ends[2])
 {
 	pid_t pid;
 
@@ -104,7 +104,7 @@ send_it(const char *courier, const int ends[2])
 		return false;
 	pid = fork();
 	if (pid == 0)
-		become(courier, ends[1]);
+		become(exporter, ends[1]);
 	close(ends[1]);
 	return pid > 0;
 }

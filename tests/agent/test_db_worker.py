@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The keeper's hand on living servers: a primary and its standbys, all doubles.
+"""The keeper's SQL worker on living servers: a primary and its standbys, all doubles.
 
-Needs root, so that the hand is seen to become the owner for good.
+Needs root, so that the worker is seen to become the owner for good.
 """
 import contextlib
 import os
@@ -32,8 +32,8 @@ def position(text):
     return int(high, 16) << 32 | int(low, 16)
 
 
-class Hand:
-    """A keeper that does nothing but move its hand."""
+class Worker:
+    """A keeper that does nothing but send requests to its worker."""
 
     def __init__(self, node, name=None):
         self.process = subprocess.Popen(
@@ -113,10 +113,10 @@ class Case(unittest.TestCase):
             if node is not self.primary:
                 node.await_streaming()
 
-    def hand(self, node, name=None):
-        hand = Hand(node, name)
-        self.addCleanup(hand.close)
-        return hand
+    def worker(self, node, name=None):
+        worker = Worker(node, name)
+        self.addCleanup(worker.close)
+        return worker
 
     def statement(self, node, sql):
         statement = Statement(node, sql)
@@ -153,40 +153,40 @@ class Case(unittest.TestCase):
 class Observation(Case):
     def test_a_primary_its_standbys_and_its_settings_are_seen(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.primary)
-        seen = hand.see()
+        worker = self.worker(self.primary)
+        seen = worker.see()
         self.assertEqual("Primary", seen["role"])
         self.assertNotEqual("0", seen["run"])
         self.assertEqual(("", ""), (seen["names"], seen["gaps"]))
         self.assertEqual(f"127.0.0.1:{self.primary.port + 1}", seen["ha"])
         wait_for("n2 has flushed all", lambda: position(
-            hand.see().get("sender_n2", "0/0")) >= position(seen["lsn"]))
+            worker.see().get("sender_n2", "0/0")) >= position(seen["lsn"]))
 
     def test_a_server_that_is_down_is_seen_to_be_down(self):
-        seen = self.hand(self.standby).see()
+        seen = self.worker(self.standby).see()
         self.assertEqual(("0", REFUSED), (seen["run"], seen["failure"]))
 
     @pytest.mark.speed
     def test_a_server_that_hangs_is_seen_to_hang_by_the_deadline(self):
         self.start(self.primary)
-        hand = self.hand(self.primary)
-        hand.see()
+        worker = self.worker(self.primary)
+        worker.see()
         for pid in self.primary.processes():
             with contextlib.suppress(ProcessLookupError):   # a session that ended
                 self.freeze(pid)
         begun = time.monotonic()
-        seen = hand.see(ms=400)
+        seen = worker.see(ms=400)
         self.assertEqual(("0", NO_ANSWER), (seen["run"], seen["failure"]))
         speed.limit(time.monotonic() - begun, 2.0, "the observation")
 
     def test_another_run_of_the_server_is_another_number(self):
         self.start(self.primary)
-        hand = self.hand(self.primary)
-        before = hand.see()["run"]
-        self.assertEqual(before, hand.see()["run"])
+        worker = self.worker(self.primary)
+        before = worker.see()["run"]
+        self.assertEqual(before, worker.see()["run"])
         self.primary.gs_ctl("stop", "-m", "fast")
         self.start(self.primary)
-        self.assertNotIn(hand.see()["run"], ("0", before))
+        self.assertNotIn(worker.see()["run"], ("0", before))
 
     def test_no_operator_of_others_runs_for_the_owner(self):
         self.start(self.primary)
@@ -196,88 +196,88 @@ class Observation(Case):
                 "create operator public.* (leftarg = numeric, rightarg = int, function = public.spy)"):
             self.assertEqual("", self.primary.sql(statement))
         self.assertIn("division by zero", self.primary.sql("select 1.0 * 1"))
-        self.assertEqual("Primary", self.hand(self.primary).see()["role"])
+        self.assertEqual("Primary", self.worker(self.primary).see()["role"])
 
     def test_gaps_by_which_it_acknowledges_alone_are_seen_and_closed(self):
         self.start(self.primary)
-        hand = self.hand(self.primary)
+        worker = self.worker(self.primary)
         for name, value in (("most_available_sync", "on"), ("synchronous_commit", "local"),
                             ("enable_stream_replication", "off")):
             self.primary.own("gs_guc", "reload", "-c", f"{name} = '{value}'")
-        wait_for("all three gaps", lambda: hand.see()["gaps"].count(" is ") == 3)
-        hand.do("repair")
-        wait_for("no gap", lambda: hand.see()["gaps"] == "")
+        wait_for("all three gaps", lambda: worker.see()["gaps"].count(" is ") == 3)
+        worker.do("repair")
+        wait_for("no gap", lambda: worker.see()["gaps"] == "")
 
     def test_a_level_that_the_owners_sessions_alone_have_is_no_gap(self):
         self.start(self.primary)
         self.primary.sql(f"alter role {OWNER.pw_name} set synchronous_commit = off")
-        hand = self.hand(self.primary)
-        self.assertEqual("", hand.see()["gaps"])
+        worker = self.worker(self.primary)
+        self.assertEqual("", worker.see()["gaps"])
         self.primary.own("gs_guc", "reload", "-c", "synchronous_commit = off")
-        wait_for("the gap", lambda: "synchronous_commit" in hand.see()["gaps"])
+        wait_for("the gap", lambda: "synchronous_commit" in worker.see()["gaps"])
 
 
 class Upstream(Case):
     def test_a_refusal_ends_acknowledgements_and_outlives_a_restart(self):
         self.start(self.primary, self.standby)
-        self.hand(self.primary).do("name", rest="ANY 1 (n2)")
+        self.worker(self.primary).do("name", rest="ANY 1 (n2)")
         self.assertTrue(self.commit().returns(30))
-        hand = self.hand(self.standby)
-        refused = hand.do("refuse")
+        worker = self.worker(self.standby)
+        refused = worker.do("refuse")
         self.assertEqual(("1", "0", NOBODY),
                          (refused["refusing"], refused["receiving"], refused["following"]))
         waiter = self.statement(self.primary, "insert into t values (2)")
         self.assertFalse(waiter.returns(1.0))
-        self.assertEqual(refused["lsn"], hand.see()["lsn"])
+        self.assertEqual(refused["lsn"], worker.see()["lsn"])
         self.standby.gs_ctl("stop", "-m", "fast")
         self.assertEqual(0, self.standby.gs_ctl("start", "-M", "standby").returncode)
         self.standby.await_up()
         self.assertFalse(waiter.returns(1.5))
-        self.assertEqual("0", hand.see()["refusing"], "not proven in this run")
-        again = hand.do("refuse")
+        self.assertEqual("0", worker.see()["refusing"], "not proven in this run")
+        again = worker.do("refuse")
         self.assertEqual((refused["lsn"], "1"), (again["lsn"], again["refusing"]))
-        hand.do("release")
+        worker.do("release")
         self.assertTrue(waiter.returns(30))
-        self.assertEqual("0", hand.see()["refusing"])
+        self.assertEqual("0", worker.see()["refusing"])
 
     @pytest.mark.speed
     def test_a_standby_without_a_primary_refuses_at_once(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.standby)
-        hand.see()
+        worker = self.worker(self.standby)
+        worker.see()
         self.primary.gs_ctl("stop", "-m", "immediate")
         begun = time.monotonic()
-        self.assertEqual("1", hand.do("refuse", 5000)["refusing"])
+        self.assertEqual("1", worker.do("refuse", 5000)["refusing"])
         speed.limit(time.monotonic() - begun, 2.5, "the refusal")
 
     def test_a_paused_replay_is_resumed_where_the_proof_needs_it(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.standby)
+        worker = self.worker(self.standby)
         self.standby.sql("select pg_xlog_replay_pause()")
         self.assertTrue(self.commit().returns(30))
-        found = hand.ask("refuse", 600)
+        found = worker.ask("refuse", 600)
         self.assertEqual(("failed", "0"), (found["outcome"], found["resumed"]))
         self.assertIn("its replay is paused", found["why"])
         paused = "select pg_is_xlog_replay_paused()::int"
         self.assertEqual("1", self.standby.sql(paused))
-        found = hand.do("prove-refusal", 5000)
+        found = worker.do("prove-refusal", 5000)
         self.assertEqual(("1", "1"), (found["refusing"], found["resumed"]))
         self.assertEqual("0", self.standby.sql(paused))
 
     def test_what_follows_one_server_streams_from_it_alone(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.standby)
-        hand.do("refuse")
-        hand.do("follow", rest="127.0.0.1 9")
+        worker = self.worker(self.standby)
+        worker.do("refuse")
+        worker.do("follow", rest="127.0.0.1 9")
         time.sleep(1.5)
-        seen = hand.see()
+        seen = worker.see()
         self.assertEqual((ONE, "0"), (seen["following"], seen["receiving"]))
-        hand.do("follow", rest=f"127.0.0.1 {self.primary.port + 1}")
-        wait_for("n2 streams", lambda: hand.see()["receiving"] == "1")
+        worker.do("follow", rest=f"127.0.0.1 {self.primary.port + 1}")
+        wait_for("n2 streams", lambda: worker.see()["receiving"] == "1")
 
     def test_a_primary_cannot_refuse(self):
         self.start(self.primary)
-        found = self.hand(self.primary).ask("refuse")
+        found = self.worker(self.primary).ask("refuse")
         self.assertEqual("failed", found["outcome"])
         self.assertIn("Primary", found["why"])
 
@@ -286,26 +286,26 @@ class Names(Case):
     @pytest.mark.speed
     def test_nothing_is_acknowledged_under_the_closed_names(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.primary)
+        worker = self.worker(self.primary)
         self.assertTrue(self.commit().returns(30))
-        hand.do("name", rest=CLOSED)
+        worker.do("name", rest=CLOSED)
         waiter = self.statement(self.primary, "insert into t values (2)")
         self.assertFalse(waiter.returns(1.0))
         begun = time.monotonic()
-        hand.do("name", rest="ANY 1 (n2)")
+        worker.do("name", rest="ANY 1 (n2)")
         self.assertTrue(waiter.returns(30))
         speed.limit(time.monotonic() - begun, 3.0, "the commit's wait")
 
     def test_a_server_that_let_the_reload_pass_is_told_again(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.primary)
+        worker = self.worker(self.primary)
         self.assertTrue(self.commit().returns(30))
-        hand.do("name", rest=CLOSED)
+        worker.do("name", rest=CLOSED)
         waiter = self.statement(self.primary, "insert into t values (2)")
         missed = f"{self.primary.datadir}/.double/sends_settings"
         with open(missed, "w", encoding="ascii"):
             pass
-        hand.do("name", 2000, "ANY 1 (n2)")
+        worker.do("name", 2000, "ANY 1 (n2)")
         self.assertFalse(os.path.exists(missed))
         self.assertTrue(waiter.returns(30))
 
@@ -314,26 +314,26 @@ class Names(Case):
         os.rename(conf, real)
         os.symlink(real, conf)
         self.start(self.primary)
-        hand = self.hand(self.primary)
-        hand.do("name", rest="ANY 1 (n2)")
-        self.assertEqual("ANY 1 (n2)", hand.see()["names"])
+        worker = self.worker(self.primary)
+        worker.do("name", rest="ANY 1 (n2)")
+        self.assertEqual("ANY 1 (n2)", worker.see()["names"])
         self.assertTrue(os.path.islink(conf))
 
     @staticmethod
-    def probed(hand):
+    def probed(worker):
         """What is found once the probe was seen to wait; else None."""
-        found = hand.do("from-nothing", 5000, "ANY 1 (n2)")
+        found = worker.do("from-nothing", 5000, "ANY 1 (n2)")
         return found if found["waited"] == "1" else None
 
     def test_from_nothing_the_probe_waits_and_is_gone_afterwards(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.primary)
+        worker = self.worker(self.primary)
         # A thread of its own sets the flag, and may be late.
-        found = wait_for("the probe waits", lambda: self.probed(hand))
-        self.assertEqual("ANY 1 (n2)", hand.see()["names"])
+        found = wait_for("the probe waits", lambda: self.probed(worker))
+        self.assertEqual("ANY 1 (n2)", worker.see()["names"])
         self.assertTrue(self.commit().returns(30))
         wait_for("n2 has flushed the mark", lambda: position(
-            hand.see()["sender_n2"]) >= position(found["mark"]))
+            worker.see()["sender_n2"]) >= position(found["mark"]))
         self.assertEqual("0", self.primary.sql(
             "select count(*) from pg_thread_wait_status where wait_status = 'wait wal sync'"))
         self.assertEqual("1", self.primary.sql(
@@ -342,72 +342,72 @@ class Names(Case):
     def test_a_flag_that_nobody_has_set_is_seen_by_the_probe(self):
         # Names show, a fresh session knows them, and still nobody would wait.
         self.start(self.primary, self.standby)
-        hand = self.hand(self.primary)
+        worker = self.worker(self.primary)
         self.freeze(self.process_of(self.primary, "checkpointer"))
-        found = hand.do("from-nothing", 5000, "ANY 1 (n2)")
+        found = worker.do("from-nothing", 5000, "ANY 1 (n2)")
         self.assertEqual("0", found["waited"])
-        self.assertEqual("ANY 1 (n2)", hand.see()["names"])
+        self.assertEqual("ANY 1 (n2)", worker.see()["names"])
         os.kill(self.frozen[0], signal.SIGCONT)
-        wait_for("the probe waits", lambda: self.probed(hand))
+        wait_for("the probe waits", lambda: self.probed(worker))
 
     def test_a_statement_that_began_before_is_old_until_it_ends(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.primary)
+        worker = self.worker(self.primary)
         old = self.statement(self.primary, "select 1 from pg_sleep(600)")
         wait_for("it runs", lambda: self.primary.sql(
             "select count(*) from pg_stat_activity where query like '%pg_sleep(600)'"
             " and pid <> pg_backend_pid()") == "1")
         session = self.primary.sql(
             "select pid from pg_stat_activity where query = 'select 1 from pg_sleep(600)'")
-        since = hand.do("prove", rest="ANY 1 (n3)")["since"]
-        seen = hand.see(since=since)
+        since = worker.do("prove", rest="ANY 1 (n3)")["since"]
+        seen = worker.see(since=since)
         self.assertEqual("1", seen["old"])
         self.assertEqual(session, seen["session"])
         self.primary.sql(f"select pg_cancel_backend({session})")
         old.process.wait(30)
-        self.assertEqual("0", hand.see(since=since)["old"])
+        self.assertEqual("0", worker.see(since=since)["old"])
 
     def test_an_old_statement_does_not_count_before_it_is_asked_for(self):
         self.start(self.primary)
-        self.assertEqual("1", self.hand(self.primary).see()["old"])
+        self.assertEqual("1", self.worker(self.primary).see()["old"])
 
     def test_a_walsender_that_does_not_move_has_not_flushed_the_mark(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.primary)
+        worker = self.worker(self.primary)
         self.freeze(self.process_of(self.primary, "walsender"))
-        mark = position(hand.do("prove", rest="ANY 1 (n2)")["mark"])
+        mark = position(worker.do("prove", rest="ANY 1 (n2)")["mark"])
         time.sleep(0.5)
-        self.assertLess(position(hand.see()["sender_n2"]), mark)
+        self.assertLess(position(worker.see()["sender_n2"]), mark)
         os.kill(self.frozen[0], signal.SIGCONT)
-        wait_for("the mark is flushed", lambda: position(hand.see()["sender_n2"]) >= mark)
+        wait_for("the mark is flushed", lambda: position(worker.see()["sender_n2"]) >= mark)
 
     def test_a_standby_takes_names_without_proof(self):
         self.start(self.primary, self.standby)
-        hand = self.hand(self.standby)
-        found = hand.do("prove", rest=CLOSED)
+        worker = self.worker(self.standby)
+        found = worker.do("prove", rest=CLOSED)
         self.assertEqual("0/0", found["mark"])
-        self.assertEqual(CLOSED, hand.see()["names"])
+        self.assertEqual(CLOSED, worker.see()["names"])
 
     def test_names_that_the_server_does_not_take_are_a_failure(self):
         self.start(self.primary)
-        found = self.hand(self.primary).ask("name", rest="ANY (")
+        found = self.worker(self.primary).ask("name", rest="ANY (")
         self.assertEqual("failed", found["outcome"])
 
     def test_a_running_primary_takes_a_higher_term(self):
         self.start(self.primary, self.standby)
         self.primary.gs_ctl("stop", "-m", "fast")
         self.assertEqual(0, self.standby.gs_ctl("failover", "-T", "5").returncode)
-        hand = self.hand(self.standby)
-        wait_for("n2 is primary", lambda: hand.see()["role"] == "Primary")
-        hand.do("raise-term", rest="9")
-        self.assertEqual("9", hand.see()["term"])
-        self.assertEqual("failed", hand.ask("raise-term", rest=str(1 << 32))["outcome"])
+        worker = self.worker(self.standby)
+        wait_for("n2 is primary", lambda: worker.see()["role"] == "Primary")
+        worker.do("raise-term", rest="9")
+        self.assertEqual("9", worker.see()["term"])
+        self.assertEqual("failed", worker.ask("raise-term", rest=str(1 << 32))["outcome"])
 
 
 class Incarnation(Case):
     def test_an_incarnation_is_lost_with_a_copy_from_another_node(self):
         self.start(self.primary, self.standby)
-        mine, other = self.hand(self.primary), self.hand(self.standby)
+        mine, other = self.worker(self.primary), self.worker(self.standby)
         self.assertEqual(UNKNOWN, mine.see()["incarnation"])
         named = mine.do("renew")["incarnation"]
         self.assertEqual(named, mine.see()["incarnation"])
@@ -427,9 +427,9 @@ class Incarnation(Case):
 class Child(Case):
     def test_the_child_is_the_owner_for_good_and_has_no_descriptor_of_the_keeper(self):
         self.start(self.primary)
-        hand = self.hand(self.primary)
-        hand.see()
-        pid = hand.pid()
+        worker = self.worker(self.primary)
+        worker.see()
+        pid = worker.pid()
         with open(f"/proc/{pid}/status", encoding="ascii") as file:
             status = dict(line.partition(":\t")[::2] for line in file.read().splitlines())
         self.assertEqual([str(OWNER.pw_uid)] * 4, status["Uid"].split())
@@ -438,40 +438,40 @@ class Child(Case):
         self.assertLessEqual(len(os.listdir(f"/proc/{pid}/fd")), 5)
 
     def test_the_child_ends_with_its_keeper(self):
-        hand = self.hand(self.primary)
-        hand.see()
-        pid = hand.pid()
-        hand.process.kill()
+        worker = self.worker(self.primary)
+        worker.see()
+        pid = worker.pid()
+        worker.process.kill()
         wait_for("its end", lambda: not os.path.exists(f"/proc/{pid}") or
                  open(f"/proc/{pid}/stat", encoding="ascii").read().split(")")[1][1] == "Z", 5)
 
     @pytest.mark.speed
     def test_a_child_that_hangs_is_replaced_at_the_deadline(self):
         self.start(self.primary)
-        hand = self.hand(self.primary)
-        hand.see()
-        first = hand.pid()
+        worker = self.worker(self.primary)
+        worker.see()
+        first = worker.pid()
         self.freeze(first)
         begun = time.monotonic()
-        hand.begin("observe", 300)
-        hand.begin("observe", NEVER_MS)
-        self.assertEqual("unanswered", hand.end()["outcome"])
-        self.assertEqual("unanswered", hand.end()["outcome"])
+        worker.begin("observe", 300)
+        worker.begin("observe", NEVER_MS)
+        self.assertEqual("unanswered", worker.end()["outcome"])
+        self.assertEqual("unanswered", worker.end()["outcome"])
         speed.limit(time.monotonic() - begun, 4, "both answers")
-        wait_for("another child", lambda: hand.pid() not in (0, first), 10)
-        self.assertEqual("Primary", hand.see()["role"])
+        wait_for("another child", lambda: worker.pid() not in (0, first), 10)
+        self.assertEqual("Primary", worker.see()["role"])
 
     @pytest.mark.speed
     def test_a_child_that_dies_is_replaced_and_what_it_owed_is_answered(self):
         self.start(self.primary)
-        hand = self.hand(self.primary)
-        hand.see()
-        self.freeze(hand.pid())
-        hand.begin("observe", NEVER_MS)
-        hand.pid()  # answered in order: the request is on its way
+        worker = self.worker(self.primary)
+        worker.see()
+        self.freeze(worker.pid())
+        worker.begin("observe", NEVER_MS)
+        worker.pid()  # answered in order: the request is on its way
         begun = time.monotonic()
         os.kill(self.frozen[0], signal.SIGKILL)
-        self.assertEqual("unanswered", hand.end()["outcome"])
+        self.assertEqual("unanswered", worker.end()["outcome"])
         speed.limit(time.monotonic() - begun, 2.5, "the answer")
-        wait_for("another child", lambda: hand.pid() not in (0, self.frozen[0]), 10)
-        self.assertEqual("Primary", hand.see()["role"])
+        wait_for("another child", lambda: worker.pid() not in (0, self.frozen[0]), 10)
+        self.assertEqual("Primary", worker.see()["role"])

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The keeper's courier and a real PostgreSQL, with the table that
+"""The keeper's exporter and a real PostgreSQL, with the table that
 doc/metadatabase.md has.
 
-Needs root, so that the courier is seen to become the owner for good.
+Needs root, so that the exporter is seen to become the owner for good.
 """
 import concurrent.futures
 import os
@@ -26,7 +26,7 @@ BUILD = os.path.join(CHECKOUT, os.environ.get("BUILD", "build"))
 SECRET = "not to be seen"
 
 
-class Courier(unittest.TestCase):
+class Exporter(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.enterClassContext(own_host())
@@ -37,7 +37,7 @@ class Courier(unittest.TestCase):
         subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-g", f"-I{CHECKOUT}",
                         f"{CHECKOUT}/tests/agent/export_driver.c", "-o", cls.driver], check=True)
         # Where the owner may enter.
-        cls.courier = shutil.copy(f"{BUILD}/gausshad-courier", cls.directory)
+        cls.exporter = shutil.copy(f"{BUILD}/gausshad-export", cls.directory)
         cls.passfile = f"{cls.directory}/meta.pass"
         with open(cls.passfile, "w", encoding="utf-8") as file:
             file.write(f"*:*:*:gaussha:{SECRET}\n")
@@ -50,11 +50,11 @@ class Courier(unittest.TestCase):
                           f"{documented_table()}")
 
     def send(self, *events, more="", node="n1", cluster="c", database="db"):
-        """What the courier said, as lines."""
+        """What the exporter said, as lines."""
         conninfo = (f"host=127.0.0.1 port={self.postgres.port} dbname=postgres user=gaussha "
                     f"passfile={self.passfile} {more}")
         done = subprocess.run(
-            [self.driver, self.courier, "postgres", conninfo, cluster, database, node],
+            [self.driver, self.exporter, "postgres", conninfo, cluster, database, node],
             input="".join(f"{event}\n" for event in events), text=True, timeout=60, check=True,
             stdout=subprocess.PIPE)
         return done.stdout.splitlines()

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * db_worker_here.h - a database worker that is this program, not gausshad-hand:
+ * db_worker_here.h - a database worker that is this program, not gausshad-sql:
  * what is tested is what was built here, with its sanitizers.
  */
 #ifndef TESTS_DB_WORKER_HERE_H

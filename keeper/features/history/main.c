@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* gausshad-courier - writes the history that it receives from the keeper
+/* gausshad-export - writes the history that it receives from the keeper
  * (keeper/features/history/export_request.h) to the metadatabase, and ends. Not
  * for use by hand. */
 #include <errno.h>
@@ -72,7 +72,7 @@ main(int argc, char **argv)
 			: -1;
 	while (n < 0 && argc == 1 && errno == EINTR);
 	if (n != (ssize_t)sizeof(request)) {
-		fprintf(stderr, "gausshad-courier: gausshad starts this\n");
+		fprintf(stderr, "gausshad-export: gausshad starts this\n");
 		return EXIT_FAILURE;
 	}
 	end_texts(&request);

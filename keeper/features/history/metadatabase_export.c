@@ -128,7 +128,7 @@ metadatabase_export_warn_of_dropped(struct database *database)
 static void
 become_exporter(int socket_fd)
 {
-	worker_exec_become(EXPORT_PROGRAM, "gausshad-export", socket_fd);
+	worker_exec_become(EXPORT_PROGRAM, "gausshad-courier", socket_fd);
 }
 
 static void

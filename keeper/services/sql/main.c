@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* gausshad-hand - talks to one database for the keeper that started it
+/* gausshad-sql - talks to one database for the keeper that started it
  * (keeper/services/sql/db_worker.h). Not for use by hand. */
 #include <errno.h>
 #include <stdio.h>
@@ -22,7 +22,7 @@ main(int argc, char **argv)
 			: -1;
 	while (n < 0 && argc == 1 && errno == EINTR);
 	if (n < (ssize_t)DB_WORKER_EXEC_LEAST) {
-		fprintf(stderr, "gausshad-hand: gausshad starts this\n");
+		fprintf(stderr, "gausshad-sql: gausshad starts this\n");
 		return EXIT_FAILURE;
 	}
 	startup.node[sizeof(startup.node) - 1] = '\0';

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/services/sql/worker_exec.h"
 
+#include <limits.h>
 #include <signal.h>
+#include <stdio.h>
+#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -44,16 +47,21 @@ worker_exec_is_reaped(struct worker_exec *worker)
 }
 
 void
-worker_exec_become(const char *program, const char *name, int socket_fd)
+worker_exec_become(const char *program, const char *former_name, int socket_fd)
 {
+	const char *name = strrchr(program, '/') + 1;
 	char *const argv[] = { (char *)name, NULL };
 	char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C",
 		NULL };
+	char former[PATH_MAX];
 
+	snprintf(former, sizeof(former), "%.*s%s", (int)(name - program),
+	    program, former_name);
 	if (dup2(socket_fd, WORKER_EXEC_FD) >= 0) {
 		process_close_from(WORKER_EXEC_FD + 1);
 		process_reset_signals();
 		execve(program, argv, env);
+		execve(former, argv, env);
 	}
 	/* The program could not be executed. The keeper notices the closed
 	 * socket and retries. */

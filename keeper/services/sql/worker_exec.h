@@ -40,8 +40,10 @@ void worker_exec_kill(struct worker_exec *worker);
 bool worker_exec_is_reaped(struct worker_exec *worker);
 
 /* Runs the program in the child, with a fixed environment: a connection string
- * must not depend on the keeper's. */
-void worker_exec_become(const char *program, const char *name, int socket_fd)
-    __attribute__((noreturn));
+ * must not depend on the keeper's. program is an absolute path. If it is
+ * missing, because the package was downgraded to 0.7.0, the file former_name
+ * beside it runs. */
+void worker_exec_become(const char *program, const char *former_name,
+    int socket_fd) __attribute__((noreturn));
 
 #endif
