@@ -6,6 +6,9 @@
  * A client that waits for a reply sends nothing, so it would never notice that
  * its server is gone. The new holder provokes a packet from it. The reset is
  * left to the kernel, which sends none for a connection that it has accepted.
+ *
+ * If a client's hardware address is unknown, the kernel's request for it also
+ * shows the client where the address is now.
  */
 #ifndef AGENTS_VIP_OLD_CONNECTIONS_H
 #define AGENTS_VIP_OLD_CONNECTIONS_H

@@ -173,8 +173,9 @@ ran_alone(const struct promotion_facts *facts, const struct candidate *asking)
 	       !record_is_primary(facts->record, &asking->data);
 }
 
-/* Its synchronous standbys could not be set. The promotion would fail, and
- * leave a server that does not start again. */
+/* After an unknown setting or a syntax error in postgresql.conf, the server
+ * ignores every reload, so its synchronous standbys could not be set. The
+ * promotion would fail, and leave a server that does not start again. */
 static bool
 no_reload(const struct promotion_facts *facts, const struct candidate *asking)
 {

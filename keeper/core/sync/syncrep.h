@@ -41,6 +41,9 @@ struct why;
  * is also true during the rebuild. No other node can be promoted meanwhile.
  * synchronous_standby_names does not change, so no commit is acknowledged
  * without a standby.
+ *
+ * The price is that the primary's disk has the only copy during the rebuild.
+ * With rebuild=keep or rebuild=never the primary waits instead.
  */
 
 struct rebuild_deadlock_facts {

@@ -7,6 +7,9 @@
  * may arrive after those of the winner. It has expected="down" for the nodes
  * that the loser has never seen. Pacemaker then runs no action on these nodes,
  * and fails nothing over from them, until the membership changes again.
+ *
+ * The loser is typically a node that booted while it was cut off, and so became
+ * its own DC.
  */
 #ifndef KEEPER_FEATURES_CIB_PENDING_NODE_H
 #define KEEPER_FEATURES_CIB_PENDING_NODE_H

@@ -77,6 +77,10 @@ void decide_commit_pace(struct commit_pace *pace,
  * Only if that helps: too few healthy standbys get its WAL, one of them may be
  * promoted, and enough others reach that one's replication port. The verdict
  * is a trouble for decide_stop(), which has the last word.
+ *
+ * A standby that stays connected and is only slow is no reason, because a
+ * healthy primary is never stopped. A standby whose disk hangs is found sick
+ * before HANDOVER_STARVED_MS has passed.
  */
 
 /* How long the conditions must hold without a break: if probes of the primary's

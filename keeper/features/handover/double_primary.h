@@ -5,6 +5,9 @@
  * The record names the newer primary. The older one cannot acknowledge commits
  * (syncrep.h) and loses its promotion score, so Pacemaker demotes it. If that
  * takes too long, the keeper kills the server.
+ *
+ * Two primaries can meet if no keeper enforced the lease, or if a clock stood
+ * still.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_DOUBLE_PRIMARY_H
 #define KEEPER_FEATURES_HANDOVER_DOUBLE_PRIMARY_H

@@ -9,6 +9,12 @@
  *
  * No standby has a higher score than a primary, so that Pacemaker does not move
  * the role. The only exception is a node that an administrator has requested.
+ *
+ * A node with a grant gets a primary's score at once, or a constraint would
+ * take the role away again. A dead primary loses its score, because Pacemaker
+ * then demotes it and promotes another node in one transition. After
+ * crm_resource --fail, Pacemaker 2.1.5 would stop it without a demote, and
+ * leave a failed action.
  */
 #ifndef KEEPER_FEATURES_PACEMAKER_DECIDE_SCORE_H
 #define KEEPER_FEATURES_PACEMAKER_DECIDE_SCORE_H
@@ -41,6 +47,8 @@ enum score {
 	 * lost the transient scores. It is higher than a standby's. It is lower
 	 * than a primary's, so that a node that returns with an old one does
 	 * not replace its successor.
+	 *
+	 * It beats a standby with a location constraint of up to 600.
 	 */
 	SCORE_PERMANENT = 800,
 	SCORE_PRIMARY = 1000,

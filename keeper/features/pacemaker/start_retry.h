@@ -21,6 +21,9 @@ struct request;
  * By itself Pacemaker repeats it after failure-timeout, usually a minute. That
  * is too long while clients wait for this database, as a candidate for
  * promotion or as a synchronous standby.
+ *
+ * The keeper does not learn of a start that fails before the agent has
+ * registered the database, as with a wrong parameter or an unmounted disk.
  */
 
 /* Time from a failed start, and from the beginning of the clients' wait, to the

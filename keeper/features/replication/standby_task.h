@@ -95,6 +95,8 @@ void standby_task_tick(struct database *database, struct moment now);
  * After a failover, openGauss may report "Disconnected" for long, without
  * streaming and without asking for a rebuild. A broken network looks the same,
  * so the standby is restarted only once for each term.
+ *
+ * This is rare, was seen with openGauss 6.0.2, and has no known cause.
  */
 
 #define STALLED_MS 30000
