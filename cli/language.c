@@ -142,18 +142,24 @@ bind_catalog(const char *charset)
 	if (realpath("/proc/self/exe", program) != NULL)
 		snprintf(path, sizeof(path), "%.*s/catalogs",
 		    (int)(strrchr(program, '/') - program), program);
-	(void)setenv("LANGUAGE", LANGUAGE_CHINESE, 1);
 	(void)bindtextdomain(
 	    DOMAIN, access(path, X_OK) == 0 ? path : LOCALE_DIRECTORY);
 	(void)bind_textdomain_codeset(DOMAIN, charset);
 }
 
+/* LANGUAGE is restored, because the output of other programs is parsed. */
 static const char *
 find_entry(const char *english)
 {
+	const char *list = getenv("LANGUAGE"), *found;
 	locale_t before = uselocale(messages);
-	const char *found = dgettext(DOMAIN, english);
 
+	(void)setenv("LANGUAGE", LANGUAGE_CHINESE, 1);
+	found = dgettext(DOMAIN, english);
+	if (list != NULL)
+		(void)setenv("LANGUAGE", list, 1);
+	else
+		(void)unsetenv("LANGUAGE");
 	(void)uselocale(before);
 	return found == english ? NULL : found;
 }

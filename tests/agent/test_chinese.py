@@ -5,10 +5,8 @@ import json
 import re
 import subprocess
 
-import pytest
-
 from tests.agent import test_terminal
-from tests.agent.test_help import width
+from tests.agent.test_help import gaussha, width
 from tests.agent.test_terminal import CLI, ENVIRONMENT, OUTLOOK, Terminal
 
 pytestmark = test_terminal.pytestmark
@@ -75,6 +73,30 @@ def test_a_name_that_is_a_word_of_the_catalog_is_not_translated(keeper):
 
 def test_an_error_is_chinese_with_its_causes(tmp_path):
     assert screen_of("import", f"{tmp_path}/node.conf").endswith("：文件或目录不存在\n")
+
+
+def test_a_wait_and_the_advice_after_ctrl_c_are_chinese(keeper):
+    with Terminal(*CHINESE, "rebuild", "n2") as terminal:
+        terminal.expect("等待 n2 开始")
+        terminal.type("\x03")
+        terminal.expect("gaussha: 已中断：已开始的重建会继续进行")
+
+
+def test_a_watch_is_chinese(keeper):
+    with Terminal(*CHINESE, "status", "--watch") as terminal:
+        terminal.expect("n2 将接管")
+        assert "在线" in terminal.text
+
+
+def test_a_path_keeps_its_bytes_on_a_gbk_terminal():
+    path = "/不存在/node.conf".encode("gbk")
+    screen = gaussha("import", path, LANG="zh_CN.GBK")
+    assert path in screen and screen.decode("gbk").endswith("文件或目录不存在\n")
+
+
+def test_other_programs_get_the_users_environment(keeper):
+    screen = screen_of("run", "--on", "primary", "--", "env")
+    assert "LANG=zh_CN.UTF-8" in screen and "LANGUAGE" not in screen
 
 
 def test_another_node_sends_translations_only_if_it_is_asked_to():

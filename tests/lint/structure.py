@@ -72,6 +72,9 @@ PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+
                   r"|atoi|fnmatch|popcount[sd]i2"
                   r"|inet_(aton|pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
                   r"|stack_chk_\w+)(_chk)?|_GLOBAL_OFFSET_TABLE_")
+# Shows a formatted text to the command's translator.  It returns nothing and changes
+# no argument, and the daemons have no translator.
+ANNOUNCES = "phrase_announce"
 
 KEEPER_ENTRIES = ("daemon_start", "daemon_stop", "request_handler_answer")
 # Finds the name of a function that the keeper runs in a child process.
@@ -188,7 +191,7 @@ def find_impurities(is_entry, is_exempt=lambda symbol, section: False):
         for symbol in sorted(references[section]):
             target = sections.get((section[0], symbol)) or sections.get((None, symbol))
             path = f"{paths[section]} > {symbol.removeprefix('.text.')}"
-            if is_exempt(symbol, target):
+            if symbol == ANNOUNCES or is_exempt(symbol, target):
                 continue
             if target is None:
                 if not PURE.fullmatch(symbol):
