@@ -53,9 +53,9 @@ next_span(const struct listing *listing, struct backup_span *span)
 	    !decide_span_after(&listing->choice, span->until_s, span))
 		return false;
 	if (span->limit == SPAN_LIMIT_PRESENT && !listing->facts->has_primary)
-		span->until_s =
-		    MIN(span->until_s, MAX(span->from_s, listing->archived_s));
-	return true;
+		span->until_s = MIN(MIN(span->until_s, listing->archived_s),
+		    decide_span_present_reach(&listing->choice));
+	return span->until_s >= span->from_s;
 }
 
 /* In the form that gaussha restore --to takes. */
@@ -197,7 +197,7 @@ print_span(
 		    from, until, time_text(listing->archived_s, c));
 	else
 		output_line_format(out,
-		    "Can be restored: %s to %s (the last archived WAL; a later time needs the node with the most WAL)",
+		    "Can be restored: %s to %s (the last archived commit; a later time needs the node with the most WAL)",
 		    from, until);
 }
 
@@ -205,12 +205,17 @@ static void
 print_spans(const struct listing *listing, FILE *out)
 {
 	struct backup_span span = { 0 };
+	char from[TIME_MAX];
 
 	while (next_span(listing, &span))
 		print_span(listing, &span, out);
 	if (span.from_s == 0)
 		output_line_format(
 		    out, "Nothing can be restored: run gaussha backup now");
+	else if (span.until_s < span.from_s)
+		output_line_format(out,
+		    "Can only be tried: %s and later (the archive has no commit since; use the node with the most WAL)",
+		    time_text(span.from_s, from));
 }
 
 static void
@@ -248,6 +253,15 @@ add_backup(struct json *json, const struct listing *listing,
 	json_close(json, '}');
 }
 
+/* Scripts take the age of unarchived commits from this, as in release 0.7.0. */
+static time_t
+archived_until_s(const struct listing *listing, const struct backup_span *span)
+{
+	return span->limit == SPAN_LIMIT_PRESENT
+		   ? MIN(span->until_s, MAX(span->from_s, listing->archived_s))
+		   : span->until_s;
+}
+
 static void
 add_members(struct json *json, const struct listing *listing)
 {
@@ -274,7 +288,8 @@ add_members(struct json *json, const struct listing *listing)
 	while (next_span(listing, &span)) {
 		json_open(json, NULL, '{');
 		json_number(json, "from", span.from_s);
-		json_number(json, "until", span.until_s);
+		json_number(json, "until", archived_until_s(listing, &span));
+		json_number(json, "latest", span.until_s);
 		json_text(json, "limit", limits[span.limit]);
 		json_flag(json, "doubtful", span.is_doubtful);
 		json_close(json, '}');
@@ -308,7 +323,8 @@ print_json(const char *database, const struct listing *listing, FILE *out)
 
 bool
 backup_list_print(const char *database, const struct backup_facts *facts,
-    const struct archived_wal *archive, bool as_json, FILE *out)
+    const struct archived_wal *archive, const struct wal_ends *ends,
+    bool as_json, FILE *out)
 {
 	const struct listing listing = {
 		.facts = facts,
@@ -318,7 +334,8 @@ backup_list_print(const char *database, const struct backup_facts *facts,
 				   ? 0
 				   : facts->release,
 		    .last_restore_s = facts->restored_s,
-		    .now_s = facts->now_s },
+		    .now_s = facts->now_s,
+		    .ends = ends },
 		.archived_s = decide_span_archived(archive),
 	};
 

@@ -11,9 +11,11 @@
 #include "cli/backup/decide_backup.h"
 
 struct archived_wal;
+struct wal_ends;
 
 /* Returns false if memory is short. */
 bool backup_list_print(const char *database, const struct backup_facts *facts,
-    const struct archived_wal *archive, bool as_json, FILE *out);
+    const struct archived_wal *archive, const struct wal_ends *ends,
+    bool as_json, FILE *out);
 
 #endif

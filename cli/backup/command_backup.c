@@ -15,6 +15,7 @@
 #include "cli/selection.h"
 #include "cli/subcommand.h"
 #include "cli/tool.h"
+#include "gauss/files/wal_ends.h"
 #include "gauss/files/wal_files.h"
 #include "lib/phrase.h"
 #include "lib/text.h"
@@ -52,21 +53,33 @@ set_up(const struct arguments *arguments)
 	    &backup_setup_command, &setup, arguments, !arguments->dry_run);
 }
 
+static bool
+read_archive(const struct backup_run *run, struct archived_wal *ret_archive,
+    struct wal_ends *ret_ends, struct why *why)
+{
+	const struct instance *owner = &run->storage.owner;
+	const struct wal_ends_request request = { run->storage.place.archive,
+		ret_archive, run->facts.restored_s, !run->facts.has_primary };
+
+	return (wal_archived_read(owner, request.directory, ret_archive) &&
+		   wal_ends_read(owner, &request, ret_ends)) ||
+	       why_fail(why, "%s cannot be read", request.directory);
+}
+
 static int
 list(const struct arguments *arguments)
 {
 	struct backup_run *run = &setup.run;
 	struct archived_wal archive = { 0 };
+	struct wal_ends ends = { 0 };
 	struct why why;
 	bool ok = backup_run_observe(run, &why) &&
-		  (wal_archived_read(&run->storage.owner,
-		       run->storage.place.archive, &archive) ||
-		      why_fail(&why, "%s cannot be read",
-			  run->storage.place.archive)) &&
+		  read_archive(run, &archive, &ends, &why) &&
 		  (backup_list_print(run->database, &run->facts, &archive,
-		       arguments->json, stdout) ||
+		       &ends, arguments->json, stdout) ||
 		      why_fail(&why, "out of memory"));
 
+	wal_ends_done(&ends);
 	wal_archived_done(&archive);
 	return ok ? 0 : output_failure(&why);
 }

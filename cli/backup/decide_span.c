@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "cli/backup/backup_catalog.h"
+#include "gauss/files/wal_ends.h"
 #include "gauss/files/wal_files.h"
 
 #define NEVER INT64_MAX
@@ -96,6 +97,32 @@ history_end(const struct choice_facts *facts)
 	return end_s != 0 ? MAX(end_s, target_s) : NEVER;
 }
 
+/* Returns the end of the files that follow a backup in the history of
+ * facts->time_s.  The present history goes on, unless it has a gap. */
+static struct wal_end
+end_after(const struct choice_facts *facts, const struct backup *backup)
+{
+	const struct lsn wanted = wal_archive_file_begin(backup->stop_lsn);
+	const time_t next_s = next_restore(facts);
+	const time_t before_s = next_s != NEVER ? next_s : 0;
+	struct wal_end end = { .reach_s = NEVER };
+
+	if (facts->ends == NULL)
+		return end;
+	end.reach_s = 0;
+	for (size_t i = 0; i < facts->ends->n; i++) {
+		const struct wal_end *one = &facts->ends->ends[i];
+
+		if (one->before_s == before_s &&
+		    lsn_cmp(one->first, wanted) <= 0 &&
+		    lsn_cmp(wanted, one->last) <= 0)
+			end = *one;
+	}
+	if (before_s == 0 && !end.has_gap)
+		end.reach_s = NEVER;
+	return end;
+}
+
 /* Returns the newest backup that began since begin_s and ended before end_s.
  * Its time is rounded down, so a backup of the same second may be too late. */
 static const struct backup *
@@ -163,13 +190,19 @@ decide_restore_backup(const struct choice_facts *facts)
 	for (size_t i = 0; i < sizeof(flaws) / sizeof(flaws[0]); i++) {
 		const struct backup *backup =
 		    newest_in_history(facts, flaws[i]);
+		struct wal_end end;
 
 		if (backup == NULL)
 			continue;
-		if (facts->time_s <= gap_after(facts, backup))
+		end = end_after(facts, backup);
+		if (facts->time_s > gap_after(facts, backup))
+			choice.verdict = CHOICE_AFTER_GAP;
+		else if (facts->time_s > end.reach_s)
+			choice.verdict =
+			    end.has_gap ? CHOICE_AFTER_GAP : CHOICE_UNARCHIVED;
+		else
 			return (struct backup_choice){ CHOICE_MADE, backup,
 				choice.restore_s };
-		choice.verdict = CHOICE_AFTER_GAP;
 	}
 	return choice;
 }
@@ -181,8 +214,8 @@ next_change(const struct choice_facts *facts, const struct backup *chosen)
 	time_t last_s = MIN(facts->now_s, next_restore(facts) - 1);
 
 	if (chosen != NULL)
-		last_s = MIN(
-		    last_s, MIN(gap_after(facts, chosen), history_end(facts)));
+		last_s = MIN(MIN(last_s, end_after(facts, chosen).reach_s),
+		    MIN(gap_after(facts, chosen), history_end(facts)));
 	for (size_t i = 0; i < facts->catalog->n; i++)
 		if (facts->catalog->backups[i].recovery_s >= facts->time_s)
 			last_s =
@@ -237,6 +270,18 @@ decide_span_after(const struct choice_facts *facts, time_t after_s,
 		choice = decide_restore_backup(&at);
 	} while (!ends_span(&at, &choice, ret_span));
 	return true;
+}
+
+time_t
+decide_span_present_reach(const struct choice_facts *facts)
+{
+	for (size_t i = 0; facts->ends != NULL && i < facts->ends->n; i++) {
+		const struct wal_end *end = &facts->ends->ends[i];
+
+		if (end->before_s == 0 && !end->has_gap)
+			return end->reach_s;
+	}
+	return NEVER;
 }
 
 time_t

@@ -13,6 +13,7 @@
 struct archived_wal;
 struct backup;
 struct backup_catalog;
+struct wal_ends;
 
 struct choice_facts {
 	const struct backup_catalog *catalog;
@@ -20,6 +21,9 @@ struct choice_facts {
 	unsigned release;      /* of openGauss */
 	time_t last_restore_s; /* the archive may not have its note; 0: none */
 	time_t time_s, now_s;
+	/* NULL also permits the times between the last archived commit and the
+	 * archiving of its file.  A restore tries those, and warns. */
+	const struct wal_ends *ends;
 };
 
 enum choice_verdict {
@@ -61,6 +65,10 @@ struct backup_span {
  * Returns false if there is none.  Ignores facts->time_s. */
 bool decide_span_after(const struct choice_facts *facts, time_t after_s,
     struct backup_span *ret_span);
+
+/* Returns the last time of the present history that the archive alone provably
+ * restores, or INT64_MAX if that is unknown. */
+time_t decide_span_present_reach(const struct choice_facts *facts);
 
 /* Returns when the last WAL file was archived, or 0. */
 time_t decide_span_archived(const struct archived_wal *archive);

@@ -11,6 +11,7 @@
 #include "cli/restore/restore_time.h"
 #include "gauss/files/conf_file.h"
 #include "gauss/files/last_run.h"
+#include "gauss/files/wal_ends.h"
 #include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
 #include "lib/text.h"
@@ -126,16 +127,23 @@ find_place(
 	    restore->resource.name);
 }
 
-/* Names the spans before and after the time. */
+/* Names the listed spans before and after the time. */
 static void
-name_spans(const struct choice_facts *facts, char *ret_text, size_t size)
+name_spans(const struct restore *restore, const char *directory,
+    struct choice_facts facts, char *ret_text, size_t size)
 {
+	const struct wal_ends_request request = { directory, facts.archive,
+		facts.last_restore_s, false };
 	char from[RESTORE_TIME_TEXT_MAX], until[RESTORE_TIME_TEXT_MAX];
 	struct backup_span near[2] = { { 0 } }, span = { 0 };
+	struct wal_ends ends;
 
+	if (wal_ends_read(&restore->present, &request, &ends))
+		facts.ends = &ends;
 	while (near[1].from_s == 0 &&
-	       decide_span_after(facts, span.until_s, &span))
-		near[span.from_s > facts->time_s] = span;
+	       decide_span_after(&facts, span.until_s, &span))
+		near[span.from_s > facts.time_s] = span;
+	wal_ends_done(&ends);
 	ret_text[0] = '\0';
 	for (size_t i = 0; i < 2; i++)
 		if (near[i].from_s != 0)
@@ -146,8 +154,9 @@ name_spans(const struct choice_facts *facts, char *ret_text, size_t size)
 }
 
 static bool
-explain(const struct restore *restore, const struct choice_facts *facts,
-    const struct backup_choice *choice, struct why *why)
+explain(const struct restore *restore, const char *directory,
+    const struct choice_facts *facts, const struct backup_choice *choice,
+    struct why *why)
 {
 	char time[RESTORE_TIME_TEXT_MAX], then[RESTORE_TIME_TEXT_MAX];
 	char spans[4 * RESTORE_TIME_TEXT_MAX + 16];
@@ -155,7 +164,7 @@ explain(const struct restore *restore, const struct choice_facts *facts,
 	if (choice->verdict == CHOICE_MADE)
 		return true;
 	(void)restore_time_text(restore->order.time, time);
-	name_spans(facts, spans, sizeof(spans));
+	name_spans(restore, directory, *facts, spans, sizeof(spans));
 	if (spans[0] == '\0')
 		return why_fail(why,
 		    "no backup leads to %s, or to any other time: see gaussha backup list",
@@ -206,7 +215,7 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 	    wal_archived_restore_after(&archive, facts.time_s) == 0;
 	ok =
 	    choice.verdict != CHOICE_NO_BACKUP
-		? explain(restore, &facts, &choice, why)
+		? explain(restore, source->place.archive, &facts, &choice, why)
 		: why_fail(why,
 		      "%s has no good backup of this release of openGauss with all its tablespaces",
 		      source->place.catalog);

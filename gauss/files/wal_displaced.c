@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "gauss/files/small_file.h"
+#include "gauss/files/wal_page.h"
 #include "gauss/owner.h"
 #include "lib/fnv1a.h"
 
@@ -18,19 +19,7 @@
 /* The storage's clock may differ from that of the node that has restored. */
 #define SKEW_S 60
 
-#define PAGE_MAGIC        0xD074
-#define HAS_LONG_HEADER   0x0002
-#define LONG_HEADER_BYTES 40
-#define TERM_MASK         0x7FFFFFFF
-#define ALIGNED(n)        (((uint64_t)(n) + 7) / 8 * 8)
-
-struct page_header {
-	uint16_t magic, info;
-	uint32_t timeline;
-	uint64_t address;
-	uint32_t continued_bytes; /* of a record that an earlier page begins */
-	uint32_t unused;
-};
+#define TERM_MASK 0x7FFFFFFF
 
 /* This much of a record is always on one page. */
 struct record_begin {
@@ -41,22 +30,21 @@ bool
 wal_version_add_page(
     struct wal_version *version, const unsigned char page[WAL_PAGE_BYTES])
 {
-	struct page_header header;
+	struct wal_page_header header;
 	struct record_begin record;
 	uint64_t begin, at;
 
 	memcpy(&header, page, sizeof(header));
 	if (version->npages == 0)
 		version->address = header.address;
-	if (header.magic != PAGE_MAGIC ||
+	if (header.magic != WAL_PAGE_MAGIC ||
 	    header.address !=
 		version->address + (uint64_t)version->npages * WAL_PAGE_BYTES)
 		return false;
 	version->npages++;
-	begin = (header.info & HAS_LONG_HEADER) != 0 ? LONG_HEADER_BYTES
-						     : sizeof(header);
-	for (at = begin + ALIGNED(header.continued_bytes); at < WAL_PAGE_BYTES;
-	     at += ALIGNED(record.bytes)) {
+	begin = WAL_PAGE_HEADER_BYTES(header);
+	for (at = begin + WAL_ALIGNED(header.continued_bytes);
+	     at < WAL_PAGE_BYTES; at += WAL_ALIGNED(record.bytes)) {
 		memcpy(&record, page + at, sizeof(record));
 		if (record.bytes == 0)
 			break;

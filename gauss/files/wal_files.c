@@ -34,10 +34,9 @@ wal_archive_file_begin(struct lsn position)
 			     position.bytes % WAL_ARCHIVE_FILE_BYTES };
 }
 
-/* Parses the name of a WAL file, followed by this suffix. Pure.
- * A name has 8 digits for the timeline, and 8 each for the upper and lower part
+/* A name has 8 digits for the timeline, and 8 each for the upper and lower part
  * of the position, the latter in units of files. */
-static bool
+bool
 wal_archive_parse_name(
     const char *name, const char *suffix, struct lsn *ret_begin)
 {

@@ -45,6 +45,10 @@ struct lsn wal_archive_file_begin(struct lsn position);
 const char *wal_archive_name(
     struct lsn position, char ret_name[WAL_ARCHIVE_NAME_MAX]);
 
+/* Parses the name of a WAL file, followed by this suffix. Pure. */
+bool wal_archive_parse_name(
+    const char *name, const char *suffix, struct lsn *ret_begin);
+
 /* end: the end of the server's WAL, read before this call. Returns false if the
  * directory cannot be read. Run it as the owner. */
 bool wal_archive_observe(const struct instance *instance, struct lsn end,

@@ -4,7 +4,6 @@ restore.  A random time of each listed span is then restored with exactly its ro
 import collections
 import math
 import random
-import re
 import threading
 import time
 
@@ -18,8 +17,8 @@ pytestmark = pytest.mark.release
 
 SPACE = "/var/lib/space"
 UNPACKED = f"{database.DATADIR}.gaussha-restore"
+ARCHIVE = f"{STORAGE}/archive"
 PAUSE_S = 1
-ARCHIVING_S = 15
 
 # A row has committed between these two times, unless it is in doubt.
 Row = collections.namedtuple("Row", "number sent ended is_in_doubt")
@@ -56,6 +55,16 @@ class Nights(Backing):
     def standbys(self):
         return [node for node in self.left() if node != self.primary]
 
+    def archive_file(self):
+        """Returns the path of a new file with a commit.  The restore may have left one there."""
+        begun = self.next_second()
+        name = self.sql("select txid_current()",
+                        "select pg_xlogfile_name(pg_switch_xlog())").split()[-1]
+        self.stage.wait(lambda: self.own(
+            self.other, f"find {ARCHIVE} -name {name} -newermt @{begun}"),
+            BACKUP_S, f"{name} is archived")
+        return f"{ARCHIVE}/{name}"
+
     def night(self):
         """Runs the timers until a new backup is proven, which a standby must do."""
         newest = self.await_proof(self.good())
@@ -68,13 +77,7 @@ class Nights(Backing):
         said = self.shell(node, f"echo no | gaussha restore --to '{text_of(moment)}' "
                           f"--timeout {BACKUP_S}", check=False)
         self.assertIn("not confirmed", said)
-        if "NOT REACHED" in said:
-            # A file is closed a moment before it is archived, which ends the span.
-            last = re.search(r"last commit that was replayed: (.*)", said)[1]
-            reached = float(self.shell(node, f"date -d '{last}' +%s.%N"))
-            self.assertLess(moment, self.restored)
-            self.assertLess(moment - reached, ARCHIVING_S)
-            moment = reached
+        self.assertNotIn("NOT REACHED", said)
         self.shell(node, f"gaussha copy open {UNPACKED}")
         query = f"gsql -At -h {UNPACKED} -p 25400 -d postgres -c"
         found = {int(one) for one in self.own(node, f"{query} 'select i from ledger'").split()}
@@ -84,7 +87,7 @@ class Nights(Backing):
         for row in self.ledger:
             is_abandoned = row.sent < self.restored <= moment
             end = self.target if is_abandoned else moment
-            if row.sent < end + 1e-6 or (is_abandoned and row.ended >= self.restored):
+            if row.sent < end or (is_abandoned and row.ended >= self.restored):
                 (surely if row.ended < end and not row.is_in_doubt else perhaps).add(row.number)
         print(f"{text_of(moment)}: {len(found)} rows, {len(surely)} of them certain", flush=True)
         self.assertEqual(surely - found, set())
@@ -152,7 +155,23 @@ class Nights(Backing):
         self.assertEqual(self.listed()["restorable"][0]["from"], self.before_mistake)
         self.assertIn("orders", self.check_time(self.before_mistake))
 
-    def step_the_last_and_a_random_time_of_each_span_have_their_rows(self):
+    def step_a_random_time_of_each_span_and_the_last_before_the_restore_have_their_rows(self):
         for span in self.listed()["restorable"]:
-            self.check_time(random.randint(span["from"], span["until"]))
-            self.check_time(span["until"])
+            self.check_time(random.randint(span["from"], span["latest"]))
+        self.check_time(self.listed()["restorable"][0]["latest"])
+
+    def step_the_last_time_before_a_gap_has_its_rows_although_the_archiver_was_late(self):
+        before, lost, _ = self.archive_file(), self.archive_file(), self.archive_file()
+        self.own(self.other, f"touch {before}; mv {lost} {ARCHIVE}/lost")
+        span = self.listed()["restorable"][-1]
+        self.assertEqual(span["limit"], "gap")
+        self.check_time(span["latest"])
+        self.own(self.other, f"mv {ARCHIVE}/lost {lost}")
+
+    def step_the_present_of_a_quiet_database_has_its_rows(self):
+        self.end_ledger()
+        self.stage.end_writing()
+        quiet = self.next_second()
+        span = self.listed()["restorable"][-1]
+        self.assertGreaterEqual(span["latest"], quiet)
+        self.check_time(span["latest"])
