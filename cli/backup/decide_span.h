@@ -2,7 +2,7 @@
 /*
  * decide_span.h - which backup leads to a time, and the spans of time to which
  * one leads.  The spans are computed from the choice, so gaussha backup list
- * and gaussha restore --to cannot disagree.  Pure.
+ * shows no time that gaussha restore --to refuses.  Pure.
  */
 #ifndef CLI_BACKUP_DECIDE_SPAN_H
 #define CLI_BACKUP_DECIDE_SPAN_H

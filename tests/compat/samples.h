@@ -1101,6 +1101,14 @@ static const struct sample samples[] = {
 	{ "backup-result.property", write_backup_result, repeat_backup_result },
 	{ "default.change", write_default_change, repeat_default_change },
 	{ "lock.envelope", write_lock_envelope, repeat_lock_envelope },
+	{ "failing-result.property", write_failing_result,
+	    repeat_backup_result },
+	{ "backup-options.property", write_backup_options,
+	    repeat_backup_options },
+	{ "unproven-options.property", write_unproven_options,
+	    repeat_backup_options },
+	{ "backup-proving.property", write_backup_proving,
+	    repeat_backup_proving },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

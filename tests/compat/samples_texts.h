@@ -476,6 +476,83 @@ repeat_backup_result(const unsigned char *bytes, size_t n, unsigned char *buf)
 	return strlen((char *)buf);
 }
 
+/* Since 0.8.0: the result's word "failing", and a new value of "then". */
+static size_t
+write_failing_result(unsigned char *buf)
+{
+	static const struct backup_result result = { .good_s = 1767232800,
+		.took_s = 95,
+		.event = BACKUP_EVENT_TABLESPACE,
+		.begun_s = 1767319200,
+		.ended_s = 1767319260,
+		.node = "n2",
+		.failure = "the storage is full",
+		.failing_s = 1767315600 };
+
+	backup_result_format(&result, (char *)buf);
+	return strlen((char *)buf);
+}
+
+/* Since 0.8.0: the properties of the options and of the proofs. */
+static size_t
+write_backup_options(unsigned char *buf)
+{
+	static const struct backup_options options = {
+		.proof_directory = "/scratch", .full_days = 7, .archive_s = 60
+	};
+
+	backup_options_format(&options, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+write_unproven_options(unsigned char *buf)
+{
+	backup_options_format(
+	    &(struct backup_options){ .skips_proofs = true }, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+repeat_backup_options(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct backup_options options;
+
+	backup_options_parse(sample_text(bytes, n), &options);
+	backup_options_format(&options, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+write_backup_proving(unsigned char *buf)
+{
+	static const struct backup_proving proving = { .proven_s = 1767146400,
+		.waits_s = 1767232895,
+		.has_failed = true,
+		.lacks_room = true,
+		.begun_s = 1767233000,
+		.ended_s = 1767233060,
+		.failing_s = 1767232960,
+		.node = "n2",
+		.cramped = "(1)(3)",
+		.good_s = 1767232800,
+		.place = 4711,
+		.failure = "full=0 is no word here" };
+
+	backup_proving_format(&proving, (char *)buf);
+	return strlen((char *)buf);
+}
+
+static size_t
+repeat_backup_proving(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct backup_proving proving;
+
+	backup_proving_parse(sample_text(bytes, n), &proving);
+	backup_proving_format(&proving, (char *)buf);
+	return strlen((char *)buf);
+}
+
 /* Since 0.7.0: a queued setting that goes back to its default. */
 static size_t
 write_default_change(unsigned char *buf)

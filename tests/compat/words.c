@@ -64,7 +64,7 @@ show_properties(void)
 
 	for (size_t i = 0; i < sizeof(ids) / sizeof(ids[0]); i++)
 		printf("property " FINDING_ACCEPTED_PREFIX "%s\n", ids[i]);
-	for (int i = 0; i <= BACKUP_PROPERTY_STORAGE; i++)
+	for (int i = 0; i <= BACKUP_PROPERTY_PROVING; i++)
 		printf("property %s\n",
 		    backup_property_name(
 			(enum backup_property)i, "db", "n1", name));

@@ -11,6 +11,7 @@
 #include "cli/restore/restore_time.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/wal_displaced.h"
+#include "gauss/files/wal_ends.h"
 #include "gauss/files/wal_files.h"
 #include "lib/text.h"
 
@@ -70,9 +71,11 @@ parse_page(const uint8_t *data, size_t size)
 {
 	unsigned char page[WAL_PAGE_BYTES + 2] = { 0x74, 0xD0 };
 	struct wal_version version = { 0 };
+	struct wal_commits commits = { 0 };
 
 	memcpy(page + 2, data, size);
 	(void)wal_version_add_page(&version, page);
+	(void)wal_commits_add_page(&commits, page);
 }
 
 int

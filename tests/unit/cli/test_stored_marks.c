@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The marks that 0.7.0 leaves on the backups' storage and in restored data.
- * Later releases must read them, and share the storage with that release.
- * tests/unit/gauss/files/test_wal_files.c has the note of a restore.
+ * The marks that releases since 0.7.0 leave on the backups' storage and in
+ * restored data. Later releases must read them, and share the storage with
+ * these. tests/unit/gauss/files/test_wal_files.c has the note of a restore.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -96,6 +96,31 @@ a_backup_has_a_note_of_its_release(void)
 	CHECK(backup.is_mid_upgrade);
 }
 
+/* Since 0.8.0. */
+static void
+a_backup_has_the_verdict_of_its_proof(void)
+{
+	static const char failed[] =
+	    "backup = TQ0001\nresult = failed\ntime = 1767233060\nnode = n2\nfailure = a page is damaged\n";
+	struct backup_proof proof;
+	char text[256], path[PATH_MAX + 16];
+
+	backup_proof_parse("TQ0001", failed, &proof);
+	CHECK_EQ(proof.verdict, BACKUP_DISPROVEN);
+	snprintf(path, sizeof(path), "%s/TQ0001", scratch.datadir);
+	CHECK_EQ(owner_directory_make_own(&storage.owner, path), 0);
+	CHECK(backup_proof_write(
+	    &storage.owner, &storage.place, "TQ0001", &proof, &why));
+	CHECK_GT(owner_file_read(&storage.owner, "TQ0001/gaussha-proof", text,
+		     sizeof(text)),
+	    0);
+	CHECK_STR(text, failed);
+	backup_proof_parse("TQ0001",
+	    "backup = TQ0001\nresult = passed\nmore = 9\ntime = 5\nnode = n2\nfailure = \n",
+	    &proof);
+	CHECK(IS_EQ(proof.verdict, BACKUP_PROVEN) && IS_EQ(proof.time_s, 5));
+}
+
 /* Returns the result of the lock while another node has locked this byte. */
 static int
 lock_beside(off_t byte, short type, enum backup_lock lock)
@@ -121,6 +146,7 @@ the_locks_of_the_catalog_keep_their_bytes(void)
 	CHECK_EQ(lock_beside(1, F_WRLCK, BACKUP_LOCK_READ), -EAGAIN);
 	CHECK_EQ(lock_beside(1, F_RDLCK, BACKUP_LOCK_DELETE), -EAGAIN);
 	CHECK_EQ(lock_beside(1, F_RDLCK, BACKUP_LOCK_READ), 0);
+	CHECK_EQ(lock_beside(2, F_WRLCK, BACKUP_LOCK_PROVE), -EAGAIN);
 }
 
 static void
@@ -140,4 +166,5 @@ restored_data_has_its_target(void)
 CHECK_CASES_WITH(set_up, tear_down, the_storage_has_its_layout,
     a_link_and_other_writers_expose_the_storage,
     an_archive_is_marked_with_its_database, a_backup_has_a_note_of_its_release,
+    a_backup_has_the_verdict_of_its_proof,
     the_locks_of_the_catalog_keep_their_bytes, restored_data_has_its_target)

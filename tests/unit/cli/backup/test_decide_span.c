@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "cli/backup/backup_catalog.h"
+#include "gauss/files/wal_ends.h"
 #include "gauss/files/wal_files.h"
 #include "lib/text.h"
 #include "tests/unit/check.h"
@@ -166,6 +167,24 @@ a_span_before_a_restore_ends_with_its_last_archived_wal(void)
 }
 
 static void
+a_span_ends_before_the_last_commit_of_its_files(void)
+{
+	struct wal_end ends[] = { { 900, WAL(1), WAL(1), true, 140 },
+		{ 900, WAL(3), WAL(3), false, 640 } };
+
+	add(100, 1);
+	add(300, 3);
+	restored(900, 0);
+	archived(1, 700);
+	archived(3, 701);
+	CHECK_STR(spans(), "111-701:r ");
+	facts.ends = &(struct wal_ends){ 2, ends };
+	CHECK_STR(spans(), "111-140:g 311-640:r ");
+	ends[1].reach_s = 305;
+	CHECK_STR(spans(), "111-140:g ");
+}
+
+static void
 a_backup_without_a_tablespace_or_its_base_offers_no_span(void)
 {
 	add(100, 1)->lacks_tablespace = true;
@@ -235,7 +254,8 @@ the_spans_are_exactly_the_times_that_are_accepted(void)
 	}
 }
 
-CHECK_CASES(a_span_before_a_restore_ends_with_its_last_archived_wal,
+CHECK_CASES(a_span_ends_before_the_last_commit_of_its_files,
+    a_span_before_a_restore_ends_with_its_last_archived_wal,
     the_newest_good_backup_before_the_time_is_chosen,
     a_backup_of_an_abandoned_history_is_never_chosen,
     a_gap_divides_the_times_that_can_be_restored, abandoned_wal_shows_no_gap,
