@@ -23,6 +23,7 @@
 #include "keeper/core/record/electors_update.h"
 #include "keeper/core/record/view.h"
 #include "keeper/core/region/region_state.h"
+#include "keeper/core/region/region_upstream.h"
 #include "keeper/core/sync/syncrep.h"
 #include "keeper/core/view_run.h"
 #include "keeper/features/access/close_order.h"
@@ -38,6 +39,7 @@
 #include "keeper/features/history/metadatabase_export.h"
 #include "keeper/features/pacemaker/node_attributes.h"
 #include "keeper/features/pacemaker/start_retry.h"
+#include "keeper/features/region/region_knowledge.h"
 #include "keeper/features/replication/archive_handover.h"
 #include "keeper/features/replication/archive_permit.h"
 #include "keeper/features/replication/hot_standby.h"
@@ -60,6 +62,12 @@
 
 struct database;
 struct keeper;
+
+/* Marks a member that only keeper/core/ may write. tests/lint/structure.py
+ * compiles all other files with such members as constants. */
+#ifndef CORE_STATE
+#define CORE_STATE
+#endif
 
 /* The low bits of a tag identify the file of the database. */
 #define DATABASE_TAGS          8u
@@ -89,7 +97,20 @@ struct database {
 	 * unregistered the database, because a rule may still contain it. */
 	char application_name[REPORT_NAME_MAX];
 
-	struct view view;
+	/* The core. */
+	CORE_STATE struct view view;
+	CORE_STATE enum database_grant grant;
+	CORE_STATE struct view_run view_run;
+	CORE_STATE struct attendance attendance; /* electors_update.h */
+	CORE_STATE struct upstream upstream;
+	CORE_STATE struct region_upstream region_upstream;
+	CORE_STATE struct syncrep syncrep;
+	CORE_STATE struct promotion_run promotion_run;
+	CORE_STATE struct switchover switchover;
+	CORE_STATE struct loss_watch loss_watch;
+	CORE_STATE struct leased_database leased_database;
+
+	/* What is known about this node and the others. */
 	const char *not_exclusive;
 	struct peers peers;
 	struct report own; /* as sent last */
@@ -104,7 +125,6 @@ struct database {
 	struct own_defect own_defect;
 	struct history history;
 	struct observer observer;
-	enum database_grant grant;
 	bool has_primary;
 	bool is_orphaned;             /* a primary was lost recently */
 	struct moment had_primary_at; /* when a primary last reported */
@@ -113,28 +133,22 @@ struct database {
 	 * does not. */
 	struct moment out_of_reach_since;
 
-	struct view_run view_run;
-	struct attendance attendance; /* electors_update.h */
+	/* The other modules. */
 	struct history_run history_run;
-	struct upstream upstream;
 	struct blocking_readers blocking_readers;
 	struct standby_task standby_task;
 	struct own_data own_data;
 	struct stalled stalled;
 	struct consistency_state consistency;
-	struct syncrep syncrep;
 	struct read_only read_only;
 	struct archive_handover archive_handover;
 	struct archive_permit archive_permit;
 	struct wal_limit wal_limit;
 	struct region_state region;
-	struct promotion_run promotion_run;
-	struct switchover switchover;
 	struct drain_run drain_run;
 	struct restart_in_place restart_in_place;
 	struct double_primary double_primary;
 	struct incumbent incumbent;
-	struct loss_watch loss_watch;
 	struct port_watch port_watch;
 	struct commit_watch commit_watch;
 	struct stop_watch stop_watch;
@@ -148,7 +162,6 @@ struct database {
 	struct file_watch file_watch;
 	struct rebuild_error rebuild_error; /* standby_task.h */
 	struct metadatabase_export metadatabase_export;
-	struct leased_database leased_database;
 	struct checkpoint_run checkpoint_run;
 };
 

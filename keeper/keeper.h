@@ -39,7 +39,7 @@
 #include "keeper/services/group/connection.h"
 #include "keeper/services/group/qdevice_state.h"
 
-/* The state of all_databases.c. */
+/* The state of all_databases.c; database_list.h finds a database in it. */
 struct databases {
 	unsigned n;
 	/* For a database that is added later. */
@@ -70,10 +70,10 @@ struct keeper {
 	struct tcp_sharing tcp_sharing;
 
 	/* The lease, and what depends on it. */
-	struct node_lease node_lease;
-	struct node_watchdog node_watchdog;
+	CORE_STATE struct node_lease node_lease;
+	CORE_STATE struct node_watchdog node_watchdog;
 	struct fence fence;
-	struct addresses addresses;
+	CORE_STATE struct addresses addresses;
 	struct address_conflict address_conflict;
 	struct maintenance_watch maintenance;
 

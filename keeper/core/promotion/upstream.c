@@ -426,8 +426,8 @@ was_tried_lately(const struct database *database, struct moment now)
 static bool
 is_being_lifted(const struct database *database)
 {
-	return is_cascade(database) &&
-	       database->region.lifted_run == database->observer.seen.run;
+	return is_cascade(database) && database->region_upstream.lifted_run ==
+					   database->observer.seen.run;
 }
 
 static void

@@ -23,7 +23,7 @@ follow_leader(
 	const struct db_worker_observation *seen = &database->observer.seen;
 	struct db_worker_request request = { .operation = DB_WORKER_FOLLOW,
 		.port = leader->ha_port };
-	struct region_state *state = &database->region;
+	struct region_upstream *state = &database->region_upstream;
 
 	if (seen->following == FOLLOWING_ONE &&
 	    state->pinned_run == seen->run &&
@@ -70,11 +70,11 @@ region_upstream_lift(struct database *database, struct moment now)
 	if (!region_state_is_on(database) ||
 	    view_record(&database->view) == NULL || !is_cascade(database) ||
 	    region_state_role(database) != ROLE_STANDBY ||
-	    database->region.lifted_run == run ||
+	    database->region_upstream.lifted_run == run ||
 	    observer_ask(database, &request, REQUEST_MS, now) == 0)
 		return;
-	database->region.lifted_run = run;
-	database->region.pinned_run = 0;
+	database->region_upstream.lifted_run = run;
+	database->region_upstream.pinned_run = 0;
 	observer_poll_soon(database);
 	log_info("%s: the cascade becomes an ordinary standby", database->name);
 }

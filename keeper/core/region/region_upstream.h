@@ -12,9 +12,16 @@
 
 #include <stdbool.h>
 
+#include "keeper/services/group/report.h"
 #include "lib/moment.h"
 
 struct database;
+
+/* The server's runs that got the last request of each kind. */
+struct region_upstream {
+	int64_t lifted_run, pinned_run;
+	char pinned[REPORT_NAME_MAX]; /* the host that it was told to follow */
+};
 
 /* Connects a standby of a region that does not lead. Call this only if no
  * candidate depends on its refusal. Returns true if it has sent a request. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * history_entry.h - describes this node's promotion for the history. No
- * decision depends on it.
+ * history_entry.h - describes this node's promotion for the history.
  */
 #ifndef KEEPER_SERVICES_DATABASE_HISTORY_ENTRY_H
 #define KEEPER_SERVICES_DATABASE_HISTORY_ENTRY_H

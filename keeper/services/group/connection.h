@@ -3,10 +3,9 @@
  * connection.h - sends messages to the keepers' process group, and tells what
  * corosync has reported. connection_events.h receives.
  *
- * A message is either sent,
- * or this keeper leaves the group: while corosync is busy, messages wait in a
- * queue of fixed size, and the keeper leaves when that is full. So no member
- * ever waits for a message that was lost.
+ * A message is either sent, or this keeper leaves the group: while corosync is
+ * busy, messages wait in a queue of fixed size, and the keeper leaves when that
+ * is full. So no member ever waits for a message that was lost.
  */
 #ifndef KEEPER_SERVICES_GROUP_CONNECTION_H
 #define KEEPER_SERVICES_GROUP_CONNECTION_H
