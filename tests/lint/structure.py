@@ -1,8 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
-usage: structure.py includes | libraries | forks | starts | json | purity | boundary | names
-Run it in the checkout.  The last three read the objects in build/."""
+usage: structure.py includes | libraries | forks | starts | json | state | core
+                    | layers | purity | boundary | names
+Run it in the checkout.  The last four read the objects in build/."""
 import collections
 import pathlib
 import re
@@ -19,6 +20,7 @@ MAY_INCLUDE = {
     "cpg/": BASE,
     "keeper/api/": f"{BASE} cpg/",
     "qdevice/": f"{BASE} cpg/ keeper/api/",
+    "keeper/core/": f"{BASE} cpg/ keeper/api/ keeper/services/ keeper/keeper.h keeper/database.h",
     "keeper/": f"{BASE} cpg/",
     "agents/opengauss/": f"{BASE} keeper/api/",
     "agents/vip/": f"{BASE} keeper/api/",
@@ -76,6 +78,13 @@ PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+
 # no argument, and the daemons have no translator.
 ANNOUNCES = "phrase_announce"
 
+# The keeper's layers from the bottom.  The page has the order of their folders.
+LAYERS = ("services", "core", "features", "dispatch")
+ARCHITECTURE = pathlib.Path("doc/developers/architecture.md")
+SAFETY = pathlib.Path("doc/developers/safety.md")
+# By this share the core's size may differ from what that page states.
+SIZE_TOLERANCE = 0.05
+
 KEEPER_ENTRIES = ("daemon_start", "daemon_stop", "request_handler_answer")
 # Finds the name of a function that the keeper runs in a child process.
 STARTS_CHILD = r"(?:background_task_begin|>worker_start|worker_exec_start|run_child)\(\s*(?:keeper,)?[^,;]*,\s*(\w+),"
@@ -98,9 +107,9 @@ def included(opening):
             yield source, header
 
 
-def read_objects(option):
+def read_objects(option, only=None):
     """Yields (source, objdump's output for its object)."""
-    for source in sources("*.c"):
+    for source in only or sources("*.c"):
         yield source, subprocess.check_output(["objdump", option, f"build/{source[:-1]}o"], text=True)
 
 
@@ -223,6 +232,80 @@ def check_boundary():
     return find_impurities(lambda symbol, source: symbol in KEEPER_ENTRIES, is_exempt)
 
 
+def keeper_folders():
+    """The folders of architecture.md's table, each of which may call only earlier ones."""
+    table = ARCHITECTURE.read_text(encoding="utf-8").partition("| `keeper/dispatch/` |")[2]
+    return ["keeper/api", *re.findall(r"^\| `(keeper/\S+)/` \|", table, re.MULTILINE)]
+
+
+def check_layers():
+    """Calls lead only downwards, so the core calls nothing above it and no cycle spans two
+    folders.  Taking the address of a function counts as a call."""
+    folders = keeper_folders()
+    layers = [LAYERS.index(folder.split("/")[1]) for folder in folders[1:]]
+    if layers != sorted(layers):
+        yield f"{ARCHITECTURE}: the keeper's folders are not in the order {', '.join(LAYERS)}"
+    ranks = {}
+    for source in sources("*.c"):
+        folder = str(pathlib.Path(source).parent)
+        if folder in folders:
+            ranks[source] = folders.index(folder)
+        elif source.startswith("keeper/"):
+            yield f"{source}: {ARCHITECTURE} does not list {folder}/ in a layer"
+    dumps = dict(read_objects("-t", ranks))
+    homes = {symbol: source for source, dump in dumps.items()
+             for symbol in re.findall(r"^\w+ g.* (\w+)$", dump, re.MULTILINE)}
+    for source, dump in dumps.items():
+        for symbol in re.findall(r"\*UND\*.* (\w+)$", dump, re.MULTILINE):
+            if ranks[homes.get(symbol, source)] > ranks[source]:
+                yield f"{source}: calls {symbol}() of {homes[symbol]}, which is above it"
+
+
+def find_unmarked_state():
+    """Yields the members of the keeper's state that have a type of the core, but no mark."""
+    types = {name for header in pathlib.Path("keeper/core").rglob("*.h") for name in re.findall(
+        r"^struct (\w+) {", header.read_text(encoding="utf-8"), re.MULTILINE)}
+    for header in "keeper/keeper.h", "keeper/database.h":
+        text = pathlib.Path(header).read_text(encoding="utf-8")
+        for name, member in re.findall(r"^\tstruct (\w+) (\w+)", text, re.MULTILINE):
+            if name in types:
+                yield f"{header}: {member} has a type of the core, and lacks CORE_STATE"
+
+
+def check_state():
+    """Only the core writes its state: all other files compile if that is constant."""
+    yield from find_unmarked_state()
+    makefile = pathlib.Path("Makefile").read_text(encoding="utf-8")
+    flags = [f'-D{name}=""' for name in re.findall(r"-D(\w+)='", makefile)]
+    flags += subprocess.check_output(["pkg-config", "--cflags", "libqb", "libpq"], text=True).split()
+    outside = [source for source in sources("*.c") if source.startswith("keeper/")
+               and not source.startswith(("keeper/core/", "keeper/api/"))]
+    compiled = subprocess.run(["cc", "-std=gnu11", "-fsyntax-only", "-Werror", "-I.", "-D_GNU_SOURCE",
+                               "-DCORE_STATE=const", *flags, *outside],
+                              capture_output=True, text=True, check=False)
+    if compiled.returncode != 0:
+        yield f"{compiled.stderr}only keeper/core/ may write a member that is marked CORE_STATE"
+
+
+def check_core():
+    """safety.md lists every module of the core once, and states the true sizes."""
+    lines = collections.Counter()
+    for path in pathlib.Path("keeper/core").rglob("*.[ch]"):
+        lines[str(path.relative_to("keeper/core").with_suffix(""))] += path.read_bytes().count(b"\n")
+    section = SAFETY.read_text(encoding="utf-8").partition("## The core\n")[2].partition("\n## ")[0]
+    rows = [(re.findall(r"`([\w/]+)`", modules), stated) for modules, stated in re.findall(
+        r"^\| .* \| (`.*`) \| ([\d,]+) \|$", section, re.MULTILINE)]
+    listed = [module for modules, _ in rows for module in modules]
+    for module in sorted({*lines, *listed}):
+        if module not in lines or listed.count(module) != 1:
+            yield f"{SAFETY}: its table of the core must list each module once, and no others: {module}"
+    total = "".join(re.findall(r"about ([\d,]+) lines", section)[:1]) or "0"
+    for modules, stated in [*rows, (list(lines), total)]:
+        real = sum(lines[module] for module in modules)
+        if abs(int(stated.replace(",", "")) - real) > SIZE_TOLERANCE * real:
+            yield f"{SAFETY}: states {stated} lines of the core where there are {real:,}"
+
+
 def check_names():
     """An exported function begins with decide_, or with a word of its file's or folder's name."""
     for source, symbols in read_objects("-t"):
@@ -235,7 +318,8 @@ def check_names():
 
 CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": check_forks,
           "json": check_json, "purity": check_purity, "boundary": check_boundary,
-          "names": check_names, "starts": check_starts}
+          "names": check_names, "starts": check_starts, "layers": check_layers,
+          "state": check_state, "core": check_core}
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in CHECKS:
