@@ -19,13 +19,9 @@ LONG_S = 400
 
 
 class Increments(Kept):
-    def standby(self):
-        primary = self.stage.need_primary()
-        return next(node for node in self.stage.names if node != primary)
-
     def shell(self, command, user=None):
-        """Runs it on the first standby."""
-        done = self.lab.exec_(self.standby(), "sh", "-ec", command, user=user, timeout=LONG_S)
+        """Runs it always on the same node, because a change of the node also ends a chain."""
+        done = self.lab.exec_(self.node, "sh", "-ec", command, user=user, timeout=LONG_S)
         print(f"# {command}\n{done.stdout}{done.stderr}", flush=True)
         self.assertEqual(done.returncode, 0)
         return done.stdout
@@ -52,7 +48,7 @@ class Increments(Kept):
 
     @pytest.mark.timeout(4 * LONG_S)
     def test_a_chain_begins_anew_and_restores_exactly(self):
-        self.day = 0
+        self.day, self.node = 0, max(set(self.stage.names) - {self.stage.need_primary()})
         run_steps(self)
 
     def step_the_setup_lets_the_servers_record_their_changes(self):
@@ -72,7 +68,8 @@ class Increments(Kept):
         self.assertEqual(self.shell(f"ls {directory}"), before)
 
     def step_a_rebuild_ends_the_chain(self):
-        self.shell(f"gaussha rebuild {self.standby()} --timeout {LONG_S}")
+        self.stage.wait(self.stage.all_standbys_count, LONG_S, "all standbys count")
+        self.shell(f"gaussha rebuild {self.node} --timeout {LONG_S}")
         self.stage.wait_whole(LONG_S)
         self.assert_full("a promotion or a rebuild")
 
@@ -89,6 +86,13 @@ class Increments(Kept):
         self.assertIn(f"Unpacking the backup {self.newest}", self.shell(
             f"gaussha restore --to '{then}' --yes --timeout {LONG_S}"))
         self.assertEqual(self.sql(ROWS), rows)
+
+    def step_the_restored_primary_has_the_claim_and_archives(self):
+        name = self.sql("insert into stock values (0, 0)", "select pg_xlogfile_name(pg_switch_xlog())")
+        self.stage.wait(lambda: self.lab.exec_(
+            self.node, "cmp", "-s", f"{database.DATADIR}/pg_xlog/{name}", f"{STORAGE}/archive/{name}"
+        ).returncode == 0, 150, f"{name} is archived")
+        self.assertIn(f"node={self.node}\n", self.shell(f"cat {STORAGE}/archive/.gaussha-owner"))
 
     def step_without_the_schedule_no_changes_are_recorded(self):
         self.stage.wait_whole(LONG_S)
