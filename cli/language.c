@@ -118,7 +118,7 @@ convert(const char *utf8, char ret_text[CATALOG_TEXT_MAX])
 }
 
 /* gettext() obeys LANGUAGE in every locale but C, so any installed one will do.
- * Since glibc 2.39 it treats a name that begins with "C." like C.  The leading
+ * Some releases of glibc count a name that begins with "C." as C.  The leading
  * slash names the same locale by its path below the locales' directory. */
 static locale_t
 open_any_locale(void)

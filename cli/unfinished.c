@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cli/cib.h"
+#include "cli/finding_pages.h"
 #include "cli/output.h"
 #include "cli/remote.h"
 #include "cli/tool.h"
@@ -380,7 +381,8 @@ unfinished_print(FILE *out)
 	findings.n = 0;
 	unfinished_check(&findings);
 	for (unsigned i = 0; i < findings.n; i++) {
-		output_line(out, findings.list[i].what.text);
+		finding_pages_print_line(
+		    findings.list[i].id, findings.list[i].what.text, out);
 		output_line_format(out, "type: %s", findings.list[i].remedy);
 	}
 }

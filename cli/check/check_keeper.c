@@ -264,8 +264,8 @@ check_shared_name(const struct status_node *a, const struct status_node *b,
 	    findings_raise(findings, FINDING_SHARED_NAME, "keeper",
 		"the databases of %s and %s have the same application_name, %s: a primary cannot distinguish them",
 		first, second, a->application_name),
-	    "as the database's owner on %1$s: gs_guc set -D DIRECTORY -c \"application_name='%1$s'\"; then as root: pcs node standby %1$s --wait && pcs node unstandby %1$s",
-	    second);
+	    "as the database's owner on %s: gs_guc set -D DIRECTORY -c \"application_name='%s'\"; then as root: pcs node standby %s --wait && pcs node unstandby %s",
+	    second, second, second, second);
 }
 
 /* Returns true if wanted is in the list.  The comparison is case-sensitive, as
