@@ -2,6 +2,8 @@
 #include "cli/restore/restore_time.h"
 
 #include <ctype.h>
+#include <glob.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +16,7 @@
 #define TYPED_MAX 96
 #define HOUR_S    3600L
 #define DAY_S     (24 * HOUR_S)
+#define ZONES     "/usr/share/zoneinfo/"
 #define DIGITS    "0123456789"
 
 /* Copies the text in lower case, with the signs of a Chinese date replaced. */
@@ -266,17 +269,19 @@ refuse(const char *text, struct why *why)
 	    text);
 }
 
-bool
-restore_time_parse(const char *text, struct timespec now,
+/* zone_at: where the name of the zone in TZ begins, or the end of the text. */
+static bool
+parse_in_zone(const char *text, size_t zone_at, struct timespec now,
     struct timespec *ret_time, struct why *why)
 {
-	char normal[TYPED_MAX] = "";
+	char normal[TYPED_MAX] = "", time[TYPED_MAX + 1];
 	const char *at = normal;
 	struct typed typed = { 0 };
 	time_t ago = 0;
 
 	tzset();
-	if (!normalize(text, normal) || normal[0] == '\0')
+	snprintf(time, sizeof(time), "%.*s", (int)zone_at, text);
+	if (!normalize(time, normal) || normal[0] == '\0')
 		return refuse(text, why);
 	if (parse_ago(normal, &ago)) {
 		*ret_time = (struct timespec){ now.tv_sec - ago,
@@ -297,6 +302,59 @@ restore_time_parse(const char *text, struct timespec now,
 		fill_date(&typed, now.tv_sec);
 	ret_time->tv_nsec = typed.nanoseconds;
 	return convert(text, &typed, &ret_time->tv_sec, why);
+}
+
+/* Finds the file of a zone such as Asia/Shanghai or PRC, in any letter case.
+ * Abbreviations such as CET and EST are not looked up: they name an offset, and
+ * their files have the rules of some region. */
+static bool
+find_zone(const char *name, char ret_tz[2 * TYPED_MAX])
+{
+	char pattern[sizeof(ZONES) + 4 * (size_t)TYPED_MAX] = ZONES;
+	const size_t n = strlen(name);
+	glob_t found;
+	bool is_there;
+
+	if (n >= TYPED_MAX || !isalpha((unsigned char)name[0]) ||
+	    (n <= 4 && strcasecmp(name, "PRC") != 0) ||
+	    strncasecmp(name, "gmt", 3) == 0)
+		return false;
+	for (size_t i = 0; i < n; i++) {
+		const unsigned char c = (unsigned char)name[i];
+
+		if (isalpha(c))
+			TEXT_APPEND(pattern, "[%c%c]", tolower(c), toupper(c));
+		else if (isdigit(c) || strchr("/_+-", c) != NULL)
+			TEXT_APPEND(pattern, "%c", c);
+		else
+			return false;
+	}
+	is_there = glob(pattern, GLOB_MARK, NULL, &found) == 0 &&
+		   strlen(found.gl_pathv[0]) == strlen(ZONES) + n;
+	if (is_there)
+		snprintf(
+		    ret_tz, 2 * (size_t)TYPED_MAX, ":%s", found.gl_pathv[0]);
+	globfree(&found);
+	return is_there;
+}
+
+bool
+restore_time_parse(const char *text, struct timespec now,
+    struct timespec *ret_time, struct why *why)
+{
+	const char *last = strrchr(text, ' '), *own = getenv("TZ");
+	char tz[2 * TYPED_MAX], former[PATH_MAX] = "";
+	bool ok;
+
+	if (last == NULL || !find_zone(last + 1, tz))
+		return parse_in_zone(text, strlen(text), now, ret_time, why);
+	if (own != NULL)
+		TEXT_COPY(former, own);
+	(void)setenv("TZ", tz, 1);
+	ok = parse_in_zone(text, (size_t)(last - text), now, ret_time, why);
+	(void)(own != NULL ? setenv("TZ", former, 1) : unsetenv("TZ"));
+	tzset();
+	return ok;
 }
 
 bool

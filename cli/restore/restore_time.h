@@ -15,9 +15,9 @@ struct why;
 /*
  * Accepts "2026-01-31 12:00:00.5+08", also with slashes, a T, or without the
  * seconds; "12:00" for today; "yesterday 12:00"; "10 minutes ago"; and "now".
- * A time without a zone is local. Returns false and sets *why for any other
- * text, and for an ambiguous time. The result may be in the
- * future.
+ * The zone may be a name, such as Asia/Shanghai. A time without one is local.
+ * Returns false and sets *why for any other text, and for an ambiguous time.
+ * The result may be in the future.
  */
 bool restore_time_parse(const char *text, struct timespec now,
     struct timespec *ret_time, struct why *why);

@@ -2,6 +2,7 @@
 #include "cli/restore/restore_time.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "lib/why.h"
 #include "tests/unit/check.h"
@@ -91,5 +92,22 @@ a_change_of_the_clocks_needs_the_zone(void)
 	CHECK_HAS(understand(BERLIN, "2025-03-30 02:30"), "set forward");
 }
 
-CHECK_CASES(times_are_understood_as_people_type_them,
-    what_is_not_one_moment_is_refused, a_change_of_the_clocks_needs_the_zone)
+static void
+a_zone_is_read_by_its_name(void)
+{
+	if (access("/usr/share/zoneinfo/Asia/Shanghai", R_OK) != 0)
+		check_skip("the zones are not installed");
+	CHECK_STR(understand("UTC0", "2026-01-31 14:05:09 Asia/Shanghai"),
+	    "2026-01-31 06:05:09+00");
+	CHECK_STR(understand("CST-8", "2025/07/01 12:00 europe/berlin"),
+	    "2025-07-01 18:00:00+08");
+	CHECK_HAS(understand("CST-8", "2025-10-26 02:30 Europe/Berlin"),
+	    "came twice");
+	CHECK_HAS(understand("CST-8", "2026-01-31 14:05 America"), "time zone");
+	CHECK_HAS(
+	    understand("CST-8", "2026-01-31 14:05 Asia/Nowhere"), "time zone");
+}
+
+CHECK_CASES(a_zone_is_read_by_its_name,
+    times_are_understood_as_people_type_them, what_is_not_one_moment_is_refused,
+    a_change_of_the_clocks_needs_the_zone)
