@@ -35,8 +35,10 @@ write_stored_state(struct database *database, struct moment now)
 	apply_effects(database, &effects, now);
 }
 
-/* Reports the result of an update only to the part that requested it, and all
- * other effects to both: promotion_run.h and syncrep.h. */
+/*
+ * Passes an effect to promotion_run.h and syncrep.h. The result of an update
+ * goes only to the one that requested it.
+ */
 static void
 dispatch_effect(
     struct database *database, enum view_effect effect, struct moment now)
@@ -69,8 +71,11 @@ log_effect(const struct database *database, enum view_effect effect)
 		    database->name, (unsigned long long)record->view);
 }
 
-/* The parts may request another update, which has its own effects. So they are
- * notified after all present effects were carried out, one after the other. */
+/*
+ * Queues an effect for promotion_run.h and syncrep.h. They may react with
+ * another update, which has its own effects, so they are notified only after
+ * all present effects were carried out.
+ */
 static void
 queue_effect(struct database *database, enum view_effect effect)
 {
@@ -95,8 +100,10 @@ notify_parts(struct database *database, struct moment now)
 	database->view_run.is_dispatching = false;
 }
 
-/* Carries out the effects of the view: writes, messages, and leaving the group.
- * Passes the results to the parts of the database. */
+/*
+ * Carries out the protocol's writes and messages, or leaves the group. Then
+ * notifies promotion_run.h and syncrep.h of the other effects.
+ */
 static void
 apply_effects(struct database *database, const struct view_effects *effects,
     struct moment now)
@@ -137,9 +144,9 @@ write_late_ms(const struct database *database)
 }
 
 /*
- * The other nodes wait for this node's answer, so a disk that hangs counts as
- * failed. Results arrive in the order of the writes, which allows counting the
- * abandoned ones.
+ * Treats a write that hangs as failed, because the other nodes wait for this
+ * node's answer. Results arrive in the order of the writes, so a counter
+ * suffices to skip the late results of abandoned writes.
  */
 static void
 abandon_write(struct database *database, struct moment now)

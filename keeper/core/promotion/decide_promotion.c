@@ -48,7 +48,10 @@ is_behind(const struct candidate *asking, const struct candidate *other)
 	       0;
 }
 
-/* Vetoes that do not depend on rules. The first match is reported. */
+/*
+ * The functions below are the vetoes that apply before any rule is checked. The
+ * first one that holds is reported. "asking" is the candidate.
+ */
 
 static bool
 no_view(const struct promotion_facts *facts, const struct candidate *asking)
@@ -74,7 +77,7 @@ paused(const struct promotion_facts *facts, const struct candidate *asking)
 	return facts->record->paused;
 }
 
-/* The other region may have taken over while this one was away. */
+/* The other region does not reply, and may have promoted its own primary. */
 static bool
 unconfirmed(const struct promotion_facts *facts, const struct candidate *asking)
 {
@@ -91,9 +94,8 @@ other_region(
 }
 
 /*
- * In lite mode an administrator must allow each further failover. This does not
- * apply to a running primary that is confirmed after another node's grant
- * failed.
+ * mode=lite allows one automatic failover, and then none until `gaussha rearm`.
+ * Promoting the recorded or running primary again is not a failover.
  */
 static bool
 spent(const struct promotion_facts *facts, const struct candidate *asking)
@@ -159,10 +161,13 @@ unguarded(const struct promotion_facts *facts, const struct candidate *asking)
 }
 
 /*
- * A standby that was started by hand may have written WAL. It can then have the
- * highest position and still lack acknowledged commits. It remains a witness,
- * because a position that is too high only prevents promotions. The recorded
- * primary lacked nothing, and a running primary is not stopped for it.
+ * A standby that was started by hand may have written WAL of its own. It can
+ * then have the highest position and still lack acknowledged commits, so it is
+ * not promoted. It still counts in the check of another candidate, because a
+ * position that is too high can only prevent a promotion.
+ *
+ * The recorded primary is exempt because it has all commits, and a running
+ * primary because the veto would stop it.
  */
 static bool
 ran_alone(const struct promotion_facts *facts, const struct candidate *asking)
@@ -268,16 +273,20 @@ static const struct {
 	{ first_is_behind, PROMOTION_FIRST_IS_BEHIND },
 };
 
-/* (i): the candidate is the rule's owner, so it has all commits that it
- * acknowledged. */
+/*
+ * Condition 1: the candidate is the rule's owner, so it has all commits that it
+ * acknowledged.
+ */
 static bool
 is_owner(const struct rule *rule, const struct candidate *asking)
 {
 	return rule_same_data(&rule->owner, &asking->data);
 }
 
-/* (ii), a switchover: the rule's owner is online, is not primary, has no grant
- * that could make it primary, and has no WAL that the candidate lacks. */
+/*
+ * Condition 2, a switchover: the rule's owner is online, is not primary, has no
+ * grant that could make it primary, and has no WAL that the candidate lacks.
+ */
 static bool
 owner_agrees(const struct promotion_facts *facts, const struct rule *rule,
     const struct candidate *asking)
@@ -288,8 +297,11 @@ owner_agrees(const struct promotion_facts *facts, const struct rule *rule,
 	       !owner->building && !is_behind(asking, owner);
 }
 
-/* (iii): enough members of the set have cut their streams that every k members
- * of the set include one of them, and none has later WAL than the candidate. */
+/*
+ * Condition 3, a failover: so many of the group's standbys refuse the old
+ * primary that any k of the group include one of them, and none of them has
+ * later WAL than the candidate.
+ */
 static struct promotion_verdict
 judge_group(const struct promotion_facts *facts, const struct rule_group *group,
     const struct candidate *asking)
@@ -344,7 +356,7 @@ judge_rule(const struct promotion_facts *facts, const struct rule *rule,
 	return verdict;
 }
 
-/* The node with later WAL, if there is one. Otherwise the candidate. */
+/* Returns a node with later WAL than the candidate, or else the candidate. */
 static uint32_t
 blocking_node(
     const struct promotion_facts *facts, const struct candidate *asking)

@@ -3,10 +3,26 @@
  * decide_promotion.h - may this node's database be promoted without losing an
  * acknowledged commit?
  *
- * No other code decides this. Each rule of the record must be satisfied in one
- * of three ways. Otherwise the verdict names the rule and the node that prevent
- * the promotion. The only exception is an empty rule, if the parameter
- * max_lag_bytes allows a loss: decide_loss.h.
+ * No other code decides this. The candidate must have every commit that was
+ * acknowledged under any rule of the record. For each rule, one of three
+ * conditions must prove that:
+ *
+ * 1. The candidate is the rule's owner, so it wrote these commits itself.
+ * 2. The owner is online, is not primary, cannot become primary by a pending
+ *    grant, and is not ahead of the candidate. This is a switchover.
+ * 3. In one group of the rule, at least |S| - k + 1 standbys refuse the old
+ *    primary, and none of them is ahead of the candidate. Each acknowledged
+ *    commit is on one of them, and the other k - 1 cannot acknowledge a new
+ *    one. This is a failover.
+ *
+ * An empty rule has no group, so only the first two can satisfy it. If a rule
+ * is not satisfied, the verdict names it and the node that prevents the
+ * promotion.
+ *
+ * Commits can be lost only by an administrator's choice: a forced promotion
+ * ignores the rules, and max_lag_bytes waives an empty rule (decide_loss.h). A
+ * switch of regions compares with the other region's last WAL position instead
+ * of the rules (region/decide_region.h).
  */
 #ifndef KEEPER_CORE_PROMOTION_DECIDE_PROMOTION_H
 #define KEEPER_CORE_PROMOTION_DECIDE_PROMOTION_H
@@ -20,7 +36,7 @@
 
 struct why;
 
-/* A standby that has tried to refuse the old primary, and failed so far. */
+/* A standby whose attempts to refuse the old primary have failed so far. */
 struct promotion_laggard {
 	uint32_t node;
 	const char *why;
@@ -35,8 +51,11 @@ struct promotion_facts {
 	struct candidate candidates[PARTITION_NODES_MAX];
 	/* Configured databases; all must answer before the first grant. */
 	unsigned ndatabases;
-	/* The record has changed since the refusals were requested: see
-	 * decide_refusal_is_held(). */
+	/*
+	 * The record has another view or term than when the standbys were asked
+	 * to refuse, so their positions prove nothing:
+	 * decide_refusal_is_held().
+	 */
 	bool is_outdated;
 	/* An administrator accepts the loss of commits: rules are ignored. */
 	bool is_forced;
@@ -52,12 +71,13 @@ struct promotion_facts {
 	bool is_lite;
 	struct loss_facts loss;
 	enum region_gate gate;
-	struct position offer; /* for REGION_GATE_OFFERED */
+	/* The other region's end of WAL, if it is offered. */
+	struct position offer;
 	/* Only for decide_takeover.h and decide_successor.h. */
 	unsigned sync_least;
-	bool has_primary;    /* its loss is only simulated */
+	bool has_primary;    /* a primary runs, and its loss is only assumed */
 	bool is_loss_recent; /* a primary has reported in the last seconds */
-	/* Only for the explanation. */
+	/* Used only to explain the verdict to users. */
 	unsigned nlaggards;
 	struct promotion_laggard laggards[PARTITION_NODES_MAX];
 };
@@ -91,12 +111,19 @@ enum promotion_veto {
 
 struct promotion_verdict {
 	enum promotion_veto veto;
-	/* The node that prevents it, maybe the candidate; 0: none. */
+	/*
+	 * The node that prevents the promotion, which may be the candidate
+	 * itself; 0 if there is none.
+	 */
 	uint32_t node;
 	const struct rule *rule;    /* points into facts->record, else NULL */
 	unsigned witnesses, needed; /* only for PROMOTION_TOO_FEW */
-	/* For PROMOTION_SAFE, LOSS_ALLOWED if commits may be lost. For
-	 * PROMOTION_OWNER_ONLY, why that is not allowed. */
+	/*
+	 * The result of decide_loss() for an empty rule. With PROMOTION_SAFE,
+	 * LOSS_ALLOWED means that commits may be lost. With
+	 * PROMOTION_OWNER_ONLY, it is the reason why max_lag_bytes does not
+	 * permit the promotion.
+	 */
 	enum loss_verdict limit;
 	struct loss loss;
 };
@@ -113,16 +140,22 @@ bool decide_promotion_is_untaken(
 int decide_promotion_compare(
     const struct position *a, const struct position *b);
 
-/* True if the promotion fails for want of answers, and this node's counts. */
+/*
+ * True if the promotion is vetoed because replies are missing, and a reply from
+ * node would count.
+ */
 bool decide_promotion_awaits(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, uint32_t node);
 
-/* Returns a laggard that the promotion waits for, or NULL. */
+/*
+ * Returns a standby that the promotion waits for because it has failed to
+ * refuse the old primary, or NULL.
+ */
 const struct promotion_laggard *decide_promotion_laggard(
     const struct promotion_facts *facts,
     const struct promotion_verdict *verdict);
 
-/* The reason if the veto applies to all nodes alike, otherwise "". */
+/* Returns the veto's text if it blocks every node's promotion, otherwise "". */
 const char *decide_promotion_halt(enum promotion_veto objection);
 
 /* Explains the verdict in a sentence. name(node) returns a node's name. */

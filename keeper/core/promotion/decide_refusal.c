@@ -12,8 +12,11 @@ decide_refusal_is_witness(const struct candidate *candidate)
 	       candidate->position.lsn.bytes != 0;
 }
 
-/* A grant in the same view has a higher term. A grant from an earlier view is
- * either part of the present record, or lost for good. */
+/*
+ * A refusal must last until the outcome of the promotion is known. A grant in
+ * the same view raises the term. After a change of view, the grant is either in
+ * the new view's record or can never take effect.
+ */
 bool
 decide_refusal_is_held(
     const struct record *record, uint64_t view, uint64_t term)
@@ -31,8 +34,10 @@ decide_refusal_is_needed(const struct record *record, uint32_t node)
 	return record->nrules == 0;
 }
 
-/* True if a candidate depends on this refusal. Its grant may not have arrived
- * yet. */
+/*
+ * True if a candidate may still rely on this refusal: it has not given up, and
+ * its grant may be on the way.
+ */
 static bool
 is_counted_on(const struct refusal_facts *facts)
 {

@@ -15,21 +15,24 @@
 
 struct candidate;
 
-/* True if the database's position can prove that a rule is satisfied. */
+/*
+ * True if this standby counts in the check of a rule: it refuses the old
+ * primary, its data is complete, and its WAL position is known.
+ */
 bool decide_refusal_is_witness(const struct candidate *candidate);
 
 /*
- * True if standbys still refuse the old primary after a request in that view
- * and at that term. If the record has another term, they follow the primary
- * that it names.
+ * True if a refusal that was requested in the given view and term is still
+ * binding. It is not once the record has another view or term, because the
+ * standbys may then follow the primary that the record names.
  */
 bool decide_refusal_is_held(
     const struct record *record, uint64_t view, uint64_t term);
 
 /*
- * True if a promotion depends on this node's refusal. If no rule names the
- * node, the promotion does not wait for it, and its paused replay is not
- * resumed.
+ * True if a promotion may need this node's refusal, because a rule names the
+ * node or there is no rule yet. Otherwise the promotion does not wait for the
+ * node, and does not resume its replay if that is paused.
  */
 bool decide_refusal_is_needed(const struct record *record, uint32_t node);
 
@@ -45,7 +48,7 @@ struct refusal_facts {
 enum refusal_verdict {
 	REFUSAL_STAYS,   /* keep the stream cut */
 	REFUSAL_FOLLOWS, /* follow the recorded primary only */
-	REFUSAL_ENDS,    /* the standby chooses its primary by itself */
+	REFUSAL_ENDS,    /* the standby may connect to any primary */
 };
 
 enum refusal_verdict decide_refusal(const struct refusal_facts *facts);

@@ -2,11 +2,29 @@
 /*
  * promotion.h - the steps of a promotion, from the request to the first commit.
  *
- * The order makes it safe. Standbys cut their streams from the old primary
- * before their positions are read. All members have stored the grant before the
- * server is promoted. The server acknowledges commits only after its grant is
- * confirmed as the newest. Then rule_change.h continues with
- * synchronous_standby_names, the barrier and the removal of old rules.
+ * The node to be promoted is the candidate. No acknowledged commit is lost,
+ * because the steps have this order:
+ *
+ * 1. The standbys refuse the old primary: they disconnect from it and stay
+ *    disconnected (decide_refusal.h). Only then do they report their WAL
+ *    positions.
+ * 2. decide_promotion.h checks each rule of the record. In a failover, so many
+ *    standbys must refuse that fewer than k are left. The old primary, dead or
+ *    alive, can then acknowledge nothing more, and each commit that it did
+ *    acknowledge is on a standby that refuses. None of these standbys may be
+ *    ahead of the candidate, so the candidate has all those commits.
+ * 3. All keepers of the view store the grant (record.h), and with it the new
+ *    primary's rule. The old rules stay in the record.
+ * 4. The candidate takes the lease, a permission to serve that expires unless
+ *    it is renewed (lease/node_lease.h), and its server is promoted. The server
+ *    cannot acknowledge yet, because its synchronous_standby_names matches no
+ *    standby.
+ * 5. If the grant is still the newest, rule_change.h sets the real names. It
+ *    removes the old rules once enough standbys of the new rule have all
+ *    earlier commits.
+ *
+ * Step 2 suffices because the record always has every rule that a primary may
+ * be using. rule_change.h explains why.
  */
 #ifndef KEEPER_CORE_PROMOTION_PROMOTION_H
 #define KEEPER_CORE_PROMOTION_PROMOTION_H
@@ -26,14 +44,17 @@ enum promotion_event {
 	PROMOTION_MAY,      /* all have answered; decide_promotion() agrees */
 	PROMOTION_VETOED,   /* decide_promotion() objects */
 	PROMOTION_RECORDED, /* every member has stored the grant */
-	PROMOTION_REFUSED,  /* the record has changed */
+	PROMOTION_REFUSED,  /* the record changed before the grant was stored */
 	PROMOTION_LEASED,   /* lease held, watchdog armed */
 	/* The server is primary and has the grant's term. */
 	PROMOTION_IS_PRIMARY,
-	PROMOTION_NEWEST,   /* decide_sync_names(): SYNC_NAMES_RULE */
-	PROMOTION_OUTDATED, /* decide_sync_names(): SYNC_NAMES_CLOSED */
+	PROMOTION_NEWEST,   /* the grant is still the record's newest */
+	PROMOTION_OUTDATED, /* the record has a newer grant */
 	PROMOTION_CUT,      /* the view ended */
-	/* Another candidate, the deadline, or the server went down. */
+	/*
+	 * Another node is to be promoted, the deadline has passed, or the
+	 * server has gone down.
+	 */
 	PROMOTION_STOPPED,
 	PROMOTION_WITHDRAWN,
 	PROMOTION_OFFERED, /* the grant went to the other region */
@@ -42,7 +63,10 @@ enum promotion_event {
 /* What the keeper does after a step. The result arrives as an event. */
 enum promotion_effect {
 	PROMOTION_NOTHING,
-	/* Request refusals and reports from all members, then judge. */
+	/*
+	 * Ask all members to disconnect from the old primary and report their
+	 * positions, then call decide_promotion().
+	 */
 	PROMOTION_REFUSE,
 	PROMOTION_RECORD, /* add the grant to the record */
 	PROMOTION_LEASE,  /* take the lease, arm the watchdog */
@@ -53,7 +77,8 @@ enum promotion_effect {
 	 * Repeat decide_sync_names() until the grant is confirmed or outdated.
 	 */
 	PROMOTION_VERIFY,
-	PROMOTION_HAND_ON, /* start the rule change with RULE_CHANGE_FOUND */
+	/* Continue in rule_change.h with RULE_CHANGE_FOUND. */
+	PROMOTION_HAND_ON,
 	/* Cancel the promotion, or demote the new primary. */
 	PROMOTION_WITHDRAW,
 };
@@ -63,7 +88,7 @@ struct promotion_row {
 	enum promotion_event on;
 	enum promotion_step to;
 	enum promotion_effect effect;
-	const char *why; /* logged */
+	const char *why; /* the reason for the log */
 };
 
 /* Returns NULL if the event has no effect in that step. */

@@ -3,7 +3,7 @@
  * decide_view.h - the decisions that keepers make to form a view.
  *
  * view.c calls them in order. Each one is needed to keep the record safe: the
- * simulator in tests/sim finds a loss if one is left out.
+ * simulator in tests/sim finds a lost commit if one is left out.
  */
 #ifndef KEEPER_CORE_RECORD_DECIDE_VIEW_H
 #define KEEPER_CORE_RECORD_DECIDE_VIEW_H
@@ -24,8 +24,10 @@ struct greeting {
 bool decide_view_same_ring(const struct ring *a, const struct ring *b);
 bool decide_view_has(const struct partition_group *group, uint32_t node);
 
-/* greetings has the order of group->nodes. Returns false if the node is not a
- * member. */
+/*
+ * Copies the node's greeting to ret_greeting, or returns false if the node is
+ * not in the group. greetings has the order of group->nodes.
+ */
 bool decide_view_greeting(const struct partition_group *group,
     const struct greeting greetings[], uint32_t node,
     struct greeting *ret_greeting);
@@ -47,13 +49,19 @@ const struct electors *decide_view_electors(
 bool decide_view_quorate(const struct partition_group *group,
     const struct greeting greetings[], const struct partition_verdict *verdict);
 
-/* The same without the quorum device's vote and without the exception for new
- * clusters. Decisions of such a view are stored by a majority. */
+/*
+ * Like decide_view_quorate(), but without the quorum device's vote and without
+ * the exception for new clusters. If true, a majority of the nodes stores each
+ * update on disk.
+ */
 bool decide_view_has_witnesses(const struct partition_group *group,
     const struct greeting greetings[], const struct partition_verdict *verdict);
 
-/* True if this node has become a witness since its greeting. Unless it greets
- * again, it does not count before the next view, which may never come. */
+/*
+ * True if this node's record counts toward the majority by now, but did not
+ * when it sent its greeting. It must then greet again; otherwise the others
+ * would not count it until the next view, which may never come.
+ */
 bool decide_view_greets_again(
     const struct stored_state *stored, const struct greeting *sent);
 

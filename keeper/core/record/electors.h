@@ -3,10 +3,10 @@
  * electors.h - electors: the nodes of which a view needs a majority.
  *
  * Initially these are all nodes in corosync.conf, with their votes. When nodes
- * have been lost for a while, the record names the remaining ones, so that
- * another node may fail. The set changes by one node at a time, in an active
- * view. So any old majority and any new majority have a node in common, and
- * that node knows about the change (tests/sim/README.md).
+ * have been lost for a while, the record names the remaining ones, so that the
+ * cluster survives a further failure. The set changes by one node at a time, in
+ * an active view. So any old majority and any new majority have a node in
+ * common, and that node knows about the change (tests/sim/README.md).
  */
 #ifndef KEEPER_CORE_RECORD_ELECTORS_H
 #define KEEPER_CORE_RECORD_ELECTORS_H
@@ -15,8 +15,10 @@
 
 struct electors {
 	unsigned n; /* 0: all nodes in corosync.conf, with their votes */
-	/* All nodes are electors again and a quorum device votes: same as n =
-	 * 0. */
+	/*
+	 * All nodes are electors again, and a quorum device votes. Corosync's
+	 * own votes then apply, as with n == 0.
+	 */
 	bool is_whole;
 	uint32_t nodes[PARTITION_NODES_MAX]; /* ascending */
 };

@@ -1,10 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * record.h - the record on which all keepers agree.
+ * record.h - the record: the state of a database on which all nodes agree.
  *
- * It contains the present primary with its term, and all rules that
- * acknowledged commits may depend on. view.h keeps it the same on all nodes. A
- * plain value; unused entries are zero.
+ * Each node runs a keeper, GaussHA's daemon, which stores a copy of the record.
+ * The record names the present primary, and has every rule (rule.h) under which
+ * a commit that still needs protection may have been acknowledged.
+ *
+ * A grant is the keepers' permission to promote a node. It is an update of the
+ * record that names the new primary, adds its rule and raises the term, a
+ * number that orders the primaries.
+ *
+ * The record is used and changed only in an active view: a numbered group of
+ * keepers that has a majority, and has installed the newest record of its
+ * members (view.h). An update is complete when all members have stored it. Any
+ * two majorities overlap, so every later view has that update.
+ *
+ * The record is a plain value; unused entries are zero.
  */
 #ifndef KEEPER_CORE_RECORD_RECORD_H
 #define KEEPER_CORE_RECORD_RECORD_H
@@ -23,9 +34,12 @@ struct record {
 	unsigned nmembers;
 	uint32_t members[PARTITION_NODES_MAX]; /* nodes of that view */
 	uint64_t term;                         /* of the last grant */
-	/* The owner of the last grant; node 0: none yet. */
+	/*
+	 * The node and data that received the last grant; node is 0 if none
+	 * did.
+	 */
 	struct member primary;
-	uint32_t marks; /* origin of a pause: pause.h */
+	uint32_t marks; /* who has paused promotions: see pause.h */
 	bool paused;    /* no promotions allowed */
 	bool spent;     /* mode=lite: the automatic failover is used up */
 	struct electors electors;
@@ -34,10 +48,15 @@ struct record {
 	struct rule rules[RECORD_RULES_MAX];
 };
 
-/* The data that one node has stored. */
+/* What a keeper stores on its disk for one database. */
 struct stored_state {
 	uint64_t promise; /* the node joins no view below this number */
-	/* false: a new node, which stores the record but is no witness yet. */
+	/*
+	 * True if this node is a witness: its copy of the record counts toward
+	 * a view's majority. A new node, or one that has lost its file, may
+	 * have missed updates. It counts only after it has been in an active
+	 * view.
+	 */
 	bool counts;
 	struct record record;
 };
@@ -49,7 +68,7 @@ int record_cmp(const struct record *a, const struct record *b);
 /* Compares everything except unused entries. */
 bool record_equal(const struct record *a, const struct record *b);
 
-/* True if no grant was ever made, so the record may be lost. */
+/* True if the record has no grant and no rule, so it protects no commit. */
 bool record_is_blank(const struct record *record);
 
 bool record_has_member(const struct record *record, uint32_t node);
@@ -64,17 +83,19 @@ bool record_add_rule(struct record *record, const struct rule *rule);
 void record_keep_last_rule(struct record *record);
 
 /*
- * Replaces the rules of other owners by an empty rule of the last rule's owner.
- * An empty rule means that commits may exist only in the owner's data, so no
- * node that lacks any can be promoted. Only for a primary that the record's
- * last grant made, because it has all these commits.
+ * Replaces the rules of earlier primaries by an empty rule of the present one,
+ * which owns the last rule. An empty rule means that commits may exist on its
+ * owner alone, so the earlier rules' standbys may then be rebuilt.
+ *
+ * The owner must have been promoted by the record's last grant, because only
+ * then is it known to have all commits of the earlier primaries.
  */
 void record_rest_on_owner(struct record *record);
 
 /*
  * Replaces all rules by one empty rule of the last rule's owner, which is
- * stricter than any of them. For a record without room for another rule, and
- * only for a primary that the record's last grant made.
+ * stricter than any of them. This frees space in a full record. The owner must
+ * have been promoted by the record's last grant.
  */
 void record_rest_on_owner_alone(struct record *record);
 

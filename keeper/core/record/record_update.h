@@ -13,7 +13,9 @@
 struct database;
 struct record;
 
-/* The requester of an update of the record, which gets its result. */
+/*
+ * The module that has requested an update of the record, and gets its result.
+ */
 enum database_requester {
 	DATABASE_NOBODY,
 	DATABASE_PROMOTION,

@@ -2,13 +2,17 @@
 /*
  * rule.h - a rule describes which nodes have an acknowledged commit.
  *
- * "While this node was primary, a commit may have been acknowledged as soon as
- * k nodes of the set S had it."
+ * A rule is a value of synchronous_standby_names, together with the primary
+ * that used it, which is the rule's owner. It states: "While the owner was
+ * primary, a commit may have been acknowledged to its client as soon as k
+ * standbys of the set S had it." So any |S| - k + 1 standbys of S include one
+ * that has the commit. The safety of a failover rests on this overlap.
  *
  * A rule names the data of a node, not the machine. After a rebuild or a
- * replacement of the disk, a node has a new incarnation, and does not prove
- * anything about the old one. Plain values; functions fail only where
- * documented.
+ * replacement of the disk, the data has a new id (its incarnation), and the
+ * node no longer counts for rules that name the old one.
+ *
+ * These are plain values; functions fail only where documented.
  */
 #ifndef KEEPER_CORE_RECORD_RULE_H
 #define KEEPER_CORE_RECORD_RULE_H
@@ -24,22 +28,30 @@
 #define RULE_GROUPS_MAX 4
 #endif
 
-/* Node ids from here on stand for servers that use a known name but have no
- * keeper. They never answer. */
+/*
+ * Node ids from this value upward denote standbys that use a known name but run
+ * no keeper (GaussHA's daemon). They never report a position, so they never
+ * count in favour of a promotion.
+ */
 #define RULE_STRANGERS (UINT32_MAX - 100)
 
-/* A random id in the data directory, renewed by each rebuild; 0: unknown. */
+/*
+ * Identifies the contents of a data directory: a random id that is stored
+ * there, and renewed by each rebuild. 0 means unknown.
+ */
 struct incarnation {
 	uint64_t id;
 };
 
-/* The data of one node. */
+/* A node, together with the identity of its data. */
 struct member {
 	uint32_t node; /* corosync's node id, never 0 */
 	struct incarnation incarnation;
 };
 
-/* A commit needs the acknowledgement of k members. */
+/*
+ * A set of standbys, k of which must have a commit before it is acknowledged.
+ */
 struct rule_group {
 	unsigned k;
 	unsigned nmembers;
@@ -64,7 +76,7 @@ bool rule_equal(const struct rule *a, const struct rule *b);
 /* Inserts a member in order. Returns false if it exists or there is no room. */
 bool rule_group_add(struct rule_group *group, struct member member);
 
-/* Finds the member with this node id, whatever its data. NULL: none. */
+/* Returns the member with this node id, whatever its incarnation, or NULL. */
 const struct member *rule_group_find(
     const struct rule_group *group, uint32_t node);
 
@@ -72,7 +84,7 @@ const struct member *rule_group_find(
  * commit that k members had: members - k + 1. */
 unsigned rule_group_overlap(const struct rule_group *group);
 
-/* True if the node is in one of the groups, whatever its data. */
+/* True if one of the rule's groups contains the node, with any incarnation. */
 bool rule_names(const struct rule *rule, uint32_t node);
 
 #endif

@@ -85,7 +85,8 @@ send_message(
 }
 
 /*
- * Only one write is pending at a time. The caller changes the returned state.
+ * Requests a write of the stored state, and returns the copy to be written,
+ * which the caller then changes. No other write may be pending.
  */
 static struct stored_state *
 begin_write(struct view *view, struct view_effects *effects)
@@ -194,7 +195,10 @@ advance_update(struct view *view, struct view_effects *effects)
 		finish_update(view, effects);
 }
 
-/* A node becomes a witness when it has stored the record of an active view. */
+/*
+ * Once this node has stored the record of an active view, its copy is up to
+ * date, and is marked as counting toward future majorities.
+ */
 static void
 advance_active(struct view *view, struct view_effects *effects)
 {
@@ -204,8 +208,10 @@ advance_active(struct view *view, struct view_effects *effects)
 		begin_write(view, effects)->counts = true;
 }
 
-/* Continues until it has to wait for an event. It depends on the present state
- * only, so the order of events does not matter. */
+/*
+ * Advances the protocol until it must wait for an event. Each step depends only
+ * on the present state, not on the event that led to it.
+ */
 static void
 advance_view(struct view *view, struct view_effects *effects)
 {
@@ -294,9 +300,10 @@ on_greeting(struct view *view, const struct message *message, unsigned from)
 }
 
 /*
- * Within a view the term only grows, so this is the order of record_cmp(). But
- * a node that was set back to a snapshot can help to form a view whose number
- * was used before. All members must then choose the same of the two records.
+ * True if a is newer than b. Normally this is the order of record_cmp(),
+ * because within a view the term only grows. But a node that was restored from
+ * a snapshot can help to reuse a view number. The term then decides, so that
+ * all members choose the same record.
  */
 static bool
 is_newer(const struct record *a, const struct record *b)
@@ -363,8 +370,11 @@ view_on_message(struct view *view, const struct message *message,
 	unsigned from = index_of(view, message->sender);
 
 	ret_effects->n = 0;
-	/* An excluded keeper misses this greeting. Its next attempt must be
-	 * higher, otherwise the sender would not greet again. */
+	/*
+	 * A keeper outside the group cannot answer this greeting, but notes its
+	 * attempt number. When it rejoins it must use a higher one, otherwise
+	 * the sender would not greet again.
+	 */
 	if (view->phase == VIEW_OUT && message->kind == MESSAGE_GREETING &&
 	    message->attempt > view->attempt)
 		view->attempt = message->attempt;
@@ -395,9 +405,12 @@ view_on_message(struct view *view, const struct message *message,
 	advance_view(view, ret_effects);
 }
 
-/* True if the state of this node's disk has changed since the group formed, and
- * other members may depend on it. A node that is no elector may have to be a
- * witness to become one. */
+/*
+ * True if this node must leave the group and rejoin, so that the others learn
+ * whether its record counts. That is needed when its disk has failed. After the
+ * disk has recovered, it is needed only if the view lacks a majority, or if the
+ * node is no elector and may need a stored record to become one.
+ */
 static bool
 must_regroup(const struct view *view)
 {
@@ -430,8 +443,11 @@ view_on_written(struct view *view, bool ok, struct view_effects *ret_effects)
 	advance_view(view, ret_effects);
 }
 
-/* The other members may begin the next round at any time. A write would keep
- * this node in the present one, and it would drop their messages. */
+/*
+ * True if this node has sent its answer to a round that is not complete. No
+ * write may start then: the others may begin the next round at any time, and
+ * this node would drop their messages while it waits for the disk.
+ */
 static bool
 has_answered_round(const struct view *view)
 {

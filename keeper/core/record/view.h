@@ -2,20 +2,22 @@
 /*
  * view.h - the protocol that keeps the record the same on all nodes.
  *
- * A group of keepers forms a view in three rounds, and all members must answer
- * each of them:
- * - greeting: send the highest view number that this node has promised
- * - promise: promise to join no lower view, and send the stored record
- * - install: store the newest of these records
+ * A view is a numbered group of keepers that has a majority and agrees on the
+ * record. It is formed in three rounds, and all members must answer each:
+ *
+ * 1. Greeting: send the highest view number that this node has promised.
+ * 2. Promise: promise to join no lower view, and send the stored record.
+ * 3. Install: store the newest of these records.
+ *
  * When a node has received all answers to the last round, its view is active.
  * Only an active view may decide. An update of the record is one more round. If
- * the group changes, the protocol starts again. An update that was interrupted
- * is adopted if any member has stored it, and is lost otherwise.
+ * the group changes, the protocol starts again. An interrupted update is
+ * adopted if a member of the new view has stored it, and is lost otherwise.
  *
- * Pure: functions take events and return effects. The caller carries out the
- * effects in order and reports their results, with at most one write pending.
- * Corosync must deliver messages and group changes of a ring in the same order
- * to all members, including the sender.
+ * The functions are pure: they take events and return effects. The caller
+ * carries out the effects in order and reports their results, with at most one
+ * write pending. Corosync must deliver messages and group changes of a ring in
+ * the same order to all members, including the sender.
  */
 #ifndef KEEPER_CORE_RECORD_VIEW_H
 #define KEEPER_CORE_RECORD_VIEW_H
@@ -34,11 +36,12 @@ struct message {
 	enum message_kind kind;
 	uint32_t sender;
 	struct ring ring;
-	uint64_t attempt;         /* number of the try to form this view */
-	struct greeting greeting; /* GREETING */
-	uint64_t view;            /* PROMISE, INSTALLED, STORED */
-	uint64_t seq;             /* STORED */
-	struct record record;     /* PROMISE, UPDATE */
+	uint64_t attempt;         /* counts the attempts to form a view */
+	struct greeting greeting; /* only for MESSAGE_GREETING */
+	/* For MESSAGE_PROMISE, _INSTALLED and _STORED. */
+	uint64_t view;
+	uint64_t seq;         /* only for MESSAGE_STORED */
+	struct record record; /* for MESSAGE_PROMISE and MESSAGE_UPDATE */
 };
 
 enum view_effect {
@@ -47,10 +50,11 @@ enum view_effect {
 	VIEW_BEGINS,         /* the view is active */
 	VIEW_ENDS,           /* the view is no longer active */
 	VIEW_CHANGED,        /* all members have stored an update */
-	VIEW_UPDATE_DONE,    /* the update was requested by this node */
+	VIEW_UPDATE_DONE,    /* this node's own update is complete */
 	VIEW_UPDATE_REFUSED, /* another update came first */
 	VIEW_UPDATE_UNKNOWN, /* interrupted; the next view shows the result */
-	VIEW_LEAVE,          /* the disk failed: leave the group */
+	/* The disk failed or recovered: rejoin the group. */
+	VIEW_LEAVE,
 };
 
 #define VIEW_EFFECTS_MAX 6
@@ -84,7 +88,7 @@ struct view {
 	uint64_t attempt;  /* increases with each change of the group */
 	uint64_t number;   /* of the view, from VIEW_PROMISING on */
 	uint32_t greeted;  /* bit i: group.nodes[i] has greeted */
-	uint32_t answered; /* the same for the present round */
+	uint32_t answered; /* bit i: it has answered the present round */
 	struct greeting greetings[PARTITION_NODES_MAX];
 	struct record next; /* to be installed, or the pending update */
 	bool updating;      /* an update was delivered and is not complete */
@@ -92,11 +96,14 @@ struct view {
 	bool requested;     /* this node's request was sent */
 };
 
-/* from_disk is NULL for a new node without a file. */
+/* from_disk is the stored state, or NULL if this node has none yet. */
 void view_init(
     struct view *view, uint32_t self, const struct stored_state *from_disk);
 
-/* The process group or its ring has changed. Nodes are in ascending order. */
+/*
+ * Call when Corosync's process group or its ring has changed. The group's nodes
+ * must be in ascending order.
+ */
 void view_on_group(struct view *view, const struct partition_group *group,
     struct view_effects *ret_effects);
 
@@ -107,17 +114,20 @@ void view_on_message(struct view *view, const struct message *message,
     struct view_effects *ret_effects);
 
 /*
- * The write requested by VIEW_WRITE has finished. If it failed, the node leaves
- * the group and joins again as a volatile member: it keeps the record in memory
- * and is no witness. It can join only if the witnesses have a majority without
- * it, so it has no influence on decisions.
+ * Reports the result of the write that VIEW_WRITE requested. After a failure
+ * the node leaves the group and rejoins as a volatile member, which keeps the
+ * record only in memory and does not count toward the majority. It can join
+ * only if the others have a majority without it.
  */
 void view_on_written(
     struct view *view, bool ok, struct view_effects *ret_effects);
 void view_retry_disk(struct view *view, struct view_effects *ret_effects);
 
-/* Repeats this node's greeting in an active view if it has become a witness.
- * Keepers of all releases then replace the first one. */
+/*
+ * Sends this node's greeting again if its record has begun to count toward the
+ * majority (stored_state.counts) during the active view. Keepers of every
+ * release replace the earlier greeting with the new one.
+ */
 void view_announce_witness(struct view *view, struct view_effects *ret_effects);
 
 /* Requests an update of the record. next is a changed copy of view_record().
@@ -128,7 +138,10 @@ void view_request(struct view *view, const struct record *next,
 
 bool view_is_active(const struct view *view);
 
-/* The electors of the present group, as far as this node knows. */
+/*
+ * Returns the nodes of which the present group needs a majority, according to
+ * the newest record that this node knows.
+ */
 const struct electors *view_electors(const struct view *view);
 
 /* True if the view can become active as soon as corosync has quorum. */
@@ -138,7 +151,7 @@ bool view_has_majority(const struct view *view);
  * pending, because its result is unknown. */
 const struct record *view_record(const struct view *view);
 
-/* The reason for users why view_record() is NULL. */
+/* Returns a message for users that explains why view_record() is NULL. */
 const char *view_why_no_record(const struct view *view);
 
 /* The stored record, also without an active view; it may be outdated. */

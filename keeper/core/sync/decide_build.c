@@ -29,12 +29,12 @@ counts_on(const struct rule *rule, const struct member *data)
 }
 
 /*
- * The recorded primary was promoted with all commits that older rules protect,
- * and it owns the new rules. So a standby that only those rules depend on can
- * be copied from it. Rules of other primaries must not lose a witness.
+ * True if the source of the rebuild is the recorded primary and owns this rule.
+ * The source has every commit of the rule, so the rebuild loses none. Rules of
+ * earlier primaries still need the standby's old data as evidence.
  *
- * Waiting until no rule names the standby would not help: if it is the only
- * standby left, the primary can never pass the barrier.
+ * Waiting until no rule names the standby would not work: if it is the only
+ * standby left, the primary could never finish a change of its rule.
  */
 static bool
 is_from_its_owner(const struct build_facts *facts, const struct rule *rule)

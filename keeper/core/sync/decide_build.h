@@ -2,15 +2,15 @@
 /*
  * decide_build.h - may a rebuild overwrite this node's data?
  *
- * A rebuild destroys the old data, and a rule may depend on it. So a rebuild
- * starts only if no rule names that data: syncrep.c drops standbys that do not
- * stream, and a new primary removes the rules of older ones after its barrier.
- * Data that only the recorded primary's own rules name may be rebuilt from that
- * primary, which has all acknowledged commits.
+ * A rebuild destroys the node's data, which may hold one of the few copies of
+ * an acknowledged commit. So it waits while a rule of an earlier primary names
+ * that data. The new primary removes such rules once its own standbys have all
+ * earlier commits (rule_change.h). Data that only the recorded primary's rules
+ * name may be rebuilt from that primary, which has all acknowledged commits.
  *
- * A rebuild also removes the refusal to stream from the old primary. While a
- * candidate depends on this refusal, a rebuilt standby could acknowledge
- * commits of the old primary.
+ * A rebuild also ends the standby's refusal of the old primary. So it waits
+ * while a promotion relies on that refusal; otherwise the rebuilt standby could
+ * acknowledge commits that the new primary lacks.
  */
 #ifndef KEEPER_CORE_SYNC_DECIDE_BUILD_H
 #define KEEPER_CORE_SYNC_DECIDE_BUILD_H
@@ -30,7 +30,7 @@ struct build_facts {
 	enum refusal_verdict refusal;
 };
 
-/* If it returns false, ret_why has the reason. */
+/* True if the rebuild may start. Otherwise ret_why has the reason. */
 bool decide_build(const struct build_facts *facts,
     const char *(*name)(uint32_t node), struct why *ret_why);
 

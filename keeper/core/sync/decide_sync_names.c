@@ -19,8 +19,10 @@ decide_sync_names(const struct sync_names_facts *facts)
 	return SYNC_NAMES_RULE;
 }
 
-/* True if entry i is an earlier list of synchronous standbys of the running
- * primary, which its server may still use. */
+/*
+ * True if rule i is an earlier rule of the present primary, whose server may
+ * therefore still use it.
+ */
 static bool
 is_earlier(const struct record *record, unsigned i)
 {
@@ -72,8 +74,10 @@ decide_sync_names_in_force(
 	return true;
 }
 
-/* A sender that does not stream yet may be shown as asynchronous although it is
- * listed. */
+/*
+ * A walsender that does not stream yet may be shown as asynchronous although
+ * the setting lists its standby, so it is not taken for stale.
+ */
 uint32_t
 decide_sync_names_stale_sender(
     const struct rule *rule, const struct force_facts *facts)
@@ -88,8 +92,10 @@ decide_sync_names_stale_sender(
 	return 0;
 }
 
-/* Any running statement may still write, for example in a function, and reads
- * the new names only when it has ended. */
+/*
+ * A session reads the new synchronous_standby_names only between statements.
+ * Any running statement may still commit, for example in a function.
+ */
 void
 decide_sync_names_delay(const struct record *record,
     const struct force_facts *facts, struct why *ret_why)
@@ -119,8 +125,10 @@ decide_sync_names_probe_factor(unsigned nfailed)
 	return 1U << (nfailed < DOUBLINGS_MAX ? nfailed : DOUBLINGS_MAX);
 }
 
-/* openGauss also counts a standby that was rebuilt, but a rule names its old
- * data. */
+/*
+ * Compares the incarnation too. openGauss knows a standby only by name, but a
+ * standby that was rebuilt is no longer the member that the rule names.
+ */
 static bool
 has_flushed(const struct member *member, struct lsn lsn,
     const struct sender_fact senders[], unsigned nsenders)

@@ -2,6 +2,9 @@
 /*
  * decide_sync_names.h - which value must synchronous_standby_names have, when
  * is a change in force, and when are earlier commits safe under it?
+ *
+ * "The names" are the value of that setting. They are "closed" if they match no
+ * standby, so that the server cannot acknowledge a commit.
  */
 #ifndef KEEPER_CORE_SYNC_DECIDE_SYNC_NAMES_H
 #define KEEPER_CORE_SYNC_DECIDE_SYNC_NAMES_H
@@ -19,10 +22,10 @@ struct sync_names_facts {
 };
 
 enum sync_names_verdict {
-	SYNC_NAMES_STAY, /* no decision possible at present */
+	SYNC_NAMES_STAY, /* no record is available: change nothing */
 	/* A name that no standby has, so no commit is acknowledged. */
 	SYNC_NAMES_CLOSED,
-	SYNC_NAMES_RULE, /* from the record's last rule */
+	SYNC_NAMES_RULE, /* the standbys of the record's last rule */
 };
 
 /*
@@ -48,7 +51,8 @@ struct force_facts {
 	/* A statement from before the reload is still running. */
 	bool is_statement_old;
 	int64_t old_session; /* its pid in pg_stat_activity; 0: unknown */
-	bool probe_waited;   /* a test commit had to wait for a standby */
+	/* A test commit (the probe) waited for a standby. */
+	bool probe_waited;
 	unsigned nsenders;
 	struct sender_fact senders[RULE_MEMBERS_MAX];
 };
@@ -61,29 +65,34 @@ struct force_facts {
 bool decide_sync_names_in_force(
     const struct record *record, const struct force_facts *facts);
 
-/* Returns the node whose walsender does not act on the rule, or 0. A thread of
- * openGauss that starts during a reload keeps the old settings. */
+/*
+ * Returns a node whose walsender uses another synchronous_standby_names than
+ * the rule, or 0. This happens because a thread of openGauss that starts during
+ * a reload keeps the old settings.
+ */
 uint32_t decide_sync_names_stale_sender(
     const struct rule *rule, const struct force_facts *facts);
 
 /*
- * True if only the proof by a test commit is missing. That commit came before
- * the server had activated the new synchronous_standby_names, so another one is
- * needed.
+ * True if the rule would be in force, except that the test commit did not wait
+ * for a standby. It ran before the server had activated the new
+ * synchronous_standby_names, so it must be repeated.
  */
 bool decide_sync_names_must_probe_again(
     const struct record *record, const struct force_facts *facts);
 
 /*
- * The factor for the time limits of the next attempt with a test commit: 1, and
- * twice as much after each failed attempt, up to 8. Otherwise a slow host would
+ * Returns the factor for the timeouts of the next test commit. It starts at 1
+ * and doubles after each failed attempt, up to 8; otherwise a slow host would
  * never get a synchronous standby. Clients wait during an attempt, but it ends
  * as soon as the commit is seen to wait.
  */
 unsigned decide_sync_names_probe_factor(unsigned nfailed);
 
-/* Names the session that delays the rule, and the command that ends it; "" if
- * there is none. */
+/*
+ * If an old statement keeps the new rule from coming into force, sets ret_why
+ * to a message with the command that ends its session. Otherwise sets it to "".
+ */
 void decide_sync_names_delay(const struct record *record,
     const struct force_facts *facts, struct why *ret_why);
 

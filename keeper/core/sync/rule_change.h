@@ -3,10 +3,20 @@
  * rule_change.h - the steps by which the primary changes its rule, that is, its
  * synchronous standbys.
  *
- * The record always covers what the server may do: it gets the new rule before
- * synchronous_standby_names changes, and keeps the old rules until no commit
- * depends on them. So an interrupted change can be continued from the record
- * alone.
+ * A promotion checks only the rules in the record. So the record must have
+ * every rule that the server may be using, and every rule on which an earlier
+ * commit still depends. This order ensures both:
+ *
+ * 1. Add the new rule to the record, beside the old ones.
+ * 2. Set synchronous_standby_names, and wait until it is proven that the server
+ *    no longer acknowledges by an old value (decide_sync_names.h).
+ * 3. Read the end of the WAL, which is called the barrier. Wait until k
+ *    standbys of each new group have flushed up to it. All earlier commits then
+ *    satisfy the new rule too.
+ * 4. Remove the old rules from the record.
+ *
+ * A failover at any point must satisfy all rules then in the record, so it
+ * loses nothing. An interrupted change continues from the record alone.
  */
 #ifndef KEEPER_CORE_SYNC_RULE_CHANGE_H
 #define KEEPER_CORE_SYNC_RULE_CHANGE_H
@@ -16,7 +26,7 @@ enum rule_change_step {
 	RULE_CHANGE_RECORDING_BOTH,
 	RULE_CHANGE_NAMING,
 	RULE_CHANGE_ENFORCING,
-	RULE_CHANGE_WAITING, /* for the barrier */
+	RULE_CHANGE_WAITING, /* for standbys to reach the barrier */
 	RULE_CHANGE_RECORDING_NEW,
 };
 
@@ -26,13 +36,15 @@ enum rule_change_event {
 	 * the last one. */
 	RULE_CHANGE_FOUND,
 	RULE_CHANGE_RECORDED, /* every member has stored the update */
-	RULE_CHANGE_REFUSED,  /* the record has changed */
+	RULE_CHANGE_REFUSED,  /* the record changed before the update */
 	RULE_CHANGE_NAMED,    /* ALTER SYSTEM and reload returned */
 	RULE_CHANGE_IN_FORCE, /* decide_sync_names_in_force() */
-	RULE_CHANGE_UNPROVEN, /* decide_sync_names_must_probe_again() */
-	RULE_CHANGE_PASSED,   /* decide_sync_names_barrier() */
-	/* decide_rebuild_deadlock(): old rules forbid a rebuild that the
-	 * barrier needs. */
+	RULE_CHANGE_UNPROVEN, /* the test commit must be repeated */
+	RULE_CHANGE_PASSED,   /* the standbys have reached the barrier */
+	/*
+	 * The barrier can be reached only by standbys that need a rebuild, and
+	 * the old rules forbid that rebuild: decide_rebuild_deadlock().
+	 */
 	RULE_CHANGE_DEADLOCKED,
 	/* The view ended, there is a newer grant, or the server restarted. */
 	RULE_CHANGE_CUT,
@@ -56,7 +68,7 @@ struct rule_change_row {
 	enum rule_change_event on;
 	enum rule_change_step to;
 	enum rule_change_effect effect;
-	const char *why; /* logged */
+	const char *why; /* the reason for the log */
 };
 
 /* Returns NULL if the event has no effect in that step. */
