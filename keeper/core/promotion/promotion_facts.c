@@ -40,10 +40,10 @@ has_answered(const struct database *database, const struct report *report)
 }
 
 /*
- * A standby confirms that it has left the old primary only after it has
- * replayed all received WAL. A promotion does not wait for a standby with
- * late, delayed, paused or blocked replay, unless it may hold the only copy of
- * a commit.
+ * True if the promotion need not wait for this standby's answer. A standby
+ * confirms its refusal only after it has replayed all received WAL. So one
+ * whose replay is late, delayed, paused or blocked is skipped, unless it may
+ * hold the only copy of a commit.
  */
 static bool
 is_not_needed(const struct database *database, uint32_t node)
@@ -79,8 +79,10 @@ promotion_facts_all_answered(const struct database *database, struct moment now)
 	return have_answered(database, 0, now);
 }
 
-/* For this node's own primary, uses the last observation, because its report
- * may still be on the way. */
+/*
+ * Returns the end of the node's WAL, or 0 if it is unknown. For a primary on
+ * this node it uses the last observation, which may be newer than the report.
+ */
 static struct lsn
 end_of_log(const struct database *database, const struct report *report)
 {
@@ -89,7 +91,10 @@ end_of_log(const struct database *database, const struct report *report)
 	return report_has_position(report) ? report->lsn : (struct lsn){ 0 };
 }
 
-/* Without a known WAL position, a peer cannot be a candidate or a witness. */
+/*
+ * Adds the reporting node to the facts. Another node is left out if its WAL
+ * position is unknown, because its answer then proves nothing.
+ */
 static void
 add_candidate(const struct database *database, const struct report *report,
     const struct location *home, struct promotion_facts *facts)
@@ -149,7 +154,7 @@ promotion_facts_gather(const struct database *database, struct moment now,
 	facts->is_lite = lite_holds(database);
 	region_grant_facts(database, now, facts);
 	promotion_facts_add_laggards(database, now, facts);
-	/* A planned switch must lose nothing. */
+	/* A planned switch of regions must not lose commits. */
 	if (database->promotion_run.is_handover)
 		facts->is_forced = false;
 	else
@@ -177,9 +182,9 @@ promotion_facts_are_enough(const struct database *database, struct moment now)
 }
 
 /*
- * The primary keeps writing while standbys are read, so its position may be
- * older than theirs. Only the second observation from here is certain to have
- * started after their reports.
+ * A running primary keeps writing, so its last observed position may be older
+ * than its standbys' reports. An observation may be under way now, so only the
+ * second one from now is certain to have started after those reports.
  */
 bool
 promotion_facts_are_fresh(struct database *database)
@@ -207,9 +212,12 @@ promotion_facts_term(const struct promotion_facts *facts)
 /* How long to wait for further refusals. */
 #define IMPROVES_MS 10000
 
-/* The wait is longer if the node's replay will end in the first half of the
- * time. A later grant could expire while the server is promoted. The server
- * would then be restarted, and repeat its replay. */
+/*
+ * True if it is still worth waiting for this node's refusal. The wait exceeds
+ * IMPROVES_MS only if the node's replay will end in the first half of the
+ * promotion's timeout. After a later grant the promotion could time out; the
+ * server would then be restarted, and repeat its replay.
+ */
 static bool
 may_refuse_soon(
     const struct database *database, uint32_t node, struct moment now)
@@ -225,8 +233,11 @@ may_refuse_soon(
 		       moment_between_ms(run->called_at, run->deadline) / 2);
 }
 
-/* A candidate that still replays answers its own request only when its first
- * attempt to refuse has timed out. */
+/*
+ * True if the veto is due to a missing answer from the reporting node. That may
+ * be the candidate itself: while it still replays, it answers its own request
+ * only after its first attempt to refuse has timed out.
+ */
 static bool
 is_awaited(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, const struct report *report)
@@ -259,12 +270,12 @@ promotion_facts_may_improve(const struct database *database,
 }
 
 /*
- * A standby that follows closely gets the primary's position. Otherwise the
- * small differences between such standbys would change the result all the time.
+ * Returns a standby's WAL position for a simulated promotion. A standby that
+ * follows closely gets the primary's position. Otherwise the small differences
+ * between such standbys would change the result all the time.
  *
- * A standby that reports more WAL than the primary in the same term also gets
- * the primary's position. It cannot really be ahead: the primary's last report
- * is just older than the standby's.
+ * So does a standby that reports more WAL than the primary in the same term. It
+ * cannot really be ahead: the primary's last report is just older.
  */
 static struct position
 position_of(const struct database *database, const struct report *report,
@@ -280,7 +291,10 @@ position_of(const struct database *database, const struct report *report,
 	return position;
 }
 
-/* If the primary needs no synchronous standby, all standbys are equal. */
+/*
+ * True if the standby is in the primary's present rule. With an empty rule this
+ * is true for every standby, so that none is ranked lower.
+ */
 static bool
 is_in_rule(const struct database *database, const struct report *report)
 {
@@ -298,8 +312,11 @@ is_in_rule(const struct database *database, const struct report *report)
 	return rule != NULL && rule->ngroups == 0;
 }
 
-/* If no standby gets WAL, the primary is probably lost. A lower score would
- * then only have to be raised again during the failover. */
+/*
+ * True if this standby lags while another one follows closely. If all lag, the
+ * primary is probably lost, and lowered scores would only have to be raised
+ * again during the failover.
+ */
 static bool
 is_left_behind(
     const struct peers *peers, const struct report *report, struct moment now)
@@ -312,7 +329,11 @@ is_left_behind(
 	return false;
 }
 
-/* The other nodes learn only of a death. */
+/*
+ * True if the node's server was stopped or has died as the primary, and should
+ * not be the first choice now. For another node, only a death is known, from
+ * its report.
+ */
 static bool
 holds_back(const struct database *database, const struct report *report)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * promotion_facts.h - builds the input of decide_promotion() from the peers'
- * reports. A real promotion uses only those sent since the candidate requested
- * refusals.
+ * reports. A real promotion uses only reports that were sent after the
+ * candidate asked the standbys to refuse the old primary.
  */
 #ifndef KEEPER_CORE_PROMOTION_PROMOTION_FACTS_H
 #define KEEPER_CORE_PROMOTION_PROMOTION_FACTS_H
@@ -22,18 +22,26 @@ struct report;
  * unknown, the first zone and its city. */
 struct location promotion_primary_location(const struct database *database);
 
-/* True if all nodes except the old primary's have answered and the promotion is
- * already safe. A dead node then causes no delay. */
+/*
+ * True if all members except the old primary's node have answered the request
+ * to refuse, and the promotion is already safe. The candidate then need not
+ * wait for that node.
+ */
 bool promotion_facts_are_enough(
     const struct database *database, struct moment now);
 
-/* True if every member of the view has processed the request and reported
- * since. */
+/*
+ * True if every member whose answer is needed has processed the request to
+ * refuse the old primary, and has reported since.
+ */
 bool promotion_facts_all_answered(
     const struct database *database, struct moment now);
 
-/* True if this node's own primary was observed after the others reported.
- * Always true for a standby. */
+/*
+ * True if the candidate's own WAL position is recent enough to be compared with
+ * the others'. A running primary must have been observed after their reports
+ * arrived. Always true for a standby.
+ */
 bool promotion_facts_are_fresh(struct database *database);
 
 /* Fills in the facts for decide_promotion(). Only members that have processed
@@ -42,8 +50,11 @@ bool promotion_facts_are_fresh(struct database *database);
 void promotion_facts_gather(const struct database *database, struct moment now,
     struct promotion_facts *ret_facts);
 
-/* True if the promotion only lacks a running standby that has not cut its
- * stream yet. The standby keeps trying, so waiting helps. */
+/*
+ * True if the promotion is vetoed only because a running standby has not yet
+ * disconnected from the old primary. That standby keeps trying, so the
+ * candidate should wait.
+ */
 bool promotion_facts_may_improve(const struct database *database,
     const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, struct moment now);
@@ -60,8 +71,8 @@ uint64_t promotion_facts_term(const struct promotion_facts *facts);
  * The next functions simulate a promotion.
  *
  * They fill in the input of decide_promotion() from the peers' reports as if
- * the primary were gone and all standbys had cut their streams. Promotion
- * scores and `gaussha status` use them.
+ * the primary were gone and all standbys had disconnected from it. Promotion
+ * scores and `gaussha status` use the result, which is called a "world".
  */
 
 /* Simulates the promotion of that node after the loss of the primary. */
@@ -74,7 +85,10 @@ void promotion_facts_simulate(const struct database *database, uint32_t node,
 bool promotion_facts_is_last(
     const struct database *database, const struct report *report);
 
-/* Applies decide_takeover_yields_to() to this node's own request. */
+/*
+ * True, with the reason, if this node should leave the promotion to another
+ * standby: see decide_takeover_yields_to().
+ */
 bool promotion_facts_must_yield(
     const struct database *database, struct moment now, struct why *ret_why);
 

@@ -26,8 +26,10 @@
 static void handle_event(
     struct database *database, enum promotion_event event, struct moment now);
 
-/* The last grant can no longer produce a primary: no promotion is running, and
- * no trigger file is left. */
+/*
+ * Notes that the record's last grant can no longer make this server primary: no
+ * promotion is running, and no trigger file is left.
+ */
 static void
 forget_grant(struct database *database)
 {
@@ -49,7 +51,10 @@ call_of(const struct database *database)
 	};
 }
 
-/* The last WAL may still be on its way to the other region. */
+/*
+ * True if a handover to the other region must still wait, because the last WAL
+ * may not have arrived there yet.
+ */
 static bool
 awaits_other_region(const struct database *database,
     const struct promotion_facts *facts, struct moment now)
@@ -81,7 +86,9 @@ judge_promotion(struct database *database, struct moment now)
 	    promotion_facts_must_yield(database, now, &run->why))
 		verdict.veto = PROMOTION_IS_BEHIND;
 	log_info("%s: %s", database->name, run->why.text);
-	/* The order may have arrived after the agent's request. */
+	/*
+	 * A forced promotion may have been ordered after the agent's request.
+	 */
 	if (facts.is_forced)
 		promotion_cause_find(database, "", now, run->cause);
 	run->is_forced |= facts.is_forced;
@@ -176,9 +183,10 @@ propose_grant(struct database *database, struct moment now)
 }
 
 /*
- * WAL of the new term wins every later comparison, so commits can be lost even
- * if this promotion never ends. Without its entry in the history, the nodes
- * that have these commits would be rebuilt without a copy.
+ * If this promotion may lose commits, enters it in the history before the
+ * server is promoted. WAL of the new term wins every later comparison, so the
+ * commits can be lost even if the promotion never finishes. Without the entry,
+ * the nodes that have them would be rebuilt without keeping a copy.
  */
 static void
 enter_possible_loss(struct database *database, struct moment now)
@@ -193,7 +201,10 @@ enter_possible_loss(struct database *database, struct moment now)
 	history_run_add(database, &entry, now);
 }
 
-/* The lease was requested with the grant, so it is usually held by now. */
+/*
+ * Waits for the lease and the watchdog. The lease was requested together with
+ * the grant, so it is usually held by now.
+ */
 static void
 pursue_leasing(struct database *database, struct moment now)
 {
@@ -296,7 +307,9 @@ handle_event(
 	    event == PROMOTION_REFUSED ? run->why.text : row->why);
 	run->step = row->to;
 	database->grant = promotion_status_grant(run->step);
-	/* These two events have set a more precise reason. */
+	/*
+	 * With a veto or a rejected update, run->why is already more precise.
+	 */
 	if (row->to == PROMOTION_IDLE && event != PROMOTION_VETOED &&
 	    event != PROMOTION_REFUSED)
 		why_set(&run->why, "%s", row->why);
@@ -401,9 +414,9 @@ promotion_run_on_call(struct database *database, uint32_t candidate,
 }
 
 /*
- * The record names a candidate that did not become primary, with a higher term
- * than the running primary has. The running primary needs a new grant, or it
- * would stay refused.
+ * Another node got a grant but did not become primary. The record now names
+ * that node, with a higher term, so the standbys keep refusing the primary that
+ * still runs here. Request a new grant for it.
  */
 void
 promotion_run_on_over(struct database *database, uint32_t candidate,
@@ -502,7 +515,10 @@ pursue_refusing(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = &database->promotion_run;
 
-	/* A pending update of the record is no veto: it ends soon. */
+	/*
+	 * Wait for a pending update of the record, which would cause a needless
+	 * veto.
+	 */
 	if (run->number == 0 || (view_is_active(&database->view) &&
 				    view_record(&database->view) == NULL))
 		return;
@@ -524,9 +540,7 @@ pursue_promoting(struct database *database, struct moment now)
 static void
 pursue_verifying(struct database *database, struct moment now)
 {
-	/*
-	 * Wait for the next query, because a single failed one proves nothing.
-	 */
+	/* A single failed query proves nothing, so wait for the next one. */
 	if (!observer_sees_primary(database))
 		return;
 	switch (syncrep_facts_verdict(database)) {
@@ -541,8 +555,10 @@ pursue_verifying(struct database *database, struct moment now)
 	}
 }
 
-/* The grant is harmless when the server is down, or when it is a standby and
- * the agent has stopped promoting it. */
+/*
+ * Ends the withdrawal once the grant can no longer make the server primary: the
+ * server is down, or it is a standby and the agent has stopped promoting it.
+ */
 static void
 pursue_withdrawing(struct database *database, struct moment now)
 {
@@ -591,7 +607,10 @@ promotion_run_tick(struct database *database, struct moment now)
 {
 	struct promotion_run *run = &database->promotion_run;
 
-	/* The agent removes trigger files before it starts a server. */
+	/*
+	 * No server runs, so no old grant can take effect: the agent removes
+	 * trigger files before it starts one.
+	 */
 	if (database->observer.is_found && database->observer.pid == 0)
 		forget_grant(database);
 	if (run->step != PROMOTION_IDLE && run->step != PROMOTION_WITHDRAWING &&

@@ -24,30 +24,39 @@ struct message_call;
 
 struct promotion_run {
 	enum promotion_step step;
-	bool is_asked;    /* requested, but not started yet */
-	bool is_handover; /* to the other region: region_run.h */
+	bool is_asked;    /* a promotion is requested, but has not started */
+	bool is_handover; /* the grant is for the other region */
 	uint64_t serial, view, call_term;
-	uint32_t number; /* of the request in that view; 0: not delivered yet */
 	/*
-	 * A primary is observed again after the standbys have left it. This is
-	 * the value of observer.nseen to wait for; 0: they have not left yet.
+	 * Position of this node's request to refuse among those of the view; 0
+	 * until Corosync has delivered it.
+	 */
+	uint32_t number;
+	/*
+	 * A candidate that already runs as primary must be observed again after
+	 * the standbys have answered. This is the value of observer.nseen to
+	 * wait for; 0 until they have answered.
 	 */
 	unsigned nseen_wanted;
 	struct moment asked_at, called_at, deadline;
-	struct moment refused_at; /* 0 unless the last request was refused */
-	struct moment lost_at;    /* when the previous primary was lost */
+	/* When the last request was rejected; else unset. */
+	struct moment refused_at;
+	struct moment lost_at; /* when the previous primary was lost */
 	uint64_t term;  /* of the grant; 0: none since the keeper started */
 	struct lsn lsn; /* end of the WAL at the time of the grant */
-	/* The term of the current grant, or of the last one with a known
-	 * result. */
+	/*
+	 * The term of the present grant, or of the last grant whose outcome
+	 * this keeper knows.
+	 */
 	uint64_t known_term;
 	bool is_given_up; /* the agent has stopped promoting */
 	bool is_writable;
-	struct moment writable_at;        /* valid if is_writable */
-	bool is_forced;                   /* at the request or at the grant */
+	struct moment writable_at; /* valid if is_writable */
+	/* Forced, when it was requested or granted. */
+	bool is_forced;
 	struct promotion_details details; /* for the history */
-	uint32_t announced; /* the successor while there was a primary */
-	/* When the grant has entered the history; 0: it has not. */
+	uint32_t announced; /* successor last announced while a primary ran */
+	/* When the grant was entered in the history; 0 if it was not. */
 	int64_t entered_s;
 	struct give_way give_way;
 	char cause[HISTORY_CAUSE_MAX];
@@ -60,19 +69,28 @@ struct promotion_run {
 void promotion_run_ask(struct database *database, const char *cause,
     int64_t deadline_ms, struct moment now);
 
-/* Requests a new grant for the recorded primary. Returns false unless that runs
- * here with the record's term, and no promotion is under way. */
+/*
+ * Requests a new grant, with a higher term, for the primary that runs on this
+ * node. Returns false if the record does not name that server and its term, or
+ * if a promotion is under way.
+ */
 bool promotion_run_renew(struct database *database, const char *cause,
     int64_t deadline_ms, struct moment now);
 
-/* Runs the steps up to the grant, which goes to the other region. */
+/*
+ * Starts handing the primary role to the other region. It runs the same checks
+ * as a promotion, but records an offer to that region instead of a grant.
+ */
 void promotion_run_hand_over(
     struct database *database, struct moment deadline, struct moment now);
 
 /* The agent has cancelled the promotion and removed its trigger file. */
 void promotion_run_give_up(struct database *database, struct moment now);
 
-/* Corosync has delivered a request for refusals, the number-th in this view. */
+/*
+ * Corosync has delivered a candidate's request to refuse the old primary.
+ * number is its position among the requests of this view.
+ */
 void promotion_run_on_call(struct database *database, uint32_t candidate,
     const struct message_call *call, uint32_t number, struct moment now);
 
@@ -84,7 +102,7 @@ void promotion_run_on_over(struct database *database, uint32_t candidate,
 void promotion_run_on_effect(
     struct database *database, enum view_effect effect, struct moment now);
 
-/* A recurring monitor runs, so no agent is promoting. */
+/* Pacemaker runs a recurring monitor, so no promote action is running. */
 void promotion_run_on_monitor(struct database *database);
 
 /* The server has stopped. */

@@ -18,9 +18,9 @@
 #include "keeper/services/database/history_entry.h"
 #include "lib/text.h"
 
-/* An ordinary request is granted sooner. */
+/* A grant normally takes less than this; a longer wait is reported. */
 #define USUAL_MS 1000
-/* Pacemaker usually repeats a refused request by then. */
+/* A rejection is reported for this long; Pacemaker usually retries by then. */
 #define REFUSED_MS 5000
 
 /*
@@ -161,8 +161,11 @@ promotion_cause_find(const struct database *database, const char *asked,
 		snprintf(ret_cause, HISTORY_CAUSE_MAX, "%.127s", asked);
 }
 
-/* Restored data has no standby until a rebuild has ended, which may take longer
- * than Pacemaker waits for a promotion. */
+/*
+ * A restart makes clients wait until a standby has all WAL. A forced promotion
+ * is excluded, because restored data has no standby until a rebuild has ended,
+ * which may take longer than Pacemaker waits for a promotion.
+ */
 bool
 promotion_cause_is_restart(
     const struct database *database, const char *from, struct moment now)
@@ -187,7 +190,10 @@ promotion_cause_since(const struct database *database, struct moment now)
 	return database->had_primary_at;
 }
 
-/* A switchover may have expired before another node is promoted. */
+/*
+ * The target of a switchover is remembered too, because the request may expire
+ * before another node is promoted.
+ */
 void
 promotion_cause_note_successor(
     struct database *database, uint32_t successor, struct moment now)
@@ -232,7 +238,7 @@ promotion_cause_detail(const struct database *database,
 	if (verdict->limit == LOSS_ALLOWED) {
 		ret_details->risks = HISTORY_WITHIN_LAG;
 		ret_details->loss = verdict->loss;
-		/* The cause states tenths of a second. */
+		/* Round up, because the history stores tenths of a second. */
 		ret_details->loss.unreported_ms =
 		    (verdict->loss.unreported_ms + 99) / 100 * 100;
 	} else if (run->is_forced) {

@@ -17,32 +17,40 @@ struct answer;
 struct database;
 struct promotion_verdict;
 
-/* Fills in kind, term and why of the answer. */
+/*
+ * Fills in the agent's answer with the state, term and reason of the promotion.
+ */
 void promotion_status(const struct database *database, struct answer *answer);
 
-/* Returns what the agent is told while it waits unusually long for a grant, and
- * shortly after a refusal. Otherwise "". */
+/*
+ * Returns the reason if the agent has waited unusually long for a grant, or if
+ * its request was rejected a moment ago. Otherwise returns "".
+ */
 const char *promotion_status_holdup(
     const struct database *database, struct moment now);
 
 /* True if the node has a grant that may still produce a primary. */
 bool promotion_status_has_grant(const struct database *database);
 
-/* True if the watchdog is running or the server is already primary. Otherwise
- * promotion_run->why has the reason. */
+/*
+ * True if the watchdog is ready or the server is already primary. Otherwise
+ * sets database->promotion_run.why to the reason.
+ */
 bool promotion_status_is_guarded(struct database *database);
 
 /* Like promotion_status_has_grant(), but also true after a restart of the
  * keeper if the result of an earlier grant is unknown. */
 bool promotion_status_may_have_grant(const struct database *database);
 
-/* Translates the step for the lower layers. */
+/* Maps the step to the state in database->grant: none, requested or held. */
 enum database_grant promotion_status_grant(enum promotion_step step);
 
 /* The next functions describe a promotion for the history. */
 
-/* Finds the reason. Uses that of the requester, asked, if the keepers know no
- * better one. */
+/*
+ * Writes the cause of the promotion to ret_cause. asked is the cause that the
+ * requester gave; it is used if the keepers know no better one.
+ */
 void promotion_cause_find(const struct database *database, const char *asked,
     struct moment now, char ret_cause[HISTORY_CAUSE_MAX]);
 
@@ -51,8 +59,10 @@ void promotion_cause_find(const struct database *database, const char *asked,
 struct moment promotion_cause_since(
     const struct database *database, struct moment now);
 
-/* Returns true if the previous primary, from, was on this node, and the
- * promotion is not forced. */
+/*
+ * True if the promotion only restarts the primary on this node, and is not
+ * forced. from is the name of the previous primary's node.
+ */
 bool promotion_cause_is_restart(
     const struct database *database, const char *from, struct moment now);
 
@@ -60,7 +70,10 @@ bool promotion_cause_is_restart(
 void promotion_cause_note_successor(
     struct database *database, uint32_t successor, struct moment now);
 
-/* Finds the details of this node's grant. */
+/*
+ * Fills in the history's details of this node's grant: whether commits may be
+ * lost, and why an announced successor was passed over.
+ */
 void promotion_cause_detail(const struct database *database,
     const struct promotion_verdict *verdict, struct moment now,
     struct promotion_details *ret_details);

@@ -11,20 +11,31 @@
 #include "lib/log.h"
 #include "lib/text.h"
 
-#define REFUSE_MS 1000 /* then the candidate has stopped waiting */
-/* After a power loss of the primary, the standby's server is blocked by the
- * dead connection for a while. */
+/*
+ * Timeout of an attempt to refuse. The candidate expects the replies to its
+ * request within the same time.
+ */
+#define REFUSE_MS 1000
+/*
+ * Pause before a failed refusal is retried. After the primary has lost power,
+ * the dead connection blocks the standby's server for a while.
+ */
 #define REFUSE_AGAIN_MS 100
 #define FOLLOW_MS       2000
 #define AGAIN_MS        1000 /* between attempts to end a refusal */
-/* If no candidate has requested refusals by this time after the loss of a
- * primary, none will. */
+/*
+ * For this long after the loss of the primary, a standby refuses it unasked,
+ * because a candidate's request is expected.
+ */
 #define AHEAD_MS 10000
 /*
  * Time for a standby to receive the last data that a failed primary had sent.
  */
 #define RECEIVED_MS 50
-/* Pacemaker repeats a refused promotion sooner. */
+/*
+ * The reason for a failed refusal is discarded after this time. Pacemaker
+ * retries a rejected promotion sooner.
+ */
 #define STALE_MS 30000
 
 /*
@@ -97,7 +108,10 @@ mark_processed(struct database *database, uint32_t n, struct moment now)
 	database_report(database, now);
 }
 
-/* Report failed attempts, too, so that the candidate does not wait in vain. */
+/*
+ * Handles the result of an attempt to refuse. A failure is reported to the
+ * other nodes too, so that the candidate does not wait in vain.
+ */
 void
 upstream_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now)
@@ -122,8 +136,10 @@ upstream_forget_attempt(struct database *database)
 	database->upstream.nattempted = 0;
 }
 
-/* A request counts if its candidate has not given up and the record's view and
- * term are still the same. */
+/*
+ * Collects the facts for decide_refusal(). A request to refuse is binding if
+ * its candidate has not given up, and the record still has its view and term.
+ */
 static struct refusal_facts
 facts_of(const struct database *database)
 {
@@ -157,9 +173,10 @@ is_in_ring(const struct partition_verdict *verdict, uint32_t node)
 }
 
 /*
- * True if the server has stopped and will not be restarted as primary on its
- * node. That remains true when the demotion has started it as a standby, which
- * happens before the candidate requests the refusals.
+ * True if the primary's server on this node has stopped and will not be
+ * restarted there as primary. It stays true after the demote action has
+ * restarted the server as a standby, which happens before a candidate requests
+ * the refusals.
  */
 static bool
 has_ended(const struct database *database, uint32_t node, struct moment now)
@@ -169,7 +186,10 @@ has_ended(const struct database *database, uint32_t node, struct moment now)
 	if (report == NULL || !report->has_database || report->reviving != 0 ||
 	    report->building)
 		return false;
-	/* A new keeper reports no server until it has found it. */
+	/*
+	 * A keeper that has just started reports no server until it has found
+	 * it. If WAL still arrives, the primary is alive.
+	 */
 	if (!peers_get(&database->peers, node)->has_run &&
 	    database->observer.seen.state.receiving)
 		return false;
@@ -178,8 +198,12 @@ has_ended(const struct database *database, uint32_t node, struct moment now)
 		   !report->has_grant && !report_is_primary(report));
 }
 
-/* The survivor of a pair has no active view for a lease's time. If its stream
- * has ended, a refusal takes nothing from the primary. */
+/*
+ * Returns the record that names the primary whose loss is watched for. With a
+ * quorum device, the survivor of two nodes has no active view until the other's
+ * lease has expired. If its stream has already ended, the stored record is used
+ * instead, because a refusal then cannot harm a live primary.
+ */
 static const struct record *
 record_for_loss(const struct database *database)
 {
@@ -235,9 +259,10 @@ note_loss(struct database *database, struct moment now)
 }
 
 /*
- * Cutting the stream of a dead primary takes the server up to 1 s. The keeper
- * starts it early, while Pacemaker still fences or demotes, so that the
- * candidate gets its answer without delay.
+ * True if the standby should refuse the lost primary before any request.
+ * Disconnecting from a dead primary takes the server up to 1 s. The keeper
+ * begins while Pacemaker still fences or demotes, so that the candidate gets
+ * its answer without delay.
  */
 static bool
 refuses_early(const struct database *database, struct moment now)
@@ -249,8 +274,11 @@ refuses_early(const struct database *database, struct moment now)
 	       observer_sees_standby(database);
 }
 
-/* The position must be observed before the refusal, because Pacemaker chooses a
- * node by it and the database worker cannot observe meanwhile. */
+/*
+ * True if the standby's WAL position was read after the primary was lost. That
+ * must precede an early refusal: Pacemaker chooses the successor by the
+ * position, and the database worker cannot read it during the refusal.
+ */
 static bool
 was_observed_since_loss(const struct database *database)
 {
@@ -271,8 +299,11 @@ must_try_again(const struct database *database, struct moment now)
 		   refuses_early(database, now));
 }
 
-/* Replay may be resumed, and readers that block it ended, if this node is a
- * candidate or a rule depends on it. */
+/*
+ * True if the refusal may resume a paused replay, and end queries that block
+ * replay. That is justified only if this node is a candidate, or a promotion
+ * needs its answer.
+ */
 static bool
 may_resume_replay(const struct database *database)
 {
@@ -300,7 +331,11 @@ attempt_refusal(struct database *database, struct moment now)
 		(upstream->is_ahead || !is_ahead) &&
 		!must_try_again(database, now)))
 		return;
-	/* A cascade of the leader is in no rule, and needs a second to refuse.
+	/*
+	 * Answer at once if there is nothing to refuse: no server runs, or it
+	 * is a primary, or it is a cascaded standby in the region that does not
+	 * lead. Such a standby is in no rule, and would need a second to
+	 * refuse.
 	 */
 	if (database->observer.pid == 0 || observer_sees_primary(database) ||
 	    (!region_state_leads(database) &&
@@ -353,8 +388,11 @@ follows(const struct database *database, const char *host)
 	       strcmp(seen->state.upstream, host) == 0;
 }
 
-/* True if commits wait for a standby, and this one could be it. A rule names it
- * only when it streams. */
+/*
+ * True if the primary's commits wait for lack of standbys, and this standby may
+ * become synchronous. The rule cannot show that, because a standby is added to
+ * it only once it streams.
+ */
 static bool
 is_missed_by(const struct database *database, const struct report *primary)
 {
@@ -363,8 +401,10 @@ is_missed_by(const struct database *database, const struct report *primary)
 		   0;
 }
 
-/* Follows the recorded primary as soon as it reports that it is primary and its
- * address. */
+/*
+ * Points the standby at the recorded primary, as soon as that node reports the
+ * primary role, the record's term and its replication address.
+ */
 static void
 follow_primary(struct database *database, struct moment now)
 {
@@ -462,7 +502,10 @@ end_refusal(struct database *database, struct moment now)
 	case REFUSAL_ENDS:
 		if (refuses_early(database, now))
 			break;
-		/* By itself it could find the other region's primary. */
+		/*
+		 * With two regions, a standby that searches by itself could
+		 * connect to the other region's primary.
+		 */
 		if (region_state_is_on(database) && !is_cascade(database))
 			follow_primary(database, now);
 		else
@@ -471,7 +514,10 @@ end_refusal(struct database *database, struct moment now)
 	}
 }
 
-/* A failed refusal also explains the wait between two requests. */
+/*
+ * Discards the reason for a failed refusal once it no longer matters. It is
+ * kept between two requests, because it explains why there is no primary.
+ */
 static void
 forget_failure(struct database *database, struct moment now)
 {

@@ -2,12 +2,13 @@
 /*
  * upstream.h - controls which primary this node's standby streams from.
  *
- * Cuts the stream when a candidate requests it, and ends that refusal when
+ * When a candidate for promotion requests it, the standby refuses the old
+ * primary: it disconnects and stays disconnected. The refusal ends when
  * decide_refusal() allows it.
  *
- * Requests are numbered from the start of a view. All members receive them in
- * the same order, so a report that has processed n requests answers the first n
- * candidates.
+ * The requests ("calls") are numbered from the start of a view. All members
+ * receive them in the same order, so a report that has processed n requests
+ * answers the first n of them.
  */
 #ifndef KEEPER_CORE_PROMOTION_UPSTREAM_H
 #define KEEPER_CORE_PROMOTION_UPSTREAM_H
@@ -20,7 +21,7 @@ struct database;
 struct db_worker_answer;
 struct message_call;
 
-/* The last request of a candidate. */
+/* A candidate's latest request to refuse the old primary. */
 struct upstream_call {
 	uint32_t candidate; /* 0: unused entry */
 	uint64_t serial, view, term;
@@ -32,23 +33,29 @@ struct upstream {
 	uint64_t view; /* the view to which the next three fields belong */
 	uint32_t ncalls;
 	uint32_t nprocessed; /* processed requests, as reported to the others */
-	/* Requests covered by the running operation; 0: none. */
+	/*
+	 * Number of requests that the running attempt to refuse will answer; 0
+	 * if no attempt is running.
+	 */
 	uint32_t nattempted;
 	struct moment tried_at;
-	/* When the last refusal failed; 0: it did not. */
+	/* When the last attempt to refuse failed; unset if it succeeded. */
 	struct moment failed_at;
-	struct why failure; /* of the last refusal, while that matters; or "" */
-	/* When the recorded primary was lost; 0: it is online. */
+	struct why failure; /* why it failed; "" once that no longer matters */
+	/* When the recorded primary was lost; unset while it is online. */
 	struct moment lost_at;
 	bool is_ahead; /* the stream was cut before a candidate requested it */
-	/* The primary and term in the last log line, because the command to
-	 * follow it may be repeated. */
+	/*
+	 * The primary and term that were logged last, so that a repeated
+	 * command to follow that primary is logged only once.
+	 */
 	uint32_t logged_node;
 	uint64_t logged_term;
 };
 
 /*
- * Returns the request's number in its view, or 0 if it belongs to another view.
+ * Handles a candidate's request to refuse the old primary. Returns the
+ * request's number in its view, or 0 if it belongs to another view.
  */
 uint32_t upstream_on_call(struct database *database, uint32_t candidate,
     const struct message_call *call, struct moment now);
@@ -58,7 +65,7 @@ void upstream_on_over(struct database *database, uint32_t candidate,
 void upstream_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now);
 
-/* Returns whether the refusal may end now. */
+/* Returns decide_refusal()'s verdict on whether the refusal may end now. */
 enum refusal_verdict upstream_verdict(const struct database *database);
 
 /* Starts requested refusals, and ends refusals that are no longer needed. */

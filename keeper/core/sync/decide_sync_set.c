@@ -58,7 +58,10 @@ is_fit(const struct sync_facts *facts, const struct sync_standby *standby)
 	       (standby->is_near || is_present(facts, standby));
 }
 
-/* Returns the number of members below which commits would be on fewer disks. */
+/*
+ * Returns how many members the group needs, so that each commit is on as many
+ * standbys as the configuration requires.
+ */
 static unsigned
 count_needed(const struct sync_facts *facts, const struct sync_target *target)
 {
@@ -66,9 +69,11 @@ count_needed(const struct sync_facts *facts, const struct sync_target *target)
 	    larger(target->acks, larger(target->least, facts->least)));
 }
 
-/* True if the target has enough standbys whose replay would end much sooner. A
- * standby outside the rule counts as slower than it is, so that it does not
- * return at the limit at which it has left. */
+/*
+ * True if the target has enough other standbys whose replay would end much
+ * sooner. The delay of a standby outside the rule is multiplied by 1.5, so that
+ * a standby near the limit does not keep leaving and rejoining.
+ */
 static bool
 is_outpaced(const struct sync_facts *facts, const struct sync_target *target,
     const struct sync_standby *standby)
@@ -100,8 +105,10 @@ should_be_added(
 	return is_fit(facts, standby) && !is_present(facts, standby);
 }
 
-/* A standby that could not serve still stores commits. It is used if they would
- * otherwise be on fewer disks. */
+/*
+ * A standby that could not serve as primary still stores commits. It is used if
+ * the group would otherwise be too small.
+ */
 static bool
 is_needed_though_defective(
     const struct sync_facts *facts, const struct sync_standby *standby)
@@ -130,8 +137,10 @@ is_waited_for(
 	       standby->data.incarnation.id != 0;
 }
 
-/* A standby that is being rebuilt returns with new data that the rule does not
- * name. */
+/*
+ * Like is_waited_for(), but without standbys that are being rebuilt. They
+ * return with a new incarnation, which the rule would not name.
+ */
 static bool
 will_come_back(
     const struct sync_facts *facts, const struct sync_standby *standby)
@@ -156,8 +165,10 @@ add_all(const struct sync_facts *facts, const struct sync_target *target,
 	}
 }
 
-/* Returns false if there are fewer than the minimum. The present rule stays
- * then. */
+/*
+ * Chooses the group's members, the most suitable first. Returns false if there
+ * are fewer than target->least; the present rule then stays.
+ */
 static bool
 choose_group(const struct sync_facts *facts, const struct sync_target *target,
     struct rule_group *ret_group)
@@ -260,8 +271,10 @@ count_members(const struct rule *rule)
 	return n;
 }
 
-/* If a new primary has too few standbys, it accepts any, regardless of the
- * zone. */
+/*
+ * Fallback for a new primary whose zones yield too few standbys: chooses one
+ * group from all zones.
+ */
 static bool
 choose_from_any_zone(const struct sync_facts *facts, struct rule *rule)
 {

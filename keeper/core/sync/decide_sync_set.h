@@ -27,11 +27,16 @@ struct sync_standby {
 	bool streaming;
 	bool is_near;  /* its lag is small */
 	bool excluded; /* cascaded, or listed in never_sync */
-	/* Replay is delayed by configuration, which would delay a failover. */
+	/*
+	 * Its replay is delayed by configuration, which would delay a failover.
+	 */
 	bool delayed;
-	int64_t replay_ms; /* the delay of a late replay, otherwise 0 */
-	/* It could not serve, so it should not be the only standby with the
-	 * last commit. */
+	/* Time that its replay needs, if late; otherwise 0. */
+	int64_t replay_ms;
+	/*
+	 * It could not serve as primary, so it should not be the only standby
+	 * that has the last commit.
+	 */
 	bool defective;
 	bool building; /* being rebuilt, or waiting for that */
 };
@@ -56,9 +61,8 @@ struct sync_facts {
  * Returns true with the new rule if it differs from the present one. why names
  * the first standby affected.
  *
- * Standbys stay in the rule while they stream, but are added only when they are
- * also close to the primary. So a standby near the limit does not change the
- * rule all the time.
+ * A standby stays in the rule while it streams, but is added only when its lag
+ * is also small. So a lag near the limit does not change the rule all the time.
  *
  * A promotion waits for the replay of the rule's members. So a standby with
  * late replay is left out if enough others are much quicker.

@@ -16,17 +16,17 @@
 struct database;
 
 /*
- * Should a promotion that waits for a standby fail early?
+ * Should a promotion that waits for a standby fail early ("give way")?
  *
  * The promote action of a restarted primary waits until a standby has its WAL.
  * Meanwhile Pacemaker starts nothing, not even that standby on a node that has
  * just booted. After a failed action it starts the standby and promotes again.
  *
- * A node may have no database on purpose, so the promotion fails at most once
- * for each node.
+ * A node's database may be stopped on purpose, so the promotion fails at most
+ * once for each node.
  */
 
-/* By then Pacemaker on a booted node has joined the cluster. */
+/* The wait before giving way, so that Pacemaker on a booted node can join. */
 #define GIVE_WAY_MS 8000
 
 struct give_way_facts {
@@ -37,29 +37,34 @@ struct give_way_facts {
 	uint32_t idle[PARTITION_NODES_MAX]; /* online, but no server runs */
 };
 
-/* Clear it when commits return. */
+/* The state of decide_give_way(). Zero it when the primary accepts commits. */
 struct give_way {
 	uint64_t term;
-	struct moment since; /* 0: there is no reason */
+	/* Since when an idle node is waited for; or unset. */
+	struct moment since;
 	unsigned ntried;
 	uint32_t tried[PARTITION_NODES_MAX];
 };
 
-/* Call it regularly during the wait. Returns the node for which the promotion
- * fails now, or 0. */
+/*
+ * Call it regularly while the promotion waits for a standby. Returns a node if
+ * the promotion should fail now so that Pacemaker can start that node's
+ * standby; otherwise 0.
+ */
 uint32_t decide_give_way(struct give_way *state,
     const struct give_way_facts *facts, struct moment now);
 
 /*
- * Should that promotion end without the barrier?
+ * Should a restarted primary admit clients although no standby has all its WAL
+ * yet, that is, before the barrier of rule_change.h is passed?
  *
- * The repair of a standby needs a primary that runs for longer than a promote
- * action, and after a failure it also needs Pacemaker. Clients then see commits
- * that no standby has, so the record first gets an empty rule: no other node
- * can be promoted until a standby has them.
+ * It must if its standby needs a repair. A repair needs a running primary for
+ * longer than a promote action lasts, and may need Pacemaker to act. Clients
+ * then see commits that no standby has, so the record first gets an empty rule:
+ * no other node can be promoted until a standby has them.
  */
 
-/* By then the rule has the other standbys that stream. */
+/* The wait before that, in which other streaming standbys can join the rule. */
 #define BARRIER_REPAIR_MS 3000
 
 struct barrier_repair_facts {
@@ -73,7 +78,8 @@ struct barrier_repair_facts {
 bool decide_barrier_needs_repair(const struct barrier_repair_facts *facts);
 
 /*
- * synchronous_standby_names is set for this grant, so commits are acknowledged.
+ * Ends the promotion, once synchronous_standby_names is set for its grant:
+ * marks the primary as writable, and sends the entry for the history.
  */
 void first_commit_on_writable(struct database *database, struct moment now);
 

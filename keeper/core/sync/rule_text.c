@@ -8,7 +8,10 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* openGauss compares names case-insensitively. */
+/*
+ * True if another member has the same application_name. Case is ignored, as in
+ * openGauss.
+ */
 static bool
 is_shared(const struct peers *peers, const struct peer *peer)
 {

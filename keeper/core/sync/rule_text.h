@@ -25,10 +25,11 @@ bool rule_text(const struct rule *rule, const struct peers *peers,
 #define RULE_TEXT_PLACEHOLDER "gaussha_unknown_"
 
 /*
- * The same for a server with this setting. If it acknowledges nothing so far, a
- * placeholder stands for each unknown name, so that a promotion does not wait
- * for a node that is off. No standby has that name, so the text is stricter
- * than the rule.
+ * Like rule_text(), for a server whose synchronous_standby_names is now
+ * setting. If that is still the name that matches no standby, or has
+ * placeholders, each unknown name becomes a placeholder, so that a promotion
+ * does not wait for a node that is off. No standby has such a name, so the text
+ * is stricter than the rule.
  */
 bool rule_text_instead_of(const char *setting, const struct rule *rule,
     const struct peers *peers, char ret_names[DB_WORKER_NAMES_MAX],

@@ -21,13 +21,15 @@
 #include "lib/why.h"
 
 /*
- * By this time a standby that only lost its stream is back. A node that is
- * booting is not, but commits would wait a minute for it, and a rebuild is
- * needed anyway.
+ * How long commits wait for another standby before a deadlocked rebuild is
+ * allowed. A standby that only lost its stream is back by then. A booting node
+ * is not, but waiting for it would block commits for a minute, and the rebuild
+ * is needed anyway.
  */
 #define SHORT_MS 10000
 /*
- * If no other standby can return soon, a longer wait only extends the outage.
+ * The same wait if no other standby can return soon. A longer one would only
+ * extend the outage.
  */
 #define ALONE_MS 2000
 
@@ -67,8 +69,8 @@ decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
 }
 
 /*
- * The keeper corrects settings that let the primary acknowledge commits without
- * a standby, in spite of synchronous_standby_names: see
+ * Timeout for correcting settings that let the primary acknowledge commits
+ * without a standby, in spite of synchronous_standby_names: see
  * gauss/files/sync_settings.h.
  */
 
@@ -83,8 +85,10 @@ sync_settings_repair_is_open(const struct database *database)
 	return database->observer.seen.sync_settings.gaps != 0;
 }
 
-/* Starts the correction, at most every 10 s. The next observation shows the
- * result. */
+/*
+ * Starts correcting those settings, at most every REPAIR_AGAIN_MS. The next
+ * observation of the server shows the result.
+ */
 static void
 sync_settings_repair_close(struct database *database, struct moment now)
 {
@@ -174,8 +178,11 @@ syncrep_request_update(struct database *database, const struct record *next)
 		    keeper_now(database->keeper));
 }
 
-/* If the server may have acknowledged commits alone, the record gets an empty
- * rule before the setting is corrected. */
+/*
+ * Adds the wanted rule to the record, beside the old ones. If a wrong setting
+ * may have let the server acknowledge commits alone, an empty rule is added
+ * too, before that setting is corrected.
+ */
 static void
 record_both(struct database *database, struct moment now)
 {
@@ -216,8 +223,11 @@ record_changed(struct database *database, void (*change)(struct record *record),
 	syncrep_request_update(database, &next);
 }
 
-/* A wrong setting must be in the record as an empty rule before it is
- * corrected. */
+/*
+ * True if the record has an empty rule of this primary. A setting that lets it
+ * acknowledge commits alone may be corrected only then, because the record must
+ * cover those commits.
+ */
 static bool
 is_gap_recorded(const struct record *record)
 {
@@ -233,8 +243,11 @@ enum naming {
 	NAMING_DONE,
 };
 
-/* Writes the value that the rule needs, unless it is unknown: then it sets
- * *why. ret_names may be NULL. */
+/*
+ * Compares the server's synchronous_standby_names with the value that the
+ * record's last rule needs, and copies that value to ret_names unless it is
+ * NULL. Sets why if the result is NAMING_UNKNOWN.
+ */
 static enum naming
 compare_names(const struct database *database, char *ret_names, struct why *why)
 {
@@ -250,7 +263,10 @@ compare_names(const struct database *database, char *ret_names, struct why *why)
 	return strcmp(names, setting) == 0 ? NAMING_DONE : NAMING_OUTDATED;
 }
 
-/* Sets the names of the record's last rule. Repeated until it succeeds. */
+/*
+ * Sets synchronous_standby_names to the record's last rule. The caller repeats
+ * this until it succeeds.
+ */
 static void
 set_names(struct database *database, struct moment now)
 {
@@ -484,7 +500,9 @@ advance_idle(struct database *database, struct moment now)
 	const struct record *record = view_record(&database->view);
 
 	if (record->spent && may_try(database, now)) {
-		/* Left over from mode=lite. */
+		/*
+		 * Clear the mark of a used failover, left over from mode=lite.
+		 */
 		record_changed(database, clear_spent, now);
 	} else if (sync_settings_repair_is_open(database) &&
 		   !decide_sync_names_had_empty_rule(record)) {
@@ -528,8 +546,11 @@ try_alternatives(struct database *database, struct moment now)
 		handle_event(database, RULE_CHANGE_DEADLOCKED, now);
 }
 
-/* The name of a standby is unknown until its keeper has reported it, which may
- * never happen. */
+/*
+ * Retries setting synchronous_standby_names. A standby's name is unknown until
+ * its keeper has reported it, which may never happen, so another rule is
+ * considered meanwhile.
+ */
 static void
 advance_naming(struct database *database, struct moment now)
 {
@@ -622,8 +643,11 @@ repeat_names(struct database *database, uint32_t stale_node, struct moment now)
 	(void)observer_ask(database, &request, NAME_MS, now);
 }
 
-/* Sets the names again for a walsender that has missed their reload. Each pause
- * doubles, up to RELOAD_AGAIN_MS, in case that does not help. */
+/*
+ * Sets synchronous_standby_names again if a walsender has missed the reload.
+ * The pauses between attempts grow up to RELOAD_AGAIN_MS, in case that does not
+ * help.
+ */
 static void
 reload_stale_senders(struct database *database, struct moment now)
 {
@@ -679,7 +703,10 @@ advance_change(struct database *database, struct moment now)
 	}
 }
 
-/* A primary that the record does not name must not acknowledge commits. */
+/*
+ * Keeps synchronous_standby_names at a name that no standby has, because a
+ * server without the newest grant must not acknowledge commits.
+ */
 static void
 keep_closed(struct database *database, struct moment now)
 {
@@ -724,8 +751,10 @@ syncrep_tick(struct database *database, struct moment now)
 		return;
 	syncrep_facts_watch(database, now);
 	verdict = syncrep_facts_verdict(database);
-	/* The times start anew after a restart of the keeper, because it has no
-	 * reports about the standbys yet. */
+	/*
+	 * Both timers start anew after a restart of the keeper, because it has
+	 * no reports about the standbys yet.
+	 */
 	if (!is_primary || !moment_is_set(database->syncrep.short_since) ||
 	    syncrep_facts_shortage(database, NULL) == NULL)
 		database->syncrep.short_since = now;

@@ -37,10 +37,9 @@ struct why;
  * would happen after each failover that left the old primary with extra WAL.
  *
  * The new primary has all commits that those rules protect. So it may replace
- * them by one empty rule, which means that only the primary has all data. That
- * is also true during the rebuild. No other node can be promoted meanwhile.
- * synchronous_standby_names does not change, so no commit is acknowledged
- * without a standby.
+ * them by one empty rule, which means that only the primary has all data. No
+ * other node can be promoted meanwhile. synchronous_standby_names does not
+ * change, so no commit is acknowledged without a standby.
  *
  * The price is that the primary's disk has the only copy during the rebuild.
  * With rebuild=keep or rebuild=never the primary waits instead.
@@ -52,9 +51,7 @@ struct rebuild_deadlock_facts {
 	/* Another standby is online and may stream soon. */
 	bool is_other_left;
 	unsigned nwanting;
-	/*
-	 * Standbys that are online and must be rebuilt, if no rule forbids it.
-	 */
+	/* Standbys that are online and wait for permission to be rebuilt. */
 	struct member wanting[RULE_MEMBERS_MAX];
 };
 
@@ -74,9 +71,9 @@ struct lite {
 	struct sync_settings sync_settings;
 	struct moment since; /* when it was first seen; 0: not yet */
 	/*
-	 * Server clock in microseconds at which all sessions used the setting;
-	 * 0: not yet, or not needed. Older statements may use an earlier
-	 * setting.
+	 * The server's clock, in microseconds, from which new statements use
+	 * the setting; 0: not yet, or not needed. Older statements may still
+	 * use an earlier setting.
 	 */
 	int64_t settled_at;
 	unsigned nobservations; /* number of observations at that time */
@@ -86,27 +83,34 @@ struct syncrep {
 	enum rule_change_step step;
 	struct rule wanted;
 	/*
-	 * Other settings let the server acknowledge commits without a standby.
+	 * Another setting lets the server acknowledge commits without a standby
+	 * in spite of synchronous_standby_names. This is called a gap.
 	 */
 	bool has_gap;
-	/* synchronous_standby_names was set when observer.nseen was nnamed. The
-	 * next four fields are valid. */
+	/*
+	 * synchronous_standby_names has been set. Only then are the next four
+	 * fields valid: observer.nseen at that time, and the worker's results.
+	 */
 	bool is_named;
 	unsigned nnamed;
 	struct lsn mark;
 	int64_t since;
 	bool probe_waited;
 	bool is_probing; /* the last request includes a test commit */
-	/* Such requests that failed since a rule last came into force. */
+	/* Test commits that have failed since a rule last came into force. */
 	unsigned nprobes_failed;
 	struct moment answered_at; /* when the last request ended */
-	/* On a new primary, synchronous_standby_names is set first, and proven
-	 * to be in force later. */
+	/*
+	 * The new primary has not set synchronous_standby_names yet. Its first
+	 * request skips the proof that the setting is in force, so that clients
+	 * need not wait for it.
+	 */
 	bool is_unproven;
 	/*
-	 * After a restart on the same node, the primary has WAL that no standby
-	 * may have and that was never acknowledged. Clients must not read it,
-	 * because it could still be lost. So they wait for the barrier.
+	 * After a restart on the same node, the primary may have WAL that no
+	 * standby has and that was never acknowledged. Clients must not read
+	 * it, because it could still be lost. So they wait until the standbys
+	 * have it (the barrier of rule_change.h).
 	 */
 	bool waits_for_barrier;
 	struct moment short_since; /* since when too few standbys stream */
@@ -114,7 +118,8 @@ struct syncrep {
 	struct moment stray_since;
 	/* Since when a walsender has old settings; unset if none has. */
 	struct moment stale_since;
-	unsigned nexamined; /* observer.nseen at the last search for one */
+	/* Observer.nseen when walsenders were last checked. */
+	unsigned nexamined;
 	struct lsn barrier;
 	struct lite lite;
 	struct moment sent_at, closed_gap_at;
@@ -126,8 +131,10 @@ struct syncrep {
 	struct why why; /* the reason for the wanted rule, or for its delay */
 };
 
-/* An agent has registered the database for the first time or again, so earlier
- * problems no longer count. */
+/*
+ * Restarts the timers for missing standbys and for a primary without a grant.
+ * Called whenever an agent registers the database.
+ */
 void syncrep_begin(struct database *database, struct moment now);
 
 void syncrep_on_effect(
@@ -135,31 +142,45 @@ void syncrep_on_effect(
 void syncrep_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now);
 
-/* The server has restarted or stopped, or its grant is not the newest. */
+/*
+ * Aborts a change of the rule, because the server has restarted or stopped, or
+ * its grant is no longer the newest.
+ */
 void syncrep_on_cut(struct database *database, struct moment now);
 
-/* The primary's grant is confirmed as the newest. is_in_place: the record named
- * it before, so this was a restart. */
+/*
+ * Called when the new primary's grant is confirmed as the newest. is_in_place
+ * is true if the primary was only restarted on its node.
+ */
 void syncrep_on_primary(
     struct database *database, bool is_in_place, struct moment now);
 
 void syncrep_tick(struct database *database, struct moment now);
 
-/* Returns the reason if a client's statement delays a change for long, or "".
+/*
+ * If a client's statement has delayed a change of the rule for several seconds,
+ * sets ret_why to an explanation. Otherwise sets it to "".
  */
 void syncrep_delay(
     const struct database *database, struct moment now, struct why *ret_why);
 
-/* The server clock since which statements must have begun to count as new; 0:
- * not needed. */
+/*
+ * Returns the server's clock at the last change of synchronous_standby_names. A
+ * statement that began earlier may still use the old value. Returns 0 if such
+ * statements need not be looked for.
+ */
 int64_t syncrep_since(const struct database *database);
 
-/* Returns true if all members have stored that this node's primary may have
- * commits that no other node has. */
+/*
+ * True if all members have stored an empty rule of this node's primary, which
+ * states that it may have commits that no other node has.
+ */
 bool syncrep_rests_on_primary(const struct database *database);
 
-/* Requests an update of the record, whose result goes to the change of the
- * rule. */
+/*
+ * Requests an update of the record. The result arrives as an event of
+ * rule_change.h.
+ */
 void syncrep_request_update(
     struct database *database, const struct record *next);
 

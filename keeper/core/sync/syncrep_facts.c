@@ -15,13 +15,18 @@
 #include "keeper/services/database/database_list.h"
 #include "lib/text.h"
 
-/* Observing a busy server takes seconds, and so does the end of a dead
- * connection. A standby must not be excluded for that. */
+/*
+ * A standby's report must contradict the primary for this long before the
+ * connection counts as foreign. Shorter contradictions are normal: observing a
+ * busy server takes seconds, and so does detecting a dead connection.
+ */
 #define CONTRARY_MS 10000
 
-/* True if the standby's keeper reports that it does not stream or lacks WAL up
- * to flushed. Position 0 is never missing.
- * A server that does not answer queries may still stream. */
+/*
+ * True if the standby's keeper reports that it does not stream, or lacks WAL up
+ * to flushed. Pass 0 to skip the check of the WAL. A server that does not
+ * answer queries may still stream, so that is no contradiction.
+ */
 static bool
 duplicate_name_is_contradicted(const struct report *report, struct lsn flushed)
 {
@@ -69,8 +74,10 @@ clear_contradiction(struct duplicate_names *duplicate_names, uint32_t node)
 		duplicate_names->contrary[i].node = 0;
 }
 
-/* The flushed position that the standby must confirm. It stays the same from
- * the first contradiction on. */
+/*
+ * Returns the flushed position that the standby's report must reach. It is
+ * fixed at the first contradiction, so that the report can catch up with it.
+ */
 static struct lsn
 position_to_confirm(const struct duplicate_names *duplicate_names,
     uint32_t node, const struct sender *sender)
@@ -96,8 +103,11 @@ note_contradiction(struct duplicate_names *duplicate_names, uint32_t node,
 	TEXT_COPY(duplicate_names->contrary[i].address, sender->address);
 }
 
-/* While any node stalls, Corosync delivers no reports. With a tolerance the
- * last one stays current, but it says nothing about WAL that was flushed since.
+/*
+ * True if a recent report of the standby contradicts what the primary sees. The
+ * age matters because Corosync delivers no reports while any node stalls. If
+ * stalls are tolerated, the last report then stays valid, but does not cover
+ * the WAL that was flushed since.
  */
 static bool
 contradicts_primary(const struct database *database, const struct peer *peer,
@@ -111,8 +121,10 @@ contradicts_primary(const struct database *database, const struct peer *peer,
 		       &database->syncrep.duplicate_names, peer->node, sender));
 }
 
-/* A tolerated stall of this node does not count, because the first reports that
- * it reads afterwards are old. */
+/*
+ * Excludes a tolerated stall of this node from the duration of each
+ * contradiction, because the first reports that it reads afterwards are old.
+ */
 static void
 skip_stall(struct duplicate_names *duplicate_names, unsigned tolerance_s,
     struct moment now)
@@ -281,8 +293,10 @@ init_sync_facts(const struct database *database, struct sync_facts *facts)
 	if (record->nrules > 0 &&
 	    rule_same_data(&record_last_rule(record)->owner, &facts->primary))
 		facts->present = record_last_rule(record);
-	/* The only instance begins without standbys.  This rule stays until
-	 * sync_least of them stream. */
+	/*
+	 * A database with only one instance starts with an empty rule, which
+	 * stays until sync_least standbys stream.
+	 */
 	is_first = facts->present == NULL && of->ndatabases == 1;
 	for (unsigned i = 0; i < of->nsync_targets && i < RULE_GROUPS_MAX; i++)
 		facts->targets[facts->ntargets++] = (struct sync_target){
@@ -365,7 +379,8 @@ add_offline(const struct member *member, struct sync_facts *facts)
 }
 
 /*
- * Adds nodes that are offline and databases that are stopped, from the record.
+ * Adds the standbys that only the record's rules know: offline nodes and
+ * stopped databases.
  */
 static void
 add_recorded(const struct record *record, struct sync_facts *facts)
@@ -380,8 +395,10 @@ add_recorded(const struct record *record, struct sync_facts *facts)
 	}
 }
 
-/* A database that has just stopped does not report its incarnation, but the
- * record has it. */
+/*
+ * Fills in an unknown incarnation from the record's rules, because a database
+ * that has just stopped does not report it.
+ */
 static void
 complete_data(const struct record *record, struct member *data)
 {
@@ -412,8 +429,9 @@ is_ahead(const struct database *database, const struct report *report)
 }
 
 /*
- * A standby that refuses the old primary is expected to follow this candidate,
- * and so is a cascade of a region's leader.
+ * No standby streams from the candidate yet. Those that refuse the old primary
+ * count as streaming, because they will follow the candidate. So do the
+ * cascaded standbys in a region that takes over.
  */
 void
 syncrep_facts_of_candidate(const struct database *database, struct moment now,
@@ -481,8 +499,11 @@ syncrep_facts_of_deadlock(const struct database *database, struct moment now,
 	}
 }
 
-/* The data of a standby is known only while its keeper reports, so it is left
- * out otherwise. */
+/*
+ * A standby's incarnation is filled in only while its keeper reports and no
+ * foreign server uses its name. Without it, the standby does not count for the
+ * barrier.
+ */
 void
 syncrep_facts_of_force(const struct database *database, struct moment now,
     struct force_facts *ret_facts)

@@ -21,23 +21,23 @@ struct rule_group;
 struct sync_facts;
 
 /*
- * The keeper detects a foreign server that streams with the name of one of our
- * standbys.
+ * State for detecting a foreign server that streams under the name of one of
+ * this cluster's standbys. The commits that it acknowledges are on no real
+ * standby.
  *
  * openGauss identifies standbys by application_name only. The source address
  * proves nothing, because openGauss binds to local_bind_address and not to the
- * localhost of replconninfo. So the primary's view is compared with the report
- * of the standby's own keeper.
+ * localhost of replconninfo. So what the primary sees is compared with the
+ * report of the standby's own keeper.
  *
  * A standby is added to the rule only if its keeper confirms that it streams. A
- * member of the rule is treated as foreign if its keeper has contradicted the
- * primary for CONTRARY_MS: the standby does not stream, or lacks WAL that the
- * primary saw flushed. Commits acknowledged by a foreign server are not on any
- * of our standbys.
+ * connection is treated as foreign if that keeper has contradicted the primary
+ * for CONTRARY_MS: the standby does not stream, or lacks WAL that the primary
+ * saw flushed.
  */
 
 struct duplicate_names {
-	struct moment watched; /* the last comparison */
+	struct moment watched; /* time of the last comparison */
 	struct {
 		uint32_t node; /* 0: free */
 		struct moment since;
@@ -46,8 +46,10 @@ struct duplicate_names {
 	} contrary[PARTITION_NODES_MAX];
 };
 
-/* Compares both sides for each streaming standby. Call it after each
- * observation. */
+/*
+ * Compares each of the primary's streams with the report of that standby's
+ * keeper. Call it after each observation of the server.
+ */
 void syncrep_watch_duplicates(struct database *database, struct moment now);
 
 /*
@@ -66,8 +68,10 @@ void syncrep_facts_watch(struct database *database, struct moment now);
  * connect. */
 void syncrep_facts_expect(struct database *database, struct moment now);
 
-/* Both fill in the facts for decide_sync_set(): for a running primary, and for
- * a node that is being promoted. */
+/*
+ * These two fill in the facts for decide_sync_set(): for a running primary, and
+ * for a node that is being promoted.
+ */
 void syncrep_facts_of_primary(const struct database *database,
     struct moment now, struct sync_facts *ret_facts);
 void syncrep_facts_of_candidate(const struct database *database,
