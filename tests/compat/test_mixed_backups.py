@@ -89,6 +89,15 @@ class Backups(unittest.TestCase):
         self.shell(re.search(rf"gaussha backup setup {STORAGE} --db db", said)[0] + " --yes")
         self.assertEqual(self.sql("show archive_timeout"), "5min")
 
+    def step_the_stand_in_drops_the_tablespace(self):
+        """Its directory there has no node name, so a restore cannot set it aside."""
+        if not database.is_double(self.lab):
+            return
+        self.sql("drop table far", "drop tablespace outer_disk")
+        self.stage.wait(lambda: not any(
+            self.lab.exec_(node, "ls", f"{database.DATADIR}/pg_tblspc", check=True).stdout
+            for node in self.stage.names), LONG_S, "no node has the tablespace")
+
     def step_a_time_before_the_upgrade_is_restored(self):
         self.shell(f"gaussha restore --to '{self.target}' --yes --timeout {LONG_S}")
         self.assertEqual(self.sql("select i from orders"), "1")
