@@ -123,20 +123,25 @@ take_value(const char *spec, int width, int precision, va_list *ap,
 {
 	char kind = spec[strlen(spec) - 1], text[128];
 
-	if (kind == 'f' || kind == 'g')
-		snprintf(text, sizeof(text), spec, width, precision,
-		    va_arg(*ap, double));
-	else if (strchr("diuxXoc", kind) == NULL)
+	if (kind == 'f' || kind == 'g') {
+		double value = va_arg(*ap, double);
+
+		snprintf(text, sizeof(text), spec, width, precision, value);
+	} else if (strchr("diuxXoc", kind) == NULL) {
 		return false;
-	else if (strstr(spec, "ll") != NULL || strchr(spec, 'j') != NULL)
-		snprintf(text, sizeof(text), spec, width, precision,
-		    va_arg(*ap, long long));
-	else if (strpbrk(spec, "lz") != NULL)
-		snprintf(text, sizeof(text), spec, width, precision,
-		    va_arg(*ap, long));
-	else
-		snprintf(text, sizeof(text), spec, width, precision,
-		    va_arg(*ap, int));
+	} else if (strstr(spec, "ll") != NULL || strchr(spec, 'j') != NULL) {
+		long long value = va_arg(*ap, long long);
+
+		snprintf(text, sizeof(text), spec, width, precision, value);
+	} else if (strpbrk(spec, "lz") != NULL) {
+		long value = va_arg(*ap, long);
+
+		snprintf(text, sizeof(text), spec, width, precision, value);
+	} else {
+		int value = va_arg(*ap, int);
+
+		snprintf(text, sizeof(text), spec, width, precision, value);
+	}
 	put_text(texts, text);
 	return true;
 }

@@ -2,6 +2,7 @@
 #include "cli/finding_pages.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #include "cli/language.h"
 #include "cli/output.h"
@@ -72,6 +73,13 @@ finding_pages_substitute(
 		why_prefix(&meaning, "%s", node);
 	substitute = (struct finding_row){ row->id, meaning.text, row->remedy };
 	return &substitute;
+}
+
+bool
+finding_pages_shows_ids(FILE *out)
+{
+	return isatty(out == stderr ? STDERR_FILENO : STDOUT_FILENO) == 1 &&
+	       (out == stdout || out == stderr);
 }
 
 void

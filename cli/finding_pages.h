@@ -28,6 +28,10 @@ bool finding_pages_print(const char *id, FILE *out);
 const struct finding_row *finding_pages_substitute(
     const char *id, const char *node, const char *sentence, FILE *out);
 
+/* Returns true on a terminal.  Scripts keep the released lines, and find the id
+ * in the JSON. */
+bool finding_pages_shows_ids(FILE *out);
+
 /* Prints the sentence, and the id unless it is "". */
 void finding_pages_print_line(const char *id, const char *sentence, FILE *out);
 

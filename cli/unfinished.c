@@ -382,7 +382,8 @@ unfinished_print(FILE *out)
 	unfinished_check(&findings);
 	for (unsigned i = 0; i < findings.n; i++) {
 		finding_pages_print_line(
-		    findings.list[i].id, findings.list[i].what.text, out);
+		    finding_pages_shows_ids(out) ? findings.list[i].id : "",
+		    findings.list[i].what.text, out);
 		output_line_format(out, "type: %s", findings.list[i].remedy);
 	}
 }

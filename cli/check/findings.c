@@ -36,7 +36,8 @@ static const enum color colors[] = {
 };
 
 static void
-print_finding(const struct finding *finding, bool has_color, FILE *out)
+print_finding(
+    const struct finding *finding, bool has_color, bool has_id, FILE *out)
 {
 	enum color color = has_color ? colors[finding->severity] : COLOR_NONE;
 	const char *severity = findings_severity(finding->severity);
@@ -51,7 +52,7 @@ print_finding(const struct finding *finding, bool has_color, FILE *out)
 	output_text(out, finding->subject, COLOR_NONE, false);
 	fprintf(out, "%*s ", MAX(10 - language_width(out, finding->subject), 0),
 	    "");
-	finding_pages_print_line(finding->id,
+	finding_pages_print_line(has_id ? finding->id : "",
 	    substitute != NULL ? substitute->meaning : finding->what.text, out);
 	if (substitute != NULL)
 		finding_pages_print_rest(
@@ -64,7 +65,8 @@ void
 findings_print(const struct findings *findings, FILE *out)
 {
 	for (unsigned i = 0; i < findings->n; i++)
-		print_finding(&findings->list[i], false, out);
+		print_finding(&findings->list[i], false,
+		    finding_pages_shows_ids(out), out);
 }
 
 static bool
@@ -88,7 +90,8 @@ findings_print_passed(
 		    is_shown(display, finding))
 			continue;
 		display->shown.list[display->shown.n++] = *finding;
-		print_finding(finding, display->has_color, display->out);
+		print_finding(finding, display->has_color, display->is_terminal,
+		    display->out);
 	}
 	fflush(display->out);
 }
@@ -103,7 +106,8 @@ print_with_nodes(const struct findings_display *display,
 
 	if (finding->is_accepted)
 		return;
-	print_finding(finding, display->has_color, display->out);
+	print_finding(
+	    finding, display->has_color, display->is_terminal, display->out);
 	if (reporters != 0 && result->nnodes > 1 &&
 	    (display->is_terminal || reporters != result->checked))
 		output_line_format(display->out, "         reported by: %s",
@@ -143,7 +147,8 @@ print_accepted(
 			    ids[0] == '\0' ? "" : ", ", finding->id);
 	}
 	if (ids[0] != '\0')
-		print_finding(&line, display->has_color, display->out);
+		print_finding(&line, display->has_color, display->is_terminal,
+		    display->out);
 }
 
 static void

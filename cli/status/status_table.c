@@ -430,8 +430,8 @@ print_address(
 		output_line_format(out, "port %" PRId64, port);
 }
 
-/* Returns the id for the heading or the forecast, or "".  Scripts compare these
- * two lines, so only a terminal gets it. */
+/* Returns the id for the heading or the forecast, or "".  Only a terminal gets
+ * it. */
 static const char *
 id_on_terminal(const struct status_database *database, enum finding_id id,
     const struct status_options *options)
@@ -457,7 +457,7 @@ has_own_line(const struct finding_kind *kind, FILE *out)
 
 /* A finding of a later release is shown with its remedy. */
 static void
-print_finding(const struct status_finding *finding, FILE *out)
+print_finding(const struct status_finding *finding, bool has_id, FILE *out)
 {
 	const struct finding_kind *kind = finding_kind_named(finding->id);
 	const struct finding_row *substitute = finding_pages_substitute(
@@ -470,8 +470,8 @@ print_finding(const struct status_finding *finding, FILE *out)
 		return;
 	snprintf(line, sizeof(line), "%s%s%s", finding->sentence,
 	    has_remedy ? "; " : "", has_remedy ? finding->remedy : "");
-	finding_pages_print_line(
-	    finding->id, substitute != NULL ? substitute->meaning : line, out);
+	finding_pages_print_line(has_id ? finding->id : "",
+	    substitute != NULL ? substitute->meaning : line, out);
 	if (substitute != NULL)
 		finding_pages_print_rest(
 		    substitute, finding->sentence, finding->remedy, 4, out);
@@ -496,14 +496,14 @@ print_remarks(const struct status_database *database, FILE *out)
 }
 
 static void
-print_findings(const struct status_database *database, FILE *out)
+print_findings(const struct status_database *database, bool has_ids, FILE *out)
 {
 	const struct status_finding *finding = database->findings;
 
 	if (!database->has.findings)
 		print_remarks(database, out);
 	for (; finding != NULL; finding = finding->next)
-		print_finding(finding, out);
+		print_finding(finding, has_ids, out);
 }
 
 /* Refers to crm_mon if a database does not run: only Pacemaker, not the
@@ -698,7 +698,7 @@ print_database(const struct keeper_status *status,
 	if (is_unmanaged(database)) {
 		language_print(out,
 		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why\n");
-		print_findings(database, out);
+		print_findings(database, options->is_terminal, out);
 		return;
 	}
 	if (tolerance_s != 0)
@@ -708,7 +708,7 @@ print_database(const struct keeper_status *status,
 	if (database->has.region)
 		print_regions(&database->region, out);
 	print_crm_mon_hint(database, options->in_standby, out);
-	print_findings(database, out);
+	print_findings(database, options->is_terminal, out);
 	if (options->find_differences != NULL)
 		print_lines(options->find_differences(status, database), out);
 	print_survive_hint(database, out);

@@ -43,7 +43,7 @@ def test_a_finding_of_the_keeper_is_chinese_by_its_id_only_on_a_terminal(keeper)
     piped = subprocess.run([*CHINESE, "status"], env=ENVIRONMENT, capture_output=True, text=True,
                            timeout=60, check=True).stdout
     assert piped.isascii() and OUTLOOK in piped
-    assert "\nthe disk is 97 % full [data_disk_fills]\n" in piped
+    assert "\nthe disk is 97 % full\n" in piped
 
 
 def test_a_finding_of_a_later_release_stays_as_it_is(keeper):

@@ -72,7 +72,7 @@ an_accepted_warning_is_neither_shown_nor_counted(void)
 	findings_print_result(&display, &result);
 	fclose(display.out);
 	CHECK_STR(shown, "ok       accepted   clock\n"
-			 "fault    pacemaker  no fencing [fencing_off]\n"
+			 "fault    pacemaker  no fencing\n"
 			 "warning  db         of an older keeper\n"
 			 "1 fault, 1 warning\n");
 	display.out = fmemopen(shown, sizeof(shown), "w");
