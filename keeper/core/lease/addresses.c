@@ -21,13 +21,15 @@
 #include "lib/why.h"
 
 #define FILE_NAME "addresses"
-/* Lines of an address and its database. Earlier releases read only the other
- * file. */
+/*
+ * This file has a line "ADDRESS DATABASE" for each address. It is separate from
+ * FILE_NAME, whose format earlier releases must still read.
+ */
 #define DATABASES_NAME "address-databases"
 #define DATABASES_BYTES                                                        \
 	(ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1)
 #define DROP_MS    5000
-#define PROMISE_MS 20000 /* how long an agent may take to add it */
+#define PROMISE_MS 20000 /* time that an agent has to add an address */
 #define CHECK_MS   1000
 
 static void
@@ -242,7 +244,7 @@ addresses_any(const struct keeper *keeper)
 	return false;
 }
 
-/* If two addresses have the same hash, nodes only wait unnecessarily. */
+/* A collision is harmless: it only makes a node wait unnecessarily. */
 uint32_t
 addresses_hash(const char *address)
 {

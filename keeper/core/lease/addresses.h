@@ -50,21 +50,28 @@ struct addresses {
 /* Reads the previous keeper's list. */
 void addresses_init(struct keeper *keeper);
 
-/* Returns false if the list is full. */
+/*
+ * Adds an address to the list. Returns false if it is empty or the list is
+ * full.
+ */
 bool addresses_hold(
     struct keeper *keeper, const char *address, struct moment now);
-/* Notes the database of a held address; "": the agent has named none. */
+/*
+ * Stores to which database a held address belongs; "" if the agent named none.
+ */
 void addresses_assign(
     struct keeper *keeper, const char *address, const char *database);
 void addresses_leave(struct keeper *keeper, const char *address);
 
-/* Removes addresses that are no longer on any interface, unless an agent may
- * still be adding them. */
+/*
+ * Forgets addresses that are no longer on any interface, unless an agent may
+ * still be adding them.
+ */
 void addresses_tick(struct keeper *keeper, struct moment now);
 
 bool addresses_any(const struct keeper *keeper);
 
-/* True if a list of getifaddrs() has the address. */
+/* True if all, a result of getifaddrs(), contains the address. */
 bool addresses_contain(const struct ifaddrs *all, const char *address);
 
 /*
@@ -83,9 +90,11 @@ unsigned addresses_hashes(
     const struct keeper *keeper, uint32_t ret_hashes[ADDRESSES_MAX]);
 uint32_t addresses_hash(const char *address);
 
-/* Removes addresses in a child process, like the stop action of the vip agent.
- * Does nothing while one is running. With keeps_paused, an address stays
- * if a pause lets its database run without a lease. */
+/*
+ * Removes this node's addresses in a child process, with the stop action of the
+ * vip agent. Does nothing while such a child is running. With keeps_paused, an
+ * address stays if a pause lets its database run without a lease.
+ */
 void addresses_drop(
     struct keeper *keeper, const char *reason, bool keeps_paused);
 

@@ -8,7 +8,7 @@
 #include "keeper/keeper.h"
 #include "lib/log.h"
 
-#define KILL_MS 5000 /* then the failure is logged and the kill is repeated */
+#define KILL_MS 5000 /* after this time a kill fails and is repeated */
 
 /* Returns true if the server last answered as a primary, or has not answered
  * yet and is the primary in the record. */

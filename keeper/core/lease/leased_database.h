@@ -14,30 +14,36 @@ struct database;
 
 struct leased_database {
 	struct background_task killer;
-	/* Logged that it keeps running while promotions are paused. */
+	/* It was logged that the database is spared because of a pause. */
 	bool is_logged;
 };
 
-/* The database is a primary or is being promoted. */
+/* True if the database is a primary or is being promoted. */
 bool leased_database_needs_lease(const struct database *database);
 
-/* The database could acknowledge commits or serve reads as a primary, so it
- * must not run without a lease. */
+/*
+ * True if the database could acknowledge commits or serve reads as a primary,
+ * so that it must not run without a lease.
+ */
 bool leased_database_lives_by_lease(const struct database *database);
 
-/* True if it is certain that the database does neither: it has no process, or
- * it has answered as a standby that is not being promoted. */
+/*
+ * True if the database certainly does not act as a primary: it has no process,
+ * or it has answered as a standby and is not being promoted.
+ */
 bool leased_database_is_harmless(const struct database *database);
 
 /*
- * Kills all processes of the database, unless that is already running. While
- * promotions are paused it keeps running, because no other node is promoted.
- * reason is logged.
+ * Kills all processes of the database and logs reason, unless a kill is under
+ * way. While promotions are paused the database keeps running, because no other
+ * node is promoted.
  */
 void leased_database_kill(struct database *database, const char *reason);
 
-/* For a fencing: returns false when it is proven that no process of the
- * database is left. */
+/*
+ * Returns true until a kill has proven that no process of the database is left.
+ * Used while this node is being fenced.
+ */
 bool leased_database_must_still_end(const struct database *database);
 void leased_database_end(struct database *database);
 

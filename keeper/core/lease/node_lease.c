@@ -96,7 +96,10 @@ store_handover(struct keeper *keeper, bool is_exit)
 		    "cannot store how long leases last: a restarted keeper will go by corosync.conf");
 }
 
-/* Must precede an echo, so that a restarted keeper waits long enough. */
+/*
+ * Stores how long this node must wait for leases that it acknowledges. Call it
+ * before sending an echo, so that a restarted keeper waits long enough.
+ */
 static void
 store_promise(struct keeper *keeper)
 {
@@ -118,7 +121,10 @@ load_handover(struct keeper *keeper)
 		return;
 	memcpy(&handover, bytes, sizeof(handover));
 	lease_inherit(&keeper->node_lease.lease, &handover);
-	/* This keeper may return the lease, so the next must not inherit it. */
+	/*
+	 * Overwrite the file. This keeper may give the lease up, and the next
+	 * one must not inherit it then.
+	 */
 	store_handover(keeper, false);
 }
 
@@ -159,9 +165,10 @@ acts_alone(const struct keeper *keeper)
 }
 
 /*
- * Counts the quorum device's vote as soon as it is cast, so that a primary that
- * is left alone keeps its lease until decisions may use the vote. It counts
- * only for its own ring.
+ * Passes the present votes to the lease. The quorum device's vote counts as
+ * soon as it is cast, so that a primary that is left alone keeps its lease
+ * until decisions may use that vote. It counts only in the ring for which it
+ * was cast.
  */
 static void
 count_votes(struct keeper *keeper)
@@ -198,8 +205,11 @@ is_needed(const struct keeper *keeper, struct moment now)
 	return addresses_any(keeper) || node_watchdog_needs_lease(keeper);
 }
 
-/* A node that is being fenced wants no lease, but may still be killing its
- * database and removing its addresses. */
+/*
+ * True if an unwanted lease may be given up early. A node that is being fenced
+ * wants no lease, but may still be killing its database and removing its
+ * addresses, so other nodes must keep waiting.
+ */
 static bool
 may_return(const struct keeper *keeper)
 {
@@ -243,7 +253,7 @@ node_lease_end(struct keeper *keeper, const char *cause)
 {
 	addresses_drop(keeper, cause, true);
 	DATABASES_EACH (database, keeper)
-		/* An agent may have released it while the keeper hung. */
+		/* An agent may have unregistered it while the keeper hung. */
 		if (leased_database_lives_by_lease(database) &&
 		    !keeper->io->registry_is_revoked(database->name))
 			leased_database_kill(database, cause);
@@ -269,9 +279,9 @@ on_edge_timer(void *context)
 }
 
 /*
- * Databases must be killed within the second before the watchdog resets the
- * node, and the regular interval is too long for that. Overdue actions are
- * repeated at each interval.
+ * Sets a timer for the end of the lease or the watchdog's last feed, whichever
+ * comes first. Databases must be killed within the second before the watchdog
+ * resets the node, and the regular timer is too coarse for that.
  */
 static void
 watch_edges(struct keeper *keeper, struct moment now)
@@ -291,8 +301,11 @@ watch_edges(struct keeper *keeper, struct moment now)
 		keeper->io->loop_unset(&state->edge);
 }
 
-/* A short lease relies on direct messages, which a firewall may block. Without
- * them it must outlast a change of the ring. */
+/*
+ * Chooses the length of the lease. A short lease needs direct messages between
+ * the nodes while Corosync forms a ring, and a firewall may block them. Until
+ * all members have answered one, the lease must outlast a change of the ring.
+ */
 static void
 choose_times(struct keeper *keeper)
 {
@@ -340,12 +353,18 @@ node_lease_tick(struct keeper *keeper, struct moment now)
 		send_beat(keeper, now);
 	log_change(keeper, now);
 	end_without_lease(keeper, now);
-	/* A feed counts from the present, and the steps above take time. */
+	/*
+	 * Read the clock again: the steps above take time, and the watchdog's
+	 * timeout counts from the feed.
+	 */
 	node_watchdog_tick(keeper, keeper_now(keeper));
 	watch_edges(keeper, now);
 }
 
-/* Direct messages, while corosync forms a ring. */
+/*
+ * While Corosync forms a ring it delivers nothing, so the functions below renew
+ * the lease by direct messages between the nodes.
+ */
 
 static uint64_t
 mark_of(struct ring ring)

@@ -3,10 +3,15 @@
  * node_lease.h - requests and keeps this node's lease, and stops its databases
  * when the lease ends.
  *
+ * The lease is a permission to run a primary, which expires unless a majority
+ * keeps renewing it (fencing/lease.h). A request for it is called a beat, and
+ * its acknowledgement an echo. A node that has sent an echo assumes for the
+ * time T_wait that the requester holds the lease.
+ *
  * A node has one lease for all its databases. It requests the lease while a
  * database is primary or is about to be. Shortly before the lease ends, the
  * keeper kills these databases without depending on any other process, because
- * other nodes wait for the end of the lease before they promote.
+ * other nodes take the end of the lease as proof that they have stopped.
  */
 #ifndef KEEPER_CORE_LEASE_NODE_LEASE_H
 #define KEEPER_CORE_LEASE_NODE_LEASE_H
@@ -23,19 +28,19 @@ struct keeper;
 struct lease_beat;
 struct wire_packet;
 
-/*
- * A node sends one lease request for all its databases.
- */
+/* The packet format of a lease request. */
 
 /* The next packet kind after those of silent_keeper.h. */
 #define LEASE_CODE_KIND 34
 #define LEASE_CODE_MAX  1024
 
-/* Returns 0 if it does not fit. */
+/* Encodes the request. Returns its length, or 0 if it does not fit into buf. */
 size_t lease_code_put(
     unsigned char *buf, size_t size, const struct lease_beat *beat);
 
-/* Returns false if the packet is of another kind or invalid. */
+/*
+ * Decodes a request. Returns false if the packet is invalid or of another kind.
+ */
 bool lease_code_get(
     const struct wire_packet *packet, struct lease_beat *ret_beat);
 
@@ -43,17 +48,18 @@ bool lease_code_get(
 struct node_lease {
 	struct lease lease;
 	struct lease_times times; /* as configured */
-	int64_t stored_ms;        /* the T_wait in HANDOVER_FILE */
+	/* The T_wait stored for the next keeper process. */
+	int64_t stored_ms;
 	struct lease_direct_message
 	    heartbeat; /* messages sent directly to each node */
-	/* The lease depends on direct messages, which was logged. */
+	/* Only direct messages renew the lease, and that was logged. */
 	bool is_direct;
 	struct partition_group group;
 	struct partition_verdict verdict;
 	unsigned device_votes; /* as cast at present */
 	struct ring device_ring;
 	struct loop_timer beat;
-	struct loop_timer edge; /* for an event between two lease requests */
+	struct loop_timer edge; /* fires at a deadline between two requests */
 	bool was_held;          /* as last logged */
 	/* Wall clock time of each node's last lease request. */
 	struct {
@@ -62,7 +68,10 @@ struct node_lease {
 	} asked[PARTITION_NODES_MAX];
 };
 
-/* Reads what the previous keeper has left. */
+/*
+ * Takes over the lease state that the previous keeper process has stored, and
+ * starts the timer for lease requests.
+ */
 void node_lease_init(struct keeper *keeper, struct moment now);
 void node_lease_done(struct keeper *keeper);
 
@@ -80,7 +89,7 @@ void node_lease_on_evidence(struct keeper *keeper,
 void node_lease_on_verdict(
     struct keeper *keeper, const struct partition_verdict *verdict);
 
-/* Returns false for other kinds of packets. */
+/* Handles a lease request. Returns false if the packet is not one. */
 bool node_lease_on_packet(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now);
 
@@ -88,17 +97,25 @@ bool node_lease_on_packet(struct keeper *keeper, uint32_t sender,
 void node_lease_on_direct(struct keeper *keeper, uint32_t node,
     const struct lease_direct_message *heartbeat);
 
-/* Sends urgent requests, and kills databases without a lease. Must be called
- * after each change. */
+/*
+ * Sends lease requests that cannot wait for the timer, kills primaries if the
+ * lease is ending, and feeds the watchdog. Call it after each change of the
+ * lease or of a database's state.
+ */
 void node_lease_tick(struct keeper *keeper, struct moment now);
 
-/* Stops everything that needs the lease, even if the lease is still valid. */
+/*
+ * Kills the primaries and removes the client addresses of this node, even if
+ * the lease is still valid. Those of a paused database may stay.
+ */
 void node_lease_end(struct keeper *keeper, const char *cause);
 
 bool node_lease_is_held(const struct keeper *keeper, struct moment now);
 
-/* True if the node's last lease request arrived before the second clock_s of
- * the wall clock. False if clock_s is 0. */
+/*
+ * True if the node has requested no lease since clock_s, a wall clock time in
+ * seconds such as that of its fencing. False if clock_s is 0.
+ */
 bool node_lease_echoed_before(
     const struct keeper *keeper, uint32_t node, int64_t clock_s);
 

@@ -17,12 +17,12 @@
 #include "lib/own_files.h"
 #include "lib/text.h"
 
-/* Name of the file and of systemd's file descriptor. */
+/* Names both the file with the device's path and the descriptor in systemd. */
 #define NAME       "watchdog"
 #define FEED_MS    100
 #define EDGE_MS    20    /* a timer may be late by so much */
 #define REOPEN_MS  200   /* the previous owner may need time to exit */
-#define INHERIT_MS 15000 /* time until all monitors have run */
+#define INHERIT_MS 15000 /* time for all agents to register their databases */
 
 /* Stores the path for the next keeper process. */
 
@@ -58,8 +58,10 @@ wants_watchdog(const struct database *database)
 	       database->registration.watchdog[0] != '\0';
 }
 
-/* The watchdog is not needed while a pause lets the database continue without a
- * lease. */
+/*
+ * True if the watchdog guards this database. It does not while a pause lets the
+ * database run without a lease.
+ */
 static bool
 is_guarded(const struct database *database)
 {
@@ -232,8 +234,10 @@ set_timeout(struct keeper *keeper, unsigned limit_s)
 		    decide_watchdog_trust_timeout_s(traits, limit_s));
 }
 
-/* Opens a device and judges it by what it reports. An unsuitable one is stopped
- * again, if the kernel allows that. */
+/*
+ * Opens a device and checks the timeout and traits that it reports. Returns
+ * false if it is unsuitable, and stops it again if the kernel allows that.
+ */
 static bool
 try_device(struct keeper *keeper, const struct watchdog_traits *traits,
     unsigned limit_s, struct why *why)
@@ -256,8 +260,10 @@ try_device(struct keeper *keeper, const struct watchdog_traits *traits,
 	return false;
 }
 
-/* Arms the best device that works. The choice is made each time, because
- * devices and their users come and go. */
+/*
+ * Arms the best device that works. The choice is repeated each time, because
+ * devices can appear, disappear, or be taken by another program.
+ */
 static void
 arm_device(struct keeper *keeper, const struct watchdog_facts *facts,
     struct moment now)
@@ -330,8 +336,11 @@ lengthen_timeout(struct keeper *keeper, const struct watchdog_facts *facts)
 		keeper->io->watchdog_set(&watchdog->device, timeout_s);
 }
 
-/* Follows a lower tolerance. Otherwise the device would be stopped as too slow,
- * and the node would be unguarded until it is armed again. */
+/*
+ * Shortens the timeout after the tolerance for stalls was lowered. Otherwise
+ * the device would be stopped as too slow, and the node would be unguarded
+ * until it is armed again.
+ */
 static void
 shorten_timeout(struct keeper *keeper, struct moment now)
 {
@@ -345,8 +354,10 @@ shorten_timeout(struct keeper *keeper, struct moment now)
 		set_timeout(keeper, times->limit_s);
 }
 
-/* A device that cannot be stopped cannot be exchanged either. If it has become
- * unsuitable, only another timeout can help. */
+/*
+ * Tries another timeout on a device that has become unsuitable but cannot be
+ * stopped (nowayout), and therefore cannot be replaced.
+ */
 static void
 refit(struct keeper *keeper, const struct watchdog_facts *facts,
     struct moment now)
@@ -405,8 +416,10 @@ log_verdict(struct keeper *keeper, const struct watchdog_facts *facts,
 	watchdog->verdict = verdict;
 }
 
-/* Opens a watchdog again that runs but was closed. Databases are still guarded
- * by it. */
+/*
+ * Reopens a watchdog that still runs although its descriptor was closed, so
+ * that it can be fed again.
+ */
 static void
 reopen_device(struct keeper *keeper, struct moment now)
 {
@@ -451,7 +464,7 @@ apply_verdict(struct keeper *keeper, struct moment now)
 		feed_device(keeper, &facts, now);
 		break;
 	case WATCHDOG_STOP:
-		/* Test the replacement of an unsuitable device. */
+		/* The device is unsuitable: try another one at once. */
 		if (!decide_watchdog_is_armed(&facts))
 			keeper->node_watchdog.is_tried = false;
 		stop_device(keeper);
@@ -550,7 +563,7 @@ is_armed(struct keeper *keeper, struct moment now)
 	return facts.is_wanted && decide_watchdog_is_armed(&facts);
 }
 
-/* Returns false if no problem is known. */
+/* Sets ret_why and returns true if the watchdog has a known problem. */
 static bool
 find_problem(const struct database *database, struct why *ret_why)
 {
@@ -588,8 +601,10 @@ node_watchdog_state(const struct database *database, struct why *ret_why)
 		   : WATCHDOG_RESTS;
 }
 
-/* If the watchdog has failed, the result is true, so that a running primary
- * keeps its address. */
+/*
+ * A failed watchdog does not forbid serving, so that a running primary keeps
+ * its address.
+ */
 bool
 node_watchdog_may_serve(struct keeper *keeper, struct moment now)
 {

@@ -2,12 +2,14 @@
 /*
  * node_watchdog.h - controls this node's watchdog device.
  *
- * A node uses one device for its databases with lease=watchdog: the one that
- * they name, or by default the best one that decide_watchdog.h accepts.
- * It is armed before a promotion, fed according to decide_watchdog.h, and
- * stopped when no database needs it. It survives a restart of the keeper:
- * systemd keeps the file descriptor for the next process. Without systemd, that
- * process opens the device again.
+ * The watchdog resets the node before its lease ends if the keeper hangs and
+ * cannot kill the primary. A node uses one device for its databases with
+ * lease=watchdog: the one that they name, or by default the best one that
+ * decide_watchdog.h accepts. It is armed before a promotion, fed according to
+ * decide_watchdog.h, and stopped when no database needs it.
+ *
+ * It survives a restart of the keeper: systemd keeps the file descriptor for
+ * the next process. Without systemd, that process opens the device again.
  */
 #ifndef KEEPER_CORE_LEASE_NODE_WATCHDOG_H
 #define KEEPER_CORE_LEASE_NODE_WATCHDOG_H
@@ -33,7 +35,7 @@ struct node_watchdog {
 	struct moment reopened_until;
 	struct moment tried_at, fed_at;
 	bool is_tried, has_failed;
-	char tried[WATCHDOG_PATH_MAX]; /* watchdog_device at that time */
+	char tried[WATCHDOG_PATH_MAX]; /* the setting at the last attempt */
 	struct why failure;            /* why the last attempt failed */
 	enum watchdog_verdict verdict;
 };
@@ -48,8 +50,10 @@ void node_watchdog_done(struct keeper *keeper, struct moment now);
 /* Must be called at each lease request and after each change. */
 void node_watchdog_tick(struct keeper *keeper, struct moment now);
 
-/* Time until the last feed if the lease is not renewed. 0: it has passed, or
- * feeding does not depend on the lease. */
+/*
+ * Returns the time until the watchdog must be fed for the last time if the
+ * lease is not renewed. Returns 0 if that has passed or no device is open.
+ */
 int64_t node_watchdog_last_feed_ms(struct keeper *keeper, struct moment now);
 
 /* True if the watchdog allows a request for promotion. Arms it if necessary.
@@ -57,17 +61,22 @@ int64_t node_watchdog_last_feed_ms(struct keeper *keeper, struct moment now);
 bool node_watchdog_make_ready(
     const struct database *database, struct why *ret_why);
 
-/* True if a primary or an address may be started. */
+/*
+ * True if the watchdog's state allows starting a primary or adding an address.
+ */
 bool node_watchdog_may_serve(struct keeper *keeper, struct moment now);
 
 /*
- * True if the watchdog is running and a guarded server may still become
- * harmful, for example while it starts, which can take minutes. The node must
- * keep its lease meanwhile, or the watchdog would reset it.
+ * True if the watchdog is running and a server that it guards is not yet known
+ * to be a standby or down, for example while it starts, which can take minutes.
+ * The node must keep its lease meanwhile, or the watchdog would reset it.
  */
 bool node_watchdog_needs_lease(const struct keeper *keeper);
 
-/* The watchdog's state for this database. ret_why has a known problem or "". */
+/*
+ * Returns the watchdog's state for this database. Sets ret_why to a known
+ * problem, or to "".
+ */
 enum watchdog_state node_watchdog_state(
     const struct database *database, struct why *ret_why);
 

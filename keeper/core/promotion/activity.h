@@ -11,14 +11,14 @@
 struct database;
 struct keeper;
 
-/* This node's database is being promoted. */
+/* True if this node's database is being promoted, or that was requested. */
 bool activity_is_promoting(const struct database *database);
 
 /* True during a promotion, a change of the rule or a switch of regions, and
  * shortly after the loss of a primary. */
 bool activity_is_busy(const struct database *database);
 
-/* The same for any database of the keeper. */
+/* Like the two above, but true if they hold for any database of the keeper. */
 bool activity_any_is_promoting(const struct keeper *keeper);
 bool activity_any_is_busy(const struct keeper *keeper);
 

@@ -5,7 +5,10 @@
 
 #include "lib/why.h"
 
-/* Positions can be subtracted only within one history of WAL. */
+/*
+ * True if the candidate's WAL is a prefix of the primary's. Only then is the
+ * difference of their positions the amount of WAL that it lacks.
+ */
 static bool
 is_prefix(const struct loss_report *last, const struct candidate *asking)
 {
@@ -27,8 +30,10 @@ decide_loss(const struct loss_facts *facts, const struct member *owner,
 		return LOSS_OFF;
 	if (!rule_same_data(&facts->last.owner, owner))
 		return LOSS_UNKNOWN;
-	/* No standby's refusal stops this primary. If its keeper hangs, only
-	 * the watchdog does. */
+	/*
+	 * A primary with an empty rule needs no standby, so refusals do not
+	 * stop it. If its keeper hangs, only the watchdog does.
+	 */
 	if (!facts->last.is_guarded)
 		return LOSS_UNGUARDED;
 	if (!is_prefix(&facts->last, asking))

@@ -20,8 +20,10 @@ struct loss_report {
 	struct member owner; /* node 0: no report is known */
 	struct position position;
 	bool is_guarded; /* it had the lease, and an armed watchdog */
-	/* Data that has streamed WAL of this term, so its WAL is a prefix of
-	 * the primary's. */
+	/*
+	 * The standbys that have streamed WAL of this term, so that their WAL
+	 * is a prefix of the primary's.
+	 */
 	unsigned nfollowers;
 	struct member followers[RULE_MEMBERS_MAX];
 };
@@ -29,7 +31,10 @@ struct loss_report {
 struct loss_facts {
 	struct loss_report last;
 	bool is_ended; /* its node is gone, and its lease has expired */
-	/* From the reading of the position to the end of the lease. */
+	/*
+	 * How long the primary may have written after its reported position was
+	 * read, that is, until the end of its lease.
+	 */
 	int64_t unreported_ms;
 	int64_t most_ms; /* the limit for unreported_ms */
 };
@@ -45,8 +50,11 @@ enum loss_verdict {
 	LOSS_ALLOWED,
 };
 
-/* Judges an empty rule of this owner. ret_loss is valid from LOSS_TOO_MUCH
- * on. */
+/*
+ * Decides whether max_lag_bytes waives an empty rule of owner for the
+ * candidate, asking. ret_loss is valid for LOSS_TOO_MUCH, LOSS_TOO_OLD and
+ * LOSS_ALLOWED.
+ */
 enum loss_verdict decide_loss(const struct loss_facts *facts,
     const struct member *owner, const struct candidate *asking,
     struct loss *ret_loss);

@@ -62,7 +62,11 @@ is_granted_sooner(const struct rival *other, const struct rival *own)
 	return wal_replay_is_much_longer(own->grant_ms, other->grant_ms);
 }
 
-/* Without this rule a late replay would still rank above such a node. */
+/*
+ * True if own must wait for replay, while other could be promoted much sooner
+ * but is sick, defective or marked as last. Without this check, own would rank
+ * above other, and the failover would wait.
+ */
 static bool
 need_not_wait(const struct rival *other, const struct rival *own)
 {
@@ -117,8 +121,11 @@ find_better(const struct field *field, const struct rival *own,
 	return 0;
 }
 
-/* A former primary leaves the role to another node only for some seconds. That
- * node may be a former primary too, and each would wait for the other. */
+/*
+ * Ranks a candidate that may be promoted. A former primary is held back only
+ * while a primary runs or for some seconds after its loss. Otherwise two former
+ * primaries could wait for each other for ever.
+ */
 static enum standing
 standing_of_promotable(const struct field *field, const struct rival *own)
 {

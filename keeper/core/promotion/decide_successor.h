@@ -17,21 +17,21 @@
 struct promotion_facts;
 struct why;
 
-/* From the worst to the best. */
+/* A standby's rank as successor, from the worst to the best. */
 enum standing {
-	/* These get no score. */
+	/* The next five get no promotion score. */
 	STANDING_VETOED,         /* decide_promotion() refuses it */
 	STANDING_NEEDS_BUILD,    /* it must be rebuilt */
-	STANDING_YIELDS,         /* decide_takeover_yields_to() */
+	STANDING_YIELDS,         /* a standby with later WAL goes first */
 	STANDING_FEWER_GATEWAYS, /* another node reaches more gateways */
 	STANDING_FORMER,         /* it has just lost the primary role */
-	/* These are promoted if no better node can be. */
+	/* The others are promoted if no better node can be. */
 	STANDING_POSTPONED, /* another node would get its grant much sooner */
 	STANDING_SICK,      /* it would not serve clients well */
 	STANDING_DEFECTIVE, /* another node has a lesser defect */
-	STANDING_LAST,      /* candidate.is_last */
+	STANDING_LAST,      /* see is_last in candidate.h */
 	STANDING_REPLAYING, /* another node would end its replay much sooner */
-	STANDING_LAGGING,   /* candidate.lags */
+	STANDING_LAGGING,   /* see lags in candidate.h */
 	STANDING_NEXT,      /* another node in its zone has later WAL */
 	STANDING_READY,
 };
@@ -49,7 +49,10 @@ struct succession {
 	struct successor ranks[PARTITION_NODES_MAX];
 };
 
-/* world is a simulated promotion. world->node matters only for is_wanted. */
+/*
+ * Ranks all candidates of world, a simulated promotion. world->node only
+ * identifies the node to which is_wanted applies.
+ */
 struct succession decide_succession(const struct promotion_facts *world);
 
 /* Returns the best node that may be promoted, or 0. */
@@ -59,16 +62,19 @@ uint32_t decide_successor(const struct promotion_facts *world);
 const struct successor *decide_succession_find(
     const struct succession *succession, uint32_t node);
 
-/* Why was the announced successor not promoted? The history stores these. */
+/*
+ * Why the successor that `gaussha status` had announced was not promoted. These
+ * values are stored in the history.
+ */
 enum passing_reason {
-	PASSED_BY_PACEMAKER, /* it was no worse */
+	PASSED_BY_PACEMAKER, /* it was fit, but Pacemaker chose another */
 	PASSED_ABSENT,
 	PASSED_BEHIND,
 	PASSED_REPLAYING,
 	PASSED_UNFIT,
 };
 
-/* world->node is promoted instead of that node. */
+/* Returns why world->node is promoted instead of the announced node. */
 enum passing_reason decide_successor_passing(
     const struct promotion_facts *world, uint32_t announced);
 

@@ -34,8 +34,11 @@ has_standbys_after(const struct promotion_facts *world, int64_t ms)
 	return n >= world->sync_least;
 }
 
-/* Extends the wait to the first end of a replay after which the condition
- * holds. It stays as it is if no replay helps. */
+/*
+ * Returns the shortest wait after which holds() is true, trying the end of each
+ * standby's replay. Returns wait unchanged if that is long enough, or if no
+ * replay helps.
+ */
 static struct replay_wait
 extend_until(const struct promotion_facts *world, struct replay_wait wait,
     bool (*holds)(const struct promotion_facts *world, int64_t ms))
@@ -59,7 +62,9 @@ is_recorded_primary(const struct promotion_facts *world, uint32_t node)
 	return world->record != NULL && world->record->primary.node == node;
 }
 
-/* True if the standby could take the candidate's place, given the latest WAL.
+/*
+ * True if the standby could be promoted instead of the candidate, own, assuming
+ * that no node had later WAL than the standby.
  */
 static bool
 could_replace(const struct promotion_facts *world,
@@ -96,9 +101,11 @@ decide_takeover(const struct promotion_facts *world)
 	return takeover;
 }
 
-/* A replay that does not advance is no reason, because it may take a promotion
- * to resume it or to end its readers. The promote action of a restarted primary
- * also waits for its standbys. */
+/*
+ * A replay that does not advance is ignored, because only the promotion itself
+ * may resume it or end the queries that block it. The promote action of a
+ * restarted primary also waits for the replay of its standbys.
+ */
 uint32_t
 decide_takeover_postponed_by(const struct promotion_facts *world)
 {
@@ -115,9 +122,12 @@ decide_takeover_postponed_by(const struct promotion_facts *world)
 	return wait.ms > LEAD_MS ? wait.node : 0;
 }
 
-/* A standby is late only until shortly after its replay, and a loss is recent
- * only for seconds. So the candidate does not wait for ever if Pacemaker
- * rejects that node. */
+/*
+ * True if the candidate should yield to this standby for now. Both conditions
+ * expire: a standby counts as late only until shortly after its replay, and the
+ * primary's loss is recent only for seconds. So the candidate does not wait for
+ * ever if Pacemaker never promotes that standby.
+ */
 static bool
 is_worth_waiting_for(
     const struct promotion_facts *world, const struct candidate *standby)
@@ -127,8 +137,10 @@ is_worth_waiting_for(
 		   : standby->replay_ms != REPLAY_UNKNOWN_MS;
 }
 
-/* The old primary has all WAL that a standby has, whatever it reports during
- * its recovery. */
+/*
+ * The recorded primary never yields. It has all WAL that any standby has, even
+ * if it reports a lower position during its crash recovery.
+ */
 uint32_t
 decide_takeover_yields_to(const struct promotion_facts *world)
 {

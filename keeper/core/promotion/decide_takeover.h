@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_takeover.h - for whose replay does a takeover wait, and how long?
+ * decide_takeover.h - for which standby's replay does a failover wait, and how
+ * long?
  *
- * openGauss confirms a refusal, and connects to a new primary, only after it
- * has replayed all WAL that it has. So a grant waits for the replay of the
- * candidate and of the witnesses that it needs, and the first commit also waits
- * for the standbys that must acknowledge it.
+ * A standby confirms that it refuses the old primary, and connects to a new
+ * one, only after it has replayed all WAL that it has. So a grant waits for the
+ * replay of the candidate and of the standbys whose answers it needs, and the
+ * first commit also waits for the standbys that must acknowledge it.
  *
  * The times are estimates. The safety of a grant does not depend on them.
  */
@@ -31,28 +32,33 @@ struct takeover {
 	bool may_rebuild;
 };
 
-/* world is a simulated promotion, in which all standbys refuse. */
+/*
+ * Estimates the waits for the promotion of world->node. world is a simulated
+ * promotion, in which all standbys refuse the old primary.
+ */
 struct takeover decide_takeover(const struct promotion_facts *world);
 
 /*
- * Returns a node whose replay advances and would keep the promote action
+ * Returns a node whose replay is advancing and would keep the promote action
  * waiting, or 0. Pacemaker cannot extend the timeout of an action, so the
  * action must not begin yet.
  */
 uint32_t decide_takeover_postponed_by(const struct promotion_facts *world);
 
 /*
- * Returns a standby that should succeed the lost primary instead, or 0. It has
- * later WAL, so it could follow the candidate only after its replay and a
- * rebuild, and commits would wait for both. The candidate can follow it at
- * once.
+ * Returns a standby that should be promoted instead of world->node, or 0. That
+ * standby has later WAL, so it could follow world->node only after its replay
+ * and a rebuild, and commits would wait for both. In the other direction no
+ * rebuild is needed.
  *
- * The scores alone do not ensure this, because Pacemaker may choose by those
- * from before the loss.
+ * Promotion scores alone do not ensure this, because Pacemaker may still use
+ * those from before the primary was lost.
  */
 uint32_t decide_takeover_yields_to(const struct promotion_facts *world);
 
-/* Returns true, with the reason, if there is such a standby. */
+/*
+ * Returns true, with the reason, if decide_takeover_yields_to() finds a node.
+ */
 bool decide_takeover_why_yield(const struct promotion_facts *world,
     const char *(*name)(uint32_t node), struct why *ret_why);
 

@@ -80,9 +80,9 @@ note_follower(struct loss_report *last, const struct report *report)
 }
 
 /*
- * A primary that is reported to have stopped is forgotten: its node still has
- * all commits, so neither a planned stop nor a crash of the server loses any.
- * If the server only does not answer, the last position stays and grows old.
+ * A primary that is reported to have stopped is forgotten, so that no loss is
+ * allowed: its node is online and still has all commits. If the server only
+ * fails to answer, its last position is kept.
  */
 void
 loss_watch_on_report(
@@ -123,8 +123,10 @@ loss_watch_on_view(struct loss_watch *watch, const struct record *record,
 	    watch->view != 0 && (watch->was_lent || view == LOSS_VIEW_LENT);
 }
 
-/* The age of a current report, one T_wait to detect the loss and form a view,
- * and one for the lease. */
+/*
+ * The sum of the age of a current report, one T_wait to detect the loss and
+ * form a view, and one T_wait for the lease to expire.
+ */
 int64_t
 loss_watch_most_ms(int64_t wait_ms)
 {
@@ -132,9 +134,11 @@ loss_watch_most_ms(int64_t wait_ms)
 }
 
 /*
- * The primary may have committed at any time before this view, and a lent vote
- * may have renewed its lease without any member's knowledge. Both waits include
- * a margin of a second, which also covers the delivery of the report.
+ * The primary may have committed until the view without it began, so its end is
+ * assumed a second later. If a quorum device votes in that view (was_lent), it
+ * may have renewed the primary's lease without any member's knowledge, so
+ * T_wait applies instead. The second that both include also covers the delivery
+ * of the report.
  */
 void
 loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * loss_limit.h - connects the parameter max_lag_bytes to a database: its
- * reports, its view and the lease.
+ * loss_limit.h - collects the facts for decide_loss.h (max_lag_bytes) from a
+ * database's reports, its view and the lease.
  */
 #ifndef KEEPER_CORE_PROMOTION_LOSS_LIMIT_H
 #define KEEPER_CORE_PROMOTION_LOSS_LIMIT_H
@@ -18,13 +18,16 @@ struct record;
 struct report;
 
 /*
- * The watch remembers the primary's last report, for decide_loss().
+ * A loss_watch remembers the primary's last report, for decide_loss().
  *
- * Pure; the clock is an argument. Nothing is stored on disk, because a keeper
- * that was restarted cannot know what the primary has done meanwhile.
+ * Its functions are pure; the clock is an argument. Nothing is stored on disk,
+ * because a restarted keeper cannot know what the primary has done meanwhile.
  */
 
-/* When reports have arrived, and the last interruption between them. */
+/*
+ * When the last report arrived, and when the last gap between reports began and
+ * ended.
+ */
 struct loss_delivery {
 	struct moment last_at, stalled_at, resumed_at;
 };
@@ -33,12 +36,12 @@ struct loss_delivery {
 struct loss_watch {
 	struct loss_delivery delivery;
 	struct loss_report last;
-	struct moment read_at; /* of the position, by this node's clock */
+	struct moment read_at; /* when last.position was read, by our clock */
 	/* The active view that excludes the primary's node, and when it was
 	 * first seen; 0: there is none. */
 	uint64_t view;
 	struct moment excluded_at;
-	bool was_lent; /* it has been LOSS_VIEW_LENT */
+	bool was_lent; /* that view has been LOSS_VIEW_LENT */
 };
 
 enum loss_view {
@@ -57,17 +60,23 @@ void loss_watch_on_report(
 void loss_watch_on_view(struct loss_watch *watch, const struct record *record,
     enum loss_view view, struct moment now);
 
-/* A takeover may lose commits made up to this long after the primary's last
- * report. wait_ms is T_wait: lease_time.h. */
+/*
+ * Returns how long after its last report the primary may have committed, at
+ * most, for a takeover to be allowed. wait_ms is T_wait: see lease_time.h.
+ */
 int64_t loss_watch_most_ms(int64_t wait_ms);
 
-/* lease_over is the end of the last lease that this node knows of the primary's
- * node. */
+/*
+ * Fills in the facts for decide_loss(). lease_over is the time by which the
+ * lease of the primary's node has certainly expired, as far as this node knows.
+ */
 void loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
     struct moment lease_over, struct moment now, struct loss_facts *ret_facts);
 
-/* Adds the parameter and the age of the position to this node's report, if the
- * parameter is set. */
+/*
+ * If max_lag_bytes is set, adds it to this node's report. A primary also adds
+ * the age of its WAL position.
+ */
 void loss_limit_report(
     const struct database *database, struct moment now, struct report *report);
 
@@ -83,7 +92,7 @@ uint32_t loss_limit_bytes(const struct database *database, struct moment now);
 /* Returns loss_watch_most_ms() for the present lease. */
 int64_t loss_limit_most_ms(const struct database *database);
 
-/* Notes the report of any node. */
+/* Must be called for each report of any node. */
 void loss_limit_on_report(
     struct database *database, const struct report *report, struct moment now);
 

@@ -30,8 +30,10 @@ region_grant_begin(const struct database *database, bool is_forced,
 		    next, decide_region_forced_turn(&region, term_seen), &heir);
 	if (region.own.stance == REGION_LEADS)
 		return;
-	/* A cluster that was separated must not replace the other one if they
-	 * are joined again. */
+	/*
+	 * A cluster without the parameter regions keeps its turn, so that it
+	 * does not replace the other cluster if the two are joined again.
+	 */
 	if (!region_state_is_on(database))
 		turn = region.own.turn;
 	else if (is_forced)

@@ -18,7 +18,7 @@ struct record;
 void region_grant_facts(const struct database *database, struct moment now,
     struct promotion_facts *facts);
 
-/* Begins this region's turn in the record, if the grant is its first one. */
+/* If the grant needs a new turn for this region, begins that turn in next. */
 void region_grant_begin(const struct database *database, bool is_forced,
     uint64_t term_seen, struct moment now, struct record *next);
 

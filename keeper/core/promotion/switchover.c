@@ -8,7 +8,7 @@
 #include "lib/log.h"
 
 #define FOR_MAX_MS 600000
-/* Minimum time left while the old primary is stopping. */
+/* While the old primary is stopping, the request keeps this much time left. */
 #define STOPS_MS 5000
 
 void
@@ -61,8 +61,11 @@ wait_for_stop(struct switchover *switchover, struct moment now)
 		switchover->until = soon;
 }
 
-/* True if a third node got the grant. Stopping it would make clients wait
- * again. */
+/*
+ * True if a node other than the old and the requested primary got the grant.
+ * The request is then dropped, because stopping that node would interrupt the
+ * clients again.
+ */
 static bool
 is_overtaken(const struct database *database)
 {

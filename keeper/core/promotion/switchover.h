@@ -18,8 +18,10 @@
 struct database;
 struct switchover_message;
 
-/* A planned switchover waits for a fast shutdown, a forced one also for a
- * majority and a rebuild. */
+/*
+ * How long a request lasts. A planned switchover must wait for a fast shutdown;
+ * a forced one also for a majority and a rebuild.
+ */
 #define SWITCHOVER_PLANNED_MS 30000
 #define SWITCHOVER_FORCED_MS  120000
 
@@ -29,13 +31,13 @@ struct switchover {
 	bool is_forced;
 	struct moment until;
 	struct moment latest;          /* limit for extensions of until */
-	char cause[HISTORY_CAUSE_MAX]; /* the requester; "" if unknown */
+	char cause[HISTORY_CAUSE_MAX]; /* cause for the history; may be "" */
 };
 
 void switchover_on_message(struct database *database,
     const struct switchover_message *message, struct moment now);
 
-/* True if a request for this node is active. */
+/* True if an unexpired request names this node as the new primary. */
 bool switchover_is_for_us(const struct database *database, struct moment now);
 bool switchover_forces_us(const struct database *database, struct moment now);
 

@@ -13,8 +13,10 @@ struct keeper;
 struct partition_verdict;
 struct view_summary;
 
-/* Returns the state that all databases have in common, based on the first one
- * by name. */
+/*
+ * Summarizes the views of all databases. The summary's record is that of the
+ * first database by name.
+ */
 void databases_view(const struct keeper *keeper, struct view_summary *ret_view);
 
 /*

@@ -9,15 +9,19 @@
 #include "lib/node_set.h"
 #include "lib/text.h"
 
-/* A lost node is removed soon, so that a majority remains if another one fails.
- * A node that returns is added later. */
+/*
+ * An elector is removed after LOST_MS offline, so that a majority remains if
+ * another one fails. It is added again after BACK_MS online.
+ */
 #define LOST_MS 5000
 #define BACK_MS 10000
 
 #define BIT(i) (UINT32_C(1) << (i))
 
-/* True if the node's keeper is a witness in this view. A keeper that joined
- * without a record greets again when it has stored one. */
+/*
+ * True if the node's record counts toward this view's majority. A keeper that
+ * joined without a record sends a new greeting when it has stored one.
+ */
 static bool
 is_witness(const struct view *view, uint32_t node)
 {
@@ -112,9 +116,9 @@ log_electors(const struct database *database, const struct electors *electors)
 }
 
 /*
- * With a quorum device no node is removed, because the device helps if nodes
- * are lost. Its vote counts again when all members have stored that all nodes
- * are electors.
+ * True if the quorum device's vote may count again, because all nodes are
+ * electors and have been online for a while. With a device no elector is
+ * removed, because the device makes up for lost nodes.
  */
 static bool
 becomes_whole(const struct electors_facts *facts,
@@ -162,9 +166,7 @@ electors_tick(struct database *database, bool may_change, struct moment now)
 	(void)record_update_request(database, DATABASE_ELECTORS, &next);
 }
 
-/*
- * The choice of the electors, the nodes of which a view needs a majority.
- */
+/* The rest of this file is the pure choice of the electors. */
 
 static uint32_t
 first_of(uint32_t nodes)

@@ -25,7 +25,7 @@ struct database;
 struct electors_facts {
 	uint32_t listed;
 	uint32_t electors;
-	/* Nodes of this view with a proven record: stored_state.counts. */
+	/* Members of this view whose record counts: see stored_state.counts. */
 	uint32_t here;
 	uint32_t stays; /* online for a while */
 	uint32_t lost;  /* offline for a while */
@@ -34,19 +34,19 @@ struct electors_facts {
 /*
  * Returns the next set of electors, with at most one node added or removed.
  *
- * The number of electors should be odd, because an even number tolerates no
- * more failures than one less. To make it odd, a lost node is kept, or else an
- * online node is left out.
+ * The number of electors should be odd, because four tolerate no more failures
+ * than three. To make it odd, a lost node is kept, or else an online node is
+ * left out.
  */
 uint32_t decide_electors(const struct electors_facts *facts);
 
 /*
- * True if the record must name the present electors although they do not
- * change.
+ * True if the record must list the present electors explicitly, although the
+ * set does not change.
  *
- * A node that is new in corosync.conf becomes an elector only after it has been
- * online for a while. Otherwise a node that runs alone would lose its majority
- * until the new node has joined.
+ * With such a list, a node that is added to corosync.conf becomes an elector
+ * only after it has been online for a while. Without it, a node that runs alone
+ * would lose its majority until the new node has joined.
  */
 bool decide_electors_must_name(
     const struct electors *electors, const struct partition_verdict *verdict);
@@ -69,7 +69,10 @@ struct attendance {
 	} nodes[PARTITION_NODES_MAX];
 };
 
-/* may_change: no other operation needs the record. */
+/*
+ * Updates the electors if needed; only the member with the lowest node id does
+ * so. may_change is false while another operation needs the record.
+ */
 void electors_tick(
     struct database *database, bool may_change, struct moment now);
 

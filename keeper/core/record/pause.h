@@ -3,8 +3,7 @@
  * pause.h - are promotions paused, and do primaries need a lease meanwhile?
  *
  * An administrator (`gaussha pause`), Pacemaker's maintenance mode or both can
- * pause promotions. They are allowed again when the last one has ended its
- * pause.
+ * pause promotions. They are allowed again when both have ended their pause.
  *
  * An update of the record that is interrupted may reach only some nodes. A
  * primary without a lease must never coexist with nodes that promote. So there
@@ -12,9 +11,10 @@
  * still required. Each change of state waits until all members have stored the
  * previous one.
  *
- *   allowed <-> paused, leases required <-> paused, leases not required
+ * allowed <-> paused, leases required <-> paused, leases not required
  *
- * Releases before 0.5 know only the two outer states, and preserve the marks.
+ * Releases before 0.5 know only the two outer states, and leave record.marks
+ * unchanged.
  */
 #ifndef KEEPER_CORE_RECORD_PAUSE_H
 #define KEEPER_CORE_RECORD_PAUSE_H
@@ -31,7 +31,8 @@ enum pause_order {
 bool pause_is_ordered(const struct record *record, enum pause_order by);
 
 /*
- * Starts or ends one pause. pause_advance() makes the further changes of state.
+ * Starts or ends the pause of one source. pause_advance() makes the further
+ * changes of state.
  */
 void pause_order(struct record *record, enum pause_order by, bool is_ordered);
 
@@ -42,7 +43,7 @@ enum pause_next {
 	PAUSE_STAYS,
 	PAUSE_FREES, /* leases are no longer required */
 	PAUSE_ENDS,  /* promotions are allowed again */
-	/* An earlier release has ended the pause but left the marks. */
+	/* An earlier release has ended the pause: clear record.marks. */
 	PAUSE_TIDIES,
 };
 

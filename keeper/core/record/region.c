@@ -3,8 +3,12 @@
 
 #include <string.h>
 
-/* The incarnation of the rule's owner has this bit, so that it is never 0, then
- * the offer's term, then the leader. That of the primary is the offer's LSN. */
+/*
+ * A cluster that does not lead packs its state into two incarnations. That of
+ * the rule's owner has this bit, so that it is never 0, the offer's term in
+ * bits 32 to 62, and the leader in bits 0 to 31. That of the primary is the
+ * offer's LSN.
+ */
 #define KNOWN (UINT64_C(1) << 63)
 
 struct region

@@ -2,10 +2,15 @@
 /*
  * region.h - this cluster's part in a pair of regions, as the record has it.
  *
+ * Two regions are two clusters. The one that "leads" has the primary. The other
+ * "follows": one of its nodes, the "leader", streams from that primary, and its
+ * other nodes are cascaded standbys of the leader.
+ *
  * The right to write passes between the regions in turns. A turn is a range of
  * terms, so openGauss itself rejects the primary of an earlier turn. One region
- * leads only in even turns and the other only in odd ones, except in turn 0,
- * in which every cluster begins.
+ * leads only in even turns and the other only in odd ones, except in turn 0, in
+ * which every cluster begins. A planned "switch" ends with an "offer" of the
+ * next turn to the other region. A "takeover" begins a turn without an offer.
  *
  * A cluster that leads has an ordinary record. Otherwise the other region is
  * the recorded primary and owns the only rule, which is empty. So the record
@@ -17,38 +22,52 @@
 #include "gauss/lsn.h"
 #include "keeper/core/record/record.h"
 
-#define REGION_TERMS 100000 /* of one turn */
+#define REGION_TERMS 100000 /* number of terms in one turn */
 /* openGauss stores a term in 31 bits. */
 #define REGION_TURN_MAX (INT32_MAX / REGION_TERMS - 1)
-/* The node id of the other region. The next three are those of its rule. */
+/*
+ * The node id that stands for the other region as primary. As the owner of the
+ * rule it has one of the next three ids, which encodes the region_stance.
+ */
 #define REGION_NODE (UINT32_MAX - 3)
 
 enum region_stance {
 	REGION_LEADS,
 	REGION_FOLLOWS,
-	/* It was replaced while it led. Nothing is rebuilt. */
+	/*
+	 * The other region took over while this one led. No node is rebuilt
+	 * until `gaussha region follow`.
+	 */
 	REGION_HELD,
-	/* It follows, and a node keeps a copy before it is rebuilt. */
+	/* It follows again, and each node keeps a copy before its rebuild. */
 	REGION_RETURNS,
 };
 
 struct region {
 	enum region_stance stance;
 	uint64_t turn;   /* in which it leads, or the other region may lead */
-	uint32_t leader; /* streams from the other region; 0: none */
-	/* After a planned switch, the other region may begin this turn if it
-	 * has the WAL up to here. lsn 0: no offer. */
+	uint32_t leader; /* node that streams from the other region; or 0 */
+	/*
+	 * The offer of a planned switch: the other region may begin this turn
+	 * once it has the WAL up to this position. An LSN of 0 means no offer.
+	 */
 	uint64_t offer_term;
 	struct lsn offer_lsn;
 };
 
 struct region region_of(const struct record *record);
 
-/* Replaces primary and rules. The stance must not be REGION_LEADS. */
+/*
+ * Stores region in the record, in place of its primary and rules. The stance
+ * must not be REGION_LEADS.
+ */
 void region_follow(struct record *record, const struct region *region);
 
-/* Begins a turn in which this cluster leads. If it followed, a rule says that
- * only the heir has the other region's commits, until the barrier is passed. */
+/*
+ * Begins a turn in which this cluster leads. heir is the node to be promoted.
+ * If the cluster followed so far, the record gets a rule that only heir has the
+ * other region's commits, which stays until its standbys have them too.
+ */
 void region_lead(
     struct record *record, uint64_t turn, const struct member *heir);
 

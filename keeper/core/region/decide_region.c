@@ -4,7 +4,7 @@
 #include <stddef.h>
 
 #define NO_ANSWER      "the other region does not answer"
-#define FIRST_TAKEOVER 3 /* the lowest turn that one can begin */
+#define FIRST_TAKEOVER 3 /* the lowest turn that a takeover can begin */
 #define NO_TURN        "all terms are used up"
 
 static bool
@@ -89,8 +89,11 @@ decide_region_renews(const struct region_facts *facts)
 	       decide_region_forced_turn(facts, 0) <= REGION_TURN_MAX;
 }
 
-/* A higher turn replaces a primary only if it has one too, and replaces nothing
- * while it waits for its own confirmation. */
+/*
+ * True if this region keeps leading although the other one leads too. A region
+ * without a primary replaces neither a running primary nor, while it waits for
+ * its own confirmation, anything else.
+ */
 static bool
 holds_out(const struct region_facts *facts)
 {
@@ -109,8 +112,10 @@ decide_region_next(const struct region_facts *facts)
 		return *own;
 	if (own->stance != REGION_LEADS && other->stance != REGION_LEADS)
 		return *own;
-	/* A later turn than the offered one began without the offer, and may
-	 * lack the last commits. */
+	/*
+	 * If the other region has a later turn than this one led in or offered,
+	 * it has taken over, and may lack this region's last commits.
+	 */
 	if (other->turn > own->turn &&
 	    (own->stance == REGION_LEADS || has_offer(own)))
 		next.stance = REGION_HELD;
@@ -159,8 +164,11 @@ decide_region_has(const struct position *own, const struct position *wanted)
 	       lsn_cmp(own->lsn, wanted->lsn) >= 0;
 }
 
-/* The offer cannot be withdrawn. So it is made only if it can be accepted: a
- * standby gets no WAL from a region without a primary. */
+/*
+ * An offer cannot be withdrawn, so it is made only if the other region already
+ * has all WAL. It could not fetch more later, because this region then has no
+ * primary.
+ */
 struct region
 decide_region_offer(
     const struct region_facts *facts, const struct position *end)
@@ -174,8 +182,10 @@ decide_region_offer(
 		.offer_lsn = end->lsn };
 }
 
-/* Skips the turn that the other region may have offered, so that it can tell a
- * takeover from the end of its switch. */
+/*
+ * Skips the turn that the other region may have offered, so that it can
+ * distinguish a takeover from the completion of its switch.
+ */
 uint64_t
 decide_region_forced_turn(const struct region_facts *facts, uint64_t term)
 {
@@ -218,7 +228,10 @@ decide_region_follow(const struct region_facts *facts)
 		return "the other region needs a later turn first, which it begins when it hears this one and is not paused: see gaussha status there";
 	if (facts->other.turn < facts->own.turn)
 		return "this region has led after the other one, which must follow";
-	/* A new cluster must be able to follow an old one. */
+	/*
+	 * A new cluster must be able to follow an old one, so a turn that is
+	 * far ahead is refused only if it would use up half of all turns.
+	 */
 	if (decide_region_is_far_ahead(facts) &&
 	    facts->other.turn > REGION_TURN_MAX / 2)
 		return "the other region's turn is too far ahead: see gaussha check";
@@ -235,8 +248,11 @@ decide_region_offered_turn(const struct region_facts *facts)
 		   : 0;
 }
 
-/* The distance proves nothing: two takeovers that have not heard of each other
- * may begin neighbouring turns. No takeover begins a turn that was offered. */
+/*
+ * Consecutive turns alone do not prove a switch, because two takeovers that did
+ * not know of each other may begin them. So the turn must have been offered: a
+ * takeover never begins such a turn.
+ */
 bool
 decide_region_has_inherited(
     uint64_t term, uint64_t present_turn, uint64_t offered_turn)
@@ -249,7 +265,10 @@ decide_region_has_inherited(
 	       (offered_turn == present_turn && turn + 1 == present_turn);
 }
 
-/* A switch raises the turn by one. About earlier turns nothing is known. */
+/*
+ * A switch raises the turn by one, so a region that follows may have led in the
+ * previous turn. Nothing is known about earlier turns.
+ */
 bool
 decide_region_has_led(const struct region *own, uint64_t term)
 {

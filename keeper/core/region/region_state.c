@@ -5,7 +5,10 @@
 
 #include "keeper/database.h"
 
-/* A notice is read twice a second, and a node that is off delays that. */
+/*
+ * A notice counts as recent for this long. Notices are read twice a second, but
+ * trying a node that is off delays that.
+ */
 #define REPORTING_MS 4000
 
 bool
@@ -149,8 +152,11 @@ region_state_role(const struct database *database)
 		return ROLE_CASCADE_STANDBY;
 	if (own.stance == REGION_LEADS || own.leader == database->self)
 		return ROLE_STANDBY;
-	/* A cascade needs up to 5 s to become a standby that streams. In a
-	 * planned switch it does so while the other region still serves. */
+	/*
+	 * A cascaded standby needs up to 5 s to become an ordinary one that
+	 * streams. In a planned switch it starts early, while the other region
+	 * still serves.
+	 */
 	if (own.stance == REGION_FOLLOWS && own.offer_lsn.bytes == 0 &&
 	    region_state_is_busy(database))
 		return ROLE_STANDBY;

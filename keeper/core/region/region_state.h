@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * region_state.h - what follows for this node from the record and from the
- * keeper's knowledge about the two regions (region_knowledge.h). Without the
- * parameter regions, nothing follows.
+ * region_state.h - answers questions about this node's part in a pair of
+ * regions, from the record and from the other region's notices
+ * (region_knowledge.h). The terms are explained in record/region.h. Without the
+ * parameter regions, the cluster normally just leads.
  */
 #ifndef KEEPER_CORE_REGION_REGION_STATE_H
 #define KEEPER_CORE_REGION_REGION_STATE_H
@@ -13,11 +14,13 @@
 
 struct database;
 
-/* No notice was older than this at region_state.read_at. */
+/* The maximum age of a notice at the time it is read (region_state.read_at). */
 #define REGION_NOTICE_MS 4000
 
-/* After this long without a majority or a server, a region must ask the other
- * region before it writes again. No failover takes this long. */
+/*
+ * After this long without a majority or a server, a region needs the other
+ * region's confirmation before it writes again. No failover takes this long.
+ */
 #define REGION_AWAY_MS 20000
 
 /* Bits of report.region, which is 0 without the parameter regions. */
@@ -25,11 +28,11 @@ enum report_region {
 	REPORT_REGION_KNOWN = 1,
 	REPORT_REGION_CONFIRMED =
 	    2,                     /* its keeper knows that the region leads */
-	REPORT_REGION_CASCADE = 4, /* a cascade only while the region follows */
+	REPORT_REGION_CASCADE = 4, /* cascaded only while the region follows */
 	REPORT_REGION_GIVES_WAY = 8, /* has removed its score for a switch */
-	/* Since 0.6.0. */
-	REPORT_REGION_VERIFIES = 16, /* its key has proven a notice */
-	REPORT_REGION_REQUIRES = 32, /* it has the mark of region_trust.h */
+	/* The bits below exist since release 0.6.0. */
+	REPORT_REGION_VERIFIES = 16, /* it has verified a signed notice */
+	REPORT_REGION_REQUIRES = 32, /* it requires signed notices */
 };
 
 bool region_state_is_on(const struct database *database);
@@ -43,11 +46,11 @@ bool region_state_leads(const struct database *database);
 bool region_state_has_primary_or_follows(
     const struct database *database, struct moment now);
 
-/* True between gaussha region switch and the offer. */
+/* True from `gaussha region switch` until this region has made its offer. */
 bool region_state_is_leaving(
     const struct database *database, struct moment now);
 
-/* True while observations must be frequent. */
+/* True around a switch of regions, when the server must be polled often. */
 bool region_state_is_busy(const struct database *database);
 
 struct region_facts region_state_facts(
@@ -56,8 +59,10 @@ struct region_facts region_state_facts(
 /* True if the present turn is known to have continued the WAL of this term. */
 bool region_state_has_inherited(const struct database *database, uint64_t term);
 
-/* True if a recent notice names a primary in the other region, also a notice
- * that was refused. */
+/*
+ * True if a recent notice reports a primary in the other region, even a notice
+ * that was rejected as untrusted.
+ */
 bool region_state_has_rival(const struct database *database, struct moment now);
 
 /* Returns the primary, or the leader of a region that does not lead. NULL
@@ -65,8 +70,10 @@ bool region_state_has_rival(const struct database *database, struct moment now);
 const struct report *region_state_head(
     const struct database *database, struct moment now);
 
-/* True if the recorded primary's keeper says that its server takes no writes. A
- * keeper that is not reporting proves nothing. */
+/*
+ * True if the recorded primary's keeper reports that its server is a standby,
+ * or is down and not being restarted. A silent keeper proves nothing.
+ */
 bool region_state_primary_has_stopped(
     const struct database *database, struct moment now);
 

@@ -59,7 +59,10 @@ region_upstream_connect(struct database *database, struct moment now)
 	return true;
 }
 
-/* Once for each run of the server. If that fails, the agent restarts it. */
+/*
+ * This is tried once in each run of the server. If it fails, the agent restarts
+ * the server.
+ */
 void
 region_upstream_lift(struct database *database, struct moment now)
 {

@@ -3,9 +3,10 @@
  * region_upstream.h - the servers from which this node streams, if there are
  * two regions.
  *
- * replconninfo lists both regions, and openGauss takes the first server of the
- * right role that it finds. So the keeper names the upstream, except for the
- * leader, which finds the other region's primary by itself.
+ * replconninfo lists both regions, and openGauss connects to the first server
+ * of the right role that it finds. So the keeper sets each standby's upstream
+ * explicitly, except that of the leader, which finds the other region's primary
+ * by itself.
  */
 #ifndef KEEPER_CORE_REGION_REGION_UPSTREAM_H
 #define KEEPER_CORE_REGION_REGION_UPSTREAM_H
@@ -17,18 +18,27 @@
 
 struct database;
 
-/* The server's runs that got the last request of each kind. */
+/*
+ * In which run of the server (observer.seen.run) the keeper last asked it to
+ * stop being cascaded (lifted_run), and to follow one host (pinned_run).
+ */
 struct region_upstream {
 	int64_t lifted_run, pinned_run;
 	char pinned[REPORT_NAME_MAX]; /* the host that it was told to follow */
 };
 
-/* Connects a standby of a region that does not lead. Call this only if no
- * candidate depends on its refusal. Returns true if it has sent a request. */
+/*
+ * Points a standby at its upstream in a region that does not lead. Call it only
+ * if no promotion relies on the standby's refusal. Returns true if it has sent
+ * a request to the server.
+ */
 bool region_upstream_connect(struct database *database, struct moment now);
 
-/* Makes a cascade an ordinary standby if it has become the leader, or if its
- * region leads. The agent does the opposite, which needs a restart. */
+/*
+ * Turns a cascaded standby into an ordinary one if it has become the leader, or
+ * if its region leads. The opposite change needs a restart, so the agent does
+ * it.
+ */
 void region_upstream_lift(struct database *database, struct moment now);
 
 #endif

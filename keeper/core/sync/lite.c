@@ -82,8 +82,11 @@ explain_impostor(
 	    name);
 }
 
-/* Adds all databases that may acknowledge under this name. The primary may list
- * its own name, but never acknowledges for itself. */
+/*
+ * Adds to the group each server that may acknowledge under this name. An
+ * unknown or duplicate one becomes a member that never answers. The primary may
+ * list its own name, but never acknowledges for itself.
+ */
 static bool
 add_members_named(const struct lite_facts *facts, const char *name,
     unsigned number, struct rule_group *to, struct why *why)
@@ -197,7 +200,7 @@ check_streaming(const struct rearm_facts *facts,
 	return false;
 }
 
-/* Adds the command that corrects the setting. */
+/* Appends to why the command that corrects synchronous_standby_names. */
 static void
 append_names_remedy(const struct rearm_facts *facts,
     const struct rearm_standby *standby, struct why *why)
@@ -215,7 +218,10 @@ append_names_remedy(const struct rearm_facts *facts,
 	    what.text, facts->primary, directory, quoted);
 }
 
-/* True if this standby alone is enough to prove a group of the rule. */
+/*
+ * True if this standby alone satisfies a group of the rule in a failover, which
+ * means that it has every acknowledged commit.
+ */
 static bool
 answers_for(const struct rule *rule, const struct rearm_standby *standby)
 {
@@ -432,9 +438,9 @@ watch_names(struct database *database, bool is_asked, struct moment now)
 }
 
 /*
- * Seconds until all sessions certainly use the present
- * synchronous_standby_names, rounded up. 0: it is, and the server was observed
- * since.
+ * Returns the seconds, rounded up, until all sessions certainly use the present
+ * synchronous_standby_names. 0 means that they do, and that the server was
+ * observed since.
  */
 static unsigned
 unsettled_s(const struct database *database, struct moment now)
@@ -541,7 +547,10 @@ drop_old_rules(struct database *database, struct moment now)
 	syncrep_request_update(database, &next);
 }
 
-/* An empty rule has no barrier, so older rules stay. */
+/*
+ * True if the older rules may be removed after the barrier. They stay if the
+ * last rule is empty, because it names no standby that could reach the barrier.
+ */
 static bool
 may_drop(const struct database *database, const struct rule *rule,
     const struct why *weakness, struct moment now)
@@ -613,7 +622,7 @@ may_rearm_here(
 bool
 lite_rearm(struct database *database, struct moment now, struct why *ret_why)
 {
-	static struct rearm_facts facts; /* points to the next two */
+	static struct rearm_facts facts; /* points to meaning and weakness */
 	static struct rule meaning;
 	static struct why weakness;
 	static struct record next;

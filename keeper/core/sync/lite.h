@@ -2,8 +2,9 @@
 /*
  * lite.h - implements mode=lite.
  *
- * The administrator controls the database's settings, and the record follows
- * them. After one automatic failover, further ones wait for `gaussha rearm`.
+ * In this mode the administrator sets synchronous_standby_names, and the
+ * record's rule follows that setting. After one automatic failover, further
+ * ones wait for `gaussha rearm`.
  */
 #ifndef KEEPER_CORE_SYNC_LITE_H
 #define KEEPER_CORE_SYNC_LITE_H
@@ -69,10 +70,10 @@ struct rule decide_lite_rule(
     const struct lite_facts *facts, struct why *ret_why);
 
 /*
- * Is the cluster ready for another failover?
+ * Is the cluster ready for another failover, as `gaussha rearm` requires?
  *
- * Runs on the primary's node. If not, the reason includes what the
- * administrator must do.
+ * This is decided on the primary's node. The reason for a "no" includes what
+ * the administrator must do.
  */
 
 /* A known database other than the primary's. */
@@ -88,7 +89,8 @@ struct rearm_facts {
 	const char *primary;         /* name of its node */
 	const char *datadir, *names; /* synchronous_standby_names */
 	const struct rule *meaning;  /* the rule that the names stand for */
-	const char *weakness; /* why that rule is weak; "" if it is not */
+	/* Why it is empty or has a duplicate name; or "". */
+	const char *weakness;
 	/* Seconds until all sessions certainly use the present setting. */
 	unsigned unsettled_s;
 	/* A running statement is older than the setting and may commit without
@@ -98,11 +100,14 @@ struct rearm_facts {
 	struct rearm_standby standbys[RULE_MEMBERS_MAX];
 };
 
-/* May older rules be removed after the last rule's barrier? If not, ret_why has
- * the reason. */
+/*
+ * True if no session can still use an earlier synchronous_standby_names, so
+ * that older rules may be removed once the standbys have all earlier WAL.
+ * Otherwise ret_why has the reason.
+ */
 bool decide_rearm_settled(const struct rearm_facts *facts, struct why *ret_why);
 
-/* True if nothing is missing. */
+/* True if another failover may be allowed. Otherwise ret_why has the reason. */
 bool decide_rearm(const struct rearm_facts *facts, struct why *ret_why);
 
 bool lite_is_on(const struct database *database);
@@ -123,7 +128,7 @@ struct rule lite_rule(const struct database *database, struct why *ret_why);
  * changed. */
 void lite_tick(struct database *database, struct moment now);
 
-/* Restarts the time that synchronous_standby_names must be stable. */
+/* Restarts the wait until all sessions use the present setting. */
 void lite_unsettle(struct database *database);
 
 /*
@@ -131,8 +136,10 @@ void lite_unsettle(struct database *database);
  */
 void lite_complaint(const struct database *database, struct why *ret_why);
 
-/* Allows the next failover. Returns false with the reason if something is
- * missing. The caller repeats the request until the record allows it. */
+/*
+ * Allows the next failover, or returns false with the reason. The update of the
+ * record is only requested, so the caller repeats this until the record has it.
+ */
 bool lite_rearm(
     struct database *database, struct moment now, struct why *ret_why);
 
