@@ -19,10 +19,11 @@
  * is not satisfied, the verdict names it and the node that prevents the
  * promotion.
  *
- * Commits can be lost only by an administrator's choice: a forced promotion
- * ignores the rules, and max_lag_bytes waives an empty rule (decide_loss.h). A
- * switch of regions compares with the other region's last WAL position instead
- * of the rules (region/decide_region.h).
+ * An administrator can accept a loss: a forced promotion ignores the rules, and
+ * max_lag_bytes waives an empty rule (decide_loss.h). The first promotion has
+ * no rule to check, so all nodes must answer and none may be ahead. A switch of
+ * regions compares with the other region's last WAL position instead of the
+ * rules (region/decide_region.h).
  */
 #ifndef KEEPER_CORE_PROMOTION_DECIDE_PROMOTION_H
 #define KEEPER_CORE_PROMOTION_DECIDE_PROMOTION_H

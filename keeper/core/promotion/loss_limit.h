@@ -61,8 +61,9 @@ void loss_watch_on_view(struct loss_watch *watch, const struct record *record,
     enum loss_view view, struct moment now);
 
 /*
- * Returns how long after its last report the primary may have committed, at
- * most, for a takeover to be allowed. wait_ms is T_wait: see lease_time.h.
+ * Returns the longest time for which the primary may have committed after its
+ * last report, if a takeover is to be allowed. wait_ms is T_wait: see
+ * lease_time.h.
  */
 int64_t loss_watch_most_ms(int64_t wait_ms);
 

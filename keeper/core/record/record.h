@@ -13,7 +13,9 @@
  * The record is used and changed only in an active view: a numbered group of
  * keepers that has a majority, and has installed the newest record of its
  * members (view.h). An update is complete when all members have stored it. Any
- * two majorities overlap, so every later view has that update.
+ * two majorities overlap, so every later view has that update. (For two nodes
+ * with a quorum device, see the limit of a pair's record in
+ * doc/developers/safety.md.)
  *
  * The record is a plain value; unused entries are zero.
  */

@@ -29,9 +29,9 @@
 #endif
 
 /*
- * Node ids from this value upward denote standbys that use a known name but run
- * no keeper (GaussHA's daemon). They never report a position, so they never
- * count in favour of a promotion.
+ * Node ids from this value upward denote servers that may acknowledge under a
+ * name in synchronous_standby_names, but run no keeper (GaussHA's daemon). They
+ * never report a position, so they never count in favour of a promotion.
  */
 #define RULE_STRANGERS (UINT32_MAX - 100)
 

@@ -90,9 +90,9 @@ decide_region_renews(const struct region_facts *facts)
 }
 
 /*
- * True if this region keeps leading although the other one leads too. A region
- * without a primary replaces neither a running primary nor, while it waits for
- * its own confirmation, anything else.
+ * True if this region keeps leading although the other one leads too. That
+ * requires that the other has no primary, and that either this region has one
+ * or the other still waits for confirmation.
  */
 static bool
 holds_out(const struct region_facts *facts)
