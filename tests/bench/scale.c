@@ -175,8 +175,8 @@ make_facts(const struct record *record, unsigned nnodes)
 			    .refusing = true,
 			    .position = { 1, { 1000 } } };
 	facts.is_checked = facts.runs = facts.answers = true;
-	facts.has_answered = facts.is_standby = facts.in_rule = true;
-	facts.has_primary = true;
+	facts.has_answered = facts.is_standby = true;
+	facts.world.has_primary = true;
 }
 
 static const char *
