@@ -199,7 +199,8 @@ store(enum place place, unsigned group, const char *text, struct why *why)
 	if (place == IN_CLUSTER)
 		return store_property(name, text, why);
 	if (text[0] != '\0')
-		return own_file_replace(
+		return access(OWN_DIRECTORY_STATE, F_OK) == 0 &&
+		       own_file_replace(
 			   OWN_DIRECTORY_STATE, name, text, strlen(text)) == 0;
 	snprintf(path, sizeof(path), OWN_DIRECTORY_STATE "/%s.new", name);
 	(void)unlink(path);
