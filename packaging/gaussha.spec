@@ -187,6 +187,33 @@ fi
 
 %changelog
 * Mon Jan 04 2027 GaussHA maintainers <maintainers@gaussha.example> - 0.8.0-1
+- Backups include tablespaces outside the data directory. Those of 0.7.0 lack
+  them, and are marked. gaussha restore brings them back on all nodes.
+- Each scheduled full backup is proven by restoring it, and older ones are
+  deleted only then. A restore or an upgrade shortens no span.
+- Backups are compressed and use several threads; --full-every makes
+  increments. A killed backup no longer blocks later ones or a start.
+- Only a cluster's present primary can write into its WAL archive. Each commit
+  is archived within five minutes; gaussha check names the command that sets
+  this for an older setup.
+- backup list shows the times that restore --to accepts. A restore no longer
+  hangs at its stop, and reads zones by name.
+- A running primary is stopped only for a successor that has shown that it
+  lacks the same trouble. Otherwise it stays, or is restarted once.
+- status, switchover and Pacemaker's scores name the same successor, which
+  alone has the highest score. history says why another node was promoted.
+- A standby's data is given up only if the source is readable and without known
+  damage, and the copy fits. Unreadable and lost files are faults.
+- A region without data no longer blocks the other one after a boot.
+- status, check and history show an interrupted command on every node.
+- New commands: gaussha stop, start, copy delete and help ID. Every command
+  that changes something accepts --apply, --yes and --dry-run.
+- On a Chinese terminal, errors, progress and results are Chinese too.
+- A node of another cluster with the same key stops no primary, and --pooler no
+  longer runs libpq as root.
+- The keeper's helpers are installed as gausshad-sql and gausshad-export. The
+  former names remain for upgrades.
+- The package builds with json-c 0.18.
 - Runs beside nodes of 0.7.0.
 
 * Tue Dec 29 2026 GaussHA maintainers <maintainers@gaussha.example> - 0.7.0-1
