@@ -16,7 +16,9 @@
 #define CHECKPOINT_MS 600000
 #define SETTLE_MS     5000
 /* After a checkpoint, a fast shutdown has little to write. */
-#define FAST_MS      30000
+#define FAST_MS 30000
+/* The limit for a server that keeps waiting for the CPU or the disk. */
+#define BUSY_MS      300000
 #define IMMEDIATE_MS 10000
 #define KILL_MS      60000
 
@@ -95,6 +97,34 @@ await_threads(pid_t postmaster)
 }
 
 static bool
+is_working(pid_t thread, const void *context)
+{
+	struct proc_stat stat;
+
+	(void)context;
+	return proc_stat_read(thread, &stat) &&
+	       (stat.state == 'R' || stat.state == 'D');
+}
+
+/* A shutdown hangs if all threads sleep. On a busy host it is only slow, so the
+ * time counts only while no thread has work. */
+static bool
+await_shutdown(const struct instance *instance, pid_t postmaster)
+{
+	const struct moment deadline = moment_after(moment_now(), BUSY_MS);
+	int64_t idle_ms = 0;
+
+	while (!await_exit(instance, POLL_MS)) {
+		if (!process_any_thread(postmaster, is_working, NULL))
+			idle_ms += POLL_MS;
+		if (idle_ms >= FAST_MS ||
+		    moment_left_ms(deadline, moment_now()) == 0)
+			return false;
+	}
+	return true;
+}
+
+static bool
 stop_fast(const struct instance *instance)
 {
 	pid_t postmaster;
@@ -104,7 +134,7 @@ stop_fast(const struct instance *instance)
 	write_checkpoint(instance);
 	await_threads(postmaster);
 	return process_signal_server(instance, SIGINT) &&
-	       await_exit(instance, FAST_MS);
+	       await_shutdown(instance, postmaster);
 }
 
 /* SIGKILL comes last, because it leaves the shared memory until the next start
