@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/subcommand.h"
-#include "gauss/files/conf_file.h"
+#include "gauss/settings/conf_file.h"
 #include "keeper/api/backup_state.h"
 #include "lib/why.h"
 

@@ -9,8 +9,8 @@
 #include "cli/arguments.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
-#include "cli/output.h"
-#include "cli/progress.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 
 #define POLL_MS 500
 #define DRY_RUN "Nothing was changed, because of --dry-run."

@@ -16,9 +16,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/cluster_lock.h"
-#include "cli/summary.h"
-#include "cli/unfinished.h"
+#include "cli/remote/cluster_lock.h"
+#include "cli/remote/unfinished.h"
+#include "cli/terminal/summary.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 

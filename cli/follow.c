@@ -6,11 +6,11 @@
 #include <time.h>
 
 #include "cli/admin/handover.h"
-#include "cli/inquiry.h"
-#include "cli/output.h"
-#include "cli/progress.h"
-#include "cli/selection.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "lib/why.h"
 
 #define POLL_MS           100

@@ -7,8 +7,8 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "cli/language.h"
-#include "cli/progress.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/progress.h"
 #include "lib/process.h"
 #include "lib/text.h"
 #include "lib/why.h"

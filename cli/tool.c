@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "cli/progress.h"
+#include "cli/terminal/progress.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

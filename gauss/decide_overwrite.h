@@ -34,7 +34,7 @@ enum content {
 };
 
 #define CONTENT_LAST CONTENT_ACKNOWLEDGED
-/* A flag that may be sent with it: see gauss/files/lone_run.h. */
+/* A flag that may be sent with it: see gauss/markers/lone_run.h. */
 #define CONTENT_RAN_ALONE 0x100
 
 struct overwrite_facts {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * fallback.h - the notice that a server was started without the latest changes
- * of gaussha set (gauss/files/untried.h).
+ * of gaussha set (gauss/markers/untried.h).
  *
  * The agent writes it to /run/gaussha/RESOURCE.fallback, and the keeper sends
  * it to the other nodes. It has no values, because they may be secret. Pure.

@@ -10,13 +10,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/owner.h"
 #include "gauss/programs/installation.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/account.h"
 #include "lib/text.h"
 #include "lib/why.h"

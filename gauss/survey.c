@@ -8,10 +8,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/files/conf_change.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/hazards.h"
-#include "gauss/files/hazards_observe.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
@@ -19,6 +15,10 @@
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/hazards.h"
+#include "gauss/settings/hazards_observe.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

@@ -11,11 +11,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "gauss/files/conf_file.h"
-#include "gauss/files/fingerprint.h"
 #include "gauss/files/volumes.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/sessions/slots.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/fingerprint.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/moment.h"
 
 struct instance;

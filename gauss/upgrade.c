@@ -9,12 +9,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_change.h"
-#include "gauss/files/conf_file.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/why.h"
 
 #define APPLY  "gaussha upgrade --apply"

@@ -4,7 +4,7 @@
  *
  * The buffer always gets English, so it may be stored, logged and compared.  A
  * program that shows another language sets an observer, which also sees the
- * format and its arguments: cli/language.h.
+ * format and its arguments: cli/terminal/language.h.
  */
 #ifndef LIB_PHRASE_H
 #define LIB_PHRASE_H

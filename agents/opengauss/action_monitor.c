@@ -17,7 +17,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/trial_start.h"
 #include "agents/opengauss/zones.h"
-#include "gauss/files/lone_run.h"
+#include "gauss/markers/lone_run.h"
 #include "gauss/monitor_note.h"
 #include "gauss/upgrade.h"
 #include "keeper/api/params.h"

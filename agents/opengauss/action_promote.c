@@ -9,8 +9,8 @@
 #include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
-#include "gauss/files/conf_change.h"
 #include "gauss/programs/failover.h"
+#include "gauss/settings/conf_change.h"
 #include "keeper/api/params.h"
 #include "lib/log.h"
 

@@ -7,7 +7,7 @@
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
-#include "gauss/files/lone_run.h"
+#include "gauss/markers/lone_run.h"
 #include "keeper/api/params.h"
 #include "lib/log.h"
 

@@ -16,12 +16,12 @@
 #include "agents/opengauss/observe.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/files/last_run.h"
 #include "gauss/files/outside_parts.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/files/volumes.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/text.h"
 
 /* How long the source may take to examine its files: before a copy, and after

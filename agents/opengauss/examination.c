@@ -8,9 +8,9 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/defect.h"
-#include "gauss/files/requirements.h"
-#include "gauss/files/server_log.h"
+#include "gauss/log/server_log.h"
 #include "gauss/programs/conf_trial.h"
+#include "gauss/settings/requirements.h"
 #include "keeper/api/params.h"
 #include "lib/log.h"
 

@@ -10,7 +10,7 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/decide_overwrite.h"
-#include "gauss/files/replconninfo.h"
+#include "gauss/settings/replconninfo.h"
 #include "keeper/api/client.h"
 #include "keeper/api/params.h"
 #include "keeper/api/registry.h"

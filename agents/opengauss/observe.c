@@ -8,10 +8,10 @@
 #include <sys/stat.h>
 
 #include "agents/opengauss/saved_state.h"
-#include "gauss/files/last_run.h"
-#include "gauss/files/lone_run.h"
-#include "gauss/files/restore_files.h"
 #include "gauss/files/trusted_path.h"
+#include "gauss/markers/last_run.h"
+#include "gauss/markers/lone_run.h"
+#include "gauss/markers/restore_files.h"
 #include "gauss/owner.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_sockets.h"

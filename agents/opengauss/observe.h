@@ -10,8 +10,8 @@
 #include <sys/types.h>
 
 #include "agents/opengauss/facts.h"
-#include "gauss/files/server_log.h"
 #include "gauss/instance.h"
+#include "gauss/log/server_log.h"
 #include "lib/moment.h"
 #include "ocf/status.h"
 

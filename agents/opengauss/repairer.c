@@ -13,7 +13,7 @@
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/repair_actions.h"
 #include "agents/opengauss/saved_state.h"
-#include "gauss/files/lone_run.h"
+#include "gauss/markers/lone_run.h"
 #include "keeper/api/params.h"
 #include "keeper/api/repairer_file.h"
 #include "lib/child.h"

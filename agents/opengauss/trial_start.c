@@ -8,9 +8,9 @@
 #include "agents/opengauss/examination.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
-#include "gauss/files/conf_change.h"
-#include "gauss/files/untried.h"
+#include "gauss/markers/untried.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_change.h"
 #include "lib/log.h"
 #include "lib/why.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * trial_start.h - watches the first starts after gaussha set, and undoes its
- * changes for a server that does not start with them: gauss/files/untried.h.
+ * changes for a server that does not start with them: gauss/markers/untried.h.
  *
  * An error here is logged, and never fails the action.
  */

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "gauss/files/conf_change.h"
-#include "gauss/files/last_run.h"
+#include "gauss/markers/last_run.h"
+#include "gauss/settings/conf_change.h"
 #include "keeper/api/params.h"
 #include "lib/text.h"
 #include "ocf/agent.h"

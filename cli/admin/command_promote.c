@@ -4,10 +4,10 @@
 #include "cli/admin/data_loss.h"
 #include "cli/admin/switch_over.h"
 #include "cli/arguments.h"
+#include "cli/cluster/selection.h"
 #include "cli/driver.h"
-#include "cli/language.h"
-#include "cli/selection.h"
 #include "cli/subcommand.h"
+#include "cli/terminal/language.h"
 #include "lib/phrase.h"
 #include "lib/why.h"
 

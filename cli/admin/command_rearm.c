@@ -2,14 +2,14 @@
 #include <stdio.h>
 
 #include "cli/arguments.h"
+#include "cli/cluster/selection.h"
 #include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/interrupt.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/progress.h"
-#include "cli/selection.h"
 #include "cli/subcommand.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "lib/why.h"
 
 /* How long to repeat the request.  The keepers refuse it until new

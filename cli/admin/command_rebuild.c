@@ -5,11 +5,11 @@
 
 #include "cli/admin/follow_task.h"
 #include "cli/arguments.h"
+#include "cli/cluster/selection.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
-#include "cli/output.h"
-#include "cli/selection.h"
 #include "cli/subcommand.h"
+#include "cli/terminal/output.h"
 #include "cli/tool.h"
 #include "gauss/files/no_data.h"
 #include "lib/run.h"

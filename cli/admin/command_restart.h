@@ -12,8 +12,8 @@
 #include <stdbool.h>
 
 #include "cli/admin/follow_task.h"
+#include "cli/cluster/selection.h"
 #include "cli/driver.h"
-#include "cli/selection.h"
 
 #define RESTART_PLAN_MAX 16
 

@@ -9,11 +9,11 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/output.h"
-#include "cli/progress.h"
-#include "cli/selection.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/subcommand.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "cpg/partition.h"
 #include "lib/moment.h"
 #include "lib/why.h"

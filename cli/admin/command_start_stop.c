@@ -9,11 +9,11 @@
 
 #include "cli/arguments.h"
 #include "cli/check/check_cluster.h"
-#include "cli/inquiry.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/status_lookup.h"
+#include "cli/remote/unfinished.h"
 #include "cli/subcommand.h"
 #include "cli/tool.h"
-#include "cli/unfinished.h"
 #include "lib/run.h"
 #include "lib/text.h"
 

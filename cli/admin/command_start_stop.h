@@ -3,7 +3,7 @@
 #ifndef CLI_ADMIN_COMMAND_START_STOP_H
 #define CLI_ADMIN_COMMAND_START_STOP_H
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "cli/driver.h"
 
 struct start_stop_facts {

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/setup/import_plan.h"
 
 struct status_database;

@@ -9,7 +9,7 @@
 
 #include "cli/admin/tolerate_node.h"
 #include "cli/check/check_facts.h"
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
 
 struct tolerate_nodes {
 	unsigned n;

@@ -7,16 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "cli/driver.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/progress.h"
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
 #include "cli/restore/restore_observe.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/files/last_run.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "lib/run.h"

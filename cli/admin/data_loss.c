@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "cli/language.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/status_lookup.h"
+#include "cli/terminal/language.h"
 #include "gauss/lsn.h"
 #include "lib/text.h"
 #include "lib/why.h"

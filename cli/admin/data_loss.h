@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 
 struct why;
 

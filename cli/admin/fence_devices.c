@@ -6,8 +6,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/cib.h"
-#include "cli/xml.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/xml.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

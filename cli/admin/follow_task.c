@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/follow.h"
-#include "cli/inquiry.h"
-#include "cli/output.h"
-#include "cli/progress.h"
-#include "cli/selection.h"
-#include "cli/status_lookup.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"

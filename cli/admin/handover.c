@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "cli/status_lookup.h"
+#include "cli/cluster/status_lookup.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 #include "lib/moment.h"
 
 struct why;

@@ -7,7 +7,7 @@
 #define CLI_ADMIN_POOLER_CODE_H
 
 #include "cli/arguments.h"
-#include "cli/json_table.h"
+#include "cli/cluster/json_table.h"
 #include "gauss/sessions/session.h"
 #include "lib/wire.h"
 

@@ -8,11 +8,11 @@
 
 #include "cli/check/check_facts.h"
 #include "cli/check/check_watchdog.h"
-#include "cli/cluster_lock.h"
-#include "cli/corosync_settings.h"
-#include "cli/envelope.h"
-#include "cli/inquiry.h"
+#include "cli/cluster/corosync_settings.h"
+#include "cli/cluster/inquiry.h"
 #include "cli/items.h"
+#include "cli/remote/cluster_lock.h"
+#include "cli/remote/envelope.h"
 
 /* A node that has no watchdog now loses nothing.  A keeper changes to another
  * device if it must, unless the present one cannot be stopped. */

@@ -6,9 +6,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/cib.h"
-#include "cli/language.h"
-#include "cli/remote.h"
+#include "cli/cluster/cib.h"
+#include "cli/remote/remote.h"
+#include "cli/terminal/language.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
 #include "lib/text.h"

@@ -14,9 +14,9 @@
 #include <unistd.h>
 
 #include "cli/backup/backup_tablespaces.h"
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/xml.h"
 #include "cli/tool.h"
-#include "cli/xml.h"
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
 #include "lib/text.h"

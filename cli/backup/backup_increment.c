@@ -7,9 +7,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "cli/progress.h"
-#include "gauss/files/incarnation.h"
+#include "cli/terminal/progress.h"
 #include "gauss/instance.h"
+#include "gauss/markers/incarnation.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
 #include "lib/run.h"

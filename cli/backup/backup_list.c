@@ -8,8 +8,8 @@
 #include <time.h>
 
 #include "cli/backup/decide_span.h"
-#include "cli/output.h"
-#include "gauss/files/wal_files.h"
+#include "cli/terminal/output.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/json.h"
 
 #define TIME_MAX 40

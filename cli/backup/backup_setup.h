@@ -9,7 +9,7 @@
 
 #include "cli/backup/backup_run.h"
 #include "cli/driver.h"
-#include "cli/envelope.h"
+#include "cli/remote/envelope.h"
 
 /* In their order. */
 enum backup_setup_action {

@@ -13,13 +13,13 @@
 #include <unistd.h>
 
 #include "cli/backup/decide_backup.h"
-#include "cli/cib.h"
-#include "gauss/files/conf_file.h"
+#include "cli/cluster/cib.h"
 #include "gauss/files/small_file.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/shutdown.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/wal/wal_files.h"
 #include "keeper/api/storage_claim.h"
 #include "lib/run.h"
 #include "lib/text.h"

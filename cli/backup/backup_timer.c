@@ -2,7 +2,7 @@
 #include "cli/backup/backup_timer.h"
 
 #include "cli/backup/backup_catalog.h"
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "cli/tool.h"
 #include "lib/run.h"
 

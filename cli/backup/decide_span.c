@@ -5,8 +5,8 @@
 #include <sys/param.h>
 
 #include "cli/backup/backup_catalog.h"
-#include "gauss/files/wal_ends.h"
-#include "gauss/files/wal_files.h"
+#include "gauss/wal/wal_ends.h"
+#include "gauss/wal/wal_files.h"
 
 #define NEVER INT64_MAX
 

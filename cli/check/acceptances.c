@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/xml.h"
 #include "cli/tool.h"
-#include "cli/xml.h"
 #include "lib/run.h"
 
 #define PREFIX_LENGTH (sizeof(FINDING_ACCEPTED_PREFIX) - 1)

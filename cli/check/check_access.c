@@ -9,8 +9,8 @@
 #include "cli/check/check_database.h"
 #include "cli/check/findings.h"
 #include "cli/items.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/replication_access.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/replication_access.h"
 #include "lib/text.h"
 
 static bool

@@ -8,7 +8,7 @@
 #include <time.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"

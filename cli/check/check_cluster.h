@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "cli/tool.h"
 #include "cpg/decide_device_votes.h"

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "cli/check/check_host.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "fencing/tolerance.h"
 #include "lib/why.h"
 

@@ -10,11 +10,11 @@
 #include "cli/check/check_region.h"
 #include "cli/check/check_server_files.h"
 #include "cli/check/check_watchdog.h"
-#include "cli/cib.h"
-#include "gauss/files/hazards.h"
-#include "gauss/files/hba.h"
-#include "gauss/files/replconninfo.h"
-#include "gauss/files/wal_files.h"
+#include "cli/cluster/cib.h"
+#include "gauss/settings/hazards.h"
+#include "gauss/settings/hba.h"
+#include "gauss/settings/replconninfo.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/why.h"
 
 struct check_corosync;
@@ -62,7 +62,7 @@ struct check_database {
 		char level[32];
 	} own_levels[8];
 	struct why refusal;     /* why the server refuses a file, or "" */
-	char recovery_slot[64]; /* see gauss/files/restore_files.h; or "" */
+	char recovery_slot[64]; /* see gauss/markers/restore_files.h; or "" */
 	unsigned npeers;        /* other nodes in replconninfo */
 	struct check_peer
 	    peers[PEERS_MAX + 1]; /* followed by this node's own address */

@@ -7,10 +7,10 @@
 #include <time.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/inquiry.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/keeper_findings.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/items.h"
-#include "cli/keeper_findings.h"
-#include "cli/status_lookup.h"
 #include "gauss/defect.h"
 #include "lib/text.h"
 

@@ -8,8 +8,8 @@
 
 #include <stdbool.h>
 
-#include "cli/keeper_status.h"
-#include "cli/pacemaker_state.h"
+#include "cli/cluster/keeper_status.h"
+#include "cli/cluster/pacemaker_state.h"
 #include "lib/why.h"
 
 struct check_facts;

@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "cli/check/findings.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/sessions/session.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/text.h"
 #include "lib/worker.h"
 

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 
 #include "gauss/files/outside_parts.h"
-#include "gauss/files/regions.h"
+#include "gauss/settings/regions.h"
 #include "lib/why.h"
 
 struct findings;

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/json_table.h"
+#include "cli/cluster/json_table.h"
 #include "lib/json.h"
 #include "lib/text.h"
 

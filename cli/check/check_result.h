@@ -7,7 +7,7 @@
 #define CLI_CHECK_CHECK_RESULT_H
 
 #include "cli/check/findings.h"
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
 
 #define CHECK_RESULT_NODES_MAX (SETTINGS_NODES_MAX + 1)
 

@@ -7,13 +7,13 @@
 #include <sys/stat.h>
 
 #include "cli/check/findings.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/requirements.h"
 #include "gauss/files/server_directories.h"
 #include "gauss/instance.h"
 #include "gauss/programs/conf_trial.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/server_sockets.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/requirements.h"
 #include "lib/account.h"
 #include "lib/text.h"
 #include "lib/why.h"

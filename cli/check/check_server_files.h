@@ -10,7 +10,7 @@
 #include <stdbool.h>
 
 #include "gauss/defect.h"
-#include "gauss/files/conf_file.h"
+#include "gauss/settings/conf_file.h"
 
 struct finding;
 struct findings;
@@ -19,7 +19,7 @@ struct instance;
 #define CHECK_MISSING_MAX 5
 
 struct check_server_files {
-	struct defect start, tls; /* see gauss/files/requirements.h */
+	struct defect start, tls; /* see gauss/settings/requirements.h */
 	/* socket file deleted while the server listens */
 	char lost_socket[256];
 	bool has_single_log;  /* logging_collector is off */

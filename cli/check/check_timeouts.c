@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/xml.h"
 #include "cli/items.h"
 #include "cli/tool.h"
-#include "cli/xml.h"
-#include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 
 struct check_facts;
 struct findings;

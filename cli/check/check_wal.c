@@ -7,8 +7,8 @@
 #include "cli/backup/backup_owner.h"
 #include "cli/backup/backup_storage.h"
 #include "cli/check/check_facts.h"
-#include "gauss/files/conf_file.h"
 #include "gauss/programs/owner_process.h"
+#include "gauss/settings/conf_file.h"
 #include "keeper/api/storage_claim.h"
 #include "lib/shell_words.h"
 

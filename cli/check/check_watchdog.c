@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/inquiry.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
 #include "lib/run.h"

@@ -8,11 +8,11 @@
 
 #include "cli/arguments.h"
 #include "cli/check/acceptances.h"
+#include "cli/cluster/inquiry.h"
 #include "cli/driver.h"
-#include "cli/inquiry.h"
-#include "cli/language.h"
-#include "cli/output.h"
 #include "cli/subcommand.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 
 struct accept {
 	const struct arguments *arguments;

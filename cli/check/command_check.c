@@ -11,12 +11,12 @@
 #include "cli/check/disks.h"
 #include "cli/check/findings.h"
 #include "cli/driver.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/progress.h"
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
+#include "cli/remote/unfinished.h"
 #include "cli/subcommand.h"
-#include "cli/unfinished.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "cli/upgrade/upgrade_check.h"
 
 void

@@ -6,7 +6,7 @@
 #include <sys/statvfs.h>
 
 #include "cli/check/findings.h"
-#include "cli/output.h"
+#include "cli/terminal/output.h"
 #include "lib/own_files.h"
 #include "lib/phrase.h"
 

@@ -6,10 +6,10 @@
 #include <sys/param.h>
 
 #include "cli/check/check_result.h"
-#include "cli/finding_pages.h"
 #include "cli/items.h"
-#include "cli/language.h"
-#include "cli/output.h"
+#include "cli/terminal/finding_pages.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 #include "lib/phrase.h"
 #include "lib/shell_words.h"
 

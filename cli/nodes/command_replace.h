@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 #include "cli/setup/plan.h"
 
 struct why;

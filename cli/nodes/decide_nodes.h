@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/plan.h"
 #include "lib/why.h"

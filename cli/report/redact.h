@@ -13,7 +13,7 @@
 
 #include <stddef.h>
 
-#include "gauss/files/conf_file.h"
+#include "gauss/settings/conf_file.h"
 
 #define REDACT_MARK "[removed]"
 

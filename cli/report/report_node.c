@@ -10,16 +10,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/cib.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/report/report_part.h"
 #include "cli/settings/differences.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/last_run.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
+#include "gauss/settings/conf_file.h"
 #include "keeper/api/part_transfer.h"
 #include "lib/child.h"
 #include "lib/run.h"

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/inquiry.h"
+#include "cli/cluster/inquiry.h"
 #include "cli/report/report_part.h"
 #include "cli/tool.h"
 #include "lib/run.h"

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
 #include "cli/report/time_span.h"
 
 struct why;

@@ -14,8 +14,8 @@
 #include <time.h>
 
 #include "cli/driver.h"
-#include "gauss/files/wal_displaced.h"
 #include "gauss/programs/shutdown.h"
+#include "gauss/wal/wal_displaced.h"
 
 struct restore_facts {
 	bool follows_region;

@@ -5,13 +5,13 @@
 #include <string.h>
 
 #include "cli/admin/switch_over.h"
+#include "cli/cluster/pacemaker_state.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/pacemaker_state.h"
 #include "cli/restore/restore_observe.h"
-#include "cli/selection.h"
-#include "cli/status_lookup.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 #include "gauss/files/kept_copy.h"
 
 #define ATTRIBUTE_MS 5000

@@ -6,13 +6,13 @@
 #include <string.h>
 #include <time.h>
 
-#include "cli/progress.h"
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_unpack.h"
-#include "gauss/files/wal_files.h"
+#include "cli/terminal/progress.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
+#include "gauss/wal/wal_files.h"
 
 #define POLL_MS 200
 /* The primary's clock may be behind that of the node that asks. */

@@ -8,12 +8,12 @@
 #include <unistd.h>
 
 #include "cli/check/check_facts.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/restore/restore_result.h"
 #include "cli/restore/restore_unpack.h"
-#include "cli/selection.h"
-#include "cli/status_lookup.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/files/last_run.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "lib/text.h"
 

@@ -8,11 +8,11 @@
 
 #include <stdbool.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "cli/restore/decide_restore.h"
 #include "cli/restore/restore_source.h"
-#include "gauss/files/restore_files.h"
 #include "gauss/instance.h"
+#include "gauss/markers/restore_files.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 

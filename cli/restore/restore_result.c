@@ -9,11 +9,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/language.h"
 #include "cli/restore/restore_observe.h"
+#include "cli/terminal/language.h"
 #include "gauss/files/small_file.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
+#include "gauss/wal/wal_files.h"
 
 #define ADDED " # by gaussha restore\n"
 

@@ -12,8 +12,8 @@
 #include <time.h>
 
 #include "cli/restore/decide_restore.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/wal_files.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/wal/wal_files.h"
 
 struct instance;
 struct restore;

@@ -9,11 +9,11 @@
 #include "cli/backup/decide_span.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_time.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/last_run.h"
-#include "gauss/files/wal_ends.h"
-#include "gauss/files/wal_files.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/wal/wal_ends.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/text.h"
 
 /* The paths become words of restore_command, which no shell parses. */

@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include "cli/restore/restore_observe.h"
-#include "gauss/files/conf_file.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/files/last_run.h"
 #include "gauss/files/tablespaces.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 #include "lib/tree.h"
 

@@ -10,9 +10,6 @@
 #include <sys/statvfs.h>
 
 #include "cli/backup/probackup.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/progress.h"
 #include "cli/restore/decide_proof.h"
 #include "cli/restore/restore_last_wal.h"
 #include "cli/restore/restore_observe.h"
@@ -20,6 +17,9 @@
 #include "cli/restore/restore_result.h"
 #include "cli/restore/restore_tablespaces.h"
 #include "cli/restore/restore_time.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/owner.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/progress.h"
 #include "cli/restore/restore_result.h"
+#include "cli/terminal/progress.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
 #include "lib/phrase.h"

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "cli/settings/hba_edit.h"
-#include "gauss/files/conf_change.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/hba.h"
-#include "gauss/files/wal_files.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/hba.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"

@@ -18,8 +18,8 @@
 #include <stdint.h>
 
 #include "cli/settings/hba_edit.h"
-#include "gauss/files/conf_file.h"
-#include "gauss/files/hba.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/hba.h"
 
 #define CHANGE_ITEMS_MAX 64
 #define CHANGE_TEXT_MAX  12288
@@ -68,7 +68,7 @@ const char *change_file(const struct change *change);
 
 /*
  * decide_change_rule() refuses a rule that openGauss would accept, but that
- * would harm the cluster.  gauss/files/hazards.h does so for settings.
+ * would harm the cluster.  gauss/settings/hazards.h does so for settings.
  */
 
 /* One node with the change. */

@@ -7,9 +7,9 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/xml.h"
 #include "cli/tool.h"
-#include "cli/xml.h"
 #include "lib/run.h"
 
 static xmlDoc *document;

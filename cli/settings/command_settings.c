@@ -7,11 +7,11 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/output.h"
 #include "cli/settings/rollout.h"
 #include "cli/settings/settings_show.h"
 #include "cli/subcommand.h"
-#include "gauss/files/hazards.h"
+#include "cli/terminal/output.h"
+#include "gauss/settings/hazards.h"
 
 static struct rollout rollout;
 

@@ -5,16 +5,16 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/items.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
 #include "cli/settings/change.h"
 #include "cli/settings/settings_part.h"
 #include "cli/settings/settings_reply.h"
-#include "cli/status_lookup.h"
-#include "gauss/files/hazards.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "gauss/settings/hazards.h"
 #include "lib/fnv1a.h"
 #include "lib/phrase.h"
 #include "lib/shell_words.h"

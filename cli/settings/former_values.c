@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "cli/settings/change.h"
-#include "gauss/files/last_run.h"
-#include "gauss/files/untried.h"
+#include "gauss/markers/last_run.h"
+#include "gauss/markers/untried.h"
 #include "gauss/programs/process.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"

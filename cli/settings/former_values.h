@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * former_values.h - records what gaussha set overwrites on this node, for a
- * server that does not start with the change: gauss/files/untried.h.
+ * server that does not start with the change: gauss/markers/untried.h.
  */
 #ifndef CLI_SETTINGS_FORMER_VALUES_H
 #define CLI_SETTINGS_FORMER_VALUES_H

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/files/fingerprint.h"
-#include "gauss/files/hba.h"
+#include "gauss/settings/fingerprint.h"
+#include "gauss/settings/hba.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 

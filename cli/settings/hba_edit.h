@@ -12,7 +12,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "gauss/files/replconninfo.h"
+#include "gauss/settings/replconninfo.h"
 
 #define HBA_EDIT_RULE_MAX 1024
 

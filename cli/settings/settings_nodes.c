@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/progress.h"
-#include "cli/selection.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/settings_part.h"
-#include "cli/status_lookup.h"
+#include "cli/terminal/progress.h"
 
 static void
 add_node(struct settings_nodes *nodes, struct remote_node *remote)

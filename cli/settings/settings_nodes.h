@@ -5,7 +5,7 @@
 #ifndef CLI_SETTINGS_SETTINGS_NODES_H
 #define CLI_SETTINGS_SETTINGS_NODES_H
 
-#include "cli/remote.h"
+#include "cli/remote/remote.h"
 #include "cli/settings/settings_reply.h"
 #include "keeper/api/request.h"
 #include "ocf/pacemaker.h"

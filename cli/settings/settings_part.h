@@ -6,7 +6,7 @@
 #ifndef CLI_SETTINGS_SETTINGS_PART_H
 #define CLI_SETTINGS_SETTINGS_PART_H
 
-#include "cli/envelope.h"
+#include "cli/remote/envelope.h"
 
 /* Applies the node's queue.  Then the verb "try" judges the change, and "apply"
  * checks that the files have it. */

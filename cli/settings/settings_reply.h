@@ -10,8 +10,8 @@
 #ifndef CLI_SETTINGS_SETTINGS_REPLY_H
 #define CLI_SETTINGS_SETTINGS_REPLY_H
 
-#include "cli/envelope.h"
-#include "gauss/files/conf_file.h"
+#include "cli/remote/envelope.h"
+#include "gauss/settings/conf_file.h"
 
 struct settings_request {
 	const char *verb; /* settings_part.h */

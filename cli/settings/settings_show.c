@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "cli/items.h"
-#include "cli/output.h"
 #include "cli/settings/change.h"
 #include "cli/settings/differences.h"
+#include "cli/terminal/output.h"
 #include "lib/text.h"
 
 #define NAMES_MAX 1024

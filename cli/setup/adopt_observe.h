@@ -14,9 +14,9 @@
 #include "cli/check/check_facts.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/plan_host.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/sessions/session.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/account.h"
 
 struct adopt_server;

@@ -6,7 +6,7 @@
 #ifndef CLI_SETUP_CLUSTER_STEPS_H
 #define CLI_SETUP_CLUSTER_STEPS_H
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/setup/plan.h"
 
 #define CLUSTER_LINKS_MAX 4

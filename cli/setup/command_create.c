@@ -9,9 +9,6 @@
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/create_observe.h"
 #include "cli/setup/decide_create.h"
@@ -23,7 +20,10 @@
 #include "cli/setup/plan_apply.h"
 #include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
-#include "cli/summary.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
+#include "cli/terminal/summary.h"
 
 static void
 warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)

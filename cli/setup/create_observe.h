@@ -14,7 +14,7 @@
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/cluster_steps.h"
 #include "gauss/decide_overwrite.h"
-#include "gauss/files/hazards.h"
+#include "gauss/settings/hazards.h"
 
 struct arguments;
 

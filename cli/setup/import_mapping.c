@@ -11,7 +11,7 @@
 #include "cli/setup/plain_text.h"
 #include "cli/setup/vip_address.h"
 #include "fencing/tolerance.h"
-#include "gauss/files/conf_file.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
 

@@ -6,11 +6,9 @@
 #include <string.h>
 
 #include "cli/check/check_timeouts.h"
-#include "cli/cib.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
-#include "cli/language.h"
-#include "cli/output.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/decide_resources.h"
 #include "cli/setup/import_mapping.h"
@@ -19,6 +17,8 @@
 #include "cli/setup/plan_host.h"
 #include "cli/setup/plan_print.h"
 #include "cli/setup/vip_address.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 #include "cpg/decide_device_votes.h"
 #include "fencing/tolerance.h"
 #include "lib/text.h"

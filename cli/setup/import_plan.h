@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/setup/import_mapping.h"
 #include "cli/setup/node_conf.h"
 #include "cli/setup/plan.h"

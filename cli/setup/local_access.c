@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/language.h"
 #include "cli/setup/plan.h"
+#include "cli/terminal/language.h"
 
 static const struct {
 	const char *value, *meaning;

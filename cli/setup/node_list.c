@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "cli/items.h"
-#include "gauss/files/readdress.h"
+#include "gauss/settings/readdress.h"
 
 #define ANY_PORT "9"
 

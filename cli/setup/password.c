@@ -11,9 +11,9 @@
 
 #include "cli/files.h"
 #include "cli/interrupt.h"
-#include "cli/language.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan.h"
+#include "cli/terminal/language.h"
 #include "lib/why.h"
 
 #define ATTEMPTS 3

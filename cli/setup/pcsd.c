@@ -15,12 +15,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cli/cluster/json_table.h"
 #include "cli/items.h"
-#include "cli/json_table.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
-#include "gauss/files/fingerprint.h"
 #include "gauss/files/small_file.h"
+#include "gauss/settings/fingerprint.h"
 #include "lib/json.h"
 #include "lib/run.h"
 #include "lib/why.h"

@@ -5,14 +5,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/inquiry.h"
+#include "cli/cluster/inquiry.h"
 #include "cli/items.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/progress.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_print.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/progress.h"
 #include "gauss/programs/server_start.h"
 #include "lib/phrase.h"
 #include "lib/run.h"

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "lib/account.h"
 #include "lib/why.h"
 

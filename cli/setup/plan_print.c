@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "cli/check/check_watchdog.h"
-#include "cli/inquiry.h"
-#include "cli/language.h"
-#include "cli/output.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/setup/local_access.h"
 #include "cli/setup/plan.h"
-#include "cli/status_lookup.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 #include "lib/shell_words.h"
 
 bool

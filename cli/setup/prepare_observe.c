@@ -15,7 +15,7 @@
 #include "cli/check/check_watchdog.h"
 #include "cli/check/fitness.h"
 #include "cli/check/logind.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/setup/decide_prepare.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"

@@ -21,9 +21,9 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/output.h"
 #include "cli/status/health_http.h"
 #include "cli/subcommand.h"
+#include "cli/terminal/output.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 

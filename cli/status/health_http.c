@@ -7,10 +7,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/inquiry.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/status/decide_balancer.h"
 #include "cli/status/metrics_text.h"
-#include "cli/status_lookup.h"
 #include "lib/json.h"
 #include "lib/moment.h"
 #include "lib/why.h"

@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <time.h>
 
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/table.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/table.h"
 
 enum column {
 	COLUMN_WHEN,

@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 
 void history_table_print(const struct keeper_history *history, FILE *out);
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/check/disks.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/status_lookup.h"
 #include "gauss/lsn.h"
 
 /* What a metric is measured of: a database, or one of its nodes. */

@@ -11,7 +11,7 @@
 
 #include <stdio.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 
 /* Prints the only metric that is known if the keeper does not answer: that it
  * does not. */

@@ -4,13 +4,13 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "cli/cib.h"
-#include "cli/finding_pages.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/items.h"
-#include "cli/language.h"
-#include "cli/output.h"
-#include "cli/status_lookup.h"
-#include "cli/table.h"
+#include "cli/terminal/finding_pages.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/table.h"
 #include "gauss/lsn.h"
 #include "keeper/api/findings.h"
 #include "lib/phrase.h"

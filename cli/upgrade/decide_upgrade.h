@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "gauss/programs/installation.h"
 #include "gauss/upgrade.h"
 #include "lib/why.h"

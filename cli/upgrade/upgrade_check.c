@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cli/check/findings.h"
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "cli/upgrade/decide_upgrade.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "gauss/instance.h"

@@ -8,11 +8,11 @@
 #include "cli/admin/command_restart.h"
 #include "cli/admin/switch_over.h"
 #include "cli/check/check_facts.h"
-#include "cli/output.h"
-#include "cli/selection.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
+#include "cli/terminal/output.h"
 #include "cli/upgrade/upgrade_node.h"
-#include "gauss/files/conf_file.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 
 static bool

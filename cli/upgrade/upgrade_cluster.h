@@ -8,8 +8,8 @@
 
 #include <stdio.h>
 
-#include "cli/cib.h"
-#include "cli/remote.h"
+#include "cli/cluster/cib.h"
+#include "cli/remote/remote.h"
 #include "cli/upgrade/decide_upgrade.h"
 
 /* Too large for the stack. Starts as all zeros. */

@@ -9,9 +9,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/files/volumes.h"
 #include "gauss/instance.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 
 #define BYTES_MB  (UINT64_C(1024) * 1024)

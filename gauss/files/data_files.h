@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/files/log_excerpt.h"
+#include "gauss/log/log_excerpt.h"
 
 struct instance;
 

@@ -13,12 +13,12 @@
 #include <unistd.h>
 
 #include "gauss/files/backup_label.h"
-#include "gauss/files/conf_file.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"

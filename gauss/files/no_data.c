@@ -13,14 +13,14 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
-#include "gauss/files/last_run.h"
 #include "gauss/files/outside_parts.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/account.h"
 #include "lib/text.h"
 #include "lib/why.h"

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "gauss/files/last_run.h"
+#include "gauss/markers/last_run.h"
 
 struct instance;
 struct last_run;

@@ -15,9 +15,9 @@
 
 #include "gauss/decide_overwrite.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/files/last_run.h"
 #include "gauss/files/no_data.h"
 #include "gauss/instance.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "lib/log.h"
 #include "lib/text.h"

@@ -8,10 +8,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_file.h"
-#include "gauss/files/last_run.h"
 #include "gauss/instance.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

@@ -10,10 +10,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 #include "lib/tree.h"
 #include "lib/why.h"

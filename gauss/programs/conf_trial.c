@@ -6,9 +6,9 @@
 #include <strings.h>
 
 #include "gauss/defect.h"
-#include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/run.h"
 #include "lib/why.h"
 

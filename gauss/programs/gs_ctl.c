@@ -16,8 +16,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_file.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
@@ -26,6 +24,8 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/own_files.h"

@@ -6,9 +6,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"

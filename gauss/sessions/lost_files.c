@@ -9,10 +9,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "gauss/files/log_line.h"
-#include "gauss/files/server_log.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
+#include "gauss/log/log_line.h"
+#include "gauss/log/server_log.h"
 #include "gauss/sessions/session.h"
 #include "lib/text.h"
 #include "lib/why.h"

@@ -11,12 +11,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/libpq.h"
 #include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session_internal.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

@@ -3,13 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/files/replconninfo.h"
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/libpq.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/shell_words.h"
 #include "lib/why.h"
 

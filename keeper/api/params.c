@@ -4,10 +4,10 @@
 #include <limits.h>
 #include <string.h>
 
-#include "gauss/files/regions.h"
-#include "gauss/files/replconninfo.h"
-#include "gauss/files/replication_access.h"
 #include "gauss/sessions/session.h"
+#include "gauss/settings/regions.h"
+#include "gauss/settings/replconninfo.h"
+#include "gauss/settings/replication_access.h"
 #include "gauss/upgrade.h"
 #include "keeper/api/request.h"
 #include "keeper/api/zones_text.h"

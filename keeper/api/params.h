@@ -47,8 +47,8 @@ struct opengauss_params {
 	const char *envfile;      /* "": the owner's ~/.bashrc */
 	const char *local_access; /* "all", "vip" or "owner" */
 	const char *replication_access;
-	const char *regions; /* gauss/files/regions.h; "": none */
-	unsigned restored;   /* gauss/files/restore_files.h; 0: never */
+	const char *regions; /* gauss/settings/regions.h; "": none */
+	unsigned restored;   /* gauss/markers/restore_files.h; 0: never */
 	const char *upgrade; /* gauss/upgrade.h; "": none */
 };
 

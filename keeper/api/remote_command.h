@@ -5,7 +5,8 @@
  *
  * Only a number is sent.  The arguments of gaussha are fixed; anything else
  * that it needs comes from standard input, which it must validate.
- * cli/remote.h is the client, keeper/features/nodes/remote_runner.h the server.
+ * cli/remote/remote.h is the client, keeper/features/nodes/remote_runner.h the
+ * server.
  */
 #ifndef KEEPER_API_REMOTE_COMMAND_H
 #define KEEPER_API_REMOTE_COMMAND_H
@@ -18,7 +19,7 @@ struct why;
 struct wire_packet;
 
 /* These numbers are sent between releases.  A new command needs none, because
- * it goes in an envelope: cli/envelope.h. */
+ * it goes in an envelope: cli/remote/envelope.h. */
 enum remote_command {
 	REMOTE_COMMAND_CHECK,
 	/* These are used only if the sender or the receiver is of 0.6.0. */

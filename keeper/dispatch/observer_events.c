@@ -4,8 +4,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "gauss/files/last_run.h"
 #include "gauss/instance.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/programs/death.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/files/primary_settings.h"
+#include "gauss/settings/primary_settings.h"
 #include "keeper/api/request.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/core/lease/node_lease.h"

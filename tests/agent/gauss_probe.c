@@ -11,8 +11,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_change.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/programs/failover.h"
 #include "gauss/programs/gs_ctl.h"
@@ -22,6 +20,8 @@
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/session.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/why.h"
 
 struct probe {

@@ -17,7 +17,7 @@ HARMLESS = ("max_files_per_process", "987")
 
 
 def change(node, *settings):
-    """Does what gaussha set does for settings that have no line: gauss/files/untried.c."""
+    """Does what gaussha set does for settings that have no line: gauss/markers/untried.c."""
     stored = bytes(17) + struct.pack("<H", len(settings))
     for name, value in settings:
         edit(node, f"{name} = '{value}'")

@@ -11,20 +11,20 @@
 #include <string.h>
 #include <unistd.h>
 
-#if RELEASE > 500
+#if RELEASE > 700
 #include "cli/check/check_corosync.h"
 #include "cli/check/check_host.h"
 #include "cli/check/logind.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/password.h"
 #include "cpg/corosync_conf.h"
-#include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
-#include "gauss/files/hba.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/programs/server_environment.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/hba.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/why.h"
 #define DATA(instance) (instance)
 #else

@@ -18,7 +18,7 @@
 #include "cpg/link/path_probes.h"
 #include "fencing/lease.h"
 #include "gauss/defect.h"
-#include "gauss/files/untried.h"
+#include "gauss/markers/untried.h"
 #include "keeper/api/request.h"
 #include "keeper/core/lease/node_lease.h"
 #include "keeper/core/record/pause.h"

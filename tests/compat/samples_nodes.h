@@ -11,7 +11,7 @@
 
 #include "cpg/link/link_message.h"
 #include "cpg/silent_keeper.h"
-#include "gauss/files/primary_settings.h"
+#include "gauss/settings/primary_settings.h"
 #include "keeper/api/part_code.h"
 #include "keeper/api/remote_command.h"
 #include "keeper/features/access/access_facts.h"

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 #include "cli/status/metrics_text.h"
 #include "keeper/api/backup_state.h"
 #include "keeper/api/findings.h"

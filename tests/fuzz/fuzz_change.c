@@ -8,8 +8,8 @@
 #include "cli/settings/change.h"
 #include "cli/settings/differences.h"
 #include "cli/settings/hba_edit.h"
-#include "gauss/files/conf_change.h"
-#include "gauss/files/fingerprint.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/fingerprint.h"
 #include "tests/unit/settings_lines.h"
 
 #define RULE "host all app 10.0.5.0/24 sha256"

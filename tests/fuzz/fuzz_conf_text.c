@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/conf_change.h"
+#include "gauss/settings/conf_change.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/hba.h"
+#include "gauss/settings/hba.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/files/fingerprint.h"
-#include "gauss/files/hba.h"
+#include "gauss/settings/fingerprint.h"
+#include "gauss/settings/hba.h"
 
 static const struct peer_address peers[] = { { .host = "10.0.0.1",
     .local_host = "10.0.0.2" } };

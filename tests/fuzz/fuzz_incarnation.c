@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/incarnation.h"
+#include "gauss/markers/incarnation.h"
 
 #include <inttypes.h>
 #include <stdio.h>

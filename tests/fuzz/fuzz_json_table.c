@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/json_table.h"
+#include "cli/cluster/json_table.h"
 
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 #include "lib/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/log_excerpt.h"
+#include "gauss/log/log_excerpt.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/primary_settings.h"
+#include "gauss/settings/primary_settings.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/regions.h"
+#include "gauss/settings/regions.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/replication_access.h"
+#include "gauss/settings/replication_access.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -10,9 +10,9 @@
 #include "cli/restore/restore_result.h"
 #include "cli/restore/restore_time.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/files/wal_displaced.h"
-#include "gauss/files/wal_ends.h"
-#include "gauss/files/wal_files.h"
+#include "gauss/wal/wal_displaced.h"
+#include "gauss/wal/wal_ends.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/text.h"
 
 #define TEXT_MAX 8192

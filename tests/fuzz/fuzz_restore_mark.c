@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/restore_files.h"
+#include "gauss/markers/restore_files.h"
 
 #include <stdlib.h>
 #include <string.h>

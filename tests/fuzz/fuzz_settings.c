@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The input is read as another node's translations, and as a catalog's entry.
  */
-#include "cli/catalog_format.h"
+#include "cli/terminal/catalog_format.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/formatted_texts.h"
+#include "cli/terminal/formatted_texts.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/untried.h"
+#include "gauss/markers/untried.h"
 
 #include <stdlib.h>
 

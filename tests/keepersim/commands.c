@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "cli/admin/command_survive.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/items.h"
 #include "cli/nodes/command_replace.h"
 #include "cli/nodes/nodes_observe.h"
-#include "cli/status_lookup.h"
 #include "cpg/decide_device_votes.h"
 #include "lib/node_set.h"
 #include "lib/text.h"

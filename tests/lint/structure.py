@@ -31,8 +31,8 @@ MAY_INCLUDE = {
 # The only files that may include a foreign header.
 LIBRARY_USERS = {
     "libpq-fe.h": "gauss/sessions/libpq.h",
-    "libxml/": "ocf/metadata.c ocf/xpath.c cli/xml.c cli/xml.h",
-    "json-c/": "cli/json_table.c cli/setup/pcsd.c",
+    "libxml/": "ocf/metadata.c ocf/xpath.c cli/cluster/xml.c cli/cluster/xml.h",
+    "json-c/": "cli/cluster/json_table.c cli/setup/pcsd.c",
     "qb/qblog.h": "lib/log.c",
     "corosync/cpg.h": "cpg/group.c",
     "corosync/votequorum.h": "cpg/votes.c qdevice/device.c",
@@ -152,8 +152,8 @@ def check_starts():
 
 
 def status_members():
-    """Yields (structure, member, whether it is in "has") for cli/keeper_status.h."""
-    text = pathlib.Path("cli/keeper_status.h").read_text(encoding="utf-8")
+    """Yields (structure, member, whether it is in "has") for cli/cluster/keeper_status.h."""
+    text = pathlib.Path("cli/cluster/keeper_status.h").read_text(encoding="utf-8")
     text = re.sub(r"/\*.*?\*/", "", text, flags=re.DOTALL)
     for structure, body in re.findall(r"^struct (\w+) {(.*?)^};", text, re.DOTALL | re.MULTILINE):
         has = "".join(re.findall(r"struct {.*?} has;", body, re.DOTALL))
@@ -166,10 +166,10 @@ def status_members():
 def check_json():
     """No member of the status stays 0 for lack of a row."""
     rows = re.findall(r"JSON_(\w+)_ROW\(\s*(\w+),\s*(\w+)",
-                      pathlib.Path("cli/keeper_status.c").read_text(encoding="utf-8"))
+                      pathlib.Path("cli/cluster/keeper_status.c").read_text(encoding="utf-8"))
     filled = {(structure, member, kind == "HAS") for kind, structure, member in rows}
     for structure, member, is_has in sorted(set(status_members()) - filled):
-        yield f"cli/keeper_status.c: {'has.' * is_has}{member} of struct {structure} has no row"
+        yield f"cli/cluster/keeper_status.c: {'has.' * is_has}{member} of struct {structure} has no row"
 
 
 def read_references():

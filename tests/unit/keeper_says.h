@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 #include "lib/why.h"
 
 #define SAYS_NODE(id, name, role, lsn, objection, more)                        \

@@ -5,9 +5,9 @@
  * walk_all() types the command once without a disturbance.  Then, for each
  * point before and after an act, and for Ctrl-C, a failure and a power cut, it
  * starts from the same host, interrupts the command there, and types it again.
- * The interruption must leave a mark (cli/unfinished.h), and the host must end
- * without it, and as it did without the disturbance.  At last it interrupts
- * one attempt after another, each a point later.
+ * The interruption must leave a mark (cli/remote/unfinished.h), and the host
+ * must end without it, and as it did without the disturbance.  At last it
+ * interrupts one attempt after another, each a point later.
  *
  * Each attempt is a process of its own, so only the host outlives it.  The
  * caller is root, the lock is free, and waits take no time.  The example is

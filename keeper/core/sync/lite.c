@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/files/sync_settings.h"
+#include "gauss/settings/sync_settings.h"
 #include "keeper/core/record/record_update.h"
 #include "keeper/core/sync/decide_sync_names.h"
 #include "keeper/core/sync/syncrep.h"

@@ -71,7 +71,7 @@ decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
 /*
  * Timeout for correcting settings that let the primary acknowledge commits
  * without a standby, in spite of synchronous_standby_names: see
- * gauss/files/sync_settings.h.
+ * gauss/settings/sync_settings.h.
  */
 
 #define REPAIR_MS 5000

@@ -12,8 +12,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "gauss/files/sync_settings.h"
 #include "gauss/lsn.h"
+#include "gauss/settings/sync_settings.h"
 #include "keeper/core/record/record.h"
 #include "keeper/core/record/view.h"
 #include "keeper/core/sync/decide_sync_names.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "gauss/files/regions.h"
+#include "gauss/settings/regions.h"
 #include "keeper/core/record/region.h"
 #include "keeper/features/access/close_order.h"
 #include "keeper/features/access/peer_host.h"

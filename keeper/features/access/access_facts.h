@@ -11,8 +11,8 @@
 #include <sys/types.h>
 
 #include "cpg/link/config.h"
-#include "gauss/files/regions.h"
-#include "gauss/files/replication_access.h"
+#include "gauss/settings/regions.h"
+#include "gauss/settings/replication_access.h"
 #include "gauss/survey.h"
 #include "keeper/api/request.h"
 #include "keeper/services/database/database_list.h"

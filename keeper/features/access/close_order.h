@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "gauss/files/regions.h"
-#include "gauss/files/replication_access.h"
+#include "gauss/settings/regions.h"
+#include "gauss/settings/replication_access.h"
 #include "keeper/api/request.h"
 #include "lib/account.h"
 #include "lib/moment.h"

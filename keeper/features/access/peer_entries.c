@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cpg/link/cmap_config.h"
-#include "gauss/files/readdress.h"
+#include "gauss/settings/readdress.h"
 #include "keeper/core/promotion/activity.h"
 #include "keeper/core/region/region_state.h"
 #include "keeper/database.h"

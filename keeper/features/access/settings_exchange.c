@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/access/settings_exchange.h"
 
-#include "gauss/files/primary_settings.h"
+#include "gauss/settings/primary_settings.h"
 #include "keeper/database.h"
 #include "keeper/keeper.h"
 #include "keeper/services/group/message_code.h"

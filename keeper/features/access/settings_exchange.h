@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "cpg/partition.h"
-#include "gauss/files/primary_settings.h"
+#include "gauss/settings/primary_settings.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
 

@@ -12,8 +12,8 @@
 #include <netinet/in.h>
 #include <stdbool.h>
 
-#include "gauss/files/regions.h"
-#include "gauss/files/replication_access.h"
+#include "gauss/settings/regions.h"
+#include "gauss/settings/replication_access.h"
 #include "keeper/api/request.h"
 #include "keeper/services/database/database_list.h"
 #include "lib/wire.h"

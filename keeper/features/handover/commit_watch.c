@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "gauss/files/sync_settings.h"
 #include "gauss/sessions/state_query.h"
+#include "gauss/settings/sync_settings.h"
 #include "keeper/core/promotion/promotion_facts.h"
 #include "keeper/database.h"
 #include "keeper/features/replication/port_watch.h"

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "fencing/tolerance.h"
-#include "gauss/files/fingerprint.h"
+#include "gauss/settings/fingerprint.h"
 #include "keeper/core/promotion/decide_successor.h"
 #include "keeper/services/group/wal_progress.h"
 #include "lib/text.h"

@@ -5,7 +5,8 @@
  *
  * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
  * reports until it expires. Nothing but the mark in postgresql.conf is stored
- * (gauss/files/conf_change.h); every keeper removes a mark that has no reason.
+ * (gauss/settings/conf_change.h); every keeper removes a mark that has no
+ * reason.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H
 #define KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/files/last_run.h"
+#include "gauss/markers/last_run.h"
 #include "keeper/features/region/region_trust.h"
 #include "keeper/keeper.h"
 #include "keeper/services/store/disk_queue.h"
@@ -67,7 +67,7 @@ set_watermark_aside(struct keeper *keeper, const char *database)
 }
 
 /* A new data directory would get the former cluster's peers and clients from
- * the files of gauss/files/last_run.h. */
+ * the files of gauss/markers/last_run.h. */
 static bool
 set_settings_aside(struct keeper *keeper, const char *database)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * archive_handover.h - has a new primary archive the WAL files that the former
- * one had not archived yet: gauss/files/wal_files.h.
+ * one had not archived yet: gauss/wal/wal_files.h.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_ARCHIVE_HANDOVER_H
 #define KEEPER_FEATURES_REPLICATION_ARCHIVE_HANDOVER_H

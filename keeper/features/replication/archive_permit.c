@@ -5,9 +5,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "gauss/files/conf_file.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/wal/wal_files.h"
 #include "keeper/keeper.h"
 #include "lib/log.h"
 #include "lib/text.h"

@@ -100,7 +100,7 @@ struct own_data {
 	/* Why the agent does not rebuild the data; CONTENT_UNSEEN: it does not
 	 * wait for an administrator. */
 	enum content held;
-	bool ran_alone; /* by the agent's note: gauss/files/lone_run.h */
+	bool ran_alone; /* by the agent's note: gauss/markers/lone_run.h */
 	bool was_promoted_by_hand;
 	int64_t standby_run;    /* the server's run, while it is a standby */
 	int64_t replicated_run; /* of the server; see own_data_fill_answer() */

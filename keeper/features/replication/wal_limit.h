@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * wal_limit.h - keeps a primary from filling its disk with WAL for a standby
- * that does not stream: gauss/files/wal_files.h. Beyond the limit that standby
+ * that does not stream: gauss/wal/wal_files.h. Beyond the limit that standby
  * is given up and rebuilt when it is back.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_WAL_LIMIT_H
@@ -11,8 +11,8 @@
 #include <stdint.h>
 
 #include "gauss/decide_overwrite.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/sessions/slots.h"
+#include "gauss/wal/wal_files.h"
 #include "keeper/services/group/peers.h"
 #include "lib/moment.h"
 #include "lib/why.h"

@@ -9,7 +9,7 @@
 #ifndef KEEPER_SERVICES_GROUP_REGION_NOTICE_H
 #define KEEPER_SERVICES_GROUP_REGION_NOTICE_H
 
-#include "gauss/files/regions.h"
+#include "gauss/settings/regions.h"
 #include "keeper/core/promotion/candidate.h"
 #include "keeper/core/record/region.h"
 #include "keeper/features/access/access_proof.h"

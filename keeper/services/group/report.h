@@ -15,7 +15,7 @@
 #include "gauss/defect.h"
 #include "gauss/fallback.h"
 #include "gauss/files/data_files.h"
-#include "gauss/files/log_excerpt.h"
+#include "gauss/log/log_excerpt.h"
 #include "gauss/lsn.h"
 #include "gauss/monitor_note.h"
 #include "gauss/sessions/login_watch.h"

@@ -10,11 +10,11 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "gauss/files/sync_settings.h"
 #include "gauss/sessions/login_watch.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
+#include "gauss/settings/sync_settings.h"
 #include "gauss/survey.h"
 #include "keeper/services/sql/worker_exec.h"
 #include "lib/moment.h"

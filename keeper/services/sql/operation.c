@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/files/replconninfo.h"
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
+#include "gauss/settings/replconninfo.h"
 
 bool
 operation_is_standby(enum role role)

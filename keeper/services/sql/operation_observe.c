@@ -5,9 +5,9 @@
  */
 #include <string.h>
 
-#include "gauss/files/incarnation.h"
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
+#include "gauss/markers/incarnation.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/shutdown.h"

@@ -3,15 +3,15 @@
 
 #include <string.h>
 
-#include "gauss/files/conf_file.h"
-#include "gauss/files/hba.h"
-#include "gauss/files/readdress.h"
-#include "gauss/files/regions.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/notice.h"
 #include "gauss/sessions/session_internal.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/hba.h"
+#include "gauss/settings/readdress.h"
+#include "gauss/settings/regions.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/text.h"
 
 /* The session in which notices are read: with a server of the other region, or

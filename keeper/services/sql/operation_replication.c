@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "gauss/files/server_files.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/programs/failover.h"
 #include "gauss/sessions/recovery.h"
 #include "gauss/sessions/slots.h"
+#include "gauss/wal/wal_files.h"
 #include "keeper/services/sql/operation.h"
 #include "lib/why.h"
 

@@ -6,10 +6,10 @@
 #include <poll.h>
 #include <string.h>
 
-#include "gauss/files/conf_change.h"
-#include "gauss/files/readdress.h"
 #include "gauss/sessions/commit_probe.h"
 #include "gauss/sessions/drain.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/readdress.h"
 #include "keeper/services/sql/operation.h"
 #include "lib/text.h"
 #include "lib/why.h"

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/help.h"
 #include "cli/subcommand.h"
+#include "cli/terminal/help.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/catalog_format.h"
+#include "cli/terminal/catalog_format.h"
 
 #include <inttypes.h>
 #include <string.h>

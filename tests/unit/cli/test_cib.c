@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/envelope.h"
+#include "cli/remote/envelope.h"
 
 #include <string.h>
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/formatted_texts.h"
+#include "cli/terminal/formatted_texts.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/envelope.h"
+#include "cli/remote/envelope.h"
 #include "tests/unit/check.h"
 
 static void

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/json_table.h"
+#include "cli/cluster/json_table.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 
 #include <stdio.h>
 #include <stdlib.h>

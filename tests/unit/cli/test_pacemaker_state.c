@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/pacemaker_state.h"
+#include "cli/cluster/pacemaker_state.h"
 
 #include <string.h>
 

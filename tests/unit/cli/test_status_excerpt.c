@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/status_excerpt.h"
+#include "cli/cluster/status_excerpt.h"
 
 #include <stdio.h>
 #include <string.h>

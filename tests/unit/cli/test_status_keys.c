@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The keeper prints every key of the tables in cli/keeper_status.c, in that
- * object and with that type.  If it prints a new key only in some state, add
- * that state to add_nodes() or add_features().
+ * The keeper prints every key of the tables in cli/cluster/keeper_status.c, in
+ * that object and with that type.  If it prints a new key only in some state,
+ * add that state to add_nodes() or add_features().
  */
 #include <json-c/json.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/json_table.h"
-#include "cli/keeper_status.h"
+#include "cli/cluster/json_table.h"
+#include "cli/cluster/keeper_status.h"
 #include "fencing/lease.h"
 #include "keeper/database.h"
 #include "keeper/dispatch/all_databases.h"

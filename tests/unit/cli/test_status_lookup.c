@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/status_lookup.h"
+#include "cli/cluster/status_lookup.h"
 
 #include <stdio.h>
 

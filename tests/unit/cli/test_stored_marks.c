@@ -10,8 +10,8 @@
 
 #include "cli/backup/backup_storage.h"
 #include "cli/restore/restore_unpack.h"
-#include "gauss/files/wal_files.h"
 #include "gauss/owner.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/unfinished.h"
+#include "cli/remote/unfinished.h"
 
 #include "lib/why.h"
 #include "tests/unit/check.h"

@@ -5,8 +5,8 @@
 #include <fcntl.h>
 #include <grp.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/programs/installation.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

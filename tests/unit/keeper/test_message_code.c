@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "gauss/files/primary_settings.h"
+#include "gauss/settings/primary_settings.h"
 #include "keeper/api/request.h"
 #include "keeper/features/access/settings_exchange.h"
 #include "lib/wire.h"

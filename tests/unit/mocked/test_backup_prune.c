@@ -10,7 +10,7 @@
 
 #include "cli/backup/backup_storage.h"
 #include "cli/backup/decide_backup.h"
-#include "gauss/files/wal_files.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -7,10 +7,10 @@
 /* For resume_writes(), which is static. */
 #include "agents/opengauss/action_promote.c"
 #include "agents/opengauss/trial_start.h"
-#include "gauss/files/readdress.h"
-#include "gauss/files/untried.h"
+#include "gauss/markers/untried.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
+#include "gauss/settings/readdress.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

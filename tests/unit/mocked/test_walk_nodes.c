@@ -3,10 +3,10 @@
  * cluster.  They are typed on n1, the primary. */
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
-#include "cli/inquiry.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/cluster/pacemaker_state.h"
+#include "cli/cluster/selection.h"
 #include "cli/nodes/nodes_observe.h"
-#include "cli/pacemaker_state.h"
-#include "cli/selection.h"
 #include "cli/subcommand.h"
 #include "cpg/decide_device_votes.h"
 #include "gauss/files/small_file.h"

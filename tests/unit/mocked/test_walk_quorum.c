@@ -6,7 +6,7 @@
 
 #include "cli/arguments.h"
 #include "cli/check/check_corosync.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/subcommand.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* gaussha region, interrupted at every step beside a simulated keeper. */
 #include "cli/arguments.h"
+#include "cli/cluster/inquiry.h"
 #include "cli/follow.h"
-#include "cli/inquiry.h"
 #include "cli/subcommand.h"
 #include "ocf/pacemaker.h"
 #include "tests/unit/mocked/walk_run.h"

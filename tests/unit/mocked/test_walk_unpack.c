@@ -5,8 +5,8 @@
 
 #include "cli/arguments.h"
 #include "cli/check/fitness.h"
-#include "cli/cib.h"
-#include "cli/selection.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/selection.h"
 #include "cli/setup/archive.h"
 #include "cli/subcommand.h"
 #include "gauss/sessions/session.h"

@@ -3,7 +3,7 @@
 #include "cli/admin/command_restart.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
-#include "cli/pacemaker_state.h"
+#include "cli/cluster/pacemaker_state.h"
 #include "cli/subcommand.h"
 #include "cli/upgrade/upgrade_cluster.h"
 #include "cli/upgrade/upgrade_node.h"

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "cli/settings/differences.h"
-#include "gauss/files/conf_change.h"
-#include "gauss/files/fingerprint.h"
-#include "gauss/files/hazards.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/fingerprint.h"
+#include "gauss/settings/hazards.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/settings_lines.h"

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include "cli/status_lookup.h"
-#include "gauss/files/hba.h"
+#include "cli/cluster/status_lookup.h"
+#include "gauss/settings/hba.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

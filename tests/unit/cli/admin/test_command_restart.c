@@ -2,7 +2,7 @@
 #include "cli/admin/command_restart.h"
 
 #include "cli/arguments.h"
-#include "cli/status_lookup.h"
+#include "cli/cluster/status_lookup.h"
 #include "lib/text.h"
 #include "tests/unit/check.h"
 #include "tests/unit/walk.h"

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

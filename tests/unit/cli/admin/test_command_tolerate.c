@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/command_tolerate.h"
 #include "cli/check/check_timeouts.h"
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cpg/corosync_conf.h"
 #include "tests/unit/check.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/data_loss.h"
 
-#include "cli/status_lookup.h"
+#include "cli/cluster/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

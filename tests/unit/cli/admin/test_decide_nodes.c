@@ -2,10 +2,10 @@
 #include <stdio.h>
 
 #include "cli/check/fitness.h"
+#include "cli/cluster/pacemaker_state.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/nodes/nodes_observe.h"
-#include "cli/pacemaker_state.h"
 #include "cli/setup/plan_print.h"
-#include "cli/status_lookup.h"
 #include "cpg/corosync_conf.h"
 #include "keeper/api/params.h"
 #include "tests/unit/check.h"

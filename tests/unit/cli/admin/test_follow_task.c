@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "cli/status_lookup.h"
+#include "cli/cluster/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
+#include "cli/cluster/status_lookup.h"
 #include "cli/follow.h"
-#include "cli/status_lookup.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

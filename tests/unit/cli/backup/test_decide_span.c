@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "cli/backup/backup_catalog.h"
-#include "gauss/files/wal_ends.h"
-#include "gauss/files/wal_files.h"
+#include "gauss/wal/wal_ends.h"
+#include "gauss/wal/wal_files.h"
 #include "lib/text.h"
 #include "tests/unit/check.h"
 

@@ -5,9 +5,9 @@
 
 #include "cli/backup/backup_storage.h"
 #include "cli/backup/decide_span.h"
-#include "cli/json_table.h"
-#include "gauss/files/wal_displaced.h"
+#include "cli/cluster/json_table.h"
 #include "gauss/owner.h"
+#include "gauss/wal/wal_displaced.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

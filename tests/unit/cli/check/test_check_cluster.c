@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/keeper_status.h"
+#include "cli/cluster/keeper_status.h"
 #include "cli/setup/decide_prepare.h"
 #include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"

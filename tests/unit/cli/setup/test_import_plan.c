@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/corosync_settings.h"
+#include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "cli/setup/import_mapping.h"
 #include "cli/setup/plan_host.h"

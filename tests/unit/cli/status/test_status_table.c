@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/cib.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/pacemaker_state.h"
 #include "cli/items.h"
-#include "cli/pacemaker_state.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

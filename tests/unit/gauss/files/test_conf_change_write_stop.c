@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/conf_change.h"
+#include "gauss/settings/conf_change.h"
 
-#include "gauss/files/conf_file.h"
 #include "gauss/instance.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

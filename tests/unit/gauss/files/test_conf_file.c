@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/conf_file.h"
+#include "gauss/settings/conf_file.h"
 
 #include <fcntl.h>
 

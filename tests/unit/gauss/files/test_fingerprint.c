@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/fingerprint.h"
+#include "gauss/settings/fingerprint.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/hazards.h"
+#include "gauss/settings/hazards.h"
 
 #include "lib/text.h"
 #include "tests/unit/captures.h"

@@ -3,9 +3,9 @@
 
 #include <glob.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

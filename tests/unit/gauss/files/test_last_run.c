@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/last_run.h"
+#include "gauss/markers/last_run.h"
 
 #include <sched.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/outside_parts.h"
 
-#include "gauss/files/last_run.h"
+#include "gauss/markers/last_run.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

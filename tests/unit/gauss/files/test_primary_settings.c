@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/primary_settings.h"
+#include "gauss/settings/primary_settings.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "gauss/files/conf_file.h"
 #include "gauss/files/file_system.h"
+#include "gauss/settings/conf_file.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

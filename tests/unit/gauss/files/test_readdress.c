@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/readdress.h"
+#include "gauss/settings/readdress.h"
 
-#include "gauss/files/conf_file.h"
-#include "gauss/files/replconninfo.h"
 #include "gauss/instance.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/replconninfo.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/regions.h"
+#include "gauss/settings/regions.h"
 
 #include <string.h>
 
-#include "gauss/files/replconninfo.h"
+#include "gauss/settings/replconninfo.h"
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/peer_host.h"
 #include "lib/why.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/replconninfo.h"
+#include "gauss/settings/replconninfo.h"
 
 #include "gauss/instance.h"
 #include "lib/why.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/requirements.h"
+#include "gauss/settings/requirements.h"
 
 #include "gauss/defect.h"
 #include "gauss/files/volumes.h"

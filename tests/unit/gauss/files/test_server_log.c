@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/server_log.h"
+#include "gauss/log/server_log.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/sync_settings.h"
+#include "gauss/settings/sync_settings.h"
 
 #include <string.h>
 

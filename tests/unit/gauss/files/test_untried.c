@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/files/untried.h"
+#include "gauss/markers/untried.h"
 
 #include <string.h>
 
-#include "gauss/files/conf_change.h"
+#include "gauss/settings/conf_change.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 #include "lib/wire.h"

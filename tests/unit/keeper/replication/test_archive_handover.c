@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/replication/archive_handover.h"
 
-#include "gauss/files/wal_files.h"
+#include "gauss/wal/wal_files.h"
 #include "tests/unit/check.h"
 
 #define FILE_AT(n) ((n)*WAL_ARCHIVE_FILE_BYTES)

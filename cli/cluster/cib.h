@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cib.h - the parts of Pacemaker's configuration that GaussHA uses, parsed from
+ * cibadmin's XML.
+ *
+ * Only resources of GaussHA's own agents are listed.  Templates and references
+ * (id-ref) are not resolved.
+ */
+#ifndef CLI_CLUSTER_CIB_H
+#define CLI_CLUSTER_CIB_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "gauss/upgrade.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+
+struct instance;
+
+/* Without this delay, Pacemaker may sleep for a second after a node is lost,
+ * because its own updates of the CIB are not done. pcs refuses milliseconds. */
+#define CIB_SET_TRANSITION_DELAY                                               \
+	"crm_attribute --name transition-delay --update 50ms"
+
+#define CIB_NAME_MAX   64
+#define CIB_PATH_MAX   256
+#define CIB_THINGS_MAX 64
+#define CIB_BONDS_MAX  256
+
+/* A numeric parameter. */
+struct cib_count {
+	bool is_set;
+	unsigned value; /* 0 if it is not set */
+};
+
+struct cib_database {
+	char name[CIB_NAME_MAX];
+	char clone[CIB_NAME_MAX]; /* "" if not cloned */
+	bool is_promotable;
+	bool is_disabled;  /* it or its clone has target-role=Stopped */
+	char clone_max[8]; /* "" if it is not written */
+	bool monitors_promoted, monitors_unpromoted;
+	bool demotes_on_failure; /* op promote has on-fail=demote */
+	char datadir[CIB_PATH_MAX], gausshome[CIB_PATH_MAX];
+	bool is_soft;           /* lease=soft */
+	bool may_stand_alone;   /* sync_least=0 */
+	bool wants_one_standby; /* sync_standbys=1 */
+	bool is_lite;           /* mode=lite */
+	bool is_released;       /* release=true */
+	unsigned restored_s;    /* the parameter restored */
+	char uce_detection[16]; /* "" if not set */
+	char local_access[16];  /* "" if not set */
+	char replication_access[256];
+	char regions[512]; /* "" if not set */
+	bool allows_loss;  /* max_lag_bytes is set and not 0 */
+	char watchdog_device[CIB_PATH_MAX];
+	/* Node names, as given in the parameters of these names. */
+	char never_sync[256], never_promoted[256], promoted_last[256];
+	char cascades[256];
+	struct upgrade_state upgrade;
+	struct cib_count sync_standbys, sync_acks, sync_least;
+	bool has_sync_zones;
+	bool never_rebuilds; /* rebuild=never */
+	/* The results of params_find_invalid(). */
+	uint64_t invalid;
+	struct why error;
+};
+
+struct cib_vip {
+	char name[CIB_NAME_MAX];
+	char whole[CIB_NAME_MAX]; /* its group, or the resource itself */
+	char ip[CIB_NAME_MAX];
+	bool is_disabled;
+};
+
+/* A constraint that ties "what" to "with": a colocation, or an order in which
+ * "what" starts second. */
+struct cib_bond {
+	char what[CIB_NAME_MAX], with[CIB_NAME_MAX];
+	bool is_order;
+	bool is_promoted;  /* applies to the promoted role */
+	bool is_mandatory; /* score INFINITY */
+};
+
+/* A location constraint left by "pcs resource move" or "ban", or by
+ * crm_resource. */
+struct cib_leftover {
+	char id[CIB_NAME_MAX], what[CIB_NAME_MAX];
+	char node[CIB_NAME_MAX]; /* "" for a rule without a node */
+	char end[40];            /* expiry as written, or "" */
+	int64_t end_s;           /* the same in seconds since 1970, or 0 */
+};
+
+struct cib {
+	char stonith_enabled[16];
+	/* stonith_enabled was set as fencing-enabled, its name since Pacemaker
+	 * 3.0.2 */
+	bool has_new_name;
+	char maintenance_mode[16], no_quorum_policy[16];
+	char load_threshold[16], transition_delay[16];
+	unsigned nstonith; /* fencing devices */
+	unsigned ndatabases, nvips, nbonds, nleftovers;
+	bool is_too_large; /* some entries did not fit and are missing */
+	struct cib_database databases[CIB_THINGS_MAX];
+	struct cib_vip vips[CIB_THINGS_MAX];
+	struct cib_bond bonds[CIB_BONDS_MAX];
+	struct cib_leftover leftovers[CIB_THINGS_MAX];
+};
+
+/*
+ * Adds one section (crm_config, resources or constraints), or those of a whole
+ * CIB.  Entries that do not fit are skipped and set is_too_large.  Returns
+ * false and sets *why if the text is not XML.
+ */
+bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
+
+/* Returns true and sets *why if an upgrade of openGauss is neither committed
+ * nor undone. database: "" for any. */
+bool cib_has_open_upgrade(
+    const struct cib *cib, const char *database, struct why *why);
+
+/* Returns false and sets *why if a parameter of this set is invalid. */
+bool cib_has_valid(
+    const struct cib_database *resource, uint64_t params, struct why *why);
+
+/* Returns true for sync_acks=0, with which only sync_least=0 is valid. */
+bool cib_is_asynchronous(const struct cib_database *resource);
+
+/* Returns NULL and sets *why if there is no resource of this name. */
+const struct cib_database *cib_find_database(
+    const struct cib *cib, const char *name, struct why *why);
+
+/* Removes expired constraints from *cib.  Pacemaker keeps them in its
+ * configuration, without effect. now: seconds since 1970. */
+void cib_leftover_drop_expired(struct cib *cib, int64_t now);
+
+/* The reason of a failure if Pacemaker is stopped. */
+#define CIB_QUERY_STOPPED "it does not run here"
+
+struct cib_answer {
+	const char *text; /* valid until the next query */
+	size_t size;
+	bool is_late; /* timed out */
+};
+
+/* Returns false and sets *why if cibadmin fails or times out. */
+bool cib_query(const char *section, struct moment deadline,
+    struct cib_answer *ret_answer, struct why *why);
+
+/* Adds Pacemaker's resources to *cib. Returns false and sets *why on failure.
+ */
+bool cib_query_resources(struct cib *cib, struct why *why);
+
+/* Calls cib_query_resources(), and returns the database of this name. Returns
+ * NULL and sets *why on failure. */
+const struct cib_database *cib_query_database(
+    const char *name, struct cib *cib, struct why *why);
+
+/* Opens the instance for the user that has run it, as instance_open_leniently()
+ * does. */
+bool cib_open_instance(const struct cib_database *resource,
+    struct instance *ret_instance, struct why *ret_flaw);
+
+/* Returns false on a node that only votes, or that is new. */
+bool cib_database_has_run(const struct cib_database *resource);
+
+#endif

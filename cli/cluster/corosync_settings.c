@@ -1,0 +1,505 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/cluster/corosync_settings.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cpg/corosync_conf.h"
+#include "gauss/files/small_file.h"
+#include "lib/run.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+/* A substring. */
+struct piece {
+	const char *at;
+	size_t n;
+};
+
+static struct piece
+trim(struct piece piece)
+{
+	while (piece.n > 0 && strchr(" \t\r", piece.at[0]) != NULL) {
+		piece.at++;
+		piece.n--;
+	}
+	while (piece.n > 0 && strchr(" \t\r", piece.at[piece.n - 1]) != NULL)
+		piece.n--;
+	return piece;
+}
+
+static void
+add(struct settings *settings, const char *prefix, struct piece name,
+    struct piece value)
+{
+	struct settings_entry *setting = &settings->list[settings->n];
+
+	if (settings->n == SETTINGS_MAX ||
+	    strlen(prefix) + name.n >= sizeof(setting->name) ||
+	    value.n >= sizeof(setting->value) || name.n == 0)
+		return;
+	snprintf(setting->name, sizeof(setting->name), "%s%.*s", prefix,
+	    (int)name.n, name.at);
+	snprintf(setting->value, sizeof(setting->value), "%.*s", (int)value.n,
+	    value.at);
+	settings->n++;
+}
+
+void
+settings_of_cmap(const char *text, struct settings *ret_settings)
+{
+	struct text_line line;
+
+	ret_settings->n = 0;
+	while (text_next_line(&text, &line)) {
+		struct piece name = { line.at, 0 }, value;
+		const char *type = memchr(line.at, '(', line.length);
+		const char *equals = memchr(line.at, '=', line.length);
+
+		if (type == NULL || equals == NULL || type > equals)
+			continue;
+		name.n = (size_t)(type - line.at);
+		value.at = equals + 1;
+		value.n = line.length - (size_t)(value.at - line.at);
+		add(ret_settings, "", trim(name), trim(value));
+	}
+}
+
+static void
+add_entry(void *settings, const struct corosync_conf_entry *entry)
+{
+	add(settings, entry->prefix, (struct piece){ entry->key, entry->nkey },
+	    (struct piece){ entry->value, entry->nvalue });
+}
+
+bool
+settings_of_file(const char *text, struct settings *ret_settings)
+{
+	ret_settings->n = 0;
+	return corosync_conf_parse(text, add_entry, ret_settings);
+}
+
+bool
+settings_read(struct settings *ret_settings)
+{
+	static char text[COROSYNC_CONF_MAX];
+
+	return small_file_read(
+		   "/etc/corosync", "corosync.conf", text, sizeof(text)) > 0 &&
+	       settings_of_file(text, ret_settings);
+}
+
+const char *
+settings_find(const struct settings *settings, const char *name)
+{
+	for (size_t i = settings->n; i > 0; i--)
+		if (strcmp(settings->list[i - 1].name, name) == 0)
+			return settings->list[i - 1].value;
+	return NULL;
+}
+
+long
+settings_number(
+    const struct settings *settings, const char *name, long fallback)
+{
+	const char *value = settings_find(settings, name);
+	char *end;
+	long number;
+
+	if (value == NULL)
+		return fallback;
+	if (strcmp(value, "yes") == 0)
+		return 1;
+	if (strcmp(value, "no") == 0)
+		return 0;
+	number = strtol(value, &end, 10);
+	return end == value || *end != '\0' ? fallback : number;
+}
+
+unsigned
+settings_nodes(const struct settings *settings)
+{
+	unsigned n = 0;
+
+	for (; n < SETTINGS_NODES_MAX; n++) {
+		char prefix[SETTINGS_NAME_MAX];
+
+		snprintf(prefix, sizeof(prefix), "nodelist.node.%u.", n);
+		if (settings_count(settings, prefix) == 0)
+			break;
+	}
+	return n;
+}
+
+bool
+settings_lists(const struct settings *settings, const char *node)
+{
+	for (unsigned i = 0; i < settings_nodes(settings); i++) {
+		const char *name = settings_of_node(settings, i, "name");
+
+		if (name == NULL)
+			name = settings_of_node(settings, i, "ring0_addr");
+		if (name != NULL && strcmp(name, node) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Link numbers can have gaps, and need not start with 0. */
+unsigned
+settings_links(const struct settings *settings)
+{
+	unsigned n = 0;
+
+	for (unsigned link = 0; link < SETTINGS_LINKS_MAX; link++) {
+		char what[16];
+
+		snprintf(what, sizeof(what), "ring%u_addr", link);
+		n += settings_of_node(settings, 0, what) != NULL;
+	}
+	return n;
+}
+
+size_t
+settings_count(const struct settings *settings, const char *prefix)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < settings->n; i++)
+		n += strncmp(settings->list[i].name, prefix, strlen(prefix)) ==
+		     0;
+	return n;
+}
+
+const char *
+settings_of_node(
+    const struct settings *settings, unsigned node, const char *what)
+{
+	char name[SETTINGS_NAME_MAX];
+
+	snprintf(name, sizeof(name), "nodelist.node.%u.%s", node, what);
+	return settings_find(settings, name);
+}
+
+#define TOKEN_MS       3000 /* corosync's defaults */
+#define COEFFICIENT_MS 650
+
+bool
+settings_parse_tolerance(const char *text, unsigned *ret_seconds)
+{
+	char *unit;
+	unsigned long number = strtoul(text, &unit, 10);
+
+	*ret_seconds = (unsigned)number;
+	return text[0] >= '0' && text[0] <= '9' &&
+	       (unit[0] == '\0' || strcmp(unit, "s") == 0) &&
+	       number >= TOLERANCE_MIN_S && number <= TOLERANCE_MAX_S;
+}
+
+long
+settings_token_ms(const struct settings *settings)
+{
+	long coefficient = settings_number(
+	    settings, "totem.token_coefficient", COEFFICIENT_MS);
+	long nnodes = settings_nodes(settings);
+
+	return settings_number(settings, "runtime.config.totem.token",
+	    settings_number(settings, "totem.token", TOKEN_MS) +
+		coefficient * (nnodes > 2 ? nnodes - 2 : 0));
+}
+
+long
+settings_consensus_ms(const struct settings *settings)
+{
+	return settings_number(settings, "runtime.config.totem.consensus",
+	    settings_number(settings, "totem.consensus",
+		settings_token_ms(settings) * 6 / 5));
+}
+
+unsigned
+settings_tolerance_s(const struct settings *settings)
+{
+	return tolerance_of((uint32_t)settings_token_ms(settings),
+	    (uint32_t)settings_consensus_ms(settings));
+}
+
+static bool
+has(const struct settings *settings, const char *section, const char *name,
+    long value)
+{
+	char key[SETTINGS_NAME_MAX];
+
+	snprintf(key, sizeof(key), "%s.%s", section, name);
+	return settings_number(settings, key, -1) == value;
+}
+
+/* Counts them, because a file's sections do not have their links' numbers. */
+static bool
+has_link_timers(
+    const struct settings *settings, const struct tolerance_timers *timers)
+{
+	const char *transport = settings_find(settings, "totem.transport");
+	unsigned n = 0;
+	char link[32];
+
+	for (unsigned i = 0; i < SETTINGS_LINKS_MAX; i++) {
+		snprintf(link, sizeof(link), "totem.interface.%u", i);
+		n += has(settings, link, "knet_ping_interval",
+			 timers->ping_interval_ms) &&
+		     has(settings, link, "knet_ping_timeout",
+			 timers->ping_timeout_ms) &&
+		     has(settings, link, "knet_pong_count", timers->pong_count);
+	}
+	return n >= settings_links(settings) ||
+	       (transport != NULL && strcmp(transport, "knet") != 0);
+}
+
+static bool
+has_device_timers(
+    const struct settings *settings, const struct tolerance_timers *timers)
+{
+	const char *model = settings_find(settings, "quorum.device.model");
+
+	return model == NULL || strcmp(model, "gateway") != 0 ||
+	       (has(settings, "quorum.device", "timeout",
+		    timers->device_timeout_ms) &&
+		   has(settings, "quorum.device", "sync_timeout",
+		       timers->sync_timeout_ms));
+}
+
+unsigned
+settings_complete_tolerance_s(const struct settings *settings)
+{
+	unsigned seconds = settings_tolerance_s(settings);
+	struct tolerance_timers timers;
+
+	if (seconds == 0)
+		return 0;
+	timers = tolerance_timers(seconds);
+	if (has(settings, "totem", "token_coefficient", 0) &&
+	    has(settings, "totem", "token_retransmits_before_loss_const",
+		timers.retransmits) &&
+	    has_link_timers(settings, &timers) &&
+	    has_device_timers(settings, &timers))
+		return seconds;
+	return 0;
+}
+
+#define LINE_SIZE 512
+
+/*
+ * Lines look like "Dec 18 18:00:28.562 error   [MAIN  ] parse error in config:
+ * ...", possibly without the time.  Output that bypasses corosync's log has no
+ * prefix at all.
+ */
+static const char *
+message_of(const char *line)
+{
+	static const char *const levels[] = { "emerg", "alert", "crit",
+		"error" };
+	const char *tag = strchr(line, '['), *end = strstr(line, "] ");
+
+	if (tag == NULL || end == NULL || end < tag)
+		return line;
+	for (size_t i = 0; i < sizeof(levels) / sizeof(levels[0]); i++) {
+		const char *level = strstr(line, levels[i]);
+
+		if (level != NULL && level < tag)
+			return end + 2;
+	}
+	return NULL;
+}
+
+bool
+corosync_find_error(const char *output, char *ret_message, size_t size)
+{
+	while (*output != '\0') {
+		size_t n = strcspn(output, "\n");
+		char line[LINE_SIZE];
+		const char *message;
+
+		snprintf(line, sizeof(line), "%.*s", (int)n, output);
+		output += n + (output[n] == '\n');
+		message = message_of(line);
+		if (message == NULL ||
+		    message[strspn(message, " \t\r")] == '\0' ||
+		    strstr(message, "exiting with status") != NULL)
+			continue;
+		snprintf(ret_message, size, "%s", message);
+		return true;
+	}
+	return false;
+}
+
+#define DIRECTORY "/etc/corosync"
+#define NEW_FILE  COROSYNC_FILE ".gaussha-new"
+
+static bool
+fail(struct why *why, const char *what, const char *path)
+{
+	return why_fail(
+	    why, "%s cannot be %s: %s", path, what, strerror(errno));
+}
+
+bool
+corosync_file_is_missing(void)
+{
+	return access(COROSYNC_FILE, F_OK) != 0 && errno == ENOENT;
+}
+
+bool
+corosync_file_lock(struct why *why)
+{
+	int fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	if (fd < 0)
+		return fail(why, "opened", DIRECTORY);
+	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
+		return true;
+	why_set(why,
+	    "another gaussha command that changes corosync.conf is running on this node, or waits for confirmation");
+	close(fd);
+	return false;
+}
+
+bool
+corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
+{
+	int fd = open(COROSYNC_FILE, O_RDONLY | O_CLOEXEC);
+	ssize_t n, total = 0;
+
+	if (fd < 0)
+		return fail(why, "read", COROSYNC_FILE);
+	do {
+		n = read(fd, ret_text + total,
+		    (size_t)(COROSYNC_CONF_MAX - 1 - total));
+		total += n > 0 ? n : 0;
+	} while (n > 0);
+	close(fd);
+	if (n < 0)
+		return fail(why, "read", COROSYNC_FILE);
+	ret_text[total] = '\0';
+	if (total < COROSYNC_CONF_MAX - 1 && strlen(ret_text) == (size_t)total)
+		return true;
+	return why_fail(
+	    why, "%s is too long, or not a text file", COROSYNC_FILE);
+}
+
+/* Writes the new file, with the owner and permissions of the old one. */
+static bool
+write_new_file(const char *text, struct why *why)
+{
+	size_t n = strlen(text);
+	struct stat before;
+	bool good;
+	int fd;
+
+	(void)unlink(NEW_FILE);
+	fd = open(NEW_FILE, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return fail(why, "written", NEW_FILE);
+	good = stat(COROSYNC_FILE, &before) == 0 &&
+	       write(fd, text, n) == (ssize_t)n &&
+	       fchown(fd, before.st_uid, before.st_gid) == 0 &&
+	       fchmod(fd, before.st_mode & 07777) == 0 && fsync(fd) == 0;
+	if (!good)
+		(void)fail(why, "written", NEW_FILE);
+	close(fd);
+	return good;
+}
+
+static bool
+sync_directory(void)
+{
+	int fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	bool good = fd >= 0 && fsync(fd) == 0;
+
+	if (fd >= 0)
+		close(fd);
+	return good;
+}
+
+/* Renames the new file to corosync.conf.  Hard-links the old file to its backup
+ * name first, so that corosync.conf exists at all times. */
+static bool
+install_new_file(struct why *why)
+{
+	if (unlink(COROSYNC_FILE_BACKUP) != 0 && errno != ENOENT)
+		return fail(why, "replaced", COROSYNC_FILE_BACKUP);
+	if (link(COROSYNC_FILE, COROSYNC_FILE_BACKUP) != 0)
+		return fail(why, "kept", COROSYNC_FILE);
+	if (rename(NEW_FILE, COROSYNC_FILE) != 0 || !sync_directory())
+		return fail(why, "replaced", COROSYNC_FILE);
+	return true;
+}
+
+#define TEST_MS 15000
+
+static struct run test;
+
+/* Runs corosync with another configuration file.  Corosync 3 takes its path
+ * from the option -c, corosync 2 from an environment variable. */
+static bool
+run_test(const char *const argv[], const char *path, struct why *why)
+{
+	char variable[512];
+	const char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+		variable, NULL };
+
+	snprintf(
+	    variable, sizeof(variable), "COROSYNC_MAIN_CONFIG_FILE=%s", path);
+	test = (struct run){ .argv = argv,
+		.env = env,
+		.deadline = moment_after(moment_now(), TEST_MS) };
+	return run(&test, why);
+}
+
+static bool
+is_version_2(void)
+{
+	return strstr(test.output, "invalid option") != NULL;
+}
+
+/* Has corosync test a new configuration file, which must be in the directory of
+ * corosync.conf, because corosync reads further files from there.  Does not
+ * find errors that only votequorum reports when it starts. */
+static bool
+passes_test(const char *path, struct why *why)
+{
+	const char *const version_3[] = { "corosync", "-c", path, "-t", NULL };
+	const char *const version_2[] = { "corosync", "-t", NULL };
+	char message[WHY_MAX / 2];
+
+	if (run_test(version_3, path, why) ||
+	    (is_version_2() && run_test(version_2, path, why)))
+		return true;
+	if (test.exit_status < 0 || is_version_2())
+		why_prefix(why,
+		    "the new corosync.conf is not installed, because corosync -t could not test it");
+	else if (corosync_find_error(test.output, message, sizeof(message)))
+		why_set(why,
+		    "corosync does not accept the new corosync.conf: %s",
+		    message);
+	else
+		why_set(why,
+		    "corosync does not accept the new corosync.conf: corosync -t exited with status %d, and only its log has the reason",
+		    test.exit_status);
+	return false;
+}
+
+bool
+corosync_file_replace(const char *text, struct why *why)
+{
+	if (write_new_file(text, why) && passes_test(NEW_FILE, why) &&
+	    install_new_file(why))
+		return true;
+	(void)unlink(NEW_FILE);
+	return false;
+}

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * corosync_settings.h - Corosync's settings as names and values, such as
+ * "totem.token" and "1000".  They come from corosync.conf, or from the output
+ * of corosync-cmapctl while Corosync runs.  This file also finds the tolerance
+ * (fencing/tolerance.h) in them, and replaces corosync.conf.
+ */
+#ifndef CLI_CLUSTER_COROSYNC_SETTINGS_H
+#define CLI_CLUSTER_COROSYNC_SETTINGS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cpg/corosync_conf.h"
+#include "fencing/tolerance.h"
+
+struct why;
+
+#define SETTINGS_MAX       512
+#define SETTINGS_NAME_MAX  96
+#define SETTINGS_VALUE_MAX 160
+#define SETTINGS_NODES_MAX 32 /* nodes in nodelist */
+#define SETTINGS_LINKS_MAX 8  /* links of a node */
+
+struct settings_entry {
+	char name[SETTINGS_NAME_MAX];
+	char value[SETTINGS_VALUE_MAX];
+};
+
+struct settings {
+	size_t n;
+	struct settings_entry list[SETTINGS_MAX];
+};
+
+/*
+ * Parses lines such as "totem.token (u32) = 1000".  Skips other lines, and what
+ * does not fit.
+ */
+void settings_of_cmap(const char *text, struct settings *ret_settings);
+
+/* Parses corosync.conf with corosync_conf_parse(), and skips what does not fit.
+ * Returns false for a syntax error. */
+bool settings_of_file(const char *text, struct settings *ret_settings);
+
+/* The same for /etc/corosync/corosync.conf. Also returns false if it cannot be
+ * read. */
+bool settings_read(struct settings *ret_settings);
+
+/* Returns the last value of this name, or NULL. */
+const char *settings_find(const struct settings *settings, const char *name);
+
+/* Returns a setting of a node, for example its "name", or NULL. node is the
+ * index in nodelist. */
+const char *settings_of_node(
+    const struct settings *settings, unsigned node, const char *what);
+
+/* Returns a number, or 1 and 0 for yes and no.  Returns fallback if the setting
+ * is missing or invalid. */
+long settings_number(
+    const struct settings *settings, const char *name, long fallback);
+
+/* Returns the number of nodes in nodelist. */
+unsigned settings_nodes(const struct settings *settings);
+
+/* Returns true if nodelist has this node.  A node without a name is called by
+ * its first address. */
+bool settings_lists(const struct settings *settings, const char *node);
+
+/* Returns the number of links, which is that of the first node's addresses. */
+unsigned settings_links(const struct settings *settings);
+
+/* Returns how many names start with this prefix. */
+size_t settings_count(const struct settings *settings, const char *prefix);
+
+#define TOLERANCE_RANGE "whole seconds from 2 to 120"
+_Static_assert(TOLERANCE_MIN_S == 2 && TOLERANCE_MAX_S == 120,
+    "the text has the same range");
+
+/* Parses a tolerance as a user types it: "30" or "30s". */
+bool settings_parse_tolerance(const char *text, unsigned *ret_seconds);
+
+/* Returns the timers in effect.  For a file, computes them as corosync would.
+ */
+long settings_token_ms(const struct settings *settings);
+long settings_consensus_ms(const struct settings *settings);
+
+/* Returns the tolerance as the keepers see it, or 0 if there is none. */
+unsigned settings_tolerance_s(const struct settings *settings);
+
+/* The same, but returns 0 unless all other timers belong to it, too. */
+unsigned settings_complete_tolerance_s(const struct settings *settings);
+
+#define COROSYNC_FILE        "/etc/corosync/corosync.conf"
+#define COROSYNC_FILE_BACKUP COROSYNC_FILE ".before-gaussha"
+
+/* True if the file does not exist, as after pcs cluster destroy. */
+bool corosync_file_is_missing(void);
+
+/* Locks corosync.conf until the program exits, so that no other gaussha command
+ * changes it between reading and replacing.  Returns false and sets *why if
+ * another command has the lock. */
+bool corosync_file_lock(struct why *why);
+
+bool corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why);
+
+/* Writes a new file, has corosync test it, and renames it to corosync.conf.  If
+ * this fails, or the power does, the old file remains.  A copy of the previous
+ * version is kept. */
+bool corosync_file_replace(const char *text, struct why *why);
+
+/* Finds the reason in corosync's output when it refuses its configuration.
+ * Copies the first error without its time and level, and ignores the message
+ * that corosync exits.  Returns false if there is no error, for example because
+ * of "to_stderr: no".  Pure. */
+bool corosync_find_error(const char *output, char *ret_message, size_t size);
+
+#endif

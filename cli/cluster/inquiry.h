@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * inquiry.h - sends requests to the local keeper.
+ *
+ * A request returns false and sets *why if no keeper runs, or if it refuses
+ * or does not answer in time.
+ */
+#ifndef CLI_CLUSTER_INQUIRY_H
+#define CLI_CLUSTER_INQUIRY_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cli/cluster/keeper_status.h"
+#include "keeper/api/request.h"
+
+struct why;
+
+/* Returns true if the keeper agreed.  *why is then its remark, or "". */
+bool inquiry_send(const struct request *request, struct why *why);
+
+/* kind: REQUEST_STATUS or REQUEST_HISTORY. database: "" for all databases.
+ * *ret_text is the keeper's JSON, valid until the next request. */
+bool inquiry_text(enum request_kind kind, const char *database,
+    const char **ret_text, struct why *why);
+
+/* Like inquiry_text(), but these parse the JSON.  The caller frees the result
+ * with keeper_status_free() or keeper_history_free(). */
+bool inquiry_status(
+    const char *database, struct keeper_status *ret_status, struct why *why);
+bool inquiry_history(
+    const char *database, struct keeper_history *ret_history, struct why *why);
+
+/* Prepares a request about a database.  Fails if the name is too long. */
+bool inquiry_make(enum request_kind kind, const char *database,
+    struct request *ret_request, struct why *why);
+
+/* Adds the name of a node to the request. */
+bool inquiry_name_node(
+    const char *node, struct request *request, struct why *why);
+
+/* Names the command and its user, for the history. Writes, for example,
+ * "gaussha switchover, by root from 10.0.0.5". */
+void inquiry_describe_caller(const char *what, char *ret_cause, size_t size);
+
+#endif

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * json_table.h - parses JSON into structures, by tables with one row for each
+ * member.  The key is the member's name.  The parser is json-c.
+ *
+ * A member is false, 0 or "" if its key is missing or has another type, because
+ * other releases may send more or fewer keys.
+ */
+#ifndef CLI_CLUSTER_JSON_TABLE_H
+#define CLI_CLUSTER_JSON_TABLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct json_object;
+struct json_storage;
+struct why;
+
+#define JSON_TABLE_DEPTH_MAX 32
+
+enum json_row_kind {
+	JSON_ROW_FLAG,   /* bool */
+	JSON_ROW_NUMBER, /* int64_t */
+	JSON_ROW_TEXT,   /* const char * */
+	JSON_ROW_HAS,    /* bool: the key is present, whatever its value */
+	JSON_ROW_OBJECT, /* an embedded structure */
+	JSON_ROW_LIST,   /* a pointer to the first element */
+};
+
+struct json_row {
+	const char *key; /* NULL: the element of a list of plain values */
+	enum json_row_kind kind;
+	size_t offset;
+	const struct json_table *table; /* of the object, or of each element */
+};
+
+/* A structure that is an element of a list begins with a pointer to the next
+ * element. */
+struct json_table {
+	size_t size; /* of the structure */
+	const struct json_row *rows;
+	size_t nrows;
+};
+
+/* A member of any other type does not compile. */
+/* clang-format off */
+#define JSON_KIND_OF(tag, member)                                              \
+	_Generic(((struct tag *)0)->member,                                    \
+	    bool: JSON_ROW_FLAG,                                               \
+	    int64_t: JSON_ROW_NUMBER,                                          \
+	    const char *: JSON_ROW_TEXT)
+
+/* The rows for the members of "struct tag". */
+#define JSON_VALUE_ROW(tag, member)                                            \
+	{ #member, JSON_KIND_OF(tag, member), offsetof(struct tag, member), NULL }
+#define JSON_ELEMENT_ROW(tag, member)                                          \
+	{ NULL, JSON_KIND_OF(tag, member), offsetof(struct tag, member), NULL }
+#define JSON_HAS_ROW(tag, member)                                              \
+	{ #member, JSON_ROW_HAS, offsetof(struct tag, has.member), NULL }
+/* For a member of type struct OF, which the table OF_table describes. */
+#define JSON_OBJECT_ROW(tag, member, of)                                       \
+	{ #member,                                                             \
+	  _Generic(((struct tag *)0)->member, struct of: JSON_ROW_OBJECT),     \
+	  offsetof(struct tag, member), &of##_table }
+#define JSON_LIST_ROW(tag, member, of)                                         \
+	{ #member,                                                             \
+	  _Generic(((struct tag *)0)->member, const struct of *: JSON_ROW_LIST),\
+	  offsetof(struct tag, member), &of##_table }
+
+#define JSON_TABLE(tag, rows)                                                  \
+	{ sizeof(struct tag), (rows), sizeof(rows) / sizeof((rows)[0]) }
+/* clang-format on */
+
+/* Fills in the members that have a row, and clears the others.  Returns the
+ * memory of all texts and lists, or NULL and sets *why. */
+struct json_storage *json_table_parse(const char *text,
+    const struct json_table *table, void *ret_structure, struct why *why);
+
+/* Accepts NULL. */
+void json_table_free(struct json_storage *storage);
+
+/* For keys that no table can list: returns json-c's tree, which the caller
+ * frees with json_object_put().  Returns NULL and sets *why if the text is not
+ * one complete value, is nested too deeply, or is null. */
+struct json_object *json_table_parse_tree(const char *text, struct why *why);
+
+#endif

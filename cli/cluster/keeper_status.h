@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * keeper_status.h - the keeper's status and history as structures.
+ *
+ * A member has the name of its JSON key, and one row in keeper_status.c.  Keys
+ * without a member are ignored, because later keepers add some.
+ *
+ * If a key is absent, null or of another type, its member is 0, false, "" or an
+ * empty list; a text is never NULL.  Where absence matters, a flag of the same
+ * name in "has" is true if the keeper has sent the key.
+ *
+ * A list is a pointer to its first element, or NULL.  Nothing has a fixed size,
+ * so nothing is cut off.  Pointers are valid until the whole is freed.
+ */
+#ifndef CLI_CLUSTER_KEEPER_STATUS_H
+#define CLI_CLUSTER_KEEPER_STATUS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct json_storage;
+struct json_table;
+struct why;
+
+struct status_text {
+	const struct status_text *next;
+	const char *text;
+};
+
+struct status_id {
+	const struct status_id *next;
+	int64_t id;
+};
+
+/* keeper/api/findings.h explains the members. */
+struct status_finding {
+	const struct status_finding *next;
+	const char *id, *severity, *node, *sentence, *remedy;
+	bool accepted;
+};
+
+struct status_warning {
+	const struct status_warning *next;
+	const char *id, *node;
+	const char *sentence, *remedy;
+	bool fault;
+};
+
+/* A standby as its upstream sees it. */
+struct status_standby {
+	const struct status_standby *next;
+	const char *name; /* its application_name */
+	const char *state, *sync;
+	const char *replayed; /* a position in the WAL */
+};
+
+/* Why a node could not serve. */
+struct status_defect {
+	const char *kind, *cause, *sentence, *remedy;
+	bool prevents_start;
+};
+
+/* The last report of a node's keeper.  It is current only if
+ * status_lookup_is_online() says so. */
+struct status_node {
+	const struct status_node *next;
+	int64_t id;
+	const char *name; /* "" before the first report */
+	const char *presence;
+	const char *version; /* of GaussHA */
+	const char *zone;
+	const char *gateway; /* "1 of 2" reply; "" if none is pinged */
+	const char *guard;   /* the watchdog's state */
+	bool leased;
+	const char *local_access, *local_access_trouble;
+
+	/* The server. */
+	bool has_database, running, answered;
+	int64_t began_us;
+	int64_t port;
+	const char *role, *db_state, *detail;
+	const char *data; /* the incarnation */
+	int64_t term;
+	const char *lsn;
+	bool inconsistent, could_serve;
+	struct status_defect defect;
+	const char *started_without; /* settings of gaussha set, or "" */
+
+	/* Replication. */
+	const char *application_name;
+	const char *address;
+	const char *peers; /* the addresses in its replconninfo */
+	const struct status_standby *standbys;
+	bool receiving, cascaded, replayed_all;
+	bool refusing; /* it has detached from the old primary */
+	bool building, wants_build;
+	int64_t percent;           /* of a rebuild; -1 if unknown */
+	const char *rebuild_error; /* of the last rebuild, or "" */
+	int64_t rebuild_errors;    /* changes with each one */
+	int64_t wal_kept_mb;
+
+	/* Promotions and restarts. */
+	const char *objection; /* why it could not be promoted, or "" */
+	const char *unlike_primary;
+	bool has_grant, never_promoted, promoted_last;
+	bool can_drain;
+	int64_t draining; /* transactions that a switchover waits for */
+	const char *task;
+
+	/* The survey, which is made every few seconds. */
+	int64_t survey; /* its number */
+	int64_t configuration_hash;
+	const char *waits_for_restart; /* names of settings */
+	bool lowers_locks, read_only, replay_paused;
+	int64_t replay_age_ms;
+	int64_t disk_percent, wal_mb;
+	int64_t archive_waiting, archive_late_s;
+
+	struct {
+		bool could_serve, defect, wal_kept_mb, draining;
+		bool survey, waits_for_restart, read_only, replay_paused;
+		bool replay_age_ms, disk_percent, wal_mb;
+		bool archive_waiting, archive_late_s;
+	} has;
+};
+
+struct status_view {
+	bool active, quorate;
+	const struct status_id *group; /* the connected keepers */
+	int64_t keepers;               /* how many are configured */
+	int64_t device_votes;
+	/* Sentences, or "". */
+	const char *not_exclusive, *lost_packets;
+	const char *taken_out; /* the cluster continues without this node */
+};
+
+/* A node with its data, as the record names it. */
+struct status_member {
+	const struct status_member *next;
+	int64_t id;
+	const char *name;
+	const char *data;
+};
+
+/* Each acknowledged commit is on k of these members. */
+struct status_group {
+	const struct status_group *next;
+	int64_t k;
+	const struct status_member *of;
+};
+
+struct status_rule {
+	const struct status_rule *next;
+	struct status_member owner; /* the primary that made the commits */
+	const struct status_group *groups;
+};
+
+struct status_record {
+	int64_t term;
+	struct status_member primary; /* its id is 0 if there is none */
+	const struct status_rule *rules;
+	bool held; /* promotions are paused */
+	bool held_by_person, held_by_maintenance, leases_count;
+	bool spent; /* mode=lite waits for gaussha rearm */
+};
+
+/* The promotion of the local node. */
+struct status_promotion {
+	int64_t term;
+	bool writable;
+	const char *why;
+};
+
+/* The forecast: what would happen if the primary's node failed now. */
+struct status_outlook {
+	bool safe;
+	const char *node; /* that would take over, or "" */
+	const char *sentence;
+	int64_t replay_ms;
+	int64_t takeover_ms; /* 0: unknown */
+	struct {
+		bool safe;
+	} has;
+};
+
+struct status_watchdog {
+	const char *why;
+};
+
+struct status_lost_monitor {
+	const char *node, *why;
+};
+
+struct status_loss_limit {
+	int64_t max_lag_bytes;
+	bool would_lose;
+};
+
+struct status_last_loss {
+	int64_t when, bytes, unreported_ms;
+};
+
+struct status_backup {
+	int64_t when; /* the start of the newest good one, or 0 */
+	bool scheduled;
+};
+
+struct status_metadatabase {
+	bool reached;
+	int64_t backlog;
+	const char *trouble;
+};
+
+struct status_wal {
+	int64_t slot_mb, full_in_s;
+	const struct status_warning *warnings;
+	struct {
+		bool full_in_s;
+	} has;
+};
+
+struct status_content {
+	const struct status_warning *warnings;
+};
+
+struct status_service {
+	const char *sentence; /* why commits wait, or "" */
+	int64_t writes_waiting_s, ports_unreachable;
+	const struct status_warning *warnings;
+	struct {
+		bool writes_waiting_s;
+	} has;
+};
+
+/* One of the two regions.  While it does not reply, only its name is known. */
+struct status_side {
+	const char *name, *stance;
+	const char *head; /* the primary, or the leading standby */
+	int64_t turn, nodes, streaming;
+};
+
+struct status_region {
+	const char *name, *stance, *head;
+	int64_t turn, nodes, streaming;
+	bool leads, confirmed, leaving, other_answers;
+	struct status_side other;
+	int64_t lag_ms, lag_bytes, primary_seen_ms;
+	const struct status_warning *warnings;
+	struct {
+		bool lag_ms, lag_bytes;
+	} has;
+};
+
+/* The node that was announced, if another one was promoted. */
+struct status_passed_over {
+	const char *sentence;
+};
+
+struct status_database {
+	const struct status_database *next;
+	const char *name;
+	bool registered;   /* by an agent on this node, since its boot */
+	bool retains_peer; /* replconninfo has only a removed node */
+	const struct status_node *nodes;
+	struct status_view view;
+	struct status_record record;
+	struct status_promotion promotion;
+	struct status_passed_over passed_over;
+	struct status_outlook outlook;
+	struct status_watchdog watchdog;
+	struct status_lost_monitor lost_monitor;
+	struct status_loss_limit loss_limit;
+	struct status_last_loss last_loss;
+	struct status_metadatabase metadatabase;
+	struct status_backup backup;
+	struct status_wal wal;
+	struct status_content content;
+	struct status_service service;
+	struct status_region region;
+	const struct status_finding *findings;
+	const struct status_text *remarks;
+	const struct status_text *virtual_ips;
+	struct {
+		bool wish; /* a switchover is in progress */
+		bool lost_monitor, loss_limit, last_loss, metadatabase, backup;
+		bool wal, service, region;
+		bool findings, retains_peer; /* since 0.7.0 */
+	} has;
+};
+
+struct keeper_status {
+	struct json_storage *storage;
+	const char *error;
+	int64_t node; /* the local node's id */
+	int64_t tolerance_s;
+	const char *foreign_answer;
+	int64_t longest_stall_ms, longest_stall_when;
+	const struct status_database *databases;
+};
+
+struct history_promotion {
+	const struct history_promotion *next;
+	int64_t when, term, duration_ms;
+	const char *from, *to, *lsn, *cause;
+	struct status_passed_over passed_over;
+};
+
+struct history_fallback {
+	const struct history_fallback *next;
+	int64_t when;
+	const char *node, *settings;
+};
+
+struct history_database {
+	const struct history_database *next;
+	const char *name;
+	const struct history_promotion *promotions;
+	const struct history_fallback *fallbacks;
+};
+
+struct history_fencing {
+	const struct history_fencing *next;
+	int64_t when;
+	const char *target, *by, *device, *proof;
+};
+
+struct keeper_history {
+	struct json_storage *storage;
+	const char *error;
+	const struct history_database *databases;
+	const struct history_fencing *fencings;
+};
+
+/* These return false and set *why if the text is not JSON, or if it is the
+ * keeper's error message.  Then there is nothing to free. */
+bool keeper_status_parse(
+    const char *text, struct keeper_status *ret_status, struct why *why);
+bool keeper_history_parse(
+    const char *text, struct keeper_history *ret_history, struct why *why);
+
+/* These leave all zeros, and also accept them. */
+void keeper_status_free(struct keeper_status *status);
+void keeper_history_free(struct keeper_history *history);
+
+/* The tests compare these with what the keeper prints. */
+extern const struct json_table keeper_status_table, keeper_history_table;
+
+#endif

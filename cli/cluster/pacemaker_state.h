@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * pacemaker_state.h - reads what Pacemaker is doing: its transitions, failed
+ * actions, and nodes in standby.
+ *
+ * A command waits before it changes a resource's parameters.  During a
+ * transition, or with a failed action, Pacemaker may answer a change by moving
+ * the virtual IP or the primary.
+ */
+#ifndef CLI_CLUSTER_PACEMAKER_STATE_H
+#define CLI_CLUSTER_PACEMAKER_STATE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "lib/moment.h"
+
+struct why;
+
+/* Waits until the failed actions on this node have expired; with "", on all
+ * nodes. */
+bool pacemaker_await_no_failure(const char *node, struct why *why);
+
+/* Waits until Pacemaker has no actions left to run. */
+bool pacemaker_await_idle(int64_t timeout_ms, struct why *why);
+
+/* Waits until the CIB has not changed for some seconds.  The keepers update
+ * their attributes only some time after a switchover, and each update starts a
+ * transition.  A large cluster may never be quiet, so a timeout is no error. */
+void pacemaker_await_quiet(int64_t timeout_ms);
+
+/* Returns the XML of crm_mon, valid until the next call, or NULL. */
+const char *pacemaker_read_status(struct why *why);
+
+/* Finds the first such failure in the XML of crm_mon; "" if there is none.
+ * Pure. */
+bool pacemaker_parse_failure(const char *xml, const char *node,
+    struct why *ret_failure, struct why *why);
+
+/* Finds out why a resource has failed on a node. Returns false, and leaves
+ * *ret_reason unchanged, if Pacemaker has stored no reason. */
+bool pacemaker_find_exit_reason(
+    const char *resource, const char *node, struct why *ret_reason);
+
+/* text: the section "status" of Pacemaker's CIB.  Pure. */
+bool pacemaker_parse_exit_reason(const char *text, size_t n,
+    const char *resource, const char *node, struct why *ret_reason);
+
+#define STANDBY_NODES_MAX 2048
+
+/* Finds the nodes that "pcs node standby" keeps free of resources. Writes the
+ * names, separated by blanks; none if Pacemaker does not answer. */
+void pacemaker_find_standby_nodes(
+    struct moment deadline, char ret_names[STANDBY_NODES_MAX]);
+
+/* Reads them from the section "nodes" of Pacemaker's configuration. */
+void pacemaker_parse_standby_nodes(
+    const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX]);
+
+#endif

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * selection.h - the database that a command applies to, with the keeper's
+ * status of it.
+ */
+#ifndef CLI_CLUSTER_SELECTION_H
+#define CLI_CLUSTER_SELECTION_H
+
+#include <stdbool.h>
+
+#include "cli/cluster/keeper_status.h"
+#include "keeper/api/request.h"
+
+struct why;
+
+struct selection {
+	struct keeper_status status;
+	const struct status_database *database;
+	char name[REQUEST_NAME_MAX];
+};
+
+/* name: "" for the only database.  On failure returns false and sets *why;
+ * selection_close() is not needed then. */
+bool selection_open(
+    const char *name, struct selection *ret_selection, struct why *why);
+
+/* Why selection_open() found no database of this name. */
+enum selection_error {
+	/* the name is fine, or the keeper does not answer */
+	SELECTION_ERROR_NONE,
+	SELECTION_ERROR_IS_NODE, /* it is the name of a node */
+	SELECTION_ERROR_UNKNOWN,
+};
+
+enum selection_error selection_error(const char *name);
+
+void selection_close(struct selection *selection);
+
+/* Prepares a request about the database and a node ("" for none).  Returns
+ * false and sets *why if the node's name is too long. */
+bool selection_request(const struct selection *selection,
+    enum request_kind kind, const char *node, struct request *ret_request,
+    struct why *why);
+
+#endif

@@ -1,0 +1,339 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/remote/cluster_lock.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/cluster/corosync_settings.h"
+#include "cli/cluster/inquiry.h"
+#include "cli/remote/remote.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/progress.h"
+#include "lib/own_files.h"
+#include "lib/why.h"
+
+/*
+ * Release 0.6.0 locks the whole of the same file, and writes nothing.  Here the
+ * locked length is the enum lock_state.  The file names the holder only
+ * while that is IS_HELD.
+ */
+#define PATH OWN_DIRECTORY_RUN "/nodes.lock"
+/* In the environment of a command's children: the holder's process id, or
+ * EMERGENCY if the command runs in spite of another holder. */
+#define VARIABLE   "GAUSSHA_LOCK_HOLDER"
+#define EMERGENCY  "emergency"
+#define RECORD_MAX 96
+/* Two commands that start at once both step back, for a random time. */
+#define TIE_MS   30000
+#define PAUSE_MS 1000
+
+/* These numbers are sent between nodes. */
+enum lock_state {
+	IS_FREE,
+	IS_WANTED, /* its holder is still asking the other nodes */
+	IS_HELD,
+};
+
+struct lock_holder {
+	int64_t state;
+	/* Zero or empty if unknown, as for a command of release 0.6.0. */
+	int64_t pid, since_s;
+	const char *command;
+};
+
+/* Returns the descriptor, or -1.  It is never closed, because closing any
+ * descriptor of the file would end the lock. */
+static int
+open_file(void)
+{
+	static int fd = -1;
+
+	if (fd >= 0)
+		return fd;
+	(void)own_directory_make(OWN_DIRECTORY_RUN);
+	fd = open(PATH, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+	return fd;
+}
+
+static bool
+set_state(enum lock_state state)
+{
+	struct flock range = { .l_type = state == IS_FREE ? F_UNLCK : F_WRLCK,
+		.l_whence = SEEK_SET,
+		.l_len = state };
+
+	return fcntl(open_file(), F_SETLK, &range) == 0;
+}
+
+/* Finds another process that has locked this node's file.  The name of its
+ * command is valid until the next call. */
+static struct lock_holder
+find_here(void)
+{
+	struct flock range = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+	struct lock_holder holder = { .state = IS_FREE, .command = "" };
+	char record[RECORD_MAX] = "";
+	static char command[32];
+
+	if (fcntl(open_file(), F_GETLK, &range) != 0 || range.l_type == F_UNLCK)
+		return holder;
+	holder.state = range.l_len == IS_WANTED ? IS_WANTED : IS_HELD;
+	if (range.l_len == IS_HELD &&
+	    pread(open_file(), record, sizeof(record) - 1, 0) > 0 &&
+	    sscanf(record, "%9" SCNd64 " %12" SCNd64 " %31[^\n]", &holder.pid,
+		&holder.since_s, command) == 3)
+		holder.command = command;
+	return holder;
+}
+
+static const struct json_row holder_rows[] = {
+	JSON_VALUE_ROW(lock_holder, state),
+	JSON_VALUE_ROW(lock_holder, pid),
+	JSON_VALUE_ROW(lock_holder, since_s),
+	JSON_VALUE_ROW(lock_holder, command),
+};
+static const struct json_table holder_table =
+    JSON_TABLE(lock_holder, holder_rows);
+
+static bool
+serve(const void *arguments, struct json *data, struct why *why)
+{
+	const struct lock_holder holder = find_here();
+
+	(void)arguments, (void)why;
+	envelope_add_members(data, &holder_table, &holder);
+	return true;
+}
+
+const struct envelope_command cluster_lock_command = {
+	.name = "lock", .timeout_s = 8, .data = &holder_table, .serve = serve
+};
+
+static bool
+is_emergency(void)
+{
+	const char *value = getenv(VARIABLE);
+
+	return value != NULL && strcmp(value, EMERGENCY) == 0;
+}
+
+bool
+cluster_lock_is_inherited(void)
+{
+	return getenv(VARIABLE) != NULL;
+}
+
+static bool
+is_parent(const struct lock_holder *holder)
+{
+	const char *pid = getenv(VARIABLE);
+
+	return holder->pid != 0 && pid != NULL &&
+	       strtol(pid, NULL, 10) == holder->pid;
+}
+
+bool
+cluster_lock_is_taken(void)
+{
+	const struct lock_holder holder = find_here();
+
+	return holder.state != IS_FREE && !is_parent(&holder) &&
+	       !is_emergency();
+}
+
+/* node: NULL for this one. */
+static void
+describe(const struct lock_holder *holder, const char *node, struct why *why)
+{
+	time_t since = (time_t)holder->since_s;
+	char when[32] = "";
+	struct tm parts;
+
+	if (localtime_r(&since, &parts) != NULL)
+		(void)strftime(when, sizeof(when), "%F %T", &parts);
+	if (holder->command[0] == '\0' && node == NULL)
+		why_set(why, "another gaussha command runs on this node");
+	else if (holder->command[0] == '\0')
+		why_set(why, "another gaussha command runs on %s", node);
+	else if (node == NULL)
+		why_set(why,
+		    "another gaussha command (%.64s, process %lld, since %s) runs on this node",
+		    holder->command, (long long)holder->pid, when);
+	else
+		why_set(why,
+		    "another gaussha command (%.64s, process %lld, since %s) runs on %s",
+		    holder->command, (long long)holder->pid, when, node);
+}
+
+struct old_report {
+	bool busy;
+};
+
+static const struct json_row old_report_rows[] = {
+	JSON_VALUE_ROW(old_report, busy),
+};
+static const struct json_table old_report_table =
+    JSON_TABLE(old_report, old_report_rows);
+
+/* Release 0.6.0 shows its lock only in the report for an upgrade. */
+static bool
+is_old_node_busy(struct remote_node *node)
+{
+	struct old_report report = { .busy = false };
+	struct keeper_status status;
+	static char request[128];
+	struct why why;
+
+	if (!inquiry_status("", &status, &why))
+		return false;
+	snprintf(request, sizeof(request), "report %.63s\n",
+	    status.databases != NULL ? status.databases->name : "");
+	keeper_status_free(&status);
+	remote_start(node, REMOTE_COMMAND_UPGRADE_REPORT, request);
+	if (remote_finish(node) && node->exit_status == 0)
+		json_table_free(json_table_parse(
+		    node->output, &old_report_table, &report, &why));
+	return report.busy;
+}
+
+static struct lock_holder
+receive_holder(struct remote_node *node)
+{
+	if (remote_receive(node))
+		return *(const struct lock_holder *)node->data;
+	return (struct lock_holder){ .command = "",
+		.state = node->state == REMOTE_TOO_OLD && is_old_node_busy(node)
+			     ? IS_HELD
+			     : IS_FREE };
+}
+
+/* Returns the highest state of the other nodes, and describes its holder. */
+static enum lock_state
+ask_others(struct why *why)
+{
+	enum lock_state highest = IS_FREE;
+	static struct remote_nodes nodes;
+	static struct settings corosync;
+
+	if (!settings_read(&corosync))
+		return IS_FREE;
+	remote_list(&corosync, &nodes);
+	for (unsigned i = 0; i < nodes.n; i++)
+		remote_send(&nodes.others[i], &cluster_lock_command, NULL);
+	for (unsigned i = 0; i < nodes.n; i++) {
+		struct remote_node *node = &nodes.others[i];
+		const struct lock_holder holder = receive_holder(node);
+
+		if (holder.state <= highest)
+			continue;
+		highest = holder.state == IS_WANTED ? IS_WANTED : IS_HELD;
+		describe(&holder, node->name, why);
+	}
+	return highest;
+}
+
+/* The lock holds even if /run is full; only the holder is then unknown. */
+static void
+hold(const char *command)
+{
+	char pid[16];
+
+	snprintf(pid, sizeof(pid), "%d", (int)getpid());
+	if (ftruncate(open_file(), 0) == 0 &&
+	    lseek(open_file(), 0, SEEK_SET) == 0)
+		(void)dprintf(open_file(), "%s %lld %.31s\n", pid,
+		    (long long)time(NULL), command);
+	(void)set_state(IS_HELD);
+	(void)setenv(VARIABLE, pid, 1);
+}
+
+/* Returns the state of the rival, or IS_FREE if the caller has the lock
+ * now. */
+static enum lock_state
+try_once(const char *command, enum cluster_lock_scope scope, struct why *why)
+{
+	enum lock_state rival;
+
+	if (!set_state(IS_WANTED)) {
+		const struct lock_holder holder = find_here();
+
+		if (is_parent(&holder))
+			return IS_FREE;
+		describe(&holder, NULL, why);
+		/* The holder may have exited just now. */
+		return holder.state == IS_HELD ? IS_HELD : IS_WANTED;
+	}
+	rival = scope == LOCK_CLUSTER ? ask_others(why) : IS_FREE;
+	if (rival == IS_FREE)
+		hold(command);
+	else
+		(void)set_state(IS_FREE);
+	return rival;
+}
+
+static bool
+contend(const char *command, enum cluster_lock_scope scope, struct why *why)
+{
+	struct moment until = moment_after(moment_now(), TIE_MS);
+	enum lock_state rival;
+
+	while ((rival = try_once(command, scope, why)) == IS_WANTED &&
+	       scope != LOCK_EMERGENCY &&
+	       moment_left_ms(until, moment_now()) > 0) {
+		unsigned chance;
+
+		if (getrandom(&chance, sizeof(chance), GRND_NONBLOCK) < 0)
+			chance = (unsigned)(moment_now().ms + getpid());
+		(void)poll(NULL, 0, (int)(chance % PAUSE_MS));
+	}
+	return rival == IS_FREE;
+}
+
+/* The process that has the lock, or shares it.  A fork does not. */
+static pid_t taker;
+
+void
+cluster_lock_release(void)
+{
+	(void)set_state(IS_FREE);
+	taker = 0;
+}
+
+bool
+cluster_lock_take(
+    const char *command, enum cluster_lock_scope scope, struct why *why)
+{
+	struct why rival;
+	bool is_taken;
+
+	if (scope == LOCK_NOTHING || taker == getpid() || is_emergency())
+		return true;
+	if (open_file() < 0)
+		return scope == LOCK_EMERGENCY ||
+		       why_fail(
+			   why, "cannot lock %s: %s", PATH, strerror(errno));
+	progress_begin("checking that no other command changes the cluster");
+	is_taken = contend(command, scope, &rival);
+	progress_end();
+	if (is_taken) {
+		taker = getpid();
+		return true;
+	}
+	if (scope != LOCK_EMERGENCY)
+		return why_fail(why,
+		    "%.400s: wait until it ends, or interrupt it and repeat it later",
+		    rival.text);
+	language_line(stderr,
+	    "gaussha: warning: this emergency command continues, although %s",
+	    rival.text);
+	(void)setenv(VARIABLE, EMERGENCY, 1);
+	return true;
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cluster_lock.h - lets one command at a time change the cluster.
+ *
+ * A command locks a file in /run on its own node, and then asks the other nodes
+ * whether theirs is locked.  Of two commands, at least one therefore sees the
+ * other.  The kernel ends the lock with its process, so it never needs
+ * cleaning.  A node that cannot be asked counts as free, so the lock needs
+ * neither a quorum nor a cluster.
+ *
+ * A command's child processes share its lock.
+ */
+#ifndef CLI_REMOTE_CLUSTER_LOCK_H
+#define CLI_REMOTE_CLUSTER_LOCK_H
+
+#include <stdbool.h>
+
+struct envelope_command;
+struct why;
+
+enum cluster_lock_scope {
+	LOCK_CLUSTER,
+	/* Does not ask the others: the command changes only this node, and may
+	 * run on all nodes at once. */
+	LOCK_NODE,
+	/* Like LOCK_NODE, but only warns if another command has the lock. */
+	LOCK_EMERGENCY,
+	LOCK_NOTHING,
+};
+
+/* Keeps the lock until the process exits.  Returns false and sets *why if
+ * another command has it, with that command, its node and its start. */
+bool cluster_lock_take(
+    const char *command, enum cluster_lock_scope scope, struct why *why);
+
+/* For a last step that takes long, and that disturbs no other command. */
+void cluster_lock_release(void);
+
+/* Returns true if a command other than the caller and its parents has the lock
+ * on this node. */
+bool cluster_lock_is_taken(void);
+
+/* Returns true if another command has started this process.  Call it before
+ * cluster_lock_take(). */
+bool cluster_lock_is_inherited(void);
+
+/* Replies to cluster_lock_take() of another node. */
+extern const struct envelope_command cluster_lock_command;
+
+#endif

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * envelope.h - encodes a command for another node, and its reply.  Pure.  Since
+ * 0.7.0.
+ *
+ *   {"command":"tolerate","arguments":{"verb":"show","seconds":30}}
+ *   {"data":{"file_s":2},"result":"done","reason":""}
+ *
+ * The result is "done", "failed", or "unknown" if the node does not have the
+ * command.  Other releases may send more or fewer members, so zero or "" must
+ * be a safe value of each.  In a reply, bytes that are not UTF-8 become "?".
+ *
+ * cli/remote/remote.h sends the commands, and cli/remote/remote_server.c lists
+ * them.
+ */
+#ifndef CLI_REMOTE_ENVELOPE_H
+#define CLI_REMOTE_ENVELOPE_H
+
+#include "cli/cluster/json_table.h"
+#include "keeper/api/remote_command.h"
+#include "lib/json.h"
+#include "lib/why.h"
+
+#define ENVELOPE_REPLY_MAX ((size_t)2 * 1024 * 1024)
+
+struct envelope_command {
+	const char *name;
+	unsigned timeout_s; /* then the node ends it, with its descendants */
+	const struct json_table *arguments, *data; /* NULL: there are none */
+	/* Runs as root in a new process, and must validate the arguments.  It
+	 * adds members to data, which is also sent after a failure. */
+	bool (*serve)(
+	    const void *arguments, struct json *data, struct why *why);
+	/* NULL unless 0.6.0 has this command. */
+	const struct envelope_legacy *legacy;
+};
+
+/* Converts to and from the format of 0.6.0, in which each command was a
+ * subcommand of gaussha with separate formats for its input and output. */
+struct envelope_legacy {
+	const char *subcommand;
+	enum remote_command number;
+	void (*format_request)(const void *arguments, char *text, size_t size);
+	/* Returns false if the text is invalid, or is that of another command.
+	 * The arguments are zeroed beforehand, and may point into the text. */
+	bool (*parse_request)(char *text, void *arguments);
+	/* Prints to stdout.  failure is NULL after a success. */
+	void (*print_reply)(const void *data, const struct why *failure);
+	/* Returns what serve() has returned on the other node. */
+	bool (*parse_reply)(
+	    char *output, int exit_status, struct json *data, struct why *why);
+};
+
+enum envelope_result {
+	ENVELOPE_DONE,
+	ENVELOPE_FAILED,
+	ENVELOPE_UNKNOWN,
+};
+
+/* A parsed request or reply.  Starts as all zeros. */
+struct envelope {
+	const char *command;         /* of a request */
+	const char *language;        /* of a request, or "" */
+	enum envelope_result result; /* of a reply */
+	const char *reason;          /* of a reply */
+	const void *body;            /* the arguments, or the data */
+
+	void *members;
+	struct json_storage *storage;
+};
+
+/* Adds the members of a structure that have a row.  A NULL text becomes "". */
+void envelope_add_members(
+    struct json *json, const struct json_table *table, const void *structure);
+
+/* Returns false if the request does not fit, or a text is not UTF-8. */
+bool envelope_format_request(const struct envelope_command *command,
+    const void *arguments, char *text, size_t size);
+
+/* Asks in a formatted request for the translations of the reply's texts, unless
+ * that does not fit.  They come in a line before the reply:
+ * cli/terminal/language.h. */
+void envelope_add_language(char *text, size_t size, const char *language);
+
+/* Add the members of the data between these two calls.  If they do not fit,
+ * the reply is a failure without them. */
+struct json envelope_begin_reply(char *text, size_t size);
+void envelope_end_reply(
+    struct json *reply, enum envelope_result result, const char *reason);
+
+/* These close the envelope first.  With a NULL table they skip the body.  The
+ * reply is the last such line of the output, which may have other lines. */
+bool envelope_parse_request(const char *text, const struct json_table *table,
+    struct envelope *envelope, struct why *why);
+bool envelope_parse_reply(const char *output, const struct json_table *table,
+    struct envelope *envelope, struct why *why);
+void envelope_close(struct envelope *envelope);
+
+#endif

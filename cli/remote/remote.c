@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/remote/remote.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/random.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "cli/terminal/language.h"
+#include "cpg/group.h"
+#include "keeper/api/client.h"
+#include "lib/text.h"
+#include "lib/wire.h"
+
+#define ANSWER_MS 5000
+/* For the transfer of the output, after the command's own timeout. */
+#define FETCH_MS 15000
+
+/* Returns 0 if Corosync does not run. */
+static uint32_t
+find_own_id(void)
+{
+	static struct part_transfer probe;
+	struct why why;
+	uint32_t node = part_transfer_open(&probe, (uint32_t)getpid(), 0, &why)
+			    ? group_nodeid(probe.group)
+			    : 0;
+
+	part_transfer_close(&probe);
+	return node;
+}
+
+/* Compares host names without their domains. */
+static bool
+is_host(const char *name, const char *host)
+{
+	size_t n = strcspn(name, ".");
+
+	return n == strcspn(host, ".") && strncasecmp(name, host, n) == 0;
+}
+
+static void
+read_node(const struct settings *corosync, unsigned i, struct remote_node *node)
+{
+	const char *name = settings_of_node(corosync, i, "name");
+	const char *id = settings_of_node(corosync, i, "nodeid");
+
+	if (name == NULL)
+		name = settings_of_node(corosync, i, "ring0_addr");
+	node->id = id == NULL ? 0 : (uint32_t)strtoul(id, NULL, 10);
+	if (name != NULL && wire_is_name(name))
+		TEXT_COPY(node->name, name);
+	else
+		snprintf(node->name, sizeof(node->name), "node%u", node->id);
+}
+
+static void
+list_nodes(const struct settings *corosync, uint32_t own_id,
+    struct remote_nodes *ret_nodes)
+{
+	struct remote_node *self = &ret_nodes->self;
+	struct utsname host = { 0 };
+
+	(void)uname(&host);
+	TEXT_COPY(self->name,
+	    wire_is_name(host.nodename) ? host.nodename : "this-node");
+	self->is_self = true;
+	ret_nodes->n = 0;
+	for (unsigned i = 0;
+	     i < settings_nodes(corosync) && i < SETTINGS_NODES_MAX; i++) {
+		struct remote_node *node = &ret_nodes->others[ret_nodes->n];
+
+		read_node(corosync, i, node);
+		if (own_id != 0 ? node->id == own_id
+				: is_host(node->name, host.nodename))
+			read_node(corosync, i, self);
+		else
+			ret_nodes->n++;
+	}
+}
+
+void
+remote_list(const struct settings *corosync, struct remote_nodes *ret_nodes)
+{
+	list_nodes(corosync, find_own_id(), ret_nodes);
+}
+
+void
+remote_list_offline(
+    const struct settings *corosync, struct remote_nodes *ret_nodes)
+{
+	list_nodes(corosync, 0, ret_nodes);
+}
+
+struct remote_node *
+remote_find(struct remote_nodes *nodes, const char *name)
+{
+	for (unsigned i = 0; i < nodes->n; i++)
+		if (strcasecmp(nodes->others[i].name, name) == 0)
+			return &nodes->others[i];
+	return strcasecmp(nodes->self.name, name) == 0 ? &nodes->self : NULL;
+}
+
+/* Joins the transfer first, so that the other node can detect that this process
+ * is gone. */
+static enum remote_state
+send_call(struct remote_node *node)
+{
+	static struct request request = { .kind = REQUEST_REMOTE };
+	struct answer answer;
+	char state[2] = "";
+
+	if (getrandom(&request.action, sizeof(request.action), 0) < 0)
+		request.action += (uint32_t)getpid();
+	snprintf(request.remote_call, sizeof(request.remote_call), "%u %u",
+	    node->id, node->command);
+	if (!part_transfer_open(
+		&node->transfer, request.action, node->id, &node->why) ||
+	    client_ask(&request, moment_after(moment_now(), ANSWER_MS), &answer,
+		state, sizeof(state), &node->why) != CLIENT_ANSWERED)
+		return REMOTE_NOT_SENT;
+	if (answer.kind != ANSWER_DONE) {
+		why_set(&node->why,
+		    "the keeper of this node is of an older release: restart gausshad");
+		return REMOTE_NOT_SENT;
+	}
+	node->why = answer.why;
+	return (enum remote_state)state[0];
+}
+
+static bool
+send_input(struct remote_node *node)
+{
+	struct moment deadline =
+	    moment_after(moment_now(), REMOTE_COMMAND_JOIN_MS);
+
+	if (part_transfer_await_peer(&node->transfer, deadline))
+		return part_transfer_send_input(
+		    &node->transfer, node->input, deadline, &node->why);
+	return why_fail(&node->why, "its keeper (gausshad) does not answer");
+}
+
+void
+remote_start(struct remote_node *node, uint32_t command, const char *input)
+{
+	free(node->output);
+	node->output = NULL;
+	node->exit_status = -1;
+	node->why.text[0] = '\0';
+	node->command = command;
+	node->input = input;
+	node->state = node->is_self ? REMOTE_RUNNING : send_call(node);
+	if (!node->is_self && node->state == REMOTE_RUNNING &&
+	    !send_input(node))
+		node->state = REMOTE_FAILED;
+	node->deadline =
+	    moment_after(moment_now(), remote_command_timeout_ms(command));
+}
+
+/* Returns the descriptor of the file of remote_command_run(), or -1. */
+static int
+fetch_result(struct remote_node *node)
+{
+	struct moment now = moment_now();
+	int fd = memfd_create("gaussha-remote", MFD_CLOEXEC);
+
+	if (fd < 0) {
+		why_set(&node->why, "its output cannot be stored: %s",
+		    strerror(errno));
+		return -1;
+	}
+	if (part_transfer_fetch(&node->transfer, fd,
+		moment_after(
+		    now, moment_left_ms(node->deadline, now) + FETCH_MS),
+		&node->why))
+		return fd;
+	close(fd);
+	return -1;
+}
+
+static bool
+read_result(struct remote_node *node, int fd)
+{
+	off_t size = lseek(fd, 0, SEEK_END);
+	unsigned char status;
+
+	node->output = size > 0 ? calloc(1, (size_t)size) : NULL;
+	if (node->output == NULL || pread(fd, &status, 1, 0) != 1 ||
+	    pread(fd, node->output, (size_t)size - 1, 1) != size - 1)
+		return why_fail(&node->why, "its output cannot be read");
+	node->exit_status = status;
+	return true;
+}
+
+bool
+remote_finish(struct remote_node *node)
+{
+	if (node->state == REMOTE_RUNNING) {
+		int fd = node->is_self
+			     ? remote_command_run(node->command, node->input,
+				   strlen(node->input), &node->why)
+			     : fetch_result(node);
+
+		node->state = fd >= 0 && read_result(node, fd) ? REMOTE_DONE
+							       : REMOTE_FAILED;
+		if (fd >= 0)
+			close(fd);
+	}
+	part_transfer_close(&node->transfer);
+	return node->state == REMOTE_DONE;
+}
+
+void
+remote_send(struct remote_node *node, const struct envelope_command *command,
+    const void *arguments)
+{
+	static char text[REMOTE_INPUT_MAX];
+	bool fits =
+	    envelope_format_request(command, arguments, text, sizeof(text));
+
+	if (fits && language_wanted() != NULL)
+		envelope_add_language(text, sizeof(text), language_wanted());
+	free(node->request);
+	free(node->legacy_request);
+	node->request = strdup(text);
+	if (fits && command->legacy != NULL)
+		command->legacy->format_request(arguments, text, sizeof(text));
+	node->legacy_request = strdup(text);
+	node->sent = command;
+	node->data = NULL;
+	node->state = REMOTE_NOT_SENT;
+	if (!fits)
+		why_set(&node->why, "the request is too long, or is not UTF-8");
+	else if (node->request == NULL || node->legacy_request == NULL)
+		why_set(&node->why, "out of memory");
+	else
+		remote_start(node, REMOTE_COMMAND_ENVELOPE + command->timeout_s,
+		    node->request);
+}
+
+static bool
+read_reply(struct remote_node *node, const char *output)
+{
+	struct envelope *reply = &node->reply;
+
+	if (!envelope_parse_reply(
+		output, node->sent->data, reply, &node->why)) {
+		node->state = REMOTE_FAILED;
+		return false;
+	}
+	language_receive(output);
+	why_set(&node->why, "%s", reply->reason);
+	if (reply->result == ENVELOPE_UNKNOWN)
+		node->state = REMOTE_TOO_OLD;
+	else
+		node->data = reply->body;
+	return reply->result == ENVELOPE_DONE;
+}
+
+static bool
+ask_as_legacy(struct remote_node *node)
+{
+	const struct envelope_legacy *legacy = node->sent->legacy;
+	static char text[ENVELOPE_REPLY_MAX];
+	struct json reply = envelope_begin_reply(text, sizeof(text));
+	struct why why = { "" };
+	bool ok;
+
+	remote_start(node, legacy->number, node->legacy_request);
+	if (!remote_finish(node))
+		return false;
+	ok = legacy->parse_reply(node->output, node->exit_status, &reply, &why);
+	envelope_end_reply(
+	    &reply, ok ? ENVELOPE_DONE : ENVELOPE_FAILED, why.text);
+	return read_reply(node, text);
+}
+
+bool
+remote_receive(struct remote_node *node)
+{
+	if (remote_finish(node))
+		return read_reply(node, node->output);
+	if (node->state != REMOTE_FAILED ||
+	    strstr(node->why.text, REMOTE_COMMAND_UNKNOWN) == NULL)
+		return false;
+	node->state = REMOTE_TOO_OLD;
+	return node->sent->legacy != NULL && ask_as_legacy(node);
+}
+
+bool
+remote_ask(struct remote_node *node, const struct envelope_command *command,
+    const void *arguments)
+{
+	remote_send(node, command, arguments);
+	return remote_receive(node);
+}

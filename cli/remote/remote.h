@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * remote.h - runs a command of cli/remote/envelope.h on nodes of the
+ * cluster, through their keepers and Corosync.  Only root may.
+ *
+ * The command runs as root, with the keeper's environment and in its control
+ * group.  It continues if the caller exits, and gets SIGTERM if that keeper
+ * stops.  Calls do not exclude each other.  To run a command on several nodes
+ * in parallel, send it to all of them before receiving the first reply.
+ */
+#ifndef CLI_REMOTE_REMOTE_H
+#define CLI_REMOTE_REMOTE_H
+
+#include "cli/cluster/corosync_settings.h"
+#include "cli/remote/envelope.h"
+#include "keeper/api/part_transfer.h"
+#include "keeper/api/remote_command.h"
+
+#define REMOTE_NAME_MAX  65
+#define REMOTE_INPUT_MAX PART_CODE_PIECE_MAX
+
+struct remote_node {
+	char name[REMOTE_NAME_MAX]; /* can be used as a file's name */
+	uint32_t id;
+	bool is_self;
+
+	/* The result of the last command. */
+	enum remote_state state;
+	struct why why;  /* of a failure; "it" stands for the node */
+	int exit_status; /* if REMOTE_DONE */
+	char *output;    /* if REMOTE_DONE: stdout and stderr */
+	const void
+	    *data; /* of the reply to an envelope; NULL if there is none */
+
+	uint32_t command;
+	const char *input;
+	const struct envelope_command *sent;
+	char *request, *legacy_request;
+	struct envelope reply;
+	struct moment deadline;
+	struct part_transfer transfer;
+};
+
+/* Too large for the stack. */
+struct remote_nodes {
+	struct remote_node self;
+	unsigned n;
+	struct remote_node others[SETTINGS_NODES_MAX];
+};
+
+/* Lists the nodes of corosync.conf, and finds this one among them. */
+void remote_list(
+    const struct settings *corosync, struct remote_nodes *ret_nodes);
+
+/* The same without a connection to Corosync, by this host's name. */
+void remote_list_offline(
+    const struct settings *corosync, struct remote_nodes *ret_nodes);
+
+/* Returns the node of this name, which may be this one, or NULL. */
+struct remote_node *remote_find(struct remote_nodes *nodes, const char *name);
+
+/* Starts the command.  On this node it runs only in remote_receive(). */
+void remote_send(struct remote_node *node,
+    const struct envelope_command *command, const void *arguments);
+
+/* Waits for the reply, and returns true if the command has succeeded.  The
+ * state is REMOTE_DONE if the node has replied, also with a failure, and
+ * REMOTE_TOO_OLD if it does not have the command.  After REMOTE_FAILED it is
+ * unknown whether the command has run.  The data is valid until the node's next
+ * command. */
+bool remote_receive(struct remote_node *node);
+
+/* Both of the above. */
+bool remote_ask(struct remote_node *node,
+    const struct envelope_command *command, const void *arguments);
+
+/* For the commands of enum remote_command, which have no envelope. */
+
+/* Starts the command with this text as its standard input.  A node that is off
+ * or too old fails at once.  On this node the command runs only in
+ * remote_finish(), and input must stay valid until then. */
+void remote_start(
+    struct remote_node *node, uint32_t command, const char *input);
+
+/* Waits for the result.  Returns true if the command has exited, with any
+ * status. */
+bool remote_finish(struct remote_node *node);
+
+#endif

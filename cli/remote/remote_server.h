@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * remote_server.h - serves the commands that cli/remote/remote.h sends.  The
+ * keeper runs "gaussha envelope", or for 0.6.0 another subcommand that is not
+ * for users, with the request as its standard input.
+ */
+#ifndef CLI_REMOTE_REMOTE_SERVER_H
+#define CLI_REMOTE_REMOTE_SERVER_H
+
+#include <stdbool.h>
+
+bool remote_server_has(const char *subcommand);
+
+/* Returns the exit status. */
+int remote_server_run(const char *subcommand);
+
+#endif

@@ -1,0 +1,418 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/remote/unfinished.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/cluster/cib.h"
+#include "cli/cluster/xml.h"
+#include "cli/remote/remote.h"
+#include "cli/terminal/finding_pages.h"
+#include "cli/terminal/output.h"
+#include "cli/tool.h"
+#include "keeper/api/findings.h"
+#include "lib/own_files.h"
+#include "lib/run.h"
+#include "lib/shell_words.h"
+#include "lib/text.h"
+
+/* Not "gaussha-", because the keepers hold all such properties in memory. */
+#define NAME      "gaussha_unfinished-%s"
+#define NAME_SIZE 48
+#define TEXT_MAX  (UNFINISHED_LINE_MAX + 112)
+/* An emergency command must not wait long for Pacemaker. */
+#define PACEMAKER_MS 3000
+/* A request that goes on by itself has ended long before. */
+#define GOES_ON_S 3600
+
+/* The commands of a row finish or undo each other, and so share a mark. */
+static const char *const groups[][3] = { { "prepare" },
+	{ "create", "adopt", "import" }, { "quorum" }, { "accept" },
+	{ "switchover" }, { "restart" }, { "stop", "start" }, { "set" },
+	{ "hba" }, { "add", "remove", "replace" }, { "upgrade" }, { "backup" },
+	{ "tolerate" }, { "region" }, { "promote" }, { "survive" },
+	{ "restore" }, { "copy" }, { "other" } };
+
+#define NGROUPS (sizeof(groups) / sizeof(groups[0]))
+
+static unsigned
+group_of(const char *command)
+{
+	for (unsigned g = 0; g < NGROUPS; g++)
+		for (unsigned i = 0; i < 3 && groups[g][i] != NULL; i++)
+			if (strcmp(groups[g][i], command) == 0)
+				return g;
+	return NGROUPS - 1;
+}
+
+/*
+ * The text of a mark.
+ */
+
+/* Returns the length of the argument without a value that may be a secret: that
+ * of a setting, or a connection string. A number or a single word stays. */
+static size_t
+public_length(const char *argument)
+{
+	static const char plain[] =
+	    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+	const char *start = argument, *value;
+
+	if (argument[0] == '-' && strchr(argument, '=') != NULL)
+		start = strchr(argument, '=') + 1;
+	if (strstr(start, "://") != NULL)
+		return (size_t)(strstr(start, "://") + 3 - argument);
+	value = strchr(start, '=');
+	if (value == NULL || (value[1 + strspn(value + 1, plain)] == '\0' &&
+				 strcasestr(start, "pass") == NULL &&
+				 strcasestr(start, "key") == NULL))
+		return strlen(argument);
+	return (size_t)(value + 1 - argument);
+}
+
+void
+unfinished_write_line(
+    int argc, char *const argv[], char ret_line[UNFINISHED_LINE_MAX])
+{
+	strcpy(ret_line, "gaussha");
+	for (int i = 1; i < argc; i++) {
+		char word[UNFINISHED_LINE_MAX], quoted[UNFINISHED_LINE_MAX];
+		size_t n = public_length(argv[i]);
+
+		snprintf(word, sizeof(word), "%.*s%s", (int)n, argv[i],
+		    argv[i][n] == '\0' ? "" : "...");
+		if (strpbrk(word, "\n\r\t") != NULL ||
+		    !shell_words_quote(word, quoted, sizeof(quoted)) ||
+		    strlen(ret_line) + strlen(quoted) + 6 >
+			UNFINISHED_LINE_MAX) {
+			text_append(ret_line, UNFINISHED_LINE_MAX, " ...");
+			return;
+		}
+		text_append(ret_line, UNFINISHED_LINE_MAX, " %s", quoted);
+	}
+}
+
+bool
+unfinished_parse(const char *text, struct unfinished *ret_mark)
+{
+	char kind[8];
+
+	if (sscanf(text, "%12" SCNd64 " %9" SCNd64 " %7s %64s %399[^\n]",
+		&ret_mark->since_s, &ret_mark->pid, kind, ret_mark->node,
+		ret_mark->line) != 5)
+		return false;
+	ret_mark->goes_on = strcmp(kind, "request") == 0;
+	return true;
+}
+
+void
+unfinished_describe(
+    const struct unfinished *mark, struct why *ret_what, struct why *ret_remedy)
+{
+	time_t since = (time_t)mark->since_s;
+	char when[32] = "";
+	struct tm parts;
+
+	if (localtime_r(&since, &parts) != NULL)
+		(void)strftime(when, sizeof(when), "%F %T", &parts);
+	why_set(ret_what,
+	    "a command was begun on %s at %s, and has not finished: %.380s",
+	    mark->node, when, mark->line);
+	if (mark->goes_on)
+		why_set(ret_remedy,
+		    "gaussha accept command_interrupted   # if gaussha status shows its result; otherwise repeat it");
+	else
+		why_set(ret_remedy, "%s   # finishes it", mark->line);
+}
+
+/*
+ * The two places of a mark. "" stands for none.
+ */
+
+enum place { IN_CLUSTER, ON_NODE, PLACES };
+
+struct marks {
+	char text[PLACES][NGROUPS][TEXT_MAX];
+};
+
+static void
+read_file(unsigned group, char ret_text[TEXT_MAX])
+{
+	char path[sizeof(OWN_DIRECTORY_STATE) + NAME_SIZE];
+	FILE *file;
+
+	snprintf(
+	    path, sizeof(path), OWN_DIRECTORY_STATE "/" NAME, groups[group][0]);
+	file = fopen(path, "re");
+	if (file == NULL)
+		return;
+	ret_text[fread(ret_text, 1, TEXT_MAX - 1, file)] = '\0';
+	(void)fclose(file);
+}
+
+static void
+read_marks(struct marks *ret_marks)
+{
+	struct cib_answer answer;
+	xmlDoc *document = NULL;
+	struct why why;
+
+	memset(ret_marks, 0, sizeof(*ret_marks));
+	if (cib_query("crm_config", moment_after(moment_now(), PACEMAKER_MS),
+		&answer, &why))
+		document = xml_read(answer.text, answer.size, &why);
+	for (unsigned g = 0; g < NGROUPS; g++) {
+		char name[NAME_SIZE];
+
+		snprintf(name, sizeof(name), NAME, groups[g][0]);
+		if (document != NULL)
+			(void)xml_find_pair(xmlDocGetRootElement(document),
+			    "cluster_property_set", name,
+			    ret_marks->text[IN_CLUSTER][g], TEXT_MAX);
+		read_file(g, ret_marks->text[ON_NODE][g]);
+	}
+	xmlFreeDoc(document);
+}
+
+static bool
+store_property(const char *name, const char *text, struct why *why)
+{
+	const char *const argv[] = { "crm_attribute", "--type", "crm_config",
+		"--name", name, text[0] != '\0' ? "--update" : "--delete",
+		text[0] != '\0' ? text : NULL, NULL };
+	static struct run tool;
+	char output[512];
+
+	return tool_run_into(argv, moment_after(moment_now(), PACEMAKER_MS),
+	    &tool, output, sizeof(output), why);
+}
+
+static bool
+store(enum place place, unsigned group, const char *text, struct why *why)
+{
+	char name[NAME_SIZE], path[sizeof(OWN_DIRECTORY_STATE) + NAME_SIZE + 8];
+
+	snprintf(name, sizeof(name), NAME, groups[group][0]);
+	if (place == IN_CLUSTER)
+		return store_property(name, text, why);
+	if (text[0] != '\0')
+		return access(OWN_DIRECTORY_STATE, F_OK) == 0 &&
+		       own_file_replace(
+			   OWN_DIRECTORY_STATE, name, text, strlen(text)) == 0;
+	snprintf(path, sizeof(path), OWN_DIRECTORY_STATE "/%s.new", name);
+	(void)unlink(path);
+	path[strlen(path) - strlen(".new")] = '\0';
+	return unlink(path) == 0 || errno == ENOENT ||
+	       why_fail(why, "cannot delete %s: %s", path, strerror(errno));
+}
+
+/*
+ * The mark of this process.
+ */
+
+static struct {
+	char line[UNFINISHED_LINE_MAX]; /* "": it leaves no marks */
+	unsigned group;
+	char text[TEXT_MAX]; /* "" before the first act */
+	char former[PLACES][TEXT_MAX];
+	bool is_stored[PLACES];
+} own;
+
+static struct remote_nodes nodes;
+
+static void
+list_nodes(void)
+{
+	static struct settings corosync;
+
+	if (settings_read(&corosync))
+		remote_list(&corosync, &nodes);
+	if (nodes.self.name[0] == '\0')
+		(void)gethostname(nodes.self.name, sizeof(nodes.self.name) - 1);
+}
+
+void
+unfinished_init(int argc, char *const argv[])
+{
+	unfinished_write_line(argc, argv, own.line);
+	own.group = group_of(argc > 1 ? argv[1] : "");
+}
+
+static void
+read_former(void)
+{
+	static struct marks marks;
+
+	read_marks(&marks);
+	for (unsigned place = 0; place < PLACES; place++)
+		strcpy(own.former[place], marks.text[place][own.group]);
+}
+
+/* Pacemaker may start during the command, so every act tries it again. */
+static void
+leave_mark(enum unfinished_event event)
+{
+	struct why why;
+
+	if (own.text[0] == '\0') {
+		read_former();
+		list_nodes();
+		snprintf(own.text, sizeof(own.text), "%lld %d %s %s %s",
+		    (long long)time(NULL), (int)getpid(),
+		    event == UNFINISHED_REQUESTS ? "request" : "steps",
+		    nodes.self.name, own.line);
+	}
+	if (event != UNFINISHED_ACTS_HERE && !own.is_stored[IN_CLUSTER])
+		own.is_stored[IN_CLUSTER] =
+		    store(IN_CLUSTER, own.group, own.text, &why);
+	if (own.is_stored[IN_CLUSTER] && own.is_stored[ON_NODE])
+		own.is_stored[ON_NODE] = !store(ON_NODE, own.group, "", &why);
+	else if (!own.is_stored[IN_CLUSTER] && !own.is_stored[ON_NODE])
+		own.is_stored[ON_NODE] =
+		    store(ON_NODE, own.group, own.text, &why);
+}
+
+void
+unfinished_note(enum unfinished_event event)
+{
+	bool is_done = event == UNFINISHED_IS_DONE;
+	struct why why;
+
+	if (own.line[0] == '\0' ||
+	    (event == UNFINISHED_GIVES_UP && own.text[0] == '\0'))
+		return;
+	if (event < UNFINISHED_GIVES_UP) {
+		leave_mark(event);
+		return;
+	}
+	/* A write that has timed out may have arrived. */
+	if (is_done)
+		read_former();
+	for (enum place place = 0; place < PLACES; place++)
+		if (is_done ? own.former[place][0] != '\0'
+			    : own.is_stored[place])
+			(void)store(place, own.group,
+			    is_done ? "" : own.former[place], &why);
+	own.text[0] = '\0';
+	own.is_stored[IN_CLUSTER] = own.is_stored[ON_NODE] = false;
+}
+
+/*
+ * The marks of other processes.
+ */
+
+struct unfinished_process {
+	int64_t pid;
+};
+
+static const struct json_row process_rows[] = {
+	JSON_VALUE_ROW(unfinished_process, pid),
+};
+static const struct json_table process_table =
+    JSON_TABLE(unfinished_process, process_rows);
+
+static bool
+serve(const void *arguments, struct json *data, struct why *why)
+{
+	int64_t pid = ((const struct unfinished_process *)arguments)->pid;
+	char path[48], name[16] = "";
+	FILE *file;
+
+	(void)data;
+	snprintf(path, sizeof(path), "/proc/%" PRId64 "/comm", pid);
+	file = pid == getpid() ? NULL : fopen(path, "re");
+	if (file != NULL) {
+		name[fread(name, 1, sizeof(name) - 1, file)] = '\0';
+		(void)fclose(file);
+	}
+	return strcmp(name, "gaussha\n") == 0 || why_fail(why, "it has ended");
+}
+
+const struct envelope_command unfinished_command = { .name = "runs",
+	.timeout_s = 5,
+	.arguments = &process_table,
+	.serve = serve };
+
+/* A node that cannot be asked has usually lost its processes. */
+static bool
+still_runs(const struct unfinished *mark, enum place place)
+{
+	const struct unfinished_process process = { mark->pid };
+	struct remote_node *node;
+	struct why why;
+
+	list_nodes();
+	if (place == ON_NODE || strcmp(mark->node, nodes.self.name) == 0)
+		return serve(&process, NULL, &why);
+	node = remote_find(&nodes, mark->node);
+	return node != NULL && remote_ask(node, &unfinished_command, &process);
+}
+
+void
+unfinished_check(struct findings *findings)
+{
+	static struct marks marks;
+
+	read_marks(&marks);
+	for (unsigned i = 0; i < PLACES * NGROUPS; i++) {
+		enum place place = (enum place)(i / NGROUPS);
+		struct why what, remedy;
+		struct unfinished mark;
+
+		if (!unfinished_parse(marks.text[place][i % NGROUPS], &mark) ||
+		    (mark.goes_on && time(NULL) - mark.since_s > GOES_ON_S) ||
+		    still_runs(&mark, place))
+			continue;
+		unfinished_describe(&mark, &what, &remedy);
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_COMMAND_INTERRUPTED,
+			"gaussha", "%s", what.text),
+		    "%s", remedy.text);
+	}
+}
+
+void
+unfinished_print(FILE *out)
+{
+	static struct findings findings;
+
+	findings.n = 0;
+	unfinished_check(&findings);
+	for (unsigned i = 0; i < findings.n; i++) {
+		finding_pages_print_line(
+		    finding_pages_shows_ids(out) ? findings.list[i].id : "",
+		    findings.list[i].what.text, out);
+		output_line_format(out, "type: %s", findings.list[i].remedy);
+	}
+}
+
+bool
+unfinished_has(const char *command)
+{
+	static struct marks marks;
+
+	read_marks(&marks);
+	return marks.text[IN_CLUSTER][group_of(command)][0] != '\0' ||
+	       marks.text[ON_NODE][group_of(command)][0] != '\0';
+}
+
+bool
+unfinished_forget(struct why *why)
+{
+	static struct marks marks;
+
+	read_marks(&marks);
+	for (unsigned i = 0; i < PLACES * NGROUPS; i++) {
+		enum place place = (enum place)(i / NGROUPS);
+		struct unfinished mark;
+
+		if (unfinished_parse(marks.text[place][i % NGROUPS], &mark) &&
+		    !still_runs(&mark, place) &&
+		    !store(place, i % NGROUPS, "", why))
+			return false;
+	}
+	return true;
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * catalog_format.h - looks a format of printf() up in a catalog, and fills in
+ * its arguments.  Pure.  po/README.md has the rules for the catalog's entries.
+ */
+#ifndef CLI_TERMINAL_CATALOG_FORMAT_H
+#define CLI_TERMINAL_CATALOG_FORMAT_H
+
+#include <stdarg.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+#define CATALOG_TEXT_MAX 4096
+
+struct catalog {
+	/* These return NULL if they have no translation. */
+	const char *(*find_entry)(const char *english);
+	const char *(*find_formatted)(const char *english);
+	/* Returns the number of columns that a terminal needs. */
+	size_t (*width)(const char *text);
+};
+
+/* Returns false if neither the format nor an argument has a translation, or if
+ * the result does not fit. */
+bool catalog_format(const struct catalog *catalog,
+    char ret_text[CATALOG_TEXT_MAX], const char *format, va_list ap);
+
+/* The same for a text that is complete: one that was formatted before, or a
+ * constant. */
+bool catalog_text(const struct catalog *catalog,
+    char ret_text[CATALOG_TEXT_MAX], const char *english);
+
+#endif

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * finding_pages.h - explains a finding by its id.
+ *
+ * The texts are the rows of doc/faults/findings.md and findings.zh.md, which
+ * packaging/finding_rows turns into tables when the command is built.
+ */
+#ifndef CLI_TERMINAL_FINDING_PAGES_H
+#define CLI_TERMINAL_FINDING_PAGES_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+struct finding_row {
+	const char *id; /* NULL ends a table */
+	const char *meaning;
+	const char *remedy; /* only the keeper's findings have one; else "" */
+};
+
+extern const struct finding_row finding_rows_english[], finding_rows_chinese[];
+
+/* Returns false if there is no such id. */
+bool finding_pages_print(const char *id, FILE *out);
+
+/* The keeper and older releases write only English.  If out shows Chinese and
+ * the sentence has no translation, this returns a sentence and a remedy that
+ * have one.  Otherwise it returns NULL.  Valid until the next call. */
+const struct finding_row *finding_pages_substitute(
+    const char *id, const char *node, const char *sentence, FILE *out);
+
+/* Returns true on a terminal.  Scripts keep the released lines, and find the id
+ * in the JSON. */
+bool finding_pages_shows_ids(FILE *out);
+
+/* Prints the sentence, and the id unless it is "". */
+void finding_pages_print_line(const char *id, const char *sentence, FILE *out);
+
+/* Prints the lines below a substitute: the finding's own words as a quotation,
+ * and the remedy. */
+void finding_pages_print_rest(const struct finding_row *substitute,
+    const char *sentence, const char *remedy, int indent, FILE *out);
+
+#endif

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/terminal/help.h"
+
+#include <ctype.h>
+#include <stdbool.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/param.h>
+
+#include "cli/arguments.h"
+#include "cli/subcommand.h"
+#include "cli/terminal/language.h"
+
+#define WORD_MAX 24
+/* A word that needs so many corrections is no typo. */
+#define FAR 3u
+
+static const char *const headings[PURPOSES_COUNT] = {
+	[PURPOSE_SET_UP] = "Set up a cluster:",
+	[PURPOSE_INSPECT] = "Look at it:",
+	[PURPOSE_OPERATE] = "Operate it:",
+	[PURPOSE_EMERGENCY] = "In an emergency:",
+};
+
+/* A description is the last column of its line, so the width of its
+ * translation does not affect the alignment. */
+static void
+put_line(FILE *out, const char *english)
+{
+	fprintf(out, "%s\n", language_translate(out, english));
+}
+
+static void
+put_option(FILE *out, const struct subcommand *subcommand, enum option option)
+{
+	const struct option_text *text = arguments_option_text(option);
+	bool is_needed = (subcommand->needs & ACCEPTS(option)) != 0;
+
+	if ((subcommand->accepts & ACCEPTS(option)) == 0)
+		return;
+	fprintf(out, " %s%s%s%s%s", is_needed ? "" : "[", text->name,
+	    text->value == NULL ? "" : " ",
+	    text->value == NULL ? "" : text->value, is_needed ? "" : "]");
+}
+
+static void
+put_form(FILE *out, const struct subcommand *subcommand)
+{
+	fprintf(out, "gaussha %s", subcommand->name);
+	for (unsigned i = 0; i < OPTIONS_COUNT; i++)
+		put_option(out, subcommand, (enum option)i);
+	if (subcommand->operand != NULL)
+		fprintf(out, " %s", subcommand->operand);
+	fputc('\n', out);
+}
+
+void
+help_usage(FILE *out, const struct subcommand *subcommand)
+{
+	language_print(out, "usage: ");
+	put_form(out, subcommand);
+}
+
+void
+help_all(FILE *out, const struct subcommand *subcommands, size_t n)
+{
+	language_print(out, "usage: ");
+	fputs("gaussha COMMAND [OPTION...] [OPERAND]\n\n", out);
+	for (unsigned purpose = 0; purpose < PURPOSES_COUNT; purpose++) {
+		put_line(out, headings[purpose]);
+		for (size_t i = 0; i < n; i++) {
+			if (subcommands[i].purpose != purpose)
+				continue;
+			fprintf(out, "    %-12s ", subcommands[i].name);
+			put_line(out, subcommands[i].brief);
+		}
+		fputc('\n', out);
+	}
+	put_line(out,
+	    "\"gaussha help COMMAND\" shows its options; gaussha(1) describes everything.");
+	put_line(
+	    out, "\"gaussha help ID\" explains a finding of status or check.");
+}
+
+static bool
+is_same(char typed, char wanted)
+{
+	return tolower((unsigned char)typed) == wanted;
+}
+
+/* Counts the letters to insert, delete, replace or swap with a neighbour. */
+static unsigned
+count_edits(const char *word, const char *name)
+{
+	size_t m = strlen(word), n = strlen(name);
+	unsigned edits[WORD_MAX][WORD_MAX] = { { 0 } };
+
+	if (m >= WORD_MAX || n >= WORD_MAX)
+		return FAR;
+	for (unsigned i = 0; i < WORD_MAX; i++)
+		edits[i][0] = edits[0][i] = i;
+	for (size_t i = 0; i < m; i++)
+		for (size_t j = 0; j < n; j++) {
+			unsigned least =
+			    edits[i][j] + !is_same(word[i], name[j]);
+
+			least = MIN(least, edits[i][j + 1] + 1);
+			least = MIN(least, edits[i + 1][j] + 1);
+			if (i > 0 && j > 0 && is_same(word[i], name[j - 1]) &&
+			    is_same(word[i - 1], name[j]))
+				least = MIN(least, edits[i - 1][j - 1] + 1);
+			edits[i + 1][j + 1] = least;
+		}
+	return edits[m][n];
+}
+
+/* An abbreviation is as near as one wrong letter. Otherwise more than half of
+ * the word must be right. */
+static unsigned
+distance(const char *word, const char *name)
+{
+	unsigned nedits = count_edits(word, name);
+	size_t n = strlen(word);
+
+	if (n >= 2 && strncasecmp(word, name, n) == 0)
+		return MIN(nedits, 1);
+	return 2 * (size_t)nedits < n ? nedits : FAR;
+}
+
+bool
+help_suggest(
+    FILE *out, const char *word, const struct subcommand *subcommands, size_t n)
+{
+	const char *separator = "";
+	unsigned least = FAR;
+
+	for (size_t i = 0; i < n; i++)
+		least = MIN(least, distance(word, subcommands[i].name));
+	if (least == FAR)
+		return false;
+	language_print(out, "Did you mean: ");
+	for (size_t i = 0; i < n; i++)
+		if (distance(word, subcommands[i].name) == least) {
+			fprintf(out, "%sgaussha %s", separator,
+			    subcommands[i].name);
+			separator = ", ";
+		}
+	fputc('\n', out);
+	return true;
+}
+
+/* A long option name leaves less space for the value. */
+static void
+put_brief(FILE *out, const struct option_text *text)
+{
+	int width = 17 - (int)strlen(text->name);
+
+	fprintf(out, "    %-9s %-*s ", text->name, width < 8 ? width : 8,
+	    text->value == NULL ? "" : text->value);
+	put_line(out, text->brief);
+}
+
+void
+help_one(FILE *out, const struct subcommand *subcommand)
+{
+	help_usage(out, subcommand);
+	fputc('\n', out);
+	put_line(out, subcommand->description);
+	if (subcommand->accepts != 0)
+		fputc('\n', out);
+	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {
+		const struct option_text *text =
+		    arguments_option_text((enum option)i);
+
+		if ((subcommand->accepts & ACCEPTS(i)) != 0)
+			put_brief(out, text);
+	}
+	fputc('\n', out);
+	language_print(out, "Example: ");
+	fprintf(out, "%s\n", subcommand->example);
+}

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * language.h - shows a text in Chinese if the user's locale is Chinese and the
+ * stream is a terminal.
+ *
+ * Whenever a text is formatted through lib/phrase.h, gettext() translates its
+ * format, and the arguments are filled into both languages.  The caller gets
+ * the English text.  The Chinese one is kept, and replaces it on a terminal.
+ * po/README.md has the rules.
+ */
+#ifndef CLI_TERMINAL_LANGUAGE_H
+#define CLI_TERMINAL_LANGUAGE_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#define LANGUAGE_CHINESE "zh_CN"
+#define LANGUAGE_RESULTS 4
+
+/* For main(), before any text is formatted. */
+void language_init(void);
+
+bool language_is_chinese(FILE *out);
+
+/* Returns the text to print on out, in the user's character set: the
+ * translation, or else english.  The last LANGUAGE_RESULTS stay valid. */
+const char *language_translate(FILE *out, const char *english);
+
+/* Makes chinese, which is UTF-8, the translation of english. */
+void language_learn(const char *english, const char *chinese);
+
+/* Prints the translation of the formatted text. */
+void language_print(FILE *out, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* The same for one line, as output_line() prints it. */
+void language_line(FILE *out, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Returns the number of columns of the text of language_translate(). */
+int language_width(FILE *out, const char *english);
+
+/* Returns the number of bytes of the whole characters that fit into so many
+ * columns.  The text is in the user's character set. */
+size_t language_fit(const char *text, size_t ncolumns);
+
+/* Returns the language in which other nodes are to answer, or NULL. */
+const char *language_wanted(void);
+
+/* Keeps the translations in the output of another node. */
+void language_receive(const char *output);
+
+/* For a command that runs for another node: begins to translate if that node
+ * wants it, and finally prints the translations. */
+void language_begin_reply(const char *wanted);
+void language_end_reply(FILE *out);
+
+#endif

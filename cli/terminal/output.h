@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * output.h - prints lines and error messages, with colours on a terminal.
+ *
+ * Control characters are printed as "?", because some text comes from other
+ * nodes.
+ */
+#ifndef CLI_TERMINAL_OUTPUT_H
+#define CLI_TERMINAL_OUTPUT_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+struct why;
+
+enum color {
+	COLOR_NONE,
+	COLOR_GOOD,
+	COLOR_WARNING,
+	COLOR_BAD,
+};
+
+/*
+ * when: "always", "never" or "auto". "auto" means a terminal, unless the
+ * environment has NO_COLOR or TERM=dumb. no_color and term may be NULL.
+ */
+bool output_wants_color(
+    const char *when, bool is_terminal, const char *no_color, const char *term);
+
+/* Switches to this colour, inverted if is_changed is set. output_end_color()
+ * switches back. */
+void output_begin_color(FILE *out, enum color color, bool is_changed);
+void output_end_color(FILE *out, enum color color, bool is_changed);
+
+/* Prints a part of a line. */
+void output_text(
+    FILE *out, const char *text, enum color color, bool is_changed);
+
+/* Print one line. */
+void output_line(FILE *out, const char *sentence);
+void output_line_format(FILE *out, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+void output_line_in_color(
+    FILE *out, const char *sentence, enum color color, bool is_changed);
+
+/* Prints "gaussha: " and the sentence on stderr.  Returns 1, the exit status
+ * for a failure. */
+int output_failure(const struct why *why);
+
+#endif

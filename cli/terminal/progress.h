@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * progress.h - shows what a command waits for, and for how long.
+ *
+ * On a terminal this is one line below the output, which is erased when the
+ * wait ends.  A thread draws it, so the caller may block, and may print to
+ * stdout and stderr as usual.  Waits may be nested; the innermost one is shown.
+ */
+#ifndef CLI_TERMINAL_PROGRESS_H
+#define CLI_TERMINAL_PROGRESS_H
+
+#include <stdbool.h>
+
+/* For main(), before any output.  On a terminal it replaces stdout and stderr
+ * with streams that support neither fileno() nor freopen(): use STDOUT_FILENO.
+ */
+void progress_init(void);
+
+/* Begins a wait, such as "waiting for n2 to start".  Prints nothing unless
+ * stderr is a terminal. */
+void progress_begin(const char *format, ...)
+    __attribute__((format(printf, 1, 2)));
+
+/* Like progress_begin(), but without a terminal a long wait prints a comment
+ * line on stdout now and then.  Not for commands whose output is parsed. */
+void progress_begin_logged(const char *format, ...)
+    __attribute__((format(printf, 1, 2)));
+
+/* Changes the text of the wait; its clock continues.  A percent above 0 adds a
+ * bar. */
+void progress_update(const char *text, int percent);
+
+void progress_end(void);
+
+/* Returns true between the beginning and the end of any wait. */
+bool progress_is_waiting(void);
+
+/* Returns true if waits are shown in a line that is redrawn.  The caller then
+ * need not print intermediate states. */
+bool progress_is_live(void);
+
+/* Ends the display for good.  Safe in a signal handler. */
+void progress_abort(void);
+
+#endif

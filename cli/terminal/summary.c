@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/terminal/summary.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "lib/phrase.h"
+
+void
+summary_add(struct summary *summary, const char *label, const char *format, ...)
+{
+	va_list ap;
+
+	if (summary->nlines == SUMMARY_LINES)
+		return;
+	summary->lines[summary->nlines].label = label;
+	va_start(ap, format);
+	phrase_vset(
+	    summary->lines[summary->nlines++].text, WHY_MAX, format, ap);
+	va_end(ap);
+}
+
+void
+summary_print(const struct summary *summary, FILE *out)
+{
+	int width = 0;
+
+	for (unsigned i = 0; i < summary->nlines; i++)
+		width =
+		    MAX(width, language_width(out, summary->lines[i].label));
+	fputc('\n', out);
+	for (unsigned i = 0; i < summary->nlines; i++) {
+		const char *label = summary->lines[i].label;
+		const char *text =
+		    language_translate(out, summary->lines[i].text);
+
+		fprintf(out, "  %s:%*s", language_translate(out, label),
+		    width - language_width(out, label) + 1, "");
+		/* A list of items.h begins with a blank. */
+		output_line(out, text + strspn(text, " "));
+	}
+	fputc('\n', out);
+}
+
+bool
+summary_confirm(
+    const struct summary *summary, const char *question, const char *word)
+{
+	(void)fflush(stdout);
+	summary_print(summary, stderr);
+	return summary_prompt(question, word);
+}
+
+bool
+summary_prompt(const char *question, const char *word)
+{
+	char line[128];
+
+	fprintf(stderr, "%s ", language_translate(stderr, question));
+	(void)fflush(stderr);
+	if (fgets(line, sizeof(line), stdin) == NULL) {
+		fputc('\n', stderr);
+		return false;
+	}
+	line[strcspn(line, "\n")] = '\0';
+	return strcmp(line, word) == 0;
+}

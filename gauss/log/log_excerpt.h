@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * log_excerpt.h - selects the line of a server's log that best explains a
+ * trouble, and makes it fit for the status.
+ *
+ * Members of haclient read the status, but may not read the log. So no
+ * statement and no message about one is selected, and quoted values and
+ * passwords are masked.
+ */
+#ifndef GAUSS_LOG_LOG_EXCERPT_H
+#define GAUSS_LOG_LOG_EXCERPT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct instance;
+
+#define LOG_EXCERPT_MAX 240
+
+/* The numbers are sent to other nodes. */
+enum log_subject {
+	LOG_SUBJECT_NONE,
+	LOG_SUBJECT_STREAM, /* a standby's start, replay and stream */
+	LOG_SUBJECT_LOGIN,
+	LOG_SUBJECT_ARCHIVE,
+	LOG_SUBJECT_COPY, /* that this server sends to a standby */
+};
+
+/* Searches the last within_s of the log. Sets "" if there is no such line. The
+ * log's disk may hang, so call it in a child process. */
+void log_excerpt_read(const struct instance *instance, enum log_subject subject,
+    int64_t within_s, char ret_line[LOG_EXCERPT_MAX]);
+
+/*
+ * Returns the message without the line's prefix, or NULL. within_s counts back
+ * from the last time in the text, because the log may have another time zone.
+ * prefix is the value of log_line_prefix. Ends the text's lines with NUL. Pure.
+ */
+const char *log_excerpt_select(
+    char *text, const char *prefix, enum log_subject subject, int64_t within_s);
+
+/* Copies a message without values that may be secret, and without control
+ * characters. Pure. */
+void log_excerpt_mask(const char *message, char *ret_line, size_t size);
+
+#endif

@@ -1,0 +1,393 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/log/log_line.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "gauss/sessions/server_text.h"
+
+/* The server accepts a client's names up to 10,000 bytes together. */
+#define PREFIX_MAX   16384
+#define LABEL_MAX    24
+#define LABEL_END    ":  "
+#define DIGITS       "0123456789"
+#define CAPITALS     "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+/* The first row that matches applies. Any other label is that of a detail,
+ * because a translated one could be that of a statement. */
+static const struct {
+	const char *start;
+	enum log_level level;
+} labels[] = {
+	{ "CONTEXT:  xlog redo", LOG_LEVEL_DETAIL },
+	{ "CONTEXT:  WAL redo", LOG_LEVEL_DETAIL },
+	{ "CONTEXT:", LOG_LEVEL_STATEMENT },
+	{ "STATEMENT:", LOG_LEVEL_STATEMENT },
+	{ "QUERY:", LOG_LEVEL_STATEMENT },
+	{ "LOG:  statement: ", LOG_LEVEL_DETAIL },
+	{ "LOG:  duration: ", LOG_LEVEL_DETAIL },
+	{ "LOG:  execute ", LOG_LEVEL_DETAIL },
+	{ "LOG:", LOG_LEVEL_LOG },
+	{ "WARNING:", LOG_LEVEL_WARNING },
+	{ "ERROR:", LOG_LEVEL_ERROR },
+	{ "\u9519\u8bef:", LOG_LEVEL_ERROR },
+	{ "FATAL:", LOG_LEVEL_FATAL },
+	{ "\u81f4\u547d\u9519\u8bef:", LOG_LEVEL_FATAL },
+	{ "PANIC:", LOG_LEVEL_PANIC },
+};
+
+/* These identify a session also if the prefix has no field of the client: the
+ * beginnings of SQLSTATEs, and of messages that quote the client's names. */
+static const char *const session_codes[] = { "57P0", "08", "28", "3D" };
+static const char *const session_messages[] = { "database \"", "role \"",
+	"no pg_hba.conf entry", "pg_hba.conf rejects", "Forbid remote",
+	"password authentication", "permission denied for database",
+	"invalid command-line argument" };
+
+static bool
+starts_with(const char *text, const char *start)
+{
+	return strncmp(text, start, strlen(start)) == 0;
+}
+
+static bool
+starts_with_any(const char *text, const char *const *starts, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (starts_with(text, starts[i]))
+			return true;
+	return false;
+}
+
+/* Only differences are used, so every month may have 31 days: at a month's end
+ * a line seems older than it is. */
+static int64_t
+time_of(const char *text)
+{
+	unsigned year, month, day, hour, minute, second;
+
+	if (!isdigit((unsigned char)text[0]) ||
+	    sscanf(text, "%4u-%2u-%2u %2u:%2u:%2u", &year, &month, &day, &hour,
+		&minute, &second) != 6)
+		return 0;
+	return (((int64_t)year * 12 + month) * 31 + day) * 86400 +
+	       (int64_t)hour * 3600 + (int64_t)minute * 60 + second;
+}
+
+/*
+ * The prefix is matched element by element. After each one, ends[i] tells
+ * whether the elements so far can end at position i of the line.
+ */
+
+enum {
+	END_POSSIBLE = 1,
+	END_NO_CLIENT = 2, /* so far, all fields of a client are unset */
+};
+
+struct match {
+	const char *text;
+	size_t n;
+	unsigned char ends[PREFIX_MAX + 1];
+};
+
+/* Returns the length of the element at this position, or -1. */
+typedef long element_length(const char *at, const char *argument);
+
+static void
+match_element(
+    struct match *match, element_length *measure, const char *argument)
+{
+	for (size_t i = match->n + 1; i-- > 0;) {
+		unsigned char end = match->ends[i];
+		long length =
+		    end == 0 ? -1 : measure(match->text + i, argument);
+
+		match->ends[i] = 0;
+		if (length >= 0 && i + (size_t)length <= match->n)
+			match->ends[i + (size_t)length] |= end;
+	}
+}
+
+static long
+character_length(const char *at, const char *character)
+{
+	return *at == *character ? 1 : -1;
+}
+
+static long
+number_length(const char *at, const char *characters)
+{
+	size_t n = strspn(at, characters);
+
+	return n > 0 ? (long)n : -1;
+}
+
+/* "2027-01-05 10:00:00.123 CST". openGauss omits the zone after a fraction. */
+static long
+time_length(const char *at, const char *has_zone)
+{
+	size_t n = strspn(at, DIGITS "-");
+
+	if (time_of(at) == 0 || at[n] != ' ')
+		return -1;
+	n += 1 + strspn(at + n + 1, DIGITS ":");
+	if (at[n] == '.')
+		n += 1 + strspn(at + n + 1, DIGITS);
+	if (has_zone != NULL && at[n] == ' ')
+		n += 1 + strspn(at + n + 1, CAPITALS DIGITS "+-");
+	return (long)n;
+}
+
+/* " 0 [BACKEND] " */
+static long
+module_length(const char *at, const char *unused)
+{
+	size_t n = strspn(at, " ");
+
+	(void)unused;
+	n += strspn(at + n, DIGITS);
+	if (!starts_with(at + n, n > 0 && at[n - 1] == ' ' ? "[" : " ["))
+		return -1;
+	n += 1 + strcspn(at + n + 1, "] ");
+	return starts_with(at + n, "] ") ? (long)n + 2 : -1;
+}
+
+static void
+match_time(struct match *match)
+{
+	for (size_t i = match->n + 1; i-- > 0;) {
+		unsigned char end = match->ends[i];
+
+		match->ends[i] = 0;
+		for (int zone = 0; zone < 2 && end != 0; zone++) {
+			long n = time_length(match->text + i, zone ? "" : NULL);
+
+			if (n >= 0 && i + (size_t)n <= match->n)
+				match->ends[i + (size_t)n] |= end;
+		}
+	}
+}
+
+/* Matches any text, or with is_word any text without a blank. */
+static void
+match_any(struct match *match, bool is_word, unsigned char kept)
+{
+	for (size_t i = 0; i < match->n; i++)
+		if (!is_word || match->text[i] != ' ')
+			match->ends[i + 1] |= match->ends[i] & kept;
+}
+
+/* Without a client, openGauss writes the text unset, and PostgreSQL nothing. */
+static void
+match_client_field(
+    struct match *match, bool is_word, const char *unset, bool may_be_empty)
+{
+	size_t n = strlen(unset);
+
+	for (size_t i = match->n + 1; i-- > 0;) {
+		if (match->ends[i] != 0 && i + n <= match->n &&
+		    starts_with(match->text + i, unset))
+			match->ends[i + n] |= match->ends[i];
+		if (!may_be_empty)
+			match->ends[i] &= END_POSSIBLE;
+	}
+	match_any(match, is_word, END_POSSIBLE);
+}
+
+static void
+match_field(struct match *match, char letter, bool has_modules)
+{
+	if (letter == '%')
+		match_element(match, character_length, "%");
+	else if (strchr("mts", letter) != NULL)
+		match_time(match);
+	else if (strchr("audi", letter) != NULL)
+		match_client_field(match, false, "[unknown]", !has_modules);
+	else if (strchr("hr", letter) != NULL)
+		match_client_field(match, true, "localhost", !has_modules);
+	else if (letter == 'T')
+		match_client_field(match, false, "", true);
+	else if (strchr("plx", letter) != NULL)
+		match_element(match, number_length, DIGITS);
+	else if (letter == 'e')
+		match_element(match, number_length, DIGITS CAPITALS);
+	else
+		match_any(match, true, END_POSSIBLE | END_NO_CLIENT);
+}
+
+/* %q ends the prefix of a line without a session. */
+static void
+match_prefix(
+    struct match *match, const struct log_reader *reader, bool stops_at_q)
+{
+	memset(match->ends, 0, match->n + 1);
+	match->ends[0] = END_POSSIBLE | END_NO_CLIENT;
+	for (const char *at = reader->prefix; *at != '\0'; at++) {
+		if (*at != '%')
+			match_element(match, character_length, at);
+		else if (at[1] == '\0' || (at[1] == 'q' && stops_at_q))
+			break;
+		else if (*++at != 'q')
+			match_field(match, *at, reader->has_modules);
+	}
+	if (reader->has_modules)
+		match_element(match, module_length, NULL);
+}
+
+/* A label is a word in capitals, or a translated one. */
+static bool
+is_label(const char *text, const char *at)
+{
+	size_t n = (unsigned char)*at >= 0x80 ? strcspn(at, ": ")
+					      : strspn(at, CAPITALS DIGITS);
+
+	return n > 0 && n <= LABEL_MAX && starts_with(at + n, LABEL_END) &&
+	       (at == text || (!isupper((unsigned char)at[-1]) &&
+				  (unsigned char)at[-1] < 0x80));
+}
+
+/* Returns the number of positions at which the line's label may be. */
+static unsigned
+find_label(const struct log_reader *reader, struct log_line *line)
+{
+	struct match match;
+	bool has_q = strstr(reader->prefix, "%q") != NULL;
+	unsigned n = 0;
+
+	match.text = line->text;
+	match.n = strnlen(line->text, PREFIX_MAX);
+	for (int is_short = 0; is_short <= has_q; is_short++) {
+		match_prefix(&match, reader, is_short);
+		for (size_t i = 0; i < match.n; i++) {
+			if (match.ends[i] == 0 ||
+			    !is_label(line->text, line->text + i))
+				continue;
+			n += line->label != line->text + i;
+			line->label = line->text + i;
+			line->is_of_session =
+			    (match.ends[i] & END_NO_CLIENT) == 0 ||
+			    has_q != is_short;
+		}
+	}
+	return n;
+}
+
+/* The SQLSTATE is in the prefix, or before the message. */
+static bool
+has_session_code(const struct log_line *line)
+{
+	for (const char *at = line->text; at < line->message;
+	     at += strcspn(at, " ") + 1)
+		if (server_text_is_sqlstate(at) &&
+		    strchr(" :", at[5]) != NULL &&
+		    starts_with_any(at, session_codes, COUNT(session_codes)) &&
+		    (at[0] != '2' || starts_with(at, "28000") || at[2] == 'P'))
+			return true;
+	return false;
+}
+
+struct log_line
+log_line_parse(const struct log_reader *reader, const char *text)
+{
+	struct log_line line = { .text = text, .time_s = time_of(text) };
+	size_t i = 0;
+
+	if (find_label(reader, &line) != 1) {
+		bool is_raw =
+		    line.time_s == 0 && strstr(text, LABEL_END) == NULL;
+
+		return (struct log_line){ text, text, text,
+			is_raw ? LOG_LEVEL_RAW : LOG_LEVEL_DETAIL, true,
+			line.time_s };
+	}
+	while (i < COUNT(labels) && !starts_with(line.label, labels[i].start))
+		i++;
+	line.level = i < COUNT(labels) ? labels[i].level : LOG_LEVEL_DETAIL;
+	line.message = strstr(line.label, LABEL_END) + strlen(LABEL_END);
+	if (server_text_is_sqlstate(line.message) && line.message[5] == ':')
+		line.message += 6 + strspn(line.message + 6, " ");
+	line.is_of_session |= has_session_code(&line) ||
+			      starts_with_any(line.message, session_messages,
+				  COUNT(session_messages));
+	return line;
+}
+
+const char *
+log_line_find_joined(const char *text)
+{
+	for (const char *at = text; *at != '\0'; at++)
+		if (strspn(at, DIGITS) == 4 && time_of(at) != 0)
+			return at > text ? at : NULL;
+	return NULL;
+}
+
+void
+log_line_begin(struct log_reader *ret_reader, char *text, const char *prefix)
+{
+	const char *line;
+
+	*ret_reader = (struct log_reader){ .prefix = prefix,
+		.has_modules = strstr(text, " [BACKEND] ") != NULL,
+		.rest = text,
+		.end = text + strlen(text) };
+	while ((line = strsep(&text, "\n")) != NULL)
+		if (time_of(line) != 0)
+			ret_reader->last_s = time_of(line);
+}
+
+/* The server indents the further lines of a message with a tab. */
+static const char *
+take_text(struct log_reader *reader)
+{
+	while (reader->rest < reader->end) {
+		const char *text = reader->rest;
+
+		reader->rest += strlen(text) + 1;
+		if (text[0] != '\t' && text[strspn(text, " ")] != '\0')
+			return text;
+	}
+	return NULL;
+}
+
+/* A newline in a client's name splits a line. Its first fragment has the time
+ * without a label. */
+static bool
+is_first_fragment(const char *text)
+{
+	return time_of(text) != 0 && strstr(text, LABEL_END) == NULL;
+}
+
+/* The last fragment has the label after only a part of the prefix. A thread
+ * that has not read the settings yet writes a number instead of the prefix. */
+static bool
+is_last_fragment(const struct log_reader *reader, const char *text)
+{
+	struct log_line line = { .text = text };
+	const char *at = text + strspn(text, DIGITS " ");
+	long module = module_length(text, NULL);
+
+	return strstr(text, LABEL_END) != NULL && !is_label(text, at) &&
+	       (module < 0 || !is_label(text, text + module)) &&
+	       log_line_find_joined(text) == NULL &&
+	       find_label(reader, &line) == 0;
+}
+
+bool
+log_line_next(struct log_reader *reader, struct log_line *ret_line)
+{
+	const char *text = take_text(reader), *next;
+	struct log_reader ahead = *reader;
+
+	if (text == NULL)
+		return false;
+	*ret_line = log_line_parse(reader, text);
+	next = take_text(&ahead);
+	if (ret_line->level >= LOG_LEVEL_LOG &&
+	    (reader->is_after_fragment ||
+		(next != NULL && is_last_fragment(reader, next))))
+		ret_line->level = LOG_LEVEL_DETAIL;
+	reader->is_after_fragment = is_first_fragment(text);
+	return true;
+}

@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/markers/last_run.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "gauss/files/outside_parts.h"
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
+#include "lib/text.h"
+
+#define DIRECTORY "/var/lib/gaussha"
+#define OWNER     "owner"
+
+static const char *const files[] = { LAST_RUN_COPIES };
+
+#define NFILES (sizeof(files) / sizeof(files[0]))
+
+/* Copies the rest of the line after "KEY "; returns false if there is no such
+ * line. */
+static bool
+find_value(const char *text, const char *key, char *ret_value, size_t size)
+{
+	size_t n = strlen(key);
+	struct text_line line;
+
+	while (text_next_line(&text, &line)) {
+		if (line.length <= n || strncmp(line.at, key, n) != 0 ||
+		    line.at[n] != ' ' || line.length - n - 1 >= size)
+			continue;
+		memcpy(ret_value, line.at + n + 1, line.length - n - 1);
+		ret_value[line.length - n - 1] = '\0';
+		return true;
+	}
+	return false;
+}
+
+static bool
+parse_owner(const char *value, struct last_run *last)
+{
+	unsigned uid, gid;
+
+	if (sscanf(value, "%u %u", &uid, &gid) != 2)
+		return false;
+	last->uid = uid;
+	last->gid = gid;
+	return true;
+}
+
+static bool
+parse_file_system(const char *value, struct file_system *ret_file_system)
+{
+	int n = 0;
+
+	if (sscanf(value, "%" SCNx64 " %" SCNx64 " %n", &ret_file_system->id,
+		&ret_file_system->device, &n) != 2 ||
+	    value[n] != '/' || strlen(value + n) >= PATH_MAX)
+		return false;
+	strcpy(ret_file_system->mount, value + n);
+	return true;
+}
+
+/* Parses the lines that both kinds of records have. */
+static bool
+parse_location(const char *text, struct last_run *last)
+{
+	char value[64];
+
+	return find_value(
+		   text, "datadir", last->datadir, sizeof(last->datadir)) &&
+	       find_value(text, "directory", last->directory,
+		   sizeof(last->directory)) &&
+	       last->directory[0] == '/' &&
+	       find_value(text, "owner", value, sizeof(value)) &&
+	       parse_owner(value, last);
+}
+
+bool
+last_run_parse(const char *text, struct last_run *ret_last)
+{
+	char value[PATH_MAX + 64];
+	struct last_run last = { .uid = 0 };
+
+	if (!parse_location(text, &last) ||
+	    !find_value(text, "file-system", value, sizeof(value)) ||
+	    !parse_file_system(value, &last.file_system))
+		return false;
+	(void)find_value(text, "version", last.version, sizeof(last.version));
+	(void)find_value(text, "wal", last.wal, sizeof(last.wal));
+	(void)find_value(
+	    text, "tablespaces", last.tablespaces, sizeof(last.tablespaces));
+	last.restores_hba =
+	    find_value(text, "restore-hba", value, sizeof(value));
+	*ret_last = last;
+	return true;
+}
+
+static int
+format_location(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
+{
+	if (strchr(last->datadir, '\n') != NULL ||
+	    strchr(last->directory, '\n') != NULL)
+		return -1;
+	return snprintf(ret_text, LAST_RUN_TEXT_MAX,
+	    "datadir %s\ndirectory %s\nowner %u %u\n", last->datadir,
+	    last->directory, (unsigned)last->uid, (unsigned)last->gid);
+}
+
+int
+last_run_format(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
+{
+	bool fits;
+
+	if (format_location(last, ret_text) < 0 ||
+	    strchr(last->wal, '\n') != NULL)
+		return -1;
+	fits = text_append(ret_text, LAST_RUN_TEXT_MAX,
+	    "version %s\nfile-system %" PRIx64 " %" PRIx64 " %s\n%s%s%s%s",
+	    last->version, last->file_system.id, last->file_system.device,
+	    last->file_system.mount, last->wal[0] != '\0' ? "wal " : "",
+	    last->wal, last->wal[0] != '\0' ? "\n" : "",
+	    last->restores_hba ? "restore-hba yes\n" : "");
+	if (fits && last->tablespaces[0] != '\0')
+		fits = text_append(ret_text, LAST_RUN_TEXT_MAX,
+		    "tablespaces %s\n", last->tablespaces);
+	return fits ? (int)strlen(ret_text) : -1;
+}
+
+static bool
+name_file(const char *resource, const char *what, char ret_name[NAME_MAX])
+{
+	return strchr(resource, '/') == NULL &&
+	       snprintf(ret_name, NAME_MAX, "%s.%s", resource, what) < NAME_MAX;
+}
+
+static ssize_t
+read_file(const char *resource, const char *what, char *ret_text, size_t size)
+{
+	char name[NAME_MAX];
+
+	return name_file(resource, what, name)
+		   ? small_file_read(DIRECTORY, name, ret_text, size)
+		   : -ENAMETOOLONG;
+}
+
+static int
+write_file(
+    const char *resource, const char *what, const char *text, size_t length)
+{
+	char name[NAME_MAX];
+
+	return name_file(resource, what, name)
+		   ? small_file_write(DIRECTORY, name, text, length)
+		   : -ENAMETOOLONG;
+}
+
+bool
+last_run_read(
+    const char *resource, const char *datadir, struct last_run *ret_last)
+{
+	char text[LAST_RUN_TEXT_MAX];
+
+	return read_file(resource, LAST_RUN_FACTS, text, sizeof(text)) >= 0 &&
+	       last_run_parse(text, ret_last) &&
+	       (datadir == NULL || strcmp(ret_last->datadir, datadir) == 0);
+}
+
+static bool
+is_in(const struct last_run *last, const char *datadir)
+{
+	return strcmp(last->datadir, datadir) == 0 ||
+	       strcmp(last->directory, datadir) == 0;
+}
+
+bool
+last_run_read_owner(
+    const char *resource, const char *datadir, struct last_run *ret_last)
+{
+	char text[LAST_RUN_TEXT_MAX];
+
+	if (last_run_read(resource, NULL, ret_last) && is_in(ret_last, datadir))
+		return true;
+	*ret_last = (struct last_run){ .uid = 0 };
+	return read_file(resource, OWNER, text, sizeof(text)) >= 0 &&
+	       parse_location(text, ret_last) && is_in(ret_last, datadir);
+}
+
+uid_t
+last_run_uid(const char *resource, const char *datadir)
+{
+	static struct last_run last;
+
+	return last_run_read_owner(resource, datadir, &last) ? last.uid : 0;
+}
+
+uid_t
+last_run_owner(const char *resource, const char *datadir)
+{
+	static struct last_run last;
+	char text[LAST_RUN_TEXT_MAX];
+
+	if (last_run_read_owner(resource, datadir, &last) ||
+	    (read_file(resource, OWNER, text, sizeof(text)) >= 0 &&
+		parse_location(text, &last)) ||
+	    last_run_read(resource, NULL, &last))
+		return last.uid;
+	return 0;
+}
+
+/* Writes the record if it has changed. */
+static int
+write_record(const char *resource, const char *what, const char *text, int n)
+{
+	char before[LAST_RUN_TEXT_MAX];
+
+	if (n < 0)
+		return -EINVAL;
+	if (read_file(resource, what, before, sizeof(before)) >= 0 &&
+	    strcmp(before, text) == 0)
+		return 0;
+	return write_file(resource, what, text, (size_t)n);
+}
+
+int
+last_run_write(const char *resource, const struct last_run *last)
+{
+	char text[LAST_RUN_TEXT_MAX];
+	int n = last_run_format(last, text);
+
+	return write_record(resource, LAST_RUN_FACTS, text, n);
+}
+
+int
+last_run_learn_owner(
+    const struct instance *instance, const char *resource, const char *datadir)
+{
+	static struct last_run last;
+	char text[LAST_RUN_TEXT_MAX];
+	bool has_files = last_run_read(resource, datadir, &last);
+	bool is_same = last.uid == instance->uid;
+	int n, error = 0;
+
+	if (strlen(datadir) >= sizeof(last.datadir))
+		return -ENAMETOOLONG;
+	last.uid = instance->uid;
+	last.gid = instance->gid;
+	if (has_files && !is_same)
+		error = last_run_write(resource, &last);
+	if (error != 0)
+		return error;
+	strcpy(last.datadir, datadir);
+	strcpy(last.directory, instance->datadir);
+	n = format_location(&last, text);
+	return write_record(resource, OWNER, text, n);
+}
+
+ssize_t
+last_run_file(
+    const char *resource, const char *name, char *ret_text, size_t size)
+{
+	return read_file(resource, name, ret_text, size);
+}
+
+int
+last_run_replace_file(const char *resource, const char *name, const char *text)
+{
+	return write_file(resource, name, text, strlen(text));
+}
+
+int
+last_run_remove_file(const char *resource, const char *name)
+{
+	char file[NAME_MAX];
+
+	return name_file(resource, name, file)
+		   ? small_file_remove(DIRECTORY, file)
+		   : -ENAMETOOLONG;
+}
+
+/* Reads facts about the directory as its owner. */
+static bool
+learn_directory(const struct instance *instance, struct last_run *last)
+{
+	struct owner_euid saved_ids;
+	bool is_found;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return false;
+	outside_parts_learn(last);
+	is_found = file_system_find(last->directory, &last->file_system);
+	owner_euid_restore(&saved_ids);
+	return is_found;
+}
+
+static bool
+learn_file(
+    const struct instance *instance, const char *resource, const char *name)
+{
+	static char now[CONF_FILE_HBA_MAX], before[CONF_FILE_HBA_MAX];
+	ssize_t n = owner_file_read(instance, name, now, sizeof(now));
+
+	if (n <= 0)
+		return false;
+	return (read_file(resource, name, before, sizeof(before)) == n &&
+		   memcmp(now, before, (size_t)n) == 0) ||
+	       write_file(resource, name, now, (size_t)n) == 0;
+}
+
+void
+last_run_learn(
+    const struct instance *instance, const char *resource, const char *datadir)
+{
+	struct last_run last = { .uid = instance->uid, .gid = instance->gid };
+	char version[16];
+
+	if (strlen(datadir) >= sizeof(last.datadir))
+		return;
+	strcpy(last.datadir, datadir);
+	strcpy(last.directory, instance->datadir);
+	if (owner_file_read(instance, "PG_VERSION", version, sizeof(version)) >
+	    0)
+		(void)sscanf(version, "%15s", last.version);
+	if (!learn_directory(instance, &last))
+		return;
+	/* Store the facts last, because their presence implies that the copies
+	 * exist. */
+	for (size_t i = 0; i < NFILES; i++)
+		if (!learn_file(instance, resource, files[i]))
+			return;
+	(void)last_run_write(resource, &last);
+}

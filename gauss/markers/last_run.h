@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * last_run.h - stores facts about a node's database while it runs well, so that
+ * the data directory can be recreated after it was lost.
+ *
+ * The files are in /var/lib/gaussha; for the resource "db":
+ *
+ *   db.last-run         a line "KEY VALUE" for each member of struct last_run
+ *   db.postgresql.conf  copies of the files in the data directory
+ *   db.pg_hba.conf
+ *   db.owner            datadir, directory and owner alone, while the other
+ *                       files cannot be stored
+ *   db.started          see lone_run.h
+ *   db.params           see agents/opengauss/valid_params.h
+ *   db.before-set.conf  see cli/settings/former_values.h
+ *
+ * Each file is replaced atomically when its content changes. Unknown keys are
+ * skipped, so that an older release can read the file of a newer one.
+ */
+#ifndef GAUSS_MARKERS_LAST_RUN_H
+#define GAUSS_MARKERS_LAST_RUN_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/types.h>
+
+#include "gauss/files/file_system.h"
+
+struct instance;
+struct why;
+
+#define LAST_RUN_FACTS  "last-run"
+#define LAST_RUN_PARAMS "params"
+#define LAST_RUN_COPIES "postgresql.conf", "pg_hba.conf"
+
+#define LAST_RUN_TEXT_MAX (6 * PATH_MAX)
+
+struct last_run {
+	char datadir[PATH_MAX];   /* "datadir": as configured */
+	char directory[PATH_MAX]; /* "directory": datadir without links */
+	uid_t uid;                /* "owner UID GID" */
+	gid_t gid;
+	char version[16];   /* "version": the content of PG_VERSION */
+	char wal[PATH_MAX]; /* "wal": target of the link pg_xlog, or "" */
+	/* "tablespaces": the locations outside of directory, between tabs */
+	char tablespaces[PATH_MAX];
+	/* "file-system ID DEVICE MOUNT" */
+	struct file_system file_system;
+	/* "restore-hba": this node's pg_hba.conf must be restored after the
+	 * present build. */
+	bool restores_hba;
+};
+
+/* Returns false unless the text has everything that a rebuild needs. Pure, as
+ * is last_run_format(). */
+bool last_run_parse(const char *text, struct last_run *ret_last);
+
+/* Returns the length, or -1 if a path cannot be stored. */
+int last_run_format(
+    const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX]);
+
+/* Reads the stored facts. Returns false if there are none for this datadir;
+ * NULL accepts any datadir. */
+bool last_run_read(
+    const char *resource, const char *datadir, struct last_run *ret_last);
+
+/* Reads datadir, directory, uid and gid, also if nothing else is stored. The
+ * directory may be given with or without links. */
+bool last_run_read_owner(
+    const char *resource, const char *datadir, struct last_run *ret_last);
+
+/* Returns the uid of last_run_read_owner(), or 0. */
+uid_t last_run_uid(const char *resource, const char *datadir);
+
+/* As last_run_uid(), for the keeper, which gets the directory from the agent.
+ * Also returns the last known user if the last run was in another directory.
+ * Otherwise that user could rename the directory and make the keeper open
+ * another user's. */
+uid_t last_run_owner(const char *resource, const char *datadir);
+
+/* Returns 0 or -errno. */
+int last_run_write(const char *resource, const struct last_run *last);
+
+/* Stores which user runs the database, and where. Returns 0 or -errno. */
+int last_run_learn_owner(
+    const struct instance *instance, const char *resource, const char *datadir);
+
+/* Stores what has changed since the last call. Call this only while the
+ * database runs well. */
+void last_run_learn(
+    const struct instance *instance, const char *resource, const char *datadir);
+
+/* Reads the stored copy of "postgresql.conf" or "pg_hba.conf", NUL-terminated.
+ * Returns its length or -errno. */
+ssize_t last_run_file(
+    const char *resource, const char *name, char *ret_text, size_t size);
+
+/* Replaces the stored copy's text. Returns 0 or -errno. */
+int last_run_replace_file(
+    const char *resource, const char *name, const char *text);
+
+/* Returns 0 or -errno. */
+int last_run_remove_file(const char *resource, const char *name);
+
+#endif

@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/markers/lone_run.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/server_files.h"
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/markers/last_run.h"
+#include "gauss/owner.h"
+#include "gauss/programs/gs_ctl.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/sync_settings.h"
+#include "lib/why.h"
+
+#define FILE_NAME  "gaussha.alone"
+#define ASYNC_NAME "gaussha.async"
+#define STARTED    "started"
+#define START_MAX  100
+
+/* Members are 0 if their file is missing. */
+struct start {
+	long long opts_ms, pid, begun_s;
+	long long data_ms; /* the time of PG_VERSION, which a copy keeps */
+};
+
+static bool
+waits_for_standbys(const struct instance *instance)
+{
+	struct conf_setting settings[] = {
+		{ .name = "synchronous_standby_names" },
+		{ .name = "most_available_sync" },
+	};
+
+	return conf_file_read(instance, "postgresql.conf", settings, 2, NULL) &&
+	       settings[0].value[0] != '\0' &&
+	       !conf_value_is_on(settings[1].value) &&
+	       sync_settings_is_file_level_enough(instance);
+}
+
+static bool
+write_note(const struct instance *instance, const char *name, struct why *why)
+{
+	int error = owner_file_exists(instance, name)
+			? 0
+			: owner_file_write(instance, name, "", 0);
+
+	if (error != 0)
+		why_set(why, "%s in %s cannot be written: %s", name,
+		    instance->datadir, strerror(-error));
+	return error == 0;
+}
+
+bool
+lone_run_write_note(const struct instance *instance, struct why *why)
+{
+	return write_note(instance, FILE_NAME, why);
+}
+
+static long long
+time_of(const struct instance *instance, const char *name)
+{
+	struct stat st;
+
+	return owner_file_stat(instance, name, &st) == 0
+		   ? st.st_mtim.tv_sec * 1000LL + st.st_mtim.tv_nsec / 1000000
+		   : 0;
+}
+
+static struct start
+observe_start(const struct instance *instance)
+{
+	static struct pid_file process;
+	struct start start = { .opts_ms = time_of(instance, "postmaster.opts"),
+		.data_ms = time_of(instance, "PG_VERSION") };
+
+	if (server_pid_file_read(instance, &process)) {
+		start.pid = process.pid;
+		start.begun_s = process.begun_s;
+	}
+	return start;
+}
+
+static bool
+read_start(const char *resource, struct start *ret_start)
+{
+	char text[START_MAX];
+
+	return last_run_file(resource, STARTED, text, sizeof(text)) > 0 &&
+	       sscanf(text, "%18lld %18lld %18lld %18lld", &ret_start->opts_ms,
+		   &ret_start->pid, &ret_start->begun_s,
+		   &ret_start->data_ms) == 4;
+}
+
+/* The server does not sync the file, so a power cut could set its time back. */
+static void
+sync_opts(const struct instance *instance)
+{
+	struct owner_euid saved_ids;
+	int fd;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return;
+	fd = small_file_open_regular(instance->datadir, "postmaster.opts");
+	owner_euid_restore(&saved_ids);
+	if (fd < 0)
+		return;
+	(void)fsync(fd);
+	close(fd);
+}
+
+/* A start that cannot be stored must not count as somebody else's. */
+static void
+store_start(const struct instance *instance, const char *resource,
+    const struct start *start)
+{
+	char text[START_MAX];
+
+	sync_opts(instance);
+	snprintf(text, sizeof(text), "%lld %lld %lld %lld\n", start->opts_ms,
+	    start->pid, start->begun_s, start->data_ms);
+	if (last_run_replace_file(resource, STARTED, text) != 0)
+		(void)last_run_remove_file(resource, STARTED);
+}
+
+/* True if a build is unfinished, or no server has run since it has finished. */
+static bool
+is_fresh_copy(const struct instance *instance, const struct start *start)
+{
+	int percent;
+
+	return instance_is_half_built(instance) ||
+	       (time_of(instance, "gs_build.pid") >= start->opts_ms &&
+		   gs_ctl_build_progress(instance, &percent) == BUILD_DONE);
+}
+
+/* An earlier time of postmaster.opts shows another copy of the data. A
+ * promotion changes that time, but not the process. */
+static bool
+is_foreign(const struct instance *instance, const struct start *start,
+    const struct start *stored)
+{
+	return (start->data_ms != stored->data_ms ||
+		   (start->opts_ms != stored->opts_ms && start->opts_ms != 0 &&
+		       (start->pid == 0 || start->pid != stored->pid ||
+			   start->begun_s != stored->begun_s))) &&
+	       !is_fresh_copy(instance, start);
+}
+
+/* Data that was moved to a new disk often remains below the mount point. It has
+ * the same incarnation, and would vouch for commits that it lacks. */
+static bool
+is_hidden_copy(const struct instance *instance, const char *resource,
+    const struct start *start, const struct start *stored, struct why *why)
+{
+	static struct last_run last;
+	char mount[PATH_MAX];
+
+	/* A copy by tar has whole seconds. */
+	if (start->opts_ms == 0 ||
+	    start->opts_ms / 1000 >= stored->opts_ms / 1000 ||
+	    is_fresh_copy(instance, start) ||
+	    !last_run_read(resource, NULL, &last) ||
+	    strcmp(last.directory, instance->datadir) != 0 ||
+	    !file_system_find_listed(
+		FILE_SYSTEM_MOUNTS, last.directory, mount, sizeof(mount)) ||
+	    strlen(mount) >= strlen(last.file_system.mount))
+		return false;
+	why_set(why,
+	    "%s is not mounted, and %s has an older copy of the data: mount it, or delete /var/lib/gaussha/%s.last-run to use that copy",
+	    last.file_system.mount, instance->datadir, resource);
+	return true;
+}
+
+bool
+lone_run_check(
+    const struct instance *instance, const char *resource, struct why *why)
+{
+	struct start start = observe_start(instance), stored;
+	bool is_stored = read_start(resource, &stored);
+
+	/* Without PG_VERSION the directory is being deleted. */
+	if (start.data_ms == 0 ||
+	    (is_stored && instance_is_half_built(instance)))
+		return true;
+	if (is_stored && is_foreign(instance, &start, &stored) &&
+	    !lone_run_write_note(instance, why))
+		return false;
+	if (is_stored &&
+	    is_hidden_copy(instance, resource, &start, &stored, NULL))
+		return true;
+	if (!is_stored || start.opts_ms != stored.opts_ms ||
+	    start.data_ms != stored.data_ms)
+		store_start(instance, resource, &start);
+	return true;
+}
+
+bool
+lone_run_note(
+    const struct instance *instance, const char *resource, struct why *why)
+{
+	struct start start = observe_start(instance), stored;
+	enum role role = server_opts_role(instance);
+	bool is_stored = read_start(resource, &stored);
+	bool was_async = role == ROLE_PRIMARY && !waits_for_standbys(instance);
+	bool is_suspect =
+	    is_stored ? is_foreign(instance, &start, &stored) : was_async;
+
+	if (is_stored &&
+	    is_hidden_copy(instance, resource, &start, &stored, why))
+		return false;
+	if (was_async && !write_note(instance, ASYNC_NAME, why))
+		return false;
+	if ((is_suspect || role == ROLE_NORMAL) &&
+	    !lone_run_write_note(instance, why))
+		return false;
+	(void)last_run_remove_file(resource, STARTED);
+	return true;
+}
+
+bool
+lone_run_is_noted(const struct instance *instance)
+{
+	return owner_file_exists(instance, FILE_NAME);
+}
+
+bool
+lone_run_was_async(const struct instance *instance)
+{
+	return owner_file_exists(instance, ASYNC_NAME);
+}
+
+void
+lone_run_forget(const struct instance *instance)
+{
+	(void)owner_file_remove(instance, FILE_NAME);
+	(void)owner_file_remove(instance, ASYNC_NAME);
+}

@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/markers/restore_files.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner.h"
+#include "lib/why.h"
+
+#define MARK_FILE  "gaussha.restored"
+#define TEXT_MAX   (RESTORE_MARK_ORIGIN_MAX + 64)
+#define DIGITS_MAX 19
+
+/* Parses digits and one blank, and advances *text. */
+static bool
+parse_number(const char **text, uint64_t *ret_number)
+{
+	size_t n = strspn(*text, "0123456789");
+
+	if (n == 0 || n > DIGITS_MAX || (*text)[n] != ' ')
+		return false;
+	*ret_number = strtoull(*text, NULL, 10);
+	*text += n + 1;
+	return true;
+}
+
+bool
+restore_mark_parse(const char *text, struct restore_mark *ret_mark)
+{
+	uint64_t time_s, term;
+	size_t n;
+
+	memset(ret_mark, 0, sizeof(*ret_mark));
+	if (!parse_number(&text, &time_s) || time_s > UINT_MAX ||
+	    !parse_number(&text, &term))
+		return false;
+	n = strcspn(text, "\n");
+	if (n >= sizeof(ret_mark->origin) || strcmp(text + n, "\n") != 0)
+		return false;
+	ret_mark->time_s = (unsigned)time_s;
+	ret_mark->term = term;
+	memcpy(ret_mark->origin, text, n);
+	return true;
+}
+
+bool
+restore_mark_read(
+    const struct instance *instance, struct restore_mark *ret_mark)
+{
+	char text[TEXT_MAX];
+	ssize_t n = owner_file_read(instance, MARK_FILE, text, sizeof(text));
+
+	(void)restore_mark_parse(n < 0 ? "" : text, ret_mark);
+	return n >= 0 || n == -ENOENT;
+}
+
+bool
+restore_mark_write(const struct instance *instance,
+    const struct restore_mark *mark, struct why *why)
+{
+	char text[TEXT_MAX];
+	int n = snprintf(text, sizeof(text), "%u %" PRIu64 " %s\n",
+	    mark->time_s, mark->term, mark->origin);
+	int error = owner_file_write(instance, MARK_FILE, text, (size_t)n);
+
+	if (error != 0)
+		why_set(why, "%s in %.300s cannot be written: %s", MARK_FILE,
+		    instance->datadir, strerror(-error));
+	return error == 0;
+}
+
+#define STATE_MAX 8192
+
+/* Length of the two flags at the end, and number of semicolons in the shortest
+ * text. */
+#define FLAGS      4
+#define SEMICOLONS 3
+
+/*
+ * The state file of a slot for an archive ends with a text:
+ * "OBS;address;bucket;key;secret;prefix;is_recovery;votes" or
+ * "NAS;prefix;is_recovery;votes". Both flags are 0 or 1. The state files of
+ * other slots end with binary numbers.
+ */
+bool
+restore_slot_is_one(const char *bytes, size_t n)
+{
+	const char *flags = bytes + n - FLAGS;
+	unsigned nsemicolons = 0;
+
+	if (n < FLAGS || memcmp(flags, ";1;", 3) != 0 ||
+	    (flags[3] != '0' && flags[3] != '1'))
+		return false;
+	while (n > 0 && bytes[n - 1] >= ' ' && bytes[n - 1] <= '~')
+		nsemicolons += bytes[--n] == ';';
+	return nsemicolons >= SEMICOLONS;
+}
+
+/* Accepts the names that the server accepts for slots; other files are
+ * ignored. */
+static bool
+is_name(const char *name)
+{
+	size_t n = strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_-.?");
+
+	return name[0] != '.' && name[n] == '\0' && n < RECOVERY_SLOT_MAX;
+}
+
+static bool
+is_marked(const char *slots, const char *name)
+{
+	char path[PATH_MAX], state[STATE_MAX];
+	ssize_t n;
+
+	if (snprintf(path, sizeof(path), "%s/%s", slots, name) >=
+	    (int)sizeof(path))
+		return false;
+	n = small_file_read(path, "state", state, sizeof(state));
+	return n > 0 && restore_slot_is_one(state, (size_t)n);
+}
+
+bool
+restore_slot_find(
+    const struct instance *instance, char ret_name[RECOVERY_SLOT_MAX])
+{
+	char slots[PATH_MAX + 16];
+	const struct dirent *entry;
+	struct owner_euid saved_ids;
+	DIR *directory;
+	bool found = false;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return false;
+	snprintf(slots, sizeof(slots), "%s/pg_replslot", instance->datadir);
+	directory = opendir(slots);
+	while (
+	    directory != NULL && !found && (entry = readdir(directory)) != NULL)
+		if (is_name(entry->d_name) && is_marked(slots, entry->d_name)) {
+			strcpy(ret_name, entry->d_name);
+			found = true;
+		}
+	if (directory != NULL)
+		closedir(directory);
+	owner_euid_restore(&saved_ids);
+	return found;
+}

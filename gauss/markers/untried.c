@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/markers/untried.h"
+
+#include <fnmatch.h>
+#include <limits.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "gauss/files/small_file.h"
+#include "gauss/programs/proc_table.h"
+#include "gauss/settings/hazards.h"
+#include "lib/field.h"
+#include "lib/own_files.h"
+#include "lib/run_file.h"
+#include "lib/text.h"
+#include "lib/why.h"
+#include "lib/wire.h"
+
+static void
+drop_change(struct untried *list, unsigned i)
+{
+	list->n--;
+	memmove(&list->changes[i], &list->changes[i + 1],
+	    (list->n - i) * sizeof(list->changes[0]));
+	list->notice.is_on_trial = false;
+	list->nfailures = 0;
+}
+
+static const char *
+value_before(const struct untried_change *change)
+{
+	return change->had_line ? change->before : UNTRIED_NO_LINE;
+}
+
+static bool
+is_no_change(const struct untried_change *change)
+{
+	return strcmp(value_before(change), change->value) == 0;
+}
+
+void
+decide_untried_add(struct untried *list, const struct untried_change *change)
+{
+	struct untried_change added = *change;
+
+	for (unsigned i = 0; i < list->n; i++) {
+		const struct untried_change *known = &list->changes[i];
+
+		if (strcmp(known->name, change->name) != 0)
+			continue;
+		/* The queue repeats a change that was interrupted. */
+		if (strcmp(known->value, change->value) == 0 &&
+		    (known->replaced == change->replaced ||
+			is_no_change(change)))
+			return;
+		if (strcmp(known->value, value_before(change)) == 0) {
+			strcpy(added.before, known->before);
+			added.had_line = known->had_line;
+		}
+		drop_change(list, i);
+		break;
+	}
+	if (is_no_change(&added))
+		return;
+	if (list->n == UNTRIED_MAX)
+		drop_change(list, 0);
+	list->changes[list->n++] = added;
+}
+
+void
+decide_untried_settle(struct untried *list, uint64_t server)
+{
+	for (unsigned i = list->n; server != 0 && i-- > 0;)
+		if (list->changes[i].server != server &&
+		    !list->changes[i].is_undone && !list->changes[i].is_awaited)
+			drop_change(list, i);
+}
+
+bool
+decide_untried_is_in_file(const struct untried_change *change, const char *conf)
+{
+	struct conf_setting setting = { .name = change->name };
+
+	conf_file_parse(conf, &setting, 1);
+	return strcmp(setting.found ? setting.value : UNTRIED_NO_LINE,
+		   change->value) == 0;
+}
+
+void
+decide_untried_begin(struct untried *list, const char *conf)
+{
+	list->notice.is_on_trial = false;
+	for (unsigned i = 0; i < list->n; i++) {
+		if (!decide_untried_is_in_file(&list->changes[i], conf))
+			continue;
+		list->changes[i].is_awaited = false;
+		list->notice.is_on_trial = true;
+	}
+}
+
+static bool
+gains_protection(const struct untried_change *change)
+{
+	return decide_hazard_gains_protection(change->name,
+	    change->had_line ? change->before : NULL,
+	    strcmp(change->value, UNTRIED_NO_LINE) != 0 ? change->value : NULL);
+}
+
+/* TLS that has just been turned on needs the files that were named with it. */
+static bool
+must_stay(const struct untried *list, const struct untried_change *change)
+{
+	bool is_tls_file = fnmatch("ssl_*_file", change->name, 0) == 0;
+
+	for (unsigned i = 0; i < list->n && is_tls_file; i++)
+		if (strcmp(list->changes[i].name, "ssl") == 0 &&
+		    gains_protection(&list->changes[i]))
+			return true;
+	return gains_protection(change);
+}
+
+/* A short value, such as "on", occurs in any message. */
+static bool
+is_named_in(const struct untried_change *change, const char *message)
+{
+	return strstr(message, change->name) != NULL ||
+	       (strlen(change->value) > strlen("off") &&
+		   strstr(message, change->value) != NULL);
+}
+
+bool
+decide_untried_is_cleared(
+    const struct untried *list, const struct start_failure *failure)
+{
+	for (unsigned i = 0; i < list->n; i++) {
+		const struct untried_change *change = &list->changes[i];
+
+		/* No other setting of gaussha set opens a port. */
+		if (failure->cause == START_CAUSE_PORT
+			? strcmp(change->name, "enable_dolphin_proto") == 0
+			: is_named_in(change, failure->message.text))
+			return false;
+	}
+	return failure->cause != START_CAUSE_UNKNOWN;
+}
+
+void
+decide_untried_acquit(struct untried *list)
+{
+	for (unsigned i = 0; i < list->n; i++)
+		list->changes[i].has_failed = false;
+	list->notice = (struct fallback){ .last_s = 0 };
+}
+
+bool
+decide_untried_undo(struct untried *list, const char *conf)
+{
+	for (unsigned i = 0; i < list->n; i++)
+		list->changes[i].is_undone |=
+		    decide_untried_is_in_file(&list->changes[i], conf) &&
+		    !must_stay(list, &list->changes[i]);
+	list->notice.is_on_trial = false;
+	list->nfailures = 0;
+	return decide_untried_is_undone(list);
+}
+
+bool
+decide_untried_is_undone(const struct untried *list)
+{
+	for (unsigned i = 0; i < list->n; i++)
+		if (list->changes[i].is_undone)
+			return true;
+	return false;
+}
+
+/* A setting that needs no restart has worked in the previous server, and the
+ * new one reloads it. It is named only if there is no other. */
+static bool
+is_suspect(const struct untried *list, const struct untried_change *change)
+{
+	for (unsigned i = 0; i < list->n && change->is_reloadable; i++)
+		if (list->changes[i].is_undone &&
+		    !list->changes[i].is_reloadable)
+			return false;
+	return change->is_undone;
+}
+
+static void
+add_name(char names[FALLBACK_NAMES_MAX], const char *name)
+{
+	bool fits = strlen(names) + strlen(name) + sizeof(", , ...") <=
+		    FALLBACK_NAMES_MAX;
+
+	if (strstr(names, "...") == NULL)
+		text_append(names, FALLBACK_NAMES_MAX, "%s%s",
+		    names[0] == '\0' ? "" : ", ", fits ? name : "...");
+}
+
+static void
+record_fallback(struct untried *list, uint64_t server, int64_t now_s)
+{
+	list->notice.last_s = now_s;
+	list->notice.last[0] = '\0';
+	for (unsigned i = 0; i < list->n; i++) {
+		struct untried_change *change = &list->changes[i];
+
+		change->server = server;
+		change->has_failed = is_suspect(list, change);
+		if (change->has_failed)
+			add_name(list->notice.last, change->name);
+	}
+}
+
+void
+decide_untried_redone(struct untried *list, uint64_t server, int64_t now_s)
+{
+	if (server != 0)
+		record_fallback(list, server, now_s);
+	for (unsigned i = 0; i < list->n; i++)
+		list->changes[i].is_undone = false;
+}
+
+void
+decide_untried_notice(struct untried *list, const char *conf, uint64_t server)
+{
+	list->notice.lacking[0] = '\0';
+	for (unsigned i = 0; i < list->n; i++) {
+		const struct untried_change *change = &list->changes[i];
+
+		if (is_suspect(list, change) ||
+		    (change->has_failed && change->server == server &&
+			decide_untried_is_in_file(change, conf)))
+			add_name(list->notice.lacking, change->name);
+	}
+}
+
+/* A later release may append data after the last change. */
+static const struct field list_fields[] = {
+	{ NULL, FIELD_IS_NUMBER(struct untried, nfailures, 4) },
+	{ NULL, FIELD_IS_NUMBER(struct untried, n, 2), .max = UNTRIED_MAX },
+};
+
+static const struct field change_fields[] = {
+	{ NULL, FIELD_IS_TEXT(struct untried_change, name) },
+	{ NULL, FIELD_IS_TEXT(struct untried_change, value) },
+	{ NULL, FIELD_IS_TEXT(struct untried_change, before) },
+	{ NULL, FIELD_IS_FLAG(struct untried_change, had_line) },
+	{ NULL, FIELD_IS_FLAG(struct untried_change, is_reloadable) },
+	{ NULL, FIELD_IS_FLAG(struct untried_change, is_undone) },
+	{ NULL, FIELD_IS_FLAG(struct untried_change, has_failed) },
+	{ NULL, FIELD_IS_FLAG(struct untried_change, is_awaited) },
+	{ NULL, FIELD_IS_NUMBER(struct untried_change, replaced, 4) },
+	{ NULL, FIELD_IS_NUMBER(struct untried_change, server, 8) },
+};
+
+void
+untried_put(struct wire_out *out, const struct untried *list)
+{
+	fallback_put(out, &list->notice);
+	FIELDS_PUT(out, list_fields, list);
+	for (unsigned i = 0; i < list->n; i++)
+		FIELDS_PUT(out, change_fields, &list->changes[i]);
+}
+
+void
+untried_get(struct wire_in *in, struct untried *ret_list)
+{
+	fallback_get(in, &ret_list->notice);
+	FIELDS_GET(in, list_fields, ret_list);
+	for (unsigned i = 0; i < ret_list->n; i++)
+		FIELDS_GET(in, change_fields, &ret_list->changes[i]);
+	if (!in->ok)
+		memset(ret_list, 0, sizeof(*ret_list));
+}
+
+#define LIST_FILE "%.100s.untried"
+#define LOCK_MS   2000
+
+uint64_t
+untried_identify_server(pid_t pid, int64_t *ret_age_ms)
+{
+	struct proc_stat stat;
+
+	if (!proc_stat_read(pid, &stat))
+		return 0;
+	if (ret_age_ms != NULL)
+		*ret_age_ms = moment_between_ms(stat.began, moment_now());
+	return stat.began_ticks << 32 | (uint32_t)pid;
+}
+
+bool
+untried_exists(const char *resource)
+{
+	char path[PATH_MAX];
+
+	snprintf(
+	    path, sizeof(path), OWN_DIRECTORY_STATE "/" LIST_FILE, resource);
+	return access(path, F_OK) == 0;
+}
+
+/* The result is valid until the next call. */
+static struct wire_in
+read_file(const char *directory, const char *name)
+{
+	static unsigned char bytes[UNTRIED_BYTES_MAX];
+	ssize_t n =
+	    small_file_read(directory, name, (char *)bytes, sizeof(bytes));
+
+	return (struct wire_in){ bytes, n < 0 ? 0 : (size_t)n, 0, true };
+}
+
+int
+untried_open(const char *resource, struct untried *ret_list)
+{
+	int lock = run_file_lock(
+	    resource, "untried-lock", moment_after(moment_now(), LOCK_MS));
+	char name[NAME_MAX];
+	struct wire_in in;
+
+	snprintf(name, sizeof(name), LIST_FILE, resource);
+	in = read_file(OWN_DIRECTORY_STATE, name);
+	untried_get(&in, ret_list);
+	return lock;
+}
+
+static bool
+update_file(const char *directory, const char *name, const struct wire_out *out,
+    struct why *why)
+{
+	struct wire_in present = read_file(directory, name);
+	int error;
+
+	if (present.size == out->n &&
+	    memcmp(present.bytes, out->bytes, out->n) == 0)
+		return true;
+	error = own_file_replace(directory, name, out->bytes, out->n);
+	if (error == 0)
+		return true;
+	return why_fail(
+	    why, "cannot write %s/%s: %s", directory, name, strerror(-error));
+}
+
+bool
+untried_store(const char *resource, const struct untried *list, struct why *why)
+{
+	static unsigned char bytes[UNTRIED_BYTES_MAX];
+	struct wire_out out = { bytes, sizeof(bytes), 0, true };
+	char name[NAME_MAX];
+
+	untried_put(&out, list);
+	snprintf(name, sizeof(name), LIST_FILE, resource);
+	if (!update_file(OWN_DIRECTORY_STATE, name, &out, why))
+		return false;
+	out.n = 0;
+	fallback_put(&out, &list->notice);
+	snprintf(name, sizeof(name), FALLBACK_FILE, resource);
+	/* Every monitor repeats this. */
+	(void)update_file(OWN_DIRECTORY_RUN, name, &out, NULL);
+	return true;
+}

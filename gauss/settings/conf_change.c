@@ -1,0 +1,473 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/conf_change.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner.h"
+#include "gauss/programs/process.h"
+#include "gauss/settings/conf_file.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+/* The assignment that takes effect. */
+struct location {
+	const char *begin; /* NULL if there is none */
+	const char *end;   /* end of the value; a comment may follow */
+	char value[CONF_VALUE_MAX];
+};
+
+static bool
+is_blank_or_comment(const char *line)
+{
+	line += strspn(line, " \t\r");
+	return *line == '\0' || *line == '\n' || *line == '#';
+}
+
+static bool
+is_include(const char *name)
+{
+	return strncasecmp(name, "include", strlen("include")) == 0;
+}
+
+static void
+find_assignment(
+    const char *text, const char *name, struct location *ret_location)
+{
+	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	struct text_line line;
+
+	ret_location->begin = NULL;
+	while (text_next_line(&text, &line)) {
+		const char *end =
+		    conf_file_parse_assignment(line.at, key, value);
+
+		if (end != NULL && strcasecmp(key, name) == 0) {
+			ret_location->begin = line.at;
+			ret_location->end = end;
+			strcpy(ret_location->value, value);
+		} else if (end == NULL ? !is_blank_or_comment(line.at)
+				       : is_include(key)) {
+			/* An include, or a line that was not understood, may
+			 * override the earlier assignment. */
+			ret_location->begin = NULL;
+		}
+	}
+}
+
+bool
+conf_text_assignment(const char *name, const char *value,
+    char ret_text[CONF_TEXT_ASSIGNMENT_MAX])
+{
+	size_t n;
+
+	if (strlen(name) >= CONF_NAME_MAX || strlen(value) >= CONF_VALUE_MAX)
+		return false;
+	n = (size_t)sprintf(ret_text, "%s = '", name);
+	for (; *value != '\0'; value++) {
+		if ((unsigned char)*value < ' ')
+			return false;
+		if (*value == '\'' || *value == '\\')
+			ret_text[n++] = *value;
+		ret_text[n++] = *value;
+	}
+	strcpy(ret_text + n, "'");
+	return true;
+}
+
+static const char *
+line_end_of(const char *text)
+{
+	const char *end = strchr(text, '\n');
+
+	return end != NULL && end > text && end[-1] == '\r' ? "\r\n" : "\n";
+}
+
+static ssize_t
+remove_assignment(
+    const char *text, const char *name, char *ret_text, size_t size)
+{
+	struct location location;
+	const char *rest;
+	int n;
+
+	find_assignment(text, name, &location);
+	if (location.begin == NULL)
+		return 0;
+	rest = location.end + (*location.end == '\r');
+	n = snprintf(ret_text, size, "%.*s%s", (int)(location.begin - text),
+	    text, rest + (*rest == '\n'));
+	return n > 0 && (size_t)n < size ? n : -1;
+}
+
+ssize_t
+conf_text_set(const char *text, const char *name, const char *value,
+    char *ret_text, size_t size)
+{
+	char assignment[CONF_TEXT_ASSIGNMENT_MAX];
+	struct location location;
+	size_t length = strlen(text);
+	int n;
+
+	if (value == NULL)
+		return remove_assignment(text, name, ret_text, size);
+	if (!conf_text_assignment(name, value, assignment))
+		return -1;
+	find_assignment(text, name, &location);
+	if (location.begin != NULL && strcmp(location.value, value) == 0)
+		return 0;
+	if (location.begin != NULL)
+		n = snprintf(ret_text, size, "%.*s%s%s",
+		    (int)(location.begin - text), text, assignment,
+		    location.end);
+	else
+		n = snprintf(ret_text, size, "%s%s%s%s", text,
+		    length == 0 || text[length - 1] == '\n' ? ""
+							    : line_end_of(text),
+		    assignment, line_end_of(text));
+	return n >= 0 && (size_t)n < size ? n : -1;
+}
+
+void
+conf_text_unset(char *text, const char *name)
+{
+	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+
+	while (*text != '\0') {
+		const char *end = conf_file_parse_assignment(text, key, value);
+
+		if (end == NULL || strcasecmp(key, name) != 0) {
+			text = strchrnul(text, '\n');
+			text += *text == '\n';
+			continue;
+		}
+		end += strspn(end, " \t\r");
+		end += *end == '\n';
+		memmove(text, end, strlen(end) + 1);
+	}
+}
+
+#define CONF     "postgresql.conf"
+#define CONF_BAK CONF ".bak"
+
+/* Interval between attempts to lock. openGauss's programs hold the lock only
+ * while they write a few files. */
+#define LOCK_AGAIN_MS 20
+
+/* The changed text may be longer by one line. */
+#define CHANGED_MAX (CONF_FILE_MAX + 4096)
+
+struct conf {
+	const char *from;    /* required present value; NULL: any */
+	char path[PATH_MAX]; /* with symbolic links resolved */
+	char text[CONF_FILE_MAX];
+	char changed[CHANGED_MAX];
+	ssize_t size; /* of the changed text; 0 if the value is already set */
+};
+
+/* Takes an fcntl() lock, because openGauss's programs lock the file that
+ * way. */
+static bool
+lock_conf(const struct instance *instance, const char *file,
+    struct moment deadline, int *ret_fd, struct why *why)
+{
+	struct flock whole = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+	char path[PATH_MAX + NAME_MAX];
+	int fd;
+
+	snprintf(path, sizeof(path), "%s/%s.lock", instance->datadir, file);
+	fd = open(
+	    path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+	while (fd >= 0 && fcntl(fd, F_SETLK, &whole) != 0) {
+		if ((errno != EACCES && errno != EAGAIN) ||
+		    moment_left_ms(deadline, moment_now()) == 0) {
+			why_set(why,
+			    "%s cannot be locked, another program has it: %s",
+			    path, strerror(errno));
+			close(fd);
+			return false;
+		}
+		(void)poll(NULL, 0, LOCK_AGAIN_MS);
+	}
+	if (fd < 0)
+		why_set(why, "cannot open %s: %s", path, strerror(errno));
+	*ret_fd = fd;
+	return fd >= 0;
+}
+
+static bool
+has_value(const char *text, const char *name, const char *value)
+{
+	struct conf_setting setting = { .name = name };
+
+	conf_file_parse(text, &setting, 1);
+	return strcmp(setting.value, value) == 0;
+}
+
+static bool
+read_conf(const struct instance *instance, const char *name, const char *value,
+    struct conf *conf, struct why *why)
+{
+	char path[PATH_MAX + sizeof(CONF)];
+	ssize_t n;
+
+	snprintf(path, sizeof(path), "%s/" CONF, instance->datadir);
+	if (realpath(path, conf->path) == NULL)
+		return why_fail(
+		    why, "cannot find %s: %s", path, strerror(errno));
+	n = small_file_read("/", conf->path, conf->text, sizeof(conf->text));
+	if (n < 0 || memchr(conf->text, '\0', (size_t)n) != NULL)
+		return why_fail(why, "cannot read %s: %s", path,
+		    n < 0 ? strerror((int)-n) : "it is no text");
+	conf->size = 0;
+	if (conf->from != NULL && !has_value(conf->text, name, conf->from))
+		return true;
+	conf->size = conf_text_set(
+	    conf->text, name, value, conf->changed, sizeof(conf->changed));
+	if (conf->size >= 0)
+		return true;
+	return why_fail(
+	    why, "%.64s cannot be set to its new value in %s", name, path);
+}
+
+/* Writes the new text into the existing file, for a postgresql.conf that is a
+ * symbolic link: the owner may be allowed to write the file, but not to replace
+ * it in its directory. */
+static int
+overwrite_file(const char *path, const char *text, ssize_t size)
+{
+	int fd = small_file_open(path, O_WRONLY | O_NOFOLLOW);
+	int error = 0;
+
+	if (fd < 0)
+		return fd;
+	if (pwrite(fd, text, (size_t)size, 0) != size ||
+	    ftruncate(fd, size) != 0 || fsync(fd) != 0)
+		error = errno == 0 ? -EIO : -errno;
+	close(fd);
+	return error;
+}
+
+static int
+replace_conf(const struct instance *instance, const char *file, char *path,
+    const char *text)
+{
+	char *name = strrchr(path, '/');
+	struct stat like;
+	ssize_t size = (ssize_t)strlen(text);
+	int error = 0;
+
+	if (stat(path, &like) != 0)
+		return -errno;
+	/* The server restores postgresql.conf from this copy if it is
+	 * missing. */
+	if (strcmp(file, CONF) == 0)
+		error = small_file_write_like(
+		    instance->datadir, CONF_BAK, text, (size_t)size, &like);
+	if (error != 0)
+		return error;
+	*name = '\0';
+	error =
+	    small_file_write_like(path, name + 1, text, (size_t)size, &like);
+	*name = '/';
+	return error == -EACCES || error == -EPERM || error == -EROFS
+		   ? overwrite_file(path, text, size)
+		   : error;
+}
+
+static bool
+change_setting(const struct instance *instance, const char *name,
+    const char *from, const char *value, struct moment deadline,
+    struct why *why)
+{
+	struct conf conf;
+	int fd, error = 0;
+
+	conf.from = from;
+	if (!read_conf(instance, name, value, &conf, why))
+		return false;
+	if (conf.size == 0)
+		return true;
+	if (!lock_conf(instance, CONF, deadline, &fd, why))
+		return false;
+	/* The previous holder of the lock may have changed the file: read it
+	 * again. */
+	if (!read_conf(instance, name, value, &conf, why)) {
+		close(fd);
+		return false;
+	}
+	if (conf.size > 0)
+		error = replace_conf(instance, CONF, conf.path, conf.changed);
+	close(fd);
+	if (error != 0)
+		why_set(
+		    why, "cannot write %s: %s", conf.path, strerror(-error));
+	return error == 0;
+}
+
+bool
+conf_change_from(const struct instance *instance, const char *name,
+    const char *from, const char *value, struct moment deadline,
+    struct why *why)
+{
+	struct owner_euid saved_ids;
+	bool done;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return why_fail(why, "cannot become %s: %s", instance->owner,
+		    strerror(errno));
+	done = change_setting(instance, name, from, value, deadline, why);
+	owner_euid_restore(&saved_ids);
+	return done;
+}
+
+bool
+conf_change(const struct instance *instance, const char *name,
+    const char *value, struct moment deadline, struct why *why)
+{
+	return conf_change_from(instance, name, NULL, value, deadline, why);
+}
+
+static int
+exchange_text(const struct instance *instance, const char *file,
+    const char *from, const char *to)
+{
+	char link[PATH_MAX + NAME_MAX], path[PATH_MAX];
+	size_t size = strlen(from) + 2;
+	char *present = malloc(size);
+	bool is_same;
+
+	if (present == NULL)
+		return -ENOMEM;
+	is_same =
+	    small_file_read(instance->datadir, file, present, size) >= 0 &&
+	    strcmp(present, from) == 0;
+	free(present);
+	if (!is_same)
+		return -EAGAIN;
+	snprintf(link, sizeof(link), "%s/%s", instance->datadir, file);
+	return realpath(link, path) == NULL
+		   ? -errno
+		   : replace_conf(instance, file, path, to);
+}
+
+int
+conf_change_file(const struct instance *instance, const char *file,
+    const char *from, const char *to, struct moment deadline)
+{
+	struct owner_euid saved_ids;
+	int fd, error = -ENOLCK;
+
+	if (!owner_euid_switch(instance, &saved_ids))
+		return -errno;
+	if (lock_conf(instance, file, deadline, &fd, NULL)) {
+		error = exchange_text(instance, file, from, to);
+		close(fd);
+	}
+	owner_euid_restore(&saved_ids);
+	return error;
+}
+
+bool
+conf_change_reload(const struct instance *instance, struct why *why)
+{
+	if (process_signal_server(instance, SIGHUP))
+		return true;
+	return why_fail(
+	    why, "the database cannot be told to read its settings again");
+}
+
+bool
+conf_change_reload_again(const struct instance *instance, struct why *why)
+{
+	(void)poll(NULL, 0, CONF_CHANGE_RELOADED_MS);
+	return conf_change_reload(instance, why);
+}
+
+bool
+conf_change_reload_twice(const struct instance *instance, struct why *why)
+{
+	return conf_change_reload(instance, why) &&
+	       conf_change_reload_again(instance, why);
+}
+
+bool
+conf_change_is_link(const struct instance *instance)
+{
+	char path[PATH_MAX + sizeof(CONF)];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/" CONF, instance->datadir);
+	return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}
+
+static bool
+is_mark(const char *value)
+{
+	return strcmp(value, WRITE_STOP_ON) == 0 ||
+	       strcmp(value, WRITE_STOP_ENDING) == 0;
+}
+
+bool
+conf_write_stop_is_marked(const char *text)
+{
+	struct conf_setting setting = { .name = WRITE_STOP_SETTING };
+
+	conf_file_parse(text, &setting, 1);
+	return is_mark(setting.value);
+}
+
+/* openGauss also accepts the beginning of "true" and "yes". */
+static bool
+is_on(const char *value)
+{
+	return strcasecmp(value, "on") == 0 ||
+	       (value[0] != '\0' && strchr("tTyY1", value[0]) != NULL);
+}
+
+bool
+conf_write_stop_begin(
+    const struct instance *instance, struct moment deadline, struct why *why)
+{
+	struct conf_setting setting = { .name = WRITE_STOP_SETTING };
+
+	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, why))
+		return false;
+	return is_on(setting.value) ||
+	       conf_change_from(instance, WRITE_STOP_SETTING, setting.value,
+		   WRITE_STOP_ON, deadline, why);
+}
+
+bool
+conf_write_stop_end(const struct instance *instance, struct moment deadline,
+    bool *ret_is_ending, struct why *why)
+{
+	struct conf_setting setting = { .name = WRITE_STOP_SETTING };
+
+	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, why))
+		return false;
+	*ret_is_ending = is_mark(setting.value);
+	return !*ret_is_ending ||
+	       conf_change_from(instance, WRITE_STOP_SETTING, WRITE_STOP_ON,
+		   WRITE_STOP_ENDING, deadline, why);
+}
+
+bool
+conf_write_stop_unmark(
+    const struct instance *instance, struct moment deadline, struct why *why)
+{
+	return conf_change_from(instance, WRITE_STOP_SETTING, WRITE_STOP_ENDING,
+	    "off", deadline, why);
+}

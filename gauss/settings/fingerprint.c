@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/fingerprint.h"
+
+#include <ctype.h>
+#include <limits.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/owner.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/hazards.h"
+#include "lib/fnv1a.h"
+#include "lib/text.h"
+
+#define BLANKS " \t\r"
+/* More than openGauss has. */
+#define NAMES_MAX 2048
+
+static const char *const settings[FINGERPRINT_SETTINGS] = {
+	"max_connections",
+	"max_prepared_transactions",
+	"shared_buffers",
+	"max_process_memory",
+	"enable_thread_pool",
+	"thread_pool_attr",
+	"ssl",
+	"password_encryption_type",
+	"archive_mode",
+	"port",
+	"archive_command",
+	"archive_dest",
+};
+
+const char *
+fingerprint_setting(unsigned i)
+{
+	return settings[i];
+}
+
+uint32_t
+fingerprint_hash(const char *text)
+{
+	uint32_t mark = fnv1a(text);
+
+	return mark == 0 ? 1 : mark;
+}
+
+static bool
+is_address(const char *word, size_t n, const char *host)
+{
+	return host[0] != '\0' && strlen(host) == n &&
+	       strncmp(word, host, n) == 0;
+}
+
+/* Returns true for a node's own address, such as "10.99.0.12/32". Rules by
+ * which nodes admit each other differ on every node, so they are not
+ * compared. */
+static bool
+is_of_node(const char *word, const struct peer_address peers[], unsigned npeers)
+{
+	size_t n = strcspn(word, "/" BLANKS);
+
+	for (unsigned i = 0; i < npeers; i++)
+		if (is_address(word, n, peers[i].host) ||
+		    is_address(word, n, peers[i].local_host))
+			return true;
+	return false;
+}
+
+/* Adds a rule's words to the hash, separated by single blanks. An empty line
+ * does not change the hash. */
+static uint32_t
+mix_rule(uint32_t mark, char *line, const struct peer_address peers[],
+    unsigned npeers)
+{
+	uint32_t with = mark;
+	char *rest;
+
+	line[strcspn(line, "#")] = '\0';
+	for (char *word = strtok_r(line, BLANKS, &rest); word != NULL;
+	     word = strtok_r(NULL, BLANKS, &rest)) {
+		if (is_of_node(word, peers, npeers))
+			return mark;
+		with = fnv1a_add(with, word, strlen(word));
+		with = fnv1a_add(with, " ", 1);
+	}
+	return with == mark ? mark : fnv1a_add(with, "\n", 1);
+}
+
+uint32_t
+fingerprint_hash_hba(
+    char *text, const struct peer_address peers[], unsigned npeers)
+{
+	uint32_t mark = FNV1A_BEGIN;
+	char *rest;
+
+	for (char *line = strtok_r(text, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest))
+		mark = mix_rule(mark, line, peers, npeers);
+	return mark == 0 ? 1 : mark;
+}
+
+uint32_t
+fingerprint_read_hba(const struct instance *instance,
+    const struct peer_address peers[], unsigned npeers)
+{
+	static char text[CONF_FILE_HBA_MAX];
+
+	if (owner_file_read(instance, "pg_hba.conf", text, sizeof(text)) < 0)
+		return 0;
+	return fingerprint_hash_hba(text, peers, npeers);
+}
+
+/* Gets the next setting that all nodes should share, with its name in lower
+ * case. */
+static bool
+next_shared_setting(const char **text, char ret_name[CONF_NAME_MAX],
+    char ret_value[CONF_VALUE_MAX])
+{
+	struct text_line line;
+
+	while (text_next_line(text, &line)) {
+		if (!conf_file_parse_line(line.at, ret_name, ret_value))
+			continue;
+		for (char *at = ret_name; *at != '\0'; at++)
+			*at = (char)tolower((unsigned char)*at);
+		if (!hazards_may_differ(ret_name))
+			return true;
+	}
+	return false;
+}
+
+uint16_t
+fingerprint_hash_conf(const char *text)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	uint32_t names[NAMES_MAX], values[NAMES_MAX], sum = 0;
+	unsigned n = 0;
+
+	while (n < NAMES_MAX && next_shared_setting(&text, name, value)) {
+		unsigned i = 0;
+
+		names[n] = fnv1a(name);
+		while (names[i] != names[n])
+			i++;
+		values[i] = fnv1a_add(names[i], value, strlen(value) + 1);
+		n += i == n;
+	}
+	for (unsigned i = 0; i < n; i++)
+		sum += values[i];
+	return (uint16_t)(1 + sum % UINT16_MAX);
+}
+
+/* Reads the number after a name in a file of /proc; returns UINT32_MAX for
+ * "unlimited". */
+static uint32_t
+read_number(const char *directory, const char *file, const char *name)
+{
+	char text[8192];
+	const char *found;
+	unsigned long number;
+
+	if (small_file_read(directory, file, text, sizeof(text)) < 0)
+		return 0;
+	found = strstr(text, name);
+	if (found == NULL)
+		return 0;
+	found += strlen(name);
+	found += strspn(found, BLANKS);
+	if (strncmp(found, "unlimited", 9) == 0)
+		return UINT32_MAX;
+	number = strtoul(found, NULL, 10);
+	return number > UINT32_MAX ? UINT32_MAX : (uint32_t)number;
+}
+
+void
+fingerprint_observe(pid_t pid, struct fingerprint *fingerprint)
+{
+	char directory[32];
+
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
+	fingerprint->nofile =
+	    read_number(directory, "limits", "Max open files");
+	fingerprint->memory_mb =
+	    read_number("/proc", "meminfo", "MemTotal:") / 1024;
+}

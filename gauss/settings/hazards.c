@@ -1,0 +1,720 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/hazards.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "lib/text.h"
+
+#define KB 1024.0
+#define MB (1024 * KB)
+/* With its default settings, 5.0.3 needs about so much more than
+ * least_shared_bytes(). */
+#define UNCOUNTED_BYTES (256 * MB)
+
+/* The setting that a rule judges. */
+struct subject {
+	const struct hazard_facts *facts;
+	const char *name, *text, *running;
+	double number;
+};
+
+struct row {
+	const char *name;     /* a pattern, if the row judges no value */
+	const char *fallback; /* openGauss's default */
+	const char *unit;     /* of a number without one */
+	/* A rule for the value alone, with its reason, */
+	bool (*is_bad)(const char *text);
+	const char *reason;
+	/* or a rule that needs other facts. It sets *why for a hazard. */
+	enum hazard_grade (*judge)(const struct subject *at, struct why *why);
+	const char *safe;
+	/* True for a value that protects commits or access. */
+	bool (*protects)(const char *text);
+	/* Better than the default, whose drawback is the reason. */
+	const char *advised;
+	/* The least shared memory for each kB of a size, or for each unit of
+	 * another number and each session. */
+	double shared_bytes;
+	const char *refusal;     /* why gaussha set refuses every value */
+	bool may_differ;         /* implied by a refusal */
+	bool needs_restart;      /* for the safe value */
+	enum hazard_grade grade; /* of is_bad */
+};
+
+static double least_shared_bytes(
+    const struct hazard_facts *facts, const char **ret_largest);
+static const char *running_text(
+    const struct hazard_facts *facts, const char *name);
+
+/*
+ * Rules for a value alone. An invalid value passes, because the server's own
+ * check reports it: conf_trial.h.
+ */
+
+static bool
+is_given(const char *text)
+{
+	return text[0] != '\0';
+}
+
+static bool
+is_under_a_second(const char *text)
+{
+	double seconds;
+
+	return conf_value_integer(text, "s", &seconds) && seconds < 1;
+}
+
+static bool
+is_positive(const char *text)
+{
+	double number;
+
+	return conf_value_integer(text, "s", &number) && number >= 1;
+}
+
+/* 0 turns a timeout off. */
+static bool
+is_short_timeout(const char *text)
+{
+	double ms;
+
+	return conf_value_integer(text, "ms", &ms) && ms > 0 && ms < 1000;
+}
+
+static bool
+is_weak_commit(const char *text)
+{
+	return conf_value_is_off(text) ||
+	       text_has_word_any_case(
+		   "local remote_receive remote_write", text);
+}
+
+static bool
+is_strong_commit(const char *text)
+{
+	return !is_weak_commit(text);
+}
+
+static bool
+is_not_positive(const char *text)
+{
+	return !is_positive(text);
+}
+
+static bool
+is_low_wal_level(const char *text)
+{
+	return text_has_word_any_case("minimal archive", text);
+}
+
+static bool
+is_standby_cluster(const char *text)
+{
+	return strcasecmp(text, "cluster_standby") == 0;
+}
+
+static bool
+is_proxy(const char *text)
+{
+	return strcmp(text, "none") != 0;
+}
+
+/*
+ * Rules that need other settings, the running server or the host.
+ */
+
+static bool
+has_on(const struct subject *at, const char *name)
+{
+	return conf_value_is_on(hazards_text(at->facts, name));
+}
+
+/* Incremental checkpoints use only double writes, and others only full pages.
+ */
+static enum hazard_grade
+judge_torn_pages(const struct subject *at, struct why *why)
+{
+	const char *needed = has_on(at, "enable_incremental_checkpoint")
+				 ? "enable_double_write"
+				 : "full_page_writes";
+
+	why_set(why,
+	    "a power cut can leave half-written pages that no recovery repairs");
+	return strcmp(at->name, needed) == 0 && conf_value_is_off(at->text)
+		   ? HAZARD_RISK
+		   : HAZARD_NONE;
+}
+
+static enum hazard_grade
+judge_senders(const struct subject *at, struct why *why)
+{
+	unsigned n = at->facts->nstandbys;
+
+	if (at->number >= WAL_SENDERS_NEEDED(n))
+		return HAZARD_NONE;
+	why_set(why, "%u standbys need %u while one is built", n,
+	    WAL_SENDERS_NEEDED(n));
+	return at->number < n ? HAZARD_FAULT : HAZARD_RISK;
+}
+
+static enum hazard_grade
+judge_slots(const struct subject *at, struct why *why)
+{
+	why_set(why, "this node already has %u slots", at->facts->nslots);
+	if (at->number < at->facts->nslots)
+		return HAZARD_FATAL;
+	why_set(why, "each standby needs a slot");
+	return at->number < 1 || at->number < at->facts->nstandbys
+		   ? HAZARD_FAULT
+		   : HAZARD_NONE;
+}
+
+static enum hazard_grade
+judge_slot_name(const struct subject *at, struct why *why)
+{
+	why_set(
+	    why, "of the standbys with this slot name, only one can stream");
+	return is_given(at->text) && at->facts->nstandbys > 1 ? HAZARD_RISK
+							      : HAZARD_NONE;
+}
+
+/* Any running server may be the primary when another one starts. */
+static enum hazard_grade
+judge_locks(const struct subject *at, struct why *why)
+{
+	why_set(why,
+	    "this server runs with %s, and no standby would start with less while it is the primary; see \"Lower a limit\" in doc/settings.md",
+	    at->running);
+	return at->number < atoi(at->running) ? HAZARD_FAULT : HAZARD_NONE;
+}
+
+static enum hazard_grade
+judge_prepared(const struct subject *at, struct why *why)
+{
+	why_set(why,
+	    "this server runs with %s, and a standby stops if it must replay more prepared transactions than it allows; see \"Lower a limit\" in doc/settings.md",
+	    at->running);
+	return at->number < atoi(at->running) ? HAZARD_RISK : HAZARD_NONE;
+}
+
+static enum hazard_grade
+judge_hot_standby(const struct subject *at, struct why *why)
+{
+	const char *level = running_text(at->facts, "wal_level");
+
+	why_set(why,
+	    "this server runs with wal_level=%s, and no hot standby could follow it; raise wal_level and restart first",
+	    level);
+	return conf_value_is_on(at->text) && is_low_wal_level(level)
+		   ? HAZARD_FAULT
+		   : HAZARD_NONE;
+}
+
+static enum hazard_grade
+judge_pool(const struct subject *at, struct why *why)
+{
+	if (!has_on(at, "enable_thread_pool"))
+		return HAZARD_NONE;
+	if (!thread_attr_check_pool(at->text, &at->facts->processors, why))
+		return HAZARD_FATAL;
+	why_set(why, "with fewer threads than groups, sessions get no thread");
+	return thread_attr_has_empty_groups(at->text) ? HAZARD_FAULT
+						      : HAZARD_NONE;
+}
+
+static enum hazard_grade
+judge_stream_pool(const struct subject *at, struct why *why)
+{
+	return has_on(at, "enable_thread_pool") &&
+		       !thread_attr_check_stream(at->text, why)
+		   ? HAZARD_FATAL
+		   : HAZARD_NONE;
+}
+
+static enum hazard_grade
+judge_redo_binding(const struct subject *at, struct why *why)
+{
+	return thread_attr_check_redo(at->text, &at->facts->processors, why)
+		   ? HAZARD_NONE
+		   : HAZARD_FATAL;
+}
+
+static enum hazard_grade
+judge_processor(const struct subject *at, struct why *why)
+{
+	unsigned n = at->facts->processors.ncpus;
+
+	if (n == 0 || at->number < n)
+		return HAZARD_NONE;
+	why_set(why, "this node has only the processors 0 to %u", n - 1);
+	return HAZARD_FATAL;
+}
+
+/* The server opens this port only if the extension is installed. */
+static enum hazard_grade
+judge_dolphin_port(const struct subject *at, struct why *why)
+{
+	double offset = at->number - hazards_number(at->facts, "port");
+
+	why_set(why, "the server already listens on that port");
+	return has_on(at, "enable_dolphin_proto") && offset >= 0 && offset <= 1
+		   ? HAZARD_RISK
+		   : HAZARD_NONE;
+}
+
+/* Counts pages in use too, because the running server releases its own. */
+static enum hazard_grade
+judge_huge_pages(const struct subject *at, struct why *why)
+{
+	const char *largest;
+	double bytes;
+
+	if (!conf_value_is_on(at->text) || !at->facts->knows_huge_pages)
+		return HAZARD_NONE;
+	bytes = least_shared_bytes(at->facts, &largest);
+	why_set(why,
+	    "the server needs about %.0f MB of huge pages or more, and this node has %.0f MB (vm.nr_hugepages)",
+	    (bytes + UNCOUNTED_BYTES) / MB, at->facts->huge_bytes / MB);
+	if (bytes > at->facts->huge_bytes)
+		return HAZARD_FATAL;
+	return bytes + UNCOUNTED_BYTES > at->facts->huge_bytes ? HAZARD_RISK
+							       : HAZARD_NONE;
+}
+
+/* Blames the setting with the largest share. A kernel that overcommits grants
+ * any size, but the start writes to more than a hundredth of it. */
+static enum hazard_grade
+judge_memory(const struct subject *at, struct why *why)
+{
+	const struct hazard_facts *facts = at->facts;
+	const char *largest;
+	double bytes = least_shared_bytes(facts, &largest);
+
+	if (strcmp(largest, at->name) != 0)
+		return HAZARD_NONE;
+	why_set(why,
+	    "the server needs more than %.0f MB of shared memory, and kernel.shmmax allows %.0f MB",
+	    bytes / MB, facts->segment_bytes / MB);
+	if (facts->segment_bytes > 0 && bytes > facts->segment_bytes)
+		return HAZARD_FATAL;
+	if (facts->memory_bytes <= 0 || bytes <= facts->memory_bytes)
+		return HAZARD_NONE;
+	why_set(why,
+	    "with max_connections=%.0f the server needs more than %.0f MB of shared memory, and this node has %.0f MB",
+	    hazards_number(facts, "max_connections"), bytes / MB,
+	    facts->memory_bytes / MB);
+	return facts->overcommits && bytes / 100 < facts->memory_bytes
+		   ? HAZARD_RISK
+		   : HAZARD_FATAL;
+}
+
+static const char of_sync[] =
+    "is managed by GaussHA: change sync_standbys or sync_least with pcs resource update (with mode=lite, use gs_guc on each node)";
+static const char of_node[] =
+    "belongs to a single node: change it there with gs_guc, as the database's owner";
+static const char is_copied[] =
+    "is not changed by this command, and openGauss copies the primary's value to the standbys: make sure that it suits every node, then change it on the primary with gs_guc";
+static const char other_replication[] =
+    "it replaces the replication that GaussHA manages";
+static const char breaks_streams[] =
+    "streams break at the slightest delay; a number without a unit means milliseconds";
+static const char delays_logins[] =
+    "the connections of standbys and keepers can time out";
+
+#define BAD(rule, of_grade, safe_value, text)                                  \
+	.is_bad = (rule), .grade = (of_grade), .safe = (safe_value),           \
+	.reason = (text)
+#define KEEP_ON(grade, text)  "on", BAD(conf_value_is_off, grade, "on", text)
+#define KEEP_OFF(grade, text) "off", BAD(conf_value_is_on, grade, "off", text)
+#define SAFE_ON               .protects = conf_value_is_on
+#define SAFE_OFF              .protects = conf_value_is_off
+#define RESTART               .needs_restart = true
+
+/* The first row that matches a name applies. */
+/* clang-format off */
+static const struct row rows[] = {
+	/* These can cost an acknowledged commit. */
+	{ "synchronous_commit", "on", .may_differ = true,
+	    .protects = is_strong_commit,
+	    BAD(is_weak_commit, HAZARD_FAULT, "on",
+	    "commits are acknowledged before a standby has them on its disk; lower it only for a session, with SET") },
+	{ "synchronous_standby_names", .refusal = of_sync },
+	{ "most_available_sync", KEEP_OFF(HAZARD_FAULT,
+	    "a primary without standbys acknowledges commits alone"),
+	    .refusal = of_sync },
+	{ "enable_stream_replication", KEEP_ON(HAZARD_FAULT,
+	    "commits do not wait for any standby"), .refusal = of_sync },
+	{ "fsync", KEEP_ON(HAZARD_FAULT,
+	    "a power cut loses acknowledged commits and damages the data"),
+	    SAFE_ON },
+	{ "data_sync_retry", KEEP_OFF(HAZARD_RISK,
+	    "the server continues after Linux has discarded a failed write"),
+	    RESTART, SAFE_OFF },
+	{ "enable_double_write", "on", .judge = judge_torn_pages,
+	    .safe = "on", RESTART, SAFE_ON },
+	{ "full_page_writes", "on", .judge = judge_torn_pages, .safe = "on",
+	    SAFE_ON },
+	{ "enable_incremental_checkpoint", .fallback = "on" },
+	{ "zero_damaged_pages", KEEP_OFF(HAZARD_FAULT,
+	    "the rows of a damaged page are discarded, although another node may have them"),
+	    SAFE_OFF },
+	{ "ignore_checksum_failure", KEEP_OFF(HAZARD_RISK,
+	    "damaged pages are used, and the damage can reach the standbys"),
+	    SAFE_OFF },
+	{ "force_promote", "0", BAD(is_positive, HAZARD_RISK, "0",
+	    "a standby may be promoted before it has replayed all its WAL"),
+	    RESTART, .protects = is_not_positive },
+	{ "upgrade_mode",
+	    .refusal = "is managed by GaussHA: use gaussha upgrade" },
+
+	/* These can stop replication, or its supervision. */
+	{ "track_activities", KEEP_ON(HAZARD_FAULT,
+	    "the keepers see neither standbys nor commits that wait") },
+	{ "wal_receiver_status_interval", "5s",
+	    BAD(is_under_a_second, HAZARD_FAULT, "5s",
+	    "a standby never reports its position: commits wait") },
+	{ "wal_sender_timeout", "6s",
+	    BAD(is_short_timeout, HAZARD_RISK, "6s", breaks_streams) },
+	{ "wal_receiver_timeout", "6s",
+	    BAD(is_short_timeout, HAZARD_RISK, "6s", breaks_streams) },
+	{ "tcp_user_timeout", "0",
+	    BAD(is_short_timeout, HAZARD_RISK, "0", breaks_streams) },
+	{ "pre_auth_delay", "0",
+	    BAD(is_positive, HAZARD_FAULT, "0", delays_logins) },
+	{ "post_auth_delay", "0",
+	    BAD(is_positive, HAZARD_FAULT, "0", delays_logins) },
+	{ "max_wal_senders", "16", .judge = judge_senders, .safe = "16",
+	    RESTART },
+	{ "max_replication_slots", "8", .judge = judge_slots },
+	{ "primary_slotname", .judge = judge_slot_name },
+	{ "max_locks_per_transaction", "256", .judge = judge_locks,
+	    .shared_bytes = 270 },
+	{ "max_prepared_transactions", "10", .judge = judge_prepared },
+	{ "wal_level", BAD(is_low_wal_level, HAZARD_RISK, "hot_standby",
+	    "a standby with hot_standby=on cannot follow this server"),
+	    RESTART },
+	{ "hot_standby", "off", .judge = judge_hot_standby },
+	{ "max_size_for_xlog_prune", .refusal =
+	    "is managed by GaussHA: change wal_limit with pcs resource update" },
+	{ "default_transaction_read_only", .may_differ = true },
+	{ "enable_dcf", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART },
+	{ "enable_uwal", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART },
+	{ "ss_enable_dms", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART,
+	    .may_differ = true },
+	{ "ss_enable_dss", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART,
+	    .may_differ = true },
+	{ "xlog_file_path", .refusal = of_node,
+	    BAD(is_given, HAZARD_FAULT, NULL, other_replication) },
+	{ "cluster_run_mode", .refusal = of_node, BAD(is_standby_cluster,
+	    HAZARD_RISK, "cluster_primary", other_replication), RESTART },
+	{ "stream_cluster_run_mode", .refusal = of_node, BAD(is_standby_cluster,
+	    HAZARD_FAULT, "cluster_primary", other_replication), RESTART },
+	/* check_access.c grades this one, by the server's release. */
+	{ "enable_thread_pool", "off", BAD(conf_value_is_off, HAZARD_NONE, "on",
+	    "clients could copy the database without a password"), SAFE_ON },
+
+	/* These protect access. */
+	{ "require_ssl", "off", SAFE_ON },
+	{ "ssl_crl_file", "", .protects = is_given },
+	{ "audit_enabled", "on", SAFE_ON },
+
+	/* These can prevent a start. */
+	{ "thread_pool_attr", .judge = judge_pool },
+	{ "thread_pool_stream_attr", .judge = judge_stream_pool },
+	{ "redo_bind_cpu_attr", .judge = judge_redo_binding },
+	{ "walwriter_cpu_bind", "-1", .judge = judge_processor },
+	{ "enable_huge_pages", "off", .judge = judge_huge_pages },
+	{ "huge_page_size", "0", .unit = "8kB" },
+	{ "shared_buffers", "1024", "8kB", .shared_bytes = KB },
+	{ "segment_buffers", "1024", "8kB", .shared_bytes = KB },
+	{ "wal_buffers", "2048", "8kB", .shared_bytes = KB },
+	{ "data_replicate_buffer_size", "16384", "1kB", .shared_bytes = KB },
+	{ "max_pred_locks_per_transaction", "64", .shared_bytes = 180 },
+	{ "track_activity_query_size", "1024", .shared_bytes = 1 },
+	{ "max_connections", .fallback = "200" },
+	{ "comm_proxy_attr", "none", BAD(is_proxy, HAZARD_RISK, "'none'",
+	    "the server starts with it only on EulerOS for ARM"), RESTART },
+	{ "enable_pq", KEEP_OFF(HAZARD_RISK,
+	    "the server starts with it only on ARM, with an extra library"),
+	    RESTART },
+	{ "dolphin_server_port", "3308", .judge = judge_dolphin_port,
+	    .may_differ = true },
+	{ "enable_dolphin_proto", .fallback = "off" },
+
+	/* This default delays a failover. The server reloads the setting, but its
+	 * page writers keep the old value until a restart. */
+	{ "standby_shared_buffers_fraction", .advised = "1", .reason =
+	    "a standby uses only 30% of shared_buffers, which slows its replay and can delay a failover" },
+
+	/* requirements.c looks for the files and addresses that these name. */
+	{ "ssl", "off", SAFE_ON },
+	{ "ssl_cert_file", .fallback = "server.crt" },
+	{ "ssl_key_file", .fallback = "server.key" },
+	{ "ssl_ca_file", "", .protects = is_given },
+	{ "shared_preload_libraries", .fallback = "" },
+	{ "local_preload_libraries", .fallback = "" },
+	{ "dynamic_library_path", .fallback = "$libdir" },
+	{ "enable_nvm", .fallback = "off" },
+	{ "nvm_buffers", "0", .unit = "8kB" },
+	{ "nvm_file_path", .fallback = "" },
+	{ "hba_file", "pg_hba.conf", .refusal = is_copied },
+	{ "listen_addresses", .refusal = of_node },
+
+	/* A standby keeps these when it receives the primary's file. */
+	{ "port", "5432", .refusal = of_node },
+	{ "comm_*_port", .refusal = of_node },
+	{ "streaming_router_port", .refusal = of_node },
+	{ "local_bind_address", .refusal = of_node },
+	{ "application_name", .refusal = of_node },
+	{ "available_zone", .refusal = of_node },
+	{ "*replconninfo*", .refusal = of_node },
+	{ "repl_uuid", .refusal = of_node },
+	{ "repl_auth_mode", .refusal = of_node },
+	{ "recovery_min_apply_delay", .refusal = of_node },
+	{ "*log_directory", .refusal = of_node },
+	{ "audit_directory", .refusal = of_node },
+	{ "perf_directory", .refusal = of_node },
+	{ "xlog_lock_file_path", .refusal = of_node },
+
+	/* These describe a node too, but a standby does not keep them. The first
+	 * only resembles them; release 0.6.0 does not compare it either. */
+	{ "enable_access_server_directory", .may_differ = true },
+	{ "*_directory", .refusal = is_copied },
+	{ "*_port", .refusal = is_copied },
+	{ "pgxc_node_name", .refusal = is_copied },
+	{ "unix_socket_*", .refusal = is_copied },
+	{ "config_file", .refusal = is_copied },
+	{ "ident_file", .refusal = is_copied },
+	{ "external_pid_file", .refusal = is_copied },
+	{ "include*", .refusal =
+	    "is no setting, and openGauss cannot rebuild a standby that includes files: set each value itself" },
+	{ "dcf_*", .refusal =
+	    "is for Paxos (DCF), which GaussHA does not support" },
+	{ "ss_*", .refusal =
+	    "is for shared storage, which GaussHA does not support" },
+};
+/* clang-format on */
+
+#define NROWS (sizeof(rows) / sizeof(rows[0]))
+
+_Static_assert(NROWS < HAZARD_ROWS_MAX, "each row has a value");
+
+/* Returns NROWS if no row has exactly this name. */
+static unsigned
+index_of(const char *name)
+{
+	unsigned i = 0;
+
+	while (i < NROWS && strcasecmp(rows[i].name, name) != 0)
+		i++;
+	return i;
+}
+
+static const struct row *
+match_row(const char *name)
+{
+	for (unsigned i = 0; i < NROWS; i++)
+		if (fnmatch(rows[i].name, name, 0) == 0)
+			return &rows[i];
+	return NULL;
+}
+
+void
+hazards_assign(struct hazard_facts *facts, const char *name, const char *value,
+    const char *included)
+{
+	unsigned i = index_of(name);
+
+	if (i == NROWS)
+		return;
+	facts->values[i].is_set = true;
+	TEXT_COPY(facts->values[i].text, value);
+	TEXT_COPY(facts->values[i].included, included);
+}
+
+void
+hazards_assign_running(
+    struct hazard_facts *facts, const char *name, const char *value)
+{
+	unsigned i = index_of(name);
+
+	if (i < NROWS)
+		TEXT_COPY(facts->values[i].running, value);
+}
+
+static const char *
+running_text(const struct hazard_facts *facts, const char *name)
+{
+	return facts->values[index_of(name)].running;
+}
+
+static const char *
+text_at(const struct hazard_facts *facts, unsigned i)
+{
+	return i == NROWS || facts->values[i].is_set || rows[i].fallback == NULL
+		   ? facts->values[i].text
+		   : rows[i].fallback;
+}
+
+/* An invalid number counts as the default, so that only the server's own check
+ * reports it. */
+static double
+number_at(const struct hazard_facts *facts, unsigned i)
+{
+	const char *unit;
+	double number, factor = 1;
+
+	if (i == NROWS || rows[i].fallback == NULL)
+		return 0;
+	unit = rows[i].unit == NULL ? "" : rows[i].unit;
+	if (!conf_value_integer(text_at(facts, i), unit, &number))
+		number = atoi(rows[i].fallback);
+	if (unit[0] != '\0')
+		factor = atoi(unit);
+	return number * factor;
+}
+
+const char *
+hazards_text(const struct hazard_facts *facts, const char *name)
+{
+	return text_at(facts, index_of(name));
+}
+
+double
+hazards_number(const struct hazard_facts *facts, const char *name)
+{
+	return number_at(facts, index_of(name));
+}
+
+/* A lower bound, so that no server is blamed that would start. */
+static double
+least_shared_bytes(const struct hazard_facts *facts, const char **ret_largest)
+{
+	double nsessions = hazards_number(facts, "max_connections") +
+			   hazards_number(facts, "max_prepared_transactions");
+	double sum = 0, most = 0;
+
+	*ret_largest = "";
+	for (unsigned i = 0; i < NROWS; i++) {
+		double bytes;
+
+		if (rows[i].shared_bytes <= 0)
+			continue;
+		bytes = number_at(facts, i) * rows[i].shared_bytes *
+			(rows[i].unit == NULL ? nsessions : 1);
+		sum += bytes;
+		if (bytes > most) {
+			most = bytes;
+			*ret_largest = rows[i].name;
+		}
+	}
+	return sum;
+}
+
+static struct hazard
+judge_row(const struct hazard_facts *facts, unsigned i)
+{
+	const struct row *row = &rows[i];
+	const struct subject at = { facts, row->name, text_at(facts, i),
+		facts->values[i].running, number_at(facts, i) };
+	struct hazard hazard = { HAZARD_NONE, row->name,
+		facts->values[i].included, row->safe, row->needs_restart,
+		{ "" } };
+	struct why why = { "" };
+
+	if (row->is_bad != NULL && row->is_bad(at.text)) {
+		hazard.grade = row->grade;
+		why_set(&why, "%s", row->reason);
+	}
+	if (row->shared_bytes > 0)
+		hazard.grade = judge_memory(&at, &why);
+	if (hazard.grade == HAZARD_NONE && row->judge != NULL)
+		hazard.grade = row->judge(&at, &why);
+	if (hazard.grade != HAZARD_NONE)
+		why_set(&hazard.what, "%s is %.64s%s%s: %s", row->name,
+		    is_given(at.text) ? at.text : "empty",
+		    is_given(hazard.included) ? " in " : "", hazard.included,
+		    why.text);
+	return hazard;
+}
+
+bool
+decide_hazard_next(const struct hazard_facts *facts, unsigned *position,
+    struct hazard *ret_hazard)
+{
+	while (*position < NROWS) {
+		*ret_hazard = judge_row(facts, (*position)++);
+		if (ret_hazard->grade != HAZARD_NONE)
+			return true;
+	}
+	return false;
+}
+
+bool
+decide_hazard_next_advice(const struct hazard_facts *facts, unsigned *position,
+    struct hazard_advice *ret_advice)
+{
+	while (*position < NROWS) {
+		unsigned i = (*position)++;
+
+		if (rows[i].advised != NULL && !facts->values[i].is_set) {
+			*ret_advice = (struct hazard_advice){ rows[i].name,
+				rows[i].advised, rows[i].reason };
+			return true;
+		}
+	}
+	return false;
+}
+
+bool
+decide_hazard_may_set(const char *name, const char *value, struct why *why)
+{
+	const struct row *row = match_row(name);
+
+	if (row != NULL && row->refusal != NULL)
+		return why_fail(why, "%s %s", name, row->refusal);
+	if (row != NULL && row->is_bad != NULL && row->is_bad(value))
+		return why_fail(
+		    why, "%s=%.64s is refused: %s", name, value, row->reason);
+	return true;
+}
+
+/* A hazard that a site has accepted does not hold up its other changes. */
+bool
+decide_hazard_may_change(const struct hazard_facts *before,
+    const struct hazard_facts *after, struct why *why)
+{
+	for (unsigned i = 0; i < NROWS; i++) {
+		struct hazard hazard = judge_row(after, i);
+
+		if (hazard.grade > judge_row(before, i).grade ||
+		    (hazard.grade != HAZARD_NONE &&
+			strcmp(text_at(before, i), text_at(after, i)) != 0))
+			return why_fail(
+			    why, "with this change %s", hazard.what.text);
+	}
+	return true;
+}
+
+bool
+decide_hazard_gains_protection(
+    const char *name, const char *before, const char *value)
+{
+	unsigned i = index_of(name);
+
+	return i < NROWS && rows[i].protects != NULL &&
+	       rows[i].protects(value != NULL ? value : rows[i].fallback) &&
+	       !rows[i].protects(before != NULL ? before : rows[i].fallback);
+}
+
+bool
+hazards_may_differ(const char *name)
+{
+	const struct row *row = match_row(name);
+
+	return row != NULL && (row->may_differ || row->refusal != NULL);
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/hazards_observe.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/sysinfo.h>
+#include <unistd.h>
+
+#include "gauss/files/small_file.h"
+#include "gauss/instance.h"
+#include "gauss/settings/hazards.h"
+
+#define HUGE_PAGES "/sys/kernel/mm/hugepages"
+
+/* Returns the number after the label in a file of the kernel, or 0. */
+static double
+read_number(const char *directory, const char *file, const char *label)
+{
+	char text[8192];
+	const char *found;
+
+	if (small_file_read(directory, file, text, sizeof(text)) < 0)
+		return 0;
+	found = strstr(text, label);
+	return found == NULL ? 0 : strtod(found + strlen(label), NULL);
+}
+
+/* Returns 8 for a list such as "0-3,6-7", or 0 if it cannot be read. */
+static unsigned
+read_list_end(const char *file)
+{
+	char text[4096];
+	ssize_t n =
+	    small_file_read("/sys/devices/system", file, text, sizeof(text)) -
+	    1;
+
+	if (n <= 0)
+		return 0;
+	while (n > 0 && isdigit((unsigned char)text[n - 1]))
+		n--;
+	return (unsigned)strtoul(text + n, NULL, 10) + 1;
+}
+
+/* The server rounds the size of a page up to a power of two. */
+static void
+observe_huge_pages(struct hazard_facts *facts)
+{
+	double wanted_kb = hazards_number(facts, "huge_page_size"), kb = 1;
+	char pool[128];
+
+	if (wanted_kb <= 0)
+		wanted_kb = read_number("/proc", "meminfo", "Hugepagesize:");
+	while (kb < wanted_kb)
+		kb *= 2;
+	snprintf(pool, sizeof(pool), HUGE_PAGES "/hugepages-%.16gkB", kb);
+	facts->knows_huge_pages = access("/sys/kernel/mm", X_OK) == 0;
+	facts->huge_bytes =
+	    kb * 1024 *
+	    (read_number(pool, "nr_hugepages", "") +
+		read_number(pool, "nr_overcommit_hugepages", ""));
+}
+
+static void
+observe_host(struct hazard_facts *facts)
+{
+	struct sysinfo host;
+
+	facts->processors.ncpus = read_list_end("cpu/present");
+	facts->processors.nnuma_nodes = read_list_end("node/online");
+	if (sysinfo(&host) == 0)
+		facts->memory_bytes =
+		    ((double)host.totalram + (double)host.totalswap) *
+		    host.mem_unit;
+	facts->segment_bytes = read_number("/proc/sys", "kernel/shmmax", "");
+	facts->overcommits =
+	    (int)read_number("/proc/sys", "vm/overcommit_memory", "") == 1;
+	if (conf_value_is_on(hazards_text(facts, "enable_huge_pages")))
+		observe_huge_pages(facts);
+}
+
+/* The server deletes a directory NAME.tmp when it starts. */
+static unsigned
+count_slots(const char *datadir)
+{
+	char path[PATH_MAX + 16];
+	const struct dirent *entry;
+	unsigned n = 0;
+	DIR *directory;
+
+	snprintf(path, sizeof(path), "%s/pg_replslot", datadir);
+	directory = opendir(path);
+	if (directory == NULL)
+		return 0;
+	while ((entry = readdir(directory)) != NULL)
+		n += entry->d_type == DT_DIR && entry->d_name[0] != '.' &&
+		     strstr(entry->d_name, ".tmp") == NULL;
+	closedir(directory);
+	return n;
+}
+
+static void
+assign_entry(const struct conf_entry *entry, void *facts)
+{
+	hazards_assign(facts, entry->name, entry->value,
+	    entry->is_included ? entry->file : "");
+}
+
+void
+hazards_observe(const struct instance *instance, const char *file,
+    struct hazard_facts *ret_facts)
+{
+	memset(ret_facts, 0, sizeof(*ret_facts));
+	conf_walk(instance, file, assign_entry, ret_facts);
+	ret_facts->nslots = count_slots(instance->datadir);
+	observe_host(ret_facts);
+}

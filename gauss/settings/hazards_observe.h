@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * hazards_observe.h - collects the facts by which hazards.h judges a node's
+ * settings.
+ */
+#ifndef GAUSS_SETTINGS_HAZARDS_OBSERVE_H
+#define GAUSS_SETTINGS_HAZARDS_OBSERVE_H
+
+struct hazard_facts;
+struct instance;
+
+/* Reads the settings of a file in the data directory and of the files that it
+ * includes, the slots and the host. The caller adds the number of standbys and
+ * the running values, if it knows them. */
+void hazards_observe(const struct instance *instance, const char *file,
+    struct hazard_facts *ret_facts);
+
+#endif

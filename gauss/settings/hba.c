@@ -1,0 +1,798 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/hba.h"
+
+#include <arpa/inet.h>
+#include <ifaddrs.h>
+#include <netinet/in.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "lib/byte_order_mark.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define WORD_MAX 256
+
+struct token {
+	char text[WORD_MAX];
+	bool is_quoted; /* a quoted word is not a keyword */
+	bool has_more;  /* a comma follows */
+};
+
+/* A column of pg_hba.conf: a word, or several separated by commas. */
+struct field {
+	unsigned nwords;
+	struct token first;
+	bool has_wanted, has_all;
+};
+
+static bool
+is_blank(char c)
+{
+	return c == ' ' || c == '\t' || c == '\r';
+}
+
+static bool
+is_end(char c)
+{
+	return c == '\0' || c == '\n';
+}
+
+/* Returns false at the end of the line or at a comment, and does not move to
+ * the next line. */
+static bool
+next_token(const char **at, struct token *ret_token)
+{
+	const char *p = *at;
+	bool inside = false, was_quote = false;
+	size_t n = 0;
+
+	*ret_token = (struct token){ 0 };
+	while (is_blank(*p) || *p == ',')
+		p++;
+	ret_token->is_quoted = *p == '"';
+	for (; !is_end(*p) && (inside || !is_blank(*p)); p++) {
+		if (!inside && *p == '#')
+			break;
+		ret_token->has_more = !inside && *p == ',';
+		if (ret_token->has_more)
+			break;
+		if ((*p != '"' || was_quote) && n + 1 < WORD_MAX)
+			ret_token->text[n++] = *p;
+		was_quote = inside && *p == '"' && !was_quote;
+		if (*p == '"')
+			inside = !inside;
+	}
+	ret_token->text[n] = '\0';
+	if (*p == '#')
+		p += strcspn(p, "\n");
+	*at = p;
+	return n > 0 || ret_token->is_quoted;
+}
+
+static bool
+is_keyword(const struct token *token, const char *keyword)
+{
+	return !token->is_quoted && strcmp(token->text, keyword) == 0;
+}
+
+/* Returns false at the end of the line. */
+static bool
+next_field(const char **at, const char *wanted, struct field *ret_field)
+{
+	struct token token;
+
+	*ret_field = (struct field){ 0 };
+	do {
+		if (!next_token(at, &token))
+			break;
+		if (ret_field->nwords++ == 0)
+			ret_field->first = token;
+		ret_field->has_all |= is_keyword(&token, "all");
+		ret_field->has_wanted |= strcmp(token.text, wanted) == 0;
+	} while (token.has_more);
+	return ret_field->nwords > 0;
+}
+
+struct address {
+	size_t nbytes; /* 0 if there is no address */
+	unsigned char bytes[16];
+};
+
+static struct address
+bytes_of(const struct sockaddr *from)
+{
+	struct address address = { 0 };
+
+	if (from != NULL && from->sa_family == AF_INET) {
+		address.nbytes = 4;
+		memcpy(address.bytes,
+		    &((const struct sockaddr_in *)(const void *)from)->sin_addr,
+		    4);
+	} else if (from != NULL && from->sa_family == AF_INET6) {
+		address.nbytes = 16;
+		memcpy(address.bytes,
+		    &((const struct sockaddr_in6 *)(const void *)from)
+			 ->sin6_addr,
+		    16);
+	}
+	return address;
+}
+
+/* An IPv6 address may end with "%" and a number. A link-local one may name an
+ * interface instead; whether that exists is not checked. */
+static bool
+parse_ipv6(const char *text, struct in6_addr *ret_ip)
+{
+	char bare[INET6_ADDRSTRLEN];
+	size_t n = strcspn(text, "%");
+	const char *zone = text + n + 1;
+
+	if (n >= sizeof(bare))
+		return false;
+	snprintf(bare, sizeof(bare), "%.*s", (int)n, text);
+	if (inet_pton(AF_INET6, bare, ret_ip) != 1)
+		return false;
+	return text[n] == '\0' ||
+	       (zone[0] != '\0' &&
+		   (IN6_IS_ADDR_LINKLOCAL(ret_ip) ||
+		       zone[strspn(zone, "0123456789")] == '\0'));
+}
+
+/* Parses an address as getaddrinfo() does for the server: 0 is 0.0.0.0, and
+ * 10.1 is 10.0.0.1. */
+static struct address
+parse_ip(const char *text)
+{
+	struct address address = { 0 };
+	struct in_addr ipv4;
+	struct in6_addr ipv6;
+
+	/* inet_aton() alone would stop at white space. */
+	if (strpbrk(text, " \t\n\v\f\r") != NULL)
+		return address;
+	if (inet_aton(text, &ipv4) != 0) {
+		address.nbytes = sizeof(ipv4);
+		memcpy(address.bytes, &ipv4, sizeof(ipv4));
+	} else if (parse_ipv6(text, &ipv6)) {
+		address.nbytes = sizeof(ipv6);
+		memcpy(address.bytes, &ipv6, sizeof(ipv6));
+	}
+	return address;
+}
+
+/* Makes a network mask of this many bits.  The mask is empty if the number is
+ * invalid. */
+static struct address
+mask_of(const char *text, size_t nbytes)
+{
+	struct address mask = { 0 };
+	char *end;
+	long bits = strtol(text, &end, 10);
+
+	if (*text == '\0' || *end != '\0' || bits < 0 ||
+	    (size_t)bits > nbytes * 8)
+		return mask;
+	mask.nbytes = nbytes;
+	for (long i = 0; i < bits; i++)
+		mask.bytes[i / 8] |= (unsigned char)(0x80u >> i % 8);
+	return mask;
+}
+
+static bool
+is_within(const struct address *host, const struct address *net,
+    const struct address *mask)
+{
+	if (host->nbytes != net->nbytes)
+		return false;
+	for (size_t i = 0; i < host->nbytes; i++)
+		if (((host->bytes[i] ^ net->bytes[i]) & mask->bytes[i]) != 0)
+			return false;
+	return true;
+}
+
+enum hba_locality
+hba_observe_locality(const char *address)
+{
+	enum hba_locality locality = HBA_REMOTE;
+	struct address host = parse_ip(address);
+	struct ifaddrs *found = NULL;
+
+	if (host.nbytes == 0 || getifaddrs(&found) != 0)
+		return HBA_REMOTE;
+	for (const struct ifaddrs *at = found;
+	     at != NULL && locality != HBA_SAME_HOST; at = at->ifa_next) {
+		struct address own = bytes_of(at->ifa_addr);
+		struct address mask = bytes_of(at->ifa_netmask);
+
+		if (own.nbytes == host.nbytes &&
+		    memcmp(own.bytes, host.bytes, own.nbytes) == 0)
+			locality = HBA_SAME_HOST;
+		else if (mask.nbytes > 0 && is_within(&host, &own, &mask))
+			locality = HBA_SAME_NET;
+	}
+	freeifaddrs(found);
+	return locality;
+}
+
+static unsigned
+count_bits(const struct address *mask)
+{
+	unsigned n = 0;
+
+	for (size_t i = 0; i < mask->nbytes; i++)
+		n += (unsigned)__builtin_popcount(mask->bytes[i]);
+	return n;
+}
+
+unsigned
+hba_local_prefix(const char *address)
+{
+	struct address host = parse_ip(address);
+	struct ifaddrs *found = NULL;
+	unsigned longest = 0;
+
+	if (getifaddrs(&found) != 0)
+		return 0;
+	for (const struct ifaddrs *at = found; at != NULL; at = at->ifa_next) {
+		struct address own = bytes_of(at->ifa_addr);
+		struct address mask = bytes_of(at->ifa_netmask);
+		unsigned bits = count_bits(&mask);
+
+		if (bits > longest && bits < own.nbytes * 8 &&
+		    is_within(&host, &own, &mask))
+			longest = bits;
+	}
+	freeifaddrs(found);
+	return longest;
+}
+
+/* The client against which a line is matched. */
+struct client {
+	const char *user, *host;
+	enum hba_locality locality;
+};
+
+/* For parsing only: no address column but "all" matches it. */
+static const struct client no_client = { "", "", HBA_REMOTE };
+
+struct line {
+	bool is_for_them, is_for_user, needs_tls;
+	struct token from;        /* the address column; "" for a local line */
+	struct address net, mask; /* empty unless it is an IP address */
+	char method[WORD_MAX];
+	bool forbids_tls;
+	/* Where these columns begin in the text. */
+	const char *databases, *users, *method_at;
+};
+
+/* Returns an error message, or "" if the server would accept the address. */
+static const char *
+parse_address(const char **at, const struct client *client, struct line *line,
+    bool *ret_matches)
+{
+	struct address ours = parse_ip(client->host), net, mask;
+	struct field field;
+	char *slash;
+
+	if (!next_field(at, "", &field) || field.nwords > 1)
+		return "it has no address, or several";
+	line->from = field.first;
+	*ret_matches = is_keyword(&field.first, "all");
+	if (*ret_matches)
+		return "";
+	if (is_keyword(&field.first, "samehost") ||
+	    is_keyword(&field.first, "samenet")) {
+		*ret_matches = client->locality == HBA_SAME_HOST ||
+			       (client->locality == HBA_SAME_NET &&
+				   is_keyword(&field.first, "samenet"));
+		return "";
+	}
+	slash = strchr(field.first.text, '/');
+	if (slash != NULL)
+		*slash = '\0';
+	net = parse_ip(field.first.text);
+	if (net.nbytes == 0)
+		return slash == NULL ? "" : "a name has no network mask";
+	if (slash != NULL)
+		mask = mask_of(slash + 1, net.nbytes);
+	else if (next_field(at, "", &field))
+		mask = parse_ip(field.first.text);
+	else
+		return "its address has no network mask";
+	if (mask.nbytes != net.nbytes)
+		return "its network mask is invalid for this address";
+	line->net = net;
+	line->mask = mask;
+	*ret_matches = is_within(&ours, &net, &mask);
+	return "";
+}
+
+static bool
+is_method(const char *text)
+{
+	static const char *const methods[] = { "trust", "reject", "md5",
+		"sha256", "sm3", "peer", "ident", "krb5", "gss", "sspi", "pam",
+		"ldap", "cert" };
+
+	for (size_t i = 0; i < sizeof(methods) / sizeof(methods[0]); i++)
+		if (strcmp(text, methods[i]) == 0)
+			return true;
+	return false;
+}
+
+/* *at follows the connection type.  Returns an error message, or "" if the
+ * server would accept the line. */
+static const char *
+parse_rest(const char **at, const char *type, const struct client *client,
+    struct line *line)
+{
+	struct field databases, users, method;
+	bool is_from_there = false;
+	const char *error;
+
+	if (strcmp(type, "local") != 0 && strcmp(type, "host") != 0 &&
+	    strcmp(type, "hostssl") != 0 && strcmp(type, "hostnossl") != 0)
+		return "it begins with neither local nor host";
+	line->databases = *at;
+	(void)next_field(at, "postgres", &databases);
+	line->users = *at;
+	if (!next_field(at, client->user, &users))
+		return "it has no database, or no user";
+	if (strcmp(type, "local") != 0) {
+		error = parse_address(at, client, line, &is_from_there);
+		if (error[0] != '\0')
+			return error;
+	}
+	line->method_at = *at + strspn(*at, " \t,");
+	if (!next_field(at, "", &method) || method.nwords > 1 ||
+	    !is_method(method.first.text))
+		return "openGauss has no such method";
+	line->is_for_user = users.has_all || users.has_wanted;
+	line->needs_tls = strcmp(type, "hostssl") == 0;
+	line->forbids_tls = strcmp(type, "hostnossl") == 0;
+	line->is_for_them = is_from_there && !line->needs_tls &&
+			    (databases.has_all || databases.has_wanted) &&
+			    line->is_for_user;
+	strcpy(line->method, method.first.text);
+	return "";
+}
+
+/* Parses a line and advances *at to the next one. */
+static const char *
+parse_line(const char **at, const struct client *client, struct line *ret_line)
+{
+	struct field type;
+	const char *error = "";
+
+	*ret_line = (struct line){ 0 };
+	if (next_field(at, "", &type))
+		error = parse_rest(at, type.first.text, client, ret_line);
+	*at += strcspn(*at, "\n");
+	*at += **at == '\n';
+	return error;
+}
+
+bool
+decide_hba_trust(const char *text, const char *user, const char *host,
+    enum hba_locality locality)
+{
+	const struct client client = { user, host, locality };
+
+	while (*text != '\0') {
+		struct line line;
+
+		if (parse_line(&text, &client, &line)[0] == '\0' &&
+		    line.is_for_them)
+			return strcmp(line.method, "trust") == 0;
+	}
+	return false;
+}
+
+bool
+hba_trusts(const char *text, const char *user, const char *host)
+{
+	return decide_hba_trust(text, user, host, hba_observe_locality(host));
+}
+
+unsigned
+hba_find_obstacle(const char *text, const char *user, const char *host)
+{
+	const struct client client = { user, host, hba_observe_locality(host) };
+	unsigned first = 0;
+
+	for (unsigned number = 1; *text != '\0'; number++) {
+		struct line line;
+
+		if (parse_line(&text, &client, &line)[0] != '\0' ||
+		    !line.is_for_them)
+			continue;
+		if (strcmp(line.method, "trust") == 0)
+			return first;
+		if (first == 0)
+			first = number;
+	}
+	return 0;
+}
+
+/* Returns true if the line admits only loopback, or one address of the list. */
+static bool
+is_only_from(const struct line *line, const char *hosts)
+{
+	const struct address *net = &line->net, *mask = &line->mask;
+	char host[WORD_MAX];
+	int n;
+
+	if (net->nbytes == 4 && net->bytes[0] == 127 && mask->bytes[0] == 255)
+		return true;
+	for (size_t i = 0; i < mask->nbytes; i++)
+		if (mask->bytes[i] != 255)
+			return false;
+	strcpy(host, "::1");
+	for (;; hosts += n) {
+		struct address one = parse_ip(host);
+
+		if (is_within(&one, net, mask))
+			return true;
+		if (sscanf(hosts, "%255s%n", host, &n) != 1)
+			return false;
+	}
+}
+
+unsigned
+hba_find_strangers(const char *text, const char *user, const char *hosts,
+    struct hba_stranger ret_found[HBA_STRANGERS_MAX])
+{
+	const struct client client = { user, "", HBA_REMOTE };
+	unsigned n = 0;
+
+	for (unsigned number = 1; *text != '\0' && n < HBA_STRANGERS_MAX;
+	     number++) {
+		struct line line;
+
+		if (parse_line(&text, &client, &line)[0] != '\0' ||
+		    !line.is_for_user || strcmp(line.method, "trust") != 0)
+			continue;
+		if (line.net.nbytes > 0
+			? is_only_from(&line, hosts)
+			: !is_keyword(&line.from, "all") &&
+			      !is_keyword(&line.from, "samenet"))
+			continue;
+		ret_found[n].line = number;
+		snprintf(ret_found[n].from, sizeof(ret_found[n].from), "%.63s",
+		    line.from.text);
+		n++;
+	}
+	return n;
+}
+
+bool
+hba_is_accepted(const char *text, struct why *why)
+{
+	if (byte_order_mark_begins(text))
+		return why_fail(why,
+		    "line 1 of pg_hba.conf: a byte-order mark, and openGauss ignores the whole file: save it as UTF-8 without one");
+	for (unsigned number = 1; *text != '\0'; number++) {
+		const char *begin = text;
+		struct line line;
+		const char *error = parse_line(&text, &no_client, &line);
+
+		if (error[0] == '\0')
+			continue;
+		return why_fail(why,
+		    "line %u of pg_hba.conf: %s, and openGauss ignores the whole file: %.*s",
+		    number, error, (int)strcspn(begin, "\r\n"), begin);
+	}
+	return true;
+}
+
+/* Returns why the server refuses a line whose columns are valid, or "". */
+static const char *
+find_conflict(const struct line *line, bool has_tls)
+{
+	if (line->needs_tls && !has_tls)
+		return "hostssl needs ssl=on";
+	if (!line->needs_tls && strcmp(line->method, "cert") == 0)
+		return "the method cert needs hostssl";
+	if (line->from.text[0] != '\0' && strcmp(line->method, "peer") == 0)
+		return "the method peer is for local connections only";
+	return "";
+}
+
+bool
+hba_allows_start(const char *text, bool has_tls, struct why *why)
+{
+	bool has_rules = false;
+
+	if (byte_order_mark_begins(text))
+		return why_fail(
+		    why, "line 1: it begins with a byte-order mark");
+	for (unsigned number = 1; *text != '\0'; number++) {
+		struct line line;
+		/* Only the server reads the words of an included "@file". */
+		bool includes = text[strcspn(text, "@#\n")] == '@';
+		const char *error = parse_line(&text, &no_client, &line);
+
+		if (error[0] == '\0')
+			error = find_conflict(&line, has_tls);
+		if (error[0] != '\0' && !includes)
+			return why_fail(why, "line %u: %s", number, error);
+		has_rules |= includes || line.method[0] != '\0';
+	}
+	why_set(why, "it has no rules");
+	return has_rules;
+}
+
+static bool
+parse_rule(const char *text, struct line *ret_line)
+{
+	return parse_line(&text, &no_client, ret_line)[0] == '\0' &&
+	       ret_line->method[0] != '\0';
+}
+
+const char *
+hba_method(const char *rule, struct why *why)
+{
+	struct line line;
+	const char *error = parse_line(&rule, &no_client, &line);
+
+	if (error[0] == '\0' && line.method[0] == '\0')
+		error = "it is empty";
+	if (error[0] == '\0')
+		error = find_conflict(&line, true);
+	why_set(why, "%s", error);
+	return error[0] == '\0' ? line.method_at : NULL;
+}
+
+/* The keyword "all" does not include replication connections. */
+static bool
+column_includes(const char *column, const struct token *token)
+{
+	struct field field;
+
+	(void)next_field(&column, token->text, &field);
+	if (is_keyword(token, "all"))
+		return field.has_all;
+	return field.has_wanted ||
+	       (field.has_all && !is_keyword(token, "replication"));
+}
+
+/* Counts the words of inner that outer includes, or those that it does not. */
+static unsigned
+count_tokens(const char *outer, const char *inner, bool is_included)
+{
+	struct token token = { .has_more = true };
+	unsigned n = 0;
+
+	while (token.has_more && next_token(&inner, &token))
+		n += column_includes(outer, &token) == is_included;
+	return n;
+}
+
+static bool
+columns_overlap(const char *a, const char *b)
+{
+	return count_tokens(a, b, true) + count_tokens(b, a, true) > 0;
+}
+
+static bool
+type_covers(const struct line *outer, const struct line *inner)
+{
+	return (outer->from.text[0] == '\0') == (inner->from.text[0] == '\0') &&
+	       (!outer->needs_tls || inner->needs_tls) &&
+	       (!outer->forbids_tls || inner->forbids_tls);
+}
+
+static bool
+address_covers(const struct line *outer, const struct line *inner)
+{
+	if (outer->net.nbytes == 0)
+		return is_keyword(&outer->from, "all") ||
+		       strcasecmp(outer->from.text, inner->from.text) == 0;
+	return count_bits(&outer->mask) <= count_bits(&inner->mask) &&
+	       is_within(&inner->net, &outer->net, &outer->mask);
+}
+
+bool
+hba_covers(const char *outer, const char *inner)
+{
+	struct line a, b;
+
+	return parse_rule(outer, &a) && parse_rule(inner, &b) &&
+	       type_covers(&a, &b) && address_covers(&a, &b) &&
+	       count_tokens(a.databases, b.databases, false) == 0 &&
+	       count_tokens(a.users, b.users, false) == 0;
+}
+
+bool
+hba_overlaps(const char *one, const char *other)
+{
+	struct line a, b;
+
+	return parse_rule(one, &a) && parse_rule(other, &b) &&
+	       (type_covers(&a, &b) || type_covers(&b, &a)) &&
+	       (a.net.nbytes == 0 || b.net.nbytes == 0 ||
+		   address_covers(&a, &b) || address_covers(&b, &a)) &&
+	       columns_overlap(a.databases, b.databases) &&
+	       columns_overlap(a.users, b.users);
+}
+
+#define LINE_MAX_BYTES 1024
+#define BLANKS         " \t"
+
+struct output {
+	char *text;
+	size_t size, n;
+	bool ok, is_new;
+};
+
+static void
+append_text(struct output *out, const char *text, size_t n)
+{
+	if (out->size - out->n <= n)
+		out->ok = false;
+	if (!out->ok)
+		return;
+	memcpy(out->text + out->n, text, n);
+	out->n += n;
+	out->text[out->n] = '\0';
+}
+
+/* Returns the address in the line, where it is a whole word or is followed by a
+ * mask such as "/32". Returns NULL if it is missing or in a comment. */
+static const char *
+find_address(const char *line, size_t n, const char *address)
+{
+	size_t length = strlen(address);
+
+	for (size_t at = 0; at + length <= n && line[at] != '#'; at++) {
+		const char *behind = line + at + length;
+
+		if ((at == 0 || strchr(BLANKS, line[at - 1]) != NULL) &&
+		    strncmp(line + at, address, length) == 0 &&
+		    (at + length == n || strchr("/\r" BLANKS, *behind) != NULL))
+			return line + at;
+	}
+	return NULL;
+}
+
+/* Copies the line with every occurrence of the address replaced. Returns "" if
+ * the line does not have the address, or is too long for a rule. */
+static void
+translate_rule(const char *line, size_t n, const char *from, const char *to,
+    char ret_line[LINE_MAX_BYTES])
+{
+	struct output out = { ret_line, LINE_MAX_BYTES, 0, true, false };
+	const char *at;
+
+	while ((at = find_address(line, n, from)) != NULL) {
+		size_t before = (size_t)(at - line);
+
+		append_text(&out, line, before);
+		append_text(&out, to, strlen(to));
+		out.is_new = true;
+		line = at + strlen(from);
+		n -= before + strlen(from);
+	}
+	append_text(&out, line, n);
+	if (!out.ok || !out.is_new)
+		ret_line[0] = '\0';
+}
+
+ssize_t
+hba_address_add(const char *text, const char *from, const char *to,
+    char *ret_text, size_t size)
+{
+	struct output out = { ret_text, size, 0, size > 0, false };
+	char rule[LINE_MAX_BYTES];
+	struct text_line line;
+
+	while (text_next_line(&text, &line)) {
+		append_text(&out, line.at, line.length + line.has_newline);
+		translate_rule(line.at, line.length, from, to, rule);
+		if (rule[0] != '\0' && strstr(text, rule) == NULL &&
+		    strstr(ret_text, rule) == NULL) {
+			if (!line.has_newline)
+				append_text(&out, "\n", 1);
+			append_text(&out, rule, strlen(rule));
+			append_text(&out, "\n", 1);
+			out.is_new = true;
+		}
+	}
+	if (!out.ok)
+		return -1;
+	return out.is_new ? (ssize_t)out.n : 0;
+}
+
+/* Writes the words of a rule, each followed by a blank. Returns "" for a
+ * comment, a blank line, or a line that is too long. */
+static void
+simplify_rule(const char *line, size_t n, char ret_rule[LINE_MAX_BYTES])
+{
+	struct output out = { ret_rule, LINE_MAX_BYTES, 0, true, false };
+	const char *end = line + n;
+
+	ret_rule[0] = '\0';
+	while (line < end) {
+		size_t length = 0;
+
+		while (line + length < end &&
+		       strchr("\r" BLANKS, line[length]) == NULL)
+			length++;
+		if (line[0] == '#')
+			break;
+		if (length > 0) {
+			append_text(&out, line, length);
+			append_text(&out, " ", 1);
+		}
+		line += length + 1;
+	}
+	if (!out.ok)
+		ret_rule[0] = '\0';
+}
+
+static void
+write_rule(const char *user, const char *address, char ret_rule[LINE_MAX_BYTES])
+{
+	snprintf(ret_rule, LINE_MAX_BYTES, "host all %s %s/%s trust ", user,
+	    address, strchr(address, ':') != NULL ? "128" : "32");
+}
+
+static bool
+is_for_tcp(const char *rule)
+{
+	return strncmp(rule, "host", strlen("host")) == 0;
+}
+
+ssize_t
+hba_address_trust(const char *text, const char *user, const char *address,
+    char *ret_text, size_t size)
+{
+	struct output out = { ret_text, size, 0, size > 0, false };
+	char wanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
+	const char *place = NULL, *rest = text;
+	struct text_line line;
+
+	write_rule(user, address, wanted);
+	while (text_next_line(&rest, &line)) {
+		simplify_rule(line.at, line.length, rule);
+		if (strcmp(rule, wanted) == 0)
+			return 0;
+		if (place == NULL && is_for_tcp(rule))
+			place = line.at;
+	}
+	if (place == NULL)
+		place = rest;
+	append_text(&out, text, (size_t)(place - text));
+	if (place > text && place[-1] != '\n')
+		append_text(&out, "\n", 1);
+	append_text(&out, wanted, strlen(wanted) - 1);
+	append_text(&out, "\n", 1);
+	append_text(&out, place, strlen(place));
+	return out.ok ? (ssize_t)out.n : -1;
+}
+
+ssize_t
+hba_address_distrust(const char *text, const char *user, const char *address,
+    char *ret_text, size_t size)
+{
+	struct output out = { ret_text, size, 0, size > 0, false };
+	char unwanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
+	struct text_line line;
+
+	write_rule(user, address, unwanted);
+	while (text_next_line(&text, &line)) {
+		simplify_rule(line.at, line.length, rule);
+		if (strcmp(rule, unwanted) == 0)
+			out.is_new = true;
+		else
+			append_text(
+			    &out, line.at, line.length + line.has_newline);
+	}
+	if (!out.ok)
+		return -1;
+	return out.is_new ? (ssize_t)out.n : 0;
+}

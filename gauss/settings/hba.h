@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * hba.h - parses pg_hba.conf as openGauss does, to find out which hosts it
+ * trusts.
+ */
+#ifndef GAUSS_SETTINGS_HBA_H
+#define GAUSS_SETTINGS_HBA_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/types.h>
+
+struct why;
+
+/* Where an address is, for the keywords samehost and samenet. */
+enum hba_locality { HBA_REMOTE, HBA_SAME_NET, HBA_SAME_HOST };
+
+/* Compares an IP address with the interfaces of this host. */
+enum hba_locality hba_observe_locality(const char *address);
+
+/*
+ * Returns true if user can connect without a password from host to the
+ * database postgres, by TCP without TLS. As in the server, the first matching
+ * line decides. host is an IP address. Host names, roles and included files
+ * never match, because only the server can resolve them.
+ */
+bool decide_hba_trust(const char *text, const char *user, const char *host,
+    enum hba_locality locality);
+
+/* As decide_hba_trust(), for a server on this host. */
+bool hba_trusts(const char *text, const char *user, const char *host);
+
+/* Returns the number of the line that keeps user out although a later line
+ * trusts that host, or 0. */
+unsigned hba_find_obstacle(
+    const char *text, const char *user, const char *host);
+
+/* Returns the prefix length for a rule that admits the address's neighbours:
+ * that of the smallest local network that contains it, or 0 if none does. */
+unsigned hba_local_prefix(const char *address);
+
+#define HBA_STRANGERS_MAX 16
+
+struct hba_stranger {
+	unsigned line;
+	char from[64]; /* its address column */
+};
+
+/* Finds the lines that trust user from other addresses than loopback and
+ * hosts, which are separated by blanks. Skips host names. Returns their
+ * number. */
+unsigned hba_find_strangers(const char *text, const char *user,
+    const char *hosts, struct hba_stranger ret_found[HBA_STRANGERS_MAX]);
+
+/* Returns false and sets *why to the first invalid line.  The server then
+ * ignores the whole file. */
+bool hba_is_accepted(const char *text, struct why *why);
+
+/* Returns false and sets *why, without quoting the file, if the server would
+ * not start with it. has_tls is the setting ssl. */
+bool hba_allows_start(const char *text, bool has_tls, struct why *why);
+
+/* Returns the rule's text from its method on. Returns NULL and sets *why if the
+ * rule is invalid. */
+const char *hba_method(const char *rule, struct why *why);
+
+/* Returns true if the rule outer matches every connection that inner does. */
+bool hba_covers(const char *outer, const char *inner);
+
+/* Returns true if a connection may match both rules. */
+bool hba_overlaps(const char *one, const char *other);
+
+/*
+ * The functions below add and remove the rules of pg_hba.conf for a node's
+ * address. Pure.
+ */
+
+/*
+ * Duplicates each rule for the address `from` as a rule for `to`, unless that
+ * exists already; removes nothing. Returns the new text's length, 0 if nothing
+ * was added, or -1 if it does not fit.
+ */
+ssize_t hba_address_add(const char *text, const char *from, const char *to,
+    char *ret_text, size_t size);
+
+/*
+ * Adds "host all USER ADDRESS/32 trust" before the first rule for TCP, because
+ * the first rule that matches decides. The result is as above.
+ */
+ssize_t hba_address_trust(const char *text, const char *user,
+    const char *address, char *ret_text, size_t size);
+
+/* Removes every rule that hba_address_trust() would add. */
+ssize_t hba_address_distrust(const char *text, const char *user,
+    const char *address, char *ret_text, size_t size);
+
+#endif

@@ -1,0 +1,453 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/primary_settings.h"
+
+#include <arpa/inet.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+
+#include "gauss/files/server_files.h"
+#include "gauss/instance.h"
+#include "gauss/markers/last_run.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/hba.h"
+#include "gauss/settings/replconninfo.h"
+#include "lib/fnv1a.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+#define BLANKS  " \t\r"
+#define RELEASE "# release "
+#define SYSTEM  "# system identifier "
+
+bool
+primary_settings_strip(const char *text, char *ret_text, size_t size)
+{
+	struct text_line line;
+
+	ret_text[0] = '\0';
+	while (text_next_line(&text, &line))
+		if (strchr("#\n", line.at[strspn(line.at, BLANKS)]) == NULL &&
+		    !text_append(
+			ret_text, size, "%.*s\n", (int)line.length, line.at))
+			return false;
+	return true;
+}
+
+static bool
+read_copy(const char *resource, const char *name, char *ret_text, size_t size)
+{
+	static char text[CONF_FILE_HBA_MAX];
+
+	return last_run_file(resource, name, text, sizeof(text)) > 0 &&
+	       primary_settings_strip(text, ret_text, size);
+}
+
+/* A comment, because earlier releases of GaussHA ignore it. */
+static size_t
+put_release(const char *gausshome, uid_t uid, gid_t gid, char *conf)
+{
+	char name[RELEASE_NAME_MAX];
+
+	if (!installation_read_release(gausshome, uid, gid, name))
+		return 0;
+	return (size_t)sprintf(conf, RELEASE "%s\n", name);
+}
+
+bool
+primary_settings_release(const char *conf, char ret_name[RELEASE_NAME_MAX])
+{
+	size_t n;
+
+	if (strncmp(conf, RELEASE, strlen(RELEASE)) != 0)
+		return false;
+	conf += strlen(RELEASE);
+	n = strcspn(conf, "\n");
+	if (n == 0 || n >= RELEASE_NAME_MAX)
+		return false;
+	memcpy(ret_name, conf, n);
+	ret_name[n] = '\0';
+	return true;
+}
+
+static size_t
+put_system_identifier(const struct last_run *last, char *conf)
+{
+	struct instance instance = { .uid = last->uid, .gid = last->gid };
+
+	strcpy(instance.datadir, last->directory);
+	return (size_t)sprintf(
+	    conf, SYSTEM "%" PRIu64 "\n", server_system_identifier(&instance));
+}
+
+bool
+primary_settings_name_other_database(const char *conf, uint64_t own)
+{
+	uint64_t named = 0;
+	struct text_line line;
+
+	while (named == 0 && text_next_line(&conf, &line))
+		if (strncmp(line.at, SYSTEM, strlen(SYSTEM)) == 0)
+			named = strtoull(line.at + strlen(SYSTEM), NULL, 10);
+	return named != 0 && own != 0 && named != own;
+}
+
+void
+primary_settings_cut(const struct primary_files *files, uint32_t offset,
+    struct primary_settings *ret_settings)
+{
+	struct settings_piece *piece = &ret_settings->piece;
+	size_t nconf = strlen(files->conf), nhba = strlen(files->hba);
+
+	memset(ret_settings, 0, sizeof(*ret_settings));
+	memcpy(ret_settings->owner, files->owner, sizeof(files->owner));
+	memcpy(ret_settings->version, files->version, sizeof(files->version));
+	if (nconf < sizeof(ret_settings->conf) &&
+	    nhba < sizeof(ret_settings->hba)) {
+		memcpy(ret_settings->conf, files->conf, nconf);
+		memcpy(ret_settings->hba, files->hba, nhba);
+		return;
+	}
+	piece->kind = PIECE_TEXT;
+	piece->offset = offset;
+	piece->nconf = (uint32_t)nconf;
+	piece->nhba = (uint32_t)nhba;
+	piece->mark = fnv1a_add(fnv1a(files->conf), files->hba, nhba);
+	if (offset < nconf + nhba)
+		snprintf(piece->text, sizeof(piece->text), "%.*s",
+		    (int)sizeof(piece->text) - 1,
+		    offset < nconf ? files->conf + offset
+				   : files->hba + (offset - nconf));
+}
+
+/* Returns true if the piece continues the files, within one of them. */
+static bool
+is_next(const struct primary_files *files, const struct settings_piece *piece)
+{
+	size_t end = piece->offset + strlen(piece->text);
+
+	return piece->kind == PIECE_TEXT && piece->offset == files->nreceived &&
+	       (piece->offset == 0 || piece->mark == files->mark) &&
+	       piece->nconf < sizeof(files->conf) &&
+	       piece->nhba < sizeof(files->hba) &&
+	       end <= piece->nconf +
+			  (piece->offset < piece->nconf ? 0 : piece->nhba);
+}
+
+bool
+primary_settings_collect(
+    struct primary_files *files, const struct primary_settings *settings)
+{
+	const struct settings_piece *piece = &settings->piece;
+
+	memcpy(files->owner, settings->owner, sizeof(files->owner));
+	memcpy(files->version, settings->version, sizeof(files->version));
+	if (piece->kind == PIECE_NONE) {
+		strcpy(files->conf, settings->conf);
+		strcpy(files->hba, settings->hba);
+		files->nreceived = 0;
+		return true;
+	}
+	if (!is_next(files, piece)) {
+		files->nreceived = 0;
+		return false;
+	}
+	if (piece->offset == 0)
+		files->conf[0] = files->hba[0] = '\0';
+	strcpy(piece->offset < piece->nconf
+		   ? files->conf + piece->offset
+		   : files->hba + (piece->offset - piece->nconf),
+	    piece->text);
+	files->mark = piece->mark;
+	files->nreceived += (uint32_t)strlen(piece->text);
+	if (files->nreceived < piece->nconf + piece->nhba)
+		return false;
+	files->nreceived = 0;
+	return true;
+}
+
+/* Looks at the file itself, because a copy is not renewed once the file has
+ * outgrown the limit. */
+static bool
+refuse_large(const char *datadir, const char *name, off_t limit,
+    struct primary_settings *ret_settings)
+{
+	char path[PATH_MAX + 32];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/%s", datadir, name);
+	if (stat(path, &st) != 0 || st.st_size < limit)
+		return false;
+	memset(ret_settings, 0, sizeof(*ret_settings));
+	/* Any name tells an answer from a request. */
+	strcpy(ret_settings->owner, "-");
+	ret_settings->piece.kind = PIECE_REFUSED;
+	snprintf(ret_settings->piece.text, sizeof(ret_settings->piece.text),
+	    "the primary's %s exceeds the limit of %u kB", name,
+	    (unsigned)(limit / 1024));
+	return true;
+}
+
+bool
+primary_settings_read(const char *resource, const char *datadir,
+    const char *gausshome, uint32_t offset,
+    struct primary_settings *ret_settings)
+{
+	static struct primary_files files;
+	static struct last_run last;
+	struct account owner;
+	size_t n;
+
+	if (refuse_large(
+		datadir, "postgresql.conf", CONF_FILE_MAX, ret_settings) ||
+	    refuse_large(
+		datadir, "pg_hba.conf", CONF_FILE_HBA_MAX, ret_settings))
+		return true;
+	if (!last_run_read(resource, NULL, &last) ||
+	    !account_find(last.uid, &owner))
+		return false;
+	n = put_release(gausshome, last.uid, last.gid, files.conf);
+	n += put_system_identifier(&last, files.conf + n);
+	if (!read_copy(resource, "postgresql.conf", files.conf + n,
+		sizeof(files.conf) - n) ||
+	    !read_copy(resource, "pg_hba.conf", files.hba, sizeof(files.hba)))
+		return false;
+	memcpy(files.owner, owner.name, sizeof(owner.name));
+	memcpy(files.version, last.version, sizeof(last.version));
+	primary_settings_cut(&files, offset, ret_settings);
+	return true;
+}
+
+#define PEER "replconninfo"
+
+/* One side of a replconninfo: "host=H port=P heartbeatport=B service=S". */
+struct end {
+	char host[64], port[8], heartbeat[8], service[8];
+};
+
+struct output {
+	char *text;
+	size_t size;
+	char refused[CONF_NAME_MAX]; /* a setting that cannot be written */
+};
+
+static bool
+field(const char *value, const char *side, const char *name, char *ret_field,
+    size_t size)
+{
+	char key[32];
+	const char *at;
+	size_t n;
+
+	snprintf(key, sizeof(key), "%s%s=", side, name);
+	at = strcasestr(value, key);
+	if (at == NULL)
+		return false;
+	at += strlen(key);
+	n = strcspn(at, " \t");
+	if (n == 0 || n >= size)
+		return false;
+	memcpy(ret_field, at, n);
+	ret_field[n] = '\0';
+	return true;
+}
+
+static bool
+parse_end(const char *value, const char *side, struct end *ret_end)
+{
+	return field(
+		   value, side, "host", ret_end->host, sizeof(ret_end->host)) &&
+	       field(
+		   value, side, "port", ret_end->port, sizeof(ret_end->port)) &&
+	       field(value, side, "heartbeatport", ret_end->heartbeat,
+		   sizeof(ret_end->heartbeat)) &&
+	       field(value, side, "service", ret_end->service,
+		   sizeof(ret_end->service));
+}
+
+static bool
+is_same_host(const char *a, const char *b)
+{
+	unsigned char x[16], y[16];
+
+	if (inet_pton(AF_INET6, a, x) == 1 && inet_pton(AF_INET6, b, y) == 1)
+		return memcmp(x, y, sizeof(x)) == 0;
+	return strcasecmp(a, b) == 0;
+}
+
+static bool
+is_own(const struct standby_node *node, const char *host)
+{
+	for (unsigned i = 0; i < node->naddresses; i++)
+		if (is_same_host(node->addresses[i], host))
+			return true;
+	return false;
+}
+
+/* Finds the next assignment and advances *text. *ret_line is the assignment's
+ * line. */
+static bool
+parse_line(const char **text, struct text_line *ret_line,
+    char name[CONF_NAME_MAX], char value[CONF_VALUE_MAX])
+{
+	while (text_next_line(text, ret_line))
+		if (conf_file_parse_line(ret_line->at, name, value))
+			return true;
+	return false;
+}
+
+static bool
+is_peer(const char *name)
+{
+	return strncasecmp(name, PEER, strlen(PEER)) == 0;
+}
+
+bool
+primary_settings_are_of_other_host(
+    const char *conf, const struct standby_node *node)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], host[64];
+	unsigned char bytes[16];
+	struct text_line line;
+	bool has_other = false;
+
+	while (parse_line(&conf, &line, name, value)) {
+		if (!is_peer(name) ||
+		    !field(value, "local", "host", host, sizeof(host)))
+			continue;
+		if (is_own(node, host))
+			return false;
+		has_other |= inet_pton(AF_INET, host, bytes) == 1 ||
+			     inet_pton(AF_INET6, host, bytes) == 1;
+	}
+	return has_other && node->naddresses > 0;
+}
+
+/* Finds the primary's replconninfo for this node. */
+static bool
+find_link(const char *conf, const struct standby_node *node,
+    struct end *ret_primary, struct end *ret_here)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	struct text_line line;
+
+	while (parse_line(&conf, &line, name, value))
+		if (is_peer(name) && parse_end(value, "remote", ret_here) &&
+		    is_own(node, ret_here->host) &&
+		    parse_end(value, "local", ret_primary))
+			return true;
+	return false;
+}
+
+static void
+put_setting(struct output *out, const char *name, const char *value)
+{
+	char assignment[CONF_TEXT_ASSIGNMENT_MAX];
+
+	if (conf_text_assignment(name, value, assignment))
+		text_append(out->text, out->size, "%s\n", assignment);
+	else
+		TEXT_COPY(out->refused, name);
+}
+
+static void
+put_peer(struct output *out, unsigned number, const struct end *here,
+    const struct end *there)
+{
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+
+	snprintf(name, sizeof(name), PEER "%u", number);
+	snprintf(value, sizeof(value),
+	    "localhost=%s localport=%s localheartbeatport=%s "
+	    "localservice=%s remotehost=%s remoteport=%s "
+	    "remoteheartbeatport=%s remoteservice=%s",
+	    here->host, here->port, here->heartbeat, here->service, there->host,
+	    there->port, there->heartbeat, there->service);
+	put_setting(out, name, value);
+}
+
+/* Writes a list of addresses, with the primary's address replaced by this
+ * node's. */
+static void
+put_addresses(struct output *out, const char *name, const char *value,
+    const struct end *primary, const struct end *here)
+{
+	/* One more byte than a value has, so that a cut list is refused. */
+	char text[CONF_VALUE_MAX + 1] = "";
+	const char *separator = "";
+
+	while (*value != '\0') {
+		size_t n = strcspn(value, ", ");
+		char item[CONF_VALUE_MAX];
+
+		snprintf(item, sizeof(item), "%.*s", (int)n, value);
+		if (n > 0) {
+			TEXT_APPEND(text, "%s%s", separator,
+			    is_same_host(item, primary->host) ? here->host
+							      : item);
+			separator = ",";
+		}
+		value += n + (value[n] != '\0');
+	}
+	put_setting(out, name, text);
+}
+
+static bool
+has_addresses(const char *name)
+{
+	return strcasecmp(name, "listen_addresses") == 0 ||
+	       strcasecmp(name, "local_bind_address") == 0;
+}
+
+bool
+primary_settings_adapt(const char *conf, const struct standby_node *node,
+    char *ret_conf, size_t size, struct why *why)
+{
+	struct output out = { .text = ret_conf, .size = size };
+	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
+	struct end primary, here, peer;
+	struct text_line line;
+	unsigned npeers = 0;
+
+	if (!find_link(conf, node, &primary, &here))
+		return why_fail(why,
+		    "no replconninfo of the primary names an address "
+		    "of this node");
+	ret_conf[0] = '\0';
+	while (parse_line(&conf, &line, name, value)) {
+		if (strcasecmp(name, "application_name") == 0)
+			continue;
+		if (has_addresses(name))
+			put_addresses(&out, name, value, &primary, &here);
+		else if (!is_peer(name))
+			text_append(ret_conf, size, "%.*s\n", (int)line.length,
+			    line.at);
+		else if (parse_end(value, "remote", &peer))
+			put_peer(&out, ++npeers, &here,
+			    is_own(node, peer.host) ? &primary : &peer);
+	}
+	put_setting(&out, "application_name", node->name);
+	if (out.refused[0] != '\0')
+		return why_fail(why,
+		    "%s of the primary is too long or has a control character",
+		    out.refused);
+	if (strlen(ret_conf) + 1 < size)
+		return true;
+	return why_fail(why, "postgresql.conf of the primary is too long");
+}
+
+bool
+primary_settings_adapt_hba(const char *conf, const char *hba, const char *owner,
+    const struct standby_node *node, char *ret_hba, size_t size)
+{
+	struct end primary, here;
+	ssize_t n = 0;
+
+	if (find_link(conf, node, &primary, &here))
+		n = hba_address_trust(hba, owner, here.host, ret_hba, size);
+	return n != 0 ? n > 0 : snprintf(ret_hba, size, "%s", hba) < (int)size;
+}

@@ -1,0 +1,396 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/requirements.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <netdb.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "gauss/files/file_system.h"
+#include "gauss/files/server_directories.h"
+#include "gauss/files/small_file.h"
+#include "gauss/files/volumes.h"
+#include "gauss/instance.h"
+#include "gauss/programs/owner_process.h"
+#include "gauss/settings/conf_file.h"
+#include "gauss/settings/hazards.h"
+#include "gauss/settings/hazards_observe.h"
+#include "gauss/settings/hba.h"
+#include "lib/fnv1a.h"
+#include "lib/why.h"
+
+#define FULL_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 64)
+#define PEM_HEAD_MAX  32768
+#define SEPARATORS    ", \t\""
+
+struct examination {
+	const struct instance *instance;
+	struct hazard_facts facts;
+};
+
+static const char *
+value_of(const struct examination *exam, const char *setting)
+{
+	return hazards_text(&exam->facts, setting);
+}
+
+static void
+stamp_line(const struct conf_entry *entry, void *context)
+{
+	struct requirements *result = context;
+	size_t n = strlen(entry->line) + 1;
+
+	result->exact_stamp =
+	    fnv1a_add(result->exact_stamp + entry->number, entry->line, n);
+	if (strcasecmp(entry->name, "synchronous_standby_names") != 0)
+		result->stamp = fnv1a_add(result->stamp, entry->line, n);
+}
+
+/* Changes when the server or a library is replaced or removed. */
+static uint32_t
+stamp_programs(const struct instance *instance)
+{
+	char server[PATH_MAX + 16], libraries[PATH_MAX + 16];
+	const char *const paths[] = { server, libraries, "/etc/ld.so.cache" };
+	uint32_t stamp = fnv1a(instance->datadir);
+	struct stat st;
+
+	snprintf(server, sizeof(server), "%s/bin/gaussdb", instance->gausshome);
+	snprintf(libraries, sizeof(libraries), "%s/lib", instance->gausshome);
+	for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++)
+		if (stat(paths[i], &st) == 0)
+			stamp = fnv1a_add(stamp, (const char *)&st.st_ctim,
+			    sizeof(st.st_ctim));
+	return stamp;
+}
+
+static void
+locate_file(const struct examination *exam, const char *name,
+    char ret_path[FULL_PATH_MAX])
+{
+	snprintf(ret_path, FULL_PATH_MAX, "%s%s%s",
+	    name[0] == '/' ? "" : exam->instance->datadir,
+	    name[0] == '/' ? "" : "/", name);
+}
+
+/* Each of the following checks returns false and sets *why for a fault. */
+
+static bool
+is_accessible(const char *path, int mode, struct why *why)
+{
+	if (access(path, mode) == 0)
+		return true;
+	return why_fail(why, "%s: %s", path, strerror(errno));
+}
+
+/* openGauss applies this rule to certificates as well as to keys. */
+static bool
+is_private(const char *path, struct why *why)
+{
+	struct stat st;
+
+	if (!is_accessible(path, R_OK, why))
+		return false;
+	if (stat(path, &st) != 0 || ((st.st_mode & (S_IRWXG | S_IRWXO)) == 0 &&
+					(st.st_mode & S_IRWXU) != S_IRWXU))
+		return true;
+	return why_fail(why, "%s has mode %04o, which openGauss refuses", path,
+	    (unsigned)st.st_mode & ALLPERMS);
+}
+
+/* The password of a key is in two files beside it, or in the data directory if
+ * the key's path is relative. */
+static bool
+has_key_password(const struct examination *exam, struct why *why)
+{
+	static const char *const names[] = { "server.key.cipher",
+		"server.key.rand" };
+	const char *key = value_of(exam, "ssl_key_file");
+	int n = key[0] == '/' ? (int)(strrchr(key, '/') + 1 - key) : 0;
+	char name[CONF_VALUE_MAX + 32], path[FULL_PATH_MAX];
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		snprintf(name, sizeof(name), "%.*s%s", n, key, names[i]);
+		locate_file(exam, name, path);
+		if (!is_private(path, why))
+			return false;
+	}
+	return true;
+}
+
+static bool
+has_pem_file(
+    const struct examination *exam, const char *setting, struct why *why)
+{
+	static char text[PEM_HEAD_MAX];
+	char path[FULL_PATH_MAX];
+
+	locate_file(exam, value_of(exam, setting), path);
+	if (!is_private(path, why))
+		return false;
+	if (small_file_read_head("/", path, text, sizeof(text)) < 0 ||
+	    strstr(text, "-----BEGIN ") == NULL)
+		return why_fail(why, "%s is not in the format PEM", path);
+	return strcmp(setting, "ssl_key_file") != 0 ||
+	       strstr(text, "ENCRYPTED") == NULL || has_key_password(exam, why);
+}
+
+static bool
+has_tls_file(
+    const struct examination *exam, const char *setting, struct why *why)
+{
+	if (has_pem_file(exam, setting, why))
+		return true;
+	why_prefix(why, "ssl is on, but %s is unusable", setting);
+	return false;
+}
+
+static bool
+has_tls_files(const struct examination *exam, struct why *why)
+{
+	return !conf_value_is_on(value_of(exam, "ssl")) ||
+	       (has_tls_file(exam, "ssl_cert_file", why) &&
+		   has_tls_file(exam, "ssl_key_file", why) &&
+		   (value_of(exam, "ssl_ca_file")[0] == '\0' ||
+		       has_tls_file(exam, "ssl_ca_file", why)));
+}
+
+static bool
+has_program(const struct examination *exam, struct why *why)
+{
+	char path[FULL_PATH_MAX];
+
+	snprintf(
+	    path, sizeof(path), "%s/bin/gaussdb", exam->instance->gausshome);
+	return is_accessible(path, X_OK, why);
+}
+
+/* The check of the disks reports a file system that is read-only. */
+static bool
+has_control_file(const struct examination *exam, struct why *why)
+{
+	char path[FULL_PATH_MAX];
+
+	locate_file(exam, "global/pg_control", path);
+	return is_accessible(path, R_OK, why);
+}
+
+static bool
+has_wal(const struct examination *exam, struct why *why)
+{
+	const struct dirent *entry;
+	char path[FULL_PATH_MAX];
+	bool is_found = false;
+	DIR *directory;
+
+	locate_file(exam, "pg_xlog", path);
+	directory = opendir(path);
+	if (directory == NULL)
+		return is_accessible(path, R_OK, why);
+	while (!is_found && (entry = readdir(directory)) != NULL)
+		is_found = entry->d_name[0] == '0';
+	closedir(directory);
+	why_set(why, "%s has no WAL files", path);
+	return is_found;
+}
+
+/* The reason does not quote the line, which may have a password for LDAP. */
+static bool
+has_valid_rules(const struct examination *exam, struct why *why)
+{
+	static char text[CONF_FILE_HBA_MAX];
+	char path[FULL_PATH_MAX];
+
+	locate_file(exam, value_of(exam, "hba_file"), path);
+	if (small_file_read("/", path, text, sizeof(text)) < 0)
+		return is_accessible(path, R_OK, why);
+	if (hba_allows_start(
+		text, conf_value_is_on(value_of(exam, "ssl")), why))
+		return true;
+	why_prefix(why, "%s", path);
+	return false;
+}
+
+/* Returns true also if it is not known where the server searches. */
+static bool
+has_library(const struct examination *exam, const char *name, struct why *why)
+{
+	static const char prefix[] = "$libdir/";
+	char directory[PATH_MAX + 32] = "", path[FULL_PATH_MAX];
+	bool is_in_libdir = strncmp(name, prefix, strlen(prefix)) == 0;
+
+	if (is_in_libdir)
+		name += strlen(prefix);
+	if (name[0] != '/') {
+		snprintf(directory, sizeof(directory), "%s/lib/postgresql/",
+		    exam->instance->gausshome);
+		/* The server folds a name without quotes to lower case. */
+		if (strpbrk(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != NULL ||
+		    (!is_in_libdir && strchr(name, '/') != NULL) ||
+		    strcmp(value_of(exam, "dynamic_library_path"), "$libdir") !=
+			0 ||
+		    access(directory, X_OK) != 0)
+			return true;
+	}
+	snprintf(path, sizeof(path), "%s%s", directory, name);
+	if (access(path, R_OK) == 0)
+		return true;
+	snprintf(path, sizeof(path), "%s%s.so", directory, name);
+	return is_accessible(path, R_OK, why);
+}
+
+/* Without such a library every session fails, also the one that ends a start.
+ */
+static bool
+has_plugin(const struct examination *exam, const char *name, struct why *why)
+{
+	char path[CONF_VALUE_MAX + 16];
+
+	snprintf(path, sizeof(path), "%s%s",
+	    strchr(name, '/') == NULL ? "$libdir/plugins/" : "", name);
+	return has_library(exam, path, why);
+}
+
+/* Names are not resolved, because a name server may hang. */
+static bool
+has_address(const struct examination *exam, const char *text, struct why *why)
+{
+	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST,
+		.ai_socktype = SOCK_DGRAM };
+	struct addrinfo *found;
+	bool is_foreign;
+	int fd;
+
+	(void)exam;
+	if (getaddrinfo(text, NULL, &hints, &found) != 0)
+		return true;
+	fd = socket(found->ai_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+	is_foreign = fd >= 0 &&
+		     bind(fd, found->ai_addr, found->ai_addrlen) != 0 &&
+		     errno == EADDRNOTAVAIL;
+	if (fd >= 0)
+		close(fd);
+	freeaddrinfo(found);
+	why_set(why, "%s is no address of this node", text);
+	return !is_foreign;
+}
+
+static bool
+has_each(const struct examination *exam, const char *setting,
+    bool (*has)(const struct examination *, const char *, struct why *),
+    struct why *why)
+{
+	char list[CONF_VALUE_MAX],
+	    *rest = strcpy(list, value_of(exam, setting));
+	const char *item;
+
+	while ((item = strsep(&rest, SEPARATORS)) != NULL)
+		if (item[0] != '\0' && !has(exam, item, why)) {
+			why_prefix(why, "%s in postgresql.conf", setting);
+			return false;
+		}
+	return true;
+}
+
+static bool
+has_nvm_file(const struct examination *exam, struct why *why)
+{
+	const char *name = value_of(exam, "nvm_file_path");
+	char path[FULL_PATH_MAX];
+
+	if (!conf_value_is_on(value_of(exam, "enable_nvm")) ||
+	    hazards_number(&exam->facts, "nvm_buffers") <= 0)
+		return true;
+	locate_file(exam, name, path);
+	why_set(
+	    why, "enable_nvm is on, but nvm_file_path names no writable file");
+	return name[0] != '\0' && access(path, R_OK | W_OK) == 0;
+}
+
+static bool
+has_no_fatal_value(const struct examination *exam, struct why *why)
+{
+	struct hazard hazard;
+
+	for (unsigned i = 0; decide_hazard_next(&exam->facts, &i, &hazard);)
+		if (hazard.grade == HAZARD_FATAL)
+			return why_fail(why, "%s", hazard.what.text);
+	return true;
+}
+
+static bool
+could_start(const struct examination *exam, struct why *why)
+{
+	return has_program(exam, why) && has_valid_rules(exam, why) &&
+	       has_each(exam, "shared_preload_libraries", has_library, why) &&
+	       has_each(exam, "local_preload_libraries", has_plugin, why) &&
+	       (strchr(value_of(exam, "listen_addresses"), '*') != NULL ||
+		   has_each(exam, "listen_addresses", has_address, why)) &&
+	       has_nvm_file(exam, why) && has_no_fatal_value(exam, why) &&
+	       server_directories_are_usable(exam->instance, why);
+}
+
+static void
+examine_volumes(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_defect)
+{
+	(void)argument;
+	(void)deadline;
+	volumes_examine(instance->datadir, UNMOUNTED_FSTAB, ret_defect);
+}
+
+static void
+examine_all(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_result)
+{
+	struct requirements *result = ret_result;
+	struct examination exam = { .instance = instance };
+	struct why why;
+
+	result->stamp = result->exact_stamp = stamp_programs(instance);
+	conf_walk(instance, argument, stamp_line, result);
+	hazards_observe(instance, argument, &exam.facts);
+	examine_volumes(instance, argument, deadline, &result->start);
+	if (!has_control_file(&exam, &why) || !has_wal(&exam, &why))
+		decide_defect_add(&result->start, DEFECT_DAMAGE, why.text);
+	if (!could_start(&exam, &why))
+		decide_defect_add(&result->start, DEFECT_START, why.text);
+	if (!has_tls_files(&exam, &why))
+		decide_defect_add(&result->tls, DEFECT_TLS, why.text);
+}
+
+bool
+requirements_examine(const struct instance *instance, struct moment deadline,
+    struct requirements *ret_requirements)
+{
+	return requirements_examine_file(
+	    instance, "postgresql.conf", deadline, ret_requirements);
+}
+
+bool
+requirements_examine_file(const struct instance *instance, const char *file,
+    struct moment deadline, struct requirements *ret_requirements)
+{
+	bool is_known = owner_call(instance, examine_all, file, deadline,
+	    ret_requirements, sizeof(*ret_requirements));
+
+	decide_defect_sanitize(&ret_requirements->start);
+	decide_defect_sanitize(&ret_requirements->tls);
+	return is_known;
+}
+
+bool
+requirements_examine_volumes(const struct instance *instance,
+    struct moment deadline, struct defect *ret_defect)
+{
+	bool is_known = owner_call(instance, examine_volumes, NULL, deadline,
+	    ret_defect, sizeof(*ret_defect));
+
+	decide_defect_sanitize(ret_defect);
+	return is_known;
+}

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * requirements.h - checks that a node has what its database and its settings
+ * refer to: volumes, files, libraries and addresses, and that hazards.h knows
+ * no fatal value among the settings.
+ *
+ * The server finds these faults only late in a start, or when a client
+ * connects, so conf_trial.h cannot ask it.
+ *
+ * It loads pg_hba.conf after it has locked the data directory, a tablespace
+ * when a query needs it, and its certificate for each connection.
+ */
+#ifndef GAUSS_SETTINGS_REQUIREMENTS_H
+#define GAUSS_SETTINGS_REQUIREMENTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "gauss/defect.h"
+#include "lib/moment.h"
+
+struct instance;
+
+struct requirements {
+	struct defect start; /* why the server would not start, or must not */
+	struct defect tls;
+	/* A hash of the settings and of the server's program. It ignores
+	 * synchronous_standby_names, which changes at every failover. */
+	uint32_t stamp;
+	/* The same with that setting, and with the numbers of the lines. */
+	uint32_t exact_stamp;
+};
+
+/* Checks in a child process as the owner, because any of the disks may hang.
+ * Returns false if the child has not finished by the deadline. */
+bool requirements_examine(const struct instance *instance,
+    struct moment deadline, struct requirements *ret_requirements);
+
+/* The same with another file of the data directory as postgresql.conf. */
+bool requirements_examine_file(const struct instance *instance,
+    const char *file, struct moment deadline,
+    struct requirements *ret_requirements);
+
+/* The same for volumes_examine() alone. */
+bool requirements_examine_volumes(const struct instance *instance,
+    struct moment deadline, struct defect *ret_defect);
+
+#endif

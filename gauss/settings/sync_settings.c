@@ -1,0 +1,484 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "gauss/settings/sync_settings.h"
+
+#include <poll.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "gauss/instance.h"
+#include "gauss/sessions/session.h"
+#include "gauss/settings/conf_change.h"
+#include "gauss/settings/conf_file.h"
+#include "lib/text.h"
+#include "lib/why.h"
+
+struct gap {
+	enum sync_settings_gap gap;
+	const char *text;
+	const char *setting; /* NULL if only a restart helps */
+	const char *value;   /* value that closes the gap */
+};
+
+static const struct gap gaps_known[] = {
+	{ SYNC_SETTINGS_MOST_AVAILABLE, "most_available_sync is on",
+	    "most_available_sync", "off" },
+	{ SYNC_SETTINGS_COMMIT_LEVEL, "synchronous_commit is below on",
+	    "synchronous_commit", "on" },
+	{ SYNC_SETTINGS_NO_STREAM, "enable_stream_replication is off",
+	    "enable_stream_replication", "on" },
+	{ SYNC_SETTINGS_NO_SENDERS, "max_wal_senders is 0", NULL, NULL },
+	{ SYNC_SETTINGS_NORMAL_MODE, "it runs as Normal, without replication",
+	    NULL, NULL },
+};
+
+#define NGAPS (sizeof(gaps_known) / sizeof(gaps_known[0]))
+
+const char *
+sync_settings_text(unsigned gaps, char *buf, size_t size)
+{
+	buf[0] = '\0';
+	for (size_t i = 0; i < NGAPS; i++)
+		if ((gaps & (unsigned)gaps_known[i].gap) != 0)
+			text_append(buf, size, "%s%s",
+			    buf[0] != '\0' ? " and " : "", gaps_known[i].text);
+	return buf;
+}
+
+enum column {
+	COLUMN_NAMES,
+	COLUMN_MOST_AVAILABLE,
+	COLUMN_COMMIT_LEVEL,
+	COLUMN_STREAM,
+	COLUMN_SENDERS,
+};
+
+/* Returns true if a commit waits until a standby has it on disk. With
+ * "remote_receive" and "remote_write", a standby acknowledges a commit that is
+ * only in its memory. */
+static bool
+is_level_enough(const char *level)
+{
+	return strcmp(level, "on") == 0 || strcmp(level, "remote_apply") == 0;
+}
+
+bool
+sync_settings_read(const char *const columns[SYNC_SETTINGS_COLUMNS],
+    struct sync_settings *ret_guard)
+{
+	unsigned gaps = 0;
+
+	for (int i = 0; i < SYNC_SETTINGS_COLUMNS; i++)
+		if (columns[i] == NULL)
+			return false;
+	if (strlen(columns[COLUMN_NAMES]) >= sizeof(ret_guard->names))
+		return false;
+	if (strcmp(columns[COLUMN_MOST_AVAILABLE], "off") != 0)
+		gaps |= SYNC_SETTINGS_MOST_AVAILABLE;
+	if (!is_level_enough(columns[COLUMN_COMMIT_LEVEL]))
+		gaps |= SYNC_SETTINGS_COMMIT_LEVEL;
+	if (strcmp(columns[COLUMN_STREAM], "on") != 0)
+		gaps |= SYNC_SETTINGS_NO_STREAM;
+	if (strcmp(columns[COLUMN_SENDERS], "0") == 0)
+		gaps |= SYNC_SETTINGS_NO_SENDERS;
+	strcpy(ret_guard->names, columns[COLUMN_NAMES]);
+	ret_guard->awaits_replay =
+	    strcmp(columns[COLUMN_COMMIT_LEVEL], "remote_apply") == 0;
+	ret_guard->gaps = gaps;
+	return true;
+}
+
+static bool
+parse_settings_row(void *context, const char *const columns[])
+{
+	return sync_settings_read(columns, context);
+}
+
+static bool
+parse_source_row(void *context, const char *const columns[])
+{
+	const char *source = columns[0] == NULL ? "" : columns[0];
+
+	*(bool *)context = strcmp(source, "user") == 0 ||
+			   strcmp(source, "database") == 0 ||
+			   strcmp(source, "database user") == 0;
+	return true;
+}
+
+/* Accepts the same words as the server does. */
+bool
+sync_settings_is_file_level_enough(const struct instance *instance)
+{
+	struct conf_setting setting = { .name = "synchronous_commit" };
+
+	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, NULL))
+		return false;
+	return !setting.found ||
+	       text_has_word_any_case(
+		   "on remote_apply true yes 1", setting.value);
+}
+
+/*
+ * Removes the gap SYNC_SETTINGS_COMMIT_LEVEL if only this session has it. ALTER
+ * ROLE and ALTER DATABASE can set another synchronous_commit for some sessions,
+ * possibly including this one. That is a client's own choice and does not
+ * affect other sessions, so check the level in postgresql.conf instead.
+ */
+static bool
+ignore_session_level(const struct instance *instance, struct session *session,
+    struct moment deadline, struct sync_settings *settings, struct why *why)
+{
+	bool is_own = false;
+
+	if (!session_ask(session, deadline,
+		"select source from pg_settings"
+		" where name = 'synchronous_commit'",
+		1, parse_source_row, &is_own, why))
+		return false;
+	if (is_own && sync_settings_is_file_level_enough(instance))
+		settings->gaps &= ~(unsigned)SYNC_SETTINGS_COMMIT_LEVEL;
+	return true;
+}
+
+static bool
+query_settings(struct session *session, struct moment deadline,
+    struct sync_settings *ret_guard, struct why *why)
+{
+	return session_ask(session, deadline,
+	    "select current_setting('synchronous_standby_names'),"
+	    " current_setting('most_available_sync'),"
+	    " current_setting('synchronous_commit'),"
+	    " current_setting('enable_stream_replication'),"
+	    " current_setting('max_wal_senders')",
+	    SYNC_SETTINGS_COLUMNS, parse_settings_row, ret_guard, why);
+}
+
+/* Queries pg_settings only if needed, because it generates hundreds of rows. */
+bool
+sync_settings_observe(const struct instance *instance, struct session *session,
+    struct moment deadline, struct sync_settings *ret_guard, struct why *why)
+{
+	return query_settings(session, deadline, ret_guard, why) &&
+	       ((ret_guard->gaps & SYNC_SETTINGS_COMMIT_LEVEL) == 0 ||
+		   ignore_session_level(
+		       instance, session, deadline, ret_guard, why));
+}
+
+static bool
+change_settings(const struct instance *instance, struct moment deadline,
+    unsigned gaps, struct why *why)
+{
+	for (size_t i = 0; i < NGAPS; i++) {
+		const struct gap *gap = &gaps_known[i];
+
+		if ((gaps & (unsigned)gap->gap) == 0)
+			continue;
+		if (gap->setting == NULL)
+			return why_fail(
+			    why, "%s, which only a restart changes", gap->text);
+		if (!conf_change(
+			instance, gap->setting, gap->value, deadline, why))
+			return false;
+	}
+	return true;
+}
+
+/* Reloads the settings until no gap is left. The server skips a reload if
+ * postgresql.conf is locked at that moment. */
+static bool
+await_closed(const struct instance *instance, struct session *session,
+    struct moment deadline, struct why *why)
+{
+	char text[128];
+	struct sync_settings settings;
+
+	do {
+		if (!conf_change_reload(instance, why))
+			return false;
+		(void)poll(NULL, 0, CONF_CHANGE_RELOADED_MS);
+		if (!sync_settings_observe(
+			instance, session, deadline, &settings, why))
+			return false;
+		if (settings.gaps == 0)
+			return conf_change_reload_again(instance, why);
+	} while (
+	    moment_left_ms(deadline, moment_now()) > CONF_CHANGE_RELOADED_MS);
+	return why_fail(why, "%s, though postgresql.conf says otherwise",
+	    sync_settings_text(settings.gaps, text, sizeof(text)));
+}
+
+bool
+sync_settings_close(const struct instance *instance, struct session *session,
+    struct moment deadline, unsigned gaps, struct why *why)
+{
+	return gaps == 0 || (change_settings(instance, deadline, gaps, why) &&
+				await_closed(instance, session, deadline, why));
+}
+
+enum token {
+	TOKEN_END,
+	TOKEN_NAME,
+	TOKEN_NUMBER, /* may also be a name */
+	TOKEN_ANY,
+	TOKEN_FIRST,
+	TOKEN_COMMA,
+	TOKEN_OPEN,
+	TOKEN_CLOSE,
+	TOKEN_JUNK,
+};
+
+/* The tokenizer, one token ahead of the parser. */
+struct reader {
+	const char *rest; /* text after the token */
+	enum token token;
+	char text[SYNC_NAME_MAX]; /* the name or number */
+};
+
+static bool
+is_digit(char c)
+{
+	return c >= '0' && c <= '9';
+}
+
+static bool
+begins_name(char c)
+{
+	return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '_' ||
+	       (unsigned char)c >= 0x80;
+}
+
+static bool
+continues_name(char c)
+{
+	return begins_name(c) || is_digit(c) || c == '-' || c == '.' ||
+	       c == '/' || c == '$';
+}
+
+/* Reads a quoted name, in which "" is a quote. Returns TOKEN_JUNK if the
+ * closing quote is missing or the name is too long. */
+static enum token
+read_quoted(struct reader *reader)
+{
+	const char *p = reader->rest + 1;
+	size_t n = 0;
+
+	for (;; p++) {
+		if (*p == '"' && *++p != '"')
+			break;
+		if (*p == '\0' || n == SYNC_NAME_MAX - 1)
+			return TOKEN_JUNK;
+		reader->text[n++] = *p;
+	}
+	reader->text[n] = '\0';
+	reader->rest = p;
+	return n > 0 ? TOKEN_NAME : TOKEN_JUNK;
+}
+
+/* Reads characters as long as `continues` returns true. */
+static enum token
+read_run(struct reader *reader, bool (*continues)(char), enum token token)
+{
+	const char *p = reader->rest;
+	size_t n = 0;
+
+	while (continues(p[n]))
+		n++;
+	if (n >= SYNC_NAME_MAX)
+		return TOKEN_JUNK;
+	memcpy(reader->text, p, n);
+	reader->text[n] = '\0';
+	reader->rest = p + n;
+	return token;
+}
+
+static enum token
+read_name(struct reader *reader)
+{
+	enum token token = read_run(reader, continues_name, TOKEN_NAME);
+
+	/* As in openGauss, keywords must be upper case. */
+	if (token == TOKEN_NAME && strcmp(reader->text, "ANY") == 0)
+		return TOKEN_ANY;
+	if (token == TOKEN_NAME && strcmp(reader->text, "FIRST") == 0)
+		return TOKEN_FIRST;
+	return token;
+}
+
+static enum token
+read_sign(struct reader *reader)
+{
+	switch (*reader->rest++) {
+	case ',':
+		return TOKEN_COMMA;
+	case '(':
+		return TOKEN_OPEN;
+	case ')':
+		return TOKEN_CLOSE;
+	case '*':
+		strcpy(reader->text, "*");
+		return TOKEN_NAME;
+	default:
+		return TOKEN_JUNK;
+	}
+}
+
+static void
+next_token(struct reader *reader)
+{
+	char c;
+
+	reader->rest += strspn(reader->rest, " \t\n\r\f\v");
+	c = *reader->rest;
+	if (c == '\0')
+		reader->token = TOKEN_END;
+	else if (c == '"')
+		reader->token = read_quoted(reader);
+	else if (is_digit(c))
+		reader->token = read_run(reader, is_digit, TOKEN_NUMBER);
+	else if (begins_name(c))
+		reader->token = read_name(reader);
+	else
+		reader->token = read_sign(reader);
+}
+
+static bool
+accept_token(struct reader *reader, enum token token)
+{
+	if (reader->token != token)
+		return false;
+	next_token(reader);
+	return true;
+}
+
+static const char *
+add_member(struct sync_group *group, const char *name)
+{
+	if (strcmp(name, "*") == 0)
+		return "\"*\" promises nothing about whom";
+	if (group->nmembers == SYNC_MEMBERS_MAX)
+		return "too many names";
+	/* With "2 (a,a)" a single node could count twice. */
+	if (sync_names_group_has(group, name))
+		return "a name is there twice";
+	strcpy(group->members[group->nmembers++], name);
+	return NULL;
+}
+
+/* Parses "name, name, ...". Returns NULL, or the error. */
+static const char *
+parse_members(struct reader *reader, struct sync_group *group)
+{
+	const char *objection = NULL;
+
+	do {
+		if (reader->token != TOKEN_NAME &&
+		    reader->token != TOKEN_NUMBER)
+			return "a name is missing or too long";
+		objection = add_member(group, reader->text);
+		next_token(reader);
+	} while (objection == NULL && accept_token(reader, TOKEN_COMMA));
+	return objection;
+}
+
+/* Parses "k (name, ...)" after k has been read. */
+static const char *
+parse_counted(struct reader *reader, const char *k, struct sync_group *group)
+{
+	const char *objection;
+
+	/* A longer number cannot be valid. */
+	group->k = strlen(k) <= 3 ? (unsigned)strtoul(k, NULL, 10) : 0;
+	if (!accept_token(reader, TOKEN_OPEN))
+		return "( is missing";
+	objection = parse_members(reader, group);
+	if (objection != NULL)
+		return objection;
+	if (!accept_token(reader, TOKEN_CLOSE))
+		return ") is missing";
+	if (group->k == 0 || group->k > group->nmembers)
+		return "it wants none, or more than are listed";
+	return NULL;
+}
+
+/* Parses "ANY k (...), FIRST k (...), ...". openGauss allows several groups
+ * only with ANY; this parser leaves that check to the server. */
+static const char *
+parse_groups(struct reader *reader, struct sync_rule *rule)
+{
+	const char *objection;
+
+	do {
+		char k[SYNC_NAME_MAX];
+
+		if (rule->ngroups == SYNC_GROUPS_MAX)
+			return "too many groups";
+		if (!accept_token(reader, TOKEN_ANY) &&
+		    !accept_token(reader, TOKEN_FIRST))
+			return "ANY or FIRST is missing";
+		strcpy(k, reader->text);
+		if (!accept_token(reader, TOKEN_NUMBER))
+			return "the number is missing";
+		objection =
+		    parse_counted(reader, k, &rule->groups[rule->ngroups++]);
+	} while (objection == NULL && accept_token(reader, TOKEN_COMMA));
+	return objection;
+}
+
+/* Parses "2 (a,b)", "a,b" and "2,a", in which the number is a name. */
+static const char *
+parse_simple(struct reader *reader, struct sync_rule *rule)
+{
+	struct sync_group *group = &rule->groups[rule->ngroups++];
+	struct reader ahead = *reader;
+
+	if (accept_token(&ahead, TOKEN_NUMBER) && ahead.token == TOKEN_OPEN) {
+		char k[SYNC_NAME_MAX];
+
+		strcpy(k, reader->text);
+		*reader = ahead;
+		return parse_counted(reader, k, group);
+	}
+	group->k = 1;
+	return parse_members(reader, group);
+}
+
+static const char *
+parse_rule(struct reader *reader, struct sync_rule *rule)
+{
+	const char *objection;
+
+	next_token(reader);
+	if (reader->token == TOKEN_END)
+		return NULL;
+	objection = reader->token == TOKEN_ANY || reader->token == TOKEN_FIRST
+			? parse_groups(reader, rule)
+			: parse_simple(reader, rule);
+	if (objection == NULL && reader->token != TOKEN_END)
+		return "it does not end where it should";
+	return objection;
+}
+
+bool
+sync_names_parse(const char *text, struct sync_rule *ret_rule, struct why *why)
+{
+	struct reader reader = { .rest = text };
+	struct sync_rule rule = { 0 };
+	const char *objection = parse_rule(&reader, &rule);
+
+	if (objection != NULL)
+		return why_fail(why, "synchronous_standby_names '%.200s': %s",
+		    text, objection);
+	*ret_rule = rule;
+	return true;
+}
+
+bool
+sync_names_group_has(const struct sync_group *group, const char *name)
+{
+	for (unsigned i = 0; i < group->nmembers; i++)
+		if (strcasecmp(group->members[i], name) == 0)
+			return true;
+	return false;
+}

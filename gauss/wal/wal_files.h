@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * wal_files.h - a server's WAL files, in pg_xlog and in the archive.
+ */
+#ifndef GAUSS_WAL_WAL_FILES_H
+#define GAUSS_WAL_WAL_FILES_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <time.h>
+
+#include "gauss/lsn.h"
+
+struct instance;
+struct why;
+
+/*
+ * struct wal_archive shows which WAL files a server has still to archive.
+ *
+ * The server records this in pg_xlog/archive_status: NAME.ready waits,
+ * NAME.done is archived. A standby records each file that it receives as
+ * archived, although only the primary archives. So after a promotion the files
+ * that the former primary had not archived must be marked again.
+ */
+
+#define WAL_ARCHIVE_FILE_BYTES (UINT64_C(16) * 1024 * 1024)
+/* A position before all WAL: any file may be missing in the archive. */
+#define WAL_ARCHIVE_UNKNOWN 1
+
+struct wal_archive {
+	struct lsn from;   /* all WAL before this position is archived */
+	uint32_t nwaiting; /* files */
+	uint32_t late_s;   /* how long the first of them has been waiting */
+};
+
+/* Returns where the file with this position begins. Pure. */
+struct lsn wal_archive_file_begin(struct lsn position);
+
+#define WAL_ARCHIVE_NAME_MAX 25
+
+/* Returns ret_name, the name of the file with this position. openGauss stays in
+ * its first timeline. Pure. */
+const char *wal_archive_name(
+    struct lsn position, char ret_name[WAL_ARCHIVE_NAME_MAX]);
+
+/* Parses the name of a WAL file, followed by this suffix. Pure. */
+bool wal_archive_parse_name(
+    const char *name, const char *suffix, struct lsn *ret_begin);
+
+/* end: the end of the server's WAL, read before this call. Returns false if the
+ * directory cannot be read. Run it as the owner. */
+bool wal_archive_observe(const struct instance *instance, struct lsn end,
+    struct wal_archive *ret_archive);
+
+/* Returns where the files begin that lead up to end without a break. Older
+ * ones may be recycled files that a rebuild has left. Run it as the owner. */
+struct lsn wal_archive_oldest(const struct instance *instance, struct lsn end);
+
+/* Returns true if pg_xlog has WAL in the file that begins there. */
+bool wal_archive_has_file(const struct instance *instance, struct lsn begin);
+
+/* Has the server archive all complete files between from and end, and none
+ * before them. Run it as the owner. */
+bool wal_archive_resume(const struct instance *instance, struct lsn from,
+    struct lsn end, struct why *why);
+
+/*
+ * struct archived_wal lists the content of the directory into which WAL is
+ * archived.
+ *
+ * openGauss has no timelines, so the primary after a restore uses the same file
+ * names again. gaussha-archive keeps the former files, and notes the time of
+ * each restore in the name of an empty file. gaussha restore adds a second note
+ * with the restore's target.
+ */
+
+struct archived_file {
+	struct lsn begin; /* 0 for the note of a restore */
+	time_t time;      /* when it was archived, or of that restore */
+	time_t target;    /* to which that restore went back; 0: unknown */
+	/* When the last file before that restore was archived, among those that
+	 * are now kept as NAME.TIME; 0: there is none. */
+	time_t displaced;
+};
+
+struct archived_wal {
+	size_t n;
+	struct archived_file *files; /* ordered by begin */
+};
+
+struct archived_gap {
+	uint64_t nmissing; /* 0: there is no gap */
+	/* The first missing file, and the first after the gap. */
+	char first[WAL_ARCHIVE_NAME_MAX], next[WAL_ARCHIVE_NAME_MAX];
+};
+
+/* Finds DIRECTORY in an archive_command or restore_command that has the word
+ * "DIRECTORY/%f". Returns false if there is no such absolute path. Pure. */
+bool wal_archived_directory(const char *command, char ret_directory[PATH_MAX]);
+
+/* The same for a server's settings: archive_dest overrides archive_command. */
+bool wal_archived_destination(
+    const char *dest, const char *command, char ret_directory[PATH_MAX]);
+
+/* Lists the directory with the owner's rights. Returns false if that fails; the
+ * list is then empty. Call wal_archived_done() in either case. */
+bool wal_archived_read(const struct instance *instance, const char *directory,
+    struct archived_wal *ret_archive);
+
+void wal_archived_done(struct archived_wal *archive);
+
+/* Returns 0 or -errno. */
+int wal_archived_note_target(const struct instance *instance,
+    const char *directory, time_t restore_s, time_t target_s);
+
+/* The functions below are pure. */
+
+bool wal_archived_is_empty(const struct archived_wal *archive);
+
+/* Finds the newest gap. */
+void wal_archived_find_gap(
+    const struct archived_wal *archive, struct archived_gap *ret_gap);
+
+/* Returns the time of the first restore after this time, or 0. */
+time_t wal_archived_restore_after(
+    const struct archived_wal *archive, time_t time);
+
+/* Counts the files beyond end that were archived before the time until. Those
+ * that are older than the file before end are of an abandoned history, and do
+ * not count. */
+size_t wal_archived_count_beyond(
+    const struct archived_wal *archive, struct lsn end, time_t until);
+
+/*
+ * struct wal_usage shows how much WAL a server keeps, and how much room is left
+ * for it.
+ *
+ * While a standby of replconninfo does not stream, its primary keeps all WAL up
+ * to max_size_for_xlog_prune. openGauss's default for that is 2 TB, which is
+ * more than most disks have: then the primary stops because its disk is full.
+ */
+
+struct wal_usage {
+	uint32_t mb;       /* the files in pg_xlog; 0: unknown */
+	uint32_t free_mb;  /* on their disk */
+	uint32_t limit_kb; /* max_size_for_xlog_prune; 0: unknown */
+};
+
+/* Fills in all but the limit. */
+void wal_usage_observe(
+    const struct instance *instance, struct wal_usage *ret_kept);
+
+#endif
