@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One command at a time changes the cluster.  A command that waits for its answer has the
-lock.  tests/unit/cli/test_cluster_lock.c has the cases on one node."""
+lock.  tests/unit/cli/remote/test_cluster_lock.c has the cases on one node."""
 import contextlib
 import os
 import subprocess

@@ -2,7 +2,7 @@
 /*
  * The marks that releases since 0.7.0 leave on the backups' storage and in
  * restored data. Later releases must read them, and share the storage with
- * these. tests/unit/gauss/files/test_wal_files.c has the note of a restore.
+ * these. tests/unit/gauss/wal/test_wal_files.c has the note of a restore.
  */
 #include <errno.h>
 #include <fcntl.h>
