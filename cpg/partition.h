@@ -8,7 +8,7 @@
 
 #include "cpg/ring.h"
 
-/* Only the simulator in tests/sim is built with smaller bounds. */
+/* Only the simulator in tests/simulators/sim is built with smaller bounds. */
 #ifndef PARTITION_NODES_MAX
 #define PARTITION_NODES_MAX 16
 #endif

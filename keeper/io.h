@@ -3,13 +3,13 @@
  * io.h - the keeper's only boundary to the outside.
  *
  * The keeper reaches the clock, its event loop, files, devices and other
- * processes only through keeper->io, so that tests/keepersim can run whole
- * keepers in virtual time. tests/lint/structure.py checks this. The exceptions
- * are the log, and functions that run in a child process.
+ * processes only through keeper->io, so that tests/simulators/keepersim can run
+ * whole keepers in virtual time. tests/lint/structure.py checks this. The
+ * exceptions are the log, and functions that run in a child process.
  *
  * A member has the name, the type and the contract of the function that it
  * calls on a real host. To add one, add it to this list, and write sim_NAME()
- * in tests/keepersim.
+ * in tests/simulators/keepersim.
  */
 #ifndef KEEPER_IO_H
 #define KEEPER_IO_H

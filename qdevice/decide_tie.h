@@ -4,7 +4,7 @@
  * device's vote, one function for each.
  *
  * decide_vote.c combines them. Without any one of them, two halves may act, or
- * a healthy half stops. The simulator in tests/votesim shows how.
+ * a healthy half stops. The simulator in tests/simulators/votesim shows how.
  */
 #ifndef QDEVICE_DECIDE_TIE_H
 #define QDEVICE_DECIDE_TIE_H

@@ -18,7 +18,8 @@
 #include "cpg/ring.h"
 #include "lib/moment.h"
 
-/* Only the simulator in tests/votesim is built with a smaller bound. */
+/* Only the simulator in tests/simulators/votesim is built with a smaller bound.
+ */
 #ifndef VOTE_NODES_MAX
 #define VOTE_NODES_MAX 16
 #endif

@@ -8,7 +8,7 @@ CLIENTS := tests/chaos/client tests/writer
 $(foreach folder,$(CLIENTS),$(eval $(call archive,$(folder))))
 
 # The world of the simulator of whole keepers.
-KEEPERSIM := $(call objects,$(filter-out %/main.c %/seams.c tests/keepersim/stories%,$(wildcard tests/keepersim/*.c)))
+KEEPERSIM := $(call objects,$(filter-out %/main.c %/seams.c tests/simulators/keepersim/stories%,$(wildcard tests/simulators/keepersim/*.c)))
 
 ## Unit tests.
 
@@ -32,7 +32,7 @@ $(UNIT_MOCKED:%.c=$(BUILD)/%): %: %.o
 $(filter %/test_failed_address %/test_reloads $(BUILD)/tests/unit/mocked/test_walk_%,$(UNIT)): \
     private ALL_LDFLAGS += -Wl,--allow-multiple-definition
 $(BUILD)/tests/unit/simulated/cases: $(KEEPERSIM)
-$(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/keepersim/system.flags
+$(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/simulators/keepersim/system.flags
 $(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))
 	$(Q)$(CC) $(ALL_LDFLAGS) $(sort $(filter %.o,$^)) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@ \
 	    -lxml2 -ljson-c -lpq $(DAEMON_LIBS)
@@ -72,18 +72,18 @@ $(BUILD)/later/gausshad: $(BUILD)/tests/compat/later.o $(BUILD)/keeper/dispatch/
 
 # The simulator of small worlds links the keeper's own decisions and record,
 # compiled with small bounds; the seams leave one rule out at a time.
-SIM := $(wildcard tests/sim/*.c) cpg/partition.c gauss/lsn.c keeper/core/promotion/decide_loss.c \
+SIM := $(wildcard tests/simulators/sim/*.c) cpg/partition.c gauss/lsn.c keeper/core/promotion/decide_loss.c \
     keeper/core/promotion/decide_promotion.c keeper/core/promotion/promotion.c \
     keeper/core/record/decide_view.c keeper/core/record/electors.c keeper/core/record/record.c \
     keeper/core/record/rule.c keeper/services/store/rule_shape.c keeper/core/record/view.c \
     keeper/core/region/decide_region.c keeper/core/sync/decide_build.c \
     keeper/core/promotion/decide_refusal.c keeper/core/sync/decide_sync_names.c \
     keeper/core/sync/rule_change.c lib/phrase.c lib/why.c
-$(BUILD)/small/%.o: %.c tests/sim/bounds.flags
+$(BUILD)/small/%.o: %.c tests/simulators/sim/bounds.flags
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/sim/bounds.flags -c $< -o $@
-$(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o) tests/sim/seams.flags
-	$(LINK) -fno-lto @tests/sim/seams.flags
+	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/simulators/sim/bounds.flags -c $< -o $@
+$(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o) tests/simulators/sim/seams.flags
+	$(LINK) -fno-lto @tests/simulators/sim/seams.flags
 
 # What the same parts cost with 32 nodes: build/scale, a table.  The linker takes
 # what it needs from these files; the other folders do not depend on the bounds.
@@ -113,36 +113,36 @@ dashboard-plot: deps-lab
 	$(Q)tests/bench/plot_dashboard doc/monitoring/dashboard.json <$(BUILD)/failover.tsv >doc/monitoring/dashboard.svg
 
 # Five keepers that change of whom a majority is counted.
-ELECTORSIM := $(wildcard tests/electorsim/*.c) cpg/partition.c keeper/core/record/decide_view.c \
+ELECTORSIM := $(wildcard tests/simulators/electorsim/*.c) cpg/partition.c keeper/core/record/decide_view.c \
     keeper/core/record/electors.c keeper/core/record/record.c keeper/core/record/rule.c \
     keeper/services/store/rule_shape.c keeper/core/record/view.c lib/phrase.c lib/why.c
-$(BUILD)/electors/%.o: %.c tests/electorsim/bounds.flags
+$(BUILD)/electors/%.o: %.c tests/simulators/electorsim/bounds.flags
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/electorsim/bounds.flags -c $< -o $@
-$(BUILD)/electorsim: $(ELECTORSIM:%.c=$(BUILD)/electors/%.o) tests/electorsim/seams.flags
-	$(LINK) -fno-lto @tests/electorsim/seams.flags
+	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/simulators/electorsim/bounds.flags -c $< -o $@
+$(BUILD)/electorsim: $(ELECTORSIM:%.c=$(BUILD)/electors/%.o) tests/simulators/electorsim/seams.flags
+	$(LINK) -fno-lto @tests/simulators/electorsim/seams.flags
 
 # Two regions, their link, and people who type commands in both.
-REGIONSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/regionsim/*.c))
+REGIONSIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/simulators/regionsim/*.c))
 $(BUILD)/regionsim: $(REGIONSIM) $(SHARED)
 	$(LINK)
 
 # Leases, watchdogs and votes in virtual time.
-LEASESIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/leasesim/*.c))
+LEASESIM := $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/simulators/leasesim/*.c))
 $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 	$(LINK) -lcrypto
 
 # Whole keepers in virtual time.
-$(BUILD)/keepersim: $(call objects,$(wildcard tests/keepersim/*.c)) $(call archives,cli agents/opengauss) $(SHARED)
-	$(LINK) $(patsubst %,@tests/keepersim/%.flags,system seams shortcuts) -lxml2 -ljson-c -ldl $(DAEMON_LIBS)
+$(BUILD)/keepersim: $(call objects,$(wildcard tests/simulators/keepersim/*.c)) $(call archives,cli agents/opengauss) $(SHARED)
+	$(LINK) $(patsubst %,@tests/simulators/keepersim/%.flags,system seams shortcuts) -lxml2 -ljson-c -ldl $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.
-VOTESIM := $(wildcard tests/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c
-$(BUILD)/votes/%.o: %.c tests/votesim/bounds.flags
+VOTESIM := $(wildcard tests/simulators/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c
+$(BUILD)/votes/%.o: %.c tests/simulators/votesim/bounds.flags
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/votesim/bounds.flags -c $< -o $@
-$(BUILD)/votesim: $(VOTESIM:%.c=$(BUILD)/votes/%.o) tests/votesim/seams.flags
-	$(LINK) -fno-lto @tests/votesim/seams.flags
+	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/simulators/votesim/bounds.flags -c $< -o $@
+$(BUILD)/votesim: $(VOTESIM:%.c=$(BUILD)/votes/%.o) tests/simulators/votesim/seams.flags
+	$(LINK) -fno-lto @tests/simulators/votesim/seams.flags
 
 # build/old-kernel PROGRAM...: as on a kernel of before 5.1, such as RHEL 8's.
 $(BUILD)/old-kernel: tests/old_kernel.c tests/old_kernel.h

@@ -2,8 +2,8 @@
 /*
  * lone_keeper.h - a keeper for tests of single modules.  None is started: its
  * messages and writes are dropped, it sends nothing to Pacemaker, and it has no
- * timers.  A test may replace more of lone_io.  tests/keepersim runs whole
- * keepers.
+ * timers.  A test may replace more of lone_io.  tests/simulators/keepersim runs
+ * whole keepers.
  */
 #ifndef TESTS_UNIT_LONE_KEEPER_H
 #define TESTS_UNIT_LONE_KEEPER_H

@@ -3,7 +3,7 @@
  * decide_view.h - the decisions that keepers make to form a view.
  *
  * view.c calls them in order. Each one is needed to keep the record safe: the
- * simulator in tests/sim finds a lost commit if one is left out.
+ * simulator in tests/simulators/sim finds a lost commit if one is left out.
  */
 #ifndef KEEPER_CORE_RECORD_DECIDE_VIEW_H
 #define KEEPER_CORE_RECORD_DECIDE_VIEW_H

@@ -6,7 +6,8 @@
  * have been lost for a while, the record names the remaining ones, so that the
  * cluster survives a further failure. The set changes by one node at a time, in
  * an active view. So any old majority and any new majority have a node in
- * common, and that node knows about the change (tests/sim/README.md).
+ * common, and that node knows about the change
+ * (tests/simulators/sim/README.md).
  */
 #ifndef KEEPER_CORE_RECORD_ELECTORS_H
 #define KEEPER_CORE_RECORD_ELECTORS_H

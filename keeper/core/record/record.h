@@ -25,7 +25,7 @@
 #include "keeper/core/record/electors.h"
 #include "keeper/core/record/rule.h"
 
-/* Only the simulator in tests/sim uses a smaller value. */
+/* Only the simulator in tests/simulators/sim uses a smaller value. */
 #ifndef RECORD_RULES_MAX
 #define RECORD_RULES_MAX 16
 #endif

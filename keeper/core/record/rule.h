@@ -20,7 +20,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Only the simulator in tests/sim uses smaller values. */
+/* Only the simulator in tests/simulators/sim uses smaller values. */
 #ifndef RULE_MEMBERS_MAX
 #define RULE_MEMBERS_MAX 9 /* one primary and eight standbys */
 #endif

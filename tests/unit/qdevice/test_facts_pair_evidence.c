@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What tests/leasesim lacks: several gateways, ARP, and other settings. */
+/* What tests/simulators/leasesim lacks: several gateways, ARP, and other
+ * settings. */
 #include "qdevice/facts.h"
 
 #include <string.h>

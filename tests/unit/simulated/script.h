@@ -3,7 +3,7 @@
 #ifndef TESTS_UNIT_SIMULATED_SCRIPT_H
 #define TESTS_UNIT_SIMULATED_SCRIPT_H
 
-#include "tests/keepersim/world.h"
+#include "tests/simulators/keepersim/world.h"
 #include "tests/unit/check.h"
 
 /* A deadline for everything that must happen. */

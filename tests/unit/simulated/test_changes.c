@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Changes of the nodes, with the plans of the real commands. */
-#include "tests/keepersim/changes.h"
+#include "tests/simulators/keepersim/changes.h"
 #include "tests/unit/simulated/script.h"
 
 /* The new node gets the id 1, and so comes before the other in the list. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A few random histories, so that the sanitizers see the simulator. */
-#include "tests/keepersim/world.h"
+#include "tests/simulators/keepersim/world.h"
 #include "tests/unit/check.h"
 
 static const char *

@@ -1,0 +1,588 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * host.c - what a keeper finds on its host: files, the watchdog, addresses,
+ * and the results of its background tasks.
+ */
+#include <arpa/inet.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lib/text.h"
+#include "tests/simulators/keepersim/world.h"
+
+#define REGISTRATION "registered"
+#define REVOKED      "revoked"
+#define FENCED       "fenced"
+
+#define OF_SIMULATOR(function) .function = sim_##function,
+const struct keeper_io host_io = { KEEPER_IO(OF_SIMULATOR) };
+
+/* Files. */
+
+static int
+find_file(const struct file files[FILES_MAX], const char *name)
+{
+	for (int i = 0; i < FILES_MAX; i++)
+		if (strcmp(files[i].name, name) == 0)
+			return i;
+	return -1;
+}
+
+static const struct file *
+get_file(const struct file files[FILES_MAX], const char *name)
+{
+	int i = find_file(files, name);
+
+	return i < 0 ? NULL : &files[i];
+}
+
+static void
+put_file(struct file files[FILES_MAX], const char *name, const void *bytes,
+    size_t size)
+{
+	int i = find_file(files, name);
+
+	if (i < 0)
+		i = find_file(files, "");
+	if (i < 0 || size > sizeof(files[i].bytes))
+		abort();
+	TEXT_COPY(files[i].name, name);
+	files[i].size = size;
+	memcpy(files[i].bytes, bytes, size);
+}
+
+static int
+remove_file(struct file files[FILES_MAX], const char *name)
+{
+	int i = find_file(files, name);
+
+	if (i < 0)
+		return -ENOENT;
+	files[i].name[0] = '\0';
+	return 0;
+}
+
+static struct file *
+files_in(const char *directory)
+{
+	return strcmp(directory, OWN_DIRECTORY_RUN) == 0 ? here->run
+							 : here->disk;
+}
+
+static void
+remove_files(struct file files[FILES_MAX])
+{
+	for (unsigned i = 0; i < FILES_MAX; i++)
+		files[i].name[0] = '\0';
+}
+
+void
+host_boot(struct node *node)
+{
+	remove_files(node->run);
+}
+
+void
+host_erase_disk(struct node *node)
+{
+	remove_files(node->disk);
+}
+
+void
+host_leave_note(struct node *node, const struct monitor_note *note)
+{
+	unsigned char bytes[MONITOR_NOTE_BYTES_MAX];
+	char name[STORE_NAME_MAX];
+
+	snprintf(name, sizeof(name), MONITOR_NOTE_FILE, DATABASE);
+	put_file(node->run, name, bytes, monitor_note_put(bytes, note));
+}
+
+int
+sim_own_file_replace(
+    const char *directory, const char *name, const void *bytes, size_t size)
+{
+	node_effect();
+	put_file(files_in(directory), name, bytes, size);
+	return 0;
+}
+
+int
+sim_small_file_write_like(const char *directory, const char *name,
+    const void *bytes, size_t size, const struct stat *like UNUSED)
+{
+	put_file(files_in(directory), name, bytes, size);
+	return 0;
+}
+
+ssize_t
+sim_small_file_read_head(
+    const char *directory, const char *name, char *buf, size_t size)
+{
+	const struct file *file = get_file(files_in(directory), name);
+	size_t n;
+
+	if (file == NULL)
+		return -ENOENT;
+	n = file->size < size ? file->size : size - 1;
+	memcpy(buf, file->bytes, n);
+	buf[n] = '\0';
+	return (ssize_t)n;
+}
+
+ssize_t
+sim_small_file_read(
+    const char *directory, const char *name, char *buf, size_t size)
+{
+	return sim_small_file_read_head(directory, name, buf, size);
+}
+
+int
+sim_small_file_remove(const char *directory, const char *name)
+{
+	node_effect();
+	return remove_file(files_in(directory), name);
+}
+
+bool
+sim_store_keep_as_former(
+    const char *directory, const char *name, struct why *why UNUSED)
+{
+	(void)sim_small_file_remove(directory, name);
+	return true;
+}
+
+void
+sim_registry_save(const char *database UNUSED,
+    const struct request_registration *registration)
+{
+	node_effect();
+	put_file(here->run, REGISTRATION, registration, sizeof(*registration));
+}
+
+bool
+sim_registry_load(
+    const char *database UNUSED, struct request_registration *ret_registration)
+{
+	const struct file *file = get_file(here->run, REGISTRATION);
+
+	if (file != NULL)
+		memcpy(ret_registration, file->bytes, file->size);
+	return file != NULL;
+}
+
+void
+sim_registry_forget(const char *database UNUSED)
+{
+	node_effect();
+	(void)remove_file(here->run, REGISTRATION);
+	(void)remove_file(here->run, REVOKED);
+}
+
+bool
+sim_registry_is_revoked(const char *database UNUSED)
+{
+	return get_file(here->run, REVOKED) != NULL &&
+	       get_file(here->run, REGISTRATION) == NULL;
+}
+
+void
+host_revoke_registration(struct node *node)
+{
+	if (remove_file(node->run, REGISTRATION) == 0)
+		put_file(node->run, REVOKED, "", 0);
+}
+
+bool
+sim_fenced_marker_set(const char *reason, struct why *why UNUSED)
+{
+	node_effect();
+	put_file(here->run, FENCED, reason, strlen(reason));
+	return true;
+}
+
+bool
+host_is_fenced(const struct node *node)
+{
+	return get_file(node->run, FENCED) != NULL;
+}
+
+bool
+sim_fenced_marker_forbids(struct why *why UNUSED)
+{
+	return host_is_fenced(here);
+}
+
+void
+sim_fenced_marker_remove(void)
+{
+	(void)remove_file(here->run, FENCED);
+}
+
+/* The store worker.  A write is on the disk when its job has been done. */
+
+struct write_job {
+	uint32_t tag;
+	struct file file;
+};
+
+bool
+sim_store_worker_start(struct store_worker *worker,
+    const char *directory UNUSED, struct moment deadline UNUSED,
+    struct why *why UNUSED)
+{
+	worker->fd = FD_STORE;
+	return true;
+}
+
+void
+sim_store_worker_stop(struct store_worker *worker)
+{
+	worker->fd = -1;
+}
+
+bool
+sim_store_worker_write(struct store_worker *worker UNUSED, uint32_t tag,
+    const char *name, const void *bytes, size_t nbytes)
+{
+	static struct write_job job;
+	int64_t ms = world_between(1, 15);
+
+	node_effect();
+	job.tag = tag;
+	TEXT_COPY(job.file.name, name);
+	job.file.size = nbytes;
+	memcpy(job.file.bytes, bytes, nbytes);
+	if (here->disk_hangs_until > world.now &&
+	    here->channels[FD_STORE].jobs.first == NULL)
+		ms += here->disk_hangs_until - world.now;
+	node_order(here, FD_STORE, ms, &job,
+	    offsetof(struct write_job, file.bytes) + nbytes);
+	return true;
+}
+
+void
+host_write(struct node *node, const void *bytes)
+{
+	const struct write_job *job = bytes;
+	struct store_worker_answer answer = { .tag = job->tag,
+		.ok = node->disk_fails_until <= world.now };
+
+	/* After a failed sync the file may have either content. */
+	if (answer.ok || world_one_in(2))
+		put_file(node->disk, job->file.name, job->file.bytes,
+		    job->file.size);
+	if (!answer.ok)
+		why_set(&answer.why, "the disk fails");
+	node_answer(node, FD_STORE, &answer, sizeof(answer));
+}
+
+enum worker_result
+sim_store_worker_receive(
+    struct store_worker *worker UNUSED, struct store_worker_answer *ret_answer)
+{
+	return node_receive(FD_STORE, ret_answer, sizeof(*ret_answer));
+}
+
+static const struct file *
+stored_file(const struct node *node,
+    void (*name_file)(const char *database, char ret_name[STORE_NAME_MAX]))
+{
+	char name[STORE_NAME_MAX];
+
+	name_file(DATABASE, name);
+	return get_file(node->disk, name);
+}
+
+static enum store_found
+found_if(bool is_sound)
+{
+	if (!is_sound)
+		judge_violation("a keeper cannot read its own file");
+	return STORE_FOUND;
+}
+
+unsigned
+sim_store_list(const char *directory UNUSED, char ret_names[][WIRE_NAME_MAX],
+    unsigned max UNUSED)
+{
+	TEXT_COPY(ret_names[0], DATABASE);
+	return stored_file(here, store_record_file) != NULL;
+}
+
+enum store_found
+sim_store_read(const char *directory UNUSED, const char *name,
+    unsigned char buf[STORE_BYTES_MAX], size_t *ret_n, struct why *why UNUSED)
+{
+	const struct file *file = get_file(here->disk, name);
+
+	if (file == NULL)
+		return STORE_NONE;
+	memcpy(buf, file->bytes, file->size);
+	*ret_n = file->size;
+	return STORE_FOUND;
+}
+
+enum store_found
+sim_store_read_state(const char *directory UNUSED, const char *database,
+    struct stored_state *ret_stored, struct why *why UNUSED)
+{
+	const struct file *file = stored_file(here, store_record_file);
+
+	return file == NULL ? STORE_NONE
+			    : found_if(store_get_state(file->bytes, file->size,
+				  database, ret_stored));
+}
+
+uint64_t
+host_stored_term(const struct node *node)
+{
+	const struct file *file = stored_file(node, store_record_file);
+	static struct stored_state stored;
+
+	return file != NULL && store_get_state(
+				   file->bytes, file->size, DATABASE, &stored)
+		   ? stored.record.term
+		   : 0;
+}
+
+enum store_found
+sim_store_read_history(const char *directory UNUSED, const char *database,
+    struct history *ret_history, struct why *why UNUSED)
+{
+	const struct file *file = stored_file(here, store_history_file);
+
+	memset(ret_history, 0, sizeof(*ret_history));
+	return file == NULL ? STORE_NONE
+			    : found_if(store_get_history(file->bytes,
+				  file->size, database, ret_history));
+}
+
+enum store_found
+sim_store_read_exported(const char *directory UNUSED, const char *database,
+    struct history *history, struct why *why UNUSED)
+{
+	const struct file *file = stored_file(here, store_exported_file);
+
+	return file == NULL ? STORE_NONE
+			    : found_if(store_get_exported(
+				  file->bytes, file->size, database, history));
+}
+
+enum store_found
+sim_store_read_watermark(const char *directory UNUSED, const char *database,
+    struct watermark *ret_mark, struct why *why UNUSED)
+{
+	const struct file *file = stored_file(here, store_watermark_file);
+
+	return file == NULL ? STORE_NONE
+			    : found_if(store_get_watermark(
+				  file->bytes, file->size, database, ret_mark));
+}
+
+enum store_found
+sim_store_read_fencings(const char *directory UNUSED,
+    struct fencings *ret_fencings, struct why *why UNUSED)
+{
+	const struct file *file = get_file(here->disk, STORE_FENCINGS_FILE);
+
+	memset(ret_fencings, 0, sizeof(*ret_fencings));
+	return file == NULL ? STORE_NONE
+			    : found_if(store_get_fencings(
+				  file->bytes, file->size, ret_fencings));
+}
+
+/* The watchdog, whose descriptor systemd keeps for the next keeper. */
+
+bool
+sim_watchdog_survey_device(const char *root UNUSED, const char *path,
+    struct watchdog_traits *ret_device)
+{
+	*ret_device = (struct watchdog_traits){ .identity = "simulated" };
+	TEXT_COPY(ret_device->path, path);
+	return true;
+}
+
+void
+sim_watchdog_survey(const char *root, const char *wanted, bool is_virtual,
+    struct watchdog_survey *ret_survey)
+{
+	memset(ret_survey, 0, sizeof(*ret_survey));
+	TEXT_COPY(ret_survey->wanted, wanted);
+	ret_survey->is_virtual = is_virtual;
+	ret_survey->n =
+	    sim_watchdog_survey_device(root, wanted, &ret_survey->devices[0]);
+}
+
+bool
+sim_watchdog_feed(struct watchdog *watchdog UNUSED, struct why *why UNUSED)
+{
+	node_effect();
+	here->watchdog.is_running = true;
+	here->watchdog.resets_at =
+	    world.now + (int64_t)here->watchdog.timeout_s * 1000;
+	node_wake(here, here->watchdog.resets_at);
+	return true;
+}
+
+bool
+sim_watchdog_adopt(struct watchdog *watchdog, int fd,
+    const struct watchdog_traits *surveyed, struct why *why UNUSED)
+{
+	*watchdog = (struct watchdog){ .fd = fd, .traits = *surveyed };
+	watchdog->set_s = watchdog->traits.timeout_s = here->watchdog.timeout_s;
+	return true;
+}
+
+/* Opening the device feeds it, and so does setting its timeout. */
+bool
+sim_watchdog_open(struct watchdog *watchdog,
+    const struct watchdog_traits *surveyed, struct why *why)
+{
+	if (here->watchdog.timeout_s == 0)
+		here->watchdog.timeout_s = 60;
+	return sim_watchdog_feed(watchdog, why) &&
+	       sim_watchdog_adopt(watchdog, FD_WATCHDOG, surveyed, why);
+}
+
+void
+sim_watchdog_set(struct watchdog *watchdog, unsigned timeout_s)
+{
+	if (timeout_s == 0)
+		return;
+	watchdog->set_s = watchdog->traits.timeout_s =
+	    here->watchdog.timeout_s = timeout_s;
+	(void)sim_watchdog_feed(watchdog, NULL);
+}
+
+bool
+sim_watchdog_stop(struct watchdog *watchdog, struct why *why UNUSED)
+{
+	node_effect();
+	here->watchdog.is_running = false;
+	watchdog->fd = -1;
+	return true;
+}
+
+void
+sim_watchdog_leave(struct watchdog *watchdog)
+{
+	watchdog->fd = -1;
+}
+
+bool
+sim_notify_store_fd(int fd UNUSED, const char *name UNUSED)
+{
+	node_effect();
+	return here->watchdog.is_stored = true;
+}
+
+int
+sim_notify_stored_fd(const char *name UNUSED)
+{
+	return here->watchdog.is_stored ? FD_WATCHDOG : -1;
+}
+
+void
+sim_notify_drop_fd(const char *name UNUSED)
+{
+	node_effect();
+	here->watchdog.is_stored = false;
+}
+
+int
+sim_reboot(int how UNUSED)
+{
+	node_reboot();
+}
+
+/* Addresses, chance and background tasks. */
+
+int
+sim_getifaddrs(struct ifaddrs **ret_all)
+{
+	static struct sockaddr_in address = { .sin_family = AF_INET };
+	static struct ifaddrs interface = { .ifa_addr =
+						(struct sockaddr *)&address };
+
+	(void)inet_pton(AF_INET, ADDRESS, &address.sin_addr);
+	*ret_all = here->has_address ? &interface : NULL;
+	return 0;
+}
+
+ssize_t
+sim_getrandom(void *buffer, size_t size, unsigned flags UNUSED)
+{
+	for (size_t i = 0; i < size; i++)
+		((unsigned char *)buffer)[i] =
+		    (unsigned char)world_between(0, 255);
+	return (ssize_t)size;
+}
+
+/* Only the regions' key and Pacemaker's snapshot are read.  Without memory, the
+ * keeper begins no task that would read fencings or change the packet filter.
+ */
+void *
+sim_background_task_share(void *shared UNUSED, size_t size)
+{
+	if (size == sizeof(here->snapshot))
+		return &here->snapshot;
+	return size == sizeof(here->region_key) ? &here->region_key : NULL;
+}
+
+bool
+host_do_task(
+    struct node *node, const struct background_task *task, bool is_orphan)
+{
+	const struct keeper *keeper = &node->keeper;
+
+	if (task == &keeper->databases.all[0].leased_database.killer) {
+		server_kill(node);
+	} else if (task == &keeper->addresses.dropper ||
+		   task == &keeper->addresses.expeller) {
+		world_trace(node, "the keeper has removed the address");
+		judge_stop(node);
+		node->has_address = false;
+	} else if (task == &keeper->databases.all[0].start_retry.task) {
+		node->resource.banned_until = 0;
+	} else if (task == &keeper->snapshot_reader.task && !is_orphan) {
+		pacemaker_read_snapshot(node);
+	} else if (task == &keeper->region_key_loader.task && !is_orphan) {
+		node->region_key =
+		    (struct region_key){ .state = REGION_KEY_MISSING };
+	} else {
+		return task == &keeper->removed_nodes.task;
+	}
+	return true;
+}
+
+/* The rest of the boundary is not modelled: nothing is there, or all is well.
+ */
+
+/* clang-format off */
+void sim_registry_init(const char *directory UNUSED) {}
+bool sim_watchdog_survey_is_virtual(const char *root UNUSED) { return false; }
+void sim_notify_alive(struct moment now UNUSED) {}
+void sim_notify_tolerate(int64_t stall_ms UNUSED) {}
+void sim_freeifaddrs(struct ifaddrs *all UNUSED) {}
+uid_t sim_last_run_owner(const char *resource UNUSED, const char *datadir UNUSED) { return 0; }
+void sim_access_facts_load(const char *directory UNUSED, struct access_facts *ret_facts UNUSED) {}
+void sim_access_watch_start(void) {}
+bool sim_access_watch_has_lost(void) { return false; }
+void sim_access_hold_start(void) {}
+void sim_access_hold_on_set(void) {}
+bool sim_access_hold_is_in_force(void) { return false; }
+bool sim_access_hold_has_lost(void) { return false; }
+void sim_left_out_prepare(const char *directory UNUSED) {}
+void sim_privilege_find_user(struct privilege_user *ret_user UNUSED) {}
+bool sim_worker_start(const char *name UNUSED, void (*serve)(int fd) UNUSED, int *ret_fd UNUSED,
+    pid_t *ret_pid UNUSED, struct why *why) { return why_fail(why, "not simulated"); }
+void sim_worker_stop(int *fd UNUSED, pid_t *pid UNUSED) {}
+int sim_worker_exec_start(struct worker_exec *worker UNUSED, void (*become)(int fd) UNUSED,
+    const void *first UNUSED, size_t nfirst UNUSED) { return -1; }
+void sim_worker_exec_kill(struct worker_exec *worker UNUSED) {}
+bool sim_worker_exec_is_reaped(struct worker_exec *worker UNUSED) { return true; }
+pid_t sim_getpid(void) { return 1; }
+ssize_t sim_recv(int fd UNUSED, void *buf UNUSED, size_t size UNUSED, int flags UNUSED) { return 0; }
+/* clang-format on */
