@@ -88,8 +88,8 @@ real-beliefs: real-installation
 real-all: real-installation
 	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
 	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
-	    $(if $(UPGRADE_ARCHIVE),,--ignore=tests/cluster/test_real_upgrade.py) \
-	    --ignore=tests/cluster/test_upgrade_opengauss.py \
+	    $(if $(UPGRADE_ARCHIVE),,--ignore=tests/cluster/real/test_real_upgrade.py) \
+	    --ignore=tests/cluster/upgrade/test_upgrade_opengauss.py \
 	    tests/demo tests/pages tests/cluster tests/chaos
 .PHONY: real-installation real-beliefs real-all
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The vip agent ends the connections of a holder that has failed.  The cases write the list
-that the keepers would have stored; tests/cluster/test_connections.py has the whole path."""
+that the keepers would have stored; tests/cluster/clients/test_connections.py has the whole path."""
 import contextlib
 import ipaddress
 import os

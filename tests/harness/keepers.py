@@ -17,7 +17,7 @@ def build():
     os.makedirs(BUILT, exist_ok=True)
     for tool in TOOLS:
         new = f"{BUILT}/{tool}.{os.getpid()}"
-        link_driver(f"tests/cluster/{tool}.c", new)
+        link_driver(f"tests/cluster/programs/{tool}.c", new)
         os.replace(new, f"{BUILT}/{tool}")
 
 

@@ -16,7 +16,7 @@ class SlowDisks(Stage):
         os.makedirs(BUILT, exist_ok=True)
         # Another worker may be using it.
         subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", "-shared", "-fPIC", "-o",
-                        f"{built}.{os.getpid()}", f"{CHECKOUT}/tests/cluster/slow_disk.c"], check=True)
+                        f"{built}.{os.getpid()}", f"{CHECKOUT}/tests/cluster/programs/slow_disk.c"], check=True)
         os.replace(f"{built}.{os.getpid()}", built)
         preloaded = self.lab.add_tool(built)
         for node in self.names:

@@ -83,7 +83,7 @@ def test_changes_count_from_the_green_commit_or_else_for_a_day(tmp_path):
 
 def test_the_subjects_name_existing_suites_and_every_folder_of_the_product():
     top, table = pathlib.Path(CHECKOUT), ci_choice.subjects()
-    suites = [ci_choice.suite_of(file.name) for file in top.glob("tests/*/test_*.py")]
+    suites = [ci_choice.suite_of(file.name) for file in top.glob("tests/**/test_*.py")]
     assert [folder for folder in table if not (top / folder).is_dir()] == []
     assert [pattern for patterns in table.values() for pattern in patterns
             if not fnmatch.filter(suites, pattern)] == []

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The packages: built from a clean export, looked into, installed, upgraded,
 downgraded and removed.  Needs root.  What an upgrade does to a database that
-runs is shown in tests/cluster/test_upgrade.py."""
+runs is shown in tests/cluster/upgrade/test_upgrade.py."""
 import glob
 import os
 import re

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The lock on one node.  tests/cluster/test_cluster_lock.py has several. */
+/* The lock on one node.  tests/cluster/commands/test_cluster_lock.py has
+ * several. */
 #include "cli/remote/cluster_lock.h"
 
 #include <fcntl.h>

@@ -22,7 +22,7 @@ BUSY_S = float(os.environ.get("BUSY_S", "20"))
 
 def build():
     os.makedirs(BUILT, exist_ok=True)
-    subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", f"{CHECKOUT}/tests/cluster/sessions.c",
+    subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", f"{CHECKOUT}/tests/cluster/programs/sessions.c",
                     "-I/usr/include/postgresql", "-lpq", "-o", f"{BUILT}/sessions"], check=True)
 
 

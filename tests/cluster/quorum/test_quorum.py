@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The quorum device in a pair: the faults that matter most, its own death, and
-its set-up.  All faults, many times each: tests/cluster/quorum_table."""
+its set-up.  All faults, many times each: tests/cluster/quorum/quorum_table."""
 import signal
 import time
 import unittest

@@ -57,7 +57,7 @@ class Faults(Kept):
         os.makedirs(BUILT, exist_ok=True)
         for name in ("lingers", "nss_away"):
             subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", "-shared", "-fPIC", "-o",
-                            f"{BUILT}/{name}.so", f"{CHECKOUT}/tests/cluster/{name}.c"], check=True)
+                            f"{BUILT}/{name}.so", f"{CHECKOUT}/tests/cluster/programs/{name}.c"], check=True)
         super().setUpClass()
 
     def setUp(self):
