@@ -71,10 +71,11 @@ BOOTED   := gaussha-access
 # By a socket: a NAME.socket, a NAME.service, and a NAME@.service for one
 # connection.
 SOCKETS  := gaussha-health
-DOCS     := README.md README.zh.md $(filter-out doc/scale.svg,$(sort $(wildcard doc/*.md doc/*.svg)))
+# Each page of doc/zh/ is installed beside the English one.
+DOCS     := README.md README.zh.md $(filter-out doc/scale.svg,$(sort $(wildcard doc/*.md doc/zh/*.md doc/*.svg)))
 MONITOR  := $(addprefix doc/monitoring/,dashboard.json dashboard.svg gaussha.rules.yml gaussha.rules.test.yml) \
-            $(sort $(wildcard doc/monitoring/*.md))
-FAULTS   := $(sort $(wildcard doc/faults/*.md))
+            $(sort $(wildcard doc/monitoring/*.md doc/zh/monitoring/*.md))
+FAULTS   := $(sort $(wildcard doc/faults/*.md doc/zh/faults/*.md))
 
 all: $(addprefix $(BUILD)/,$(AGENTS) $(DAEMONS) $(HELPERS) $(FENCES) $(COMMANDS)) \
      $(AGENTS:%=$(BUILD)/man/ocf_gaussha_%.7)
@@ -142,7 +143,7 @@ $(BUILD)/gausshad-export: $(BUILD)/keeper/features/history/main.o $(SHARED)
 $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,agents/fence_gaussha) $(SHARED)
 	$(LINK) -ldl -lqb
 
-$(BUILD)/finding_rows.c: packaging/finding_rows doc/faults/findings.md doc/faults/findings.zh.md
+$(BUILD)/finding_rows.c: packaging/finding_rows doc/faults/findings.md doc/zh/faults/findings.zh.md
 	@mkdir -p $(@D)
 	$(Q)$< $(DOCDIR) >$@.new && mv $@.new $@
 $(BUILD)/finding_rows.o: $(BUILD)/finding_rows.c

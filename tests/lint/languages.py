@@ -1,6 +1,6 @@
 #!/usr/bin/env -S PYTHONPATH=. /usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Every user page NAME.md has a Chinese page NAME.zh.md with the same structure.
+"""Every user page doc/NAME.md has a Chinese page doc/zh/NAME.zh.md with the same structure.
 
 usage: tests/lint/languages.py, from the top of the checkout
 
@@ -40,8 +40,13 @@ class Section:
 def twin(name):
     """The name of the same page in the other language."""
     if name.endswith(ZH):
-        return name.removesuffix(ZH) + ".md"
-    return name.removesuffix(".md") + ZH
+        return re.sub("^doc/zh/", "doc/", name).removesuffix(ZH) + ".md"
+    return re.sub("^doc/", "doc/zh/", name).removesuffix(".md") + ZH
+
+
+def resolved(name, target):
+    """The path from the top of the tree to which a link on the page leads."""
+    return target if "://" in target else os.path.normpath(os.path.join(os.path.dirname(name), target))
 
 
 def blocks(text):
@@ -51,7 +56,7 @@ def blocks(text):
             if number not in prose]
 
 
-def sections(text):
+def sections(name, text):
     """The text before the first heading, and one section for each heading."""
     found, last_row = [Section(1)], None
     for number, line in outside_fences(text):
@@ -62,7 +67,8 @@ def sections(text):
             section.words.append(line)
             continue
         section.words += SPAN.findall(line)
-        section.words += [target.replace(ZH, ".md") for target in LINK.findall(line)]
+        paths = [resolved(name, target) for target in LINK.findall(line)]
+        section.words += [twin(path) if path.endswith(ZH) else path for path in paths]
         if line.lstrip().startswith("|"):
             if last_row != number - 1:
                 section.tables.append([])
@@ -112,7 +118,7 @@ def differences(name, chinese, english):
             return
     if len(ours) != len(theirs):
         yield f"{name}: {len(ours)} lines in blocks, and {len(theirs)} in the English page"
-    ours, theirs = sections(chinese), sections(english)
+    ours, theirs = sections(name, chinese), sections(twin(name), english)
     if len(ours) != len(theirs):
         yield f"{name}: {len(ours) - 1} headings, and {len(theirs) - 1} in the English page"
         return
@@ -121,22 +127,22 @@ def differences(name, chinese, english):
             yield f"{name}:{our.line}: {difference}"
 
 
-def anchors(text):
+def anchors(name, text):
     """The anchors that Markdown renderers make of the headings, and explicit ones."""
     return {re.sub(r"[^\w -]", "", section.title.strip().lower()).replace(" ", "-")
-            for section in sections(text)} | set(EXPLICIT_ANCHOR.findall(text))
+            for section in sections(name, text)} | set(EXPLICIT_ANCHOR.findall(text))
 
 
 def wrong_links(name, pages):
     """A page may link to its own twin, but to no other page of the other language."""
     for number, line in outside_fences(pages[name]):
         for target, anchor in LINK_WITH_ANCHOR.findall(line):
-            path = os.path.normpath(os.path.join(os.path.dirname(name), target)) if target else name
+            path = resolved(name, target) if target else name
             if path not in pages:
                 continue
             if path.endswith(ZH) != name.endswith(ZH) and path != twin(name):
-                yield f"{name}:{number}: the link to {target} must lead to {twin(target)}"
-            elif anchor and anchor not in anchors(pages[path]):
+                yield f"{name}:{number}: the link to {target} must lead to {twin(path)}"
+            elif anchor and anchor not in anchors(path, pages[path]):
                 yield f"{name}:{number}: {path} has no heading #{anchor}"
 
 

@@ -14,7 +14,7 @@ import os
 import re
 import sys
 
-from tests.lint.languages import CHINESE, COMMENT, SPAN, USER_PAGES, ZH
+from tests.lint.languages import CHINESE, COMMENT, SPAN, USER_PAGES, ZH, twin
 from tests.lint.quotes import LINK, listed, read
 
 ENTRY = re.compile(r'(?m)^msgid ((?:".*"\n)+)msgstr ((?:".*"\n?)+)')
@@ -24,7 +24,7 @@ FILLED = re.compile(r"\.\.\.|'[^']*'|\S*[\d_/=]\S*")
 COMMAND = re.compile(r"(gaussha|pcs|systemctl|set|select|su) ")
 ROW = re.compile(r"(?m)^\| `(\w+)` \|.*")
 WORDS_MIN = 3
-FINDINGS = "doc/faults/findings"
+FINDINGS = "doc/faults/findings.md"
 
 
 def catalog(text):
@@ -86,8 +86,8 @@ def main():
     pages = {name: read(name) for name in listed(*USER_PAGES)}
     translations = catalog(read("po/zh_CN.po"))
     wrong = [line for name, text in pages.items() if name.endswith(ZH)
-             for line in wrong_quotations(name, text, translations, pages[FINDINGS + ZH])]
-    wrong += [*missing_ids(FINDINGS + ".md", pages), *missing_ids(FINDINGS + ZH, pages)]
+             for line in wrong_quotations(name, text, translations, pages[twin(FINDINGS)])]
+    wrong += [*missing_ids(FINDINGS, pages), *missing_ids(twin(FINDINGS), pages)]
     print("\n".join(wrong), end="\n" if wrong else "")
     sys.exit(bool(wrong))
 

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.quick
 
 ENGLISH = """# A
 
-Type `a` or see [b](faults/b.md#the-end-of-b), [c](developers/c.md), [中文](a.zh.md).
+Type `a` or see [b](faults/b.md#the-end-of-b), [c](developers/c.md), [中文](zh/a.zh.md).
 
 ```sh n1
 c   # now
@@ -32,7 +32,7 @@ c   # now
 """
 CHINESE = """# 甲
 
-见 [乙](faults/b.zh.md#乙的结束)、[丙](developers/c.md)、[English](a.md)，或执行 `a`。
+见 [乙](faults/b.zh.md#乙的结束)、[丙](../developers/c.md)、[English](../a.md)，或执行 `a`。
 
 ```sh n1
 c   # 现在
@@ -46,12 +46,12 @@ c   # 现在
 
 > d e f
 """
-PAGES = {"doc/a.md": ENGLISH, "doc/a.zh.md": CHINESE,
-         "doc/faults/b.md": "# The end of b\n", "doc/faults/b.zh.md": "# 乙的结束\n"}
+PAGES = {"doc/a.md": ENGLISH, "doc/zh/a.zh.md": CHINESE,
+         "doc/faults/b.md": "# The end of b\n", "doc/zh/faults/b.zh.md": "# 乙的结束\n"}
 
 
 class Differences(unittest.TestCase):
-    def assert_found(self, old, new, message, name="doc/a.zh.md"):
+    def assert_found(self, old, new, message, name="doc/zh/a.zh.md"):
         self.assertIn(old, PAGES[name])
         found = list(languages.findings({**PAGES, name: PAGES[name].replace(old, new)}))
         self.assertEqual(len(found), 1, found)
@@ -77,23 +77,23 @@ class Differences(unittest.TestCase):
 
     def test_a_heading_differs(self):
         self.assert_found("## 表\n", "", "1 headings, and 2")
-        self.assert_found("## 表", "### 表", "doc/a.zh.md:9: a heading of level 3, and of level 2")
+        self.assert_found("## 表", "### 表", "doc/zh/a.zh.md:9: a heading of level 3, and of level 2")
 
     def test_a_link_leads_to_the_other_language(self):
-        self.assert_found("b.zh.md", "b.md", "must lead to faults/b.zh.md")
-        self.assert_found("b.md", "b.zh.md", "must lead to faults/b.md", name="doc/a.md")
+        self.assert_found("faults/b.zh.md", "../faults/b.md", "must lead to doc/zh/faults/b.zh.md")
+        self.assert_found("faults/b.md", "zh/faults/b.zh.md", "must lead to doc/faults/b.md", name="doc/a.md")
 
     def test_a_link_leads_to_another_page_or_to_no_heading(self):
-        self.assert_found("developers/c.md", "developers/d.md", "lacks 'developers/c.md'")
+        self.assert_found("developers/c.md", "developers/d.md", "lacks 'doc/developers/c.md'")
         self.assert_found("#乙的结束", "#the-end-of-b", "has no heading #the-end-of-b")
 
     def test_a_link_may_lead_to_an_explicit_anchor(self):
-        pages = {**PAGES, "doc/faults/b.zh.md": '<a id="乙的结束"></a>\n\n# 乙\n'}
+        pages = {**PAGES, "doc/zh/faults/b.zh.md": '<a id="乙的结束"></a>\n\n# 乙\n'}
         self.assertEqual(list(languages.findings(pages)), [])
 
     def test_every_user_page_needs_both_languages_and_no_other_page_does(self):
-        lonely = ["README.md", "doc/a.md", "doc/b.zh.md", "doc/faults/c.md",
-                  "doc/monitoring/README.md"]
+        lonely = ["README.md", "doc/a.md", "doc/faults/c.md", "doc/monitoring/README.md",
+                  "doc/zh/b.zh.md"]
         with tempfile.TemporaryDirectory() as top:
             subprocess.run(["git", "init", "-q", top], check=True)
             for name in (*lonely, "doc/developers/d.md", "tests/README.md"):

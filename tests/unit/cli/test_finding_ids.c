@@ -211,7 +211,7 @@ static void
 both_pages_explain_exactly_these_ids(void)
 {
 	static const char *const pages[] = { "doc/faults/findings.md",
-		"doc/faults/findings.zh.md" };
+		"doc/zh/faults/findings.zh.md" };
 
 	for (size_t i = 0; i < sizeof(pages) / sizeof(pages[0]); i++) {
 		const char *row = read_file(pages[i]);
