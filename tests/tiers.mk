@@ -5,15 +5,19 @@
 
 # Two cores carry two labs.  Most cases of make check need none.
 WORKERS ?= $(if $(filter check,$@),3,2)
-PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOURNAL),--journal=$(JOURNAL))
+PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOURNAL),--journal=$(JOURNAL)) \
+           $(if $(SHARD),--shard=$(SHARD))
 TOGETHER = $(PYTEST) -n $(WORKERS)
 
-# Names a journal, so that a long run continues only on the same sources.
-SOURCES_SUM = $(shell git ls-files -zco --exclude-standard | xargs -0 cat 2>/dev/null | cksum | tr ' ' -)
+# A long run continues as long as the product is the same: tests/harness/sums.py.
+# SHARD=i/n runs one of n parts, which has a journal of its own.
+PRODUCT_SUM = $(eval PRODUCT_SUM := $(shell /usr/bin/python3 -m tests.harness.sums))$(PRODUCT_SUM)
+RUN_NAME    = $(PRODUCT_SUM)$(if $(SHARD),-$(subst /,of,$(SHARD))).tsv
+RESULTS     = /usr/bin/python3 -m tests.harness.results
+SUM_UP      = $(RESULTS) sum $(JOURNAL) "product $(PRODUCT_SUM)$(if $(SHARD),$(comma) shard $(SHARD)):"
 
 # $(call resumed,pytest's command): leaves out the cases that have passed according to JOURNAL.
-resumed = $(1) --resume; status=$$?; \
-    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && [ $$status = 0 ]
+resumed = $(RESULTS) prune $(JOURNAL) && $(1) --resume; status=$$?; $(SUM_UP) && [ $$status = 0 ]
 
 # $(call in_two_passes,options): the cases that can share the host, then those
 # that need it alone.  In the first pass, the cases without a lab run beside two labs,
@@ -29,8 +33,7 @@ in_two_passes = earlier=$$(cat $(JOURNAL) 2>/dev/null | wc -l); \
     wait $$beside; on_one_host=$$?; kill $$computing 2>/dev/null; wait $$computing; trap - INT TERM; \
     $(TOGETHER) $(1) --resume --no-retry-after=$$earlier -m computes; computed=$$?; \
     $(PYTEST) $(1) --resume -m 'not real and not vm and alone'; alone=$$?; \
-    /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) && \
-    [ $$together$$on_one_host$$computed$$alone = 0000 ]
+    $(SUM_UP) && [ $$together$$on_one_host$$computed$$alone = 0000 ]
 
 check: deps-check
 	@echo "check: building, which takes some minutes the first time"
@@ -63,15 +66,15 @@ more-programs: deps-check
 	$(Q)$(MAKE) $(IN_PARALLEL) check-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) released $(BROKEN) $(BUILD)/broken/SILENCE
 
-# All but make real and make vm.  Continues where it has stopped, as long as the
-# sources are the same.
-check-all: JOURNAL ?= $(BUILD)/check-all/$(SOURCES_SUM).tsv
+# All but make real and make vm.
+check-all: JOURNAL ?= $(BUILD)/check-all/$(RUN_NAME)
 check-all: more-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
+	$(Q)$(RESULTS) prune $(JOURNAL)
 	$(Q)$(call in_two_passes,)
 
 # make real GAUSSHOME=DIR: the cases of doc/developers/beliefs.md on a real openGauss.
-# It continues where it has stopped, as long as the release and the sources are the
+# It continues where it has stopped, as long as the release and the product are the
 # same.  make real-all runs all suites of the lab there, and ONLY selects among these.
 real: $(if $(ONLY),real-all,real-beliefs)
 real-installation:
@@ -81,7 +84,7 @@ real-installation:
 	    { echo "real: GAUSSHOME must name a real openGauss, with bin/gaussdb; '$(GAUSSHOME)' does not" >&2; exit 2; }
 REAL_RELEASE = $(shell LD_LIBRARY_PATH="$(GAUSSHOME)/lib" "$(GAUSSHOME)/bin/gaussdb" -V | \
     grep -om1 '[0-9]\+\.[0-9.]\+' | head -1)-$(firstword $(shell cksum <"$(GAUSSHOME)/bin/gaussdb"))
-real-beliefs: JOURNAL ?= $(BUILD)/real/$(REAL_RELEASE)-$(SOURCES_SUM).tsv
+real-beliefs: JOURNAL ?= $(BUILD)/real/$(REAL_RELEASE)-$(RUN_NAME)
 real-beliefs: real-installation
 	$(Q)$(MAKE) --no-print-directory lab-programs
 	$(Q)$(call resumed,GAUSSHOME="$(abspath $(GAUSSHOME))" $(TOGETHER) -m belief)
@@ -118,7 +121,7 @@ bench: lab-programs
 	$(if $(BESIDE),$(Q)tests/compat/build optimized)
 	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
 	$(if $(ONLY)$(RUNS),,$(Q)$(MAKE) --no-print-directory bench-limits)
-bench-limits: JOURNAL ?= $(BUILD)/bench-limits/$(SOURCES_SUM).tsv
+bench-limits: JOURNAL ?= $(BUILD)/bench-limits/$(RUN_NAME)
 bench-limits: more-programs
 	$(if $(ONLY),,$(Q)SPEED=1 $(MAKE) --no-print-directory test)
 	$(Q)$(call resumed,$(PYTEST) --speed -m 'speed and not real and not vm')
@@ -144,7 +147,7 @@ platforms: deps-platforms
 	$(Q)tests/platforms/platforms $(ONLY)
 
 # Virtual machines with their own kernel; tests/vm/README.md.
-vm: JOURNAL ?= $(BUILD)/vm/$(SOURCES_SUM).tsv
+vm: JOURNAL ?= $(BUILD)/vm/$(RUN_NAME)
 vm: vm-programs
 	$(Q)$(call resumed,$(PYTEST) tests/vm)
 vm-programs: deps-vm

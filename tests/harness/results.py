@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The results of test runs in a file, the journal, which has one line for each case.
 
-usage: python3 -m tests.harness.results sum|durations JOURNAL
-  sum        prints the failed cases, their causes and the closing line
+usage: python3 -m tests.harness.results sum|prune|durations JOURNAL [TITLE]
+  sum        prints the failed cases, their causes, and the closing line after TITLE
+  prune      deletes the results of another product, and of tests that have changed
   durations  writes the measured seconds to tests/durations.tsv
 """
 import collections
 import pathlib
 import re
 import sys
+
+from tests.harness import sums
 
 DURATIONS = pathlib.Path(__file__).parents[1] / "durations.tsv"
 LOGS = pathlib.Path(__file__).parents[2] / "build/logs"
@@ -30,13 +33,24 @@ def rows(path):
 
 def read(journal, after_line=0):
     """{case: its last Result}"""
-    return {row[3]: Result(row[0], float(row[1]), row[2]) for row in rows(journal)[after_line:] if len(row) == 4}
+    return {row[3]: Result(row[0], float(row[1]), row[2]) for row in rows(journal)[after_line:] if len(row) >= 4}
 
 
-def append(journal, case, result):
+def append(journal, case, result, stamp=""):
     journal.parent.mkdir(parents=True, exist_ok=True)
     with journal.open("a", encoding="utf-8") as file:
-        file.write(f"{result.outcome}\t{result.seconds:.1f}\t{result.tier}\t{case}\n")
+        file.write(f"{result.outcome}\t{result.seconds:.1f}\t{result.tier}\t{case}\t{stamp}\n")
+
+
+def prune(journal, tree):
+    """Returns the number of cases that have lost their result."""
+    before = read(journal)
+    if before:
+        new = journal.with_suffix(".new")
+        new.write_text("".join("\t".join(row) + "\n" for row in rows(journal)
+                               if len(row) == 5 and row[4] == tree.stamp(row[3])), encoding="utf-8")
+        new.replace(journal)
+    return len(before) - len(read(journal))
 
 
 def logs_of(case, folder=LOGS):
@@ -76,9 +90,14 @@ def write_durations(results):
 
 
 def main():
-    if len(sys.argv) != 3 or sys.argv[1] not in ("sum", "durations"):
+    if len(sys.argv) not in (3, 4) or sys.argv[1] not in ("sum", "prune", "durations"):
         sys.exit(__doc__)
-    results = read(pathlib.Path(sys.argv[2]))
+    journal = pathlib.Path(sys.argv[2])
+    if sys.argv[1] == "prune":
+        if outdated := prune(journal, sums.Tree()):
+            print(f"{journal}: the product or the test has changed since {outdated} of its cases ran.")
+        return
+    results = read(journal)
     if not results:
         sys.exit("No case has run.  If you selected cases by name, check the words.")
     if sys.argv[1] == "durations":
@@ -87,7 +106,7 @@ def main():
     failed = [case for case, result in results.items() if result.outcome == "failed"]
     for case in failed:
         print(f"FAILED {case}", *cause_of(case), sep="\n")
-    print(closing_line(results.values()))
+    print(*sys.argv[3:], closing_line(results.values()))
     sys.exit(bool(failed))
 
 

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Which cases pytest runs, and in which order."""
+import argparse
 import collections
 import pathlib
+import re
+import zlib
 
 import pytest
 
@@ -13,7 +16,21 @@ UNKNOWN_S = 60
 FOLDERS_WITHOUT_LAB = ("tests/agent/", "tests/double/")
 
 
+def read_shard(text):
+    found = re.fullmatch(r"(\d+)/(\d+)", text)
+    if not found or not 1 <= int(found[1]) <= int(found[2]):
+        raise argparse.ArgumentTypeError(f"'{text}' is not a shard; the second of eight is 2/8")
+    return int(found[1]), int(found[2])
+
+
+def shard_of(group, shards):
+    """Depends on the name alone, so that no repair moves a case into a shard that has already run."""
+    return zlib.crc32(group.encode()) % shards + 1
+
+
 def pytest_addoption(parser):
+    parser.addoption("--shard", type=read_shard, metavar="I/N",
+                     help="divide the cases into N parts, and run only part I")
     parser.addoption("--tier", action="append", choices=TIERS,
                      help="run only this tier; may be repeated")
     parser.addoption("--budget", type=int, metavar="SECONDS",
@@ -43,6 +60,8 @@ def is_selected(item, option):
     if tier is None:
         return True     # It fails in pytest_runtest_setup().
     if option.tier and tier not in option.tier:
+        return False
+    if option.shard and shard_of(results.group_of(item.nodeid), option.shard[1]) != option.shard[0]:
         return False
     return not words or any(word in item.nodeid for word in words)
 

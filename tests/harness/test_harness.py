@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The harness, tried on small suites in a pytest of their own."""
+import argparse
+import collections
 import os
 import pathlib
 import shutil
@@ -10,7 +12,7 @@ import types
 
 import pytest
 
-from tests.harness import ci_choice, results, selection
+from tests.harness import ci_choice, results, selection, sums
 from tests.harness.stage import CHECKOUT
 from tests.polling import poll
 
@@ -147,6 +149,60 @@ def test_only_the_failures_of_earlier_runs_are_repeated(run, tmp_path):
     run("def test_earlier(): pass\ndef test_now(): pass\ndef test_new(): pass",
         "--journal=journal", "--resume", "--no-retry-after=1")
     assert [result.outcome for result in results.read(tmp_path / "journal").values()] == ["passed", "failed", "passed"]
+
+
+@pytest.mark.parametrize("changed, repeated", [
+    ("keeper/core/lease.c", "abcd"), ("Makefile", "abcd"), ("packaging/systemd/gausshad.service", "abcd"),
+    ("doc/monitoring/dashboard.json", "abcd"), ("doc/faults/findings.md", "abcd"),
+    ("tests/cluster/test_a.py", "ad"), ("tests/unit/lib/test_text.c", "cd"), ("tests/lab/cluster.py", "d"),
+    ("README.md", "d"), ("doc/man/gaussha.1", "d"), ("tests/cluster/README.md", "d"),
+    ("build/gaussha", ""), ("notes.txt", ""), ("keeper/.lease.c.swp", "")])
+def test_a_journal_keeps_the_results_that_a_change_does_not_touch(tmp_path, changed, repeated):
+    cases = {"a": "tests/cluster/test_a.py::A::test_x", "b": "tests/cluster/test_b.py::test_x",
+             "c": "tests/unit/test_unit.py::test_x[a/b]", "d": "tests/lint/test_lint.py::test_x"}
+    journal, file = tmp_path / "build/journal.tsv", tmp_path / changed
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text("before")
+    for case in cases.values():
+        results.append(journal, case, results.Result("passed", 1, "quick"), sums.Tree(tmp_path).stamp(case))
+    file.write_text("after")
+    assert results.prune(journal, sums.Tree(tmp_path)) == len(repeated)
+    assert list(results.read(journal)) == [case for name, case in cases.items() if name not in repeated]
+
+
+def test_a_repaired_file_runs_again_and_its_deleted_cases_no_longer_count(run, tmp_path):
+    options, journal = ("--journal=journal", "--resume"), tmp_path / "journal"
+    assert run("def test_a(): pass\ndef test_b(): assert 0", *options)[1] == "1 passed, 1 failed"
+    assert results.prune(journal, sums.Tree(tmp_path)) == 0
+    (tmp_path / "test_sample.py").write_text(HEAD + "def test_a(): pass")
+    assert results.prune(journal, sums.Tree(tmp_path)) == 2
+    assert run("def test_a(): pass", *options)[1] == "1 passed, 0 failed"
+    assert list(results.read(journal)) == ["test_sample.py::test_a"]
+
+
+def test_the_shards_together_run_each_case_once(run, tmp_path):
+    source = "".join(f"class Test{n}:\n  def test_a(self): pass\n  def test_b(self): pass\n" for n in range(9))
+    for shard in (1, 2, 3):
+        run(source, f"--shard={shard}/3", f"--journal=journal{shard}")
+    parts = [results.read(tmp_path / f"journal{shard}") for shard in (1, 2, 3)]
+    assert all(parts)
+    assert sorted(case for part in parts for case in part) == [
+        f"test_sample.py::Test{n}::test_{name}" for n in range(9) for name in "ab"]
+
+
+@pytest.mark.parametrize("text", ["0/3", "4/3", "2", "1/0", "a/b"])
+def test_a_shard_that_does_not_exist_is_refused(text):
+    with pytest.raises(argparse.ArgumentTypeError, match="the second of eight is 2/8"):
+        selection.read_shard(text)
+
+
+def test_no_shard_of_twelve_needs_an_hour_of_two_workers():
+    """The limit leaves room for the build and for the cases that run alone."""
+    minutes = collections.Counter()
+    for (tier, group), seconds in results.durations().items():
+        if tier != "real" and not group.startswith("tests/vm/"):
+            minutes[selection.shard_of(group, 12)] += seconds / 60
+    assert max(minutes.values()) < 90
 
 
 def test_a_failure_does_not_spread_and_steps_keep_their_order(run):
