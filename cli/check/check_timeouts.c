@@ -113,6 +113,18 @@ add_fencing(const xmlNode *primitive, const char *resource,
 	}
 }
 
+static bool
+is_gate_without_timeout(const xmlNode *primitive)
+{
+	static const char set[] = "instance_attributes";
+	char value[VALUE_MAX];
+
+	return xml_find_pair(primitive, set, "mode", value, sizeof(value)) &&
+	       strcmp(value, "gate") == 0 &&
+	       !xml_find_pair(
+		   primitive, set, "pcmk_off_timeout", value, sizeof(value));
+}
+
 static void
 add_primitive(const xmlNode *primitive, const struct defaults *defaults,
     struct timeouts *timeouts)
@@ -120,10 +132,13 @@ add_primitive(const xmlNode *primitive, const struct defaults *defaults,
 	char resource[CIB_NAME_MAX];
 
 	xml_copy(primitive, "id", resource, sizeof(resource));
-	if (xml_has(primitive, "type", "fence_gaussha"))
+	if (xml_has(primitive, "type", "fence_gaussha")) {
 		add_fencing(primitive, resource, defaults, timeouts);
-	else if (!xml_has(primitive, "provider", "gaussha"))
+		if (is_gate_without_timeout(primitive))
+			strcpy(timeouts->slow_gate, resource);
+	} else if (!xml_has(primitive, "provider", "gaussha")) {
 		return;
+	}
 	for (const xmlNode *set = primitive->children; set != NULL;
 	     set = set->next)
 		for (const xmlNode *op =
@@ -205,7 +220,7 @@ check_observe_timeouts(
 	struct cib_answer answer;
 
 	ret_timeouts->n = 0;
-	ret_timeouts->elsewhere[0] = '\0';
+	ret_timeouts->elsewhere[0] = ret_timeouts->slow_gate[0] = '\0';
 	/* openGauss comes first, because its change may be refused.  With
 	 * mode=lite its settings are the administrator's. */
 	for (unsigned i = 0; i < cib->ndatabases; i++)
@@ -359,14 +374,34 @@ check_consistency(const struct check_facts *facts, unsigned tolerance_s,
 		    "in /etc/sysconfig/sbd or /etc/default/sbd: raise SBD_WATCHDOG_TIMEOUT; on every node, then stop and start the cluster");
 }
 
+static long
+tolerated_stall_s(const struct check_corosync *corosync)
+{
+	return (corosync->token_ms + corosync->consensus_ms) / 1000;
+}
+
+/* With a higher tolerance the gate needs more time than the remedy gives it. */
+static void
+check_gate(const struct check_facts *facts, struct findings *findings)
+{
+	const char *gate = facts->timeouts.slow_gate;
+
+	if (gate[0] != '\0' &&
+	    decide_timeouts_defaults_suffice(
+		(unsigned)tolerated_stall_s(&facts->corosync)))
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_GATE_TIMEOUT, gate,
+			"it has no timeout of its own, so Pacemaker may wait for more than a minute before it uses a power switch"),
+		    "pcs stonith update %s pcmk_off_timeout=5", gate);
+}
+
 /* Advises twice the longest stall.  It is a note, because a site may prefer a
  * quick failover, or may have removed the cause. */
 static void
 check_stall(const struct check_facts *facts, struct findings *findings)
 {
 	const struct check_keeper *keeper = &facts->keeper;
-	long tolerated_s =
-	    (facts->corosync.token_ms + facts->corosync.consensus_ms) / 1000;
+	long tolerated_s = tolerated_stall_s(&facts->corosync);
 	long advised_s = (2 * keeper->stall_ms + 999) / 1000;
 
 	if (advised_s > TOLERANCE_MAX_S)
@@ -389,5 +424,6 @@ decide_check_tolerance(
 
 	describe(&times, findings);
 	check_consistency(facts, times.tolerance_s, findings);
+	check_gate(facts, findings);
 	check_stall(facts, findings);
 }

@@ -39,6 +39,8 @@ struct timeouts {
 	struct timeout list[TIMEOUTS_MAX];
 	/* A database whose settings this node does not have, or "". */
 	char elsewhere[CIB_NAME_MAX];
+	/* A fence_gaussha with mode=gate and no pcmk_off_timeout, or "". */
+	char slow_gate[CIB_NAME_MAX];
 };
 
 /* Returns the value that applies unless a site has set another. */

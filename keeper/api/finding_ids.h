@@ -159,6 +159,7 @@
 	ROW(SBD_BELOW_TOLERANCE, "sbd_below_tolerance", WARNING, IN_CHECK_RULES) \
 	ROW(TIMERS_DIFFER, "timers_differ", WARNING, IN_CHECK_RULES) \
 	ROW(TIMEOUT_SHORT, "timeout_short", WARNING, IN_CHECK_RULES) \
+	ROW(GATE_TIMEOUT, "gate_timeout", WARNING, IN_CHECK_RULES) \
 	ROW(TIMEOUTS_UNKNOWN, "timeouts_unknown", WARNING, IN_CHECK_RULES) \
 	ROW(STALL, "stall", NOTE, IN_CHECK_RULES) \
 	/* Checks of Pacemaker. */ \

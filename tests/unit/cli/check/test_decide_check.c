@@ -1248,6 +1248,39 @@ a_tolerance_must_be_consistent_and_is_advised_from_stalls(void)
 	    "wal_sender_timeout of db is too short", "gaussha tolerate 30 "));
 }
 
+#define GATE_WITH(pairs)                                                                               \
+	"<configuration><resources><primitive id='g' type='fence_gaussha'><instance_attributes>" pairs \
+	"</instance_attributes></primitive></resources></configuration>"
+
+static bool
+asks_for_a_gates_timeout(const char *xml, unsigned tolerance_s)
+{
+	struct tolerance_timers timers = tolerance_timers(tolerance_s);
+	struct why why;
+
+	all_is_well();
+	facts.corosync.token_ms = timers.token_ms;
+	facts.corosync.consensus_ms = timers.consensus_ms;
+	return check_parse_timeouts(xml, strlen(xml), &facts.timeouts, &why) &&
+	       finds(SEVERITY_WARNING, "g", "before it uses a power switch",
+		   "pcs stonith update g pcmk_off_timeout=5");
+}
+
+static void
+a_gate_of_an_older_manual_is_told_to_set_its_timeout(void)
+{
+	static const char old[] =
+	    GATE_WITH("<nvpair name='mode' value='gate'/>");
+
+	CHECK(asks_for_a_gates_timeout(old, 2));
+	CHECK(!asks_for_a_gates_timeout(old, 3));
+	CHECK(!asks_for_a_gates_timeout(GATE_WITH(""), 2));
+	CHECK(!asks_for_a_gates_timeout(
+	    GATE_WITH(
+		"<nvpair name='mode' value='gate'/><nvpair name='pcmk_off_timeout' value='30'/>"),
+	    2));
+}
+
 static void
 timeouts_that_cannot_be_read_are_a_warning(void)
 {
@@ -1259,6 +1292,7 @@ timeouts_that_cannot_be_read_are_a_warning(void)
 }
 
 CHECK_CASES(the_remedy_for_an_invalid_parameter_has_its_name,
+    a_gate_of_an_older_manual_is_told_to_set_its_timeout,
     timeouts_that_cannot_be_read_are_a_warning,
     a_grown_pair_must_not_keep_its_settings,
     a_pair_that_cannot_grow_gets_one_remedy,
