@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "cli/admin/handover.h"
+#include "cli/admin/move_progress.h"
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"

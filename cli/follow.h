@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "cli/admin/handover.h"
+#include "cli/admin/move_progress.h"
 #include "lib/moment.h"
 
 struct request;

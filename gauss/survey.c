@@ -17,8 +17,8 @@
 #include "gauss/sessions/session.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/conf_file.h"
-#include "gauss/settings/hazards.h"
-#include "gauss/settings/hazards_observe.h"
+#include "gauss/settings/setting_table.h"
+#include "gauss/settings/setting_table_observe.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

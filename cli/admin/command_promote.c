@@ -2,7 +2,7 @@
 #include <stdio.h>
 
 #include "cli/admin/data_loss.h"
-#include "cli/admin/switch_over.h"
+#include "cli/admin/primary_move.h"
 #include "cli/arguments.h"
 #include "cli/cluster/selection.h"
 #include "cli/driver.h"

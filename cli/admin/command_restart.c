@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "cli/admin/pooler.h"
-#include "cli/admin/switch_over.h"
+#include "cli/admin/primary_move.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/cluster/status_lookup.h"

@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "cli/admin/pooler.h"
-#include "cli/admin/switch_over.h"
+#include "cli/admin/primary_move.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/cluster/inquiry.h"

@@ -17,8 +17,8 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/sessions/session.h"
 #include "gauss/settings/conf_file.h"
-#include "gauss/settings/hazards_observe.h"
 #include "gauss/settings/hba.h"
+#include "gauss/settings/setting_table_observe.h"
 #include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
@@ -146,7 +146,7 @@ try_gs_ctl(const struct instance *instance, struct check_database *database)
 	find_version(database);
 }
 
-/* Stores the settings that the rules outside of hazards.h need. */
+/* Stores the settings that the rules outside of setting_table.h need. */
 static void
 store_setting(const struct conf_entry *entry, void *context)
 {

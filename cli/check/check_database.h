@@ -11,9 +11,9 @@
 #include "cli/check/check_server_files.h"
 #include "cli/check/check_watchdog.h"
 #include "cli/cluster/cib.h"
-#include "gauss/settings/hazards.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"
+#include "gauss/settings/setting_table.h"
 #include "gauss/wal/wal_files.h"
 #include "lib/why.h"
 

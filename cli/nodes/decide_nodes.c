@@ -9,7 +9,7 @@
 #include "cli/items.h"
 #include "cli/setup/plan.h"
 #include "cpg/decide_device_votes.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 #include "keeper/api/findings.h"
 #include "keeper/api/params.h"
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/admin/switch_over.h"
+#include "cli/admin/primary_move.h"
 #include "cli/cluster/pacemaker_state.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"

@@ -68,7 +68,7 @@ const char *change_file(const struct change *change);
 
 /*
  * decide_change_rule() refuses a rule that openGauss would accept, but that
- * would harm the cluster.  gauss/settings/hazards.h does so for settings.
+ * would harm the cluster.  gauss/settings/setting_table.h does so for settings.
  */
 
 /* One node with the change. */

@@ -11,7 +11,7 @@
 #include "cli/settings/settings_show.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 
 static struct rollout rollout;
 

@@ -14,7 +14,7 @@
 #include "cli/settings/settings_reply.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 #include "lib/fnv1a.h"
 #include "lib/phrase.h"
 #include "lib/shell_words.h"

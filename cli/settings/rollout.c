@@ -11,7 +11,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 

@@ -14,7 +14,7 @@
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/cluster_steps.h"
 #include "gauss/decide_overwrite.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 
 struct arguments;
 

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "cli/admin/command_restart.h"
-#include "cli/admin/switch_over.h"
+#include "cli/admin/primary_move.h"
 #include "cli/check/check_facts.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"

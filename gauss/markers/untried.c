@@ -8,7 +8,7 @@
 
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 #include "lib/field.h"
 #include "lib/own_files.h"
 #include "lib/run_file.h"

@@ -12,7 +12,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 

@@ -18,9 +18,9 @@
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
-#include "gauss/settings/hazards.h"
-#include "gauss/settings/hazards_observe.h"
 #include "gauss/settings/hba.h"
+#include "gauss/settings/setting_table.h"
+#include "gauss/settings/setting_table_observe.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * requirements.h - checks that a node has what its database and its settings
- * refer to: volumes, files, libraries and addresses, and that hazards.h knows
- * no fatal value among the settings.
+ * refer to: volumes, files, libraries and addresses, and that setting_table.h
+ * knows no fatal value among the settings.
  *
  * The server finds these faults only late in a start, or when a client
  * connects, so conf_trial.h cannot ask it.

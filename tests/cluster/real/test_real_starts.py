@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A real openGauss starts or fails as the capture says, against which the unit tests check
-gauss/settings/hazards.c."""
+gauss/settings/setting_table.c."""
 import os
 import subprocess
 

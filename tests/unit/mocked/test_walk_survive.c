@@ -3,7 +3,7 @@
 #include <errno.h>
 
 #include "cli/admin/fence_devices.h"
-#include "cli/admin/switch_over.h"
+#include "cli/admin/primary_move.h"
 #include "cli/arguments.h"
 #include "cli/cluster/cib.h"
 #include "cli/cluster/corosync_settings.h"

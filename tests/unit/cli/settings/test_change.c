@@ -7,7 +7,7 @@
 #include "cli/settings/differences.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/fingerprint.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/settings_lines.h"

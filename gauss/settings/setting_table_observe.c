@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/settings/hazards_observe.h"
+#include "gauss/settings/setting_table_observe.h"
 
 #include <ctype.h>
 #include <dirent.h>
@@ -11,7 +11,7 @@
 
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 
 #define HUGE_PAGES "/sys/kernel/mm/hugepages"
 

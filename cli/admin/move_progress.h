@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * handover.h - tracks a requested promotion in the keeper's status, and
+ * move_progress.h - tracks a requested promotion in the keeper's status, and
  * describes each step once.  Pure.
  */
-#ifndef CLI_ADMIN_HANDOVER_H
-#define CLI_ADMIN_HANDOVER_H
+#ifndef CLI_ADMIN_MOVE_PROGRESS_H
+#define CLI_ADMIN_MOVE_PROGRESS_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/switch_over.h"
+#include "cli/admin/primary_move.h"
 
 #include <poll.h>
 #include <stddef.h>
 #include <stdio.h>
 
-#include "cli/admin/handover.h"
+#include "cli/admin/move_progress.h"
 #include "cli/admin/pooler.h"
 #include "cli/arguments.h"
 #include "cli/check/check_cluster.h"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hazards_observe.h - collects the facts by which hazards.h judges a node's
- * settings.
+ * setting_table_observe.h - collects the facts by which setting_table.h judges
+ * a node's settings.
  */
-#ifndef GAUSS_SETTINGS_HAZARDS_OBSERVE_H
-#define GAUSS_SETTINGS_HAZARDS_OBSERVE_H
+#ifndef GAUSS_SETTINGS_SETTING_TABLE_OBSERVE_H
+#define GAUSS_SETTINGS_SETTING_TABLE_OBSERVE_H
 
 struct hazard_facts;
 struct instance;

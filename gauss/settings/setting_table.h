@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hazards.h - the table of openGauss's settings that can cost an acknowledged
- * commit, stop replication or prevent a start, although the server accepts them
- * when it reads its file. It also has the defaults that delay a failover.
- * Pure; hazards_observe.h collects the facts.
+ * setting_table.h - the table of openGauss's settings that can cost an
+ * acknowledged commit, stop replication or prevent a start, although the server
+ * accepts them when it reads its file. It also has the defaults that delay a
+ * failover. Pure; setting_table_observe.h collects the facts.
  *
  * doc/developers/settings.md says how the settings were chosen.
  */
-#ifndef GAUSS_SETTINGS_HAZARDS_H
-#define GAUSS_SETTINGS_HAZARDS_H
+#ifndef GAUSS_SETTINGS_SETTING_TABLE_H
+#define GAUSS_SETTINGS_SETTING_TABLE_H
 
 #include <stdbool.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/settings/hazards.h"
+#include "gauss/settings/setting_table.h"
 
 #include <fnmatch.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/handover.h"
+#include "cli/admin/move_progress.h"
 
 #include <stdio.h>
 

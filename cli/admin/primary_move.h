@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * switch_over.h - requests a switchover or a forced promotion, and waits for
+ * primary_move.h - requests a switchover or a forced promotion, and waits for
  * the new primary.
  */
-#ifndef CLI_ADMIN_SWITCH_OVER_H
-#define CLI_ADMIN_SWITCH_OVER_H
+#ifndef CLI_ADMIN_PRIMARY_MOVE_H
+#define CLI_ADMIN_PRIMARY_MOVE_H
 
 #include <stdbool.h>
 
