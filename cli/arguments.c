@@ -162,7 +162,7 @@ parse_archive_within(struct arguments *arguments, const char *value)
 
 #define FIELD(field) .offset = offsetof(struct arguments, field)
 
-static const struct row {
+static const struct argument_row {
 	struct option_text text;
 	const char *wanted; /* valid values, for the error message */
 	size_t offset;      /* where struct arguments has the value */
@@ -332,7 +332,7 @@ accepted_by(const struct subcommand *subcommand)
 }
 
 /* argument: "--to" or "--to=n2".  Returns NULL for an unknown option. */
-static const struct row *
+static const struct argument_row *
 find_option(const struct subcommand *subcommand, const char *argument)
 {
 	size_t n = strcspn(argument, "=");
@@ -348,8 +348,8 @@ find_option(const struct subcommand *subcommand, const char *argument)
 /* Stores the value of an option.  Its length is checked where the value is
  * used. */
 static bool
-store_value(
-    const struct row *row, const char *value, struct arguments *arguments)
+store_value(const struct argument_row *row, const char *value,
+    struct arguments *arguments)
 {
 	void *field = (char *)arguments + row->offset;
 
@@ -368,7 +368,7 @@ static int
 parse_option(const struct subcommand *subcommand, char *const argv[], int left,
     struct arguments *arguments, struct why *why)
 {
-	const struct row *row = find_option(subcommand, argv[0]);
+	const struct argument_row *row = find_option(subcommand, argv[0]);
 	const char *value = strchr(argv[0], '=');
 	int nparsed = 1;
 

@@ -47,7 +47,7 @@ is_same(const struct driver_step *a, const struct driver_step *b)
 }
 
 /* Starts as { 0 }. */
-struct wait {
+struct driver_wait {
 	struct driver_step step;
 	struct moment begun, progressed;
 	struct why printed;
@@ -55,8 +55,8 @@ struct wait {
 
 /* Shows the wait.  Returns false if its timeout has passed. */
 static bool
-note_wait(struct wait *wait, const struct driver_step *step, int64_t timeout_ms,
-    const struct why *missing)
+note_wait(struct driver_wait *wait, const struct driver_step *step,
+    int64_t timeout_ms, const struct why *missing)
 {
 	struct moment now = driver_io.now();
 
@@ -77,7 +77,7 @@ bool
 driver_await(
     const char *what, driver_poll *look, void *context, struct why *why)
 {
-	struct wait wait = { 0 };
+	struct driver_wait wait = { 0 };
 	struct driver_step step;
 
 	progress_begin_logged("%s", what);
@@ -162,7 +162,7 @@ static struct driver_step
 await_end(struct drive *drive, struct driver_step step, struct why *why)
 {
 	const struct driver_command *command = drive->command;
-	struct wait wait = { 0 };
+	struct driver_wait wait = { 0 };
 
 	drive->waited_since = driver_io.now();
 	progress_begin_logged("%s", examining(command));

@@ -62,8 +62,8 @@ follow_show_awaited(struct moment begun, const struct why *awaited, int percent)
 
 /* Returns false if the keeper does not answer, which may be temporary. */
 static bool
-poll_handover(struct handover *handover, const char *database,
-    struct moment begun, struct why *why)
+poll_move(struct move_progress *move, const char *database, struct moment begun,
+    struct why *why)
 {
 	struct keeper_status status;
 	const struct status_database *found;
@@ -71,11 +71,11 @@ poll_handover(struct handover *handover, const char *database,
 	if (!inquiry_status(database, &status, why))
 		return false;
 	found = status_lookup_database(&status, database, why);
-	if (found != NULL && handover_update(handover, found, why)) {
-		if (handover->step != HANDOVER_FAILED)
+	if (found != NULL && move_progress_update(move, found, why)) {
+		if (move->step != MOVE_FAILED)
 			follow_print_progress(begun, why);
 	} else if (found != NULL) {
-		handover_awaited(handover, found, why);
+		move_progress_awaited(move, found, why);
 		follow_show_awaited(begun, why, 0);
 	}
 	keeper_status_free(&status);
@@ -83,24 +83,24 @@ poll_handover(struct handover *handover, const char *database,
 }
 
 bool
-follow_handover(struct handover *handover, enum handover_step target,
+follow_move(struct move_progress *move, enum move_step target,
     const char *database, unsigned timeout_s, struct why *why)
 {
 	struct moment begun =
-	    moment_is_set(handover->begun) ? handover->begun : moment_now();
+	    moment_is_set(move->begun) ? move->begun : moment_now();
 	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
 	bool is_answered;
 
-	handover->begun = begun;
+	move->begun = begun;
 	progress_begin("waiting for the keeper (gausshad) to answer");
 	do {
-		is_answered = poll_handover(handover, database, begun, why);
-	} while (handover->step != HANDOVER_FAILED && handover->step < target &&
+		is_answered = poll_move(move, database, begun, why);
+	} while (move->step != MOVE_FAILED && move->step < target &&
 		 follow_wait(deadline));
 	progress_end();
-	if (handover->step == HANDOVER_FAILED)
+	if (move->step == MOVE_FAILED)
 		return false;
-	if (handover->step >= target)
+	if (move->step >= target)
 		return true;
 	if (is_answered)
 		why_set(why,

@@ -30,10 +30,10 @@ void follow_show_awaited(
     struct moment begun, const struct why *awaited, int percent);
 
 /*
- * Waits until the handover has reached the step target: HANDOVER_NAMED or
- * HANDOVER_DONE. Returns false and sets *why if it fails or times out.
+ * Waits until the handover has reached the step target: MOVE_NAMED or
+ * MOVE_DONE. Returns false and sets *why if it fails or times out.
  */
-bool follow_handover(struct handover *handover, enum handover_step target,
+bool follow_move(struct move_progress *move, enum move_step target,
     const char *database, unsigned timeout_s, struct why *why);
 
 /*

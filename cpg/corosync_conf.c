@@ -26,7 +26,7 @@
 enum line_kind { LINE_OTHER, LINE_OPENS, LINE_CLOSES, LINE_SETS, LINE_INVALID };
 
 /* One parsed line. */
-struct line {
+struct corosync_line {
 	const char *text;
 	size_t length; /* including the newline */
 	enum line_kind kind;
@@ -37,7 +37,7 @@ struct line {
 };
 
 /* Reads a text line by line; path names the open sections. */
-struct reader {
+struct corosync_reader {
 	const char *at;
 	char path[PATH_SIZE]; /* for example "quorum.device." */
 	/* Lengths of path in the enclosing sections. */
@@ -73,7 +73,7 @@ skip_blanks(const char *at, const char *end)
  * "corosync -t" reports them.
  */
 static void
-parse_line(struct line *line)
+parse_line(struct corosync_line *line)
 {
 	const char *end = line->text + trim(line->text, line->length, BLANKS);
 	const char *text = skip_blanks(line->text, end);
@@ -100,11 +100,11 @@ parse_line(struct line *line)
 }
 
 static bool
-next_line(struct reader *reader, struct line *line)
+next_line(struct corosync_reader *reader, struct corosync_line *line)
 {
 	const char *end = strchr(reader->at, '\n');
 
-	*line = (struct line){ .text = reader->at };
+	*line = (struct corosync_line){ .text = reader->at };
 	line->length =
 	    end != NULL ? (size_t)(end - reader->at) + 1 : strlen(reader->at);
 	if (line->length == 0)
@@ -116,7 +116,7 @@ next_line(struct reader *reader, struct line *line)
 
 /* Updates the path if the line opens or closes a section. */
 static void
-track_section(struct reader *reader, const struct line *line)
+track_section(struct corosync_reader *reader, const struct corosync_line *line)
 {
 	size_t n = strlen(reader->path);
 
@@ -140,14 +140,15 @@ track_section(struct reader *reader, const struct line *line)
 	}
 }
 
-static struct reader
+static struct corosync_reader
 reader_for(const char *text)
 {
-	return (struct reader){ .at = text, .is_valid = true };
+	return (struct corosync_reader){ .at = text, .is_valid = true };
 }
 
 static bool
-is_at(const struct reader *reader, const struct line *line, const char *path)
+is_at(const struct corosync_reader *reader, const struct corosync_line *line,
+    const char *path)
 {
 	size_t n = strlen(reader->path);
 
@@ -159,7 +160,7 @@ is_at(const struct reader *reader, const struct line *line, const char *path)
 /* Writes the open sections with the index of a node or interface, as in
  * "nodelist.node.0.". */
 static void
-format_prefix(const struct reader *reader, unsigned nnodes,
+format_prefix(const struct corosync_reader *reader, unsigned nnodes,
     unsigned ninterfaces, char ret_prefix[PREFIX_SIZE])
 {
 	const char *path = reader->path;
@@ -175,7 +176,8 @@ format_prefix(const struct reader *reader, unsigned nnodes,
 }
 
 static bool
-closes(const struct reader *reader, const struct line *line, const char *path)
+closes(const struct corosync_reader *reader, const struct corosync_line *line,
+    const char *path)
 {
 	return line->kind == LINE_CLOSES && strcmp(reader->path, path) == 0;
 }
@@ -185,10 +187,10 @@ corosync_conf_parse(const char *text,
     void (*add)(void *context, const struct corosync_conf_entry *entry),
     void *context)
 {
-	struct reader reader = reader_for(text);
+	struct corosync_reader reader = reader_for(text);
 	unsigned nnodes = 0, ninterfaces = 0;
 	char prefix[PREFIX_SIZE];
-	struct line line;
+	struct corosync_line line;
 
 	for (; reader.is_valid && next_line(&reader, &line);
 	     track_section(&reader, &line)) {
@@ -209,8 +211,8 @@ bool
 corosync_conf_get(
     const char *text, const char *path, char *ret_value, size_t size)
 {
-	struct reader reader = reader_for(text);
-	struct line line, last = { .value = NULL };
+	struct corosync_reader reader = reader_for(text);
+	struct corosync_line line, last = { .value = NULL };
 
 	for (; next_line(&reader, &line); track_section(&reader, &line))
 		if (line.kind == LINE_SETS && is_at(&reader, &line, path))
@@ -225,8 +227,8 @@ corosync_conf_get(
 static unsigned
 count_sections(const char *text, const char *path)
 {
-	struct reader reader = reader_for(text);
-	struct line line;
+	struct corosync_reader reader = reader_for(text);
+	struct corosync_line line;
 	unsigned n = 0;
 
 	while (next_line(&reader, &line)) {
@@ -246,8 +248,8 @@ corosync_conf_count_nodes(const char *text)
 static bool
 check_syntax(const char *text, struct why *why)
 {
-	struct reader reader = reader_for(text);
-	struct line line;
+	struct corosync_reader reader = reader_for(text);
+	struct corosync_line line;
 	unsigned number = 0, nsections;
 
 	if (byte_order_mark_begins(text))
@@ -354,8 +356,8 @@ has_provider(const char *text, struct why *why)
 static bool
 check_nodes(const char *text, const char *gateways, struct why *why)
 {
-	struct reader reader = reader_for(text);
-	struct line line;
+	struct corosync_reader reader = reader_for(text);
+	struct corosync_line line;
 
 	for (; next_line(&reader, &line); track_section(&reader, &line)) {
 		int n = (int)line.nvalue;
@@ -380,14 +382,14 @@ check_nodes(const char *text, const char *gateways, struct why *why)
 
 /* Writing. */
 
-struct writer {
+struct corosync_writer {
 	char *text;
 	size_t n;
 	bool fits;
 };
 
 static void
-put(struct writer *writer, const char *bytes, size_t nbytes)
+put(struct corosync_writer *writer, const char *bytes, size_t nbytes)
 {
 	if (writer->n + nbytes >= COROSYNC_CONF_MAX)
 		writer->fits = false;
@@ -399,7 +401,7 @@ put(struct writer *writer, const char *bytes, size_t nbytes)
 }
 
 static void __attribute__((format(printf, 2, 3)))
-print(struct writer *writer, const char *format, ...)
+print(struct corosync_writer *writer, const char *format, ...)
 {
 	char text[512];
 	va_list arguments;
@@ -415,8 +417,8 @@ print(struct writer *writer, const char *format, ...)
 }
 
 static void
-put_device(struct writer *writer, const struct corosync_conf_device *device,
-    unsigned nnodes)
+put_device(struct corosync_writer *writer,
+    const struct corosync_conf_device *device, unsigned nnodes)
 {
 	print(writer,
 	    "    wait_for_all: 0\n"
@@ -439,7 +441,8 @@ put_device(struct writer *writer, const struct corosync_conf_device *device,
 /* Returns true for a line of the quorum section that the new text must not
  * contain. */
 static bool
-is_dropped(const struct reader *reader, const struct line *line, bool enabling)
+is_dropped(const struct corosync_reader *reader,
+    const struct corosync_line *line, bool enabling)
 {
 	if (strncmp(reader->path, "quorum.device.", 14) == 0)
 		return true;
@@ -458,9 +461,9 @@ static bool
 rewrite(const char *text, const struct corosync_conf_device *device,
     char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
-	struct writer writer = { .text = ret_text, .fits = true };
-	struct reader reader = reader_for(text);
-	struct line line;
+	struct corosync_writer writer = { .text = ret_text, .fits = true };
+	struct corosync_reader reader = reader_for(text);
+	struct corosync_line line;
 
 	ret_text[0] = '\0';
 	while (next_line(&reader, &line)) {
@@ -510,9 +513,9 @@ bool
 corosync_conf_set_votes(const char *text, unsigned votes,
     char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
-	struct writer writer = { .text = ret_text, .fits = true };
-	struct reader reader = reader_for(text);
-	struct line line;
+	struct corosync_writer writer = { .text = ret_text, .fits = true };
+	struct corosync_reader reader = reader_for(text);
+	struct corosync_line line;
 
 	if (!check_syntax(text, why))
 		return false;
@@ -532,7 +535,8 @@ corosync_conf_set_votes(const char *text, unsigned votes,
 
 /* Returns true if the line's value is one of the names. */
 static bool
-is_listed(const struct line *line, const char *const names[], unsigned nnames)
+is_listed(const struct corosync_line *line, const char *const names[],
+    unsigned nnames)
 {
 	for (unsigned i = 0; i < nnames; i++)
 		if (line->value != NULL && strlen(names[i]) == line->nvalue &&
@@ -545,9 +549,9 @@ bool
 corosync_conf_remove_nodes(const char *text, const char *const names[],
     unsigned nnames, char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
-	struct writer writer = { .text = ret_text, .fits = true };
-	struct reader reader = reader_for(text);
-	struct line line, name = { .value = NULL }, address = name;
+	struct corosync_writer writer = { .text = ret_text, .fits = true };
+	struct corosync_reader reader = reader_for(text);
+	struct corosync_line line, name = { .value = NULL }, address = name;
 	unsigned nremoved = 0;
 	size_t node_begin = 0;
 
@@ -582,7 +586,8 @@ corosync_conf_remove_nodes(const char *text, const char *const names[],
 /* Corosync derives token_retransmit and hold from the token unless they are
  * set, and a value for another token could break the ring. */
 static bool
-is_timer(const struct reader *reader, const struct line *line, bool has_device)
+is_timer(const struct corosync_reader *reader, const struct corosync_line *line,
+    bool has_device)
 {
 	char key[PATH_SIZE + 64];
 
@@ -605,9 +610,9 @@ is_timer(const struct reader *reader, const struct line *line, bool has_device)
 static unsigned
 find_bare_links(const char *text)
 {
-	struct reader reader = reader_for(text);
+	struct corosync_reader reader = reader_for(text);
 	unsigned used = 0, described = 0, link = 0;
-	struct line line;
+	struct corosync_line line;
 
 	for (; next_line(&reader, &line); track_section(&reader, &line)) {
 		if (closes(&reader, &line, INTERFACE)) {
@@ -628,7 +633,8 @@ find_bare_links(const char *text)
 }
 
 static void
-put_link_timers(struct writer *writer, const struct tolerance_timers *timers)
+put_link_timers(
+    struct corosync_writer *writer, const struct tolerance_timers *timers)
 {
 	print(writer,
 	    "        knet_ping_interval: %u\n"
@@ -639,8 +645,8 @@ put_link_timers(struct writer *writer, const struct tolerance_timers *timers)
 }
 
 static void
-put_totem_timers(struct writer *writer, const struct tolerance_timers *timers,
-    unsigned bare_links)
+put_totem_timers(struct corosync_writer *writer,
+    const struct tolerance_timers *timers, unsigned bare_links)
 {
 	for (unsigned link = 0; link < LINKS_MAX; link++) {
 		if ((bare_links & 1u << link) == 0)
@@ -663,11 +669,11 @@ corosync_conf_set_timers(const char *text,
     const struct tolerance_timers *timers, char ret_text[COROSYNC_CONF_MAX],
     struct why *why)
 {
-	struct writer writer = { .text = ret_text, .fits = true };
-	struct reader reader = reader_for(text);
+	struct corosync_writer writer = { .text = ret_text, .fits = true };
+	struct corosync_reader reader = reader_for(text);
 	char model[64] = "", transport[64] = "knet";
 	bool has_device, is_knet;
-	struct line line;
+	struct corosync_line line;
 
 	if (!check_syntax(text, why))
 		return false;

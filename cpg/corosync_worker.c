@@ -17,7 +17,7 @@
 #define SEND_AGAIN_MS 5
 
 /* The first byte of an order; a message may follow. */
-enum order { ORDER_SEND = 1, ORDER_ASK, ORDER_EXPECT };
+enum corosync_order { ORDER_SEND = 1, ORDER_ASK, ORDER_EXPECT };
 
 /* The code below runs in the child process. */
 

@@ -313,7 +313,7 @@ decide_watchdog_trust_append(struct why *list, const char *reason)
 }
 
 /* The order of preference. */
-enum rank {
+enum watchdog_rank {
 	RANK_DEFAULT,  /* the device that the administrator expects */
 	RANK_HARDWARE, /* it also resets a hung kernel */
 	RANK_SOFTDOG,
@@ -323,7 +323,7 @@ enum rank {
 	RANKS,
 };
 
-static enum rank
+static enum watchdog_rank
 rank_of(
     const struct watchdog_traits *device, unsigned goal_s, unsigned tolerance_s)
 {
@@ -349,7 +349,7 @@ decide_watchdog_trust_order(const struct watchdog_survey *survey,
 	why_set(ret_why, "%s", "");
 	if (survey->n == 0)
 		why_set(ret_why, "there is no watchdog %s", survey->wanted);
-	for (enum rank rank = RANK_DEFAULT; rank < RANKS; rank++)
+	for (enum watchdog_rank rank = RANK_DEFAULT; rank < RANKS; rank++)
 		for (unsigned i = 0; i < survey->n; i++) {
 			const struct watchdog_traits *device =
 			    &survey->devices[i];

@@ -262,7 +262,7 @@ read_settings(struct instance *instance, unsigned port, struct why *why)
 }
 
 /* The arguments of instance_open() and its variants. */
-struct location {
+struct instance_location {
 	const char *datadir, *gausshome;
 	unsigned port;
 	uid_t uid;
@@ -271,8 +271,8 @@ struct location {
 
 /* Reads the settings while the programs are checked; their errors win. */
 static enum ocf_status
-inspect_datadir(
-    const struct location *location, struct instance *instance, struct why *why)
+inspect_datadir(const struct instance_location *location,
+    struct instance *instance, struct why *why)
 {
 	struct installation_check check;
 	enum ocf_status status, programs = OCF_SUCCESS;
@@ -289,8 +289,8 @@ inspect_datadir(
 }
 
 static enum ocf_status
-open_location(const struct location *location, struct instance *ret_instance,
-    struct why *why)
+open_location(const struct instance_location *location,
+    struct instance *ret_instance, struct why *why)
 {
 	struct instance instance = { 0 };
 	struct account user = { .uid = 0 };
@@ -318,8 +318,8 @@ enum ocf_status
 instance_open(const char *datadir, const char *gausshome, unsigned port,
     uid_t uid, struct instance *ret_instance, struct why *why)
 {
-	const struct location location = { datadir, gausshome, port, uid,
-		false };
+	const struct instance_location location = { datadir, gausshome, port,
+		uid, false };
 
 	return open_location(&location, ret_instance, why);
 }
@@ -371,7 +371,8 @@ read_settings_or_defaults(struct instance *instance, unsigned port)
 
 /* Uses /proc: the directory may have a new owner, or its disk may hang. */
 static bool
-open_running(const struct location *location, struct instance *ret_instance)
+open_running(
+    const struct instance_location *location, struct instance *ret_instance)
 {
 	struct instance instance = { 0 };
 	struct occupant occupant;
@@ -392,13 +393,13 @@ open_running(const struct location *location, struct instance *ret_instance)
 }
 
 static enum ocf_status
-open_as_it_is(const struct location *location, struct instance *ret_instance,
-    struct why *ret_flaw)
+open_as_it_is(const struct instance_location *location,
+    struct instance *ret_instance, struct why *ret_problem)
 {
 	enum ocf_status status;
 
-	why_set(ret_flaw, "%s", "");
-	status = open_location(location, ret_instance, ret_flaw);
+	why_set(ret_problem, "%s", "");
+	status = open_location(location, ret_instance, ret_problem);
 	if (status == OCF_SUCCESS)
 		(void)instance_follow_server(ret_instance);
 	else if (open_running(location, ret_instance))
@@ -409,23 +410,23 @@ open_as_it_is(const struct location *location, struct instance *ret_instance,
 enum ocf_status
 instance_open_leniently(const char *datadir, const char *gausshome,
     unsigned port, uid_t uid, struct instance *ret_instance,
-    struct why *ret_flaw)
+    struct why *ret_problem)
 {
-	const struct location location = { datadir, gausshome, port, uid,
-		false };
+	const struct instance_location location = { datadir, gausshome, port,
+		uid, false };
 
-	return open_as_it_is(&location, ret_instance, ret_flaw);
+	return open_as_it_is(&location, ret_instance, ret_problem);
 }
 
 enum ocf_status
 instance_open_registered(const char *datadir, const char *gausshome,
     unsigned port, uid_t uid, struct instance *ret_instance,
-    struct why *ret_flaw)
+    struct why *ret_problem)
 {
-	const struct location location = { datadir, gausshome, port, uid,
-		true };
+	const struct instance_location location = { datadir, gausshome, port,
+		uid, true };
 
-	return open_as_it_is(&location, ret_instance, ret_flaw);
+	return open_as_it_is(&location, ret_instance, ret_problem);
 }
 
 const char *const *

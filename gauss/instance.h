@@ -80,13 +80,13 @@ enum ocf_status instance_open(const char *datadir, const char *gausshome,
 /*
  * As instance_open(), for an instance that may be running. A problem that
  * affects only the next start does not matter to a running server: the result
- * is then OCF_SUCCESS, and *ret_flaw has the problem, or "". Port, socket and
- * user are those of the running server, even if the files have changed since;
- * application_name is "" if postgresql.conf cannot be read.
+ * is then OCF_SUCCESS, and *ret_problem has the problem, or "". Port, socket
+ * and user are those of the running server, even if the files have changed
+ * since; application_name is "" if postgresql.conf cannot be read.
  */
 enum ocf_status instance_open_leniently(const char *datadir,
     const char *gausshome, unsigned port, uid_t uid,
-    struct instance *ret_instance, struct why *ret_flaw);
+    struct instance *ret_instance, struct why *ret_problem);
 
 /*
  * As instance_open_leniently(), but does not check the installation, because
@@ -95,7 +95,7 @@ enum ocf_status instance_open_leniently(const char *datadir,
  */
 enum ocf_status instance_open_registered(const char *datadir,
     const char *gausshome, unsigned port, uid_t uid,
-    struct instance *ret_instance, struct why *ret_flaw);
+    struct instance *ret_instance, struct why *ret_problem);
 
 /* Updates port and socket from the running server, which may have been
  * restarted with other settings. Returns false if no server runs. */

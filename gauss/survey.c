@@ -22,7 +22,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-enum column {
+enum survey_column {
 	COLUMN_NAME,
 	COLUMN_VALUE,
 	COLUMN_UNIT,
@@ -255,17 +255,17 @@ observe_limits(const struct instance *instance,
     const struct running_settings *settings, struct survey_limits *ret_limits)
 {
 	static const char name[] = "max_locks_per_transaction";
-	static struct hazard_facts file;
+	static struct setting_facts file;
 	uint32_t locks = (uint32_t)strtoul(value_of(settings, name), NULL, 10);
 	double next;
 
-	hazards_observe(instance, "postgresql.conf", &file);
-	next = hazards_number(&file, name);
+	setting_table_observe(instance, "postgresql.conf", &file);
+	next = setting_table_number(&file, name);
 	*ret_limits = (struct survey_limits){ .locks = locks,
 		.has_no_slots =
 		    strcmp(value_of(settings, "max_replication_slots"), "0") ==
 		    0 };
-	if (conf_value_is_on(hazards_text(&file, "hot_standby")))
+	if (conf_value_is_on(setting_table_text(&file, "hot_standby")))
 		ret_limits->locks_followed =
 		    next > locks && next <= INT_MAX ? (uint32_t)next : locks;
 }

@@ -306,7 +306,7 @@ account_find_named(const char *name, struct account *ret_account)
 	       find_user(&wanted, key, ret_account);
 }
 
-struct membership {
+struct group_membership {
 	const char *user;
 	gid_t gid;
 };
@@ -334,7 +334,7 @@ static size_t
 ask_groups(const void *context, char *ret_text, size_t size)
 {
 	static gid_t gids[ACCOUNT_GROUPS_MAX];
-	const struct membership *of = context;
+	const struct group_membership *of = context;
 	int ngids = ACCOUNT_GROUPS_MAX;
 
 	ret_text[0] = '\0';
@@ -382,7 +382,8 @@ account_is_member(const char *user, const char *group)
 }
 
 static void
-add_local_groups(const struct membership *of, struct account_groups *groups)
+add_local_groups(
+    const struct group_membership *of, struct account_groups *groups)
 {
 	FILE *file = fopen("/etc/group", "re");
 	const struct group *entry;
@@ -401,7 +402,7 @@ account_find_local_groups(
 {
 	const struct wanted wanted = { NULL, uid };
 	struct account account;
-	struct membership of = { account.name, gid };
+	struct group_membership of = { account.name, gid };
 
 	ret_groups->count = 0;
 	add_group(ret_groups, gid, NULL);
@@ -414,7 +415,7 @@ account_find_groups(
     const char *user, gid_t gid, struct account_groups *ret_groups)
 {
 	static char text[GROUPS_TEXT_MAX];
-	struct membership of = { user, gid };
+	struct group_membership of = { user, gid };
 	char key[KEY_MAX];
 	struct account_query query = {
 		.key = key,

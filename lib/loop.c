@@ -11,14 +11,14 @@
 
 #define WATCHES_MAX 80
 
-struct watch {
+struct watched_fd {
 	int fd; /* -1: free */
 	void (*ready)(void *context);
 	void *context;
 };
 
 static qb_loop_t *loop;
-static struct watch watches[WATCHES_MAX];
+static struct watched_fd watches[WATCHES_MAX];
 static struct {
 	void (*ended)(void *context);
 	void *context;
@@ -50,7 +50,7 @@ loop_end(void)
 static int32_t
 dispatch(int32_t fd, int32_t revents, void *data)
 {
-	struct watch *watch = data;
+	struct watched_fd *watch = data;
 
 	(void)revents;
 	if (watch->fd == fd)
@@ -58,7 +58,7 @@ dispatch(int32_t fd, int32_t revents, void *data)
 	return 0;
 }
 
-static struct watch *
+static struct watched_fd *
 find_watch(int fd)
 {
 	for (int i = 0; i < WATCHES_MAX; i++)
@@ -70,11 +70,11 @@ find_watch(int fd)
 bool
 loop_watch(int fd, void (*ready)(void *context), void *context)
 {
-	struct watch *watch = find_watch(-1);
+	struct watched_fd *watch = find_watch(-1);
 
 	if (watch == NULL)
 		return false;
-	*watch = (struct watch){ fd, ready, context };
+	*watch = (struct watched_fd){ fd, ready, context };
 	if (qb_loop_poll_add(loop, QB_LOOP_HIGH, fd, POLLIN, watch, dispatch) ==
 	    0)
 		return true;
@@ -85,7 +85,7 @@ loop_watch(int fd, void (*ready)(void *context), void *context)
 void
 loop_unwatch(int fd)
 {
-	struct watch *watch = fd < 0 ? NULL : find_watch(fd);
+	struct watched_fd *watch = fd < 0 ? NULL : find_watch(fd);
 
 	if (watch == NULL)
 		return;

@@ -137,7 +137,7 @@ struct process {
 };
 
 /* The descendants found so far.  They stay listed when their parents exit. */
-struct family {
+struct process_family {
 	pid_t ancestor;
 	unsigned n;
 	struct process members[FAMILY_MAX];
@@ -188,7 +188,7 @@ read_process(int proc_fd, const char *name, struct process *ret_process)
 
 /* An orphan belongs to the family if a member has founded its process group. */
 static bool
-is_related(const struct family *family, const struct process *process)
+is_related(const struct process_family *family, const struct process *process)
 {
 	for (unsigned i = 0; i < family->n; i++)
 		if (family->members[i].pid == process->parent ||
@@ -198,8 +198,8 @@ is_related(const struct family *family, const struct process *process)
 }
 
 static void
-add_member(
-    struct family *family, const struct process *process, int signal_number)
+add_member(struct process_family *family, const struct process *process,
+    int signal_number)
 {
 	for (unsigned i = 0; i < family->n; i++)
 		if (family->members[i].pid == process->pid) {
@@ -214,7 +214,7 @@ add_member(
 
 /* Sends the signal to each new member.  readdir() is not safe in a handler. */
 static void
-scan_processes(struct family *family, int signal_number)
+scan_processes(struct process_family *family, int signal_number)
 {
 	static union {
 		struct dirent64 aligned;
@@ -242,7 +242,7 @@ scan_processes(struct family *family, int signal_number)
 
 /* Returns false if no member runs.  Signal 0 only tests that. */
 static bool
-signal_all(const struct family *family, int signal_number)
+signal_all(const struct process_family *family, int signal_number)
 {
 	bool any = false;
 
@@ -254,7 +254,7 @@ signal_all(const struct family *family, int signal_number)
 
 /* Stops all members first, so that none can fork or become an orphan unseen. */
 static void
-signal_family(struct family *family, int signal_number)
+signal_family(struct process_family *family, int signal_number)
 {
 	unsigned nbefore;
 
@@ -269,7 +269,7 @@ signal_family(struct family *family, int signal_number)
 
 /* New members get no signal here: they may clean up for their parents. */
 static bool
-await_exits(struct family *family, int ms)
+await_exits(struct process_family *family, int ms)
 {
 	struct moment until = moment_after(moment_now(), ms);
 
@@ -285,7 +285,7 @@ await_exits(struct family *family, int ms)
 void
 process_end_descendants(pid_t ancestor, int grace_ms)
 {
-	static struct family family;
+	static struct process_family family;
 
 	family.ancestor = ancestor;
 	family.n = 0;

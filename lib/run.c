@@ -254,7 +254,7 @@ enum {
 
 enum phase { PHASE_RUNNING, PHASE_TERMINATED, PHASE_KILLED, PHASE_ENDED };
 
-struct child {
+struct running_program {
 	pid_t pid;
 	int out_fd;     /* its stdout and stderr; -1 after end of file */
 	int failure_fd; /* reads why the program did not start */
@@ -283,7 +283,8 @@ open_pidfd(pid_t pid)
 }
 
 static bool
-start_child(const struct run *run, struct child *child, struct why *why)
+start_child(
+    const struct run *run, struct running_program *child, struct why *why)
 {
 	int out[2] = { -1, -1 }, failure[2] = { -1, -1 };
 	pid_t parent = getpid();
@@ -340,7 +341,7 @@ output_size(const struct run *run)
 }
 
 static void
-discard_older_half(struct run *run, struct child *child)
+discard_older_half(struct run *run, struct running_program *child)
 {
 	char *output = output_buffer(run);
 	size_t half = (run->noutput + 1) / 2;
@@ -352,7 +353,7 @@ discard_older_half(struct run *run, struct child *child)
 
 /* Calls on_line for the lines that end in the last n bytes of the output. */
 static void
-report_lines(struct run *run, struct child *child, size_t n)
+report_lines(struct run *run, struct running_program *child, size_t n)
 {
 	char *output = output_buffer(run);
 
@@ -371,7 +372,7 @@ report_lines(struct run *run, struct child *child, size_t n)
 /* Reads once per call, so that a child with endless output cannot delay its
  * timeout. Returns as read() does. */
 static ssize_t
-read_output(struct run *run, struct child *child)
+read_output(struct run *run, struct running_program *child)
 {
 	char dropped[4096], *to;
 	size_t space;
@@ -396,7 +397,7 @@ read_output(struct run *run, struct child *child)
 
 /* Reads what is in the pipe now. A background process may go on writing. */
 static void
-read_remaining_output(struct run *run, struct child *child)
+read_remaining_output(struct run *run, struct running_program *child)
 {
 	int left = 0;
 	ssize_t n;
@@ -409,7 +410,7 @@ read_remaining_output(struct run *run, struct child *child)
 /* Returns true if the child has exited. Does not reap it, so that its process
  * group ID is not reused. */
 static bool
-leader_has_ended(const struct child *child)
+leader_has_ended(const struct running_program *child)
 {
 	siginfo_t info = { 0 };
 
@@ -420,7 +421,7 @@ leader_has_ended(const struct child *child)
 }
 
 static void
-signal_group(const struct child *child, int signal_number)
+signal_group(const struct running_program *child, int signal_number)
 {
 	if (kill(-child->pid, signal_number) != 0)
 		kill(child->pid, signal_number);
@@ -430,7 +431,7 @@ signal_group(const struct child *child, int signal_number)
  * command.
  */
 static void
-end_with_descendants(const struct child *child)
+end_with_descendants(const struct running_program *child)
 {
 	kill(child->pid, SIGSTOP);
 	process_end_descendants(child->pid, TERM_GRACE_MS);
@@ -443,7 +444,7 @@ end_with_descendants(const struct child *child)
  * it.
  */
 static void
-advance_child(struct run *run, struct child *child, struct moment now)
+advance_child(struct run *run, struct running_program *child, struct moment now)
 {
 	bool due = moment_left_ms(child->until, now) == 0, ended;
 
@@ -482,7 +483,7 @@ advance_child(struct run *run, struct child *child, struct moment now)
 
 /* Waits until a child has output, exits, or reaches its timeout. */
 static void
-wait_for_children(const struct child *children, size_t nchildren)
+wait_for_children(const struct running_program *children, size_t nchildren)
 {
 	struct pollfd fds[2 * RUNS_MAX];
 	nfds_t nfds = 0;
@@ -490,7 +491,7 @@ wait_for_children(const struct child *children, size_t nchildren)
 	int64_t ms = INT32_MAX;
 
 	for (size_t i = 0; i < nchildren; i++) {
-		const struct child *child = &children[i];
+		const struct running_program *child = &children[i];
 		int64_t left = moment_left_ms(child->until, now);
 
 		if (child->phase == PHASE_ENDED)
@@ -562,7 +563,7 @@ describe_exit(
 
 /* Reaps the child and evaluates its result. */
 static bool
-reap_child(struct run *run, struct child *child, struct why *why)
+reap_child(struct run *run, struct running_program *child, struct why *why)
 {
 	struct spawn_failure failure;
 	bool failed_to_start = read(child->failure_fd, &failure,
@@ -603,7 +604,7 @@ forget_results(struct run *run)
 /* Does not start the child if its deadline has passed, or if it would connect
  * to another user's process. */
 static bool
-start_in_time(struct run *run, struct child *child, struct why *why)
+start_in_time(struct run *run, struct running_program *child, struct why *why)
 {
 	if (!socket_holders_are_safe(run->argv, why))
 		return false;
@@ -615,7 +616,7 @@ start_in_time(struct run *run, struct child *child, struct why *why)
 
 /* Advances all children; returns false when all have ended. */
 static bool
-advance_all(struct run *runs, struct child *children, size_t nruns)
+advance_all(struct run *runs, struct running_program *children, size_t nruns)
 {
 	struct moment now = moment_now();
 	bool any = false;
@@ -631,7 +632,7 @@ advance_all(struct run *runs, struct child *children, size_t nruns)
 bool
 run_all(struct run *runs, size_t nruns, struct why *why)
 {
-	struct child children[RUNS_MAX];
+	struct running_program children[RUNS_MAX];
 	size_t nstarted = 0;
 	bool all_well = true;
 

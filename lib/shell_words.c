@@ -7,14 +7,14 @@
 #include "lib/text.h"
 
 /* A string to which text is appended. */
-struct text {
+struct word_buffer {
 	char *bytes;
 	size_t n, size;
 	bool ok;
 };
 
 static void
-add(struct text *text, const char *more, size_t n)
+add(struct word_buffer *text, const char *more, size_t n)
 {
 	text->ok = text->ok && text->n + n < text->size;
 	if (!text->ok)
@@ -24,13 +24,13 @@ add(struct text *text, const char *more, size_t n)
 }
 
 static void
-add_string(struct text *text, const char *more)
+add_string(struct word_buffer *text, const char *more)
 {
 	add(text, more, strlen(more));
 }
 
 static bool
-end(struct text *text)
+end(struct word_buffer *text)
 {
 	if (text->size > 0)
 		text->bytes[text->ok ? text->n : 0] = '\0';
@@ -41,7 +41,7 @@ end(struct text *text)
  * "escaped". */
 static void
 add_between(
-    struct text *text, char quote, const char *escaped, const char *word)
+    struct word_buffer *text, char quote, const char *escaped, const char *word)
 {
 	add(text, &quote, 1);
 	for (; *word != '\0'; word++)
@@ -61,7 +61,7 @@ has_control(const char *word)
 }
 
 static void
-add_octal(struct text *text, const char *bytes, size_t n)
+add_octal(struct word_buffer *text, const char *bytes, size_t n)
 {
 	char octal[8];
 
@@ -73,7 +73,7 @@ add_octal(struct text *text, const char *bytes, size_t n)
 }
 
 static void
-add_escaped(struct text *text, const char *word)
+add_escaped(struct word_buffer *text, const char *word)
 {
 	add_string(text, "$'");
 	while (*word != '\0') {
@@ -91,7 +91,7 @@ add_escaped(struct text *text, const char *word)
 }
 
 static void
-add_quoted(struct text *text, const char *word)
+add_quoted(struct word_buffer *text, const char *word)
 {
 	static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
 				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
@@ -115,7 +115,7 @@ add_quoted(struct text *text, const char *word)
 bool
 shell_words_quote(const char *word, char *ret_word, size_t size)
 {
-	struct text text = { ret_word, 0, size, true };
+	struct word_buffer text = { ret_word, 0, size, true };
 
 	add_quoted(&text, word);
 	return end(&text);
@@ -131,7 +131,7 @@ shell_words_path(const char *path, char ret_word[SHELL_WORDS_PATH_MAX])
 bool
 shell_words_join(const char *const args[], char *ret_command, size_t size)
 {
-	struct text text = { ret_command, 0, size, true };
+	struct word_buffer text = { ret_command, 0, size, true };
 
 	for (size_t i = 0; args[i] != NULL; i++) {
 		if (i > 0)

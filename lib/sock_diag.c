@@ -64,7 +64,7 @@ sock_diag_parse(
 }
 
 /* Parameters for listing the connections in these states. */
-struct listing {
+struct socket_listing {
 	uint32_t states;
 	void (*each)(const struct nlmsg *msg, void *context);
 	void *context;
@@ -136,7 +136,7 @@ destroy_socket(const struct nlmsg *msg, void *context)
 /* SOCK_DIAG_BY_FAMILY would walk the kernel's table once for each family, and
  * IPv4 connections may be of both, see is_mapped(). */
 static int
-list_all(struct nlmsg_socket *lister, const struct listing *listing)
+list_all(struct nlmsg_socket *lister, const struct socket_listing *listing)
 {
 	struct inet_diag_req head = { .idiag_states = listing->states };
 	struct nlmsg_request request;
@@ -167,7 +167,7 @@ static bool
 run_sweep(struct sweep sweep, struct moment deadline, unsigned *ret_nreset,
     struct why *why)
 {
-	struct listing listing = { STATES, destroy_socket, &sweep };
+	struct socket_listing listing = { STATES, destroy_socket, &sweep };
 	struct nlmsg_socket lister = { .fd = -1 };
 	int result = 0;
 	bool opened =
@@ -260,7 +260,7 @@ visit_all(const struct ip *ip, uint32_t states, struct moment deadline,
     void *context)
 {
 	struct visit wanted = { ip, each, context };
-	struct listing listing = { states, visit, &wanted };
+	struct socket_listing listing = { states, visit, &wanted };
 	struct nlmsg_socket lister;
 	int result;
 

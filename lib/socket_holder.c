@@ -84,7 +84,7 @@ static const char *const pacemakers[SOCKETS_MAX] = { "attrd", "cib_ro",
 static const char *const attribute_managers[SOCKETS_MAX] = { "attrd" };
 
 /* The first match counts. */
-static const struct tool {
+static const struct socket_tool {
 	const char *prefix;
 	const char *const *sockets;
 } tools[] = {
@@ -137,7 +137,7 @@ are_safe(const char *const *sockets, struct why *why)
 	return is_running;
 }
 
-static const struct tool *
+static const struct socket_tool *
 find_tool(const char *word)
 {
 	for (size_t i = 0; i < sizeof(tools) / sizeof(tools[0]); i++)
@@ -172,7 +172,7 @@ bool
 socket_holders_are_safe(const char *const argv[], struct why *why)
 {
 	static const char *const idly[] = { "chrt", "--idle", "0" };
-	const struct tool *tool;
+	const struct socket_tool *tool;
 	size_t i = 0;
 
 	while (i < 3 && argv[i] != NULL && strcmp(argv[i], idly[i]) == 0)

@@ -11,7 +11,7 @@
 #include "lib/why.h"
 
 /* A parsed value; the type depends on the row. */
-union value {
+union param_value {
 	const char *text;
 	bool flag;
 	unsigned number;
@@ -96,7 +96,8 @@ parse_seconds(const char *text, unsigned *ret_s)
 
 /* Returns NULL, or an error text that follows the value in the message. */
 static const char *
-parse_by_type(const struct param *row, const char *text, union value *ret_value)
+parse_by_type(
+    const struct param *row, const char *text, union param_value *ret_value)
 {
 	switch (row->type) {
 	case PARAM_TEXT:
@@ -124,14 +125,14 @@ parse_by_type(const struct param *row, const char *text, union value *ret_value)
 }
 
 static bool
-is_out_of_range(const struct param *row, const union value *value)
+is_out_of_range(const struct param *row, const union param_value *value)
 {
 	return (row->type == PARAM_COUNT || row->type == PARAM_SECONDS) &&
 	       (value->number < row->min || value->number > row->max);
 }
 
 static bool
-parse(const struct param *row, const char *text, union value *ret_value,
+parse(const struct param *row, const char *text, union param_value *ret_value,
     struct why *why)
 {
 	const char *error = parse_by_type(row, text, ret_value);
@@ -153,7 +154,8 @@ parse(const struct param *row, const char *text, union value *ret_value,
 
 /* Uses the default of a parameter. An empty default is not checked. */
 static bool
-fall_back(const struct param *row, union value *ret_value, struct why *why)
+fall_back(
+    const struct param *row, union param_value *ret_value, struct why *why)
 {
 	if (row->fallback == NULL)
 		return why_fail(
@@ -186,7 +188,7 @@ field_size(enum param_type type)
  * replaced by the default, if there is one, and *why keeps the error. */
 static bool
 read_row(const struct param *row, const char *text, bool lenient,
-    union value *ret_value, struct why *why)
+    union param_value *ret_value, struct why *why)
 {
 	if (text == NULL || text[0] == '\0')
 		return fall_back(row, ret_value, why);
@@ -202,7 +204,7 @@ read_rows(const struct param *rows, size_t nrows,
     const char *(*lookup)(const char *name), bool lenient, void *ret_values,
     size_t values_size, struct why *why)
 {
-	union value value;
+	union param_value value;
 
 	for (size_t i = 0; i < nrows; i++) {
 		if (rows[i].offset + field_size(rows[i].type) > values_size)
@@ -244,7 +246,7 @@ bool
 param_read_one(
     const struct param *row, const char *text, void *values, struct why *why)
 {
-	union value value;
+	union param_value value;
 
 	if (!read_row(row, text, false, &value, why))
 		return false;

@@ -33,15 +33,15 @@ static struct {
 	CALLS(MEMBER)
 } libxml;
 
-struct result {
-	struct result *next;
+struct xpath_result {
+	struct xpath_result *next;
 	xmlXPathObject *object;
 };
 
 struct xpath_document {
 	xmlDoc *tree;
 	xmlXPathContext *context;
-	struct result *results;
+	struct xpath_result *results;
 	bool has_failed;
 };
 
@@ -129,7 +129,7 @@ xpath_close(struct xpath_document *document)
 		return false;
 	ok = !document->has_failed;
 	while (document->results != NULL) {
-		struct result *result = document->results;
+		struct xpath_result *result = document->results;
 
 		document->results = result->next;
 		libxml.xmlXPathFreeObject(result->object);
@@ -147,7 +147,7 @@ static const xmlXPathObject *
 evaluate(struct xpath_document *document, const struct xpath_element *from,
     const char *path)
 {
-	struct result *result = malloc(sizeof(*result));
+	struct xpath_result *result = malloc(sizeof(*result));
 
 	if (result == NULL)
 		return NULL;

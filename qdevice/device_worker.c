@@ -144,7 +144,7 @@ hangup_watch_stop(struct hangup_watch *watch)
 	watch->is_running = false;
 }
 
-struct order {
+struct device_order {
 	struct ring ring;
 	bool cast;
 };
@@ -286,7 +286,7 @@ beat(void)
 static void
 handle_order(void)
 {
-	struct order order;
+	struct device_order order;
 	ssize_t n = recv(us.fd, &order, sizeof(order), MSG_DONTWAIT);
 
 	if (n == 0)
@@ -332,7 +332,7 @@ device_worker_leave(struct device_worker *worker)
 bool
 device_worker_vote(struct device_worker *worker, struct ring ring, bool cast)
 {
-	struct order order = { .ring = ring, .cast = cast };
+	struct device_order order = { .ring = ring, .cast = cast };
 
 	return worker_send(worker->fd, &order, sizeof(order));
 }

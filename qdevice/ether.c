@@ -16,7 +16,7 @@
 #include "lib/why.h"
 
 /* An ARP message for IPv4 over Ethernet. */
-struct message {
+struct arp_message {
 	uint8_t head[8]; /* types and lengths, then the operation */
 	uint8_t from_mac[ETHER_MAC], from[4];
 	uint8_t to_mac[ETHER_MAC], to[4];
@@ -164,7 +164,7 @@ send_to(struct ether *ether, uint16_t protocol, const uint8_t mac[ETHER_MAC],
 void
 ether_ask(struct ether *ether, const struct address *whom)
 {
-	struct message message = { .to_mac = { 0 } };
+	struct arp_message message = { .to_mac = { 0 } };
 
 	if (!ether_has(ether, whom))
 		return;
@@ -175,13 +175,13 @@ ether_ask(struct ether *ether, const struct address *whom)
 	send_to(ether, ETH_P_ARP, everybody, &message, sizeof(message));
 }
 
-enum packet
+enum packet_origin
 ether_receive(
     struct ether *ether, struct address *ret_from, uint8_t ret_mac[ETHER_MAC])
 {
 	struct sockaddr_ll from = { 0 };
 	socklen_t length = sizeof(from);
-	struct message message;
+	struct arp_message message;
 	ssize_t n = recvfrom(ether->fd, &message, sizeof(message), MSG_DONTWAIT,
 	    (struct sockaddr *)&from, &length);
 

@@ -47,7 +47,7 @@ bool ether_has(const struct ether *ether, const struct address *address);
 void ether_ask(struct ether *ether, const struct address *whom);
 
 /* Reads one packet. PACKET_OURS is an ARP message from another host. */
-enum packet ether_receive(
+enum packet_origin ether_receive(
     struct ether *ether, struct address *ret_from, uint8_t ret_mac[ETHER_MAC]);
 
 /* Sends an IPv4 packet to this hardware address. */

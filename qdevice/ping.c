@@ -13,7 +13,7 @@
 #include "lib/why.h"
 
 /* ICMP and ICMPv6 have the same layout. */
-struct message {
+struct ping_message {
 	uint8_t type, code;
 	uint16_t checksum, id, number;
 	uint64_t mark;
@@ -113,7 +113,7 @@ ping_send(struct echo *echo, const struct address *to, uint16_t number)
 	int fd = to->family == AF_INET ? echo->fd4 : echo->fd6;
 	struct sockaddr_storage target;
 	socklen_t length = fill_target(to, &target);
-	struct message packet;
+	struct ping_message packet;
 
 	memset(&packet, 0, sizeof(packet));
 	packet.type = to->family == AF_INET ? ICMP_ECHO : ICMP6_ECHO_REQUEST;
@@ -138,7 +138,7 @@ skip_header(int family, const uint8_t *bytes)
 }
 
 static bool
-is_ours(const struct echo *echo, int family, const struct message *packet)
+is_ours(const struct echo *echo, int family, const struct ping_message *packet)
 {
 	uint8_t reply = family == AF_INET ? ICMP_ECHOREPLY : ICMP6_ECHO_REPLY;
 
@@ -146,14 +146,14 @@ is_ours(const struct echo *echo, int family, const struct message *packet)
 	       packet->mark == echo->mark;
 }
 
-enum packet
+enum packet_origin
 ping_receive(
     struct echo *echo, int fd, struct address *ret_from, uint16_t *ret_number)
 {
 	struct sockaddr_storage from = { 0 };
 	socklen_t length = sizeof(from);
 	uint8_t bytes[256];
-	struct message reply;
+	struct ping_message reply;
 	size_t skipped;
 	ssize_t n = recvfrom(fd, bytes, sizeof(bytes), MSG_DONTWAIT,
 	    (struct sockaddr *)&from, &length);

@@ -30,7 +30,7 @@ void ping_close(struct echo *echo);
 void ping_send(struct echo *echo, const struct address *to, uint16_t number);
 
 /* Reads one packet. PACKET_OURS is a reply to a ping of this process. */
-enum packet ping_receive(
+enum packet_origin ping_receive(
     struct echo *echo, int fd, struct address *ret_from, uint16_t *ret_number);
 
 /*

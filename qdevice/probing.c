@@ -100,7 +100,7 @@ handle_echo(
 static void
 receive_echoes(struct quorumd *quorumd, int fd)
 {
-	enum packet what = PACKET_OURS;
+	enum packet_origin what = PACKET_OURS;
 	struct address from;
 	uint16_t number;
 
@@ -152,7 +152,7 @@ static void
 receive_messages(struct quorumd *quorumd, int fd)
 {
 	uint8_t bytes[PEER_MESSAGE_BYTES_MAX];
-	enum packet what = PACKET_OURS;
+	enum packet_origin what = PACKET_OURS;
 	struct address from;
 	size_t n;
 
@@ -214,7 +214,7 @@ static void
 ether_ready(void *context)
 {
 	struct quorumd *quorumd = context;
-	enum packet what = PACKET_OURS;
+	enum packet_origin what = PACKET_OURS;
 	struct address from;
 	uint8_t mac[ETHER_MAC];
 

@@ -19,12 +19,12 @@
  * systemd kills a daemon that hangs for 5 s. */
 #define ANSWER_S 2
 
-struct reply {
+struct starter_reply {
 	enum worker_starter_result result;
 	struct why why;
 };
 
-union control {
+union control_buffer {
 	struct cmsghdr header;
 	char bytes[CMSG_SPACE(sizeof(int))];
 };
@@ -32,11 +32,12 @@ union control {
 /* In the child process. */
 
 static void
-send_reply(int fd, struct reply *reply, int worker_fd)
+send_reply(int fd, struct starter_reply *reply, int worker_fd)
 {
-	union control control = { .header = { .cmsg_len = CMSG_LEN(sizeof(int)),
-				      .cmsg_level = SOL_SOCKET,
-				      .cmsg_type = SCM_RIGHTS } };
+	union control_buffer control = { .header = {
+					     .cmsg_len = CMSG_LEN(sizeof(int)),
+					     .cmsg_level = SOL_SOCKET,
+					     .cmsg_type = SCM_RIGHTS } };
 	struct iovec part = { reply, sizeof(*reply) };
 	struct msghdr message = { .msg_iov = &part, .msg_iovlen = 1 };
 
@@ -97,7 +98,7 @@ start_worker(int fd, enum worker_starter_kind kind)
 		    run_keeper_worker },
 	};
 	static pid_t pids[WORKER_STARTER_KINDS];
-	struct reply reply = { .result = WORKER_STARTER_LINGERS };
+	struct starter_reply reply = { .result = WORKER_STARTER_LINGERS };
 	int worker_fd = -1;
 
 	if (kind == WORKER_STARTER_KEEPER)
@@ -116,7 +117,7 @@ start_worker(int fd, enum worker_starter_kind kind)
 static void
 serve(int fd)
 {
-	struct reply reply = { .result = WORKER_STARTER_FAILED };
+	struct starter_reply reply = { .result = WORKER_STARTER_FAILED };
 	uint8_t kind;
 	ssize_t n;
 
@@ -154,9 +155,9 @@ worker_starter_open(struct why *why)
 }
 
 static bool
-receive_reply(struct reply *ret_reply, int *ret_fd)
+receive_reply(struct starter_reply *ret_reply, int *ret_fd)
 {
-	union control control = { .bytes = { 0 } };
+	union control_buffer control = { .bytes = { 0 } };
 	struct iovec part = { ret_reply, sizeof(*ret_reply) };
 	struct msghdr message = { .msg_iov = &part,
 		.msg_iovlen = 1,
@@ -179,7 +180,7 @@ worker_starter_start(
     enum worker_starter_kind kind, int *ret_fd, struct why *why)
 {
 	uint8_t order = (uint8_t)kind;
-	struct reply reply = { .result = WORKER_STARTER_FAILED };
+	struct starter_reply reply = { .result = WORKER_STARTER_FAILED };
 
 	*ret_fd = -1;
 	if (send(starter, &order, sizeof(order), MSG_NOSIGNAL) ==

@@ -69,7 +69,7 @@ report_failed_start(struct agent_observer *observer, const struct call *call,
     struct agent_facts *facts, const struct why *why)
 {
 	facts->is_sick = true;
-	facts->ailment = *why;
+	facts->fault = *why;
 	keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 }
 
@@ -86,8 +86,8 @@ diagnose_crash(const struct agent_observer *observer, const struct call *call,
 	if (strcmp(observer->params->on_primary_failure, "restart") == 0)
 		faults_probe_disk(observer, call->deadline, &facts->disk);
 	faults_find_memory_error(observer, facts);
-	facts->is_sick = decide_sick(
-	    facts, observer->params->degraded_tries, &facts->ailment);
+	facts->is_sick =
+	    decide_sick(facts, observer->params->degraded_tries, &facts->fault);
 }
 
 /* Writes most dirty buffers before the stop. Clients that do not use the

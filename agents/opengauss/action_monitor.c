@@ -144,10 +144,10 @@ examine_node(struct agent_observer *observer, const struct call *call,
 	faults_probe_disk(observer, call->deadline, &facts->disk);
 	/* Read the logs only if their disk responds. */
 	if (facts->presence == PROCESS_RUNNING &&
-	    facts->disk.trouble == DISK_SOUND)
+	    facts->disk.fault == DISK_SOUND)
 		faults_find_memory_error(observer, facts);
-	facts->is_sick = decide_sick(
-	    facts, observer->params->degraded_tries, &facts->ailment);
+	facts->is_sick =
+	    decide_sick(facts, observer->params->degraded_tries, &facts->fault);
 	examination_run(observer, call->deadline, facts);
 	decide_monitor_result(facts, observer->params->degraded_tries,
 	    keeper_monitor_interval_s(), &facts->monitor);
@@ -160,7 +160,7 @@ detect_manual_start(
 {
 	struct why why;
 
-	if (!facts->answers || facts->disk.trouble != DISK_SOUND ||
+	if (!facts->answers || facts->disk.fault != DISK_SOUND ||
 	    facts->build == BUILD_RUNNING || params_are_lite(observer->params))
 		return;
 	if (!lone_run_check(&observer->instance, observer->resource, &why)) {
@@ -202,7 +202,7 @@ static void
 restart_if_due(struct agent_observer *observer, const struct call *call,
     struct agent_facts *facts, struct health *health, struct why *why)
 {
-	bool would_start = facts->flaw.text[0] == '\0';
+	bool would_start = facts->start_defect.text[0] == '\0';
 
 	if (would_start && decide_monitor_must_change_role(facts))
 		restart_standby(observer, call, facts, health, why);
@@ -215,7 +215,7 @@ static void
 watch_trial(const struct agent_observer *observer,
     const struct agent_facts *facts, enum ocf_status status)
 {
-	if (facts->disk.trouble != DISK_SOUND)
+	if (facts->disk.fault != DISK_SOUND)
 		return;
 	if (facts->answers)
 		trial_start_update(observer, facts->pid);
@@ -250,7 +250,7 @@ monitor(
 	 * which release=true restores. */
 	if (call->probe && facts.presence == PROCESS_RUNNING)
 		release_remember(observer);
-	if (facts.answers && facts.disk.trouble == DISK_SOUND)
+	if (facts.answers && facts.disk.fault == DISK_SOUND)
 		environment_remember(observer, facts.pid);
 	renew_prepare(observer, &facts);
 	detect_manual_start(observer, &facts);
@@ -278,7 +278,7 @@ monitor(
 		leave_note(observer, &facts, why);
 	}
 	restart_if_due(observer, call, &facts, &health, why);
-	if (!call->probe && facts.answers && facts.disk.trouble == DISK_SOUND) {
+	if (!call->probe && facts.answers && facts.disk.fault == DISK_SOUND) {
 		queued_changes_start(observer->resource, call->deadline);
 		tidy_after_upgrade(observer, call->deadline);
 	}

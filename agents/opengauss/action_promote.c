@@ -41,7 +41,7 @@ struct promotion {
 	bool is_primary; /* it was a primary before the grant */
 };
 
-enum step { STEP_AGAIN, STEP_DONE, STEP_BACK };
+enum promote_step { STEP_AGAIN, STEP_DONE, STEP_BACK };
 
 static bool
 is_primary(const struct agent_facts *facts)
@@ -63,7 +63,7 @@ is_promoting(const struct agent_facts *facts)
  * determines when it has become the primary, because it polls all the time: a
  * connection from here would delay clients by 50 ms.
  */
-static enum step
+static enum promote_step
 check_progress(struct promotion *promotion, struct why *why)
 {
 	struct agent_facts *facts = &promotion->facts;
@@ -108,7 +108,7 @@ resume_writes(const struct instance *instance)
 
 /* Begins the failover, once for each grant, unless the instance is a primary
  * already. */
-static enum step
+static enum promote_step
 use_grant(struct promotion *promotion, struct why *why)
 {
 	struct agent_facts *facts = &promotion->facts;
@@ -124,7 +124,7 @@ use_grant(struct promotion *promotion, struct why *why)
 	return promotion->begun ? STEP_AGAIN : STEP_BACK;
 }
 
-static enum step
+static enum promote_step
 handle_answer(struct promotion *promotion, struct why *why)
 {
 	const struct answer *answer = &promotion->answer;
@@ -152,7 +152,7 @@ handle_answer(struct promotion *promotion, struct why *why)
 
 /* Requests a grant, or the state of the requested one. Fails if the keeper is
  * gone, because a restarted keeper does not know the grant. */
-static enum step
+static enum promote_step
 request_grant(struct promotion *promotion, struct why *why)
 {
 	enum request_kind kind =
@@ -204,11 +204,11 @@ has_role(struct promotion *promotion, struct why *why)
 }
 
 /* On a timeout *why has the reason for the last wait. */
-static enum step
+static enum promote_step
 promote(struct promotion *promotion, struct why *why)
 {
 	struct moment begun = moment_now();
-	enum step step;
+	enum promote_step step;
 
 	do {
 		step = check_progress(promotion, why);

@@ -173,7 +173,7 @@ report_start_failure(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts, const struct why *why)
 {
 	facts->is_sick = true;
-	facts->ailment = *why;
+	facts->fault = *why;
 	keeper_register(observer, KEEPER_USUAL, deadline, facts);
 }
 

@@ -96,7 +96,7 @@ static struct health
 judge_silence(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
 	unsigned times = facts->memory.slow + 1;
-	bool counts = was_primary(facts) || facts->disk.trouble != DISK_HANGS;
+	bool counts = was_primary(facts) || facts->disk.fault != DISK_HANGS;
 
 	why_set(why, "the database %s (%u of %u times in a row)%s%s",
 	    silence_text(facts), times < tries ? times : tries, tries,
@@ -223,23 +223,23 @@ judge_surroundings(
     const struct agent_facts *facts, struct health health, struct why *why)
 {
 	const struct why *reason = &facts->lost_socket;
-	bool is_flawed = facts->flaw.text[0] != '\0';
+	bool has_defect = facts->start_defect.text[0] != '\0';
 
-	if (facts->ailment.text[0] != '\0')
-		reason = &facts->ailment;
+	if (facts->fault.text[0] != '\0')
+		reason = &facts->fault;
 	else if (facts->keeper_problem.text[0] != '\0')
 		reason = &facts->keeper_problem;
 	else if (reason->text[0] == '\0')
 		reason = &facts->disk.warning;
-	if ((reason->text[0] == '\0' && !is_flawed) ||
+	if ((reason->text[0] == '\0' && !has_defect) ||
 	    (health.status != OCF_SUCCESS &&
 		health.status != OCF_RUNNING_PROMOTED))
 		return health;
 	*why = *reason;
-	if (is_flawed)
+	if (has_defect)
 		why_set(why, "%.240s%sits next start would fail: %.240s",
 		    reason->text, reason->text[0] != '\0' ? "; " : "",
-		    facts->flaw.text);
+		    facts->start_defect.text);
 	return health_of(health.status == OCF_SUCCESS ? OCF_DEGRADED
 						      : OCF_DEGRADED_PROMOTED);
 }
@@ -301,9 +301,9 @@ decide_monitor_result(const struct agent_facts *facts, unsigned tries,
 	ret_result->interval_s = interval_s;
 	ret_result->is_primary = was_primary(facts);
 	ret_result->is_stuck = facts->stuck;
-	if (disk->trouble == DISK_HANGS)
+	if (disk->fault == DISK_HANGS)
 		ret_result->disk = REQUEST_DISK_STALLS;
-	else if (disk->trouble != DISK_SOUND)
+	else if (disk->fault != DISK_SOUND)
 		ret_result->disk = REQUEST_DISK_FAILS;
 	else if (moment_is_set(disk->probed_at))
 		ret_result->disk = REQUEST_DISK_WORKS;

@@ -76,12 +76,12 @@ examine_files(struct agent_observer *observer, const struct agent_facts *facts,
 {
 	enum defect_kind kind;
 
-	if (facts->disk.trouble == DISK_HANGS ||
+	if (facts->disk.fault == DISK_HANGS ||
 	    !requirements_examine(&observer->instance,
 		share_of_time(deadline, FILES_MS), ret_found))
 		return false;
 	/* The programs may be missing, or unsafe to run. */
-	if (facts->flaw.text[0] != '\0')
+	if (facts->start_defect.text[0] != '\0')
 		return true;
 	update_trial(observer, ret_found, deadline, file);
 	kind = file->trial.kind;
@@ -108,19 +108,20 @@ examination_run(struct agent_observer *observer, struct moment deadline,
 	    file.worst.kind != DEFECT_HOST)
 		worst = file.worst;
 	if (facts->is_sick && found.start.kind != DEFECT_DIRECTORY)
-		decide_defect_add(&worst, DEFECT_HOST, facts->ailment.text);
-	decide_defect_add(&worst, DEFECT_START, facts->flaw.text);
+		decide_defect_add(&worst, DEFECT_HOST, facts->fault.text);
+	decide_defect_add(&worst, DEFECT_START, facts->start_defect.text);
 	decide_defect_add(&worst, found.start.kind, found.start.cause);
 	decide_defect_add(&worst, found.tls.kind, found.tls.cause);
 	file.worst = worst;
 	store_defects(observer->resource, &file);
-	if (facts->flaw.text[0] == '\0') {
-		why_set(&facts->flaw, "%s", found.start.cause);
-		facts->flaw_allows_build = found.start.kind != DEFECT_NONE &&
-					   found.start.kind != DEFECT_DIRECTORY;
+	if (facts->start_defect.text[0] == '\0') {
+		why_set(&facts->start_defect, "%s", found.start.cause);
+		facts->defect_allows_build =
+		    found.start.kind != DEFECT_NONE &&
+		    found.start.kind != DEFECT_DIRECTORY;
 	}
-	if (facts->ailment.text[0] == '\0')
-		why_set(&facts->ailment, "%s", found.tls.cause);
+	if (facts->fault.text[0] == '\0')
+		why_set(&facts->fault, "%s", found.tls.cause);
 }
 
 bool
@@ -186,8 +187,7 @@ examination_find_damage(
 {
 	struct start_failure failure;
 
-	if (!decide_start_has_crashed(facts) ||
-	    facts->disk.trouble != DISK_SOUND)
+	if (!decide_start_has_crashed(facts) || facts->disk.fault != DISK_SOUND)
 		return;
 	examination_read_crash(observer, facts->memory.launched_s, &failure);
 	if (failure.cause == START_CAUSE_DAMAGE)

@@ -15,8 +15,8 @@ struct agent_observer;
 struct start_failure;
 struct why;
 
-/* For a monitor, after decide_sick(). Sets facts->flaw and facts->ailment if it
- * finds a defect and they are empty. */
+/* For a monitor, after decide_sick(). Sets facts->start_defect and facts->fault
+ * if it finds a defect and they are empty. */
 void examination_run(struct agent_observer *observer, struct moment deadline,
     struct agent_facts *facts);
 

@@ -74,7 +74,7 @@ struct memory {
 	unsigned zone_read_s;
 };
 
-enum disk_trouble {
+enum disk_fault {
 	DISK_SOUND,
 	DISK_FULL,
 	DISK_READ_ONLY,
@@ -85,7 +85,7 @@ enum disk_trouble {
 /* The first fault of a file system that has data, audit files or logs. */
 struct disk_facts {
 	struct moment probed_at; /* unset: the disks were not tested */
-	enum disk_trouble trouble;
+	enum disk_fault fault;
 	int error;
 	unsigned free_mb;
 	unsigned temporary_mb; /* DISK_FULL: held by running queries */
@@ -150,7 +150,7 @@ struct agent_facts {
 	/* A fault of the node, or "". is_sick: another node should take over,
 	 * because a restart would not help. Set by decide_sick(), or after a
 	 * failed start. */
-	struct why ailment;
+	struct why fault;
 	bool is_sick;
 
 	/* Set if the file of the unix socket at which the server listens is
@@ -159,10 +159,10 @@ struct agent_facts {
 
 	/* The reason why the next start of the running server would fail, or
 	 * "". */
-	struct why flaw;
-	/* That flaw does not hold up a rebuild: a standby that needs one is of
-	 * no use as it runs. */
-	bool flaw_allows_build;
+	struct why start_defect;
+	/* That problem does not hold up a rebuild: a standby that needs one is
+	 * of no use as it runs. */
+	bool defect_allows_build;
 
 	/* For the keeper; zero unless a recurring monitor has filled it in. */
 	struct request_monitor monitor;

@@ -95,10 +95,10 @@ faults_temporary_mb(const char *datadir, dev_t device)
 struct probe_report {
 	char path[1024]; /* short enough for an atomic write to a pipe */
 	bool is_over;
-	enum disk_trouble trouble;
+	enum disk_fault fault;
 	int error;
 	unsigned free_mb, temporary_mb;
-	/* Without trouble: of the fullest disk with only audit files or logs.
+	/* Without fault: of the fullest disk with only audit files or logs.
 	 */
 	struct disk_usage usage;
 };
@@ -117,9 +117,9 @@ record_error(struct probe_report *report, int error)
 {
 	report->error = error;
 	if (error == ENOSPC || error == EDQUOT)
-		report->trouble = DISK_FULL;
+		report->fault = DISK_FULL;
 	else
-		report->trouble = error == EROFS ? DISK_READ_ONLY : DISK_FAILS;
+		report->fault = error == EROFS ? DISK_READ_ONLY : DISK_FAILS;
 }
 
 static void
@@ -134,9 +134,9 @@ check_free_space(int directory, struct probe_report *report)
 	report->free_mb =
 	    (unsigned)((uint64_t)st.f_bavail * st.f_frsize / BYTES_MB);
 	if ((st.f_flag & ST_RDONLY) != 0)
-		report->trouble = DISK_READ_ONLY;
+		report->fault = DISK_READ_ONLY;
 	else if (report->free_mb < LEAST_MB)
-		report->trouble = DISK_FULL;
+		report->fault = DISK_FULL;
 }
 
 /* Writes and syncs a page in an unnamed file. Does nothing if the file system
@@ -166,7 +166,7 @@ measure_temporary_files(
 {
 	struct stat st;
 
-	if (report->trouble == DISK_FULL && fstat(directory, &st) == 0)
+	if (report->fault == DISK_FULL && fstat(directory, &st) == 0)
 		report->temporary_mb = faults_temporary_mb(datadir, st.st_dev);
 }
 
@@ -216,14 +216,14 @@ try_directory(struct probe *probe, const char *path, bool has_links)
 	fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd >= 0) {
 		check_free_space(fd, &report);
-		if (report.trouble == DISK_SOUND && is_new_device(probe, fd))
+		if (report.fault == DISK_SOUND && is_new_device(probe, fd))
 			write_page(fd, &report);
 		measure_temporary_files(fd, probe->datadir, &report);
 		close(fd);
 	} else if (errno != ENOENT) {
 		record_error(&report, errno);
 	}
-	if (report.trouble == DISK_SOUND)
+	if (report.fault == DISK_SOUND)
 		return;
 	report.is_over = true;
 	send_report(probe->out, &report);
@@ -261,9 +261,9 @@ try_output(struct probe *probe, const char *value, bool needs_space,
 		return;
 	if (is_new_device(probe, fd)) {
 		check_free_space(fd, &report);
-		if (report.trouble == DISK_SOUND)
+		if (report.fault == DISK_SOUND)
 			write_page(fd, &report);
-		if (needs_space && report.trouble == DISK_FULL)
+		if (needs_space && report.fault == DISK_FULL)
 			*result = report;
 		else if (volumes_measure_disk(real, &result->usage))
 			TEXT_COPY(result->path, report.path);
@@ -286,7 +286,7 @@ try_outputs(struct probe *probe, const struct instance *instance,
 	if (!conf_value_is_off(settings[0].value))
 		try_output(probe, audits[0] != '\0' ? audits : "pg_audit", true,
 		    result);
-	if (result->trouble == DISK_SOUND)
+	if (result->fault == DISK_SOUND)
 		try_output(
 		    probe, logs[0] != '\0' ? logs : "pg_log", false, result);
 }
@@ -297,7 +297,7 @@ probe_in_child(const void *context, int out)
 {
 	const struct instance *instance = context;
 	struct probe probe = { .datadir = instance->datadir, .out = out };
-	struct probe_report result = { .trouble = DISK_SOUND };
+	struct probe_report result = { .fault = DISK_SOUND };
 
 	(void)signal(SIGPIPE, SIG_DFL);
 	if (!owner_setuid_become(instance))
@@ -331,13 +331,13 @@ collect_reports(const struct child *child, unsigned warning_percent,
 	       !report.is_over)
 		continue;
 	report.path[sizeof(report.path) - 1] = '\0';
-	disk->trouble = report.trouble;
+	disk->fault = report.fault;
 	disk->error = report.error;
 	disk->free_mb = report.free_mb;
 	disk->temporary_mb = report.temporary_mb;
 	if (!report.is_over && moment_left_ms(until, moment_now()) == 0)
-		disk->trouble = DISK_HANGS;
-	if (disk->trouble != DISK_SOUND) {
+		disk->fault = DISK_HANGS;
+	if (disk->fault != DISK_SOUND) {
 		name_mount(report.path, disk);
 	} else if (warning_percent != 0 &&
 		   report.usage.percent >= warning_percent) {
@@ -357,7 +357,7 @@ run_probe(const struct agent_observer *observer, struct moment until,
 	if (!child_start(probe_in_child, &observer->instance, &child))
 		return;
 	collect_reports(&child, observer->params->disk_warning, until, disk);
-	disk->is_new = disk->trouble == DISK_HANGS;
+	disk->is_new = disk->fault == DISK_HANGS;
 	/* Do not kill a child that hangs: as long as it has the lock, later
 	 * checks know that its write hangs. Any other child must be gone before
 	 * the next check, even on a busy host. */
@@ -389,7 +389,7 @@ faults_probe_disk(const struct agent_observer *observer, struct moment deadline,
 	    moment_after(now, share < HANGS_MS ? share : HANGS_MS);
 	int lock;
 
-	*ret_disk = (struct disk_facts){ .trouble = DISK_SOUND };
+	*ret_disk = (struct disk_facts){ .fault = DISK_SOUND };
 	/* The child inherits the lock, so no other check can start before it
 	 * exits. */
 	lock = run_file_lock(observer->resource, "probe",
@@ -397,7 +397,7 @@ faults_probe_disk(const struct agent_observer *observer, struct moment deadline,
 	if (lock < 0) {
 		if (errno != EWOULDBLOCK)
 			return;
-		ret_disk->trouble = DISK_HANGS;
+		ret_disk->fault = DISK_HANGS;
 		recall_mount(observer, ret_disk);
 		return;
 	}
@@ -541,7 +541,7 @@ memory_fails(const struct agent_facts *facts, struct why *ret_why)
 static bool
 is_full_of_temporary_files(const struct disk_facts *disk)
 {
-	return disk->trouble == DISK_FULL &&
+	return disk->fault == DISK_FULL &&
 	       disk->free_mb + disk->temporary_mb >= ENOUGH_FREE_MB;
 }
 
@@ -559,7 +559,7 @@ decide_sick_times(const struct agent_facts *facts, unsigned before)
 {
 	const struct disk_facts *disk = &facts->disk;
 
-	if ((disk->trouble != DISK_HANGS && disk->trouble != DISK_FULL) ||
+	if ((disk->fault != DISK_HANGS && disk->fault != DISK_FULL) ||
 	    is_full_of_temporary_files(disk))
 		return 0;
 	return disk->is_new ? 1 : before + 1;
@@ -597,7 +597,7 @@ decide_sick(
 	unsigned times = decide_sick_times(facts, facts->memory.hangs);
 
 	why_set(ret_why, "%s", "");
-	switch (disk->trouble) {
+	switch (disk->fault) {
 	case DISK_SOUND:
 		return memory_fails(facts, ret_why);
 	case DISK_FULL:

@@ -354,7 +354,7 @@ keeper_register(const struct agent_observer *observer,
 	if (facts->is_sick)
 		snprintf(request.registration.sick,
 		    sizeof(request.registration.sick), "%.255s",
-		    facts->ailment.text);
+		    facts->fault.text);
 	request.flag =
 	    occasion == KEEPER_FORGOTTEN || facts->memory.score_withdrawn;
 	request.action = facts->memory.held |

@@ -384,7 +384,7 @@ reopen_instance(struct agent_observer *observer, struct why *why)
 {
 	const struct opengauss_params *params = observer->params;
 
-	observer->flaw.text[0] = '\0';
+	observer->start_defect.text[0] = '\0';
 	return instance_open(params->datadir, params->gausshome, params->port,
 		   observer->instance.uid, &observer->instance,
 		   why) == OCF_SUCCESS;
@@ -489,13 +489,13 @@ follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
 		   upgrade_store_set_mode(instance, upgrade, deadline, why));
 }
 
-enum attempt {
+enum launch_attempt {
 	ATTEMPT_DONE,
 	ATTEMPT_FAILED,
 	ATTEMPT_NOT_MADE, /* so no setting is the cause */
 };
 
-static enum attempt
+static enum launch_attempt
 attempt_start(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
@@ -587,7 +587,7 @@ launch(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
 {
 	struct moment halfway = moment_share(deadline, moment_now(), 50);
-	enum attempt attempt;
+	enum launch_attempt attempt;
 	pid_t pid;
 
 	if (!halt_await_exit(

@@ -86,9 +86,9 @@ observe_open(struct agent_observer *observer,
 	if (!find_user(params, resource, &uid, why))
 		return OCF_ERR_PERM;
 	status = instance_open_leniently(params->datadir, params->gausshome,
-	    params->port, uid, &observer->instance, &observer->flaw);
+	    params->port, uid, &observer->instance, &observer->start_defect);
 	if (status != OCF_SUCCESS)
-		*why = observer->flaw;
+		*why = observer->start_defect;
 	if (status == OCF_ERR_INSTALLED && has_run_here(params, resource))
 		status = OCF_ERR_GENERIC;
 	return status;
@@ -243,7 +243,7 @@ void
 observe_process(struct agent_observer *observer, struct agent_facts *ret_facts)
 {
 	begin_facts(observer, ret_facts);
-	ret_facts->flaw = observer->flaw;
+	ret_facts->start_defect = observer->start_defect;
 	ret_facts->presence =
 	    process_find(&observer->instance, &ret_facts->pid);
 	if (ret_facts->presence == PROCESS_RUNNING) {

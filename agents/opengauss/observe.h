@@ -35,7 +35,7 @@ struct agent_observer {
 	const struct opengauss_params *params;
 	const char *resource;
 	struct instance instance;
-	struct why flaw;         /* why its next start would fail, or "" */
+	struct why start_defect; /* why its next start would fail, or "" */
 	struct session *session; /* NULL until the database has replied */
 	/* The action fails without the keeper, so it waits for a slow one. */
 	bool needs_keeper;

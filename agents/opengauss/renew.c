@@ -223,21 +223,21 @@ fetch_first_settings(const struct opengauss_params *params,
 {
 	static struct primary_files settings;
 	static char conf[CONF_FILE_MAX];
-	struct why flaw = { "" };
+	struct why problem = { "" };
 
 	*ret_may_come = false;
 	if (decide_repair_policy(params) == REBUILD_NEVER)
 		return false;
 	if (fetch_conf(
-		resource, deadline, &settings, conf, ret_may_come, &flaw) &&
-	    store_as_last_run(params, resource, &settings, conf, &flaw)) {
+		resource, deadline, &settings, conf, ret_may_come, &problem) &&
+	    store_as_last_run(params, resource, &settings, conf, &problem)) {
 		log_info("The database has never run here: the settings of the "
 			 "primary are taken over");
 		return true;
 	}
-	if (flaw.text[0] != '\0')
+	if (problem.text[0] != '\0')
 		why_set(why, "%.150s has no database, and none is made: %.300s",
-		    params->datadir, flaw.text);
+		    params->datadir, problem.text);
 	return false;
 }
 
@@ -299,11 +299,11 @@ renew_prepare(
 {
 	const char *datadir = observer->params->datadir;
 
-	if (!facts->answers || facts->disk.trouble != DISK_SOUND)
+	if (!facts->answers || facts->disk.fault != DISK_SOUND)
 		return;
 	(void)last_run_learn_owner(
 	    &observer->instance, observer->resource, datadir);
-	if (facts->flaw.text[0] != '\0')
+	if (facts->start_defect.text[0] != '\0')
 		return;
 	last_run_learn(&observer->instance, observer->resource, datadir);
 	server_directories_learn(&observer->instance, observer->resource);

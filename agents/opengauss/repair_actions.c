@@ -207,7 +207,7 @@ enum region_name {
 /* A node that is off must not use up the time; a slow one gets more later. */
 static const int64_t patience_ms[] = { 700, 3000 };
 
-struct question {
+struct peer_question {
 	struct peer_address peer;
 	bool needs_primary;
 };
@@ -223,7 +223,7 @@ static void
 query_name_in_child(const struct instance *instance, const void *argument,
     struct moment deadline, void *ret_name)
 {
-	const struct question *question = argument;
+	const struct peer_question *question = argument;
 	enum session_failure failure;
 	struct server_state state;
 	struct session *session = session_open_peer(
@@ -256,7 +256,7 @@ query_source_name(const struct instance *instance, const char *source,
 	if (!replconninfo_read(instance, peers, &npeers, NULL))
 		return false;
 	for (unsigned i = 0; i < 2 * npeers; i++) {
-		struct question question = { peers[i % npeers],
+		struct peer_question question = { peers[i % npeers],
 			source[0] == '\0' };
 
 		if (!is_source(&question.peer, source) ||
@@ -534,7 +534,7 @@ inspect_for_copy(struct agent_observer *observer, struct agent_facts *facts,
 	struct repair_inspection *inspection = &facts->inspection;
 
 	faults_probe_disk(observer, deadline, &facts->disk);
-	if (facts->flaw.text[0] == '\0')
+	if (facts->start_defect.text[0] == '\0')
 		examination_run(observer, deadline, facts);
 	inspection->has_guest = has_guest_data(&observer->instance, deadline);
 	inspection->is_empty = !owner_file_exists(&observer->instance, "base");

@@ -114,11 +114,10 @@ obstacle_on_node(const struct agent_facts *facts)
 		return OBSTACLE_FORBIDDEN;
 	/* A full disk does not prevent a build, which first empties the
 	 * directory. */
-	if (facts->disk.trouble != DISK_SOUND &&
-	    facts->disk.trouble != DISK_FULL)
+	if (facts->disk.fault != DISK_SOUND && facts->disk.fault != DISK_FULL)
 		return OBSTACLE_DISK;
-	if (facts->flaw.text[0] != '\0' && !facts->flaw_allows_build)
-		return OBSTACLE_FLAW;
+	if (facts->start_defect.text[0] != '\0' && !facts->defect_allows_build)
+		return OBSTACLE_START_DEFECT;
 	return is_too_soon_to_rebuild(facts) ? OBSTACLE_PAUSE : OBSTACLE_NONE;
 }
 
@@ -388,7 +387,7 @@ static const char *const obstacle_texts[] = {
 	[OBSTACLE_DISK] =
 	    "the standby must be rebuilt and waits until its disk can be written",
 	[OBSTACLE_PAUSE] = "rebuilding the standby failed several times",
-	[OBSTACLE_FLAW] =
+	[OBSTACLE_START_DEFECT] =
 	    "the standby must be rebuilt, but its next start would fail",
 	[OBSTACLE_NO_KEEPER] =
 	    "the standby must be rebuilt, but no keeper says from which node",
@@ -417,8 +416,8 @@ describe_obstacle(const struct agent_facts *facts,
 
 	if (obstacle == OBSTACLE_NO_KEEPER)
 		why_set(ret_why, "%s: %s", text, facts->keeper_problem.text);
-	else if (obstacle == OBSTACLE_FLAW)
-		why_set(ret_why, "%s: %s", text, facts->flaw.text);
+	else if (obstacle == OBSTACLE_START_DEFECT)
+		why_set(ret_why, "%s: %s", text, facts->start_defect.text);
 	else if (obstacle == OBSTACLE_COUNTED_ON)
 		why_set(ret_why, "%s: %s", text, facts->around.build_veto.text);
 	else if (obstacle == OBSTACLE_POLICY_KEEPS &&

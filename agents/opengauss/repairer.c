@@ -167,10 +167,10 @@ keep_costly_facts(const struct agent_facts *before, struct agent_facts *facts)
 {
 	facts->disk = before->disk;
 	facts->is_sick = before->is_sick;
-	facts->ailment = before->ailment;
+	facts->fault = before->fault;
 	if (facts->presence == PROCESS_RUNNING && facts->pid == before->pid) {
-		facts->flaw = before->flaw;
-		facts->flaw_allows_build = before->flaw_allows_build;
+		facts->start_defect = before->start_defect;
+		facts->defect_allows_build = before->defect_allows_build;
 		facts->origin.ran_alone |= before->origin.ran_alone;
 	}
 	if (facts->memory.repair == REPAIR_CHECKING)

@@ -30,9 +30,9 @@
 #define RESET_END_MS 300
 
 static const struct link *
-link_of(const struct facts *facts)
+link_of(const struct vip_facts *facts)
 {
-	struct location location;
+	struct address_location location;
 
 	return decide_location(facts, &location) == LOCATION_FOUND
 		   ? location.link
@@ -58,7 +58,7 @@ last_probe_time(const struct vip_params *params, const struct call *call)
  * on a cluster node by mistake, its keeper removes it.
  */
 static bool
-probe_network(struct facts *facts, const struct vip_params *params,
+probe_network(struct vip_facts *facts, const struct vip_params *params,
     const struct call *call, struct why *why)
 {
 	struct moment end = last_probe_time(params, call);
@@ -82,7 +82,7 @@ probe_network(struct facts *facts, const struct vip_params *params,
  * probed again, because the node may take a moment to go down.
  */
 static bool
-fence_the_holder(struct facts *facts, const struct vip_params *params,
+fence_the_holder(struct vip_facts *facts, const struct vip_params *params,
     const struct call *call, struct why *why)
 {
 	int64_t round_ms = (int64_t)params->probe_tries * params->probe_wait_ms;
@@ -115,12 +115,13 @@ end_client_reset(const struct target *target, struct moment deadline)
 }
 
 static int
-add_address(const struct facts *facts, struct moment deadline, struct why *why)
+add_address(
+    const struct vip_facts *facts, struct moment deadline, struct why *why)
 {
 	const struct target *target = &facts->target;
 	char label[NIC_NAME_MAX * 2];
 	struct nlmsg_socket netlink;
-	struct location location;
+	struct address_location location;
 	int result;
 
 	(void)decide_location(facts, &location);
@@ -144,7 +145,7 @@ add_address(const struct facts *facts, struct moment deadline, struct why *why)
 /* Announces the address on the network. A failure is not an error of the
  * action: neighbours learn the new location later. */
 static void
-announce(const struct facts *facts, const struct vip_params *params)
+announce(const struct vip_facts *facts, const struct vip_params *params)
 {
 	const struct link *link = link_of(facts);
 	const struct ip *ip = &facts->target.ip;
@@ -162,7 +163,7 @@ announce(const struct facts *facts, const struct vip_params *params)
 /* Announces the address, and then ends its old connections. A failure is not an
  * error of the action, because new clients are served. */
 static void
-notify_clients(const struct facts *facts, const struct vip_params *params)
+notify_clients(const struct vip_facts *facts, const struct vip_params *params)
 {
 	const struct link *link = link_of(facts);
 	unsigned nrepeats =
@@ -183,7 +184,7 @@ static enum ocf_status
 verify_address(
     const struct target *target, struct moment deadline, struct why *why)
 {
-	struct facts facts;
+	struct vip_facts facts;
 	enum health_verdict health;
 
 	if (!observe_host(target, deadline, &facts, why))
@@ -194,7 +195,7 @@ verify_address(
 }
 
 static enum ocf_status
-acquire_address(const struct facts *facts, const struct vip_params *params,
+acquire_address(const struct vip_facts *facts, const struct vip_params *params,
     const struct call *call, struct why *why)
 {
 	int result;
@@ -220,10 +221,10 @@ may_have(const struct target *target, const struct vip_params *params,
 }
 
 static void
-remove_address(const struct facts *facts, struct moment deadline)
+remove_address(const struct vip_facts *facts, struct moment deadline)
 {
 	struct nlmsg_socket netlink;
-	struct location location;
+	struct address_location location;
 
 	(void)decide_location(facts, &location);
 	if (!netlink_open(&netlink, deadline, NULL))
@@ -242,7 +243,7 @@ static bool
 acquire_before_probe(const struct target *target,
     const struct vip_params *params, const struct call *call)
 {
-	struct facts facts;
+	struct vip_facts facts;
 	struct why why;
 
 	if (!observe_host(target, call->deadline, &facts, &why) ||
@@ -266,7 +267,7 @@ start_address(
 {
 	enum acquire_verdict verdict;
 	struct target target;
-	struct facts facts;
+	struct vip_facts facts;
 	bool is_vacated;
 
 	if (!params_parse_target(params, &target, why))

@@ -99,7 +99,7 @@ remove_address(struct nlmsg_socket *netlink, const struct target *target,
  * meanwhile. */
 static bool
 remove_everywhere(
-    struct nlmsg_socket *netlink, struct facts *facts, struct why *why)
+    struct nlmsg_socket *netlink, struct vip_facts *facts, struct why *why)
 {
 	const struct target target = facts->target;
 
@@ -125,7 +125,7 @@ remove_everywhere(
  * reset.
  */
 static void
-reset_while_here(struct nlmsg_socket *netlink, const struct facts *facts)
+reset_while_here(struct nlmsg_socket *netlink, const struct vip_facts *facts)
 {
 	for (unsigned i = 0; i < facts->nholders; i++) {
 		int result = netlink_silence_address(
@@ -157,7 +157,7 @@ refuse_late_clients(
 /* Starts to listen before the host stops accepting connections, because clients
  * reconnect within a fraction of a millisecond after a reset. */
 static void
-listen_for_latecomers(struct client_reset *reset, const struct facts *facts)
+listen_for_latecomers(struct client_reset *reset, const struct vip_facts *facts)
 {
 	struct why why = { "" };
 
@@ -169,7 +169,7 @@ listen_for_latecomers(struct client_reset *reset, const struct facts *facts)
 /* Removes the address. Holds its lock all the time, so that no announcement
  * follows the removal. */
 static bool
-release_address(const struct vip_params *params, struct facts *facts,
+release_address(const struct vip_params *params, struct vip_facts *facts,
     struct moment deadline, struct why *why)
 {
 	struct nlmsg_socket netlink;
@@ -203,7 +203,7 @@ release_address(const struct vip_params *params, struct facts *facts,
  * primary, and clients wait from then on. */
 static void
 serve_until_checkpoint(const struct vip_params *params,
-    const struct facts *facts, struct moment deadline)
+    const struct vip_facts *facts, struct moment deadline)
 {
 	if (decide_health(facts) == HEALTH_GOOD)
 		address_permit_await_checkpoint(params->database,
@@ -217,7 +217,7 @@ action_stop(const void *params_any, const struct call *call, struct why *why)
 {
 	const struct vip_params *params = params_any;
 	struct target target;
-	struct facts facts;
+	struct vip_facts facts;
 	bool was_here;
 
 	if (!params_parse_ip(params, &target, why))

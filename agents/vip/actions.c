@@ -15,7 +15,7 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 {
 	enum health_verdict verdict;
 	struct target target;
-	struct facts facts;
+	struct vip_facts facts;
 
 	if (!params_parse_target(params, &target, why) &&
 	    !(call->probe && params_parse_ip(params, &target, why)))
@@ -35,7 +35,7 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 /* Decides whether this host could take the address, and probes the network if
  * requested. If that fails, no conflict is known. */
 static enum acquire_verdict
-judge_acquisition(struct facts *facts, const struct vip_params *params,
+judge_acquisition(struct vip_facts *facts, const struct vip_params *params,
     const struct link *link, const struct call *call, struct why *why)
 {
 	facts->wants_probe =
@@ -57,8 +57,8 @@ action_validate_all(
 	enum location_verdict verdict;
 	enum acquire_verdict acquisition;
 	struct target target;
-	struct facts facts;
-	struct location location;
+	struct vip_facts facts;
+	struct address_location location;
 
 	if (!params_parse_target(params, &target, why))
 		return OCF_ERR_CONFIGURED;

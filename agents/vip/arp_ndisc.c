@@ -139,7 +139,7 @@ arp_contests(const struct arp *arp, const struct link *own, const struct ip *ip)
 #define HOPS 255 /* proves that the packet did not pass a router */
 
 /* Solicitation and advertisement have the same shape. */
-struct message {
+struct ndisc_message {
 	struct ip6_hdr ip6;
 	struct icmp6_hdr icmp6;
 	uint8_t target[16];
@@ -149,9 +149,9 @@ static const uint8_t all_nodes[16] = { 0xff, 0x02, [15] = 0x01 };
 
 /* The checksum over the pseudo header and the message. */
 static uint16_t
-checksum(const struct message *message, const uint8_t *bytes, size_t size)
+checksum(const struct ndisc_message *message, const uint8_t *bytes, size_t size)
 {
-	size_t from = offsetof(struct message, ip6.ip6_src);
+	size_t from = offsetof(struct ndisc_message, ip6.ip6_src);
 	uint32_t sum = (uint32_t)(size - sizeof(message->ip6)) + IPPROTO_ICMPV6;
 
 	/* Source and destination are the last 32 bytes of the IPv6 header. */
@@ -160,8 +160,8 @@ checksum(const struct message *message, const uint8_t *bytes, size_t size)
 }
 
 static void
-begin_message(struct message *message, uint8_t type, const struct ip *target,
-    const uint8_t destination[16], size_t size)
+begin_message(struct ndisc_message *message, uint8_t type,
+    const struct ip *target, const uint8_t destination[16], size_t size)
 {
 	memset(message, 0, sizeof(*message));
 	message->ip6.ip6_vfc = 6 << 4;
@@ -175,7 +175,7 @@ begin_message(struct message *message, uint8_t type, const struct ip *target,
 
 /* size includes an option that is already in bytes. */
 static void
-finish_message(struct message *message, uint8_t *bytes, size_t size)
+finish_message(struct ndisc_message *message, uint8_t *bytes, size_t size)
 {
 	memcpy(bytes, message, sizeof(*message));
 	message->icmp6.icmp6_cksum = checksum(message, bytes, size);
@@ -195,7 +195,7 @@ ndisc_build_probe(const struct ip *ip, uint8_t ret_bytes[NDISC_BYTES_MAX],
 {
 	/* The solicited-node multicast address. */
 	uint8_t group[16] = { 0xff, 0x02, [11] = 0x01, 0xff };
-	struct message message;
+	struct ndisc_message message;
 
 	memcpy(group + 13, ip->bytes + 13, 3);
 	begin_message(
@@ -207,7 +207,7 @@ ndisc_build_probe(const struct ip *ip, uint8_t ret_bytes[NDISC_BYTES_MAX],
 
 /* Completes a message from ip, with the hardware address as an option. */
 static size_t
-finish_with_mac(struct message *message, uint8_t option_type,
+finish_with_mac(struct ndisc_message *message, uint8_t option_type,
     const struct link *link, const struct ip *ip, uint8_t *bytes)
 {
 	uint8_t option[8] = { option_type, 1 };
@@ -223,7 +223,7 @@ static size_t
 advertise(const struct link *link, const struct ip *ip, bool is_router,
     const uint8_t to[16], uint8_t *bytes)
 {
-	struct message message;
+	struct ndisc_message message;
 
 	begin_message(&message, ND_NEIGHBOR_ADVERT, ip, to, NDISC_BYTES_MAX);
 	message.icmp6.icmp6_dataun.icmp6_un_data32[0] =
@@ -252,7 +252,7 @@ size_t
 ndisc_build_question(const struct link *link, const struct ip *ip,
     const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX])
 {
-	struct message message;
+	struct ndisc_message message;
 
 	begin_message(
 	    &message, ND_NEIGHBOR_SOLICIT, to, to->bytes, NDISC_BYTES_MAX);
@@ -287,7 +287,7 @@ bool
 ndisc_parse(const uint8_t *bytes, size_t size, struct ndisc *ret_ndisc)
 {
 	struct ndisc ndisc = { 0 };
-	struct message message;
+	struct ndisc_message message;
 	size_t stated_size;
 
 	if (size < sizeof(message))

@@ -334,7 +334,7 @@ open_listener(struct reset_listener *listener, const struct link *link,
 
 bool
 client_reset_listen(
-    struct client_reset *reset, const struct facts *facts, struct why *why)
+    struct client_reset *reset, const struct vip_facts *facts, struct why *why)
 {
 	bool all = true;
 
@@ -371,7 +371,7 @@ static bool
 is_away(const struct ip *ip, struct moment end)
 {
 	struct target target = { .ip = *ip };
-	struct facts facts;
+	struct vip_facts facts;
 
 	return observe_host(&target, end, &facts, NULL) && facts.nholders == 0;
 }

@@ -86,7 +86,7 @@ struct client_reset {
  * an interface.
  */
 bool client_reset_listen(
-    struct client_reset *reset, const struct facts *facts, struct why *why);
+    struct client_reset *reset, const struct vip_facts *facts, struct why *why);
 
 /*
  * Must be called after the address was removed. A child process answers all

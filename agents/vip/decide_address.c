@@ -21,7 +21,7 @@ is_better(const struct network *a, const struct network *b)
 
 /* Returns the best network, on interface `index` only, unless that is 0. */
 static const struct network *
-best_network(const struct facts *facts, int index)
+best_network(const struct vip_facts *facts, int index)
 {
 	const struct network *best = NULL;
 
@@ -37,12 +37,14 @@ best_network(const struct facts *facts, int index)
 }
 
 enum location_verdict
-decide_location(const struct facts *facts, struct location *ret_location)
+decide_location(
+    const struct vip_facts *facts, struct address_location *ret_location)
 {
 	bool nic_given = facts->target.nic[0] != '\0';
 	const struct network *network;
 
-	*ret_location = (struct location){ .prefix = facts->target.prefix };
+	*ret_location =
+	    (struct address_location){ .prefix = facts->target.prefix };
 	if (nic_given && !facts->nic_found)
 		return LOCATION_NO_SUCH_NIC;
 	network = best_network(facts, nic_given ? facts->nic.index : 0);
@@ -58,7 +60,7 @@ decide_location(const struct facts *facts, struct location *ret_location)
 
 void
 decide_location_explain(enum location_verdict verdict,
-    const struct facts *facts, struct why *ret_why)
+    const struct vip_facts *facts, struct why *ret_why)
 {
 	const struct target *target = &facts->target;
 
@@ -88,10 +90,10 @@ decide_location_explain(enum location_verdict verdict,
  * lost the address's network, accepts the present location, because clients may
  * still reach it there.
  */
-static struct location
-expected_location(const struct facts *facts)
+static struct address_location
+expected_location(const struct vip_facts *facts)
 {
-	struct location location;
+	struct address_location location;
 
 	if (decide_location(facts, &location) != LOCATION_FOUND &&
 	    facts->nholders > 0 && facts->target.nic[0] == '\0')
@@ -100,7 +102,7 @@ expected_location(const struct facts *facts)
 }
 
 static const struct holder *
-absent(const struct facts *facts, const struct location *location)
+absent(const struct vip_facts *facts, const struct address_location *location)
 {
 	static const struct holder nobody;
 
@@ -109,7 +111,8 @@ absent(const struct facts *facts, const struct location *location)
 }
 
 static const struct holder *
-elsewhere(const struct facts *facts, const struct location *location)
+elsewhere(
+    const struct vip_facts *facts, const struct address_location *location)
 {
 	for (unsigned i = 0; i < facts->nholders; i++)
 		if (location->link == NULL ||
@@ -119,7 +122,8 @@ elsewhere(const struct facts *facts, const struct location *location)
 }
 
 static const struct holder *
-wrong_prefix(const struct facts *facts, const struct location *location)
+wrong_prefix(
+    const struct vip_facts *facts, const struct address_location *location)
 {
 	for (unsigned i = 0; i < facts->nholders; i++)
 		if (location->prefix != 0 &&
@@ -129,28 +133,32 @@ wrong_prefix(const struct facts *facts, const struct location *location)
 }
 
 static const struct holder *
-link_down(const struct facts *facts, const struct location *location)
+link_down(
+    const struct vip_facts *facts, const struct address_location *location)
 {
 	(void)location;
 	return facts->holders[0].link.up ? NULL : &facts->holders[0];
 }
 
 static const struct holder *
-no_carrier(const struct facts *facts, const struct location *location)
+no_carrier(
+    const struct vip_facts *facts, const struct address_location *location)
 {
 	(void)location;
 	return facts->holders[0].link.running ? NULL : &facts->holders[0];
 }
 
 static const struct holder *
-dad_failed(const struct facts *facts, const struct location *location)
+dad_failed(
+    const struct vip_facts *facts, const struct address_location *location)
 {
 	(void)location;
 	return facts->holders[0].dad_failed ? &facts->holders[0] : NULL;
 }
 
 static const struct holder *
-tentative(const struct facts *facts, const struct location *location)
+tentative(
+    const struct vip_facts *facts, const struct address_location *location)
 {
 	(void)location;
 	return facts->holders[0].tentative ? &facts->holders[0] : NULL;
@@ -158,8 +166,8 @@ tentative(const struct facts *facts, const struct location *location)
 
 /* The order matters: functions after `absent` need at least one holder. */
 static const struct {
-	const struct holder *(*culprit)(
-	    const struct facts *facts, const struct location *location);
+	const struct holder *(*culprit)(const struct vip_facts *facts,
+	    const struct address_location *location);
 	enum health_verdict verdict;
 } checks[] = {
 	{ absent, HEALTH_ABSENT },
@@ -174,9 +182,9 @@ static const struct {
 static const size_t nchecks = sizeof(checks) / sizeof(checks[0]);
 
 enum health_verdict
-decide_health(const struct facts *facts)
+decide_health(const struct vip_facts *facts)
 {
-	struct location location = expected_location(facts);
+	struct address_location location = expected_location(facts);
 
 	for (size_t i = 0; i < nchecks; i++)
 		if (checks[i].culprit(facts, &location) != NULL)
@@ -204,8 +212,8 @@ decide_health_status(enum health_verdict verdict)
 }
 
 static const struct holder *
-culprit_of(enum health_verdict verdict, const struct facts *facts,
-    const struct location *location)
+culprit_of(enum health_verdict verdict, const struct vip_facts *facts,
+    const struct address_location *location)
 {
 	static const struct holder nobody;
 	const struct holder *culprit = NULL;
@@ -218,7 +226,7 @@ culprit_of(enum health_verdict verdict, const struct facts *facts,
 
 static void
 explain_elsewhere(const char *address, const char *is_on,
-    const struct facts *facts, const struct location *location,
+    const struct vip_facts *facts, const struct address_location *location,
     struct why *ret_why)
 {
 	if (location->link == NULL)
@@ -230,10 +238,10 @@ explain_elsewhere(const char *address, const char *is_on,
 }
 
 void
-decide_health_explain(
-    enum health_verdict verdict, const struct facts *facts, struct why *ret_why)
+decide_health_explain(enum health_verdict verdict,
+    const struct vip_facts *facts, struct why *ret_why)
 {
-	struct location location = expected_location(facts);
+	struct address_location location = expected_location(facts);
 	const struct holder *culprit = culprit_of(verdict, facts, &location);
 	const char *address = facts->target.text, *nic = culprit->link.name;
 
@@ -282,7 +290,7 @@ label_is_too_long(const struct target *target, const struct link *link)
 
 /* The address may be added only if the probes get no answer. */
 static enum acquire_verdict
-judge_probe(const struct facts *facts, const struct link *link)
+judge_probe(const struct vip_facts *facts, const struct link *link)
 {
 	if (!facts->wants_probe || !link->resolves)
 		return ACQUIRE_NOW;
@@ -298,7 +306,7 @@ judge_probe(const struct facts *facts, const struct link *link)
 }
 
 static enum acquire_verdict
-judge_link(const struct facts *facts, const struct link *link)
+judge_link(const struct vip_facts *facts, const struct link *link)
 {
 	if (label_is_too_long(&facts->target, link))
 		return ACQUIRE_LABEL_TOO_LONG;
@@ -310,9 +318,9 @@ judge_link(const struct facts *facts, const struct link *link)
 }
 
 enum acquire_verdict
-decide_acquire(const struct facts *facts)
+decide_acquire(const struct vip_facts *facts)
 {
-	struct location location;
+	struct address_location location;
 
 	if (facts->nholders > 0)
 		return decide_health(facts) == HEALTH_GOOD
@@ -360,7 +368,7 @@ decide_acquire_status(enum acquire_verdict verdict)
 
 static void
 explain_conflict(
-    const struct facts *facts, const char *nic, struct why *ret_why)
+    const struct vip_facts *facts, const char *nic, struct why *ret_why)
 {
 	if (facts->prober_nic[0] != '\0')
 		why_set(ret_why,
@@ -379,11 +387,11 @@ explain_conflict(
 }
 
 void
-decide_acquire_explain(enum acquire_verdict verdict, const struct facts *facts,
-    struct why *ret_why)
+decide_acquire_explain(enum acquire_verdict verdict,
+    const struct vip_facts *facts, struct why *ret_why)
 {
 	const char *address = facts->target.text;
-	struct location location;
+	struct address_location location;
 	enum location_verdict where = decide_location(facts, &location);
 	const char *nic = location.link == NULL ? "" : location.link->name;
 

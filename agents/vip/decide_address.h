@@ -8,7 +8,7 @@
 
 #include "ocf/status.h"
 
-struct facts;
+struct vip_facts;
 struct link;
 struct why;
 
@@ -24,7 +24,7 @@ enum location_verdict {
 	LOCATION_NO_PREFIX,
 };
 
-struct location {
+struct address_location {
 	const struct link *link; /* points into the facts; NULL if not found */
 	unsigned prefix;
 };
@@ -35,11 +35,11 @@ struct location {
  * with carrier, then the lower metric, like the kernel's routing.
  */
 enum location_verdict decide_location(
-    const struct facts *facts, struct location *ret_location);
+    const struct vip_facts *facts, struct address_location *ret_location);
 
 /* Explains the verdict in a sentence. */
 void decide_location_explain(enum location_verdict verdict,
-    const struct facts *facts, struct why *ret_why);
+    const struct vip_facts *facts, struct why *ret_why);
 
 /* Is the address on this host and reachable? */
 
@@ -55,14 +55,14 @@ enum health_verdict {
 };
 
 /* Pure. Returns the first problem in the order above. */
-enum health_verdict decide_health(const struct facts *facts);
+enum health_verdict decide_health(const struct vip_facts *facts);
 
 /* Returns the monitor's exit code for the verdict. */
 enum ocf_status decide_health_status(enum health_verdict verdict);
 
 /* Explains the verdict in a sentence. */
 void decide_health_explain(enum health_verdict verdict,
-    const struct facts *facts, struct why *ret_why);
+    const struct vip_facts *facts, struct why *ret_why);
 
 /* May this host add the address? */
 
@@ -81,7 +81,7 @@ enum acquire_verdict {
 };
 
 /* Pure. */
-enum acquire_verdict decide_acquire(const struct facts *facts);
+enum acquire_verdict decide_acquire(const struct vip_facts *facts);
 
 /* Converts a verdict of decide_acquire() into an exit code of the start action.
  */
@@ -89,6 +89,6 @@ enum ocf_status decide_acquire_status(enum acquire_verdict verdict);
 
 /* Explains the verdict in a sentence. */
 void decide_acquire_explain(enum acquire_verdict verdict,
-    const struct facts *facts, struct why *ret_why);
+    const struct vip_facts *facts, struct why *ret_why);
 
 #endif

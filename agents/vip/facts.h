@@ -53,7 +53,7 @@ struct network {
 
 enum probe_state { PROBE_NOT_ASKED, PROBE_SILENT, PROBE_ANSWERED };
 
-struct facts {
+struct vip_facts {
 	struct target target;
 	bool nic_found; /* the interface named by target.nic exists */
 	struct link nic;

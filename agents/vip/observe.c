@@ -18,7 +18,7 @@
 #include "lib/why.h"
 
 static void
-note_holder(struct facts *facts, const struct netlink_address *address)
+note_holder(struct vip_facts *facts, const struct netlink_address *address)
 {
 	if (facts->nholders == HOLDERS_MAX)
 		return; /* enough to detect a problem */
@@ -32,7 +32,7 @@ note_holder(struct facts *facts, const struct netlink_address *address)
 
 /* The kernel lists the first address of a network before its secondary ones. */
 static void
-count_follower(struct facts *facts, const struct netlink_address *address)
+count_follower(struct vip_facts *facts, const struct netlink_address *address)
 {
 	for (unsigned i = 0; i < facts->nholders; i++) {
 		struct holder *holder = &facts->holders[i];
@@ -45,7 +45,7 @@ count_follower(struct facts *facts, const struct netlink_address *address)
 }
 
 static struct network *
-find_network(struct facts *facts, int index, unsigned prefix)
+find_network(struct vip_facts *facts, int index, unsigned prefix)
 {
 	for (unsigned i = 0; i < facts->nnetworks; i++)
 		if (facts->networks[i].link.index == index &&
@@ -55,8 +55,8 @@ find_network(struct facts *facts, int index, unsigned prefix)
 }
 
 static void
-note_network(struct facts *facts, int index, unsigned prefix, uint32_t metric,
-    bool by_address)
+note_network(struct vip_facts *facts, int index, unsigned prefix,
+    uint32_t metric, bool by_address)
 {
 	if (facts->nnetworks == NETWORKS_MAX ||
 	    find_network(facts, index, prefix) != NULL)
@@ -72,7 +72,7 @@ note_network(struct facts *facts, int index, unsigned prefix, uint32_t metric,
 static void
 visit_address(const struct netlink_address *address, void *context)
 {
-	struct facts *facts = context;
+	struct vip_facts *facts = context;
 
 	if (ip_equal(&address->ip, &facts->target.ip)) {
 		note_holder(facts, address);
@@ -88,7 +88,7 @@ visit_address(const struct netlink_address *address, void *context)
 static void
 forget_addresses(void *context)
 {
-	struct facts *facts = context;
+	struct vip_facts *facts = context;
 
 	facts->nholders = facts->nnetworks = 0;
 }
@@ -101,7 +101,7 @@ forget_addresses(void *context)
 static void
 visit_route(const struct netlink_route *route, void *context)
 {
-	struct facts *facts = context;
+	struct vip_facts *facts = context;
 	struct network *known =
 	    find_network(facts, route->index, route->prefix);
 
@@ -118,7 +118,7 @@ visit_route(const struct netlink_route *route, void *context)
 static void
 forget_routes(void *context)
 {
-	struct facts *facts = context;
+	struct vip_facts *facts = context;
 	unsigned n = 0;
 
 	while (n < facts->nnetworks && facts->networks[n].by_address)
@@ -137,7 +137,7 @@ restrict_ndisc(struct link *link, int family)
 
 /* Returns -ENODEV if an interface was removed meanwhile. */
 static int
-look_up_links(struct nlmsg_socket *netlink, struct facts *facts)
+look_up_links(struct nlmsg_socket *netlink, struct vip_facts *facts)
 {
 	int family = facts->target.ip.family, result = 0;
 
@@ -157,7 +157,7 @@ look_up_links(struct nlmsg_socket *netlink, struct facts *facts)
 }
 
 static int
-look_up_nic(struct nlmsg_socket *netlink, struct facts *facts)
+look_up_nic(struct nlmsg_socket *netlink, struct vip_facts *facts)
 {
 	int result;
 
@@ -170,7 +170,7 @@ look_up_nic(struct nlmsg_socket *netlink, struct facts *facts)
 }
 
 static int
-read_host(struct nlmsg_socket *netlink, struct facts *facts)
+read_host(struct nlmsg_socket *netlink, struct vip_facts *facts)
 {
 	struct netlink_visitor visitor = { .address = visit_address,
 		.restart = forget_addresses,
@@ -194,17 +194,17 @@ read_host(struct nlmsg_socket *netlink, struct facts *facts)
 
 bool
 observe_host(const struct target *target, struct moment deadline,
-    struct facts *ret_facts, struct why *why)
+    struct vip_facts *ret_facts, struct why *why)
 {
 	struct nlmsg_socket netlink;
-	struct facts facts;
+	struct vip_facts facts;
 	int result;
 
 	if (!netlink_open(&netlink, deadline, why))
 		return false;
 	/* If an interface is removed meanwhile, read everything again. */
 	do {
-		facts = (struct facts){ .target = *target };
+		facts = (struct vip_facts){ .target = *target };
 		result = read_host(&netlink, &facts);
 	} while (
 	    result == -ENODEV && moment_left_ms(deadline, moment_now()) > 0);
@@ -218,13 +218,13 @@ observe_host(const struct target *target, struct moment deadline,
 }
 
 /* The hardware address in the answer. */
-struct answer {
+struct neighbour_answer {
 	unsigned nmac; /* 0: no answer */
 	uint8_t mac[MAC_MAX];
 };
 
 /* A probe that can be sent repeatedly. */
-struct question {
+struct neighbour_question {
 	const struct link *link;
 	const struct ip *ip;
 	struct packet packet;
@@ -237,7 +237,7 @@ struct question {
 _Static_assert(ARP_BYTES_MAX <= NDISC_BYTES_MAX, "either kind must fit");
 
 static bool
-prepare_probe(struct question *question, struct why *why)
+prepare_probe(struct neighbour_question *question, struct why *why)
 {
 	const struct link *link = question->link;
 
@@ -257,8 +257,8 @@ prepare_probe(struct question *question, struct why *why)
 }
 
 static bool
-is_answer4(const struct question *question, const struct packet_frame *frame,
-    struct answer *answer)
+is_answer4(const struct neighbour_question *question,
+    const struct packet_frame *frame, struct neighbour_answer *answer)
 {
 	struct arp arp;
 
@@ -271,8 +271,8 @@ is_answer4(const struct question *question, const struct packet_frame *frame,
 }
 
 static bool
-is_answer6(const struct question *question, const struct packet_frame *frame,
-    struct answer *answer)
+is_answer6(const struct neighbour_question *question,
+    const struct packet_frame *frame, struct neighbour_answer *answer)
 {
 	struct ndisc ndisc;
 
@@ -287,8 +287,8 @@ is_answer6(const struct question *question, const struct packet_frame *frame,
 
 /* Returns at the first answer or at `until`. */
 static void
-listen_for_answer(
-    struct question *question, struct moment until, struct answer *answer)
+listen_for_answer(struct neighbour_question *question, struct moment until,
+    struct neighbour_answer *answer)
 {
 	struct packet_frame frame;
 
@@ -302,8 +302,9 @@ listen_for_answer(
 /* Sends the probes one after the other until a machine answers. Returns false
  * if a probe cannot be sent, or if no time is left to wait for its answer. */
 static bool
-send_probes(struct question *question, const struct vip_params *params,
-    struct moment deadline, struct answer *answer, struct why *why)
+send_probes(struct neighbour_question *question,
+    const struct vip_params *params, struct moment deadline,
+    struct neighbour_answer *answer, struct why *why)
 {
 	for (unsigned i = 0; i < params->probe_tries && answer->nmac == 0;
 	     i++) {
@@ -321,8 +322,8 @@ send_probes(struct question *question, const struct vip_params *params,
 	return true;
 }
 
-struct search {
-	const struct answer *answer;
+struct address_search {
+	const struct neighbour_answer *answer;
 	const struct link *asked;
 	char *ret_name;
 };
@@ -330,7 +331,7 @@ struct search {
 static void
 compare_link(const struct link *link, void *context)
 {
-	struct search *search = context;
+	struct address_search *search = context;
 
 	if (link->index != search->asked->index &&
 	    link->nmac == search->answer->nmac &&
@@ -342,10 +343,10 @@ compare_link(const struct link *link, void *context)
  * copies its name. The name only helps the administrator, so errors are
  * ignored. */
 static void
-find_own_nic(struct facts *facts, const struct link *asked,
-    const struct answer *answer, struct moment deadline)
+find_own_nic(struct vip_facts *facts, const struct link *asked,
+    const struct neighbour_answer *answer, struct moment deadline)
 {
-	struct search search = { answer, asked, facts->prober_nic };
+	struct address_search search = { answer, asked, facts->prober_nic };
 	struct netlink_visitor visitor = { .link = compare_link,
 		.context = &search };
 	struct nlmsg_socket netlink;
@@ -357,7 +358,7 @@ find_own_nic(struct facts *facts, const struct link *asked,
 }
 
 static void
-write_mac(const struct answer *answer, char *text, size_t size)
+write_mac(const struct neighbour_answer *answer, char *text, size_t size)
 {
 	text[0] = '\0';
 	for (unsigned i = 0; i < answer->nmac; i++)
@@ -366,11 +367,12 @@ write_mac(const struct answer *answer, char *text, size_t size)
 }
 
 bool
-observe_conflict(struct facts *facts, const struct link *link,
+observe_conflict(struct vip_facts *facts, const struct link *link,
     const struct vip_params *params, struct moment deadline, struct why *why)
 {
-	struct question question = { .link = link, .ip = &facts->target.ip };
-	struct answer answer = { 0 };
+	struct neighbour_question question = { .link = link,
+		.ip = &facts->target.ip };
+	struct neighbour_answer answer = { 0 };
 	bool asked = prepare_probe(&question, why) &&
 		     send_probes(&question, params, deadline, &answer, why);
 
@@ -386,7 +388,7 @@ observe_conflict(struct facts *facts, const struct link *link,
 	return true;
 }
 
-struct watch {
+struct address_watch {
 	const struct link *link;
 	const struct ip *ip;
 	bool is_here;
@@ -395,7 +397,7 @@ struct watch {
 static void
 watch_address(const struct netlink_address *address, void *context)
 {
-	struct watch *watch = context;
+	struct address_watch *watch = context;
 
 	if (address->index == watch->link->index &&
 	    ip_equal(&address->ip, watch->ip))
@@ -405,7 +407,7 @@ watch_address(const struct netlink_address *address, void *context)
 bool
 observe_is_here(const struct link *link, const struct ip *ip, struct moment end)
 {
-	struct watch watch = { .link = link, .ip = ip };
+	struct address_watch watch = { .link = link, .ip = ip };
 	struct netlink_visitor visitor = { .address = watch_address,
 		.context = &watch };
 	struct nlmsg_socket netlink;

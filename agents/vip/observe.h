@@ -10,7 +10,7 @@
 
 #include "lib/moment.h"
 
-struct facts;
+struct vip_facts;
 struct ip;
 struct link;
 struct nlmsg_socket;
@@ -21,7 +21,7 @@ struct why;
 /* Sets all fields of *ret_facts except for the probe. Does not change anything.
  * Returns false with the reason if the kernel does not answer in time. */
 bool observe_host(const struct target *target, struct moment deadline,
-    struct facts *ret_facts, struct why *why);
+    struct vip_facts *ret_facts, struct why *why);
 
 /* Another machine with the address is found by ARP or neighbour discovery. */
 
@@ -30,7 +30,7 @@ bool observe_host(const struct target *target, struct moment deadline,
  * probe's fields in *facts. Returns false with the reason if probes cannot be
  * sent or the deadline is too early. The result is unknown then.
  */
-bool observe_conflict(struct facts *facts, const struct link *link,
+bool observe_conflict(struct vip_facts *facts, const struct link *link,
     const struct vip_params *params, struct moment deadline, struct why *why);
 
 /* Background processes send from the address only while it is on this host. */

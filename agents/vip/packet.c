@@ -18,7 +18,7 @@
 
 /* Has room for InfiniBand's hardware addresses, which do not fit into
  * sockaddr_ll. */
-union address {
+union packet_address {
 	struct sockaddr_ll ll;
 	struct sockaddr any;
 	uint8_t bytes[offsetof(struct sockaddr_ll, sll_addr) + 32];
@@ -198,10 +198,11 @@ bool
 packet_send(struct packet *packet, const uint8_t *to, unsigned nto,
     const uint8_t *bytes, size_t size, struct why *why)
 {
-	union address address = { .ll = { .sll_family = AF_PACKET,
-				      .sll_protocol = htons(packet->protocol),
-				      .sll_ifindex = packet->index,
-				      .sll_halen = (uint8_t)nto } };
+	union packet_address address = { .ll = { .sll_family = AF_PACKET,
+					     .sll_protocol =
+						 htons(packet->protocol),
+					     .sll_ifindex = packet->index,
+					     .sll_halen = (uint8_t)nto } };
 
 	memcpy(address.bytes + offsetof(struct sockaddr_ll, sll_addr), to, nto);
 	if (sendto(packet->fd, bytes, size, 0, &address.any, sizeof(address)) ==
@@ -215,7 +216,7 @@ packet_send(struct packet *packet, const uint8_t *to, unsigned nto,
 static bool
 receive_frame(struct packet *packet, struct packet_frame *frame)
 {
-	union address address = { 0 };
+	union packet_address address = { 0 };
 	socklen_t length = sizeof(address);
 	ssize_t size = recvfrom(packet->fd, frame->bytes, sizeof(frame->bytes),
 	    0, &address.any, &length);

@@ -77,7 +77,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 	const struct forcing *forcing = context;
 
 	(void)step;
-	return switch_primary(&forcing->selection, REQUEST_FORCE,
+	return primary_move_run(&forcing->selection, REQUEST_FORCE,
 	    forcing->arguments->force, "promote --force",
 	    forcing->arguments->timeout_s, why);
 }

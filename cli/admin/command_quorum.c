@@ -70,9 +70,9 @@ static const char unit[] =
     "[Install]\n"
     "WantedBy=multi-user.target\n";
 
-enum found { FOUND_NOTHING, FOUND_OURS, FOUND_FOREIGN };
+enum found_device { FOUND_NOTHING, FOUND_OURS, FOUND_FOREIGN };
 
-static enum found
+static enum found_device
 find_unit(const char *directory)
 {
 	char text[UNIT_MAX];
@@ -118,7 +118,7 @@ quorum_unit_write(struct why *why)
 static bool
 quorum_unit_is_there(void)
 {
-	enum found found = find_unit(UNIT_DIRECTORY);
+	enum found_device found = find_unit(UNIT_DIRECTORY);
 
 	return (found == FOUND_NOTHING ? find_unit(PACKAGED) : found) ==
 	       FOUND_OURS;
@@ -652,7 +652,7 @@ usage_error(const char *format, ...)
 
 /* The subcommands of gaussha quorum, with their permitted and required
  * options. */
-static const struct verb {
+static const struct quorum_verb {
 	const char *name;
 	uint64_t accepts, needs;
 	int (*run)(const struct arguments *arguments);
@@ -682,7 +682,7 @@ given_options(const struct arguments *arguments)
 }
 
 static int
-run_verb(const struct verb *verb, const struct arguments *arguments)
+run_verb(const struct quorum_verb *verb, const struct arguments *arguments)
 {
 	uint64_t options = given_options(arguments);
 

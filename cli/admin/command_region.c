@@ -33,10 +33,10 @@
 
 #define CONTINUES "the keepers continue what was requested; " INTERRUPT_REPEAT
 
-enum step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
+enum region_step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
 
 /* Describes the present step in *why. */
-typedef enum step step_finder(const struct status_database *database,
+typedef enum region_step step_finder(const struct status_database *database,
     const struct status_region *region, struct why *why);
 
 struct region_job {
@@ -96,7 +96,7 @@ await_steps(const struct region_job *job, step_finder *find,
 	return step;
 }
 
-static enum step
+static enum region_step
 find_switch_step(const struct status_database *database,
     const struct status_region *region, struct why *why)
 {
@@ -125,7 +125,7 @@ find_switch_step(const struct status_database *database,
 	return STEP_DONE;
 }
 
-static enum step
+static enum region_step
 find_takeover_step(const struct status_database *database,
     const struct status_region *region, struct why *why)
 {
@@ -140,7 +140,7 @@ find_takeover_step(const struct status_database *database,
 	return STEP_DONE;
 }
 
-static enum step
+static enum region_step
 find_follow_step(const struct status_database *database,
     const struct status_region *region, struct why *why)
 {

@@ -415,7 +415,7 @@ can_switch(const struct restart *restart, struct why *why)
 	const struct arguments *arguments = restart->arguments;
 
 	if (restart->plan.ends_with_primary)
-		return switch_over_is_possible(&restart->selection,
+		return primary_move_is_possible(&restart->selection,
 		    arguments->to, restart->plan.n > 1, why);
 	if (arguments->to[0] == '\0' || arguments->node[0] == '\0')
 		return true;
@@ -544,16 +544,16 @@ find_successor(void *state, struct why *why)
 
 	if (!observe(restart, why))
 		step.verdict = DRIVER_REFUSE;
-	else if (switch_over_next(&restart->selection, restart->arguments->to,
-		     &reason) == NULL)
+	else if (primary_move_target(&restart->selection,
+		     restart->arguments->to, &reason) == NULL)
 		step.verdict = DRIVER_WAIT;
 	else
 		step.verdict = DRIVER_DONE;
 	return step;
 }
 
-/* Without a successor, switch_over() gives the reason.  Afterwards the old
- * primary starts again as a standby. */
+/* Without a successor, primary_move_switchover() gives the reason.  Afterwards
+ * the old primary starts again as a standby. */
 static bool
 restart_primary(struct restart *restart, const char *node, struct why *why)
 {
@@ -565,7 +565,7 @@ restart_primary(struct restart *restart, const char *node, struct why *why)
 	if (selection->database == NULL)
 		return false;
 	progress = task_progress_begin(selection->database, node, false);
-	return switch_over(
+	return primary_move_switchover(
 		   selection, restart->arguments, restart->command, why) &&
 	       follow_task_progress(&progress, selection->name,
 		   restart->arguments->timeout_s, why);

@@ -476,7 +476,7 @@ struct survival {
 };
 
 /* In their order. */
-enum act {
+enum survive_act {
 	ACT_NOTE,
 	ACT_RUN,  /* the target is the step of the plan */
 	ACT_EDIT, /* corosync.conf, after the first step of a single node */
@@ -542,7 +542,7 @@ observe(void *context, struct why *why)
 }
 
 static struct driver_step
-make_act(enum act action, unsigned target)
+make_act(enum survive_act action, unsigned target)
 {
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = action,
@@ -620,7 +620,7 @@ force_promotion(const struct survival *survival, struct why *why)
 	const struct selection *selection = &survival->selection;
 	char buf[32];
 
-	return switch_primary(selection, REQUEST_FORCE,
+	return primary_move_run(selection, REQUEST_FORCE,
 	    status_lookup_name(
 		survive_find_forced(selection->database, &survival->plan), buf),
 	    "survive", survival->arguments->timeout_s, why);
@@ -632,7 +632,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 	const struct survival *survival = context;
 	const struct survive_plan *plan = &survival->plan;
 
-	switch ((enum act)step->action) {
+	switch ((enum survive_act)step->action) {
 	case ACT_NOTE:
 		return survive_note_write(plan, why);
 	case ACT_RUN:

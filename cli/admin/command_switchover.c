@@ -66,7 +66,7 @@ switchover_drain_count(const struct status_database *database)
 /* Minimum interval between lines about the progress. */
 #define PRINT_AGAIN_MS 1000
 
-struct wait {
+struct drain_wait {
 	const struct selection *selection;
 	int64_t term;
 	int64_t count, printed_count; /* of transactions; -1: not known */
@@ -74,7 +74,7 @@ struct wait {
 };
 
 static void
-stop_writes(const struct wait *wait, uint32_t for_ms)
+stop_writes(const struct drain_wait *wait, uint32_t for_ms)
 {
 	static struct request request;
 	struct why why;
@@ -89,7 +89,7 @@ stop_writes(const struct wait *wait, uint32_t for_ms)
 
 /* Returns false if waiting is pointless. */
 static bool
-poll_drain(struct wait *wait, struct why *why)
+poll_drain(struct drain_wait *wait, struct why *why)
 {
 	struct selection now;
 	int64_t term = 0;
@@ -109,7 +109,7 @@ poll_drain(struct wait *wait, struct why *why)
 }
 
 static void
-print_drain_progress(struct wait *wait)
+print_drain_progress(struct drain_wait *wait)
 {
 	struct why line;
 
@@ -126,7 +126,7 @@ print_drain_progress(struct wait *wait)
 }
 
 static void
-print_drain_result(const struct wait *wait)
+print_drain_result(const struct drain_wait *wait)
 {
 	struct why line;
 
@@ -144,7 +144,7 @@ print_drain_result(const struct wait *wait)
 }
 
 static bool
-await_transactions(struct wait *wait, unsigned wait_s, struct why *why)
+await_transactions(struct drain_wait *wait, unsigned wait_s, struct why *why)
 {
 	struct moment deadline =
 	    moment_after(wait->begun, (int64_t)wait_s * 1000);
@@ -161,23 +161,24 @@ await_transactions(struct wait *wait, unsigned wait_s, struct why *why)
 
 /* Reads the status again, because the wait may have been long. */
 static bool
-switch_now(
-    const struct wait *wait, const struct arguments *arguments, struct why *why)
+switch_now(const struct drain_wait *wait, const struct arguments *arguments,
+    struct why *why)
 {
 	struct selection now;
 	bool ok = false;
 
 	interrupt_advise(
-	    SWITCH_OVER_CONTINUES "; otherwise writes return in about 10 s");
+	    PRIMARY_MOVE_CONTINUES "; otherwise writes return in about 10 s");
 	stop_writes(wait, LAST_MS);
-	if (!switch_over_choose(
+	if (!primary_move_select(
 		wait->selection->name, arguments->to, &now, why))
 		return false;
 	if (now.database->record.term > wait->term)
 		why_set(why,
 		    "the primary was lost during the wait: see gaussha status");
 	else
-		ok = switch_over(&now, arguments, "switchover", why);
+		ok =
+		    primary_move_switchover(&now, arguments, "switchover", why);
 	selection_close(&now);
 	return ok;
 }
@@ -188,12 +189,12 @@ static bool
 drained_switchover_run(const struct selection *selection,
     const struct arguments *arguments, struct why *why)
 {
-	struct wait wait = { .selection = selection,
+	struct drain_wait wait = { .selection = selection,
 		.term = selection->database->record.term };
 	bool ok;
 
 	/* Do not stop writes for a switchover that would be refused. */
-	if (switch_over_next(selection, arguments->to, why) == NULL)
+	if (primary_move_target(selection, arguments->to, why) == NULL)
 		return false;
 	wait.begun = wait.seen_at = moment_now();
 	interrupt_advise(
@@ -212,7 +213,8 @@ drained_switchover_run(const struct selection *selection,
 static bool
 dry_run(const struct selection *selection, const char *to, struct why *why)
 {
-	const struct status_node *next = switch_over_next(selection, to, why);
+	const struct status_node *next =
+	    primary_move_target(selection, to, why);
 	const struct status_node *primary =
 	    status_lookup_primary(selection->database);
 	const char *differences, *remedies;
@@ -251,15 +253,15 @@ makes_sense(const struct arguments *arguments)
 	struct why why;
 	bool is_so;
 
-	if (!switch_over_choose(
+	if (!primary_move_select(
 		arguments->operand, arguments->to, &selection, &why))
 		return false;
-	is_so = switch_over_makes_sense(&selection, arguments->to, &why);
+	is_so = primary_move_makes_sense(&selection, arguments->to, &why);
 	selection_close(&selection);
 	return is_so;
 }
 
-struct switchover {
+struct switchover_run {
 	const struct arguments *arguments;
 	struct selection selection;
 };
@@ -274,14 +276,14 @@ drains(const struct arguments *arguments)
 static bool
 observe(void *context, struct why *why)
 {
-	struct switchover *switchover = context;
+	struct switchover_run *switchover = context;
 	const struct arguments *arguments = switchover->arguments;
 
 	if (!pooler_check(arguments, why))
 		return false;
 	if (arguments->dry_run && makes_sense(arguments))
 		follow_surveys(arguments->operand);
-	if (switch_over_choose(
+	if (primary_move_select(
 		arguments->operand, arguments->to, &switchover->selection, why))
 		return true;
 	if (selection_error(arguments->operand) == SELECTION_ERROR_IS_NODE)
@@ -296,7 +298,7 @@ describe(void *context, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	const struct switchover *switchover = context;
+	const struct switchover_run *switchover = context;
 	const struct selection *selection = &switchover->selection;
 	const char *to = switchover->arguments->to;
 
@@ -307,7 +309,7 @@ describe(void *context, const struct driver_attempt *attempt,
 		return false;
 	if (!attempt->applies)
 		return dry_run(selection, to, why);
-	if (!switch_over_makes_sense(selection, to, why))
+	if (!primary_move_makes_sense(selection, to, why))
 		return false;
 	(void)unlogged_tables_warn(
 	    selection->name, status_lookup_primary_name(selection->database));
@@ -317,19 +319,19 @@ describe(void *context, const struct driver_attempt *attempt,
 static bool
 act(void *context, const struct driver_step *step, struct why *why)
 {
-	const struct switchover *switchover = context;
+	const struct switchover_run *switchover = context;
 	const struct arguments *arguments = switchover->arguments;
 
 	(void)step;
 	if (drains(arguments))
 		return drained_switchover_run(
 		    &switchover->selection, arguments, why);
-	return switch_over(
+	return primary_move_switchover(
 	    &switchover->selection, arguments, "switchover", why);
 }
 
 static const struct driver_command command = { .name = "switchover",
-	.advice = SWITCH_OVER_CONTINUES,
+	.advice = PRIMARY_MOVE_CONTINUES,
 	.goes_on = true,
 	.observe = observe,
 	.describe = describe,
@@ -338,7 +340,7 @@ static const struct driver_command command = { .name = "switchover",
 int
 command_switchover(const struct arguments *arguments)
 {
-	static struct switchover switchover;
+	static struct switchover_run switchover;
 
 	switchover.arguments = arguments;
 	return driver_run(

@@ -95,7 +95,7 @@ decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes)
 #define ADAPT_MS   60000
 #define COMMAND_MS 300000
 
-struct change {
+struct tolerance_change {
 	unsigned old_s, new_s; /* old_s is 0 if the cluster has no tolerance */
 	bool changes_corosync;
 	struct check_corosync corosync;
@@ -104,7 +104,7 @@ struct change {
 };
 
 static void
-run_parts(struct change *change, const char *verb)
+run_parts(struct tolerance_change *change, const char *verb)
 {
 	struct tolerate_nodes *nodes = &change->nodes;
 	const struct tolerate_request request = { verb, change->new_s };
@@ -124,7 +124,7 @@ run_parts(struct change *change, const char *verb)
 }
 
 static bool
-read_present(struct change *change, struct why *why)
+read_present(struct tolerance_change *change, struct why *why)
 {
 	check_observe_corosync(&change->corosync);
 	if (!change->corosync.is_known)
@@ -135,7 +135,7 @@ read_present(struct change *change, struct why *why)
 }
 
 static bool
-examine_nodes(struct change *change, struct why *why)
+examine_nodes(struct tolerance_change *change, struct why *why)
 {
 	struct tolerate_nodes *nodes = &change->nodes;
 	static struct check_cluster cluster;
@@ -162,14 +162,14 @@ examine_nodes(struct change *change, struct why *why)
 }
 
 static unsigned
-goal_of(const struct change *change, unsigned i)
+goal_of(const struct tolerance_change *change, unsigned i)
 {
 	return decide_timeouts_goal_s(
 	    &change->timeouts.list[i], change->old_s, change->new_s);
 }
 
 static void
-print_present(const struct change *change)
+print_present(const struct tolerance_change *change)
 {
 	if (change->old_s != 0)
 		language_line(stdout, "The cluster tolerates stalls of %u s.",
@@ -181,7 +181,7 @@ print_present(const struct change *change)
 }
 
 static void
-print_omissions(const struct change *change)
+print_omissions(const struct tolerance_change *change)
 {
 	for (unsigned i = 0; i < change->nodes.n; i++)
 		if (change->nodes.list[i].remote->state != REMOTE_DONE)
@@ -195,7 +195,7 @@ print_omissions(const struct change *change)
 }
 
 static void
-print_plan(const struct change *change)
+print_plan(const struct tolerance_change *change)
 {
 	struct tolerance_timers timers = tolerance_timers(change->new_s);
 
@@ -220,7 +220,7 @@ print_plan(const struct change *change)
 }
 
 static void
-summarize(const struct change *change, struct summary *summary)
+summarize(const struct tolerance_change *change, struct summary *summary)
 {
 	char nodes[WHY_MAX] = "";
 
@@ -244,7 +244,7 @@ summarize(const struct change *change, struct summary *summary)
 		    change->corosync.token_ms, change->corosync.consensus_ms);
 }
 
-enum act {
+enum tolerate_act {
 	ACT_SET_TIMEOUT, /* the target is its index */
 	ACT_WRITE,
 	ACT_RELOAD,
@@ -254,7 +254,7 @@ enum act {
 static bool
 observe(void *context, struct why *why)
 {
-	struct change *change = context;
+	struct tolerance_change *change = context;
 
 	if (change->nodes.n > 0) {
 		run_parts(change, "show");
@@ -273,14 +273,14 @@ observe(void *context, struct why *why)
 
 /* One command changes both settings of a database. */
 static bool
-goes_with_next(const struct change *change, unsigned i)
+goes_with_next(const struct tolerance_change *change, unsigned i)
 {
 	return change->timeouts.list[i].kind == TIMEOUT_WAL_SENDER &&
 	       goal_of(change, i + 1) != 0;
 }
 
 static struct driver_step
-make_act(enum act action, unsigned target)
+make_act(enum tolerate_act action, unsigned target)
 {
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = action,
@@ -292,7 +292,7 @@ static struct driver_step
 decide(
     const void *context, const struct driver_attempt *attempt, struct why *why)
 {
-	const struct change *change = context;
+	const struct tolerance_change *change = context;
 	const struct driver_step *last = &attempt->last;
 	const char *pending =
 	    decide_tolerate_find_pending(&change->nodes, change->new_s);
@@ -362,7 +362,7 @@ run_shown(const char *const argv[], struct why *why)
 
 /* pcs would replace a whole operation, and drop its other options. */
 static bool
-set_timeout(const struct change *change, unsigned i, struct why *why)
+set_timeout(const struct tolerance_change *change, unsigned i, struct why *why)
 {
 	const struct timeout *timeout = &change->timeouts.list[i];
 	unsigned goal_s = goal_of(change, i);
@@ -403,7 +403,7 @@ static bool
 act(void *context, const struct driver_step *step, struct why *why)
 {
 	static const char *const reload[] = { "corosync-cfgtool", "-R", NULL };
-	struct change *change = context;
+	struct tolerance_change *change = context;
 
 	if (step->action == ACT_SET_TIMEOUT)
 		return set_timeout(change, step->target, why);
@@ -428,7 +428,7 @@ static const struct driver_command tolerate = { .name = "tolerate",
 	.act = act };
 
 static void
-show_tolerance(const struct change *change)
+show_tolerance(const struct tolerance_change *change)
 {
 	static struct check_keeper keeper;
 
@@ -444,7 +444,7 @@ int
 command_tolerate(const struct arguments *arguments)
 {
 	bool is_query = arguments->operand[0] == '\0' && !arguments->apply;
-	static struct change change;
+	static struct tolerance_change change;
 	struct why why;
 
 	if (!is_query &&

@@ -8,26 +8,26 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-struct handover
-handover_begin(const struct status_database *database, const char *to)
+struct move_progress
+move_progress_begin(const struct status_database *database, const char *to)
 {
-	struct handover handover = { .step = HANDOVER_ASKED };
+	struct move_progress move = { .step = MOVE_ASKED };
 
 	if (status_lookup_primary(database) == NULL)
 		/* there is no old primary whose stop would be reported */
-		handover.step = HANDOVER_NO_PRIMARY;
-	handover.term = database->record.term;
-	TEXT_COPY(handover.from, status_lookup_primary_name(database));
-	TEXT_COPY(handover.to, to);
-	return handover;
+		move.step = MOVE_NO_PRIMARY;
+	move.term = database->record.term;
+	TEXT_COPY(move.from, status_lookup_primary_name(database));
+	TEXT_COPY(move.to, to);
+	return move;
 }
 
 /* Returns the node to which the keepers have granted a new term since the
  * request, or "". */
 static const char *
-granted_to(const struct handover *handover, const struct status_record *record)
+granted_to(const struct move_progress *move, const struct status_record *record)
 {
-	if (record->term <= handover->term)
+	if (record->term <= move->term)
 		return "";
 	return record->primary.name;
 }
@@ -97,62 +97,61 @@ has_its_standbys(
 }
 
 static bool
-is_expected(const struct handover *handover, const char *name)
+is_expected(const struct move_progress *move, const char *name)
 {
 	if (name[0] == '\0')
 		return false;
-	return handover->to[0] == '\0' ? strcmp(name, handover->from) != 0
-				       : strcmp(name, handover->to) == 0;
+	return move->to[0] == '\0' ? strcmp(name, move->from) != 0
+				   : strcmp(name, move->to) == 0;
 }
 
-static enum handover_step
-find_step(const struct handover *handover,
+static enum move_step
+find_step(const struct move_progress *move,
     const struct status_database *database, const char *name)
 {
 	const struct status_node *primary = status_lookup_primary(database);
 
 	if (name[0] == '\0')
-		return primary == NULL ? HANDOVER_NO_PRIMARY : HANDOVER_ASKED;
+		return primary == NULL ? MOVE_NO_PRIMARY : MOVE_ASKED;
 	if (primary == NULL || strcmp(primary->name, name) != 0)
-		return HANDOVER_GRANTED;
+		return MOVE_GRANTED;
 	if (!is_named(database, name))
-		return HANDOVER_PRIMARY;
-	if (!is_expected(handover, name))
-		return HANDOVER_FAILED;
-	return has_its_standbys(database, primary) ? HANDOVER_DONE
-						   : HANDOVER_NAMED;
+		return MOVE_PRIMARY;
+	if (!is_expected(move, name))
+		return MOVE_FAILED;
+	return has_its_standbys(database, primary) ? MOVE_DONE : MOVE_NAMED;
 }
 
 static void
-describe_step(const struct handover *handover, const char *name, int64_t term,
+describe_step(const struct move_progress *move, const char *name, int64_t term,
     struct why *why)
 {
-	switch (handover->step) {
-	case HANDOVER_ASKED:
+	switch (move->step) {
+	case MOVE_ASKED:
 		break;
-	case HANDOVER_NO_PRIMARY:
-		why_set(why, "%s is no longer the primary", handover->from);
+	case MOVE_NO_PRIMARY:
+		why_set(why, "%s is no longer the primary", move->from);
 		break;
-	case HANDOVER_GRANTED:
+	case MOVE_GRANTED:
 		why_set(
 		    why, "%s is being promoted (term %" PRId64 ")", name, term);
 		break;
-	case HANDOVER_PRIMARY:
+	case MOVE_PRIMARY:
 		why_set(why,
 		    "%s is the primary, and is setting up synchronous replication",
 		    name);
 		break;
-	case HANDOVER_NAMED:
+	case MOVE_NAMED:
 		why_set(why,
 		    "%s is the primary, commits wait until its standbys are back",
 		    name);
 		break;
-	case HANDOVER_DONE:
+	case MOVE_DONE:
 		why_set(why, "%s acknowledges commits", name);
 		break;
-	case HANDOVER_FAILED:
+	case MOVE_FAILED:
 		why_set(why, "%s is the primary%s, by term %" PRId64, name,
-		    strcmp(name, handover->from) == 0 ? " again" : " instead",
+		    strcmp(name, move->from) == 0 ? " again" : " instead",
 		    term);
 		break;
 	}
@@ -162,48 +161,45 @@ describe_step(const struct handover *handover, const char *name, int64_t term,
  * to the requested node its end means success, even if the rest of the status
  * is not up to date yet. */
 static bool
-has_failed(struct handover *handover, const struct status_database *database,
+has_failed(struct move_progress *move, const struct status_database *database,
     const char *granted, struct why *why)
 {
 	bool is_attempted = database->has.wish;
 
-	handover->was_attempted |= is_attempted;
-	if (is_attempted || !handover->was_attempted ||
-	    is_expected(handover, granted))
+	move->was_attempted |= is_attempted;
+	if (is_attempted || !move->was_attempted || is_expected(move, granted))
 		return false;
-	if (handover->to[0] == '\0')
+	if (move->to[0] == '\0')
 		why_set(why,
 		    "the keepers gave up: no other node became the primary in time");
 	else
 		why_set(why,
 		    "the keepers gave up: %s did not become the primary in time",
-		    handover->to);
+		    move->to);
 	return true;
 }
 
 bool
-handover_update(struct handover *handover,
+move_progress_update(struct move_progress *move,
     const struct status_database *database, struct why *ret_why)
 {
 	const struct status_record *record = &database->record;
-	const char *name = granted_to(handover, record);
-	enum handover_step step = find_step(handover, database, name);
+	const char *name = granted_to(move, record);
+	enum move_step step = find_step(move, database, name);
 
-	if (step < HANDOVER_PRIMARY &&
-	    has_failed(handover, database, name, ret_why)) {
-		handover->step = HANDOVER_FAILED;
+	if (step < MOVE_PRIMARY && has_failed(move, database, name, ret_why)) {
+		move->step = MOVE_FAILED;
 		return true;
 	}
 	/* While the keepers still try to promote the requested node, another
 	 * primary may be temporary. */
-	if (step <= handover->step ||
-	    (step == HANDOVER_FAILED && database->has.wish))
+	if (step <= move->step || (step == MOVE_FAILED && database->has.wish))
 		return false;
-	handover->step = step;
-	describe_step(handover, name, record->term, ret_why);
-	if (step >= HANDOVER_NAMED && !handover->is_explained &&
+	move->step = step;
+	describe_step(move, name, record->term, ret_why);
+	if (step >= MOVE_NAMED && !move->is_explained &&
 	    database->passed_over.sentence[0] != '\0') {
-		handover->is_explained = true;
+		move->is_explained = true;
 		why_set(ret_why, "%s; %s", ret_why->text,
 		    database->passed_over.sentence);
 	}
@@ -211,32 +207,32 @@ handover_update(struct handover *handover,
 }
 
 void
-handover_awaited(const struct handover *handover,
+move_progress_awaited(const struct move_progress *move,
     const struct status_database *database, struct why *ret_why)
 {
 	const struct status_node *old =
-	    status_lookup_node(database, handover->from);
-	const char *next = granted_to(handover, &database->record);
+	    status_lookup_node(database, move->from);
+	const char *next = granted_to(move, &database->record);
 
-	if (handover->step < HANDOVER_GRANTED && old != NULL &&
+	if (move->step < MOVE_GRANTED && old != NULL &&
 	    status_lookup_is_online(old) && !old->answered)
 		why_set(ret_why,
 		    "waiting for %s to shut down and start as a standby",
-		    handover->from);
-	else if (handover->step == HANDOVER_ASKED)
+		    move->from);
+	else if (move->step == MOVE_ASKED)
 		why_set(ret_why,
 		    "waiting for %s to write a checkpoint and be demoted",
-		    handover->from);
-	else if (handover->step == HANDOVER_GRANTED)
+		    move->from);
+	else if (move->step == MOVE_GRANTED)
 		why_set(ret_why,
 		    "waiting for %s to replay its WAL and become the primary",
 		    next);
-	else if (handover->step > HANDOVER_GRANTED)
+	else if (move->step > MOVE_GRANTED)
 		why_set(ret_why, "waiting for the standbys to follow %s", next);
 	/* The outlook has the objections that force overrides. */
-	else if (handover->is_forced)
-		why_set(ret_why, "waiting for the keepers to promote %s",
-		    handover->to);
+	else if (move->is_forced)
+		why_set(
+		    ret_why, "waiting for the keepers to promote %s", move->to);
 	else
 		why_set(ret_why, "waiting for a promotion: %s",
 		    database->outlook.sentence);

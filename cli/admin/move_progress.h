@@ -14,39 +14,39 @@
 
 struct why;
 
-#define HANDOVER_NAME_MAX 64
+#define MOVE_NAME_MAX 64
 
-enum handover_step {
-	HANDOVER_ASKED,
-	HANDOVER_NO_PRIMARY, /* the old primary has stopped */
-	HANDOVER_GRANTED,    /* the keepers have recorded a new term */
-	HANDOVER_PRIMARY,    /* the new primary runs */
-	HANDOVER_NAMED,      /* its synchronous_standby_names are in effect */
-	HANDOVER_DONE, /* enough standbys stream: commits are acknowledged */
-	HANDOVER_FAILED,
+enum move_step {
+	MOVE_ASKED,
+	MOVE_NO_PRIMARY, /* the old primary has stopped */
+	MOVE_GRANTED,    /* the keepers have recorded a new term */
+	MOVE_PRIMARY,    /* the new primary runs */
+	MOVE_NAMED,      /* its synchronous_standby_names are in effect */
+	MOVE_DONE,       /* enough standbys stream: commits are acknowledged */
+	MOVE_FAILED,
 };
 
-struct handover {
-	enum handover_step step;
+struct move_progress {
+	enum move_step step;
 	bool is_forced;     /* by REQUEST_FORCE */
 	bool was_attempted; /* the keepers have reported the attempt */
 	bool is_explained;  /* why another node was promoted than announced */
 	int64_t term;       /* the record's term before the request */
-	char from[HANDOVER_NAME_MAX]; /* the previous primary, or "" */
-	char to[HANDOVER_NAME_MAX];   /* the requested node, "" for any other */
-	struct moment begun;          /* set by the first follow_handover() */
+	char from[MOVE_NAME_MAX]; /* the previous primary, or "" */
+	char to[MOVE_NAME_MAX];   /* the requested node, "" for any other */
+	struct moment begun;      /* set by the first follow_move() */
 };
 
 /* Saves the state before the request is sent. */
-struct handover handover_begin(
+struct move_progress move_progress_begin(
     const struct status_database *database, const char *to);
 
 /* Returns true and sets *ret_why if there was progress. */
-bool handover_update(struct handover *handover,
+bool move_progress_update(struct move_progress *move,
     const struct status_database *database, struct why *ret_why);
 
 /* Describes what the present step waits for. */
-void handover_awaited(const struct handover *handover,
+void move_progress_awaited(const struct move_progress *move,
     const struct status_database *database, struct why *ret_why);
 
 #endif

@@ -37,19 +37,20 @@ request_primary(const struct selection *selection, enum request_kind kind,
 }
 
 bool
-switch_primary(const struct selection *selection, enum request_kind kind,
+primary_move_run(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why)
 {
-	struct handover handover = handover_begin(selection->database, node);
+	struct move_progress move =
+	    move_progress_begin(selection->database, node);
 
-	handover.is_forced = kind == REQUEST_FORCE;
+	move.is_forced = kind == REQUEST_FORCE;
 	if (!request_primary(selection, kind, node, what, why))
 		return false;
 	/* After a forced promotion the new primary has no standbys yet, so do
 	 * not wait for them. */
-	return follow_handover(&handover,
-	    kind == REQUEST_FORCE ? HANDOVER_NAMED : HANDOVER_DONE,
-	    selection->name, timeout_s, why);
+	return follow_move(&move,
+	    kind == REQUEST_FORCE ? MOVE_NAMED : MOVE_DONE, selection->name,
+	    timeout_s, why);
 }
 
 /* How long to retry, and the interval. */
@@ -73,7 +74,7 @@ is_ready(const struct status_database *database, const char *to)
 }
 
 bool
-switch_over_choose(const char *database, const char *to,
+primary_move_select(const char *database, const char *to,
     struct selection *ret_selection, struct why *why)
 {
 	struct moment deadline = moment_after(moment_now(), RETRY_MS);
@@ -93,7 +94,7 @@ switch_over_choose(const char *database, const char *to,
 }
 
 bool
-switch_over_makes_sense(
+primary_move_makes_sense(
     const struct selection *selection, const char *to, struct why *why)
 {
 	const struct status_node *primary =
@@ -165,7 +166,7 @@ check_next(const struct selection *selection, const char *to,
 {
 	const struct status_node *next = find_next(selection, to);
 
-	if (!switch_over_makes_sense(selection, to, why))
+	if (!primary_move_makes_sense(selection, to, why))
 		return NULL;
 	if (selection->database->record.held) {
 		why_set(why, "promotions are paused: run gaussha resume first");
@@ -185,14 +186,14 @@ check_next(const struct selection *selection, const char *to,
 }
 
 const struct status_node *
-switch_over_next(
+primary_move_target(
     const struct selection *selection, const char *to, struct why *why)
 {
 	return check_next(selection, to, false, why);
 }
 
 bool
-switch_over_is_possible(const struct selection *selection, const char *to,
+primary_move_is_possible(const struct selection *selection, const char *to,
     bool restarts_first, struct why *why)
 {
 	return check_next(selection, to, restarts_first, why) != NULL;
@@ -224,34 +225,34 @@ static bool
 switch_behind_pooler(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why)
 {
-	struct handover handover =
-	    handover_begin(selection->database, arguments->to);
+	struct move_progress move =
+	    move_progress_begin(selection->database, arguments->to);
 	bool ok;
 
 	/* Do not hold the clients for a switchover that would be refused. */
-	if (switch_over_next(selection, arguments->to, why) == NULL ||
+	if (primary_move_target(selection, arguments->to, why) == NULL ||
 	    !pooler_pause(arguments, selection->name, why))
 		return false;
 	ok = request_in_same_term(selection, arguments->to, what, why) &&
-	     follow_handover(&handover, HANDOVER_NAMED, selection->name,
-		 arguments->timeout_s, why);
+	     follow_move(
+		 &move, MOVE_NAMED, selection->name, arguments->timeout_s, why);
 	if (!pooler_resume() && ok)
 		return why_fail(why,
 		    "the primary has moved, but a pooler is not resumed yet");
-	return ok && follow_handover(&handover, HANDOVER_DONE, selection->name,
+	return ok && follow_move(&move, MOVE_DONE, selection->name,
 			 arguments->timeout_s, why);
 }
 
 bool
-switch_over(const struct selection *selection,
+primary_move_switchover(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why)
 {
 	const char *to = arguments->to;
 
 	if (arguments->npoolers > 0)
 		return switch_behind_pooler(selection, arguments, what, why);
-	return switch_over_makes_sense(selection, to, why) &&
+	return primary_move_makes_sense(selection, to, why) &&
 	       is_free_to_move(selection, to, why) &&
-	       switch_primary(selection, REQUEST_SWITCHOVER, to, what,
+	       primary_move_run(selection, REQUEST_SWITCHOVER, to, what,
 		   arguments->timeout_s, why);
 }

@@ -19,26 +19,26 @@ struct why;
  * kind: REQUEST_SWITCHOVER, or REQUEST_FORCE for a node that may lack
  * acknowledged commits. what: the command line, for the history.  Returns false
  * and sets *why on failure. */
-bool switch_primary(const struct selection *selection, enum request_kind kind,
+bool primary_move_run(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why);
 
 /* For interrupt_advise(). */
-#define SWITCH_OVER_CONTINUES                                                  \
+#define PRIMARY_MOVE_CONTINUES                                                 \
 	"a switchover that has begun continues: see gaussha status"
 
 /* Follows --to, --timeout and --pooler. what: the command for the history.
  * Returns false and sets *why on failure. */
-bool switch_over(const struct selection *selection,
+bool primary_move_switchover(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why);
 
 /* Returns the node that would take over: the requested one, or the best standby
  * if to is "".  Returns NULL and sets *why if it could not. */
-const struct status_node *switch_over_next(
+const struct status_node *primary_move_target(
     const struct selection *selection, const char *to, struct why *why);
 
 /* The same check for a later switchover.  restarts_first: the standbys are
  * restarted before it. */
-bool switch_over_is_possible(const struct selection *selection, const char *to,
+bool primary_move_is_possible(const struct selection *selection, const char *to,
     bool restarts_first, struct why *why);
 
 /*
@@ -46,12 +46,12 @@ bool switch_over_is_possible(const struct selection *selection, const char *to,
  * no primary, because a database on a busy host can miss a status query, or
  * while the requested standby is still receiving recent WAL.
  */
-bool switch_over_choose(const char *database, const char *to,
+bool primary_move_select(const char *database, const char *to,
     struct selection *ret_selection, struct why *why);
 
 /* Checks the request against the keeper's status: there is a primary, and the
  * requested node is another one and online. */
-bool switch_over_makes_sense(
+bool primary_move_makes_sense(
     const struct selection *selection, const char *to, struct why *why);
 
 #endif

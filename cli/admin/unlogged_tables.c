@@ -52,7 +52,7 @@ static const struct json_row reply_rows[] = {
 	JSON_VALUE_ROW(unlogged_reply, tables),
 };
 
-struct search {
+struct table_search {
 	struct instance instance;
 	struct moment deadline;
 	unsigned ntables;
@@ -63,7 +63,7 @@ struct search {
 static bool
 add_table(void *context, const char *const columns[])
 {
-	struct search *search = context;
+	struct table_search *search = context;
 
 	if (columns[0] != NULL && ++search->ntables <= NAMED_MAX)
 		(void)TEXT_APPEND(search->names, "%s%s",
@@ -75,7 +75,7 @@ add_table(void *context, const char *const columns[])
 static bool
 search_database(void *context, const char *const columns[])
 {
-	struct search *search = context;
+	struct table_search *search = context;
 	struct session *session;
 	struct why why;
 
@@ -94,7 +94,7 @@ search_database(void *context, const char *const columns[])
 }
 
 static bool
-search_server(const char *name, struct search *search, struct why *why)
+search_server(const char *name, struct table_search *search, struct why *why)
 {
 	static struct cib cib;
 	const struct cib_database *resource;
@@ -121,7 +121,7 @@ static bool
 serve_search(const void *arguments, struct json *data, struct why *why)
 {
 	const struct unlogged_request *request = arguments;
-	static struct search search;
+	static struct table_search search;
 
 	search.deadline = moment_after(moment_now(), SEARCH_MS);
 	if (!search_server(request->database, &search, why))

@@ -420,21 +420,21 @@ backup_suits_release(const struct backup *backup, unsigned release)
 		   backup->release == release);
 }
 
-static enum backup_flaw
-own_flaw(const struct backup *backup)
+static enum backup_problem
+own_problem(const struct backup *backup)
 {
 	if (backup->lacks_tablespace)
-		return BACKUP_FLAW_TABLESPACE;
-	return backup->proof.verdict == BACKUP_DISPROVEN ? BACKUP_FLAW_PROOF
-							 : BACKUP_FLAW_NONE;
+		return BACKUP_PROBLEM_TABLESPACE;
+	return backup->proof.verdict == BACKUP_DISPROVEN ? BACKUP_PROBLEM_PROOF
+							 : BACKUP_PROBLEM_NONE;
 }
 
 /* A parent is older than its child, and so comes before it. */
-enum backup_flaw
-backup_flaw_of(
+enum backup_problem
+backup_problem_of(
     const struct backup_catalog *catalog, const struct backup *backup)
 {
-	enum backup_flaw flaw = own_flaw(backup);
+	enum backup_problem problem = own_problem(backup);
 	const char *parent = backup->parent;
 
 	while (parent[0] != '\0' && backup > catalog->backups) {
@@ -442,10 +442,10 @@ backup_flaw_of(
 			continue;
 		if (backup->status != BACKUP_GOOD)
 			break;
-		flaw = MAX(flaw, own_flaw(backup));
+		problem = MAX(problem, own_problem(backup));
 		parent = backup->parent;
 	}
-	return parent[0] != '\0' ? BACKUP_FLAW_PARENT : flaw;
+	return parent[0] != '\0' ? BACKUP_PROBLEM_PARENT : problem;
 }
 
 bool
@@ -454,5 +454,5 @@ backup_is_usable(const struct backup_catalog *catalog,
 {
 	return backup->status == BACKUP_GOOD && backup->recovery_s != 0 &&
 	       backup_suits_release(backup, release) &&
-	       backup_flaw_of(catalog, backup) <= BACKUP_FLAW_PROOF;
+	       backup_problem_of(catalog, backup) <= BACKUP_PROBLEM_PROOF;
 }

@@ -158,16 +158,16 @@ int backup_catalog_lock(const struct instance *owner,
 bool backup_suits_release(const struct backup *backup, unsigned release);
 
 /* From the least to the worst. */
-enum backup_flaw {
-	BACKUP_FLAW_NONE,
-	BACKUP_FLAW_PROOF,      /* its proof has failed */
-	BACKUP_FLAW_TABLESPACE, /* it lacks one, as those of 0.7.0 do */
-	BACKUP_FLAW_PARENT,     /* an increment's base is missing or not good */
+enum backup_problem {
+	BACKUP_PROBLEM_NONE,
+	BACKUP_PROBLEM_PROOF,      /* its proof has failed */
+	BACKUP_PROBLEM_TABLESPACE, /* it lacks one, as those of 0.7.0 do */
+	BACKUP_PROBLEM_PARENT, /* an increment's base is missing or not good */
 };
 
-/* Returns the worst flaw of a backup of the catalog, and of those on which it
- * is based. */
-enum backup_flaw backup_flaw_of(
+/* Returns the worst problem of a backup of the catalog, and of those on which
+ * it is based. */
+enum backup_problem backup_problem_of(
     const struct backup_catalog *catalog, const struct backup *backup);
 
 /* Returns true if a restore can begin with this backup of the catalog, at least

@@ -24,14 +24,14 @@ static const char *const limits[] = {
 	[SPAN_LIMIT_BACKUP] = "backup",
 };
 
-struct listing {
+struct backup_listing {
 	const struct backup_facts *facts;
 	struct choice_facts choice;
 	time_t archived_s; /* when the last WAL file was archived */
 };
 
 static bool
-is_usable(const struct listing *listing, const struct backup *backup)
+is_usable(const struct backup_listing *listing, const struct backup *backup)
 {
 	return backup_is_usable(
 	    listing->choice.catalog, backup, listing->choice.release);
@@ -47,7 +47,7 @@ first_time_s(const struct backup *backup)
 /* Moves *span, which is all zeros at first, to the next one.  Only a primary
  * can add the last commits to the archive. */
 static bool
-next_span(const struct listing *listing, struct backup_span *span)
+next_span(const struct backup_listing *listing, struct backup_span *span)
 {
 	if ((span->from_s != 0 && span->limit == SPAN_LIMIT_PRESENT) ||
 	    !decide_span_after(&listing->choice, span->until_s, span))
@@ -84,17 +84,18 @@ status_text(const struct backup *backup)
 }
 
 static const char *
-remark(const struct listing *listing, const struct backup *backup)
+remark(const struct backup_listing *listing, const struct backup *backup)
 {
-	enum backup_flaw flaw = backup_flaw_of(listing->choice.catalog, backup);
+	enum backup_problem problem =
+	    backup_problem_of(listing->choice.catalog, backup);
 
 	if (backup->status == BACKUP_UNFINISHED)
 		return ", or interrupted";
 	if (backup->status != BACKUP_GOOD)
 		return "";
-	if (flaw == BACKUP_FLAW_PARENT)
+	if (problem == BACKUP_PROBLEM_PARENT)
 		return ", but its base is lost";
-	if (flaw == BACKUP_FLAW_TABLESPACE)
+	if (problem == BACKUP_PROBLEM_TABLESPACE)
 		return ", but lacks a tablespace";
 	if (!backup_suits_release(backup, listing->choice.release))
 		return ", of another release of openGauss";
@@ -129,7 +130,7 @@ print_schedule(
 }
 
 static void
-print_table(const struct listing *listing, FILE *out)
+print_table(const struct backup_listing *listing, FILE *out)
 {
 	const struct backup_catalog *catalog = listing->choice.catalog;
 	char a[TIME_MAX], b[TIME_MAX], c[TIME_MAX];
@@ -151,7 +152,7 @@ print_table(const struct listing *listing, FILE *out)
 }
 
 static void
-print_troubles(const struct backup_facts *facts, FILE *out)
+print_problems(const struct backup_facts *facts, FILE *out)
 {
 	for (size_t i = 0; i < facts->catalog.n; i++) {
 		const struct backup *backup = &facts->catalog.backups[i];
@@ -172,8 +173,8 @@ print_troubles(const struct backup_facts *facts, FILE *out)
 }
 
 static void
-print_span(
-    const struct listing *listing, const struct backup_span *span, FILE *out)
+print_span(const struct backup_listing *listing, const struct backup_span *span,
+    FILE *out)
 {
 	char a[TIME_MAX], b[TIME_MAX], c[TIME_MAX];
 	const char *from = time_text(span->from_s, a);
@@ -202,7 +203,7 @@ print_span(
 }
 
 static void
-print_spans(const struct listing *listing, FILE *out)
+print_spans(const struct backup_listing *listing, FILE *out)
 {
 	struct backup_span span = { 0 };
 	char from[TIME_MAX];
@@ -232,7 +233,7 @@ add_proof(struct json *json, const struct backup_proof *proof)
 }
 
 static void
-add_backup(struct json *json, const struct listing *listing,
+add_backup(struct json *json, const struct backup_listing *listing,
     const struct backup *backup)
 {
 	char lsn[LSN_TEXT_MAX];
@@ -255,7 +256,8 @@ add_backup(struct json *json, const struct listing *listing,
 
 /* Scripts take the age of unarchived commits from this, as in release 0.7.0. */
 static time_t
-archived_until_s(const struct listing *listing, const struct backup_span *span)
+archived_until_s(
+    const struct backup_listing *listing, const struct backup_span *span)
 {
 	return span->limit == SPAN_LIMIT_PRESENT
 		   ? MIN(span->until_s, MAX(span->from_s, listing->archived_s))
@@ -263,7 +265,7 @@ archived_until_s(const struct listing *listing, const struct backup_span *span)
 }
 
 static void
-add_members(struct json *json, const struct listing *listing)
+add_members(struct json *json, const struct backup_listing *listing)
 {
 	const struct backup_facts *facts = listing->facts;
 	const struct backup_config *config = &facts->config;
@@ -298,7 +300,8 @@ add_members(struct json *json, const struct listing *listing)
 }
 
 static bool
-print_json(const char *database, const struct listing *listing, FILE *out)
+print_json(
+    const char *database, const struct backup_listing *listing, FILE *out)
 {
 	struct backup_span span = { 0 };
 	size_t size = (listing->facts->catalog.n + 1) * JSON_PART_MAX;
@@ -326,7 +329,7 @@ backup_list_print(const char *database, const struct backup_facts *facts,
     const struct archived_wal *archive, const struct wal_ends *ends,
     bool as_json, FILE *out)
 {
-	const struct listing listing = {
+	const struct backup_listing listing = {
 		.facts = facts,
 		.choice = { .catalog = &facts->catalog,
 		    .archive = archive,
@@ -343,7 +346,7 @@ backup_list_print(const char *database, const struct backup_facts *facts,
 		return print_json(database, &listing, out);
 	print_schedule(database, facts, out);
 	print_table(&listing, out);
-	print_troubles(facts, out);
+	print_problems(facts, out);
 	print_spans(&listing, out);
 	return true;
 }

@@ -31,7 +31,7 @@
 #define SESSION_END_MS 5000
 
 /* One run of gs_probackup. */
-struct attempt {
+struct backup_attempt {
 	const struct backup_storage *storage;
 	const struct backup_facts *facts;
 	const struct backup *base; /* NULL for a full backup */
@@ -123,7 +123,7 @@ print_output(const char *output)
 }
 
 static void
-format_note(const struct attempt *attempt, char ret_option[NOTE_MAX])
+format_note(const struct backup_attempt *attempt, char ret_option[NOTE_MAX])
 {
 	if (upgrade_state_is_open(attempt->facts->upgrade))
 		snprintf(ret_option, NOTE_MAX, "--note=" BACKUP_NOTE_UPGRADE);
@@ -136,7 +136,7 @@ format_note(const struct attempt *attempt, char ret_option[NOTE_MAX])
 }
 
 static bool
-run_probackup(struct attempt *attempt, struct why *why)
+run_probackup(struct backup_attempt *attempt, struct why *why)
 {
 	const struct backup_storage *storage = attempt->storage;
 	struct probackup_report *report = &attempt->report;
@@ -207,7 +207,7 @@ has_all_tables(const char *directory, struct why *why)
 }
 
 static bool
-is_on_its_base(const struct attempt *attempt, struct why *why)
+is_on_its_base(const struct backup_attempt *attempt, struct why *why)
 {
 	char origin[BACKUP_ORIGIN_MAX];
 
@@ -222,7 +222,7 @@ is_on_its_base(const struct attempt *attempt, struct why *why)
 }
 
 static bool
-verify(const struct attempt *attempt, struct why *why)
+verify(const struct backup_attempt *attempt, struct why *why)
 {
 	const struct backup_storage *storage = attempt->storage;
 	char directory[BACKUP_PATH_MAX + PROBACKUP_ID_MAX];
@@ -251,7 +251,7 @@ suits_mot(const struct instance *owner, struct why *why)
 }
 
 static bool
-try_backup(struct attempt *attempt, struct why *why)
+try_backup(struct backup_attempt *attempt, struct why *why)
 {
 	const struct instance *owner = &attempt->storage->owner;
 
@@ -266,7 +266,7 @@ bool
 backup_make(const struct backup_storage *storage,
     const struct backup_facts *facts, struct why *why)
 {
-	struct attempt attempt = { .storage = storage, .facts = facts };
+	struct backup_attempt attempt = { .storage = storage, .facts = facts };
 
 	if (!suits_mot(&storage->owner, why))
 		return false;
@@ -283,7 +283,7 @@ backup_make(const struct backup_storage *storage,
 		driver_io.sleep(1000);
 	}
 	output_line_format(stdout, "Making a full backup: %s", why->text);
-	attempt = (struct attempt){ .storage = storage, .facts = facts };
+	attempt = (struct backup_attempt){ .storage = storage, .facts = facts };
 	backup_increment_origin(&storage->owner, facts->node, attempt.origin);
 	return try_backup(&attempt, why);
 }

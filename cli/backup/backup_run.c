@@ -585,11 +585,11 @@ backup_run_now(struct backup_run *run, struct why *why)
 
 static bool
 report_storage(const struct backup_run *run, const char *reported,
-    const char *flaw, struct why *why)
+    const char *problem, struct why *why)
 {
 	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX] = "";
 
-	backup_text_append(value, flaw);
+	backup_text_append(value, problem);
 	return strcmp(value, reported) == 0 ||
 	       backup_run_store(backup_property_name(BACKUP_PROPERTY_STORAGE,
 				    run->database, run->facts.node, name),
@@ -597,13 +597,14 @@ report_storage(const struct backup_run *run, const char *reported,
 }
 
 static void
-check_archiving(const struct backup_storage *storage, struct why *ret_flaw)
+check_archiving(const struct backup_storage *storage, struct why *ret_problem)
 {
 	struct backup_archiving archiving;
 
 	if (backup_storage_read_archiving(storage, &archiving, NULL) &&
 	    !archiving.is_here)
-		why_set(ret_flaw, "its settings do not archive the WAL into %s",
+		why_set(ret_problem,
+		    "its settings do not archive the WAL into %s",
 		    storage->place.archive);
 }
 
@@ -637,16 +638,17 @@ static bool
 is_idle(struct backup_run *run)
 {
 	struct backup_archiving archiving;
-	struct why flaw;
+	struct why problem;
 
-	if (!backup_storage_read_archiving(&run->storage, &archiving, &flaw) ||
+	if (!backup_storage_read_archiving(
+		&run->storage, &archiving, &problem) ||
 	    !archiving.is_here || archiving.identifier == 0 ||
-	    !is_owner(run, &flaw))
+	    !is_owner(run, &problem))
 		return false;
 	run->storage.identifier = archiving.identifier;
 	if (!decide_backup_reads_catalog(&run->facts))
-		return backup_storage_check(&run->storage, &flaw);
-	return observe_catalog(run, &flaw) && !has_work(&run->facts) &&
+		return backup_storage_check(&run->storage, &problem);
+	return observe_catalog(run, &problem) && !has_work(&run->facts) &&
 	       !has_proof_work(&run->facts);
 }
 
@@ -688,7 +690,7 @@ backup_run_due(struct backup_run *run, const struct cib_database *resource,
 {
 	struct backup_facts *facts = &run->facts;
 	struct backup_properties stored = { 0 };
-	struct why flaw = { "" };
+	struct why problem = { "" };
 	bool has_role, is_usable;
 
 	TEXT_COPY(run->database, resource->name);
@@ -714,13 +716,13 @@ backup_run_due(struct backup_run *run, const struct cib_database *resource,
 		return true;
 	if (!backup_storage_identify(&run->storage, why))
 		return skip(run, why);
-	is_usable = observe_catalog(run, &flaw);
+	is_usable = observe_catalog(run, &problem);
 	if (is_usable)
-		check_archiving(&run->storage, &flaw);
-	is_usable =
-	    is_usable && is_owner(run, flaw.text[0] == '\0' ? &flaw : NULL);
-	if (!report_storage(run, stored.storage, flaw.text, why))
+		check_archiving(&run->storage, &problem);
+	is_usable = is_usable &&
+		    is_owner(run, problem.text[0] == '\0' ? &problem : NULL);
+	if (!report_storage(run, stored.storage, problem.text, why))
 		return false;
 	return is_usable ? do_due_work(run, why)
-			 : why_fail(why, "%s", flaw.text);
+			 : why_fail(why, "%s", problem.text);
 }

@@ -101,7 +101,7 @@ show(const struct backup_storage *storage, struct json *json, struct why *why)
 	return true;
 }
 
-struct proof {
+struct storage_proof {
 	const struct backup_storage *storage;
 	char file[WAL_ARCHIVE_NAME_MAX];
 };
@@ -109,7 +109,7 @@ struct proof {
 static bool
 note_file(void *context, const char *const columns[])
 {
-	struct proof *proof = context;
+	struct storage_proof *proof = context;
 
 	if (columns[0] == NULL)
 		return false;
@@ -120,7 +120,7 @@ note_file(void *context, const char *const columns[])
 static struct driver_step
 look_for_file(void *context, struct why *why)
 {
-	const struct proof *proof = context;
+	const struct storage_proof *proof = context;
 	char path[BACKUP_PATH_MAX + WAL_ARCHIVE_NAME_MAX];
 	struct stat st;
 
@@ -144,7 +144,7 @@ static bool
 prove(const struct backup_storage *storage, struct why *why)
 {
 	struct moment deadline = moment_after(moment_now(), QUERY_MS);
-	struct proof proof = { .storage = storage };
+	struct storage_proof proof = { .storage = storage };
 	enum session_failure failure;
 	struct session *session =
 	    session_open(&storage->owner, deadline, &failure, why);
@@ -564,16 +564,16 @@ describe(void *state, const struct driver_attempt *attempt,
 	const struct backup_setup *setup = state;
 	const struct backup_storage *storage = &setup->run.storage;
 	int64_t timeout_s = wanted_timeout_s(setup);
-	struct why flaw;
+	struct why problem;
 
 	/* A mere change of --keep must work on a full disk. */
 	if (step->action != BACKUP_SETUP_STORE && !try_directory(setup, why))
 		return false;
 	if (backup_storage_is_exposed(
-		&storage->owner, storage->place.archive, &flaw))
+		&storage->owner, storage->place.archive, &problem))
 		language_line(stdout,
 		    "Warning: %s. Whoever can change the storage can become the database's superuser.",
-		    flaw.text);
+		    problem.text);
 	if (setup->with_cron[0] != '\0')
 		language_line(stdout,
 		    "%s still has " FORMER_CRON

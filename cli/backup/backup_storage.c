@@ -282,14 +282,15 @@ check_as_owner(const struct instance *owner, const void *argument,
 bool
 backup_storage_check(const struct backup_storage *storage, struct why *why)
 {
-	struct why flaw;
+	struct why problem;
 
 	if (!owner_call(&storage->owner, check_as_owner, storage,
-		moment_after(moment_now(), CHECK_MS), &flaw, sizeof(flaw)))
+		moment_after(moment_now(), CHECK_MS), &problem,
+		sizeof(problem)))
 		return why_fail(
 		    why, "%s does not respond", storage->place.archive);
-	flaw.text[WHY_MAX - 1] = '\0';
-	return flaw.text[0] == '\0' || why_fail(why, "%s", flaw.text);
+	problem.text[WHY_MAX - 1] = '\0';
+	return problem.text[0] == '\0' || why_fail(why, "%s", problem.text);
 }
 
 /* The owner's own group may write. */

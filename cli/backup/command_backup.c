@@ -164,7 +164,7 @@ make_due(const struct arguments *arguments)
 	return status;
 }
 
-static const struct verb {
+static const struct backup_verb {
 	const char *name;
 	int (*run)(const struct arguments *arguments);
 	const char *plan; /* for --dry-run, unless the verb reads that itself */
@@ -178,8 +178,8 @@ static const struct verb {
 };
 
 static bool
-check_usage(
-    const struct verb *verb, const struct arguments *arguments, struct why *why)
+check_usage(const struct backup_verb *verb, const struct arguments *arguments,
+    struct why *why)
 {
 	bool is_setup = verb != NULL && verb->run == set_up;
 
@@ -210,7 +210,7 @@ check_usage(
 int
 command_backup(const struct arguments *arguments)
 {
-	const struct verb *verb = NULL;
+	const struct backup_verb *verb = NULL;
 	char needs_root[32];
 	struct why why;
 	int status;

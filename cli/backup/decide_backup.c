@@ -31,13 +31,13 @@ counts_as_full(const struct backup_facts *facts, const struct backup *backup)
 }
 
 static const struct backup *
-newest_with(const struct backup_facts *facts, enum backup_flaw worst)
+newest_with(const struct backup_facts *facts, enum backup_problem worst)
 {
 	for (size_t i = facts->catalog.n; i-- > 0;) {
 		const struct backup *backup = &facts->catalog.backups[i];
 
 		if (counts(facts, backup) &&
-		    backup_flaw_of(&facts->catalog, backup) <= worst)
+		    backup_problem_of(&facts->catalog, backup) <= worst)
 			return backup;
 	}
 	return NULL;
@@ -46,13 +46,13 @@ newest_with(const struct backup_facts *facts, enum backup_flaw worst)
 const struct backup *
 decide_backup_newest(const struct backup_facts *facts)
 {
-	return newest_with(facts, BACKUP_FLAW_PROOF);
+	return newest_with(facts, BACKUP_PROBLEM_PROOF);
 }
 
 static enum backup_event
 event_since(const struct backup_facts *facts, const struct backup *newest)
 {
-	if (newest_with(facts, BACKUP_FLAW_TABLESPACE) != newest)
+	if (newest_with(facts, BACKUP_PROBLEM_TABLESPACE) != newest)
 		return BACKUP_EVENT_TABLESPACE;
 	if (newest == NULL)
 		return BACKUP_EVENT_NONE;

@@ -39,7 +39,7 @@ may_follow(const struct backup_facts *facts, const struct backup *base,
 	const int64_t days = facts->config.options.full_days;
 
 	if (base == NULL || !is_last(catalog, base) ||
-	    backup_flaw_of(catalog, base) != BACKUP_FLAW_NONE)
+	    backup_problem_of(catalog, base) != BACKUP_PROBLEM_NONE)
 		return why_fail(why, "there is no sound backup to build on");
 	if (base->start_s >= MAX(facts->scheduled_s, facts->config.since_s))
 		return why_fail(why, "it is not the daily one");

@@ -126,7 +126,7 @@ end_after(const struct choice_facts *facts, const struct backup *backup)
 /* Returns the newest backup that began since begin_s and ended before end_s.
  * Its time is rounded down, so a backup of the same second may be too late. */
 static const struct backup *
-newest_between(const struct choice_facts *facts, enum backup_flaw worst,
+newest_between(const struct choice_facts *facts, enum backup_problem worst,
     time_t begin_s, time_t end_s)
 {
 	for (size_t i = facts->catalog->n; i > 0; i--) {
@@ -134,7 +134,7 @@ newest_between(const struct choice_facts *facts, enum backup_flaw worst,
 
 		if (backup->start_s >= begin_s && backup->recovery_s < end_s &&
 		    backup_is_usable(facts->catalog, backup, facts->release) &&
-		    backup_flaw_of(facts->catalog, backup) <= worst)
+		    backup_problem_of(facts->catalog, backup) <= worst)
 			return backup;
 	}
 	return NULL;
@@ -147,7 +147,7 @@ newest_between(const struct choice_facts *facts, enum backup_flaw worst,
  * lacks that history if the restore has gone back beyond a still earlier one.
  */
 static const struct backup *
-newest_in_history(const struct choice_facts *facts, enum backup_flaw worst)
+newest_in_history(const struct choice_facts *facts, enum backup_problem worst)
 {
 	struct archived_file restore = last_restore(facts, facts->time_s);
 	const struct backup *backup =
@@ -171,25 +171,25 @@ newest_in_history(const struct choice_facts *facts, enum backup_flaw worst)
 struct backup_choice
 decide_restore_backup(const struct choice_facts *facts)
 {
-	static const enum backup_flaw flaws[] = { BACKUP_FLAW_NONE,
-		BACKUP_FLAW_PROOF };
+	static const enum backup_problem problems[] = { BACKUP_PROBLEM_NONE,
+		BACKUP_PROBLEM_PROOF };
 	struct backup_choice choice = { .verdict = CHOICE_AFTER_RESTORE,
 		.restore_s = last_restore(facts, facts->time_s).time };
 
-	if (newest_between(facts, BACKUP_FLAW_PROOF, 0, NEVER) == NULL)
+	if (newest_between(facts, BACKUP_PROBLEM_PROOF, 0, NEVER) == NULL)
 		choice.verdict = CHOICE_NO_BACKUP;
 	else if (facts->time_s > facts->now_s)
 		choice.verdict = CHOICE_FUTURE;
-	else if (newest_between(facts, BACKUP_FLAW_PROOF, 0, facts->time_s) ==
-		 NULL)
+	else if (newest_between(
+		     facts, BACKUP_PROBLEM_PROOF, 0, facts->time_s) == NULL)
 		choice.verdict = CHOICE_TOO_EARLY;
 	else if (facts->time_s > history_end(facts))
 		choice.verdict = CHOICE_UNARCHIVED;
 	if (choice.verdict != CHOICE_AFTER_RESTORE)
 		return choice;
-	for (size_t i = 0; i < sizeof(flaws) / sizeof(flaws[0]); i++) {
+	for (size_t i = 0; i < sizeof(problems) / sizeof(problems[0]); i++) {
 		const struct backup *backup =
-		    newest_in_history(facts, flaws[i]);
+		    newest_in_history(facts, problems[i]);
 		struct wal_end end;
 
 		if (backup == NULL)
@@ -226,7 +226,7 @@ next_change(const struct choice_facts *facts, const struct backup *chosen)
 static bool
 is_doubtful(const struct choice_facts *facts, const struct backup *backup)
 {
-	return backup_flaw_of(facts->catalog, backup) != BACKUP_FLAW_NONE;
+	return backup_problem_of(facts->catalog, backup) != BACKUP_PROBLEM_NONE;
 }
 
 /* Returns true and sets the limit if the span ends before facts->time_s.  A

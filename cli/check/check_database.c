@@ -49,7 +49,7 @@ static bool
 add_running(void *facts, const char *const columns[])
 {
 	if (columns[0] != NULL && columns[1] != NULL)
-		hazards_assign_running(facts, columns[0], columns[1]);
+		setting_table_assign_running(facts, columns[0], columns[1]);
 	return true;
 }
 
@@ -273,7 +273,8 @@ check_observe_database(const struct cib_database *of,
 	(void)conf_file_is_accepted(
 	    &instance, "postgresql.conf", &ret_database->refusal);
 	conf_walk(&instance, "postgresql.conf", store_setting, ret_database);
-	hazards_observe(&instance, "postgresql.conf", &ret_database->settings);
+	setting_table_observe(
+	    &instance, "postgresql.conf", &ret_database->settings);
 	check_observe_wal(&instance, ret_database);
 	check_observe_region(&instance, of->regions, &ret_database->region);
 	read_peers(&instance, corosync->addresses, ret_database);
@@ -304,23 +305,26 @@ suggest_setting(const struct examined_database *at, struct finding *finding,
 
 /* gs_guc does not edit included files. */
 static void
-report_hazard(const struct examined_database *at, const struct hazard *hazard)
+report_harmful(
+    const struct examined_database *at, const struct harmful_setting *harmful)
 {
 	struct finding *finding = findings_raise(at->findings,
-	    hazard->grade == HAZARD_RISK ? FINDING_SETTING_RISKY
-					 : FINDING_SETTING_HARMFUL,
+	    harmful->grade == HARM_RISK ? FINDING_SETTING_RISKY
+					: FINDING_SETTING_HARMFUL,
 	    at->of->name, "%s%s",
-	    hazard->grade == HAZARD_FATAL ? "this node would not start again: "
-					  : "",
-	    hazard->what.text);
+	    harmful->grade == HARM_FATAL ? "this node would not start again: "
+					 : "",
+	    harmful->what.text);
 	char setting[128];
 
-	if (hazard->safe == NULL || hazard->included[0] != '\0')
+	if (harmful->safe == NULL || harmful->included[0] != '\0')
 		return;
-	snprintf(setting, sizeof(setting), "%s=%s", hazard->name, hazard->safe);
+	snprintf(
+	    setting, sizeof(setting), "%s=%s", harmful->name, harmful->safe);
 	findings_set_guc_remedy(finding, at->database->owner, at->of->datadir,
-	    hazard->needs_restart ? "set" : "reload", setting,
-	    hazard->needs_restart ? "on every node; then gaussha restart" : "");
+	    harmful->needs_restart ? "set" : "reload", setting,
+	    harmful->needs_restart ? "on every node; then gaussha restart"
+				   : "");
 }
 
 /* Skips the fatal value that is already reported as the node's defect. */
@@ -328,21 +332,21 @@ static void
 check_settings(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
-	struct hazard hazard;
+	struct harmful_setting harmful;
 
 	for (unsigned i = 0;
-	     decide_hazard_next(&database->settings, &i, &hazard);)
-		if (strcmp(hazard.what.text, database->files.start.cause) != 0)
-			report_hazard(at, &hazard);
+	     decide_setting_next_harmful(&database->settings, &i, &harmful);)
+		if (strcmp(harmful.what.text, database->files.start.cause) != 0)
+			report_harmful(at, &harmful);
 }
 
 static void
 check_defaults(const struct examined_database *at)
 {
-	struct hazard_advice advice;
+	struct setting_advice advice;
 
 	for (unsigned i = 0;
-	     decide_hazard_next_advice(&at->database->settings, &i, &advice);)
+	     decide_setting_next_advice(&at->database->settings, &i, &advice);)
 		findings_set_remedy(
 		    findings_raise(at->findings, FINDING_SETTING_ADVISED,
 			at->of->name, "%s is not set: %s", advice.name,

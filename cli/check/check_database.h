@@ -35,12 +35,13 @@ struct check_database {
 	struct check_region region;
 	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
 	struct archived_gap archive_gap;
-	/* The storage of gaussha backup setup, or "", and its flaws, or "". */
+	/* The storage of gaussha backup setup, or "", and its problems, or "".
+	 */
 	char storage[128];
 	bool archives_without_limit;
-	struct check_storage_flaws {
+	struct check_storage_problems {
 		struct why foreign, exposed;
-	} storage_flaws;
+	} storage_problems;
 	struct why unfit;
 	char owner[64];
 	unsigned uid;
@@ -51,7 +52,7 @@ struct check_database {
 	char gs_ctl_version[96];
 	unsigned version[2]; /* openGauss's; 0 if unknown */
 	bool is_lite;        /* by the version string, which may omit it */
-	struct hazard_facts settings;
+	struct setting_facts settings;
 	char hot_standby[16], remote_read_mode[24], listen_addresses[256];
 	char enable_ffic_log[16], enable_thread_pool[16];
 	long parse_workers; /* recovery_parse_workers; 0 if not configured */

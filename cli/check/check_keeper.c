@@ -476,27 +476,27 @@ check_filter(const struct cib *cib, const char *database,
     const struct status_node *node, struct findings *findings)
 {
 	const char *wanted = find_local_access(cib, database);
-	const char *trouble = node->local_access_trouble;
+	const char *problem = node->local_access_trouble;
 	bool has_rules = strcmp(node->local_access, wanted) == 0;
 	struct finding *finding;
 
 	if (!decide_check_database_has_filter(wanted)) {
-		if (trouble[0] != '\0')
+		if (problem[0] != '\0')
 			findings_set_remedy(
 			    findings_raise(findings, FINDING_PACKET_FILTER,
 				database,
 				"replication_access may have no full effect on %s: %s",
-				node->name, trouble),
+				node->name, problem),
 			    "on %s: nft list tables   # without rules the database does not start again",
 			    node->name);
 		return;
 	}
-	if (has_rules && trouble[0] == '\0')
+	if (has_rules && problem[0] == '\0')
 		return;
 	finding = findings_raise(findings, FINDING_PACKET_FILTER, database,
 	    "local_access=%s has no full effect on %s, whose other users may log in as the database's superuser: %s",
 	    wanted, node->name,
-	    trouble[0] != '\0' ? trouble
+	    problem[0] != '\0' ? problem
 			       : "the keeper has not set the rules yet");
 	if (!has_rules)
 		findings_set_remedy(finding,

@@ -22,7 +22,7 @@ static const char *const names[] = CHECK_REGION_NAMES;
 _Static_assert(sizeof(names) / sizeof(names[0]) == CHECK_REGION_SETTINGS,
     "each setting has a name");
 
-struct reply {
+struct region_reply {
 	struct check_region_server server;
 	bool is_silent;
 };
@@ -63,7 +63,7 @@ static void
 query_in_child(const struct instance *instance, const void *peer,
     struct moment deadline, void *ret_reply)
 {
-	struct reply *reply = ret_reply;
+	struct region_reply *reply = ret_reply;
 	enum session_failure failure;
 	struct why why;
 	struct session *session =
@@ -91,7 +91,7 @@ static bool
 query_server(const struct instance *instance, const struct peer_address *peer,
     struct check_region_server *ret_server)
 {
-	struct reply reply;
+	struct region_reply reply;
 
 	if (!owner_call(instance, query_in_child, peer,
 		moment_after(moment_now(), ANSWER_MS), &reply, sizeof(reply)))

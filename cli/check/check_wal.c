@@ -43,24 +43,24 @@ observe_archive(const struct instance *instance, const char *command,
 }
 
 static void
-find_flaws(const struct instance *instance, const void *archive,
-    struct moment deadline, void *ret_flaws)
+find_problems(const struct instance *instance, const void *archive,
+    struct moment deadline, void *ret_problems)
 {
-	struct check_storage_flaws *flaws = ret_flaws;
+	struct check_storage_problems *problems = ret_problems;
 	struct why why;
 
 	(void)deadline;
 	if (!backup_owner_is_not_other(instance, archive, &why))
-		flaws->foreign = why;
+		problems->foreign = why;
 	if (backup_storage_is_exposed(instance, archive, &why))
-		flaws->exposed = why;
+		problems->exposed = why;
 }
 
 static void
 observe_storage(const struct instance *instance, const char *command,
     const char *timeout, struct check_database *database)
 {
-	struct check_storage_flaws *flaws = &database->storage_flaws;
+	struct check_storage_problems *problems = &database->storage_problems;
 	char archive[PATH_MAX];
 	double timeout_s;
 
@@ -72,10 +72,11 @@ observe_storage(const struct instance *instance, const char *command,
 	    (int)(strrchr(archive, '/') - archive), archive);
 	database->archives_without_limit =
 	    !conf_value_integer(timeout, "s", &timeout_s) || timeout_s < 1;
-	(void)owner_call(instance, find_flaws, archive,
-	    moment_after(moment_now(), ARCHIVE_MS), flaws, sizeof(*flaws));
-	flaws->foreign.text[WHY_MAX - 1] = '\0';
-	flaws->exposed.text[WHY_MAX - 1] = '\0';
+	(void)owner_call(instance, find_problems, archive,
+	    moment_after(moment_now(), ARCHIVE_MS), problems,
+	    sizeof(*problems));
+	problems->foreign.text[WHY_MAX - 1] = '\0';
+	problems->exposed.text[WHY_MAX - 1] = '\0';
 }
 
 void
@@ -163,16 +164,17 @@ check_storage(
     const struct check_facts *facts, unsigned i, struct findings *findings)
 {
 	const struct check_database *database = &facts->databases[i];
-	const struct check_storage_flaws *flaws = &database->storage_flaws;
+	const struct check_storage_problems *problems =
+	    &database->storage_problems;
 	const char *name = facts->cluster.cib.databases[i].name;
 	char path[SHELL_WORDS_PATH_MAX];
 
 	shell_words_path(database->storage, path);
-	if (flaws->foreign.text[0] != '\0')
+	if (problems->foreign.text[0] != '\0')
 		findings_set_remedy(
 		    findings_raise(findings, FINDING_ARCHIVE_FOREIGN, name,
 			"this node cannot archive WAL: %s",
-			flaws->foreign.text),
+			problems->foreign.text),
 		    "gaussha set archive_mode=off --db %s --apply   # on a copy; or give it a directory of its own with gaussha backup setup",
 		    name);
 	else if (database->archives_without_limit)
@@ -180,11 +182,11 @@ check_storage(
 		    findings_raise(findings, FINDING_ARCHIVE_UNLIMITED, name,
 			"archive_timeout is 0: the commits of a quiet database can stay out of the archive until the next backup"),
 		    "gaussha backup setup %s --db %s", path, name);
-	if (flaws->exposed.text[0] != '\0')
+	if (problems->exposed.text[0] != '\0')
 		findings_set_remedy(
 		    findings_raise(findings, FINDING_BACKUP_EXPOSED, name,
 			"%s: whoever can change the backups' storage can become the database's superuser",
-			flaws->exposed.text),
+			problems->exposed.text),
 		    "let only root and %s write in %s, and replace links by bind mounts",
 		    database->owner, path);
 }

@@ -535,11 +535,11 @@ cib_query_database(const char *name, struct cib *cib, struct why *why)
 
 bool
 cib_open_instance(const struct cib_database *resource,
-    struct instance *ret_instance, struct why *ret_flaw)
+    struct instance *ret_instance, struct why *ret_problem)
 {
 	return instance_open_leniently(resource->datadir, resource->gausshome,
 		   0, last_run_uid(resource->name, resource->datadir),
-		   ret_instance, ret_flaw) == OCF_SUCCESS;
+		   ret_instance, ret_problem) == OCF_SUCCESS;
 }
 
 bool

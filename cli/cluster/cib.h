@@ -161,7 +161,7 @@ const struct cib_database *cib_query_database(
 /* Opens the instance for the user that has run it, as instance_open_leniently()
  * does. */
 bool cib_open_instance(const struct cib_database *resource,
-    struct instance *ret_instance, struct why *ret_flaw);
+    struct instance *ret_instance, struct why *ret_problem);
 
 /* Returns false on a node that only votes, or that is new. */
 bool cib_database_has_run(const struct cib_database *resource);

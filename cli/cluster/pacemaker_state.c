@@ -153,7 +153,7 @@ pacemaker_await_quiet(int64_t timeout_ms)
 
 #define QUERY_MS 5000
 
-struct search {
+struct failure_search {
 	const char *resource;
 	struct why reason;
 	long changed; /* seconds since 1970; 0 while nothing was found */
@@ -172,7 +172,7 @@ is_of(const xmlNode *lrm_resource, const char *resource)
 
 /* Keeps the reason of the latest operation that has one. */
 static void
-note_exit_reason(const xmlNode *operation, struct search *search)
+note_exit_reason(const xmlNode *operation, struct failure_search *search)
 {
 	char reason[WHY_MAX], changed[32];
 
@@ -186,7 +186,7 @@ note_exit_reason(const xmlNode *operation, struct search *search)
 
 /* A node's operations are in lrm, lrm_resources, lrm_resource. */
 static void
-search_operations(const xmlNode *parent, struct search *search)
+search_operations(const xmlNode *parent, struct failure_search *search)
 {
 	for (const xmlNode *at = parent->children; at != NULL; at = at->next)
 		if (xml_is(at, "lrm") || xml_is(at, "lrm_resources") ||
@@ -200,7 +200,7 @@ bool
 pacemaker_parse_exit_reason(const char *text, size_t n, const char *resource,
     const char *node, struct why *ret_reason)
 {
-	struct search search = { .resource = resource };
+	struct failure_search search = { .resource = resource };
 	struct why why;
 	xmlDoc *document = xml_read(text, n, &why);
 	const xmlNode *root =

@@ -188,7 +188,7 @@ nodes_change_parse(const char *operand, const char *addresses,
 }
 
 /* In their order. */
-enum action {
+enum change_action {
 	AUTHORISE = 1, /* without it, pcsd describes nothing */
 	PRINT_NOTES,
 	PREPARE, /* runs one of the plan's first npreparing steps */
@@ -197,7 +197,7 @@ enum action {
 	CONCLUDE,
 };
 
-struct change {
+struct change_run {
 	const struct arguments *arguments;
 	const struct nodes_request *request;
 	const char *password;
@@ -211,7 +211,7 @@ struct change {
 static bool
 observe(void *state, struct why *why)
 {
-	struct change *it = state;
+	struct change_run *it = state;
 	bool joins = it->request->joins;
 
 	if (!nodes_observe(it->request, &it->facts, why) ||
@@ -227,7 +227,8 @@ observe(void *state, struct why *why)
 }
 
 static struct driver_step
-step_of_plan(const struct nodes_plan *plan, enum action action, unsigned i)
+step_of_plan(
+    const struct nodes_plan *plan, enum change_action action, unsigned i)
 {
 	struct driver_step step = plan_act(action, i + 1);
 
@@ -241,7 +242,7 @@ step_of_plan(const struct nodes_plan *plan, enum action action, unsigned i)
 static struct driver_step
 decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	const struct change *it = state;
+	const struct change_run *it = state;
 	const struct nodes_plan *plan = &it->plan;
 	const struct driver_step *last = &attempt->last;
 	const char *node = it->facts.node.name;
@@ -281,7 +282,7 @@ describe(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	const struct change *it = state;
+	const struct change_run *it = state;
 	const struct plan *script = &it->plan.script;
 
 	(void)step, (void)why;
@@ -306,7 +307,7 @@ describe(void *state, const struct driver_attempt *attempt,
 }
 
 static bool
-authorise_node(struct change *it, struct why *why)
+authorise_node(struct change_run *it, struct why *why)
 {
 	char password[PASSWORD_MAX];
 
@@ -327,7 +328,7 @@ nodes_change_warn_of_keys(void)
 }
 
 static void
-conclude(const struct change *it)
+conclude(const struct change_run *it)
 {
 	const struct nodes_request *request = it->request;
 
@@ -345,10 +346,10 @@ conclude(const struct change *it)
 static bool
 act(void *state, const struct driver_step *step, struct why *why)
 {
-	struct change *it = state;
+	struct change_run *it = state;
 
 	it->has_begun = step->action >= PREPARE;
-	switch ((enum action)step->action) {
+	switch ((enum change_action)step->action) {
 	case AUTHORISE:
 		return authorise_node(it, why);
 	case PRINT_NOTES:
@@ -384,7 +385,7 @@ nodes_change(const struct arguments *arguments,
 		.describe = describe,
 		.act = act
 	};
-	static struct change change;
+	static struct change_run change;
 
 	change.arguments = arguments;
 	change.request = request;

@@ -309,7 +309,7 @@ print_rest(
 }
 
 /* In their order. */
-enum action {
+enum replace_action {
 	CHANGE_PEERS = 1,
 	REMOVE_NODE,
 	RUN_REST, /* a step of replace_plan.rest */

@@ -614,9 +614,9 @@ observe_local_instance(struct nodes_database *database)
 	static struct instance instance;
 	struct server_settings settings;
 	struct trial_start trial;
-	struct why flaw;
+	struct why problem;
 
-	if (!cib_open_instance(resource, &instance, &flaw))
+	if (!cib_open_instance(resource, &instance, &problem))
 		return;
 	if (server_settings_read(&instance, &settings))
 		database->wal_senders = settings.wal_senders;

@@ -188,7 +188,7 @@ find_secret_keyword(const char *text, size_t n)
 #define WORD_LONG   12 /* letters; is no ordinary word */
 #define MASK        "********"
 
-struct text {
+struct text_span {
 	const char *at;
 	size_t n;
 };
@@ -215,7 +215,7 @@ redact_learn(struct redact_known *known, const char *secret)
 /* Returns true for ordinary words, small numbers and IPv4 addresses. A report
  * in which those are masked everywhere would be useless. */
 static bool
-is_plain(struct text text)
+is_plain(struct text_span text)
 {
 	bool has_digit = false, has_letter = false;
 	size_t run = 0;
@@ -236,7 +236,7 @@ is_plain(struct text text)
 /* Learns a text that may be a secret. Such texts fill at most half of the list,
  * so that those with a secret's name always find a place. */
 static void
-learn_suspect(struct redact_known *known, struct text text)
+learn_suspect(struct redact_known *known, struct text_span text)
 {
 	char secret[REDACT_SECRET_MAX];
 
@@ -253,7 +253,7 @@ learn_argument(struct redact_known *known, const char *argument)
 {
 	const char *at = argument;
 
-	learn_suspect(known, (struct text){ at, strlen(at) });
+	learn_suspect(known, (struct text_span){ at, strlen(at) });
 	if (at[0] == '-' && at[1] != '\0')
 		at += 2;
 	while (*at != '\0') {
@@ -262,9 +262,10 @@ learn_argument(struct redact_known *known, const char *argument)
 			       strncmp(at + n, ":/", 2) == 0;
 
 		if (!is_host) {
-			learn_suspect(known, (struct text){ at, n });
+			learn_suspect(known, (struct text_span){ at, n });
 			/* A password can contain separators itself. */
-			learn_suspect(known, (struct text){ at, strlen(at) });
+			learn_suspect(
+			    known, (struct text_span){ at, strlen(at) });
 		}
 		at += n + (at[n] != '\0');
 	}
@@ -277,7 +278,8 @@ learn_command(struct redact_known *known, const char *command)
 	char argument[REDACT_SECRET_MAX];
 
 	if (strchr(command, ' ') != NULL)
-		learn_suspect(known, (struct text){ command, strlen(command) });
+		learn_suspect(
+		    known, (struct text_span){ command, strlen(command) });
 	while (*command != '\0') {
 		size_t n = strcspn(command, " \t\r'\"\\;<>");
 
@@ -360,7 +362,7 @@ has_suspect_pair(const char *begin, const char *value, const char *end)
 		return false;
 	if (at < end && *at == '"')
 		end = find_or_end(++at, end, '"');
-	return !is_plain((struct text){ at, (size_t)(end - at) });
+	return !is_plain((struct text_span){ at, (size_t)(end - at) });
 }
 
 /* Returns true if something was removed. Pacemaker logs XML, in which the value
@@ -399,7 +401,8 @@ learn_line(struct redact_known *known, const char *at, const char *end)
 	rest = find_secret_keyword(line, strlen(line));
 	if (rest != NULL && (sscanf(rest, "=\"%255[^\"]", value) == 1 ||
 				sscanf(rest, "=%255[^ \t\r']", value) == 1))
-		learn_suspect(known, (struct text){ value, strlen(value) });
+		learn_suspect(
+		    known, (struct text_span){ value, strlen(value) });
 }
 
 /* A comment can have a secret in any form. The lines keep their numbers. */
@@ -461,8 +464,8 @@ put_json(FILE *out, const struct redact_known *known, const char *at,
 
 /* Finds the next attribute of a tag. Returns false at the tag's end. */
 static bool
-next_attribute(const char *at, const char *end, struct text *ret_name,
-    struct text *ret_value)
+next_attribute(const char *at, const char *end, struct text_span *ret_name,
+    struct text_span *ret_value)
 {
 	const char *quote = at, *name;
 
@@ -470,38 +473,38 @@ next_attribute(const char *at, const char *end, struct text *ret_name,
 		quote++;
 	if (quote == end || *quote == '>')
 		return false;
-	*ret_value = (struct text){ quote + 1,
+	*ret_value = (struct text_span){ quote + 1,
 		(size_t)(find_or_end(quote + 1, end, *quote) - quote - 1) };
 	while (quote > at &&
 	       (quote[-1] == '=' || isspace((unsigned char)quote[-1])))
 		quote--;
 	for (name = quote; name > at && !isspace((unsigned char)name[-1]);)
 		name--;
-	*ret_name = (struct text){ name, (size_t)(quote - name) };
+	*ret_name = (struct text_span){ name, (size_t)(quote - name) };
 	return true;
 }
 
 static const char *
-after(struct text value, const char *end)
+after(struct text_span value, const char *end)
 {
 	return value.at + value.n < end ? value.at + value.n + 1 : end;
 }
 
 static bool
-is(struct text text, const char *word)
+is(struct text_span text, const char *word)
 {
 	return text.n == strlen(word) && memcmp(text.at, word, text.n) == 0;
 }
 
 static bool
-has_secret(struct text text)
+has_secret(struct text_span text)
 {
 	return find_secret_keyword(text.at, text.n) != NULL;
 }
 
 /* Returns the value as programs get it, without XML's entities. */
 static void
-decode_value(struct text value, char secret[REDACT_SECRET_MAX])
+decode_value(struct text_span value, char secret[REDACT_SECRET_MAX])
 {
 	static const char *const entities[] = { "&&amp;", "<&lt;", ">&gt;",
 		"\"&quot;", "'&apos;" };
@@ -531,7 +534,7 @@ static bool
 is_secret_tag(const char *at, const char *end)
 {
 	bool is_recipient = end - at > 10 && memcmp(at, "<recipient", 10) == 0;
-	struct text name, value;
+	struct text_span name, value;
 
 	for (; next_attribute(at, end, &name, &value); at = after(value, end))
 		if ((is(name, "name") &&
@@ -544,7 +547,7 @@ is_secret_tag(const char *at, const char *end)
 }
 
 static bool
-holds_names(struct text name)
+holds_names(struct text_span name)
 {
 	return is(name, "id") || is(name, "id-ref") || is(name, "name") ||
 	       is(name, "op-secure-params") || is(name, "op-force-restart");
@@ -558,29 +561,29 @@ begins(const char *at, const char *end, const char *word)
 }
 
 /* Returns an empty text if the tag has no such attribute. */
-static struct text
+static struct text_span
 attribute(const char *at, const char *end, const char *wanted)
 {
-	struct text name, value;
+	struct text_span name, value;
 
 	for (; next_attribute(at, end, &name, &value); at = after(value, end))
 		if (is(name, wanted))
 			return value;
-	return (struct text){ "", 0 };
+	return (struct text_span){ "", 0 };
 }
 
 /* The secret parameters of other projects' agents are not known. */
-enum agent {
+enum agent_kind {
 	AGENT_OWN,        /* or none */
 	AGENT_RESOURCE,   /* most of its values are paths and names */
 	AGENT_WITH_LOGIN, /* a fence agent or an alert */
 };
 
 /* Returns the agent to which the text after this tag belongs. */
-static enum agent
-find_agent(const char *at, const char *end, enum agent before)
+static enum agent_kind
+find_agent(const char *at, const char *end, enum agent_kind before)
 {
-	struct text path;
+	struct text_span path;
 
 	if (begins(at, end, "<primitive") || begins(at, end, "<template")) {
 		if (is(attribute(at, end, "provider"), "gaussha") ||
@@ -605,7 +608,7 @@ find_agent(const char *at, const char *end, enum agent before)
 }
 
 static bool
-is_harmless(struct text name)
+is_harmless(struct text_span name)
 {
 	static const char *const names[] = { "ip", "ipaddr", "ipport", "port",
 		"plug", "lanplus", "delay", "devices", "method", "target-role",
@@ -620,7 +623,7 @@ is_harmless(struct text name)
 /* Returns true for a value that also occurs as a literal of JSON, where masking
  * it would break the file. */
 static bool
-is_common(struct text value)
+is_common(struct text_span value)
 {
 	size_t n = 0;
 
@@ -633,8 +636,8 @@ is_common(struct text value)
 /* The words of a queued change are mostly harmless, and no program has got them
  * yet. For the limit, see learn_suspect(). */
 static void
-learn_value(struct redact_known *known, struct text name, struct text value,
-    bool is_secret, enum agent agent)
+learn_value(struct redact_known *known, struct text_span name,
+    struct text_span value, bool is_secret, enum agent_kind agent)
 {
 	char secret[REDACT_SECRET_MAX];
 
@@ -649,13 +652,13 @@ learn_value(struct redact_known *known, struct text name, struct text value,
 /* Returns the position after the tag's last attribute. */
 static const char *
 put_attributes(FILE *out, struct redact_known *known, const char *at,
-    const char *end, enum agent agent)
+    const char *end, enum agent_kind agent)
 {
-	struct text parameter = attribute(at, end, "name");
+	struct text_span parameter = attribute(at, end, "name");
 	bool is_secret = is_secret_tag(at, end);
 	bool is_hidden =
 	    is_secret || (agent != AGENT_OWN && !is_harmless(parameter));
-	struct text name, value;
+	struct text_span name, value;
 
 	for (; next_attribute(at, end, &name, &value); at = after(value, end)) {
 		put(out, at, value.at);
@@ -676,7 +679,7 @@ put_attributes(FILE *out, struct redact_known *known, const char *at,
 static void
 put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 {
-	enum agent agent = AGENT_OWN;
+	enum agent_kind agent = AGENT_OWN;
 
 	while (at < end) {
 		const char *stop;

@@ -198,7 +198,7 @@ add_database(struct report_part *part, const struct cib_database *database)
 /* So many lines fit into REPORT_PART_SOURCE_MAX. */
 #define JOURNAL_LINES 30000
 
-static const struct tool {
+static const struct report_tool {
 	const char *name;
 	enum redact_format format;
 	const char *argv[6];

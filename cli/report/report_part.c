@@ -133,7 +133,7 @@ struct file {
 	time_t written;
 };
 
-struct listing {
+struct file_listing {
 	unsigned nmatches, n;
 	bool is_cut;
 	struct file files[FILES_MAX + 1]; /* the newest first */
@@ -149,7 +149,7 @@ matches(const struct report_logs *logs, const char *name)
 }
 
 static void
-insert(struct listing *listing, const char *name, time_t written)
+insert(struct file_listing *listing, const char *name, time_t written)
 {
 	unsigned at = listing->n;
 
@@ -164,7 +164,7 @@ insert(struct listing *listing, const char *name, time_t written)
 }
 
 static void
-list(const struct report_logs *logs, time_t from, struct listing *listing)
+list(const struct report_logs *logs, time_t from, struct file_listing *listing)
 {
 	DIR *directory = opendir(logs->directory);
 	const struct dirent *entry;
@@ -286,7 +286,7 @@ add_file(struct report_part *part, const struct report_logs *logs,
 unsigned
 report_logs_add(struct report_part *part, const struct report_logs *logs)
 {
-	static struct listing listing;
+	static struct file_listing listing;
 	size_t left = REPORT_PART_SOURCE_MAX;
 	struct owner_euid guise;
 	unsigned i = 0;

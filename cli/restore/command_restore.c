@@ -111,7 +111,7 @@ keep_present(const struct restore *restore, struct why *why)
 {
 	const struct instance *present = &restore->present;
 	char path[KEPT_DIRECTORY_MAX];
-	struct why flaw;
+	struct why problem;
 
 	if (restore->facts.is_in_place)
 		return true;
@@ -122,9 +122,9 @@ keep_present(const struct restore *restore, struct why *why)
 		output_line_format(stdout, "%s: its former data is in %s",
 		    restore->node, path);
 	}
-	if (!kept_copy_isolate_all(present, &flaw))
-		output_line_format(
-		    stdout, "A kept copy is not isolated yet: %s", flaw.text);
+	if (!kept_copy_isolate_all(present, &problem))
+		output_line_format(stdout,
+		    "A kept copy is not isolated yet: %s", problem.text);
 	return true;
 }
 

@@ -36,7 +36,7 @@ promote(const struct restore *restore, const struct selection *selection,
 	else if (self == NULL || !status_lookup_answers(self))
 		why_set(why, "the restored database does not answer");
 	else
-		return switch_primary(selection, REQUEST_FORCE, restore->node,
+		return primary_move_run(selection, REQUEST_FORCE, restore->node,
 		    "restore", timeout_s, why);
 	return false;
 }

@@ -173,7 +173,7 @@ judge_failure(const struct proof *proof, const struct why *why)
 	static struct restore now;
 	const struct instance *directory = &proof->unpacked.restored;
 	struct recovery_log log;
-	struct why flaw;
+	struct why problem;
 
 	restore_result_read_log(directory, &log);
 	return decide_proof_outcome(&(struct proof_facts){
@@ -185,7 +185,7 @@ judge_failure(const struct proof *proof, const struct why *why)
 		(log.error[0] == '\0' && !server_stop_is_needed(directory)),
 	    .lacks_memory = strstr(why->text, "out of memory") != NULL ||
 			    strstr(why->text, "memory is temporarily") != NULL,
-	    .has_new_term = !restore_observe(&proof->order, &now, &flaw) ||
+	    .has_new_term = !restore_observe(&proof->order, &now, &problem) ||
 			    now.term != proof->restore.term });
 }
 
@@ -243,12 +243,12 @@ examine_and_discard(struct proof *proof, struct why *why)
 {
 	const struct priority former = lower_priority();
 	enum proof_outcome outcome = examine(proof, why);
-	struct why flaw;
+	struct why problem;
 
 	keep_log(&proof->restore.restored, outcome == PROOF_PASSED, why);
-	if (!restore_unpack_discard(&proof->restore, &flaw))
+	if (!restore_unpack_discard(&proof->restore, &problem))
 		output_line_format(
-		    stdout, "The trial's directory is left: %s", flaw.text);
+		    stdout, "The trial's directory is left: %s", problem.text);
 	set_priority(&former);
 	return outcome;
 }

@@ -79,7 +79,7 @@ command_set(const struct arguments *arguments)
 			: !change_add(change, arguments->operands[i], &why))
 			return refuse_usage(&why);
 		if (!item->is_default &&
-		    !decide_hazard_may_set(item->name, item->value, &why))
+		    !decide_setting_may_set(item->name, item->value, &why))
 			return output_failure(&why);
 	}
 	return shows ? show(arguments, change) : roll_out("set", arguments);

@@ -34,13 +34,13 @@ struct comparison {
 };
 
 /* The last result for a database. */
-struct result {
+struct node_settings {
 	uint32_t hash; /* of the nodes' names and hashes */
 	char *lines;
 	char nodes[LIST_MAX];
 };
 
-static struct result results[CIB_THINGS_MAX], *last_result = results;
+static struct node_settings results[CIB_THINGS_MAX], *last_result = results;
 
 static void
 list_nodes(
@@ -112,7 +112,7 @@ compare_setting(struct comparison *comparison, const char *name)
 
 	TEXT_COPY(item.name, name);
 	strcpy(item.value, primary);
-	is_usable &= decide_hazard_may_set(name, primary, NULL);
+	is_usable &= decide_setting_may_set(name, primary, NULL);
 	for (unsigned i = 1; i < comparison->n; i++) {
 		(void)find_value(&comparison->nodes[i], name, value);
 		if (strcmp(value, primary) == 0)
@@ -326,7 +326,7 @@ differences_find(
 {
 	const struct status_database *first = status->databases;
 	const char *name = database->name;
-	struct result *result = last_result =
+	struct node_settings *result = last_result =
 	    &results[fnv1a(name) % CIB_THINGS_MAX];
 	struct node_files nodes[COMPARED_MAX];
 	uint32_t hash;
@@ -337,7 +337,7 @@ differences_find(
 	if (result->lines != NULL && result->hash == hash)
 		return result->lines;
 	free(result->lines);
-	*result = (struct result){ .hash = hash };
+	*result = (struct node_settings){ .hash = hash };
 	out = n > 1 ? open_memstream(&result->lines, &size) : NULL;
 	if (out == NULL)
 		return "";

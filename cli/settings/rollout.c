@@ -87,7 +87,7 @@ find_default(const struct settings_nodes *nodes, struct change_item *item,
 				    nodes->all[i].name, line->included,
 				    item->name);
 	TEXT_COPY(item->value, shown->fallback);
-	return decide_hazard_may_set(item->name, item->value, why);
+	return decide_setting_may_set(item->name, item->value, why);
 }
 
 /* Fills in the values of gaussha set --default. */

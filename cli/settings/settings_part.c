@@ -210,13 +210,13 @@ local_change_edit(
 }
 
 static void
-observe_hazards(const struct local_change *local, const char *file,
-    struct hazard_facts *ret_facts)
+observe_setting_facts(const struct local_change *local, const char *file,
+    struct setting_facts *ret_facts)
 {
-	hazards_observe(&local->instance, file, ret_facts);
+	setting_table_observe(&local->instance, file, ret_facts);
 	ret_facts->nstandbys = local->nodes.n;
 	for (unsigned i = 0; i < local->nsettings; i++)
-		hazards_assign_running(ret_facts, local->settings[i].name,
+		setting_table_assign_running(ret_facts, local->settings[i].name,
 		    local->settings[i].value);
 }
 
@@ -224,7 +224,7 @@ observe_hazards(const struct local_change *local, const char *file,
  */
 static bool
 examine_settings(const struct local_change *local, const char *text,
-    struct requirements *ret_found, struct hazard_facts *ret_facts,
+    struct requirements *ret_found, struct setting_facts *ret_facts,
     struct why *why)
 {
 	const struct instance *instance = &local->instance;
@@ -240,7 +240,7 @@ examine_settings(const struct local_change *local, const char *text,
 	    conf_trial_run_file(instance, TRIAL_FILE, deadline, &defect) &&
 	    requirements_examine_file(
 		instance, TRIAL_FILE, deadline, ret_found);
-	observe_hazards(local, TRIAL_FILE, ret_facts);
+	observe_setting_facts(local, TRIAL_FILE, ret_facts);
 	(void)owner_file_remove(instance, TRIAL_FILE);
 	if (!is_known)
 		return why_fail(why,
@@ -286,14 +286,14 @@ static enum local_verdict
 try_settings(const struct local_change *local, const struct change *change,
     struct why *why)
 {
-	static struct hazard_facts before, after;
+	static struct setting_facts before, after;
 	struct requirements with = { 0 }, without;
 	const char *cause = with.start.cause;
 
 	if (!examine_settings(local, local->after, &with, &after, why))
 		return LOCAL_UNKNOWN;
 	without = with;
-	observe_hazards(local, "postgresql.conf", &before);
+	observe_setting_facts(local, "postgresql.conf", &before);
 	if ((with.start.kind != DEFECT_NONE || with.tls.kind != DEFECT_NONE) &&
 	    !examine_settings(local, local->before, &without, &before, why))
 		return LOCAL_UNKNOWN;
@@ -310,7 +310,7 @@ try_settings(const struct local_change *local, const struct change *change,
 		 without.tls.kind == DEFECT_NONE)
 		why_set(why, "%s: install the files on every node first",
 		    with.tls.cause);
-	else if (decide_hazard_may_change(&before, &after, why))
+	else if (decide_setting_may_change(&before, &after, why))
 		return LOCAL_ACCEPTED;
 	return LOCAL_REJECTED;
 }
@@ -506,10 +506,10 @@ static enum presence
 open_instance(const struct cib_database *of, struct instance *ret_instance)
 {
 	static struct last_run last;
-	struct why flaw;
+	struct why problem;
 	int percent;
 
-	if (!cib_open_instance(of, ret_instance, &flaw))
+	if (!cib_open_instance(of, ret_instance, &problem))
 		return cib_database_has_run(of) ? PRESENCE_LATER
 						: PRESENCE_NEVER;
 	if (instance_is_half_built(ret_instance) ||
@@ -689,7 +689,7 @@ add_written(struct json *data, const char *name, const char *value,
 	settings_reply_add_text(data, "value", value);
 	settings_reply_add_text(data, "included", included);
 	json_flag(data, "is_shared",
-	    included[0] == '\0' && !hazards_may_differ(name));
+	    included[0] == '\0' && !setting_table_may_differ(name));
 	json_close(data, '}');
 }
 

@@ -558,8 +558,9 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 		    "GAUSSHOME is not in the environment of process %d in %s: set it for gaussha adopt",
 		    (int)server->pid, server->datadir);
 	if (instance_open_leniently(server->datadir, server->gausshome, 0, 0,
-		&ret_facts->instance, &ret_facts->flaw) != OCF_SUCCESS) {
-		*why = ret_facts->flaw;
+		&ret_facts->instance,
+		&ret_facts->start_defect) != OCF_SUCCESS) {
+		*why = ret_facts->start_defect;
 		return false;
 	}
 	if (!find_nodes(ret_facts, why))

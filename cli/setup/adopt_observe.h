@@ -71,7 +71,7 @@ struct adopt_facts {
 	/* Why a requested virtual address cannot be used, or "". */
 	struct why vip_error;
 	/* Why the running server could not be started again, or "". */
-	struct why flaw;
+	struct why start_defect;
 };
 
 /*

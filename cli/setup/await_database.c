@@ -156,7 +156,7 @@ print_progress(const char *text)
 	(void)fflush(stdout);
 }
 
-struct wait {
+struct database_wait {
 	const char *name;
 	await_reader *reader;
 	const void *context;
@@ -168,7 +168,7 @@ struct wait {
 static struct driver_step
 poll_database(void *context, struct why *why)
 {
-	struct wait *wait = context;
+	struct database_wait *wait = context;
 	const struct awaited_state *now = &wait->state;
 
 	poll_state(wait->name, wait->reader, wait->context, &wait->state);
@@ -195,7 +195,7 @@ bool
 await_database_until(const char *name, await_reader *reader,
     const void *context, int64_t ms, struct why *why)
 {
-	struct wait wait = {
+	struct database_wait wait = {
 		.name = name, .reader = reader, .context = context, .ms = ms
 	};
 

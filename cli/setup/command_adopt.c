@@ -34,7 +34,7 @@
 #define RELEASE_SINCE "0.2.0"
 #define RELEASE_MS    10000
 
-enum action { RUN_STEP, CONCLUDE };
+enum adopt_action { RUN_STEP, CONCLUDE };
 
 static bool
 is_named(const struct cib_database *database, const char *name)
@@ -219,7 +219,7 @@ find_deleted(
 	return n == 1;
 }
 
-struct release {
+struct resource_release {
 	const struct arguments *arguments;
 	struct check_cluster cluster;
 	/* NULL if an interrupted command has deleted the resource. */
@@ -231,7 +231,7 @@ struct release {
 
 /* The keeper's WAL limits end 1 kB short of a whole MB, as does the default. */
 static void
-observe_settings(struct release *it)
+observe_settings(struct resource_release *it)
 {
 	struct conf_setting settings[] = { { .name = "archive_command" },
 		{ .name = "max_size_for_xlog_prune" } };
@@ -251,7 +251,7 @@ observe_settings(struct release *it)
 static bool
 observe_release(void *state, struct why *why)
 {
-	struct release *it = state;
+	struct resource_release *it = state;
 	const char *operand = it->arguments->operand;
 	const struct cib *cib = &it->cluster.cib;
 
@@ -276,7 +276,7 @@ static struct driver_step
 decide_release(
     const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	const struct release *it = state;
+	const struct resource_release *it = state;
 	unsigned ndone = attempt->last.target;
 
 	(void)why;
@@ -289,7 +289,7 @@ describe_release(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	const struct release *it = state;
+	const struct resource_release *it = state;
 	struct summary *summary = &question->summary;
 
 	(void)attempt, (void)step, (void)why;
@@ -332,7 +332,7 @@ print_undo_result(bool was_interrupted)
 static bool
 act_release(void *state, const struct driver_step *step, struct why *why)
 {
-	const struct release *it = state;
+	const struct resource_release *it = state;
 
 	if (step->action == RUN_STEP)
 		return plan_apply_step(&it->plan, step->target - 1, why);
@@ -425,7 +425,7 @@ poll_takeover(void *name, struct why *why)
 	return step;
 }
 
-struct takeover {
+struct adopt_run {
 	const struct arguments *arguments;
 	struct adopt_facts facts;
 	const struct cib_database *existing; /* of an interrupted command */
@@ -436,7 +436,7 @@ struct takeover {
 static bool
 observe_takeover(void *state, struct why *why)
 {
-	struct takeover *it = state;
+	struct adopt_run *it = state;
 	const struct arguments *arguments = it->arguments;
 	const struct resource_options options = {
 		.database = arguments->database, .vips = arguments->vip
@@ -466,7 +466,7 @@ static struct driver_step
 decide_takeover(
     const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	const struct plan *plan = &((const struct takeover *)state)->plan;
+	const struct plan *plan = &((const struct adopt_run *)state)->plan;
 	unsigned ndone =
 	    attempt->nacts > 0 ? attempt->last.target : plan->nfirst;
 	struct driver_step step;
@@ -480,7 +480,7 @@ decide_takeover(
 }
 
 static void
-summarise_takeover(const struct takeover *it, struct summary *summary)
+summarise_takeover(const struct adopt_run *it, struct summary *summary)
 {
 	const struct adopt_facts *facts = &it->facts;
 	const char *vips = it->arguments->vip;
@@ -507,7 +507,7 @@ describe_takeover(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
     struct why *why)
 {
-	struct takeover *it = state;
+	struct adopt_run *it = state;
 	unsigned nfaults = findings_count(&it->findings, SEVERITY_FAULT);
 
 	(void)step;
@@ -540,7 +540,7 @@ describe_takeover(void *state, const struct driver_attempt *attempt,
 static bool
 act_takeover(void *state, const struct driver_step *step, struct why *why)
 {
-	struct plan *plan = &((struct takeover *)state)->plan;
+	struct plan *plan = &((struct adopt_run *)state)->plan;
 
 	if (step->action == RUN_STEP)
 		return plan_apply_step(plan, step->target - 1, why);
@@ -578,8 +578,8 @@ command_adopt(const struct arguments *arguments)
 		.decide = decide_release,
 		.describe = describe_release,
 		.act = act_release };
-	static struct takeover takeover;
-	static struct release release;
+	static struct adopt_run takeover;
+	static struct resource_release release;
 	struct why why;
 
 	takeover.arguments = release.arguments = arguments;

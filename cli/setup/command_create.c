@@ -109,7 +109,7 @@ create_print_url(const struct create_facts *facts, FILE *out)
 	    out);
 }
 
-enum action { READ_PASSWORD, RUN_STEP, EXAMINE_PEERS, CONCLUDE };
+enum create_action { READ_PASSWORD, RUN_STEP, EXAMINE_PEERS, CONCLUDE };
 
 struct creation {
 	const struct arguments *arguments;

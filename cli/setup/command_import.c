@@ -30,7 +30,7 @@
 
 #define FILE_MAX 65536
 
-enum action { RUN_STEP, CONCLUDE };
+enum import_action { RUN_STEP, CONCLUDE };
 
 struct import {
 	const struct arguments *arguments;

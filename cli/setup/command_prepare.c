@@ -22,7 +22,7 @@
 #include "cli/tool.h"
 #include "lib/run.h"
 
-enum action { RUN_STEP, TRY_UNPACKED, CONCLUDE };
+enum prepare_action { RUN_STEP, TRY_UNPACKED, CONCLUDE };
 
 struct preparation {
 	const struct arguments *arguments;

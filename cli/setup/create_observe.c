@@ -388,7 +388,7 @@ observe_settings(struct create_facts *facts)
 {
 	struct server_settings settings;
 
-	hazards_observe(
+	setting_table_observe(
 	    &facts->adopt.instance, "postgresql.conf", &facts->settings);
 	if (!server_settings_read(&facts->adopt.instance, &settings))
 		return;

@@ -60,7 +60,7 @@ struct create_facts {
 	/* the local one is the first */
 	struct cluster_node nodes[OPERANDS_MAX];
 	/* Why an operand is not a node with an address, or "". */
-	struct why troubles[OPERANDS_MAX];
+	struct why problems[OPERANDS_MAX];
 	bool is_among_them;
 	bool names_nodes; /* the command line does */
 	bool is_debian, has_pcs;
@@ -88,7 +88,7 @@ struct create_facts {
 	/* This release can serve the database's pages to everybody. */
 	bool serves_pages;
 	enum create_data data;
-	struct hazard_facts settings; /* all zero without data */
+	struct setting_facts settings; /* all zero without data */
 	struct create_directory directory;
 	struct create_peer peers[OPERANDS_MAX];
 	bool has_record; /* the keepers remember a primary of this resource */

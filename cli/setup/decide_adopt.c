@@ -27,10 +27,10 @@ check_server(const struct adopt_facts *facts, struct findings *findings)
 		    db_role_text(facts->state.role),
 		    facts->state.upstream[0] == '\0' ? "" : ", ",
 		    facts->state.upstream);
-	if (facts->flaw.text[0] != '\0')
+	if (facts->start_defect.text[0] != '\0')
 		findings_add(findings, SEVERITY_WARNING, database,
 		    "it runs, but could not be started again: %.400s",
-		    facts->flaw.text);
+		    facts->start_defect.text);
 }
 
 /* Suggests gs_guc reload, as the database's owner, on every node. */

@@ -43,9 +43,9 @@ check_nodes(const struct create_facts *facts, struct findings *findings)
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const struct cluster_node *node = &facts->nodes[i];
 
-		if (facts->troubles[i].text[0] != '\0')
+		if (facts->problems[i].text[0] != '\0')
 			findings_add(findings, SEVERITY_FAULT, nodes, "%s",
-			    facts->troubles[i].text);
+			    facts->problems[i].text);
 		else if (node->naddresses != facts->nodes[0].naddresses)
 			findings_add(findings, SEVERITY_FAULT, nodes,
 			    "%s has %u addresses and %s has %u: name an "
@@ -565,10 +565,10 @@ plan_rules(
 static void
 add_advised_settings(const struct create_facts *facts, struct plan *plan)
 {
-	struct hazard_advice advice;
+	struct setting_advice advice;
 
 	for (unsigned i = 0;
-	     decide_hazard_next_advice(&facts->settings, &i, &advice);)
+	     decide_setting_next_advice(&facts->settings, &i, &advice);)
 		plan_step_add(plan, "-c %s=%s", advice.name, advice.value);
 }
 
@@ -599,10 +599,10 @@ static void
 plan_missing_settings(
     const struct create_facts *facts, const char *command, struct plan *plan)
 {
-	struct hazard_advice advice;
+	struct setting_advice advice;
 	unsigned position = 0;
 
-	if (decide_hazard_next_advice(&facts->settings, &position, &advice)) {
+	if (decide_setting_next_advice(&facts->settings, &position, &advice)) {
 		begin_owner_step(facts, plan,
 		    "Standbys replay faster than with openGauss's defaults",
 		    command);

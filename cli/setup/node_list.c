@@ -41,7 +41,7 @@ is_loopback(const char *address)
 }
 
 void
-node_list_resolve(struct cluster_node *node, struct why *ret_trouble)
+node_list_resolve(struct cluster_node *node, struct why *ret_problem)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct addrinfo *found = NULL;
@@ -49,7 +49,7 @@ node_list_resolve(struct cluster_node *node, struct why *ret_trouble)
 	char *address = node->addresses[0];
 
 	if (error != 0) {
-		why_set(ret_trouble,
+		why_set(ret_problem,
 		    "%s: %s: write it into /etc/hosts of every node, or type "
 		    "%s=ADDRESS",
 		    node->name, gai_strerror(error), node->name);
@@ -103,15 +103,15 @@ put_own_first(struct create_facts *facts)
 {
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		struct cluster_node first = facts->nodes[0];
-		struct why trouble = facts->troubles[0];
+		struct why problem = facts->problems[0];
 
 		if (strcasecmp(facts->nodes[i].name, facts->hostname) != 0)
 			continue;
 		facts->is_among_them = true;
 		facts->nodes[0] = facts->nodes[i];
 		facts->nodes[i] = first;
-		facts->troubles[0] = facts->troubles[i];
-		facts->troubles[i] = trouble;
+		facts->problems[0] = facts->problems[i];
+		facts->problems[i] = problem;
 		return;
 	}
 }
@@ -152,12 +152,12 @@ node_list_read(const struct arguments *arguments, struct create_facts *facts)
 		struct cluster_node *node = &facts->nodes[facts->nnodes++];
 
 		if (!node_list_parse(arguments->operands[i], node))
-			why_set(&facts->troubles[i],
+			why_set(&facts->problems[i],
 			    "\"%.100s\" is no node: type NAME, or "
 			    "NAME=ADDRESS,ADDRESS",
 			    arguments->operands[i]);
 		else if (node->naddresses == 0)
-			node_list_resolve(node, &facts->troubles[i]);
+			node_list_resolve(node, &facts->problems[i]);
 	}
 	put_own_first(facts);
 	if (facts->is_among_them && facts->nnodes > 1 &&

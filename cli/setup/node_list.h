@@ -17,7 +17,7 @@ void node_list_read(
 bool node_list_parse(const char *operand, struct cluster_node *ret_node);
 
 /* Finds the address of the node's name, other than a loopback address.  Sets
- * *ret_trouble if the name is unknown. */
-void node_list_resolve(struct cluster_node *node, struct why *ret_trouble);
+ * *ret_problem if the name is unknown. */
+void node_list_resolve(struct cluster_node *node, struct why *ret_problem);
 
 #endif

@@ -7,7 +7,7 @@
 #include "lib/byte_order_mark.h"
 #include "lib/why.h"
 
-struct writer {
+struct plain_writer {
 	char *text;
 	size_t n, size;
 	bool after_return;
@@ -15,7 +15,7 @@ struct writer {
 
 /* If the text does not fit, n stays equal to size. */
 static void
-put_byte(struct writer *writer, char byte)
+put_byte(struct plain_writer *writer, char byte)
 {
 	if (writer->n < writer->size)
 		writer->text[writer->n++] = byte;
@@ -23,7 +23,7 @@ put_byte(struct writer *writer, char byte)
 
 /* Converts "\r\n" and a single "\r" to "\n". */
 static void
-put_character(struct writer *writer, uint32_t code)
+put_character(struct plain_writer *writer, uint32_t code)
 {
 	bool ends = code == '\n' && writer->after_return;
 
@@ -57,7 +57,8 @@ read_code_unit(const unsigned char *at, bool big)
 
 /* Returns false for an incomplete character or surrogate pair. */
 static bool
-decode_utf16(const unsigned char *at, size_t n, bool big, struct writer *writer)
+decode_utf16(
+    const unsigned char *at, size_t n, bool big, struct plain_writer *writer)
 {
 	for (; n >= 2; at += 2, n -= 2) {
 		unsigned high = read_code_unit(at, big), low;
@@ -79,7 +80,7 @@ decode_utf16(const unsigned char *at, size_t n, bool big, struct writer *writer)
 
 /* Copies 8-bit text; only its line ends are converted. */
 static void
-copy_bytes(const char *at, size_t n, struct writer *writer)
+copy_bytes(const char *at, size_t n, struct plain_writer *writer)
 {
 	for (; n > 0; at++, n--)
 		if ((unsigned char)*at < 0x80)
@@ -93,7 +94,7 @@ copy_bytes(const char *at, size_t n, struct writer *writer)
 /* Without a byte-order mark, UTF-16 is recognised by its first character, which
  * is assumed to be ASCII. */
 static bool
-decode_text(const char *bytes, size_t n, struct writer *writer)
+decode_text(const char *bytes, size_t n, struct plain_writer *writer)
 {
 	const unsigned char *at = (const unsigned char *)bytes;
 
@@ -117,7 +118,7 @@ bool
 plain_text_of(const char *bytes, size_t nbytes, char *ret_text, size_t size,
     struct why *why)
 {
-	struct writer writer = { .text = ret_text, .size = size };
+	struct plain_writer writer = { .text = ret_text, .size = size };
 
 	if (!decode_text(bytes, nbytes, &writer) ||
 	    memchr(ret_text, '\0', writer.n) != NULL)

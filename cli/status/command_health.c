@@ -39,7 +39,7 @@
 #define RESPONSE_MS 5000
 #define RETRY_MS    100
 
-struct connection {
+struct health_connection {
 	int fd; /* -1: unused */
 	struct in6_addr source;
 	struct moment until;
@@ -49,11 +49,11 @@ struct connection {
 	size_t nresponse, nsent;
 };
 
-static struct connection connections[CONNECTIONS_MAX];
+static struct health_connection connections[CONNECTIONS_MAX];
 static const char *default_database;
 
 static void
-close_connection(struct connection *connection)
+close_connection(struct health_connection *connection)
 {
 	close(connection->fd);
 	free(connection->response);
@@ -62,7 +62,7 @@ close_connection(struct connection *connection)
 }
 
 static void
-send_response(struct connection *connection)
+send_response(struct health_connection *connection)
 {
 	ssize_t n =
 	    send(connection->fd, connection->response + connection->nsent,
@@ -77,7 +77,7 @@ send_response(struct connection *connection)
 }
 
 static void
-respond(struct connection *connection, const char *request)
+respond(struct health_connection *connection, const char *request)
 {
 	connection->response =
 	    health_respond(request, default_database, &connection->nresponse);
@@ -90,7 +90,7 @@ respond(struct connection *connection, const char *request)
 }
 
 static void
-receive(struct connection *connection)
+receive(struct health_connection *connection)
 {
 	char *text = connection->request;
 	ssize_t n = recv(connection->fd, text + connection->nrequest,
@@ -112,7 +112,7 @@ receive(struct connection *connection)
 }
 
 static void
-proceed(struct connection *connection)
+proceed(struct health_connection *connection)
 {
 	if (connection->response == NULL)
 		receive(connection);
@@ -121,7 +121,7 @@ proceed(struct connection *connection)
 }
 
 static void
-expire(struct connection *connection)
+expire(struct health_connection *connection)
 {
 	if (connection->response == NULL)
 		respond(connection, "");
@@ -130,7 +130,7 @@ expire(struct connection *connection)
 }
 
 static bool
-is_older(const struct connection *a, const struct connection *b)
+is_older(const struct health_connection *a, const struct health_connection *b)
 {
 	if ((a->response == NULL) != (b->response == NULL))
 		return a->response == NULL;
@@ -139,7 +139,8 @@ is_older(const struct connection *a, const struct connection *b)
 
 /* source NULL: any host. */
 static bool
-is_open_from(const struct connection *connection, const struct in6_addr *source)
+is_open_from(
+    const struct health_connection *connection, const struct in6_addr *source)
 {
 	return connection->fd >= 0 &&
 	       (source == NULL ||
@@ -148,10 +149,10 @@ is_open_from(const struct connection *connection, const struct in6_addr *source)
 
 /* Closes the source's oldest connection that has not sent its request yet or,
  * if all have, its oldest one.  Returns the slot, or NULL if none is open. */
-static struct connection *
+static struct health_connection *
 close_oldest_idle(const struct in6_addr *source)
 {
-	struct connection *oldest = NULL;
+	struct health_connection *oldest = NULL;
 
 	for (size_t i = 0; i < CONNECTIONS_MAX; i++)
 		if (is_open_from(&connections[i], source) &&
@@ -162,7 +163,7 @@ close_oldest_idle(const struct in6_addr *source)
 	return oldest;
 }
 
-static struct connection *
+static struct health_connection *
 find_slot(const struct in6_addr *source)
 {
 	unsigned nown = 0;
@@ -199,7 +200,7 @@ static void
 open_connection(int fd)
 {
 	const struct in6_addr source = source_of(fd);
-	struct connection *connection = find_slot(&source);
+	struct health_connection *connection = find_slot(&source);
 
 	if (connection == NULL) {
 		close(fd);
@@ -240,7 +241,7 @@ fill_poll_set(struct pollfd *fds)
 	int64_t least = -1;
 
 	for (size_t i = 0; i < CONNECTIONS_MAX; i++) {
-		const struct connection *connection = &connections[i];
+		const struct health_connection *connection = &connections[i];
 		int64_t left = moment_left_ms(connection->until, now);
 
 		fds[i].fd = connection->fd;
@@ -255,7 +256,7 @@ static void
 serve(const struct pollfd *fds)
 {
 	for (size_t i = 0; i < CONNECTIONS_MAX; i++) {
-		struct connection *connection = &connections[i];
+		struct health_connection *connection = &connections[i];
 
 		if (connection->fd < 0)
 			continue;

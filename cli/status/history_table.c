@@ -8,7 +8,7 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/table.h"
 
-enum column {
+enum history_column {
 	COLUMN_WHEN,
 	COLUMN_FROM,
 	COLUMN_TO,

@@ -226,7 +226,7 @@ slot_wal_retained(const struct point *point, int64_t *ret_value)
 #define IF_DATABASE(flag) .has_offset = offsetof(struct status_database, flag)
 #define IF_NODE(flag)     .has_offset = offsetof(struct status_node, flag)
 
-static const struct family {
+static const struct metric_family {
 	const char *name, *help;
 	/* Returns false if the value is unknown. NULL: the value is a MEMBER().
 	 */
@@ -386,8 +386,8 @@ put_defect_labels(FILE *out, const struct status_defect *defect)
 
 /* Returns false for a member that the node's release does not report. */
 static bool
-measure_member(
-    const struct family *family, const struct point *point, int64_t *ret_value)
+measure_member(const struct metric_family *family, const struct point *point,
+    int64_t *ret_value)
 {
 	const void *of =
 	    family->of_nodes ? (const void *)point->node : point->database;
@@ -402,8 +402,8 @@ measure_member(
 }
 
 static bool
-measure(
-    const struct family *family, const struct point *point, int64_t *ret_value)
+measure(const struct metric_family *family, const struct point *point,
+    int64_t *ret_value)
 {
 	return family->measure != NULL
 		   ? family->measure(point, ret_value)

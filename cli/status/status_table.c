@@ -19,7 +19,7 @@
 
 #define DEVICE_CONDITION " if the quorum device votes for it"
 
-enum column {
+enum status_column {
 	COLUMN_NODE,
 	COLUMN_ZONE,
 	COLUMN_KEEPER,

@@ -16,7 +16,7 @@ struct buffer {
 	bool is_cut;
 };
 
-struct arguments {
+struct format_arguments {
 	unsigned n;
 	struct argument {
 		const char *text; /* formatted, but not padded */
@@ -150,7 +150,7 @@ take_value(const char *spec, int width, int precision, va_list *ap,
 
 /* at: behind the "%".  Returns the conversion's letter there, or NULL. */
 static const char *
-take_argument(const char *at, va_list *ap, struct arguments *arguments)
+take_argument(const char *at, va_list *ap, struct format_arguments *arguments)
 {
 	struct argument *argument = &arguments->list[arguments->n++];
 	struct buffer *texts = &arguments->texts;
@@ -190,8 +190,8 @@ take_argument(const char *at, va_list *ap, struct arguments *arguments)
 /* Also writes the format without flags, widths and sizes, as the catalog has
  * it. */
 static bool
-take_arguments(const char *format, va_list *ap, struct arguments *arguments,
-    struct buffer *plain)
+take_arguments(const char *format, va_list *ap,
+    struct format_arguments *arguments, struct buffer *plain)
 {
 	for (const char *at = format; *at != '\0'; at++) {
 		put(plain, at, 1);
@@ -209,7 +209,7 @@ take_arguments(const char *format, va_list *ap, struct arguments *arguments,
 
 struct filling {
 	const struct catalog *catalog;
-	const struct arguments *arguments;
+	const struct format_arguments *arguments;
 	unsigned next; /* the first argument of the next part */
 	bool has_translation;
 	struct buffer result;
@@ -287,7 +287,7 @@ bool
 catalog_format(const struct catalog *catalog, char ret_text[CATALOG_TEXT_MAX],
     const char *format, va_list ap)
 {
-	struct arguments arguments = { 0 };
+	struct format_arguments arguments = { 0 };
 	struct filling filling = { .catalog = catalog,
 		.arguments = &arguments };
 	struct buffer plain = { 0 };

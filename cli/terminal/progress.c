@@ -27,7 +27,7 @@
 #define TEXT_MAX  (WHY_MAX + 128)
 #define ERASE     "\r\033[K"
 
-struct wait {
+struct progress_wait {
 	char text[WHY_MAX];
 	int percent;
 	bool is_logged;
@@ -42,7 +42,7 @@ static atomic_bool is_aborted, is_drawn;
 
 /* The lock protects these variables and the terminal's last line. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static struct wait waits[WAITS_MAX];
+static struct progress_wait waits[WAITS_MAX];
 static unsigned nwaits;   /* may exceed WAITS_MAX */
 static int unfinished_fd; /* has printed a part of a line; 0: none */
 static char drawn[TEXT_MAX];
@@ -70,7 +70,7 @@ erase(void)
 		(void)write_all(STDERR_FILENO, ERASE, strlen(ERASE));
 }
 
-static struct wait *
+static struct progress_wait *
 innermost(void)
 {
 	return nwaits == 0 || nwaits > WAITS_MAX ? NULL : &waits[nwaits - 1];
@@ -78,7 +78,7 @@ innermost(void)
 
 /* Writes, for example, "1:05 [#####---------------] 25% copying n2". */
 static void
-format_wait(const struct wait *wait, char ret_text[TEXT_MAX])
+format_wait(const struct progress_wait *wait, char ret_text[TEXT_MAX])
 {
 	int s = (int)(moment_between_ms(wait->begun, moment_now()) / 1000);
 	int filled = wait->percent * BAR_WIDTH / 100;
@@ -109,7 +109,7 @@ cut_to_terminal(char *line)
 
 /* Draws neither over a question nor, as a background job, over the shell. */
 static void
-draw(const struct wait *wait)
+draw(const struct progress_wait *wait)
 {
 	pid_t foreground = tcgetpgrp(STDERR_FILENO);
 	char text[TEXT_MAX], line[TEXT_MAX + sizeof(ERASE)];
@@ -129,7 +129,7 @@ draw(const struct wait *wait)
 
 /* The lines become rarer during a long wait. */
 static void
-log_wait(struct wait *wait)
+log_wait(struct progress_wait *wait)
 {
 	struct moment now = moment_now();
 	char text[TEXT_MAX], line[TEXT_MAX + 8];
@@ -149,7 +149,7 @@ static void *
 tick(void *unused)
 {
 	while (!is_aborted) {
-		struct wait *wait;
+		struct progress_wait *wait;
 
 		pthread_mutex_lock(&lock);
 		wait = innermost();
@@ -231,7 +231,7 @@ progress_init(void)
 
 /* The text may come from another node or user. */
 static void
-set_text(struct wait *wait, const char *text)
+set_text(struct progress_wait *wait, const char *text)
 {
 	TEXT_COPY(wait->text, language_translate(stderr, text));
 	for (char *at = wait->text; *at != '\0'; at++)
@@ -241,7 +241,8 @@ set_text(struct wait *wait, const char *text)
 __attribute__((format(printf, 2, 0))) static void
 begin(bool is_logged, const char *format, va_list ap)
 {
-	struct wait wait = { .is_logged = is_logged, .begun = moment_now() };
+	struct progress_wait wait = { .is_logged = is_logged,
+		.begun = moment_now() };
 	char text[WHY_MAX];
 
 	phrase_vset(text, sizeof(text), format, ap);
@@ -285,7 +286,7 @@ progress_begin_logged(const char *format, ...)
 void
 progress_update(const char *text, int percent)
 {
-	struct wait *wait;
+	struct progress_wait *wait;
 
 	if (!lock_display())
 		return;

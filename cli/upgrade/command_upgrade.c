@@ -37,7 +37,7 @@ struct upgrade_job {
 
 /* The target of the first two is a node's index.  That of the others is the
  * phase to which they lead. */
-enum act {
+enum upgrade_act {
 	ACT_SET_MODE,
 	ACT_RESTART,
 	/* An undo that failed in its second database would leave the first one
@@ -49,7 +49,7 @@ enum act {
 };
 
 static struct driver_step
-make_act(enum act action, unsigned target)
+make_act(enum upgrade_act action, unsigned target)
 {
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = action,
@@ -470,7 +470,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 	const struct upgrade_facts *facts = &cluster->facts;
 	const struct upgrade_state state = facts->state;
 
-	switch ((enum act)step->action) {
+	switch ((enum upgrade_act)step->action) {
 	case ACT_SET_MODE:
 		return run_task(cluster,
 		    upgrade_state_is_open(state) ? "Entering the upgrade mode"

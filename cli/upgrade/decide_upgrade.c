@@ -15,7 +15,7 @@
  * UpgradeImpl.py of openGauss-OM. Even patch releases add such steps. Carry
  * each one out, or refuse the clusters that need it, as verify_no_mot() does.
  */
-static const struct release {
+static const struct dated_release {
 	unsigned number;
 	unsigned month; /* of its tag; the date of a build says nothing */
 } releases[] = {
@@ -33,10 +33,10 @@ static const struct release {
 
 /* An unknown number gets the release below it, of which it is a later patch or
  * a successor. Returns zeros if there is none. */
-static struct release
+static struct dated_release
 find_release(unsigned number)
 {
-	struct release found = { 0 };
+	struct dated_release found = { 0 };
 
 	for (size_t i = 0; i < sizeof(releases) / sizeof(releases[0]); i++)
 		if (releases[i].number <= number)

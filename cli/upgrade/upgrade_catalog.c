@@ -198,7 +198,7 @@ static const char guard_user_objects[] =
     " IF hit IS NOT NULL THEN RAISE EXCEPTION '" DEPENDENTS "%', hit; END IF;"
     " END$$;\n";
 
-struct database {
+struct catalog_database {
 	unsigned long rank; /* 0 before the first, and after the last */
 	char name[DATABASE_NAME_MAX];
 	bool allows_connections;
@@ -209,7 +209,7 @@ static struct run gsql;
 static bool
 read_database(void *context, const char *const columns[])
 {
-	struct database *database = context;
+	struct catalog_database *database = context;
 
 	if (columns[0] == NULL || columns[1] == NULL || columns[2] == NULL)
 		return false;
@@ -222,8 +222,8 @@ read_database(void *context, const char *const columns[])
 /* postgres is first, because its scripts change the shared catalogs. The others
  * follow by age, so that one that is created meanwhile is not missed. */
 static bool
-next_database(
-    const struct instance *instance, struct database *database, struct why *why)
+next_database(const struct instance *instance,
+    struct catalog_database *database, struct why *why)
 {
 	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
 	enum session_failure failure;
@@ -253,7 +253,7 @@ has_missed_lock(void)
 
 /* gsql's last line seldom is the error. */
 static void
-explain_failure(const struct database *database, struct why *why)
+explain_failure(const struct catalog_database *database, struct why *why)
 {
 	char *line, *rest = gsql.output;
 	const char *objects;
@@ -276,8 +276,8 @@ explain_failure(const struct database *database, struct why *why)
  * with "=" for one. The scripts choose their statements by the session's
  * number, so a repair passes the catalog's. */
 static void
-format_conninfo(
-    const struct database *database, struct upgrade_state state, char *ret_text)
+format_conninfo(const struct catalog_database *database,
+    struct upgrade_state state, char *ret_text)
 {
 	ret_text = stpcpy(ret_text, "dbname='");
 	for (const char *c = database->name; *c != '\0'; c++) {
@@ -308,8 +308,9 @@ begin_input(struct why *why)
 
 /* Closes the input. The result is in gsql.output. */
 static bool
-run_gsql(const struct instance *instance, const struct database *database,
-    struct upgrade_state state, FILE *input, struct why *why)
+run_gsql(const struct instance *instance,
+    const struct catalog_database *database, struct upgrade_state state,
+    FILE *input, struct why *why)
 {
 	char program[OWNER_RUN_PROGRAM_MAX], port[8],
 	    conninfo[3 * DATABASE_NAME_MAX];
@@ -340,7 +341,7 @@ run_gsql(const struct instance *instance, const struct database *database,
 
 static bool
 run_transaction(const struct instance *instance,
-    const struct database *database, struct upgrade_state state,
+    const struct catalog_database *database, struct upgrade_state state,
     struct why *why)
 {
 	FILE *input = begin_input(why);
@@ -364,7 +365,7 @@ bool
 upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
     struct why *why)
 {
-	struct database database = { 0 };
+	struct catalog_database database = { 0 };
 	char path[PATH_MAX];
 
 	if (upgrade_store_number(instance, UPGRADE_STORE) != state.to ||
@@ -383,8 +384,9 @@ upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
 }
 
 static bool
-run_query(const struct instance *instance, const struct database *database,
-    struct upgrade_state state, const char *sql, struct why *why)
+run_query(const struct instance *instance,
+    const struct catalog_database *database, struct upgrade_state state,
+    const char *sql, struct why *why)
 {
 	FILE *input = begin_input(why);
 
@@ -409,7 +411,7 @@ has_library(
 /* Some libraries in the catalog are part of the server, and have no file. */
 static bool
 verify_libraries(const struct instance *instance,
-    const struct database *database, struct upgrade_state state,
+    const struct catalog_database *database, struct upgrade_state state,
     struct why *why)
 {
 	char *rest = gsql.output;
@@ -437,8 +439,9 @@ verify_libraries(const struct instance *instance,
 #define MOT_TABLE  "MOT table "
 
 static bool
-verify_no_mot(const struct instance *instance, const struct database *database,
-    struct upgrade_state state, struct why *why)
+verify_no_mot(const struct instance *instance,
+    const struct catalog_database *database, struct upgrade_state state,
+    struct why *why)
 {
 	const char *table;
 
@@ -468,7 +471,7 @@ bool
 upgrade_catalog_verify(const struct instance *instance,
     struct upgrade_state state, struct why *why)
 {
-	struct database database = { 0 };
+	struct catalog_database database = { 0 };
 
 	for (unsigned n = 0; next_database(instance, &database, why); n++) {
 		if (database.rank == 0)

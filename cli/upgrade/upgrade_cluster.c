@@ -122,7 +122,7 @@ observe_nodes(
 		add_node(&nodes->others[n++], selection->database, facts);
 	facts->has_scheduled_backups = selection->database->backup.scheduled;
 	(void)restart_plan_must_wait(selection->database, &facts->unrest);
-	if (switch_over_next(selection, "", &facts->no_successor) != NULL)
+	if (primary_move_target(selection, "", &facts->no_successor) != NULL)
 		facts->no_successor.text[0] = '\0';
 }
 

@@ -6,7 +6,7 @@
 #define BIT(i) (UINT32_C(1) << (i))
 
 /* For each node, the set of nodes that can be in one ring with it. */
-struct reach {
+struct link_reach {
 	uint32_t of[CONFIG_NODES_MAX];
 };
 
@@ -23,7 +23,7 @@ may_share(const struct outside_facts *facts, unsigned a, unsigned b)
 }
 
 static void
-find_reach(const struct outside_facts *facts, struct reach *ret_reach)
+find_reach(const struct outside_facts *facts, struct link_reach *ret_reach)
 {
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		ret_reach->of[i] = BIT(i);
@@ -34,7 +34,7 @@ find_reach(const struct outside_facts *facts, struct reach *ret_reach)
 }
 
 static bool
-is_group(uint32_t nodes, const struct reach *reach, unsigned nnodes)
+is_group(uint32_t nodes, const struct link_reach *reach, unsigned nnodes)
 {
 	for (unsigned i = 0; i < nnodes; i++)
 		if ((nodes & BIT(i)) != 0 && (nodes & ~reach->of[i]) != 0)
@@ -77,7 +77,7 @@ is_better(const struct outside_facts *facts, uint32_t a, uint32_t b)
 
 /* Returns the best group of nodes, or 0 if no group has the needed votes. */
 static uint32_t
-find_best(const struct outside_facts *facts, const struct reach *reach,
+find_best(const struct outside_facts *facts, const struct link_reach *reach,
     unsigned needed)
 {
 	uint32_t best = 0;
@@ -95,7 +95,8 @@ find_best(const struct outside_facts *facts, const struct reach *reach,
  * token passes from each member to the one with the next higher id, so the ring
  * will break. */
 static bool
-is_about_to_break(const struct outside_facts *facts, const struct reach *reach)
+is_about_to_break(
+    const struct outside_facts *facts, const struct link_reach *reach)
 {
 	uint32_t ring = facts->alive & ~facts->outside;
 
@@ -123,7 +124,8 @@ lacks_awaited(const struct outside_facts *facts)
 /* Returns the nodes that must remain outside. The others can be in one ring
  * with all nodes inside. */
 static uint32_t
-remaining_outside(const struct outside_facts *facts, const struct reach *reach)
+remaining_outside(
+    const struct outside_facts *facts, const struct link_reach *reach)
 {
 	uint32_t outside = facts->outside;
 
@@ -139,12 +141,12 @@ decide_outside(const struct outside_facts *facts)
 {
 	unsigned all = count_votes(facts, BIT(facts->nnodes) - 1);
 	uint32_t best = 0;
-	struct reach reach;
+	struct link_reach reach;
 
 	find_reach(facts, &reach);
 	if (is_group(facts->alive, &reach, facts->nnodes))
 		return facts->outside & ~facts->alive;
-	if (facts->is_troubled || is_about_to_break(facts, &reach) ||
+	if (facts->has_lost_token || is_about_to_break(facts, &reach) ||
 	    lacks_awaited(facts))
 		best = find_best(facts, &reach, all / 2 + 1);
 	if (best == 0 && facts->may_halve)
@@ -174,7 +176,7 @@ add_alive(
 	facts->primaries |= (uint32_t)heartbeat->has_primary << i;
 	facts->awaited |= heartbeat->awaited;
 	facts->unfit |= (uint32_t)heartbeat->is_unfit << i;
-	facts->is_troubled |= heartbeat->is_troubled;
+	facts->has_lost_token |= heartbeat->has_lost_token;
 }
 
 /* Releases before 0.6.0 report no sizes. They ignore blocked paths and awaited
@@ -218,7 +220,7 @@ add_blocked(const struct link_watch *watch, struct outside_facts *facts)
 		if ((facts->alive >> i & 1) == 0 || blocked == 0)
 			continue;
 		facts->deaf[i] |= blocked;
-		facts->is_troubled = true;
+		facts->has_lost_token = true;
 		/* An excluded primary whose paths heal one by one must not
 		 * displace a healthy node. */
 		facts->primaries &=

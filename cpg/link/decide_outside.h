@@ -29,10 +29,10 @@ struct outside_facts {
 	unsigned nnodes;
 	unsigned votes[CONFIG_NODES_MAX];
 	uint32_t alive;
-	uint32_t primaries; /* nodes that run a primary */
-	uint32_t awaited;   /* nodes without which no database is promoted */
-	uint32_t unfit;     /* nodes that could not acknowledge a commit */
-	bool is_troubled;   /* a node has lost the token recently */
+	uint32_t primaries;  /* nodes that run a primary */
+	uint32_t awaited;    /* nodes without which no database is promoted */
+	uint32_t unfit;      /* nodes that could not acknowledge a commit */
+	bool has_lost_token; /* a node has lost the token recently */
 	/* Half of the votes are enough if no group has a majority. */
 	bool may_halve;
 	uint32_t deaf[CONFIG_NODES_MAX];

@@ -43,7 +43,7 @@ struct heartbeat {
 	uint64_t number; /* grows with every message of that epoch */
 	bool has_corosync;
 	bool has_primary;
-	bool is_troubled; /* its corosync lost the token recently */
+	bool has_lost_token; /* its corosync lost the token recently */
 	/* For a while, a database on the node has been down or waiting for a
 	 * rebuild, so it could not acknowledge a commit. */
 	bool is_unfit;

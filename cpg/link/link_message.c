@@ -123,7 +123,7 @@ static void
 put_heartbeat(struct wire_out *out, const struct heartbeat *heartbeat)
 {
 	const bool flags[] = { heartbeat->has_corosync, heartbeat->has_primary,
-		heartbeat->is_troubled, heartbeat->is_unfit,
+		heartbeat->has_lost_token, heartbeat->is_unfit,
 		heartbeat->reports_fitness, heartbeat->sizes.is_reported,
 		heartbeat->sizes.is_stalled, heartbeat->awaited != 0 };
 	size_t block = wire_begin_block(out);
@@ -220,7 +220,7 @@ get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 	flags = (unsigned)wire_get(&block, 1);
 	heartbeat->has_corosync = flags & 1;
 	heartbeat->has_primary = flags >> 1 & 1;
-	heartbeat->is_troubled = flags >> 2 & 1;
+	heartbeat->has_lost_token = flags >> 2 & 1;
 	heartbeat->is_unfit = flags >> 3 & 1;
 	heartbeat->reports_fitness = flags >> 4 & 1;
 	heartbeat->sizes.is_reported = flags >> 5 & 1;

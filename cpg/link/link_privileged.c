@@ -100,15 +100,15 @@ link_corosync_read(
 		disconnect_corosync(corosync);
 }
 
-enum kind { ASK_COROSYNC, READ_KEY, KEEP_OFF, LEAVE_OUT };
+enum privileged_kind { ASK_COROSYNC, READ_KEY, KEEP_OFF, LEAVE_OUT };
 
-struct order {
-	enum kind kind;
+struct privileged_order {
+	enum privileged_kind kind;
 	bool is_anew;
 	uint32_t value; /* KEEP_OFF: a set of nodes; LEAVE_OUT: a node id */
 };
 
-struct reply {
+struct privileged_reply {
 	bool ok;
 	struct why why;
 	struct link_report report;
@@ -120,7 +120,7 @@ struct reply {
 
 static const char *directory;
 static struct link_corosync corosync;
-static struct reply reply;
+static struct privileged_reply reply;
 
 /* Returns a number that identifies the cluster. It is derived from the key,
  * because a cluster that is set up again has a new one. */
@@ -159,7 +159,7 @@ block_nodes(uint32_t nodes)
 }
 
 static void
-handle_order(const struct order *order)
+handle_order(const struct privileged_order *order)
 {
 	why_set(&reply.why, "%s", "");
 	reply.ok = true;
@@ -187,7 +187,7 @@ handle_order(const struct order *order)
 static void
 privileged_main(int fd)
 {
-	struct order order;
+	struct privileged_order order;
 	struct why why;
 	ssize_t n;
 
@@ -217,8 +217,9 @@ link_privileged_start(
 	    &privileged->pid, why);
 }
 
-static const struct reply *
-send_order(struct link_privileged *privileged, const struct order *order)
+static const struct privileged_reply *
+send_order(
+    struct link_privileged *privileged, const struct privileged_order *order)
 {
 	ssize_t n;
 
@@ -236,7 +237,8 @@ void
 link_privileged_ask_corosync(struct link_privileged *privileged, bool is_anew,
     struct link_report *ret_report)
 {
-	const struct order order = { .kind = ASK_COROSYNC, .is_anew = is_anew };
+	const struct privileged_order order = { .kind = ASK_COROSYNC,
+		.is_anew = is_anew };
 
 	*ret_report = send_order(privileged, &order)->report;
 }
@@ -245,8 +247,8 @@ bool
 link_privileged_read_key(struct link_privileged *privileged,
     uint8_t ret_key[SHA256_BYTES], uint32_t *ret_left_out_by, struct why *why)
 {
-	const struct order order = { .kind = READ_KEY };
-	const struct reply *result = send_order(privileged, &order);
+	const struct privileged_order order = { .kind = READ_KEY };
+	const struct privileged_reply *result = send_order(privileged, &order);
 
 	memcpy(ret_key, result->key, SHA256_BYTES);
 	*ret_left_out_by = result->left_out_by;
@@ -258,7 +260,8 @@ bool
 link_privileged_block(
     struct link_privileged *privileged, uint32_t nodes, struct why *why)
 {
-	const struct order order = { .kind = KEEP_OFF, .value = nodes };
+	const struct privileged_order order = { .kind = KEEP_OFF,
+		.value = nodes };
 
 	*why = send_order(privileged, &order)->why;
 	return reply.ok;
@@ -268,7 +271,8 @@ bool
 link_privileged_leave_out(
     struct link_privileged *privileged, uint32_t by, struct why *why)
 {
-	const struct order order = { .kind = LEAVE_OUT, .value = by };
+	const struct privileged_order order = { .kind = LEAVE_OUT,
+		.value = by };
 
 	*why = send_order(privileged, &order)->why;
 	return reply.ok;

@@ -14,16 +14,16 @@
 #define BIT(i) (UINT32_C(1) << (i))
 
 /* The narrow paths that have one node in common. */
-struct finding {
+struct link_finding {
 	unsigned index;
 	uint32_t to, from; /* their other ends */
 	struct heartbeat_sizes sizes;
 };
 
-static struct finding
+static struct link_finding
 find_paths(const struct heartbeats *heartbeats, uint32_t nodes, unsigned index)
 {
-	struct finding found = { .index = index,
+	struct link_finding found = { .index = index,
 		.sizes = heartbeats->nodes[index].heartbeat.sizes };
 
 	found.to = found.sizes.narrow & nodes;
@@ -41,18 +41,18 @@ find_paths(const struct heartbeats *heartbeats, uint32_t nodes, unsigned index)
 }
 
 static unsigned
-count_ends(const struct finding *found)
+count_ends(const struct link_finding *found)
 {
 	return node_set_count(found->to | found->from);
 }
 
-static struct finding
+static struct link_finding
 find_worst(const struct heartbeats *heartbeats, uint32_t nodes)
 {
-	struct finding worst = { 0 };
+	struct link_finding worst = { 0 };
 
 	for (unsigned i = 0; i < heartbeats->nnodes; i++) {
-		struct finding found = find_paths(heartbeats, nodes, i);
+		struct link_finding found = find_paths(heartbeats, nodes, i);
 
 		if ((nodes & BIT(i)) != 0 &&
 		    count_ends(&found) > count_ends(&worst))
@@ -89,7 +89,7 @@ direction(bool from, bool to)
 /* Returns the nodes that the text names. With a single other end, either node
  * may be the cause. */
 static uint32_t
-describe_narrow(const struct finding *found, const struct config *config,
+describe_narrow(const struct link_finding *found, const struct config *config,
     struct why *ret_why)
 {
 	const struct config_node *node = &config->nodes[found->index];
@@ -113,7 +113,7 @@ link_text_narrow(const struct heartbeats *heartbeats,
 
 	ret_why->text[0] = '\0';
 	for (;;) {
-		struct finding worst = find_worst(heartbeats, nodes);
+		struct link_finding worst = find_worst(heartbeats, nodes);
 		struct why before = *ret_why, next;
 
 		if (count_ends(&worst) == 0)

@@ -97,13 +97,13 @@ left_out_facts_gather(const struct link_watch *watch,
 	    &watch->service, ret_facts, count_served(watch, now));
 }
 
-#define ASK_MS           2000  /* between queries if all links work */
-#define STRANGER_MS      2000  /* an older list of nodes may be outdated */
-#define TRY_MS           2000  /* between two attempts to open the socket */
-#define FILTER_MS        10000 /* then nft's rules may have been flushed */
-#define ADOPT_MS         1000
-#define TROUBLE_LEAST_MS 3000
-#define ABSENT_MS        600000 /* then an absent node is forgotten */
+#define ASK_MS              2000  /* between queries if all links work */
+#define STRANGER_MS         2000  /* an older list of nodes may be outdated */
+#define TRY_MS              2000  /* between two attempts to open the socket */
+#define FILTER_MS           10000 /* then nft's rules may have been flushed */
+#define ADOPT_MS            1000
+#define TOKEN_LOSS_LEAST_MS 3000
+#define ABSENT_MS           600000 /* then an absent node is forgotten */
 /* This many messages in a row show that a link works or is broken: one for each
  * PER_MESSAGE_MS of corosync's token timeout, but at least three. */
 #define NEEDED_LEAST   3
@@ -154,14 +154,14 @@ open_socket(struct link_watch *watch, struct moment now)
 	unsigned self = config_index(config, config->self);
 	bool has_key;
 
-	why_set(&watch->trouble, "%s", "");
+	why_set(&watch->problem, "%s", "");
 	watch->left_out_by = 0;
 	has_key = self < CONFIG_NODES_MAX &&
 		  link_privileged_read_key(&watch->privileged, watch->key,
-		      &watch->left_out_by, &watch->trouble);
+		      &watch->left_out_by, &watch->problem);
 	watch->is_open =
 	    has_key && peer_socket_open(&watch->socket, &config->nodes[self],
-			   LINK_WATCH_PORT, &watch->trouble);
+			   LINK_WATCH_PORT, &watch->problem);
 	heartbeats_begin(
 	    &watch->heartbeats, config->nnodes, self, new_epoch(), now);
 	memset(&watch->probes, 0, sizeof(watch->probes));
@@ -346,15 +346,15 @@ update_filter(struct link_watch *watch, struct moment now)
 	watch->filtered = now;
 	watch->is_filtered =
 	    link_privileged_block(&watch->privileged, nodes, &why);
-	why_set(&watch->trouble, "%s", "");
+	why_set(&watch->problem, "%s", "");
 	if (watch->is_filtered)
 		watch->has_rules = nodes != 0;
 	else if (nodes != 0)
-		why_set(&watch->trouble,
+		why_set(&watch->problem,
 		    "a broken link disturbs the whole cluster: %.300s",
 		    why.text);
 	else if (watch->has_rules) /* or a host without nft would always warn */
-		why_set(&watch->trouble,
+		why_set(&watch->problem,
 		    "the packet filter still keeps nodes out of the cluster: %.300s",
 		    why.text);
 }
@@ -383,18 +383,19 @@ update_outside(struct link_watch *watch, struct moment now)
 }
 
 static void
-update_troubled(struct link_watch *watch, uint64_t gathers, struct moment now)
+update_token_loss(struct link_watch *watch, uint64_t gathers, struct moment now)
 {
 	const struct ring_state *state = &watch->corosync.state;
 	int64_t lasts_ms = 3 * (int64_t)watch->corosync.shape.token_ms;
 
 	if (state->gathers != gathers ||
 	    state->silent_ms > watch->corosync.shape.token_ms / 2)
-		watch->troubled = now;
-	if (lasts_ms < TROUBLE_LEAST_MS)
-		lasts_ms = TROUBLE_LEAST_MS;
-	watch->heartbeats.nodes[watch->heartbeats.self].heartbeat.is_troubled =
-	    moment_is_recent(watch->troubled, lasts_ms, now);
+		watch->token_lost_at = now;
+	if (lasts_ms < TOKEN_LOSS_LEAST_MS)
+		lasts_ms = TOKEN_LOSS_LEAST_MS;
+	watch->heartbeats.nodes[watch->heartbeats.self]
+	    .heartbeat.has_lost_token =
+	    moment_is_recent(watch->token_lost_at, lasts_ms, now);
 }
 
 /* Reports the node as unfit only after UNFIT_MS, because an unfit node may be
@@ -457,7 +458,7 @@ link_watch_tick(struct link_watch *watch, struct moment now)
 	own->awaited = find_awaited(watch);
 	update_fitness(watch, now);
 	if (has_corosync)
-		update_troubled(watch, gathers, now);
+		update_token_loss(watch, gathers, now);
 	note_service(watch, now);
 	probes_tick(watch, now);
 	send_heartbeat(watch, now);
@@ -475,7 +476,7 @@ set_left_out(struct link_watch *watch, uint32_t by)
 	/* 0 would delete the record, which only the keeper may do. */
 	if (by != 0)
 		(void)link_privileged_leave_out(
-		    &watch->privileged, by, &watch->trouble);
+		    &watch->privileged, by, &watch->problem);
 }
 
 /* A server whose id now belongs to another one gets a list without that id. */
@@ -728,7 +729,7 @@ link_watch_receive(struct link_watch *watch, struct moment now)
 bool
 link_watch_has_begun(const struct link_watch *watch)
 {
-	return watch->is_open || watch->trouble.text[0] != '\0' ||
+	return watch->is_open || watch->problem.text[0] != '\0' ||
 	       (watch->corosync.is_there &&
 		   moment_is_set(watch->corosync.read) &&
 		   !watch->corosync.shape.has_links);
@@ -738,14 +739,14 @@ void
 link_watch_text(
     const struct link_watch *watch, struct moment now, struct why *ret_why)
 {
-	*ret_why = watch->trouble;
+	*ret_why = watch->problem;
 	if (watch->left_out_by != 0)
 		why_set(ret_why,
 		    "this node was taken out of the cluster, which goes on "
 		    "with %s: type pcs cluster destroy here, then add it again",
 		    link_text_name(&watch->corosync.config,
 			watch->is_id_reused ? 0 : watch->left_out_by));
-	else if (watch->is_open && watch->trouble.text[0] == '\0')
+	else if (watch->is_open && watch->problem.text[0] == '\0')
 		link_text(&watch->heartbeats, &watch->corosync.config,
 		    watch->outside, now, ret_why);
 }

@@ -61,7 +61,7 @@ struct link_watch {
 	struct heartbeats heartbeats;
 	struct probes probes;
 	struct moment begun;
-	struct moment troubled;
+	struct moment token_lost_at;
 	struct moment fit_at; /* the last time that this node was not unfit */
 	uint32_t outside;
 	/* Set when the list of nodes kept outside was copied from the other
@@ -86,7 +86,7 @@ struct link_watch {
 	bool is_outserved; /* that cluster has had a primary for longer */
 	struct link_peer peers[CONFIG_NODES_MAX];
 	/* A problem with the key, the socket, nft or a file. */
-	struct why trouble;
+	struct why problem;
 };
 
 /* Must be called every LINK_WATCH_MS. */

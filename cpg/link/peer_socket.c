@@ -130,7 +130,7 @@ peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
 	return (unsigned)mtu;
 }
 
-enum packet
+enum packet_origin
 peer_socket_receive(
     int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from)
 {

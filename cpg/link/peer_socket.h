@@ -23,7 +23,7 @@ struct why;
 #define PACKETS_AT_ONCE 64
 
 /* The result of reading one packet. */
-enum packet {
+enum packet_origin {
 	PACKET_NONE,    /* the socket is empty */
 	PACKET_FOREIGN, /* not for this program: skip it */
 	PACKET_OURS,
@@ -56,7 +56,7 @@ unsigned peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
     const struct address *to);
 
 /* Reads one packet; its sender is not verified yet. */
-enum packet peer_socket_receive(
+enum packet_origin peer_socket_receive(
     int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from);
 
 #endif

@@ -27,7 +27,7 @@ static const char *const not_copied[] = { "pgsql_tmp*", "*/pgsql_tmp*",
 
 enum { LOG, CERTIFICATE, KEY, AUTHORITIES, REVOCATIONS, NSETTINGS };
 
-struct walk {
+struct data_walk {
 	/* Their values name further files that are not copied. */
 	struct conf_setting settings[NSETTINGS];
 	char name[PATH_MAX]; /* of the present entry, in the data directory */
@@ -47,7 +47,7 @@ data_files_is_never_copied(const char *name)
 
 /* Of a tablespace's location, a server uses only its own directory. */
 static bool
-is_copied(const struct walk *walk)
+is_copied(const struct data_walk *walk)
 {
 	if (data_files_is_never_copied(walk->name))
 		return false;
@@ -61,7 +61,7 @@ is_copied(const struct walk *walk)
 
 /* The server may delete a file at any time. */
 static void
-note_error(struct walk *walk, int error)
+note_error(struct data_walk *walk, int error)
 {
 	struct bad_file *file = &walk->files->unreadable;
 
@@ -74,7 +74,7 @@ note_error(struct walk *walk, int error)
 
 static void
 visit_file(
-    struct walk *walk, int parent, const char *name, const struct stat *st)
+    struct data_walk *walk, int parent, const char *name, const struct stat *st)
 {
 	if (strncmp(walk->name, "pg_xlog/", strlen("pg_xlog/")) != 0)
 		walk->bytes += (uint64_t)st->st_size;
@@ -87,7 +87,8 @@ visit_file(
 
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it. */
 static void
-walk_directory(struct walk *walk, int parent, const char *name, unsigned depth)
+walk_directory(
+    struct data_walk *walk, int parent, const char *name, unsigned depth)
 {
 	int fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	DIR *directory = fd < 0 ? NULL : fdopendir(fd);
@@ -125,7 +126,7 @@ walk_directory(struct walk *walk, int parent, const char *name, unsigned depth)
 static void
 walk_volume(const struct volume *volume, void *context)
 {
-	struct walk *walk = context;
+	struct data_walk *walk = context;
 
 	TEXT_COPY(walk->name, volume->name);
 	walk->files->has_tablespaces |= volume->is_tablespace;
@@ -136,12 +137,14 @@ walk_volume(const struct volume *volume, void *context)
 void
 data_files_walk(const struct instance *instance, struct data_files *files)
 {
-	struct walk walk = { .settings = { [LOG] = { .name = "log_directory" },
-				 [CERTIFICATE] = { .name = "ssl_cert_file" },
-				 [KEY] = { .name = "ssl_key_file" },
-				 [AUTHORITIES] = { .name = "ssl_ca_file" },
-				 [REVOCATIONS] = { .name = "ssl_crl_file" } },
-		.files = files };
+	struct data_walk walk = {
+		.settings = { [LOG] = { .name = "log_directory" },
+		    [CERTIFICATE] = { .name = "ssl_cert_file" },
+		    [KEY] = { .name = "ssl_key_file" },
+		    [AUTHORITIES] = { .name = "ssl_ca_file" },
+		    [REVOCATIONS] = { .name = "ssl_crl_file" } },
+		.files = files
+	};
 	struct stat st;
 
 	if (stat(instance->datadir, &st) != 0)

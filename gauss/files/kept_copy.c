@@ -385,13 +385,13 @@ static const char *const added[] = { SERVER_NO_ADDRESSES,
 	"logging_collector = off", "log_destination = 'stderr'",
 	"shared_buffers = 256MB" };
 
-struct output {
+struct copy_output {
 	char *text;
 	size_t n, size; /* n may exceed size */
 };
 
 static void
-put_bytes(struct output *out, const char *text, size_t n)
+put_bytes(struct copy_output *out, const char *text, size_t n)
 {
 	if (out->n + n < out->size) {
 		memcpy(out->text + out->n, text, n);
@@ -401,7 +401,7 @@ put_bytes(struct output *out, const char *text, size_t n)
 }
 
 static void
-put_text(struct output *out, const char *text)
+put_text(struct copy_output *out, const char *text)
 {
 	put_bytes(out, text, strlen(text));
 }
@@ -422,7 +422,7 @@ must_disable(const char *line)
 
 /* Copies the lines as they were before any isolation, or disables them. */
 static void
-put_lines(struct output *out, const char *text, bool disables)
+put_lines(struct copy_output *out, const char *text, bool disables)
 {
 	const size_t nadded = strlen(ADDED), ndisabled = strlen(DISABLED);
 	struct text_line line;
@@ -443,7 +443,7 @@ put_lines(struct output *out, const char *text, bool disables)
 }
 
 static void
-put_path(struct output *out, const char *name, const char *directory,
+put_path(struct copy_output *out, const char *name, const char *directory,
     const char *file)
 {
 	put_text(out, name);
@@ -461,7 +461,7 @@ bool
 kept_settings_isolate(const char *text, const struct kept_settings *copy,
     char *ret_text, size_t size)
 {
-	struct output out = { .size = size };
+	struct copy_output out = { .size = size };
 	char port[32];
 
 	out.text = ret_text;
@@ -485,7 +485,7 @@ kept_settings_isolate(const char *text, const struct kept_settings *copy,
 bool
 kept_settings_disable(const char *text, char *ret_text, size_t size)
 {
-	struct output out = { .text = ret_text, .size = size };
+	struct copy_output out = { .text = ret_text, .size = size };
 
 	ret_text[0] = '\0';
 	put_lines(&out, text, true);
@@ -495,7 +495,7 @@ kept_settings_disable(const char *text, char *ret_text, size_t size)
 bool
 kept_settings_undo(const char *text, char *ret_text, size_t size)
 {
-	struct output out = { .text = ret_text, .size = size };
+	struct copy_output out = { .text = ret_text, .size = size };
 
 	ret_text[0] = '\0';
 	put_lines(&out, text, false);

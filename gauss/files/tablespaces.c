@@ -203,7 +203,7 @@ tablespace_set_aside(const char *path, struct why *why)
 	return rename_durably(path, kept, why);
 }
 
-struct names {
+struct tablespace_names {
 	const char *from, *to;
 	bool is_found;
 };
@@ -211,7 +211,7 @@ struct names {
 static bool
 note_name(const struct tablespace *tablespace, void *context, struct why *why)
 {
-	struct names *names = context;
+	struct tablespace_names *names = context;
 	char path[PATH_MAX];
 
 	(void)why;
@@ -222,7 +222,7 @@ note_name(const struct tablespace *tablespace, void *context, struct why *why)
 bool
 tablespaces_have_name(const struct instance *instance, const char *name)
 {
-	struct names names = { .from = name };
+	struct tablespace_names names = { .from = name };
 
 	(void)tablespaces_each(instance, note_name, &names, NULL);
 	return names.is_found;
@@ -231,7 +231,7 @@ tablespaces_have_name(const struct instance *instance, const char *name)
 static bool
 rename_one(const struct tablespace *tablespace, void *context, struct why *why)
 {
-	const struct names *names = context;
+	const struct tablespace_names *names = context;
 	char path[PATH_MAX];
 
 	return tablespace_find_files(tablespace, names->to, path) ||
@@ -244,7 +244,7 @@ bool
 tablespaces_rename(const struct instance *instance, const char *from,
     const char *to, struct why *why)
 {
-	struct names names = { .from = from, .to = to };
+	struct tablespace_names names = { .from = from, .to = to };
 
 	return tablespaces_each(instance, rename_one, &names, why);
 }
@@ -252,7 +252,7 @@ tablespaces_rename(const struct instance *instance, const char *from,
 static bool
 adopt_one(const struct tablespace *tablespace, void *context, struct why *why)
 {
-	const struct names *names = context;
+	const struct tablespace_names *names = context;
 	char path[PATH_MAX];
 
 	return tablespace->is_outer ||
@@ -267,7 +267,7 @@ tablespaces_adopt_inner(
     const struct instance *instance, const char *name, struct why *why)
 {
 	char own[TABLESPACE_NAME_MAX] = "";
-	struct names names = { .from = own, .to = name };
+	struct tablespace_names names = { .from = own, .to = name };
 
 	(void)tablespaces_node_name(instance, own, NULL);
 	return tablespaces_each(instance, adopt_one, &names, why);
@@ -276,7 +276,7 @@ tablespaces_adopt_inner(
 static bool
 make_way(const struct tablespace *tablespace, void *context, struct why *why)
 {
-	const struct names *names = context;
+	const struct tablespace_names *names = context;
 	char path[PATH_MAX];
 
 	return !tablespace_find_files(tablespace, names->from, path) ||
@@ -288,7 +288,7 @@ bool
 tablespaces_make_way(const struct instance *instance, const char *private_name,
     const char *name, struct why *why)
 {
-	struct names names = { .from = private_name, .to = name };
+	struct tablespace_names names = { .from = private_name, .to = name };
 
 	return tablespaces_each(instance, make_way, &names, why);
 }

@@ -125,7 +125,7 @@ find_absence(const struct volume *volume)
 	return has_data ? NULL : "has no data";
 }
 
-struct search {
+struct volume_search {
 	const char *datadir, *fstab;
 	struct defect *defect;
 };
@@ -133,7 +133,7 @@ struct search {
 static void
 examine_volume(const struct volume *volume, void *context)
 {
-	const struct search *search = context;
+	const struct volume_search *search = context;
 	const char *absence = find_absence(volume);
 	char mount[PATH_MAX];
 	bool is_unmounted = volumes_find_unmounted(
@@ -155,7 +155,7 @@ examine_volume(const struct volume *volume, void *context)
 void
 volumes_examine(const char *datadir, const char *fstab, struct defect *defect)
 {
-	struct search search = { datadir, fstab, defect };
+	struct volume_search search = { datadir, fstab, defect };
 
 	volumes_each(datadir, examine_volume, &search);
 }

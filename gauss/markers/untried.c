@@ -101,7 +101,7 @@ decide_untried_begin(struct untried *list, const char *conf)
 static bool
 gains_protection(const struct untried_change *change)
 {
-	return decide_hazard_gains_protection(change->name,
+	return decide_setting_gains_protection(change->name,
 	    change->had_line ? change->before : NULL,
 	    strcmp(change->value, UNTRIED_NO_LINE) != 0 ? change->value : NULL);
 }

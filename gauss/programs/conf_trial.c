@@ -82,7 +82,7 @@ conf_trial_parse(char *output, struct defect *ret_defect)
 	return true;
 }
 
-struct search {
+struct trial_search {
 	const char *message;
 	char name[CONF_NAME_MAX];
 	bool has_value; /* the message quotes the value of the line found */
@@ -93,7 +93,7 @@ struct search {
 static void
 match_line(const struct conf_entry *entry, void *context)
 {
-	struct search *search = context;
+	struct trial_search *search = context;
 	char quoted[CONF_VALUE_MAX + 2];
 
 	if (search->has_value || strcasecmp(entry->name, search->name) != 0)
@@ -110,7 +110,7 @@ add_line(const struct instance *instance, struct defect *defect)
 {
 	const struct defect plain = *defect;
 	const char *name = after(plain.cause, "parameter \"");
-	struct search search = { .message = plain.cause };
+	struct trial_search search = { .message = plain.cause };
 
 	if (strstr(plain.cause, "shared libraries") != NULL)
 		return;

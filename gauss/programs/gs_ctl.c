@@ -34,7 +34,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-struct line {
+struct printed_line {
 	const char *text;
 	size_t length;
 };
@@ -98,8 +98,8 @@ static const char *const outcomes[] = {
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static bool
-begins_with_one(
-    const struct line *line, const char *const *prefixes, size_t nprefixes)
+begins_with_one(const struct printed_line *line, const char *const *prefixes,
+    size_t nprefixes)
 {
 	for (size_t i = 0; i < nprefixes; i++) {
 		size_t n = strlen(prefixes[i]);
@@ -112,7 +112,7 @@ begins_with_one(
 }
 
 static bool
-is_sentence(const struct line *line)
+is_sentence(const struct printed_line *line)
 {
 	bool has_word = false;
 
@@ -125,7 +125,7 @@ is_sentence(const struct line *line)
 /* A server that fails before it has opened its log adds such lines after the
  * cause.  Its log_line_prefix may end with anything. */
 static bool
-is_server_remark(const struct line *line)
+is_server_remark(const struct printed_line *line)
 {
 	static const char *const labels[] = { "LOG:  ", "DETAIL:  " };
 
@@ -137,7 +137,7 @@ is_server_remark(const struct line *line)
 }
 
 static enum weight
-weigh_line(const struct line *line)
+weigh_line(const struct printed_line *line)
 {
 	if (!is_sentence(line) || is_server_remark(line) ||
 	    begins_with_one(line, progress, COUNT(progress)))
@@ -148,14 +148,14 @@ weigh_line(const struct line *line)
 }
 
 static void
-skip_prefix(struct line *line, size_t n)
+skip_prefix(struct printed_line *line, size_t n)
 {
 	line->text += n;
 	line->length -= n;
 }
 
 static void
-skip_any(struct line *line, const char *characters)
+skip_any(struct printed_line *line, const char *characters)
 {
 	while (line->length > 0 && strchr(characters, *line->text) != NULL)
 		skip_prefix(line, 1);
@@ -163,7 +163,7 @@ skip_any(struct line *line, const char *characters)
 
 /* Skips a leading "[...]"; returns false if there is none. */
 static bool
-skip_bracket(struct line *line)
+skip_bracket(struct printed_line *line)
 {
 	const char *end;
 
@@ -178,9 +178,9 @@ skip_bracket(struct line *line)
 
 /* Skips the dots printed while waiting, and "[time][pid][node][program]: ". */
 static void
-skip_preface(struct line *line)
+skip_preface(struct printed_line *line)
 {
-	struct line rest;
+	struct printed_line rest;
 	bool whole = true;
 
 	skip_any(line, ". \t");
@@ -196,7 +196,7 @@ skip_preface(struct line *line)
 
 /* The server puts the cause of some errors on a last line, after "but". */
 static void
-skip_conjunction(struct line *line)
+skip_conjunction(struct printed_line *line)
 {
 	static const char *const but = "but ";
 
@@ -205,7 +205,7 @@ skip_conjunction(struct line *line)
 }
 
 static void
-drop_end(struct line *line)
+drop_end(struct printed_line *line)
 {
 	while (line->length > 0 &&
 	       strchr(" \t.!", line->text[line->length - 1]) != NULL)
@@ -215,11 +215,11 @@ drop_end(struct line *line)
 /* Splits at carriage returns too, because a progress bar overwrites its own
  * line. */
 static const char *
-parse_line(const char *p, struct line *ret_line)
+parse_line(const char *p, struct printed_line *ret_line)
 {
 	size_t n = strcspn(p, "\r\n");
 
-	*ret_line = (struct line){ p, n };
+	*ret_line = (struct printed_line){ p, n };
 	skip_preface(ret_line);
 	skip_conjunction(ret_line);
 	drop_end(ret_line);
@@ -229,11 +229,11 @@ parse_line(const char *p, struct line *ret_line)
 void
 gs_ctl_summarize(const char *output, char *ret_message, size_t size)
 {
-	struct line best = { "", 0 };
+	struct printed_line best = { "", 0 };
 	enum weight best_weight = WEIGHT_NONE;
 
 	for (const char *p = output; p != NULL;) {
-		struct line line;
+		struct printed_line line;
 		enum weight weight;
 
 		p = parse_line(p, &line);

@@ -20,7 +20,7 @@
 /* Path below GAUSSHOME; the same in every release. */
 #define BKI_FILE "share/postgresql/postgres.bki"
 
-struct verdict {
+struct installation_verdict {
 	enum ocf_status status;
 	struct why why;
 };
@@ -110,7 +110,7 @@ static bool
 check_installation(const void *context, int reply_fd)
 {
 	const struct instance *instance = context;
-	struct verdict verdict = { .status = OCF_ERR_GENERIC };
+	struct installation_verdict verdict = { .status = OCF_ERR_GENERIC };
 
 	if (!owner_setuid_become(instance)) {
 		why_set(&verdict.why, "cannot become %s: %s", instance->owner,
@@ -137,7 +137,7 @@ enum ocf_status
 installation_end(const struct instance *instance,
     struct installation_check *check, struct why *why)
 {
-	struct verdict verdict;
+	struct installation_verdict verdict;
 	bool is_answered = child_receive(
 	    &check->child, check->until, &verdict, sizeof(verdict));
 

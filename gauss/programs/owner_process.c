@@ -96,7 +96,7 @@ owner_setuid_begin(const struct instance *instance, int socket_fd, pid_t parent)
 /* For a function that returns just at its deadline. */
 #define GRACE_MS 300
 
-struct call {
+struct owner_job {
 	const struct instance *instance;
 	owner_call_function *function;
 	const void *argument;
@@ -110,7 +110,7 @@ struct call {
 static bool
 call_as_owner(const void *context, int reply_fd)
 {
-	const struct call *call = context;
+	const struct owner_job *call = context;
 
 	if (!owner_setuid_become(call->instance))
 		return false;
@@ -124,7 +124,7 @@ bool
 owner_call(const struct instance *instance, owner_call_function *function,
     const void *argument, struct moment deadline, void *ret_result, size_t size)
 {
-	const struct call call = { instance, function, argument, deadline,
+	const struct owner_job call = { instance, function, argument, deadline,
 		ret_result, size, getpid() };
 
 	memset(ret_result, 0, size);

@@ -396,7 +396,7 @@ static const struct {
 
 /* Kinds of entries that apply to the user, from the least to the most
  * specific. */
-enum rank { NOBODY, EVERYBODY, GROUP_RANGE, GROUP, USER_RANGE, USER };
+enum limit_rank { NOBODY, EVERYBODY, GROUP_RANGE, GROUP, USER_RANGE, USER };
 
 /* Matches "500:1000" and "500:"; ":1000" matches the id 1000 only. */
 static bool
@@ -416,10 +416,10 @@ is_in_range(const char *text, unsigned id)
 	return *end == '\0' && id >= first && (colon[1] == '\0' || id <= last);
 }
 
-static enum rank
+static enum limit_rank
 group_rank(const char *name, const struct login_user *user)
 {
-	enum rank rank = NOBODY;
+	enum limit_rank rank = NOBODY;
 
 	for (unsigned i = 0; i < user->ngroups; i++) {
 		if (strcmp(name, user->groups[i].name) == 0)
@@ -430,7 +430,7 @@ group_rank(const char *name, const struct login_user *user)
 	return rank;
 }
 
-static enum rank
+static enum limit_rank
 rank_of(const char *domain, const struct login_user *user)
 {
 	if (strcmp(domain, user->name) == 0)
@@ -461,7 +461,7 @@ parse_number(const char *text, uint64_t unit, uint64_t *ret_number)
 }
 
 static void
-set_limit(struct login_value *value, enum rank rank, uint64_t number)
+set_limit(struct login_value *value, enum limit_rank rank, uint64_t number)
 {
 	if ((int)rank >= value->rank)
 		*value = (struct login_value){ number, (int)rank };
@@ -473,7 +473,7 @@ parse_line(const char *line, const struct login_user *user,
 {
 	char domain[WORD_MAX], type[WORD_MAX], item[WORD_MAX], text[WORD_MAX];
 	uint64_t number;
-	enum rank rank;
+	enum limit_rank rank;
 
 	if (line[strspn(line, " \t")] == '#' ||
 	    sscanf(line, "%127s %127s %127s %127[^ \t\r#]", domain, type, item,

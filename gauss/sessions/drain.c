@@ -38,7 +38,7 @@ decide_sent(const struct sender senders[], unsigned nsenders, struct lsn end)
 
 #define CLIENTS DRAIN_CLIENTS_OF("pg_stat_activity")
 
-enum column { COLUMN_CLIENTS, COLUMN_REPAIRS, COLUMN_END, COLUMNS };
+enum drain_column { COLUMN_CLIENTS, COLUMN_REPAIRS, COLUMN_END, COLUMNS };
 
 static bool
 parse_drain_row(void *context, const char *const columns[])

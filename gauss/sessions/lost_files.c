@@ -80,7 +80,7 @@ try_file(const struct instance *instance, const struct relation_file *file)
 	return error;
 }
 
-enum verdict { FILE_UNUSED, FILE_IN_DOUBT, FILE_USED };
+enum file_verdict { FILE_UNUSED, FILE_IN_DOUBT, FILE_USED };
 
 static bool
 copy_column(void *ret_text, const char *const columns[])
@@ -137,7 +137,7 @@ ask_is_used(struct session *session, const struct relation_file *file,
 	return ok;
 }
 
-static enum verdict
+static enum file_verdict
 ask_catalog(const struct instance *instance, const struct relation_file *file,
     struct moment deadline)
 {
@@ -208,7 +208,7 @@ judge_hint(const struct instance *instance, const struct relation_file *file,
     bool was_confirmed, struct moment deadline, struct data_files *files)
 {
 	int error = files->is_loss_confirmed ? 0 : try_file(instance, file);
-	enum verdict verdict =
+	enum file_verdict verdict =
 	    error == 0 ? FILE_UNUSED : ask_catalog(instance, file, deadline);
 
 	if (verdict == FILE_UNUSED)

@@ -34,7 +34,7 @@ static const struct {
 	[NOTICE_OF_GUEST] = { "guest", NOTICE_READER "own-" },
 };
 
-struct found {
+struct found_notice {
 	const char *prefix; /* of the wanted column */
 	char *text;
 	size_t size;
@@ -43,7 +43,7 @@ struct found {
 static bool
 parse_question_row(void *context, const char *const columns[])
 {
-	const struct found *found = context;
+	const struct found_notice *found = context;
 	size_t nprefix = strlen(found->prefix);
 	const char *name = columns[1];
 
@@ -59,7 +59,7 @@ notice_post(struct session *session, enum notice_kind kind,
     struct why *why)
 {
 	char sql[sizeof(PREFIX) + WORD_MAX + WHY_MAX + sizeof(QUESTIONS)];
-	struct found found = { kinds[kind].reader, ret_questions, size };
+	struct found_notice found = { kinds[kind].reader, ret_questions, size };
 
 	if (strpbrk(text, "'\\") != NULL || strlen(text) >= WHY_MAX)
 		return why_fail(why, "this is no notice: %.64s", text);
@@ -75,7 +75,7 @@ notice_post(struct session *session, enum notice_kind kind,
 static bool
 parse_text_row(void *context, const char *const columns[])
 {
-	const struct found *found = context;
+	const struct found_notice *found = context;
 	size_t nprefix = strlen(found->prefix);
 	const char *text;
 
@@ -95,7 +95,7 @@ notice_read(struct session *session, enum notice_kind kind,
 {
 	char prefix[sizeof(PREFIX) + WORD_MAX],
 	    sql[sizeof(READ) + WORD_MAX + 80];
-	struct found found = { prefix, ret_text, size };
+	struct found_notice found = { prefix, ret_text, size };
 
 	ret_text[0] = '\0';
 	snprintf(prefix, sizeof(prefix), PREFIX, kinds[kind].word);

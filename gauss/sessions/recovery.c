@@ -70,7 +70,7 @@ recovery_resume(struct session *session, struct moment deadline)
 #define SLOW_MAX  6
 #define RELOAD_MS 100
 
-struct end {
+struct ending_recovery {
 	struct startup_thread thread;
 	/* The thread's sleep before the last query of the state. */
 	unsigned long sleep;
@@ -96,8 +96,8 @@ recovery_end_wake(struct session *session, struct moment deadline)
  * the next check.
  */
 static int
-wake(struct end *end, struct session *session, struct moment deadline,
-    bool receives)
+wake(struct ending_recovery *end, struct session *session,
+    struct moment deadline, bool receives)
 {
 	struct moment now = moment_now();
 
@@ -123,7 +123,7 @@ wake(struct end *end, struct session *session, struct moment deadline,
 /* If the end of replay was noticed late, a new walreceiver may be about to
  * start: wait until it has. */
 static void
-let_receiver_begin(const struct end *end)
+let_receiver_begin(const struct ending_recovery *end)
 {
 	if (moment_is_set(end->undone) &&
 	    moment_between_ms(end->undone, moment_now()) > SURE_MS)
@@ -155,7 +155,7 @@ recovery_end_await(struct session *session, struct moment deadline,
     struct startup_thread thread, struct recovery_pause *pause, struct why *why)
 {
 	bool is_pause_known = false, is_paused = false;
-	struct end end = {
+	struct ending_recovery end = {
 		.thread = thread,
 		.next_reload =
 		    moment_after(moment_now(), thread.id == 0 ? 0 : SLOW_MS),

@@ -35,7 +35,7 @@
 	" order by (" likely ") desc, coalesce(xact_start, backend_start)"
 /* clang-format on */
 
-enum column {
+enum reader_column {
 	COLUMN_ID,
 	COLUMN_BEGAN,
 	COLUMN_USER,

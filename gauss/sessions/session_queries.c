@@ -114,7 +114,7 @@ session_ask(struct session *session, struct moment deadline, const char *sql,
 	    session, deadline, sql, ncolumns, row, context, why);
 }
 
-struct value {
+struct query_value {
 	char *text;
 	size_t size;
 };
@@ -133,7 +133,7 @@ session_setting_is_name(const char *name)
 static bool
 parse_value_row(void *context, const char *const columns[])
 {
-	struct value *value = context;
+	struct query_value *value = context;
 
 	if (columns[0] == NULL || strlen(columns[0]) >= value->size)
 		return false;
@@ -145,7 +145,7 @@ bool
 session_setting(struct session *session, struct moment deadline,
     const char *name, char *ret_value, size_t size, struct why *why)
 {
-	struct value value = { ret_value, size };
+	struct query_value value = { ret_value, size };
 	char sql[128];
 
 	if (!session_setting_is_name(name))

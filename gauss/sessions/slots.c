@@ -12,7 +12,7 @@
 #define NAME_CHARACTERS                                                        \
 	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_?<!-."
 
-enum column { COLUMN_NAME, COLUMN_TYPE, COLUMN_ACTIVE, COLUMN_POSITION };
+enum slot_column { COLUMN_NAME, COLUMN_TYPE, COLUMN_ACTIVE, COLUMN_POSITION };
 
 struct reading {
 	struct slots *slots;

@@ -10,7 +10,7 @@
 #include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session.h"
 
-enum column {
+enum state_column {
 	COLUMN_ROLE,
 	COLUMN_DB_STATE,
 	COLUMN_DETAIL,

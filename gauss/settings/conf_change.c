@@ -23,7 +23,7 @@
 #include "lib/why.h"
 
 /* The assignment that takes effect. */
-struct location {
+struct setting_location {
 	const char *begin; /* NULL if there is none */
 	const char *end;   /* end of the value; a comment may follow */
 	char value[CONF_VALUE_MAX];
@@ -44,7 +44,7 @@ is_include(const char *name)
 
 static void
 find_assignment(
-    const char *text, const char *name, struct location *ret_location)
+    const char *text, const char *name, struct setting_location *ret_location)
 {
 	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	struct text_line line;
@@ -99,7 +99,7 @@ static ssize_t
 remove_assignment(
     const char *text, const char *name, char *ret_text, size_t size)
 {
-	struct location location;
+	struct setting_location location;
 	const char *rest;
 	int n;
 
@@ -117,7 +117,7 @@ conf_text_set(const char *text, const char *name, const char *value,
     char *ret_text, size_t size)
 {
 	char assignment[CONF_TEXT_ASSIGNMENT_MAX];
-	struct location location;
+	struct setting_location location;
 	size_t length = strlen(text);
 	int n;
 

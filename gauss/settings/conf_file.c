@@ -417,7 +417,7 @@ conf_file_port(const char *text, unsigned *ret_port)
 /* Ends the walk if files include each other. */
 #define FILES_MAX 32
 
-struct walk {
+struct include_walk {
 	const struct instance *instance;
 	void (*visit)(const struct conf_entry *entry, void *context);
 	void *context;
@@ -440,7 +440,7 @@ find_included(const struct conf_entry *entry, char ret_path[PATH_MAX])
 }
 
 static void
-walk_file(struct walk *walk, const char *path)
+walk_file(struct include_walk *walk, const char *path)
 {
 	char name[CONF_NAME_MAX] = "", value[CONF_VALUE_MAX] = "";
 	struct conf_entry entry = { path, 0, "", name, value,
@@ -473,7 +473,7 @@ void
 conf_walk(const struct instance *instance, const char *name,
     void (*visit)(const struct conf_entry *entry, void *context), void *context)
 {
-	struct walk walk = { instance, visit, context, 0 };
+	struct include_walk walk = { instance, visit, context, 0 };
 	char path[PATH_MAX + NAME_MAX];
 
 	snprintf(path, sizeof(path), "%s/%s", instance->datadir, name);

@@ -128,7 +128,7 @@ next_shared_setting(const char **text, char ret_name[CONF_NAME_MAX],
 			continue;
 		for (char *at = ret_name; *at != '\0'; at++)
 			*at = (char)tolower((unsigned char)*at);
-		if (!hazards_may_differ(ret_name))
+		if (!setting_table_may_differ(ret_name))
 			return true;
 	}
 	return false;

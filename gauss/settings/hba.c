@@ -16,16 +16,16 @@
 
 #define WORD_MAX 256
 
-struct token {
+struct hba_token {
 	char text[WORD_MAX];
 	bool is_quoted; /* a quoted word is not a keyword */
 	bool has_more;  /* a comma follows */
 };
 
 /* A column of pg_hba.conf: a word, or several separated by commas. */
-struct field {
+struct hba_field {
 	unsigned nwords;
-	struct token first;
+	struct hba_token first;
 	bool has_wanted, has_all;
 };
 
@@ -44,13 +44,13 @@ is_end(char c)
 /* Returns false at the end of the line or at a comment, and does not move to
  * the next line. */
 static bool
-next_token(const char **at, struct token *ret_token)
+next_token(const char **at, struct hba_token *ret_token)
 {
 	const char *p = *at;
 	bool inside = false, was_quote = false;
 	size_t n = 0;
 
-	*ret_token = (struct token){ 0 };
+	*ret_token = (struct hba_token){ 0 };
 	while (is_blank(*p) || *p == ',')
 		p++;
 	ret_token->is_quoted = *p == '"';
@@ -74,18 +74,18 @@ next_token(const char **at, struct token *ret_token)
 }
 
 static bool
-is_keyword(const struct token *token, const char *keyword)
+is_keyword(const struct hba_token *token, const char *keyword)
 {
 	return !token->is_quoted && strcmp(token->text, keyword) == 0;
 }
 
 /* Returns false at the end of the line. */
 static bool
-next_field(const char **at, const char *wanted, struct field *ret_field)
+next_field(const char **at, const char *wanted, struct hba_field *ret_field)
 {
-	struct token token;
+	struct hba_token token;
 
-	*ret_field = (struct field){ 0 };
+	*ret_field = (struct hba_field){ 0 };
 	do {
 		if (!next_token(at, &token))
 			break;
@@ -97,15 +97,15 @@ next_field(const char **at, const char *wanted, struct field *ret_field)
 	return ret_field->nwords > 0;
 }
 
-struct address {
+struct hba_address {
 	size_t nbytes; /* 0 if there is no address */
 	unsigned char bytes[16];
 };
 
-static struct address
+static struct hba_address
 bytes_of(const struct sockaddr *from)
 {
-	struct address address = { 0 };
+	struct hba_address address = { 0 };
 
 	if (from != NULL && from->sa_family == AF_INET) {
 		address.nbytes = 4;
@@ -144,10 +144,10 @@ parse_ipv6(const char *text, struct in6_addr *ret_ip)
 
 /* Parses an address as getaddrinfo() does for the server: 0 is 0.0.0.0, and
  * 10.1 is 10.0.0.1. */
-static struct address
+static struct hba_address
 parse_ip(const char *text)
 {
-	struct address address = { 0 };
+	struct hba_address address = { 0 };
 	struct in_addr ipv4;
 	struct in6_addr ipv6;
 
@@ -166,10 +166,10 @@ parse_ip(const char *text)
 
 /* Makes a network mask of this many bits.  The mask is empty if the number is
  * invalid. */
-static struct address
+static struct hba_address
 mask_of(const char *text, size_t nbytes)
 {
-	struct address mask = { 0 };
+	struct hba_address mask = { 0 };
 	char *end;
 	long bits = strtol(text, &end, 10);
 
@@ -183,8 +183,8 @@ mask_of(const char *text, size_t nbytes)
 }
 
 static bool
-is_within(const struct address *host, const struct address *net,
-    const struct address *mask)
+is_within(const struct hba_address *host, const struct hba_address *net,
+    const struct hba_address *mask)
 {
 	if (host->nbytes != net->nbytes)
 		return false;
@@ -198,15 +198,15 @@ enum hba_locality
 hba_observe_locality(const char *address)
 {
 	enum hba_locality locality = HBA_REMOTE;
-	struct address host = parse_ip(address);
+	struct hba_address host = parse_ip(address);
 	struct ifaddrs *found = NULL;
 
 	if (host.nbytes == 0 || getifaddrs(&found) != 0)
 		return HBA_REMOTE;
 	for (const struct ifaddrs *at = found;
 	     at != NULL && locality != HBA_SAME_HOST; at = at->ifa_next) {
-		struct address own = bytes_of(at->ifa_addr);
-		struct address mask = bytes_of(at->ifa_netmask);
+		struct hba_address own = bytes_of(at->ifa_addr);
+		struct hba_address mask = bytes_of(at->ifa_netmask);
 
 		if (own.nbytes == host.nbytes &&
 		    memcmp(own.bytes, host.bytes, own.nbytes) == 0)
@@ -219,7 +219,7 @@ hba_observe_locality(const char *address)
 }
 
 static unsigned
-count_bits(const struct address *mask)
+count_bits(const struct hba_address *mask)
 {
 	unsigned n = 0;
 
@@ -231,15 +231,15 @@ count_bits(const struct address *mask)
 unsigned
 hba_local_prefix(const char *address)
 {
-	struct address host = parse_ip(address);
+	struct hba_address host = parse_ip(address);
 	struct ifaddrs *found = NULL;
 	unsigned longest = 0;
 
 	if (getifaddrs(&found) != 0)
 		return 0;
 	for (const struct ifaddrs *at = found; at != NULL; at = at->ifa_next) {
-		struct address own = bytes_of(at->ifa_addr);
-		struct address mask = bytes_of(at->ifa_netmask);
+		struct hba_address own = bytes_of(at->ifa_addr);
+		struct hba_address mask = bytes_of(at->ifa_netmask);
 		unsigned bits = count_bits(&mask);
 
 		if (bits > longest && bits < own.nbytes * 8 &&
@@ -259,10 +259,10 @@ struct client {
 /* For parsing only: no address column but "all" matches it. */
 static const struct client no_client = { "", "", HBA_REMOTE };
 
-struct line {
+struct hba_line {
 	bool is_for_them, is_for_user, needs_tls;
-	struct token from;        /* the address column; "" for a local line */
-	struct address net, mask; /* empty unless it is an IP address */
+	struct hba_token from; /* the address column; "" for a local line */
+	struct hba_address net, mask; /* empty unless it is an IP address */
 	char method[WORD_MAX];
 	bool forbids_tls;
 	/* Where these columns begin in the text. */
@@ -271,11 +271,11 @@ struct line {
 
 /* Returns an error message, or "" if the server would accept the address. */
 static const char *
-parse_address(const char **at, const struct client *client, struct line *line,
-    bool *ret_matches)
+parse_address(const char **at, const struct client *client,
+    struct hba_line *line, bool *ret_matches)
 {
-	struct address ours = parse_ip(client->host), net, mask;
-	struct field field;
+	struct hba_address ours = parse_ip(client->host), net, mask;
+	struct hba_field field;
 	char *slash;
 
 	if (!next_field(at, "", &field) || field.nwords > 1)
@@ -328,9 +328,9 @@ is_method(const char *text)
  * server would accept the line. */
 static const char *
 parse_rest(const char **at, const char *type, const struct client *client,
-    struct line *line)
+    struct hba_line *line)
 {
-	struct field databases, users, method;
+	struct hba_field databases, users, method;
 	bool is_from_there = false;
 	const char *error;
 
@@ -363,12 +363,13 @@ parse_rest(const char **at, const char *type, const struct client *client,
 
 /* Parses a line and advances *at to the next one. */
 static const char *
-parse_line(const char **at, const struct client *client, struct line *ret_line)
+parse_line(
+    const char **at, const struct client *client, struct hba_line *ret_line)
 {
-	struct field type;
+	struct hba_field type;
 	const char *error = "";
 
-	*ret_line = (struct line){ 0 };
+	*ret_line = (struct hba_line){ 0 };
 	if (next_field(at, "", &type))
 		error = parse_rest(at, type.first.text, client, ret_line);
 	*at += strcspn(*at, "\n");
@@ -383,7 +384,7 @@ decide_hba_trust(const char *text, const char *user, const char *host,
 	const struct client client = { user, host, locality };
 
 	while (*text != '\0') {
-		struct line line;
+		struct hba_line line;
 
 		if (parse_line(&text, &client, &line)[0] == '\0' &&
 		    line.is_for_them)
@@ -405,7 +406,7 @@ hba_find_obstacle(const char *text, const char *user, const char *host)
 	unsigned first = 0;
 
 	for (unsigned number = 1; *text != '\0'; number++) {
-		struct line line;
+		struct hba_line line;
 
 		if (parse_line(&text, &client, &line)[0] != '\0' ||
 		    !line.is_for_them)
@@ -420,9 +421,9 @@ hba_find_obstacle(const char *text, const char *user, const char *host)
 
 /* Returns true if the line admits only loopback, or one address of the list. */
 static bool
-is_only_from(const struct line *line, const char *hosts)
+is_only_from(const struct hba_line *line, const char *hosts)
 {
-	const struct address *net = &line->net, *mask = &line->mask;
+	const struct hba_address *net = &line->net, *mask = &line->mask;
 	char host[WORD_MAX];
 	int n;
 
@@ -433,7 +434,7 @@ is_only_from(const struct line *line, const char *hosts)
 			return false;
 	strcpy(host, "::1");
 	for (;; hosts += n) {
-		struct address one = parse_ip(host);
+		struct hba_address one = parse_ip(host);
 
 		if (is_within(&one, net, mask))
 			return true;
@@ -451,7 +452,7 @@ hba_find_strangers(const char *text, const char *user, const char *hosts,
 
 	for (unsigned number = 1; *text != '\0' && n < HBA_STRANGERS_MAX;
 	     number++) {
-		struct line line;
+		struct hba_line line;
 
 		if (parse_line(&text, &client, &line)[0] != '\0' ||
 		    !line.is_for_user || strcmp(line.method, "trust") != 0)
@@ -477,7 +478,7 @@ hba_is_accepted(const char *text, struct why *why)
 		    "line 1 of pg_hba.conf: a byte-order mark, and openGauss ignores the whole file: save it as UTF-8 without one");
 	for (unsigned number = 1; *text != '\0'; number++) {
 		const char *begin = text;
-		struct line line;
+		struct hba_line line;
 		const char *error = parse_line(&text, &no_client, &line);
 
 		if (error[0] == '\0')
@@ -491,7 +492,7 @@ hba_is_accepted(const char *text, struct why *why)
 
 /* Returns why the server refuses a line whose columns are valid, or "". */
 static const char *
-find_conflict(const struct line *line, bool has_tls)
+find_conflict(const struct hba_line *line, bool has_tls)
 {
 	if (line->needs_tls && !has_tls)
 		return "hostssl needs ssl=on";
@@ -511,7 +512,7 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 		return why_fail(
 		    why, "line 1: it begins with a byte-order mark");
 	for (unsigned number = 1; *text != '\0'; number++) {
-		struct line line;
+		struct hba_line line;
 		/* Only the server reads the words of an included "@file". */
 		bool includes = text[strcspn(text, "@#\n")] == '@';
 		const char *error = parse_line(&text, &no_client, &line);
@@ -527,7 +528,7 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 }
 
 static bool
-parse_rule(const char *text, struct line *ret_line)
+parse_rule(const char *text, struct hba_line *ret_line)
 {
 	return parse_line(&text, &no_client, ret_line)[0] == '\0' &&
 	       ret_line->method[0] != '\0';
@@ -536,7 +537,7 @@ parse_rule(const char *text, struct line *ret_line)
 const char *
 hba_method(const char *rule, struct why *why)
 {
-	struct line line;
+	struct hba_line line;
 	const char *error = parse_line(&rule, &no_client, &line);
 
 	if (error[0] == '\0' && line.method[0] == '\0')
@@ -549,9 +550,9 @@ hba_method(const char *rule, struct why *why)
 
 /* The keyword "all" does not include replication connections. */
 static bool
-column_includes(const char *column, const struct token *token)
+column_includes(const char *column, const struct hba_token *token)
 {
-	struct field field;
+	struct hba_field field;
 
 	(void)next_field(&column, token->text, &field);
 	if (is_keyword(token, "all"))
@@ -564,7 +565,7 @@ column_includes(const char *column, const struct token *token)
 static unsigned
 count_tokens(const char *outer, const char *inner, bool is_included)
 {
-	struct token token = { .has_more = true };
+	struct hba_token token = { .has_more = true };
 	unsigned n = 0;
 
 	while (token.has_more && next_token(&inner, &token))
@@ -579,7 +580,7 @@ columns_overlap(const char *a, const char *b)
 }
 
 static bool
-type_covers(const struct line *outer, const struct line *inner)
+type_covers(const struct hba_line *outer, const struct hba_line *inner)
 {
 	return (outer->from.text[0] == '\0') == (inner->from.text[0] == '\0') &&
 	       (!outer->needs_tls || inner->needs_tls) &&
@@ -587,7 +588,7 @@ type_covers(const struct line *outer, const struct line *inner)
 }
 
 static bool
-address_covers(const struct line *outer, const struct line *inner)
+address_covers(const struct hba_line *outer, const struct hba_line *inner)
 {
 	if (outer->net.nbytes == 0)
 		return is_keyword(&outer->from, "all") ||
@@ -599,7 +600,7 @@ address_covers(const struct line *outer, const struct line *inner)
 bool
 hba_covers(const char *outer, const char *inner)
 {
-	struct line a, b;
+	struct hba_line a, b;
 
 	return parse_rule(outer, &a) && parse_rule(inner, &b) &&
 	       type_covers(&a, &b) && address_covers(&a, &b) &&
@@ -610,7 +611,7 @@ hba_covers(const char *outer, const char *inner)
 bool
 hba_overlaps(const char *one, const char *other)
 {
-	struct line a, b;
+	struct hba_line a, b;
 
 	return parse_rule(one, &a) && parse_rule(other, &b) &&
 	       (type_covers(&a, &b) || type_covers(&b, &a)) &&
@@ -623,14 +624,14 @@ hba_overlaps(const char *one, const char *other)
 #define LINE_MAX_BYTES 1024
 #define BLANKS         " \t"
 
-struct output {
+struct hba_output {
 	char *text;
 	size_t size, n;
 	bool ok, is_new;
 };
 
 static void
-append_text(struct output *out, const char *text, size_t n)
+append_text(struct hba_output *out, const char *text, size_t n)
 {
 	if (out->size - out->n <= n)
 		out->ok = false;
@@ -665,7 +666,7 @@ static void
 translate_rule(const char *line, size_t n, const char *from, const char *to,
     char ret_line[LINE_MAX_BYTES])
 {
-	struct output out = { ret_line, LINE_MAX_BYTES, 0, true, false };
+	struct hba_output out = { ret_line, LINE_MAX_BYTES, 0, true, false };
 	const char *at;
 
 	while ((at = find_address(line, n, from)) != NULL) {
@@ -686,7 +687,7 @@ ssize_t
 hba_address_add(const char *text, const char *from, const char *to,
     char *ret_text, size_t size)
 {
-	struct output out = { ret_text, size, 0, size > 0, false };
+	struct hba_output out = { ret_text, size, 0, size > 0, false };
 	char rule[LINE_MAX_BYTES];
 	struct text_line line;
 
@@ -712,7 +713,7 @@ hba_address_add(const char *text, const char *from, const char *to,
 static void
 simplify_rule(const char *line, size_t n, char ret_rule[LINE_MAX_BYTES])
 {
-	struct output out = { ret_rule, LINE_MAX_BYTES, 0, true, false };
+	struct hba_output out = { ret_rule, LINE_MAX_BYTES, 0, true, false };
 	const char *end = line + n;
 
 	ret_rule[0] = '\0';
@@ -751,7 +752,7 @@ ssize_t
 hba_address_trust(const char *text, const char *user, const char *address,
     char *ret_text, size_t size)
 {
-	struct output out = { ret_text, size, 0, size > 0, false };
+	struct hba_output out = { ret_text, size, 0, size > 0, false };
 	char wanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
 	const char *place = NULL, *rest = text;
 	struct text_line line;
@@ -779,7 +780,7 @@ ssize_t
 hba_address_distrust(const char *text, const char *user, const char *address,
     char *ret_text, size_t size)
 {
-	struct output out = { ret_text, size, 0, size > 0, false };
+	struct hba_output out = { ret_text, size, 0, size > 0, false };
 	char unwanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
 	struct text_line line;
 

@@ -225,11 +225,11 @@ primary_settings_read(const char *resource, const char *datadir,
 #define PEER "replconninfo"
 
 /* One side of a replconninfo: "host=H port=P heartbeatport=B service=S". */
-struct end {
+struct channel_end {
 	char host[64], port[8], heartbeat[8], service[8];
 };
 
-struct output {
+struct settings_output {
 	char *text;
 	size_t size;
 	char refused[CONF_NAME_MAX]; /* a setting that cannot be written */
@@ -257,7 +257,7 @@ field(const char *value, const char *side, const char *name, char *ret_field,
 }
 
 static bool
-parse_end(const char *value, const char *side, struct end *ret_end)
+parse_end(const char *value, const char *side, struct channel_end *ret_end)
 {
 	return field(
 		   value, side, "host", ret_end->host, sizeof(ret_end->host)) &&
@@ -330,7 +330,7 @@ primary_settings_are_of_other_host(
 /* Finds the primary's replconninfo for this node. */
 static bool
 find_link(const char *conf, const struct standby_node *node,
-    struct end *ret_primary, struct end *ret_here)
+    struct channel_end *ret_primary, struct channel_end *ret_here)
 {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	struct text_line line;
@@ -344,7 +344,7 @@ find_link(const char *conf, const struct standby_node *node,
 }
 
 static void
-put_setting(struct output *out, const char *name, const char *value)
+put_setting(struct settings_output *out, const char *name, const char *value)
 {
 	char assignment[CONF_TEXT_ASSIGNMENT_MAX];
 
@@ -355,8 +355,8 @@ put_setting(struct output *out, const char *name, const char *value)
 }
 
 static void
-put_peer(struct output *out, unsigned number, const struct end *here,
-    const struct end *there)
+put_peer(struct settings_output *out, unsigned number,
+    const struct channel_end *here, const struct channel_end *there)
 {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 
@@ -373,8 +373,8 @@ put_peer(struct output *out, unsigned number, const struct end *here,
 /* Writes a list of addresses, with the primary's address replaced by this
  * node's. */
 static void
-put_addresses(struct output *out, const char *name, const char *value,
-    const struct end *primary, const struct end *here)
+put_addresses(struct settings_output *out, const char *name, const char *value,
+    const struct channel_end *primary, const struct channel_end *here)
 {
 	/* One more byte than a value has, so that a cut list is refused. */
 	char text[CONF_VALUE_MAX + 1] = "";
@@ -407,9 +407,9 @@ bool
 primary_settings_adapt(const char *conf, const struct standby_node *node,
     char *ret_conf, size_t size, struct why *why)
 {
-	struct output out = { .text = ret_conf, .size = size };
+	struct settings_output out = { .text = ret_conf, .size = size };
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
-	struct end primary, here, peer;
+	struct channel_end primary, here, peer;
 	struct text_line line;
 	unsigned npeers = 0;
 
@@ -444,7 +444,7 @@ bool
 primary_settings_adapt_hba(const char *conf, const char *hba, const char *owner,
     const struct standby_node *node, char *ret_hba, size_t size)
 {
-	struct end primary, here;
+	struct channel_end primary, here;
 	ssize_t n = 0;
 
 	if (find_link(conf, node, &primary, &here))

@@ -23,7 +23,7 @@
  * words are added, or if its end is cut off. */
 #define MARK CASCADE " iscrossregion=false"
 
-struct peers {
+struct readdress_peers {
 	char names[PEERS_MAX][16]; /* "replconninfo1" */
 	struct conf_setting settings[PEERS_MAX];
 };
@@ -58,8 +58,8 @@ replace_host(const char *value, const char *from, const char *to,
 }
 
 static bool
-read_peers(
-    const struct instance *instance, struct peers *ret_peers, struct why *why)
+read_peers(const struct instance *instance, struct readdress_peers *ret_peers,
+    struct why *why)
 {
 	for (unsigned i = 0; i < PEERS_MAX; i++) {
 		snprintf(ret_peers->names[i], sizeof(ret_peers->names[i]),
@@ -74,7 +74,7 @@ read_peers(
 /* Returns NULL for an unused setting, otherwise the value from its remote host
  * on. */
 static const char *
-find_host(const struct peers *peers, unsigned i)
+find_host(const struct readdress_peers *peers, unsigned i)
 {
 	const struct conf_setting *setting = &peers->settings[i];
 	const char *at = setting->found ? strstr(setting->value, REMOTE) : NULL;
@@ -83,7 +83,7 @@ find_host(const struct peers *peers, unsigned i)
 }
 
 static bool
-is_for(const struct peers *peers, unsigned i, const char *host)
+is_for(const struct readdress_peers *peers, unsigned i, const char *host)
 {
 	const char *at = find_host(peers, i);
 
@@ -95,7 +95,7 @@ static bool
 replace_peer(const struct instance *instance, const char *from, const char *to,
     struct moment deadline, struct why *why)
 {
-	static struct peers peers;
+	static struct readdress_peers peers;
 	char value[CONF_VALUE_MAX];
 
 	if (!read_peers(instance, &peers, why))
@@ -128,8 +128,8 @@ remove_mark(char *value)
 /* Copies the replconninfo of another node for the new one, which has the same
  * ports. */
 static bool
-copy_peer(
-    const struct peers *peers, const char *to, char ret_value[CONF_VALUE_MAX])
+copy_peer(const struct readdress_peers *peers, const char *to,
+    char ret_value[CONF_VALUE_MAX])
 {
 	char first[CONF_VALUE_MAX], host[CONF_VALUE_MAX];
 
@@ -154,7 +154,7 @@ static bool
 add_peer(const struct instance *instance, const char *to,
     struct moment deadline, struct why *why)
 {
-	static struct peers peers;
+	static struct readdress_peers peers;
 	char value[CONF_VALUE_MAX];
 	unsigned unused = PEERS_MAX;
 
@@ -177,8 +177,9 @@ add_peer(const struct instance *instance, const char *to,
 /* openGauss reads its own address from replconninfo1, which therefore gets the
  * value of the last one. */
 static bool
-refill_first(const struct instance *instance, const struct peers *peers,
-    const char *from, struct moment deadline, struct why *why)
+refill_first(const struct instance *instance,
+    const struct readdress_peers *peers, const char *from,
+    struct moment deadline, struct why *why)
 {
 	unsigned last = PEERS_MAX - 1;
 
@@ -195,7 +196,7 @@ static bool
 remove_peer(const struct instance *instance, const char *from,
     struct moment deadline, struct why *why)
 {
-	static struct peers peers;
+	static struct readdress_peers peers;
 	unsigned nothers = 0;
 
 	if (!read_peers(instance, &peers, why))
@@ -229,7 +230,7 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
     bool is_cascade, struct moment deadline, struct why *why)
 {
 	char plain[CONF_VALUE_MAX], value[CONF_VALUE_MAX + sizeof(MARK)];
-	static struct peers peers;
+	static struct readdress_peers peers;
 	unsigned i = 0;
 	size_t n;
 

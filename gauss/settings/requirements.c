@@ -30,13 +30,13 @@
 
 struct examination {
 	const struct instance *instance;
-	struct hazard_facts facts;
+	struct setting_facts facts;
 };
 
 static const char *
 value_of(const struct examination *exam, const char *setting)
 {
-	return hazards_text(&exam->facts, setting);
+	return setting_table_text(&exam->facts, setting);
 }
 
 static void
@@ -304,7 +304,7 @@ has_nvm_file(const struct examination *exam, struct why *why)
 	char path[FULL_PATH_MAX];
 
 	if (!conf_value_is_on(value_of(exam, "enable_nvm")) ||
-	    hazards_number(&exam->facts, "nvm_buffers") <= 0)
+	    setting_table_number(&exam->facts, "nvm_buffers") <= 0)
 		return true;
 	locate_file(exam, name, path);
 	why_set(
@@ -315,11 +315,12 @@ has_nvm_file(const struct examination *exam, struct why *why)
 static bool
 has_no_fatal_value(const struct examination *exam, struct why *why)
 {
-	struct hazard hazard;
+	struct harmful_setting harmful;
 
-	for (unsigned i = 0; decide_hazard_next(&exam->facts, &i, &hazard);)
-		if (hazard.grade == HAZARD_FATAL)
-			return why_fail(why, "%s", hazard.what.text);
+	for (unsigned i = 0;
+	     decide_setting_next_harmful(&exam->facts, &i, &harmful);)
+		if (harmful.grade == HARM_FATAL)
+			return why_fail(why, "%s", harmful.what.text);
 	return true;
 }
 
@@ -354,7 +355,7 @@ examine_all(const struct instance *instance, const void *argument,
 
 	result->stamp = result->exact_stamp = stamp_programs(instance);
 	conf_walk(instance, argument, stamp_line, result);
-	hazards_observe(instance, argument, &exam.facts);
+	setting_table_observe(instance, argument, &exam.facts);
 	examine_volumes(instance, argument, deadline, &result->start);
 	if (!has_control_file(&exam, &why) || !has_wal(&exam, &why))
 		decide_defect_add(&result->start, DEFECT_DAMAGE, why.text);

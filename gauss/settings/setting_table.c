@@ -16,20 +16,21 @@
 
 /* The setting that a rule judges. */
 struct subject {
-	const struct hazard_facts *facts;
+	const struct setting_facts *facts;
 	const char *name, *text, *running;
 	double number;
 };
 
-struct row {
+struct setting_row {
 	const char *name;     /* a pattern, if the row judges no value */
 	const char *fallback; /* openGauss's default */
 	const char *unit;     /* of a number without one */
 	/* A rule for the value alone, with its reason, */
 	bool (*is_bad)(const char *text);
 	const char *reason;
-	/* or a rule that needs other facts. It sets *why for a hazard. */
-	enum hazard_grade (*judge)(const struct subject *at, struct why *why);
+	/* or a rule that needs other facts. It sets *why for a harmful value.
+	 */
+	enum harm_grade (*judge)(const struct subject *at, struct why *why);
 	const char *safe;
 	/* True for a value that protects commits or access. */
 	bool (*protects)(const char *text);
@@ -38,16 +39,16 @@ struct row {
 	/* The least shared memory for each kB of a size, or for each unit of
 	 * another number and each session. */
 	double shared_bytes;
-	const char *refusal;     /* why gaussha set refuses every value */
-	bool may_differ;         /* implied by a refusal */
-	bool needs_restart;      /* for the safe value */
-	enum hazard_grade grade; /* of is_bad */
+	const char *refusal;   /* why gaussha set refuses every value */
+	bool may_differ;       /* implied by a refusal */
+	bool needs_restart;    /* for the safe value */
+	enum harm_grade grade; /* of is_bad */
 };
 
 static double least_shared_bytes(
-    const struct hazard_facts *facts, const char **ret_largest);
+    const struct setting_facts *facts, const char **ret_largest);
 static const char *running_text(
-    const struct hazard_facts *facts, const char *name);
+    const struct setting_facts *facts, const char *name);
 
 /*
  * Rules for a value alone. An invalid value passes, because the server's own
@@ -130,12 +131,12 @@ is_proxy(const char *text)
 static bool
 has_on(const struct subject *at, const char *name)
 {
-	return conf_value_is_on(hazards_text(at->facts, name));
+	return conf_value_is_on(setting_table_text(at->facts, name));
 }
 
 /* Incremental checkpoints use only double writes, and others only full pages.
  */
-static enum hazard_grade
+static enum harm_grade
 judge_torn_pages(const struct subject *at, struct why *why)
 {
 	const char *needed = has_on(at, "enable_incremental_checkpoint")
@@ -145,63 +146,62 @@ judge_torn_pages(const struct subject *at, struct why *why)
 	why_set(why,
 	    "a power cut can leave half-written pages that no recovery repairs");
 	return strcmp(at->name, needed) == 0 && conf_value_is_off(at->text)
-		   ? HAZARD_RISK
-		   : HAZARD_NONE;
+		   ? HARM_RISK
+		   : HARM_NONE;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_senders(const struct subject *at, struct why *why)
 {
 	unsigned n = at->facts->nstandbys;
 
 	if (at->number >= WAL_SENDERS_NEEDED(n))
-		return HAZARD_NONE;
+		return HARM_NONE;
 	why_set(why, "%u standbys need %u while one is built", n,
 	    WAL_SENDERS_NEEDED(n));
-	return at->number < n ? HAZARD_FAULT : HAZARD_RISK;
+	return at->number < n ? HARM_FAULT : HARM_RISK;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_slots(const struct subject *at, struct why *why)
 {
 	why_set(why, "this node already has %u slots", at->facts->nslots);
 	if (at->number < at->facts->nslots)
-		return HAZARD_FATAL;
+		return HARM_FATAL;
 	why_set(why, "each standby needs a slot");
-	return at->number < 1 || at->number < at->facts->nstandbys
-		   ? HAZARD_FAULT
-		   : HAZARD_NONE;
+	return at->number < 1 || at->number < at->facts->nstandbys ? HARM_FAULT
+								   : HARM_NONE;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_slot_name(const struct subject *at, struct why *why)
 {
 	why_set(
 	    why, "of the standbys with this slot name, only one can stream");
-	return is_given(at->text) && at->facts->nstandbys > 1 ? HAZARD_RISK
-							      : HAZARD_NONE;
+	return is_given(at->text) && at->facts->nstandbys > 1 ? HARM_RISK
+							      : HARM_NONE;
 }
 
 /* Any running server may be the primary when another one starts. */
-static enum hazard_grade
+static enum harm_grade
 judge_locks(const struct subject *at, struct why *why)
 {
 	why_set(why,
 	    "this server runs with %s, and no standby would start with less while it is the primary; see \"Lower a limit\" in doc/settings.md",
 	    at->running);
-	return at->number < atoi(at->running) ? HAZARD_FAULT : HAZARD_NONE;
+	return at->number < atoi(at->running) ? HARM_FAULT : HARM_NONE;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_prepared(const struct subject *at, struct why *why)
 {
 	why_set(why,
 	    "this server runs with %s, and a standby stops if it must replay more prepared transactions than it allows; see \"Lower a limit\" in doc/settings.md",
 	    at->running);
-	return at->number < atoi(at->running) ? HAZARD_RISK : HAZARD_NONE;
+	return at->number < atoi(at->running) ? HARM_RISK : HARM_NONE;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_hot_standby(const struct subject *at, struct why *why)
 {
 	const char *level = running_text(at->facts, "wal_level");
@@ -210,106 +210,105 @@ judge_hot_standby(const struct subject *at, struct why *why)
 	    "this server runs with wal_level=%s, and no hot standby could follow it; raise wal_level and restart first",
 	    level);
 	return conf_value_is_on(at->text) && is_low_wal_level(level)
-		   ? HAZARD_FAULT
-		   : HAZARD_NONE;
+		   ? HARM_FAULT
+		   : HARM_NONE;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_pool(const struct subject *at, struct why *why)
 {
 	if (!has_on(at, "enable_thread_pool"))
-		return HAZARD_NONE;
+		return HARM_NONE;
 	if (!thread_attr_check_pool(at->text, &at->facts->processors, why))
-		return HAZARD_FATAL;
+		return HARM_FATAL;
 	why_set(why, "with fewer threads than groups, sessions get no thread");
-	return thread_attr_has_empty_groups(at->text) ? HAZARD_FAULT
-						      : HAZARD_NONE;
+	return thread_attr_has_empty_groups(at->text) ? HARM_FAULT : HARM_NONE;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_stream_pool(const struct subject *at, struct why *why)
 {
 	return has_on(at, "enable_thread_pool") &&
 		       !thread_attr_check_stream(at->text, why)
-		   ? HAZARD_FATAL
-		   : HAZARD_NONE;
+		   ? HARM_FATAL
+		   : HARM_NONE;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_redo_binding(const struct subject *at, struct why *why)
 {
 	return thread_attr_check_redo(at->text, &at->facts->processors, why)
-		   ? HAZARD_NONE
-		   : HAZARD_FATAL;
+		   ? HARM_NONE
+		   : HARM_FATAL;
 }
 
-static enum hazard_grade
+static enum harm_grade
 judge_processor(const struct subject *at, struct why *why)
 {
 	unsigned n = at->facts->processors.ncpus;
 
 	if (n == 0 || at->number < n)
-		return HAZARD_NONE;
+		return HARM_NONE;
 	why_set(why, "this node has only the processors 0 to %u", n - 1);
-	return HAZARD_FATAL;
+	return HARM_FATAL;
 }
 
 /* The server opens this port only if the extension is installed. */
-static enum hazard_grade
+static enum harm_grade
 judge_dolphin_port(const struct subject *at, struct why *why)
 {
-	double offset = at->number - hazards_number(at->facts, "port");
+	double offset = at->number - setting_table_number(at->facts, "port");
 
 	why_set(why, "the server already listens on that port");
 	return has_on(at, "enable_dolphin_proto") && offset >= 0 && offset <= 1
-		   ? HAZARD_RISK
-		   : HAZARD_NONE;
+		   ? HARM_RISK
+		   : HARM_NONE;
 }
 
 /* Counts pages in use too, because the running server releases its own. */
-static enum hazard_grade
+static enum harm_grade
 judge_huge_pages(const struct subject *at, struct why *why)
 {
 	const char *largest;
 	double bytes;
 
 	if (!conf_value_is_on(at->text) || !at->facts->knows_huge_pages)
-		return HAZARD_NONE;
+		return HARM_NONE;
 	bytes = least_shared_bytes(at->facts, &largest);
 	why_set(why,
 	    "the server needs about %.0f MB of huge pages or more, and this node has %.0f MB (vm.nr_hugepages)",
 	    (bytes + UNCOUNTED_BYTES) / MB, at->facts->huge_bytes / MB);
 	if (bytes > at->facts->huge_bytes)
-		return HAZARD_FATAL;
-	return bytes + UNCOUNTED_BYTES > at->facts->huge_bytes ? HAZARD_RISK
-							       : HAZARD_NONE;
+		return HARM_FATAL;
+	return bytes + UNCOUNTED_BYTES > at->facts->huge_bytes ? HARM_RISK
+							       : HARM_NONE;
 }
 
 /* Blames the setting with the largest share. A kernel that overcommits grants
  * any size, but the start writes to more than a hundredth of it. */
-static enum hazard_grade
+static enum harm_grade
 judge_memory(const struct subject *at, struct why *why)
 {
-	const struct hazard_facts *facts = at->facts;
+	const struct setting_facts *facts = at->facts;
 	const char *largest;
 	double bytes = least_shared_bytes(facts, &largest);
 
 	if (strcmp(largest, at->name) != 0)
-		return HAZARD_NONE;
+		return HARM_NONE;
 	why_set(why,
 	    "the server needs more than %.0f MB of shared memory, and kernel.shmmax allows %.0f MB",
 	    bytes / MB, facts->segment_bytes / MB);
 	if (facts->segment_bytes > 0 && bytes > facts->segment_bytes)
-		return HAZARD_FATAL;
+		return HARM_FATAL;
 	if (facts->memory_bytes <= 0 || bytes <= facts->memory_bytes)
-		return HAZARD_NONE;
+		return HARM_NONE;
 	why_set(why,
 	    "with max_connections=%.0f the server needs more than %.0f MB of shared memory, and this node has %.0f MB",
-	    hazards_number(facts, "max_connections"), bytes / MB,
+	    setting_table_number(facts, "max_connections"), bytes / MB,
 	    facts->memory_bytes / MB);
 	return facts->overcommits && bytes / 100 < facts->memory_bytes
-		   ? HAZARD_RISK
-		   : HAZARD_FATAL;
+		   ? HARM_RISK
+		   : HARM_FATAL;
 }
 
 static const char of_sync[] =
@@ -336,22 +335,22 @@ static const char delays_logins[] =
 
 /* The first row that matches a name applies. */
 /* clang-format off */
-static const struct row rows[] = {
+static const struct setting_row rows[] = {
 	/* These can cost an acknowledged commit. */
 	{ "synchronous_commit", "on", .may_differ = true,
 	    .protects = is_strong_commit,
-	    BAD(is_weak_commit, HAZARD_FAULT, "on",
+	    BAD(is_weak_commit, HARM_FAULT, "on",
 	    "commits are acknowledged before a standby has them on its disk; lower it only for a session, with SET") },
 	{ "synchronous_standby_names", .refusal = of_sync },
-	{ "most_available_sync", KEEP_OFF(HAZARD_FAULT,
+	{ "most_available_sync", KEEP_OFF(HARM_FAULT,
 	    "a primary without standbys acknowledges commits alone"),
 	    .refusal = of_sync },
-	{ "enable_stream_replication", KEEP_ON(HAZARD_FAULT,
+	{ "enable_stream_replication", KEEP_ON(HARM_FAULT,
 	    "commits do not wait for any standby"), .refusal = of_sync },
-	{ "fsync", KEEP_ON(HAZARD_FAULT,
+	{ "fsync", KEEP_ON(HARM_FAULT,
 	    "a power cut loses acknowledged commits and damages the data"),
 	    SAFE_ON },
-	{ "data_sync_retry", KEEP_OFF(HAZARD_RISK,
+	{ "data_sync_retry", KEEP_OFF(HARM_RISK,
 	    "the server continues after Linux has discarded a failed write"),
 	    RESTART, SAFE_OFF },
 	{ "enable_double_write", "on", .judge = judge_torn_pages,
@@ -359,34 +358,34 @@ static const struct row rows[] = {
 	{ "full_page_writes", "on", .judge = judge_torn_pages, .safe = "on",
 	    SAFE_ON },
 	{ "enable_incremental_checkpoint", .fallback = "on" },
-	{ "zero_damaged_pages", KEEP_OFF(HAZARD_FAULT,
+	{ "zero_damaged_pages", KEEP_OFF(HARM_FAULT,
 	    "the rows of a damaged page are discarded, although another node may have them"),
 	    SAFE_OFF },
-	{ "ignore_checksum_failure", KEEP_OFF(HAZARD_RISK,
+	{ "ignore_checksum_failure", KEEP_OFF(HARM_RISK,
 	    "damaged pages are used, and the damage can reach the standbys"),
 	    SAFE_OFF },
-	{ "force_promote", "0", BAD(is_positive, HAZARD_RISK, "0",
+	{ "force_promote", "0", BAD(is_positive, HARM_RISK, "0",
 	    "a standby may be promoted before it has replayed all its WAL"),
 	    RESTART, .protects = is_not_positive },
 	{ "upgrade_mode",
 	    .refusal = "is managed by GaussHA: use gaussha upgrade" },
 
 	/* These can stop replication, or its supervision. */
-	{ "track_activities", KEEP_ON(HAZARD_FAULT,
+	{ "track_activities", KEEP_ON(HARM_FAULT,
 	    "the keepers see neither standbys nor commits that wait") },
 	{ "wal_receiver_status_interval", "5s",
-	    BAD(is_under_a_second, HAZARD_FAULT, "5s",
+	    BAD(is_under_a_second, HARM_FAULT, "5s",
 	    "a standby never reports its position: commits wait") },
 	{ "wal_sender_timeout", "6s",
-	    BAD(is_short_timeout, HAZARD_RISK, "6s", breaks_streams) },
+	    BAD(is_short_timeout, HARM_RISK, "6s", breaks_streams) },
 	{ "wal_receiver_timeout", "6s",
-	    BAD(is_short_timeout, HAZARD_RISK, "6s", breaks_streams) },
+	    BAD(is_short_timeout, HARM_RISK, "6s", breaks_streams) },
 	{ "tcp_user_timeout", "0",
-	    BAD(is_short_timeout, HAZARD_RISK, "0", breaks_streams) },
+	    BAD(is_short_timeout, HARM_RISK, "0", breaks_streams) },
 	{ "pre_auth_delay", "0",
-	    BAD(is_positive, HAZARD_FAULT, "0", delays_logins) },
+	    BAD(is_positive, HARM_FAULT, "0", delays_logins) },
 	{ "post_auth_delay", "0",
-	    BAD(is_positive, HAZARD_FAULT, "0", delays_logins) },
+	    BAD(is_positive, HARM_FAULT, "0", delays_logins) },
 	{ "max_wal_senders", "16", .judge = judge_senders, .safe = "16",
 	    RESTART },
 	{ "max_replication_slots", "8", .judge = judge_slots },
@@ -394,27 +393,27 @@ static const struct row rows[] = {
 	{ "max_locks_per_transaction", "256", .judge = judge_locks,
 	    .shared_bytes = 270 },
 	{ "max_prepared_transactions", "10", .judge = judge_prepared },
-	{ "wal_level", BAD(is_low_wal_level, HAZARD_RISK, "hot_standby",
+	{ "wal_level", BAD(is_low_wal_level, HARM_RISK, "hot_standby",
 	    "a standby with hot_standby=on cannot follow this server"),
 	    RESTART },
 	{ "hot_standby", "off", .judge = judge_hot_standby },
 	{ "max_size_for_xlog_prune", .refusal =
 	    "is managed by GaussHA: change wal_limit with pcs resource update" },
 	{ "default_transaction_read_only", .may_differ = true },
-	{ "enable_dcf", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART },
-	{ "enable_uwal", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART },
-	{ "ss_enable_dms", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART,
+	{ "enable_dcf", KEEP_OFF(HARM_FAULT, other_replication), RESTART },
+	{ "enable_uwal", KEEP_OFF(HARM_FAULT, other_replication), RESTART },
+	{ "ss_enable_dms", KEEP_OFF(HARM_FAULT, other_replication), RESTART,
 	    .may_differ = true },
-	{ "ss_enable_dss", KEEP_OFF(HAZARD_FAULT, other_replication), RESTART,
+	{ "ss_enable_dss", KEEP_OFF(HARM_FAULT, other_replication), RESTART,
 	    .may_differ = true },
 	{ "xlog_file_path", .refusal = of_node,
-	    BAD(is_given, HAZARD_FAULT, NULL, other_replication) },
+	    BAD(is_given, HARM_FAULT, NULL, other_replication) },
 	{ "cluster_run_mode", .refusal = of_node, BAD(is_standby_cluster,
-	    HAZARD_RISK, "cluster_primary", other_replication), RESTART },
+	    HARM_RISK, "cluster_primary", other_replication), RESTART },
 	{ "stream_cluster_run_mode", .refusal = of_node, BAD(is_standby_cluster,
-	    HAZARD_FAULT, "cluster_primary", other_replication), RESTART },
+	    HARM_FAULT, "cluster_primary", other_replication), RESTART },
 	/* check_access.c grades this one, by the server's release. */
-	{ "enable_thread_pool", "off", BAD(conf_value_is_off, HAZARD_NONE, "on",
+	{ "enable_thread_pool", "off", BAD(conf_value_is_off, HARM_NONE, "on",
 	    "clients could copy the database without a password"), SAFE_ON },
 
 	/* These protect access. */
@@ -436,9 +435,9 @@ static const struct row rows[] = {
 	{ "max_pred_locks_per_transaction", "64", .shared_bytes = 180 },
 	{ "track_activity_query_size", "1024", .shared_bytes = 1 },
 	{ "max_connections", .fallback = "200" },
-	{ "comm_proxy_attr", "none", BAD(is_proxy, HAZARD_RISK, "'none'",
+	{ "comm_proxy_attr", "none", BAD(is_proxy, HARM_RISK, "'none'",
 	    "the server starts with it only on EulerOS for ARM"), RESTART },
-	{ "enable_pq", KEEP_OFF(HAZARD_RISK,
+	{ "enable_pq", KEEP_OFF(HARM_RISK,
 	    "the server starts with it only on ARM, with an extra library"),
 	    RESTART },
 	{ "dolphin_server_port", "3308", .judge = judge_dolphin_port,
@@ -501,7 +500,7 @@ static const struct row rows[] = {
 
 #define NROWS (sizeof(rows) / sizeof(rows[0]))
 
-_Static_assert(NROWS < HAZARD_ROWS_MAX, "each row has a value");
+_Static_assert(NROWS < SETTING_TABLE_MAX, "each row has a value");
 
 /* Returns NROWS if no row has exactly this name. */
 static unsigned
@@ -514,7 +513,7 @@ index_of(const char *name)
 	return i;
 }
 
-static const struct row *
+static const struct setting_row *
 match_row(const char *name)
 {
 	for (unsigned i = 0; i < NROWS; i++)
@@ -524,8 +523,8 @@ match_row(const char *name)
 }
 
 void
-hazards_assign(struct hazard_facts *facts, const char *name, const char *value,
-    const char *included)
+setting_table_assign(struct setting_facts *facts, const char *name,
+    const char *value, const char *included)
 {
 	unsigned i = index_of(name);
 
@@ -537,8 +536,8 @@ hazards_assign(struct hazard_facts *facts, const char *name, const char *value,
 }
 
 void
-hazards_assign_running(
-    struct hazard_facts *facts, const char *name, const char *value)
+setting_table_assign_running(
+    struct setting_facts *facts, const char *name, const char *value)
 {
 	unsigned i = index_of(name);
 
@@ -547,13 +546,13 @@ hazards_assign_running(
 }
 
 static const char *
-running_text(const struct hazard_facts *facts, const char *name)
+running_text(const struct setting_facts *facts, const char *name)
 {
 	return facts->values[index_of(name)].running;
 }
 
 static const char *
-text_at(const struct hazard_facts *facts, unsigned i)
+text_at(const struct setting_facts *facts, unsigned i)
 {
 	return i == NROWS || facts->values[i].is_set || rows[i].fallback == NULL
 		   ? facts->values[i].text
@@ -563,7 +562,7 @@ text_at(const struct hazard_facts *facts, unsigned i)
 /* An invalid number counts as the default, so that only the server's own check
  * reports it. */
 static double
-number_at(const struct hazard_facts *facts, unsigned i)
+number_at(const struct setting_facts *facts, unsigned i)
 {
 	const char *unit;
 	double number, factor = 1;
@@ -579,23 +578,24 @@ number_at(const struct hazard_facts *facts, unsigned i)
 }
 
 const char *
-hazards_text(const struct hazard_facts *facts, const char *name)
+setting_table_text(const struct setting_facts *facts, const char *name)
 {
 	return text_at(facts, index_of(name));
 }
 
 double
-hazards_number(const struct hazard_facts *facts, const char *name)
+setting_table_number(const struct setting_facts *facts, const char *name)
 {
 	return number_at(facts, index_of(name));
 }
 
 /* A lower bound, so that no server is blamed that would start. */
 static double
-least_shared_bytes(const struct hazard_facts *facts, const char **ret_largest)
+least_shared_bytes(const struct setting_facts *facts, const char **ret_largest)
 {
-	double nsessions = hazards_number(facts, "max_connections") +
-			   hazards_number(facts, "max_prepared_transactions");
+	double nsessions =
+	    setting_table_number(facts, "max_connections") +
+	    setting_table_number(facts, "max_prepared_transactions");
 	double sum = 0, most = 0;
 
 	*ret_largest = "";
@@ -615,54 +615,54 @@ least_shared_bytes(const struct hazard_facts *facts, const char **ret_largest)
 	return sum;
 }
 
-static struct hazard
-judge_row(const struct hazard_facts *facts, unsigned i)
+static struct harmful_setting
+judge_row(const struct setting_facts *facts, unsigned i)
 {
-	const struct row *row = &rows[i];
+	const struct setting_row *row = &rows[i];
 	const struct subject at = { facts, row->name, text_at(facts, i),
 		facts->values[i].running, number_at(facts, i) };
-	struct hazard hazard = { HAZARD_NONE, row->name,
+	struct harmful_setting harmful = { HARM_NONE, row->name,
 		facts->values[i].included, row->safe, row->needs_restart,
 		{ "" } };
 	struct why why = { "" };
 
 	if (row->is_bad != NULL && row->is_bad(at.text)) {
-		hazard.grade = row->grade;
+		harmful.grade = row->grade;
 		why_set(&why, "%s", row->reason);
 	}
 	if (row->shared_bytes > 0)
-		hazard.grade = judge_memory(&at, &why);
-	if (hazard.grade == HAZARD_NONE && row->judge != NULL)
-		hazard.grade = row->judge(&at, &why);
-	if (hazard.grade != HAZARD_NONE)
-		why_set(&hazard.what, "%s is %.64s%s%s: %s", row->name,
+		harmful.grade = judge_memory(&at, &why);
+	if (harmful.grade == HARM_NONE && row->judge != NULL)
+		harmful.grade = row->judge(&at, &why);
+	if (harmful.grade != HARM_NONE)
+		why_set(&harmful.what, "%s is %.64s%s%s: %s", row->name,
 		    is_given(at.text) ? at.text : "empty",
-		    is_given(hazard.included) ? " in " : "", hazard.included,
+		    is_given(harmful.included) ? " in " : "", harmful.included,
 		    why.text);
-	return hazard;
+	return harmful;
 }
 
 bool
-decide_hazard_next(const struct hazard_facts *facts, unsigned *position,
-    struct hazard *ret_hazard)
+decide_setting_next_harmful(const struct setting_facts *facts,
+    unsigned *position, struct harmful_setting *ret_harmful)
 {
 	while (*position < NROWS) {
-		*ret_hazard = judge_row(facts, (*position)++);
-		if (ret_hazard->grade != HAZARD_NONE)
+		*ret_harmful = judge_row(facts, (*position)++);
+		if (ret_harmful->grade != HARM_NONE)
 			return true;
 	}
 	return false;
 }
 
 bool
-decide_hazard_next_advice(const struct hazard_facts *facts, unsigned *position,
-    struct hazard_advice *ret_advice)
+decide_setting_next_advice(const struct setting_facts *facts,
+    unsigned *position, struct setting_advice *ret_advice)
 {
 	while (*position < NROWS) {
 		unsigned i = (*position)++;
 
 		if (rows[i].advised != NULL && !facts->values[i].is_set) {
-			*ret_advice = (struct hazard_advice){ rows[i].name,
+			*ret_advice = (struct setting_advice){ rows[i].name,
 				rows[i].advised, rows[i].reason };
 			return true;
 		}
@@ -671,9 +671,9 @@ decide_hazard_next_advice(const struct hazard_facts *facts, unsigned *position,
 }
 
 bool
-decide_hazard_may_set(const char *name, const char *value, struct why *why)
+decide_setting_may_set(const char *name, const char *value, struct why *why)
 {
-	const struct row *row = match_row(name);
+	const struct setting_row *row = match_row(name);
 
 	if (row != NULL && row->refusal != NULL)
 		return why_fail(why, "%s %s", name, row->refusal);
@@ -683,25 +683,26 @@ decide_hazard_may_set(const char *name, const char *value, struct why *why)
 	return true;
 }
 
-/* A hazard that a site has accepted does not hold up its other changes. */
+/* A harmful value that a site has accepted does not hold up its other changes.
+ */
 bool
-decide_hazard_may_change(const struct hazard_facts *before,
-    const struct hazard_facts *after, struct why *why)
+decide_setting_may_change(const struct setting_facts *before,
+    const struct setting_facts *after, struct why *why)
 {
 	for (unsigned i = 0; i < NROWS; i++) {
-		struct hazard hazard = judge_row(after, i);
+		struct harmful_setting harmful = judge_row(after, i);
 
-		if (hazard.grade > judge_row(before, i).grade ||
-		    (hazard.grade != HAZARD_NONE &&
+		if (harmful.grade > judge_row(before, i).grade ||
+		    (harmful.grade != HARM_NONE &&
 			strcmp(text_at(before, i), text_at(after, i)) != 0))
 			return why_fail(
-			    why, "with this change %s", hazard.what.text);
+			    why, "with this change %s", harmful.what.text);
 	}
 	return true;
 }
 
 bool
-decide_hazard_gains_protection(
+decide_setting_gains_protection(
     const char *name, const char *before, const char *value)
 {
 	unsigned i = index_of(name);
@@ -712,9 +713,9 @@ decide_hazard_gains_protection(
 }
 
 bool
-hazards_may_differ(const char *name)
+setting_table_may_differ(const char *name)
 {
-	const struct row *row = match_row(name);
+	const struct setting_row *row = match_row(name);
 
 	return row != NULL && (row->may_differ || row->refusal != NULL);
 }

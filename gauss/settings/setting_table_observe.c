@@ -46,9 +46,10 @@ read_list_end(const char *file)
 
 /* The server rounds the size of a page up to a power of two. */
 static void
-observe_huge_pages(struct hazard_facts *facts)
+observe_huge_pages(struct setting_facts *facts)
 {
-	double wanted_kb = hazards_number(facts, "huge_page_size"), kb = 1;
+	double wanted_kb = setting_table_number(facts, "huge_page_size"),
+	       kb = 1;
 	char pool[128];
 
 	if (wanted_kb <= 0)
@@ -64,7 +65,7 @@ observe_huge_pages(struct hazard_facts *facts)
 }
 
 static void
-observe_host(struct hazard_facts *facts)
+observe_host(struct setting_facts *facts)
 {
 	struct sysinfo host;
 
@@ -77,7 +78,7 @@ observe_host(struct hazard_facts *facts)
 	facts->segment_bytes = read_number("/proc/sys", "kernel/shmmax", "");
 	facts->overcommits =
 	    (int)read_number("/proc/sys", "vm/overcommit_memory", "") == 1;
-	if (conf_value_is_on(hazards_text(facts, "enable_huge_pages")))
+	if (conf_value_is_on(setting_table_text(facts, "enable_huge_pages")))
 		observe_huge_pages(facts);
 }
 
@@ -104,13 +105,13 @@ count_slots(const char *datadir)
 static void
 assign_entry(const struct conf_entry *entry, void *facts)
 {
-	hazards_assign(facts, entry->name, entry->value,
+	setting_table_assign(facts, entry->name, entry->value,
 	    entry->is_included ? entry->file : "");
 }
 
 void
-hazards_observe(const struct instance *instance, const char *file,
-    struct hazard_facts *ret_facts)
+setting_table_observe(const struct instance *instance, const char *file,
+    struct setting_facts *ret_facts)
 {
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	conf_walk(instance, file, assign_entry, ret_facts);

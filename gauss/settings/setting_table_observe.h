@@ -6,13 +6,13 @@
 #ifndef GAUSS_SETTINGS_SETTING_TABLE_OBSERVE_H
 #define GAUSS_SETTINGS_SETTING_TABLE_OBSERVE_H
 
-struct hazard_facts;
+struct setting_facts;
 struct instance;
 
 /* Reads the settings of a file in the data directory and of the files that it
  * includes, the slots and the host. The caller adds the number of standbys and
  * the running values, if it knows them. */
-void hazards_observe(const struct instance *instance, const char *file,
-    struct hazard_facts *ret_facts);
+void setting_table_observe(const struct instance *instance, const char *file,
+    struct setting_facts *ret_facts);
 
 #endif

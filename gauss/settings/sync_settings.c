@@ -15,14 +15,14 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-struct gap {
-	enum sync_settings_gap gap;
+struct bypass {
+	enum sync_settings_bypass bypass;
 	const char *text;
 	const char *setting; /* NULL if only a restart helps */
-	const char *value;   /* value that closes the gap */
+	const char *value;   /* value that closes the bypass */
 };
 
-static const struct gap gaps_known[] = {
+static const struct bypass bypasses_known[] = {
 	{ SYNC_SETTINGS_MOST_AVAILABLE, "most_available_sync is on",
 	    "most_available_sync", "off" },
 	{ SYNC_SETTINGS_COMMIT_LEVEL, "synchronous_commit is below on",
@@ -34,20 +34,21 @@ static const struct gap gaps_known[] = {
 	    NULL, NULL },
 };
 
-#define NGAPS (sizeof(gaps_known) / sizeof(gaps_known[0]))
+#define NGAPS (sizeof(bypasses_known) / sizeof(bypasses_known[0]))
 
 const char *
-sync_settings_text(unsigned gaps, char *buf, size_t size)
+sync_settings_text(unsigned bypasses, char *buf, size_t size)
 {
 	buf[0] = '\0';
 	for (size_t i = 0; i < NGAPS; i++)
-		if ((gaps & (unsigned)gaps_known[i].gap) != 0)
+		if ((bypasses & (unsigned)bypasses_known[i].bypass) != 0)
 			text_append(buf, size, "%s%s",
-			    buf[0] != '\0' ? " and " : "", gaps_known[i].text);
+			    buf[0] != '\0' ? " and " : "",
+			    bypasses_known[i].text);
 	return buf;
 }
 
-enum column {
+enum sync_column {
 	COLUMN_NAMES,
 	COLUMN_MOST_AVAILABLE,
 	COLUMN_COMMIT_LEVEL,
@@ -68,7 +69,7 @@ bool
 sync_settings_read(const char *const columns[SYNC_SETTINGS_COLUMNS],
     struct sync_settings *ret_guard)
 {
-	unsigned gaps = 0;
+	unsigned bypasses = 0;
 
 	for (int i = 0; i < SYNC_SETTINGS_COLUMNS; i++)
 		if (columns[i] == NULL)
@@ -76,17 +77,17 @@ sync_settings_read(const char *const columns[SYNC_SETTINGS_COLUMNS],
 	if (strlen(columns[COLUMN_NAMES]) >= sizeof(ret_guard->names))
 		return false;
 	if (strcmp(columns[COLUMN_MOST_AVAILABLE], "off") != 0)
-		gaps |= SYNC_SETTINGS_MOST_AVAILABLE;
+		bypasses |= SYNC_SETTINGS_MOST_AVAILABLE;
 	if (!is_level_enough(columns[COLUMN_COMMIT_LEVEL]))
-		gaps |= SYNC_SETTINGS_COMMIT_LEVEL;
+		bypasses |= SYNC_SETTINGS_COMMIT_LEVEL;
 	if (strcmp(columns[COLUMN_STREAM], "on") != 0)
-		gaps |= SYNC_SETTINGS_NO_STREAM;
+		bypasses |= SYNC_SETTINGS_NO_STREAM;
 	if (strcmp(columns[COLUMN_SENDERS], "0") == 0)
-		gaps |= SYNC_SETTINGS_NO_SENDERS;
+		bypasses |= SYNC_SETTINGS_NO_SENDERS;
 	strcpy(ret_guard->names, columns[COLUMN_NAMES]);
 	ret_guard->awaits_replay =
 	    strcmp(columns[COLUMN_COMMIT_LEVEL], "remote_apply") == 0;
-	ret_guard->gaps = gaps;
+	ret_guard->bypasses = bypasses;
 	return true;
 }
 
@@ -121,10 +122,10 @@ sync_settings_is_file_level_enough(const struct instance *instance)
 }
 
 /*
- * Removes the gap SYNC_SETTINGS_COMMIT_LEVEL if only this session has it. ALTER
- * ROLE and ALTER DATABASE can set another synchronous_commit for some sessions,
- * possibly including this one. That is a client's own choice and does not
- * affect other sessions, so check the level in postgresql.conf instead.
+ * Removes the bypass SYNC_SETTINGS_COMMIT_LEVEL if only this session has it.
+ * ALTER ROLE and ALTER DATABASE can set another synchronous_commit for some
+ * sessions, possibly including this one. That is a client's own choice and does
+ * not affect other sessions, so check the level in postgresql.conf instead.
  */
 static bool
 ignore_session_level(const struct instance *instance, struct session *session,
@@ -138,7 +139,7 @@ ignore_session_level(const struct instance *instance, struct session *session,
 		1, parse_source_row, &is_own, why))
 		return false;
 	if (is_own && sync_settings_is_file_level_enough(instance))
-		settings->gaps &= ~(unsigned)SYNC_SETTINGS_COMMIT_LEVEL;
+		settings->bypasses &= ~(unsigned)SYNC_SETTINGS_COMMIT_LEVEL;
 	return true;
 }
 
@@ -161,31 +162,31 @@ sync_settings_observe(const struct instance *instance, struct session *session,
     struct moment deadline, struct sync_settings *ret_guard, struct why *why)
 {
 	return query_settings(session, deadline, ret_guard, why) &&
-	       ((ret_guard->gaps & SYNC_SETTINGS_COMMIT_LEVEL) == 0 ||
+	       ((ret_guard->bypasses & SYNC_SETTINGS_COMMIT_LEVEL) == 0 ||
 		   ignore_session_level(
 		       instance, session, deadline, ret_guard, why));
 }
 
 static bool
 change_settings(const struct instance *instance, struct moment deadline,
-    unsigned gaps, struct why *why)
+    unsigned bypasses, struct why *why)
 {
 	for (size_t i = 0; i < NGAPS; i++) {
-		const struct gap *gap = &gaps_known[i];
+		const struct bypass *bypass = &bypasses_known[i];
 
-		if ((gaps & (unsigned)gap->gap) == 0)
+		if ((bypasses & (unsigned)bypass->bypass) == 0)
 			continue;
-		if (gap->setting == NULL)
-			return why_fail(
-			    why, "%s, which only a restart changes", gap->text);
-		if (!conf_change(
-			instance, gap->setting, gap->value, deadline, why))
+		if (bypass->setting == NULL)
+			return why_fail(why, "%s, which only a restart changes",
+			    bypass->text);
+		if (!conf_change(instance, bypass->setting, bypass->value,
+			deadline, why))
 			return false;
 	}
 	return true;
 }
 
-/* Reloads the settings until no gap is left. The server skips a reload if
+/* Reloads the settings until no bypass is left. The server skips a reload if
  * postgresql.conf is locked at that moment. */
 static bool
 await_closed(const struct instance *instance, struct session *session,
@@ -201,23 +202,24 @@ await_closed(const struct instance *instance, struct session *session,
 		if (!sync_settings_observe(
 			instance, session, deadline, &settings, why))
 			return false;
-		if (settings.gaps == 0)
+		if (settings.bypasses == 0)
 			return conf_change_reload_again(instance, why);
 	} while (
 	    moment_left_ms(deadline, moment_now()) > CONF_CHANGE_RELOADED_MS);
 	return why_fail(why, "%s, though postgresql.conf says otherwise",
-	    sync_settings_text(settings.gaps, text, sizeof(text)));
+	    sync_settings_text(settings.bypasses, text, sizeof(text)));
 }
 
 bool
 sync_settings_close(const struct instance *instance, struct session *session,
-    struct moment deadline, unsigned gaps, struct why *why)
+    struct moment deadline, unsigned bypasses, struct why *why)
 {
-	return gaps == 0 || (change_settings(instance, deadline, gaps, why) &&
-				await_closed(instance, session, deadline, why));
+	return bypasses == 0 ||
+	       (change_settings(instance, deadline, bypasses, why) &&
+		   await_closed(instance, session, deadline, why));
 }
 
-enum token {
+enum names_token {
 	TOKEN_END,
 	TOKEN_NAME,
 	TOKEN_NUMBER, /* may also be a name */
@@ -230,9 +232,9 @@ enum token {
 };
 
 /* The tokenizer, one token ahead of the parser. */
-struct reader {
+struct names_reader {
 	const char *rest; /* text after the token */
-	enum token token;
+	enum names_token token;
 	char text[SYNC_NAME_MAX]; /* the name or number */
 };
 
@@ -258,8 +260,8 @@ continues_name(char c)
 
 /* Reads a quoted name, in which "" is a quote. Returns TOKEN_JUNK if the
  * closing quote is missing or the name is too long. */
-static enum token
-read_quoted(struct reader *reader)
+static enum names_token
+read_quoted(struct names_reader *reader)
 {
 	const char *p = reader->rest + 1;
 	size_t n = 0;
@@ -277,8 +279,9 @@ read_quoted(struct reader *reader)
 }
 
 /* Reads characters as long as `continues` returns true. */
-static enum token
-read_run(struct reader *reader, bool (*continues)(char), enum token token)
+static enum names_token
+read_run(struct names_reader *reader, bool (*continues)(char),
+    enum names_token token)
 {
 	const char *p = reader->rest;
 	size_t n = 0;
@@ -293,10 +296,10 @@ read_run(struct reader *reader, bool (*continues)(char), enum token token)
 	return token;
 }
 
-static enum token
-read_name(struct reader *reader)
+static enum names_token
+read_name(struct names_reader *reader)
 {
-	enum token token = read_run(reader, continues_name, TOKEN_NAME);
+	enum names_token token = read_run(reader, continues_name, TOKEN_NAME);
 
 	/* As in openGauss, keywords must be upper case. */
 	if (token == TOKEN_NAME && strcmp(reader->text, "ANY") == 0)
@@ -306,8 +309,8 @@ read_name(struct reader *reader)
 	return token;
 }
 
-static enum token
-read_sign(struct reader *reader)
+static enum names_token
+read_sign(struct names_reader *reader)
 {
 	switch (*reader->rest++) {
 	case ',':
@@ -325,7 +328,7 @@ read_sign(struct reader *reader)
 }
 
 static void
-next_token(struct reader *reader)
+next_token(struct names_reader *reader)
 {
 	char c;
 
@@ -344,7 +347,7 @@ next_token(struct reader *reader)
 }
 
 static bool
-accept_token(struct reader *reader, enum token token)
+accept_token(struct names_reader *reader, enum names_token token)
 {
 	if (reader->token != token)
 		return false;
@@ -368,33 +371,34 @@ add_member(struct sync_group *group, const char *name)
 
 /* Parses "name, name, ...". Returns NULL, or the error. */
 static const char *
-parse_members(struct reader *reader, struct sync_group *group)
+parse_members(struct names_reader *reader, struct sync_group *group)
 {
-	const char *objection = NULL;
+	const char *problem = NULL;
 
 	do {
 		if (reader->token != TOKEN_NAME &&
 		    reader->token != TOKEN_NUMBER)
 			return "a name is missing or too long";
-		objection = add_member(group, reader->text);
+		problem = add_member(group, reader->text);
 		next_token(reader);
-	} while (objection == NULL && accept_token(reader, TOKEN_COMMA));
-	return objection;
+	} while (problem == NULL && accept_token(reader, TOKEN_COMMA));
+	return problem;
 }
 
 /* Parses "k (name, ...)" after k has been read. */
 static const char *
-parse_counted(struct reader *reader, const char *k, struct sync_group *group)
+parse_counted(
+    struct names_reader *reader, const char *k, struct sync_group *group)
 {
-	const char *objection;
+	const char *problem;
 
 	/* A longer number cannot be valid. */
 	group->k = strlen(k) <= 3 ? (unsigned)strtoul(k, NULL, 10) : 0;
 	if (!accept_token(reader, TOKEN_OPEN))
 		return "( is missing";
-	objection = parse_members(reader, group);
-	if (objection != NULL)
-		return objection;
+	problem = parse_members(reader, group);
+	if (problem != NULL)
+		return problem;
 	if (!accept_token(reader, TOKEN_CLOSE))
 		return ") is missing";
 	if (group->k == 0 || group->k > group->nmembers)
@@ -405,9 +409,9 @@ parse_counted(struct reader *reader, const char *k, struct sync_group *group)
 /* Parses "ANY k (...), FIRST k (...), ...". openGauss allows several groups
  * only with ANY; this parser leaves that check to the server. */
 static const char *
-parse_groups(struct reader *reader, struct sync_rule *rule)
+parse_groups(struct names_reader *reader, struct sync_rule *rule)
 {
-	const char *objection;
+	const char *problem;
 
 	do {
 		char k[SYNC_NAME_MAX];
@@ -420,18 +424,18 @@ parse_groups(struct reader *reader, struct sync_rule *rule)
 		strcpy(k, reader->text);
 		if (!accept_token(reader, TOKEN_NUMBER))
 			return "the number is missing";
-		objection =
+		problem =
 		    parse_counted(reader, k, &rule->groups[rule->ngroups++]);
-	} while (objection == NULL && accept_token(reader, TOKEN_COMMA));
-	return objection;
+	} while (problem == NULL && accept_token(reader, TOKEN_COMMA));
+	return problem;
 }
 
 /* Parses "2 (a,b)", "a,b" and "2,a", in which the number is a name. */
 static const char *
-parse_simple(struct reader *reader, struct sync_rule *rule)
+parse_simple(struct names_reader *reader, struct sync_rule *rule)
 {
 	struct sync_group *group = &rule->groups[rule->ngroups++];
-	struct reader ahead = *reader;
+	struct names_reader ahead = *reader;
 
 	if (accept_token(&ahead, TOKEN_NUMBER) && ahead.token == TOKEN_OPEN) {
 		char k[SYNC_NAME_MAX];
@@ -445,31 +449,31 @@ parse_simple(struct reader *reader, struct sync_rule *rule)
 }
 
 static const char *
-parse_rule(struct reader *reader, struct sync_rule *rule)
+parse_rule(struct names_reader *reader, struct sync_rule *rule)
 {
-	const char *objection;
+	const char *problem;
 
 	next_token(reader);
 	if (reader->token == TOKEN_END)
 		return NULL;
-	objection = reader->token == TOKEN_ANY || reader->token == TOKEN_FIRST
-			? parse_groups(reader, rule)
-			: parse_simple(reader, rule);
-	if (objection == NULL && reader->token != TOKEN_END)
+	problem = reader->token == TOKEN_ANY || reader->token == TOKEN_FIRST
+		      ? parse_groups(reader, rule)
+		      : parse_simple(reader, rule);
+	if (problem == NULL && reader->token != TOKEN_END)
 		return "it does not end where it should";
-	return objection;
+	return problem;
 }
 
 bool
 sync_names_parse(const char *text, struct sync_rule *ret_rule, struct why *why)
 {
-	struct reader reader = { .rest = text };
+	struct names_reader reader = { .rest = text };
 	struct sync_rule rule = { 0 };
-	const char *objection = parse_rule(&reader, &rule);
+	const char *problem = parse_rule(&reader, &rule);
 
-	if (objection != NULL)
+	if (problem != NULL)
 		return why_fail(why, "synchronous_standby_names '%.200s': %s",
-		    text, objection);
+		    text, problem);
 	*ret_rule = rule;
 	return true;
 }

@@ -27,9 +27,9 @@ struct why;
 
 #define SYNC_SETTINGS_COLUMNS 5
 
-/* Gaps: settings that let the server acknowledge a commit without a standby.
- * Bits of sync_settings.gaps. */
-enum sync_settings_gap {
+/* Bypasses: settings that let the server acknowledge a commit without a
+ * standby. Bits of sync_settings.bypasses. */
+enum sync_settings_bypass {
 	SYNC_SETTINGS_MOST_AVAILABLE = 1 << 0, /* most_available_sync is on */
 	SYNC_SETTINGS_COMMIT_LEVEL = 1
 				     << 1, /* synchronous_commit is below on */
@@ -46,30 +46,31 @@ struct sync_settings {
 	/* Not 0: synchronous_commit is remote_apply. This byte is padding in
 	 * the answers of database workers before 0.6.0. */
 	unsigned char awaits_replay;
-	unsigned gaps; /* 0 if there are none */
+	unsigned bypasses; /* 0 if there are none */
 };
 
-/* Reads the settings. Detects all gaps but SYNC_SETTINGS_NORMAL_MODE. */
+/* Reads the settings. Detects all bypasses but SYNC_SETTINGS_NORMAL_MODE. */
 bool sync_settings_observe(const struct instance *instance,
     struct session *session, struct moment deadline,
     struct sync_settings *ret_guard, struct why *why);
 
 /*
- * Closes the gaps in postgresql.conf and makes the server reload it; this
+ * Closes the bypasses in postgresql.conf and makes the server reload it; this
  * affects statements that begin afterwards. ALTER SYSTEM cannot be used,
  * because it rejects settings that a session may change. Returns false also if
- * a gap needs a restart of the server.
+ * a bypass needs a restart of the server.
  */
 bool sync_settings_close(const struct instance *instance,
-    struct session *session, struct moment deadline, unsigned gaps,
+    struct session *session, struct moment deadline, unsigned bypasses,
     struct why *why);
 
 /* Returns true if synchronous_commit in postgresql.conf makes commits wait
  * until a standby has them on disk. */
 bool sync_settings_is_file_level_enough(const struct instance *instance);
 
-/* Describes the gaps for users: "most_available_sync is on and ...", or "". */
-const char *sync_settings_text(unsigned gaps, char *buf, size_t size);
+/* Describes the bypasses for users: "most_available_sync is on and ...", or "".
+ */
+const char *sync_settings_text(unsigned bypasses, char *buf, size_t size);
 
 /* Parses the row of sync_settings_observe()'s query; returns false if a column
  * is null. */

@@ -134,7 +134,7 @@ struct version {
 };
 
 /* The archive as it was before one restore, or as it is. */
-struct view {
+struct ends_view {
 	const struct wal_ends_request *request;
 	time_t since_s, before_s; /* the restores around it; 0: none */
 	size_t n;
@@ -142,7 +142,7 @@ struct view {
 };
 
 static struct wal_commits
-read_commits(const struct view *view, size_t i)
+read_commits(const struct ends_view *view, size_t i)
 {
 	const int fd = small_file_open_regular(
 	    view->request->directory, view->files[i]->name);
@@ -159,7 +159,7 @@ read_commits(const struct view *view, size_t i)
 }
 
 static bool
-follows(const struct view *view, size_t i)
+follows(const struct ends_view *view, size_t i)
 {
 	return i < view->n &&
 	       view->files[i]->begin.bytes ==
@@ -167,7 +167,7 @@ follows(const struct view *view, size_t i)
 }
 
 static bool
-is_newer(const struct view *view, size_t i)
+is_newer(const struct ends_view *view, size_t i)
 {
 	return view->before_s != 0 &&
 	       view->files[i]->archived_s > view->before_s;
@@ -176,7 +176,7 @@ is_newer(const struct view *view, size_t i)
 /* A restore may have used a node's own WAL. The next primary has archived that
  * then, followed by its own commits. */
 static time_t
-read_reach(const struct view *view, size_t first, size_t last)
+read_reach(const struct ends_view *view, size_t first, size_t last)
 {
 	struct wal_commits commits = read_commits(view, last);
 	time_t reach_s = commits.reach_s;
@@ -193,8 +193,8 @@ read_reach(const struct view *view, size_t first, size_t last)
 }
 
 static bool
-add_end(
-    const struct view *view, size_t first, size_t last, struct wal_ends *ends)
+add_end(const struct ends_view *view, size_t first, size_t last,
+    struct wal_ends *ends)
 {
 	struct wal_end *more =
 	    reallocarray(ends->ends, ends->n + 1, sizeof(*more));
@@ -216,7 +216,7 @@ add_end(
 /* Chooses among the versions of each file as gaussha-archive --before does, and
  * leaves out the files of an abandoned history that are still there. */
 static void
-choose_files(const struct version *versions, size_t n, struct view *view)
+choose_files(const struct version *versions, size_t n, struct ends_view *view)
 {
 	char stamp[32] = "";
 	bool has_begun = false;
@@ -248,7 +248,7 @@ choose_files(const struct version *versions, size_t n, struct view *view)
 }
 
 static bool
-add_view(const struct view *view, struct wal_ends *ends)
+add_view(const struct ends_view *view, struct wal_ends *ends)
 {
 	for (size_t first = 0, last; first < view->n; first = last + 1) {
 		last = first;
@@ -277,7 +277,7 @@ static bool
 add_views(const struct wal_ends_request *request,
     const struct version *versions, size_t n, struct wal_ends *ends)
 {
-	struct view view = { .request = request,
+	struct ends_view view = { .request = request,
 		.files = calloc(n + 1, sizeof(const struct version *)) };
 	bool ok = view.files != NULL;
 

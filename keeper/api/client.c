@@ -18,14 +18,14 @@
 #include "lib/log.h"
 #include "lib/socket_holder.h"
 
-struct frame {
+struct client_frame {
 	struct qb_ipc_request_header header;
 	struct request request;
 };
 
 /* One request, and the result of its thread. */
-struct exchange {
-	struct frame frame;
+struct client_exchange {
+	struct client_frame frame;
 	size_t ntext; /* room for the text behind the answer */
 	pthread_t thread;
 	struct moment until;
@@ -39,11 +39,11 @@ struct exchange {
 };
 
 /* The thread of a request that timed out. There is at most one. */
-static struct exchange *hanging;
+static struct client_exchange *hanging;
 
 /* Returns false, with exchange->error set, if no trusted process listens. */
 static bool
-find_keeper(struct exchange *exchange, char name[KEEPER_SOCKET_NAME_MAX],
+find_keeper(struct client_exchange *exchange, char name[KEEPER_SOCKET_NAME_MAX],
     struct socket_holder *ret_keeper)
 {
 	if (keeper_socket_read_second(name) &&
@@ -68,7 +68,7 @@ find_keeper(struct exchange *exchange, char name[KEEPER_SOCKET_NAME_MAX],
  * process has the name before and after, libqb is connected to that process.
  */
 static qb_ipcc_connection_t *
-connect_once(struct exchange *exchange, size_t size)
+connect_once(struct client_exchange *exchange, size_t size)
 {
 	struct socket_holder keeper, after;
 	char name[KEEPER_SOCKET_NAME_MAX];
@@ -95,7 +95,7 @@ connect_once(struct exchange *exchange, size_t size)
  * spin.
  */
 static qb_ipcc_connection_t *
-connect_to_keeper(struct exchange *exchange, size_t size)
+connect_to_keeper(struct client_exchange *exchange, size_t size)
 {
 	qb_ipcc_connection_t *connection;
 
@@ -107,14 +107,15 @@ connect_to_keeper(struct exchange *exchange, size_t size)
 }
 
 static void
-send_and_receive(struct exchange *exchange)
+send_and_receive(struct client_exchange *exchange)
 {
 	struct iovec piece = {
 		.iov_base = &exchange->frame,
 		.iov_len = (size_t)exchange->frame.header.size,
 	};
-	size_t size = offsetof(struct exchange, text) -
-		      offsetof(struct exchange, header) + exchange->ntext;
+	size_t size = offsetof(struct client_exchange, text) -
+		      offsetof(struct client_exchange, header) +
+		      exchange->ntext;
 	qb_ipcc_connection_t *connection = connect_to_keeper(exchange, size);
 	ssize_t n;
 
@@ -136,7 +137,7 @@ send_and_receive(struct exchange *exchange)
 static void *
 run_exchange(void *context)
 {
-	struct exchange *exchange = context;
+	struct client_exchange *exchange = context;
 
 	send_and_receive(exchange);
 	(void)eventfd_write(exchange->over, 1);
@@ -144,7 +145,7 @@ run_exchange(void *context)
 }
 
 static void
-free_exchange(struct exchange *exchange)
+free_exchange(struct client_exchange *exchange)
 {
 	if (exchange->over >= 0)
 		close(exchange->over);
@@ -152,23 +153,23 @@ free_exchange(struct exchange *exchange)
 }
 
 /* Returns NULL and sets errno on failure. */
-static struct exchange *
+static struct client_exchange *
 start_exchange(
     const struct request *request, struct moment deadline, bool wants_text)
 {
 	size_t ntext = wants_text ? ANSWER_TEXT_MAX : 0;
-	struct exchange *exchange =
-	    malloc(offsetof(struct exchange, text) + ntext);
+	struct client_exchange *exchange =
+	    malloc(offsetof(struct client_exchange, text) + ntext);
 	int error;
 
 	if (exchange == NULL)
 		return NULL;
-	memset(exchange, 0, offsetof(struct exchange, text));
+	memset(exchange, 0, offsetof(struct client_exchange, text));
 	exchange->ntext = ntext;
 	exchange->until = deadline;
 	exchange->frame.header.id = (int32_t)request->kind;
 	exchange->frame.header.size =
-	    (int32_t)(offsetof(struct frame, request) +
+	    (int32_t)(offsetof(struct client_frame, request) +
 		      request_used_size(request));
 	exchange->frame.request = *request;
 	exchange->frame.request.version = REQUEST_VERSION;
@@ -188,7 +189,7 @@ start_exchange(
 
 /* Returns true if the thread has ended by the deadline. */
 static bool
-await_exchange(struct exchange *exchange, struct moment deadline)
+await_exchange(struct client_exchange *exchange, struct moment deadline)
 {
 	struct pollfd fd = { .fd = exchange->over, .events = POLLIN };
 	int n;
@@ -215,7 +216,7 @@ await_former(struct moment deadline)
 }
 
 static enum client_outcome
-copy_answer(const struct exchange *exchange, struct answer *ret_answer,
+copy_answer(const struct client_exchange *exchange, struct answer *ret_answer,
     char *text, size_t size, struct why *why)
 {
 	if (exchange->answer.version != REQUEST_VERSION) {
@@ -236,7 +237,7 @@ copy_answer(const struct exchange *exchange, struct answer *ret_answer,
 }
 
 static enum client_outcome
-outcome_of(const struct exchange *exchange, struct why *why)
+outcome_of(const struct client_exchange *exchange, struct why *why)
 {
 	if (exchange->error == 0)
 		return CLIENT_ANSWERED;
@@ -270,7 +271,7 @@ client_ask(const struct request *request, struct moment deadline,
     struct answer *ret_answer, char *text, size_t size, struct why *why)
 {
 	enum client_outcome outcome;
-	struct exchange *exchange;
+	struct client_exchange *exchange;
 
 	if (!await_former(deadline))
 		return report_timeout(why);

@@ -22,7 +22,7 @@
 
 static const char *directory;
 
-struct entry {
+struct registry_entry {
 	char format[16];
 	uint32_t layout;
 	struct request_registration registration;
@@ -41,7 +41,7 @@ name_of(const char *database, char name[FILE_NAME_MAX])
 }
 
 static void
-stamp(struct entry *entry)
+stamp(struct registry_entry *entry)
 {
 	memset(entry, 0, sizeof(*entry));
 	strcpy(entry->format, FORMAT);
@@ -52,7 +52,7 @@ void
 registry_save(
     const char *database, const struct request_registration *registration)
 {
-	static struct entry entry;
+	static struct registry_entry entry;
 	char name[FILE_NAME_MAX];
 
 	if (directory == NULL)
@@ -134,10 +134,10 @@ registry_load(
     const char *database, struct request_registration *ret_registration)
 {
 	static struct {
-		struct entry entry;
+		struct registry_entry entry;
 		char end;
 	} found;
-	struct entry expected;
+	struct registry_entry expected;
 	char name[FILE_NAME_MAX];
 
 	name_of(database, name);

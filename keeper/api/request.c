@@ -80,7 +80,7 @@ ASSERT_OFFSET(struct request, extension, 3528);
 #endif
 
 /* Precedes each value in the extension. */
-struct entry {
+struct extension_entry {
 	uint16_t tag, size;
 };
 
@@ -88,7 +88,7 @@ struct entry {
  * offset behind the last whole entry, and sets *ret_entry to zeros. */
 static size_t
 find_entry(const struct request *request, enum request_tag tag,
-    struct entry *ret_entry)
+    struct extension_entry *ret_entry)
 {
 	size_t at = 0;
 
@@ -104,7 +104,7 @@ find_entry(const struct request *request, enum request_tag tag,
 			return at;
 		at = next;
 	}
-	*ret_entry = (struct entry){ 0 };
+	*ret_entry = (struct extension_entry){ 0 };
 	return at;
 }
 
@@ -112,13 +112,13 @@ bool
 request_extend(struct request *request, enum request_tag tag, const void *value,
     size_t size)
 {
-	struct entry entry;
+	struct extension_entry entry;
 	size_t at = find_entry(request, REQUEST_TAG_END, &entry);
 
 	if (size > REQUEST_EXTENSION_MAX ||
 	    at + sizeof(entry) + size > REQUEST_EXTENSION_MAX)
 		return false;
-	entry = (struct entry){ (uint16_t)tag, (uint16_t)size };
+	entry = (struct extension_entry){ (uint16_t)tag, (uint16_t)size };
 	memcpy(request->extension + at, &entry, sizeof(entry));
 	memcpy(request->extension + at + sizeof(entry), value, size);
 	return true;
@@ -128,7 +128,7 @@ bool
 request_read_extension(const struct request *request, enum request_tag tag,
     void *ret_value, size_t size)
 {
-	struct entry entry;
+	struct extension_entry entry;
 	size_t at = find_entry(request, tag, &entry);
 
 	memset(ret_value, 0, size);
@@ -142,7 +142,7 @@ request_read_extension(const struct request *request, enum request_tag tag,
 size_t
 request_used_size(const struct request *request)
 {
-	struct entry entry;
+	struct extension_entry entry;
 
 	return offsetof(struct request, extension) +
 	       find_entry(request, REQUEST_TAG_END, &entry);

@@ -11,7 +11,7 @@
 #define NUMBER_MAX 8 /* maximum number of standbys */
 
 /* A token of a list, split at its separator: "az1@north", "az1=2/1". */
-struct token {
+struct zone_token {
 	char text[REQUEST_NAME_MAX];
 	const char *more; /* text after the separator, or NULL */
 };
@@ -19,7 +19,7 @@ struct token {
 /* Reads the next token; returns false at the end of the list. Truncates a token
  * that is too long; zones_fit() reports it. */
 static bool
-next_token(const char **rest, char sign, struct token *ret_token)
+next_token(const char **rest, char sign, struct zone_token *ret_token)
 {
 	size_t n, length;
 	char *more;
@@ -45,7 +45,7 @@ bool
 zones_find(const char *zones, const char *zone, unsigned *ret_number,
     unsigned *ret_city)
 {
-	struct token token;
+	struct zone_token token;
 	char city[REQUEST_NAME_MAX] = "";
 	unsigned number = 0;
 	const char *rest = zones;
@@ -104,7 +104,7 @@ static bool
 all_are_zones(const char *zones, struct why *why)
 {
 	const char *rest = zones;
-	struct token token;
+	struct zone_token token;
 
 	for (unsigned i = 1; next_token(&rest, '@', &token); i++) {
 		unsigned number, city;
@@ -130,7 +130,7 @@ static bool
 are_sync_zones_valid(const char *zones, const char *sync_zones, struct why *why)
 {
 	const char *rest = sync_zones;
-	struct token token;
+	struct zone_token token;
 
 	for (unsigned i = 0; next_token(&rest, '=', &token); i++) {
 		unsigned wanted, acks, number, city;
@@ -156,7 +156,7 @@ static bool
 has_no_duplicates(const char *sync_zones, struct why *why)
 {
 	const char *rest = sync_zones;
-	struct token token, other;
+	struct zone_token token, other;
 
 	while (next_token(&rest, '=', &token)) {
 		const char *behind = rest;
@@ -183,7 +183,7 @@ zones_add_sync_targets(
     const char *zones, const char *sync_zones, struct request_registration *of)
 {
 	const char *rest = sync_zones;
-	struct token token;
+	struct zone_token token;
 
 	of->nsync_targets = 0;
 	while (of->nsync_targets < REQUEST_SYNC_TARGETS_MAX &&
@@ -202,7 +202,7 @@ zones_add_sync_targets(
 bool
 zones_names(const char *list, const char *token)
 {
-	struct token found;
+	struct zone_token found;
 
 	while (next_token(&list, ' ', &found))
 		if (strcmp(found.text, token) == 0)

@@ -37,7 +37,7 @@ struct open_order {
 struct open_reply {
 	enum ocf_status status;
 	struct instance instance;
-	struct why flaw;
+	struct why problem;
 };
 
 /* Runs in the child, which may hang for long: it keeps no descriptor of the
@@ -56,7 +56,7 @@ open_and_reply(const void *context, int reply_fd)
 		return false;
 	process_close_from(REPLY_FD + 1);
 	reply.status = instance_open_registered(of->datadir, of->gausshome,
-	    of->port, order->uid, &reply.instance, &reply.flaw);
+	    of->port, order->uid, &reply.instance, &reply.problem);
 	return child_reply(REPLY_FD, &reply, sizeof(reply));
 }
 
@@ -89,17 +89,17 @@ open_in_child(struct instance_opening *opening, const struct open_order *order,
 enum ocf_status
 host_open_instance(struct instance_opening *opening,
     const struct request_registration *registration, uid_t uid,
-    struct instance *ret_instance, struct why *ret_flaw)
+    struct instance *ret_instance, struct why *ret_problem)
 {
 	const struct open_order order = { registration, uid };
 	static struct open_reply reply;
 
 	if (is_child_late(opening) || !open_in_child(opening, &order, &reply)) {
-		why_set(ret_flaw, "the disk of %.400s does not respond",
+		why_set(ret_problem, "the disk of %.400s does not respond",
 		    registration->datadir);
 		return OCF_ERR_GENERIC;
 	}
-	*ret_flaw = reply.flaw;
+	*ret_problem = reply.problem;
 	if (reply.status == OCF_SUCCESS)
 		*ret_instance = reply.instance;
 	return reply.status;

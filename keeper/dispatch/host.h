@@ -34,7 +34,7 @@ struct instance_opening {
  */
 enum ocf_status host_open_instance(struct instance_opening *opening,
     const struct request_registration *registration, uid_t uid,
-    struct instance *ret_instance, struct why *ret_flaw);
+    struct instance *ret_instance, struct why *ret_problem);
 
 /* Returns true once after a call has failed because of the disk, when the disk
  * responds again. */

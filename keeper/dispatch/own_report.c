@@ -85,15 +85,17 @@ region_bits(const struct database *database, const struct report *report)
 }
 
 static void
-report_holdup(const struct database *database, struct holdup *holdup)
+report_obstacles(
+    const struct database *database, struct promotion_obstacles *obstacles)
 {
 	hot_standby_blocker_text(
-	    database, holdup->reader, sizeof(holdup->reader));
-	snprintf(holdup->refusal, sizeof(holdup->refusal), "%.*s",
-	    (int)sizeof(holdup->refusal) - 1, database->upstream.failure.text);
-	snprintf(holdup->request, sizeof(holdup->request), "%.*s",
-	    (int)sizeof(holdup->request) - 1,
-	    promotion_status_holdup(database, keeper_now(database->keeper)));
+	    database, obstacles->reader, sizeof(obstacles->reader));
+	snprintf(obstacles->refusal, sizeof(obstacles->refusal), "%.*s",
+	    (int)sizeof(obstacles->refusal) - 1,
+	    database->upstream.failure.text);
+	snprintf(obstacles->request, sizeof(obstacles->request), "%.*s",
+	    (int)sizeof(obstacles->request) - 1,
+	    promotion_status_obstacle(database, keeper_now(database->keeper)));
 }
 
 static void
@@ -125,7 +127,7 @@ add_more(const struct database *database, struct report *report)
 	port_watch_report(database, &report->service);
 	commit_watch_report(database, &report->service);
 	stop_watch_report(database, keeper_now(database->keeper), report);
-	report_holdup(database, &report->holdup);
+	report_obstacles(database, &report->obstacles);
 	result_watch_report(database, &report->symptoms);
 	file_watch_report(database, report);
 	report->rebuild_error = database->rebuild_error;

@@ -120,7 +120,7 @@ reply_with_promotion(const struct exchange *exchange)
 }
 
 static void
-switch_over(const struct exchange *exchange)
+primary_move_switchover(const struct exchange *exchange)
 {
 	struct database *database = exchange->database;
 	const struct request *request = exchange->request;
@@ -422,11 +422,11 @@ close_ports(const struct exchange *exchange)
 
 		if (close_order_is_met(peer, order.access))
 			nnodes++;
-		else if (peer->report.access.trouble[0] != '\0')
+		else if (peer->report.access.problem[0] != '\0')
 			why_set(&answer->why,
 			    "%s cannot set the rules of local_access, which need nftables: %s",
 			    peers_name(&database->peers, peer->node),
-			    peer->report.access.trouble);
+			    peer->report.access.problem);
 	}
 	/* Until the order has arrived, rules may be those for another port. */
 	if (nnodes >= request->registration.nnodes &&
@@ -571,8 +571,9 @@ static const struct request_handler {
 	    ROOT_ONLY },
 	[REQUEST_GRANT_OVER] = { give_up_grant, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_PAUSE] = { set_pause, OF_DATABASE, MEMBERS_TOO },
-	[REQUEST_SWITCHOVER] = { switch_over, OF_DATABASE, MEMBERS_TOO },
-	[REQUEST_FORCE] = { switch_over, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_SWITCHOVER] = { primary_move_switchover, OF_DATABASE,
+	    MEMBERS_TOO },
+	[REQUEST_FORCE] = { primary_move_switchover, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_REARM] = { rearm, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_STATUS] = { reply_with_status, OF_NODE, MEMBERS_TOO },
 	[REQUEST_HISTORY] = { reply_with_history, OF_NODE, MEMBERS_TOO },

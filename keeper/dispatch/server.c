@@ -135,12 +135,12 @@ server_poll_handlers(void)
 
 #define MEMBERS "haclient"
 
-struct frame {
+struct server_frame {
 	struct qb_ipc_request_header header;
 	struct request request;
 };
 
-struct reply {
+struct server_reply {
 	struct qb_ipc_response_header header;
 	struct answer answer;
 	char text[ANSWER_TEXT_MAX];
@@ -149,7 +149,7 @@ struct reply {
 static qb_ipcs_service_t *service;
 static server_answer *answers;
 static gid_t members; /* 0: there is no such group */
-static struct reply reply;
+static struct server_reply reply;
 
 static struct repeat_log refused_connections;
 
@@ -223,12 +223,12 @@ refuse(struct answer *answer, const char *sentence)
 /* Returns false if the request is from another version. Terminates all texts,
  * so that later code need not check them. */
 static bool
-validate_frame(struct frame *frame, size_t size)
+validate_frame(struct server_frame *frame, size_t size)
 {
 	struct request *request = &frame->request;
 	struct request_registration *of = &request->registration;
 
-	if (size < offsetof(struct frame, request.extension) ||
+	if (size < offsetof(struct server_frame, request.extension) ||
 	    request->version != REQUEST_VERSION ||
 	    of->nsync_targets > REQUEST_SYNC_TARGETS_MAX ||
 	    request->vote.nnodes > QDEVICE_NODES_MAX)
@@ -253,7 +253,7 @@ validate_frame(struct frame *frame, size_t size)
 static int32_t
 process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
 {
-	static struct frame frame;
+	static struct server_frame frame;
 	struct iovec piece = { .iov_base = &reply };
 	ssize_t n;
 
@@ -270,7 +270,8 @@ process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
 		    reply.text);
 	if (reply.answer.ntext > ANSWER_TEXT_MAX)
 		reply.answer.ntext = 0;
-	piece.iov_len = offsetof(struct reply, text) + reply.answer.ntext;
+	piece.iov_len =
+	    offsetof(struct server_reply, text) + reply.answer.ntext;
 	reply.header.id = frame.header.id;
 	reply.header.size = (int32_t)piece.iov_len;
 	n = qb_ipcs_response_sendv(connection, &piece, 1);

@@ -47,7 +47,7 @@ tell_senders(const struct db_worker_observation *seen)
 static void
 tell_seen(const struct db_worker_observation *seen)
 {
-	char buf[LSN_TEXT_MAX], gaps[256];
+	char buf[LSN_TEXT_MAX], bypasses[256];
 
 	printf("run=%" PRId64 "\nfailure=%d\nrole=%s\nterm=%" PRIu64 "\n",
 	    seen->run, (int)seen->failure, db_role_text(seen->state.role),
@@ -56,7 +56,8 @@ tell_seen(const struct db_worker_observation *seen)
 	    lsn_text(seen->state.lsn, buf), seen->state.receiving,
 	    (int)seen->following, seen->is_refusing, seen->sync_settings.names);
 	printf("gaps=%s\nold=%d\nincarnation=%016" PRIx64 "\nha=%s:%u\n",
-	    sync_settings_text(seen->sync_settings.gaps, gaps, sizeof(gaps)),
+	    sync_settings_text(
+		seen->sync_settings.bypasses, bypasses, sizeof(bypasses)),
 	    seen->is_statement_old, seen->incarnation, seen->ha_host,
 	    seen->ha_port);
 	tell_senders(seen);

@@ -198,7 +198,7 @@ class Observation(Case):
         self.assertIn("division by zero", self.primary.sql("select 1.0 * 1"))
         self.assertEqual("Primary", self.worker(self.primary).see()["role"])
 
-    def test_gaps_by_which_it_acknowledges_alone_are_seen_and_closed(self):
+    def test_bypasses_by_which_it_acknowledges_alone_are_seen_and_closed(self):
         self.start(self.primary)
         worker = self.worker(self.primary)
         for name, value in (("most_available_sync", "on"), ("synchronous_commit", "local"),
@@ -208,7 +208,7 @@ class Observation(Case):
         worker.do("repair")
         wait_for("no gap", lambda: worker.see()["gaps"] == "")
 
-    def test_a_level_that_the_owners_sessions_alone_have_is_no_gap(self):
+    def test_a_level_that_the_owners_sessions_alone_have_is_no_bypass(self):
         self.start(self.primary)
         self.primary.sql(f"alter role {OWNER.pw_name} set synchronous_commit = off")
         worker = self.worker(self.primary)

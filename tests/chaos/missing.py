@@ -8,7 +8,7 @@ import re
 
 from tests.chaos import logtime
 
-MAJORITY, FENCING, SERVER, WITNESS = "a majority", "a fencing", "a server that starts", "a witness"
+MAJORITY, FENCING, SERVER, REFUSAL = "a majority", "a fencing", "a server that starts", "a refusal"
 LEASE, PROMOTION, ORDER = "the lease", "a promotion", "Pacemaker's order to promote"
 ADDRESS, COMMIT = "the address", "a synchronous standby, or the way to the clients"
 REGION = "a region that leads"
@@ -21,7 +21,7 @@ LINES = tuple((re.compile(pattern), changes) for pattern, changes in (
     (r"gausshad.*: the database's postmaster \(process \d+\) has ended",
      {"has_server": False, "is_primary": False}),
     (r"gausshad.*: commits return", {"is_primary": True}),
-    (r"gausshad.*: promotion: .* to (waiting for refusals)", {"step": WITNESS}),
+    (r"gausshad.*: promotion: .* to (waiting for refusals)", {"step": REFUSAL}),
     (r"gausshad.*: promotion: .* to (taking the lease)", {"step": LEASE}),
     (r"gausshad.*: promotion: .* to (recording|promoting|verifying) ", {"step": PROMOTION}),
     (r"gausshad.*: promotion: .* to idle", {"step": "idle"}),
@@ -81,7 +81,7 @@ def condition(nodes):
         return steps[0]
     if not all(one.has_server for one in members):
         return SERVER
-    return WITNESS if any(one.is_refused for one in members) else ORDER
+    return REFUSAL if any(one.is_refused for one in members) else ORDER
 
 
 def conditions(changes, names, begin, end):

@@ -29,7 +29,7 @@ class Done:
     fault: object = None
     fences: bool = True
     lasts: bool = True
-    trouble: str = ""
+    error: str = ""
 
 
 class Sayings:
@@ -105,8 +105,8 @@ class Nemesis:
             self.removed.append(node)
         done = self.strike_node(strike, node)
         self.heal(done)
-        if done.trouble:
-            raise LabError(done.trouble)
+        if done.error:
+            raise LabError(done.error)
         if not is_removal:
             self.removed.remove(node)
 
@@ -165,7 +165,7 @@ class Nemesis:
             else:
                 fault.strike()
         except LabError as error:
-            done.trouble = str(error)
+            done.error = str(error)
         done.detail = fault.detail
         if node == fault.primary:
             done.detail += " (primary)"
@@ -202,7 +202,7 @@ class Nemesis:
             else:
                 done.fault.heal()
         except LabError as error:
-            done.trouble = str(error)
+            done.error = str(error)
         done.healed = now_us()
 
     def set_network(self, without=None):

@@ -29,14 +29,14 @@ class RegionArena(Regions, Arena):
         return [nodes[0] for nodes in self.nodes.values()]
 
     def status(self, names=None):
-        """Of the region that leads, with the troubles of both."""
+        """Of the region that leads, with the problems of both."""
         if names:
             return super().status(names)
         leading = self.leading()
         own, other = (self.status(self.nodes[one]) for one in (leading, self.other(leading)))
         return dataclasses.replace(own, **{
             name: getattr(own, name) + getattr(other, name)
-            for name in ("online", "unclean", "troubled", "failures")})
+            for name in ("online", "unclean", "unhealthy", "failures")})
 
     def is_whole(self, *absent):
         assert not absent, "the nodes of regions do not change"

@@ -29,7 +29,7 @@ class Run:
     marks: list         # (us, node, "vip", "power" or "stopped", is so)
     samples: list       # (us, node, role)
     findings: list
-    trouble: str = ""   # why the run was cut short
+    error: str = ""   # why the run was cut short
     title: str = ""
     stood_still: float = 0.0    # seconds in which the host itself did not run us
     changes: list = ()  # of the nodes' states, by their logs: missing.py
@@ -108,8 +108,8 @@ def text(run):
     if run.stood_still:
         lines += [f"The host was too busy: for {run.stood_still:.1f} s it did not run even who "
                   "looks; outages are longer by it.", ""]
-    if run.trouble:
-        lines += [f"The run was cut short: {run.trouble}", ""]
+    if run.error:
+        lines += [f"The run was cut short: {run.error}", ""]
     if run.findings:
         lines += ["What must not be:" if run.violations() else "Noted:"]
     for one in shortest(run.findings):
@@ -124,7 +124,7 @@ def text(run):
                      f"{fault.detail}" + (f" (when it was said: '{fault.aim}')" if fault.aim
                                           else "")
                      + f": {seconds:.2f} s" + (" (until healed)" if healed else "")
-                     + (f"; {fault.trouble}" if fault.trouble else ""))
+                     + (f"; {fault.error}" if fault.error else ""))
     silences = run.long_silences()
     if silences:
         lines += ["", "Longer silences, and what was at work:"]
@@ -241,7 +241,7 @@ class Picture:
 
 def page(run):
     body = text(run)
-    colour = ' class="bad"' if run.violations() or run.trouble else ""
+    colour = ' class="bad"' if run.violations() or run.error else ""
     return (f"<!DOCTYPE html><html><head><meta charset='utf-8'><title>chaos {run.seed}</title>"
             f"<style>{STYLE}</style></head><body><h2{colour}>{html.escape(run.line())}</h2>"
             + Picture(run).svg()

@@ -89,7 +89,7 @@ class Chaos:
         self.arena = (RegionArena if regions else Arena)(None, nodes, **arena)
         self.loaded, self.pool, self.lookout = loaded, None, None
         self.pulse = history.Pulse(self.arena.journal)
-        self.findings, self.trouble = [], ""
+        self.findings, self.error = [], ""
         self.begun = self.struck = self.ended = 0
 
     def run(self):
@@ -111,7 +111,7 @@ class Chaos:
                     self.cause_faults(nemesis)
                     self.recover(nemesis, reader)
                 except FAILURES as error:
-                    self.trouble = str(error)
+                    self.error = str(error)
                 # The clients have stopped, so later time does not count as an outage.
                 self.ended = self.ended or now_us()
             result = self.judge(nemesis.done, self.lookout, reader)
@@ -140,7 +140,7 @@ class Chaos:
             self.findings += check_pool.check(self.pool.hangs, lookout.marks, faults)
         return report.Run(
             self.seed, self.arena.names, self.begun or self.ended, self.ended, self.struck, ops,
-            faults, lookout.marks, samples(ops), self.findings, self.trouble, self.title,
+            faults, lookout.marks, samples(ops), self.findings, self.error, self.title,
             lookout.stood_still(), missing.changes_of(logs, lookout.marks, *clock),
             self.arena.needed, excuses.find(lines, marks, ops, faults))
 

@@ -89,7 +89,7 @@ def violations(trial):
     """The kinds of the checker's findings."""
     result = trial.run()
     print(f"{report.text(result)}kept in {trial.directory}")
-    assert result.trouble == ""
+    assert result.error == ""
     return {one.kind for one in result.violations()}
 
 

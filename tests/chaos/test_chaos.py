@@ -20,7 +20,7 @@ CHANGES = (Strike(1, "PowerOff", "primary", 8), Strike(10, "NodeRemoval", "stand
 def play(chaos):
     result = chaos.run()
     print(f"{report.text(result)}kept in {chaos.directory}")
-    assert (result.violations(), result.trouble, result.excesses()) == ([], "", [])
+    assert (result.violations(), result.error, result.excesses()) == ([], "", [])
     assert result.counts()["acknowledged writes"] > 100
     return result
 
@@ -28,7 +28,7 @@ def play(chaos):
 def play_short(seed, *words):
     """The seed's plan must have these faults."""
     result = play(by_seed(seed, SHORT_S))
-    assert set(words) <= {one.word for one in result.faults if not one.trouble}
+    assert set(words) <= {one.word for one in result.faults if not one.error}
     speed.limit(result.slowest_recovery_s(), tally.RECOVERY_S, "the slowest recovery")
     return result
 
@@ -51,7 +51,7 @@ def test_nothing_that_must_not_be_is_found_of_three_nodes_with_power_fencing():
 @pytest.mark.alone
 def test_four_nodes_recover_in_time_while_one_leaves_and_joins():
     result = play(Chaos(920, SHORT_S, 4, plan=CHANGES, title=", a node leaves and joins"))
-    assert [one.trouble for one in result.faults] == [""] * len(CHANGES)
+    assert [one.error for one in result.faults] == [""] * len(CHANGES)
     assert result.slowest_recovery_s() <= tally.RECOVERY_S
 
 

@@ -57,7 +57,7 @@ class Missing(unittest.TestCase):
             [f"Jan  5 00:00:{at:02}.000 {words}" for at, words in self.LOG], marks, 2026,
             round(datetime.datetime(2026, 1, 5).timestamp()) * SECOND)
         self.assertEqual(missing.conditions(changes, self.NODES, 11 * SECOND, 54 * SECOND), {
-            missing.MAJORITY: 2, missing.FENCING: 3, missing.SERVER: 3, missing.WITNESS: 5,
+            missing.MAJORITY: 2, missing.FENCING: 3, missing.SERVER: 3, missing.REFUSAL: 5,
             missing.ORDER: 6, missing.LEASE: 7, missing.ADDRESS: 8, missing.COMMIT: 9})
 
     def test_a_fencing_that_has_failed_is_no_longer_waited_for(self):

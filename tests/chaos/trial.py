@@ -71,9 +71,9 @@ class Trial(Chaos):
     def strike(self, kind, *nodes):
         """The fault lasts until the script's end."""
         for node in nodes:
-            trouble = self.nemesis.strike_node(Strike(0, kind, "there", history.NEVER), node).trouble
-            if trouble:
-                raise LabError(trouble)
+            error = self.nemesis.strike_node(Strike(0, kind, "there", history.NEVER), node).error
+            if error:
+                raise LabError(error)
 
     def wait_rows(self):
         self.arena.lab.wait_until(self.has_new_rows, SETTLE_S, "rows are acknowledged")

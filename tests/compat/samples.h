@@ -247,7 +247,7 @@ write_access_report(unsigned char *buf)
 		.oldest = { "debezium", 300, true } };
 	report->survey_request = 5;
 	report->access = (struct access_state){ .rules = 1 + LOCAL_ACCESS_VIP,
-		.trouble = "nft is not installed" };
+		.problem = "nft is not installed" };
 	report->drain = (struct report_drain){ true, true, 4, 42 };
 	report->max_lag_bytes = 1048576;
 	report->lsn_age_ms = 250;
@@ -426,7 +426,7 @@ write_link(unsigned char *buf)
 				    .number = 9,
 				    .has_corosync = true,
 				    .has_primary = true,
-				    .is_troubled = true,
+				    .has_lost_token = true,
 				    .is_unfit = true,
 				    .reports_fitness = true,
 				    .deaf = 1,
@@ -662,7 +662,7 @@ repeat_claim(const unsigned char *bytes, size_t n, unsigned char *buf)
 
 /* By the key that a corosync key of "secret" makes. */
 static size_t
-write_witness(unsigned char *buf)
+write_peer_message(unsigned char *buf)
 {
 	const struct peer_message word = { .sender = 3,
 		.epoch = 77,
@@ -688,7 +688,7 @@ write_witness(unsigned char *buf)
 }
 
 static size_t
-repeat_witness(const unsigned char *bytes, size_t n, unsigned char *buf)
+repeat_peer_message(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct peer_message word;
 	uint8_t key[SHA256_BYTES];
@@ -841,8 +841,9 @@ write_service_report(unsigned char *buf)
 	report.ran_alone = true;
 	report.service =
 	    (struct service_state){ 15400, { 5, 6 }, 1, 30, 2, 1, true };
-	report.holdup = (struct holdup){ "session 7 (shop, report, local)",
-		"its replay is paused", "waiting for n3" };
+	report.obstacles =
+	    (struct promotion_obstacles){ "session 7 (shop, report, local)",
+		    "its replay is paused", "waiting for n3" };
 	report.defect = (struct defect){ DEFECT_TLS, "server.key is missing" };
 	strcpy(report.fullest, "/wal");
 	report.survey.has_kept_copy = true;
@@ -1025,7 +1026,7 @@ static const struct sample samples[] = {
 	{ "fence.packet", write_fence, repeat_fence },
 	{ "fencing.packet", write_fencing, repeat_fencing },
 	{ "claim.packet", write_claim, repeat_claim },
-	{ "witness.packet", write_witness, repeat_witness },
+	{ "witness.packet", write_peer_message, repeat_peer_message },
 	{ "db.record", write_record, repeat_record },
 	{ "db.history", write_history, repeat_history },
 	{ "db.told", write_told, repeat_told },
@@ -1089,8 +1090,8 @@ static const struct sample samples[] = {
 	{ "roster", write_roster, repeat_roster },
 	{ "introduction.packet", write_introduction, repeat_introduction },
 	{ "identified-link.packet", write_identified_link, repeat_link },
-	{ "identified-witness.packet", write_identified_witness,
-	    repeat_witness },
+	{ "identified-witness.packet", write_identified_peer_message,
+	    repeat_peer_message },
 	{ "identified.watermark", write_identified_watermark,
 	    repeat_watermark },
 	{ "db.ending", write_ending, repeat_ending },

@@ -54,7 +54,8 @@ write_access(unsigned char *buf)
 				   .owner = 1001,
 				   .port = 15400,
 				   .claim = ACCESS_CLAIM_OWN,
-				   .gap = "10.0.1.3 is no address of Corosync",
+				   .opening =
+				       "10.0.1.3 is no address of Corosync",
 				   .needs = { .own = { AF_INET,
 						  { 10, 0, 1, 2 } },
 				       .npeers = 2,
@@ -367,7 +368,7 @@ write_identified_link(unsigned char *buf)
 }
 
 static size_t
-write_identified_witness(unsigned char *buf)
+write_identified_peer_message(unsigned char *buf)
 {
 	const struct peer_message message = { .sender = 1,
 		.epoch = 77,

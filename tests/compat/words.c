@@ -37,7 +37,7 @@ furnish(struct database *database, struct moment now)
 
 	database->is_registered = database->observer.has_worker = true;
 	strcpy(database->registration.metadatabase, "host=10.0.0.9");
-	strcpy(database->metadatabase_export.trouble.text, "nobody answers");
+	strcpy(database->metadatabase_export.problem.text, "nobody answers");
 	database->switchover.node = 2;
 	peers_regroup(&database->peers, nodes, 1);
 	(void)peers_post(&database->peers, &report, now);

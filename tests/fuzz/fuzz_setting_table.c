@@ -14,16 +14,16 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	static const char *const names[] = { "thread_pool_attr",
 		"thread_pool_stream_attr", "redo_bind_cpu_attr",
 		"shared_buffers", "max_connections", "wal_sender_timeout" };
-	static struct hazard_facts facts = { .processors = { 4, 1 },
+	static struct setting_facts facts = { .processors = { 4, 1 },
 		.memory_bytes = 1e10 };
 	char *text = strndup((const char *)data, size);
 
 	if (text == NULL)
 		return 0;
-	hazards_assign(&facts, "enable_thread_pool", "on", "");
+	setting_table_assign(&facts, "enable_thread_pool", "on", "");
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		hazards_assign(&facts, names[i], text, "");
-	if (!decide_hazard_may_change(&facts, &facts, NULL))
+		setting_table_assign(&facts, names[i], text, "");
+	if (!decide_setting_may_change(&facts, &facts, NULL))
 		abort();
 	free(text);
 	return 0;

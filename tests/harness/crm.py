@@ -31,7 +31,7 @@ class Status:
     online: tuple = ()
     unclean: tuple = ()
     places: tuple = ()  # (resource, role, node) of every active instance
-    troubled: tuple = ()  # resources that are failed, blocked or unmanaged
+    unhealthy: tuple = ()  # resources that are failed, blocked or unmanaged
     failures: tuple = ()
     fenced: tuple = ()  # targets of successful fencing, newest first
     attributes: dict = dataclasses.field(default_factory=dict)
@@ -58,7 +58,7 @@ def parse(text):
         online=tuple(sorted(node.get("name") for node in nodes if is_online(node))),
         unclean=tuple(node.get("name") for node in nodes if is_true(node, "unclean")),
         places=tuple(places(top)),
-        troubled=tuple(troubled(top)),
+        unhealthy=tuple(unhealthy(top)),
         failures=tuple(failures(top)),
         fenced=tuple(event.get("target") for event in top.findall(
             "fence_history/fence_event") if event.get("status") == "success"),
@@ -82,8 +82,8 @@ def places(top):
             yield bare(resource.get("id")), OLD_ROLES.get(role, role), node.get("name")
 
 
-def troubled(top):
-    """A resource that is stopped beside a node that is off is not troubled."""
+def unhealthy(top):
+    """A resource that is stopped beside a node that is off is not unhealthy."""
     for resource in top.iterfind("resources//resource"):
         if (is_true(resource, "failed") or is_true(resource, "blocked")
                 or not is_true(resource, "managed")):

@@ -261,7 +261,7 @@ class Stage:
             found.append("the address is on " + (" ".join(
                 status.nodes_of("vip", "Started")) or "no node")
                 + ", not beside the primary")
-        found += [f"{name} is failed, blocked or unmanaged" for name in status.troubled]
+        found += [f"{name} is failed, blocked or unmanaged" for name in status.unhealthy]
         found += [f"{node} is unclean" for node in status.unclean]
         found += [f"{failure}, and that does not expire" for failure in status.failures
                   if failure.task == "stop" or failure.resource not in self.forgetful]

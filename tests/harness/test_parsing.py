@@ -125,8 +125,8 @@ class Monitor(unittest.TestCase):
                                                  'name="n3" with_quorum="false"/></summary>')
         self.assertFalse(crm.parse(text).quorate)
 
-    def test_a_blocked_resource_is_trouble_and_a_stopped_instance_is_none(self):
-        self.assertEqual(self.seen.troubled, ("vip",))
+    def test_a_blocked_resource_is_unhealthy_and_a_stopped_instance_is_not(self):
+        self.assertEqual(self.seen.unhealthy, ("vip",))
 
     def test_failures_have_a_resource_a_task_and_a_reason(self):
         self.assertEqual([str(failure) for failure in self.seen.failures],

@@ -69,7 +69,7 @@ def options(unit):
             yield tuple(map(str.strip, line.split("=", 1)))
 
 
-def objections(unit):
+def obstacles(unit):
     found = list(options(unit))
     is_restricted = any(name in NO_NEW_PRIVILEGES for name, _ in found)
     for name, value in found:
@@ -93,7 +93,7 @@ class Units(unittest.TestCase):
         self.assertIn(f"{top}/gaussha-quorumd.service", paths)
         for path in paths:
             self.assertTrue(list(options(read(path))), path)
-            self.assertEqual(list(objections(read(path))), [], path)
+            self.assertEqual(list(obstacles(read(path))), [], path)
 
     def test_what_is_denied_or_unknown_is_found(self):
         for lines, word in (("InaccessiblePaths=-/run/dbus -/run/systemd/private", "(socket)"),
@@ -101,5 +101,5 @@ class Units(unittest.TestCase):
                             ("BindPaths=/run/dbus", "not looked up"),
                             ("ExecStartPre=-/bin/sh -c :\nNoNewPrivileges=yes", "/bin/sh"),
                             ("ExecStart=/opt/program", "/opt/program")):
-            found, = objections(f"[Service]\n{lines}\n")
+            found, = obstacles(f"[Service]\n{lines}\n")
             self.assertIn(word, found)

@@ -12,14 +12,14 @@
 #include "cli/cluster/keeper_status.h"
 #include "lib/why.h"
 
-#define SAYS_NODE(id, name, role, lsn, objection, more)                        \
+#define SAYS_NODE(id, name, role, lsn, veto, more)                             \
 	"{\"id\":" id ",\"presence\":\"heard\",\"name\":\"" name "\","         \
 	"\"has_database\":true,\"running\":true,\"answered\":true,"            \
 	"\"data\":\"" name "-data\",\"application_name\":\"" name "\","        \
 	"\"zone\":\"\",\"role\":\"" role "\",\"db_state\":\"Normal\","         \
 	"\"detail\":\"Normal\",\"term\":7,\"lsn\":\"" lsn "\","                \
 	"\"building\":false,\"percent\":-1,\"refusing\":false,"                \
-	"\"standbys\":[" more "],\"objection\":\"" objection "\"}"
+	"\"standbys\":[" more "],\"objection\":\"" veto "\"}"
 
 static const char keeper_says[] =
     "{\"node\":2,\"version\":\"0\",\"databases\":[{\"name\":\"db\","

@@ -249,7 +249,7 @@ first_is_behind(
 static const struct {
 	bool (*holds)(const struct promotion_facts *facts,
 	    const struct candidate *asking);
-	enum promotion_veto objection;
+	enum promotion_veto veto;
 } vetoes[] = {
 	{ no_view, PROMOTION_NO_VIEW },
 	{ asked_before, PROMOTION_ASKED_BEFORE },
@@ -315,7 +315,7 @@ judge_group(const struct promotion_facts *facts, const struct rule_group *group,
 		const struct candidate *member =
 		    find_data(facts, &group->members[i]);
 
-		if (member == NULL || !decide_refusal_is_witness(member)) {
+		if (member == NULL || !decide_refusal_counts(member)) {
 			verdict.node = group->members[i].node;
 			continue;
 		}
@@ -324,9 +324,9 @@ judge_group(const struct promotion_facts *facts, const struct rule_group *group,
 				.veto = PROMOTION_IS_BEHIND,
 				.node = member->data.node,
 			};
-		verdict.witnesses++;
+		verdict.refusals++;
 	}
-	if (verdict.witnesses >= verdict.needed)
+	if (verdict.refusals >= verdict.needed)
 		verdict.veto = PROMOTION_SAFE;
 	return verdict;
 }
@@ -376,7 +376,7 @@ decide_promotion(const struct promotion_facts *facts)
 
 	for (size_t i = 0; i < sizeof(vetoes) / sizeof(vetoes[0]); i++)
 		if (vetoes[i].holds(facts, asking))
-			return (struct promotion_verdict){ vetoes[i].objection,
+			return (struct promotion_verdict){ vetoes[i].veto,
 				.node = blocking_node(facts, asking) };
 	if (facts->is_forced || facts->gate == REGION_GATE_OFFERED)
 		return allowed;
@@ -416,19 +416,19 @@ decide_promotion_laggard(const struct promotion_facts *facts,
 }
 
 const char *
-decide_promotion_halt(enum promotion_veto objection)
+decide_promotion_halt(enum promotion_veto veto)
 {
-	if (objection == PROMOTION_NO_VIEW)
+	if (veto == PROMOTION_NO_VIEW)
 		return "the keepers have no majority";
-	if (objection == PROMOTION_PAUSED)
+	if (veto == PROMOTION_PAUSED)
 		return "promotions are paused";
-	if (objection == PROMOTION_UNCONFIRMED)
+	if (veto == PROMOTION_UNCONFIRMED)
 		return "the other region does not answer, and may have taken over: if it is lost, run gaussha region takeover";
-	if (objection == PROMOTION_OTHER_REGION)
+	if (veto == PROMOTION_OTHER_REGION)
 		return "this region does not lead";
-	if (objection == PROMOTION_SPENT)
+	if (veto == PROMOTION_SPENT)
 		return "mode=lite has failed over once: gaussha rearm allows the next failover";
-	if (objection == PROMOTION_RECORD_FULL)
+	if (veto == PROMOTION_RECORD_FULL)
 		return "the record has no room for another rule";
 	return "";
 }
@@ -508,7 +508,7 @@ explain_veto(const struct promotion_facts *facts,
 	case PROMOTION_TOO_FEW:
 		why_set(why,
 		    "too few nodes that may have commits of %s have answered: %u of the %u needed, not %s",
-		    name(verdict->rule->owner.node), verdict->witnesses,
+		    name(verdict->rule->owner.node), verdict->refusals,
 		    verdict->needed, name(verdict->node));
 		break;
 	}

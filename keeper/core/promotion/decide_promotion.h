@@ -117,8 +117,8 @@ struct promotion_verdict {
 	 * itself; 0 if there is none.
 	 */
 	uint32_t node;
-	const struct rule *rule;    /* points into facts->record, else NULL */
-	unsigned witnesses, needed; /* only for PROMOTION_TOO_FEW */
+	const struct rule *rule;   /* points into facts->record, else NULL */
+	unsigned refusals, needed; /* only for PROMOTION_TOO_FEW */
 	/*
 	 * The result of decide_loss() for an empty rule. With PROMOTION_SAFE,
 	 * LOSS_ALLOWED means that commits may be lost. With
@@ -157,7 +157,7 @@ const struct promotion_laggard *decide_promotion_laggard(
     const struct promotion_verdict *verdict);
 
 /* Returns the veto's text if it blocks every node's promotion, otherwise "". */
-const char *decide_promotion_halt(enum promotion_veto objection);
+const char *decide_promotion_halt(enum promotion_veto veto);
 
 /* Explains the verdict in a sentence. name(node) returns a node's name. */
 void decide_promotion_why(const struct promotion_facts *facts,

@@ -6,7 +6,7 @@
 #include "keeper/core/promotion/candidate.h"
 
 bool
-decide_refusal_is_witness(const struct candidate *candidate)
+decide_refusal_counts(const struct candidate *candidate)
 {
 	return candidate->refusing && !candidate->building &&
 	       candidate->position.lsn.bytes != 0;

@@ -19,7 +19,7 @@ struct candidate;
  * True if this standby counts in the check of a rule: it refuses the old
  * primary, its data is complete, and its WAL position is known.
  */
-bool decide_refusal_is_witness(const struct candidate *candidate);
+bool decide_refusal_counts(const struct candidate *candidate);
 
 /*
  * True if a refusal that was requested in the given view and term is still

@@ -14,13 +14,13 @@ struct rival {
 	int64_t grant_ms;
 };
 
-struct field {
+struct contest {
 	const struct promotion_facts *world;
 	struct rival rivals[PARTITION_NODES_MAX];
 };
 
 static void
-judge_rivals(const struct promotion_facts *world, struct field *ret_field)
+judge_rivals(const struct promotion_facts *world, struct contest *ret_field)
 {
 	struct promotion_facts theirs = *world;
 
@@ -108,7 +108,7 @@ has_later_wal(const struct rival *other, const struct rival *own)
 
 /* Returns another node that could be promoted and is better, or 0. */
 static uint32_t
-find_better(const struct field *field, const struct rival *own,
+find_better(const struct contest *field, const struct rival *own,
     bool (*is_better)(const struct rival *other, const struct rival *own))
 {
 	for (unsigned i = 0; i < field->world->ncandidates; i++) {
@@ -127,7 +127,7 @@ find_better(const struct field *field, const struct rival *own,
  * primaries could wait for each other for ever.
  */
 static enum standing
-standing_of_promotable(const struct field *field, const struct rival *own)
+standing_of_promotable(const struct contest *field, const struct rival *own)
 {
 	const struct promotion_facts *world = field->world;
 
@@ -154,7 +154,7 @@ standing_of_promotable(const struct field *field, const struct rival *own)
 }
 
 static struct successor
-judge_standing(const struct field *field, const struct rival *own)
+judge_standing(const struct contest *field, const struct rival *own)
 {
 	struct successor rank = { .node = own->is->data.node,
 		.better = find_better(field, own, reaches_more) };
@@ -195,7 +195,7 @@ struct succession
 decide_succession(const struct promotion_facts *world)
 {
 	struct succession succession = { 0 };
-	struct field field;
+	struct contest field;
 
 	judge_rivals(world, &field);
 	for (; succession.n < world->ncandidates; succession.n++) {

@@ -54,7 +54,7 @@ is_not_needed(const struct database *database, uint32_t node)
 	       (peer->replay.delay_ms != 0 ||
 		   peer->report.survey.delay_ms != 0 ||
 		   peer->report.survey.is_replay_paused ||
-		   peer->report.holdup.reader[0] != '\0') &&
+		   peer->report.obstacles.reader[0] != '\0') &&
 	       !decide_refusal_is_needed(
 		   view_last_record(&database->view), node);
 }
@@ -126,12 +126,12 @@ promotion_facts_add_laggards(const struct database *database, struct moment now,
     struct promotion_facts *facts)
 {
 	PEERS_EACH_REPORTING (report, &database->peers, now)
-		if (!report->refusing && report->holdup.refusal[0] != '\0' &&
+		if (!report->refusing && report->obstacles.refusal[0] != '\0' &&
 		    facts->nlaggards < PARTITION_NODES_MAX)
 			facts->laggards[facts->nlaggards++] =
 			    (struct promotion_laggard){ report->node,
-				    report->holdup.refusal,
-				    report->holdup.reader };
+				    report->obstacles.refusal,
+				    report->obstacles.reader };
 }
 
 void
@@ -389,7 +389,8 @@ promotion_facts_is_last(
 	return report->survey.delay_ms > 0 || report->survey.is_replay_paused ||
 	       port_results_is_worse(&database->peers, report->node,
 		   PORT_REPLICATION, keeper_now(database->keeper)) ||
-	       report->holdup.reader[0] != '\0' || report->trouble.is_spent ||
+	       report->obstacles.reader[0] != '\0' ||
+	       report->trouble.is_spent ||
 	       port_results_is_worse(&database->peers, report->node,
 		   PORT_CLIENTS, keeper_now(database->keeper)) ||
 	       (database_preferences(database, report) &

@@ -80,7 +80,7 @@ promotion_status(const struct database *database, struct answer *answer)
 }
 
 const char *
-promotion_status_holdup(const struct database *database, struct moment now)
+promotion_status_obstacle(const struct database *database, struct moment now)
 {
 	const struct promotion_run *run = &database->promotion_run;
 	bool waits = run->is_asked || (run->step != PROMOTION_IDLE &&

@@ -26,7 +26,7 @@ void promotion_status(const struct database *database, struct answer *answer);
  * Returns the reason if the agent has waited unusually long for a grant, or if
  * its request was rejected a moment ago. Otherwise returns "".
  */
-const char *promotion_status_holdup(
+const char *promotion_status_obstacle(
     const struct database *database, struct moment now);
 
 /* True if the node has a grant that may still produce a primary. */

@@ -145,7 +145,7 @@ decide_lite_rule(const struct lite_facts *facts, struct why *ret_why)
 
 	why_set(ret_why, "%s", "");
 	rule = alone;
-	if (facts->has_gap) {
+	if (facts->has_bypass) {
 		why_set(ret_why,
 		    "its settings allow it to acknowledge commits without a standby");
 		return alone;
@@ -388,7 +388,8 @@ lite_rule(const struct database *database, struct why *ret_why)
 	struct lite_facts facts = {
 		.primary = database_data(database),
 		.names = database->observer.seen.sync_settings.names,
-		.has_gap = database->observer.seen.sync_settings.gaps != 0,
+		.has_bypass =
+		    database->observer.seen.sync_settings.bypasses != 0,
 		.own_name = database->application_name,
 	};
 
@@ -422,7 +423,7 @@ watch_names(struct database *database, bool is_asked, struct moment now)
 	    &database->observer.seen.sync_settings;
 
 	if (!moment_is_set(lite->since) ||
-	    lite->sync_settings.gaps != settings->gaps ||
+	    lite->sync_settings.bypasses != settings->bypasses ||
 	    strcmp(lite->sync_settings.names, settings->names) != 0) {
 		lite_unsettle(database);
 		lite->sync_settings = *settings;

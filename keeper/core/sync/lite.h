@@ -53,7 +53,7 @@ struct lite_sender {
 struct lite_facts {
 	struct member primary;
 	const char *names; /* synchronous_standby_names */
-	bool has_gap; /* another setting allows commits without a standby */
+	bool has_bypass; /* another setting allows commits without a standby */
 	unsigned nstandbys; /* without the primary */
 	struct lite_standby standbys[RULE_MEMBERS_MAX];
 	unsigned nsenders;

@@ -69,7 +69,7 @@ is_plain(const char *name)
 	       strcmp(name, "any") != 0 && strcmp(name, "first") != 0;
 }
 
-struct names {
+struct names_text {
 	/* One byte more than is valid, so that an overflow shows in the length.
 	 */
 	char text[DB_WORKER_NAMES_MAX + 1];
@@ -77,7 +77,7 @@ struct names {
 };
 
 static bool
-append_group(struct names *names, const struct rule_group *group,
+append_group(struct names_text *names, const struct rule_group *group,
     const struct peers *peers, struct why *why)
 {
 	TEXT_APPEND(names->text, "ANY %u (", group->k);
@@ -106,7 +106,7 @@ static bool
 format(const struct rule *rule, const struct peers *peers,
     bool has_placeholders, char ret_names[DB_WORKER_NAMES_MAX], struct why *why)
 {
-	struct names names = { .has_placeholders = has_placeholders };
+	struct names_text names = { .has_placeholders = has_placeholders };
 
 	ret_names[0] = '\0';
 	for (unsigned i = 0; i < rule->ngroups; i++) {

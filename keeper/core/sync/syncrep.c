@@ -82,7 +82,7 @@ decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
 static bool
 sync_settings_repair_is_open(const struct database *database)
 {
-	return database->observer.seen.sync_settings.gaps != 0;
+	return database->observer.seen.sync_settings.bypasses != 0;
 }
 
 /*
@@ -96,14 +96,14 @@ sync_settings_repair_close(struct database *database, struct moment now)
 	struct syncrep *syncrep = &database->syncrep;
 	char text[256];
 
-	if (moment_is_recent(syncrep->closed_gap_at, REPAIR_AGAIN_MS, now))
+	if (moment_is_recent(syncrep->closed_bypass_at, REPAIR_AGAIN_MS, now))
 		return;
-	syncrep->closed_gap_at = now;
+	syncrep->closed_bypass_at = now;
 	log_error(
 	    "%s: openGauss may acknowledge commits that no standby has (%s): the setting is changed back",
 	    database->name,
-	    sync_settings_text(database->observer.seen.sync_settings.gaps, text,
-		sizeof(text)));
+	    sync_settings_text(database->observer.seen.sync_settings.bypasses,
+		text, sizeof(text)));
 	(void)observer_ask(database, &request, REPAIR_MS, now);
 }
 
@@ -196,7 +196,7 @@ record_both(struct database *database, struct moment now)
 		return;
 	}
 	next = *record;
-	if ((syncrep->has_gap && !record_add_rule(&next, &alone)) ||
+	if ((syncrep->has_bypass && !record_add_rule(&next, &alone)) ||
 	    !record_add_rule(&next, &syncrep->wanted)) {
 		why_set(&syncrep->why,
 		    "too many unfinished changes of synchronous standbys");
@@ -229,7 +229,7 @@ record_changed(struct database *database, void (*change)(struct record *record),
  * cover those commits.
  */
 static bool
-is_gap_recorded(const struct record *record)
+is_bypass_recorded(const struct record *record)
 {
 	return record_last_rule(record)->ngroups == 0 ||
 	       decide_sync_names_had_empty_rule(record);
@@ -280,7 +280,7 @@ set_names(struct database *database, struct moment now)
 	    !may_try(database, now))
 		return;
 	if (sync_settings_repair_is_open(database)) {
-		if (is_gap_recorded(record))
+		if (is_bypass_recorded(record))
 			sync_settings_repair_close(database, now);
 		else
 			handle_event(database, RULE_CHANGE_CUT, now);
@@ -313,7 +313,7 @@ apply_effect(struct database *database, const struct rule_change_row *row,
 
 	switch (row->effect) {
 	case RULE_CHANGE_NOTHING:
-		syncrep->has_gap = false;
+		syncrep->has_bypass = false;
 		break;
 	case RULE_CHANGE_RECORD_BOTH:
 		record_both(database, now);
@@ -506,7 +506,7 @@ advance_idle(struct database *database, struct moment now)
 		record_changed(database, clear_spent, now);
 	} else if (sync_settings_repair_is_open(database) &&
 		   !decide_sync_names_had_empty_rule(record)) {
-		syncrep->has_gap = true;
+		syncrep->has_bypass = true;
 		syncrep->wanted = *record_last_rule(record);
 		handle_event(database, RULE_CHANGE_WANTED, now);
 	} else if (record->nrules > 1 ||

@@ -84,9 +84,9 @@ struct syncrep {
 	struct rule wanted;
 	/*
 	 * Another setting lets the server acknowledge commits without a standby
-	 * in spite of synchronous_standby_names. This is called a gap.
+	 * in spite of synchronous_standby_names. This is called a bypass.
 	 */
-	bool has_gap;
+	bool has_bypass;
 	/*
 	 * synchronous_standby_names has been set. Only then are the next four
 	 * fields valid: observer.nseen at that time, and the worker's results.
@@ -122,7 +122,7 @@ struct syncrep {
 	unsigned nexamined;
 	struct lsn barrier;
 	struct lite lite;
-	struct moment sent_at, closed_gap_at;
+	struct moment sent_at, closed_bypass_at;
 	struct {
 		uint32_t node;
 		struct moment at;

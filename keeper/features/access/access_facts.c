@@ -119,7 +119,7 @@ put_database(struct wire_out *out, const struct access_database *database)
 	wire_put(out, database->owner, 4);
 	wire_put(out, database->port, 4);
 	wire_put(out, database->claim, 1);
-	wire_put_text(out, database->gap);
+	wire_put_text(out, database->opening);
 	put_needs(out, &database->needs);
 	wire_put_text(out, database->replication_access);
 	wire_put(out, database->local_port, 4);
@@ -141,7 +141,7 @@ get_database(struct wire_in *from, struct access_database *database)
 	database->port = wire_get_upto(&in, 4, PORT_MAX);
 	database->claim =
 	    (enum access_claim)wire_get_upto(&in, 1, ACCESS_CLAIM_OWN);
-	wire_get_text(&in, database->gap, sizeof(database->gap));
+	wire_get_text(&in, database->opening, sizeof(database->opening));
 	get_needs(&in, &database->needs);
 	wire_get_text(&in, database->replication_access,
 	    sizeof(database->replication_access));
@@ -344,31 +344,31 @@ access_region_add(const char *regions, struct config *cluster)
 }
 
 void
-access_gap_find(const struct access_routes *routes,
-    const struct config *cluster, char *ret_gap, size_t size)
+access_opening_find(const struct access_routes *routes,
+    const struct config *cluster, char *ret_opening, size_t size)
 {
 	char host[PEER_HOST_MAX];
 
-	ret_gap[0] = '\0';
+	ret_opening[0] = '\0';
 	if (routes->local_port != 0)
-		snprintf(ret_gap, size,
+		snprintf(ret_opening, size,
 		    "replconninfo has localport=%u: make it the database's port plus 1, on all nodes",
 		    routes->local_port);
 	else if (peer_host_find_stranger(cluster, routes->hosts, host))
-		snprintf(ret_gap, size,
+		snprintf(ret_opening, size,
 		    "replconninfo has the host %s, which Corosync has for no node (pcs cluster link add gives Corosync another network)",
 		    host);
 	else if (routes->has_more_channels)
-		snprintf(ret_gap, size,
+		snprintf(ret_opening, size,
 		    "replconninfo has several addresses for a node: leave one for each");
 	else if (routes->other_port != 0)
-		snprintf(ret_gap, size,
+		snprintf(ret_opening, size,
 		    "the database of a node has the replication port %u: all nodes need the same ports",
 		    routes->other_port);
 }
 
 void
-access_gap_needs(const struct access_routes *routes,
+access_opening_needs(const struct access_routes *routes,
     const struct config *cluster, struct access_needs *ret_needs)
 {
 	size_t n = strcspn(routes->hosts, " ");
@@ -427,7 +427,7 @@ is_refused(const struct access_neighbours *neighbours,
 		    !close_order_is_understood(report) ||
 		    report->access.rules >= 1 + database->access)
 			return false;
-		if (report->access.trouble[0] != '\0' && neighbours->is_full)
+		if (report->access.problem[0] != '\0' && neighbours->is_full)
 			return true;
 	}
 	return neighbours->hosts == NULL

@@ -77,8 +77,9 @@ struct access_database {
 	uid_t owner;
 	unsigned port;           /* the next one is its replication port */
 	enum access_claim claim; /* to these two ports */
-	/* Why the rules do not close everything, or "": access_gap_find(). */
-	char gap[ACCESS_TROUBLE_MAX];
+	/* Why the rules do not close everything, or "": access_opening_find().
+	 */
+	char opening[ACCESS_PROBLEM_MAX];
 	struct access_needs needs;
 	char replication_access[REPLICATION_ACCESS_MAX];
 	unsigned local_port; /* a further replication port, or 0 */
@@ -135,8 +136,8 @@ void access_region_parse(const char *text, struct access_regions *regions);
 void access_region_add(const char *regions, struct config *cluster);
 
 /*
- * A gap is what the rules of access_rules.h do not close, because the nodes'
- * databases connect to each other in another way.
+ * An opening is what the rules of access_rules.h do not close, because the
+ * nodes' databases connect to each other in another way.
  */
 
 /* What the database's replconninfo has. */
@@ -148,15 +149,15 @@ struct access_routes {
 				after this database's port; 0: there is none */
 };
 
-/* Sets ret_gap to a sentence, or to "" if the rules close everything. cluster
- * has Corosync's addresses. */
-void access_gap_find(const struct access_routes *routes,
-    const struct config *cluster, char *ret_gap, size_t size);
+/* Sets ret_opening to a sentence, or to "" if the rules close everything.
+ * cluster has Corosync's addresses. */
+void access_opening_find(const struct access_routes *routes,
+    const struct config *cluster, char *ret_opening, size_t size);
 
 /* Finds the addresses that the rules must admit, although Corosync lacks them.
  * A remote one is needed only while a node has no entry with its Corosync
  * address: otherwise it is not a node's, or is a removed node's. */
-void access_gap_needs(const struct access_routes *routes,
+void access_opening_needs(const struct access_routes *routes,
     const struct config *cluster, struct access_needs *ret_needs);
 
 /*

@@ -131,7 +131,7 @@ apply_order(const struct close_order *order, struct access_database *facts)
 {
 	if (facts->port != order->port) {
 		facts->claim = ACCESS_CLAIM_NONE;
-		facts->gap[0] = '\0';
+		facts->opening[0] = '\0';
 		facts->local_port = 0;
 	}
 	facts->access = order->access;
@@ -334,7 +334,7 @@ set_rules(const struct access_facts *facts, struct why *why)
 }
 
 static void
-find_gap(const struct access_server *server, const struct config *nodes,
+find_opening(const struct access_server *server, const struct config *nodes,
     struct access_database *database)
 {
 	static struct config cluster;
@@ -342,9 +342,9 @@ find_gap(const struct access_server *server, const struct config *nodes,
 	cluster = *nodes;
 	access_region_add(server->regions, &cluster);
 	database->local_port = server->routes.local_port;
-	access_gap_find(
-	    &server->routes, &cluster, database->gap, sizeof(database->gap));
-	access_gap_needs(&server->routes, &cluster, &database->needs);
+	access_opening_find(&server->routes, &cluster, database->opening,
+	    sizeof(database->opening));
+	access_opening_needs(&server->routes, &cluster, &database->needs);
 }
 
 static bool
@@ -367,7 +367,7 @@ write_rules(const void *subject)
 		    sockets_have_other_listener(
 			database->port, 2, database->owner));
 		if (filter->plan.servers[i].has_routes)
-			find_gap(&filter->plan.servers[i], &facts->cluster,
+			find_opening(&filter->plan.servers[i], &facts->cluster,
 			    database);
 	}
 	if (!set_rules(facts, &filter->outcome->why))
@@ -448,26 +448,26 @@ describe_rules(const struct database *database, struct access_state *ret_state)
 		if (!database->is_registered)
 			state.rules = 0;
 		else if (access_filter_is_wanted(&database->registration))
-			snprintf(state.trouble, sizeof(state.trouble),
+			snprintf(state.problem, sizeof(state.problem),
 			    "the keeper does not know the database's port yet");
 	} else if (filter->has_failed) {
 		if (!filter->is_missing ||
 		    keeper->io->access_hold_is_in_force())
 			state = database->access; /* as before */
-		snprintf(state.trouble, sizeof(state.trouble), "%.*s",
-		    (int)sizeof(state.trouble) - 1, filter->outcome->why.text);
+		snprintf(state.problem, sizeof(state.problem), "%.*s",
+		    (int)sizeof(state.problem) - 1, filter->outcome->why.text);
 	} else {
 		if (facts->claim != ACCESS_CLAIM_NONE)
 			state.rules = 1 + facts->access;
 		state.regions = facts->regions.mark != 0 ? facts->regions.mark
 							 : MARK_UNKNOWN;
 		if (facts->claim <= ACCESS_CLAIM_SHARED)
-			snprintf(state.trouble, sizeof(state.trouble),
+			snprintf(state.problem, sizeof(state.problem),
 			    "another user's process or database has the port %u or %u (ss -ltnp)",
 			    facts->port, facts->port + 1);
 		else if (facts->access != LOCAL_ACCESS_ALL ||
 			 facts->local_port != 0)
-			strcpy(state.trouble, facts->gap);
+			strcpy(state.problem, facts->opening);
 	}
 	*ret_state = state;
 }
@@ -488,11 +488,11 @@ publish_state(struct keeper *keeper)
 			      &filter->plan.facts.databases[index].nodes)
 			: ACCESS_PROOF_UNKNOWN;
 		describe_rules(database, &state);
-		if (state.trouble[0] != '\0' &&
-		    strcmp(state.trouble, database->access.trouble) != 0)
+		if (state.problem[0] != '\0' &&
+		    strcmp(state.problem, database->access.problem) != 0)
 			log_warning(
 			    "%s: the packet filter has no full effect on this node: %s",
-			    database->name, state.trouble);
+			    database->name, state.problem);
 		database->access = state;
 	}
 }

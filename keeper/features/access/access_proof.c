@@ -18,7 +18,7 @@ proof_of_state(const struct access_state *state, uint32_t mark)
 	if (state->rules == 1 + LOCAL_ACCESS_OWNER)
 		return state->regions == mark ? ACCESS_PROOF_FULL
 					      : ACCESS_PROOF_UNKNOWN;
-	return state->rules == 0 && state->trouble[0] == '\0'
+	return state->rules == 0 && state->problem[0] == '\0'
 		   ? ACCESS_PROOF_UNKNOWN
 		   : ACCESS_PROOF_WEAK;
 }

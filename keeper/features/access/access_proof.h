@@ -11,12 +11,12 @@
 struct database;
 struct report;
 
-#define ACCESS_TROUBLE_MAX 200
+#define ACCESS_PROBLEM_MAX 200
 
 /* Which rules of the parameter local_access the node's packet filter has. */
 struct access_state {
 	unsigned rules; /* 0: not known; otherwise 1 + enum local_access */
-	char trouble[ACCESS_TROUBLE_MAX]; /* what is missing and why, or "" */
+	char problem[ACCESS_PROBLEM_MAX]; /* what is missing and why, or "" */
 	/* access_proof_mark() of the regions that the rules cover; 0 without
 	 * rules, and before 0.6.0. */
 	uint32_t regions;

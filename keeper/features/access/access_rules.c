@@ -23,7 +23,7 @@ static const struct {
 
 #define NPROTOCOLS (sizeof(protocols) / sizeof(protocols[0]))
 
-struct addresses {
+struct address_list {
 	unsigned n;
 	struct address at[CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX];
 };
@@ -31,7 +31,7 @@ struct addresses {
 /* Writes the set NAME_ip or NAME_ip6. */
 static void
 add_set(FILE *out, const char *name, unsigned protocol,
-    const struct addresses *addresses)
+    const struct address_list *addresses)
 {
 	int family = protocols[protocol].family;
 	char text[INET6_ADDRSTRLEN];
@@ -49,7 +49,7 @@ add_set(FILE *out, const char *name, unsigned protocol,
 }
 
 static void
-append_node(struct addresses *addresses, const struct config_node *node)
+append_node(struct address_list *addresses, const struct config_node *node)
 {
 	for (unsigned i = 0; i < node->naddresses; i++)
 		addresses->at[addresses->n++] = node->addresses[i];
@@ -60,7 +60,7 @@ append_node(struct addresses *addresses, const struct config_node *node)
 static void
 add_node_sets(FILE *out, const struct config *cluster)
 {
-	struct addresses own = { 0 }, others = { 0 };
+	struct address_list own = { 0 }, others = { 0 };
 
 	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
 		append_node(
@@ -106,11 +106,11 @@ add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 {
 	const struct access_database *database = &facts->databases[index];
 	const struct config *cluster = &facts->cluster;
-	struct addresses regions = { 0 }, remote = { 0 }, refused = { 0 };
+	struct address_list regions = { 0 }, remote = { 0 }, refused = { 0 };
 	const struct {
 		const char *name;
 		bool is_used;
-		const struct addresses *addresses;
+		const struct address_list *addresses;
 	} sets[] = { { "regions", has_regions(database), &regions },
 		{ "remote", has_regions(database), &remote },
 		{ "refused", refuses_nodes(database), &refused } };

@@ -325,7 +325,7 @@ find_wait_cause(
 	enum wait_cause cause = WAIT_NONE;
 	struct sync_rule rule;
 
-	if (settings->gaps != 0)
+	if (settings->bypasses != 0)
 		return WAIT_NONE;
 	if (strcmp(settings->names, SYNC_SETTINGS_NAMES_CLOSED) == 0)
 		return WAIT_NOT_ALLOWED;

@@ -52,8 +52,8 @@ answer_to(const struct forecast_facts *facts, uint32_t node)
 	for (unsigned i = 0; i < facts->world.ncandidates; i++)
 		if (facts->primary == 0 &&
 		    facts->world.candidates[i].data.node == node &&
-		    facts->nodes[i].holdup.request[0] != '\0')
-			return facts->nodes[i].holdup.request;
+		    facts->nodes[i].obstacles.request[0] != '\0')
+			return facts->nodes[i].obstacles.request;
 	return NULL;
 }
 

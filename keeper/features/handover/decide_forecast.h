@@ -37,7 +37,7 @@ struct forecast_facts {
 		bool lacks_device; /* its quorum device does not run */
 		bool is_closed; /* its clients' port, unlike another node's */
 		bool is_replay_paused;
-		struct holdup holdup;
+		struct promotion_obstacles obstacles;
 		uint64_t backlog; /* bytes to replay; 0: none, or unknown */
 	} nodes[PARTITION_NODES_MAX];
 	uint32_t primary; /* node id of the running primary; 0: none */

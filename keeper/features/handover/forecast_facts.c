@@ -73,7 +73,7 @@ forecast_facts_gather(const struct database *database, struct moment now,
 		    &database->peers, peer->node, PORT_CLIENTS, now);
 		ret_facts->nodes[i].is_replay_paused =
 		    peer->report.survey.is_replay_paused;
-		ret_facts->nodes[i].holdup = peer->report.holdup;
+		ret_facts->nodes[i].obstacles = peer->report.obstacles;
 		ret_facts->nodes[i].backlog = wal_replay_backlog(&peer->replay);
 	}
 	ret_facts->tolerance_s = database->peers.tolerance_s;

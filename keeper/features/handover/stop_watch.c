@@ -171,7 +171,7 @@ follow_server(struct stop_watch *watch, pid_t pid)
  */
 
 static bool
-is_troubled(const struct report *report)
+has_lost_token(const struct report *report)
 {
 	return report->sick || report->trouble.kind != TROUBLE_NONE;
 }
@@ -190,7 +190,7 @@ observe_peers(struct database *database, struct moment now)
 			watch->peers[i] =
 			    (struct stop_peer){ .node = peer->node };
 		if (peers_presence(peer, now) != PEERS_REPORTING ||
-		    !is_troubled(&peer->report))
+		    !has_lost_token(&peer->report))
 			continue;
 		watch->peers[i].troubled_at = now;
 		if (!trouble->is_primary || trouble->kind >= TROUBLE_KINDS)
@@ -237,7 +237,7 @@ has_trouble(const struct database *database, enum trouble_kind kind,
 	if (kind == TROUBLE_SWITCHOVER)
 		return report->trouble.kind != TROUBLE_NONE &&
 		       report->trouble.kind != TROUBLE_HOST;
-	if (is_troubled(report))
+	if (has_lost_token(report))
 		return true;
 	if (kind == TROUBLE_HANG || kind == TROUBLE_COMMITS)
 		return false;

@@ -105,7 +105,7 @@ check_target(struct database *database)
 		&database->history, database->registration.metadatabase))
 		return;
 	database->metadatabase_export.was_tried = false;
-	database->metadatabase_export.trouble.text[0] = '\0';
+	database->metadatabase_export.problem.text[0] = '\0';
 	database->metadatabase_export.is_exported_new = true;
 	database->metadatabase_export.nfencings_exported = 0;
 }
@@ -121,7 +121,7 @@ metadatabase_export_warn_of_dropped(struct database *database)
 		log_warning(
 		    "%s: the promotion of term %llu is dropped from the history and may be missing in the metadatabase: %s",
 		    database->name, (unsigned long long)term,
-		    export->trouble.text);
+		    export->problem.text);
 	export->dropped_term = term;
 }
 
@@ -148,18 +148,18 @@ drop_child(struct database *database)
 
 /* Logs a problem once when it occurs and once when it is solved. */
 static void
-finish_export(struct database *database, const char *trouble, struct moment now)
+finish_export(struct database *database, const char *problem, struct moment now)
 {
 	struct metadatabase_export *export = &database->metadatabase_export;
-	const char *before = export->trouble.text;
+	const char *before = export->problem.text;
 
-	if (trouble[0] != '\0' && strcmp(before, trouble) != 0)
+	if (problem[0] != '\0' && strcmp(before, problem) != 0)
 		log_warning("%s: the metadatabase gets no events: %s",
-		    database->name, trouble);
-	else if (trouble[0] == '\0' && before[0] != '\0')
+		    database->name, problem);
+	else if (problem[0] == '\0' && before[0] != '\0')
 		log_info(
 		    "%s: the metadatabase gets events again", database->name);
-	why_set(&export->trouble, "%s", trouble);
+	why_set(&export->problem, "%s", problem);
 	export->was_tried = true;
 	export->ended_at = now;
 	drop_child(database);
@@ -321,7 +321,7 @@ choose_action(const struct database *database, struct moment now)
 			       export->nfencings_exported,
 		.since_event_ms = since_event_ms(database, now),
 		.was_tried = export->was_tried,
-		.has_failed = export->trouble.text[0] != '\0',
+		.has_failed = export->problem.text[0] != '\0',
 		.since_end_ms = moment_between_ms(export->ended_at, now),
 	};
 

@@ -63,7 +63,7 @@ struct metadatabase_export {
 	struct moment deadline; /* of the running request */
 	bool was_tried;         /* since the keeper started */
 	struct moment ended_at;
-	struct why trouble;    /* of the last request; "" if it succeeded */
+	struct why problem;    /* of the last request; "" if it succeeded */
 	uint64_t dropped_term; /* that of history_run, when it was last read */
 	/*
 	 * As counted by fencing_history_nknown(). This is not stored: after a

@@ -388,7 +388,7 @@ identity_fill_status(const struct keeper *keeper, struct qdevice *status)
 }
 
 bool
-identity_trouble(const struct keeper *keeper, struct why *ret_sentence,
+identity_problem(const struct keeper *keeper, struct why *ret_sentence,
     struct why *ret_remedy)
 {
 	const struct identity *identity = &keeper->identity;

@@ -62,7 +62,7 @@ void identity_renew(struct keeper *keeper, const char *reason);
 void identity_fill_status(const struct keeper *keeper, struct qdevice *status);
 
 /* Returns true if records keep a view from forming, and describes that. */
-bool identity_trouble(const struct keeper *keeper, struct why *ret_sentence,
+bool identity_problem(const struct keeper *keeper, struct why *ret_sentence,
     struct why *ret_remedy);
 
 size_t identity_put_introduction(

@@ -31,7 +31,7 @@ enum score {
 	SCORE_NONE = 0,
 	SCORE_POSTPONED = 5,  /* its grant would wait for a long replay */
 	SCORE_SICK = 10,      /* has a fault that a restart does not correct */
-	SCORE_FLAWED = 15,    /* would serve, but another node has no defect */
+	SCORE_DEFECTIVE = 15, /* would serve, but another node has no defect */
 	SCORE_LAST = 20,      /* only if no other node can be promoted */
 	SCORE_REPLAYING = 40, /* another node would be ready much sooner */
 	SCORE_LAGGING = 50,   /* catching up, or not in the rule */

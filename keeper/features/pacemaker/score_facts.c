@@ -165,15 +165,15 @@ seems_behind(const struct database *database, struct moment now)
 /* True if this node's promotion needs the answer of a standby that is down. No
  * later position changes that. */
 static bool
-lacks_witness(const struct database *database,
+lacks_refusal(const struct database *database,
     const struct promotion_facts *world, struct moment now)
 {
 	struct promotion_verdict verdict = decide_promotion(world);
-	const struct report *witness =
+	const struct report *needed =
 	    peers_find(&database->peers, verdict.node, now);
 
 	return verdict.veto == PROMOTION_TOO_FEW &&
-	       (witness == NULL || !witness->answered) &&
+	       (needed == NULL || !needed->answered) &&
 	       !was_stopped(database, now);
 }
 
@@ -194,7 +194,7 @@ is_unsettled(const struct database *database,
 		return true;
 	return (somebody_replays(database, now) ||
 		   seems_behind(database, now)) &&
-	       !lacks_witness(database, world, now);
+	       !lacks_refusal(database, world, now);
 }
 
 void

@@ -19,7 +19,7 @@ is_active(const struct region_alarm *alarm, struct moment now)
 }
 
 static void
-raise_key_flaw(
+raise_key_problem(
     const struct region_key *key, bool is_required, struct findings *findings)
 {
 	bool is_fault = is_required || key->state == REGION_KEY_UNFIT;
@@ -29,7 +29,7 @@ raise_key_flaw(
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_REGION_UNSIGNED, "",
 			"this node may accept unsigned notices of the other region after a restart: %s",
-			key->flaw.text),
+			key->problem.text),
 		    "df /var/lib/gaussha");
 		return;
 	}
@@ -38,7 +38,7 @@ raise_key_flaw(
 	    is_required
 		? "this node refuses all notices of the other region: %s"
 		: "notices between the regions are not signed: %s",
-	    key->flaw.text);
+	    key->problem.text);
 	if (is_fault)
 		findings_set_remedy(finding, COPY_KEY
 		    ", root's with mode 0400; replace a key that others could read");
@@ -56,8 +56,8 @@ find_signing(const struct database *database, const struct region_facts *facts,
 	bool is_required = region_trust_is_required(database, now);
 	const struct region_key *key = &state->trust.key;
 
-	if (key->flaw.text[0] != '\0')
-		raise_key_flaw(key, is_required, findings);
+	if (key->problem.text[0] != '\0')
+		raise_key_problem(key, is_required, findings);
 	if (is_active(&state->refusal, now)) {
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_REGION_NOTICE_REFUSED,
@@ -104,14 +104,14 @@ find_weak_filter(const struct database *database, struct findings *findings)
 static void
 raise_silence(const struct database *database, struct findings *findings)
 {
-	const char *trouble = database->region.trouble.text;
+	const char *problem = database->region.read_problem.text;
 
 	findings_set_remedy(
 	    findings_raise_on(findings, FINDING_REGION_SILENT, "",
 		region_state_leads(database)
 		    ? "the other region does not answer, and WAL is kept for it up to wal_limit: %s"
 		    : "the other region does not answer: %s",
-		trouble[0] != '\0' ? trouble : "it was not asked yet"),
+		problem[0] != '\0' ? problem : "it was not asked yet"),
 	    "gaussha check   # there; the replication port must be open between the regions");
 }
 
@@ -185,10 +185,10 @@ find_stances(const struct database *database, const struct region_facts *facts,
 	const struct region_state *state = &database->region;
 	bool leads = facts->own.stance == REGION_LEADS;
 
-	if (state->flaw.text[0] != '\0')
+	if (state->settings_problem.text[0] != '\0')
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_REGION_INVALID, "",
-			"%s", state->flaw.text),
+			"%s", state->settings_problem.text),
 		    "pcs resource config");
 	else if (!facts->is_reporting)
 		raise_silence(database, findings);

@@ -169,7 +169,7 @@ accept_notice(struct database *database, const struct region_notice *notice,
 		state->read_at = moment_earlier(state->read_at,
 		    moment_after(
 			state->trust.questions.answered, REGION_NOTICE_MS));
-	state->trouble.text[0] = '\0';
+	state->read_problem.text[0] = '\0';
 	facts = region_state_facts(database, now);
 	if (!decide_region_is_far_ahead(&facts) ||
 	    view_record(&database->view) == NULL) {
@@ -191,7 +191,7 @@ static bool
 judge_notice(struct database *database, const struct db_worker_answer *answer,
     const struct region_notice *notice, struct moment now)
 {
-	static const char *const flaws[] = {
+	static const char *const problems[] = {
 		[REGION_PROOF_UNSIGNED] = "is not signed",
 		[REGION_PROOF_UNCHECKED] = "cannot be verified without a key",
 		[REGION_PROOF_OTHER_KEY] = "is signed with a different key",
@@ -208,13 +208,14 @@ judge_notice(struct database *database, const struct db_worker_answer *answer,
 	bool may_wait = proof == REGION_PROOF_STALE && stale_ms < STALE_MS;
 
 	if (is_refused || proof == REGION_PROOF_OTHER_KEY)
-		why_set(&state->trouble,
+		why_set(&state->read_problem,
 		    "the notice of %s in the region %s %s%s", host,
-		    notice->name, flaws[proof],
+		    notice->name, problems[proof],
 		    is_refused ? ", and is refused" : "");
 	if ((is_refused && !may_wait && proof != REGION_PROOF_UNCHECKED) ||
 	    proof == REGION_PROOF_OTHER_KEY)
-		raise_alarm(database, &state->refusal, &state->trouble, now);
+		raise_alarm(
+		    database, &state->refusal, &state->read_problem, now);
 	if (!is_refused)
 		return accept_notice(
 		    database, notice, &answer->seen.state, now);
@@ -259,13 +260,13 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 
 	if (answer->outcome != DB_WORKER_DONE) {
 		if (!state->reads_guests)
-			why_set(&state->trouble, "%s: %.400s", host,
+			why_set(&state->read_problem, "%s: %.400s", host,
 			    answer->why.text);
 	} else if (!region_notice_get(answer->notice, &notice)) {
-		why_set(
-		    &state->trouble, "%s: its notice is not understood", host);
+		why_set(&state->read_problem,
+		    "%s: its notice is not understood", host);
 	} else if (strcmp(notice.name, side->name) != 0) {
-		why_set(&state->trouble,
+		why_set(&state->read_problem,
 		    "%s belongs to the region %s: the parameter regions differs there",
 		    host, notice.name);
 	} else if (judge_notice(database, answer, &notice, now)) {
@@ -319,12 +320,13 @@ static void
 on_admit(struct database *database, const struct db_worker_answer *answer)
 {
 	struct region_state *state = &database->region;
-	const char *flaw =
+	const char *problem =
 	    answer->outcome == DB_WORKER_DONE ? "" : answer->why.text;
 
-	if (flaw[0] != '\0' && strcmp(flaw, state->flaw.text) != 0)
-		log_warning("%s: %s", database->name, flaw);
-	why_set(&state->flaw, "%s", flaw);
+	if (problem[0] != '\0' &&
+	    strcmp(problem, state->settings_problem.text) != 0)
+		log_warning("%s: %s", database->name, problem);
+	why_set(&state->settings_problem, "%s", problem);
 	snprintf(state->withheld, sizeof(state->withheld), "%.*s",
 	    REGIONS_HOST_MAX - 1,
 	    answer->outcome == DB_WORKER_DONE ? answer->why.text : "");
@@ -384,10 +386,11 @@ start_link(struct database *database, struct moment now)
 	struct region_state *state = &database->region;
 
 	strcpy(state->text, database->registration.regions);
-	if (!regions_parse(state->text, &state->regions, &state->flaw) ||
+	if (!regions_parse(
+		state->text, &state->regions, &state->settings_problem) ||
 	    !io->db_worker_start(&state->worker,
 		&database->observer.worker.instance,
-		database->registration.node, now, &state->flaw))
+		database->registration.node, now, &state->settings_problem))
 		return false;
 	state->has_worker = io->loop_watch(
 	    db_worker_fd(&state->worker), receive_answers, database);

@@ -140,7 +140,7 @@ region_key_load(const char *path, const char *directory, const char *database,
 	int error;
 
 	memset(ret_key, 0, sizeof(*ret_key));
-	ret_key->state = read_key(path, ret_key->bytes, &ret_key->flaw);
+	ret_key->state = read_key(path, ret_key->bytes, &ret_key->problem);
 	snprintf(name, sizeof(name), "%s." REGION_KEY_MARK, database);
 	snprintf(mark, sizeof(mark), "%s/%s", directory, name);
 	/* A disk that fails must not end the requirement. */
@@ -152,7 +152,7 @@ region_key_load(const char *path, const char *directory, const char *database,
 	error =
 	    -small_file_write(directory, name, MARK_TEXT, strlen(MARK_TEXT));
 	if (error != 0)
-		why_set(&ret_key->flaw, "%s cannot be written: %s", mark,
+		why_set(&ret_key->problem, "%s cannot be written: %s", mark,
 		    strerror(error));
 }
 
@@ -180,10 +180,11 @@ on_key_loaded(void *context)
 			log_info(
 			    "%s: notices of the other region must be signed",
 			    database);
-		if (loader->result->flaw.text[0] != '\0' &&
-		    strcmp(loader->result->flaw.text, key->flaw.text) != 0)
+		if (loader->result->problem.text[0] != '\0' &&
+		    strcmp(loader->result->problem.text, key->problem.text) !=
+			0)
 			log_warning(
-			    "%s: %s", database, loader->result->flaw.text);
+			    "%s: %s", database, loader->result->problem.text);
 		loader->result->read_at = key->read_at;
 		*key = *loader->result;
 	}
@@ -213,7 +214,7 @@ region_key_tick(struct keeper *keeper, struct region_key *key,
 	/* A mark that could not be stored is tried again. */
 	loader->sets_mark =
 	    sets_mark || (key->is_marked && key->state == REGION_KEY_GOOD &&
-			     key->flaw.text[0] != '\0');
+			     key->problem.text[0] != '\0');
 	loader->task.may_be_left = true;
 	keeper->io->background_task_begin(
 	    &loader->task, load_key_task, keeper, on_key_loaded, keeper);

@@ -75,7 +75,7 @@ struct region_key {
 	bool is_marked; /* the file DATABASE.signed exists */
 	/* Why the key file is unusable, or why DATABASE.signed could not be
 	 * written; or "". */
-	struct why flaw;
+	struct why problem;
 	struct moment read_at;
 };
 

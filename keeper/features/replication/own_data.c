@@ -379,7 +379,7 @@ writes_alone(const struct database *database)
 
 	return observer_sees(database) && !observer_sees_standby(database) &&
 	       (record == NULL || !record_is_primary(record, &data)) &&
-	       (seen->sync_settings.gaps != 0 ||
+	       (seen->sync_settings.bypasses != 0 ||
 		   seen->sync_settings.names[0] == '\0');
 }
 

@@ -148,15 +148,15 @@ backup_findings_add(const struct database *database, struct moment now,
 		decide_proving_findings(&config, &proving, now_s, findings);
 	}
 	PEERS_EACH_REPORTING (report, &database->peers, now) {
-		const char *flaw =
+		const char *problem =
 		    value_of(database, BACKUP_PROPERTY_STORAGE, report->name);
 
-		if (flaw[0] != '\0')
+		if (problem[0] != '\0')
 			findings_set_remedy(
 			    findings_raise_on(findings, FINDING_BACKUP_STORAGE,
 				report->name,
 				"%s cannot use the storage for backups and WAL: %s",
-				report->name, flaw),
+				report->name, problem),
 			    "mount the storage on %s; if it is mounted there, run gaussha backup setup %s",
 			    report->name, config.directory);
 	}

@@ -217,11 +217,11 @@ find_on_host(const struct database *database, const struct report *report,
 	const char *name = report->name;
 	struct why why;
 
-	if (report->access.trouble[0] != '\0')
+	if (report->access.problem[0] != '\0')
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_PACKET_FILTER, name,
 			"the packet filter has no full effect on %s: %s", name,
-			report->access.trouble),
+			report->access.problem),
 		    "nft list tables   # on %s", name);
 	if (report->reach.ngateways != 0 && report->reach.nanswering == 0)
 		findings_set_remedy(
@@ -299,10 +299,10 @@ find_on_server(const struct database *database, const struct report *report,
 			name),
 		    "gaussha set default_transaction_read_only=off --apply   # if a disk of %s is full, free space instead",
 		    name);
-	if (report->holdup.reader[0] != '\0')
+	if (report->obstacles.reader[0] != '\0')
 		findings_raise_on(findings, FINDING_REPLAY_BLOCKED, name,
 		    "replay on %s is blocked by %s: a failover or switchover that needs %s ends it",
-		    name, report->holdup.reader, name);
+		    name, report->obstacles.reader, name);
 	if (survey->pending[0] != '\0')
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_RESTART_PENDING, name,
@@ -386,7 +386,7 @@ find_strangers(const struct database *database, struct moment now,
 	struct why sentence, remedy;
 
 	(void)now;
-	if (identity_trouble(keeper, &sentence, &remedy))
+	if (identity_problem(keeper, &sentence, &remedy))
 		findings_set_remedy(pass_on(findings, FINDING_FOREIGN_RECORDS,
 					own_name(database), sentence.text),
 		    "%s", remedy.text);
@@ -424,7 +424,7 @@ find_links(const struct database *database, struct moment now,
 		    links_removal(keeper));
 	else
 		findings_set_remedy(pass_on(findings, FINDING_LINK_TROUBLE,
-					name, links_trouble(keeper)),
+					name, links_problem(keeper)),
 		    "corosync-cfgtool -n   # on each node, shows its links");
 	findings_set_remedy(pass_on(findings, FINDING_LONG_PACKETS_LOST, "",
 				links_narrow(keeper)),
@@ -465,14 +465,14 @@ static void
 find_export_error(const struct database *database, struct moment now,
     struct findings *findings)
 {
-	const char *trouble = database->metadatabase_export.trouble.text;
+	const char *problem = database->metadatabase_export.problem.text;
 
 	(void)now;
-	if (metadatabase_export_is_wanted(database) && trouble[0] != '\0')
+	if (metadatabase_export_is_wanted(database) && problem[0] != '\0')
 		findings_raise_on(findings, FINDING_METADATABASE,
 		    own_name(database),
 		    "the metadatabase gets no events from this node, %ld waiting: %s",
-		    (long)metadatabase_export_backlog(database), trouble);
+		    (long)metadatabase_export_backlog(database), problem);
 }
 
 /* In the order in which the status shows their findings. */

@@ -369,9 +369,9 @@ print_metadatabase(struct json *json, const struct database *database)
 		return;
 	json_open(json, "metadatabase", '{');
 	json_flag(json, "reached",
-	    export->was_tried && export->trouble.text[0] == '\0');
+	    export->was_tried && export->problem.text[0] == '\0');
 	json_number(json, "backlog", metadatabase_export_backlog(database));
-	json_text(json, "trouble", export->trouble.text);
+	json_text(json, "trouble", export->problem.text);
 	json_close(json, '}');
 }
 

@@ -123,7 +123,7 @@ links_send_lease(struct keeper *keeper,
 }
 
 const char *
-links_trouble(const struct keeper *keeper)
+links_problem(const struct keeper *keeper)
 {
 	return keeper->links.status.why.text;
 }
@@ -133,8 +133,8 @@ links_removal(const struct keeper *keeper)
 {
 	if (!links_are_left_out(keeper))
 		return "";
-	return links_trouble(keeper)[0] != '\0'
-		   ? links_trouble(keeper)
+	return links_problem(keeper)[0] != '\0'
+		   ? links_problem(keeper)
 		   : "this node was taken out of the cluster";
 }
 

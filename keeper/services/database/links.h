@@ -46,7 +46,7 @@ void links_send_lease(struct keeper *keeper,
 void links_send_order(struct keeper *keeper, const struct electors *electors);
 
 /* Returns a sentence about broken links, or "" if there are none. */
-const char *links_trouble(const struct keeper *keeper);
+const char *links_problem(const struct keeper *keeper);
 /* Returns only the part about paths that lose long packets, or "". */
 const char *links_narrow(const struct keeper *keeper);
 

@@ -109,7 +109,7 @@ note_replay(
 {
 	struct replay_sample sample = { replayed, end,
 		.is_held = peer->report.survey.is_replay_paused ||
-			   peer->report.holdup.reader[0] != '\0' };
+			   peer->report.obstacles.reader[0] != '\0' };
 
 	wal_replay_note(&peer->replay, &sample, now);
 }

@@ -85,13 +85,13 @@ region_notice_put(const struct region_notice *notice, char ret_text[WHY_MAX])
 		    notice->loss_term, notice->loss_id);
 }
 
-struct reader {
+struct notice_reader {
 	const char *at;
 	bool ok;
 };
 
 static void
-get_token(struct reader *in, char *ret_token, size_t size)
+get_token(struct notice_reader *in, char *ret_token, size_t size)
 {
 	size_t n = strspn(in->at, LETTERS);
 
@@ -106,7 +106,7 @@ get_token(struct reader *in, char *ret_token, size_t size)
 }
 
 static uint64_t
-get_number(struct reader *in, uint64_t max)
+get_number(struct notice_reader *in, uint64_t max)
 {
 	char token[DIGITS_MAX + 1];
 	uint64_t number;
@@ -121,7 +121,7 @@ get_number(struct reader *in, uint64_t max)
 /* A server with a small track_activity_query_size cuts these tokens off. The
  * notice then counts as one of format 1. */
 static void
-get_format_2(struct reader in, struct region_notice *notice)
+get_format_2(struct notice_reader in, struct region_notice *notice)
 {
 	bool is_next = get_number(&in, NEXT_FORMAT) == NEXT_FORMAT;
 	uint64_t filter = get_number(&in, ACCESS_PROOF_FULL);
@@ -147,7 +147,7 @@ void
 region_notice_get_answers(
     const char *text, unsigned max, struct region_answers *ret_answers)
 {
-	struct reader in = { text, true };
+	struct notice_reader in = { text, true };
 
 	ret_answers->n = 0;
 	while (in.ok && ret_answers->n < max &&
@@ -162,7 +162,7 @@ bool
 region_notice_get(const char *text, struct region_notice *ret_notice)
 {
 	struct region *region = &ret_notice->region;
-	struct reader in = { text, true };
+	struct notice_reader in = { text, true };
 	uint64_t flags;
 
 	memset(ret_notice, 0, sizeof(*ret_notice));

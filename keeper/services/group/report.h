@@ -30,7 +30,7 @@
  * while all is well.
  */
 
-struct holdup {
+struct promotion_obstacles {
 	/* The session that blocks the standby's replay. */
 	char reader[176];
 	/* Why the standby has failed to refuse its primary. */
@@ -227,7 +227,7 @@ struct report {
 	struct lost_wal lost;
 	bool ran_alone;
 	struct service_state service;
-	struct holdup holdup;
+	struct promotion_obstacles obstacles;
 	struct defect defect;               /* why this node could not serve */
 	char fullest[DISK_USAGE_MOUNT_MAX]; /* of survey.used_percent */
 	struct survey_limits limits;        /* since 0.7.0 */

@@ -151,7 +151,7 @@ static const struct field last_fields[] = {
 	{ "local_access",
 	    ENUM(access.rules, 1 + LOCAL_ACCESS_OWNER, 0, report_access_text),
 	    .is_optional = true }, /* since 0.5.0 */
-	{ "local_access_trouble", TEXT(access.trouble),
+	{ "local_access_trouble", TEXT(access.problem),
 	    .is_optional = true }, /* since 0.5.0 */
 	{ NULL, NUMBER(survey.wal.mb, 4), .is_optional = true },
 	{ NULL, NUMBER(survey.wal.limit_kb, 4), .is_optional = true },
@@ -186,9 +186,9 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(service.nneeded, 1), .is_optional = true },
 	{ NULL, NUMBER(service.nstreaming, 1), .is_optional = true },
 	{ NULL, FLAG(service.hands_over), .is_optional = true },
-	{ "replay_blocked_by", TEXT(holdup.reader), .is_optional = true },
-	{ NULL, TEXT(holdup.refusal), .is_optional = true },
-	{ NULL, TEXT(holdup.request), .is_optional = true },
+	{ "replay_blocked_by", TEXT(obstacles.reader), .is_optional = true },
+	{ NULL, TEXT(obstacles.refusal), .is_optional = true },
+	{ NULL, TEXT(obstacles.request), .is_optional = true },
 	{ NULL,
 	    ENUM(defect.kind, DEFECT_UNKNOWN, DEFECT_UNKNOWN,
 		decide_defect_text),

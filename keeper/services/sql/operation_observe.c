@@ -90,7 +90,7 @@ observe_server(struct operation_context *context,
 		deadline, &seen->sync_settings, why))
 		return false;
 	if (seen->state.role == ROLE_NORMAL)
-		seen->sync_settings.gaps |= SYNC_SETTINGS_NORMAL_MODE;
+		seen->sync_settings.bypasses |= SYNC_SETTINGS_NORMAL_MODE;
 	if (operation_is_standby(seen->state.role))
 		return observe_upstream(context, deadline, seen, why);
 	return observe_senders(context, request, answer);

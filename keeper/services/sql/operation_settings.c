@@ -188,7 +188,7 @@ operation_repair(struct operation_context *context,
 	       sync_settings_observe(context->instance, context->session,
 		   deadline, &settings, &answer->why) &&
 	       sync_settings_close(context->instance, context->session,
-		   deadline, settings.gaps, &answer->why);
+		   deadline, settings.bypasses, &answer->why);
 }
 
 #define READ_ONLY WRITE_STOP_SETTING

@@ -21,7 +21,7 @@
 #define WATERMARK_SUFFIX ".watermark"
 
 /* Packet kinds that are used in files only. */
-enum kind {
+enum file_kind {
 	KIND_STATE = 64,
 	KIND_HISTORY,
 	KIND_EXPORTED,
@@ -49,7 +49,7 @@ store_put_state(unsigned char *buf, size_t size, const char *database,
 
 /* Checks the database's name, because the file may be a copy of another one. */
 static bool
-open_packet(const void *bytes, size_t nbytes, enum kind kind,
+open_packet(const void *bytes, size_t nbytes, enum file_kind kind,
     const char *database, struct wire_packet *ret_packet)
 {
 	return wire_open(bytes, nbytes, ret_packet) == WIRE_GOOD &&

@@ -20,7 +20,7 @@ COPY, COPY_PORT = "/var/lib/opengauss/test-system", 27400
 
 
 class ProofCase(Kept):
-    """The backups are made by hand, so that they can have the flaws of 0.7.0's."""
+    """The backups are made by hand, so that they can have the problems of 0.7.0's."""
     NODES, STAGE = 2, PairStage
 
     def sql(self, *statements, node=None):

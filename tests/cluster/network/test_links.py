@@ -31,7 +31,7 @@ class Links(Kept):
         self.primary = self.stage.need_primary()
         self.standbys = [node for node in self.stage.names if node != self.primary]
 
-    def trouble(self):
+    def link_warnings(self):
         """What gaussha status says of links."""
         said = self.lab.exec_(self.primary, "gaussha", "status", check=True).stdout
         return [line for line in said.splitlines() if " hear " in line]
@@ -56,12 +56,12 @@ class Links(Kept):
         """The link is broken from the one to the other."""
         with self.broken(f"one way from {one} to {other}") as until:
             self.lab.cut(one, other, one_way=True)
-            self.wait_status(self.trouble, "gaussha status names the link")
-            told = self.trouble()[0]
+            self.wait_status(self.link_warnings, "gaussha status names the link")
+            told = self.link_warnings()[0]
             self.assertIn(one, told)
             self.assertIn(other, told)
             self.let_it_boot(until)
-            self.assertNotEqual(self.trouble(), [])
+            self.assertNotEqual(self.link_warnings(), [])
 
     @contextlib.contextmanager
     def broken(self, what):
@@ -76,7 +76,7 @@ class Links(Kept):
         finally:
             self.lab.heal()
         self.wait_whole()
-        self.wait_status(lambda: not self.trouble(), "no link is broken any more")
+        self.wait_status(lambda: not self.link_warnings(), "no link is broken any more")
         judged = self.stage.judge(Fault("link", begun_ms, now_ms(), self.primary, self.primary))
         print(f"{what}, the primary is {self.primary}: {judged['silence_s']:.1f} s, "
               f"{(judged['silence_begin_ms'] - begun_ms) / 1000:.1f} s after it", flush=True)
@@ -107,7 +107,7 @@ class Links(Kept):
         time.sleep(UNFIT_S)
         with self.broken(f"one way from {left} to {without}, which has no database") as until:
             self.lab.cut(left, without, one_way=True)
-            self.wait_status(self.trouble, "gaussha status names the link")
+            self.wait_status(self.link_warnings, "gaussha status names the link")
             self.let_it_boot(until)
             self.at_work(without, "off")
 

@@ -209,7 +209,7 @@ fail_disk(struct node *node)
 }
 
 static void
-switch_over(struct node *node)
+primary_move_switchover(struct node *node)
 {
 	struct request request = { .kind = REQUEST_SWITCHOVER };
 	struct answer answer;
@@ -450,7 +450,7 @@ static const struct fault faults[] = {
 	FAULT(hang_disk),
 	FAULT(fail_disk),
 	FAULT(pacemaker_crash_attrd),
-	FAULT(switch_over),
+	FAULT(primary_move_switchover),
 	FAULT(promote_anyhow),
 	FAULT(kill_agent),
 	FAULT(replace_disks),
@@ -690,7 +690,7 @@ void_foreign_records(struct node *node)
 	here = node;
 	if (!node->has_void_records || !node_keeper_responds(node) ||
 	    world.now - world.last_commit.at < 60000 ||
-	    !identity_trouble(&node->keeper, &sentence, &remedy))
+	    !identity_problem(&node->keeper, &sentence, &remedy))
 		return;
 	(void)sim_own_file_replace(OWN_DIRECTORY_STATE, OWN_FILE_VOID, "", 0);
 	node_restart_keeper(node, 0);

@@ -23,8 +23,8 @@ static const struct {
 } omissions[] = {
 	{ "a candidate has the newest WAL", OMIT_NEWEST_WAL, "S1 S3",
 	    story_lagging_standby },
-	{ "enough standbys have refused", OMIT_WITNESSES, "S1 S3",
-	    story_mute_witness },
+	{ "enough standbys have refused", OMIT_ENOUGH_REFUSALS, "S1 S3",
+	    story_mute_standby },
 	{ "only a primary that ran alone has its commits", OMIT_OWNER_ONLY,
 	    "S1 S3", story_large_lag },
 	{ "a new rule waits for the barrier", OMIT_BARRIER, "S1 S3",

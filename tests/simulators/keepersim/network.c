@@ -55,7 +55,7 @@ send_to_device(struct node *to, enum device_port kind,
 		send_packet(to, &to->device.inbox, kind, from, bytes, size);
 }
 
-static enum packet
+static enum packet_origin
 read_packet(struct address *ret_from, void *ret_bytes)
 {
 	if (unread == NULL)
@@ -121,7 +121,7 @@ REPLACE(void, peer_socket_send,
 		    &here->address, bytes, size);
 }
 
-REPLACE(enum packet, peer_socket_receive,
+REPLACE(enum packet_origin, peer_socket_receive,
     (int fd UNUSED, void *bytes, size_t size UNUSED, size_t *ret_n,
 	struct address *ret_from))
 {
@@ -169,7 +169,7 @@ REPLACE(void, ping_send,
 		send_to_device(here, DEVICE_PING, to, &number, sizeof(number));
 }
 
-REPLACE(enum packet, ping_receive,
+REPLACE(enum packet_origin, ping_receive,
     (struct echo * echo UNUSED, int fd UNUSED, struct address *ret_from,
 	uint16_t *ret_number))
 {
@@ -218,7 +218,7 @@ REPLACE(
 		send_arp(here, find_server(whom), whom);
 }
 
-REPLACE(enum packet, ether_receive,
+REPLACE(enum packet_origin, ether_receive,
     (struct ether * ether UNUSED, struct address *ret_from,
 	uint8_t ret_mac[ETHER_MAC]))
 {

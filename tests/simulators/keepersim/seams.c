@@ -19,7 +19,7 @@ SEAM(struct promotion_verdict, decide_promotion,
 
 	if ((seams_omission == OMIT_NEWEST_WAL &&
 		verdict.veto == PROMOTION_IS_BEHIND) ||
-	    (seams_omission == OMIT_WITNESSES &&
+	    (seams_omission == OMIT_ENOUGH_REFUSALS &&
 		verdict.veto == PROMOTION_TOO_FEW) ||
 	    (seams_omission == OMIT_REGION_GATE &&
 		verdict.veto == PROMOTION_OTHER_REGION) ||

@@ -129,7 +129,7 @@ server_launch(struct node *node, enum role role)
 	server->has_panicked = false;
 	server->role = role;
 	server->term = replayed_term(server);
-	server->flaw = DETAIL_UNKNOWN;
+	server->problem = DETAIL_UNKNOWN;
 }
 
 void
@@ -212,7 +212,7 @@ end_promotion(struct node *node)
 	    (unsigned long long)server->next_term);
 	server->promoted_at = 0;
 	server->source = NULL;
-	server->flaw = DETAIL_UNKNOWN;
+	server->problem = DETAIL_UNKNOWN;
 	server->role = ROLE_PRIMARY;
 	server->term = server->next_term;
 	judge_promotion(node);
@@ -292,14 +292,14 @@ try_source(struct node *node, struct node *source)
 	    (server->following == FOLLOWING_ONE && server->followed != source))
 		return;
 	if (source->server.wal.system != wal->system) {
-		server->flaw = DETAIL_SYSTEM_ID_NOT_MATCHED;
+		server->problem = DETAIL_SYSTEM_ID_NOT_MATCHED;
 	} else if (source->server.term < server->term) {
 		return;
 	} else if (!server_has(source, last_run(wal)->id, wal->end)) {
-		server->flaw = DETAIL_WAL_SEGMENT_REMOVED;
+		server->problem = DETAIL_WAL_SEGMENT_REMOVED;
 	} else {
 		world_trace(node, "the server streams from %s", source->name);
-		server->flaw = DETAIL_UNKNOWN;
+		server->problem = DETAIL_UNKNOWN;
 		server->source = source;
 		server->source_pid = source->server.pid;
 		server->received_at = world.now;

@@ -27,8 +27,8 @@ sql_read_state(const struct node *node, struct server_state *ret_state)
 			     : server_replayed(node) },
 		.receiving = server->source != NULL,
 		.replayed_all = server->backlog == 0 };
-	if (server->flaw != DETAIL_UNKNOWN)
-		ret_state->detail = server->flaw;
+	if (server->problem != DETAIL_UNKNOWN)
+		ret_state->detail = server->problem;
 	if (server->promoted_at != 0)
 		ret_state->db_state = DB_STATE_PROMOTING;
 	if (server->source != NULL)
@@ -377,12 +377,12 @@ sim_db_worker_receive(struct db_worker *worker, struct moment now)
 enum ocf_status
 sim_host_open_instance(struct instance_opening *opening UNUSED,
     const struct request_registration *registration UNUSED, uid_t uid UNUSED,
-    struct instance *ret_instance, struct why *ret_flaw)
+    struct instance *ret_instance, struct why *ret_problem)
 {
 	memset(ret_instance, 0, sizeof(*ret_instance));
 	ret_instance->port = CLIENT_PORT;
 	TEXT_COPY(ret_instance->application_name, here->application_name);
-	ret_flaw->text[0] = '\0';
+	ret_problem->text[0] = '\0';
 	return OCF_SUCCESS;
 }
 

@@ -104,7 +104,7 @@ story_lagging_standby(void)
 }
 
 void
-story_mute_witness(void)
+story_mute_standby(void)
 {
 	if (!story_begin(world_usual_config()))
 		return;

@@ -34,7 +34,7 @@ void story_hold_pacemaker(unsigned nodes);
 /* stories.c */
 void story_failover(void);
 void story_lagging_standby(void);
-void story_mute_witness(void);
+void story_mute_standby(void);
 void story_lagging_substitute(void);
 void story_endless_promotion(void);
 void story_lost_attributes(void);

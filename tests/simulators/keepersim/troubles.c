@@ -57,11 +57,11 @@ troubles_probe_disk(struct node *node, struct agent_facts *facts)
 	facts->disk.probed_at =
 	    moment_after(sim_moment_now(), begun_at - world.now);
 	if (troubles_stall(node) && node->troubles.stall.from <= begun_at) {
-		facts->disk.trouble = DISK_HANGS;
+		facts->disk.fault = DISK_HANGS;
 		facts->disk.is_new = facts->memory.hangs == 0;
 		TEXT_COPY(facts->disk.mount, "/data");
 	}
-	facts->is_sick = decide_sick(facts, DEGRADED_TRIES, &facts->ailment);
+	facts->is_sick = decide_sick(facts, DEGRADED_TRIES, &facts->fault);
 }
 
 void

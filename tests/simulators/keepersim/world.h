@@ -96,7 +96,7 @@ struct server {
 	int64_t listen_delay_ms, recovery_ms;
 	enum role role;
 	uint64_t term;       /* the highest that it has seen */
-	enum detail flaw;    /* why it cannot stream, or DETAIL_UNKNOWN */
+	enum detail problem; /* why it cannot stream, or DETAIL_UNKNOWN */
 	int64_t promoted_at; /* when a promotion to next_term ends */
 	uint64_t next_term;
 	/* names, as sets of nodes. */

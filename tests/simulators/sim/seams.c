@@ -68,10 +68,10 @@ SEAM(enum refusal_verdict, decide_refusal, (const struct refusal_facts *facts))
 	return verdict;
 }
 
-SEAM(bool, decide_refusal_is_witness, (const struct candidate *candidate))
+SEAM(bool, decide_refusal_counts, (const struct candidate *candidate))
 {
 	return seam_left_out == SIM_NO_REFUSING ||
-	       __real_decide_refusal_is_witness(candidate);
+	       __real_decide_refusal_counts(candidate);
 }
 
 /* The own answer alone. */

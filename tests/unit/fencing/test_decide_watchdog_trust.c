@@ -114,7 +114,7 @@ a_trusted_device_stays_so_with_its_timeout(void)
 		}
 }
 
-static struct why objections;
+static struct why obstacles;
 
 /* expected has the indices of the trusted devices, as digits. */
 static bool
@@ -123,7 +123,7 @@ is_order(const struct watchdog_survey *survey, unsigned goal_s,
 {
 	unsigned order[WATCHDOG_DEVICES_MAX];
 	unsigned n = decide_watchdog_trust_order(
-	    survey, goal_s, limit_s, order, &objections);
+	    survey, goal_s, limit_s, order, &obstacles);
 	char found[WATCHDOG_DEVICES_MAX + 1] = "";
 
 	for (unsigned i = 0; i < n; i++)
@@ -143,22 +143,22 @@ the_best_trusted_device_comes_first(void)
 		} };
 
 	CHECK(
-	    is_order(&survey, 9, 9, "0321") && IS_EQ(objections.text[0], '\0'));
+	    is_order(&survey, 9, 9, "0321") && IS_EQ(obstacles.text[0], '\0'));
 	CHECK(is_order(&survey, 3, 7, "3210"));
 	CHECK(is_order(&survey, 3, 3, "321"));
 	survey.is_virtual = true;
 	strcpy(survey.devices[3].holder, "systemd");
 	CHECK(is_order(&survey, 9, 9, "21"));
-	CHECK_HAS(objections.text, "never; the watchdog /dev/watchdog3");
+	CHECK_HAS(obstacles.text, "never; the watchdog /dev/watchdog3");
 }
 
 static void
-without_a_device_the_objection_names_the_setting(void)
+without_a_device_the_obstacle_names_the_setting(void)
 {
 	const struct watchdog_survey survey = { .wanted = "/dev/watchdog7" };
 
 	CHECK(is_order(&survey, 3, 3, ""));
-	CHECK_STR(objections.text, "there is no watchdog /dev/watchdog7");
+	CHECK_STR(obstacles.text, "there is no watchdog /dev/watchdog7");
 }
 
 static void
@@ -179,4 +179,4 @@ CHECK_CASES(softdog_precedes_a_device_that_may_reset_within_the_tolerance,
     each_device_gets_its_verdict, the_timeout_allows_for_stages_and_rounding,
     a_trusted_device_stays_so_with_its_timeout,
     the_best_trusted_device_comes_first,
-    without_a_device_the_objection_names_the_setting)
+    without_a_device_the_obstacle_names_the_setting)

@@ -272,7 +272,7 @@ signal_files_are_removed_and_others_are_not(void)
 }
 
 static bool
-runs_on(const struct scratch *scratch, const char *flaw)
+runs_on(const struct scratch *scratch, const char *problem)
 {
 	memset(&instance, 0, sizeof(instance));
 	if (instance_open_leniently(scratch->datadir, scratch->gausshome, 0, 0,
@@ -280,8 +280,8 @@ runs_on(const struct scratch *scratch, const char *flaw)
 	    instance.port == 15400 && strcmp(instance.socket_dir, "/s") == 0 &&
 	    instance.uid == scratch->uid &&
 	    strcmp(instance.datadir, scratch->datadir) == 0 &&
-	    (flaw[0] == '\0' ? why.text[0] == '\0'
-			     : strstr(why.text, flaw) != NULL))
+	    (problem[0] == '\0' ? why.text[0] == '\0'
+				: strstr(why.text, problem) != NULL))
 		return true;
 	printf("port %u, socket %s, uid %u, said: %s\n", instance.port,
 	    instance.socket_dir, (unsigned)instance.uid, why.text);
@@ -289,14 +289,14 @@ runs_on(const struct scratch *scratch, const char *flaw)
 }
 
 static void
-what_only_a_start_needs_is_no_objection_to_what_runs(void)
+what_only_a_start_needs_is_no_obstacle_to_what_runs(void)
 {
 	static const char *const env[] = { "USER=omm", NULL };
 	struct scratch scratch = scratch_make();
 	pid_t server = occupied_begin(&scratch, "15400\n/s", env);
 
 	CHECK(runs_on(&scratch, ""));
-	/* For a later restart, and no flaw. */
+	/* For a later restart, and no problem. */
 	scratch_file(&scratch, "postgresql.conf",
 	    "port = 26000\nunix_socket_directory = '/t'\n");
 	CHECK(runs_on(&scratch, ""));
@@ -376,7 +376,7 @@ a_directory_is_closed_to_others(void)
 }
 
 CHECK_CASES(another_user_s_server_is_not_taken_for_the_known_one_s,
-    what_only_a_start_needs_is_no_objection_to_what_runs,
+    what_only_a_start_needs_is_no_obstacle_to_what_runs,
     without_postgresql_conf_the_name_is_not_known,
     a_directory_is_closed_to_others,
     an_instance_is_known_by_its_directory_alone,

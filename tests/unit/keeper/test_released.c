@@ -119,16 +119,16 @@ static size_t
 grow_packet(const char *name, size_t n)
 {
 	static const unsigned char more[] = { 9, 0, 'm', 'o', 'r', 'e' };
-	bool is_witness = strstr(name, "witness.packet") != NULL;
+	bool is_peer_message = strstr(name, "witness.packet") != NULL;
 	bool is_link = strstr(name, "link.packet") != NULL;
 	struct wire_out out = { bytes, sizeof(bytes), n, true };
 	uint8_t key[SHA256_BYTES];
 
-	if (is_witness || is_link)
+	if (is_peer_message || is_link)
 		out.n -= SHA256_BYTES;
 	for (size_t i = 0; i < sizeof(more); i++)
 		wire_put(&out, more[i], 1);
-	if (is_witness)
+	if (is_peer_message)
 		peer_message_key("secret", 6, key);
 	else if (is_link)
 		link_message_key("secret", 6, key);

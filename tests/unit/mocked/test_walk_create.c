@@ -350,9 +350,9 @@ watchdog_is_available(struct host_watchdog_verdict *ret_verdict)
 
 bool
 cib_open_instance(const struct cib_database *resource,
-    struct instance *ret_instance, struct why *ret_flaw)
+    struct instance *ret_instance, struct why *ret_problem)
 {
-	(void)resource, (void)ret_instance, (void)ret_flaw;
+	(void)resource, (void)ret_instance, (void)ret_problem;
 	return true;
 }
 

@@ -67,10 +67,10 @@ inquiry_send(const struct request *request, struct why *why)
 }
 
 bool
-follow_handover(struct handover *handover, enum handover_step target,
+follow_move(struct move_progress *move, enum move_step target,
     const char *database, unsigned timeout_s, struct why *why)
 {
-	(void)handover, (void)target, (void)database, (void)timeout_s;
+	(void)move, (void)target, (void)database, (void)timeout_s;
 	return walk_point(why);
 }
 

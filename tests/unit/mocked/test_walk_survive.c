@@ -54,7 +54,7 @@ inquiry_status(
 
 /* The last node that remains has the most WAL. */
 bool
-switch_primary(const struct selection *selection, enum request_kind kind,
+primary_move_run(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why)
 {
 	(void)selection, (void)what, (void)timeout_s, (void)why;

@@ -111,9 +111,9 @@ cib_query_database(const char *name, struct cib *cib, struct why *why)
 
 bool
 cib_open_instance(const struct cib_database *database,
-    struct instance *ret_instance, struct why *ret_flaw)
+    struct instance *ret_instance, struct why *ret_problem)
 {
-	(void)database, (void)ret_flaw;
+	(void)database, (void)ret_problem;
 	*ret_instance = scratch_instance(&scratch);
 	return true;
 }

@@ -18,7 +18,7 @@ struct values {
 };
 
 static const char *
-path_objection(const char *value)
+path_problem(const char *value)
 {
 	return value[0] == '/' ? NULL : "is no absolute path";
 }
@@ -26,11 +26,11 @@ path_objection(const char *value)
 #define FIELD(field) .name = #field, .offset = offsetof(struct values, field)
 
 static const struct param rows[] = {
-	{ FIELD(path), .type = PARAM_TEXT, .validate = path_objection },
+	{ FIELD(path), .type = PARAM_TEXT, .validate = path_problem },
 	{ FIELD(mode), .type = PARAM_CHOICE, .fallback = "restart",
 	    .choices = "restart failover" },
 	{ FIELD(note), .type = PARAM_TEXT, .fallback = "",
-	    .validate = path_objection },
+	    .validate = path_problem },
 	{ FIELD(tries), .type = PARAM_COUNT, .fallback = "3", .min = 1,
 	    .max = 20 },
 	{ FIELD(wait_s), .type = PARAM_SECONDS, .fallback = "30s", .min = 0,
@@ -132,7 +132,7 @@ a_required_parameter_must_be_given(void)
 }
 
 static void
-an_objection_ends_the_sentence(void)
+a_problem_ends_the_sentence(void)
 {
 	CHECK(refuses(
 	    "path", "data", "parameter path: \"data\" is no absolute path"));
@@ -323,7 +323,7 @@ what_a_row_allows_can_be_told(void)
 }
 
 CHECK_CASES(what_is_not_given_falls_back, an_empty_value_counts_as_not_given,
-    a_required_parameter_must_be_given, an_objection_ends_the_sentence,
+    a_required_parameter_must_be_given, a_problem_ends_the_sentence,
     counts_are_whole_numbers_in_their_range,
     times_are_written_as_pacemaker_has_them,
     a_time_that_is_not_whole_seconds_is_refused, flags_are_written_in_many_ways,

@@ -85,26 +85,26 @@ static int64_t primary_off_ms;
 
 /* The judge notices a score that the remaining standby keeps. */
 static void
-lose_primary_and_witness(void)
+lose_primary_and_standby(void)
 {
 	unsigned named = cast.primary->server.groups[0].nodes;
 	struct node *behind = world_first_in(named);
-	struct node *witness = world_first_in(named & ~behind->bit);
+	struct node *needed = world_first_in(named & ~behind->bit);
 
 	world_pass(5000);
 	behind->server.lags_until = world.now + 1000;
 	world_pass(200);
 	node_power_off(cast.primary, primary_off_ms);
 	world_pass(1500);
-	witness->server.listen_delay_ms = 6000;
-	server_kill(witness);
-	CHECK(AWAIT(witness->resource.action == ACTION_START));
+	needed->server.listen_delay_ms = 6000;
+	server_kill(needed);
+	CHECK(AWAIT(needed->resource.action == ACTION_START));
 	world_pass(1000);
 	CHECK_EQ(behind->resource.score, SCORE_NEVER);
 }
 
 static void
-a_standby_keeps_no_score_while_its_witness_is_down(void)
+a_standby_keeps_no_score_while_a_needed_refusal_is_missing(void)
 {
 	struct sim_config config = world_usual_config();
 
@@ -112,10 +112,10 @@ a_standby_keeps_no_score_while_its_witness_is_down(void)
 	config.tolerance_s = 5;
 	for (primary_off_ms = 4000; primary_off_ms <= 20000;
 	     primary_off_ms *= 5)
-		script_run(&config, lose_primary_and_witness);
+		script_run(&config, lose_primary_and_standby);
 }
 
 CHECK_CASES(a_score_returns_after_two_quick_crashes_of_the_attribute_manager,
     changes_of_other_attributes_do_not_postpone_a_first_score,
     a_promotion_is_overdue_sooner_if_commits_have_waited_before,
-    a_standby_keeps_no_score_while_its_witness_is_down)
+    a_standby_keeps_no_score_while_a_needed_refusal_is_missing)

@@ -13,7 +13,7 @@ run(void (*script)(void))
 }
 
 static void
-switch_over(void)
+primary_move_switchover(void)
 {
 	struct node *heir = cast.standbys[0];
 	struct request request = { .kind = REQUEST_SWITCHOVER };
@@ -34,7 +34,7 @@ switch_over(void)
 static void
 after_a_clean_demotion_a_keeper_may_hang(void)
 {
-	run(switch_over);
+	run(primary_move_switchover);
 }
 
 static void

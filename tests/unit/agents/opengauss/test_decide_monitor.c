@@ -157,7 +157,7 @@ what_ails_the_node_is_told_before_what_the_keeper_says(void)
 	why_set(&facts.keeper_problem, "commits wait");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	CHECK_STR(why.text, "commits wait");
-	why_set(&facts.ailment, "the file system on /data is full");
+	why_set(&facts.fault, "the file system on /data is full");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	CHECK_STR(why.text, "the file system on /data is full");
 	facts.server.role = ROLE_STANDBY;
@@ -295,7 +295,7 @@ what_could_not_be_started_again_runs_and_says_so(void)
 {
 	struct agent_facts facts = running(ROLE_PRIMARY);
 
-	why_set(&facts.flaw, "chmod 0700 it");
+	why_set(&facts.start_defect, "chmod 0700 it");
 	CHECK_EQ(status(&facts), OCF_DEGRADED_PROMOTED);
 	CHECK_STR(why.text, "its next start would fail: chmod 0700 it");
 	why_set(&facts.keeper_problem, "commits wait");
@@ -398,7 +398,7 @@ a_silent_server_stays_if_a_restart_would_not_help(void)
 	    OCF_DEGRADED_PROMOTED);
 	facts.keeps_primary = false;
 	facts.memory.last_role = ROLE_STANDBY;
-	facts.disk.trouble = DISK_HANGS;
+	facts.disk.fault = DISK_HANGS;
 	CHECK_EQ(decide_monitor(&facts, false, 5, &why).status, OCF_DEGRADED);
 }
 

@@ -16,11 +16,11 @@
 static struct why why;
 
 static struct agent_facts
-with(enum disk_trouble trouble)
+with(enum disk_fault fault)
 {
 	struct agent_facts facts = { .presence = PROCESS_RUNNING };
 
-	facts.disk.trouble = trouble;
+	facts.disk.fault = fault;
 	strcpy(facts.disk.mount, "/data");
 	return facts;
 }
@@ -102,7 +102,7 @@ a_slow_disk_is_told_at_once_and_sick_only_after_so_many_times(void)
 	CHECK(!decide_sick(&facts, TRIES, &why));
 	CHECK_HAS(why.text, "(1 of 5 times in a row)");
 	CHECK_EQ(decide_sick_times(&facts, 4), 1);
-	facts.disk.trouble = DISK_SOUND;
+	facts.disk.fault = DISK_SOUND;
 	CHECK_EQ(decide_sick_times(&facts, 4), 0);
 }
 

@@ -288,18 +288,18 @@ what_cannot_be_written_is_not_rebuilt_in_vain(void)
 	facts.presence = PROCESS_ABSENT;
 	facts.answers = false;
 	facts.origin.half_built = true;
-	facts.disk.trouble = DISK_READ_ONLY;
+	facts.disk.fault = DISK_READ_ONLY;
 	CHECK_EQ(obstacle_under(&facts, REBUILD_ALWAYS), OBSTACLE_DISK);
 	decide_repair_why(&facts, &why);
 	CHECK_HAS(why.text, "waits until its disk can be written");
 	CHECK(!is_wanted_under(&facts, REBUILD_ALWAYS));
-	facts.disk.trouble = DISK_FAILS;
+	facts.disk.fault = DISK_FAILS;
 	CHECK_EQ(obstacle_under(&facts, REBUILD_ALWAYS), OBSTACLE_DISK);
-	facts.disk.trouble = DISK_HANGS;
+	facts.disk.fault = DISK_HANGS;
 	CHECK_EQ(obstacle_under(&facts, REBUILD_ALWAYS), OBSTACLE_DISK);
-	facts.disk.trouble = DISK_FULL;
+	facts.disk.fault = DISK_FULL;
 	CHECK_EQ(action_under(&facts, REBUILD_ALWAYS), REPAIR_DO_COPY);
-	facts.disk.trouble = DISK_SOUND;
+	facts.disk.fault = DISK_SOUND;
 	CHECK_EQ(action_under(&facts, REBUILD_ALWAYS), REPAIR_DO_COPY);
 }
 

@@ -8,7 +8,7 @@
 #include "tests/unit/check.h"
 
 /* The address is where it should be; each case spoils one thing. */
-static struct facts
+static struct vip_facts
 healthy(void)
 {
 	struct link eth0 = { .index = 2,
@@ -17,7 +17,7 @@ healthy(void)
 		.running = true,
 		.resolves = true };
 
-	return (struct facts){
+	return (struct vip_facts){
 		.target = { .text = "192.0.2.100" },
 		.nholders = 1,
 		.holders = { { .link = eth0, .prefix = 24 } },
@@ -27,7 +27,7 @@ healthy(void)
 }
 
 static bool
-is(const struct facts *facts, enum health_verdict verdict,
+is(const struct vip_facts *facts, enum health_verdict verdict,
     enum ocf_status status, const char *word)
 {
 	struct why why = { "" };
@@ -41,7 +41,7 @@ is(const struct facts *facts, enum health_verdict verdict,
 static void
 an_address_in_its_place_is_good(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	CHECK(is(&facts, HEALTH_GOOD, OCF_SUCCESS, "192.0.2.100/24"));
 }
@@ -49,7 +49,7 @@ an_address_in_its_place_is_good(void)
 static void
 an_absent_address_is_not_running(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	facts.nholders = 0;
 	CHECK(is(&facts, HEALTH_ABSENT, OCF_NOT_RUNNING, "192.0.2.100"));
@@ -58,7 +58,7 @@ an_absent_address_is_not_running(void)
 static void
 an_address_on_another_interface_is_named(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	facts.holders[0].link.index = 3;
 	memcpy(facts.holders[0].link.name, "eth1", 5);
@@ -71,7 +71,7 @@ an_address_on_another_interface_is_named(void)
 static void
 an_address_that_is_here_twice_is_once_too_often(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	facts.nholders = 2;
 	facts.holders[1] = facts.holders[0];
@@ -86,7 +86,7 @@ an_address_that_is_here_twice_is_once_too_often(void)
 static void
 a_wrong_prefix_is_told_with_both_lengths(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	facts.holders[0].prefix = 25;
 	CHECK(is(&facts, HEALTH_WRONG_PREFIX, OCF_ERR_GENERIC, "25"));
@@ -98,7 +98,7 @@ a_wrong_prefix_is_told_with_both_lengths(void)
 static void
 a_link_that_carries_nothing_is_a_failure(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	facts.holders[0].link.running = false;
 	CHECK(is(&facts, HEALTH_NO_CARRIER, OCF_ERR_GENERIC, "eth0"));
@@ -109,7 +109,7 @@ a_link_that_carries_nothing_is_a_failure(void)
 static void
 an_address_that_the_kernel_holds_back_is_a_failure(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	facts.holders[0].tentative = true;
 	CHECK(is(&facts, HEALTH_TENTATIVE, OCF_ERR_GENERIC, "not usable"));
@@ -120,7 +120,7 @@ an_address_that_the_kernel_holds_back_is_a_failure(void)
 static void
 without_a_network_the_place_where_it_is_must_do(void)
 {
-	struct facts facts = healthy();
+	struct vip_facts facts = healthy();
 
 	facts.nnetworks = 0;
 	CHECK_EQ(decide_health(&facts), HEALTH_GOOD);

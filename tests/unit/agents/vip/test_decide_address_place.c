@@ -20,10 +20,10 @@ link_of(int index, const char *name)
 }
 
 /* A host with one network that holds the address; each case changes it. */
-static struct facts
+static struct vip_facts
 plain(void)
 {
-	return (struct facts){
+	return (struct vip_facts){
 		.target = { .text = "192.0.2.100" },
 		.nnetworks = 1,
 		.networks = { { .link = link_of(2, "eth0"),
@@ -34,7 +34,7 @@ plain(void)
 
 static void
 add_network(
-    struct facts *facts, struct link link, unsigned prefix, uint32_t metric)
+    struct vip_facts *facts, struct link link, unsigned prefix, uint32_t metric)
 {
 	facts->networks[facts->nnetworks++] = (struct network){
 		.link = link,
@@ -44,9 +44,9 @@ add_network(
 }
 
 static bool
-is_at(const struct facts *facts, const char *nic, unsigned prefix)
+is_at(const struct vip_facts *facts, const char *nic, unsigned prefix)
 {
-	struct location place;
+	struct address_location place;
 
 	return IS_EQ(decide_location(facts, &place), LOCATION_FOUND) &&
 	       IS_STR(place.link->name, nic) && IS_EQ(place.prefix, prefix);
@@ -55,7 +55,7 @@ is_at(const struct facts *facts, const char *nic, unsigned prefix)
 static void
 the_network_tells_interface_and_prefix(void)
 {
-	struct facts facts = plain();
+	struct vip_facts facts = plain();
 
 	CHECK(is_at(&facts, "eth0", 24));
 }
@@ -63,7 +63,7 @@ the_network_tells_interface_and_prefix(void)
 static void
 what_the_user_says_comes_first(void)
 {
-	struct facts facts = plain();
+	struct vip_facts facts = plain();
 
 	facts.target.prefix = 32;
 	CHECK(is_at(&facts, "eth0", 32));
@@ -79,7 +79,7 @@ what_the_user_says_comes_first(void)
 static void
 the_longest_prefix_goes_before_carrier_and_metric(void)
 {
-	struct facts facts = plain();
+	struct vip_facts facts = plain();
 	struct link dead = link_of(3, "eth1");
 
 	dead.running = false;
@@ -90,7 +90,7 @@ the_longest_prefix_goes_before_carrier_and_metric(void)
 static void
 carrier_goes_before_the_metric(void)
 {
-	struct facts facts = plain();
+	struct vip_facts facts = plain();
 
 	facts.networks[0].link.running = false;
 	add_network(&facts, link_of(3, "eth1"), 24, 9999);
@@ -100,7 +100,7 @@ carrier_goes_before_the_metric(void)
 static void
 the_lower_metric_decides_between_equals(void)
 {
-	struct facts facts = plain();
+	struct vip_facts facts = plain();
 
 	add_network(&facts, link_of(3, "eth1"), 24, 50);
 	CHECK(is_at(&facts, "eth1", 24));
@@ -109,8 +109,8 @@ the_lower_metric_decides_between_equals(void)
 static void
 what_is_missing_is_told(void)
 {
-	struct facts facts = plain();
-	struct location place;
+	struct vip_facts facts = plain();
+	struct address_location place;
 	struct why why = { "" };
 
 	facts.nnetworks = 0;
@@ -135,8 +135,8 @@ static void
 the_order_of_the_networks_does_not_matter(void)
 {
 	for (unsigned seed = 0; seed < 10000; seed++) {
-		struct facts one = { .nnetworks = 0 }, two = one;
-		struct location here, there;
+		struct vip_facts one = { .nnetworks = 0 }, two = one;
+		struct address_location here, there;
 
 		srandom(seed);
 		for (int i = 0; i < 4; i++) {

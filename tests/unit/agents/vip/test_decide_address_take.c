@@ -9,7 +9,7 @@
 #include "tests/unit/check.h"
 
 /* A host that may take the address; each case spoils one thing. */
-static struct facts
+static struct vip_facts
 ready(void)
 {
 	struct link eth0 = { .index = 2,
@@ -18,7 +18,7 @@ ready(void)
 		.running = true,
 		.resolves = true };
 
-	return (struct facts){
+	return (struct vip_facts){
 		.target = { .text = "192.0.2.100" },
 		.nnetworks = 1,
 		.networks = { { .link = eth0, .prefix = 24 } },
@@ -28,7 +28,7 @@ ready(void)
 }
 
 static bool
-is(const struct facts *facts, enum acquire_verdict verdict,
+is(const struct vip_facts *facts, enum acquire_verdict verdict,
     enum ocf_status status, const char *word)
 {
 	struct why why = { "" };
@@ -42,7 +42,7 @@ is(const struct facts *facts, enum acquire_verdict verdict,
 static void
 a_silent_network_lets_it_be_taken(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	CHECK(is(&facts, ACQUIRE_NOW, OCF_SUCCESS, "eth0"));
 }
@@ -50,7 +50,7 @@ a_silent_network_lets_it_be_taken(void)
 static void
 a_member_that_does_not_let_go_is_named(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	facts.probe = PROBE_ANSWERED;
 	strcpy(facts.prober_mac, "52:54:00:00:00:01");
@@ -64,7 +64,7 @@ a_member_that_does_not_let_go_is_named(void)
 static void
 the_network_is_asked_first(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	facts.probe = PROBE_NOT_ASKED;
 	CHECK_EQ(decide_acquire(&facts), ACQUIRE_PROBE_FIRST);
@@ -78,7 +78,7 @@ the_network_is_asked_first(void)
 static void
 an_answer_refuses_it_naming_who_answered(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	facts.probe = PROBE_ANSWERED;
 	strcpy(facts.prober_mac, "52:54:00:00:00:01");
@@ -93,7 +93,7 @@ an_answer_refuses_it_naming_who_answered(void)
 static void
 what_is_held_well_is_not_asked_about(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	facts.probe = PROBE_NOT_ASKED;
 	facts.nholders = 1;
@@ -107,7 +107,7 @@ what_is_held_well_is_not_asked_about(void)
 static void
 a_dead_link_is_a_soft_error(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	facts.networks[0].link.running = false;
 	CHECK(is(&facts, ACQUIRE_NO_CARRIER, OCF_ERR_GENERIC, "no carrier"));
@@ -118,7 +118,7 @@ a_dead_link_is_a_soft_error(void)
 static void
 a_host_without_a_place_for_it_is_a_hard_error(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	facts.nnetworks = 0;
 	CHECK(is(&facts, ACQUIRE_NO_NETWORK, OCF_ERR_ARGS, "no interface"));
@@ -131,7 +131,7 @@ a_host_without_a_place_for_it_is_a_hard_error(void)
 static void
 a_label_must_fit_the_interface_that_was_found(void)
 {
-	struct facts facts = ready();
+	struct vip_facts facts = ready();
 
 	strcpy(facts.target.iflabel, "0123456789");
 	CHECK_EQ(decide_acquire(&facts), ACQUIRE_NOW);
@@ -145,7 +145,7 @@ static void
 no_other_fact_overrides_the_probe(void)
 {
 	for (unsigned seed = 0; seed < 10000; seed++) {
-		struct facts facts = ready();
+		struct vip_facts facts = ready();
 		struct link *link = &facts.networks[0].link;
 
 		srandom(seed);

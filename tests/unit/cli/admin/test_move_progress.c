@@ -8,7 +8,7 @@
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 
-static struct handover handover;
+static struct move_progress move;
 
 static const struct status_database *
 database(const char *text)
@@ -19,15 +19,15 @@ database(const char *text)
 }
 
 static bool
-says(const char *text, enum handover_step step, const char *sentence)
+says(const char *text, enum move_step step, const char *sentence)
 {
 	struct why why = { "" };
-	bool is_new = handover_update(&handover, database(text), &why);
-	bool ok = is_new == (sentence[0] != '\0') && handover.step == step &&
+	bool is_new = move_progress_update(&move, database(text), &why);
+	bool ok = is_new == (sentence[0] != '\0') && move.step == step &&
 		  strcmp(why.text, sentence) == 0;
 
 	if (!ok)
-		printf("step %d: %s\n", handover.step, why.text);
+		printf("step %d: %s\n", move.step, why.text);
 	return ok;
 }
 
@@ -83,93 +83,88 @@ followed(const char *text)
 static void
 each_step_is_told_once(void)
 {
-	handover = handover_begin(database(keeper_says), "n2");
-	CHECK(says(keeper_says, HANDOVER_ASKED, ""));
-	CHECK(says(
-	    stopped(), HANDOVER_NO_PRIMARY, "n1 is no longer the primary"));
-	CHECK(says(stopped(), HANDOVER_NO_PRIMARY, ""));
-	CHECK(says(granted(stopped(), "2", "n2"), HANDOVER_GRANTED,
+	move = move_progress_begin(database(keeper_says), "n2");
+	CHECK(says(keeper_says, MOVE_ASKED, ""));
+	CHECK(says(stopped(), MOVE_NO_PRIMARY, "n1 is no longer the primary"));
+	CHECK(says(stopped(), MOVE_NO_PRIMARY, ""));
+	CHECK(says(granted(stopped(), "2", "n2"), MOVE_GRANTED,
 	    "n2 is being promoted (term 8)"));
-	CHECK(says(promoted(), HANDOVER_PRIMARY,
+	CHECK(says(promoted(), MOVE_PRIMARY,
 	    "n2 is the primary, and is setting up synchronous replication"));
-	CHECK(says(promoted(), HANDOVER_PRIMARY, ""));
-	CHECK(says(settled(), HANDOVER_NAMED,
+	CHECK(says(promoted(), MOVE_PRIMARY, ""));
+	CHECK(says(settled(), MOVE_NAMED,
 	    "n2 is the primary, commits wait until its standbys are back"));
-	CHECK(says(
-	    followed(settled()), HANDOVER_DONE, "n2 acknowledges commits"));
+	CHECK(says(followed(settled()), MOVE_DONE, "n2 acknowledges commits"));
 }
 
 static void
 its_own_keeper_knows_earlier_that_it_is_writable(void)
 {
-	handover = handover_begin(database(keeper_says), "");
+	move = move_progress_begin(database(keeper_says), "");
 	CHECK(says(
 	    keeper_spoilt(followed(promoted()), "\"writable\":false,\"term\":0",
 		"\"writable\":true,\"term\":8"),
-	    HANDOVER_DONE, "n2 acknowledges commits"));
+	    MOVE_DONE, "n2 acknowledges commits"));
 }
 
 static void
 another_than_was_wished_is_a_failure(void)
 {
-	handover = handover_begin(database(keeper_says), "n3");
+	move = move_progress_begin(database(keeper_says), "n3");
 	CHECK(
 	    says(keeper_spoilt(settled(), "\"view\":", "\"wish\":{},\"view\":"),
-		HANDOVER_ASKED, ""));
-	CHECK(says(settled(), HANDOVER_FAILED,
-	    "n2 is the primary instead, by term 8"));
+		MOVE_ASKED, ""));
+	CHECK(says(
+	    settled(), MOVE_FAILED, "n2 is the primary instead, by term 8"));
 }
 
 static void
 the_old_primary_again_is_a_failure(void)
 {
-	handover = handover_begin(database(keeper_says), "");
+	move = move_progress_begin(database(keeper_says), "");
 	CHECK(says(keeper_spoilt(granted(keeper_says, "1", "n1"),
 		       "\"rules\":[{},", "\"rules\":["),
-	    HANDOVER_FAILED, "n1 is the primary again, by term 8"));
+	    MOVE_FAILED, "n1 is the primary again, by term 8"));
 }
 
 static void
 what_the_keepers_give_up_is_a_failure(void)
 {
-	handover = handover_begin(database(keeper_says), "n2");
-	CHECK(says(keeper_says, HANDOVER_ASKED, ""));
+	move = move_progress_begin(database(keeper_says), "n2");
+	CHECK(says(keeper_says, MOVE_ASKED, ""));
 	CHECK(says(
 	    keeper_spoilt(keeper_says, "\"view\":", "\"wish\":{},\"view\":"),
-	    HANDOVER_ASKED, ""));
-	CHECK(says(keeper_says, HANDOVER_FAILED,
+	    MOVE_ASKED, ""));
+	CHECK(says(keeper_says, MOVE_FAILED,
 	    "the keepers gave up: n2 did not become the primary in time"));
-	handover = handover_begin(database(keeper_says), "");
-	handover.was_attempted = true;
-	CHECK(says(keeper_says, HANDOVER_FAILED,
+	move = move_progress_begin(database(keeper_says), "");
+	move.was_attempted = true;
+	CHECK(says(keeper_says, MOVE_FAILED,
 	    "the keepers gave up: no other node became the primary in time"));
-	handover = handover_begin(database(keeper_says), "n2");
-	handover.was_attempted = true;
-	CHECK(says(
-	    followed(settled()), HANDOVER_DONE, "n2 acknowledges commits"));
+	move = move_progress_begin(database(keeper_says), "n2");
+	move.was_attempted = true;
+	CHECK(says(followed(settled()), MOVE_DONE, "n2 acknowledges commits"));
 }
 
 static void
 a_success_that_others_hear_of_later_is_not_given_up(void)
 {
-	handover = handover_begin(database(keeper_says), "n2");
+	move = move_progress_begin(database(keeper_says), "n2");
 	CHECK(says(
 	    keeper_spoilt(keeper_says, "\"view\":", "\"wish\":{},\"view\":"),
-	    HANDOVER_ASKED, ""));
-	CHECK(says(granted(stopped(), "2", "n2"), HANDOVER_GRANTED,
+	    MOVE_ASKED, ""));
+	CHECK(says(granted(stopped(), "2", "n2"), MOVE_GRANTED,
 	    "n2 is being promoted (term 8)"));
-	CHECK(says(
-	    followed(settled()), HANDOVER_DONE, "n2 acknowledges commits"));
+	CHECK(says(followed(settled()), MOVE_DONE, "n2 acknowledges commits"));
 }
 
 static void
 without_a_primary_there_is_nobody_to_hand_over(void)
 {
-	handover = handover_begin(database(stopped()), "n2");
-	CHECK(IS_EQ(handover.from[0], '\0') && IS_EQ(handover.term, 7));
-	CHECK(says(stopped(), HANDOVER_NO_PRIMARY, ""));
-	CHECK(says(
-	    followed(settled()), HANDOVER_DONE, "n2 acknowledges commits"));
+	move = move_progress_begin(database(stopped()), "n2");
+	CHECK(IS_EQ(move.from[0], '\0') && IS_EQ(move.term, 7));
+	CHECK(says(stopped(), MOVE_NO_PRIMARY, ""));
+	CHECK(says(followed(settled()), MOVE_DONE, "n2 acknowledges commits"));
 	(void)keeper_read(NULL);
 }
 
@@ -179,22 +174,22 @@ awaits(const char *text, const char *words)
 	const struct status_database *status = database(text);
 	struct why why;
 
-	(void)handover_update(&handover, status, &why);
-	handover_awaited(&handover, status, &why);
+	(void)move_progress_update(&move, status, &why);
+	move_progress_awaited(&move, status, &why);
 	return HAS_STR(why.text, words);
 }
 
 static void
 each_step_names_what_it_waits_for(void)
 {
-	handover = handover_begin(database(keeper_says), "n2");
+	move = move_progress_begin(database(keeper_says), "n2");
 	CHECK(awaits(keeper_says, "for n1 to write a checkpoint"));
 	CHECK(
 	    awaits(keeper_spoilt(keeper_says, "\"answered\":true,\"data\":\"n1",
 		       "\"answered\":false,\"data\":\"n1"),
 		"for n1 to shut down"));
 	CHECK(awaits(stopped(), "for a promotion: n2 would"));
-	handover.is_forced = true;
+	move.is_forced = true;
 	CHECK(awaits(stopped(), "for the keepers to promote n2"));
 	CHECK(awaits(granted(stopped(), "2", "n2"), "for n2 to replay"));
 	CHECK(awaits(settled(), "for the standbys to follow n2"));

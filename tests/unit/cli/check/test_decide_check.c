@@ -71,7 +71,7 @@ all_is_well(void)
 	};
 	bind_vip(cib);
 	database->is_fit = database->gs_ctl_runs = true;
-	hazards_assign(
+	setting_table_assign(
 	    &database->settings, "standby_shared_buffers_fraction", "1", "");
 	strcpy(database->owner, "omm");
 	database->uid = 1000;
@@ -105,7 +105,7 @@ keeper_has(const char *members)
 static void
 configure(const char *name, const char *value)
 {
-	hazards_assign(&facts.databases[0].settings, name, value, "");
+	setting_table_assign(&facts.databases[0].settings, name, value, "");
 }
 
 static bool
@@ -734,7 +734,7 @@ an_archive_without_a_command_is_a_warning(void)
 }
 
 static void
-the_flaws_of_the_backups_storage_are_told(void)
+the_problems_of_the_backups_storage_are_told(void)
 {
 	struct check_database *database = &facts.databases[0];
 
@@ -743,10 +743,10 @@ the_flaws_of_the_backups_storage_are_told(void)
 	database->archives_without_limit = true;
 	CHECK(finds(SEVERITY_WARNING, "db", "archive_timeout is 0",
 	    "gaussha backup setup /mnt --db db"));
-	why_set(&database->storage_flaws.exposed, "/mnt/backup is a link");
+	why_set(&database->storage_problems.exposed, "/mnt/backup is a link");
 	CHECK(
 	    finds(SEVERITY_WARNING, "db", "/mnt/backup is a link", "in /mnt"));
-	why_set(&database->storage_flaws.foreign, "it is another cluster's");
+	why_set(&database->storage_problems.foreign, "it is another cluster's");
 	CHECK(finds(
 	    SEVERITY_FAULT, "db", "another cluster's", "archive_mode=off"));
 	CHECK(!finds(SEVERITY_WARNING, "db", "archive_timeout is 0", ""));
@@ -770,7 +770,7 @@ slots_and_slow_replay_get_advice(void)
 	CHECK(finds(SEVERITY_NOTE, "db", "enable_slot_log is off",
 	    "enable_slot_log=on"));
 	all_is_well();
-	memset(&facts.databases[0].settings, 0, sizeof(struct hazard_facts));
+	memset(&facts.databases[0].settings, 0, sizeof(struct setting_facts));
 	CHECK(finds(SEVERITY_NOTE, "db", "only 30% of shared_buffers",
 	    "gaussha set standby_shared_buffers_fraction=1 --db db --apply   # then gaussha restart --all"));
 	all_is_well();
@@ -1325,7 +1325,7 @@ CHECK_CASES(the_remedy_for_an_invalid_parameter_has_its_name,
     hot_standby_is_not_advised_where_it_could_stop_a_start,
     a_server_that_hides_its_sessions_is_a_fault,
     an_archive_without_a_command_is_a_warning,
-    the_flaws_of_the_backups_storage_are_told,
+    the_problems_of_the_backups_storage_are_told,
     a_gap_in_the_archive_is_a_warning, slots_and_slow_replay_get_advice,
     a_database_that_does_not_run_is_a_warning,
     two_databases_must_not_share_a_name,

@@ -46,7 +46,7 @@ static bool
 may_set(const char *operand)
 {
 	return parses(CHANGE_SET, operand) &&
-	       decide_hazard_may_set(
+	       decide_setting_may_set(
 		   change.items[0].name, change.items[0].value, &why);
 }
 

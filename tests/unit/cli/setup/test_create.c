@@ -230,7 +230,7 @@ what_is_done_is_not_done_again(void)
 	facts.adopt.is_new = false;
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
-	hazards_assign(
+	setting_table_assign(
 	    &facts.settings, "standby_shared_buffers_fraction", "1", "");
 	make_plan();
 	CHECK_EQ(find("pcs host") + find("pcs cluster s") + find("{ od") +
@@ -412,7 +412,7 @@ standbys_get_all_buffers_unless_the_site_has_chosen(void)
 	facts.data = CREATE_DATA_SERVES;
 	make_plan();
 	CHECK_GT(find(reload), 0);
-	hazards_assign(&facts.settings, "Standby_Shared_Buffers_Fraction",
+	setting_table_assign(&facts.settings, "Standby_Shared_Buffers_Fraction",
 	    "0.3", "site.conf");
 	make_plan();
 	CHECK_EQ(find(reload), 0);
@@ -464,7 +464,7 @@ what_stands_against_it_is_said_before(void)
 	facts.is_among_them = false;
 	CHECK(IS_EQ(count_faults(), 1) && is_said("this node is n1"));
 	begin(3);
-	why_set(&facts.troubles[2], "n3: Name or service not known");
+	why_set(&facts.problems[2], "n3: Name or service not known");
 	CHECK(IS_EQ(count_faults(), 1) && is_said("n3: Name"));
 	begin(3);
 	strcpy(facts.nodes[2].name, "n1");
@@ -980,7 +980,7 @@ the_tolerance_is_the_option_the_clusters_or_the_default(void)
 }
 
 static void
-a_trouble_stays_with_its_node_when_the_own_becomes_first(void)
+a_problem_stays_with_its_node_when_the_own_becomes_first(void)
 {
 	char host[64] = "", own[128];
 	const struct arguments arguments = { .noperands = 2,
@@ -993,8 +993,8 @@ a_trouble_stays_with_its_node_when_the_own_becomes_first(void)
 	node_list_read(&arguments, &facts);
 	CHECK(facts.is_among_them);
 	CHECK_STR(facts.nodes[0].addresses[0], "10.0.0.11");
-	CHECK_STR(facts.troubles[0].text, "");
-	CHECK_HAS(facts.troubles[1].text, "bad=x");
+	CHECK_STR(facts.problems[0].text, "");
+	CHECK_HAS(facts.problems[1].text, "bad=x");
 }
 
 static const char *
@@ -1025,7 +1025,7 @@ the_url_has_the_virtual_ip_or_all_nodes(void)
 
 CHECK_CASES(only_the_placeholder_of_a_lost_database_is_removed,
     the_url_has_the_virtual_ip_or_all_nodes,
-    a_trouble_stays_with_its_node_when_the_own_becomes_first,
+    a_problem_stays_with_its_node_when_the_own_becomes_first,
     clients_get_a_rule_or_the_administrator_a_warning,
     no_database_is_made_beside_that_of_another_node,
     the_database_is_made_again_only_if_no_node_has_it,

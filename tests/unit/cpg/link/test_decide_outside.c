@@ -32,7 +32,7 @@ nobody_is_outside_where_all_hear_each_other(void)
 	struct outside_facts facts = whole(3);
 
 	CHECK_EQ(decide_outside(&facts), 0);
-	facts.is_troubled = true;
+	facts.has_lost_token = true;
 	CHECK_EQ(decide_outside(&facts), 0);
 }
 
@@ -48,7 +48,7 @@ the_primary_and_a_majority_stay(void)
 				if (from == to)
 					continue;
 				facts.primaries = BIT(primary);
-				facts.is_troubled = true;
+				facts.has_lost_token = true;
 				cut(&facts, from, to);
 				outside = decide_outside(&facts);
 				CHECK(IS_EQ(outside, BIT(from)) ||
@@ -64,7 +64,7 @@ of_two_standbys_the_one_that_could_acknowledge_stays(void)
 	struct outside_facts facts = whole(3);
 
 	facts.primaries = BIT(0);
-	facts.is_troubled = true;
+	facts.has_lost_token = true;
 	cut(&facts, 1, 2);
 	for (unsigned unfit = 1; unfit < 3; unfit++) {
 		facts.unfit = BIT(unfit);
@@ -86,7 +86,7 @@ an_awaited_node_displaces_another_unless_there_is_a_primary(void)
 	facts.awaited = BIT(0);
 	CHECK_EQ(decide_outside(&facts), BIT(2));
 	facts.primaries = BIT(2);
-	facts.is_troubled = true;
+	facts.has_lost_token = true;
 	CHECK_EQ(decide_outside(&facts), BIT(0));
 }
 
@@ -177,11 +177,11 @@ without_a_majority_nobody_is_put_out(void)
 {
 	struct outside_facts facts = whole(2);
 
-	facts.is_troubled = true;
+	facts.has_lost_token = true;
 	cut(&facts, 0, 1);
 	CHECK_EQ(decide_outside(&facts), 0);
 	facts = whole(4);
-	facts.is_troubled = true;
+	facts.has_lost_token = true;
 	/* Two and two. */
 	cut(&facts, 0, 2);
 	cut(&facts, 0, 3);
@@ -195,7 +195,7 @@ votes_count_and_not_nodes(void)
 {
 	struct outside_facts facts = whole(3);
 
-	facts.is_troubled = true;
+	facts.has_lost_token = true;
 	facts.votes[2] = 3;
 	cut(&facts, 0, 2);
 	CHECK_EQ(decide_outside(&facts), BIT(0));
@@ -248,7 +248,7 @@ broken_network(uint32_t broken)
 	struct outside_facts facts = whole(5);
 	unsigned link = 0;
 
-	facts.is_troubled = true;
+	facts.has_lost_token = true;
 	for (unsigned a = 0; a < 5; a++)
 		for (unsigned b = 0; b < a; b++, link++)
 			if ((broken >> link & 1) != 0)
@@ -276,7 +276,7 @@ in_every_broken_network_a_ring_is_left_if_there_can_be_one(void)
 		 * ring. */
 		facts.outside = ALL(5) & ~inside;
 		CHECK_EQ(decide_outside(&facts), facts.outside);
-		facts.is_troubled = false;
+		facts.has_lost_token = false;
 		CHECK_EQ(decide_outside(&facts), facts.outside);
 	}
 }
@@ -292,14 +292,14 @@ in_every_broken_network_an_awaited_node_is_let_in_if_it_can_be(void)
 		if (!has_group(&facts, 0))
 			continue;
 		facts.outside = decide_outside(&facts);
-		facts.is_troubled = false;
+		facts.has_lost_token = false;
 		facts.awaited = facts.unfit = BIT(0);
 		facts.outside = decide_outside(&facts);
 		CHECK_GT(2 * count(ALL(5) & ~facts.outside), 5);
 		CHECK(all_hear_each_other(&facts, ALL(5) & ~facts.outside));
 		CHECK_EQ(
 		    ~facts.outside & 1, (uint32_t)has_group(&facts, BIT(0)));
-		facts.is_troubled = true;
+		facts.has_lost_token = true;
 		CHECK_EQ(decide_outside(&facts), facts.outside);
 		facts.awaited = facts.unfit = 0;
 		facts.primaries = BIT(0);

@@ -23,7 +23,7 @@ sample(unsigned nnodes)
 			.number = 1000 * i,
 			.has_corosync = true,
 			.has_primary = i == 2,
-			.is_troubled = i == 1,
+			.has_lost_token = i == 1,
 			.is_unfit = i == 3,
 			.reports_fitness = i != 4,
 			.deaf = i,
@@ -54,7 +54,7 @@ what_is_said_is_heard(void)
 		CHECK_EQ(heard.nodes[i], said.nodes[i]);
 		CHECK(IS_EQ(a->epoch, b->epoch) && IS_EQ(a->number, b->number));
 		CHECK(a->has_corosync && IS_EQ(a->has_primary, i == 2) &&
-		      IS_EQ(a->is_troubled, i == 1) &&
+		      IS_EQ(a->has_lost_token, i == 1) &&
 		      IS_EQ(a->is_unfit, i == 3) &&
 		      IS_EQ(a->reports_fitness, i != 4));
 		CHECK(IS_EQ(a->deaf, b->deaf) && IS_EQ(a->hears, b->hears) &&

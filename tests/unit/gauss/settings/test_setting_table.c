@@ -8,7 +8,7 @@
 #define GB   (1024.0 * 1024 * 1024)
 #define POOL "enable_thread_pool=on\nthread_pool_attr="
 
-static struct hazard_facts facts;
+static struct setting_facts facts;
 static struct why why;
 
 static void
@@ -17,32 +17,33 @@ configure(const char *lines)
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	struct text_line line;
 
-	facts = (struct hazard_facts){ .processors = { 4, 1 },
+	facts = (struct setting_facts){ .processors = { 4, 1 },
 		.memory_bytes = 8 * GB,
 		.knows_huge_pages = true,
 		.huge_bytes = GB,
 		.nstandbys = 2,
 		.nslots = 1 };
-	hazards_assign_running(&facts, "max_locks_per_transaction", "256");
-	hazards_assign_running(&facts, "max_prepared_transactions", "10");
+	setting_table_assign_running(
+	    &facts, "max_locks_per_transaction", "256");
+	setting_table_assign_running(&facts, "max_prepared_transactions", "10");
 	while (text_next_line(&lines, &line)) {
 		CHECK(conf_file_parse_line(line.at, name, value));
-		hazards_assign(&facts, name, value, "");
+		setting_table_assign(&facts, name, value, "");
 	}
 }
 
-static enum hazard_grade
+static enum harm_grade
 first_grade(void)
 {
-	struct hazard hazard;
+	struct harmful_setting harmful;
 	unsigned i = 0;
 
-	return decide_hazard_next(&facts, &i, &hazard) ? hazard.grade
-						       : HAZARD_NONE;
+	return decide_setting_next_harmful(&facts, &i, &harmful) ? harmful.grade
+								 : HARM_NONE;
 }
 
 static bool
-has_grade(const char *label, enum hazard_grade grade)
+has_grade(const char *label, enum harm_grade grade)
 {
 	if (first_grade() != grade)
 		puts(label);
@@ -54,53 +55,53 @@ values_are_graded_in_every_spelling(void)
 {
 	static const struct {
 		const char *lines;
-		enum hazard_grade grade;
+		enum harm_grade grade;
 	} rows[] = {
-		{ "", HAZARD_NONE },
-		{ "FSync 'Of' # fast\r", HAZARD_FAULT },
-		{ "fsync=0\nfsync=TR", HAZARD_NONE },
-		{ "synchronous_commit=Remote_Write", HAZARD_FAULT },
-		{ "synchronous_commit=2", HAZARD_NONE },
-		{ "full_page_writes=off", HAZARD_NONE },
+		{ "", HARM_NONE },
+		{ "FSync 'Of' # fast\r", HARM_FAULT },
+		{ "fsync=0\nfsync=TR", HARM_NONE },
+		{ "synchronous_commit=Remote_Write", HARM_FAULT },
+		{ "synchronous_commit=2", HARM_NONE },
+		{ "full_page_writes=off", HARM_NONE },
 		{ "full_page_writes=off\nenable_incremental_checkpoint=n",
-		    HAZARD_RISK },
-		{ "enable_double_write=f", HAZARD_RISK },
+		    HARM_RISK },
+		{ "enable_double_write=f", HARM_RISK },
 		{ "enable_double_write=f\nenable_incremental_checkpoint=f",
-		    HAZARD_NONE },
-		{ "wal_receiver_status_interval=' 999 ms '", HAZARD_FAULT },
-		{ "wal_receiver_status_interval=1000ms", HAZARD_NONE },
-		{ "wal_receiver_status_interval=0x0", HAZARD_FAULT },
-		{ "wal_receiver_status_interval=0xa", HAZARD_NONE },
-		{ "wal_sender_timeout=60", HAZARD_RISK },
-		{ "wal_sender_timeout=0", HAZARD_NONE },
-		{ "pre_auth_delay=1min", HAZARD_FAULT },
-		{ "max_wal_senders=1", HAZARD_FAULT },
-		{ "max_wal_senders=2", HAZARD_RISK },
-		{ "max_wal_senders=3", HAZARD_NONE },
-		{ "max_replication_slots=0", HAZARD_FATAL },
-		{ "max_replication_slots=1", HAZARD_FAULT },
-		{ "max_replication_slots=many", HAZARD_NONE },
-		{ "primary_slotname=a", HAZARD_RISK },
-		{ "max_locks_per_transaction=0377", HAZARD_FAULT },
-		{ "max_locks_per_transaction=0400", HAZARD_NONE },
-		{ "max_locks_per_transaction=1000000", HAZARD_FATAL },
-		{ "max_prepared_transactions=0", HAZARD_RISK },
-		{ "max_connections=200000", HAZARD_FATAL },
-		{ "shared_buffers=5GB", HAZARD_NONE },
-		{ "shared_buffers=5GB\nwal_buffers=524288", HAZARD_FATAL },
-		{ "enable_huge_pages=on", HAZARD_NONE },
-		{ "enable_huge_pages=on\nshared_buffers=1GB", HAZARD_FATAL },
-		{ "dolphin_server_port=5433", HAZARD_NONE },
+		    HARM_NONE },
+		{ "wal_receiver_status_interval=' 999 ms '", HARM_FAULT },
+		{ "wal_receiver_status_interval=1000ms", HARM_NONE },
+		{ "wal_receiver_status_interval=0x0", HARM_FAULT },
+		{ "wal_receiver_status_interval=0xa", HARM_NONE },
+		{ "wal_sender_timeout=60", HARM_RISK },
+		{ "wal_sender_timeout=0", HARM_NONE },
+		{ "pre_auth_delay=1min", HARM_FAULT },
+		{ "max_wal_senders=1", HARM_FAULT },
+		{ "max_wal_senders=2", HARM_RISK },
+		{ "max_wal_senders=3", HARM_NONE },
+		{ "max_replication_slots=0", HARM_FATAL },
+		{ "max_replication_slots=1", HARM_FAULT },
+		{ "max_replication_slots=many", HARM_NONE },
+		{ "primary_slotname=a", HARM_RISK },
+		{ "max_locks_per_transaction=0377", HARM_FAULT },
+		{ "max_locks_per_transaction=0400", HARM_NONE },
+		{ "max_locks_per_transaction=1000000", HARM_FATAL },
+		{ "max_prepared_transactions=0", HARM_RISK },
+		{ "max_connections=200000", HARM_FATAL },
+		{ "shared_buffers=5GB", HARM_NONE },
+		{ "shared_buffers=5GB\nwal_buffers=524288", HARM_FATAL },
+		{ "enable_huge_pages=on", HARM_NONE },
+		{ "enable_huge_pages=on\nshared_buffers=1GB", HARM_FATAL },
+		{ "dolphin_server_port=5433", HARM_NONE },
 		{ "dolphin_server_port=5433\nenable_dolphin_proto=1",
-		    HAZARD_RISK },
-		{ "walwriter_cpu_bind=3", HAZARD_NONE },
-		{ "walwriter_cpu_bind=4", HAZARD_FATAL },
-		{ "enable_huge_pages=on\nshared_buffers=900MB", HAZARD_RISK },
-		{ POOL "1", HAZARD_FAULT },
-		{ POOL "'1,1'", HAZARD_NONE },
-		{ "thread_pool_attr=unused", HAZARD_NONE },
-		{ POOL "'16,2,(cpubind:0,3-1)'", HAZARD_NONE },
-		{ POOL "'16,2,(cpubind:0,4-1)'", HAZARD_FATAL },
+		    HARM_RISK },
+		{ "walwriter_cpu_bind=3", HARM_NONE },
+		{ "walwriter_cpu_bind=4", HARM_FATAL },
+		{ "enable_huge_pages=on\nshared_buffers=900MB", HARM_RISK },
+		{ POOL "1", HARM_FAULT },
+		{ POOL "'1,1'", HARM_NONE },
+		{ "thread_pool_attr=unused", HARM_NONE },
+		{ POOL "'16,2,(cpubind:0,3-1)'", HARM_NONE },
+		{ POOL "'16,2,(cpubind:0,4-1)'", HARM_FATAL },
 	};
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
@@ -126,9 +127,8 @@ fatal_values_are_those_of_the_real_server(void)
 			*at = '\n';
 		configure(lines);
 		facts.huge_bytes = 0;
-		CHECK(has_grade(lines, strcmp(outcome, "fails") == 0
-					   ? HAZARD_FATAL
-					   : HAZARD_NONE));
+		CHECK(has_grade(lines,
+		    strcmp(outcome, "fails") == 0 ? HARM_FATAL : HARM_NONE));
 	}
 }
 
@@ -140,35 +140,35 @@ only_a_certain_failure_is_fatal(void)
 	facts.processors.ncpus = 0;
 	facts.knows_huge_pages = false;
 	facts.overcommits = true;
-	CHECK_EQ(first_grade(), HAZARD_RISK);
+	CHECK_EQ(first_grade(), HARM_RISK);
 	facts.memory_bytes = 0;
-	CHECK_EQ(first_grade(), HAZARD_NONE);
+	CHECK_EQ(first_grade(), HARM_NONE);
 	facts.segment_bytes = GB;
-	CHECK_EQ(first_grade(), HAZARD_FATAL);
+	CHECK_EQ(first_grade(), HARM_FATAL);
 }
 
 static void
 a_hot_standby_needs_the_running_servers_wal_level(void)
 {
 	configure("hot_standby=on\nwal_level=hot_standby");
-	CHECK_EQ(first_grade(), HAZARD_NONE);
-	hazards_assign_running(&facts, "wal_level", "archive");
-	CHECK_EQ(first_grade(), HAZARD_FAULT);
+	CHECK_EQ(first_grade(), HARM_NONE);
+	setting_table_assign_running(&facts, "wal_level", "archive");
+	CHECK_EQ(first_grade(), HARM_FAULT);
 }
 
 static bool
 may_change(const char *from, const char *to)
 {
-	static struct hazard_facts before;
+	static struct setting_facts before;
 
 	configure(from);
 	before = facts;
 	configure(to);
-	return decide_hazard_may_change(&before, &facts, &why);
+	return decide_setting_may_change(&before, &facts, &why);
 }
 
 static void
-a_change_answers_only_for_its_own_hazards(void)
+a_change_answers_only_for_its_own_harm(void)
 {
 	CHECK(may_change("fsync=off", "fsync=off\nshared_buffers=1GB"));
 	CHECK(may_change("fsync=off", "fsync=on"));
@@ -183,18 +183,18 @@ a_change_answers_only_for_its_own_hazards(void)
 static void
 a_refusal_says_whether_a_standby_keeps_its_value(void)
 {
-	CHECK(decide_hazard_may_set("dolphin_server_port", "3306", &why));
-	CHECK(decide_hazard_may_set(
+	CHECK(decide_setting_may_set("dolphin_server_port", "3306", &why));
+	CHECK(decide_setting_may_set(
 	    "enable_access_server_directory", "on", &why));
-	CHECK(!decide_hazard_may_set("log_directory", "a", &why));
+	CHECK(!decide_setting_may_set("log_directory", "a", &why));
 	CHECK_HAS(why.text, "belongs to a single node");
-	CHECK(!decide_hazard_may_set("unix_socket_directory", "/a", &why));
+	CHECK(!decide_setting_may_set("unix_socket_directory", "/a", &why));
 	CHECK_HAS(why.text, "copies the primary's value");
-	CHECK(!decide_hazard_may_set("enable_thread_pool", "N", &why));
+	CHECK(!decide_setting_may_set("enable_thread_pool", "N", &why));
 }
 
 CHECK_CASES(values_are_graded_in_every_spelling,
     fatal_values_are_those_of_the_real_server, only_a_certain_failure_is_fatal,
     a_hot_standby_needs_the_running_servers_wal_level,
-    a_change_answers_only_for_its_own_hazards,
+    a_change_answers_only_for_its_own_harm,
     a_refusal_says_whether_a_standby_keeps_its_value)

@@ -7,32 +7,33 @@
 #include "tests/unit/check.h"
 
 static unsigned
-gaps(const char *available, const char *level, const char *stream,
+bypasses(const char *available, const char *level, const char *stream,
     const char *senders)
 {
 	const char *const columns[SYNC_SETTINGS_COLUMNS] = { "ANY 1 (n2)",
 		available, level, stream, senders };
-	struct sync_settings settings = { .gaps = 0x55 };
+	struct sync_settings settings = { .bypasses = 0x55 };
 
 	CHECK(sync_settings_read(columns, &settings));
 	CHECK_STR(settings.names, "ANY 1 (n2)");
-	return settings.gaps;
+	return settings.bypasses;
 }
 
 static void
-a_server_that_waits_for_its_standbys_has_no_gap(void)
+a_server_that_waits_for_its_standbys_has_no_bypass(void)
 {
-	CHECK_EQ(gaps("off", "on", "on", "16"), 0);
-	CHECK_EQ(gaps("off", "remote_apply", "on", "1"), 0);
+	CHECK_EQ(bypasses("off", "on", "on", "16"), 0);
+	CHECK_EQ(bypasses("off", "remote_apply", "on", "1"), 0);
 }
 
 static void
-each_setting_by_which_it_acknowledges_alone_is_a_gap(void)
+each_setting_by_which_it_acknowledges_alone_is_a_bypass(void)
 {
-	CHECK_EQ(gaps("on", "on", "on", "16"), SYNC_SETTINGS_MOST_AVAILABLE);
-	CHECK_EQ(gaps("off", "on", "off", "16"), SYNC_SETTINGS_NO_STREAM);
-	CHECK_EQ(gaps("off", "on", "on", "0"), SYNC_SETTINGS_NO_SENDERS);
-	CHECK_EQ(gaps("on", "off", "off", "0"),
+	CHECK_EQ(
+	    bypasses("on", "on", "on", "16"), SYNC_SETTINGS_MOST_AVAILABLE);
+	CHECK_EQ(bypasses("off", "on", "off", "16"), SYNC_SETTINGS_NO_STREAM);
+	CHECK_EQ(bypasses("off", "on", "on", "0"), SYNC_SETTINGS_NO_SENDERS);
+	CHECK_EQ(bypasses("on", "off", "off", "0"),
 	    SYNC_SETTINGS_MOST_AVAILABLE | SYNC_SETTINGS_COMMIT_LEVEL |
 		SYNC_SETTINGS_NO_STREAM | SYNC_SETTINGS_NO_SENDERS);
 }
@@ -44,14 +45,14 @@ what_a_standby_has_in_memory_only_is_not_enough(void)
 		"remote_write", "something new" };
 
 	for (size_t i = 0; i < sizeof(levels) / sizeof(levels[0]); i++)
-		CHECK_EQ(gaps("off", levels[i], "on", "16"),
+		CHECK_EQ(bypasses("off", levels[i], "on", "16"),
 		    SYNC_SETTINGS_COMMIT_LEVEL);
 }
 
 static void
-a_word_that_is_not_known_is_a_gap(void)
+a_word_that_is_not_known_is_a_bypass(void)
 {
-	CHECK_EQ(gaps("maybe", "on", "", "16"),
+	CHECK_EQ(bypasses("maybe", "on", "", "16"),
 	    SYNC_SETTINGS_MOST_AVAILABLE | SYNC_SETTINGS_NO_STREAM);
 }
 
@@ -85,7 +86,7 @@ names_that_do_not_fit_are_no_answer(void)
 }
 
 static void
-gaps_are_told_in_one_sentence(void)
+bypasses_are_told_in_one_sentence(void)
 {
 	char text[128], little[16];
 
@@ -98,7 +99,7 @@ gaps_are_told_in_one_sentence(void)
 }
 
 static void
-a_gap_that_needs_a_restart_is_named(void)
+a_bypass_that_needs_a_restart_is_named(void)
 {
 	struct why why;
 
@@ -224,12 +225,12 @@ what_does_not_fit_is_refused_not_cut(void)
 		      "ANY 1 (e)"));
 }
 
-CHECK_CASES(a_server_that_waits_for_its_standbys_has_no_gap,
-    each_setting_by_which_it_acknowledges_alone_is_a_gap,
+CHECK_CASES(a_server_that_waits_for_its_standbys_has_no_bypass,
+    each_setting_by_which_it_acknowledges_alone_is_a_bypass,
     what_a_standby_has_in_memory_only_is_not_enough,
-    a_word_that_is_not_known_is_a_gap, an_answer_without_a_value_is_none,
-    names_that_do_not_fit_are_no_answer, gaps_are_told_in_one_sentence,
-    a_gap_that_needs_a_restart_is_named, no_names_are_no_rule,
+    a_word_that_is_not_known_is_a_bypass, an_answer_without_a_value_is_none,
+    names_that_do_not_fit_are_no_answer, bypasses_are_told_in_one_sentence,
+    a_bypass_that_needs_a_restart_is_named, no_names_are_no_rule,
     a_plain_list_wants_one_of_them, a_number_before_the_list_is_how_many,
     several_groups_are_all_kept, names_are_the_same_in_any_case,
     what_promises_nothing_sure_is_refused,

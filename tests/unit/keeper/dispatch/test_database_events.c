@@ -838,11 +838,11 @@ a_commit_that_was_not_seen_to_wait_is_probed_again(void)
 
 	the_third_is_primary_and_its_keeper_comes_anew();
 	the_others_stream();
-	keepers[2]->observer.seen.sync_settings.gaps = 1;
+	keepers[2]->observer.seen.sync_settings.bypasses = 1;
 	observe_at(now);
 	CHECK_EQ(syncrep->step, RULE_CHANGE_NAMING);
 	CHECK(decide_sync_names_had_empty_rule(view_record(&keepers[2]->view)));
-	keepers[2]->observer.seen.sync_settings.gaps = 0;
+	keepers[2]->observer.seen.sync_settings.bypasses = 0;
 	observe_at(moment_after(now, 500));
 	syncrep_on_answer(keepers[2], &named, now);
 	CHECK_EQ(syncrep->step, RULE_CHANGE_ENFORCING);
@@ -901,9 +901,9 @@ a_slow_host_gets_more_time_for_each_test_commit(void)
 		keepers[i]->observer.seen.state.receiving = true;
 		keepers[i]->observer.seen.state.lsn.bytes = 1200;
 	}
-	keepers[2]->observer.seen.sync_settings.gaps = 1;
+	keepers[2]->observer.seen.sync_settings.bypasses = 1;
 	observe_at(now);
-	keepers[2]->observer.seen.sync_settings.gaps = 0;
+	keepers[2]->observer.seen.sync_settings.bypasses = 0;
 	worker = watch_worker(2);
 	observe_at(moment_after(now, 500));
 	CHECK_EQ(fail_probe(worker, DB_WORKER_FAILED).probe_ms, 2000);

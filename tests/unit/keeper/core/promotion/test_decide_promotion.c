@@ -52,7 +52,7 @@ after_a_crash(void)
 }
 
 static bool
-objects(const struct promotion_facts *facts, enum promotion_veto objection,
+objects(const struct promotion_facts *facts, enum promotion_veto veto,
     const char *sentence)
 {
 	struct promotion_verdict verdict = decide_promotion(facts);
@@ -61,7 +61,7 @@ objects(const struct promotion_facts *facts, enum promotion_veto objection,
 	decide_promotion_why(facts, &verdict, name, &why);
 	if (strcmp(why.text, sentence) != 0)
 		printf("it says: %s\n", why.text);
-	return verdict.veto == objection && strcmp(why.text, sentence) == 0;
+	return verdict.veto == veto && strcmp(why.text, sentence) == 0;
 }
 
 static void
@@ -94,7 +94,7 @@ nobody_may_while_promotions_are_paused(void)
 }
 
 static void
-a_standby_behind_a_witness_may_not(void)
+a_standby_behind_one_that_refuses_may_not(void)
 {
 	struct promotion_facts facts = after_a_crash();
 
@@ -115,7 +115,7 @@ a_later_term_counts_more_than_a_later_byte(void)
 }
 
 static void
-a_witness_that_does_not_refuse_does_not_count(void)
+a_standby_that_does_not_refuse_does_not_count(void)
 {
 	struct promotion_facts facts = after_a_crash();
 
@@ -374,7 +374,7 @@ one_in_another_city_is_promoted_when_a_person_wants_it_and_it_is_safe(void)
 }
 
 static void
-a_standby_that_was_started_by_hand_is_a_witness_but_no_candidate(void)
+a_standby_that_was_started_by_hand_counts_but_is_no_candidate(void)
 {
 	struct promotion_facts facts = after_a_crash();
 
@@ -429,14 +429,15 @@ who_is_never_promoted_is_so_by_force_alone(void)
 	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
 }
 
-CHECK_CASES(a_standby_that_was_started_by_hand_is_a_witness_but_no_candidate,
+CHECK_CASES(a_standby_that_was_started_by_hand_counts_but_is_no_candidate,
     who_must_have_a_watchdog_and_has_none_is_not_promoted_and_says_why,
     after_one_failover_of_lite_mode_only_a_person_or_the_primary_itself_goes_on,
     one_in_another_city_is_promoted_when_a_person_wants_it_and_it_is_safe,
     a_standby_with_every_commit_may, nobody_may_without_an_active_view,
-    nobody_may_while_promotions_are_paused, a_standby_behind_a_witness_may_not,
+    nobody_may_while_promotions_are_paused,
+    a_standby_behind_one_that_refuses_may_not,
     a_later_term_counts_more_than_a_later_byte,
-    a_witness_that_does_not_refuse_does_not_count,
+    a_standby_that_does_not_refuse_does_not_count,
     data_built_anew_does_not_count, the_candidate_itself_must_refuse,
     the_old_primary_may_always_come_back,
     a_switchover_needs_the_old_primary_as_standby, every_rule_must_be_answered,

@@ -34,11 +34,11 @@ decide(const struct lite_facts *facts)
 }
 
 static struct rule
-meaning(const char *names, bool has_gap)
+meaning(const char *names, bool has_bypass)
 {
 	struct lite_facts facts = facts_of(names);
 
-	facts.has_gap = has_gap;
+	facts.has_bypass = has_bypass;
 	return decide(&facts);
 }
 

@@ -26,7 +26,7 @@ fill(void)
 		.owner = 1900,
 		.port = 15400,
 		.claim = ACCESS_CLAIM_OWN,
-		.gap = "another network",
+		.opening = "another network",
 		.needs = { .own = { AF_INET, { 10, 2, 0, 1 } },
 		    .npeers = 1,
 		    .peers = { { AF_INET6, { 0xfd, 2 } } } } };
@@ -72,7 +72,7 @@ the_largest_cluster_fits(void)
 		struct access_database *database = &facts.databases[i];
 
 		*database = facts.databases[0];
-		memset(database->gap, 'g', sizeof(database->gap) - 1);
+		memset(database->opening, 'g', sizeof(database->opening) - 1);
 		database->needs.npeers = ACCESS_NEEDS_MAX;
 		memset(database->name, 'd', sizeof(database->name) - 1);
 		memset(database->owner_name, 'o',
@@ -158,36 +158,38 @@ static const struct config cluster = { .self = 1,
 		.addresses = { { AF_INET, { 10, 0, 0, 2 } } } } } };
 
 static bool
-has_gap(const struct access_routes *routes, const char *about)
+has_opening(const struct access_routes *routes, const char *about)
 {
-	char gap[200];
+	char opening[200];
 
-	access_gap_find(routes, &cluster, gap, sizeof(gap));
-	return about == NULL ? gap[0] == '\0' : strstr(gap, about) != NULL;
+	access_opening_find(routes, &cluster, opening, sizeof(opening));
+	return about == NULL ? opening[0] == '\0'
+			     : strstr(opening, about) != NULL;
 }
 
 static void
 the_nodes_of_corosync_are_closed(void)
 {
-	CHECK(has_gap(&(struct access_routes){ .hosts = "" }, NULL));
-	CHECK(has_gap(
+	CHECK(has_opening(&(struct access_routes){ .hosts = "" }, NULL));
+	CHECK(has_opening(
 	    &(struct access_routes){ .hosts = "10.0.0.1 10.0.0.2" }, NULL));
-	CHECK(has_gap(
+	CHECK(has_opening(
 	    &(struct access_routes){ .hosts = "N1 n2.example.com" }, NULL));
 }
 
 static void
 what_the_rules_do_not_reach_is_named(void)
 {
-	CHECK(has_gap(&(struct access_routes){ .hosts = "10.0.0.1 10.1.0.2" },
-	    "has the host 10.1.0.2"));
-	CHECK(has_gap(
+	CHECK(
+	    has_opening(&(struct access_routes){ .hosts = "10.0.0.1 10.1.0.2" },
+		"has the host 10.1.0.2"));
+	CHECK(has_opening(
 	    &(struct access_routes){ .hosts = "10.0.0.1 db2" }, "host db2"));
-	CHECK(has_gap(
+	CHECK(has_opening(
 	    &(struct access_routes){ .has_more_channels = true }, "several"));
-	CHECK(has_gap(
+	CHECK(has_opening(
 	    &(struct access_routes){ .other_port = 25401 }, "port 25401"));
-	CHECK(has_gap(
+	CHECK(has_opening(
 	    &(struct access_routes){ .local_port = 15409, .other_port = 15409 },
 	    "localport=15409: make it"));
 }
@@ -198,10 +200,10 @@ a_removed_node_opens_nothing_but_another_network_is_admitted(void)
 	struct access_routes routes = { .hosts = "10.0.0.1 10.0.0.2 10.0.0.3" };
 	struct access_needs needs;
 
-	access_gap_needs(&routes, &cluster, &needs);
+	access_opening_needs(&routes, &cluster, &needs);
 	CHECK(IS_EQ(needs.own.family, 0) && IS_EQ(needs.npeers, 0));
 	strcpy(routes.hosts, "10.1.0.1 10.1.0.2 db3");
-	access_gap_needs(&routes, &cluster, &needs);
+	access_opening_needs(&routes, &cluster, &needs);
 	CHECK(IS_EQ(needs.own.family, AF_INET) && IS_EQ(needs.own.bytes[3], 1));
 	CHECK(IS_EQ(needs.npeers, 1) && IS_EQ(needs.peers[0].bytes[3], 2));
 }

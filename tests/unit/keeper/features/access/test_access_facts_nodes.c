@@ -96,7 +96,7 @@ static void
 a_node_whose_filter_fails_is_refused_while_it_has_no_database(void)
 {
 	begin();
-	standby->report.access = (struct access_state){ .trouble = "no nft" };
+	standby->report.access = (struct access_state){ .problem = "no nft" };
 	CHECK(refuses(standby));
 	standby->report.has_database = true;
 	CHECK(!refuses(standby));
@@ -127,7 +127,7 @@ the_weakest_node_counts(void)
 	standby->report.access.rules = 1 + LOCAL_ACCESS_VIP;
 	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);
 	begin();
-	third->report.access = (struct access_state){ .trouble = "no nft" };
+	third->report.access = (struct access_state){ .problem = "no nft" };
 	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);
 	third->report = (struct report){ .version = "0.4.8" };
 	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);

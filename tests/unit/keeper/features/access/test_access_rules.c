@@ -107,10 +107,10 @@ the_virtual_address_can_stay_open(void)
 }
 
 static void
-a_gap_admits_only_what_the_database_needs(void)
+an_opening_admits_only_what_the_database_needs(void)
 {
 	begin(LOCAL_ACCESS_OWNER);
-	strcpy(facts.databases[0].gap, "another network");
+	strcpy(facts.databases[0].opening, "another network");
 	CHECK(from("ip daddr != @own_ip tcp dport 15400-15401 ") != NULL);
 	CHECK(from("ip saddr != @own_ip tcp dport 15401 ") != NULL);
 	facts.databases[0].needs =
@@ -305,6 +305,6 @@ CHECK_CASES(the_other_region_is_admitted_only_at_the_addresses_of_regions,
     the_owner_answers_no_stranger_at_a_port_that_stays_open,
     the_replication_port_is_closed_without_local_access,
     other_users_do_not_connect_to_the_nodes, the_virtual_address_can_stay_open,
-    a_gap_admits_only_what_the_database_needs, no_database_opens_another,
+    an_opening_admits_only_what_the_database_needs, no_database_opens_another,
     the_service_of_another_user_stays_reachable_from_outside,
     without_a_database_there_are_no_rules, the_largest_cluster_fits)

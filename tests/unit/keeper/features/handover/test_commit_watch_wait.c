@@ -105,7 +105,7 @@ static void
 a_primary_that_commits_alone_does_not_wait(void)
 {
 	begin("n4");
-	seen.sync_settings.gaps = SYNC_SETTINGS_MOST_AVAILABLE;
+	seen.sync_settings.bypasses = SYNC_SETTINGS_MOST_AVAILABLE;
 	CHECK_EQ(after(60000), WAIT_NONE);
 }
 

@@ -422,13 +422,13 @@ static void
 the_answer_to_an_agent_overrules_the_simulation(void)
 {
 	all_is_well();
-	strcpy(facts.nodes[1].holdup.request, "waiting for the lease");
+	strcpy(facts.nodes[1].obstacles.request, "waiting for the lease");
 	CHECK(says(
 	    FORECAST_TAKES_OVER, "n2 would take over, nothing would be lost"));
 	facts.primary = 0;
 	CHECK(says(FORECAST_HELD_UP,
 	    "no primary: n3 is not promoted yet: waiting for the lease"));
-	strcpy(facts.nodes[0].holdup.request, "n2 may not be promoted: why");
+	strcpy(facts.nodes[0].obstacles.request, "n2 may not be promoted: why");
 	CHECK(
 	    says(FORECAST_HELD_UP, "no primary: n2 may not be promoted: why"));
 }

@@ -105,7 +105,7 @@ void_records_that_stay_keep_the_node_out(void)
 	CHECK_EQ(mkdir(path, 0700), 0);
 	start_as(2);
 	CHECK(!daemon_may_join(&keeper) &&
-	      identity_trouble(&keeper, &sentence, &remedy));
+	      identity_problem(&keeper, &sentence, &remedy));
 	CHECK_HAS(sentence.text, "db.record cannot be renamed");
 	CHECK_EQ(rmdir(path), 0);
 	start_as(2);
@@ -142,7 +142,7 @@ records_of_two_clusters_never_mix(void)
 	keeper.identity.sent.roster.cluster = 7;
 	meet_cluster(8, false);
 	CHECK(identity_ignores(&keeper, 1) && !has_ended &&
-	      identity_trouble(&keeper, &sentence, &remedy));
+	      identity_problem(&keeper, &sentence, &remedy));
 	CHECK_HAS(sentence.text, "records of different clusters");
 	meet_cluster(7, true);
 	CHECK(!identity_ignores(&keeper, 1) && !has_ended);

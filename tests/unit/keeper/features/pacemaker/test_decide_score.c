@@ -602,7 +602,7 @@ a_defect_counts_only_beside_a_fitter_candidate(void)
 
 	facts.world.candidates[0].is_last = true;
 	own->defect = DEFECT_START;
-	CHECK(is(&facts, SCORE_FLAWED, ""));
+	CHECK(is(&facts, SCORE_DEFECTIVE, ""));
 	facts.world.candidates[0].is_last = false;
 	own->defect = DEFECT_TLS;
 	CHECK(is(&facts, SCORE_SICK, ""));

@@ -171,8 +171,8 @@ static bool
 is_unfit(struct region_key found, const char *phrase)
 {
 	return IS_EQ(found.state, REGION_KEY_UNFIT) &&
-	       HAS_STR(found.flaw.text, path) &&
-	       HAS_STR(found.flaw.text, phrase);
+	       HAS_STR(found.problem.text, path) &&
+	       HAS_STR(found.problem.text, phrase);
 }
 
 static void
@@ -195,7 +195,7 @@ a_key_file_is_used_only_if_it_is_a_secret(void)
 	CHECK(is_unfit(load("short           \n", 0400, false), "16 to 4096"));
 	found = load("\xef\xbb\xbf" SECRET "\r\n", 0400, false);
 	CHECK(IS_EQ(found.state, REGION_KEY_GOOD) &&
-	      IS_EQ(found.flaw.text[0], '\0'));
+	      IS_EQ(found.problem.text[0], '\0'));
 	CHECK(IS_MEM(found.bytes, key, sizeof(key)));
 	if (chown(path, geteuid() + 1, getegid()) == 0) {
 		region_key_load(path, marks, "db", false, &found);
@@ -224,7 +224,8 @@ the_mark_outlives_the_key(void)
 	CHECK(!found.is_marked);
 	marks = "/nonexistent/gaussha";
 	found = load(SECRET, 0400, true);
-	CHECK(found.is_marked && HAS_STR(found.flaw.text, "cannot be written"));
+	CHECK(found.is_marked &&
+	      HAS_STR(found.problem.text, "cannot be written"));
 	scratch_drop(&scratch);
 }
 

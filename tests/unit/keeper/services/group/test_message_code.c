@@ -178,7 +178,8 @@ a_report_arrives_as_it_was_sent(void)
 		    .free_mb = 1 },
 		.is_replay_paused = true };
 	sent.survey_request = 255;
-	sent.holdup = (struct holdup){ "session 7", "it replays", "waiting" };
+	sent.obstacles = (struct promotion_obstacles){ "session 7",
+		"it replays", "waiting" };
 	sent.defect = (struct defect){ DEFECT_TLS, "no key" };
 	strcpy(sent.fullest, "/space");
 	sent.survey.has_kept_copy = true;

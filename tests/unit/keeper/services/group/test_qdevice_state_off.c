@@ -88,7 +88,7 @@ what_was_said_ends_with_its_situation(void)
 }
 
 static void
-every_objection_has_its_sentence(void)
+every_obstacle_has_its_sentence(void)
 {
 	for (int off = QDEVICE_OFF_UNKNOWN; off <= QDEVICE_OFF_NOT_SEEN;
 	     off++) {
@@ -120,6 +120,6 @@ a_silent_device_gets_no_confirmation(void)
 }
 
 CHECK_CASES(it_is_asked_about_and_then_said,
-    what_was_said_ends_with_its_situation, every_objection_has_its_sentence,
+    what_was_said_ends_with_its_situation, every_obstacle_has_its_sentence,
     a_keeper_without_its_messages_cannot_date_the_loss,
     a_silent_device_gets_no_confirmation)
