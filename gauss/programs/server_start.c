@@ -26,7 +26,7 @@
 /* The settings that make a server listen, each as it was last assigned. */
 struct listeners {
 	unsigned n;
-	struct listener {
+	struct server_listener {
 		char name[CONF_NAME_MAX];
 		struct why cause; /* "" if the value has no address */
 	} at[LISTENERS_MAX];
@@ -63,7 +63,7 @@ opens_no_port(const struct instance *instance, struct why *why)
 	static struct listeners listeners;
 
 	listeners.n = 1;
-	listeners.at[0] = (struct listener){ "listen_addresses",
+	listeners.at[0] = (struct server_listener){ "listen_addresses",
 		{ "listen_addresses has its default" } };
 	conf_walk(instance, "postgresql.conf", note_listener, &listeners);
 	for (unsigned i = 0; i < listeners.n; i++)

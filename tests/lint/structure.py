@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
 usage: structure.py includes | libraries | forks | starts | json | state | core
-                    | layers | purity | boundary | names
+                    | words | types | layers | purity | boundary | names
 Run it in the checkout.  The last four read the objects in build/."""
 import collections
 import pathlib
@@ -68,6 +68,13 @@ STARTERS = {
     "gs_ctl_begin_build": '"-q"',                   # omits the start
     "conf_trial_run_file": "CONF_TRIAL_NOWHERE",    # the program ends before it listens
 }
+
+# Synonyms of the terms that architecture.md defines.
+RETIRED_WORD = re.compile(r"(?<![a-z])(?:flaw|ailment|hazard|holdup|objection)", re.IGNORECASE)
+# The command's member for this released JSON key must have the key's name.
+RELEASED_KEY = "objection"
+C_TEXTS = re.compile(r"""/\*.*?\*/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])'""", re.DOTALL)
+PYTHON_TEXTS = re.compile(r"""#[^\n]*|("{3}|'{3}|"|')(?:\\.|[^\\])*?\1""", re.DOTALL)
 
 # What a decision may use of the C library and the compiler.
 PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+|v?snprintf|sscanf|qsort"
@@ -149,6 +156,32 @@ def check_starts():
                 unseen.discard(function)
     for function in sorted(unseen):
         yield f"{function}() starts no server any more: update STARTERS"
+
+
+def without_texts(source):
+    """Returns the code without its comments and strings."""
+    texts = PYTHON_TEXTS if source.endswith(".py") else C_TEXTS
+    return texts.sub(" ", pathlib.Path(source).read_text(encoding="utf-8"))
+
+
+def check_words():
+    """No identifier or source's name has a retired word, in the tests either."""
+    tests = [str(path) for pattern in ("*.[ch]", "*.py") for path in pathlib.Path("tests").rglob(pattern)]
+    for source in sources("*.[ch]") + sorted(tests):
+        names = set(re.findall(r"\w+", f"{source} {without_texts(source)}"))
+        if source.startswith(("cli/", "tests/unit/cli/")):
+            names.discard(RELEASED_KEY)
+        for name in sorted(filter(RETIRED_WORD.search, names)):
+            yield f"{source}: {name} has a retired word; use a term of {ARCHITECTURE}"
+
+
+def check_types():
+    """The name of a struct, union or enum leads to one definition in the product."""
+    homes = {}
+    for source in sources("*.[ch]"):
+        for name in re.findall(r"\b(?:struct|union|enum) (\w+) {", without_texts(source)):
+            if homes.setdefault(name, source) != source:
+                yield f"{source}: {homes[name]} defines a type {name} too"
 
 
 def status_members():
@@ -319,7 +352,7 @@ def check_names():
 CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": check_forks,
           "json": check_json, "purity": check_purity, "boundary": check_boundary,
           "names": check_names, "starts": check_starts, "layers": check_layers,
-          "state": check_state, "core": check_core}
+          "state": check_state, "core": check_core, "words": check_words, "types": check_types}
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in CHECKS:

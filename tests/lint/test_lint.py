@@ -22,6 +22,8 @@ RULES = {
     "nothing is too new for the oldest systems": "oldest.sh build",
     "functions and files are short": "size.sh",
     "exported names start with their subject": "structure.py names",
+    "identifiers use no retired word": "structure.py words",
+    "a type's name is defined once": "structure.py types",
     "the maps name only what exists": "map.sh",
     "the page on a failover matches the code": "diagrams.py",
     "pages quote and link to what there is": "quotes.py",
