@@ -30,7 +30,7 @@ void follow_show_awaited(
     struct moment begun, const struct why *awaited, int percent);
 
 /*
- * Waits until the handover has reached the step target: MOVE_NAMED or
+ * Waits until the move has reached the step target: MOVE_NAMED or
  * MOVE_DONE. Returns false and sets *why if it fails or times out.
  */
 bool follow_move(struct move_progress *move, enum move_step target,

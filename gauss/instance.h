@@ -80,7 +80,7 @@ enum ocf_status instance_open(const char *datadir, const char *gausshome,
 /*
  * As instance_open(), for an instance that may be running. A problem that
  * affects only the next start does not matter to a running server: the result
- * is then OCF_SUCCESS, and *ret_problem has the problem, or "". Port, socket
+ * is then OCF_SUCCESS, and *ret_problem describes it, or is "". Port, socket
  * and user are those of the running server, even if the files have changed
  * since; application_name is "" if postgresql.conf cannot be read.
  */

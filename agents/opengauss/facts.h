@@ -160,7 +160,7 @@ struct agent_facts {
 	/* The reason why the next start of the running server would fail, or
 	 * "". */
 	struct why start_defect;
-	/* That problem does not hold up a rebuild: a standby that needs one is
+	/* That defect does not hold up a rebuild: a standby that needs one is
 	 * of no use as it runs. */
 	bool defect_allows_build;
 

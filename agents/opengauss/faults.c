@@ -98,8 +98,8 @@ struct probe_report {
 	enum disk_fault fault;
 	int error;
 	unsigned free_mb, temporary_mb;
-	/* Without fault: of the fullest disk with only audit files or logs.
-	 */
+	/* Without a fault: the fullest disk that has only audit files or
+	 * logs. */
 	struct disk_usage usage;
 };
 

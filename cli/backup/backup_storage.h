@@ -70,9 +70,9 @@ bool backup_storage_prepare(
 bool backup_storage_check(
     const struct backup_storage *storage, struct why *why);
 
-/* Returns true, and the first problem, if an account other than root and the
+/* Returns true and sets *why if an account other than root and the
  * owner could change the archive or the backups beside it, or if a link leads
- * there. What cannot be read is no problem.  Hangs if the storage does. */
+ * there. An unreadable path is skipped.  Hangs if the storage does. */
 bool backup_storage_is_exposed(
     const struct instance *owner, const char *archive, struct why *why);
 

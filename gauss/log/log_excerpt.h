@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * log_excerpt.h - selects the line of a server's log that best explains a
- * trouble, and makes it fit for the status.
+ * problem, and makes it fit for the status.
  *
  * Members of haclient read the status, but may not read the log. So no
  * statement and no message about one is selected, and quoted values and

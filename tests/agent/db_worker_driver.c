@@ -55,7 +55,7 @@ tell_seen(const struct db_worker_observation *seen)
 	printf("lsn=%s\nreceiving=%d\nfollowing=%d\nrefusing=%d\nnames=%s\n",
 	    lsn_text(seen->state.lsn, buf), seen->state.receiving,
 	    (int)seen->following, seen->is_refusing, seen->sync_settings.names);
-	printf("gaps=%s\nold=%d\nincarnation=%016" PRIx64 "\nha=%s:%u\n",
+	printf("bypasses=%s\nold=%d\nincarnation=%016" PRIx64 "\nha=%s:%u\n",
 	    sync_settings_text(
 		seen->sync_settings.bypasses, bypasses, sizeof(bypasses)),
 	    seen->is_statement_old, seen->incarnation, seen->ha_host,

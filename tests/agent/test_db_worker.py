@@ -157,7 +157,7 @@ class Observation(Case):
         seen = worker.see()
         self.assertEqual("Primary", seen["role"])
         self.assertNotEqual("0", seen["run"])
-        self.assertEqual(("", ""), (seen["names"], seen["gaps"]))
+        self.assertEqual(("", ""), (seen["names"], seen["bypasses"]))
         self.assertEqual(f"127.0.0.1:{self.primary.port + 1}", seen["ha"])
         wait_for("n2 has flushed all", lambda: position(
             worker.see().get("sender_n2", "0/0")) >= position(seen["lsn"]))
@@ -204,17 +204,17 @@ class Observation(Case):
         for name, value in (("most_available_sync", "on"), ("synchronous_commit", "local"),
                             ("enable_stream_replication", "off")):
             self.primary.own("gs_guc", "reload", "-c", f"{name} = '{value}'")
-        wait_for("all three gaps", lambda: worker.see()["gaps"].count(" is ") == 3)
+        wait_for("all three bypasses", lambda: worker.see()["bypasses"].count(" is ") == 3)
         worker.do("repair")
-        wait_for("no gap", lambda: worker.see()["gaps"] == "")
+        wait_for("no bypass", lambda: worker.see()["bypasses"] == "")
 
     def test_a_level_that_the_owners_sessions_alone_have_is_no_bypass(self):
         self.start(self.primary)
         self.primary.sql(f"alter role {OWNER.pw_name} set synchronous_commit = off")
         worker = self.worker(self.primary)
-        self.assertEqual("", worker.see()["gaps"])
+        self.assertEqual("", worker.see()["bypasses"])
         self.primary.own("gs_guc", "reload", "-c", "synchronous_commit = off")
-        wait_for("the gap", lambda: "synchronous_commit" in worker.see()["gaps"])
+        wait_for("the bypass", lambda: "synchronous_commit" in worker.see()["bypasses"])
 
 
 class Upstream(Case):

@@ -47,8 +47,8 @@ struct region_state {
 	struct moment read_at;      /* when that reading began */
 	struct region_notice other; /* the last one */
 	uint32_t other_capacity_mb; /* the last that a notice knew */
-	struct why settings_problem,
-	    read_problem; /* of the settings; of the last reading */
+	struct why settings_problem;
+	struct why read_problem; /* of the last attempt to read a notice */
 	struct region_lag lag;
 	struct moment hurry_until; /* a switch is under way */
 

@@ -90,7 +90,7 @@ class Readers(Kept):
         return json.loads(self.said("history", "--json"))["databases"][0]["promotions"][-1]["cause"]
 
     def lose_primary(self):
-        """Cuts its power.  A killed server restarts as a standby and can be the witness in place
+        """Cuts its power.  A killed server restarts as a standby and can refuse in place
         of the blocked one, whose readers then stay."""
         fault = self.stage.power_off()
         self.addCleanup(self.stage.power_on, fault.old)

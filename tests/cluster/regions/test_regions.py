@@ -237,7 +237,7 @@ class Attached(TwoRegions):
             self.lab.exec_(node, "systemctl", "restart", "gausshad", check=True)
             self.lab.exec_(node, "sed", "-i", f"\\|{other}/|d", hba, user=database.OWNER, check=True)
             self.stage.wait(lambda: is_trusted() or "is not trusted yet: this node's packet filter"
-                            in self.stage.warnings(node), 30, "the keeper has seen the gap")
+                            in self.stage.warnings(node), 30, "the keeper has seen the missing rules")
             self.assertFalse(is_trusted())
         finally:
             self.lab.unmount(node, nft)

@@ -296,7 +296,7 @@ what_only_a_start_needs_is_no_obstacle_to_what_runs(void)
 	pid_t server = occupied_begin(&scratch, "15400\n/s", env);
 
 	CHECK(runs_on(&scratch, ""));
-	/* For a later restart, and no problem. */
+	/* Settings that await a restart are no problem. */
 	scratch_file(&scratch, "postgresql.conf",
 	    "port = 26000\nunix_socket_directory = '/t'\n");
 	CHECK(runs_on(&scratch, ""));

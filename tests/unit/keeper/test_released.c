@@ -113,8 +113,8 @@ the_samples_of_the_next_release_are_read_whole(void)
 	}
 }
 
-/* A witness and a link's message end with their code; all others have theirs in
- * the header. */
+/* The messages of the quorum device and of a link end with their code; all
+ * others have theirs in the header. */
 static size_t
 grow_packet(const char *name, size_t n)
 {

@@ -729,16 +729,16 @@ static void
 force_promotion_and_switch(void)
 {
 	struct node *old = cast.primary, *heir = cast.standbys[0],
-		    *needed = cast.standbys[1],
+		    *erased = cast.standbys[1],
 		    *leader = leader_of(second_region());
 	unsigned nkept = leader->server.nkept;
 
 	heir->server.lags_until = NEVER;
 	world_pass(3000);
-	script_cut_power(old->bit | needed->bit);
-	server_erase(needed);
-	boot(needed->bit);
-	CHECK(AWAIT(script_have_view(heir->bit | needed->bit)));
+	script_cut_power(old->bit | erased->bit);
+	server_erase(erased);
+	boot(erased->bit);
+	CHECK(AWAIT(script_have_view(heir->bit | erased->bit)));
 	world_pass(10000);
 	heir->server.lags_until = 0;
 	CHECK(loss_force(heir));

@@ -423,7 +423,7 @@ who_is_never_promoted_is_so_by_force_alone(void)
 	facts.is_forced = false;
 	facts.candidates[0].is_primary = true;
 	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
-	/* It still bears witness for others. */
+	/* Its refusal still counts for the other standbys. */
 	facts = after_a_crash();
 	facts.candidates[1].excluded = true;
 	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_SAFE);
