@@ -17,7 +17,7 @@
 #define PATH_SIZE 256
 #define DEPTH_MAX 8
 #define LINKS_MAX 8
-/* A path with an index. */
+/* The size of a section's path with the index of a node or interface. */
 #define PREFIX_SIZE (PATH_SIZE + 16)
 
 #define NODE      "nodelist.node."
@@ -583,8 +583,11 @@ corosync_conf_remove_nodes(const char *text, const char *const names[],
 	    "corosync.conf does not list all lost nodes as corosync does: remove them by hand, then run corosync-cfgtool -R");
 }
 
-/* Corosync derives token_retransmit and hold from the token unless they are
- * set, and a value for another token could break the ring. */
+/*
+ * Returns true for a line that the new timers replace. That includes
+ * token_retransmit and hold: Corosync derives them from the token unless they
+ * are set, and values meant for another token could break the ring.
+ */
 static bool
 is_timer(const struct corosync_reader *reader, const struct corosync_line *line,
     bool has_device)
@@ -606,7 +609,10 @@ is_timer(const struct corosync_reader *reader, const struct corosync_line *line,
 	    key);
 }
 
-/* Returns a bit for each link of the nodes that has no section. */
+/*
+ * Returns a bit for each link that the nodes use and that has no interface
+ * section.
+ */
 static unsigned
 find_bare_links(const char *text)
 {

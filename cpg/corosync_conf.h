@@ -68,8 +68,11 @@ bool corosync_conf_disable(
 bool corosync_conf_set_votes(const char *text, unsigned votes,
     char ret_text[COROSYNC_CONF_MAX], struct why *why);
 
-/* names are names of nodes or, for a node without one, its first address.
- * Returns false and sets *why if a node is not found. */
+/*
+ * Removes nodes from the nodelist. Each is given by its name or, if it has
+ * none, by its first address. Returns false and sets *why if a node is not
+ * found.
+ */
 bool corosync_conf_remove_nodes(const char *text, const char *const names[],
     unsigned nnames, char ret_text[COROSYNC_CONF_MAX], struct why *why);
 

@@ -39,8 +39,11 @@ check_connection(
 	return is_corosync(service, &holder, why) ? fd : -1;
 }
 
-/* A queue may be full because its process hangs.  The closed connections of
- * earlier checks remain in it. */
+/*
+ * Explains why the socket could not be reached. EAGAIN means that its listen
+ * queue is full, which happens if its process hangs: the closed connections of
+ * earlier checks remain in the queue.
+ */
 static void
 explain(const struct corosync_service *service, int error, struct why *why)
 {

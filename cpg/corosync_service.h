@@ -2,7 +2,8 @@
 /*
  * corosync_service.h - connects to corosync's services. Every connection is
  * opened here, because any local user can take the names of corosync's sockets
- * while it is stopped (socket_holder.h). Then corosync counts as stopped.
+ * while it is stopped (socket_holder.h). If an untrusted process holds such a
+ * name, corosync counts as stopped.
  */
 #ifndef CPG_COROSYNC_SERVICE_H
 #define CPG_COROSYNC_SERVICE_H
@@ -34,12 +35,13 @@ int corosync_service_open(const struct corosync_service *service, void *context,
     uint64_t *ret_handle, struct why *why);
 
 /*
- * These log rate-limited warnings about corosync and its messages.
+ * The functions below log rate-limited warnings about corosync and its
+ * messages.
  */
 
 /*
- * The absence log says why there is no connection to corosync, and each other
- * reason that follows, but only a few lines a minute.
+ * The absence log reports why there is no connection to corosync, and each
+ * change of that reason, but only a few lines a minute.
  */
 
 /* Zeroed while there is a connection. */

@@ -16,7 +16,7 @@
 /* Retry interval while Corosync changes its membership. */
 #define SEND_AGAIN_MS 5
 
-/* The first byte of an order; a message may follow. */
+/* The first byte of a request from the keeper; a message may follow. */
 enum corosync_order { ORDER_SEND = 1, ORDER_ASK, ORDER_EXPECT };
 
 /* The code below runs in the child process. */
@@ -31,7 +31,8 @@ static struct {
 	struct corosync_worker_event event;
 	struct moment beat;
 	/*
-	 * An order, and the length of the message in it that is not sent yet.
+	 * The keeper's last request, and the length of the message in it that
+	 * is not sent yet.
 	 */
 	unsigned char order[1 + GROUP_MESSAGE_MAX];
 	size_t nwaiting;
@@ -140,8 +141,10 @@ beat(void)
 	send_event(COROSYNC_WORKER_TALLY);
 }
 
-/* Joins the group and opens the other connections to corosync: votes before
- * verdicts, because the first verdict needs them. */
+/*
+ * Joins the group and opens the other connections to corosync. The votes are
+ * opened before the membership, whose first callback reads them.
+ */
 static void
 join_group(void)
 {

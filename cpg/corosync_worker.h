@@ -20,22 +20,24 @@
 #include "lib/why.h"
 #include "lib/worker.h"
 
-/* The worker sends an event at least so often, in ms, even if nothing has
- * changed. */
+/*
+ * The longest time between two events of the worker, in ms, even if nothing has
+ * changed.
+ */
 #define COROSYNC_WORKER_BEAT_MS 500
 
 enum corosync_worker_kind {
 	/* Corosync does not run: why has the reason, and the worker ends. */
 	COROSYNC_WORKER_ABSENT = 1,
 	COROSYNC_WORKER_JOINED,  /* joined the group as this node */
-	COROSYNC_WORKER_MEMBERS, /* of the group: members */
-	COROSYNC_WORKER_RING,    /* ring */
-	COROSYNC_WORKER_MESSAGE, /* of node: the bytes */
-	/* Everything that arrived together was passed on. */
+	COROSYNC_WORKER_MEMBERS, /* members has the group's new members */
+	COROSYNC_WORKER_RING,    /* ring has the new ring */
+	COROSYNC_WORKER_MESSAGE, /* the bytes are a message from node */
+	/* All events that Corosync delivered together have been passed on. */
 	COROSYNC_WORKER_SETTLED,
 	/* The bytes are a struct corosync_worker_nodes. */
 	COROSYNC_WORKER_NODES,
-	COROSYNC_WORKER_VERDICT, /* verdict and tally */
+	COROSYNC_WORKER_VERDICT, /* verdict and tally are new */
 	COROSYNC_WORKER_TALLY,   /* a new tally */
 };
 
@@ -66,7 +68,7 @@ struct corosync_worker {
 	pid_t pid;
 };
 
-/* Joins the group as soon as it runs. */
+/* Starts the worker, which joins the group immediately. */
 bool corosync_worker_start(
     struct corosync_worker *worker, const char *group, struct why *why);
 void corosync_worker_stop(struct corosync_worker *worker);
@@ -74,7 +76,7 @@ void corosync_worker_stop(struct corosync_worker *worker);
 enum group_sent corosync_worker_send(
     struct corosync_worker *worker, const void *bytes, size_t nbytes);
 
-/* Has the tally read and sent now. */
+/* Requests a new tally from the worker now. */
 void corosync_worker_ask(struct corosync_worker *worker);
 
 /* Sets the votes that votequorum expects; it may refuse. */

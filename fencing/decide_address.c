@@ -26,8 +26,10 @@ decide_address(
 		return ADDRESS_NO_VIEW;
 	if (!facts->has_lease)
 		return ADDRESS_NO_LEASE;
-	/* The running removal would also remove an address that is added now,
-	 * or drop it from the list. */
+	/*
+	 * A removal in progress would also remove an address that is added now,
+	 * or drop it from the list.
+	 */
 	if (facts->is_dropping)
 		return ADDRESS_DROPPING;
 	if (!facts->all_reported)

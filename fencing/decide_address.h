@@ -23,17 +23,19 @@ struct address_other {
 };
 
 struct address_facts {
-	bool is_fenced; /* this node */
+	bool is_fenced; /* this node is marked as fenced */
 	bool is_active, has_lease, all_reported;
 	bool is_dropping; /* this node is removing its addresses */
-	bool was_ours;    /* a node of this cluster had it a moment ago */
+	/* A node of this cluster had the address a moment ago. */
+	bool was_ours;
 	unsigned nothers;
 	const struct address_other *others; /* all other configured nodes */
 };
 
 enum address_verdict {
-	ADDRESS_FENCED_HERE, /* wait, as up to ADDRESS_AWAITS_LEASE */
-	ADDRESS_NO_VIEW,     /* wait; the same for all below */
+	/* Every verdict but ADDRESS_FREE means that the caller must wait. */
+	ADDRESS_FENCED_HERE,
+	ADDRESS_NO_VIEW,
 	ADDRESS_NO_LEASE,
 	ADDRESS_DROPPING,
 	ADDRESS_NOT_REPORTED,
@@ -56,12 +58,15 @@ void decide_address_why(enum address_verdict verdict,
 /* A database of this node. */
 struct address_database {
 	const char *name;
-	bool is_paused;       /* so that it needs no lease */
-	bool is_primary_here; /* or was, when the node last had a majority */
+	bool is_paused;       /* promotions are paused, so it needs no lease */
+	bool is_primary_here; /* now, or when the node last had a majority */
 };
 
-/* True if an address stays on a node without a lease, because its database is
- * paused. name: of that database; "": it may belong to any. */
+/*
+ * Returns true if an address may stay on a node without a lease, because its
+ * database is paused. name is the database that the address belongs to, or ""
+ * if that is unknown.
+ */
 bool decide_address_stays(
     const char *name, const struct address_database all[], unsigned n);
 

@@ -39,7 +39,7 @@ struct fence_facts {
 	bool all_reported;  /* all members have reported which leases they
 			       renewed */
 	bool is_alone;      /* no other keeper is in the group */
-	int64_t unarmed_ms; /* until a node that is alone may act; 0: it may */
+	int64_t unarmed_ms; /* time until a lone node may fence; 0: now */
 	bool is_member;     /* its keeper is in the group */
 	enum fence_response response;
 	int64_t asked_ms; /* since the first request */
@@ -49,16 +49,17 @@ struct fence_facts {
 enum fence_verdict {
 	FENCE_IS_NONE, /* not a node of this cluster */
 	FENCE_IS_SELF,
-	FENCE_MINORITY, /* refused */
-	FENCE_NO_VIEW,  /* wait, as up to FENCE_AWAITS_LEASE */
+	FENCE_MINORITY, /* the request is refused */
+	/* From here to FENCE_AWAITS_LEASE, the requester must wait. */
+	FENCE_NO_VIEW,
 	FENCE_NOT_ARMED,
 	FENCE_NOT_REPORTED,
 	FENCE_AWAITS_REPLY,
 	FENCE_AWAITS_END,
 	FENCE_AWAITS_CONTROLLER,
 	FENCE_AWAITS_LEASE,
-	FENCE_IS_WELL,  /* refused */
-	FENCE_HARMLESS, /* proof */
+	FENCE_IS_WELL,  /* the request is refused */
+	FENCE_HARMLESS, /* this and the next verdict prove the fencing */
 	FENCE_NO_LEASE,
 };
 
@@ -71,8 +72,10 @@ void decide_fence_why(const struct fence_facts *facts,
 bool decide_fence_is_proof(enum fence_verdict verdict);
 bool decide_fence_is_refusal(enum fence_verdict verdict);
 
-/* May this node fence any other node? With mode=gate, the agent uses this
- * alone, in front of a power switch. */
+/*
+ * Decides only whether this node may fence the target at all. With mode=gate,
+ * the fence agent checks nothing else, and a power switch does the fencing.
+ */
 enum fence_verdict decide_fence_gate(const struct fence_facts *facts);
 
 #endif

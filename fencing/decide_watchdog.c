@@ -73,8 +73,9 @@ of_closed(const struct watchdog_facts *facts)
 	return may_feed(facts, facts->limit_ms) ? WATCHDOG_ARM : WATCHDOG_REST;
 }
 
-/* Stops the device. One that cannot be stopped must be fed, or it resets the
- * node. */
+/*
+ * Stops the device if possible. Otherwise feeds it, or it would reset the node.
+ */
 static enum watchdog_verdict
 stop_or_feed(const struct watchdog_facts *facts)
 {
@@ -130,20 +131,23 @@ decide_watchdog_why(const struct watchdog_facts *facts,
 	}
 }
 
-/* A device in the table below may also reset at its timeout, and a restart of
- * the keeper must fit into that. */
+/*
+ * The shortest timeout for the two-stage and rounding timers below. Such a
+ * device may reset the node as early as its nominal timeout, which must leave
+ * time for a restart of the keeper.
+ */
 #define QUIRK_LEAST_S 3
 
 /*
- * What a driver does not report, from the sources of Linux 6.12. Pretimeouts
- * come before the timeout, and the drivers of other two-stage timers (i6300esb,
- * sp805_wdt, sbsa_gwdt, dw_wdt) allow for the stages themselves. sbsa_gwdt with
- * action=1 and softdog with soft_panic=1 panic at the timeout, which stops the
- * database as well.
+ * Properties that the drivers do not report, taken from the sources of Linux
+ * 6.12. Pretimeouts come before the timeout, and the drivers of other two-stage
+ * timers (i6300esb, sp805_wdt, sbsa_gwdt, dw_wdt) allow for the stages
+ * themselves. sbsa_gwdt with action=1 and softdog with soft_panic=1 panic at
+ * the timeout, which stops the database as well.
  */
 static const struct driver {
 	const char *identity;
-	unsigned stages;  /* the timer runs down so often before the reset */
+	unsigned stages;  /* how often the timer expires before the reset */
 	unsigned step_s;  /* the timeout is rounded up to a multiple of this */
 	unsigned least_s; /* shorter timeouts are refused, or unsafe */
 	bool is_tco;      /* a hypervisor may emulate it without the reset */
@@ -152,11 +156,16 @@ static const struct driver {
 	/* The chipset resets at the second expiry. Linux halves the timeout
 	 * only for chipsets of TCO version 1, which no server has today. */
 	{ "iTCO_wdt", 2, 1, QUIRK_LEAST_S, .is_tco = true },
-	/* ACPI's description of a timer, on Intel's chipsets of the same one.
-	 * The driver cannot tell whether the firmware counts both stages. */
+	/*
+	 * A timer that ACPI describes; on Intel's chipsets it is the TCO timer
+	 * again. The driver cannot detect whether the firmware counts both
+	 * stages.
+	 */
 	{ "wdat_wdt", 2, 1, QUIRK_LEAST_S, .is_tco = true },
 	{ "IB700 WDT", 1, 2, QUIRK_LEAST_S, .is_tco = false },
-	/* It announces no options, but keeps running after a close. */
+	/*
+	 * The IPMI driver reports no options, but keeps running after a close.
+	 */
 	{ WATCHDOG_IPMI, 1, 1, LEASE_TIME_WATCHDOG_LEAST_S,
 	    .has_magic_close = true },
 	/* Intel AMT. Older kernels do not show the options in sysfs. */
@@ -209,7 +218,10 @@ decide_watchdog_trust_timeout_s(
 	return timeout_s > least_s ? timeout_s : least_s;
 }
 
-/* The time until the reset: as the device is set, or else at best. */
+/*
+ * Returns the time until the reset with the device's timeout, or with its
+ * shortest possible one if none is set yet.
+ */
 static unsigned
 soonest_reset_s(const struct watchdog_traits *device)
 {

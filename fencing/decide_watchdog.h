@@ -15,8 +15,10 @@
 
 struct why;
 
-/* Time between attempts after a failure, if the device is needed and if it is
- * not. */
+/*
+ * Time between failed attempts to open the device: while it is needed, and
+ * while it is not.
+ */
 #define WATCHDOG_AGAIN_MS 1000
 #define WATCHDOG_IDLE_MS  10000
 
@@ -29,16 +31,19 @@ struct watchdog_facts {
 	/* It was observed that no guarded database can acknowledge commits and
 	 * that no client address is on the node. */
 	bool is_harmless;
-	/* Until the lease ends; 0: it has, or there was none. */
+	/* Time until the lease ends; 0: it has ended, or there was none. */
 	int64_t left_ms;
 	int64_t limit_ms; /* the longest timeout that the lease allows */
-	bool is_tried;    /* an attempt to open it was made */
+	bool is_tried;    /* an attempt to open the device was made */
 	bool has_failed;  /* the last attempt failed */
 	int64_t tried_ms;
 	/* The state of the device. */
-	bool is_open;        /* open, so it is running */
-	int64_t timeout_ms;  /* from a feed to the reset */
-	bool is_distrusted;  /* with any lease: decide_watchdog_trust() */
+	bool is_open;       /* open, so it is running */
+	int64_t timeout_ms; /* from a feed to the reset */
+	/*
+	 * The device is unfit whatever the lease: see decide_watchdog_trust().
+	 */
+	bool is_distrusted;
 	bool is_unstoppable; /* it could not be stopped */
 };
 
@@ -52,18 +57,20 @@ enum watchdog_verdict {
 
 enum watchdog_verdict decide_watchdog(const struct watchdog_facts *facts);
 
-/* True if it is running with a suitable timeout. */
+/* Returns true if the watchdog is running with a suitable timeout. */
 bool decide_watchdog_is_armed(const struct watchdog_facts *facts);
 
 /*
- * True if a primary or an address may be started: the lease lasts longer than
- * the watchdog's timeout. This also covers a feed from a moment ago, when the
- * node had neither.
+ * Returns true if a primary or an address may be started: the lease lasts
+ * longer than the watchdog's timeout. That matters even before the next feed,
+ * because the watchdog is fed without a lease while the node has neither.
  */
 bool decide_watchdog_may_serve(const struct watchdog_facts *facts);
 
-/* Returns the limit_ms that applies after the tolerance was lowered. Setting a
- * timeout feeds the device, so the old one stays until the lease allows that.
+/*
+ * Returns the limit_ms that applies after the tolerance was lowered. Setting a
+ * timeout also feeds the device, so the old timeout stays until the lease is
+ * long enough for a feed.
  */
 int64_t decide_watchdog_limit_ms(const struct watchdog_facts *facts);
 
@@ -104,10 +111,10 @@ struct watchdog_traits {
 	bool is_keepers;        /* the keeper has it open */
 };
 
-/* The devices for which a value of watchdog_device stands. */
+/* The devices that match a value of the parameter watchdog_device. */
 struct watchdog_survey {
 	unsigned tolerance_s;           /* set by the caller; 0: none */
-	char wanted[WATCHDOG_PATH_MAX]; /* that value */
+	char wanted[WATCHDOG_PATH_MAX]; /* the parameter's value */
 	bool is_virtual;                /* the node is a virtual machine */
 	unsigned n;
 	struct watchdog_traits devices[WATCHDOG_DEVICES_MAX];

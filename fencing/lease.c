@@ -40,8 +40,11 @@ handle_return(
 /* After a start of the keeper, a running primary has this long to get its first
  * lease. */
 #define GRACE_MS 3000
-/* If the previous keeper's last renewal was older, the node may be isolated,
- * and the grace period would outlast the others' wait. */
+/*
+ * If the previous keeper's last renewal was older than this at its exit, the
+ * node may be isolated. It then gets no grace period, which would outlast the
+ * other nodes' wait.
+ */
 #define ISOLATED_MS 700
 
 void
@@ -77,8 +80,10 @@ lease_inherit(struct lease *lease, const struct lease_handover *handover)
 void
 lease_set_times(struct lease *lease, const struct lease_times *times)
 {
-	/* Assume that the previous keeper has promised all that this
-	 * configuration allows. */
+	/*
+	 * At the first call, assume that the previous keeper has promised the
+	 * longest wait that this configuration allows.
+	 */
 	if (lease->times.lease_ms == 0) {
 		lease->pair.limit_ms = times->pair_ms;
 		if (times->blind_ms > lease->inherited.wait_ms)
@@ -89,7 +94,7 @@ lease_set_times(struct lease *lease, const struct lease_times *times)
 	lease_pair_offer(lease);
 }
 
-/* Returns NULL if there is none. Node 0 finds an unused entry. */
+/* Returns the node's entry, or NULL. Node 0 finds an unused entry. */
 static struct lease_peer *
 lease_find_peer(struct lease *lease, uint32_t node)
 {
@@ -99,8 +104,10 @@ lease_find_peer(struct lease *lease, uint32_t node)
 	return NULL;
 }
 
-/* Returns NULL if there is no room, which cannot happen with a supported number
- * of nodes. */
+/*
+ * Returns the node's entry, and adds one if necessary. Returns NULL if there is
+ * no room, which cannot happen with a supported number of nodes.
+ */
 static struct lease_peer *
 peer_of(struct lease *lease, uint32_t node)
 {
@@ -155,9 +162,11 @@ lease_oldest(const struct lease *lease)
 	return oldest < lease->former ? lease->former : oldest;
 }
 
-/* Renews the lease from a beat that a majority has acknowledged.
- * The end may move back, so that a lease from before a lower tolerance does not
- * outlast the memory of a node that reboots. */
+/*
+ * Renews the lease from a beat that a majority has acknowledged. The lease may
+ * become shorter: after the tolerance was lowered, a node that reboots waits
+ * only for the new, shorter lease.
+ */
 static void
 lease_grant(struct lease *lease, uint64_t number)
 {
@@ -376,8 +385,10 @@ lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 	return true;
 }
 
-/* With a tolerance, a lease has no time for an echo that waits for the next
- * beat. */
+/*
+ * With a tolerance, echoes are sent at once: the lease is too short for them to
+ * wait for the next regular beat.
+ */
 bool
 lease_hurries(const struct lease *lease)
 {
@@ -511,7 +522,10 @@ kill_time(const struct lease *lease)
 	    moment_after(lease->end, -lease->times.kill_ms), TOLERANCE_KILL_MS);
 }
 
-/* Only a new lease has a grace period, not an expired one. */
+/*
+ * The grace period applies only until the first lease is granted, not after a
+ * lease has expired.
+ */
 struct moment
 lease_ends(const struct lease *lease)
 {

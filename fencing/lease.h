@@ -62,7 +62,7 @@ struct lease_beat {
 	/* The sender was started recently and does not know which beats it has
 	 * acknowledged before. For this long, any node may have a lease. */
 	uint32_t blind_ms;
-	bool is_urgent;   /* no lease or no echoes: reply at once */
+	bool is_urgent;   /* the sender needs a reply at once */
 	unsigned nhashes; /* the sender's client addresses */
 	uint32_t hashes[LEASE_HASHES_MAX];
 	unsigned nechoes;
@@ -72,7 +72,7 @@ struct lease_beat {
 struct lease_peer {
 	uint32_t node;          /* 0: unused entry */
 	uint64_t echoed;        /* our newest beat that it acknowledged */
-	uint64_t direct;        /* the same by direct messages */
+	uint64_t direct;        /* like echoed, but by a direct message */
 	uint64_t epoch, number; /* its newest beat */
 	uint32_t lease_ms;      /* from its newest beat */
 	bool is_due;            /* that beat was not acknowledged yet */
@@ -80,23 +80,28 @@ struct lease_peer {
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
 	struct moment over; /* its lease has certainly expired from then on */
-	struct moment direct_over; /* over, as of its last direct request */
+	/* The value of over at its last direct request. */
+	struct moment direct_over;
 };
 
-/* The limits that the nodes of a pair have agreed on: lease_pair.h. A limit of
- * 0 is none. */
+/*
+ * The limits that the nodes of a pair have agreed on (lease_pair.h); 0 means no
+ * limit.
+ */
 struct lease_pair {
-	bool has_device, has_peer; /* each of them knows about limits */
-	int64_t offered_ms;        /* this node's limit, as it announces it */
-	int64_t limit_ms;      /* the same, as the other node may rely on it */
+	/* The quorum device and the other keeper support limits. */
+	bool has_device, has_peer;
+	int64_t offered_ms;    /* this node's limit, as it announces it */
+	int64_t limit_ms;      /* this node's limit that is in force */
 	int64_t peer_ms;       /* the other node's limit */
 	struct moment covered; /* this node's limit counts from here */
-	struct moment over; /* the other's has passed, counted from its beats */
+	/* When the other node's limit has passed, judging by its beats. */
+	struct moment over;
 };
 
-/* What a keeper leaves to the next one on its node. */
+/* The lease state that a keeper passes to the next keeper on its node. */
 struct lease_handover {
-	int64_t wait_ms;    /* the longest T_wait that it may still owe */
+	int64_t wait_ms;    /* the longest promised T_wait that may still run */
 	struct moment ends; /* lease_ends() at its exit; 0: unknown */
 	int64_t late_ms;    /* the age of the last renewal at its exit */
 };
@@ -114,15 +119,15 @@ struct lease {
 	bool is_wanted;
 	struct moment wanted_at;
 	uint64_t number;   /* of the last beat */
-	uint64_t former;   /* last one of an earlier group: no longer counts */
+	uint64_t former;   /* beats up to this number no longer count */
 	uint64_t returned; /* last beat of a returned lease */
-	bool is_returning; /* the next beat reports that */
+	bool is_returning; /* the next beat reports the return */
 	struct moment sent[LEASE_SENT_MAX];
 	struct moment
 	    until[LEASE_SENT_MAX]; /* the end that each beat asks for */
 	uint32_t asked_ms;         /* lease_ms in the last beat */
-	uint64_t granted;          /* the beat that has set end */
-	struct moment end;         /* 0: never had one */
+	uint64_t granted;          /* the beat from which end was taken */
+	struct moment end;         /* end of the lease; 0: there is none */
 	struct moment renewed; /* sending time of the last acknowledged beat */
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
@@ -162,24 +167,32 @@ void lease_want(struct lease *lease, bool is_wanted, struct moment now);
 bool lease_next(
     struct lease *lease, struct moment now, struct lease_beat *ret_beat);
 
-/* Another node is waiting for a message from this node. */
+/* Returns true if another node is waiting for a message from this node. */
 bool lease_hurries(const struct lease *lease);
 
-/* A beat was delivered, possibly this node's own. */
+/* Handles a beat that Corosync has delivered, which may be this node's own. */
 void lease_on_beat(struct lease *lease, uint32_t sender,
     const struct lease_beat *beat, struct moment now);
 
 /* True if the lease is held and does not end within the safety margin. */
 bool lease_is_held(const struct lease *lease, struct moment now);
 
-/* When everything that needs the lease must be stopped, unless it is renewed
- * before. */
+/*
+ * Returns the time at which everything that needs the lease must be stopped,
+ * unless the lease is renewed before.
+ */
 struct moment lease_ends(const struct lease *lease);
 
-/* When the watchdog must have reset the node; 0: it never had a lease. */
+/*
+ * Returns the time by which the watchdog must have reset the node; 0: the node
+ * never had a lease.
+ */
 struct moment lease_expires(const struct lease *lease);
 
-/* When that node's lease has certainly expired; possibly in the past. */
+/*
+ * Returns the time from which the given node certainly has no lease; it may be
+ * in the past.
+ */
 struct moment lease_over(const struct lease *lease, uint32_t node);
 
 /* True if all members of the group have reported their waits. */
@@ -199,8 +212,11 @@ bool lease_all_reported(
  * ignore it, and wait for the expiry.
  */
 
-/* Call it only if nothing runs that the lease has protected. Does
- * nothing while the lease is wanted, or if it was returned already. */
+/*
+ * Returns the lease early. The caller must have stopped everything that the
+ * lease protected. Does nothing while the lease is wanted, or if it was
+ * returned already.
+ */
 void lease_return(struct lease *lease);
 
 /*
@@ -242,7 +258,10 @@ struct lease_direct_message {
 bool lease_direct_equal(
     const struct lease_direct_message *a, const struct lease_direct_message *b);
 
-/* Returns false while corosync delivers beats. */
+/*
+ * Fills in a direct request for the lease. Returns false if none is due, as
+ * long as Corosync delivers beats.
+ */
 bool lease_direct_ask(const struct lease *lease, uint64_t group,
     struct moment now, struct lease_question *ret_question);
 
@@ -251,7 +270,7 @@ bool lease_direct_ask(const struct lease *lease, uint64_t group,
 bool lease_direct_on_request(struct lease *lease, uint64_t group,
     uint32_t asker, const struct lease_question *question, struct moment now);
 
-/* A node has acknowledged one of this node's beats. */
+/* Counts a direct reply by which a node acknowledges a beat of this node. */
 void lease_direct_count(struct lease *lease, uint32_t sender,
     const struct lease_reply *reply, struct moment now);
 

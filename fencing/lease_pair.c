@@ -16,7 +16,10 @@ takes_part(const struct lease *lease)
 	return lease->times.pair_ms != 0 && lease->pair.has_device;
 }
 
-/* Without both quorum devices' help, a limit could stop a healthy primary. */
+/*
+ * A limit is offered only if both nodes' quorum devices gather evidence.
+ * Otherwise the limit could stop a healthy primary.
+ */
 void
 lease_pair_offer(struct lease *lease)
 {
@@ -137,14 +140,17 @@ lease_pair_on_beat(struct lease *lease, struct lease_peer *peer,
 			announced_ms = (uint32_t)beat->echoes[i].epoch;
 			repeated_ms = (uint32_t)beat->echoes[i].number;
 		}
-	/* Its watchdog may have been fed under the former limit until now. */
+	/*
+	 * Wait under the peer's former limit too, because its watchdog may have
+	 * been fed under that limit until now.
+	 */
 	lease_pair_promise(lease, peer, now);
 	lease->must_report |=
 	    takes_part(lease) && announced_ms != pair->peer_ms;
 	peer->lease_ms = beat->lease_ms;
 	pair->peer_ms = announced_ms;
 	lease_pair_promise(lease, peer, now);
-	/* A first limit must not have passed before it begins. */
+	/* A new limit counts from now, or it could have passed already. */
 	if (pair->limit_ms == 0)
 		pair->covered = now;
 	pair->limit_ms = repeated_ms;

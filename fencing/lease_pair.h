@@ -4,19 +4,23 @@
  * has expired.
  *
  * A pair's lease is long, because a lone node cannot renew it before it has a
- * new ring. So each node also promises a limit: it stops its primary and gives
- * up its continuity that long after it was last covered. It is covered by
+ * new ring. So each node also promises a shorter limit. A node is "covered" at
+ * a moment at which it knows that the other node was not preparing to take
+ * over. If the limit passes after the last such moment, the node stops its
+ * primary and gives up its continuity (qdevice/decide_vote.h). A node is
+ * covered by
  *
- * - a beat that the other keeper has acknowledged, or that has returned in a
- *   ring that may act;
+ * - a beat that the other keeper has acknowledged, or that Corosync has
+ *   delivered back in a ring that may act;
  * - its quorum device's evidence that the other node was not quiet, unless the
  *   limit has passed already.
  *
- * A node is quiet while it reaches the gateway and hears nothing of the other.
- * After it has been quiet for the other's limit, that node has stopped.
+ * A node is "quiet" while it reaches the gateway and receives nothing from the
+ * other node. Once it has been quiet for as long as the other node's limit, the
+ * other node has stopped.
  *
  * A beat announces the sender's limit and repeats the receiver's, in an entry
- * for node 0, which earlier releases ignore. A shorter limit binds at once, a
+ * for node 0, which earlier releases ignore. A shorter limit applies at once, a
  * longer one when the other node has repeated it.
  *
  * Pure.
@@ -30,15 +34,17 @@ struct lease;
 struct lease_beat;
 struct lease_peer;
 
-/* From this node's quorum device: qdevice/facts.h. */
+/* The observations of this node's quorum device (qdevice/facts.h). */
 struct lease_evidence {
-	struct moment at;      /* 0: the device gathers none */
-	struct moment quiet;   /* this node was quiet from then until at */
-	struct moment covered; /* the other node was not quiet then */
+	struct moment at;    /* when it was gathered; 0: the device has none */
+	struct moment quiet; /* this node was quiet from this time until at */
+	struct moment covered; /* last time that the other node was not quiet */
 };
 
-/* Extends this node's limit, and ends the wait for a node that has passed its
- * own. */
+/*
+ * Extends this node's limit by the evidence. If the other node has passed its
+ * limit, ends the wait for its lease.
+ */
 void lease_pair_on_evidence(struct lease *lease,
     const struct lease_evidence *evidence, struct moment now);
 
@@ -46,20 +52,32 @@ void lease_pair_on_evidence(struct lease *lease,
 bool lease_pair_is_over(
     const struct lease *lease, const struct lease_evidence *evidence);
 
-/* Lifts the limit of a node that may act alone, until it meets the other. */
+/*
+ * Removes this node's limit once it may act alone. The limit returns when the
+ * other node is back.
+ */
 void lease_pair_release(struct lease *lease);
 
-/* Returns true if a node that was covered then need not stop yet. */
+/*
+ * Returns true if a node that was last covered at this time is still within its
+ * limit, and need not stop yet.
+ */
 bool lease_pair_is_within(
     int64_t limit_ms, struct moment covered, struct moment now);
 
-/* Advances *covered by the evidence, if that comes in time. */
+/*
+ * Advances *covered to the time in the evidence, unless the limit has passed
+ * already.
+ */
 void lease_pair_extend(int64_t limit_ms, const struct lease_evidence *evidence,
     struct moment now, struct moment *covered);
 
-/* The rest is for lease.c. */
+/* Only lease.c calls the functions below. */
 
-/* Must be called when the times have changed. */
+/*
+ * Recomputes the limit that this node offers. Must be called when lease->times
+ * has changed.
+ */
 void lease_pair_offer(struct lease *lease);
 
 void lease_pair_cover(struct lease *lease, struct moment sent);
@@ -68,7 +86,10 @@ void lease_pair_cover(struct lease *lease, struct moment sent);
 struct moment lease_pair_limit(
     const struct lease *lease, struct moment end, int64_t margin_ms);
 
-/* Notes that the peer may be covered now. */
+/*
+ * Restarts the wait for the peer's limit, because the peer may be covered as of
+ * now.
+ */
 void lease_pair_promise(
     struct lease *lease, const struct lease_peer *peer, struct moment now);
 

@@ -26,7 +26,10 @@ lease_time_watchdog_s(int64_t lease_ms)
 						       : (unsigned)(ms / 1000);
 }
 
-/* A restart of the keeper must fit in, also on a busy host. */
+/*
+ * The shortest timeout that leaves time for a restart of the keeper, even on a
+ * busy host.
+ */
 #define RESET_LEAST_S 3
 
 unsigned

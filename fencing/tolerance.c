@@ -3,11 +3,16 @@
 
 #include "fencing/lease_time.h"
 
-/* Corosync drops a node after token + consensus. Beyond the stall, that leaves
- * time for knet's next ping and for a join message. */
+/*
+ * token + consensus, after which Corosync drops a node, exceeds the tolerance
+ * by this much. That leaves time for knet's next ping and for a join message
+ * after a stall.
+ */
 #define REJOIN_MS 410
-/* A lost token is sent again after a tenth of its timeout, so a longer one
- * would delay the end of every stall. */
+/*
+ * The longest token timeout. Corosync resends a lost token after a tenth of the
+ * timeout, so a longer one would delay the recovery from every stall.
+ */
 #define TOKEN_MAX_MS 3000
 /* A single broken link must be known this long before T, so that the keepers
  * choose the node to drop before Corosync does. */
@@ -15,7 +20,7 @@
 #define DEVICE_LEAST_MS 5000
 /* The watchdog is fed only while the last renewal is at most this old. */
 #define RENEWAL_MS 800
-/* From a new ring to the quorum device's vote, on a busy host. */
+/* Time from a new ring to the quorum device's vote, on a busy host. */
 #define VOTE_MS 1400
 
 static int64_t
@@ -105,8 +110,11 @@ tolerance_lease(const struct tolerance_cluster *cluster)
 		times.wait_ms = times.lease_ms + TOLERANCE_GUARD_MS;
 		return times;
 	}
-	/* Half of the nodes cannot renew a lease before they have a new ring.
-	 * If a keeper hangs, its node's reset comes before that. */
+	/*
+	 * Half of the nodes cannot renew a lease before they have a new ring.
+	 * If a keeper hangs, that ring begins to form only after its node's
+	 * reset, so the lease must last for both.
+	 */
 	times.lease_ms = longer(times.lease_ms,
 	    reset_ms + cluster->token_ms + cluster->consensus_ms + VOTE_MS);
 	times.wait_ms = times.blind_ms = lease_time_wait_ms(times.lease_ms);

@@ -37,8 +37,10 @@ struct tolerance_timers tolerance_timers(unsigned tolerance_s);
 /* Returns the T of Corosync's effective timers, or 0 if they have none. */
 unsigned tolerance_of(uint32_t token_ms, uint32_t consensus_ms);
 
-/* Returns the silence after which a process that reports twice a second counts
- * as hung: usual_ms, or more if T requires it. */
+/*
+ * Returns how long a process that reports twice a second may be silent before
+ * it counts as hung: usual_ms, or more if T requires it.
+ */
 int64_t tolerance_silence_ms(unsigned tolerance_s, int64_t usual_ms);
 
 /* What the lease depends on in Corosync's configuration. */
@@ -54,7 +56,10 @@ struct lease_times {
 	int64_t lease_ms;     /* T_lease: from a beat to the latest reset */
 	int64_t kill_ms;      /* databases are killed this long before that */
 	int64_t wait_ms;      /* T_wait: from a beat until the others act */
-	/* The longest T_wait of any release with this configuration. */
+	/*
+	 * The longest T_wait of any release with this configuration. A keeper
+	 * that has just started assumes that it had promised this wait.
+	 */
 	int64_t blind_ms;
 	/* A pair's lease without evidence from the quorum device; 0: the
 	 * cluster has no such limit. */
@@ -63,8 +68,11 @@ struct lease_times {
 	unsigned reset_s, limit_s;
 };
 
-/* With a tolerance, the kill_ms of a short lease or a pair's limit, and the
- * time that the others wait beyond each. */
+/*
+ * With a tolerance, databases are killed TOLERANCE_KILL_MS before a short lease
+ * or a pair's limit ends. The other nodes wait TOLERANCE_GUARD_MS beyond a
+ * short lease, and TOLERANCE_PAIR_GUARD_MS beyond a pair's limit.
+ */
 #define TOLERANCE_KILL_MS       500
 #define TOLERANCE_GUARD_MS      200
 #define TOLERANCE_PAIR_GUARD_MS 600

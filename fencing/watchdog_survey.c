@@ -16,7 +16,7 @@
 #define NUMBERS    32 /* the kernel has watchdog0 to watchdog31 */
 #define LEGACY     (-1)
 #define NO_NUMBER  (-2)
-#define RECORD_MAX 8192 /* of the kernel's log */
+#define RECORD_MAX 8192 /* the longest record of the kernel's log */
 #define KEEPER     "gausshad"
 
 #define CLASS          "/sys/class/watchdog/watchdog"
@@ -67,7 +67,9 @@ watchdog_survey_is_virtual(const char *root)
 {
 	char text[8192];
 
-	/* The flag of the first processor. A host can hide it. */
+	/*
+	 * Look for the first processor's hypervisor flag. A host can hide it.
+	 */
 	(void)read_text(root, "proc/cpuinfo", text, sizeof(text));
 	if (strstr(text, " hypervisor") != NULL)
 		return true;
@@ -104,8 +106,10 @@ bool
 watchdog_survey_disarms_softdog(const char *options)
 {
 	const char *noboot = find_option(options, "soft_noboot");
-	/* With a command, the kernel shuts down its devices first, and programs
-	 * run on for up to a minute. */
+	/*
+	 * With soft_reboot_cmd, the kernel shuts down its devices before the
+	 * reset, and programs keep running for up to a minute.
+	 */
 	const char *command = find_option(options, "soft_reboot_cmd");
 
 	return (noboot != NULL && strtol(noboot, NULL, 0) != 0) ||
@@ -296,8 +300,10 @@ watchdog_survey(const char *root, const char *wanted, bool is_virtual,
 	}
 }
 
-/* systemd keeps a copy of the keeper's descriptor, so a device of the keeper
- * has no other holder. */
+/*
+ * Records that the process has this device open. A device that the keeper has
+ * open gets no holder, because systemd keeps a copy of the keeper's descriptor.
+ */
 static void
 note_holder(const char *root, const char *process, const char *opened,
     struct watchdog_survey *survey)
@@ -319,7 +325,10 @@ note_holder(const char *root, const char *process, const char *opened,
 	}
 }
 
-/* Compares names: stat() on a descriptor would hang with its file server. */
+/*
+ * Finds the devices that a process has open by their names, because stat() on a
+ * descriptor would hang if its file server does.
+ */
 static void
 scan_process(
     const char *root, const char *process, struct watchdog_survey *survey)

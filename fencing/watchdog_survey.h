@@ -13,8 +13,10 @@
 /* Returns true in a virtual machine. It can take some milliseconds. */
 bool watchdog_survey_is_virtual(const char *root);
 
-/* Lists all devices if wanted is WATCHDOG_DEFAULT, otherwise that one if it
- * exists. The holders remain unknown. */
+/*
+ * Lists all devices if wanted is WATCHDOG_DEFAULT, otherwise only the wanted
+ * device if it exists. Does not find the programs that have them open.
+ */
 void watchdog_survey(const char *root, const char *wanted, bool is_virtual,
     struct watchdog_survey *ret_survey);
 

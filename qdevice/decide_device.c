@@ -87,7 +87,9 @@ decide_peer_counts(const struct facts *facts,
 
 	if (index == VOTE_NODES_MAX)
 		return false;
-	/* A member of the ring may be a new installation that has no seat yet.
+	/*
+	 * Reject another installation than the roster has for this id, unless
+	 * the sender is in the ring: it may be new, and not in the roster yet.
 	 */
 	for (unsigned i = 0; i < facts->qdevice.nechoes; i++) {
 		const struct qdevice_echo *echo = &facts->qdevice.echoes[i];

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_device.h - the quorum device's decisions beside its vote: when it may
- * exit and register, when a node may be confirmed as off, and which messages
- * count. Pure.
+ * decide_device.h - the quorum device's decisions other than its vote: when it
+ * may exit and register, when a node may be confirmed as off, and which
+ * messages it accepts. Pure.
  */
 #ifndef QDEVICE_DECIDE_DEVICE_H
 #define QDEVICE_DECIDE_DEVICE_H
@@ -17,8 +17,9 @@
 /*
  * May the device exit after SIGTERM?
  *
- * systemd stops the device right after corosync. The other half accepts this
- * node's yield only once it has its new ring. If the device has exited by then,
+ * systemd stops the device right after corosync. The device then "yields": it
+ * announces that this node gives up the vote. The other half of the nodes
+ * accepts that only once it has its new ring. If the device has exited by then,
  * that half gets no vote while this host answers pings, and its primary stops.
  */
 
@@ -63,8 +64,8 @@ bool decide_register(const struct register_facts *facts);
  * May an administrator confirm that a missing node is off? That is allowed only
  * if it can help and nothing contradicts it.
  *
- * It is refused if the node shows a sign of life or is not awaited, if
- * something other than the vote is missing, or if the local keeper started
+ * It is refused if the node shows a sign of life or was not in the last view,
+ * if something other than the vote is missing, or if the local keeper started
  * after the last view.
  */
 
@@ -73,9 +74,10 @@ enum qdevice_off decide_off(const struct vote_facts *facts,
     const struct vote_verdict *verdict, unsigned index);
 
 /*
- * Does this message come from the node whose id it has? A replaced server or a
- * clone has the key too. Its yield would let this half act beside the real
- * node, and its signs of life would prevent a failover.
+ * Returns true if the message comes from the node whose id it has. A replaced
+ * server or a clone has the key too. If it announced giving up the vote, this
+ * half could act beside the real node, and its signs of life would prevent a
+ * failover.
  */
 bool decide_peer_counts(const struct facts *facts,
     const struct peer_message *message, const struct address *from);

@@ -23,13 +23,17 @@ bool decide_tie_has_most(uint32_t set, unsigned nnodes);
 bool decide_tie_is_complete(const struct vote_facts *facts,
     const struct vote_report reports[], const struct vote_report *newest);
 
-/* Returns a value less than, equal to or greater than 0 if this partition has
- * less than, exactly or more than half of the members of that view. */
+/*
+ * Returns a value less than, equal to or greater than 0 if this partition has
+ * less than, exactly or more than half of the members of the newest view.
+ */
 int decide_tie_share(
     const struct vote_facts *facts, const struct vote_report *newest);
 
-/* Returns true if this process has seen the last installed view active, and has
- * given up nothing since. */
+/*
+ * Returns true if this process has seen the last installed view active, and has
+ * not given up its continuity (decide_vote.h) since.
+ */
 bool decide_tie_saw_view(
     const struct vote_state *state, const struct vote_keeper_state *keeper);
 
@@ -47,8 +51,10 @@ bool decide_tie_has_gateway(
  * silent. */
 bool decide_tie_lacks_relay(const struct vote_facts *facts);
 
-/* Returns the missing nodes that any member has heard and that have not
- * yielded. */
+/*
+ * Returns the missing nodes from which any member has a sign of life, and that
+ * have not given up the vote.
+ */
 uint32_t decide_tie_living(
     const struct vote_facts *facts, const struct vote_report reports[]);
 
@@ -82,13 +88,17 @@ bool decide_tie_has_waited(struct moment act_at, struct moment now);
  * no need to wait for their leases to expire. */
 bool decide_tie_are_fenced(const struct vote_keeper_state *keeper);
 
-/* Returns true if this half acts already. It keeps the vote until it meets the
- * other nodes. */
+/*
+ * Returns true if this half is already allowed to act. It then keeps the vote
+ * until the other nodes return.
+ */
 bool decide_tie_is_latched(
     const struct vote_state *state, const struct vote_facts *facts);
 
-/* Returns true if the evidence was interrupted during the wait, which is void
- * then. */
+/*
+ * Returns true if the evidence was interrupted while this half waited for the
+ * missing nodes' leases to expire. The wait is then void.
+ */
 bool decide_tie_is_broken(bool is_holding, bool has_evidence);
 
 /* Returns true if the evidence of every member has lasted long enough, not only

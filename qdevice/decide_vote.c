@@ -20,9 +20,11 @@ own(struct weighing *weighing)
 	return &weighing->reports[weighing->facts->self];
 }
 
-/* Ends this node's continuity (decide_vote.h) in this view and all older ones.
- * Only a later view restores it, because other nodes may have been informed. So
- * a yield that arrives late or is replayed does no harm. */
+/*
+ * Ends this node's continuity (decide_vote.h) in this view and all older ones.
+ * Only a later view restores it, because other nodes may already rely on this
+ * node's yield. So a yield that arrives late or is replayed does no harm.
+ */
 static void
 give_up(struct vote_state *state, uint64_t view)
 {
@@ -62,9 +64,11 @@ has_met_others(const struct vote_state *state, const struct vote_facts *facts)
 	       keeper->members != facts->ring;
 }
 
-/* Discards what no longer applies: the wait for the leases to expire and the
- * permission to act, if the partition has changed, and all evidence, if this
- * process was paused for too long. */
+/*
+ * Discards outdated state. If the partition has changed, the wait for the
+ * leases and the permission to act end. If this process was paused for too
+ * long, all evidence is void.
+ */
 static void
 note_ring(struct vote_state *state, const struct vote_facts *facts)
 {
@@ -339,8 +343,9 @@ yields(const struct weighing *weighing, const struct vote_verdict *verdict)
 
 	if (verdict->cast || view == 0 || state->lost_view < view)
 		return 0;
-	/* A view of this node alone has no other members that could wait for
-	 * it. */
+	/*
+	 * If this node is the view's only member, no other node waits for it.
+	 */
 	return keeper->nmembers == 1 ? 0 : view;
 }
 
@@ -368,9 +373,10 @@ is_early(const struct vote_state *state, const struct vote_facts *facts)
 }
 
 /*
- * Returns true while a node that has interrupted the wait may still join this
- * ring. That needs no continuity, so the vote outlasts it. Otherwise a node
- * that returns late in the wait would stop the primary.
+ * Returns true while a missing node that has reappeared during the wait may
+ * still join this ring. A ring with that node needs no continuity, so the vote
+ * stays cast even if the continuity ends meanwhile. Otherwise a node that
+ * returns late in the wait would stop the primary.
  */
 static bool
 is_meeting(const struct weighing *weighing, enum vote_reason reason)
@@ -422,8 +428,11 @@ finish(struct weighing *weighing, struct vote_verdict *verdict)
 		state->is_holding = state->is_due = false;
 		state->interrupted = facts->now;
 	}
-	/* A node that was absent while the view was active yields too, because
-	 * it can never vote in that view. */
+	/*
+	 * A node without continuity in the keeper's view yields too, for
+	 * example if it was absent while the view was active. It can never get
+	 * the vote in that view.
+	 */
 	if (facts->has_corosync && facts->keeper.is_known && !verdict->cast &&
 	    !is_continuous(state, facts) &&
 	    (facts->keeper.members & ~facts->ring) != 0)

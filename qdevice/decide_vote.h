@@ -43,7 +43,7 @@
 
 struct why;
 
-/* A longer pause of this process voids the evidence. */
+/* If this process is paused for longer, its evidence is void. */
 #define VOTE_SLEPT_MS 1000
 #define VOTE_GUARD_MS 1000 /* added to the lease that a half must wait for */
 /* If a missing node is heard again while this half of the cluster waits to
@@ -57,10 +57,10 @@ struct vote_state {
 	uint64_t seen_view; /* last view that this process saw active */
 	uint64_t lost_view; /* no continuity in this view and all older ones */
 	bool is_holding;    /* voting for a half that must still wait */
-	uint32_t held;      /* the partition that waits */
+	uint32_t held;      /* the partition that is_holding refers to */
 	struct moment act_at;
 	bool is_due;
-	/* When a sign of life interrupted the wait. */
+	/* When a sign of life of a missing node interrupted the wait. */
 	struct moment interrupted;
 	/* Grows when an administrator's earlier confirmations become void. */
 	uint32_t turn;

@@ -40,8 +40,11 @@ refused(struct why *why, const char *what, cs_error_t error)
 	    why, "corosync's votequorum: %s: %s", what, cs_strerror(error));
 }
 
-/* Registers the device with corosync. Until corosync has replied, this process
- * ignores the end of the daemon: device.h. */
+/*
+ * Registers the device with corosync. Until corosync has replied, this process
+ * survives the end of the daemon, because corosync would crash otherwise
+ * (device.h).
+ */
 static cs_error_t
 register_device(const struct device *device)
 {

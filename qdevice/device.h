@@ -40,7 +40,10 @@ int device_fd(const struct device *device);
 /* Returns false if corosync has ended. */
 bool device_dispatch(struct device *device, struct why *why);
 
-/* Returns when corosync has answered, also while it waits for a vote. */
+/*
+ * Checks that corosync responds. Corosync replies to this even while it waits
+ * for a vote.
+ */
 bool device_ping(struct device *device, uint32_t node, struct why *why);
 
 /* Votes for this ring. Also returns true if corosync has already formed another

@@ -117,7 +117,10 @@ await_hangup(void *context)
 	return NULL;
 }
 
-/* Without a thread the device still votes, and only yields later. */
+/*
+ * If the thread cannot be started, the device still votes, but notices the end
+ * of corosync later.
+ */
 static void
 hangup_watch_start(struct hangup_watch *watch, int corosync_fd, int daemon_fd)
 {

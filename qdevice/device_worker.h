@@ -33,8 +33,10 @@ enum device_worker_kind {
 	 * formed, so until then silence does not mean that it hangs
 	 * (device.h). */
 	DEVICE_WORKER_JOINS,
-	/* The device cannot be registered yet (decide_register()). Until the
-	 * next ring there is nothing to vote on, and nothing to give up. */
+	/*
+	 * The device cannot be registered yet (decide_register()). Until the
+	 * next ring event, the daemon neither votes nor gives up the vote.
+	 */
 	DEVICE_WORKER_WAITS,
 };
 

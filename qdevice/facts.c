@@ -10,8 +10,11 @@
 #define KEEPER_SILENT_MS 2500
 
 #define HUNG_MS 3000
-/* Beyond a tolerance: more than the device worker's beat, but so little that
- * this node yields while the other half's Corosync still waits for its vote. */
+/*
+ * With a tolerance, Corosync counts as hung this long after it. That is more
+ * than DEVICE_WORKER_BEAT_MS, but so short that this node gives up the vote
+ * while the other half's Corosync still waits for its own.
+ */
 #define HUNG_BEYOND_MS 700
 
 /* Sets of nodes refer to indices in the configuration. */
@@ -84,8 +87,10 @@ are_fenced(const struct facts *facts)
 	return nmissing > 0;
 }
 
-/* Returns false if the keeper reports nothing about a missing member, which was
- * never heard then. */
+/*
+ * Returns false if the keeper reports no echo for a missing member of the view.
+ * That member then counts as never having acknowledged the lease.
+ */
 static bool
 has_all_echoes(
     const struct facts *facts, const struct vote_keeper_state *keeper)
@@ -347,8 +352,11 @@ facts_relay(const struct facts *facts, struct moment now)
 /* A node that reaches the gateway for this long has sent a message meanwhile.
  */
 #define MESSAGE_MS 250
-/* A node reports for PEER_LIVENESS_WINDOW_MS that it hears another. The rest of
- * that time is in TOLERANCE_PAIR_GUARD_MS. */
+/*
+ * The assumed age of a peer's report that it hears this node. The real age can
+ * be up to PEER_LIVENESS_WINDOW_MS; TOLERANCE_PAIR_GUARD_MS covers the
+ * difference.
+ */
 #define REPORT_AGE_MS 400
 /* With slower pings the evidence is too old to feed a watchdog, and a node that
  * has passed its limit could still believe that the gateway answers. */
@@ -380,7 +388,10 @@ have_answered(const struct setting *setting, const struct gateway gateways[],
 	return n >= setting->needed;
 }
 
-/* Returns since when no ping was lost, or now. */
+/*
+ * Returns the time since which enough gateways have answered every ping, or now
+ * if they have not.
+ */
 static struct moment
 reached_since(const struct setting *setting, const struct gateway gateways[],
     struct moment now)
@@ -425,7 +436,10 @@ silent_since(const struct facts *facts, const struct peer_liveness_peer *peer,
 	return since;
 }
 
-/* Returns when the peer last heard this node by its own report, or 0. */
+/*
+ * Returns when the peer last received a packet from this node, according to the
+ * peer's report, or 0.
+ */
 static struct moment
 heard_by_peer(const struct facts *facts, const struct peer_liveness_peer *peer)
 {
@@ -444,18 +458,26 @@ find_cover(const struct pair_evidence *pair, const struct facts *facts,
 {
 	struct moment heard = heard_by_peer(facts, peer);
 
-	/* A node that has reported to be deaf may still be running. */
+	/*
+	 * A peer that has reported not hearing this node may be quiet, and
+	 * still running.
+	 */
 	if (peer->has_message && !moment_is_set(heard))
 		return heard;
 	if (moment_between_ms(silent, reached) >= PEER_LIVENESS_WINDOW_MS)
 		return reached;
-	/* A host that answers pings hears this one, or its device hangs. */
+	/*
+	 * If the peer sends no messages but answers pings, it receives this
+	 * node's packets, or else its quorum device hangs.
+	 */
 	if (!facts->setting.only_signed &&
 	    moment_between_ms(peer->message_at, reached) >=
 		PEER_LIVENESS_WINDOW_MS)
 		heard = moment_after(
 		    peer->seen_at[PEER_LIVENESS_ECHO], -MESSAGE_MS);
-	/* What is read right after a pause may be old. */
+	/*
+	 * Packets that are read right after a pause of this process may be old.
+	 */
 	if (heard.ms < pair->awake.ms)
 		return MOMENT_UNSET;
 	return moment_earlier(heard, reached);

@@ -24,9 +24,9 @@ struct facts {
 	struct moment ring_since;
 	bool has_keeper_state; /* the keeper has answered */
 	struct qdevice qdevice;
-	/* When the keeper was queried and answered. */
+	/* When the keeper was last queried, and when it replied. */
 	struct moment asked, answered;
-	unsigned ngateways; /* how many answer now */
+	unsigned ngateways; /* gateways that answer pings now */
 	struct peer_liveness liveness;
 	/* A problem of this host, such as a missing key. */
 	struct why error;
@@ -49,30 +49,37 @@ int64_t facts_hung_ms(const struct facts *facts);
 enum qdevice_relay facts_relay(const struct facts *facts, struct moment now);
 
 /*
- * These gather the evidence for fencing/lease_pair.h, whether or not Corosync
- * has a new ring yet.
+ * The functions below gather the evidence for fencing/lease_pair.h, whether or
+ * not Corosync has a new ring yet.
  *
- * This node is quiet while enough gateways answer every ping and the other node
- * gives no sign of life. The other node is not quiet if this one reaches the
- * gateways and either hears nothing of it or knows that it is heard: two
- * nodes that reach the gateways hear each other in at least one direction. A
- * node that has yielded does not act at all.
+ * This node is "quiet" while enough gateways answer every ping and the other
+ * node gives no sign of life. Two nodes that reach the gateways receive each
+ * other's packets in at least one direction. So if this node reaches the
+ * gateways, and either receives nothing from the other node or knows that its
+ * own packets arrive, the other node is not quiet. A node that has given up the
+ * vote does not act at all.
  *
  * Pure.
  */
 
-/* Starts as zeros. */
+/* Must be zeroed before the first use. */
 struct pair_evidence {
-	struct moment awake; /* this process has run without a pause since */
+	struct moment awake; /* end of this process's last pause */
 	struct lease_evidence evidence;
 };
 
-/* Must be called at each tick. gateways are those of the setting. */
+/*
+ * Updates the evidence; must be called at each tick. gateways has the ping
+ * state of each configured gateway.
+ */
 void facts_pair_update(struct pair_evidence *pair, const struct facts *facts,
     const struct gateway gateways[], struct moment now);
 
-/* While this is true, the node must send ARP requests often: the other may hear
- * nothing else of it, and must not take the gaps for silence. */
+/*
+ * Returns true if this node is quiet. It must then send ARP requests often:
+ * they may be all that the other node receives from it, and long gaps would
+ * look like silence.
+ */
 bool facts_pair_is_quiet(const struct pair_evidence *pair);
 
 #endif

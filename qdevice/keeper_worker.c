@@ -46,8 +46,10 @@ keeper_worker_main(int fd)
 		put_foreign(&question.foreign, request.foreign_host,
 		    sizeof(request.foreign_host));
 		request.kind = REQUEST_VOTE_STATUS;
-		/* Taken before the request, so that an echo seems a little
-		 * older than it is: that is the safe side. */
+		/*
+		 * Take the time before the request, so that the keeper's echoes
+		 * seem a little older than they are, which is the safe side.
+		 */
 		result.at = moment_now();
 		result.ok =
 		    client_ask(&request, moment_after(moment_now(), ASK_MS),

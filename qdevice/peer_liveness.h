@@ -68,8 +68,10 @@ void peer_liveness_on_sign(struct peer_liveness *liveness, unsigned index,
 bool peer_liveness_on_message(struct peer_liveness *liveness, unsigned index,
     const struct peer_message *message, bool is_missing, struct moment now);
 
-/* The node is in the ring again: discards its earlier announcements that it
- * gave up. */
+/*
+ * Discards a node's earlier announcements that it gave up the vote. Must be
+ * called when the node is in the ring again.
+ */
 void peer_liveness_meet(struct peer_liveness *liveness, unsigned index);
 
 /* Returns true unless the node is known to be silent. */
@@ -86,10 +88,13 @@ bool peer_liveness_speaks(
 bool peer_liveness_receives_messages(
     const struct peer_liveness *liveness, unsigned index, struct moment now);
 
-/* Return true if messages from the node arrive through the gateway, or, by its
- * own report, messages to it. After the node has fallen silent altogether, the
- * result stays true for PEER_LIVENESS_RELAY_MS. If only its relayed messages
- * stop, the result becomes false after PEER_LIVENESS_BEHIND_MS. */
+/*
+ * The first function returns true if messages from the node arrive through the
+ * gateway; the second, if the node reports that this node's messages do. After
+ * the node has fallen silent altogether, the result stays true for
+ * PEER_LIVENESS_RELAY_MS. If only its relayed messages stop, the result becomes
+ * false after PEER_LIVENESS_BEHIND_MS.
+ */
 bool peer_liveness_hears_relay(
     const struct peer_liveness *liveness, unsigned index, struct moment now);
 bool peer_liveness_is_relayed(const struct peer_liveness *liveness,

@@ -47,9 +47,11 @@ struct peer_message {
 	unsigned nmembers;
 	uint64_t yields; /* the view that it has given up; 0: none */
 	struct vote_rank rank;
-	/* Missing nodes that it considers alive. */
+	/* Missing nodes that the sender considers alive. */
 	struct peer_message_nodes hears;
-	/* Missing nodes that have yielded to it. */
+	/*
+	 * Missing nodes from which the sender knows that they gave up the vote.
+	 */
 	struct peer_message_nodes yielded;
 	/* Nodes from which relayed messages arrive. */
 	struct peer_message_nodes relayed;
@@ -74,8 +76,10 @@ struct peer_message_epoch {
 	uint64_t counter[PEER_MESSAGE_WAYS];
 };
 
-/* The epochs of one sender, the one heard last first. Must be zeroed before the
- * first use. */
+/*
+ * The epochs of one sender, the most recently received first. Must be zeroed
+ * before the first use.
+ */
 struct peer_message_past {
 	struct peer_message_epoch epochs[PEER_MESSAGE_EPOCHS_MAX];
 };

@@ -22,7 +22,7 @@ struct echo {
 	uint64_t mark; /* random; a reply without it is for another process */
 };
 
-/* interface "": the routing table decides. */
+/* Opens the sockets. If interface is "", the routing table selects it. */
 bool ping_open(struct echo *echo, const char *interface, struct why *why);
 void ping_close(struct echo *echo);
 
@@ -46,7 +46,8 @@ enum packet_origin ping_receive(
  * answered tries_up times in a row. */
 struct gateway {
 	bool answers;
-	unsigned run;  /* results in a row that contradict answers */
+	/* Consecutive results that contradict the field answers. */
+	unsigned run;
 	uint16_t ping; /* number of the last ping */
 	bool is_open;  /* the last ping has no reply yet */
 	bool is_asked; /* a ping was sent */

@@ -15,7 +15,7 @@
 #define PING_MS        300 /* between pings to the other nodes */
 #define SEND_MS        200
 #define SEND_URGENT_MS 50   /* while a node is missing */
-#define ARP_MS         1000 /* it is a broadcast */
+#define ARP_MS         1000 /* long, because ARP requests are broadcasts */
 #define ARP_URGENT_MS  200
 #define MAC_MS         5000
 

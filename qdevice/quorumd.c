@@ -14,7 +14,10 @@
 #include "qdevice/worker_starter.h"
 
 #define INQUIRE_MS 300
-/* in ms, between two requests to the keeper, even urgent ones */
+/*
+ * The shortest time between two requests to the keeper, even urgent ones, in
+ * ms.
+ */
 #define INQUIRE_MIN 20
 /* The longest time between two votes. After a reload has raised the device's
  * timeout, corosync applies the former one until the next vote. */
@@ -164,9 +167,12 @@ answer_corosync(struct quorumd *quorumd, struct moment now)
 	casting->polled = now;
 }
 
-/* Sends the vote to the keeper and requests its state: regularly, and at once
- * if the vote has changed or the keeper's last answer was about another
- * ring, or while the survivor of a pair waits for the other's limit. */
+/*
+ * Sends the vote to the keeper and requests its state: regularly, and at once
+ * if the vote has changed or the keeper's last answer was about another ring,
+ * or while the survivor of a pair waits for the other node's limit
+ * (fencing/lease_pair.h).
+ */
 static void
 query_keeper(struct quorumd *quorumd, struct moment now)
 {
@@ -202,8 +208,10 @@ query_keeper(struct quorumd *quorumd, struct moment now)
 	casting->vote = vote;
 }
 
-/* Records the present situation, and for each node whether an administrator may
- * confirm that it is off. */
+/*
+ * Records for each node whether an administrator may confirm that it is off,
+ * and the ring and view for which such a confirmation would be valid.
+ */
 static void
 note_occasion(struct quorumd *quorumd, const struct vote_facts *facts)
 {
@@ -293,9 +301,11 @@ quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
 			peer_liveness_meet(&facts->liveness, i);
 }
 
-/* Must be called when the list of nodes has changed, because the state refers
- * to nodes by their index in it, and when the keeper has set its records aside,
- * because it refers to their views. */
+/*
+ * Resets the state of the vote. That is necessary when the list of nodes has
+ * changed, because the state refers to nodes by index, and when the keeper has
+ * set its records aside, because the state refers to their views.
+ */
 static void
 casting_forget(struct quorumd *quorumd)
 {
@@ -330,7 +340,7 @@ casting_on_answer(struct quorumd *quorumd,
 
 #define TICK_MS    50
 #define SLEPT_MS   500  /* a longer gap between two ticks is a pause */
-#define INQUIRY_MS 3000 /* a silent keeper worker hangs */
+#define INQUIRY_MS 3000 /* a keeper worker silent for this long hangs */
 
 static void
 update_vote(struct quorumd *quorumd, struct moment now)
@@ -501,8 +511,10 @@ begin_device_worker(struct quorumd *quorumd, struct moment now)
 	quorumd->is_joining = false;
 }
 
-/* Disconnects from the device worker, and treats corosync as dead.
- * watch_workers(quorumd, ) starts another worker. */
+/*
+ * Disconnects from the device worker, and treats corosync as dead.
+ * watch_workers() starts another worker.
+ */
 static void
 lose_device_worker(
     struct quorumd *quorumd, const char *sentence, struct moment now)
@@ -587,7 +599,10 @@ on_tick(void *context)
 			    "what it knew of the network",
 		    (int)moment_between_ms(quorumd->last_tick, now));
 		probing_forget(quorumd, now);
-		/* The workers were not silent: this process did not listen. */
+		/*
+		 * Restart the workers' timeouts: this process was paused, not
+		 * they.
+		 */
 		quorumd->beat = now;
 		if (quorumd->casting.is_asking)
 			quorumd->casting.asked = now;

@@ -59,14 +59,16 @@ struct casting {
 	struct qdevice_vote vote; /* the last one sent to the keeper */
 	struct moment asked;
 	bool is_asking;
-	bool keeper_failed; /* and this was logged */
+	bool keeper_failed; /* the keeper's failure was logged */
 };
 
 struct quorumd {
 	struct facts facts;
 	bool has_config;
-	/* The ids of facts.members, whose indices change with the list of
-	 * nodes. */
+	/*
+	 * The node ids of facts.members. They are kept because the indices
+	 * change with the list of nodes.
+	 */
 	unsigned nmembers;
 	uint32_t members[RING_MEMBERS_MAX];
 	struct device_worker device_worker;

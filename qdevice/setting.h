@@ -35,7 +35,7 @@ struct setting {
 	/* An error that keeps the device from voting for half of the nodes; "":
 	 * none. */
 	struct why error;
-	struct why warning; /* a warning; "": none */
+	struct why warning; /* "": none */
 };
 
 void setting_read(const struct config *config, struct setting *ret_setting);

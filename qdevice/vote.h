@@ -24,8 +24,10 @@
 #define VOTE_NODES_MAX 16
 #endif
 
-/* Decides which of two living sides continues: the one with the later record,
- * then the one with the primary, then the one with the lower id. */
+/*
+ * The rank decides which half continues if both are alive: the half with the
+ * later record, then the one with the primary, then the one with the lower id.
+ */
 struct vote_rank {
 	uint64_t view, seq; /* of the keepers' record */
 	bool has_primary;
@@ -47,7 +49,7 @@ struct vote_keeper_state {
 	 * a lease of any missing node. */
 	struct moment heard, sent;
 	int64_t lease_ms;
-	bool are_fenced; /* all missing nodes, after the time in sent */
+	bool are_fenced; /* all missing nodes were fenced after the time sent */
 	struct vote_rank rank;
 };
 
@@ -62,7 +64,7 @@ struct vote_report {
 	bool is_continuous;
 	bool has_gateway;
 	uint32_t hears;   /* missing nodes that it considers alive */
-	uint32_t yielded; /* missing nodes that have yielded to it */
+	uint32_t yielded; /* missing nodes known to it to have given up */
 	bool is_due;      /* its evidence has lasted for the whole wait */
 	struct vote_rank rank;
 };

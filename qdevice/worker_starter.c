@@ -29,7 +29,7 @@ union control_buffer {
 	char bytes[CMSG_SPACE(sizeof(int))];
 };
 
-/* In the child process. */
+/* The code below runs in the child process. */
 
 static void
 send_reply(int fd, struct starter_reply *reply, int worker_fd)
@@ -137,7 +137,7 @@ serve(int fd)
 	}
 }
 
-/* In the daemon. */
+/* The code below runs in the daemon. */
 
 static int starter = -1;
 

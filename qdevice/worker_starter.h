@@ -25,7 +25,7 @@ enum worker_starter_result {
 	WORKER_STARTER_FAILED,
 };
 
-/* Forks the process. */
+/* Forks the process that starts the workers. */
 bool worker_starter_open(struct why *why);
 
 /*

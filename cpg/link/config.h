@@ -11,17 +11,16 @@
 
 struct sockaddr_storage;
 
-/*
- * An IP address is a plain value too.
- */
-
 /* family is AF_INET or AF_INET6; 0 if there is no address. */
 struct address {
 	int family;
 	uint8_t bytes[16]; /* in network order; IPv4 uses the first four */
 };
 
-/* Parses an address such as "10.99.0.1". Returns false if the text is none. */
+/*
+ * Parses an address such as "10.99.0.1". Returns false if the text is not an IP
+ * address.
+ */
 bool link_address_parse(const char *text, struct address *ret_address);
 
 /* Converts a socket address. family is 0 if it is neither IPv4 nor IPv6. */
@@ -33,11 +32,11 @@ struct address link_address_of(const struct sockaddr_storage *at);
  */
 
 /*
- * text: the link's ringX_addr. reported: the address that corosync's
- * configuration service returns for the link; family 0 if none. That service
- * reports all addresses in the family of the node's first link, so it is right
- * about the first link only. Returns false if the name of a later link must be
- * resolved.
+ * Determines a link's address without a name server. text is the link's
+ * ringX_addr. reported is the address that corosync's configuration service
+ * returns for the link, with family 0 if none. That service reports all
+ * addresses in the family of the node's first link, so it is right about the
+ * first link only. Returns false if the name must be resolved.
  */
 bool link_address_read(const char *text, bool is_first,
     const struct address *reported, struct address *ret_address);

@@ -8,7 +8,7 @@
 #define LONGER_S 10
 #define SURELY_S 12
 
-#define CLOCK_RESET_S 3600 /* a smaller step back is a correction */
+#define CLOCK_RESET_S 3600 /* a clock set back by less was only corrected */
 #define AGE_MAX_S     1000000000
 
 unsigned

@@ -19,8 +19,10 @@
 
 /* Describes this node, and the other node from which a message was received. */
 struct left_out_facts {
-	/* The message was sent just now. A recorded message from before this
-	 * node was added must not stop its database (link_message.h). */
+	/*
+	 * The message is proven to be recent. A recorded message from before
+	 * this node was added must not stop its database (link_message.h).
+	 */
 	bool is_fresh;
 	bool has_it; /* this node's list contains the other node */
 	bool has_us; /* the other node's list contains this node */
@@ -28,19 +30,27 @@ struct left_out_facts {
 	/* For how many seconds each of the two lists has had a primary without
 	 * interruption, accurate to one second. */
 	unsigned served_s, other_served_s;
-	bool is_other_left_out; /* it has stopped, so it displaces no node */
-	bool has_our_primary;   /* its list has the primary last seen here */
-	/* It stores removals, and has none of this node. */
+	/* The other node has stopped serving, so it displaces no node. */
+	bool is_other_left_out;
+	/*
+	 * The other node's list contains the primary that this node saw last.
+	 */
+	bool has_our_primary;
+	/*
+	 * The other node's release stores removals, but it has none for this
+	 * node.
+	 */
 	bool has_other_no_removal;
-	/* It has removed this node, but this node has not removed it. */
+	/* The other node has removed this node, but not the other way round. */
 	bool is_only_self_removed;
 };
 
 /*
- * Returns the time that a node claims against another one. removed_s is the age
- * of its removal of that node, and other_removed_s the reverse; 0: none. A
- * removal counts as service, so it holds against all service that began later,
- * whichever side boots first. Mutual removals cancel each other.
+ * Returns the service time that a node claims against another node. removed_s
+ * is the time since it removed that node, and other_removed_s the time since
+ * that node removed it; 0: no removal. The age of a removal counts as service
+ * time, so the remover wins against any service that began later, whichever
+ * side boots first. Mutual removals cancel each other.
  */
 unsigned decide_left_out_claim(
     unsigned served_s, unsigned removed_s, unsigned other_removed_s);
@@ -56,7 +66,8 @@ unsigned decide_left_out_age(int64_t removed_at_s, int64_t now_s);
  * continues, because it was removed by mistake. At least one of the two nodes
  * stops, unless each list contains the other node: then a third node is being
  * added or removed, and both continue. If neither list contains the other node,
- * a server that neither serves nor has removed this node does not stop it.
+ * the other node cannot stop this one unless it has a primary or has removed
+ * this node.
  */
 bool decide_left_out(const struct left_out_facts *facts);
 
@@ -81,7 +92,7 @@ bool decide_left_out_at_once(const struct left_out_facts *facts);
 struct service_time {
 	/* When the first primary of this period was seen, and when the last. */
 	struct moment since, last;
-	uint32_t primary; /* the node that was seen last; 0: several */
+	uint32_t primary; /* the primary's node, as last seen; 0: several */
 	unsigned nnodes;  /* of the present list */
 	uint32_t nodes[CONFIG_NODES_MAX];
 };
@@ -98,7 +109,10 @@ void link_service_set_nodes(
 void link_service_note_primary(
     struct service_time *time, uint32_t node, struct moment now);
 
-/* Takes over the time from another node with the same list, if it is longer. */
+/*
+ * Adopts the service time of another node with the same list, if that is
+ * longer.
+ */
 void link_service_learn(
     struct service_time *time, unsigned seconds, struct moment now);
 
@@ -107,10 +121,10 @@ unsigned link_service_seconds(
     const struct service_time *time, struct moment now);
 
 /*
- * Returns how many of this node's seconds count against the other node of these
- * facts. If that node has removed this one and kept the last primary here, this
- * node knows of no commit that the other lacks. The time is then at most the
- * other's, so that this node stops and the primary continues.
+ * Returns how much of this node's service time counts against the other node.
+ * If that node has removed this one and has kept the primary that this node saw
+ * last, this node knows of no commit that the other lacks. The time is then at
+ * most the other node's, so that this node stops and the primary continues.
  */
 unsigned link_service_seconds_against(const struct service_time *time,
     const struct left_out_facts *facts, unsigned seconds);

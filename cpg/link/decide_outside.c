@@ -113,7 +113,10 @@ is_about_to_break(
 	return false;
 }
 
-/* Returns true if the ring holds, but is of no use without a node outside. */
+/*
+ * Returns true if there is no primary, and none can be promoted without a
+ * living node that is kept out of the ring.
+ */
 static bool
 lacks_awaited(const struct outside_facts *facts)
 {
@@ -179,8 +182,10 @@ add_alive(
 	facts->has_lost_token |= heartbeat->has_lost_token;
 }
 
-/* Releases before 0.6.0 report no sizes. They ignore blocked paths and awaited
- * nodes. */
+/*
+ * Returns true if all living nodes report on long packets. Releases before
+ * 0.6.0 do not, and they ignore blocked paths and awaited nodes.
+ */
 static bool
 do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
 {
@@ -191,8 +196,10 @@ do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
 	return true;
 }
 
-/* While a path is being measured, the first verdict alone may blame the wrong
- * end. */
+/*
+ * Returns true while any path is still being measured. Until all results are
+ * in, the first one may blame the wrong end of the path.
+ */
 static bool
 is_measuring(const struct heartbeats *heartbeats, uint32_t alive)
 {
@@ -204,9 +211,12 @@ is_measuring(const struct heartbeats *heartbeats, uint32_t alive)
 	return false;
 }
 
-/* A link that loses long packets counts as broken. It stalls the ring although
- * the token passes. Unlike a dead link it does not split a pair by itself, so
- * that is done here if the quorum device lets one half continue. */
+/*
+ * Counts a link that loses long packets as broken, because it stalls the ring
+ * although the token passes. Unlike a dead link it does not split a pair by
+ * itself. So the pair is split here, if the quorum device lets one half
+ * continue.
+ */
 static void
 add_blocked(const struct link_watch *watch, struct outside_facts *facts)
 {

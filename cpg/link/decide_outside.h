@@ -33,7 +33,7 @@ struct outside_facts {
 	uint32_t awaited;    /* nodes without which no database is promoted */
 	uint32_t unfit;      /* nodes that could not acknowledge a commit */
 	bool has_lost_token; /* a node has lost the token recently */
-	/* Half of the votes are enough if no group has a majority. */
+	/* If no group has a majority, half of the votes are enough. */
 	bool may_halve;
 	uint32_t deaf[CONFIG_NODES_MAX];
 	uint32_t hears[CONFIG_NODES_MAX];

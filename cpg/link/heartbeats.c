@@ -48,8 +48,10 @@ is_later(const struct heartbeat_node *node, const struct heartbeat *heartbeat,
 	       moment_between_ms(node->at, now) > FORGET_MS;
 }
 
-/* Messages that no node has forwarded either were lost in a stall, not on one
- * link. If this node's socket has overflowed, only their numbers show the gap.
+/*
+ * Returns true if the status follows a gap that no other node has filled by
+ * forwarding. Those messages were lost in a stall, not on one link. If this
+ * node's socket has overflowed, only the numbers show the gap.
  */
 static bool
 follows_stall(const struct heartbeat_node *node,
@@ -92,7 +94,10 @@ heartbeats_record(struct heartbeats *heartbeats, unsigned index,
 	if (!is_direct || heartbeat->epoch != node->heartbeat.epoch)
 		return;
 	count_direct(node, heartbeat->number);
-	/* An older release may have forwarded this status without them. */
+	/*
+	 * Take the sizes from the direct message, because an older release may
+	 * have forwarded the same status without them.
+	 */
 	if (heartbeat->number == node->heartbeat.number)
 		node->heartbeat.sizes = heartbeat->sizes;
 }

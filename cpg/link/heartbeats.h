@@ -29,10 +29,10 @@ struct heartbeat_sizes {
 			   */
 	bool is_stalled;  /* its corosync retransmits without success */
 	uint32_t blocked; /* nodes with which it cannot share a ring */
-	uint32_t suspected; /* nodes for which that is being measured */
+	uint32_t suspected; /* nodes whose paths are still being measured */
 	uint32_t narrow;    /* nodes to which some path loses long packets */
-	unsigned links;     /* of those paths; bit i: the nodes' i-th address */
-	unsigned limit;     /* the longest IP packet that passes them all */
+	unsigned links; /* the links of those paths; bit i: the i-th address */
+	unsigned limit; /* the longest IP packet that passes all those paths */
 };
 
 /* The status that a node sends about itself. */
@@ -86,16 +86,19 @@ void heartbeats_record(struct heartbeats *heartbeats, unsigned index,
 bool heartbeats_is_from_earlier_run(const struct heartbeats *heartbeats,
     unsigned index, const struct heartbeat *heartbeat, struct moment now);
 
-/* Updates the sets of nodes from which this node receives messages, or none. A
- * link works after this many (needed) messages in a row were received, and is
- * broken after as many were lost. It never counts as broken for a node in
- * linked, the nodes that corosync reaches: a firewall may drop only these
- * messages. */
+/*
+ * Updates the sets of nodes that this node hears and is deaf to. A link works
+ * after needed messages in a row were received, and is broken after as many
+ * were lost. It never counts as broken for a node in linked, the nodes that
+ * corosync reaches, because a firewall may drop only the keepers' messages.
+ */
 void heartbeats_judge(
     struct heartbeats *heartbeats, unsigned needed, uint32_t linked);
 
-/* Returns true if messages of a node were lost, or if any node is deaf to
- * another one or kept outside. */
+/*
+ * Returns true if messages of a node were lost, if any node receives nothing
+ * from another one, or if a node is kept out of the ring.
+ */
 bool heartbeats_are_disturbed(const struct heartbeats *heartbeats);
 
 /* Returns the living nodes that run corosync, so that they can be in a ring. */

@@ -38,16 +38,16 @@ struct freshness_numbers {
 
 /* Must be zeroed before the first use. */
 struct freshness {
-	uint64_t question, former; /* a reply to either is accepted */
+	/* The present and the previous nonce; a reply to either is accepted. */
+	uint64_t question, former;
 	struct moment asked;
-	/* Nodes that have sent such numbers, so that their release can reply;
-	 * the latest first. */
+	/* The nodes whose release is known to send nonces, the latest first. */
 	uint32_t repliers[FRESHNESS_SENDERS_MAX];
 };
 
 bool link_nonce_is_due(const struct freshness *freshness, struct moment now);
 
-/* random must not be 0. */
+/* Replaces the nonce by random, which must not be 0. */
 void link_nonce_renew(
     struct freshness *freshness, uint64_t random, struct moment now);
 
@@ -66,12 +66,15 @@ bool link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
 
 #define LINK_MESSAGE_BYTES_MAX 1024
 
-/* Who sends a message (cpg/roster.h). Zeros before release 0.7.0. */
+/* The sender's identity (cpg/roster.h); zeros before release 0.7.0. */
 struct link_identity {
 	uint32_t cluster, installation;
 	bool is_left_out;
-	/* In a reply: the sender's cluster has just added the receiver, or has
-	 * removed it so many seconds ago; 0: it has not. */
+	/*
+	 * Set only in a reply. awaits: the sender's cluster has just added the
+	 * receiver. removed_s: it removed the receiver this many seconds ago;
+	 * 0: it did not.
+	 */
 	bool awaits;
 	unsigned removed_s;
 };

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * link_privileged.h - a child process with root's rights for the process that
- * watches the links. That one parses packets from the network, so it does not
- * run as root. The child queries corosync, reads its key file, sets the packet
- * filter, and records that this node was left out of the cluster. It accepts
- * only these fixed requests, and parses no packets.
+ * watches the links. That process parses packets from the network, so it does
+ * not run as root. The child queries corosync, reads its key file, sets the
+ * packet filter, and records that this node was left out of the cluster. It
+ * accepts only these fixed requests, and parses no packets.
  *
  * Each call blocks until corosync or nft has answered. If the child has ended,
  * the caller's process exits.
@@ -22,7 +22,7 @@
 #include "lib/sha256.h"
 #include "lib/why.h"
 
-/* A plain value, which can be passed between processes. */
+/* Corosync's state as a plain value, which can be passed between processes. */
 struct link_report {
 	bool is_there;      /* corosync answers */
 	struct moment read; /* when config was read; 0: read it again */
@@ -43,7 +43,10 @@ struct link_privileged {
 bool link_privileged_start(
     struct link_privileged *privileged, const char *directory, struct why *why);
 
-/* is_anew: read the configuration even if it was read recently. */
+/*
+ * Queries corosync's state. With is_anew, the configuration is read even if it
+ * was read recently.
+ */
 void link_privileged_ask_corosync(struct link_privileged *privileged,
     bool is_anew, struct link_report *ret_report);
 

@@ -13,7 +13,7 @@
 
 #define BIT(i) (UINT32_C(1) << (i))
 
-/* The narrow paths that have one node in common. */
+/* The paths that lose long packets and have one node in common. */
 struct link_finding {
 	unsigned index;
 	uint32_t to, from; /* their other ends */
@@ -86,8 +86,10 @@ direction(bool from, bool to)
 	return from ? "from" : "to";
 }
 
-/* Returns the nodes that the text names. With a single other end, either node
- * may be the cause. */
+/*
+ * Describes the paths, and returns the nodes that the text names. If they have
+ * a single other end, both nodes are named, because either may be the cause.
+ */
 static uint32_t
 describe_narrow(const struct link_finding *found, const struct config *config,
     struct why *ret_why)
@@ -205,7 +207,9 @@ link_text(const struct heartbeats *heartbeats, const struct config *config,
 {
 	uint32_t alive = heartbeats_alive(heartbeats, now);
 	struct why narrow, broken;
-	/* A node outside is still named after it was fenced. */
+	/*
+	 * Include excluded nodes, so that they are still named after a fencing.
+	 */
 	uint32_t named =
 	    link_text_narrow(heartbeats, config, alive | outside, &narrow);
 	char names[NAMES_MAX];

@@ -15,7 +15,7 @@ struct origin {
 	unsigned link; /* index of the socket that received the message */
 	struct address address;
 	enum sender_kind sender;
-	unsigned removed_s; /* the age of its removal; 0: none */
+	unsigned removed_s; /* seconds since its removal; 0: none */
 };
 
 static bool
@@ -53,9 +53,11 @@ is_upgraded(const struct link_watch *watch)
 	return watch->heartbeats.nnodes > 1;
 }
 
-/* A node that was removed from the cluster sends nothing any more, so
- * its release is unknown. Once the whole cluster was upgraded, a
- * message without numbers is a replay of an old one. */
+/*
+ * Returns true if the message is not a replay. A node that was removed from the
+ * cluster sends nothing any more, so its release is unknown. Once the whole
+ * cluster was upgraded, a message without nonces counts as a replay.
+ */
 static bool
 is_fresh(const struct link_watch *watch, const struct link_message *message)
 {
@@ -88,7 +90,9 @@ left_out_facts_gather(const struct link_watch *watch,
 		const struct heartbeat *heartbeat = &message->heartbeats[i];
 
 		ret_facts->has_us |= message->nodes[i] == config->self;
-		/* A standby with that id is another server. */
+		/*
+		 * If that id is a standby there, it belongs to another server.
+		 */
 		if (message->nodes[i] == watch->service.primary)
 			ret_facts->has_our_primary =
 			    heartbeat->has_primary || heartbeat->epoch == 0;
@@ -97,13 +101,18 @@ left_out_facts_gather(const struct link_watch *watch,
 	    &watch->service, ret_facts, count_served(watch, now));
 }
 
-#define ASK_MS              2000  /* between queries if all links work */
-#define STRANGER_MS         2000  /* an older list of nodes may be outdated */
-#define TRY_MS              2000  /* between two attempts to open the socket */
-#define FILTER_MS           10000 /* then nft's rules may have been flushed */
+#define ASK_MS 2000 /* between queries if all links work */
+/*
+ * After a message with another list of nodes, this node's list is read again if
+ * it is older than this.
+ */
+#define STRANGER_MS 2000
+#define TRY_MS      2000 /* between two attempts to open the socket */
+/* The time after which nft's rules are renewed, in case they were flushed. */
+#define FILTER_MS           10000
 #define ADOPT_MS            1000
 #define TOKEN_LOSS_LEAST_MS 3000
-#define ABSENT_MS           600000 /* then an absent node is forgotten */
+#define ABSENT_MS           600000 /* an absent node is forgotten after this */
 /* This many messages in a row show that a link works or is broken: one for each
  * PER_MESSAGE_MS of corosync's token timeout, but at least three. */
 #define NEEDED_LEAST   3
@@ -215,7 +224,10 @@ read_corosync(struct link_watch *watch, struct moment now)
 
 /* Sending. */
 
-/* Fills in this node's message. Its list omits the node without, if not 0. */
+/*
+ * Fills in this node's message. If without is not 0, the node with that id is
+ * omitted from the list.
+ */
 static void
 fill_message(const struct link_watch *watch, unsigned served_s,
     uint32_t without, struct link_message *ret_message)
@@ -265,8 +277,10 @@ send_heartbeat(struct link_watch *watch, struct moment now)
 	send_to_all(watch, now);
 }
 
-/* The message keeps its number, because the numbers measure how long a link has
- * been broken. */
+/*
+ * A message that is sent here keeps the last number, because the numbers
+ * measure how long a link has been broken.
+ */
 void
 link_watch_on_order(
     struct link_watch *watch, const struct link_order *order, struct moment now)
@@ -421,8 +435,11 @@ find_awaited(const struct link_watch *watch)
 	return i < CONFIG_NODES_MAX ? BIT(i) : 0;
 }
 
-/* The relayed heartbeat of a dead node looks alive to a keeper that has just
- * started, so a primary counts only once it was heard directly. */
+/*
+ * Records whether a living node has a primary. Only nodes from which a direct
+ * message has arrived count: to a keeper that has just started, the forwarded
+ * status of a dead node looks alive.
+ */
 static void
 note_service(struct link_watch *watch, struct moment now)
 {
@@ -479,7 +496,10 @@ set_left_out(struct link_watch *watch, uint32_t by)
 		    &watch->privileged, by, &watch->problem);
 }
 
-/* A server whose id now belongs to another one gets a list without that id. */
+/*
+ * Replies to a message. If the sender's id now belongs to another server, the
+ * list in the reply omits that id, so that the sender learns of its removal.
+ */
 static void
 send_reply(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, unsigned served_s)
@@ -492,10 +512,15 @@ send_reply(struct link_watch *watch, const struct link_message *message,
 	    watch, served_s, is_listed(from) ? 0 : message->sender, &reply);
 	reply.is_answer = true;
 	reply.numbers.answer = message->numbers.question;
-	/* Ask nothing here, or both nodes reply forever. */
+	/*
+	 * A reply to a reply has no nonce, or both nodes would reply forever.
+	 */
 	if (message->is_answer)
 		reply.numbers.question = 0;
-	/* A keeper that was off during the addition has no awaited seat. */
+	/*
+	 * A keeper that was off while the sender was added has no awaited seat
+	 * for it, and sees it as a newcomer.
+	 */
 	reply.identity.awaits =
 	    from->sender == SENDER_NEWCOMER ||
 	    roster_seat_of(&watch->order.roster, message->sender).is_awaited;
@@ -524,8 +549,10 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 	facts.served_s = decide_left_out_claim(
 	    served_s, from->removed_s, message->identity.removed_s);
 	if (decide_left_out(&facts)) {
-		/* Only once: served_s is 0 after set_left_out(), and each
-		 * change is stored and logged. */
+		/*
+		 * Record the removal only once: served_s is 0 after
+		 * set_left_out(), and each change is stored and logged.
+		 */
 		if (watch->left_out_by == 0) {
 			watch->is_outserved = decide_left_out_at_once(&facts);
 			set_left_out(watch, message->sender);
@@ -536,17 +563,21 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 	    !message->identity.is_left_out)
 		watch->is_id_reused = !config_has_address(
 		    &watch->corosync.config, message->sender, &from->address);
-	/* The sender has an older release, which sends no number. Reply only if
-	 * this node's list does not contain it, and never to a reply. */
+	/*
+	 * The sender has an older release, which sends no nonce. Reply only if
+	 * this node's list does not contain it, and never to a reply.
+	 */
 	if (message->numbers.question == 0 &&
 	    (message->is_answer || facts.has_it))
 		return;
 	send_reply(watch, message, from, served_s);
 }
 
-/* Accepts a status of an earlier run of a keeper, and the end of this node's
- * exclusion, only if the message is proven to be fresh. Otherwise asks the
- * sender, which replies. */
+/*
+ * Accepts a status of an earlier run of a keeper, and the end of this node's
+ * exclusion, only if the message is proven to be fresh. Otherwise sends a
+ * nonce, to which the sender replies.
+ */
 static void
 record_heartbeats(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
@@ -631,9 +662,12 @@ identify(const struct link_watch *watch, const struct link_message *message,
 	       from->sender != SENDER_COPY;
 }
 
-/* A keeper runs on after pcs cluster destroy, but without Corosync it does no
- * harm. A node's heartbeats with two epochs come from two servers. Returns true
- * for a new stranger. */
+/*
+ * Records a sender that is not a node of this cluster, and returns true if it
+ * is new. A sender without Corosync is ignored: a keeper keeps running after
+ * "pcs cluster destroy", but does no harm. Heartbeats of one node with two
+ * epochs come from two servers.
+ */
 static bool
 note_stranger(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
@@ -672,9 +706,12 @@ handle_message(struct link_watch *watch, const struct link_message *message,
 		is_peer = identify(watch, message, from, now);
 	}
 	if (!is_peer) {
-		/* A copy or another cluster's node displaces no node, and gets
-		 * no reply that could displace it.  But to a removed server
-		 * the nodes may look like either. */
+		/*
+		 * A clone or another cluster's node must not stop this node,
+		 * and gets no reply that could stop it. The exception is a
+		 * sender that has removed this node: to a removed server, the
+		 * real nodes may look like clones or foreign nodes.
+		 */
 		if ((from->sender != SENDER_COPY &&
 			from->sender != SENDER_FOREIGN) ||
 		    message->identity.removed_s != 0)
@@ -725,7 +762,9 @@ link_watch_receive(struct link_watch *watch, struct moment now)
 		update_outside(watch, now);
 }
 
-/* Without knet links no messages are exchanged: nothing to wait for. */
+/*
+ * Without knet links no messages are exchanged, so the state is final at once.
+ */
 bool
 link_watch_has_begun(const struct link_watch *watch)
 {

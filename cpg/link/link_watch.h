@@ -21,26 +21,30 @@
 #define LINK_WATCH_PORT 5404
 #define LINK_WATCH_MS   200 /* between two messages */
 
-/* What the watch needs to know from the keeper. */
+/* The facts that the keeper sends to the link watch. */
 struct link_order {
 	bool has_primary; /* a database on this node is primary */
 	bool is_unfit;    /* a database here is down or must be rebuilt */
 	/* The id of a former primary, without which no database can be
 	 * promoted; 0: none. */
 	uint32_t awaited;
-	/* A group of nodes needs a majority of these; nelectors 0: a majority
-	 * of the votes in corosync.conf. */
+	/*
+	 * The nodes of which a group needs a majority. With nelectors 0, it
+	 * needs a majority of the votes in corosync.conf.
+	 */
 	unsigned nelectors;
 	uint32_t electors[CONFIG_NODES_MAX];
 	struct roster roster;
 	int64_t clock_s; /* the wall clock */
-	/* Sent with every message until the next order. */
+	/* Sent with every message until the keeper sends new facts. */
 	struct lease_direct_message lease;
 };
 
 /* The last lease request of another node, and its replies to this node. */
 struct link_peer {
-	/* node, once it has reported that it hears this one; else 0. */
+	/*
+	 * The node's id once it has reported that it hears this node; else 0.
+	 */
 	uint32_t mutual;
 	uint32_t node; /* 0: none received */
 	struct lease_direct_message lease;
@@ -77,13 +81,15 @@ struct link_watch {
 	struct service_time service;
 	struct freshness freshness;
 	struct strangers strangers;
-	struct moment heard[CONFIG_NODES_MAX]; /* a node's last own message */
+	/* When each node's last direct message arrived. */
+	struct moment heard[CONFIG_NODES_MAX];
 	/* Node that reported that the cluster has removed this one; 0: it has
 	 * not. */
 	uint32_t left_out_by;
-	/* This node's list has that id for another server. */
+	/* In this node's list, the id left_out_by belongs to another server. */
 	bool is_id_reused;
-	bool is_outserved; /* that cluster has had a primary for longer */
+	/* The cluster that removed this node has had a primary for longer. */
+	bool is_outserved;
 	struct link_peer peers[CONFIG_NODES_MAX];
 	/* A problem with the key, the socket, nft or a file. */
 	struct why problem;
@@ -106,8 +112,10 @@ void link_watch_text(
 void link_watch_narrow_text(
     const struct link_watch *watch, struct moment now, struct why *ret_why);
 
-/* Sets the keeper's order. With a tolerance, a request or a reply for a lease
- * is sent at once. */
+/*
+ * Stores the keeper's new facts. With a tolerance, a request or a reply for a
+ * lease is sent at once.
+ */
 void link_watch_on_order(struct link_watch *watch,
     const struct link_order *order, struct moment now);
 

@@ -86,8 +86,10 @@ separate_privileges(struct why *why)
 	if (!link_privileged_start(&watch.privileged, directory, why) ||
 	    !privilege_drop(&user, 0, why))
 		return false;
-	/* The kernel has cleared this setting, by which the worker ends
-	 * together with the keeper, when the user changed. */
+	/*
+	 * Set this again, so that the worker ends with the keeper: the kernel
+	 * cleared it when the user changed.
+	 */
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 	return true;
 }

@@ -25,15 +25,18 @@ struct link_update {
 	struct why strangers; /* strangers_text() */
 	/* The cluster has removed this node (decide_left_out.h). */
 	bool is_left_out;
-	bool is_outserved; /* that cluster has had a primary for longer */
+	/* The cluster that removed this node has had a primary for longer. */
+	bool is_outserved;
 	/* Bit i: the node at index i has a primary but no corosync
 	 * (heartbeats_beside()). */
 	uint32_t beside;
 	struct link_peer peers[CONFIG_NODES_MAX];
 };
 
-/* Runs in the worker. Returns true if the update must be sent. is_sent: the
- * keeper has received its previous content. */
+/*
+ * Runs in the worker, and brings *update up to date. Returns true if it must be
+ * sent. is_sent: the keeper has received the previous update.
+ */
 bool link_worker_renew_update(const struct link_watch *of, bool is_sent,
     struct moment now, struct link_update *update);
 
@@ -42,7 +45,10 @@ bool link_worker_renew_update(const struct link_watch *of, bool is_sent,
 bool link_worker_start(struct link_worker *worker, const char *directory,
     const struct privilege_user *user, struct why *why);
 
-/* Nodes that are kept out of the ring stay out, until ring_filter_clear(). */
+/*
+ * Stops the worker. Nodes that are kept out of the ring stay out until
+ * ring_filter_clear().
+ */
 void link_worker_stop(struct link_worker *worker);
 
 /* Must be called after the start, and whenever the order changes. */

@@ -50,11 +50,14 @@ probe_message_get(const void *bytes, size_t nbytes,
 }
 
 #define PARTS       4 /* a round divides the range of the search by this */
-#define LATE_ROUNDS 4 /* an older echo may have been recorded */
+#define LATE_ROUNDS 4 /* an echo of an older round may be a replay */
 
-/* TCP sends no more than the smaller MTU of the two ends. A size that never
- * passed is not required either: the cluster has worked without it, for example
- * because a router clamps TCP's segment size. */
+/*
+ * Returns the size that the path must pass. TCP sends no more than the smaller
+ * MTU of the two ends. A size that never passed is not required either: the
+ * cluster has worked without it, for example because a router clamps TCP's
+ * segment size.
+ */
 static unsigned
 required_size(const struct path_mtu *path)
 {
@@ -65,8 +68,11 @@ required_size(const struct path_mtu *path)
 	return MAX(size, PATH_MTU_SHORT);
 }
 
-/* When the search has ended, part 1 is low and the others are high, so that a
- * change of the limit is detected. */
+/*
+ * Returns the size that divides the search range at this part. When the search
+ * has ended, part 1 gives path->low and the others path->high, so that a change
+ * of the limit is detected.
+ */
 static unsigned
 search_size(const struct path_mtu *path, unsigned part)
 {
@@ -170,20 +176,30 @@ path_mtu_record(struct path_mtu *path, const struct probe_message *message)
 	if (path->round - message->round > LATE_ROUNDS)
 		return;
 	path->peer_mtu = message->mtu;
-	/* Both ends remember it, because either may be fenced and boot. */
+	/*
+	 * Both ends remember the longest size that has passed, because either
+	 * may be fenced and reboot.
+	 */
 	path->proven = MAX(path->proven, message->longest);
 	path->longest = MAX(path->longest, message->size);
 	path->is_answered |=
 	    message->round == path->round && message->size == PATH_MTU_SHORT;
 }
 
-#define GOOD_RESULTS 3    /* in a row end a block */
-#define SILENT_TICKS 25   /* then a path is down, not narrow */
-#define ADAPT_TICKS  3000 /* by then knet has measured a new limit itself */
-#define STALL_TICKS  100  /* of a block after a stall; knet's link times out */
+/* This many good results in a row unblock a node. */
+#define GOOD_RESULTS 3
+/* A path without a result for this long is down, not narrow. */
+#define SILENT_TICKS 25
+/* After this many ticks knet has measured a new MTU itself. */
+#define ADAPT_TICKS 3000
+/* Ticks that a stall blocks a node, so that knet's link times out. */
+#define STALL_TICKS 100
 
-/* Blames the stall on paths with a recent limit. They stay recent, because knet
- * before 1.25 keeps its old MTU when a link returns, and stalls again. */
+/*
+ * Blames a stall on the paths whose limit has changed recently, and restarts
+ * their limit_ticks: knet before 1.25 keeps its old MTU when a link returns,
+ * and stalls again.
+ */
 static void
 blame_stall(struct narrow *narrow)
 {
@@ -197,8 +213,10 @@ blame_stall(struct narrow *narrow)
 	}
 }
 
-/* Must be called instead while the other node is absent. Drops the verdict, but
- * keeps the limits, which explain why that node was fenced. */
+/*
+ * Must be called instead of narrow_tick() while the other node is absent. Drops
+ * the verdict, but keeps the limits, which explain why that node was fenced.
+ */
 static void
 narrow_pause(struct narrow *narrow)
 {
@@ -251,7 +269,10 @@ narrow_is_urgent(const struct narrow *narrow, unsigned link)
 	       path_mtu_is_searching(&narrow->paths[link]);
 }
 
-/* Waits some ticks after a stall, until all nodes have learned of it. */
+/*
+ * Returns true if the other node cannot share a ring with this one. After a
+ * stall that takes some ticks, so that all nodes learn of the stall first.
+ */
 static bool
 is_blocked(const struct narrow *narrow)
 {
@@ -288,8 +309,9 @@ narrow_report(
 	}
 }
 
-#define PAUSE_TICKS   5  /* between two probes of a healthy path */
-#define STALL_QUERIES 10 /* with retransmits, in a row */
+#define PAUSE_TICKS 5 /* between two probes of a healthy path */
+/* This many queries in a row with new retransmits are a stall. */
+#define STALL_QUERIES 10
 
 #define BIT(i) (UINT32_C(1) << (i))
 
@@ -300,7 +322,7 @@ header_bytes(const struct address *address)
 	return address->family == AF_INET ? 20 + 8 : 40 + 8;
 }
 
-/* The caller sets is_echo, link, round and size. */
+/* Sends a probe or an echo. The caller sets is_echo, link, round and size. */
 static void
 send_message(const struct link_watch *watch, unsigned index,
     struct probe_message message)

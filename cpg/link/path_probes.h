@@ -35,7 +35,7 @@ struct probe_message {
 	uint32_t round; /* an echo repeats the probe's round and size */
 	unsigned size;
 	unsigned mtu;     /* the sender's MTU for this path; 0: unknown */
-	unsigned longest; /* the longest probe that it has received there */
+	unsigned longest; /* the longest probe that it received on this path */
 };
 
 /* Returns false if a value does not fit, or if OpenSSL fails. */
@@ -71,19 +71,19 @@ struct path_mtu {
 	unsigned proven;   /* the longest probe that the peer ever received */
 	unsigned received; /* the longest probe ever received from the peer */
 	unsigned limit;    /* longer packets are lost; 0: none are */
-	unsigned limit_ticks; /* since it changed, or stalled corosync */
+	unsigned limit_ticks; /* ticks since limit changed or caused a stall */
 
 	uint32_t round;
 	bool is_open;       /* the round was sent, and has not ended */
 	bool is_answered;   /* its short probe was echoed */
-	unsigned longest;   /* the longest size that was echoed in it */
+	unsigned longest;   /* the longest size that was echoed in this round */
 	unsigned failures;  /* rounds in a row that lost the size mtu */
 	unsigned low, high; /* the search: low passes, high is lost */
 };
 
 enum path_result {
 	PATH_NO_RESULT,
-	PATH_WORKS, /* as well as ever, or up to the smaller MTU of its ends */
+	PATH_WORKS, /* the path is as wide as before, or as its smaller MTU */
 	PATH_SHRUNK,
 };
 
@@ -114,7 +114,7 @@ void path_mtu_record(
 struct narrow {
 	struct path_mtu paths[CONFIG_ADDRESSES_MAX];
 	unsigned silent[CONFIG_ADDRESSES_MAX]; /* ticks without a result */
-	unsigned good, bad;                    /* results in a row */
+	unsigned good, bad; /* consecutive good and bad results */
 	bool has_shrunk;
 	unsigned stall_ticks; /* since a stall was blamed on these paths */
 };

@@ -15,9 +15,8 @@
 struct why;
 
 /*
- * A socket that any host can send to is read for a bounded number of packets,
- * and then the main loop continues, so that a flood of packets does not delay
- * the timers.
+ * At most this many packets are read from a socket before the main loop
+ * continues, so that a flood of packets does not delay the timers.
  */
 
 #define PACKETS_AT_ONCE 64
@@ -50,8 +49,11 @@ void peer_socket_close(struct peer_socket *peer_socket);
 void peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
     const struct address *to, const void *bytes, size_t nbytes);
 
-/* Returns the kernel's MTU for such a packet: that of the interface or the
- * route, or a smaller one that a router has reported. 0: there is no route. */
+/*
+ * Returns the kernel's MTU for a packet to this address: that of the interface
+ * or the route, or a smaller one that a router has reported. 0: there is no
+ * route.
+ */
 unsigned peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
     const struct address *to);
 

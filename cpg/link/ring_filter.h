@@ -26,10 +26,10 @@ bool ring_filter_write(const struct config *config,
 /* Blocks until nft has finished, for a second at most. */
 bool ring_filter_set(const char *text, struct why *why);
 
-/* The same with another timeout. */
+/* Like ring_filter_set(), but waits for ms at most. */
 bool ring_filter_set_within(const char *text, int64_t ms, struct why *why);
 
-/* Drops no packets any more. Blocks like ring_filter_set(). */
+/* Removes the filter. Blocks like ring_filter_set(). */
 void ring_filter_clear(void);
 
 #endif

@@ -14,7 +14,7 @@
 struct ring_state_source;
 struct why;
 
-/* The part that depends on corosync's configuration. */
+/* The properties of the ring that follow from corosync's configuration. */
 struct ring_shape {
 	bool has_links;    /* the transport is knet, not udp or udpu */
 	unsigned token_ms; /* corosync's token timeout */
