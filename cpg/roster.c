@@ -109,8 +109,11 @@ roster_list(struct roster *roster, uint32_t node, bool is_added)
 	return true;
 }
 
-/* A node that cannot store its roster has a new installation at each start.
- * Those must not displace the removed servers. */
+/*
+ * Returns true if a full list of retired installations should drop a rather
+ * than b. Removed servers are kept longest: a node that cannot store its roster
+ * has a new installation at each start, and those must not displace them.
+ */
 static bool
 matters_less(const struct roster_retired *a, const struct roster_retired *b)
 {
@@ -156,7 +159,9 @@ is_listed(const struct roster_view *view, uint32_t node)
 	return false;
 }
 
-/* A new identity needs all nodes, because an absent one may have one already.
+/*
+ * Returns the cluster's random number, or 0. A new one is chosen only if all
+ * nodes are present, because an absent node may know one already.
  */
 static uint32_t
 find_cluster(const struct roster_view *view)
@@ -188,7 +193,10 @@ seat_member(struct roster *roster, struct roster_seat *seat,
 	return true;
 }
 
-/* A member may know the installation of an absent node. */
+/*
+ * Takes the installation of an absent node from a member that knows it. Returns
+ * true if the seat has changed.
+ */
 static bool
 seat_absent(const struct roster *roster, struct roster_seat *seat,
     const struct roster_view *view)

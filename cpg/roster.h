@@ -28,7 +28,10 @@ struct wire_out;
 struct roster_seat {
 	uint32_t node;
 	uint32_t installation; /* 0: unknown, or a release before 0.7.0 */
-	/* It was added to the running cluster, and has been in no view yet. */
+	/*
+	 * The node was added to the running cluster, and has been in no view
+	 * yet.
+	 */
 	bool is_awaited;
 };
 
@@ -39,9 +42,14 @@ struct roster_retired {
 };
 
 struct roster {
-	uint32_t cluster; /* 0 until all nodes have met with a roster */
+	/*
+	 * The cluster's random number; 0 until all nodes were in one view with
+	 * a roster each.
+	 */
+	uint32_t cluster;
 	uint32_t node, installation; /* of the roster's owner */
-	bool is_inherited;           /* its records are older than the roster */
+	/* The owner's records are older than the roster. */
+	bool is_inherited;
 	unsigned nseats, nretired;
 	struct roster_seat seats[PARTITION_NODES_MAX];
 	struct roster_retired retired[ROSTER_RETIRED_MAX];
@@ -53,8 +61,10 @@ bool roster_get(struct wire_in *in, struct roster *ret_roster);
 /* Returns a seat of zeros if the node has none. */
 struct roster_seat roster_seat_of(const struct roster *roster, uint32_t node);
 
-/* Returns NULL unless the installation was retired. The installation 0 is found
- * by its node. */
+/*
+ * Returns the entry of a retired installation, or NULL. An unknown installation
+ * (0) is looked up by its node id.
+ */
 const struct roster_retired *roster_find_retired(
     const struct roster *roster, uint32_t node, uint32_t installation);
 
@@ -63,17 +73,23 @@ const struct roster_retired *roster_find_retired(
 /* Gives a node of corosync.conf a seat. is_added: it has just been added. */
 bool roster_list(struct roster *roster, uint32_t node, bool is_added);
 
-/* An active view. */
+/* The input of roster_update(): an active view of the keepers. */
 struct roster_view {
 	unsigned nlisted, nmembers;
 	uint32_t listed[PARTITION_NODES_MAX]; /* the nodes of corosync.conf */
-	/* A member that has sent no roster has one with only its node. */
+	/*
+	 * The members' rosters. For a member that has sent none, only the field
+	 * node is set.
+	 */
 	const struct roster *members[PARTITION_NODES_MAX];
 	int64_t now_s;
 };
 
-/* Adopts what the members know, seats them, and retires the installations of
- * nodes that were removed or replaced. */
+/*
+ * Merges the members' rosters into this one, records each member's installation
+ * in its seat, and retires the installations of nodes that were removed or
+ * replaced.
+ */
 bool roster_update(struct roster *roster, const struct roster_view *view);
 
 /* True if the roster and its records were made by a node with another id. Such
@@ -83,14 +99,15 @@ bool decide_roster_is_copy(const struct roster *roster, uint32_t self);
 /* The first message of a keeper in each group. */
 struct introduction {
 	struct roster roster;
-	bool is_served; /* it has just been in an active view with a primary */
+	/* The keeper has just been in an active view with a primary. */
+	bool is_served;
 };
 
 enum roster_meeting {
 	ROSTER_AGREE,
 	ROSTER_OWN_VOID,   /* this node's records do not belong here */
 	ROSTER_OTHER_VOID, /* the other node's do not */
-	ROSTER_UNDECIDED,  /* one of the two, but nothing shows which */
+	ROSTER_UNDECIDED,  /* one of the two is void, but it is unknown which */
 };
 
 /*

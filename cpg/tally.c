@@ -5,7 +5,7 @@
 #include <string.h>
 
 /*
- * These options of Corosync let less than a majority continue, so two
+ * Returns the first option that lets less than a majority continue, so that two
  * partitions could both have the quorum. That includes last_man_standing,
  * because it stores nothing on disk.
  */

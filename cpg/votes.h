@@ -22,10 +22,11 @@ struct why;
 struct votes *votes_open(uint32_t nodeid, struct why *why);
 
 /*
- * Takes some tens of microseconds if corosync responds. Reads the list of nodes
- * again if with_list is set, which is needed with each verdict of the quorum
- * service, or if the list has changed: a reload of corosync.conf that removes
- * absent nodes causes no verdict. Returns false if corosync has ended.
+ * Reads the tally, which takes some tens of microseconds if corosync responds.
+ * Reads the list of nodes again if with_list is set, which is needed with each
+ * verdict of the quorum service, or if the list has changed: a reload of
+ * corosync.conf that removes absent nodes causes no verdict. Returns false if
+ * corosync has ended.
  */
 bool votes_read(struct votes *votes, bool with_list, struct tally *ret_tally,
     struct why *why);

@@ -29,8 +29,10 @@ decide_degradation(
     struct degradation *degradation, bool is_degraded, int64_t now_s)
 {
 	if (is_degraded) {
-		/* Another degraded result after a good one gets a new
-		 * record. */
+		/*
+		 * A degraded result after a healthy one is a new failed action
+		 * in Pacemaker, so start again.
+		 */
 		if (degradation->begun_s != 0 && degradation->due_s == 0)
 			return DEGRADATION_WAIT;
 		*degradation = (struct degradation){ .begun_s = now_s };
@@ -362,8 +364,10 @@ is_good(enum ocf_status status)
 	return status == OCF_SUCCESS || status == OCF_RUNNING_PROMOTED;
 }
 
-/* Reports a value that was replaced as a degradation. The running resource is
- * not affected. */
+/*
+ * Makes a monitor report "degraded" if an invalid parameter was replaced by
+ * another value. The running resource is not affected.
+ */
 static enum ocf_status
 judge_unfit(const struct call *call, const struct why *unfit,
     enum ocf_status status, struct why *why)

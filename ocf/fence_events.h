@@ -24,14 +24,16 @@ struct fence_event {
 	char origin[FENCE_NAME_MAX];   /* node of that program */
 };
 
-/* Of a longer history, the list has the newest events. */
+/* If the history is longer, the list keeps the newest events. */
 struct fence_events {
 	unsigned n;
 	struct fence_event events[FENCE_EVENTS_MAX];
 };
 
-/* document is the output of stonith_admin --history, and is closed. Returns
- * false if it cannot be read. */
+/*
+ * Parses the output of stonith_admin --history, and closes the document.
+ * Returns false if it cannot be read.
+ */
 bool fence_events_parse(
     struct xpath_document *document, struct fence_events *ret_events);
 

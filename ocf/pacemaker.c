@@ -420,7 +420,10 @@ pacemaker_score_attribute(const char *resource, char ret_name[ATTRIBUTE_MAX])
 	snprintf(ret_name, ATTRIBUTE_MAX, "master-%s", resource);
 }
 
-/* An id cannot have all characters of a node's name, so it has a hash. */
+/*
+ * The prefix has a hash of the node's name, because a name may contain
+ * characters that an id cannot.
+ */
 void
 pacemaker_change_prefix(
     const char *resource, const char *node, char ret_prefix[ATTRIBUTE_MAX])

@@ -106,8 +106,10 @@ void pacemaker_score_attribute(
 void pacemaker_failed_attribute(
     const char *resource, char ret_name[ATTRIBUTE_MAX]);
 
-/* Returns how the ids of the attributes begin in which gaussha set and gaussha
- * hba queue changes for a node. */
+/*
+ * Returns the prefix of the ids of the CIB attributes in which "gaussha set"
+ * and "gaussha hba" queue changes for a node.
+ */
 void pacemaker_change_prefix(
     const char *resource, const char *node, char ret_prefix[ATTRIBUTE_MAX]);
 

@@ -25,7 +25,7 @@ enum ocf_status {
 	OCF_DEGRADED_PROMOTED = 191,
 };
 
-/* Returns "not running", "not installed" and so on; static. */
+/* Returns a static text such as "not running" or "not installed". */
 const char *ocf_status_text(enum ocf_status status);
 
 #endif

@@ -34,7 +34,10 @@ struct xpath_document *xpath_run(
  * empty result then proves nothing. */
 bool xpath_close(struct xpath_document *document);
 
-/* path must select elements. from is the start of a relative path, or NULL. */
+/*
+ * Returns the elements that the XPath expression selects. from is the start of
+ * a relative path, or NULL.
+ */
 struct xpath_list xpath_find(struct xpath_document *document,
     const struct xpath_element *from, const char *path);
 

@@ -74,8 +74,10 @@ print_wait_reason(const struct options *options, const struct why *why)
 	fprintf(stderr, "%s\n", why->text);
 }
 
-/* For off and reboot; with mode=gate, checks whether fencing is allowed. Always
- * sets why. */
+/*
+ * Handles the actions off and reboot. With mode=gate, only checks whether
+ * fencing is allowed. Always sets why.
+ */
 static enum task_status
 task_fence(const struct options *options, struct why *why)
 {

@@ -245,7 +245,7 @@ options_read(
 			: read_lines(ret, in, why);
 }
 
-/* "50", or "50s" as written by Pacemaker. */
+/* Accepts "50", or "50s" as Pacemaker writes it. */
 long
 options_seconds(const char *value)
 {

@@ -27,7 +27,7 @@ enum option_kind {
 
 struct option_row {
 	const char *name; /* of the parameter on stdin */
-	const char *flag; /* "--plug"; mostly the same without dashes */
+	const char *flag; /* such as "--plug"; usually "--" and the name */
 	char letter;
 	enum option_kind kind;
 	const char *choices;  /* "reboot off" */

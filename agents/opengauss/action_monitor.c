@@ -32,7 +32,7 @@
 /* How long the keepers may take to permit a rebuild that was just requested. */
 #define PERMITTED_MS   500
 #define KEEPER_POLL_MS 100
-/* The time for the files that an upgrade has left. */
+/* Timeout for correcting the files that an upgrade has left behind. */
 #define TIDY_MS 1000
 /* How long a monitor waits for the end of a step of the repair. */
 #define REPAIR_STEP_MS 1000
@@ -93,7 +93,10 @@ restart_on_request(struct agent_observer *observer, const struct call *call,
 		restart_standby(observer, call, facts, health, why);
 }
 
-/* Asks the keeper again while is_awaited() holds, for at most most_ms. */
+/*
+ * Registers with the keeper again and again while is_awaited() is true, for at
+ * most most_ms.
+ */
 static void
 await_keeper(struct agent_observer *observer, const struct call *call,
     bool (*is_awaited)(const struct agent_facts *), int64_t most_ms,
@@ -121,8 +124,11 @@ lacks_death_report(const struct agent_facts *facts)
 	return decide_monitor_awaits_keeper(facts);
 }
 
-/* The keepers may have to change their record or observe the server first. A
- * short wait for that is not worth a degraded result. */
+/*
+ * Returns true if a rebuild waits for the keepers to change their record or to
+ * observe the server. The monitor waits briefly for that, instead of reporting
+ * a degraded result.
+ */
 static bool
 lacks_rebuild_permission(const struct agent_facts *facts)
 {
@@ -179,9 +185,12 @@ remove_old_number(const void *instance, int reply_fd)
 	       child_reply(reply_fd, &change, sizeof(change));
 }
 
-/* A commit leaves the old number behind if it is interrupted, lacks a node, or
- * was made by GaussHA 0.6.0. This runs in a child, because the disk of
- * GAUSSHOME may hang. The next monitor retries after a failure. */
+/*
+ * Removes the old version number, which the commit of an upgrade leaves behind
+ * if it is interrupted, misses a node, or was made by GaussHA 0.6.0. This runs
+ * in a child, because the disk of GAUSSHOME may hang. The next monitor retries
+ * after a failure.
+ */
 static void
 tidy_after_upgrade(
     const struct agent_observer *observer, struct moment deadline)
@@ -197,7 +206,10 @@ tidy_after_upgrade(
 		log_info("openGauss was upgraded, so %s", change.text);
 }
 
-/* Does not restart a running server if its next start would fail. */
+/*
+ * Restarts a standby that has the wrong role, or whose restart was requested,
+ * unless its next start would fail.
+ */
 static void
 restart_if_due(struct agent_observer *observer, const struct call *call,
     struct agent_facts *facts, struct health *health, struct why *why)
@@ -264,8 +276,10 @@ monitor(
 		    DEATH_REPORT_MS, &facts);
 		await_keeper(observer, call, lacks_rebuild_permission,
 		    PERMITTED_MS, &facts);
-		/* Only a start begins the repair of an instance that may be
-		 * stopped on purpose. */
+		/*
+		 * A stopped instance may be down on purpose, so a monitor does
+		 * not begin its repair; only a start action does.
+		 */
 		if (facts.presence == PROCESS_RUNNING ||
 		    facts.memory.rebuilding ||
 		    facts.memory.repair != REPAIR_IDLE)
@@ -295,8 +309,10 @@ monitor(
 	return health.status;
 }
 
-/* The instance cannot be started, so normally nothing runs. Checks that,
- * because a probe must detect a running server. */
+/*
+ * The monitor of an instance that cannot be opened. Normally nothing runs then,
+ * but a probe must detect a server that does.
+ */
 static enum ocf_status
 monitor_remains(struct agent_observer *observer, enum ocf_status open_status,
     const struct opengauss_params *params, const struct call *call)
@@ -309,8 +325,11 @@ monitor_remains(struct agent_observer *observer, enum ocf_status open_status,
 	return OCF_NOT_RUNNING;
 }
 
-/* During a step of the repair the server may stop or start, and the directory
- * may be missing. The keeper must still learn that monitors run. */
+/*
+ * The monitor while a step of the repair runs. The server may stop or start and
+ * the directory may be missing, so the instance is not judged. The keeper must
+ * still learn that monitors run.
+ */
 static enum ocf_status
 monitor_during_step(const struct opengauss_params *params,
     const struct call *call, struct why *why)

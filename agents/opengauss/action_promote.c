@@ -59,8 +59,8 @@ is_promoting(const struct agent_facts *facts)
 }
 
 /*
- * Checks that the database runs and that its promotion has begun. The keeper
- * determines when it has become the primary, because it polls all the time: a
+ * Checks that the database runs and that its promotion has begun. The keeper,
+ * which polls the server anyway, detects when it has become the primary: a
  * connection from here would delay clients by 50 ms.
  */
 static enum promote_step
@@ -79,7 +79,9 @@ check_progress(struct promotion *promotion, struct why *why)
 				     : "is not running");
 		return STEP_BACK;
 	}
-	/* The answer changes when the keeper has seen the server as a primary.
+	/*
+	 * The keeper's answer stays ANSWER_GRANTED until it has seen the server
+	 * as a primary.
 	 */
 	if (!promotion->begun || is_new ||
 	    promotion->answer.kind != ANSWER_GRANTED)
@@ -203,7 +205,10 @@ has_role(struct promotion *promotion, struct why *why)
 	return facts->answers;
 }
 
-/* On a timeout *why has the reason for the last wait. */
+/*
+ * Polls until the promotion has succeeded or failed. On a timeout, *why says
+ * what it was waiting for.
+ */
 static enum promote_step
 promote(struct promotion *promotion, struct why *why)
 {
@@ -230,8 +235,10 @@ promote(struct promotion *promotion, struct why *why)
 	return STEP_BACK;
 }
 
-/* Makes a server a standby again that was promoted with a grant that is
- * over. */
+/*
+ * Restarts the server as a standby, because it was promoted with a grant that
+ * has ended.
+ */
 static void
 demote(struct promotion *promotion, const struct call *call)
 {

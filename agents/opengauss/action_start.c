@@ -41,7 +41,10 @@ adopt_running_copy(const struct agent_observer *observer)
 	saved_state_close(&file);
 }
 
-/* launch() has stored a new step and role. */
+/*
+ * Reloads the saved state, in which launch() has stored a new repair step and
+ * role.
+ */
 static void
 recall_launch(const struct agent_observer *observer, struct agent_facts *facts)
 {
@@ -52,8 +55,10 @@ recall_launch(const struct agent_observer *observer, struct agent_facts *facts)
 	saved_state_close(&file);
 }
 
-/* Does not wait for the rebuild, which may take hours, or for a primary to copy
- * from. */
+/*
+ * Leaves the start to the repairer. Does not wait for the rebuild, which may
+ * take hours, or for a primary to copy from.
+ */
 static enum ocf_status
 start_by_rebuild(struct agent_observer *observer, struct agent_facts *facts,
     struct moment deadline, struct why *why)
@@ -92,7 +97,10 @@ hands_damage_to_repairer(struct agent_observer *observer,
 	return facts->memory.is_damaged;
 }
 
-/* The start succeeds if a rebuild will repair the cause, which is in *why. */
+/*
+ * Returns the result of a start whose server did not come up for the reason in
+ * *why. It is a success if a rebuild will repair the cause.
+ */
 static enum ocf_status
 judge_failed_launch(struct agent_observer *observer, struct agent_facts *facts,
     struct moment deadline, const struct why *why)
@@ -106,7 +114,10 @@ judge_failed_launch(struct agent_observer *observer, struct agent_facts *facts,
 		   : OCF_ERR_GENERIC;
 }
 
-/* Without its mark, data may be from before the last restore. */
+/*
+ * Returns false if the file that records the last restore cannot be read. The
+ * data may then be from before that restore.
+ */
 static bool
 has_readable_mark(const struct agent_observer *observer, struct why *why)
 {
@@ -124,8 +135,10 @@ start_instance(struct agent_observer *observer, struct moment deadline,
     struct agent_facts *facts, struct why *why)
 {
 	enum role wanted = zones_start_role(observer, deadline);
-	/* The next observation discards the keeper's reply, which may have an
-	 * order. */
+	/*
+	 * Decide this first: the next observation discards the keeper's reply,
+	 * which may contain an order to rebuild.
+	 */
 	bool rebuilds = decide_start_rebuilds(facts);
 
 	observe_database(observer, deadline, facts);
@@ -177,7 +190,10 @@ report_start_failure(const struct agent_observer *observer,
 	keeper_register(observer, KEEPER_USUAL, deadline, facts);
 }
 
-/* Pacemaker may promote the node before its first monitor has ended. */
+/*
+ * Checks already at the start whether the node could serve, because Pacemaker
+ * may promote it before its first monitor has ended.
+ */
 static void
 examine_node(struct agent_observer *observer, struct moment deadline)
 {

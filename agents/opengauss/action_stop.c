@@ -11,7 +11,10 @@
 #include "keeper/api/params.h"
 #include "lib/log.h"
 
-/* Returns true if the agent has started a server since the boot. */
+/*
+ * Resets the saved state after a stop. Returns true if the agent has started a
+ * server since the boot.
+ */
 static bool
 reset_saved_state(const char *resource, bool was_dead)
 {
@@ -34,8 +37,11 @@ is_dying(const struct agent_observer *observer)
 	return process_find(&observer->instance, &pid) == PROCESS_DYING;
 }
 
-/* A dead server counts as stopped, because a promotion may wait for this
- * action. It may also crash during its shutdown. */
+/*
+ * Stops the instance. A dead server whose process lingers counts as stopped,
+ * because a promotion may be waiting for this action. That includes a server
+ * that crashes during its shutdown.
+ */
 static bool
 stop_instance(
     struct agent_observer *observer, struct moment deadline, struct why *why)
@@ -73,7 +79,10 @@ action_stop(const void *params, const struct call *call, struct why *why)
 	was_dead = process_find(&observer.instance, &pid) != PROCESS_RUNNING;
 	if (!stop_instance(&observer, call->deadline, why))
 		return OCF_ERR_GENERIC;
-	/* No monitor has seen the server that a demote action has started. */
+	/*
+	 * Record the last start (lone_run.h). If a demote action has started
+	 * the server, no monitor may have done so yet.
+	 */
 	if (reset_saved_state(
 		call->instance, was_dead || is_dying(&observer)) &&
 	    !params_are_lite(observer.params))

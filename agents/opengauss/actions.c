@@ -24,7 +24,7 @@ action_reload_agent(
 	if (status != OCF_SUCCESS)
 		return status;
 	keeper_reload(&observer, call->deadline);
-	/* The repairer still has the old parameters. */
+	/* End the repairer, which still has the old parameters. */
 	(void)repairer_dismiss(call->instance, moment_now());
 	observe_database(&observer, call->deadline, &facts);
 	keeper_register(&observer, KEEPER_RELOAD, call->deadline, &facts);

@@ -29,21 +29,30 @@
 #define EXAMINED_MS  10000
 #define EXPLAINED_MS 2000
 #define POLL_MS      40
-/* A server adds up the sizes of all its files. */
+/*
+ * Timeout of the query for the source's size; its server adds up the sizes of
+ * all its files.
+ */
 #define SIZE_MS         40000
 #define SQLSTATE_DENIED "42501"
 #define DEVICES_MAX     64
 #define BYTES_MB        (UINT64_C(1024) * 1024)
 
-/* A node that is off must not use up the time; a slow one gets more later. */
+/*
+ * Login timeouts of the two rounds: a node that is off must not use up the
+ * time, and a slow one gets longer in the second round.
+ */
 static const int64_t login_ms[] = { 1000, 5000 };
 
 /*
  * The source's files.
  */
 
-/* Returns false if no keeper can have the source examined. Leaves
- * ret_source->files zero unless a new result has arrived in time. */
+/*
+ * Waits until the source's keeper has examined its files. Returns false if the
+ * source does not support that. Leaves ret_source->files zero unless a new
+ * result has arrived in time.
+ */
 static bool
 await_examination(const struct agent_observer *observer, bool is_last,
     struct moment until, struct copy_source *ret_source)
@@ -121,8 +130,11 @@ parse_location(void *last, const char *const columns[])
 	return true;
 }
 
-/* Has the server open the files at the top of its data directory, where root
- * may have left one. Deeper files come and go too fast for one statement. */
+/*
+ * Makes the source's server open the files at the top of its data directory,
+ * where root may have left an unreadable one. Files in subdirectories come and
+ * go too fast for one statement.
+ */
 static void
 query_unreadable(struct session *session, struct moment deadline,
     char ret_name[BAD_FILE_NAME_MAX])
@@ -227,7 +239,10 @@ copy_facts_query_source(const struct agent_observer *observer,
 		    BAD_FILE_NAME_MAX - 1, answer.unreadable);
 		unreadable->error = EACCES;
 	}
-	/* The tablespaces of an empty node are unknown without that reply. */
+	/*
+	 * Without the source's reply, an empty node does not know its
+	 * tablespaces, so its size counts as unknown.
+	 */
 	if (question.needs_size ||
 	    (!answer.is_source && facts->inspection.is_empty))
 		copy->needed_mb = answer.mb;
@@ -316,7 +331,11 @@ check_volume(const struct volume *volume, void *search)
 	check_mount(volume->path, search);
 }
 
-/* gs_ctl creates a missing directory, also with its parents. */
+/*
+ * Checks that a tablespace's directory is writable. If it is missing, checks
+ * the nearest existing parent, because gs_ctl creates the directory with its
+ * parents.
+ */
 static void
 check_tablespace(const char *location, const struct place_search *search)
 {

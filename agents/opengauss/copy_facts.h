@@ -16,9 +16,11 @@ struct why;
 void copy_facts_observe(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts);
 
-/* Asks the source's server for its tablespaces. Unless its size is known,
- * also asks for that, and for a file that it cannot read. This is a part of
- * copy_facts_observe(). */
+/*
+ * Queries the source's server for its tablespaces. If the source's size is
+ * unknown, also queries the size, and looks for a file that the server cannot
+ * read. This is a part of copy_facts_observe().
+ */
 void copy_facts_query_source(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts);
 

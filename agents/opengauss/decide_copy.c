@@ -3,12 +3,18 @@
 
 #include <string.h>
 
-/* Room for the WAL of a new copy: the least, and beside a kept copy. */
+/*
+ * Space for the WAL of a new copy: the minimum, and the amount required if the
+ * old data is kept as well.
+ */
 #define WAL_LEAST_MB 48
 #define WAL_SPACE_MB 512
 
-/* A node without data loses nothing by the source's damage, and commits may
- * wait for it. */
+/*
+ * Decides whether the source is fit to be copied. A node without data may copy
+ * a source that has lost a file: it loses nothing by that, and commits may be
+ * waiting for it.
+ */
 static enum copy_verdict
 judge_source(const struct copy_facts *facts, bool has_data)
 {
@@ -47,7 +53,10 @@ decide_copy(const struct copy_facts *facts, struct copy_intent intent)
 		return COPY_NO_PLACE;
 	if (!fits_into(facts, (uint64_t)facts->free_mb + facts->own_mb))
 		return COPY_NO_ROOM;
-	/* Damage that returns would fill the disk with kept copies. */
+	/*
+	 * Require an order the second time, or recurring damage would fill the
+	 * disk with kept copies.
+	 */
 	if (intent.keeps_damaged_data && facts->damaged_copy[0] != '\0' &&
 	    !intent.is_ordered)
 		return COPY_SECOND_DAMAGE;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_copy.h - can a copy from another node succeed, and make this node
- * better?
+ * decide_copy.h - decides whether a copy from another node can succeed, and
+ * would leave this node with better data than it has.
  *
  * Every rebuild passes this decision before its data is renamed or overwritten:
  * the automatic one, that of gaussha rebuild, that of a new node, and those
@@ -16,12 +16,14 @@
 #include "keeper/api/request.h"
 #include "lib/why.h"
 
-/* copy_facts_observe() collects them. */
+/* The facts that copy_facts_observe() collects. */
 struct copy_facts {
 	/* source.files is zero unless it has been examined just now. */
 	struct copy_source source;
-	/* It has GaussHA 0.7.0 or earlier, or is in the other region. Its
-	 * server's reply to copy_facts_query_source() must then suffice. */
+	/*
+	 * The source has GaussHA 0.7.0 or earlier, or is in the other region.
+	 * Its server's reply to copy_facts_query_source() must then suffice.
+	 */
 	bool cannot_examine_source;
 	unsigned needed_mb;    /* without WAL; 0: unknown */
 	struct why size_error; /* why it is unknown, or "" */
@@ -42,7 +44,7 @@ struct copy_intent {
 
 enum copy_verdict {
 	COPY_PERMITTED,
-	/* These may pass by themselves. */
+	/* These obstacles may disappear by themselves. */
 	COPY_SOURCE_UNEXAMINED,
 	COPY_SOURCE_IN_DOUBT,
 	COPY_SIZE_UNKNOWN,
@@ -66,7 +68,7 @@ bool decide_copy_fits_free_room(const struct copy_facts *facts);
 /* Returns true if it fits beside the present data, with a margin for growth. */
 bool decide_copy_fits_beside(const struct copy_facts *facts);
 
-/* Sets *ret_why to the obstacle and its way out. */
+/* Sets *ret_why to the obstacle and its remedy. */
 void decide_copy_why(const struct copy_facts *facts, enum copy_verdict verdict,
     struct why *ret_why);
 

@@ -90,8 +90,11 @@ silence_text(const struct agent_facts *facts)
 	return "does not answer";
 }
 
-/* The keeper decides whether a primary is stopped. A restart of a standby
- * repairs no disk, and its stop would hang. */
+/*
+ * Judges a server that does not reply. A primary fails only if the keeper
+ * agrees. A standby whose disk hangs does not fail, because a restart repairs
+ * no disk, and its stop would hang.
+ */
 static struct health
 judge_silence(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
@@ -121,7 +124,10 @@ judge_denial(const struct agent_facts *facts, struct why *why)
 	    was_primary(facts) ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED);
 }
 
-/* A server that starts, or refuses the session, has replied. */
+/*
+ * Returns true if the server runs but does not reply. "Starting up" and a
+ * refused login are replies.
+ */
 static bool
 is_silent(const struct agent_facts *facts)
 {
@@ -244,7 +250,10 @@ judge_surroundings(
 						      : OCF_DEGRADED_PROMOTED);
 }
 
-/* Only an administrator may give up a dump, so a long one is reported. */
+/*
+ * Judges a start that waits for a dead server to exit. A long core dump is
+ * reported as degraded, because only an administrator may abort it.
+ */
 static struct health
 judge_deferred_start(
     const struct agent_facts *facts, unsigned tries, struct why *why)

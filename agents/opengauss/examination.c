@@ -17,8 +17,10 @@
 #define FILES_MS 2000
 #define TRIAL_MS 5000
 #define SHARE    25 /* percentage of the time left */
-/* A trial that failed is repeated after this time, because its cause may be
- * outside of the files. */
+/*
+ * A failed trial of the settings (conf_trial_run()) is repeated after this
+ * time, because its cause may be outside of the files.
+ */
 #define REPEAT_S 30
 
 static struct moment
@@ -47,7 +49,10 @@ stamp_for(const struct defect *trial, const struct requirements *found)
 	return trial->kind == DEFECT_NONE ? found->stamp : found->exact_stamp;
 }
 
-/* A trial costs as much as many monitors, so it runs only after a change. */
+/*
+ * Checks whether the server would accept its settings. Such a trial costs as
+ * much as many monitors, so it runs only after a change of the files.
+ */
 static void
 update_trial(struct agent_observer *observer, const struct requirements *found,
     struct moment deadline, struct defect_file *file)
@@ -80,12 +85,17 @@ examine_files(struct agent_observer *observer, const struct agent_facts *facts,
 	    !requirements_examine(&observer->instance,
 		share_of_time(deadline, FILES_MS), ret_found))
 		return false;
-	/* The programs may be missing, or unsafe to run. */
+	/*
+	 * Skip the trial, because the programs may be missing or unsafe to run.
+	 */
 	if (facts->start_defect.text[0] != '\0')
 		return true;
 	update_trial(observer, ret_found, deadline, file);
 	kind = file->trial.kind;
-	/* In lite mode a promotion needs no reload. */
+	/*
+	 * In lite mode a promotion needs no reload, so bad settings prevent
+	 * only the next start.
+	 */
 	if (kind == DEFECT_SETTINGS && params_are_lite(observer->params))
 		kind = DEFECT_START;
 	decide_defect_add(&ret_found->start, kind, file->trial.cause);
@@ -103,7 +113,10 @@ examination_run(struct agent_observer *observer, struct moment deadline,
 	struct defect_file file;
 
 	defect_file_read(RUN_DIR, observer->resource, &file);
-	/* A slow disk does not repair a defect of the files. */
+	/*
+	 * If the disk is too slow for an examination, keep the last known
+	 * defect of the files.
+	 */
 	if (runs && !examine_files(observer, facts, deadline, &file, &found) &&
 	    file.worst.kind != DEFECT_HOST)
 		worst = file.worst;

@@ -15,8 +15,11 @@ struct agent_observer;
 struct start_failure;
 struct why;
 
-/* For a monitor, after decide_sick(). Sets facts->start_defect and facts->fault
- * if it finds a defect and they are empty. */
+/*
+ * Examines the node; a monitor calls this after decide_sick(). If it finds a
+ * defect, sets facts->start_defect and facts->fault unless they are set
+ * already.
+ */
 void examination_run(struct agent_observer *observer, struct moment deadline,
     struct agent_facts *facts);
 
@@ -29,8 +32,10 @@ bool examination_allows_start(const struct agent_observer *observer,
 bool examination_explain_failure(const struct agent_observer *observer,
     struct moment deadline, struct start_failure *ret_failure);
 
-/* Reads from the log why the server has died that was launched at this time, in
- * seconds since boot. */
+/*
+ * Reads from the server's log why it has died. launched_s is the time of its
+ * start, in seconds since boot.
+ */
 void examination_read_crash(const struct agent_observer *observer,
     unsigned launched_s, struct start_failure *ret_failure);
 
@@ -42,7 +47,7 @@ void examination_find_damage(
 /* Stores why a start has failed; "" when the next one begins. */
 void examination_note_failure(const char *resource, const char *reason);
 
-/* Replaces *why by that reason, if the last start has failed. */
+/* If the last start has failed, replaces *why by the stored reason. */
 void examination_recall_failure(const char *resource, struct why *why);
 
 #endif

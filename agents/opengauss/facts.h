@@ -28,21 +28,25 @@ struct memory {
 	unsigned slow;       /* consecutive monitors without a reply in time */
 	enum role last_role; /* last role that the server reported */
 	enum repair_step repair;
-	/* When that step began, or its copy last advanced, in seconds since
-	 * boot. */
+	/*
+	 * When that step began, or when its copy last made progress, in seconds
+	 * since boot.
+	 */
 	unsigned repair_s;
 	unsigned copied_kb; /* agent_facts.copy.kb at that time */
 	unsigned crashed_s; /* when a stop found a starting server dead, or 0 */
-	bool is_damaged;    /* the repair began with data_origin.damage */
-	bool is_ordered;    /* a rebuild that was ordered has begun */
+	/* The repair began because the data is damaged. */
+	bool is_damaged;
+	bool is_ordered;            /* a rebuild that was ordered has begun */
 	char repair_error[WHY_MAX]; /* why the last check refused, or "" */
 	char copy_error[320];       /* why the last copy has failed, or "" */
 	/* the instance is down because this agent rebuilds it */
 	bool rebuilding;
 	/* The repairer starts the server when the dead one has exited. */
 	bool start_deferred;
-	unsigned builds;       /* builds since it last streamed */
-	unsigned built_term;   /* of the primary that the last one copied */
+	unsigned builds; /* builds since it last streamed */
+	/* The term of the primary from which the last build copied. */
+	unsigned built_term;
 	unsigned built_leader; /* agent_facts.leader_id at that time */
 	unsigned built_s; /* end of the last build, in seconds since boot */
 	/* Why the rebuild waits for an administrator: an enum content, or 0 if
@@ -93,7 +97,9 @@ struct disk_facts {
 	 * finished. */
 	bool is_new;
 	char mount[160]; /* mount point of that file system */
-	/* Without a fault: that of the audit files or logs is filling, or "".
+	/*
+	 * If there is no fault: a warning that the disk of the audit files or
+	 * logs is filling up, or "".
 	 */
 	struct why warning;
 };
@@ -104,15 +110,18 @@ struct repair_inspection {
 	bool is_done;
 	bool is_empty;  /* no build has copied data into the directory yet */
 	bool has_guest; /* see no_data_has_guest() */
-	/* The results hold for this primary_term and this task of the keeper.
+	/*
+	 * The inspection is valid only for this term of the primary and this
+	 * task from the keeper.
 	 */
 	uint64_t term;
 	uint8_t task;
 	struct copy_facts copy;
 	char tablespaces[PATH_MAX]; /* the primary's, separated by tabs */
 	bool is_immovable;          /* REPAIR_DO_KEEP has failed */
-	bool has_failed;  /* REPAIR_DO_COPY has failed, or the node is fenced */
-	struct why error; /* of either, or of the copy that was ended */
+	bool has_failed; /* REPAIR_DO_COPY has failed, or the node is fenced */
+	/* The reason for either failure, or for the end of a copy. */
+	struct why error;
 };
 
 struct agent_facts {
@@ -130,10 +139,11 @@ struct agent_facts {
 	struct repair_inspection inspection;
 	enum build_progress build;
 	struct {
-		bool is_own;  /* a build runs that this agent has begun */
-		pid_t pid;    /* of its gs_ctl */
-		bool is_busy; /* it waits for the disk, or cannot be measured */
-		unsigned kb;  /* read and written so far */
+		bool is_own; /* a build runs that this agent has begun */
+		pid_t pid;   /* of its gs_ctl */
+		/* It waits for the disk, or its progress cannot be measured. */
+		bool is_busy;
+		unsigned kb; /* read and written so far */
 	} copy;
 
 	/* State of the database. */
@@ -160,8 +170,10 @@ struct agent_facts {
 	/* The reason why the next start of the running server would fail, or
 	 * "". */
 	struct why start_defect;
-	/* That defect does not hold up a rebuild: a standby that needs one is
-	 * of no use as it runs. */
+	/*
+	 * start_defect does not prevent a rebuild, because a running standby
+	 * that needs one is useless anyway.
+	 */
 	bool defect_allows_build;
 
 	/* For the keeper; zero unless a recurring monitor has filled it in. */
@@ -172,8 +184,9 @@ struct agent_facts {
 	bool is_registered; /* the keeper has registered the instance */
 	struct why
 	    keeper_problem; /* a problem that the keeper reports, or "" */
-	struct answer_surroundings around; /* valid if kept */
-	bool keeps_primary; /* although it is silent: decide_stop.h */
+	struct answer_surroundings around; /* valid if is_registered */
+	/* The keeper does not want a silent primary stopped (decide_stop.h). */
+	bool keeps_primary;
 	/* Identifies the region's leader if that is the source of a copy;
 	 * otherwise 0. */
 	unsigned leader_id;

@@ -39,7 +39,10 @@
 #define BLOCK_BYTES 512 /* of st_blocks, on any file system */
 #define BYTES_MB    (UINT64_C(1024) * 1024)
 
-/* Compares the directory, because an overlay's files have other devices. */
+/*
+ * Checks the device of the file's directory, because on overlayfs a file
+ * reports another device than its directory.
+ */
 static bool
 is_on_device(const char *file, dev_t device)
 {
@@ -98,8 +101,10 @@ struct probe_report {
 	enum disk_fault fault;
 	int error;
 	unsigned free_mb, temporary_mb;
-	/* Without a fault: the fullest disk that has only audit files or
-	 * logs. */
+	/*
+	 * If there is no fault: the usage of the fullest disk that has only
+	 * audit files or logs.
+	 */
 	struct disk_usage usage;
 };
 
@@ -271,7 +276,10 @@ try_output(struct probe *probe, const char *value, bool needs_space,
 	close(fd);
 }
 
-/* The audits come first, because the logs may share their disk. */
+/*
+ * Checks the directories of the audit files and the logs. The audit files come
+ * first, because only they need free space, and a shared disk is checked once.
+ */
 static void
 try_outputs(struct probe *probe, const struct instance *instance,
     struct probe_report *result)
@@ -367,7 +375,7 @@ run_probe(const struct agent_observer *observer, struct moment until,
 		child_end(&child);
 }
 
-/* The check that began to hang has left the mount point in its lock file. */
+/* Reads the mount point that a hanging check has stored in its lock file. */
 static void
 recall_mount(const struct agent_observer *observer, struct disk_facts *disk)
 {

@@ -18,36 +18,30 @@ struct agent_observer;
 struct why;
 
 /*
- * The temporary files of running queries may fill a disk.
- *
- * openGauss deletes a temporary file when its query ends, and all of them when
- * it starts.
+ * Returns the MB that the temporary files of running queries take on this
+ * device. openGauss deletes such a file when its query ends, and all of them
+ * when it starts. Changes the working directory to datadir.
  */
-
-/* Returns the space on this device in MB.  Changes the working directory to
- * datadir. */
 unsigned faults_temporary_mb(const char *datadir, dev_t device);
 
-/* The file systems of an instance must be writable. */
-
 /*
- * Writes and syncs a page as the owner, in an unnamed file on each file system
- * that has data (gauss/files/volumes.h), audit files or logs. A child process
- * does this, because a disk may hang forever. It gets a share of the time until
- * the deadline; after that it is left alone, and no second check is started
- * while it runs.
+ * Checks that the instance's file systems are writable. Writes and syncs a page
+ * as the owner, in an unnamed file on each file system that has data
+ * (gauss/files/volumes.h), audit files or logs. A child process does this,
+ * because a disk may hang forever. It gets a share of the time until the
+ * deadline; after that it is left alone, and no second check is started while
+ * it runs.
  */
 void faults_probe_disk(const struct agent_observer *observer,
     struct moment deadline, struct disk_facts *ret_disk);
 
-/* A memory error of the host may have affected the server. */
-
 /*
- * Sets facts->memory_error if uce_detection is on. An error in the kernel's log
- * counts until the next start of the server, because the new process uses other
- * pages. A crash report counts until the second start after the crash, because
- * the first one follows immediately, before an administrator can examine the
- * host.
+ * Looks for a memory error of the host that may have affected the server, if
+ * uce_detection is on, and sets facts->memory_error. An error in the kernel's
+ * log counts until the next start of the server, because the new process uses
+ * other pages. A crash report counts until the second start after the crash,
+ * because the first one follows immediately, before an administrator can
+ * examine the host.
  */
 void faults_find_memory_error(
     const struct agent_observer *observer, struct agent_facts *facts);
@@ -74,10 +68,10 @@ bool decide_sick(
     const struct agent_facts *facts, unsigned tries, struct why *ret_why);
 
 /*
- * These detect a failure of the host's memory.
+ * The functions below detect a failure of the host's memory.
  *
- * Uses only the kernel's log and the server's crash report. The server's own
- * log is not used, because clients can write texts into it.
+ * They use only the kernel's log and the server's crash report. The server's
+ * own log is not used, because clients can write texts into it.
  */
 
 /*

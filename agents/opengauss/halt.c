@@ -48,8 +48,10 @@ decide_patience(const struct memory *memory, unsigned tries)
  * all of its WAL.
  */
 
-/* After this time the server is shut down instead, which takes little more than
- * twice as long. */
+/*
+ * Timeout for draining. After it the server is shut down instead of killed,
+ * which takes little more than twice as long.
+ */
 #define DRAIN_MS      250
 #define DRAIN_POLL_MS 3
 /*
@@ -113,11 +115,14 @@ await_drained(const struct instance *instance, struct moment deadline)
 /* How long the process may take to exit after its shutdown is complete; then it
  * is killed. */
 #define EXIT_MS 1000
-/* The longest wait for a moment at which a shutdown does not stall. */
+/*
+ * The longest wait for a moment at which a shutdown would not stall: see
+ * shutdown_await_moment().
+ */
 #define MOMENT_MS         5000
 #define SHORT_PATIENCE_MS 4000
 
-/* Returns the end of a percentage of the time left. */
+/* Returns the moment at which this percentage of the time left has passed. */
 static struct moment
 share_of_time(struct moment deadline, int64_t percent)
 {

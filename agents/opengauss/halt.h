@@ -44,16 +44,18 @@ enum patience {
 /* tries is the parameter degraded_tries. */
 enum patience decide_patience(const struct memory *memory, unsigned tries);
 
-/* The same for what the monitors have stored. */
+/* Calls decide_patience() with the state that the monitors have stored. */
 enum patience halt_patience(const struct agent_observer *observer);
 
 enum halt_until {
 	HALT_ENDED, /* wait until it has exited by itself, if possible */
-	/* Kill it as soon as the standbys have all of its WAL
-	 * (see decide_end()), or as it has written and sent everything
-	 * (shutdown.h), so that clients need not wait for its exit. For an
-	 * instance that is restarted immediately. A dead server may remain, as
-	 * PROCESS_DYING. */
+	/*
+	 * Kill the server as soon as the standbys have all of its WAL (see
+	 * decide_end()), or as soon as its shutdown has written and sent
+	 * everything (shutdown.h), so that clients need not wait for its exit.
+	 * This is for an instance that is restarted immediately. A dead server
+	 * may remain, as PROCESS_DYING.
+	 */
 	HALT_SAVED,
 };
 

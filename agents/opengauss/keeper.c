@@ -137,7 +137,9 @@ fill_registration(const struct agent_observer *observer, bool must_refresh,
 	    !copy_text(of->replication_access, sizeof(of->replication_access),
 		params->replication_access))
 		strcpy(of->replication_access, "nodes");
-	/* A value that is too long still keeps the region from writing blindly.
+	/*
+	 * If the value is too long, send an invalid one. An empty one would let
+	 * this region write without regard to the other.
 	 */
 	if (!params->release &&
 	    !copy_text(of->regions, sizeof(of->regions), params->regions))

@@ -35,9 +35,9 @@ enum keeper_occasion {
 
 /*
  * Registers the instance and stores the reply of the keeper's
- * registration_accept() in *facts. If no keeper takes a standby, its score is
- * set to -INFINITY, because Pacemaker would otherwise request a promotion that
- * must be refused.
+ * registration_accept() in *facts. If a standby cannot be registered, its score
+ * is set to -INFINITY, because Pacemaker would otherwise request a promotion
+ * that must be refused.
  */
 void keeper_register(const struct agent_observer *observer,
     enum keeper_occasion occasion, struct moment deadline,
@@ -46,11 +46,16 @@ void keeper_register(const struct agent_observer *observer,
 /* Returns 0 if this action is not a recurring monitor. */
 uint16_t keeper_monitor_interval_s(void);
 
-/* Returns the keeper's start_retry_delays_failover(), or false without a reply.
+/*
+ * Returns true if the keeper reports that a failover is waiting for this start
+ * action, and false without a reply.
  */
 bool keeper_awaits_failover(const struct agent_observer *observer);
 
-/* Returns how the keeper closes the ports of the registered instance. */
+/*
+ * Returns to whom the keeper's packet filter closes the ports of the registered
+ * instance.
+ */
 enum server_closure keeper_closure(const struct agent_observer *observer);
 
 /* Reads the server's state as the keeper last saw it. Returns false if the
@@ -81,7 +86,7 @@ void keeper_stay(const struct agent_observer *observer, struct moment deadline);
 bool keeper_claim_task(const struct agent_observer *observer,
     struct moment deadline, struct why *ret_source);
 
-/* Call this after a stop. */
+/* Unregisters the instance after a stop. */
 void keeper_unregister(
     const struct agent_observer *observer, struct moment deadline);
 
@@ -103,16 +108,24 @@ enum client_outcome keeper_grant(const struct agent_observer *observer,
 enum role keeper_region_role(
     const struct agent_observer *observer, struct moment deadline);
 
-/* Returns false if there is no source. */
+/*
+ * Gets the source of a build from the keeper. Returns false if there is none.
+ */
 bool keeper_region_source(const struct agent_observer *observer,
     struct moment deadline, struct why *ret_source);
 
-/* Sends REQUEST_SOURCE. Returns ANSWER_WAITING if the keeper does not reply.
- * *ret_source is zero unless the result is ANSWER_DONE. */
+/*
+ * Queries the keeper for the node from which this one would be copied, or with
+ * is_last was copied last. Returns ANSWER_WAITING if the keeper does not reply.
+ * *ret_source is zero unless the result is ANSWER_DONE.
+ */
 enum answer_kind keeper_describe_source(const struct agent_observer *observer,
     bool is_last, struct copy_source *ret_source);
 
-/* Sends REQUEST_REBUILD_ERROR. */
+/*
+ * Reports to the keeper that a rebuild has failed or is not permitted. With
+ * ends_order, the keeper drops the administrator's order to rebuild.
+ */
 void keeper_report_rebuild_error(const struct agent_observer *observer,
     const struct why *error, bool ends_order);
 

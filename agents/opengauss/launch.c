@@ -50,7 +50,7 @@
 /* Maximum time that init takes to reap a process. */
 #define REAPED_MS 3000
 #define LOG_MS    500
-/* How long a successor may have to wait for the exit of a dead server. */
+/* How long a new server's start waits for a dead server to exit. */
 #define EXIT_MS 300
 
 /*
@@ -218,9 +218,11 @@ await_log(const struct instance *instance, const struct timespec *begun,
 	return true;
 }
 
-/* Returns true if the last message of gs_ctl is an error of the server itself,
+/*
+ * Returns true if the last message of gs_ctl is an error of the server itself,
  * and then removes its prefix. A server that has not read its settings yet
- * writes none. */
+ * writes no prefix.
+ */
 static bool
 read_early_error(const struct instance *instance,
     const struct gs_ctl_child *child, struct why *ret_message)
@@ -236,9 +238,11 @@ read_early_error(const struct instance *instance,
 		   text, "", 0, ret_message->text, sizeof(ret_message->text));
 }
 
-/* Reports why the server did not start. Prefers a fault of its files, because
+/*
+ * Reports why the server did not start. Prefers a fault of its files, because
  * the server's last message seldom names it, and then the server's own log.
- * gs_ctl has only the messages from before that was open. */
+ * gs_ctl has only the messages from before the server opened its log.
+ */
 static void
 explain_failed_start(struct agent_observer *observer,
     const struct gs_ctl_child *child, const struct timespec *begun,
@@ -450,7 +454,10 @@ launch_switch_programs(
 		log_warning("%s", why.text);
 }
 
-/* The keeper reads the port from postgresql.conf again, and sets its rules. */
+/*
+ * Registers again, so that the keeper reads the port from postgresql.conf and
+ * sets the rules of its packet filter.
+ */
 static void
 request_rules(void *context)
 {
@@ -462,7 +469,11 @@ request_rules(void *context)
 	    moment_after(moment_now(), KEEPER_SILENCE_MS), &facts);
 }
 
-/* Clients wait for a demote, so it checks the filter only for a new port. */
+/*
+ * Describes the ports that the packet filter must close before the start. A
+ * demote checks the filter only if the port has changed, because clients are
+ * waiting.
+ */
 static struct server_ports
 describe_ports(struct agent_observer *observer, enum launch_until until,
     unsigned former_port)
@@ -479,7 +490,10 @@ describe_ports(struct agent_observer *observer, enum launch_until until,
 	};
 }
 
-/* The node may have been off while the upgrade entered this phase. */
+/*
+ * Installs the programs and the mode of the upgrade's current phase, which the
+ * node may have missed while it was off.
+ */
 static bool
 follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
     struct moment deadline, struct why *why)
@@ -492,7 +506,8 @@ follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
 enum launch_attempt {
 	ATTEMPT_DONE,
 	ATTEMPT_FAILED,
-	ATTEMPT_NOT_MADE, /* so no setting is the cause */
+	ATTEMPT_NOT_MADE, /* the server was not run, so no setting is the cause
+			   */
 };
 
 static enum launch_attempt
@@ -541,15 +556,21 @@ attempt_start(struct agent_observer *observer, enum launch_until until,
 		keeper_stand_down(observer, deadline);
 		(void)halt(observer, HALT_ENDED, deadline, NULL);
 	}
-	/* A server that has only begun may not have written its files yet. */
+	/*
+	 * Record the start only if the server is up or has failed. One that has
+	 * just been forked may not have written its files yet.
+	 */
 	if (!params_are_lite(observer->params) && (!up || until == LAUNCH_UP))
 		(void)lone_run_check(
 		    &observer->instance, observer->resource, NULL);
 	return up ? ATTEMPT_DONE : ATTEMPT_FAILED;
 }
 
-/* Call this after trial_start_undo(). A server that has only begun may not have
- * read its file yet, so a monitor writes the changes back. */
+/*
+ * Starts the server after trial_start_undo(), and then writes the undone
+ * changes back. If the start is not awaited, a monitor does that later, because
+ * the server may not have read its settings yet.
+ */
 static bool
 start_with_former_values(struct agent_observer *observer,
     enum launch_until until, struct moment deadline, struct why *why)
@@ -566,7 +587,10 @@ start_with_former_values(struct agent_observer *observer,
 	return true;
 }
 
-/* The dead server still has the shared memory and the lock of the directory. */
+/*
+ * Leaves the start to the repairer, because the dead server still holds the
+ * shared memory and the lock of the data directory.
+ */
 static void
 defer_start(const struct agent_observer *observer)
 {
@@ -595,9 +619,15 @@ launch(struct agent_observer *observer, enum launch_until until,
 		defer_start(observer);
 		return true;
 	}
-	/* A power cut may have left the former values in the file. */
+	/*
+	 * Write back the changes of gaussha set that a power cut may have left
+	 * undone.
+	 */
 	trial_start_update(observer, 0);
-	/* Clients wait for a demote, so it leaves this to the next monitor. */
+	/*
+	 * A demote leaves queued changes to the next monitor, because clients
+	 * are waiting.
+	 */
 	if (until != LAUNCH_HANDED)
 		queued_changes_apply(
 		    observer->resource, moment_after(deadline, -MARGIN_MS));

@@ -42,9 +42,11 @@ bool launch(struct agent_observer *observer, enum launch_until until,
  * still holds its lock. */
 void launch_is_over(const struct agent_observer *observer);
 
-/* During an upgrade, installs the programs of its phase unless a server or a
- * build runs. launch() does so too, but after a power cut in that step the
- * instance cannot even be opened. */
+/*
+ * During an upgrade, installs the programs that its current phase needs, unless
+ * a server or a build runs. launch() does so too, but too late if a power cut
+ * has interrupted the switch: the instance cannot even be opened then.
+ */
 void launch_switch_programs(
     const struct opengauss_params *params, const char *resource);
 

@@ -23,8 +23,11 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* *ret_uid is 0 if the directory's owner is to be used. Returns false and sets
- * *why if the parameter is not an existing user, or is root. */
+/*
+ * Finds the user that runs the database. *ret_uid is 0 if the directory's owner
+ * is to be used. Returns false and sets *why if the parameter is not an
+ * existing user, or is root.
+ */
 static bool
 find_user(const struct opengauss_params *params, const char *resource,
     uid_t *ret_uid, struct why *why)
@@ -250,7 +253,9 @@ observe_process(struct agent_observer *observer, struct agent_facts *ret_facts)
 		(void)instance_follow_server(&observer->instance);
 		find_lost_socket(&observer->instance, &ret_facts->lost_socket);
 	}
-	/* A build that has ended changes the data no more, so look at it first.
+	/*
+	 * Check the build before the data: once a build has ended, the data no
+	 * longer changes.
 	 */
 	find_build(observer, ret_facts);
 	observe_origin(observer, ret_facts->presence, &ret_facts->origin);
@@ -268,7 +273,10 @@ query_open_session(struct agent_observer *observer, struct moment deadline,
 	return false;
 }
 
-/* Any user can create the lock file in /tmp while it is missing. */
+/*
+ * Returns true if the socket's lock file belongs to an unrelated user. Any user
+ * can create it in /tmp while it is missing.
+ */
 static bool
 belongs_to_other_user(const struct instance *instance, const char *path)
 {

@@ -30,8 +30,10 @@ decide_origin_is_replicated(const struct agent_facts *facts)
 	       facts->around.is_replicated;
 }
 
-/* The last build from this primary was permitted, and the server has not
- * streamed since. */
+/*
+ * Returns true if a build from this primary was permitted before, and the
+ * server has not streamed since.
+ */
 static bool
 is_repeated_build(const struct agent_facts *facts)
 {
@@ -65,19 +67,27 @@ decide_origin_content(const struct agent_facts *facts)
 		content = CONTENT_UNACKNOWLEDGED;
 	if (!decide_overwrite_is_proof(content))
 		return content;
-	/* The keeper may know less than before, as after a switch of regions.
-	 * Data that only rebuild=keep holds back is CONTENT_UNPROVEN. */
+	/*
+	 * Keep the verdict that held the rebuild back, because the keeper may
+	 * know less now, as after a switch of regions. CONTENT_UNPROVEN is
+	 * exempt: it marks data that only rebuild=keep holds back.
+	 */
 	if (facts->memory.held > CONTENT_UNPROVEN &&
 	    !decide_origin_follows(facts))
 		return (enum content)facts->memory.held;
-	/* A copy that this agent has made may have its source's note. */
+	/*
+	 * Ignore was_async after a build by this agent, which may have copied
+	 * that note from its source.
+	 */
 	if (facts->origin.was_async && content == CONTENT_UNACKNOWLEDGED &&
 	    facts->memory.builds == 0)
 		return CONTENT_OUTSIDE;
 	if (facts->origin.ran_alone)
 		return CONTENT_OUTSIDE;
-	/* No server has confirmed that this is the data that the keeper
-	 * remembers. */
+	/*
+	 * Without a running server, nothing confirms that this is still the
+	 * data that the keeper has judged.
+	 */
 	if (!runs && (facts->memory.is_damaged || facts->memory.builds == 0))
 		return CONTENT_UNPROVEN;
 	return content;

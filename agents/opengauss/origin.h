@@ -23,23 +23,31 @@ struct data_origin {
 	bool superseded;
 	bool ran_alone; /* see lone_run_is_noted() */
 	bool was_async; /* see lone_run_was_async() */
-	/* Why the server has just failed to start with it, or "":
-	 * examination_find_damage(). */
+	/*
+	 * The damage because of which the server has just failed to start, or
+	 * "". examination_find_damage() sets it.
+	 */
 	struct why damage;
 };
 
 bool origin_forbids_start(const struct data_origin *origin);
 
-/* Returns the input of the gate, from the origin and from the keeper's verdict,
- * which is that of decide_content(). */
+/*
+ * Returns what is known about the data, as the input of decide_overwrite(). It
+ * combines the origin with the keeper's verdict from decide_content().
+ */
 enum content decide_origin_content(const struct agent_facts *facts);
 
-/* Returns true if the server streams from its upstream, which proves that its
- * WAL is a beginning of the upstream's. */
+/*
+ * Returns true if the server streams from its upstream, which proves that its
+ * WAL is a prefix of the upstream's.
+ */
 bool decide_origin_follows(const struct agent_facts *facts);
 
-/* Returns true if another node has all that this data had when its server was
- * started or promoted. */
+/*
+ * Returns true if another node has all the WAL that this node had when its
+ * server was started or promoted.
+ */
 bool decide_origin_is_replicated(const struct agent_facts *facts);
 
 /* Returns true if the WAL has a term that this cluster never granted. */

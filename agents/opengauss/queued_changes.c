@@ -12,12 +12,18 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* The nodes come before the resources, which may be large. */
+/*
+ * Only this much of the CIB's file is read: the nodes come before the
+ * resources, which may be large.
+ */
 #define CIB_HEAD_MAX (1024 * 1024)
 #define SHARE        30 /* percentage of the time left */
 
-/* Returns false if nothing is queued, or if an earlier run still has the lock,
- * which it inherits with its input. Otherwise the caller closes the input. */
+/*
+ * Prepares the run of gaussha. Returns false if nothing is queued, or if an
+ * earlier run is still going: its input file is also its lock. After true, the
+ * caller closes ret_run->input_fd.
+ */
 static bool
 prepare_run(const char *resource, struct moment deadline, struct run *ret_run)
 {

@@ -12,10 +12,10 @@
 
 #include "lib/moment.h"
 
-/* For a server that is about to start: waits for the result. */
+/* Applies the changes before a start, and waits for the result. */
 void queued_changes_apply(const char *resource, struct moment deadline);
 
-/* For a running server: works in the background. */
+/* Applies the changes to a running server, in the background. */
 void queued_changes_start(const char *resource, struct moment deadline);
 
 #endif

@@ -200,7 +200,10 @@ restore_settings(const struct agent_observer *observer, struct moment deadline,
 	return true;
 }
 
-/* Returns false if the server does not answer. */
+/*
+ * Returns true if the server has another synchronous_standby_names, and false
+ * if it does not answer.
+ */
 static bool
 has_other_names(
     const struct instance *instance, const char *names, struct moment deadline)
@@ -219,9 +222,11 @@ has_other_names(
 	return has;
 }
 
-/* Makes a running server read its settings again, until it has these names: it
- * skips a reload while postgresql.conf is locked. A server that is down reads
- * them when it starts. */
+/*
+ * Makes a running server reload its settings until it has this
+ * synchronous_standby_names, because it skips a reload while postgresql.conf is
+ * locked. A server that is down reads them when it starts.
+ */
 static bool
 reload_settings(const struct instance *instance, const char *names,
     struct moment deadline, struct why *why)

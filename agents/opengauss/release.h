@@ -35,8 +35,11 @@ void release_remember(const struct agent_observer *observer);
  * because a failed stop would make Pacemaker fence the node. */
 void release_do(struct agent_observer *observer, struct moment deadline);
 
-/* For a node that has never had the database. The settings that it copies are
- * the keeper's, and may name no standby. */
+/*
+ * Stores the server's defaults as the original settings, on a node that has
+ * never had the database. The settings that such a node copies were written by
+ * the keeper, and may name no standby.
+ */
 void release_remember_defaults(const char *resource);
 
 #endif

@@ -143,7 +143,7 @@ check_release(const struct opengauss_params *params,
 		params->gausshome, owner.uid, owner.gid, here) ||
 	    strcmp(here, there) == 0)
 		return true;
-	/* Pacemaker keeps 128 characters of the sentence. */
+	/* Keep this short: Pacemaker cuts an exit reason at 128 characters. */
 	return why_fail(why,
 	    "install release %s, as on the primary: here is %s", there, here);
 }
@@ -241,7 +241,10 @@ fetch_first_settings(const struct opengauss_params *params,
 	return false;
 }
 
-/* Returns NULL if the data may be able to follow this primary. */
+/*
+ * Returns why the data can never follow this primary, or NULL if it may be able
+ * to.
+ */
 static const char *
 describe_foreign_data(const struct instance *instance,
     const struct agent_facts *facts, const struct primary_files *primary)

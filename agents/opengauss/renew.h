@@ -15,9 +15,9 @@ struct opengauss_params;
 struct why;
 
 /*
- * Renames the data that a new node has brought along, if it can never follow
- * the primary, and then returns true. Its server is not started, because its
- * settings may name the peers, clients and archive of another cluster.
+ * If a new node already has data that can never follow the primary, renames
+ * that data and returns true. Its server is not started, because its settings
+ * may name the peers, clients and archive of another cluster.
  */
 bool renew_keep_foreign_data(const struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline);

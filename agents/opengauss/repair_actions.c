@@ -41,8 +41,11 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* Renames what this node has in the source's tablespaces, because the build
- * would delete it. Returns false and sets *why if that is impossible. */
+/*
+ * Renames this node's files at the locations of the source's tablespaces,
+ * because the build would delete them. Returns false and sets *why if that is
+ * impossible.
+ */
 static bool
 clear_tablespaces(const struct agent_observer *observer,
     const struct agent_facts *facts, struct why *why)
@@ -63,7 +66,10 @@ has_space_for_copy(const struct copy_facts *copy, struct why *why)
 	    copy->free_mb, copy->needed_mb);
 }
 
-/* Sets the node attribute from which "gaussha restore" reports. */
+/*
+ * Sets the node attribute from which "gaussha restore" learns where the old
+ * data was kept.
+ */
 static void
 publish_kept_copy(const struct agent_observer *observer, const char *prefix,
     const char *path, struct moment deadline)
@@ -98,7 +104,7 @@ isolate_copies(const struct instance *instance)
 		log_warning("A kept copy is not isolated yet: %s", why.text);
 }
 
-/* Call this after the rename to path. */
+/* Creates a new data directory after the old one was renamed to path. */
 static bool
 renew_directory(const struct agent_observer *observer, const char *path,
     struct last_run *last, struct moment deadline, struct why *why)
@@ -142,7 +148,10 @@ keep_superseded_data(const struct agent_observer *observer,
 	return false;
 }
 
-/* The same for any other data; stops the server first. */
+/*
+ * Like keep_superseded_data(), but for any other data, and stops the server
+ * first.
+ */
 static bool
 stop_and_keep_data(struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline, struct why *why)
@@ -199,12 +208,18 @@ repair_isolate_copies(const struct instance *instance)
 
 enum region_name {
 	REGION_NAME_FITS, /* also without the parameter regions */
-	/* It fits now, but the present tablespaces have another name. */
+	/*
+	 * The name is right now, but the existing tablespaces are stored under
+	 * another one.
+	 */
 	REGION_NAME_NEEDS_FULL_BUILD,
 	REGION_NAME_UNKNOWN, /* the reason was logged */
 };
 
-/* A node that is off must not use up the time; a slow one gets more later. */
+/*
+ * Timeouts of the two rounds: a node that is off must not use up the time, and
+ * a slow one gets longer in the second round.
+ */
 static const int64_t patience_ms[] = { 700, 3000 };
 
 struct peer_question {
@@ -289,8 +304,11 @@ set_node_name(const struct instance *instance, const char *name,
 	return true;
 }
 
-/* source: "remotehost=... remoteport=...", or "" for the primary. Call this
- * after a copy of the data was kept, which needs its own name. */
+/*
+ * Sets pgxc_node_name to that of the build's source, which is "remotehost=...
+ * remoteport=...", or "" for the primary. Call this only after the old data was
+ * kept, because that copy needs the old name.
+ */
 static enum region_name
 copy_source_name(const struct agent_observer *observer, const char *source,
     struct moment deadline)
@@ -375,8 +393,11 @@ choose_build_mode(const struct agent_observer *observer,
 	return keeper_region_source(observer, deadline, ret_source);
 }
 
-/* Returns false if the build must wait. An administrator's request would be
- * lost by waiting, and gaussha check reports a wrong name. */
+/*
+ * Takes the source's pgxc_node_name. Returns false if the name is unknown and
+ * the build must wait. A rebuild that an administrator has ordered does not
+ * wait, because the order would be lost; gaussha check reports a wrong name.
+ */
 static bool
 adopt_source_name(const struct agent_observer *observer,
     const struct agent_facts *facts, const char *source, struct moment deadline,
@@ -390,7 +411,9 @@ adopt_source_name(const struct agent_observer *observer,
 	       facts->around.task == REQUEST_TASK_REBUILD;
 }
 
-/* One write marks the helper as a build; otherwise it would pass for a start.
+/*
+ * Stores the pid of gs_ctl and the flag rebuilding in one write. Otherwise
+ * another action would take that gs_ctl for a start.
  */
 static void
 remember_builder(const struct agent_observer *observer, pid_t builder)
@@ -427,7 +450,10 @@ begin_data_copy(struct agent_observer *observer,
 	struct why source;
 	const char *mode;
 
-	/* After a failed build the tablespaces have only its remains. */
+	/*
+	 * Only before the first try: after a failed build, the tablespaces
+	 * contain only what that build has left.
+	 */
 	if (facts->inspection.is_empty && tries == 0 &&
 	    !clear_tablespaces(observer, facts, why))
 		return false;
@@ -450,7 +476,10 @@ begin_data_copy(struct agent_observer *observer,
 	return true;
 }
 
-/* A server that runs now was started by hand, and is judged anew. */
+/*
+ * Ends a failed or stalled copy, and reports the reason. A server that runs
+ * after the copy was started by hand, so it is left running and judged again.
+ */
 static void
 end_data_copy(struct agent_observer *observer, struct agent_facts *facts,
     struct moment deadline)
@@ -509,8 +538,12 @@ has_guest_data(const struct instance *instance, struct moment deadline)
 		   incarnation_has_returned(instance, node));
 }
 
-/* gaussha rebuild prints the reason. An order is not kept for the time after an
- * administrator's repair, when it would come as a surprise. */
+/*
+ * If an ordered rebuild is not permitted, sends the reason to the keeper, for
+ * gaussha rebuild to print. The order is dropped if an administrator must
+ * repair something first, because a rebuild after that repair would come as a
+ * surprise.
+ */
 static void
 answer_order(
     const struct agent_observer *observer, const struct agent_facts *facts)
@@ -545,7 +578,10 @@ inspect_for_copy(struct agent_observer *observer, struct agent_facts *facts,
 	answer_order(observer, facts);
 }
 
-/* A failure leaves the server down, which the next observation shows. */
+/*
+ * Starts the server after a repair. A failure is only logged; the next
+ * observation finds the server down.
+ */
 static void
 start_repaired_server(struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline)
@@ -565,8 +601,11 @@ start_repaired_server(struct agent_observer *observer,
 	saved_state_close(&file);
 }
 
-/* Ends a dump that is no longer OBSTACLE_DUMP; halt() would spare it. The
- * dumper counts as a server. */
+/*
+ * Kills a dead server that is still writing its core dump, which halt() would
+ * spare. The rebuild gets here only when it need not wait for the dump any more
+ * (OBSTACLE_DUMP). The process that writes the dump counts as a server.
+ */
 static void
 give_up_dump(struct agent_observer *observer, struct moment deadline)
 {

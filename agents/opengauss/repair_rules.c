@@ -53,7 +53,10 @@ is_rebuild_needed(const struct agent_facts *facts)
 	       decide_repair_is_ordered(facts);
 }
 
-/* A restore counts as an order. */
+/*
+ * Returns the policy that applies now. An administrator's order overrides the
+ * parameter rebuild, and so does a restore.
+ */
 static enum rebuild_policy
 policy_in_force(const struct agent_facts *facts)
 {
@@ -85,7 +88,10 @@ decide_repair_tries(const struct agent_facts *facts)
 		   : facts->memory.builds;
 }
 
-/* Doubles first_s with each try, and from try REBUILDS_MAX on later_s. */
+/*
+ * Returns first_s, doubled with each further try. From try number REBUILDS_MAX
+ * on, later_s is doubled instead.
+ */
 static unsigned
 seconds_for_try(unsigned tries, unsigned first_s, unsigned later_s)
 {
@@ -140,7 +146,7 @@ obstacle_in_cluster(const struct agent_facts *facts)
 	return around->may_build ? OBSTACLE_NONE : OBSTACLE_COUNTED_ON;
 }
 
-/* Every build passes here. */
+/* Decides whether the data may be overwritten. Every build is checked here. */
 static enum overwrite
 ask_overwrite_gate(const struct agent_facts *facts)
 {
@@ -164,7 +170,10 @@ decide_repair_copy(const struct agent_facts *facts)
 	    });
 }
 
-/* A new primary or a new order may mean another source. */
+/*
+ * Returns true if the inspection is still valid. After a new primary or a new
+ * order, the source may be another node.
+ */
 static bool
 is_inspected(const struct agent_facts *facts)
 {
@@ -187,7 +196,10 @@ obstacle_in_data(const struct agent_facts *facts)
 	if (ask_overwrite_gate(facts) == OVERWRITE_REFUSED)
 		return content == CONTENT_UNSEEN ? OBSTACLE_UNEXAMINED
 						 : OBSTACLE_NEEDS_ORDER;
-	/* The keeper publishes such a loss only if the server runs. */
+	/*
+	 * Acknowledged commits that the primary lacks need an order here,
+	 * because the keeper reports their loss only while the server runs.
+	 */
 	if (facts->memory.is_damaged && content == CONTENT_ACKNOWLEDGED &&
 	    !decide_repair_is_ordered(facts))
 		return OBSTACLE_NEEDS_ORDER;
@@ -201,8 +213,11 @@ obstacle_in_data(const struct agent_facts *facts)
 		   : OBSTACLE_NONE;
 }
 
-/* rebuild=keep also keeps commits that were never acknowledged. A restore and a
- * change of regions are orders to keep a copy and continue. */
+/*
+ * Returns true if rebuild=keep forbids the rebuild. It protects even commits
+ * that were never acknowledged. After a restore or a change of regions, the
+ * data is kept as a copy instead, and the rebuild continues.
+ */
 static bool
 is_kept_in_place(const struct agent_facts *facts)
 {
@@ -223,8 +238,10 @@ decide_repair_obstacle(const struct agent_facts *facts)
 
 	if (obstacle == OBSTACLE_NONE)
 		obstacle = obstacle_in_cluster(facts);
-	/* Only an administrator ends this wait, so say so even while the record
-	 * forbids the rebuild. */
+	/*
+	 * Only an administrator can end the wait for rebuild=keep, so report it
+	 * even while the keepers' record forbids the rebuild too.
+	 */
 	if ((obstacle == OBSTACLE_NONE ||
 		(obstacle == OBSTACLE_COUNTED_ON &&
 		    !decide_origin_is_foreign(facts))) &&
@@ -233,8 +250,11 @@ decide_repair_obstacle(const struct agent_facts *facts)
 	return obstacle == OBSTACLE_NONE ? obstacle_in_data(facts) : obstacle;
 }
 
-/* An administrator may have put other data in the place of a failed build. That
- * is started too, and then judged anew. */
+/*
+ * Returns true if the data should be started instead of rebuilt. That includes
+ * other data that an administrator has put in the place of a failed build; it
+ * is started and then judged again.
+ */
 static bool
 is_data_startable(const struct agent_facts *facts)
 {
@@ -281,7 +301,10 @@ is_copy_complete(const struct agent_facts *facts)
 	       !origin_forbids_start(&facts->origin);
 }
 
-/* A missing primary alone ends no copy: its keeper may only be restarting. */
+/*
+ * Returns true if the copy has made no progress for too long. A missing primary
+ * only shortens that time, because its keeper may just be restarting.
+ */
 static bool
 has_copy_stalled(const struct agent_facts *facts)
 {
@@ -444,8 +467,10 @@ decide_repair_why(const struct agent_facts *facts, struct why *ret_why)
 {
 	enum repair_obstacle obstacle = decide_repair_obstacle(facts);
 
-	/* A monitor has no inspection, so it repeats the result of the last
-	 * one. */
+	/*
+	 * A monitor does not inspect the source, so it repeats the result of
+	 * the repairer's last inspection.
+	 */
 	if ((obstacle == OBSTACLE_NONE && !facts->inspection.has_failed) ||
 	    (obstacle == OBSTACLE_PAUSE &&
 		facts->memory.builds < REBUILDS_MAX)) {

@@ -25,18 +25,22 @@ struct why;
 #define REBUILD_DOUBLES 6
 /* The pause after the first failure; it doubles until REBUILDS_MAX. */
 #define REBUILD_RETRY_S 2
-/* How long a copy may stand still. This doubles with each try, because the
- * source first runs a checkpoint, which may take minutes. */
+/*
+ * How long a copy may make no progress. This doubles with each try, because the
+ * source first runs a checkpoint, which may take minutes.
+ */
 #define REBUILD_STALL_S 7
-/* The same from try REBUILDS_MAX on. gs_ctl itself waits 120 s for a node that
- * hangs. */
+/*
+ * Replaces REBUILD_STALL_S from try number REBUILDS_MAX on. gs_ctl itself waits
+ * 120 s for a node that hangs.
+ */
 #define REBUILD_LONG_STALL_S 150
 /* The duration of REPAIR_REFUSED. */
 #define REBUILD_RECHECK_S 4
 /* Without a primary, data that no copy has changed is started after this time,
  * because a promotion may need it. */
 #define REBUILD_NO_SOURCE_S 3
-/* The longest wait for the dump of a dead server. */
+/* The longest wait for the core dump of a dead server. */
 #define REBUILD_DUMP_S 600
 
 enum rebuild_policy {
@@ -73,8 +77,10 @@ enum repair_obstacle decide_repair_obstacle(const struct agent_facts *facts);
 /* Describes why the rebuild waits; "" if that is not worth a report. */
 void decide_repair_why(const struct agent_facts *facts, struct why *ret_why);
 
-/* Returns true if gaussha rebuild waits for this standby:
- * standby_task_fill_answer(). */
+/*
+ * Returns true if an administrator has ordered a rebuild of this standby with
+ * gaussha rebuild: see standby_task_fill_answer().
+ */
 bool decide_repair_is_ordered(const struct agent_facts *facts);
 
 /*
@@ -84,7 +90,10 @@ bool decide_repair_is_ordered(const struct agent_facts *facts);
  */
 bool decide_repair_is_wanted(const struct agent_facts *facts);
 
-/* Returns true if stopped data may be renamed, and a new copy built now. */
+/*
+ * Returns true if the data of a stopped server may be renamed, and a new copy
+ * built now.
+ */
 bool decide_repair_may_precede_start(const struct agent_facts *facts);
 
 /* Returns true if an incremental build would not repair the data. */

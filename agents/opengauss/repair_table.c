@@ -7,11 +7,20 @@
 #include "agents/opengauss/repair_rules.h"
 #include "lib/text.h"
 
-/* Less than this may be gs_ctl's own messages. */
+/*
+ * The least I/O that counts as progress of a copy; less may be only gs_ctl's
+ * own messages.
+ */
 #define COPY_PROGRESS_KB 32
-/* A server may stream already while it replays its old WAL. */
+/*
+ * A server counts as starting for this long even if it streams, because it may
+ * still be replaying its old WAL.
+ */
 #define YOUNG_SERVER_S 60
-/* After a longer stop an administrator may have repaired the files. */
+/*
+ * A crash is remembered this long after the stop. Later an administrator may
+ * have repaired the files.
+ */
 #define CRASH_RECALL_S 10
 
 static const struct repair_transition repair_transitions[] = {
@@ -57,7 +66,7 @@ static const struct repair_transition repair_transitions[] = {
 	{ REPAIR_COPYING, REPAIR_ON_STALL, REPAIR_WAITING, REPAIR_DO_END_COPY },
 };
 
-/* These apply in every step. */
+/* The step to which each interruption leads, whatever the current step is. */
 static const struct {
 	enum repair_step next;
 	bool defers_start;
@@ -144,12 +153,18 @@ void
 repair_note_start(const struct agent_facts *facts, struct memory *memory)
 {
 	repair_note_interruption(REPAIR_BY_START, facts->now_s, memory);
-	/* pcs resource cleanup ends a long pause. */
+	/*
+	 * A start, as after "pcs resource cleanup", ends the long pause after
+	 * many failed builds.
+	 */
 	if (memory->builds >= REBUILDS_MAX)
 		memory->builds = 1;
 }
 
-/* From now on a server that is down is no failure for Pacemaker. */
+/*
+ * Records that a repair is needed. From now on, monitors do not report a server
+ * that is down as a failure.
+ */
 static void
 note_repair_need(const struct agent_facts *facts, struct memory *memory)
 {
@@ -217,20 +232,27 @@ repair_note_transition(const struct repair_transition *row,
 void
 repair_note_facts(const struct agent_facts *facts, struct memory *memory)
 {
-	/* The copy was begun by an earlier release, or before a start action.
+	/*
+	 * The copy was begun by an earlier release of the agent, or before the
+	 * last start action.
 	 */
 	if (memory->rebuilding && memory->repair == REPAIR_IDLE)
 		repair_note_interruption(
 		    REPAIR_BY_FOUND_COPY, facts->now_s, memory);
-	/* The sum falls if a process of the copy is orphaned and exits. */
+	/*
+	 * A smaller count is progress too: it falls if a process of the copy is
+	 * orphaned and exits.
+	 */
 	if (facts->copy.is_own &&
 	    (facts->copy.is_busy || facts->copy.kb < memory->copied_kb ||
 		facts->copy.kb >= memory->copied_kb + COPY_PROGRESS_KB)) {
 		memory->copied_kb = facts->copy.kb;
 		memory->repair_s = facts->now_s;
 	}
-	/* What was permitted for a copy does not hold for data that has
-	 * replaced it. */
+	/*
+	 * Forget earlier builds if other data has replaced the copy, because
+	 * their permission does not apply to it.
+	 */
 	if (memory->repair != REPAIR_COPYING && !facts->origin.half_built &&
 	    facts->origin.data_id != memory->built_data)
 		memory->builds = 0;

@@ -22,7 +22,7 @@ enum repair_step {
 	REPAIR_COPYING,
 };
 
-/* decide_repair_event() defines them. */
+/* The events; decide_repair_event() has their conditions. */
 enum repair_event {
 	REPAIR_ON_NEED,
 	REPAIR_ON_NO_NEED,
@@ -45,7 +45,7 @@ enum repair_event {
 	REPAIR_ON_STALL,
 };
 
-/* repair_act() carries them out. */
+/* The actions, which repair_act() carries out. */
 enum repair_action {
 	REPAIR_DO_NOTHING,
 	REPAIR_DO_INSPECT, /* end a dump; fill in struct repair_inspection */
@@ -65,17 +65,23 @@ struct repair_transition {
 /* Returns the first transition from the current step that is due, or NULL. */
 const struct repair_transition *decide_repair(const struct agent_facts *facts);
 
-/* Call this with the same facts when the row's action has succeeded. */
+/*
+ * Updates the saved state after the row's action has succeeded. facts are those
+ * from which the row was chosen.
+ */
 void repair_note_transition(const struct repair_transition *row,
     const struct agent_facts *facts, struct memory *memory);
 
-/* Call this after each observation, before decide_repair(). */
+/*
+ * Updates the saved state from an observation. Call this before each
+ * decide_repair().
+ */
 void repair_note_facts(const struct agent_facts *facts, struct memory *memory);
 
 /* What Pacemaker's actions do to the repair, in any step. */
 enum repair_interruption {
 	REPAIR_BY_STOP,
-	REPAIR_BY_START, /* that launches no server */
+	REPAIR_BY_START, /* a start action that launches no server */
 	REPAIR_BY_LAUNCH,
 	REPAIR_BY_DEFERRED_LAUNCH, /* until a dead server has exited */
 	REPAIR_BY_FOUND_COPY,      /* a copy was begun before this action */
@@ -84,16 +90,21 @@ enum repair_interruption {
 void repair_note_interruption(enum repair_interruption interruption,
     unsigned now_s, struct memory *memory);
 
-/* Pacemaker answers a crash with a stop and a start, which must not hide
- * damage. was_dead: the stop found no live server. */
+/*
+ * Records a stop action, and remembers a crash at the start: Pacemaker reacts
+ * to a crash with a stop and a start, which must not hide damaged data.
+ * was_dead: the stop found no live server.
+ */
 void repair_note_stop(bool was_dead, unsigned now_s, struct memory *memory);
 
 /* Returns true if the server has just died at its start, so that its log may
  * show damage. */
 bool decide_start_has_crashed(const struct agent_facts *facts);
 
-/* Returns true if a start action launches no server. It then calls
- * repair_note_start(). */
+/*
+ * Returns true if the start action must leave the instance to a rebuild, and
+ * launch no server. The action then calls repair_note_start().
+ */
 bool decide_start_rebuilds(const struct agent_facts *facts);
 void repair_note_start(const struct agent_facts *facts, struct memory *memory);
 

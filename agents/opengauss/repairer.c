@@ -28,7 +28,10 @@
 #define STEP_MARGIN_S 10
 /* The repairer outlives the monitors' interval by this time. */
 #define LATE_MONITOR_S 2
-/* The first monitor may wait for a promotion, and that for the repair. */
+/*
+ * The repairer's lifetime after a start or demote. It is long, because the
+ * first monitor may wait for a promotion, which may wait for the repair.
+ */
 #define FIRST_MONITOR_S 60
 /* More transitions without a pause would be a loop. */
 #define TRANSITIONS_MAX 12
@@ -38,10 +41,16 @@
 #define EAGER_S       10
 #define EAGER_POLL_MS 100
 #define POLL_MS       250
-/* Each registration that fails runs attrd_updater. */
+/*
+ * Poll slowly without a keeper, because each failed registration runs
+ * attrd_updater.
+ */
 #define NO_KEEPER_POLL_MS 2000
 
-/* Holds the lock of the saved state, so that no write of it is cut off. */
+/*
+ * Kills the repairer while holding the lock of the saved state, so that no
+ * write of that state is interrupted.
+ */
 static void
 kill_repairer(const char *resource, int fd)
 {
@@ -83,7 +92,10 @@ repairer_end(const struct call *call)
 	close(fd);
 }
 
-/* An administrator may also have started the server after a failed build. */
+/*
+ * Updates the note that the server may have run without standbys (lone_run.h).
+ * An administrator may also have started the server after a failed build.
+ */
 static void
 update_lone_run_note(
     const struct agent_observer *observer, struct agent_facts *facts)
@@ -103,7 +115,10 @@ update_lone_run_note(
 		lone_run_forget(instance);
 }
 
-/* Stores the transition, or with NULL what the facts show. */
+/*
+ * Stores the transition in the saved state. If row is NULL, stores the changes
+ * that follow from the facts.
+ */
 static bool
 store_repair(const struct agent_observer *observer,
     const struct repair_transition *row, struct agent_facts *facts)
@@ -123,7 +138,10 @@ store_repair(const struct agent_observer *observer,
 	return true;
 }
 
-/* A check that is refused again and again is logged once. */
+/*
+ * Runs the row's action and stores the transition. A check that is refused
+ * again and again is logged only once.
+ */
 static bool
 make_transition(const struct repair_transition *row,
     struct agent_observer *observer, struct agent_facts *facts)
@@ -161,7 +179,10 @@ repairer_catch_up(struct agent_observer *observer, struct agent_facts *facts)
 	}
 }
 
-/* Only monitors and inspections examine the node. */
+/*
+ * Carries over the facts that the repairer does not observe each time, because
+ * only monitors and inspections examine the node.
+ */
 static void
 keep_costly_facts(const struct agent_facts *before, struct agent_facts *facts)
 {
@@ -177,8 +198,11 @@ keep_costly_facts(const struct agent_facts *before, struct agent_facts *facts)
 		facts->inspection = before->inspection;
 }
 
-/* Asks the keeper last, so that its permission is fresh. A server that only
- * starts costs neither a login nor a registration. */
+/*
+ * Observes the instance. The keeper is queried last, so that its permission is
+ * fresh. While the server is only starting, this needs neither a login nor a
+ * registration.
+ */
 static bool
 observe_for_repair(struct agent_observer *observer, bool must_register,
     struct agent_facts *facts)
@@ -266,7 +290,10 @@ repairer_run(int fd, struct agent_observer *observer, struct agent_facts *facts)
 						 : FIRST_MONITOR_S));
 	bool is_woken = false;
 
-	/* Even monitors in quick succession must leave time for a step. */
+	/*
+	 * If a step is due, take its lock at once. Otherwise monitors in quick
+	 * succession would end each repairer before its first step.
+	 */
 	if (!repairer_file_lock(
 		fd, REPAIRER_LIVES, moment_after(moment_now(), POLL_MS)) ||
 	    (facts->memory.repair != REPAIR_IDLE &&

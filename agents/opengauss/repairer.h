@@ -22,8 +22,10 @@ struct call;
  * step still runs at the deadline. */
 bool repairer_dismiss(const char *resource, struct moment deadline);
 
-/* The same for an action that changes the instance. Interrupts a step that
- * takes too much of the action's time. */
+/*
+ * Ends the repairer before an action that changes the instance. Interrupts a
+ * step that takes too much of the action's time.
+ */
 void repairer_end(const struct call *call);
 
 /* Makes the transitions that have no action. Needs the keeper's reply in

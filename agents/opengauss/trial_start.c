@@ -14,16 +14,19 @@
 #include "lib/log.h"
 #include "lib/why.h"
 
-/* A server that has run for this time has passed. */
+/* The changes count as good once a server has run with them for this long. */
 #define PASSED_MS 30000
-/* A single early crash may have any cause. */
+/*
+ * The changes are undone after this many failures, because a single early crash
+ * may have any cause.
+ */
 #define FAILURES_MAX 2
 #define WRITE_MS     2000
 
 static struct untried list;
 static char conf[CONF_FILE_MAX];
 
-/* Returns the lock, or -1. */
+/* Locks and reads the list of untried changes. Returns the lock, or -1. */
 static int
 open_list(const struct agent_observer *observer)
 {
@@ -60,7 +63,10 @@ read_conf(const struct agent_observer *observer)
 
 enum direction { UNDO, REDO };
 
-/* A setting that has been edited meanwhile keeps its value. */
+/*
+ * Undoes or redoes the changes in postgresql.conf. A setting that has been
+ * edited meanwhile keeps its value.
+ */
 static bool
 write_values(const struct agent_observer *observer, enum direction direction)
 {

@@ -21,16 +21,24 @@ bool trial_start_begin(const struct agent_observer *observer);
  * that the changes are not the cause. */
 bool trial_start_has_other_cause(const struct agent_observer *observer);
 
-/* The server has died or hangs. This counts against the changes unless its log
- * has another cause. is_final: skip the second attempt. */
+/*
+ * Records that the server has died or hangs. This counts against the changes
+ * unless its log shows another cause. With is_final, the changes get no second
+ * attempt.
+ */
 void trial_start_count_failure(
     const struct agent_observer *observer, bool is_final);
 
-/* Writes the values from before. Returns false if there are none. */
+/*
+ * Writes the values from before the changes. Returns false if there are none.
+ */
 bool trial_start_undo(const struct agent_observer *observer);
 
-/* Writes the changes back if they are undone, and forgets those that have
- * passed. pid is that of a server that is up, or 0 if none runs. */
+/*
+ * Writes the changes back if they are undone, and forgets those with which the
+ * server has run long enough. pid is that of a server that is up, or 0 if none
+ * runs.
+ */
 void trial_start_update(const struct agent_observer *observer, pid_t pid);
 
 #endif

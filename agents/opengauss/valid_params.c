@@ -11,11 +11,16 @@
 
 #define FILE_MAX (OPENGAUSS_NPARAMS * CONF_TEXT_ASSIGNMENT_MAX)
 
-/* These describe the data. A node that was off may have an outdated value, with
- * which it would start the wrong data or the wrong programs. */
+/*
+ * These parameters are never stored, because they describe the data. A node
+ * that was off may have an outdated value, with which it would start the wrong
+ * data or the wrong programs.
+ */
 #define NEVER_STORED "restored upgrade"
 
-/* The values for another datadir are those of a former resource of this name.
+/*
+ * Parses the stored values. Ignores them if they are for another datadir,
+ * because they belong to a former resource of this name.
  */
 static void
 parse_stored(const char *text, const char *datadir,
@@ -43,7 +48,10 @@ store_values(const char *resource, const char *before,
 		    conf_text_assignment(opengauss_params[i].name,
 			texts[i] == NULL ? "" : texts[i], line))
 			TEXT_APPEND(text, "%s\n", line);
-	/* Outdated values are worse than none. */
+	/*
+	 * If the file cannot be replaced, remove it: outdated values are worse
+	 * than none.
+	 */
 	if (strcmp(text, before) != 0 &&
 	    last_run_replace_file(resource, LAST_RUN_PARAMS, text) != 0)
 		(void)last_run_remove_file(resource, LAST_RUN_PARAMS);
@@ -77,8 +85,10 @@ valid_params_recall(const struct call *call, struct why *ret_error)
 	if (invalid == 0 && error.text[0] != '\0')
 		why_set(ret_error,
 		    "%.400s; the last valid value stays in force", error.text);
-	/* A stop may get outdated values, and clients wait for a change of
-	 * role. */
+	/*
+	 * Other actions store nothing: a stop may get outdated values, and
+	 * clients wait during a promote or demote.
+	 */
 	if (text_has_word("start monitor reload-agent", call->action))
 		store_values(call->instance, file, texts,
 		    invalid | params_set_of(NEVER_STORED));

@@ -11,7 +11,10 @@
 struct call;
 struct why;
 
-/* Stores the valid values, and is the recall_params() of ocf/agent.h. */
+/*
+ * Stores the valid parameters, and replaces invalid ones by their last valid
+ * values. This is the recall_params() of ocf/agent.h.
+ */
 void valid_params_recall(const struct call *call, struct why *ret_error);
 
 #endif

@@ -14,7 +14,9 @@
 
 #define ATTRIBUTE "zone"
 #define FRESH_S   60
-/* shorter if the attribute is missing: an administrator may be about to set it
+/*
+ * A missing attribute is read again sooner, because an administrator may be
+ * about to set it.
  */
 #define MISSING_S 5
 #define QUERY_MS  2000

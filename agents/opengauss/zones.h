@@ -31,7 +31,10 @@ void zones_describe_node(const struct agent_observer *observer,
 enum role zones_node_role(
     const struct agent_observer *observer, struct moment deadline);
 
-/* The same, but the parameter cascades decides if the keeper has not. */
+/*
+ * Like zones_node_role(), but the parameter cascades decides if the keeper has
+ * not.
+ */
 enum role zones_start_role(
     const struct agent_observer *observer, struct moment deadline);
 

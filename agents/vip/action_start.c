@@ -179,7 +179,7 @@ notify_clients(const struct vip_facts *facts, const struct vip_params *params)
 		    facts->target.text, why.text);
 }
 
-/* Checks the result in the kernel. */
+/* Checks that the kernel has the address as configured. */
 static enum ocf_status
 verify_address(
     const struct target *target, struct moment deadline, struct why *why)
@@ -235,9 +235,9 @@ remove_address(const struct vip_facts *facts, struct moment deadline)
 }
 
 /*
- * If the previous holder certainly has no address any more, adds it before
- * probing the network, because clients are waiting. Returns false if the normal
- * order is needed.
+ * Adds the address first and probes the network afterwards, because clients are
+ * waiting. This is for an address that the previous holder certainly no longer
+ * has. Returns false if the caller must probe first.
  */
 static bool
 acquire_before_probe(const struct target *target,

@@ -21,8 +21,11 @@
 #include "ocf/agent.h"
 
 enum {
-	LOCK_MS = 300,         /* an announcement takes much less */
-	RESET_MS = 2000,       /* otherwise the address would stay too long */
+	LOCK_MS = 300, /* an announcement takes much less */
+	/*
+	 * The longest time for resetting connections, which delays the removal.
+	 */
+	RESET_MS = 2000,
 	ROUNDS = 4,            /* each removes up to HOLDERS_MAX addresses */
 	CHECKPOINT_SHARE = 50, /* percentage of the remaining time */
 };

@@ -88,7 +88,10 @@ size_t ndisc_build_announcement(const struct link *link, const struct ip *ip,
     bool is_router, uint8_t ret_bytes[NDISC_BYTES_MAX],
     uint8_t ret_group_mac[NDISC_MAC]);
 
-/* The same for a single neighbour with a known hardware address. */
+/*
+ * An unsolicited advertisement for ip to a single neighbour with a known
+ * hardware address.
+ */
 size_t ndisc_build_answer(const struct link *link, const struct ip *ip,
     bool is_router, const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX]);
 

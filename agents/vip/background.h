@@ -20,7 +20,10 @@ struct why;
  * until all processes have closed them, so the child closes both.
  */
 
-/* As child_detach(), but signals end the process, SIGALRM after lifetime_s. */
+/*
+ * Like child_detach(), but the child has the default signal handlers, and
+ * SIGALRM ends it after lifetime_s.
+ */
 int background_start(const char *name, unsigned lifetime_s, int *const keep[],
     unsigned nkeep, struct why *why);
 

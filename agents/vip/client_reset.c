@@ -222,8 +222,10 @@ client_reset_provoke(const struct tcp_connection *connection,
 	return head + TCP_HEAD;
 }
 
-/* Packets for clients that are off wait 3 s for ARP, and must not fill the
- * socket's buffer meanwhile. */
+/*
+ * The socket's send buffer is large, because packets for clients that are off
+ * wait 3 s for ARP, and must not fill it meanwhile.
+ */
 #define NUDGE_BUFFER_BYTES (32 << 20)
 
 /* The port must be 0, because raw IPv6 sockets use it as the protocol. */
@@ -314,7 +316,7 @@ nudge_clients(const struct client_reset *reset, struct moment deadline)
 
 enum {
 	LIFETIME_MS = 3000,
-	LIFETIME_S = 4,    /* in case it hangs */
+	LIFETIME_S = 4,    /* SIGALRM ends a child that hangs */
 	REGISTER_MS = 200, /* time to kill the previous process */
 	NUDGE_MS = 700,    /* clients reply within half a second */
 };

@@ -42,8 +42,11 @@ struct why;
 size_t client_reset_build(const struct ip *departed, const uint8_t *bytes,
     size_t size, uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
 
-/* Neither kind creates an entry in a firewall's connection tracking. A bare ACK
- * would, and that entry would block a new connection from the same port. */
+/*
+ * The kinds of packet that provoke a client's reply. Neither creates an entry
+ * in a firewall's connection tracking. A bare ACK would, and that entry would
+ * block a new connection from the same port.
+ */
 enum provocation {
 	/* SYN, ACK passes connection tracking on an established connection. But
 	 * Linux before 6.0 replies to only about 1000 of them in a second. */
@@ -64,8 +67,10 @@ size_t client_reset_provoke(const struct tcp_connection *connection,
 /* Returns a socket for client_reset_nudge(), or -1 with errno. */
 int client_reset_open_nudges(const struct link *link, const struct ip *ip);
 
-/* Sends such a packet by this host's routes. link is the interface of
- * link-local clients. */
+/*
+ * Sends a packet of client_reset_provoke() by this host's routes. link is the
+ * interface of link-local clients.
+ */
 void client_reset_nudge(int fd, const struct link *link,
     const struct tcp_connection *connection, enum provocation kind);
 

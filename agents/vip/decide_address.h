@@ -67,7 +67,7 @@ void decide_health_explain(enum health_verdict verdict,
 /* May this host add the address? */
 
 enum acquire_verdict {
-	ACQUIRE_ALREADY_HELD, /* correctly */
+	ACQUIRE_ALREADY_HELD, /* on this host, as configured */
 	ACQUIRE_HELD_WRONGLY, /* on this host, but not as configured */
 	ACQUIRE_NO_SUCH_NIC,
 	ACQUIRE_NO_NETWORK,
@@ -80,7 +80,6 @@ enum acquire_verdict {
 	ACQUIRE_NOW,
 };
 
-/* Pure. */
 enum acquire_verdict decide_acquire(const struct vip_facts *facts);
 
 /* Converts a verdict of decide_acquire() into an exit code of the start action.

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ocf:gaussha:vip. */
+/* The program for ocf:gaussha:vip. */
 #include "agents/vip/actions.h"
 #include "ocf/agent.h"
 

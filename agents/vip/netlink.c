@@ -417,8 +417,10 @@ netlink_delete_address(struct nlmsg_socket *netlink, int index,
 	return nlmsg_exchange(netlink, &request, NULL, NULL);
 }
 
-/* Deletes the address's route in the local table, because of which the kernel
- * accepts packets for the address. */
+/*
+ * Deletes the address's route in the local table. Without that route the kernel
+ * accepts no packets for the address.
+ */
 int
 netlink_silence_address(
     struct nlmsg_socket *netlink, int index, const struct ip *ip)

@@ -23,19 +23,19 @@ struct why;
 bool observe_host(const struct target *target, struct moment deadline,
     struct vip_facts *ret_facts, struct why *why);
 
-/* Another machine with the address is found by ARP or neighbour discovery. */
-
 /*
- * Probes on the interface as configured, until the first answer, and sets the
- * probe's fields in *facts. Returns false with the reason if probes cannot be
- * sent or the deadline is too early. The result is unknown then.
+ * Probes by ARP or neighbour discovery whether another machine has the address,
+ * until the first answer, and sets the probe's fields in *facts. Returns false
+ * with the reason if probes cannot be sent or the deadline is too early. The
+ * result is unknown then.
  */
 bool observe_conflict(struct vip_facts *facts, const struct link *link,
     const struct vip_params *params, struct moment deadline, struct why *why);
 
-/* Background processes send from the address only while it is on this host. */
-
-/* Returns false if the check fails, because another host may have the address.
+/*
+ * Returns true if the address is on this interface; background processes send
+ * from it only while it is. Also returns false if the check fails, because
+ * another host may have the address.
  */
 bool observe_is_here(
     const struct link *link, const struct ip *ip, struct moment end);

@@ -35,8 +35,11 @@ mark_renewed(const struct tcp_connection *connection, void *context)
 		old->is_renewed[i] = true;
 }
 
-/* TCP would ignore the packet on a renewed connection, but a firewall on the
- * way might not. */
+/*
+ * Provokes a packet from each old connection. Skips clients that have
+ * reconnected from the same port: TCP would ignore the packet, but a firewall
+ * on the way might not.
+ */
 static void
 nudge_all(struct old_connections *old, int fd, const struct link *link,
     enum provocation kind, struct moment end)

@@ -8,8 +8,11 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* Longer than the nodes need to read a changed corosync.conf, and to accept the
- * heartbeats of a node whose clock was set back. */
+/*
+ * A stranger is reported after this time. It is longer than the nodes need to
+ * read a changed corosync.conf, and to accept the heartbeats of a node whose
+ * clock was set back.
+ */
 #define LASTING_MS 7000
 #define GONE_MS    3000
 
@@ -32,7 +35,9 @@ decide_sender(const struct roster *roster, const struct sender_facts *facts,
 		return SENDER_FOREIGN;
 	if (retired == NULL && facts->is_at_address)
 		return SENDER_NODE;
-	/* This node's list may lack a new address, so it stops no such sender.
+	/*
+	 * This node's list may lack a new address of the node, so such a sender
+	 * counts only as a copy, which is not stopped.
 	 */
 	if (retired == NULL && facts->is_listed &&
 	    (seated == 0 || seated == facts->installation ||
@@ -52,7 +57,10 @@ is_heard(const struct stranger *stranger, struct moment now)
 	return moment_is_recent(stranger->last, GONE_MS, now);
 }
 
-/* Returns STRANGERS_MAX if none is heard at this address. */
+/*
+ * Returns the index of the stranger that is sending from this address, or
+ * STRANGERS_MAX.
+ */
 static unsigned
 index_of(const struct strangers *strangers, const struct address *address,
     struct moment now)

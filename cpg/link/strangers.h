@@ -13,12 +13,16 @@
 struct why;
 
 struct sender_facts {
-	/* From its message. A release before 0.7.0 sends only the node. */
+	/*
+	 * From the sender's message. A release before 0.7.0 sends only the node
+	 * id.
+	 */
 	uint32_t node, cluster, installation;
 	bool is_listed;     /* corosync.conf has its node id */
 	bool is_at_address; /* it has sent from an address of that node */
 	bool has_same_list;
-	bool has_rival; /* that node is heard at the same time */
+	/* Messages of the real node arrive at the same time. */
+	bool has_rival;
 };
 
 enum sender_kind {
@@ -26,18 +30,21 @@ enum sender_kind {
 	SENDER_UNLISTED, /* not in this node's list, which may be outdated */
 	SENDER_REMOVED,  /* the roster has its removal or replacement */
 	SENDER_COPY,     /* it uses a node's id at another address */
-	/* It has a node's place, but void records. It will set them aside when
-	 * it joins the group. */
+	/*
+	 * The sender has a node's id and address, but the records of another
+	 * cluster or of a retired installation. It will set them aside when it
+	 * joins the group.
+	 */
 	SENDER_NEWCOMER,
 	SENDER_FOREIGN, /* a node of another cluster that has the same key */
 };
 
 /*
- * A heartbeat counts only from an address of its node, and not from a retired
- * installation or another cluster. Otherwise a removed server would pass for
- * the node that has got its id. An unknown installation at a node's address is
- * accepted, and an unknown address alone stops no node, so that a lost roster
- * or a new link costs no primary.
+ * Classifies the sender of a message. A heartbeat counts only from an address
+ * of its node, and not from a retired installation or another cluster.
+ * Otherwise a removed server would pass for the node that has got its id. An
+ * unknown installation at a node's address is accepted, and an unknown address
+ * alone stops no node, so that a lost roster or a new link stops no primary.
  *
  * For SENDER_REMOVED, ret_when_s gets the time of the removal.
  */
@@ -57,12 +64,14 @@ struct strangers {
 	} all[STRANGERS_MAX];
 };
 
-/* Returns true if it has noted a new one. */
+/* Records a message of a stranger. Returns true if the stranger is new. */
 bool strangers_note(struct strangers *strangers, const struct address *address,
     uint32_t node, enum sender_kind kind, struct moment now);
 
-/* True if a stranger at this address had been heard for some seconds at the
- * time of a node's heartbeat, and is still heard. */
+/*
+ * Returns true if a stranger at this address still sends messages, and had done
+ * so for some seconds when the real node's heartbeat arrived.
+ */
 bool strangers_overlap(const struct strangers *strangers,
     const struct address *address, struct moment heartbeat, struct moment now);
 
