@@ -46,8 +46,10 @@ struct database *databases_add(
 void databases_unregister(struct database *database,
     const struct request_registration *registration, struct moment now);
 
-/* Does the same if the agent could not reach the keeper (registry.h). Must
- * precede each request about the database. */
+/*
+ * Unregisters the database if its agent could not reach the keeper and has left
+ * a file instead (registry.h). Must precede each request about the database.
+ */
 void databases_unregister_if_revoked(
     struct database *database, struct moment now);
 

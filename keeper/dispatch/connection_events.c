@@ -17,8 +17,10 @@
  * (lease_time.h), otherwise a keeper that receives nothing could consider the
  * other nodes dead. */
 #define SILENT_MS 2000
-/* The same before this keeper has joined the group. It may be longer, because
- * nothing depends on this keeper yet. */
+/*
+ * The limit for corosync's silence before this keeper has joined the group. It
+ * may be longer, because nothing depends on this keeper yet.
+ */
 #define JOIN_MS  30000
 #define CHECK_MS 250
 

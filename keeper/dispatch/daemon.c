@@ -18,7 +18,7 @@
 #define TICK_BUSY_MS 20
 #define LOCK_MS      10000 /* time for the previous keeper's last write */
 
-/* Rows of the table below whose modules need other arguments. */
+/* Adapters for the table below, for functions with other arguments. */
 
 static void
 tick_stalls(struct keeper *keeper, struct moment now)
@@ -85,10 +85,11 @@ notify_systemd(struct keeper *keeper, struct moment now)
 }
 
 /*
- * The modules of a node. The order is behaviour. A tick runs from the top, so
- * that the lease follows what the databases need now. A change of the group
- * runs from the bottom, so that fencing and lease know the group before a
- * database acts on it, and the introduction is the first message.
+ * The modules of a node; their order matters. A tick runs from the top, so that
+ * the lease follows what the databases need now. A change of the group runs
+ * from the bottom, so that fencing and lease know the group before a database
+ * acts on it, and so that this node's introduction (identity.h) is its first
+ * message.
  */
 static const struct module {
 	void (*tick)(struct keeper *keeper, struct moment now);
@@ -124,8 +125,11 @@ static const struct module {
 
 static void handle_tick(void *context);
 
-/* Sets the timer, unless before_ms is short enough. An event may have started
- * an operation for which the next regular tick would be too late. */
+/*
+ * Sets the timer for the next tick, if the interval that is needed now is
+ * shorter than before_ms. An event may have started an operation for which the
+ * next regular tick would be too late.
+ */
 static void
 plan_tick(struct keeper *keeper, int64_t before_ms)
 {
@@ -308,7 +312,10 @@ store_worker_ready(void *context)
 	io->loop_end();
 }
 
-/* Start and stop have orders of their own, which the table cannot give. */
+/*
+ * Start and stop do not use the table of modules, because they need another
+ * order.
+ */
 
 /* Observes the databases that agents had registered with the previous keeper,
  * because their next monitor may come after this node's lease has ended. */

@@ -37,8 +37,10 @@ bool daemon_start(struct keeper *keeper, struct why *why);
  * process must be started. */
 bool daemon_stop(struct keeper *keeper);
 
-/* Returns false if this keeper could not reply, because all members would wait
- * for it. */
+/*
+ * Returns false if this keeper could not reply to the group's messages. It must
+ * not join then, because all members would wait for it.
+ */
 bool daemon_may_join(const struct keeper *keeper);
 
 /* The group or its ring has changed. Without nodes: this keeper is not a

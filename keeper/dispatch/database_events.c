@@ -47,7 +47,7 @@ database_events_on_group(struct database *database, uint32_t self,
 		return;
 	if (is_sender)
 		history_run_send(database);
-	/* No earlier report counts in a new group, so repeat it at once. */
+	/* Earlier reports do not count in a new group, so send one at once. */
 	database_report_again(database, now);
 }
 
@@ -240,9 +240,11 @@ note_active_view(struct database *database, struct moment now)
 		database->active_at = now;
 }
 
-/* The parts of a database, in the order in which they are polled. The order is
- * behaviour: observations come first, and the report after all that it
- * describes. */
+/*
+ * The parts of a database, in the order in which they are polled. The order
+ * matters: observations come first, and the report follows all parts that it
+ * describes.
+ */
 static void (*const ticks[])(struct database *database, struct moment now) = {
 	view_run_check_disk,
 	own_defect_tick,

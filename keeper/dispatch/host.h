@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * host.h - the functions of the keeper's boundary (io.h) that no library has.
+ * host.h - the functions of the keeper's boundary (io.h) that are not in a
+ * library.
  */
 #ifndef KEEPER_DISPATCH_HOST_H
 #define KEEPER_DISPATCH_HOST_H
@@ -36,8 +37,10 @@ enum ocf_status host_open_instance(struct instance_opening *opening,
     const struct request_registration *registration, uid_t uid,
     struct instance *ret_instance, struct why *ret_problem);
 
-/* Returns true once after a call has failed because of the disk, when the disk
- * responds again. */
+/*
+ * After host_open_instance() has failed because of the disk, returns true once
+ * when the disk responds again.
+ */
 bool host_may_open_again(struct instance_opening *opening);
 
 #endif

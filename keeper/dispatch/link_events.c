@@ -57,8 +57,11 @@ worker_ready(void *context)
 	io->link_worker_stop(&links->worker);
 }
 
-/* Keeps the awaited node after the view has ended: the node's return changes
- * the ring, and so ends the view. */
+/*
+ * Tracks the absent node whose data a promotion needs. It is remembered after
+ * the view has ended, because the node's return changes the ring, and so ends
+ * the view.
+ */
 static void
 update_awaited(struct keeper *keeper, struct moment now)
 {
@@ -85,7 +88,7 @@ void
 link_events_start(struct keeper *keeper)
 {
 	links_start(keeper, worker_ready);
-	/* It needs the roster before it judges any other server. */
+	/* The process needs the roster before it judges any other node. */
 	link_events_tick(keeper);
 }
 

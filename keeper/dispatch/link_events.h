@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * link_events.h - receives the news of the process that watches the links
- * (links.h), and keeps its order up to date.
+ * link_events.h - receives updates from the process that watches the links
+ * (links.h), and sends it this node's state.
  */
 #ifndef KEEPER_DISPATCH_LINK_EVENTS_H
 #define KEEPER_DISPATCH_LINK_EVENTS_H

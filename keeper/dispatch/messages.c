@@ -50,8 +50,10 @@ messages_check_silence(struct keeper *keeper, struct moment now)
 	send_liveness(keeper, SILENT_KEEPER_MUTE, mute);
 }
 
-/* Excludes a keeper that does not answer. All members do so at the same
- * message. If this keeper is the one, it announces that it responds again. */
+/*
+ * Excludes a keeper that does not answer. All members do so at the same
+ * message. If that is this keeper, it announces that it responds again.
+ */
 static void
 exclude_silent_keeper(struct keeper *keeper, uint32_t node)
 {
@@ -77,8 +79,10 @@ on_liveness(struct keeper *keeper, uint32_t sender,
 	return true;
 }
 
-/* An introduction or a remote command is appended to this notice, so that older
- * keepers ignore it. */
+/*
+ * The notice SILENT_KEEPER_HERE may carry an introduction or a remote command,
+ * which older keepers ignore.
+ */
 static bool
 on_here(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)

@@ -79,15 +79,21 @@ handle_exit(struct database *database, bool is_proven, struct moment now)
 	stop_watching(database->keeper, observer);
 	observer->pid = 0;
 	observer->is_seen = false;
-	observer->survey.pending[0] = '\0'; /* the next start applies it */
+	/* The next start applies pending settings. */
+	observer->survey.pending[0] = '\0';
 	observer->limits = (struct survey_limits){ 0 };
 	observer->has_died |=
 	    observer->was_primary && !observer->is_standing_down;
 	observer->holds_back |= observer->was_primary;
-	/* A failover need not wait for a search: no server can start beside a
-	 * dead one. */
+	/*
+	 * After a proven death, a failover need not wait for a search for a new
+	 * postmaster, because none can start beside the dead process.
+	 */
 	observer->is_found = is_proven && observer->has_died;
-	/* A server that is only restarted runs again by the next tick. */
+	/*
+	 * Search at once only after a failure. After a restart, the next tick
+	 * finds the new server.
+	 */
 	if (observer->has_died)
 		ask_for_postmaster(database, now);
 	database_events_on_death(database, now);
@@ -129,7 +135,10 @@ prover_ended(void *context)
 	handle_exit(database, true, now);
 }
 
-/* The descriptor reports only the exit, which may be minutes after a crash. */
+/*
+ * Starts a proof if the server may be dead. pid_fd reports only the exit of the
+ * process, which may be minutes after a crash.
+ */
 static void
 check_for_death(struct database *database)
 {
@@ -148,9 +157,12 @@ check_for_death(struct database *database)
 	    &observer->prover, prove_death, observer, prover_ended, database);
 }
 
-/* A postmaster that does not answer may have shut down: its process can remain
- * for many seconds. Do not check while an observation may hang, because the
- * request would wait behind it. */
+/*
+ * Returns true if the worker must search for the postmaster. A postmaster that
+ * does not answer may have shut down, although its process remains for many
+ * seconds. Do not search while an observation may hang, because the request
+ * would wait behind it.
+ */
 static bool
 must_be_found(const struct database *database)
 {
@@ -207,8 +219,11 @@ began_after(const struct keeper *keeper, pid_t pid, struct moment moment)
 	       moment_between_ms(moment, stat.began) + TICK_MS > 0;
 }
 
-/* A proof is final. A search may have begun before it, and the threads seem to
- * run for a moment when the dumper releases them. */
+/*
+ * Returns true if this process was proven dead, which is final. A search may
+ * still find it: the search may have begun before the proof, and the threads
+ * seem to run for a moment after a core dump.
+ */
 static bool
 is_dead(const struct database *database, pid_t pid)
 {
@@ -277,7 +292,7 @@ remember_role(struct database *database)
 {
 	struct observer *observer = &database->observer;
 
-	/* A primary that refuses the keeper's session is still one. */
+	/* A server that denies the keeper's session can still be a primary. */
 	if (observer->seen.run == 0 && !observer->has_answered &&
 	    observer->seen.failure == SESSION_DENIED &&
 	    observer->seen.state.role == ROLE_PRIMARY)
@@ -352,7 +367,10 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		if (answer->survey.is_made && database->observer.pid != 0)
 			store_survey(&database->observer, answer);
 		else if (!database->observer.has_answered)
-			/* A rebuild may wait for the first survey. */
+			/*
+			 * Retry at once, because a rebuild may wait for the
+			 * first survey.
+			 */
 			database->observer.surveyed_at = MOMENT_UNSET;
 		store_denial(&database->observer, answer);
 		database->observer.observed_at = database->observer.began_at;
@@ -410,7 +428,10 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 		log_warning("%s: %s", database->name, answer->why.text);
 }
 
-/* Passes on all answers, then has everything that depends on them updated. */
+/*
+ * Handles all pending answers, and then updates the modules that depend on
+ * them.
+ */
 static void
 db_worker_ready(void *context)
 {
@@ -487,7 +508,7 @@ observer_stop(struct database *database)
 	observer->has_died = observer->holds_back = has_died;
 }
 
-/* Starts watching as soon as a disk that did not respond does so. */
+/* Starts watching when a disk that did not respond is back. */
 static void
 start_late(struct database *database, struct moment now)
 {
@@ -505,7 +526,10 @@ static void
 request_observation(struct database *database, struct moment now)
 {
 	struct observer *observer = &database->observer;
-	/* A server that is shutting down logs each session that it refuses. */
+	/*
+	 * Do not poll fast during a shutdown, because the server logs each
+	 * session that it refuses.
+	 */
 	bool is_busy =
 	    activity_is_busy(database) && !observer->is_standing_down;
 	int64_t interval = is_busy ? OBSERVE_BUSY_MS : OBSERVER_INTERVAL_MS;

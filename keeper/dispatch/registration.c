@@ -30,7 +30,7 @@
 #include "lib/why.h"
 
 #define SHORT_MS 3000
-/* By then an announced stop has begun. */
+/* A stop that an agent has announced begins within this time. */
 #define STOP_MS 10000
 
 /* Counts the primaries, and finds the one with the highest term. If two have
@@ -217,8 +217,11 @@ is_new_registration(const struct database *database,
 	       strcmp(database->registration.node, registration->node) != 0;
 }
 
-/* The agent may have been killed after it announced a stop, or its cancellation
- * may have been lost. The standby would then never get a score again. */
+/*
+ * Cancels an announced stop that has not happened. The agent may have been
+ * killed, or its cancellation may have been lost, and the standby would then
+ * never get a score again.
+ */
 static void
 expire_announced_stop(struct database *database, struct moment now)
 {

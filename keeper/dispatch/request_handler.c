@@ -212,7 +212,10 @@ release_database(const struct exchange *exchange)
 		return;
 	}
 	next = *record;
-	/* Without its rule, a region that follows would lead. */
+	/*
+	 * A region that follows must keep its rule, because it would lead
+	 * without one.
+	 */
 	if (region_state_leads(database)) {
 		next.primary = (struct member){ 0 };
 		next.nrules = 0;
@@ -388,7 +391,10 @@ reply_with_settings(const struct exchange *exchange)
 		return;
 	}
 	memcpy(text, settings, sizeof(*settings));
-	/* The agent of release 0.5.0 expects no space for a piece. */
+	/*
+	 * Omit an unused piece, because the agent of release 0.5.0 does not
+	 * know that member.
+	 */
 	answer->ntext = settings->piece.kind == PIECE_NONE
 			    ? offsetof(struct primary_settings, piece)
 			    : sizeof(*settings);
@@ -428,7 +434,10 @@ close_ports(const struct exchange *exchange)
 			    peers_name(&database->peers, peer->node),
 			    peer->report.access.problem);
 	}
-	/* Until the order has arrived, rules may be those for another port. */
+	/*
+	 * Until this keeper has received the order itself, the reported rules
+	 * may be those for another port.
+	 */
 	if (nnodes >= request->registration.nnodes &&
 	    database->order.port == order.port)
 		answer->kind = ANSWER_DONE;
@@ -549,8 +558,8 @@ run_remotely(const struct exchange *exchange)
 
 enum scope {
 	OF_NODE,        /* the handler gets no database */
-	OF_DATABASE,    /* one that the keeper knows */
-	OF_NEW_DATABASE /* it is added if necessary */
+	OF_DATABASE,    /* a database that the keeper knows */
+	OF_NEW_DATABASE /* the database is added if necessary */
 };
 
 /* Root may send every request. Members of haclient may read, and do what they

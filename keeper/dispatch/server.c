@@ -23,7 +23,7 @@
 #include "lib/why.h"
 #include "lib/worker.h"
 
-/* A descriptor that libqb has watched, and libqb's callback for it. */
+/* A descriptor that is polled for libqb, and libqb's callback for it. */
 struct watched {
 	void *data;
 	qb_ipcs_dispatch_fn_t ready; /* NULL: not in use */
@@ -170,9 +170,9 @@ has_group(int socket_fd, gid_t wanted)
 }
 
 /*
- * libqb gives the client write access to files that this process opens by path
- * and maps, so a client could change any file of the system, or crash the
- * keeper. Members of haclient can act as root anyway.
+ * Admits only root and members of haclient, who can act as root anyway. libqb
+ * gives a client write access to files that this process opens by path and
+ * maps, so any client could change a file of the system, or crash the keeper.
  */
 static bool
 may_connect(uid_t uid, gid_t gid)
@@ -249,7 +249,9 @@ validate_frame(struct server_frame *frame, size_t size)
 	return true;
 }
 
-/* The data is in memory that the client can still write to. */
+/*
+ * Copies the request first, because the client can still write to its memory.
+ */
 static int32_t
 process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
 {

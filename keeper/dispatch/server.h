@@ -17,15 +17,17 @@ struct qb_ipcs_poll_handlers;
 struct why;
 
 /*
- * Newcomers are connections to the keeper's socket whose client has sent
- * nothing yet. Any local user can open them, and each takes a descriptor: when
- * there are too many, the oldest is closed.
+ * A newcomer is a connection to the keeper's socket whose client has sent
+ * nothing yet. Any local user can open one, and each takes a descriptor, so the
+ * oldest is closed when there are too many.
  */
 
 #define NEWCOMERS_MAX 64
 
-/* Returns the functions by which libqb has the descriptors of its IPC server
- * watched. Only for a single server. */
+/*
+ * Returns the callbacks by which libqb adds the descriptors of its IPC server
+ * to the event loop. Only for a single server.
+ */
 struct qb_ipcs_poll_handlers *server_poll_handlers(void);
 
 /* Returns the client's socket while libqb's callback that accepts the client is

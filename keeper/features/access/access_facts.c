@@ -54,7 +54,7 @@ get_needs(struct wire_in *in, struct access_needs *needs)
 		get_address(in, &needs->peers[i]);
 }
 
-/* Since 0.6.0. Omitted if it is empty. */
+/* Writes the fields that were added in 0.6.0, unless all are empty. */
 static void
 put_more(struct wire_out *out, const struct access_database *database)
 {
@@ -400,7 +400,10 @@ access_nodes_refuse(const struct access_nodes *nodes, uint32_t id)
 	return node != NULL ? node->is_refused : nodes->refuses_others;
 }
 
-/* A host that Corosync does not know may be any node. */
+/*
+ * Returns true if replconninfo has this node, or has a host that Corosync does
+ * not know, which may be any node.
+ */
 static bool
 may_be_listed(
     const struct access_neighbours *neighbours, const struct config_node *node)
@@ -435,8 +438,11 @@ is_refused(const struct access_neighbours *neighbours,
 		   : !may_be_listed(neighbours, node);
 }
 
-/* A keeper that has just started reports nothing about the rules that its node
- * still has. */
+/*
+ * Returns the proof of a node's rules. Keeps the former one if the report has
+ * none, because a keeper that has just started does not report the rules that
+ * its node still has.
+ */
 static enum access_proof
 find_proof(const struct access_database *database, uint32_t id,
     const struct report *report)

@@ -27,8 +27,10 @@ struct config;
 
 #define ACCESS_FACTS_FILE "local-access"
 
-/* How far the rules close a database's ports. Its owner chooses them, and must
- * not close another user's service to other machines. */
+/*
+ * How far the rules may close a database's ports. The database's owner chooses
+ * the ports, and must not be able to block another user's service that way.
+ */
 enum access_claim {
 	/* No rules: the port is privileged, or another database has it. */
 	ACCESS_CLAIM_NONE,
@@ -60,9 +62,9 @@ struct access_regions {
 	struct address addresses[ACCESS_REGIONS_MAX];
 };
 
-/* What is known of the other nodes' filters: access_nodes_judge(). */
+/* What is known of the other nodes' packet filters: access_nodes_judge(). */
 struct access_nodes {
-	bool refuses_others; /* nodes that are missing here */
+	bool refuses_others; /* also refuse nodes that are not listed below */
 	unsigned n;
 	struct access_node {
 		uint32_t id;
@@ -83,9 +85,15 @@ struct access_database {
 	struct access_needs needs;
 	char replication_access[REPLICATION_ACCESS_MAX];
 	unsigned local_port; /* a further replication port, or 0 */
-	/* Of an order, or "". The account may be created later. */
+	/*
+	 * The owner's name if the facts came from a close_order, otherwise "".
+	 * The account may be created later.
+	 */
 	char owner_name[ACCOUNT_NAME_MAX];
-	/* gaussha create has ordered the rules, and not made the resource. */
+	/*
+	 * gaussha create has requested the rules, but has not created the
+	 * resource yet.
+	 */
 	bool awaits_resource;
 	struct access_regions regions;
 	struct access_nodes nodes;
@@ -116,9 +124,11 @@ void access_facts_load(const char *directory, struct access_facts *ret_facts);
  * The remaining functions derive single facts, and are pure.
  */
 
-/* Updates the claim of the database at this index. A claim never falls, so that
- * no user can remove rules. is_shared: another user listens at one of its two
- * ports. */
+/*
+ * Updates the claim of the database at this index. A claim is never lowered, so
+ * that no user can remove rules. is_shared: another user listens at one of its
+ * two ports.
+ */
 void access_port_judge(
     struct access_facts *facts, unsigned index, bool is_shared);
 
@@ -127,17 +137,21 @@ void access_port_judge(
  * trust each other like those of one cluster.
  */
 
-/* Takes the addresses of the parameter. An invalid value changes nothing, so
- * that a typing error opens nothing. */
+/*
+ * Parses the addresses of the parameter regions. An invalid value changes
+ * nothing, so that a typing error opens nothing.
+ */
 void access_region_parse(const char *text, struct access_regions *regions);
 
-/* Adds one node with the addresses of the region in which the cluster has no
- * node. regions: the parameter. */
+/*
+ * Adds the other region to cluster, as one node that has all its addresses.
+ * regions is the value of that parameter.
+ */
 void access_region_add(const char *regions, struct config *cluster);
 
 /*
- * An opening is what the rules of access_rules.h do not close, because the
- * nodes' databases connect to each other in another way.
+ * An opening is a way to the database that the rules of access_rules.h do not
+ * close, because replconninfo has other addresses or ports than they cover.
  */
 
 /* What the database's replconninfo has. */
@@ -154,19 +168,21 @@ struct access_routes {
 void access_opening_find(const struct access_routes *routes,
     const struct config *cluster, char *ret_opening, size_t size);
 
-/* Finds the addresses that the rules must admit, although Corosync lacks them.
- * A remote one is needed only while a node has no entry with its Corosync
- * address: otherwise it is not a node's, or is a removed node's. */
+/*
+ * Finds the addresses of replconninfo that the rules must admit although
+ * Corosync lacks them. Remote ones are needed only while some node has no entry
+ * with its Corosync address. Otherwise they belong to no node, or to a removed
+ * one.
+ */
 void access_opening_needs(const struct access_routes *routes,
     const struct config *cluster, struct access_needs *ret_needs);
 
 /*
  * The functions below decide which other nodes may connect to the database's
- * ports.
- *
- * openGauss trusts a node's address, so the node must filter its users. But a
- * node that may have to replicate is never refused: a primary would wait for
- * its standby. gaussha check reports such a node if it has no rules.
+ * ports. openGauss trusts a node's address, so that node must filter its own
+ * users. But a node that may have to replicate is never refused, because a
+ * primary would wait for its standby. gaussha check reports such a node if it
+ * has no rules.
  */
 
 struct access_neighbours {
@@ -175,8 +191,10 @@ struct access_neighbours {
 	/* The hosts of this node's replconninfo; NULL if they are not known. */
 	const char *hosts;
 	const char *regions; /* the parameter, if hosts are known */
-	/* The keepers choose the synchronous standbys, so no commit waits for a
-	 * server that no agent has registered. */
+	/*
+	 * Not lite mode: the keepers choose the synchronous standbys, so no
+	 * commit waits for a server that no agent has registered.
+	 */
 	bool is_full;
 };
 
@@ -186,7 +204,7 @@ void access_nodes_judge(const struct access_neighbours *neighbours,
 
 bool access_nodes_refuse(const struct access_nodes *nodes, uint32_t id);
 
-/* Returns the weakest proof. */
+/* Returns the weakest of the other nodes' proofs (access_proof.h). */
 enum access_proof access_nodes_proof(const struct access_nodes *nodes);
 
 /* Must be called when the parameter regions has changed. */

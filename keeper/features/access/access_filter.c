@@ -148,8 +148,11 @@ apply_order(const struct close_order *order, struct access_database *facts)
 
 #define CIB_AGAIN_MS 60000
 
-/* For a database that neither an agent nor another keeper describes. Its rules
- * stay as they are until the current configuration is known. */
+/*
+ * Takes the parameters from the CIB, for a database that neither an agent nor
+ * another keeper describes. Its rules stay as they are until the current CIB is
+ * known.
+ */
 static bool
 apply_configuration(struct keeper *keeper, const struct access_last_run *run,
     struct moment now, struct access_database *facts)
@@ -251,7 +254,10 @@ is_superseded(struct keeper *keeper, const struct access_facts *last,
 	return false;
 }
 
-/* is_over: for each database of last, that an agent has ended its rules. */
+/*
+ * Makes the next plan. is_over says for each database of last whether an agent
+ * has ended its rules.
+ */
 static void
 access_plan_make(struct keeper *keeper, const struct access_facts *last,
     const bool is_over[DATABASES_MAX], struct moment now,
@@ -297,7 +303,7 @@ access_plan_make(struct keeper *keeper, const struct access_facts *last,
 #define NFT_MS    5000
 #define RELOAD_MS 3000 /* for Corosync to reload its configuration */
 
-/* Stands for the mark of regions while that parameter is not known. */
+/* Replaces access_proof_mark() while the parameter regions is not known. */
 #define MARK_UNKNOWN 1
 
 /* The functions up to write_rules() run in a child process, because asking
@@ -451,9 +457,10 @@ describe_rules(const struct database *database, struct access_state *ret_state)
 			snprintf(state.problem, sizeof(state.problem),
 			    "the keeper does not know the database's port yet");
 	} else if (filter->has_failed) {
+		/* The former rules still hold. */
 		if (!filter->is_missing ||
 		    keeper->io->access_hold_is_in_force())
-			state = database->access; /* as before */
+			state = database->access;
 		snprintf(state.problem, sizeof(state.problem), "%.*s",
 		    (int)sizeof(state.problem) - 1, filter->outcome->why.text);
 	} else {
@@ -517,7 +524,10 @@ is_due(const struct keeper *keeper, const struct access_plan *next,
 		return true;
 	if (ms < LOST_MS)
 		return false;
-	/* A new node's database trusts this node. */
+	/*
+	 * Retry soon after the list of nodes has changed, because a new node's
+	 * database trusts this node.
+	 */
 	if (moment_between_ms(filter->nodes_changed_at, filter->tried_at) <
 	    RELOAD_MS)
 		return true;

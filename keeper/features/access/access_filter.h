@@ -35,13 +35,16 @@ struct access_server {
 	char regions[REGIONS_TEXT_MAX];
 };
 
-/* Unused bytes are 0 or copied from the last plan, so memcmp() compares. */
+/*
+ * Unused bytes are 0 or copied from the last plan, so that memcmp() can compare
+ * two plans.
+ */
 struct access_plan {
 	struct access_facts facts;
 	struct access_server servers[DATABASES_MAX]; /* of each database */
 };
 
-/* How a database has last run on this node. */
+/* The port and the owner with which a database last ran on this node. */
 struct access_last_run {
 	unsigned port;
 	uid_t owner;
@@ -59,21 +62,24 @@ struct access_outcome {
 /* The state of access_filter.c. */
 struct access_filter {
 	struct background_task writer;
-	struct access_plan plan;     /* the last one written, or attempted */
-	bool is_over[DATABASES_MAX]; /* of each database in the plan */
+	struct access_plan plan; /* the last one written, or attempted */
+	/* An agent has ended the rules of this database of the plan. */
+	bool is_over[DATABASES_MAX];
 	/* The packet filter has no rules of ours. Not known at the start,
 	 * because an earlier keeper may have left some. */
 	bool is_clean;
 	bool is_lost;    /* another program has deleted rules */
-	bool is_missing; /* and no attempt has succeeded since */
+	bool is_missing; /* rules were deleted, and are not set again yet */
 	bool has_failed;
 	struct moment tried_at;
 	uint32_t nodes; /* connection_nodelist_hash() */
 	struct moment nodes_changed_at;
-	/* Of the databases that have run here, as in databases_at(). The filter
-	 * may be turned on while they are stopped. */
+	/*
+	 * For the databases that have run here, in the order of databases_at().
+	 * The filter may be turned on while they are stopped.
+	 */
 	struct access_last_run last_runs[DATABASES_MAX];
-	struct moment ordered_at; /* of close_order_tick() */
+	struct moment ordered_at; /* the last run of close_order_tick() */
 	struct access_outcome *outcome;
 	size_t nstored;
 	unsigned char stored[STORE_BYTES_MAX]; /* the file's content */

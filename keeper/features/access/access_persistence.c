@@ -23,7 +23,10 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
-/* A host that boots is busy, and each attempt lasts a second at most. */
+/*
+ * How long to retry. A host that boots is busy, and each attempt times out
+ * after a second.
+ */
 #define TRY_MS 20000
 
 bool
@@ -203,7 +206,10 @@ _Static_assert((int)NFTA_CHAIN_TABLE == (int)TABLE_NAME &&
     "nf_tables.h");
 
 static int netlink_fd = -1;
-/* Of the messages read so far, because one call may not read all of them. */
+/*
+ * The messages read so far show a deletion. It is static because one call may
+ * not read all of them.
+ */
 static bool has_lost;
 
 static enum access_change
@@ -317,7 +323,7 @@ read_next(bool *ret_overflowed)
 bool
 access_watch_has_lost(void)
 {
-	static bool has_overflowed; /* so messages are missing */
+	static bool has_overflowed; /* messages were lost */
 	bool result;
 
 	for (unsigned i = 0; netlink_fd >= 0 && read_next(&has_overflowed); i++)

@@ -34,11 +34,14 @@ bool access_boot_set(const char *directory, struct why *why);
 /* Starts the child unless it runs. access_hold_set() must follow. */
 void access_hold_start(void);
 
-/* Replaces the copy, and waits for the result: for a background task. After a
- * failure there is no copy, because an outdated one could refuse a node. */
+/*
+ * Replaces the copy and waits for the result, so it must run in a background
+ * task. After a failure there is no copy, because an outdated one could refuse
+ * a node.
+ */
 void access_hold_set(const struct access_facts *facts);
 
-/* Must be called when that task has ended. */
+/* Must be called when the task that ran access_hold_set() has ended. */
 void access_hold_on_set(void);
 
 bool access_hold_is_in_force(void);
@@ -54,7 +57,7 @@ bool access_hold_has_lost(void);
  */
 
 enum access_change {
-	ACCESS_CHANGE_NONE,    /* or one of another table */
+	ACCESS_CHANGE_NONE,    /* also for a change of another table */
 	ACCESS_CHANGE_CREATED, /* the table was created */
 	ACCESS_CHANGE_DELETED, /* the table, a chain or a rule was deleted */
 };
@@ -63,8 +66,10 @@ enum access_change {
  * Pure. */
 enum access_change access_watch_parse(const void *bytes, size_t nbytes);
 
-/* Does nothing if the kernel refuses it: access_watch_has_lost() is then always
- * false. */
+/*
+ * Subscribes to the changes. If the kernel refuses that,
+ * access_watch_has_lost() is always false.
+ */
 void access_watch_start(void);
 
 /* Returns true if rules were deleted since the last call, and the table was not

@@ -38,8 +38,10 @@ uint32_t access_proof_mark(const char *regions);
 enum access_proof access_proof_of_report(
     const struct report *report, uint32_t mark);
 
-/* Of this node, and of all Corosync nodes, also those without the database. A
- * node whose keeper is silent counts as it last reported. */
+/*
+ * Return the proof of this node, and that of all Corosync nodes, including
+ * those without the database. For a silent keeper its last report counts.
+ */
 enum access_proof access_proof_of_node(const struct database *database);
 enum access_proof access_proof_of_cluster(const struct database *database);
 

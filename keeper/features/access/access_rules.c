@@ -12,7 +12,7 @@
  * the rules, could log in once its node is trusted. */
 #define ANY "tcp flags & rst == 0"
 
-/* Both are written for IPv4 and for IPv6. */
+/* Rules and sets are written for both IPv4 and IPv6. */
 static const struct {
 	int family;
 	const char *ip, *type, *loopback;
@@ -98,8 +98,10 @@ refuses_nodes(const struct access_database *database)
 	return refuses && database->access != LOCAL_ACCESS_ALL;
 }
 
-/* Writes the sets of one database: regions has all addresses of that parameter,
- * remote those that Corosync lacks, and refused those of access_nodes_refuse().
+/*
+ * Writes the sets of one database. "regions" has all addresses of that
+ * parameter, "remote" those of them that Corosync lacks, and "refused" the
+ * nodes of access_nodes_refuse().
  */
 static void
 add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
@@ -134,8 +136,11 @@ add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 	}
 }
 
-/* Rejects whatever is sent here, unless root or the owner sends it. A closed
- * socket matches no skuid: it may finish its connection, but not push data. */
+/*
+ * Writes a chain that rejects all packets but those of root and the owner. A
+ * closed socket matches no skuid: it may finish its connection, but not push
+ * data.
+ */
 static void
 add_user_chain(FILE *out, const struct access_database *database, unsigned i)
 {
@@ -148,11 +153,11 @@ add_user_chain(FILE *out, const struct access_database *database, unsigned i)
 }
 
 /*
- * Rejects connections from this node to itself: any program can choose the
- * node's own address or 127.0.0.1 as its source, which pg_hba.conf trusts.
- * openGauss takes a client there for the owner if it calls itself gs_clean, for
- * example. local_access=vip leaves out the database's own port at other
- * addresses than these.
+ * Rejects other users' connections from this node to itself. Any program can
+ * choose the node's own address or 127.0.0.1 as its source, which pg_hba.conf
+ * trusts. openGauss takes such a client for the owner if it calls itself
+ * gs_clean, for example. With local_access=vip the database's port stays open
+ * at all other addresses.
  */
 static void
 close_inside(FILE *out, const struct access_database *database, unsigned i)
@@ -174,8 +179,11 @@ close_inside(FILE *out, const struct access_database *database, unsigned i)
 		    protocols[p].ip, protocols[p].ip, port, i);
 }
 
-/* Also drops what other users' servers send from the database's ports, so that
- * none takes its place while it is down. */
+/*
+ * Rejects other users' connections to the database on any node. Also drops what
+ * their servers send from its ports, so that none can impersonate it while it
+ * is down.
+ */
 static void
 add_output(FILE *out, const struct access_database *database, unsigned i)
 {
@@ -271,8 +279,11 @@ close_both_ports(FILE *out, const struct access_database *database,
 		    condition, ip, ip, port);
 }
 
-/* The other region filters its users only on their way to the addresses of
- * regions. A refused node keeps the connections that it has. */
+/*
+ * Rejects the other region's packets to addresses that are not in regions,
+ * because it filters its users only on their way to those. Also rejects new
+ * connections from refused nodes.
+ */
 static void
 add_input(FILE *out, const struct access_database *database, unsigned i)
 {
@@ -304,8 +315,10 @@ is_closed(const struct access_database *database)
 	    database->replication_access, database->access != LOCAL_ACCESS_ALL);
 }
 
-/* Writes a condition that matches other machines than the nodes of both regions
- * and those of replication_access. field is saddr or daddr. */
+/*
+ * Writes a condition that matches all machines except the nodes of both regions
+ * and those of replication_access. field is saddr or daddr.
+ */
 static void
 add_strangers(FILE *out, const struct access_database *database, unsigned i,
     unsigned protocol, const char *field)
@@ -348,9 +361,11 @@ close_to_strangers(
 	}
 }
 
-/* Covers the replication ports that close_to_strangers() may not close, because
- * they can be another user's too. Only the owner's replies are rejected. Owner
- * 0 stands for a missing account. */
+/*
+ * Protects the replication ports that close_to_strangers() must leave open
+ * because another user may use them too: rejects only the owner's replies from
+ * them. Owner 0 means that the account is missing.
+ */
 static void
 close_replies(FILE *out, const struct access_database *database, unsigned i)
 {

@@ -114,7 +114,10 @@ close_order_may_trust(struct database *database, uint32_t node)
 	return false;
 }
 
-/* One node sends, because the parameters of two may differ for a moment. */
+/*
+ * Only one node sends the orders, because the parameters of two nodes may
+ * differ for a moment.
+ */
 static bool
 is_sender(const struct database *database, struct moment now)
 {
@@ -129,9 +132,10 @@ is_sender(const struct database *database, struct moment now)
 }
 
 /*
- * A node that has the rules gets no further order if it is of release 0.5.0,
- * which might then keep them after the resource is deleted. None does beside an
- * earlier release, which logs each order as unreadable.
+ * Sends an order to each node without the database. A node that already has the
+ * rules gets none if it runs 0.5.0, which might then keep them after the
+ * resource is deleted. Nor does it get one while any member runs an earlier
+ * release, which logs each order as unreadable.
  */
 static void
 send_orders(struct database *database, struct moment now)

@@ -18,8 +18,8 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-#define AGAIN_MS                                                               \
-	60000 /* a new link does not change connection_nodelist_hash() */
+/* Interval of updates: connection_nodelist_hash() does not show a new link. */
+#define AGAIN_MS   60000
 #define SOON_MS    1000
 #define RELOAD_MS  3000 /* for Corosync to reload its configuration */
 #define COMMAND_MS 30000
@@ -74,7 +74,10 @@ ipset_command(const struct keeper *keeper, const struct set *set,
 	return tool.output;
 }
 
-/* verb is "add" or "remove". Skips an address that entries has. */
+/*
+ * Adds an address to the set, or removes it; verb is "add" or "remove". Does
+ * nothing if the address is listed in entries.
+ */
 static bool
 change_entry(const struct keeper *keeper, const struct set *set,
     bool is_permanent, const char *verb, const struct address *address,
@@ -91,8 +94,10 @@ change_entry(const struct keeper *keeper, const struct set *set,
 	return ipset_command(keeper, set, is_permanent, option) != NULL;
 }
 
-/* Removes nothing while a node's name cannot be resolved, because its address
- * would count as a stranger's. */
+/*
+ * Makes the set match Corosync's addresses. Removes nothing while a node's name
+ * cannot be resolved, because its address would look like a foreign one.
+ */
 static bool
 fill_set(const struct keeper *keeper, const struct set *set, bool is_permanent,
     const struct config *cluster)
@@ -163,7 +168,10 @@ fill_sets(const struct keeper *keeper)
 	return true;
 }
 
-/* pcs may use another network than Corosync, which the sets would lock out. */
+/*
+ * Returns true if pcs knows every node by a Corosync address. If it uses
+ * another network, the sets would lock it out.
+ */
 static bool
 sets_admit_pcs(const struct keeper *keeper)
 {
@@ -179,8 +187,10 @@ sets_admit_pcs(const struct keeper *keeper)
 	    "pcs does not know every node by one of Corosync's addresses: run pcs host auth with NODE addr=ADDRESS");
 }
 
-/* The order stays until both of firewalld's configurations are closed, so a
- * failure is retried. */
+/*
+ * Closes pcsd to other hosts. FIREWALLD_ORDER_FILE is removed only when both of
+ * firewalld's configurations are changed, so that a failure is retried.
+ */
 static bool
 close_service(const struct keeper *keeper)
 {

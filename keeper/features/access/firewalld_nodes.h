@@ -21,7 +21,7 @@ struct keeper;
 /* The result of the child process, in shared memory. */
 struct firewalld_outcome {
 	struct why why;
-	bool has_closed;      /* pcsd, in the last run */
+	bool has_closed;      /* the last run has closed pcsd */
 	struct why left_open; /* why pcsd was not closed, or "" */
 	/* The nodes that each set was last filled with. */
 	struct config_node filled[FIREWALLD_NODES_SETS][CONFIG_NODES_MAX];

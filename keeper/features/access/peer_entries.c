@@ -71,7 +71,7 @@ note_removed(struct keeper *keeper, const struct address *address)
 	memcpy(entry->host, host, sizeof(host));
 }
 
-/* A removed node may be added again. */
+/* Forgets the removed addresses that belong to a node again. */
 static void
 drop_returned(struct keeper *keeper)
 {
@@ -94,8 +94,11 @@ has_all_addresses(const struct config *cluster)
 	return true;
 }
 
-/* Ignores the file if this node's own address has changed: Corosync was then
- * moved to another network, and the databases may still use the old one. */
+/*
+ * Finds the removed nodes in the stored file. Ignores the file if this node's
+ * own address has changed: Corosync was then moved to another network, and the
+ * databases may still use the old one.
+ */
 static void
 note_stored(struct keeper *keeper)
 {
@@ -293,8 +296,11 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 	struct peer_entries *state = &keeper->peer_entries;
 	const char *peers = database->observer.survey.peers;
 	bool is_single = peer_host_count(peers) == 1;
-	/* The last entry goes right behind an addition. Otherwise the new node
-	 * would copy it, and keep it because it never knew that node. */
+	/*
+	 * Remove the last entry right after a new one is added. Otherwise the
+	 * new node would copy it, and keep it because it never knew the removed
+	 * node.
+	 */
 	bool is_adding = state->last[db_index].at.ms == now.ms;
 
 	for (unsigned i = 0; i < state->nremoved; i++) {

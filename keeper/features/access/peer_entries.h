@@ -34,7 +34,8 @@ struct why;
 /* What has become of the entries for a removed address. */
 enum entry_state {
 	ENTRY_UNKNOWN,
-	ENTRY_RETAINED, /* it is the last one, and goes when there is another */
+	/* The last entry of replconninfo; removed once there is another. */
+	ENTRY_RETAINED,
 	ENTRY_REMOVED,
 };
 
@@ -67,7 +68,7 @@ struct peer_entries {
 	struct moment read_at; /* 0: never */
 	uint32_t nodes;        /* connection_nodelist_hash() */
 	struct moment changed_at;
-	bool is_current; /* cluster has these nodes */
+	bool is_current; /* cluster matches that hash */
 	struct removed_host removed[REMOVED_HOSTS_MAX];
 	unsigned nremoved;
 	struct entry_change last[DATABASES_MAX];

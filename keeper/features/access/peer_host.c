@@ -101,8 +101,10 @@ peer_host_find(const struct config *cluster, uint32_t node,
 		return false;
 	to = &cluster->nodes[other];
 	link = find_link(&cluster->nodes[self], own_host);
-	/* Addresses that could not be resolved are missing in the list, so that
-	 * the numbers of the links may differ. */
+	/*
+	 * Require equally many addresses: one that could not be resolved is
+	 * missing in the list, which shifts the numbers of the links.
+	 */
 	return link < to->naddresses &&
 	       to->naddresses == cluster->nodes[self].naddresses &&
 	       !is_any_listed(to, peers) &&

@@ -187,7 +187,10 @@ settings_exchange_is_asked(
 	return false;
 }
 
-/* All nodes receive the pieces that any node has requested. */
+/*
+ * Check the offset, because every node also receives the pieces that other
+ * nodes have requested.
+ */
 static bool
 is_for_offset(const struct primary_settings *answer, uint32_t offset)
 {

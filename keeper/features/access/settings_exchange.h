@@ -32,8 +32,10 @@ size_t settings_code_put(unsigned char *buf, size_t size, const char *database,
 bool settings_code_get(
     const struct wire_packet *packet, struct primary_settings *ret_settings);
 
-/* Has room for one database. Requests are repeated, so the others are answered
- * later. */
+/*
+ * A node that has requested the settings of one database. Requests are
+ * repeated, so those for other databases are answered later.
+ */
 struct settings_requester {
 	uint32_t node; /* 0: slot not in use */
 	const struct database *database;
@@ -43,20 +45,22 @@ struct settings_requester {
 /* The state of settings_exchange.c. */
 struct settings_exchange {
 	struct settings_requester requesters[PARTITION_NODES_MAX];
-	bool is_logged; /* that these requesters were answered */
+	bool is_logged; /* the answer to these requesters was logged */
 	struct background_task reader;
 	struct primary_settings *page; /* shared with the reader */
-	uint32_t offset;               /* of the request that it answers */
-	bool accepts_pieces;           /* that request's sender */
+	uint32_t offset;     /* of the request that the reader answers */
+	bool accepts_pieces; /* that request's sender understands pieces */
 	struct primary_settings received;
 	const struct database *received_for;
 	struct moment asked_at, received_at;
 	uint32_t asked_offset;
 };
 
-/* Returns the answer for this offset (primary_settings.h) once when the
- * primary's keeper has sent it, otherwise NULL. Each other call requests it
- * again. */
+/*
+ * Returns the settings at this offset (primary_settings.h) once, when the
+ * primary's keeper has sent them. Otherwise sends the request again and returns
+ * NULL.
+ */
 const struct primary_settings *settings_exchange_ask(
     struct database *database, uint32_t offset, struct moment now);
 

@@ -118,8 +118,10 @@ on_entry_removed(void *context)
 	database->probe_record.removed_at = keeper_now(database->keeper);
 }
 
-/* Unlike a query, a deletion is sent to all nodes even if it finds nothing. So
- * it waits for a snapshot that has the entry. */
+/*
+ * Deletes only after a snapshot has shown the entry, because unlike a query, a
+ * deletion is sent to all nodes even if it finds nothing.
+ */
 void
 reload_probe_record_tick(struct database *database, struct moment now)
 {
@@ -133,8 +135,11 @@ reload_probe_record_tick(struct database *database, struct moment now)
 	    agent_reload_is_under_way(&database->agent_reload, now))
 		return;
 	snapshot_want(keeper, SNAPSHOT_CIB, moment_after(now, -age_ms));
-	/* Each change brings a snapshot, and a deletion would abort the
-	 * transition of its reload. After a probe the deletion cannot wait. */
+	/*
+	 * Wait after a change of the configuration, because a deletion would
+	 * abort the transition of its reload. Right after a probe, the deletion
+	 * cannot wait.
+	 */
 	if (age_ms == LATER_MS && cib_watch_reload_may_follow(keeper, now))
 		return;
 	if (!snapshot_has_probe_record(

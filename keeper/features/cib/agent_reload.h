@@ -53,7 +53,7 @@ bool agent_reload_may_follow(
     const struct agent_reload_changes *changes, struct moment now);
 
 /*
- * The keeper removes the entry of the CIB that would turn a reload into a
+ * The second part removes the entry of the CIB that would turn a reload into a
  * restart.
  */
 
@@ -70,10 +70,10 @@ bool agent_reload_may_follow(
  */
 
 /*
- * Returns how old the snapshot may be in which the second entry is searched
- * for. action_ms is the time since an agent's last action that was not a
- * recurring monitor, and may have been a probe. The search never ends, because
- * a controller writes the entry again when there is a new DC.
+ * Returns the maximum age of the snapshot in which that last failure is
+ * searched for. action_ms is the time since an agent's last action that was not
+ * a recurring monitor, and may have been a probe. The search never ends,
+ * because a controller writes the entry again when there is a new DC.
  */
 int64_t decide_probe_record_age_ms(int64_t action_ms);
 

@@ -86,9 +86,10 @@ name_of_primary(const struct database *database)
 }
 
 /*
- * The last read suffices to order a pause, so that a series of changes does not
- * delay it. To withdraw one, the snapshot must be current and newer than the
- * pause: another keeper may have seen the change first.
+ * Returns Pacemaker's mode. The last snapshot suffices to begin a pause, so
+ * that a series of changes does not delay it. To end a pause, the snapshot must
+ * be current and newer than the pause, because another keeper may have seen the
+ * change first.
  */
 static enum maintenance
 find_mode(unsigned i, const struct database *database)

@@ -60,7 +60,7 @@ struct maintenance_facts {
 	enum maintenance_primary primary;
 	const char *node;   /* the recorded primary's name */
 	int64_t away_ms;    /* since the last sign of the primary's node */
-	int64_t differs_ms; /* since Pacemaker and the record differ */
+	int64_t differs_ms; /* duration of the mismatch with the record */
 	unsigned nbefore;   /* members with a lower node id */
 };
 

@@ -28,8 +28,10 @@ struct why;
 /* A monitor is lost if there was none for two intervals and this time, which is
  * longer than a monitor takes before it times out. */
 #define LOST_MONITOR_LEAST_MS 60000
-/* The same while the interval is unknown, because this keeper has seen no
- * monitor yet. */
+/*
+ * The limit while the interval is unknown, because this keeper has seen no
+ * monitor yet.
+ */
 #define LOST_MONITOR_UNKNOWN_MS 900000
 /* Pacemaker starts the monitors again a moment after maintenance has ended. */
 #define LOST_MONITOR_CONFIRMED_MS 10000
@@ -63,8 +65,8 @@ struct monitor_watch {
 	 * then; 0: not yet. */
 	struct moment managed_since;
 	struct moment ticked_at;  /* when monitor_watch_tick() last ran */
-	struct moment queried_at; /* a snapshot was ordered */
-	bool is_querying;         /* it has not arrived yet */
+	struct moment queried_at; /* when a snapshot was requested */
+	bool is_querying;         /* that snapshot has not arrived yet */
 	bool was_refreshed;       /* since the last monitor */
 	bool is_lost; /* Pacemaker should run the monitor but does not */
 	struct background_task tool;

@@ -12,7 +12,7 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* The update is usually late by less than a second. */
+/* The former DC's update is usually late by less than a second. */
 #define FIRST_READ_MS 3000
 #define LAST_READ_MS  48000
 
@@ -60,7 +60,9 @@ expect_as_members(const struct nodes *ids, struct moment deadline)
 	return false;
 }
 
-/* A changed attribute starts a transition, and a changed node_state does not.
+/*
+ * Changes an attribute to start a transition, because a changed node_state does
+ * not start one.
  */
 static bool
 start_transition(struct moment deadline, struct why *why)

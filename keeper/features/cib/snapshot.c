@@ -128,8 +128,10 @@ end_read(struct snapshot_reader *reader, enum snapshot_part part)
 	return is_read;
 }
 
-/* Maintenance does not wait for the next tick, because the administrator's next
- * command may stop the cluster. */
+/*
+ * Runs maintenance_tick() at once, because the administrator's next command may
+ * stop the cluster.
+ */
 static void
 on_parts_read(void *context)
 {
@@ -144,7 +146,9 @@ on_parts_read(void *context)
 	}
 }
 
-/* No reader of the CIB is urgent, so it does not compete with a promotion. */
+/*
+ * The CIB is not read during a promotion, because no module needs it urgently.
+ */
 static bool
 is_due(const struct keeper *keeper, enum snapshot_part part, struct moment now)
 {
@@ -160,8 +164,11 @@ is_due(const struct keeper *keeper, enum snapshot_part part, struct moment now)
 	    keeper, part, reader->parts[part].wanted_since);
 }
 
-/* Joining the other nodes need not change the configuration, so the watch does
- * not report it. */
+/*
+ * Requests regular reads. They are frequent until the node has joined the
+ * others, because that need not change the configuration, so the watch may not
+ * report it.
+ */
 static void
 follow_changes(struct keeper *keeper, struct moment now)
 {

@@ -3,12 +3,12 @@
  * snapshot.h - the keeper's reader of Pacemaker's configuration and status.
  *
  * One child process reads them after each change of the configuration, and the
- * modules look at its snapshot. Changes of the status are not announced, so a
- * module that depends on one says how new the snapshot must be.
+ * modules use its snapshot. Changes of the status are not announced, so a
+ * module that depends on one specifies how new the snapshot must be.
  *
  * Only a current snapshot proves that something is absent. A snapshot is
  * current since a moment if its read began then or later and succeeded, and the
- * configuration has not changed after that beginning.
+ * configuration has not changed since the read began.
  */
 #ifndef KEEPER_FEATURES_CIB_SNAPSHOT_H
 #define KEEPER_FEATURES_CIB_SNAPSHOT_H
@@ -51,13 +51,17 @@ struct snapshot_reader {
 	} parts[SNAPSHOT_PARTS];
 };
 
-/* Orders a read, unless the part is current since this moment. From then on the
- * part is also read after each change, and again after a failure. */
+/*
+ * Requests a read, unless the part is current since this moment. From then on
+ * the part is also read after each change, and again after a failure.
+ */
 void snapshot_want(
     struct keeper *keeper, enum snapshot_part part, struct moment since);
 
-/* True until a read has ended, well or not, that began at this moment or later,
- * and after the last change. */
+/*
+ * Returns true until a read that began at this moment or later, and after the
+ * last change, has succeeded or failed.
+ */
 bool snapshot_is_pending(
     const struct keeper *keeper, enum snapshot_part part, struct moment since);
 

@@ -78,7 +78,7 @@ copy_parameter(struct xpath_document *document,
 						    "value", ret_value, size));
 }
 
-/* As for the agent, an invalid local_access means owner. */
+/* An invalid local_access means owner, as it does for the agent. */
 static void
 parse_parameters(struct xpath_document *document,
     const struct xpath_element *primitive, struct snapshot_access *ret_access)
@@ -148,8 +148,10 @@ parse_ips(struct xpath_document *document, struct snapshot_database *database)
 	}
 }
 
-/* No keeper has a database whose name is too long, and an id with a quote is
- * invalid. */
+/*
+ * Skips a database whose name is too long for a keeper, or has a quote, which
+ * is invalid in an id.
+ */
 static void
 parse_databases(struct xpath_document *document, struct snapshot_cib *cib)
 {

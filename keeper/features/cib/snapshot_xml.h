@@ -60,8 +60,10 @@ struct snapshot_cib {
 	bool lacks_databases; /* not all of them fit */
 	unsigned ndatabases;
 	struct snapshot_database databases[SNAPSHOT_DATABASES_MAX];
-	struct nodes probe_records;   /* the nodes that have one */
-	struct nodes falsely_pending; /* their ids */
+	/* The nodes that match SNAPSHOT_PROBE_RECORDS. */
+	struct nodes probe_records;
+	/* The ids of the nodes that match SNAPSHOT_FALSELY_PENDING. */
+	struct nodes falsely_pending;
 	/* The cluster properties "gaussha-*": name and value in turn, each with
 	 * a NUL. An empty name ends the list. */
 	char properties[SNAPSHOT_PROPERTIES_MAX];
@@ -122,8 +124,10 @@ enum maintenance {
 	MAINTENANCE_ON,
 };
 
-/* It is empty without a DC, because crm_mon then shows the configuration of a
- * single node, which may be outdated. */
+/*
+ * The status is empty without a DC, because crm_mon then shows the
+ * configuration of a single node, which may be outdated.
+ */
 struct snapshot_status {
 	unsigned ndatabases;
 	struct snapshot_resource {

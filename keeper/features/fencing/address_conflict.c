@@ -89,9 +89,11 @@ send_message(struct keeper *keeper, bool is_question, const char *address)
 		(void)connection_send(keeper, buf, n);
 }
 
-/* If this node has the address without an assignment, replies that, and removes
- * the address. Ignores other senders than the node to which the address was
- * assigned, as its lease requests show. */
+/*
+ * If this node has the address without an assignment, reports that and removes
+ * the address. Ignores the query unless the sender's lease requests show that
+ * the address is assigned to it.
+ */
 static void
 on_question(struct keeper *keeper, uint32_t sender, const char *address)
 {

@@ -61,18 +61,19 @@ fence_code_get(
 }
 
 /*
- * This node may be healthy although Pacemaker wants to fence it.
- *
- * Pacemaker fences a node even if only its controller has crashed, which
- * pacemakerd restarts within a second.
+ * The next functions find out whether this node is healthy although Pacemaker
+ * wants to fence it. Pacemaker fences a node even if only its controller has
+ * crashed, which pacemakerd restarts within a second.
  */
 
 #define PACEMAKERD  "pacemakerd"
 #define CONTROLLER  "pacemaker-controld"
 #define CIB_MANAGER "pacemaker-based"
 #define LATELY_S    30
-/* Only a controller that started this long after pacemakerd was restarted. On a
- * node that has just joined, both have just started. */
+/*
+ * A controller counts as restarted only if it started this long after
+ * pacemakerd. On a node that has just joined, both have just started.
+ */
 #define LONG_AFTER_S 10
 
 static bool
@@ -123,7 +124,7 @@ node_health_pacemaker_runs(const struct keeper *keeper)
 }
 
 #define FORGET_MS 5000  /* a later request starts a new fencing */
-#define INSIST_MS 60000 /* a repeat after a refusal is insistent */
+#define INSIST_MS 60000 /* a request this soon after a refusal is insistent */
 #define ORDER_MS  500   /* between repeated orders */
 #define ANSWER_MS 300   /* time to send the reply before the node reboots */
 
@@ -222,8 +223,9 @@ fence_self(struct keeper *keeper, enum fence_action action, struct moment now)
 }
 
 /*
- * pacemakerd may fail to restart the CIB manager, without which no controller
- * returns. Pacemaker then repeats a refused request too late to be insistent,
+ * After this many fencing orders without a CIB manager, the node stops
+ * refusing. pacemakerd may fail to restart it, and no controller returns
+ * without it. Pacemaker's next request would come too late to be insistent,
  * because it waits for this node's fencer.
  */
 #define ORDERS_WITHOUT_CIB_MANAGER 5
@@ -377,9 +379,11 @@ views_are_active(struct keeper *keeper)
 	return true;
 }
 
-/* A node that is cut off keeps its view until its own new ring, while the
- * others may already renew the target's lease. Keepers without a database send
- * nothing. */
+/*
+ * Returns true if this keeper still receives its own messages. A node that is
+ * cut off keeps its view until it forms a new ring, while the others may
+ * already renew the target's lease. Keepers without a database send nothing.
+ */
 static bool
 is_group_current(struct keeper *keeper, struct moment now)
 {
@@ -434,8 +438,10 @@ gather_facts(struct keeper *keeper, const struct fence_round *round,
 	};
 }
 
-/* Requests within FORGET_MS belong to the same fencing. But a proof says
- * nothing about a target that has come back since. */
+/*
+ * Returns the fencing that a request belongs to. Requests within FORGET_MS
+ * continue the same one, unless the target has returned since the proof.
+ */
 static struct fence_round *
 round_of(struct keeper *keeper, uint32_t node, struct moment now)
 {
@@ -504,8 +510,10 @@ record_proof(struct keeper *keeper, struct fence_round *round,
 	round->is_logged = true;
 }
 
-/* Returns the time of the node's last fencing, as the agent or the keeper
- * knows. */
+/*
+ * Returns the time of the node's last fencing that the agent or the keeper
+ * knows of.
+ */
 static int64_t
 fenced_at_s(const struct keeper *keeper, const struct request *request,
     const char *node)

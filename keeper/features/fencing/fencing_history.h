@@ -97,9 +97,9 @@ int64_t fencing_poll_newest_s(const struct keeper *keeper, const char *node);
 /* Pure. Reads often after the loss of a member, otherwise rarely. */
 struct fencing_poll_facts {
 	bool is_first; /* first member of the group */
-	/* This partition can continue as soon as a fencing has succeeded. */
+	/* This partition waits for a fencing before it can continue. */
 	bool is_awaited;
-	bool is_promoting;   /* a database, on this node */
+	bool is_promoting;   /* this node is promoting a database */
 	bool is_known;       /* a fencing after the loss was found */
 	unsigned npromoting; /* reads during a promotion since the loss */
 	int64_t lost_ms;     /* since a member was lost */

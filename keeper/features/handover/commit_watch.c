@@ -37,8 +37,11 @@ is_usable(const struct handover_standby *standby)
 	return standby->is_healthy && standby->may_acknowledge;
 }
 
-/* The demoted primary stays online, with WAL that the standbys lack. If a rule
- * of an earlier primary names it, no other node gets a grant. */
+/*
+ * Simulates the promotion of standby i. The demoted primary stays online, with
+ * WAL that the standbys lack. If a rule of an earlier primary names it, no
+ * other node gets a grant.
+ */
 static bool
 would_get_grant(const struct handover_facts *facts, unsigned i)
 {
@@ -50,7 +53,10 @@ would_get_grant(const struct handover_facts *facts, unsigned i)
 	return decide_promotion(&world).veto == PROMOTION_SAFE;
 }
 
-/* A standby with more WAL than the successor could not follow it. */
+/*
+ * Counts the standbys that could stream from the successor. A standby with more
+ * WAL than the successor could not.
+ */
 static unsigned
 count_followers(const struct handover_facts *facts, unsigned successor)
 {
@@ -185,7 +191,7 @@ gather_handover_facts(const struct database *database, struct moment now,
 		    (struct position){ report->term, report->lsn };
 		ret_facts->standbys[i] = standby_of(database, report, world);
 	}
-	/* Its shutdown will write WAL that no standby gets. */
+	/* The primary's shutdown will write WAL that no standby gets. */
 	ret_facts->primary =
 	    (struct candidate){ .data = database_data(database),
 		    .refusing = true,
@@ -275,10 +281,6 @@ commit_watch_report(
 	service->nstreaming = wait->nstreaming;
 }
 
-/*
- * Whether a commit on this primary would wait, and since when.
- */
-
 /* A group without members stands for "*". */
 static bool
 counts_for(const struct sender *sender, const struct sync_group *group)
@@ -360,7 +362,10 @@ decide_commit_wait(struct commit_wait *wait,
 		wait->cause = cause;
 }
 
-/* An idle server keeps its mark, which says nothing about commits. */
+/*
+ * An unchanged mark means that the server is idle, and does not count as a fast
+ * commit.
+ */
 void
 decide_commit_pace(struct commit_pace *pace, const struct commit_wait *before,
     const struct commit_wait *after, struct moment at)

@@ -15,11 +15,11 @@ struct database;
 struct db_worker_observation;
 
 /*
- * Whether a commit on this primary would wait, and since when.
- *
- * Remembers the end of the WAL, and measures how long the standbys take to
- * confirm it. That needs no test commit. It uses the server's own settings, not
- * the record, so it also holds in lite mode and during a change of the rule.
+ * The first part finds out whether a commit on this primary would wait, and
+ * since when. It remembers the end of the WAL, and measures how long the
+ * standbys take to confirm it, so it needs no test commit. It uses the server's
+ * own settings, not the record, so it also works in lite mode and during a
+ * change of the rule.
  */
 
 /* A shorter wait is not reported: standbys need time to find a new primary. */
@@ -29,13 +29,13 @@ struct db_worker_observation;
 
 /* Starts as zeros. */
 struct commit_wait {
-	struct lsn mark; /* the WAL had reached it by `since` */
+	struct lsn mark; /* the end of the WAL at `since` */
 	struct moment since;
 	bool is_confirmed; /* the standbys have the mark */
 	enum wait_cause cause;
 	int64_t waited_ms;
-	int64_t unflushed_ms; /* the part of it until enough standbys had the
-				 mark */
+	/* The part of waited_ms until enough standbys had flushed the mark. */
+	int64_t unflushed_ms;
 	unsigned nneeded, nstreaming; /* of the group that commits wait for */
 };
 
@@ -46,15 +46,16 @@ void decide_commit_wait(struct commit_wait *wait,
     struct moment answered_at);
 
 /*
- * Whether commits return, but far too slowly.
- *
- * No sound disk or link needs the time between two observations to flush a
- * commit. A few slow ones among fast ones do not count.
+ * A commit is slow if it takes this long, which is about the time between two
+ * observations. No sound disk or link needs that long to flush one. A few slow
+ * commits among fast ones do not count.
  */
 
 #define COMMIT_SLOW_MS 400
-/* So many fast commits in a row end the verdict, and so does this much time
- * without a slow one. */
+/*
+ * Commits count as fast again after this many fast ones in a row, or after this
+ * time without a slow one.
+ */
 #define COMMIT_FAST_COUNT 3
 #define COMMIT_CALM_MS    15000
 
@@ -75,17 +76,18 @@ void decide_commit_pace(struct commit_pace *pace,
  * Should a primary whose commits wait give up its role?
  *
  * Only if that helps: too few healthy standbys get its WAL, one of them may be
- * promoted, and enough others reach that one's replication port. The verdict
- * is a trouble for decide_stop(), which has the last word.
- *
- * A standby that stays connected and is only slow is no reason, because a
- * healthy primary is never stopped. A standby whose disk hangs is found sick
- * before HANDOVER_STARVED_MS has passed.
+ * promoted, and enough others reach that standby's replication port. The result
+ * is an input of decide_stop(), which makes the final decision. A standby that
+ * stays connected and is only slow is no reason, because a healthy primary is
+ * never stopped. A standby whose disk hangs is found sick before
+ * HANDOVER_STARVED_MS has passed.
  */
 
-/* How long the conditions must hold without a break: if probes of the primary's
- * port fail, if only the streams fail, if they stay open but bring nothing, and
- * after a handover that ended with the same primary. */
+/*
+ * How long the conditions must hold without a break: if probes of the primary's
+ * port fail, if only the streams fail, if they stay open but carry no WAL, and
+ * after a handover that ended with the same primary.
+ */
 #define HANDOVER_PROBED_MS   8000
 #define HANDOVER_UNPROBED_MS 20000
 #define HANDOVER_STARVED_MS  45000
@@ -133,9 +135,11 @@ struct commit_watch {
 	struct commit_pace pace;
 	struct handover handover;
 	bool is_overdue; /* the result of decide_handover() */
-	/* stop_watch.c has given the node the score of a sick one for that. It
-	 * lasts beyond the demotion, until the node streams: otherwise its
-	 * unacknowledged WAL would make it the best candidate. */
+	/*
+	 * stop_watch.c has lowered the node's score to SCORE_SICK for a
+	 * handover. That lasts beyond the demotion, until the node streams;
+	 * otherwise its unacknowledged WAL would make it the best candidate.
+	 */
 	bool hands_over;
 	/* It was demoted for a handover, and replication has not worked since.
 	 */

@@ -20,7 +20,11 @@
 #define FENCING_MS   1500
 #define PROMOTION_MS 1000
 
-/* A laggard whose replay advances will refuse when it has ended. */
+/*
+ * Returns the facts for a promotion of this node. A standby that is still
+ * replaying (a laggard) counts as refusing the old primary if its replay
+ * advances, because it will refuse at the end.
+ */
 static struct promotion_facts
 world_of(const struct forecast_facts *facts, uint32_t node)
 {
@@ -45,7 +49,7 @@ judge_node(const struct forecast_facts *facts, uint32_t node)
 	return decide_promotion(&world);
 }
 
-/* Returns what that node's agent is told instead of a grant, or NULL. */
+/* Returns the reason that the node's agent gets instead of a grant, or NULL. */
 static const char *
 answer_to(const struct forecast_facts *facts, uint32_t node)
 {
@@ -57,7 +61,10 @@ answer_to(const struct forecast_facts *facts, uint32_t node)
 	return NULL;
 }
 
-/* Pacemaker may have chosen another node than the best one. */
+/*
+ * Changes the verdict if a node is waiting for its grant. Pacemaker may have
+ * chosen another node than the best one.
+ */
 static void
 heed_requests(
     const struct forecast_facts *facts, struct forecast_verdict *verdict)
@@ -258,8 +265,10 @@ explain_veto(const struct forecast_facts *facts, uint32_t node,
 	}
 }
 
-/* If the node waits for a laggard, sets the sentence that its agent gets, and
- * returns true. */
+/*
+ * If the node waits for another standby's replay, sets the sentence that its
+ * agent gets, and returns true.
+ */
 static bool
 explain_laggard(const struct forecast_facts *facts, uint32_t node,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),
@@ -356,8 +365,11 @@ describe_backlog(
 		why_set(ret_text, "%" PRIu64 " MB", ((bytes - 1) >> 20) + 1);
 }
 
-/* A short replay is part of every failover. The sentence names the longest
- * wait, because clients cannot write before its end. */
+/*
+ * Adds the longest wait for a replay to the sentence, because clients cannot
+ * write before it ends. A short replay is part of every failover, and is not
+ * mentioned.
+ */
 static void
 add_replay(const struct forecast_facts *facts,
     const struct forecast_verdict *verdict, const char *(*name)(uint32_t node),

@@ -13,15 +13,14 @@ struct fingerprint;
 struct why;
 
 /*
- * What would happen if the primary's node failed now?
- *
- * decide_promotion() judges a simulated failure: the primary and its node are
- * gone, and every other node that is online has cut its stream from the
- * primary. The result is only displayed; no grant depends on it.
+ * What would happen if the primary's node failed now? decide_promotion() judges
+ * a simulated failure: the primary and its node are gone, and every other node
+ * that is online has cut its stream from the primary. The result is only
+ * displayed; no grant depends on it.
  *
  * Without a primary the failure is real. A standby that has failed to cut its
- * stream then counts as it does for the grant, and an answer that a keeper is
- * giving to its agent overrules the simulation.
+ * stream then counts as it does for the grant. If a keeper is withholding a
+ * grant from its agent, its reason replaces the result of the simulation.
  */
 
 struct forecast_facts {
@@ -35,7 +34,8 @@ struct forecast_facts {
 	struct {
 		struct defect defect;
 		bool lacks_device; /* its quorum device does not run */
-		bool is_closed; /* its clients' port, unlike another node's */
+		/* Its clients' port is closed, unlike another node's. */
+		bool is_closed;
 		bool is_replay_paused;
 		struct promotion_obstacles obstacles;
 		uint64_t backlog; /* bytes to replay; 0: none, or unknown */

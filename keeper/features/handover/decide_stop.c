@@ -23,9 +23,11 @@ decide_stop_kills(enum trouble_kind kind)
 	return kind == TROUBLE_HANG || kind == TROUBLE_LOGINS;
 }
 
-/* No test shows that logins will not hang again under the primary's load, and
- * the old sessions work meanwhile. Other troubles may hit two nodes in turn by
- * chance, so the role may return once. */
+/*
+ * After hanging logins the role never returns: no test shows that they will not
+ * hang again under a primary's load, and the old sessions work meanwhile. Other
+ * troubles may hit two nodes in turn by chance, so the role may return once.
+ */
 bool
 decide_stop_is_spent(enum trouble_kind kind, unsigned nhandovers)
 {
@@ -50,8 +52,12 @@ is_recovering(const struct stop_facts *facts)
 		   ms < (int64_t)facts->tolerance_s * 1000);
 }
 
-/* A test that is made only rarely counts until the next one is near. A handover
- * that has begun continues while Pacemaker is slow. */
+/*
+ * Returns true if the successor has passed a test since the trouble began, and
+ * recently enough. A rare test stays valid until shortly before the next one,
+ * and any test stays valid once the handover has begun, because Pacemaker may
+ * be slow.
+ */
 static bool
 has_proof(const struct stop_facts *facts, struct moment now)
 {
@@ -87,7 +93,10 @@ judge_successor(const struct stop_facts *facts, struct moment now)
 		   : STOP_NONE_BETTER;
 }
 
-/* A restart repairs no disk and no network. */
+/*
+ * Only a hanging server is restarted, because that repairs no disk and no
+ * network.
+ */
 static bool
 may_restart_help(const struct stop_facts *facts, enum stop_verdict verdict)
 {

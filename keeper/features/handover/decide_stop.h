@@ -3,9 +3,9 @@
  * decide_stop.h - should a living primary be stopped?
  *
  * This is the only decision that stops a primary for better service. It does so
- * only if that helps: for a successor that has shown, after the trouble began,
- * that it does not have it, or for a single restart. The verdict makes no
- * promotion safe, so the successor still needs an ordinary grant.
+ * only if that helps: to restart the server once, or to promote a successor
+ * that has passed a test for the same trouble after it began. The verdict makes
+ * no promotion safe, so the successor still needs an ordinary grant.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_DECIDE_STOP_H
 #define KEEPER_FEATURES_HANDOVER_DECIDE_STOP_H
@@ -16,8 +16,10 @@
 #include "gauss/survey.h"
 #include "lib/moment.h"
 
-/* A cause comes before its possible effects. The numbers are sent to other
- * nodes. */
+/*
+ * The kinds of trouble, with each cause before its possible effects. The
+ * numbers are sent to other nodes.
+ */
 enum trouble_kind {
 	TROUBLE_NONE,
 	TROUBLE_STALL,   /* a write to one of its disks does not finish */
@@ -58,7 +60,8 @@ struct stop_facts {
 	struct stop_successor successor;
 	unsigned tolerance_s;
 	struct moment due_at; /* since when decide_stop_is_due() holds */
-	bool still_commits;   /* they get new WAL although it is silent */
+	/* The standbys get new WAL although the primary does not answer. */
+	bool still_commits;
 	bool is_paused;
 	bool has_restarted;   /* for this trouble */
 	bool is_handing_over; /* the last verdict was STOP_HANDS_OVER */
@@ -85,8 +88,10 @@ enum stop_verdict {
 #define STOP_FRESH_MS 3000
 /* How long the standbys may take to pass a test. */
 #define STOP_PROOF_MS 5000
-/* A common stall does not end on all nodes at once. So the primary must have
- * its trouble for this long after the successor's has ended. */
+/*
+ * A stall of all nodes does not end everywhere at once. So the primary's
+ * trouble must outlast the successor's by this time.
+ */
 #define STOP_RECOVERY_MS 15000
 
 enum stop_verdict decide_stop(

@@ -58,8 +58,10 @@ is_wanted(const struct peers *peers, uint64_t term, struct moment now)
 	return false;
 }
 
-/* A primary looks for a mark once in each term without waiting for a survey,
- * because a busy keeper makes none. */
+/*
+ * A primary checks for a leftover mark once in each term, without waiting for a
+ * survey, because a busy keeper makes no surveys.
+ */
 static void
 gather_drain_facts(const struct database *database, struct moment now,
     struct drain_facts *ret_facts)
@@ -211,9 +213,12 @@ on_checkpoint_end(void *context)
 		    (long long)moment_between_ms(run->begun_at, run->ended_at));
 }
 
-/* Without a majority, or if the other region leads, no commits are
- * acknowledged, so the stop need not wait. Nor while commits wait for standbys:
- * openGauss does not finish a checkpoint then. */
+/*
+ * Returns true if a stop should wait for a checkpoint. That is useless without
+ * a majority, or if the other region leads, because no commits are acknowledged
+ * then. And openGauss does not finish a checkpoint while commits wait for
+ * standbys.
+ */
 static bool
 serves(const struct database *database)
 {

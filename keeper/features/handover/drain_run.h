@@ -4,9 +4,9 @@
  * the transactions that still run, and writes a checkpoint.
  *
  * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
- * reports until it expires. Nothing but the mark in postgresql.conf is stored
- * (gauss/settings/conf_change.h); every keeper removes a mark that has no
- * reason.
+ * reports until it expires. The only stored state is a mark in postgresql.conf
+ * (gauss/settings/conf_change.h), which every keeper removes when no drain
+ * needs it.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H
 #define KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H

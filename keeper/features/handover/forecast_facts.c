@@ -100,7 +100,10 @@ may_help_promotion(const struct database *database, const struct report *report,
 		return true;
 	promotion_facts_simulate(database, report->node, now, &world);
 	veto = decide_promotion(&world).veto;
-	/* A halt, such as a pause, would also block the absent node. */
+	/*
+	 * A veto for all nodes, such as a pause, would also block the absent
+	 * node.
+	 */
 	return veto == PROMOTION_SAFE || decide_promotion_halt(veto)[0] != '\0';
 }
 

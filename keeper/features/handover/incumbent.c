@@ -10,7 +10,9 @@
 #define GRANT_MS 10000
 /* Retry soon, because commits wait for the grant. */
 #define AGAIN_MS 500
-/* The history, which may show that the primary had a grant, arrives sooner. */
+/*
+ * Time for the history to arrive, which may show that the primary had a grant.
+ */
 #define USURPS_MS 5000
 
 /* True if all configured databases have reported their positions and no other
@@ -47,7 +49,10 @@ learn_term(struct database *database)
 	}
 }
 
-/* Without the term, a standby that knows it would seem to have later WAL. */
+/*
+ * The primary must know its term first, because otherwise a standby would seem
+ * to have later WAL.
+ */
 static bool
 knows_its_term(const struct database *database)
 {
@@ -65,8 +70,11 @@ is_unrecorded(const struct database *database)
 	       record->nrules == 0 && !record->paused;
 }
 
-/* A node that has returned has brought a record from before this primary's
- * grant: the majority that made the grant had a node from a snapshot. */
+/*
+ * Returns true if the history has this primary's grant, but the record is
+ * older. That happens when a node returns with an old record, and the majority
+ * that made the grant included a node that was set back to a snapshot.
+ */
 static bool
 is_forgotten(const struct database *database)
 {

@@ -27,7 +27,11 @@ struct incumbent {
 	/* A server that has never been a standby does not report its term. This
 	 * is the term of the standbys that stream from it; 0: unknown. */
 	uint64_t term;
-	struct moment usurps_since; /* unset if it does not */
+	/*
+	 * Since when it has run in place of the recorded primary; unset
+	 * otherwise.
+	 */
+	struct moment usurps_since;
 };
 
 void incumbent_tick(struct database *database, struct moment now);

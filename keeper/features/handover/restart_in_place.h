@@ -27,8 +27,11 @@ struct restart_in_place {
 	/* Number of this restart, 1 to 255. It distinguishes late confirmations
 	 * of an earlier restart. */
 	unsigned number;
-	/* The server hangs: Pacemaker stops the resource for the restart, and
-	 * the node may be sick like all others. 0: the server has died. */
+	/*
+	 * The pid of a server that hangs, or 0 if it has died. If it hangs,
+	 * Pacemaker stops the resource for the restart, and the node may be
+	 * sick, since no other one is better.
+	 */
 	pid_t hung_pid;
 	bool others_yield; /* all have confirmed, or the wait timed out */
 	struct moment until;

@@ -10,11 +10,14 @@
 #include "keeper/services/group/reach.h"
 #include "lib/log.h"
 
-/* The observation in a report has begun at most so long before it. */
+/* The observation in a report began at most this long before the report. */
 #define OBSERVED_MS 2000
 /* A standby that has not answered the keeper for this long hangs. */
 #define SILENT_MS 4000
-/* By then the standbys have reported the last WAL of a server that hangs. */
+/*
+ * This long after a server began to hang, the standbys have reported its last
+ * WAL.
+ */
 #define LAST_WAL_MS 1100
 /* A silent primary still commits if a standby has received WAL in this time. */
 #define COMMITS_MS 10000
@@ -90,7 +93,11 @@ note_trouble(struct trouble *trouble, enum trouble_kind kind, bool is_there,
 
 #define NOTE(kind, ...) note_trouble(&watch->troubles[kind], kind, __VA_ARGS__)
 
-/* Silence during a stall is its effect, and may outlast it. */
+/*
+ * Notes the troubles of the server and its host. Silence during or shortly
+ * after a disk stall is an effect of the stall, and does not make a hang
+ * overdue.
+ */
 static void
 observe_server(struct database *database, struct moment now)
 {
@@ -106,7 +113,10 @@ observe_server(struct database *database, struct moment now)
 	    !moment_is_recent(watch->stalled_at, STOP_RECOVERY_MS, now);
 	NOTE(TROUBLE_HANG, does_server_hang(database, now), is_silent, now);
 	NOTE(TROUBLE_HOST, is_sick && !stalls, true, database->attended_at);
-	/* The monitors stop trying while the primary stays. */
+	/*
+	 * It stays overdue, because the monitors no longer try to log in once
+	 * the primary is to stay.
+	 */
 	NOTE(TROUBLE_LOGINS, do_logins_hang(database),
 	    is_silent || watch->troubles[TROUBLE_LOGINS].is_overdue, now);
 }
@@ -207,7 +217,10 @@ observe_peers(struct database *database, struct moment now)
 	}
 }
 
-/* WAL that was on its way when the server fell silent does not count. */
+/*
+ * Returns true if a standby still receives WAL from the silent server. WAL that
+ * was on its way when the silence began does not count.
+ */
 static bool
 still_commits(const struct database *database, struct moment now)
 {
@@ -259,8 +272,11 @@ before_report(const struct peer *peer, uint32_t age_ms)
 			   : moment_after(peer->received_at, -(int64_t)age_ms);
 }
 
-/* A node of 0.7.0 makes no tests. Its report counts as soon as it would show
- * the trouble. */
+/*
+ * Finds when the successor last passed a test for this trouble. A node of 0.7.0
+ * makes no tests, so its report counts once enough time has passed for the
+ * trouble to show there.
+ */
 static void
 find_proof(const struct peer *peer, const struct trouble *trouble,
     struct stop_successor *successor)
@@ -298,7 +314,10 @@ successor_of(const struct database *database, const struct peer *peer,
 	return successor;
 }
 
-/* The ranking puts nodes last that are sick or spent. */
+/*
+ * Only the first node of the ranking is examined, because nodes that are sick,
+ * or had this trouble too often, are ranked last.
+ */
 static void
 find_successor(const struct database *database, struct moment now,
     struct stop_facts *facts)
@@ -313,7 +332,10 @@ find_successor(const struct database *database, struct moment now,
 		return;
 	facts->successor = successor_of(
 	    database, peers_get(&database->peers, node), &facts->trouble);
-	/* The other troubles may keep the WAL from a sound standby. */
+	/*
+	 * Only for these two troubles does a missing stream count against the
+	 * standby. The others may be its cause.
+	 */
 	if (kind == TROUBLE_HOST || kind == TROUBLE_DEFECT)
 		facts->successor.has_trouble |=
 		    peers_is_cut_off(&database->peers, node, now);
@@ -331,7 +353,10 @@ judge_primary(struct database *database, struct moment now)
 		.tolerance_s = database->peers.tolerance_s,
 		.still_commits = still_commits(database, now),
 		.is_paused = view_last_record(&database->view)->paused,
-		/* A stopped process serves no session, so nothing is lost. */
+		/*
+		 * A frozen process serves no session, so another restart costs
+		 * nothing.
+		 */
 		.has_restarted =
 		    watch->has_restarted && watch->monitor.is_stuck == 0,
 		.is_handing_over = watch->is_stopping };
@@ -433,7 +458,10 @@ is_unfit(const struct database *database)
 	       troubles[TROUBLE_LOGINS].kind != TROUBLE_NONE;
 }
 
-/* Each of their logins would remain in a server that stays. */
+/*
+ * The monitors do not log in once the primary is to stay, because each hanging
+ * login would remain in the server.
+ */
 bool
 stop_watch_doubts_logins(const struct database *database)
 {
@@ -451,7 +479,10 @@ is_spent(const struct stop_watch *watch, struct moment now)
 		   watch->nhandovers[watch->primarys_kind]);
 }
 
-/* A login would fill the auditor's pipe if the disk of the audits is full. */
+/*
+ * A sick node does not test logins: they would fill the pipe to openGauss's
+ * auditor if the disk of the audit files is full.
+ */
 bool
 stop_watch_tests_logins(const struct database *database, struct moment now)
 {
@@ -462,7 +493,9 @@ stop_watch_tests_logins(const struct database *database, struct moment now)
 	       database->registration.sick[0] == '\0' && !is_spent(watch, now);
 }
 
-/* The request is the beginning of the trouble, and a present report the proof.
+/*
+ * Treats the request as a trouble that begins now, and the standby's current
+ * report as the proof that it is better.
  */
 bool
 stop_watch_allows_switchover(

@@ -28,11 +28,12 @@ struct stop_watch {
 	struct request_monitor monitor;
 	struct moment monitored_at;
 	pid_t pid; /* the server that the following members describe */
-	struct moment silent_since; /* it has not answered the keeper */
-	struct moment stalled_at;   /* when a write last hung */
+	/* Since when it has not answered the keeper. */
+	struct moment silent_since;
+	struct moment stalled_at; /* when a write last hung */
 	struct trouble troubles[TROUBLE_KINDS];
 	enum trouble_kind kind; /* the one that is judged and reported */
-	struct moment due_at;   /* since when that one is due */
+	struct moment due_at;   /* since when that trouble is due */
 	enum stop_verdict verdict;
 	bool is_stopping; /* the verdict is being carried out */
 
@@ -44,7 +45,10 @@ struct stop_watch {
 	enum trouble_kind primarys_kind;
 	struct moment primarys_at;
 
-	/* Since the cluster was last calm. */
+	/*
+	 * When any node last had a trouble as the primary, and this node's
+	 * stops since the cluster was last calm (STOP_WATCH_CALM_MS).
+	 */
 	struct moment troubled_at;
 	unsigned nhandovers[TROUBLE_KINDS];
 	bool has_restarted;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * switchover_request.h - checks an administrator's request for another primary,
- * and sends it to all keepers, which keep it in switchover.h.
+ * and sends it to all keepers, which store it (switchover.h).
  */
 #ifndef KEEPER_FEATURES_HANDOVER_SWITCHOVER_REQUEST_H
 #define KEEPER_FEATURES_HANDOVER_SWITCHOVER_REQUEST_H

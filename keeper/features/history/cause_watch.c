@@ -23,7 +23,10 @@
 #define VIEWLESS_MS    1000
 /* Corosync reports the loss of a keeper shortly before that of its node. */
 #define KEEPERLESS_MS 750
-/* Two reports of this node, because one may be left over from a broken ring. */
+/*
+ * The primary's keeper is silent only if two reports of this node show that,
+ * because one may be left over from a broken ring.
+ */
 #define SILENT_MS       1000
 #define SILENT_AGAIN_MS 400
 #define ADD_AGAIN_MS    1000
@@ -75,8 +78,11 @@ load_ending(struct database *database)
 	watch->ending = decide_ending_at_start(watch->stored, has_booted);
 }
 
-/* A write would delay those of the record, so it waits for the end of a
- * failover, unless this node may be switched off before. */
+/*
+ * Postpones the write until a failover has ended, because it would delay the
+ * writes of the record. Writes at once if this node may be switched off before
+ * then.
+ */
 static void
 store_ending(struct database *database, struct moment now)
 {
@@ -171,8 +177,12 @@ observe_own_node(struct database *database, struct moment now)
 		watch->last_as_primary = watch->ending;
 }
 
-/* The watchdog may reset the node before its keeper is excluded. But Corosync
- * delivers this node's reports only while it runs on all members. */
+/*
+ * Returns true if the primary's reports are missing while this node's own
+ * arrive. Corosync delivers those only while it runs on all members, so the
+ * keeper hangs. Its exclusion is no test, because the watchdog may reset the
+ * node first.
+ */
 static bool
 is_keeper_silent(struct database *database, const struct peer *primary)
 {
@@ -212,8 +222,11 @@ observe_departure(struct database *database, struct moment now)
 		watch->departure = DEPARTURE_NODE;
 }
 
-/* Repeats the message until the history has it: another node may be adding to
- * the same entry. */
+/*
+ * Adds this node's ending to the promotion that replaced it. Repeats the
+ * message until the history has it, because another node may be changing the
+ * same entry.
+ */
 static void
 add_to_history(struct database *database, struct moment now)
 {

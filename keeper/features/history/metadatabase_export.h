@@ -64,7 +64,7 @@ struct metadatabase_export {
 	bool was_tried;         /* since the keeper started */
 	struct moment ended_at;
 	struct why problem;    /* of the last request; "" if it succeeded */
-	uint64_t dropped_term; /* that of history_run, when it was last read */
+	uint64_t dropped_term; /* history_run.dropped_term at the last check */
 	/*
 	 * As counted by fencing_history_nknown(). This is not stored: after a
 	 * restart, the keeper exports all fencings again, and the metadatabase
@@ -81,7 +81,7 @@ void metadatabase_export_stop(struct database *database);
 /* Logs once that the full history has dropped an entry before its export. */
 void metadatabase_export_warn_of_dropped(struct database *database);
 
-/* The write of the marks has finished. */
+/* The write of the list of exported entries has finished. */
 void metadatabase_export_on_written(struct database *database, bool ok);
 
 void metadatabase_export_tick(struct database *database, struct moment now);

@@ -11,11 +11,17 @@
 #include "lib/log.h"
 
 #define PACKET_MAX 1024
-/* A view ends before the next group forms, which may take this long. */
+/*
+ * A node counts as serving for this long after its last view with a primary,
+ * because a view ends before the next group forms.
+ */
 #define SERVED_MS 60000
 
-/* Older keepers would log a new kind of packet as unreadable. They take this
- * one for a remote command to the node 0, and skip it. */
+/*
+ * An introduction uses an existing kind of packet, because older keepers would
+ * log a new kind as unreadable. They take it for a remote command to node 0,
+ * and skip it.
+ */
 size_t
 identity_put_introduction(
     unsigned char *buf, size_t size, const struct introduction *introduction)
@@ -50,7 +56,10 @@ set_aside(struct keeper *keeper, const char *file)
 	    keeper->state_directory, file, &keeper->identity.failure);
 }
 
-/* A watermark describes the data, and stays if it names its cluster. */
+/*
+ * Keeps a watermark that names its cluster, because it describes the data and
+ * not the membership.
+ */
 static bool
 set_watermark_aside(struct keeper *keeper, const char *database)
 {
@@ -66,8 +75,10 @@ set_watermark_aside(struct keeper *keeper, const char *database)
 	return set_aside(keeper, file);
 }
 
-/* A new data directory would get the former cluster's peers and clients from
- * the files of gauss/markers/last_run.h. */
+/*
+ * Renames the files of gauss/markers/last_run.h. Otherwise a new data directory
+ * would get the former cluster's peers and clients from them.
+ */
 static bool
 set_settings_aside(struct keeper *keeper, const char *database)
 {
@@ -161,7 +172,10 @@ identity_start(struct keeper *keeper)
 	begin_installation(keeper);
 }
 
-/* The next keeper moves the files, because a write may be pending here. */
+/*
+ * Leaves the renaming of the files to the next keeper, because a write may be
+ * pending here.
+ */
 void
 identity_renew(struct keeper *keeper, const char *reason)
 {
@@ -222,7 +236,10 @@ follow_nodelist(struct keeper *keeper)
 	struct identity *identity = &keeper->identity;
 	struct partition_group listed = { .nnodes = 0 };
 
-	/* Until the first verdict, the list is that of the last connection. */
+	/*
+	 * Until the first quorum verdict, the list of nodes is still that of
+	 * the last connection.
+	 */
 	if (keeper->connection.verdict.nvoters == 0)
 		return;
 	for (unsigned i = 0; i < nodes->nnodes && i < PARTITION_NODES_MAX;
@@ -296,8 +313,10 @@ meeting_with(const struct identity *identity, uint32_t node)
 				      : ROSTER_AGREE;
 }
 
-/* A verdict lasts until the member's next introduction, because its messages to
- * the former group may still arrive. */
+/*
+ * Keeps the result of each member's last introduction until its next one,
+ * because its messages to the former group may still arrive.
+ */
 static void
 set_members(struct identity *identity, const struct partition_group *group)
 {

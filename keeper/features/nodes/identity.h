@@ -3,9 +3,10 @@
  * identity.h - keeps this node's roster (cpg/roster.h), and keeps records that
  * do not belong to this cluster out of its views.
  *
- * A keeper introduces itself before it greets, so every member has judged it
- * before any record is exchanged. A keeper whose records are void leaves a mark
- * and ends. The next one sets them aside, and joins as a new installation.
+ * A keeper sends its roster in an introduction before its first message about a
+ * view, so every member has checked it before any record is exchanged. A keeper
+ * whose records are void writes a marker file and exits. The next keeper
+ * renames the records, and joins as a new installation.
  */
 #ifndef KEEPER_FEATURES_NODES_IDENTITY_H
 #define KEEPER_FEATURES_NODES_IDENTITY_H
@@ -20,7 +21,7 @@ struct keeper;
 struct qdevice;
 struct wire_packet;
 
-#define IDENTITY_TAG 1004 /* of its writes */
+#define IDENTITY_TAG 1004 /* identifies the results of writes of the roster */
 
 /* The state of identity.c. */
 struct identity {

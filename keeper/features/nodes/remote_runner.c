@@ -19,10 +19,14 @@
 #include "lib/wire.h"
 #include "lib/worker.h"
 
-/* The client may fetch the results of slower nodes first. */
+/*
+ * How long a result is offered. The client may fetch those of slower nodes
+ * first.
+ */
 #define SERVE_MS 3600000
 
-static struct remote_call next_call; /* of the child that is started next */
+/* The call for the child that is started next. */
+static struct remote_call next_call;
 
 static bool
 has_keeper(const struct keeper *keeper, uint32_t node)

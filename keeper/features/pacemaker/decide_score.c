@@ -24,8 +24,8 @@ no_score(const char *sentence)
 
 /*
  * If the server is slow to answer, the score does not change until
- * decide_stop() says so. Otherwise a single failed query or a restart of the
- * keeper would demote the primary.
+ * decide_stop() replaces the primary. Otherwise a single failed query or a
+ * restart of the keeper would demote it.
  */
 static struct score_verdict
 of_silent(const struct score_facts *facts)
@@ -177,7 +177,10 @@ of_candidate(
 	return of_ranked(world, own, &succession.ranks[0]);
 }
 
-/* The replay of a requested node was checked with the request. */
+/*
+ * Returns true if this node's promotion must wait for a replay. Never for the
+ * target of a switchover, whose replay was checked with the request.
+ */
 static bool
 awaits_replay(const struct score_facts *facts,
     const char *(*name)(uint32_t node), struct why *ret_why)

@@ -84,8 +84,8 @@ struct score_facts {
 	bool is_superseded;
 	bool is_usurper; /* promoted by hand: incumbent.h */
 	bool is_barred;  /* by the other region: region_run.h */
-	bool hands_over; /* a primary, by decide_stop() */
-	/* In the order of world.candidates. */
+	bool hands_over; /* a primary that decide_stop() replaces */
+	/* Whether each of world.candidates is sick. */
 	bool others_sick[PARTITION_NODES_MAX];
 	bool is_view_missing; /* there was no active view for a long time */
 };

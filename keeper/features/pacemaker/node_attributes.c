@@ -250,7 +250,9 @@ decide_attribute_update_is_outbid(enum score score, int published)
 	return score == SCORE_PRIMARY && published < SCORE_READY;
 }
 
-/* Pacemaker has chosen this node, and the score that it has keeps that choice.
+/*
+ * Returns true if Pacemaker has just chosen this node, and the published score
+ * is high enough to keep that choice.
  */
 static bool
 confirms_choice(
@@ -327,8 +329,10 @@ node_attributes_on_death(struct database *database, struct moment now)
 		return;
 	}
 	log_error("%s: the standby has ended", database->name);
-	/* The agent handles the failure of a server on trial. After a report,
-	 * Pacemaker would stop the one that it starts with the former values.
+	/*
+	 * Do not report the failure of a server that is trying new settings.
+	 * The agent restarts it with the former values, and Pacemaker would
+	 * stop that server after a report.
 	 */
 	own_defect_read(database, now);
 	attributes->is_failure_due = !database->own_defect.fallback.is_on_trial;
@@ -423,7 +427,10 @@ update_score(struct database *database, struct moment now)
 		attributes->permanent = permanent;
 	if (verdict.stays)
 		return;
-	/* Pacemaker then promotes another node than the requested one. */
+	/*
+	 * Warn, because Pacemaker will promote another node than the requested
+	 * one.
+	 */
 	if (facts.is_wanted && verdict.score == SCORE_NONE &&
 	    attributes->score.score != SCORE_NONE)
 		log_warning(
@@ -489,8 +496,11 @@ has_score(const struct attribute_values *values)
 	return isdigit((unsigned char)values->value[ATTR_SCORE][0]);
 }
 
-/* No primary can hand over to a standby whose score Pacemaker lacks. So later
- * changes do not postpone that score again. */
+/*
+ * Returns true if a standby's first score waits to be sent. Further changes
+ * must not postpone it, because no primary can hand over to a standby whose
+ * score Pacemaker lacks.
+ */
 static bool
 is_score_awaited(const struct node_attributes *attributes,
     const struct attribute_values *values)
@@ -514,7 +524,10 @@ node_attributes_tick(
 	attributes->seen = values;
 	if (peers_primary(&database->peers, now) != NULL)
 		attributes->primary_at = now;
-	/* The promote action also waits for the first names. */
+	/*
+	 * The grant counts until synchronous_standby_names is first set,
+	 * because the promote action waits for that too.
+	 */
 	if (database->grant != DATABASE_GRANT_NONE ||
 	    (database->syncrep.step == RULE_CHANGE_NAMING &&
 		database->syncrep.is_unproven))
@@ -590,8 +603,11 @@ is_urgent(const struct database *database, struct moment now)
 
 	if (!attributes->is_judged || strcmp(seen, published) == 0)
 		return false;
-	/* A start may follow the stop. Without a score, Pacemaker would use a
-	 * failed primary's permanent one, and promote that node again. */
+	/*
+	 * Do not hurry to delete -INFINITY, because a start may follow the
+	 * stop. Without a score, Pacemaker would use a failed primary's
+	 * permanent one, and promote that node again.
+	 */
 	if (seen[0] == '\0' && strcmp(published, ATTRIBUTE_NEVER) == 0)
 		return false;
 	facts = attribute_update_facts(database, now);
@@ -683,7 +699,10 @@ fill_message(struct database *database, struct moment now,
 		if (is_due(attributes, (enum attribute_kind)i, is_settled, now))
 			add_attribute(
 			    database, (enum attribute_kind)i, message);
-	/* The next score must be sent, even if it equals the forgotten one. */
+	/*
+	 * The next score must be sent, even if it equals the one that Pacemaker
+	 * has lost.
+	 */
 	if (attributes->is_forgotten && !attributes->is_judged)
 		strcpy(attributes->published.value[ATTR_SCORE], "?");
 	if (attributes->is_sent[ATTR_LSN])

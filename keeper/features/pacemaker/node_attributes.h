@@ -29,7 +29,10 @@ struct score_verdict;
 /* Value on a synchronous standby. */
 #define ATTRIBUTE_IS_SYNC "yes"
 
-/* Except for the scores, their names are "<database>-state" and so on. */
+/*
+ * The node attributes. Except for the scores, their names are
+ * "<database>-state" and so on.
+ */
 enum attribute_kind {
 	ATTR_SCORE,
 	/*
@@ -101,10 +104,12 @@ struct attribute_update_facts {
 	bool is_relearning;
 	/* The configuration has just changed, so a reload-agent may follow. */
 	bool reload_may_follow;
-	/* A switchover has begun, and the old primary still runs. After a
-	 * reload-agent, only its monitor tells Pacemaker that it is the
-	 * primary. That monitor is cancelled first, so a transition that is
-	 * aborted then would skip the demote. */
+	/*
+	 * A switchover has begun, and the old primary still runs. After a
+	 * reload-agent, Pacemaker knows its role only from its monitor. That
+	 * monitor is cancelled first, so a transition that is aborted then
+	 * would skip the demote.
+	 */
 	bool awaits_demote;
 	/* Another keeper reports that its node is being promoted. */
 	bool another_has_grant;
@@ -119,13 +124,14 @@ bool decide_attribute_update(const struct attribute_update_facts *facts);
 
 /*
  * May a changed score be sent at once? published is the score that Pacemaker
- * has.
+ * has. True if Pacemaker needs it to choose a node: the primary loses its
+ * score, there is no primary, or an administrator has requested or made a
+ * switchover.
  *
- * True if Pacemaker needs it to choose a node: the primary loses its score,
- * there is no primary, or an administrator has requested or made a switchover.
- * The score of a node that Pacemaker promotes waits for its address. Any change
- * before that aborts the transition, which costs transition-delay and a new
- * calculation: 0.1 s, and half a second for the updates of seven standbys.
+ * The score of a node that Pacemaker promotes is held back until the virtual IP
+ * has started. An earlier change aborts the transition, which costs
+ * transition-delay and a new calculation: 0.1 s, and half a second for the
+ * updates of seven standbys.
  */
 bool decide_attribute_update_score(const struct attribute_update_facts *facts,
     enum score score, int published);

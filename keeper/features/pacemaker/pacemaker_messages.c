@@ -299,7 +299,10 @@ find_daemon(struct keeper *keeper, struct pacemaker_daemon *one)
 
 	if (pid != 0 && one->pid != 0 && pid != one->pid)
 		on_daemon_exit(one);
-	/* Another process may have got the attributes, and ended unseen. */
+	/*
+	 * Send them again, because they may have gone to a short-lived process
+	 * in between.
+	 */
 	else if (pid != 0 && one->has_exited)
 		repeat_attributes(keeper, one->is_controller);
 	one->has_exited &= pid == 0;

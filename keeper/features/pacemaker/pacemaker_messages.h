@@ -64,11 +64,10 @@ void pacemaker_messages_stop(struct keeper *keeper);
 void pacemaker_messages_send(struct keeper *keeper);
 
 /*
- * The watch detects when Pacemaker has lost the attributes of this node.
- *
- * When the attribute manager restarts after a crash, it deletes all transient
- * attributes of its node. When a node's controller exits, the other nodes'
- * controllers delete them. Only the keeper can set them again.
+ * The keeper watches Pacemaker's daemons to detect when the attributes of this
+ * node are lost. When the attribute manager restarts after a crash, it deletes
+ * all transient attributes of its node. When a node's controller exits, the
+ * other nodes' controllers delete them. Only the keeper can set them again.
  */
 
 /* Pacemaker's daemons run as this user, or as root. */

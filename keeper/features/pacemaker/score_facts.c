@@ -68,7 +68,7 @@ fill_others(const struct database *database, struct moment now,
 			database->own_defect.defect.kind != DEFECT_DIRECTORY) ||
 		    decide_stop_is_as_full(
 			&database->observer.survey, &report->survey);
-		/* While a primary runs, no score depends on the parameter. */
+		/* While a primary runs, no score depends on max_lag_bytes. */
 		if (peers_primary(&database->peers, now) == NULL)
 			facts->world.candidates[i].max_lag_bytes =
 			    report->max_lag_bytes;
@@ -118,8 +118,10 @@ is_later(const struct report *a, const struct report *b)
 	       decide_promotion_compare(&of_a, &of_b) > 0;
 }
 
-/* The old primary was stopped on purpose: its node is online and reports no
- * failure. A keeper that has not known the database since its start has booted.
+/*
+ * Returns true if the old primary was stopped on purpose: its node is online
+ * and reports no failure. If its keeper has not known the database since its
+ * start, the node has rebooted instead.
  */
 static bool
 was_stopped(const struct database *database, struct moment now)
@@ -133,9 +135,10 @@ was_stopped(const struct database *database, struct moment now)
 }
 
 /*
- * During a planned stop, the primary sends the last WAL to its standbys one
- * after the other. After a failure, another standby may seem to have more WAL
- * only because it was observed later.
+ * Returns true if this standby may only seem to have less WAL than another.
+ * During a planned stop, the primary sends its last WAL to the standbys one
+ * after the other. After a failure, the other standby may just have been
+ * observed later.
  */
 static bool
 seems_behind(const struct database *database, struct moment now)
@@ -177,8 +180,11 @@ lacks_refusal(const struct database *database,
 	       !was_stopped(database, now);
 }
 
-/* The target of a switchover receives all WAL of the stopping primary, but
- * other standbys may have it slightly earlier. */
+/*
+ * Returns true while the standbys' positions cannot be compared yet after the
+ * loss of the primary. For example, the target of a switchover receives all WAL
+ * of the stopping primary, but other standbys may have it slightly earlier.
+ */
 static bool
 is_unsettled(const struct database *database,
     const struct promotion_facts *world, struct moment now)

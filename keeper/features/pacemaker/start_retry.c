@@ -85,7 +85,10 @@ do_clients_wait(const struct database *database, struct moment now)
 	return peers_primary(&database->peers, now) == NULL;
 }
 
-/* Only a keeper that has the primary's last report can judge such a takeover.
+/*
+ * Returns true if another node might take over by max_lag_bytes. This keeper
+ * cannot be sure, because only one that has the primary's last report can judge
+ * that.
  */
 static bool
 may_another_accept_loss(const struct database *database, struct moment now)

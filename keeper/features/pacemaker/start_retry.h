@@ -58,11 +58,11 @@ struct start_delay_facts {
 	/* A switchover to another node has not made it the primary yet. */
 	bool is_switching_away;
 	bool has_primary;
-	/* The record has a newer one, so this primary must be demoted. */
+	/* The record names a newer primary, so this one must be demoted. */
 	bool is_primary_replaced;
 	/* In a leading region: clients wait, and a promotion could end that. */
 	bool do_clients_wait;
-	bool is_leading; /* this region, or there are no regions */
+	bool is_leading; /* this region leads, or there are no regions */
 	/* Another node could be promoted, with or without an allowed loss. */
 	bool has_other_candidate;
 };
@@ -76,7 +76,7 @@ struct start_retry {
 	int64_t took_ms;                  /* duration of that start */
 	struct moment clients_wait_since; /* 0: they do not wait */
 	bool is_ordered;   /* gaussha rebuild needs a start action */
-	bool has_given_up; /* for this failure and this wait */
+	bool has_given_up; /* no more retries for this failure and this wait */
 	struct background_task task;
 };
 

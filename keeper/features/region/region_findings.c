@@ -234,7 +234,10 @@ find_stances(const struct database *database, const struct region_facts *facts,
 		    "gaussha status   # in that region");
 }
 
-/* The keeper reads the name when Pacemaker starts the server. */
+/*
+ * Finds a node with the same application_name as one in the other region. The
+ * remedy restarts the server, because the keeper reads the name at that time.
+ */
 static void
 find_namesake(const struct database *database, struct moment now,
     struct findings *findings)

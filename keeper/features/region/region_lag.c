@@ -47,7 +47,10 @@ region_lag_on_leader(struct region_lag *lag, const struct position *position)
 {
 	if (position->lsn.bytes == 0)
 		return;
-	/* A new leader has less WAL than the last one. */
+	/*
+	 * The position has gone back: a new leader has less WAL than the last
+	 * one.
+	 */
 	if (lsn_cmp(position->lsn, lag->arrived.lsn) < 0)
 		lag->complete_at = MOMENT_UNSET;
 	lag->arrived = *position;

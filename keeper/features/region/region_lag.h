@@ -15,7 +15,7 @@
 
 struct region_lag {
 	struct moment
-	    complete_at;       /* earlier commits have arrived; 0: unknown */
+	    complete_at; /* commits before this time have arrived; 0: unknown */
 	struct moment seen_at; /* of the primary's last position; 0: none */
 	struct position seen, arrived;
 	unsigned n; /* positions that have not arrived, the oldest first */

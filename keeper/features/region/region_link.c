@@ -14,12 +14,12 @@
 
 #define READ_MS     1500
 #define POST_MS     1000
-#define ADMIT_MS    5000 /* its deadline and its interval */
+#define ADMIT_MS    5000 /* deadline and interval of DB_WORKER_REGION_ADMIT */
 #define INTERVAL_MS 450
 #define HURRIED_MS  40
 #define HURRY_MS    30000
 #define FAILED_MS   5000 /* before the head is tried again */
-#define STALE_MS    5000 /* for a node to answer the first question */
+#define STALE_MS    5000 /* time for a node to sign its first recent notice */
 #define ALARM_MS    12000
 
 static const struct regions_side *
@@ -93,7 +93,10 @@ make_notice(const struct database *database, struct moment now,
 	strcpy(notice->head_host, head->ha_host);
 	notice->head_streams = head->receiving;
 	notice->position = (struct position){ head->term, head->lsn };
-	/* A switch waits for this position, and the report may be older. */
+	/*
+	 * Use the latest observation, because a switch waits for this position,
+	 * and the report may be older.
+	 */
 	if (head->node == database->self &&
 	    database->observer.seen.state.term == head->term)
 		notice->position.lsn = database->observer.seen.state.lsn;
@@ -111,8 +114,11 @@ prefer_head(struct region_state *state, struct moment now)
 			state->host = i;
 }
 
-/* The head's own position is newer than the one in the notice. It is not
- * signed, so beside a proven notice it counts only for the lag. */
+/*
+ * Takes the WAL position from the other region's primary or leader itself,
+ * because it is newer than the one in the notice. It is not signed, so with a
+ * verified notice it is used only for the lag.
+ */
 static void
 update_position(struct database *database, const struct server_state *server)
 {
@@ -164,7 +170,10 @@ accept_notice(struct database *database, const struct region_notice *notice,
 		state->other_capacity_mb = notice->capacity_mb;
 	state->received_at = now;
 	state->read_at = state->asked_at;
-	/* A proven notice is only known to be newer than its question. */
+	/*
+	 * A verified notice is only known to be newer than the nonce that it
+	 * repeats.
+	 */
 	if (state->trust.last == REGION_PROOF_GOOD)
 		state->read_at = moment_earlier(state->read_at,
 		    moment_after(
@@ -270,7 +279,10 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 		    "%s belongs to the region %s: the parameter regions differs there",
 		    host, notice.name);
 	} else if (judge_notice(database, answer, &notice, now)) {
-		/* A guest's notice must be its session's last statement. */
+		/*
+		 * A guest must post again after each read, because its notice
+		 * must be its session's last statement.
+		 */
 		state->must_post |= is_guest(database, now);
 		return;
 	}
@@ -312,7 +324,10 @@ on_post(struct region_state *state, const struct db_worker_answer *answer)
 		return;
 	region_notice_get_answers(
 	    answer->notice, other_side(state)->nhosts, answers);
-	/* A new reader's question waits for its answer. */
+	/*
+	 * Post again at once if a new reader waits for its nonce to be
+	 * repeated.
+	 */
 	state->must_post = answers->n > nbefore;
 }
 

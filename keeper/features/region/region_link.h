@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * region_link.h - exchanges notices with the other region, by a database worker
- * of its own, so that a slow link delays no failover.
+ * region_link.h - exchanges notices with the other region, through a separate
+ * database worker, so that a slow link delays no failover.
  *
- * It posts this region's notice on this node's server, and reads the other
- * one's from one server there: from the head, if that answers.
+ * The keeper posts this region's notice on this node's server, and reads the
+ * other region's from one server there: if possible from its head, which is its
+ * primary or leader.
  *
- * A region that waits for its confirmation must also hear a region in which no
- * server runs. So a keeper without a server posts on the waiting region's
- * server, as a guest, and the keeper there looks for guests after it has tried
- * all other hosts.
+ * A region that waits for the confirmation that it leads must also get notices
+ * from a region in which no server runs. So a keeper without a server posts on
+ * the waiting region's server, as a guest. The keeper there looks for guests
+ * after it has tried all other hosts.
  */
 #ifndef KEEPER_FEATURES_REGION_REGION_LINK_H
 #define KEEPER_FEATURES_REGION_REGION_LINK_H

@@ -15,7 +15,10 @@ builds_from_leader(const struct database *database)
 	       region_state_role(database) == ROLE_CASCADE_STANDBY;
 }
 
-/* The data has never been a copy of the other region's. */
+/*
+ * Returns true if this standby's data has never been a copy of the other
+ * region's.
+ */
 static bool
 is_foreign(const struct database *database, const struct region_facts *facts)
 {
@@ -26,8 +29,11 @@ is_foreign(const struct database *database, const struct region_facts *facts)
 		   own->term > facts->head.term);
 }
 
-/* The proof for the data holds for the primary's WAL, of which the leader may
- * have received less. */
+/*
+ * Returns true if this standby has more WAL than the leader. The proof that its
+ * data may be overwritten refers to the primary's WAL, of which the leader may
+ * have received less.
+ */
 static bool
 is_ahead_of(const struct database *database, const struct report *leader)
 {
@@ -40,9 +46,12 @@ is_ahead_of(const struct database *database, const struct report *leader)
 		       .term = leader->term, .lsn = leader->lsn }) > 0;
 }
 
-/* A rebuild may be interrupted, and a takeover needs data. Without a proof the
- * data is renamed, and not overwritten. So is data whose server does not start.
- * This node's own report may be older than the proof. */
+/*
+ * Returns true if a rebuild would overwrite the region's last data, which a
+ * takeover needs if the rebuild is interrupted. Data without a proof, or whose
+ * server does not start, is safe because it is renamed and not overwritten.
+ * This node's own report may be older than the proof.
+ */
 static bool
 must_keep_last_data(
     const struct database *database, enum content content, struct moment now)
@@ -122,8 +131,11 @@ is_before_loss(const struct database *database,
 		   data->term / REGION_TERMS < facts->own.turn);
 }
 
-/* Commits that this cluster has acknowledged in the other region's turn are
- * from a time when the two were separated. */
+/*
+ * Judges the data of a node in a region that follows. Commits that this cluster
+ * has acknowledged in the other region's turn are from a time when the two were
+ * separated.
+ */
 static enum content
 content_of_follower(const struct database *database,
     const struct region_facts *facts, const struct content_facts *data)
@@ -166,8 +178,11 @@ region_rebuild_fill_answer(const struct database *database,
 	if (decide_overwrite_is_proof((enum content)around->content) &&
 	    is_before_loss(database, &facts, &data))
 		around->content = CONTENT_AFTER_LOSS;
-	/* gs_ctl copies from the first primary that it finds. It takes a source
-	 * only for a build from a standby. */
+	/*
+	 * Count the other region's primary too, because gs_ctl copies from the
+	 * first primary that it finds. It accepts a source only for a build
+	 * from a standby.
+	 */
 	if (facts.own.stance == REGION_LEADS) {
 		around->nprimaries += region_state_has_rival(database, now);
 		return;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * region_rebuild.h - tells the agent whether and from which server this node
- * may be rebuilt, if there are two regions.
+ * region_rebuild.h - determines for the agent whether and from which server
+ * this node may be rebuilt, if there are two regions.
  */
 #ifndef KEEPER_FEATURES_REGION_REGION_REBUILD_H
 #define KEEPER_FEATURES_REGION_REGION_REBUILD_H

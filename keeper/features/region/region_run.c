@@ -14,9 +14,11 @@
 #include "keeper/services/database/database_send.h"
 #include "lib/log.h"
 
-#define LEADER_MS 2000 /* then a leader that does not work is replaced */
-/* The same while its node is online: a server starts some seconds after its
- * build. */
+#define LEADER_MS 2000 /* a leader that is down for this long is replaced */
+/*
+ * The limit while the leader's node is online, because a server starts some
+ * seconds after its build.
+ */
 #define STARTING_MS 15000
 /* When the other region has not served for this long, the leader must be the
  * best node for a takeover. */
@@ -24,12 +26,17 @@
 #define SWITCH_MS   60000
 /* A switch is given up this long after the primary has stopped. */
 #define STOPPED_MS 8000
-#define READY_MS   10000 /* then a switch does not wait for cascades */
-#define WAITING_MS 25000 /* by then the primary has removed its score */
+/* After this time a switch does not wait for cascades. */
+#define READY_MS   10000
+#define WAITING_MS 25000 /* time for the primary to remove its score */
 #define AGAIN_MS   200
 #define HURRY_MS   20000
-#define RENEW_MS   30000 /* the deadline of that grant, and its interval */
-/* Clients would wait while more than this is sent. */
+/* Deadline and interval of the grant in renew_turn(). */
+#define RENEW_MS 30000
+/*
+ * A switch is refused at a greater lag, because clients would wait until that
+ * WAL is sent.
+ */
 #define SWITCH_LAG_BYTES (INT64_C(64) * 1024 * 1024)
 
 static void
@@ -55,9 +62,9 @@ is_confirmed_by_member(const struct database *database, struct moment now)
 }
 
 /*
- * Sets is_confirmed: this region is known to lead. It is if it has a primary,
- * if the other region says so, or if this keeper saw its turn begin. A turn
- * that is first seen after a change of view proves nothing: it may be over.
+ * Sets is_confirmed if this region is known to lead: it has a primary, the
+ * other region confirms it, or this keeper saw its turn begin. A turn that is
+ * first seen after a change of view proves nothing, because it may be over.
  */
 static void
 confirm_lead(struct database *database, const struct record *record,
@@ -147,7 +154,10 @@ leader_stays(const struct database *database, const struct region *own,
 	if (moment_between_ms(state->served_at, now) < UNSERVED_MS ||
 	    database->switchover.node != 0 || region_state_is_busy(database))
 		return true;
-	/* Positions can be compared only while they stand still. */
+	/*
+	 * Keep a leader that streams: positions can be compared only while they
+	 * do not change.
+	 */
 	return !report->building && (report->receiving || !report->answered);
 }
 
@@ -168,8 +178,11 @@ find_leader(
 	return next != 0 ? next : own->leader;
 }
 
-/* True if all nodes that are online stream, and have WAL of the other region's
- * turn. The others keep a copy when they come, by their term. */
+/*
+ * Returns true if all nodes that are online stream, and have WAL of the other
+ * region's turn. A node that joins later sees from its older term that it must
+ * keep a copy.
+ */
 static bool
 has_returned(const struct database *database, struct moment now)
 {
@@ -187,7 +200,7 @@ has_returned(const struct database *database, struct moment now)
 	       peers_all_reporting(&database->peers, now);
 }
 
-/* Every keeper may propose the change; the record takes only the first. */
+/* Every keeper may propose the change; only the first proposal is accepted. */
 static void
 update_record(struct database *database, struct moment now)
 {
@@ -231,7 +244,10 @@ renew_turn(struct database *database, const struct region_facts *facts,
 	state->renewed_at = now;
 }
 
-/* Otherwise Pacemaker would promote a standby when the primary gives way. */
+/*
+ * Returns true if all standbys have removed their scores. Otherwise Pacemaker
+ * would promote one when the primary removes its own.
+ */
 static bool
 have_standbys_given_way(const struct database *database, struct moment now)
 {
@@ -291,7 +307,10 @@ advance_switch(
 	if (!moment_is_set(state->stopped_at) &&
 	    (has_stopped || !facts.has_primary))
 		state->stopped_at = now;
-	/* It may still acknowledge commits, until a failover has fenced it. */
+	/*
+	 * A primary without its keeper may still acknowledge commits, until a
+	 * failover has fenced it.
+	 */
 	if (old == NULL || !old->is_member) {
 		give_up_switch(database, "the primary's keeper is gone");
 	} else if (moment_is_set(state->stopped_at)
@@ -483,7 +502,10 @@ begin_following(struct database *database, bool only_asks, struct moment now)
 	return NULL;
 }
 
-/* A region that leads only needs a new turn; its own rules choose the node. */
+/*
+ * Handles gaussha region takeover. A region that already leads only needs a new
+ * turn; the usual promotion then chooses the node.
+ */
 static bool
 take_over(struct database *database, const struct request *request,
     struct moment now, struct why *why)

@@ -38,9 +38,12 @@ decide_region_trust_requires(const struct region_signing_facts *facts)
 	       decide_region_trust_marks(facts);
 }
 
-/* A notice can be read only by a node that its server trusts. So a region that
- * reads none must go first, or two regions that filter would wait for each
- * other. A region that does not filter never waits. */
+/*
+ * A notice can be read only by a node that its server trusts. So a region that
+ * can read no notice must trust the other one first; otherwise two regions with
+ * packet filters would wait for each other. A region without a filter never
+ * waits.
+ */
 const char *
 decide_region_trust_admits(const struct region_filter_facts *facts)
 {
@@ -85,7 +88,10 @@ read_secret(
 	return n;
 }
 
-/* A key may be text. What an editor adds at its ends does not count. */
+/*
+ * A key may be text, so strip what an editor adds: a byte order mark and
+ * trailing white space.
+ */
 static const char *
 trim_secret(const char *secret, size_t *n)
 {
@@ -143,7 +149,10 @@ region_key_load(const char *path, const char *directory, const char *database,
 	ret_key->state = read_key(path, ret_key->bytes, &ret_key->problem);
 	snprintf(name, sizeof(name), "%s." REGION_KEY_MARK, database);
 	snprintf(mark, sizeof(mark), "%s/%s", directory, name);
-	/* A disk that fails must not end the requirement. */
+	/*
+	 * Any error but ENOENT counts as a mark, so that a failing disk does
+	 * not end the requirement.
+	 */
 	ret_key->is_marked = lstat(mark, &about) == 0 || errno != ENOENT;
 	if (ret_key->is_marked || !sets_mark ||
 	    ret_key->state != REGION_KEY_GOOD)
@@ -189,7 +198,7 @@ on_key_loaded(void *context)
 		*key = *loader->result;
 	}
 	loader->target = NULL;
-	/* Later children inherit this memory. */
+	/* Erase the key, because later children inherit this memory. */
 	explicit_bzero(loader->result, sizeof(*loader->result));
 }
 
@@ -234,7 +243,10 @@ key_of(const struct region_trust *trust)
 	return trust->key.state == REGION_KEY_GOOD ? trust->key.bytes : NULL;
 }
 
-/* Returns the number of this region's nodes whose key has proven a notice. */
+/*
+ * Returns the number of this region's nodes that have verified a notice with
+ * their key.
+ */
 static unsigned
 region_trust_count_verifying(const struct database *database, struct moment now)
 {
@@ -312,8 +324,10 @@ region_trust_put(const struct database *database, struct region_notice *notice,
 		(void)region_signature_add(ret_text, key, host, state->port);
 }
 
-/* A question renames the reader's session, and release 0.5.0 takes such a
- * session for a client's. So only a region that signs is asked. */
+/*
+ * Sends a nonce only to a region that signs. The nonce renames the reader's
+ * session, and release 0.5.0 takes such a session for a client's.
+ */
 uint64_t
 region_trust_question(struct database *database, struct moment now)
 {

@@ -25,18 +25,24 @@ struct database;
  */
 
 struct region_signing_facts {
-	bool is_marked;      /* this node has stored the requirement */
-	bool peer_is_marked; /* another node of this region has */
-	bool verifies;       /* this node's key has proven a notice */
-	bool all_verify;     /* so have the keys of all nodes of this region */
-	bool others_verify;  /* and of the other one, by a proven notice */
+	bool is_marked; /* this node has stored that signatures are required */
+	bool peer_is_marked; /* another node of this region has stored that */
+	bool verifies;       /* this node has verified a notice with its key */
+	bool all_verify;     /* all nodes of this region have verified one */
+	/* Likewise in the other region, by its verified notice. */
+	bool others_verify;
 };
 
-/* Returns true if only proven notices are accepted. */
+/*
+ * Returns true if only notices with a valid and recent signature are accepted.
+ */
 bool decide_region_trust_requires(const struct region_signing_facts *facts);
 
-/* Returns true if this node must store that requirement. It begins only when
- * all nodes have the same key, so that none of them is cut off. */
+/*
+ * Returns true if this node must store that signatures are required. That
+ * begins only when all nodes have the same key, so that none of them is cut
+ * off.
+ */
 bool decide_region_trust_marks(const struct region_signing_facts *facts);
 
 struct region_filter_facts {
@@ -87,8 +93,11 @@ struct region_key_loader {
 	bool sets_mark;
 };
 
-/* The child's work. directory has the marks. The mark is set only beside a good
- * key, so that deleting both files ends the requirement. */
+/*
+ * Reads the key and the mark, in the child. directory has the marks. The mark
+ * is written only if the key is good, so that deleting both files ends the
+ * requirement.
+ */
 void region_key_load(const char *path, const char *directory,
     const char *database, bool sets_mark, struct region_key *ret_key);
 
@@ -96,16 +105,17 @@ enum region_proof {
 	REGION_PROOF_UNSIGNED,
 	REGION_PROOF_UNCHECKED, /* signed, but this node has no key */
 	REGION_PROOF_OTHER_KEY,
-	REGION_PROOF_STALE, /* it answers no recent question */
+	REGION_PROOF_STALE, /* it repeats no recent nonce */
 	REGION_PROOF_GOOD,
 };
 
 struct region_trust {
 	struct region_key key;
 	struct region_questions questions;
-	struct region_answers answers; /* the other region's questions */
-	enum region_proof last;        /* of the last notice that was read */
-	bool verifies;                 /* as in struct region_signing_facts */
+	/* The nonces of the other region's readers. */
+	struct region_answers answers;
+	enum region_proof last; /* of the last notice that was read */
+	bool verifies;          /* as in struct region_signing_facts */
 	bool others_verify;
 };
 
@@ -122,7 +132,7 @@ void region_trust_put(const struct database *database,
     struct region_notice *notice, const char *host, struct moment now,
     char ret_text[WHY_MAX]);
 
-/* Returns the question for the next reading, or 0 if none is needed. */
+/* Returns the nonce for the next read of a notice, or 0 if none is needed. */
 uint64_t region_trust_question(struct database *database, struct moment now);
 
 /* notice: the parsed text, which was read at host. */

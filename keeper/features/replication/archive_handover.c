@@ -7,8 +7,10 @@
 
 #define MARK_MS  5000
 #define AGAIN_MS 5000
-/* Most databases without a known position do not archive at all, so the
- * requests of their promotion go first. */
+/*
+ * Delay after a promotion if the position is unknown. Most such databases do
+ * not archive at all, so the promotion's requests go first.
+ */
 #define UNKNOWN_MS 1000
 
 void

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * archive_handover.h - has a new primary archive the WAL files that the former
- * one had not archived yet: gauss/wal/wal_files.h.
+ * archive_handover.h - makes a new primary archive the WAL files that the
+ * former one had not archived yet: gauss/wal/wal_files.h.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_ARCHIVE_HANDOVER_H
 #define KEEPER_FEATURES_REPLICATION_ARCHIVE_HANDOVER_H
@@ -22,7 +22,10 @@ struct archive_handover {
 	/* The incarnation of this node's data at that time. Restored data has
 	 * other WAL, to which the position does not apply. */
 	uint64_t data;
-	/* The server has been a standby since its files were last marked. */
+	/*
+	 * The server has been a standby since its WAL files were last marked
+	 * for archiving.
+	 */
 	bool is_due;
 	struct moment ask_at;
 };
@@ -37,7 +40,9 @@ struct archive_facts {
 	bool is_primary_reporting;
 };
 
-/* Pure, as is archive_handover_position(). */
+/*
+ * Updates the position from the facts. Pure, as is archive_handover_position().
+ */
 void archive_handover_learn(
     struct archive_handover *handover, const struct archive_facts *facts);
 
@@ -50,8 +55,10 @@ void archive_handover_tick(struct database *database, struct moment now);
 void archive_handover_on_answer(
     struct database *database, const struct db_worker_answer *answer);
 
-/* Until the files are marked, the survey of a new primary does not count those
- * that still wait. */
+/*
+ * Corrects the survey of a new primary. Until its files are marked for
+ * archiving, the survey does not count those that still wait.
+ */
 void archive_handover_correct(
     const struct database *database, struct survey *survey);
 

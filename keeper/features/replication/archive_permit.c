@@ -12,7 +12,7 @@
 #include "lib/log.h"
 #include "lib/text.h"
 
-/* For all but the term and the role, which are written at once. */
+/* Interval for updating the permit. A new term or role is written at once. */
 #define COMPARE_MS 1000
 
 static const char *
@@ -61,7 +61,10 @@ list_promotions(const struct history *history, struct storage_permit *permit)
 static void
 take_roster(const struct roster *roster, struct storage_permit *permit)
 {
-	/* What a server has seen in its former cluster proves nothing here. */
+	/*
+	 * A primary that this node has seen in its former cluster proves
+	 * nothing in this one.
+	 */
 	if (permit->installation != roster->installation &&
 	    permit->cluster != roster->cluster)
 		permit->met_term = permit->met_s = 0;
@@ -228,8 +231,11 @@ on_attended(void *context)
 	state->logged = *refusal;
 }
 
-/* The claim is touched also while the database is stopped, so that a clone does
- * not inherit it then. */
+/*
+ * Returns true if the claim must be made or renewed. It is renewed also while
+ * the database is stopped, so that a clone of this node does not inherit it
+ * then.
+ */
 static bool
 wants_attending(const struct database *database, struct moment now)
 {
@@ -241,8 +247,10 @@ wants_attending(const struct database *database, struct moment now)
 	if (!state->permit.is_primary || state->permit.datadir[0] == '\0' ||
 	    background_task_is_under_way(&state->task))
 		return false;
-	/* After a boot the record still names the last primary.  Its claim
-	 * would delay that of the next one. */
+	/*
+	 * After a boot the record still names the last primary. A claim by that
+	 * node would delay the next primary's.
+	 */
 	if (state->permit.met_term == 0 &&
 	    database->grant == DATABASE_GRANT_NONE)
 		return false;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * archive_permit.h - writes this node's permit, and on the primary attends to
- * the archive's claim: keeper/api/storage_claim.h.
+ * archive_permit.h - writes the permit by which this node may archive WAL, and
+ * on the primary maintains the claim to the archive. keeper/api/storage_claim.h
+ * describes both.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_ARCHIVE_PERMIT_H
 #define KEEPER_FEATURES_REPLICATION_ARCHIVE_PERMIT_H
@@ -15,11 +16,13 @@ struct database;
 
 struct archive_permit {
 	bool is_loaded; /* the former keeper's permit has been read */
-	/* As it was last written.  It stays while no view is active. */
+	/*
+	 * The permit as it was last written. It stays while no view is active.
+	 */
 	struct storage_permit permit;
 	struct moment write_at; /* the next comparison with the facts */
 
-	/* A child uses the storage, because that may hang. */
+	/* A child process accesses the storage, because that may hang. */
 	struct background_task task;
 	struct archive_outcome {
 		bool has_archive;

@@ -299,7 +299,7 @@ hot_standby_blockers_tick(struct database *database, struct moment now)
 		return;
 	entry = history->entries[history->n - 1];
 	readers->sent_at = now;
-	/* Without a later term the promotion was abandoned. */
+	/* If the history has no later term, the promotion was abandoned. */
 	if (entry.term > readers->term &&
 	    history_name_readers(&entry, database->registration.node,
 		&readers->last, readers->nended))

@@ -58,7 +58,10 @@ struct consistency_facts {
 struct consistency_state {
 	enum consistency_doubt doubt;
 	struct moment broken_at; /* when the problem was last seen */
-	/* Replay position that ends the doubt; 0: not known yet. */
+	/*
+	 * The replay position from which reads are safe again; 0: not known
+	 * yet.
+	 */
 	struct lsn needed;
 
 	/* The previous observation, for comparison with the next one. */
@@ -70,8 +73,8 @@ struct consistency_state decide_consistency(
     struct consistency_state before, const struct consistency_facts *facts);
 
 /*
- * Withdraws a standby from clients that only read while it might return
- * incomplete results.
+ * Keeps read-only clients away from a standby while it might return incomplete
+ * results.
  */
 void hot_standby_consistency_tick(struct database *database, struct moment now);
 

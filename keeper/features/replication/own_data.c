@@ -114,8 +114,11 @@ term_of(const struct content_facts *facts)
 		   : facts->term;
 }
 
-/* A watermark of an earlier term is obsolete: the next primary had all of this
- * WAL, or it would not have sent its own. */
+/*
+ * Returns the watermark's position, or 0 if it is of an earlier term. It is
+ * obsolete then, because the next primary had all of this WAL, or it would not
+ * have sent its own.
+ */
 static struct lsn
 acknowledged_lsn(const struct content_facts *facts)
 {
@@ -148,7 +151,10 @@ loss_verdict(const struct content_facts *facts, struct lsn from, uint64_t term,
 		{ from, acknowledged_lsn(facts), was_allowed }, term };
 }
 
-/* The cluster has granted this term twice, or has forgotten it. */
+/*
+ * Returns the verdict for data of a term that the cluster has granted twice, or
+ * has forgotten.
+ */
 static struct content_verdict
 judge_other_history(const struct content_facts *facts)
 {
@@ -226,9 +232,9 @@ judge_promotions(const struct content_facts *facts, uint64_t term)
 }
 
 /*
- * A primary that was restarted on its node enters the history only when a
- * standby has its WAL, which may need this rebuild. Every other promotion
- * enters it at once.
+ * Judges the data while the current promotion may be missing in the history. A
+ * primary that was restarted on its node is entered only when a standby has its
+ * WAL, which may need this rebuild. Every other promotion is entered at once.
  */
 static enum content
 judge_last_promotion(const struct content_facts *facts, enum content so_far)
@@ -319,7 +325,7 @@ decide_content_of_follower(const struct content_facts *facts)
 							  : verdict;
 }
 
-/* Pause between two writes. It leaves the disk to the record. */
+/* Pause between two writes, so that they do not delay those of the record. */
 #define WRITE_MS 1000
 /* A promotion is in the history long before this time. */
 #define HISTORY_MS 2000
@@ -333,7 +339,10 @@ own_data_load(
 	if (found != NULL)
 		own->watermark = *found;
 	own->is_inherited = found == NULL && is_inherited;
-	/* An empty file tells the next keeper that nothing is inherited. */
+	/*
+	 * Write an empty watermark, so that the next keeper does not take the
+	 * data for that of an earlier release.
+	 */
 	own->is_new = found == NULL && !is_inherited;
 }
 
@@ -351,7 +360,10 @@ find_primary(const struct database *database, struct moment now)
 	return record_is_primary(record, &data) ? primary : NULL;
 }
 
-/* A standby has a receiver also while it compares its WAL with the sender's. */
+/*
+ * Checks the state too, because a standby already has a WAL receiver while it
+ * compares its WAL with the sender's.
+ */
 static bool
 is_streaming(const struct database *database)
 {
@@ -368,8 +380,11 @@ is_granted(const struct database *database)
 	return syncrep_facts_verdict(database) == SYNC_NAMES_RULE;
 }
 
-/* A server that waits for no standby, while the record cannot say so: it is not
- * the recorded primary, or the keepers have no majority. */
+/*
+ * Returns true if this server acknowledges commits without a standby, and the
+ * record cannot show that: it is not the recorded primary, or the keepers have
+ * no majority.
+ */
 static bool
 writes_alone(const struct database *database)
 {
@@ -402,7 +417,10 @@ note_acknowledged(struct database *database, struct moment now)
 		end, facts.senders, facts.nsenders);
 }
 
-/* The old primary of a failover has an older term, and does not count. */
+/*
+ * Returns true if this standby streams from another primary than the recorded
+ * one. The old primary of a failover has an older term, and does not count.
+ */
 static bool
 is_astray(const struct database *database, struct moment now)
 {
@@ -436,7 +454,7 @@ is_replicated(const struct database *database, struct moment now)
 	       (primary != NULL || !region_state_leads(database));
 }
 
-/* The data is that of the primary, or a beginning of it. */
+/* Call it only while the data is the primary's, or an earlier state of it. */
 static void
 raise_watermark(struct database *database, const char *primary, struct lsn lsn)
 {
@@ -493,8 +511,11 @@ was_replicated(const struct database *database)
 	       database->observer.seen.run == database->own_data.replicated_run;
 }
 
-/* After gs_ctl failover a standby writes WAL in place of commits that it may
- * lack. gs_ctl switchover loses nothing, and needs the primary to run. */
+/*
+ * Detects gs_ctl failover, after which a standby writes WAL in place of commits
+ * that it may lack. gs_ctl switchover loses nothing, and is recognized because
+ * the old primary still runs.
+ */
 static void
 note_promotion_by_hand(struct database *database, struct moment now)
 {
@@ -525,7 +546,9 @@ track_lone_run(struct database *database, struct moment now)
 		own->ran_alone = true;
 		own->replicated_run = 0;
 	}
-	/* The agent repeats its note until it has learned of the replication.
+	/*
+	 * Clear the flag again, because the agent reports it until it has
+	 * learned that the server replicates.
 	 */
 	if (was_replicated(database))
 		own->ran_alone = false;
@@ -537,7 +560,10 @@ track_lone_run(struct database *database, struct moment now)
 	own->was_promoted_by_hand = false;
 }
 
-/* The notice of a region that is not reporting may be outdated. */
+/*
+ * Stores the other region's last loss, but only while that region reports,
+ * because its notice may be outdated otherwise.
+ */
 static void
 note_other_loss(struct database *database, struct moment now)
 {
@@ -598,8 +624,11 @@ own_data_facts(const struct database *database, struct moment now)
 	return facts;
 }
 
-/* Before a standby has failed to follow, its WAL may not be replayed, and its
- * system identifier is not compared. */
+/*
+ * The data can be judged only after the standby has failed to follow. Until
+ * then its WAL may not be replayed, and its system identifier has not been
+ * compared.
+ */
 static bool
 cannot_follow(const struct database *database, uint64_t primary_term)
 {
@@ -611,10 +640,10 @@ cannot_follow(const struct database *database, uint64_t primary_term)
 }
 
 /*
- * The agent does not rename damaged data with lost commits, because the loss
- * would never be published. Once it is published that wait has no purpose.
- * Without a server the data may even be a new copy, which the watermark does
- * not describe yet.
+ * Judges the data of a stopped server. The agent does not rename damaged data
+ * with lost commits, because the loss would never be published. So a loss that
+ * is already published counts only as CONTENT_UNPROVEN. The data may even be a
+ * new copy, which the watermark does not describe yet.
  */
 static enum content
 content_without_server(const struct content_facts *facts, enum content held)
@@ -646,7 +675,10 @@ own_data_fill_answer(const struct database *database, struct moment now,
 		around->content = (uint8_t)decide_content(&facts).content;
 }
 
-/* The entry of a takeover by max_lag_bytes names its loss already. */
+/*
+ * Adds the loss to its promotion in the history. The entry of a takeover by
+ * max_lag_bytes names its loss already.
+ */
 static void
 amend_history(struct database *database, const struct content_verdict *verdict)
 {
@@ -686,7 +718,10 @@ detect_loss(struct database *database, struct moment now)
 	amend_history(database, &verdict);
 }
 
-/* An administrator has deleted the copy, or has had the data overwritten. */
+/*
+ * Forgets the loss when an administrator has deleted the kept copy, or has had
+ * the data overwritten.
+ */
 static void
 forget_loss(struct database *database)
 {

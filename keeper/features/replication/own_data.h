@@ -38,7 +38,7 @@ bool decide_watermark_cluster(struct watermark *mark, uint32_t cluster);
  * lacks? The result is for gauss/decide_overwrite.h.
  *
  * openGauss reports a standby that lags behind and one that has diverged in the
- * same words. So the proof is by descent: the data has followed a primary of
+ * same words. So the proof uses the data's origin: it has followed a primary of
  * this cluster, and every promotion since then was granted with the proof that
  * no acknowledged commit is lost. The watermark can refute that proof.
  */
@@ -56,11 +56,13 @@ struct content_facts {
 	const char *primary;
 	uint64_t primary_term;
 	struct lsn primary_end;
-	bool primary_ran_alone; /* its position proves nothing */
+	/* It ran without the cluster, so its position proves nothing. */
+	bool primary_ran_alone;
 	const struct history *history;
-	/* A promotion enters the history when commits return. */
-	bool is_history_late; /* that takes longer than usual */
-	bool awaits_barrier;  /* the rules of earlier grants still stand */
+	/* A promotion enters the history when its commits are acknowledged. */
+	bool is_history_late; /* the last one is overdue there */
+	/* The record still has the rules of earlier grants. */
+	bool awaits_barrier;
 };
 
 struct content_verdict {
@@ -72,9 +74,11 @@ struct content_verdict {
 
 struct content_verdict decide_content(const struct content_facts *facts);
 
-/* For a region that follows, and so has no primary: judges the data's descent,
- * and the promotions from the time when this cluster led. Returns
- * CONTENT_UNACKNOWLEDGED if neither is in doubt. */
+/*
+ * Like decide_content(), for a region that follows and so has no primary.
+ * Judges the data's origin, and the promotions from the time when this cluster
+ * led. Returns CONTENT_UNACKNOWLEDGED if neither is in doubt.
+ */
 struct content_verdict decide_content_of_follower(
     const struct content_facts *facts);
 
@@ -94,16 +98,21 @@ struct own_data {
 	bool is_writing;          /* a write is pending */
 	struct moment written_at; /* end of the last write */
 	struct lsn acknowledged;  /* by this node as the primary */
-	struct lsn granted_end;   /* of its WAL, when first seen as that */
-	uint64_t primary_term;    /* of the recorded primary, */
-	struct moment primary_at; /* and since when it runs with it */
-	/* Why the agent does not rebuild the data; CONTENT_UNSEEN: it does not
-	 * wait for an administrator. */
+	/* End of its WAL when it was first seen with its grant. */
+	struct lsn granted_end;
+	uint64_t primary_term; /* of the recorded primary */
+	/* Since when the primary runs with that term. */
+	struct moment primary_at;
+	/*
+	 * Why the agent leaves the rebuild to an administrator; CONTENT_UNSEEN
+	 * if it does not.
+	 */
 	enum content held;
 	bool ran_alone; /* by the agent's note: gauss/markers/lone_run.h */
 	bool was_promoted_by_hand;
-	int64_t standby_run;    /* the server's run, while it is a standby */
-	int64_t replicated_run; /* of the server; see own_data_fill_answer() */
+	int64_t standby_run; /* the server's run, while it is a standby */
+	/* The server's run in which it last replicated. */
+	int64_t replicated_run;
 };
 
 /* found is the stored watermark, or NULL. Without one, is_inherited is true if
@@ -121,10 +130,10 @@ struct content_facts own_data_facts(
     const struct database *database, struct moment now);
 
 /*
- * Sets content and sees_server. is_replicated: since the server's start, the
- * recorded primary has streamed to it; or it is that primary, and its standbys
- * have the WAL that it had at its grant. is_astray: this standby streams from
- * another primary, or was promoted by hand.
+ * Sets content, sees_server and two more members. is_replicated: since the
+ * server's start, the recorded primary has streamed to it; or it is that
+ * primary, and its standbys have the WAL that it had at its grant. is_astray:
+ * this standby streams from another primary, or was promoted by hand.
  */
 void own_data_fill_answer(const struct database *database, struct moment now,
     struct answer_surroundings *around);

@@ -161,7 +161,7 @@ port_probe_cancel(struct port_probe *probe)
 }
 
 #define INTERVAL_MS 5000
-/* A failed probe is repeated sooner, so many times in a row. */
+/* A failed probe is repeated after RETRY_MS, at most RETRIES times in a row. */
 #define RETRY_MS 500
 #define RETRIES  60
 

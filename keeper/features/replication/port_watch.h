@@ -32,7 +32,10 @@ struct database;
 
 struct port_probe {
 	bool is_running;
-	/* When it has ended. PORT_UNKNOWN: this node could not probe. */
+	/*
+	 * Valid once the probe has ended. PORT_UNKNOWN: this node could not
+	 * probe.
+	 */
 	enum port_state result;
 	int fd;
 	bool is_long, has_sent;

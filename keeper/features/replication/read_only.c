@@ -39,7 +39,10 @@ read_only_tick(struct database *database, struct moment now)
 	struct read_only_facts facts = {
 		.used_percent = survey->used_percent,
 		.at_percent = database->registration.read_only_at,
-		/* A switchover ends its own read-only state. */
+		/*
+		 * The read-only state of a switchover does not count;
+		 * drain_run.c ends it.
+		 */
 		.is_read_only = survey->is_read_only && !survey->has_write_stop,
 		.is_ours = read_only->is_ours,
 	};

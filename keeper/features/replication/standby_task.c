@@ -151,7 +151,9 @@ gather_task_facts(const struct database *database,
 	facts->has_failed_start = report->defect.kind == DEFECT_FAILED;
 	facts->understands = report->has_more;
 	facts->is_primary = report_is_primary(report);
-	/* Between two tries the directory is half built, and has no percentage.
+	/*
+	 * Between two attempts the data is half built and has no percentage; a
+	 * rebuild may be requested then.
 	 */
 	facts->is_busy =
 	    (report->building && (report->percent >= 0 ||
@@ -232,7 +234,9 @@ standby_task_on_message(struct database *database,
 	wake_repairer(database, now);
 }
 
-/* The keeper's own request for a restart. An administrator's task comes first.
+/*
+ * Requests a restart on the keeper's own behalf, unless an administrator's task
+ * is pending.
  */
 static void
 standby_task_restart(struct database *database, struct moment now)
@@ -315,7 +319,10 @@ standby_task_tick(struct database *database, struct moment now)
 	struct standby_task *task = &database->standby_task;
 
 	wake_repairer(database, now);
-	/* Otherwise the restart would follow the repair unexpectedly. */
+	/*
+	 * Drop the request, because otherwise the restart would come
+	 * unexpectedly after the defect is repaired.
+	 */
 	if (task->kind == REQUEST_TASK_RESTART &&
 	    decide_defect_prevents_start(database->own.defect.kind)) {
 		log_warning(

@@ -18,8 +18,11 @@
 #define LEAST_MB 256
 /* The highest value that openGauss accepts, and its default. */
 #define MOST_KB INT32_MAX
-/* Our values are 1 kB short of a whole MB, like that default. Any other value
- * is an administrator's. So the value itself shows its origin. */
+/*
+ * GaussHA's values of max_size_for_xlog_prune are 1 kB short of a whole MB,
+ * like openGauss's default. So any other value is known to be an
+ * administrator's.
+ */
 #define OUR_MARK 1023
 
 static bool
@@ -66,8 +69,10 @@ decide_wal_limit_kb(const struct wal_limit_facts *facts)
 		   : wanted;
 }
 
-/* A subscriber would miss rows without its logical slot, and a rebuild may need
- * the slot of its node. */
+/*
+ * Never drops a logical slot, because its subscriber would miss rows, and no
+ * slot during a rebuild, which may need it.
+ */
 bool
 decide_wal_limit_drops(const struct wal_limit_facts *facts)
 {
@@ -181,8 +186,11 @@ enforce_limit(struct database *database, struct moment now)
 		    facts.percent);
 }
 
-/* Also on a standby: a former primary keeps its slots, and they would hold WAL
- * after its next promotion. */
+/*
+ * Drops the slot of a node that has left the cluster. Runs on a standby too,
+ * because a former primary keeps its slots, and they would hold WAL after its
+ * next promotion.
+ */
 static void
 drop_former(struct database *database, struct moment now)
 {
@@ -195,8 +203,10 @@ drop_former(struct database *database, struct moment now)
 		    database->name, name);
 }
 
-/* A former leader of the other region streams from the present one, and its
- * slot here would keep WAL up to the limit. */
+/*
+ * Drops the slot of the other region's former leader. That node streams from
+ * the present leader, and its slot here would keep WAL up to the limit.
+ */
 static void
 drop_former_leader(struct database *database, struct moment now)
 {
@@ -444,7 +454,7 @@ wal_slot_names_has_left(const struct slot_names *names, const char *name)
 	return false;
 }
 
-/* "dn_6002" */
+/* True for a slot name of openGauss's installer, such as "dn_6002". */
 static bool
 is_installers_name(const char *name)
 {

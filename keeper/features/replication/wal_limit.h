@@ -35,7 +35,7 @@ struct slot_names {
 	unsigned n; /* the oldest first */
 	struct slot_owner {
 		char name[REPORT_NAME_MAX];
-		uint32_t node; /* that has it now; 0: none */
+		uint32_t node; /* the node that has this name now; 0: none */
 	} list[SLOT_OWNERS_MAX];
 };
 
@@ -106,8 +106,8 @@ uint32_t wal_limit_least_capacity_mb(
     const struct database *database, struct moment now);
 
 /*
- * The forecast says for which standby or slot a primary keeps WAL, and when its
- * disk would be full at the present rate.
+ * A prediction of the primary's WAL: for which standby or slot it is kept, and
+ * when the disk would be full at the present rate.
  */
 
 struct wal_forecast {

@@ -11,7 +11,10 @@
 #include "lib/json.h"
 
 #define HOUR_S 3600
-/* A day, an hour for summer time, and an hour for another node to step in. */
+/*
+ * One day, plus an hour for daylight saving time, and an hour for another node
+ * to step in.
+ */
 #define OVERDUE_S (26 * HOUR_S)
 
 static void

@@ -12,12 +12,18 @@ struct database;
 struct findings;
 struct json;
 
-/* For a schedule that is on. */
+/*
+ * Adds the findings about failed, overdue and needed backups. Only for a
+ * schedule that is on.
+ */
 void decide_backup_findings(const struct backup_config *config,
     const struct backup_result *result, int64_t now_s,
     struct findings *findings);
 
-/* For a schedule that is on. */
+/*
+ * Adds the findings about the test restores ("proofs") of backups. Only for a
+ * schedule that is on.
+ */
 void decide_proving_findings(const struct backup_config *config,
     const struct backup_proving *proving, int64_t now_s,
     struct findings *findings);

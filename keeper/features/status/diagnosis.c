@@ -42,9 +42,7 @@ pass_on(struct findings *findings, enum finding_id id, const char *node,
 	return findings_raise_on(findings, id, node, "%s", sentence);
 }
 
-/*
- * The next failure.
- */
+/* Findings about the next failure. */
 
 bool
 diagnosis_forecast(const struct database *database,
@@ -60,8 +58,11 @@ diagnosis_forecast(const struct database *database,
 	       verdict.forecast == FORECAST_WITH_DEVICE;
 }
 
-/* A promotion that is possible must also happen. A region that follows the
- * other one has no primary. */
+/*
+ * Reports that no node could take over, or that a possible promotion is
+ * overdue. Skips a region that follows the other one, because it has no
+ * primary.
+ */
 static void
 find_unsafe_failover(const struct database *database, struct moment now,
     struct findings *findings)
@@ -109,9 +110,7 @@ find_single_copy(const struct database *database, struct moment now,
 		    primary->name);
 }
 
-/*
- * The nodes' data.
- */
+/* Findings about the nodes' data. */
 
 static void
 raise_loss(const struct report *report, struct findings *findings)
@@ -190,9 +189,7 @@ find_wal(const struct database *database, struct moment now,
 	    remedy.text);
 }
 
-/*
- * The nodes' hosts and servers.
- */
+/* Findings about the nodes' hosts and servers. */
 
 static void
 find_fallbacks(const struct database *database, struct moment now,
@@ -364,9 +361,7 @@ find_old_statement(const struct database *database, struct moment now,
 	    findings, FINDING_OLD_STATEMENT, own_name(database), why.text);
 }
 
-/*
- * The cluster.
- */
+/* Findings about the cluster. */
 
 static void
 find_maintenance(const struct database *database, struct moment now,
@@ -433,8 +428,11 @@ find_links(const struct database *database, struct moment now,
 	    keeper->tcp_sharing.warning.text);
 }
 
-/* A new node does not count before it has been in a view. So the other nodes of
- * a grown pair depend on a vote that the device should no longer have. */
+/*
+ * Returns true if the quorum device still has a vote although the number of
+ * nodes is odd now. A new node does not count before it has been in a view, so
+ * the nodes of a pair that has grown depend on that vote.
+ */
 static bool
 has_surplus_vote(const struct view *view)
 {

@@ -29,7 +29,10 @@ with_loss(const struct database *database, const struct forecast_facts *without,
 		    &peers_get(&database->peers, candidate->data.node)->report;
 
 		candidate->max_lag_bytes = report->max_lag_bytes;
-		/* The forecast ignores a small lag, but here it is lost. */
+		/*
+		 * Use the exact position: the ordinary forecast ignores a small
+		 * lag, but here those bytes would be lost.
+		 */
 		if (report_has_position(report))
 			candidate->position =
 			    (struct position){ report->term, report->lsn };

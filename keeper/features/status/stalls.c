@@ -66,7 +66,10 @@ discard_gap(struct keeper *keeper, struct moment now)
 	stalls->gap_ms = 0;
 }
 
-/* After a stall that outlasts the token, the same members form a new ring. */
+/*
+ * Compares only the number of members, because after a stall that outlasts the
+ * token, the same members form a new ring.
+ */
 void
 stalls_on_group(struct keeper *keeper, unsigned nmembers, struct moment now)
 {

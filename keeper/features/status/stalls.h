@@ -30,7 +30,8 @@ struct stalls {
 	struct stall longest;
 	unsigned nmembers;
 	struct moment ticked, regrouped, received; /* 0 if unknown */
-	int64_t gap_ms; /* it counts unless the members change */
+	/* A gap in the messages; it counts unless the members change. */
+	int64_t gap_ms;
 	struct moment gap_end;
 };
 

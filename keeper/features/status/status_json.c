@@ -102,7 +102,10 @@ print_node(struct json *json, const struct database *database,
 	struct report report = peer->report;
 	char incarnation[20];
 
-	/* Its clients are served, so load balancers must keep it. */
+	/*
+	 * A primary that commits but does not answer the keeper still serves
+	 * its clients, so load balancers must keep it.
+	 */
 	if (report_is_locked_primary(&report)) {
 		report.answered = true;
 		report.role = ROLE_PRIMARY;

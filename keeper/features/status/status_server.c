@@ -16,8 +16,10 @@
 #include "lib/log.h"
 #include "lib/loop.h"
 
-/* So many clients are answered at once; the next ones wait for PAUSE_MS. So
- * clients that connect without end cannot keep the keeper busy. */
+/*
+ * At most this many clients are answered at once, and the next ones wait for
+ * PAUSE_MS, so that a flood of connections cannot keep the keeper busy.
+ */
 #define CLIENTS_MAX 128
 #define PAUSE_MS    20
 /* How often the keeper checks whether the socket's file still exists. */

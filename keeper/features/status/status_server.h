@@ -5,7 +5,7 @@
  *
  * They are not served by server.h, because libqb lets a client replace and
  * shorten files that the keeper opens by path and maps. Here a client sends
- * nothing, and the keeper waits for none.
+ * nothing, and the keeper never waits for a client.
  */
 #ifndef KEEPER_FEATURES_STATUS_STATUS_SERVER_H
 #define KEEPER_FEATURES_STATUS_STATUS_SERVER_H

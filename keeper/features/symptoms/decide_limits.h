@@ -11,8 +11,10 @@
 struct peers;
 struct report;
 
-/* Sets *defect to DEFECT_LIMITS if they could not, unless it already has a kind
- * that harms clients. */
+/*
+ * If they could not follow, sets *defect to DEFECT_LIMITS, unless it already
+ * has a kind that harms clients.
+ */
 void decide_limits(
     const struct report *own, const struct peers *peers, struct defect *defect);
 

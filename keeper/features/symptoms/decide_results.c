@@ -5,13 +5,19 @@
 
 #include "keeper/services/group/peers.h"
 
-/* A keeper that was paused knows nothing about that time. */
+/*
+ * The longest step of the clocks, because a keeper that was paused knows
+ * nothing about that time.
+ */
 #define STEP_MAX_MS 2000
 /* Two reports are needed to see that WAL has arrived. */
 #define WAL_LATE_MS 3000
 /* The first WAL of a new stream is in one of the next two reports. */
 #define FIRST_WAL_MS 1200
-/* From this try on, a copy advances only beyond the end of the earlier ones. */
+/*
+ * From this attempt on, a copy counts as advancing only when it gets further
+ * than the earlier attempts.
+ */
 #define REPEATED_TRIES 3
 
 bool
@@ -40,7 +46,10 @@ decide_results_of(const struct results *results, uint32_t node)
 	return NULL;
 }
 
-/* A keeper remembers the name after its database was stopped. */
+/*
+ * Also true for a stopped database, because its keeper still reports the
+ * application_name.
+ */
 static bool
 is_known_database(const struct result_facts *facts, uint32_t node)
 {
@@ -50,7 +59,10 @@ is_known_database(const struct result_facts *facts, uint32_t node)
 				   peer->report.application_name[0] != '\0');
 }
 
-/* A node that has never shown a database may be one that only votes. */
+/*
+ * Lists the nodes that should have the database. A node that has never reported
+ * one may only vote.
+ */
 static void
 list_standbys(struct results *results, const struct result_facts *facts)
 {
@@ -74,7 +86,10 @@ list_standbys(struct results *results, const struct result_facts *facts)
 	results->nstandbys = n;
 }
 
-/* A stream may stay open although it brings nothing. */
+/*
+ * Compares positions too, because a stream may stay open although no WAL
+ * arrives.
+ */
 bool
 decide_has_wal(const struct peers *peers, uint32_t node, struct moment now)
 {
@@ -165,7 +180,8 @@ decide_results(struct results *results, const struct result_facts *facts,
 	note_absence(
 	    &results->primary, !has_source || do_commits_wait, step_ms);
 	judge_primary(results, primary, step_ms);
-	/* Without a source no standby can stream, and its clock stands still.
+	/*
+	 * Without a source no standby can stream, so that time is not counted.
 	 */
 	for (unsigned i = 0; i < results->nstandbys; i++) {
 		struct standby_results *standby = &results->standbys[i];

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_results.h - does the cluster deliver its results?
+ * decide_results.h - does the cluster deliver its results: a primary, logins,
+ * fast commits, an archive, and standbys that stream?
  *
- * A result is judged by its absence alone, whatever the cause. Causes are only
- * looked for afterwards, in result_findings.h. Every keeper judges all nodes
- * from their reports, and no action depends on the verdicts.
+ * Only the absence of a result is judged, whatever the cause. result_findings.h
+ * looks for the cause afterwards. Every keeper judges all nodes from their
+ * reports, and no action depends on the verdicts.
  */
 #ifndef KEEPER_FEATURES_SYMPTOMS_DECIDE_RESULTS_H
 #define KEEPER_FEATURES_SYMPTOMS_DECIDE_RESULTS_H
@@ -28,10 +29,10 @@ struct peers;
  * standby that crashes soon after each start is noticed. */
 #define RESULT_STEADY_MS 15000
 
-/* Starts as zeros. */
+/* For how long a result has been missing. Starts as zeros. */
 struct absence {
 	bool is_now;
-	int64_t ms;         /* since the result was last steady */
+	int64_t ms;         /* time missing since the result was last steady */
 	int64_t present_ms; /* since it was last missing */
 };
 
@@ -41,7 +42,10 @@ bool decide_is_overdue(const struct absence *absence, int64_t limit_ms);
 struct standby_results {
 	uint32_t node;
 	struct absence stream, repair;
-	/* The progress of a repair: at the last look, and at most. */
+	/*
+	 * The progress of a repair at the last check, and the most that was
+	 * ever copied.
+	 */
 	int percent;
 	uint32_t copied_kb, most_kb;
 };
@@ -52,7 +56,8 @@ struct results {
 	/* A primary also counts as missing while its commits wait. */
 	struct absence primary, logins, commits, archive;
 	struct lsn archived;
-	unsigned nstandbys; /* the primary is among them, and lacks nothing */
+	/* Includes the primary, whose stream never counts as missing. */
+	unsigned nstandbys;
 	struct standby_results standbys[PARTITION_NODES_MAX];
 };
 
@@ -62,7 +67,7 @@ struct result_facts {
 	uint32_t listed[PARTITION_NODES_MAX];
 	unsigned
 	    ndatabases; /* how many of them have the database; 0: unknown */
-	bool follows_region; /* so it needs no primary */
+	bool follows_region; /* this region follows, so it needs no primary */
 	bool lacks_standbys; /* too few stream for a commit */
 };
 

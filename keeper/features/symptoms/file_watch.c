@@ -18,10 +18,16 @@
 #define PAUSE_FACTOR   100
 #define PAUSE_LEAST_MS 8000
 #define PAUSE_MOST_MS  600000
-/* The same while a copy waits, and how long a request of the agent lasts. */
+/*
+ * The pause while a copy waits for the result, and how long a request of the
+ * agent lasts.
+ */
 #define WANTED_PAUSE_MS 200
 #define ASKED_MS        500
-/* The agent asks for the error just after its copy has failed. */
+/*
+ * How far back the log is searched. The agent requests the error just after its
+ * copy has failed.
+ */
 #define COPY_ERROR_S 15
 
 static void
@@ -31,7 +37,7 @@ examine_as_owner(const struct instance *instance, const void *argument,
 	const struct file_watch *watch = argument;
 	struct examined_files *result = ret_result;
 
-	/* The keeper has a high priority. */
+	/* Drop the high priority that is inherited from the keeper. */
 	(void)setpriority(PRIO_PROCESS, 0, 0);
 	result->data.lost = watch->result.data.lost;
 	result->data.is_loss_confirmed = watch->result.data.is_loss_confirmed;
@@ -119,7 +125,10 @@ file_watch_tick(struct database *database, struct moment now)
 	    on_examined, database);
 }
 
-/* The files may have been replaced while the server was down. */
+/*
+ * Reports no result from before the server's last stop, because the files may
+ * have been replaced meanwhile.
+ */
 void
 file_watch_report(const struct database *database, struct report *report)
 {

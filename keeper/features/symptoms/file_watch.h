@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * file_watch.h - has this node's data files examined in a child process, and
- * tells the agent what is known about the source of a copy.
+ * file_watch.h - examines this node's data files in a child process, and gives
+ * the agent what is known about the source of a rebuild.
  *
- * Each node examines its files every few seconds. While an agent asks for a
+ * Each node examines its files every few seconds. While an agent requests a
  * source, its keeper reports that, and the source repeats the examination at
  * once. The agent accepts only a result that has arrived after its first
  * request.
@@ -36,7 +36,10 @@ void file_watch_tick(struct database *database, struct moment now);
 
 void file_watch_report(const struct database *database, struct report *report);
 
-/* Answers REQUEST_SOURCE. is_last: of the last copy, not of the next one. */
+/*
+ * Answers REQUEST_SOURCE. With is_last, describes the source of the last copy
+ * instead of the next one.
+ */
 enum answer_kind file_watch_describe_source(struct database *database,
     bool is_last, struct moment now, struct copy_source *ret_source);
 

@@ -9,7 +9,10 @@
 #include "lib/log.h"
 #include "lib/wire.h"
 
-/* A start may fail before the agent can register the database. */
+/*
+ * Interval for reading the agent's file, because a start may fail before the
+ * agent can register the database.
+ */
 #define READ_MS 2000
 /* The quorum device reports within this time after either daemon has
  * started. */
@@ -64,7 +67,10 @@ own_defect_read(struct database *database, struct moment now)
 
 	database->keeper->io->defect_file_read(
 	    database->keeper->run_directory, database->name, &file);
-	/* No monitor examines a database that is stopped. */
+	/*
+	 * Discard the defects of a stopped database, except a failed start,
+	 * because no monitor updates them.
+	 */
 	if (!database->is_registered && file.worst.kind != DEFECT_FAILED)
 		file.worst = (struct defect){ DEFECT_NONE, "" };
 	if (lacks_device(database, now))

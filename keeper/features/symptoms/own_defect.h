@@ -19,11 +19,12 @@ struct own_defect {
 	struct defect defect;
 	struct moment since; /* when this kind was first seen */
 	bool had_it_as_standby;
-	struct moment silent_since; /* of the quorum device; 0: it is not */
-	struct fallback
-	    fallback; /* the agent's notice, which is read with it */
+	/* Since when the quorum device is silent; 0: it is not. */
+	struct moment silent_since;
+	/* The agent's note that the server started with former settings. */
+	struct fallback fallback;
 	struct moment read_at;
-	pid_t read_for; /* the server at that time */
+	pid_t read_for; /* the server's pid at read_at */
 };
 
 /* Call this at each registration. */

@@ -43,9 +43,7 @@ add_log_line(
 		    report->symptoms.log_line);
 }
 
-/*
- * The standbys.
- */
+/* Findings about the standbys. */
 
 static bool
 is_down_by_defect(const struct report *report)
@@ -216,9 +214,7 @@ find_on_standbys(const struct database *database, struct moment now,
 	}
 }
 
-/*
- * The primary.
- */
+/* Findings about the primary. */
 
 static void
 explain_login(

@@ -30,8 +30,10 @@ judge_results(struct database *database, struct moment now)
 	decide_results(&database->result_watch.results, &facts, now);
 }
 
-/* The note only explains why this node does not stream. No monitor renews the
- * note of a database that is stopped. */
+/*
+ * Reads the agent's note on why this node does not stream. Skips the note of a
+ * stopped database, because no monitor renews it.
+ */
 static void
 read_note(struct database *database)
 {
@@ -62,7 +64,10 @@ read_log(const void *subject)
 	return true;
 }
 
-/* Keeps an earlier line that has left the end of a busy log. */
+/*
+ * Keeps the earlier line if none is found, because it may have left the end of
+ * a busy log.
+ */
 static void
 on_log_read(void *context)
 {

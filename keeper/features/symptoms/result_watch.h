@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * result_watch.h - has decide_results() judge the reports, and collects this
+ * result_watch.h - passes the reports to decide_results(), and collects this
  * node's symptoms for its own report.
  *
  * While a result of this node is missing, a child process reads the server's
@@ -24,7 +24,7 @@ struct result_watch {
 	char line[LOG_EXCERPT_MAX];
 	struct background_task reader;
 	struct moment read_at;
-	/* The child's question, and its answer in shared memory. */
+	/* What the child searches for, and its result in shared memory. */
 	enum log_subject asked;
 	int64_t within_s;
 	char *page;

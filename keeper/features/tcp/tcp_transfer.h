@@ -8,7 +8,9 @@
 
 #include "keeper/api/tcp_list.h"
 
-/* A keeper's message waits in Corosync behind at most one piece. */
+/*
+ * Pieces are small, because a keeper's message may wait in Corosync behind one.
+ */
 #define TCP_TRANSFER_PIECE 8000
 
 struct tcp_transfer {

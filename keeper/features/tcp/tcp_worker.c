@@ -37,7 +37,10 @@ struct held_ip {
 	struct tcp_list list, scan;
 };
 
-/* On the heap, because the keeper locks its static memory. */
+/*
+ * The worker's state. It is on the heap, because the keeper locks its static
+ * memory.
+ */
 struct tcp_worker {
 	struct group *group;
 	unsigned nheld;
@@ -46,7 +49,7 @@ struct tcp_worker {
 
 	struct tcp_transfer outgoing;
 	unsigned char piece[PART_CODE_MAX];
-	size_t npiece;     /* 0: Corosync has accepted it */
+	size_t npiece;     /* length of piece; 0: Corosync has accepted it */
 	bool is_in_flight; /* Corosync has not delivered it yet */
 
 	unsigned nmembers;
@@ -94,7 +97,10 @@ find_held(const struct tcp_worker *worker, const struct ip *address)
 	return NULL;
 }
 
-/* A new address begins with its former holder's list, which then lingers. */
+/*
+ * A newly held address starts with the list of its former holder, whose entries
+ * remain for a while.
+ */
 static void
 mark_present(struct tcp_worker *worker, const struct ip *address)
 {
@@ -346,7 +352,7 @@ tcp_worker_serve(int fd)
 	static struct tcp_worker *worker;
 	struct why why;
 
-	/* The keeper's higher priority is for its lease. */
+	/* Drop the high priority, which only the keeper's lease needs. */
 	(void)setpriority(PRIO_PROCESS, 0, 0);
 	if (!privilege_drop(NULL, 0, &why)) {
 		(void)worker_send(fd, &why, sizeof(why));

@@ -9,7 +9,10 @@
 
 #define REPORT_MS 500 /* between reports without changes */
 
-/* Positions change all the time, and are sent with the next regular report. */
+/*
+ * Copies a report without the fields that change all the time, such as WAL
+ * positions. Those wait for the next regular report.
+ */
 static void
 copy_without_positions(const struct report *report, struct report *still)
 {
@@ -39,8 +42,10 @@ encode(unsigned char *buf, size_t size, const struct report *report)
 	return out.ok ? out.n : 0;
 }
 
-/* Most reports have the same bytes as the last one. The others are encoded,
- * because they may differ only in bytes that are not sent. */
+/*
+ * Compares the bytes first, which is enough for most reports. If they differ,
+ * compares the encodings, because some bytes are never sent.
+ */
 static bool
 has_changed(const struct report *before, const struct report *now)
 {

@@ -2,9 +2,9 @@
 /*
  * database_report.h - sends this node's report to the group.
  *
- * The core reports each step before it takes the next one, but a report
- * describes all layers. So its content comes from database->make_report, which
- * only reads.
+ * The core must report each step before it takes the next one, but a report
+ * also describes the layers above it. So the content comes from the callback
+ * database->make_report, which changes nothing.
  */
 #ifndef KEEPER_SERVICES_DATABASE_DATABASE_REPORT_H
 #define KEEPER_SERVICES_DATABASE_DATABASE_REPORT_H

@@ -192,7 +192,10 @@ decide_cause_addition(const struct history *history, const char *node,
 
 	while (at < history->n && history->entries[at].term <= ending.term)
 		at++;
-	/* Without the entry of its own term, a later absence could be meant. */
+	/*
+	 * The history must have the node's own term. Otherwise the next entry
+	 * could be about a later absence.
+	 */
 	if (at == 0 || at == history->n || additions[ending.kind] == NULL ||
 	    history->entries[at - 1].term != ending.term)
 		return false;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_cause.h - why did a primary end? The answers are for the history, and
- * no other decision depends on them.
+ * decide_cause.h - finds out why a primary has ended.
  *
- * The other nodes see only how a node disappears. The node itself knows more,
- * but can say so only when it has returned.
+ * The result is only for the history; no decision depends on it. The other
+ * nodes see only how a node disappears. The node itself knows more, but can
+ * report it only when it has returned.
  */
 #ifndef KEEPER_SERVICES_DATABASE_DECIDE_CAUSE_H
 #define KEEPER_SERVICES_DATABASE_DECIDE_CAUSE_H
@@ -14,20 +14,18 @@
 
 #include "keeper/services/store/history.h"
 
-/*
- * What has ended a node's service, according to that node?
- */
+/* An ending is the event that ended a node's service, as that node saw it. */
 
 /* The numbers are stored, and sent to other nodes. */
 enum ending_kind {
-	ENDING_UNKNOWN, /* it has never served, or its release does not say */
+	ENDING_UNKNOWN, /* it never served, or its release sends none */
 	ENDING_NONE,    /* it serves or streams */
 	ENDING_STOPPED, /* by an agent */
 	ENDING_DIED,
 	ENDING_HUNG,    /* the server did not answer */
 	ENDING_RESET,   /* the node has booted without a stop */
 	ENDING_CUT_OFF, /* Corosync had no quorum */
-	ENDING_NO_VIEW, /* it had one, but too few keepers answered */
+	ENDING_NO_VIEW, /* a quorum, but too few keepers answered */
 	ENDING_STALLED, /* the keeper got no CPU for longer than the tolerance
 			 */
 	ENDING_COROSYNC,
@@ -48,11 +46,17 @@ struct ending_facts {
 	bool hangs, has_died, is_stopped;
 };
 
-/* The first trouble counts, because the later ones are its consequences. */
+/*
+ * Updates the ending. The first failure is kept, because later ones are its
+ * consequences.
+ */
 struct ending decide_ending(
     struct ending before, const struct ending_facts *facts);
 
-/* Returns the ending for a keeper that has started and finds this one. */
+/*
+ * Returns the ending for a keeper that has just started, from the one that its
+ * predecessor stored.
+ */
 struct ending decide_ending_at_start(struct ending stored, bool has_booted);
 
 /*
@@ -62,7 +66,7 @@ struct ending decide_ending_at_start(struct ending stored, bool has_booted);
 /* How this node saw the primary leave the group. */
 enum departure {
 	DEPARTURE_NONE,
-	DEPARTURE_NODE,   /* with its Corosync */
+	DEPARTURE_NODE,   /* the node's Corosync left too */
 	DEPARTURE_KEEPER, /* its Corosync stayed */
 	DEPARTURE_SILENT, /* its Corosync ran, but its keeper sent nothing */
 };
@@ -76,7 +80,7 @@ struct cause_facts {
 	 * ENDING_UNKNOWN if they differ. */
 	enum ending_kind others;
 
-	/* From the report of a member. */
+	/* From the old primary's report, if is_member. */
 	enum ending_kind ending;
 	bool hands_over, died;
 	const char *defect; /* that harms clients; NULL: none */
@@ -87,8 +91,8 @@ bool decide_cause(
     const struct cause_facts *facts, char ret_cause[HISTORY_CAUSE_MAX]);
 
 /*
- * For a former primary on this node: finds the promotion that has replaced it
- * while it was absent, and adds the ending to its cause. Returns false if there
+ * Called on a former primary. Finds the promotion that replaced it while it was
+ * absent, and appends its ending to that entry's cause. Returns false if there
  * is nothing to add, or no room.
  */
 bool decide_cause_addition(const struct history *history, const char *node,

@@ -41,7 +41,10 @@ reported_ending(const struct report *report)
 					     : ENDING_UNKNOWN;
 }
 
-/* A node that only votes has never served. */
+/*
+ * Returns the ending that all nodes but the primary report, if they agree.
+ * Skips nodes that only vote, because they have never served.
+ */
 static enum ending_kind
 ending_of_others(const struct peers *peers, uint32_t primary, struct moment now)
 {

@@ -87,7 +87,10 @@ links_stop(struct keeper *keeper)
 		io->ring_filter_clear();
 }
 
-/* A changed roster is sent with the next second of the clock. */
+/*
+ * Does not compare the roster: clock_s changes every second, so a new roster is
+ * sent soon anyway.
+ */
 static bool
 is_same_order(const struct link_order *a, const struct link_order *b)
 {

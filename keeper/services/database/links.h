@@ -27,11 +27,13 @@ struct links {
 	struct link_update status;
 	struct privilege_user user;
 	struct lease_direct_message heartbeat;
-	uint32_t awaited;         /* for the order */
+	uint32_t awaited;         /* a node with data that a promotion needs */
 	struct moment awaited_at; /* when a view last lacked that node */
 };
 
-/* The event loop calls on_readable when the process has news. */
+/*
+ * Starts the process. The event loop calls on_readable when it sends an update.
+ */
 void links_start(struct keeper *keeper, void (*on_readable)(void *keeper));
 void links_stop(struct keeper *keeper);
 
@@ -50,12 +52,18 @@ const char *links_problem(const struct keeper *keeper);
 /* Returns only the part about paths that lose long packets, or "". */
 const char *links_narrow(const struct keeper *keeper);
 
-/* Returns true if the node reports that it runs a primary without corosync. */
+/*
+ * Returns true if the node reports directly that it runs a primary without
+ * corosync.
+ */
 bool links_serves_beside(const struct keeper *keeper, uint32_t node);
 
 bool links_are_left_out(const struct keeper *keeper);
 
-/* Returns that as a sentence, or "". */
+/*
+ * If the cluster has left this node out, returns a sentence that says why;
+ * otherwise "".
+ */
 const char *links_removal(const struct keeper *keeper);
 
 /* Returns true if this node was left out, and must also stop its databases at

@@ -25,8 +25,10 @@ struct observer;
  * commands that need the present files and settings of all nodes.
  */
 
-/* Makes two surveys on this node: the caller cannot know whether the first had
- * begun before the request. */
+/*
+ * Starts a survey on this node, and a second one after it, because the caller
+ * cannot know whether the first began before its request.
+ */
 void observer_survey_now(struct database *database);
 
 /* Requests surveys on all nodes, with this keeper's next report. Has no effect
@@ -52,20 +54,23 @@ struct observer {
 	bool is_seen; /* seen was read since this postmaster started */
 	struct db_worker_observation seen;
 	struct lsn replayed; /* with seen; 0 unless it is a standby */
-	int64_t old_session; /* its pid, if seen.is_statement_old; 0: unknown */
-	struct why denial;   /* why the server admits no session, or "" */
-	bool login_hangs;    /* gauss/sessions/login_watch.h */
+	/* Pid of that statement, if seen.is_statement_old; 0: unknown. */
+	int64_t old_session;
+	struct why denial; /* why the server admits no session, or "" */
+	bool login_hangs;  /* gauss/sessions/login_watch.h */
 	struct login_result login;
 	struct moment logged_in_at; /* see db_worker_answer */
 	unsigned nseen;             /* number of observations */
 	struct moment asked_at, renewed_at, surveyed_at;
-	/* Begin of the observation in progress, and of the last that was
-	 * answered. */
+	/*
+	 * Start of the observation in progress, and of the last answered one.
+	 */
 	struct moment began_at, observed_at;
-	struct readers suspects; /* of blocking the standby's replay */
+	/* Sessions that may block the standby's replay. */
+	struct readers suspects;
 	struct survey survey; /* the last one, also of an earlier postmaster */
 	char fullest[DISK_USAGE_MOUNT_MAX];
-	struct survey_limits limits; /* of the present postmaster */
+	struct survey_limits limits; /* read from the present postmaster */
 	int64_t surveyed_run;        /* seen.run of that survey */
 	unsigned nrequested;         /* surveys to make at once */
 	unsigned survey_request; /* number of the last request for surveys */
@@ -87,11 +92,13 @@ struct observer {
 	/* Proves the death of a postmaster that still exists. */
 	struct background_task prover;
 	pid_t suspected;
-	struct dead_server dead; /* of the last proof */
+	struct dead_server dead; /* the postmaster last proven dead */
 };
 
-/* An agent stops the instance on purpose, whether or not its postmaster was
- * found yet. */
+/*
+ * Notes that an agent stops the instance on purpose, so that its exit is no
+ * failure. The postmaster need not have been found yet.
+ */
 void observer_stand_down(struct database *database, struct moment now);
 
 /* Cancels observer_stand_down(): the agent does not stop the instance after
@@ -101,7 +108,10 @@ void observer_stay(struct database *database);
 /* Observes the server at the next opportunity, regardless of the interval. */
 void observer_poll_soon(struct database *database);
 
-/* Sends a request with that deadline in milliseconds; 0: not sent. */
+/*
+ * Sends a request to the database worker, with a deadline in milliseconds.
+ * Returns its id, or 0 if it was not sent.
+ */
 uint32_t observer_ask(struct database *database,
     struct db_worker_request *request, int64_t deadline_ms, struct moment now);
 
@@ -111,7 +121,7 @@ void observer_forget_refusal(struct database *database);
 
 /* Returns true if the server runs and has answered the last observation. */
 bool observer_sees(const struct database *database);
-/* The same for a standby, including a cascaded one. */
+/* Like observer_sees(), if the server is a standby, also a cascaded one. */
 bool observer_sees_standby(const struct database *database);
 bool observer_sees_primary(const struct database *database);
 

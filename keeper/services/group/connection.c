@@ -14,7 +14,7 @@
 #include "ocf/pacemaker.h"
 
 #define LEAVE_MS      500
-#define SEND_AGAIN_MS 5 /* while the corosync worker is busy */
+#define SEND_AGAIN_MS 5 /* retry interval while the corosync worker is busy */
 
 void
 connection_expect(struct keeper *keeper, unsigned nvotes)

@@ -39,7 +39,8 @@ struct connection {
 	bool is_broken;  /* close the connection when no callback is running */
 	bool is_leaving; /* connection_leave() was called, for leave_ms */
 	int64_t leave_ms;
-	void (*close_to_leave)(void *keeper); /* the callback of that timer */
+	/* Run by connection_leave()'s timer. */
+	void (*close_to_leave)(void *keeper);
 	struct absence_log absence;
 	struct loop_timer retry, again, check_silence;
 

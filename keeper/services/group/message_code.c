@@ -32,8 +32,10 @@ electors_of(const struct message *message)
 					 : &message->greeting.electors;
 }
 
-/* If there are electors, the packet has another kind, which releases without
- * electors drop. They would otherwise need a majority of all nodes. */
+/*
+ * A message with electors gets another packet kind, so that releases without
+ * electors drop it. They would otherwise need a majority of all nodes.
+ */
 size_t
 message_code_put_message(unsigned char *buf, size_t size, const char *database,
     const struct message *message)

@@ -38,9 +38,11 @@ struct new_peer_message {
 
 struct wire_packet;
 
-/* Kinds of packets about a database. Kinds below MESSAGE_CODE_REPORT are those
- * of enum message_kind. The same kinds plus MESSAGE_CODE_ELECTORS have
- * electors, too. Packets that concern no single database begin at 32. */
+/*
+ * Kinds of packets about a database. Kinds below MESSAGE_CODE_REPORT are those
+ * of enum message_kind; MESSAGE_CODE_ELECTORS is added to them if the message
+ * lists electors. Packets about no single database begin at 32.
+ */
 enum message_code_kind {
 	MESSAGE_CODE_REPORT = 16,
 	MESSAGE_CODE_REFUSE, /* a candidate requests refusals and reports */
@@ -57,9 +59,11 @@ enum message_code_kind {
 	MESSAGE_CODE_ELECTORS = 48,
 };
 
-/* Identifies one attempt of a candidate to be promoted. MESSAGE_CODE_REFUSE has
- * it when the attempt begins, and MESSAGE_CODE_OVER when the candidate gives
- * up. */
+/*
+ * Identifies one attempt of a candidate to be promoted. It is sent in
+ * MESSAGE_CODE_REFUSE when the attempt begins, and in MESSAGE_CODE_OVER when
+ * the candidate gives up.
+ */
 struct message_call {
 	uint64_t serial;
 	uint64_t view, term;

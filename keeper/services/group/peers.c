@@ -11,7 +11,7 @@
 
 /* A standby that keeps up may lag by so much between two reports. */
 #define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)
-/* Two reports of a node. */
+/* The time in which a node sends two reports. */
 #define ADVANCED_MS 1000
 /* A working stream brings WAL sooner, also on a busy host. */
 #define CUT_OFF_MS 2000
@@ -114,8 +114,10 @@ note_replay(
 	wal_replay_note(&peer->replay, &sample, now);
 }
 
-/* A standby that has not streamed since its start reports the end of its WAL
- * only after replay. */
+/*
+ * Tracks a standby's replay from its own report. A standby that has not
+ * streamed since its start knows the end of its WAL only after replay.
+ */
 static void
 note_own_replay(struct peer *peer, struct moment now)
 {
@@ -130,7 +132,10 @@ note_own_replay(struct peer *peer, struct moment now)
 		peer->replay = (struct replay_progress){ 0 };
 }
 
-/* Before 0.7.0, only its primary reports a standby's replay. */
+/*
+ * A standby before 0.7.0 does not report its replay position, so take it from
+ * the primary's report.
+ */
 static void
 note_older_standbys(
     struct peers *peers, const struct report *primary, struct moment now)
@@ -323,7 +328,10 @@ peers_primary(const struct peers *peers, struct moment now)
 	return found;
 }
 
-/* Only the standby's own later report shows that nothing has arrived. */
+/*
+ * Measures up to the standby's last report and not up to now, because only a
+ * report shows that no WAL has arrived.
+ */
 bool
 peers_is_cut_off(const struct peers *peers, uint32_t node, struct moment now)
 {

@@ -29,16 +29,16 @@ enum peers_presence {
 struct peer {
 	uint32_t node; /* 0: free */
 	bool is_member;
-	bool has_report; /* ever */
+	bool has_report; /* it has reported at least once */
 	bool is_current; /* received since the group changed */
 	bool has_run;    /* it has reported a running server since it joined */
 	struct moment received_at;
-	unsigned tolerance_s; /* at that time */
+	unsigned tolerance_s; /* in effect at received_at */
 	/* When it first reported its present WAL position. */
 	struct moment moved;
 	/* When it first opened a stream at that position; 0: it has not. */
 	struct moment stream_opened;
-	/* Since when the primary has had more WAL than that position. */
+	/* Since when the primary has been ahead of this standby's position. */
 	struct moment lacks_since;
 	struct report report;
 	struct replay_progress replay; /* of a standby */
@@ -56,7 +56,7 @@ void peers_init(struct peers *peers);
 /* Sets the members of the group. */
 void peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n);
 
-/* Returns false if the sender is no member. */
+/* Stores a report. Returns false if the sender is not a member. */
 bool peers_post(
     struct peers *peers, const struct report *report, struct moment now);
 
@@ -94,20 +94,28 @@ const char *peers_name(const struct peers *peers, uint32_t node);
 
 const char *peers_presence_text(enum peers_presence presence);
 
-/* Returns the primary that reports, the one with the higher term if there are
- * two, or NULL. */
+/*
+ * Returns the current report of the primary, or NULL. Of two primaries it
+ * returns the one with the higher term.
+ */
 const struct report *peers_primary(
     const struct peers *peers, struct moment now);
 
 /* Returns true if a primary commits although its keeper cannot query it. */
 bool peers_have_locked_primary(const struct peers *peers, struct moment now);
 
-/* Returns true if this standby has lacked WAL of the primary for some seconds,
- * and has received none. A stream stays open for long after its link is cut. */
+/*
+ * Returns true if this standby has been behind the primary for some seconds
+ * without receiving WAL. Its stream may still look open, because a connection
+ * outlasts a cut link for long.
+ */
 bool peers_is_cut_off(
     const struct peers *peers, uint32_t node, struct moment now);
 
-/* Returns true if this standby gets WAL and its own ends near the primary's. */
+/*
+ * Returns true if this standby receives WAL and is close to the primary's
+ * position.
+ */
 bool peers_is_near(
     const struct peers *peers, const struct report *report, struct moment now);
 

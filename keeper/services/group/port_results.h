@@ -26,11 +26,16 @@ enum port_state port_results_get(const struct peers *peers,
 
 bool port_results_is_failure(enum port_state state);
 
-/* Returns true if no node reaches the port, and one has failed to. */
+/*
+ * Returns true if no node reaches the port, and at least one probe has failed.
+ */
 bool port_results_is_unreachable(const struct peers *peers, uint32_t node,
     enum port_kind kind, struct moment now);
 
-/* The same, but only if that port of another node is reached. */
+/*
+ * Like port_results_is_unreachable(), but only if the same kind of port is
+ * reachable on another node.
+ */
 bool port_results_is_worse(const struct peers *peers, uint32_t node,
     enum port_kind kind, struct moment now);
 

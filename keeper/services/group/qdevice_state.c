@@ -14,7 +14,9 @@
  * lease. */
 #define NEVER_MS  INT64_C(86400000)
 #define SILENT_MS 3000 /* the device sends several votes a second */
-/* A node that was frozen has read its old messages after this time. */
+/*
+ * A node that was frozen needs at most this long to read its queued messages.
+ */
 #define QUEUED_MS 500
 #define GAP_MS    800 /* a keeper reports twice a second */
 
@@ -63,8 +65,9 @@ qdevice_state_on_group(struct qdevice_state *qdevice_state,
 
 /*
  * A node acts alone no earlier than a lease and a second after its last echo.
- * Its last message may have arrived late, by the time that corosync takes to
- * form another ring, so only half a lease counts. The same goes for a limit.
+ * But its last message may have arrived late, by the time that corosync needs
+ * to form a new ring, so alone_ms is only half of the lease, or half of a
+ * pair's limit.
  */
 void
 qdevice_state_on_lease(
@@ -79,8 +82,10 @@ qdevice_state_on_lease(
 	    (limit_ms != 0 ? limit_ms : lease->times.lease_ms) / 2;
 }
 
-/* A message after a gap may have waited while this node was frozen. It counts
- * only if more follow. */
+/*
+ * Renews a pair's limit. A message after a silence may have been queued while
+ * this node was frozen, so it counts only if more follow.
+ */
 static void
 extend_cover(struct qdevice_state *qdevice_state, struct moment now)
 {
@@ -200,8 +205,11 @@ qdevice_state_fill_status(const struct qdevice_state *qdevice_state,
 	ret_status->has_primary = record->primary.node == self;
 }
 
-/* The device ends the continuity when heard_ms reaches lease_ms. Makes that
- * happen in left_ms at the latest. */
+/*
+ * The device ends this node's continuity (qdevice/decide_vote.h) when
+ * received_ms reaches lease_ms. Raises received_ms so that this happens within
+ * left_ms.
+ */
 static void
 end_continuity(
     const struct qdevice *status, int64_t left_ms, struct qdevice_echo *echo)
@@ -210,8 +218,11 @@ end_continuity(
 		echo->received_ms = status->lease_ms - left_ms;
 }
 
-/* While the nodes' leases differ, the longest counts for the wait. Returns the
- * shortest, which counts for the continuity. */
+/*
+ * The members' leases may differ. Sets status->lease_ms to the longest, for
+ * which the device must wait. Returns the shortest, after which the continuity
+ * ends.
+ */
 static int64_t
 compare_leases(const struct lease *lease, struct qdevice *status)
 {
@@ -394,7 +405,7 @@ qdevice_state_add_confirmed(
 		sizeof(qdevice_state->confirmed.nodes[0]));
 }
 
-#define FOREIGN_VALID_MS 3000 /* then the last report is outdated */
+#define FOREIGN_VALID_MS 3000 /* lifetime of the device's report */
 
 void
 qdevice_state_note_foreign(

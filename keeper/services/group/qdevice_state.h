@@ -5,9 +5,9 @@
  * vote.
  *
  * The device needs to know when nodes last acknowledged each other's leases.
- * Any message of a keeper serves for that, if it errs on the safe side: another
- * node was heard only while the view was active, and this node may have
- * acknowledged its lease for as long as it was in the group.
+ * The keeper estimates that from all messages, on the safe side: a received
+ * message counts only while the view is active, and this node is assumed to
+ * have acknowledged another's lease for as long as that node was in the group.
  */
 #ifndef KEEPER_SERVICES_GROUP_QDEVICE_STATE_H
 #define KEEPER_SERVICES_GROUP_QDEVICE_STATE_H
@@ -28,7 +28,7 @@ struct qdevice_state_node {
 	uint32_t node;
 	bool is_here;              /* in the group */
 	bool has_received;         /* in an active view */
-	struct moment received_at; /* last, if was_heard */
+	struct moment received_at; /* of its last message, if has_received */
 	struct moment here;        /* when it was last in the group */
 };
 
@@ -43,11 +43,16 @@ struct qdevice_state {
 	struct moment begun;
 	struct ring ring;
 	int64_t lease_ms;
-	/* In a pair: this node's limit (fencing/lease_pair.h), and the time
-	 * from which it counts for the continuity. */
+	/*
+	 * In a pair: how long this node may serve after it was last covered
+	 * (fencing/lease_pair.h), and when that was.
+	 */
 	int64_t limit_ms;
 	struct moment covered;
-	/* The other node's last message, and its first after a gap. */
+	/*
+	 * When the other node's last message arrived, and its first after a
+	 * silence.
+	 */
 	struct moment received, resumed;
 	uint32_t self;
 	/* How soon after its last message another node can act alone. */
@@ -94,8 +99,10 @@ struct reach qdevice_state_reach(
 bool qdevice_state_may_act(
     const struct qdevice_state *qdevice_state, struct ring ring);
 
-/* Returns true if the device is running but does not let this partition act
- * yet. */
+/*
+ * Returns true if the device is running but does not allow this partition to
+ * act yet.
+ */
 bool qdevice_state_is_holding(
     const struct qdevice_state *qdevice_state, struct moment now);
 
@@ -111,11 +118,9 @@ void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
 
 /*
  * An administrator can confirm that missing nodes are off, and were off before
- * they could act alone.
- *
- * The keeper passes the confirmation to the quorum device, which decides. It is
- * void in any other situation than the one in which it was given (struct
- * qdevice_occasion).
+ * they could act alone. The keeper passes the confirmation to the quorum
+ * device, which decides. A confirmation expires when the situation in which it
+ * was given changes (struct qdevice_occasion).
  */
 
 /* Handles REQUEST_OFF about that node. Returns true if the administrator has
@@ -133,8 +138,10 @@ void qdevice_state_add_confirmed(
  * requests for a missing node.
  */
 
-/* Stores the report: the node's id and the host's hardware address, or "" if
- * there is no such host. */
+/*
+ * Stores that report. text has the node's id and the host's hardware address,
+ * or is "" if there is no such host.
+ */
 void qdevice_state_note_foreign(
     struct qdevice_state *qdevice_state, const char *text, struct moment now);
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * reach.h - which of two nodes reaches more gateways?
+ * reach.h - compares how many gateways two nodes reach.
  *
- * The quorum device provides the numbers, also in clusters with an odd number
- * of nodes: a node that clients cannot reach is a bad primary. Reaches are only
+ * A node that clients cannot reach is a bad primary. The quorum device provides
+ * the numbers, also in clusters with an odd number of nodes. They are only
  * compared, so a gateway that is down for all nodes changes nothing.
  */
 #ifndef KEEPER_SERVICES_GROUP_REACH_H
@@ -16,8 +16,10 @@ struct reach {
 	unsigned nanswering;
 };
 
-/* Returns true if the other node reaches more. False if one of the two numbers
- * is unknown. */
+/*
+ * Returns true if the other node reaches more gateways, and false if either
+ * number is unknown.
+ */
 bool decide_gateway_reach_is_less(
     const struct reach *reach, const struct reach *other);
 

@@ -18,7 +18,7 @@
 
 /* Flags that share one number in the notice. A reader ignores unknown ones. */
 enum { IS_LEAVING = 1, IS_TAKING_OVER = 2, IS_PAUSED = 4, IS_UNCONFIRMED = 8 };
-enum { ALL_VERIFY = 1 }; /* those of format 2 */
+enum { ALL_VERIFY = 1 }; /* the flags of format 2 */
 
 uint32_t
 region_notice_hash(const char *application_name)
@@ -199,8 +199,10 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 	(sizeof(SIGNATURE_LABEL) - 1 + (size_t)2 * SHA256_BYTES)
 
 #define QUESTION_MS 1000
-/* A keeper whose own readings time out posts only every 2 s, and needs two
- * posts to answer. */
+/*
+ * How long a question stays valid. A keeper whose own reads time out posts only
+ * every 2 s, and needs two posts to answer.
+ */
 #define ANSWER_MS 10000
 
 bool

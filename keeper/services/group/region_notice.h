@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * region_notice.h - what a keeper sends to the other region, its text for
- * gauss/sessions/notice.h, and its signature. Pure.
+ * region_notice.h - the notice, in which a keeper describes its region to the
+ * other one: its fields, its text for gauss/sessions/notice.h, and its
+ * signature. Pure.
  *
- * Format 2 is a notice of format 1 with further tokens, which release 0.5.0
- * ignores. A signature may follow them.
+ * Format 2 is format 1 with further tokens, which release 0.5.0 ignores. A
+ * signature may follow them.
  */
 #ifndef KEEPER_SERVICES_GROUP_REGION_NOTICE_H
 #define KEEPER_SERVICES_GROUP_REGION_NOTICE_H
@@ -21,7 +22,10 @@
 /* Each region has at least two nodes. */
 #define REGION_ANSWERS_MAX (REGIONS_HOSTS_MAX - 2)
 
-/* The questions of a notice's readers. */
+/*
+ * The random numbers ("questions") of a notice's readers, which the notice
+ * repeats to prove that it is recent.
+ */
 struct region_answers {
 	unsigned n;
 	uint64_t numbers[REGION_ANSWERS_MAX];
@@ -31,10 +35,11 @@ struct region_notice {
 	char name[REGIONS_NAME_MAX];
 	struct region region; /* without its leader */
 	bool is_leaving;      /* a planned switch has begun */
-	bool is_taking_over; /* a takeover was typed, and is not recorded yet */
+	bool is_taking_over; /* a takeover is requested, but not recorded yet */
 	bool is_unconfirmed; /* it leads, but waits; never set by 0.5.0 */
 	bool is_paused;      /* it would not promote a node */
-	bool is_ready; /* for that: its cascades stream from the primary */
+	/* Ready for a switch: its cascades stream from the primary. */
+	bool is_ready;
 	unsigned nnodes, nstreaming;
 	/* The primary, or the leader of a region that does not lead; "" if it
 	 * does not answer. */
@@ -47,7 +52,7 @@ struct region_notice {
 
 	bool has_format_2;        /* otherwise the fields below are zero */
 	enum access_proof filter; /* of all its nodes */
-	bool all_verify;          /* each node's key has proven a notice */
+	bool all_verify; /* each of its nodes has verified a signed notice */
 	struct region_answers answers;
 	/* wal_limit_least_capacity_mb(); 0: not known. */
 	uint32_t capacity_mb;
@@ -78,8 +83,8 @@ uint32_t region_notice_hash(const char *application_name);
  * The last token of a signed notice is an HMAC-SHA256 of the tokens before it,
  * and of the address and port of the server on which it is posted. So it is
  * valid for no other node, region or database. It is recent if it repeats a
- * random number, the question, that its reader has chosen within the last
- * seconds. No two clocks are compared.
+ * nonce, called the question, that its reader has chosen within the last
+ * seconds. No clocks are compared.
  */
 
 #define REGION_QUESTIONS 12

@@ -72,9 +72,7 @@ report_access_text(unsigned rules)
 	return rules <= 1 + LOCAL_ACCESS_OWNER ? texts[rules] : "";
 }
 
-/*
- * The zone and the city of a node.
- */
+/* The distance to another zone, and the addition for another city. */
 
 #define OTHER_ZONE 10
 #define OTHER_CITY 20

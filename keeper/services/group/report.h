@@ -35,7 +35,7 @@ struct promotion_obstacles {
 	char reader[176];
 	/* Why the standby has failed to refuse its primary. */
 	char refusal[160];
-	/* The answer to the node's agent, which has no grant. */
+	/* Why the keeper has not granted the agent's promotion yet. */
 	char request[384];
 };
 
@@ -51,8 +51,10 @@ struct location {
 	unsigned city; /* from 1; 0: none */
 };
 
-/* Deduction from the promotion score: it grows with the distance from home, is
- * 0 in the same zone, and always below LOCATION_DISTANCE_MAX. */
+/*
+ * The distance from home is deducted from the promotion score. It is 0 in the
+ * same zone, and always below LOCATION_DISTANCE_MAX.
+ */
 #define LOCATION_DISTANCE_MAX 64
 unsigned report_location_distance(
     const struct location *home, const struct location *location);
@@ -64,10 +66,11 @@ bool report_location_is_remote(
 /* Why a primary's commits wait. A later release may send higher values. */
 enum wait_cause {
 	WAIT_NONE,
-	WAIT_NOT_ALLOWED, /* the keeper has closed synchronous_standby_names */
-	WAIT_TOO_FEW,     /* too few synchronous standbys stream */
-	WAIT_FLUSH,       /* enough stream, but they do not confirm the WAL */
-	WAIT_REPLAY,      /* synchronous_commit=remote_apply */
+	/* synchronous_standby_names matches no standby, on purpose. */
+	WAIT_NOT_ALLOWED,
+	WAIT_TOO_FEW, /* too few synchronous standbys stream */
+	WAIT_FLUSH,   /* enough stream, but they do not confirm the WAL */
+	WAIT_REPLAY,  /* synchronous_commit=remote_apply */
 };
 
 enum port_kind { PORT_CLIENTS, PORT_REPLICATION, PORT_KINDS };
@@ -79,8 +82,10 @@ enum port_state {
 	PORT_LOSES_LONG, /* it accepts connections, but long packets are lost */
 };
 
-/* What clients get: whether commits wait, and which ports of the other nodes
- * accept connections. */
+/*
+ * The service as clients see it: whether commits wait, and which ports of the
+ * other nodes accept connections.
+ */
 struct service_state {
 	unsigned client_port; /* 0: the server does not answer */
 	/* This node's probes of the other nodes: port_watch.h. */
@@ -88,8 +93,10 @@ struct service_state {
 	unsigned cause; /* enum wait_cause */
 	uint32_t waited_s;
 	unsigned nneeded, nstreaming; /* standbys, for WAIT_TOO_FEW */
-	/* It gives up the primary role, or has done so and has not streamed
-	 * since: commit_watch.h. */
+	/*
+	 * The node gives up the primary role because its commits wait, or has
+	 * done so and has not streamed since: commit_watch.h.
+	 */
 	bool hands_over;
 };
 
@@ -105,7 +112,7 @@ enum watchdog_state {
 	WATCHDOG_UNKNOWN = UINT8_MAX, /* a value of a later release */
 };
 
-/* A standby in its primary's view. */
+/* A standby as its primary sees it. */
 struct report_sender {
 	char name[REPORT_NAME_MAX]; /* its application_name */
 	char state[16];             /* "Streaming", "Catchup", ... */
@@ -113,21 +120,27 @@ struct report_sender {
 	struct lsn flushed, replayed;
 };
 
-/* The requests to refuse the old primary that this node has processed,
- * successfully or not, before the observation in its report: the first ncalls
- * of that view. */
+/*
+ * How many of this view's requests to refuse the old primary this node had
+ * processed, successfully or not, before it made the observation in its report.
+ */
 struct report_heeded {
 	uint64_t view;
 	uint32_t ncalls;
 };
 
-/* drain_run.h */
+/*
+ * The progress of a drain, which stops writes before a switchover: drain_run.h.
+ */
 struct report_drain {
 	bool is_supported, is_on;
 	uint32_t ntransactions, wanted_term;
 };
 
-/* What shows or explains a missing result. It is zero while all is well. */
+/*
+ * Signs that logins, commits or streaming do not work, and their possible
+ * cause. All fields are zero while all is well.
+ */
 struct symptoms {
 	struct login_result login;
 	uint32_t commit_ms; /* commit_pace.slow_ms */
@@ -139,12 +152,17 @@ struct symptoms {
 /* The node's trouble, and the tests that it has passed: stop_watch.h. A later
  * release may send higher numbers. */
 struct report_trouble {
-	unsigned kind;      /* enum trouble_kind */
-	bool is_primary;    /* it has that trouble as the primary */
-	unsigned verdict;   /* enum stop_verdict */
-	bool is_spent;      /* for the primary's trouble */
-	unsigned monitor_s; /* between its tests of the disks; 0: unknown */
-	/* Since the beginning of the last test; 0: it has not been passed. */
+	unsigned kind;    /* enum trouble_kind */
+	bool is_primary;  /* it has that trouble as the primary */
+	unsigned verdict; /* enum stop_verdict */
+	/* It has lately been stopped for the primary's trouble. */
+	bool is_spent;
+	/* Seconds between its tests of the disks; 0: unknown. */
+	unsigned monitor_s;
+	/*
+	 * Time since the last passed test of each kind began; 0: none was
+	 * passed.
+	 */
 	uint32_t disk_age_ms, login_age_ms;
 };
 
@@ -171,8 +189,9 @@ struct report {
 	/* Number of the restart in place on another node for which this one has
 	 * removed its promotion score; 0: none. */
 	unsigned yields;
-	bool sick;       /* it has a fault that no restart repairs */
-	bool relearning; /* Pacemaker does not know its role; agent_reload.h */
+	bool sick; /* it has a fault that no restart repairs */
+	/* Pacemaker is detecting its role anew: agent_reload.h. */
+	bool relearning;
 	struct reach reach; /* the gateways that the node reaches */
 	bool leased; /* the node holds the lease, which only a primary or an
 			address needs */
@@ -196,7 +215,8 @@ struct report {
 	bool building;
 	bool wants_build; /* a rebuild is needed or ordered */
 	int percent;      /* of the build; -1: not known */
-	bool refusing; /* it refuses its primary, and lsn was read after that */
+	/* It refuses its primary; lsn was read after the refusal. */
+	bool refusing;
 	struct report_heeded heeded;
 	bool has_grant;    /* a grant that may still lead to a primary */
 	unsigned nsenders; /* of a primary */
@@ -218,8 +238,10 @@ struct report {
 	unsigned survey_request;
 	struct access_state access; /* since 0.5.0 */
 	struct report_drain drain;  /* since 0.5.0 */
-	/* The parameter, and with it a primary's time since it read lsn; 0:
-	 * not set. Since 0.5.0. */
+	/*
+	 * The parameter max_lag_bytes, 0 if it is not set. If it is set, a
+	 * primary also sends the time since it read lsn. Since 0.5.0.
+	 */
 	uint32_t max_lag_bytes, lsn_age_ms;
 	unsigned region;         /* since 0.5.0: enum report_region */
 	struct lsn acknowledged; /* this and the rest since 0.6.0: own_data.h */
@@ -228,9 +250,10 @@ struct report {
 	bool ran_alone;
 	struct service_state service;
 	struct promotion_obstacles obstacles;
-	struct defect defect;               /* why this node could not serve */
-	char fullest[DISK_USAGE_MOUNT_MAX]; /* of survey.used_percent */
-	struct survey_limits limits;        /* since 0.7.0 */
+	struct defect defect; /* why this node could not serve */
+	/* The mount that survey.used_percent describes. */
+	char fullest[DISK_USAGE_MOUNT_MAX];
+	struct survey_limits limits; /* since 0.7.0 */
 	struct fallback fallback;
 	struct lsn replayed; /* of a standby; 0: not known */
 	unsigned ending;     /* enum ending_kind */
@@ -250,8 +273,10 @@ bool report_is_locked_primary(const struct report *report);
 
 /* Returns true if its data is useless until it is rebuilt. */
 bool report_must_be_built(const struct report *report);
-/* Returns true if it acknowledges no commit, whether or not a rebuild is
- * requested. */
+/*
+ * Returns true if the node cannot acknowledge commits, because it is stopped,
+ * its data is held, or the server itself needs a rebuild.
+ */
 bool report_is_stranded(const struct report *report);
 
 /* Returns true if the end of its WAL is known. */

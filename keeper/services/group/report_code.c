@@ -236,8 +236,10 @@ static const struct field last_fields[] = {
 	{ "rebuild_error", TEXT(rebuild_error.text), .is_optional = true },
 };
 
-/* Releases before 0.5.0 send so many settings; later ones send more if they are
- * known. */
+/*
+ * Releases before 0.5.0 send this number of settings; later ones send more if
+ * they are known.
+ */
 #define SETTINGS_LEAST 10
 
 static void

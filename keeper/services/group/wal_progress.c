@@ -40,7 +40,10 @@ wal_rate_get(const struct wal_rate *rate)
  * RECOVERED_MS. */
 #define LATE_MS      1000
 #define RECOVERED_MS 5000
-/* By this time a reader that blocks replay has been identified. */
+/*
+ * Replay counts as stalled after this time, by which a reader that blocks it
+ * has been identified.
+ */
 #define STALLED_MS 30000
 /* A promotion releases a held replay, so only a large backlog makes it late. */
 #define HELD_BYTES (UINT64_C(64) << 20)
@@ -53,8 +56,10 @@ wal_replay_backlog(const struct replay_progress *progress)
 		   : 0;
 }
 
-/* A replay that has reached the earlier end of the WAL may have waited for
- * more. It would show the speed of the primary, not its own. */
+/*
+ * Returns true if replay had WAL to work on all the time. Otherwise its
+ * progress shows the speed of the primary, not its own.
+ */
 static bool
 was_busy(
     const struct replay_progress *progress, const struct replay_sample *sample)

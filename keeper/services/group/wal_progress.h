@@ -44,16 +44,24 @@ struct replay_sample {
 
 struct replay_progress {
 	struct lsn replayed, end; /* the last ones that were reported */
-	/* When replay last advanced, rested or was held; the end at that time.
+	/*
+	 * When replay last advanced, was idle or was held, and the end of the
+	 * WAL at that time.
 	 */
 	struct moment moved_at;
 	struct lsn end_then;
-	/* The recent work of a replay that never ran out of WAL. */
+	/*
+	 * The bytes and the time of recent replay, since it last ran out of
+	 * WAL.
+	 */
 	uint64_t busy_bytes;
 	int64_t busy_ms;
 	struct moment late_at; /* when it was last found late */
-	/* The time for its backlog if it is late, otherwise 0. A standby stays
-	 * late for some seconds, so that rules and scores change rarely. */
+	/*
+	 * The estimated time to replay the backlog if the standby is late,
+	 * otherwise 0. It stays late for some seconds, so that rules and scores
+	 * change rarely.
+	 */
 	int64_t delay_ms;
 	bool advances; /* it is busy, and has advanced lately */
 };
@@ -64,7 +72,10 @@ void wal_replay_note(struct replay_progress *progress,
 /* Returns the bytes that are received but not replayed, or 0 if unknown. */
 uint64_t wal_replay_backlog(const struct replay_progress *progress);
 
-/* Compares two delays. A smaller difference may be an error of the estimate. */
+/*
+ * Returns true if delay_ms is more than twice other_ms. A smaller difference
+ * may be an error of the estimate.
+ */
 bool wal_replay_is_much_longer(int64_t delay_ms, int64_t other_ms);
 
 #endif

@@ -45,8 +45,8 @@ struct db_worker {
 	struct moment reap;
 	struct moment restart; /* when to start the next child */
 	bool is_lost; /* the pending requests were sent to a dead child */
-	struct moment turn_at; /* the last answer, after which the next request
-				  has its turn */
+	/* Time of the last answer, when the child began the next request. */
+	struct moment turn_at;
 	struct db_worker_pending pending[DB_WORKER_PENDING_MAX];
 	struct db_worker_answer answer; /* received last */
 };

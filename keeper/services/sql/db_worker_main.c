@@ -85,8 +85,10 @@ run_operation(struct operation_context *context,
 	context->readers.ended.n = context->readers.unread.n = 0;
 }
 
-/* Leaves out the unused end. A keeper of an earlier release reads only as much
- * as it knows. */
+/*
+ * Returns the size of the answer without its unused end, because a keeper of an
+ * earlier release reads only the fields that it knows.
+ */
 static size_t
 size_of_answer(const struct db_worker_request *request,
     const struct db_worker_answer *answer)

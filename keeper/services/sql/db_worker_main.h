@@ -10,7 +10,7 @@ struct db_worker_exec {
 	struct worker_exec_instance instance;
 	char node[DB_WORKER_NODE_MAX];
 	pid_t parent;
-	unsigned nsilent; /* the instance's; not sent by a keeper of 0.1.0 */
+	unsigned nsilent; /* instance.nsilent; not sent by a keeper of 0.1.0 */
 };
 
 #define DB_WORKER_EXEC_LEAST offsetof(struct db_worker_exec, nsilent)

@@ -49,23 +49,24 @@ enum db_worker_operation {
 	 * (commit_probe.h) and reads the server's clock, for answer->mark and
 	 * answer->since. That takes 0.1 s.
 	 *
-	 * With request->from_nothing, it first sets names that no standby has,
-	 * and probes until the server reports that a commit waits. That takes
-	 * half a second or more, at most request->probe_ms.
+	 * With request->from_nothing, it first sets a value that matches no
+	 * standby, and probes until the server reports that a commit waits.
+	 * That takes half a second or more, at most request->probe_ms.
 	 */
 	DB_WORKER_NAME,
-	DB_WORKER_REPAIR,        /* those sync_settings that need no restart */
-	DB_WORKER_RENEW,         /* gives the data a new incarnation */
+	DB_WORKER_REPAIR, /* corrects the sync_settings that need no restart */
+	DB_WORKER_RENEW,  /* gives the data a new incarnation */
 	DB_WORKER_RAISE_TERM,    /* gives a running primary request->term */
 	DB_WORKER_STOP_WRITES,   /* default_transaction_read_only := on */
-	DB_WORKER_RESUME_WRITES, /* := off */
+	DB_WORKER_RESUME_WRITES, /* default_transaction_read_only := off */
 	DB_WORKER_READDRESS,     /* request->names: "OLD NEW", or one of them */
-	DB_WORKER_ARCHIVE,       /* a primary's WAL from request->position on */
-	DB_WORKER_LIMIT_WAL,     /* sets max_size_for_xlog_prune */
-	DB_WORKER_DROP_SLOT,     /* request->names: an unused physical slot */
-	DB_WORKER_DRAIN, /* stops new writes, counts older transactions */
+	/* Archives a primary's WAL from request->position on. */
+	DB_WORKER_ARCHIVE,
+	DB_WORKER_LIMIT_WAL, /* sets max_size_for_xlog_prune */
+	DB_WORKER_DROP_SLOT, /* request->names: an unused physical slot */
+	DB_WORKER_DRAIN,     /* stops new writes, counts older transactions */
 	DB_WORKER_END_DRAIN,
-	DB_WORKER_LIFT_CASCADE, /* makes it an ordinary standby */
+	DB_WORKER_LIFT_CASCADE, /* makes a cascade standby an ordinary one */
 	DB_WORKER_REGION_ADMIT, /* these three: operation_region.c */
 	DB_WORKER_REGION_POST,
 	DB_WORKER_REGION_READ,
@@ -75,12 +76,17 @@ struct db_worker_request {
 	uint32_t id; /* set by db_worker_send() */
 	enum db_worker_operation operation;
 	struct moment deadline;
-	/* OBSERVE: the since of an earlier answer; does an older statement
-	 * still run? FIND: the watched postmaster. */
+	/*
+	 * OBSERVE: answer->since of an earlier answer, to find statements that
+	 * began before it. FIND: the pid of the watched postmaster.
+	 */
 	int64_t since;
 	char names[DB_WORKER_NAMES_MAX]; /* NAME */
-	/* NAME. REFUSE and FOLLOW: resume a paused replay, and
-	 * end the readers that block replay. OBSERVE: a standby logs in. */
+	/*
+	 * NAME: prove that the value is in effect. REFUSE and FOLLOW: resume a
+	 * paused replay, and end the readers that block replay. OBSERVE: test a
+	 * login on a standby.
+	 */
 	bool prove;
 	bool from_nothing;             /* NAME, implies prove */
 	char host[DB_WORKER_HOST_MAX]; /* FOLLOW: replconninfo's remotehost */
@@ -91,8 +97,12 @@ struct db_worker_request {
 		uint64_t position; /* ARCHIVE */
 		uint64_t limit_kb; /* LIMIT_WAL */
 		int64_t probe_ms;  /* of DB_WORKER_NAME; 0: default */
-		uint64_t question; /* REGION_READ; REGION_POST: 0 wants none */
-		struct {           /* REGION_ADMIT */
+		/*
+		 * REGION_READ: the nonce; REGION_POST: not 0 returns the
+		 * readers' nonces.
+		 */
+		uint64_t question;
+		struct { /* REGION_ADMIT */
 			bool adds_nodes, withholds, lacks_rules;
 		};
 	};
@@ -108,16 +118,21 @@ struct db_worker_observation {
 	struct server_state state;
 	/* The server that a standby follows; ANYBODY just after its start. */
 	enum following following;
-	/* The worker has proven in this run of the server that the standby
-	 * refuses its primary, and it still does: the position is final. False
-	 * after a restart of either, although the server still refuses: send
-	 * DB_WORKER_REFUSE again. */
+	/*
+	 * The worker has proven in this run of the server that the standby
+	 * refuses its primary, and it still does, so its WAL position is final.
+	 * False after a restart of the worker or the server, although the
+	 * server still refuses: send DB_WORKER_REFUSE again.
+	 */
 	bool is_refusing;
 	struct sync_settings sync_settings; /* names included */
-	bool is_statement_old; /* relative to since; true if that was not set */
-	unsigned nsenders;     /* of a primary */
+	/* A statement began before request->since, or that was 0. */
+	bool is_statement_old;
+	unsigned nsenders; /* of a primary */
 	struct sender senders[SENDERS_MAX];
-	/* 0: none, or another node's; then send DB_WORKER_RENEW. */
+	/*
+	 * 0: the data has none, or another node's; then send DB_WORKER_RENEW.
+	 */
 	uint64_t incarnation;
 	/* The address from which its standbys would stream; "" if unknown. */
 	char ha_host[DB_WORKER_HOST_MAX];
@@ -127,7 +142,7 @@ struct db_worker_observation {
 enum db_worker_outcome {
 	DB_WORKER_DONE,
 	DB_WORKER_FAILED,     /* the answer has the reason */
-	DB_WORKER_UNANSWERED, /* it died, or the deadline passed */
+	DB_WORKER_UNANSWERED, /* the child died, or the deadline passed */
 };
 
 struct db_worker_answer {
@@ -137,16 +152,24 @@ struct db_worker_answer {
 	struct why why; /* unless DONE; OBSERVE: why run is 0 */
 	/* OBSERVE; REFUSE: observed after the refusal. */
 	struct db_worker_observation seen;
-	/* NAME with prove: the server's clock in microseconds when all sessions
-	 * had the names. OBSERVE: pid of a session with an old statement, 0. */
+	/*
+	 * NAME with prove: the server's clock in microseconds when all sessions
+	 * had the new value. OBSERVE: the pid of a session with an old
+	 * statement, or 0.
+	 */
 	int64_t since;
 	union {
-		/* NAME with prove: decide_sync_names.h's reload */
+		/*
+		 * NAME with prove: the WAL position written after the reload
+		 * (decide_sync_names.h)
+		 */
 		struct lsn mark;
-		struct lsn replayed; /* with a standby's seen; since 0.7.0 */
+		/* A standby's replay position; since 0.7.0. */
+		struct lsn replayed;
 	};
-	bool probe_waited; /* NAME with from_nothing; OBSERVE: a login hangs */
-	bool has_resumed;  /* REFUSE, FOLLOW */
+	/* NAME with from_nothing: a commit waited. OBSERVE: a login hangs. */
+	bool probe_waited;
+	bool has_resumed;     /* REFUSE, FOLLOW: a paused replay was resumed */
 	uint64_t incarnation; /* DB_WORKER_RENEW */
 	/* FIND: the postmaster, 0 if there is none or it has shut down.
 	 * is_building: the data is being built, or is incomplete. percent -1:

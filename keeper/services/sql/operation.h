@@ -18,10 +18,10 @@ struct operation_context {
 	struct instance *instance;
 	const char *node;
 	struct session *session; /* NULL: none is open */
-	int64_t run;             /* of the connected server */
-	int64_t refused_run; /* in which the standby was proven to refuse; 0:
-				none */
-	int64_t named_run;   /* in which names was set; 0: none */
+	int64_t run;             /* start time of the connected server */
+	/* The run in which the standby was proven to refuse; 0: none. */
+	int64_t refused_run;
+	int64_t named_run; /* the run in which names was set; 0: none */
 	char names[DB_WORKER_NAMES_MAX];
 	char ha_host[DB_WORKER_HOST_MAX];
 	unsigned ha_port;
@@ -50,7 +50,7 @@ bool operation_connect(struct operation_context *context,
 bool operation_state(struct operation_context *context, struct moment deadline,
     struct server_state *ret_state, struct why *why);
 
-/* Returns the watch for the connected server. */
+/* Returns the watch for readers that block the connected server's replay. */
 struct replay_watch *operation_readers(struct operation_context *context);
 
 void operation_disconnect(struct operation_context *context);

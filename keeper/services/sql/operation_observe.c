@@ -96,9 +96,11 @@ observe_server(struct operation_context *context,
 	return observe_senders(context, request, answer);
 }
 
-/* A primary's login begins only with a survey, which is never made during an
- * operation. Replay may delay a standby's logins for long, so a standby is
- * tested only on request. */
+/*
+ * Tests whether logins work. On a primary a test begins only with a survey, and
+ * so never during a promotion or another operation. Replay may delay a
+ * standby's logins for long, so a standby is tested only on request.
+ */
 static void
 observe_logins(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)

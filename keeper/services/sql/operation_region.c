@@ -18,7 +18,8 @@
  * with this node's own if the address is empty. */
 static struct session *remote;
 static struct peer_address remote_address;
-static uint64_t remote_question; /* which that session shows; 0: none */
+/* The nonce which that session shows; 0: none. */
+static uint64_t remote_question;
 
 static bool
 is_peer(const char *host, const struct peer_address peers[], unsigned npeers)
@@ -41,8 +42,11 @@ is_trusted(const struct instance *instance, const char *host)
 		   hba, instance->owner, host, changed, sizeof(changed)) == 0;
 }
 
-/* Otherwise the primary would miss the other region's cascades for ever, and
- * keep all WAL up to its limit. */
+/*
+ * Marks the other region's nodes as cascades in replconninfo, except for one
+ * (regions_counted_host()). Otherwise the primary would count them as missing
+ * standbys for ever, and keep all WAL up to its limit.
+ */
 static bool
 mark_cascades(const struct instance *instance, const struct regions *regions,
     int own, struct moment deadline, struct why *why)
@@ -68,14 +72,15 @@ mark_cascades(const struct instance *instance, const struct regions *regions,
 
 /*
  * Finds this node in the regions of request->names, and returns its address and
- * port in answer->seen. With request->adds_nodes, adds the nodes that
- * replconninfo or pg_hba.conf lack; a build from the other region replaces the
- * latter.
+ * port in answer->seen.
  *
- * With request->withholds, leaves out the other region's nodes that
- * replconninfo lacks, and names one in answer->why. A node in replconninfo can
- * copy all data even without its rule, and needs that rule to read notices. So
- * the rule alone is left out only with request->lacks_rules.
+ * With request->adds_nodes, adds the nodes that are missing in replconninfo or
+ * pg_hba.conf. A build from the other region replaces pg_hba.conf.
+ *
+ * With request->withholds, does not add the other region's nodes to
+ * replconninfo, and names one of them in answer->why. A node that is already
+ * there can copy all data even without a line in pg_hba.conf, and needs that
+ * line to read notices. So the line is withheld only with request->lacks_rules.
  */
 bool
 operation_region_admit(struct operation_context *context,
@@ -138,9 +143,11 @@ connect_remote(const struct instance *instance,
 	return remote != NULL;
 }
 
-/* Posts request->names on this node's server, or as a guest on the one at
- * request->host. Unless request->question is 0, returns the questions of its
- * readers in answer->notice. */
+/*
+ * Posts the notice in request->names on this node's server, or as a guest on
+ * the server at request->host. Unless request->question is 0, returns the
+ * nonces of its readers in answer->notice.
+ */
 bool
 operation_region_post(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)

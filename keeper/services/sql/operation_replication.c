@@ -77,9 +77,11 @@ operation_refuse(struct operation_context *context,
 #define POLL_MS    20
 #define RESERVE_MS 500
 
-/* A standby connects only after it has replayed all WAL that it has. A grant
- * may not have needed its refusal, while the new primary's commits need its
- * stream. */
+/*
+ * Ends the readers that block replay, because a standby connects only after it
+ * has replayed all its WAL. The new primary's commits may need this standby
+ * even if the promotion did not need its refusal.
+ */
 static void
 unblock_replay(struct operation_context *context, struct moment deadline)
 {
@@ -132,7 +134,10 @@ operation_release(struct operation_context *context,
 		   context->session, request->deadline, &answer->why);
 }
 
-/* Reads the role first, because the request would promote any other standby. */
+/*
+ * Checks the role first, because the same request would promote a standby that
+ * is not cascaded.
+ */
 bool
 operation_lift_cascade(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)

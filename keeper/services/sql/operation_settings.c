@@ -64,9 +64,12 @@ set_names(struct operation_context *context, const char *names,
 	return done && await_shown(context, names, deadline, why);
 }
 
-/* Sets names that no standby has, and probes whether a commit waits. A thread
- * of the server decides that some time after the reload, and it can be observed
- * only while no standby could acknowledge. */
+/*
+ * Sets synchronous_standby_names to a value that matches no standby, and probes
+ * until a commit waits. A thread of the server makes commits wait only some
+ * time after the reload, and that is visible only while no standby can
+ * acknowledge them.
+ */
 static bool
 close_and_probe(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
@@ -110,12 +113,14 @@ prove_names(struct operation_context *context, struct moment deadline,
 }
 
 /*
- * Returns true if the previous request has already set these names. A new
- * primary first receives the names and right afterwards the request for the
+ * Returns true if the previous request has already set these names.
+ *
+ * A new primary gets a request for the names, and right afterwards one for the
  * proof. The second reload is skipped, because all threads of the server would
- * read their settings again while standbys connect. Only once, because the file
- * may change in between. A walsender that has missed the first reload has the
- * closed names, which is safe; reload_stale_senders() finds it.
+ * read their settings again while standbys connect. It is skipped only once,
+ * because the file may change later. A walsender that has missed the first
+ * reload keeps a value that matches no standby, which is safe;
+ * reload_stale_senders() finds it.
  */
 static bool
 was_set_before(struct operation_context *context, const char *names,
@@ -160,7 +165,10 @@ operation_name(struct operation_context *context,
 		return prove_names(context, deadline, answer);
 	done = !is_primary || !request->from_nothing ||
 	       close_and_probe(context, request, answer);
-	/* Set them also if the probe failed: the closed names must not stay. */
+	/*
+	 * Set the requested names even if the probe failed, because otherwise
+	 * all commits would keep waiting.
+	 */
 	if (!done && !reconnect(context, deadline))
 		return false;
 	if (!set_names(context, request->names, deadline, done ? why : NULL) ||
@@ -249,8 +257,10 @@ operation_read_only_end(struct operation_context *context,
 	return set_read_only(context, request->deadline, "off", &answer->why);
 }
 
-/* request->since is that of the previous answer, or 0. A server that is already
- * read-only keeps its setting. */
+/*
+ * Makes the server read-only unless it already is, and counts the transactions
+ * that began before that. request->since is that of the previous answer, or 0.
+ */
 bool
 operation_read_only_drain(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)

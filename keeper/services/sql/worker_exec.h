@@ -39,10 +39,12 @@ void worker_exec_kill(struct worker_exec *worker);
 /* Returns true if the killed child is gone. Does not block. */
 bool worker_exec_is_reaped(struct worker_exec *worker);
 
-/* Runs the program in the child, with a fixed environment: a connection string
- * must not depend on the keeper's. program is an absolute path. If it is
- * missing, because the package was downgraded to 0.7.0, the file former_name
- * beside it runs. */
+/*
+ * Runs the program in the child, with a fixed environment, because a connection
+ * string must not depend on the keeper's. program is an absolute path. If it is
+ * missing, because the package was downgraded to 0.7.0, runs former_name in the
+ * same directory.
+ */
 void worker_exec_become(const char *program, const char *former_name,
     int socket_fd) __attribute__((noreturn));
 

@@ -47,9 +47,10 @@ struct fencings {
 bool fencings_add(struct fencings *fencings, const struct fencing *entry);
 
 /*
- * True if the list already has a fencing that Pacemaker reports. Pacemaker
- * reports it at its end, so a proof for the same node shortly before is the
- * same fencing. Entries that came from Pacemaker must have the same time.
+ * Returns true if the list already has the fencing that Pacemaker reports for
+ * when_s. Pacemaker reports a fencing at its end, so a proof for the same node
+ * shortly before is the same fencing. Entries that came from Pacemaker must
+ * have exactly that time.
  */
 bool fencings_know(
     const struct fencings *fencings, const char *target, int64_t when_s);

@@ -28,7 +28,7 @@
 /* The beginning of the cause of a promotion that has turned out to lack
  * commits. The original cause follows after a semicolon. */
 #define HISTORY_LOST "acknowledged commits were lost"
-/* That of a takeover which max_lag_bytes has allowed. */
+/* The beginning of the cause of a takeover that max_lag_bytes has allowed. */
 #define HISTORY_LAG "max_lag_bytes: lost "
 /* Begins the cause if an administrator had started the promoted server. */
 #define HISTORY_BY_HAND "it was started by hand"
@@ -93,9 +93,11 @@ bool history_name_loss(
 bool history_name_readers(struct promotion_entry *entry, const char *node,
     const struct reader *reader, uint32_t n);
 
-/* Takes the cause of a known promotion from an entry that names a loss or
- * continues the known cause, and also a longer duration. Returns true if that
- * is a change. */
+/*
+ * Updates a known promotion from another copy of its entry: takes a longer
+ * duration, and a cause that names a loss or extends the known one. Returns
+ * true if anything has changed.
+ */
 bool history_amend(
     struct history *history, const struct promotion_entry *entry);
 

@@ -2,8 +2,8 @@
 /*
  * history_code.h - encodes a history entry for other nodes and for the disk.
  *
- * Releases before 0.8.0 have only the cause, and say there that commits may
- * have been lost. Their wording is converted into entry.details here, and
+ * Releases before 0.8.0 have no entry.details, and express a possible loss in
+ * the words of the cause. Those words are converted into details here, and
  * nowhere else. The details are encoded only if the cause does not imply them,
  * so most histories keep the format that release 0.1.0 can read.
  */
@@ -17,8 +17,10 @@
 struct wire_in;
 struct wire_out;
 
-/* The part that all releases know. history_code_get() derives the details from
- * the cause. */
+/*
+ * Encode and decode the fields that all releases know. history_code_get()
+ * derives the details from the cause.
+ */
 void history_code_put(
     struct wire_out *out, const struct promotion_entry *entry);
 void history_code_get(struct wire_in *in, struct promotion_entry *ret_entry);
@@ -27,7 +29,10 @@ void history_code_get(struct wire_in *in, struct promotion_entry *ret_entry);
 struct promotion_details history_code_imply(const char *cause);
 bool history_code_needs_details(const struct promotion_entry *entry);
 
-/* A block. If it is missing, the entry is left as it is. */
+/*
+ * Encode and decode the details as an optional block. If it is missing, the
+ * entry is left as it is.
+ */
 void history_code_put_details(
     struct wire_out *out, const struct promotion_entry *entry);
 void history_code_get_details(

@@ -7,7 +7,7 @@
 #include "keeper/services/store/rule_shape.h"
 #include "lib/wire.h"
 
-/* Flags in a byte that releases from 0.1.0 on read. */
+/* Flags of the record, in one byte. All releases from 0.1.0 on read them. */
 #define PAUSED 1u
 #define SPENT  2u
 

@@ -31,8 +31,10 @@ struct why;
 #define STORE_FENCINGS_FILE "fencings"
 #define STORE_ROSTER_FILE   "roster"
 
-/* The contents of the files. They return 0 or false if the data does not fit or
- * is invalid. */
+/*
+ * These encode and decode the contents of the files. They return 0 or false if
+ * the data does not fit or is invalid.
+ */
 size_t store_put_state(unsigned char *buf, size_t size, const char *database,
     const struct stored_state *stored);
 bool store_get_state(const void *bytes, size_t nbytes, const char *database,

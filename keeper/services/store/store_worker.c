@@ -25,7 +25,7 @@ struct job {
 
 #define JOB_HEAD offsetof(struct job, bytes)
 
-static const char *directory; /* of the child that is started next */
+static const char *directory; /* the state directory, inherited by the child */
 
 /* The lock belongs to the store worker and is released when it exits. */
 static bool

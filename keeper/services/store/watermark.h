@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * watermark.h - how far this node's data is known to have acknowledged commits.
+ * watermark.h - the WAL position up to which this node's data is known to have
+ * acknowledged commits.
  *
  * The record protects commits only while the nodes keep what they have stored.
  * A node that was set back to a snapshot breaks that, and no other node can
- * detect it. The watermark is stored by each node for itself, so a node that
- * returns can compare it with the position at which the next primary began.
- *
- * It is a lower bound: it trails the commits by the standbys' replay, and by
- * the interval of its writes. A plain value.
+ * detect it. So each node stores its own watermark, and compares it on its
+ * return with the position at which the next primary began. It is a lower
+ * bound: it trails the commits by the standbys' replay, and by the interval of
+ * its writes. A plain value.
  */
 #ifndef KEEPER_SERVICES_STORE_WATERMARK_H
 #define KEEPER_SERVICES_STORE_WATERMARK_H
@@ -22,17 +22,20 @@ struct lost_wal {
 };
 
 struct watermark {
-	/* The data that has followed a primary here, or was one; 0: none. */
+	/*
+	 * The data that last was a primary or followed one on this node; 0:
+	 * none.
+	 */
 	uint64_t incarnation;
 	uint64_t term;
 	char primary[HISTORY_NAME_MAX]; /* of that term; "": not known */
 	struct lsn lsn;                 /* 0: not known */
-	/* Afterwards its server could acknowledge commits without a grant. */
+	/* The server could later acknowledge commits without a grant. */
 	bool wrote_alone;
 	/* The other region's loss_id when the data last followed a primary. */
 	uint32_t other_loss_id;
 	struct lost_wal lost; /* until the node has no kept copy any more */
-	uint32_t cluster;     /* that has granted the term; 0: not known */
+	uint32_t cluster; /* the cluster that granted the term; 0: not known */
 };
 
 #endif
