@@ -17,7 +17,7 @@
 #define MASK         "..."
 
 /*
- * The selection.
+ * Selecting the line: keywords for each subject.
  */
 
 static const char *const stream_words[] = { "wal", "xlog", "stream", "replicat",
@@ -32,11 +32,12 @@ static const char *const copy_words[] = { "backup", "wal_senders",
 	"requested WAL", "memory", NULL };
 static const char *const failure_words[] = { "could not", "cannot", "can not",
 	"fail", "invalid", "incorrect", "timeout", "timed out", NULL };
-/* Consequences of a start or a stop. */
+/* These messages only result from a start or a stop, and explain nothing. */
 static const char *const noise_words[] = { "the database system is",
 	"administrator command", "terminating connection", NULL };
 
-/* Quoted text may be a client's, and does not count. */
+/* Ignores everything from the first quote on, because a client may have
+ * supplied that text. */
 static bool
 has_any_word(const char *message, const char *const *words)
 {
@@ -82,7 +83,8 @@ rank_of(const struct log_line *line, enum log_subject subject)
 	return line->level == LOG_LEVEL_FATAL ? LOG_LEVEL_ERROR : line->level;
 }
 
-/* The command of a copy is no statement. */
+/* Returns true if a STATEMENT line follows the message. The replication command
+ * BASE_BACKUP does not count as a statement. */
 static bool
 is_about_statement(struct log_reader ahead)
 {
@@ -124,7 +126,8 @@ log_excerpt_select(
 		}
 		rank = rank_of(&line, subject);
 		message = line.label;
-		/* The command's own error says more than its exit code. */
+		/* The archive_command's own output is more useful than the
+		 * server's message with its exit code. */
 		if (rank > 0 && subject == LOG_SUBJECT_ARCHIVE &&
 		    output != NULL) {
 			message = output;
@@ -143,12 +146,12 @@ log_excerpt_select(
 }
 
 /*
- * The masking.
+ * Masking secrets in the selected line.
  */
 
 static const char *const secret_words[] = { "passw", "pwd", "secret", "token",
 	NULL };
-/* These follow "password" in messages that contain none. */
+/* These words follow "password" in messages that contain no password. */
 #define AFTER_PASSWORD "authentication for is was supplied"
 
 static bool
@@ -161,8 +164,9 @@ is_name(const char *at, size_t n)
 	return true;
 }
 
-/* Keeps paths, and the names that the server puts in double quotes. A value
- * follows a colon or "near". Returns the length of the quotation. */
+/* Appends a quotation, masked unless it is a path or a name that the server has
+ * put in double quotes. Text after a colon or "near" is a value, not a name.
+ * Returns the length of the quotation. */
 static size_t
 mask_quotation(const char *message, const char *at, char *line, size_t size)
 {
@@ -228,7 +232,8 @@ add_word(const char *word, char *line, size_t size)
 		(void)text_append(line, size, "%s", word);
 }
 
-/* Of a connection string, host and port are enough: the reason follows it. */
+/* Keeps only the first two settings of a connection string, its host and port,
+ * to leave room for the error that follows them. */
 void
 log_excerpt_mask(const char *message, char *ret_line, size_t size)
 {
@@ -257,7 +262,7 @@ log_excerpt_mask(const char *message, char *ret_line, size_t size)
 }
 
 /*
- * The reading.
+ * Converts a message to UTF-8. Returns false if it is invalid in this charset.
  */
 
 static bool

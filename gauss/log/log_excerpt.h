@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * log_excerpt.h - selects the line of a server's log that best explains a
- * problem, and makes it fit for the status.
+ * problem, and makes it safe to show in the status.
  *
- * Members of haclient read the status, but may not read the log. So no
+ * Members of haclient can read the status, but may not read the log. So no SQL
  * statement and no message about one is selected, and quoted values and
  * passwords are masked.
  */
@@ -18,17 +18,17 @@ struct instance;
 
 #define LOG_EXCERPT_MAX 240
 
-/* The numbers are sent to other nodes. */
+/* The numbers are sent to other nodes, so they must not change. */
 enum log_subject {
 	LOG_SUBJECT_NONE,
 	LOG_SUBJECT_STREAM, /* a standby's start, replay and stream */
 	LOG_SUBJECT_LOGIN,
 	LOG_SUBJECT_ARCHIVE,
-	LOG_SUBJECT_COPY, /* that this server sends to a standby */
+	LOG_SUBJECT_COPY, /* a base backup that this server sends */
 };
 
-/* Searches the last within_s of the log. Sets "" if there is no such line. The
- * log's disk may hang, so call it in a child process. */
+/* Searches the last within_s seconds of the log, and sets "" if no line fits.
+ * The log's disk may hang, so call it in a child process. */
 void log_excerpt_read(const struct instance *instance, enum log_subject subject,
     int64_t within_s, char ret_line[LOG_EXCERPT_MAX]);
 

@@ -7,7 +7,7 @@
 
 #include "gauss/sessions/server_text.h"
 
-/* The server accepts a client's names up to 10,000 bytes together. */
+/* The names that a client supplies can add up to 10,000 bytes to the prefix. */
 #define PREFIX_MAX   16384
 #define LABEL_MAX    24
 #define LABEL_END    ":  "
@@ -15,8 +15,8 @@
 #define CAPITALS     "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-/* The first row that matches applies. Any other label is that of a detail,
- * because a translated one could be that of a statement. */
+/* The first row that matches applies. An unknown label counts as a detail,
+ * which is never shown, because it could be a translation of STATEMENT. */
 static const struct {
 	const char *start;
 	enum log_level level;
@@ -38,8 +38,9 @@ static const struct {
 	{ "PANIC:", LOG_LEVEL_PANIC },
 };
 
-/* These identify a session also if the prefix has no field of the client: the
- * beginnings of SQLSTATEs, and of messages that quote the client's names. */
+/* These identify a message about a client's session even if log_line_prefix has
+ * no client fields: the beginnings of SQLSTATEs, and of messages that quote the
+ * client's names. */
 static const char *const session_codes[] = { "57P0", "08", "28", "3D" };
 static const char *const session_messages[] = { "database \"", "role \"",
 	"no pg_hba.conf entry", "pg_hba.conf rejects", "Forbid remote",
@@ -61,8 +62,9 @@ starts_with_any(const char *text, const char *const *starts, size_t n)
 	return false;
 }
 
-/* Only differences are used, so every month may have 31 days: at a month's end
- * a line seems older than it is. */
+/* Converts a line's timestamp to seconds, or returns 0. Only differences are
+ * used, so every month is given 31 days: across a month's end a line may seem
+ * older than it is. */
 static int64_t
 time_of(const char *text)
 {
@@ -124,7 +126,8 @@ number_length(const char *at, const char *characters)
 	return n > 0 ? (long)n : -1;
 }
 
-/* "2027-01-05 10:00:00.123 CST". openGauss omits the zone after a fraction. */
+/* Returns the length of a time such as "2027-01-05 10:00:00.123 CST", or -1.
+ * openGauss omits the zone after a fraction. */
 static long
 time_length(const char *at, const char *has_zone)
 {
@@ -140,7 +143,8 @@ time_length(const char *at, const char *has_zone)
 	return (long)n;
 }
 
-/* " 0 [BACKEND] " */
+/* Returns the length of a query id and module such as " 0 [BACKEND] ", or
+ * -1. */
 static long
 module_length(const char *at, const char *unused)
 {
@@ -179,7 +183,8 @@ match_any(struct match *match, bool is_word, unsigned char kept)
 			match->ends[i + 1] |= match->ends[i] & kept;
 }
 
-/* Without a client, openGauss writes the text unset, and PostgreSQL nothing. */
+/* Matches a field that describes the client. Without a client, openGauss writes
+ * the placeholder given in `unset`, and PostgreSQL writes nothing. */
 static void
 match_client_field(
     struct match *match, bool is_word, const char *unset, bool may_be_empty)
@@ -217,7 +222,8 @@ match_field(struct match *match, char letter, bool has_modules)
 		match_any(match, true, END_POSSIBLE | END_NO_CLIENT);
 }
 
-/* %q ends the prefix of a line without a session. */
+/* Matches the whole log_line_prefix, or with stops_at_q only up to %q, where
+ * the server ends the prefix of a line without a session. */
 static void
 match_prefix(
     struct match *match, const struct log_reader *reader, bool stops_at_q)
@@ -274,7 +280,8 @@ find_label(const struct log_reader *reader, struct log_line *line)
 	return n;
 }
 
-/* The SQLSTATE is in the prefix, or before the message. */
+/* Returns true if the line has one of session_codes. The SQLSTATE is in the
+ * prefix, or before the message. */
 static bool
 has_session_code(const struct log_line *line)
 {
@@ -337,7 +344,8 @@ log_line_begin(struct log_reader *ret_reader, char *text, const char *prefix)
 			ret_reader->last_s = time_of(line);
 }
 
-/* The server indents the further lines of a message with a tab. */
+/* Returns the next line, but skips blank lines and a message's continuation
+ * lines, which the server indents with a tab. */
 static const char *
 take_text(struct log_reader *reader)
 {
@@ -351,16 +359,17 @@ take_text(struct log_reader *reader)
 	return NULL;
 }
 
-/* A newline in a client's name splits a line. Its first fragment has the time
- * without a label. */
+/* A newline in a client's name splits a line. The first fragment has a time but
+ * no label. */
 static bool
 is_first_fragment(const char *text)
 {
 	return time_of(text) != 0 && strstr(text, LABEL_END) == NULL;
 }
 
-/* The last fragment has the label after only a part of the prefix. A thread
- * that has not read the settings yet writes a number instead of the prefix. */
+/* The last fragment of a split line has a label after only a part of the
+ * prefix. A label after a mere number is no such case: a thread writes that
+ * prefix until it has read the settings. */
 static bool
 is_last_fragment(const struct log_reader *reader, const char *text)
 {

@@ -34,7 +34,7 @@ struct log_line {
 	int64_t time_s;     /* only differences are meaningful; 0: not known */
 };
 
-/* A copy of a reader can look ahead. */
+/* Reads a log line by line. Copy the structure to look ahead. */
 struct log_reader {
 	const char *prefix;
 	/* openGauss adds a query id and a module to the prefix. */

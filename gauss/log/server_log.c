@@ -20,8 +20,8 @@
 /* Only this much of the end of a file is read. A server that has crashed may
  * log every refused connection until its dump is complete. */
 #define TAIL_MAX (4 * 1024 * 1024)
-/* A line without a time may be of an earlier start, unless it is this near to
- * the end. */
+/* A line without a time may be from an earlier start, unless it is within this
+ * many bytes of the log's end. */
 #define UNDATED_MAX 16384
 /* The times in the log are rounded down. */
 #define MARGIN_S     2
@@ -99,7 +99,8 @@ server_log_find_error(char *text, const char *prefix, int64_t within_s,
 	return found;
 }
 
-/* Parts of the messages of openGauss and of requirements_examine(). */
+/* Parts of messages, from openGauss or requirements_examine(), that indicate
+ * damaged data. */
 static const char *const signs_of_damage[] = {
 	"checkpoint record",
 	"control file",
@@ -124,7 +125,8 @@ static const char *const signs_of_damage[] = {
 	NULL,
 };
 
-/* These may be part of the same messages. */
+/* These indicate a storage problem, even in a message that also has a sign of
+ * damage. */
 static const char *const signs_of_storage[] = {
 	"no space left",
 	"quota exceeded",
@@ -136,9 +138,9 @@ static const char *const signs_of_storage[] = {
 	NULL,
 };
 
-/* A setting may cause these. The kernel refuses too much shared memory or too
- * many semaphores with "No space left on device". A client can put any text
- * into a message about a parameter. */
+/* These leave the cause unknown, because a setting may be at fault. The kernel
+ * refuses too much shared memory or too many semaphores with "No space left on
+ * device". A client can put any text into a message about a parameter. */
 static const char *const signs_of_limits[] = {
 	"not permitted",
 	"allocate memory",

@@ -3,8 +3,8 @@
  * server_log.h - finds the reason for a failure in the server's own log.
  *
  * gs_ctl receives the server's messages only until the server has opened its
- * log. Later messages, such as a failed recovery or a full disk, are only
- * there.
+ * log. Later messages, such as a failed recovery or a full disk, appear only in
+ * that log.
  */
 #ifndef GAUSS_LOG_SERVER_LOG_H
 #define GAUSS_LOG_SERVER_LOG_H
@@ -20,7 +20,7 @@
 struct instance;
 
 enum start_cause {
-	START_CAUSE_UNKNOWN, /* so it may be a setting */
+	START_CAUSE_UNKNOWN, /* a setting may be the cause */
 	START_CAUSE_DAMAGE,  /* a rebuild repairs it */
 	START_CAUSE_FILES, /* a disk is full or fails, or a directory is missing
 			    */
@@ -35,15 +35,15 @@ struct start_failure {
 
 /*
  * Copies the last FATAL or PANIC message from the newest file in log_directory,
- * one line without its prefix, truncated to size. Adds the last error of a file
- * before it, and the log's path. Returns false if no file was
- * written after `since`, or if all messages concern sessions of clients.
+ * as one line without its prefix, truncated to size. Appends a preceding "could
+ * not ... file" error, and the log's path. Returns false if no file was written
+ * after `since`, or if all messages concern clients' sessions.
  */
 bool server_log_last_error(const struct instance *instance,
     const struct timespec *since, char *ret_message, size_t size);
 
-/* Reads the end of the newest file, in which a cut line is blanked. Returns
- * false if no file was written after `since`. */
+/* Reads the end of the newest log file; an incomplete first line is replaced by
+ * blanks. Returns false if no file was written after `since`. */
 bool server_log_read_tail(const struct instance *instance, time_t since,
     char *ret_text, size_t size, time_t *ret_written);
 
@@ -51,8 +51,8 @@ bool server_log_read_tail(const struct instance *instance, time_t since,
 void server_log_read_prefix(
     const struct instance *instance, char ret_prefix[CONF_VALUE_MAX]);
 
-/* Finds that message in a text whose lines have this log_line_prefix.
- * within_s counts back from the last time in the text. */
+/* Finds the message for server_log_last_error() in a text whose lines have this
+ * log_line_prefix. within_s counts back from the last time in the text. */
 bool server_log_find_error(char *text, const char *prefix, int64_t within_s,
     char *ret_message, size_t size);
 

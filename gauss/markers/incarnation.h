@@ -29,7 +29,7 @@ bool incarnation_renew(const struct instance *instance, const char *node,
 /* Removes the file. Also returns true if there was none. */
 bool incarnation_remove(const struct instance *instance, struct why *why);
 
-/* Returns true if data of this node was put into the directory after an
+/* Returns true if this node's own data was put back into the directory after an
  * unfinished build had begun there. */
 bool incarnation_has_returned(
     const struct instance *instance, const char *node);

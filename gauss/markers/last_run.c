@@ -65,7 +65,7 @@ parse_file_system(const char *value, struct file_system *ret_file_system)
 	return true;
 }
 
-/* Parses the lines that both kinds of records have. */
+/* Parses the lines that RESOURCE.last-run and RESOURCE.owner have in common. */
 static bool
 parse_location(const char *text, struct last_run *last)
 {

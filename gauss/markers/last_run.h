@@ -48,7 +48,7 @@ struct last_run {
 	/* "file-system ID DEVICE MOUNT" */
 	struct file_system file_system;
 	/* "restore-hba": this node's pg_hba.conf must be restored after the
-	 * present build. */
+	 * current build. */
 	bool restores_hba;
 };
 
@@ -70,13 +70,13 @@ bool last_run_read(
 bool last_run_read_owner(
     const char *resource, const char *datadir, struct last_run *ret_last);
 
-/* Returns the uid of last_run_read_owner(), or 0. */
+/* Returns the uid that last_run_read_owner() finds, or 0. */
 uid_t last_run_uid(const char *resource, const char *datadir);
 
-/* As last_run_uid(), for the keeper, which gets the directory from the agent.
- * Also returns the last known user if the last run was in another directory.
- * Otherwise that user could rename the directory and make the keeper open
- * another user's. */
+/* As last_run_uid(), but returns the last known owner even if the database last
+ * ran in another directory. This is for the keeper, which gets the directory
+ * from the agent: otherwise the owner could rename the directory and make the
+ * keeper open another user's. */
 uid_t last_run_owner(const char *resource, const char *datadir);
 
 /* Returns 0 or -errno. */
@@ -86,8 +86,8 @@ int last_run_write(const char *resource, const struct last_run *last);
 int last_run_learn_owner(
     const struct instance *instance, const char *resource, const char *datadir);
 
-/* Stores what has changed since the last call. Call this only while the
- * database runs well. */
+/* Updates the stored facts and the copies of the configuration files. Call this
+ * only while the database runs well. */
 void last_run_learn(
     const struct instance *instance, const char *resource, const char *datadir);
 

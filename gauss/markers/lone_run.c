@@ -21,7 +21,7 @@
 #define STARTED    "started"
 #define START_MAX  100
 
-/* Members are 0 if their file is missing. */
+/* Identifies a start of the server. A member is 0 if its file is missing. */
 struct start {
 	long long opts_ms, pid, begun_s;
 	long long data_ms; /* the time of PG_VERSION, which a copy keeps */
@@ -95,7 +95,8 @@ read_start(const char *resource, struct start *ret_start)
 		   &ret_start->data_ms) == 4;
 }
 
-/* The server does not sync the file, so a power cut could set its time back. */
+/* Flushes postmaster.opts. The server does not, so a power cut could set the
+ * file's time back. */
 static void
 sync_opts(const struct instance *instance)
 {
@@ -112,7 +113,8 @@ sync_opts(const struct instance *instance)
 	close(fd);
 }
 
-/* A start that cannot be stored must not count as somebody else's. */
+/* Removes the stored start if the new one cannot be written; otherwise the new
+ * one would later look like a start outside of GaussHA. */
 static void
 store_start(const struct instance *instance, const char *resource,
     const struct start *start)
@@ -137,8 +139,9 @@ is_fresh_copy(const struct instance *instance, const struct start *start)
 		   gs_ctl_build_progress(instance, &percent) == BUILD_DONE);
 }
 
-/* An earlier time of postmaster.opts shows another copy of the data. A
- * promotion changes that time, but not the process. */
+/* Returns true if the server was started, or its data replaced, outside of
+ * GaussHA. An earlier time of postmaster.opts reveals another copy of the data.
+ * A promotion changes that time too, but the process stays the same. */
 static bool
 is_foreign(const struct instance *instance, const struct start *start,
     const struct start *stored)
@@ -150,8 +153,10 @@ is_foreign(const struct instance *instance, const struct start *start,
 	       !is_fresh_copy(instance, start);
 }
 
-/* Data that was moved to a new disk often remains below the mount point. It has
- * the same incarnation, and would vouch for commits that it lacks. */
+/* Detects an old copy below the mount point of a disk that is not mounted, as
+ * often remains after data was moved to a new disk. It has the same
+ * incarnation, so the keepers would assume that it has commits which it
+ * lacks. */
 static bool
 is_hidden_copy(const struct instance *instance, const char *resource,
     const struct start *start, const struct start *stored, struct why *why)
@@ -159,7 +164,7 @@ is_hidden_copy(const struct instance *instance, const char *resource,
 	static struct last_run last;
 	char mount[PATH_MAX];
 
-	/* A copy by tar has whole seconds. */
+	/* Compare whole seconds, because tar drops the fractions. */
 	if (start->opts_ms == 0 ||
 	    start->opts_ms / 1000 >= stored->opts_ms / 1000 ||
 	    is_fresh_copy(instance, start) ||

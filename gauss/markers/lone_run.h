@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * lone_run.h - remembers that a server may have acknowledged commits without
- * any standby, as one can that was started by hand.
+ * any standby, for example because it was started by hand.
  *
  * The server rewrites postmaster.opts at each start and promotion. The agent
- * stores that file's time and the server's process in /var/lib/gaussha, for the
- * resource "db" in db.started: a later time without that process shows a start
- * by somebody else. Other data that no build has brought counts the same, and
- * so does an earlier time. If nothing is stored, only the last start is judged,
- * by its role and by postgresql.conf.
+ * stores that file's time and the server's process in
+ * /var/lib/gaussha/RESOURCE.started. A later time without that process reveals
+ * a start outside of GaussHA. An earlier time, or data that was replaced other
+ * than by a build, is treated alike. If nothing is stored, only the last start
+ * is judged, by its role and by postgresql.conf.
  *
- * The next start overwrites this evidence. So the result is noted in the file
- * gaussha.alone, until another node has all of the data.
+ * The next start overwrites this evidence, so the result is kept in the file
+ * gaussha.alone until another node has all of the data.
  */
 #ifndef GAUSS_MARKERS_LONE_RUN_H
 #define GAUSS_MARKERS_LONE_RUN_H
@@ -21,13 +21,15 @@
 struct instance;
 struct why;
 
-/* Notes a start by somebody else, and stores the last start. Do not call this
- * during an own start or build. Returns false if the note cannot be written. */
+/* Writes gaussha.alone if the server was started outside of GaussHA, and stores
+ * the last start. Do not call this while the agent itself starts or builds the
+ * server. Returns false if that file cannot be written. */
 bool lone_run_check(
     const struct instance *instance, const char *resource, struct why *why);
 
-/* Call this before a start. Returns false if the note cannot be written, or if
- * the data is an older copy below a disk that is not mounted. */
+/* Call this before a start: writes gaussha.alone or gaussha.async if the last
+ * run calls for it. Returns false if that fails, or if the data is an older
+ * copy below the mount point of a disk that is not mounted. */
 bool lone_run_note(
     const struct instance *instance, const char *resource, struct why *why);
 
@@ -35,8 +37,9 @@ bool lone_run_write_note(const struct instance *instance, struct why *why);
 
 bool lone_run_is_noted(const struct instance *instance);
 
-/* Returns true if the data's last primary waited for no standby when it ended.
- * Usually the keeper has allowed that, so only a rebuild heeds this note. */
+/* Returns true if this data last ran as a primary that waited for no standby
+ * (gaussha.async). The keeper has usually allowed that, so only a rebuild takes
+ * it into account. */
 bool lone_run_was_async(const struct instance *instance);
 
 void lone_run_forget(const struct instance *instance);

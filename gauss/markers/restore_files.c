@@ -79,8 +79,8 @@ restore_mark_write(const struct instance *instance,
 
 #define STATE_MAX 8192
 
-/* Length of the two flags at the end, and number of semicolons in the shortest
- * text. */
+/* The length of the two flags that end an archive slot's state file, and the
+ * least number of semicolons in its text; see below. */
 #define FLAGS      4
 #define SEMICOLONS 3
 

@@ -32,7 +32,8 @@ struct restore_mark {
 	char origin[RESTORE_MARK_ORIGIN_MAX]; /* "NODE:DIRECTORY" */
 };
 
-/* Returns false, and zeroes *ret_mark, for any other text. Pure. */
+/* Parses the text of gaussha.restored. Returns false, and zeroes *ret_mark, if
+ * it is invalid. Pure. */
 bool restore_mark_parse(const char *text, struct restore_mark *ret_mark);
 
 /* A missing file gives time 0. Returns false if the file cannot be read. */
@@ -51,13 +52,12 @@ bool restore_mark_write(const struct instance *instance,
 
 #define RECOVERY_SLOT_MAX 64
 
-/* Finds the first such slot; returns false if there is none. Reads the slots'
- * files, because no SQL function shows this. */
+/* Finds the first slot that marks a restore; returns false if there is none.
+ * Reads the slots' files, because no SQL function shows this. */
 bool restore_slot_find(
     const struct instance *instance, char ret_name[RECOVERY_SLOT_MAX]);
 
-/* Returns true if the content of a slot's state file marks it as such a
- * slot. */
+/* Returns true if this content of a slot's state file marks a restore. */
 bool restore_slot_is_one(const char *bytes, size_t n);
 
 #endif

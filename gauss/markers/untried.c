@@ -48,7 +48,8 @@ decide_untried_add(struct untried *list, const struct untried_change *change)
 
 		if (strcmp(known->name, change->name) != 0)
 			continue;
-		/* The queue repeats a change that was interrupted. */
+		/* The agent's queue repeats a change that was interrupted; do
+		 * not add it twice. */
 		if (strcmp(known->value, change->value) == 0 &&
 		    (known->replaced == change->replaced ||
 			is_no_change(change)))
@@ -106,7 +107,8 @@ gains_protection(const struct untried_change *change)
 	    strcmp(change->value, UNTRIED_NO_LINE) != 0 ? change->value : NULL);
 }
 
-/* TLS that has just been turned on needs the files that were named with it. */
+/* A change that turns on a protection is never undone. If ssl was just turned
+ * on, neither is a change of ssl_*_file, because TLS needs those files. */
 static bool
 must_stay(const struct untried *list, const struct untried_change *change)
 {
@@ -119,7 +121,8 @@ must_stay(const struct untried *list, const struct untried_change *change)
 	return gains_protection(change);
 }
 
-/* A short value, such as "on", occurs in any message. */
+/* Does not search for a short value, such as "on", because almost any message
+ * contains it. */
 static bool
 is_named_in(const struct untried_change *change, const char *message)
 {
@@ -135,7 +138,8 @@ decide_untried_is_cleared(
 	for (unsigned i = 0; i < list->n; i++) {
 		const struct untried_change *change = &list->changes[i];
 
-		/* No other setting of gaussha set opens a port. */
+		/* Of the settings that gaussha set can change, only
+		 * enable_dolphin_proto opens a port. */
 		if (failure->cause == START_CAUSE_PORT
 			? strcmp(change->name, "enable_dolphin_proto") == 0
 			: is_named_in(change, failure->message.text))
@@ -173,8 +177,9 @@ decide_untried_is_undone(const struct untried *list)
 	return false;
 }
 
-/* A setting that needs no restart has worked in the previous server, and the
- * new one reloads it. It is named only if there is no other. */
+/* Returns true if the change is blamed for the failed start. A reloadable
+ * setting has already worked in the previous server, and the new one reloads
+ * it, so it is blamed only if no undone change needs a restart. */
 static bool
 is_suspect(const struct untried *list, const struct untried_change *change)
 {
@@ -354,7 +359,7 @@ untried_store(const char *resource, const struct untried *list, struct why *why)
 	out.n = 0;
 	fallback_put(&out, &list->notice);
 	snprintf(name, sizeof(name), FALLBACK_FILE, resource);
-	/* Every monitor repeats this. */
+	/* Ignore an error, because every monitor writes the notice again. */
 	(void)update_file(OWN_DIRECTORY_RUN, name, &out, NULL);
 	return true;
 }

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * untried.h - the changes of gaussha set with which this node's server has
- * never started, and the values from before them.
+ * untried.h - lists the changes made by gaussha set with which this node's
+ * server has not started yet, and the settings' previous values.
  *
- * If a start fails, the agent undoes them for the duration of a second one.
- * Afterwards postgresql.conf has the changes again, as on the other nodes: the
- * primary would copy them back anyway, and the cause may be temporary. A change
- * counts only while the file has its value, so no edit by hand is undone.
+ * If a start fails, the agent undoes these changes just for a second attempt.
+ * Afterwards it writes them to postgresql.conf again, as on the other nodes:
+ * the primary would copy them back anyway, and the cause may be temporary. A
+ * change is undone only while the file still has its value, so no manual edit
+ * is lost.
  *
  * The list is in /var/lib/gaussha/RESOURCE.untried, and is always stored before
- * postgresql.conf loses a value.
+ * a value in postgresql.conf is overwritten.
  */
 #ifndef GAUSS_MARKERS_UNTRIED_H
 #define GAUSS_MARKERS_UNTRIED_H
@@ -26,7 +27,8 @@
 #define UNTRIED_BYTES_MAX                                                      \
 	(FALLBACK_BYTES_MAX + UNTRIED_MAX * (sizeof(struct untried_change) + 8))
 
-/* The value of a change that removes the line. No line can hold it. */
+/* The value of a change that removes the setting's line. No real value can be a
+ * newline. */
 #define UNTRIED_NO_LINE "\n"
 
 struct untried_change {
@@ -34,61 +36,66 @@ struct untried_change {
 	char before[CONF_VALUE_MAX];
 	bool had_line;
 	bool is_reloadable; /* known to need no restart */
-	bool is_undone;     /* postgresql.conf must get the value back */
+	bool is_undone;     /* value must be written to postgresql.conf again */
 	bool has_failed;
-	/* This node has refused it, but the primary may copy it here. */
+	/* This node has refused the change, but may still receive it with the
+	 * primary's postgresql.conf. */
 	bool is_awaited;
-	uint32_t replaced; /* a hash of what the latest set has overwritten */
-	uint64_t server;   /* the last one known to have started without it */
+	uint32_t replaced; /* hash of the value that the latest set overwrote */
+	uint64_t server;   /* id of the last server that started without it */
 };
 
-/* Too large for the stack. */
+/* The list of changes. It is too large for the stack. */
 struct untried {
 	struct fallback notice;
-	unsigned nfailures; /* of servers on trial */
+	unsigned nfailures; /* failures of servers started with these changes */
 	unsigned n;
 	struct untried_change changes[UNTRIED_MAX];
 };
 
 /*
- * In the decisions, conf is the text of postgresql.conf, and server is the id
- * of the running server, or 0.
+ * In the decide_untried_*() functions, conf is the text of postgresql.conf, and
+ * server is the running server's untried_identify_server(), or 0.
  */
 
 bool decide_untried_is_in_file(
     const struct untried_change *change, const char *conf);
 
 /* Adds a change that is about to be written. After several changes of a setting
- * the value from before the first one is kept. A full list loses its oldest. */
+ * the value from before the first one is kept. A full list drops its oldest
+ * change. */
 void decide_untried_add(
     struct untried *list, const struct untried_change *change);
 
-/* A server is about to start with this file. */
+/* Call this before a server starts with conf. Marks the start as a trial if
+ * conf has any change of the list. */
 void decide_untried_begin(struct untried *list, const char *conf);
 
-/* Drops the changes with which this working server has started. */
+/* Drops the changes with which this server has started successfully. */
 void decide_untried_settle(struct untried *list, uint64_t server);
 
-/* Returns true if a start has failed for a known cause that is no change of the
- * list. */
+/* Returns true if a start has failed for a known cause that is unrelated to the
+ * changes in the list. */
 bool decide_untried_is_cleared(
     const struct untried *list, const struct start_failure *failure);
 
-/* The server with the former values has failed too: withdraws the notice. */
+/* Clears the changes of blame and withdraws the notice, after the server has
+ * failed with the previous values too. */
 void decide_untried_acquit(struct untried *list);
 
-/* Marks the changes to undo, but none that turns on a protection. Returns false
- * if there are none. */
+/* Marks the changes to undo, except those that turn on a protection such as
+ * ssl. Returns false if there is nothing to undo. */
 bool decide_untried_undo(struct untried *list, const char *conf);
 
 bool decide_untried_is_undone(const struct untried *list);
 
-/* The file has the changes again. server has started without them; 0 if that
- * start has failed too, so that they are not the cause. */
+/* Records that the undone changes are in postgresql.conf again. server has
+ * started without them; it is 0 if that start has failed too, in which case the
+ * changes are not the cause. */
 void decide_untried_redone(
     struct untried *list, uint64_t server, int64_t now_s);
 
-/* Updates notice.lacking. */
+/* Lists in notice.lacking the changes that the server had to start without. */
 void decide_untried_notice(
     struct untried *list, const char *conf, uint64_t server);
 
@@ -107,7 +114,8 @@ bool untried_exists(const char *resource);
  * closes, or -1. */
 int untried_open(const char *resource, struct untried *ret_list);
 
-/* Writes the list and the keeper's notice, if they have changed. */
+/* Writes the list, and its notice for the keeper (see fallback.h), if they have
+ * changed. */
 bool untried_store(
     const char *resource, const struct untried *list, struct why *why);
 

@@ -174,7 +174,7 @@ struct conf {
 	char path[PATH_MAX]; /* with symbolic links resolved */
 	char text[CONF_FILE_MAX];
 	char changed[CHANGED_MAX];
-	ssize_t size; /* of the changed text; 0 if the value is already set */
+	ssize_t size; /* length of changed; 0 if nothing needs to change */
 };
 
 /* Takes an fcntl() lock, because openGauss's programs lock the file that
@@ -429,7 +429,7 @@ conf_write_stop_is_marked(const char *text)
 	return is_mark(setting.value);
 }
 
-/* openGauss also accepts the beginning of "true" and "yes". */
+/* openGauss also accepts any prefix of "true" and "yes". */
 static bool
 is_on(const char *value)
 {

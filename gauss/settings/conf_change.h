@@ -87,8 +87,9 @@ bool conf_change_reload(const struct instance *instance, struct why *why);
  * finished, so this waits for CONF_CHANGE_RELOADED_MS. */
 bool conf_change_reload_again(const struct instance *instance, struct why *why);
 
-/* Calls both functions above, for a caller that cannot check the result. The
- * settings then take effect even if the server has skipped the first reload. */
+/* Calls conf_change_reload() and conf_change_reload_again(), for a caller that
+ * cannot check the result. The settings then take effect even if the server has
+ * skipped the first reload. */
 bool conf_change_reload_twice(const struct instance *instance, struct why *why);
 
 /* Returns true if postgresql.conf is a symbolic link, which ALTER SYSTEM would
@@ -107,12 +108,12 @@ bool conf_change_is_link(const struct instance *instance);
 
 #define WRITE_STOP_SETTING "default_transaction_read_only"
 #define WRITE_STOP_ON      "oN"
-/* Stays in the file until the server was seen to accept writes, because a
- * reload can be skipped or interrupted. */
+/* This value stays in the file until the server is seen to accept writes,
+ * because a reload can be skipped or interrupted. */
 #define WRITE_STOP_ENDING "oFf"
 
-/* Returns true if the text of postgresql.conf has one of the two marks. Pure.
- */
+/* Returns true if postgresql.conf's text sets WRITE_STOP_SETTING to
+ * WRITE_STOP_ON or WRITE_STOP_ENDING. Pure. */
 bool conf_write_stop_is_marked(const char *text);
 
 /* Writes WRITE_STOP_ON, unless the file already makes the server read-only. The
@@ -120,8 +121,8 @@ bool conf_write_stop_is_marked(const char *text);
 bool conf_write_stop_begin(
     const struct instance *instance, struct moment deadline, struct why *why);
 
-/* Replaces WRITE_STOP_ON with WRITE_STOP_ENDING. *ret_is_ending: the file now
- * has that value, and the caller must reload the settings. */
+/* Replaces WRITE_STOP_ON with WRITE_STOP_ENDING. Sets *ret_is_ending if the
+ * file now has that value; the caller must then reload the settings. */
 bool conf_write_stop_end(const struct instance *instance,
     struct moment deadline, bool *ret_is_ending, struct why *why);
 

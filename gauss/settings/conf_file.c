@@ -414,7 +414,7 @@ conf_file_port(const char *text, unsigned *ret_port)
 	return true;
 }
 
-/* Ends the walk if files include each other. */
+/* Limits the number of files read, in case files include each other. */
 #define FILES_MAX 32
 
 struct include_walk {

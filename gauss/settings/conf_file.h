@@ -21,7 +21,7 @@ struct why;
 /* The postgresql.conf that openGauss ships has about 40 kB, most of it
  * comments. */
 #define CONF_FILE_MAX (256 * 1024)
-/* The same limit for pg_hba.conf: about 10,000 rules. */
+/* The size limit for pg_hba.conf: about 10,000 rules. */
 #define CONF_FILE_HBA_MAX (1024 * 1024)
 
 /* A setting to look up: the caller sets name, conf_file_parse() the rest. */
@@ -71,8 +71,8 @@ bool conf_file_is_accepted(
 bool conf_file_port(const char *text, unsigned *ret_port);
 
 /*
- * conf_walk() reads a file of the data directory together with the files that
- * it includes.
+ * One line of a configuration file, or of a file that it includes, as
+ * conf_walk() passes it to its callback.
  */
 
 struct conf_entry {

@@ -17,7 +17,7 @@
 #include "lib/text.h"
 
 #define BLANKS " \t\r"
-/* More than openGauss has. */
+/* More than the number of settings that openGauss has. */
 #define NAMES_MAX 2048
 
 static const char *const settings[FINGERPRINT_SETTINGS] = {

@@ -256,7 +256,8 @@ struct client {
 	enum hba_locality locality;
 };
 
-/* For parsing only: no address column but "all" matches it. */
+/* A dummy client for callers that only parse. It matches no address column
+ * except "all". */
 static const struct client no_client = { "", "", HBA_REMOTE };
 
 struct hba_line {
@@ -324,8 +325,8 @@ is_method(const char *text)
 	return false;
 }
 
-/* *at follows the connection type.  Returns an error message, or "" if the
- * server would accept the line. */
+/* Parses the columns after the connection type. Returns an error message, or ""
+ * if the server would accept the line. */
 static const char *
 parse_rest(const char **at, const char *type, const struct client *client,
     struct hba_line *line)
@@ -513,7 +514,8 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 		    why, "line 1: it begins with a byte-order mark");
 	for (unsigned number = 1; *text != '\0'; number++) {
 		struct hba_line line;
-		/* Only the server reads the words of an included "@file". */
+		/* The line includes an "@file", which is not read here, so
+		 * errors in the line are ignored. */
 		bool includes = text[strcspn(text, "@#\n")] == '@';
 		const char *error = parse_line(&text, &no_client, &line);
 
@@ -561,7 +563,8 @@ column_includes(const char *column, const struct hba_token *token)
 	       (field.has_all && !is_keyword(token, "replication"));
 }
 
-/* Counts the words of inner that outer includes, or those that it does not. */
+/* Counts the words of the column inner that the column outer includes, or,
+ * without is_included, those that it does not include. */
 static unsigned
 count_tokens(const char *outer, const char *inner, bool is_included)
 {

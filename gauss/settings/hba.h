@@ -30,13 +30,13 @@ bool decide_hba_trust(const char *text, const char *user, const char *host,
 /* As decide_hba_trust(), for a server on this host. */
 bool hba_trusts(const char *text, const char *user, const char *host);
 
-/* Returns the number of the line that keeps user out although a later line
- * trusts that host, or 0. */
+/* Returns the number of the line that prevents a login without a password
+ * although a later line trusts user from host, or 0 if there is none. */
 unsigned hba_find_obstacle(
     const char *text, const char *user, const char *host);
 
-/* Returns the prefix length for a rule that admits the address's neighbours:
- * that of the smallest local network that contains it, or 0 if none does. */
+/* Returns the prefix length of the smallest local network that contains the
+ * address, or 0 if none does. It serves for a rule that admits that network. */
 unsigned hba_local_prefix(const char *address);
 
 #define HBA_STRANGERS_MAX 16
@@ -46,9 +46,9 @@ struct hba_stranger {
 	char from[64]; /* its address column */
 };
 
-/* Finds the lines that trust user from other addresses than loopback and
- * hosts, which are separated by blanks. Skips host names. Returns their
- * number. */
+/* Finds the lines that trust user from any address other than loopback and
+ * those in hosts, a list separated by blanks. Skips lines with host names.
+ * Returns the number of lines found. */
 unsigned hba_find_strangers(const char *text, const char *user,
     const char *hosts, struct hba_stranger ret_found[HBA_STRANGERS_MAX]);
 
@@ -56,8 +56,8 @@ unsigned hba_find_strangers(const char *text, const char *user,
  * ignores the whole file. */
 bool hba_is_accepted(const char *text, struct why *why);
 
-/* Returns false and sets *why, without quoting the file, if the server would
- * not start with it. has_tls is the setting ssl. */
+/* Returns false and sets *why if the server would not start with this
+ * pg_hba.conf; *why never quotes the file. has_tls is the value of ssl. */
 bool hba_allows_start(const char *text, bool has_tls, struct why *why);
 
 /* Returns the rule's text from its method on. Returns NULL and sets *why if the
@@ -85,7 +85,7 @@ ssize_t hba_address_add(const char *text, const char *from, const char *to,
 
 /*
  * Adds "host all USER ADDRESS/32 trust" before the first rule for TCP, because
- * the first rule that matches decides. The result is as above.
+ * the first rule that matches decides. Returns as hba_address_add().
  */
 ssize_t hba_address_trust(const char *text, const char *user,
     const char *address, char *ret_text, size_t size);

@@ -47,7 +47,8 @@ read_copy(const char *resource, const char *name, char *ret_text, size_t size)
 	       primary_settings_strip(text, ret_text, size);
 }
 
-/* A comment, because earlier releases of GaussHA ignore it. */
+/* Writes openGauss's release as a comment line, so that earlier releases of
+ * GaussHA ignore it. */
 static size_t
 put_release(const char *gausshome, uid_t uid, gid_t gid, char *conf)
 {
@@ -124,7 +125,8 @@ primary_settings_cut(const struct primary_files *files, uint32_t offset,
 				   : files->hba + (offset - nconf));
 }
 
-/* Returns true if the piece continues the files, within one of them. */
+/* Returns true if the piece is the next one expected, and does not cross the
+ * end of a file. */
 static bool
 is_next(const struct primary_files *files, const struct settings_piece *piece)
 {
@@ -170,8 +172,8 @@ primary_settings_collect(
 	return true;
 }
 
-/* Looks at the file itself, because a copy is not renewed once the file has
- * outgrown the limit. */
+/* Makes a refusal if the file is too large. Checks the file in datadir, because
+ * the stored copy is not updated once the file exceeds the limit. */
 static bool
 refuse_large(const char *datadir, const char *name, off_t limit,
     struct primary_settings *ret_settings)
@@ -183,7 +185,7 @@ refuse_large(const char *datadir, const char *name, off_t limit,
 	if (stat(path, &st) != 0 || st.st_size < limit)
 		return false;
 	memset(ret_settings, 0, sizeof(*ret_settings));
-	/* Any name tells an answer from a request. */
+	/* A reply needs some owner: an empty one marks a request. */
 	strcpy(ret_settings->owner, "-");
 	ret_settings->piece.kind = PIECE_REFUSED;
 	snprintf(ret_settings->piece.text, sizeof(ret_settings->piece.text),
@@ -376,7 +378,8 @@ static void
 put_addresses(struct settings_output *out, const char *name, const char *value,
     const struct channel_end *primary, const struct channel_end *here)
 {
-	/* One more byte than a value has, so that a cut list is refused. */
+	/* One byte longer than any value, so that put_setting() rejects a
+	 * truncated list. */
 	char text[CONF_VALUE_MAX + 1] = "";
 	const char *separator = "";
 

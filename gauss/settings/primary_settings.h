@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * primary_settings.h - the settings of the primary's node that a node needs to
- * build its first standby, and how they are cut into messages.
+ * primary_settings.h - sends the primary's configuration files to a node that
+ * needs them to create its standby.
  *
- * Small settings travel in one message. Larger ones travel in pieces, which the
- * new node requests one by one, so that Corosync never has a queue of them and
- * no keeper holds more than one.
+ * Small files are sent in one message. Larger ones are sent in pieces, which
+ * the new node requests one by one, so that Corosync never has a queue of them
+ * and no keeper holds more than one.
  */
 #ifndef GAUSS_SETTINGS_PRIMARY_SETTINGS_H
 #define GAUSS_SETTINGS_PRIMARY_SETTINGS_H
@@ -27,30 +27,31 @@ struct why;
 struct primary_files {
 	char owner[ACCOUNT_NAME_MAX]; /* OS user */
 	char version[16];             /* content of PG_VERSION */
-	/* Both files, without comments. The first lines of conf can name the
-	 * release of openGauss and the system identifier. */
+	/* postgresql.conf and pg_hba.conf, without comments. The first lines of
+	 * conf can name openGauss's release and the system identifier. */
 	char conf[CONF_FILE_MAX];
 	char hba[CONF_FILE_HBA_MAX];
-	uint32_t nreceived, mark; /* of the pieces so far */
+	uint32_t nreceived, mark; /* bytes received so far; the files' hash */
 };
 
 enum piece_kind {
-	PIECE_NONE,    /* all messages of release 0.5.0 */
+	PIECE_NONE,    /* no piece; release 0.5.0 sends only this kind */
 	PIECE_WANTED,  /* a request whose sender accepts pieces */
 	PIECE_TEXT,    /* an answer with a piece of one file */
 	PIECE_REFUSED, /* an answer whose text is the reason */
 };
 
-/* Positions count through postgresql.conf, then through pg_hba.conf. */
+/* A piece of the two files. offset counts as if pg_hba.conf were appended to
+ * postgresql.conf. */
 struct settings_piece {
 	enum piece_kind kind;
 	uint32_t offset;
 	uint32_t nconf, nhba; /* the lengths of the files */
-	uint32_t mark;        /* their hash, to detect a change on the way */
+	uint32_t mark; /* the files' hash, to detect a change between pieces */
 	char text[PRIMARY_SETTINGS_PIECE_MAX];
 };
 
-/* One message. */
+/* A request for the primary's files, or the reply to it. */
 struct primary_settings {
 	char owner[ACCOUNT_NAME_MAX]; /* "": this is a request */
 	char version[16];
@@ -60,9 +61,9 @@ struct primary_settings {
 	struct settings_piece piece;
 };
 
-/* Answers a request for this offset, from this node's copies of the last good
- * run (last_run.h). Refuses if a file in datadir exceeds its limit. Returns
- * false if there are no copies yet. */
+/* Makes the reply to a request for this offset, from the copies that this node
+ * stored while its database ran well (last_run.h). The reply is a refusal if a
+ * file in datadir is too large. Returns false without such copies. */
 bool primary_settings_read(const char *resource, const char *datadir,
     const char *gausshome, uint32_t offset,
     struct primary_settings *ret_settings);
@@ -78,11 +79,13 @@ void primary_settings_cut(const struct primary_files *files, uint32_t offset,
 bool primary_settings_collect(
     struct primary_files *files, const struct primary_settings *settings);
 
-/* Returns false if the primary has not named its release. Pure. */
+/* Reads openGauss's release from the first line of the received conf. Returns
+ * false if the primary has not sent it. Pure. */
 bool primary_settings_release(
     const char *conf, char ret_name[RELEASE_NAME_MAX]);
 
-/* Returns true if both system identifiers are known, and differ. Pure. */
+/* Returns true if the system identifier in the received conf differs from own,
+ * and both are known. Pure. */
 bool primary_settings_name_other_database(const char *conf, uint64_t own);
 
 /* Removes blank lines and comments. Returns false if the result does not fit.
@@ -108,17 +111,19 @@ bool primary_settings_are_of_other_host(
     const char *conf, const struct standby_node *node);
 
 /*
- * Swaps the sides of the primary's replconninfo for this node, and makes this
- * node the local side of the others. Returns false and sets *why if no
- * replconninfo has an address of this node.
+ * Derives this node's postgresql.conf from the primary's. The replconninfo for
+ * this node gets its local and remote sides swapped, and the others get this
+ * node as their local side. Returns false and sets *why if no replconninfo has
+ * an address of this node.
  */
 bool primary_settings_adapt(const char *conf, const struct standby_node *node,
     char *ret_conf, size_t size, struct why *why);
 
 /*
- * Copies the primary's pg_hba.conf, with a rule that trusts the owner from this
- * node's address in conf. The primary of a pair names a replaced node in
- * replconninfo before it trusts it again. Returns false if it does not fit.
+ * Copies the primary's pg_hba.conf, and adds a rule that trusts the owner from
+ * this node's address in conf. The rule may be missing because, in a pair, the
+ * primary lists a replaced node in replconninfo before it trusts that node
+ * again. Returns false if the result does not fit.
  */
 bool primary_settings_adapt_hba(const char *conf, const char *hba,
     const char *owner, const struct standby_node *node, char *ret_hba,

@@ -19,8 +19,8 @@
 #define HBA     "pg_hba.conf"
 #define REMOTE  "remotehost="
 #define CASCADE " iscascade=true"
-/* openGauss ends all streams when an entry changes, except if both of these
- * words are added, or if its end is cut off. */
+/* openGauss disconnects all standbys when a replconninfo changes, unless both
+ * of these words are appended together, or the value is only shortened. */
 #define MARK CASCADE " iscrossregion=false"
 
 struct readdress_peers {
@@ -138,7 +138,8 @@ copy_peer(const struct readdress_peers *peers, const char *to,
 
 		if (at == NULL)
 			continue;
-		/* Behind a comma are further addresses of that node. */
+		/* Drop the further addresses of that node, which follow a
+		 * comma. */
 		snprintf(first, sizeof(first), "%.*s",
 		    (int)strcspn(peers->settings[i].value, ","),
 		    peers->settings[i].value);
@@ -174,8 +175,8 @@ add_peer(const struct instance *instance, const char *to,
 				: "no replconninfo names another node");
 }
 
-/* openGauss reads its own address from replconninfo1, which therefore gets the
- * value of the last one. */
+/* Removes replconninfo1 by moving the last entry into its place, because
+ * openGauss reads its own address from replconninfo1. */
 static bool
 refill_first(const struct instance *instance,
     const struct readdress_peers *peers, const char *from,
@@ -243,7 +244,8 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
 	strcpy(plain, peers.settings[i].value);
 	remove_mark(plain);
 	remove_text(plain, " iscascade=false");
-	/* Only the first address of the node counts. */
+	/* Insert the mark before any comma: only the node's first address
+	 * counts. */
 	n = strcspn(plain, ",");
 	snprintf(value, sizeof(value), "%.*s%s%s", (int)n, plain,
 	    is_cascade ? MARK : "", plain + n);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * readdress.h - adds or removes the address of a node, or replaces a lost
- * node's by its successor's, in replconninfo1..8 of postgresql.conf and in
- * pg_hba.conf.
+ * readdress.h - adds, removes or replaces the address of a node in
+ * replconninfo1..8 of postgresql.conf and in pg_hba.conf.
  */
 #ifndef GAUSS_SETTINGS_READDRESS_H
 #define GAUSS_SETTINGS_READDRESS_H
@@ -29,16 +28,16 @@ bool readdress(const struct instance *instance, const char *from,
     const char *to, struct moment deadline, struct why *why);
 
 /*
- * Marks the host's replconninfo as a cascade's, or removes the mark. A primary
- * keeps all WAL up to its limit while it has fewer standbys than unmarked
- * entries. Makes a running server reload its settings, without interrupting its
- * streams.
+ * Adds iscascade=true to the host's replconninfo, or removes it. A primary
+ * retains WAL up to its limit while it has fewer standbys than entries without
+ * that mark. Makes a running server reload its settings, without interrupting
+ * replication.
  */
 bool readdress_mark_cascade(const struct instance *instance, const char *host,
     bool is_cascade, struct moment deadline, struct why *why);
 
-/* Returns true if the text is an address or a host name, which is safe to write
- * into both files. */
+/* Returns true if the text is an address or a host name, and so is safe to
+ * write into postgresql.conf and pg_hba.conf. */
 bool readdress_is_host(const char *text);
 
 #endif

@@ -107,7 +107,8 @@ regions_counted_host(const struct regions *regions, int own,
 	for (unsigned i = 0; i < npeers; i++) {
 		int side = regions_find(regions, peers[i].host);
 
-		/* A node that has left the other region counts already. */
+		/* An unmarked entry of a node that has left the other region
+		 * already serves as the one unmarked entry. */
 		if (side < 0 && !peers[i].cascade)
 			return "";
 		if (side == 1 - own &&

@@ -22,7 +22,7 @@ struct regions_side {
 	char hosts[REGIONS_HOSTS_MAX][REGIONS_HOST_MAX];
 };
 
-/* In the order of their names, so that both clusters have the same. */
+/* The two regions, sorted by name, so that both clusters number them alike. */
 struct regions {
 	struct regions_side sides[2];
 };
@@ -34,10 +34,10 @@ bool regions_parse(
 int regions_find(const struct regions *regions, const char *host);
 
 /*
- * Returns the host of the other region whose replconninfo is not marked as a
- * cascade's, or "". Only one of its nodes streams from the primary, which
- * compares just the number of its standbys with that of the unmarked entries.
- * own: this node's side.
+ * Returns the one host of the other region whose replconninfo must not be
+ * marked iscascade, or "". Only one node of that region streams from the
+ * primary, and the primary only compares the number of its standbys with the
+ * number of unmarked entries. own is the index of this node's region.
  */
 const char *regions_counted_host(const struct regions *regions, int own,
     const struct peer_address *peers, unsigned npeers);

@@ -51,7 +51,8 @@ stamp_line(const struct conf_entry *entry, void *context)
 		result->stamp = fnv1a_add(result->stamp, entry->line, n);
 }
 
-/* Changes when the server or a library is replaced or removed. */
+/* Returns a hash that changes when gaussdb or a library is replaced or
+ * removed. */
 static uint32_t
 stamp_programs(const struct instance *instance)
 {
@@ -88,7 +89,8 @@ is_accessible(const char *path, int mode, struct why *why)
 	return why_fail(why, "%s: %s", path, strerror(errno));
 }
 
-/* openGauss applies this rule to certificates as well as to keys. */
+/* Checks the file's mode as openGauss does, for certificates as well as
+ * keys. */
 static bool
 is_private(const char *path, struct why *why)
 {
@@ -170,7 +172,8 @@ has_program(const struct examination *exam, struct why *why)
 	return is_accessible(path, X_OK, why);
 }
 
-/* The check of the disks reports a file system that is read-only. */
+/* Checks only for read access, because the disk check already reports a
+ * read-only file system. */
 static bool
 has_control_file(const struct examination *exam, struct why *why)
 {
@@ -199,7 +202,8 @@ has_wal(const struct examination *exam, struct why *why)
 	return is_found;
 }
 
-/* The reason does not quote the line, which may have a password for LDAP. */
+/* Checks pg_hba.conf. *why does not quote the faulty line, which may contain an
+ * LDAP password. */
 static bool
 has_valid_rules(const struct examination *exam, struct why *why)
 {
@@ -244,8 +248,8 @@ has_library(const struct examination *exam, const char *name, struct why *why)
 	return is_accessible(path, R_OK, why);
 }
 
-/* Without such a library every session fails, also the one that ends a start.
- */
+/* Checks a library of local_preload_libraries. If it is missing, every session
+ * fails, including the one that verifies a start. */
 static bool
 has_plugin(const struct examination *exam, const char *name, struct why *why)
 {

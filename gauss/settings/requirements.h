@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * requirements.h - checks that a node has what its database and its settings
- * refer to: volumes, files, libraries and addresses, and that setting_table.h
- * knows no fatal value among the settings.
+ * refer to: volumes, files, libraries and addresses. It also checks that no
+ * setting has a value that setting_table.h grades as fatal.
  *
  * The server finds these faults only late in a start, or when a client
- * connects, so conf_trial.h cannot ask it.
+ * connects, so conf_trial.h cannot detect them.
  *
  * It loads pg_hba.conf after it has locked the data directory, a tablespace
  * when a query needs it, and its certificate for each connection.
@@ -27,7 +27,7 @@ struct requirements {
 	/* A hash of the settings and of the server's program. It ignores
 	 * synchronous_standby_names, which changes at every failover. */
 	uint32_t stamp;
-	/* The same with that setting, and with the numbers of the lines. */
+	/* As stamp, but includes that setting and the line numbers. */
 	uint32_t exact_stamp;
 };
 
@@ -36,12 +36,13 @@ struct requirements {
 bool requirements_examine(const struct instance *instance,
     struct moment deadline, struct requirements *ret_requirements);
 
-/* The same with another file of the data directory as postgresql.conf. */
+/* As requirements_examine(), but reads this file of the data directory in place
+ * of postgresql.conf. */
 bool requirements_examine_file(const struct instance *instance,
     const char *file, struct moment deadline,
     struct requirements *ret_requirements);
 
-/* The same for volumes_examine() alone. */
+/* As requirements_examine(), but runs only volumes_examine(). */
 bool requirements_examine_volumes(const struct instance *instance,
     struct moment deadline, struct defect *ret_defect);
 

@@ -10,8 +10,8 @@
 
 #define KB 1024.0
 #define MB (1024 * KB)
-/* With its default settings, 5.0.3 needs about so much more than
- * least_shared_bytes(). */
+/* With its default settings, openGauss 5.0.3 needs about this much more shared
+ * memory than least_shared_bytes() returns. */
 #define UNCOUNTED_BYTES (256 * MB)
 
 /* The setting that a rule judges. */
@@ -22,27 +22,27 @@ struct subject {
 };
 
 struct setting_row {
-	const char *name;     /* a pattern, if the row judges no value */
+	const char *name;     /* may be a pattern if the row checks no value */
 	const char *fallback; /* openGauss's default */
-	const char *unit;     /* of a number without one */
-	/* A rule for the value alone, with its reason, */
+	const char *unit;     /* assumed for a number without a unit */
+	/* A check of the value alone, and the reason to report if it fails. */
 	bool (*is_bad)(const char *text);
 	const char *reason;
-	/* or a rule that needs other facts. It sets *why for a harmful value.
-	 */
+	/* A check that needs other facts. It sets *why for a harmful value. */
 	enum harm_grade (*judge)(const struct subject *at, struct why *why);
 	const char *safe;
 	/* True for a value that protects commits or access. */
 	bool (*protects)(const char *text);
-	/* Better than the default, whose drawback is the reason. */
+	/* A better value than the default; reason then says what is wrong with
+	 * the default. */
 	const char *advised;
-	/* The least shared memory for each kB of a size, or for each unit of
-	 * another number and each session. */
+	/* The least shared memory that the setting costs: per kB if it is a
+	 * size, otherwise per unit and per session. */
 	double shared_bytes;
 	const char *refusal;   /* why gaussha set refuses every value */
-	bool may_differ;       /* implied by a refusal */
-	bool needs_restart;    /* for the safe value */
-	enum harm_grade grade; /* of is_bad */
+	bool may_differ;       /* between nodes; implied if refusal is set */
+	bool needs_restart;    /* to apply the safe value */
+	enum harm_grade grade; /* applies if is_bad() returns true */
 };
 
 static double least_shared_bytes(
@@ -51,8 +51,8 @@ static const char *running_text(
     const struct setting_facts *facts, const char *name);
 
 /*
- * Rules for a value alone. An invalid value passes, because the server's own
- * check reports it: conf_trial.h.
+ * These checks need only the value. An invalid value passes, because the
+ * server's own check reports it (see conf_trial.h).
  */
 
 static bool
@@ -134,8 +134,8 @@ has_on(const struct subject *at, const char *name)
 	return conf_value_is_on(setting_table_text(at->facts, name));
 }
 
-/* Incremental checkpoints use only double writes, and others only full pages.
- */
+/* With incremental checkpoints only enable_double_write protects against torn
+ * pages; without them only full_page_writes does. */
 static enum harm_grade
 judge_torn_pages(const struct subject *at, struct why *why)
 {
@@ -182,7 +182,8 @@ judge_slot_name(const struct subject *at, struct why *why)
 							      : HARM_NONE;
 }
 
-/* Any running server may be the primary when another one starts. */
+/* A standby does not start with a lower max_locks_per_transaction than its
+ * primary runs with, and any running server may become the primary. */
 static enum harm_grade
 judge_locks(const struct subject *at, struct why *why)
 {
@@ -253,7 +254,8 @@ judge_processor(const struct subject *at, struct why *why)
 	return HARM_FATAL;
 }
 
-/* The server opens this port only if the extension is installed. */
+/* The server opens dolphin_server_port only if the dolphin extension is
+ * installed, so a conflict is only a risk. */
 static enum harm_grade
 judge_dolphin_port(const struct subject *at, struct why *why)
 {
@@ -265,7 +267,8 @@ judge_dolphin_port(const struct subject *at, struct why *why)
 		   : HARM_NONE;
 }
 
-/* Counts pages in use too, because the running server releases its own. */
+/* Huge pages in use count as available, because the running server releases its
+ * own before it restarts. */
 static enum harm_grade
 judge_huge_pages(const struct subject *at, struct why *why)
 {
@@ -284,8 +287,9 @@ judge_huge_pages(const struct subject *at, struct why *why)
 							       : HARM_NONE;
 }
 
-/* Blames the setting with the largest share. A kernel that overcommits grants
- * any size, but the start writes to more than a hundredth of it. */
+/* Checks that the shared memory fits the host, and blames only the setting with
+ * the largest share. A kernel that overcommits grants any size, but a starting
+ * server writes to more than a hundredth of it. */
 static enum harm_grade
 judge_memory(const struct subject *at, struct why *why)
 {
@@ -412,7 +416,8 @@ static const struct setting_row rows[] = {
 	    HARM_RISK, "cluster_primary", other_replication), RESTART },
 	{ "stream_cluster_run_mode", .refusal = of_node, BAD(is_standby_cluster,
 	    HARM_FAULT, "cluster_primary", other_replication), RESTART },
-	/* check_access.c grades this one, by the server's release. */
+	/* check_access.c decides how harmful "off" is, because that depends on
+	 * the server's release. */
 	{ "enable_thread_pool", "off", BAD(conf_value_is_off, HARM_NONE, "on",
 	    "clients could copy the database without a password"), SAFE_ON },
 
@@ -449,7 +454,8 @@ static const struct setting_row rows[] = {
 	{ "standby_shared_buffers_fraction", .advised = "1", .reason =
 	    "a standby uses only 30% of shared_buffers, which slows its replay and can delay a failover" },
 
-	/* requirements.c looks for the files and addresses that these name. */
+	/* requirements.c checks that the files and addresses named by these
+	 * settings exist. */
 	{ "ssl", "off", SAFE_ON },
 	{ "ssl_cert_file", .fallback = "server.crt" },
 	{ "ssl_key_file", .fallback = "server.key" },
@@ -463,7 +469,8 @@ static const struct setting_row rows[] = {
 	{ "hba_file", "pg_hba.conf", .refusal = is_copied },
 	{ "listen_addresses", .refusal = of_node },
 
-	/* A standby keeps these when it receives the primary's file. */
+	/* A standby keeps its own values of these settings when it receives the
+	 * primary's postgresql.conf. */
 	{ "port", "5432", .refusal = of_node },
 	{ "comm_*_port", .refusal = of_node },
 	{ "streaming_router_port", .refusal = of_node },
@@ -479,8 +486,10 @@ static const struct setting_row rows[] = {
 	{ "perf_directory", .refusal = of_node },
 	{ "xlog_lock_file_path", .refusal = of_node },
 
-	/* These describe a node too, but a standby does not keep them. The first
-	 * only resembles them; release 0.6.0 does not compare it either. */
+	/* These settings are specific to a node too, but the primary's values
+	 * overwrite a standby's. The first row is an exception to the pattern
+	 * "*_directory"; it may differ because release 0.6.0 does not compare
+	 * it. */
 	{ "enable_access_server_directory", .may_differ = true },
 	{ "*_directory", .refusal = is_copied },
 	{ "*_port", .refusal = is_copied },
@@ -589,7 +598,8 @@ setting_table_number(const struct setting_facts *facts, const char *name)
 	return number_at(facts, index_of(name));
 }
 
-/* A lower bound, so that no server is blamed that would start. */
+/* Returns a lower bound of the server's shared memory, so that settings with
+ * which it would start are never reported as fatal. */
 static double
 least_shared_bytes(const struct setting_facts *facts, const char **ret_largest)
 {
@@ -683,8 +693,7 @@ decide_setting_may_set(const char *name, const char *value, struct why *why)
 	return true;
 }
 
-/* A harmful value that a site has accepted does not hold up its other changes.
- */
+/* A harmful value that is already set does not block other changes. */
 bool
 decide_setting_may_change(const struct setting_facts *before,
     const struct setting_facts *after, struct why *why)

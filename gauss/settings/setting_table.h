@@ -21,25 +21,25 @@
 /* Each standby needs a WAL sender, and two while it is built. */
 #define WAL_SENDERS_NEEDED(nstandbys) ((nstandbys) + 1)
 
-/* One node. With all members zero, the settings have their defaults and nothing
- * else is known. */
+/* A node's settings, and facts about its host. With all members zero, the
+ * settings have their defaults and nothing else is known. */
 struct setting_facts {
 	struct setting_value {
 		bool is_set;
-		char text[CONF_VALUE_MAX]; /* at the next start */
-		char included[256]; /* its file, unless it is the main one */
+		char text[CONF_VALUE_MAX]; /* value at the next start */
+		char included[256]; /* the included file that sets it, or "" */
 		char running[32];
 	} values[SETTING_TABLE_MAX];
 	struct processors processors;
-	double memory_bytes;  /* with swap */
+	double memory_bytes;  /* RAM plus swap */
 	double segment_bytes; /* kernel.shmmax */
 	bool overcommits;     /* the kernel grants any amount of memory */
 	bool knows_huge_pages;
-	double huge_bytes; /* all pages of the configured size */
+	double huge_bytes; /* total of the huge pages of the configured size */
 	unsigned nstandbys, nslots;
 };
 
-/* gaussha set refuses a value of any grade but the first. */
+/* How harmful a value is. gaussha set accepts only the first grade. */
 enum harm_grade {
 	HARM_NONE,
 	HARM_RISK, /* the harm depends on facts that are not known */
@@ -50,7 +50,7 @@ enum harm_grade {
 struct harmful_setting {
 	enum harm_grade grade;
 	const char *name;
-	const char *included; /* as in struct setting_value */
+	const char *included; /* the included file that sets it, or "" */
 	const char *safe;     /* a harmless value, or NULL */
 	bool needs_restart;
 	struct why what; /* "NAME is VALUE: REASON" */
@@ -58,18 +58,18 @@ struct harmful_setting {
 
 struct setting_advice {
 	const char *name, *value;
-	const char *drawback; /* of the default */
+	const char *drawback; /* what is wrong with the default */
 };
 
-/* These two accept any letter case, and ignore a setting that the table lacks.
- */
+/* These two store a setting's configured and running value. They accept any
+ * letter case, and ignore a setting that is not in the table. */
 void setting_table_assign(struct setting_facts *facts, const char *name,
     const char *value, const char *included);
 void setting_table_assign_running(
     struct setting_facts *facts, const char *name, const char *value);
 
-/* Return the value at the next start of a setting of the table. A size is in
- * kB. */
+/* These return the value that a setting of the table will have at the next
+ * start. Sizes are in kB. */
 const char *setting_table_text(
     const struct setting_facts *facts, const char *name);
 double setting_table_number(
@@ -84,8 +84,8 @@ bool decide_setting_next_harmful(const struct setting_facts *facts,
 bool decide_setting_next_advice(const struct setting_facts *facts,
     unsigned *position, struct setting_advice *ret_advice);
 
-/* Returns false and sets *why if gaussha set refuses this on any cluster. The
- * name is in lower case. */
+/* Returns false and sets *why if gaussha set must refuse this value regardless
+ * of the cluster's state. The name is in lower case. */
 bool decide_setting_may_set(
     const char *name, const char *value, struct why *why);
 
@@ -94,8 +94,8 @@ bool decide_setting_may_set(
 bool decide_setting_may_change(const struct setting_facts *before,
     const struct setting_facts *after, struct why *why);
 
-/* Returns true if a change turns on a protection of commits or of access. NULL
- * stands for the default. */
+/* Returns true if a change turns on a setting that protects commits or
+ * restricts access, such as fsync or ssl. A NULL value means the default. */
 bool decide_setting_gains_protection(
     const char *name, const char *before, const char *value);
 

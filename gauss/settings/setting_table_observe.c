@@ -28,7 +28,8 @@ read_number(const char *directory, const char *file, const char *label)
 	return found == NULL ? 0 : strtod(found + strlen(label), NULL);
 }
 
-/* Returns 8 for a list such as "0-3,6-7", or 0 if it cannot be read. */
+/* Returns the last number of a list plus one, such as 8 for "0-3,6-7", or 0 if
+ * the file cannot be read. */
 static unsigned
 read_list_end(const char *file)
 {
@@ -44,7 +45,7 @@ read_list_end(const char *file)
 	return (unsigned)strtoul(text + n, NULL, 10) + 1;
 }
 
-/* The server rounds the size of a page up to a power of two. */
+/* The server rounds huge_page_size up to a power of two. */
 static void
 observe_huge_pages(struct setting_facts *facts)
 {
@@ -82,7 +83,7 @@ observe_host(struct setting_facts *facts)
 		observe_huge_pages(facts);
 }
 
-/* The server deletes a directory NAME.tmp when it starts. */
+/* Skips directories named NAME.tmp, which the server deletes when it starts. */
 static unsigned
 count_slots(const char *datadir)
 {

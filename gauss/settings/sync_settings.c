@@ -19,7 +19,7 @@ struct bypass {
 	enum sync_settings_bypass bypass;
 	const char *text;
 	const char *setting; /* NULL if only a restart helps */
-	const char *value;   /* value that closes the bypass */
+	const char *value;   /* value that removes the bypass */
 };
 
 static const struct bypass bypasses_known[] = {
@@ -108,7 +108,6 @@ parse_source_row(void *context, const char *const columns[])
 	return true;
 }
 
-/* Accepts the same words as the server does. */
 bool
 sync_settings_is_file_level_enough(const struct instance *instance)
 {

@@ -22,13 +22,14 @@ struct why;
 
 #define SYNC_SETTINGS_NAMES_MAX 1025 /* ALTER SYSTEM accepts 1024 bytes */
 
-/* Contains a name that no standby has, so that no commit is acknowledged. */
+/* A value of synchronous_standby_names that lists no existing standby, so that
+ * no commit is acknowledged. */
 #define SYNC_SETTINGS_NAMES_CLOSED "ANY 1 (gaussha_none)"
 
 #define SYNC_SETTINGS_COLUMNS 5
 
 /* Bypasses: settings that let the server acknowledge a commit without a
- * standby. Bits of sync_settings.bypasses. */
+ * standby. Each is one bit of sync_settings.bypasses. */
 enum sync_settings_bypass {
 	SYNC_SETTINGS_MOST_AVAILABLE = 1 << 0, /* most_available_sync is on */
 	SYNC_SETTINGS_COMMIT_LEVEL = 1
@@ -49,16 +50,17 @@ struct sync_settings {
 	unsigned bypasses; /* 0 if there are none */
 };
 
-/* Reads the settings. Detects all bypasses but SYNC_SETTINGS_NORMAL_MODE. */
+/* Reads the running server's settings. Detects every bypass except
+ * SYNC_SETTINGS_NORMAL_MODE. */
 bool sync_settings_observe(const struct instance *instance,
     struct session *session, struct moment deadline,
     struct sync_settings *ret_guard, struct why *why);
 
 /*
- * Closes the bypasses in postgresql.conf and makes the server reload it; this
- * affects statements that begin afterwards. ALTER SYSTEM cannot be used,
- * because it rejects settings that a session may change. Returns false also if
- * a bypass needs a restart of the server.
+ * Corrects the settings of these bypasses in postgresql.conf and makes the
+ * server reload it; this affects statements that begin afterwards. ALTER SYSTEM
+ * cannot be used, because it rejects settings that a session may change. Also
+ * returns false if a correction needs a restart.
  */
 bool sync_settings_close(const struct instance *instance,
     struct session *session, struct moment deadline, unsigned bypasses,

@@ -27,7 +27,8 @@ trim(char *text, const char *padding)
 	return text + strspn(text, padding);
 }
 
-/* Skips repeated separators, as the server does. Returns "" at the end. */
+/* Returns the next field, or "" at the end. Skips repeated separators, as the
+ * server does. */
 static char *
 next_field(char **rest, const char *separator)
 {
@@ -116,7 +117,7 @@ thread_attr_check_pool(
 	return check_binding(rest + 1, true, host, why);
 }
 
-/* With 0 the server chooses a number. */
+/* With 0 threads the server chooses the number itself. */
 bool
 thread_attr_has_empty_groups(const char *value)
 {

@@ -10,7 +10,7 @@
 
 struct why;
 
-/* A number is 0 if it is unknown. */
+/* The host's numbers of processors and NUMA nodes; 0 means unknown. */
 struct processors {
 	unsigned ncpus, nnuma_nodes;
 };

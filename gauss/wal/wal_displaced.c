@@ -16,12 +16,13 @@
 #include "lib/fnv1a.h"
 
 #define NAME_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
-/* The storage's clock may differ from that of the node that has restored. */
+/* Allows for a difference between the clocks of the archive's storage and of
+ * the node that ran the restore. */
 #define SKEW_S 60
 
 #define TERM_MASK 0x7FFFFFFF
 
-/* This much of a record is always on one page. */
+/* The first bytes of a WAL record, which never cross a page boundary. */
 struct record_begin {
 	uint32_t bytes, term;
 };
@@ -61,7 +62,8 @@ wal_displaced_since(const struct wal_version *former)
 	return former->archived_s - SKEW_S;
 }
 
-/* The same WAL may be followed by other remains of a recycled file. */
+/* Compares hashes of the records only, because two files with the same WAL may
+ * end with different leftovers of a recycled file. */
 bool
 decide_wal_displaced_is_explained(const struct wal_version *former,
     const struct wal_version *later, time_t restore_s)
@@ -108,7 +110,8 @@ was_displaced_before(const char *name, time_t time_s)
 	return time_s == 0 || strcmp(name + NAME_DIGITS + 1, stamp) < 0;
 }
 
-/* next is the displaced file that follows in the order of names, or "". */
+/* Returns true if the displaced file name was replaced without an explanation.
+ * next is the following displaced file in name order, or "". */
 static bool
 is_suspect(
     const struct wal_replayed *replayed, const char *name, const char *next)

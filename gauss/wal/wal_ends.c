@@ -16,10 +16,11 @@
 
 #define NAME_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
 
-/* A record's header ends with its kind, its manager and six more bytes. */
+/* A record's header ends with its kind, its resource manager and six more
+ * bytes. */
 #define KIND_FROM_END 8
-#define TRANSACTIONS  1 /* the manager */
-/* What may follow that header. */
+#define TRANSACTIONS  1 /* id of that resource manager */
+/* Ids of the parts that may follow a record's header. */
 #define ID_ORIGIN     253
 #define ID_LONG_DATA  254
 #define ID_SHORT_DATA 255
@@ -29,8 +30,8 @@
 
 struct record_format {
 	unsigned header_bytes, origin_bytes;
-	/* A bit for each kind whose data begins with a time at which a recovery
-	 * stops. */
+	/* One bit for each kind of record whose data begins with a timestamp at
+	 * which a recovery can stop. */
 	unsigned timed_kinds;
 };
 
@@ -73,7 +74,7 @@ note_record(struct wal_commits *commits, const struct record_format *format)
 		    commits->reach_s, YEAR_2000_S + (time_us - 1) / MILLION);
 }
 
-/* Returns how many of the bytes belong to the present record. */
+/* Consumes bytes of the current record, and returns how many. */
 static size_t
 add_part(struct wal_commits *commits, const unsigned char *bytes, size_t size)
 {
@@ -87,7 +88,7 @@ add_part(struct wal_commits *commits, const unsigned char *bytes, size_t size)
 	return n;
 }
 
-/* A commit counts only if the file has all of it. */
+/* A commit counts only if its whole record is in this file. */
 bool
 wal_commits_add_page(
     struct wal_commits *commits, const unsigned char page[WAL_PAGE_BYTES])
@@ -126,17 +127,17 @@ wal_commits_add_page(
 	return true;
 }
 
-/* A file NAME, or NAME.TIME that another one has displaced. */
+/* An archived file NAME, or a replaced version of it, NAME.TIME. */
 struct version {
 	char name[WAL_DISPLACED_NAME_MAX];
 	struct lsn begin;
 	time_t archived_s;
 };
 
-/* The archive as it was before one restore, or as it is. */
+/* The archive as it was before a given restore, or as it is now. */
 struct ends_view {
 	const struct wal_ends_request *request;
-	time_t since_s, before_s; /* the restores around it; 0: none */
+	time_t since_s, before_s; /* previous and next restore; 0: none */
 	size_t n;
 	const struct version **files;
 };
@@ -173,8 +174,9 @@ is_newer(const struct ends_view *view, size_t i)
 	       view->files[i]->archived_s > view->before_s;
 }
 
-/* A restore may have used a node's own WAL. The next primary has archived that
- * then, followed by its own commits. */
+/* Returns the time that the files first to last reach. Also reads the files
+ * after them: a restore may have used a node's unarchived WAL, which the next
+ * primary then archived, followed by its own commits. */
 static time_t
 read_reach(const struct ends_view *view, size_t first, size_t last)
 {

@@ -19,30 +19,31 @@
 /* The commits and rollbacks in one WAL file. Starts as all zeros, except for
  * before_s. */
 struct wal_commits {
-	time_t before_s; /* only earlier ones count; 0: all do */
-	time_t reach_s;  /* the last whole second before the last one, or 0 */
-	bool has_later;  /* than before_s */
-	unsigned npages; /* 0 if it is no WAL */
+	time_t before_s; /* ignore commits from this time on; 0: no limit */
+	time_t reach_s;  /* last whole second before the last commit, or 0 */
+	bool has_later;  /* a commit was ignored because of before_s */
+	unsigned npages; /* 0 if the file is not WAL */
 	uint64_t address;
-	/* The record that the next page continues. */
+	/* The state of a record that continues on the next page. */
 	uint32_t left_bytes, head_bytes;
-	bool lacks_head; /* it begins in the file before */
+	bool lacks_head; /* the record begins in the previous file */
 	unsigned char head[64];
 };
 
-/* Adds the file's next page. Returns false if that is the end of its WAL. Pure.
- */
+/* Adds the file's next page. Returns false once the file's valid WAL has ended.
+ * Pure. */
 bool wal_commits_add_page(
     struct wal_commits *commits, const unsigned char page[WAL_PAGE_BYTES]);
 
 #define WAL_END_UNKNOWN INT64_MAX
 
-/* Files that follow each other without a gap. */
+/* A run of consecutive archived files, and the time that it reaches. */
 struct wal_end {
-	/* In the archive as it was before this restore; 0: as it is. */
+	/* The run is in the archive as it was before the restore at this time;
+	 * 0 means the current archive. */
 	time_t before_s;
-	struct lsn first, last; /* where these two files begin */
-	bool has_gap;           /* that history has later files */
+	struct lsn first, last; /* where its first and last file begin */
+	bool has_gap;   /* later files of the same history follow a gap */
 	time_t reach_s; /* as in struct wal_commits, or WAL_END_UNKNOWN */
 };
 
@@ -54,8 +55,8 @@ struct wal_ends {
 struct wal_ends_request {
 	const char *directory;
 	const struct archived_wal *archive;
-	time_t last_restore_s; /* the archive may not have its note; 0: none */
-	/* Also reads the newest files, although the archive may go on. */
+	time_t last_restore_s; /* maybe not noted in the archive; 0: none */
+	/* Also read the newest files, although more may be archived soon. */
 	bool wants_present;
 };
 

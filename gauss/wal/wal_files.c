@@ -108,7 +108,8 @@ wal_archive_observe(const struct instance *instance, struct lsn end,
 	return true;
 }
 
-/* A recycled file has a new name, but still its former WAL. */
+/* Checks the position in the file's first page, because a recycled file has a
+ * new name but still its old WAL. */
 static bool
 has_own_wal(int directory_fd, const char *name, struct lsn begin)
 {
@@ -160,7 +161,7 @@ wal_archive_oldest(const struct instance *instance, struct lsn end)
 	return oldest;
 }
 
-/* Replaces a file's mark, if it has one, by the other kind. */
+/* Renames a file's status from .ready to .done or back, if it has one. */
 static bool
 mark_file(int status_fd, const char *name, const char *old, const char *new)
 {
@@ -171,8 +172,9 @@ mark_file(int status_fd, const char *name, const char *old, const char *new)
 	return renameat(status_fd, from, status_fd, to) == 0 || errno == ENOENT;
 }
 
-/* A standby has no mark for a file whose end it did not stream, as after a
- * restart or a rebuild. The mark's time is the begin of the file's wait. */
+/* Marks a file as .ready, and creates the mark if needed: a standby has none
+ * for a file whose end it did not stream, as after a restart or a rebuild. The
+ * mark's time shows since when the file has been waiting. */
 static bool
 mark_ready(int status_fd, const char *name)
 {
@@ -188,7 +190,8 @@ mark_ready(int status_fd, const char *name)
 	return fd >= 0 && close(fd) == 0;
 }
 
-/* Corrects the mark of one file of pg_xlog. Returns false on an error. */
+/* Corrects the archive status of one file of pg_xlog. Returns false on an
+ * error. */
 static bool
 correct_status(int status_fd, const char *name, struct lsn from, struct lsn end)
 {
@@ -268,7 +271,8 @@ parse_archived_name(const char *name, struct lsn *ret_begin)
 	return false;
 }
 
-/* Returns false for all other files of the directory. */
+/* Returns false unless the name is that of a WAL file or of a restore's
+ * note. */
 static bool
 describe_archived(
     int directory_fd, const char *name, struct archived_file *ret_file)
@@ -316,7 +320,8 @@ compare_archived(const void *a, const void *b)
 	return lsn_cmp(one->begin, other->begin);
 }
 
-/* The list is sorted, so the notes come first. */
+/* Sets the member displaced in the notes of restores, which come first in the
+ * sorted list. */
 static void
 note_displaced(DIR *directory, struct archived_wal *archive)
 {

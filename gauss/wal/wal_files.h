@@ -35,7 +35,7 @@ struct wal_archive {
 	uint32_t late_s;   /* how long the first of them has been waiting */
 };
 
-/* Returns where the file with this position begins. Pure. */
+/* Returns the start of the WAL file that contains this position. Pure. */
 struct lsn wal_archive_file_begin(struct lsn position);
 
 #define WAL_ARCHIVE_NAME_MAX 25
@@ -49,20 +49,22 @@ const char *wal_archive_name(
 bool wal_archive_parse_name(
     const char *name, const char *suffix, struct lsn *ret_begin);
 
-/* end: the end of the server's WAL, read before this call. Returns false if the
- * directory cannot be read. Run it as the owner. */
+/* Finds the files that wait to be archived. end is the end of the server's WAL,
+ * read before this call. Returns false if the directory cannot be read. Run it
+ * as the owner. */
 bool wal_archive_observe(const struct instance *instance, struct lsn end,
     struct wal_archive *ret_archive);
 
-/* Returns where the files begin that lead up to end without a break. Older
- * ones may be recycled files that a rebuild has left. Run it as the owner. */
+/* Returns the start of the unbroken sequence of files in pg_xlog that leads up
+ * to end. Older files may be recycled ones that a rebuild has left. Run it as
+ * the owner. */
 struct lsn wal_archive_oldest(const struct instance *instance, struct lsn end);
 
-/* Returns true if pg_xlog has WAL in the file that begins there. */
+/* Returns true if pg_xlog has the file that starts at begin, with valid WAL. */
 bool wal_archive_has_file(const struct instance *instance, struct lsn begin);
 
-/* Has the server archive all complete files between from and end, and none
- * before them. Run it as the owner. */
+/* Makes the server archive all complete files between from and end, and no
+ * earlier ones. Run it as the owner. */
 bool wal_archive_resume(const struct instance *instance, struct lsn from,
     struct lsn end, struct why *why);
 
@@ -78,10 +80,10 @@ bool wal_archive_resume(const struct instance *instance, struct lsn from,
 
 struct archived_file {
 	struct lsn begin; /* 0 for the note of a restore */
-	time_t time;      /* when it was archived, or of that restore */
-	time_t target;    /* to which that restore went back; 0: unknown */
-	/* When the last file before that restore was archived, among those that
-	 * are now kept as NAME.TIME; 0: there is none. */
+	time_t time;      /* when the file was archived, or the restore ran */
+	time_t target;    /* the restore's target time; 0: unknown */
+	/* For a restore: the latest time before it at which a file was archived
+	 * that is now kept as NAME.TIME, or 0. */
 	time_t displaced;
 };
 
@@ -100,7 +102,8 @@ struct archived_gap {
  * "DIRECTORY/%f". Returns false if there is no such absolute path. Pure. */
 bool wal_archived_directory(const char *command, char ret_directory[PATH_MAX]);
 
-/* The same for a server's settings: archive_dest overrides archive_command. */
+/* As wal_archived_directory(), but archive_dest, if set, overrides
+ * archive_command. */
 bool wal_archived_destination(
     const char *dest, const char *command, char ret_directory[PATH_MAX]);
 
@@ -127,9 +130,9 @@ void wal_archived_find_gap(
 time_t wal_archived_restore_after(
     const struct archived_wal *archive, time_t time);
 
-/* Counts the files beyond end that were archived before the time until. Those
- * that are older than the file before end are of an abandoned history, and do
- * not count. */
+/* Counts the files beyond end that were archived before the time until. Files
+ * archived earlier than the file before end belong to an abandoned history, and
+ * do not count. */
 size_t wal_archived_count_beyond(
     const struct archived_wal *archive, struct lsn end, time_t until);
 
@@ -144,11 +147,11 @@ size_t wal_archived_count_beyond(
 
 struct wal_usage {
 	uint32_t mb;       /* the files in pg_xlog; 0: unknown */
-	uint32_t free_mb;  /* on their disk */
+	uint32_t free_mb;  /* free space on that disk */
 	uint32_t limit_kb; /* max_size_for_xlog_prune; 0: unknown */
 };
 
-/* Fills in all but the limit. */
+/* Fills in all members except limit_kb. */
 void wal_usage_observe(
     const struct instance *instance, struct wal_usage *ret_kept);
 

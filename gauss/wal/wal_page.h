@@ -8,14 +8,14 @@
 #include <stdint.h>
 
 #define WAL_PAGE_MAGIC 0xD074
-/* Where the record after one of n bytes begins. */
+/* Rounds a record's length up to the alignment of the next record. */
 #define WAL_ALIGNED(n) (((uint64_t)(n) + 7) / 8 * 8)
 
 struct wal_page_header {
 	uint16_t magic, info;
 	uint32_t timeline;
 	uint64_t address;
-	uint32_t continued_bytes; /* of a record that an earlier page begins */
+	uint32_t continued_bytes; /* rest of a record from the previous page */
 	uint32_t unused;
 };
 
