@@ -8,8 +8,9 @@ decide_overwrite_is_proof(enum content content)
 	       content == CONTENT_UNACKNOWLEDGED;
 }
 
-/* Data that was not examined is not renamed unasked either: the next
- * observation may bring a proof, and a copy costs a full build. */
+/* Data that was not examined is not even renamed without an order: the next
+ * observation may prove it dispensable, whereas renaming it costs a full
+ * build. */
 enum overwrite
 decide_overwrite(const struct overwrite_facts *facts)
 {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_overwrite.h - may data be deleted or overwritten?
+ * decide_overwrite.h - decides whether data may be deleted or overwritten.
  *
- * Every path that destroys a data directory, a tablespace or a replication
- * slot asks this function; doc/developers/safety.md lists them. It agrees only
- * with a proof, or with an administrator's order. Facts that are all zero mean
- * no.
+ * Every path that destroys a data directory, a tablespace or a replication slot
+ * calls decide_overwrite(); doc/developers/safety.md lists them. It allows that
+ * only if it is proven that no acknowledged commit is lost, or if an
+ * administrator has ordered it. With all facts zero it refuses.
  */
 #ifndef GAUSS_DECIDE_OVERWRITE_H
 #define GAUSS_DECIDE_OVERWRITE_H
@@ -17,10 +17,10 @@
 enum content {
 	CONTENT_UNSEEN, /* not examined, or the examination failed */
 
-	/* These three are proofs. */
+	/* The next three prove that no acknowledged commit is lost. */
 	CONTENT_NONE,      /* missing, empty, or left by an unfinished build */
 	CONTENT_CONTAINED, /* the primary's history has all of it */
-	CONTENT_UNACKNOWLEDGED, /* the rest was never acknowledged */
+	CONTENT_UNACKNOWLEDGED, /* its extra WAL was never acknowledged */
 
 	CONTENT_UNPROVEN,       /* a database, and no more is known */
 	CONTENT_OTHER_DATABASE, /* it has another system identifier */
@@ -34,18 +34,20 @@ enum content {
 };
 
 #define CONTENT_LAST CONTENT_ACKNOWLEDGED
-/* A flag that may be sent with it: see gauss/markers/lone_run.h. */
+/* A flag that may be added to an enum content when it is sent: the server may
+ * have acknowledged commits without a standby (gauss/markers/lone_run.h). */
 #define CONTENT_RAN_ALONE 0x100
 
 struct overwrite_facts {
 	enum content content;
 	bool can_keep;   /* it can be renamed, as far as is known */
-	bool is_ordered; /* an administrator has given up this very data */
+	bool is_ordered; /* an administrator has agreed to lose this data */
 };
 
 enum overwrite {
 	OVERWRITE_REFUSED, /* leave it as it is */
-	/* Rename it first. If that fails, ask again without can_keep. */
+	/* Rename the data first. If that fails, decide again without
+	 * can_keep. */
 	OVERWRITE_KEEP,
 	OVERWRITE_ALLOWED,
 };

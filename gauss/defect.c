@@ -90,9 +90,9 @@ decide_defect_prevents_start(enum defect_kind kind)
 }
 
 /*
- * The rank only compares nodes, so equal defects leave the preferences of zones
- * intact. A standby of a high rank may still be the only one with the last
- * commit. It is promoted then, and hands over when a better node has caught up.
+ * The rank only compares nodes, so among equal defects the preferred zones
+ * still decide. A standby with a worse rank may be the only one with the last
+ * commit. It is then promoted, and hands over when a better node has caught up.
  */
 unsigned
 decide_defect_rank(enum defect_kind kind)
@@ -102,8 +102,8 @@ decide_defect_rank(enum defect_kind kind)
 	return kinds[kind].harms_clients ? 2 : 1;
 }
 
-/* A primary that loses its certificate stays: its sessions continue, and an
- * administrator is probably replacing the file. */
+/* A primary that loses its certificate keeps its role: its sessions continue,
+ * and an administrator is probably replacing the file. */
 bool
 decide_defect_hands_over(
     enum defect_kind kind, int64_t lasted_ms, bool had_it_as_standby)

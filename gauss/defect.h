@@ -26,11 +26,11 @@ enum defect_kind {
 	DEFECT_START,     /* the running server would not start again */
 	DEFECT_TLS,       /* clients that require TLS cannot connect */
 	DEFECT_DIRECTORY, /* a directory with data is missing */
-	DEFECT_HOST,      /* a disk or the memory fails: faults.h */
+	DEFECT_HOST,      /* a disk or the memory fails: the agent's faults.h */
 	DEFECT_SETTINGS,  /* the server ignores its whole postgresql.conf */
 	DEFECT_FAILED,    /* the last start has failed */
-	DEFECT_LIMITS,    /* no standby could follow it; since 0.7.0 */
-	DEFECT_UNKNOWN,   /* a kind of a later release */
+	DEFECT_LIMITS,    /* as primary it would lose standbys; since 0.7.0 */
+	DEFECT_UNKNOWN,   /* a kind that a later release has sent */
 };
 
 struct defect {
@@ -38,17 +38,19 @@ struct defect {
 	char cause[DEFECT_CAUSE_MAX]; /* names the file, line or directory */
 };
 
-/* Replaces *defect unless it is at least as severe. Ignores the cause "". */
+/* Replaces *defect if the new kind is more severe. Does nothing if cause is
+ * "". */
 void decide_defect_add(
     struct defect *defect, enum defect_kind kind, const char *cause);
 
-/* Makes a defect safe to use that comes from a file or an untrusted process. */
+/* Makes a defect that comes from a file or an untrusted process safe to use. */
 void decide_defect_sanitize(struct defect *defect);
 
 /* Returns true if clients would get errors from this node as the primary. */
 bool decide_defect_harms_clients(enum defect_kind kind);
 
-/* Returns true if clients would be worse off than with the present primary. */
+/* Returns true if a node with this defect would serve clients worse than the
+ * current primary, whose defect is primarys. */
 bool decide_defect_is_worse(enum defect_kind kind, enum defect_kind primarys);
 
 bool decide_defect_prevents_start(enum defect_kind kind);
@@ -58,9 +60,10 @@ bool decide_defect_prevents_start(enum defect_kind kind);
 unsigned decide_defect_rank(enum defect_kind kind);
 
 /*
- * Returns true if a primary gives its role to a node of a lower rank. It has
- * had the defect for lasted_ms. had_it_as_standby: it was promoted only because
- * no other node had all commits. faults.h decides for DEFECT_HOST.
+ * Returns true if a primary that has had this defect for lasted_ms should hand
+ * over to a node with a lower decide_defect_rank(). had_it_as_standby means
+ * that it was promoted despite the defect, because no other node had all
+ * commits. For DEFECT_HOST the agent's faults.h decides instead.
  */
 bool decide_defect_hands_over(
     enum defect_kind kind, int64_t lasted_ms, bool had_it_as_standby);
@@ -82,14 +85,15 @@ void decide_defect_why(
  * must keep their layout for earlier releases.
  */
 
-/* Stored as it is. A later release may only add members at the end. */
+/* The file's content, stored in this binary layout. A later release may only
+ * add members at the end. */
 struct defect_file {
 	struct defect worst;
-	/* The last result of conf_trial.h, and the stamp of requirements.h for
-	 * which it holds. */
+	/* The last result of conf_trial_run(), and the hash of the settings and
+	 * programs for which it is valid (see struct requirements). */
 	struct defect trial;
 	uint32_t stamp;
-	/* When the trial is repeated, in seconds since boot; 0: never. */
+	/* When to repeat that trial, in seconds since boot; 0: never. */
 	uint32_t repeat_s;
 };
 

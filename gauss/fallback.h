@@ -4,7 +4,8 @@
  * of gaussha set (gauss/markers/untried.h).
  *
  * The agent writes it to /run/gaussha/RESOURCE.fallback, and the keeper sends
- * it to the other nodes. It has no values, because they may be secret. Pure.
+ * it to the other nodes. It names the settings but not their values, which may
+ * be secret. Pure.
  */
 #ifndef GAUSS_FALLBACK_H
 #define GAUSS_FALLBACK_H
@@ -19,10 +20,11 @@ struct wire_out;
 #define FALLBACK_NAMES_MAX 160
 #define FALLBACK_BYTES_MAX 512
 
-/* The names of settings are separated by commas. */
+/* lacking and last are lists of setting names, separated by commas. */
 struct fallback {
-	char lacking[FALLBACK_NAMES_MAX]; /* in the present server; "": none */
-	/* The last such start, in seconds since 1970; 0: never. */
+	char lacking[FALLBACK_NAMES_MAX]; /* changes that the server lacks */
+	/* The time of the last start without the changes, in seconds since 1970
+	 * (0: never), and the settings that were blamed then. */
 	int64_t last_s;
 	char last[FALLBACK_NAMES_MAX];
 	/* The last server was started with untried changes. Not sent to other

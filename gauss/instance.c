@@ -269,7 +269,8 @@ struct instance_location {
 	bool has_programs; /* the installation was checked before */
 };
 
-/* Reads the settings while the programs are checked; their errors win. */
+/* Reads the settings while a child process checks the installation. An error of
+ * the installation takes precedence. */
 static enum ocf_status
 inspect_datadir(const struct instance_location *location,
     struct instance *instance, struct why *why)
@@ -502,7 +503,8 @@ remove_signal_files(const char *datadir)
 
 	for (size_t i = 0; removed && i < sizeof(names) / sizeof(names[0]); i++)
 		removed = remove_signal_file(directory, names[i]);
-	/* After a power failure no removed file may reappear and promote. */
+	/* Otherwise a removed file could reappear after a power failure, and
+	 * promote the server. */
 	removed = removed && fsync(directory) == 0;
 	error = errno;
 	if (directory >= 0)

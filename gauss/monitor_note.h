@@ -17,8 +17,8 @@
 
 struct monitor_note {
 	char obstacle[256]; /* the monitor's reason; "": it has none */
-	uint32_t copied_kb; /* by the present copy */
-	unsigned tries;     /* copies since the server has streamed */
+	uint32_t copied_kb; /* progress of the current build */
+	unsigned tries;     /* builds since the server last streamed */
 };
 
 /* Both are pure. Invalid input reads as an empty note. */

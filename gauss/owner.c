@@ -234,9 +234,9 @@ owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid)
 	return error;
 }
 
-/* Gives away an empty directory of root, with mode 0700. It must be a mount
- * point or have a parent that only root can change, because a user can rename
- * any other directory within a directory of his own. */
+/* Gives an empty directory of root to the user, with mode 0700. It must be a
+ * mount point or have a parent that only root can change; otherwise the user
+ * could have renamed another directory of root to this name. */
 static int
 roots_directory_give(const char *path, uid_t uid, gid_t gid)
 {

@@ -30,9 +30,10 @@ const struct account_groups *owner_groups(const struct instance *instance);
  * accepts local connections only from the owner, by the credentials of the
  * socket.
  *
- * Between take and drop, the effective user and the groups are the owner's. The
- * real user does not change, so that the owner can neither signal nor trace the
- * process. Nested calls have no effect. For single-threaded callers only.
+ * Until owner_euid_restore(), the effective user and the groups are the
+ * owner's. The real user does not change, so that the owner can neither signal
+ * nor trace the process. Nested calls have no effect. For single-threaded
+ * callers only.
  */
 
 struct owner_euid {
@@ -95,17 +96,17 @@ bool owner_file_exists(const struct instance *instance, const char *name);
 int owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid);
 
 /*
- * Creates the directory with mode 0700, or accepts the owner's. Returns 0 or
- * -errno.
+ * Creates the directory with mode 0700, or accepts an existing one of the
+ * owner. Returns 0 or -errno.
  *
- * directory is where the data was, which the owner may have chosen: it is used
- * with his rights only. If they do not suffice, root acts on datadir, the
- * resource's parameter, within the limits above.
+ * directory is where the data was. The owner may have chosen that path, so it
+ * is used only with the owner's rights. If they do not suffice, root acts on
+ * datadir, the resource's parameter, within the limits above.
  */
 int owner_directory_make(
     const struct instance *owner, const char *datadir, const char *directory);
 
-/* The same with the owner's rights alone. */
+/* As owner_directory_make(), but never uses root's rights. */
 int owner_directory_make_own(const struct instance *owner, const char *path);
 
 #endif

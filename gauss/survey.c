@@ -32,11 +32,12 @@ enum survey_column {
 };
 
 /*
- * Marks the settings that take effect only after a restart: those of context
- * "postmaster", unless the command line or the server itself sets them, because
- * postgresql.conf then has no effect. The server displays bbox_blanklist_items
- * in other words than the file has. Commands are long and only compared, so
- * their hash is enough.
+ * Returns the query for the settings. It marks those that take effect only
+ * after a restart: those of context "postmaster", unless the command line or
+ * the server itself sets them, because postgresql.conf then has no effect.
+ * bbox_blanklist_items is left out, because the server displays it differently
+ * from the file. archive_command and archive_dest are long and only compared,
+ * so their hash is enough.
  */
 static const char *
 running_settings_sql(void)
@@ -116,7 +117,8 @@ survey_settings_assign(
 	TEXT_COPY(setting->written, value);
 	setting->change =
 	    conf_value_compare(value, setting->value, setting->unit);
-	/* The server displays an enum's old names as its present ones. */
+	/* The server displays an enum's old name as its current one, so a name
+	 * that is not among the choices cannot be compared. */
 	if (setting->choices[0] != '\0' &&
 	    !text_has_word_any_case(setting->choices, value))
 		setting->change = SETTING_IS_SAME;
@@ -347,7 +349,7 @@ observe_wal(const struct instance *instance,
 	    strcmp(value_of(settings, "enable_slot_log"), "on") == 0;
 }
 
-/* A standby's marks say nothing: wal_files.h. */
+/* Only on a primary: a standby marks every file as archived (wal_files.h). */
 static void
 observe_archive(const struct instance *instance,
     const struct running_settings *settings, const struct server_state *state,

@@ -34,7 +34,7 @@ struct why;
 struct running_setting {
 	char name[64], value[256], unit[8];
 	bool needs_restart;
-	bool was_in_file, is_in_file; /* at the server's start, and now */
+	bool was_in_file, is_in_file; /* the files set it: at start, now */
 	char fallback[256];           /* the default, if was_in_file */
 	char written[256];            /* the value at the next start, or "" */
 	char choices[128]; /* an enum's values, with blanks between them */
@@ -61,8 +61,8 @@ const struct running_setting *survey_settings_find(
 void survey_settings_assign(
     struct running_settings *settings, const char *name, const char *value);
 
-/* After the last line, compares the settings that have lost their line with
- * their defaults. */
+/* Call this after the last line. Compares the settings that are no longer in
+ * the files with their defaults. */
 void survey_settings_find_removed(struct running_settings *settings);
 
 /* Queries the server, and compares its settings with postgresql.conf and the
@@ -87,47 +87,50 @@ struct survey {
 	bool is_made;      /* false: the other members are undefined */
 	uint8_t number;    /* sequence number, which wraps around */
 	bool is_read_only; /* default_transaction_read_only */
-	/* After a restart the instance would have fewer locks than at present,
-	 * or, for a standby, fewer than its primary, so that it would not
+	/* After a restart max_locks_per_transaction would be lower than now,
+	 * or, on a standby, lower than the primary's, so that it would not
 	 * start. */
 	bool lowers_locks;
-	/* of the fullest file system: volumes.h */
+	/* Disk usage of the fullest file system with data; see volumes.h. */
 	uint8_t used_percent;
 	/* Settings that differ between postgresql.conf and the server until a
 	 * restart: "max_connections, shared_buffers". */
 	char pending[SURVEY_PENDING_MAX];
 	char peers[SURVEY_PEERS_MAX]; /* remote hosts of replconninfo1..8 */
 	struct fingerprint fingerprint;
-	bool is_replay_paused;      /* see recovery_end.h */
+	bool is_replay_paused;      /* see sessions/recovery.h */
 	struct wal_archive archive; /* of a primary with archive_mode=on */
 	struct wal_usage wal;
 	struct slots slots;
-	/* Not in reports: of the first replconninfo, of any of them, and of the
-	 * running server. */
+	/* The first replconninfo's localhost, whether any replconninfo lists
+	 * further addresses, and the running server's port. These are not sent
+	 * to other nodes. */
 	char own_host[64];
 	bool has_more_channels;
 	unsigned port;
 	/* A localport of replconninfo that is neither port nor the next one, or
-	 * 0. Not in reports. */
+	 * 0. Not sent to other nodes. */
 	unsigned other_local_port;
-	bool has_write_stop; /* conf_change.h; not in reports */
+	bool has_write_stop; /* see conf_change.h; not sent to other nodes */
 	bool has_kept_copy;  /* kept_copy.h */
-	/* fingerprint_hash_conf(); it fills the padding of earlier releases. */
+	/* The result of fingerprint_hash_conf(). This was padding in earlier
+	 * releases. */
 	uint16_t conf_mark;
 };
 
 /* Limits of the running server that decide whether a standby can follow a
  * primary. A number is 0 if it is unknown. */
 struct survey_limits {
-	uint32_t locks; /* max_locks_per_transaction; not in reports */
-	/* The most locks of a primary that this server can follow, now or after
-	 * a restart; 0 also for any number. */
+	uint32_t locks; /* max_locks_per_transaction; not sent to other nodes */
+	/* The highest max_locks_per_transaction of a primary that this server
+	 * can follow, now or after a restart; 0 also if there is no limit. */
 	uint32_t locks_followed;
-	bool has_no_slots; /* not in reports */
+	bool has_no_slots; /* max_replication_slots is 0; not sent either */
 };
 
-/* ret_fullest is disk_usage.mount. It and the limits are no members of the
- * survey, whose size the database workers of earlier releases rely on. */
+/* Makes a survey. ret_fullest receives the mount point of the fullest disk, as
+ * in struct disk_usage. It and the limits are not members of struct survey,
+ * because the database workers of earlier releases rely on its size. */
 bool survey_make(const struct instance *instance, struct session *session,
     const struct server_state *state, struct moment deadline,
     struct survey *ret_survey, char ret_fullest[DISK_USAGE_MOUNT_MAX],

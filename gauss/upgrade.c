@@ -179,15 +179,15 @@ upgrade_store_number(const struct instance *instance, const char *directory)
 	return read_version(instance, name, text);
 }
 
-/* A part that only one release has is missing in the other, which is no error.
- */
+/* A missing entry is no error: only one of the releases may have it. */
 static bool
 move_part(const char *name, int from, int to)
 {
 	return renameat(from, name, to, name) == 0 || errno == ENOENT;
 }
 
-/* The part in GAUSSHOME is of the new release exactly if new/ lacks it. */
+/* Exchanges one top entry of GAUSSHOME. The entry there is the new release's if
+ * and only if new/ lacks it. */
 static bool
 switch_part(const char *name, const int fds[DIRECTORIES], bool to_new)
 {
@@ -328,7 +328,8 @@ upgrade_convert_version(const char *text, char ret_text[UPGRADE_VERSION_MAX])
 	return true;
 }
 
-/* Returns the number in gs_om's file if it is below the programs', or 0. */
+/* Returns the number in bin/upgrade_version if it is lower than that in
+ * version.cfg, otherwise 0. */
 static unsigned
 find_old_version(
     const struct instance *instance, char ret_current[UPGRADE_VERSION_MAX])

@@ -106,9 +106,9 @@ unsigned upgrade_store_number(
 bool upgrade_store_switch(const struct instance *instance,
     struct upgrade_state state, struct why *why);
 
-/* Writes the phase's upgrade_mode into postgresql.conf. A 0 that was set there
- * by hand has let the new programs write their formats, so this is noted first.
- */
+/* Writes the phase's upgrade_mode into postgresql.conf. If it was set to 0 by
+ * hand, the new programs have written their formats, so the file new-formats is
+ * created first. */
 bool upgrade_store_set_mode(const struct instance *instance,
     struct upgrade_state state, struct moment deadline, struct why *why);
 

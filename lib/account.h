@@ -15,8 +15,8 @@
 #include <sys/types.h>
 
 /*
- * A name query asks the name services (nsswitch.conf) without blocking the
- * caller.
+ * account_query() queries the name services (nsswitch.conf) without blocking
+ * the caller.
  *
  * The C library's functions return only when the last service has replied or
  * timed out. Therefore a child process calls them. It caches the result in
@@ -43,7 +43,7 @@ size_t account_query(
 #define ACCOUNT_NAME_MAX   64
 #define ACCOUNT_GROUPS_MAX 1024
 
-/* Its members may read the keeper's status and history. */
+/* Members of this group may read the keeper's status and history. */
 #define ACCOUNT_STATUS_GROUP "gaussha-status"
 
 struct account {
@@ -68,7 +68,7 @@ bool account_find_group(const char *name, gid_t *ret_gid);
  * waits for the name service without a limit. */
 bool account_is_member(const char *user, const char *group);
 
-/* Finds all groups of the user; gid is the first. */
+/* Finds all groups of the user; gid is the first in the result. */
 void account_find_groups(
     const char *user, gid_t gid, struct account_groups *ret_groups);
 

@@ -90,9 +90,9 @@ run_in_parent(struct background_task *task, bool (*work)(const void *subject),
 }
 
 /*
- * A task may outlive the keeper. So it closes the keeper's descriptors: the
- * next keeper could not open its sockets, and Corosync would not notice the end
- * of this one.
+ * A task may outlive the keeper, so it closes the keeper's descriptors.
+ * Otherwise the next keeper could not open its sockets, and Corosync would not
+ * notice that this one has exited.
  */
 static void
 detach(int end_fd)
@@ -126,7 +126,8 @@ background_task_begin(struct background_task *task,
 		return;
 	}
 	task->fd = ends[0];
-	/* Watch first: once a child exists, the task must not run here too. */
+	/* Watch the pipe before the fork. If that failed afterwards, the task
+	 * would run both in the child and here. */
 	task->pid = start_watching(task) ? fork() : -1;
 	if (task->pid == 0) {
 		detach(ends[1]);

@@ -55,8 +55,8 @@ bool child_receive(const struct child *child, struct moment deadline,
  * still runs at the deadline. */
 bool child_wait(struct child *child, struct moment deadline);
 
-/* Kills and reaps the child. One that is blocked on a dead disk does not die;
- * it is abandoned after CHILD_KILL_MS. */
+/* Kills and reaps the child. A child that is blocked on a dead disk does not
+ * die; it is abandoned after CHILD_KILL_MS. */
 #define CHILD_KILL_MS 300
 void child_end(struct child *child);
 

@@ -41,7 +41,7 @@ is_dangerous(const char *entry)
 		/* Pacemaker's tools */
 		"CIB_", "PCMK_", NULL
 	};
-	/* Clients must use the same values as Pacemaker's daemons. */
+	/* Pacemaker's tools must use the same IPC settings as its daemons. */
 	static const char *const allowed[] = { "PCMK_ipc_", NULL };
 
 	return begins_with_any(entry, refused) &&
@@ -61,7 +61,8 @@ remove_variables(void)
 	*to = NULL;
 }
 
-/* A sticky parent such as /tmp protects the names in it. */
+/* Returns true if other users can write to the directory. A sticky parent such
+ * as /tmp does not count, because it protects root's entries. */
 static bool
 is_shared(const struct stat *st, bool is_parent)
 {

@@ -11,7 +11,8 @@
 
 #include <stdbool.h>
 
-/* Has the value that clean_environment_restart() took from LD_LIBRARY_PATH. */
+/* This variable keeps the value of LD_LIBRARY_PATH that
+ * clean_environment_restart() has removed. */
 #define CLEAN_ENVIRONMENT_LIBRARIES "GAUSSHA_IGNORED_LIBRARY_PATH"
 
 /*
@@ -26,8 +27,9 @@ void clean_environment(void);
  * another user can change or redirect. */
 bool clean_environment_names_others(const char *variable);
 
-/* If LD_LIBRARY_PATH is such a variable, executes this program again without
- * it, so that libpq and the name services come from the system. */
+/* If clean_environment_names_others() is true for LD_LIBRARY_PATH, executes
+ * this program again without that variable, so that libpq and the name services
+ * come from the system. */
 void clean_environment_restart(char **argv);
 
 #endif

@@ -28,7 +28,7 @@ struct field {
 	const char *json; /* NULL: not in JSON, or not by this table */
 	enum field_kind kind;
 	uint16_t offset, size; /* in the struct */
-	uint8_t nbytes;        /* of a number in a packet */
+	uint8_t nbytes;        /* size of a number in a packet */
 	uint8_t max;           /* highest valid value; 0: any */
 	/* Replaces an enumerator above max, which a later release has added, so
 	 * that the rest of its packet still counts. */
@@ -36,7 +36,7 @@ struct field {
 	/* Left out at the end of a packet if 0, so that earlier releases get
 	 * the packet that they know. */
 	uint8_t is_optional;
-	const char *(*text)(unsigned value); /* of a FIELD_ENUM */
+	const char *(*text)(unsigned value); /* names a FIELD_ENUM's values */
 };
 
 /* These macros set offset and size; FIELD_IS_* also sets the encoding. */

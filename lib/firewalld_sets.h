@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * firewalld_sets.h - the names of firewalld's sets of the nodes' addresses.
+ * firewalld_sets.h - the names of firewalld's ipsets with the nodes' addresses.
  * "gaussha prepare" opens the replication ports to these sets, and the keeper
  * fills them.
  *
- * The service with pcsd and Corosync must be open to everybody until the nodes
- * are known.  So "gaussha prepare" opens it both to everybody and to the sets,
- * and creates FIREWALLD_ORDER_FILE.  When the keeper has filled the sets, it
- * removes the service from the default zone, and then that file.
+ * The service with the ports of pcsd and Corosync must be open to all hosts
+ * until the nodes are known. So "gaussha prepare" opens it both to all hosts
+ * and to the sets, and creates FIREWALLD_ORDER_FILE. When the keeper has filled
+ * the sets, it removes the service from the default zone, and then that file.
  */
 #ifndef LIB_FIREWALLD_SETS_H
 #define LIB_FIREWALLD_SETS_H

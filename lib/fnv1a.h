@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fnv1a.h - the FNV-1a hash, for texts that were not made to collide.
+ * fnv1a.h - the FNV-1a hash. It does not resist deliberate collisions.
  */
 #ifndef LIB_FNV1A_H
 #define LIB_FNV1A_H

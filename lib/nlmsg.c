@@ -158,7 +158,7 @@ nlmsg_open(struct nlmsg_socket *netlink, int protocol, uint32_t groups,
 		nlmsg_close(netlink);
 		return false;
 	}
-	/* Newer kernels then list only matching entries. */
+	/* With strict checking, newer kernels filter a dump by the request. */
 	(void)setsockopt(
 	    netlink->fd, SOL_NETLINK, NETLINK_GET_STRICT_CHK, &on, sizeof(on));
 	return true;

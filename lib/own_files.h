@@ -14,8 +14,8 @@
 
 #define OWN_DIRECTORY_RUN   "/run/gaussha" /* emptied by a reboot */
 #define OWN_DIRECTORY_STATE "/var/lib/gaussha"
-/* A keeper that starts with this file in OWN_DIRECTORY_STATE sets its records
- * aside. */
+/* If this file is in OWN_DIRECTORY_STATE when the keeper starts, the keeper
+ * sets its stored records aside and begins without them. */
 #define OWN_FILE_VOID "void"
 
 /* Creates the directory if it is missing. Returns 0 or -errno. */

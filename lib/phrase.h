@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * phrase.h - formats a text that a person may read.
+ * phrase.h - formats a message that may be shown to a user.
  *
- * The buffer always gets English, so it may be stored, logged and compared.  A
- * program that shows another language sets an observer, which also sees the
- * format and its arguments: cli/terminal/language.h.
+ * The buffer always gets English, so it may be stored, logged and compared. A
+ * program that translates messages sets an observer, which also receives the
+ * format and its arguments; see cli/terminal/language.h.
  */
 #ifndef LIB_PHRASE_H
 #define LIB_PHRASE_H
@@ -12,8 +12,8 @@
 #include <stdarg.h>
 #include <stddef.h>
 
-/* The first nkept bytes of the text were there before; the rest was made from
- * the format, and may have been cut. */
+/* The first nkept bytes of text were in the buffer before; the rest was made
+ * from the format, and may have been truncated. */
 typedef void phrase_observer(
     const char *text, size_t nkept, const char *format, va_list ap);
 

@@ -186,7 +186,8 @@ read_process(int proc_fd, const char *name, struct process *ret_process)
 	return true;
 }
 
-/* An orphan belongs to the family if a member has founded its process group. */
+/* Returns true for a child of the ancestor or of a member, and for an orphan in
+ * a process group that a member has created. */
 static bool
 is_related(const struct process_family *family, const struct process *process)
 {
@@ -212,7 +213,8 @@ add_member(struct process_family *family, const struct process *process,
 	(void)kill(process->pid, signal_number);
 }
 
-/* Sends the signal to each new member.  readdir() is not safe in a handler. */
+/* Sends the signal to each new member. Uses getdents64, because readdir() is
+ * not safe in a signal handler. */
 static void
 scan_processes(struct process_family *family, int signal_number)
 {
@@ -267,7 +269,8 @@ signal_family(struct process_family *family, int signal_number)
 	(void)signal_all(family, SIGCONT);
 }
 
-/* New members get no signal here: they may clean up for their parents. */
+/* Waits until all members have exited. New members get no signal here, because
+ * they may be cleaning up for their parents. */
 static bool
 await_exits(struct process_family *family, int ms)
 {

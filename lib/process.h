@@ -25,17 +25,17 @@ void process_close_from(int first);
 bool process_unmap_shared(void);
 
 /*
- * These give up what a daemon of high priority has, for programs that another
- * user could replace.
+ * These drop the privileges that a child inherits from a high-priority daemon.
+ * Call them before running a program that another user could replace.
  */
 
 /* Ends the protection from the kernel's OOM killer. Needs the rights of root,
  * or a process that has not changed its user. */
 void process_end_oom_protection(void);
 
-/* Ends a priority above the normal one, and then also that protection. A
- * database that is started with normal priority keeps what an administrator has
- * set for it. */
+/* If the priority is above normal, resets it and ends the OOM protection. With
+ * normal priority it does nothing, so that a database keeps the protection that
+ * an administrator has set for it. */
 void process_end_priority(void);
 
 /*

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * repeat_log.h - logs warnings that others can cause without end: at most two
- * lines a minute, the first warning, and the number of the others with the last
- * one.
+ * repeat_log.h - rate-limits warnings that an outsider can trigger endlessly.
+ * The first warning is logged at once. After that, one line a minute gives the
+ * number of further warnings and the text of the last one.
  */
 #ifndef LIB_REPEAT_LOG_H
 #define LIB_REPEAT_LOG_H
@@ -14,8 +14,8 @@
 /* For warnings of one kind. Must be zeroed before the first use. */
 struct repeat_log {
 	struct loop_timer timer;
-	bool is_recent; /* one was logged less than a minute ago */
-	unsigned n;     /* not logged yet */
+	bool is_recent; /* a warning was logged in the last minute */
+	unsigned n;     /* warnings not logged yet */
 	char last[256];
 };
 

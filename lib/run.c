@@ -427,9 +427,8 @@ signal_group(const struct running_program *child, int signal_number)
 		kill(child->pid, signal_number);
 }
 
-/* Stops the child meanwhile, so that it does not continue with its next
- * command.
- */
+/* Stops the child first, so that it cannot run its next command while its
+ * descendants are terminated. */
 static void
 end_with_descendants(const struct running_program *child)
 {

@@ -71,13 +71,13 @@ struct socket_listing {
 };
 
 struct sweep {
-	/* Unless NULL, these alone select the sockets. */
+	/* Unless inodes is NULL, it alone selects the sockets. */
 	const uint32_t *inodes;
 	size_t ninodes;
 	bool is_for_unanswered;
 	const struct ip *ip;
-	/* Unless the port is 0, ip is the client's, and the socket this user's.
-	 */
+	/* Unless client_port is 0, ip is the client's address, and the socket
+	 * must belong to owner. */
 	uint16_t client_port;
 	uid_t owner;
 	/* A second socket for the resets, because the first one is still

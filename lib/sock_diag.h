@@ -35,11 +35,13 @@ bool sock_diag_reset(const struct ip *ip, struct moment deadline,
 bool sock_diag_reset_client(const struct ip *client, uint16_t port, uid_t owner,
     struct moment deadline);
 
-/* The same for the sockets with these inodes, also listening ones. */
+/* As sock_diag_reset_client(), for the sockets with these inodes, including
+ * listening ones. */
 bool sock_diag_reset_inodes(
     const uint32_t *inodes, size_t ninodes, struct moment deadline);
 
-/* The same, but only for connecting sockets that have retransmitted a SYN. */
+/* As sock_diag_reset_inodes(), but only for connecting sockets that have
+ * retransmitted a SYN. */
 bool sock_diag_reset_unanswered(
     const uint32_t *inodes, size_t ninodes, struct moment deadline);
 

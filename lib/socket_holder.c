@@ -106,8 +106,10 @@ is_pacemakers(const struct socket_holder *holder)
 	       account.uid == holder->uid;
 }
 
-/* Free names are not safe: the tool connects later, and another user can have
- * taken one by then. But some daemons may be about to start. */
+/* Returns true if a trusted process has bound at least one of the names, and no
+ * other process has bound any. An unbound name is a risk, because another user
+ * could bind it before the tool connects. It is accepted beside a bound one,
+ * because its daemon may be about to start. */
 static bool
 are_safe(const char *const *sockets, struct why *why)
 {
@@ -147,8 +149,8 @@ find_tool(const char *word)
 	return NULL;
 }
 
-/* Returns true if PATH leads to the system's program of this name, and not to
- * a replacement, which is none of Pacemaker's. */
+/* Returns true if PATH leads to the system's program of this name. A
+ * replacement elsewhere is not Pacemaker's, and needs no check. */
 static bool
 is_system_program(const char *program)
 {

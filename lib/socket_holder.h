@@ -28,11 +28,12 @@ int socket_holder_of(int fd, struct socket_holder *ret_holder);
 /* True for processes of root, and of the caller's own user. */
 bool socket_holder_is_trusted(const struct socket_holder *holder);
 
-/* The reason if Pacemaker does not run. */
+/* The error message if Pacemaker does not run. */
 #define TOOL_SOCKETS_STOPPED "pacemaker does not run"
 
 /* Returns false if the command runs a tool of Corosync or Pacemaker while
- * another user has the name of one of its sockets. */
+ * another user has bound one of that daemon's socket names, or while the daemon
+ * does not run. */
 bool socket_holders_are_safe(const char *const argv[], struct why *why);
 
 #endif

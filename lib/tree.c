@@ -92,8 +92,8 @@ unlink_at(int directory, const char *name, int flags)
 		   : -errno;
 }
 
-/* A mount point fails with EBUSY before it is entered.  st_dev could not tell,
- * because an overlay's files and directories differ in it. */
+/* A mount point fails with EBUSY before it is entered. Comparing st_dev would
+ * not work, because on overlayfs files and directories have different ones. */
 static int
 remove_entry(int directory, const char *name, unsigned depth)
 {

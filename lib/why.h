@@ -21,7 +21,7 @@ struct why {
 void why_set(struct why *why, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* As why_set(), with the value false. It is a macro so that compilers and
+/* As why_set(), but evaluates to false. It is a macro so that compilers and
  * analysers see that value. */
 #define why_fail(...) (why_set(__VA_ARGS__), false)
 

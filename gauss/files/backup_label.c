@@ -32,8 +32,8 @@ decide_label_is_of_probackup(const char *text)
 	       strstr(text, " with pg_probackup\n") != NULL;
 }
 
-/* A failed start of an unpacked backup writes postmaster.opts too, but later
- * than the label. */
+/* A failed start of an unpacked backup writes postmaster.opts too, but after
+ * the label, so that label is kept. */
 bool
 decide_label_is_left(const struct backup_label_facts *facts)
 {
@@ -47,7 +47,8 @@ decide_label_is_left(const struct backup_label_facts *facts)
 		       : started.tv_nsec < written.tv_nsec);
 }
 
-/* The server ignores a tablespace_map without a label, and renames it. */
+/* A tablespace_map can stay: without a label the server ignores and renames
+ * it. */
 int
 backup_label_remove_left(const struct instance *instance, struct why *why)
 {

@@ -34,12 +34,13 @@ void backup_label_observe(
  */
 bool decide_label_is_of_probackup(const char *text);
 
-/* Returns true if, in addition, this directory's server has written it since
- * its last start.  Any other label may be needed for the recovery. */
+/* Returns true if the label is a leftover: it is gs_probackup's, and this
+ * directory's server has written it since its last start. Any other label may
+ * be needed for the recovery. */
 bool decide_label_is_left(const struct backup_label_facts *facts);
 
-/* Removes a label that is left.  Returns 1, 0 if there is none, or -1 and sets
- * *why.  Call this only while the server is down. */
+/* Removes a leftover label. Returns 1 if it did, 0 if there is none, or -1 and
+ * sets *why. Call this only while the server is down. */
 int backup_label_remove_left(const struct instance *instance, struct why *why);
 
 #endif

@@ -28,9 +28,9 @@ static const char *const not_copied[] = { "pgsql_tmp*", "*/pgsql_tmp*",
 enum { LOG, CERTIFICATE, KEY, AUTHORITIES, REVOCATIONS, NSETTINGS };
 
 struct data_walk {
-	/* Their values name further files that are not copied. */
+	/* These settings name further files that a build does not copy. */
 	struct conf_setting settings[NSETTINGS];
-	char name[PATH_MAX]; /* of the present entry, in the data directory */
+	char name[PATH_MAX]; /* current entry, relative to the data directory */
 	dev_t device;        /* of the data directory */
 	uint64_t bytes, wal_bytes;
 	struct data_files *files;
@@ -45,7 +45,8 @@ data_files_is_never_copied(const char *name)
 	return false;
 }
 
-/* Of a tablespace's location, a server uses only its own directory. */
+/* Returns true if a build copies the current entry. In a tablespace's location
+ * that is only the server's PG_* directory. */
 static bool
 is_copied(const struct data_walk *walk)
 {
@@ -59,7 +60,8 @@ is_copied(const struct data_walk *walk)
 		   strstr(walk->name, ".before-") == NULL);
 }
 
-/* The server may delete a file at any time. */
+/* Records the first error, but not ENOENT: the server may delete a file at any
+ * time. */
 static void
 note_error(struct data_walk *walk, int error)
 {

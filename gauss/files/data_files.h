@@ -24,31 +24,34 @@ struct bad_file {
 };
 
 struct data_files {
-	uint32_t mb;     /* without the WAL; 0: they were not examined */
-	uint32_t wal_mb; /* on the data directory's file system */
+	uint32_t mb;     /* size without the WAL; 0: not examined */
+	uint32_t wal_mb; /* WAL on the data directory's file system */
 	bool has_tablespaces;
-	/* The owner cannot read it, so a full copy and a backup fail. */
+	/* A file that the owner cannot read, so that builds and backups
+	 * fail. */
 	struct bad_file unreadable;
-	/* The server has failed to open or read it: lost_files.h. */
+	/* A file that the server has failed to open or read (lost_files.h). */
 	struct bad_file lost;
 	bool is_loss_confirmed; /* the catalog has a relation with that file */
 };
 
-/* A keeper's last examination of its node. */
+/* The result of a keeper's last examination of its node's data files. */
 struct examined_files {
 	unsigned number; /* changes with each examination */
 	struct data_files data;
-	/* The server's error about a copy that it has just sent, or "". */
+	/* The server's error about a base backup that it has just sent, or
+	 * "". */
 	char copy_error[LOG_EXCERPT_MAX];
 };
 
 /* Sets the sizes, has_tablespaces and unreadable. Reads no file's content. */
 void data_files_walk(const struct instance *instance, struct data_files *files);
 
-/* name is relative to the data directory. Pure. */
+/* Returns true if gs_ctl build never copies this file. name is relative to the
+ * data directory. Pure. */
 bool data_files_is_never_copied(const char *name);
 
-/* Makes a result safe to use that comes from an untrusted process. Pure. */
+/* Makes a result that comes from an untrusted process safe to use. Pure. */
 void data_files_sanitize(struct data_files *files);
 
 #endif

@@ -74,8 +74,10 @@ kept_directory_is_beside(const char *a, const char *b)
 	return n == parent_length(b) && strncmp(a, b, n) == 0;
 }
 
-/* A link without a target may lead to a disk that is not mounted. A disk that
- * is mounted inside would be the new directory's after a reboot. */
+/* Returns true if an entry of the directory is not really inside it. That
+ * includes a dangling link, which may lead to a disk that is not mounted, and a
+ * disk mounted inside, which would belong to the new directory after a
+ * reboot. */
 static bool
 leads_outside(const char *directory, const char *name)
 {
@@ -94,7 +96,8 @@ leads_outside(const char *directory, const char *name)
 
 struct tablespace_search {
 	const char *directory;
-	/* The node names under which its files may be elsewhere. */
+	/* The pgxc_node_name values under which the directory may have
+	 * tablespace files elsewhere. */
 	char names[2][TABLESPACE_NAME_MAX];
 	unsigned nnames;
 };
@@ -116,8 +119,9 @@ can_follow(const struct tablespace *tablespace, void *context, struct why *why)
 	return false;
 }
 
-/* Files under the directory's private name belong to it alone. Those under its
- * pgxc_node_name do only if it is the node's database. */
+/* Returns true if a tablespace elsewhere could not be renamed along with the
+ * directory. Files under the directory's private node name can be; those under
+ * its pgxc_node_name only if it is the node's database (is_of_node). */
 static bool
 has_outer_tablespace(const struct instance *instance, bool is_of_node)
 {
@@ -141,7 +145,8 @@ is_mount_point(const char *directory)
 	       own.st_dev != parent.st_dev;
 }
 
-/* The directory itself is missing between the two renames of a restore. */
+/* Checks only the parent, because the directory itself is missing between the
+ * two renames of a restore. */
 static bool
 may_rename(const char *directory)
 {
@@ -331,8 +336,9 @@ move_directory(const struct instance *instance, const char *to)
 	return error;
 }
 
-/* If a power cut comes first, the files keep the node's name, and are renamed
- * to NAME.before-TIME before other data takes their place. */
+/* Renames a kept copy's tablespaces to its private node name. If a power cut
+ * prevents that, the files keep the node's name, and are renamed to
+ * NAME.before-TIME before other data takes their place. */
 static bool
 keep_tablespaces(
     const struct instance *instance, const char *path, struct why *why)
@@ -369,7 +375,9 @@ kept_directory_move(
 #define NAME_LETTERS                                                           \
 	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_."
 
-/* Their defaults are harmless, and not every version knows all of them. */
+/* Settings that are commented out in a kept copy. They are not overridden,
+ * because their defaults are harmless and not every version knows all of
+ * them. */
 static const char *const disabled[] = { "*replconninfo*", "archive_*",
 	"synchronous_standby_names", "*_directory", "hba_file", "ident_file",
 	"external_pid_file", "*listen_addresses", "local_bind_address",
@@ -420,7 +428,8 @@ must_disable(const char *line)
 	return false;
 }
 
-/* Copies the lines as they were before any isolation, or disables them. */
+/* Copies the lines without the changes of an earlier isolation. With
+ * `disables`, comments out the harmful settings. */
 static void
 put_lines(struct copy_output *out, const char *text, bool disables)
 {
@@ -515,7 +524,8 @@ kept_settings_are_isolated(const char *text)
 
 static char text[CONF_FILE_MAX], changed[CONF_FILE_MAX];
 
-/* result: of a function of owner.h */
+/* Sets *why if result, the return value of an owner_file_*() call, is an
+ * error. */
 static bool
 check_result(const struct instance *instance, const char *name, ssize_t result,
     struct why *why)
@@ -552,7 +562,8 @@ kept_copy_has_workers(const struct instance *instance)
 	       strstr(names, "\n" KEPT_SETTINGS_WORKERS "|") != NULL;
 }
 
-/* Returns ret_name, the private node name of an isolated text, or NULL. */
+/* Returns ret_name, the private node name that the isolation has added to
+ * postgresql.conf, or NULL. */
 static const char *
 find_added_name(char ret_name[TABLESPACE_NAME_MAX])
 {
@@ -572,7 +583,8 @@ find_added_name(char ret_name[TABLESPACE_NAME_MAX])
 	return NULL;
 }
 
-/* The settings are written last: they prove that the rest was done. */
+/* postgresql.conf is written last, so its changes prove that the rest was
+ * done. */
 bool
 kept_copy_isolate(const struct instance *copy, struct why *why)
 {
@@ -598,7 +610,7 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 	return kept_directory_relink(copy, why) &&
 	       instance_remove_signal_files(copy, why) &&
 	       backup_label_remove_left(copy, why) >= 0 &&
-	       /* Another server may have that pid by now. */
+	       /* Another server may have the stale pid by now. */
 	       check_result(copy, "postmaster.pid",
 		   owner_file_remove(copy, "postmaster.pid"), why) &&
 	       check_result(copy, KEPT_SETTINGS_HBA,
@@ -623,7 +635,8 @@ open_parent(const struct instance *instance, int nparent)
 	return parent;
 }
 
-/* The owner can rename nothing in a directory that it cannot read. */
+/* An unreadable parent directory is no error: the owner cannot have renamed a
+ * data directory in it. */
 bool
 kept_copy_isolate_all(const struct instance *instance, struct why *why)
 {
@@ -721,7 +734,7 @@ kept_copy_release(const struct instance *instance, struct why *why)
 		   owner_file_remove(instance, KEPT_SETTINGS_HBA), why);
 }
 
-/* A file that the copy does not have is no failure. */
+/* Succeeds if the kept copy lacks the file. */
 static bool
 return_file(const struct instance *instance, const char *copy, const char *name)
 {

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * kept_copy.h - makes a renamed data directory harmless, so that a server in it
- * shares nothing with the node's database: it has its own tablespaces and
+ * kept_copy.h - isolates a renamed data directory, so that a server started in
+ * it shares nothing with the node's database: it has its own tablespaces and
  * socket, archives nothing, and takes no part in replication.
  *
- * A power cut can come between the rename and these changes, and 0.5.0 made
- * none. So every function can be repeated, and is repeated at each start of the
- * database and before a copy is opened.
+ * A power cut can happen between the rename and the isolation, and release
+ * 0.5.0 did not isolate at all. So every function is idempotent, and the
+ * isolation is repeated at each start of the database and before a copy is
+ * opened.
  */
 #ifndef GAUSS_FILES_KEPT_COPY_H
 #define GAUSS_FILES_KEPT_COPY_H
@@ -19,8 +20,8 @@ struct instance;
 struct why;
 
 /*
- * Data directories are renamed to keep data that is replaced. No server may run
- * in them. kept_copy_isolate() makes the result harmless.
+ * The functions below rename a data directory to keep data that is being
+ * replaced. No server may run in it. kept_copy_isolate() isolates the result.
  */
 
 #define KEPT_DIRECTORY_MAX (PATH_MAX + 32)
@@ -30,22 +31,24 @@ struct why;
 void kept_directory_name(
     const char *directory, unsigned time_s, char ret_path[KEPT_DIRECTORY_MAX]);
 
-/* Returns true for such a name. Pure, as is the next function. */
+/* Returns true for a name made by kept_directory_name(). Pure, as is the next
+ * function. */
 bool kept_directory_is_copy(const char *path);
 
-/* Returns the length of DIRECTORY in such a name, or of any other path. */
+/* Returns the length of the path without its suffix ".before-TIME", if any. */
 size_t kept_directory_origin_length(const char *path);
 
 /* Returns true if both paths have the same parent directory. Pure. */
 bool kept_directory_is_beside(const char *a, const char *b);
 
-/* Returns false and sets *why if kept_directory_move() would not move all of
- * the database: it is a mount point, its WAL is elsewhere, or the files of a
- * tablespace cannot be renamed. Also if the owner may not rename it. */
+/* Returns false and sets *why if kept_directory_move() would not move the whole
+ * database: the directory is a mount point, its WAL is elsewhere, or the files
+ * of a tablespace cannot be renamed. Also returns false if the owner may not
+ * rename the directory. */
 bool kept_directory_can_move(const struct instance *instance, struct why *why);
 
-/* Returns false and sets *why if it may share its WAL or a tablespace with the
- * node's database. */
+/* Returns false and sets *why if this directory may share its WAL or a
+ * tablespace with the node's database. */
 bool kept_directory_is_whole(const struct instance *instance, struct why *why);
 
 /* openGauss links a tablespace by an absolute path, even inside the data
@@ -59,8 +62,9 @@ bool kept_directory_relink(const struct instance *instance, struct why *why);
 bool kept_directory_move(
     const struct instance *instance, const char *to, struct why *why);
 
-/* The name of the node attribute that has the path of the node's kept data, or
- * that path after KEPT_DIRECTORY_NOT if the data was overwritten. */
+/* The name of the node attribute that holds the path of the node's kept copy.
+ * The path has the prefix KEPT_DIRECTORY_NOT if the data was overwritten
+ * instead. */
 #define KEPT_DIRECTORY_ATTRIBUTE "%.200s-kept"
 #define KEPT_DIRECTORY_NOT       "not:"
 
@@ -72,12 +76,12 @@ bool kept_directory_move(
  * can be undone.
  */
 
-/* It only names the unix socket. */
+/* A kept copy opens no TCP port; this number only names its unix socket. */
 #define KEPT_SETTINGS_PORT 25400
 /* The copy's pg_hba.conf, which admits only clients at the socket. */
 #define KEPT_SETTINGS_HBA "gaussha-copy.hba"
-/* A subscription would consume the changes that the running database needs.
- * openGauss before 3.0 does not know this setting. */
+/* This is set to 0 in a copy, whose subscriptions would consume changes that
+ * the running database needs. openGauss before 3.0 lacks the setting. */
 #define KEPT_SETTINGS_WORKERS "max_logical_replication_workers"
 
 struct kept_settings {
@@ -96,7 +100,7 @@ bool kept_settings_disable(const char *text, char *ret_text, size_t size);
 
 bool kept_settings_undo(const char *text, char *ret_text, size_t size);
 
-/* Fails if a server runs in the copy. */
+/* Isolates a kept copy. Fails if it needs changes while a server runs in it. */
 bool kept_copy_isolate(const struct instance *copy, struct why *why);
 
 /* Isolates all DATADIR.before-TIME. Returns false and sets *why if that fails
@@ -106,15 +110,16 @@ bool kept_copy_isolate_all(const struct instance *instance, struct why *why);
 /* Notes in a copy that its data is damaged. */
 bool kept_copy_mark_damaged(const struct instance *instance, const char *copy);
 
-/* Finds the name of a copy with that note beside the data directory, or sets
- * "". */
+/* Finds the name of a kept copy beside the data directory that is marked as
+ * damaged, or sets "". */
 void kept_copy_find_damaged(
     const struct instance *instance, char *ret_name, size_t size);
 
 bool kept_copy_is_isolated(const struct instance *instance);
 
 /* For an isolated copy that was moved into the place of the data directory:
- * gives its tablespaces the node's name. The files that had it are kept. */
+ * renames its tablespaces from its private node name to pgxc_node_name. Files
+ * that already have that name are kept as NAME.before-TIME. */
 bool kept_copy_take_tablespaces(
     const struct instance *instance, struct why *why);
 

@@ -443,7 +443,8 @@ no_data_accept_disk(
 
 #define MODE   0700
 #define MARKER "build_completed.start"
-/* The content of the marker until gs_ctl, which empties it, has begun. */
+/* The content of MARKER until gs_ctl begins the build, which empties the
+ * file. */
 #define EMPTY "made by GaussHA\n"
 
 static bool

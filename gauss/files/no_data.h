@@ -29,7 +29,8 @@ struct no_data_facts {
 	/* The directory has a database. The current problem is then a different
 	 * one, and is handled elsewhere. */
 	bool has_data;
-	/* there is a record of the last good run on this node */
+	/* Facts about the last good run on this node are stored
+	 * (last_run.h). */
 	bool is_remembered;
 	char datadir[PATH_MAX];
 	char directory[PATH_MAX]; /* path without links in the last good run */
@@ -47,8 +48,8 @@ struct no_data_facts {
 	/* The present owner of the directory, if it exists. */
 	uid_t uid_now;
 	bool exists;
-	/* A server of the last good run that still runs after its directory was
-	 * moved, and the directory's present path. 0 if there is none. */
+	/* The pid of a server that still runs although its data directory was
+	 * moved, or 0, and the directory's new path. */
 	pid_t moved;
 	char moved_to[PATH_MAX];
 };
@@ -94,8 +95,8 @@ enum no_data no_data_probe(const char *resource, const char *datadir,
 bool no_data_begin(const char *datadir, const char *owner,
     struct last_run *ret_last, struct why *why);
 
-/* Accepts the present file system for the data, after NO_DATA_NOT_MOUNTED or
- * NO_DATA_OTHER_DISK. */
+/* Accepts the currently mounted file system for the data, after
+ * NO_DATA_NOT_MOUNTED or NO_DATA_OTHER_DISK. */
 bool no_data_accept_disk(
     const char *resource, struct last_run *last, struct why *why);
 
@@ -130,8 +131,9 @@ bool no_data_finish_directory(const struct instance *instance,
 bool no_data_keep_parts(const char *resource, const struct instance *owner,
     const struct last_run *last, struct why *why);
 
-/* The files of a placeholder. The last one marks the directory, so it must be
- * removed last. A link pg_xlog is not listed, because it may lead to WAL. */
+/* The files of a placeholder, which is a directory of no_data_make_directory()
+ * before its build. The last one marks it as such, so it must be removed last.
+ * A link pg_xlog is not listed, because it may lead to WAL. */
 #define NO_DATA_PLACEHOLDER_FILES                                              \
 	"PG_VERSION postgresql.conf postgresql.conf.bak postgresql.conf.lock " \
 	"pg_hba.conf pg_hba.conf.old pg_ctl.lock gaussha.alone gaussha.async " \
@@ -142,7 +144,7 @@ bool no_data_keep_parts(const char *resource, const struct instance *owner,
 bool no_data_is_placeholder(const char *directory);
 
 /* Returns true if an administrator has put a database into the data directory:
- * as a subdirectory, or among the files of a new directory. */
+ * as a subdirectory, or among the files of a placeholder. */
 bool no_data_has_guest(const struct instance *instance);
 
 #endif

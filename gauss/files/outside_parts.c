@@ -25,7 +25,8 @@
 
 #define SEPARATOR '\t'
 
-/* A link within the data directory is created by a build. */
+/* Reads a link's target if it is absolute, otherwise sets "". A build itself
+ * recreates links within the data directory. */
 static void
 read_outward_link(const char *path, char ret_target[PATH_MAX])
 {
@@ -86,7 +87,8 @@ outside_parts_learn(struct last_run *last)
 	globfree(&links);
 }
 
-/* WAL files and the directories of databases begin with a digit. */
+/* Looks for names that begin with a digit, as those of WAL files and of the
+ * directories of databases do. */
 static enum content
 content_of(const char *part)
 {
@@ -112,7 +114,8 @@ keep_part(const char *part, unsigned time_s, struct why *why)
 		if (rename(real, kept) == 0) {
 			log_warning(
 			    "A part of the former data is kept in %s", kept);
-			/* The part's path may be a link to this one. */
+			/* Recreate the directory, because part may be a link to
+			 * it. */
 			(void)mkdir(real, 0700);
 			return true;
 		}
@@ -122,7 +125,8 @@ keep_part(const char *part, unsigned time_s, struct why *why)
 	    part, strerror(errno));
 }
 
-/* Other servers of the host may use the same location, under their names. */
+/* Keeps only the files under node_name, because other servers of the host may
+ * use the same location under their own names. */
 static bool
 keep_tablespace(const char *location, const char *node_name, unsigned time_s,
     struct why *why)
@@ -159,7 +163,8 @@ outside_parts_keep(const struct last_run *last, const char *node_name,
 #define LOGS   "pg_log"
 #define PARKED LOGS "/gaussha-links"
 
-/* pg_log may be on another file system. Returns 0 or -errno. */
+/* Creates a new link instead of renaming it, because pg_log may be on another
+ * file system. Returns 0 or -errno. */
 static int
 move_link(int data_fd, const char *from, const char *to)
 {
@@ -303,7 +308,7 @@ name_in(const char *entry)
 		   : NULL;
 }
 
-/* Leaves ret_other as it is if the tablespace is in order. */
+/* Sets ret_other if the tablespace has files only under another node name. */
 static void
 inspect_tablespace(
     DIR *tablespace, const char *name, char ret_other[TABLESPACE_NAME_MAX])

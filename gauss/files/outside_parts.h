@@ -22,23 +22,24 @@ void outside_parts_learn(struct last_run *last);
 /* Ignores a location that is relative, or inside last->directory. */
 void outside_parts_add_tablespace(struct last_run *last, const char *location);
 
-/* Renames each part that has data to NAME.before-TIME. node_name is the
- * server's pgxc_node_name. Returns false and sets *why if one remains. */
+/* Renames each outside WAL or tablespace directory that has data to
+ * NAME.before-TIME. node_name is the server's pgxc_node_name. Returns false and
+ * sets *why if one cannot be renamed. */
 bool outside_parts_keep(const struct last_run *last, const char *node_name,
     unsigned time_s, struct why *why);
 
 /*
- * An administrator may have links in the data directory, as to an archive or to
- * backups.
+ * An administrator may have put links into the data directory, for example to
+ * an archive or to backups.
  *
- * A full build deletes the directory that such a link leads to. So the links
- * wait in pg_log/gaussha-links meanwhile, which no build changes.
+ * A full build deletes the directory that such a link leads to. So during a
+ * build the links are parked in pg_log/gaussha-links, which no build changes.
  */
 
-/* Returns false and sets *why if a link remains. */
+/* Parks the links. Returns false and sets *why if one cannot be moved. */
 bool outside_links_park(const struct instance *instance, struct why *why);
 
-/* Returns false and sets *why if a link is not put back. */
+/* Puts the links back. Returns false and sets *why if one cannot be moved. */
 bool outside_links_return(const struct instance *instance, struct why *why);
 
 /*
@@ -50,13 +51,13 @@ bool outside_links_return(const struct instance *instance, struct why *why);
 
 #define TABLESPACE_NAME_SETTING "pgxc_node_name"
 #define TABLESPACE_NAME_MAX     64
-/* Begins the name of a database beside the node's own; see tablespaces.h. */
+/* The prefix of a private node name, as a kept copy has; see tablespaces.h. */
 #define TABLESPACE_PRIVATE "gaussha_"
 
 struct tablespace_name {
 	bool has_tablespaces;
-	/* Under which a tablespace has files, although it has none under the
-	 * name that was asked for; "" if there is no such tablespace. */
+	/* The node name under which a tablespace has files although it has none
+	 * under the requested name; "" if there is no such tablespace. */
 	char other[TABLESPACE_NAME_MAX];
 };
 

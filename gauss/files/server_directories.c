@@ -180,8 +180,9 @@ server_directories_missing(const struct instance *instance,
 	return n;
 }
 
-/* Returns 0 if the directory can be written or created, otherwise an errno.
- * Only root can read which directories it would create again. */
+/* Returns 0 if the directory can be written or created, otherwise an errno. A
+ * missing directory directly below /run or /var/log passes, because only root
+ * can read whether it is granted. */
 static int
 try_access(const char *path)
 {

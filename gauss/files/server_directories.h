@@ -18,14 +18,13 @@ struct instance;
 struct why;
 
 /*
- * The list of granted directories has the owner's directories directly below
- * /run and /var/log, where only root can create one.
+ * Only root can create a directory directly below /run or /var/log.
  *
  * The paths come from the server's settings, which the owner controls, and
  * another program of root may use a directory of that name. So root creates
- * only directories that belonged to the owner before, because an administrator
- * had created them. The list is a file in /var/lib/gaussha, with a line "UID
- * PATH" for each directory.
+ * such a directory only if it is "granted": it belonged to the owner before,
+ * because an administrator had created it. The granted directories are listed
+ * in a file in /var/lib/gaussha, with a line "UID PATH" for each.
  */
 
 /* Returns true if the text of the list has the directory. Pure; exported for
@@ -50,7 +49,7 @@ unsigned server_directories_missing(const struct instance *instance,
 bool server_directories_are_usable(
     const struct instance *instance, struct why *why);
 
-/* Call this while the server runs: lists the directories that root may create
+/* Call this while the server runs: records the directories that root may create
  * again after a reboot. */
 void server_directories_learn(
     const struct instance *instance, const char *resource);

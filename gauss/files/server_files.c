@@ -192,7 +192,7 @@ server_opts_remove_number(const struct instance *instance)
 	snprintf(path, sizeof(path), "%s/postmaster.opts", instance->datadir);
 	error = fd = small_file_open(path, O_RDWR | O_NOFOLLOW);
 	if (fd >= 0) {
-		errno = EIO; /* a short write sets none */
+		errno = EIO; /* a short write does not set errno */
 		error = strip_file(fd) ? 0 : -errno;
 		close(fd);
 	}

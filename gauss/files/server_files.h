@@ -69,11 +69,11 @@ enum role server_opts_role(const struct instance *instance);
  * blanks to its former length. Returns false if there is none. */
 bool server_opts_strip_number(char *text);
 
-/* Returns true if the instance's file has that option. */
+/* Returns true if postmaster.opts has an option "-u NUMBER". */
 bool server_opts_has_number(const struct instance *instance);
 
-/* Removes it from the file, and keeps the file's time, which lone_run.h takes
- * for that of the last start. Returns 0 or -errno. */
+/* Removes "-u NUMBER" from postmaster.opts. Keeps the file's time, which
+ * lone_run.h uses as the time of the last start. Returns 0 or -errno. */
 int server_opts_remove_number(const struct instance *instance);
 
 /*

@@ -19,7 +19,7 @@ struct stat;
  * another process does not release its lease on the file. */
 int small_file_open(const char *path, int flags);
 
-/* The same for reading, but returns -EINVAL unless it is a regular file.
+/* Opens a file for reading, but returns -EINVAL unless it is a regular file.
  * Opening a device can have side effects: a watchdog starts its timer. */
 int small_file_open_regular(const char *directory, const char *name);
 

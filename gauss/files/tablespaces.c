@@ -145,7 +145,8 @@ tablespaces_node_name(const struct instance *instance,
 	return true;
 }
 
-/* The end of a long name is kept, because the suffixes differ. */
+/* A long name loses its beginning, because copies differ only in their
+ * suffixes. */
 const char *
 tablespaces_private_name(
     const char *directory, char ret_name[TABLESPACE_NAME_MAX])

@@ -33,7 +33,8 @@ bool tablespaces_each(const struct instance *instance,
 bool tablespace_find_files(const struct tablespace *tablespace,
     const char *node_name, char ret_path[PATH_MAX]);
 
-/* Also finds a directory without a name, which a server of any name uses. */
+/* As tablespace_find_files(), but also finds a directory without a node name,
+ * which any server uses. */
 bool tablespace_find_used_files(const struct tablespace *tablespace,
     const char *node_name, char ret_path[PATH_MAX]);
 
@@ -48,7 +49,8 @@ bool tablespaces_node_name(const struct instance *instance,
  * even when it replays CREATE TABLESPACE, which empties the directory.
  */
 
-/* Returns ret_name, which is derived from the directory's last name. Pure. */
+/* Returns ret_name, the private node name, which is derived from the last
+ * component of the path. Pure. */
 const char *tablespaces_private_name(
     const char *directory, char ret_name[TABLESPACE_NAME_MAX]);
 
@@ -65,26 +67,27 @@ bool tablespaces_rename(const struct instance *instance, const char *from,
 bool tablespaces_adopt_inner(
     const struct instance *instance, const char *name, struct why *why);
 
-/* Where a tablespace has files under the private name, renames those under the
- * other name to NAME.before-TIME. No database may use the latter. */
+/* Where a tablespace has files under private_name, renames its directory for
+ * name to PATH.before-TIME. No database may be using that directory. */
 bool tablespaces_make_way(const struct instance *instance,
     const char *private_name, const char *name, struct why *why);
 
-/* Deletes the files that the directory has elsewhere under its private name. */
+/* Deletes the instance's tablespace files under its private node name. */
 bool tablespaces_remove_private(
     const struct instance *instance, struct why *why);
 
 /* The steps of the functions above, for a caller with the owner's rights. */
 
-/* Renames the directory PG_9.2_DATE_NAME to one of this node name in the
- * location. */
+/* Moves the directory PG_9.2_DATE_NAME at path into location, with name as its
+ * new NAME. */
 bool tablespace_move_files(
     const char *path, const char *location, const char *name, struct why *why);
 
 /* Renames the path to PATH.before-TIME. */
 bool tablespace_set_aside(const char *path, struct why *why);
 
-/* Finds the directory of the preferred node name, or else the only one. */
+/* Finds the directory of the preferred node name, or else the location's only
+ * directory with a node name. */
 bool tablespace_find_any_files(const struct tablespace *tablespace,
     const char *preferred, char ret_path[PATH_MAX]);
 

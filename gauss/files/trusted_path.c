@@ -90,9 +90,9 @@ redirect(struct path_walk *walk, const char *target, const char *rest,
 }
 
 /*
- * Walks from the root directory to the end of the path, and returns 0. At a
- * link or at ".." it rewrites the path and returns EAGAIN. ".." is not opened,
- * because a user may have moved the directory. Otherwise returns an error.
+ * Walks from the root directory to the end of the path. Returns 0, an errno, or
+ * EAGAIN after it has rewritten the path at a link or at "..". ".." is not
+ * opened, because a user may have moved the directory.
  */
 static int
 walk_from_root(struct path_walk *walk, char path[PATH_MAX])

@@ -17,7 +17,8 @@
 #include "gauss/programs/owner_process.h"
 #include "lib/why.h"
 
-/* Links with other names are the administrator's, as to backups. */
+/* The entries that may be volumes. Links with other names are the
+ * administrator's own, for example to backups. */
 static const char *const parts[] = { "pg_xlog", "base", "global", "pg_clog",
 	"pg_csnlog", "pg_multixact", "pg_twophase", "pg_replslot", "pg_llog",
 	"pg_location", "undo" };
@@ -104,8 +105,8 @@ volumes_find_unmounted(const char *datadir, const char *fstab, const char *path,
 		   strcmp(own, ret_mount) == 0);
 }
 
-/* Returns what is wrong with the directory, or NULL. A tablespace has the
- * server's subdirectory from its creation on. */
+/* Returns what is wrong with the directory, or NULL. Even an empty tablespace
+ * has a subdirectory PG_*, so its absence means that the data is missing. */
 static const char *
 find_absence(const struct volume *volume)
 {
@@ -216,8 +217,10 @@ measure_volumes(const struct instance *instance, const void *argument,
 		    &(struct usage_search){ st.st_dev, ret_usage });
 }
 
-/* A standby whose tablespace hangs can still take part in a failover, so its
- * observer must not hang with it. Without its WAL it cannot anyway. */
+/* A linked volume is measured in a child process: a standby whose tablespace
+ * hangs can still take part in a failover, so its observer must not hang too.
+ * pg_xlog needs no child, because a standby whose WAL hangs cannot take
+ * part. */
 static void
 note_risk(const struct volume *volume, void *needs_child)
 {

@@ -38,8 +38,9 @@ void volumes_each(const char *datadir,
 void volumes_examine(
     const char *datadir, const char *fstab, struct defect *defect);
 
-/* Returns true if fstab has a file system for path that is not mounted, other
- * than one of the data directory. path may have links, and need not exist. */
+/* Returns true if fstab lists a file system for path that is not mounted,
+ * unless the data directory is on it too. path may have links, and need not
+ * exist. */
 bool volumes_find_unmounted(const char *datadir, const char *fstab,
     const char *path, char ret_mount[PATH_MAX]);
 
@@ -57,8 +58,8 @@ struct disk_usage {
 	char mount[DISK_USAGE_MOUNT_MAX];
 };
 
-/* For a process of the owner that observes one instance. If a volume's disk
- * does not answer, its usage of the last call counts. */
+/* Call this in a process of the owner that observes only one instance: if a
+ * volume's disk does not respond, the result of the previous call is used. */
 void volumes_observe_usage(const struct instance *instance,
     struct moment deadline, struct disk_usage *ret_usage);
 

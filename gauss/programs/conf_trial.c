@@ -43,8 +43,9 @@ after(const char *line, const char *label)
 	return found + strspn(found, " ");
 }
 
-/* The loader's errors, and some of the server's, have only the program's
- * name. */
+/* Returns the message of a fatal error, or NULL. The dynamic loader's errors,
+ * and some of the server's, begin with the program's name instead of
+ * "FATAL:". */
 static const char *
 find_fatal(const char *line)
 {
@@ -104,7 +105,8 @@ match_line(const struct conf_entry *entry, void *context)
 	    search->message);
 }
 
-/* The server names neither the file nor the line of an invalid value. */
+/* Adds the file and the line to the cause, because the server names neither for
+ * an invalid value. */
 static void
 add_line(const struct instance *instance, struct defect *defect)
 {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * conf_trial.h - lets the server's program judge postgresql.conf.
+ * conf_trial.h - has gaussdb itself check postgresql.conf.
  *
- * gaussdb is started with that file, and with a data directory that belongs
- * to root and can hold no file. It checks each setting, then their combination,
- * and ends when it examines the directory. So it changes nothing, also beside a
- * running server.
+ * gaussdb is started with that file, and with a data directory that belongs to
+ * root and can hold no file. It checks each setting, then their combination,
+ * and exits when it examines the directory. So it changes nothing, even beside
+ * a running server.
  *
  * The trial is expensive, so a monitor repeats it only when a setting or the
  * programs have changed.

@@ -107,8 +107,8 @@ count_thread(pid_t thread, const void *context)
 	return false;
 }
 
-/* Unlike a debugger, the dumper is the server's child. It is an orphan at last,
- * when it gives the dump its name. */
+/* Unlike a debugger, the dumper is the server's child. It becomes an orphan
+ * only at the end, when it names the dump and no thread is alive. */
 static struct death_facts
 gather_facts(const struct instance *instance, pid_t server)
 {
@@ -134,8 +134,9 @@ death_observe(const struct instance *instance, pid_t server)
 	return decide_death(&facts);
 }
 
-/* A thread that runs would take the last signal at once, so it is stopped
- * first. The dumper misses threads that began after it has listed them. */
+/* Leaves LAST_SIGNAL pending. A running thread would receive it at once, so the
+ * process is stopped first: the dumper does not stop threads that began after
+ * it listed them. */
 static enum death
 prevent_resumption(
     const struct instance *instance, pid_t server, struct moment deadline)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * death.h - proves that a server is dead while its process still exists, to be
- * dumped or to release its memory.
+ * death.h - proves that a server is dead although its process still exists,
+ * because its core is being dumped or its memory released. The "dumper" is the
+ * child process with which openGauss writes its own core dump.
  *
  * Uses only /proc, because a server that crashes on a full disk cannot write
  * its state. doc/developers/deaths.md lists the ways in which a server ends.
@@ -27,8 +28,9 @@ enum death {
 
 struct death_facts {
 	unsigned nthreads;
-	/* The threads that are not exiting. Of these, the ones that are not
-	 * stopped, and the ones that death_prove()'s signal would not end. */
+	/* nalive counts the threads that are not exiting. Of these, nrunning
+	 * are not stopped, and nimmune would not be ended by death_prove()'s
+	 * signal. */
 	unsigned nalive, nrunning, nimmune;
 	bool is_signal_pending;
 	bool has_dumper, kernel_dumps;
@@ -44,7 +46,7 @@ enum death death_observe(const struct instance *instance, pid_t server);
 /*
  * As death_observe(), but tries to turn DEATH_UNPROVEN into a proof, and closes
  * the connections of a dead server. Never affects a server that has not
- * crashed, also while a debugger holds it.
+ * crashed, even while a debugger holds it.
  */
 enum death death_prove(
     const struct instance *instance, pid_t server, struct moment deadline);

@@ -30,9 +30,9 @@ struct failover {
 bool failover_begin(const struct instance *instance, uint64_t term,
     struct moment deadline, struct failover *ret_failover, struct why *why);
 
-/* Call this repeatedly. The request ends only the present sleep of the
- * recovery, which sleeps once more before it acts: 50 ms, or 1 s in a lite
- * build. */
+/* Call this repeatedly to wake the recovery. The promotion request ends only
+ * its current sleep, and it sleeps once more before it acts: 50 ms, or 1 s in
+ * openGauss Lite. */
 void failover_hasten(const struct failover *failover);
 
 /* While this returns true, the caller need not check whether the promotion has

@@ -122,8 +122,9 @@ is_sentence(const struct printed_line *line)
 	return has_word;
 }
 
-/* A server that fails before it has opened its log adds such lines after the
- * cause.  Its log_line_prefix may end with anything. */
+/* Returns true for a LOG or DETAIL line, which a server that fails before it
+ * has opened its log prints after the cause. The whole line is searched,
+ * because log_line_prefix may end with anything. */
 static bool
 is_server_remark(const struct printed_line *line)
 {

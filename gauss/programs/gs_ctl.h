@@ -59,8 +59,8 @@ struct gs_ctl_child {
 
 /* Starts "gs_ctl start -M <role>" by server_start_closed(); role is
  * ROLE_STANDBY or ROLE_CASCADE_STANDBY. gs_ctl continues if the caller exits.
- * Unless old_release is 0, the server keeps to the formats of the release with
- * that number. */
+ * Unless old_release is 0, it is passed as -u, so that the server uses the
+ * formats of that release during an upgrade. */
 bool gs_ctl_begin_start(const struct instance *instance,
     const struct server_ports *ports, enum role role, unsigned old_release,
     struct moment deadline, struct gs_ctl_child *ret_child, struct why *why);
@@ -89,13 +89,14 @@ bool gs_ctl_is_running(struct gs_ctl_child *child);
 /* Extracts the last meaningful message from gs_ctl's output, or "". */
 void gs_ctl_last_message(const struct gs_ctl_child *child, struct why *ret_why);
 
-/* The same for the last build, which another process may have begun. */
+/* As gs_ctl_last_message(), for the last build, which another process may have
+ * started. */
 void gs_ctl_last_build_message(
     const struct instance *instance, struct why *ret_why);
 
-/* A build tries the nodes in the order of replconninfo, for each of its
- * connections, and waits two minutes for a node that is off. This aborts the
- * attempts that have had no reply for a second, if the kernel can. */
+/* For each of its connections, a build tries the nodes in the order of
+ * replconninfo, and waits two minutes for a node that is off. This function
+ * aborts attempts that have had no reply for a second, if the kernel can. */
 void gs_ctl_skip_silent_nodes(pid_t builder);
 
 /*

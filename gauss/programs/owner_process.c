@@ -93,7 +93,7 @@ owner_setuid_begin(const struct instance *instance, int socket_fd, pid_t parent)
 	end_with(parent);
 }
 
-/* For a function that returns just at its deadline. */
+/* Extra time for the reply of a function that returns just at its deadline. */
 #define GRACE_MS 300
 
 struct owner_job {

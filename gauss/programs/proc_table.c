@@ -112,7 +112,7 @@ proc_present_sleep(pid_t thread)
 }
 
 #define LETTERS_MAX 15
-#define STATUS_MAX  1024 /* the users are at its beginning */
+#define STATUS_MAX  1024 /* the Uid line is near the beginning */
 
 /* Returns true if the process belongs to root or to this user. Checks the real
  * user, because the effective one is root for a set-user-ID program. */
@@ -135,8 +135,9 @@ has_user(pid_t pid, const char *user)
 		   uid == account.uid);
 }
 
-/* Any user can run such a program by a link of any name, and some programs then
- * become root's altogether. Returns false if that cannot be read. */
+/* Returns true if the process runs a set-user-ID program; false also if that is
+ * unknown. Any user can run such a program under any name, by a link, and some
+ * of them also make root their real user. */
 static bool
 is_set_user_id(pid_t pid)
 {

@@ -34,7 +34,7 @@ bool proc_stat_read(pid_t pid, struct proc_stat *ret_stat);
 bool proc_stat_parse(const char *text, struct proc_stat *ret_stat);
 
 struct proc_activity {
-	/* Read and written, also by children that were reaped; 0 if the kernel
+	/* Bytes read and written, including by reaped children; 0 if the kernel
 	 * does not count them. */
 	uint64_t bytes;
 	bool awaits_disk;
@@ -47,8 +47,9 @@ struct proc_activity proc_group_activity(pid_t group);
 void proc_group_each(
     pid_t group, void (*each)(pid_t pid, void *context), void *context);
 
-/* Returns a number that identifies the thread's present sleep, or 0 if the
- * thread does not sleep or does not exist. */
+/* Returns a number that identifies the thread's current sleep, and changes when
+ * it wakes and sleeps again. Returns 0 if the thread does not sleep or does not
+ * exist. */
 unsigned long proc_present_sleep(pid_t thread);
 
 /*

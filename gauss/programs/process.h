@@ -76,9 +76,10 @@ bool process_signal(int fd, pid_t pid, int number);
 int process_find_servers(
     const struct instance *instance, pid_t ret_pids[PROCESS_SERVERS_MAX]);
 
-/* Sends SIGKILL to all processes of the instance until at most a dead server is
- * left. Kills nothing while that is being dumped. Returns
- * false at the deadline, and names a process that did not exit in *why. */
+/* Sends SIGKILL to all processes of the instance until none is left, except
+ * perhaps a server that is proven dead. Kills nothing while a core dump is
+ * being written. Returns false at the deadline, and names a process that did
+ * not exit in *why. */
 bool process_kill_all(
     const struct instance *instance, struct moment deadline, struct why *why);
 

@@ -108,8 +108,8 @@ struct login_user {
 	} groups[LOGIN_GROUPS_MAX];
 };
 
-/* A limit. A later entry replaces it unless that is less specific to the
- * user. */
+/* A limit. A later entry replaces it, unless that entry matches the user less
+ * specifically. */
 struct login_value {
 	uint64_t number;
 	int rank; /* how specific the entry is; 0 if there is none */

@@ -189,7 +189,8 @@ server_sockets_are_lost(
 
 #define NAME_MAX_BYTES 32
 
-/* Returns -1 for any other directory than one like /tmp. */
+/* Opens a directory like /tmp: root's, sticky, and writable for all. Returns -1
+ * for any other. */
 static int
 open_shared(const char *path)
 {
@@ -218,7 +219,8 @@ is_foreign(const struct instance *instance, int directory, const char *name,
 	return true;
 }
 
-/* Returns true if a process listens at the socket, whatever path it knows. */
+/* Returns true if a process listens at the socket, under whichever path it has
+ * bound it. */
 static bool
 is_served(int directory, const char *name)
 {
@@ -352,7 +354,8 @@ struct unclosed {
 	uint32_t inodes[UNCLOSED_MAX];
 };
 
-/* Unlike a reset, this still delivers the WAL that the kernel has buffered. */
+/* Shuts down a socket of another process. Unlike a reset, this still delivers
+ * the WAL that the kernel has buffered. */
 static bool
 shut_down(int process_fd, int number)
 {
@@ -425,7 +428,8 @@ server_sockets_close(
 
 		if (closing.process_fd < 0)
 			continue;
-		/* The next server may have begun meanwhile. */
+		/* Check again, because a new server may have started
+		 * meanwhile. */
 		if (process_is_of(instance, pids[i]) &&
 		    proc_stat_read(pids[i], &stat) &&
 		    (pids[i] == server || stat.parent == server))

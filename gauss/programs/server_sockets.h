@@ -49,16 +49,17 @@ bool server_sockets_are_lost(
  * server_sockets_remove_foreign() removes what other users have left in the
  * place of the server's unix sockets.
  *
- * In /tmp everybody may create .s.PGSQL.PORT and its lock file, and only their
- * owner or root can remove them. The server would not start.
+ * In /tmp any user may create .s.PGSQL.PORT and its lock file, which only that
+ * user or root can remove, and the server would not start.
  *
- * The port is the database owner's choice. So this removes only what a server
- * of those other users would also remove before it starts.
+ * The database's owner chooses the port, and must not be able to disturb
+ * another user's server that way. So this removes only what that server would
+ * itself remove before it starts.
  *
  * Call it as root, before the server starts. Returns the number of removed
  * files. Files of a process that listens there or is starting are kept, and
- * *ret_kept names its user; otherwise *ret_kept is "". Does nothing in a
- * directory that is not root's and open to everybody.
+ * *ret_kept names its user; otherwise *ret_kept is "". Does nothing unless the
+ * directory belongs to root and is writable for all.
  */
 unsigned server_sockets_remove_foreign(
     const struct instance *instance, struct why *ret_kept);

@@ -13,7 +13,8 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* The keeper repeats a failed attempt after 10 s. */
+/* How long to wait for the filter's rules. The keeper retries a failed attempt
+ * to load them after 10 s. */
 #define RULES_MS   20000
 #define REQUEST_MS 1000
 #define POLL_MS    100
@@ -44,7 +45,7 @@ note_listener(const struct conf_entry *entry, void *context)
 	while (i < listeners->n &&
 	       strcasecmp(listeners->at[i].name, entry->name) != 0)
 		i++;
-	/* No server knows so many names, so it will not start. */
+	/* openGauss has fewer such settings, so it will not start anyway. */
 	if (i == LISTENERS_MAX)
 		return;
 	if (i == listeners->n)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * server_start.h - starts a server, after its ports have been closed.
+ * server_start.h - starts a server only after access to its ports is
+ * restricted.
  *
  * openGauss admits some TCP clients as its superuser whatever pg_hba.conf says.
  * So every command that starts a server is run by server_start_closed();
@@ -16,7 +17,7 @@ struct instance;
 struct run;
 struct why;
 
-/* A list without addresses. openGauss rejects the empty text. */
+/* Makes the server listen at no address. openGauss rejects an empty string. */
 #define SERVER_NO_ADDRESSES "listen_addresses = ' '"
 
 /* The keeper's table in the packet filter. */
@@ -28,7 +29,7 @@ enum server_closure {
 	SERVER_WITHOUT_TCP,
 	/* The packet filter has the rules of local_access. */
 	SERVER_CLOSED_TO_USERS,
-	/* It has those of replication_access. */
+	/* The packet filter has the rules of replication_access. */
 	SERVER_CLOSED_TO_HOSTS,
 	/* The administrator has turned the filter off, or the server only takes
 	 * the ports of the primary that was just stopped. */
@@ -38,9 +39,10 @@ enum server_closure {
 struct server_ports {
 	enum server_closure closure;
 	const struct instance *instance; /* for SERVER_WITHOUT_TCP */
-	/* The others are for the packet filter. */
+	/* The remaining members are for the packet filter. */
 	unsigned port;
-	/* Is called while the rules are missing; may be NULL. */
+	/* Called repeatedly while the filter's rules are missing; may be
+	 * NULL. */
 	void (*request_rules)(void *context);
 	void *context;
 };

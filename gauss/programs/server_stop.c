@@ -17,7 +17,7 @@
 #define SETTLE_MS     5000
 /* After a checkpoint, a fast shutdown has little to write. */
 #define FAST_MS 30000
-/* The limit for a server that keeps waiting for the CPU or the disk. */
+/* The longest wait for a shutdown that is slow but still makes progress. */
 #define BUSY_MS      300000
 #define IMMEDIATE_MS 10000
 #define KILL_MS      60000
@@ -52,8 +52,9 @@ await_exit(const struct instance *instance, int64_t ms)
 	return true;
 }
 
-/* The postmaster accepts a connection only between its other tasks, so the
- * login also shows that it has started the threads of a primary. */
+/* Writes a checkpoint, so that the shutdown is short. The postmaster accepts a
+ * connection only between its other tasks, so the login also proves that it has
+ * started a primary's threads. */
 static void
 write_checkpoint(const struct instance *instance)
 {
@@ -83,7 +84,8 @@ is_runnable(pid_t thread, const void *context)
 	return proc_stat_read(thread, &stat) && stat.state == 'R';
 }
 
-/* A thread that sleeps has finished its start. */
+/* Waits until no thread is runnable: a thread that sleeps has finished
+ * starting, and will not miss the shutdown request. */
 static void
 await_threads(pid_t postmaster)
 {

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shutdown.h - finds the moment to begin a server's shutdown, detects that the
- * server has nothing left to write or to send, and reads how it was shut down.
+ * shutdown.h - finds a good moment to begin a server's shutdown, detects that
+ * the server has nothing left to write or to send, and reads how it was shut
+ * down.
  *
- * openGauss's process exits up to a second later than that, because its
+ * openGauss's process exits up to a second after its work is done, because its
  * heartbeat thread checks for a shutdown only once a second, and because much
  * memory must be released.
  */
@@ -73,9 +74,10 @@ bool shutdown_await_moment(pid_t postmaster, struct moment deadline);
 bool shutdown_may_lose(const char *thread);
 
 /*
- * Returns true if only such threads are left and pg_control has the state "shut
- * down". The server may then be killed; the next start is as after a fast
- * shutdown. Always false for a server that consists of several processes.
+ * Returns true if shutdown_may_lose() holds for all remaining threads, and
+ * pg_control has the state "shut down". The server may then be killed; the next
+ * start is as after a fast shutdown. Always false for a server that consists of
+ * several processes.
  */
 bool shutdown_is_saved(
     const struct instance *instance, pid_t postmaster, struct moment deadline);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * startup_thread.h - ends the sleeps of the thread that runs a standby's
- * recovery, because clients wait for them in a failover.
+ * startup_thread.h - wakes the thread that runs a standby's recovery, because
+ * its sleeps prolong a failover.
  *
  * openGauss's threads notify each other by SIGUSR2, whose handler reads the
  * thread's queue of requests. Without a request, the signal only ends a sleep.
- * A reload has that effect, too, but it arrives at an unknown time, and every
- * thread of the server parses the settings for it.
+ * A reload has that effect too, but it arrives at an unknown time, and makes
+ * every thread of the server parse the settings.
  */
 #ifndef GAUSS_PROGRAMS_STARTUP_THREAD_H
 #define GAUSS_PROGRAMS_STARTUP_THREAD_H
@@ -23,16 +23,16 @@ struct startup_thread {
 
 struct startup_thread startup_thread_find(const struct instance *instance);
 
-/* Ends the sleep that has this number of proc_present_sleep(). Returns false if
- * the thread is no longer in that sleep. */
+/* Wakes the thread if proc_present_sleep() still returns sleep for it. Returns
+ * false if that sleep is already over. */
 bool startup_thread_end_sleep(
     struct startup_thread thread, unsigned long sleep);
 
-/* Ends any sleep. */
+/* Wakes the thread if it sleeps. */
 void startup_thread_wake(struct startup_thread thread);
 
-/* Returns true if it has started a walreceiver, which may still be connecting.
- */
+/* Returns true if the server has a walreceiver, which may still be
+ * connecting. */
 bool startup_thread_has_receiver(struct startup_thread thread);
 
 #endif

@@ -19,8 +19,8 @@ struct session;
 struct why;
 
 /*
- * decide_sent() checks whether all connected standbys have flushed a primary's
- * WAL up to a position.
+ * Returns true if all connected standbys have flushed the primary's WAL up to
+ * end.
  */
 
 bool decide_sent(

@@ -16,8 +16,8 @@ decide_next_login(struct moment begun, struct moment answered)
 		   : moment_after(answered, LOGIN_BUSY_PAUSE_MS);
 }
 
-/* The next port bypasses the thread pool, and this name takes none of the ten
- * reserved sessions: session_open.c. */
+/* The replication port bypasses the thread pool, and the name gs_clean uses
+ * none of the ten reserved sessions; see session_open.c. */
 void
 login_watch_begin(
     struct login_watch *watch, const struct instance *instance, bool is_urgent)
@@ -44,7 +44,8 @@ parse_count_row(void *has_none, const char *const columns[])
 	return true;
 }
 
-/* Logins wait for statements such as a VACUUM FULL of a catalog. */
+/* Returns true if no session waits for a lock on a catalog. Logins wait for
+ * statements such as a VACUUM FULL of a catalog. */
 static bool
 are_catalogs_free(struct session *session, struct moment deadline)
 {
@@ -57,8 +58,9 @@ are_catalogs_free(struct session *session, struct moment deadline)
 	       has_none;
 }
 
-/* The server admits the login of the watch even then. Its own threads have no
- * port. The view pg_stat_activity is not used, because it locks catalogs. */
+/* Returns true if clients have used up max_connections; the test login succeeds
+ * even then. The server's own threads have no client port. The view
+ * pg_stat_activity is not used, because it locks catalogs. */
 static bool
 are_connections_used_up(struct session *session, struct moment deadline)
 {

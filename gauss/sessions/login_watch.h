@@ -3,8 +3,9 @@
  * login_watch.h - detects a server that serves its old sessions, but admits no
  * new clients.
  *
- * One login at a time gets as long as it needs, so a slow server is told from a
- * hung one, and abandoned sessions do not pile up. A refusal is a reply too.
+ * Only one test login runs at a time, without a timeout. That distinguishes a
+ * slow server from a hung one, and abandoned sessions do not pile up. A refusal
+ * counts as a reply.
  */
 #ifndef GAUSS_SESSIONS_LOGIN_WATCH_H
 #define GAUSS_SESSIONS_LOGIN_WATCH_H
@@ -16,17 +17,19 @@
 struct instance;
 struct session;
 
-/* Each login costs the server a thread and two audit records. */
+/* The pause between logins, each of which costs the server a thread and two
+ * audit records. */
 #define LOGIN_PAUSE_MS 9000
 #define LOGIN_LATE_MS  3000
-/* After a late reply, even a slow monitor must see that the server lives. */
+/* The pause after a late reply. It is long, so that even a slow monitor sees
+ * that the server is alive. */
 #define LOGIN_BUSY_PAUSE_MS 60000
 
-/* The numbers are sent to other nodes. */
+/* The numbers are sent to other nodes, so they must not change. */
 enum login_state {
 	LOGIN_WORKS,
 	LOGIN_HANGS,
-	LOGIN_LOCKED, /* it is late, and a catalog is locked */
+	LOGIN_LOCKED, /* the login is late, and a catalog is locked */
 	LOGIN_REFUSED,
 	LOGIN_FULL, /* only administrators are still admitted */
 };
@@ -48,11 +51,13 @@ struct login_watch {
 /* Returns the earliest time for the next login. */
 struct moment decide_next_login(struct moment begun, struct moment answered);
 
-/* Begins a login if one is due. An urgent one is due after a second. */
+/* Begins a login if one is due; with is_urgent, about a second after the
+ * last. */
 void login_watch_begin(
     struct login_watch *watch, const struct instance *instance, bool is_urgent);
 
-/* Updates watch->result. Never waits for the login. session is an old one. */
+/* Updates watch->result without waiting for the login. session is an
+ * established one, and is used to query the server. */
 void login_watch_poll(
     struct login_watch *watch, struct session *session, struct moment deadline);
 

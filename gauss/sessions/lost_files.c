@@ -20,7 +20,8 @@
 #define BLOCK_BYTES    8192
 #define SEGMENT_BLOCKS 131072
 #define TAIL_MAX       (256 * 1024)
-/* Each hint costs up to two logins. */
+/* Limits the files from the log that are checked; each costs up to two
+ * logins. */
 #define HINTS_MAX 8
 #define ASK_MS    2000
 #define NAME_CHARACTERS                                                        \
@@ -63,8 +64,8 @@ lost_files_parse(const char *message, struct relation_file *ret_file)
 	return parse_name(ret_file->name, ret_file);
 }
 
-/* Returns errno, or 0 if the file can be read. A file may have become shorter
- * by a VACUUM. */
+/* Returns errno, or 0 if the block can be read. A short read is no error,
+ * because a VACUUM may have truncated the file. */
 static int
 try_file(const struct instance *instance, const struct relation_file *file)
 {
@@ -110,9 +111,9 @@ ask_database_name(const struct instance *instance, uint32_t oid,
 	return ok;
 }
 
-/* A partitioned table has no file of its own, and an unlogged one has none on a
- * standby. A relation that has moved to another tablespace has a new filenode.
- */
+/* Asks the catalog whether a relation should have this file. A partitioned
+ * table has no file of its own, and an unlogged one has none on a standby. A
+ * relation that has moved to another tablespace has a new filenode. */
 static bool
 ask_is_used(struct session *session, const struct relation_file *file,
     struct moment deadline, bool *ret_is_used, struct why *why)
@@ -159,7 +160,8 @@ ask_catalog(const struct instance *instance, const struct relation_file *file,
 	session_close(session);
 	if (is_known)
 		return is_used ? FILE_USED : FILE_UNUSED;
-	/* The file may be that of a catalog. */
+	/* If the error names the file, it belongs to a catalog and is in
+	 * use. */
 	return strstr(why.text, file->name) != NULL ? FILE_USED : FILE_IN_DOUBT;
 }
 
@@ -202,7 +204,8 @@ read_hints(const struct instance *instance, struct hints *hints)
 			hints->files[hints->n++ % HINTS_MAX] = file;
 }
 
-/* was_confirmed: it remains so while the catalog cannot be read. */
+/* With was_confirmed, the loss stays confirmed while the catalog cannot be
+ * read. */
 static void
 judge_hint(const struct instance *instance, const struct relation_file *file,
     bool was_confirmed, struct moment deadline, struct data_files *files)

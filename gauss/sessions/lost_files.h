@@ -26,13 +26,14 @@ struct relation_file {
 	uint32_t block; /* that the message names, or 0 */
 };
 
-/* Finds such a name in a message of any language. Pure. */
+/* Finds the name of a relation's file in a log message of any language.
+ * Pure. */
 bool lost_files_parse(const char *message, struct relation_file *ret_file);
 
 /*
- * Updates files->lost and is_loss_confirmed. Pass the last result in them,
- * because its error may have left the end of the log. Call this in a child
- * process that has become the owner.
+ * Updates files->lost and is_loss_confirmed. They must hold the previous
+ * result, because its error may no longer be near the end of the log. Call this
+ * in a child process that has become the owner.
  */
 void lost_files_find(const struct instance *instance, struct moment deadline,
     struct data_files *files);

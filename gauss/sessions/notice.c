@@ -16,7 +16,8 @@
 	" and query like 'select ''gaussha-%s %%'"                             \
 	" and query_start > now() - interval '3 seconds'"                      \
 	" order by query_start desc limit 1"
-/* A part of the statement that posts, which must remain the last one. */
+/* Reads the questions as part of the statement that posts the notice, because
+ * that must remain the session's last statement. */
 #define QUESTIONS                                                              \
 	", application_name from pg_stat_activity"                             \
 	" where usename = session_user"                                        \
@@ -100,7 +101,8 @@ notice_read(struct session *session, enum notice_kind kind,
 	ret_text[0] = '\0';
 	snprintf(prefix, sizeof(prefix), PREFIX, kinds[kind].word);
 	snprintf(sql, sizeof(sql), READ, kinds[kind].word);
-	/* One round trip: a slow link has little time for a reading. */
+	/* Send both statements in one round trip, because the link may be
+	 * slow. */
 	if (question != 0)
 		TEXT_APPEND(sql, "; set application_name = '%s%" PRIu64 "'",
 		    kinds[kind].reader, question);

@@ -64,15 +64,15 @@ recovery_resume(struct session *session, struct moment deadline)
 #define QUICK_MS  1
 #define QUICK_MAX 30
 
-/* While no signal can be sent, a reload is sent at this interval, which grows
- * after SLOW_MAX reloads. A reload has arrived after RELOAD_MS. */
+/* While signals cannot be used, a reload wakes the recovery at this interval,
+ * which grows after SLOW_MAX reloads. A reload arrives within RELOAD_MS. */
 #define SLOW_MS   60
 #define SLOW_MAX  6
 #define RELOAD_MS 100
 
 struct ending_recovery {
 	struct startup_thread thread;
-	/* The thread's sleep before the last query of the state. */
+	/* proc_present_sleep() of the thread before the last state query. */
 	unsigned long sleep;
 	/* last time replay was seen incomplete; 0 if never */
 	struct moment undone;
@@ -91,9 +91,10 @@ recovery_end_wake(struct session *session, struct moment deadline)
 }
 
 /*
- * Call this after a query has found the replay incomplete. A sleep that has
- * lasted throughout that query cannot be the last one. Returns the time until
- * the next check.
+ * Wakes the recovery, after a query has found the replay incomplete. The final
+ * sleep before a new walreceiver must not be ended, and a sleep that has lasted
+ * throughout that query cannot be the final one. Returns the time until the
+ * next check.
  */
 static int
 wake(struct ending_recovery *end, struct session *session,
@@ -202,8 +203,8 @@ recovery_end_await(struct session *session, struct moment deadline,
 #define AGAIN_MS 20
 
 /*
- * A standby's recovery sleeps 50 ms between attempts to connect, or 1 s in a
- * lite build. A wake-up ends the sleep, but is lost while an attempt is
+ * A standby's recovery sleeps 50 ms between attempts to connect, or 1 s in
+ * openGauss Lite. A wake-up ends the sleep, but is lost while an attempt is
  * running, so it is repeated until the stream is up, for at most STREAMS_MS.
  * While no attempt runs, reloads follow every WAKE_MS, because with
  * recovery_parse_workers another thread makes the attempts.

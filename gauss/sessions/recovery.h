@@ -39,7 +39,7 @@ bool recovery_resume(struct session *session, struct moment deadline);
 struct recovery_pause {
 	bool may_end;   /* resume it; otherwise recovery never completes */
 	bool has_ended; /* set if it was paused and has been resumed */
-	struct replay_watch *readers; /* NULL: leave them alone */
+	struct replay_watch *readers; /* NULL: readers are not terminated */
 };
 
 /* Makes recovery look for its stream immediately, if it sleeps. */

@@ -30,7 +30,8 @@
 	" where locktype = 'relation' and granted and pid is not null)"
 #define HAS_SNAPSHOT "pid in (select pid from pg_get_running_xacts()" \
 	" where not xmin = '0')"
-/* If any snapshot of a database conflicts, its oldest one does. */
+/* Sorts likely blockers first, then by age: if any snapshot of a database
+ * conflicts with replay, its oldest one does. */
 #define FIND(likely) "select " READER " " SUSPECTS \
 	" order by (" likely ") desc, coalesce(xact_start, backend_start)"
 /* clang-format on */
@@ -203,15 +204,17 @@ readers_disconnect(struct session *session, struct moment deadline,
 	    2, parse_unread_row, unread, NULL);
 }
 
-/* An ordinary refusal is over by then, so it costs no further query. */
+/* Replay may stand still this long before the server is queried. It normally
+ * completes sooner before a promotion, which then needs no further query. */
 #define GRACE_MS 1000
 /* Intervals between queries: without and with a waiting promotion, and after a
  * reader was ended. */
 #define LOOK_MS        1000
 #define LOOK_NEEDED_MS 200
 #define LOOK_ENDING_MS 30
-/* How long replay may sleep before complete records, and before what may be the
- * end of its WAL. The latter outlasts an attempt to reach a dead primary. */
+/* How long replay may sleep before it counts as blocked: if complete records
+ * are waiting, and if it may have reached the end of its WAL. The latter is
+ * longer than an attempt to reach a dead primary. */
 #define SLEEP_MS        1000
 #define SLEEP_UNSURE_MS 4000
 /* How long one record may take with parallel redo. */
@@ -219,10 +222,11 @@ readers_disconnect(struct session *session, struct moment deadline,
 /* Time for an ended session to exit, and then for replay to notice it. */
 #define EXIT_MS   2000
 #define NOTICE_MS 400
-/* Replay sleeps for up to a second unless a look wakes it. A busy or
- * reconnecting worker may not look at all within NOTICE_MS. */
+/* The least number of checks after a reader has exited. Replay sleeps for up to
+ * a second unless a check wakes it, and a busy or reconnecting worker may not
+ * check at all within NOTICE_MS. */
 #define NOTICE_LOOKS 4
-/* So many readers are ended one at a time. */
+/* This many readers are terminated one at a time, then all the rest at once. */
 #define SINGLE_ROUNDS 4
 /* After this pause, a request belongs to another promotion. */
 #define FORGET_MS 5000
@@ -338,7 +342,8 @@ decide_stall_remedy(struct replay_stall *stall, const struct readers *suspects,
 	return STALL_END_VICTIM;
 }
 
-/* A query that misses the deadline would break the session. */
+/* The least time that must be left for the queries, because a query that misses
+ * the deadline breaks the session. */
 #define QUERIES_MS 150
 
 static void

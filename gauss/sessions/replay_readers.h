@@ -47,7 +47,7 @@ struct unread_clients {
 		char host[IP_TEXT_MAX]; /* "": at the unix socket */
 		uint16_t port;
 	} clients[UNREAD_CLIENTS_MAX];
-	char error[160]; /* the server's */
+	char error[160]; /* the server's error message */
 };
 
 /* What the threads that replay WAL are doing. */
@@ -62,12 +62,13 @@ enum replay_activity {
 };
 
 /*
- * Does a reader block a standby's replay, and which readers must be ended?
+ * The decide_stall_*() functions decide whether a reader blocks a standby's
+ * replay, and which readers to terminate.
  *
  * A position that does not advance proves nothing: the last record may be
- * incomplete, or the disk slow. The blocker is not known either. So
- * readers are ended one at a time until replay advances, and all together only
- * if that does not help.
+ * incomplete, or the disk slow. The blocker is not known either. So readers are
+ * terminated one at a time until replay advances, and all together only if that
+ * does not help.
  */
 
 /* What earlier observations have shown. Begins as zeros. */
@@ -77,35 +78,36 @@ struct replay_stall {
 	 * are complete. */
 	struct lsn complete;
 	bool receives;
-	struct moment
-	    since; /* replay has not advanced; 0: it has nothing to do */
-	/* Since then replay has not worked, and the stream has not changed. */
+	struct moment since; /* replay last advanced; 0: nothing to replay */
+	/* Since this time replay was not seen working, and the stream has
+	 * neither started nor ended. */
 	struct moment quiet_since;
 	struct moment looked_at;
-	/* The rest describes the present promotion. */
+	/* The remaining members concern the promotion that waits for replay. */
 	struct moment needed_since, needed_at;
 	unsigned nrounds;       /* how often readers were ended */
-	struct reader victim;   /* the last single one */
-	struct moment ended_at; /* of the victim */
+	struct reader victim;   /* the last reader that was terminated singly */
+	struct moment ended_at; /* when the victim was terminated */
 	struct moment
 	    left_at;     /* when the victim was first seen gone; 0: not yet */
-	unsigned nlooks; /* at the blocked replay since then */
+	unsigned nlooks; /* checks of the blocked replay since left_at */
 };
 
 enum stall_remedy {
 	STALL_WAIT,
-	STALL_DISCONNECT, /* the victim, which has not exited */
+	STALL_DISCONNECT, /* disconnect the victim, which has not exited */
 	STALL_END_VICTIM,
 	STALL_END_ALL,
 };
 
-/* Takes an observation. is_needed: a promotion waits for this replay. Returns
- * true if it is time to ask the server what replay is doing. */
+/* Records an observation. is_needed means that a promotion waits for this
+ * replay. Returns true if it is time to query what replay is doing. */
 bool decide_stall_note(struct replay_stall *stall,
     const struct server_state *state, struct lsn replayed, bool is_needed,
     struct moment now);
 
-/* Takes the server's answer. Returns true if a reader is the likely cause. */
+/* Records the result of that query. Returns true if a reader is the likely
+ * cause of the stall. */
 bool decide_stall_is_blocked(struct replay_stall *stall,
     enum replay_activity activity, bool is_needed, struct moment now);
 
@@ -122,9 +124,10 @@ enum stall_remedy decide_stall_remedy(struct replay_stall *stall,
 /* Begins as zeros for each run of the server. */
 struct replay_watch {
 	struct replay_stall stall;
-	struct readers suspects;      /* none unless replay is blocked */
-	struct readers ended;         /* the caller empties it */
-	struct unread_clients unread; /* likewise, and resets them as root */
+	struct readers suspects; /* none unless replay is blocked */
+	struct readers ended;    /* terminated readers; the caller empties it */
+	/* The caller resets these connections as root, and empties the list. */
+	struct unread_clients unread;
 };
 
 /* Call this after each session_state() of a standby. Ends readers only if

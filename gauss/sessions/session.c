@@ -37,8 +37,8 @@ struct session {
 	PGconn *conn;
 	PostgresPollingStatusType login; /* after session_begin_login() */
 	bool broken;    /* a reply is outstanding, or the connection is down */
-	bool is_owed;   /* a reply is outstanding */
-	bool is_owners; /* to a server of the cluster, as its initial user */
+	bool is_owed;   /* a reply was not received by the deadline */
+	bool is_owners; /* connected to a cluster's server as initial user */
 	char sqlstate[6]; /* SQLSTATE of the last statement's error, or "" */
 	struct session_memory memory;
 };
@@ -59,7 +59,7 @@ poll_socket(PGconn *conn, short events, int64_t ms)
 	return poll(&fd, 1, ms > INT32_MAX ? INT32_MAX : (int)ms);
 }
 
-/* glibc 2.28 has no mallinfo2(). */
+/* Returns the allocated heap, by mallinfo(): glibc 2.28 has no mallinfo2(). */
 static size_t
 allocated(void)
 {
@@ -239,7 +239,8 @@ finish_connect(const struct instance *instance, PGconn *conn,
 			*ret_failure = SESSION_NO_ANSWER;
 			return false;
 		}
-		/* Before libpq sends or parses anything, perhaps as root. */
+		/* Check the address before libpq sends or parses anything,
+		 * because this process may be root. */
 		if (target->must_be_here && leads_elsewhere(conn)) {
 			why_set(
 			    why, "%s is another host's address", target->host);
@@ -402,7 +403,8 @@ session_open_pooler(
 	struct session *session =
 	    open_with_parameters(keys, values, deadline, why);
 
-	/* A closed socket must not retransmit a PAUSE after the RESUME. */
+	/* Discard unsent data on close; otherwise the kernel could retransmit a
+	 * PAUSE after a later RESUME. */
 	if (session != NULL)
 		(void)setsockopt(libpq()->socket(session->conn), SOL_SOCKET,
 		    SO_LINGER, &discard, sizeof(discard));
@@ -468,9 +470,10 @@ exchange(PGconn *conn, const char *sql, struct moment deadline)
 }
 
 /*
- * A query that prunes a page writes WAL, and openGauss then lets it wait for
- * the standbys like a commit. Any query can prune a page of a catalog. The
- * level is lowered after the query, because some queries read it.
+ * Appended to queries. A query that prunes a page writes WAL, and openGauss
+ * then makes it wait for the standbys like a commit. Any query can prune a page
+ * of a catalog. synchronous_commit is lowered after the query, because some
+ * queries read it.
  */
 #define WITHOUT_STANDBYS "; set local synchronous_commit = local"
 

@@ -54,7 +54,8 @@ bool session_is_socket_directory(const char *text);
  * reply, by this process and by earlier ones. */
 unsigned session_silences(const struct instance *instance);
 
-/* From now on, this process uses none of the ten reserved sessions. */
+/* From now on, this process uses none of the ten sessions that openGauss
+ * reserves for cm_agent; see session_open.c. */
 void session_open_unreserved(void);
 
 /*
@@ -88,8 +89,7 @@ void session_repeats_name(const struct repeats *repeats,
 void session_repeats_free(struct repeats *repeats);
 
 /*
- * Below are what a session remembers about its server, and the functions that
- * session_ask() is built on.
+ * What a session remembers about its server.
  */
 
 struct session_memory {

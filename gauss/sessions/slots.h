@@ -30,7 +30,8 @@ struct slots {
 		uint32_t mb;
 		bool is_logical;
 	} oldest;
-	/* The unused physical slots, separated by blanks; not in reports. */
+	/* The unused physical slots, separated by blanks. This list is not sent
+	 * to other nodes. */
 	char unused[4 * SLOTS_NAME_MAX];
 };
 
@@ -41,7 +42,7 @@ bool slots_is_name(const char *text);
 void slots_add(struct slots *slots, struct lsn end,
     const char *const columns[SLOTS_COLUMNS]);
 
-/* Fills in all but are_logged. */
+/* Fills in all members except are_logged. */
 void slots_observe(struct session *session, struct lsn end,
     struct moment deadline, struct slots *ret_slots);
 

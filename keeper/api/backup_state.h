@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * backup_state.h - what Pacemaker's configuration says about a database's
- * backups.  Pure.  Since 0.7.0.
+ * backup_state.h - the state of a database's backups, as stored in Pacemaker's
+ * cluster properties. Pure. Since 0.7.0.
  *
- * gaussha backup writes cluster properties, and the keeper
- * judges them.  So all nodes know the state without reading the shared storage,
- * which may hang.  A value consists of words NAME=VALUE; unknown ones are
- * skipped, because later releases may add some.
+ * gaussha backup writes the properties, and the keeper evaluates them. So all
+ * nodes know the state without reading the shared storage, which may hang. A
+ * value consists of words NAME=VALUE; unknown ones are skipped, because later
+ * releases may add some.
  */
 #ifndef KEEPER_API_BACKUP_STATE_H
 #define KEEPER_API_BACKUP_STATE_H
@@ -22,7 +22,7 @@ struct why;
 #define BACKUP_NAME_MAX      64
 #define BACKUP_KEEP_MAX      999
 #define BACKUP_FULL_DAYS_MAX 31
-/* For the age of unarchived commits. */
+/* Default and maximum for the age of commits that are not archived yet. */
 #define BACKUP_ARCHIVE_DEFAULT_S 300
 #define BACKUP_ARCHIVE_MAX_S     3600
 
@@ -44,8 +44,8 @@ const char *backup_property_name(enum backup_property property,
  * configuration.  All zeros are the defaults. */
 struct backup_options {
 	bool skips_proofs;
-	/* Where a proof unpacks its backup; "" for beside the data directory.
-	 */
+	/* Where a backup is unpacked for its proof, a trial restore; "" for
+	 * beside the data directory. */
 	char proof_directory[BACKUP_DIRECTORY_MAX];
 	/* Days from one full backup to the next; 0 is the same as 1. */
 	unsigned full_days;
@@ -54,8 +54,8 @@ struct backup_options {
 	unsigned archive_s;
 };
 
-/* Parses "on", "off" or a directory into the first two members.  Returns false
- * and changes nothing for any other text. */
+/* Parses "on", "off" or a directory into skips_proofs and proof_directory.
+ * Returns false and changes nothing for any other text. */
 bool backup_proofs_parse(const char *text, struct backup_options *options);
 
 /* Returns the text that backup_proofs_parse() accepts. */
@@ -71,14 +71,14 @@ bool backup_options_equal(
 /* "directory=/mnt instance=db keep=7 at=02:00 since=1767225600"; without
  * "since" the schedule is off. */
 struct backup_config {
-	/* It contains gs_probackup's catalog "backup", and "archive". */
+	/* Has gs_probackup's catalog in "backup", and the WAL in "archive". */
 	char directory[BACKUP_DIRECTORY_MAX];
 	char instance[BACKUP_NAME_MAX]; /* gs_probackup's --instance */
-	unsigned keep;                  /* how many good full backups */
-	unsigned minute;                /* of the day, in local time */
-	int64_t since_s;                /* when the schedule was turned on */
-	bool is_off;                    /* the schedule is turned off */
-	struct backup_options options;  /* from their own property */
+	unsigned keep;   /* number of good full backups to keep */
+	unsigned minute; /* start as minute of the day, in local time */
+	int64_t since_s; /* when the schedule was turned on */
+	bool is_off;     /* the schedule is turned off */
+	struct backup_options options; /* from their own property */
 };
 
 /* The path becomes part of a shell command in postgresql.conf, so it must be
@@ -99,7 +99,7 @@ enum backup_event {
 	BACKUP_EVENT_NONE,
 	BACKUP_EVENT_RESTORE,
 	BACKUP_EVENT_UPGRADE,
-	BACKUP_EVENT_TABLESPACE, /* a later backup lacks one; since 0.8.0 */
+	BACKUP_EVENT_TABLESPACE, /* a later backup lacks a tablespace */
 };
 
 /* Times are in seconds since 1970, and 0 for never. */
@@ -107,12 +107,12 @@ struct backup_result {
 	int64_t good_s; /* the start of the newest good backup */
 	int64_t took_s; /* its duration */
 	enum backup_event event;
-	/* The last attempt.  It has no end while it runs. */
+	/* The last attempt; ended_s is 0 while it runs. */
 	int64_t begun_s, ended_s;
 	char node[BACKUP_NAME_MAX];
 	char failure[BACKUP_TEXT_MAX]; /* "" if it has succeeded */
-	/* The first failure since a success or an attempt of the primary; since
-	 * 0.8.0. */
+	/* The time of the first failure since the last success, or since the
+	 * primary's last attempt. Since 0.8.0. */
 	int64_t failing_s;
 };
 
@@ -123,22 +123,25 @@ void backup_result_parse(const char *text, struct backup_result *ret_result);
 void backup_result_format(
     const struct backup_result *result, char ret_text[BACKUP_TEXT_MAX]);
 
-/* The state of the proofs.  It has its own property, because a proof runs
- * beside the backups, also beside those of release 0.7.0. */
+/* The state of the proofs, which restore a backup on trial. It has its own
+ * property, because a proof runs in parallel with backups, including those of
+ * release 0.7.0. */
 struct backup_proving {
 	int64_t proven_s; /* the start of the newest proven backup */
 	int64_t
 	    waits_s; /* since when a backup awaits its proof; 0: none does */
-	bool has_failed; /* the last verdict was against its backup */
-	bool lacks_room; /* on all nodes */
-	/* The attempts without a verdict, as in struct backup_result. */
+	bool has_failed; /* the last proof showed a bad backup */
+	bool lacks_room; /* no node has room for a proof */
+	/* The attempts that reached no verdict; times as in struct
+	 * backup_result. */
 	int64_t begun_s, ended_s, failing_s;
 	char node[BACKUP_NAME_MAX];
 	char cramped[48]; /* the ids of the nodes without room: "(1)(3)" */
 	/* The newest good backup and the hash of the proofs' directory, to
 	 * which those attempts refer. */
 	int64_t good_s, place;
-	/* The cause of has_failed, or else of the last attempt's end. */
+	/* Why the last proof has failed, or else why the last attempt reached
+	 * no verdict. */
 	char failure[BACKUP_TEXT_MAX];
 };
 

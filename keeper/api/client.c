@@ -32,7 +32,7 @@ struct client_exchange {
 	int over;  /* an eventfd: the thread no longer uses this struct */
 	int error; /* errno; 0: there is an answer */
 	bool is_connected;
-	struct socket_holder impostor; /* uid 0: none */
+	struct socket_holder impostor; /* untrusted listener; uid 0: none */
 	struct qb_ipc_response_header header;
 	struct answer answer;
 	char text[];

@@ -4,8 +4,9 @@
  * uses the client side of libqb's IPC.
  *
  * Every call returns by its deadline, even if the keeper is stopped or hangs: a
- * thread does the talking, and the next call first waits for it. A process
- * instead would cost a millisecond for each of the requests of a failover.
+ * thread sends the request and receives the reply, and the next call first
+ * waits for that thread. A child process instead would cost a millisecond for
+ * each of the requests of a failover.
  */
 #ifndef KEEPER_API_CLIENT_H
 #define KEEPER_API_CLIENT_H
@@ -21,13 +22,14 @@
 
 enum client_outcome {
 	CLIENT_ANSWERED,
-	CLIENT_NO_KEEPER, /* none runs here, or the user has no rights */
-	CLIENT_LATE,      /* it runs, and did not answer in time */
+	CLIENT_NO_KEEPER, /* no keeper runs, or the user is denied */
+	CLIENT_LATE,      /* the keeper did not reply in time */
 	CLIENT_FAILED,    /* anything else */
 };
 
-/* Unless it returns CLIENT_ANSWERED, *why has the reason. text receives the
- * text behind the answer, with a NUL; NULL with size 0 if none is expected. */
+/* Sends a request and waits for the answer. Unless it returns CLIENT_ANSWERED,
+ * *why has the reason. text receives the text that follows the answer, with a
+ * NUL; pass NULL and size 0 if none is expected. */
 enum client_outcome client_ask(const struct request *request,
     struct moment deadline, struct answer *ret_answer, char *text, size_t size,
     struct why *why);

@@ -3,15 +3,15 @@
  * finding_ids.h - every kind of finding: its symbol, its id, its severity, and
  * where it appears (enum finding_place).
  *
- * A released id keeps its meaning, because sites accept findings and write
- * alerts by it.  doc/faults/findings.md explains each one.
+ * A released id keeps its meaning, because sites use it to accept findings and
+ * to write alerts. doc/faults/findings.md explains each one.
  */
 #ifndef KEEPER_API_FINDING_IDS_H
 #define KEEPER_API_FINDING_IDS_H
 
 /* clang-format off */
 #define FINDING_IDS(ROW) \
-	/* The keeper's findings about missing results. */ \
+	/* The keeper's findings about symptoms, whatever their cause. */ \
 	ROW(NO_PRIMARY, "no_primary", FAULT, IN_OWN_KEY) \
 	ROW(FAILOVER_UNSAFE, "failover_unsafe", WARNING, IN_OWN_KEY) \
 	ROW(STANDBY_NO_STREAM, "standby_no_stream", FAULT, IN_REMARKS) \

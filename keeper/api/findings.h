@@ -21,8 +21,9 @@ enum severity {
 	SEVERITY_FAULT,   /* does not work, or does not protect */
 };
 
-/* A new finding of the keeper is IN_REMARKS, and one of gaussha check is
- * IN_CHECK_RULES.  The other places are what earlier releases have printed. */
+/* Where a finding is shown. A new finding of the keeper is IN_REMARKS, and one
+ * of gaussha check is IN_CHECK_RULES. The other places exist because earlier
+ * releases have shown findings there. */
 enum finding_place {
 	/* gaussha check has a rule for it, and ignores the keeper's finding. */
 	IN_CHECK_RULES = 1 << 0,
@@ -30,7 +31,8 @@ enum finding_place {
 	IN_REMARKS = 1 << 1,
 	/* "remarks" has only the sentence. */
 	IN_BARE_REMARKS = 1 << 2,
-	/* "warnings" in one of these members of the status has it. */
+	/* The JSON status has it in "warnings" under the key "content",
+	 * "service", "wal" or "region". */
 	IN_CONTENT = 1 << 3,
 	IN_SERVICE = 1 << 4,
 	IN_WAL = 1 << 5,
@@ -63,7 +65,7 @@ struct finding {
 	enum severity severity;
 	bool is_accepted; /* by an administrator */
 	char subject[64]; /* "corosync", or the name of a resource */
-	char node[64];    /* which it is about, or "" */
+	char node[64];    /* the node that it is about, or "" */
 	struct why what;
 	char remedy[REMEDY_MAX]; /* the command to type, or "" */
 };
@@ -102,7 +104,8 @@ bool finding_is(const struct finding *finding, enum finding_id id);
 const struct finding *findings_find(
     const struct findings *findings, enum finding_id id);
 
-/* An id is accepted while this prefix and the id name a cluster property. */
+/* An id is accepted while the cluster property with this prefix, followed by
+ * the id, is set. */
 #define FINDING_ACCEPTED_PREFIX "gaussha-accepted-"
 
 /* Marks the warnings and notes whose property is set.  A fault is never

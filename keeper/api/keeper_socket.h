@@ -23,7 +23,7 @@
 /* Returns false if there is no second name. */
 bool keeper_socket_read_second(char name[KEEPER_SOCKET_NAME_MAX]);
 
-/* Choose a random second name, and write it to the file. Both return 0 or
+/* These choose a random second name, and write it to its file. Both return 0 or
  * -errno. */
 int keeper_socket_choose_second(char name[KEEPER_SOCKET_NAME_MAX]);
 int keeper_socket_write_second(const char *name);
@@ -40,8 +40,8 @@ void keeper_socket_remove_second(void);
 
 /* Its mode admits root and members of the group gaussha-status. */
 #define STATUS_SOCKET_PATH OWN_DIRECTORY_RUN "/status.socket"
-/* The same for the group gaussha-balancer, which only the health service has:
- * other readers cannot fill its queue. */
+/* The same status for the group gaussha-balancer, which only the health service
+ * has, so that other readers cannot fill its queue. */
 #define STATUS_SOCKET_HEALTH_PATH OWN_DIRECTORY_RUN "/health.socket"
 /* Sends the history instead, to the group gaussha-status.  Since 0.6.0. */
 #define STATUS_SOCKET_HISTORY_PATH OWN_DIRECTORY_RUN "/history.socket"

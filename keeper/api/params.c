@@ -572,7 +572,7 @@ params_metadatabase_fits(const struct opengauss_params *params, struct why *why)
 static const struct {
 	const char *names;
 	bool (*fits)(const struct opengauss_params *params, struct why *why);
-	bool is_checked_at_use; /* and not by params_fit() */
+	bool is_checked_at_use; /* skipped by params_fit() */
 } groups[] = {
 	{ "sync_standbys sync_acks sync_least", numbers_fit, false },
 	{ "replication_access", access_fits, false },

@@ -42,7 +42,7 @@ struct opengauss_params {
 	unsigned disk_warning, read_only_at,
 	    wal_limit;            /* in percent; 0: never */
 	const char *metadatabase; /* libpq connection string, or "" */
-	/* a stop leaves the server running, see release.h */
+	/* A stop leaves the server running; see agents/opengauss/release.h. */
 	bool release;
 	const char *envfile;      /* "": the owner's ~/.bashrc */
 	const char *local_access; /* "all", "vip" or "owner" */

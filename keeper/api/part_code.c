@@ -4,7 +4,7 @@
 #include "lib/field.h"
 #include "lib/wire.h"
 
-/* The bytes of a piece follow these. */
+/* In a packet, the bytes of a piece follow these fields. */
 static const struct field fields[] = {
 	{ FIELD_IS_NUMBER(struct part_message, id, 4) },
 	{ FIELD_IS_NUMBER(struct part_message, from_s, 4) },

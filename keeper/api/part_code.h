@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * part_code.h - the packets by which gaussha report gets the other nodes'
- * parts. Since 0.5.0.
+ * part_code.h - the packets by which gaussha report fetches each other node's
+ * part of the report. Since 0.5.0.
  */
 #ifndef KEEPER_API_PART_CODE_H
 #define KEEPER_API_PART_CODE_H
@@ -20,7 +20,8 @@ struct wire_packet;
 
 enum part_code_kind {
 	PART_CODE_COLLECT = 38, /* to all keepers */
-	/* In the group of one transfer, part_transfer.h: */
+	/* These are sent in the process group of one transfer
+	 * (part_transfer.h). */
 	PART_CODE_WANT,
 	PART_CODE_PIECE,
 	PART_CODE_FAILED,
@@ -30,7 +31,7 @@ struct part_message {
 	enum part_code_kind kind;
 	uint32_t id, from_s, to_s; /* COLLECT */
 	uint32_t offset;           /* WANT, PIECE */
-	uint32_t size, nbytes;     /* PIECE: of the file, and of this piece */
+	uint32_t size, nbytes;     /* PIECE: sizes of the file and this piece */
 	unsigned char bytes[PART_CODE_PIECE_MAX];
 	struct why why; /* FAILED */
 };

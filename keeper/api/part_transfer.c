@@ -11,8 +11,8 @@
 #include "lib/wire.h"
 
 #define POLL_MS 100
-/* Between pieces: at most 5 MB/s, which leaves Corosync time for the keepers.
- */
+/* The pause between pieces. It limits a transfer to 5 MB/s, which leaves
+ * Corosync time for the keepers' messages. */
 #define PAUSE_MS 3
 
 static void

@@ -18,8 +18,8 @@
 
 #define QDEVICE_NODES_MAX 16
 
-/* The situation of a node in which an administrator can confirm that others are
- * off. A confirmation is void in any other situation. */
+/* Identifies the situation in which an administrator confirms that other nodes
+ * are off. The confirmation is void once any of these values has changed. */
 struct qdevice_occasion {
 	uint64_t epoch; /* identifies a run of the device; 0: none */
 	struct ring ring;
@@ -40,8 +40,8 @@ enum qdevice_off {
 	QDEVICE_OFF_UNKNOWN, /* the node is not configured */
 	QDEVICE_OFF_MAY_BE_SAID,
 	QDEVICE_OFF_IS_HERE,
-	QDEVICE_OFF_NOT_NEEDED,  /* this partition has the vote */
-	QDEVICE_OFF_NO_HELP,     /* the partition lacks more than that */
+	QDEVICE_OFF_NOT_NEEDED,  /* this partition already has the vote */
+	QDEVICE_OFF_NO_HELP,     /* it would not get the vote even so */
 	QDEVICE_OFF_LIVES,       /* the node gave a sign of life */
 	QDEVICE_OFF_NOT_IN_VIEW, /* the last view did not include the node */
 	QDEVICE_OFF_NOT_SEEN, /* this keeper did not see the last view active */
@@ -49,7 +49,7 @@ enum qdevice_off {
 
 /* Whether the gateways relay messages between the nodes. */
 enum qdevice_relay {
-	/* From older devices, which set the attribute themselves. */
+	/* Sent by older devices, which set the node attribute themselves. */
 	QDEVICE_RELAY_UNKNOWN,
 	QDEVICE_RELAY_OFF,
 	QDEVICE_RELAY_NOT_TRIED, /* no other node is in the ring */
@@ -78,7 +78,7 @@ struct qdevice_vote {
 	 * The partition has the vote and may act on it: it has more than half
 	 * of the nodes or of the last installed view, or it has half of them
 	 * and no missing node can hold a lease any more. Once true for a ring,
-	 * this remains true, even if the device ends.
+	 * this remains true, even if the device exits.
 	 */
 	bool may_act;
 	uint8_t relay; /* enum qdevice_relay; was padding */
@@ -90,15 +90,16 @@ struct qdevice_vote {
 	struct qdevice_node nodes[QDEVICE_NODES_MAX];
 };
 
-/* Ages in milliseconds at the time of the answer. */
+/* When this node and another last acknowledged each other's lease, as ages in
+ * milliseconds at the time of the keeper's answer. */
 struct qdevice_echo {
 	uint32_t node;
 	uint32_t installation; /* cpg/roster.h; 0: unknown. Was padding. */
-	/* Since the node last acknowledged a lease of this node while the last
-	 * installed view was active. Never less than the real age. */
+	/* Time since that node last acknowledged a lease of this node while the
+	 * last installed view was active. Never less than the real age. */
 	int64_t received_ms;
-	/* Since this node can last have acknowledged a lease of that node.
-	 * Never more than the real age. */
+	/* Time since the latest moment at which this node may have acknowledged
+	 * a lease of that node. Never more than the real age. */
 	int64_t sent_ms;
 };
 
@@ -109,24 +110,27 @@ struct qdevice {
 	uint64_t view;    /* the last installed view, on disk; 0: none */
 	uint32_t nmembers;
 	uint32_t members[QDEVICE_NODES_MAX];
-	/* Since its start, the keeper has heard that all members installed the
-	 * view. Always true for a view of this node alone. */
+	/* Since its start, the keeper has received confirmation that all
+	 * members installed the view. Always true for a view of this node
+	 * alone. */
 	bool is_complete;
 	bool is_active; /* the view is active in this ring now */
 	uint64_t record_view, record_seq;
 	bool has_primary; /* this node is the primary in the record */
 	/* Bit i: the node of echoes[i] was fenced after the last time that this
-	 * node could have acknowledged its lease, or has passed its limit
-	 * (lease_pair.h). Was padding, so older keepers send 0. */
+	 * node could have acknowledged its lease, or has exceeded the time for
+	 * which it may serve out of contact (fencing/lease_pair.h). Was
+	 * padding, so older keepers send 0. */
 	uint16_t fenced;
-	/* T_lease; 0: unknown, so half of the nodes get no vote. */
+	/* The duration of a lease; 0: unknown, so a partition with half of the
+	 * nodes gets no vote. */
 	int64_t lease_ms;
 	uint32_t nechoes;
-	/* Of this node. Was padding, so older keepers send 0. */
+	/* This node's installation. Was padding, so older keepers send 0. */
 	uint32_t installation;
 	struct qdevice_echo echoes[QDEVICE_NODES_MAX];
 	/* The nodes that an administrator has confirmed to be off, and the
-	 * situation in which that was. */
+	 * situation at that time. */
 	struct qdevice_occasion occasion;
 	uint32_t noff;
 	uint32_t off[QDEVICE_NODES_MAX];

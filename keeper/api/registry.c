@@ -16,8 +16,8 @@
 
 #define FILE_NAME_MAX (WIRE_NAME_MAX + 16)
 
-/* Always the first release, because that one reads no other value. A change of
- * the format changes entry.layout. */
+/* This remains the version of the first release, which accepts no other value.
+ * The member layout identifies a change of the format. */
 #define FORMAT "0.1.0"
 
 static const char *directory;

@@ -23,9 +23,8 @@ void registry_save(
 
 void registry_forget(const char *database);
 
-/* For an agent that cannot tell the keeper that it has stopped or released the
- * database. Otherwise the database would stay registered until the next boot.
- */
+/* For an agent that has stopped or released the database, but cannot reach the
+ * keeper. Otherwise the database would stay registered until the next boot. */
 void registry_revoke(const char *database);
 
 /* Returns true from registry_revoke() until the entry is saved or forgotten. */

@@ -31,7 +31,8 @@ static const struct {
 };
 
 /* The call is appended to the packet by which a keeper shows that it responds.
- * Older keepers skip it there, but would log a new kind as unreadable. */
+ * Older keepers ignore the extra data, but would log a new kind of packet as
+ * unreadable. */
 size_t
 remote_command_put(
     unsigned char *buf, size_t size, const struct remote_call *call)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * remote_command.h - the gaussha commands that root may have run on another
- * node, and the packet that starts one.  Since 0.6.0.
+ * remote_command.h - the gaussha commands that root can run on another node,
+ * and the packet that starts one. Since 0.6.0.
  *
- * Only a number is sent.  The arguments of gaussha are fixed; anything else
- * that it needs comes from standard input, which it must validate.
- * cli/remote/remote.h is the client, keeper/features/nodes/remote_runner.h the
- * server.
+ * Only the command's number is sent. The arguments of gaussha are fixed;
+ * anything else that it needs comes from standard input, which it must
+ * validate. cli/remote/remote.h is the client,
+ * keeper/features/nodes/remote_runner.h the server.
  */
 #ifndef KEEPER_API_REMOTE_COMMAND_H
 #define KEEPER_API_REMOTE_COMMAND_H
@@ -18,8 +18,9 @@
 struct why;
 struct wire_packet;
 
-/* These numbers are sent between releases.  A new command needs none, because
- * it goes in an envelope: cli/remote/envelope.h. */
+/* Different releases exchange these numbers, so they must not change. A new
+ * command needs none, because it is sent in an envelope:
+ * cli/remote/envelope.h. */
 enum remote_command {
 	REMOTE_COMMAND_CHECK,
 	/* These are used only if the sender or the receiver is of 0.6.0. */

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * repairer_file.h - finds the agent's repairer by its locks on the empty file
+ * repairer_file.h - finds the repairer, the agent's background process that
+ * repairs a standby, by its locks on the empty file
  * /run/gaussha/RESOURCE.repairer.
  *
- * These are record locks: the kernel names their holder, children do not
- * inherit them, and they end with the process. Until a new repairer has them,
- * it holds the lock of run_file_lock(), which it has inherited.
+ * These are fcntl() record locks: the kernel names their holder, children do
+ * not inherit them, and they end with the process. Until a new repairer has
+ * them, it holds the lock of run_file_lock(), which it has inherited.
  */
 #ifndef KEEPER_API_REPAIRER_FILE_H
 #define KEEPER_API_REPAIRER_FILE_H
@@ -21,7 +22,7 @@
 
 enum repairer_lock {
 	REPAIRER_LIVES,
-	REPAIRER_ACTS, /* it is inside a step */
+	REPAIRER_ACTS, /* held during a step of the repair */
 };
 
 /* Returns false if another process still has the lock at the deadline. */

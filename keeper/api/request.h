@@ -26,11 +26,10 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
-/* The keeper dispatches them by the table of struct request_handler. */
+/* The keeper dispatches these by the table in request_handler.c. */
 enum request_kind {
-	/* An agent registers its database. Sent again by every monitor, because
-	 * a keeper that was restarted knows nothing of it:
-	 * registration_accept(). */
+	/* An agent registers its database; see registration_accept(). Every
+	 * monitor repeats this, because the keeper may have been restarted. */
 	REQUEST_REGISTER = 1,
 	/*
 	 * Sent before the instance is stopped on purpose (demote, stop), so
@@ -41,26 +40,27 @@ enum request_kind {
 	REQUEST_STAND_DOWN,
 	/* After a stop: the keeper stops watching, but keeps the record. */
 	REQUEST_UNREGISTER,
-	/* A reload-agent action begins: agent_reload.h. It registers after it
-	 * has examined the database; until then keepers must not make Pacemaker
-	 * compute a new transition. */
+	/* A reload-agent action begins (agent_reload.h). The agent registers
+	 * only after it has examined the database; until then keepers must not
+	 * make Pacemaker compute a new transition. */
 	REQUEST_RELOAD,
 	/* Requests the permission to promote this node's database. */
 	REQUEST_GRANT_ASK,
 	/* Returns the state of that request. */
 	REQUEST_GRANT_STATE,
-	/* The promotion was abandoned: gs_ctl has ended and its file is
-	 * removed. Has no effect if there is none. */
+	/* The promotion was abandoned: gs_ctl has exited and its file
+	 * "failover" is removed. Has no effect if there is no grant. */
 	REQUEST_GRANT_OVER,
-	/* Forbids promotions until the pause ends: request->flag. */
+	/* With request->flag, forbids promotions; without it, allows them
+	 * again. */
 	REQUEST_PAUSE,
 	/* Moves the primary to another node; "" selects the best. DONE when it
 	 * has begun; it then ends by itself, with or without success. */
 	REQUEST_SWITCHOVER,
-	/* Promotes that node's database even if commits may be lost. */
+	/* Promotes request->node's database even if commits may be lost. */
 	REQUEST_FORCE,
-	/* mode=lite: allows the next automatic failover. REFUSED: what is still
-	 * missing. */
+	/* With mode=lite, allows the next automatic failover. If REFUSED, the
+	 * reason says what is still missing. */
 	REQUEST_REARM,
 	/* Returns JSON for one database, or for all if no name is given:
 	   status_json_print(). */
@@ -71,9 +71,9 @@ enum request_kind {
 	REQUEST_VOTE_STATUS,
 	/*
 	 * An administrator confirms that request->node is off, and was off
-	 * before it could act alone. With request->flag and in the situation
-	 * request->occasion, which the answer to the same request without the
-	 * flag contains. DONE: the quorum device is informed.
+	 * before it could act alone. Send it first without request->flag, which
+	 * only returns the current occasion. Then send it with the flag and
+	 * that occasion. DONE: the quorum device is informed.
 	 */
 	REQUEST_OFF,
 	/* Fences request->node. Repeat it until the answer is DONE, with the
@@ -87,14 +87,15 @@ enum request_kind {
 	 * REQUEST_FENCE. */
 	REQUEST_FENCE_GATE,
 	/*
-	 * Requests request->address for this node. database: the one that it
-	 * belongs to, or "" for any that is registered here. WAITING: another
-	 * node may still have the address. If that node's lease is awaited,
-	 * around.primary has its name; a fencing of it after its last echo,
-	 * reported in node and fenced_at_s, counts as well.
+	 * Requests the virtual IP request->address for this node. database is
+	 * the one that it belongs to, or "" for any that is registered here.
+	 * WAITING: another node may still have the address. If the keeper waits
+	 * for that node's lease to expire, around.primary has its name. The
+	 * client may report a fencing of that node in node and fenced_at_s;
+	 * that ends the wait too, if it came after the node's last echo.
 	 */
 	REQUEST_ADDRESS_ACQUIRE,
-	REQUEST_ADDRESS_LEFT, /* this node has removed it */
+	REQUEST_ADDRESS_LEFT, /* this node has removed the address */
 	/*
 	 * Another machine answers for request->address, which this node was
 	 * granted. Repeat it: WAITING names in around.primary a member that has
@@ -105,51 +106,56 @@ enum request_kind {
 	/* No cluster manages the database any more, so the next one that adopts
 	 * it under this name starts afresh. REFUSED while a node manages it. */
 	REQUEST_RELEASE,
-	/* Has request->node's standby restarted or rebuilt: request->action.
-	 * Rebuilt from the node request->address, if it is set. DONE when the
-	 * message was sent: standby_task_request(). */
+	/* Requests a restart or rebuild (request->action) of request->node's
+	 * standby. A rebuild copies from the node request->address, if that is
+	 * set. DONE when the message was sent; see standby_task_request(). */
 	REQUEST_TASK,
 	/* The agent begins the task that REQUEST_TASK has requested for its
 	 * node. DONE: the sentence names the source of a rebuild; "" for the
 	 * primary. See standby_task_claim(). */
 	REQUEST_TASK_CLAIM,
-	/* A new machine (request->address) replaces the old address in
-	   request->node: every keeper reconfigures its database. */
+	/* A new machine replaces a node: every keeper changes the old address
+	 * (request->node) to the new one (request->address) in its database's
+	 * settings. */
 	REQUEST_NEW_PEER,
 	/* Returns the state of the server: struct seen_server. REFUSED if the
 	 * keeper has no recent one. */
 	REQUEST_SERVER,
-	/* The primary here is about to be stopped: WAITING while it writes its
-	 * dirty pages. database: "" for all. */
+	/* The primary here is about to be stopped, and should write a
+	 * checkpoint: WAITING while it does. database is "" for all. */
 	REQUEST_CHECKPOINT,
-	/* The database has never run on this node. action: the offset of the
-	 * wanted piece. DONE: struct primary_settings follows. WAITING: the
-	 * keeper has requested it from the others. */
+	/* Requests the primary's settings for a node on which the database has
+	 * never run. action is the offset of the wanted piece. DONE: struct
+	 * primary_settings follows. WAITING: the keeper has requested it from
+	 * the other nodes. */
 	REQUEST_SETTINGS,
-	/* All nodes must set the rules of local_access=owner for a database
-	 * that has no resource yet. It has request->owner, and port and
-	 * nnodes in the registration. WAITING until all have reported
-	 * them. */
+	/* All nodes must set the packet filter's rules of local_access=owner
+	 * for a database that has no resource yet. The request has owner, and
+	 * port and nnodes in its registration. WAITING until all nodes have
+	 * reported the rules. */
 	REQUEST_CLOSE,
 	/* The primary of term request->action takes no new writes for the next
 	 * request->deadline_ms: drain_run.h. */
 	REQUEST_DRAIN,
-	/* The other nodes collect their parts of the report request->action:
-	 * part_transfer.h. It covers request->time_span. */
+	/* The other nodes collect their parts of a gaussha report
+	 * (part_transfer.h). request->action is the report's id, and
+	 * request->time_span the time that it covers. */
 	REQUEST_PARTS,
 	REQUEST_REGION, /* action: enum request_region */
 	/* Starts request->remote_call on another node: remote_command.h.
 	 * action: the id. One byte follows the answer: enum remote_state. */
 	REQUEST_REMOTE,
-	/* From a start action. DONE: start_retry_delays_failover(). */
+	/* Sent by a start action. DONE means that this start delays a failover;
+	 * see start_retry_delays_failover(). */
 	REQUEST_FAILOVER_WAITS,
-	/* Asks for the node from which this one would be copied, or with
-	 * request->flag was copied last. DONE: struct copy_source follows.
-	 * WAITING: there is none. REFUSED: it is in the other region. */
+	/* Asks for the node from which this node's standby would be rebuilt, or
+	 * with request->flag was last rebuilt. DONE: struct copy_source
+	 * follows. WAITING: there is no such node. REFUSED: it is in the other
+	 * region. */
 	REQUEST_SOURCE,
-	/* The agent's rebuild has failed or is not permitted:
-	 * REQUEST_TAG_ERROR. With request->flag an administrator's order is
-	 * dropped. */
+	/* The agent's rebuild has failed or is not permitted; REQUEST_TAG_ERROR
+	 * has the reason. With request->flag, an administrator's order to
+	 * rebuild is dropped. */
 	REQUEST_REBUILD_ERROR,
 };
 
@@ -164,8 +170,8 @@ enum answer_kind {
 	ANSWER_GRANTED,
 	/* Stop promoting and demote; then send GRANT_OVER. */
 	ANSWER_WITHDRAWN,
-	/* The database is the primary and its synchronous standbys are set:
-	 * commits return. */
+	/* The database is the primary and its synchronous standbys are set, so
+	 * commits can be acknowledged. */
 	ANSWER_WRITABLE,
 };
 
@@ -175,7 +181,7 @@ enum request_task {
 	REQUEST_TASK_REBUILD,
 };
 
-/* What happens to a node that is fenced with its own help. */
+/* What a node does when its own keeper carries out its fencing. */
 enum request_fence_action {
 	REQUEST_FENCE_ACTION_REBOOT,
 	REQUEST_FENCE_ACTION_OFF,
@@ -189,7 +195,8 @@ enum request_fence_action {
  */
 
 enum request_region {
-	/* For the agent: around, and the source of a build as the sentence. */
+	/* For the agent: fills in answer->around, and returns the source of a
+	 * build in answer->why. */
 	REQUEST_REGION_ROLE,
 	REQUEST_REGION_SWITCH,
 	REQUEST_REGION_TAKEOVER,
@@ -232,7 +239,7 @@ struct request_sync_target {
 struct request_registration {
 	char node[REQUEST_NAME_MAX]; /* this node's name in Pacemaker */
 	char datadir[REQUEST_PATH_MAX - REGIONS_TEXT_MAX];
-	char regions[REGIONS_TEXT_MAX]; /* was datadir before 0.5.0 */
+	char regions[REGIONS_TEXT_MAX]; /* part of datadir before 0.5.0 */
 	char gausshome[REQUEST_PATH_MAX - REPLICATION_ACCESS_MAX - 4];
 	char replication_access[REPLICATION_ACCESS_MAX];
 	uint32_t max_lag_bytes; /* 0: off; part of gausshome before 0.5.0 */
@@ -264,7 +271,7 @@ struct request_registration {
 	uint32_t gateway_s;
 	/* A fault that no restart repairs, such as a full disk; "": none. */
 	char sick[REQUEST_SENTENCE_MAX];
-	bool wants_build; /* it must be rebuilt, and its node agrees */
+	bool wants_build; /* the agent wants to rebuild this standby */
 	/* Connection string of the metadatabase for the history, or "". */
 	char metadatabase[CONNINFO_MAX];
 	uint8_t disk_warning; /* percentage of disk usage; 0: never warn */
@@ -281,7 +288,7 @@ struct request {
 	char database[REQUEST_NAME_MAX];          /* the resource's name */
 	struct request_registration registration; /* REGISTER */
 	uint32_t deadline_ms; /* GRANT_ASK: the request expires after that */
-	/* One text, whose meaning depends on the kind. */
+	/* One text, whose meaning depends on the kind of request. */
 	union {
 		/* GRANT_ASK, SWITCHOVER, FORCE, OFF, REGION: for the history */
 		char cause[REQUEST_TEXT_MAX];
@@ -295,15 +302,17 @@ struct request {
 		char foreign_host[REQUEST_TEXT_MAX];
 	};
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
-	/* FENCE: enum request_fence_action; TASK: enum request_task; REGISTER:
-	 * the enum content of data that waits, or 0, plus CONTENT_RAN_ALONE. */
+	/* FENCE: enum request_fence_action. TASK: enum request_task. REGISTER:
+	 * the enum content of data whose rebuild is held back, or 0, plus
+	 * CONTENT_RAN_ALONE. */
 	uint32_t action;
 	char address[REQUEST_NAME_MAX]; /* ADDRESS_...; TASK: a node's name */
-	int64_t fenced_at_s;            /* of node, by the clock; 0: never */
-	/* PAUSE: begin or end. REGISTER: sent by a start or a probe, so
-	 * Pacemaker may have forgotten its attributes; or the agent deleted the
-	 * score while no keeper answered. STAND_DOWN: the instance is not
-	 * stopped after all. STATUS: only make surveys, on all nodes. */
+	int64_t fenced_at_s; /* when node was fenced, since 1970; 0: never */
+	/* PAUSE: begin the pause, not end it. REGISTER: renew the node
+	 * attributes, because a start or a probe sends this and Pacemaker may
+	 * have forgotten them, or because the agent deleted the score while no
+	 * keeper answered. STAND_DOWN: the instance is not stopped after all.
+	 * STATUS: only request new surveys, on all nodes. */
 	bool flag;      /* OFF: confirm, do not only ask */
 	bool is_reload; /* REGISTER: from reload-agent; agent_reload.h */
 	/* REGISTER: the interval, if from a recurring monitor; else 0. */
@@ -340,7 +349,7 @@ enum request_disk {
 enum request_silence {
 	REQUEST_ANSWERS,
 	REQUEST_SILENT,
-	REQUEST_SILENT_FOR_LONG, /* for degraded_tries monitors */
+	REQUEST_SILENT_FOR_LONG, /* silent for degraded_tries monitors */
 };
 
 /* What a monitor has found. Since 0.8.0. */
@@ -349,7 +358,7 @@ struct request_monitor {
 	uint16_t interval_s;
 	uint8_t disk;       /* enum request_disk */
 	uint8_t silence;    /* enum request_silence */
-	uint8_t is_primary; /* when the server last answered */
+	uint8_t is_primary; /* role when the server last answered */
 	uint8_t is_stuck;   /* its process is stopped, or stuck in the kernel */
 };
 
@@ -376,22 +385,25 @@ struct answer_surroundings {
 	/* The standby's WAL has a term that this cluster never granted: it
 	 * cannot follow any primary here, and openGauss does not report why. */
 	bool is_foreign;
-	/* ADDRESS_ACQUIRE: the former holder has just left it, or was fenced.
-	 */
+	/* ADDRESS_ACQUIRE: the address's former holder has just removed it, or
+	 * was fenced. */
 	bool is_vacated;
-	uint32_t nprimaries; /* that report, this node's included */
-	/* The node with the highest term: "" if none or two have it. */
+	uint32_t nprimaries; /* reported primaries, including this node */
+	/* The primary with the highest term; "" if there is none, or if two
+	 * have that term. */
 	char primary[REQUEST_NAME_MAX];
 	uint64_t primary_term;
-	/* Where the first primary after this node's term began; 0: unknown. */
+	/* The WAL position at which the first primary after this node's term
+	 * began; 0: unknown. */
 	uint64_t fork_lsn;
 	/* No rule in the record relies on the data that a rebuild would
 	 * destroy. Otherwise build_veto has the reason. */
 	bool may_build;
 	struct why build_veto;
-	uint8_t role; /* with regions: enum role that this standby must have */
+	/* With regions: the enum role that this standby must have. */
+	uint8_t role;
 	bool builds_from_leader, keeps_copy, sees_server;
-	uint8_t content; /* enum content, as stored unless sees_server */
+	uint8_t content; /* enum content; stored facts unless sees_server */
 	bool is_replicated, is_astray; /* see own_data_fill_answer() */
 };
 
@@ -404,13 +416,14 @@ struct answer {
 	struct why why;
 	struct answer_surroundings around; /* REGISTER */
 	struct qdevice qdevice;            /* VOTE_STATUS */
-	/* OFF: the present situation, the time since that node was last heard
-	 * in a view, and the time since it can have begun to act alone. */
+	/* OFF: the current occasion, the time since that node was last in
+	 * contact in a view, and the time since it may have begun to act
+	 * alone. */
 	struct qdevice_occasion occasion;
 	int64_t heard_ms, alone_ms;
-	uint32_t ntext; /* length of the text behind it: STATUS, HISTORY */
-	/* REGISTER: the monitor of a silent primary must not fail. A keeper
-	 * before 0.8.0 sends 0. */
+	uint32_t ntext; /* length of the text that follows: STATUS, HISTORY */
+	/* REGISTER: the monitor must not report a failure although the primary
+	 * does not answer. A keeper before 0.8.0 sends 0. */
 	uint32_t keeps_primary;
 };
 

@@ -144,8 +144,9 @@ is_same_cluster(const struct storage_permit *own,
 }
 
 /*
- * This node has not seen the holder serve.  Either all nodes have booted since,
- * or this is a clone, and the holder still runs.  Only the storage shows which.
+ * Decides about a claim whose holder this node has not seen as primary. Either
+ * all nodes have booted since, or this node is a clone and the holder still
+ * runs. Only the claim's modification time shows which.
  */
 static enum storage_verdict
 decide_unmet(const struct storage_permit *own,
@@ -199,7 +200,8 @@ decide_storage_claim(const struct storage_permit *permit,
 	return decide_unmet(permit, claim, now_s, why);
 }
 
-/* The time comes from the open file, because NFS caches that of a name. */
+/* Takes the file's time from the open descriptor, because NFS answers a stat()
+ * of the name from its cache. */
 bool
 storage_claim_read(
     const char *archive, struct storage_claim *ret_claim, struct why *why)
@@ -226,7 +228,8 @@ storage_claim_read(
 	return true;
 }
 
-/* With this node's clock, because an NFS server's may be wrong. */
+/* Sets the claim's time from this node's clock, because an NFS server's may be
+ * wrong. */
 static int
 touch(const char *archive, time_t now)
 {

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * storage_claim.h - binds a WAL archive, and the backups beside it, to one
- * cluster and its present primary.  Since 0.8.0.
+ * cluster and its current primary. Since 0.8.0.
  *
  * A copy of the database has the same system identifier and the same settings,
- * and a clone of a node has the same records too.  So the right to write is in
- * neither place.  Each keeper writes a permit into /run, where it outlasts the
- * keeper but not a boot.  The primary's keeper copies its permit into the
- * archive as the claim, and touches that file every few seconds.
+ * and a clone of a node has the same keeper records too. So none of these can
+ * prove the right to write. Instead each keeper writes a "permit" into /run,
+ * where it outlasts the keeper but not a boot. The primary's keeper copies its
+ * permit into the archive as the "claim", and touches that file every few
+ * seconds.
  *
  * gaussha-archive writes only for the data directory of a primary's permit, and
  * only if the claim has the same line "holder=".
@@ -21,24 +22,26 @@
 struct why;
 
 #define STORAGE_CLAIM_FILE ".gaussha-owner"
-/* Follows the database's name, in OWN_DIRECTORY_RUN. */
+/* A permit's file in OWN_DIRECTORY_RUN is named by the database and this
+ * suffix. */
 #define STORAGE_PERMIT_SUFFIX ".permit"
-/* Followed by the system identifier: the beginning of the archive_command that
- * gaussha backup setup writes, and the name of its mark in the archive. */
+/* The beginning of the archive_command that gaussha backup setup writes, and of
+ * the name of its marker file in the archive. The system identifier follows
+ * both. */
 #define STORAGE_COMMAND_BEGIN "/usr/bin/env GAUSSHA_DATABASE="
 #define STORAGE_MARK          ".gaussha-database-"
 
 #define STORAGE_PERMIT_TEXT_MAX 4096
 #define STORAGE_TOUCH_MS        5000
-/* A claim that has not been touched for this long has lost its holder. */
+/* A claim that has not been touched for this long counts as abandoned. */
 #define STORAGE_QUIET_S 20
-/* The clocks of two nodes are assumed to differ by less. */
+/* The clocks of two nodes are assumed to differ by less than this. */
 #define STORAGE_CLOCKS_S 60
 
-/* Its text has a line NAME=VALUE for each member; unknown lines are skipped.
- * Lists are words that are separated by spaces. */
+/* A permit's file has a line NAME=VALUE for each member; unknown lines are
+ * skipped. Lists are words that are separated by spaces. */
 struct storage_permit {
-	uint64_t term; /* of the record */
+	uint64_t term; /* the term in the keeper's record */
 	uint64_t boot; /* differs for each boot of each server; never 0 */
 	bool is_primary;
 	uint64_t cluster, installation; /* cpg/roster.h; 0: unknown */
@@ -54,7 +57,8 @@ struct storage_permit {
 	char datadir[1024];
 };
 
-/* These three are pure.  A text without a holder is no permit. */
+/* These two and decide_storage_claim() are pure. A text without a line
+ * "holder=" is not a permit. */
 bool storage_permit_parse(const char *text, struct storage_permit *ret_permit);
 void storage_permit_format(const struct storage_permit *permit,
     char ret_text[STORAGE_PERMIT_TEXT_MAX]);
@@ -71,7 +75,7 @@ enum storage_verdict {
 	STORAGE_SHARED,    /* by another node of this cluster */
 	STORAGE_INHERITED, /* from a former primary of this cluster */
 	/* The verdicts from here on forbid every change, and have a reason. */
-	STORAGE_UNDECIDED, /* until the claim is quiet, or is touched again */
+	STORAGE_UNDECIDED, /* until the claim is abandoned, or touched again */
 	STORAGE_FOREIGN,
 };
 

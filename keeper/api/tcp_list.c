@@ -68,7 +68,8 @@ compare_entries(const void *left, const void *right)
 	return order != 0 ? order : a->client_port - b->client_port;
 }
 
-/* The kernel may report a socket twice if others come and go meanwhile. */
+/* Also removes duplicates: the kernel may report a socket twice if others are
+ * opened and closed meanwhile. */
 void
 tcp_list_sort(struct tcp_list *list)
 {
@@ -148,9 +149,9 @@ tcp_list_merge(const struct tcp_list *former, const struct tcp_list *scan,
 
 /*
  * The packet has the size of the address, the address, the numbers of omitted
- * and of listed connections, and the runs. A run has the client, the server's
- * port, and the client's ports after their number. So a connection of a pool
- * takes two bytes.
+ * and of listed connections, and the runs. A run has the client's address, the
+ * server's port, the number of the client's ports, and those ports. So a
+ * connection of a pool takes two bytes.
  */
 
 static void

@@ -3,8 +3,8 @@
  * tcp_list.h - the TCP connections to a virtual IP. Since 0.7.0.
  *
  * The keepers copy the list from the address's holder to a file on each node
- * (keeper/features/tcp/). The vip agent reads that file when it takes the
- * address. All functions are pure, except for those of the file.
+ * (keeper/features/tcp/). The vip agent reads that file when it takes over the
+ * address. All functions are pure, except for those that access the file.
  */
 #ifndef KEEPER_API_TCP_LIST_H
 #define KEEPER_API_TCP_LIST_H
@@ -29,9 +29,10 @@ struct tcp_connection;
 	(WIRE_HEADER + 32 + TCP_LIST_MAX * (IP_BYTES_MAX + 6))
 
 /*
- * A connection stays in the list for so many scans after its end, because its
- * client may not know of the end. A holder without a network destroys its
- * sockets in vain, and a new holder may fail before it has reset the old ones.
+ * A connection stays in the list for this many scans after its end, because its
+ * client may not know of the end: the resets of a holder without a network
+ * never arrive, and a new holder may fail before it has reset the old
+ * connections.
  */
 #define TCP_LIST_LINGER_SCANS 3
 
@@ -64,8 +65,9 @@ void tcp_list_at(const struct tcp_list *list, unsigned i,
 int tcp_list_find(
     const struct tcp_list *list, const struct tcp_connection *connection);
 
-/* Makes the next list of a new scan and, as far as there is room, the lingering
- * connections of the former list. Returns true if it differs from that list. */
+/* Makes the next list from a new scan and, as far as there is room, the
+ * lingering connections of the former list. Returns true if the result differs
+ * from the former list. */
 bool tcp_list_merge(const struct tcp_list *former, const struct tcp_list *scan,
     struct tcp_list *ret_next);
 
