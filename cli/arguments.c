@@ -317,8 +317,9 @@ arguments_option_text(enum option option)
 	return &rows[option].text;
 }
 
-/* Every command that changes something accepts the three options for consent.
- * Its help lists only those that it needs. */
+/* Returns the options that a subcommand accepts.  Every command that changes
+ * something accepts --apply, --yes and --dry-run, even if its help does not
+ * list them. */
 static uint64_t
 accepted_by(const struct subcommand *subcommand)
 {
@@ -531,8 +532,8 @@ arguments_parse(const struct subcommand *subcommand, int argc,
 	return true;
 }
 
-/* Returns the ASCII character that a Chinese keyboard types as these three
- * bytes of UTF-8, or 0. */
+/* Returns the ASCII equivalent of the full-width character in these three bytes
+ * of UTF-8, or 0 if it is none. */
 static char
 narrow_form(const unsigned char *at)
 {

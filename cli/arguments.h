@@ -70,7 +70,7 @@ enum option {
 
 /* The largest number of operands: one for each node of a cluster. */
 #define OPERANDS_MAX 9
-/* The same for operands that are not nodes, such as settings. */
+/* The largest number of operands that are not nodes, such as settings. */
 #define OPERANDS_OTHER_MAX 64
 
 #define ARGUMENTS_VIP_MAX 512
@@ -98,7 +98,7 @@ struct arguments {
 	const char *off;    /* name of a node */
 	/* addresses, separated by blanks */
 	char vip[ARGUMENTS_VIP_MAX];
-	const char *node, *from; /* names of nodes; from also of a release */
+	const char *node, *from; /* node names; from may be a release */
 	const char *database;
 	const char *addr;                              /* addresses */
 	const char *password_file, *datadir, *archive; /* paths */
@@ -107,7 +107,7 @@ struct arguments {
 	unsigned tolerance_s; /* 0 if not given */
 	unsigned timeout_s;
 	unsigned wait_s;                 /* 0 if not given */
-	const char *since, *begin, *end; /* time_span.h; NULL if not given */
+	const char *since, *begin, *end; /* times as in time_span.h, or NULL */
 	bool trial;
 	const char *backups; /* a path; NULL if not given */
 	unsigned npoolers;

@@ -14,7 +14,7 @@
 
 #define POLL_MS 500
 #define DRY_RUN "Nothing was changed, because of --dry-run."
-/* How often in a row an act may have no effect. */
+/* How many times in a row an act may run without effect. */
 #define REPEATS_MAX 3
 
 static bool
@@ -101,15 +101,16 @@ struct drive {
 	bool has_facts;
 	bool is_nested;    /* within another command's act */
 	bool has_acted;    /* an act has begun */
-	bool is_described; /* any step */
-	bool is_confirmed; /* the next act */
+	bool is_described; /* describe() has run for some step */
+	bool is_confirmed; /* the next act is confirmed */
 	bool is_dry;       /* only --dry-run keeps it from applying */
 	bool is_halfway;   /* it has failed, and must be repeated */
 	unsigned nrepeats;
-	struct moment waited_since; /* the last wait, or the command */
+	struct moment waited_since; /* start of the last wait, or command */
 };
 
-/* Also by an earlier command of this process, as in gaussha replace. */
+/* True once this process has changed something, even in an earlier driver
+ * command, as in gaussha replace. */
 static bool has_changed;
 
 static const char *
@@ -141,7 +142,8 @@ observe_and_decide(struct drive *drive, struct why *why)
 	return decide(drive, why);
 }
 
-/* The outer command's advice holds for a command that it runs. */
+/* Sets the advice for Ctrl-C.  A nested command keeps the outer command's
+ * advice. */
 static void
 advise(const struct drive *drive, const struct driver_step *step)
 {
@@ -240,7 +242,8 @@ ask(struct drive *drive, const struct driver_step *step, struct why *why)
 	return CONSENT_NONE;
 }
 
-/* The outer command's mark holds for a command that it runs. */
+/* Updates the mark of unfinished.h.  A nested command keeps the outer command's
+ * mark. */
 static void
 note(const struct drive *drive, enum unfinished_event event)
 {
@@ -338,7 +341,8 @@ driver_only_describes(const struct arguments *arguments, const char *plan)
 	return arguments->dry_run;
 }
 
-/* Only root can use the lock. */
+/* Checks for root and takes the lock.  Other users skip the lock, because they
+ * cannot open its file. */
 static bool
 may_begin(const struct drive *drive, struct why *why)
 {

@@ -2,13 +2,14 @@
 /*
  * driver.h - runs a command that changes something.
  *
- * The driver checks for root, takes the lock, and then repeats three calls of
- * the command until it is done: observe, decide, act.  Before the first act it
- * shows the plan and asks.  It shows the progress, polls during a wait, and
- * gives the advice for Ctrl-C and for a failure.
+ * The driver checks for root, takes the cluster lock, and then calls the
+ * command's observe(), decide() and act() in a loop until it is done.  Before
+ * the first act it shows the plan and asks for confirmation.  It also shows
+ * progress, polls during waits, and prints advice after Ctrl-C or a failure.
  *
- * A command resumes because it observes what is left to do; tests/unit/walk.h
- * tests this.  The driver only leaves a mark for people: unfinished.h.
+ * An interrupted command can be repeated, because it observes what is left to
+ * do; tests/unit/walk.h tests this.  The mark of unfinished.h only informs the
+ * administrator.
  */
 #ifndef CLI_DRIVER_H
 #define CLI_DRIVER_H
@@ -24,7 +25,7 @@
 
 struct arguments;
 
-/* Each says what *why must be. */
+/* The result of decide().  Each comment says what *why must contain. */
 enum driver_verdict {
 	DRIVER_REFUSE, /* the error; "" if the command has printed it */
 	DRIVER_WAIT,   /* what is missing; also the error after the timeout */
@@ -44,7 +45,7 @@ struct driver_step {
 	bool is_harmless; /* a failure leaves nothing that must be finished */
 
 	/* For DRIVER_ACT. */
-	bool asks;        /* describe() comes first, also after other acts */
+	bool asks;        /* calls describe() first, even after earlier acts */
 	bool keeps_facts; /* the next step is decided without observe() */
 	bool is_last;     /* the command is done after this act */
 
@@ -59,15 +60,17 @@ struct driver_step {
 /* What has happened since the command was typed. */
 struct driver_attempt {
 	bool applies; /* false: only the plan is shown */
-	bool asks;    /* it applies, and --yes was not given */
+	bool asks;    /* applies is set, and --yes was not given */
 	unsigned nacts;
-	/* The last completed act, or zeros.  It leads to the next step if the
-	 * act's effect cannot be observed.  Such an act must be repeatable. */
+	/* The last completed act, or zeros.  decide() uses it to choose the
+	 * next step if an act's effect cannot be observed.  Such an act must be
+	 * repeatable. */
 	struct driver_step last;
 	bool has_waited; /* the timeout of the present wait has passed */
 };
 
-/* describe() gets it with the usual texts. */
+/* The confirmation prompt.  describe() receives it with the defaults shown
+ * below. */
 struct driver_question {
 	struct summary summary; /* nothing is asked if it stays empty */
 	char text[WHY_MAX];     /* "Make this change? Type yes:" */
@@ -75,8 +78,8 @@ struct driver_question {
 	struct why declined;    /* SUMMARY_DECLINED */
 	/* The line after a plan that is not applied, or NULL. */
 	const char *unapplied;
-	/* Otherwise the driver observes and decides again after the answer,
-	 * which may take hours. */
+	/* Unless this is set, the driver observes and decides again after the
+	 * answer, because the user may take hours to answer. */
 	bool keeps_facts;
 };
 
@@ -87,9 +90,10 @@ struct driver_command {
 	/* The error for a user other than root; NULL admits every user. */
 	const char *needs_root;
 	enum cluster_lock_scope lock; /* taken only if the command applies */
-	const char *examining; /* shown during observe(); NULL for the usual */
-	/* From the first act on: the advice at Ctrl-C, NULL for
-	 * INTERRUPT_RESUME; and the prefix of an error, NULL for none. */
+	const char *examining; /* shown during observe(); NULL: the default */
+	/* Two texts that apply from the first act on.  advice is printed at
+	 * Ctrl-C; NULL means INTERRUPT_RESUME.  unfinished is the prefix of an
+	 * error, or NULL. */
 	const char *advice, *unfinished;
 	bool goes_on;     /* after an interruption the cluster finishes it */
 	unsigned poll_ms; /* during a wait; 0 for 500 */
@@ -120,19 +124,20 @@ int driver_run(const struct driver_command *command, void *state,
 bool driver_reach(const struct driver_command *command, void *state,
     const struct arguments *arguments, bool applies, struct why *why);
 
-/* The check of needs_root, for a command that takes neither the lock nor steps.
- * Fails with this error unless the user is root. */
+/* Fails with this error unless the user is root.  It replaces needs_root in
+ * commands that do not use driver_run(). */
 bool driver_require_root(const char *error, struct why *why);
 
-/* For a command that does without the driver.  With --dry-run it prints what
- * the command would do, and returns true. */
+/* Implements --dry-run for commands that do not use driver_run(): if the option
+ * is given, prints the plan and returns true. */
 bool driver_only_describes(const struct arguments *arguments, const char *plan);
 
 /* Returns DRIVER_DONE, DRIVER_REFUSE, or DRIVER_WAIT with a timeout_ms. */
 typedef struct driver_step driver_poll(void *context, struct why *why);
 
-/* A wait within an act.  Returns true for DRIVER_DONE.  what is shown until the
- * first reply, and whenever that leaves *why empty. */
+/* Polls within an act until look() stops returning DRIVER_WAIT or its timeout
+ * passes.  Returns true for DRIVER_DONE.  The progress line shows the text
+ * "what" until look() sets *why. */
 bool driver_await(
     const char *what, driver_poll *look, void *context, struct why *why);
 

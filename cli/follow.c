@@ -294,7 +294,8 @@ follow_surveys(const char *database)
 		     node != NULL; node = node->next)
 			waits |= is_waited_for(seen, node);
 		selection_close(&selection);
-		/* Repeated, because a keeper takes one request a second. */
+		/* The request is repeated, because a keeper accepts only one
+		 * per second. */
 		if (waits)
 			request_surveys(database);
 		if (waits && !is_announced &&

@@ -13,7 +13,8 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* su itself waits two seconds after SIGTERM. */
+/* How long child processes get to exit.  su alone takes two seconds after
+ * SIGTERM. */
 #define GRACE_MS 3000
 
 static const int signals[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
@@ -25,7 +26,8 @@ static atomic_flag is_ending = ATOMIC_FLAG_INIT;
 static pid_t command;
 
 /* A signal handler cannot translate, so each text is translated when it is set.
- * The handler may be reading the previous one meanwhile. */
+ * There are two copies, because the handler may be reading the previous text
+ * meanwhile. */
 struct shown_text {
 	char copies[2][4 * WHY_MAX];
 	unsigned n;
@@ -75,8 +77,8 @@ end_command(void)
 	write_stderr("\n");
 }
 
-/* Also runs in a child before its exec, and for a second signal in another
- * thread. */
+/* The signal handler.  It may also run in a forked child before exec, or in
+ * another thread for a second signal; neither must clean up. */
 static void
 handle(int number)
 {

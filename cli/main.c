@@ -325,7 +325,8 @@ is_help_option(const char *argument)
 	return strcmp(argument, "--help") == 0 || strcmp(argument, "-h") == 0;
 }
 
-/* Returns the command for a word of gs_om or gs_ctl, or the word itself. */
+/* Maps a subcommand of gs_om or gs_ctl to the matching one of gaussha.  Returns
+ * any other word unchanged. */
 static const char *
 command_for_habit(const char *word)
 {

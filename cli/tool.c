@@ -8,7 +8,8 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-/* A wait that the caller has begun says more than the program's name. */
+/* Runs the tool and shows a wait for it, unless the caller already shows a more
+ * specific one. */
 static bool
 run_visibly(struct run *tool, struct why *why)
 {

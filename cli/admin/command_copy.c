@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * gaussha copy - starts and stops a server in a kept copy, so that its rows can
- * be read. That needs no cluster, and no rights but the owner's. It also
- * deletes a copy.
+ * gaussha copy - starts and stops a server in a kept copy (a former data
+ * directory that was renamed instead of overwritten), so that its rows can be
+ * read.  That needs no cluster, and only the rights of the database's owner.
+ * The command also lists and deletes copies.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -34,9 +35,10 @@
 #include "lib/why.h"
 
 #define LOG "gaussha-copy.log"
-/* gs_ctl passes the path to a shell. */
+/* A copy's path must not contain these, because gs_ctl passes it to a shell. */
 #define UNQUOTABLE "'\"\\$`\n"
-/* The server's socket is in the copy. */
+/* The server's Unix socket is created in the copy, which limits the length of
+ * its path. */
 #define DIRECTORY_MAX                                                          \
 	(sizeof(((struct sockaddr_un *)0)->sun_path) -                         \
 	    sizeof("/.s.PGSQL.65535"))
@@ -120,7 +122,8 @@ start_server(const struct instance *copy, struct why *why)
 	language_print(stdout, "Starting a server; its log is %s/" LOG "\n",
 	    copy->datadir);
 	(void)fflush(stdout);
-	/* After a reboot, another server may have that pid. */
+	/* Remove a stale pid file: after a reboot, its pid may belong to
+	 * another server. */
 	(void)owner_file_remove(copy, "postmaster.pid");
 	progress_begin("waiting for the copy's server to start");
 	ok = server_start_alone(copy, LOG, START_S, why);
@@ -163,7 +166,9 @@ close_copy(const struct instance *copy, struct why *why)
 	return ok;
 }
 
-/* A data directory may be a link to a directory of any name. */
+/* Returns true if path is the data directory of a resource.  Links are
+ * resolved, because a data directory may be a link to a directory that is named
+ * like a copy. */
 static bool
 is_data_directory(const char *path)
 {

@@ -204,7 +204,7 @@ print_conditions(const char *node, const struct answer *answer)
 
 struct confirmation {
 	const char *node;
-	struct answer answer; /* has the situation that is confirmed */
+	struct answer answer; /* describes what is being confirmed */
 	bool is_sent, is_active;
 };
 
@@ -482,7 +482,9 @@ struct device_change {
 	device_act *const *acts;
 };
 
-/* The placeholder is removed last, so it shows an interrupted disable. */
+/* Computes the new corosync.conf in "after".  A disable continues even if the
+ * device is already gone from the file, provided that the placeholder service
+ * remains: it is removed last, so an earlier disable was interrupted. */
 static bool
 edit_text(void *context, struct why *why)
 {
@@ -559,7 +561,8 @@ enable_device(const struct arguments *arguments)
 	return 0;
 }
 
-/* A cluster is stopped before it is removed, and then needs no advice. */
+/* Warns that two nodes cannot fail over without the device.  A stopped cluster
+ * gets no advice on two_node, because it is probably being removed. */
 static void
 warn_of_pair(void)
 {
@@ -587,8 +590,8 @@ disable_device(const struct arguments *arguments)
 	return 0;
 }
 
-/* Prints a warning if another host uses the address of a missing node.  Prints
- * nothing if no keeper runs, because the keeper has the warning. */
+/* Prints the keeper's warning if another host uses the address of a missing
+ * node.  Prints nothing if no keeper runs. */
 static void
 print_foreign_answer(void)
 {

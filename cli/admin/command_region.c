@@ -35,7 +35,7 @@
 
 enum region_step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
 
-/* Describes the present step in *why. */
+/* Returns the progress of the request, and describes it in *why. */
 typedef enum region_step step_finder(const struct status_database *database,
     const struct status_region *region, struct why *why);
 
@@ -44,9 +44,9 @@ struct region_job {
 	char name[REQUEST_NAME_MAX]; /* of the database; "" until it is read */
 	struct selection selection;
 	bool has_status;    /* the selection is open */
-	struct why silence; /* if not */
+	struct why silence; /* why there is no status */
 
-	/* From the first status. */
+	/* Facts from the first status that the command has read. */
 	bool had_primary; /* this region led, and had a primary */
 	bool is_resumed;  /* the keepers have the request already */
 	unsigned begun_s;
@@ -65,7 +65,8 @@ copied_percent(const struct status_database *database)
 	return status_lookup_percent(node);
 }
 
-/* The time does not count while a node is being rebuilt. */
+/* Returns the driver step that waits for a request.  The timeout is suspended
+ * while a node is being rebuilt. */
 static struct driver_step
 await_steps(const struct region_job *job, step_finder *find,
     const struct driver_attempt *attempt, struct why *why)
@@ -158,7 +159,9 @@ find_follow_step(const struct status_database *database,
 	return STEP_WAITS;
 }
 
-/* The attribute may be from an earlier command; the name ends with its time. */
+/* Prints where a node has kept its former data, or why it could not.  The node
+ * attribute may be left from an earlier command, so the time at the end of the
+ * directory's name is compared with begun_s. */
 static void
 print_kept(
     const char *database, const char *node, unsigned begun_s, bool is_done)
@@ -186,10 +189,12 @@ print_kept(
 	}
 }
 
-/* A refusal may rest on a notice of a region that has just been lost, or on a
- * leader that is being replaced. */
+/* How long a refused request is repeated.  A refusal may be temporary: the last
+ * message of a region that has just been lost may still count, or a leader is
+ * being replaced. */
 #define REPEAT_MS 5000
-/* The nodes' clocks, which name the copies, may differ by this much. */
+/* The names of kept copies contain a time, and the nodes' clocks may differ by
+ * this much. */
 #define SKEW_S 2
 
 static const struct status_region *
@@ -249,7 +254,8 @@ read_first_status(struct region_job *job, struct why *why)
 			   region_of(selection)->head[0] != '\0';
 	if (selection->database->has.region)
 		return true;
-	/* The keeper gets the parameter from the agent. */
+	/* The keeper knows the parameter regions only once the agent has
+	 * registered the database. */
 	if (selection->database->registered)
 		return why_fail(why,
 		    "%s has no second region: set its parameter regions in both clusters",
@@ -259,7 +265,8 @@ read_first_status(struct region_job *job, struct why *why)
 	    job->name);
 }
 
-/* Returns false at the first call.  Later, the keeper may be missing for a
+/* Refreshes the status.  Returns false if the first status has not been read
+ * yet.  A failure is tolerated, because the keeper may be absent for a
  * while. */
 static bool
 read_later_status(struct region_job *job)
@@ -369,7 +376,8 @@ decide_takeover(
 
 #define TIME_MAX 40
 
-/* Rounds down, so that no later time is claimed than is known. */
+/* Formats the time that was ms before now.  It rounds down, so that the result
+ * never promises later commits than are known. */
 static const char *
 time_before(time_t now, int64_t ms, char text[TIME_MAX])
 {
@@ -511,8 +519,9 @@ record_return(struct region_job *job, struct why *why)
 	return false;
 }
 
-/* The other region's data would count as older than this cluster's last
- * restore, and would not be started. */
+/* Deletes the parameter "restored".  Otherwise the data from the other region
+ * would count as older than this cluster's last restore, and would not be
+ * started. */
 static bool
 forget_restore(const char *database, struct why *why)
 {

@@ -22,7 +22,8 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* Earlier keepers compare only numbers and switches with postgresql.conf. */
+/* The first release whose keepers report all settings that need a restart.
+ * Earlier ones compare only numbers and Booleans with postgresql.conf. */
 #define REPORTS_ALL_SETTINGS "0.7.0"
 
 static const struct restart_server *
@@ -65,7 +66,8 @@ is_finished(const struct restart *restart, const struct status_node *node)
 	       !has_waiting_settings(node);
 }
 
-/* --to asks for a switchover, unless that node is the primary already. */
+/* Returns true if the node is to be restarted.  --to selects the primary,
+ * unless it names that same node. */
 static bool
 is_selected(const struct restart *restart, const struct status_node *node)
 {
@@ -210,8 +212,10 @@ restart_plan_note(const struct restart *restart)
 	return note;
 }
 
-/* A node has no database for a moment between Pacemaker's stop and start, and
- * always if it only votes.  The primary has no replconninfo for the latter. */
+/* Returns true if the node seems to be in a restart or a promotion.  A node
+ * reports no database for a moment between Pacemaker's stop and start.  A node
+ * that only votes never has one, and is recognised by its absence from the
+ * primary's replconninfo. */
 static bool
 is_restarting(const struct status_node *primary, const struct status_node *node)
 {
@@ -281,7 +285,9 @@ restart_plan_describe(const struct restart_plan *plan, struct why *ret_why)
 #define QUIET_MS     30000
 #define POLL_MS      200
 
-/* A new server reports its settings some seconds after its start. */
+/* Returns true and sets *why while a running server has not reported which
+ * settings need a restart.  A new server does so some seconds after its
+ * start. */
 static bool
 awaits_survey(const struct restart *restart, struct why *why)
 {
@@ -319,8 +325,9 @@ decide_turn(const struct restart *restart, const struct restart_plan *plan,
 	return step;
 }
 
-/* The keepers finish the step of an interrupted command by themselves.  A node
- * that is still not ready after QUIET_MS is left to the plan. */
+/* Decides the first step.  It waits up to QUIET_MS for a restart or switchover
+ * of an interrupted command, which the keepers finish by themselves.  After
+ * that the plan is made even if a node is not ready. */
 static struct driver_step
 decide_first(const struct restart *restart,
     const struct driver_attempt *attempt, struct why *why)
@@ -345,8 +352,9 @@ decide_first(const struct restart *restart,
 	return (struct driver_step){ .verdict = DRIVER_DONE };
 }
 
-/* An upgrade continues in any case, because gaussha set is refused until it has
- * ended. */
+/* Returns false and sets *why if the restarted node started only with the
+ * former values of its settings.  An upgrade ignores this, because gaussha set,
+ * the remedy, is refused until the upgrade has ended. */
 static bool
 has_new_settings(
     const struct restart *restart, const char *name, struct why *why)
@@ -424,7 +432,8 @@ can_switch(const struct restart *restart, struct why *why)
 	    arguments->node);
 }
 
-/* There is no question, because scripts run the command without --yes. */
+/* Makes and prints the plan.  It asks for no confirmation, because scripts run
+ * the command without --yes. */
 static bool
 describe(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
@@ -448,9 +457,11 @@ describe(void *state, const struct driver_attempt *attempt,
 }
 
 /*
- * The note has a line "NODE BEGAN_US" for each server of restart_plan_note().
- * It outlives only a command that does not finish, and expires, because a later
- * restart has another reason.  Without it, nodes are restarted once more.
+ * The note file lets a repeated command skip the nodes that an interrupted one
+ * has restarted.  It has a line "NODE BEGAN_US" for each server of
+ * restart_plan_note(), and is removed when the command finishes.  It expires,
+ * because a much later restart has another reason.  If it is lost, nodes are
+ * merely restarted again.
  */
 
 #define NOTE_FILE    "%.100s.restart"
@@ -534,7 +545,8 @@ observe(void *state, struct why *why)
 	return true;
 }
 
-/* A restarted standby becomes synchronous a moment after it streams. */
+/* Polls until a standby can take over.  A restarted standby becomes synchronous
+ * only a moment after it starts to stream. */
 static struct driver_step
 find_successor(void *state, struct why *why)
 {
@@ -552,8 +564,9 @@ find_successor(void *state, struct why *why)
 	return step;
 }
 
-/* Without a successor, primary_move_switchover() gives the reason.  Afterwards
- * the old primary starts again as a standby. */
+/* Restarts the primary by a switchover, after which it starts again as a
+ * standby.  If no standby becomes ready, the switchover fails with the
+ * reason. */
 static bool
 restart_primary(struct restart *restart, const char *node, struct why *why)
 {

@@ -22,7 +22,8 @@ struct restart_server {
 	int64_t began_us;
 };
 
-/* The servers that are to be replaced by new ones, in this order. */
+/* The servers to restart, in this order.  A server is identified by its node
+ * and its start time. */
 struct restart_plan {
 	unsigned n;
 	struct restart_server servers[RESTART_PLAN_MAX];
@@ -31,12 +32,12 @@ struct restart_plan {
 
 struct restart {
 	const struct arguments *arguments;
-	const char *command; /* for the history */
+	const char *command; /* its name, for the history */
 	bool takes_all;      /* also nodes that need no restart */
 
 	struct selection selection;
-	/* What unfinished commands have planned.  A restart that no setting
-	 * asks for leaves no other trace. */
+	/* The plan of earlier, interrupted commands.  Without it, a restart
+	 * that no changed setting requires could not be recognised as done. */
 	struct restart_plan earlier;
 
 	struct restart_plan plan; /* empty until it has been printed */
@@ -44,7 +45,8 @@ struct restart {
 
 enum restart_action { RESTART_STANDBY = 1, RESTART_PRIMARY };
 
-/* Its state is a struct restart, and a step's target indexes the plan. */
+/* The command's state is a struct restart.  A step's target is an index into
+ * the plan. */
 extern const struct driver_command restart_driver;
 
 /* Returns false and sets *why if the restart would interrupt the service, or
@@ -57,7 +59,8 @@ bool restart_plan_make(const struct restart *restart,
 void restart_plan_describe(
     const struct restart_plan *plan, struct why *ret_why);
 
-/* Returns what the next command finds in its member earlier. */
+/* Returns the plan to store for a repeated command, which reads it into
+ * restart->earlier: the present plan plus the other servers of earlier ones. */
 struct restart_plan restart_plan_note(const struct restart *restart);
 
 /* Returns true and sets *ret_why if a restart or switchover may be in progress,

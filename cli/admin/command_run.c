@@ -99,7 +99,8 @@ command_run_is_here(
 	return id == selection->status.node;
 }
 
-/* Waits for the end of a failover. */
+/* Returns the result of command_run_is_here(), and retries while that is
+ * unknown, as during a failover. */
 static int
 await_role(const struct arguments *arguments, struct why *why)
 {
@@ -130,7 +131,8 @@ command_run(const struct arguments *arguments)
 	progress_end();
 	if (here < 0)
 		return output_failure(&why);
-	/* cron would mail any output. */
+	/* Explain the skipped command only on a terminal, because cron would
+	 * mail any output. */
 	if (here == 0 && isatty(STDERR_FILENO))
 		output_line_format(stderr, "gaussha: %s", why.text);
 	if (here == 0)

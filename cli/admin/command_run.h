@@ -15,8 +15,8 @@ struct status_node;
 struct why;
 
 /*
- * All nodes choose the same one, because only lasting properties of a node
- * count.
+ * The role that --on requests.  All nodes choose the same node for it, because
+ * the choice uses only properties that rarely change.
  */
 
 enum run_role {
@@ -27,8 +27,8 @@ enum run_role {
 
 struct run_node {
 	int64_t id;
-	bool is_primary; /* and holds the lease */
-	bool is_standby; /* that answers and is not being rebuilt */
+	bool is_primary; /* only if it answers and holds the lease */
+	bool is_standby; /* only if it answers and streams */
 	/* Configured to be promoted last or never, so that it has time for
 	 * backups. */
 	bool is_spare;

@@ -166,7 +166,8 @@ describe_stop(void *context, const struct driver_attempt *attempt,
 	return true;
 }
 
-/* Pacemaker would not repeat a start that has failed before the stop. */
+/* Disables or enables the resource.  A start first clears old failures, because
+ * Pacemaker would not retry a start that failed before the stop. */
 static bool
 act(void *context, const struct driver_step *step, struct why *why)
 {

@@ -136,7 +136,7 @@ static void
 plan_alone(const char *resource, struct survive_plan *plan)
 {
 	/* sync_least=0 lets the primary acknowledge commits without a standby.
-	 * It must be set before there can be a quorum, also by a reboot,
+	 * Set it before this node can become quorate, even through a reboot,
 	 * because the promotion that follows uses the value of that moment. */
 	plan_step_begin(
 	    &plan->steps, "pcs resource update %s sync_least=0", resource);
@@ -191,8 +191,8 @@ survive_plan_make(const struct survive_facts *facts,
 }
 
 /*
- * A note lists the lost nodes until the command has finished. Once Corosync has
- * forgotten them, nothing else shows that steps are left.
+ * A note file lists the lost nodes until the command has finished.  Once they
+ * are removed from Corosync, nothing else shows that steps are left.
  */
 
 #define SURVIVE_NOTE_MAX (SETTINGS_NODES_MAX * SETTINGS_NAME_MAX + 1)
@@ -200,7 +200,8 @@ survive_plan_make(const struct survive_facts *facts,
 #define NOTE_DIRECTORY "/var/lib/gaussha"
 #define NOTE_NAME      "unfinished-survive"
 
-/* Returns their names, separated by blanks, or "". */
+/* Reads the names of the lost nodes, separated by blanks; "" if there is no
+ * note. */
 static void
 survive_note_read(char ret_names[SURVIVE_NOTE_MAX])
 {
@@ -475,18 +476,19 @@ struct survival {
 	bool loses_failover;
 };
 
-/* In their order. */
+/* The command's actions, in the order in which they run. */
 enum survive_act {
 	ACT_NOTE,
 	ACT_RUN,  /* the target is the step of the plan */
-	ACT_EDIT, /* corosync.conf, after the first step of a single node */
+	ACT_EDIT, /* edits corosync.conf, if only one node remains */
 	ACT_FORGET,
 	ACT_ANNOUNCE,
 	ACT_FORCE,
 	ACT_FINISH,
 };
 
-/* The lock of corosync.conf is kept until the command ends. */
+/* Checks that gaussha survive applies, and makes its plan.  Locks corosync.conf
+ * until the command ends. */
 static bool
 examine_cluster(struct survival *survival, struct why *why)
 {
@@ -510,7 +512,8 @@ examine_cluster(struct survival *survival, struct why *why)
 	if (!plan->is_reduced && selection->database->view.active)
 		return why_fail(why,
 		    "the remaining nodes are a majority and need no help. To remove a lost node permanently, run gaussha replace or gaussha remove");
-	/* sync_least=0 has no effect beside an invalid sync_acks. */
+	/* The plan's sync_least=0 would have no effect if a related parameter,
+	 * such as sync_acks, is invalid. */
 	resource = cib_query_database(selection->name, &cib, why);
 	survival->loses_failover =
 	    plan->is_alone &&
@@ -519,8 +522,8 @@ examine_cluster(struct survival *survival, struct why *why)
 	       cib_has_valid(resource, params_set_of("sync_least"), why);
 }
 
-/* After the first time it reads only the status, which may be missing for a
- * while. */
+/* The first call examines the cluster and makes the plan.  Later calls only
+ * refresh the keeper's status, and tolerate its absence. */
 static bool
 observe(void *context, struct why *why)
 {

@@ -21,7 +21,7 @@ struct why;
 struct survive_node {
 	char name[SETTINGS_NAME_MAX];
 	unsigned naddresses;
-	/* pointing into the settings */
+	/* these point into struct settings */
 	const char *addresses[SETTINGS_LINKS_MAX];
 	bool is_here;
 	bool is_listed; /* in corosync.conf */

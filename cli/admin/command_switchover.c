@@ -22,8 +22,8 @@
 #include "lib/phrase.h"
 #include "lib/why.h"
 
-/* Keepers send no details while one of 0.1.0 is a member, so the oldest keeper
- * is the one to name. */
+/* Names the oldest keeper in the error.  While a keeper of 0.1.0 is a member,
+ * the newer ones do not report can_drain either. */
 bool
 switchover_drain_is_supported(
     const struct status_database *database, struct why *why)
@@ -57,8 +57,9 @@ switchover_drain_count(const struct status_database *database)
  * and then switches over.
  */
 
-/* How long a request stops writes: while it is repeated, and the last one,
- * which must last until the keepers have accepted the switchover. */
+/* How long one request blocks new writes.  REPEATED_MS applies while the
+ * command keeps repeating the request.  LAST_MS applies to the final one, which
+ * must last until the keepers have accepted the switchover. */
 #define REPEATED_MS 2000
 #define LAST_MS     10000
 /* How long the keeper or the primary may be missing, as during a restart. */
@@ -87,7 +88,8 @@ stop_writes(const struct drain_wait *wait, uint32_t for_ms)
 	(void)inquiry_send(&request, &why);
 }
 
-/* Returns false if waiting is pointless. */
+/* Updates the number of running transactions.  Returns false if the primary has
+ * changed, or has been absent for too long. */
 static bool
 poll_drain(struct drain_wait *wait, struct why *why)
 {
@@ -159,7 +161,8 @@ await_transactions(struct drain_wait *wait, unsigned wait_s, struct why *why)
 	return true;
 }
 
-/* Reads the status again, because the wait may have been long. */
+/* Requests the switchover after the drain.  It reads the status again, because
+ * the wait may have been long. */
 static bool
 switch_now(const struct drain_wait *wait, const struct arguments *arguments,
     struct why *why)
@@ -244,8 +247,8 @@ dry_run(const struct selection *selection, const char *to, struct why *why)
 	return true;
 }
 
-/* Waiting for current settings takes seconds, so first check whether the
- * switchover is possible at all. */
+/* Returns true if the switchover is possible at all.  This quick check comes
+ * before the wait for the nodes' current settings, which takes seconds. */
 static bool
 makes_sense(const struct arguments *arguments)
 {
@@ -266,7 +269,9 @@ struct switchover_run {
 	struct selection selection;
 };
 
-/* A pooler's clients must not get read-only transactions. */
+/* Returns true if --wait blocks new writes before the switchover.  With a
+ * pooler it does not, because the pooler's clients must not get read-only
+ * transactions. */
 static bool
 drains(const struct arguments *arguments)
 {

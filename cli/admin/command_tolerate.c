@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * gaussha tolerate.  Corosync's timers change last, on all nodes by one reload.
- * So a higher tolerance finds the other timeouts raised, and a repeated command
- * still knows which of them the old tolerance had set.  Between the steps the
- * lower of the two tolerances holds.
+ * So the other timeouts are already raised when a higher tolerance takes
+ * effect, and a repeated command can still tell which of them the old tolerance
+ * had set.  Between the steps the lower of the two tolerances holds.
  */
 #include "cli/admin/command_tolerate.h"
 
@@ -250,7 +250,8 @@ enum tolerate_act {
 	ACT_RELOAD,
 };
 
-/* After the first time, only the nodes' timers are read. */
+/* The first call examines the whole cluster.  Later calls read only the nodes'
+ * timers. */
 static bool
 observe(void *context, struct why *why)
 {
@@ -271,7 +272,8 @@ observe(void *context, struct why *why)
 	return true;
 }
 
-/* One command changes both settings of a database. */
+/* Returns true if timeout i is wal_sender_timeout and the following
+ * wal_receiver_timeout changes too.  One gaussha set then changes both. */
 static bool
 goes_with_next(const struct tolerance_change *change, unsigned i)
 {
@@ -338,7 +340,7 @@ describe(void *context, const struct driver_attempt *attempt,
 	return true;
 }
 
-/* Prints the command, and after a failure its output. */
+/* Prints a command and runs it.  Prints its output only after a failure. */
 static bool
 run_shown(const char *const argv[], struct why *why)
 {
@@ -360,7 +362,8 @@ run_shown(const char *const argv[], struct why *why)
 	return ok;
 }
 
-/* pcs would replace a whole operation, and drop its other options. */
+/* Sets timeout i to its new value.  Operations are changed with cibadmin,
+ * because pcs would replace the whole operation and drop its other options. */
 static bool
 set_timeout(const struct tolerance_change *change, unsigned i, struct why *why)
 {

@@ -16,7 +16,7 @@ struct tolerate_nodes {
 	struct tolerate_node {
 		struct remote_node *remote;
 		bool has_succeeded;
-		struct tolerate_state state; /* if so */
+		struct tolerate_state state; /* valid if has_succeeded */
 	} list[SETTINGS_NODES_MAX + 1];
 };
 

@@ -48,7 +48,8 @@ static const struct json_row reply_rows[] = {
 	JSON_LIST_ROW(copy_reply, copies, listed_copy),
 };
 
-/* du fails if a file vanishes meanwhile, but still prints the sum, last. */
+/* Returns the size of a copy, or 0.  The exit status of du is ignored: it fails
+ * if a file vanishes meanwhile, but still prints the total in its last line. */
 static int64_t
 measure_kb(const struct instance *copy, struct moment deadline)
 {
@@ -91,7 +92,8 @@ add_copy(const struct instance *copy, const char *datadir,
 	json_close(data, '}');
 }
 
-/* The owner can rename nothing in a directory that it cannot read. */
+/* Adds the copies beside the data directory.  The parent directory is read as
+ * the database's owner; if the owner cannot read it, no copy was made there. */
 static void
 add_copies(
     const struct last_run *last, struct moment deadline, struct json *data)
@@ -148,7 +150,7 @@ const struct envelope_command copy_list_command = {
 	.serve = serve_list,
 };
 
-/* A table's cell would cut a long path. */
+/* Prints one row without table.h, whose cells would cut a long path. */
 static void
 print_copy(const char *node, int width, const struct listed_copy *copy)
 {

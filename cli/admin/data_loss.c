@@ -43,8 +43,8 @@ data_loss_judge(const struct status_database *database, const char *name,
 	return DATA_LOSS_NOT_PROMOTABLE;
 }
 
-/* Why this member of a rule cannot show which commits it has; NULL if it
- * can. */
+/* Returns the reason why this member of a rule cannot report which commits it
+ * has, or NULL if it can. */
 static const char *
 why_unavailable(
     const struct status_database *database, const struct status_member *member)

@@ -15,7 +15,7 @@
 #include "lib/why.h"
 
 #define REPORT_PERCENT 10
-/* Pacemaker has repeated a failed start within this time. */
+/* Pacemaker retries a failed start within this time. */
 #define RESTARTED_MS 20000
 
 static unsigned
@@ -78,7 +78,8 @@ find_step(struct task_progress *progress,
 			   ? TASK_DONE
 			   : TASK_BACK;
 	}
-	/* A server may be down before its agent has claimed the rebuild. */
+	/* A stopped server does not mean that the rebuild has begun, as long as
+	 * its agent has not claimed the task. */
 	if (progress->is_rebuild && strcmp(node->task, "rebuild") == 0)
 		return TASK_ASKED;
 	return is_under_way(node) ? TASK_BEGUN : TASK_ASKED;
@@ -108,7 +109,8 @@ has_rebuild_error(
 	       node->rebuild_error[0] != '\0';
 }
 
-/* The agent repeats a copy that has failed, so the command goes on waiting. */
+/* Returns true and sets *why once for each new error of the rebuild.  The
+ * command keeps waiting, because the agent retries a failed rebuild. */
 static bool
 has_new_error(struct task_progress *progress, const struct status_node *node,
     struct why *why)
@@ -179,8 +181,9 @@ task_progress_awaited(const struct task_progress *progress, struct why *ret_why)
 		    "waiting until as many standbys are synchronous as before");
 }
 
-/* The agent cannot even open the instance, or the new copy does not start
- * either. */
+/* Returns true and sets *why if the node still has a defect and no database
+ * after RESTARTED_MS.  Then the agent cannot open the instance, or the new copy
+ * does not start either. */
 static bool
 is_rebuild_in_vain(
     const struct status_node *node, struct moment begun, struct why *why)
@@ -195,7 +198,8 @@ is_rebuild_in_vain(
 	return true;
 }
 
-/* The agent has dropped the order before it has touched the data. */
+/* Returns true and sets *why if the agent has rejected the rebuild before
+ * touching the data. */
 static bool
 is_order_dropped(const struct task_progress *progress,
     const struct status_node *node, struct why *why)
@@ -236,7 +240,8 @@ poll_task(struct task_progress *progress, const char *database,
 			    progress->node);
 		follow_show_awaited(begun, why, status_lookup_percent(node));
 	}
-	/* The agent may find a new defect only when it is about to begin. */
+	/* Check for defects at every poll, because the agent may find one only
+	 * when it is about to begin the task. */
 	*ret_is_refused = progress->is_rebuild
 			      ? is_rebuild_in_vain(node, begun, why)
 			      : progress->step == TASK_ASKED &&

@@ -34,7 +34,7 @@ struct task_progress {
 	unsigned nsynchronous; /* number of standbys before the task */
 	int percent;           /* progress of a rebuild, as last printed */
 	int64_t errors_before; /* rebuild_errors before the request */
-	char error[320];       /* of the rebuild, as last printed */
+	char error[320];       /* the rebuild's error, as last printed */
 };
 
 /* Saves the state before the request is sent. */

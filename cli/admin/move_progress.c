@@ -229,7 +229,8 @@ move_progress_awaited(const struct move_progress *move,
 		    next);
 	else if (move->step > MOVE_GRANTED)
 		why_set(ret_why, "waiting for the standbys to follow %s", next);
-	/* The outlook has the vetoes that force overrides. */
+	/* For a forced promotion, do not show the forecast: it lists the vetoes
+	 * that force overrides. */
 	else if (move->is_forced)
 		why_set(
 		    ret_why, "waiting for the keepers to promote %s", move->to);

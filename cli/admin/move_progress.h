@@ -28,10 +28,10 @@ enum move_step {
 
 struct move_progress {
 	enum move_step step;
-	bool is_forced;     /* by REQUEST_FORCE */
-	bool was_attempted; /* the keepers have reported the attempt */
-	bool is_explained;  /* why another node was promoted than announced */
-	int64_t term;       /* the record's term before the request */
+	bool is_forced;           /* by REQUEST_FORCE */
+	bool was_attempted;       /* the keepers have reported the attempt */
+	bool is_explained;        /* an unexpected successor was explained */
+	int64_t term;             /* the record's term before the request */
 	char from[MOVE_NAME_MAX]; /* the previous primary, or "" */
 	char to[MOVE_NAME_MAX];   /* the requested node, "" for any other */
 	struct moment begun;      /* set by the first follow_move() */

@@ -27,8 +27,9 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* These count from the last message: the guards take over, the pause ends even
- * without a primary, and a pooler that does not reply is given up. */
+/* Times since the command's last message.  After TAKE_OVER_MS the guards resume
+ * the poolers if a primary serves, and after PAUSE_MAX_MS even without one.
+ * After GIVE_UP_MS they give up on a pooler that does not reply. */
 #define TAKE_OVER_MS 3000
 #define PAUSE_MAX_MS 60000
 #define GIVE_UP_MS   900000
@@ -39,20 +40,22 @@
 #define RETRY_MS      1000
 #define START_MS      30000 /* of a guard */
 #define CHECKPOINT_MS 60000
-/* The wait for further virtual IPs, because another zone may have fewer. */
+/* How long to wait for further virtual IPs once the first is up.  The wait is
+ * limited, because the new primary's zone may have fewer. */
 #define ADDRESSES_MS 5000
 
-/* The command and each guard have their own view of the pause. */
+/* The state of the pause.  The command and each guard have their own copy. */
 struct pause {
 	struct pooler_order order;
-	/* For RESUME.  They are opened beforehand, because a login may need a
-	 * query, which the pause would hold. */
+	/* The connections for sending RESUME.  They are opened before the
+	 * pause, because a login may need a query, which the pause would
+	 * block. */
 	struct pooler_console consoles[POOLERS_MAX];
 	unsigned paused; /* a bit for each pooler that is left to resume */
 
 	struct group *group;
 	unsigned nmessages;
-	unsigned resumed; /* the bits that some message has lacked */
+	unsigned resumed; /* the bits that a message has cleared */
 	struct moment heard_at;
 
 	int naddresses; /* the primary's virtual IPs before the pause */
@@ -75,7 +78,9 @@ has_passed(struct moment deadline)
  * PgBouncer's console.
  */
 
-/* All errors of the console have the same SQLSTATE. */
+/* Returns true if the pooler is no longer paused.  "is not paused" is
+ * recognised by its text, because all errors of the console have the same
+ * SQLSTATE. */
 static bool
 send_resume(
     struct pooler_console *console, const char *command, struct why *why)
@@ -141,13 +146,15 @@ resume_one(struct pause *pause, unsigned i, struct why *why)
 	if (pooler_console_open(pause->order.poolers[i], console, why) &&
 	    send_resume(console, "RESUME", why))
 		return true;
-	/* A late reply must not count for the next attempt. */
+	/* Close the connection, so that a late reply is not mistaken for that
+	 * of the next attempt. */
 	pooler_console_close(console);
 	return false;
 }
 
 /*
- * The process group of the command and its guards.
+ * The Corosync process group through which the command and its guards
+ * communicate.
  */
 
 static void
@@ -165,7 +172,8 @@ on_pause_message(
 	pause->heard_at = moment_now();
 }
 
-/* Without Corosync it only waits, so that a guard continues alone. */
+/* Receives messages for up to wait_ms.  If Corosync is gone it only sleeps, so
+ * that a guard continues alone. */
 static void
 receive_messages(struct pause *pause, int wait_ms)
 {
@@ -202,8 +210,9 @@ announce_paused(struct pause *pause, struct why *why)
  * The steps that the command shares with its guards.
  */
 
-/* Asks Pacemaker, because the packet filter lets no other node connect to a
- * virtual IP. */
+/* Counts the database's virtual IPs that are started on the node.  It queries
+ * the CIB, because the packet filter lets no other node connect to a virtual
+ * IP. */
 static int
 count_started_addresses(const char *database, const char *node)
 {
@@ -226,7 +235,8 @@ count_started_addresses(const char *database, const char *node)
 	return n;
 }
 
-/* Returns -1 during a switchover, or if no primary is known. */
+/* Counts the virtual IPs that are started on the primary's node.  Returns -1
+ * during a switchover, or if no primary is known. */
 static int
 count_primary_addresses(const char *database)
 {
@@ -262,8 +272,9 @@ join_pause(struct pause *pause, struct why *why)
 	return pause->group != NULL;
 }
 
-/* The addresses must be up too: after one refused connection PgBouncer rejects
- * its clients for server_login_retry. */
+/* Returns true if a primary runs and its virtual IPs are up.  Resuming earlier
+ * would do harm: after one refused connection PgBouncer rejects its clients for
+ * server_login_retry. */
 static bool
 is_served(struct pause *pause)
 {
@@ -307,7 +318,7 @@ leave_pause(struct pause *pause)
 }
 
 /*
- * A guard.
+ * The guard process.
  */
 
 enum pooler_guard_verdict
@@ -343,7 +354,8 @@ guard_pause(struct pause *pause)
 	} while (verdict != POOLER_GUARD_EXIT);
 }
 
-/* Replies with the reason of a failure, or with an empty one. */
+/* The guard's main function.  It first writes to reply_fd why it could not
+ * start, or an empty reason on success. */
 static void
 run_guard(struct pause *pause, int reply_fd)
 {
@@ -383,8 +395,9 @@ detach_guard(struct pause *pause, struct why *why)
 	return why->text[0] == '\0';
 }
 
-/* The primary writes its checkpoint now, because during the pause all clients
- * would wait for it. */
+/* Starts the guard on this node.  If this node has the primary, it first waits
+ * for a checkpoint, which all clients would otherwise wait for during the
+ * pause. */
 static bool
 serve_guard(const void *arguments, struct json *data, struct why *why)
 {
@@ -405,7 +418,7 @@ const struct envelope_command pooler_guard_command = {
 };
 
 /*
- * The command.
+ * The command's side of the pause.
  */
 
 static struct pause own_pause;
@@ -490,7 +503,8 @@ poll_pauses(struct pause *pause, struct pooler_console consoles[],
 	return ok;
 }
 
-/* PAUSE blocks its console until all transactions have ended. */
+/* Sends PAUSE to all poolers, and waits up to wait_s.  PAUSE blocks its console
+ * until all transactions have ended. */
 static bool
 pause_all(struct pause *pause, struct pooler_console consoles[],
     unsigned wait_s, struct why *why)
@@ -529,7 +543,8 @@ end_pause(struct pause *pause)
 {
 	bool ok = resume_all(pause);
 
-	/* Also dismisses the guards of a pause that has not begun. */
+	/* This message also makes the guards exit if the pause has not
+	 * begun. */
 	(void)announce_paused(pause, NULL);
 	leave_pause(pause);
 	interrupt_note(NULL);

@@ -2,15 +2,13 @@
 /*
  * pooler.h - pauses the PgBouncers of --pooler during a switchover.
  *
- * PgBouncer never ends a pause by itself.  So the command first starts a guard
- * on every node, and sends them messages while it waits for the pause.  When
- * the messages stop, for whatever reason, the guards resume the poolers as soon
- * as a primary serves.
- *
- * Silence covers a killed or stopped command, and a lost node. The command is
- * also silent during the switchover, so a guard may be the first to resume. A
- * guard whose command ends before the pause does nothing, and exits after 15
- * minutes.
+ * PgBouncer never ends a pause by itself, and the command may be killed or its
+ * node lost.  So the command first starts a guard process on every node, and
+ * sends the guards heartbeats while it waits for the pause.  When the
+ * heartbeats stop, the guards resume the poolers as soon as a primary serves.
+ * The command sends none during the switchover itself, so a guard may be the
+ * first to resume.  If the command ends before the pause, its guards do nothing
+ * and exit after 15 minutes.
  */
 #ifndef CLI_ADMIN_POOLER_H
 #define CLI_ADMIN_POOLER_H
@@ -24,13 +22,15 @@ struct why;
 /* Verifies that this user can pause all poolers, if there are any. */
 bool pooler_check(const struct arguments *arguments, struct why *why);
 
-/* Returns true when no pooler has a connection to a server.  Request the
- * switchover immediately, and call pooler_resume() whatever its result.  After
- * a failure the poolers are resumed already. */
+/* Pauses all poolers, and returns true once none has a connection to a server.
+ * The caller must then request the switchover immediately, and call
+ * pooler_resume() whatever its result.  If this function fails, it has resumed
+ * the poolers already. */
 bool pooler_pause(
     const struct arguments *arguments, const char *database, struct why *why);
 
-/* First waits for a primary.  Prints a failure itself. */
+/* Waits for a primary, and then resumes the poolers.  Prints its own error
+ * message. */
 bool pooler_resume(void);
 
 /* Starts a guard on one node. */

@@ -13,7 +13,7 @@
 
 /* The arguments of the command that starts a guard. */
 struct pooler_request {
-	const char *group; /* the process group of this pause */
+	const char *group; /* the Corosync process group of this pause */
 	const char *database;
 	const struct pooler_name {
 		const struct pooler_name *next;
@@ -34,8 +34,9 @@ struct pooler_order {
 bool pooler_order_of(
     const struct pooler_request *request, struct pooler_order *ret_order);
 
-/* The group's only message has a bit for each pooler of the order that may be
- * paused.  pooler_message_put() returns its size. */
+/* The only message in the process group is a bit mask of the poolers that may
+ * be paused, indexed like pooler_order.poolers.  pooler_message_put() returns
+ * its size. */
 size_t pooler_message_put(unsigned char *buf, size_t size, unsigned paused);
 bool pooler_message_get(const void *bytes, size_t nbytes, unsigned *ret_paused);
 

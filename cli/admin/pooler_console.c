@@ -25,7 +25,8 @@
 
 #define LOGIN_MS 3000
 #define START_MS 2000 /* the child's time before the login */
-/* The parent has the deadlines of the commands, and kills the child. */
+/* The child has practically no timeout for a command.  The parent enforces the
+ * deadlines by killing it. */
 #define COMMAND_MS (24 * 3600 * 1000)
 
 /* The first request is the connection string, and the others are commands. */
@@ -39,7 +40,8 @@ struct console_answer {
 };
 
 /*
- * Root's files.  The child gets copies in memory, which libpq opens by /proc.
+ * The files that libpq reads for a login of root.  The unprivileged child gets
+ * copies in memory, which libpq opens through /proc/self/fd.
  */
 
 static const struct login_file {
@@ -54,7 +56,8 @@ static const struct login_file {
 	{ "sslcrl", ".postgresql/root.crl", false },
 };
 
-/* A line of a password file is HOST:PORT:DATABASE:USER:PASSWORD. */
+/* Returns true if a line of a password file, HOST:PORT:DATABASE:USER:PASSWORD,
+ * applies to the database "pgbouncer". */
 static bool
 is_for_console(const char *line)
 {
@@ -85,8 +88,9 @@ copy_lines(FILE *from, int to, bool has_passwords)
 	return ok && !ferror(from);
 }
 
-/* Returns the copy's descriptor, or -1.  The copy keeps the rights of other
- * users, because libpq refuses a secret that they can read. */
+/* Copies a login file into memory for this user.  Returns the descriptor, or
+ * -1.  The permissions for others are preserved, so that libpq still refuses a
+ * secret that everybody can read. */
 static int
 copy_file(const char *path, bool has_passwords, const struct account *user)
 {
@@ -131,7 +135,8 @@ value_of(const PQconninfoOption *options, const char *keyword)
 	return NULL;
 }
 
-/* A later option of a connection string overrides an earlier one. */
+/* Appends the options that name the copies of the login files.  They override
+ * earlier options of the connection string. */
 static void
 write_copies(FILE *out, const PQconninfoOption *given,
     const PQconninfoOption *defaults, const struct account *user)
@@ -169,8 +174,9 @@ read_defaults(const char *service)
 	return defaults;
 }
 
-/* A service without a host stays in the string, so that libpq reports it if it
- * is not defined. */
+/* Writes the options that have a value.  "service" is omitted if has_service
+ * says that it was resolved.  Otherwise it stays, so that libpq reports an
+ * undefined service. */
 static void
 write_options(FILE *out, const PQconninfoOption *options, bool has_service)
 {
@@ -180,8 +186,8 @@ write_options(FILE *out, const PQconninfoOption *options, bool has_service)
 			write_option(out, options->keyword, options->val);
 }
 
-/* Returns a connection string that means to this user what conninfo means to
- * root, or NULL if memory is short.  The caller frees it. */
+/* Returns a connection string with which the unprivileged user connects as root
+ * would with conninfo, or NULL if memory is short.  The caller frees it. */
 static char *
 resolve_conninfo(const char *conninfo, const struct account *user)
 {
@@ -210,7 +216,7 @@ resolve_conninfo(const char *conninfo, const struct account *user)
  * The child.
  */
 
-/* Leaves it neither root's terminal, nor root's connections to Corosync. */
+/* Drops root's privileges, its terminal and its shared memory with Corosync. */
 static bool
 leave_root(const struct account *account, struct why *why)
 {
@@ -223,7 +229,7 @@ leave_root(const struct account *account, struct why *why)
 	    setenv("HOME", "/nonexistent", 1) != 0)
 		return why_fail(
 		    why, "cannot start a process: %s", strerror(errno));
-	/* The change of the user ends the signal at the parent's death. */
+	/* Changing the user clears PR_SET_PDEATHSIG, so set it afterwards. */
 	return privilege_drop(&user, 0, why) &&
 	       prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent;
 }

@@ -16,7 +16,7 @@
 
 struct why;
 
-/* A console of zeros is closed. */
+/* A zeroed structure is a closed console. */
 struct pooler_console {
 	pid_t pid;
 	int fd;
@@ -29,7 +29,8 @@ bool pooler_console_open(
 
 bool pooler_console_is_open(const struct pooler_console *console);
 
-/* Does not wait.  pooler_console_await() reports a failure. */
+/* Sends a command without waiting.  pooler_console_await() reports a
+ * failure. */
 void pooler_console_send(struct pooler_console *console, const char *command);
 
 enum console_reply {

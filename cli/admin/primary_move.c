@@ -150,7 +150,8 @@ find_next(const struct selection *selection, const char *to)
 	    selection->database, to[0] == '\0' ? forecast : to);
 }
 
-/* A server gets new limits when it starts. */
+/* Returns true if only the resource limits of its running server keep the node
+ * from being promoted.  A restart gives the server new limits. */
 static bool
 has_only_old_limits(const struct status_node *node)
 {
@@ -199,8 +200,8 @@ primary_move_is_possible(const struct selection *selection, const char *to,
 	return check_next(selection, to, restarts_first, why) != NULL;
 }
 
-/* Reads the status again, because the checkpoint and the pause may have taken
- * long. */
+/* Requests the switchover, unless the primary has changed.  It reads the status
+ * again, because the checkpoint and the pause may have taken long. */
 static bool
 request_in_same_term(const struct selection *before, const char *to,
     const char *what, struct why *why)
@@ -219,8 +220,9 @@ request_in_same_term(const struct selection *before, const char *to,
 	return ok;
 }
 
-/* Resumes the pooler before the standbys are back, so that it opens its
- * connections meanwhile. */
+/* Switches over while the poolers are paused.  They are resumed before the
+ * standbys have reconnected, so that they can open their connections
+ * meanwhile. */
 static bool
 switch_behind_pooler(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why)

@@ -26,8 +26,8 @@ bool primary_move_run(const struct selection *selection, enum request_kind kind,
 #define PRIMARY_MOVE_CONTINUES                                                 \
 	"a switchover that has begun continues: see gaussha status"
 
-/* Follows --to, --timeout and --pooler. what: the command for the history.
- * Returns false and sets *why on failure. */
+/* Performs a switchover as --to, --timeout and --pooler specify.  what is the
+ * command's name for the history.  Returns false and sets *why on failure. */
 bool primary_move_switchover(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why);
 
@@ -36,8 +36,8 @@ bool primary_move_switchover(const struct selection *selection,
 const struct status_node *primary_move_target(
     const struct selection *selection, const char *to, struct why *why);
 
-/* The same check for a later switchover.  restarts_first: the standbys are
- * restarted before it. */
+/* Returns true if a later switchover would find a successor.  restarts_first
+ * means that the standbys are restarted before it. */
 bool primary_move_is_possible(const struct selection *selection, const char *to,
     bool restarts_first, struct why *why);
 

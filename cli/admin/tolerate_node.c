@@ -14,8 +14,10 @@
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
 
-/* A node that has no watchdog now loses nothing.  A keeper changes to another
- * device if it must, unless the present one cannot be stopped. */
+/* Returns false and sets *why if the node would lose its usable watchdog with a
+ * timeout of reset_s.  A node without one passes.  The keeper changes to
+ * another device if it must, unless the present one cannot be stopped
+ * (nowayout). */
 static bool
 keeps_watchdog(const struct watchdog_survey *survey,
     const struct host_watchdog *present, unsigned reset_s, struct why *why)
@@ -76,7 +78,9 @@ decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
 static struct check_facts facts;
 static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
 
-/* The reload must not put half of such a change into effect. */
+/* Returns true if corosync.conf has the nodes and votes that are in effect.
+ * Otherwise the reload would activate half of an unfinished change of the
+ * membership. */
 static bool
 has_present_votes(struct why *why)
 {
@@ -115,7 +119,8 @@ try_tolerance(unsigned seconds, struct why *why)
 	       edit_text(seconds, why);
 }
 
-/* The part of an interrupted command may still have the lock. */
+/* Writes the timers into corosync.conf.  It waits for the file's lock, which a
+ * process of an interrupted command may still hold. */
 static bool
 write_tolerance(unsigned seconds, struct why *why)
 {

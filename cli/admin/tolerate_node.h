@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tolerate_node.h - one node's share of gaussha tolerate.
+ * tolerate_node.h - the part of gaussha tolerate that runs on each node.
  */
 #ifndef CLI_ADMIN_TOLERATE_NODE_H
 #define CLI_ADMIN_TOLERATE_NODE_H
@@ -23,8 +23,9 @@ struct tolerate_request {
 	int64_t seconds;
 };
 
-/* The reply has the tolerance in each place, from before any change; 0 unless
- * all timers there belong to one. */
+/* The reply: the tolerance in corosync.conf, in the running Corosync and in the
+ * keeper, before any change.  A value is 0 unless all timers there match one
+ * tolerance. */
 struct tolerate_state {
 	int64_t file_s, corosync_s, keeper_s;
 };

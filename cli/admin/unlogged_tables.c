@@ -40,7 +40,8 @@ struct unlogged_request {
 	const char *database;
 };
 
-/* Also of a search that has failed in some database. */
+/* The tables that were found.  The reply is sent even if the search has failed
+ * in some database. */
 struct unlogged_reply {
 	const char *tables;
 };

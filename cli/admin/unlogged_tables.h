@@ -9,9 +9,9 @@
 
 #include <stdbool.h>
 
-/* Names the primary's unlogged tables that have rows on stderr, and returns
- * true if there are any. A failed search is only reported, because a switchover
- * may be the remedy for a primary that does not answer. */
+/* Prints the primary's unlogged tables that have rows to stderr, and returns
+ * true if there are any.  A failed search is only reported, because a
+ * switchover may be the remedy for a primary that does not answer. */
 bool unlogged_tables_warn(const char *resource, const char *primary);
 
 /* Searches the server of one node. */

@@ -25,7 +25,7 @@ add_pair(const xmlNode *pair, struct acceptances *acceptances)
 		return;
 	strcpy(one->id, name + PREFIX_LENGTH);
 	xml_copy(pair, "value", one->origin, sizeof(one->origin));
-	/* For the keeper, an empty property is not set. */
+	/* Skip an empty property, which the keeper also treats as not set. */
 	if (one->origin[0] != '\0')
 		acceptances->n++;
 }
@@ -98,7 +98,8 @@ acceptances_apply(
 	findings_mark_accepted(findings, has_property, acceptances);
 }
 
-/* Returns the kind of "Single-Link" as well, or NULL. */
+/* Looks up an id regardless of case and of "-" for "_", as in "Single-Link".
+ * Returns NULL if there is none. */
 static const struct finding_kind *
 find_similar(const char *typed)
 {

@@ -26,7 +26,7 @@ struct acceptances {
 bool acceptances_parse(const char *xml, size_t n,
     struct acceptances *ret_acceptances, struct why *why);
 bool acceptances_query(struct acceptances *ret_acceptances, struct why *why);
-/* origin: NULL takes the acceptance back. */
+/* Stores an acceptance, or removes it if origin is NULL. */
 bool acceptances_store(const char *id, const char *origin, struct why *why);
 
 bool acceptances_have(const struct acceptances *acceptances, const char *id);

@@ -57,7 +57,8 @@ decide_check_database_has_filter(const char *local_access)
 	return text_has_word("owner vip", local_access);
 }
 
-/* Independent of pg_hba.conf, which openGauss ignores at that port. */
+/* Reports a replication port that the packet filter leaves open.  pg_hba.conf
+ * does not matter, because openGauss ignores it at that port. */
 static void
 check_replication_port(const struct examined_database *at)
 {
@@ -114,11 +115,15 @@ is_node(const struct check_database *database, const char *address)
 	return false;
 }
 
-/* Finds an address in the network of the nodes that is no node's, but part of
- * one.  Returns false if there is none.  With enable_thread_pool=off openGauss
- * accepts a replication client without a password at the database's port if its
- * address is part of the text of replconninfo.  So with a node 10.0.0.11 the
- * host 10.0.0.1 can copy the database. */
+/*
+ * Finds an address that belongs to no node, but is a textual prefix of a node's
+ * address.  Returns false if there is none.
+ *
+ * With enable_thread_pool=off openGauss accepts a replication client without a
+ * password at the database's port if its address is part of the text of
+ * replconninfo.  So with a node 10.0.0.11 the host 10.0.0.1 can copy the
+ * database.
+ */
 static bool
 find_lookalike(const struct check_database *database, char ret_address[64],
     const char **ret_node)
@@ -139,7 +144,7 @@ find_lookalike(const struct check_database *database, char ret_address[64],
 	return false;
 }
 
-/* For settings that take effect at the next start. */
+/* Sets the remedy for a setting that takes effect at the next start. */
 static void
 suggest_restart(const struct examined_database *at, struct finding *finding,
     const char *setting)
@@ -171,7 +176,8 @@ check_replication_clients(const struct examined_database *at)
 		    THREAD_POOL_ON);
 }
 
-/* Later versions read remote pages by an ordinary session. */
+/* Reports unauthenticated remote reads.  Only openGauss before 2.1 has them;
+ * later versions read remote pages through an ordinary session. */
 static void
 check_remote_read(const struct examined_database *at)
 {

@@ -56,8 +56,9 @@ check_observe_cluster(struct check_cluster *ret_cluster)
 }
 
 #define ATTRIBUTE_MS 3000
-/* Pacemaker clears the count of failures when it repeats a start, usually after
- * a minute.  The agent's mark covers that start. */
+/* Pacemaker clears the fail count when it retries a start, usually after a
+ * minute.  The agent's attribute with the time of its last failure covers that
+ * retry, and counts for this long. */
 #define MARK_RECENT_S 120
 
 /* Returns true if a node's attribute is a number of at least this size, or
@@ -80,7 +81,8 @@ has_at_least(const char *attribute, long long least)
 
 /* Returns true if the address runs nowhere because its start has failed.  It
  * also runs nowhere if it is disabled, or while the primary is in another zone.
- * An old mark proves nothing, because a successful start does not remove it. */
+ * An old failure attribute proves nothing, because a successful start does not
+ * remove it. */
 static bool
 has_failed(const char *vip)
 {

@@ -230,7 +230,8 @@ fill_timings(const struct settings *settings, struct check_corosync *corosync)
 	    settings, "quorum.device.sync_timeout", SYNC_TIMEOUT_MS);
 }
 
-/* These values are known only while corosync runs. */
+/* Reads how many lost packets Corosync tolerates.  These values are known only
+ * while it runs. */
 static void
 fill_loss_limits(
     const struct settings *settings, struct check_corosync *corosync)
@@ -572,7 +573,8 @@ check_features(const struct check_corosync *corosync, struct findings *findings)
 			    features[i].name);
 }
 
-/* The command sets the votes, and also starts a device that does not run. */
+/* Sets the remedy to gaussha quorum enable, which corrects the votes and also
+ * starts a device that is not running. */
 static void
 suggest_enable(const struct check_corosync *corosync, struct finding *finding)
 {
@@ -666,8 +668,8 @@ check_section(const struct check_corosync *corosync, struct findings *findings)
 }
 
 /* Reports whether the gateway can relay messages between the nodes.  If two
- * nodes lose contact but both reach the gateway, that lets exactly one of them
- * give up. */
+ * nodes lose contact but both reach the gateway, the relay ensures that exactly
+ * one of them gives up. */
 static void
 check_relay(const struct check_facts *facts, struct findings *findings)
 {

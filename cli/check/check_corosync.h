@@ -21,7 +21,7 @@ struct findings;
 struct why;
 
 struct check_corosync {
-	bool is_known; /* from the daemon or from corosync.conf */
+	bool is_known; /* the settings were read, from the daemon or the file */
 	bool runs, is_encrypted;
 	bool is_late; /* timed out, may still run */
 	unsigned nnodes, nlinks;
@@ -31,7 +31,8 @@ struct check_corosync {
 		char name[64];
 	} nodes[SETTINGS_NODES_MAX];
 	unsigned nnameless; /* nodes without a name for Pacemaker */
-	/* a node, and the removed node that Pacemaker takes it for, or "" */
+	/* A node whose id Pacemaker still maps to a removed node, and that
+	 * node's name; or "". */
 	char mistaken[64], mistaken_for[64];
 	bool has_provider;   /* quorum.provider is set */
 	char votes[8];       /* first quorum_votes other than 1, or "" */
@@ -40,10 +41,11 @@ struct check_corosync {
 	long token_ms, consensus_ms, retransmits; /* totem's timeouts */
 	/* The tolerance of corosync.conf; 0 if it has none. */
 	unsigned file_tolerance_s;
-	/* settings_complete_tolerance_s(), in effect and of the file */
+	/* settings_complete_tolerance_s() of the running Corosync and of
+	 * corosync.conf */
 	unsigned complete_s, file_complete_s;
 	long device_timeout_ms;
-	/* of a knet link, 0 if unknown */
+	/* The ping timers of a knet link; 0 if unknown. */
 	long ping_interval_ms, ping_timeout_ms;
 	bool two_node, auto_tie_breaker, last_man_standing, allow_downscale;
 	enum known wait_for_all;        /* KNOWN_NOT if not configured */
@@ -122,9 +124,9 @@ bool decide_check_corosync_awaits_node(const struct check_facts *facts);
 void decide_check_corosync_prefer_node(
     const struct check_facts *facts, struct finding *finding);
 
-/* For a finding that can follow from keepers without a majority. If they lack
- * only the vote that the quorum device should not have, taking it away becomes
- * the remedy. finding may be NULL. */
+/* Replaces the remedy of a finding that a missing majority can cause.  If the
+ * keepers lack a majority only because the quorum device has a surplus vote,
+ * the remedy is to remove that vote.  finding may be NULL. */
 void decide_check_corosync_prefer_votes(
     const struct check_facts *facts, struct finding *finding);
 

@@ -166,8 +166,9 @@ store_setting(const struct conf_entry *entry, void *context)
 		database->parse_workers = strtol(entry->value, NULL, 0);
 }
 
-/* If Corosync knows a node by name, or none at all, the hosts of replconninfo
- * count as nodes. Those of the other region always do. */
+/* Finds the lines of pg_hba.conf that trust hosts other than the nodes.  nodes
+ * has Corosync's addresses.  If it is empty or contains a host name, the hosts
+ * of replconninfo also count as nodes.  Those of the other region always do. */
 static void
 find_strangers(
     const char *hba, const char *nodes, struct check_database *database)
@@ -303,7 +304,8 @@ suggest_setting(const struct examined_database *at, struct finding *finding,
 	suggest_gs_guc(at, finding, "reload", setting);
 }
 
-/* gs_guc does not edit included files. */
+/* Reports a harmful setting.  One in an included file gets no remedy, because
+ * gs_guc does not edit such files. */
 static void
 report_harmful(
     const struct examined_database *at, const struct harmful_setting *harmful)
@@ -355,7 +357,8 @@ check_defaults(const struct examined_database *at)
 		    advice.name, advice.value, at->of->name);
 }
 
-/* A primary keeps all WAL that it could not archive. */
+/* Reports archive_mode without a destination, because a primary keeps all WAL
+ * that it could not archive. */
 static void
 check_archive(const struct examined_database *at)
 {
@@ -541,8 +544,8 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 		findings_set_remedy(finding, "%s", command);
 }
 
-/* A removed node must not be trusted again.  Only the keeper knows whether the
- * entry in replconninfo is of such a node. */
+/* Returns true if the entry in replconninfo may be that of a removed node,
+ * which must not be trusted again.  Only the keeper knows this. */
 static bool
 may_be_removed(const struct examined_database *at)
 {
@@ -601,7 +604,8 @@ is_peer(
 	return false;
 }
 
-/* A removed node's line remains on a node that was down at the time. Only a
+/* Reports lines of pg_hba.conf that trust hosts other than the nodes.  Such a
+ * line remains if this node was down while another was removed.  It is only a
  * warning, because the site may want the line. */
 static void
 check_strangers(const struct examined_database *at)

@@ -35,8 +35,8 @@ struct check_database {
 	struct check_region region;
 	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
 	struct archived_gap archive_gap;
-	/* The storage of gaussha backup setup, or "", and its problems, or "".
-	 */
+	/* The directory of gaussha backup setup, or "".  storage_problems says
+	 * what is wrong with it. */
 	char storage[128];
 	bool archives_without_limit;
 	struct check_storage_problems {

@@ -30,8 +30,9 @@ static const char *const queries[UNITS_COUNT][4] = {
 	    "corosync-qdevice.service" },
 };
 
-/* The exit status does not suffice: it is 0 for a unit that is enabled only
- * until the next boot, and 1 for every error. */
+/* Parses the output of systemctl is-enabled.  Its exit status does not suffice:
+ * it is 0 for a unit that is enabled only until the next boot, and 1 for every
+ * error. */
 static enum known
 read_state(const char *output)
 {
@@ -183,7 +184,8 @@ read_firewall(struct check_host *host)
 	host->opens_pcsd_port = tool_run(port, &tool, &why);
 }
 
-/* The service remains failed after its timer was stopped. */
+/* Returns true if the metrics service has failed and its timer is active.  The
+ * service alone would remain failed after the timer was stopped. */
 static bool
 metrics_timer_fails(void)
 {
@@ -333,7 +335,8 @@ check_packet_user(const struct check_host *host, struct findings *findings)
 #define PCSD_RISK                                                              \
 	"every host can reach pcsd at 2224/tcp, and with the password of hacluster become root on all nodes"
 
-/* Until a cluster exists, pcsd must be open to nodes that it does not know. */
+/* Reports a pcsd that every host can reach, but only in a running cluster.
+ * Before that, pcsd must be open to nodes that it does not know yet. */
 static void
 check_pcsd(const struct check_facts *facts, struct findings *findings)
 {
@@ -375,7 +378,8 @@ check_clock(const struct check_host *host, struct findings *findings)
 	    "%s", remedy);
 }
 
-/* Without a keeper the service fails too, and that has its own finding. */
+/* Reports a failing metrics timer, unless the keeper is down: that makes the
+ * service fail too, and has its own finding. */
 static void
 check_metrics(const struct check_facts *facts, struct findings *findings)
 {
@@ -403,7 +407,8 @@ decide_check_host(const struct check_facts *facts, struct findings *findings)
 		    &facts->watchdog, "host", findings);
 }
 
-/* Pacemaker's unit starts Corosync, Corosync's starts the keeper and the quorum
+/* Returns true if the configured quorum device would not start at boot.
+ * Pacemaker's unit starts Corosync, Corosync's starts the keeper and the quorum
  * device if they are enabled, and the placeholder corosync-qdevice starts
  * gaussha-quorumd. */
 static bool
@@ -418,8 +423,9 @@ lacks_device(const struct check_facts *facts)
 	       enabled[UNIT_QDEVICE] == KNOWN_NO;
 }
 
-/* These are warnings, because some sites inspect a fenced node before they
- * start it, and the cluster that runs now is sound. */
+/* Services that do not start at boot are only warnings, because some sites
+ * inspect a fenced node before they start it, and the running cluster is not
+ * affected. */
 void
 decide_check_boot(const struct check_facts *facts, struct findings *findings)
 {

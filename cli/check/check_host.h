@@ -48,7 +48,8 @@ struct check_host {
 	bool is_debian; /* packages come from apt, otherwise dnf */
 	enum known enabled[UNITS_COUNT]; /* at boot */
 	bool runs_pcsd, runs_firewalld;
-	/* firewalld's default zone opens these to everybody. */
+	/* Whether firewalld's default zone opens the service high-availability,
+	 * and pcsd's port, to every host. */
 	bool opens_service, opens_pcsd_port;
 	enum known removes_ipc;
 	bool profile_names_libraries; /* in /etc/profile */
@@ -75,8 +76,9 @@ void host_observe_boot_units(enum known ret_enabled[UNITS_COUNT]);
  * same with PYTHONPATH. */
 bool host_profile_names_libraries(const char *text);
 
-/* The same for /etc/profile, which root's shell reads. Also returns true if
- * root's present environment has such a directory, whichever file set it. */
+/* Applies host_profile_names_libraries() to /etc/profile, which root's shell
+ * reads.  Also returns true if root's present environment has such a directory,
+ * whichever file set it. */
 bool host_root_profile_names_libraries(void);
 
 /* Adds the warning that /etc/profile loads the installer's libraries. Pure. */
@@ -86,11 +88,11 @@ void decide_profile(struct findings *findings);
 void decide_check_programs(
     const struct check_facts *facts, struct findings *findings);
 
-/* The services and settings of the operating system. */
+/* Checks the services and settings of the operating system. */
 void decide_check_host(
     const struct check_facts *facts, struct findings *findings);
 
-/* Whether the cluster's services start at boot. */
+/* Checks that the cluster's services start at boot. */
 void decide_check_boot(
     const struct check_facts *facts, struct findings *findings);
 

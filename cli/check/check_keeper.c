@@ -43,7 +43,8 @@ list_nodes(const struct check_keeper *keeper, node_test *passes,
 	return ret_list->text[0] != '\0';
 }
 
-/* The keeper's fault about a standby says that it is down, and why. */
+/* Returns true if the keeper has a finding that this standby does not stream,
+ * which already says why it is down. */
 static bool
 is_explained(const struct check_keeper *keeper, const struct status_node *node)
 {
@@ -149,8 +150,9 @@ is_of_kind(const struct status_defect *defect, enum defect_kind kind)
 	return strcmp(defect->kind, decide_defect_text(kind)) == 0;
 }
 
-/* This node's files are examined anew, because the keeper's knowledge is some
- * seconds old. */
+/* Returns true if gaussha check finds this node's defect by itself.  It
+ * examines the local files again, because the keeper's report is some seconds
+ * old. */
 static bool
 is_examined_here(
     const struct check_keeper *keeper, const struct status_node *node)
@@ -162,7 +164,8 @@ is_examined_here(
 	       !is_of_kind(&node->defect, DEFECT_FAILED);
 }
 
-/* Returns NULL unless the finding is the same for all databases. */
+/* Returns the subject for a finding that concerns the whole cluster, or NULL
+ * for one about a single database. */
 static const char *
 cluster_subject(const struct finding *finding)
 {
@@ -253,7 +256,8 @@ static void
 check_shared_name(const struct status_node *a, const struct status_node *b,
     struct findings *findings)
 {
-	/* The second one will be restarted. */
+	/* The remedy restarts the second node, so that must not be the
+	 * primary. */
 	const char *first = status_lookup_is_primary(b) ? b->name : a->name;
 	const char *second = status_lookup_is_primary(b) ? a->name : b->name;
 
@@ -394,8 +398,9 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 	    newest, behind.text);
 }
 
-/* Uses Corosync's list, because a keeper knows only the nodes that it has met.
- * Without a database or without Corosync it knows none, not even its own. */
+/* Reports offline nodes.  It uses Corosync's node list, because a keeper knows
+ * only the nodes that it has seen.  Without a database or without Corosync it
+ * knows none, not even its own. */
 static void
 check_offline(const struct check_facts *facts, struct findings *findings)
 {
@@ -444,7 +449,8 @@ has_pending_restriction(
 	       items_have(node->waits_for_restart, "unix_socket_permissions");
 }
 
-/* The other checks of these settings read postgresql.conf. */
+/* Reports security settings that still await a restart.  The other checks would
+ * miss this, because they read postgresql.conf. */
 static void
 check_unrestarted(const struct check_keeper *keeper, struct findings *findings)
 {
@@ -533,8 +539,8 @@ decide_check_keeper(const struct check_facts *facts, struct findings *findings)
 		return;
 	}
 	findings_add(findings, SEVERITY_OK, "keeper", "it answers");
-	/* This keeper's other information is about a cluster that has removed
-	 * its node. */
+	/* If this node was removed, the rest of its keeper's status describes
+	 * the former cluster, so skip it. */
 	if (!facts->corosync.is_known && lacks_majority(keeper))
 		return;
 	if (keeper->databases != NULL &&

@@ -39,7 +39,8 @@ store_setting(void *context, const char *const columns[])
 	return true;
 }
 
-/* Closes the session. It is not encrypted, so it must not carry repl_uuid. */
+/* Reads a server's settings, and closes the session.  The session is not
+ * encrypted, so it fetches only a hash of repl_uuid. */
 static void
 read_settings(struct session *session, struct moment deadline,
     struct check_region_server *server)
@@ -122,7 +123,8 @@ query_other_region(
 	}
 }
 
-/* The keeper reports an invalid parameter. */
+/* An invalid parameter regions is ignored here, because the keeper reports
+ * it. */
 void
 check_observe_region(const struct instance *instance, const char *regions,
     struct check_region *ret_region)
@@ -185,7 +187,8 @@ uuid_hash_of(const struct check_region_server *server)
 		   : "";
 }
 
-/* The remedy is no gs_guc command, which would show the secret to all users. */
+/* Checks that both regions use the same repl_uuid.  The remedy avoids gs_guc,
+ * whose command line would show the secret to all users. */
 static void
 check_uuid(const struct examined_link *at)
 {
@@ -222,8 +225,9 @@ is_in_directory(const char *path, const char *directory)
 	       (strncmp(path, directory, n) == 0 && path[n] == '/');
 }
 
-/* No build copies the certificate. A server starts without it, and its standbys
- * then stream without TLS. */
+/* Checks that replication uses TLS, with a certificate outside of the data
+ * directory, because a rebuild does not copy it.  A server starts without the
+ * certificate, and its standbys then stream without TLS. */
 static void
 check_tls(const struct examined_link *at)
 {
@@ -247,8 +251,10 @@ check_tls(const struct examined_link *at)
 		    "copy them to another directory, set ssl_cert_file, ssl_key_file and any ssl_ca_file to their absolute paths, then gaussha restart");
 }
 
-/* A sender pushes its settings after a reload, and a receiver fetches them when
- * it connects, even with only_sync_node. Each obeys only its own strategy. */
+/* Returns true if the server takes no part in openGauss's copying of settings.
+ * A WAL sender pushes its settings after a reload, and a receiver fetches them
+ * when it connects, even with only_sync_node.  Each obeys only its own
+ * sync_config_strategy. */
 static bool
 keeps_settings(const struct check_region_server *server)
 {
@@ -297,8 +303,9 @@ check_tablespaces(const struct examined_link *at)
 		    stored);
 }
 
-/* openGauss may copy the setting from the primary at any time, and a standby
- * then loses its tablespaces at its next start. */
+/* Checks that both regions have the same pgxc_node_name.  openGauss may copy it
+ * from the primary at any time, and a standby then loses its tablespaces at its
+ * next start. */
 static void
 check_node_name(const struct examined_link *at)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * check_region.h - gaussha check's facts and rules about the link to the other
- * region: the settings in force on this node's server and on each of that
- * region's.
+ * region.  They compare the settings in effect on this node's server with those
+ * on the other region's servers.
  */
 #ifndef CLI_CHECK_CHECK_REGION_H
 #define CLI_CHECK_CHECK_REGION_H
@@ -24,7 +24,8 @@ enum check_region_setting {
 	CHECK_REGION_KEY,
 	CHECK_REGION_STRATEGY,
 	CHECK_REGION_NODE_NAME,
-	/* The rest depend on the host, but openGauss copies them. */
+	/* The following settings depend on the host, but openGauss copies them
+	 * between servers. */
 	CHECK_REGION_COPIED,
 	CHECK_REGION_SETTINGS = CHECK_REGION_COPIED + 7,
 };
@@ -48,7 +49,7 @@ struct check_region_server {
 /* All zero without the parameter regions. */
 struct check_region {
 	struct regions_side other;
-	unsigned npeers; /* its hosts that replconninfo names */
+	unsigned npeers; /* how many of its hosts replconninfo names */
 	struct check_region_server own, servers[REGIONS_HOSTS_MAX];
 	struct tablespace_name tablespaces; /* of this node's server */
 };

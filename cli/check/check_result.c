@@ -35,8 +35,8 @@ skip_measurement(const char *text)
 	return text;
 }
 
-/* The nodes observe a problem at slightly different times, so its durations and
- * sizes may differ. */
+/* Compares two sentences without their durations and sizes, which differ
+ * because the nodes observe a problem at slightly different times. */
 static bool
 is_same_problem(const char *a, const char *b)
 {
@@ -185,8 +185,9 @@ has_offline_warning(const struct findings *findings, const char *node)
 	return false;
 }
 
-/* A missing node gets one warning, not two.  Releases may stay mixed, so an
- * older one gets none. */
+/* Adds a finding that a node was not checked.  It is no warning if the node is
+ * already reported as offline, or runs an older release, since mixed releases
+ * are allowed. */
 static void
 add_unchecked(struct check_result *result, const struct remote_node *node,
     const struct why *why)

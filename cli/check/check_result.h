@@ -19,14 +19,14 @@ struct check_result {
 	} nodes[CHECK_RESULT_NODES_MAX];
 	/* Sets of nodes, in which bit i stands for nodes[i]. */
 	uint64_t checked;
-	/* For each finding; empty for one about the check itself. */
+	/* The nodes that reported each finding; empty for a finding about the
+	 * check itself. */
 	uint64_t reporters[FINDINGS_MAX];
 	struct findings findings;
 };
 
-/* Prints what REMOTE_COMMAND_CHECK does, but can add translations.  Since
- * 0.8.0.
- */
+/* Runs gaussha check for another node.  Its output is that of
+ * REMOTE_COMMAND_CHECK, but may include translations.  Since 0.8.0. */
 extern const struct envelope_command check_command;
 
 /* Starts with the findings of this node, which keep their order. */

@@ -18,7 +18,8 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* The default is 0700. Connecting needs write permission. */
+/* Returns true if unix_socket_permissions and the socket's directory let other
+ * users connect, which needs write permission.  The default mode is 0700. */
 static bool
 is_wide(const char *mode, const char *directory)
 {
@@ -61,8 +62,9 @@ server_settings_read(
 _Static_assert(
     CHECK_MISSING_MAX == SERVER_DIRECTORIES_MAX, "there is room for all");
 
-/* A sticky directory such as /tmp protects the names in it. Unlike
- * lib/run.h this may ask a directory service. */
+/* Returns true if a user other than root and the owner can change this path.  A
+ * sticky parent such as /tmp is safe.  Unlike the check in lib/run.h, this one
+ * may query a directory service such as LDAP. */
 static bool
 is_loose(const char *path, uid_t owner, bool is_parent)
 {

@@ -51,7 +51,8 @@ void decide_check_server_files(const struct check_server_files *files,
 #define WAL_SENDERS_FOR_ALL "max_wal_senders=16"
 
 struct server_settings {
-	/* Without the pool the clients' port serves replication, too. */
+	/* Without the thread pool, the clients' port also serves
+	 * replication. */
 	bool lacks_thread_pool;
 	/* unix_socket_permissions and the socket's directory admit other users
 	 * than the owner. A replication client needs no password there. */

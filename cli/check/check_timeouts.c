@@ -93,7 +93,8 @@ add_operation(const xmlNode *op, const char *resource, const xmlNode *primitive,
 	add(timeouts, kind_of(primitive, name), resource, id, value);
 }
 
-/* Pacemaker's timeouts come first, because they must stay the longer ones. */
+/* Adds the timeouts of a fence_gaussha resource.  Pacemaker's are listed, and
+ * so raised, before the agent's own, because they must stay the longer ones. */
 static void
 add_fencing(const xmlNode *primitive, const char *resource,
     const struct defaults *defaults, struct timeouts *timeouts)
@@ -221,8 +222,9 @@ check_observe_timeouts(
 
 	ret_timeouts->n = 0;
 	ret_timeouts->elsewhere[0] = ret_timeouts->slow_gate[0] = '\0';
-	/* openGauss comes first, because its change may be refused.  With
-	 * mode=lite its settings are the administrator's. */
+	/* openGauss's timeouts are listed, and so changed, first, because their
+	 * change may be refused.  With mode=lite they are left to the
+	 * administrator. */
 	for (unsigned i = 0; i < cib->ndatabases; i++)
 		if (!cib->databases[i].is_lite)
 			add_database(&cib->databases[i], ret_timeouts);
@@ -234,7 +236,7 @@ check_observe_timeouts(
 
 static const struct {
 	unsigned default_s;
-	unsigned factor, margin_s; /* of the tolerance, and added to it */
+	unsigned factor, margin_s; /* minimum = factor * tolerance + margin_s */
 } rules[] = {
 	[TIMEOUT_OPERATION] = { 20, 1, 10 },
 	[TIMEOUT_SLOW_OPERATION] = { 120, 1, 30 },
@@ -270,7 +272,8 @@ decide_timeouts_defaults_suffice(unsigned tolerance_s)
 	return true;
 }
 
-/* While the defaults suffice, a shorter timeout is the site's choice. */
+/* A short timeout is not raised while the defaults suffice for the tolerance,
+ * because the site has then chosen it on purpose. */
 unsigned
 decide_timeouts_goal_s(
     const struct timeout *timeout, unsigned old_s, unsigned new_s)
@@ -314,7 +317,8 @@ describe(const struct lease_times *times, struct findings *findings)
 		    (long)(times->wait_ms + 999) / 1000);
 }
 
-/* Returns true and sets *ret_timer if one would expire during a stall. */
+/* Returns true and names the timer in *ret_timer if one would expire during a
+ * tolerated stall. */
 static bool
 find_short_timer(const struct check_facts *facts, unsigned tolerance_s,
     struct why *ret_timer)
@@ -380,7 +384,9 @@ tolerated_stall_s(const struct check_corosync *corosync)
 	return (corosync->token_ms + corosync->consensus_ms) / 1000;
 }
 
-/* With a higher tolerance the gate needs more time than the remedy gives it. */
+/* Reports a fence_gaussha with mode=gate and no pcmk_off_timeout.  It is
+ * skipped for a higher tolerance, with which that device needs more than the
+ * remedy's 5 s. */
 static void
 check_gate(const struct check_facts *facts, struct findings *findings)
 {
@@ -395,8 +401,9 @@ check_gate(const struct check_facts *facts, struct findings *findings)
 		    "pcs stonith update %s pcmk_off_timeout=5", gate);
 }
 
-/* Advises twice the longest stall.  It is a note, because a site may prefer a
- * quick failover, or may have removed the cause. */
+/* Suggests a tolerance of twice the longest observed stall.  This is only a
+ * note, because a site may prefer a quick failover, or may have removed the
+ * cause. */
 static void
 check_stall(const struct check_facts *facts, struct findings *findings)
 {

@@ -27,7 +27,8 @@ find_gap(const struct instance *instance, const void *directory,
 	wal_archived_done(&archive);
 }
 
-/* A child lists the archive, because a network disk may hang. */
+/* Looks for missing WAL files in the archive.  A child process lists it,
+ * because a network disk may hang. */
 static void
 observe_archive(const struct instance *instance, const char *command,
     const char *destination, struct archived_gap *ret_gap)
@@ -116,7 +117,7 @@ check_observe_wal(
 	    strtol(settings[TARGET].value, NULL, 10) > 0;
 }
 
-/* From this time on, replay is the longest step of a failover. */
+/* A replay that takes at least this long is the longest step of a failover. */
 #define LONG_REPLAY_MS 10000
 
 static void

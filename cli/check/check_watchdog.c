@@ -55,7 +55,8 @@ file_lists(const char *path, const char *module)
 	return lists;
 }
 
-/* module has "_" in place of "-". /run does not last until the next boot. */
+/* Returns true if modules-load.d lists the module, whose name has "_" in place
+ * of "-".  Files in /run are ignored, because they do not survive a boot. */
 static bool
 is_listed(const char *module)
 {
@@ -225,7 +226,8 @@ choose_remedy(const struct host_watchdog *host)
 	return "modprobe softdog";
 }
 
-/* The kernel loads the driver of most hardware by itself, but not IPMI's. */
+/* Predicts whether there is a watchdog after the next boot.  The kernel loads
+ * the drivers of most hardware by itself, but not ipmi_watchdog. */
 static void
 foresee_boot(
     const struct host_watchdog *host, struct host_watchdog_verdict *verdict)
@@ -303,7 +305,8 @@ check_soft(const struct cib_database *of, struct findings *findings)
 	    of->name);
 }
 
-/* any is the verdict on all devices of the node. */
+/* Sets the remedy for an unusable watchdog.  *any is the verdict on all devices
+ * of the node, not only the configured one. */
 static void
 suggest_remedy(struct finding *finding, const struct cib_database *of,
     const struct host_watchdog_verdict *any)
@@ -339,7 +342,8 @@ check_device(const struct cib_database *of, const struct host_watchdog *host,
 		    reset_s);
 }
 
-/* Some devices count in steps of 2 s, and so lose the second of reserve. */
+/* Reports a watchdog that could reset the node during a tolerated stall.  Some
+ * devices count in steps of 2 s, which removes the margin of one second. */
 static void
 check_reserve(const struct cib_database *of, const struct host_watchdog *host,
     const struct watchdog_traits *device, unsigned tolerance_s,
@@ -358,7 +362,8 @@ check_reserve(const struct cib_database *of, const struct host_watchdog *host,
 						  : tolerance_s - 1);
 }
 
-/* Finds a keeper of an earlier release, which takes any device. */
+/* Reports a running keeper that uses an unfit watchdog, as one of an earlier
+ * release may.  Returns true if there is one. */
 static bool
 check_in_use(const struct cib_database *of, const struct host_watchdog *host,
     struct findings *findings)
@@ -380,7 +385,8 @@ check_in_use(const struct cib_database *of, const struct host_watchdog *host,
 	return false;
 }
 
-/* The kernel numbers the devices in the order in which their drivers load. */
+/* Returns true if watchdog_device could name an unfit device after a boot.  The
+ * kernel numbers the devices in the order in which their drivers load. */
 static bool
 may_be_renumbered(
     const struct cib_database *of, const struct host_watchdog *all)

@@ -24,12 +24,12 @@ struct findings;
 struct host_watchdog {
 	struct watchdog_survey survey; /* all devices */
 	unsigned goal_s, limit_s;      /* see decide_watchdog_trust_order() */
-	bool knows_modules;            /* the rest is known */
+	bool knows_modules;            /* the following members are valid */
 	bool can_load;       /* modprobe finds softdog, and loads it */
 	bool loads_disarmed; /* with soft_noboot or the like */
 	bool is_blacklisted; /* modules-load.d would skip it */
 	bool lists_softdog;  /* modules-load.d loads it at boot */
-	bool lists_ipmi;     /* the same for ipmi_watchdog */
+	bool lists_ipmi;     /* modules-load.d loads ipmi_watchdog */
 };
 
 enum host_watchdog_kind {
@@ -43,7 +43,7 @@ struct host_watchdog_verdict {
 	enum host_watchdog_kind kind;
 	struct watchdog_traits
 	    device;            /* the keeper's choice, if there is one */
-	struct why rejections; /* of the other devices */
+	struct why rejections; /* why the other devices are unfit */
 	struct why after_boot; /* why there will be none after a boot, or "" */
 	const char *remedy;    /* provides softdog, now and after a boot */
 };
@@ -59,12 +59,13 @@ struct check_watchdog {
 	struct why rejection;
 };
 
-/* Observes a server that is being set up. The limits are those of a cluster
- * that gaussha create makes, unless only the existing cluster's allow a device.
- */
+/* Observes the watchdogs of a server that is being set up.  They are judged by
+ * the timeouts of a cluster that gaussha create makes.  If no device meets
+ * those, the existing cluster's timeouts are used. */
 void watchdog_observe_host(struct host_watchdog *ret_host);
 
-/* The same, with the verdict. Returns true if lease=watchdog will work here. */
+/* Calls watchdog_observe_host() and decide_host_watchdog().  Returns true if
+ * lease=watchdog will work here. */
 bool watchdog_is_available(struct host_watchdog_verdict *ret_verdict);
 
 /* Sets the limits that the devices must meet with this tolerance. */
@@ -77,7 +78,7 @@ void check_observe_watchdogs(struct check_facts *facts);
 void decide_check_watchdog(const struct check_facts *facts, unsigned which,
     int64_t lease_ms, struct findings *findings);
 
-/* For a server without a database resource. */
+/* Checks the watchdog of a server that has no database resource. */
 void decide_check_watchdog_of_host(const struct host_watchdog *host,
     const char *subject, struct findings *findings);
 

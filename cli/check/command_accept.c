@@ -19,7 +19,9 @@ struct accept {
 	struct acceptances present;
 };
 
-/* Only the present commands are accepted, so that the next one shows. */
+/* Returns true for "gaussha accept command_interrupted".  That removes the
+ * present marks instead of storing an acceptance, so that the next interrupted
+ * command is shown again. */
 static bool
 forgets_commands(const struct arguments *arguments)
 {
@@ -37,7 +39,8 @@ observe(void *state, struct why *why)
 	return acceptances_query(&accept->present, why);
 }
 
-/* One wrong id refuses the whole command. */
+/* Validates all ids before it stores any, so that one wrong id changes
+ * nothing. */
 static struct driver_step
 decide_accept(
     const void *state, const struct driver_attempt *attempt, struct why *why)

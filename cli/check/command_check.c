@@ -39,8 +39,8 @@ decide_check(const struct check_facts *facts, struct findings *ret_findings)
 		    ret_findings);
 }
 
-/* A connection to a Corosync that hangs would block, so none is tried unless it
- * has just answered. */
+/* Starts the check on the other nodes.  It connects to Corosync only if that
+ * has just answered, because connecting to a hung Corosync would block. */
 static void
 start_other_nodes(const struct check_corosync *corosync, bool is_local,
     struct remote_nodes *nodes)
@@ -72,8 +72,9 @@ start_other_nodes(const struct check_corosync *corosync, bool is_local,
 	}
 }
 
-/* Shows what has passed as soon as its facts are known.  The problems need all
- * facts, so decide_check() finally evaluates everything again. */
+/* Checks this node, and prints the passed checks as soon as their facts are
+ * known.  Finding the problems needs all facts, so decide_check() finally
+ * evaluates everything again. */
 static void
 check_this_node(struct check_facts *facts, struct findings_display *display,
     struct findings *findings)
@@ -111,7 +112,8 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 	findings_print_passed(display, findings);
 }
 
-/* A node of an older release is asked again, and answers in English. */
+/* Waits for another node's result.  A node of an older release is queried again
+ * with REMOTE_COMMAND_CHECK, and replies in English. */
 static void
 finish_other_node(struct remote_node *node)
 {
@@ -121,7 +123,8 @@ finish_other_node(struct remote_node *node)
 	(void)remote_finish(node);
 }
 
-/* The other nodes work while this one is checked. */
+/* Checks all nodes.  The others run their checks in parallel with this
+ * one's. */
 static void
 check_nodes(bool is_local, struct findings_display *display,
     struct check_result *ret_result)
@@ -146,7 +149,7 @@ check_nodes(bool is_local, struct findings_display *display,
 		check_result_add(ret_result, &nodes.others[i]);
 	}
 	check_result_finish(ret_result);
-	/* If they cannot be read, all findings are shown. */
+	/* If the acceptances cannot be read, all findings are shown. */
 	if (facts.cluster.is_there && acceptances_query(&accepted, &why))
 		acceptances_apply(&accepted, &ret_result->findings);
 }

@@ -96,7 +96,9 @@ findings_print_passed(
 	fflush(display->out);
 }
 
-/* Without a terminal, a finding of all nodes looks as it does with --local. */
+/* Prints a finding and the nodes that reported it.  Without a terminal the
+ * nodes are omitted if all have reported it, so that scripts get the same lines
+ * as with --local. */
 static void
 print_with_nodes(const struct findings_display *display,
     const struct check_result *result, unsigned i)

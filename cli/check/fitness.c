@@ -85,8 +85,8 @@ fitness_parse_release(const char *output)
 	return (major * 1000 + minor) * 1000 + patch;
 }
 
-/* The loader names only the first library that is missing, so ldd follows a
- * failure. */
+/* Writes the shell script that tries a program.  After a failure it runs ldd,
+ * because the loader names only the first missing library. */
 static void
 write_script(
     const char *gausshome, const char *program, char *ret_script, size_t size)

@@ -20,7 +20,7 @@
 #define TRIAL_RELEASE_PARTS(release)                                           \
 	(release) / 1000000, (release) / 1000 % 1000, (release) % 1000
 
-/* All zero but the release if the programs start. */
+/* The result of a trial start.  If all programs start, only release is set. */
 struct trial_start {
 	const char *program; /* the first that does not start, or NULL */
 	char gausshome[256]; /* its installation; "" for the login shell's */

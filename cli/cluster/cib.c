@@ -507,8 +507,8 @@ cib_query(const char *section, struct moment deadline,
 	bool ok = tool_run_into(argv, deadline, &tool, text, sizeof(text), why);
 
 	*ret_answer = (struct cib_answer){ text, tool.noutput, tool.timed_out };
-	/* Without a daemon the tool is not even started: lib/socket_holder.h.
-	 */
+	/* If Pacemaker's sockets are absent, the tool is not started and has no
+	 * exit status; see lib/socket_holder.h. */
 	if (!ok && (tool.exit_status == STATUS_DISCONNECT ||
 		       strcmp(why->text, TOOL_SOCKETS_STOPPED) == 0))
 		why_set(why, CIB_QUERY_STOPPED);

@@ -40,7 +40,7 @@ struct cib_database {
 	char clone[CIB_NAME_MAX]; /* "" if not cloned */
 	bool is_promotable;
 	bool is_disabled;  /* it or its clone has target-role=Stopped */
-	char clone_max[8]; /* "" if it is not written */
+	char clone_max[8]; /* "" if not set */
 	bool monitors_promoted, monitors_unpromoted;
 	bool demotes_on_failure; /* op promote has on-fail=demote */
 	char datadir[CIB_PATH_MAX], gausshome[CIB_PATH_MAX];
@@ -49,7 +49,7 @@ struct cib_database {
 	bool wants_one_standby; /* sync_standbys=1 */
 	bool is_lite;           /* mode=lite */
 	bool is_released;       /* release=true */
-	unsigned restored_s;    /* the parameter restored */
+	unsigned restored_s;    /* the value of the parameter "restored" */
 	char uce_detection[16]; /* "" if not set */
 	char local_access[16];  /* "" if not set */
 	char replication_access[256];
@@ -121,7 +121,8 @@ bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
 bool cib_has_open_upgrade(
     const struct cib *cib, const char *database, struct why *why);
 
-/* Returns false and sets *why if a parameter of this set is invalid. */
+/* Returns false and sets *why if one of the parameters in the bit mask params
+ * is invalid. */
 bool cib_has_valid(
     const struct cib_database *resource, uint64_t params, struct why *why);
 
@@ -136,7 +137,7 @@ const struct cib_database *cib_find_database(
  * configuration, without effect. now: seconds since 1970. */
 void cib_leftover_drop_expired(struct cib *cib, int64_t now);
 
-/* The reason of a failure if Pacemaker is stopped. */
+/* The text of *why when a query fails because Pacemaker is stopped. */
 #define CIB_QUERY_STOPPED "it does not run here"
 
 struct cib_answer {
@@ -158,12 +159,13 @@ bool cib_query_resources(struct cib *cib, struct why *why);
 const struct cib_database *cib_query_database(
     const char *name, struct cib *cib, struct why *why);
 
-/* Opens the instance for the user that has run it, as instance_open_leniently()
- * does. */
+/* Calls instance_open_leniently() for the resource, with the user that last ran
+ * the database on this node. */
 bool cib_open_instance(const struct cib_database *resource,
     struct instance *ret_instance, struct why *ret_problem);
 
-/* Returns false on a node that only votes, or that is new. */
+/* Returns true if the database has run on this node.  It has not on a new node,
+ * or on one that only votes. */
 bool cib_database_has_run(const struct cib_database *resource);
 
 #endif

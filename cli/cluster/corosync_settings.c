@@ -240,7 +240,9 @@ has(const struct settings *settings, const char *section, const char *name,
 	return settings_number(settings, key, -1) == value;
 }
 
-/* Counts them, because a file's sections do not have their links' numbers. */
+/* Returns true if every link has these timers.  It counts the matching
+ * interface sections, because in a file a section's index need not be its link
+ * number. */
 static bool
 has_link_timers(
     const struct settings *settings, const struct tolerance_timers *timers)

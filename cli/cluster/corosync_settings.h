@@ -42,8 +42,8 @@ void settings_of_cmap(const char *text, struct settings *ret_settings);
  * Returns false for a syntax error. */
 bool settings_of_file(const char *text, struct settings *ret_settings);
 
-/* The same for /etc/corosync/corosync.conf. Also returns false if it cannot be
- * read. */
+/* Reads and parses /etc/corosync/corosync.conf.  Returns false if it is
+ * unreadable or invalid. */
 bool settings_read(struct settings *ret_settings);
 
 /* Returns the last value of this name, or NULL. */
@@ -87,7 +87,8 @@ long settings_consensus_ms(const struct settings *settings);
 /* Returns the tolerance as the keepers see it, or 0 if there is none. */
 unsigned settings_tolerance_s(const struct settings *settings);
 
-/* The same, but returns 0 unless all other timers belong to it, too. */
+/* Like settings_tolerance_s(), but returns 0 unless the other timers of totem,
+ * the links and the quorum device also match that tolerance. */
 unsigned settings_complete_tolerance_s(const struct settings *settings);
 
 #define COROSYNC_FILE        "/etc/corosync/corosync.conf"

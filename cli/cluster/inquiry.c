@@ -57,7 +57,8 @@ inquiry_send(const struct request *request, struct why *why)
 	return false;
 }
 
-/* n is the length of the text from a socket of keeper_socket.h. */
+/* Reduces the keeper's reply to one database, if one is named.  n is the length
+ * of the reply, as read through keeper_socket.h. */
 static bool
 select_database(ssize_t n, const char *database, struct why *why)
 {
@@ -89,8 +90,10 @@ explain_denial(struct why *why)
 		    user.name, user.name);
 }
 
-/* Members of haclient send a request, as root does.  Keepers before 0.5.0 have
- * no socket for the status, and those before 0.6.0 none for the history. */
+/* Users other than root first try the keeper's read-only sockets.  If that
+ * fails they send a request, which members of haclient may do.  Keepers before
+ * 0.5.0 have no such socket for the status, and those before 0.6.0 none for the
+ * history. */
 bool
 inquiry_text(enum request_kind kind, const char *database,
     const char **ret_text, struct why *why)

@@ -15,7 +15,7 @@ struct block {
 };
 
 struct json_storage {
-	struct json_object *root; /* has the texts */
+	struct json_object *root; /* owns the strings */
 	struct block *blocks;
 };
 

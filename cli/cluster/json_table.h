@@ -29,7 +29,7 @@ enum json_row_kind {
 };
 
 struct json_row {
-	const char *key; /* NULL: the element of a list of plain values */
+	const char *key; /* NULL for an element of a list of plain values */
 	enum json_row_kind kind;
 	size_t offset;
 	const struct json_table *table; /* of the object, or of each element */

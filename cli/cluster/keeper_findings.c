@@ -71,7 +71,8 @@ add_late_archive(const struct status_text *remark, struct findings *findings)
 			    "%s", remark->text);
 }
 
-/* Before 0.8.0 such a warning names its node only in the remedy. */
+/* Adds the warnings about the nodes' data.  Before 0.8.0 they have no id and
+ * name their node only in the remedy, so both are derived here. */
 static void
 add_content(const struct status_database *database, struct findings *findings)
 {

@@ -61,7 +61,7 @@ struct status_defect {
 };
 
 /* The last report of a node's keeper.  It is current only if
- * status_lookup_is_online() says so. */
+ * status_lookup_is_online() returns true. */
 struct status_node {
 	const struct status_node *next;
 	int64_t id;
@@ -69,7 +69,7 @@ struct status_node {
 	const char *presence;
 	const char *version; /* of GaussHA */
 	const char *zone;
-	const char *gateway; /* "1 of 2" reply; "" if none is pinged */
+	const char *gateway; /* "1 of 2" gateways reply; "" if none is pinged */
 	const char *guard;   /* the watchdog's state */
 	bool leased;
 	const char *local_access, *local_access_trouble;
@@ -84,7 +84,8 @@ struct status_node {
 	const char *lsn;
 	bool inconsistent, could_serve;
 	struct status_defect defect;
-	const char *started_without; /* settings of gaussha set, or "" */
+	/* Changes of gaussha set that the running server lacks, or "". */
+	const char *started_without;
 
 	/* Replication. */
 	const char *application_name;
@@ -96,7 +97,7 @@ struct status_node {
 	bool building, wants_build;
 	int64_t percent;           /* of a rebuild; -1 if unknown */
 	const char *rebuild_error; /* of the last rebuild, or "" */
-	int64_t rebuild_errors;    /* changes with each one */
+	int64_t rebuild_errors;    /* changes with each failed rebuild */
 	int64_t wal_kept_mb;
 
 	/* Promotions and restarts. */
@@ -107,8 +108,8 @@ struct status_node {
 	int64_t draining; /* transactions that a switchover waits for */
 	const char *task;
 
-	/* The survey, which is made every few seconds. */
-	int64_t survey; /* its number */
+	/* Facts that the keeper surveys only every few seconds. */
+	int64_t survey; /* the serial number of the last survey */
 	int64_t configuration_hash;
 	const char *waits_for_restart; /* names of settings */
 	bool lowers_locks, read_only, replay_paused;
@@ -131,7 +132,7 @@ struct status_view {
 	int64_t device_votes;
 	/* Sentences, or "". */
 	const char *not_exclusive, *lost_packets;
-	const char *taken_out; /* the cluster continues without this node */
+	const char *taken_out; /* why this node was removed, or "" */
 };
 
 /* A node with its data, as the record names it. */
@@ -174,7 +175,7 @@ struct status_promotion {
 /* The forecast: what would happen if the primary's node failed now. */
 struct status_outlook {
 	bool safe;
-	const char *node; /* that would take over, or "" */
+	const char *node; /* the successor, or "" */
 	const char *sentence;
 	int64_t replay_ms;
 	int64_t takeover_ms; /* 0: unknown */
@@ -201,7 +202,7 @@ struct status_last_loss {
 };
 
 struct status_backup {
-	int64_t when; /* the start of the newest good one, or 0 */
+	int64_t when; /* start time of the newest good backup, or 0 */
 	bool scheduled;
 };
 
@@ -251,7 +252,8 @@ struct status_region {
 	} has;
 };
 
-/* The node that was announced, if another one was promoted. */
+/* Describes a failover that promoted another node than the forecast had
+ * named. */
 struct status_passed_over {
 	const char *sentence;
 };
@@ -338,7 +340,7 @@ bool keeper_status_parse(
 bool keeper_history_parse(
     const char *text, struct keeper_history *ret_history, struct why *why);
 
-/* These leave all zeros, and also accept them. */
+/* These zero the structure, and may be called again on it. */
 void keeper_status_free(struct keeper_status *status);
 void keeper_history_free(struct keeper_history *history);
 

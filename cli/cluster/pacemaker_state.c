@@ -123,10 +123,11 @@ pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 	return ok;
 }
 
-/* Longer than a keeper delays an attribute after a change. */
+/* This exceeds the time by which a keeper delays the update of an attribute. */
 #define QUIET_MS 3000
 
-/* The CIB's root element counts all updates. */
+/* Polls only the CIB's root element, whose version changes with every
+ * update. */
 void
 pacemaker_await_quiet(int64_t timeout_ms)
 {
@@ -231,7 +232,7 @@ pacemaker_find_exit_reason(
 		   answer.text, answer.size, resource, node, ret_reason);
 }
 
-/* Accepts what Pacemaker takes for true. */
+/* Accepts the spellings of true that Pacemaker accepts. */
 static bool
 is_true(const char *value)
 {

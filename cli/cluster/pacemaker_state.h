@@ -3,9 +3,9 @@
  * pacemaker_state.h - reads what Pacemaker is doing: its transitions, failed
  * actions, and nodes in standby.
  *
- * A command waits before it changes a resource's parameters.  During a
- * transition, or with a failed action, Pacemaker may answer a change by moving
- * the virtual IP or the primary.
+ * Commands wait for an idle cluster before they change a resource's parameters.
+ * During a transition, or with a failed action, Pacemaker may react to a change
+ * by moving the virtual IP or the primary.
  */
 #ifndef CLI_CLUSTER_PACEMAKER_STATE_H
 #define CLI_CLUSTER_PACEMAKER_STATE_H
@@ -33,8 +33,8 @@ void pacemaker_await_quiet(int64_t timeout_ms);
 /* Returns the XML of crm_mon, valid until the next call, or NULL. */
 const char *pacemaker_read_status(struct why *why);
 
-/* Finds the first such failure in the XML of crm_mon; "" if there is none.
- * Pure. */
+/* Finds the first failed action on the node in the XML of crm_mon.
+ * *ret_failure is "" if there is none.  Pure. */
 bool pacemaker_parse_failure(const char *xml, const char *node,
     struct why *ret_failure, struct why *why);
 
@@ -43,7 +43,8 @@ bool pacemaker_parse_failure(const char *xml, const char *node,
 bool pacemaker_find_exit_reason(
     const char *resource, const char *node, struct why *ret_reason);
 
-/* text: the section "status" of Pacemaker's CIB.  Pure. */
+/* Like pacemaker_find_exit_reason(), but parses text, which is the status
+ * section of the CIB.  Pure. */
 bool pacemaker_parse_exit_reason(const char *text, size_t n,
     const char *resource, const char *node, struct why *ret_reason);
 
@@ -54,7 +55,8 @@ bool pacemaker_parse_exit_reason(const char *text, size_t n,
 void pacemaker_find_standby_nodes(
     struct moment deadline, char ret_names[STANDBY_NODES_MAX]);
 
-/* Reads them from the section "nodes" of Pacemaker's configuration. */
+/* Parses the names of the nodes in standby from the nodes section of the
+ * CIB. */
 void pacemaker_parse_standby_nodes(
     const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX]);
 

@@ -202,7 +202,8 @@ status_lookup_replayed(
 
 	if (standby != NULL)
 		(void)lsn_parse(standby->replayed, &known);
-	/* The node itself knows it sooner, if it has replayed everything. */
+	/* If the standby has replayed all its WAL, its own report may be newer
+	 * than the primary's. */
 	if (status_lookup_lsn(node, &end) && node->replayed_all &&
 	    lsn_cmp(known, end) < 0)
 		known = end;

@@ -57,7 +57,7 @@ bool status_lookup_is_primary(const struct status_node *node);
 const struct status_node *status_lookup_primary(
     const struct status_database *database);
 
-/* Returns its name, or "". */
+/* Returns the name of status_lookup_primary(), or "". */
 const char *status_lookup_primary_name(const struct status_database *database);
 
 /* Returns the newest release among the keepers with a current report, or "". */

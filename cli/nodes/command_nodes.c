@@ -49,7 +49,9 @@ note_removal(const char *node, struct why *why)
 	return error == 0;
 }
 
-/* pcs fails because it cannot send the change to that node, but makes it. */
+/* Removes pcs's token for the node.  "pcs host deauth" fails because it cannot
+ * reach that node, but removes the token anyway, so its exit status is
+ * ignored. */
 static bool
 drop_token(const char *node, struct why *why)
 {
@@ -98,8 +100,8 @@ set_votes(unsigned votes, struct why *why)
 	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
 	static bool is_locked;
 
-	/* No plan runs gaussha quorum enable after this, which needs the lock.
-	 */
+	/* The lock is kept until exit.  That is safe, because no plan runs
+	 * gaussha quorum enable, which needs it, after this step. */
 	is_locked = is_locked || corosync_file_lock(why);
 	return is_locked && corosync_file_read(before, why) &&
 	       corosync_conf_set_votes(before, votes, after, why) &&
@@ -107,8 +109,9 @@ set_votes(unsigned votes, struct why *why)
 		   corosync_file_replace(after, why));
 }
 
-/* If pcs has failed before it changed the list of nodes, the file must not keep
- * the votes for another size.  A single node keeps the vote of its pair. */
+/* Resets the device's votes to fit the nodes in corosync.conf, in case pcs has
+ * failed before changing them.  A single node keeps the vote from when it was a
+ * pair. */
 static void
 restore_votes(void)
 {
@@ -187,9 +190,9 @@ nodes_change_parse(const char *operand, const char *addresses,
 	    text);
 }
 
-/* In their order. */
+/* The command's actions, in the order in which they run. */
 enum change_action {
-	AUTHORISE = 1, /* without it, pcsd describes nothing */
+	AUTHORISE = 1, /* pcs host auth, needed to examine the server */
 	PRINT_NOTES,
 	PREPARE, /* runs one of the plan's first npreparing steps */
 	NOTE_REMOVAL,
@@ -206,8 +209,9 @@ struct change_run {
 	bool has_begun; /* the cluster may have changed */
 };
 
-/* Runs again after the question and after any long preparation, because the
- * primary may have moved meanwhile. */
+/* Observes the cluster and makes the plan.  It runs again after the
+ * confirmation and after any long preparation, because the primary may have
+ * moved meanwhile. */
 static bool
 observe(void *state, struct why *why)
 {

@@ -21,7 +21,7 @@ bool nodes_apply_begin_removal(const char *node, bool is_lost, struct why *why);
 
 enum nodes_result {
 	NODES_DONE,
-	NODES_REFUSED, /* or not confirmed; the cluster is unchanged */
+	NODES_REFUSED, /* refused or not confirmed; the cluster is unchanged */
 	NODES_FAILED,
 };
 

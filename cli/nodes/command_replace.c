@@ -220,7 +220,8 @@ replace_plan_make(const struct status_database *database,
 		    why, "%s is the address of a node that is online", to);
 	snprintf(ret_plan->to, sizeof(ret_plan->to), "%.63s", to);
 	ret_plan->is_filtered = is_filtered(database);
-	/* The databases may have forgotten the address of a removed node. */
+	/* If the old node is already removed, its address may be gone from
+	 * replconninfo and is then not needed. */
 	if (options->is_removed &&
 	    (ret_plan->is_filtered ||
 		replace_plan_missing(database, to) == NULL))
@@ -250,8 +251,8 @@ replace_plan_missing(const struct status_database *database, const char *to)
 #define CHANGED_MS 30000
 #define FENCED_MS  60000
 
-/* The new node would get the id that some nodes still have for the old one,
- * which breaks the cluster. */
+/* The advice after a failure.  A node that is added too early would get the id
+ * that some nodes still have for the old one, which breaks the cluster. */
 #define UNFINISHED "do not add the new node yet; " INTERRUPT_REPEAT
 
 /* "pcs cluster node add" requires an address for each link. */
@@ -308,7 +309,7 @@ print_rest(
 	nodes_change_warn_of_keys();
 }
 
-/* In their order. */
+/* The removal's actions, in the order in which they run. */
 enum replace_action {
 	CHANGE_PEERS = 1,
 	REMOVE_NODE,
@@ -372,8 +373,9 @@ change_peers(struct removal *it, struct why *why)
 		   cause.text);
 }
 
-/* On a busy host pcs can time out after it has changed corosync.conf.  That
- * file proves nothing about the other nodes, so the rest must succeed. */
+/* Removes the node with pcs.  On a busy host pcs can time out after it has
+ * changed the local corosync.conf.  The other nodes may then lack the change,
+ * so the steps of plan.rest must follow. */
 static bool
 remove_node(struct removal *it, struct why *why)
 {
@@ -387,8 +389,9 @@ remove_node(struct removal *it, struct why *why)
 	return it->needs_rest;
 }
 
-/* Scripts for earlier releases add the new node themselves, which would fail if
- * it had joined.  They cannot have --password-file. */
+/* Returns true if the command also adds the new node: at a terminal without
+ * --yes, or with --password-file.  Scripts for earlier releases, which lack
+ * that option, add the node themselves, and would fail if it had joined. */
 static bool
 adds_node(const struct arguments *arguments)
 {
@@ -407,8 +410,8 @@ is_new_listed(
 	return options->is_removed && !is_unlisted(options->new);
 }
 
-/* The server is examined only after the removal, because pcs host auth needs
- * all nodes. */
+/* Returns true if the new server's pcsd accepts connections.  It is examined
+ * further only after the removal, because pcs host auth needs all nodes. */
 static bool
 is_prepared(const struct arguments *arguments, struct why *why)
 {
@@ -434,7 +437,8 @@ plan_removal(struct removal *it, struct why *why)
 		       is_prepared(it->arguments, why)));
 }
 
-/* Runs again after the question, because the node may have returned. */
+/* Observes the cluster and plans the removal.  It runs again after the
+ * confirmation, because the lost node may have returned. */
 static bool
 observe(void *state, struct why *why)
 {
@@ -484,7 +488,8 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 
 	if (it->only_adds)
 		return (struct driver_step){ .verdict = DRIVER_DONE };
-	/* A script may run just after the loss. */
+	/* Wait for the fencing, because a script may run just after the node
+	 * was lost. */
 	if (it->facts.is_unclean && attempt->applies && !attempt->has_waited) {
 		why_set(why, "waiting until %s is fenced", it->options.old);
 		return (struct driver_step){ .verdict = DRIVER_WAIT,
@@ -494,7 +499,8 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 		*why = it->obstacle;
 		return (struct driver_step){ .verdict = DRIVER_REFUSE };
 	}
-	/* The databases come first, while the keepers know the old address. */
+	/* Change the databases' replconninfo first, while the keepers still
+	 * know the old address. */
 	if (last->action < CHANGE_PEERS && !it->plan.is_filtered)
 		return plan_act(CHANGE_PEERS, 0);
 	if (last->action < REMOVE_NODE && !it->needs_rest)
@@ -562,7 +568,8 @@ add_node(
 	return nodes_change(arguments, &request, password, why);
 }
 
-/* At a terminal the new server need not be ready yet. */
+/* Adds the new node.  If its server is not ready and --password-file was not
+ * given, prints the remaining steps instead of failing. */
 static bool
 finish_replacement(const struct removal *it, struct why *why)
 {
@@ -590,7 +597,8 @@ add_or_advise(const struct removal *it, struct why *why)
 	if (it->only_adds) {
 		if (add_node(arguments, it->password, why) != NODES_DONE)
 			return false;
-		/* The node may have joined after an interruption. */
+		/* Remove the note here too, because the node may have joined
+		 * after an interrupted command. */
 		if (arguments->apply)
 			(void)small_file_remove(
 			    NODES_NOTE_DIRECTORY, NODES_NOTE);

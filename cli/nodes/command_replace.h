@@ -25,13 +25,14 @@ struct replace_plan {
 	/* The database's addresses.  They are equal if the new machine has the
 	 * old one's. */
 	char from[64], to[64];
-	/* The nodes have the rules of local_access. The keepers then add the
-	 * new address themselves, when the new node has these rules too. */
+	/* The nodes enforce local_access with the packet filter.  The keepers
+	 * then add the new address themselves, once the new node has these
+	 * rules too. */
 	bool is_filtered;
-	/* Both as root on a remaining node, the second when the new machine is
-	 * prepared. */
+	/* Commands for root on a remaining node: removal removes the lost node,
+	 * and last adds the new machine once it is prepared. */
 	struct plan removal, last;
-	/* Replaces "here" once that has changed corosync.conf. */
+	/* Runs instead of removal if that has already changed corosync.conf. */
 	struct plan rest;
 };
 

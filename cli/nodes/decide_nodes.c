@@ -77,7 +77,8 @@ check_resource(const struct nodes_database *database, struct why *why)
 {
 	const struct cib_database *resource = &database->resource;
 
-	/* A new node has no last valid values. */
+	/* The parameters must be valid, because a new node has no earlier valid
+	 * values to fall back on. */
 	if (!cib_has_valid(resource, ~params_set_of("metadatabase"), why))
 		return false;
 	if (resource->is_lite || resource->never_rebuilds)
@@ -184,8 +185,9 @@ check_cluster_for_new(const struct nodes_facts *facts, struct why *why)
 	return false;
 }
 
-/* The node is in corosync.conf.  The cluster need not be healthy, because the
- * remaining steps may be what it lacks. */
+/* Checks a node that is already in corosync.conf, as after an interrupted
+ * gaussha add.  The cluster need not be healthy, because the remaining steps
+ * may be what it lacks. */
 static bool
 check_listed(const struct nodes_facts *facts, struct why *why)
 {
@@ -309,7 +311,8 @@ check_commits(const struct nodes_facts *facts,
 bool
 decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why)
 {
-	/* An upgrade may be unable to end until a lost node is removed. */
+	/* An open upgrade does not prevent the removal of a lost node, because
+	 * it may be unable to end before that. */
 	if (facts->is_online && !check_upgrade(facts, why))
 		return false;
 	if (!check_leaving_node(facts, why) || !check_access(facts, why) ||
@@ -324,8 +327,9 @@ decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why)
 
 /*
  * Unlike a removal, a replacement may leave too few standbys, and the record
- * may have rules of an earlier primary.  The present one has all that those
- * promise, and may need the new standby to drop them.
+ * may still have rules of an earlier primary.  The present primary has all
+ * commits that those rules cover, and may need the new standby before it can
+ * drop them.
  */
 bool
 decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why)
@@ -450,8 +454,8 @@ plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 	    "Wait until the gateway answers on every node");
 }
 
-/* A change of a parameter is only safe while Pacemaker is idle, and has no
- * failed action. */
+/* Begins a step that changes a parameter.  That is only safe while Pacemaker is
+ * idle and has no failed action, so a wait is added first. */
 static void
 begin_update(const struct cib_database *resource, const char *why,
     struct nodes_plan *plan)
@@ -525,11 +529,12 @@ plan_settings_of_pair(const struct nodes_facts *facts,
 	bool sets_standbys =
 	    !resource->sync_standbys.is_set && resource->sync_acks.value <= 1;
 
-	/* With clone-max=2 it has been a pair before. */
+	/* With clone-max=2 the database already ran as a pair, so its settings
+	 * stay. */
 	if (resource->is_lite || database->ncopies != 2 ||
 	    database->clone_max == 2)
 		return;
-	/* A node that never joined is no reason to weaken a pair. */
+	/* Removing a node that never joined must not lower sync_least. */
 	if (!facts->is_listed && !facts->is_leaving) {
 		if (!resource->sync_least.is_set)
 			plan_note(&plan->script,
@@ -588,7 +593,8 @@ note_new_node(const struct nodes_facts *facts, struct plan *script)
 	}
 }
 
-/* Corosync counts three nodes meanwhile, of which only two run. */
+/* Adds a warning for the time in which Corosync counts three nodes, but only
+ * two run. */
 static void
 note_third_node(const struct nodes_facts *facts, struct plan *script)
 {
@@ -615,7 +621,8 @@ plan_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 	note_new_node(facts, &plan->script);
 }
 
-/* pcs cannot repeat an addition once it has changed corosync.conf. */
+/* Plans the remaining steps for a node that is already in corosync.conf,
+ * because pcs cannot repeat the addition then. */
 static void
 plan_rest_of_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 {
@@ -692,7 +699,8 @@ decide_nodes_plan_remove(
 		plan_step_last(&ret_plan->script)->why =
 		    "The node leaves the cluster; its data directory stays";
 	}
-	/* With --skip-offline, pcs would also skip a node that stays. */
+	/* Distribute corosync.conf again, because --skip-offline also skips an
+	 * unreachable node that stays. */
 	if (!facts->is_listed || !facts->is_online)
 		plan_sync(ret_plan);
 	plan_forget(facts->node.name, ret_plan);

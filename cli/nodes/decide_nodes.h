@@ -36,8 +36,8 @@ struct nodes_database {
 	bool is_paused;
 	/* The record still has a rule of an earlier primary. */
 	bool is_promoting;
-	/* Of the other nodes: those with this database, the standbys that may
-	 * be synchronous, and those of them that stream. */
+	/* Counts of the other nodes: ncopies have this database, nstandbys of
+	 * them may be synchronous standbys, and nstreaming of those stream. */
 	unsigned ncopies, nstandbys, nstreaming;
 	unsigned clone_max; /* 0 if it is not set */
 	long wal_senders;   /* max_wal_senders here */
@@ -58,7 +58,7 @@ struct nodes_server {
 	bool is_examined; /* its pcsd has reported which files exist */
 	bool has_gaussha, has_cluster, has_key;
 	struct why silence; /* why it is not examined, or "" */
-	struct why fault;   /* of its clock or its name, or "" */
+	struct why fault;   /* a problem with its clock or its name, or "" */
 };
 
 struct nodes_facts {
@@ -67,7 +67,7 @@ struct nodes_facts {
 	bool was_listed; /* Pacemaker or pcs remembers it */
 	bool is_leaving; /* its removal has begun here */
 	bool is_self, is_online, is_unclean;
-	bool has_other_address; /* in corosync.conf than the typed one */
+	bool has_other_address; /* corosync.conf lacks the typed address */
 	struct why
 	    address_user; /* a node or resource with its address, or "" */
 	struct nodes_server server;
@@ -76,7 +76,7 @@ struct nodes_facts {
 	char others[NODES_LIST_MAX], offline[NODES_LIST_MAX];
 	/* Nodes that Pacemaker has, but corosync.conf does not. */
 	char stale[NODES_LIST_MAX];
-	bool reaches_others; /* pcs does */
+	bool reaches_others; /* pcs is authorised on the other nodes */
 	bool starts_at_boot, has_power_fencing;
 	struct why upgrade; /* describes an open upgrade, or "" */
 
@@ -107,8 +107,8 @@ struct nodes_plan {
 	struct plan script;
 	enum nodes_action actions[PLAN_STEPS_MAX]; /* one for each step */
 	unsigned votes;                            /* for NODES_SET_VOTES */
-	/* After so many steps the plan must be made again, because the primary
-	 * may have moved to the node meanwhile. */
+	/* The plan must be made again after this many steps, because the
+	 * primary may have moved to the node meanwhile. */
 	unsigned npreparing;
 	bool allows_lone_primary; /* it sets sync_least=0 */
 };
@@ -117,8 +117,8 @@ struct nodes_plan {
 bool decide_nodes_may_add(const struct nodes_facts *facts, struct why *why);
 bool decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why);
 
-/* The same for the two halves of gaussha replace, before either has begun.  The
- * facts are those of the lost node. */
+/* Likewise for the removal and the addition of gaussha replace, before either
+ * has begun.  The facts are those of the lost node. */
 bool decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why);
 bool decide_nodes_may_add_next(
     const struct nodes_facts *facts, struct why *why);

@@ -88,7 +88,8 @@ streams(const struct status_database *status, const char *name,
 		    &state->missing, "%s has not joined the cluster yet", name);
 	if (await_is_healthy(node, state))
 		return true;
-	/* Pacemaker has the agent's reason for not copying the database. */
+	/* Name the node in state->stopped, so that the wait shows the agent's
+	 * reason for not copying the database, which Pacemaker has stored. */
 	if (node->wants_build || (node->building && state->percent == 0))
 		TEXT_COPY(state->stopped, name);
 	return false;
@@ -187,7 +188,8 @@ may_be_synchronous(const struct cib_database *resource, const char *node)
 	       !items_have(resource->cascades, node);
 }
 
-/* A database with clone-max may be absent from some nodes. */
+/* Counts the other nodes that have this database.  With clone-max it may be
+ * absent from some. */
 static void
 count_others(const struct status_database *status, struct nodes_facts *facts,
     struct nodes_database *database)
@@ -211,7 +213,8 @@ count_others(const struct status_database *status, struct nodes_facts *facts,
 		database->nstandbys++;
 		database->nstreaming += streams(status, name, &state);
 	}
-	/* One of the nodes is to be the primary. */
+	/* If none of the other nodes is the primary now, one of the counted
+	 * standbys will be. */
 	if (!items_have(facts->others, database->primary) &&
 	    database->nstandbys > 0)
 		database->nstandbys--;
@@ -243,8 +246,9 @@ read_keeper_facts(const struct status_database *status,
 	const char *name = facts->node.name;
 	const struct status_node *node = status_lookup_node(status, name);
 
-	/* A cluster's first view needs all listed nodes, so it is inactive
-	 * while a new one has not started.  That node must remain removable. */
+	/* The keepers' first view needs all listed nodes, so it is inactive
+	 * while a new node has not started.  Accept the primary in that case
+	 * too, so that such a node can be removed. */
 	if (view->active || (facts->is_listed && node == NULL))
 		TEXT_COPY(
 		    database->primary, status_lookup_primary_name(status));
@@ -529,8 +533,8 @@ nodes_observe_rejects_token(const char *node)
 	return strstr(output, "Unable to authenticate") != NULL;
 }
 
-/* Returns true if pcs may be authorised.  A token of the same name may be that
- * of a server with another address. */
+/* Returns true if pcs has a token for this server.  A token under the same name
+ * for another address does not count. */
 static bool
 probe_server(struct nodes_facts *facts)
 {
@@ -576,7 +580,8 @@ observe_pcsd(bool with_node, struct nodes_facts *facts)
 		hosts.nodes[hosts.nnodes++] = facts->node;
 		pcsd_status_query(&hosts);
 		facts->server.is_authorised = hosts.is_authorised;
-		/* The nodes may share a certificate, and with it a name. */
+		/* Ignore the host name from pcsd's certificate, because the
+		 * nodes may share one certificate. */
 		hosts.pcsd[hosts.nnodes - 1].hostname[0] = '\0';
 		check_last_host(&hosts, &facts->server.fault);
 		hosts.nnodes--;
@@ -586,7 +591,8 @@ observe_pcsd(bool with_node, struct nodes_facts *facts)
 	facts->reaches_others = hosts.is_authorised;
 }
 
-/* Without tablespaces and WAL, so a copy needs at least this much. */
+/* Returns the size of the directory "base" in MB, or 0.  It omits tablespaces
+ * and WAL, so a copy needs at least this much. */
 static uint32_t
 measure_mb(const char *datadir)
 {
@@ -697,8 +703,8 @@ nodes_observe(const struct nodes_request *request,
 		observe_databases(&cluster.cib, ret_facts);
 		return true;
 	}
-	/* No change begins while another node is off, and pcs would wait for
-	 * it. */
+	/* Stop here if another node is off: the change will be refused, and pcs
+	 * would wait for that node. */
 	if (ret_facts->offline[0] != '\0' &&
 	    request->joins != ret_facts->is_listed)
 		return true;

@@ -52,7 +52,7 @@ struct nodes_request {
 	struct cluster_node node; /* with the addresses that were typed */
 	const char *gateway;      /* "" for that of the default route */
 	bool joins, is_replacement;
-	nodes_summariser *summarise; /* for the question */
+	nodes_summariser *summarise; /* describes the change to the user */
 };
 
 /* Returns false and sets *why if this node has no running cluster, or a new

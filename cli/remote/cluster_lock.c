@@ -21,9 +21,9 @@
 #include "lib/why.h"
 
 /*
- * Release 0.6.0 locks the whole of the same file, and writes nothing.  Here the
- * locked length is the enum lock_state.  The file names the holder only
- * while that is IS_HELD.
+ * The length of the locked byte range encodes the enum lock_state.  The file's
+ * content names the holder, and is valid only in state IS_HELD.  Release 0.6.0
+ * locks the whole file and writes nothing to it.
  */
 #define PATH OWN_DIRECTORY_RUN "/nodes.lock"
 /* In the environment of a command's children: the holder's process id, or
@@ -31,7 +31,8 @@
 #define VARIABLE   "GAUSSHA_LOCK_HOLDER"
 #define EMERGENCY  "emergency"
 #define RECORD_MAX 96
-/* Two commands that start at once both step back, for a random time. */
+/* Two commands that start at once both back off for a random time, and retry
+ * for up to TIE_MS. */
 #define TIE_MS   30000
 #define PAUSE_MS 1000
 
@@ -149,7 +150,7 @@ cluster_lock_is_taken(void)
 	       !is_emergency();
 }
 
-/* node: NULL for this one. */
+/* Describes the lock's holder in *why.  node is NULL for the local node. */
 static void
 describe(const struct lock_holder *holder, const char *node, struct why *why)
 {
@@ -240,7 +241,8 @@ ask_others(struct why *why)
 	return highest;
 }
 
-/* The lock holds even if /run is full; only the holder is then unknown. */
+/* Marks the lock as held, and writes the holder into the file.  If /run is
+ * full, the lock still works but its holder is unknown. */
 static void
 hold(const char *command)
 {
@@ -255,8 +257,8 @@ hold(const char *command)
 	(void)setenv(VARIABLE, pid, 1);
 }
 
-/* Returns the state of the rival, or IS_FREE if the caller has the lock
- * now. */
+/* Returns the lock state of a competing command, or IS_FREE if the caller has
+ * the lock now. */
 static enum lock_state
 try_once(const char *command, enum cluster_lock_scope scope, struct why *why)
 {
@@ -297,7 +299,8 @@ contend(const char *command, enum cluster_lock_scope scope, struct why *why)
 	return rival == IS_FREE;
 }
 
-/* The process that has the lock, or shares it.  A fork does not. */
+/* The process that has taken or inherited the lock.  A forked child has another
+ * pid, and so checks the lock again. */
 static pid_t taker;
 
 void

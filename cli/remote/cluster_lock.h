@@ -3,12 +3,10 @@
  * cluster_lock.h - lets one command at a time change the cluster.
  *
  * A command locks a file in /run on its own node, and then asks the other nodes
- * whether theirs is locked.  Of two commands, at least one therefore sees the
- * other.  The kernel ends the lock with its process, so it never needs
- * cleaning.  A node that cannot be asked counts as free, so the lock needs
- * neither a quorum nor a cluster.
- *
- * A command's child processes share its lock.
+ * whether theirs is locked.  Of two concurrent commands, at least one therefore
+ * sees the other.  The kernel releases the lock when its process exits, so it
+ * is never stale.  An unreachable node counts as unlocked, so locking needs
+ * neither a quorum nor a cluster.  A command's child processes share its lock.
  */
 #ifndef CLI_REMOTE_CLUSTER_LOCK_H
 #define CLI_REMOTE_CLUSTER_LOCK_H
@@ -20,20 +18,21 @@ struct why;
 
 enum cluster_lock_scope {
 	LOCK_CLUSTER,
-	/* Does not ask the others: the command changes only this node, and may
-	 * run on all nodes at once. */
+	/* Locks this node only.  The command changes no other node, and may run
+	 * on all nodes at once. */
 	LOCK_NODE,
 	/* Like LOCK_NODE, but only warns if another command has the lock. */
 	LOCK_EMERGENCY,
 	LOCK_NOTHING,
 };
 
-/* Keeps the lock until the process exits.  Returns false and sets *why if
- * another command has it, with that command, its node and its start. */
+/* Takes the lock until the process exits.  Returns false if another command has
+ * it; *why then names that command, its node and its start time. */
 bool cluster_lock_take(
     const char *command, enum cluster_lock_scope scope, struct why *why);
 
-/* For a last step that takes long, and that disturbs no other command. */
+/* Releases the lock early, before a long last step that cannot disturb other
+ * commands. */
 void cluster_lock_release(void);
 
 /* Returns true if a command other than the caller and its parents has the lock

@@ -49,7 +49,7 @@ add_object(struct json *json, const char *key, const struct json_table *table,
 	return is_exact;
 }
 
-/* link: the pointer to the first element. */
+/* link is the address of the pointer to the first element. */
 static bool
 add_list(struct json *json, const struct json_row *row, const void *link)
 {
@@ -206,7 +206,8 @@ parse_envelope(const char *text, const char *body_key,
 	envelope->language = members->language;
 	envelope->reason = members->reason;
 	envelope->body = members->body;
-	/* A result of a later release counts as a failure. */
+	/* An unknown result, which a later release may send, counts as a
+	 * failure. */
 	envelope->result = ENVELOPE_FAILED;
 	for (unsigned i = 0; i < sizeof(results) / sizeof(results[0]); i++)
 		if (strcmp(members->result, results[i]) == 0)

@@ -25,7 +25,7 @@
 
 struct envelope_command {
 	const char *name;
-	unsigned timeout_s; /* then the node ends it, with its descendants */
+	unsigned timeout_s; /* then the command and its children are killed */
 	const struct json_table *arguments, *data; /* NULL: there are none */
 	/* Runs as root in a new process, and must validate the arguments.  It
 	 * adds members to data, which is also sent after a failure. */
@@ -77,8 +77,8 @@ void envelope_add_members(
 bool envelope_format_request(const struct envelope_command *command,
     const void *arguments, char *text, size_t size);
 
-/* Asks in a formatted request for the translations of the reply's texts, unless
- * that does not fit.  They come in a line before the reply:
+/* Adds a language to a formatted request, unless it does not fit.  The node
+ * then sends the translations of its texts in a line before the reply; see
  * cli/terminal/language.h. */
 void envelope_add_language(char *text, size_t size, const char *language);
 
@@ -88,8 +88,9 @@ struct json envelope_begin_reply(char *text, size_t size);
 void envelope_end_reply(
     struct json *reply, enum envelope_result result, const char *reason);
 
-/* These close the envelope first.  With a NULL table they skip the body.  The
- * reply is the last such line of the output, which may have other lines. */
+/* These first free the previous content of *envelope.  With a NULL table they
+ * skip the body.  If the output has several lines, the last one that begins
+ * like a reply is parsed. */
 bool envelope_parse_request(const char *text, const struct json_table *table,
     struct envelope *envelope, struct why *why);
 bool envelope_parse_reply(const char *output, const struct json_table *table,

@@ -17,7 +17,7 @@
 #include "lib/wire.h"
 
 #define ANSWER_MS 5000
-/* For the transfer of the output, after the command's own timeout. */
+/* Extra time for fetching the output, added to the command's own timeout. */
 #define FETCH_MS 15000
 
 /* Returns 0 if Corosync does not run. */
@@ -105,8 +105,9 @@ remote_find(struct remote_nodes *nodes, const char *name)
 	return strcasecmp(nodes->self.name, name) == 0 ? &nodes->self : NULL;
 }
 
-/* Joins the transfer first, so that the other node can detect that this process
- * is gone. */
+/* Asks the local keeper to start the command on the node.  Joins the transfer's
+ * Corosync process group first, so that the other node can detect when this
+ * process exits. */
 static enum remote_state
 send_call(struct remote_node *node)
 {
@@ -161,7 +162,8 @@ remote_start(struct remote_node *node, uint32_t command, const char *input)
 	    moment_after(moment_now(), remote_command_timeout_ms(command));
 }
 
-/* Returns the descriptor of the file of remote_command_run(), or -1. */
+/* Fetches the file that remote_command_run() has written on the other node.
+ * Returns a descriptor of the copy, or -1. */
 static int
 fetch_result(struct remote_node *node)
 {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * remote.h - runs a command of cli/remote/envelope.h on nodes of the
- * cluster, through their keepers and Corosync.  Only root may.
+ * remote.h - runs a command of cli/remote/envelope.h on nodes of the cluster,
+ * through their keepers and Corosync.  The caller must be root.
  *
  * The command runs as root, with the keeper's environment and in its control
  * group.  It continues if the caller exits, and gets SIGTERM if that keeper
- * stops.  Calls do not exclude each other.  To run a command on several nodes
- * in parallel, send it to all of them before receiving the first reply.
+ * stops.  Several calls may run at once.  To run a command on several nodes in
+ * parallel, send it to all of them before receiving the first reply.
  */
 #ifndef CLI_REMOTE_REMOTE_H
 #define CLI_REMOTE_REMOTE_H
@@ -41,7 +41,7 @@ struct remote_node {
 	struct part_transfer transfer;
 };
 
-/* Too large for the stack. */
+/* This structure is too large for the stack. */
 struct remote_nodes {
 	struct remote_node self;
 	unsigned n;
@@ -52,7 +52,8 @@ struct remote_nodes {
 void remote_list(
     const struct settings *corosync, struct remote_nodes *ret_nodes);
 
-/* The same without a connection to Corosync, by this host's name. */
+/* Like remote_list(), but finds this node by its host name instead of asking
+ * Corosync. */
 void remote_list_offline(
     const struct settings *corosync, struct remote_nodes *ret_nodes);
 
@@ -70,11 +71,12 @@ void remote_send(struct remote_node *node,
  * command. */
 bool remote_receive(struct remote_node *node);
 
-/* Both of the above. */
+/* Calls remote_send() and remote_receive(). */
 bool remote_ask(struct remote_node *node,
     const struct envelope_command *command, const void *arguments);
 
-/* For the commands of enum remote_command, which have no envelope. */
+/* The following functions run the commands of enum remote_command, which have
+ * no envelope. */
 
 /* Starts the command with this text as its standard input.  A node that is off
  * or too old fails at once.  On this node the command runs only in

@@ -20,7 +20,7 @@
 #include "cli/upgrade/upgrade_node.h"
 #include "keeper/api/part_code.h"
 
-/* All that another node may have run here, as root. */
+/* The only commands that another node may run here.  They run as root. */
 static const struct envelope_command *const commands[] = {
 	&backup_setup_part,
 	&check_command,

@@ -19,13 +19,15 @@
 #include "lib/shell_words.h"
 #include "lib/text.h"
 
-/* Not "gaussha-", because the keepers hold all such properties in memory. */
+/* The prefix is not "gaussha-", because the keepers hold all properties with
+ * that prefix in memory. */
 #define NAME      "gaussha_unfinished-%s"
 #define NAME_SIZE 48
 #define TEXT_MAX  (UNFINISHED_LINE_MAX + 112)
 /* An emergency command must not wait long for Pacemaker. */
 #define PACEMAKER_MS 3000
-/* A request that goes on by itself has ended long before. */
+/* Marks with goes_on are ignored after this time, because the cluster has long
+ * finished the request. */
 #define GOES_ON_S 3600
 
 /* The commands of a row finish or undo each other, and so share a mark. */
@@ -129,7 +131,7 @@ unfinished_describe(
 }
 
 /*
- * The two places of a mark. "" stands for none.
+ * Where a mark is stored.  An empty text means that there is no mark.
  */
 
 enum place { IN_CLUSTER, ON_NODE, PLACES };
@@ -251,7 +253,8 @@ read_former(void)
 		strcpy(own.former[place], marks.text[place][own.group]);
 }
 
-/* Pacemaker may start during the command, so every act tries it again. */
+/* Stores the mark in the CIB if possible, otherwise in a local file.  Every act
+ * retries the CIB, because Pacemaker may start during the command. */
 static void
 leave_mark(enum unfinished_event event)
 {
@@ -288,7 +291,8 @@ unfinished_note(enum unfinished_event event)
 		leave_mark(event);
 		return;
 	}
-	/* A write that has timed out may have arrived. */
+	/* Read the marks again, because a write that timed out may still have
+	 * succeeded. */
 	if (is_done)
 		read_former();
 	for (enum place place = 0; place < PLACES; place++)
@@ -336,7 +340,8 @@ const struct envelope_command unfinished_command = { .name = "runs",
 	.arguments = &process_table,
 	.serve = serve };
 
-/* A node that cannot be asked has usually lost its processes. */
+/* Returns true if the mark's process still runs.  An unreachable node counts as
+ * false, because it is usually down. */
 static bool
 still_runs(const struct unfinished *mark, enum place place)
 {

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * unfinished.h - tells all nodes about a command that was interrupted.
+ * unfinished.h - records interrupted commands, so that all nodes can report
+ * them.
  *
- * The driver leaves a mark before a command's first act, and removes it at the
- * end. A mark without its process is an interrupted command, whatever ended it.
- * Marks are cluster properties. They are files on this node if the command
- * changes only this node, and while Pacemaker does not run.
+ * The driver writes a mark before a command's first change, and removes it at
+ * the end.  A mark whose process no longer exists shows an interrupted command.
+ * A mark is a cluster property, or a local file if the command changes only
+ * this node or Pacemaker is not running.
  *
- * A mark is only shown. No command resumes by it, so a failure to write one is
- * ignored.
+ * Marks are only displayed.  No command needs one to resume, so a failure to
+ * write one is ignored.
  */
 #ifndef CLI_REMOTE_UNFINISHED_H
 #define CLI_REMOTE_UNFINISHED_H
@@ -30,25 +31,26 @@ struct unfinished {
 	char line[UNFINISHED_LINE_MAX]; /* as typed, without secrets */
 };
 
-/* Pure. Values that may be passwords become "...". */
+/* Writes the command line for a mark, with "..." for values that may be
+ * passwords.  Pure. */
 void unfinished_write_line(
     int argc, char *const argv[], char ret_line[UNFINISHED_LINE_MAX]);
 bool unfinished_parse(const char *text, struct unfinished *ret_mark);
 void unfinished_describe(const struct unfinished *mark, struct why *ret_what,
     struct why *ret_remedy);
 
-/* Without this call there are no marks, as suits a command that another one
- * runs. */
+/* Enables marks for this process.  It is not called in a command that another
+ * command has started. */
 void unfinished_init(int argc, char *const argv[]);
 
 enum unfinished_event {
 	/* Before each act. */
 	UNFINISHED_ACTS,
 	UNFINISHED_ACTS_HERE, /* on this node only */
-	UNFINISHED_REQUESTS,  /* the cluster goes on by itself */
+	UNFINISHED_REQUESTS,  /* the cluster finishes it without the command */
 	/* At the end, unless the command has failed halfway. */
-	UNFINISHED_GIVES_UP, /* the mark of an earlier attempt returns */
-	UNFINISHED_IS_DONE,  /* that mark is removed too */
+	UNFINISHED_GIVES_UP, /* restores the mark of an earlier attempt */
+	UNFINISHED_IS_DONE,  /* also removes an earlier attempt's mark */
 };
 
 void unfinished_note(enum unfinished_event event);

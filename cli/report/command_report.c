@@ -33,7 +33,7 @@
  * content is collected.  Only root can read either. */
 struct report_file {
 	char path[PATH_MAX]; /* of the result */
-	int directory;       /* of path */
+	int directory;       /* descriptor of the directory of path */
 	char stage[64];      /* the temporary directory */
 	char name[64];       /* of the archive's top directory */
 	char content[128];   /* stage/name, for the caller to fill */
@@ -58,7 +58,8 @@ free_bytes_in(const char *directory)
 	return (uint64_t)st.f_bavail * st.f_frsize;
 }
 
-/* A full disk is a common reason for a report. */
+/* Returns /var/tmp, or /run if /var/tmp is short of space and /run has more.  A
+ * full disk is a common reason for making a report. */
 static const char *
 choose_parent(void)
 {
@@ -69,7 +70,9 @@ choose_parent(void)
 		   : "/run";
 }
 
-/* A device such as /dev/stdout must not be replaced. */
+/* Opens the directory of the result.  Fails if the path names something other
+ * than a regular file, because a device such as /dev/stdout must not be
+ * replaced. */
 static bool
 open_directory(struct report_file *file, struct why *why)
 {

@@ -71,7 +71,8 @@ static const char *const keywords[] = {
 	"parameters: $",
 };
 
-/* These begin with one of the words above, and matter for an analysis. */
+/* Phrases that begin with a keyword, but are kept because an analysis needs
+ * them. */
 static const char *const harmless[] = {
 	"archive_command is empty",
 	"password authentication failed",
@@ -183,9 +184,9 @@ find_secret_keyword(const char *text, size_t n)
 }
 
 #define SECRET_MIN  4
-#define SECRET_LONG 8  /* is not part of a word by chance */
-#define WORD_MIN    6  /* of a part of a value that is learned by itself */
-#define WORD_LONG   12 /* letters; is no ordinary word */
+#define SECRET_LONG 8  /* a secret this long is not part of a word by chance */
+#define WORD_MIN    6  /* shortest part of a value that is learned separately */
+#define WORD_LONG   12 /* a word with this many letters is no ordinary word */
 #define MASK        "********"
 
 struct text_span {
@@ -193,7 +194,8 @@ struct text_span {
 	size_t n;
 };
 
-/* A longer secret must be masked first, because it may contain another. */
+/* Keeps the list sorted by length, because a longer secret may contain a
+ * shorter one and must be masked first. */
 void
 redact_learn(struct redact_known *known, const char *secret)
 {
@@ -233,8 +235,9 @@ is_plain(struct text_span text)
 	return !has_digit || !has_letter;
 }
 
-/* Learns a text that may be a secret. Such texts fill at most half of the list,
- * so that those with a secret's name always find a place. */
+/* Learns a text that may be a secret.  Such texts fill at most half of the
+ * list, so that there is room for the values of parameters that are known to be
+ * secret. */
 static void
 learn_suspect(struct redact_known *known, struct text_span text)
 {
@@ -271,7 +274,8 @@ learn_argument(struct redact_known *known, const char *argument)
 	}
 }
 
-/* A program that fails may print any of its arguments. Paths are no secrets. */
+/* Learns the arguments of a command, except for paths, because a program that
+ * fails may print any of them. */
 static void
 learn_command(struct redact_known *known, const char *command)
 {
@@ -290,8 +294,8 @@ learn_command(struct redact_known *known, const char *command)
 	}
 }
 
-/* A name with a dot is an application's or an extension's, and can mean
- * anything. */
+/* A name with a dot is a custom setting of an application or extension.  Its
+ * meaning is unknown, so its value is treated as a possible secret. */
 void
 redact_learn_setting(
     struct redact_known *known, const char *name, const char *value)
@@ -348,8 +352,9 @@ find_cut(const struct redact_known *known, const char *begin, const char *end)
 	return cut;
 }
 
-/* Pacemaker logs each change of its configuration, so also values that are not
- * known any more. Returns true if the line has one that may be a secret. */
+/* Returns true if a line of Pacemaker's log has a value that may be a secret.
+ * Pacemaker logs each change of its configuration, including former values that
+ * were never learned. */
 static bool
 has_suspect_pair(const char *begin, const char *value, const char *end)
 {
@@ -365,8 +370,9 @@ has_suspect_pair(const char *begin, const char *value, const char *end)
 	return !is_plain((struct text_span){ at, (size_t)(end - at) });
 }
 
-/* Returns true if something was removed. Pacemaker logs XML, in which the value
- * can precede the name. */
+/* Writes a line up to its first possible secret, and returns true if the rest
+ * was removed.  In the XML that Pacemaker logs the value can precede the name,
+ * so the cut may move back to "value=". */
 static bool
 put_cut(FILE *out, const struct redact_known *known, const char *begin,
     const char *end)
@@ -393,7 +399,8 @@ learn_line(struct redact_known *known, const char *at, const char *end)
 	const char *rest;
 
 	snprintf(line, sizeof(line), "%.*s", (int)(end - at), at);
-	/* Without an equals sign, two words of prose would be a setting. */
+	/* A comment counts as a setting only with an equals sign.  Otherwise
+	 * any two words of prose would parse as one. */
 	if ((strchr(line, '#') == NULL || strchr(line, '=') != NULL) &&
 	    conf_file_parse_line(
 		line + strspn(line, "# \t" BYTE_ORDER_MARK), name, value))
@@ -405,7 +412,8 @@ learn_line(struct redact_known *known, const char *at, const char *end)
 		    known, (struct text_span){ value, strlen(value) });
 }
 
-/* A comment can have a secret in any form. The lines keep their numbers. */
+/* Writes a configuration file without its comments, which may contain a secret
+ * in any form.  The lines keep their numbers. */
 static void
 put_conf(FILE *out, struct redact_known *known, const char *at, const char *end)
 {
@@ -419,8 +427,9 @@ put_conf(FILE *out, struct redact_known *known, const char *at, const char *end)
 	}
 }
 
-/* In a log, a line continues an entry if it is indented, or if only the entry
- * has a time. */
+/* Writes lines without their secrets; a cut extends to the end of the entry.
+ * In a log, a line without a time continues the entry if it is indented, or if
+ * the entry began with a time. */
 static void
 put_lines(FILE *out, const struct redact_known *known, const char *at,
     const char *end, bool is_log)
@@ -572,9 +581,10 @@ attribute(const char *at, const char *end, const char *wanted)
 	return (struct text_span){ "", 0 };
 }
 
-/* The secret parameters of other projects' agents are not known. */
+/* The kind of agent that a parameter belongs to.  For other projects' agents it
+ * is unknown which parameters are secret. */
 enum agent_kind {
-	AGENT_OWN,        /* or none */
+	AGENT_OWN,        /* GaussHA's own, or none */
 	AGENT_RESOURCE,   /* most of its values are paths and names */
 	AGENT_WITH_LOGIN, /* a fence agent or an alert */
 };
@@ -633,8 +643,9 @@ is_common(struct text_span value)
 	       is(value, "false") || is(value, "null");
 }
 
-/* The words of a queued change are mostly harmless, and no program has got them
- * yet. For the limit, see learn_suspect(). */
+/* Learns the value of a parameter in the CIB.  A queued change is not split
+ * into words, because they are mostly harmless and no program has seen them
+ * yet.  For the limit, see learn_suspect(). */
 static void
 learn_value(struct redact_known *known, struct text_span name,
     struct text_span value, bool is_secret, enum agent_kind agent)
@@ -701,8 +712,9 @@ put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 	}
 }
 
-/* Frees the text and returns a masked copy, or NULL. A short secret stays where
- * it begins a longer word, because the rest of the word would betray it. */
+/* Frees the text and returns a masked copy, or NULL.  A short secret is not
+ * masked at the beginning of a longer word, because the rest of the word would
+ * reveal it. */
 static char *
 mask(char *text, size_t *n, const char *secret)
 {
@@ -736,7 +748,8 @@ mask(char *text, size_t *n, const char *secret)
 	return NULL;
 }
 
-/* Known secrets come last, because one of them may be the word "password". */
+/* Known secrets are masked last, because one of them may be a keyword such as
+ * "password", which the first pass must still find. */
 char *
 redact_text(struct redact_known *known, enum redact_format format,
     const char *text, size_t n, size_t *ret_n)

@@ -23,10 +23,10 @@
 
 enum redact_format {
 	REDACT_LINES, /* each line is an entry */
-	REDACT_CONF,  /* the same, without comments; its secrets become known */
+	REDACT_CONF,  /* like lines, but drops comments and learns secrets */
 	REDACT_LOG,   /* an entry can have several lines */
-	REDACT_JSON,  /* remains valid */
-	REDACT_XML,   /* remains valid; its secrets become known */
+	REDACT_JSON,  /* the result is still valid JSON */
+	REDACT_XML,   /* the result is still valid XML; learns secrets */
 };
 
 struct redact_known {

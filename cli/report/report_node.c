@@ -59,8 +59,8 @@ add_control_data(struct report_part *part, const struct instance *instance,
 	(void)report_part_add_run(part, name, REDACT_LINES, &tool);
 }
 
-/* The server writes its log in log_timezone. TZ can name a file, so a path is
- * not accepted. */
+/* Sets TZ to log_timezone, in which the server writes its log.  TZ can name a
+ * file, so a path is not accepted. */
 static void
 use_zone(const char *zone)
 {
@@ -195,7 +195,7 @@ add_database(struct report_part *part, const struct cib_database *database)
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
-/* So many lines fit into REPORT_PART_SOURCE_MAX. */
+/* The number of journal lines that fit into REPORT_PART_SOURCE_MAX. */
 #define JOURNAL_LINES 30000
 
 static const struct report_tool {
@@ -234,7 +234,8 @@ static const struct journal {
 	{ "journal-kernel.log", { "_TRANSPORT=kernel" } },
 };
 
-/* The journal is often lost at a reboot, which is how a node is fenced. */
+/* The syslog files are searched for these words, because the journal is often
+ * lost at a reboot, and fencing reboots the node. */
 static const char *const syslog_keywords[] = { "gaussha", "opengauss",
 	"corosync", "pacemaker", " kernel: ", NULL };
 
@@ -272,7 +273,8 @@ add_file(struct report_part *part, const char *directory, const char *name,
 	return text;
 }
 
-/* Pacemaker's file is the fallback, because it has no status. */
+/* Adds the CIB and the files of its databases.  If cibadmin fails, it uses
+ * Pacemaker's cib.xml, which lacks the status section. */
 static void
 add_cib_and_databases(struct report_part *part)
 {
@@ -319,7 +321,7 @@ add_journal(struct report_part *part, const struct journal *journal)
 		    journal->name);
 }
 
-/* Without a file Corosync logs to the journal. */
+/* Adds Corosync's log file.  If it has none, Corosync logs to the journal. */
 static void
 add_corosync_log(struct report_part *part, const char *path)
 {
@@ -336,8 +338,9 @@ add_corosync_log(struct report_part *part, const char *path)
 		report_part_note(part, "%s: no such file", path);
 }
 
-/* The configuration comes first, because it makes the secrets known. The tools
- * come last, because they may hang when the cluster has a fault. */
+/* Collects this node's files.  The configuration comes first, so that its
+ * secrets are learned before the logs are copied.  The tools come last, because
+ * they may hang when the cluster has a fault. */
 static void
 collect(struct report_part *part, const struct settings *corosync)
 {
@@ -353,7 +356,8 @@ collect(struct report_part *part, const struct settings *corosync)
 		if (report_logs_add(part, &logs[i]) == 0)
 			report_part_note(part, "%s/%s: no such file",
 			    logs[i].directory, logs[i].patterns[0]);
-	/* The secrets of other nodes are not known here. */
+	/* Keep gaussha status from printing other nodes' values, because their
+	 * secrets are not known here. */
 	if (setenv(DIFFERENCES_WITHOUT_VALUES, "1", 1) != 0)
 		part->error = errno;
 	for (size_t i = 0; i < COUNT(tools); i++)

@@ -107,8 +107,8 @@ report_part_add_run(struct report_part *part, const char *name,
 	ok = run(tool, &why);
 	if (tool->noutput > 0 && (ok || format != REDACT_XML))
 		report_part_add(part, name, format, output, tool->noutput);
-	/* Otherwise the reason would quote the end of the output, perhaps from
-	 * the middle of a secret. */
+	/* Use *why only if there is no output, because it quotes the end of the
+	 * output, perhaps from the middle of a secret. */
 	if (!ok && tool->noutput == 0)
 		report_part_note(part, "%s: %s", name, why.text);
 	else if (!ok)
@@ -250,7 +250,8 @@ filter(char *text, size_t n, const char *const keywords[])
 	return nselected;
 }
 
-/* Returns how much of the limit is left. */
+/* Adds one log file, up to left bytes.  Returns how many bytes of that limit
+ * remain. */
 static size_t
 add_file(struct report_part *part, const struct report_logs *logs,
     const struct file *file, char *text, size_t left)

@@ -62,7 +62,8 @@ struct report_logs {
 	const char *const *keywords;
 	/* The files are read with this owner's rights. NULL: as root. */
 	const struct instance *owner;
-	/* Every user can create files there: only root's own count. */
+	/* Every user can create files in the directory, so only those of root
+	 * are added. */
 	bool is_public;
 };
 

@@ -18,7 +18,8 @@
 
 #define LISTING_MAX (256 * 1024)
 
-/* A line of tar's listing is "MODE UID/GID SIZE DATE TIME NAME". */
+/* Returns true if tar's listing has only regular files and directories, within
+ * the size limit.  A line is "MODE UID/GID SIZE DATE TIME NAME". */
 static bool
 is_plain(const char *listing, struct why *why)
 {
@@ -100,8 +101,8 @@ clamp(time_t seconds)
 	return seconds < UINT32_MAX ? (uint32_t)seconds : UINT32_MAX;
 }
 
-/* Joins the groups first, so that a sender can detect that this process is
- * gone. */
+/* Joins the transfers' Corosync process groups before the request, so that a
+ * sending node can detect when this process exits. */
 void
 report_peers_start(struct remote_nodes *peers, struct time_span span)
 {

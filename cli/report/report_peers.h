@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * report_peers.h - gets the other nodes' parts for gaussha report, through the
- * keepers and Corosync.
+ * report_peers.h - fetches the other nodes' files for gaussha report, through
+ * the keepers and Corosync.  The files of one node are called its part.
  */
 #ifndef CLI_REPORT_REPORT_PEERS_H
 #define CLI_REPORT_REPORT_PEERS_H
@@ -22,10 +22,10 @@ void report_peers_fetch(struct remote_nodes *peers, const char *directory);
 
 #define PART_ARCHIVE_MB_MAX 1024
 
-/* Examines and unpacks another node's part.  Root does that, so the part must
- * have only plain files of a limited size. fd is a tar file with gzip that has
- * the directories REPORT/NODE. Their content goes into the directory, which
- * must not exist. */
+/* Examines and unpacks another node's part.  This runs as root, so the part
+ * must have only plain files of a limited size.  fd is a tar file with gzip
+ * that has the directories REPORT/NODE.  Their content goes into the directory,
+ * which must not exist. */
 bool report_peers_unpack(int fd, const char *directory, struct why *why);
 
 #endif

@@ -17,7 +17,7 @@
 
 /* openGauss's tools handle lines of at most 1024 bytes. */
 #define LINE_BYTES_MAX 1000
-#define TO_DEFAULT     1 /* as a position */
+#define TO_DEFAULT     1 /* the position that marks a reset to the default */
 #define RULE_EXAMPLE   "\"host all app 10.0.5.0/24 sha256\""
 
 static const char *const verbs[] = {
@@ -101,7 +101,8 @@ is_option_valid(const char *type, const char *method, const char *option)
 		       strcmp(method, "cert") != 0));
 }
 
-/* Checks what hba_method() leaves to the server. */
+/* Checks the parts of a rule that hba_method() does not check, but the server
+ * would. */
 static bool
 is_addable(const char *rule, const char *from_method, struct why *why)
 {
@@ -315,7 +316,8 @@ change_file(const struct change *change)
 	return change->kind == CHANGE_SET ? "postgresql.conf" : "pg_hba.conf";
 }
 
-/* The server has no way to try a rule, and ignores the whole file if it rejects
+/* Returns false and sets *why if this server may not support the rule.
+ * openGauss cannot test a rule, and ignores the whole file if it rejects
  * one. */
 static bool
 is_supported(const char *rule, const struct change_facts *facts,
@@ -398,8 +400,9 @@ decide_change_is_in_effect(const struct change *change, const char *conf)
 	return true;
 }
 
-/* Any other command may make its directory, as the server does for
- * archive_dest, or reach one on another host. */
+/* Only cp and gaussha-archive are recognised.  Any other command may create its
+ * directory, as the server does for archive_dest, or use one on another
+ * host. */
 bool
 decide_change_archive(
     const struct change_item *item, char ret_directory[PATH_MAX])

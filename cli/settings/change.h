@@ -23,7 +23,8 @@
 
 #define CHANGE_ITEMS_MAX 64
 #define CHANGE_TEXT_MAX  12288
-/* For a value in the quotes of postgresql.conf. */
+/* The size of an operand, with room for a value that is quoted as in
+ * postgresql.conf. */
 #define CHANGE_OPERAND_MAX (CONF_NAME_MAX + 2 * CONF_VALUE_MAX + 4)
 
 enum change_kind { CHANGE_SET, CHANGE_ADD, CHANGE_REMOVE };
@@ -71,11 +72,12 @@ const char *change_file(const struct change *change);
  * would harm the cluster.  gauss/settings/setting_table.h does so for settings.
  */
 
-/* One node with the change. */
+/* Facts about the node on which a rule is tried. */
 struct change_facts {
 	const char *owner;
 	struct hba_nodes nodes;
-	/* Of host and local_host of each of nodes.peers. */
+	/* The locality of host and of local_host, for each entry of
+	 * nodes.peers. */
 	enum hba_locality peer_locality[PEERS_MAX], own_locality[PEERS_MAX];
 	bool has_tls, has_authority; /* ssl and ssl_ca_file */
 };

@@ -53,7 +53,8 @@ change_queue_node_name(uint32_t id, char ret_name[NODE_NAME_MAX])
 	return node != NULL;
 }
 
-/* Pacemaker appends new attributes, so their order depends on no clock. */
+/* The attributes are read in document order.  Pacemaker appends new ones, so
+ * that order does not depend on any clock. */
 bool
 change_queue_get(const char *database, const char *node, unsigned i,
     struct queued_change *ret_change)
@@ -105,7 +106,8 @@ change_queue_begin(const char *database)
 	    struct change_batch){ database, fd, dprintf(fd, "<nodes>") > 0 };
 }
 
-/* The set has the id that crm_attribute and pcs would give it. */
+/* The instance_attributes get the id that crm_attribute and pcs would give
+ * them. */
 void
 change_queue_add(
     struct change_batch *batch, uint32_t node, const struct change *change)

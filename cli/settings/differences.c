@@ -100,7 +100,8 @@ find_value(const struct node_files *node, const char *name,
 	return written != NULL || shown != NULL;
 }
 
-/* Proposes the primary's value, if there is one that gaussha set accepts. */
+/* Prints a setting that differs between the nodes.  The suggested command uses
+ * the primary's value, if there is one that gaussha set accepts. */
 static void
 compare_setting(struct comparison *comparison, const char *name)
 {
@@ -138,7 +139,7 @@ compare_setting(struct comparison *comparison, const char *name)
 	print_difference(comparison, text.text, "set", operand);
 }
 
-/* Compares the settings that this node is the first to have. */
+/* Compares the settings of this node that no earlier node in the list has. */
 static void
 compare_settings(struct comparison *comparison, unsigned node)
 {
@@ -173,8 +174,8 @@ find_holders(const struct comparison *comparison, const char *rule)
 	return bits;
 }
 
-/* Compares the rules that this node is the first to have.  A standby's rule
- * needs no removal if one of the primary's will replace it. */
+/* Compares the rules of this node that no earlier node in the list has.  A
+ * standby's rule needs no removal if one of the primary's will replace it. */
 static void
 compare_rules(struct comparison *comparison, unsigned node)
 {
@@ -203,7 +204,8 @@ compare_rules(struct comparison *comparison, unsigned node)
 	}
 }
 
-/* Adding a rule again moves it to its position on the primary. */
+/* Reports rules that are in another order than on the primary.  The remedy is
+ * to add a rule again, which moves it to its position on the primary. */
 static void
 compare_order(struct comparison *comparison, unsigned node)
 {

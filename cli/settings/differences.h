@@ -17,7 +17,7 @@ struct status_database;
 
 struct node_files {
 	const char *name;
-	const struct settings_reply *reply; /* to "list" */
+	const struct settings_reply *reply; /* its reply to the verb "list" */
 };
 
 /* Prints a line for each difference from nodes[0].  The commands name the
@@ -25,12 +25,13 @@ struct node_files {
 unsigned differences_print(const struct node_files nodes[], unsigned n,
     const char *database, FILE *out);
 
-/* The same for pg_hba.conf alone. */
+/* Like differences_print(), but compares only pg_hba.conf. */
 unsigned differences_print_rules(const struct node_files nodes[], unsigned n,
     const char *database, FILE *out);
 
-/* Returns those lines for a database of this status, or "".  They are valid
- * until the next call, and are fetched again only when a hash changes. */
+/* Returns the lines of differences_print() for a database of this status, or
+ * "".  They are valid until the next call, and are fetched again only when a
+ * hash changes. */
 const char *differences_find(
     const struct keeper_status *status, const struct status_database *database);
 

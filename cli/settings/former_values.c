@@ -30,7 +30,8 @@ read_copy(const char *database, const char *file, struct conf_setting *setting)
 	return true;
 }
 
-/* Returns false if the value is unknown, or if the item changes nothing. */
+/* Finds the value that the setting had before the change.  Returns false if it
+ * is unknown, or if the item changes nothing. */
 static bool
 find_former(const struct change_item *item, const struct untried_change *change,
     const struct former_facts *facts, struct conf_setting *setting)
@@ -41,7 +42,8 @@ find_former(const struct change_item *item, const struct untried_change *change,
 	if (read_copy(facts->database, SAVED_FILE, setting) &&
 	    fnv1a(setting->value) == item->previous)
 		return true;
-	/* A node that was being built has not seen the command. */
+	/* A node that was being rebuilt during gaussha set has no SAVED_FILE
+	 * for it, so use the stored copy of postgresql.conf. */
 	return fnv1a(item->is_default ? "" : item->value) != item->previous &&
 	       read_copy(facts->database, "postgresql.conf", setting);
 }

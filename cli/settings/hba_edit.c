@@ -57,7 +57,8 @@ hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes)
 	       FNV1A_BEGIN;
 }
 
-/* The added word stands in for a missing method, and is ignored after one. */
+/* Returns true if both rules match the same connections.  "reject" is appended
+ * in case the rule has no method; after a method it is ignored. */
 static bool
 is_for_same_connections(const char *line, const char *rule)
 {
@@ -67,7 +68,8 @@ is_for_same_connections(const char *line, const char *rule)
 	return hba_covers(line, whole) && hba_covers(whole, line);
 }
 
-/* Ignores the options of both. */
+/* Returns true if the line has this method.  Options after either method are
+ * ignored. */
 static bool
 has_method(const char *line, const char *method)
 {
@@ -177,7 +179,8 @@ hba_edit_next_rival(
 {
 	const char *method = hba_method(rule, NULL);
 
-	/* Remote clients cannot use the rules that trust nodes and loopback. */
+	/* Skip "trust" rules: they are for the nodes and loopback, and remote
+	 * clients cannot use them. */
 	while (method != NULL && hba_edit_next(text, ret_found) &&
 	       !is_for_same_connections(ret_found, rule))
 		if (hba_overlaps(ret_found, rule) &&

@@ -51,8 +51,9 @@ void hba_edit_add(const char *text, const char *rule, uint32_t position,
  * only those with this method. */
 void hba_edit_remove(const char *text, const char *rule, char *ret_text);
 
-/* Advances *text past an earlier rule with another method that takes some of
- * this rule's connections, and is not merely an exception to it. */
+/* Finds the next rival of a rule, and advances *text past it.  A rival is an
+ * earlier rule with another method that matches some of this rule's
+ * connections, and is not merely an exception to it. */
 bool hba_edit_next_rival(
     const char **text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX]);
 

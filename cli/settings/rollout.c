@@ -18,7 +18,7 @@
 #define NAMES_MAX 4096
 #define UNCHANGED "nothing was changed"
 
-/* Returns the first node that has judged the change, or NULL. */
+/* Returns the first node that has tested the change, or NULL. */
 static const struct settings_node *
 find_reference(const struct settings_nodes *nodes)
 {
@@ -28,7 +28,7 @@ find_reference(const struct settings_nodes *nodes)
 	return NULL;
 }
 
-/* What any of the nodes has replied. */
+/* Combines the replies of all nodes into one. */
 static struct settings_reply
 merge_replies(const struct settings_nodes *nodes)
 {
@@ -106,7 +106,8 @@ find_defaults(struct rollout *rollout, struct why *why)
 	return true;
 }
 
-/* A rule that a node already has gets the same position on the others. */
+/* Tests the change on all nodes.  If a node already has the rule, the test is
+ * repeated with its position, so that the other nodes use the same one. */
 static bool
 try_everywhere(struct rollout *rollout, struct why *why)
 {
@@ -168,7 +169,8 @@ describe_effect(const struct rollout *rollout, struct why *ret_effect)
 		why_set(ret_effect, "No restart is needed.");
 }
 
-/* A trial also finishes the change of an interrupted command. */
+/* Finds the nodes and tests the change on them.  Each node first applies its
+ * queue, which finishes the change of an interrupted command. */
 static bool
 observe(void *state, struct why *why)
 {
@@ -188,7 +190,8 @@ observe(void *state, struct why *why)
 	return true;
 }
 
-/* A mistyped rule must not seem to be removed. */
+/* Returns false and sets *why if no node could test the change, or none has the
+ * rule to remove.  A mistyped rule must not be reported as removed. */
 static bool
 has_work(const struct rollout *rollout, struct why *why)
 {
@@ -207,7 +210,8 @@ has_work(const struct rollout *rollout, struct why *why)
 	    "no running node has this rule: it is already removed, or pg_hba.conf has it with another database, user or address");
 }
 
-/* A node whose file has the change still reloads it, so no step is skipped. */
+/* Runs all actions in order.  None is skipped, because a node whose file
+ * already has the change must still reload it. */
 static struct driver_step
 decide_rollout_step(
     const void *state, const struct driver_attempt *attempt, struct why *why)
@@ -221,7 +225,8 @@ decide_rollout_step(
 		.is_last = attempt->last.action + 1 == ROLLOUT_APPLY_OTHERS };
 }
 
-/* The result is valid until the next call for this timing. */
+/* Returns the names of the nodes with this timing.  The result is valid until
+ * the next call for the same timing. */
 static const char *
 list_nodes(const struct settings_nodes *nodes, enum timing timing)
 {
@@ -375,7 +380,8 @@ describe(void *state, const struct driver_attempt *attempt,
 	return true;
 }
 
-/* A node that is off is expected to have the primary's values. */
+/* Queues the change for all nodes, with a hash of each value that it replaces.
+ * A node that is off is assumed to have the primary's values. */
 static bool
 queue_change(struct rollout *rollout, struct why *why)
 {
@@ -404,8 +410,8 @@ queue_change(struct rollout *rollout, struct why *why)
 	return change_queue_commit(&batch, why);
 }
 
-/* The keepers would otherwise compare old files with new ones for a while, and
- * report a difference. */
+/* Prints the result.  It first waits until the keepers have read the new files,
+ * because they would otherwise report a difference for a while. */
 static void
 finish(const struct rollout *rollout)
 {

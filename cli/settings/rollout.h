@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * rollout.h - brings a change of settings or rules to all nodes.
+ * rollout.h - applies a change of settings or rules on all nodes.
  *
- * Every node that is on tries the change; then one step queues it for all
- * nodes, and each applies its queue.  So an interrupted command has changed
- * either no node or, seconds later, all of them.
+ * Every running node first tests the change.  Then a single update of the CIB
+ * queues it for all nodes, and each applies its queue.  So an interrupted
+ * command has changed either no node or, seconds later, all of them.
  */
 #ifndef CLI_SETTINGS_ROLLOUT_H
 #define CLI_SETTINGS_ROLLOUT_H
@@ -13,7 +13,7 @@
 #include "cli/settings/change.h"
 #include "cli/settings/settings_nodes.h"
 
-/* Too large for the stack. */
+/* This structure is too large for the stack. */
 struct rollout {
 	const char *database; /* as typed; "" for the only one */
 	struct change change;

@@ -10,7 +10,8 @@
 #include "keeper/api/request.h"
 #include "ocf/pacemaker.h"
 
-/* When a node can take a change. */
+/* When a node can apply a change: now, when its database starts, or never,
+ * because it has no database. */
 enum timing { TIMING_NOW, TIMING_LATER, TIMING_NEVER };
 
 struct settings_node {
@@ -35,12 +36,12 @@ struct settings_nodes {
 bool settings_nodes_find(
     const char *database, struct settings_nodes *nodes, struct why *why);
 
-/* Asks those of the nodes from first up to end that are on, in parallel.
- * Returns false and sets *why to the first failure. */
+/* Sends the request in parallel to the nodes from index first up to end, except
+ * those that are off.  Returns false and sets *why to the first failure. */
 bool settings_nodes_ask(struct settings_nodes *nodes, unsigned first,
     unsigned end, const char *verb, const char *change, struct why *why);
 
-/* Likewise asks all nodes for their lists, and reads their queues. */
+/* Requests the settings and rules of all nodes, and reads their queues. */
 bool settings_nodes_list(struct settings_nodes *nodes, struct why *why);
 
 /* Returns the setting of the first server that shows it, or NULL. */

@@ -55,7 +55,7 @@ struct server_setting {
 	bool is_of_session;            /* other sessions have another value */
 };
 
-/* Too large for the stack. */
+/* This structure is too large for the stack. */
 struct local_change {
 	struct instance instance;
 	struct hba_nodes nodes;
@@ -73,13 +73,15 @@ enum local_verdict {
 	LOCAL_UNKNOWN, /* the trial has failed */
 };
 
-/* It is in the data directory, where relative includes are found. */
+/* The trial copy of postgresql.conf.  It is in the data directory, so that
+ * relative includes are found. */
 #define TRIAL_FILE "gaussha.trial.conf"
 #define TRIAL_MS   20000
 #define QUERY_MS   5000
 #define WRITE_MS   10000
-/* The server ignores a reload while its file is locked, as when it sends the
- * file to a standby, and does not show which rules it has loaded. */
+/* A reload is sent several times.  The server ignores one while its file is
+ * locked, as when it sends the file to a standby, and does not show which rules
+ * it has loaded. */
 #define RELOADS   3
 #define RELOAD_MS 200
 
@@ -220,8 +222,8 @@ observe_setting_facts(const struct local_change *local, const char *file,
 		    local->settings[i].value);
 }
 
-/* Returns false and sets *why if there is no verdict on this postgresql.conf.
- */
+/* Tests this text of postgresql.conf in TRIAL_FILE.  Returns false and sets
+ * *why if the test itself fails. */
 static bool
 examine_settings(const struct local_change *local, const char *text,
     struct requirements *ret_found, struct setting_facts *ret_facts,
@@ -250,7 +252,8 @@ examine_settings(const struct local_change *local, const char *text,
 	return true;
 }
 
-/* The trial's file and its lines mean nothing to the administrator. */
+/* Returns the length of an error without its trailing file name and line, which
+ * are those of TRIAL_FILE and would confuse the administrator. */
 static int
 length_without_file(const char *cause)
 {
@@ -385,7 +388,8 @@ local_change_try(
 					  : try_rule(local, change, why);
 }
 
-/* Returns 0 or an errno. */
+/* Tests whether the owner can write a file in the directory.  Returns 0 or an
+ * errno. */
 static int
 try_directory(const struct instance *instance, const char *directory)
 {
@@ -407,8 +411,9 @@ try_directory(const struct instance *instance, const char *directory)
 	return error;
 }
 
-/* A queued change is not tried like this, because a node that has just booted
- * may get its mounts later. */
+/* Checks that the directory of a new archive_command is writable.  This is
+ * skipped for a queued change, because a node that has just booted may get its
+ * mounts later. */
 static bool
 local_change_try_archive(const struct local_change *local,
     const struct change *change, struct why *why)
@@ -437,7 +442,8 @@ local_change_write(
 	const char *file = change_file(change);
 	int error;
 
-	/* The keeper and the server write these files too. */
+	/* Retry if the file has changed meanwhile, because the keeper and the
+	 * server write it too. */
 	do {
 		if (!local_change_read(local, file, why) ||
 		    !local_change_edit(local, change, why))
@@ -457,10 +463,11 @@ local_change_write(
 	return true;
 }
 
-/* Ends a run in the background that hangs, or waits for one that does. */
+/* The time limit for the whole process, which may hang, or wait for the lock of
+ * one that hangs. */
 #define LIFETIME_S 300
 #define CHANGE_S   120
-#define LIST_S     8 /* gaussha status waits for it */
+#define LIST_S     8 /* short, because gaussha status waits for it */
 
 enum presence {
 	PRESENCE_READY,
@@ -530,7 +537,8 @@ observe_instance(struct part *part, struct json *data, struct why *why)
 	database = cib_query_database(part->database, &cib, why);
 	if (database == NULL)
 		return strcmp(why->text, CIB_QUERY_STOPPED) == 0;
-	/* A value would have to suit two releases, and only one is tried. */
+	/* Refuse new settings during an upgrade: a value would have to suit
+	 * both releases, but only one is tested. */
 	if (strcmp(part->verb, "try") == 0 && part->change.kind == CHANGE_SET &&
 	    cib_has_open_upgrade(&cib, part->database, why))
 		return false;
@@ -565,7 +573,8 @@ drop_superseded(const struct part *part, struct change *change)
 	change->n = n;
 }
 
-/* A failure does not stop the change, which the other nodes have made. */
+/* Records the values that the change overwrites.  A failure is only logged,
+ * because the other nodes have already made the change. */
 static void
 record_former_values(
     const struct part *part, const struct change *change, bool is_rejected)
@@ -593,9 +602,9 @@ record_former_values(
 		    part->database, why.text);
 }
 
-/* Returns true if the change is settled, which includes its rejection.  A file
- * that is broken anyway gets the change, because other nodes have accepted it.
- */
+/* Applies a queued change.  Returns true if it can leave the queue, which
+ * includes a rejected one.  A file that the server rejects anyway gets the
+ * change, because other nodes have accepted it. */
 static bool
 apply_queued(struct part *part, struct change *change, bool may_be_edited,
     struct why *why)
@@ -708,7 +717,8 @@ add_shown(
 	json_close(data, '}');
 }
 
-/* -1 lets the server choose the value. */
+/* Returns true if the new value needs a restart.  With -1 the server chooses
+ * the value itself, so the running value cannot be compared. */
 static bool
 would_need_restart(const struct local_change *local,
     const struct change_item *item, const struct server_setting *running)

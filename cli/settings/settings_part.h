@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * settings_part.h - one node's share of gaussha set, hba and status.  Other
- * nodes and the agent ask for it, as settings_reply.h describes.
+ * settings_part.h - the part of gaussha set, hba and status that runs on each
+ * node.  Other nodes and the agent request it as settings_reply.h describes.
  */
 #ifndef CLI_SETTINGS_SETTINGS_PART_H
 #define CLI_SETTINGS_SETTINGS_PART_H

@@ -78,7 +78,8 @@ settings_reply_add_text(struct json *data, const char *key, const char *text)
 	free(escaped);
 }
 
-/* A text with a percent sign is in the parser's memory, and no literal. */
+/* Decodes %XX in place.  Writing is safe in spite of const: a text with a
+ * percent sign is in the JSON parser's memory, and never a literal. */
 static void
 unescape(const char *text)
 {
@@ -211,7 +212,8 @@ parse_list_request(char *text, void *arguments)
 	return parse_request(text, "list", arguments);
 }
 
-/* The database's owner controls the texts, so they must not begin a line. */
+/* Prints "KEY TEXT" or "KEY:NAME TEXT".  The database's owner controls name and
+ * text, so both are cut at a newline and cannot forge another line. */
 static void
 print_line(const char *key, const char *name, const char *text)
 {
@@ -382,7 +384,8 @@ parse_change(char *output, int exit_status, struct json *data, struct why *why)
 	return has_succeeded(output, exit_status, why);
 }
 
-/* The rules end the list, each after a tab. */
+/* Parses a list of 0.6.0.  The rules of pg_hba.conf are its last lines, each
+ * beginning with a tab. */
 static bool
 parse_list(char *output, int exit_status, struct json *data, struct why *why)
 {

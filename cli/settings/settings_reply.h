@@ -14,7 +14,7 @@
 #include "gauss/settings/conf_file.h"
 
 struct settings_request {
-	const char *verb; /* settings_part.h */
+	const char *verb; /* see settings_part.h */
 	const char *database;
 	const char *node;   /* its name in Pacemaker */
 	const char *change; /* as from change_format(), or "" */
@@ -26,14 +26,14 @@ struct written_setting {
 	const char *name; /* in lower case, as below */
 	const char *value;
 	const char *included; /* that file, or "" */
-	bool is_shared;       /* the nodes are compared in it */
+	bool is_shared;       /* it is compared between the nodes */
 };
 
 /* A setting of the running server. */
 struct shown_setting {
 	const struct shown_setting *next;
 	const char *name;
-	const char *value, *fallback; /* in force, and without any line */
+	const char *value, *fallback; /* in effect, and the default */
 	const char *unit;             /* of both, such as "8kB" */
 	const char *context;
 	bool has_value; /* false if GaussHA's session overrides it */
@@ -44,7 +44,7 @@ struct settings_reply {
 	bool is_later; /* the data is missing or being built */
 	bool is_never; /* the node has never had the database */
 	bool has_regions;
-	/* Those that the change names, or all in a list. */
+	/* The settings that the change names, or all for the verb "list". */
 	const struct written_setting *written;
 	const struct shown_setting *shown;
 

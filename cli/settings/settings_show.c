@@ -95,7 +95,8 @@ file_of(const struct written_setting *written)
 					    : written->included;
 }
 
-/* The value in force is not known. */
+/* Prints what a node's files say about a setting whose value in effect is
+ * unknown. */
 static void
 print_files(const struct settings_node *node,
     const struct written_setting *written, FILE *out)
@@ -162,7 +163,8 @@ settings_show_setting(const struct settings_nodes *nodes, const char *name,
 	char fallback[CONF_VALUE_MAX];
 	bool needs_restart = false;
 
-	/* 0.6.0 does not report the unit. */
+	/* Take the default and the unit from a node later than 0.6.0, which
+	 * does not report the unit. */
 	for (unsigned i = 0; i < nodes->n; i++) {
 		const struct shown_setting *shown =
 		    settings_reply_shown(nodes->all[i].reply, name);
@@ -197,7 +199,7 @@ rules_of(const struct node_files *node)
 				     : node->reply->shared_rules;
 }
 
-/* Prints the rules that this node is the first to have. */
+/* Prints the rules of this node that no earlier node in the list has. */
 static void
 print_rules(
     const struct node_files nodes[], unsigned n, unsigned node, FILE *out)

@@ -579,7 +579,8 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 	return true;
 }
 
-/* A higher tolerance than the lowest admits slower devices. */
+/* Judges the watchdogs again with the new cluster's tolerance, which may allow
+ * slower devices than the lowest tolerance does. */
 static void
 recheck_watchdog(struct adopt_facts *facts)
 {

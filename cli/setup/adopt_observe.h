@@ -102,13 +102,10 @@ bool adopt_server_choose(
     const char *datadir, struct adopt_server *ret_server, struct why *why);
 
 /*
- * Decides which of the databases that serve here is meant if no directory is
- * named.  Pure.
- *
- * Chooses the one that belongs to this owner.  Any local user can run a process
- * that looks like a database, so those of others are not taken.  Returns NULL
- * if the owner has none or several.  *ret_stranger is set if only others have
- * one.
+ * Chooses the server to adopt if no directory is named: the one that belongs to
+ * this owner.  Those of other users are never chosen, because any local user
+ * can run a process that looks like a database.  Returns NULL if the owner has
+ * none or several.  *ret_stranger is set if only other users have one.  Pure.
  */
 const struct adopt_server *decide_server(const struct adopt_server *servers,
     unsigned n, const char *owner, struct adopt_server *ret_stranger);

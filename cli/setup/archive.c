@@ -115,7 +115,7 @@ archive_listing_read(const char *text, struct archive_listing *ret_listing)
 	}
 }
 
-/* The C library of RHEL 8 does not have it. */
+/* The <elf.h> of RHEL 8 lacks this constant. */
 #ifndef EM_LOONGARCH
 #define EM_LOONGARCH 258
 #endif
@@ -151,14 +151,16 @@ archive_program_machine(const char *bytes, size_t n)
  * be unpacked on the same disk. */
 #define COPY_SHARE 8
 
-/* Without an account of this name, its usual ids. */
+/* The user that reads archives, and the ids to use if that account does not
+ * exist. */
 #define NOBODY    "nobody"
 #define NOBODY_ID 65534
 
 #define LIST       "tar $1 --numeric-owner -tvf -"
 #define LIST_INNER "tar $1 -xOf - -- \"$2\" | tar $4 --numeric-owner -tvf -"
 
-/* The beginning of the member $3, without tar's messages. */
+/* Scripts that print the beginning of the archive's member $3, without tar's
+ * messages. */
 #define FIRST      "--occurrence -- \"$3\" | head -c 64"
 #define QUIET      "exec 2>/dev/null; "
 #define HEAD       QUIET "tar $1 -xOf - " FIRST
@@ -173,7 +175,8 @@ run_on_archive(int fd, const struct archive *archive, const char *script,
 	const char *const argv[] = { "sh", "-c", script, "sh", archive->unzip,
 		archive->inner, member,
 		archive->inner_is_gzip ? "--gzip" : "--bzip2", NULL };
-	/* Root's variables may be secret, or make tar run other programs. */
+	/* Use a clean environment, because root's variables may be secret, or
+	 * make tar run other programs. */
 	static const char *const environment[] = {
 		"PATH=/usr/local/bin:/usr/bin:/bin", "LC_ALL=C", NULL
 	};

@@ -55,8 +55,8 @@ void archive_listing_read(
 const char *archive_program_machine(const char *bytes, size_t n);
 
 struct archive {
-	/* The content that was checked, at its beginning. Only root can change
-	 * it. */
+	/* A descriptor of the checked content, positioned at its beginning.
+	 * Only root can change that content. */
 	int fd;
 	const char *unzip; /* tar's option for its compression, or "" */
 	/* The archive in it that has the server, or "". */

@@ -175,13 +175,16 @@ poll_database(void *context, struct why *why)
 	if (now->is_reached)
 		return (struct driver_step){ .verdict = DRIVER_DONE };
 	*why = now->missing;
-	/* The keeper's reason sounds like a fault, but is normal here. */
+	/* The keeper's own reason would sound like a fault, although this state
+	 * is normal here. */
 	if (now->is_settling)
 		why_set(why, "waiting until a standby is ready to take over");
-	/* The bar has the percentage that follows the comma. */
+	/* Cut off the percentage after the comma, because the progress bar
+	 * shows it. */
 	if (now->percent > 0 && progress_is_live())
 		why->text[strcspn(why->text, ",")] = '\0';
-	/* The reason for a repair may be too long for the terminal's line. */
+	/* Print the text if there is no progress line, or if it asks for a
+	 * repair: that may be too long for the line. */
 	if (strcmp(wait->printed.text, why->text) != 0 &&
 	    (!progress_is_live() || now->needs_repair))
 		print_progress(why->text);

@@ -53,7 +53,8 @@ cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan)
 	    "Fit the cluster's timeouts, wal_sender_timeout and wal_receiver_timeout to the tolerance";
 }
 
-/* pcs gives the options to the links in their order. */
+/* pcs assigns the "link" options to the links in the order in which they are
+ * given. */
 static void
 add_links(unsigned nlinks, unsigned tolerance_s, struct plan *plan)
 {
@@ -108,8 +109,8 @@ cluster_steps_add(const struct cluster_node *node, struct plan *plan)
 	plan_step_last(plan)->awaited = "pcs to add the node";
 }
 
-/* After its timeout pcs continues even if the node has not stopped, so a node
- * that runs gets the time to stop its database. */
+/* A running node gets a long timeout to stop its database, because after the
+ * timeout pcs continues even if the node has not stopped. */
 void
 cluster_steps_remove(const char *node, bool is_off, struct plan *plan)
 {

@@ -29,7 +29,8 @@ struct cluster_tolerance {
 /* Returns the option, the cluster's value, or the default for a new cluster. */
 unsigned cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance);
 
-/* Returns where a new cluster's tolerance comes from, as a sentence's end. */
+/* Returns the end of a sentence that says why a new cluster gets its
+ * tolerance. */
 const char *cluster_steps_origin(const struct cluster_tolerance *tolerance);
 
 /* Adds "totem" and its timers to the last step. */

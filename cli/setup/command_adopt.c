@@ -149,7 +149,8 @@ can_release(const struct cib_database *database, struct why *why)
 	return knows;
 }
 
-/* The other nodes' keepers report the end of their instances a moment later. */
+/* Repeats the request until the keeper accepts it.  The other nodes' keepers
+ * report only a moment later that they no longer manage their instances. */
 static struct driver_step
 poll_release(void *request, struct why *why)
 {
@@ -179,8 +180,9 @@ is_resource(const struct cib *cib, const char *name)
 	return false;
 }
 
-/* The keepers do not know the directory of a deleted resource, but only an
- * unfinished command leaves a primary in its record. */
+/* Returns true if the operand may name this database, whose resource is
+ * deleted.  The keepers do not know its directory, so any path matches if the
+ * record still has a primary, which only an unfinished command leaves. */
 static bool
 is_meant(const struct status_database *database, const char *operand)
 {
@@ -229,7 +231,9 @@ struct resource_release {
 	struct plan plan;
 };
 
-/* The keeper's WAL limits end 1 kB short of a whole MB, as does the default. */
+/* Detects settings of GaussHA that remain in postgresql.conf: its archive
+ * command, and a WAL limit.  The keeper's limits are 1 kB short of a whole MB;
+ * so is openGauss's default, which is excluded. */
 static void
 observe_settings(struct resource_release *it)
 {
@@ -319,7 +323,8 @@ describe_release(void *state, const struct driver_attempt *attempt,
 	return true;
 }
 
-/* Nothing promotes a standby once release=true is set. */
+/* Prints the result.  After an interruption there may be no primary, because
+ * nothing promotes a standby once release=true is set. */
 static void
 print_undo_result(bool was_interrupted)
 {
@@ -428,7 +433,8 @@ poll_takeover(void *name, struct why *why)
 struct adopt_run {
 	const struct arguments *arguments;
 	struct adopt_facts facts;
-	const struct cib_database *existing; /* of an interrupted command */
+	/* The resource that an interrupted command has left, or NULL. */
+	const struct cib_database *existing;
 	struct findings findings;
 	struct plan plan;
 };
@@ -500,8 +506,8 @@ summarise_takeover(const struct adopt_run *it, struct summary *summary)
 	summary_add(summary, "Undo", "gaussha adopt --undo");
 }
 
-/* A plan with faults is shown too, because its first commands may solve them.
- */
+/* Prints the findings and the plan.  A plan is shown in spite of faults,
+ * because its first commands may solve them. */
 static bool
 describe_takeover(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,

@@ -68,7 +68,8 @@ create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
 		return;
 	}
 	plan_print_steps(plan, 0, plan->nsteps, out);
-	/* After the steps, so that they are on the screen with the question. */
+	/* Print the warnings after the steps, so that they are still on the
+	 * screen at the confirmation. */
 	print_warnings(plan, facts, out);
 	if (!applies)
 		language_print(out,
@@ -77,7 +78,7 @@ create_print_plan(const struct plan *plan, const struct adopt_facts *facts,
 	(void)fflush(out);
 }
 
-/* Omits a prefix length. */
+/* Prints "ADDRESS:PORT" for a URL, without the address's prefix length. */
 static void
 print_url_host(const char *address, unsigned port, FILE *out)
 {
@@ -154,7 +155,8 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 		step.advice = INTERRUPT_UNCHANGED;
 		return step;
 	}
-	/* Without authorisation the plan begins with the step that gets it. */
+	/* If pcs was not authorised, the first step has authorised it, so the
+	 * other nodes can be examined now. */
 	if (!it->facts.is_authorised && attempt->last.action == RUN_STEP &&
 	    ndone == 1)
 		return plan_act(EXAMINE_PEERS, ndone);
@@ -162,7 +164,8 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 				       : plan_last_act(CONCLUDE);
 }
 
-/* pcsd describes the other nodes only when pcs is authorised. */
+/* Examines the other nodes, and fails if one has a fault.  This needs pcsd,
+ * which answers only once pcs is authorised. */
 static bool
 examine_peers(const char *database, struct create_facts *facts, struct why *why)
 {

@@ -53,8 +53,9 @@ is_own_descriptor(const char *path)
 	       (end > 0 && path[end] == '\0');
 }
 
-/* The file is usually the database owner's, who could make it a pipe, or a link
- * to a device or to a file of root. Returns NULL and sets *why on failure. */
+/* Opens node.conf safely.  It usually belongs to the database's owner, who
+ * could replace it with a pipe, or with a link to a device or to a file of
+ * root.  Returns NULL and sets *why on failure. */
 static FILE *
 open_file(const char *path, struct why *why)
 {
@@ -129,7 +130,8 @@ plan_of_file(struct import *it, struct why *why)
 	return false;
 }
 
-/* The plan always has lease=watchdog. */
+/* Warns if this node has no watchdog, because an imported database always gets
+ * lease=watchdog. */
 static void
 warn_of_watchdog(void)
 {

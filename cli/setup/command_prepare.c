@@ -45,8 +45,8 @@ has_versions(const struct prepare_facts *facts, struct why *why)
 	return findings_count(&findings, SEVERITY_FAULT) == 0;
 }
 
-/* A user who can change the archive chooses the programs of the database's
- * owner. */
+/* Checks the archive, and warns if another user can change it.  That user could
+ * choose the programs that the database's owner runs. */
 static bool
 open_archive(const struct arguments *arguments, const char *owner,
     struct archive *ret_archive, struct why *why)
@@ -111,7 +111,7 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 				       : plan_last_act(CONCLUDE);
 }
 
-/* Asks only for the password. */
+/* Reads the password if the plan needs it.  There is no confirmation. */
 static bool
 describe(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
@@ -171,7 +171,8 @@ conclude(struct preparation *it, struct why *why)
 	if (it->options.path[0] != '\0' && it->nunpacking == 0)
 		findings_add(&findings, SEVERITY_NOTE, "database",
 		    "the archive was not used, because openGauss is installed: in a cluster, use gaussha upgrade; on a new server, first move openGauss's directory away");
-	/* Again, because only a device proves that softdog was loaded. */
+	/* Observe the watchdogs again, because only a device proves that
+	 * softdog was loaded. */
 	watchdog_observe_host(&facts->watchdog);
 	decide_check_watchdog_of_host(&facts->watchdog, "watchdog", &findings);
 	findings_print(&findings, stdout);

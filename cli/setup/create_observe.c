@@ -79,8 +79,9 @@ find_stray(
 	closedir(directory);
 }
 
-/* Every server that accepts clients writes postmaster.opts; gs_initdb does not.
- */
+/* Returns whether the directory of an interrupted gs_initdb may have users'
+ * data.  Every server that accepts clients writes postmaster.opts, but
+ * gs_initdb does not. */
 static enum content
 examine_leftover(const char *datadir)
 {
@@ -224,9 +225,9 @@ observe_corosync_conf(struct create_facts *facts)
 	host_observe_boot_units(facts->enabled);
 }
 
-/* Without Pacemaker's configuration, a cluster that is only stopped would seem
- * to have no database yet, and the plan would start this node's as a primary.
- */
+/* Reads the CIB from its file if Pacemaker is stopped.  Otherwise a stopped
+ * cluster would seem to have no database yet, and the plan would start this
+ * node's as a primary. */
 static void
 read_stored_cib(struct create_facts *facts)
 {
@@ -400,8 +401,8 @@ observe_settings(struct create_facts *facts)
 	facts->adopt.has_wide_socket = settings.has_wide_socket;
 }
 
-/* Sets is_new if gaussha create has made the database, and did not get as far
- * as its resource.  Its port may not be configured yet. */
+/* Sets is_new if an earlier gaussha create has made the database, but not its
+ * resource.  The port may then not be configured yet. */
 static void
 find_earlier_attempt(unsigned port, struct create_facts *facts)
 {
@@ -442,8 +443,8 @@ is_release_2_0(const struct plan_host *local, const char *owner)
 	       strncmp(name, "2.0.", 4) == 0;
 }
 
-/* Returns the user that must own the data, or 0 for any. The usual place could
- * be a link to another user's database. */
+/* Returns the user that must own the data, or 0 for any.  The default directory
+ * is checked, because it could be a link to another user's database. */
 static uid_t
 expected_owner(const struct arguments *arguments)
 {
@@ -513,7 +514,8 @@ observe_programs(struct create_facts *facts)
 	struct why why;
 
 	facts->has_programs = tool_run(argv, &tool, &why);
-	/* gaussha check tries the programs of an existing resource. */
+	/* Skip the trial for an existing resource, whose programs gaussha check
+	 * tries. */
 	if (facts->has_programs &&
 	    decide_resources_find(&facts->adopt) == NULL &&
 	    fitness_try_start(

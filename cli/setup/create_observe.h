@@ -24,15 +24,16 @@ enum create_data {
 	CREATE_DATA_SERVES,
 };
 
-/* gs_initdb works in a subdirectory of the data directory, because that may be
- * a mount point.  A rename marks the result as complete, and then its files
- * move up.  So the names show how far an interrupted command came. */
+/* gs_initdb works in the subdirectory CREATE_UNFINISHED, because the data
+ * directory may be a mount point.  When it has succeeded, that is renamed to
+ * CREATE_FINISHED, and its files are moved up.  So the names show how far an
+ * interrupted command got. */
 #define CREATE_UNFINISHED "gaussha.new"
 #define CREATE_FINISHED   "gaussha.made"
 
 /* This node's data directory, if it has no database. */
 struct create_directory {
-	char unmounted[PATH_MAX]; /* a mount point of fstab above it, or "" */
+	char unmounted[PATH_MAX]; /* an unmounted mount point above it, or "" */
 	char stray[NAME_MAX + 1]; /* a file that is in the way, or "" */
 	bool is_placeholder;      /* see NO_DATA_PLACEHOLDER_FILES */
 	bool is_finished;         /* CREATE_FINISHED exists */
@@ -62,7 +63,7 @@ struct create_facts {
 	/* Why an operand is not a node with an address, or "". */
 	struct why problems[OPERANDS_MAX];
 	bool is_among_them;
-	bool names_nodes; /* the command line does */
+	bool names_nodes; /* the command line lists the nodes */
 	bool is_debian, has_pcs;
 	struct check_version programs[PROGRAMS_COUNT];
 	bool is_authorised;            /* pcs can configure all nodes */
@@ -85,7 +86,8 @@ struct create_facts {
 	char owner[64];    /* owner of the database */
 	bool has_programs; /* gs_initdb is in the owner's PATH */
 	struct trial_start trial;
-	/* This release can serve the database's pages to everybody. */
+	/* This is openGauss 2.0, whose remote reads can expose the database's
+	 * pages without a password. */
 	bool serves_pages;
 	enum create_data data;
 	struct setting_facts settings; /* all zero without data */

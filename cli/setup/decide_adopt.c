@@ -117,7 +117,8 @@ check_ipc(const struct adopt_facts *facts, struct findings *findings)
 		finding->severity = SEVERITY_WARNING;
 }
 
-/* Does not prevent the takeover either. */
+/* Wide socket permissions are only a warning here, and do not prevent the
+ * takeover. */
 static void
 check_socket(const struct adopt_facts *facts, struct findings *findings)
 {
@@ -127,8 +128,8 @@ check_socket(const struct adopt_facts *facts, struct findings *findings)
 		    ->severity = SEVERITY_WARNING;
 }
 
-/* The remedy needs a restart, which gaussha restart does later without a long
- * outage. */
+/* This is only a warning, because the remedy needs a restart, which gaussha
+ * restart can do later without a long outage. */
 static void
 check_thread_pool(const struct adopt_facts *facts, struct findings *findings)
 {

@@ -20,7 +20,8 @@ static const char nodes[] = "nodes";
 static const char cluster[] = "cluster";
 static const char database[] = "database";
 
-/* More than the time that pcs needs to ask all nodes. */
+/* Clocks that differ by this much are a fault.  It exceeds the time that pcs
+ * needs to query all nodes. */
 #define CLOCKS_APART_S 30
 
 static void
@@ -77,7 +78,8 @@ find_node(const struct create_facts *facts, const char *hostname)
 	return NULL;
 }
 
-/* pcs can give all nodes the certificate of one, which then names no host. */
+/* Returns true if the first two nodes have the same pcsd certificate.  pcs can
+ * copy one certificate to all nodes, and it then does not identify a host. */
 static bool
 share_a_certificate(const struct create_facts *facts)
 {
@@ -218,14 +220,14 @@ check_stranger(const struct adopt_server *stranger, struct findings *findings)
 	    "gaussha create NODES --datadir %s", directory);
 }
 
-/* A database that the cluster has already is left to gaussha check. stop is the
- * command that stops the server. */
+/* Checks the settings of a database that is not yet a resource; gaussha check
+ * covers the others.  stop is the command that stops the server. */
 static void
 check_settings(const struct create_facts *facts, const char *stop,
     struct findings *findings)
 {
 	const struct adopt_facts *adopt = &facts->adopt;
-	/* Without replconninfo it has to be stopped anyway. */
+	/* A server without replconninfo has to be stopped anyway. */
 	bool is_running =
 	    facts->data == CREATE_DATA_SERVES && facts->names_peers;
 
@@ -372,7 +374,8 @@ plan_nodes(const struct create_facts *facts, struct plan *plan)
 }
 
 /* Returns true if gaussha create has not yet given this cluster a database with
- * standbys.  It may then have stopped at any step, on any node. */
+ * standbys.  An earlier attempt may then have stopped at any step, on any
+ * node. */
 static bool
 is_unfinished(const struct create_facts *facts)
 {
@@ -394,7 +397,8 @@ lacks_cluster_somewhere(const struct create_facts *facts)
 }
 
 /* Returns the gateway for gaussha quorum enable, or NULL if that command is not
- * needed.  It may have failed after it had changed corosync.conf. */
+ * needed.  It may be needed although corosync.conf has the device, because an
+ * earlier run may have failed after changing that file. */
 static const char *
 choose_gateway(const struct create_facts *facts, const char *requested)
 {
@@ -410,8 +414,9 @@ choose_gateway(const struct create_facts *facts, const char *requested)
 		   : facts->device_gateway;
 }
 
-/* An earlier attempt may have failed for its low tolerance, and gaussha
- * tolerate needs a cluster that works. */
+/* Raises Corosync's timers with pcs in a cluster that has no database yet.  An
+ * earlier attempt may have failed because its tolerance was too low, and
+ * gaussha tolerate needs a cluster that works. */
 static void
 plan_first_timers(const struct create_facts *facts, struct plan *plan)
 {
@@ -426,7 +431,7 @@ plan_first_timers(const struct create_facts *facts, struct plan *plan)
 	cluster_steps_totem(tolerance->option_s, plan);
 }
 
-/* Returns true if it has added steps. */
+/* Plans the quorum device of a pair.  Returns true if it has added steps. */
 static bool
 plan_device(
     const struct create_facts *facts, const char *requested, struct plan *plan)
@@ -522,8 +527,8 @@ add_peers(const struct create_facts *facts, struct plan *plan)
 	}
 }
 
-/* The plan's final step makes the server trust the nodes, so they need the
- * packet filter of local_access=owner before it. */
+/* Makes the last step wait for the packet filter of local_access=owner on all
+ * nodes, because that step makes the server trust the nodes' addresses. */
 static void
 need_filter(const struct create_facts *facts, struct plan *plan)
 {
@@ -585,7 +590,7 @@ plan_settings(const struct create_facts *facts, struct plan *plan)
 	add_setting(plan, "unix_socket_directory='/tmp'");
 	add_setting(plan, "most_available_sync=off");
 	add_setting(plan, "synchronous_commit=on");
-	/* The default needs certificates. */
+	/* The default of remote_read_mode needs certificates. */
 	add_setting(plan, facts->serves_pages
 			      ? "remote_read_mode=off"
 			      : "remote_read_mode=non_authentication");
@@ -594,7 +599,8 @@ plan_settings(const struct create_facts *facts, struct plan *plan)
 	add_advised_settings(facts, plan);
 }
 
-/* An existing database keeps its other settings. */
+/* Adds only the missing settings to an existing database, which keeps its
+ * others. */
 static void
 plan_missing_settings(
     const struct create_facts *facts, const char *command, struct plan *plan)
@@ -608,7 +614,8 @@ plan_missing_settings(
 		    command);
 		add_advised_settings(facts, plan);
 	}
-	/* For the others, the primary itself must restart. */
+	/* The following settings need a restart, so skip them for a running
+	 * primary. */
 	if (facts->data == CREATE_DATA_SERVES)
 		return;
 	if (facts->adopt.lacks_thread_pool) {
@@ -683,7 +690,8 @@ drop_resource(const struct cib_database *existing, struct cib *cib)
 	cib->ndatabases = n;
 }
 
-/* Returns ret_after, with the facts as they will be after the step. */
+/* Plans gaussha adopt --undo for the remains of an earlier attempt.  Returns
+ * ret_after, filled with the facts as they will be after that step. */
 static const struct create_facts *
 plan_undo(const struct create_facts *facts, const char *requested,
     struct plan *plan, struct create_facts *ret_after)

@@ -135,8 +135,9 @@ describe_owner_step(
 	plan_step_last(plan)->is_shell = true;
 }
 
-/* The agent may make a placeholder until its resource is removed, so the step
- * examines the directory itself. */
+/* Plans the removal of the placeholder settings that the agent writes into an
+ * empty data directory.  It may write them until its resource is removed, so
+ * the step examines the directory when it runs. */
 static void
 plan_remove_placeholder(
     const struct create_facts *facts, const char *quoted, struct plan *plan)

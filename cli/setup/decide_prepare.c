@@ -17,10 +17,11 @@
 	" >/etc/modules-load.d/gaussha.conf"
 
 /*
- * modules-load.d loads softdog before the hardware's drivers, so it takes their
- * name /dev/watchdog and shifts their numbers. Returns true if another program,
- * or a cluster's watchdog_device, may depend on these. The keeper's unit loads
- * softdog in any case, later in the boot.
+ * Returns true if another program, or a cluster's watchdog_device, may depend
+ * on the names of the watchdog devices.  modules-load.d would load softdog
+ * before the hardware's drivers, so softdog would take /dev/watchdog and shift
+ * their numbers.  The keeper's unit loads softdog in any case, later in the
+ * boot.
  */
 static bool
 must_keep_names(const struct watchdog_survey *survey, bool has_cluster)
@@ -103,7 +104,8 @@ static const char *const sets[] = { FIREWALLD_SET_IPV4, FIREWALLD_SET_IPV6 };
 
 #define NSETS (sizeof(sets) / sizeof(sets[0]))
 
-/* The sets are empty until the keeper fills them. */
+/* Creates firewalld's sets of the nodes' addresses.  They are empty until the
+ * keeper fills them. */
 static void
 plan_sets(const struct prepare_facts *facts, struct plan *plan)
 {
@@ -147,7 +149,8 @@ plan_firewall(
 	bool lacks_rules = is_wide && !facts->has_service_rules;
 	unsigned first = plan->nsteps;
 
-	/* Beside --add-service, firewall-cmd ignores --add-port. */
+	/* These need two commands, because firewall-cmd ignores --add-port
+	 * together with --add-service. */
 	if (!facts->is_open) {
 		plan_step_begin(plan,
 		    "firewall-cmd --permanent --add-service=" FIREWALLD_SERVICE);
@@ -200,10 +203,11 @@ add_shell(struct plan *plan, const char *why, const char *user)
 	plan_step_last(plan)->user = user;
 }
 
-/* Only the directory itself is root's work: in it the owner could put a link in
- * place of whatever root is about to change.  Unpacks into a directory of its
- * own first, so that an interruption leaves nothing that looks like an
- * installation.  Returns the number of the plan's steps up to the unpacking. */
+/* Plans the unpacking of openGauss, and returns the number of the plan's steps
+ * up to it.  Root only creates the top directory; inside it the owner could
+ * replace any path with a link before root changes it.  The archive is first
+ * unpacked into a subdirectory, so that an interruption leaves nothing that
+ * looks like an installation. */
 static unsigned
 plan_programs(const struct prepare_facts *facts,
     const struct prepare_options *options, struct plan *plan)
@@ -276,7 +280,7 @@ decide_prepare_installs(const struct prepare_facts *facts, const char *archive)
 	return !facts->has_programs && facts->gausshome[0] == '\0';
 }
 
-/* Returns as decide_prepare_plan(). */
+/* The return value is that of decide_prepare_plan(). */
 static unsigned
 plan_database(const struct prepare_facts *facts,
     const struct prepare_options *options, struct plan *plan)
@@ -318,10 +322,11 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	plan_service(&facts->clock, "The clocks of the nodes agree", ret_plan);
 	if (facts->has_firewall && !facts->is_narrowed)
 		plan_firewall(facts, options->port, ret_plan);
-	/* If it is set nowhere, systemd removes them. */
+	/* If RemoveIPC is set nowhere, systemd removes the semaphores by
+	 * default. */
 	if (facts->removes_ipc != KNOWN_NO)
 		plan_ipc(ret_plan);
-	/* Without pcs there may be no such user. */
+	/* Without pcs the user hacluster may not exist. */
 	if (facts->pcsd.name != NULL &&
 	    (options->sets_password || !facts->has_password)) {
 		begin_step(ret_plan,
@@ -347,7 +352,8 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	return nunpacking;
 }
 
-/* The databases of an existing cluster may be elsewhere. */
+/* Reports that the owner cannot write in PREPARE_DIRECTORY.  A node of an
+ * existing cluster is skipped, because its databases may be elsewhere. */
 static void
 find_directory(const struct prepare_facts *facts, struct findings *findings)
 {

@@ -143,7 +143,8 @@ decide_resources_is_soft(const struct adopt_facts *facts)
 	return existing != NULL ? existing->is_soft : !facts->has_watchdog;
 }
 
-/* Each keeper's unit loads softdog too, but this node's may be running. */
+/* Plans to load softdog.  The keeper's unit does that when it starts, but this
+ * node's keeper may be running already. */
 static void
 plan_watchdog(const struct adopt_facts *facts, struct plan *plan)
 {
@@ -188,13 +189,14 @@ plan_database(
 	/* With two nodes, the primary must be able to continue alone. */
 	if (facts->nnodes == 2)
 		plan_step_add(plan, "sync_standbys=1 sync_least=0");
-	/* gaussha create adds the rules that trust the nodes. */
+	/* Turn the packet filter on, because gaussha create makes pg_hba.conf
+	 * trust the nodes. */
 	if (facts->is_alone)
 		plan_step_arg(plan, "local_access=owner");
 	plan_step_add(
 	    plan, PLAN_STEP_OPERATIONS " meta failure-timeout=60s promotable");
-	/* The keepers wait for clone-max databases before the first promotion.
-	 */
+	/* Before the first promotion the keepers wait for as many databases as
+	 * clone-max says. */
 	if (facts->is_alone)
 		plan_step_arg(plan, "clone-max=1");
 	else if (facts->nothers > 0)
@@ -252,8 +254,8 @@ name_vip(const struct cib *cib, const char *database, unsigned *number,
 
 /*
  * Completes an address that an interrupted command or adopt --undo has left.
- * The latter has set its stickiness to INFINITY to keep it where it was.  That
- * would also keep the primary on this node.
+ * adopt --undo sets its stickiness to INFINITY to keep it in place.  That is
+ * removed, because it would also keep the primary on this node.
  */
 static void
 plan_existing_vip(const struct cib *cib, const struct cib_vip *existing,
@@ -310,11 +312,12 @@ plan_standbys(const struct adopt_facts *facts,
 	if (!is_new &&
 	    (existing == NULL || strcmp(existing->clone_max, "1") != 0))
 		return;
-	/* Also after an interruption, which may have come before the promotion.
-	 */
+	/* Wait for the primary even when resuming, because the interruption may
+	 * have come before the promotion. */
 	if (plan->nsteps > 0)
 		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
-	/* While this node was off, Pacemaker has tried to start the others. */
+	/* Clear failed starts: while this node was off, Pacemaker may have
+	 * tried to start the database on the others. */
 	if (existing != NULL) {
 		plan_step_begin(plan, "crm_resource --cleanup --resource %s",
 		    existing->name);
@@ -325,8 +328,9 @@ plan_standbys(const struct adopt_facts *facts,
 	plan_step_last(plan)->await = PLAN_AWAIT_STANDBYS;
 }
 
-/* New resources have the default timeouts.  A cluster without a tolerance keeps
- * its timers, unless the option gives it one. */
+/* Adds gaussha tolerate if the tolerance changes, or needs longer timeouts than
+ * new resources have by default.  A cluster without a tolerance keeps its
+ * timers, unless --tolerate is given. */
 static void
 plan_tolerance(const struct cluster_tolerance *tolerance, bool adds_resources,
     struct plan *plan)
@@ -355,7 +359,7 @@ decide_resources(const struct adopt_facts *facts,
 	plan_pacemaker(&facts->cluster.cib, plan);
 	if (existing == NULL)
 		plan_database(facts, name, plan);
-	/* pcs replaces the constraints that exist. */
+	/* This can be repeated, because pcs replaces constraints that exist. */
 	plan_others(facts, clone, plan);
 	plan_vips(facts, options, clone, plan);
 	plan_standbys(facts, existing, clone, plan);

@@ -183,7 +183,7 @@ static const struct {
 	    "not needed: the VIP agent announces the address itself" },
 };
 
-/* The values that the plan uses. */
+/* The checks for the values that the plan uses. */
 static const struct {
 	const char *section, *name;
 	bool (*fits)(const char *value);

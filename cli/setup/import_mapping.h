@@ -17,7 +17,8 @@ struct why;
 #define IMPORT_HOSTS_MAX 9
 #define IMPORT_ZONES_MAX 3
 
-/* Returns a description for unknown settings as well. */
+/* Returns the text that says what replaces a setting.  An unknown setting gets
+ * one too. */
 const char *import_mapping_of(const char *section, const char *name);
 
 bool import_mapping_is_known(const char *section, const char *name);

@@ -33,7 +33,7 @@ value(const struct import_conversion *conversion, const char *section,
 	return node_conf_value(conversion->conf, section, name);
 }
 
-/* The setting must exist. */
+/* Returns the line number of a setting, which must exist. */
 static unsigned
 line_of(const struct import_conversion *conversion, const char *section,
     const char *name)
@@ -180,7 +180,8 @@ import_check(struct import_conversion *conversion)
 	return true;
 }
 
-/* --apply fails with the first obstacle, since others may follow from it. */
+/* Adds a note about an obstacle.  --apply fails with the first one, since the
+ * others may follow from it. */
 static void
 note_obstacle(const struct import_conversion *conversion, const struct why *why)
 {
@@ -243,7 +244,8 @@ zone_has(const struct import_conversion *conversion, unsigned zone,
 	    item);
 }
 
-/* The plan sets a node's attribute once for each zone, so the last one wins. */
+/* Notes a host that is in several zones.  The plan sets its attribute once for
+ * each, so the last one wins. */
 static void
 note_zones(const struct import_conversion *conversion)
 {
@@ -316,7 +318,9 @@ note_gateways(const struct import_conversion *conversion)
 		    conversion->nhosts);
 }
 
-/* Only a virtual address can have a prefix length in this file. */
+/* Notes a gateway that looks like a broadcast address.  It is judged by the
+ * zone's virtual address, the only one in the file that can have a prefix
+ * length. */
 static void
 note_broadcast(const struct import_conversion *conversion, const char *zone)
 {
@@ -333,8 +337,8 @@ note_broadcast(const struct import_conversion *conversion, const char *zone)
 			    gateway, zone);
 }
 
-/* A missing key keeps the meaning that earlier releases gave it, although
- * MogHA's differs. */
+/* Notes missing keys whose assumed value is not MogHA's default.  They keep the
+ * meaning that earlier releases of GaussHA gave them. */
 static void
 note_defaults(const struct import_conversion *conversion)
 {
@@ -532,7 +536,8 @@ plan_zones(const struct import_conversion *conversion)
 		}
 }
 
-/* Adds a parameter with a list, unless it has fewer items than that. */
+/* Adds a parameter with a comma-separated list, unless the list has fewer than
+ * "least" items. */
 static void
 add_list(const struct import_conversion *conversion, const char *name,
     char *list, unsigned least)
@@ -644,10 +649,10 @@ plan_database(const struct import_conversion *conversion)
 	plan_step_arg(plan, "promotable");
 }
 
-/* Plans the address of a zone, which stays in it.  A zone for which no hosts
- * are configured contains all of them.  Without influence=false the constraints
- * of the address would also influence which node Pacemaker promotes.  It is
- * enabled last.  cib: NULL for a new plan. */
+/* Plans the virtual address of a zone, which may run only in that zone.  A zone
+ * without configured hosts contains all of them.  Without influence=false the
+ * address's constraints would also affect which node Pacemaker promotes.  The
+ * address is enabled last.  cib is NULL for a new plan. */
 static void
 plan_vip(const struct import_conversion *conversion, unsigned number,
     const struct cib *cib)

@@ -42,10 +42,9 @@ struct import_conversion {
 extern const char import_check_zones[IMPORT_ZONES_MAX][8];
 
 /*
- * The notes say what the administrator must know before following the plan for
- * a node.conf: what was guessed, left out, or has another meaning here.  Pure.
- *
- * Adds the notes to the finished plan, and the reason why --apply would fail.
+ * Adds notes to the finished plan, and the reason why --apply would fail.  The
+ * notes say what the administrator must know before following it: what was
+ * guessed, was left out, or has another meaning than in MogHA.  Pure.
  */
 void import_notes(const struct import_conversion *conversion);
 
@@ -58,8 +57,8 @@ bool import_plan_make(const struct node_conf *conf,
     const struct plan_host *local, struct plan *ret_plan, struct why *why);
 
 /* Replaces the plan with the steps that an interrupted import has left, if the
- * cluster has the database's resource.  has_short_timeouts: for its tolerance.
- */
+ * cluster has the database's resource.  has_short_timeouts means that some
+ * timeouts are too short for the cluster's tolerance. */
 void import_plan_rest(const struct node_conf *conf,
     const struct plan_host *local, const struct cib *cib,
     bool has_short_timeouts, struct plan *plan);

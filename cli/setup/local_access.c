@@ -31,8 +31,8 @@ print_choices(const char *value, FILE *out)
 			    language_translate(out, choices[i].meaning));
 }
 
-/* There is no default, so the question is repeated.  Returns NULL at the end of
- * the input. */
+/* Prompts until the answer is valid, because there is no default.  Returns NULL
+ * at the end of the input. */
 static const char *
 prompt_for_value(void)
 {
@@ -70,7 +70,8 @@ local_access_choose(const struct arguments *arguments, bool will_run,
 	if (value != NULL) {
 		local_access_set(plan, value);
 	} else {
-		/* A comment, because a script may pipe stderr into a shell. */
+		/* The warning is a shell comment, because a script may pipe
+		 * stderr into a shell. */
 		(void)fflush(stdout);
 		language_print(stderr,
 		    "# Warning: without --local-access, every local user of a node can log in as the database's superuser.\n");

@@ -153,7 +153,9 @@ parse_line(struct parser *parser, struct span whole)
 	return "";
 }
 
-/* The full-width characters of another encoding, such as GBK, are not known. */
+/* Returns true if the line is not UTF-8.  That may explain a syntax error,
+ * because the full-width characters of an encoding such as GBK are not
+ * recognised. */
 static bool
 is_in_other_encoding(struct span line)
 {

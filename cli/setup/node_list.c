@@ -72,8 +72,9 @@ node_list_resolve(struct cluster_node *node, struct why *ret_problem)
 	freeaddrinfo(found);
 }
 
-/* On Debian a host's own name resolves to 127.0.1.1.  Uses the local address
- * from which the other node can be reached. */
+/* Gives this node the local address from which the other node can be reached.
+ * Resolving its name does not suffice, because on Debian that yields
+ * 127.0.1.1. */
 static void
 find_own_address(struct cluster_node *node, const struct cluster_node *other)
 {

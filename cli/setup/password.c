@@ -30,8 +30,8 @@ read_line(char ret_password[PASSWORD_MAX], struct why *why)
 	return ret_password[0] != '\0';
 }
 
-/* Turns the echo off before the question appears: that discards earlier input.
- */
+/* Turns the echo off before the prompt appears, because turning it off discards
+ * earlier input. */
 static bool
 prompt_password(
     const char *question, char ret_password[PASSWORD_MAX], struct why *why)
@@ -66,7 +66,8 @@ is_short(const char *password)
 	return n < PASSWORD_LEAST;
 }
 
-/* The rest of a longer line is not read. */
+/* Returns true if the password fills the buffer, so that the rest of its line
+ * may not have been read. */
 static bool
 may_be_cut(const char *password)
 {
@@ -154,8 +155,9 @@ password_read_file(
 
 	if (n < 0)
 		return why_fail(why, "%s: %s", file, strerror((int)-n));
-	/* Anything may follow the first line.  But a character of UTF-16 may
-	 * contain the byte '\n', so such a file is converted as a whole. */
+	/* Convert only the first line, because anything may follow it.  A
+	 * UTF-16 file is converted as a whole, because its characters may
+	 * contain the byte '\n'. */
 	end = memchr(bytes, '\n', (size_t)n);
 	if (end != NULL && (unsigned char)bytes[0] < 0xfe &&
 	    memchr(bytes, '\0', (size_t)(end - bytes)) == NULL)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * password.h - reads the password of hacluster, the user with which pcsd
- * authenticates the nodes.  It is equal to root on all nodes.
+ * authenticates the nodes.  This password gives root access to all nodes.
  */
 #ifndef CLI_SETUP_PASSWORD_H
 #define CLI_SETUP_PASSWORD_H
@@ -12,7 +12,7 @@ struct plan;
 struct why;
 
 #define PASSWORD_MAX 256
-/* Characters of a new password. */
+/* The minimum number of characters in a new password. */
 #define PASSWORD_LEAST 8
 
 enum password_use {
@@ -37,7 +37,8 @@ bool password_read(const char *file, enum password_use use,
 /* Returns true if a step of the plan takes the password. */
 bool password_is_needed(const struct plan *plan);
 
-/* Passes the password to that step, behind the prefix. */
+/* Passes the prefix and the password as standard input to the step that takes
+ * the password. */
 bool password_supply(struct plan *plan, const char *prefix,
     const char *password, struct why *why);
 

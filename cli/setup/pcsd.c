@@ -234,8 +234,9 @@ find_node(const char *url, struct create_facts *facts)
 	return NULL;
 }
 
-/* pcsd makes its certificate for the name of its host.  An administrator's own
- * certificate need not have that name. */
+/* Takes the host name from the subject of a certificate that pcsd has made.  An
+ * administrator's own certificate is ignored, because it need not have that
+ * name. */
 static void
 parse_subject(const char *subject, size_t n, struct create_pcsd *pcsd)
 {
@@ -304,12 +305,13 @@ pcsd_status_query(struct create_facts *facts)
 		    says_online(output, facts->nodes[i].name);
 	ended = time(NULL);
 	pcsd_status_parse(output, ended, facts);
-	/* A reply may be as old as the command. */
+	/* A reply may be as old as the run of pcs, so a clock that seems behind
+	 * by no more than that counts as correct. */
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		if (facts->pcsd[i].ahead_s < 0 &&
 		    facts->pcsd[i].ahead_s >= begun - ended)
 			facts->pcsd[i].ahead_s = 0;
-	/* The output has the keys by which pcsd identifies this node. */
+	/* Wipe the output, because it contains the tokens for pcsd. */
 	explicit_bzero(output, sizeof(output));
 }
 
@@ -317,11 +319,13 @@ pcsd_status_query(struct create_facts *facts)
 #define DIRECTORY     PARENT "/prepared"
 #define USUAL_DATADIR USUAL_DIRECTORY "/db"
 #define BITS          32
-/* One more file follows the bits, and shows that they are complete. */
+/* A mark has one more file after those for its bits, which shows that it is
+ * complete. */
 #define FILES    (BITS + 1)
 #define MARK_MAX 64
 
-/* subject: the directory that the number describes. */
+/* Writes the path of the file for one bit of a mark.  subject is the directory
+ * that the mark is about, such as GAUSSHOME. */
 static void
 format_path(const char *subject, unsigned bit, char ret_path[MARK_MAX])
 {
@@ -367,7 +371,7 @@ pcsd_marks_write(const char *gausshome, uint32_t release)
 	    statvfs(USUAL_DIRECTORY, &fs) == 0) {
 		uint64_t mb = (uint64_t)fs.f_bavail * fs.f_frsize >> 20;
 
-		/* A full disk must not count as unknown. */
+		/* Store 1 MB for a full disk, because 0 means unknown. */
 		write_number(USUAL_DATADIR,
 		    mb > UINT32_MAX ? UINT32_MAX : (uint32_t)mb + (mb == 0));
 	}

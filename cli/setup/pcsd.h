@@ -18,13 +18,14 @@ struct why;
  * keeps it when it removes the node from the cluster.
  */
 
-/* As long as pcs waits: on a busy host pcsd is slow. */
+/* The timeout for pcsd, the same as that of pcs.  On a busy host pcsd is
+ * slow. */
 #define PCSD_HOST_REPLY_MS 60000
 
 struct pcsd_host {
 	char address[256];
 	unsigned port;
-	char token[512]; /* equal to root on that node */
+	char token[512]; /* gives root access to that node */
 };
 
 /* text: the file known-hosts.  Returns false if it has no usable entry. */
@@ -46,15 +47,13 @@ bool pcsd_host_read(const char *node, struct pcsd_host *ret_host);
 bool pcsd_files_exist(const char *node, const char *const paths[],
     bool ret_exist[], struct why *why);
 
-/* The part that reads pcsd's reply. */
+/* Parses pcsd's reply for pcsd_files_exist(). */
 bool pcsd_files_parse(const char *reply, const char *const paths[],
     bool ret_exist[], struct why *why);
 
 /*
- * Finds out by pcsd what the other nodes are like.  pcsd answers only after
- * "pcs host auth".
- *
- * Sets is_authorised and pcsd.
+ * Queries the nodes' pcsd, and sets facts->is_authorised and facts->pcsd.  pcsd
+ * answers only after "pcs host auth".
  */
 void pcsd_status_query(struct create_facts *facts);
 

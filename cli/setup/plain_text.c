@@ -167,7 +167,7 @@ plain_text_char(const char *at, char *ret_ascii)
 		{ "\t", ' ' },
 		{ "\xc2\xa0", ' ' },      /* no-break space */
 		{ "\xe3\x80\x80", ' ' },  /* ideographic space */
-		{ BYTE_ORDER_MARK, ' ' }, /* of an appended file */
+		{ BYTE_ORDER_MARK, ' ' }, /* from a file that was appended */
 		{ "\xef\xbc\x9d", '=' },
 		{ "\xef\xbc\x9a", ':' },
 		{ "\xef\xbc\x8c", ',' },

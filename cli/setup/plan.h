@@ -15,7 +15,8 @@
 #define PLAN_ARGS_MAX  80
 #define PLAN_ARG_MAX   512
 #define PLAN_STEPS_MAX 48
-/* One for each setting, two for each host, and a few for the whole file. */
+/* Room for one note for each setting of node.conf, two for each host, and a few
+ * for the whole file. */
 #define PLAN_NOTES_MAX   (NODE_CONF_MAX + 32)
 #define PLAN_COMMAND_MAX 16384 /* a whole command, quoted */
 
@@ -32,14 +33,15 @@ struct plan_step {
 	const char *user;    /* runs the command; NULL for root */
 	bool is_shell;       /* args[0] is a shell command */
 	bool takes_password; /* that of hacluster, from stdin */
-	/* The name of the file that it reads from stdin, or NULL, and its
-	 * descriptor.  The name is only printed: the user may replace the file.
-	 */
+	/* The name of the file that the command reads from stdin, or NULL, and
+	 * its descriptor.  The name is only printed, because the file may have
+	 * been replaced since it was checked. */
 	const char *input;
 	int input_fd;
 	bool needs_rules;   /* waits for all packet filters */
 	bool starts_server; /* is run by server_start_closed() */
-	/* Follows "waiting for" while the command runs; NULL for its name. */
+	/* The text after "waiting for" while the command runs; NULL for the
+	 * command's name. */
 	const char *awaited;
 	enum plan_await await;
 	unsigned nargs;
@@ -47,8 +49,8 @@ struct plan_step {
 };
 
 struct plan {
-	/* The administrator has read the commands: --apply prints only what
-	 * they are for. */
+	/* The commands have already been printed, so --apply prints only the
+	 * purpose of each. */
 	bool is_printed;
 	/* read by the steps that need a password; 0 for none */
 	int password_fd;
@@ -66,15 +68,15 @@ struct plan {
 	struct {
 		const char *owner;
 		unsigned port, nnodes;
-	} rules;           /* for the steps that need them */
+	} rules;           /* for steps with needs_rules */
 	char quorum[1280]; /* the section for corosync.conf */
 	char gateways[3 * NODE_CONF_VALUE_MAX +
 		      1]; /* the quorum device's, or "" */
 	bool has_metadatabase;
 	unsigned tolerance_s;    /* of the cluster that the plan sets up */
-	bool keeps_other_timers; /* those of an existing cluster */
+	bool keeps_other_timers; /* an existing cluster keeps its timers */
 	char cluster_comment[192];
-	const char *local_access; /* local_access.h; NULL: not chosen */
+	const char *local_access; /* see local_access.h; NULL if not chosen */
 	unsigned nnotes;
 	struct why notes[PLAN_NOTES_MAX]; /* see plan_note() */
 	struct why obstacle;              /* why --apply would fail, or "" */
@@ -121,7 +123,7 @@ void plan_step_quote(
 void plan_note(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* The line that the step below adds to postgresql.conf. */
+/* The line that plan_step_initdb() adds to postgresql.conf. */
 #define PLAN_STEP_MADE "# made by gaussha create"
 
 /* Starts a step that creates a database with a random password.  The password

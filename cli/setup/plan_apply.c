@@ -39,7 +39,7 @@ static const struct {
 	{ ": Username and/or password is incorrect", true,
 	    "hacluster has another password on ",
 	    ": type that one, or change it there with passwd hacluster" },
-	/* See plan_host.h. */
+	/* Debian's example cluster causes this error; see plan_host.h. */
 	{ " not known to pcs", true, "",
 	    " not known to pcs: run gaussha prepare on every node, then repeat this command" },
 	{ ": The host seems to be in a cluster already", true,
@@ -62,7 +62,8 @@ next_error(const char **output, char ret_error[NAMES_MAX])
 		size_t n = strcspn(line, "\r\n");
 
 		*output += n + (line[n] != '\0');
-		/* The prompt ends without a new line. */
+		/* pcs's password prompt has no newline, so an error may follow
+		 * on the same line. */
 		if (strncmp(line, PROMPT, strlen(PROMPT)) == 0) {
 			line += strlen(PROMPT);
 			n -= strlen(PROMPT);
@@ -89,7 +90,8 @@ append_cause(char *causes, size_t size, const char *format, ...)
 	    causes, size, "%s%s", causes[0] == '\0' ? "" : "; ", cause);
 }
 
-/* Returns true if the error is known[k], and adds its node to the names. */
+/* Returns true if the error is known_errors[k], and adds its node to the
+ * names. */
 static bool
 is_known(const char *error, size_t k, char names[NAMES_MAX])
 {
@@ -162,7 +164,8 @@ print_output(const char *text)
 	}
 }
 
-/* *why has only the last line, which may not be the cause. */
+/* Prints the output of a failed step.  For pcs it also replaces *why, which has
+ * only the last line of the output, with the real errors. */
 static void
 explain_failure(
     const struct plan_step *step, const struct run *tool, struct why *why)
@@ -201,7 +204,8 @@ await_rules(const struct plan *plan, struct why *why)
 	    poll_rules, &request, why);
 }
 
-/* Names only the beginning of the command, which has no secret. */
+/* Shows a wait for the step.  It names only the first words of the command,
+ * which contain no secret. */
 static void
 begin_wait(const struct plan_step *step)
 {

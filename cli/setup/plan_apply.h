@@ -14,11 +14,9 @@ struct plan;
 struct why;
 
 /*
- * Finds the errors in the output of pcs, whose last line often belongs to a
- * node without one.  Pure.
- *
- * Joins the errors, and adds the remedy for a node that pcs cannot reach.
- * Returns false if there is no error.
+ * Extracts the errors from the output of pcs, whose last line is often about a
+ * node that had none.  Joins them, and adds the remedy for a node that pcs
+ * cannot reach.  Returns false if there is no error.  Pure.
  */
 bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
 
@@ -27,13 +25,13 @@ bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
 bool plan_apply_step(const struct plan *plan, unsigned i, struct why *why);
 
 /*
- * Returns an act of a command that follows a plan, and so keeps its facts.  Its
- * target is the number of the plan's steps that are done after it: the act that
- * runs step i has i + 1.  Pure.
+ * Returns the driver step for a command that follows a plan, and therefore does
+ * not observe again.  ndone becomes its target: the number of the plan's steps
+ * that are done afterwards, so i + 1 for step i.  Pure.
  */
 struct driver_step plan_act(unsigned action, unsigned ndone);
 
-/* The same for the command's last act. */
+/* Like plan_act(), but for the command's last act. */
 struct driver_step plan_last_act(unsigned action);
 
 /* Sets the question for a printed plan, which is then run as it was shown.

@@ -71,7 +71,7 @@ void host_usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
 /* text: corosync.conf.  Pure. */
 bool host_is_debian_example(const char *text);
 
-/* Returns true if it is in /etc/corosync/corosync.conf. */
+/* Returns true if /etc/corosync/corosync.conf is that example. */
 bool host_has_debian_example(void);
 
 /*
@@ -85,8 +85,8 @@ bool host_parse_default_route(const char *text, char ret_gateway[64]);
 bool host_find_default_route(char ret_gateway[64]);
 
 /* Returns true if SELinux is enforcing and its module "unconfined" was removed
- * or disabled.  No label helps then: cluster_t has its rights from that module
- * too.  root: "", or a directory that stands for "/". */
+ * or disabled.  Relabelling does not help then, because cluster_t also gets its
+ * rights from that module.  root is "", or a directory that stands for "/". */
 bool host_selinux_confines_daemons(const char *root);
 
 #endif

@@ -49,8 +49,9 @@ void plan_warn_no_watchdog(const struct host_watchdog_verdict *verdict,
 void plan_warn_node_watchdogs(
     const struct status_database *database, FILE *out);
 
-/* The same, by a request to the keeper.  Only the keepers can examine the other
- * nodes, so this is possible only after the plan has run. */
+/* Like plan_warn_node_watchdogs(), but queries the keeper first.  Only the
+ * keepers can examine the other nodes, so this is possible only after the plan
+ * has run. */
 void plan_warn_cluster_watchdogs(const char *database, FILE *out);
 
 #endif

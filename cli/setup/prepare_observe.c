@@ -117,8 +117,9 @@ default_zone_has(const char *kind, const char *item)
 	return query_zone(kind, item, true);
 }
 
-/* The site has narrowed the firewall if something is closed in the default zone
- * but named in a rich rule or another zone. */
+/* Returns true if the default zone opens this item.  If it does not, but a rich
+ * rule or another zone names the item, the site has its own rules, and
+ * is_narrowed is set. */
 static bool
 is_open(const char *zones, const char *kind, const char *item,
     struct prepare_facts *facts)
@@ -129,8 +130,10 @@ is_open(const char *zones, const char *kind, const char *item,
 	return false;
 }
 
-/* A server without a cluster must be open to nodes that it does not know yet.
- * The rules for the sets name the service, but are not the site's own. */
+/* Finds out whether firewalld's service for the cluster is open.  Before a
+ * server joins a cluster, it must be open to nodes that it does not know yet.
+ * GaussHA's rules for its address sets also name the service, but do not count
+ * as the site's own. */
 static void
 observe_cluster_service(const char *zones, struct prepare_facts *facts)
 {
@@ -191,7 +194,8 @@ has_password(const char *user)
 
 typedef char *crypt_function(const char *password, const char *setting);
 
-/* The library's version differs between systems, so it is not linked. */
+/* Loads crypt() at run time, because the version of libcrypt differs between
+ * systems. */
 static crypt_function *
 find_crypt(void)
 {
@@ -243,7 +247,9 @@ prepare_observe_installed(struct prepare_facts *facts)
 	try_programs(PREPARE_GAUSSHOME, true, facts);
 }
 
-/* A mount point may belong to root if the data directory in it exists. */
+/* Sets directory_user if the owner cannot store data in PREPARE_DIRECTORY.
+ * That may be a mount point of root if it has a subdirectory that the owner can
+ * write. */
 static void
 observe_directory(uid_t uid, struct prepare_facts *facts)
 {

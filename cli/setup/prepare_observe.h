@@ -24,7 +24,7 @@ struct prepare_facts {
 	struct prepare_service pcsd, clock;
 	bool keeps_time; /* another time service runs */
 	bool has_firewall;
-	bool is_open; /* the cluster's ports, to all who need them */
+	bool is_open; /* the cluster's ports are open to the nodes */
 	/* See lib/firewalld_sets.h. */
 	bool opens_service; /* to everybody */
 	bool has_service_rules, has_order;
@@ -42,9 +42,9 @@ struct prepare_facts {
 	bool has_example;             /* see plan_host.h */
 	bool has_password;            /* hacluster has a password */
 	char owner[ACCOUNT_NAME_MAX]; /* owner of the database */
-	/* The owner is omm, or root has made the directory for the data his.
-	 * Otherwise openGauss's directory may have come to him by chance, as
-	 * when root unpacks an archive: that keeps the numbers of its users. */
+	/* The owner is certain: it is omm, or root has given it the directory
+	 * for the data.  Otherwise it may own openGauss's directory by chance,
+	 * because tar run by root keeps the user ids of the archive. */
 	bool is_owner_sure;
 	bool has_owner;    /* the user exists */
 	bool has_programs; /* gs_initdb is in the owner's PATH */
@@ -55,8 +55,8 @@ struct prepare_facts {
 	char gausshome[PLAN_GAUSSHOME_MAX];
 	bool has_unpacked; /* an installation from an archive was interrupted */
 	bool has_directory; /* the directory for the data exists */
-	/* The user who has that directory, if the owner can keep no data in it;
-	 * otherwise "". */
+	/* The user that owns that directory, if the database's owner cannot
+	 * write in it; otherwise "". */
 	char directory_user[ACCOUNT_NAME_MAX];
 	unsigned release;         /* of the installation, as in fitness.h */
 	struct trial_start trial; /* of the openGauss that is installed */

@@ -82,7 +82,8 @@ tcp_probe_run(struct tcp_probe probes[], unsigned nprobes, bool retries,
 		moment_left_ms(deadline, moment_now()) > 0) {
 		if (!retries)
 			continue;
-		/* A refused connection returns immediately. */
+		/* Sleep before the retry, because a refused connection returns
+		 * immediately. */
 		(void)poll(NULL, 0, RETRY_MS);
 		for (unsigned i = 0; i < nprobes; i++)
 			if (fds[i].fd < 0 && !probes[i].answers)

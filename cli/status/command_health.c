@@ -176,7 +176,7 @@ find_slot(const struct in6_addr *source)
 	return close_oldest_idle(nown >= SHARE ? source : NULL);
 }
 
-/* An IPv4 address fills the first bytes. */
+/* Returns the client's address.  An IPv4 address fills the first four bytes. */
 static struct in6_addr
 source_of(int fd)
 {
@@ -286,9 +286,9 @@ count_listeners(void)
 	return n < SOCKETS_MAX ? n : SOCKETS_MAX;
 }
 
-/* The kernel keeps a response that the client does not read, also after the
- * connection was closed here.  Connections inherit the time after which it
- * drops it. */
+/* Sets TCP_USER_TIMEOUT, which accepted connections inherit.  Otherwise the
+ * kernel would keep a response that the client does not read, even after
+ * close(). */
 static void
 prepare_listener(int listener)
 {

@@ -56,7 +56,8 @@ has_stopped_database(const struct keeper_status *status)
 	return false;
 }
 
-/* The keeper of a removed node runs on, and remembers its former cluster. */
+/* Returns true if this node was removed from its cluster.  Its keeper keeps
+ * running, and still reports the former cluster. */
 static bool
 has_left_cluster(const struct keeper_status *status)
 {
@@ -151,7 +152,8 @@ show_table(const struct arguments *arguments, struct keeper_status *before,
 	if (ok && has_stopped_database(&status))
 		pacemaker_find_standby_nodes(
 		    moment_after(moment_now(), PACEMAKER_MS), in_standby);
-	/* Only now, so that the screen is not empty during a slow answer. */
+	/* Clear the screen only now, so that it is not empty during a slow
+	 * answer. */
 	if (arguments->watch)
 		begin_update(is_terminal);
 	if (!ok) {
@@ -247,7 +249,8 @@ print_stopped(FILE *out)
 			    cib->databases[i].name, cib->databases[i].name);
 }
 
-/* An interrupted command may be the reason why no keeper answers. */
+/* Prints the error and any interrupted commands, which may be the reason why no
+ * keeper answers. */
 static int
 fail_with_unfinished(const struct arguments *arguments, const struct why *why)
 {

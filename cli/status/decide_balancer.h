@@ -19,12 +19,12 @@
 /* State of the local database; all false if its keeper does not answer. */
 struct balancer_facts {
 	bool keeper_answers;
-	bool answers;         /* and is not being rebuilt */
+	bool answers;         /* the server answers and is not being rebuilt */
 	bool is_inconsistent; /* replay has not reached a consistent state */
 	bool is_primary;
 	bool has_lease; /* so no other node can be promoted now */
 	bool is_synchronous;
-	bool is_leader; /* of a region that follows */
+	bool is_leader; /* the leading standby of a region that follows */
 	bool knows_lag;
 	uint64_t lag;        /* bytes behind the primary */
 	struct lsn replayed; /* of a standby: at least this; 0: unknown */

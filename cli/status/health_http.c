@@ -240,7 +240,8 @@ member_role(const struct balancer_facts *facts)
 	return facts->is_synchronous ? "sync_standby" : "replica";
 }
 
-/* The last report of a silent node is out of date. */
+/* Adds a node to the reply of /cluster.  An offline node's state is "unknown",
+ * because its last report is out of date. */
 static void
 add_member(struct json *json, const struct status_database *database,
     const struct status_node *node)

@@ -9,7 +9,7 @@
 #include "cli/cluster/status_lookup.h"
 #include "gauss/lsn.h"
 
-/* What a metric is measured of: a database, or one of its nodes. */
+/* The subject of a metric: a database, or one of its nodes. */
 struct point {
 	const struct status_database *database;
 	const struct status_node *primary;
@@ -198,7 +198,8 @@ node_wal(const struct point *point, int64_t *ret_value)
 	return status_lookup_is_online(point->node) && point->node->has.wal_mb;
 }
 
-/* Also of a node that is off. */
+/* Returns the WAL that the primary keeps for a node, even if that node is
+ * offline. */
 static bool
 node_wal_retained(const struct point *point, int64_t *ret_value)
 {
@@ -444,7 +445,8 @@ print_database(size_t family, const struct status_database *database, FILE *out)
 		print_point(family, &point, out);
 }
 
-/* A series must not appear twice. */
+/* Returns false for a finding that repeats an earlier id and node, because a
+ * time series must not appear twice. */
 static bool
 is_first_of_series(const struct status_database *database,
     const struct status_finding *finding)

@@ -13,8 +13,8 @@
 
 #include "cli/cluster/keeper_status.h"
 
-/* Prints the only metric that is known if the keeper does not answer: that it
- * does not. */
+/* Prints the metrics for a keeper that does not answer: a single one that
+ * reports this. */
 void metrics_text_print_silence(FILE *out);
 
 void metrics_text_print(const struct keeper_status *status, FILE *out);

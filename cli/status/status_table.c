@@ -359,8 +359,8 @@ write_heading(const struct status_database *database, char *line, size_t size)
 		    language_is_chinese(stdout) ? "commits wait" : wait);
 }
 
-/* The keeper uses this condition only while the device works, so it is no cause
- * for doubt. */
+/* Writes the forecast.  On a terminal DEVICE_CONDITION is reworded as a fact,
+ * because the keeper uses it only while the quorum device works. */
 static void
 write_forecast(const struct status_database *database, bool is_terminal,
     struct why *ret_forecast)
@@ -430,8 +430,8 @@ print_address(
 		output_line_format(out, "port %" PRId64, port);
 }
 
-/* Returns the id for the heading or the forecast, or "".  Only a terminal gets
- * it. */
+/* Returns the id to print after the heading or the forecast: "" unless the
+ * database has this finding and the output is a terminal. */
 static const char *
 id_on_terminal(const struct status_database *database, enum finding_id id,
     const struct status_options *options)
@@ -455,7 +455,8 @@ has_own_line(const struct finding_kind *kind, FILE *out)
 	       kind == finding_kind(FINDING_FAILOVER_UNSAFE);
 }
 
-/* A finding of a later release is shown with its remedy. */
+/* Prints one finding.  An unknown one, from a later release, always includes
+ * its remedy. */
 static void
 print_finding(const struct status_finding *finding, bool has_id, FILE *out)
 {
@@ -477,7 +478,8 @@ print_finding(const struct status_finding *finding, bool has_id, FILE *out)
 		    substitute, finding->sentence, finding->remedy, 4, out);
 }
 
-/* For a status without a list of findings. */
+/* Prints the warnings of a status that has no list of findings, as before
+ * 0.7.0. */
 static void
 print_remarks(const struct status_database *database, FILE *out)
 {
@@ -607,7 +609,8 @@ print_regions(const struct status_region *region, FILE *out)
 	output_line(out, lines[1].text);
 }
 
-/* Says as much of the forecast as its fields do. */
+/* Builds a translatable forecast from the status's fields, without the details
+ * of the keeper's sentence. */
 static void
 describe_forecast(const struct status_database *database, struct why *ret_text)
 {
@@ -631,8 +634,8 @@ describe_forecast(const struct status_database *database, struct why *ret_text)
 		    outlook->node);
 }
 
-/* The keeper's sentence is English.  A Chinese terminal quotes it if it says
- * more than the fields. */
+/* Prints the forecast.  The keeper's sentence is English, so a Chinese terminal
+ * shows that of describe_forecast(), and quotes the keeper's if it differs. */
 static void
 print_forecast(const struct status_database *database, bool is_changed,
     const struct status_options *options, FILE *out)

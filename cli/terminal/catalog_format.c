@@ -44,8 +44,9 @@ put_text(struct buffer *buffer, const char *text)
 	put(buffer, text, strlen(text));
 }
 
-/* Finds the part of a text that is in the catalog: the comment of a command, or
- * else all but the indentation, a comment's sign and the empty lines. */
+/* Finds the part of a text that is looked up in the catalog, and returns its
+ * length.  In "COMMAND   # comment" it is the comment.  Otherwise it is the
+ * text without indentation, a leading "#" and empty lines. */
 static size_t
 find_entry_part(const char *text, const char **ret_begin)
 {
@@ -63,7 +64,7 @@ find_entry_part(const char *text, const char **ret_begin)
 	return end > begin ? end - begin : 0;
 }
 
-/* Returns the translation of that part, or NULL. */
+/* Returns the translation of the n bytes at begin, or NULL. */
 static const char *
 look_up(const struct catalog *catalog, const char *begin, size_t n)
 {
@@ -86,7 +87,7 @@ catalog_text(const struct catalog *catalog, char ret_text[CATALOG_TEXT_MAX],
 	if (found != NULL)
 		return snprintf(ret_text, CATALOG_TEXT_MAX, "%s", found) <
 		       CATALOG_TEXT_MAX;
-	/* A text that only looks like a format is none. */
+	/* A complete text with a "%" must not match the entry of a format. */
 	found = strchr(begin, '%') == NULL ? look_up(catalog, begin, n) : NULL;
 	return found != NULL && snprintf(ret_text, CATALOG_TEXT_MAX, "%.*s%s%s",
 				    (int)(begin - english), english, found,
@@ -111,12 +112,12 @@ take_number(const char **at, va_list *ap)
 	return number;
 }
 
-/* Each conversion is a part of a format that the compiler has checked. */
+/* Each spec is a conversion from a format that the compiler has checked. */
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
 
-/* spec has "*" for the width and the precision.  Returns false for a conversion
- * that no text of ours has. */
+/* Formats the next numeric argument into texts.  spec has "*" for the width and
+ * the precision.  Returns false for an unsupported conversion. */
 static bool
 take_value(const char *spec, int width, int precision, va_list *ap,
     struct buffer *texts)
@@ -148,7 +149,8 @@ take_value(const char *spec, int width, int precision, va_list *ap,
 
 #pragma GCC diagnostic pop
 
-/* at: behind the "%".  Returns the conversion's letter there, or NULL. */
+/* Formats the argument of one conversion; at points behind its "%".  Returns
+ * the position of the conversion's letter, or NULL on failure. */
 static const char *
 take_argument(const char *at, va_list *ap, struct format_arguments *arguments)
 {
@@ -187,8 +189,8 @@ take_argument(const char *at, va_list *ap, struct format_arguments *arguments)
 	return at + nsize;
 }
 
-/* Also writes the format without flags, widths and sizes, as the catalog has
- * it. */
+/* Formats all arguments.  Also copies the format to *plain without flags,
+ * widths and sizes, which is its form in the catalog. */
 static bool
 take_arguments(const char *format, va_list *ap,
     struct format_arguments *arguments, struct buffer *plain)
@@ -215,8 +217,9 @@ struct filling {
 	struct buffer result;
 };
 
-/* A single word may be a name, so it is looked up only in a column of a table,
- * or if the translator has asked for it. */
+/* Appends an argument, translated if possible.  A single word may be a name, so
+ * it is translated only if it has a width, as in a table, or if the translated
+ * format has the flag "+".  The flag "-" prevents translation. */
 static void
 put_argument(
     struct filling *filling, const struct argument *argument, char flag)
@@ -301,7 +304,8 @@ catalog_format(const struct catalog *catalog, char ret_text[CATALOG_TEXT_MAX],
 	va_end(values);
 	n = find_entry_part(plain.text, &begin);
 	found = look_up(catalog, begin, n);
-	/* A joint such as "%s: %s" stays as it is between two names. */
+	/* A format without letters, such as "%s: %s", counts as translated only
+	 * if one of its arguments is. */
 	filling.has_translation = found != NULL && has_letters(begin);
 	ok = ok && fill(&filling, plain.text, (size_t)(begin - plain.text)) &&
 	     (found != NULL ? fill(&filling, found, strlen(found))

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * catalog_format.h - looks a format of printf() up in a catalog, and fills in
- * its arguments.  Pure.  po/README.md has the rules for the catalog's entries.
+ * catalog_format.h - translates a printf() format by a message catalog, and
+ * fills in its arguments.  Pure.  po/README.md has the rules for the catalog's
+ * entries.
  */
 #ifndef CLI_TERMINAL_CATALOG_FORMAT_H
 #define CLI_TERMINAL_CATALOG_FORMAT_H
@@ -25,8 +26,8 @@ struct catalog {
 bool catalog_format(const struct catalog *catalog,
     char ret_text[CATALOG_TEXT_MAX], const char *format, va_list ap);
 
-/* The same for a text that is complete: one that was formatted before, or a
- * constant. */
+/* Like catalog_format(), but for a complete text: a constant, or the result of
+ * an earlier formatting. */
 bool catalog_text(const struct catalog *catalog,
     char ret_text[CATALOG_TEXT_MAX], const char *english);
 

@@ -22,21 +22,23 @@ extern const struct finding_row finding_rows_english[], finding_rows_chinese[];
 /* Returns false if there is no such id. */
 bool finding_pages_print(const char *id, FILE *out);
 
-/* The keeper and older releases write only English.  If out shows Chinese and
- * the sentence has no translation, this returns a sentence and a remedy that
- * have one.  Otherwise it returns NULL.  Valid until the next call. */
+/* Returns a translated replacement for a finding's sentence and remedy, valid
+ * until the next call.  It is needed because the keeper and older releases
+ * write only English.  Returns NULL unless out shows Chinese and the sentence
+ * has no translation. */
 const struct finding_row *finding_pages_substitute(
     const char *id, const char *node, const char *sentence, FILE *out);
 
-/* Returns true on a terminal.  Scripts keep the released lines, and find the id
- * in the JSON. */
+/* Returns true if the ids of findings are printed, which is only on a terminal.
+ * Scripts get the same lines as in earlier releases, and find the id in the
+ * JSON. */
 bool finding_pages_shows_ids(FILE *out);
 
 /* Prints the sentence, and the id unless it is "". */
 void finding_pages_print_line(const char *id, const char *sentence, FILE *out);
 
-/* Prints the lines below a substitute: the finding's own words as a quotation,
- * and the remedy. */
+/* Prints the lines that follow a result of finding_pages_substitute(): the
+ * original English text as a quotation, and the remedy. */
 void finding_pages_print_rest(const struct finding_row *substitute,
     const char *sentence, const char *remedy, int indent, FILE *out);
 

@@ -17,8 +17,8 @@
 #define LINE_SIZE  ((size_t)512 * 1024)
 #define LINE_BEGIN "{\"translations\":"
 
-/* A child may have dropped its privileges, so nothing here is trusted to be in
- * range or to have an end. */
+/* Child processes that have dropped their privileges can write to this memory,
+ * so its indexes may be out of range and its texts unterminated. */
 static struct {
 	atomic_uint nadded;
 	_Atomic int64_t keys[TEXTS_MAX]; /* 0: unused */
@@ -83,7 +83,8 @@ formatted_texts_find(const char *english)
 void
 formatted_texts_print(FILE *out)
 {
-	/* JSON needs up to six bytes for one. */
+	/* The last text may exceed LINE_SIZE, and JSON escapes one byte with up
+	 * to six. */
 	static char line[LINE_SIZE + (size_t)7 * CATALOG_TEXT_MAX];
 	struct json json = json_begin(line, sizeof(line));
 

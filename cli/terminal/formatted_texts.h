@@ -26,10 +26,11 @@ void formatted_texts_add(int64_t key, const char *translation);
 /* Returns NULL if there is none.  Valid until the next call. */
 const char *formatted_texts_find(const char *english);
 
-/* Prints the line, with the newest texts that fit. */
+/* Prints the store as a line of JSON, with the newest texts that fit. */
 void formatted_texts_print(FILE *out);
 
-/* Calls take() for each text of that line, if the output has one. */
+/* Finds a line of formatted_texts_print() in the output, and calls take() for
+ * each of its texts. */
 void formatted_texts_parse(
     const char *output, void (*take)(int64_t key, const char *translation));
 

@@ -12,7 +12,7 @@
 #include "cli/terminal/language.h"
 
 #define WORD_MAX 24
-/* A word that needs so many corrections is no typo. */
+/* A word that needs this many edits is not treated as a typo. */
 #define FAR 3u
 
 static const char *const headings[PURPOSES_COUNT] = {
@@ -114,8 +114,9 @@ count_edits(const char *word, const char *name)
 	return edits[m][n];
 }
 
-/* An abbreviation is as near as one wrong letter. Otherwise more than half of
- * the word must be right. */
+/* Returns the edit distance from a typed word to a command's name.  An
+ * abbreviation counts as one edit.  Returns FAR unless more than half of the
+ * word is right. */
 static unsigned
 distance(const char *word, const char *name)
 {

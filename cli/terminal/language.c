@@ -46,7 +46,8 @@ locale_of(const char *category)
 	return "C";
 }
 
-/* locale: such as "zh_CN.GBK", or the rest of a list such as "zh:en". */
+/* Returns true if the locale has this language.  locale is a name such as
+ * "zh_CN.GBK", or the rest of a list such as "zh:en". */
 static bool
 has_language(const char *locale, const char *language)
 {
@@ -133,7 +134,7 @@ open_any_locale(void)
 	return locale;
 }
 
-/* A program that is not installed has its catalog beside it. */
+/* A program that runs from the build directory uses the catalogs beside it. */
 static void
 bind_catalog(const char *charset)
 {
@@ -147,7 +148,8 @@ bind_catalog(const char *charset)
 	(void)bind_textdomain_codeset(DOMAIN, charset);
 }
 
-/* LANGUAGE is restored, because the output of other programs is parsed. */
+/* Looks up the Chinese text.  LANGUAGE is restored afterwards, because child
+ * programs inherit it and their output is parsed. */
 static const char *
 find_entry(const char *english)
 {
@@ -259,7 +261,8 @@ language_init(void)
 	begin_to_translate(charset);
 }
 
-/* progress.c replaces the standard streams by some without a descriptor. */
+/* fileno() cannot be used here, because progress.c replaces stdout and stderr
+ * with streams that have no descriptor. */
 bool
 language_is_chinese(FILE *out)
 {

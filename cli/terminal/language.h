@@ -17,7 +17,7 @@
 #define LANGUAGE_CHINESE "zh_CN"
 #define LANGUAGE_RESULTS 4
 
-/* For main(), before any text is formatted. */
+/* main() calls this before any text is formatted. */
 void language_init(void);
 
 bool language_is_chinese(FILE *out);
@@ -33,7 +33,7 @@ void language_learn(const char *english, const char *chinese);
 void language_print(FILE *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* The same for one line, as output_line() prints it. */
+/* Like language_print(), but prints one line with output_line(). */
 void language_line(FILE *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
@@ -44,14 +44,15 @@ int language_width(FILE *out, const char *english);
  * columns.  The text is in the user's character set. */
 size_t language_fit(const char *text, size_t ncolumns);
 
-/* Returns the language in which other nodes are to answer, or NULL. */
+/* Returns the language to request from other nodes, or NULL for English. */
 const char *language_wanted(void);
 
-/* Keeps the translations in the output of another node. */
+/* Stores the translations that another node has sent with its output. */
 void language_receive(const char *output);
 
-/* For a command that runs for another node: begins to translate if that node
- * wants it, and finally prints the translations. */
+/* These enclose a command that runs on behalf of another node.  The first turns
+ * translation on if that node has requested it; the second prints the
+ * translations. */
 void language_begin_reply(const char *wanted);
 void language_end_reply(FILE *out);
 

@@ -90,7 +90,8 @@ output_line_in_color(
 int
 output_failure(const struct why *why)
 {
-	/* Both streams may lead to one file. */
+	/* Flush first to keep the order, in case stdout and stderr are the same
+	 * file. */
 	(void)fflush(stdout);
 	fputs("gaussha: ", stderr);
 	output_line(stderr, why->text);

@@ -44,7 +44,7 @@ static atomic_bool is_aborted, is_drawn;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct progress_wait waits[WAITS_MAX];
 static unsigned nwaits;   /* may exceed WAITS_MAX */
-static int unfinished_fd; /* has printed a part of a line; 0: none */
+static int unfinished_fd; /* fd whose last line is unfinished, or 0 */
 static char drawn[TEXT_MAX];
 
 static size_t
@@ -92,7 +92,8 @@ format_wait(const struct progress_wait *wait, char ret_text[TEXT_MAX])
 	    wait->text);
 }
 
-/* A line that wraps could not be erased. */
+/* Shortens the line to the terminal's width, because a wrapped line could not
+ * be erased. */
 static void
 cut_to_terminal(char *line)
 {
@@ -107,7 +108,8 @@ cut_to_terminal(char *line)
 	    sizeof("..."));
 }
 
-/* Draws neither over a question nor, as a background job, over the shell. */
+/* Draws the progress line, unless that would overwrite a prompt or the command
+ * is a background job. */
 static void
 draw(const struct progress_wait *wait)
 {
@@ -127,7 +129,7 @@ draw(const struct progress_wait *wait)
 	(void)write_all(STDERR_FILENO, line, strlen(line));
 }
 
-/* The lines become rarer during a long wait. */
+/* Prints the wait as a comment line, at growing intervals. */
 static void
 log_wait(struct progress_wait *wait)
 {
@@ -144,7 +146,8 @@ log_wait(struct progress_wait *wait)
 	    is_watched ? STDERR_FILENO : STDOUT_FILENO, line, strlen(line));
 }
 
-/* Uses no stream and no heap, because the command forks at any time. */
+/* The drawing thread.  It uses neither stdio streams nor malloc(), because the
+ * main thread may fork at any time. */
 static void *
 tick(void *unused)
 {
@@ -163,7 +166,7 @@ tick(void *unused)
 	return unused;
 }
 
-/* Signals are left to the other threads. */
+/* Starts the drawing thread once, with all signals blocked in it. */
 static void
 start_thread(void)
 {
@@ -229,7 +232,8 @@ progress_init(void)
 		  replace_stream(&stderr, &error_fd, _IONBF);
 }
 
-/* The text may come from another node or user. */
+/* Replaces control characters, because the text may come from another node or
+ * user. */
 static void
 set_text(struct progress_wait *wait, const char *text)
 {
@@ -255,7 +259,8 @@ begin(bool is_logged, const char *format, va_list ap)
 	if (nwaits < WAITS_MAX)
 		waits[nwaits] = wait;
 	nwaits++;
-	/* The terminal's echo has ended the line of a question. */
+	/* An unfinished line on stderr was a prompt, and the echo of the user's
+	 * answer has ended it. */
 	if (unfinished_fd == STDERR_FILENO)
 		unfinished_fd = 0;
 	pthread_mutex_unlock(&lock);

@@ -11,9 +11,9 @@
 
 #include <stdbool.h>
 
-/* For main(), before any output.  On a terminal it replaces stdout and stderr
- * with streams that support neither fileno() nor freopen(): use STDOUT_FILENO.
- */
+/* main() calls this before any output.  On a terminal it replaces stdout and
+ * stderr with streams that support neither fileno() nor freopen(): use
+ * STDOUT_FILENO. */
 void progress_init(void);
 
 /* Begins a wait, such as "waiting for n2 to start".  Prints nothing unless

@@ -40,7 +40,7 @@ summary_print(const struct summary *summary, FILE *out)
 
 		fprintf(out, "  %s:%*s", language_translate(out, label),
 		    width - language_width(out, label) + 1, "");
-		/* A list of items.h begins with a blank. */
+		/* A list built by items_append() begins with a blank. */
 		output_line(out, text + strspn(text, " "));
 	}
 	fputc('\n', out);

@@ -44,7 +44,7 @@ void table_set(struct table *table, size_t column, const char *format, ...)
 /* Sets the colour of a cell of the last row. */
 void table_color(struct table *table, size_t column, enum color color);
 
-/* Marks the cells of a column that differ from the table before.  Rows
+/* Marks the cells of a column that differ from those in *before.  Rows
  * correspond if their first cells are equal. */
 void table_mark_changes(
     struct table *table, size_t column, const struct table *before);
@@ -53,15 +53,16 @@ void table_print(const struct table *table, FILE *out);
 
 /* Keeps the columns of a table in place when it is printed repeatedly. */
 struct table_layout {
-	/* Room for later texts; such a column is shown even while it is empty.
-	 */
+	/* Minimum widths.  A column that has one is shown even while it is
+	 * empty. */
 	size_t reserved[TABLE_COLUMNS_MAX];
 	size_t last; /* this column is moved to the right end */
 	size_t
 	    widths[TABLE_COLUMNS_MAX]; /* 0 until the column is first shown */
 };
 
-/* A text that is wider than its column shifts only the rest of its own row. */
+/* Prints the table with the widths in *layout.  A text that is wider than its
+ * column shifts only the rest of its own row. */
 void table_print_steady(
     const struct table *table, struct table_layout *layout, FILE *out);
 

@@ -35,13 +35,13 @@ struct upgrade_job {
 	struct upgrade_cluster cluster;
 };
 
-/* The target of the first two is a node's index.  That of the others is the
- * phase to which they lead. */
+/* For ACT_SET_MODE and ACT_RESTART a step's target is a node's index.  For the
+ * others it is the phase to which they lead. */
 enum upgrade_act {
 	ACT_SET_MODE,
 	ACT_RESTART,
-	/* An undo that failed in its second database would leave the first one
-	 * with the old catalog, so it is tried first. */
+	/* Tests the undo without changing anything.  A real undo that failed in
+	 * the second database would leave the first with the old catalog. */
 	ACT_TRY_ROLLBACK,
 	ACT_RUN_SCRIPTS,
 	ACT_TIDY,
@@ -126,7 +126,8 @@ find_act(const struct upgrade_job *job, const struct driver_attempt *attempt,
 	return (struct driver_step){ .verdict = DRIVER_REFUSE };
 }
 
-/* Only the phase records that scripts have run, so it is entered next. */
+/* Chooses the next step.  After scripts have run it enters the next phase at
+ * once, because only the phase records that they have run. */
 static struct driver_step
 decide(
     const void *context, const struct driver_attempt *attempt, struct why *why)
@@ -144,7 +145,8 @@ decide(
 		return (struct driver_step){ .verdict = DRIVER_REFUSE };
 	}
 	step = find_act(job, attempt, why);
-	/* A plan shows the nodes' releases even if the upgrade is refused. */
+	/* Without --apply, always continue to describe(), so that the nodes'
+	 * releases are shown even if the upgrade is refused. */
 	if (!attempt->applies &&
 	    (step.verdict != DRIVER_WAIT || attempt->has_waited))
 		step.verdict = DRIVER_ACT;
@@ -183,8 +185,10 @@ await_pacemaker(void)
 	(void)pacemaker_await_idle(SETTLE_MS, NULL);
 }
 
-/* A lasting failure prevents only the beginning, because an open upgrade must
- * be able to end. A standby that fails to start must not delay the undo. */
+/* Waits until Pacemaker has no failed action.  A lasting failure only prevents
+ * a new upgrade, because an open one must be able to end.  During an upgrade
+ * only the primary's node is awaited, so that a standby that fails to start
+ * does not delay the undo. */
 static bool
 await_no_failure(const struct upgrade_facts *facts, struct why *why)
 {
@@ -195,8 +199,9 @@ await_no_failure(const struct upgrade_facts *facts, struct why *why)
 	return true;
 }
 
-/* The state is read again, because the last step or the question may have taken
- * long. */
+/* Stores the next state in the resource's parameter "upgrade".  It first checks
+ * that the state is unchanged, because the last step or the confirmation may
+ * have taken long. */
 static bool
 enter_state(
     struct upgrade_cluster *cluster, struct upgrade_state next, struct why *why)
@@ -331,7 +336,8 @@ verify_step(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 
 	if (next.phase == UPGRADE_COMMITTED || next.phase == UPGRADE_COMPLETING)
 		return true;
-	/* On the way up, the plan of the restarts has this warning. */
+	/* Warn of unlogged tables for an undo.  For an upgrade, the plan of the
+	 * restarts prints this warning. */
 	if (next.phase == UPGRADE_UNDOING && cluster->facts.primary != NULL)
 		(void)unlogged_tables_warn(
 		    cluster->resource.name, cluster->facts.primary->name);
@@ -389,7 +395,8 @@ describe(void *context, const struct driver_attempt *attempt,
 	next = find_next_state(job, step);
 	summarize(&job->cluster, next, &question->summary);
 	strcpy(question->text, "Continue? Type yes:");
-	/* enter_state() reads the phase again. */
+	/* The driver need not observe again after the answer, because
+	 * enter_state() does. */
 	question->keeps_facts = true;
 	return verify_step(job, next, why);
 }
@@ -426,7 +433,8 @@ advance(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 		return finish_upgrade(&job->cluster, next, why);
 	if (!enter_state(&job->cluster, next, why))
 		return false;
-	/* A repair ends as a commit does, also if it is abandoned. */
+	/* An undo of a catalog repair (--from) only abandons it.  The remaining
+	 * steps are those of a commit. */
 	if (job->request.goal == GOAL_UNDO && next.phase == UPGRADE_COMMITTED) {
 		language_print(stdout,
 		    "THE REPAIR IS ABANDONED. Some databases may keep the old catalog, even if gaussha check finds nothing.\n"
@@ -444,7 +452,8 @@ restart_and_settle(const struct upgrade_job *job,
 	await_pacemaker();
 	if (!restart_node(job->arguments, node, why))
 		return false;
-	/* The next step changes the phase. */
+	/* After the switchover, wait for the keepers' attributes to settle,
+	 * because the next step changes the parameter. */
 	if (node == job->cluster.facts.primary)
 		pacemaker_await_quiet(ATTRIBUTES_MS);
 	return true;

@@ -17,7 +17,7 @@
  */
 static const struct dated_release {
 	unsigned number;
-	unsigned month; /* of its tag; the date of a build says nothing */
+	unsigned month; /* YYYYMM of its tag; a build's date is irrelevant */
 } releases[] = {
 	{ RELEASE_5_0_0, 202303 }, /* 5.0.0 */
 	{ 92854, 202312 },         /* 5.0.1 */
@@ -31,8 +31,8 @@ static const struct dated_release {
 	{ 93042, 202503 },         /* 7.0.0-RC1 */
 };
 
-/* An unknown number gets the release below it, of which it is a later patch or
- * a successor. Returns zeros if there is none. */
+/* Returns the newest known release whose number is not above this one, or
+ * zeros.  An unknown number is a later patch or a successor of that release. */
 static struct dated_release
 find_release(unsigned number)
 {
@@ -167,7 +167,9 @@ fits_phase(const struct upgrade_facts *facts,
 	return false;
 }
 
-/* A reload with upgrade_mode=0 commits the upgrade in that server. */
+/* Returns false and sets *why if a server has used the new formats although the
+ * phase keeps the old ones.  A reload with upgrade_mode=0 causes that, because
+ * it commits the upgrade in that server. */
 static bool
 has_old_formats(const struct upgrade_facts *facts, struct why *why)
 {
@@ -200,8 +202,9 @@ is_allowed(const struct upgrade_facts *facts,
 	return false;
 }
 
-/* A commit or undo must be possible without a lost node, because that cannot be
- * replaced before. Its agent catches up if it returns. */
+/* Returns true if the nodes are ready for the next step.  Only --apply needs
+ * all of them.  A commit or undo must work without a lost node, which cannot be
+ * replaced during an upgrade; its agent catches up if it returns. */
 static bool
 is_ready(const struct upgrade_facts *facts,
     const struct upgrade_request *request, struct why *why)
@@ -234,8 +237,9 @@ is_ready(const struct upgrade_facts *facts,
 	return false;
 }
 
-/* needs_later: an archive of the running release does not count, because it
- * serves only --from. */
+/* Returns true if every node has unpacked an archive.  With needs_later, an
+ * archive of the running release does not count, because it serves only
+ * --from. */
 static bool
 have_archives(const struct upgrade_facts *facts, unsigned number,
     bool needs_later, struct why *why)
@@ -345,7 +349,9 @@ open_upgrade(
 	return step;
 }
 
-/* A repeated commit or undo succeeds. Only an undo leaves the archive. */
+/* Handles --commit or --undo when no upgrade is open, so that repeating either
+ * succeeds.  An undo leaves the unpacked archive and a commit does not, which
+ * shows which of them has run. */
 static struct upgrade_step
 end_without_upgrade(
     const struct upgrade_facts *facts, enum upgrade_goal goal, struct why *why)
@@ -407,9 +413,10 @@ find_standby(const struct upgrade_facts *facts,
 	return NULL;
 }
 
-/* Returns false if all servers run as the phase requires. The primary gets the
- * mode first, because it copies its settings to the standbys. It restarts last,
- * so that there is only one switchover. */
+/* Finds the next node that needs a change of upgrade_mode or a restart.
+ * Returns false if all servers run as the phase requires.  The primary gets the
+ * mode first, because it copies its settings to the standbys.  It restarts
+ * last, so that there is only one switchover. */
 static bool
 align_nodes(const struct upgrade_facts *facts, struct upgrade_step *step,
     struct why *why)
@@ -506,8 +513,8 @@ decide_upgrade(const struct upgrade_facts *facts,
 
 	if (!is_allowed(facts, request, why))
 		return step;
-	/* This needs no running server, because the new programs may be the
-	 * reason why none runs. */
+	/* An undo in these phases needs no running server, because the new
+	 * programs may be the reason why none runs. */
 	if (goal == GOAL_UNDO &&
 	    (phase == UPGRADE_PREPARING || phase == UPGRADE_SWITCHING))
 		return make_step(facts, ACTION_BEGIN, UPGRADE_REVERTING);

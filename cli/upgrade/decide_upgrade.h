@@ -23,7 +23,7 @@ struct upgrade_report {
 	unsigned working;   /* the formats that the running server writes */
 	char mode[8];       /* its setting upgrade_mode */
 	char release[RELEASE_NAME_MAX], staged_release[RELEASE_NAME_MAX];
-	bool had_new_formats; /* an earlier server has left that mode */
+	bool had_new_formats; /* an earlier server used the new formats */
 };
 
 struct upgrade_node {
@@ -48,8 +48,8 @@ struct upgrade_facts {
 struct upgrade_request {
 	enum upgrade_goal goal;
 	unsigned catalog; /* the option --from, or 0 */
-	bool has_waited;  /* as long as --timeout allows */
-	bool has_acted;   /* so another command would have been refused */
+	bool has_waited;  /* the wait of --timeout has passed */
+	bool has_acted;   /* after an act, busy_node is ignored */
 };
 
 enum upgrade_action {

@@ -21,7 +21,8 @@
 #define SCRIPT_MAX (1024 * 1024)
 #define PASSES_MAX 6
 
-/* Those with POST are meant for the new programs, the others for the old. */
+/* The kinds of catalog scripts.  Those with POST run under the new programs,
+ * the others under the old ones. */
 enum script_kind { NO_SCRIPT, UPGRADE, UPGRADE_POST, ROLLBACK, ROLLBACK_POST };
 
 struct script {
@@ -67,9 +68,10 @@ contains(struct script script, const char *part)
 	       strcasestr(text, part) != NULL;
 }
 
-/* Patch releases of 5.0 got some changes of 6.0 under numbers of their own. The
- * rollback of 6.0 would remove these collations and casts from them. The list
- * is that of 5.0.3; later releases may have more. */
+/* Returns false for a script of 6.0 that the old release already has as a
+ * backport.  Patch releases of 5.0 got these collations and casts under numbers
+ * of their own, and the rollback of 6.0 would remove them.  The list is that of
+ * 5.0.3; later releases may have more. */
 static bool
 is_new_since_old_release(struct script script)
 {
@@ -84,9 +86,10 @@ is_new_since_old_release(struct script script)
 	return true;
 }
 
-/* The columns of pg_attribute are built into the programs, and 6.0 has one
- * more. The old programs cannot use a view of it that the new ones have
- * created, such as information_schema.columns, so they repeat its script. */
+/* Selects the scripts that create a view of pg_attribute, such as
+ * information_schema.columns.  The columns of that table are built into the
+ * programs, and 6.0 has one more.  The old programs cannot use a view that the
+ * new ones have created, so they run its script again. */
 static bool
 creates_view_of_attributes(struct script script)
 {
@@ -94,7 +97,8 @@ creates_view_of_attributes(struct script script)
 	       contains(script, "pg_attribute");
 }
 
-/* The new programs need their tables to run any other script. */
+/* Selects the scripts that create catalog tables.  A repair runs these first,
+ * because the new programs need the tables to run any other script. */
 static bool
 adds_table(struct script script)
 {
@@ -108,7 +112,8 @@ adds_no_table(struct script script)
 	return !adds_table(script);
 }
 
-/* A phase that upgrades first rolls back, so that it can be repeated. */
+/* The passes over the scripts in each phase.  A phase that upgrades first rolls
+ * back, so that it can be repeated. */
 static const struct pass {
 	enum script_kind kind;
 	bool (*selects)(struct script script); /* NULL: all */
@@ -126,8 +131,9 @@ static const struct pass {
 	    { UPGRADE_POST, NULL } },
 };
 
-/* A script that cannot be examined is included, so that gsql reports it. Some
- * scripts reset search_path, and the next must not find objects of users. */
+/* Prints the gsql command that runs a script.  A script that cannot be examined
+ * is included, so that gsql reports it.  search_path is set again afterwards,
+ * because some scripts reset it and the next must not find users' objects. */
 static void
 include_script(struct script script, const struct pass *pass, FILE *out)
 {
@@ -167,8 +173,9 @@ upgrade_scripts_include(const struct instance *instance,
 
 #define DEPENDENTS "objects of users: "
 
-/* The database's own settings must not apply. Clients queue behind a script
- * that waits for a lock, so it gives up early. */
+/* These commands precede the scripts, and override the database's own settings.
+ * The lock timeout is short, because clients queue behind a script that waits
+ * for a lock. */
 static const char prologue[] = "SET search_path = pg_catalog;\n"
 			       "SET client_min_messages = error;\n"
 			       "SET lc_messages = 'C';\n"
@@ -176,9 +183,10 @@ static const char prologue[] = "SET search_path = pg_catalog;\n"
 			       "SET lockwait_timeout = 5000;\n"
 			       "SET synchronous_commit = on;\n";
 
-/* The scripts drop with CASCADE, which takes users' views and even columns with
- * it. Such objects are locked exclusively, so a transaction lists the users'
- * objects first, and fails if it has locked one in the end. */
+/* The scripts drop with CASCADE, which would also drop users' views and even
+ * columns.  A drop locks such objects exclusively.  So each transaction first
+ * lists the users' objects, and fails at its end if it holds such a lock on
+ * one. */
 static const char list_user_objects[] =
     "SELECT set_config('gaussha.objects', concat('0', chr(1),"
     " string_agg(concat(id, ' ', nspname, '.', title), chr(1))), true) IS NULL"
@@ -219,8 +227,9 @@ read_database(void *context, const char *const columns[])
 	       DATABASE_NAME_MAX;
 }
 
-/* postgres is first, because its scripts change the shared catalogs. The others
- * follow by age, so that one that is created meanwhile is not missed. */
+/* Advances to the next database.  postgres is first, because its scripts change
+ * the shared catalogs.  The others follow by age, so that one that is created
+ * meanwhile is not missed. */
 static bool
 next_database(const struct instance *instance,
     struct catalog_database *database, struct why *why)
@@ -251,7 +260,8 @@ has_missed_lock(void)
 	       strstr(gsql.output, "deadlock detected") != NULL;
 }
 
-/* gsql's last line seldom is the error. */
+/* Sets *why to the first ERROR or FATAL line of gsql's output.  The last line
+ * is seldom the error. */
 static void
 explain_failure(const struct catalog_database *database, struct why *why)
 {
@@ -272,9 +282,10 @@ explain_failure(const struct catalog_database *database, struct why *why)
 	why_prefix(why, "in the database %s", database->name);
 }
 
-/* The name is quoted in a connection string, because gsql would take a name
- * with "=" for one. The scripts choose their statements by the session's
- * number, so a repair passes the catalog's. */
+/* Writes a connection string for the database, because gsql would mistake a
+ * plain name with "=" for one.  The scripts choose their statements by the
+ * session's backend_version, so a repair sets it to the catalog's old
+ * number. */
 static void
 format_conninfo(const struct catalog_database *database,
     struct upgrade_state state, char *ret_text)
@@ -408,7 +419,9 @@ has_library(
 	    instance, upgrade_store_path(instance, name, path));
 }
 
-/* Some libraries in the catalog are part of the server, and have no file. */
+/* Checks that the new release has every library that the database's functions
+ * use.  A library without a file in the old release is built into the server,
+ * and is skipped. */
 static bool
 verify_libraries(const struct instance *instance,
     const struct catalog_database *database, struct upgrade_state state,
@@ -432,9 +445,9 @@ verify_libraries(const struct instance *instance,
 	return true;
 }
 
-/* From this number on, a server with MOT tables needs enable_mot_server=on.
- * Earlier releases reject that setting, and the primary copies its settings to
- * the standbys, so the two cannot run together. */
+/* From this release number on, a server with MOT tables needs
+ * enable_mot_server=on.  Earlier releases reject that setting, and the primary
+ * copies its settings to the standbys, so the two cannot run together. */
 #define MOT_IS_OFF 93039
 #define MOT_TABLE  "MOT table "
 

@@ -101,7 +101,8 @@ find_missing(const struct instance *instance, struct why *missing)
 	free(sql);
 }
 
-/* Below this number, a server treats every B-tree as one of the old format. */
+/* With a working version below this number, a server treats every B-tree as one
+ * of the old format. */
 #define NEW_BTREES 92902
 
 void

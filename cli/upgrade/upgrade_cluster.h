@@ -12,7 +12,7 @@
 #include "cli/remote/remote.h"
 #include "cli/upgrade/decide_upgrade.h"
 
-/* Too large for the stack. Starts as all zeros. */
+/* This structure is too large for the stack.  It starts as all zeros. */
 struct upgrade_cluster {
 	struct cib_database resource;
 	struct remote_nodes nodes;

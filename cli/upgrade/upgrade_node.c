@@ -32,11 +32,13 @@
 #include "lib/text.h"
 
 /*
- * The first part fills, checks and removes this node's store of programs
- * (gauss/upgrade.h). All files are changed as the database's owner.
+ * The following functions fill, check and remove this node's store, the
+ * directory with the other release's programs (gauss/upgrade.h).  All files are
+ * changed as the database's owner.
  */
 
-/* Below GAUSSHOME, and followed by the number of the old release. */
+/* The directory below GAUSSHOME that keeps the old programs after a commit.
+ * The old release's number is appended. */
 #define UPGRADE_PROGRAMS_KEPT "programs-"
 
 #define SCRIPT_MS 1800000
@@ -46,12 +48,14 @@
  * interruption leaves no partial store. */
 #define PARTIAL UPGRADE_STORE ".tmp"
 
-/* Lite's installer leaves directories without write permission. */
+/* Removes PARTIAL.  It needs chmod, because the installer of openGauss Lite
+ * leaves directories without write permission. */
 #define REMOVE_PARTIAL                                                         \
 	"[ ! -e " PARTIAL " ] || chmod -R u+w " PARTIAL "; rm -rf " PARTIAL "\n"
 
-/* The scripts run in GAUSSHOME. They refuse with one of these exit statuses and
- * print no advice, because the owner could choose what root reads there. */
+/* The shell scripts below run in GAUSSHOME.  They report a refusal by one of
+ * these exit statuses instead of a text, because the database's owner could
+ * forge advice that root would read. */
 #define NOT_WRITABLE     90
 #define NO_SCRIPTS       91
 #define HAS_OLD_PROGRAMS 92
@@ -86,14 +90,16 @@ static const char unpack_version[] =
 static const char drop_programs[] =
     "cd " PARTIAL "; rm -rf new parts; mkdir new parts";
 
-/* The previous store has old programs only if the parameter was removed by
- * hand. */
+/* Replaces the store with PARTIAL, unless it still has old programs.  That
+ * happens only if the parameter "upgrade" was removed by hand. */
 static const char publish_store[] =
     "[ ! -e " UPGRADE_STORE "/old/bin ] || " REFUSE(HAS_OLD_PROGRAMS)
     "rm -f " UPGRADE_STORE "/version.cfg; rm -rf " UPGRADE_STORE "\n"
     "sync -f .; mv -T " PARTIAL " " UPGRADE_STORE "; sync .";
 
-/* $1: the data directory. Moving a directory needs write permission on it. */
+/* Checks that the directories of GAUSSHOME that will be exchanged can be moved:
+ * each needs write permission, and must neither be a mount point nor contain
+ * the data directory, which is $1. */
 static const char check_parts[] =
     "for part in " UPGRADE_STORE "/parts/*; do\n"
     "path=$(pwd -P)/${part##*/}\n"
@@ -105,11 +111,11 @@ static const char check_parts[] =
 /* clang-format on */
 
 /*
- * Files that the new release lacks are the site's: keys, the installer's
- * configuration, dictionaries, functions in C or Java. Other libraries are left
- * out, because they were built for the old server. Certificates and dolphin's
- * update scripts replace those of the archive, as with gs_upgradectl. Each file
- * is renamed when it is complete.
+ * Copies the site's files into the other release.  These are the files that the
+ * release lacks: keys, the installer's configuration, dictionaries, functions
+ * in C or Java.  Other libraries are left out, because they were built for the
+ * old server.  Certificates and dolphin's update scripts replace those of the
+ * archive, as with gs_upgradectl.  Each file is renamed when it is complete.
  *
  * $1 is "new", or "old" to copy back what the site has added or changed since.
  * $2 is the store.
@@ -127,8 +133,8 @@ static const char copy_site_files[] =
     "cp -afT \"$file\" $to.part; mv -fT $to.part \"$to/$file\"\n"
     "done; done; [ $1 = old ] || touch $list; sync -f .";
 
-/* $1: the old release's number. Backups from before the upgrade need its
- * programs. */
+/* Removes the store, but keeps the old programs, because backups from before
+ * the upgrade need them.  $1 is the old release's number. */
 static const char retire_store[] =
     "if [ -e " UPGRADE_STORE " ]; then\n" REMOVE_PARTIAL
     "sync -f .; mv -T " UPGRADE_STORE " " PARTIAL "; fi\n"
@@ -307,8 +313,9 @@ upgrade_programs_stage(const struct instance *instance,
 	    "%.200s has no upgrade scripts (" ARCHIVE_SCRIPTS
 	    "): use the archive of all components, openGauss-All, or that of openGauss Lite",
 	    arguments->archive);
-	/* A node that gets the archive late has missed the copy at the
-	 * beginning. Its store is in use as soon as it is published. */
+	/* If the upgrade has already begun, this node has missed the copy of
+	 * the site's files.  Make it now, because the store is in use as soon
+	 * as it is published. */
 	ok = archive.has_scripts &&
 	     fill_store(instance, &archive, state, report, why) &&
 	     (state.phase == UPGRADE_NONE ||
@@ -320,7 +327,9 @@ upgrade_programs_stage(const struct instance *instance,
 	return ok;
 }
 
-/* Without a verdict the upgrade goes on, because a standby restarts first. */
+/* Checks that the other release's server accepts postgresql.conf.  If the trial
+ * has no result, the upgrade continues: a standby restarts first, so a bad
+ * setting shows there. */
 static bool
 accept_settings(const struct instance *instance, bool to_new, struct why *why)
 {
@@ -363,8 +372,9 @@ upgrade_programs_prepare(
 	       accept_settings(instance, to_new, why);
 }
 
-/* Makes the exchange of the programs durable. After a commit, also removes the
- * old number, and the store except for the old programs. */
+/* Makes the exchange of the programs durable.  After a commit, also calls
+ * upgrade_remove_old_number(), and removes the store except for the old
+ * programs. */
 static bool
 upgrade_programs_finish(const struct instance *instance,
     struct upgrade_state state, struct why *why)
@@ -488,8 +498,8 @@ verify_node(
 	return true;
 }
 
-/* Repeats the change, because the server may skip a reload, and the primary may
- * overwrite the file. */
+/* Sets upgrade_mode, and repeats that until the server shows it.  The server
+ * may skip a reload, and the primary may overwrite the file. */
 static bool
 set_mode(const struct instance *instance, struct upgrade_state state,
     struct why *why)
@@ -522,7 +532,8 @@ run_task(const char *task, const struct cib_database *resource,
 		return false;
 	if (strcmp(task, UPGRADE_TASK_VERIFY) == 0)
 		return verify_node(&instance, state, why);
-	/* The task of an interrupted command may have waited for the lock. */
+	/* Refuse a stale task: that of an interrupted command may have waited
+	 * for the lock while the phase changed. */
 	if (memcmp(&state, &resource->upgrade, sizeof(state)) != 0)
 		return why_fail(why, "the upgrade is in another phase now");
 	if (strcmp(task, UPGRADE_TASK_MODE) == 0)

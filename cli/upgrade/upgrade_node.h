@@ -26,7 +26,8 @@ bool upgrade_node_stage(const struct arguments *arguments, struct why *why);
 
 struct upgrade_order {
 	const char *database;
-	/* Not for a report.  The state is as in gauss/upgrade.h. */
+	/* These are not used for a report.  The state's format is that of
+	 * gauss/upgrade.h. */
 	const char *task, *state;
 };
 
