@@ -686,6 +686,18 @@ translate_rule(const char *line, size_t n, const char *from, const char *to,
 		ret_line[0] = '\0';
 }
 
+static bool
+has_line(const char *text, const char *wanted)
+{
+	struct text_line line;
+
+	while (text_next_line(&text, &line))
+		if (line.length == strlen(wanted) &&
+		    memcmp(line.at, wanted, line.length) == 0)
+			return true;
+	return false;
+}
+
 ssize_t
 hba_address_add(const char *text, const char *from, const char *to,
     char *ret_text, size_t size)
@@ -697,8 +709,8 @@ hba_address_add(const char *text, const char *from, const char *to,
 	while (text_next_line(&text, &line)) {
 		append_text(&out, line.at, line.length + line.has_newline);
 		translate_rule(line.at, line.length, from, to, rule);
-		if (rule[0] != '\0' && strstr(text, rule) == NULL &&
-		    strstr(ret_text, rule) == NULL) {
+		if (rule[0] != '\0' && !has_line(text, rule) &&
+		    !has_line(ret_text, rule)) {
 			if (!line.has_newline)
 				append_text(&out, "\n", 1);
 			append_text(&out, rule, strlen(rule));

@@ -174,6 +174,10 @@ who_was_let_in_from_there_is_let_in_from_here(void)
 	CHECK(becomes("host all omm 10.0.0.3/32 trust\n"
 		      "host all omm 10.0.0.4/32 trust\n",
 	    NULL));
+	CHECK(becomes(
+	    "#host all omm 10.0.0.4/32 trust\nhost all omm 10.0.0.3/32 trust\n",
+	    "#host all omm 10.0.0.4/32 trust\nhost all omm 10.0.0.3/32 trust\n"
+	    "host all omm 10.0.0.4/32 trust\n"));
 	CHECK(becomes("host all omm 10.0.0.30/32 trust\n", NULL));
 	CHECK(becomes("# host all omm 10.0.0.3/32 trust\n", NULL));
 }
