@@ -5,9 +5,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
-#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_change.h"
@@ -267,32 +265,35 @@ edit_rules(const struct instance *instance, const char *text, const char *from,
 	return hba_address_add(text, from, to, ret_text, size);
 }
 
-static bool
-change_rules(const struct instance *instance, const char *from, const char *to,
-    struct why *why)
+/* Returns 0 or -errno; -EAGAIN if another program has changed the file. */
+static int
+try_rules(const struct instance *instance, const char *from, const char *to,
+    struct moment deadline)
 {
 	static char text[CONF_FILE_HBA_MAX], changed[CONF_FILE_HBA_MAX];
-	char path[PATH_MAX + sizeof(HBA)];
-	struct stat like;
 	ssize_t n = owner_file_read(instance, HBA, text, sizeof(text));
-	int error = n < 0 ? (int)-n : 0;
 
-	if (error == 0) {
-		n = edit_rules(
-		    instance, text, from, to, changed, sizeof(changed));
-		if (n == 0)
-			return true;
-		error = n < 0 ? EFBIG : 0;
-	}
+	if (n < 0)
+		return (int)n;
+	n = edit_rules(instance, text, from, to, changed, sizeof(changed));
+	if (n <= 0)
+		return n < 0 ? -EFBIG : 0;
+	return conf_change_file(instance, HBA, text, changed, deadline);
+}
+
+static bool
+change_rules(const struct instance *instance, const char *from, const char *to,
+    struct moment deadline, struct why *why)
+{
+	char path[PATH_MAX + sizeof(HBA)];
+	int error;
+
+	do
+		error = try_rules(instance, from, to, deadline);
+	while (error == -EAGAIN && moment_left_ms(deadline, moment_now()) > 0);
 	snprintf(path, sizeof(path), "%s/" HBA, instance->datadir);
-	if (error == 0 && stat(path, &like) != 0)
-		error = errno;
-	if (error == 0)
-		error = -small_file_write_like(
-		    instance->datadir, HBA, changed, (size_t)n, &like);
-	if (error != 0)
-		why_set(why, "cannot change %s: %s", path, strerror(error));
-	return error == 0;
+	return error == 0 ||
+	       why_fail(why, "cannot change %s: %s", path, strerror(-error));
 }
 
 bool
@@ -300,6 +301,6 @@ readdress(const struct instance *instance, const char *from, const char *to,
     struct moment deadline, struct why *why)
 {
 	return change_peers(instance, from, to, deadline, why) &&
-	       change_rules(instance, from, to, why) &&
+	       change_rules(instance, from, to, deadline, why) &&
 	       conf_change_reload_twice(instance, why);
 }

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/settings/readdress.h"
 
+#include <limits.h>
+#include <unistd.h>
+
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/replconninfo.h"
 #include "lib/why.h"
@@ -97,5 +101,23 @@ a_mark_is_appended_and_cut_off_and_not_copied(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_CASES(a_mark_is_appended_and_cut_off_and_not_copied,
-    a_new_node_is_added_once, a_removed_node_leaves_replconninfo1_in_use)
+static void
+a_linked_file_of_rules_stays_a_link(void)
+{
+	struct scratch scratch = scratch_make();
+	char link[PATH_MAX + 16], rules[256];
+
+	scratch_file(&scratch, "site.conf", "local all all trust\n");
+	scratch_file(&scratch, "postgresql.conf", LINE("1", "10.0.0.2", ""));
+	snprintf(link, sizeof(link), "%s/pg_hba.conf", scratch.datadir);
+	CHECK_EQ(symlink("site.conf", link), 0);
+	CHECK_STR(hosts_after(&scratch, "", "10.0.0.3"), "10.0.0.2 10.0.0.3 ");
+	CHECK_GT(
+	    owner_file_read(&instance, "site.conf", rules, sizeof(rules)), 0);
+	CHECK_HAS(rules, "10.0.0.3/32 trust");
+	scratch_drop(&scratch);
+}
+
+CHECK_CASES(a_linked_file_of_rules_stays_a_link,
+    a_mark_is_appended_and_cut_off_and_not_copied, a_new_node_is_added_once,
+    a_removed_node_leaves_replconninfo1_in_use)
