@@ -234,8 +234,6 @@ saved_state_close(struct saved_state_file *file)
 	n = saved_state_format(file, text, sizeof(text));
 	if (n >= (int)sizeof(text))
 		n = sizeof(text) - 1;
-	/* If the truncation fails, old lines remain after the new ones. That is
-	 * harmless, because each line is parsed independently. */
 	if (!has_content(file->fd, text, n) &&
 	    (pwrite(file->fd, text, (size_t)n, 0) != n ||
 		ftruncate(file->fd, n) != 0))

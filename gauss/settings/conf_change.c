@@ -429,14 +429,6 @@ conf_write_stop_is_marked(const char *text)
 	return is_mark(setting.value);
 }
 
-/* openGauss also accepts any prefix of "true" and "yes". */
-static bool
-is_on(const char *value)
-{
-	return strcasecmp(value, "on") == 0 ||
-	       (value[0] != '\0' && strchr("tTyY1", value[0]) != NULL);
-}
-
 bool
 conf_write_stop_begin(
     const struct instance *instance, struct moment deadline, struct why *why)
@@ -445,7 +437,7 @@ conf_write_stop_begin(
 
 	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, why))
 		return false;
-	return is_on(setting.value) ||
+	return conf_value_is_on(setting.value) ||
 	       conf_change_from(instance, WRITE_STOP_SETTING, setting.value,
 		   WRITE_STOP_ON, deadline, why);
 }
