@@ -124,7 +124,7 @@ int
 command_run(const struct arguments *arguments)
 {
 	struct why why;
-	int here;
+	int here, error;
 
 	progress_begin("waiting for a node with the role %s", arguments->on);
 	here = await_role(arguments, &why);
@@ -138,7 +138,8 @@ command_run(const struct arguments *arguments)
 	if (here == 0)
 		return 0;
 	execvp(arguments->command[0], arguments->command);
-	why_set(&why, "%s: %s", arguments->command[0], strerror(errno));
+	error = errno;
+	why_set(&why, "%s: %s", arguments->command[0], strerror(error));
 	(void)output_failure(&why);
-	return errno == ENOENT ? 127 : 126;
+	return error == ENOENT ? 127 : 126;
 }
