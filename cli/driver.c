@@ -93,6 +93,19 @@ driver_await(
 	return step.verdict == DRIVER_DONE;
 }
 
+enum driver_verdict
+driver_repeat(driver_try *attempt, void *context, unsigned poll_ms,
+    int64_t timeout_ms, struct why *why)
+{
+	const struct moment begun = driver_io.now();
+	enum driver_verdict verdict;
+
+	while ((verdict = attempt(context, why)) == DRIVER_WAIT &&
+	       moment_between_ms(begun, driver_io.now()) < timeout_ms)
+		driver_io.sleep(poll_ms);
+	return verdict;
+}
+
 struct drive {
 	const struct driver_command *command;
 	void *state;

@@ -141,6 +141,15 @@ typedef struct driver_step driver_poll(void *context, struct why *why);
 bool driver_await(
     const char *what, driver_poll *look, void *context, struct why *why);
 
+/* Returns DRIVER_DONE, DRIVER_REFUSE or DRIVER_WAIT. */
+typedef enum driver_verdict driver_try(void *context, struct why *why);
+
+/* A wait that the caller shows itself, or not at all.  Calls attempt at least
+ * once, and again every poll_ms while it returns DRIVER_WAIT.  Returns its last
+ * verdict, which is DRIVER_WAIT after the timeout.  Only attempt sets *why. */
+enum driver_verdict driver_repeat(driver_try *attempt, void *context,
+    unsigned poll_ms, int64_t timeout_ms, struct why *why);
+
 /* The driver reaches the host only through these calls, which tests replace. */
 struct driver_io {
 	bool (*is_root)(void);

@@ -3,31 +3,20 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "cli/admin/move_progress.h"
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
+#include "cli/driver.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "lib/why.h"
 
-#define POLL_MS           100
 #define POLLS_PER_REQUEST 5
 #define SILENT_MS         5000
 
 static struct moment last_printed;
-
-/* The keeper sends no notifications, so its status is polled. */
-bool
-follow_wait(struct moment deadline)
-{
-	const struct timespec pause = { 0, POLL_MS * 1000000L };
-
-	(void)nanosleep(&pause, NULL);
-	return moment_left_ms(deadline, moment_now()) > 0;
-}
 
 void
 follow_print_progress(struct moment begun, const struct why *why)
@@ -60,53 +49,59 @@ follow_show_awaited(struct moment begun, const struct why *awaited, int percent)
 		follow_print_progress(begun, awaited);
 }
 
-/* Returns false if the keeper does not answer, which may be temporary. */
-static bool
-poll_move(struct move_progress *move, const char *database, struct moment begun,
-    struct why *why)
-{
-	struct keeper_status status;
-	const struct status_database *found;
+struct followed_move {
+	struct move_progress *move;
+	enum move_step target;
+	const char *database;
+	bool is_answered;
+};
 
-	if (!inquiry_status(database, &status, why))
-		return false;
-	found = status_lookup_database(&status, database, why);
-	if (found != NULL && move_progress_update(move, found, why)) {
-		if (move->step != MOVE_FAILED)
-			follow_print_progress(begun, why);
-	} else if (found != NULL) {
-		move_progress_awaited(move, found, why);
-		follow_show_awaited(begun, why, 0);
+/* Waits also if the keeper does not answer, which may be temporary. */
+static enum driver_verdict
+poll_move(void *context, struct why *why)
+{
+	struct followed_move *followed = context;
+	struct move_progress *move = followed->move;
+	struct selection selection;
+
+	followed->is_answered =
+	    selection_open(followed->database, &selection, why);
+	if (followed->is_answered) {
+		if (!move_progress_update(move, selection.database, why)) {
+			move_progress_awaited(move, selection.database, why);
+			follow_show_awaited(move->begun, why, 0);
+		} else if (move->step != MOVE_FAILED) {
+			follow_print_progress(move->begun, why);
+		}
+		selection_close(&selection);
 	}
-	keeper_status_free(&status);
-	return found != NULL;
+	if (move->step == MOVE_FAILED)
+		return DRIVER_REFUSE;
+	return move->step >= followed->target ? DRIVER_DONE : DRIVER_WAIT;
 }
 
 bool
 follow_move(struct move_progress *move, enum move_step target,
     const char *database, unsigned timeout_s, struct why *why)
 {
-	struct moment begun =
-	    moment_is_set(move->begun) ? move->begun : moment_now();
-	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
-	bool is_answered;
+	struct followed_move followed = {
+		.move = move, .target = target, .database = database
+	};
+	enum driver_verdict verdict;
 
-	move->begun = begun;
+	if (!moment_is_set(move->begun))
+		move->begun = moment_now();
 	progress_begin("waiting for the keeper (gausshad) to answer");
-	do {
-		is_answered = poll_move(move, database, begun, why);
-	} while (move->step != MOVE_FAILED && move->step < target &&
-		 follow_wait(deadline));
+	verdict = driver_repeat(poll_move, &followed, FOLLOW_POLL_MS,
+	    (int64_t)timeout_s * 1000 -
+		moment_between_ms(move->begun, moment_now()),
+	    why);
 	progress_end();
-	if (move->step == MOVE_FAILED)
-		return false;
-	if (move->step >= target)
-		return true;
-	if (is_answered)
+	if (verdict == DRIVER_WAIT && followed.is_answered)
 		why_set(why,
 		    "not done after %u s, but still in progress: see gaussha status",
 		    timeout_s);
-	return false;
+	return verdict == DRIVER_DONE;
 }
 
 /* The flags of the keepers' record. */
@@ -160,58 +155,78 @@ explain_pause(
 		    timeout_s);
 }
 
+/* A change of the record, whose request is repeated. */
+struct record_change {
+	const struct request *request;
+	unsigned npolls;
+	bool is_accepted;
+	struct why reply;
+	struct record_flags flags;
+};
+
+static void
+repeat_request(struct record_change *change)
+{
+	if (change->npolls++ % POLLS_PER_REQUEST == 0)
+		change->is_accepted =
+		    inquiry_send(change->request, &change->reply);
+}
+
+static enum driver_verdict
+poll_pause(void *context, struct why *why)
+{
+	struct record_change *change = context;
+
+	if (!read_flags(change->request->database, &change->flags, why))
+		return DRIVER_REFUSE;
+	if (is_complete(&change->flags, change->request->flag))
+		return DRIVER_DONE;
+	repeat_request(change);
+	return DRIVER_WAIT;
+}
+
 bool
 follow_pause(const struct request *request, unsigned timeout_s, struct why *why)
 {
-	struct moment deadline =
-	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
-	struct why poll_why;
-	struct record_flags pause;
-	unsigned npolls = 0;
-	bool agreed = false;
+	struct record_change change = { .request = request };
+	enum driver_verdict verdict = driver_repeat(poll_pause, &change,
+	    FOLLOW_POLL_MS, (int64_t)timeout_s * 1000, why);
 
-	do {
-		if (!read_flags(request->database, &pause, &poll_why)) {
-			*why = poll_why;
-			return false;
-		}
-		if (is_complete(&pause, request->flag))
-			return true;
-		if (npolls++ % POLLS_PER_REQUEST == 0)
-			agreed = inquiry_send(request, why);
-	} while (follow_wait(deadline));
-	if (agreed)
-		explain_pause(&pause, timeout_s, why);
-	return false;
+	if (verdict == DRIVER_WAIT && change.is_accepted)
+		explain_pause(&change.flags, timeout_s, why);
+	else if (verdict != DRIVER_REFUSE)
+		*why = change.reply;
+	return verdict == DRIVER_DONE;
 }
 
 /* The keeper refuses REQUEST_REARM until all conditions are met, which can take
  * a moment, so the request is repeated. */
+static enum driver_verdict
+poll_rearm(void *context, struct why *why)
+{
+	struct record_change *change = context;
+
+	repeat_request(change);
+	if (!read_flags(change->request->database, &change->flags, why))
+		return DRIVER_REFUSE;
+	return change->is_accepted && !change->flags.is_spent ? DRIVER_DONE
+							      : DRIVER_WAIT;
+}
+
 bool
 follow_rearm(const struct request *request, unsigned timeout_s, struct why *why)
 {
-	struct moment deadline =
-	    moment_after(moment_now(), (int64_t)timeout_s * 1000);
-	struct why poll_why;
-	unsigned npolls = 0;
-	struct record_flags flags;
-	bool agreed = false;
+	struct record_change change = { .request = request };
+	enum driver_verdict verdict = driver_repeat(poll_rearm, &change,
+	    FOLLOW_POLL_MS, (int64_t)timeout_s * 1000, why);
 
-	do {
-		if (npolls++ % POLLS_PER_REQUEST == 0)
-			agreed = inquiry_send(request, why);
-		if (!read_flags(request->database, &flags, &poll_why)) {
-			*why = poll_why;
-			return false;
-		}
-		if (agreed && !flags.is_spent)
-			return true;
-	} while (follow_wait(deadline));
-	if (agreed)
+	if (verdict == DRIVER_WAIT && change.is_accepted)
 		why_set(why,
 		    "some keepers have not stored the change after %u s",
 		    timeout_s);
-	return false;
+	else if (verdict != DRIVER_REFUSE)
+		*why = change.reply;
+	return verdict == DRIVER_DONE;
 }
 
 #define SURVEYS_MS  20000
@@ -275,35 +290,49 @@ request_surveys(const char *database)
 	(void)inquiry_send(&request, &why);
 }
 
+struct surveys {
+	const char *database;
+	struct seen seen[NODES_MAX];
+	struct moment begun;
+	bool is_announced;
+};
+
+static enum driver_verdict
+poll_surveys(void *context, struct why *why)
+{
+	struct surveys *surveys = context;
+	struct selection selection;
+	bool waits = false;
+
+	if (!selection_open(surveys->database, &selection, why))
+		return DRIVER_REFUSE;
+	for (const struct status_node *node = selection.database->nodes;
+	     node != NULL; node = node->next)
+		waits |= is_waited_for(surveys->seen, node);
+	selection_close(&selection);
+	if (!waits)
+		return DRIVER_DONE;
+	/* The request is repeated, because a keeper accepts only one per
+	 * second. */
+	request_surveys(surveys->database);
+	if (!surveys->is_announced &&
+	    moment_between_ms(surveys->begun, moment_now()) >= ANNOUNCE_MS) {
+		output_line(stdout,
+		    "reading the settings of all nodes, which takes some seconds");
+		surveys->is_announced = true;
+	}
+	return DRIVER_WAIT;
+}
+
 void
 follow_surveys(const char *database)
 {
-	struct seen seen[NODES_MAX] = { 0 };
-	struct moment until = moment_after(moment_now(), SURVEYS_MS);
-	struct selection selection;
-	struct moment begun = moment_now();
-	bool waits, is_announced = false;
+	struct surveys surveys = { .database = database,
+		.begun = moment_now() };
 	struct why why;
 
 	progress_begin("waiting for the settings of all nodes");
-	do {
-		if (!selection_open(database, &selection, &why))
-			break;
-		waits = false;
-		for (const struct status_node *node = selection.database->nodes;
-		     node != NULL; node = node->next)
-			waits |= is_waited_for(seen, node);
-		selection_close(&selection);
-		/* The request is repeated, because a keeper accepts only one
-		 * per second. */
-		if (waits)
-			request_surveys(database);
-		if (waits && !is_announced &&
-		    moment_between_ms(begun, moment_now()) >= ANNOUNCE_MS) {
-			output_line(stdout,
-			    "reading the settings of all nodes, which takes some seconds");
-			is_announced = true;
-		}
-	} while (waits && follow_wait(until));
+	(void)driver_repeat(
+	    poll_surveys, &surveys, FOLLOW_POLL_MS, SURVEYS_MS, &why);
 	progress_end();
 }

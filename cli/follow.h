@@ -14,8 +14,8 @@
 struct request;
 struct why;
 
-/* Sleeps until the next poll.  Returns false if the deadline has passed. */
-bool follow_wait(struct moment deadline);
+/* The keeper sends no notifications, so its status is polled. */
+#define FOLLOW_POLL_MS 100
 
 /* Prints the seconds since begun, and *why. */
 void follow_print_progress(struct moment begun, const struct why *why);

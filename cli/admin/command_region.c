@@ -203,11 +203,16 @@ region_of(const struct selection *selection)
 	return &selection->database->region;
 }
 
+static enum driver_verdict
+try_request(void *request, struct why *why)
+{
+	return inquiry_send(request, why) ? DRIVER_DONE : DRIVER_WAIT;
+}
+
 static bool
 send_region_request(const struct region_job *job, enum request_region action,
     bool only_asks, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), REPEAT_MS);
 	static struct request request;
 	bool ok;
 
@@ -218,9 +223,8 @@ send_region_request(const struct region_job *job, enum request_region action,
 	inquiry_describe_caller(
 	    "region takeover", request.cause, sizeof(request.cause));
 	progress_begin("waiting for the keepers to accept the request");
-	do
-		ok = inquiry_send(&request, why);
-	while (!ok && follow_wait(until));
+	ok = driver_repeat(try_request, &request, POLL_MS, REPEAT_MS, why) ==
+	     DRIVER_DONE;
 	progress_end();
 	return ok;
 }
@@ -500,23 +504,41 @@ describe_follow(void *context, const struct driver_attempt *attempt,
 	return true;
 }
 
+struct follow_request {
+	struct region_job *job;
+	bool is_sent;
+};
+
 /* Repeats the request, because another change of the record can displace it. */
+static enum driver_verdict
+try_return(void *context, struct why *why)
+{
+	struct follow_request *request = context;
+	struct region_job *job = request->job;
+
+	if (request->is_sent) {
+		if (!read_status(job)) {
+			why_set(why, "%s", job->silence.text);
+			return DRIVER_REFUSE;
+		}
+		if (status_lookup_follows_region(job->selection.database) &&
+		    strcmp(region_of(&job->selection)->stance, "replaced") != 0)
+			return DRIVER_DONE;
+	}
+	if (!send_region_request(job, REQUEST_REGION_FOLLOW, false, why))
+		return DRIVER_REFUSE;
+	request->is_sent = true;
+	why_set(why, "the keepers have not recorded the request");
+	return DRIVER_WAIT;
+}
+
 static bool
 record_return(struct region_job *job, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), REPEAT_MS);
+	struct follow_request request = { .job = job };
 
-	while (send_region_request(job, REQUEST_REGION_FOLLOW, false, why)) {
-		if (!follow_wait(until))
-			return why_fail(
-			    why, "the keepers have not recorded the request");
-		if (!read_status(job))
-			return why_fail(why, "%s", job->silence.text);
-		if (status_lookup_follows_region(job->selection.database) &&
-		    strcmp(region_of(&job->selection)->stance, "replaced") != 0)
-			return true;
-	}
-	return false;
+	return driver_repeat(try_return, &request, POLL_MS, REPEAT_MS, why) ==
+	       DRIVER_DONE;
 }
 
 /* Deletes the parameter "restored".  Otherwise the data from the other region

@@ -2,7 +2,6 @@
 #include "cli/admin/command_run.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
@@ -11,6 +10,7 @@
 #include "cli/arguments.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
+#include "cli/driver.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
@@ -99,43 +99,45 @@ command_run_is_here(
 	return id == selection->status.node;
 }
 
-/* Returns the result of command_run_is_here(), and retries while that is
- * unknown, as during a failover. */
-static int
-await_role(const struct arguments *arguments, struct why *why)
-{
-	struct moment until =
-	    moment_after(moment_now(), (int64_t)arguments->timeout_s * 1000);
-	struct selection selection;
-	int here;
+struct role_wait {
+	const struct arguments *arguments;
+	int here; /* as command_run_is_here() returns it */
+};
 
-	do {
-		if (!selection_open(arguments->database, &selection, why))
-			return -1;
-		here = command_run_is_here(
-		    &selection, role_of(arguments->on), why);
-		selection_close(&selection);
-	} while (here < 0 && moment_left_ms(until, moment_now()) > 0 &&
-		 poll(NULL, 0, POLL_MS) == 0);
-	return here;
+/* Waits for the end of a failover. */
+static enum driver_verdict
+poll_role(void *context, struct why *why)
+{
+	struct role_wait *wait = context;
+	struct selection selection;
+
+	if (!selection_open(wait->arguments->database, &selection, why))
+		return DRIVER_REFUSE;
+	wait->here =
+	    command_run_is_here(&selection, role_of(wait->arguments->on), why);
+	selection_close(&selection);
+	return wait->here < 0 ? DRIVER_WAIT : DRIVER_DONE;
 }
 
 int
 command_run(const struct arguments *arguments)
 {
+	struct role_wait wait = { .arguments = arguments };
+	enum driver_verdict verdict;
 	struct why why;
-	int here, error;
+	int error;
 
 	progress_begin("waiting for a node with the role %s", arguments->on);
-	here = await_role(arguments, &why);
+	verdict = driver_repeat(poll_role, &wait, POLL_MS,
+	    (int64_t)arguments->timeout_s * 1000, &why);
 	progress_end();
-	if (here < 0)
+	if (verdict != DRIVER_DONE)
 		return output_failure(&why);
 	/* Explain the skipped command only on a terminal, because cron would
 	 * mail any output. */
-	if (here == 0 && isatty(STDERR_FILENO))
+	if (wait.here == 0 && isatty(STDERR_FILENO))
 		output_line_format(stderr, "gaussha: %s", why.text);
-	if (here == 0)
+	if (wait.here == 0)
 		return 0;
 	execvp(arguments->command[0], arguments->command);
 	error = errno;

@@ -145,18 +145,24 @@ print_drain_result(const struct drain_wait *wait)
 	follow_print_progress(wait->begun, &line);
 }
 
+static enum driver_verdict
+poll_transactions(void *context, struct why *why)
+{
+	struct drain_wait *wait = context;
+
+	stop_writes(wait, REPEATED_MS);
+	if (!poll_drain(wait, why))
+		return DRIVER_REFUSE;
+	print_drain_progress(wait);
+	return wait->count == 0 ? DRIVER_DONE : DRIVER_WAIT;
+}
+
 static bool
 await_transactions(struct drain_wait *wait, unsigned wait_s, struct why *why)
 {
-	struct moment deadline =
-	    moment_after(wait->begun, (int64_t)wait_s * 1000);
-
-	do {
-		stop_writes(wait, REPEATED_MS);
-		if (!poll_drain(wait, why))
-			return false;
-		print_drain_progress(wait);
-	} while (wait->count != 0 && follow_wait(deadline));
+	if (driver_repeat(poll_transactions, wait, FOLLOW_POLL_MS,
+		(int64_t)wait_s * 1000, why) == DRIVER_REFUSE)
+		return false;
 	print_drain_result(wait);
 	return true;
 }

@@ -7,6 +7,7 @@
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
@@ -212,21 +213,32 @@ is_order_dropped(const struct task_progress *progress,
 	return true;
 }
 
-static bool
-poll_task(struct task_progress *progress, const char *database,
-    struct moment begun, bool *ret_is_refused, struct why *why)
+struct followed_task {
+	struct task_progress *progress;
+	const char *database;
+	struct moment begun;
+	bool is_answered;
+};
+
+static enum driver_verdict
+poll_task(void *context, struct why *why)
 {
+	struct followed_task *followed = context;
+	struct task_progress *progress = followed->progress;
+	const struct moment begun = followed->begun;
 	const enum task_step before = progress->step;
 	const struct status_node *node;
 	struct selection selection;
+	bool is_refused;
 
-	if (!selection_open(database, &selection, why))
-		return false;
+	followed->is_answered =
+	    selection_open(followed->database, &selection, why);
+	if (!followed->is_answered)
+		return DRIVER_WAIT;
 	node = status_lookup_node(selection.database, progress->node);
 	if (is_order_dropped(progress, node, why)) {
-		*ret_is_refused = true;
 		selection_close(&selection);
-		return true;
+		return DRIVER_REFUSE;
 	}
 	/* On a terminal the bar replaces the lines with percentages. */
 	if ((task_progress_update(progress, selection.database, why) &&
@@ -242,33 +254,31 @@ poll_task(struct task_progress *progress, const char *database,
 	}
 	/* Check for defects at every poll, because the agent may find one only
 	 * when it is about to begin the task. */
-	*ret_is_refused = progress->is_rebuild
-			      ? is_rebuild_in_vain(node, begun, why)
-			      : progress->step == TASK_ASKED &&
-				    !status_lookup_would_start(node, why);
+	is_refused = progress->is_rebuild
+			 ? is_rebuild_in_vain(node, begun, why)
+			 : progress->step == TASK_ASKED &&
+			       !status_lookup_would_start(node, why);
 	selection_close(&selection);
-	return true;
+	if (progress->step == TASK_DONE)
+		return DRIVER_DONE;
+	return is_refused ? DRIVER_REFUSE : DRIVER_WAIT;
 }
 
 bool
 follow_task_progress(struct task_progress *progress, const char *database,
     unsigned timeout_s, struct why *why)
 {
-	struct moment begun = moment_now();
-	struct moment deadline = moment_after(begun, (int64_t)timeout_s * 1000);
-	bool is_answered, is_refused = false;
+	struct followed_task followed = { .progress = progress,
+		.database = database,
+		.begun = moment_now() };
+	enum driver_verdict verdict;
 
 	progress_begin("waiting for the keeper (gausshad) to answer");
-	do {
-		is_answered =
-		    poll_task(progress, database, begun, &is_refused, why);
-	} while (progress->step != TASK_DONE && !is_refused &&
-		 follow_wait(deadline));
+	verdict = driver_repeat(poll_task, &followed, FOLLOW_POLL_MS,
+	    (int64_t)timeout_s * 1000, why);
 	progress_end();
-	if (progress->step == TASK_DONE)
-		return true;
-	if (!is_answered || is_refused)
-		return false;
+	if (verdict != DRIVER_WAIT || !followed.is_answered)
+		return verdict == DRIVER_DONE;
 	if (progress->error[0] != '\0')
 		why_set(why,
 		    "%s is not back after %u s; the last error was: %s",

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/primary_move.h"
 
-#include <poll.h>
 #include <stddef.h>
 #include <stdio.h>
 
@@ -13,6 +12,7 @@
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
+#include "cli/driver.h"
 #include "cli/follow.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
@@ -73,24 +73,40 @@ is_ready(const struct status_database *database, const char *to)
 		   lag <= NEAR_BYTES);
 }
 
+struct readiness {
+	const char *database, *to;
+	struct selection *selection;
+	bool is_open;
+};
+
+/* Leaves the selection open, unless it returns DRIVER_REFUSE. */
+static enum driver_verdict
+poll_readiness(void *context, struct why *why)
+{
+	struct readiness *wait = context;
+
+	if (wait->is_open)
+		selection_close(wait->selection);
+	wait->is_open = selection_open(wait->database, wait->selection, why);
+	if (!wait->is_open)
+		return DRIVER_REFUSE;
+	return is_ready(wait->selection->database, wait->to) ? DRIVER_DONE
+							     : DRIVER_WAIT;
+}
+
 bool
 primary_move_select(const char *database, const char *to,
     struct selection *ret_selection, struct why *why)
 {
-	struct moment deadline = moment_after(moment_now(), RETRY_MS);
-	bool ok;
+	struct readiness wait = {
+		.database = database, .to = to, .selection = ret_selection
+	};
 
 	progress_begin(
 	    "waiting for a primary and a standby that has caught up");
-	while ((ok = selection_open(database, ret_selection, why))) {
-		if (is_ready(ret_selection->database, to) ||
-		    moment_left_ms(deadline, moment_now()) == 0)
-			break;
-		selection_close(ret_selection);
-		(void)poll(NULL, 0, INTERVAL_MS);
-	}
+	(void)driver_repeat(poll_readiness, &wait, INTERVAL_MS, RETRY_MS, why);
 	progress_end();
-	return ok;
+	return wait.is_open;
 }
 
 bool

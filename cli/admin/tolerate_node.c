@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/tolerate_node.h"
 
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +9,7 @@
 #include "cli/check/check_watchdog.h"
 #include "cli/cluster/corosync_settings.h"
 #include "cli/cluster/inquiry.h"
+#include "cli/driver.h"
 #include "cli/items.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
@@ -119,19 +119,21 @@ try_tolerance(unsigned seconds, struct why *why)
 	       edit_text(seconds, why);
 }
 
+static enum driver_verdict
+try_lock(void *unused, struct why *why)
+{
+	(void)unused;
+	return corosync_file_lock(why) ? DRIVER_DONE : DRIVER_WAIT;
+}
+
 /* Writes the timers into corosync.conf.  It waits for the file's lock, which a
  * process of an interrupted command may still hold. */
 static bool
 write_tolerance(unsigned seconds, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), LOCK_MS);
-
-	while (!corosync_file_lock(why)) {
-		if (moment_left_ms(until, moment_now()) == 0)
-			return false;
-		(void)poll(NULL, 0, LOCK_POLL_MS);
-	}
-	return edit_text(seconds, why) &&
+	return driver_repeat(try_lock, NULL, LOCK_POLL_MS, LOCK_MS, why) ==
+		   DRIVER_DONE &&
+	       edit_text(seconds, why) &&
 	       (strcmp(before, after) == 0 ||
 		   corosync_file_replace(after, why));
 }

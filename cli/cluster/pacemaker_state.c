@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/cluster/pacemaker_state.h"
 
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/cluster/cib.h"
 #include "cli/cluster/xml.h"
+#include "cli/driver.h"
 #include "cli/items.h"
 #include "cli/terminal/progress.h"
 #include "cli/tool.h"
@@ -74,39 +74,42 @@ pacemaker_parse_failure(
 	return true;
 }
 
-static bool
-poll_failures(const char *node, struct why *why)
-{
-	struct moment until = moment_after(moment_now(), EXPIRED_MS);
+struct failure_wait {
+	const char *node;
 	struct why failure;
+};
 
-	do {
-		const char *xml = pacemaker_read_status(why);
+static enum driver_verdict
+poll_failures(void *context, struct why *why)
+{
+	struct failure_wait *wait = context;
+	const char *xml = pacemaker_read_status(why);
 
-		if (xml == NULL ||
-		    !pacemaker_parse_failure(xml, node, &failure, why))
-			return false;
-		if (failure.text[0] == '\0')
-			return true;
-		why_set(why, "waiting for the failed action %.300s to expire",
-		    failure.text);
-		progress_update(why->text, 0);
-		(void)poll(NULL, 0, POLL_MS);
-	} while (moment_left_ms(until, moment_now()) > 0);
-	return why_fail(why,
-	    "Pacemaker still has the failed action %.300s: remove its cause, and run pcs resource cleanup",
-	    failure.text);
+	if (xml == NULL ||
+	    !pacemaker_parse_failure(xml, wait->node, &wait->failure, why))
+		return DRIVER_REFUSE;
+	if (wait->failure.text[0] == '\0')
+		return DRIVER_DONE;
+	why_set(why, "waiting for the failed action %.300s to expire",
+	    wait->failure.text);
+	progress_update(why->text, 0);
+	return DRIVER_WAIT;
 }
 
 bool
 pacemaker_await_no_failure(const char *node, struct why *why)
 {
-	bool ok;
+	struct failure_wait wait = { .node = node };
+	enum driver_verdict verdict;
 
 	progress_begin_logged("waiting for Pacemaker's status");
-	ok = poll_failures(node, why);
+	verdict = driver_repeat(poll_failures, &wait, POLL_MS, EXPIRED_MS, why);
 	progress_end();
-	return ok;
+	if (verdict == DRIVER_WAIT)
+		why_set(why,
+		    "Pacemaker still has the failed action %.300s: remove its cause, and run pcs resource cleanup",
+		    wait.failure.text);
+	return verdict == DRIVER_DONE;
 }
 
 bool
@@ -128,27 +131,33 @@ pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 
 /* Polls only the CIB's root element, whose version changes with every
  * update. */
-void
-pacemaker_await_quiet(int64_t timeout_ms)
+static enum driver_verdict
+poll_quiet(void *context, struct why *why)
 {
 	static const char *const argv[] = { "cibadmin", "--query", "--xpath",
 		"/cib", "--no-children", NULL };
 	static struct run tool;
 	static char last[RUN_OUTPUT_MAX];
-	struct moment changed_at = moment_now();
-	struct moment deadline = moment_after(changed_at, timeout_ms);
+	struct moment *changed_at = context;
+
+	if (!tool_run(argv, &tool, why))
+		return DRIVER_REFUSE;
+	if (strcmp(last, tool.output) != 0)
+		*changed_at = driver_io.now();
+	TEXT_COPY(last, tool.output);
+	return moment_between_ms(*changed_at, driver_io.now()) >= QUIET_MS
+		   ? DRIVER_DONE
+		   : DRIVER_WAIT;
+}
+
+void
+pacemaker_await_quiet(int64_t timeout_ms)
+{
+	struct moment changed_at = driver_io.now();
 	struct why why;
 
 	progress_begin("waiting for the nodes to update their attributes");
-	while (tool_run(argv, &tool, &why)) {
-		if (strcmp(last, tool.output) != 0)
-			changed_at = moment_now();
-		TEXT_COPY(last, tool.output);
-		if (moment_between_ms(changed_at, moment_now()) >= QUIET_MS ||
-		    moment_left_ms(deadline, moment_now()) == 0)
-			break;
-		(void)poll(NULL, 0, POLL_MS);
-	}
+	(void)driver_repeat(poll_quiet, &changed_at, POLL_MS, timeout_ms, &why);
 	progress_end();
 }
 

@@ -9,8 +9,8 @@
 #include "cli/check/fitness.h"
 #include "cli/cluster/cib.h"
 #include "cli/cluster/selection.h"
+#include "cli/driver.h"
 #include "cli/files.h"
-#include "cli/follow.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
 #include "cli/setup/archive.h"
@@ -389,8 +389,9 @@ upgrade_programs_finish(const struct instance *instance,
 	       run_script(instance, retire_store, &input, why);
 }
 
-#define ANSWER_MS 5000
-#define RELOAD_MS 30000
+#define ANSWER_MS    5000
+#define RELOAD_MS    30000
+#define MODE_POLL_MS 100
 
 static struct cib cib;
 
@@ -498,28 +499,48 @@ verify_node(
 	return true;
 }
 
+struct mode_change {
+	const struct instance *instance;
+	struct upgrade_state state;
+	struct moment deadline;
+	bool is_written;
+};
+
 /* Sets upgrade_mode, and repeats that until the server shows it.  The server
  * may skip a reload, and the primary may overwrite the file. */
+static enum driver_verdict
+try_mode(void *context, struct why *why)
+{
+	struct mode_change *change = context;
+	const char *mode = upgrade_state_mode(change->state);
+	struct upgrade_report report;
+
+	if (change->is_written) {
+		upgrade_node_observe(change->instance, &report);
+		if (strcmp(report.mode, mode) == 0)
+			return DRIVER_DONE;
+	}
+	if (!upgrade_store_set_mode(
+		change->instance, change->state, change->deadline, why) ||
+	    !conf_change_reload(change->instance, why))
+		return DRIVER_REFUSE;
+	change->is_written = true;
+	why_set(why,
+	    "the server does not apply upgrade_mode=%s: see gaussha check",
+	    mode);
+	return DRIVER_WAIT;
+}
+
 static bool
 set_mode(const struct instance *instance, struct upgrade_state state,
     struct why *why)
 {
-	const char *mode = upgrade_state_mode(state);
-	struct moment deadline = moment_after(moment_now(), RELOAD_MS);
-	struct upgrade_report report;
+	struct mode_change change = { .instance = instance,
+		.state = state,
+		.deadline = moment_after(moment_now(), RELOAD_MS) };
 
-	while (upgrade_store_set_mode(instance, state, deadline, why) &&
-	       conf_change_reload(instance, why)) {
-		why_set(why,
-		    "the server does not apply upgrade_mode=%s: see gaussha check",
-		    mode);
-		if (!follow_wait(deadline))
-			break;
-		upgrade_node_observe(instance, &report);
-		if (strcmp(report.mode, mode) == 0)
-			return true;
-	}
-	return false;
+	return driver_repeat(try_mode, &change, MODE_POLL_MS, RELOAD_MS, why) ==
+	       DRIVER_DONE;
 }
 
 static bool

@@ -65,14 +65,6 @@ inquiry_send(const struct request *request, struct why *why)
 	return true;
 }
 
-/* A refused request is not repeated, and an accepted one is recorded. */
-bool
-follow_wait(struct moment deadline)
-{
-	(void)deadline;
-	return host->stage >= REBUILDS;
-}
-
 bool
 pacemaker_get_attribute(const char *node, const char *name,
     char ret_value[ATTRIBUTE_MAX], struct moment deadline)
