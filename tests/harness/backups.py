@@ -57,10 +57,9 @@ class Backing(Kept):
         found = {}
 
         def agrees():
-            said = self.lab.exec_(self.other, "gaussha", "status", "--json", check=True).stdout
             found.clear()
             found.update({one["id"]: one["sentence"]
-                          for one in json.loads(said)["databases"][0]["findings"]
+                          for one in self.stage.keeper(self.other)["findings"]
                           if one["id"].startswith("backup_")})
             return set(found) == set(wanted)
         self.stage.wait(agrees, 90, f"the findings are {wanted}")

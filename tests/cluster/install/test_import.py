@@ -2,7 +2,6 @@
 """Three of MogHA's node.conf, each brought up by gaussha import --apply: a pair
 in Lite mode, one room with three, two cities with three centres.  A client
 writes, the primary's process is killed, and nothing is lost."""
-import json
 import os
 import re
 import unittest
@@ -174,8 +173,7 @@ class ThreeCentres(Bed, unittest.TestCase):
         self.assertEqual(self.of_nodes("role")["n5"], "Cascade Standby")
 
     def of_nodes(self, what):
-        said = json.loads(self.lab.exec_("n1", "gaussha", "status", "--json").stdout)
-        return {node["name"]: node[what] for node in said["databases"][0]["nodes"]}
+        return {node["name"]: node[what] for node in self.stage.keeper("n1")["nodes"]}
 
     def assert_followed(self, fault):
         self.assertIn(fault.new, ("n1", "n2", "n3"))
