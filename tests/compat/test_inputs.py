@@ -184,7 +184,7 @@ class Readers(Case):
     def build(self, release):
         program = f"{self.top}/read-{number(release)}"
         flags = ["-std=gnu11", "-D_GNU_SOURCE", f"-DRELEASE={number(release)}", "-I.",
-                 f'-DGAUSSHA_VERSION="{release}"', '-DVIP_PROGRAM="vip"',
+                 f'-DGAUSSHA_VERSION="{release}"', '-DVIP_PROGRAM="vip"', '-DLOCALE_DIRECTORY="locale"',
                  *subprocess.check_output(["pkg-config", "--cflags", "libqb", "libpq", "libxml-2.0"],
                                           text=True).split()]
         if release == TREE:
