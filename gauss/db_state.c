@@ -131,9 +131,15 @@ db_detail_needs_build(enum detail detail)
 	/* No primary is reachable: there is nothing to repair. */
 	case DETAIL_CONNECTING:
 	case DETAIL_DISCONNECTED:
-	/* The binaries differ, not the data. */
+	/*
+	 * The two servers run different versions. A rebuild would not change
+	 * that.
+	 */
 	case DETAIL_VERSION_NOT_MATCHED:
-	/* The peer is not a primary: the roles are wrong, not the data. */
+	/*
+	 * The replication peer is not a primary. A rebuild would not change
+	 * that.
+	 */
 	case DETAIL_MODE_NOT_MATCHED:
 		break;
 	}

@@ -9,8 +9,8 @@
 #include <stdbool.h>
 
 /*
- * The role is spelt as pg_stat_get_stream_replications() and "gs_ctl query"
- * print it.
+ * The role in which a server runs. Its name is spelt as
+ * pg_stat_get_stream_replications() and "gs_ctl query" print it.
  */
 
 enum role {

@@ -8,9 +8,11 @@ decide_overwrite_is_proof(enum content content)
 	       content == CONTENT_UNACKNOWLEDGED;
 }
 
-/* Data that was not examined is not even renamed without an order: the next
- * observation may prove it dispensable, whereas renaming it costs a full
- * build. */
+/*
+ * Data that was not examined is not even renamed, unless an administrator has
+ * ordered the overwrite. The next examination may prove that the data is
+ * dispensable, whereas renaming it always costs a full build.
+ */
 enum overwrite
 decide_overwrite(const struct overwrite_facts *facts)
 {

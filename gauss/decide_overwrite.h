@@ -12,22 +12,30 @@
 
 #include <stdbool.h>
 
-/* What is known about the data. The numbers are sent to other programs and
- * nodes: add new ones at the end. */
+/*
+ * What is known about the data that is to be overwritten. These values are sent
+ * to other programs and nodes, so add new ones at the end.
+ */
 enum content {
 	CONTENT_UNSEEN, /* not examined, or the examination failed */
 
 	/* The next three prove that no acknowledged commit is lost. */
 	CONTENT_NONE,      /* missing, empty, or left by an unfinished build */
-	CONTENT_CONTAINED, /* the primary's history has all of it */
-	CONTENT_UNACKNOWLEDGED, /* its extra WAL was never acknowledged */
+	CONTENT_CONTAINED, /* the primary has all of this data */
+	/*
+	 * Has more WAL than the primary, but no client got an acknowledgement
+	 * for it.
+	 */
+	CONTENT_UNACKNOWLEDGED,
 
 	CONTENT_UNPROVEN,       /* a database, and no more is known */
 	CONTENT_OTHER_DATABASE, /* it has another system identifier */
-	CONTENT_STRANGER,       /* it has never followed a primary here */
-	CONTENT_OTHER_HISTORY,  /* written under another line of primaries */
-	CONTENT_AFTER_LOSS, /* a later promotion was allowed to lose commits */
-	CONTENT_OUTSIDE,    /* its server was started or changed by hand */
+	CONTENT_STRANGER,       /* never followed a primary of this cluster */
+	/* Written under a primary that is not in this cluster's history. */
+	CONTENT_OTHER_HISTORY,
+	/* Predates a promotion that may have lost commits. */
+	CONTENT_AFTER_LOSS,
+	CONTENT_OUTSIDE,      /* its server was started or changed by hand */
 	CONTENT_OTHER_REGION, /* from before the other region took over */
 	CONTENT_SUPERSEDED,   /* from before a restore */
 	CONTENT_ACKNOWLEDGED, /* acknowledged commits that the primary lacks */
@@ -40,12 +48,13 @@ enum content {
 
 struct overwrite_facts {
 	enum content content;
-	bool can_keep;   /* it can be renamed, as far as is known */
+	/* The data can be renamed instead of deleted, as far as is known. */
+	bool can_keep;
 	bool is_ordered; /* an administrator has agreed to lose this data */
 };
 
 enum overwrite {
-	OVERWRITE_REFUSED, /* leave it as it is */
+	OVERWRITE_REFUSED, /* leave the data as it is */
 	/* Rename the data first. If that fails, decide again without
 	 * can_keep. */
 	OVERWRITE_KEEP,

@@ -10,7 +10,10 @@
 #include "lib/own_files.h"
 #include "lib/why.h"
 
-/* A tablespace that is being dropped lacks its directory for a moment. */
+/*
+ * How long a directory must be missing before the primary hands over. A
+ * tablespace that is being dropped lacks its directory for a moment.
+ */
 #define MISSING_MS 10000
 
 static const struct {
@@ -90,9 +93,10 @@ decide_defect_prevents_start(enum defect_kind kind)
 }
 
 /*
- * The rank only compares nodes, so among equal defects the preferred zones
- * still decide. A standby with a worse rank may be the only one with the last
- * commit. It is then promoted, and hands over when a better node has caught up.
+ * Nodes with equal defects get the same rank, so the preferred zones still
+ * decide among them. A standby with a worse rank may be the only one with the
+ * last commit. It is then promoted anyway, and hands over when a better standby
+ * has caught up.
  */
 unsigned
 decide_defect_rank(enum defect_kind kind)

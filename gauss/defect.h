@@ -17,8 +17,11 @@ struct why;
 
 #define DEFECT_CAUSE_MAX 320
 
-/* From the least to the most severe, up to DEFECT_FAILED. The numbers are sent
- * to other nodes. */
+/*
+ * Why a node could not serve as the primary. Up to DEFECT_FAILED, the kinds are
+ * ordered from the least to the most severe. These values are sent to other
+ * nodes.
+ */
 enum defect_kind {
 	DEFECT_NONE,
 	DEFECT_DEVICE,    /* the quorum device does not run */
@@ -26,11 +29,16 @@ enum defect_kind {
 	DEFECT_START,     /* the running server would not start again */
 	DEFECT_TLS,       /* clients that require TLS cannot connect */
 	DEFECT_DIRECTORY, /* a directory with data is missing */
-	DEFECT_HOST,      /* a disk or the memory fails: the agent's faults.h */
-	DEFECT_SETTINGS,  /* the server ignores its whole postgresql.conf */
-	DEFECT_FAILED,    /* the last start has failed */
-	DEFECT_LIMITS,    /* as primary it would lose standbys; since 0.7.0 */
-	DEFECT_UNKNOWN,   /* a kind that a later release has sent */
+	/* A disk or the memory fails; see agents/opengauss/faults.h. */
+	DEFECT_HOST,
+	DEFECT_SETTINGS, /* the server ignores its whole postgresql.conf */
+	DEFECT_FAILED,   /* the last start has failed */
+	/*
+	 * Standbys could not follow this node as the primary, because of its
+	 * max_locks_per_transaction or max_replication_slots; since 0.7.0.
+	 */
+	DEFECT_LIMITS,
+	DEFECT_UNKNOWN, /* a kind that only a newer GaussHA version knows */
 };
 
 struct defect {
@@ -49,8 +57,10 @@ void decide_defect_sanitize(struct defect *defect);
 /* Returns true if clients would get errors from this node as the primary. */
 bool decide_defect_harms_clients(enum defect_kind kind);
 
-/* Returns true if a node with this defect would serve clients worse than the
- * current primary, whose defect is primarys. */
+/*
+ * Returns true if a node with the defect `kind` would serve clients worse than
+ * the current primary, which has the defect `primarys`.
+ */
 bool decide_defect_is_worse(enum defect_kind kind, enum defect_kind primarys);
 
 bool decide_defect_prevents_start(enum defect_kind kind);
@@ -81,19 +91,24 @@ void decide_defect_why(
  * The agent stores the result of its last examination of the node in
  * /run/gaussha/RESOURCE.defect.
  *
- * The keeper reads it from there, because requests have no room for it and
- * must keep their layout for earlier releases.
+ * The keeper reads it from there, because the agent's requests to the keeper
+ * have no room for it, and older GaussHA versions depend on their layout.
  */
 
-/* The file's content, stored in this binary layout. A later release may only
- * add members at the end. */
+/*
+ * The content of RESOURCE.defect, stored in this binary layout. A newer GaussHA
+ * version may only add members at the end.
+ */
 struct defect_file {
 	struct defect worst;
 	/* The last result of conf_trial_run(), and the hash of the settings and
 	 * programs for which it is valid (see struct requirements). */
 	struct defect trial;
 	uint32_t stamp;
-	/* When to repeat that trial, in seconds since boot; 0: never. */
+	/*
+	 * When to repeat conf_trial_run(), in seconds since boot; 0 means
+	 * never.
+	 */
 	uint32_t repeat_s;
 };
 

@@ -20,15 +20,24 @@ struct wire_out;
 #define FALLBACK_NAMES_MAX 160
 #define FALLBACK_BYTES_MAX 512
 
-/* lacking and last are lists of setting names, separated by commas. */
+/*
+ * Tells which changes of gaussha set the agent had to undo to start the server.
+ * `lacking` and `last` are lists of setting names, separated by commas.
+ */
 struct fallback {
-	char lacking[FALLBACK_NAMES_MAX]; /* changes that the server lacks */
-	/* The time of the last start without the changes, in seconds since 1970
-	 * (0: never), and the settings that were blamed then. */
+	/* Changed settings that the running server was started without. */
+	char lacking[FALLBACK_NAMES_MAX];
+	/*
+	 * When the server last had to be started without the changes, in
+	 * seconds since 1970 (0: never), and the settings that were suspected
+	 * of making the start fail.
+	 */
 	int64_t last_s;
 	char last[FALLBACK_NAMES_MAX];
-	/* The last server was started with untried changes. Not sent to other
-	 * nodes. */
+	/*
+	 * The last server was started with changes of gaussha set that no
+	 * earlier start had tested. This flag is not sent to other nodes.
+	 */
 	bool is_on_trial;
 };
 

@@ -67,7 +67,10 @@ is_being_built(const struct instance *instance)
 	       owner_file_exists(instance, "gs_build.pid");
 }
 
-/* Accepts root's directory too: check_owner() reports a better error later. */
+/*
+ * Also accepts a directory that belongs to root, because check_owner() rejects
+ * it later with a better message.
+ */
 static bool
 is_data_directory(const struct instance *instance, const struct stat *st)
 {
@@ -165,7 +168,10 @@ check_owner(const struct instance *instance, const struct stat *st,
 	return OCF_SUCCESS;
 }
 
-/* Compares the owners: the path may now lead to another user's database. */
+/*
+ * Checks that the directory belongs to the user who is known to run the
+ * database, because the path may now lead to another user's database.
+ */
 static enum ocf_status
 check_user(const struct instance *instance, const struct account *user,
     const struct account *owner, struct why *why)
@@ -335,7 +341,10 @@ instance_follow_server(struct instance *instance)
 		return false;
 	if (file.port != 0)
 		instance->port = file.port;
-	/* A server that has just started has not written this path yet. */
+	/*
+	 * A server that has just started has not yet written its socket
+	 * directory to postmaster.pid.
+	 */
 	if (file.socket_dir[0] == '/')
 		strcpy(instance->socket_dir, file.socket_dir);
 	return true;
@@ -370,7 +379,10 @@ read_settings_or_defaults(struct instance *instance, unsigned port)
 		strcpy(instance->socket_dir, SOCKET_DIR_DEFAULT);
 }
 
-/* Uses /proc: the directory may have a new owner, or its disk may hang. */
+/*
+ * Describes the instance from its running server in /proc, because the data
+ * directory may have a new owner, or its disk may hang.
+ */
 static bool
 open_running(
     const struct instance_location *location, struct instance *ret_instance)

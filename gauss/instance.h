@@ -110,8 +110,11 @@ bool instance_follow_server(struct instance *instance);
  */
 const char *const *instance_environment(const struct instance *instance);
 
-/* Removes group's and others' access to the data directory, because the server
- * would not start with it. Returns true if there was any. */
+/*
+ * Removes the permissions of group and others from the data directory, because
+ * the server would refuse to start with them. Returns true if it has removed
+ * any.
+ */
 bool instance_close_directory(const struct instance *instance);
 
 /* Returns true if a full build was started and not finished: the server must

@@ -16,18 +16,28 @@
 #define MONITOR_NOTE_BYTES_MAX 320
 
 struct monitor_note {
-	char obstacle[256]; /* the monitor's reason; "": it has none */
+	/*
+	 * Why the server is down or not repaired, as the monitor has reported
+	 * it; may be "".
+	 */
+	char obstacle[256];
 	uint32_t copied_kb; /* progress of the current build */
 	unsigned tries;     /* builds since the server last streamed */
 };
 
-/* Both are pure. Invalid input reads as an empty note. */
+/*
+ * These two pure functions encode and decode a note. Invalid input reads as an
+ * empty note.
+ */
 size_t monitor_note_put(
     unsigned char buf[MONITOR_NOTE_BYTES_MAX], const struct monitor_note *note);
 void monitor_note_get(
     const void *bytes, size_t nbytes, struct monitor_note *ret_note);
 
-/* Writes the file if its content changes. */
+/*
+ * Writes the note to RESOURCE.monitor-note, unless the file already has this
+ * content.
+ */
 void monitor_note_store(const char *resource, const struct monitor_note *note);
 
 #endif

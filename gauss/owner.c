@@ -256,8 +256,10 @@ roots_directory_give(const char *path, uid_t uid, gid_t gid)
 	return error;
 }
 
-/* Makes the directory's name durable. The owner may have no permission to read
- * the parent. */
+/*
+ * Flushes the new directory and its parent, so that the directory survives a
+ * power failure. The parent is skipped if the owner may not read it.
+ */
 static int
 sync_name(const char *path)
 {

@@ -84,11 +84,10 @@ int owner_file_stat(
 bool owner_file_exists(const struct instance *instance, const char *name);
 
 /*
- * These create the data directory. They are the only place where root gives a
- * directory to the database's user.
- *
- * For that, the path must be one that root chose. The result is 0 or -errno,
- * and -EPERM if another user could have changed where it leads.
+ * The functions below create the data directory. They are the only place where
+ * root gives a directory to the database's user, and they do so only for a path
+ * that root has chosen. The result is 0 or -errno, and -EPERM if another user
+ * could have changed where the path leads.
  */
 
 /* Creates the directory with mode 0700, if only root can change its parent.
@@ -96,12 +95,13 @@ bool owner_file_exists(const struct instance *instance, const char *name);
 int owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid);
 
 /*
- * Creates the directory with mode 0700, or accepts an existing one of the
- * owner. Returns 0 or -errno.
+ * Creates the data directory with mode 0700, or accepts an existing one that
+ * belongs to the owner. Returns 0 or -errno.
  *
- * directory is where the data was. The owner may have chosen that path, so it
- * is used only with the owner's rights. If they do not suffice, root acts on
- * datadir, the resource's parameter, within the limits above.
+ * `directory` is the resolved path of the former data. The owner may have
+ * chosen that path, so it is used only with the owner's rights. If they do not
+ * suffice, root creates `datadir`, the resource's parameter, provided that no
+ * other user could have changed where that path leads.
  */
 int owner_directory_make(
     const struct instance *owner, const char *datadir, const char *directory);

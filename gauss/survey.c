@@ -117,14 +117,20 @@ survey_settings_assign(
 	TEXT_COPY(setting->written, value);
 	setting->change =
 	    conf_value_compare(value, setting->value, setting->unit);
-	/* The server displays an enum's old name as its current one, so a name
-	 * that is not among the choices cannot be compared. */
+	/*
+	 * The file may use an old name of an enum value, which the server
+	 * displays under its current name. So a value that is not among the
+	 * choices cannot be compared, and counts as unchanged.
+	 */
 	if (setting->choices[0] != '\0' &&
 	    !text_has_word_any_case(setting->choices, value))
 		setting->change = SETTING_IS_SAME;
 }
 
-/* The default -1 lets the server choose, which may give another value. */
+/*
+ * A default of -1 lets the server choose the value, and it may choose another
+ * one than it runs with. So removing such a setting counts as a change.
+ */
 void
 survey_settings_find_removed(struct running_settings *settings)
 {
@@ -225,9 +231,10 @@ value_of(const struct running_settings *settings, const char *name)
 }
 
 /*
- * Returns true if a restart with the new max_locks_per_transaction would be a
- * problem. A standby needs at least as many locks as its primary runs with,
- * which may have been restarted with fewer already.
+ * Returns true if a restart would lower max_locks_per_transaction in a way that
+ * could keep a standby from starting. A standby needs at least the value that
+ * its primary runs with. So on a standby a lower value is harmless if the
+ * primary has already been restarted with it.
  */
 static bool
 lowers_locks(const struct instance *instance,
@@ -251,7 +258,10 @@ lowers_locks(const struct instance *instance,
 	       SETTING_IS_LOWERED;
 }
 
-/* Only a hot standby compares its locks with the primary's. */
+/*
+ * Fills in *ret_limits. locks_followed stays 0 without hot_standby, because
+ * only a hot standby compares its max_locks_per_transaction with the primary's.
+ */
 static void
 observe_limits(const struct instance *instance,
     const struct running_settings *settings, struct survey_limits *ret_limits)
@@ -349,7 +359,10 @@ observe_wal(const struct instance *instance,
 	    strcmp(value_of(settings, "enable_slot_log"), "on") == 0;
 }
 
-/* Only on a primary: a standby marks every file as archived (wal_files.h). */
+/*
+ * Finds the WAL files that wait to be archived. This works only on a primary,
+ * because a standby marks every file as archived (see wal_files.h).
+ */
 static void
 observe_archive(const struct instance *instance,
     const struct running_settings *settings, const struct server_state *state,

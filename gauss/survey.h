@@ -34,10 +34,14 @@ struct why;
 struct running_setting {
 	char name[64], value[256], unit[8];
 	bool needs_restart;
-	bool was_in_file, is_in_file; /* the files set it: at start, now */
-	char fallback[256];           /* the default, if was_in_file */
-	char written[256];            /* the value at the next start, or "" */
-	char choices[128]; /* an enum's values, with blanks between them */
+	/*
+	 * Whether the configuration files set this setting when the server
+	 * started, and whether they set it now.
+	 */
+	bool was_in_file, is_in_file;
+	char fallback[256]; /* the default, if was_in_file */
+	char written[256];  /* the value at the next start, or "" */
+	char choices[128];  /* an enum's values, with blanks between them */
 	enum setting_change change;
 };
 
@@ -56,13 +60,18 @@ bool survey_settings_add_row(
 const struct running_setting *survey_settings_find(
     const struct running_settings *settings, const char *name);
 
-/* Call this for each line of the files, in the server's order. The name is ""
- * if a line or file is unreadable. */
+/*
+ * Compares one line of the configuration files with the running value. Call
+ * this for each line, in the order in which the server reads them. The name is
+ * "" if a line or file is unreadable.
+ */
 void survey_settings_assign(
     struct running_settings *settings, const char *name, const char *value);
 
-/* Call this after the last line. Compares the settings that are no longer in
- * the files with their defaults. */
+/*
+ * Call this after the last survey_settings_assign(). Compares the running value
+ * of each setting that was removed from the files with its default.
+ */
 void survey_settings_find_removed(struct running_settings *settings);
 
 /* Queries the server, and compares its settings with postgresql.conf and the
@@ -84,7 +93,7 @@ struct survey {
 	 * are waiting; otherwise 0. */
 	int64_t replay_ms;
 	uint32_t delay_ms; /* recovery_min_apply_delay */
-	bool is_made;      /* false: the other members are undefined */
+	bool is_made;      /* if false, the other members are undefined */
 	uint8_t number;    /* sequence number, which wraps around */
 	bool is_read_only; /* default_transaction_read_only */
 	/* After a restart max_locks_per_transaction would be lower than now,
@@ -102,19 +111,31 @@ struct survey {
 	struct wal_archive archive; /* of a primary with archive_mode=on */
 	struct wal_usage wal;
 	struct slots slots;
-	/* The first replconninfo's localhost, whether any replconninfo lists
-	 * further addresses, and the running server's port. These are not sent
-	 * to other nodes. */
+	/*
+	 * The local host of the first replconninfo, whether any replconninfo
+	 * lists further addresses, and the running server's port. These are not
+	 * sent to other nodes.
+	 */
 	char own_host[64];
 	bool has_more_channels;
 	unsigned port;
-	/* A localport of replconninfo that is neither port nor the next one, or
-	 * 0. Not sent to other nodes. */
+	/*
+	 * A localport of replconninfo that is neither the server's port nor
+	 * port + 1, or 0 if there is none. Not sent to other nodes.
+	 */
 	unsigned other_local_port;
-	bool has_write_stop; /* see conf_change.h; not sent to other nodes */
-	bool has_kept_copy;  /* kept_copy.h */
-	/* The result of fingerprint_hash_conf(). This was padding in earlier
-	 * releases. */
+	/*
+	 * postgresql.conf has a switchover's temporary read-only setting (see
+	 * conf_change.h). Not sent to other nodes.
+	 */
+	bool has_write_stop;
+	/* A renamed former data directory exists; see kept_copy.h. */
+	bool has_kept_copy;
+	/*
+	 * The hash of the settings that should be equal on all nodes, from
+	 * fingerprint_hash_conf(). In older GaussHA versions these bytes were
+	 * padding.
+	 */
 	uint16_t conf_mark;
 };
 
@@ -125,12 +146,17 @@ struct survey_limits {
 	/* The highest max_locks_per_transaction of a primary that this server
 	 * can follow, now or after a restart; 0 also if there is no limit. */
 	uint32_t locks_followed;
-	bool has_no_slots; /* max_replication_slots is 0; not sent either */
+	/* max_replication_slots is 0; not sent to other nodes. */
+	bool has_no_slots;
 };
 
-/* Makes a survey. ret_fullest receives the mount point of the fullest disk, as
- * in struct disk_usage. It and the limits are not members of struct survey,
- * because the database workers of earlier releases rely on its size. */
+/*
+ * Collects the facts of struct survey about a running server. ret_fullest
+ * receives the mount point of the fullest disk, as in struct disk_usage. The
+ * mount point and *ret_limits are not members of struct survey, because the
+ * keeper's database workers of older GaussHA versions rely on that structure's
+ * size.
+ */
 bool survey_make(const struct instance *instance, struct session *session,
     const struct server_state *state, struct moment deadline,
     struct survey *ret_survey, char ret_fullest[DISK_USAGE_MOUNT_MAX],

@@ -155,7 +155,10 @@ upgrade_store_path(
 	return ret_path;
 }
 
-/* Returns the number in line 2 of a file below GAUSSHOME, or 0. */
+/*
+ * Reads a file in the format of version.cfg below GAUSSHOME. Returns the
+ * version number in its line 2, or 0.
+ */
 static unsigned
 read_version(const struct instance *instance, const char *name,
     char ret_text[VERSION_FILE_MAX])
@@ -179,15 +182,21 @@ upgrade_store_number(const struct instance *instance, const char *directory)
 	return read_version(instance, name, text);
 }
 
-/* A missing entry is no error: only one of the releases may have it. */
+/*
+ * Moves an entry such as "bin" between two directories. A missing entry is no
+ * error, because it may exist in only one of the two openGauss versions.
+ */
 static bool
 move_part(const char *name, int from, int to)
 {
 	return renameat(from, name, to, name) == 0 || errno == ENOENT;
 }
 
-/* Exchanges one top entry of GAUSSHOME. The entry there is the new release's if
- * and only if new/ lacks it. */
+/*
+ * Puts the new or the old version of one entry, such as "bin", into GAUSSHOME.
+ * The entry in GAUSSHOME is the new version's if and only if the directory new/
+ * lacks it.
+ */
 static bool
 switch_part(const char *name, const int fds[DIRECTORIES], bool to_new)
 {
@@ -234,8 +243,11 @@ switch_parts(const struct instance *instance, bool to_new)
 	return error;
 }
 
-/* Needs no fsync, which would delay a failover: every start repeats the switch
- * until the upgrade has ended, and its last step syncs. */
+/*
+ * The renames are not flushed, because that would delay a failover. This is
+ * safe: every start of the server repeats them until the upgrade has ended, and
+ * the upgrade's last step syncs the disk.
+ */
 bool
 upgrade_store_switch(const struct instance *instance,
     struct upgrade_state state, struct why *why)
@@ -260,7 +272,11 @@ upgrade_store_switch(const struct instance *instance,
 		    "cannot exchange the programs in %s with those in its " UPGRADE_STORE
 		    ": %s",
 		    instance->gausshome, strerror(error));
-	/* Only programs from the store are sure to have a version.cfg. */
+	/*
+	 * Check that GAUSSHOME now has the right version. A missing version.cfg
+	 * is accepted in phases that do not depend on the old formats, because
+	 * only programs from UPGRADE_STORE are sure to have that file.
+	 */
 	if ((installed == state.to) == to_new ||
 	    (installed == 0 && !upgrade_state_keeps_old_formats(state)))
 		return true;
@@ -270,7 +286,10 @@ upgrade_store_switch(const struct instance *instance,
 		   : "install the old release there");
 }
 
-/* A failure must not prevent the start of the server. */
+/*
+ * Creates the file new-formats. Errors are ignored, because they must not
+ * prevent the start of the server.
+ */
 static void
 note_new_formats(const struct instance *instance)
 {

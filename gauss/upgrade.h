@@ -19,24 +19,37 @@ struct why;
  * such as "92862:92974:applied", and what each phase requires of a server.
  * Pure.
  *
- * The numbers are openGauss's own for the old and the new release. Pacemaker
- * stores the parameter, so it also holds after a crash, and for a node that was
- * off. doc/developers/operations.md has the order of the phases.
+ * The two numbers are openGauss's internal version numbers before and after the
+ * upgrade. Pacemaker stores the parameter, so it also holds after a crash, and
+ * for a node that was off. doc/developers/operations.md has the order of the
+ * phases.
  */
 
 #define UPGRADE_STATE_MAX 32
 
 enum upgrade_phase {
 	UPGRADE_NONE,
-	UPGRADE_PREPARING,  /* the first scripts run, with the old programs */
+	/* The first catalog scripts run, with the old programs. */
+	UPGRADE_PREPARING,
 	UPGRADE_SWITCHING,  /* the nodes restart with the new programs */
-	UPGRADE_COMPLETING, /* the remaining scripts run */
-	UPGRADE_APPLIED,    /* the administrator commits or undoes it */
-	UPGRADE_COMMITTED,  /* until every node has left the upgrade mode */
-	UPGRADE_UNDOING,    /* the remaining scripts are rolled back */
-	UPGRADE_REVERTING,  /* then the programs, and the first scripts */
-	UPGRADE_UNDONE,     /* until every node has left the upgrade mode */
-	UPGRADE_REPAIRING,  /* all scripts run, for programs replaced by hand */
+	UPGRADE_COMPLETING, /* the remaining catalog scripts run */
+	/* Waits for the administrator to commit or undo the upgrade. */
+	UPGRADE_APPLIED,
+	/* committed, but some node still has upgrade_mode set. */
+	UPGRADE_COMMITTED,
+	/* The scripts of UPGRADE_COMPLETING are rolled back. */
+	UPGRADE_UNDOING,
+	/*
+	 * The old programs return, and the scripts of UPGRADE_PREPARING are
+	 * rolled back.
+	 */
+	UPGRADE_REVERTING,
+	/* undone, but some node still has upgrade_mode set. */
+	UPGRADE_UNDONE,
+	/*
+	 * All catalog scripts run, because the programs were replaced by hand.
+	 */
+	UPGRADE_REPAIRING,
 	UPGRADE_INVALID,
 };
 
@@ -45,7 +58,9 @@ struct upgrade_state {
 	enum upgrade_phase phase;
 };
 
-/* "" is UPGRADE_NONE. */
+/*
+ * Parses the parameter "upgrade". An empty text gives the phase UPGRADE_NONE.
+ */
 struct upgrade_state upgrade_state_parse(const char *text);
 void upgrade_state_format(
     struct upgrade_state state, char ret_text[UPGRADE_STATE_MAX]);
@@ -63,14 +78,20 @@ bool upgrade_state_needs_new_programs(struct upgrade_state state);
  */
 bool upgrade_state_keeps_old_formats(struct upgrade_state state);
 
-/* Returns the value of openGauss's setting upgrade_mode. A reload that changes
- * it to 0 makes the server write the new formats. */
+/*
+ * Returns the value that openGauss's setting upgrade_mode must have in this
+ * phase. A reload that changes it to 0 makes the server write the new version's
+ * formats.
+ */
 const char *upgrade_state_mode(struct upgrade_state state);
 
-/* Returns the command that continues from this phase. */
+/* Returns the gaussha command that continues the upgrade from this phase. */
 const char *upgrade_state_command(struct upgrade_state state);
 
-/* For any phase but UPGRADE_NONE. */
+/*
+ * Describes the state of the upgrade in a sentence for users. The phase must
+ * not be UPGRADE_NONE.
+ */
 void upgrade_state_describe(struct upgrade_state state, struct why *ret_why);
 
 /*
@@ -95,8 +116,10 @@ void upgrade_state_describe(struct upgrade_state state, struct why *ret_why);
 const char *upgrade_store_path(
     const struct instance *instance, const char *name, char ret_path[PATH_MAX]);
 
-/* Returns the number in version.cfg of this directory below GAUSSHOME, such as
- * "." or UPGRADE_STORE; 0 if there is none. */
+/*
+ * Returns openGauss's version number from version.cfg in this directory below
+ * GAUSSHOME, such as "." or UPGRADE_STORE; 0 if there is none.
+ */
 unsigned upgrade_store_number(
     const struct instance *instance, const char *directory);
 
@@ -106,18 +129,22 @@ unsigned upgrade_store_number(
 bool upgrade_store_switch(const struct instance *instance,
     struct upgrade_state state, struct why *why);
 
-/* Writes the phase's upgrade_mode into postgresql.conf. If it was set to 0 by
- * hand, the new programs have written their formats, so the file new-formats is
- * created first. */
+/*
+ * Writes the upgrade_mode that this phase needs into postgresql.conf. If an
+ * administrator has set it to 0 too early, the new programs have already
+ * written their new formats. That is recorded first, by creating the file
+ * new-formats in UPGRADE_STORE.
+ */
 bool upgrade_store_set_mode(const struct instance *instance,
     struct upgrade_state state, struct moment deadline, struct why *why);
 
 bool upgrade_store_has_new_formats(const struct instance *instance);
 
 /*
- * Two files still have the old release's number after a commit. With the one in
- * postmaster.opts, gs_ctl restart would bring back the old formats. With the
- * one in bin/upgrade_version, gs_upgradectl would run the wrong scripts.
+ * After an upgrade is committed, two files still have the old openGauss version
+ * number. With the one in postmaster.opts, gs_ctl restart would bring back the
+ * old formats. With the one in bin/upgrade_version, gs_upgradectl would run the
+ * wrong scripts.
  */
 
 #define UPGRADE_VERSION_MAX 64
@@ -127,9 +154,12 @@ bool upgrade_store_has_new_formats(const struct instance *instance);
 bool upgrade_convert_version(
     const char *text, char ret_text[UPGRADE_VERSION_MAX]);
 
-/* Corrects both files, unless upgrade_mode shows that an upgrade is open, which
- * may be another tool's. Sets *why if it fails or changes a file, and otherwise
- * clears it. */
+/*
+ * Removes the old version number from postmaster.opts and bin/upgrade_version.
+ * Does nothing while upgrade_mode shows that an upgrade is in progress,
+ * possibly by another tool. Sets *why if it fails or changes a file, and
+ * otherwise clears it.
+ */
 bool upgrade_remove_old_number(
     const struct instance *instance, struct why *why);
 

@@ -27,11 +27,13 @@
 
 enum {
 	FRESH_S = 60,
-	/* how long to wait for a newer result than the cached one */
+	/* How long to wait for a new result if an outdated one is cached. */
 	AGAIN_MS = 200,
-	/* If one of several services times out, the C library returns no error,
-	 * but a result that lacks this service's part. A query that took this
-	 * long may be incomplete. */
+	/*
+	 * A query that took this long may be incomplete, and does not replace a
+	 * cached result. If one of several name services times out, the C
+	 * library reports no error, but leaves out that service's part.
+	 */
 	TIMED_OUT_MS = 2000,
 	CHILD_S = 120,
 };
@@ -188,10 +190,15 @@ account_query(const struct account_query *query, char *ret_text, size_t size)
 }
 
 enum {
-	/* How long to wait for the first reply about a user. It is the only
-	 * source for a user that is not in /etc/passwd. */
+	/*
+	 * How long to wait for the name services' first reply about a user.
+	 * There is no other source for a user that is not in /etc/passwd.
+	 */
 	FIRST_USER_MS = 5000,
-	/* The same for a user's groups. Without a reply, /etc/group is used. */
+	/*
+	 * How long to wait for the first reply about groups. Without a reply,
+	 * /etc/group is used.
+	 */
 	FIRST_GROUPS_MS = 1000,
 	GROUPS_TEXT_MAX = ACCOUNT_GROUPS_MAX * (ACCOUNT_NAME_MAX + 12),
 	KEY_MAX = ACCOUNT_NAME_MAX + 32,

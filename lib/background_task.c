@@ -63,8 +63,11 @@ poll_child(void *context)
 		loop_set(&task->poll, POLL_MS, poll_child, task);
 }
 
-/* The event loop watches a limited number of descriptors; beyond that a timer
- * polls. Returns false if neither is possible. */
+/*
+ * Watches the pipe to the child in the event loop. If the loop has no room for
+ * another descriptor, a timer polls the pipe instead. Returns false if neither
+ * is possible.
+ */
 static bool
 start_watching(struct background_task *task)
 {
@@ -92,7 +95,7 @@ run_in_parent(struct background_task *task, bool (*work)(const void *subject),
 /*
  * A task may outlive the keeper, so it closes the keeper's descriptors.
  * Otherwise the next keeper could not open its sockets, and Corosync would not
- * notice that this one has exited.
+ * notice that the old keeper has exited.
  */
 static void
 detach(int end_fd)
@@ -126,8 +129,10 @@ background_task_begin(struct background_task *task,
 		return;
 	}
 	task->fd = ends[0];
-	/* Watch the pipe before the fork. If that failed afterwards, the task
-	 * would run both in the child and here. */
+	/*
+	 * Watch the pipe before the fork. If watching failed after the fork,
+	 * the task would run both in the child and in the keeper.
+	 */
 	task->pid = start_watching(task) ? fork() : -1;
 	if (task->pid == 0) {
 		detach(ends[1]);

@@ -14,14 +14,14 @@
 
 struct background_task {
 	pid_t pid;    /* of the child; 0: none */
-	int fd;       /* closed when the child ends */
+	int fd;       /* a pipe that reaches end of file when the child ends */
 	bool is_done; /* the last task succeeded */
 	void (*ended)(void *context);
 	void *context;
 	/* If no child can be started, skip the task instead of blocking the
 	 * keeper with it. */
 	bool may_be_left;
-	struct loop_timer poll; /* if the event loop cannot watch fd */
+	struct loop_timer poll; /* polls fd if the event loop cannot watch it */
 };
 
 /*
@@ -37,9 +37,9 @@ void background_task_begin(struct background_task *task,
 bool background_task_is_under_way(const struct background_task *task);
 
 /*
- * Returns memory in which a task can store its result for the caller, or NULL
- * if there is none. shared: an earlier return value, which is returned again,
- * or NULL.
+ * Returns shared memory in which a task's child process can store its result
+ * for the caller, or NULL on failure. If `shared` is the result of an earlier
+ * call, it is returned again; pass NULL at first.
  */
 void *background_task_share(void *shared, size_t size);
 

@@ -12,7 +12,10 @@
 #define BYTE_ORDER_MARK       "\xef\xbb\xbf"
 #define BYTE_ORDER_MARK_BYTES (sizeof(BYTE_ORDER_MARK) - 1)
 
-/* The text must end with a zero, or have at least BYTE_ORDER_MARK_BYTES. */
+/*
+ * Returns true if the text begins with a byte-order mark. The text must be
+ * NUL-terminated, or have at least BYTE_ORDER_MARK_BYTES.
+ */
 static inline bool
 byte_order_mark_begins(const char *text)
 {

@@ -15,7 +15,10 @@
 
 #define FIRST_FD 3 /* after stdin, stdout and stderr */
 
-/* A process closes its descriptors shortly before it can be reaped. */
+/*
+ * Interval between calls of waitpid() after the child's pipe has closed. A
+ * process closes its descriptors shortly before it can be reaped.
+ */
 #define REAP_POLL_NS 100000
 
 /* In a child: replaces stdin, stdout and stderr with /dev/null. */
@@ -42,7 +45,10 @@ copy_above(int fd, int least)
 static void __attribute__((noreturn))
 run_function(child_function *function, const void *context, const int ends[2])
 {
-	/* The pipe has low numbers if the caller has closed its own 0 to 2. */
+	/*
+	 * Move the pipe above stderr. It may have a number from 0 to 2 if the
+	 * caller has closed those, and silence() would then close it.
+	 */
 	int reply_fd = copy_above(ends[1], FIRST_FD);
 
 	close(ends[0]);
@@ -217,8 +223,8 @@ keep_only(int *const keep[], unsigned nkeep)
 
 /*
  * In the intermediate process: forks again, and exits with 0 or the errno.
- * Returns only in the new process. The name is set before, so that it is in
- * effect when the caller continues.
+ * Returns only in the new process. The process name is set before the fork, so
+ * that it is in effect when child_detach() returns to its caller.
  */
 static void
 fork_orphan(const char *name)

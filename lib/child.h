@@ -17,12 +17,13 @@
 #include "lib/moment.h"
 
 struct child {
-	pid_t pid;          /* -1: not started, or reaped */
-	int fd;             /* reads the child's replies; -1: closed */
-	bool has_succeeded; /* it was reaped, and its function returned true */
+	pid_t pid; /* -1: not started, or reaped */
+	int fd;    /* reads the child's replies; -1: closed */
+	/* The child was reaped, and its function had returned true. */
+	bool has_succeeded;
 };
 
-/* Runs in the child, which exits when it returns. */
+/* The function that runs in the child. The child exits when it returns. */
 typedef bool child_function(const void *context, int reply_fd);
 
 /* In the child: sends a reply. Returns false if the caller has given up. */
@@ -36,18 +37,23 @@ bool child_call(child_function *function, const void *context,
     struct moment deadline, void *ret_reply, size_t size);
 
 /*
- * These are the steps of child_call(), for a caller that works meanwhile or
- * expects another number of replies. All accept a child that could not be
- * started.
+ * The functions below are the steps of child_call(), for a caller that works
+ * while the child runs, or expects no reply or several. All accept a child that
+ * could not be started.
  */
 
-/* Returns false and sets errno on failure. Each child needs a child_end() or a
- * child_abandon(). */
+/*
+ * Forks a child that runs `function`. Returns false and sets errno on failure.
+ * Each child needs a child_end() or a child_abandon().
+ */
 bool child_start(
     child_function *function, const void *context, struct child *ret_child);
 
-/* Returns false if the child has exited or the deadline has passed before the
- * reply was complete. A reply that has already arrived is never too late. */
+/*
+ * Reads one reply from the child. Returns false if the child exits or the
+ * deadline passes before the reply is complete. A reply that has already
+ * arrived is read even after the deadline.
+ */
 bool child_receive(const struct child *child, struct moment deadline,
     void *ret_reply, size_t size);
 

@@ -24,7 +24,10 @@ begins_with_any(const char *text, const char *const prefixes[])
 	return false;
 }
 
-/* entry is "NAME=VALUE"; a prefix that ends with "=" is a whole name. */
+/*
+ * Returns true if this "NAME=VALUE" must be removed from the environment. In
+ * the lists below, a prefix that ends with "=" matches a whole name.
+ */
 static bool
 is_dangerous(const char *entry)
 {

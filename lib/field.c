@@ -5,7 +5,7 @@
 
 #include "lib/wire.h"
 
-#define PERCENT_UNKNOWN UINT8_MAX /* in a packet */
+#define PERCENT_UNKNOWN UINT8_MAX /* encodes the percentage -1 in a packet */
 
 const char *
 field_text(const struct field *field, const void *of)

@@ -25,16 +25,23 @@ enum field_kind {
 };
 
 struct field {
-	const char *json; /* NULL: not in JSON, or not by this table */
+	/* Key in JSON; NULL if this table does not print the member. */
+	const char *json;
 	enum field_kind kind;
-	uint16_t offset, size; /* in the struct */
+	uint16_t offset, size; /* of the member in its struct */
 	uint8_t nbytes;        /* size of a number in a packet */
 	uint8_t max;           /* highest valid value; 0: any */
-	/* Replaces an enumerator above max, which a later release has added, so
-	 * that the rest of its packet still counts. */
+	/*
+	 * The value that replaces a received enumerator above max, which a
+	 * newer GaussHA version has added. The rest of the packet is then still
+	 * accepted.
+	 */
 	uint8_t unknown;
-	/* Left out at the end of a packet if 0, so that earlier releases get
-	 * the packet that they know. */
+	/*
+	 * If set, the field is left out of a packet when it is 0 and no other
+	 * field follows. Older GaussHA versions then get the packet that they
+	 * know.
+	 */
 	uint8_t is_optional;
 	const char *(*text)(unsigned value); /* names a FIELD_ENUM's values */
 };
@@ -55,20 +62,26 @@ struct field {
 #define FIELD_IS_POSITION(type, member)                                        \
 	.kind = FIELD_POSITION, .nbytes = 8, FIELD_AT(type, member)
 
-/* In all of these, `of` points to the struct that the table describes. */
+/*
+ * These encode and decode the members that a table of n fields describes. `of`
+ * points to the struct.
+ */
 
 void fields_put(
     struct wire_out *out, const struct field *table, size_t n, const void *of);
 void fields_get(
     struct wire_in *in, const struct field *table, size_t n, void *of);
 
-/* The same for a table that is an array. */
+/* As fields_put() and fields_get(), for a table that is an array. */
 #define FIELDS_PUT(out, table, of)                                             \
 	fields_put(out, table, sizeof(table) / sizeof((table)[0]), of)
 #define FIELDS_GET(in, table, of)                                              \
 	fields_get(in, table, sizeof(table) / sizeof((table)[0]), of)
 
-/* Return the value of a FIELD_TEXT, and of any other kind. */
+/*
+ * field_text() returns the value of a FIELD_TEXT member, and field_number()
+ * that of any other kind.
+ */
 const char *field_text(const struct field *field, const void *of);
 uint64_t field_number(const struct field *field, const void *of);
 

@@ -17,7 +17,10 @@
 #define FIREWALLD_SET_IPV4 "gaussha-nodes"
 #define FIREWALLD_SET_IPV6 "gaussha-nodes6"
 
-/* Exists if firewalld's permanent configuration has the set. */
+/*
+ * The path of the file that defines an ipset in firewalld's permanent
+ * configuration.
+ */
 #define FIREWALLD_SET_FILE(set) "/etc/firewalld/ipsets/" set ".xml"
 
 #define FIREWALLD_SERVICE "high-availability"

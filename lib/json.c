@@ -67,7 +67,7 @@ quote(struct json *json, const char *value)
 			append(json, "\\%c", *value);
 		else if (text_control_length(value) == 0)
 			append(json, "%.*s", (int)n, value);
-		else /* in UTF-8 the last byte is the code point */
+		else /* U+0000 to U+009F: the last byte is the code point */
 			append(json, "\\u%04x", (unsigned char)value[n - 1]);
 		value += n == 0 ? 1 : n;
 	}

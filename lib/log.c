@@ -31,7 +31,10 @@
 static const char *name; /* NULL: logging is off */
 static bool is_open;
 
-/* "0", "no" and "" mean no; Pacemaker passes 0 or 1. */
+/*
+ * Returns true if the environment variable is set to anything but "", "0" or
+ * "no". Pacemaker passes 0 or 1.
+ */
 static bool
 is_set(const char *variable)
 {
@@ -41,8 +44,10 @@ is_set(const char *variable)
 	       strcmp(value, "no") != 0;
 }
 
-/* Shows libqb's own messages only for debugging, because it logs every refused
- * connection. */
+/*
+ * Configures one log target. libqb's own messages are shown only for debugging,
+ * because libqb logs every refused connection.
+ */
 static void
 set_up(int32_t target, uint8_t level, const char *format, bool enabled)
 {
@@ -55,8 +60,11 @@ set_up(int32_t target, uint8_t level, const char *format, bool enabled)
 	qb_log_ctl(target, QB_LOG_CONF_ENABLED, enabled);
 }
 
-/* Reads a setting of Pacemaker's log. Agents should get the name with HA_, but
- * Pacemaker sets that only if it chose the value itself. */
+/*
+ * Reads a setting of Pacemaker's log from the environment. Agents should get
+ * the variable HA_*, but Pacemaker sets that only if it chose the value itself;
+ * otherwise only PCMK_* is set.
+ */
 static const char *
 pacemaker_setting(const char *ha_name, const char *pcmk_name)
 {

@@ -20,8 +20,8 @@ const char *log_name(void);
 
 /*
  * As log_open(), but libqb's log is opened with the first message, because most
- * monitors log nothing. Not for clients of corosync, because its libraries
- * silence a log that is opened after them.
+ * monitors log nothing. Corosync's clients must not use this: a log that is
+ * opened after Corosync's libraries were initialized stays silent.
  */
 void log_open_at_need(const char *program);
 

@@ -45,8 +45,10 @@ loop_end(void)
 	qb_loop_stop(loop);
 }
 
-/* Calls the descriptor's callback. Errors and hang-ups are not reported: the
- * callback finds them when it reads. */
+/*
+ * Calls the descriptor's callback. The callback is not told about errors and
+ * hang-ups, but finds them when it reads.
+ */
 static int32_t
 dispatch(int32_t fd, int32_t revents, void *data)
 {

@@ -28,7 +28,10 @@ struct moment moment_later(struct moment a, struct moment b);
 /* Returns the milliseconds from now to t, or 0 if t has passed. */
 int64_t moment_left_ms(struct moment t, struct moment now);
 
-/* Returns the end of the given percentage of the time from now to t. */
+/*
+ * Returns the moment at which `percent` percent of the time from now to t will
+ * have passed.
+ */
 struct moment moment_share(struct moment t, struct moment now, int64_t percent);
 
 /* Returns the milliseconds from `from` to `to`, negative if `to` is earlier. */
@@ -48,8 +51,11 @@ bool moment_is_recent(struct moment t, int64_t ms, struct moment now);
 /* True if t is set, and at least ms have passed since. */
 bool moment_is_due(struct moment t, int64_t ms, struct moment now);
 
-/* Call it regularly. Returns how long a condition has held without a break, or
- * 0 if it does not hold. *since remembers its beginning, and starts unset. */
+/*
+ * Returns how long a condition has held without a break, or 0 if it does not
+ * hold. Call this regularly. *since stores when the condition began to hold,
+ * and must be unset at first.
+ */
 int64_t moment_lasted_ms(struct moment *since, bool holds, struct moment now);
 
 #endif

@@ -21,7 +21,8 @@ step(struct nlmsg_cursor *cursor, size_t bytes)
 	size_t padded = NLMSG_ALIGN(bytes);
 
 	if (padded > cursor->left)
-		padded = cursor->left; /* the last one may lack its padding */
+		/* The last message or attribute may lack its padding. */
+		padded = cursor->left;
 	cursor->at += padded;
 	cursor->left -= padded;
 }
@@ -201,7 +202,7 @@ receive(struct nlmsg_socket *netlink)
 	if (size < 0)
 		return -errno;
 	if (from.nl_pid != 0)
-		return 0; /* other processes may send, too: ignore them */
+		return 0; /* not from the kernel: ignore it */
 	return size > (ssize_t)sizeof(netlink->buffer) ? -EPROTO : size;
 }
 

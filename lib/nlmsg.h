@@ -17,7 +17,7 @@
 struct why;
 
 #define NLMSG_REQUEST_MAX 512
-/* The kernel never puts more into one answer. */
+/* The size of the receive buffer. The kernel never sends a larger datagram. */
 #define NLMSG_BUFFER_MAX 32768
 
 /* A message or an attribute in a receive buffer. */
@@ -78,7 +78,10 @@ struct nlmsg_socket {
 	uint8_t buffer[NLMSG_BUFFER_MAX];
 };
 
-/* protocol is NETLINK_ROUTE, for example; groups selects events, 0: none. */
+/*
+ * Opens a netlink socket for a protocol such as NETLINK_ROUTE. `groups` selects
+ * the multicast groups whose events it receives; 0 selects none.
+ */
 bool nlmsg_open(struct nlmsg_socket *socket, int protocol, uint32_t groups,
     struct moment deadline, struct why *why);
 void nlmsg_close(struct nlmsg_socket *socket);

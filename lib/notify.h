@@ -29,14 +29,17 @@ void notify_failed(void);
  * message per second. */
 void notify_alive(struct moment now);
 
-/* Extends the unit's WatchdogSec, which allows for a stall of 2 s, so that a
- * stall of this length does not end the daemon. It may be called often. */
+/*
+ * Extends systemd's watchdog timeout (WatchdogSec), so that systemd does not
+ * kill the daemon for a stall of stall_ms. The unit's own value allows for a
+ * stall of 2 s. This may be called often.
+ */
 void notify_tolerate(int64_t stall_ms);
 
 /*
  * Stores a descriptor in systemd for the next process of this daemon, under a
  * name; needs FileDescriptorStoreMax= in the unit. This process keeps its own
- * copy open. Call notify_drop_fd() before closing that, because otherwise
+ * copy open. Call notify_drop_fd() before closing that copy, because otherwise
  * systemd keeps the file open.
  */
 bool notify_store_fd(int fd, const char *name);

@@ -30,14 +30,16 @@ int own_directory_open(const char *path);
  *
  * Next to the file "name" there is a spare file "name.new" with allocated
  * blocks. A write overwrites the spare in place and exchanges the two names, so
- * that the old file is the spare for the next write. Releases up to 0.4.8
- * delete or truncate "name.new" before they write, and never read it.
+ * that the old file is the spare for the next write. GaussHA versions up to
+ * 0.4.8 delete or truncate "name.new" before they write, and never read it.
  *
  * A file must have only one writer at a time, and no reader during two
  * consecutive writes.
  */
 
-/* Files up to this size can be written without free space. */
+/*
+ * own_file_replace() can write a file up to this size even if the disk is full.
+ */
 #define RESERVED_FILE_BYTES 4096
 
 /*
@@ -48,7 +50,10 @@ int own_directory_open(const char *path);
 int own_file_replace(
     const char *directory, const char *name, const void *bytes, size_t size);
 
-/* Allocates the spare file in advance. */
+/*
+ * Allocates "name.new" in advance, so that a later own_file_replace() needs no
+ * free space.
+ */
 void own_file_reserve(const char *directory, const char *name);
 
 #endif

@@ -12,8 +12,11 @@
 #include <stdarg.h>
 #include <stddef.h>
 
-/* The first nkept bytes of text were in the buffer before; the rest was made
- * from the format, and may have been truncated. */
+/*
+ * A function that is told about each formatted message. The first nkept bytes
+ * of `text` were in the buffer before; the rest was made from `format`, and may
+ * have been truncated.
+ */
 typedef void phrase_observer(
     const char *text, size_t nkept, const char *format, va_list ap);
 
@@ -25,7 +28,10 @@ int phrase_set(char *text, size_t size, const char *format, ...)
 int phrase_vset(char *text, size_t size, const char *format, va_list ap)
     __attribute__((format(printf, 3, 0)));
 
-/* Calls the observer, for a function that formats by itself.  Keeps errno. */
+/*
+ * Passes a message to the function that phrase_observe() has set. This is for
+ * callers that format the message themselves. Keeps errno.
+ */
 void phrase_announce(
     const char *text, size_t nkept, const char *format, va_list ap);
 

@@ -104,7 +104,10 @@ process_end_priority(void)
 	(void)setpriority(PRIO_PROCESS, 0, 0);
 }
 
-/* More than any call in a daemon's main loop needs. */
+/*
+ * The size to which the stack is grown before it is locked. It is more than any
+ * call in a daemon's main loop needs.
+ */
 #define STACK_BYTES (512 * 1024)
 
 /*
@@ -136,7 +139,10 @@ struct process {
 	bool has_exited;
 };
 
-/* The descendants found so far.  They stay listed when their parents exit. */
+/*
+ * The descendants of `ancestor` that were found so far. They stay listed when
+ * their parents exit.
+ */
 struct process_family {
 	pid_t ancestor;
 	unsigned n;
@@ -186,8 +192,11 @@ read_process(int proc_fd, const char *name, struct process *ret_process)
 	return true;
 }
 
-/* Returns true for a child of the ancestor or of a member, and for an orphan in
- * a process group that a member has created. */
+/*
+ * Returns true if the process is a child of the ancestor or of a known
+ * descendant, or is in a process group that a known descendant has created. The
+ * latter finds orphans.
+ */
 static bool
 is_related(const struct process_family *family, const struct process *process)
 {
@@ -213,8 +222,10 @@ add_member(struct process_family *family, const struct process *process,
 	(void)kill(process->pid, signal_number);
 }
 
-/* Sends the signal to each new member. Uses getdents64, because readdir() is
- * not safe in a signal handler. */
+/*
+ * Adds newly found descendants to the family, and sends the signal to each of
+ * them. Uses getdents64, because readdir() is not safe in a signal handler.
+ */
 static void
 scan_processes(struct process_family *family, int signal_number)
 {
@@ -242,7 +253,10 @@ scan_processes(struct process_family *family, int signal_number)
 	close(fd);
 }
 
-/* Returns false if no member runs.  Signal 0 only tests that. */
+/*
+ * Sends the signal to all known descendants. Returns false if none of them
+ * runs; signal 0 only tests that.
+ */
 static bool
 signal_all(const struct process_family *family, int signal_number)
 {
@@ -254,7 +268,10 @@ signal_all(const struct process_family *family, int signal_number)
 	return any;
 }
 
-/* Stops all members first, so that none can fork or become an orphan unseen. */
+/*
+ * Sends the signal to all descendants. They get SIGSTOP first, so that none can
+ * fork or become an orphan before it has been found.
+ */
 static void
 signal_family(struct process_family *family, int signal_number)
 {
@@ -269,8 +286,10 @@ signal_family(struct process_family *family, int signal_number)
 	(void)signal_all(family, SIGCONT);
 }
 
-/* Waits until all members have exited. New members get no signal here, because
- * they may be cleaning up for their parents. */
+/*
+ * Waits until all descendants have exited. Processes that they start meanwhile
+ * get no signal here, because those may be cleaning up for their parents.
+ */
 static bool
 await_exits(struct process_family *family, int ms)
 {

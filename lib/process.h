@@ -46,13 +46,13 @@ void process_end_priority(void);
 bool process_lock_memory(void);
 
 /*
- * To end all processes below one, a signal to a child's process group is not
- * enough: su starts its command in a new session, and passes SIGTERM to the
- * shell only.
+ * Ending all descendants of a process takes more than a signal to its process
+ * group: su starts its command in a new session, and passes SIGTERM only to the
+ * shell.
  */
 
 /*
- * Sends SIGTERM to the descendants of this process, and SIGKILL to those that
+ * Sends SIGTERM to the descendants of `ancestor`, and SIGKILL to those that
  * still run after grace_ms.  Returns when they have exited, or a second after
  * SIGKILL.  Reaps none.  A daemon whose parent has exited is no descendant.
  * Safe in a signal handler, but not reentrant.

@@ -11,7 +11,10 @@
 
 #include "lib/loop.h"
 
-/* For warnings of one kind. Must be zeroed before the first use. */
+/*
+ * The state for rate-limiting one kind of warning. It must be zeroed before the
+ * first use.
+ */
 struct repeat_log {
 	struct loop_timer timer;
 	bool is_recent; /* a warning was logged in the last minute */

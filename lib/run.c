@@ -92,7 +92,10 @@ struct spawn_failure {
 	int error; /* errno */
 };
 
-/* The shell's status for "command not found"; not evaluated. */
+/*
+ * The exit status of a child whose exec has failed, as in a shell. The parent
+ * does not rely on it.
+ */
 #define FAILED_TO_START 127
 
 /* Returns the last component of argv[0]. */
@@ -111,7 +114,7 @@ spawn_fail(int failure_fd, enum spawn_step step)
 	struct spawn_failure failure = { step, errno };
 	ssize_t written = write(failure_fd, &failure, sizeof(failure));
 
-	/* the parent can also detect the failure by the exit status */
+	/* If the write fails, the parent still sees the exit status. */
 	(void)written;
 	_exit(FAILED_TO_START);
 }
@@ -245,7 +248,10 @@ spawn_describe_failure(
 
 enum {
 	TERM_GRACE_MS = 500, /* from SIGTERM to SIGKILL */
-	/* from SIGKILL until a process in state D is abandoned */
+	/*
+	 * How long to wait after SIGKILL before giving up on a process in
+	 * uninterruptible sleep (state D).
+	 */
 	KILL_GRACE_MS = 1000,
 	NO_PIDFD_MS = 20, /* polling interval on a kernel without pidfd */
 	/* maximum time from fork to exec of a detached child */
@@ -274,8 +280,10 @@ close_fd(int *fd)
 	*fd = -1;
 }
 
-/* Returns a descriptor that becomes readable when the process exits. exec
- * closes it. */
+/*
+ * Returns a descriptor that becomes readable when the process exits. The
+ * descriptor is close-on-exec.
+ */
 static int
 open_pidfd(pid_t pid)
 {
@@ -314,8 +322,11 @@ start_child(
 			setpgid(0, 0);
 		spawn_exec(run, out[1], failure[1], SIGTERM, parent);
 	}
-	/* Only for a child without a new session, because the leader of a
-	 * process group cannot create one. */
+	/*
+	 * Set the child's process group here too, so that it exists before any
+	 * signal is sent. Skip a child that calls setsid(), which fails for the
+	 * leader of a process group.
+	 */
 	if (!spawn_changes_user(run))
 		setpgid(child->pid, child->pid);
 	close(out[1]);
@@ -369,8 +380,10 @@ report_lines(struct run *run, struct running_program *child, size_t n)
 	}
 }
 
-/* Reads once per call, so that a child with endless output cannot delay its
- * timeout. Returns as read() does. */
+/*
+ * Reads the child's output with a single read(), and returns its result.
+ * Reading more could let a child with endless output delay its own timeout.
+ */
 static ssize_t
 read_output(struct run *run, struct running_program *child)
 {
@@ -395,7 +408,10 @@ read_output(struct run *run, struct running_program *child)
 	return n;
 }
 
-/* Reads what is in the pipe now. A background process may go on writing. */
+/*
+ * Reads only the output that is in the pipe now, because a background process
+ * of the child may go on writing for ever.
+ */
 static void
 read_remaining_output(struct run *run, struct running_program *child)
 {
@@ -438,9 +454,10 @@ end_with_descendants(const struct running_program *child)
 }
 
 /*
- * Advances the state of one child. After SIGTERM, waits until no process of the
- * group has the output open; then sends SIGKILL for processes that have closed
- * it.
+ * Advances the state of one child. After SIGTERM, waits until the child has
+ * exited and no process has its output pipe open, or for TERM_GRACE_MS. Then
+ * sends SIGKILL to the group, for processes that still run but have closed the
+ * pipe.
  */
 static void
 advance_child(struct run *run, struct running_program *child, struct moment now)
@@ -600,8 +617,10 @@ forget_results(struct run *run)
 	output_buffer(run)[0] = '\0';
 }
 
-/* Does not start the child if its deadline has passed, or if it would connect
- * to another user's process. */
+/*
+ * Starts the child, unless its deadline has passed, or it is a cluster tool
+ * that could connect to another user's process (see socket_holder.h).
+ */
 static bool
 start_in_time(struct run *run, struct running_program *child, struct why *why)
 {

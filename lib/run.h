@@ -46,9 +46,11 @@ struct run {
 	/* NULL: the present environment, after clean_environment() */
 	const char *const *env;
 	const char *directory; /* working directory; NULL: unchanged */
-	/* The installation that has argv[0] in its bin directory: the program
-	 * runs only if run_home_is_safe() allows it, and never as root.
-	 * NULL for a program of the system. */
+	/*
+	 * The directory of the installation, such as GAUSSHOME, that has
+	 * argv[0] in its bin. The program then runs only if run_home_is_safe()
+	 * allows it, and never as root. NULL for a program of the system.
+	 */
 	const char *home;
 	/* user to run as, with gid and the user's groups; 0: no change */
 	uid_t uid;
@@ -62,7 +64,10 @@ struct run {
 	/* At the deadline, also end the child's descendants outside its process
 	 * group, such as the command of su. */
 	bool ends_descendants;
-	/* Discard stderr, because the output is parsed as a whole. */
+	/*
+	 * Discard stderr instead of mixing it into the output, for a caller
+	 * that parses the output.
+	 */
 	bool drops_stderr;
 	/* For run() only: a larger buffer for the output, which is
 	 * NUL-terminated; NULL to use `output`. */
@@ -95,8 +100,10 @@ bool run(struct run *run, struct why *why);
 
 #define RUNS_MAX 32
 
-/* As run(), for at most RUNS_MAX children in parallel. Returns true if all
- * exited with 0; otherwise *why is that of the first row that failed. */
+/*
+ * As run(), for at most RUNS_MAX children in parallel. Returns true if all
+ * exited with 0; otherwise *why describes the first one that failed.
+ */
 bool run_all(struct run *runs, size_t nruns, struct why *why);
 
 /*

@@ -18,8 +18,10 @@
 #define TRY_AGAIN_MS 2
 
 /*
- * Only root may open these files: a lock that another user holds would make the
- * disk look hung.  Earlier releases could create them readable for all users.
+ * Opens the lock file with mode 0600. If another user could open and lock it,
+ * the agent would wait for the lock and take the disk for hung. The mode is
+ * corrected, because older GaussHA versions could create the file readable for
+ * all.
  */
 static int
 open_file(const char *resource, const char *suffix)

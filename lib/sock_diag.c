@@ -18,7 +18,10 @@
 /* All states of connections with a peer that can still be reset. */
 #define STATES                                                                 \
 	(~0U & ~(1U << TCP_LISTEN | 1U << TCP_CLOSE | 1U << TCP_TIME_WAIT))
-/* The peer has completed the handshake, and has not acknowledged a FIN. */
+/*
+ * The TCP states in which the peer has completed the handshake, and has not
+ * acknowledged a FIN.
+ */
 #define CONNECTED                                                              \
 	(1U << TCP_ESTABLISHED | 1U << TCP_CLOSE_WAIT | 1U << TCP_FIN_WAIT1 |  \
 	    1U << TCP_CLOSING | 1U << TCP_LAST_ACK)
@@ -71,7 +74,10 @@ struct socket_listing {
 };
 
 struct sweep {
-	/* Unless inodes is NULL, it alone selects the sockets. */
+	/*
+	 * If not NULL, the sockets with these inodes are reset, and ip is
+	 * ignored.
+	 */
 	const uint32_t *inodes;
 	size_t ninodes;
 	bool is_for_unanswered;
@@ -123,7 +129,10 @@ destroy_socket(const struct nlmsg *msg, void *context)
 	if (!is_swept(sweep, &connection, &found))
 		return;
 	head.sdiag_family = found.idiag_family;
-	/* Includes the cookie, which identifies this socket. */
+	/*
+	 * The id includes the kernel's cookie, so only this very socket is
+	 * destroyed.
+	 */
 	head.id = found.id;
 	nlmsg_begin(&request, SOCK_DESTROY, NLM_F_ACK, &head, sizeof(head));
 	result = nlmsg_exchange(&sweep->destroyer, &request, NULL, NULL);
@@ -133,8 +142,11 @@ destroy_socket(const struct nlmsg *msg, void *context)
 		sweep->error = result; /* ENOENT: it was closed meanwhile */
 }
 
-/* SOCK_DIAG_BY_FAMILY would walk the kernel's table once for each family, and
- * IPv4 connections may be of both, see is_mapped(). */
+/*
+ * Lists the TCP sockets of both address families with one TCPDIAG_GETSOCK.
+ * SOCK_DIAG_BY_FAMILY would walk the kernel's table twice, because an IPv4
+ * connection may use a socket of either family; see is_mapped().
+ */
 static int
 list_all(struct nlmsg_socket *lister, const struct socket_listing *listing)
 {
@@ -145,7 +157,10 @@ list_all(struct nlmsg_socket *lister, const struct socket_listing *listing)
 	nlmsg_begin(&request, TCPDIAG_GETSOCK, NLM_F_DUMP, &head, sizeof(head));
 	result =
 	    nlmsg_exchange(lister, &request, listing->each, listing->context);
-	/* Resets change the list while it is read. */
+	/*
+	 * -EAGAIN means that the list changed while it was read, which is
+	 * expected while connections are being reset.
+	 */
 	return result == -EAGAIN ? 0 : result;
 }
 

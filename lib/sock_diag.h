@@ -30,8 +30,11 @@ struct tcp_connection {
 bool sock_diag_reset(const struct ip *ip, struct moment deadline,
     unsigned *ret_nreset, struct why *why);
 
-/* Resets the connection from this client's port, if its socket is the owner's.
- * Returns false if the kernel cannot. */
+/*
+ * Resets the TCP connection from this client's address and port, if the local
+ * socket belongs to the user `owner`. Returns false if the kernel cannot reset
+ * it.
+ */
 bool sock_diag_reset_client(const struct ip *client, uint16_t port, uid_t owner,
     struct moment deadline);
 
@@ -51,13 +54,18 @@ int sock_diag_list(const struct ip *ip, struct moment deadline,
     void (*each)(const struct tcp_connection *connection, void *context),
     void *context);
 
-/* The same for all addresses of this host, but only for connections on which
- * the peer may still wait for data. */
+/*
+ * As sock_diag_list(), for all addresses of this host, but only for connections
+ * on which the peer may still wait for data.
+ */
 int sock_diag_list_connected(struct moment deadline,
     void (*each)(const struct tcp_connection *connection, void *context),
     void *context);
 
-/* Pure. Returns false if the bytes are not a valid entry. */
+/*
+ * Parses one socket of the kernel's list, a struct inet_diag_msg. Returns false
+ * if the bytes are not a valid entry. Pure.
+ */
 bool sock_diag_parse(
     const void *body, size_t size, struct tcp_connection *ret_connection);
 

@@ -83,7 +83,10 @@ static const char *const pacemakers[SOCKETS_MAX] = { "attrd", "cib_ro",
 	"cib_rw", "crmd", "pacemakerd", "stonith-ng" };
 static const char *const attribute_managers[SOCKETS_MAX] = { "attrd" };
 
-/* The first match counts. */
+/*
+ * The cluster's tools, by the beginning of their names, and the sockets to
+ * which they connect. The first match applies.
+ */
 static const struct socket_tool {
 	const char *prefix;
 	const char *const *sockets;
@@ -95,8 +98,10 @@ static const struct socket_tool {
 	{ "stonith_admin", pacemakers },
 };
 
-/* Some of Pacemaker's daemons run as this user, who may change the whole
- * cluster. */
+/*
+ * Returns true for a process of the user hacluster. Some of Pacemaker's daemons
+ * run as that user, who may change the whole cluster anyway.
+ */
 static bool
 is_pacemakers(const struct socket_holder *holder)
 {
@@ -106,10 +111,12 @@ is_pacemakers(const struct socket_holder *holder)
 	       account.uid == holder->uid;
 }
 
-/* Returns true if a trusted process has bound at least one of the names, and no
- * other process has bound any. An unbound name is a risk, because another user
- * could bind it before the tool connects. It is accepted beside a bound one,
- * because its daemon may be about to start. */
+/*
+ * Returns true if a trusted process has bound at least one of the socket names,
+ * and no untrusted process has bound any. An unbound name is a risk, because
+ * another user could bind it before the tool connects. It is accepted if
+ * another name is bound, because its daemon may be about to start.
+ */
 static bool
 are_safe(const char *const *sockets, struct why *why)
 {

@@ -19,10 +19,16 @@ struct socket_holder {
 	uid_t uid;
 };
 
-/* Sends nothing. Returns 0, or -errno if no process listens. */
+/*
+ * Finds the process that listens at the abstract socket `name`, by connecting
+ * without sending anything. Returns 0, or -errno if no process listens.
+ */
 int socket_holder_find(const char *name, struct socket_holder *ret_holder);
 
-/* The same for the other end of a connected socket. */
+/*
+ * Finds the process at the other end of a connected unix socket. Returns 0 or
+ * -errno.
+ */
 int socket_holder_of(int fd, struct socket_holder *ret_holder);
 
 /* True for processes of root, and of the caller's own user. */

@@ -47,8 +47,8 @@ bool text_next_line(const char **rest, struct text_line *ret_line);
 size_t text_control_length(const char *at);
 
 /*
- * These search a list of words that are separated by spaces, such as "restart
- * failover". No list contains "".
+ * These return true if `word` is in a list of words that are separated by
+ * spaces, such as "restart failover". The empty word is never found.
  */
 
 bool text_has_word(const char *list, const char *word);

@@ -10,10 +10,16 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Each level holds a descriptor. */
+/*
+ * The deepest nesting that is deleted, because each level keeps a descriptor
+ * open.
+ */
 #define DEPTH_MAX 256
-/* NFS may skip entries of a directory that shrinks while it is read.  The limit
- * ends a race with a process that keeps adding entries. */
+/*
+ * How often a directory is read to delete its entries. One pass may not be
+ * enough, because NFS can skip entries of a directory that shrinks while it is
+ * read. The limit ends a race with a process that keeps adding entries.
+ */
 #define PASSES_MAX 64
 
 static int
@@ -92,8 +98,11 @@ unlink_at(int directory, const char *name, int flags)
 		   : -errno;
 }
 
-/* A mount point fails with EBUSY before it is entered. Comparing st_dev would
- * not work, because on overlayfs files and directories have different ones. */
+/*
+ * Deletes a file or a directory tree. Removing a mount point fails with EBUSY,
+ * so it is never entered. Detecting mount points by st_dev would not work,
+ * because on overlayfs files and directories have different values there.
+ */
 static int
 remove_entry(int directory, const char *name, unsigned depth)
 {

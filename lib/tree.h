@@ -17,7 +17,10 @@ int tree_open(const char *top, const char *below);
  * the name does not exist. */
 int tree_remove_at(int directory, const char *name);
 
-/* The same for a path, which may lead through links up to its last name. */
+/*
+ * As tree_remove_at(), for a path. Links are followed in all of its components
+ * except the last.
+ */
 int tree_remove(const char *path);
 
 /* Deletes only the content of the directory. */

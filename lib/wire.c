@@ -15,7 +15,10 @@ enum header {
 	AT_NAME = 16,
 };
 
-/* The CRC-32C of a byte that is followed by 0 to 3 zero bytes. */
+/*
+ * Lookup tables for CRC-32C. crc_tables[n][byte] is the CRC of that byte
+ * followed by n zero bytes.
+ */
 static uint32_t crc_tables[4][256];
 
 static void __attribute__((constructor)) fill_crc_tables(void)

@@ -11,11 +11,11 @@
  * database) and the data of its kind. The layout up to the version never
  * changes. The rest of a packet with another version is not read.
  *
- * A later release may append data to a kind, and older ones skip it, except
- * release 0.1.0, which drops such a packet. So new data is omitted while a
- * keeper of that release is a member, and in files that it would need
- * after a downgrade. Data that older releases must not ignore needs a new kind
- * or version.
+ * A newer GaussHA version may append data to a kind of packet. Older versions
+ * skip that data, except 0.1.0, which drops the packet. So new data is omitted
+ * while a keeper of 0.1.0 is a member, and in files that 0.1.0 would need after
+ * a downgrade. Data that older versions must not ignore needs a new kind or
+ * version.
  */
 #ifndef LIB_WIRE_H
 #define LIB_WIRE_H
@@ -26,7 +26,7 @@
 
 #define WIRE_VERSION  1
 #define WIRE_HEADER   80 /* bytes */
-#define WIRE_NAME_MAX 64 /* of a database's name, including its NUL */
+#define WIRE_NAME_MAX 64 /* size of a database's name, including its NUL */
 
 struct wire_out {
 	unsigned char *bytes;
@@ -40,7 +40,10 @@ struct wire_in {
 	bool ok;
 };
 
-/* nbytes is 1, 2, 4 or 8. A value that needs more clears ok. */
+/*
+ * These write and read a number of nbytes bytes: 1, 2, 4 or 8. A value that
+ * does not fit into them clears out->ok.
+ */
 void wire_put(struct wire_out *out, uint64_t value, unsigned nbytes);
 uint64_t wire_get(struct wire_in *in, unsigned nbytes);
 
@@ -48,22 +51,26 @@ uint64_t wire_get(struct wire_in *in, unsigned nbytes);
  * ok. */
 unsigned wire_get_upto(struct wire_in *in, unsigned nbytes, unsigned max);
 
-/* A text has at most 65535 bytes and contains no NUL. size is that of
- * ret_text. */
+/*
+ * These write and read a text, which has at most 65535 bytes and contains no
+ * NUL. `size` is the size of ret_text.
+ */
 void wire_put_text(struct wire_out *out, const char *text);
 void wire_get_text(struct wire_in *in, char *ret_text, size_t size);
 
 /*
- * A block is its length and its data. If a block follows the data that release
- * 0.1.0 knows, it may be missing, or a later release may have appended data to
- * it. Missing data reads as zeros.
+ * A block is a length followed by that much data. A block that follows the data
+ * known to GaussHA 0.1.0 may be missing from a packet, or a newer version may
+ * have appended data to it. Missing data reads as zeros.
  */
 size_t wire_begin_block(struct wire_out *out);
 void wire_end_block(struct wire_out *out, size_t at);
 bool wire_get_block(struct wire_in *in, struct wire_in *ret_block);
 
-/* Returns true if all reads were within bounds. Unread data is allowed, because
- * a later release may have appended it. */
+/*
+ * Returns true if all reads were within bounds. Unread data is allowed, because
+ * a newer GaussHA version may have appended it.
+ */
 bool wire_is_read(const struct wire_in *in);
 
 /* Replaces the database's name in packets that are not about a database. */
@@ -80,7 +87,7 @@ size_t wire_end(struct wire_out *out);
 enum wire_fault {
 	WIRE_GOOD,
 	WIRE_GARBAGE,       /* not a GaussHA packet, truncated or damaged */
-	WIRE_OTHER_VERSION, /* a GaussHA packet of another version */
+	WIRE_OTHER_VERSION, /* a GaussHA packet with another WIRE_VERSION */
 };
 
 struct wire_packet {

@@ -38,7 +38,10 @@ worker_fork(void (*child_main)(int fd), int *ret_fd)
 	return pid;
 }
 
-/* The child that is started next. */
+/*
+ * The arguments of worker_start() for child_main(), which runs in the forked
+ * child.
+ */
 static struct {
 	const char *name;
 	void (*serve)(int fd);

@@ -26,15 +26,20 @@ pid_t worker_fork(void (*child_main)(int fd), int *ret_fd);
 bool worker_start(const char *name, void (*serve)(int fd), int *ret_fd,
     pid_t *ret_pid, struct why *why);
 
-/* Kills the child, if there is one (fd is not -1). */
+/*
+ * Kills and reaps the worker, and closes its socket. Does nothing if *fd is -1.
+ */
 void worker_stop(int *fd, pid_t *pid);
 
-/* Does not block. */
+/* Sends one message without blocking. Returns false if it was not sent. */
 bool worker_send(int fd, const void *message, size_t nmessage);
 
 enum worker_result { WORKER_NOTHING, WORKER_MESSAGE, WORKER_GONE };
 
-/* Does not block. After WORKER_GONE: stop the child and start another. */
+/*
+ * Receives one message without blocking. After WORKER_GONE, the caller should
+ * call worker_stop() and start another worker.
+ */
 enum worker_result worker_receive(int fd, void *ret_message, size_t nmessage);
 
 /*
@@ -58,8 +63,10 @@ untrusted_read_flag(bool *flag)
 	*flag = byte != 0;
 }
 
-/* Valid values are 0 to last. Another release may send higher ones, which
- * become unknown. */
+/*
+ * Returns the value if it is from 0 to `last`, otherwise `unknown`. A process
+ * of a newer GaussHA version may send higher values.
+ */
 static inline unsigned
 untrusted_enumerator(unsigned value, unsigned last, unsigned unknown)
 {

@@ -32,8 +32,10 @@ decide_label_is_of_probackup(const char *text)
 	       strstr(text, " with pg_probackup\n") != NULL;
 }
 
-/* A failed start of an unpacked backup writes postmaster.opts too, but after
- * the label, so that label is kept. */
+/*
+ * A failed start of an unpacked backup writes postmaster.opts too. That file is
+ * then newer than the label, so the label is kept.
+ */
 bool
 decide_label_is_left(const struct backup_label_facts *facts)
 {

@@ -22,8 +22,11 @@ struct why;
 struct backup_label_facts {
 	char text[2048]; /* "" if there is no label, or it is unreadable */
 	struct timespec written;
-	/* The time of postmaster.opts, which each start writes and no backup
-	 * contains.  It is 0 without that file. */
+	/*
+	 * The modification time of postmaster.opts, which the server writes at
+	 * each start and which no backup contains. It is 0 if that file is
+	 * missing.
+	 */
 	struct timespec started;
 };
 
@@ -34,9 +37,11 @@ void backup_label_observe(
  */
 bool decide_label_is_of_probackup(const char *text);
 
-/* Returns true if the label is a leftover: it is gs_probackup's, and this
- * directory's server has written it since its last start. Any other label may
- * be needed for the recovery. */
+/*
+ * Returns true if backup_label is left over from an interrupted backup: this
+ * directory's server has written it for gs_probackup since the server last
+ * started. Any other label may be needed for recovery.
+ */
 bool decide_label_is_left(const struct backup_label_facts *facts);
 
 /* Removes a leftover label. Returns 1 if it did, 0 if there is none, or -1 and

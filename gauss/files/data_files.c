@@ -17,8 +17,10 @@
 #define BYTES_MB  (UINT64_C(1024) * 1024)
 #define DEPTH_MAX 32
 
-/* gs_ctl build does not read these (basebackup.cpp). The tablespaces in
- * pg_location are reached through their links. */
+/*
+ * gs_ctl build does not copy these files (see openGauss's basebackup.cpp). It
+ * reaches the tablespaces in pg_location through their links in pg_tblspc.
+ */
 static const char *const not_copied[] = { "pgsql_tmp*", "*/pgsql_tmp*",
 	"pg_location", "pg_errorinfo", "pg_rewind_bak*", "pg_rewind_filemap*",
 	"full_upgrade_bak", "postgresql.conf.bak", "postgresql.conf.bak.old",

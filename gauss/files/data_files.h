@@ -39,8 +39,10 @@ struct data_files {
 struct examined_files {
 	unsigned number; /* changes with each examination */
 	struct data_files data;
-	/* The server's error about a base backup that it has just sent, or
-	 * "". */
+	/*
+	 * The error that the server has logged while it sent a recent base
+	 * backup, or "".
+	 */
 	char copy_error[LOG_EXCERPT_MAX];
 };
 

@@ -101,8 +101,11 @@ find_mount(const char *path, char ret_mount[PATH_MAX])
 		errno = EINVAL;
 		return false;
 	}
-	/* On older kernels, such as RHEL 8's, fdinfo has mode 0400, and belongs
-	 * to root once the process has changed its user. */
+	/*
+	 * On older kernels, such as RHEL 8's, /proc/self/fdinfo is readable
+	 * only by root once the process has changed its user. Use the mount
+	 * table then.
+	 */
 	if (!mount_id(path, &id))
 		return errno == EACCES &&
 		       file_system_find_listed(

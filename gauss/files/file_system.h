@@ -26,9 +26,11 @@ struct file_system {
  * failure. */
 bool file_system_find(const char *path, struct file_system *ret_file_system);
 
-/* Finds the mount point of path in a table such as FILE_SYSTEM_MOUNTS, without
- * accessing a file system that may hang; "/" if none matches. Returns false if
- * the table cannot be read. */
+/*
+ * Finds the mount point of path in a table such as FILE_SYSTEM_MOUNTS, without
+ * accessing a file system that may hang. The result is "/" if no entry matches.
+ * Returns false if the table cannot be read.
+ */
 bool file_system_find_listed(
     const char *table, const char *path, char *ret_mount, size_t size);
 
@@ -41,8 +43,8 @@ bool file_system_is_same(
     const struct file_system *a, const struct file_system *b);
 
 /*
- * file_system_find_unmounted() finds a file system that /etc/fstab mounts above
- * a directory, and that is not mounted.
+ * file_system_find_unmounted() finds a file system that should contain a
+ * directory according to /etc/fstab, but is not mounted.
  */
 
 #define UNMOUNTED_FSTAB "/etc/fstab"
@@ -51,8 +53,11 @@ bool file_system_is_same(
  * is empty if it does not fit. */
 void file_system_resolve(const char *path, char *ret_path, size_t size);
 
-/* directory must be without symbolic links, and need not exist. Returns false
- * if all file systems above it are mounted. */
+/*
+ * Returns true and sets ret_mount if fstab lists a file system above
+ * `directory` that is not mounted. The directory need not exist, but its path
+ * must have no symbolic links.
+ */
 bool file_system_find_unmounted(
     const char *fstab, const char *directory, char ret_mount[PATH_MAX]);
 

@@ -96,8 +96,10 @@ leads_outside(const char *directory, const char *name)
 
 struct tablespace_search {
 	const char *directory;
-	/* The pgxc_node_name values under which the directory may have
-	 * tablespace files elsewhere. */
+	/*
+	 * The values of pgxc_node_name under which this database may have files
+	 * in tablespaces outside its data directory.
+	 */
 	char names[2][TABLESPACE_NAME_MAX];
 	unsigned nnames;
 };
@@ -119,9 +121,12 @@ can_follow(const struct tablespace *tablespace, void *context, struct why *why)
 	return false;
 }
 
-/* Returns true if a tablespace elsewhere could not be renamed along with the
- * directory. Files under the directory's private node name can be; those under
- * its pgxc_node_name only if it is the node's database (is_of_node). */
+/*
+ * Returns true if a tablespace outside the data directory could not be renamed
+ * along with it. Files stored under the directory's private node name can be
+ * renamed. Files stored under its pgxc_node_name can be renamed only if the
+ * directory is the node's own database (is_of_node).
+ */
 static bool
 has_outer_tablespace(const struct instance *instance, bool is_of_node)
 {
@@ -211,8 +216,11 @@ kept_directory_is_whole(const struct instance *instance, struct why *why)
 	return finds_nothing(instance, find_shared_part, why);
 }
 
-/* Returns the part of a link's target that follows the data directory, as it
- * was named when the link was made, or NULL. */
+/*
+ * Returns the part of a link's target that is inside the data directory, or
+ * NULL. The target may begin with a name that the directory had before it was
+ * renamed.
+ */
 static const char *
 inner_part(const char *directory, const char *target)
 {
@@ -227,8 +235,11 @@ inner_part(const char *directory, const char *target)
 	return strstr(target + n, LOCATIONS);
 }
 
-/* The new link is made outside of pg_tblspc, where the server expects only
- * tablespaces. Returns 0 or -errno. */
+/*
+ * Points one link at the renamed data directory. The new link is first created
+ * outside of pg_tblspc, because the server expects only tablespaces there.
+ * Returns 0 or -errno.
+ */
 static int
 relink_tablespace(const char *directory, int parent_fd, const char *name)
 {
@@ -428,8 +439,10 @@ must_disable(const char *line)
 	return false;
 }
 
-/* Copies the lines without the changes of an earlier isolation. With
- * `disables`, comments out the harmful settings. */
+/*
+ * Copies the lines of postgresql.conf, and undoes the changes of an earlier
+ * isolation. If `disables` is set, comments out the harmful settings.
+ */
 static void
 put_lines(struct copy_output *out, const char *text, bool disables)
 {
@@ -519,7 +532,10 @@ kept_settings_are_isolated(const char *text)
 
 #define CONF    "postgresql.conf"
 #define DAMAGED "gaussha.damaged"
-/* The socket is in the copy, which only its owner can enter. */
+/*
+ * "trust" is safe here: the unix socket is inside the kept copy, which only the
+ * database's owner can enter.
+ */
 #define HBA_RULES "local all all trust\n"
 
 static char text[CONF_FILE_MAX], changed[CONF_FILE_MAX];
@@ -583,8 +599,10 @@ find_added_name(char ret_name[TABLESPACE_NAME_MAX])
 	return NULL;
 }
 
-/* postgresql.conf is written last, so its changes prove that the rest was
- * done. */
+/*
+ * postgresql.conf is written last. So if it already has the settings of a kept
+ * copy, all other steps have been done.
+ */
 bool
 kept_copy_isolate(const struct instance *copy, struct why *why)
 {
@@ -610,7 +628,10 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 	return kept_directory_relink(copy, why) &&
 	       instance_remove_signal_files(copy, why) &&
 	       backup_label_remove_left(copy, why) >= 0 &&
-	       /* Another server may have the stale pid by now. */
+	       /*
+		* The pid in this file is stale, and may belong to another
+		* server by now.
+		*/
 	       check_result(copy, "postmaster.pid",
 		   owner_file_remove(copy, "postmaster.pid"), why) &&
 	       check_result(copy, KEPT_SETTINGS_HBA,
@@ -734,7 +755,10 @@ kept_copy_release(const struct instance *instance, struct why *why)
 		   owner_file_remove(instance, KEPT_SETTINGS_HBA), why);
 }
 
-/* Succeeds if the kept copy lacks the file. */
+/*
+ * Copies one file from the kept copy into the data directory. A file that the
+ * copy lacks is no error.
+ */
 static bool
 return_file(const struct instance *instance, const char *copy, const char *name)
 {

@@ -4,7 +4,7 @@
  * it shares nothing with the node's database: it has its own tablespaces and
  * socket, archives nothing, and takes no part in replication.
  *
- * A power cut can happen between the rename and the isolation, and release
+ * A power cut can happen between the rename and the isolation, and GaussHA
  * 0.5.0 did not isolate at all. So every function is idempotent, and the
  * isolation is repeated at each start of the database and before a copy is
  * opened.
@@ -26,8 +26,10 @@ struct why;
 
 #define KEPT_DIRECTORY_MAX (PATH_MAX + 32)
 
-/* Returns "DIRECTORY.before-20260131-235959", for a restore at this time, in
- * UTC. */
+/*
+ * Sets ret_path to the name under which a restore at time_s keeps the old
+ * directory, such as "DIRECTORY.before-20260131-235959". The time is in UTC.
+ */
 void kept_directory_name(
     const char *directory, unsigned time_s, char ret_path[KEPT_DIRECTORY_MAX]);
 
@@ -55,10 +57,12 @@ bool kept_directory_is_whole(const struct instance *instance, struct why *why);
  * directory. Corrects these links after the directory was renamed. */
 bool kept_directory_relink(const struct instance *instance, struct why *why);
 
-/* Renames the directory within its parent, with the owner's rights.
- * If it becomes a kept copy and has a tablespace elsewhere, its tablespaces get
- * the copy's private node name (tablespaces.h). The change is on disk when this
- * returns true. */
+/*
+ * Renames the data directory within its parent, with the owner's rights. If the
+ * new name is that of a kept copy, and a tablespace is outside the directory,
+ * the tablespace files are renamed to the copy's private node name (see
+ * tablespaces.h). The change is on disk when this returns true.
+ */
 bool kept_directory_move(
     const struct instance *instance, const char *to, struct why *why);
 
@@ -78,24 +82,37 @@ bool kept_directory_move(
 
 /* A kept copy opens no TCP port; this number only names its unix socket. */
 #define KEPT_SETTINGS_PORT 25400
-/* The copy's pg_hba.conf, which admits only clients at the socket. */
+/*
+ * The file that a kept copy uses instead of pg_hba.conf. It allows only
+ * connections over the unix socket.
+ */
 #define KEPT_SETTINGS_HBA "gaussha-copy.hba"
-/* This is set to 0 in a copy, whose subscriptions would consume changes that
- * the running database needs. openGauss before 3.0 lacks the setting. */
+/*
+ * This setting is 0 in a kept copy. Otherwise the copy's subscriptions would
+ * consume changes that the running database needs. openGauss before 3.0 lacks
+ * the setting.
+ */
 #define KEPT_SETTINGS_WORKERS "max_logical_replication_workers"
 
 struct kept_settings {
 	const char *directory;
-	bool has_workers;      /* the server knows KEPT_SETTINGS_WORKERS */
-	const char *node_name; /* NULL: pgxc_node_name remains */
+	bool has_workers; /* the server knows KEPT_SETTINGS_WORKERS */
+	/* The new pgxc_node_name; NULL leaves it unchanged. */
+	const char *node_name;
 };
 
-/* The text may be isolated already, also for another directory. The functions
- * return false if the result does not fit. */
+/*
+ * Rewrites the text of postgresql.conf for a kept copy. The text may have been
+ * rewritten before, even for another directory. This and the next two functions
+ * return false if the result does not fit.
+ */
 bool kept_settings_isolate(const char *text, const struct kept_settings *copy,
     char *ret_text, size_t size);
 
-/* Only turns the harmful settings into comments. */
+/*
+ * As kept_settings_isolate(), but only comments out the harmful settings, and
+ * appends none.
+ */
 bool kept_settings_disable(const char *text, char *ret_text, size_t size);
 
 bool kept_settings_undo(const char *text, char *ret_text, size_t size);
@@ -107,7 +124,7 @@ bool kept_copy_isolate(const struct instance *copy, struct why *why);
  * for any of them. */
 bool kept_copy_isolate_all(const struct instance *instance, struct why *why);
 
-/* Notes in a copy that its data is damaged. */
+/* Creates a file in the kept copy that marks its data as damaged. */
 bool kept_copy_mark_damaged(const struct instance *instance, const char *copy);
 
 /* Finds the name of a kept copy beside the data directory that is marked as
@@ -117,9 +134,12 @@ void kept_copy_find_damaged(
 
 bool kept_copy_is_isolated(const struct instance *instance);
 
-/* For an isolated copy that was moved into the place of the data directory:
- * renames its tablespaces from its private node name to pgxc_node_name. Files
- * that already have that name are kept as NAME.before-TIME. */
+/*
+ * Call this after a kept copy was moved into the place of the data directory.
+ * It renames the tablespace files from the copy's private node name to
+ * pgxc_node_name. Files that already have that name are kept as
+ * NAME.before-TIME.
+ */
 bool kept_copy_take_tablespaces(
     const struct instance *instance, struct why *why);
 

@@ -25,8 +25,10 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* The order matters: first the cases in which data could be hidden, then mere
- * obstacles. */
+/*
+ * The order matters: the cases in which a new directory could hide existing
+ * data come first, then those that only prevent its creation.
+ */
 enum no_data
 decide_no_data(const struct no_data_facts *facts)
 {
@@ -54,8 +56,10 @@ decide_no_data(const struct no_data_facts *facts)
 	return NO_DATA_MAKE;
 }
 
-/* Pacemaker shows only the first 128 characters, so the remedy must be among
- * them. */
+/*
+ * Pacemaker shows only the first 128 characters of an exit reason, so each
+ * message must name its remedy within them.
+ */
 void
 decide_no_data_why(
     const struct no_data_facts *facts, enum no_data verdict, struct why *why)
@@ -247,9 +251,9 @@ exists_in(const char *directory, const char *name)
 }
 
 /*
- * Checks for a database. Other files may be left without one: if a data
- * directory is deleted under a running server, the server continues to create
- * files in it.
+ * Returns true if the directory contains a database. Not every file proves
+ * that, because a running server continues to create files after its data
+ * directory was deleted.
  */
 static bool
 has_data(const char *directory)
@@ -293,7 +297,10 @@ go_up(const char *path, char ret_above[PATH_MAX], const char **ret_name)
 	return true;
 }
 
-/* Works as realpath(3), but also if the last names do not exist. */
+/*
+ * Works as realpath(3), but also if the last components of the path do not
+ * exist.
+ */
 static bool
 resolve_path(const char *path, struct path_walk *ret_walk)
 {
@@ -348,8 +355,10 @@ observe_directory(const struct last_run *last, struct no_data_facts *facts)
 			    stat(above, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
-/* Reads the directory as its owner, if known, because the path may lead
- * anywhere. */
+/*
+ * Reads the directory with the rights of the database's owner, if the owner is
+ * known, because a link in the path may lead anywhere.
+ */
 static void
 observe_files(const struct last_run *last, struct no_data_facts *facts)
 {
@@ -457,7 +466,10 @@ has_file(const char *directory, const char *name)
 	return stat(path, &st) == 0 && st.st_size > 0;
 }
 
-/* Copies a file unless it exists: an administrator may have created it. */
+/*
+ * Writes a stored configuration file into the new directory, unless an
+ * administrator has already put one there.
+ */
 static int
 copy_file(
     const struct last_run *last, const char *name, const char *text, ssize_t n)
@@ -469,9 +481,10 @@ copy_file(
 		   : small_file_write(last->directory, name, text, (size_t)n);
 }
 
-/* Creates the link pg_xlog to another directory, if the lost directory had one.
- * gs_ctl keeps this link: it clears the link's target and writes the WAL
- * there. */
+/*
+ * If pg_xlog was a link in the lost data directory, creates that link again.
+ * gs_ctl build keeps the link: it empties the target and writes the WAL there.
+ */
 static int
 link_wal(const struct last_run *last)
 {

@@ -26,19 +26,26 @@ struct why;
  */
 
 struct no_data_facts {
-	/* The directory has a database. The current problem is then a different
-	 * one, and is handled elsewhere. */
+	/*
+	 * The directory contains a database. Whatever is wrong then, it is not
+	 * a loss of the data directory.
+	 */
 	bool has_data;
 	/* Facts about the last good run on this node are stored
 	 * (last_run.h). */
 	bool is_remembered;
 	char datadir[PATH_MAX];
-	char directory[PATH_MAX]; /* path without links in the last good run */
+	/* What datadir resolved to when the database last ran well. */
+	char directory[PATH_MAX];
 	/* The path that datadir resolves to now, or "". */
 	char leads_to[PATH_MAX];
-	/* a file that is not from a database, or "" */
+	/*
+	 * A file in the directory that neither openGauss nor GaussHA creates,
+	 * or "".
+	 */
 	char stranger[NAME_MAX + 1];
-	char mount[PATH_MAX]; /* mount point in the last good run */
+	/* Mount point of the data when the database last ran well. */
+	char mount[PATH_MAX];
 	char mount_now[PATH_MAX];
 	bool is_same_disk;
 	bool has_parent; /* the parent directory exists */
@@ -79,10 +86,10 @@ void decide_no_data_why(
     const struct no_data_facts *facts, enum no_data verdict, struct why *why);
 
 /*
- * Sets *why if the directory is lost and no new one may be created; otherwise
- * leaves it unchanged. *ret_last receives the facts of the last run, if there
- * are any. datadir is the resource's parameter, or NULL for the directory of
- * the last run.
+ * Checks whether the data directory is lost, and whether a new one may be
+ * created. Sets *why only if it is lost and none may be created. *ret_last
+ * receives the stored facts about the database's last run, if there are any.
+ * datadir is the resource's parameter, or NULL for the directory of that run.
  */
 enum no_data no_data_probe(const char *resource, const char *datadir,
     struct last_run *ret_last, struct why *why);
@@ -95,26 +102,32 @@ enum no_data no_data_probe(const char *resource, const char *datadir,
 bool no_data_begin(const char *datadir, const char *owner,
     struct last_run *ret_last, struct why *why);
 
-/* Accepts the currently mounted file system for the data, after
- * NO_DATA_NOT_MOUNTED or NO_DATA_OTHER_DISK. */
+/*
+ * Records the file system that is mounted now as the right one for the data
+ * directory. This overrides NO_DATA_NOT_MOUNTED and NO_DATA_OTHER_DISK.
+ */
 bool no_data_accept_disk(
     const char *resource, struct last_run *last, struct why *why);
 
-/* Returns true if openGauss or GaussHA creates this in a data directory. */
+/*
+ * Returns true if openGauss or GaussHA creates a file of this name in a data
+ * directory.
+ */
 bool no_data_is_own_name(const char *name);
 
 /*
- * These create a data directory in which gs_ctl can build a standby, after the
- * old one was lost.
+ * The functions below create a data directory in which gs_ctl can build a
+ * standby, after the old one was lost.
  *
- * It looks as if a full build had been interrupted: openGauss does not start in
- * it, and all other code treats it as half built.
+ * The new directory looks as if a full build had been interrupted: openGauss
+ * does not start in it, and all other code treats it as half built.
  */
 
 /*
- * Call this after no_data_probe() has returned NO_DATA_MAKE. The directory gets
- * the owner and the settings of the last run. If this is interrupted, for
- * example by a power failure, no_data_probe() returns NO_DATA_MAKE again.
+ * Creates a new data directory with the owner and the settings of the
+ * database's last run. Call this after no_data_probe() has returned
+ * NO_DATA_MAKE. If the call is interrupted, for example by a power failure,
+ * no_data_probe() returns NO_DATA_MAKE again.
  */
 bool no_data_make_directory(
     const char *resource, struct last_run *last, struct why *why);
@@ -131,9 +144,12 @@ bool no_data_finish_directory(const struct instance *instance,
 bool no_data_keep_parts(const char *resource, const struct instance *owner,
     const struct last_run *last, struct why *why);
 
-/* The files of a placeholder, which is a directory of no_data_make_directory()
- * before its build. The last one marks it as such, so it must be removed last.
- * A link pg_xlog is not listed, because it may lead to WAL. */
+/*
+ * The files of a placeholder: a directory that no_data_make_directory() has
+ * created, and in which no build has begun. The last file identifies the
+ * placeholder, so it must be removed last. The link pg_xlog is not listed,
+ * because it may lead to WAL.
+ */
 #define NO_DATA_PLACEHOLDER_FILES                                              \
 	"PG_VERSION postgresql.conf postgresql.conf.bak postgresql.conf.lock " \
 	"pg_hba.conf pg_hba.conf.old pg_ctl.lock gaussha.alone gaussha.async " \

@@ -87,8 +87,10 @@ outside_parts_learn(struct last_run *last)
 	globfree(&links);
 }
 
-/* Looks for names that begin with a digit, as those of WAL files and of the
- * directories of databases do. */
+/*
+ * Checks whether a WAL or tablespace directory has data. The names of WAL files
+ * and of the directories of databases begin with a digit.
+ */
 static enum content
 content_of(const char *part)
 {
@@ -114,8 +116,10 @@ keep_part(const char *part, unsigned time_s, struct why *why)
 		if (rename(real, kept) == 0) {
 			log_warning(
 			    "A part of the former data is kept in %s", kept);
-			/* Recreate the directory, because part may be a link to
-			 * it. */
+			/*
+			 * Recreate the directory, because the path `part` may
+			 * be a link to it.
+			 */
 			(void)mkdir(real, 0700);
 			return true;
 		}
@@ -125,8 +129,10 @@ keep_part(const char *part, unsigned time_s, struct why *why)
 	    part, strerror(errno));
 }
 
-/* Keeps only the files under node_name, because other servers of the host may
- * use the same location under their own names. */
+/*
+ * Sets aside only the tablespace's files under node_name, because other servers
+ * on this host may use the same location under their own names.
+ */
 static bool
 keep_tablespace(const char *location, const char *node_name, unsigned time_s,
     struct why *why)
@@ -163,8 +169,10 @@ outside_parts_keep(const struct last_run *last, const char *node_name,
 #define LOGS   "pg_log"
 #define PARKED LOGS "/gaussha-links"
 
-/* Creates a new link instead of renaming it, because pg_log may be on another
- * file system. Returns 0 or -errno. */
+/*
+ * Moves a link by creating a new one and removing the old one. rename() would
+ * fail if pg_log is on another file system. Returns 0 or -errno.
+ */
 static int
 move_link(int data_fd, const char *from, const char *to)
 {

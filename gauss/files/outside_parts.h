@@ -16,10 +16,13 @@ struct instance;
 struct last_run;
 struct why;
 
-/* Sets wal and tablespaces from the links in last->directory. */
+/* Sets last->wal and last->tablespaces from the links in last->directory. */
 void outside_parts_learn(struct last_run *last);
 
-/* Ignores a location that is relative, or inside last->directory. */
+/*
+ * Adds a location to last->tablespaces, unless it is a relative path or inside
+ * last->directory.
+ */
 void outside_parts_add_tablespace(struct last_run *last, const char *location);
 
 /* Renames each outside WAL or tablespace directory that has data to
@@ -36,28 +39,42 @@ bool outside_parts_keep(const struct last_run *last, const char *node_name,
  * build the links are parked in pg_log/gaussha-links, which no build changes.
  */
 
-/* Parks the links. Returns false and sets *why if one cannot be moved. */
+/*
+ * Moves the administrator's links to pg_log/gaussha-links. Returns false and
+ * sets *why if one cannot be moved.
+ */
 bool outside_links_park(const struct instance *instance, struct why *why);
 
-/* Puts the links back. Returns false and sets *why if one cannot be moved. */
+/*
+ * Moves the links from pg_log/gaussha-links back into the data directory.
+ * Returns false and sets *why if one cannot be moved.
+ */
 bool outside_links_return(const struct instance *instance, struct why *why);
 
 /*
- * These find the pgxc_node_name under which a server's tablespaces are stored.
+ * The functions below find the pgxc_node_name under which a server's
+ * tablespaces are stored.
  *
  * openGauss keeps their files in pg_tblspc/OID/PG_9.2_DATE_NAME, and looks only
- * under its own name. A build copies them under the name of its source.
+ * under its own name. A build copies them under the name of the server that it
+ * copies from.
  */
 
 #define TABLESPACE_NAME_SETTING "pgxc_node_name"
 #define TABLESPACE_NAME_MAX     64
-/* The prefix of a private node name, as a kept copy has; see tablespaces.h. */
+/*
+ * The prefix of the pgxc_node_name under which a kept copy stores its
+ * tablespace files; see tablespaces.h.
+ */
 #define TABLESPACE_PRIVATE "gaussha_"
 
 struct tablespace_name {
 	bool has_tablespaces;
-	/* The node name under which a tablespace has files although it has none
-	 * under the requested name; "" if there is no such tablespace. */
+	/*
+	 * If a tablespace has no files under the requested pgxc_node_name, but
+	 * has some under another one, this is that other name. Otherwise it is
+	 * "".
+	 */
 	char other[TABLESPACE_NAME_MAX];
 };
 

@@ -102,8 +102,10 @@ granted_directory_learn(
 	(void)last_run_replace_file(resource, LIST, list);
 }
 
-/* Creates a directory again. Returns 0 or -errno, -EACCES if it is not on the
- * list. */
+/*
+ * Creates a directory that granted_directory_learn() has recorded. Returns 0 or
+ * -errno, and -EACCES if the directory was not recorded.
+ */
 static int
 granted_directory_restore(
     const struct instance *instance, const char *resource, const char *path)
@@ -180,9 +182,11 @@ server_directories_missing(const struct instance *instance,
 	return n;
 }
 
-/* Returns 0 if the directory can be written or created, otherwise an errno. A
- * missing directory directly below /run or /var/log passes, because only root
- * can read whether it is granted. */
+/*
+ * Returns 0 if the directory can be written or created, otherwise an errno. A
+ * missing directory directly below /run or /var/log passes, because root may
+ * create it at the start, and only root can read the list of such directories.
+ */
 static int
 try_access(const char *path)
 {
@@ -258,8 +262,11 @@ make_as_owner(const struct instance *instance, char *path, size_t *ret_end)
 	return error;
 }
 
-/* Restores the first component for which the owner has no permission, if it is
- * on the list of granted directories; make_as_owner() then creates the rest. */
+/*
+ * Creates, as root, the first component of the path that the owner may not
+ * create, if granted_directory_learn() has recorded it. make_as_owner() then
+ * creates the rest.
+ */
 static int
 make_as_root(const struct instance *instance, const char *resource,
     const char *path, size_t end)

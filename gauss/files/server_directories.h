@@ -27,8 +27,10 @@ struct why;
  * in a file in /var/lib/gaussha, with a line "UID PATH" for each.
  */
 
-/* Returns true if the text of the list has the directory. Pure; exported for
- * the tests. */
+/*
+ * Returns true if `list`, the text of the file of granted directories, has this
+ * directory for this user. Pure; exported for the tests.
+ */
 bool server_directory_is_granted(const char *list, uid_t uid, const char *path);
 
 #define SERVER_DIRECTORIES_MAX 5
@@ -55,9 +57,9 @@ void server_directories_learn(
     const struct instance *instance, const char *resource);
 
 /*
- * Creates the directory for the owner, with mode 0700. A component that the
- * owner may not create is created only if it is on the list of
- * granted directories.
+ * Creates the directory for the database's owner, with mode 0700. Root creates
+ * a component of the path that the owner may not create, but only if
+ * server_directories_learn() has recorded it.
  */
 bool server_directories_make(const struct instance *instance,
     const char *resource, struct server_directory *directory, struct why *why);

@@ -161,8 +161,11 @@ server_opts_has_number(const struct instance *instance)
 	       server_opts_strip_number(text);
 }
 
-/* Writes in place, because a rename could replace the file that the server
- * writes at a promotion. The length stays, so one write suffices. */
+/*
+ * Removes "-u NUMBER" from the open postmaster.opts. Writes in place, because a
+ * rename could replace the file that the server writes at a promotion. The
+ * length does not change, so one write suffices.
+ */
 static bool
 strip_file(int fd)
 {

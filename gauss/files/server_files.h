@@ -30,9 +30,10 @@ struct why;
 
 struct pid_file {
 	pid_t pid;
-	char datadir[PATH_MAX]; /* "" if the file is shorter */
-	int64_t begun_s;        /* seconds since 1970; 0 if missing */
-	unsigned port;          /* 0 if missing */
+	char datadir[PATH_MAX]; /* "" if the file lacks this line */
+	/* Start of the server, in seconds since 1970; 0 if missing. */
+	int64_t begun_s;
+	unsigned port; /* 0 if missing */
 	char socket_dir[PATH_MAX];
 };
 
@@ -72,8 +73,10 @@ bool server_opts_strip_number(char *text);
 /* Returns true if postmaster.opts has an option "-u NUMBER". */
 bool server_opts_has_number(const struct instance *instance);
 
-/* Removes "-u NUMBER" from postmaster.opts. Keeps the file's time, which
- * lone_run.h uses as the time of the last start. Returns 0 or -errno. */
+/*
+ * Removes "-u NUMBER" from postmaster.opts. Keeps the file's modification time,
+ * which lone_run.h uses as the time of the last start. Returns 0 or -errno.
+ */
 int server_opts_remove_number(const struct instance *instance);
 
 /*
@@ -108,20 +111,21 @@ bool server_state_file_read(
     const struct instance *instance, struct state_file *ret_state);
 
 /*
- * term_file gives an instance a higher term.
- *
- * The file has only four bytes for the term.
+ * The file term_file in the data directory raises the term of an openGauss
+ * server. It holds the term in four bytes.
  */
 
-/* Writes the file. A running primary adopts the term when its WAL position is
- * queried next. */
+/*
+ * Writes term_file. A running primary adopts the new term the next time that a
+ * query reads its WAL position.
+ */
 bool server_term_file_write(
     const struct instance *instance, uint64_t term, struct why *why);
 
 /*
- * Fills in the term of a primary that reports 0 because it has never been a
- * standby. The query that filled *state has already made it adopt the term in
- * the file.
+ * Sets state->term from term_file if a primary has reported the term 0, as it
+ * does if it has never been a standby. The query that filled *state has already
+ * made the server adopt the term in that file.
  */
 void server_term_file_complete(
     const struct instance *instance, struct server_state *state);

@@ -12,8 +12,10 @@
 
 #include "lib/moment.h"
 
-/* How long another process may take to release its lease on a file. The kernel
- * would wait for /proc/sys/fs/lease-break-time, 45 s. */
+/*
+ * How long another process may take to release a file lease (fcntl(2),
+ * F_SETLEASE). The kernel would wait for /proc/sys/fs/lease-break-time, 45 s.
+ */
 #define LEASE_MS       100
 #define LEASE_AGAIN_MS 5
 

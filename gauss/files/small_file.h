@@ -49,7 +49,10 @@ int small_file_write(
 int small_file_write_like(const char *directory, const char *name,
     const void *bytes, size_t size, const struct stat *like);
 
-/* Returns 0 or -errno. The removal is on disk when this returns 0. */
+/*
+ * Removes directory/name. Returns 0 or -errno. The removal is on disk when this
+ * returns 0.
+ */
 int small_file_remove(const char *directory, const char *name);
 
 #endif

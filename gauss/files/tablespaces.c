@@ -84,8 +84,10 @@ name_in(const char *entry)
 	return entry[n] == '_' ? entry + n + 1 : NULL;
 }
 
-/* Returns the number of directories of this node name, or of any name if it is
- * NULL. ret_path is the last one. */
+/*
+ * Counts the directories PG_9.2_DATE_NAME in location whose NAME is node_name,
+ * or is not empty if node_name is NULL. Sets ret_path to the last one found.
+ */
 static unsigned
 count_files(
     const char *location, const char *node_name, char ret_path[PATH_MAX])
@@ -145,8 +147,10 @@ tablespaces_node_name(const struct instance *instance,
 	return true;
 }
 
-/* A long name loses its beginning, because copies differ only in their
- * suffixes. */
+/*
+ * If the directory's name is too long, its beginning is cut off, because the
+ * names of kept copies differ only at the end.
+ */
 const char *
 tablespaces_private_name(
     const char *directory, char ret_name[TABLESPACE_NAME_MAX])
@@ -294,7 +298,11 @@ tablespaces_make_way(const struct instance *instance, const char *private_name,
 	return tablespaces_each(instance, make_way, &names, why);
 }
 
-/* While a backup is unpacked, the link leads to LOCATION/PRIVATE_NAME. */
+/*
+ * Deletes one tablespace's files under the private node name. While a backup is
+ * unpacked, the link in pg_tblspc leads to LOCATION/PRIVATE_NAME, which is then
+ * deleted as a whole.
+ */
 static bool
 remove_one(const struct tablespace *tablespace, void *name, struct why *why)
 {

@@ -17,8 +17,9 @@ struct instance;
 struct why;
 
 struct tablespace {
-	char link[PATH_MAX];     /* DATADIR/pg_tblspc/OID */
-	char location[PATH_MAX]; /* its target; the link if it is a directory */
+	char link[PATH_MAX]; /* DATADIR/pg_tblspc/OID */
+	/* The link's target, or `link` itself if that is a plain directory. */
+	char location[PATH_MAX];
 	bool is_outer; /* the location is outside the data directory */
 };
 
@@ -29,7 +30,10 @@ bool tablespaces_each(const struct instance *instance,
 	const struct tablespace *tablespace, void *context, struct why *why),
     void *context, struct why *why);
 
-/* Finds the directory of this node name in the location. */
+/*
+ * Finds the directory PG_9.2_DATE_NAME in the tablespace's location whose NAME
+ * is node_name.
+ */
 bool tablespace_find_files(const struct tablespace *tablespace,
     const char *node_name, char ret_path[PATH_MAX]);
 
@@ -43,10 +47,11 @@ bool tablespaces_node_name(const struct instance *instance,
     char ret_name[TABLESPACE_NAME_MAX], struct why *why);
 
 /*
- * A database beside the node's own, such as a kept copy or a backup that is
- * recovered, has links to the same locations. It runs under a private node
- * name, so it never uses the files of the node's database there. That holds
- * even when it replays CREATE TABLESPACE, which empties the directory.
+ * A second database on the node, such as a kept copy or a backup that is being
+ * recovered, has links to the same tablespace locations as the node's database.
+ * It therefore runs with a pgxc_node_name of its own, its "private node name",
+ * and never uses the other database's files. That holds even when it replays
+ * CREATE TABLESPACE, which empties its directory in the location.
  */
 
 /* Returns ret_name, the private node name, which is derived from the last
@@ -54,7 +59,7 @@ bool tablespaces_node_name(const struct instance *instance,
 const char *tablespaces_private_name(
     const char *directory, char ret_name[TABLESPACE_NAME_MAX]);
 
-/* Returns true if any tablespace has files under this name. */
+/* Returns true if any tablespace has files under this pgxc_node_name. */
 bool tablespaces_have_name(const struct instance *instance, const char *name);
 
 /* Moves the files of each tablespace to another node name. Skips a tablespace
@@ -62,13 +67,18 @@ bool tablespaces_have_name(const struct instance *instance, const char *name);
 bool tablespaces_rename(const struct instance *instance, const char *from,
     const char *to, struct why *why);
 
-/* Moves the files of each tablespace inside the data directory to this node
- * name, whichever name they have. */
+/*
+ * Renames the files of each tablespace inside the data directory to the
+ * pgxc_node_name `name`, whichever node name they have now.
+ */
 bool tablespaces_adopt_inner(
     const struct instance *instance, const char *name, struct why *why);
 
-/* Where a tablespace has files under private_name, renames its directory for
- * name to PATH.before-TIME. No database may be using that directory. */
+/*
+ * Frees the pgxc_node_name `name` for the files that are stored under
+ * private_name: in each tablespace that has such files, renames the directory
+ * of `name` to PATH.before-TIME. No database may be using that directory.
+ */
 bool tablespaces_make_way(const struct instance *instance,
     const char *private_name, const char *name, struct why *why);
 
@@ -76,7 +86,10 @@ bool tablespaces_make_way(const struct instance *instance,
 bool tablespaces_remove_private(
     const struct instance *instance, struct why *why);
 
-/* The steps of the functions above, for a caller with the owner's rights. */
+/*
+ * The functions below work on a single tablespace. The caller must have
+ * switched to the owner's rights.
+ */
 
 /* Moves the directory PG_9.2_DATE_NAME at path into location, with name as its
  * new NAME. */
@@ -86,8 +99,10 @@ bool tablespace_move_files(
 /* Renames the path to PATH.before-TIME. */
 bool tablespace_set_aside(const char *path, struct why *why);
 
-/* Finds the directory of the preferred node name, or else the location's only
- * directory with a node name. */
+/*
+ * Finds the tablespace's directory for the pgxc_node_name `preferred`. If there
+ * is none, but exactly one for another node name, finds that one.
+ */
 bool tablespace_find_any_files(const struct tablespace *tablespace,
     const char *preferred, char ret_path[PATH_MAX]);
 

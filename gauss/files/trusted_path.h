@@ -22,23 +22,32 @@
 #define PATH_WALK_SEVERAL ((uid_t)-1)
 
 struct path_walk {
-	/* Without links. Names that could not be opened are appended as they
-	 * are. "" after ELOOP or ENAMETOOLONG. */
+	/*
+	 * The resolved path, without links. Components that could not be opened
+	 * are appended as they are. It is "" after ELOOP or ENAMETOOLONG.
+	 */
 	char path[PATH_MAX];
 	int error;      /* errno of the first failure, or 0 */
 	int fd;         /* the file, opened with O_PATH; -1 after a failure */
 	struct stat st; /* of fd */
-	int parent;     /* the directory of the last name, or -1 */
-	/* Only root can change the directories on the way, up to parent. */
+	int parent;     /* descriptor of the file's directory, or -1 */
+	/*
+	 * Only root can change any directory from / down to the file's parent.
+	 */
 	bool is_roots;
 	/* A user other than root could have replaced a link on the way. */
 	bool has_loose_link;
-	/* The owner of the links that are not root's: 0 if there are none, or
-	 * PATH_WALK_SEVERAL. */
+	/*
+	 * The user who owns the links in the path, apart from root's links: 0
+	 * if there is no such user, or PATH_WALK_SEVERAL if there are several.
+	 */
 	uid_t link_owner;
 };
 
-/* Always fills *ret_walk, which needs path_walk_close(). */
+/*
+ * Resolves the path. Fills *ret_walk even on failure, so the caller must always
+ * call path_walk_close().
+ */
 void path_walk_open(const char *path, struct path_walk *ret_walk);
 
 /* Closes the descriptors; the other members remain valid. */

@@ -217,10 +217,12 @@ measure_volumes(const struct instance *instance, const void *argument,
 		    &(struct usage_search){ st.st_dev, ret_usage });
 }
 
-/* A linked volume is measured in a child process: a standby whose tablespace
- * hangs can still take part in a failover, so its observer must not hang too.
- * pg_xlog needs no child, because a standby whose WAL hangs cannot take
- * part. */
+/*
+ * Sets *needs_child for a volume that is a link. Such a volume is measured in a
+ * child process: a standby whose tablespace hangs can still take part in a
+ * failover, so the process that observes it must not hang too. pg_xlog needs no
+ * child, because a standby whose WAL hangs cannot take part anyway.
+ */
 static void
 note_risk(const struct volume *volume, void *needs_child)
 {

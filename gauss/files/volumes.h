@@ -54,12 +54,18 @@ bool volumes_find_unmounted(const char *datadir, const char *fstab,
 struct disk_usage {
 	uint8_t percent; /* as df computes it; 0 if unknown */
 	uint32_t free_mb;
-	/* Its mount point, or "" if it has the data directory. */
+	/*
+	 * The file system's mount point, or "" if it is the one with the data
+	 * directory.
+	 */
 	char mount[DISK_USAGE_MOUNT_MAX];
 };
 
-/* Call this in a process of the owner that observes only one instance: if a
- * volume's disk does not respond, the result of the previous call is used. */
+/*
+ * Call this in a process that runs as the database's owner and observes only
+ * one instance. The function remembers its last result, and reuses it if a
+ * volume's disk does not respond.
+ */
 void volumes_observe_usage(const struct instance *instance,
     struct moment deadline, struct disk_usage *ret_usage);
 

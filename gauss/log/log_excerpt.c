@@ -90,7 +90,10 @@ is_about_statement(struct log_reader ahead)
 {
 	struct log_line line = { .level = LOG_LEVEL_DETAIL };
 
-	/* The server writes only a few details for one message. */
+	/*
+	 * Skip the message's detail lines, of which the server writes only a
+	 * few.
+	 */
 	for (unsigned n = 0; n < 8 && line.level == LOG_LEVEL_DETAIL; n++)
 		if (!log_line_next(&ahead, &line))
 			return false;
@@ -276,7 +279,10 @@ convert_text(const char *charset, const char *from, char to[MESSAGE_MAX])
 	/* NOLINTNEXTLINE(performance-no-int-to-ptr) */
 	if (converter == (iconv_t)-1)
 		return false;
-	/* No character grows to more than twice its length. */
+	/*
+	 * Take half a buffer, because no character grows to more than twice its
+	 * length in UTF-8.
+	 */
 	snprintf(copy, MESSAGE_MAX / 2, "%s", from);
 	nin = strlen(copy);
 	ok = iconv(converter, &in, &nin, &to, &nout) != (size_t)-1 || nin < 4;

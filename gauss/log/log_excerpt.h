@@ -18,7 +18,10 @@ struct instance;
 
 #define LOG_EXCERPT_MAX 240
 
-/* The numbers are sent to other nodes, so they must not change. */
+/*
+ * The problem for which a log line is selected. These values are sent to other
+ * nodes, so they must not change.
+ */
 enum log_subject {
 	LOG_SUBJECT_NONE,
 	LOG_SUBJECT_STREAM, /* a standby's start, replay and stream */
@@ -33,9 +36,11 @@ void log_excerpt_read(const struct instance *instance, enum log_subject subject,
     int64_t within_s, char ret_line[LOG_EXCERPT_MAX]);
 
 /*
- * Returns the message without the line's prefix, or NULL. within_s counts back
- * from the last time in the text, because the log may have another time zone.
- * prefix is the value of log_line_prefix. Ends the text's lines with NUL. Pure.
+ * Selects the message in `text` that best explains a problem with `subject`,
+ * and returns it without the line's prefix, or NULL. within_s counts back from
+ * the last timestamp in the text, because the log may have another time zone.
+ * prefix is the value of log_line_prefix. Replaces the newlines in `text` with
+ * NUL. Pure.
  */
 const char *log_excerpt_select(
     char *text, const char *prefix, enum log_subject subject, int64_t within_s);

@@ -79,13 +79,14 @@ time_of(const char *text)
 }
 
 /*
- * The prefix is matched element by element. After each one, ends[i] tells
- * whether the elements so far can end at position i of the line.
+ * log_line_prefix is matched against a line element by element. After each
+ * element, ends[i] tells whether the elements so far can end at position i of
+ * the line.
  */
 
 enum {
 	END_POSSIBLE = 1,
-	END_NO_CLIENT = 2, /* so far, all fields of a client are unset */
+	END_NO_CLIENT = 2, /* the prefix so far names no client */
 };
 
 struct match {
@@ -359,17 +360,23 @@ take_text(struct log_reader *reader)
 	return NULL;
 }
 
-/* A newline in a client's name splits a line. The first fragment has a time but
- * no label. */
+/*
+ * Returns true for the first part of a log line that was split by a newline in
+ * a name that a client has supplied. That part has a timestamp, but no label
+ * such as "ERROR:".
+ */
 static bool
 is_first_fragment(const char *text)
 {
 	return time_of(text) != 0 && strstr(text, LABEL_END) == NULL;
 }
 
-/* The last fragment of a split line has a label after only a part of the
- * prefix. A label after a mere number is no such case: a thread writes that
- * prefix until it has read the settings. */
+/*
+ * Returns true for the last part of a log line that was split by a newline in a
+ * client's name. It has a label such as "ERROR:" after only a part of the
+ * prefix. A label after a mere number does not count, because a server thread
+ * writes that short prefix until it has read the settings.
+ */
 static bool
 is_last_fragment(const struct log_reader *reader, const char *text)
 {

@@ -31,7 +31,11 @@ struct log_line {
 	const char *message; /* without the label and a SQLSTATE */
 	enum log_level level;
 	bool is_of_session; /* it concerns a client's connection */
-	int64_t time_s;     /* only differences are meaningful; 0: not known */
+	/*
+	 * The timestamp in seconds, or 0; only differences between lines are
+	 * meaningful.
+	 */
+	int64_t time_s;
 };
 
 /* Reads a log line by line. Copy the structure to look ahead. */
@@ -41,14 +45,20 @@ struct log_reader {
 	bool has_modules;
 	const char *rest, *end;
 	bool is_after_fragment;
-	int64_t last_s; /* the last time in the text */
+	int64_t last_s; /* the last timestamp in the text */
 };
 
-/* prefix is the value of log_line_prefix. Ends the text's lines with NUL. */
+/*
+ * Prepares to read the log in `text`, and replaces its newlines with NUL.
+ * prefix is the value of log_line_prefix.
+ */
 void log_line_begin(
     struct log_reader *ret_reader, char *text, const char *prefix);
 
-/* Skips the continuation lines of a message. Returns false at the end. */
+/*
+ * Reads the next line, but skips the continuation lines of a message. Returns
+ * false at the end of the text.
+ */
 bool log_line_next(struct log_reader *reader, struct log_line *ret_line);
 
 /* Parses one line in the reader's format. */

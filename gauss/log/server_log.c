@@ -20,10 +20,15 @@
 /* Only this much of the end of a file is read. A server that has crashed may
  * log every refused connection until its dump is complete. */
 #define TAIL_MAX (4 * 1024 * 1024)
-/* A line without a time may be from an earlier start, unless it is within this
- * many bytes of the log's end. */
+/*
+ * A line without a timestamp counts as recent only within this many bytes of
+ * the log's end. Further up, it may be from an earlier start.
+ */
 #define UNDATED_MAX 16384
-/* The times in the log are rounded down. */
+/*
+ * Seconds added to the period that is searched, because the log's timestamps
+ * are rounded down.
+ */
 #define MARGIN_S     2
 #define LOG_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 2)
 
@@ -31,7 +36,7 @@ struct tail {
 	char directory[LOG_PATH_MAX], name[NAME_MAX + 1];
 	char *text;
 	size_t size;
-	bool is_cut; /* the file is longer */
+	bool is_cut; /* the file is longer than `text` */
 	time_t written;
 };
 
@@ -125,8 +130,10 @@ static const char *const signs_of_damage[] = {
 	NULL,
 };
 
-/* These indicate a storage problem, even in a message that also has a sign of
- * damage. */
+/*
+ * Parts of messages that indicate a storage problem. They take precedence over
+ * signs_of_damage.
+ */
 static const char *const signs_of_storage[] = {
 	"no space left",
 	"quota exceeded",
@@ -138,9 +145,12 @@ static const char *const signs_of_storage[] = {
 	NULL,
 };
 
-/* These leave the cause unknown, because a setting may be at fault. The kernel
- * refuses too much shared memory or too many semaphores with "No space left on
- * device". A client can put any text into a message about a parameter. */
+/*
+ * A message with one of these parts leaves the cause of a failed start unknown,
+ * because a setting may be at fault. For example, the kernel refuses too much
+ * shared memory or too many semaphores with "No space left on device". Messages
+ * about a parameter are listed because a client can put any text into them.
+ */
 static const char *const signs_of_limits[] = {
 	"not permitted",
 	"allocate memory",

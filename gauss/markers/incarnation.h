@@ -6,8 +6,8 @@
  * with the name of the node for which it was generated. The keepers compare it
  * to detect that a node's data was replaced, so that its earlier WAL position
  * no longer counts. A build copies the file of the source node, or leaves no
- * file; both are read as "unknown" here, and assign_incarnation() then draws a
- * new number.
+ * file; both are read as "unknown" here, and assign_incarnation() then
+ * generates a new number.
  */
 #ifndef GAUSS_MARKERS_INCARNATION_H
 #define GAUSS_MARKERS_INCARNATION_H

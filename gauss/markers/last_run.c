@@ -212,7 +212,7 @@ last_run_owner(const char *resource, const char *datadir)
 	return 0;
 }
 
-/* Writes the record if it has changed. */
+/* Writes the file RESOURCE.WHAT, unless it already has this text. */
 static int
 write_record(const char *resource, const char *what, const char *text, int n)
 {
@@ -327,8 +327,10 @@ last_run_learn(
 		(void)sscanf(version, "%15s", last.version);
 	if (!learn_directory(instance, &last))
 		return;
-	/* Store the facts last, because their presence implies that the copies
-	 * exist. */
+	/*
+	 * Write RESOURCE.last-run last, because its readers assume that the
+	 * copies of the configuration files exist.
+	 */
 	for (size_t i = 0; i < NFILES; i++)
 		if (!learn_file(instance, resource, files[i]))
 			return;

@@ -43,7 +43,10 @@ struct last_run {
 	gid_t gid;
 	char version[16];   /* "version": the content of PG_VERSION */
 	char wal[PATH_MAX]; /* "wal": target of the link pg_xlog, or "" */
-	/* "tablespaces": the locations outside of directory, between tabs */
+	/*
+	 * The key "tablespaces": the locations outside the data directory,
+	 * separated by tabs.
+	 */
 	char tablespaces[PATH_MAX];
 	/* "file-system ID DEVICE MOUNT" */
 	struct file_system file_system;
@@ -56,7 +59,10 @@ struct last_run {
  * is last_run_format(). */
 bool last_run_parse(const char *text, struct last_run *ret_last);
 
-/* Returns the length, or -1 if a path cannot be stored. */
+/*
+ * Writes *last as the text of RESOURCE.last-run. Returns the length, or -1 if a
+ * path cannot be stored.
+ */
 int last_run_format(
     const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX]);
 
@@ -65,8 +71,11 @@ int last_run_format(
 bool last_run_read(
     const char *resource, const char *datadir, struct last_run *ret_last);
 
-/* Reads datadir, directory, uid and gid, also if nothing else is stored. The
- * directory may be given with or without links. */
+/*
+ * Reads datadir, directory, uid and gid, even if the other facts about the last
+ * run are not stored. The argument datadir may be the configured path or the
+ * resolved one.
+ */
 bool last_run_read_owner(
     const char *resource, const char *datadir, struct last_run *ret_last);
 
@@ -79,7 +88,7 @@ uid_t last_run_uid(const char *resource, const char *datadir);
  * keeper open another user's. */
 uid_t last_run_owner(const char *resource, const char *datadir);
 
-/* Returns 0 or -errno. */
+/* Stores *last in RESOURCE.last-run. Returns 0 or -errno. */
 int last_run_write(const char *resource, const struct last_run *last);
 
 /* Stores which user runs the database, and where. Returns 0 or -errno. */
@@ -96,11 +105,11 @@ void last_run_learn(
 ssize_t last_run_file(
     const char *resource, const char *name, char *ret_text, size_t size);
 
-/* Replaces the stored copy's text. Returns 0 or -errno. */
+/* Replaces the text of /var/lib/gaussha/RESOURCE.NAME. Returns 0 or -errno. */
 int last_run_replace_file(
     const char *resource, const char *name, const char *text);
 
-/* Returns 0 or -errno. */
+/* Removes /var/lib/gaussha/RESOURCE.NAME. Returns 0 or -errno. */
 int last_run_remove_file(const char *resource, const char *name);
 
 #endif

@@ -24,7 +24,11 @@
 /* Identifies a start of the server. A member is 0 if its file is missing. */
 struct start {
 	long long opts_ms, pid, begun_s;
-	long long data_ms; /* the time of PG_VERSION, which a copy keeps */
+	/*
+	 * Modification time of PG_VERSION, which stays the same when the data
+	 * is copied.
+	 */
+	long long data_ms;
 };
 
 static bool
@@ -113,8 +117,10 @@ sync_opts(const struct instance *instance)
 	close(fd);
 }
 
-/* Removes the stored start if the new one cannot be written; otherwise the new
- * one would later look like a start outside of GaussHA. */
+/*
+ * Records the server's start in RESOURCE.started. If that fails, removes the
+ * file; otherwise this start would later look like one outside of GaussHA.
+ */
 static void
 store_start(const struct instance *instance, const char *resource,
     const struct start *start)
@@ -139,9 +145,12 @@ is_fresh_copy(const struct instance *instance, const struct start *start)
 		   gs_ctl_build_progress(instance, &percent) == BUILD_DONE);
 }
 
-/* Returns true if the server was started, or its data replaced, outside of
- * GaussHA. An earlier time of postmaster.opts reveals another copy of the data.
- * A promotion changes that time too, but the process stays the same. */
+/*
+ * Returns true if the server was started, or its data replaced, outside of
+ * GaussHA. Both change the modification time of postmaster.opts. A promotion
+ * changes it too, but is recognized because the server's process stays the
+ * same.
+ */
 static bool
 is_foreign(const struct instance *instance, const struct start *start,
     const struct start *stored)

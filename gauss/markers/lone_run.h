@@ -21,15 +21,21 @@
 struct instance;
 struct why;
 
-/* Writes gaussha.alone if the server was started outside of GaussHA, and stores
- * the last start. Do not call this while the agent itself starts or builds the
- * server. Returns false if that file cannot be written. */
+/*
+ * Writes gaussha.alone if the server was started outside of GaussHA, and
+ * records the server's latest start in RESOURCE.started. Do not call this while
+ * the agent itself starts or builds the server. Returns false if gaussha.alone
+ * cannot be written.
+ */
 bool lone_run_check(
     const struct instance *instance, const char *resource, struct why *why);
 
-/* Call this before a start: writes gaussha.alone or gaussha.async if the last
- * run calls for it. Returns false if that fails, or if the data is an older
- * copy below the mount point of a disk that is not mounted. */
+/*
+ * Call this before the server is started. Writes gaussha.alone if the previous
+ * server ran outside of GaussHA or without replication, and gaussha.async if it
+ * was a primary that waited for no standby. Returns false if that fails, or if
+ * the data's disk is not mounted and the mount point contains an older copy.
+ */
 bool lone_run_note(
     const struct instance *instance, const char *resource, struct why *why);
 
@@ -37,9 +43,11 @@ bool lone_run_write_note(const struct instance *instance, struct why *why);
 
 bool lone_run_is_noted(const struct instance *instance);
 
-/* Returns true if this data last ran as a primary that waited for no standby
- * (gaussha.async). The keeper has usually allowed that, so only a rebuild takes
- * it into account. */
+/*
+ * Returns true if this data last ran as a primary that waited for no standby
+ * (gaussha.async). Usually the keeper has allowed the primary to do so.
+ * Therefore only the decision about a rebuild uses this fact.
+ */
 bool lone_run_was_async(const struct instance *instance);
 
 void lone_run_forget(const struct instance *instance);

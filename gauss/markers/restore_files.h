@@ -36,11 +36,14 @@ struct restore_mark {
  * it is invalid. Pure. */
 bool restore_mark_parse(const char *text, struct restore_mark *ret_mark);
 
-/* A missing file gives time 0. Returns false if the file cannot be read. */
+/*
+ * Reads gaussha.restored. If the file is missing, time_s is 0. Returns false if
+ * the file cannot be read.
+ */
 bool restore_mark_read(
     const struct instance *instance, struct restore_mark *ret_mark);
 
-/* The file is on disk when this returns true. */
+/* Writes gaussha.restored. The file is on disk when this returns true. */
 bool restore_mark_write(const struct instance *instance,
     const struct restore_mark *mark, struct why *why);
 

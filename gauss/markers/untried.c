@@ -48,8 +48,10 @@ decide_untried_add(struct untried *list, const struct untried_change *change)
 
 		if (strcmp(known->name, change->name) != 0)
 			continue;
-		/* The agent's queue repeats a change that was interrupted; do
-		 * not add it twice. */
+		/*
+		 * The agent repeats a queued change if it was interrupted; do
+		 * not add the change twice.
+		 */
 		if (strcmp(known->value, change->value) == 0 &&
 		    (known->replaced == change->replaced ||
 			is_no_change(change)))
@@ -177,9 +179,12 @@ decide_untried_is_undone(const struct untried *list)
 	return false;
 }
 
-/* Returns true if the change is blamed for the failed start. A reloadable
- * setting has already worked in the previous server, and the new one reloads
- * it, so it is blamed only if no undone change needs a restart. */
+/*
+ * Returns true if the change is suspected of having made the start fail. A
+ * setting that needs no restart has already worked in the previous server, and
+ * the new server reloads it. So it is suspected only if none of the undone
+ * changes needs a restart.
+ */
 static bool
 is_suspect(const struct untried *list, const struct untried_change *change)
 {
@@ -239,7 +244,7 @@ decide_untried_notice(struct untried *list, const char *conf, uint64_t server)
 	}
 }
 
-/* A later release may append data after the last change. */
+/* A newer GaussHA version may append data to the file after the last change. */
 static const struct field list_fields[] = {
 	{ NULL, FIELD_IS_NUMBER(struct untried, nfailures, 4) },
 	{ NULL, FIELD_IS_NUMBER(struct untried, n, 2), .max = UNTRIED_MAX },

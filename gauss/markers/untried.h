@@ -35,17 +35,26 @@ struct untried_change {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	char before[CONF_VALUE_MAX];
 	bool had_line;
-	bool is_reloadable; /* known to need no restart */
-	bool is_undone;     /* value must be written to postgresql.conf again */
+	bool is_reloadable; /* the setting is known to need no restart */
+	/*
+	 * `value` was taken out of postgresql.conf for a start, and must be
+	 * written there again.
+	 */
+	bool is_undone;
 	bool has_failed;
 	/* This node has refused the change, but may still receive it with the
 	 * primary's postgresql.conf. */
 	bool is_awaited;
-	uint32_t replaced; /* hash of the value that the latest set overwrote */
-	uint64_t server;   /* id of the last server that started without it */
+	/* Hash of the value that the latest gaussha set overwrote. */
+	uint32_t replaced;
+	/* Id of the last server process that started without this change. */
+	uint64_t server;
 };
 
-/* The list of changes. It is too large for the stack. */
+/*
+ * The changes of gaussha set with which the server has not started yet. The
+ * structure is too large for the stack.
+ */
 struct untried {
 	struct fallback notice;
 	unsigned nfailures; /* failures of servers started with these changes */
@@ -67,8 +76,10 @@ bool decide_untried_is_in_file(
 void decide_untried_add(
     struct untried *list, const struct untried_change *change);
 
-/* Call this before a server starts with conf. Marks the start as a trial if
- * conf has any change of the list. */
+/*
+ * Call this before the server is started; conf is the text of postgresql.conf.
+ * Sets notice.is_on_trial if conf contains any change of the list.
+ */
 void decide_untried_begin(struct untried *list, const char *conf);
 
 /* Drops the changes with which this server has started successfully. */
@@ -79,8 +90,11 @@ void decide_untried_settle(struct untried *list, uint64_t server);
 bool decide_untried_is_cleared(
     const struct untried *list, const struct start_failure *failure);
 
-/* Clears the changes of blame and withdraws the notice, after the server has
- * failed with the previous values too. */
+/*
+ * Call this after the server has failed with the previous values too, so the
+ * changes are not the cause. Clears has_failed in all changes, and
+ * list->notice.
+ */
 void decide_untried_acquit(struct untried *list);
 
 /* Marks the changes to undo, except those that turn on a protection such as
@@ -89,9 +103,11 @@ bool decide_untried_undo(struct untried *list, const char *conf);
 
 bool decide_untried_is_undone(const struct untried *list);
 
-/* Records that the undone changes are in postgresql.conf again. server has
- * started without them; it is 0 if that start has failed too, in which case the
- * changes are not the cause. */
+/*
+ * Records that the undone changes are in postgresql.conf again. `server`
+ * identifies the server that has started without them. It is 0 if that start
+ * has failed too, in which case the changes are not the cause.
+ */
 void decide_untried_redone(
     struct untried *list, uint64_t server, int64_t now_s);
 

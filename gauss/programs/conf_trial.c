@@ -14,8 +14,11 @@
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
-/* After these messages a running server applies no setting of the file. After
- * an invalid value it applies the others. */
+/*
+ * Returns true for an error after which a running server applies none of the
+ * settings in postgresql.conf. If only a value is invalid, the server still
+ * applies the other settings.
+ */
 static bool
 rejects_whole_file(const char *message)
 {
@@ -90,7 +93,11 @@ struct trial_search {
 	struct why found;
 };
 
-/* A setting may occur several times, and the server checks each of them. */
+/*
+ * Looks for the line of the setting that the server's message is about. A
+ * setting may occur in several lines, so the line whose value the message
+ * quotes is preferred.
+ */
 static void
 match_line(const struct conf_entry *entry, void *context)
 {
@@ -131,7 +138,10 @@ conf_trial_run_file(const struct instance *instance, const char *name,
 	static const char nowhere[] = "--data_directory=" CONF_TRIAL_NOWHERE;
 	static struct run trial;
 	char file[PATH_MAX + NAME_MAX], program[OWNER_RUN_PROGRAM_MAX];
-	/* The server still checks the file's values of overridden settings. */
+	/*
+	 * These options override settings of the file, but the server still
+	 * checks the file's values for them.
+	 */
 	const char *argv[] = { "gaussdb", file, nowhere, "-D", "/", "-M",
 		"standby", "--log_destination=stderr", "--lc_messages=C",
 		"--log_min_messages=warning", "--log_error_verbosity=terse",

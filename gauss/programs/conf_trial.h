@@ -22,17 +22,25 @@
 struct defect;
 struct instance;
 
-/* Sets *ret_defect to DEFECT_NONE, DEFECT_START or DEFECT_SETTINGS. Returns
- * false if the program gave no verdict by the deadline. */
+/*
+ * Has gaussdb check the instance's postgresql.conf, and sets *ret_defect to
+ * DEFECT_NONE, DEFECT_START or DEFECT_SETTINGS. Returns false if gaussdb gave
+ * no verdict by the deadline.
+ */
 bool conf_trial_run(const struct instance *instance, struct moment deadline,
     struct defect *ret_defect);
 
-/* The same for another file of the data directory; the cause names no line. */
+/*
+ * As conf_trial_run(), but checks the file `name` in the data directory. The
+ * defect's cause then has no line number.
+ */
 bool conf_trial_run_file(const struct instance *instance, const char *name,
     struct moment deadline, struct defect *ret_defect);
 
-/* Finds the verdict in the program's output, which it modifies. Returns false
- * if there is none. Pure. */
+/*
+ * Finds the verdict about the settings in gaussdb's output, and modifies that
+ * text. Returns false if there is no verdict. Pure.
+ */
 bool conf_trial_parse(char *output, struct defect *ret_defect);
 
 #endif

@@ -13,16 +13,20 @@
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_sockets.h"
 
-/* The kernel's flags of a thread. It never clears them. */
+/*
+ * Values of the field "flags" in /proc/PID/stat. The kernel never clears them.
+ */
 #define PF_EXITING  0x004U
 #define PF_DUMPCORE 0x200U
 #define PF_SIGNALED 0x400U
 
 /*
- * The dumper stops all threads with ptrace, but resumes them before the process
- * exits. This signal stays pending meanwhile, and ends the process before a
- * resumed thread executes an instruction. openGauss does not handle it. Only
- * the crashed thread and the heartbeat block it, and they serve no client.
+ * The signal that keeps a crashed server from running again. openGauss's child
+ * process for core dumps stops all threads with ptrace, but resumes them before
+ * the server exits. This signal stays pending meanwhile, and ends the server
+ * before a resumed thread executes an instruction. openGauss does not handle
+ * it. Only the crashed thread and the heartbeat thread block it, and they serve
+ * no client.
  */
 #define LAST_SIGNAL SIGPROF
 
@@ -75,7 +79,10 @@ struct census {
 	pid_t *tracer;
 };
 
-/* Returns true if the thread exists but cannot be read. */
+/*
+ * Adds one thread to the death_facts. Returns true, which ends the walk over
+ * the threads, if the thread exists but cannot be read.
+ */
 static bool
 count_thread(pid_t thread, const void *context)
 {
@@ -107,8 +114,12 @@ count_thread(pid_t thread, const void *context)
 	return false;
 }
 
-/* Unlike a debugger, the dumper is the server's child. It becomes an orphan
- * only at the end, when it names the dump and no thread is alive. */
+/*
+ * Examines the server's threads and the process that traces them. Unlike a
+ * debugger, openGauss's process for core dumps is the server's child. It
+ * becomes an orphan only at the end, when it names the dump and no thread is
+ * alive.
+ */
 static struct death_facts
 gather_facts(const struct instance *instance, pid_t server)
 {
@@ -134,9 +145,11 @@ death_observe(const struct instance *instance, pid_t server)
 	return decide_death(&facts);
 }
 
-/* Leaves LAST_SIGNAL pending. A running thread would receive it at once, so the
- * process is stopped first: the dumper does not stop threads that began after
- * it listed them. */
+/*
+ * Makes LAST_SIGNAL pending for a crashed server. A running thread would
+ * receive the signal at once, so the server first gets SIGSTOP: openGauss's
+ * process for core dumps does not stop threads that began after it listed them.
+ */
 static enum death
 prevent_resumption(
     const struct instance *instance, pid_t server, struct moment deadline)

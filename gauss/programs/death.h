@@ -19,11 +19,20 @@ struct instance;
 struct proc_stat;
 
 enum death {
-	DEATH_NONE, /* the process may live, or does not exist */
-	/* openGauss's dumper has begun, but threads run or would run again. */
+	DEATH_NONE, /* the process may be alive, or does not exist */
+	/*
+	 * openGauss's child process for core dumps has attached to the server,
+	 * but some of the server's threads still run, or would run again after
+	 * the dump.
+	 */
 	DEATH_UNPROVEN,
-	DEATH_DUMPING, /* proven; a SIGKILL would destroy the dump */
-	DEATH_EXITING, /* proven */
+	/*
+	 * The server is proven dead, and its core is being dumped; a SIGKILL
+	 * would destroy the dump.
+	 */
+	DEATH_DUMPING,
+	/* The server is proven dead, and its process is exiting. */
+	DEATH_EXITING,
 };
 
 struct death_facts {
@@ -38,7 +47,10 @@ struct death_facts {
 
 enum death decide_death(const struct death_facts *facts);
 
-/* Returns false if the main thread's state rules out a death. Pure. */
+/*
+ * Returns false if the state of the main thread shows that the server is
+ * neither exiting nor stopped for a core dump. Pure.
+ */
 bool death_is_possible(const struct proc_stat *stat);
 
 enum death death_observe(const struct instance *instance, pid_t server);

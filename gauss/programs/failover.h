@@ -30,13 +30,18 @@ struct failover {
 bool failover_begin(const struct instance *instance, uint64_t term,
     struct moment deadline, struct failover *ret_failover, struct why *why);
 
-/* Call this repeatedly to wake the recovery. The promotion request ends only
- * its current sleep, and it sleeps once more before it acts: 50 ms, or 1 s in
- * openGauss Lite. */
+/*
+ * Call this repeatedly to wake the server's recovery thread. The promotion
+ * request ends only that thread's current sleep, and the thread sleeps once
+ * more before it promotes: 50 ms, or 1 s in openGauss Lite.
+ */
 void failover_hasten(const struct failover *failover);
 
-/* While this returns true, the caller need not check whether the promotion has
- * begun. */
+/*
+ * Returns true during the first second after failover_begin(), and later while
+ * gs_ctl failover runs. Until it returns false, the caller need not check
+ * whether the server has begun its promotion.
+ */
 bool failover_is_under_way(struct failover *failover);
 
 /*
@@ -46,8 +51,11 @@ bool failover_is_under_way(struct failover *failover);
  */
 bool failover_insist(struct failover *failover, struct why *why);
 
-/* Makes a cascade standby an ordinary one. The same request promotes an
- * ordinary standby, so it must not be repeated. */
+/*
+ * Turns a cascade standby into an ordinary standby, by a failover request. Do
+ * not repeat the call: the same request would then promote the ordinary
+ * standby.
+ */
 bool failover_lift_cascade(const struct instance *instance);
 
 /* Ends gs_ctl and removes the file "failover". A promotion that the server has

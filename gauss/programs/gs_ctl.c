@@ -311,8 +311,10 @@ stderr_log_open(
 #define OUTPUT_DIR "/dev/shm"
 #define LINK_DIR   "/run/gaussha"
 
-/* Buffer sizes: a pid with its newline, and a command line up to the word
- * "build". */
+/*
+ * Buffer sizes for the content of gs_build.pid, and for a command line from
+ * /proc.
+ */
 #define BUILD_PID_MAX 32
 #define CMDLINE_MAX   8192
 
@@ -336,7 +338,8 @@ struct command {
 	char source[512];
 	const char *argv[ARGV_MAX];
 	unsigned nargs;
-	const struct server_ports *ports; /* if it starts a server */
+	/* Set if the command starts a server. */
+	const struct server_ports *ports;
 };
 
 static void
@@ -386,9 +389,10 @@ name_output(const struct instance *instance, const char *verb,
 
 /*
  * Creates the file for gs_ctl's output, and a link to it in /run/gaussha. The
- * owner may replace gs_ctl and write without limit, so the file is not in /run,
- * which other services need, but where the owner may create files anyway. The
- * directory's sticky bit protects root's file there.
+ * database's owner could replace gs_ctl with a program that writes without
+ * limit. So the file is not in /run, which other services need, but in
+ * /dev/shm, which the owner can fill anyway. The directory's sticky bit
+ * protects root's file there.
  *
  * The name has a hash of the path, because two data directories may have the
  * same last component. If the file cannot be created, the output is lost, but a
@@ -404,7 +408,10 @@ prepare_output(const struct instance *instance, const char *verb,
 	(void)own_directory_make(LINK_DIR);
 	name_output(instance, verb, name, child);
 	snprintf(link, sizeof(link), LINK_DIR "/%s", name);
-	/* A server that still uses the old file as its stderr keeps it open. */
+	/*
+	 * Remove the old file instead of reusing it, because a server may still
+	 * have it open as its stderr.
+	 */
 	(void)unlink(child->output_path);
 	(void)unlink(link);
 	fd = open(child->output_path,
@@ -464,10 +471,12 @@ gs_ctl_begin_start(const struct instance *instance,
 		add_arg(&command, "-o");
 		add_arg(&command, options);
 	}
-	/* Without -l the server inherits gs_ctl's output, so messages from
-	 * before it opens its own log end up in our file. A server without a
-	 * log collector would write to that file, which is in memory, as long
-	 * as it runs, so it gets a log file with -l. */
+	/*
+	 * Without -l the server inherits gs_ctl's output, so messages from
+	 * before it opens its own log end up in gs_ctl's output file. A server
+	 * without a log collector would write to that file, which is in memory,
+	 * as long as it runs, so it gets a log file with -l.
+	 */
 	if (!gs_ctl_stderr_is_collected(instance)) {
 		stderr_log_open(instance, log);
 		add_arg(&command, "-l");
@@ -588,8 +597,10 @@ gs_ctl_end(struct gs_ctl_child *child)
 		(void)owner_file_remove(child->promoted, "failover");
 }
 
-/* Returns the pid of the last build; 0 if that has finished, -1 if there never
- * was one. */
+/*
+ * Reads the pid of the last build from gs_build.pid. Returns 0 if that build
+ * has finished, or -1 if the file is missing.
+ */
 static long
 read_builder(const struct instance *instance)
 {
@@ -657,8 +668,10 @@ is_build_mode(const char *mode)
 	return false;
 }
 
-/* Adds the source of the build. gs_ctl accepts it only as a complete
- * replconninfo entry. */
+/*
+ * Adds the option -C, which names the server to copy from. gs_ctl accepts only
+ * a complete replconninfo entry there.
+ */
 static bool
 add_source(struct command *command, const struct instance *instance,
     const char *source, struct why *why)
@@ -703,8 +716,11 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 	add_arg(&command, "standby");
 	add_arg(&command, "-r");
 	add_arg(&command, BUILD_RECEIVE_TIMEOUT_S);
-	/* Do not start the server afterwards: its signal files must be removed
-	 * and its ports closed first. */
+	/*
+	 * With -q, gs_ctl does not start the server after the build. Before
+	 * that start, the signal files must be removed and the packet filter
+	 * must protect the server's ports.
+	 */
 	add_arg(&command, "-q");
 	if (!add_source(&command, instance, source, why))
 		return false;
@@ -712,7 +728,10 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 	    instance, &command, MOMENT_UNSET, 0, ret_child, why);
 }
 
-/* gs_ctl has few files open while it connects. */
+/*
+ * Only descriptors below this number are searched for sockets, because gs_ctl
+ * has few files open while it connects.
+ */
 #define BUILD_FDS_MAX 32
 #define RESET_MS      200
 

@@ -46,8 +46,11 @@ void gs_ctl_summarize(const char *output, char *ret_message, size_t size);
  * off; only the sample file enables it. */
 bool gs_ctl_stderr_is_collected(const struct instance *instance);
 
-/* A gs_ctl in the background. Its output goes to a file, one for each instance
- * and command, to explain a failure; a link in /run/gaussha leads to it. */
+/*
+ * A gs_ctl process that runs in the background. Its output, which explains a
+ * failure, goes to a file for each instance and command. A link in /run/gaussha
+ * leads to that file.
+ */
 struct gs_ctl_child {
 	pid_t pid;       /* 0 after it has exited */
 	int exit_status; /* -1 while it runs, or if a signal killed it */
@@ -57,10 +60,12 @@ struct gs_ctl_child {
 	char output_path[128];
 };
 
-/* Starts "gs_ctl start -M <role>" by server_start_closed(); role is
+/*
+ * Starts "gs_ctl start -M <role>" by server_start_closed(); role is
  * ROLE_STANDBY or ROLE_CASCADE_STANDBY. gs_ctl continues if the caller exits.
  * Unless old_release is 0, it is passed as -u, so that the server uses the
- * formats of that release during an upgrade. */
+ * formats of that openGauss release during an upgrade.
+ */
 bool gs_ctl_begin_start(const struct instance *instance,
     const struct server_ports *ports, enum role role, unsigned old_release,
     struct moment deadline, struct gs_ctl_child *ret_child, struct why *why);
@@ -94,9 +99,12 @@ void gs_ctl_last_message(const struct gs_ctl_child *child, struct why *ret_why);
 void gs_ctl_last_build_message(
     const struct instance *instance, struct why *ret_why);
 
-/* For each of its connections, a build tries the nodes in the order of
- * replconninfo, and waits two minutes for a node that is off. This function
- * aborts attempts that have had no reply for a second, if the kernel can. */
+/*
+ * Speeds up a running gs_ctl build. For each of its connections, the build
+ * tries the nodes in the order of replconninfo, and waits two minutes for a
+ * node that is off. This function aborts connection attempts that have had no
+ * reply for a second, if the kernel supports that.
+ */
 void gs_ctl_skip_silent_nodes(pid_t builder);
 
 /*

@@ -17,7 +17,10 @@
 
 #define ANSWER_MS 1000
 
-/* Path below GAUSSHOME; the same in every release. */
+/*
+ * The bootstrap file of gs_initdb, relative to GAUSSHOME. It has this path in
+ * every openGauss version.
+ */
 #define BKI_FILE "share/postgresql/postgres.bki"
 
 struct installation_verdict {
@@ -92,8 +95,10 @@ check_version(const struct instance *instance, struct why *why)
 {
 	char data[16], programs[16];
 
-	/* If a version cannot be read, accept it: the server checks again when
-	 * it starts. */
+	/*
+	 * If either version cannot be read, report no error: the server
+	 * compares them again when it starts.
+	 */
 	if (!data_version(instance, data) ||
 	    !programs_version(instance, programs) ||
 	    strcmp(data, programs) == 0)

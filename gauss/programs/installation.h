@@ -42,9 +42,9 @@ enum ocf_status installation_end(const struct instance *instance,
 #define RELEASE_NAME_MAX 48
 
 /*
- * Reads "6.0.2" from GAUSSHOME/version.cfg, with the rights of this user.
- * Returns false if there is none: the file is in the archives of openGauss, but
- * a server built from source may lack it.
+ * Reads the openGauss version, such as "6.0.2", from GAUSSHOME/version.cfg,
+ * with the rights of this user. Returns false if there is none: openGauss's
+ * binary packages contain the file, but a server built from source may lack it.
  */
 bool installation_read_release(const char *gausshome, uid_t uid, gid_t gid,
     char ret_name[RELEASE_NAME_MAX]);

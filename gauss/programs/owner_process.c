@@ -93,7 +93,10 @@ owner_setuid_begin(const struct instance *instance, int socket_fd, pid_t parent)
 	end_with(parent);
 }
 
-/* Extra time for the reply of a function that returns just at its deadline. */
+/*
+ * How long owner_call() waits beyond the deadline, so that it still gets the
+ * reply of a function that returns just at the deadline.
+ */
 #define GRACE_MS 300
 
 struct owner_job {
@@ -143,7 +146,7 @@ owner_run_prepare(const struct instance *instance, const char *argv[],
 	memset(ret_run, 0, sizeof(*ret_run));
 	ret_run->argv = argv;
 	ret_run->env = instance_environment(instance);
-	/* always exists, and is not on the data's disk */
+	/* Run in /, which always exists and is not on the data's disk. */
 	ret_run->directory = "/";
 	ret_run->home = instance->gausshome;
 	ret_run->uid = instance->uid == geteuid() ? 0 : instance->uid;

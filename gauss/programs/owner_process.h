@@ -31,9 +31,11 @@ struct run;
 void owner_setuid_begin(
     const struct instance *instance, int socket_fd, pid_t parent);
 
-/* Permanently changes only the user and its groups, which are those of
- * /etc/group. Returns false and sets errno on failure. Refuses to run as
- * root. */
+/*
+ * Permanently switches this process to the database's owner and to the owner's
+ * groups in /etc/group; changes nothing else. Returns false and sets errno on
+ * failure, or if the owner is root.
+ */
 bool owner_setuid_become(const struct instance *instance);
 
 /*
@@ -42,7 +44,10 @@ bool owner_setuid_become(const struct instance *instance);
  * machine sends. For single-threaded callers only.
  */
 
-/* Fills in the result, which is zeroed before. Must return by the deadline. */
+/*
+ * The function that owner_call() runs in the child. It fills in *ret_result,
+ * which starts as zeros, and must return by the deadline.
+ */
 typedef void owner_call_function(const struct instance *instance,
     const void *argument, struct moment deadline, void *ret_result);
 

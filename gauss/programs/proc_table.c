@@ -112,7 +112,8 @@ proc_present_sleep(pid_t thread)
 }
 
 #define LETTERS_MAX 15
-#define STATUS_MAX  1024 /* the Uid line is near the beginning */
+/* Bytes to read of /proc/PID/status. The Uid line is near its beginning. */
+#define STATUS_MAX 1024
 
 /* Returns true if the process belongs to root or to this user. Checks the real
  * user, because the effective one is root for a set-user-ID program. */

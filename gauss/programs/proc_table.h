@@ -24,7 +24,7 @@ struct proc_stat {
 	int nthreads;   /* threads that have not exited */
 	/* start time since boot, rounded down to the kernel's tick of 10 ms */
 	struct moment began;
-	uint64_t began_ticks; /* the same in ticks */
+	uint64_t began_ticks; /* the start time in clock ticks */
 };
 
 /* Returns false if the process does not exist. */
@@ -40,7 +40,7 @@ struct proc_activity {
 	bool awaits_disk;
 };
 
-/* Returns the sum for the processes of a process group. */
+/* Returns the I/O activity of all processes in a process group, added up. */
 struct proc_activity proc_group_activity(pid_t group);
 
 /* Calls each() for the processes of a process group. */
@@ -68,8 +68,8 @@ bool proc_daemon_runs(const char *command, const char *user);
  * proc_find_occupant() finds the process that runs in a data directory, even if
  * the directory's owner has changed.
  *
- * Uses only /proc, which takes some milliseconds; for cases in which the
- * directory itself does not help.
+ * It may scan all of /proc, which takes some milliseconds, so use it only if
+ * the instance cannot be opened from its files.
  */
 
 struct occupant {

@@ -55,9 +55,10 @@ stat_directory(const char *path, struct statx *ret_st)
 }
 
 /*
- * The process's working directory has this path. Returns true if it is the same
- * directory as on this host, also when a container has it mounted: its process
- * may then write there.
+ * For a process whose working directory has the path `directory`: returns true
+ * if that is really this host's directory, and not a container's directory of
+ * the same path. If a container has the host's directory mounted, the result is
+ * true, because its process can write there.
  */
 static bool
 is_same_directory(pid_t pid, const char *directory)
@@ -65,8 +66,10 @@ is_same_directory(pid_t pid, const char *directory)
 	struct statx theirs, ours;
 	char path[64];
 
-	/* Normally both share one mount namespace, but systemd gives some
-	 * services one of their own. */
+	/*
+	 * Normally that process and this one share a mount namespace, but
+	 * systemd gives some services their own.
+	 */
 	if (shares_namespace(pid, "mnt"))
 		return true;
 	snprintf(path, sizeof(path), "/proc/%d/cwd", (int)pid);
@@ -124,8 +127,10 @@ start_exit_watch(int directory, int pipe_fd)
 
 	if (side != 0)
 		return side > 0;
-	/* An event on the pipe means that the caller has closed the other
-	 * end. */
+	/*
+	 * An event on the pipe means that the process which requested the watch
+	 * has closed its end.
+	 */
 	while (!has_ended(directory) && poll(&listener, 1, LOOK_MS) <= 0)
 		;
 	_exit(0);
@@ -178,10 +183,15 @@ open_exit_watch(pid_t pid)
 #define VICTIMS_MAX 64
 /* How long to wait for killed processes before scanning for new ones. */
 #define LOOK_AGAIN_MS 100
-/* The same on a kernel without pidfd, where the end of a process is not
- * reported. */
+/*
+ * As LOOK_AGAIN_MS, on a kernel without pidfd, where poll() cannot wait for the
+ * end of a process.
+ */
 #define LOOK_AGAIN_BLIND_MS 10
-/* A crashed server whose death is not proven in this time loses its dump. */
+/*
+ * How long to try to prove that a crashed server is dead. Without the proof the
+ * server gets SIGKILL, which destroys its core dump.
+ */
 #define PROOF_MS 200
 
 /* The kernel appends this to the path of a deleted file. */
@@ -413,8 +423,11 @@ find_all(const struct instance *instance, pid_t *ret_pids, int max)
 	return npids;
 }
 
-/* As find_server(), but also finds a postmaster whose threads have exited and
- * are still held by its dumper. They have no working directory. */
+/*
+ * As find_server(), but also finds a postmaster whose threads have exited, but
+ * are still traced by openGauss's process for core dumps. Such threads have no
+ * working directory.
+ */
 static pid_t
 find_server_or_remains(const struct instance *instance, bool *ret_is_server)
 {
@@ -495,8 +508,11 @@ process_watch(pid_t pid)
 	return fd < 0 && errno == ENOSYS ? open_exit_watch(pid) : fd;
 }
 
-/* Sends the signal. Without pidfd, fd is an exit watch: while that reports
- * the process as alive, its pid cannot have been reused. */
+/*
+ * Sends the signal. On a kernel without pidfd, fd comes from open_exit_watch(),
+ * and kill() is used: while fd reports the process as alive, its pid cannot
+ * have been reused.
+ */
 bool
 process_signal(int fd, pid_t pid, int number)
 {

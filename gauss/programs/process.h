@@ -19,18 +19,28 @@ struct instance;
 struct why;
 
 enum process_presence {
-	/* proven: no process of the owner runs in the directory */
+	/*
+	 * It is proven that no process of the owner runs in the data directory.
+	 */
 	PROCESS_ABSENT,
 	PROCESS_RUNNING, /* the postmaster in postmaster.pid runs */
-	PROCESS_STRAY, /* no postmaster, but another process still runs there */
-	PROCESS_DYING, /* the postmaster is proven dead, but exists: death.h */
+	/*
+	 * No postmaster, but another process of the owner runs in the data
+	 * directory.
+	 */
+	PROCESS_STRAY,
+	/*
+	 * The postmaster is proven dead, but its process still exists; see
+	 * death.h.
+	 */
+	PROCESS_DYING,
 };
 
 /*
- * Checks postmaster.pid first, which is cheap, and scans /proc only if that
- * does not name a running postmaster. *ret_pid is the postmaster for
- * PROCESS_RUNNING and PROCESS_DYING, one of the other processes for
- * PROCESS_STRAY, otherwise 0.
+ * Finds out whether the instance has processes. Checks postmaster.pid first,
+ * which is cheap, and scans /proc only if that file names no running
+ * postmaster. *ret_pid is the postmaster for PROCESS_RUNNING and PROCESS_DYING,
+ * one of the other processes for PROCESS_STRAY, otherwise 0.
  */
 enum process_presence process_find(
     const struct instance *instance, pid_t *ret_pid);
@@ -70,8 +80,11 @@ int process_watch(pid_t pid);
  * the same pid. */
 bool process_signal(int fd, pid_t pid, int number);
 
-/* Returns the number of processes that may be a server, by the name of their
- * program, or -1 if /proc cannot be read. */
+/*
+ * process_find_servers() lists the instance's processes that may be a server,
+ * judged by the name of their program. It returns their number, or -1 if /proc
+ * cannot be read.
+ */
 #define PROCESS_SERVERS_MAX 64
 int process_find_servers(
     const struct instance *instance, pid_t ret_pids[PROCESS_SERVERS_MAX]);

@@ -93,7 +93,10 @@ expand_variable(const struct shell_file *file, const char *p, char *value)
 	if (n == 0 || (braced && p[n] != '}'))
 		return NULL;
 	variable = find_variable(file, p, n);
-	/* The variable may be set elsewhere, so its value is unknown. */
+	/*
+	 * A variable that the file has not set may be set elsewhere, so the
+	 * expansion fails.
+	 */
 	if (variable == NULL || variable->value[0] == '\0' ||
 	    !append_value(value, variable->value, strlen(variable->value)))
 		return NULL;

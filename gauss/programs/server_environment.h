@@ -81,7 +81,7 @@ bool server_environment_value(const struct server_environment *environment,
     const char *name, char *ret_value, size_t size);
 
 /*
- * These read a user's resource limits from limits.conf(5).
+ * The functions below read a user's resource limits from limits.conf(5).
  *
  * PAM applies these limits to a login shell, but not to a cluster's resources.
  */
@@ -108,8 +108,10 @@ struct login_user {
 	} groups[LOGIN_GROUPS_MAX];
 };
 
-/* A limit. A later entry replaces it, unless that entry matches the user less
- * specifically. */
+/*
+ * One limit from limits.conf. A later entry in the files replaces it, unless
+ * that entry matches the user less specifically.
+ */
 struct login_value {
 	uint64_t number;
 	int rank; /* how specific the entry is; 0 if there is none */
@@ -119,7 +121,10 @@ struct login_limits {
 	struct login_value soft[LOGIN_NLIMITS], hard[LOGIN_NLIMITS];
 };
 
-/* Adds the entries of one file to those of the files before it. */
+/*
+ * Applies to *limits the entries of one limits.conf file that match the user.
+ * *limits has the result of the files that were parsed before.
+ */
 void server_limits_parse(const char *text, const struct login_user *user,
     struct login_limits *limits);
 

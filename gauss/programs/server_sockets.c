@@ -238,8 +238,11 @@ is_served(int directory, const char *name)
 	return !is_free;
 }
 
-/* Returns true if the process in the lock file runs as the file's user. Its
- * server may be starting, and not listen yet. */
+/*
+ * Returns true if the process named in the socket's lock file exists and
+ * belongs to uid. That process may be a server that is starting, and does not
+ * listen yet.
+ */
 static bool
 is_held(int directory, const char *lock, uid_t uid)
 {
@@ -257,7 +260,10 @@ is_held(int directory, const char *lock, uid_t uid)
 	return n > 0 && stat(path, &st) == 0 && st.st_uid == uid;
 }
 
-/* A directory cannot be removed while it has entries, so it is renamed. */
+/*
+ * Removes a file or an empty directory. A directory with entries is renamed
+ * instead.
+ */
 static bool
 remove_foreign(int directory, const char *name)
 {
@@ -311,8 +317,11 @@ server_sockets_remove_foreign(
 	return n;
 }
 
-/* Stops at the first socket that is not listening, because the kernel lists
- * listening sockets first. */
+/*
+ * Returns true if another user listens at one of the n ports from `first` on.
+ * Reads the kernel's table only up to the first socket that is not listening,
+ * because listening sockets come first.
+ */
 static bool
 has_other(const char *path, unsigned first, unsigned n, uid_t user)
 {
@@ -368,8 +377,11 @@ shut_down(int process_fd, int number)
 	return true;
 }
 
-/* Spares the standard streams, which other programs may share. Returns false if
- * the thread has released its descriptors. */
+/*
+ * Shuts down the sockets that a thread has open, except the standard streams,
+ * which other programs may share. Returns false if the thread has already
+ * released its descriptors.
+ */
 static bool
 close_sockets_of(pid_t thread, int process_fd, struct unclosed *unclosed)
 {
@@ -428,8 +440,10 @@ server_sockets_close(
 
 		if (closing.process_fd < 0)
 			continue;
-		/* Check again, because a new server may have started
-		 * meanwhile. */
+		/*
+		 * Check again that the process belongs to the dead server,
+		 * because a new server may have started meanwhile.
+		 */
 		if (process_is_of(instance, pids[i]) &&
 		    proc_stat_read(pids[i], &stat) &&
 		    (pids[i] == server || stat.parent == server))

@@ -29,7 +29,7 @@ struct server_address {
 };
 
 struct server_sockets {
-	/* The unix socket of instance->port, or "". */
+	/* The path of the unix socket for instance->port, or "". */
 	char path[PATH_MAX];
 	/* TCP addresses at instance->port and at the replication port, which is
 	 * the next one. */
@@ -53,8 +53,8 @@ bool server_sockets_are_lost(
  * user or root can remove, and the server would not start.
  *
  * The database's owner chooses the port, and must not be able to disturb
- * another user's server that way. So this removes only what that server would
- * itself remove before it starts.
+ * another user's server that way. So this removes only stale files, which the
+ * other user's server would itself remove before it starts.
  *
  * Call it as root, before the server starts. Returns the number of removed
  * files. Files of a process that listens there or is starting are kept, and
@@ -75,8 +75,9 @@ bool sockets_have_other_listener(unsigned first, unsigned n, uid_t user);
 
 /*
  * Closes the connections and the listening sockets of a dead server, so that
- * clients and standbys do not wait for its exit. Needs Linux 5.6, or for TCP
- * alone a kernel that can destroy sockets.
+ * clients and standbys do not wait for its exit. This needs Linux 5.6. An older
+ * kernel can only reset the TCP connections, and only if it supports
+ * SOCK_DESTROY.
  */
 void server_sockets_close(
     const struct instance *instance, pid_t server, struct moment deadline);

@@ -13,18 +13,23 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* How long to wait for the filter's rules. The keeper retries a failed attempt
- * to load them after 10 s. */
+/*
+ * How long to wait for the keeper to load the packet filter's rules. The keeper
+ * retries a failed attempt after 10 s.
+ */
 #define RULES_MS   20000
 #define REQUEST_MS 1000
 #define POLL_MS    100
 #define RULES_MAX  (512 * 1024)
-/* gs_ctl gets this much time beyond its own timeout. */
+/* How long gs_ctl may run beyond its own timeout (-t) before it is killed. */
 #define GRACE_S 60
 
 #define LISTENERS_MAX 64
 
-/* The settings that make a server listen, each as it was last assigned. */
+/*
+ * The settings that make a server listen on TCP, each with the effect of its
+ * last assignment.
+ */
 struct listeners {
 	unsigned n;
 	struct server_listener {
@@ -45,7 +50,10 @@ note_listener(const struct conf_entry *entry, void *context)
 	while (i < listeners->n &&
 	       strcasecmp(listeners->at[i].name, entry->name) != 0)
 		i++;
-	/* openGauss has fewer such settings, so it will not start anyway. */
+	/*
+	 * openGauss knows fewer than LISTENERS_MAX such settings, so it would
+	 * reject this file anyway.
+	 */
 	if (i == LISTENERS_MAX)
 		return;
 	if (i == listeners->n)
@@ -83,12 +91,15 @@ decide_server_is_filtered(const struct server_ports *ports, const char *rules)
 	if (ports->closure == SERVER_CLOSED_TO_USERS)
 		snprintf(match, sizeof(match), "dport %u-%u ", ports->port,
 		    ports->port + 1);
-	else /* as dport or sport */
+	else /* matches both "dport" and "sport" */
 		snprintf(match, sizeof(match), "port %u ", ports->port + 1);
 	return strstr(rules, match) != NULL;
 }
 
-/* Reads the kernel's rules, which outlast a keeper that is stopped. */
+/*
+ * Returns true if the packet filter protects the server's ports. Reads the
+ * rules from the kernel, because they remain while the keeper is stopped.
+ */
 static bool
 is_filtered(const struct server_ports *ports, struct moment deadline)
 {

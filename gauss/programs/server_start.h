@@ -20,19 +20,31 @@ struct why;
 /* Makes the server listen at no address. openGauss rejects an empty string. */
 #define SERVER_NO_ADDRESSES "listen_addresses = ' '"
 
-/* The keeper's table in the packet filter. */
+/* The nftables table in which the keeper keeps its packet filter rules. */
 #define SERVER_FILTER_TABLE "gaussha_access"
 
 enum server_closure {
-	/* The server opens no TCP port: it has SERVER_NO_ADDRESSES, and no
-	 * peers. This needs neither root nor a keeper. */
+	/*
+	 * The server opens no TCP port: its settings have SERVER_NO_ADDRESSES
+	 * and no replconninfo. This needs neither root nor a keeper.
+	 */
 	SERVER_WITHOUT_TCP,
-	/* The packet filter has the rules of local_access. */
+	/*
+	 * The packet filter must have the rules for the parameter local_access,
+	 * which keep other local users away from the server's ports.
+	 */
 	SERVER_CLOSED_TO_USERS,
-	/* The packet filter has the rules of replication_access. */
+	/*
+	 * The packet filter must have the rules for the parameter
+	 * replication_access, which keep other hosts away from the replication
+	 * port.
+	 */
 	SERVER_CLOSED_TO_HOSTS,
-	/* The administrator has turned the filter off, or the server only takes
-	 * the ports of the primary that was just stopped. */
+	/*
+	 * Nothing is checked. Either the administrator has turned the packet
+	 * filter off, or the server reuses the ports of the primary that was
+	 * just stopped.
+	 */
 	SERVER_PORTS_UNCHANGED,
 };
 
@@ -54,19 +66,25 @@ struct server_detached {
 };
 
 /*
- * Runs the command as run() does, or in the background unless detached is NULL.
- * Returns false without running it if the ports cannot be closed.
+ * Runs a command that starts a server, once access to the server's ports is
+ * restricted. The command runs as with run(), or in the background if detached
+ * is not NULL. Returns false without running it if access is not restricted.
  */
 bool server_start_closed(const struct server_ports *ports, struct run *command,
     const struct server_detached *detached, struct why *why);
 
-/* Starts a server without TCP ports and outside of replication. log is a file
- * in its directory. Fails if it is not up after wait_s, but leaves it running.
+/*
+ * Starts a server without TCP ports and outside of replication. `log` names its
+ * log file in the data directory. Fails if the server is not up after wait_s,
+ * but leaves it running.
  */
 bool server_start_alone(const struct instance *instance, const char *log,
     unsigned wait_s, struct why *why);
 
-/* Returns true if nft's listing of SERVER_FILTER_TABLE closes the ports. */
+/*
+ * Returns true if `rules`, nft's listing of SERVER_FILTER_TABLE, has a rule for
+ * the server's ports.
+ */
 bool decide_server_is_filtered(
     const struct server_ports *ports, const char *rules);
 

@@ -15,7 +15,10 @@
 #define LOGIN_MS      10000
 #define CHECKPOINT_MS 600000
 #define SETTLE_MS     5000
-/* After a checkpoint, a fast shutdown has little to write. */
+/*
+ * A fast shutdown counts as hung after its threads have been idle for this
+ * long. It follows a checkpoint, so it has little to write.
+ */
 #define FAST_MS 30000
 /* The longest wait for a shutdown that is slow but still makes progress. */
 #define BUSY_MS      300000
@@ -108,8 +111,11 @@ is_working(pid_t thread, const void *context)
 	       (stat.state == 'R' || stat.state == 'D');
 }
 
-/* A shutdown hangs if all threads sleep. On a busy host it is only slow, so the
- * time counts only while no thread has work. */
+/*
+ * Waits for the server to exit; returns false if its shutdown hangs or exceeds
+ * BUSY_MS. On a busy host a shutdown is merely slow, so only the time in which
+ * all threads sleep counts towards FAST_MS.
+ */
 static bool
 await_shutdown(const struct instance *instance, pid_t postmaster)
 {
@@ -139,8 +145,10 @@ stop_fast(const struct instance *instance)
 	       await_shutdown(instance, postmaster);
 }
 
-/* SIGKILL comes last, because it leaves the shared memory until the next start
- * at that port. */
+/*
+ * SIGKILL is the last resort, because the server's shared memory then stays
+ * allocated until a server starts on the same port.
+ */
 bool
 server_stop_alone(
     const struct instance *instance, enum server_stop how, struct why *why)

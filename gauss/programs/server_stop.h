@@ -17,7 +17,10 @@ struct why;
 enum server_stop {
 	/* Tries a fast shutdown first. pg_control shows whether that worked. */
 	SERVER_STOP_CLEANLY,
-	/* The next start, if there is one, replays the WAL. */
+	/*
+	 * Uses an immediate shutdown. The next start, if there is one, replays
+	 * the WAL.
+	 */
 	SERVER_STOP_AT_ONCE,
 };
 

@@ -131,7 +131,10 @@ shutdown_control_read(const struct instance *instance, struct moment deadline,
 	    instance->datadir);
 }
 
-/* During a round, txnsnapcapturer wakes every 10 ms. */
+/*
+ * A txnsnapcapturer thread that sleeps this long is idle. While it is starting
+ * a worker for each database, it wakes every 10 ms.
+ */
 #define ASLEEP_MS 25
 
 /* Returns false unless the thread sleeps throughout ASLEEP_MS, or has ended. */
@@ -146,8 +149,10 @@ stays_asleep(pid_t thread)
 	       (before != 0 && proc_present_sleep(thread) == before);
 }
 
-/* Watches the thread in /proc, because a server that must be stopped may not
- * answer queries. */
+/*
+ * Watches the thread txnsnapcapturer in /proc instead of querying the server,
+ * because a server that must be stopped may not answer.
+ */
 bool
 shutdown_await_moment(pid_t postmaster, struct moment deadline)
 {

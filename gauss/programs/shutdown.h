@@ -70,7 +70,10 @@ bool shutdown_control_read(const struct instance *instance,
  */
 bool shutdown_await_moment(pid_t postmaster, struct moment deadline);
 
-/* Returns true if the thread neither writes data nor sends any to a standby. */
+/*
+ * Returns true if the server's thread of this name may be killed, because it
+ * neither writes data nor sends any to a standby.
+ */
 bool shutdown_may_lose(const char *thread);
 
 /*

@@ -18,13 +18,19 @@ struct instance;
 
 struct startup_thread {
 	pid_t server;
-	pid_t id; /* 0: there is none, and the functions below do nothing */
+	/*
+	 * The thread's id, or 0 if there is no such thread; the functions below
+	 * then do nothing.
+	 */
+	pid_t id;
 };
 
 struct startup_thread startup_thread_find(const struct instance *instance);
 
-/* Wakes the thread if proc_present_sleep() still returns sleep for it. Returns
- * false if that sleep is already over. */
+/*
+ * Wakes the thread if it is still in the same sleep for which
+ * proc_present_sleep() returned `sleep`. Returns false if that sleep is over.
+ */
 bool startup_thread_end_sleep(
     struct startup_thread thread, unsigned long sleep);
 

@@ -15,15 +15,20 @@
 
 #define LOOK_AGAIN_MS 20
 
-/* Time reserved for terminating the probe. */
+/*
+ * Time before the deadline that is reserved for terminating the session of the
+ * test commit.
+ */
 #define CLEAN_UP_MS 200
 
 /* A restore point is a WAL record without effect. txid_current() assigns a
  * transaction ID: some versions do not wait for standbys without one. */
 #define COMMIT "select pg_create_restore_point('gaussha'), txid_current()"
 
-/* Terminates a probe left over from a killed process: it would wait until a
- * standby acknowledges its commit. */
+/*
+ * Terminates the session of a test commit whose caller was killed. That session
+ * would otherwise wait until a standby acknowledges its commit.
+ */
 #define END_FORMER                                                             \
 	"select pg_terminate_backend(pid) from pg_stat_activity"               \
 	" where query = 'select pg_create_restore_point(''gaussha''),"         \
@@ -35,8 +40,11 @@ parse_lsn_row(void *context, const char *const columns[])
 	return columns[0] != NULL && lsn_parse(columns[0], context);
 }
 
-/* Writes one mark (commit_probe.h). Uses "set local" because observers read the
- * session's own synchronous_commit. */
+/*
+ * Commits a WAL record without effect, and does not wait for standbys. Uses
+ * "set local", because other queries in this session read synchronous_commit,
+ * and must see the configured value.
+ */
 static bool
 write_mark(struct session *session, struct moment deadline, struct lsn *ret_lsn,
     struct why *why)
@@ -80,8 +88,11 @@ parse_id_row(void *context, const char *const columns[])
 	return *id != 0;
 }
 
-/* Of several waiting sessions, one waits for the standbys and the others wait
- * for the lock that it holds. */
+/*
+ * If several sessions commit, only one of them waits for the standbys ("wait
+ * wal sync"). The others wait for WalSyncRepWaitLock, which the first one
+ * holds.
+ */
 bool
 commit_probe_is_waiting(const char *wait_status, const char *wait_event)
 {

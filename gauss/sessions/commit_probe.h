@@ -22,9 +22,10 @@ struct session;
 struct why;
 
 /*
- * Writes two marks on a primary, 100 ms apart, so that a walsender that applies
- * changed settings late has done so when it sends the second. *ret_lsn is the
- * end of the second mark, which is flushed locally.
+ * Commits two WAL records without effect ("marks") on a primary, 100 ms apart,
+ * so that a walsender that applies changed settings late has done so when it
+ * sends the second. *ret_lsn is the end of the second record, which is flushed
+ * locally.
  */
 bool commit_probe_write(struct session *session, struct moment deadline,
     struct lsn *ret_lsn, struct why *why);

@@ -80,11 +80,13 @@ drain_end_clients(
 	    "select pg_terminate_session(pid, sessionid) " CLIENTS, why);
 }
 
-/* Switching segments early has a cost: the unused rest
- * of the old segment is sent to the standbys as well. */
+/*
+ * A new WAL segment is begun only if this much of the current one is used,
+ * because the unused rest of the old segment is sent to the standbys as well.
+ */
 #define WORTH_BYTES (UINT64_C(2) << 20)
 
-/* Do not wait longer than this for standbys that lag behind. */
+/* The longest wait for the standbys to flush the WAL up to the new segment. */
 #define SENT_MS 3000
 #define LOOK_MS 20
 
@@ -140,8 +142,11 @@ drain_checkpoint(
 
 	if (session == NULL)
 		return false;
-	/* Run the long checkpoint first: clients continue to write meanwhile,
-	 * and would fill the new segment. */
+	/*
+	 * Run the long checkpoint before the switch to a new WAL segment.
+	 * Clients continue to write during the checkpoint, and would fill that
+	 * segment.
+	 */
 	done = session_execute(
 		   session, deadline, "set statement_timeout = 0", why) &&
 	       session_execute(session, deadline, "checkpoint", why);
@@ -214,8 +219,10 @@ drain_find_old_statement(struct session *session, struct moment deadline,
 	return true;
 }
 
-/* With track_activities=off a session shows no transaction, so it counts as
- * long as it exists. */
+/*
+ * With track_activities=off the server shows no transactions, so each client
+ * session counts as an old transaction as long as it exists.
+ */
 bool
 drain_count_transactions(struct session *session, struct moment deadline,
     int64_t since_us, int64_t *ret_number, struct why *why)

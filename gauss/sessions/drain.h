@@ -27,10 +27,11 @@ bool decide_sent(
     const struct sender senders[], unsigned nsenders, struct lsn end);
 
 /*
- * Sessions of clients. The server's own threads have no client port, and
- * walsenders are counted separately. The keeper's sessions, which reconnect
- * immediately, are those of the initial user with one of the two application
- * names: any client can choose the name.
+ * The FROM and WHERE clauses that select the sessions of clients. They exclude
+ * the server's own threads, which have no client port, and walsenders. They
+ * also exclude the keeper's sessions, which would reconnect immediately. Those
+ * are recognized by their application name together with the initial user
+ * (usesysid 10), because any client can choose the name.
  */
 #define DRAIN_CLIENTS_OF(activity)                                             \
 	"from " activity " a where client_port is not null"                    \
@@ -46,8 +47,9 @@ struct drain {
 	/* full_page_writes or enable_double_write is on: the server can repair
 	 * pages that are half written when it is killed. */
 	bool repairs_pages;
-	struct lsn end; /* end of its WAL, including what is only in memory */
-	struct moment seen; /* time before end was read */
+	/* End of the server's WAL, including WAL that is only in memory. */
+	struct lsn end;
+	struct moment seen; /* a time just before `end` was read */
 	unsigned nsenders;
 	struct sender senders[SENDERS_MAX];
 };
@@ -80,7 +82,8 @@ bool drain_checkpoint(
     const struct instance *instance, struct moment deadline, struct why *why);
 
 /*
- * These detect statements that have been running since before a given time.
+ * The functions below detect statements that have been running since before a
+ * given time.
  *
  * A session uses the settings that were valid when its statement began. Times
  * are those of the server's clock, in microseconds since 1970.
@@ -91,10 +94,10 @@ bool drain_read_clock(struct session *session, struct moment deadline,
     int64_t *ret_us, struct why *why);
 
 /*
- * Checks the statements of clients, except for this session's. A statement with
- * an unknown start time counts as old, and so does one with a start time in the
- * future, because the clock was set back.
- * *ret_session is the pid of one of them in pg_stat_activity, or 0.
+ * Sets *ret_is_old if a client's running statement began before since_us. A
+ * statement with an unknown start time counts as old, and so does one with a
+ * start time in the future, because the clock was set back. *ret_session is the
+ * pid of one such session in pg_stat_activity, or 0.
  */
 bool drain_find_old_statement(struct session *session, struct moment deadline,
     int64_t since_us, bool *ret_is_old, int64_t *ret_session, struct why *why);

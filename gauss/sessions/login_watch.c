@@ -16,8 +16,11 @@ decide_next_login(struct moment begun, struct moment answered)
 		   : moment_after(answered, LOGIN_BUSY_PAUSE_MS);
 }
 
-/* The replication port bypasses the thread pool, and the name gs_clean uses
- * none of the ten reserved sessions; see session_open.c. */
+/*
+ * The test login uses the replication port, which bypasses the thread pool. Its
+ * application name is gs_clean, so that it takes none of the ten sessions that
+ * openGauss reserves for cm_agent; see session_open.c.
+ */
 void
 login_watch_begin(
     struct login_watch *watch, const struct instance *instance, bool is_urgent)

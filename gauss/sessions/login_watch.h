@@ -17,15 +17,23 @@
 struct instance;
 struct session;
 
-/* The pause between logins, each of which costs the server a thread and two
- * audit records. */
+/*
+ * The interval between test logins, each of which costs the server a thread and
+ * two audit records.
+ */
 #define LOGIN_PAUSE_MS 9000
 #define LOGIN_LATE_MS  3000
-/* The pause after a late reply. It is long, so that even a slow monitor sees
- * that the server is alive. */
+/*
+ * The pause after a test login that took LOGIN_LATE_MS or longer. The pause is
+ * long, so that even a slow monitor action runs while no login is pending, and
+ * sees that the server is alive.
+ */
 #define LOGIN_BUSY_PAUSE_MS 60000
 
-/* The numbers are sent to other nodes, so they must not change. */
+/*
+ * The outcome of a test login. These values are sent to other nodes, so they
+ * must not change.
+ */
 enum login_state {
 	LOGIN_WORKS,
 	LOGIN_HANGS,
@@ -39,11 +47,12 @@ struct login_result {
 	char refusal[160]; /* the server's message for LOGIN_REFUSED */
 };
 
-/* Starts as zeros. */
+/* The state of the test logins to one server. Initialize it with zeros. */
 struct login_watch {
 	struct session *login; /* NULL: none is in progress */
 	struct moment begun, next;
-	struct moment answered; /* when the last login with a reply began */
+	/* Start of the last login that the server has answered. */
+	struct moment answered;
 	struct login_result
 	    result; /* of the last login that was late or ended */
 };
@@ -51,13 +60,18 @@ struct login_watch {
 /* Returns the earliest time for the next login. */
 struct moment decide_next_login(struct moment begun, struct moment answered);
 
-/* Begins a login if one is due; with is_urgent, about a second after the
- * last. */
+/*
+ * Begins a test login if one is due. With is_urgent, one is due about a second
+ * after the previous one began.
+ */
 void login_watch_begin(
     struct login_watch *watch, const struct instance *instance, bool is_urgent);
 
-/* Updates watch->result without waiting for the login. session is an
- * established one, and is used to query the server. */
+/*
+ * Checks the pending test login without waiting, and updates watch->result.
+ * `session` is another, established session, which is used to query the server
+ * about locks and connections.
+ */
 void login_watch_poll(
     struct login_watch *watch, struct session *session, struct moment deadline);
 

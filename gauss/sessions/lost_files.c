@@ -20,8 +20,10 @@
 #define BLOCK_BYTES    8192
 #define SEGMENT_BLOCKS 131072
 #define TAIL_MAX       (256 * 1024)
-/* Limits the files from the log that are checked; each costs up to two
- * logins. */
+/*
+ * The most files from the server's log that are checked in the catalog. Each
+ * check costs up to two logins.
+ */
 #define HINTS_MAX 8
 #define ASK_MS    2000
 #define NAME_CHARACTERS                                                        \
@@ -90,7 +92,10 @@ copy_column(void *ret_text, const char *const columns[])
 	       snprintf(ret_text, WHY_MAX, "%s", columns[0]) < WHY_MAX;
 }
 
-/* Sets "" if there is no such database. */
+/*
+ * Looks up the name of the database with this OID, and sets "" if there is
+ * none.
+ */
 static bool
 ask_database_name(const struct instance *instance, uint32_t oid,
     struct moment deadline, char ret_name[WHY_MAX], struct why *why)
@@ -160,13 +165,16 @@ ask_catalog(const struct instance *instance, const struct relation_file *file,
 	session_close(session);
 	if (is_known)
 		return is_used ? FILE_USED : FILE_UNUSED;
-	/* If the error names the file, it belongs to a catalog and is in
-	 * use. */
+	/*
+	 * If the query's own error names the file, then the file belongs to a
+	 * catalog and is in use.
+	 */
 	return strstr(why.text, file->name) != NULL ? FILE_USED : FILE_IN_DOUBT;
 }
 
 struct hints {
-	unsigned n; /* the oldest ones are overwritten */
+	/* Files added so far; beyond HINTS_MAX the oldest are overwritten. */
+	unsigned n;
 	struct relation_file files[HINTS_MAX];
 };
 
@@ -204,8 +212,11 @@ read_hints(const struct instance *instance, struct hints *hints)
 			hints->files[hints->n++ % HINTS_MAX] = file;
 }
 
-/* With was_confirmed, the loss stays confirmed while the catalog cannot be
- * read. */
+/*
+ * Records the file in files->lost if it is unreadable, unless the catalog shows
+ * that it is unused. was_confirmed means that an earlier call found it in the
+ * catalog; the loss then stays confirmed while the catalog cannot be read.
+ */
 static void
 judge_hint(const struct instance *instance, const struct relation_file *file,
     bool was_confirmed, struct moment deadline, struct data_files *files)

@@ -23,7 +23,7 @@ struct relation_file {
 	char name[BAD_FILE_NAME_MAX];
 	uint32_t database; /* its OID; 0 for a shared catalog */
 	uint32_t filenode, segment;
-	uint32_t block; /* that the message names, or 0 */
+	uint32_t block; /* the block number in the log message, or 0 */
 };
 
 /* Finds the name of a relation's file in a log message of any language.
@@ -31,9 +31,10 @@ struct relation_file {
 bool lost_files_parse(const char *message, struct relation_file *ret_file);
 
 /*
- * Updates files->lost and is_loss_confirmed. They must hold the previous
- * result, because its error may no longer be near the end of the log. Call this
- * in a child process that has become the owner.
+ * Looks for a relation's file that the server cannot read, and updates
+ * files->lost and files->is_loss_confirmed. Both must hold the previous result,
+ * because the error about that file may no longer be near the end of the log.
+ * Call this in a child process that has become the owner.
  */
 void lost_files_find(const struct instance *instance, struct moment deadline,
     struct data_files *files);

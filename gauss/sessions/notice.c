@@ -16,8 +16,11 @@
 	" and query like 'select ''gaussha-%s %%'"                             \
 	" and query_start > now() - interval '3 seconds'"                      \
 	" order by query_start desc limit 1"
-/* Reads the questions as part of the statement that posts the notice, because
- * that must remain the session's last statement. */
+/*
+ * Appended to the statement that posts a notice, to read the application_name
+ * of each reader. A separate query is not possible, because the notice must
+ * remain the session's last statement.
+ */
 #define QUESTIONS                                                              \
 	", application_name from pg_stat_activity"                             \
 	" where usename = session_user"                                        \
@@ -28,15 +31,17 @@
 #define WORD_MAX 16
 
 static const struct {
-	const char *word;   /* in the statement that posts */
-	const char *reader; /* the application_name before a question */
+	/* Names the kind in the statement that posts a notice. */
+	const char *word;
+	/* A reader's application_name, without its number. */
+	const char *reader;
 } kinds[] = {
 	[NOTICE_OF_HOST] = { "region", NOTICE_READER },
 	[NOTICE_OF_GUEST] = { "guest", NOTICE_READER "own-" },
 };
 
 struct found_notice {
-	const char *prefix; /* of the wanted column */
+	const char *prefix; /* the text with which the wanted column begins */
 	char *text;
 	size_t size;
 };

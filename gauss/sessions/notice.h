@@ -21,7 +21,10 @@
 
 #include "lib/moment.h"
 
-/* A reader's application_name is this prefix, followed by its question. */
+/*
+ * A session that reads a region's notice has this application_name, followed by
+ * the number (the "question") that it passes back to the poster.
+ */
 #define NOTICE_READER "gs_clean-"
 
 struct session;
@@ -29,15 +32,21 @@ struct why;
 
 enum notice_kind { NOTICE_OF_HOST, NOTICE_OF_GUEST };
 
-/* Posts a notice, which expires after 3 s. The session must run no other
- * statement. Unless ret_questions is NULL, it receives the readers' questions,
- * each with a space after it, the most recent reader's first. */
+/*
+ * Posts a notice for the other region, which expires after 3 s. The session
+ * must run no other statement. Unless ret_questions is NULL, it receives the
+ * numbers that readers have passed to notice_read(), each followed by a space,
+ * the most recent reader's first.
+ */
 bool notice_post(struct session *session, enum notice_kind kind,
     struct moment deadline, const char *text, char *ret_questions, size_t size,
     struct why *why);
 
-/* Reads the server's notice; fails if it has none. A question other than 0
- * replaces the one in the session's application_name. */
+/*
+ * Reads the notice that is posted on the server; fails if there is none. Unless
+ * it is 0, `question` is put into the session's application_name, where
+ * notice_post() finds it.
+ */
 bool notice_read(struct session *session, enum notice_kind kind,
     struct moment deadline, uint64_t question, char *ret_text, size_t size,
     struct why *why);

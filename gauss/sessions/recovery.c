@@ -47,25 +47,31 @@ recovery_resume(struct session *session, struct moment deadline)
 }
 
 /*
- * When its stream has ended, recovery searches its local files for more WAL ten
- * times, with a pause of 0.1 s after each, before it reports that replay is
- * complete. Then it sleeps 50 ms and starts a new walreceiver.
- *
- * Prohibiting a walreceiver that is starting takes 3 s. Therefore that last
- * sleep is never ended; and if the end of replay is noticed more than SURE_MS
- * late, wait for PASSES_MS until the new walreceiver has started.
+ * When a standby's stream has ended, its recovery thread searches the local
+ * files for more WAL ten times, with a pause of 0.1 s after each, before it
+ * reports that replay is complete. Then it sleeps 50 ms and starts a new
+ * walreceiver. disable_conn() takes 3 s if it meets a walreceiver that is
+ * starting. Therefore this code never cuts that last sleep short. If it may
+ * have noticed the end of replay more than SURE_MS late, it waits PASSES_MS,
+ * until the new walreceiver has started.
  */
 #define SURE_MS   25
 #define PASSES_MS 100
 
-/* The interval between checks is shorter after the first QUICK_MAX signals. If
- * recovery needs more of them, it is still replaying. */
+/*
+ * Intervals between checks whether replay is complete. QUICK_MS applies after
+ * each of the first QUICK_MAX signals that wake the recovery thread. If the
+ * thread needs more signals, it is still replaying, and LOOK_MS applies.
+ */
 #define LOOK_MS   5
 #define QUICK_MS  1
 #define QUICK_MAX 30
 
-/* While signals cannot be used, a reload wakes the recovery at this interval,
- * which grows after SLOW_MAX reloads. A reload arrives within RELOAD_MS. */
+/*
+ * While the recovery thread cannot be woken by a signal, it is woken by a
+ * reload every SLOW_MS. That interval grows after SLOW_MAX reloads. A reload
+ * reaches the thread within RELOAD_MS.
+ */
 #define SLOW_MS   60
 #define SLOW_MAX  6
 #define RELOAD_MS 100
@@ -91,10 +97,12 @@ recovery_end_wake(struct session *session, struct moment deadline)
 }
 
 /*
- * Wakes the recovery, after a query has found the replay incomplete. The final
- * sleep before a new walreceiver must not be ended, and a sleep that has lasted
- * throughout that query cannot be the final one. Returns the time until the
- * next check.
+ * Wakes the standby's recovery thread, after a query has found the replay
+ * incomplete. Returns the time until the next check.
+ *
+ * The thread's final sleep, after which it starts a new walreceiver, must not
+ * be cut short. So only a sleep that has lasted throughout that query is ended:
+ * the final one begins after replay is complete.
  */
 static int
 wake(struct ending_recovery *end, struct session *session,
@@ -113,7 +121,10 @@ wake(struct ending_recovery *end, struct session *session,
 			     (end->nreloads < SLOW_MAX ? 1 : end->nreloads));
 		return LOOK_MS;
 	}
-	/* A reload that is still on its way could end the last sleep. */
+	/*
+	 * Send no signal soon after a reload: the reload could then arrive
+	 * during the thread's final sleep, and end it.
+	 */
 	if (moment_is_recent(end->reloaded, RELOAD_MS, now) ||
 	    !startup_thread_end_sleep(end->thread, end->sleep))
 		return LOOK_MS;
@@ -146,10 +157,10 @@ end_pause(struct session *session, struct moment deadline,
 }
 
 /*
- * Wakes the recovery repeatedly until the server reports that replay is
- * complete. As far as can be known, it returns at a moment when no new
- * walreceiver is starting. If the server cannot report the end of replay, it
- * returns after each wake-up, and the caller must retry.
+ * Wakes the recovery thread repeatedly until the server reports that replay is
+ * complete. As far as can be known, this function returns at a moment when no
+ * new walreceiver is starting. If the server cannot report the end of replay,
+ * the function returns after each wake-up, and the caller must retry.
  */
 static bool
 recovery_end_await(struct session *session, struct moment deadline,
@@ -199,15 +210,15 @@ recovery_end_await(struct session *session, struct moment deadline,
 #define NOWHERE      "127.0.0.9"
 #define NOWHERE_PORT 1
 
-/* Interval between attempts to prohibit the connection. */
+/* Interval between attempts of disable_conn('prohibit_connection'). */
 #define AGAIN_MS 20
 
 /*
- * A standby's recovery sleeps 50 ms between attempts to connect, or 1 s in
- * openGauss Lite. A wake-up ends the sleep, but is lost while an attempt is
- * running, so it is repeated until the stream is up, for at most STREAMS_MS.
- * While no attempt runs, reloads follow every WAKE_MS, because with
- * recovery_parse_workers another thread makes the attempts.
+ * A standby's recovery thread sleeps 50 ms between attempts to connect to a
+ * primary, or 1 s in openGauss Lite. A signal ends that sleep, but is lost
+ * during an attempt. So it is repeated until the stream is up, for at most
+ * STREAMS_MS. While no walreceiver runs, a reload is also sent every WAKE_MS,
+ * because with recovery_parse_workers another thread makes the attempts.
  */
 #define STREAMS_MS     250
 #define WAKE_MS        100

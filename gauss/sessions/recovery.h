@@ -31,23 +31,29 @@ struct lsn recovery_replayed(struct session *session);
  * fails. */
 bool recovery_is_paused(struct session *session, struct moment deadline);
 
-/* Resumes replay. The server continues within a second, or at the next wake-up
- * (recovery_end_wake()). */
+/*
+ * Resumes replay. The server continues within a second, or when
+ * recovery_end_wake() is called.
+ */
 bool recovery_resume(struct session *session, struct moment deadline);
 
 /* What to do if replay is paused, or blocked by readers. */
 struct recovery_pause {
-	bool may_end;   /* resume it; otherwise recovery never completes */
-	bool has_ended; /* set if it was paused and has been resumed */
+	/* Paused replay may be resumed; otherwise it never completes. */
+	bool may_end;
+	bool has_ended; /* set if replay was paused and has been resumed */
 	struct replay_watch *readers; /* NULL: readers are not terminated */
 };
 
-/* Makes recovery look for its stream immediately, if it sleeps. */
+/*
+ * Wakes the standby's recovery thread by a reload, so that it looks for a WAL
+ * stream immediately.
+ */
 void recovery_end_wake(struct session *session, struct moment deadline);
 
 /*
- * These choose the server from which a standby streams, by openGauss's
- * disable_conn().
+ * The functions below choose the server from which a standby streams, by
+ * openGauss's disable_conn().
  *
  * The choice survives a restart of the server.
  */
@@ -80,9 +86,9 @@ bool recovery_follow_any(
     struct session *session, struct moment deadline, struct why *why);
 
 /*
- * Reads the choice from the server. For about a second after its start, and
- * while no primary is reachable, the server reports FOLLOWING_ANYBODY
- * regardless of the choice.
+ * Queries which server the standby is set to stream from. For about a second
+ * after its start, and while no primary is reachable, the standby reports
+ * FOLLOWING_ANYBODY whatever was set.
  */
 bool recovery_observe_following(struct session *session, struct moment deadline,
     enum following *ret_following, struct why *why);

@@ -14,7 +14,10 @@
 #include "lib/why.h"
 
 /* clang-format off */
-/* pg_stat_activity hides the sessions of a dropped database or user. */
+/*
+ * Uses a function, because the view pg_stat_activity hides the sessions of a
+ * dropped database or user.
+ */
 #define CLIENTS DRAIN_CLIENTS_OF("pg_stat_get_activity_with_conninfo(null)")
 #define BEGAN_US "(extract(epoch from backend_start) * 1000000)::int8"
 #define READER "sessionid, " BEGAN_US ", pg_get_userbyid(usesysid)," \
@@ -22,8 +25,12 @@
 #define SENDS "sessionid in (select sessionid from pg_thread_wait_status" \
 	" where wait_status = 'flush data')"
 #define SENDERS CLIENTS " and pg_is_in_recovery() and " SENDS
-/* Every transaction holds a lock on its virtual id, even with track_activities
- * off. An idle session of the thread pool may show another one's pid. */
+/*
+ * Selects the clients that are blocked in sending or have an open transaction.
+ * A transaction is found by the lock on its virtual id, which exists even with
+ * track_activities off. Idle sessions are excluded, because in the thread pool
+ * they may show another session's pid.
+ */
 #define SUSPECTS CLIENTS " and (" SENDS " or (state <> 'idle'" \
 	" and pid in (select pid from pg_locks)))"
 #define HAS_TABLE "pid in (select pid from pg_locks" \
@@ -69,7 +76,10 @@ parse_thread_row(void *context, const char *const columns[])
 	return true;
 }
 
-/* The queries of this file are rare, so they are not prepared. */
+/*
+ * Queries what the standby's replay threads are doing. Like all queries of this
+ * file, this one is too rare to be worth preparing.
+ */
 static enum replay_activity
 readers_observe_replay(struct session *session, struct moment deadline)
 {
@@ -90,7 +100,10 @@ readers_observe_replay(struct session *session, struct moment deadline)
 	return threads.n > 1 ? REPLAY_MAY_SLEEP : REPLAY_SLEEPS;
 }
 
-/* Clients choose these texts, which go to logs and terminals. */
+/*
+ * Copies a text and replaces unprintable bytes, because a client has chosen it,
+ * and it goes to logs and terminals.
+ */
 static void
 copy_printable(char *to, size_t size, const char *text)
 {
@@ -123,10 +136,12 @@ parse_reader_row(void *context, const char *const columns[])
 	return true;
 }
 
-/* Lists the clients that are in a transaction or do not read their result, the
- * most likely blocker first. The list is empty if the query fails.
- * Only an unfinished scan pins a buffer, and it has both a lock and a
- * snapshot. */
+/*
+ * Lists the clients that are in a transaction or do not read their result, the
+ * most likely blocker first. The list is empty if the query fails. If replay
+ * may be waiting for a buffer pin, clients with both a table lock and a
+ * snapshot come first, because only an unfinished scan pins a buffer.
+ */
 static void
 readers_find(struct session *session, struct moment deadline,
     enum replay_activity activity, struct readers *ret_found)
@@ -153,8 +168,10 @@ limited(const char *statement, const struct reader *reader)
 	return sql;
 }
 
-/* Ends one of these clients, or all if reader is NULL, and adds them to
- * *ended. */
+/*
+ * Terminates the session of `reader`, or of all clients that may block replay
+ * if it is NULL. Adds the terminated sessions to *ended.
+ */
 static void
 readers_end(struct session *session, struct moment deadline,
     const struct reader *reader, struct readers *ended)
@@ -182,9 +199,12 @@ parse_unread_row(void *context, const char *const columns[])
 	return true;
 }
 
-/* Closes the connection if the session is blocked in send(), where openGauss
- * ignores a termination. NULL means all such sessions. If the server cannot do
- * that, their clients are listed in *unread. */
+/*
+ * Closes the reader's connection if its session is blocked in send(), where
+ * openGauss ignores a request to terminate. A NULL reader means all such
+ * sessions. If the server cannot close them, their clients are listed in
+ * *unread.
+ */
 static void
 readers_disconnect(struct session *session, struct moment deadline,
     const struct reader *reader, struct unread_clients *unread)
@@ -204,31 +224,51 @@ readers_disconnect(struct session *session, struct moment deadline,
 	    2, parse_unread_row, unread, NULL);
 }
 
-/* Replay may stand still this long before the server is queried. It normally
- * completes sooner before a promotion, which then needs no further query. */
+/*
+ * Replay may stand still this long before the server is queried for the cause.
+ * Before a promotion, replay normally completes sooner, so the query does not
+ * delay the promotion.
+ */
 #define GRACE_MS 1000
-/* Intervals between queries: without and with a waiting promotion, and after a
- * reader was ended. */
+/*
+ * Intervals between queries about a stalled replay: normally, while a promotion
+ * waits, and after a reader was terminated.
+ */
 #define LOOK_MS        1000
 #define LOOK_NEEDED_MS 200
 #define LOOK_ENDING_MS 30
-/* How long replay may sleep before it counts as blocked: if complete records
- * are waiting, and if it may have reached the end of its WAL. The latter is
- * longer than an attempt to reach a dead primary. */
+/*
+ * How long replay may sleep before it counts as blocked. SLEEP_MS applies if
+ * complete WAL records are waiting. SLEEP_UNSURE_MS applies if replay may
+ * simply have reached the end of the WAL; it is longer than an attempt to
+ * connect to a dead primary.
+ */
 #define SLEEP_MS        1000
 #define SLEEP_UNSURE_MS 4000
-/* How long one record may take with parallel redo. */
+/*
+ * With parallel redo, replay counts as blocked only after it has not advanced
+ * for this long, because a single WAL record may take that long.
+ */
 #define SLEEP_PARALLEL_MS 15000
-/* Time for an ended session to exit, and then for replay to notice it. */
+/*
+ * How long to wait for a terminated reader to exit, and then for replay to
+ * notice that it is gone.
+ */
 #define EXIT_MS   2000
 #define NOTICE_MS 400
-/* The least number of checks after a reader has exited. Replay sleeps for up to
- * a second unless a check wakes it, and a busy or reconnecting worker may not
- * check at all within NOTICE_MS. */
+/*
+ * How often replay is checked at least between the exit of one reader and the
+ * termination of the next. Replay sleeps for up to a second unless a check
+ * wakes it, and a busy or reconnecting caller may make no check at all within
+ * NOTICE_MS.
+ */
 #define NOTICE_LOOKS 4
 /* This many readers are terminated one at a time, then all the rest at once. */
 #define SINGLE_ROUNDS 4
-/* After this pause, a request belongs to another promotion. */
+/*
+ * If no promotion has waited for replay for this long, the next one that waits
+ * counts as a new promotion.
+ */
 #define FORGET_MS 5000
 
 static void
@@ -332,8 +372,11 @@ decide_stall_remedy(struct replay_stall *stall, const struct readers *suspects,
 		(stall->nlooks <= NOTICE_LOOKS ||
 		    moment_between_ms(stall->left_at, now) < NOTICE_MS)))
 		return STALL_WAIT;
-	/* Replay does not queue for a lock. If readers overlap or reconnect, it
-	 * needs a moment without any of them. */
+	/*
+	 * Replay does not queue for a lock. If readers overlap or reconnect,
+	 * replay gets the lock only at a moment without any reader, so finally
+	 * all are terminated at once.
+	 */
 	if (++stall->nrounds > SINGLE_ROUNDS)
 		return STALL_END_ALL;
 	stall->victim = suspects->named[0];

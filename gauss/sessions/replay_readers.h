@@ -25,7 +25,10 @@ struct session;
 
 #define READERS_NAMED_MAX 4
 
-/* The texts are printable ASCII, and may be truncated. */
+/*
+ * A client's session on a standby. Its texts are printable ASCII, and may be
+ * truncated.
+ */
 struct reader {
 	uint64_t id;      /* sessionid in pg_stat_activity */
 	int64_t began_us; /* backend_start, because ids are reused at once */
@@ -39,8 +42,11 @@ struct readers {
 
 #define UNREAD_CLIENTS_MAX 16
 
-/* Clients that do not read their result, and that the server has failed to
- * disconnect. Releases such as 5.0.0 and 6.0.0 have no function for that. */
+/*
+ * Clients that do not read their result, and that the server has failed to
+ * disconnect. openGauss versions such as 5.0.0 and 6.0.0 have no function for
+ * that.
+ */
 struct unread_clients {
 	uint32_t n;
 	struct unread_client {
@@ -52,12 +58,16 @@ struct unread_clients {
 
 /* What the threads that replay WAL are doing. */
 enum replay_activity {
-	REPLAY_WORKS,     /* also if it is paused or delayed, or unknown */
-	REPLAY_SLEEPS,    /* it waits for WAL, a buffer pin or a connection */
-	REPLAY_CONFLICTS, /* it waits for a transaction */
-	/* One of several threads sleeps. Idle workers do so too, and a thread
-	 * that waits for a worker may spin, so this can also be one long
-	 * record. */
+	/* Replay is busy, paused or delayed, or its state is unknown. */
+	REPLAY_WORKS,
+	/* Replay waits for WAL, a buffer pin or a connection. */
+	REPLAY_SLEEPS,
+	REPLAY_CONFLICTS, /* replay waits for a reader's transaction */
+	/*
+	 * With parallel redo, one of the replay threads sleeps. That need not
+	 * be a stall: idle workers sleep too, and a thread that waits for a
+	 * worker may spin, so replay may just be busy with one long record.
+	 */
 	REPLAY_MAY_SLEEP,
 };
 
@@ -71,26 +81,34 @@ enum replay_activity {
  * does not help.
  */
 
-/* What earlier observations have shown. Begins as zeros. */
+/*
+ * What earlier observations of a standby's replay have shown. Initialize it
+ * with zeros.
+ */
 struct replay_stall {
 	struct lsn replayed, received;
 	/* More WAL has arrived after this position, so the records before it
 	 * are complete. */
 	struct lsn complete;
 	bool receives;
-	struct moment since; /* replay last advanced; 0: nothing to replay */
+	/* When replay last advanced; 0 if there is nothing to replay. */
+	struct moment since;
 	/* Since this time replay was not seen working, and the stream has
 	 * neither started nor ended. */
 	struct moment quiet_since;
 	struct moment looked_at;
-	/* The remaining members concern the promotion that waits for replay. */
+	/*
+	 * The remaining members are used while a promotion waits for this
+	 * replay.
+	 */
 	struct moment needed_since, needed_at;
 	unsigned nrounds;       /* how often readers were ended */
 	struct reader victim;   /* the last reader that was terminated singly */
 	struct moment ended_at; /* when the victim was terminated */
 	struct moment
-	    left_at;     /* when the victim was first seen gone; 0: not yet */
-	unsigned nlooks; /* checks of the blocked replay since left_at */
+	    left_at; /* when the victim was first seen gone; 0: not yet */
+	/* How often replay was found still blocked since left_at. */
+	unsigned nlooks;
 };
 
 enum stall_remedy {
@@ -106,8 +124,10 @@ bool decide_stall_note(struct replay_stall *stall,
     const struct server_state *state, struct lsn replayed, bool is_needed,
     struct moment now);
 
-/* Records the result of that query. Returns true if a reader is the likely
- * cause of the stall. */
+/*
+ * Records what the replay threads are doing, after decide_stall_note() has
+ * returned true. Returns true if a reader is the likely cause of the stall.
+ */
 bool decide_stall_is_blocked(struct replay_stall *stall,
     enum replay_activity activity, bool is_needed, struct moment now);
 
@@ -121,18 +141,28 @@ enum stall_remedy decide_stall_remedy(struct replay_stall *stall,
  * replay advances.
  */
 
-/* Begins as zeros for each run of the server. */
+/*
+ * The state of replay_watch_tick(). Reset it to zeros whenever the server
+ * starts.
+ */
 struct replay_watch {
 	struct replay_stall stall;
-	struct readers suspects; /* none unless replay is blocked */
-	struct readers ended;    /* terminated readers; the caller empties it */
-	/* The caller resets these connections as root, and empties the list. */
+	/* Readers that may block replay; empty unless it is blocked. */
+	struct readers suspects;
+	struct readers ended; /* terminated readers; the caller empties it */
+	/*
+	 * Clients that the server could not disconnect. The caller resets their
+	 * connections as root, and empties the list.
+	 */
 	struct unread_clients unread;
 };
 
-/* Call this after each session_state() of a standby. Ends readers only if
- * is_needed. Returns true if the caller should wake the recovery, which checks
- * for the end of a conflict only once a second. */
+/*
+ * Call this after each session_state() of a standby. Terminates readers that
+ * block replay only if is_needed, which means that a promotion waits. Returns
+ * true if the caller should wake the recovery thread, which checks for the end
+ * of a conflict only once a second.
+ */
 bool replay_watch_tick(struct replay_watch *watch, struct session *session,
     struct moment deadline, const struct server_state *state, bool is_needed);
 

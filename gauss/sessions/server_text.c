@@ -98,9 +98,10 @@ server_text_failure(const char *message)
 }
 
 /*
- * Class 28 is a failed authorization; 28000 is also sent to an internal tool
- * that connects from a host that is not admitted. libpq does not know
- * openGauss's own password method and reports another one.
+ * SQLSTATE class 28 is a failed authorization; the server also sends 28000 to
+ * an internal tool that connects from a host that is not admitted. Without a
+ * SQLSTATE the error is libpq's own: libpq does not know openGauss's password
+ * method, and mistakes it for another one.
  */
 bool
 server_text_want_password(const char *message)

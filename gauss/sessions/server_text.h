@@ -25,8 +25,10 @@ enum session_failure server_text_failure(const char *message);
  * this user, or rejects the user. */
 bool server_text_want_password(const char *message);
 
-/* Shortens such a message to one line for users: without libpq's prefix, the
- * SQLSTATE and the source location. Truncates it to size. */
+/*
+ * Shortens an error message of libpq to one line for users, without libpq's
+ * prefix, the SQLSTATE and the source location. Truncates it to size.
+ */
 void server_text_sentence(const char *message, char *ret_text, size_t size);
 
 /*

@@ -36,9 +36,10 @@ static const char options[] =
 struct session {
 	PGconn *conn;
 	PostgresPollingStatusType login; /* after session_begin_login() */
-	bool broken;    /* a reply is outstanding, or the connection is down */
-	bool is_owed;   /* a reply was not received by the deadline */
-	bool is_owners; /* connected to a cluster's server as initial user */
+	bool broken;  /* a reply is outstanding, or the connection is down */
+	bool is_owed; /* the server has missed the deadline for a reply */
+	/* Connected to an instance of the cluster as its initial user. */
+	bool is_owners;
 	char sqlstate[6]; /* SQLSTATE of the last statement's error, or "" */
 	struct session_memory memory;
 };
@@ -71,9 +72,12 @@ allocated(void)
 	return (size_t)(unsigned)heap.uordblks + (unsigned)heap.hblkhd;
 }
 
-/* libpq has no limit for a reply, and does not report how much it has received.
- * It allocates the length that a message announces before it reads the rest, so
- * the growth of the heap limits both long messages and many rows. */
+/*
+ * The heap size at which the current reply counts as too long. libpq has no
+ * limit for a reply, and does not report how much it has received. But it
+ * allocates the announced length of a message before it reads the rest, so a
+ * limit on the heap's growth catches both long messages and many rows.
+ */
 static size_t allocated_most;
 
 static void
@@ -134,8 +138,11 @@ begin_connect_as_owner(
 	return conn;
 }
 
-/* libpq may call connect() again at any step. Without an instance, the caller's
- * rights apply. */
+/*
+ * Takes the next step of connecting with the owner's rights, because libpq may
+ * call connect() again at any step. If instance is NULL, the caller's rights
+ * apply.
+ */
 static PostgresPollingStatusType
 continue_connect(const struct instance *instance, PGconn *conn)
 {
@@ -151,8 +158,10 @@ continue_connect(const struct instance *instance, PGconn *conn)
 	return next;
 }
 
-/* Counts the sessions of this process that were abandoned while the server owed
- * a reply, since its last reply. */
+/*
+ * The number of sessions that this process has given up because the server did
+ * not reply in time. Any reply to a statement resets it.
+ */
 static unsigned nsilent;
 static bool has_answered;
 
@@ -352,8 +361,10 @@ session_login_is_refused(
 	return true;
 }
 
-/* The first dbname is a connection string, which overrides the parameters
- * before it. */
+/*
+ * Connects with libpq's keywords and values. libpq expands the first "dbname"
+ * as a connection string, whose settings override the parameters before it.
+ */
 static struct session *
 open_with_parameters(const char *const keys[], const char *const values[],
     struct moment deadline, struct why *why)

@@ -44,8 +44,10 @@ struct server_state {
 	enum detail detail;
 	int connections; /* static_connections */
 	uint64_t term;   /* 0 if unknown */
-	/* end of its WAL: the current position on a primary, the larger of
-	 * flushed and replayed on a standby */
+	/*
+	 * The end of the server's WAL: the current position on a primary, and
+	 * the larger of the flushed and the replayed position on a standby.
+	 */
 	struct lsn lsn;
 	bool receiving; /* a standby receives WAL from a primary */
 	/* The standby has replayed all WAL that it has. If it is not receiving,
@@ -74,12 +76,17 @@ struct sender {
 struct session *session_open(const struct instance *instance,
     struct moment deadline, enum session_failure *ret_failure, struct why *why);
 
-/* The same for another database than postgres, if the unix socket exists. */
+/*
+ * As session_open(), for another database than postgres. It works only if the
+ * server's unix socket exists.
+ */
 struct session *session_open_database(const struct instance *instance,
     const char *database, struct moment deadline, struct why *why);
 
-/* Returns true, and the reason, if pg_hba.conf does not admit a program of this
- * name at the unix socket without a password. */
+/*
+ * Returns true and sets *why if pg_hba.conf does not admit a client with this
+ * application name at the unix socket without a password.
+ */
 bool session_is_barred(const struct instance *instance, const char *application,
     struct moment deadline, struct why *why);
 
@@ -167,7 +174,9 @@ bool session_quote(
 struct session *session_open_conninfo(
     const char *conninfo, struct moment deadline, struct why *why);
 
-/* The same for the console of a PgBouncer, whatever database the string names.
+/*
+ * As session_open_conninfo(), but connects to the admin console of a PgBouncer,
+ * whatever database the string names.
  */
 struct session *session_open_pooler(
     const char *conninfo, struct moment deadline, struct why *why);
@@ -176,7 +185,7 @@ struct session *session_open_pooler(
  * A connection string is "keyword=value ..." or "postgresql://...".
  */
 
-/* Size including the terminating NUL. */
+/* The size of a connection string, including its terminating NUL. */
 #define CONNINFO_MAX 256
 
 /* Returns false and sets *why if the string is too long, cannot be parsed, or

@@ -38,20 +38,30 @@ struct session *session_open_target(const struct instance *instance,
 struct session *session_begin_login(
     const struct instance *instance, const struct session_target *target);
 
-/* Continues that login without waiting. Returns false when the server has
- * admitted or refused it. */
+/*
+ * Continues the login of session_begin_login() without waiting. Returns false
+ * once the server has admitted or refused it.
+ */
 bool session_login_is_pending(struct session *session);
 
-/* Returns true, and the reason, if that login has failed. A demand for a
- * password is no failure, because clients have one. */
+/*
+ * Returns true and sets ret_reason if the login of session_begin_login() has
+ * failed. A demand for a password is no failure, because real clients have one.
+ */
 bool session_login_is_refused(
     const struct session *session, char *ret_reason, size_t size);
 
-/* Returns false if libpq would take the text for a host name, or for a list. */
+/*
+ * Returns true if libpq treats the text as one socket directory, and not as a
+ * host name or a list of hosts.
+ */
 bool session_is_socket_directory(const char *text);
 
-/* Returns the number of consecutive sessions that were abandoned without a
- * reply, by this process and by earlier ones. */
+/*
+ * Returns the number of consecutive sessions that were given up because the
+ * server did not reply. It includes instance->nsilent, the count of earlier
+ * processes.
+ */
 unsigned session_silences(const struct instance *instance);
 
 /* From now on, this process uses none of the ten sessions that openGauss
@@ -79,10 +89,16 @@ struct repeats {
 	struct repeat rows[REPEATS_MAX];
 };
 
-/* Returns NULL for the first use of a statement, and if the table is full. */
+/*
+ * Returns the table entry of a statement that the session has sent before.
+ * Otherwise returns NULL, and remembers the statement if there is room.
+ */
 struct repeat *session_repeats_find(struct repeats *repeats, const char *sql);
 
-/* Returns the statement's name in the server. */
+/*
+ * Sets ret_name to the name under which the statement is prepared in the
+ * server.
+ */
 void session_repeats_name(const struct repeats *repeats,
     const struct repeat *repeat, char *ret_name, size_t size);
 
@@ -95,7 +111,8 @@ void session_repeats_free(struct repeats *repeats);
 struct session_memory {
 	struct repeats repeats;
 	bool no_redo; /* the server cannot report whether replay is complete */
-	struct lsn replayed; /* at the last session_state() */
+	/* The replay position at the last session_state(). */
+	struct lsn replayed;
 };
 
 struct session_memory *session_memory(struct session *session);

@@ -17,9 +17,9 @@
  * Two application names that openGauss treats specially: it admits them even if
  * all connections are in use, and without a password from the node's own
  * address. Even a standby whose replay blocks other sessions replies to
- * cm_agent, but only ten such sessions can exist; gs_clean has no limit. An
- * abandoned session may continue to count, so after SILENCES_MAX of them
- * gs_clean is tried first.
+ * cm_agent, but only ten such sessions can exist; gs_clean has no limit. A
+ * session that timed out may still occupy one of the ten, so after SILENCES_MAX
+ * timeouts gs_clean is tried first.
  */
 static const char *const names[] = { "cm_agent", "gs_clean" };
 
@@ -48,7 +48,10 @@ open_by_name(const struct instance *instance, struct session_target *target,
 		target->application = names[(first + i) % NNAMES];
 		session = session_open_target(
 		    instance, target, deadline, ret_refusal, why);
-		/* For any other failure another name would not help. */
+		/*
+		 * Try the other application name only if the server has denied
+		 * access for another reason than a password.
+		 */
 		if (ret_refusal->failure != SESSION_DENIED ||
 		    ret_refusal->wants_password)
 			break;
@@ -63,9 +66,9 @@ session_is_socket_directory(const char *text)
 }
 
 /*
- * Prefers the socket of the next port, because its sessions are not queued:
- * with enable_thread_pool=on, a session at the ordinary port waits until a
- * worker thread is free.
+ * Connects to the server's unix socket. Prefers the socket of the replication
+ * port (port + 1), whose sessions are not queued: with enable_thread_pool=on, a
+ * session at the ordinary port waits until a worker thread is free.
  */
 static struct session *
 open_at_socket(const struct instance *instance, const char *database,
@@ -103,8 +106,11 @@ is_address(const char *host)
 	       inet_pton(AF_INET6, host, &address) == 1;
 }
 
-/* If pg_hba.conf requires a password at the socket, the owner can still connect
- * from the node's own address, because a build needs that. */
+/*
+ * Connects by TCP to the node's own replication address. This usually works
+ * even if pg_hba.conf requires a password at the unix socket, because gs_ctl
+ * build needs the owner to be trusted there.
+ */
 static struct session *
 open_at_own_address(const struct instance *instance, const char *database,
     struct moment deadline, struct why *why)
@@ -318,7 +324,9 @@ session_conninfo_is_fit(const char *text, struct why *why)
 		    why, "it has more than %d bytes", CONNINFO_MAX - 1);
 	options = libpq()->conninfoParse(text, &message);
 	if (options == NULL) {
-		/* libpq's message may repeat a password. */
+		/*
+		 * Do not show libpq's message, because it may quote a password.
+		 */
 		if (message != NULL)
 			libpq()->freemem(message);
 		return why_fail(why, "it is no connection string, such as "

@@ -12,8 +12,11 @@
 #include "gauss/sessions/state_query.h"
 #include "lib/why.h"
 
-/* Returns a free row, or one whose statement was sent only once; otherwise
- * statements that contain a time would fill the table. */
+/*
+ * Returns a free row of the table, or one whose statement was sent only once.
+ * Without that reuse, statements that never repeat, such as those with a
+ * timestamp, would fill the table.
+ */
 static struct repeat *
 slot_for_new(struct repeats *repeats)
 {
@@ -160,7 +163,10 @@ bool
 session_alter_system(struct session *session, struct moment deadline,
     const char *name, const char *value, struct why *why)
 {
-	/* The server accepts at most 1024 bytes. */
+	/*
+	 * The server accepts a value of at most 1024 bytes, and quoting may
+	 * double its length.
+	 */
 	char literal[2100], sql[2200];
 
 	if (!session_setting_is_name(name))

@@ -24,7 +24,10 @@ struct slots {
 	bool is_known;
 	bool are_logged; /* enable_slot_log: standbys get the logical slots */
 	uint8_t nlogical;
-	/* Of the logical and the unused slots, the one that keeps most WAL. */
+	/*
+	 * Among the logical slots and the unused physical ones, the slot that
+	 * retains the most WAL.
+	 */
 	struct slot {
 		char name[SLOTS_NAME_MAX]; /* "": there is none */
 		uint32_t mb;
@@ -37,8 +40,10 @@ struct slots {
 
 bool slots_is_name(const char *text);
 
-/* Adds a row of name, type, active and restart_lsn. end is the end of the
- * server's WAL. Pure. */
+/*
+ * Adds one replication slot to *slots. The columns are its name, type, active
+ * and restart_lsn. `end` is the end of the server's WAL. Pure.
+ */
 void slots_add(struct slots *slots, struct lsn end,
     const char *const columns[SLOTS_COLUMNS]);
 

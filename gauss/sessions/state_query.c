@@ -73,8 +73,10 @@ or_empty(const char *text)
 static struct lsn
 end_of_wal(struct lsn current, struct lsn flushed, struct lsn replayed)
 {
-	/* Check this first, because a promoted primary still reports its replay
-	 * position. */
+	/*
+	 * Prefer the current position, which only a primary has. A promoted
+	 * primary still reports its old replay position too.
+	 */
 	if (current.bytes != 0)
 		return current;
 	return lsn_cmp(flushed, replayed) < 0 ? replayed : flushed;

@@ -16,9 +16,10 @@ struct server_state;
 #define STATE_QUERY_COLUMNS 11
 
 /*
- * with_redo: include the state of the replay from read_disable_conn_file(),
- * which fails unless the server's replconninfo1 begins with localhost and
- * localport. Without it, replayed_all is false if no stream is up.
+ * Returns the query for the server's state. With with_redo, it includes the
+ * state of the replay from read_disable_conn_file(), which fails unless the
+ * server's replconninfo1 begins with localhost and localport. Without
+ * with_redo, replayed_all is false while no stream is up.
  */
 const char *state_query_sql(bool with_redo);
 
@@ -26,7 +27,9 @@ const char *state_query_sql(bool with_redo);
 void state_query_read(const char *const columns[STATE_QUERY_COLUMNS],
     struct server_state *ret_state);
 
-/* Returns the position of replay in that row. */
+/*
+ * Returns the replay position from the row that the state query has returned.
+ */
 struct lsn state_query_replayed(const char *const columns[STATE_QUERY_COLUMNS]);
 
 /*
@@ -44,8 +47,11 @@ bool state_query_read_sender(
 
 bool state_query_is_streaming(const struct sender *sender);
 
-/* True if the walsender finds its standby in its own copy of
- * synchronous_standby_names. */
+/*
+ * Returns true if the walsender treats its standby as listed in
+ * synchronous_standby_names. Each walsender has its own copy of that setting,
+ * which may lag behind a reload.
+ */
 bool state_query_is_listed(const struct sender *sender);
 
 #endif

@@ -22,7 +22,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* The assignment that takes effect. */
+/* Where in postgresql.conf's text the effective assignment of a setting is. */
 struct setting_location {
 	const char *begin; /* NULL if there is none */
 	const char *end;   /* end of the value; a comment may follow */
@@ -170,7 +170,8 @@ conf_text_unset(char *text, const char *name)
 #define CHANGED_MAX (CONF_FILE_MAX + 4096)
 
 struct conf {
-	const char *from;    /* required present value; NULL: any */
+	/* Change only if this is the present value; NULL: always. */
+	const char *from;
 	char path[PATH_MAX]; /* with symbolic links resolved */
 	char text[CONF_FILE_MAX];
 	char changed[CHANGED_MAX];

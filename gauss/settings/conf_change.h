@@ -63,8 +63,11 @@ void conf_text_unset(char *text, const char *name);
 bool conf_change(const struct instance *instance, const char *name,
     const char *value, struct moment deadline, struct why *why);
 
-/* As conf_change(), but succeeds without a change unless the present value is
- * exactly `from`; "" if the file has none. */
+/*
+ * As conf_change(), but changes the setting only if its present value is
+ * exactly `from`, and otherwise succeeds without a change. A setting that the
+ * file lacks has the value "".
+ */
 bool conf_change_from(const struct instance *instance, const char *name,
     const char *from, const char *value, struct moment deadline,
     struct why *why);
@@ -81,10 +84,12 @@ bool conf_change_reload(const struct instance *instance, struct why *why);
 /* Time for the server to read its settings and to pass them to its sessions. */
 #define CONF_CHANGE_RELOADED_MS 100
 
-/* Waits for the last reload to finish, and reloads again. A session or
- * walsender that starts during a reload gets no signal, and keeps the old
- * settings until the next one. The server does not show that a reload has
- * finished, so this waits for CONF_CHANGE_RELOADED_MS. */
+/*
+ * Waits for the server's previous reload to finish, and reloads again. A
+ * session or walsender that starts during a reload gets no signal, and keeps
+ * the old settings until the next reload. The server does not show that a
+ * reload has finished, so this waits for CONF_CHANGE_RELOADED_MS.
+ */
 bool conf_change_reload_again(const struct instance *instance, struct why *why);
 
 /* Calls conf_change_reload() and conf_change_reload_again(), for a caller that
@@ -108,16 +113,21 @@ bool conf_change_is_link(const struct instance *instance);
 
 #define WRITE_STOP_SETTING "default_transaction_read_only"
 #define WRITE_STOP_ON      "oN"
-/* This value stays in the file until the server is seen to accept writes,
- * because a reload can be skipped or interrupted. */
+/*
+ * The value of WRITE_STOP_SETTING while a write stop is being lifted. It stays
+ * in postgresql.conf until the server is seen to accept writes, because a
+ * reload can be skipped or interrupted.
+ */
 #define WRITE_STOP_ENDING "oFf"
 
 /* Returns true if postgresql.conf's text sets WRITE_STOP_SETTING to
  * WRITE_STOP_ON or WRITE_STOP_ENDING. Pure. */
 bool conf_write_stop_is_marked(const char *text);
 
-/* Writes WRITE_STOP_ON, unless the file already makes the server read-only. The
- * caller reloads the settings. */
+/*
+ * Sets default_transaction_read_only to WRITE_STOP_ON in postgresql.conf,
+ * unless it is on already. The caller must reload the settings.
+ */
 bool conf_write_stop_begin(
     const struct instance *instance, struct moment deadline, struct why *why);
 

@@ -27,8 +27,9 @@
 enum conf_line {
 	CONF_LINE_EMPTY, /* a blank line or a comment */
 	CONF_LINE_SETS,
-	CONF_LINE_TOO_LONG, /* for our buffers, not for the server */
-	CONF_LINE_REFUSED,  /* the server does not start with such a line */
+	/* Valid for the server, but too long for this parser's buffers. */
+	CONF_LINE_TOO_LONG,
+	CONF_LINE_REFUSED, /* the server does not start with such a line */
 };
 
 #define DIGITS     "0123456789"
@@ -599,8 +600,10 @@ conf_value_compare(const char *text, const char *setting, const char *unit)
 		return SETTING_IS_SAME;
 	if (read_number(text, unit, &wanted) &&
 	    read_number(setting, unit, &present)) {
-		/* The server rounds values that have a unit to whole units, and
-		 * keeps fractions of others. */
+		/*
+		 * The server rounds a value that has a unit to a whole number
+		 * of units, but keeps the fraction of a value without a unit.
+		 */
 		if (fabs(wanted - present) < (unit[0] == '\0' ? 1e-9 : 1))
 			return SETTING_IS_SAME;
 		return wanted < present ? SETTING_IS_LOWERED

@@ -31,7 +31,9 @@ struct conf_setting {
 	char value[CONF_VALUE_MAX]; /* without quotes; "" when not found */
 };
 
-/* Fills all settings in one pass over the text of a file. */
+/*
+ * Looks up all of `settings` in one pass over the text of a configuration file.
+ */
 void conf_file_parse(
     const char *text, struct conf_setting *settings, unsigned nsettings);
 
@@ -96,8 +98,11 @@ void conf_walk(const struct instance *instance, const char *name,
  * running server uses them. Pure.
  */
 
-/* Like the server, these accept any unambiguous prefix of a word. Both return
- * false for an invalid value, and for "". */
+/*
+ * These parse a boolean setting. Like the server, they accept any unambiguous
+ * prefix of a word such as "true". Both return false for an invalid value, and
+ * for "".
+ */
 bool conf_value_is_on(const char *text);
 bool conf_value_is_off(const char *text);
 
@@ -112,9 +117,11 @@ enum setting_change {
 };
 
 /*
- * text is the value in the file, without quotes ("1GB", "yes"). setting and
- * unit are those of pg_settings ("131072", "8kB"); unit is "" if there is none.
- * -1 lets the server choose a value, so it counts as equal to any setting.
+ * Compares a setting's value in postgresql.conf with the value that the server
+ * uses. `text` is the value in the file, without quotes ("1GB", "yes").
+ * `setting` and `unit` are the columns of pg_settings ("131072", "8kB"); unit
+ * is "" if there is none. The text "-1" lets the server choose a value, so it
+ * counts as equal to any setting.
  */
 enum setting_change conf_value_compare(
     const char *text, const char *setting, const char *unit);

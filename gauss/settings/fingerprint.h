@@ -17,11 +17,18 @@
 
 struct instance;
 
-/* Append new settings at the end: older keepers know only the first ones. */
+/*
+ * The number of settings that the nodes compare. Append new ones at the end of
+ * the list in fingerprint.c, because a keeper of an older GaussHA version knows
+ * only the first ones.
+ */
 #define FINGERPRINT_SETTINGS 12
 
 struct fingerprint {
-	uint32_t hba; /* hash of pg_hba.conf without the rules for nodes */
+	/*
+	 * Hash of pg_hba.conf, without the rules for the nodes' own addresses.
+	 */
+	uint32_t hba;
 	uint32_t settings[FINGERPRINT_SETTINGS];
 	uint32_t nofile; /* the server's limit of open files */
 	uint32_t memory_mb, free_mb;
@@ -43,8 +50,10 @@ uint32_t fingerprint_hash_hba(
 uint32_t fingerprint_read_hba(const struct instance *instance,
     const struct peer_address peers[], unsigned npeers);
 
-/* Returns a hash, never 0, of the settings in this postgresql.conf that should
- * be equal on all nodes. It ignores their order. Pure. */
+/*
+ * Returns a hash, never 0, of the settings in this postgresql.conf that should
+ * be equal on all nodes. The hash does not depend on their order. Pure.
+ */
 uint16_t fingerprint_hash_conf(const char *text);
 
 /* Fills in the server's limit of open files and the host's memory; leaves the

@@ -41,8 +41,10 @@ is_end(char c)
 	return c == '\0' || c == '\n';
 }
 
-/* Returns false at the end of the line or at a comment, and does not move to
- * the next line. */
+/*
+ * Reads the next word of a pg_hba.conf line. Returns false at the end of the
+ * line or at a comment, and does not move to the next line.
+ */
 static bool
 next_token(const char **at, struct hba_token *ret_token)
 {
@@ -79,7 +81,10 @@ is_keyword(const struct hba_token *token, const char *keyword)
 	return !token->is_quoted && strcmp(token->text, keyword) == 0;
 }
 
-/* Returns false at the end of the line. */
+/*
+ * Reads the next column, and notes whether it lists `wanted` or "all". Returns
+ * false at the end of the line.
+ */
 static bool
 next_field(const char **at, const char *wanted, struct hba_field *ret_field)
 {
@@ -151,7 +156,10 @@ parse_ip(const char *text)
 	struct in_addr ipv4;
 	struct in6_addr ipv6;
 
-	/* inet_aton() alone would stop at white space. */
+	/*
+	 * Reject white space here, because inet_aton() would ignore whatever
+	 * follows it.
+	 */
 	if (strpbrk(text, " \t\n\v\f\r") != NULL)
 		return address;
 	if (inet_aton(text, &ipv4) != 0) {
@@ -263,10 +271,13 @@ static const struct client no_client = { "", "", HBA_REMOTE };
 struct hba_line {
 	bool is_for_them, is_for_user, needs_tls;
 	struct hba_token from; /* the address column; "" for a local line */
-	struct hba_address net, mask; /* empty unless it is an IP address */
+	/* Empty unless the address column is an IP address. */
+	struct hba_address net, mask;
 	char method[WORD_MAX];
 	bool forbids_tls;
-	/* Where these columns begin in the text. */
+	/*
+	 * Where the columns for databases, users and method begin in the line.
+	 */
 	const char *databases, *users, *method_at;
 };
 
@@ -514,8 +525,10 @@ hba_allows_start(const char *text, bool has_tls, struct why *why)
 		    why, "line 1: it begins with a byte-order mark");
 	for (unsigned number = 1; *text != '\0'; number++) {
 		struct hba_line line;
-		/* The line includes an "@file", which is not read here, so
-		 * errors in the line are ignored. */
+		/*
+		 * A line may refer to an "@file". That file is not read here,
+		 * so errors in such a line are ignored.
+		 */
 		bool includes = text[strcspn(text, "@#\n")] == '@';
 		const char *error = parse_line(&text, &no_client, &line);
 
@@ -550,7 +563,10 @@ hba_method(const char *rule, struct why *why)
 	return error[0] == '\0' ? line.method_at : NULL;
 }
 
-/* The keyword "all" does not include replication connections. */
+/*
+ * Returns true if a column of databases or users covers this word. The keyword
+ * "all" does not cover "replication".
+ */
 static bool
 column_includes(const char *column, const struct hba_token *token)
 {

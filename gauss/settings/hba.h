@@ -30,13 +30,19 @@ bool decide_hba_trust(const char *text, const char *user, const char *host,
 /* As decide_hba_trust(), for a server on this host. */
 bool hba_trusts(const char *text, const char *user, const char *host);
 
-/* Returns the number of the line that prevents a login without a password
- * although a later line trusts user from host, or 0 if there is none. */
+/*
+ * Finds a line of pg_hba.conf that prevents a login of user from host without a
+ * password, although a later line trusts that login. Returns the line's number,
+ * or 0 if there is none.
+ */
 unsigned hba_find_obstacle(
     const char *text, const char *user, const char *host);
 
-/* Returns the prefix length of the smallest local network that contains the
- * address, or 0 if none does. It serves for a rule that admits that network. */
+/*
+ * Returns the prefix length of the smallest local network that contains the
+ * address, or 0 if none does. The caller can write a pg_hba.conf rule for that
+ * network with it.
+ */
 unsigned hba_local_prefix(const char *address);
 
 #define HBA_STRANGERS_MAX 16
@@ -60,11 +66,16 @@ bool hba_is_accepted(const char *text, struct why *why);
  * pg_hba.conf; *why never quotes the file. has_tls is the value of ssl. */
 bool hba_allows_start(const char *text, bool has_tls, struct why *why);
 
-/* Returns the rule's text from its method on. Returns NULL and sets *why if the
- * rule is invalid. */
+/*
+ * Returns the end of a pg_hba.conf rule, beginning with its authentication
+ * method. Returns NULL and sets *why if the rule is invalid.
+ */
 const char *hba_method(const char *rule, struct why *why);
 
-/* Returns true if the rule outer matches every connection that inner does. */
+/*
+ * Returns true if the pg_hba.conf rule `outer` matches every connection that
+ * the rule `inner` matches.
+ */
 bool hba_covers(const char *outer, const char *inner);
 
 /* Returns true if a connection may match both rules. */

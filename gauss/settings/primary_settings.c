@@ -47,8 +47,10 @@ read_copy(const char *resource, const char *name, char *ret_text, size_t size)
 	       primary_settings_strip(text, ret_text, size);
 }
 
-/* Writes openGauss's release as a comment line, so that earlier releases of
- * GaussHA ignore it. */
+/*
+ * Writes the openGauss version into conf. It is a comment line, so that older
+ * GaussHA versions ignore it.
+ */
 static size_t
 put_release(const char *gausshome, uid_t uid, gid_t gid, char *conf)
 {
@@ -172,8 +174,11 @@ primary_settings_collect(
 	return true;
 }
 
-/* Makes a refusal if the file is too large. Checks the file in datadir, because
- * the stored copy is not updated once the file exceeds the limit. */
+/*
+ * If a configuration file is too large to be sent, builds a refusal and returns
+ * true. Checks the file in datadir, because GaussHA's stored copy is not
+ * updated once the file exceeds the limit.
+ */
 static bool
 refuse_large(const char *datadir, const char *name, off_t limit,
     struct primary_settings *ret_settings)
@@ -185,7 +190,10 @@ refuse_large(const char *datadir, const char *name, off_t limit,
 	if (stat(path, &st) != 0 || st.st_size < limit)
 		return false;
 	memset(ret_settings, 0, sizeof(*ret_settings));
-	/* A reply needs some owner: an empty one marks a request. */
+	/*
+	 * Set a dummy owner, because a message with an empty owner is a
+	 * request.
+	 */
 	strcpy(ret_settings->owner, "-");
 	ret_settings->piece.kind = PIECE_REFUSED;
 	snprintf(ret_settings->piece.text, sizeof(ret_settings->piece.text),

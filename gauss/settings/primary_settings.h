@@ -27,22 +27,29 @@ struct why;
 struct primary_files {
 	char owner[ACCOUNT_NAME_MAX]; /* OS user */
 	char version[16];             /* content of PG_VERSION */
-	/* postgresql.conf and pg_hba.conf, without comments. The first lines of
-	 * conf can name openGauss's release and the system identifier. */
+	/*
+	 * postgresql.conf and pg_hba.conf, without comments. The first lines of
+	 * conf can name the openGauss version and the system identifier.
+	 */
 	char conf[CONF_FILE_MAX];
 	char hba[CONF_FILE_HBA_MAX];
-	uint32_t nreceived, mark; /* bytes received so far; the files' hash */
+	/* Bytes of the files received so far, and the hash of both files. */
+	uint32_t nreceived, mark;
 };
 
 enum piece_kind {
-	PIECE_NONE,    /* no piece; release 0.5.0 sends only this kind */
-	PIECE_WANTED,  /* a request whose sender accepts pieces */
+	/* The message has no piece; GaussHA 0.5.0 sends only this kind. */
+	PIECE_NONE,
+	/* A request from a node that accepts the files in pieces. */
+	PIECE_WANTED,
 	PIECE_TEXT,    /* an answer with a piece of one file */
-	PIECE_REFUSED, /* an answer whose text is the reason */
+	PIECE_REFUSED, /* the primary refuses, and `text` is the reason */
 };
 
-/* A piece of the two files. offset counts as if pg_hba.conf were appended to
- * postgresql.conf. */
+/*
+ * A piece of the primary's postgresql.conf or pg_hba.conf. `offset` counts as
+ * if pg_hba.conf were appended to postgresql.conf.
+ */
 struct settings_piece {
 	enum piece_kind kind;
 	uint32_t offset;
@@ -53,39 +60,55 @@ struct settings_piece {
 
 /* A request for the primary's files, or the reply to it. */
 struct primary_settings {
-	char owner[ACCOUNT_NAME_MAX]; /* "": this is a request */
+	/* The database's OS user; "" marks a request. */
+	char owner[ACCOUNT_NAME_MAX];
 	char version[16];
-	/* As in struct primary_files; empty if there is a piece. */
+	/*
+	 * The whole files, as in struct primary_files. Both are empty if the
+	 * message carries a piece instead.
+	 */
 	char conf[PRIMARY_SETTINGS_CONF_MAX];
 	char hba[PRIMARY_SETTINGS_HBA_MAX];
 	struct settings_piece piece;
 };
 
-/* Makes the reply to a request for this offset, from the copies that this node
- * stored while its database ran well (last_run.h). The reply is a refusal if a
- * file in datadir is too large. Returns false without such copies. */
+/*
+ * Builds the reply to another node's request for the configuration files from
+ * this offset on. Uses the copies that this node stored while its database ran
+ * well (last_run.h), and returns false if there are none. The reply is a
+ * refusal if a file in datadir is too large.
+ */
 bool primary_settings_read(const char *resource, const char *datadir,
     const char *gausshome, uint32_t offset,
     struct primary_settings *ret_settings);
 
-/* Makes the message with all of the files if they fit, otherwise with the piece
- * at this offset. Pure. */
+/*
+ * Builds a message with both configuration files if they fit into it, otherwise
+ * with the piece at this offset. Pure.
+ */
 void primary_settings_cut(const struct primary_files *files, uint32_t offset,
     struct primary_settings *ret_settings);
 
-/* Adds an answer to the files, and returns true if they are complete. Otherwise
- * files->nreceived is the offset to request next; it is 0 again if the
- * primary's files have changed. Pure. */
+/*
+ * Adds a reply from the primary to *files, and returns true if both files are
+ * then complete. Otherwise files->nreceived is the offset to request next; it
+ * is 0 again if the primary's files have changed. Pure.
+ */
 bool primary_settings_collect(
     struct primary_files *files, const struct primary_settings *settings);
 
-/* Reads openGauss's release from the first line of the received conf. Returns
- * false if the primary has not sent it. Pure. */
+/*
+ * Reads the primary's openGauss version from the first line of the
+ * postgresql.conf that it has sent. Returns false if that line is missing.
+ * Pure.
+ */
 bool primary_settings_release(
     const char *conf, char ret_name[RELEASE_NAME_MAX]);
 
-/* Returns true if the system identifier in the received conf differs from own,
- * and both are known. Pure. */
+/*
+ * Returns true if the system identifier that the primary has sent in `conf`
+ * differs from this node's (`own`), and both are known. Pure.
+ */
 bool primary_settings_name_other_database(const char *conf, uint64_t own);
 
 /* Removes blank lines and comments. Returns false if the result does not fit.
@@ -93,7 +116,8 @@ bool primary_settings_name_other_database(const char *conf, uint64_t own);
 bool primary_settings_strip(const char *text, char *ret_text, size_t size);
 
 /*
- * These derive the files of a new standby from the primary's. Pure.
+ * The functions below derive the configuration files of a new standby from the
+ * primary's. Pure.
  */
 
 #define STANDBY_SETTINGS_ADDRESSES_MAX 64
@@ -121,9 +145,10 @@ bool primary_settings_adapt(const char *conf, const struct standby_node *node,
 
 /*
  * Copies the primary's pg_hba.conf, and adds a rule that trusts the owner from
- * this node's address in conf. The rule may be missing because, in a pair, the
- * primary lists a replaced node in replconninfo before it trusts that node
- * again. Returns false if the result does not fit.
+ * this node's address in conf. The primary's file may lack that rule: in a
+ * cluster of two nodes, the primary lists a replaced node in replconninfo
+ * before its pg_hba.conf trusts that node again. Returns false if the result
+ * does not fit.
  */
 bool primary_settings_adapt_hba(const char *conf, const char *hba,
     const char *owner, const struct standby_node *node, char *ret_hba,

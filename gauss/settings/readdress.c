@@ -17,8 +17,11 @@
 #define HBA     "pg_hba.conf"
 #define REMOTE  "remotehost="
 #define CASCADE " iscascade=true"
-/* openGauss disconnects all standbys when a replconninfo changes, unless both
- * of these words are appended together, or the value is only shortened. */
+/*
+ * The text that marks a replconninfo as a cascade standby's. openGauss
+ * disconnects all standbys when a replconninfo changes, unless iscascade and
+ * iscrossregion are appended together, or the value is only shortened.
+ */
 #define MARK CASCADE " iscrossregion=false"
 
 struct readdress_peers {
@@ -69,8 +72,10 @@ read_peers(const struct instance *instance, struct readdress_peers *ret_peers,
 	    instance, "postgresql.conf", ret_peers->settings, PEERS_MAX, why);
 }
 
-/* Returns NULL for an unused setting, otherwise the value from its remote host
- * on. */
+/*
+ * Returns the part of the i-th replconninfo that follows "remotehost=", or NULL
+ * if that setting is unused.
+ */
 static const char *
 find_host(const struct readdress_peers *peers, unsigned i)
 {
@@ -123,8 +128,10 @@ remove_mark(char *value)
 	remove_text(value, CASCADE);
 }
 
-/* Copies the replconninfo of another node for the new one, which has the same
- * ports. */
+/*
+ * Builds the replconninfo for the new node `to` from that of an existing node,
+ * because all nodes use the same ports.
+ */
 static bool
 copy_peer(const struct readdress_peers *peers, const char *to,
     char ret_value[CONF_VALUE_MAX])
@@ -136,8 +143,10 @@ copy_peer(const struct readdress_peers *peers, const char *to,
 
 		if (at == NULL)
 			continue;
-		/* Drop the further addresses of that node, which follow a
-		 * comma. */
+		/*
+		 * Keep only the existing node's first channel; further ones
+		 * follow a comma.
+		 */
 		snprintf(first, sizeof(first), "%.*s",
 		    (int)strcspn(peers->settings[i].value, ","),
 		    peers->settings[i].value);
@@ -189,8 +198,10 @@ refill_first(const struct instance *instance,
 	       conf_change(instance, peers->names[last], "", deadline, why);
 }
 
-/* Keeps the last replconninfo: without any, the server is no part of a
- * cluster. */
+/*
+ * Removes the replconninfo for the host `from`, unless it is the only one: a
+ * server without any replconninfo does not replicate.
+ */
 static bool
 remove_peer(const struct instance *instance, const char *from,
     struct moment deadline, struct why *why)
@@ -242,8 +253,10 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
 	strcpy(plain, peers.settings[i].value);
 	remove_mark(plain);
 	remove_text(plain, " iscascade=false");
-	/* Insert the mark before any comma: only the node's first address
-	 * counts. */
+	/*
+	 * Insert MARK before the first comma, because only the node's first
+	 * address counts.
+	 */
 	n = strcspn(plain, ",");
 	snprintf(value, sizeof(value), "%.*s%s%s", (int)n, plain,
 	    is_cascade ? MARK : "", plain + n);

@@ -29,9 +29,9 @@ bool readdress(const struct instance *instance, const char *from,
 
 /*
  * Adds iscascade=true to the host's replconninfo, or removes it. A primary
- * retains WAL up to its limit while it has fewer standbys than entries without
- * that mark. Makes a running server reload its settings, without interrupting
- * replication.
+ * retains WAL up to its limit while it has fewer standbys than replconninfo
+ * entries without iscascade=true. Makes a running server reload its settings,
+ * without interrupting replication.
  */
 bool readdress_mark_cascade(const struct instance *instance, const char *host,
     bool is_cascade, struct moment deadline, struct why *why);

@@ -102,13 +102,16 @@ const char *
 regions_counted_host(const struct regions *regions, int own,
     const struct peer_address *peers, unsigned npeers)
 {
-	unsigned counted = npeers; /* none */
+	unsigned counted = npeers; /* npeers means none */
 
 	for (unsigned i = 0; i < npeers; i++) {
 		int side = regions_find(regions, peers[i].host);
 
-		/* An unmarked entry of a node that has left the other region
-		 * already serves as the one unmarked entry. */
+		/*
+		 * This host is in neither region any more, but its replconninfo
+		 * still lacks iscascade. The primary already counts it, so no
+		 * other entry may be unmarked.
+		 */
 		if (side < 0 && !peers[i].cascade)
 			return "";
 		if (side == 1 - own &&

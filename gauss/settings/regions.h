@@ -11,7 +11,7 @@
 #define REGIONS_TEXT_MAX  400
 #define REGIONS_NAME_MAX  24
 #define REGIONS_HOST_MAX  46
-#define REGIONS_HOSTS_MAX 9 /* in both regions together */
+#define REGIONS_HOSTS_MAX 9 /* addresses in both regions together */
 
 struct peer_address;
 struct why;
@@ -30,14 +30,16 @@ struct regions {
 bool regions_parse(
     const char *text, struct regions *ret_regions, struct why *why);
 
-/* Returns the side that has this address, or -1. */
+/* Returns the index of the region that has this address, or -1. */
 int regions_find(const struct regions *regions, const char *host);
 
 /*
  * Returns the one host of the other region whose replconninfo must not be
  * marked iscascade, or "". Only one node of that region streams from the
- * primary, and the primary only compares the number of its standbys with the
- * number of unmarked entries. own is the index of this node's region.
+ * primary, so exactly one entry must be unmarked. It does not matter which: to
+ * decide whether to retain WAL, the primary only compares the number of its
+ * standbys with the number of unmarked entries. own is the index of this node's
+ * region.
  */
 const char *regions_counted_host(const struct regions *regions, int own,
     const struct peer_address *peers, unsigned npeers);

@@ -63,8 +63,10 @@ is_host(const char *text)
 	return text[0] != '-' && strspn(text, letters) == strlen(text);
 }
 
-/* Stores the value if its key is known. Ignores other keys: there are many, and
- * new releases add more. */
+/*
+ * Stores the value if its key is known. Ignores other keys: there are many, and
+ * new openGauss versions add more.
+ */
 static bool
 store_pair(struct peer_address *peer, const struct pair *pair)
 {

@@ -33,9 +33,12 @@ bool replconninfo_read(const struct instance *instance,
     struct peer_address ret_peers[PEERS_MAX], unsigned *ret_npeers,
     struct why *why);
 
-/* Returns a port at which the server serves replication and which no keeper
- * filters, or 0: the clients' port as a localport, or any localport of
- * cross_cluster_replconninfo other than the replication port. */
+/*
+ * Returns a port at which the server accepts replication but which the keeper's
+ * packet filter does not protect, or 0. That is either the clients' port, if a
+ * replconninfo uses it as localport, or a localport of
+ * cross_cluster_replconninfo other than the usual replication port.
+ */
 unsigned replconninfo_find_open_port(const struct instance *instance);
 
 #endif

@@ -13,9 +13,12 @@
 
 bool replication_access_is_valid(const char *value);
 
-/* Returns true if the packet filter must keep other machines from the
- * replication port. "" follows local_access. An invalid value closes the port,
- * so that a typing error opens nothing. */
+/*
+ * Returns true if the packet filter must keep other machines away from the
+ * replication port. For the value "" that is so if the filter for local_access
+ * is on (has_local_filter). An invalid value closes the port, so that a typing
+ * error opens nothing.
+ */
 bool replication_access_is_closed(const char *value, bool has_local_filter);
 
 #endif

@@ -105,8 +105,11 @@ is_private(const char *path, struct why *why)
 	    (unsigned)st.st_mode & ALLPERMS);
 }
 
-/* The password of a key is in two files beside it, or in the data directory if
- * the key's path is relative. */
+/*
+ * Checks server.key.cipher and server.key.rand, which hold the password of an
+ * encrypted TLS key. They are beside the key, or in the data directory if the
+ * key's path is relative.
+ */
 static bool
 has_key_password(const struct examination *exam, struct why *why)
 {
@@ -220,7 +223,10 @@ has_valid_rules(const struct examination *exam, struct why *why)
 	return false;
 }
 
-/* Returns true also if it is not known where the server searches. */
+/*
+ * Returns true if the server would find this library, and also if it is not
+ * known where the server would search for it.
+ */
 static bool
 has_library(const struct examination *exam, const char *name, struct why *why)
 {
@@ -233,7 +239,11 @@ has_library(const struct examination *exam, const char *name, struct why *why)
 	if (name[0] != '/') {
 		snprintf(directory, sizeof(directory), "%s/lib/postgresql/",
 		    exam->instance->gausshome);
-		/* The server folds a name without quotes to lower case. */
+		/*
+		 * Accept the library if its path is uncertain. That includes a
+		 * name with capitals, which the server folds to lower case
+		 * unless it is quoted.
+		 */
 		if (strpbrk(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != NULL ||
 		    (!is_in_libdir && strchr(name, '/') != NULL) ||
 		    strcmp(value_of(exam, "dynamic_library_path"), "$libdir") !=
@@ -260,7 +270,11 @@ has_plugin(const struct examination *exam, const char *name, struct why *why)
 	return has_library(exam, path, why);
 }
 
-/* Names are not resolved, because a name server may hang. */
+/*
+ * Returns false if an entry of listen_addresses is an IP address that this node
+ * lacks. A host name passes without being resolved, because a name server may
+ * hang.
+ */
 static bool
 has_address(const struct examination *exam, const char *text, struct why *why)
 {

@@ -27,12 +27,18 @@ struct requirements {
 	/* A hash of the settings and of the server's program. It ignores
 	 * synchronous_standby_names, which changes at every failover. */
 	uint32_t stamp;
-	/* As stamp, but includes that setting and the line numbers. */
+	/*
+	 * As stamp, but includes synchronous_standby_names and the line
+	 * numbers.
+	 */
 	uint32_t exact_stamp;
 };
 
-/* Checks in a child process as the owner, because any of the disks may hang.
- * Returns false if the child has not finished by the deadline. */
+/*
+ * Checks that the node has everything that a start of its database needs. Runs
+ * in a child process as the owner, because any of the disks may hang. Returns
+ * false if the child has not finished by the deadline.
+ */
 bool requirements_examine(const struct instance *instance,
     struct moment deadline, struct requirements *ret_requirements);
 

@@ -14,7 +14,7 @@
  * memory than least_shared_bytes() returns. */
 #define UNCOUNTED_BYTES (256 * MB)
 
-/* The setting that a rule judges. */
+/* The setting that a row's judge() examines. */
 struct subject {
 	const struct setting_facts *facts;
 	const char *name, *text, *running;
@@ -31,17 +31,24 @@ struct setting_row {
 	/* A check that needs other facts. It sets *why for a harmful value. */
 	enum harm_grade (*judge)(const struct subject *at, struct why *why);
 	const char *safe;
-	/* True for a value that protects commits or access. */
+	/*
+	 * Returns true for a value that protects commits or restricts access.
+	 */
 	bool (*protects)(const char *text);
 	/* A better value than the default; reason then says what is wrong with
 	 * the default. */
 	const char *advised;
-	/* The least shared memory that the setting costs: per kB if it is a
-	 * size, otherwise per unit and per session. */
+	/*
+	 * A lower bound of the shared memory that the setting costs, in bytes.
+	 * For a size it is per kB of the value. Otherwise the cost is this
+	 * number times the value times the number of sessions.
+	 */
 	double shared_bytes;
-	const char *refusal;   /* why gaussha set refuses every value */
-	bool may_differ;       /* between nodes; implied if refusal is set */
-	bool needs_restart;    /* to apply the safe value */
+	const char *refusal; /* why gaussha set refuses every value */
+	/* The value may differ between nodes; implied if refusal is set. */
+	bool may_differ;
+	/* The safe value takes effect only after a restart. */
+	bool needs_restart;
 	enum harm_grade grade; /* applies if is_bad() returns true */
 };
 
@@ -77,7 +84,10 @@ is_positive(const char *text)
 	return conf_value_integer(text, "s", &number) && number >= 1;
 }
 
-/* 0 turns a timeout off. */
+/*
+ * Returns true for a timeout below one second. 0 passes, because it turns the
+ * timeout off.
+ */
 static bool
 is_short_timeout(const char *text)
 {
@@ -267,8 +277,10 @@ judge_dolphin_port(const struct subject *at, struct why *why)
 		   : HARM_NONE;
 }
 
-/* Huge pages in use count as available, because the running server releases its
- * own before it restarts. */
+/*
+ * Checks that the host has enough huge pages. Pages in use count as available,
+ * because the running server releases its own before it restarts.
+ */
 static enum harm_grade
 judge_huge_pages(const struct subject *at, struct why *why)
 {
@@ -287,9 +299,12 @@ judge_huge_pages(const struct subject *at, struct why *why)
 							       : HARM_NONE;
 }
 
-/* Checks that the shared memory fits the host, and blames only the setting with
- * the largest share. A kernel that overcommits grants any size, but a starting
- * server writes to more than a hundredth of it. */
+/*
+ * Checks that the shared memory fits the host, and blames only the setting with
+ * the largest share. A kernel that overcommits grants any size. A starting
+ * server still writes to more than a hundredth of its shared memory, so at
+ * least that part must fit.
+ */
 static enum harm_grade
 judge_memory(const struct subject *at, struct why *why)
 {
@@ -340,7 +355,7 @@ static const char delays_logins[] =
 /* The first row that matches a name applies. */
 /* clang-format off */
 static const struct setting_row rows[] = {
-	/* These can cost an acknowledged commit. */
+	/* Settings that can cause the loss of an acknowledged commit. */
 	{ "synchronous_commit", "on", .may_differ = true,
 	    .protects = is_strong_commit,
 	    BAD(is_weak_commit, HARM_FAULT, "on",
@@ -374,7 +389,7 @@ static const struct setting_row rows[] = {
 	{ "upgrade_mode",
 	    .refusal = "is managed by GaussHA: use gaussha upgrade" },
 
-	/* These can stop replication, or its supervision. */
+	/* Settings that can stop replication, or its monitoring. */
 	{ "track_activities", KEEP_ON(HARM_FAULT,
 	    "the keepers see neither standbys nor commits that wait") },
 	{ "wal_receiver_status_interval", "5s",
@@ -416,17 +431,19 @@ static const struct setting_row rows[] = {
 	    HARM_RISK, "cluster_primary", other_replication), RESTART },
 	{ "stream_cluster_run_mode", .refusal = of_node, BAD(is_standby_cluster,
 	    HARM_FAULT, "cluster_primary", other_replication), RESTART },
-	/* check_access.c decides how harmful "off" is, because that depends on
-	 * the server's release. */
+	/*
+	 * "off" has HARM_NONE here. check_access.c grades it instead, because
+	 * the harm depends on the openGauss version.
+	 */
 	{ "enable_thread_pool", "off", BAD(conf_value_is_off, HARM_NONE, "on",
 	    "clients could copy the database without a password"), SAFE_ON },
 
-	/* These protect access. */
+	/* Settings that restrict or audit access. */
 	{ "require_ssl", "off", SAFE_ON },
 	{ "ssl_crl_file", "", .protects = is_given },
 	{ "audit_enabled", "on", SAFE_ON },
 
-	/* These can prevent a start. */
+	/* Settings that can prevent a start. */
 	{ "thread_pool_attr", .judge = judge_pool },
 	{ "thread_pool_stream_attr", .judge = judge_stream_pool },
 	{ "redo_bind_cpu_attr", .judge = judge_redo_binding },
@@ -449,8 +466,11 @@ static const struct setting_row rows[] = {
 	    .may_differ = true },
 	{ "enable_dolphin_proto", .fallback = "off" },
 
-	/* This default delays a failover. The server reloads the setting, but its
-	 * page writers keep the old value until a restart. */
+	/*
+	 * The default of this setting delays a failover. The server accepts a
+	 * new value at a reload, but its page writers keep the old one until a
+	 * restart.
+	 */
 	{ "standby_shared_buffers_fraction", .advised = "1", .reason =
 	    "a standby uses only 30% of shared_buffers, which slows its replay and can delay a failover" },
 
@@ -486,10 +506,12 @@ static const struct setting_row rows[] = {
 	{ "perf_directory", .refusal = of_node },
 	{ "xlog_lock_file_path", .refusal = of_node },
 
-	/* These settings are specific to a node too, but the primary's values
+	/*
+	 * These settings are specific to a node too, but the primary's values
 	 * overwrite a standby's. The first row is an exception to the pattern
-	 * "*_directory"; it may differ because release 0.6.0 does not compare
-	 * it. */
+	 * "*_directory"; its value may differ between nodes, because GaussHA
+	 * 0.6.0 does not compare it.
+	 */
 	{ "enable_access_server_directory", .may_differ = true },
 	{ "*_directory", .refusal = is_copied },
 	{ "*_port", .refusal = is_copied },

@@ -39,7 +39,7 @@ struct setting_facts {
 	unsigned nstandbys, nslots;
 };
 
-/* How harmful a value is. gaussha set accepts only the first grade. */
+/* How harmful the value of a setting is. gaussha set accepts only HARM_NONE. */
 enum harm_grade {
 	HARM_NONE,
 	HARM_RISK, /* the harm depends on facts that are not known */
@@ -79,8 +79,11 @@ double setting_table_number(
 bool decide_setting_next_harmful(const struct setting_facts *facts,
     unsigned *position, struct harmful_setting *ret_harmful);
 
-/* Likewise, finds the next setting that has a better value than its default.
- * Any value in the files is the site's choice, and gets no advice. */
+/*
+ * Finds the next setting that has its default although another value is better.
+ * *position is 0 for the first call. A setting that the files set, to any
+ * value, is the administrator's choice and gets no advice.
+ */
 bool decide_setting_next_advice(const struct setting_facts *facts,
     unsigned *position, struct setting_advice *ret_advice);
 

@@ -45,7 +45,10 @@ read_list_end(const char *file)
 	return (unsigned)strtoul(text + n, NULL, 10) + 1;
 }
 
-/* The server rounds huge_page_size up to a power of two. */
+/*
+ * Finds the total size of the host's huge pages of the size that the server
+ * would use. The server rounds huge_page_size up to a power of two.
+ */
 static void
 observe_huge_pages(struct setting_facts *facts)
 {
@@ -83,7 +86,10 @@ observe_host(struct setting_facts *facts)
 		observe_huge_pages(facts);
 }
 
-/* Skips directories named NAME.tmp, which the server deletes when it starts. */
+/*
+ * Counts the replication slots in pg_replslot. Skips directories named
+ * NAME.tmp, which the server deletes when it starts.
+ */
 static unsigned
 count_slots(const char *datadir)
 {

@@ -9,9 +9,12 @@
 struct setting_facts;
 struct instance;
 
-/* Reads the settings of a file in the data directory and of the files that it
- * includes, the slots and the host. The caller adds the number of standbys and
- * the running values, if it knows them. */
+/*
+ * Collects the settings in `file` of the data directory and in the files that
+ * it includes, the number of replication slots, and the host's processors and
+ * memory. The caller adds the number of standbys and the running values, if it
+ * knows them.
+ */
 void setting_table_observe(const struct instance *instance, const char *file,
     struct setting_facts *ret_facts);
 

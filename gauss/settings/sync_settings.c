@@ -155,7 +155,10 @@ query_settings(struct session *session, struct moment deadline,
 	    SYNC_SETTINGS_COLUMNS, parse_settings_row, ret_guard, why);
 }
 
-/* Queries pg_settings only if needed, because it generates hundreds of rows. */
+/*
+ * Queries pg_settings only if synchronous_commit seems too low, because that
+ * view generates hundreds of rows.
+ */
 bool
 sync_settings_observe(const struct instance *instance, struct session *session,
     struct moment deadline, struct sync_settings *ret_guard, struct why *why)
@@ -391,7 +394,10 @@ parse_counted(
 {
 	const char *problem;
 
-	/* A longer number cannot be valid. */
+	/*
+	 * A count of more than three digits is too high; treat it as 0, which
+	 * is rejected below.
+	 */
 	group->k = strlen(k) <= 3 ? (unsigned)strtoul(k, NULL, 10) : 0;
 	if (!accept_token(reader, TOKEN_OPEN))
 		return "( is missing";

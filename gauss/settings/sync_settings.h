@@ -44,8 +44,11 @@ enum sync_settings_bypass {
 struct sync_settings {
 	/* value of synchronous_standby_names */
 	char names[SYNC_SETTINGS_NAMES_MAX];
-	/* Not 0: synchronous_commit is remote_apply. This byte is padding in
-	 * the answers of database workers before 0.6.0. */
+	/*
+	 * Not 0 if synchronous_commit is remote_apply. In replies from the
+	 * keeper's database worker of a GaussHA version before 0.6.0, this byte
+	 * is only padding.
+	 */
 	unsigned char awaits_replay;
 	unsigned bypasses; /* 0 if there are none */
 };
@@ -57,10 +60,11 @@ bool sync_settings_observe(const struct instance *instance,
     struct sync_settings *ret_guard, struct why *why);
 
 /*
- * Corrects the settings of these bypasses in postgresql.conf and makes the
- * server reload it; this affects statements that begin afterwards. ALTER SYSTEM
- * cannot be used, because it rejects settings that a session may change. Also
- * returns false if a correction needs a restart.
+ * Corrects in postgresql.conf the settings that let commits skip the standbys,
+ * given as bits of enum sync_settings_bypass, and makes the server reload the
+ * file. This affects statements that begin afterwards. ALTER SYSTEM cannot be
+ * used, because it rejects settings that a session may change. Returns false on
+ * failure, and if a correction needs a restart.
  */
 bool sync_settings_close(const struct instance *instance,
     struct session *session, struct moment deadline, unsigned bypasses,
@@ -97,8 +101,10 @@ struct sync_group {
 	char members[SYNC_MEMBERS_MAX][SYNC_NAME_MAX];
 };
 
-/* Every group must acknowledge a commit. Without groups, no standby needs
- * to. */
+/*
+ * A parsed synchronous_standby_names. A commit waits for k standbys of every
+ * group. Without groups, it waits for no standby.
+ */
 struct sync_rule {
 	unsigned ngroups;
 	struct sync_group groups[SYNC_GROUPS_MAX];

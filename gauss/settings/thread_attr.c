@@ -40,7 +40,10 @@ next_field(char **rest, const char *separator)
 	return trim(field, BLANKS);
 }
 
-/* The server ignores what follows the digits, and reads other text as 0. */
+/*
+ * Checks that a field is a number from 0 to `most`. Like the server, it ignores
+ * what follows the digits, and reads other text as 0.
+ */
 static bool
 is_in_range(const char *field, const char *what, long most, struct why *why)
 {
@@ -117,7 +120,9 @@ thread_attr_check_pool(
 	return check_binding(rest + 1, true, host, why);
 }
 
-/* With 0 threads the server chooses the number itself. */
+/*
+ * A thread count of 0 passes, because the server then chooses the count itself.
+ */
 bool
 thread_attr_has_empty_groups(const char *value)
 {
@@ -133,7 +138,10 @@ thread_attr_has_empty_groups(const char *value)
 					     : strtol(groups, NULL, 10));
 }
 
-/* The server ignores the fields after the ratio. */
+/*
+ * Checks only the first two fields, the thread count and the ratio, because the
+ * server ignores the rest.
+ */
 bool
 thread_attr_check_stream(const char *value, struct why *why)
 {

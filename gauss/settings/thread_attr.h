@@ -20,14 +20,14 @@ bool thread_attr_has_empty_groups(const char *value);
 
 /* Each check returns false and sets *why if the start would fail. */
 
-/* thread_pool_attr, such as "16, 2, (cpubind: 0-3, 8)" */
+/* Checks thread_pool_attr, such as "16, 2, (cpubind: 0-3, 8)". */
 bool thread_attr_check_pool(
     const char *value, const struct processors *host, struct why *why);
 
-/* thread_pool_stream_attr, such as "16, 0.2, 2, (nobind)" */
+/* Checks thread_pool_stream_attr, such as "16, 0.2, 2, (nobind)". */
 bool thread_attr_check_stream(const char *value, struct why *why);
 
-/* redo_bind_cpu_attr, such as "nodebind: 1" */
+/* Checks redo_bind_cpu_attr, such as "nodebind: 1". */
 bool thread_attr_check_redo(
     const char *value, const struct processors *host, struct why *why);
 

@@ -110,8 +110,11 @@ was_displaced_before(const char *name, time_t time_s)
 	return time_s == 0 || strcmp(name + NAME_DIGITS + 1, stamp) < 0;
 }
 
-/* Returns true if the displaced file name was replaced without an explanation.
- * next is the following displaced file in name order, or "". */
+/*
+ * Returns true if the archived file `name` (NAME.TIME) was replaced although no
+ * failover or restore explains it. `next` is the following NAME.TIME file in
+ * name order, or "".
+ */
 static bool
 is_suspect(
     const struct wal_replayed *replayed, const char *name, const char *next)

@@ -5,8 +5,8 @@
  * When gaussha-archive replaces a file, it keeps the old, "displaced" one as
  * NAME.TIME. That is expected after a failover, where the new file has a higher
  * term, and if a restore happened between the two files. Otherwise a copy of
- * the database has written to the same archive, which releases before 0.8.0
- * allowed, and either file may come from that copy.
+ * the database has written to the same archive, which GaussHA versions before
+ * 0.8.0 allowed, and either file may come from that copy.
  */
 #ifndef GAUSS_WAL_WAL_DISPLACED_H
 #define GAUSS_WAL_WAL_DISPLACED_H
@@ -19,10 +19,13 @@
 
 #define WAL_PAGE_BYTES 8192
 
-/* One version of a WAL file. Starts as all zeros. */
+/*
+ * A summary of one version of an archived WAL file. Initialize it with zeros.
+ */
 struct wal_version {
 	time_t archived_s;
-	unsigned npages;  /* 0 if it is no WAL of openGauss */
+	/* Valid pages; 0 if the file is not openGauss's WAL. */
+	unsigned npages;
 	uint64_t address; /* WAL position of the first page */
 	uint32_t term;    /* highest term in the records */
 	uint32_t hash;    /* hash of the records */
@@ -33,9 +36,11 @@ struct wal_version {
 bool wal_version_add_page(
     struct wal_version *version, const unsigned char page[WAL_PAGE_BYTES]);
 
-/* Returns true if it is harmless that later has replaced former. restore_s is
- * the time of the first restore since wal_displaced_since(former), or 0. Both
- * functions are pure. */
+/*
+ * Returns true if it is harmless that the WAL file `later` has replaced
+ * `former` in the archive. restore_s is the time of the first restore since
+ * wal_displaced_since(former), or 0. Both functions are pure.
+ */
 bool decide_wal_displaced_is_explained(const struct wal_version *former,
     const struct wal_version *later, time_t restore_s);
 
@@ -53,9 +58,11 @@ struct wal_replayed {
 
 #define WAL_DISPLACED_NAME_MAX 48
 
-/* Returns true, and the name NAME.TIME, if a replayed file has replaced another
- * version although no failover or restore explains it. Reads with the owner's
- * rights. */
+/*
+ * Returns true if one of the replayed WAL files has replaced another version in
+ * the archive, although no failover or restore explains that. ret_name is then
+ * the replaced file, NAME.TIME. Reads with the owner's rights.
+ */
 bool wal_displaced_find(const struct instance *owner,
     const struct wal_replayed *replayed, char ret_name[WAL_DISPLACED_NAME_MAX]);
 

@@ -16,10 +16,12 @@
 
 #define NAME_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
 
-/* A record's header ends with its kind, its resource manager and six more
- * bytes. */
+/*
+ * The offset of a WAL record's kind from the end of its header. The kind is
+ * followed by the resource manager's id and six more bytes.
+ */
 #define KIND_FROM_END 8
-#define TRANSACTIONS  1 /* id of that resource manager */
+#define TRANSACTIONS  1 /* id of the resource manager for transactions */
 /* Ids of the parts that may follow a record's header. */
 #define ID_ORIGIN     253
 #define ID_LONG_DATA  254
@@ -35,7 +37,11 @@ struct record_format {
 	unsigned timed_kinds;
 };
 
-/* PostgreSQL's records have no term, shorter ids, and no compact commits. */
+/*
+ * Returns the layout of the records on this page, or NULL if it is not WAL.
+ * Unlike openGauss's, PostgreSQL's records have no term, shorter ids, and no
+ * compact commits.
+ */
 static const struct record_format *
 format_of(const struct wal_page_header *header)
 {
@@ -137,7 +143,8 @@ struct version {
 /* The archive as it was before a given restore, or as it is now. */
 struct ends_view {
 	const struct wal_ends_request *request;
-	time_t since_s, before_s; /* previous and next restore; 0: none */
+	/* Times of the previous and the next restore; 0: none. */
+	time_t since_s, before_s;
 	size_t n;
 	const struct version **files;
 };
@@ -174,9 +181,12 @@ is_newer(const struct ends_view *view, size_t i)
 	       view->files[i]->archived_s > view->before_s;
 }
 
-/* Returns the time that the files first to last reach. Also reads the files
- * after them: a restore may have used a node's unarchived WAL, which the next
- * primary then archived, followed by its own commits. */
+/*
+ * Returns the latest time to which the WAL files `first` to `last` can be
+ * recovered. Also reads the files after them: a restore may have used a node's
+ * unarchived WAL, which the next primary then archived, followed by its own
+ * commits.
+ */
 static time_t
 read_reach(const struct ends_view *view, size_t first, size_t last)
 {
@@ -215,8 +225,11 @@ add_end(const struct ends_view *view, size_t first, size_t last,
 	return true;
 }
 
-/* Chooses among the versions of each file as gaussha-archive --before does, and
- * leaves out the files of an abandoned history that are still there. */
+/*
+ * Selects one version of each WAL file for the archive as it was at
+ * view->before_s, as gaussha-archive --before does. Leaves out files that an
+ * earlier restore has made obsolete, but that are still in the archive.
+ */
 static void
 choose_files(const struct version *versions, size_t n, struct ends_view *view)
 {

@@ -37,10 +37,15 @@ bool wal_commits_add_page(
 
 #define WAL_END_UNKNOWN INT64_MAX
 
-/* A run of consecutive archived files, and the time that it reaches. */
+/*
+ * A sequence of consecutive WAL files in the archive, and the latest time to
+ * which it can be recovered.
+ */
 struct wal_end {
-	/* The run is in the archive as it was before the restore at this time;
-	 * 0 means the current archive. */
+	/*
+	 * The sequence belongs to the archive as it was before the restore at
+	 * this time; 0 means the current archive.
+	 */
 	time_t before_s;
 	struct lsn first, last; /* where its first and last file begin */
 	bool has_gap;   /* later files of the same history follow a gap */
@@ -55,13 +60,23 @@ struct wal_ends {
 struct wal_ends_request {
 	const char *directory;
 	const struct archived_wal *archive;
-	time_t last_restore_s; /* maybe not noted in the archive; 0: none */
-	/* Also read the newest files, although more may be archived soon. */
+	/*
+	 * Time of the last restore, which the archive may not have noted; 0 if
+	 * there was none.
+	 */
+	time_t last_restore_s;
+	/*
+	 * Also find the last commit in the newest files of the current archive,
+	 * although more files may be archived soon.
+	 */
 	bool wants_present;
 };
 
-/* Reads with the owner's rights. Returns false if that fails. Call
- * wal_ends_done() in either case. */
+/*
+ * Finds each unbroken sequence of WAL files in the archive, and its last
+ * commit. Reads with the owner's rights. Returns false if that fails. Call
+ * wal_ends_done() in either case.
+ */
 bool wal_ends_read(const struct instance *owner,
     const struct wal_ends_request *request, struct wal_ends *ret_ends);
 

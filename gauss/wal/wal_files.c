@@ -24,7 +24,9 @@
 #define READY       ".ready"
 #define DONE        ".done"
 
-/* The offset of a page's own position in its header. */
+/*
+ * The offset at which the header of a WAL page stores the page's WAL position.
+ */
 #define PAGE_ADDRESS_AT 8
 
 struct lsn
@@ -172,9 +174,12 @@ mark_file(int status_fd, const char *name, const char *old, const char *new)
 	return renameat(status_fd, from, status_fd, to) == 0 || errno == ENOENT;
 }
 
-/* Marks a file as .ready, and creates the mark if needed: a standby has none
- * for a file whose end it did not stream, as after a restart or a rebuild. The
- * mark's time shows since when the file has been waiting. */
+/*
+ * Makes the server archive a WAL file, by renaming its status file to
+ * NAME.ready or creating that. A standby has no status file for a WAL file
+ * whose end it did not stream, as after a restart or a rebuild. The status
+ * file's time shows since when the WAL file has been waiting.
+ */
 static bool
 mark_ready(int status_fd, const char *name)
 {
@@ -258,7 +263,10 @@ wal_archived_destination(
 	       snprintf(ret_directory, PATH_MAX, "%s", dest) < PATH_MAX;
 }
 
-/* A site may compress the files in its archive. */
+/*
+ * Parses the name of an archived WAL file. It may have the suffix of a
+ * compressor, because an archive_command may compress the files.
+ */
 static bool
 parse_archived_name(const char *name, struct lsn *ret_begin)
 {
@@ -271,8 +279,10 @@ parse_archived_name(const char *name, struct lsn *ret_begin)
 	return false;
 }
 
-/* Returns false unless the name is that of a WAL file or of a restore's
- * note. */
+/*
+ * Fills in *ret_file for an entry of the archive. Returns false unless it is a
+ * WAL file or the empty file that records a restore.
+ */
 static bool
 describe_archived(
     int directory_fd, const char *name, struct archived_file *ret_file)
@@ -320,8 +330,10 @@ compare_archived(const void *a, const void *b)
 	return lsn_cmp(one->begin, other->begin);
 }
 
-/* Sets the member displaced in the notes of restores, which come first in the
- * sorted list. */
+/*
+ * Sets the member `displaced` in the entries that record restores, which come
+ * first in the sorted list.
+ */
 static void
 note_displaced(DIR *directory, struct archived_wal *archive)
 {

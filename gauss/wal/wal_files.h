@@ -31,8 +31,8 @@ struct why;
 
 struct wal_archive {
 	struct lsn from;   /* all WAL before this position is archived */
-	uint32_t nwaiting; /* files */
-	uint32_t late_s;   /* how long the first of them has been waiting */
+	uint32_t nwaiting; /* number of WAL files that wait to be archived */
+	uint32_t late_s;   /* how long the oldest such file has been waiting */
 };
 
 /* Returns the start of the WAL file that contains this position. Pure. */
@@ -40,8 +40,10 @@ struct lsn wal_archive_file_begin(struct lsn position);
 
 #define WAL_ARCHIVE_NAME_MAX 25
 
-/* Returns ret_name, the name of the file with this position. openGauss stays in
- * its first timeline. Pure. */
+/*
+ * Returns ret_name, the name of the WAL file that contains this position. The
+ * timeline is always 1, because openGauss never changes it. Pure.
+ */
 const char *wal_archive_name(
     struct lsn position, char ret_name[WAL_ARCHIVE_NAME_MAX]);
 
@@ -79,11 +81,18 @@ bool wal_archive_resume(const struct instance *instance, struct lsn from,
  */
 
 struct archived_file {
-	struct lsn begin; /* 0 for the note of a restore */
-	time_t time;      /* when the file was archived, or the restore ran */
-	time_t target;    /* the restore's target time; 0: unknown */
-	/* For a restore: the latest time before it at which a file was archived
-	 * that is now kept as NAME.TIME, or 0. */
+	/*
+	 * 0 if this entry is not WAL, but the empty file that records a
+	 * restore.
+	 */
+	struct lsn begin;
+	time_t time;   /* when the file was archived, or the restore ran */
+	time_t target; /* the restore's target time; 0: unknown */
+	/*
+	 * Only for an entry that records a restore: of the files that were
+	 * archived before the restore and have since been renamed to NAME.TIME,
+	 * the time at which the latest was archived, or 0.
+	 */
 	time_t displaced;
 };
 
@@ -114,7 +123,10 @@ bool wal_archived_read(const struct instance *instance, const char *directory,
 
 void wal_archived_done(struct archived_wal *archive);
 
-/* Returns 0 or -errno. */
+/*
+ * Records the target time of a restore, in the name of an empty file in the
+ * archive. Returns 0 or -errno.
+ */
 int wal_archived_note_target(const struct instance *instance,
     const char *directory, time_t restore_s, time_t target_s);
 
@@ -122,7 +134,7 @@ int wal_archived_note_target(const struct instance *instance,
 
 bool wal_archived_is_empty(const struct archived_wal *archive);
 
-/* Finds the newest gap. */
+/* Finds the newest gap in the sequence of archived WAL files. */
 void wal_archived_find_gap(
     const struct archived_wal *archive, struct archived_gap *ret_gap);
 
@@ -130,9 +142,12 @@ void wal_archived_find_gap(
 time_t wal_archived_restore_after(
     const struct archived_wal *archive, time_t time);
 
-/* Counts the files beyond end that were archived before the time until. Files
- * archived earlier than the file before end belong to an abandoned history, and
- * do not count. */
+/*
+ * Counts the archived WAL files that follow the one with the position `end`,
+ * and were archived before the time `until`. A file does not count if it was
+ * archived earlier than the last file before `end`, because it then belongs to
+ * a history that a restore has abandoned.
+ */
 size_t wal_archived_count_beyond(
     const struct archived_wal *archive, struct lsn end, time_t until);
 
@@ -146,8 +161,8 @@ size_t wal_archived_count_beyond(
  */
 
 struct wal_usage {
-	uint32_t mb;       /* the files in pg_xlog; 0: unknown */
-	uint32_t free_mb;  /* free space on that disk */
+	uint32_t mb;       /* size of the WAL files in pg_xlog; 0: unknown */
+	uint32_t free_mb;  /* free space on the disk of pg_xlog */
 	uint32_t limit_kb; /* max_size_for_xlog_prune; 0: unknown */
 };
 

@@ -15,7 +15,8 @@ struct wal_page_header {
 	uint16_t magic, info;
 	uint32_t timeline;
 	uint64_t address;
-	uint32_t continued_bytes; /* rest of a record from the previous page */
+	/* Bytes left of a record that began on an earlier page. */
+	uint32_t continued_bytes;
 	uint32_t unused;
 };
 
