@@ -12,7 +12,9 @@ phrase_observe(phrase_observer *observer)
 	observe = observer;
 }
 
-void
+/* Never inlined, because tests/lint/structure.py finds it by name in the calls
+ * of pure functions. */
+__attribute__((noinline)) void
 phrase_announce(const char *text, size_t nkept, const char *format, va_list ap)
 {
 	int error = errno;

@@ -34,13 +34,13 @@ static const struct bypass bypasses_known[] = {
 	    NULL, NULL },
 };
 
-#define NGAPS (sizeof(bypasses_known) / sizeof(bypasses_known[0]))
+#define NBYPASSES (sizeof(bypasses_known) / sizeof(bypasses_known[0]))
 
 const char *
 sync_settings_text(unsigned bypasses, char *buf, size_t size)
 {
 	buf[0] = '\0';
-	for (size_t i = 0; i < NGAPS; i++)
+	for (size_t i = 0; i < NBYPASSES; i++)
 		if ((bypasses & (unsigned)bypasses_known[i].bypass) != 0)
 			text_append(buf, size, "%s%s",
 			    buf[0] != '\0' ? " and " : "",
@@ -173,7 +173,7 @@ static bool
 change_settings(const struct instance *instance, struct moment deadline,
     unsigned bypasses, struct why *why)
 {
-	for (size_t i = 0; i < NGAPS; i++) {
+	for (size_t i = 0; i < NBYPASSES; i++) {
 		const struct bypass *bypass = &bypasses_known[i];
 
 		if ((bypasses & (unsigned)bypass->bypass) == 0)
