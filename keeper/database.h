@@ -69,7 +69,8 @@ struct keeper;
 #define CORE_STATE
 #endif
 
-/* The low bits of a tag identify the file of the database. */
+/* A tag identifies a queued write to the disk. Its low bits say which of the
+ * database's files is written. */
 #define DATABASE_TAGS          8u
 #define DATABASE_TAG_STATE     0u
 #define DATABASE_TAG_HISTORY   1u
@@ -80,8 +81,9 @@ struct keeper;
 /* The progress of this node's promotion. */
 enum database_grant {
 	DATABASE_GRANT_NONE,
-	DATABASE_GRANT_ASKED, /* waits for the other nodes */
-	DATABASE_GRANT_HELD,  /* granted, being recorded, or being withdrawn */
+	DATABASE_GRANT_ASKED, /* this node has requested the grant */
+	/* The grant was given, or is being recorded or withdrawn. */
+	DATABASE_GRANT_HELD,
 };
 
 struct database {
@@ -91,10 +93,14 @@ struct database {
 	struct keeper *keeper;
 	struct request_registration registration;
 	bool is_registered;
-	bool was_unregistered;     /* or revoked, since the keeper started */
-	struct moment attended_at; /* when an agent last registered it */
+	/* An agent has unregistered the database since the keeper started, by a
+	 * request or by leaving a file (registry.h). */
+	bool was_unregistered;
+	/* When an agent last registered the database. */
+	struct moment attended_at;
 	/* The database's application_name. It is kept after an agent has
-	 * unregistered the database, because a rule may still contain it. */
+	 * unregistered the database, because the rule of synchronous standbys
+	 * may still contain the name. */
 	char application_name[REPORT_NAME_MAX];
 
 	/* The core. */
@@ -113,15 +119,18 @@ struct database {
 	/* What is known about this node and the others. */
 	const char *not_exclusive;
 	struct peers peers;
-	struct report own; /* as sent last */
+	struct report own; /* the report that this node sent last */
 	struct moment reported_at;
-	/* Gives the content of the next report: database_report.h. */
+	/* Fills in this node's next report; see database_report.h. */
 	void (*make_report)(
 	    const struct database *database, struct report *ret_report);
-	struct access_state access;      /* of this node: access_filter.h */
-	enum access_proof others_access; /* of all other nodes */
-	struct close_order order;        /* the last one for this node */
-	struct moment ordered_at;        /* 0: there is none */
+	/* The packet filter rules in force on this node: access_filter.h. */
+	struct access_state access;
+	/* The weakest of the other nodes' packet filters. */
+	enum access_proof others_access;
+	/* The last order for this node to set the rules of local_access. */
+	struct close_order order;
+	struct moment ordered_at; /* when that order arrived; 0: no order */
 	struct own_defect own_defect;
 	struct history history;
 	struct observer observer;

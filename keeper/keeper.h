@@ -39,10 +39,12 @@
 #include "keeper/services/group/connection.h"
 #include "keeper/services/group/qdevice_state.h"
 
-/* The state of all_databases.c; database_list.h finds a database in it. */
+/* The state of all_databases.c. The functions of database_list.h look up a
+ * database in it. */
 struct databases {
 	unsigned n;
-	/* For a database that is added later. */
+	/* The latest group and quorum verdict, kept to initialize a database
+	 * that is added later. */
 	uint32_t self;
 	struct partition_group group;
 	struct partition_verdict verdict;
@@ -50,8 +52,8 @@ struct databases {
 	struct database all[DATABASES_MAX];
 };
 
-/* It must be zeroed, except for the first three members, before daemon_start().
- * It must not move afterwards. */
+/* Before daemon_start(), the first three members must be set and all others
+ * zeroed. The structure must not be moved in memory afterwards. */
 struct keeper {
 	const struct keeper_io *io;
 	const char *state_directory; /* its files survive a power cut */

@@ -4,7 +4,8 @@
  * an agent of its node, from another keeper or from its own files.
  *
  * A keeper stores the record of a database even if that database never ran on
- * its node, because every voting node is a witness.
+ * its node, because the stored record of every voting node counts when a view
+ * forms.
  */
 #ifndef KEEPER_DISPATCH_ALL_DATABASES_H
 #define KEEPER_DISPATCH_ALL_DATABASES_H
@@ -42,7 +43,8 @@ struct database *databases_add(
  * A database is unregistered when an agent has stopped or released it.
  */
 
-/* registration says whether the stopped database still needs filter rules. */
+/* Stops observing the database. Also removes its packet filter rules, unless
+ * the parameters in registration still require them. */
 void databases_unregister(struct database *database,
     const struct request_registration *registration, struct moment now);
 

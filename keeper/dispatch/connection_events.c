@@ -13,8 +13,9 @@
 #include "lib/loop.h"
 #include "lib/moment.h"
 
-/* After this silence corosync counts as dead. Must be less than any T_wait
- * (lease_time.h), otherwise a keeper that receives nothing could consider the
+/* Corosync counts as dead if it has sent nothing for this long. Must be less
+ * than the time after which a silent node counts as fenced (T_wait in
+ * lease_time.h). Otherwise a keeper that receives nothing could consider the
  * other nodes dead. */
 #define SILENT_MS 2000
 /*
@@ -65,7 +66,8 @@ was_excluded(const struct keeper *keeper, uint32_t node)
 	return false;
 }
 
-/* Reports the members that are not excluded. */
+/* If the group has changed, passes its members to daemon_on_group(), without
+ * the excluded ones. */
 static void
 report_group(struct keeper *keeper)
 {
@@ -175,8 +177,8 @@ report_verdict(struct keeper *keeper)
 		return;
 	daemon_on_tally(keeper, &connection->tally.times,
 	    connection->tally.device_votes, connection->last_verdict.ring);
-	/* The device may vote before the partition may act on the vote
-	 * (keeper/api/qdevice.h). */
+	/* The quorum device may cast its vote before this partition is allowed
+	 * to use it (keeper/api/qdevice.h), so check that separately. */
 	tally_judge(&connection->tally, &connection->last_verdict,
 	    !connection->tally.is_gateway ||
 		qdevice_state_may_act(

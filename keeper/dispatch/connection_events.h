@@ -15,16 +15,17 @@ struct keeper;
 void connection_start(struct keeper *keeper);
 void connection_stop(struct keeper *keeper);
 
-/* Must be called when the result of qdevice_state_may_act() has changed.
- * Reports the new verdict before it returns. */
+/* Must be called when the result of qdevice_state_may_act() has changed. If
+ * that changes the verdict on the quorum, calls daemon_on_verdict() before it
+ * returns. */
 void connection_update_verdict(struct keeper *keeper);
 
 /*
- * Excludes a member that sends messages of another version, or none, until it
- * leaves the group or is included again. This keeper counts as outside the
- * group if it is excluded itself. All members must call this for the same
- * message, so that they continue without the node at the same place in the
- * order of messages.
+ * Excludes a member from the group, or includes it again. A member is excluded
+ * if it sends no messages, or messages of another version. If this keeper is
+ * the excluded one, it behaves as if it had left the group. All members must
+ * call this while they handle the same message, so that all drop the node at
+ * the same point in the order of messages.
  */
 void connection_exclude(struct keeper *keeper, uint32_t node, bool excluded);
 

@@ -14,9 +14,11 @@
 #include "keeper/services/database/database_list.h"
 #include "lib/log.h"
 
-#define TICK_MS      250 /* while no operation is in progress */
+#define TICK_MS      250 /* interval of ticks while the keeper is idle */
 #define TICK_BUSY_MS 20
-#define LOCK_MS      10000 /* time for the previous keeper's last write */
+/* How long a starting keeper waits for the lock on the state directory, which
+ * the previous keeper holds until its last write has ended. */
+#define LOCK_MS 10000
 
 /* Adapters for the table below, for functions with other arguments. */
 
@@ -35,7 +37,8 @@ regroup_stalls(struct keeper *keeper, uint32_t self,
 	stalls_on_group(keeper, group->nnodes, now);
 }
 
-/* The quorum device's state also covers members that are excluded. */
+/* Passes all members of the group to the quorum device's state, including those
+ * that connection_exclude() has left out of group. */
 static void
 regroup_qdevice(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
@@ -45,8 +48,8 @@ regroup_qdevice(struct keeper *keeper, uint32_t self,
 	    &keeper->qdevice_state, connection_members(keeper), now);
 }
 
-/* Only the first member sets the expected votes, because corosync passes them
- * on to all nodes. */
+/* Sets Corosync's expected votes if they must change. Only the group's first
+ * member does so, because Corosync passes the value on to all nodes. */
 static void
 expect_votes(struct keeper *keeper, struct moment now)
 {
@@ -127,8 +130,8 @@ static void handle_tick(void *context);
 
 /*
  * Sets the timer for the next tick, if the interval that is needed now is
- * shorter than before_ms. An event may have started an operation for which the
- * next regular tick would be too late.
+ * shorter than before_ms. This is needed when a message has started an
+ * operation that cannot wait for the next regular tick.
  */
 static void
 plan_tick(struct keeper *keeper, int64_t before_ms)
@@ -317,8 +320,9 @@ store_worker_ready(void *context)
  * order.
  */
 
-/* Observes the databases that agents had registered with the previous keeper,
- * because their next monitor may come after this node's lease has ended. */
+/* Resumes observing the databases that agents had registered with the previous
+ * keeper process. Waiting for an agent's next monitor could take so long that
+ * this node's lease would expire. */
 static void
 resume_databases(struct keeper *keeper, struct moment now)
 {

@@ -23,7 +23,7 @@ struct request;
 
 /* The state of daemon.c. */
 struct daemon {
-	struct why write_failure; /* the last one that was logged */
+	struct why write_failure; /* the last failed write that was logged */
 	struct loop_timer tick;
 	int64_t tick_ms; /* the present interval of tick */
 	bool has_failed;
@@ -43,8 +43,8 @@ bool daemon_stop(struct keeper *keeper);
  */
 bool daemon_may_join(const struct keeper *keeper);
 
-/* The group or its ring has changed. Without nodes: this keeper is not a
- * member. */
+/* The group or its Corosync ring has changed. An empty group means that this
+ * keeper is not a member. */
 void daemon_on_group(
     struct keeper *keeper, const struct partition_group *group);
 void daemon_on_verdict(struct keeper *keeper,

@@ -20,8 +20,8 @@
 #include "keeper/services/store/history.h"
 #include "lib/text.h"
 
-/* After the loss of a primary, the standbys' positions are observed often for
- * this long. */
+/* For this long after the loss of a primary, each keeper polls its standby's
+ * WAL position at a short interval. */
 #define ORPHANED_MS 5000
 
 void
@@ -196,7 +196,8 @@ database_events_on_death(struct database *database, struct moment now)
 	database_report(database, now);
 }
 
-/* Reports the failure of a primary to Pacemaker at once. */
+/* If the primary has died, reports that to Pacemaker first, without waiting for
+ * the next tick. */
 void
 database_events_on_observation(struct database *database, struct moment now)
 {

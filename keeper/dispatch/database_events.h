@@ -40,10 +40,12 @@ void database_events_on_order(struct database *database,
 
 /* The postmaster has ended. */
 void database_events_on_death(struct database *database, struct moment now);
-/* The database worker has finished an operation that a part awaits. */
+/* The database worker has answered an operation, such as a drain. Passes the
+ * answer to the module that requested it. */
 void database_events_on_act(struct database *database,
     const struct db_worker_answer *answer, struct moment now);
-/* All pending answers of the database worker have been passed on. */
+/* Called after all pending answers of the database worker were handled. Runs
+ * the modules that depend on the server's observed state. */
 void database_events_on_observation(
     struct database *database, struct moment now);
 

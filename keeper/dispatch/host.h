@@ -22,13 +22,13 @@ int64_t host_clock_us(void);
 /* An instance is opened in a child process, because the disk of its data
  * directory may hang. */
 struct instance_opening {
-	pid_t late; /* a child that has not returned in time; 0: none */
+	pid_t late; /* a child process that has timed out; 0: none */
 };
 
 /*
  * As instance_open_registered(), but returns after a second at the latest, with
- * OCF_ERR_GENERIC if the disk does not respond. As long as it does not, further
- * calls fail immediately.
+ * OCF_ERR_GENERIC if the disk does not respond. Further calls fail immediately
+ * until the disk responds again.
  *
  * The event loop waits meanwhile, because the agent that registers the database
  * needs the result. A second is less than the lowest tolerance.

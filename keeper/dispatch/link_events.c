@@ -11,7 +11,8 @@
 #include "keeper/services/database/links.h"
 #include "lib/log.h"
 
-/* Time for an awaited node to join the ring and to be promoted. */
+/* How long links->awaited keeps naming an absent node after a promotion last
+ * needed it. The node has this time to join the ring and to be promoted. */
 #define AWAITED_MS 60000
 
 static void
@@ -58,9 +59,9 @@ worker_ready(void *context)
 }
 
 /*
- * Tracks the absent node whose data a promotion needs. It is remembered after
- * the view has ended, because the node's return changes the ring, and so ends
- * the view.
+ * Sets links->awaited to the absent node whose data a promotion needs. The node
+ * stays set after the view has ended, because the node's own return changes
+ * Corosync's ring, which ends the view.
  */
 static void
 update_awaited(struct keeper *keeper, struct moment now)
@@ -88,7 +89,8 @@ void
 link_events_start(struct keeper *keeper)
 {
 	links_start(keeper, worker_ready);
-	/* The process needs the roster before it judges any other node. */
+	/* Send the roster to the link worker at once, because the worker needs
+	 * it before it judges any other node. */
 	link_events_tick(keeper);
 }
 

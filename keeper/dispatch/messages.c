@@ -12,7 +12,7 @@
 #include "keeper/services/database/database_list.h"
 #include "lib/log.h"
 
-/* Keepers that are silent. */
+/* Detection of keepers that send no messages. */
 
 static void
 send_liveness(
@@ -51,8 +51,9 @@ messages_check_silence(struct keeper *keeper, struct moment now)
 }
 
 /*
- * Excludes a keeper that does not answer. All members do so at the same
- * message. If that is this keeper, it announces that it responds again.
+ * Excludes a keeper that does not answer. All members do so when they receive
+ * the same message. If the excluded keeper is this one, it announces that it is
+ * responding again.
  */
 static void
 exclude_silent_keeper(struct keeper *keeper, uint32_t node)
@@ -80,8 +81,9 @@ on_liveness(struct keeper *keeper, uint32_t sender,
 }
 
 /*
- * The notice SILENT_KEEPER_HERE may carry an introduction or a remote command,
- * which older keepers ignore.
+ * Handles a packet of the kind SILENT_KEEPER_KIND_HERE. That kind is also used
+ * for introductions (identity.h) and remote commands, because keepers of older
+ * versions then skip them silently.
  */
 static bool
 on_here(struct keeper *keeper, uint32_t sender,
@@ -241,8 +243,8 @@ static const struct message_handler {
 	    MESSAGE_STORED)] = { .of_database = on_view },
 };
 
-/* Returns false if the packet is invalid. Packets for further databases are
- * dropped when there is no room. */
+/* Returns false if the packet is invalid. A packet about a new database is
+ * dropped if this keeper already has DATABASES_MAX databases. */
 static bool
 dispatch_packet(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)

@@ -17,7 +17,8 @@ struct partition_group;
 void messages_receive(struct keeper *keeper, uint32_t sender, const void *bytes,
     size_t nbytes, struct moment now);
 
-/* These two find a member that sends nothing: cpg/silent_keeper.h. */
+/* These two functions detect a member of the group whose keeper sends no
+ * messages; see cpg/silent_keeper.h. */
 void messages_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now);
 void messages_check_silence(struct keeper *keeper, struct moment now);

@@ -20,11 +20,13 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define OBSERVE_MS      1500 /* deadline of one observation */
-#define OBSERVE_BUSY_MS 20   /* interval while an operation is in progress */
+#define OBSERVE_MS 1500 /* deadline of one observation */
+/* Interval of observations while an operation, such as a promotion, is in
+ * progress. */
+#define OBSERVE_BUSY_MS 20
 #define RENEW_AGAIN_MS  5000
 #define SURVEY_MS       5000
-#define TICK_MS         10 /* precision of proc_stat.began */
+#define TICK_MS         10 /* precision of a process's start time in /proc */
 
 void
 observer_init(struct database *database)
@@ -47,8 +49,9 @@ stop_watching(const struct keeper *keeper, struct observer *observer)
 static bool watch_postmaster(struct database *database, pid_t pid);
 static void ask_for_postmaster(struct database *database, struct moment now);
 
-/* On an old kernel a helper process watches the postmaster. Returns true if
- * only the helper has ended. */
+/* On an old kernel a helper process watches the postmaster, and pid_fd also
+ * fires if that helper ends. If the postmaster still runs, watches it again and
+ * returns true. */
 static bool
 resume_watching(struct database *database)
 {
@@ -61,8 +64,8 @@ resume_watching(struct database *database)
 	return watch_postmaster(database, observer->pid);
 }
 
-/* Reports the death at once, and discards all observations of this postmaster.
- */
+/* Handles the end of the postmaster: discards all observations of it, and
+ * notifies the other modules at once. */
 static void
 handle_exit(struct database *database, bool is_proven, struct moment now)
 {
@@ -79,20 +82,22 @@ handle_exit(struct database *database, bool is_proven, struct moment now)
 	stop_watching(database->keeper, observer);
 	observer->pid = 0;
 	observer->is_seen = false;
-	/* The next start applies pending settings. */
+	/* No setting waits for a restart any more, because the next start
+	 * applies them all. */
 	observer->survey.pending[0] = '\0';
 	observer->limits = (struct survey_limits){ 0 };
 	observer->has_died |=
 	    observer->was_primary && !observer->is_standing_down;
 	observer->holds_back |= observer->was_primary;
 	/*
-	 * After a proven death, a failover need not wait for a search for a new
-	 * postmaster, because none can start beside the dead process.
+	 * If the primary was proven dead while its process still exists, no new
+	 * postmaster can start. So the failover need not wait for a search for
+	 * one.
 	 */
 	observer->is_found = is_proven && observer->has_died;
 	/*
-	 * Search at once only after a failure. After a restart, the next tick
-	 * finds the new server.
+	 * Search for a new postmaster at once only if the primary has failed.
+	 * After an ordinary restart, the next tick finds the new server.
 	 */
 	if (observer->has_died)
 		ask_for_postmaster(database, now);
@@ -108,7 +113,8 @@ postmaster_ended(void *context)
 		handle_exit(database, false, keeper_now(database->keeper));
 }
 
-/* Runs in a child, because the server may have thousands of threads. */
+/* Returns true if the suspected server is provably dead. Runs in a child
+ * process, because it may have to examine thousands of threads. */
 static bool
 prove_death(const void *subject)
 {
@@ -136,8 +142,9 @@ prover_ended(void *context)
 }
 
 /*
- * Starts a proof if the server may be dead. pid_fd reports only the exit of the
- * process, which may be minutes after a crash.
+ * If the server may have crashed, starts a child process that tries to prove
+ * its death. pid_fd is not enough: it reports only the exit of the process,
+ * which may be minutes after a crash.
  */
 static void
 check_for_death(struct database *database)
@@ -189,8 +196,8 @@ ask_for_postmaster(struct database *database, struct moment now)
 	    &observer->worker, &request, now);
 }
 
-/* The process id may have been reused, so check it again when the descriptor is
- * open. */
+/* Opens a descriptor that reports the postmaster's exit. Checks afterwards that
+ * pid is still the postmaster, because the id may have been reused. */
 static bool
 watch_postmaster(struct database *database, pid_t pid)
 {
@@ -209,7 +216,8 @@ watch_postmaster(struct database *database, pid_t pid)
 	return false;
 }
 
-/* Returns false if the process is gone. */
+/* Returns true if the process started after this moment, and false if it
+ * started earlier or is gone. */
 static bool
 began_after(const struct keeper *keeper, pid_t pid, struct moment moment)
 {
@@ -250,7 +258,8 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
 	}
 	observer->is_building = answer->is_building;
 	observer->percent = answer->percent;
-	/* A postmaster that cannot be watched is not known to be down. */
+	/* If a postmaster exists but cannot be watched, is_found stays false,
+	 * so that the server is not taken to be down. */
 	observer->is_found = pid == 0 || observer->pid_fd >= 0;
 	if (observer->is_found || !watch_postmaster(database, pid))
 		return;
@@ -258,9 +267,10 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
 	observer->pid = pid;
 	observer->is_seen = false;
 	observer->has_answered = observer->was_primary = false;
-	/* Pacemaker stops a database right after it was demoted, and the agent
-	 * may have announced that before the new postmaster was found here: its
-	 * end must not count as a death. */
+	/* Keep an announced stop if this postmaster is older than the
+	 * announcement, so that its exit does not count as a failure. This
+	 * happens when Pacemaker stops the database right after a demote,
+	 * before the keeper has found the restarted postmaster. */
 	if (began_after(database->keeper, pid, observer->stood_down_at))
 		observer->is_standing_down = false;
 	observer->is_building = false;
@@ -271,7 +281,8 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
 	observer_tick(database, now);
 }
 
-/* Gives new data an incarnation, so that rules can refer to it. */
+/* If the data directory has no incarnation yet, has the worker create one. The
+ * rules of synchronous standbys identify a node's data by it. */
 static void
 assign_incarnation(struct database *database, struct moment now)
 {
@@ -301,7 +312,8 @@ remember_role(struct database *database)
 		return;
 	observer->has_answered = true;
 	observer->was_primary = observer->seen.state.role == ROLE_PRIMARY;
-	/* An observation may arrive after the death. */
+	/* The observation may arrive after the postmaster has ended, and must
+	 * not clear has_died then. */
 	if (observer->pid == 0)
 		return;
 	if (observer->was_primary)
@@ -368,8 +380,8 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 			store_survey(&database->observer, answer);
 		else if (!database->observer.has_answered)
 			/*
-			 * Retry at once, because a rebuild may wait for the
-			 * first survey.
+			 * Repeat the survey with the next observation, because
+			 * a rebuild may be waiting for the first survey.
 			 */
 			database->observer.surveyed_at = MOMENT_UNSET;
 		store_denial(&database->observer, answer);
@@ -463,7 +475,8 @@ observer_start(struct database *database,
 		io->last_run_owner(database->name, registration->datadir),
 		&instance, why) != OCF_SUCCESS)
 		return false;
-	/* postgresql.conf cannot be read: keep the former name. */
+	/* If postgresql.conf could not be read, keep the former
+	 * application_name. */
 	if (instance.application_name[0] == '\0')
 		strcpy(instance.application_name, database->application_name);
 	TEXT_COPY(database->application_name, instance.application_name);
@@ -508,7 +521,8 @@ observer_stop(struct database *database)
 	observer->has_died = observer->holds_back = has_died;
 }
 
-/* Starts watching when a disk that did not respond is back. */
+/* Starts observing if an earlier observer_start() failed on a hanging disk, and
+ * the disk responds again. */
 static void
 start_late(struct database *database, struct moment now)
 {
@@ -521,7 +535,8 @@ start_late(struct database *database, struct moment now)
 		log_warning("%s: %s", database->name, why.text);
 }
 
-/* Sends no second observation while one is in progress. */
+/* Asks the database worker to observe the server, if that is due and no
+ * observation is in progress. */
 static void
 request_observation(struct database *database, struct moment now)
 {

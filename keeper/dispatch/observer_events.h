@@ -17,7 +17,8 @@ struct why;
 
 void observer_init(struct database *database);
 
-/* Starts watching; starts again if the instance has changed. */
+/* Starts observing the registered database. If it is observed already, restarts
+ * the database worker only if the instance has changed. */
 bool observer_start(struct database *database,
     const struct request_registration *registration, struct moment now,
     struct why *why);

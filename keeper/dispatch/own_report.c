@@ -170,8 +170,9 @@ own_report_make(const struct database *database, struct report *report)
 	report->sick = of->sick[0] != '\0';
 	report->relearning = agent_reload_is_under_way(
 	    &database->agent_reload, keeper_now(keeper));
-	/* Announce the rebuild early, because the primary must choose other
-	 * synchronous standbys first: standby_of() and can_acknowledge(). */
+	/* Report a requested rebuild before it begins, because the primary must
+	 * first choose other synchronous standbys; see standby_of() and
+	 * can_acknowledge(). */
 	report->wants_build = of->wants_build || database->standby_task.kind ==
 						     REQUEST_TASK_REBUILD;
 	report->reach =

@@ -30,12 +30,13 @@
 #include "lib/why.h"
 
 #define SHORT_MS 3000
-/* A stop that an agent has announced begins within this time. */
+/* If a standby still runs this long after its agent has announced a stop, the
+ * announcement is cancelled. */
 #define STOP_MS 10000
 
 /* Counts the primaries, and finds the one with the highest term. If two have
- * that term, the name stays empty, because it is not known which is the right
- * one. */
+ * that term, around->primary stays empty, because neither is known to be the
+ * valid one. */
 static void
 find_primaries(const struct database *database, struct moment now,
     struct answer_surroundings *around)
@@ -120,8 +121,9 @@ waits_for_long(const struct database *database, struct moment now)
 	       SHORT_MS;
 }
 
-/* Returns true if this primary has had no valid grant for SHORT_MS. A primary
- * that ran before GaussHA managed it gets a grant sooner. */
+/* Returns true if this primary has run without a valid grant for SHORT_MS. The
+ * delay avoids a warning about a primary that ran before GaussHA managed it,
+ * which gets its first grant within that time. */
 static bool
 is_stray(const struct database *database, struct moment now)
 {
@@ -285,7 +287,9 @@ registration_accept(struct database *database, const struct request *request,
 	} else {
 		registration_complaint(database, now, &answer->why);
 	}
-	/* Publish a loss before the agent stops the server for its rebuild. */
+	/* The agent says whether it is holding back a rebuild. Process that
+	 * now, so that lost commits are reported before the agent stops the
+	 * server for the rebuild. */
 	database->own_data.held = (enum content)(request->action & UINT8_MAX);
 	database->own_data.ran_alone |=
 	    (request->action & CONTENT_RAN_ALONE) != 0;

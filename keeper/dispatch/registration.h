@@ -15,13 +15,14 @@ struct database;
 void registration_accept(struct database *database,
     const struct request *request, struct answer *answer, struct moment now);
 
-/* Gathers the primaries, and whether and from where this node may be rebuilt.
- */
+/* Fills in what the agent needs to know about the cluster: which nodes are
+ * primaries, and whether and from where this node may be rebuilt. */
 void registration_surroundings(const struct database *database,
     struct moment now, struct answer_surroundings *ret_around);
 
-/* Sets ret_why to a problem that is no failure, such as commits that wait for a
- * standby, or to "". */
+/* Sets ret_why to a warning for the agent, or to "". It describes a problem
+ * that does not make the monitor fail, such as commits that wait for a
+ * standby. */
 void registration_complaint(
     const struct database *database, struct moment now, struct why *ret_why);
 

@@ -40,8 +40,9 @@
 #include "lib/why.h"
 
 #define DEADLINE_MAX_MS 600000
-/* How long a promotion waits until Pacemaker has its new score. Not longer,
- * because the attribute manager may be down. */
+/* The longest time for which a finished promotion is reported as still waiting,
+ * while the primary's new score has not reached Pacemaker. It is limited
+ * because Pacemaker's attribute manager may be down. */
 #define OUTBID_MS 3000
 /* Agents get the state of the server only if it was observed within this time.
  * It is observed twice a second. */
@@ -50,7 +51,7 @@
 /* A request that is being handled. Its answer begins as ANSWER_DONE. */
 struct exchange {
 	struct keeper *keeper;
-	struct database *database; /* only if the request's scope has one */
+	struct database *database; /* NULL if the request's scope is OF_NODE */
 	const struct request *request;
 	struct answer *answer;
 	char *text; /* of ANSWER_TEXT_MAX bytes */
@@ -190,7 +191,8 @@ find_managing_node(const struct database *database, struct moment now)
 
 /*
  * Resets the record except for the terms. The next promotion then counts as the
- * first one: it needs all databases, and selects the one with the latest WAL.
+ * first one: it needs the databases of all nodes, and selects the one with the
+ * latest WAL.
  */
 static void
 release_database(const struct exchange *exchange)
@@ -213,8 +215,9 @@ release_database(const struct exchange *exchange)
 	}
 	next = *record;
 	/*
-	 * A region that follows must keep its rule, because it would lead
-	 * without one.
+	 * Clear the primary and the rules only in a region that leads. The
+	 * record of a following region has a rule that marks it as following,
+	 * and without that rule the region would lead.
 	 */
 	if (region_state_leads(database)) {
 		next.primary = (struct member){ 0 };
@@ -392,8 +395,8 @@ reply_with_settings(const struct exchange *exchange)
 	}
 	memcpy(text, settings, sizeof(*settings));
 	/*
-	 * Omit an unused piece, because the agent of release 0.5.0 does not
-	 * know that member.
+	 * Leave out the member piece if it is unused, because the agent of
+	 * GaussHA 0.5.0 expects the structure without it.
 	 */
 	answer->ntext = settings->piece.kind == PIECE_NONE
 			    ? offsetof(struct primary_settings, piece)
@@ -435,8 +438,8 @@ close_ports(const struct exchange *exchange)
 			    peer->report.access.problem);
 	}
 	/*
-	 * Until this keeper has received the order itself, the reported rules
-	 * may be those for another port.
+	 * Also wait until this keeper has received its own order from Corosync.
+	 * Before that, the nodes' reports may describe rules for another port.
 	 */
 	if (nnodes >= request->registration.nnodes &&
 	    database->order.port == order.port)
@@ -457,7 +460,8 @@ begin_checkpoints(const struct exchange *exchange)
 			answer->kind = ANSWER_WAITING;
 }
 
-/* An empty name selects all databases. */
+/* Returns true if the request names a known database, or has an empty name,
+ * which selects all. Otherwise refuses the request. */
 static bool
 names_known_databases(const struct exchange *exchange)
 {

@@ -28,7 +28,7 @@ struct watched {
 	void *data;
 	qb_ipcs_dispatch_fn_t ready; /* NULL: not in use */
 	int fd;
-	unsigned number; /* in order of arrival */
+	unsigned number; /* rises with each new descriptor */
 };
 
 static struct watched listener;
@@ -148,7 +148,8 @@ struct server_reply {
 
 static qb_ipcs_service_t *service;
 static server_answer *answers;
-static gid_t members; /* 0: there is no such group */
+/* The id of the group haclient; 0 if that group does not exist. */
+static gid_t members;
 static struct server_reply reply;
 
 static struct repeat_log refused_connections;
@@ -183,7 +184,8 @@ may_connect(uid_t uid, gid_t gid)
 		       has_group(server_newcomer_socket(), members)));
 }
 
-/* Uses the kernel's credentials, not the client's claims. */
+/* libqb's callback for a new connection. uid and gid come from the kernel, so
+ * the client cannot forge them. */
 static int32_t
 accept_client(qb_ipcs_connection_t *connection, uid_t uid, gid_t gid)
 {
@@ -199,7 +201,8 @@ accept_client(qb_ipcs_connection_t *connection, uid_t uid, gid_t gid)
 	if (client == NULL)
 		return -ENOMEM;
 	*client = uid;
-	/* Only root may read the buffers of its connections. */
+	/* Let only the client's user and root access the connection's shared
+	 * memory. */
 	qb_ipcs_connection_auth_set(connection, uid, gid, 0600);
 	qb_ipcs_context_set(connection, client);
 	return 0;
@@ -250,7 +253,8 @@ validate_frame(struct server_frame *frame, size_t size)
 }
 
 /*
- * Copies the request first, because the client can still write to its memory.
+ * Handles one request. Copies it first, because it lies in shared memory that
+ * the client can still change.
  */
 static int32_t
 process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
@@ -339,8 +343,8 @@ log_holder(const struct socket_holder *holder)
 		    "end it, then restart gausshad");
 }
 
-/* Listens on a second name if an untrusted process has taken the usual one.
- * Programs of releases up to 0.4.8 know only the usual name. */
+/* Listens on a second socket name if an untrusted process has taken the usual
+ * one. Clients of GaussHA 0.4.8 and older know only the usual name. */
 static int
 listen_beside(void)
 {

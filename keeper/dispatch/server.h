@@ -3,8 +3,9 @@
  * server.h - answers requests of agents and tools on this node. The only file
  * that uses the server side of libqb's IPC.
  *
- * Root and members of haclient may connect; request_handler.c says what the
- * latter may request. Members of gaussha-status use status_server.h.
+ * Root and members of haclient may connect; request_handler.c lists the
+ * requests that haclient may send. Members of gaussha-status use
+ * status_server.h.
  */
 #ifndef KEEPER_DISPATCH_SERVER_H
 #define KEEPER_DISPATCH_SERVER_H
@@ -26,17 +27,18 @@ struct why;
 
 /*
  * Returns the callbacks by which libqb adds the descriptors of its IPC server
- * to the event loop. Only for a single server.
+ * to the event loop. They keep static state, so a process can use them for only
+ * one server.
  */
 struct qb_ipcs_poll_handlers *server_poll_handlers(void);
 
-/* Returns the client's socket while libqb's callback that accepts the client is
- * running, otherwise -1. */
+/* Returns the socket of the connecting client while libqb runs its
+ * connection_accept callback, and -1 at other times. */
 int server_newcomer_socket(void);
 
-/* answer_to() fills *ret_answer, and text, which has room for ANSWER_TEXT_MAX
- * bytes. Called from the main loop, so it must not block. uid is the client's.
- */
+/* The callback that answers a request. It fills *ret_answer, and text, which
+ * has room for ANSWER_TEXT_MAX bytes. It is called from the event loop, so it
+ * must not block. uid is the client's user id. */
 typedef void server_answer(uid_t uid, const struct request *request,
     struct answer *ret_answer, char text[ANSWER_TEXT_MAX]);
 

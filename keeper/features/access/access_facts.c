@@ -14,7 +14,7 @@
 #include "lib/log.h"
 #include "lib/why.h"
 
-#define KIND     80 /* used in this file only */
+#define KIND     80 /* packet kind in the header of ACCESS_FACTS_FILE */
 #define PORT_MAX 65535
 
 static void
@@ -178,8 +178,9 @@ add_addresses(struct access_regions *regions, const struct config_node *node)
 		regions->addresses[regions->n++] = node->addresses[i];
 }
 
-/* Release 0.5.0 stored the other region as a last node, and admitted it at all
- * of this node's Corosync addresses. */
+/* Converts a file of GaussHA 0.5.0, which stored the other region as the last
+ * node of the cluster. That version admitted the other region at all of this
+ * node's Corosync addresses, so they are added too. */
 static void
 move_regions(struct access_facts *facts)
 {
@@ -266,7 +267,7 @@ access_facts_load(const char *directory, struct access_facts *ret_facts)
 }
 
 #define PORT_LEAST 1024
-#define PORT_MOST  65534 /* the next one is the replication port */
+#define PORT_MOST  65534 /* the highest port that leaves room for port + 1 */
 
 /* Returns true if another user's database has claimed one of the two ports. */
 static bool
@@ -419,7 +420,8 @@ may_be_listed(
 	return peer_host_lists_all(&cluster, neighbours->hosts);
 }
 
-/* report: NULL if the node's keeper is silent. */
+/* Returns true if the packet filter must refuse this node. report is NULL if
+ * the node's keeper is silent. */
 static bool
 is_refused(const struct access_neighbours *neighbours,
     const struct access_database *database, const struct config_node *node,
@@ -439,9 +441,9 @@ is_refused(const struct access_neighbours *neighbours,
 }
 
 /*
- * Returns the proof of a node's rules. Keeps the former one if the report has
- * none, because a keeper that has just started does not report the rules that
- * its node still has.
+ * Returns how well a node's packet filter protects the database. Keeps the
+ * former result if the node reports no rules, because a keeper that has just
+ * started does not yet report the rules that are still in force.
  */
 static enum access_proof
 find_proof(const struct access_database *database, uint32_t id,

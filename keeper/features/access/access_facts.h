@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * access_facts.h - everything that the rules of access_rules.h depend on, and
- * the file that keeps it while no agent runs a database on this node.
+ * access_facts.h - the input of the packet filter rules in access_rules.h, and
+ * the file that stores this input for times when no agent runs the database on
+ * this node.
  */
 #ifndef KEEPER_FEATURES_ACCESS_ACCESS_FACTS_H
 #define KEEPER_FEATURES_ACCESS_ACCESS_FACTS_H
@@ -32,32 +33,36 @@ struct config;
  * the ports, and must not be able to block another user's service that way.
  */
 enum access_claim {
-	/* No rules: the port is privileged, or another database has it. */
+	/* No rules: the port is privileged, or another user's database has
+	 * claimed it. */
 	ACCESS_CLAIM_NONE,
-	/* Another user has always listened there, and stays reachable from
-	 * other machines. */
+	/* At every check so far, another user's process was listening on one of
+	 * the ports. That process stays reachable from other machines. */
 	ACCESS_CLAIM_SHARED,
-	/* No other user listened there at some time. Since then the ports are
-	 * the database's, also while it is stopped. */
+	/* At some check, no other user was listening on the ports. From then on
+	 * they belong to the database, also while it is stopped. */
 	ACCESS_CLAIM_OWN,
 };
 
 #define ACCESS_NEEDS_MAX 8
 
-/* The addresses of replconninfo that the database needs and Corosync lacks. */
+/* Addresses that are in replconninfo but not in Corosync's configuration, and
+ * that the packet filter must admit for replication. */
 struct access_needs {
-	struct address own; /* family is 0 if there is none */
+	struct address own; /* this node's; family is 0 if there is none */
 	unsigned npeers;
 	struct address peers[ACCESS_NEEDS_MAX];
 };
 
-/* A file of release 0.5.0 adds this node's Corosync addresses to those of the
- * other region. */
+/* Twice the addresses of one region. When a file of GaussHA 0.5.0 is read, this
+ * node's Corosync addresses are added to those of the other region. */
 #define ACCESS_REGIONS_MAX (2 * CONFIG_ADDRESSES_MAX)
 
 /* The addresses of both regions. */
 struct access_regions {
-	uint32_t mark; /* access_proof_mark(); 0: the parameter is not known */
+	/* Hash of the parameter regions, from access_proof_mark(); 0 if the
+	 * parameter is not known. */
+	uint32_t mark;
 	unsigned n;
 	struct address addresses[ACCESS_REGIONS_MAX];
 };
@@ -77,17 +82,17 @@ struct access_database {
 	char name[WIRE_NAME_MAX];
 	enum local_access access;
 	uid_t owner;
-	unsigned port;           /* the next one is its replication port */
-	enum access_claim claim; /* to these two ports */
-	/* Why the rules do not close everything, or "": access_opening_find().
-	 */
+	unsigned port;           /* the replication port is port + 1 */
+	enum access_claim claim; /* how far the rules may close both ports */
+	/* A sentence on why the rules leave a way to the database open, or "".
+	 * See access_opening_find(). */
 	char opening[ACCESS_PROBLEM_MAX];
 	struct access_needs needs;
 	char replication_access[REPLICATION_ACCESS_MAX];
 	unsigned local_port; /* a further replication port, or 0 */
 	/*
 	 * The owner's name if the facts came from a close_order, otherwise "".
-	 * The account may be created later.
+	 * The name is kept because the account may not exist on this node yet.
 	 */
 	char owner_name[ACCOUNT_NAME_MAX];
 	/*
@@ -102,22 +107,23 @@ struct access_database {
 struct access_facts {
 	unsigned n;
 	struct access_database databases[DATABASES_MAX];
-	/* Corosync's nodes and their addresses; other members are unused. */
+	/* Corosync's nodes and their addresses. The other members of struct
+	 * config are not filled in. */
 	struct config cluster;
 };
 
 /* Returns false if there are no rules to set. */
 bool access_facts_need_rules(const struct access_facts *facts);
 
-/* The contents of the file. Return 0 or false if the data does not fit or is
- * invalid. */
+/* Encode and decode the contents of ACCESS_FACTS_FILE. They return 0 or false
+ * if the data does not fit or is invalid. */
 size_t access_facts_put(
     unsigned char *buf, size_t size, const struct access_facts *facts);
 bool access_facts_get(
     const void *bytes, size_t nbytes, struct access_facts *ret_facts);
 
-/* Reads the file in directory. Without a valid one, returns no databases, and
- * logs if the file is damaged. */
+/* Reads ACCESS_FACTS_FILE from directory. If the file is missing or damaged,
+ * *ret_facts has no databases; damage is logged. */
 void access_facts_load(const char *directory, struct access_facts *ret_facts);
 
 /*
@@ -125,16 +131,16 @@ void access_facts_load(const char *directory, struct access_facts *ret_facts);
  */
 
 /*
- * Updates the claim of the database at this index. A claim is never lowered, so
- * that no user can remove rules. is_shared: another user listens at one of its
- * two ports.
+ * Updates the claim of the database at this index. ACCESS_CLAIM_OWN is final,
+ * so that no user can remove the rules by listening on a port. is_shared says
+ * that another user listens on one of the database's two ports now.
  */
 void access_port_judge(
     struct access_facts *facts, unsigned index, bool is_shared);
 
 /*
- * The packet filter gets the addresses of the parameter regions, whose nodes
- * trust each other like those of one cluster.
+ * The rules also cover the addresses in the resource parameter "regions",
+ * because the nodes of both regions trust each other like those of one cluster.
  */
 
 /*
@@ -154,11 +160,15 @@ void access_region_add(const char *regions, struct config *cluster);
  * close, because replconninfo has other addresses or ports than they cover.
  */
 
-/* What the database's replconninfo has. */
+/* The addresses and ports in the database's replconninfo. */
 struct access_routes {
-	char hosts[SURVEY_PEERS_MAX + 64]; /* this node's, then the others' */
+	/* This node's host, then those of the other nodes, separated by
+	 * blanks. */
+	char hosts[SURVEY_PEERS_MAX + 64];
 	bool has_more_channels;
-	unsigned local_port; /* as survey.other_local_port */
+	/* A localport that is neither the database's port nor the next one; 0:
+	 * there is none. */
+	unsigned local_port;
 	unsigned other_port; /* a node's replication port, if it is not the one
 				after this database's port; 0: there is none */
 };
@@ -169,10 +179,10 @@ void access_opening_find(const struct access_routes *routes,
     const struct config *cluster, char *ret_opening, size_t size);
 
 /*
- * Finds the addresses of replconninfo that the rules must admit although
- * Corosync lacks them. Remote ones are needed only while some node has no entry
- * with its Corosync address. Otherwise they belong to no node, or to a removed
- * one.
+ * Finds the addresses in replconninfo that the rules must admit although
+ * Corosync does not have them. Remote addresses are included only while
+ * replconninfo lacks the Corosync address of some node, because one of them may
+ * be that node's. Otherwise they belong to no node, or to a removed one.
  */
 void access_opening_needs(const struct access_routes *routes,
     const struct config *cluster, struct access_needs *ret_needs);
@@ -190,7 +200,9 @@ struct access_neighbours {
 	const struct peers *peers;
 	/* The hosts of this node's replconninfo; NULL if they are not known. */
 	const char *hosts;
-	const char *regions; /* the parameter, if hosts are known */
+	/* The value of the parameter regions; valid only if hosts is not
+	 * NULL. */
+	const char *regions;
 	/*
 	 * Not lite mode: the keepers choose the synchronous standbys, so no
 	 * commit waits for a server that no agent has registered.
@@ -204,7 +216,8 @@ void access_nodes_judge(const struct access_neighbours *neighbours,
 
 bool access_nodes_refuse(const struct access_nodes *nodes, uint32_t id);
 
-/* Returns the weakest of the other nodes' proofs (access_proof.h). */
+/* Returns the weakest protection that any other node has reported for its
+ * packet filter (access_proof.h). */
 enum access_proof access_nodes_proof(const struct access_nodes *nodes);
 
 /* Must be called when the parameter regions has changed. */

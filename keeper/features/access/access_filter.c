@@ -32,7 +32,8 @@
  * rules.
  */
 
-/* How long an order takes precedence over Pacemaker's configuration. */
+/* For this long after a close_order has arrived, its parameters take precedence
+ * over those in Pacemaker's configuration. */
 #define ORDER_MS (4 * CLOSE_ORDER_AGAIN_MS)
 
 /* Returns the index of the database, or facts->n. */
@@ -101,8 +102,9 @@ note_server(const struct database *database, struct access_server *server)
 	    find_other_port(database, observer->worker.instance.port);
 }
 
-/* The next three functions update the facts of one database, whose port is 0 if
- * it had no rules. They return false if it needs none. */
+/* The next three functions update the facts of one database. facts->port is 0
+ * on entry if the database had no rules. They return false if it needs no rules
+ * now. */
 
 static bool
 apply_registration(
@@ -125,7 +127,8 @@ apply_registration(
 	return true;
 }
 
-/* Only root may connect if the owner has no account here. */
+/* Takes the parameters from another keeper's close_order. If the owner that it
+ * names has no account on this node, only root may connect. */
 static bool
 apply_order(const struct close_order *order, struct access_database *facts)
 {
@@ -237,8 +240,8 @@ add_known(const struct database *database, struct access_last_run *run,
 	judge_nodes(database, plan, plan->facts.n++);
 }
 
-/* Returns true for the rules of a gaussha create that was given up, and whose
- * port another database has now. */
+/* Returns true if former holds the rules of an abandoned gaussha create, and
+ * another database uses their port now. */
 static bool
 is_superseded(struct keeper *keeper, const struct access_facts *last,
     const struct access_database *former, struct moment now)
@@ -298,20 +301,22 @@ access_plan_make(struct keeper *keeper, const struct access_facts *last,
  */
 
 #define AGAIN_MS  60000
-#define FAILED_MS 10000 /* after an attempt that failed */
-#define LOST_MS   1000  /* least time between attempts */
+#define FAILED_MS 10000 /* delay before a failed update is repeated */
+#define LOST_MS   1000  /* least time between two updates of the rules */
 #define NFT_MS    5000
-#define RELOAD_MS 3000 /* for Corosync to reload its configuration */
+/* Time that Corosync needs to reload its configuration. */
+#define RELOAD_MS 3000
 
-/* Replaces access_proof_mark() while the parameter regions is not known. */
+/* Reported in place of the hash from access_proof_mark() while the parameter
+ * regions is not known. */
 #define MARK_UNKNOWN 1
 
 /* The functions up to write_rules() run in a child process, because asking
  * Corosync and running nft may take long. None of them reads the
  * database's files, whose disk may hang: other databases need their rules. */
 
-/* Reads the addresses of corosync's nodes. Keeps the known ones if corosync
- * does not run, or does not know its own. */
+/* Reads the addresses of Corosync's nodes. Leaves *cluster unchanged if
+ * Corosync does not run, or has no address for this node. */
 static void
 read_cluster(struct config *cluster)
 {
@@ -415,8 +420,8 @@ on_rules_written(void *context)
 	struct access_filter *filter = &keeper->access_filter;
 
 	keeper->io->access_hold_on_set();
-	/* If removing all rules fails, the usual cause is that nft is missing,
-	 * and then there are none. */
+	/* A failure to remove all rules is ignored: it usually means that nft
+	 * is not installed, and then no rules exist. */
 	filter->has_failed = !filter->writer.is_done &&
 			     access_facts_need_rules(&filter->plan.facts);
 	if (filter->has_failed) {
@@ -457,7 +462,8 @@ describe_rules(const struct database *database, struct access_state *ret_state)
 			snprintf(state.problem, sizeof(state.problem),
 			    "the keeper does not know the database's port yet");
 	} else if (filter->has_failed) {
-		/* The former rules still hold. */
+		/* The update has failed, so the former rules still apply,
+		 * unless they were deleted. */
 		if (!filter->is_missing ||
 		    keeper->io->access_hold_is_in_force())
 			state = database->access;
@@ -511,8 +517,8 @@ is_due(const struct keeper *keeper, const struct access_plan *next,
 	const struct access_filter *filter = &keeper->access_filter;
 	int64_t ms = moment_between_ms(filter->tried_at, now);
 
-	/* Rules of an earlier keeper remain until an agent has registered a
-	 * database. */
+	/* Do not remove rules that an earlier keeper process may have left,
+	 * until an agent has registered a database. */
 	if (!access_facts_need_rules(&next->facts) &&
 	    !access_facts_need_rules(&filter->plan.facts) &&
 	    (filter->is_clean || !databases_are_registered(keeper)))
@@ -525,8 +531,9 @@ is_due(const struct keeper *keeper, const struct access_plan *next,
 	if (ms < LOST_MS)
 		return false;
 	/*
-	 * Retry soon after the list of nodes has changed, because a new node's
-	 * database trusts this node.
+	 * Keep rewriting the rules for a moment after the list of nodes has
+	 * changed, until Corosync has reloaded it. A new node's database trusts
+	 * this node, so the rules must cover its address soon.
 	 */
 	if (moment_between_ms(filter->nodes_changed_at, filter->tried_at) <
 	    RELOAD_MS)

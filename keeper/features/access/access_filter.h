@@ -23,21 +23,21 @@
 struct keeper;
 struct request_registration;
 
-/* Identifies the results of writes of the file. Above the tags of all
- * databases. */
+/* The tag for writes of ACCESS_FACTS_FILE in the disk queue. It is higher than
+ * the tags of all databases. */
 #define ACCESS_FILTER_TAG 1001
 
 /* What is known of a database from its server on this node. */
 struct access_server {
-	bool has_answered; /* it runs and has answered */
+	bool has_answered; /* the server runs and has answered */
 	bool has_routes;
 	struct access_routes routes;
 	char regions[REGIONS_TEXT_MAX];
 };
 
 /*
- * Unused bytes are 0 or copied from the last plan, so that memcmp() can compare
- * two plans.
+ * The input for one update of the packet filter. Unused bytes are 0 or copied
+ * from the last plan, so that memcmp() can compare two plans.
  */
 struct access_plan {
 	struct access_facts facts;
@@ -48,8 +48,9 @@ struct access_plan {
 struct access_last_run {
 	unsigned port;
 	uid_t owner;
-	/* When an agent or an order last supplied its parameters. An older
-	 * snapshot of the CIB may have former ones. */
+	/* When an agent or a close_order last supplied the database's
+	 * parameters. A snapshot of the CIB from before that time may have
+	 * outdated values. */
 	struct moment described_at;
 };
 
@@ -63,7 +64,8 @@ struct access_outcome {
 struct access_filter {
 	struct background_task writer;
 	struct access_plan plan; /* the last one written, or attempted */
-	/* An agent has ended the rules of this database of the plan. */
+	/* For each database of the plan: its agent has stopped it, and its
+	 * rules are to be removed. */
 	bool is_over[DATABASES_MAX];
 	/* The packet filter has no rules of ours. Not known at the start,
 	 * because an earlier keeper may have left some. */
@@ -72,7 +74,8 @@ struct access_filter {
 	bool is_missing; /* rules were deleted, and are not set again yet */
 	bool has_failed;
 	struct moment tried_at;
-	uint32_t nodes; /* connection_nodelist_hash() */
+	/* Hash of Corosync's list of nodes, to detect a change. */
+	uint32_t nodes;
 	struct moment nodes_changed_at;
 	/*
 	 * For the databases that have run here, in the order of databases_at().
@@ -82,7 +85,8 @@ struct access_filter {
 	struct moment ordered_at; /* the last run of close_order_tick() */
 	struct access_outcome *outcome;
 	size_t nstored;
-	unsigned char stored[STORE_BYTES_MAX]; /* the file's content */
+	/* The content of ACCESS_FACTS_FILE as it was last written. */
+	unsigned char stored[STORE_BYTES_MAX];
 };
 
 /* Reads the stored facts, and begins to set the rules. */
@@ -91,8 +95,8 @@ void access_filter_start(struct keeper *keeper, struct moment now);
 /*
  * Must be called often; does not block. Writes the rules again at least once a
  * minute, in case an address has changed, and as soon as another program
- * removes them, a node is added or the database has another port. Sets each
- * database's access to what is in force.
+ * removes them, a node is added or the database has another port. Stores the
+ * rules that are in force in database->access.
  */
 void access_filter_tick(struct keeper *keeper, struct moment now);
 

@@ -86,8 +86,8 @@ find_symbol(void *library, const char *name, void *ret_function)
 	return symbol != NULL;
 }
 
-/* The library comes with nft, which may be missing. Its errors are not shown,
- * because they are normal on an old system. */
+/* Loads libnftables, which is missing if nft is not installed. The library's
+ * error messages are suppressed, because they are normal on an old system. */
 static bool
 open_library(struct nftables *ret_nftables)
 {
@@ -207,8 +207,9 @@ _Static_assert((int)NFTA_CHAIN_TABLE == (int)TABLE_NAME &&
 
 static int netlink_fd = -1;
 /*
- * The messages read so far show a deletion. It is static because one call may
- * not read all of them.
+ * True if the netlink messages read so far show that rules were deleted. It is
+ * static because one call of access_watch_has_lost() may not read all pending
+ * messages.
  */
 static bool has_lost;
 

@@ -17,8 +17,8 @@ struct why;
  * network. The keeper starts much later.
  */
 
-/* directory: that of the keeper's files. Returns true also if no rules are
- * stored. */
+/* Sets the stored rules. directory is the keeper's state directory. Also
+ * returns true if no rules are stored. */
 bool access_boot_set(const char *directory, struct why *why);
 
 /*
@@ -31,13 +31,14 @@ bool access_boot_set(const char *directory, struct why *why);
  * there is no copy.
  */
 
-/* Starts the child unless it runs. access_hold_set() must follow. */
+/* Starts the child process that holds the copy of the rules, unless it runs
+ * already. access_hold_set() must follow. */
 void access_hold_start(void);
 
 /*
- * Replaces the copy and waits for the result, so it must run in a background
- * task. After a failure there is no copy, because an outdated one could refuse
- * a node.
+ * Replaces the copy of the rules, and waits for the result, so it must run in a
+ * background task. After a failure no copy is kept, because an outdated one
+ * could lock out a node.
  */
 void access_hold_set(const struct access_facts *facts);
 
@@ -46,7 +47,8 @@ void access_hold_on_set(void);
 
 bool access_hold_is_in_force(void);
 
-/* Returns true if the child was killed since the last call. */
+/* Returns true if the child that holds the copy of the rules was killed since
+ * the last call. */
 bool access_hold_has_lost(void);
 
 /*
@@ -62,13 +64,13 @@ enum access_change {
 	ACCESS_CHANGE_DELETED, /* the table, a chain or a rule was deleted */
 };
 
-/* Returns the last such change that is reported in these netlink messages.
- * Pure. */
+/* Returns the last change of GaussHA's table that these netlink messages
+ * report. Pure. */
 enum access_change access_watch_parse(const void *bytes, size_t nbytes);
 
 /*
- * Subscribes to the changes. If the kernel refuses that,
- * access_watch_has_lost() is always false.
+ * Subscribes to the kernel's notifications about nftables. If that fails,
+ * access_watch_has_lost() always returns false.
  */
 void access_watch_start(void);
 

@@ -17,30 +17,34 @@ struct report;
 struct access_state {
 	unsigned rules; /* 0: not known; otherwise 1 + enum local_access */
 	char problem[ACCESS_PROBLEM_MAX]; /* what is missing and why, or "" */
-	/* access_proof_mark() of the regions that the rules cover; 0 without
-	 * rules, and before 0.6.0. */
+	/* Hash (access_proof_mark()) of the parameter regions for which the
+	 * rules were written. 0 if the node has no rules, or runs a GaussHA
+	 * before 0.6.0. */
 	uint32_t regions;
 };
 
 enum access_proof {
-	/* The rules are not written yet, or the keeper is of release 0.5.0,
-	 * which covers the other region only while the database runs. */
+	/* The node's rules are not written yet, or it runs GaussHA 0.5.0, whose
+	 * rules cover the other region only while the database runs. */
 	ACCESS_PROOF_UNKNOWN,
 	ACCESS_PROOF_WEAK, /* other users of a node can connect */
-	/* The rules of local_access=owner, also for the present regions. */
+	/* The node has the rules of local_access=owner, and they cover the
+	 * present value of the parameter regions. */
 	ACCESS_PROOF_FULL,
 };
 
-/* Identifies a value of the parameter regions. Never 0. */
+/* Returns a hash of a value of the parameter regions. It is never 0. */
 uint32_t access_proof_mark(const char *regions);
 
-/* Judges a node's report. mark: that of the present regions. */
+/* Returns how well the reporting node's packet filter protects the database.
+ * mark is access_proof_mark() of the present parameter regions. */
 enum access_proof access_proof_of_report(
     const struct report *report, uint32_t mark);
 
 /*
- * Return the proof of this node, and that of all Corosync nodes, including
- * those without the database. For a silent keeper its last report counts.
+ * These return how well the packet filter protects the database: on this node,
+ * and on the weakest of all Corosync nodes, including those without the
+ * database. If a node's keeper is silent, its last report counts.
  */
 enum access_proof access_proof_of_node(const struct database *database);
 enum access_proof access_proof_of_cluster(const struct database *database);

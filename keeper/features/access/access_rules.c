@@ -8,8 +8,9 @@
 #include "keeper/features/access/peer_host.h"
 
 #define SYN "tcp flags & (syn | ack) == syn"
-/* Matches every packet but a reset. Otherwise an idle connection, opened before
- * the rules, could log in once its node is trusted. */
+/* Matches every TCP packet except a reset. Matching only SYN would miss an idle
+ * connection from before the rules, which could log in as soon as pg_hba.conf
+ * trusts its node. */
 #define ANY "tcp flags & rst == 0"
 
 /* Rules and sets are written for both IPv4 and IPv6. */
@@ -137,9 +138,9 @@ add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 }
 
 /*
- * Writes a chain that rejects all packets but those of root and the owner. A
- * closed socket matches no skuid: it may finish its connection, but not push
- * data.
+ * Writes a chain that rejects all packets but those of root and the database's
+ * owner. Packets of a socket that was already closed have no user (skuid); they
+ * may finish the connection, but not carry data (PSH).
  */
 static void
 add_user_chain(FILE *out, const struct access_database *database, unsigned i)
@@ -155,9 +156,9 @@ add_user_chain(FILE *out, const struct access_database *database, unsigned i)
 /*
  * Rejects other users' connections from this node to itself. Any program can
  * choose the node's own address or 127.0.0.1 as its source, which pg_hba.conf
- * trusts. openGauss takes such a client for the owner if it calls itself
- * gs_clean, for example. With local_access=vip the database's port stays open
- * at all other addresses.
+ * trusts. openGauss treats such a client as the owner if, for example, its
+ * application name is gs_clean. With local_access=vip the database's port stays
+ * open at all other addresses.
  */
 static void
 close_inside(FILE *out, const struct access_database *database, unsigned i)
@@ -180,9 +181,9 @@ close_inside(FILE *out, const struct access_database *database, unsigned i)
 }
 
 /*
- * Rejects other users' connections to the database on any node. Also drops what
- * their servers send from its ports, so that none can impersonate it while it
- * is down.
+ * Rejects other users' connections to the database on any node. Also drops
+ * packets that other users' programs send from the database's ports, so that
+ * they cannot impersonate the database while it is down.
  */
 static void
 add_output(FILE *out, const struct access_database *database, unsigned i)
@@ -203,8 +204,9 @@ add_output(FILE *out, const struct access_database *database, unsigned i)
 		    protocols[p].ip, i, protocols[p].ip, port, port + 1, i);
 }
 
-/* Forwarded connections are from containers. All of them are rejected, because
- * their user is unknown and the other node sees this node's address. */
+/* Rejects forwarded connections, such as those of containers, to the other
+ * nodes' databases. Their user is unknown, and the other node would trust them
+ * because it sees this node's address. */
 static void
 add_forward(FILE *out, const struct access_database *database, unsigned i)
 {
@@ -239,10 +241,10 @@ add_exceptions(FILE *out, unsigned protocol, const char *field,
 			    field, text);
 }
 
-/* Rejects connections from the other nodes to other addresses than this node's
- * own, such as the virtual address. Root and the owner do not use them, so the
- * connection is from another user. With local_access=vip this applies only to
- * the replication port. */
+/* Rejects connections from the other nodes to any address here that is not one
+ * of this node's own, such as the virtual IP. Root and the database's owner do
+ * not connect to such addresses, so the connection is from another user. With
+ * local_access=vip this applies only to the replication port. */
 static void
 close_other_addresses(FILE *out, const struct access_database *database)
 {
@@ -280,9 +282,10 @@ close_both_ports(FILE *out, const struct access_database *database,
 }
 
 /*
- * Rejects the other region's packets to addresses that are not in regions,
- * because it filters its users only on their way to those. Also rejects new
- * connections from refused nodes.
+ * Writes the input rules of local_access. They reject the other region's
+ * packets to addresses that are not in the parameter regions, because that
+ * region checks the sending user only for those that are. They also reject new
+ * connections from nodes that access_nodes_refuse() names.
  */
 static void
 add_input(FILE *out, const struct access_database *database, unsigned i)
@@ -363,8 +366,9 @@ close_to_strangers(
 
 /*
  * Protects the replication ports that close_to_strangers() must leave open
- * because another user may use them too: rejects only the owner's replies from
- * them. Owner 0 means that the account is missing.
+ * because another user may use them too. The rules reject only the packets that
+ * the database's owner sends from these ports to foreign machines. An owner of
+ * 0 means that the account does not exist.
  */
 static void
 close_replies(FILE *out, const struct access_database *database, unsigned i)

@@ -25,7 +25,8 @@ struct access_facts;
 
 #define ACCESS_RULES_TABLE SERVER_FILTER_TABLE
 #define ACCESS_RULES_HELD  "gaussha_held"
-/* Enough for the largest cluster, and the longest argument of a program. */
+/* Enough for the rules of the largest cluster. It is also the longest argument
+ * that Linux passes to a program. */
 #define ACCESS_RULES_TEXT_MAX 131072
 
 /* Writes the input for nft, which replaces all earlier rules. Returns false if

@@ -80,8 +80,8 @@ close_order_send(struct database *database, const struct close_order *order)
 	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
-/* Sends the node an order with this node's parameters, of which local_access
- * must not be all. */
+/* Sends the node a close_order with this node's parameters. Must not be called
+ * with local_access=all. */
 static void
 order_rules(struct database *database, uint32_t node)
 {
@@ -115,8 +115,8 @@ close_order_may_trust(struct database *database, uint32_t node)
 }
 
 /*
- * Only one node sends the orders, because the parameters of two nodes may
- * differ for a moment.
+ * Returns true if this node is the one that sends the close_orders. Only one
+ * node does, because the parameters of two nodes may differ for a moment.
  */
 static bool
 is_sender(const struct database *database, struct moment now)
@@ -132,10 +132,10 @@ is_sender(const struct database *database, struct moment now)
 }
 
 /*
- * Sends an order to each node without the database. A node that already has the
- * rules gets none if it runs 0.5.0, which might then keep them after the
- * resource is deleted. Nor does it get one while any member runs an earlier
- * release, which logs each order as unreadable.
+ * Sends an order to each node without the database. For a node that already has
+ * the rules, the order is left out in two cases: if the node runs GaussHA
+ * 0.5.0, which might then keep the rules after the resource is deleted; and if
+ * any member runs a version before 0.5.0, which logs each order as unreadable.
  */
 static void
 send_orders(struct database *database, struct moment now)

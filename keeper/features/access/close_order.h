@@ -31,8 +31,11 @@ struct close_order {
 	uint32_t node;
 	enum local_access access;
 	unsigned port;
-	char owner[ACCOUNT_NAME_MAX]; /* a name: the nodes' uids may differ */
-	/* Since 0.6.0, from a node that runs the database. */
+	/* The name of the database's owner, because its uid may differ between
+	 * nodes. */
+	char owner[ACCOUNT_NAME_MAX];
+	/* True if the next two members are valid. Only a node that runs the
+	 * database sends them, and only since GaussHA 0.6.0. */
 	bool has_parameters;
 	char replication_access[REPLICATION_ACCESS_MAX];
 	char regions[REGIONS_TEXT_MAX];
@@ -46,17 +49,19 @@ size_t close_order_put(unsigned char *buf, size_t size, const char *database,
 bool close_order_get(
     const struct wire_packet *packet, struct close_order *ret_order);
 
-/* Returns false for releases before 0.5.0: they have no rules, and get no
- * order. */
+/* Returns false if the node runs a GaussHA before 0.5.0, which has no packet
+ * filter and cannot read a close_order. */
 bool close_order_is_understood(const struct report *report);
 
-/* Returns false if the node lacks the rules for this value of local_access, and
- * could have them. */
+/* Returns true if the node has reported the rules for this value of
+ * local_access, if that value needs none, or if the node's GaussHA is too old
+ * to have any. */
 bool close_order_is_met(const struct peer *peer, enum local_access access);
 
 /*
- * The keeper sends a close_order to every node that does not run the database,
- * and repeats it. Only the nodes that run it know its port and owner.
+ * Interval at which the keeper repeats its close_order to every node that does
+ * not run the database. Those nodes need the order, because they do not know
+ * the database's port and owner.
  */
 
 #define CLOSE_ORDER_AGAIN_MS 1000

@@ -18,10 +18,12 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-/* Interval of updates: connection_nodelist_hash() does not show a new link. */
-#define AGAIN_MS   60000
-#define SOON_MS    1000
-#define RELOAD_MS  3000 /* for Corosync to reload its configuration */
+/* The sets are also updated at this interval, because a new Corosync link does
+ * not change connection_nodelist_hash(). */
+#define AGAIN_MS 60000
+#define SOON_MS  1000
+/* Time that Corosync needs to reload its configuration. */
+#define RELOAD_MS  3000
 #define COMMAND_MS 30000
 
 #define PCSD_DIRECTORY  "/var/lib/pcsd"
@@ -56,7 +58,8 @@ zone_command(const struct keeper *keeper, bool is_permanent, const char *option)
 	return run(&tool, &keeper->firewalld_nodes.outcome->left_open);
 }
 
-/* Returns the output as one line, or NULL. */
+/* Runs firewall-cmd on the set. Returns its output as one line, or NULL on
+ * failure. */
 static const char *
 ipset_command(const struct keeper *keeper, const struct set *set,
     bool is_permanent, const char *option)
@@ -169,8 +172,9 @@ fill_sets(const struct keeper *keeper)
 }
 
 /*
- * Returns true if pcs knows every node by a Corosync address. If it uses
- * another network, the sets would lock it out.
+ * Returns true if pcs knows every node by a Corosync address. If pcs uses
+ * another network, admitting only the addresses in firewalld's sets would lock
+ * it out.
  */
 static bool
 sets_admit_pcs(const struct keeper *keeper)
@@ -188,8 +192,9 @@ sets_admit_pcs(const struct keeper *keeper)
 }
 
 /*
- * Closes pcsd to other hosts. FIREWALLD_ORDER_FILE is removed only when both of
- * firewalld's configurations are changed, so that a failure is retried.
+ * Closes pcsd to other hosts. FIREWALLD_ORDER_FILE is removed only when both
+ * the permanent and the runtime configuration are changed, so that a failure is
+ * retried.
  */
 static bool
 close_service(const struct keeper *keeper)

@@ -21,8 +21,9 @@ struct keeper;
 /* The result of the child process, in shared memory. */
 struct firewalld_outcome {
 	struct why why;
-	bool has_closed;      /* the last run has closed pcsd */
-	struct why left_open; /* why pcsd was not closed, or "" */
+	/* The last run has closed pcsd's port to hosts outside the cluster. */
+	bool has_closed;
+	struct why left_open; /* why that port was left open, or "" */
 	/* The nodes that each set was last filled with. */
 	struct config_node filled[FIREWALLD_NODES_SETS][CONFIG_NODES_MAX];
 };
@@ -31,7 +32,8 @@ struct firewalld_outcome {
 struct firewalld_nodes {
 	struct background_task writer;
 	struct firewalld_outcome *outcome; /* shared with the writer */
-	uint32_t nodes;                    /* connection_nodelist_hash() */
+	/* Hash of Corosync's list of nodes, to detect a change. */
+	uint32_t nodes;
 	struct moment changed_at, tried_at;
 	bool has_failed, was_left_open;
 };

@@ -23,21 +23,24 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* Corosync reloads its configuration node by node: read it when it has been
- * unchanged for this long. */
+/* Corosync's configuration is read only after its list of nodes has been
+ * unchanged for this long, because the nodes reload it one after the other. */
 #define SETTLED_MS 3000
 #define FRESH_MS   5000
-#define AGAIN_MS   3000 /* between changes of the same database */
-/* A build waits for an entry until this long after the nodes have changed. */
+#define AGAIN_MS   3000 /* least time between two changes of one database */
+/* A rebuild waits for a missing entry of replconninfo at most until this long
+ * after the list of nodes has changed. */
 #define AWAITED_MS 30000
 #define CHANGE_MS  5000
-#define REMOVE_MS  15000 /* before a removal that failed is repeated */
-#define RETRY_MS   60000 /* before a change that had no effect is repeated */
-/* survey.peers is cut off when it is full. */
+#define REMOVE_MS  15000 /* delay before a failed removal is repeated */
+/* Delay before an address is added again, if adding it had no effect. */
+#define RETRY_MS 60000
+/* A list in survey.peers of this length or more may have been truncated. */
 #define PEERS_FULL (SURVEY_PEERS_MAX - PEER_HOST_MAX)
 
-/* This node's first address, then those of all nodes, and those of removed
- * nodes that may still have entries. Separated by blanks. */
+/* This file lists addresses, separated by blanks: this node's first address,
+ * then those of all nodes, then those of removed nodes that may still be in a
+ * database's configuration. */
 #define HOSTS_FILE "node-addresses"
 #define HOSTS_MAX                                                              \
 	(1 + CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX + REMOVED_HOSTS_MAX)
@@ -185,8 +188,9 @@ request_readdress(struct database *database, struct entry_change *last,
 	return id;
 }
 
-/* Returns true if the node has this database, or is to get it, and replconninfo
- * may lack it. A node that has data reports its address. */
+/* Returns true if the node has this database or is about to get it, and this
+ * node's replconninfo may lack the node. A node that has data is looked up by
+ * the address in its report. */
 static bool
 may_be_missing(
     const struct database *database, const struct peer *peer, struct moment now)
@@ -204,8 +208,9 @@ may_be_missing(
 		   database->observer.survey.peers, report->ha_host);
 }
 
-/* Returns true if replconninfo has as many hosts as there are other nodes. Then
- * a node with data that seems to be missing is listed by another name. */
+/* Returns true if replconninfo has as many hosts as there are other nodes. In
+ * that case, a node with data whose address is not listed must be listed under
+ * another name or address. */
 static bool
 is_complete(const struct database *database)
 {
@@ -218,9 +223,10 @@ is_complete(const struct database *database)
 	       database->keeper->peer_entries.cluster.nnodes + nremote;
 }
 
-/* Finds the address to add. With local_access, a new machine needs its rule in
- * pg_hba.conf also if replconninfo has kept the address from its predecessor.
- */
+/* Finds the address of the node that must be added to the configuration. With
+ * local_access, also returns the address of a replacement machine that
+ * replconninfo already lists, because the machine still needs its line in
+ * pg_hba.conf. */
 static bool
 find_host(const struct database *database, uint32_t node, struct moment now,
     char ret_host[PEER_HOST_MAX])
@@ -238,7 +244,8 @@ find_host(const struct database *database, uint32_t node, struct moment now,
 		   peer_host_is_listed(peers, ret_host));
 }
 
-/* Returns true if the cluster's configuration must be read first. */
+/* Adds missing nodes to replconninfo and pg_hba.conf. Returns true if
+ * Corosync's configuration must be read again before that can be done. */
 static bool
 add_missing(
     struct database *database, struct entry_change *last, struct moment now)
@@ -287,8 +294,9 @@ confirm_removals(const struct database *database, unsigned db_index)
 	}
 }
 
-/* Removes one address at a time, because the observer keeps only the last
- * result, and because the next step depends on the entries that are left. */
+/* Removes the addresses of former nodes from the configuration, one for each
+ * call. The observer keeps only the result of the last request, and the next
+ * step depends on the entries that are left. */
 static void
 remove_former(struct database *database, unsigned db_index, struct moment now)
 {
@@ -297,9 +305,9 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 	const char *peers = database->observer.survey.peers;
 	bool is_single = peer_host_count(peers) == 1;
 	/*
-	 * Remove the last entry right after a new one is added. Otherwise the
-	 * new node would copy it, and keep it because it never knew the removed
-	 * node.
+	 * If a new node was added in this tick, remove a retained entry right
+	 * away. Otherwise the new node would copy that entry, and keep it
+	 * because it never knew the removed node.
 	 */
 	bool is_adding = state->last[db_index].at.ms == now.ms;
 
@@ -476,8 +484,9 @@ peer_entries_tick(struct keeper *keeper, struct moment now)
 
 #define READDRESS_MS 5000
 
-/* Returns a node with a keeper that is too old to change the configuration, or
- * NULL. Its database would keep the old address. */
+/* Returns the name of a node whose GaussHA is too old to change an address in
+ * the database's configuration, or NULL. That node's database would keep the
+ * old address. */
 static const char *
 find_older_keeper(const struct database *database)
 {

@@ -25,16 +25,17 @@ struct new_peer_message;
 struct request;
 struct why;
 
-/* Identifies the results of writes of the file. A failed write is not repeated
- * before the next change. */
+/* The tag for writes of the file node-addresses in the disk queue. A failed
+ * write is not repeated before the addresses change again. */
 #define PEER_ENTRIES_TAG (ACCESS_FILTER_TAG + 1)
 
 #define REMOVED_HOSTS_MAX (2 * CONFIG_NODES_MAX)
 
-/* What has become of the entries for a removed address. */
+/* The state of a removed node's entries in replconninfo and pg_hba.conf. */
 enum entry_state {
 	ENTRY_UNKNOWN,
-	/* The last entry of replconninfo; removed once there is another. */
+	/* The address is the only entry of replconninfo, so it stays there
+	 * until another entry is added. */
 	ENTRY_RETAINED,
 	ENTRY_REMOVED,
 };
@@ -42,9 +43,10 @@ enum entry_state {
 /* The removal of an address from the files of one database. */
 struct entry_removal {
 	enum entry_state state;
-	uint32_t request; /* to the worker, not yet confirmed; 0: none */
+	/* Id of the unconfirmed request to the database worker; 0: none. */
+	uint32_t request;
 	enum entry_state outcome; /* the state if that request succeeds */
-	struct moment at;         /* of that request */
+	struct moment at;         /* when that request was sent */
 };
 
 /* An address of a node that has left the cluster. Its entries are removed once,
@@ -54,10 +56,11 @@ struct removed_host {
 	struct entry_removal entries[DATABASES_MAX];
 };
 
-/* The last change of a database. */
+/* The last requested change of a database's replconninfo and pg_hba.conf. */
 struct entry_change {
 	struct moment at;
-	char names[2 * PEER_HOST_MAX]; /* as in the worker's request */
+	/* The old and the new address, as sent to the database worker. */
+	char names[2 * PEER_HOST_MAX];
 };
 
 /* The state of peer_entries.c. */
@@ -66,13 +69,16 @@ struct peer_entries {
 	struct config *page; /* shared with the reader */
 	struct config cluster;
 	struct moment read_at; /* 0: never */
-	uint32_t nodes;        /* connection_nodelist_hash() */
+	/* Hash of Corosync's list of nodes, to detect a change. */
+	uint32_t nodes;
 	struct moment changed_at;
-	bool is_current; /* cluster matches that hash */
+	/* The member cluster was read after the last change of that hash. */
+	bool is_current;
 	struct removed_host removed[REMOVED_HOSTS_MAX];
 	unsigned nremoved;
 	struct entry_change last[DATABASES_MAX];
-	char stored[STORE_BYTES_MAX + 1]; /* the file's content */
+	/* The content of the file node-addresses. */
+	char stored[STORE_BYTES_MAX + 1];
 };
 
 /* Reads the addresses that the last keeper knew, so that a node is also removed

@@ -102,8 +102,9 @@ peer_host_find(const struct config *cluster, uint32_t node,
 	to = &cluster->nodes[other];
 	link = find_link(&cluster->nodes[self], own_host);
 	/*
-	 * Require equally many addresses: one that could not be resolved is
-	 * missing in the list, which shifts the numbers of the links.
+	 * Both nodes must have the same number of addresses. An address that
+	 * could not be resolved is left out of a node's list, and then the
+	 * index no longer identifies the link.
 	 */
 	return link < to->naddresses &&
 	       to->naddresses == cluster->nodes[self].naddresses &&

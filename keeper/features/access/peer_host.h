@@ -18,10 +18,11 @@ unsigned peer_host_count(const char *list);
 bool peer_host_is_listed(const char *list, const char *host);
 
 /*
- * Finds the address by which this node's database reaches the other node: the
- * one on that link of Corosync on which this node has own_host, the localhost
- * of its replconninfo. Returns false if there is none, or if one of the node's
- * addresses or its name is in peers, the hosts of replconninfo.
+ * Finds the address by which this node's database reaches the other node. It is
+ * the other node's address on the Corosync link on which this node has
+ * own_host, the localhost of its replconninfo. Returns false if there is none,
+ * or if peers, the hosts of replconninfo, already has an address or the name of
+ * that node.
  */
 bool peer_host_find(const struct config *cluster, uint32_t node,
     const char *own_host, const char *peers, char ret_host[PEER_HOST_MAX]);
@@ -29,8 +30,8 @@ bool peer_host_find(const struct config *cluster, uint32_t node,
 /* Returns true if a node of the cluster has this address or name. */
 bool peer_host_is_member(const struct config *cluster, const char *host);
 
-/* Returns true if the list has a host that is no member, and copies the first
- * one. */
+/* Returns true if the list has a host that belongs to no node of the cluster,
+ * and copies the first such host. */
 bool peer_host_find_stranger(const struct config *cluster, const char *list,
     char ret_host[PEER_HOST_MAX]);
 

@@ -84,8 +84,8 @@ send_settings(
 	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
-/* Settings are ignored if they were requested or received longer ago, because
- * they may have changed. */
+/* A request for the settings, and a received answer, expire after this time,
+ * because the settings may have changed. */
 #define FRESH_MS 5000
 
 static bool

@@ -23,8 +23,8 @@ struct wire_packet;
  * Requests and settings are sent in the same kind of packet.
  */
 
-/* Returns the packet's size, or 0 if it does not fit. Settings with an empty
- * owner are a request for the primary's. */
+/* Returns the packet's size, or 0 if it does not fit. If settings->owner is
+ * empty, the packet is a request for the primary's settings. */
 size_t settings_code_put(unsigned char *buf, size_t size, const char *database,
     const struct primary_settings *settings);
 
@@ -33,8 +33,8 @@ bool settings_code_get(
     const struct wire_packet *packet, struct primary_settings *ret_settings);
 
 /*
- * A node that has requested the settings of one database. Requests are
- * repeated, so those for other databases are answered later.
+ * A node that has requested the settings of one database. One request is served
+ * at a time; the others are answered when their senders repeat them.
  */
 struct settings_requester {
 	uint32_t node; /* 0: slot not in use */
@@ -48,8 +48,11 @@ struct settings_exchange {
 	bool is_logged; /* the answer to these requesters was logged */
 	struct background_task reader;
 	struct primary_settings *page; /* shared with the reader */
-	uint32_t offset;     /* of the request that the reader answers */
-	bool accepts_pieces; /* that request's sender understands pieces */
+	/* The offset in the settings that the child process is reading. */
+	uint32_t offset;
+	/* The requester's GaussHA can receive the settings in several
+	 * pieces. */
+	bool accepts_pieces;
 	struct primary_settings received;
 	const struct database *received_for;
 	struct moment asked_at, received_at;
@@ -57,9 +60,9 @@ struct settings_exchange {
 };
 
 /*
- * Returns the settings at this offset (primary_settings.h) once, when the
- * primary's keeper has sent them. Otherwise sends the request again and returns
- * NULL.
+ * Returns the part of the primary's settings at this offset
+ * (primary_settings.h) if it has arrived; each answer is returned only once.
+ * Otherwise requests that part from the primary's keeper and returns NULL.
  */
 const struct primary_settings *settings_exchange_ask(
     struct database *database, uint32_t offset, struct moment now);

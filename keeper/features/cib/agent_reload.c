@@ -11,16 +11,17 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-/* If no monitor has started by then, Pacemaker will not start one soon. */
+/* If no monitor has started this long after a reload-agent, the keeper stops
+ * waiting for one. */
 #define LIMIT_MS 10000
 /* Time between a monitor's registration and the arrival of its result in the
  * CIB. */
 #define RECORDED_MS 1500
-/* Time from a change of the configuration until all keepers know about the
- * primary's reload, on a busy host. */
+/* On a busy host, all keepers know of the primary's reload-agent at most this
+ * long after the configuration has changed. */
 #define KNOWN_MS 2000
-/* A script that changes the configuration continuously must not delay the
- * attributes forever. */
+/* Attribute updates are held back at most this long for a series of changes of
+ * the configuration, so that a script cannot delay them forever. */
 #define CHANGES_MS 20000
 
 void
@@ -82,9 +83,10 @@ reload_probe_record_on_action(struct database *database, struct moment now)
 	database->probe_record.acted_at = now;
 }
 
-/* Runs in a child process, because Pacemaker's tools may be slow. It removes
- * one entry; the next snapshot shows the others. The path repeats the
- * conditions, because a real failure may have replaced the entry. */
+/* Deletes one probe's "last failure" entry from the CIB; the next snapshot
+ * shows any others. Runs in a child process, because Pacemaker's tools may be
+ * slow. The XPath checks the entry again, because a real failure may have
+ * replaced it since the snapshot. */
 static bool
 remove_entry(const void *subject)
 {
@@ -119,8 +121,8 @@ on_entry_removed(void *context)
 }
 
 /*
- * Deletes only after a snapshot has shown the entry, because unlike a query, a
- * deletion is sent to all nodes even if it finds nothing.
+ * Runs cibadmin --delete only if a snapshot shows the probe's entry. Unlike a
+ * query, a deletion is sent to all nodes even if it matches nothing.
  */
 void
 reload_probe_record_tick(struct database *database, struct moment now)
@@ -136,9 +138,9 @@ reload_probe_record_tick(struct database *database, struct moment now)
 		return;
 	snapshot_want(keeper, SNAPSHOT_CIB, moment_after(now, -age_ms));
 	/*
-	 * Wait after a change of the configuration, because a deletion would
-	 * abort the transition of its reload. Right after a probe, the deletion
-	 * cannot wait.
+	 * Wait if the configuration has just changed, because deleting the
+	 * entry would abort the transition that reloads the resource. Do not
+	 * wait shortly after a probe, when the entry is new.
 	 */
 	if (age_ms == LATER_MS && cib_watch_reload_may_follow(keeper, now))
 		return;

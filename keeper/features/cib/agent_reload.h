@@ -28,12 +28,14 @@
 struct database;
 
 struct agent_reload {
-	struct moment reloaded_at; /* 0: never */
-	/* The first monitor after that; 0: none yet. */
+	/* The time of the last reload-agent action; 0: never. */
+	struct moment reloaded_at;
+	/* The time of the first monitor after that reload; 0: none yet. */
 	struct moment monitored_at;
 };
 
-/* Changes of Pacemaker's configuration with short pauses between them. */
+/* A series of changes of Pacemaker's configuration with only short pauses
+ * between them. */
 struct agent_reload_changes {
 	struct moment first_at, last_at; /* 0: never */
 };
@@ -58,8 +60,8 @@ bool agent_reload_may_follow(
  */
 
 /*
- * Which entry of the CIB would make Pacemaker restart a running resource when a
- * parameter changes, and when is it searched for?
+ * A probe can leave an entry in the CIB that makes Pacemaker restart a running
+ * resource when a parameter changes.
  *
  * A probe that finds a running database or address returns "running" where
  * Pacemaker expected "not running". Pacemaker (2.1.5) stores this result twice:
@@ -70,16 +72,20 @@ bool agent_reload_may_follow(
  */
 
 /*
- * Returns the maximum age of the snapshot in which that last failure is
- * searched for. action_ms is the time since an agent's last action that was not
- * a recurring monitor, and may have been a probe. The search never ends,
- * because a controller writes the entry again when there is a new DC.
+ * Returns how old a snapshot of the CIB may be when it is searched for a
+ * probe's "last failure" entry. action_ms is the time since the agent's last
+ * action other than a recurring monitor, which may have been a probe. The
+ * search never ends, because a controller writes the entry again when there is
+ * a new DC.
  */
 int64_t decide_probe_record_age_ms(int64_t action_ms);
 
 struct probe_record {
-	struct moment acted_at;   /* an action other than a recurring monitor */
-	struct moment removed_at; /* an older snapshot still has the entry */
+	/* When the agent last ran an action other than a recurring monitor. */
+	struct moment acted_at;
+	/* When the keeper last deleted the entry. An older snapshot still shows
+	 * it. */
+	struct moment removed_at;
 	struct background_task task;
 };
 

@@ -54,8 +54,9 @@ on_inotify(void *context)
 	bool is_lost,
 	    is_about_it = keeper->io->cib_watch_read(watch->fd, &is_lost);
 
-	/* Any event counts: Pacemaker creates a backup first, and replaces the
-	 * file only after it has waited for the disk. */
+	/* Count any event in the directory as a change of the configuration.
+	 * Pacemaker creates a backup first, and replaces cib.xml only later,
+	 * after it has synced the disk. */
 	agent_reload_on_change(&watch->changes, keeper_now(keeper));
 	if (is_lost)
 		cib_watch_stop(keeper);
@@ -63,7 +64,8 @@ on_inotify(void *context)
 		watch->count++;
 }
 
-/* A new watch counts as a change, because one may have been missed. */
+/* Starting the watch counts as a change of the configuration, because a change
+ * may have been missed before. */
 void
 cib_watch_start(struct keeper *keeper)
 {

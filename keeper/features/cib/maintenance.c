@@ -86,10 +86,11 @@ name_of_primary(const struct database *database)
 }
 
 /*
- * Returns Pacemaker's mode. The last snapshot suffices to begin a pause, so
- * that a series of changes does not delay it. To end a pause, the snapshot must
- * be current and newer than the pause, because another keeper may have seen the
- * change first.
+ * Returns whether Pacemaker is in maintenance mode. Any snapshot may begin a
+ * pause, so that a series of changes does not delay it. MAINTENANCE_OFF, which
+ * ends a pause, needs a current snapshot that is newer than the pause, because
+ * another keeper may have begun the pause from a newer snapshot than this
+ * one's.
  */
 static enum maintenance
 find_mode(unsigned i, const struct database *database)
@@ -106,8 +107,8 @@ find_mode(unsigned i, const struct database *database)
 	return mode;
 }
 
-/* Pacemaker is read regularly during a pause, and while it does not know a
- * running database. */
+/* Requests regular reads of Pacemaker's status during a pause for maintenance,
+ * and while the last status lacks a database that is registered here. */
 static void
 want_mode(unsigned i, const struct database *database, struct moment now)
 {

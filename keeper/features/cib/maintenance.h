@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * maintenance.h - keeps the record's pause in line with Pacemaker's maintenance
- * mode.
+ * maintenance.h - pauses promotions, by an update of the record, while
+ * Pacemaker is in maintenance mode.
  *
- * Also carries out the steps of all other pauses. The mode comes from
- * keeper/features/cib/snapshot.h.
+ * It also advances every other pause through its steps (record/pause.h). The
+ * mode comes from keeper/features/cib/snapshot.h.
  */
 #ifndef KEEPER_FEATURES_CIB_MAINTENANCE_H
 #define KEEPER_FEATURES_CIB_MAINTENANCE_H
@@ -32,24 +32,29 @@ struct why;
  * record/pause.h describes the steps.
  */
 
-/* A node is gone if there was no sign of it for this long. */
+/* The primary's node counts as gone, so that a pause may end, if there was no
+ * sign of it for this long. */
 #define MAINTENANCE_GONE_MS 10000
-/* After the primary's node has returned, the end of a pause waits this long for
- * its Pacemaker. Until that has joined, the DC would promote another node. */
+/* After the primary's node has returned, a pause is kept for up to this long
+ * until Pacemaker on that node has joined the DC. Otherwise the DC would
+ * promote another node. */
 #define MAINTENANCE_JOIN_MS 30000
-/* The first member of the group acts at once, each further one after this
- * additional delay, in case Pacemaker is stopped on the first. */
+/* When Pacemaker's mode changes, the group's first member updates the record at
+ * once. Each further member waits this much longer than the one before it, and
+ * steps in if, for example, Pacemaker is stopped there. */
 #define MAINTENANCE_TURN_MS 2000
 
 enum maintenance_primary {
 	MAINTENANCE_PRIMARY_NONE,   /* the record names no primary */
 	MAINTENANCE_PRIMARY_SAFE,   /* online with a lease, or stopped */
 	MAINTENANCE_PRIMARY_UNSURE, /* online, but without a lease so far */
-	/* It has just returned with a lease, but its Pacemaker has not. */
+	/* The primary has just returned with a lease, but Pacemaker on its node
+	 * has not joined the DC yet. */
 	MAINTENANCE_PRIMARY_JOINING,
-	/* Running while the cluster is stopped on its node. */
+	/* The primary runs, although the cluster services are stopped on its
+	 * node. */
 	MAINTENANCE_PRIMARY_BESIDE,
-	MAINTENANCE_PRIMARY_AWAY, /* no sign of it */
+	MAINTENANCE_PRIMARY_AWAY, /* there is no sign of its node */
 };
 
 struct maintenance_facts {
@@ -58,10 +63,11 @@ struct maintenance_facts {
 	bool is_ordered; /* the record has a pause for maintenance */
 	enum pause_next next;
 	enum maintenance_primary primary;
-	const char *node;   /* the recorded primary's name */
-	int64_t away_ms;    /* since the last sign of the primary's node */
-	int64_t differs_ms; /* duration of the mismatch with the record */
-	unsigned nbefore;   /* members with a lower node id */
+	const char *node; /* the recorded primary's name */
+	int64_t away_ms;  /* time since the last sign of the primary's node */
+	/* For how long the record has not matched Pacemaker's mode. */
+	int64_t differs_ms;
+	unsigned nbefore; /* number of members with a lower node id */
 };
 
 enum maintenance_verdict {
@@ -90,7 +96,8 @@ struct maintenance_watch {
 	struct moment agreed[DATABASES_MAX];
 	/* The last sign of the recorded primary's node. */
 	struct moment alive_at[DATABASES_MAX];
-	/* When that node was last outside of an active view. */
+	/* When the recorded primary's node was last outside of an active
+	 * view. */
 	struct moment outside_at[DATABASES_MAX];
 };
 

@@ -10,8 +10,8 @@
 #include "lib/log.h"
 #include "ocf/pacemaker.h"
 
-/* Returns the time without a monitor after which it counts as lost. One may be
- * skipped while Pacemaker is busy. */
+/* Returns the time without a monitor after which the monitor counts as lost. It
+ * allows for one monitor being skipped while Pacemaker is busy. */
 static int64_t
 limit_ms(const struct lost_monitor_facts *facts)
 {
@@ -111,8 +111,8 @@ on_snapshot(struct database *database, struct moment now)
 	bool was_lost = watch->is_lost;
 	enum lost_monitor verdict;
 
-	/* Pacemaker should not monitor the database now, for example in
-	 * maintenance mode, so the time starts anew. */
+	/* If Pacemaker is not expected to monitor the database now, as in
+	 * maintenance mode, restart the wait for a monitor. */
 	if (!should_be_monitored(database)) {
 		watch->since = now;
 		watch->managed_since = MOMENT_UNSET;

@@ -25,27 +25,30 @@ struct why;
  * the administrator.
  */
 
-/* A monitor is lost if there was none for two intervals and this time, which is
- * longer than a monitor takes before it times out. */
+/* The monitor counts as lost if none has run for two monitor intervals plus
+ * this time, which is longer than a monitor's timeout. */
 #define LOST_MONITOR_LEAST_MS 60000
 /*
- * The limit while the interval is unknown, because this keeper has seen no
- * monitor yet.
+ * While the monitor's interval is unknown, because this keeper has seen no
+ * monitor yet, the monitor counts as lost after this time.
  */
 #define LOST_MONITOR_UNKNOWN_MS 900000
-/* Pacemaker starts the monitors again a moment after maintenance has ended. */
+/* Pacemaker must have managed the database for this long before a missing
+ * monitor counts as lost, because it restarts monitors only a moment after
+ * maintenance has ended. */
 #define LOST_MONITOR_CONFIRMED_MS 10000
 
 struct lost_monitor_facts {
-	/* Since the last monitor, or since the first one was expected. */
+	/* Time since the last monitor, or since the first one was expected. */
 	int64_t since_ms;
-	/* Since Pacemaker was first seen to be in charge of the database
-	 * without a monitor; 0: not yet. */
+	/* Time since a snapshot first showed that Pacemaker manages the
+	 * database although no monitor runs; 0: not yet. */
 	int64_t managed_ms;
 	unsigned interval_s;         /* of the last monitor; 0: unknown */
 	bool is_standby, is_primary; /* the role of the database on this node */
-	bool has_primary;   /* if there is none, a failover may be running */
-	bool was_refreshed; /* since the last monitor */
+	bool has_primary; /* without a primary, a failover may be running */
+	/* The keeper has refreshed the resource since the last monitor. */
+	bool was_refreshed;
 };
 
 enum lost_monitor {
@@ -61,13 +64,14 @@ struct monitor_watch {
 	unsigned interval_s; /* of the last monitor; 0: unknown */
 	/* The last monitor, or the time from which one is expected. */
 	struct moment since;
-	/* When Pacemaker was first seen to be in charge of the database since
-	 * then; 0: not yet. */
+	/* When a snapshot first showed that Pacemaker manages the database
+	 * although its monitor is overdue; 0: not yet. */
 	struct moment managed_since;
 	struct moment ticked_at;  /* when monitor_watch_tick() last ran */
 	struct moment queried_at; /* when a snapshot was requested */
 	bool is_querying;         /* that snapshot has not arrived yet */
-	bool was_refreshed;       /* since the last monitor */
+	/* The keeper has refreshed the resource since the last monitor. */
+	bool was_refreshed;
 	bool is_lost; /* Pacemaker should run the monitor but does not */
 	struct background_task tool;
 };

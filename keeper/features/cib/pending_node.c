@@ -12,7 +12,8 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* The former DC's update is usually late by less than a second. */
+/* Delays of the first and the last read of the CIB after a change of the
+ * membership. The former DC's stale update usually arrives within a second. */
 #define FIRST_READ_MS 3000
 #define LAST_READ_MS  48000
 
@@ -28,10 +29,11 @@ decide_pending_node_read_ms(int64_t changed_ms)
 #define TOOLS_MS 20000
 
 /*
- * Corrects all nodes in one update, because Pacemaker would promote a standby
- * that is online before the primary. The path repeats the conditions, because a
- * node may have begun to shut down since the snapshot. It also finds nothing
- * if another keeper was quicker.
+ * Sets expected="member" for the given nodes in the CIB. Uses one update for
+ * all, because Pacemaker would promote a standby that came online before the
+ * primary. The XPath checks that the nodes are still pending, because one may
+ * have begun to shut down since the snapshot, or another keeper may have
+ * corrected them.
  */
 static bool
 expect_as_members(const struct nodes *ids, struct moment deadline)

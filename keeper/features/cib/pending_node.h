@@ -22,15 +22,16 @@
 struct keeper;
 struct partition_group;
 
-/* The CIB is read a few times after a change of the membership, which was
- * changed_ms ago. Returns how long after the change the latest of these reads
- * was due, or 0 before the first. */
+/* The CIB is read at a few fixed delays after a change of the membership.
+ * changed_ms is the time since that change. Returns the longest of these delays
+ * that has passed, or 0 if none has. */
 int64_t decide_pending_node_read_ms(int64_t changed_ms);
 
 /* The state of pending_node.c. */
 struct pending_node {
 	struct background_task task;
-	/* The last change of the membership, or the end of the last task. */
+	/* When the membership last changed, or the last correction of the CIB
+	 * ended. */
 	struct moment changed_at;
 };
 

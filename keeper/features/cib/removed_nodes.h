@@ -24,7 +24,7 @@ struct keeper;
  */
 
 struct removed_node_facts {
-	bool is_lost;     /* the controller has seen it leave */
+	bool is_lost;     /* the controller has seen the node leave */
 	bool is_replaced; /* corosync.conf gives its id to another node */
 	bool is_in_cib;
 };
@@ -32,11 +32,11 @@ struct removed_node_facts {
 bool decide_removed_node(const struct removed_node_facts *facts);
 
 /*
- * Is it time to search the controller's cache for removed nodes? changed_ms is
- * the time since corosync.conf changed, searched_ms the time since the last
- * search. is_done: a search since that change has found none. After a change
- * the search is repeated often, because pcs changes the CIB after
- * corosync.conf.
+ * Returns true if it is time to search the controller's cache for removed
+ * nodes. changed_ms is the time since corosync.conf changed, searched_ms the
+ * time since the last search. is_done says that a search since that change has
+ * found no removed node. After a change the search is repeated often, because
+ * pcs removes a node from the CIB later than from corosync.conf.
  */
 bool decide_removed_node_search(
     bool is_done, int64_t changed_ms, int64_t searched_ms);

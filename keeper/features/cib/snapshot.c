@@ -8,11 +8,16 @@
 #include "keeper/keeper.h"
 #include "ocf/xpath.h"
 
-#define TOOL_MS      5000
-#define SOON_MS      200    /* combines several changes in a row */
-#define FAILED_MS    10000  /* after a failure, unless a change follows */
-#define UNWATCHED_MS 10000  /* while changes cannot be watched */
-#define AGAIN_MS     300000 /* in case a change was missed */
+#define TOOL_MS 5000
+/* Least time between two reads, so that one read covers several changes in a
+ * row. */
+#define SOON_MS 200
+/* Delay before a failed read is repeated, unless the configuration changes. */
+#define FAILED_MS 10000
+/* Interval of reads while changes cannot be watched. */
+#define UNWATCHED_MS 10000
+/* Interval of reads otherwise, in case a change was missed. */
+#define AGAIN_MS 300000
 
 void
 snapshot_want(
@@ -129,8 +134,8 @@ end_read(struct snapshot_reader *reader, enum snapshot_part part)
 }
 
 /*
- * Runs maintenance_tick() at once, because the administrator's next command may
- * stop the cluster.
+ * Stores the child's results. Runs maintenance_tick() at once, because an
+ * administrator may stop the cluster right after turning maintenance mode on.
  */
 static void
 on_parts_read(void *context)
@@ -165,9 +170,9 @@ is_due(const struct keeper *keeper, enum snapshot_part part, struct moment now)
 }
 
 /*
- * Requests regular reads. They are frequent until the node has joined the
- * others, because that need not change the configuration, so the watch may not
- * report it.
+ * Requests regular reads of both parts. They are frequent until this node's
+ * Pacemaker has joined the others, because joining need not change cib.xml, so
+ * cib_watch may not report it.
  */
 static void
 follow_changes(struct keeper *keeper, struct moment now)

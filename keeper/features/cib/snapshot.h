@@ -21,7 +21,8 @@
 
 struct keeper;
 
-/* Each part costs the run of a tool, so it is read only when it is due. */
+/* The parts of a snapshot. Reading one means running crm_mon or cibadmin, so
+ * each is read only when it is due. */
 enum snapshot_part { SNAPSHOT_STATUS, SNAPSHOT_CIB, SNAPSHOT_PARTS };
 
 struct snapshot {
@@ -32,7 +33,7 @@ struct snapshot {
 
 /* One read of a part. */
 struct snapshot_read {
-	struct moment begun_at; /* 0: none */
+	struct moment begun_at; /* 0: the part was not read yet */
 	unsigned changes;       /* cib_watch_count() at that time */
 	bool has_failed;
 };
@@ -43,7 +44,8 @@ struct snapshot_reader {
 	struct snapshot *page; /* the child's result */
 	struct background_task task;
 	struct snapshot_read running;
-	struct moment watched_at; /* the last attempt to start the watch */
+	/* When cib_watch_start() was last tried. */
+	struct moment watched_at;
 	struct {
 		bool is_wanted, is_running;
 		struct moment wanted_since;
@@ -52,21 +54,24 @@ struct snapshot_reader {
 };
 
 /*
- * Requests a read, unless the part is current since this moment. From then on
- * the part is also read after each change, and again after a failure.
+ * Requests a read of the part, unless its snapshot is current and was begun at
+ * `since` or later. From then on the part is also read after each change of the
+ * configuration, and again after a failed read.
  */
 void snapshot_want(
     struct keeper *keeper, enum snapshot_part part, struct moment since);
 
 /*
- * Returns true until a read that began at this moment or later, and after the
- * last change, has succeeded or failed.
+ * Returns true until a read of the part has ended, with or without success,
+ * that began at `since` or later and after the last change of the
+ * configuration.
  */
 bool snapshot_is_pending(
     const struct keeper *keeper, enum snapshot_part part, struct moment since);
 
-/* These return NULL unless the part is current since this moment. MOMENT_UNSET
- * accepts any age. */
+/* These return NULL unless the last read of the part succeeded, began at
+ * `since` or later, and the configuration has not changed since it began.
+ * MOMENT_UNSET accepts any age. */
 const struct snapshot_cib *snapshot_current_cib(
     const struct keeper *keeper, struct moment since);
 const struct snapshot_status *snapshot_current_status(
@@ -84,7 +89,8 @@ const struct snapshot_cib *snapshot_known_cib(const struct keeper *keeper);
  * begins with "gaussha-". "" if it is not set, NULL if that is unknown. */
 const char *snapshot_property(const struct keeper *keeper, const char *name);
 
-/* Must be called often, after the modules that want a part. Does not block. */
+/* Must be called often, after the modules that call snapshot_want(). Does not
+ * block. */
 void snapshot_tick(struct keeper *keeper, struct moment now);
 
 #endif

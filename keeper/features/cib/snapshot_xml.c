@@ -33,8 +33,9 @@ has_node(const struct nodes *nodes, const char *name)
 	return false;
 }
 
-/* Pacemaker deletes dc-uuid when it starts, and sets it when the node has
- * joined the others. */
+/* Matches the CIB of a node that has joined a partition with quorum. Pacemaker
+ * deletes dc-uuid when it starts, and sets it when the node has joined the
+ * others. */
 #define JOINED "/cib[@dc-uuid and (@have-quorum='1' or @have-quorum='true')]"
 #define DATABASES                                                              \
 	"/cib/configuration/resources//primitive[@type='opengauss' or "        \
@@ -47,11 +48,13 @@ has_node(const struct nodes *nodes, const char *name)
 #define FILTER_PAIR                                                            \
 	"nvpair[@name='local_access' or @name='replication_access' or "        \
 	"@name='regions' or @name='release']"
-/* Any value may be in a template, or be referred to by id. */
+/* Matches if the primitive uses a template or an id-ref, so that any parameter
+ * may be defined elsewhere. */
 #define INDIRECT                                                               \
 	"self::*[@template] | "                                                \
 	"ancestor-or-self::*/instance_attributes[@id-ref or nvpair[@id-ref]]"
-/* The clone's values are inherited, and a rule may apply to some nodes only. */
+/* Matches a parameter of the packet filter that is inherited from the clone, or
+ * that has a rule and so may apply to some nodes only. */
 #define CONDITIONAL                                                            \
 	"ancestor::*/instance_attributes/" FILTER_PAIR                         \
 	" | instance_attributes[rule]/" FILTER_PAIR
@@ -105,8 +108,9 @@ parse_parameters(struct xpath_document *document,
 	*ret_access = found;
 }
 
-/* Leaves the answer unknown if the nodes may have different values, of which
- * one is a restriction. */
+/* Reads the parameters of the packet filter. Leaves the answer unknown if their
+ * values are defined elsewhere, or if they may differ between nodes and one of
+ * them restricts access. */
 static void
 parse_access(struct xpath_document *document,
     const struct xpath_element *primitive, struct snapshot_access *ret_access)
@@ -121,8 +125,8 @@ parse_access(struct xpath_document *document,
 		ret_access->answer = SNAPSHOT_ACCESS_OPEN;
 }
 
-/* Skips values that are not addresses, because the status shows the list to
- * users who may not read the CIB. */
+/* Collects the database's virtual IPs. Skips values that are not IP addresses,
+ * because gaussha status shows the list to users who may not read the CIB. */
 static void
 parse_ips(struct xpath_document *document, struct snapshot_database *database)
 {
@@ -272,8 +276,9 @@ find_resource(const struct snapshot_status *status, const char *name)
 	return i;
 }
 
-/* The id is "db", or "db:0" in a clone with numbered instances. A database that
- * does not fit stays unknown. */
+/* Adds a resource instance of crm_mon's output to the status. Its id is "db",
+ * or "db:0" in a clone with numbered instances. A database for which there is
+ * no room is skipped. */
 static void
 add_instance(
     struct snapshot_status *status, const struct xpath_element *instance)

@@ -48,7 +48,8 @@ struct snapshot_access {
 struct snapshot_database {
 	char name[WIRE_NAME_MAX];
 	struct snapshot_access access;
-	/* The enabled addresses that Pacemaker keeps with the primary. */
+	/* The enabled virtual IPs that Pacemaker places on the primary's
+	 * node. */
 	unsigned nips;
 	char ips[SNAPSHOT_IPS_MAX][INET6_ADDRSTRLEN];
 };
@@ -57,7 +58,7 @@ struct snapshot_cib {
 	/* The node is in a partition with quorum and a DC. Otherwise the
 	 * configuration may be an old one. */
 	bool has_joined;
-	bool lacks_databases; /* not all of them fit */
+	bool lacks_databases; /* the CIB has more databases than fit here */
 	unsigned ndatabases;
 	struct snapshot_database databases[SNAPSHOT_DATABASES_MAX];
 	/* The nodes that match SNAPSHOT_PROBE_RECORDS. */
@@ -67,11 +68,12 @@ struct snapshot_cib {
 	/* The cluster properties "gaussha-*": name and value in turn, each with
 	 * a NUL. An empty name ends the list. */
 	char properties[SNAPSHOT_PROPERTIES_MAX];
-	bool lacks_properties; /* not all of them fit */
+	bool lacks_properties; /* the CIB has more properties than fit here */
 };
 
-/* From a node_state, finds the records of probes that agent_reload.h describes.
- * Real failures do not match. */
+/* An XPath, relative to a node_state. It matches the "last failure" entries
+ * that probes leave for running resources (agent_reload.h), and no real
+ * failures. */
 #define SNAPSHOT_PROBE_RECORDS                                                 \
 	"lrm/lrm_resources/lrm_resource[@provider='gaussha']"                  \
 	"[lrm_rsc_op[@id=concat(../@id,'_last_0')]]"                           \
@@ -79,16 +81,16 @@ struct snapshot_cib {
 	"@operation='monitor' and @interval='0' and "                          \
 	"(@rc-code='0' or @rc-code='8' or @rc-code='190' or @rc-code='191')]"
 
-/* From the status, finds the nodes that pending_node.h describes. A node that
- * shuts down does not match. Since Pacemaker 2.1.7, crmd is a time, or 0 for
- * offline. */
+/* An XPath, relative to the status section. It matches nodes that are "pending"
+ * although they have joined the DC (pending_node.h), but not a node that shuts
+ * down. Since Pacemaker 2.1.7, crmd is a time, or 0 for offline. */
 #define SNAPSHOT_FALSELY_PENDING                                               \
 	"node_state[@id>0 and @join='member' and @expected='down' and "        \
 	"(@crmd='online' or @crmd>0) and "                                     \
 	"not(transient_attributes/*/nvpair[@name='shutdown' and @value!='0'])]"
 
-/* document is the output of cibadmin --query, and is closed. Returns false if
- * it is no complete CIB. */
+/* Parses document, the output of cibadmin --query, and closes it. Returns false
+ * if it is not a complete CIB. */
 bool snapshot_parse_cib(
     struct xpath_document *document, struct snapshot_cib *ret_cib);
 
@@ -113,9 +115,9 @@ const char *snapshot_find_property(
  *
  * An instance is not managed in maintenance mode, or if is-managed=false or
  * maintenance=true is set at any level. Maintenance of a single node counts
- * only if the primary runs there, because a standby may stop at any time. It is
- * read from the node, because Pacemaker lists no instances on a node that has
- * left.
+ * only if the primary runs there, because a standby may stop at any time. That
+ * flag is read from the node's element, because crm_mon lists no instances on a
+ * node that has left.
  */
 
 enum maintenance {
@@ -132,18 +134,20 @@ struct snapshot_status {
 	unsigned ndatabases;
 	struct snapshot_resource {
 		char name[WIRE_NAME_MAX];
-		bool is_managed; /* on any node */
+		bool is_managed; /* at least one instance is managed */
 	} databases[SNAPSHOT_DATABASES_MAX];
-	struct nodes online; /* their controllers have joined the DC */
+	/* Nodes whose controllers have joined the DC. */
+	struct nodes online;
 	struct nodes in_maintenance;
 };
 
-/* document is the output of crm_mon, and is closed. Returns false if it is
- * incomplete. */
+/* Parses document, the output of crm_mon, and closes it. Returns false if the
+ * output is incomplete. */
 bool snapshot_parse_status(
     struct xpath_document *document, struct snapshot_status *ret_status);
 
-/* Here too, status may be NULL. primary is the node of the primary, or "". */
+/* In these two lookups status may be NULL, which means that nothing is known.
+ * primary is the name of the primary's node, or "". */
 enum maintenance snapshot_maintenance(const struct snapshot_status *status,
     const char *database, const char *primary);
 

@@ -42,8 +42,8 @@ address_conflict_code_get(const struct wire_packet *packet,
 }
 
 #define ASK_MS 200 /* between two queries to the other nodes */
-/* How long a reply counts. Longer than a query takes, but shorter than the
- * agent waits. */
+/* A reply stays valid for this long. That is longer than the round trip of a
+ * query, but shorter than the agent waits. */
 #define FRESH_MS 1000
 
 static struct address_claim *
@@ -90,9 +90,10 @@ send_message(struct keeper *keeper, bool is_question, const char *address)
 }
 
 /*
- * If this node has the address without an assignment, reports that and removes
- * the address. Ignores the query unless the sender's lease requests show that
- * the address is assigned to it.
+ * Handles another node's query for an address. If the address is on an
+ * interface here without being assigned to this node, replies and removes it.
+ * Ignores the query unless the sender's lease requests show that the address is
+ * assigned to the sender.
  */
 static void
 on_question(struct keeper *keeper, uint32_t sender, const char *address)

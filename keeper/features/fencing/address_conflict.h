@@ -26,7 +26,8 @@ struct request;
 struct wire_packet;
 
 struct address_conflict_message {
-	/* true: which node has the address? false: this node has it. */
+	/* True for the query which node has the address; false for the reply
+	 * that the sender has it. */
 	bool is_question;
 	char address[ADDRESS_MAX];
 };
@@ -42,7 +43,8 @@ size_t address_conflict_code_put(unsigned char *buf, size_t size,
 bool address_conflict_code_get(const struct wire_packet *packet,
     struct address_conflict_message *ret_message);
 
-/* An address that an agent on this node wants, and the node that has it. */
+/* An address that an agent on this node wants, and the other node that has
+ * replied that it still has the address. */
 struct address_claim {
 	char address[ADDRESS_MAX];
 	struct moment asked, answered;

@@ -81,7 +81,8 @@ is_well(const struct database *database)
 {
 	const struct observer *observer = &database->observer;
 
-	/* Sparing the node of a dead primary would only delay the failover. */
+	/* A node whose primary has died does not count as healthy, because
+	 * refusing its fencing would only delay the failover. */
 	if (observer->pid == 0)
 		return !observer->has_died;
 	return observer->is_seen && observer->seen.run != 0;
@@ -123,10 +124,13 @@ node_health_pacemaker_runs(const struct keeper *keeper)
 	return keeper->io->proc_find_daemon(PACEMAKERD, NULL, NULL) != 0;
 }
 
-#define FORGET_MS 5000  /* a later request starts a new fencing */
-#define INSIST_MS 60000 /* a request this soon after a refusal is insistent */
-#define ORDER_MS  500   /* between repeated orders */
-#define ANSWER_MS 300   /* time to send the reply before the node reboots */
+/* A request that comes this long after the last one starts a new fencing. */
+#define FORGET_MS 5000
+/* If a new fencing begins within this time after a refusal, the target may not
+ * refuse again (is_insistent). */
+#define INSIST_MS 60000
+#define ORDER_MS  500 /* interval of repeated orders and replies */
+#define ANSWER_MS 300 /* time to send the reply before the node reboots */
 
 void
 fence_init(struct keeper *keeper)
@@ -134,7 +138,8 @@ fence_init(struct keeper *keeper)
 	struct fence *fence = &keeper->fence;
 
 	memset(fence, 0, sizeof(*fence));
-	/* A restarted keeper continues its predecessor's fencing. */
+	/* If the marker file shows that this node was fenced before the keeper
+	 * restarted, it stays fenced. */
 	fence->is_target = keeper->io->fenced_marker_forbids(NULL);
 	fence->action = FENCE_ISOLATE;
 }
@@ -206,7 +211,8 @@ fence_self(struct keeper *keeper, enum fence_action action, struct moment now)
 
 	if (!fence->is_target)
 		log_error("this node is fenced: everything here is stopped");
-	/* Discard proofs of earlier kills. */
+	/* Forget that the databases were proven dead after earlier kills, so
+	 * that this fencing proves it anew. */
 	for (unsigned i = 0;
 	     !fence->is_target && (database = databases_at(keeper, i)) != NULL;
 	     i++)
@@ -223,10 +229,11 @@ fence_self(struct keeper *keeper, enum fence_action action, struct moment now)
 }
 
 /*
- * After this many fencing orders without a CIB manager, the node stops
- * refusing. pacemakerd may fail to restart it, and no controller returns
- * without it. Pacemaker's next request would come too late to be insistent,
- * because it waits for this node's fencer.
+ * A healthy node refuses a fencing while its controller is being restarted. It
+ * stops refusing after this many orders in a row at which the CIB manager was
+ * not running: pacemakerd may fail to restart that daemon, and the controller
+ * cannot start without it. Pacemaker's next request would not end the refusals,
+ * because it waits for this node's fencer and so comes later than INSIST_MS.
  */
 #define ORDERS_WITHOUT_CIB_MANAGER 5
 
@@ -290,7 +297,8 @@ do_action(const struct keeper *keeper)
 	}
 }
 
-/* Without Pacemaker nothing can start a database, so the marker is removed. */
+/* Ends the isolation of this fenced node once Pacemaker has stopped here,
+ * because nothing can start a database then. */
 static void
 end_isolation(struct keeper *keeper)
 {
@@ -392,7 +400,8 @@ is_group_current(struct keeper *keeper, struct moment now)
 		   &keeper->silent_keeper, keeper->fence.self, now);
 }
 
-/* Time until all leases that depend on this node's replies have expired. */
+/* Returns the time until every lease that this node may have renewed for
+ * another node has expired. */
 static int64_t
 unarmed_ms(const struct keeper *keeper, struct moment now)
 {
@@ -440,7 +449,8 @@ gather_facts(struct keeper *keeper, const struct fence_round *round,
 
 /*
  * Returns the fencing that a request belongs to. Requests within FORGET_MS
- * continue the same one, unless the target has returned since the proof.
+ * continue the same one, unless it was already proven and the target has
+ * rejoined the group since.
  */
 static struct fence_round *
 round_of(struct keeper *keeper, uint32_t node, struct moment now)
@@ -574,10 +584,13 @@ fence_ask_address(struct keeper *keeper, const struct request *request,
 	};
 	enum address_verdict verdict;
 
-	/* Without a database there are no leases: Pacemaker decides. */
+	/* A node without a registered database has no lease, so allow an
+	 * address that belongs to no database, and leave its placement to
+	 * Pacemaker. */
 	if (request->database[0] == '\0' && !databases_are_registered(keeper))
 		return;
-	/* The node needs a lease from now on. */
+	/* Register the address first, so that this node requests a lease for it
+	 * from now on. */
 	if (!addresses_hold(keeper, request->address, now)) {
 		answer->kind = ANSWER_REFUSED;
 		why_set(&answer->why, "the keeper has no room for an address");

@@ -26,7 +26,7 @@ struct wire_packet;
 enum fence_action {
 	FENCE_REBOOT,
 	FENCE_OFF,
-	FENCE_ISOLATE, /* stay on */
+	FENCE_ISOLATE, /* keep running, but start no database */
 };
 
 struct fence_message {
@@ -53,8 +53,9 @@ struct fence_round {
 	struct moment begun, asked, ordered, refused;
 	bool is_insistent;
 	enum fence_response reply;
-	bool is_logged; /* the proof was logged */
-	bool has_left;  /* the target left the group meanwhile */
+	bool is_logged; /* the proof of the fencing was logged */
+	/* The target has left the group during this fencing. */
+	bool has_left;
 };
 
 /* The state of fence.c. */
@@ -63,11 +64,14 @@ struct fence {
 	struct partition_group group;
 	struct partition_verdict verdict;
 	struct fence_round rounds[PARTITION_NODES_MAX];
-	/* The state if this node is being fenced. */
+	/* These members are used while this node itself is being fenced.
+	 * is_harmless: its databases and addresses are gone. */
 	bool is_target, is_harmless;
 	enum fence_action action;
 	struct moment answered, sent_at;
-	unsigned orders_without_cib_manager; /* consecutive ones */
+	/* The number of fencing orders in a row at which pacemaker-based was
+	 * not running. */
+	unsigned orders_without_cib_manager;
 };
 
 void fence_init(struct keeper *keeper);
@@ -96,7 +100,8 @@ void fence_ask(struct keeper *keeper, const struct request *request,
 void fence_ask_address(struct keeper *keeper, const struct request *request,
     struct moment now, struct answer *answer);
 
-/* Handles REQUEST_FENCE_LIST. Returns the length. */
+/* Handles REQUEST_FENCE_LIST: writes a line "name,id,on" or "name,id,off" for
+ * each node. Returns the length of the text. */
 size_t fence_list(const struct keeper *keeper, char *text, size_t size);
 
 #endif

@@ -105,8 +105,8 @@ fencing_history_add_event(
 	snprintf(entry.proof, sizeof(entry.proof),
 	    "reported by Pacemaker, requested by %.56s on %.56s", event->client,
 	    event->origin);
-	/* Do not log an entry that is too old for the list, because Pacemaker
-	 * reports it each time. */
+	/* Do not log a fencing that is too old to enter the list, because every
+	 * read of Pacemaker's history would log it again. */
 	if (!add_fencing(keeper, &entry))
 		return;
 	log_info("%s was fenced: %s", entry.target, entry.proof);
@@ -203,8 +203,9 @@ fencing_history_event_at(const struct keeper *keeper)
 #define FRESH_MS     60000
 #define AWAITED_MS   500
 #define PROMOTING_MS 150
-/* The maximum number of reads at the shortest interval after a loss. Further
- * ones would not help, because a node that left on purpose is never fenced. */
+/* After the loss of a member, at most this many reads use the interval
+ * PROMOTING_MS. The limit is needed because a node that left on purpose is
+ * never fenced, so no fencing may ever appear. */
 #define PROMOTING_MAX 8
 #define SOON_MS       3000
 #define LATER_MS      60000

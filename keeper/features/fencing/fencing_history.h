@@ -20,8 +20,8 @@ struct keeper;
 struct qdevice;
 struct wire_packet;
 
-/* Identifies the results of writes of this list. Above the tags of all
- * databases. */
+/* The tag for writes of the list of fencings in the disk queue. It is higher
+ * than the tags of all databases. */
 #define FENCING_HISTORY_TAG 1000
 
 /* The state of fencing_history.c. */
@@ -30,8 +30,8 @@ struct fencing_history {
 	struct fencings fencings;
 	unsigned nknown;
 	struct moment event_at;
-	struct moment retry_at; /* after a failed write */
-	bool is_new;            /* newer than the file */
+	struct moment retry_at; /* when a failed write is repeated */
+	bool is_new;            /* the list is newer than its file */
 	bool is_written;        /* a write is pending */
 };
 
@@ -58,8 +58,9 @@ void fencing_history_mark_fenced(
 
 const struct fencings *fencing_history_fencings(const struct keeper *keeper);
 
-/* Number of fencings that this keeper has learned about, including those in its
- * file, and the time of the newest one; 0: before the keeper started. */
+/* The first function returns the number of fencings that this keeper has
+ * learned about, including those in its file. The second returns when it
+ * learned of the newest one, or 0 if that was before it started. */
 unsigned fencing_history_nknown(const struct keeper *keeper);
 struct moment fencing_history_event_at(const struct keeper *keeper);
 
@@ -69,18 +70,20 @@ struct moment fencing_history_event_at(const struct keeper *keeper);
  *
  * Pacemaker loses its history when the whole cluster stops. The first member of
  * the group reads it and sends new entries to the others. A node that promotes
- * a database after a loss also reads it, because the next step, the start of
- * the clients' address, needs the same proof. So this read is no part of
+ * a database after a loss also reads it, because the virtual IP, which starts
+ * next, needs proof that the lost node was fenced. This read is kept apart from
  * keeper/features/cib/snapshot.h, where it could wait for a slow CIB.
  */
 
-/* The state of these reads. */
+/* The state of the reads of Pacemaker's fencing history. */
 struct fencing_poll {
 	struct fence_events *page, last;
 	struct background_task reader;
 	bool is_first;
 	unsigned nmembers;
-	unsigned npromoting; /* reads during a promotion since the loss */
+	/* Number of reads that were made during a promotion since a member was
+	 * last lost. */
+	unsigned npromoting;
 	struct moment lost, read;
 	int64_t lost_s; /* when the node was lost, by the wall clock */
 };
@@ -94,16 +97,19 @@ void fencing_poll_tick(struct keeper *keeper, struct moment now);
 /* Returns the wall clock time of the node's last known fencing, or 0. */
 int64_t fencing_poll_newest_s(const struct keeper *keeper, const char *node);
 
-/* Pure. Reads often after the loss of a member, otherwise rarely. */
+/* The input of fencing_poll_is_due(), which is pure. Pacemaker's fencing
+ * history is read often after the loss of a member, and otherwise rarely. */
 struct fencing_poll_facts {
-	bool is_first; /* first member of the group */
+	bool is_first; /* this node is the group's first member */
 	/* This partition waits for a fencing before it can continue. */
 	bool is_awaited;
-	bool is_promoting;   /* this node is promoting a database */
-	bool is_known;       /* a fencing after the loss was found */
-	unsigned npromoting; /* reads during a promotion since the loss */
-	int64_t lost_ms;     /* since a member was lost */
-	int64_t read_ms;     /* since the last read */
+	bool is_promoting; /* this node is promoting a database */
+	bool is_known;     /* a fencing after the loss was found */
+	/* Number of reads that were made during a promotion since a member was
+	 * last lost. */
+	unsigned npromoting;
+	int64_t lost_ms; /* since a member was lost */
+	int64_t read_ms; /* since the last read */
 };
 bool fencing_poll_is_due(const struct fencing_poll_facts *facts);
 

@@ -38,9 +38,9 @@ is_usable(const struct handover_standby *standby)
 }
 
 /*
- * Simulates the promotion of standby i. The demoted primary stays online, with
- * WAL that the standbys lack. If a rule of an earlier primary names it, no
- * other node gets a grant.
+ * Returns true if standby i would get a grant after the handover. The demoted
+ * primary stays online, with WAL that the standbys lack. So if a rule of an
+ * earlier primary still names the demoted one, no other node gets a grant.
  */
 static bool
 would_get_grant(const struct handover_facts *facts, unsigned i)
@@ -94,8 +94,9 @@ decide_handover(struct handover *handover, const struct handover_facts *facts,
 		const struct candidate *candidate = &facts->world.candidates[i];
 		const struct handover_standby *standby = &facts->standbys[i];
 		struct handover_stream *stream = &handover->streams[i];
-		/* A stream counts only if it has worked in this term, so a
-		 * fault of all nodes moves the role at most once. */
+		/* Blame the primary for a failed stream only if the standby has
+		 * received WAL in this term. So a fault that affects all nodes
+		 * moves the role at most once. */
 		bool has_worked =
 		    candidate->position.term == facts->primary.position.term;
 
@@ -106,7 +107,9 @@ decide_handover(struct handover *handover, const struct handover_facts *facts,
 		nprobed += standby->fails_probe;
 		ncut_off +=
 		    standby->fails_probe || (has_worked && stream->has_retried);
-		/* openGauss keeps a stream open while its heartbeats pass. */
+		/* Also count a standby that gets no WAL although its stream is
+		 * open, because openGauss keeps a stream open as long as
+		 * heartbeats get through. */
 		nstarved += standby->fails_probe ||
 			    (has_worked &&
 				(stream->has_retried || standby->replayed_all));
@@ -136,7 +139,9 @@ has_stream(
 	return false;
 }
 
-/* The standby opens the connection, and the primary sends the long packets. */
+/* Returns true if a probe shows that this standby cannot stream. Checks the
+ * standby's probe of the primary, because the standby opens the connection, and
+ * the primary's probe with long packets, because the primary sends the WAL. */
 static bool
 fails_probe(const struct database *database, const struct report *report)
 {
@@ -191,7 +196,8 @@ gather_handover_facts(const struct database *database, struct moment now,
 		    (struct position){ report->term, report->lsn };
 		ret_facts->standbys[i] = standby_of(database, report, world);
 	}
-	/* The primary's shutdown will write WAL that no standby gets. */
+	/* Give the primary the highest position, because its shutdown will
+	 * write WAL that no standby gets. */
 	ret_facts->primary =
 	    (struct candidate){ .data = database_data(database),
 		    .refusing = true,
@@ -281,7 +287,8 @@ commit_watch_report(
 	service->nstreaming = wait->nstreaming;
 }
 
-/* A group without members stands for "*". */
+/* Returns true if this standby's confirmations count for the group. A group
+ * without members stands for "*" in synchronous_standby_names. */
 static bool
 counts_for(const struct sender *sender, const struct sync_group *group)
 {
@@ -318,7 +325,8 @@ judge_group(struct commit_wait *wait, const struct db_worker_observation *seen,
 	return WAIT_NONE;
 }
 
-/* Returns why a commit that ends at the mark would still wait. */
+/* Returns why a commit whose WAL ends at wait->mark would still wait, or
+ * WAIT_NONE. */
 static enum wait_cause
 find_wait_cause(
     struct commit_wait *wait, const struct db_worker_observation *seen)
@@ -363,8 +371,8 @@ decide_commit_wait(struct commit_wait *wait,
 }
 
 /*
- * An unchanged mark means that the server is idle, and does not count as a fast
- * commit.
+ * If the end of the WAL (the mark) has not moved, the server is idle, and the
+ * measurement does not count as a fast commit.
  */
 void
 decide_commit_pace(struct commit_pace *pace, const struct commit_wait *before,

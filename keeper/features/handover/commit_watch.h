@@ -22,33 +22,40 @@ struct db_worker_observation;
  * change of the rule.
  */
 
-/* A shorter wait is not reported: standbys need time to find a new primary. */
+/* Commits are reported as waiting only after this time, because standbys need a
+ * moment to connect to a new primary. */
 #define COMMIT_WAIT_MS 3000
-/* An idle standby may report its replay only every 5 s. */
+/* The same limit for commits that wait for replay. It is longer, because an
+ * idle standby may report its replay position only every 5 s. */
 #define COMMIT_WAIT_REPLAY_MS 7000
 
-/* Starts as zeros. */
+/* Tracks how long the standbys take to confirm one WAL position, the mark.
+ * Initially all zero. */
 struct commit_wait {
 	struct lsn mark; /* the end of the WAL at `since` */
 	struct moment since;
-	bool is_confirmed; /* the standbys have the mark */
+	bool is_confirmed; /* enough standbys have confirmed the mark */
 	enum wait_cause cause;
 	int64_t waited_ms;
-	/* The part of waited_ms until enough standbys had flushed the mark. */
+	/* The part of waited_ms during which too few standbys had flushed the
+	 * mark. */
 	int64_t unflushed_ms;
-	unsigned nneeded, nstreaming; /* of the group that commits wait for */
+	/* In the group of synchronous standbys that commits wait for: how many
+	 * must confirm a commit, and how many stream. */
+	unsigned nneeded, nstreaming;
 };
 
-/* Updates *wait from an observation of a primary, made between the two moments.
- * The time that a slow query has taken does not count as a commit's wait. */
+/* Updates *wait from an observation of a primary, which was requested at
+ * asked_at and arrived at answered_at. The duration of the observation itself
+ * is not counted as waiting time of a commit. */
 void decide_commit_wait(struct commit_wait *wait,
     const struct db_worker_observation *seen, struct moment asked_at,
     struct moment answered_at);
 
 /*
  * A commit is slow if it takes this long, which is about the time between two
- * observations. No sound disk or link needs that long to flush one. A few slow
- * commits among fast ones do not count.
+ * observations. A healthy disk or link never needs that long to flush a commit.
+ * A few slow commits among fast ones do not count.
  */
 
 #define COMMIT_SLOW_MS 400
@@ -59,7 +66,7 @@ void decide_commit_wait(struct commit_wait *wait,
 #define COMMIT_FAST_COUNT 3
 #define COMMIT_CALM_MS    15000
 
-/* Starts as zeros. */
+/* Tracks whether the primary's commits are slow. Initially all zero. */
 struct commit_pace {
 	/* The last slow commit took at least so long; 0: commits are fast. */
 	uint32_t slow_ms;
@@ -67,7 +74,8 @@ struct commit_pace {
 	unsigned nfast;
 };
 
-/* Call it with the argument and the result of each decide_commit_wait(). */
+/* Call this after each decide_commit_wait(), with the struct commit_wait as it
+ * was before and after that call. */
 void decide_commit_pace(struct commit_pace *pace,
     const struct commit_wait *before, const struct commit_wait *after,
     struct moment at);
@@ -79,14 +87,15 @@ void decide_commit_pace(struct commit_pace *pace,
  * promoted, and enough others reach that standby's replication port. The result
  * is an input of decide_stop(), which makes the final decision. A standby that
  * stays connected and is only slow is no reason, because a healthy primary is
- * never stopped. A standby whose disk hangs is found sick before
- * HANDOVER_STARVED_MS has passed.
+ * never stopped. A standby whose own disk hangs does not cause a handover,
+ * because it is marked as sick before HANDOVER_STARVED_MS has passed.
  */
 
 /*
- * How long the conditions must hold without a break: if probes of the primary's
- * port fail, if only the streams fail, if they stay open but carry no WAL, and
- * after a handover that ended with the same primary.
+ * How long the conditions for a handover must hold without a break. PROBED
+ * applies if the standbys' probes of the primary's port fail; UNPROBED if only
+ * their streams break; STARVED if the streams stay open but carry no WAL; AGAIN
+ * if an earlier handover ended with the same primary.
  */
 #define HANDOVER_PROBED_MS   8000
 #define HANDOVER_UNPROBED_MS 20000
@@ -94,61 +103,78 @@ void decide_commit_pace(struct commit_pace *pace,
 #define HANDOVER_AGAIN_MS    300000
 
 struct handover_standby {
-	bool is_healthy;      /* it answers, is not sick and needs no rebuild */
+	/* The standby answers, is not sick and needs no rebuild. */
+	bool is_healthy;
 	bool may_acknowledge; /* neither cascaded nor in never_sync */
-	bool streams;         /* according to the primary and to itself */
-	bool wants_wal;       /* replay does not keep it from connecting */
+	/* Both the primary and the standby report that it streams. */
+	bool streams;
+	/* The standby is not busy with replay: it has replayed all its WAL, or
+	 * is connecting or connected. */
+	bool wants_wal;
 	bool replayed_all;
-	bool fails_probe; /* of its replication path to the primary */
-	/* It reaches the replication port of the standby with this index. */
+	/* A probe of the replication port between the standby and the primary
+	 * fails. */
+	bool fails_probe;
+	/* Whether this standby reaches the replication port of each other
+	 * standby, by index. */
 	bool reaches[PARTITION_NODES_MAX];
 };
 
 struct handover_facts {
-	/* The candidates are the standbys, with their reported positions. */
+	/* A simulated promotion. Its candidates are the standbys, with the WAL
+	 * positions that they have reported. */
 	struct promotion_facts world;
-	struct handover_standby standbys[PARTITION_NODES_MAX]; /* same order */
-	struct candidate primary; /* as it would be after its demotion */
-	unsigned nneeded;         /* standbys that a primary needs: 1 or more */
-	bool has_tried;           /* a handover ended with this primary */
+	/* In the order of world.candidates. */
+	struct handover_standby standbys[PARTITION_NODES_MAX];
+	/* The primary as a candidate, as it would be after its demotion. */
+	struct candidate primary;
+	unsigned nneeded; /* standbys that a primary needs: 1 or more */
+	/* An earlier handover ended with this node as the primary again. */
+	bool has_tried;
 };
 
-/* What was observed while commits wait. Starts as zeros. */
+/* What was observed of the standbys' streams while commits wait. Initially all
+ * zero. */
 struct handover {
 	struct handover_stream {
 		uint32_t node;
 		struct lsn highest;
-		/* Since its WAL last grew: the stream has broken, and the
-		 * standby has wanted WAL afterwards. */
+		/* What has happened since this standby's WAL last grew.
+		 * has_broken: its stream has broken. has_retried: the standby
+		 * was ready to receive WAL after that. */
 		bool has_broken, has_retried;
 	} streams[PARTITION_NODES_MAX];
 	struct moment probed_since, unprobed_since, starved_since;
 };
 
-/* Call it regularly while commits wait for WAL to reach the standbys. */
+/* Returns true if the primary should hand its role over. Call it regularly
+ * while commits wait for WAL to reach the standbys. */
 bool decide_handover(struct handover *handover,
     const struct handover_facts *facts, struct moment now);
 
 struct commit_watch {
-	unsigned nseen; /* the last observation that was judged */
+	/* The value of observer.nseen at the last observation that was
+	 * judged. */
+	unsigned nseen;
 	struct commit_wait wait;
 	struct commit_pace pace;
 	struct handover handover;
 	bool is_overdue; /* the result of decide_handover() */
 	/*
 	 * stop_watch.c has lowered the node's score to SCORE_SICK for a
-	 * handover. That lasts beyond the demotion, until the node streams;
-	 * otherwise its unacknowledged WAL would make it the best candidate.
+	 * handover. This flag stays set after the demotion, until the node
+	 * streams; otherwise the node's unacknowledged WAL would make it the
+	 * best candidate.
 	 */
 	bool hands_over;
-	/* It was demoted for a handover, and replication has not worked since.
-	 */
+	/* This node was demoted for a handover, and replication has not worked
+	 * since. */
 	bool has_tried;
 };
 
 void commit_watch_tick(struct database *database, struct moment now);
 
-/* Sets the members about commits. */
+/* Fills in the members of *service that describe waiting commits. */
 void commit_watch_report(
     const struct database *database, struct service_state *service);
 

@@ -15,15 +15,16 @@
 #include "lib/why.h"
 
 #define LONG_REPLAY_MS 2000
-/* The usual steps of a failover: fencing ends this long after the tolerance,
- * and then the server is promoted and gets the address. */
+/* Typical durations in a failover. Fencing ends FENCING_MS after the tolerance
+ * has passed. Promoting the server and starting the virtual IP then take
+ * PROMOTION_MS. */
 #define FENCING_MS   1500
 #define PROMOTION_MS 1000
 
 /*
  * Returns the facts for a promotion of this node. A standby that is still
- * replaying (a laggard) counts as refusing the old primary if its replay
- * advances, because it will refuse at the end.
+ * replaying (a laggard) is assumed to cut its stream from the old primary if
+ * its replay advances, because it will do so when the replay ends.
  */
 static struct promotion_facts
 world_of(const struct forecast_facts *facts, uint32_t node)
@@ -49,7 +50,8 @@ judge_node(const struct forecast_facts *facts, uint32_t node)
 	return decide_promotion(&world);
 }
 
-/* Returns the reason that the node's agent gets instead of a grant, or NULL. */
+/* If the node's agent is waiting for a grant and there is no primary, returns
+ * the keeper's reason for the delay. Otherwise returns NULL. */
 static const char *
 answer_to(const struct forecast_facts *facts, uint32_t node)
 {
@@ -154,7 +156,8 @@ decide_forecast(const struct forecast_facts *facts)
 	return verdict;
 }
 
-/* Replay continues while the lost node is fenced. */
+/* The standby replays while the lost node is being fenced, so only the longer
+ * of the two times counts. */
 int64_t
 decide_forecast_ms(
     const struct forecast_facts *facts, const struct forecast_verdict *verdict)
@@ -170,7 +173,8 @@ decide_forecast_ms(
 	return (wait.ms > fenced_ms ? wait.ms : fenced_ms) + PROMOTION_MS;
 }
 
-/* Names one of the missing nodes. */
+/* Explains that too few of the nodes that may have commits are online, and
+ * names one of the missing ones. */
 static void
 explain_too_few(const struct promotion_verdict *verdict,
     const char *(*name)(uint32_t node), struct why *why)
@@ -189,7 +193,8 @@ explain_too_few(const struct promotion_verdict *verdict,
 
 /*
  * Explains why the node could not be promoted. The simulation assumes that all
- * standbys refuse the old primary, so the sentence must not mention refusals.
+ * standbys have cut their streams from the old primary, so the sentence must
+ * not blame a stream that was not cut.
  */
 static void
 explain_veto(const struct forecast_facts *facts, uint32_t node,
@@ -266,8 +271,8 @@ explain_veto(const struct forecast_facts *facts, uint32_t node,
 }
 
 /*
- * If the node waits for another standby's replay, sets the sentence that its
- * agent gets, and returns true.
+ * If the node's promotion waits for another standby's replay, sets *why to the
+ * sentence that the node's agent would get, and returns true.
  */
 static bool
 explain_laggard(const struct forecast_facts *facts, uint32_t node,
@@ -352,7 +357,8 @@ add_pauses(const struct forecast_facts *facts,
 		    why->text, nodes.text);
 }
 
-/* Writes "12 MB", rounded up. */
+/* Describes the WAL that the node must still replay: its size rounded up, such
+ * as "12 MB", or "its WAL" if the size is unknown. */
 static void
 describe_backlog(
     const struct forecast_facts *facts, uint32_t node, struct why *ret_text)
@@ -498,8 +504,9 @@ decide_forecast_veto(const struct forecast_facts *facts, uint32_t node,
 		explain_veto(facts, node, &verdict, name, ret_why);
 }
 
-/* Smaller differences in memory or free disk space are normal between machines
- * of the same kind. */
+/* A standby is reported only if it has less than this fraction of the primary's
+ * memory or free disk space. Smaller differences are normal between machines of
+ * the same kind. */
 #define MEMORY_ENOUGH 0.75
 #define DISK_ENOUGH   0.5
 

@@ -19,8 +19,9 @@ struct why;
  * displayed; no grant depends on it.
  *
  * Without a primary the failure is real. A standby that has failed to cut its
- * stream then counts as it does for the grant. If a keeper is withholding a
- * grant from its agent, its reason replaces the result of the simulation.
+ * stream is then judged as in a real promotion. If an agent is waiting for a
+ * grant, its keeper's reason for the delay is displayed instead of the
+ * simulation's result.
  */
 
 struct forecast_facts {
@@ -34,7 +35,8 @@ struct forecast_facts {
 	struct {
 		struct defect defect;
 		bool lacks_device; /* its quorum device does not run */
-		/* Its clients' port is closed, unlike another node's. */
+		/* Other nodes cannot reach this node's port for clients,
+		 * although they reach that of another node. */
 		bool is_closed;
 		bool is_replay_paused;
 		struct promotion_obstacles obstacles;
@@ -43,9 +45,11 @@ struct forecast_facts {
 	uint32_t primary; /* node id of the running primary; 0: none */
 	enum defect_kind primarys_defect;
 	unsigned tolerance_s;
-	unsigned nkeepers;      /* configured */
-	unsigned nkeepers_here; /* online */
-	unsigned votes;  /* of the nodes online, without the primary's node */
+	unsigned nkeepers;      /* number of configured keepers */
+	unsigned nkeepers_here; /* number of keepers that are online */
+	/* The votes of the nodes that are online, without the primary's
+	 * node. */
+	unsigned votes;
 	unsigned quorum; /* votes needed */
 	/* Votes that the quorum device gives at present. */
 	unsigned device_votes;
@@ -57,12 +61,12 @@ struct forecast_facts {
 enum forecast {
 	FORECAST_TAKES_OVER,
 	FORECAST_WITH_DEVICE, /* needs the quorum device's vote */
-	/* If only the database fails; if the node fails, too few votes are
-	 * left. */
+	/* A standby takes over only if the database alone fails. If the
+	 * primary's node fails, too few votes are left. */
 	FORECAST_DATABASE_ONLY,
 	FORECAST_CANNOT_SERVE, /* promoted, but clients would get errors */
 	FORECAST_NOBODY,
-	FORECAST_HELD_UP, /* the node has requested a grant, and has none */
+	FORECAST_HELD_UP, /* the node is still waiting for its grant */
 	FORECAST_NO_VIEW,
 };
 
@@ -70,7 +74,8 @@ struct forecast_verdict {
 	enum forecast forecast;
 	uint32_t node; /* the new primary, or the best candidate; 0: none */
 	struct promotion_verdict promotion; /* verdict about that node */
-	struct takeover takeover;           /* zero unless it may be promoted */
+	/* Expected waits for replay; zero unless that node may be promoted. */
+	struct takeover takeover;
 };
 
 struct forecast_verdict decide_forecast(const struct forecast_facts *facts);
@@ -90,7 +95,8 @@ void decide_forecast_why(const struct forecast_facts *facts,
 void decide_forecast_veto(const struct forecast_facts *facts, uint32_t node,
     const char *(*name)(uint32_t node), struct why *ret_why);
 
-/* What would clients miss if this standby replaced the primary? */
+/* Compares a standby with the primary, to find differences that clients would
+ * notice after a failover. */
 
 /*
  * Returns true if there is no difference. Otherwise ret_why lists the

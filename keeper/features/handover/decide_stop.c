@@ -4,7 +4,8 @@
 #include <stddef.h>
 
 #define NEXT_TEST_MS 1000
-/* A trouble that is tolerated for longer is reported. */
+/* A trouble that lasts this long is shown in the status, even if the tolerance
+ * has not passed yet. */
 #define NOTICED_MS 15000
 
 bool
@@ -24,8 +25,9 @@ decide_stop_kills(enum trouble_kind kind)
 }
 
 /*
- * After hanging logins the role never returns: no test shows that they will not
- * hang again under a primary's load, and the old sessions work meanwhile. Other
+ * A node that gave up the primary role because logins hung does not get it back
+ * for that trouble: no test shows that its logins will not hang again under a
+ * primary's load, and the present primary still serves its old sessions. Other
  * troubles may hit two nodes in turn by chance, so the role may return once.
  */
 bool
@@ -53,10 +55,10 @@ is_recovering(const struct stop_facts *facts)
 }
 
 /*
- * Returns true if the successor has passed a test since the trouble began, and
- * recently enough. A rare test stays valid until shortly before the next one,
- * and any test stays valid once the handover has begun, because Pacemaker may
- * be slow.
+ * Returns true if a recent test, made after the primary's trouble began, shows
+ * that the successor is free of it. A test with a long interval stays valid
+ * until shortly before the next one is due. Any test stays valid once the
+ * handover has begun, because Pacemaker may be slow.
  */
 static bool
 has_proof(const struct stop_facts *facts, struct moment now)
@@ -94,7 +96,8 @@ judge_successor(const struct stop_facts *facts, struct moment now)
 }
 
 /*
- * Only a hanging server is restarted, because that repairs no disk and no
+ * Returns true if the primary should be restarted in place. That is done only
+ * for a server that hangs, because a restart repairs neither a disk nor a
  * network.
  */
 static bool
@@ -174,7 +177,8 @@ decide_stop_verdict_text(unsigned verdict)
 		   : "it stays";
 }
 
-/* A disk with less free space than this, four files of WAL, is almost full. */
+/* A disk is almost full if it has less free space than this, the size of four
+ * WAL files. */
 #define FULL_MB 64
 
 static bool

@@ -4,8 +4,9 @@
  *
  * This is the only decision that stops a primary for better service. It does so
  * only if that helps: to restart the server once, or to promote a successor
- * that has passed a test for the same trouble after it began. The verdict makes
- * no promotion safe, so the successor still needs an ordinary grant.
+ * that has shown, since the primary's trouble began, that it does not have the
+ * same trouble. The verdict makes no promotion safe, so the successor still
+ * needs an ordinary grant.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_DECIDE_STOP_H
 #define KEEPER_FEATURES_HANDOVER_DECIDE_STOP_H
@@ -17,17 +18,18 @@
 #include "lib/moment.h"
 
 /*
- * The kinds of trouble, with each cause before its possible effects. The
- * numbers are sent to other nodes.
+ * The kinds of a primary's trouble. A kind is listed before those that it can
+ * cause. The values are sent to other nodes, so they must not change.
  */
 enum trouble_kind {
 	TROUBLE_NONE,
 	TROUBLE_STALL,   /* a write to one of its disks does not finish */
 	TROUBLE_HANG,    /* the server does not answer */
-	TROUBLE_HOST,    /* a disk is full or fails, or the memory does */
+	TROUBLE_HOST,    /* a disk is full, or a disk or the memory fails */
 	TROUBLE_LOGINS,  /* old sessions work, but new ones get no reply */
 	TROUBLE_COMMITS, /* its WAL does not reach the standbys */
-	TROUBLE_DEFECT,  /* decide_defect_hands_over() */
+	/* A defect for which decide_defect_hands_over() is true. */
+	TROUBLE_DEFECT,
 	TROUBLE_GATEWAY, /* it reaches fewer gateways than a standby */
 	TROUBLE_SWITCHOVER,
 	TROUBLE_KINDS,
@@ -36,22 +38,26 @@ enum trouble_kind {
 struct trouble {
 	enum trouble_kind kind;
 	struct moment since, seen_at; /* its first and its last observation */
-	/* It has outlasted its own limit, such as degraded_tries. */
+	/* The trouble has lasted longer than the limit for its kind, such as
+	 * the parameter degraded_tries. */
 	bool is_overdue;
 };
 
 /* The node that would be promoted. */
 struct stop_successor {
 	uint32_t node; /* 0: there is none */
-	/* According to its report it has the trouble, or another one. */
+	/* The successor reports the same trouble as the primary, or another
+	 * one. */
 	bool has_trouble;
-	/* It has given up the primary role for this trouble too often. */
+	/* The successor has itself given up the primary role for this kind of
+	 * trouble too often. */
 	bool is_spent;
-	/* The start of the last test that it has passed. */
+	/* When the last test began that showed the successor to be free of this
+	 * trouble. */
 	struct moment shown_at;
-	int64_t test_interval_ms; /* 0: it is tested all the time */
-	/* When it last had a trouble; unset if not since the primary's began.
-	 */
+	int64_t test_interval_ms; /* interval of those tests; 0: continuous */
+	/* When the successor last had a trouble; unset if it has had none since
+	 * the primary's trouble began. */
 	struct moment troubled_at;
 };
 
@@ -63,17 +69,19 @@ struct stop_facts {
 	/* The standbys get new WAL although the primary does not answer. */
 	bool still_commits;
 	bool is_paused;
-	bool has_restarted;   /* for this trouble */
+	/* The primary was already restarted for this trouble. */
+	bool has_restarted;
 	bool is_handing_over; /* the last verdict was STOP_HANDS_OVER */
 };
 
-/* The numbers are sent to other nodes. */
+/* The values are sent to other nodes, so they must not change. */
 enum stop_verdict {
 	STOP_NOT_DUE, /* no trouble has lasted long enough */
 	STOP_AWAITS_PROOF,
 	STOP_HANDS_OVER,
 	STOP_RESTARTS,
-	/* With all following verdicts the primary stays. */
+	/* With all following verdicts, the primary keeps running despite its
+	 * trouble. */
 	STOP_STILL_COMMITS,
 	STOP_PAUSED,
 	STOP_NO_SUCCESSOR,
@@ -84,34 +92,41 @@ enum stop_verdict {
 	STOP_VERDICTS,
 };
 
-/* Facts that are older than this do not stop a primary. */
+/* The primary is stopped only if its trouble was observed within this time. */
 #define STOP_FRESH_MS 3000
-/* How long the standbys may take to pass a test. */
+/* After the primary's trouble has become due, the successor has this long, plus
+ * its test interval, to show that it is free of that trouble. */
 #define STOP_PROOF_MS 5000
 /*
- * A stall of all nodes does not end everywhere at once. So the primary's
- * trouble must outlast the successor's by this time.
+ * The primary is stopped only if its trouble continues for this long after the
+ * successor's has ended, because a stall that hits all nodes does not end
+ * everywhere at once.
  */
 #define STOP_RECOVERY_MS 15000
 
 enum stop_verdict decide_stop(
     const struct stop_facts *facts, struct moment now);
 
-/* Returns true if the trouble has outlasted its own limit and the tolerance. */
+/* Returns true if the trouble has lasted longer than both the limit for its
+ * kind and the tolerance. */
 bool decide_stop_is_due(const struct trouble *trouble, unsigned tolerance_s);
 
-/* Returns true if a shutdown would hang too, so that the server is killed. */
+/* Returns true if, with this kind of trouble, a shutdown would hang too, so
+ * that the server must be killed. */
 bool decide_stop_kills(enum trouble_kind kind);
 
-/* Returns true if a node that has given up the primary role so often for this
- * trouble must not get it back for the same one. */
+/* Returns true if a node that has given up the primary role nhandovers times
+ * for this kind of trouble must not take over from a primary with the same
+ * trouble. */
 bool decide_stop_is_spent(enum trouble_kind kind, unsigned nhandovers);
 
-/* Returns true if the trouble is due, and the primary is not stopped for it. */
+/* Returns true if the verdict says that the primary keeps running although it
+ * has a lasting trouble. */
 bool decide_stop_stays(unsigned verdict);
 
-/* Parts of a sentence about the primary. Both accept the numbers of a later
- * release. */
+/* These return a phrase for an enum trouble_kind and an enum stop_verdict, for
+ * use in "the primary has a trouble: TROUBLE; VERDICT". An unknown value, sent
+ * by a newer GaussHA, gets a general phrase. */
 const char *decide_stop_trouble_text(unsigned kind);
 const char *decide_stop_verdict_text(unsigned verdict);
 

@@ -11,8 +11,8 @@
 #include "keeper/services/database/database_list.h"
 #include "lib/log.h"
 
-/* The older primary is stopped only after this time, because a running primary
- * gets a new grant when another node's grant fails. */
+/* This node counts as the older of two primaries only after this delay, because
+ * it may get a new grant if the other node's promotion fails. */
 #define DWELL_MS 1000
 /* Time for an immediate shutdown. After that the server gets SIGKILL. */
 #define QUIT_MS 5000

@@ -14,8 +14,9 @@
 
 /*
  * Writes stay stopped only for a reason that expires by itself: a request that
- * the command repeats, or the switchover that follows it. Otherwise new
- * transactions would begin just before the primary stops.
+ * the command repeats, or the switchover that follows the drain. The switchover
+ * must count too, because otherwise new transactions would begin just before
+ * the primary stops.
  */
 enum drain_verdict
 decide_drain(const struct drain_facts *facts)
@@ -59,8 +60,9 @@ is_wanted(const struct peers *peers, uint64_t term, struct moment now)
 }
 
 /*
- * A primary checks for a leftover mark once in each term, without waiting for a
- * survey, because a busy keeper makes no surveys.
+ * Once in each term, a primary assumes that postgresql.conf has a leftover mark
+ * of a drain, and removes it. It does not wait for a survey to show the mark,
+ * because a busy keeper makes no surveys.
  */
 static void
 gather_drain_facts(const struct database *database, struct moment now,
@@ -84,7 +86,9 @@ gather_drain_facts(const struct database *database, struct moment now,
 	};
 }
 
-/* The worker handles one request at a time, and a promotion must not wait. */
+/* Returns true if a drain request may be sent to the database worker now. The
+ * worker handles one request at a time, so none is sent that could delay a
+ * promotion. */
 static bool
 may_ask(const struct database *database, struct moment now)
 {
@@ -149,8 +153,8 @@ drain_run_on_answer(struct database *database,
 		run->since = run->term != 0 ? answer->since : 0;
 		run->ntransactions = (uint32_t)answer->ntransactions;
 	} else {
-		/* The last survey may show the read-only state that has ended.
-		 */
+		/* The drain has ended, but the last survey may still show the
+		 * server as read-only. Correct it, and request a new one. */
 		if (observer->survey.has_write_stop) {
 			observer->survey.has_write_stop = false;
 			observer->survey.is_read_only = false;
@@ -182,8 +186,8 @@ drain_run_report(const struct database *database, struct moment now,
  */
 
 #define LONGEST_MS 600000
-/* No new checkpoint is written within this time, because little is left to
- * write. */
+/* No new checkpoint is started this soon after the last one, because little is
+ * left to write. */
 #define JUST_NOW_MS 15000
 /* If the server has not answered for this long, a checkpoint would not help. */
 #define FRESH_MS 2000
@@ -252,7 +256,8 @@ drain_run_is_checkpointing(struct database *database, struct moment now)
 	    is_checkpoint_useful(database, now)) {
 		run->begun_at = now;
 		run->term = view_last_record(&database->view)->term;
-		/* If it does not finish, the shutdown writes the rest. */
+		/* If no child process can be started, skip the checkpoint,
+		 * because the server's shutdown writes the same buffers. */
 		run->writer.may_be_left = true;
 		database->keeper->io->background_task_begin(&run->writer,
 		    write_checkpoint, &database->observer.worker.instance,

@@ -3,10 +3,10 @@
  * drain_run.h - prepares a primary for a planned stop: ends new writes, counts
  * the transactions that still run, and writes a checkpoint.
  *
- * The command repeats REQUEST_DRAIN, and its keeper puts the request into its
- * reports until it expires. The only stored state is a mark in postgresql.conf
- * (gauss/settings/conf_change.h), which every keeper removes when no drain
- * needs it.
+ * The gaussha command repeats REQUEST_DRAIN, and the keeper that receives the
+ * request includes it in its reports until the request expires. The only stored
+ * state is a mark in postgresql.conf (gauss/settings/conf_change.h), which
+ * every keeper removes when no drain needs it.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H
 #define KEEPER_FEATURES_HANDOVER_DRAIN_RUN_H
@@ -28,10 +28,13 @@ struct drain_facts {
 	bool is_primary; /* the record names this node, and it was last seen as
 			    a primary */
 	uint64_t term;   /* of the record */
-	bool is_wanted;  /* a node requests a drain for this term */
-	uint64_t drained_term; /* in which the present drain began; 0: none */
-	bool is_switching;     /* a switchover is under way */
-	bool may_be_marked; /* postgresql.conf may have a write stop's mark */
+	bool is_wanted;  /* some node requests a drain in this term */
+	/* The term in which the present drain began; 0: no drain. */
+	uint64_t drained_term;
+	bool is_switching; /* a switchover is under way */
+	/* postgresql.conf may still have the mark by which a drain stops
+	 * writes. */
+	bool may_be_marked;
 };
 
 enum drain_verdict {
@@ -43,15 +46,20 @@ enum drain_verdict {
 enum drain_verdict decide_drain(const struct drain_facts *facts);
 
 struct drain_run {
-	uint32_t wanted_term; /* requested on this node */
+	/* The term for which a command on this node has requested a drain. */
+	uint32_t wanted_term;
 	struct moment wanted_until;
 
-	uint64_t term; /* in which this primary drains; 0: it does not */
+	/* The term in which this primary is draining; 0: it is not. */
+	uint64_t term;
 	int64_t since; /* server's clock when writes stopped; 0: not yet */
 	uint32_t ntransactions;
-	bool must_end;         /* a mark may be left from the last drain */
-	uint64_t checked_term; /* in which this keeper last removed any mark */
-	struct moment next_at; /* of a request to the worker */
+	/* The last drain may have left its mark in postgresql.conf. */
+	bool must_end;
+	/* The term in which this keeper last removed any such mark. */
+	uint64_t checked_term;
+	/* The earliest time for the next request to the database worker. */
+	struct moment next_at;
 };
 
 void drain_run_request(struct database *database, const struct request *request,
@@ -77,11 +85,12 @@ void drain_run_report(const struct database *database, struct moment now,
 struct checkpoint_run {
 	struct background_task writer;
 	struct moment begun_at, ended_at; /* 0: never */
-	uint64_t term;                    /* of the primary that wrote it */
+	uint64_t term;                    /* the term in which it was written */
 };
 
-/* Starts a checkpoint if the primary is serving and there was none recently.
- * Returns false when the caller need not wait (any longer). */
+/* Starts a checkpoint if the primary is serving and none was written recently.
+ * Returns true while the caller should wait for that checkpoint before it stops
+ * the primary. */
 bool drain_run_is_checkpointing(struct database *database, struct moment now);
 
 #endif

@@ -11,8 +11,8 @@
 #include "keeper/services/group/reach.h"
 
 /* Counts the votes that would remain if the primary's node failed now. The
- * quorum device's are included only if every node in Corosync's ring runs a
- * keeper. */
+ * quorum device's votes are included only if every node in Corosync's ring runs
+ * a keeper. */
 static void
 count_votes(const struct view *view, struct forecast_facts *facts)
 {
@@ -91,7 +91,8 @@ may_help_promotion(const struct database *database, const struct report *report,
 	struct promotion_facts world;
 	enum promotion_veto veto;
 
-	/* A booted standby reports no database until Pacemaker starts it. */
+	/* A standby that has just booted reports no database until Pacemaker
+	 * starts it. It may still help if the last rule names it. */
 	if (!report->has_database)
 		return rule != NULL && rule_names(rule, report->node);
 	if (report_must_be_built(report))
@@ -101,8 +102,8 @@ may_help_promotion(const struct database *database, const struct report *report,
 	promotion_facts_simulate(database, report->node, now, &world);
 	veto = decide_promotion(&world).veto;
 	/*
-	 * A veto for all nodes, such as a pause, would also block the absent
-	 * node.
+	 * A veto that applies to all nodes, such as a pause, is no reason to
+	 * wait for the absent node, which it would block too.
 	 */
 	return veto == PROMOTION_SAFE || decide_promotion_halt(veto)[0] != '\0';
 }

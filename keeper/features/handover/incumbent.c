@@ -8,10 +8,13 @@
 #include "keeper/database.h"
 
 #define GRANT_MS 10000
-/* Retry soon, because commits wait for the grant. */
+/* Delay before a refused grant is requested again. It is short, because commits
+ * wait for the grant. */
 #define AGAIN_MS 500
 /*
- * Time for the history to arrive, which may show that the primary had a grant.
+ * A primary that the record does not name counts as promoted by hand only after
+ * this time. Meanwhile the history may arrive from the other nodes and show
+ * that it had a grant.
  */
 #define USURPS_MS 5000
 
@@ -50,8 +53,9 @@ learn_term(struct database *database)
 }
 
 /*
- * The primary must know its term first, because otherwise a standby would seem
- * to have later WAL.
+ * Returns true if the primary's term is known, or does not matter. The grant
+ * must wait for that, because with a term of 0 the primary would seem to be
+ * behind its standbys.
  */
 static bool
 knows_its_term(const struct database *database)

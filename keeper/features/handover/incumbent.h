@@ -28,15 +28,16 @@ struct incumbent {
 	 * is the term of the standbys that stream from it; 0: unknown. */
 	uint64_t term;
 	/*
-	 * Since when it has run in place of the recorded primary; unset
-	 * otherwise.
+	 * Since when this server has run as a primary although the record names
+	 * another node; unset if it does not.
 	 */
 	struct moment usurps_since;
 };
 
 void incumbent_tick(struct database *database, struct moment now);
 
-/* True if the server has run in place of the recorded primary for a while. */
+/* True if this server has run as a primary for some seconds although the record
+ * names another node. */
 bool incumbent_is_usurper(const struct database *database, struct moment now);
 
 #endif

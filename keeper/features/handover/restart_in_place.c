@@ -5,11 +5,13 @@
 #include "keeper/database.h"
 #include "lib/log.h"
 
-/* How long to wait until the other nodes have removed their scores. Enough to
- * update Pacemaker's attributes on all nodes; clients wait meanwhile. */
+/* The longest wait for the other nodes to remove their promotion scores. It is
+ * enough to update Pacemaker's attributes on all nodes, and no longer, because
+ * clients wait meanwhile. */
 #define YIELD_MS 2000
 
-/* How long the others wait for a server that hung. */
+/* Time limit for restarting a server that hung. After it, another node may take
+ * over. */
 #define HUNG_S 60
 
 static void

@@ -9,8 +9,9 @@
  * failure reported to Pacemaker. Pacemaker demotes the database, which restarts
  * it as a standby, and can promote no other node.
  *
- * It ends when the database is primary again, cannot be started, exceeds the
- * time limit, or its node is lost. Then the standbys get their scores back.
+ * The restart ends when the database is primary again, cannot be started,
+ * exceeds the time limit, or its node is lost. Then the standbys get their
+ * scores back.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_RESTART_IN_PLACE_H
 #define KEEPER_FEATURES_HANDOVER_RESTART_IN_PLACE_H
@@ -28,27 +29,33 @@ struct restart_in_place {
 	 * of an earlier restart. */
 	unsigned number;
 	/*
-	 * The pid of a server that hangs, or 0 if it has died. If it hangs,
-	 * Pacemaker stops the resource for the restart, and the node may be
-	 * sick, since no other one is better.
+	 * The pid of the server if it is restarted because it hangs; 0 if it
+	 * has died. For a hanging server, the restart continues even though
+	 * Pacemaker stops the resource or the node is marked as sick, because
+	 * no other node is better.
 	 */
 	pid_t hung_pid;
-	bool others_yield; /* all have confirmed, or the wait timed out */
+	/* All other nodes have removed their promotion scores, or the wait for
+	 * that has timed out. */
+	bool others_yield;
 	struct moment until;
 	struct moment begun_at;
 };
 
-/* The primary's server has exited without a request. */
+/* Called when the primary's server has exited although no agent was stopping
+ * it. */
 void restart_in_place_on_death(struct database *database, struct moment now);
 
-/* The primary's monitor is about to fail for STOP_RESTARTS. */
+/* Called when decide_stop() has returned STOP_RESTARTS, just before the
+ * primary's monitor fails. */
 void restart_in_place_on_hang(struct database *database, struct moment now);
 
 /* Checks whether the restart has ended, and whether the other nodes have
- * confirmed. */
+ * removed their promotion scores. */
 void restart_in_place_tick(struct database *database, struct moment now);
 
-/* The number of a restart on another node; 0: none. */
+/* Returns the number of a restart in place that another node has announced, or
+ * 0. */
 unsigned restart_in_place_elsewhere(
     const struct database *database, struct moment now);
 

@@ -10,20 +10,25 @@
 #include "keeper/services/group/reach.h"
 #include "lib/log.h"
 
-/* The observation in a report began at most this long before the report. */
+/* A node's report is assumed to describe an observation that began at most this
+ * long before the report arrived. */
 #define OBSERVED_MS 2000
-/* A standby that has not answered the keeper for this long hangs. */
+/* A standby counts as hanging if it has not answered the keeper for this
+ * long. */
 #define SILENT_MS 4000
 /*
- * This long after a server began to hang, the standbys have reported its last
- * WAL.
+ * WAL that a standby reports within this time after the primary fell silent may
+ * have been sent before the silence.
  */
 #define LAST_WAL_MS 1100
-/* A silent primary still commits if a standby has received WAL in this time. */
+/* A primary that does not answer the keeper counts as still committing if a
+ * standby has received WAL from it within this time. */
 #define COMMITS_MS 10000
-/* A node of 0.7.0 reports a stalled disk only after five monitors. */
+/* A node that runs GaussHA 0.7.0 needs this long, five monitors, to report a
+ * stalled disk. */
 #define OLDER_STALL_MS 25000
-/* A standby remembers the primary's trouble during the handover. */
+/* A standby remembers the primary's last reported trouble for this long, which
+ * covers the handover. */
 #define HANDOVER_MS 30000
 
 /*
@@ -41,8 +46,9 @@ is_primary(const struct database *database)
 		       : database->stop_watch.monitor.is_primary != 0);
 }
 
-/* A login that prunes a catalog page waits for the standbys like a commit,
- * which is no fault of the server. */
+/* Returns true if new logins hang. That is ignored while commits wait for
+ * standbys: a login that prunes a catalog page then waits like a commit, which
+ * is no fault of the server. */
 static bool
 do_logins_hang(const struct database *database)
 {
@@ -114,8 +120,9 @@ observe_server(struct database *database, struct moment now)
 	NOTE(TROUBLE_HANG, does_server_hang(database, now), is_silent, now);
 	NOTE(TROUBLE_HOST, is_sick && !stalls, true, database->attended_at);
 	/*
-	 * It stays overdue, because the monitors no longer try to log in once
-	 * the primary is to stay.
+	 * Once overdue, this trouble stays overdue, because the agent's
+	 * monitors stop trying to log in after the verdict that the primary
+	 * keeps running.
 	 */
 	NOTE(TROUBLE_LOGINS, do_logins_hang(database),
 	    is_silent || watch->troubles[TROUBLE_LOGINS].is_overdue, now);
@@ -155,7 +162,8 @@ choose_trouble(const struct stop_watch *watch, unsigned tolerance_s)
 	return first;
 }
 
-/* Counts a stop that has happened, and forgets the old server's troubles. */
+/* If the server's pid has changed, counts the restart or handover that was
+ * under way, and forgets the old server's troubles. */
 static void
 follow_server(struct stop_watch *watch, pid_t pid)
 {
@@ -273,9 +281,9 @@ before_report(const struct peer *peer, uint32_t age_ms)
 }
 
 /*
- * Finds when the successor last passed a test for this trouble. A node of 0.7.0
- * makes no tests, so its report counts once enough time has passed for the
- * trouble to show there.
+ * Finds when the successor last passed a test for this trouble. A node that
+ * runs GaussHA 0.7.0 makes no tests. Its ordinary report counts instead, once
+ * enough time has passed for the same trouble to appear in it.
  */
 static void
 find_proof(const struct peer *peer, const struct trouble *trouble,
@@ -315,8 +323,8 @@ successor_of(const struct database *database, const struct peer *peer,
 }
 
 /*
- * Only the first node of the ranking is examined, because nodes that are sick,
- * or had this trouble too often, are ranked last.
+ * Fills in facts->successor. Only the best candidate is examined, because nodes
+ * that are sick, or had this trouble too often, are ranked last anyway.
  */
 static void
 find_successor(const struct database *database, struct moment now,
@@ -333,8 +341,9 @@ find_successor(const struct database *database, struct moment now,
 	facts->successor = successor_of(
 	    database, peers_get(&database->peers, node), &facts->trouble);
 	/*
-	 * Only for these two troubles does a missing stream count against the
-	 * standby. The others may be its cause.
+	 * A successor that does not stream is rejected only for these two
+	 * troubles. The primary's other troubles may themselves be the reason
+	 * why it does not stream.
 	 */
 	if (kind == TROUBLE_HOST || kind == TROUBLE_DEFECT)
 		facts->successor.has_trouble |=
@@ -342,7 +351,7 @@ find_successor(const struct database *database, struct moment now,
 }
 
 /*
- * The verdict.
+ * The verdict on whether this node's primary is stopped.
  */
 
 static enum stop_verdict
@@ -354,8 +363,8 @@ judge_primary(struct database *database, struct moment now)
 		.still_commits = still_commits(database, now),
 		.is_paused = view_last_record(&database->view)->paused,
 		/*
-		 * A frozen process serves no session, so another restart costs
-		 * nothing.
+		 * Ignore an earlier restart if the server's process is frozen:
+		 * it serves no session, so another restart costs nothing.
 		 */
 		.has_restarted =
 		    watch->has_restarted && watch->monitor.is_stuck == 0,
@@ -459,8 +468,8 @@ is_unfit(const struct database *database)
 }
 
 /*
- * The monitors do not log in once the primary is to stay, because each hanging
- * login would remain in the server.
+ * After the verdict that the primary keeps running, the agent's monitors need
+ * not try to log in, because each hanging login would remain in the server.
  */
 bool
 stop_watch_doubts_logins(const struct database *database)
@@ -480,8 +489,8 @@ is_spent(const struct stop_watch *watch, struct moment now)
 }
 
 /*
- * A sick node does not test logins: they would fill the pipe to openGauss's
- * auditor if the disk of the audit files is full.
+ * A sick node does not test logins. If the disk of its audit files is full, the
+ * logins would fill the pipe to openGauss's audit thread.
  */
 bool
 stop_watch_tests_logins(const struct database *database, struct moment now)
@@ -494,8 +503,8 @@ stop_watch_tests_logins(const struct database *database, struct moment now)
 }
 
 /*
- * Treats the request as a trouble that begins now, and the standby's current
- * report as the proof that it is better.
+ * Uses decide_stop(), with the switchover as a trouble that begins now. The
+ * standby's current report counts as the test that a successor must pass.
  */
 bool
 stop_watch_allows_switchover(
@@ -513,7 +522,8 @@ stop_watch_allows_switchover(
 	return decide_stop(&facts, now) == STOP_HANDS_OVER;
 }
 
-/* Returns 0 if there was no such test. */
+/* Returns the age of a test in ms, plus 1, for the report. 0 means that there
+ * was no test. */
 static uint32_t
 age_ms(struct moment at, struct moment now)
 {
@@ -524,8 +534,9 @@ age_ms(struct moment at, struct moment now)
 	return (uint32_t)ms + 1;
 }
 
-/* A standby is sick as soon as its disk stalls or its logins hang. That lowers
- * its score, and a primary of 0.7.0 understands it. */
+/* A standby also reports itself as sick as soon as its disk stalls or its
+ * logins hang. That lowers its score, and a primary that runs GaussHA 0.7.0
+ * understands this flag, unlike report->trouble. */
 void
 stop_watch_report(
     const struct database *database, struct moment now, struct report *report)

@@ -19,8 +19,8 @@
 struct database;
 struct report;
 
-/* After this time without a trouble on any node, the next one counts as a new
- * cause. */
+/* If no primary has had a trouble for this long, the counts of handovers and
+ * restarts are reset. */
 #define STOP_WATCH_CALM_MS 300000
 
 struct stop_watch {
@@ -28,12 +28,13 @@ struct stop_watch {
 	struct request_monitor monitor;
 	struct moment monitored_at;
 	pid_t pid; /* the server that the following members describe */
-	/* Since when it has not answered the keeper. */
+	/* Since when the server has not answered the keeper. */
 	struct moment silent_since;
 	struct moment stalled_at; /* when a write last hung */
 	struct trouble troubles[TROUBLE_KINDS];
-	enum trouble_kind kind; /* the one that is judged and reported */
-	struct moment due_at;   /* since when that trouble is due */
+	enum trouble_kind kind; /* the trouble that is judged and reported */
+	/* Since when decide_stop_is_due() holds for that trouble. */
+	struct moment due_at;
 	enum stop_verdict verdict;
 	bool is_stopping; /* the verdict is being carried out */
 
@@ -41,13 +42,15 @@ struct stop_watch {
 		uint32_t node;
 		struct moment troubled_at;
 	} peers[PARTITION_NODES_MAX]; /* in the order of database->peers */
-	/* The trouble that another node has last reported as the primary. */
+	/* The kind of trouble that a primary on another node has last reported,
+	 * and when. */
 	enum trouble_kind primarys_kind;
 	struct moment primarys_at;
 
 	/*
-	 * When any node last had a trouble as the primary, and this node's
-	 * stops since the cluster was last calm (STOP_WATCH_CALM_MS).
+	 * When a primary on any node last had a trouble, and how often this
+	 * node has handed over or was restarted. These counts are reset after
+	 * STOP_WATCH_CALM_MS without a trouble.
 	 */
 	struct moment troubled_at;
 	unsigned nhandovers[TROUBLE_KINDS];
@@ -56,23 +59,27 @@ struct stop_watch {
 
 void stop_watch_tick(struct database *database, struct moment now);
 
-/* Takes the result of a monitor from a registration. Returns true if the
- * primary must stay, however long it has been silent. */
+/* Stores the monitor's result that an agent has sent with its registration.
+ * Returns true if the agent must keep the primary running, however long it has
+ * been silent. */
 bool stop_watch_on_registration(struct database *database,
     const struct request *request, struct moment now);
 
 /* Returns true if the primary must get the score of a sick node. */
 bool stop_watch_lowers_score(const struct database *database);
 
-/* Returns true if the monitors must log in by themselves, because the keeper's
- * login hangs. */
+/* Returns true if the keeper's own login to the primary hangs, so that the
+ * agent's monitor must try a login instead of relying on the keeper's
+ * observation. */
 bool stop_watch_doubts_logins(const struct database *database);
 
-/* Returns true if this standby must show that its logins work. */
+/* Returns true if this standby must test logins to its server, because the
+ * primary hangs and a successor must show that it does not. */
 bool stop_watch_tests_logins(
     const struct database *database, struct moment now);
 
-/* Returns true if that standby has no trouble that forbids a switchover. */
+/* Returns true if the standby on the given node has no trouble that forbids a
+ * switchover to it. */
 bool stop_watch_allows_switchover(
     const struct database *database, uint32_t node, struct moment now);
 

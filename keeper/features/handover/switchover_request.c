@@ -10,7 +10,8 @@
 #include "keeper/services/database/database_send.h"
 #include "lib/text.h"
 
-/* True if the request could expire during the node's replay. */
+/* True if the target's replay takes so long that the switchover request could
+ * expire before it ends. */
 static bool
 replays_too_long(const struct switchover_facts *facts)
 {
@@ -127,8 +128,8 @@ may_switch_to(const struct database *database, uint32_t node, bool is_named,
 
 /*
  * Returns the successor, or the next best node if a switchover to the successor
- * would fail. ret_skipped then has that reason, and otherwise "". Returns 0 if
- * no node is suitable.
+ * would fail. In that case ret_skipped says why the successor was skipped;
+ * otherwise it is "". Returns 0 if no node is suitable.
  */
 static uint32_t
 choose_target(

@@ -34,7 +34,9 @@ struct switchover_facts {
 	bool is_reporting; /* its keeper and its database answer */
 	bool follows;      /* streams from the primary */
 	bool is_near;      /* not far behind the primary */
-	int64_t replay_ms; /* the delay of a late replay, otherwise 0 */
+	/* Expected time to replay the node's WAL if its replay lags; otherwise
+	 * 0. */
+	int64_t replay_ms;
 	struct defect defect;
 	enum defect_kind primarys_defect;
 	bool has_primary;

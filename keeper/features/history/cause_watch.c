@@ -13,19 +13,25 @@
 #include "lib/wire.h"
 
 #define ENDING_FILE "%s.ending"
-/* In the run directory: a keeper has read the ending since the boot. */
+/* This file in the run directory shows that a keeper has already read
+ * ENDING_FILE since the boot. */
 #define READ_FILE "%s.ending-read"
 
-#define STALL_MS 2000 /* or the tolerance */
+/* A gap between two ticks counts as a stall of this node if it lasts this long,
+ * or longer with a higher tolerance. */
+#define STALL_MS 2000
 /* After a stall, the keeper needs this time to learn what it has missed. */
 #define AFTER_STALL_MS 3000
 #define HUNG_MS        2500
 #define VIEWLESS_MS    1000
-/* Corosync reports the loss of a keeper shortly before that of its node. */
+/* Only the keeper counts as lost if its node stays in the ring for this long,
+ * because Corosync also reports the loss of a keeper shortly before that of its
+ * whole node. */
 #define KEEPERLESS_MS 750
 /*
- * The primary's keeper is silent only if two reports of this node show that,
- * because one may be left over from a broken ring.
+ * The primary's keeper counts as silent if its last report is SILENT_MS older
+ * than this node's own, and that is still so SILENT_AGAIN_MS later. A single
+ * report of this node could be left over from a broken ring.
  */
 #define SILENT_MS       1000
 #define SILENT_AGAIN_MS 400
@@ -79,9 +85,9 @@ load_ending(struct database *database)
 }
 
 /*
- * Postpones the write until a failover has ended, because it would delay the
- * writes of the record. Writes at once if this node may be switched off before
- * then.
+ * Writes the ending to its file if it has changed. During a failover the write
+ * is postponed, because it would delay the writes of the record, unless this
+ * node may be switched off before the failover ends.
  */
 static void
 store_ending(struct database *database, struct moment now)
@@ -117,7 +123,8 @@ cause_watch_on_written(struct database *database, bool ok, struct moment now)
 	watch->write_at = moment_after(now, DISK_QUEUE_AGAIN_MS);
 }
 
-/* A server that refuses a session, or shuts down, does not hang. */
+/* Returns true if the server or its logins give no answer. A server that
+ * refuses a session, or is shutting down, does not count as hanging. */
 static bool
 server_hangs(struct database *database, struct moment now)
 {
@@ -178,10 +185,10 @@ observe_own_node(struct database *database, struct moment now)
 }
 
 /*
- * Returns true if the primary's reports are missing while this node's own
- * arrive. Corosync delivers those only while it runs on all members, so the
- * keeper hangs. Its exclusion is no test, because the watchdog may reset the
- * node first.
+ * Returns true if the primary's reports are missing while this node's own still
+ * arrive. Corosync delivers messages only while it runs on all members, so the
+ * primary's keeper must be hanging. Waiting until that keeper is excluded from
+ * the group would not do, because the watchdog may reset its node first.
  */
 static bool
 is_keeper_silent(struct database *database, const struct peer *primary)
@@ -223,9 +230,9 @@ observe_departure(struct database *database, struct moment now)
 }
 
 /*
- * Adds this node's ending to the promotion that replaced it. Repeats the
- * message until the history has it, because another node may be changing the
- * same entry.
+ * Adds the event that ended this node's service as the primary to the history
+ * entry of the promotion that replaced it. Repeats the message until the
+ * history has it, because another node may be changing the same entry.
  */
 static void
 add_to_history(struct database *database, struct moment now)

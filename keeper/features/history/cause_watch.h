@@ -2,8 +2,9 @@
 /*
  * cause_watch.h - collects the facts for decide_cause.h.
  *
- * This node's ending is stored in <database>.ending whenever it changes, so
- * that it survives a fencing or a power cut.
+ * This node's ending, the event that last ended its service, is stored in
+ * <database>.ending whenever it changes, so that it survives a fencing or a
+ * power cut.
  */
 #ifndef KEEPER_FEATURES_HISTORY_CAUSE_WATCH_H
 #define KEEPER_FEATURES_HISTORY_CAUSE_WATCH_H
@@ -16,7 +17,8 @@
 struct database;
 
 struct cause_watch {
-	/* This node. */
+	/* The event that last ended this node's service (decide_cause.h): the
+	 * present value, and the one in the file. */
 	struct ending ending, stored;
 	struct ending last_as_primary;
 	bool is_writing;
@@ -33,7 +35,8 @@ void cause_watch_tick(struct database *database, struct moment now);
 void cause_watch_on_written(
     struct database *database, bool ok, struct moment now);
 
-/* The content of the file. Invalid input reads as ENDING_UNKNOWN. */
+/* These encode and decode the file <database>.ending. Invalid input is decoded
+ * as ENDING_UNKNOWN. */
 #define CAUSE_WATCH_BYTES_MAX 32
 size_t cause_watch_put(unsigned char *buf, struct ending ending);
 struct ending cause_watch_get(const void *bytes, size_t nbytes);

@@ -17,8 +17,9 @@
  * and openGauss both accept. doc/metadatabase.md describes the tables.
  */
 
-#define SQL_MAX     4096
-#define LITERAL_MAX 320 /* the longest text, each byte of it doubled */
+#define SQL_MAX 4096
+/* Room for the longest text if quoting doubles each byte. */
+#define LITERAL_MAX 320
 #define WHEN_MAX    40
 
 /* SQLSTATE for the slower one of two nodes that insert the same row. */
@@ -42,7 +43,8 @@ check_tables(struct session *session, struct moment deadline, struct why *why)
 	    1, ignore_row, NULL, why);
 }
 
-/* Writes NULL for "", since openGauss stores '' as NULL. */
+/* Quotes the text as an SQL literal. Writes NULL for an empty text, because
+ * openGauss stores '' as NULL. */
 static bool
 quote(struct session *session, const char *text, char ret_literal[LITERAL_MAX])
 {

@@ -3,9 +3,10 @@
  * export_request.h - the messages between a keeper and its export worker, which
  * writes history to the metadatabase.
  *
- * Plain values of fixed size, between two programs on one node. Each worker
- * gets one request. It answers for each promotion that is in the metadatabase,
- * and at last once for everything, fencings included.
+ * The messages are plain structures of fixed size, because both programs run on
+ * one node. Each worker gets one request. It sends one answer for each
+ * promotion that it has written, and a final one when everything is written,
+ * including the fencings.
  */
 #ifndef KEEPER_FEATURES_HISTORY_EXPORT_REQUEST_H
 #define KEEPER_FEATURES_HISTORY_EXPORT_REQUEST_H
@@ -36,13 +37,15 @@ struct export_promotion {
 };
 
 struct export_request {
-	struct worker_exec_instance instance; /* the worker runs as its owner */
+	/* The worker runs as the owner of this instance. */
+	struct worker_exec_instance instance;
 	pid_t parent;
 	char conninfo[CONNINFO_MAX];
 	char cluster[EXPORT_REQUEST_CLUSTER_MAX];
 	char database[WIRE_NAME_MAX];
 	char node[EXPORT_REQUEST_NODE_MAX];
-	/* Without any events the worker only checks that it could write. */
+	/* The number of entries. If there are no entries and no fencings, the
+	 * worker only checks that it can connect and that the tables exist. */
 	unsigned n;
 	struct export_promotion entries[HISTORY_MAX];
 	struct fencings fencings;

@@ -40,7 +40,8 @@ decide_export(const struct export_facts *facts)
 	return EXPORT_LATER;
 }
 
-/* The child is killed this long after its own time limit. */
+/* The keeper kills the export process if it still runs this long after its own
+ * time limit. */
 #define GRACE_MS 5000
 
 void
@@ -96,7 +97,8 @@ metadatabase_export_on_written(struct database *database, bool ok)
 		database->metadatabase_export.is_exported_new = true;
 }
 
-/* If another metadatabase is configured, it needs all events. */
+/* If the parameter now names a different metadatabase, marks all events as not
+ * exported. */
 static void
 check_target(struct database *database)
 {
@@ -353,7 +355,8 @@ metadatabase_export_tick(struct database *database, struct moment now)
 }
 
 /*
- * A process that hangs in the kernel survives SIGKILL, and init will reap it.
+ * Kills the export process without waiting for it. If it hangs in the kernel,
+ * it outlives the keeper, and init reaps it.
  */
 void
 metadatabase_export_stop(struct database *database)

@@ -25,22 +25,26 @@ struct promotion_entry;
 /*
  * decide_export() says whether it is time to export events.
  *
- * Each node has all events. The primary's node exports them at once, the others
- * a minute later if that has failed. So events are not lost if the primary's
- * node cannot reach the metadatabase.
+ * Each node has all events. The primary's node exports them at once, and each
+ * other node a minute later, skipping rows that exist. So events are not lost
+ * if the primary's node cannot reach the metadatabase.
  */
 
-/* Delay after the event, because clients have priority. */
+/* The primary's node exports an event only after this delay, because clients
+ * have priority after a promotion. */
 #define EXPORT_PRIMARY_MS 1000
-/* The delay on the other nodes, which export only what the primary has not. */
+/* The other nodes export an event after this delay, in case the primary's node
+ * could not. */
 #define EXPORT_OTHER_MS 60000
-#define EXPORT_AGAIN_MS 15000 /* after a failure */
-#define EXPORT_PROBE_MS 60000 /* between connection checks without events */
+#define EXPORT_AGAIN_MS 15000 /* delay after a failed export */
+/* Interval of connection checks while there are no events to export. */
+#define EXPORT_PROBE_MS 60000
 
 struct export_facts {
-	/* A metadatabase and a database worker are configured. */
+	/* A metadatabase is configured, and the database is observed on this
+	 * node. */
 	bool is_wanted;
-	bool is_under_way; /* one export at a time for each database */
+	bool is_under_way; /* an export of this database's events is running */
 	bool is_primary;
 	unsigned nunexported;   /* events that were not exported yet */
 	int64_t since_event_ms; /* since the newest event */
@@ -66,19 +70,23 @@ struct metadatabase_export {
 	struct why problem;    /* of the last request; "" if it succeeded */
 	uint64_t dropped_term; /* history_run.dropped_term at the last check */
 	/*
-	 * As counted by fencing_history_nknown(). This is not stored: after a
-	 * restart, the keeper exports all fencings again, and the metadatabase
-	 * ignores known ones.
+	 * The values of fencing_history_nknown() for the running export and for
+	 * the last successful one. They are not stored: after a restart, the
+	 * keeper exports all fencings again, and the metadatabase ignores known
+	 * ones.
 	 */
 	unsigned nfencings_sent, nfencings_exported;
-	bool is_exported_new;     /* exported entries are not in the file yet */
+	/* The list of exported entries has changed since it was written to its
+	 * file. */
+	bool is_exported_new;
 	bool is_exported_written; /* a write is pending */
 };
 
 void metadatabase_export_init(struct database *database);
 void metadatabase_export_stop(struct database *database);
 
-/* Logs once that the full history has dropped an entry before its export. */
+/* Logs once if the history was full and has dropped an entry that was not
+ * exported yet. */
 void metadatabase_export_warn_of_dropped(struct database *database);
 
 /* The write of the list of exported entries has finished. */

@@ -12,8 +12,9 @@
 
 #define PACKET_MAX 1024
 /*
- * A node counts as serving for this long after its last view with a primary,
- * because a view ends before the next group forms.
+ * For this long after its last view with a primary, a node introduces itself as
+ * part of a serving cluster. The present view cannot show that, because it has
+ * already ended when a new group forms.
  */
 #define SERVED_MS 60000
 
@@ -57,8 +58,9 @@ set_aside(struct keeper *keeper, const char *file)
 }
 
 /*
- * Keeps a watermark that names its cluster, because it describes the data and
- * not the membership.
+ * Renames the database's watermark file, unless the watermark has a cluster id.
+ * Such a watermark stays valid, because it describes the data directory and not
+ * the node's membership.
  */
 static bool
 set_watermark_aside(struct keeper *keeper, const char *database)
@@ -95,7 +97,8 @@ set_settings_aside(struct keeper *keeper, const char *database)
 	return true;
 }
 
-/* The record is last, because a repeated attempt finds the database by it. */
+/* Renames all files of the database. The record is renamed last, because a
+ * repeated attempt finds the database by its record. */
 static bool
 set_database_aside(struct keeper *keeper, const char *database)
 {
@@ -227,7 +230,8 @@ identity_on_written(struct keeper *keeper, bool ok)
 	    moment_after(keeper_now(keeper), DISK_QUEUE_AGAIN_MS);
 }
 
-/* Changes of the nodes. */
+/* These functions keep the roster up to date when nodes are added or
+ * removed. */
 
 static void
 follow_nodelist(struct keeper *keeper)
@@ -290,7 +294,7 @@ identity_tick(struct keeper *keeper, struct moment now)
 	save_roster(keeper, now);
 }
 
-/* The group. */
+/* These functions exchange introductions with the members of the group. */
 
 /* Returns nmembers if the node is no member. */
 static unsigned
@@ -314,8 +318,9 @@ meeting_with(const struct identity *identity, uint32_t node)
 }
 
 /*
- * Keeps the result of each member's last introduction until its next one,
- * because its messages to the former group may still arrive.
+ * Replaces the list of members. Keeps the verdict on each member's last
+ * introduction until its next one arrives, because messages that the member
+ * sent to the former group may still be delivered.
  */
 static void
 set_members(struct identity *identity, const struct partition_group *group)
@@ -341,7 +346,8 @@ identity_on_group(struct keeper *keeper, uint32_t self,
 
 	set_members(identity, group);
 	if (group->nnodes == 0) {
-		/* Corosync may return as a node of another cluster. */
+		/* Forget the former cluster, because Corosync may be restarted
+		 * with the configuration of another one. */
 		identity->listed.nnodes = 0;
 		identity->served_at = MOMENT_UNSET;
 		return;

@@ -21,12 +21,13 @@ struct keeper;
 struct qdevice;
 struct wire_packet;
 
-#define IDENTITY_TAG 1004 /* identifies the results of writes of the roster */
+#define IDENTITY_TAG 1004 /* the disk queue's tag for writes of the roster */
 
 /* The state of identity.c. */
 struct identity {
 	struct roster roster;
-	struct introduction sent; /* in the present group */
+	/* The introduction that this keeper has sent to the present group. */
+	struct introduction sent;
 	unsigned nmembers;
 	struct identity_member {
 		struct roster roster;
@@ -34,10 +35,13 @@ struct identity {
 	} members[PARTITION_NODES_MAX];
 	/* The nodes of corosync.conf; none while Corosync is not connected. */
 	struct partition_group listed;
-	struct moment served_at; /* the last active view with a primary */
+	/* When this node was last in an active view that had a primary. */
+	struct moment served_at;
 	bool is_unsaved, is_writing;
 	struct moment write_at;
-	bool is_void;       /* this keeper must not join the group */
+	/* This node's records do not belong to the cluster, so the keeper must
+	 * not join the group. */
+	bool is_void;
 	struct why failure; /* why void records could not be set aside */
 };
 
@@ -56,13 +60,16 @@ bool identity_on_packet(
 /* True if the member's messages about databases and history must be dropped. */
 bool identity_ignores(const struct keeper *keeper, uint32_t node);
 
-/* Declares this node's records void, and ends the keeper. */
+/* Marks this node's records as not belonging to the cluster, and ends the
+ * keeper. The next keeper renames them and starts without records. */
 void identity_renew(struct keeper *keeper, const char *reason);
 
-/* Adds the installations to an answer for the quorum device. */
+/* Adds the installation ids of this node and the others (cpg/roster.h) to an
+ * answer for the quorum device. */
 void identity_fill_status(const struct keeper *keeper, struct qdevice *status);
 
-/* Returns true if records keep a view from forming, and describes that. */
+/* Returns true if void records, or those of another cluster, prevent a view.
+ * Then sets a sentence and a remedy for the status. */
 bool identity_problem(const struct keeper *keeper, struct why *ret_sentence,
     struct why *ret_remedy);
 

@@ -20,12 +20,13 @@
 #include "lib/worker.h"
 
 /*
- * How long a result is offered. The client may fetch those of slower nodes
- * first.
+ * How long the child waits for the client's input, and then for the client to
+ * fetch the result. It is long, because the client may first wait for slower
+ * nodes.
  */
 #define SERVE_MS 3600000
 
-/* The call for the child that is started next. */
+/* The command for the next child process, which inherits this variable. */
 static struct remote_call next_call;
 
 static bool
@@ -39,7 +40,8 @@ has_keeper(const struct keeper *keeper, uint32_t node)
 	return false;
 }
 
-/* Returns the release of the node's keeper if it has no remote commands. */
+/* Returns the GaussHA version of the node's keeper if it is too old for remote
+ * commands, otherwise NULL. */
 static const char *
 find_old_release(const struct keeper *keeper, uint32_t node)
 {
@@ -191,15 +193,16 @@ remote_runner_stop(struct keeper *keeper)
 
 #define PART_PATH "/run/gaussha/report.tar.gz"
 #define JOIN_MS   5000
-/* For tar, after the collection. */
+/* Time that tar may take to pack the collected files. */
 #define PACK_MS 60000
 
-/* For the child that is started next. */
+/* The arguments for the next child process, which inherits these variables. */
 static struct part_message part_order;
 static uint32_t part_node;
 
-/* The packet has a database's name, because a keeper before 0.5.0 would create
- * a record for WIRE_NO_DATABASE. */
+/* The request concerns no database, but its packet still names one. A keeper
+ * before GaussHA 0.5.0 would take WIRE_NO_DATABASE for a new database, and
+ * create a record for it. */
 void
 remote_part_request(
     struct keeper *keeper, const struct request *request, struct answer *answer)
@@ -224,7 +227,8 @@ remote_part_request(
 	answer->kind = ANSWER_REFUSED;
 }
 
-/* Returns the descriptor of the file, or -1. */
+/* Runs gaussha report --local. Returns a descriptor of the resulting archive,
+ * or -1. */
 static int
 collect_part(struct why *why)
 {

@@ -17,7 +17,8 @@ struct keeper;
 struct request;
 struct wire_packet;
 
-/* One for each other node of the largest cluster, and a few more. */
+/* The most remote commands that may run at once: one for each other node of the
+ * largest cluster, and a few more. */
 #define REMOTE_CHILDREN_MAX 12
 
 /* A child process that serves another node. */
@@ -31,7 +32,8 @@ struct remote_child {
 /* The state of remote_runner.c. */
 struct remote_runner {
 	struct remote_child children[REMOTE_CHILDREN_MAX];
-	struct remote_child collector; /* of this node's part of a report */
+	/* The child that collects this node's part of a gaussha report. */
+	struct remote_child collector;
 };
 
 /* Handles REQUEST_REMOTE: passes it to the keeper of the other node. */
@@ -56,8 +58,9 @@ void remote_runner_stop(struct keeper *keeper);
 void remote_part_request(struct keeper *keeper, const struct request *request,
     struct answer *answer);
 
-/* Returns false for a packet of another kind. A new request ends the previous
- * one. */
+/* Handles another node's request for this node's part of a gaussha report; a
+ * collection that is still running is aborted. Returns false for a packet of
+ * another kind. */
 bool remote_part_on_packet(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now);
 

@@ -23,9 +23,9 @@ no_score(const char *sentence)
 }
 
 /*
- * If the server is slow to answer, the score does not change until
- * decide_stop() replaces the primary. Otherwise a single failed query or a
- * restart of the keeper would demote it.
+ * Returns the score for a server that runs but does not answer. A primary keeps
+ * its score until decide_stop() replaces it. Otherwise a single failed query or
+ * a restart of the keeper would demote it.
  */
 static struct score_verdict
 of_silent(const struct score_facts *facts)
@@ -72,8 +72,8 @@ of_primary(const struct score_facts *facts)
 	return with_score(SCORE_PRIMARY);
 }
 
-/* Judges the node by its own state. Returns false if the other nodes matter,
- * too. */
+/* Sets the verdict and returns true if this node's own state determines the
+ * score. Returns false if the score also depends on the other nodes. */
 static bool
 judge_by_own_state(
     const struct score_facts *facts, struct score_verdict *ret_verdict)
@@ -126,8 +126,8 @@ of_rank(const struct promotion_facts *world, const struct successor *rank)
 	return verdict;
 }
 
-/* Among equal scores Pacemaker would choose any node. So a node that would have
- * the successor's score gets one point less. */
+/* Among equal scores Pacemaker would choose any node. So a node that would tie
+ * with the successor, the first of the ranking, gets one point less. */
 static struct score_verdict
 of_ranked(const struct promotion_facts *world, const struct successor *own,
     const struct successor *first)
@@ -178,8 +178,9 @@ of_candidate(
 }
 
 /*
- * Returns true if this node's promotion must wait for a replay. Never for the
- * target of a switchover, whose replay was checked with the request.
+ * Returns true if this node's promotion must wait for a replay. Returns false
+ * for the target of a switchover, whose replay was checked when the switchover
+ * was requested.
  */
 static bool
 awaits_replay(const struct score_facts *facts,

@@ -10,11 +10,11 @@
  * No standby has a higher score than a primary, so that Pacemaker does not move
  * the role. The only exception is a node that an administrator has requested.
  *
- * A node with a grant gets a primary's score at once, or a constraint would
- * take the role away again. A dead primary loses its score, because Pacemaker
- * then demotes it and promotes another node in one transition. After
- * crm_resource --fail, Pacemaker 2.1.5 would stop it without a demote, and
- * leave a failed action.
+ * A node with a grant gets a primary's score at once; otherwise a location
+ * constraint could make Pacemaker demote it again. A dead primary loses its
+ * score, because Pacemaker then demotes it and promotes another node in one
+ * transition. After crm_resource --fail, Pacemaker 2.1.5 would stop it without
+ * a demote, and leave a failed action.
  */
 #ifndef KEEPER_FEATURES_PACEMAKER_DECIDE_SCORE_H
 #define KEEPER_FEATURES_PACEMAKER_DECIDE_SCORE_H
@@ -34,21 +34,24 @@ enum score {
 	SCORE_DEFECTIVE = 15, /* would serve, but another node has no defect */
 	SCORE_LAST = 20,      /* only if no other node can be promoted */
 	SCORE_REPLAYING = 40, /* another node would be ready much sooner */
-	SCORE_LAGGING = 50,   /* catching up, or not in the rule */
+	SCORE_LAGGING = 50,   /* catching up, or not a synchronous standby */
 	SCORE_NEXT = 100, /* could be promoted, but another node is better */
 	/*
-	 * Follows the primary closely, or has lost it and has the latest WAL.
-	 * Both cases have the same score, because each change starts
-	 * Pacemaker's scheduler and would delay the failover.
+	 * The standby follows the primary closely, or the primary is lost and
+	 * this standby has the latest WAL. Both cases have the same score,
+	 * because each change of a score starts Pacemaker's scheduler and would
+	 * delay the failover.
 	 */
 	SCORE_READY = 200,
 	/*
-	 * The permanent score of a primary, which is used when Pacemaker has
-	 * lost the transient scores. It is higher than a standby's. It is lower
-	 * than a primary's, so that a node that returns with an old one does
-	 * not replace its successor.
+	 * The value of the permanent attribute on the primary's node, which
+	 * Pacemaker uses if it has lost the transient scores. It is higher than
+	 * a standby's score. It is lower than SCORE_PRIMARY, so that a former
+	 * primary that returns with this attribute does not replace its
+	 * successor.
 	 *
-	 * It beats a standby with a location constraint of up to 600.
+	 * It also exceeds a standby's score plus a location constraint of up to
+	 * 600.
 	 */
 	SCORE_PERMANENT = 800,
 	SCORE_PRIMARY = 1000,
@@ -63,28 +66,31 @@ struct score_facts {
 	bool is_checked;
 	bool runs;
 	bool answers;
-	bool has_answered; /* since this keeper observes it */
-	bool was_primary;  /* when it last answered */
+	/* The server has answered at least once since this keeper found it. */
+	bool has_answered;
+	bool was_primary; /* its role at its last answer */
 	bool is_primary;
 	bool has_grant;  /* is being promoted */
 	bool is_standby; /* not a cascaded standby */
-	/* Its data is incomplete or cannot follow the primary. */
+	/* This node's data is incomplete, or cannot follow the primary. */
 	bool needs_build;
 	/* The primary was lost a moment ago, and not all standbys were observed
 	 * since. */
 	bool is_unsettled;
 	bool stands_down; /* is being stopped on purpose */
 	bool is_wanted;   /* target of a requested switchover */
-	bool is_forced;   /* even if commits are lost */
-	/* A failed primary that is being restarted on this node. others_yield:
-	 * the other nodes have removed their scores. */
+	bool is_forced;   /* that request accepts a loss of commits */
+	/* is_reviving: this node's failed primary is being restarted in place.
+	 * others_yield: the other nodes have removed their scores for that. */
 	bool is_reviving, others_yield;
 	bool is_revived_elsewhere;
 	/* The record names another, newer primary. */
 	bool is_superseded;
 	bool is_usurper; /* promoted by hand: incumbent.h */
-	bool is_barred;  /* by the other region: region_run.h */
-	bool hands_over; /* a primary that decide_stop() replaces */
+	/* The other region leads, or is about to: region_run.h. */
+	bool is_barred;
+	/* This primary must give up its role, by decide_stop(). */
+	bool hands_over;
 	/* Whether each of world.candidates is sick. */
 	bool others_sick[PARTITION_NODES_MAX];
 	bool is_view_missing; /* there was no active view for a long time */

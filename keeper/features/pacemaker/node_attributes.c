@@ -104,7 +104,8 @@ format_sync(const struct report *own, struct attribute_values *values)
 		    own->senders[i].name, own->senders[i].sync_state);
 }
 
-/* The primary reports whether this standby is synchronous. */
+/* Sets the attribute ATTR_SYNC on a standby, if the primary's report lists that
+ * standby as synchronous. */
 static void
 format_is_sync(
     const struct attribute_source *source, struct attribute_values *values)
@@ -237,7 +238,7 @@ decide_attribute_update(const struct attribute_update_facts *facts)
 }
 
 /* Returns true if another node is being promoted after the loss of the primary.
- * A grant that does not produce a primary soon is ignored. */
+ * Returns false once ATTRIBUTE_FAILOVER_MS has passed without a new primary. */
 static bool
 is_chosen(const struct attribute_update_facts *facts)
 {
@@ -281,23 +282,29 @@ decide_attribute_update_score(
 
 #define POSITIONS_MS 15000
 /* Interval for sending all attributes again, because a restarted Pacemaker may
- * have lost them. A query would cost as much. */
+ * have lost them. Querying whether it still has them would cost as much as
+ * sending them. */
 #define ALL_MS        60000
 #define FAIL_AGAIN_MS 2000
-/* Time until a restarted daemon of Pacemaker accepts connections. */
+/* Delay before lost attributes are sent again after a failed attempt. A
+ * restarted daemon of Pacemaker accepts connections soon. */
 #define FORGOTTEN_AGAIN_MS 250
-/* Time until Pacemaker's controller has joined the cluster again. */
+/* The same delay while Pacemaker's controller has not joined the cluster
+ * again. */
 #define JOINING_AGAIN_MS 500
-/* How long Pacemaker needs to handle a reported failure. Longer than a
- * failover, but shorter than a second attempt. */
+/* For this long after the server's death, agents are informed that the keeper
+ * has reported it and Pacemaker is handling it. That is longer than a failover,
+ * but ends before a second attempt. */
 #define REPORTED_MS 5000
 #define DIED_MS     30000
-/* If a server was stopped for a rebuild, its failure is reported after this
- * time without any agent. Agents normally run a monitor every few seconds, but
- * Pacemaker may never start one again that it cancelled for a promotion. */
+/* If a server was stopped for a rebuild, the keeper leaves it to the agent. It
+ * reports a failure to Pacemaker only if no agent has run for this long. Agents
+ * normally run a monitor every few seconds, but Pacemaker may never restart a
+ * monitor that it cancelled for a promotion. */
 #define UNATTENDED_MS 100000
 
-/* The attributes set by an earlier keeper are unknown. */
+/* Marks all published values as unknown ("?"), because an earlier keeper
+ * process may have set any of them. */
 void
 node_attributes_init(struct database *database)
 {
@@ -409,7 +416,8 @@ node_attributes_has_died(const struct database *database, struct moment now)
 	return moment_is_recent(attributes->died_at, DIED_MS, now);
 }
 
-/* Keeps the old score if no decision is possible. */
+/* Computes this node's promotion score. Keeps the old one if no decision is
+ * possible now. */
 static void
 update_score(struct database *database, struct moment now)
 {
@@ -440,7 +448,8 @@ update_score(struct database *database, struct moment now)
 	attributes->is_judged = true;
 }
 
-/* For example "term 3 of n1, ANY 1 (n2,n3), and 2 older rules". */
+/* Describes the record, for example as "term 3 of n1, ANY 1 (n2,n3), and 2
+ * older rules". Returns "" unless this node is the recorded primary. */
 static const char *
 describe_record(const struct database *database)
 {
@@ -497,9 +506,9 @@ has_score(const struct attribute_values *values)
 }
 
 /*
- * Returns true if a standby's first score waits to be sent. Further changes
- * must not postpone it, because no primary can hand over to a standby whose
- * score Pacemaker lacks.
+ * Returns true if a standby's first score has not been sent yet. Changes of
+ * other attributes must not postpone it further, because a primary cannot hand
+ * over to a standby for which Pacemaker has no score.
  */
 static bool
 is_score_awaited(const struct node_attributes *attributes,
@@ -525,8 +534,8 @@ node_attributes_tick(
 	if (peers_primary(&database->peers, now) != NULL)
 		attributes->primary_at = now;
 	/*
-	 * The grant counts until synchronous_standby_names is first set,
-	 * because the promote action waits for that too.
+	 * Treat the promotion as running until synchronous_standby_names is
+	 * first set, because the agent's promote action waits for that too.
 	 */
 	if (database->grant != DATABASE_GRANT_NONE ||
 	    (database->syncrep.step == RULE_CHANGE_NAMING &&
@@ -578,8 +587,8 @@ attribute_update_facts(const struct database *database, struct moment now)
 		.had_primary = moment_is_set(attributes->primary_at),
 		.since_primary_ms =
 		    moment_between_ms(attributes->primary_at, now),
-		/* A change now could make Pacemaker treat the primary as a
-		 * standby. */
+		/* After a reload-agent on the primary, a changed attribute
+		 * could make Pacemaker treat the primary as a standby. */
 		.is_relearning = primary != NULL && primary->relearning,
 		.reload_may_follow =
 		    cib_watch_reload_may_follow(database->keeper, now),
@@ -625,8 +634,8 @@ node_attributes_is_outbid(const struct database *database)
 		   atoi(attributes->published.value[ATTR_SCORE]));
 }
 
-/* This node still has an old permanent score, and Pacemaker uses it because it
- * has no other score of this node. */
+/* Returns true if this node may still have an outdated permanent score, which
+ * Pacemaker would use because this keeper has not sent a transient one yet. */
 static bool
 misleads(const struct node_attributes *attributes)
 {
@@ -700,8 +709,9 @@ fill_message(struct database *database, struct moment now,
 			add_attribute(
 			    database, (enum attribute_kind)i, message);
 	/*
-	 * The next score must be sent, even if it equals the one that Pacemaker
-	 * has lost.
+	 * Pacemaker has lost the score, and no new one is known yet. Mark it as
+	 * unknown, so that the next score is sent even if it equals the lost
+	 * one.
 	 */
 	if (attributes->is_forgotten && !attributes->is_judged)
 		strcpy(attributes->published.value[ATTR_SCORE], "?");

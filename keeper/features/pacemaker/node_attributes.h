@@ -26,7 +26,7 @@ struct score_verdict;
 /* Pacemaker never promotes a node with this score. */
 #define ATTRIBUTE_NEVER "-INFINITY"
 
-/* Value on a synchronous standby. */
+/* The value of the attribute "<database>-sync" on a synchronous standby. */
 #define ATTRIBUTE_IS_SYNC "yes"
 
 /*
@@ -36,16 +36,19 @@ struct score_verdict;
 enum attribute_kind {
 	ATTR_SCORE,
 	/*
-	 * A primary's permanent score, with the same name. It remains when
-	 * Pacemaker loses the transient attributes. Setting it removes it from
-	 * the other nodes.
+	 * The primary's permanent score, which has the same attribute name as
+	 * the transient one. It remains when Pacemaker loses the transient
+	 * attributes. When it is set on one node, it is removed from the
+	 * others.
 	 */
 	ATTR_PERMANENT,
 	ATTR_STATE,
 	ATTR_PROMOTION, /* why this node cannot be promoted */
 	ATTR_TERM,
-	ATTR_RECORD, /* on the recorded primary: a copy for display only */
-	ATTR_LEASE,  /* only on the node that has the lease */
+	/* A summary of the record, for display; only on the recorded
+	 * primary. */
+	ATTR_RECORD,
+	ATTR_LEASE, /* only on the node that has the lease */
 	/* On a primary: its standbys and which of them are synchronous. On a
 	 * synchronous standby: "yes", for use in constraints. */
 	ATTR_SYNC,
@@ -54,7 +57,7 @@ enum attribute_kind {
 	ATTR_COUNT,
 };
 
-/* "" means that the attribute does not exist. */
+/* The value of each attribute; "" means that the attribute does not exist. */
 struct attribute_values {
 	char value[ATTR_COUNT][ATTRIBUTE_MAX];
 };
@@ -70,7 +73,8 @@ struct attribute_source {
 	const char *record;
 };
 
-/* Pure. Also sets the positions (LSN, lag), which change all the time. */
+/* Computes the values of all attributes, including LSN and lag, which change
+ * all the time. Pure. */
 void node_attributes_fill(
     const struct attribute_source *source, struct attribute_values *ret_values);
 
@@ -89,32 +93,36 @@ void node_attributes_name(const char *database, enum attribute_kind which,
 
 /* A value is sent when it has been stable for this long. */
 #define ATTRIBUTE_SETTLED_MS 1500
-/* Longer than a complete failover in a cluster of nine nodes. */
+/* After the loss of the primary, attributes for display are held back for up to
+ * this long. That is longer than a complete failover in a cluster of nine
+ * nodes. */
 #define ATTRIBUTE_FAILOVER_MS 10000
-/* Pacemaker starts a new primary's address within this time after the end of
- * its grant. */
+/* Pacemaker starts the virtual IP on a new primary within this time after the
+ * promotion has ended. */
 #define ATTRIBUTE_ADDRESS_MS 750
 
 struct attribute_update_facts {
 	int64_t since_change_ms;
 	bool has_primary;         /* a primary is online */
 	bool had_primary;         /* there was one since the keeper started */
-	int64_t since_primary_ms; /* since it was last online */
+	int64_t since_primary_ms; /* time since a primary was last online */
 	/* Pacemaker does not know the primary's role: agent_reload.h. */
 	bool is_relearning;
 	/* The configuration has just changed, so a reload-agent may follow. */
 	bool reload_may_follow;
 	/*
 	 * A switchover has begun, and the old primary still runs. After a
-	 * reload-agent, Pacemaker knows its role only from its monitor. That
-	 * monitor is cancelled first, so a transition that is aborted then
-	 * would skip the demote.
+	 * reload-agent, Pacemaker knows the primary's role only from the
+	 * recurring monitor, which it cancels before the demote. If a changed
+	 * attribute aborted the transition at that point, the demote would be
+	 * skipped.
 	 */
 	bool awaits_demote;
 	/* Another keeper reports that its node is being promoted. */
 	bool another_has_grant;
-	bool had_grant;         /* this node, since the keeper started */
-	int64_t since_grant_ms; /* since it last had one */
+	/* This node has had a grant since the keeper started. */
+	bool had_grant;
+	int64_t since_grant_ms; /* time since this node last had a grant */
 	/* This node's server is the only primary, but the record names another
 	 * node, as after gs_ctl switchover. */
 	bool has_promoted_itself;
@@ -123,10 +131,10 @@ struct attribute_update_facts {
 bool decide_attribute_update(const struct attribute_update_facts *facts);
 
 /*
- * May a changed score be sent at once? published is the score that Pacemaker
- * has. True if Pacemaker needs it to choose a node: the primary loses its
- * score, there is no primary, or an administrator has requested or made a
- * switchover.
+ * Returns true if a changed score must be sent at once. published is the score
+ * that Pacemaker has now. The new one is urgent if Pacemaker needs it to choose
+ * a node: the primary loses its score, there is no primary, or an administrator
+ * has requested or made a switchover.
  *
  * The score of a node that Pacemaker promotes is held back until the virtual IP
  * has started. An earlier change aborts the transition, which costs
@@ -143,7 +151,7 @@ bool decide_attribute_update_score(const struct attribute_update_facts *facts,
 bool decide_attribute_update_is_outbid(enum score score, int published);
 
 struct node_attributes {
-	/* Present values; positions may be older. */
+	/* The values that were last computed for this node. */
 	struct attribute_values seen;
 	/* The values that Pacemaker has, as far as known. */
 	struct attribute_values published;
@@ -154,12 +162,15 @@ struct node_attributes {
 	bool is_failure_due;
 	bool is_failure_sent; /* being sent */
 	bool is_all_due;      /* send all attributes, even unchanged ones */
-	/* Pacemaker has lost all attributes: send them at once. */
+	/* Pacemaker has lost this node's attributes, so all are sent at
+	 * once. */
 	bool is_forgotten;
 	bool is_forgotten_sent;
-	bool after_join; /* wait until the controller has joined again */
+	/* Send them only after the local controller has joined the cluster
+	 * again. */
+	bool after_join;
 	struct score_verdict score;
-	bool is_judged; /* score is valid */
+	bool is_judged; /* the member score is valid */
 	enum score_permanent
 	    permanent; /* should this node have the permanent score? */
 	struct moment changed_at, positions_at, all_at, failed_at, died_at;
@@ -175,19 +186,22 @@ void node_attributes_on_death(struct database *database, struct moment now);
 /* The database is primary again, so an earlier failure no longer matters. */
 void node_attributes_on_primary(struct database *database);
 
-/* The database was stopped, so an earlier failure does not matter for its next
- * start. */
+/* Cancels a pending report of a failure. Called when an agent has stopped the
+ * database, after which the failure no longer matters. */
 void node_attributes_forget_failure(struct database *database);
 
-/* An agent has registered the database for the first time or again, so earlier
- * scores are invalid. */
+/* Discards the last computed score. Called when an agent registers a database
+ * that was not registered. */
 void node_attributes_begin(struct database *database);
 
-/* Pacemaker was restarted and may have lost all attributes. */
+/* Has all attributes sent again, because Pacemaker may have been restarted and
+ * lost them. */
 void node_attributes_renew(struct database *database);
 
-/* Pacemaker has lost all attributes just now. is_controller: its controller has
- * exited. The other nodes delete the attributes before it joins again. */
+/* Pacemaker has just lost this node's attributes, so they are sent again at
+ * once. is_controller says that the local controller has exited. The other
+ * nodes then delete the attributes, so sending waits until the controller has
+ * joined again. */
 void node_attributes_forgotten(struct database *database, bool is_controller);
 
 /* Computes the attributes. node_attributes_next() sends them. */

@@ -18,8 +18,8 @@
 #include "lib/loop.h"
 #include "lib/text.h"
 
-/* A changed value is sent after this delay. The loss of a node changes it, too,
- * and then the scores are more urgent. */
+/* A changed gateway attribute is sent after this delay. The loss of a node
+ * changes these attributes too, and then the promotion scores must go first. */
 #define SETTLE_MS 1000
 #define RETRY_MS  5000
 /* Unchanged values are sent again, in case Pacemaker has lost them. */
@@ -76,8 +76,8 @@ pacemaker_gateway_next(struct pacemaker_gateway *gateway,
 	const char *relay = relay_text(values.relay);
 	char number[16];
 
-	/* Older quorum devices do not report the relay: they set both
-	 * attributes themselves. */
+	/* The quorum device of an older GaussHA does not report the relay, and
+	 * sets both attributes itself. */
 	if (relay == NULL)
 		return false;
 	if (!is_same(&values, &gateway->seen))
@@ -122,8 +122,8 @@ on_worker_answer(
 
 static void worker_ready(void *context);
 
-/* Starts a new process. The last message may not have arrived, so it counts as
- * failed and is sent again. */
+/* Replaces the worker process. The last message may not have reached Pacemaker,
+ * so it counts as failed and is sent again. */
 static void
 renew_worker(struct keeper *keeper)
 {
@@ -290,7 +290,8 @@ on_daemon_exit(void *context)
 	repeat_attributes(keeper, one->is_controller);
 }
 
-/* If the process cannot be watched, a restart shows as a new process id. */
+/* Finds the daemon's process and watches for its exit. If it cannot be watched,
+ * a restart is detected here, by the changed process id. */
 static void
 find_daemon(struct keeper *keeper, struct pacemaker_daemon *one)
 {
@@ -300,8 +301,8 @@ find_daemon(struct keeper *keeper, struct pacemaker_daemon *one)
 	if (pid != 0 && one->pid != 0 && pid != one->pid)
 		on_daemon_exit(one);
 	/*
-	 * Send them again, because they may have gone to a short-lived process
-	 * in between.
+	 * Send the attributes again: those sent after the exit may have gone to
+	 * a process that has since died too.
 	 */
 	else if (pid != 0 && one->has_exited)
 		repeat_attributes(keeper, one->is_controller);

@@ -52,7 +52,7 @@ struct pacemaker_messages {
 	 * quorum device, or none. */
 	struct database *pending;
 	bool is_device_pending;
-	unsigned turn; /* the database that may send next */
+	unsigned turn; /* index of the database that may send next */
 	struct pacemaker_gateway gateway;
 };
 
@@ -84,7 +84,8 @@ struct pacemaker_daemon {
 	pid_t pid; /* of the last process seen */
 	int fd; /* becomes readable when the process exits; -1: not found yet */
 	struct moment searched_at;
-	bool has_exited; /* and no successor is known yet */
+	/* The process has exited, and its replacement was not found yet. */
+	bool has_exited;
 };
 
 void pacemaker_watch_init(struct keeper *keeper);

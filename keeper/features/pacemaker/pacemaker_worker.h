@@ -35,8 +35,8 @@ struct pacemaker_worker_message {
 	char resource[ATTRIBUTE_MAX];
 	char node[NODE_NAME_MAX];
 	/* Wait until Pacemaker's controller on this node has joined the others,
-	 * and then send all attributes again, even those that its daemons
-	 * consider sent. */
+	 * and then send all attributes again, even those that the attribute
+	 * manager considers already written. */
 	bool after_join;
 	unsigned nattributes; /* at most one of them with lasts set */
 	struct pacemaker_worker_attribute

@@ -18,10 +18,11 @@
 #include "keeper/features/region/region_run.h"
 #include "keeper/services/group/reach.h"
 
-/* After the loss of a primary, scores do not change for this long. By then each
- * keeper has observed its database again. */
+/* For this long after the loss of a primary, the scores are not changed. That
+ * gives each keeper time to observe its standby's last position. */
 #define UNSETTLED_MS 200
-/* Scores wait at most this long for standbys that still replay WAL. */
+/* After the loss of a primary, new scores are delayed at most this long for
+ * standbys that still replay WAL. */
 #define REPLAY_MS 2000
 /* Without an active view for this long, a standby loses its score. A view
  * normally forms within milliseconds. */
@@ -78,8 +79,9 @@ fill_others(const struct database *database, struct moment now,
 }
 
 /*
- * A standby that still replays received WAL will soon report a later position,
- * unless its replay is late.
+ * Returns true if a standby is still replaying received WAL, and so will soon
+ * report a later position. A standby whose replay lags by REPLAY_MS or more is
+ * not counted.
  */
 static bool
 somebody_replays(const struct database *database, struct moment now)
@@ -94,8 +96,9 @@ somebody_replays(const struct database *database, struct moment now)
 	return false;
 }
 
-/* After gs_ctl switchover, a standby promotes itself. If Pacemaker chose
- * another one meanwhile, that standby would have to be rebuilt. */
+/* Returns true if a standby is promoting itself, as after gs_ctl switchover. If
+ * Pacemaker promoted another node meanwhile, that standby would have to be
+ * rebuilt. */
 static bool
 somebody_promotes_itself(const struct database *database, struct moment now)
 {
@@ -151,7 +154,7 @@ seems_behind(const struct database *database, struct moment now)
 	if (own == NULL || !observer_sees(database))
 		return false;
 	if (lsn_cmp(own->lsn, observer->seen.state.lsn) != 0)
-		return true; /* the last observation was not reported yet */
+		return true; /* not in this node's report yet */
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 
@@ -165,8 +168,8 @@ seems_behind(const struct database *database, struct moment now)
 	return false;
 }
 
-/* True if this node's promotion needs the answer of a standby that is down. No
- * later position changes that. */
+/* Returns true if this node cannot be promoted because a standby that it needs
+ * is down. Waiting for later WAL positions would not change that. */
 static bool
 lacks_refusal(const struct database *database,
     const struct promotion_facts *world, struct moment now)

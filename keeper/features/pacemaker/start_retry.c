@@ -42,8 +42,9 @@ start_retry_on_registration(
 {
 	struct start_retry *retry = &database->start_retry;
 
-	/* Only a monitor or a new start ends the failure. Pacemaker may run a
-	 * demote between a failed start and the stop. */
+	/* Forget a failed start only at a monitor or a new start. Other actions
+	 * prove nothing: Pacemaker may run a demote between the failed start
+	 * and the stop. */
 	if (request->monitor_s > 0 || !database->is_registered)
 		retry->failed_at = MOMENT_UNSET;
 	if (request->monitor_s == 0 && request->registration.sick[0] != '\0') {
@@ -86,9 +87,9 @@ do_clients_wait(const struct database *database, struct moment now)
 }
 
 /*
- * Returns true if another node might take over by max_lag_bytes. This keeper
- * cannot be sure, because only one that has the primary's last report can judge
- * that.
+ * Returns true if another node might take over with a loss that max_lag_bytes
+ * allows. This keeper cannot be sure, because only a keeper that has the
+ * primary's last report can compute the loss.
  */
 static bool
 may_another_accept_loss(const struct database *database, struct moment now)
@@ -187,8 +188,8 @@ start_retry_tick(struct database *database, struct moment now)
 	log_giving_up(database, waited_ms);
 	retry->is_ordered &=
 	    database->standby_task.kind == REQUEST_TASK_REBUILD;
-	/* Pacemaker stops the database after a failed start, which ends the
-	 * registration. */
+	/* Wait while the database is registered: after a failed start,
+	 * Pacemaker must first stop it, which unregisters it. */
 	if (database->is_registered ||
 	    background_task_is_under_way(&retry->task))
 		return;

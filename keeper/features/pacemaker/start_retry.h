@@ -22,18 +22,19 @@ struct request;
  * is too long while clients wait for this database, as a candidate for
  * promotion or as a synchronous standby.
  *
- * The keeper does not learn of a start that fails before the agent has
- * registered the database, as with a wrong parameter or an unmounted disk.
+ * The keeper cannot detect a start that fails before the agent has registered
+ * the database, as with a wrong parameter or an unmounted disk.
  */
 
-/* Time from a failed start, and from the beginning of the clients' wait, to the
- * next attempt. */
+/* A failed start is repeated only when it is this long ago, and clients have
+ * waited for at least this long. */
 #define START_RETRY_PAUSE_MS 4000
 /* Pacemaker promotes no node while a start is running, so a start that took
  * longer than this to fail is not repeated early. */
 #define START_RETRY_SLOW_MS 5000
-/* A retry removes the failure from crm_mon for a moment. If clients have waited
- * this long, an administrator must be able to read it. */
+/* Retries end when clients have waited this long. Each retry removes the
+ * failure from crm_mon for a moment, and by then an administrator needs to see
+ * it. */
 #define START_RETRY_GIVE_UP_MS 120000
 
 struct start_retry_facts {
@@ -41,9 +42,10 @@ struct start_retry_facts {
 	int64_t failed_ms; /* time since it failed */
 	int64_t waited_ms; /* how long clients have waited; 0: they do not */
 	bool has_primary;
-	/* Without a primary: a failover can end without this node. */
+	/* Used if there is no primary: another node could be promoted. */
 	bool has_other_candidate;
-	/* With a primary: Pacemaker may be reloading it (agent_reload.h). */
+	/* Used if there is a primary: Pacemaker may be running reload-agent on
+	 * it (agent_reload.h). */
 	bool may_be_reloaded;
 };
 
@@ -55,12 +57,15 @@ bool decide_start_retry(const struct start_retry_facts *facts);
  */
 
 struct start_delay_facts {
-	/* A switchover to another node has not made it the primary yet. */
+	/* A switchover to another node is under way, and that node is not the
+	 * primary yet. */
 	bool is_switching_away;
 	bool has_primary;
-	/* The record names a newer primary, so this one must be demoted. */
+	/* The record names a newer primary than the running one, which must
+	 * therefore be demoted. */
 	bool is_primary_replaced;
-	/* In a leading region: clients wait, and a promotion could end that. */
+	/* Clients wait for a primary or for synchronous standbys. Always false
+	 * in a region that follows. */
 	bool do_clients_wait;
 	bool is_leading; /* this region leads, or there are no regions */
 	/* Another node could be promoted, with or without an allowed loss. */
@@ -70,18 +75,23 @@ struct start_delay_facts {
 bool decide_start_delays_failover(const struct start_delay_facts *facts);
 
 struct start_retry {
-	struct moment registered_at; /* the agent's last registration */
-	/* 0: the last start did not fail, or its failure was cleared. */
+	/* When an agent last registered the database. */
+	struct moment registered_at;
+	/* When the last start failed; 0 if it did not, or if its failure was
+	 * cleared. */
 	struct moment failed_at;
 	int64_t took_ms;                  /* duration of that start */
-	struct moment clients_wait_since; /* 0: they do not wait */
-	bool is_ordered;   /* gaussha rebuild needs a start action */
-	bool has_given_up; /* no more retries for this failure and this wait */
+	struct moment clients_wait_since; /* 0: no clients wait */
+	bool is_ordered; /* gaussha rebuild needs a start action */
+	/* Clients have waited for START_RETRY_GIVE_UP_MS, so the start is not
+	 * repeated. */
+	bool has_given_up;
 	struct background_task task;
 };
 
-/* An agent is about to register the database. A start does that when it begins
- * and when it ends. */
+/* Called just before an agent's registration is stored. The start action
+ * registers the database when it begins and when it ends, which gives its
+ * duration. */
 void start_retry_on_registration(struct database *database,
     const struct request *request, struct moment now);
 

@@ -115,8 +115,9 @@ raise_silence(const struct database *database, struct findings *findings)
 	    "gaussha check   # there; the replication port must be open between the regions");
 }
 
-/* A keeper that started while the other region was absent does not know its
- * position, and reports all of the primary's WAL. */
+/* Warns if the primary keeps much WAL for the other region. If this keeper
+ * started while that region was absent, it does not know the region's position,
+ * and reports all of the primary's WAL as kept. */
 static void
 find_retained_wal(const struct region_state *state,
     const struct report *primary, struct findings *findings)
@@ -236,7 +237,8 @@ find_stances(const struct database *database, const struct region_facts *facts,
 
 /*
  * Finds a node with the same application_name as one in the other region. The
- * remedy restarts the server, because the keeper reads the name at that time.
+ * remedy includes a restart of the server, because the keeper reads a changed
+ * name only at a start.
  */
 static void
 find_namesake(const struct database *database, struct moment now,

@@ -25,39 +25,52 @@ struct region_alarm {
 };
 
 struct region_state {
-	char text[REGIONS_TEXT_MAX]; /* the parameter */
+	char text[REGIONS_TEXT_MAX]; /* the value of the parameter regions */
 	struct regions regions;
 	int side; /* this node's index in regions.sides; -1: not known */
 	char own_host[DB_WORKER_HOST_MAX];
-	unsigned port; /* for replication, the same on all nodes */
+	unsigned port; /* the replication port, the same on all nodes */
 
-	/* The state of region_link.h. */
+	/* The following members belong to region_link.c. */
 	bool has_worker;
 	struct db_worker worker;
 	/* Index of the other region's host whose notice is read. */
 	unsigned host;
 	struct moment asked_at, admitted_at, failed_at;
 	bool has_tried_all; /* each host was tried since the link was started */
-	/* Read a guest's notice on this node's server instead. */
+	/* The next read looks on this node's own server, for a notice that a
+	 * keeper of the other region has posted there as a guest. */
 	bool reads_guests;
 	bool must_post; /* post a notice before the next read is due */
-	bool withholds; /* the last DB_WORKER_REGION_ADMIT left out new hosts */
-	char withheld[REGIONS_HOST_MAX]; /* a host that it left out, or "" */
-	/* Since when this host's notices are stale; 0: they are not. */
+	/* The last DB_WORKER_REGION_ADMIT was not allowed to trust new hosts of
+	 * the other region. */
+	bool withholds;
+	/* One host that is not trusted for that reason, or "". */
+	char withheld[REGIONS_HOST_MAX];
+	/* Since when the notices of the host that is being read have lacked a
+	 * recent nonce; 0: they have one. */
 	struct moment stale_since;
-	struct moment rival_at; /* when a refused notice last named a primary */
+	/* When a notice that was rejected for its signature last said that the
+	 * other region has a primary. */
+	struct moment rival_at;
 	struct region_alarm refusal, far_turn;
 	struct region_trust trust;
-	struct moment received_at;  /* of the last notice; 0: never */
+	struct moment received_at;  /* when the last notice arrived; 0: never */
 	struct moment read_at;      /* when the read of that notice began */
 	struct region_notice other; /* the last notice of the other region */
-	uint32_t other_capacity_mb; /* the last capacity_mb that was not 0 */
+	/* The other region's space for WAL: the last capacity_mb in its notices
+	 * that was not 0. */
+	uint32_t other_capacity_mb;
 	struct why settings_problem;
-	struct why read_problem; /* of the last attempt to read a notice */
+	/* Why the last read of a notice failed, or "". */
+	struct why read_problem;
 	struct region_lag lag;
-	struct moment hurry_until; /* a switch is under way */
+	/* Until this time notices are exchanged at a short interval, because a
+	 * switch of regions is under way. */
+	struct moment hurry_until;
 
-	/* The state of region_run.h. */
+	/* The following members belong to region_run.c. is_confirmed: this
+	 * region is known to be the one that leads. */
 	bool is_confirmed;
 	bool is_taking_over; /* a takeover is requested, and not recorded yet */
 	/*
@@ -65,16 +78,24 @@ struct region_state {
 	 * has had them without a long interruption.
 	 */
 	struct moment active_at, back_at;
-	/* When this region last had a primary, began its turn or came back. */
+	/* When this region last had a primary, began a new turn, or regained a
+	 * majority and a server. */
 	struct moment primary_at;
-	/* The last attempt to move the primary to a later turn. */
+	/* When the primary last requested a grant for a later turn:
+	 * renew_turn(). */
 	struct moment renewed_at;
-	uint64_t offered_turn; /* in the last switch that this keeper saw */
-	uint64_t view; /* the view in which the record had the state `last` */
+	/* The turn that was offered in the last planned switch that this keeper
+	 * saw. */
+	uint64_t offered_turn;
+	/* The number of the view in which `last` was read from the record. */
+	uint64_t view;
 	struct region last;
-	struct moment led_at;        /* when the leader last worked */
-	struct moment served_at;     /* when the other region last served */
-	struct moment leaving_until; /* of a planned switch */
+	/* When this region's leader was last seen answering or being
+	 * rebuilt. */
+	struct moment led_at;
+	struct moment served_at; /* when the other region last served */
+	/* When the planned switch to the other region expires. */
+	struct moment leaving_until;
 	/* This primary has dropped its score for a planned switch. */
 	bool has_given_way;
 	struct moment stopped_at, tried_at;

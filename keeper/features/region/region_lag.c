@@ -31,7 +31,8 @@ region_lag_on_primary(
 {
 	if (position->lsn.bytes == 0 || at.ms <= lag->seen_at.ms)
 		return;
-	/* Keep every second sample: a long lag is less precise. */
+	/* The array is full: drop every second sample, which makes a long lag
+	 * less precise. */
 	if (lag->n == REGION_LAG_SAMPLES) {
 		lag->n /= 2;
 		for (unsigned i = 1; i < lag->n; i++)

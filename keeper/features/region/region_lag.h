@@ -14,24 +14,30 @@
 #define REGION_LAG_SAMPLES 64
 
 struct region_lag {
-	struct moment
-	    complete_at; /* commits before this time have arrived; 0: unknown */
-	struct moment seen_at; /* of the primary's last position; 0: none */
+	/* All commits from before this time have reached the following region;
+	 * 0: unknown. */
+	struct moment complete_at;
+	/* When the primary had the position `seen`; 0: none is known. */
+	struct moment seen_at;
 	struct position seen, arrived;
-	unsigned n; /* positions that have not arrived, the oldest first */
+	/* The number of samples: positions of the primary that the following
+	 * region has not reached yet, the oldest first. */
+	unsigned n;
 	struct {
 		struct moment at;
 		struct position position;
 	} samples[REGION_LAG_SAMPLES];
 };
 
-/* The primary had this position at that time or later. */
+/* Adds a sample: the primary's WAL position, as observed at the time `at` or
+ * later. */
 void region_lag_on_primary(
     struct region_lag *lag, const struct position *position, struct moment at);
 void region_lag_on_leader(
     struct region_lag *lag, const struct position *position);
 
-/* Both return -1 if they are unknown. */
+/* These return the lag of the following region in bytes and in ms, or -1 if it
+ * is unknown. */
 int64_t region_lag_bytes(const struct region_lag *lag);
 int64_t region_lag_ms(const struct region_lag *lag, struct moment now);
 

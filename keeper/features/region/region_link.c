@@ -18,9 +18,13 @@
 #define INTERVAL_MS 450
 #define HURRIED_MS  40
 #define HURRY_MS    30000
-#define FAILED_MS   5000 /* before the head is tried again */
-#define STALE_MS    5000 /* time for a node to sign its first recent notice */
-#define ALARM_MS    12000
+/* After a failed read, the other region's primary or leader is not preferred as
+ * the source for this long. */
+#define FAILED_MS 5000
+/* How long a host may take to include this keeper's nonce in its signed notice,
+ * before the next host is tried. */
+#define STALE_MS 5000
+#define ALARM_MS 12000
 
 static const struct regions_side *
 other_side(const struct region_state *state)
@@ -63,7 +67,8 @@ make_notice(const struct database *database, struct moment now,
 	const struct report *head = region_state_head(database, now);
 	const struct peers *peers = &database->peers;
 	struct content_loss loss = decide_content_last_loss(&database->history);
-	/* With more names the signature might not fit. */
+	/* Limit the number of application names in the notice, so that the
+	 * signature still fits. */
 	unsigned nnames = REGIONS_HOSTS_MAX - other_side(state)->nhosts;
 
 	*notice = (struct region_notice){
@@ -94,8 +99,9 @@ make_notice(const struct database *database, struct moment now,
 	notice->head_streams = head->receiving;
 	notice->position = (struct position){ head->term, head->lsn };
 	/*
-	 * Use the latest observation, because a switch waits for this position,
-	 * and the report may be older.
+	 * If this node is the region's primary or leader, use its latest
+	 * observed position instead of that in its report, because a planned
+	 * switch waits for this position.
 	 */
 	if (head->node == database->self &&
 	    database->observer.seen.state.term == head->term)
@@ -115,9 +121,10 @@ prefer_head(struct region_state *state, struct moment now)
 }
 
 /*
- * Takes the WAL position from the other region's primary or leader itself,
- * because it is newer than the one in the notice. It is not signed, so with a
- * verified notice it is used only for the lag.
+ * If the notice was read from the other region's primary or leader, takes that
+ * server's own WAL position, which is newer than the one in the notice. The
+ * server's position is not signed, so if the notice was verified, it is used
+ * only to compute the lag.
  */
 static void
 update_position(struct database *database, const struct server_state *server)
@@ -154,7 +161,8 @@ raise_alarm(const struct database *database, struct region_alarm *alarm,
 	alarm->until = moment_after(now, ALARM_MS);
 }
 
-/* Returns false if the next host must be tried. */
+/* Stores a notice of the other region. Returns false if its turn is implausibly
+ * far ahead, so that the next host must be tried. */
 static bool
 accept_notice(struct database *database, const struct region_notice *notice,
     const struct server_state *server, struct moment now)
@@ -171,8 +179,8 @@ accept_notice(struct database *database, const struct region_notice *notice,
 	state->received_at = now;
 	state->read_at = state->asked_at;
 	/*
-	 * A verified notice is only known to be newer than the nonce that it
-	 * repeats.
+	 * A signature only proves that the notice was written after this keeper
+	 * issued the nonce in it, so date the read by that nonce.
 	 */
 	if (state->trust.last == REGION_PROOF_GOOD)
 		state->read_at = moment_earlier(state->read_at,
@@ -195,7 +203,8 @@ accept_notice(struct database *database, const struct region_notice *notice,
 	return false;
 }
 
-/* Returns false if the next host must be tried. */
+/* Checks the notice's signature, and accepts the notice if it may be trusted.
+ * Returns false if the next host must be tried. */
 static bool
 judge_notice(struct database *database, const struct db_worker_answer *answer,
     const struct region_notice *notice, struct moment now)
@@ -280,8 +289,9 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 		    host, notice.name);
 	} else if (judge_notice(database, answer, &notice, now)) {
 		/*
-		 * A guest must post again after each read, because its notice
-		 * must be its session's last statement.
+		 * A keeper that posts on the other region's server (a guest)
+		 * must post again after each read, because the notice is
+		 * visible only as the last statement of its session.
 		 */
 		state->must_post |= is_guest(database, now);
 		return;
@@ -289,7 +299,8 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 	try_next_host(database, now);
 }
 
-/* Without an active view the record may be outdated, and nothing is posted. */
+/* Posts this region's notice. Does nothing without an active view, because the
+ * record may be outdated then. */
 static void
 post_notice(struct database *database, struct moment now)
 {
@@ -325,8 +336,8 @@ on_post(struct region_state *state, const struct db_worker_answer *answer)
 	region_notice_get_answers(
 	    answer->notice, other_side(state)->nhosts, answers);
 	/*
-	 * Post again at once if a new reader waits for its nonce to be
-	 * repeated.
+	 * Post again at once if a keeper of the other region has newly sent a
+	 * nonce, because it waits for a notice that includes it.
 	 */
 	state->must_post = answers->n > nbefore;
 }

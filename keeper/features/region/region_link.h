@@ -8,9 +8,10 @@
  * primary or leader.
  *
  * A region that waits for the confirmation that it leads must also get notices
- * from a region in which no server runs. So a keeper without a server posts on
- * the waiting region's server, as a guest. The keeper there looks for guests
- * after it has tried all other hosts.
+ * from a region in which no server runs. So a keeper without a server posts its
+ * notice on a server of the waiting region, as a "guest". The keeper of that
+ * server looks for guests' notices after it has tried all hosts of the other
+ * region.
  */
 #ifndef KEEPER_FEATURES_REGION_REGION_LINK_H
 #define KEEPER_FEATURES_REGION_REGION_LINK_H

@@ -47,10 +47,11 @@ is_ahead_of(const struct database *database, const struct report *leader)
 }
 
 /*
- * Returns true if a rebuild would overwrite the region's last data, which a
- * takeover needs if the rebuild is interrupted. Data without a proof, or whose
- * server does not start, is safe because it is renamed and not overwritten.
- * This node's own report may be older than the proof.
+ * Returns true if a rebuild would overwrite this region's only usable data,
+ * which a takeover would need if the rebuild were interrupted. Data that is not
+ * proven dispensable, or whose server does not start, is not at risk, because
+ * the agent renames it instead. This node is left out of the count, because its
+ * report may be outdated.
  */
 static bool
 must_keep_last_data(
@@ -83,7 +84,8 @@ rebuild_veto(const struct database *database, enum refusal_verdict refusal,
 		return must_keep_last_data(database, content, now)
 			   ? "no other node of this region is known to have data"
 			   : NULL;
-	/* A new leader may still be a cascade of the last one. */
+	/* Check the role too, because a newly chosen leader may still run as a
+	 * cascaded standby of the former leader. */
 	if (leader == NULL || !leader->receiving ||
 	    leader->role != ROLE_STANDBY)
 		return "it is copied from this region's leader, which does not stream yet";
@@ -116,7 +118,8 @@ needs_copy(const struct database *database, const struct region_facts *facts,
 }
 
 /* True if a promotion in the other region may have given up commits that this
- * data has. Before the first switch, that region's terms mean nothing here. */
+ * data has. While this region leads, that is possible only for data from an
+ * earlier turn. */
 static bool
 is_before_loss(const struct database *database,
     const struct region_facts *facts, const struct content_facts *data)
@@ -179,9 +182,9 @@ region_rebuild_fill_answer(const struct database *database,
 	    is_before_loss(database, &facts, &data))
 		around->content = CONTENT_AFTER_LOSS;
 	/*
-	 * Count the other region's primary too, because gs_ctl copies from the
-	 * first primary that it finds. It accepts a source only for a build
-	 * from a standby.
+	 * Count the other region's primary too, because gs_ctl build copies
+	 * from the first primary that it finds. gs_ctl accepts an explicit
+	 * source only for a build from a standby.
 	 */
 	if (facts.own.stance == REGION_LEADS) {
 		around->nprimaries += region_state_has_rival(database, now);

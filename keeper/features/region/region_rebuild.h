@@ -12,13 +12,15 @@
 
 struct database;
 
-/* Adds the standby's role, and replaces the facts about a rebuild if the
- * primary is in the other region. */
+/* Adds to the agent's answer whether this node must run as a standby or a
+ * cascaded standby. If the primary is in the other region, also replaces the
+ * facts about a rebuild. */
 void region_rebuild_fill_answer(const struct database *database,
     enum refusal_verdict refusal, struct moment now,
     struct answer_surroundings *around);
 
-/* Returns the leader as the source of a cascade's rebuild, or "". */
+/* If this node is rebuilt from its region's leader, sets ret_source to the
+ * leader's address as an option for gs_ctl; otherwise to "". */
 void region_rebuild_source(
     const struct database *database, struct moment now, struct why *ret_source);
 

@@ -16,26 +16,32 @@
 
 #define LEADER_MS 2000 /* a leader that is down for this long is replaced */
 /*
- * The limit while the leader's node is online, because a server starts some
- * seconds after its build.
+ * While the leader's node still reports its database, the leader is replaced
+ * only after this longer time, because a server starts some seconds after its
+ * rebuild.
  */
 #define STARTING_MS 15000
-/* When the other region has not served for this long, the leader must be the
- * best node for a takeover. */
+/* When the other region has not served for this long, the leader is chosen
+ * anew, so that it is the best node for a takeover. */
 #define UNSERVED_MS 5000
 #define SWITCH_MS   60000
-/* A switch is given up this long after the primary has stopped. */
+/* A planned switch is given up if it has not finished this long after the
+ * primary has stopped. */
 #define STOPPED_MS 8000
-/* After this time a switch does not wait for cascades. */
-#define READY_MS   10000
-#define WAITING_MS 25000 /* time for the primary to remove its score */
+/* A planned switch waits at most this long for the other region's cascaded
+ * standbys to stream directly from the primary. */
+#define READY_MS 10000
+/* A planned switch is given up if the primary has not removed its score within
+ * this time. */
+#define WAITING_MS 25000
 #define AGAIN_MS   200
 #define HURRY_MS   20000
-/* Deadline and interval of the grant in renew_turn(). */
+/* The deadline of the grant that renew_turn() requests, and the least time
+ * between two such requests. */
 #define RENEW_MS 30000
 /*
- * A switch is refused at a greater lag, because clients would wait until that
- * WAL is sent.
+ * A planned switch is refused if the other region lags by more than this,
+ * because clients would wait until that WAL is sent.
  */
 #define SWITCH_LAG_BYTES (INT64_C(64) * 1024 * 1024)
 
@@ -103,7 +109,9 @@ note_change(
 	if ((own.stance == REGION_LEADS) !=
 	    (state->last.stance == REGION_LEADS))
 		memset(&state->lag, 0, sizeof(state->lag));
-	/* An earlier request for a promotion must not become a takeover. */
+	/* This region has newly stopped leading or changed its way of
+	 * following. Drop any pending request for a promotion, which would now
+	 * act as a takeover from the other region. */
 	if (own.stance != REGION_LEADS && own.stance != state->last.stance) {
 		switchover_drop(database);
 		state->leaving_until = MOMENT_UNSET;
@@ -136,8 +144,9 @@ choose_leader(
 	return decide_region_leader(nodes, n, leader);
 }
 
-/* While the other region serves, a leader that is being rebuilt stays, because
- * the others are copied from it. */
+/* Returns true if this region's leader is kept. While the other region serves,
+ * even a leader that is being rebuilt is kept, because this region's other
+ * nodes are copied from it. */
 static bool
 leader_stays(const struct database *database, const struct region *own,
     struct moment now)
@@ -155,8 +164,8 @@ leader_stays(const struct database *database, const struct region *own,
 	    database->switchover.node != 0 || region_state_is_busy(database))
 		return true;
 	/*
-	 * Keep a leader that streams: positions can be compared only while they
-	 * do not change.
+	 * Keep a leader that still streams, because the nodes' WAL positions
+	 * can be compared only while they do not change.
 	 */
 	return !report->building && (report->receiving || !report->answered);
 }
@@ -180,8 +189,8 @@ find_leader(
 
 /*
  * Returns true if all nodes that are online stream, and have WAL of the other
- * region's turn. A node that joins later sees from its older term that it must
- * keep a copy.
+ * region's turn. A node that joins later detects from its older term that it
+ * must keep a copy of its data before its rebuild.
  */
 static bool
 has_returned(const struct database *database, struct moment now)
@@ -200,7 +209,8 @@ has_returned(const struct database *database, struct moment now)
 	       peers_all_reporting(&database->peers, now);
 }
 
-/* Every keeper may propose the change; only the first proposal is accepted. */
+/* Updates this region's stance, turn and leader in the record. Every keeper may
+ * propose the update; only the first proposal is accepted. */
 static void
 update_record(struct database *database, struct moment now)
 {
@@ -227,7 +237,8 @@ update_record(struct database *database, struct moment now)
 		record_region(database, &next);
 }
 
-/* The primary gets the new turn with a grant, as it gets any term. */
+/* If both regions have taken over, moves this region's primary to a later turn.
+ * It requests a new grant for that, as for any new term. */
 static void
 renew_turn(struct database *database, const struct region_facts *facts,
     struct moment now)
@@ -275,7 +286,8 @@ find_prover(const struct database *database, struct moment now)
 	return 0;
 }
 
-/* The other keepers must give up too, or their nodes would have no scores. */
+/* Cancels the planned switch on all keepers. Otherwise the other nodes would
+ * stay without promotion scores. */
 static void
 give_up_switch(struct database *database, const char *reason)
 {
@@ -308,8 +320,8 @@ advance_switch(
 	    (has_stopped || !facts.has_primary))
 		state->stopped_at = now;
 	/*
-	 * A primary without its keeper may still acknowledge commits, until a
-	 * failover has fenced it.
+	 * Give up if the primary's keeper is gone: that primary may still
+	 * acknowledge commits until a failover has fenced it.
 	 */
 	if (old == NULL || !old->is_member) {
 		give_up_switch(database, "the primary's keeper is gone");

@@ -24,8 +24,8 @@ void region_run_tick(struct database *database, struct moment now);
 bool region_run_request(struct database *database,
     const struct request *request, struct moment now, struct why *why);
 
-/* All keepers receive the request for a planned switch. for_ms 0 withdraws it,
- * which releases before 0.8.0 ignore. */
+/* Handles the request for a planned switch, which all keepers receive. A for_ms
+ * of 0 withdraws the request; GaussHA before 0.8.0 ignores that. */
 void region_run_on_switch(
     struct database *database, int64_t for_ms, struct moment now);
 

@@ -39,10 +39,10 @@ decide_region_trust_requires(const struct region_signing_facts *facts)
 }
 
 /*
- * A notice can be read only by a node that its server trusts. So a region that
- * can read no notice must trust the other one first; otherwise two regions with
- * packet filters would wait for each other. A region without a filter never
- * waits.
+ * A node can read a notice only from a server that trusts its address. So a
+ * region that cannot read any notice trusts the other region without knowing
+ * its packet filter; otherwise two regions with filters would wait for each
+ * other forever. A region without a filter never waits.
  */
 const char *
 decide_region_trust_admits(const struct region_filter_facts *facts)
@@ -66,7 +66,8 @@ decide_region_trust_admits(const struct region_filter_facts *facts)
 #define SECRET_MAX   4096
 #define MARK_TEXT    "Notices of the other region must be signed.\n"
 
-/* Returns the length, or -1. */
+/* Checks the key file's type, owner and mode, and reads it. Returns the length,
+ * or -1. */
 static ssize_t
 read_secret(
     int fd, const char *path, char ret_secret[SECRET_MAX + 1], struct why *why)
@@ -150,8 +151,8 @@ region_key_load(const char *path, const char *directory, const char *database,
 	snprintf(name, sizeof(name), "%s." REGION_KEY_MARK, database);
 	snprintf(mark, sizeof(mark), "%s/%s", directory, name);
 	/*
-	 * Any error but ENOENT counts as a mark, so that a failing disk does
-	 * not end the requirement.
+	 * Treat any error but ENOENT as if the marker file existed, so that a
+	 * failing disk does not make unsigned notices acceptable.
 	 */
 	ret_key->is_marked = lstat(mark, &about) == 0 || errno != ENOENT;
 	if (ret_key->is_marked || !sets_mark ||
@@ -202,8 +203,9 @@ on_key_loaded(void *context)
 	explicit_bzero(loader->result, sizeof(*loader->result));
 }
 
-/* Must be called often; does not block. Updates *key later, unless
- * region_key_forget() is called before. With sets_mark, stores the mark. */
+/* Rereads the key every RELOAD_MS in a child process; must be called often.
+ * *key is updated when the child ends, unless region_key_forget() is called
+ * before. With sets_mark, the child also creates the marker file. */
 static void
 region_key_tick(struct keeper *keeper, struct region_key *key,
     const char *database, bool sets_mark, struct moment now)
@@ -220,7 +222,7 @@ region_key_tick(struct keeper *keeper, struct region_key *key,
 	TEXT_COPY(loader->database, database);
 	key->read_at = now;
 	loader->target = key;
-	/* A mark that could not be stored is tried again. */
+	/* If the marker file could not be written last time, try again. */
 	loader->sets_mark =
 	    sets_mark || (key->is_marked && key->state == REGION_KEY_GOOD &&
 			     key->problem.text[0] != '\0');
@@ -325,8 +327,9 @@ region_trust_put(const struct database *database, struct region_notice *notice,
 }
 
 /*
- * Sends a nonce only to a region that signs. The nonce renames the reader's
- * session, and release 0.5.0 takes such a session for a client's.
+ * Sends no nonce to a region that does not sign. The nonce changes the name of
+ * the reading session, and GaussHA 0.5.0 would mistake that session for a
+ * client's.
  */
 uint64_t
 region_trust_question(struct database *database, struct moment now)

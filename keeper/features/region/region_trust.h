@@ -29,12 +29,14 @@ struct region_signing_facts {
 	bool peer_is_marked; /* another node of this region has stored that */
 	bool verifies;       /* this node has verified a notice with its key */
 	bool all_verify;     /* all nodes of this region have verified one */
-	/* Likewise in the other region, by its verified notice. */
+	/* All nodes of the other region have verified one too, according to
+	 * that region's verified notice. */
 	bool others_verify;
 };
 
 /*
- * Returns true if only notices with a valid and recent signature are accepted.
+ * Returns true if only notices with a valid signature and a recent nonce are
+ * accepted.
  */
 bool decide_region_trust_requires(const struct region_signing_facts *facts);
 
@@ -48,8 +50,11 @@ bool decide_region_trust_marks(const struct region_signing_facts *facts);
 struct region_filter_facts {
 	bool is_wanted; /* local_access=owner */
 	enum access_proof own;
-	bool has_asked;   /* each node of the other region was tried */
-	bool is_reported; /* its last notice has the state of its filter */
+	/* A notice was received, or reading one was tried on each node of the
+	 * other region. */
+	bool has_asked;
+	/* The other region's last notice describes its packet filter. */
+	bool is_reported;
 	enum access_proof other;
 };
 
@@ -58,14 +63,14 @@ struct region_filter_facts {
 const char *decide_region_trust_admits(const struct region_filter_facts *facts);
 
 /*
- * Both regions sign their notices with one key, and a file marks signatures as
- * required. A child process reads both every few seconds, so that a new key
+ * Both regions sign their notices with the key in this file. A child process
+ * rereads the key and REGION_KEY_MARK every few seconds, so that a new key
  * needs no restart.
  */
 
 #define REGION_KEY_FILE "/etc/corosync/gaussha-region.key"
-/* The mark is the file DATABASE.signed in the keeper's directory. While it
- * exists, unsigned notices are rejected. */
+/* The suffix of the marker file DATABASE.signed in the keeper's state
+ * directory. While that file exists, unsigned notices are rejected. */
 #define REGION_KEY_MARK "signed"
 
 enum region_key_state {
@@ -86,7 +91,8 @@ struct region_key {
 };
 
 struct region_key_loader {
-	char database[WIRE_NAME_MAX]; /* whose key is being read */
+	/* The database for which the key is being read. */
+	char database[WIRE_NAME_MAX];
 	struct background_task task;
 	struct region_key *result; /* shared with the task */
 	struct region_key *target; /* NULL: the result is not wanted */
@@ -94,9 +100,10 @@ struct region_key_loader {
 };
 
 /*
- * Reads the key and the mark, in the child. directory has the marks. The mark
- * is written only if the key is good, so that deleting both files ends the
- * requirement.
+ * Reads the key from path, and checks for the marker file DATABASE.signed in
+ * directory. Runs in a child process. With sets_mark, creates the marker, but
+ * only if the key is good, so that deleting both files ends the requirement of
+ * signatures.
  */
 void region_key_load(const char *path, const char *directory,
     const char *database, bool sets_mark, struct region_key *ret_key);
@@ -105,16 +112,19 @@ enum region_proof {
 	REGION_PROOF_UNSIGNED,
 	REGION_PROOF_UNCHECKED, /* signed, but this node has no key */
 	REGION_PROOF_OTHER_KEY,
-	REGION_PROOF_STALE, /* it repeats no recent nonce */
+	/* Signed, but without a recent nonce of this keeper, so it may be a
+	 * replay. */
+	REGION_PROOF_STALE,
 	REGION_PROOF_GOOD,
 };
 
 struct region_trust {
 	struct region_key key;
 	struct region_questions questions;
-	/* The nonces of the other region's readers. */
+	/* The nonces that keepers of the other region have sent, and that this
+	 * keeper's notices must include. */
 	struct region_answers answers;
-	enum region_proof last; /* of the last notice that was read */
+	enum region_proof last; /* the verdict on the last notice read */
 	bool verifies;          /* as in struct region_signing_facts */
 	bool others_verify;
 };
@@ -135,7 +145,8 @@ void region_trust_put(const struct database *database,
 /* Returns the nonce for the next read of a notice, or 0 if none is needed. */
 uint64_t region_trust_question(struct database *database, struct moment now);
 
-/* notice: the parsed text, which was read at host. */
+/* Verifies the signature of a notice. text is the notice as it was read from
+ * host, and notice is its parsed form. */
 enum region_proof region_trust_judge(struct database *database,
     const char *text, const struct region_notice *notice, const char *host,
     struct moment now);

@@ -8,8 +8,9 @@
 #define MARK_MS  5000
 #define AGAIN_MS 5000
 /*
- * Delay after a promotion if the position is unknown. Most such databases do
- * not archive at all, so the promotion's requests go first.
+ * If the archive position is unknown, WAL files are marked only this long after
+ * a promotion. Most such databases do not archive at all, so the promotion's
+ * own requests to the worker go first.
  */
 #define UNKNOWN_MS 1000
 
@@ -32,7 +33,9 @@ archive_handover_learn(
 	if (!facts->is_standby)
 		return;
 	handover->is_due = true;
-	/* After a promotion, the files beyond this node's end get other WAL. */
+	/* Do not move the position past this standby's last WAL file. If this
+	 * node is promoted, it writes different WAL into the later files, which
+	 * must be archived again. */
 	if (lsn_cmp(wal_archive_file_begin(facts->end), handover->from) < 0)
 		handover->from = wal_archive_file_begin(facts->end);
 }

@@ -19,8 +19,8 @@ struct archive_handover {
 	/* All WAL before this position is archived. 0 if that is not known: the
 	 * keepers have restarted, or the primary was in the other region. */
 	struct lsn from;
-	/* The incarnation of this node's data at that time. Restored data has
-	 * other WAL, to which the position does not apply. */
+	/* The incarnation of this node's data when `from` was set. Restored
+	 * data has other WAL, to which that position does not apply. */
 	uint64_t data;
 	/*
 	 * The server has been a standby since its WAL files were last marked
@@ -33,7 +33,7 @@ struct archive_handover {
 struct archive_facts {
 	uint64_t data; /* the incarnation; 0: unknown */
 	bool is_primary, is_standby;
-	struct lsn end; /* of a standby's WAL */
+	struct lsn end; /* the end of this node's WAL, on a standby */
 	/* How far this node and the primary on another node have archived; 0
 	 * for a server that does not archive. */
 	struct lsn own, primary;
@@ -41,12 +41,14 @@ struct archive_facts {
 };
 
 /*
- * Updates the position from the facts. Pure, as is archive_handover_position().
+ * Updates handover->from, the position up to which WAL is known to be archived.
+ * This function and archive_handover_position() are pure.
  */
 void archive_handover_learn(
     struct archive_handover *handover, const struct archive_facts *facts);
 
-/* Returns where a new primary must begin, or WAL_ARCHIVE_UNKNOWN. */
+/* Returns the position from which a new primary must archive, or
+ * WAL_ARCHIVE_UNKNOWN. */
 struct lsn archive_handover_position(const struct archive_handover *handover);
 
 void archive_handover_tick(struct database *database, struct moment now);
@@ -56,8 +58,9 @@ void archive_handover_on_answer(
     struct database *database, const struct db_worker_answer *answer);
 
 /*
- * Corrects the survey of a new primary. Until its files are marked for
- * archiving, the survey does not count those that still wait.
+ * Corrects the archive position in a new primary's survey. Until the inherited
+ * WAL files are marked for archiving, the survey would not show that they still
+ * wait.
  */
 void archive_handover_correct(
     const struct database *database, struct survey *survey);

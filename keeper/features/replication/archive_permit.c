@@ -37,7 +37,8 @@ load(struct database *database)
 	state->is_news = true;
 }
 
-/* During a pause, an administrator may have promoted another node by hand. */
+/* Returns true if this node is the recorded primary. During a pause, a primary
+ * that an administrator has promoted by hand counts too. */
 static bool
 is_primary(const struct database *database)
 {
@@ -62,8 +63,9 @@ static void
 take_roster(const struct roster *roster, struct storage_permit *permit)
 {
 	/*
-	 * A primary that this node has seen in its former cluster proves
-	 * nothing in this one.
+	 * If this node has moved to another cluster, forget the term and time
+	 * at which it first saw a primary, because they refer to the former
+	 * cluster.
 	 */
 	if (permit->installation != roster->installation &&
 	    permit->cluster != roster->cluster)
@@ -83,7 +85,8 @@ take_regions(const struct database *database, struct storage_permit *permit)
 	const struct regions_side *other =
 	    &state->regions.sides[state->side == 0];
 
-	/* A keeper that has just started does not know its side yet. */
+	/* Keep the permit's hosts if the keeper has just started and does not
+	 * know yet which of the two regions it is in. */
 	if (region_state_is_on(database) && state->side < 0)
 		return;
 	permit->host[0] = permit->partners[0] = '\0';
@@ -139,7 +142,8 @@ observe(const struct database *database, struct moment now,
 static void
 publish(struct database *database, struct moment now)
 {
-	/* gaussha-archive runs as the database's owner. */
+	/* Everyone may read the permit, because gaussha-archive runs as the
+	 * database's owner. */
 	const struct stat like = { .st_mode = S_IFREG | 0644 };
 	const struct keeper *keeper = database->keeper;
 	struct archive_permit *state = &database->archive_permit;
@@ -183,7 +187,8 @@ is_claimable(
 	return owner_file_exists(owner, path);
 }
 
-/* Runs in the child. */
+/* Makes or renews this node's claim to the WAL archive. Runs in a child
+ * process. */
 static bool
 attend_claim(const void *subject)
 {
@@ -233,8 +238,8 @@ on_attended(void *context)
 
 /*
  * Returns true if the claim must be made or renewed. It is renewed also while
- * the database is stopped, so that a clone of this node does not inherit it
- * then.
+ * the database is stopped, so that a clone of this node cannot take the claim
+ * over meanwhile.
  */
 static bool
 wants_attending(const struct database *database, struct moment now)
@@ -248,8 +253,9 @@ wants_attending(const struct database *database, struct moment now)
 	    background_task_is_under_way(&state->task))
 		return false;
 	/*
-	 * After a boot the record still names the last primary. A claim by that
-	 * node would delay the next primary's.
+	 * After a boot, the record may still name this node as the primary.
+	 * Make no claim until a primary was seen or this node has a grant,
+	 * because the claim would delay that of the next primary.
 	 */
 	if (state->permit.met_term == 0 &&
 	    database->grant == DATABASE_GRANT_NONE)

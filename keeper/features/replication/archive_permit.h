@@ -20,15 +20,17 @@ struct archive_permit {
 	 * The permit as it was last written. It stays while no view is active.
 	 */
 	struct storage_permit permit;
-	struct moment write_at; /* the next comparison with the facts */
+	struct moment write_at; /* when the permit is next updated */
 
-	/* A child process accesses the storage, because that may hang. */
+	/* The claim is written by a child process, because the archive's
+	 * storage may hang. */
 	struct background_task task;
 	struct archive_outcome {
 		bool has_archive;
 		struct why refusal;
 	} * outcome;
-	bool is_news; /* the child has not seen this permit yet */
+	/* The permit's term or role has changed since the child last ran. */
+	bool is_news;
 	struct moment attend_at;
 	struct why logged;
 };

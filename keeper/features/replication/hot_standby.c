@@ -13,7 +13,8 @@
 #include "lib/log.h"
 #include "lib/sock_diag.h"
 
-/* A report may be this old when it arrives. */
+/* The WAL position in the primary's report may be this old when the report
+ * arrives. */
 #define REPORT_AGE_MS 1500
 
 static bool
@@ -62,8 +63,8 @@ doubt(struct consistency_state *state, enum consistency_doubt why,
 	state->needed.bytes = 0;
 }
 
-/* True if it has replayed all WAL that the primary had written when the problem
- * was last seen. */
+/* True if the standby has replayed all WAL that the primary had written when
+ * the problem was last seen. */
 static bool
 has_caught_up(
     struct consistency_state *state, const struct consistency_facts *facts)
@@ -91,14 +92,16 @@ decide_consistency(
 		    facts->now);
 	else if (facts->is_primary || has_caught_up(&state, facts))
 		/*
-		 * A server is promoted only after it has replayed all its WAL.
+		 * A primary is always consistent, because a server is promoted
+		 * only after it has replayed all its WAL.
 		 */
 		state.doubt = CONSISTENCY_SOUND;
 	return state;
 }
 
-/* The local server reports a final replay position only when all WAL is
- * replayed. Until then, the primary may know a later one. */
+/* Returns how far this standby has replayed. The local observation gives that
+ * position only when all received WAL is replayed, so the position in the
+ * primary's report is used if it is later. */
 static struct lsn
 local_replay_position(
     const struct database *database, const struct report *primary)
@@ -185,7 +188,8 @@ hot_standby_consistency_tick(struct database *database, struct moment now)
 	log_doubt(database->name, before, database->consistency.doubt);
 }
 
-/* If two standbys amend an entry at once, the second must send it again. */
+/* Delay before a change of a history entry is sent again. If two standbys
+ * change the same entry at once, one change is lost and must be repeated. */
 #define AMEND_AGAIN_MS 200
 
 #define SESSION "session %" PRIu64 " (%s, %s, %s)"
@@ -193,7 +197,8 @@ hot_standby_consistency_tick(struct database *database, struct moment now)
 #define RESET_MS     2000
 #define LOG_AGAIN_MS 30000
 
-/* Runs in a child. The worker is not trusted, so only the sockets of the
+/* Resets the connections of readers that the database worker has listed. Runs
+ * in a child process. The worker is not trusted, so only sockets of the
  * database's owner are reset. */
 static bool
 reset_unread(const void *subject)
@@ -251,7 +256,8 @@ hot_standby_on_answer(
 		database->keeper->io->background_task_begin(&readers->resetter,
 		    reset_unread, database, on_unread_reset, database);
 	}
-	/* A session that is slow to exit is ended again. */
+	/* Do not log or count a session twice: the worker ends it again if it
+	 * is slow to exit. */
 	if (ended->n == 0 ||
 	    (ended->n == 1 && ended->named[0].id == readers->last.id &&
 		ended->named[0].began_us == readers->last.began_us))
@@ -299,7 +305,8 @@ hot_standby_blockers_tick(struct database *database, struct moment now)
 		return;
 	entry = history->entries[history->n - 1];
 	readers->sent_at = now;
-	/* If the history has no later term, the promotion was abandoned. */
+	/* If the newest entry has no later term than the standby had, the
+	 * promotion for which the sessions were ended was abandoned. */
 	if (entry.term > readers->term &&
 	    history_name_readers(&entry, database->registration.node,
 		&readers->last, readers->nended))

@@ -28,8 +28,9 @@ struct db_worker_answer;
  * cases.
  */
 
-/* A standby that lacks no more than this stays readable, because all standbys
- * lose their stream briefly when the primary changes. */
+/* A standby without a stream stays readable if it lacks at most this many bytes
+ * of WAL, because all standbys lose their stream briefly when the primary
+ * changes. */
 #define CONSISTENCY_LACK_MAX (UINT64_C(64) << 10)
 
 /* A stream without new data for this time may be dead. */
@@ -50,7 +51,8 @@ struct consistency_facts {
 	struct moment now, observed_at;
 	/* On this node, as observed at observed_at. */
 	struct lsn received, replayed;
-	struct lsn written; /* by the primary, as last reported; 0: unknown */
+	/* The end of the primary's WAL, as last reported; 0: unknown. */
+	struct lsn written;
 	struct moment reported_at;
 };
 
@@ -79,18 +81,20 @@ struct consistency_state decide_consistency(
 void hot_standby_consistency_tick(struct database *database, struct moment now);
 
 /*
- * The keeper names the readers that block this standby's replay: in the node's
- * report, and in the log and the history once the database worker has ended
- * them (gauss/sessions/replay_readers.h).
+ * The read-only sessions that block this standby's replay. The keeper names
+ * them in the node's report, and also in the log and the history once the
+ * database worker has ended them (gauss/sessions/replay_readers.h).
  */
 
 struct blocking_readers {
 	/* Ended sessions that the history does not name yet. */
 	uint32_t nended;
 	struct reader last;
-	uint64_t term; /* the standby's, when the first one was ended */
+	/* The standby's term when the first of these sessions was ended. */
+	uint64_t term;
 	struct moment sent_at;
-	/* The connections that the keeper resets, because the server cannot. */
+	/* Connections of clients that do not read their results. The keeper
+	 * resets them, because the server cannot close them. */
 	struct unread_clients unread;
 	struct background_task resetter;
 	struct moment logged_at;
@@ -101,7 +105,8 @@ struct blocking_readers {
 void hot_standby_on_answer(
     struct database *database, const struct db_worker_answer *answer);
 
-/* Adds the ended sessions to their promotion, once the history has it. */
+/* Adds the ended sessions to the history entry of the promotion for which they
+ * were ended, once that entry exists. */
 void hot_standby_blockers_tick(struct database *database, struct moment now);
 
 /* Names the session that blocks replay now; "" if there is none. */

@@ -74,7 +74,8 @@ decide_watermark_cluster(struct watermark *mark, uint32_t cluster)
 	return true;
 }
 
-/* The first promotion knows nothing about earlier primaries. */
+/* Returns true if the entry names no former primary or no position, as for the
+ * cluster's first promotion. Such an entry proves nothing about older data. */
 static bool
 is_first_promotion(const struct promotion_entry *entry)
 {
@@ -105,7 +106,9 @@ has_watermark(const struct content_facts *facts)
 	       facts->watermark->incarnation == facts->incarnation;
 }
 
-/* The watermark's term is higher if the WAL has no record of that term yet. */
+/* Returns the term of the data: the higher of the terms in its WAL and in its
+ * watermark. The watermark's is higher if the WAL has no record of that term
+ * yet. */
 static uint64_t
 term_of(const struct content_facts *facts)
 {
@@ -115,9 +118,9 @@ term_of(const struct content_facts *facts)
 }
 
 /*
- * Returns the watermark's position, or 0 if it is of an earlier term. It is
- * obsolete then, because the next primary had all of this WAL, or it would not
- * have sent its own.
+ * Returns the watermark's position, or 0 if the watermark is from an earlier
+ * term than the data. It is obsolete then: this node could stream from the
+ * later primary, so that primary had all of the earlier WAL.
  */
 static struct lsn
 acknowledged_lsn(const struct content_facts *facts)
@@ -127,8 +130,9 @@ acknowledged_lsn(const struct content_facts *facts)
 		   : (struct lsn){ 0 };
 }
 
-/* True if the data was written under another primary than the named one. The
- * history has a description with blanks where a name was unknown. */
+/* True if the data was written under another primary than the named one. A name
+ * with a blank is ignored: the history stores a description there if it did not
+ * know the primary's name. */
 static bool
 had_other_primary(const struct content_facts *facts, const char *name)
 {
@@ -164,9 +168,10 @@ judge_other_history(const struct content_facts *facts)
 	    facts, (struct lsn){ 0 }, facts->primary_term, false);
 }
 
-/* After a promotion with loss, a node that still has the lost commits may be
- * promoted. Until a standby has WAL of its term, a lossless promotion can give
- * them up again. */
+/* Returns true if the data may have commits that were lost and then came back.
+ * After a promotion with loss, a node that still has the lost commits may be
+ * promoted. Until a standby has WAL of that node's term, even a lossless
+ * promotion can drop those commits again. */
 static bool
 may_have_revived_commits(const struct content_facts *facts, uint64_t term)
 {
@@ -232,9 +237,10 @@ judge_promotions(const struct content_facts *facts, uint64_t term)
 }
 
 /*
- * Judges the data while the current promotion may be missing in the history. A
- * primary that was restarted on its node is entered only when a standby has its
- * WAL, which may need this rebuild. Every other promotion is entered at once.
+ * Judges the data while the current promotion may be missing in the history. If
+ * the primary was restarted on its own node, the promotion enters the history
+ * only when a standby has its WAL, which may first need the rebuild that is
+ * being decided here. Every other promotion is entered at once.
  */
 static enum content
 judge_last_promotion(const struct content_facts *facts, enum content so_far)
@@ -309,8 +315,9 @@ decide_content(const struct content_facts *facts)
 	return verdict;
 }
 
-/* Only a primary of this cluster gives the watermark a position. Other data has
- * the other region's terms, which this history does not know. */
+/* Checks this cluster's promotions only if the watermark has a position, which
+ * it gets only from a primary of this cluster. Other data has the other
+ * region's terms, which this cluster's history does not contain. */
 struct content_verdict
 decide_content_of_follower(const struct content_facts *facts)
 {
@@ -325,9 +332,11 @@ decide_content_of_follower(const struct content_facts *facts)
 							  : verdict;
 }
 
-/* Pause between two writes, so that they do not delay those of the record. */
+/* The least time between two writes of the watermark, so that they do not delay
+ * writes of the record. */
 #define WRITE_MS 1000
-/* A promotion is in the history long before this time. */
+/* A promotion normally enters the history well within this time after the new
+ * primary is first seen. */
 #define HISTORY_MS 2000
 
 void
@@ -340,8 +349,8 @@ own_data_load(
 		own->watermark = *found;
 	own->is_inherited = found == NULL && is_inherited;
 	/*
-	 * Write an empty watermark, so that the next keeper does not take the
-	 * data for that of an earlier release.
+	 * Write an empty watermark, because the next keeper would take a record
+	 * without one for that of an older GaussHA version.
 	 */
 	own->is_new = found == NULL && !is_inherited;
 }
@@ -361,8 +370,9 @@ find_primary(const struct database *database, struct moment now)
 }
 
 /*
- * Checks the state too, because a standby already has a WAL receiver while it
- * compares its WAL with the sender's.
+ * Returns true if this standby streams. Checks db_state too, because a standby
+ * already has a WAL receiver while it is still comparing its WAL with the
+ * sender's.
  */
 static bool
 is_streaming(const struct database *database)
@@ -454,7 +464,9 @@ is_replicated(const struct database *database, struct moment now)
 	       (primary != NULL || !region_state_leads(database));
 }
 
-/* Call it only while the data is the primary's, or an earlier state of it. */
+/* Raises the watermark to lsn, but not beyond the end of this node's WAL. Call
+ * it only while this node is the granted primary or streams, so that its data
+ * is the primary's or an earlier state of it. */
 static void
 raise_watermark(struct database *database, const char *primary, struct lsn lsn)
 {
@@ -547,8 +559,8 @@ track_lone_run(struct database *database, struct moment now)
 		own->replicated_run = 0;
 	}
 	/*
-	 * Clear the flag again, because the agent reports it until it has
-	 * learned that the server replicates.
+	 * Clear ran_alone on every tick, because the agent keeps setting it
+	 * until it has learned that the server replicates.
 	 */
 	if (was_replicated(database))
 		own->ran_alone = false;
@@ -561,8 +573,9 @@ track_lone_run(struct database *database, struct moment now)
 }
 
 /*
- * Stores the other region's last loss, but only while that region reports,
- * because its notice may be outdated otherwise.
+ * Stores the id of the other region's last lossy promotion in the watermark.
+ * Does so only while that region's notices arrive, because the last one may be
+ * outdated otherwise.
  */
 static void
 note_other_loss(struct database *database, struct moment now)
@@ -625,9 +638,9 @@ own_data_facts(const struct database *database, struct moment now)
 }
 
 /*
- * The data can be judged only after the standby has failed to follow. Until
- * then its WAL may not be replayed, and its system identifier has not been
- * compared.
+ * Returns true if the standby has tried to follow the primary and failed. Its
+ * data can be judged only then: before, its WAL may not be replayed, and its
+ * system identifier has not been compared.
  */
 static bool
 cannot_follow(const struct database *database, uint64_t primary_term)
@@ -640,10 +653,11 @@ cannot_follow(const struct database *database, uint64_t primary_term)
 }
 
 /*
- * Judges the data of a stopped server. The agent does not rename damaged data
- * with lost commits, because the loss would never be published. So a loss that
- * is already published counts only as CONTENT_UNPROVEN. The data may even be a
- * new copy, which the watermark does not describe yet.
+ * Judges the data of a stopped server. For CONTENT_ACKNOWLEDGED the agent
+ * leaves even damaged data in place, because otherwise the loss of commits
+ * would never be reported. Once the loss was reported, this returns
+ * CONTENT_UNPROVEN instead, so that the agent may rename the data. The data may
+ * even be a new copy, which the watermark does not describe yet.
  */
 static enum content
 content_without_server(const struct content_facts *facts, enum content held)
@@ -676,8 +690,8 @@ own_data_fill_answer(const struct database *database, struct moment now,
 }
 
 /*
- * Adds the loss to its promotion in the history. The entry of a takeover by
- * max_lag_bytes names its loss already.
+ * Adds the lost WAL to the history entry of the promotion that lost it. The
+ * entry of a takeover by max_lag_bytes already states its loss.
  */
 static void
 amend_history(struct database *database, const struct content_verdict *verdict)

@@ -22,8 +22,9 @@ struct report;
  */
 
 /*
- * end is the end of the primary's WAL. Returns 0 if too few members of the rule
- * stream. Uses their replayed positions: a flushed one may be inside a WAL
+ * Returns the highest position that enough standbys of the rule have replayed,
+ * at most end, the end of the primary's WAL. Returns 0 if too few of them
+ * stream. Flushed positions are not used, because they may lie inside a WAL
  * record, which a promotion rightly drops.
  */
 struct lsn decide_watermark(const struct rule *rule, struct lsn end,
@@ -34,8 +35,8 @@ struct lsn decide_watermark(const struct rule *rule, struct lsn end,
 bool decide_watermark_cluster(struct watermark *mark, uint32_t cluster);
 
 /*
- * Can a standby that does not follow have acknowledged commits that the primary
- * lacks? The result is for gauss/decide_overwrite.h.
+ * Could a standby that fails to follow the primary hold acknowledged commits
+ * that the primary lacks? The result is for gauss/decide_overwrite.h.
  *
  * openGauss reports a standby that lags behind and one that has diverged in the
  * same words. So the proof uses the data's origin: it has followed a primary of
@@ -44,30 +45,36 @@ bool decide_watermark_cluster(struct watermark *mark, uint32_t cluster);
  */
 
 struct content_facts {
-	/* The data. */
+	/* The incarnation and the term of the standby's data. */
 	uint64_t incarnation, term;
-	struct lsn end; /* 0: not known */
+	struct lsn end; /* the end of its WAL; 0: not known */
 	bool is_other_database;
 	const struct watermark *watermark;
-	/* An earlier release, which stored no watermark, has managed it. */
+	/* The data was managed by an older GaussHA version, which stored no
+	 * watermark. */
 	bool is_inherited;
 
-	/* The recorded primary; NULL if it does not run with its term. */
+	/* The name of the recorded primary; NULL unless it runs with the term
+	 * of its grant. */
 	const char *primary;
 	uint64_t primary_term;
 	struct lsn primary_end;
-	/* It ran without the cluster, so its position proves nothing. */
+	/* The primary has run outside of the cluster's control, so its WAL
+	 * position proves nothing. */
 	bool primary_ran_alone;
 	const struct history *history;
-	/* A promotion enters the history when its commits are acknowledged. */
-	bool is_history_late; /* the last one is overdue there */
-	/* The record still has the rules of earlier grants. */
+	/* The present primary's promotion should be in the history by now. A
+	 * promotion is entered when its commits are acknowledged. */
+	bool is_history_late;
+	/* The record still has the rules of earlier primaries, because the
+	 * standbys have not confirmed the new primary's WAL yet. */
 	bool awaits_barrier;
 };
 
 struct content_verdict {
 	enum content content;
-	/* CONTENT_ACKNOWLEDGED: the WAL, and the promotion that lacked it. */
+	/* For CONTENT_ACKNOWLEDGED: the range of WAL that was lost, and the
+	 * term of the promotion that lost it. */
 	struct lost_wal lost;
 	uint64_t lost_by_term;
 };
@@ -76,14 +83,15 @@ struct content_verdict decide_content(const struct content_facts *facts);
 
 /*
  * Like decide_content(), for a region that follows and so has no primary.
- * Judges the data's origin, and the promotions from the time when this cluster
- * led. Returns CONTENT_UNACKNOWLEDGED if neither is in doubt.
+ * Checks where the data came from, and the promotions from the time when this
+ * region led. Returns CONTENT_UNACKNOWLEDGED if neither check raises a doubt.
  */
 struct content_verdict decide_content_of_follower(
     const struct content_facts *facts);
 
-/* Names the last promotion that is not proven lossless; all 0 if there is none.
- * The id differs from that of a cluster that was set up anew. */
+/* Identifies the last promotion that is not proven lossless; all 0 if there is
+ * none. id is the time of that promotion, which distinguishes it from one with
+ * the same term in a cluster that was set up anew. */
 struct content_loss {
 	uint64_t term;
 	uint32_t id;
@@ -94,11 +102,14 @@ struct content_loss decide_content_last_loss(const struct history *history);
 struct own_data {
 	struct watermark watermark;
 	bool is_inherited;        /* see struct content_facts */
-	bool is_new;              /* newer than the file */
+	bool is_new;              /* the watermark is newer than its file */
 	bool is_writing;          /* a write is pending */
 	struct moment written_at; /* end of the last write */
-	struct lsn acknowledged;  /* by this node as the primary */
-	/* End of its WAL when it was first seen with its grant. */
+	/* The position up to which this node, as the primary, may have
+	 * acknowledged commits. */
+	struct lsn acknowledged;
+	/* The end of this node's WAL when it was first seen as the granted
+	 * primary. */
 	struct lsn granted_end;
 	uint64_t primary_term; /* of the recorded primary */
 	/* Since when the primary runs with that term. */
@@ -108,15 +119,20 @@ struct own_data {
 	 * if it does not.
 	 */
 	enum content held;
-	bool ran_alone; /* by the agent's note: gauss/markers/lone_run.h */
+	/* The server has run outside of the cluster's control. The agent notes
+	 * that too: gauss/markers/lone_run.h. */
+	bool ran_alone;
 	bool was_promoted_by_hand;
-	int64_t standby_run; /* the server's run, while it is a standby */
-	/* The server's run in which it last replicated. */
+	/* The value of seen.run, which identifies one start of the server,
+	 * while the server is a standby. */
+	int64_t standby_run;
+	/* The value of seen.run when the server was last seen to replicate. */
 	int64_t replicated_run;
 };
 
-/* found is the stored watermark, or NULL. Without one, is_inherited is true if
- * an earlier release has managed this database here. */
+/* Initializes the watermark. found is the stored one, or NULL. In the latter
+ * case, is_inherited says whether an older GaussHA version has managed this
+ * database on this node. */
 void own_data_load(struct database *database, const struct watermark *found,
     bool is_inherited);
 
@@ -130,10 +146,11 @@ struct content_facts own_data_facts(
     const struct database *database, struct moment now);
 
 /*
- * Sets content, sees_server and two more members. is_replicated: since the
- * server's start, the recorded primary has streamed to it; or it is that
- * primary, and its standbys have the WAL that it had at its grant. is_astray:
- * this standby streams from another primary, or was promoted by hand.
+ * Sets content, sees_server, is_replicated and is_astray in the agent's answer.
+ * is_replicated: since this server started, it has streamed from the recorded
+ * primary; or it is that primary, and its standbys have all WAL that it had at
+ * its grant. is_astray: this standby streams from another primary, or was
+ * promoted by hand.
  */
 void own_data_fill_answer(const struct database *database, struct moment now,
     struct answer_surroundings *around);

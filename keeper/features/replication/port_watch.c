@@ -17,9 +17,11 @@
 #include "keeper/keeper.h"
 #include "keeper/services/group/port_results.h"
 
-/* More than a jumbo frame; the server accepts up to 10000. */
+/* The size of a long probe. It exceeds a jumbo frame, but not the 10000 bytes
+ * that the server accepts in a first packet. */
 #define LONG_BYTES 9600
-/* The server replies to this request with one byte, and ignores padding. */
+/* The code of the protocol's SSLRequest. The server replies to it with one
+ * byte, and ignores any padding. */
 #define SSL_REQUEST_CODE 80877103
 
 union endpoint {
@@ -125,7 +127,9 @@ await_connection(struct port_probe *probe, struct moment now)
 	}
 }
 
-/* A busy server may not reply in time, but its kernel acknowledges the data. */
+/* Waits for the reply to a long probe. Without a reply, the probe still
+ * succeeds if the peer's kernel has acknowledged all data, because a busy
+ * server may not reply in time. */
 static void
 await_reply(struct port_probe *probe, struct moment now)
 {

@@ -3,8 +3,9 @@
  * port_watch.h - probes the clients' port and the replication port of every
  * other node whose server answers its keeper.
  *
- * A port has failed after two probes in a row. Long packets are sent only while
- * commits wait, and to a port that has lost them.
+ * A port counts as failed after two failed probes in a row. Long packets are
+ * sent only while commits wait, or if the last long packet to that port was
+ * lost.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_PORT_WATCH_H
 #define KEEPER_FEATURES_REPLICATION_PORT_WATCH_H
@@ -27,7 +28,8 @@ struct database;
 
 /* Long enough for one retransmitted SYN. */
 #define PORT_PROBE_MS 2000
-/* The kernel completes the handshake after 200 ms: poll more often. */
+/* Interval for polling a running probe. It must be well below 200 ms, after
+ * which the kernel would complete the handshake of a short probe by itself. */
 #define PORT_PROBE_POLL_MS 40
 
 struct port_probe {
@@ -55,7 +57,7 @@ struct watched_port {
 	uint32_t node; /* 0: not in use */
 	struct port_probe probe;
 	struct moment due;
-	unsigned nfailures; /* in a row */
+	unsigned nfailures; /* number of failed probes in a row */
 	enum port_state state;
 };
 
@@ -68,7 +70,7 @@ struct port_watch {
 void port_watch_tick(struct database *database, struct moment now);
 void port_watch_stop(struct database *database);
 
-/* Sets the members about ports. */
+/* Fills in this node's port for clients, and the results of its probes. */
 void port_watch_report(
     const struct database *database, struct service_state *service);
 

@@ -4,14 +4,15 @@
 #include "keeper/database.h"
 #include "lib/log.h"
 
-/* Space that must be free again before writes are allowed, so that the state
- * does not change with each write. */
+/* Writes are allowed again only when the disk's usage is this many percentage
+ * points below read_only_at, so that the server does not switch back and
+ * forth. */
 #define HYSTERESIS_PERCENT 5
 
 /*
- * If read_only_at is set, GaussHA controls the server's setting, even if this
- * keeper did not change it: a promoted standby may have inherited it from a
- * primary with a full disk.
+ * If read_only_at is set, the keeper turns default_transaction_read_only off
+ * when there is room again, even if it did not turn it on: a promoted standby
+ * may have inherited it from a primary with a full disk.
  */
 enum read_only_verdict
 decide_read_only(const struct read_only_facts *facts)

@@ -17,10 +17,10 @@ struct database;
  */
 
 struct read_only_facts {
-	unsigned used_percent; /* of the fullest disk that has its data */
+	unsigned used_percent; /* usage of the fullest disk that holds data */
 	unsigned at_percent;   /* parameter read_only_at; 0: never */
 	bool is_read_only;     /* default_transaction_read_only is on */
-	bool is_ours;          /* set by this keeper */
+	bool is_ours;          /* this keeper has turned that setting on */
 };
 
 enum read_only_verdict {

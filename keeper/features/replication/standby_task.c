@@ -79,10 +79,12 @@ decide_standby_task(const struct standby_task_facts *facts, struct why *ret_why)
 	return true;
 }
 
-/* The synchronous standbys may have to change before the task can begin. */
+/* A request expires after this time. It is long, because the primary may first
+ * have to choose other synchronous standbys. */
 #define FOR_MS     120000
 #define FOR_MAX_MS 600000
-/* The signal is repeated, because no repairer runs during a monitor. */
+/* Interval for waking the agent's repairer process. One signal may be missed,
+ * because no repairer runs during a monitor. */
 #define WAKE_MS 250
 
 static const char *
@@ -139,7 +141,8 @@ gather_task_facts(const struct database *database,
 		.has_database = peer != NULL && peer->report.has_database,
 		.has_primary =
 		    region_state_has_primary_or_follows(database, now),
-		/* The primary is the default source anyway. */
+		/* Naming the primary as the source is the same as naming no
+		 * source. */
 		.from.is_named =
 		    request->address[0] != '\0' && !is_primary(source),
 		.from.is_known = source != NULL,
@@ -152,8 +155,8 @@ gather_task_facts(const struct database *database,
 	facts->understands = report->has_more;
 	facts->is_primary = report_is_primary(report);
 	/*
-	 * Between two attempts the data is half built and has no percentage; a
-	 * rebuild may be requested then.
+	 * Between two attempts of a rebuild, a node reports building without a
+	 * percentage. It does not count as busy for a new rebuild request then.
 	 */
 	facts->is_busy =
 	    (report->building && (report->percent >= 0 ||
@@ -228,7 +231,9 @@ standby_task_on_message(struct database *database,
 	};
 	log_info("%s: the standby is to be %s, as an administrator requested",
 	    database->name, task_participle(message->task));
-	/* If no repairer runs, start_retry_tick() causes an action_start(). */
+	/* If the database is stopped after a failed start, no agent is there to
+	 * carry out the task. start_retry_tick() then makes Pacemaker start it
+	 * again. */
 	database->start_retry.is_ordered = true;
 	database_report(database, now);
 	wake_repairer(database, now);
@@ -260,8 +265,9 @@ is_in_any_rule(const struct database *database)
 	return false;
 }
 
-/* A rebuild waits while commits need this standby: until the primary has chosen
- * another one, and that one has the earlier commits too. */
+/* A requested rebuild is held back while a rule in the record names this
+ * standby: until the primary has chosen another synchronous standby, and that
+ * one has received the earlier commits too. */
 void
 standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around)

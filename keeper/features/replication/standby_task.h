@@ -3,9 +3,9 @@
  * standby_task.h - requests to restart or rebuild this node's standby: an
  * administrator's, and the keeper's own for a stalled standby.
  *
- * All keepers know an administrator's request. Each one expires by itself. The
- * node's agent carries it out, because only the agent starts a server: a
- * rebuild at once in repairer_run(), a restart at its next monitor.
+ * An administrator's request is sent to all keepers. Every request expires by
+ * itself. The node's agent carries it out, because only the agent starts a
+ * server: a rebuild at once in repairer_run(), a restart at its next monitor.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_STANDBY_TASK_H
 #define KEEPER_FEATURES_REPLICATION_STANDBY_TASK_H
@@ -38,16 +38,18 @@ struct task_source {
 
 struct standby_task_facts {
 	enum request_task task;
-	const char *node;      /* its name */
-	const char *source;    /* "" for the primary */
-	bool is_known;         /* the node is known */
-	bool has_database;     /* running or stopped */
-	bool has_failed_start; /* Pacemaker has therefore stopped it */
+	const char *node;   /* the name of the standby's node */
+	const char *source; /* the node to copy from; "" for the primary */
+	bool is_known;      /* the node is known */
+	bool has_database;  /* running or stopped */
+	/* Its start has failed, so Pacemaker has stopped the database. */
+	bool has_failed_start;
 	bool is_reporting;
-	bool understands; /* its keeper's release is new enough */
+	bool understands; /* its keeper's GaussHA version supports tasks */
 	bool is_primary;
 	bool is_busy; /* being rebuilt or promoted, or has another task */
-	struct defect defect; /* of a server that runs */
+	/* The standby's defect; set only if its server runs. */
+	struct defect defect;
 	bool has_primary;
 	struct task_source from;
 	/* Number of further standbys that must stream before commits can do
@@ -65,7 +67,9 @@ struct standby_task {
 	struct moment woken_at; /* the last repairer_file_wake() */
 };
 
-/* Uses request->node, action and address. Returns false with the reason if the
+/* Checks an administrator's request to restart or rebuild a standby, and sends
+ * it to all keepers. request->node is the standby, request->action the task,
+ * and request->address the source node. Returns false with the reason if the
  * request is refused. */
 bool standby_task_request(struct database *database,
     const struct request *request, struct moment now, struct why *why);
@@ -77,8 +81,9 @@ void standby_task_on_message(struct database *database,
 void standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around);
 
-/* The agent starts the task, so the request is removed. ret_source is the
- * source of a rebuild as an option for gs_ctl, or "" for the primary. */
+/* Called when the agent begins the task; removes the request. Sets ret_source
+ * to the source of a rebuild as an option for gs_ctl, or to "" for the
+ * primary. */
 void standby_task_claim(struct database *database, struct why *ret_source);
 
 /* Answers REQUEST_REBUILD_ERROR. The error enters this node's report, where
@@ -86,7 +91,8 @@ void standby_task_claim(struct database *database, struct why *ret_source);
 void standby_task_note_error(struct database *database,
     const struct request *request, struct moment now);
 
-/* Drops an expired request, and wakes the agent's repairer if it has work. */
+/* Drops an expired request. If this node must be rebuilt, wakes the agent's
+ * background process that does so (the repairer). */
 void standby_task_tick(struct database *database, struct moment now);
 
 /*

@@ -14,9 +14,11 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* openGauss keeps this much anyway, by the default of wal_keep_segments. */
+/* The lowest limit that GaussHA sets. openGauss keeps this much WAL anyway, by
+ * the default of wal_keep_segments. */
 #define LEAST_MB 256
-/* The highest value that openGauss accepts, and its default. */
+/* The highest value of max_size_for_xlog_prune that openGauss accepts, which is
+ * also its default. */
 #define MOST_KB INT32_MAX
 /*
  * GaussHA's values of max_size_for_xlog_prune are 1 kB short of a whole MB,
@@ -32,7 +34,8 @@ is_limit_enabled(const struct wal_limit_facts *facts)
 	       facts->wal.limit_kb != 0;
 }
 
-/* Returns the space that the WAL could use: its own and the free one. */
+/* Returns the space that the WAL could use: its present size plus the free
+ * space, but no more than the other region has. */
 static uint64_t
 capacity_kb(const struct wal_limit_facts *facts)
 {
@@ -70,8 +73,8 @@ decide_wal_limit_kb(const struct wal_limit_facts *facts)
 }
 
 /*
- * Never drops a logical slot, because its subscriber would miss rows, and no
- * slot during a rebuild, which may need it.
+ * Never drops a logical slot, because its subscriber would miss rows. Drops no
+ * slot while a standby is being rebuilt, because the rebuild may need it.
  */
 bool
 decide_wal_limit_drops(const struct wal_limit_facts *facts)
@@ -243,10 +246,11 @@ wal_limit_tick(struct database *database, struct moment now)
 	drop_former(database, now);
 }
 
-/* Less than this, and less than a quarter of the limit, is no reason for a
- * warning. */
+/* Kept WAL causes a warning when it reaches this size, a quarter of the limit,
+ * or the size of the free space. */
 #define MUCH_MB 2048
-/* An active subscriber can lag by a few files without WAL piling up. */
+/* Less kept WAL than this is ignored, because even an active subscriber can lag
+ * by a few files. */
 #define PILE_MB  64
 #define TEXT_MAX 32
 
@@ -395,8 +399,8 @@ wal_forecast_make(const struct peers *peers, const struct slot_names *names,
 }
 
 /*
- * The node that a replication slot belongs to, and whether a failover would
- * lose a slot. Pure.
+ * The following pure functions find the node that a replication slot belongs
+ * to, and whether a failover would lose a slot.
  */
 
 static void
@@ -415,7 +419,9 @@ add_name(struct slot_names *names, const char *name, uint32_t node)
 	names->list[at].node = node;
 }
 
-/* A node without data reports no name, and may get its former one again. */
+/* Returns true if the node reports a different application_name. An empty one
+ * does not count: a node without data reports none, and may get its former name
+ * again. */
 static bool
 has_another_name(const struct peer *peer, const char *name)
 {

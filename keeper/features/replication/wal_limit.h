@@ -21,25 +21,26 @@ struct database;
 struct partition_verdict;
 
 /*
- * The node that a replication slot belongs to, and whether a failover would
- * lose a slot. Pure.
+ * The following pure functions find the node that a replication slot belongs
+ * to, and whether a failover would lose a slot.
  *
  * The keeper remembers the application_names of nodes that were removed from
- * the cluster, replaced or renamed. A standby's replication slot has its
- * application_name.
+ * the cluster, replaced or renamed. A standby's replication slot is named after
+ * the standby's application_name.
  */
 
 #define SLOT_OWNERS_MAX (2 * PARTITION_NODES_MAX)
 
 struct slot_names {
-	unsigned n; /* the oldest first */
+	unsigned n; /* entries in list, the oldest first */
 	struct slot_owner {
 		char name[REPORT_NAME_MAX];
 		uint32_t node; /* the node that has this name now; 0: none */
 	} list[SLOT_OWNERS_MAX];
 };
 
-/* Compares the names with the peers' reports and with the configured nodes. */
+/* Adds the application_names that the nodes report, and marks the names whose
+ * node has left the cluster or now has another name. */
 void wal_slot_names_update(struct slot_names *names, const struct peers *peers,
     const struct partition_verdict *cluster);
 
@@ -47,10 +48,10 @@ void wal_slot_names_update(struct slot_names *names, const struct peers *peers,
 bool wal_slot_names_has_left(const struct slot_names *names, const char *name);
 
 /*
- * Returns CONTENT_CONTAINED for a standby's physical slot, which only retains
- * WAL. Such a slot is named after a present or former node, or as openGauss's
- * installer names them. Other slots may hold the configuration of an archive,
- * or belong to a backup tool.
+ * Returns CONTENT_CONTAINED, which allows dropping the slot, for a standby's
+ * physical slot, because that only retains WAL. Such a slot is named after a
+ * present or former node, or as openGauss's installer names them. Other slots
+ * may hold the configuration of an archive, or belong to a backup tool.
  */
 enum content wal_slot_names_content(
     const struct slot_names *names, const struct slot *slot);
@@ -75,10 +76,13 @@ void wal_slot_loss_find(const struct peers *peers, struct moment now,
 
 struct wal_limit_facts {
 	unsigned percent; /* parameter wal_limit; 0: no limit */
-	/* free_mb: of the fullest node, since standbys keep the same WAL. */
+	/* The primary's WAL usage. free_mb is the least free space of the
+	 * primary and its streaming standbys, because they keep the same
+	 * WAL. */
 	struct wal_usage wal;
-	/* The space for WAL on the other region's smallest disk, also while
-	 * that region is absent: it will get all that is kept. 0: not known. */
+	/* The space for WAL on the other region's smallest disk; 0: not known.
+	 * It also applies while that region is absent, because the region will
+	 * receive all WAL that is kept for it. */
 	uint32_t other_capacity_mb;
 	struct slot oldest;
 	bool is_building; /* a standby is being rebuilt */
@@ -92,16 +96,17 @@ uint32_t decide_wal_limit_kb(const struct wal_limit_facts *facts);
 bool decide_wal_limit_drops(const struct wal_limit_facts *facts);
 
 struct wal_limit {
-	struct moment limited_at, dropped_at; /* of the last requests */
+	/* When the limit was last set, and a slot last dropped. */
+	struct moment limited_at, dropped_at;
 	struct slot_names names;
 };
 
-/* Sets openGauss's limit, and drops unused slots of standbys that are beyond it
- * or belonged to a node that has left the cluster. */
+/* Sets max_size_for_xlog_prune. Drops a standby's unused slot if it keeps more
+ * WAL than that limit, or if its node has left the cluster. */
 void wal_limit_tick(struct database *database, struct moment now);
 
-/* Returns the least space that the WAL has or could use on a standby of this
- * cluster that streams; 0 if none is known. */
+/* Returns the smallest space for WAL, used plus free, among this cluster's
+ * streaming standbys; 0 if none is known. */
 uint32_t wal_limit_least_capacity_mb(
     const struct database *database, struct moment now);
 
@@ -111,13 +116,16 @@ uint32_t wal_limit_least_capacity_mb(
  */
 
 struct wal_forecast {
-	int64_t full_in_s; /* -1: the WAL does not pile up, or is not known */
-	uint32_t slot_mb;  /* kept for the oldest logical or unused slot */
-	/* A warning if much WAL is kept, otherwise "", and how to end that. */
+	/* Seconds until the disk is full; -1 if WAL does not pile up, or its
+	 * rate is unknown. */
+	int64_t full_in_s;
+	uint32_t slot_mb; /* kept for the oldest logical or unused slot */
+	/* If much WAL is kept, a warning and its remedy; otherwise "". */
 	struct why warning, remedy;
 };
 
-/* Returns how many MB the primary keeps because this node does not stream. */
+/* Returns how many MB of WAL the primary keeps because the given peer does not
+ * stream. */
 uint32_t wal_forecast_retained_mb(
     const struct peers *peers, const struct peer *peer, struct moment now);
 

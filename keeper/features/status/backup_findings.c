@@ -12,8 +12,8 @@
 
 #define HOUR_S 3600
 /*
- * One day, plus an hour for daylight saving time, and an hour for another node
- * to step in.
+ * A daily backup is overdue after this time: one day, plus an hour for daylight
+ * saving time, and an hour for another node to step in.
  */
 #define OVERDUE_S (26 * HOUR_S)
 

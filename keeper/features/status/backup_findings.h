@@ -13,16 +13,16 @@ struct findings;
 struct json;
 
 /*
- * Adds the findings about failed, overdue and needed backups. Only for a
- * schedule that is on.
+ * Adds the findings about failed, overdue and needed backups. Call it only if
+ * scheduled backups are enabled.
  */
 void decide_backup_findings(const struct backup_config *config,
     const struct backup_result *result, int64_t now_s,
     struct findings *findings);
 
 /*
- * Adds the findings about the test restores ("proofs") of backups. Only for a
- * schedule that is on.
+ * Adds the findings about the test restores ("proofs") of backups. Call it only
+ * if scheduled backups are enabled.
  */
 void decide_proving_findings(const struct backup_config *config,
     const struct backup_proving *proving, int64_t now_s,

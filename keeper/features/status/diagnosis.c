@@ -32,7 +32,8 @@ own_name(const struct database *database)
 	return peers_name(&database->peers, database->self);
 }
 
-/* Adds a sentence that another module has written, unless it is "". */
+/* Adds a finding with a sentence that another module has written. Adds nothing
+ * and returns NULL if the sentence is "". */
 static struct finding *
 pass_on(struct findings *findings, enum finding_id id, const char *node,
     const char *sentence)
@@ -94,7 +95,8 @@ find_unsafe_failover(const struct database *database, struct moment now,
 	    "gaussha status; crm_mon -1 shows why a database does not run");
 }
 
-/* Under a rule without groups, commits wait for no standby. */
+/* Warns if new commits exist only on the primary: no standby streams, and the
+ * last rule has no groups, so commits wait for no standby. */
 static void
 find_single_copy(const struct database *database, struct moment now,
     struct findings *findings)
@@ -390,8 +392,9 @@ find_strangers(const struct database *database, struct moment now,
 	    "unless it is a node of a cluster that serves, run pcs cluster destroy there, or switch it off");
 }
 
-/* A keeper refreshes a standby's resource by itself.  For a primary that would
- * interrupt the virtual address, so the administrator chooses the time. */
+/* Reports that Pacemaker no longer monitors this node's database. The keeper
+ * refreshes a standby's resource by itself. On a primary a refresh interrupts
+ * the virtual IP, so it is left to the administrator. */
 static void
 find_lost_monitor(const struct database *database, struct moment now,
     struct findings *findings)
@@ -430,8 +433,9 @@ find_links(const struct database *database, struct moment now,
 
 /*
  * Returns true if the quorum device still has a vote although the number of
- * nodes is odd now. A new node does not count before it has been in a view, so
- * the nodes of a pair that has grown depend on that vote.
+ * nodes is odd now. A new node does not count toward a majority before it has
+ * been in a view, so a pair that has just got a third node still depends on the
+ * device's vote.
  */
 static bool
 has_surplus_vote(const struct view *view)
@@ -473,7 +477,8 @@ find_export_error(const struct database *database, struct moment now,
 		    (long)metadatabase_export_backlog(database), problem);
 }
 
-/* In the order in which the status shows their findings. */
+/* The functions that add findings, in the order in which the status shows
+ * them. */
 static void (*const finders[])(const struct database *database,
     struct moment now, struct findings *findings) = {
 	find_unsafe_failover,

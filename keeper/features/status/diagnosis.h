@@ -14,7 +14,8 @@ struct findings;
 struct forecast_facts;
 struct why;
 
-/* Changes nothing, and is called only when the status is asked for. */
+/* Collects all findings about the database. It changes no state, and is called
+ * only when a client requests the status. */
 void diagnosis_make(const struct database *database, struct moment now,
     struct findings *ret_findings);
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * findings_json.h - the findings in the status, and the keys of earlier
- * releases, which are derived from them.
+ * findings_json.h - the findings in the status, and the JSON keys of older
+ * GaussHA versions ("remarks", "warnings"), which are derived from the
+ * findings.
  */
 #ifndef KEEPER_FEATURES_STATUS_FINDINGS_JSON_H
 #define KEEPER_FEATURES_STATUS_FINDINGS_JSON_H
@@ -17,7 +18,8 @@ void findings_json_print(struct json *json, const struct findings *findings);
 void findings_json_print_remarks(
     struct json *json, const struct findings *findings);
 
-/* Adds the member "warnings", with the findings that have this place. */
+/* Adds the member "warnings", with the findings that finding_ids.h assigns to
+ * the given part of the status. */
 void findings_json_print_warnings(struct json *json,
     const struct findings *findings, enum finding_place place);
 

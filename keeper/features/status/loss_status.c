@@ -51,7 +51,9 @@ loss_status_forecast(const struct database *database,
 		return;
 	facts = with_loss(database, facts, now);
 	verdict = decide_forecast(facts);
-	/* max_lag_bytes applies only to the loss of the node. */
+	/* Keep the ordinary sentence if no standby could take over after the
+	 * loss of the primary's node, because max_lag_bytes applies only to
+	 * that case. */
 	if (verdict.forecast != FORECAST_DATABASE_ONLY)
 		decide_forecast_why(
 		    facts, &verdict, peers_names(&database->peers), why);

@@ -18,8 +18,8 @@ struct forecast_facts;
 struct promotion_entry;
 struct why;
 
-/* Adds the members loss_limit and last_loss to a database. facts are those of
- * the forecast without a loss. */
+/* Adds the members "loss_limit" and "last_loss" to a database's JSON object.
+ * facts are those of the ordinary forecast, which allows no loss. */
 void loss_status_print(struct json *json, const struct database *database,
     const struct forecast_facts *facts, struct moment now);
 

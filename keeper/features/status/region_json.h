@@ -18,7 +18,8 @@ struct why;
 void region_json_print(struct json *json, const struct database *database,
     const struct findings *findings, struct moment now);
 
-/* Replaces the failover forecast of a region that does not lead. */
+/* In a region that does not lead, or whose lead is contested, replaces the
+ * sentence of the failover forecast in *why. */
 void region_json_forecast(
     const struct database *database, struct moment now, struct why *why);
 

@@ -8,8 +8,8 @@
 #include "keeper/services/group/port_results.h"
 #include "keeper/services/group/report.h"
 
-/* Lists the nodes that have found this state. Returns false if there are none.
- */
+/* Lists the nodes whose probe of the target's port had this result. Returns
+ * false if there are none. */
 static bool
 list_probers(const struct peers *peers, const struct report *target,
     enum port_kind kind, enum port_state state, struct moment now,
@@ -23,7 +23,8 @@ list_probers(const struct peers *peers, const struct report *target,
 	return ret_names->text[0] != '\0';
 }
 
-/* Returns NULL if no probe of the port has failed. */
+/* Adds a finding about failed probes of the target's replication port, and
+ * returns it. Returns NULL if no probe has failed. */
 static struct finding *
 raise_replication_port(const struct peers *peers, const struct report *target,
     enum finding_id id, struct moment now, struct findings *findings)
@@ -51,8 +52,9 @@ raise_replication_port(const struct peers *peers, const struct report *target,
 	return finding;
 }
 
-/* A site may open this port to its clients only. So a closed one is a fault
- * only if that of another node is open. */
+/* Reports that other nodes cannot reach the target's port for clients. A site
+ * may open that port to its clients only, so this is a fault only if the same
+ * port of another node is reachable. */
 static void
 raise_client_port(const struct peers *peers, const struct report *target,
     struct moment now, struct findings *findings)

@@ -13,11 +13,14 @@
 
 #define STALL_FILE  "longest-stall"
 #define RETENTION_S (30 * 86400)
-/* Keepers report twice a second, so a shorter gap proves nothing. */
+/* Shorter stalls are ignored, because keepers report only twice a second, so
+ * such gaps between messages are normal. */
 #define SHORTEST_MS 1000
-/* After a longer time the machine was suspended, which no tolerance covers. */
+/* Longer stalls are ignored: they mean that the machine was suspended, which no
+ * tolerance is meant to cover. */
 #define LONGEST_MS 120000
-/* Messages must flow for this long before and after a gap. */
+/* A gap counts as a stall only if messages have flowed, with unchanged members,
+ * for this long before and after it. */
 #define STEADY_MS 1000
 
 void

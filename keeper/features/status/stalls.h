@@ -17,7 +17,8 @@
 
 struct keeper;
 
-/* Identifies the results of writes of the file. They are not repeated. */
+/* The tag for writes of the file longest-stall in the disk queue. A failed
+ * write is not repeated. */
 #define STALLS_TAG (ACCESS_FILTER_TAG + 2)
 
 struct stall {
@@ -29,8 +30,11 @@ struct stall {
 struct stalls {
 	struct stall longest;
 	unsigned nmembers;
-	struct moment ticked, regrouped, received; /* 0 if unknown */
-	/* A gap in the messages; it counts unless the members change. */
+	/* The times of the last tick, the last change of the members, and the
+	 * last message; 0 if unknown. */
+	struct moment ticked, regrouped, received;
+	/* The length of a recent gap between messages. It is recorded as a
+	 * stall unless the group's members change right afterwards. */
 	int64_t gap_ms;
 	struct moment gap_end;
 };
@@ -47,7 +51,7 @@ void stalls_on_message(struct keeper *keeper, struct moment now);
 void stalls_on_tick(struct keeper *keeper, int64_t interval_ms,
     bool expects_messages, struct moment now, int64_t now_s);
 
-/* A stall is forgotten after 30 days. */
+/* Returns the longest stall seen. A stall is forgotten after 30 days. */
 struct stall stalls_longest(const struct keeper *keeper);
 
 #endif

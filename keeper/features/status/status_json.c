@@ -103,8 +103,8 @@ print_node(struct json *json, const struct database *database,
 	char incarnation[20];
 
 	/*
-	 * A primary that commits but does not answer the keeper still serves
-	 * its clients, so load balancers must keep it.
+	 * Show a primary that still commits, but does not answer the keeper, as
+	 * healthy. It serves its clients, so load balancers must keep using it.
 	 */
 	if (report_is_locked_primary(&report)) {
 		report.answered = true;
@@ -113,7 +113,8 @@ print_node(struct json *json, const struct database *database,
 		report.detail = DETAIL_NORMAL;
 		report.term = view_last_record(&database->view)->term;
 	}
-	/* The present state of this node is newer than its last report. */
+	/* For this node, use the present state of the lease, which is newer
+	 * than its last report. */
 	if (peer->node == database->self)
 		report.leased = node_lease_is_held(database->keeper, now);
 	snprintf(incarnation, sizeof(incarnation), "%016" PRIx64,
@@ -265,7 +266,8 @@ print_machines(struct json *json, const struct database *database)
 	json_close(json, '}');
 }
 
-/* Added only while Pacemaker does not monitor the database. */
+/* Adds the member "lost_monitor" if Pacemaker has stopped monitoring the
+ * database. */
 static void
 print_monitor(
     struct json *json, const struct database *database, struct moment now)
@@ -316,7 +318,8 @@ print_passed_over(struct json *json, const struct passed_over *passed)
 	json_close(json, '}');
 }
 
-/* The new primary's keeper knows the details before the history has them. */
+/* Adds the node that the last promotion passed over, if any. On the new
+ * primary's node, that is known before the history has the entry. */
 static void
 print_last_promotion(struct json *json, const struct database *database)
 {
@@ -361,7 +364,7 @@ print_virtual_ips(struct json *json, const struct database *database)
 	json_close(json, ']');
 }
 
-/* Added only if a metadatabase is configured. */
+/* Adds the member "metadatabase" if a metadatabase is configured. */
 static void
 print_metadatabase(struct json *json, const struct database *database)
 {
@@ -529,8 +532,9 @@ print_status(struct keeper *keeper, const char *database, bool has_findings,
 	return json;
 }
 
-/* The size of an answer is fixed.  If the findings do not fit, the commands
- * still get the keys of earlier releases. */
+/* The size of an answer is limited. If the status does not fit, it is printed
+ * again without "findings"; commands then use the older keys "remarks" and
+ * "warnings". */
 size_t
 status_json_print(struct keeper *keeper, const char *database,
     struct moment now, char *text, size_t size)

@@ -24,8 +24,10 @@ struct keeper;
 size_t status_json_print(struct keeper *keeper, const char *database,
     struct moment now, char *text, size_t size);
 
-/* { "databases": [ { "name": "db", "promotions": [ ... ] } ],
- *   "fencings": [ ... ] } */
+/* Like status_json_print(), for the history:
+ *
+ * { "databases": [ { "name": "db", "promotions": [ ... ] } ], "fencings": [ ...
+ * ] } */
 size_t status_json_print_history(
     struct keeper *keeper, const char *database, char *text, size_t size);
 

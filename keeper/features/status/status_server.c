@@ -42,8 +42,8 @@ static struct listener listeners[] = {
 	    .sends_history = true },
 };
 
-/* Only root can write to the directory, so the path leads to the file that
- * bind() has created. */
+/* chown() and chmod() by path are safe here: only root can write to the
+ * directory, so the path leads to the file that bind() has created. */
 static bool
 bind_and_listen(const struct listener *listener)
 {

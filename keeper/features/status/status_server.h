@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * status_server.h - sends the status to members of two groups, as
- * keeper_socket.h describes.
+ * status_server.h - sends the status to the members of two Unix groups,
+ * gaussha-status and gaussha-balancer, as keeper_socket.h describes.
  *
  * They are not served by server.h, because libqb lets a client replace and
  * shorten files that the keeper opens by path and maps. Here a client sends
@@ -12,7 +12,8 @@
 
 struct keeper;
 
-/* Opens the sockets of each of the groups that exists. */
+/* Opens the status and history sockets for the Unix group `group`, and the
+ * health socket for health_group. Skips a group that does not exist. */
 void status_server_start(
     struct keeper *keeper, const char *group, const char *health_group);
 void status_server_stop(void);

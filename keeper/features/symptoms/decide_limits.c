@@ -4,9 +4,10 @@
 #include "keeper/services/group/peers.h"
 #include "lib/why.h"
 
-/* Also uses reports from before the last change of the group, so that the
- * defect lasts through a failover. A node that is away does not count: it may
- * have a queued change. */
+/* Returns a node whose max_locks_per_transaction is too low to follow this one,
+ * or NULL. Also uses reports from before the last change of the group, so that
+ * the defect lasts through a failover. Skips a node that is away, because a
+ * change of its setting may be queued. */
 static const struct report *
 find_fewer_locks(const struct report *own, const struct peers *peers)
 {

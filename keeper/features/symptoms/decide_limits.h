@@ -12,8 +12,9 @@ struct peers;
 struct report;
 
 /*
- * If they could not follow, sets *defect to DEFECT_LIMITS, unless it already
- * has a kind that harms clients.
+ * If the other servers could not follow this standby after its promotion, sets
+ * *defect to DEFECT_LIMITS, unless *defect already has a kind that harms
+ * clients.
  */
 void decide_limits(
     const struct report *own, const struct peers *peers, struct defect *defect);

@@ -6,17 +6,19 @@
 #include "keeper/services/group/peers.h"
 
 /*
- * The longest step of the clocks, because a keeper that was paused knows
- * nothing about that time.
+ * One call adds at most this much to a time of absence, because a keeper that
+ * was paused knows nothing about the time in between.
  */
 #define STEP_MAX_MS 2000
-/* Two reports are needed to see that WAL has arrived. */
+/* A standby counts as receiving WAL if its position has moved at most this long
+ * before the primary's did. It takes two reports to see a position move. */
 #define WAL_LATE_MS 3000
-/* The first WAL of a new stream is in one of the next two reports. */
+/* A newly opened stream counts as working for this long, the time of two
+ * reports, in which its first WAL should appear. */
 #define FIRST_WAL_MS 1200
 /*
- * From this attempt on, a copy counts as advancing only when it gets further
- * than the earlier attempts.
+ * From this attempt of a rebuild on, it counts as advancing only when it has
+ * copied more than any earlier attempt.
  */
 #define REPEATED_TRIES 3
 
@@ -47,8 +49,8 @@ decide_results_of(const struct results *results, uint32_t node)
 }
 
 /*
- * Also true for a stopped database, because its keeper still reports the
- * application_name.
+ * Returns true if the node is known to have the database. That includes a
+ * stopped database, whose keeper still reports the application_name.
  */
 static bool
 is_known_database(const struct result_facts *facts, uint32_t node)
@@ -61,7 +63,8 @@ is_known_database(const struct result_facts *facts, uint32_t node)
 
 /*
  * Lists the nodes that should have the database. A node that has never reported
- * one may only vote.
+ * the database may be a mere voter, so it is listed only if all nodes are
+ * configured to have it.
  */
 static void
 list_standbys(struct results *results, const struct result_facts *facts)
@@ -181,7 +184,8 @@ decide_results(struct results *results, const struct result_facts *facts,
 	    &results->primary, !has_source || do_commits_wait, step_ms);
 	judge_primary(results, primary, step_ms);
 	/*
-	 * Without a source no standby can stream, so that time is not counted.
+	 * Without a primary no standby can stream, so that time is not counted
+	 * against the standbys.
 	 */
 	for (unsigned i = 0; i < results->nstandbys; i++) {
 		struct standby_results *standby = &results->standbys[i];

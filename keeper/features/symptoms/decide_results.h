@@ -19,44 +19,50 @@
 
 struct peers;
 
-/* For how long a result may be missing. doc/faults/results.md states these. */
+/* How long a result, such as a primary or a standby's stream, may be missing
+ * before it is reported. doc/faults/results.md states these limits. */
 #define RESULT_MS        30000
 #define RESULT_COMMIT_MS 60000
 #define RESULT_REPAIR_MS 300000
-/* A busy archive_command can be late for a while without failing. */
+/* A WAL file may wait this long for the archive before that is reported,
+ * because a busy archive_command can be late without failing. */
 #define RESULT_ARCHIVE_S 300
-/* A result that returns for a shorter time does not reset its clock. So a
- * standby that crashes soon after each start is noticed. */
+/* A result must be back for this long before its time of absence is reset. So a
+ * standby that crashes soon after each start is still reported. */
 #define RESULT_STEADY_MS 15000
 
-/* For how long a result has been missing. Starts as zeros. */
+/* Tracks for how long a result has been missing. Initially all zero. */
 struct absence {
 	bool is_now;
-	int64_t ms;         /* time missing since the result was last steady */
+	/* Total time missing since the result was last present for
+	 * RESULT_STEADY_MS. */
+	int64_t ms;
 	int64_t present_ms; /* since it was last missing */
 };
 
-/* True if the result is missing now, and has been for that long. */
+/* True if the result is missing now, and has been missing for at least
+ * limit_ms. */
 bool decide_is_overdue(const struct absence *absence, int64_t limit_ms);
 
 struct standby_results {
 	uint32_t node;
 	struct absence stream, repair;
 	/*
-	 * The progress of a repair at the last check, and the most that was
-	 * ever copied.
+	 * The progress of the standby's rebuild at the last check, and the most
+	 * that any attempt has copied.
 	 */
 	int percent;
 	uint32_t copied_kb, most_kb;
 };
 
-/* Starts as zeros. */
+/* The state of decide_results(). Initially all zero. */
 struct results {
 	struct moment judged_at;
 	/* A primary also counts as missing while its commits wait. */
 	struct absence primary, logins, commits, archive;
 	struct lsn archived;
-	/* Includes the primary, whose stream never counts as missing. */
+	/* The list also includes the primary, whose stream never counts as
+	 * missing. */
 	unsigned nstandbys;
 	struct standby_results standbys[PARTITION_NODES_MAX];
 };
@@ -68,15 +74,16 @@ struct result_facts {
 	unsigned
 	    ndatabases; /* how many of them have the database; 0: unknown */
 	bool follows_region; /* this region follows, so it needs no primary */
-	bool lacks_standbys; /* too few stream for a commit */
+	bool lacks_standbys; /* too few standbys stream for a commit */
 };
 
-/* True if, by the latest reports, the node is the primary, gets its WAL, or has
- * only just opened its stream. */
+/* True if, by the latest reports, the node is the primary, receives the
+ * primary's WAL, or has only just opened its stream. */
 bool decide_has_wal(
     const struct peers *peers, uint32_t node, struct moment now);
 
-/* Call it about once a second. */
+/* Updates for how long each result has been missing. Call it about once a
+ * second. */
 void decide_results(struct results *results, const struct result_facts *facts,
     struct moment now);
 

@@ -19,14 +19,15 @@
 #define PAUSE_LEAST_MS 8000
 #define PAUSE_MOST_MS  600000
 /*
- * The pause while a copy waits for the result, and how long a request of the
- * agent lasts.
+ * WANTED_PAUSE_MS is the pause between examinations while another node waits to
+ * rebuild from this one. ASKED_MS is how long an agent's request for a source
+ * stays in this node's report.
  */
 #define WANTED_PAUSE_MS 200
 #define ASKED_MS        500
 /*
- * How far back the log is searched. The agent requests the error just after its
- * copy has failed.
+ * How far back the server's log is searched for the error of a failed rebuild.
+ * The other node's agent requests that error just after the failure.
  */
 #define COPY_ERROR_S 15
 

@@ -3,10 +3,10 @@
  * file_watch.h - examines this node's data files in a child process, and gives
  * the agent what is known about the source of a rebuild.
  *
- * Each node examines its files every few seconds. While an agent requests a
- * source, its keeper reports that, and the source repeats the examination at
- * once. The agent accepts only a result that has arrived after its first
- * request.
+ * Each node examines its files every few seconds. While an agent asks about the
+ * source of its rebuild, its keeper names that node in its report, and the
+ * source node repeats its examination at once. The agent accepts only a result
+ * that has arrived after its first request.
  */
 #ifndef KEEPER_FEATURES_SYMPTOMS_FILE_WATCH_H
 #define KEEPER_FEATURES_SYMPTOMS_FILE_WATCH_H
@@ -23,7 +23,9 @@ struct file_watch {
 	struct examined_files result;
 	struct background_task examiner;
 	struct examined_files *page; /* the child's result, in shared memory */
-	bool is_wanted;              /* the present examination is for a copy */
+	/* Another node has requested the present examination, to rebuild from
+	 * this node. */
+	bool is_wanted;
 	struct moment begun_at, ended_at;
 	int64_t took_ms;
 	/* The last request of this node's agent, and the node that it is about.
@@ -37,8 +39,8 @@ void file_watch_tick(struct database *database, struct moment now);
 void file_watch_report(const struct database *database, struct report *report);
 
 /*
- * Answers REQUEST_SOURCE. With is_last, describes the source of the last copy
- * instead of the next one.
+ * Answers REQUEST_SOURCE: describes the node from which the next rebuild would
+ * copy. With is_last, describes the source of the last attempt instead.
  */
 enum answer_kind file_watch_describe_source(struct database *database,
     bool is_last, struct moment now, struct copy_source *ret_source);

@@ -10,12 +10,13 @@
 #include "lib/wire.h"
 
 /*
- * Interval for reading the agent's file, because a start may fail before the
- * agent can register the database.
+ * Interval for reading the agent's file of defects. Reading it only at
+ * registrations would miss a start that fails before the agent registers the
+ * database.
  */
 #define READ_MS 2000
-/* The quorum device reports within this time after either daemon has
- * started. */
+/* The quorum device counts as not running if it has been silent for this long.
+ * It contacts the keeper within this time after either of them has started. */
 #define DEVICE_MS 4000
 
 static bool

@@ -17,7 +17,7 @@ struct database;
 
 struct own_defect {
 	struct defect defect;
-	struct moment since; /* when this kind was first seen */
+	struct moment since; /* when this kind of defect was first seen */
 	bool had_it_as_standby;
 	/* Since when the quorum device is silent; 0: it is not. */
 	struct moment silent_since;
@@ -27,7 +27,8 @@ struct own_defect {
 	pid_t read_for; /* the server's pid at read_at */
 };
 
-/* Call this at each registration. */
+/* Rereads the defects that the agent has stored in its file. Call it at each
+ * registration. */
 void own_defect_read(struct database *database, struct moment now);
 
 /* Call this at each tick. */

@@ -83,7 +83,8 @@ explain_repair(
 		why_set(ret_cause, "its copy stands at %d %%", report->percent);
 	else
 		why_set(ret_cause, "it must be rebuilt, and no copy runs");
-	/* A rebuild would overwrite that data. */
+	/* If the agent is holding back the rebuild, advise saving the data
+	 * first, because gaussha rebuild would overwrite it. */
 	if (report->held != CONTENT_UNSEEN)
 		why_set(ret_remedy,
 		    "copy its data with cp -aL if you need it, then run gaussha rebuild %s",
@@ -202,7 +203,8 @@ find_on_standbys(const struct database *database, struct moment now,
 		const struct report *report =
 		    peers_find(&database->peers, standby->node, now);
 
-		/* The verdict may be a second older than the reports. */
+		/* Check the latest reports too, because the verdict of
+		 * decide_results() may be a second old. */
 		if (!decide_is_overdue(&standby->stream, RESULT_MS) ||
 		    decide_has_wal(&database->peers, standby->node, now))
 			continue;

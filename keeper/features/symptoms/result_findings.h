@@ -18,7 +18,8 @@ struct report;
 void result_findings_add(const struct database *database, struct moment now,
     struct findings *findings);
 
-/* True if such a finding has this node's defect as its cause. */
+/* True if the reporting node's defect is already named as the cause in a
+ * finding about its missing stream. */
 bool result_findings_have_defect(
     const struct database *database, const struct report *report);
 

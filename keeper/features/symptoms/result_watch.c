@@ -9,9 +9,12 @@
 #include "keeper/keeper.h"
 
 #define JUDGE_MS 1000
-#define READ_MS  10000 /* before the first reading of the log, and the next */
+/* The server's log is read when a result has been missing for this long, and
+ * then at this interval. */
+#define READ_MS  10000
 #define READER_S 5
-/* The server may have logged the cause before the keeper saw its effect. */
+/* The search in the server's log begins this long before the result went
+ * missing, because the server may have logged the cause earlier. */
 #define EARLIER_S 15
 
 static void
@@ -65,8 +68,9 @@ read_log(const void *subject)
 }
 
 /*
- * Keeps the earlier line if none is found, because it may have left the end of
- * a busy log.
+ * Stores the log line that the child has found. Keeps the earlier line if it
+ * found none, because only the end of the log is searched, and a busy log soon
+ * moves on.
  */
 static void
 on_log_read(void *context)
@@ -79,7 +83,9 @@ on_log_read(void *context)
 		    LOG_EXCERPT_MAX - 1, watch->page);
 }
 
-/* Sets *ret_ms to the time for which that result has been missing. */
+/* Returns what to search for in the server's log: the stream, the archive or
+ * logins, whichever is failing. Sets *ret_ms to the time for which it has been
+ * failing. */
 static enum log_subject
 find_subject(const struct database *database, int64_t *ret_ms)
 {

@@ -3,8 +3,8 @@
  * result_watch.h - passes the reports to decide_results(), and collects this
  * node's symptoms for its own report.
  *
- * While a result of this node is missing, a child process reads the server's
- * log every ten seconds.
+ * While this node fails to stream, to archive or to accept logins, a child
+ * process reads the server's log every ten seconds.
  */
 #ifndef KEEPER_FEATURES_SYMPTOMS_RESULT_WATCH_H
 #define KEEPER_FEATURES_SYMPTOMS_RESULT_WATCH_H
@@ -20,7 +20,7 @@ struct result_watch {
 	struct results results;
 	struct monitor_note note;
 
-	enum log_subject subject; /* of the line */
+	enum log_subject subject; /* what the log line below is about */
 	char line[LOG_EXCERPT_MAX];
 	struct background_task reader;
 	struct moment read_at;

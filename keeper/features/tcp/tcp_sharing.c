@@ -8,7 +8,8 @@
 #include "lib/log.h"
 
 #define RESTART_MS 1000
-/* Corosync queues the messages for a worker that hangs, so it is replaced. */
+/* A worker that has sent nothing for this long is replaced, because Corosync
+ * would queue messages for it without end. */
 #define SILENT_MS 15000
 
 void

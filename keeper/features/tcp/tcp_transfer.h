@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tcp_transfer.h - cuts the packet of a list of connections into pieces
- * (part_code.h), and joins them again. Pure.
+ * tcp_transfer.h - splits an encoded list of connections into pieces
+ * (part_code.h), and joins the pieces again. Pure.
  */
 #ifndef KEEPER_FEATURES_TCP_TCP_TRANSFER_H
 #define KEEPER_FEATURES_TCP_TCP_TRANSFER_H
@@ -9,7 +9,8 @@
 #include "keeper/api/tcp_list.h"
 
 /*
- * Pieces are small, because a keeper's message may wait in Corosync behind one.
+ * The size of a piece. It is small, because a keeper's message may have to wait
+ * in Corosync behind a piece.
  */
 #define TCP_TRANSFER_PIECE 8000
 

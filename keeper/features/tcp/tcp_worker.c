@@ -19,14 +19,20 @@
 #include "lib/worker.h"
 
 #define GROUP "gaussha-tcp"
-/* All nodes must know a connection after 2 s; the rest is for the transfer. */
-#define SCAN_MS       1700
-#define SEND_AGAIN_MS 50 /* while Corosync changes its membership */
-/* An unchanged list is repeated, because a node may have lost its file. */
+/* Interval of the scans for connections. All nodes must know of a new
+ * connection within 2 s, and the remaining time is for sending the list. */
+#define SCAN_MS 1700
+/* Delay before a piece is sent again that Corosync did not accept, as during a
+ * change of its membership. */
+#define SEND_AGAIN_MS 50
+/* An unchanged list of connections is sent again at this interval, because a
+ * node may have lost the file in which it stores the list. */
 #define REPEAT_MS 20000
-/* The warning about a list expires if its address has no holder any more. */
+/* A warning about a list of connections expires after this time unless the list
+ * arrives again, which stops when no node has its virtual IP any more. */
 #define WARNING_MS (REPEAT_MS + 3 * SCAN_MS)
-/* Addresses for reading need no lease, so ADDRESSES_MAX omits them. */
+/* The most virtual IPs on one node. This exceeds ADDRESSES_MAX, which counts
+ * only those that need a lease, and not those for read-only clients. */
 #define HELD_MAX (4 * ADDRESSES_MAX)
 
 /* A virtual IP on this node. */
@@ -49,8 +55,9 @@ struct tcp_worker {
 
 	struct tcp_transfer outgoing;
 	unsigned char piece[PART_CODE_MAX];
-	size_t npiece;     /* length of piece; 0: Corosync has accepted it */
-	bool is_in_flight; /* Corosync has not delivered it yet */
+	size_t npiece; /* length of piece; 0: Corosync has accepted it */
+	/* Corosync has not delivered the piece back to this worker yet. */
+	bool is_in_flight;
 
 	unsigned nmembers;
 	uint32_t members[PARTITION_NODES_MAX];
@@ -98,7 +105,8 @@ find_held(const struct tcp_worker *worker, const struct ip *address)
 }
 
 /*
- * A newly held address starts with the list of its former holder, whose entries
+ * Notes that this node has the virtual IP. If the address is new here, its list
+ * starts as the stored list of the node that had it before, whose entries
  * remain for a while.
  */
 static void
@@ -142,8 +150,8 @@ find_addresses(struct tcp_worker *worker)
 	closedir(directory);
 }
 
-/* The files of an address that has left stay as they are, for its next holder.
- */
+/* Updates the list of virtual IPs on this node. The files of an address that
+ * has left are kept for the next node that gets it. */
 static void
 update_addresses(struct tcp_worker *worker)
 {
@@ -199,7 +207,8 @@ scan_connections(struct tcp_worker *worker, struct moment now, struct why *why)
 
 /* Sending. */
 
-/* Begins with the list that has waited longest, if there is one. */
+/* Starts sending the unsent list of connections that has waited longest, if
+ * there is one. */
 static void
 begin_transfer(struct tcp_worker *worker)
 {
@@ -248,7 +257,8 @@ send_piece(struct tcp_worker *worker)
 
 /* Receiving. */
 
-/* All members drop their incomplete packets, and send their lists again. */
+/* After a change of the membership, every worker drops its partly received
+ * lists, and sends its own lists again. */
 static void
 on_members(void *context, const uint32_t *nodes, unsigned n)
 {
@@ -269,8 +279,9 @@ on_ring(void *context, struct ring ring)
 	(void)context, (void)ring;
 }
 
-/* A former holder that was paused may send an outdated list. If this node has
- * the address at its next scan, it replaces that list on all nodes. */
+/* Stores a list of connections from another node. A node that had the address
+ * before and was paused may send an outdated list. So if this node has the
+ * address, it sends its own list again after its next scan. */
 static void
 on_list(struct tcp_worker *worker, const struct tcp_transfer *packet)
 {
